@@ -32,7 +32,6 @@ public final class ClusterPerspective implements IPerspectiveFactory {
 		below.addPlaceholder(WhatIfView.ID);
 		below.addPlaceholder(TourView.ID);
 		below.addPlaceholder(ClusterView.ID);
-		below.addPlaceholder(StatusView.ID);
 		below.addPlaceholder(OperatePerspective.TERMINALS);
 		below.addPlaceholder(OperatePerspective.TERMINALS + ":*");
 		below.addPlaceholder(OperatePerspective.LOGS);
@@ -43,6 +42,7 @@ public final class ClusterPerspective implements IPerspectiveFactory {
 		right.addPlaceholder(GeneratedView.ID);
 		right.addPlaceholder(DiagramView.ID);
 		right.addPlaceholder(RunbookView.ID);
+		right.addPlaceholder(StatusView.ID);
 		right.addPlaceholder(ResourcesView.ID);
 		right.addPlaceholder(ChangesView.ID);
 		layout.addShowViewShortcut(ChangesView.ID);

@@ -19,7 +19,7 @@ public final class Icons {
 			Map.entry("Disk", "disk"), Map.entry("RaidArray", "disk"), Map.entry("HardwareRaid", "disk"), Map.entry("Partition", "disk"), Map.entry("Drbd", "drbd"), Map.entry("DrbdResource", "drbd"),
 			Map.entry("DrbdPeer", "drbd"), Map.entry("DrbdVolume", "drbd"), Map.entry("VolumeGroup", "volume"), Map.entry("LogicalVolume", "volume"), Map.entry("PhysicalVolume", "disk"), Map.entry("Guest", "guest"),
 			Map.entry("VmService", "guest"), Map.entry("GuestDisk", "volume"), Map.entry("GuestNic", "nic"), Map.entry("Service", "service"), Map.entry("ServiceResource", "service"),
-			Map.entry("ResourceStatement", "service"),
+			Map.entry("ResourceStatement", "service"), Map.entry("Bond", "network"),
 			Map.entry("ResourceDefinition", "service"), Map.entry("FailoverDomain", "service"), Map.entry("DomainMember", "node"), Map.entry("Section", "section"), Map.entry("File", "file"));
 
 	/** Finding a file of the bundle takes longer than drawing a row of a tree. */

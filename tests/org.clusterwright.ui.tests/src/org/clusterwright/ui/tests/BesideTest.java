@@ -255,10 +255,7 @@ class BesideTest {
 		open("forms");
 		show(BRIDGE);
 		editor.setActivePage(NETWORK);
-		Tree networks = Workbench.find(Tree.class, "network.networks");
-		networks.setFocus();
-		networks.setSelection(networks.getItem(2));
-		networks.notifyListeners(SWT.Selection, new Event());
+		Clicks.select("network.outline", "Networks", "ifn");
 		until(() -> painted("made").size() > 5, () -> "of the network: " + painted("made"));
 		Text gateway = Workbench.find(Text.class, "network.gateway");
 		until(() -> gateway.getText().equals("10.255.255.254"), gateway::getText);
@@ -279,7 +276,8 @@ class BesideTest {
 		click(text(), text().getText().indexOf("10.255.255.254"));
 		assertEquals(NETWORK, editor.getActivePageInstance().getId());
 		assertTrue(text().isFocusControl(), "the focus went away");
-		until(() -> Arrays.stream(Workbench.find(Tree.class, "network.networks").getSelection()).anyMatch(i -> i.getText().equals("ifn")), "the network is not selected");
+		until(() -> Arrays.stream(Workbench.find(Tree.class, "network.outline").getSelection())
+				.anyMatch(i -> i.getText().equals("ifn")), "the network is not selected");
 		until(() -> label("ifcfg-vbr2").startsWith("ifcfg-vbr2 2 lines"), () -> labels().toString());
 	}
 

@@ -5,10 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.ArrayList;
 import java.util.List;
+
 import org.clusterwright.core.session.ClusterSession;
 import org.clusterwright.ui.editor.DesignEditor;
 import org.eclipse.swt.SWT;
 import org.eclipse.swt.widgets.Combo;
+import org.eclipse.swt.widgets.Composite;
 import org.eclipse.swt.widgets.Event;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -29,7 +31,9 @@ class ChoicesTest {
 		editor = FormWalk.open(FormWalk.trio());
 		List<String> tried = new ArrayList<>();
 		for (String page : FormWalk.PAGES) {
-			for (Combo combo : Workbench.all(Combo.class, FormWalk.show(editor, page))) {
+			Composite form = FormWalk.show(editor, page);
+			FormWalk.eachSelection(form, row -> Workbench.all(Combo.class, form).stream().filter(Combo::isVisible)
+					.forEach(combo -> {
 				assertTrue(Workbench.until(() -> combo.indexOf(DEFAULT) < 0), "the default is never named");
 				if (combo.isVisible() && combo.getSelectionIndex() > 0 && (combo.getItem(0).endsWith(DEFAULT) || combo.getItem(0).equals("(not set)"))) {
 					String promised = combo.getItem(0);
@@ -37,7 +41,7 @@ class ChoicesTest {
 					choose(combo, 0);
 					assertEquals(promised, combo.getText(), tried.getLast());
 				}
-			}
+			}));
 		}
 		assertTrue(tried.size() >= 8, tried::toString);
 	}

@@ -7,15 +7,21 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
+
 import org.eclipse.swt.SWT;
 import org.eclipse.swt.widgets.Button;
+import org.eclipse.swt.widgets.Control;
 import org.eclipse.swt.widgets.Display;
 import org.eclipse.swt.widgets.Event;
+import org.eclipse.swt.widgets.MenuItem;
 import org.eclipse.swt.widgets.Shell;
 import org.eclipse.swt.widgets.Table;
 import org.eclipse.swt.widgets.Text;
 import org.eclipse.swt.widgets.Tree;
 import org.eclipse.swt.widgets.TreeItem;
+import org.eclipse.swt.widgets.Widget;
+import org.eclipse.ui.commands.ICommandService;
 import org.eclipse.ui.handlers.IHandlerService;
 
 /** What hands do in a workbench: presses buttons, selects rows, answers dialogs that come later. */
@@ -23,14 +29,37 @@ final class Clicks {
 	private Clicks() {
 	}
 
+	/** A command can still be disabled just after a dialog has closed. */
+	static void undo() throws Exception {
+		String id = "org.eclipse.ui.edit.undo";
+		Workbench.await(Workbench.window().getService(ICommandService.class).getCommand(id)::isEnabled, "no undo");
+		run(id);
+	}
+
 	static void run(String command) throws Exception {
 		Workbench.window().getService(IHandlerService.class).executeCommand(command, null);
 	}
 
+	/** Presses a button, or chooses an item of a list's Add or Edit menu. */
 	static void press(String id) {
-		Button button = Workbench.find(Button.class, id);
-		assertTrue(Workbench.until(button::isEnabled), id + " is disabled");
-		button.notifyListeners(SWT.Selection, new Event());
+		Workbench.await(() -> pressable(id).isPresent(), id + " is disabled");
+		pressable(id).orElseThrow().notifyListeners(SWT.Selection, new Event());
+	}
+
+	static Optional<? extends Widget> pressable(String id) {
+		Optional<Button> button = Workbench.look(Button.class, id);
+		if (button.isPresent()) {
+			return button.filter(Button::isEnabled);
+		}
+		String list = id.substring(0, id.lastIndexOf('.'));
+		return Stream.of(list, list + ".add-menu").flatMap(owner -> Workbench.look(Control.class, owner).stream())
+				.flatMap(Clicks::menu)
+				.filter(item -> id.equals(item.getData("org.clusterwright.id"))).findFirst();
+	}
+
+	static Stream<MenuItem> menu(Control owner) {
+		owner.getMenu().notifyListeners(SWT.Show, new Event());
+		return Stream.of(owner.getMenu().getItems());
 	}
 
 	static TreeItem item(String id, String... names) {
@@ -46,7 +75,10 @@ final class Clicks {
 	}
 
 	static void select(String id, String... names) {
-		TreeItem item = item(id, names);
+		select(item(id, names));
+	}
+
+	static void select(TreeItem item) {
 		item.getParent().setFocus();
 		item.getParent().setSelection(item);
 		Event event = new Event();
@@ -101,6 +133,14 @@ final class Clicks {
 			t.setText(text);
 			return true;
 		}).orElse(false);
+	}
+
+	static Predicate<List<Shell>> fill(String id, String text) {
+		return shells -> {
+			Optional<Text> field = Workbench.look(Text.class, id);
+			field.ifPresent(found -> found.setText(text));
+			return field.isPresent();
+		};
 	}
 
 	/** Waits until the list of a dialog begins with an entry. */

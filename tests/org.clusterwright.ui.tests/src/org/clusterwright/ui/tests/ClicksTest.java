@@ -89,35 +89,26 @@ class ClicksTest {
 	@Test
 	void fenceMethodsAndCallsAreDragged() throws Exception {
 		open("fencing");
-		until(() -> Workbench.find(Tree.class, "fencing.methods").getItemCount() == 2, "no methods");
 		String ipmi = "        method ipmi { call ipmi action reboot delay 15s }\n";
 		String pdu = "        method pdu { call pdu1 port 1 action reboot }\n";
-		reveal(Workbench.find(Tree.class, "fencing.methods"));
-		drag(item("fencing.methods", "pdu"), item("fencing.methods", "ipmi"), true);
+		drag(item("fencing.outline", "Fence methods", "n1", "pdu"), item("fencing.outline", "Fence methods", "n1",
+				"ipmi"), true);
 		becomes(before.replace(ipmi + pdu, pdu + ipmi));
-		until(() -> Workbench.find(Tree.class, "fencing.methods").getSelection()[0].getText().equals("pdu"), "the dragged row is not selected");
-		run("org.eclipse.ui.edit.undo");
+		until(() -> Workbench.find(Tree.class, "fencing.outline").getSelection()[0].getText().equals("pdu"),
+				"the dragged row is not selected");
+		Clicks.undo();
 		becomes(before);
-		drag(item("fencing.methods", "pdu", "pdu1"), item("fencing.methods", "ipmi", "ipmi"), false);
+		drag(item("fencing.outline", "Fence methods", "n1", "pdu", "pdu1"), item("fencing.outline", "Fence methods",
+				"n1", "ipmi", "ipmi"), false);
 		becomes(before.replace(ipmi + pdu, "        method ipmi { call ipmi action reboot delay 15s  call pdu1 port 1 action reboot }\n        method pdu { }\n"));
-	}
-
-	/** Scrolls the page so that a control can be seen. */
-	private static void reveal(Control control) {
-		for (Control c = control; c != null; c = c.getParent()) {
-			if (c instanceof org.eclipse.ui.forms.widgets.ScrolledForm form) {
-				Point at = form.getDisplay().map(control, form.getBody(), 0, 0);
-				form.setOrigin(0, Math.max(0, at.y - 40));
-			}
-		}
-		control.setFocus();
-		Workbench.settle();
 	}
 
 	/** Drags a row to the upper or lower edge of another, with the events that the window system gives. */
 	private static void drag(TreeItem from, TreeItem to, boolean before) throws Exception {
 		Tree tree = from.getParent();
+		tree.showItem(to);
 		tree.setSelection(from);
+		Idle.awaitPaint(tree);
 		Event selection = new Event();
 		selection.item = from;
 		tree.notifyListeners(SWT.Selection, selection);
@@ -162,9 +153,9 @@ class ClicksTest {
 	@Test
 	void removingWhatOthersReferToAsksFirst() throws Exception {
 		open("network");
-		select("network.nodes", "n3");
+		select("network.outline", "Nodes", "n3");
 		List<String> done = dialogs(button("Cancel"));
-		press("network.nodes.remove");
+		press("network.outline.remove");
 		until(() -> done.size() == 1, "nothing was asked");
 		assertEquals(before, text());
 		List<String> told = new ArrayList<>();
@@ -173,14 +164,14 @@ class ClicksTest {
 			return button("Remove All").test(shells);
 		});
 		// Remove takes the highlighted row, even before the viewer has reported it.
-		select("network.nodes", "n1");
-		Workbench.find(Tree.class, "network.nodes").setSelection(Clicks.item("network.nodes", "n3"));
-		press("network.nodes.remove");
+		select("network.outline", "Nodes", "n1");
+		Workbench.find(Tree.class, "network.outline").setSelection(Clicks.item("network.outline", "Nodes", "n3"));
+		press("network.outline.remove");
 		until(() -> again.size() == 1, "nothing was asked");
 		assertTrue(told.get(0).contains("DRBD resource r2"), told.toString());
 		until(() -> !text().contains("node n3") && !text().contains("n3"), "n3 is still referred to");
 		becomes(text());
-		run("org.eclipse.ui.edit.undo");
+		Clicks.undo();
 		becomes(before);
 	}
 
@@ -205,23 +196,26 @@ class ClicksTest {
 	@Test
 	void aDiskIsGivenToOneNode() throws Exception {
 		open("storage");
-		select("storage.disks", "sdb");
+		select("storage.outline", "Disks", "sdb");
 		List<String> done = dialogs(type("n2"), listed("n2"), button("OK"));
-		press("storage.disks.own");
+		press("storage.outline.own");
 		until(() -> done.size() == 3, "the node was not asked for");
 		until(() -> text().matches("(?s).*node n2 id 2 \\{.*?disk sdb size 2TB label gpt \\{\\s+partition 1 \"data\" rest\\s+\\}.*?node n3.*"), "n2 has no disk of its own");
-		until(() -> Workbench.find(Tree.class, "storage.disks").getSelection()[0].getText(1).equals("n2"), "the new disk is not selected");
+		until(() -> Workbench.find(Tree.class, "storage.outline").getSelection()[0].getText().equals("sdb (n2)"),
+				"the new disk is not selected");
 	}
 
 	@Test
 	void textsAreCopied() throws Exception {
 		open("fencing");
+		select("fencing.outline", "Fence methods", "n1", "ipmi");
 		until(() -> Workbench.find(Text.class, "fencing.runs").getText().startsWith("fence_ipmilan"), "no calls");
 		for (String id : new String[] { "fencing.runs", "fencing.tests" }) {
 			press(id + ".copy");
 			assertEquals(Workbench.find(Text.class, id).getText(), copied());
 		}
 		FormWalk.show(editor, "storage");
+		select("storage.outline", "Disks", "sda", "sda1");
 		until(() -> !Workbench.find(Text.class, "storage.sums").getText().isEmpty(), "no sums");
 		press("storage.sums.copy");
 		assertEquals(Workbench.find(Text.class, "storage.sums").getText(), copied());
@@ -239,7 +233,7 @@ class ClicksTest {
 	@Test
 	void anOptionAndRawTextAreAddedChangedAndRemoved() throws Exception {
 		open("network");
-		select("network.nodes", "n1");
+		select("network.outline", "Nodes", "n1");
 		select("network.nics", "eth0");
 		List<String> done = dialogs(shells -> {
 			if (shells.isEmpty()) {
@@ -252,7 +246,7 @@ class ClicksTest {
 			Display.getCurrent().asyncExec(shells.getFirst()::close);
 			return true;
 		}, button("Keep Editing"), button("OK"));
-		press("network.native.add");
+		press("network.outline.add-option");
 		until(() -> done.size() == 3, "no dialog");
 		String added = before.replace("speed 1000  card \"on board\" }", "speed 1000  card \"on board\"  option PEERDNS no }");
 		becomes(added);
@@ -262,7 +256,7 @@ class ClicksTest {
 		value.setText("yes");
 		Workbench.find(Text.class, "network.native-name").setFocus();
 		becomes(added.replace("PEERDNS no", "PEERDNS yes"));
-		press("network.native.remove");
+		press("network.outline.remove");
 		becomes(before);
 		FormWalk.show(editor, "overview");
 		select("overview.native", "cluster trio");
@@ -351,8 +345,10 @@ class ClicksTest {
 	void oneHistoryHoldsEditsOfTextAndForms() throws Exception {
 		open("network");
 		List<String> states = new ArrayList<>(List.of(before));
-		List<Runnable> edits = List.of(() -> press("network.nics.add"), () -> enter("network.votes", "2"), () -> typed("// one\n"), () -> {
+		List<Runnable> edits = List.of(() -> press("network.outline.add-nic"), () -> enter("network.nic-card", "spare"),
+				() -> typed("// one\n"), () -> {
 			FormWalk.show(editor, "drbd");
+			select("drbd.outline", "Common settings");
 			enter("drbd.rate", "30MiB/s");
 		}, () -> typed("// two\n"), () -> {
 			FormWalk.show(editor, "overview");
@@ -367,7 +363,7 @@ class ClicksTest {
 		}
 		for (int round = 0; round < 2; round++) {
 			for (int i = states.size() - 2; i >= 0; i--) {
-				run("org.eclipse.ui.edit.undo");
+				Clicks.undo();
 				becomes(states.get(i));
 			}
 			assertTrue(!editor.isDirty(), "dirty without a change");
@@ -390,9 +386,8 @@ class ClicksTest {
 	@Test
 	void rowsAreAddedRenamedMovedAndRemovedWithoutTheMouse() throws Exception {
 		open("network");
-		Tree nics = Workbench.find(Tree.class, "network.nics");
-		select("network.nics", "eth5");
-		reveal(nics);
+		Tree nics = Workbench.find(Tree.class, "network.outline");
+		select("network.outline", "Nodes", "n1", "eth5");
 		Keys.pressIn(nics, 0, SWT.INSERT);
 		String last = "        nic eth5 mac 00:00:5E:00:53:06 in bond2 link 2 via switch2 { option \"HOTPLUG\" \"no\" }\n";
 		becomes(before.replace(last, last + "        nic eth6\n"));
@@ -410,10 +405,10 @@ class ClicksTest {
 		Keys.pressIn(nics, SWT.ALT, SWT.ARROW_UP);
 		becomes(before.replace(last, "        nic ib0\n" + last));
 		until(() -> nics.getSelection()[0].getText().equals("ib0"), "the moved row is not selected");
-		press("network.nics.remove");
+		press("network.outline.remove");
 		becomes(before);
 		until(nics::isFocusControl, "the focus is not in the table after the button");
-		run("org.eclipse.ui.edit.undo");
+		Clicks.undo();
 		until(() -> text().contains("nic ib0"), "not undone");
 		until(() -> Display.getCurrent().getFocusControl() == nics, "undo took the focus");
 	}

@@ -14,7 +14,6 @@ import org.eclipse.swt.widgets.Combo;
 import org.eclipse.swt.widgets.Event;
 import org.eclipse.swt.widgets.Shell;
 import org.eclipse.swt.widgets.Table;
-import org.eclipse.ui.commands.ICommandService;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -43,13 +42,6 @@ class ConstraintFormsTest {
 		Workbench.await(() -> wanted.test(editor.document().get()), editor.document()::get);
 	}
 
-	/** The command may still be disabled just after a dialog has closed. */
-	private static void undo() throws Exception {
-		String id = "org.eclipse.ui.edit.undo";
-		Workbench.await(Workbench.window().getService(ICommandService.class).getCommand(id)::isEnabled, "no undo");
-		Clicks.run(id);
-	}
-
 	private static Predicate<List<Shell>> choose(String field, String value) {
 		return shells -> Workbench.look(Combo.class, "constraint." + field).map(combo -> {
 			combo.setText(value);
@@ -62,6 +54,7 @@ class ConstraintFormsTest {
 	void inTheTable() throws Exception {
 		editor = Workbench.open(Workbench.design("constraint-table", DESIGN));
 		editor.setActivePage("org.clusterwright.ui.page.services");
+		Clicks.select("services.outline", "Constraints");
 		Table table = Workbench.find(Table.class, "services.constraints");
 		Workbench.await(() -> table.getItemCount() == 1, "no row");
 		assertEquals("start db, then start web", WrappedCells.text(table.getItem(0), 1));
@@ -72,7 +65,7 @@ class ConstraintFormsTest {
 
 		Clicks.dialogs(choose("first", "web"), choose("first-action", "stop"), choose("then", "db"),
 				Clicks.button("OK"));
-		Clicks.press("services.constraints.add");
+		Clicks.press("services.outline.add-constraint");
 		awaitText(text -> text.contains("order web:stop then db\n"));
 		Workbench.await(() -> table.getSelectionIndex() == 1, "the new row is not selected");
 		Clicks.dialogs(Clicks.button("Remove"));
@@ -86,6 +79,7 @@ class ConstraintFormsTest {
 				"fence-device b agent fence_ipmilan { ip 192.0.2.9 }\n"
 						+ "node a id 1 { method m { call b } }\nnode c id 2")));
 		editor.setActivePage("org.clusterwright.ui.page.services");
+		Clicks.select("services.outline", "Constraints");
 		Table table = Workbench.find(Table.class, "services.constraints");
 		Workbench.await(() -> table.getItemCount() > 0, "no row");
 		assertEquals("from fence device b", WrappedCells.text(table.getItem(0), 2));
@@ -103,7 +97,7 @@ class ConstraintFormsTest {
 		Clicks.dialogs(Clicks.button("Remove"));
 		Pictures.key(SWT.DEL);
 		awaitText(text -> !text.contains("order"));
-		undo();
+		Clicks.undo();
 		awaitText(DESIGN::equals);
 
 		select("primitive web", "web");

@@ -197,6 +197,7 @@ class DeskTest {
 		String guests = TEXT.replace("node a", "node a\n    guest g1 { cpus 1 }\n    guest g2 { cpus 2 }\n    guest g3 { cpus 3 }");
 		open(guests);
 		editor.setActivePage("org.clusterwright.ui.page.services");
+		Clicks.select("services.outline", "Guests");
 		Tree table = Workbench.find(Tree.class, "services.guests");
 		table.setSelection(new TreeItem[] { table.getItem(0), table.getItem(2) });
 		Event click = new Event();
@@ -224,6 +225,7 @@ class DeskTest {
 		awaitCheck();
 		Composite tabs = editor.formPage().orElseThrow().getPartControl().getParent();
 		int height = tabs.getSize().y;
+		Clicks.select("services.outline", "Guests", "g1");
 		Clicks.enter("services.memory", "plenty");
 		assertTrue(Workbench.until(() -> Workbench.look(Label.class, "refusal.reason").filter(l -> l.getText().contains("plenty")).isPresent()));
 		assertEquals(height, tabs.getSize().y, "the tabs stay where they are");
@@ -238,6 +240,7 @@ class DeskTest {
 		Workbench.await(() -> missing.get().isPresent(), "the mount point is not reported as missing");
 		editor.showProblem(missing.get().orElseThrow());
 		assertEquals(FormArea.SERVICES, editor.formPage().orElseThrow().area());
+		FormPagesTest.openedCell(Workbench.find(Table.class, "services.parameters"));
 		assertEquals("mountpoint", Workbench.find(Table.class, "services.parameters").getSelection()[0].getText());
 	}
 

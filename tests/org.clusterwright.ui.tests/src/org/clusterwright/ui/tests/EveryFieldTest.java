@@ -67,9 +67,10 @@ class EveryFieldTest {
 			}
 			for (String page : FormWalk.PAGES) {
 				Composite form = FormWalk.show(editor, page);
-				order(page, form);
+				List<Control> reached = new ArrayList<>();
 				List<String> columns = columns(form);
 				FormWalk.eachSelection(form, s -> {
+					reached.addAll(order(page, form.getParent()));
 					if (!columns(form).equals(columns)) {
 						moved.add(s + ": " + columns + " became " + columns(form));
 					}
@@ -80,6 +81,7 @@ class EveryFieldTest {
 								.forEach(c -> letters.add(page + ": " + c.getClass().getSimpleName() + " " + said(c)));
 					}
 				});
+				assertTrue(Set.copyOf(reached).size() > 10, page);
 				if (Boolean.getBoolean("clusterwright.pictures")) {
 					Workbench.picture("fit-" + factor + "-" + page);
 				}
@@ -110,7 +112,7 @@ class EveryFieldTest {
 			}
 		}
 
-		private void order(String page, Composite form) {
+		private List<Control> order(String page, Composite form) {
 			List<Control> controls = new ArrayList<>();
 			tabs(form, controls);
 			for (int i = 1; i < controls.size(); i++) {
@@ -120,7 +122,7 @@ class EveryFieldTest {
 					order.add(page + ": " + controls.get(i - 1).getData("org.clusterwright.id") + " is before " + controls.get(i).getData("org.clusterwright.id"));
 				}
 			}
-			assertTrue(controls.size() > 10, page);
+			return controls;
 		}
 	}
 

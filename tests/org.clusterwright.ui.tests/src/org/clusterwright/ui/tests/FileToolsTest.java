@@ -160,9 +160,7 @@ class FileToolsTest {
 
 	private void editsMenuWorksInAForm() {
 		editor.setActivePage(NETWORK);
-		Tree networks = Workbench.find(Tree.class, "network.networks");
-		networks.setSelection(networks.getItem(2));
-		networks.notifyListeners(SWT.Selection, new Event());
+		Clicks.select("network.outline", "Networks", "ifn");
 		Text gateway = Workbench.find(Text.class, "network.gateway");
 		Workbench.await(() -> gateway.getText().equals("10.255.255.254"), gateway::getText);
 		gateway.setFocus();

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+
 import org.clusterwright.core.diagram.Scene;
 import org.clusterwright.core.plan.FileRef;
 import org.clusterwright.ui.diagram.PicturePage;
@@ -23,6 +24,7 @@ import org.eclipse.swt.widgets.Composite;
 import org.eclipse.swt.widgets.Control;
 import org.eclipse.swt.widgets.Event;
 import org.eclipse.swt.widgets.Link;
+import org.eclipse.swt.widgets.Table;
 import org.eclipse.swt.widgets.Text;
 import org.eclipse.swt.widgets.Tree;
 import org.eclipse.ui.IPageLayout;
@@ -43,16 +45,19 @@ class FirstSightTest {
 		FormWalk.with(1280, 800, 1, () -> {
 			DesignEditor editor = assertDoesNotThrow(() -> FormWalk.open(Workbench.tutorialText()));
 			Workbench.shownBeside(editor);
-			for (String id : List.of("overview.next", "storage.partitions", "drbd.options", "fencing.methods")) {
+			for (String id : List.of("overview.next", "storage.partitions", "drbd.port", "fencing.parameters")) {
 				Composite form = FormWalk.show(editor, id.substring(0, id.indexOf('.')));
 				Idle.await();
 				assertTrue(editor.isBesideOpen());
-				assertTrue(form.getSize().x >= 0.45 * 1280, id + " has " + form.getSize());
+				assertTrue(form.getParent().getSize().x >= 0.45 * 1280, id + " has " + form.getParent().getSize());
 				Control control = Workbench.find(Control.class, id);
 				int bottom = form.getDisplay().map(control.getParent(), form, control.getLocation()).y
 						+ control.getSize().y;
 				assertTrue(bottom <= form.getSize().y, id + " ends at " + bottom + " of " + form.getSize());
 			}
+			Table parameters = Workbench.find(Table.class, "fencing.parameters");
+			assertTrue(parameters.getItemCount() >= 8 && parameters.getSize()
+					.y - parameters.getHeaderHeight() >= 8 * parameters.getItemHeight());
 			StyledText file = Workbench.pane(editor).viewer().getTextWidget();
 			Workbench.await(() -> file.getClientArea().height >= 30 * file.getLineHeight(),
 					() -> "the file has " + file.getSize());
@@ -73,7 +78,7 @@ class FirstSightTest {
 		DesignEditor editor = FormWalk.open(Workbench.tutorialText());
 		GeneratedPane pane = Workbench.shownBeside(editor);
 		Composite form = FormWalk.show(editor, "drbd");
-		Clicks.select("drbd.resources", "r1");
+		Clicks.select("drbd.outline", "Resources", "r1");
 		form.notifyListeners(SWT.KeyDown, new Event());
 		editor.selectedRegion().orElseThrow().set(new Region(editor.document().get().indexOf("resource r1"), 0));
 		Workbench.await(() -> pane.chosen().orElseThrow().path().endsWith("/r1.res"), () -> "shows " + pane.chosen());
@@ -114,6 +119,7 @@ class FirstSightTest {
 						.filter(message -> message.contains("MAC")).toList());
 		Workbench.find(Button.class, "overview.next").notifyListeners(SWT.Selection, new Event());
 		Tree macs = Workbench.find(Tree.class, "network.macs");
+		FormPagesTest.openedCell(macs);
 		Idle.await();
 		Control cell = macs.getDisplay().getFocusControl();
 		assertEquals(macs, cell.getParent());
@@ -144,7 +150,7 @@ class FirstSightTest {
 	@Test
 	void aNoticeGoesWhenAnotherViewIsUsed() throws Exception {
 		FormWalk.show(FormWalk.open(Workbench.tutorialText()), "network");
-		Workbench.find(Button.class, "network.psus.add").notifyListeners(SWT.Selection, new Event());
+		Clicks.press("network.outline.add-psu");
 		Workbench.await(() -> Workbench.look(Text.class, "notice.text").isPresent(), "no notice");
 		Workbench.page().showView(IPageLayout.ID_PROBLEM_VIEW);
 		assertTrue(Workbench.look(Text.class, "notice.text").isEmpty());

@@ -25,6 +25,7 @@ import org.eclipse.swt.graphics.Point;
 import org.eclipse.swt.graphics.Rectangle;
 import org.eclipse.swt.widgets.Button;
 import org.eclipse.swt.widgets.Combo;
+import org.eclipse.swt.widgets.Composite;
 import org.eclipse.swt.widgets.Control;
 import org.eclipse.swt.widgets.Display;
 import org.eclipse.swt.widgets.Event;
@@ -171,34 +172,20 @@ class FormPagesTest {
 		Workbench.window().getService(IHandlerService.class).executeCommand(command, null);
 	}
 
-	private static void click(String id) {
-		Button button = Workbench.find(Button.class, id);
-		assertTrue(Workbench.until(button::isEnabled), id + " is disabled");
-		button.notifyListeners(SWT.Selection, new Event());
-	}
-
-	static void select(Tree tree, int index) {
-		tree.setFocus();
-		tree.setSelection(tree.getItem(index));
-		Event event = new Event();
-		event.item = tree.getItem(index);
-		tree.notifyListeners(SWT.Selection, event);
-		Workbench.settle();
-	}
-
 	@Test
 	void aPageStaysWhereItWasScrolled() throws Exception {
 		open(NETWORK);
 		ScrolledForm form = Workbench.find(ScrolledForm.class, "network.form");
-		Text name = Workbench.all(Text.class, form).getFirst();
+		Clicks.select("network.outline", "Networks", "bcn");
+		Text name = field("network.network-name");
 		assertTrue(name.setFocus() && Workbench.until(name::isFocusControl), "no focus");
 		Workbench.settle();
-		form.setOrigin(0, 900);
+		form.setOrigin(0, 150);
 		editor.setActivePage(OVERVIEW);
 		editor.setActivePage(NETWORK);
 		name.getParent().notifyListeners(SWT.MouseDown, new Event());
 		Workbench.settle();
-		assertEquals(900, form.getOrigin().y);
+		assertEquals(150, form.getOrigin().y);
 		assertTrue(name.isFocusControl());
 	}
 
@@ -386,9 +373,8 @@ class FormPagesTest {
 	@Test
 	void rowsAreAddedMovedAndRemoved() throws Exception {
 		open(NETWORK);
-		Tree nics = Workbench.find(Tree.class, "network.nics");
-		assertEquals(2, nics.getItemCount());
-		select(nics, 1);
+		Tree nics = Workbench.find(Tree.class, "network.outline");
+		Clicks.select("network.outline", "Nodes", "a", "eth1");
 		press(SWT.ALT, SWT.ARROW_UP, (char) 0);
 		String left = "        nic eth0 mac 00:00:5E:00:53:10 in bond0 // left\n";
 		String right = "        nic eth1 mac 00:00:5E:00:53:11 in bond0\n";
@@ -396,13 +382,14 @@ class FormPagesTest {
 		String first = left.replace(" // left", " link 1 // left");
 		String second = right.replace("bond0\n", "bond0 link 2\n");
 		becomes(TEXT.replace(left + right, second + first));
-		click("network.nics.down");
+		Clicks.press("network.outline.down");
 		String linked = TEXT.replace(left + right, first + second);
 		becomes(linked);
 		assertTrue(Workbench.until(() -> nics.getSelectionCount() == 1 && nics.getSelection()[0].getText().equals("eth1")), "the moved row is not selected");
 		press(0, SWT.INSERT, (char) 0);
 		becomes(linked.replace(second, second + "        nic eth2\n"));
-		assertTrue(Workbench.until(() -> nics.getItemCount() == 3 && nics.getSelection()[0].getText().equals("eth2")), "the new row is not selected");
+		assertTrue(Workbench.until(() -> Clicks.item("network.outline", "Nodes", "a").getItemCount() == 3
+				&& nics.getSelection()[0].getText().equals("eth2")), "the new row is not selected");
 		// The name can be typed now; Escape leaves it as it was proposed.
 		press(0, SWT.ESC, SWT.ESC);
 		press(0, SWT.DEL, SWT.DEL);
@@ -410,7 +397,7 @@ class FormPagesTest {
 		// The design has no fencing, so the dialog names one more error first.
 		DialogWait.when("the dialog for a new node", () -> Stream.of(Display.getCurrent().getShells()).filter(s -> s.isVisible() && s.getText().equals("Add")).findFirst(),
 				dialog -> dialog.getDefaultButton().notifyListeners(SWT.Selection, new Event()));
-		click("network.nodes.add");
+		Clicks.press("network.outline.add-node");
 		assertTrue(Workbench.until(() -> document().get().contains("node b2 id 3")), () -> document().get());
 	}
 
@@ -418,7 +405,7 @@ class FormPagesTest {
 	void theDetailsFollowTheSelection() throws Exception {
 		open(NETWORK);
 		assertEquals("a", field("network.name").getText());
-		select(Workbench.find(Tree.class, "network.nodes"), 1);
+		Clicks.select("network.outline", "Nodes", "b");
 		assertTrue(Workbench.until(() -> field("network.name").getText().equals("b")), () -> field("network.name").getText());
 		assertEquals(1, Workbench.find(Tree.class, "network.nics").getItemCount());
 		type(field("network.name"), "beta");
@@ -430,6 +417,7 @@ class FormPagesTest {
 	@Test
 	void addressesAreEditedInTheMatrix() throws Exception {
 		open(NETWORK);
+		Clicks.select("network.outline", "Nodes");
 		Tree matrix = Workbench.find(Tree.class, "network.addresses");
 		assertEquals(List.of("a", "10.20.0.1"), List.of(matrix.getItem(0).getText(0), matrix.getItem(0).getText(1)));
 		editCell(matrix, 0, "10.20.0.77");
@@ -446,10 +434,16 @@ class FormPagesTest {
 
 	static Text openCell(Tree tree, int row) {
 		tree.setFocus();
-		Workbench.settle();
+		// GTK measures new rows only before it paints them.
+		Idle.awaitPaint(tree);
 		Rectangle cell = tree.getItem(row).getBounds(1);
 		doubleClick(tree, new Point(cell.x + cell.width / 2, cell.y + cell.height / 2));
-		assertTrue(Workbench.until(() -> Workbench.all(Text.class, tree).stream().anyMatch(Control::isVisible)), "no cell editor");
+		return openedCell(tree);
+	}
+
+	static Text openedCell(Composite tree) {
+		assertTrue(Workbench.until(() -> Workbench.all(Text.class, tree).stream().anyMatch(Control::isFocusControl)),
+				"no cell editor");
 		return Workbench.all(Text.class, tree).stream().filter(Control::isVisible).findFirst().orElseThrow();
 	}
 
@@ -477,19 +471,13 @@ class FormPagesTest {
 	@Test
 	void resourcesAreNestedInTheTreeOfAService() throws Exception {
 		open(SERVICES);
-		Tree tree = Workbench.find(Tree.class, "services.services");
-		TreeItem service = tree.getItem(0);
-		service.setExpanded(true);
+		TreeItem service = Clicks.item("services.outline", "Services", "s");
 		assertEquals(List.of("script one", "script two"), Arrays.stream(service.getItems()).map(TreeItem::getText).toList());
-		tree.setFocus();
-		tree.setSelection(service.getItem(1));
-		Event event = new Event();
-		event.item = service.getItem(1);
-		tree.notifyListeners(SWT.Selection, event);
-		Workbench.settle();
-		click("services.services.nest");
+		Clicks.select(service.getItem(1));
+		Clicks.press("services.outline.nest");
 		becomes(TEXT.replace("start script one\n        start script two // second\n", "start script one {\n            start script two // second\n        }\n"));
-		assertTrue(Workbench.until(() -> tree.getItem(0).getItemCount() == 1), "the tree is not refreshed");
+		assertTrue(Workbench.until(() -> Clicks.item("services.outline", "Services", "s").getItemCount() == 1),
+				"the tree is not refreshed");
 		press(SWT.CTRL, 'z', 'z');
 		becomes(TEXT);
 	}

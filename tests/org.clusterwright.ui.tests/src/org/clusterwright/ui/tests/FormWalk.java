@@ -3,17 +3,17 @@ package org.clusterwright.ui.tests;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
-import java.util.TreeSet;
+import java.util.Set;
 import java.util.function.Consumer;
+
 import org.clusterwright.ui.editor.DesignEditor;
 import org.eclipse.core.runtime.preferences.InstanceScope;
-import org.eclipse.swt.SWT;
 import org.eclipse.swt.graphics.Point;
 import org.eclipse.swt.widgets.Composite;
 import org.eclipse.swt.widgets.Control;
 import org.eclipse.swt.widgets.Display;
-import org.eclipse.swt.widgets.Event;
 import org.eclipse.swt.widgets.Link;
 import org.eclipse.swt.widgets.Shell;
 import org.eclipse.swt.widgets.Tree;
@@ -56,23 +56,30 @@ final class FormWalk {
 		return Workbench.find(Composite.class, page + ".form");
 	}
 
-	/** Does something on a page as it is first shown, then with the first two and the last row of each of its tables selected. */
+	/** Does something on a page as it is first shown, then with each form that its outline leads to. */
 	static void eachSelection(Composite form, Consumer<String> what) {
 		what.accept("first");
-		for (Tree tree : Workbench.all(Tree.class, form)) {
-			for (int i : new TreeSet<>(List.of(0, 1, all(tree).size() - 1))) {
-				if (i < 0 || i >= all(tree).size()) {
-					continue;
+		Tree tree = Workbench.all(Tree.class, form.getParent()).getFirst();
+		Set<List<Boolean>> seen = new HashSet<>(Set.of(visible(form)));
+		Set<String> tried = new HashSet<>();
+		for (int i = 0; i < all(tree).size(); i++) {
+			TreeItem item = all(tree).get(i);
+			// Rows that differ only in their numbers are alike.
+			if (tried.add(path(item).replaceAll("[0-9]", ""))) {
+				Clicks.select(item);
+				if (seen.add(visible(form))) {
+					what.accept(path(item));
 				}
-				TreeItem item = all(tree).get(i);
-				tree.setSelection(item);
-				Event event = new Event();
-				event.item = item;
-				tree.notifyListeners(SWT.Selection, event);
-				Workbench.settle();
-				what.accept(tree.getData("org.clusterwright.id") + " " + i);
 			}
 		}
+	}
+
+	private static String path(TreeItem item) {
+		return item == null ? "" : path(item.getParentItem()) + "/" + item.getText();
+	}
+
+	private static List<Boolean> visible(Composite form) {
+		return Workbench.all(Control.class, form).stream().map(Control::getVisible).toList();
 	}
 
 	private static List<TreeItem> all(Tree tree) {

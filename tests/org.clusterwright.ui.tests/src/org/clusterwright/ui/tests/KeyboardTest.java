@@ -15,6 +15,7 @@ import org.eclipse.swt.SWT;
 import org.eclipse.swt.widgets.Button;
 import org.eclipse.swt.widgets.Canvas;
 import org.eclipse.swt.widgets.Combo;
+import org.eclipse.swt.widgets.Composite;
 import org.eclipse.swt.widgets.Control;
 import org.eclipse.swt.widgets.Display;
 import org.eclipse.swt.widgets.Event;
@@ -39,7 +40,8 @@ class KeyboardTest {
 		DesignEditor editor = FormWalk.open(Workbench.tutorialText());
 		List<String> missed = new ArrayList<>();
 		for (String page : List.of("overview", "network", "fencing", "storage", "drbd", "volumes", "services")) {
-			missed.addAll(missed(FormWalk.show(editor, page), editor));
+			Composite form = FormWalk.show(editor, page);
+			FormWalk.eachSelection(form, row -> missed.addAll(missed(form.getParent(), editor)));
 		}
 		assertEquals(List.of(), missed);
 	}
@@ -69,7 +71,7 @@ class KeyboardTest {
 		Text cell = (Text) table.getDisplay().getFocusControl();
 		assertEquals("/", cell.getText());
 		cell.traverse(SWT.TRAVERSE_ESCAPE);
-		Clicks.select("fencing.devices", "pdu2");
+		Clicks.select("fencing.outline", "Fence devices", "pdu2");
 		assertTrue(Workbench.until(() -> filter.getText().isEmpty()));
 	}
 

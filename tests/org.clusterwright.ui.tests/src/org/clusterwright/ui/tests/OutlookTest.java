@@ -36,7 +36,7 @@ class OutlookTest {
 					Workbench.all(Label.class, outlook).forEach(label -> texts.add(label.getText()));
 					return modes.add(((ScrolledComposite) outlook.getParent().getParent()).getScrollbarsMode());
 				}).isPresent(), Clicks.button("Cancel"));
-		Clicks.press("network.nodes.add");
+		Clicks.press("network.outline.add-node");
 		Workbench.await(() -> done.size() == 2, done::toString);
 		assertTrue(texts.stream().anyMatch(text -> text.matches(
 				"This change to ha-apache interrupts no service, reboots \\S+ and formats new storage\\.")),

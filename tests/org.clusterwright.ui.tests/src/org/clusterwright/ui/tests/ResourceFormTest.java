@@ -1,18 +1,18 @@
 package org.clusterwright.ui.tests;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import java.util.List;
 import java.util.stream.Stream;
+
 import org.clusterwright.model.findings.Code;
 import org.clusterwright.ui.editor.DesignEditor;
 import org.clusterwright.ui.editor.forms.DesignFormPage;
 import org.eclipse.swt.SWT;
-import org.eclipse.swt.widgets.Button;
 import org.eclipse.swt.widgets.Display;
 import org.eclipse.swt.widgets.Table;
 import org.eclipse.swt.widgets.Text;
-import org.eclipse.swt.widgets.Tree;
+import org.eclipse.swt.widgets.TreeItem;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -42,6 +42,7 @@ class ResourceFormTest {
 		Workbench.page().activate(editor);
 		editor.setActivePage("org.clusterwright.ui.page.services");
 		becomes(TEXT);
+		Clicks.select("services.outline", "Services", "current");
 	}
 
 	@AfterEach
@@ -64,7 +65,7 @@ class ResourceFormTest {
 
 	@Test
 	void aTimeoutIsChangedInPlaceAndUndone() {
-		Table values = Workbench.find(Table.class, "services.values");
+		Table values = Workbench.find(Table.class, "services.parameters");
 		values.setSelection(Stream.of(values.getItems()).filter(row -> row.getText(1).equals("30s")).findFirst().get());
 		Workbench.await(() -> values.setFocus() && values.isFocusControl(), "no focus");
 		FormPagesTest.press(0, SWT.F2, (char) 0);
@@ -85,18 +86,23 @@ class ResourceFormTest {
 
 	@Test
 	void constraintsFollowANewName() {
-		FormPagesTest.type(FormPagesTest.field("services.resource-id"), "live");
+		FormPagesTest.type(FormPagesTest.field("services.resource-name"), "live");
 		FormPagesTest.press(0, SWT.CR, SWT.CR);
 		becomes(TEXT.replace(" current ", " live "));
 	}
 
 	@Test
-	void aGeneratedResourceLeadsToItsService() {
-		Tree resources = Workbench.find(Tree.class, "services.resources");
-		resources.setSelection(resources.getItem(1).getItem(0));
-		resources.notifyListeners(SWT.FocusOut, null);
-		assertFalse(Workbench.find(Button.class, "services.resources.remove").isEnabled());
-		Workbench.find(Button.class, "services.resource-source").notifyListeners(SWT.Selection, null);
-		assertEquals("systemd postfix", Workbench.find(Tree.class, "services.services").getSelection()[0].getText());
+	void aServicesResourceHasOneRowAndTheSameForm() {
+		assertEquals(List.of("s", "current"), Stream.of(Clicks.item("services.outline", "Services").getItems())
+				.map(TreeItem::getText).toList());
+		Clicks.select("services.outline", "Services", "s", "systemd postfix");
+		Table values = Workbench.find(Table.class, "services.parameters");
+		Workbench.await(() -> values.isVisible() && values.getItem(0).getText(1).equals("systemd"), "another form");
+		Text filter = FormPagesTest.field("services.parameters.filter");
+		FormPagesTest.type(filter, "stop-t");
+		FormPagesTest.press(0, SWT.CR, SWT.CR);
+		Workbench.await(() -> !filter.isFocusControl(), "Enter stays in the filter");
+		enter("5min");
+		Workbench.await(() -> editor.document().get().contains("stop-timeout 5min"), editor.document()::get);
 	}
 }

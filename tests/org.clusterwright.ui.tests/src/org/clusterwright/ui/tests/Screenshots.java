@@ -98,8 +98,12 @@ class Screenshots {
 
 	@Test
 	void editor() throws Exception {
-		FormWalk.show(open(Example.NFS), "overview");
+		DesignEditor editor = open(Example.NFS);
+		FormWalk.show(editor, "overview");
 		take("desktop");
+		FormWalk.show(editor, "services").notifyListeners(SWT.KeyDown, new Event());
+		Clicks.select(Clicks.item("services.outline", "Services").getItem(0).getItem(1));
+		take("forms");
 		open(Example.TUTORIAL);
 		PlatformUI.getWorkbench().showPerspective("org.clusterwright.rcp.whatIf", Workbench.window());
 		Workbench.await(() -> Workbench.find(Tree.class, "whatIf.matrix").getItemCount() > 0, "no failures");
@@ -188,7 +192,7 @@ class Screenshots {
 	private static void move() throws Exception {
 		Clicks.run(OPERATE + "showResources");
 		Workbench.await(() -> Workbench.find(Tree.class, "resources.tree").getItemCount() > 1, "no resources");
-		Clicks.select("resources.tree", "vm1");
+		Clicks.select("resources.tree", "node1", "vm1");
 		Clicks.press("resources.move");
 		Workbench.await(() -> Workbench.look(Button.class, "action.run").filter(Button::isEnabled).isPresent(),
 				"no prediction");

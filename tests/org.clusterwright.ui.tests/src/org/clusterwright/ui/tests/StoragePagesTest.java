@@ -7,18 +7,17 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.util.List;
 import java.util.Arrays;
+import java.util.List;
 import java.util.function.BooleanSupplier;
+
 import org.clusterwright.ui.editor.DesignEditor;
 import org.eclipse.jface.fieldassist.ControlDecoration;
 import org.eclipse.swt.SWT;
 import org.eclipse.swt.graphics.Point;
 import org.eclipse.swt.widgets.Button;
 import org.eclipse.swt.widgets.Canvas;
-import org.eclipse.swt.widgets.Combo;
 import org.eclipse.swt.widgets.Control;
-import org.eclipse.swt.widgets.Display;
 import org.eclipse.swt.widgets.Event;
 import org.eclipse.swt.widgets.Listener;
 import org.eclipse.swt.widgets.Table;
@@ -26,7 +25,6 @@ import org.eclipse.swt.widgets.TableItem;
 import org.eclipse.swt.widgets.Text;
 import org.eclipse.swt.widgets.Tree;
 import org.eclipse.ui.forms.widgets.ScrolledForm;
-import org.eclipse.ui.handlers.IHandlerService;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -62,7 +60,7 @@ class StoragePagesTest {
 		assertTrue(before.contains(old), old);
 		await(() -> text(editor).equals(before.replace(old, now)), editor);
 		Workbench.settle();
-		Workbench.window().getService(IHandlerService.class).executeCommand("org.eclipse.ui.edit.undo", null);
+		Clicks.undo();
 		await(() -> text(editor).equals(before), editor);
 		Idle.awaitJobs();
 	}
@@ -74,6 +72,15 @@ class StoragePagesTest {
 			button.setSelection(!button.getSelection());
 		}
 		button.notifyListeners(SWT.Selection, new Event());
+	}
+
+	/** Adds something with the values that its dialog suggests. */
+	private static void add(String id) {
+		Idle.awaitJobs();
+		List<String> done = Clicks.dialogs(Clicks.button("OK"));
+		Clicks.press(id);
+		Workbench.await(() -> !done.isEmpty(), "nothing was asked");
+		Idle.awaitJobs();
 	}
 
 	private static void key(Control control, int code, int mask) {
@@ -102,17 +109,19 @@ class StoragePagesTest {
 	void fencingShowsWhatIsRunAndChangesTheText() throws Exception {
 		DesignEditor editor = open("fencing");
 		String before = text(editor);
+		select("fencing.outline", "Fence methods", "an-node01", "ipmi");
 		assertTrue(Workbench.until(() -> Workbench.find(Text.class, "fencing.runs").getText().startsWith("fence_ipmilan <<'END'\naction=reboot\n")));
 		String runs = Workbench.find(Text.class, "fencing.runs").getText();
 		assertTrue(runs.contains("ipaddr=an-node01.ipmi\nlogin=root\npasswd=@SECRET(ipmi)@\n"), runs);
 		String tests = Workbench.find(Text.class, "fencing.tests").getText();
 		assertTrue(tests.contains("echo c > /proc/sysrq-trigger\n"), tests);
 		assertTrue(tests.contains("fence_apc -a pdu2.alteeve.com -l apc -p \"@SECRET(pdu)@\" -n 1 -o off\n"), tests);
+		select("fencing.outline", "Fence devices", "ipmi");
 		enter("fencing.pattern", "bmc_{short}");
 		changed(editor, before, "named \"ipmi_{short}\"", "named \"bmc_{short}\"");
 		option("fencing.parameters", "login", "admin");
 		changed(editor, before, "login root", "login admin");
-		select("fencing.methods", "pdu", "pdu2");
+		select("fencing.outline", "Fence methods", "an-node01", "pdu", "pdu2");
 		assertTrue(Workbench.until(() -> Workbench.find(Text.class, "fencing.runs").getText().startsWith("fence_apc")));
 		enter("fencing.call-port", "8");
 		changed(editor, before, "method pdu { call pdu2 port 1 action", "method pdu { call pdu2 port 8 action");
@@ -122,10 +131,9 @@ class StoragePagesTest {
 	void fenceMethodsAreReorderedByKey() throws Exception {
 		DesignEditor editor = open("fencing");
 		String before = text(editor);
-		assertTrue(Workbench.until(() -> Workbench.find(Tree.class, "fencing.methods").getItemCount() == 2));
-		select("fencing.methods", "pdu");
-		assertTrue(Workbench.until(() -> Workbench.find(Button.class, "fencing.methods.up").isEnabled()));
-		key(Workbench.find(Tree.class, "fencing.methods"), SWT.ARROW_UP, SWT.ALT);
+		select("fencing.outline", "Fence methods", "an-node01", "pdu");
+		assertTrue(Workbench.until(() -> Clicks.pressable("fencing.outline.up").isPresent()));
+		key(Workbench.find(Tree.class, "fencing.outline"), SWT.ARROW_UP, SWT.ALT);
 		String ipmi = "        method ipmi { call ipmi action reboot }\n";
 		String pdu = "        method pdu { call pdu2 port 1 action reboot }\n";
 		changed(editor, before, ipmi + pdu, pdu + ipmi);
@@ -134,19 +142,12 @@ class StoragePagesTest {
 	@Test
 	void aFenceDeviceIsAddedFromTheAgentsList() throws Exception {
 		DesignEditor editor = open("fencing");
-		Display display = Display.getCurrent();
-		DialogWait.when("the list of agents", () -> Arrays.stream(display.getShells())
-				.filter(s -> s.isVisible() && s.getText().equals("Add Fence Device")).findFirst(), dialog -> {
-			Workbench.all(Text.class, dialog).get(0).setText("fence_apc_snmp");
-			Table agents = Workbench.all(Table.class, dialog).get(0);
-			Workbench.await(() -> agents.getSelectionCount() == 1
-					&& agents.getSelection()[0].getText().startsWith("fence_apc_snmp"), "the agent is not selected");
-			Idle.awaitJobs();
-			dialog.getDefaultButton().notifyListeners(SWT.Selection, new Event());
-		});
-		press("fencing.devices.add");
+		Clicks.dialogs(Clicks.type("fence_apc_snmp"), Clicks.button("OK"), Clicks.fill("values.Outlet of an-node01",
+				"5"), Clicks.button("OK"));
+		Clicks.press("fencing.outline.add-fencedevice");
+		await(() -> text(editor).contains("call pdu1 port 5"), editor);
 		await(() -> text(editor).contains("fence-device pdu1 agent fence_apc_snmp at pdu1\n"), editor);
-		assertTrue(Workbench.until(() -> Workbench.find(Text.class, "fencing.device-name").getText().equals("pdu1")));
+		assertTrue(Workbench.until(() -> Workbench.find(Text.class, "fencing.resource-name").getText().equals("pdu1")));
 	}
 
 	@Test
@@ -155,7 +156,7 @@ class StoragePagesTest {
 		String before = text(editor);
 		editor.source().selectAndReveal(before.indexOf("bond0"), 0);
 		show(editor, "storage");
-		Clicks.select("storage.disks", "sda");
+		Clicks.select("storage.outline", "Disks", "sda");
 		Clicks.dialogs(Clicks.type("vda"), Clicks.button("Rename"));
 		Clicks.run("org.clusterwright.ui.rename");
 		changed(editor, before, "sda", "vda");
@@ -164,12 +165,13 @@ class StoragePagesTest {
 	@Test
 	void aButtonThatIsHalfOutOfSightIsPressedByOneClick() throws Exception {
 		// The generated files arrive later, and move the button as they take their room.
-		Workbench.shownBeside(open("storage"));
+		DesignEditor editor = open("overview");
+		FormWalk.show(editor, "overview");
+		Workbench.shownBeside(editor);
+		String before = text(editor);
 		Idle.await();
-		Button button = Workbench.find(Button.class, "storage.disks.add");
-		Tree disks = Workbench.find(Tree.class, "storage.disks");
-		assertTrue(Workbench.until(() -> disks.getItemCount() == 1));
-		ScrolledForm form = Workbench.find(ScrolledForm.class, "storage.form");
+		Button button = Workbench.find(Button.class, "overview.raise");
+		ScrolledForm form = Workbench.find(ScrolledForm.class, "overview.form");
 		int y = button.getDisplay().map(button, form.getContent(), 0, 0).y;
 		form.setOrigin(0, y + button.getSize().y / 2);
 		Idle.await();
@@ -194,7 +196,7 @@ class StoragePagesTest {
 			// Whatever would scroll the button away from under the pointer has its turn.
 			Idle.await();
 		}
-		assertTrue(Workbench.until(() -> disks.getItemCount() == 2), "the click was lost");
+		assertTrue(Workbench.until(() -> !text(editor).equals(before)), "the click was lost");
 	}
 
 	@Test
@@ -224,7 +226,7 @@ class StoragePagesTest {
 		await(() -> text(editor).contains("partition 2 primary 900GiB"), editor);
 		ControlDecoration decoration = (ControlDecoration) Workbench.find(Text.class, "storage.amount").getData("org.clusterwright.decoration");
 		assertTrue(Workbench.until(() -> decoration.getDescriptionText() != null), "no finding at the amount");
-		Workbench.window().getService(IHandlerService.class).executeCommand("org.eclipse.ui.edit.undo", null);
+		Clicks.undo();
 		await(() -> text(editor).equals(before), editor);
 		Idle.awaitJobs();
 		key(bar, SWT.HOME, SWT.NONE);
@@ -233,7 +235,7 @@ class StoragePagesTest {
 		changed(editor, before, "256MiB at 2048 boot", "256MiB boot");
 		String room = before.replace("partition 7 logical rest", "partition 7 logical 100GiB");
 		editor.source().document().set(room);
-		press("storage.partitions.add");
+		add("storage.outline.add-partition");
 		changed(editor, room, "partition 7 logical 100GiB align 64KiB\n", "partition 7 logical 100GiB align 64KiB\n        partition 8 logical rest\n");
 	}
 
@@ -250,8 +252,10 @@ class StoragePagesTest {
 		changed(editor, before, "GFS2 partition.\" on sda5\n", "GFS2 partition.\" on sda5 {\n            rate 30MiB/s\n        }\n");
 		option("drbd.options", "startup  wfc-timeout", "60s");
 		changed(editor, before, "GFS2 partition.\" on sda5\n", "GFS2 partition.\" on sda5 {\n            startup {\n                wfc-timeout 60s\n            }\n        }\n");
+		select("drbd.outline", "Common settings");
 		press("drbd.dual-primary");
 		changed(editor, before, "        dual-primary\n", "");
+		select("drbd.outline", "Resources", "r0");
 		enter("drbd.resource-name", "shared");
 		await(() -> text(editor).contains("resource shared \"") && text(editor).contains("volume-group shared-vg0 on shared {"), editor);
 	}
@@ -260,8 +264,8 @@ class StoragePagesTest {
 	void volumesAreATree() throws Exception {
 		DesignEditor editor = open("volumes");
 		String before = text(editor);
-		assertTrue(Workbench.until(() -> Workbench.find(Tree.class, "volumes.tree").getItemCount() == 3));
-		select("volumes.tree", "shared-vg0", "lv_shared");
+		assertTrue(Workbench.until(() -> Workbench.find(Tree.class, "volumes.groups").getItemCount() == 3));
+		select("volumes.outline", "Volume groups", "shared-vg0", "lv_shared");
 		assertTrue(Workbench.until(() -> Workbench.find(Text.class, "volumes.volume-name").getText().equals("lv_shared")));
 		assertEquals("an-clusterA:shared", Workbench.find(Text.class, "volumes.lock-table").getMessage());
 		assertEquals("/dev/shared-vg0/lv_shared", Workbench.find(Text.class, "volumes.device").getText());
@@ -269,8 +273,9 @@ class StoragePagesTest {
 		changed(editor, before, "lv_shared 10GiB", "lv_shared 50% of group");
 		enter("volumes.gfs2", "files");
 		await(() -> text(editor).equals(before.replace("gfs2 shared", "gfs2 files").replace("clusterfs shared", "clusterfs files")), editor);
-		press("volumes.tree.add-volume");
+		add("volumes.outline.add-logicalvolume");
 		await(() -> text(editor).contains("mount /shared\n        volume lv_shared2 rest\n"), editor);
+		select("volumes.outline", "lvm.conf");
 		option("volumes.lvm", "locking-type", "2");
 		await(() -> text(editor).contains("lvm {\n        locking-type 2\n    }"), editor);
 		assertTrue(Workbench.until(() -> Arrays.stream(Workbench.find(Table.class, "volumes.lvm").getItems()).anyMatch(i -> i.getText(2).equals("set here"))));
@@ -280,8 +285,8 @@ class StoragePagesTest {
 	void aVolumeShrinksAnotherOnlyWhenThatIsMeant() throws Exception {
 		DesignEditor editor = open("volumes");
 		String before = text(editor);
-		assertTrue(Workbench.until(() -> Workbench.find(Tree.class, "volumes.tree").getItemCount() == 3));
-		select("volumes.tree", "an1-vg0", "vm0001_1");
+		assertTrue(Workbench.until(() -> Workbench.find(Tree.class, "volumes.groups").getItemCount() == 3));
+		select("volumes.outline", "Volume groups", "an1-vg0", "vm0001_1");
 		assertTrue(Workbench.until(() -> Workbench.find(Text.class, "volumes.volume-name").getText().equals("vm0001_1")));
 		List<String> asked = Clicks.dialogs(Clicks.button("Cancel"));
 		enter("volumes.amount", "180GiB");
@@ -303,13 +308,14 @@ class StoragePagesTest {
 			Workbench.settle();
 		}
 		editor.source().document().replace(0, 0, "{");
-		assertTrue(Workbench.until(() -> !Workbench.find(Button.class, "volumes.tree.add-group").isEnabled()));
+		assertTrue(Workbench.until(() -> !Workbench.find(Button.class, "volumes.outline.add-menu").isEnabled()));
 		assertFalse(Workbench.find(Text.class, "volumes.group-name").isEnabled());
 		assertEquals("shared-vg0", Workbench.find(Text.class, "volumes.group-name").getText());
 		show(editor, "fencing");
-		assertTrue(Workbench.until(() -> !Workbench.find(Combo.class, "fencing.agent").isEnabled() && !Workbench.find(Button.class, "fencing.methods.add-method").isEnabled()));
+		assertTrue(Workbench.until(() -> !Workbench.find(Text.class, "fencing.resource-name").isEnabled()
+				&& !Workbench.find(Button.class, "fencing.outline.add-menu").isEnabled()));
 		show(editor, "storage");
-		assertTrue(Workbench.until(() -> !Workbench.find(Text.class, "storage.amount").isEnabled()));
+		assertTrue(Workbench.until(() -> !Workbench.find(Text.class, "storage.size").isEnabled()));
 		show(editor, "drbd");
 		assertTrue(Workbench.until(() -> !Workbench.find(Text.class, "drbd.rate").isEnabled()));
 	}
@@ -318,17 +324,17 @@ class StoragePagesTest {
 	void aDesignWithoutAnythingOffersToAddTheFirst() throws Exception {
 		DesignEditor editor = Workbench.open(Workbench.design("empty-pages", "cluster c version 1 {\n    node a id 1\n    node b id 2\n}\n"));
 		show(editor, "storage");
-		press("storage.disks.add");
+		add("storage.outline.add-disk");
 		await(() -> text(editor).contains("    disk sda size 500GB label gpt\n"), editor);
-		press("storage.partitions.add");
+		add("storage.outline.add-partition");
 		await(() -> text(editor).contains("partition 1 rest"), editor);
 		show(editor, "drbd");
-		press("drbd.resources.add");
+		add("drbd.outline.add-drbdresource");
 		await(() -> text(editor).contains("resource r0 on sda1"), editor);
 		show(editor, "volumes");
-		press("volumes.tree.add-group");
+		Clicks.press("volumes.outline.add-volumegroup");
 		await(() -> text(editor).contains("volume-group vg0 on r0"), editor);
-		press("volumes.tree.add-volume");
+		add("volumes.outline.add-logicalvolume");
 		await(() -> text(editor).contains("volume lv1 rest"), editor);
 	}
 }

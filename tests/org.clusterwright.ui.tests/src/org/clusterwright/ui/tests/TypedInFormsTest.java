@@ -7,7 +7,6 @@ import static org.clusterwright.ui.tests.FormPagesTest.decoration;
 import static org.clusterwright.ui.tests.FormPagesTest.field;
 import static org.clusterwright.ui.tests.FormPagesTest.openCell;
 import static org.clusterwright.ui.tests.FormPagesTest.press;
-import static org.clusterwright.ui.tests.FormPagesTest.select;
 import static org.clusterwright.ui.tests.FormPagesTest.type;
 import static org.clusterwright.ui.tests.NativeEditingTest.whenShown;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -17,10 +16,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.Optional;
 import java.util.function.Supplier;
+
 import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.findings.Finding;
-import org.clusterwright.ui.editor.DesignEditor;
 import org.clusterwright.ui.design.DesignHistory;
+import org.clusterwright.ui.editor.DesignEditor;
 import org.clusterwright.ui.generate.ReadyDesign;
 import org.eclipse.core.resources.IFile;
 import org.eclipse.core.runtime.NullProgressMonitor;
@@ -69,8 +69,7 @@ class TypedInFormsTest {
 		Workbench.await(() -> missing.get().isPresent(), "the MAC address is not reported as missing");
 		editor.showProblem(missing.get().orElseThrow());
 		Tree nics = Workbench.find(Tree.class, "network.macs");
-		Workbench.all(Text.class, nics).stream().filter(Text::getVisible).findFirst().orElseThrow()
-				.setText("00:00:5E:00:53:11");
+		FormPagesTest.openedCell(nics).setText("00:00:5E:00:53:11");
 		editor.commitTyping();
 		assertTrue(document().get().contains("nic eth1 mac 00:00:5E:00:53:11"), document().get());
 	}
@@ -91,7 +90,7 @@ class TypedInFormsTest {
 	void whatIsRefusedStaysWithItsElementAndIsNotLostBySavingOrClosing() throws Exception {
 		editor = FormPagesTest.opened(NETWORK);
 		type(field("network.id"), "1x");
-		select(Workbench.find(Tree.class, "network.nodes"), 1);
+		Clicks.select("network.outline", "Nodes", "b");
 		assertTrue(Workbench.until(() -> field("network.id").getText().equals("2")), () -> field("network.id").getText());
 		assertNull(decoration(field("network.id")).getDescriptionText());
 		String[] said = new String[1];
@@ -115,6 +114,7 @@ class TypedInFormsTest {
 	@Test
 	void whatIsTypedIntoACellCountsFromTheFirstKey() throws Exception {
 		editor = FormPagesTest.opened(NETWORK);
+		Clicks.select("network.outline", "Nodes");
 		Tree matrix = Workbench.find(Tree.class, "network.addresses");
 		openCell(matrix, 0).setText("10.20.0.77");
 		assertTrue(editor.isDirty(), "closing would lose it unasked");
@@ -132,8 +132,8 @@ class TypedInFormsTest {
 	@Test
 	void whatIsTypedAfterAddIsTheName() throws Exception {
 		editor = FormPagesTest.opened(NETWORK);
-		Tree nics = Workbench.find(Tree.class, "network.nics");
-		select(nics, 1);
+		Tree nics = Workbench.find(Tree.class, "network.outline");
+		Clicks.select("network.outline", "Nodes", "a", "eth1");
 		press(0, SWT.INSERT, (char) 0);
 		assertTrue(Workbench.until(() -> Workbench.all(Text.class, nics).stream().anyMatch(Text::isFocusControl)), "the name cannot be typed");
 		Keys.type("p1p1");

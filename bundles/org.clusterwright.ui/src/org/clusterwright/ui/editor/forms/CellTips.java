@@ -12,11 +12,23 @@ import org.eclipse.swt.widgets.Event;
 final class CellTips extends ColumnViewerToolTipSupport {
 	private static final int BELOW_POINTER = 18;
 
+	private final ColumnViewer viewer;
 	private final Control table;
+	private boolean isHushed;
 
 	private CellTips(ColumnViewer viewer) {
 		super(viewer, ToolTip.NO_RECREATE, false);
+		this.viewer = viewer;
 		table = viewer.getControl();
+		// The pointer rests on the row that was clicked, and its tooltip would cover those that come next.
+		table.addListener(SWT.MouseDown, e -> isHushed = true);
+		table.addListener(SWT.MouseMove, e -> isHushed = false);
+		table.addListener(SWT.KeyDown, e -> hide());
+	}
+
+	@Override
+	protected boolean shouldCreateToolTip(Event event) {
+		return !isHushed && !viewer.isCellEditorActive() && super.shouldCreateToolTip(event);
 	}
 
 	static void on(ColumnViewer viewer) {

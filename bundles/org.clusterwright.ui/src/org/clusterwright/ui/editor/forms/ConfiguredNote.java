@@ -24,7 +24,7 @@ public final class ConfiguredNote {
 		this.tree = tree;
 		this.kind = kind;
 		link = new Link(tree.area(), SWT.WRAP);
-		tree.section().toolkit().adapt(link, true, true);
+		tree.page().toolkit().adapt(link, true, true);
 		link.setData("org.clusterwright.id", tree.id() + ".configured");
 		link.setVisible(false);
 		GridDataFactory.fillDefaults().grab(true, false).hint(1, SWT.DEFAULT).exclude(true).applyTo(link);

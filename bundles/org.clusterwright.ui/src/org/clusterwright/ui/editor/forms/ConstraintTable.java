@@ -35,7 +35,7 @@ import org.eclipse.swt.widgets.TableColumn;
 import org.eclipse.swt.widgets.TableItem;
 import org.eclipse.swt.widgets.Text;
 
-/** All constraints of the CIB, one line each. Its section is hidden on a stack without constraints. */
+/** All constraints of the CIB, one line each. */
 public final class ConstraintTable implements Field {
 	private static final String ID = "org.clusterwright.id";
 	private static final int LINES = 10;
@@ -56,9 +56,8 @@ public final class ConstraintTable implements Field {
 		this.resource = resource;
 		page = section.page();
 		Composite bar = section.toolkit().createComposite(section.grid());
-		FormSection.wide(bar);
-		GridLayoutFactory.fillDefaults().numColumns(4).applyTo(bar);
-		page.onlyWritable(button(bar, "add", ConstraintMessages.add, SWT.INSERT));
+		GridDataFactory.fillDefaults().span(FormSection.COLUMNS, 1).applyTo(bar);
+		GridLayoutFactory.fillDefaults().numColumns(3).applyTo(bar);
 		edit = button(bar, "edit", ConstraintMessages.edit, SWT.F2);
 		remove = button(bar, "remove", ConstraintMessages.remove, SWT.DEL);
 		filter = section.toolkit().createText(bar, "", SWT.SEARCH | SWT.ICON_CANCEL);
@@ -104,12 +103,23 @@ public final class ConstraintTable implements Field {
 				new ColumnWeightData(weight, FormSection.characters(table, 15)));
 	}
 
+	/** Turns the page to this table, and asks for a new constraint on the resource that was selected. */
+	public void add() {
+		String selected = resource.get();
+		page.outline().ifPresent(outline -> outline.turnTo(table));
+		table.setFocus();
+		commands().add(selected);
+	}
+
+	private ConstraintCommands commands() {
+		return new ConstraintCommands(table.getShell(), page.editor(), shown.snapshot(), this::showSource);
+	}
+
 	private void run(int key) {
 		if (page.isWritable()) {
-			ConstraintCommands commands = new ConstraintCommands(table.getShell(), page.editor(), shown.snapshot(),
-					this::showSource);
+			ConstraintCommands commands = commands();
 			if (key == SWT.INSERT) {
-				commands.add(resource.get());
+				add();
 			} else if (key == SWT.F2 || key == SWT.DEL) {
 				selected().ifPresent(key == SWT.F2 ? commands::edit : commands::remove);
 			}
@@ -143,9 +153,6 @@ public final class ConstraintTable implements Field {
 			return;
 		}
 		shown = state;
-		if (section.setShown(ConstraintRow.areOffered(state.effective()))) {
-			page.rowsChanged();
-		}
 		Set<String> before = rows.stream().map(ConstraintRow::id).collect(Collectors.toSet());
 		rows = ConstraintRow.all(state.effective());
 		fill(rows.stream().map(ConstraintRow::id).filter(id -> !before.contains(id)).findFirst()

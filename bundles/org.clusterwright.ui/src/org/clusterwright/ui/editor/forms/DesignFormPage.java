@@ -35,10 +35,9 @@ import org.eclipse.jface.resource.JFaceResources;
 import org.eclipse.jface.resource.LocalResourceManager;
 import org.eclipse.jface.text.Region;
 import org.eclipse.swt.SWT;
-import org.eclipse.swt.graphics.Point;
+import org.eclipse.swt.custom.SashForm;
 import org.eclipse.swt.widgets.Composite;
 import org.eclipse.swt.widgets.Control;
-import org.eclipse.swt.widgets.Event;
 import org.eclipse.swt.widgets.ScrollBar;
 import org.eclipse.swt.widgets.Scrollable;
 import org.eclipse.ui.forms.IManagedForm;
@@ -62,7 +61,7 @@ public abstract class DesignFormPage extends FormPage {
 	private NoticeBar notices;
 	private LocalResourceManager images;
 	private ProblemBar problem;
-	private SectionLinks links;
+	private Optional<Outline> outline = Optional.empty();
 	private FormState shown;
 	private Field focused;
 	private ElementTree lastTree;
@@ -100,9 +99,10 @@ public abstract class DesignFormPage extends FormPage {
 	public void createPartControl(Composite parent) {
 		whole = new Composite(parent, SWT.NONE);
 		GridLayoutFactory.fillDefaults().spacing(0, 0).applyTo(whole);
-		super.createPartControl(whole);
+		SashForm split = new SashForm(whole, SWT.HORIZONTAL);
+		super.createPartControl(split);
 		// With a hint, the layout does not measure the whole form.
-		GridDataFactory.fillDefaults().grab(true, true).hint(1, 1).applyTo(getManagedForm().getForm());
+		GridDataFactory.fillDefaults().grab(true, true).hint(1, 1).applyTo(split);
 		new RefusalBar(whole, editor);
 		notices = new NoticeBar(whole, editor);
 	}
@@ -120,7 +120,6 @@ public abstract class DesignFormPage extends FormPage {
 		form.setData("org.clusterwright.id", key() + ".form");
 		images = new LocalResourceManager(JFaceResources.getResources(), form);
 		problem = new ProblemBar(form.getForm().getHead(), key());
-		links = new SectionLinks(form, key());
 		form.getBody().setLayout(new Columns());
 		problem.control().setVisible(false);
 		shown = editor.forms().state().orElse(null);
@@ -147,15 +146,25 @@ public abstract class DesignFormPage extends FormPage {
 		return column;
 	}
 
-	/** A section on the cluster itself; the page's heading links to it. */
+	/** A section on the cluster itself. */
 	public final FormSection section(Composite column, String title) {
-		return linked(section(column, title, () -> Optional.of(ElementPath.ROOT)));
+		return section(column, title, () -> Optional.of(ElementPath.ROOT));
 	}
 
-	/** Has the page's heading link to a section. */
+	/** @deprecated A page's {@link Outline} leads to its sections. */
+	@Deprecated
 	protected final FormSection linked(FormSection section) {
-		links.add(section);
 		return section;
+	}
+
+	/** Gives the page its tree; {@code children} are the rows below an element. */
+	protected final Outline outline(Composite body, Function<EObject, List<? extends EObject>> children) {
+		outline = Optional.of(new Outline(this, column(body, 1), children));
+		return outline.get();
+	}
+
+	final Optional<Outline> outline() {
+		return outline;
 	}
 
 	/** A section on the element that {@code target} names at each refresh. */
@@ -227,10 +236,7 @@ public abstract class DesignFormPage extends FormPage {
 
 	/** Shows the present state again, after a selection changed. */
 	public final void rebind() {
-		if (filled && shown != null) {
-			List.copyOf(fields).forEach(f -> f.refresh(shown));
-			finishRefresh();
-		}
+		rebindOthers(null);
 	}
 
 	/** As {@link #rebind()}, for a field whose selection changed while it was refreshed itself. */
@@ -248,9 +254,7 @@ public abstract class DesignFormPage extends FormPage {
 
 	private void finishRefresh() {
 		refreshed(shown);
-		if (shown.isWritable()) {
-			showBelowTitle(links.update() ? links.control() : null);
-		}
+		outline.ifPresent(Outline::refresh);
 		if (rowsChanged) {
 			rowsChanged = false;
 			getManagedForm().getForm().getBody().layout(true, true);
@@ -267,19 +271,13 @@ public abstract class DesignFormPage extends FormPage {
 		}
 		ScrolledForm form = getManagedForm().getForm();
 		form.getBody().setVisible(shown != null);
-		if (trouble) {
-			showBelowTitle(problem.control());
-			problem.control().requestLayout();
-		}
-	}
-
-	/** Null shows nothing. */
-	private void showBelowTitle(Control control) {
-		ScrolledForm form = getManagedForm().getForm();
-		Stream.of(problem.control(), links.control()).forEach(c -> c.setVisible(c == control));
-		if (form.getForm().getHeadClient() != control) {
-			form.getForm().setHeadClient(control);
+		problem.control().setVisible(trouble);
+		if (trouble == (form.getForm().getHeadClient() == null)) {
+			form.getForm().setHeadClient(trouble ? problem.control() : null);
 			form.reflow(true);
+		}
+		if (trouble) {
+			problem.control().requestLayout();
 		}
 	}
 
@@ -319,7 +317,9 @@ public abstract class DesignFormPage extends FormPage {
 		}, result -> {
 			if (result instanceof EditResult.Edited edited && !edited.replacements().isEmpty()) {
 				DesignHistory.name(editor.document(), step);
-				tellResizing(before.get());
+				if (edited.affected().isEmpty()) {
+					tellResizing(before.get());
+				}
 			}
 			done.accept(result);
 		}));
@@ -350,7 +350,7 @@ public abstract class DesignFormPage extends FormPage {
 	}
 
 	/** Works something out about the text, in the background. */
-	final <T> void ask(Function<String, T> question, Consumer<T> done) {
+	public final <T> void ask(Function<String, T> question, Consumer<T> done) {
 		editor.session().ifPresent(s -> s.ask(question, done));
 	}
 
@@ -373,27 +373,31 @@ public abstract class DesignFormPage extends FormPage {
 	/** Lets those who show what the design makes follow the field and the row that the user is at. */
 	final void tellPlace() {
 		if (shown != null) {
-			focusedField().flatMap(Field::place).ifPresent(p -> editor.selectedRegion().ifPresent(r -> r.set(new Region(p.offset(), p.length()))));
+			Optional.ofNullable(focused).filter(field -> FormWidgets.hasFocusWithin(field.control()))
+					.flatMap(Field::place).ifPresent(p -> editor.selectedRegion()
+					.ifPresent(r -> r.set(new Region(p.offset(), p.length()))));
 		}
 	}
 
 	/** Selects an element in all lists that have it, or what it is in. */
 	public final void select(ElementPath path) {
-		// Details of what is selected first come after it.
-		List.copyOf(fields).stream().filter(ElementTree.class::isInstance).forEach(f -> ((ElementTree) f).selectAround(path));
+		outline.ifPresent(tree -> state().flatMap(s -> s.find(path)).ifPresent(tree::select));
+		List.copyOf(fields).stream().filter(f -> f instanceof ElementTree && outline.map(Outline::tree)
+				.orElse(null) != f).forEach(f -> ((ElementTree) f).selectAround(path));
 	}
 
 	/** Scrolls to the table in which an element is selected, without taking the focus. */
 	public final void scrollTo(ElementPath path) {
 		fields.stream().filter(f -> f instanceof ElementTree tree && tree.selected().equals(Optional.of(path))
 				|| f instanceof ConstraintTable table && state().flatMap(s -> s.find(path)).filter(table::select).isPresent()).findFirst()
-				.ifPresent(f -> getManagedForm().getForm().showControl(f.control()));
+				.ifPresent(f -> FormWidgets.reveal(f.control()));
 	}
 
 	/** Shows the field or table where something was typed, with its element. */
 	public void showField(TypedValues.Spot spot) {
 		select(spot.element());
 		fields.stream().filter(f -> spot.field().equals(f.id()) || spot.field().startsWith(f.id() + "/")).findFirst().ifPresent(f -> {
+			outline.ifPresent(tree -> tree.turnTo(f.control()));
 			f.control().setFocus();
 			FormWidgets.reveal(f.control());
 		});
@@ -405,7 +409,9 @@ public abstract class DesignFormPage extends FormPage {
 
 	/** The element that is selected in the table that was used last. */
 	final Optional<EObject> lastSelected() {
-		return Optional.ofNullable(lastTree).filter(t -> !t.control().isDisposed()).flatMap(ElementTree::selectedElement);
+		return Optional.ofNullable(lastTree).filter(t -> !t.control().isDisposed() && t.control().isVisible())
+				.or(() -> outline.map(Outline::tree)).flatMap(ElementTree::selectedElement)
+				.filter(row -> !ElementColumn.isStandIn(row));
 	}
 
 	/** The same in a later state of the text. */
@@ -464,7 +470,7 @@ public abstract class DesignFormPage extends FormPage {
 
 	/** Lets the mouse wheel scroll the page rather than change the value under the pointer. */
 	final void passWheel(Control control) {
-		control.addListener(SWT.MouseVerticalWheel, this::scroll);
+		control.addListener(SWT.MouseVerticalWheel, e -> FormWidgets.scroll(getManagedForm().getForm(), e));
 	}
 
 	/** A table keeps the wheel only while it has more rows in that direction. */
@@ -472,16 +478,9 @@ public abstract class DesignFormPage extends FormPage {
 		table.addListener(SWT.MouseVerticalWheel, e -> {
 			ScrollBar bar = table.getVerticalBar();
 			if (e.count > 0 ? bar.getSelection() <= bar.getMinimum() : bar.getSelection() + bar.getThumb() >= bar.getMaximum()) {
-				scroll(e);
+				FormWidgets.scroll(getManagedForm().getForm(), e);
 			}
 		});
-	}
-
-	private void scroll(Event wheel) {
-		wheel.doit = false;
-		ScrolledForm form = getManagedForm().getForm();
-		Point origin = form.getOrigin();
-		form.setOrigin(origin.x, origin.y - wheel.count * form.getVerticalBar().getIncrement());
 	}
 
 	/** A composite over the whole width of a column, for tables beside buttons. */

@@ -1,7 +1,6 @@
 package org.clusterwright.ui.editor.forms;
 
-import java.util.ArrayList;
-import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
@@ -9,20 +8,26 @@ import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+
 import org.clusterwright.core.edits.Decisions;
 import org.clusterwright.core.edits.ElementNames;
 import org.clusterwright.core.edits.Removal;
 import org.clusterwright.core.edits.Reordering;
+import org.clusterwright.core.edits.ServiceList;
 import org.clusterwright.dsl.ide.EditResult;
 import org.clusterwright.dsl.ide.ElementPath;
 import org.clusterwright.dsl.ide.RefusedEdit;
 import org.clusterwright.model.design.Block;
 import org.clusterwright.model.design.Cluster;
+import org.clusterwright.model.design.Guest;
+import org.clusterwright.model.design.Named;
+import org.clusterwright.model.design.Node;
+import org.clusterwright.model.design.Partition;
+import org.clusterwright.model.design.ServiceResource;
 import org.clusterwright.model.design.Statement;
 import org.clusterwright.ui.Messages;
+import org.eclipse.emf.ecore.EClass;
 import org.eclipse.emf.ecore.EObject;
-import org.eclipse.jface.layout.GridDataFactory;
-import org.eclipse.jface.layout.RowLayoutFactory;
 import org.eclipse.jface.util.LocalSelectionTransfer;
 import org.eclipse.jface.viewers.StructuredSelection;
 import org.eclipse.jface.viewers.ViewerDropAdapter;
@@ -33,16 +38,13 @@ import org.eclipse.swt.dnd.DragSourceAdapter;
 import org.eclipse.swt.dnd.DragSourceEvent;
 import org.eclipse.swt.dnd.Transfer;
 import org.eclipse.swt.dnd.TransferData;
-import org.eclipse.swt.widgets.Button;
-import org.eclipse.swt.widgets.Composite;
 import org.eclipse.swt.widgets.Control;
 
-/** The buttons above an {@link ElementTree} with their keys: add (Insert), remove (Delete), up and down (Alt with the arrows, or by dragging). */
+/**
+ * The menus of an {@link ElementTree} with their keys: add (Insert), remove (Delete), up and down (Alt with the arrows,
+ * or by dragging).
+ */
 public final class ElementActions {
-	/** A button, and when it can be pressed. */
-	private record Action(Button button, Predicate<Optional<EObject>> enabled) {
-	}
-
 	/** Adds an element beside or in the selected one, and returns it. */
 	public interface Addition {
 		EObject to(Cluster cluster, Optional<EObject> selected, Decisions decisions);
@@ -55,31 +57,25 @@ public final class ElementActions {
 	}
 
 	private final ElementTree tree;
-	private final Composite buttons;
-	private final List<Action> actions = new ArrayList<>();
-	private final List<Runnable> onInsert = new ArrayList<>();
-	private Button editRows;
+	private final ActionMenus menus;
+	private Runnable onInsert;
+	private Predicate<EObject> own = element -> true;
 	private boolean removable;
 	private boolean movable;
 
 	public ElementActions(ElementTree tree) {
 		this.tree = tree;
-		buttons = tree.section().toolkit().createComposite(tree.area());
-		// Above the tree they leave it the whole width, and stay under the pointer when it grows.
-		buttons.moveAbove(null);
-		GridDataFactory.fillDefaults().grab(true, false).hint(1, SWT.DEFAULT).applyTo(buttons);
-		RowLayoutFactory.fillDefaults().spacing(4).applyTo(buttons);
-		tree.addRefreshListener(this::update);
-		tree.viewer().addPostSelectionChangedListener(e -> update());
+		menus = new ActionMenus(tree);
+		onInsert = () -> menus.add(changeable().map(element -> additionOf(element.eClass())).orElse(""));
 		tree.control().addListener(SWT.KeyDown, e -> {
 			boolean alt = (e.stateMask & SWT.MODIFIER_MASK) == SWT.ALT;
 			if (tree.hasSeveralSelected()) {
 				if (e.keyCode == SWT.F2 || e.keyCode == SWT.CR) {
 					tree.control().getDisplay().asyncExec(this::editRows);
 				}
-			} else if (e.keyCode == SWT.INSERT && !onInsert.isEmpty() && isWritable()) {
+			} else if (e.keyCode == SWT.INSERT && isWritable()) {
 				// A dialog that is opened while a key is being handled gets no keys.
-				tree.control().getDisplay().asyncExec(onInsert.get(0));
+				tree.control().getDisplay().asyncExec(onInsert);
 			} else if (e.keyCode == SWT.DEL && removable && (e.stateMask & SWT.MODIFIER_MASK) == 0) {
 				remove();
 			} else if (movable && alt && (e.keyCode == SWT.ARROW_UP || e.keyCode == SWT.ARROW_DOWN)) {
@@ -90,14 +86,36 @@ public final class ElementActions {
 	}
 
 	private Optional<EObject> changeable() {
-		return tree.selectedElement().filter(element -> !ElementColumn.isStandIn(element));
+		return tree.selectedElement().filter(element -> !ElementColumn.isStandIn(element)).filter(own);
+	}
+
+	/** Other rows only hold what this page is about, and are neither removed nor moved here. */
+	public ElementActions only(Predicate<EObject> changeable) {
+		own = changeable;
+		return this;
+	}
+
+	/** The ID of the addition that Insert runs on a row of this kind. */
+	public static String additionOf(EClass kind) {
+		return "add-" + kind.getName().toLowerCase(Locale.ROOT);
+	}
+
+	/** An item of the Add menu. */
+	public ElementActions addition(String id, String title, Predicate<Optional<EObject>> enabled, Runnable run) {
+		menus.addition(new ActionMenus.Action(id, title, () -> enabled.test(tree.selectedElement()), run));
+		return this;
+	}
+
+	/** Does what the Add menu's item for a kind does. */
+	public void insert(EClass kind) {
+		menus.add(additionOf(kind));
 	}
 
 	private boolean isWritable() {
 		return tree.page().isWritable();
 	}
 
-	/** Adds an element beside or in the selected one; {@code add} returns it, and it is selected. The first of several is also the Insert key's. */
+	/** Adds an element beside or in the selected one; {@code add} returns it, and it is selected. */
 	public ElementActions add(String id, String title, BiFunction<Cluster, Optional<EObject>, EObject> add) {
 		return add(id, title, e -> true, add);
 	}
@@ -106,65 +124,57 @@ public final class ElementActions {
 	public ElementActions addIn(String id, String title, Supplier<Optional<ElementPath>> owner, BiFunction<EObject, Optional<EObject>, EObject> add) {
 		Runnable run = () -> owner.get()
 				.ifPresent(path -> insert(title, (cluster, beside) -> add.apply(path.find(cluster).orElseThrow(() -> new RefusedEdit(FormMessages.forms_gone)), beside)));
-		onInsert.add(run);
-		return button(id, title, e -> owner.get().isPresent(), run);
+		return addition(id, title, e -> owner.get().isPresent(), run);
 	}
 
 	/** As {@link #add(String, String, BiFunction)}, where the selected element allows it. */
 	public ElementActions add(String id, String title, Predicate<Optional<EObject>> enabled, BiFunction<Cluster, Optional<EObject>, EObject> add) {
-		Runnable run = () -> insert(title, add);
-		onInsert.add(run);
-		button(id, title, enabled, run);
-		return this;
+		return addition(id, title, enabled, () -> insert(NLS.bind(OutlineMessages.addTitle, title), add));
 	}
 
 	/** Adds an element after a question; {@code ask} returns how to add it, or nothing if the user cancels. */
 	public ElementActions addAsking(String id, String title, Predicate<Optional<EObject>> enabled, Supplier<Optional<BiFunction<Cluster, Optional<EObject>, EObject>>> ask) {
-		return button(id, title, enabled, () -> ask.get().ifPresent(add -> insert(title.replace("\u2026", ""), add)));
+		return addition(id, title, enabled, () -> ask.get().ifPresent(add -> insert(title.replace("\u2026", ""), add)));
 	}
 
-	/** A button of the page's own. */
+	/** An item of the Edit menu, for a single row. */
 	public ElementActions button(String id, String title, Predicate<Optional<EObject>> enabled, Runnable run) {
-		Button button = tree.section().toolkit().createButton(buttons, title, SWT.PUSH);
-		button.setData("org.clusterwright.id", tree.id() + "." + id);
-		button.addListener(SWT.Selection, e -> {
-			tree.selectionChanged();
-			if (button.getEnabled()) {
-				run.run();
-			}
-		});
-		actions.add(new Action(button, enabled));
+		menus.edit(new ActionMenus.Action(id, title, () -> !tree.hasSeveralSelected() && enabled.test(changeable()),
+				run));
 		return this;
 	}
 
-	/** A button that removes the selected element, after asking where others refer to it. */
+	/** Removes the selected element, after asking where others refer to it. */
 	public ElementActions removable() {
 		removable = true;
-		if (!RowsDialog.sharedColumns(tree).isEmpty()) {
-			button("edit-rows", Messages.rows_button, e -> e.isPresent() && !RowsDialog.sharedColumns(tree).isEmpty(), this::editRows);
-			editRows = actions.getLast().button();
+		if (tree.columns().size() > 1) {
+			menus.edit(new ActionMenus.Action("edit-rows", Messages.rows_button, () -> changeable().isPresent()
+					&& !RowsDialog.sharedColumns(tree).isEmpty(), this::editRows));
+		} else {
+			button("rename", OutlineMessages.rename, e -> e.filter(Named.class::isInstance).isPresent(),
+					tree::editFirst);
 		}
-		return button("remove", FormMessages.forms_remove, Optional::isPresent, this::remove);
+		return button("remove", OutlineMessages.remove, Optional::isPresent, this::remove);
 	}
 
-	/** Buttons and dragging that change the author's order. */
+	/** Menu items, keys and dragging that change the author's order. */
 	public ElementActions movable() {
 		movable = true;
-		button("up", FormMessages.forms_up, e -> e.flatMap(o -> Reordering.neighbour(o, -1)).isPresent(), () -> step(-1));
-		button("down", FormMessages.forms_down, e -> e.flatMap(o -> Reordering.neighbour(o, 1)).isPresent(), () -> step(1));
+		button("up", OutlineMessages.up, e -> e.filter(o -> canStep(o, -1)).isPresent(), () -> step(-1));
+		button("down", OutlineMessages.down, e -> e.filter(o -> canStep(o, 1)).isPresent(), () -> step(1));
 		Transfer[] transfers = { LocalSelectionTransfer.getTransfer() };
 		tree.viewer().addDragSupport(DND.DROP_MOVE, transfers, new Drag());
 		tree.viewer().addDropSupport(DND.DROP_MOVE, transfers, new Drop());
 		return this;
 	}
 
-	/** What the Insert key does, where a button asks before it adds. */
+	/** What the Insert key does instead of adding another of the selected kind. */
 	public ElementActions onInsert(Runnable run) {
-		onInsert.add(run);
+		onInsert = run;
 		return this;
 	}
 
-	/** A button that puts the selected element elsewhere; it stays selected. */
+	/** Puts the selected element elsewhere; it stays selected. */
 	public ElementActions move(String id, String title, Predicate<Optional<EObject>> enabled, Consumer<EObject> move) {
 		return button(id, title, enabled, () -> tree.selected().ifPresent(path -> {
 			AtomicReference<ElementPath> moved = new AtomicReference<>();
@@ -191,7 +201,7 @@ public final class ElementActions {
 	/** Does what the Insert key does. */
 	public void insert() {
 		if (isWritable()) {
-			onInsert.getFirst().run();
+			onInsert.run();
 		}
 	}
 
@@ -201,11 +211,9 @@ public final class ElementActions {
 		}
 	}
 
-	private void update() {
-		Optional<EObject> selected = changeable();
-		// Every other button acts on a single row.
-		actions.stream().filter(a -> !a.button().isDisposed())
-				.forEach(a -> a.button().setEnabled(isWritable() && (a.button() == editRows || !tree.hasSeveralSelected()) && a.enabled().test(selected)));
+	private boolean canStep(EObject element, int step) {
+		return ServiceList.lists(element) ? ServiceList.neighbor(tree.page().state().orElseThrow().effective(),
+				(ServiceResource) element, step).isPresent() : Reordering.neighbour(element, step).isPresent();
 	}
 
 	/** Adds an element that may have consequences for others; {@code question} heads the dialog that asks about them. */
@@ -213,11 +221,12 @@ public final class ElementActions {
 		Runnable run = () -> {
 			Optional<ElementPath> beside = tree.selected();
 			AtomicReference<Added> made = new AtomicReference<>();
-			GuidedDialog.run(tree.page(), question, title, (cluster, decisions) -> made.set(new Added(add.to(cluster, beside.flatMap(p -> p.find(cluster)), decisions))),
+			GuidedDialog.run(tree.page(), question, FormMessages.forms_add,
+					(cluster, decisions) -> made.set(new Added(add.to(cluster, beside.flatMap(p -> p.find(cluster)),
+					decisions))),
 					result -> name(result, made.get()));
 		};
-		onInsert.add(run);
-		return button(id, title, e -> true, run);
+		return addition(id, title, e -> true, run);
 	}
 
 	/** Adds an element now, beside or in the selected one. */
@@ -252,11 +261,15 @@ public final class ElementActions {
 	}
 
 	private void step(int step) {
-		changeable().filter(e -> isWritable() && Reordering.neighbour(e, step).isPresent()).ifPresent(element -> {
+		changeable().filter(e -> isWritable() && canStep(e, step)).ifPresent(element -> {
 			ElementPath path = ElementPath.of(element);
 			AtomicReference<ElementPath> moved = new AtomicReference<>();
 			tree.page().edit(FormMessages.step_move, path, e -> {
-				Reordering.step(e, step);
+				if (ServiceList.lists(e)) {
+					ServiceList.step((ServiceResource) e, step);
+				} else {
+					Reordering.step(e, step);
+				}
 				moved.set(ElementPath.of(e));
 			}, result -> follow(result, moved));
 		});
@@ -306,7 +319,16 @@ public final class ElementActions {
 		public boolean validateDrop(Object target, int operation, TransferData type) {
 			Optional<EObject> from = dragged().flatMap(tree::element);
 			Optional<EObject> to = target instanceof ElementRow row ? tree.element(row.path()) : Optional.empty();
-			return isWritable() && from.isPresent() && to.isPresent() && from.get() != to.get() && from.get().eClass() == to.get().eClass();
+			return isWritable() && from.isPresent() && to.isPresent() && from.get() != to.get() && from.get()
+					.eClass() == to.get().eClass()
+					&& hardwareOf(from.get()) == hardwareOf(to.get());
+		}
+
+		/** A slip of the mouse must not give one node's NIC or outlet, or one disk's partition, to another. */
+		private static EObject hardwareOf(EObject element) {
+			EObject owner = element.eContainer();
+			return owner == null || owner instanceof Node || owner instanceof Guest || element instanceof Partition
+					? owner : hardwareOf(owner);
 		}
 
 		@Override
@@ -321,10 +343,15 @@ public final class ElementActions {
 			tree.page().edit(FormMessages.step_move, (Cluster cluster) -> {
 				EObject element = from.find(cluster).orElseThrow(() -> new RefusedEdit(FormMessages.forms_gone));
 				EObject other = to.find(cluster).orElseThrow(() -> new RefusedEdit(FormMessages.forms_gone));
-				if (element.eContainer() != other.eContainer() && element instanceof Statement s && other.eContainer() instanceof Block parent) {
-					Reordering.into(s, parent);
+				if (ServiceList.lists(element)) {
+					ServiceList.beside((ServiceResource) element, (ServiceResource) other, before);
+				} else {
+					if (element.eContainer() != other.eContainer() && element instanceof Statement s
+							&& other.eContainer() instanceof Block parent) {
+						Reordering.into(s, parent);
+					}
+					Reordering.beside(element, other, before);
 				}
-				Reordering.beside(element, other, before);
 				moved.set(ElementPath.of(element));
 			}, result -> follow(result, moved));
 			return true;

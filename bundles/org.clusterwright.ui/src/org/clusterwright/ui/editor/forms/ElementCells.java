@@ -6,6 +6,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+
 import org.clusterwright.core.properties.PlacedFindings;
 import org.clusterwright.core.properties.Property;
 import org.clusterwright.core.session.TypedValues.Typed;
@@ -30,15 +31,18 @@ import org.eclipse.osgi.util.NLS;
 import org.eclipse.swt.custom.StyleRange;
 import org.eclipse.swt.graphics.Color;
 import org.eclipse.swt.graphics.Image;
+import org.eclipse.swt.widgets.Text;
 
 /** What the cells of one column show and how they are edited. Derived values are grey; what was refused stays in its cell until it is mended or taken back. */
 final class ElementCells {
 	private final ElementTree tree;
+	private final CellKeys keys;
 	private final ElementColumn column;
 	private final boolean first;
 
-	ElementCells(ElementTree tree, ElementColumn column, boolean first) {
+	ElementCells(ElementTree tree, CellKeys keys, ElementColumn column, boolean first) {
 		this.tree = tree;
+		this.keys = keys;
 		this.column = column;
 		this.first = first;
 	}
@@ -89,8 +93,11 @@ final class ElementCells {
 			String text = getText(row);
 			Color grey = JFaceResources.getColorRegistry().get(JFacePreferences.QUALIFIER_COLOR);
 			cell.setText(text);
-			cell.setImage(getImage(row));
-			cell.setStyleRanges(isGrey(row) ? new StyleRange[] { new StyleRange(0, text.length(), grey, null) } : null);
+			boolean isHeading = element(row).filter(Outline::isHeading).isPresent();
+			cell.setImage(isHeading ? null : getImage(row));
+			cell.setFont(isHeading ? JFaceResources.getFontRegistry().getBold(JFaceResources.DEFAULT_FONT) : null);
+			cell.setStyleRanges(isGrey(row) && !isHeading ? new StyleRange[] { new StyleRange(0, text.length(), grey,
+					null) } : null);
 			super.update(cell);
 		}
 
@@ -134,7 +141,9 @@ final class ElementCells {
 			Stream<String> help = column.property().map(p -> p.help(element.get())).stream();
 			String text = tree.page().state().get().snapshot().design().text();
 			Stream<String> why = effective(element.get()).map(e -> ElementsInText.why(e.origin(), text)).stream();
-			String tip = Stream.of(refusal, wrong, help, why).flatMap(s -> s).filter(s -> !s.isEmpty()).collect(Collectors.joining("\n\n"));
+			// An outline only selects; the form beside it explains.
+			String tip = Stream.of(refusal, wrong, help, why).limit(tree.columns().size() > 1 ? 4 : 2).flatMap(s -> s)
+					.filter(s -> !s.isEmpty()).collect(Collectors.joining("\n\n"));
 			return tip.isEmpty() ? null : tip;
 		}
 	}
@@ -162,7 +171,10 @@ final class ElementCells {
 			List<String> offered = element(row).map(property()::choices).orElse(List.of());
 			if (offered.isEmpty()) {
 				choices = List.of();
-				return tree.typing().editor(viewer.getTree(), column.title(), ((ElementRow) row).path(), () -> tree.edit((ElementRow) row, ElementCells.this));
+				CellEditor editor = tree.typing().editor(viewer.getTree(), column.title(), ((ElementRow) row).path(),
+						() -> tree.edit((ElementRow) row, ElementCells.this));
+				keys.adapt((Text) editor.getControl(), ((ElementRow) row).path(), column);
+				return editor;
 			}
 			choices = new ArrayList<>(offered);
 			if (property().isOptional()) {

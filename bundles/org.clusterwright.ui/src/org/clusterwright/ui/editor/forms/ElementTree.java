@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -19,21 +20,14 @@ import org.eclipse.jface.layout.GridLayoutFactory;
 import org.eclipse.jface.layout.TreeColumnLayout;
 import org.eclipse.jface.preference.JFacePreferences;
 import org.eclipse.jface.resource.JFaceResources;
-import org.eclipse.jface.viewers.ColumnViewerEditor;
-import org.eclipse.jface.viewers.ColumnViewerEditorActivationEvent;
-import org.eclipse.jface.viewers.ColumnViewerEditorActivationStrategy;
-import org.eclipse.jface.viewers.FocusCellOwnerDrawHighlighter;
 import org.eclipse.jface.viewers.IStructuredSelection;
 import org.eclipse.jface.viewers.StructuredSelection;
 import org.eclipse.jface.viewers.TreeViewer;
 import org.eclipse.jface.viewers.TreeViewerColumn;
-import org.eclipse.jface.viewers.TreeViewerEditor;
-import org.eclipse.jface.viewers.TreeViewerFocusCellManager;
 import org.eclipse.swt.SWT;
 import org.eclipse.swt.layout.GridData;
 import org.eclipse.swt.widgets.Composite;
 import org.eclipse.swt.widgets.Tree;
-import org.eclipse.swt.widgets.TreeItem;
 import org.eclipse.ui.PlatformUI;
 
 /**
@@ -44,7 +38,7 @@ public final class ElementTree implements Field {
 	/** What a tree takes at least; a wider one scrolls where there is no room. */
 	private static final int LEAST_CHARACTERS = 30;
 
-	private final FormSection section;
+	private final DesignFormPage page;
 	private final Function<FormState, List<? extends EObject>> roots;
 	private final Function<EObject, List<? extends EObject>> children;
 	private final Composite area;
@@ -58,12 +52,14 @@ public final class ElementTree implements Field {
 	private final String id;
 	private final CellTyping typing;
 	private final TreeHeight height;
+	private final CellKeys keys;
 	private List<ElementColumn> columns = List.of();
 	private Map<ElementPath, EObject> elements = Map.of();
 	private List<ElementRow> rows = List.of();
 	private List<String> signature = List.of();
 	private Function<FormState, List<ElementColumn>> columnSource;
 	private Function<EObject, Optional<? extends EObject>> traced = Optional::of;
+	private Predicate<EObject> folded = element -> false;
 	private ElementPath selected;
 	private ElementPath wanted;
 	/** Was added just now and waits to be named. */
@@ -74,27 +70,32 @@ public final class ElementTree implements Field {
 
 	/** A table that grows with its rows up to {@code lines}, and scrolls from then on. */
 	public static ElementTree table(FormSection section, String id, int lines, Function<FormState, List<? extends EObject>> roots, ElementColumn... columns) {
-		return new ElementTree(section, id, lines, roots, e -> List.of(), List.of(columns));
+		return tree(section, id, lines, roots, e -> List.of(), columns);
 	}
 
 	public static ElementTree tree(FormSection section, String id, int lines, Function<FormState, List<? extends EObject>> roots,
 			Function<EObject, List<? extends EObject>> children, ElementColumn... columns) {
-		return new ElementTree(section, id, lines, roots, children, List.of(columns));
+		ElementTree tree = new ElementTree(section.page(), section.grid(), id, lines, roots, children,
+				List.of(columns));
+		FormSection.wide(tree.area);
+		tree.page.passWheelUnlessScrolling(tree.control());
+		return tree;
 	}
 
-	private ElementTree(FormSection section, String id, int lines, Function<FormState, List<? extends EObject>> roots, Function<EObject, List<? extends EObject>> children,
+	ElementTree(DesignFormPage page, Composite parent, String id, int lines, Function<FormState,
+			List<? extends EObject>> roots, Function<EObject, List<? extends EObject>> children,
 			List<ElementColumn> columns) {
-		this.section = section;
+		this.page = page;
 		this.roots = roots;
 		this.children = children;
-		this.id = section.page().key() + "." + id;
-		typing = new CellTyping(section.page(), this.id, this::repaint);
-		area = section.toolkit().createComposite(section.grid());
-		FormSection.wide(area);
+		this.id = page.key() + "." + id;
+		typing = new CellTyping(page, this.id, this::repaint);
+		area = page.toolkit().createComposite(parent);
 		GridLayoutFactory.fillDefaults().spacing(0, 4).applyTo(area);
-		frame = section.toolkit().createComposite(area);
-		Tree tree = new Tree(frame, SWT.MULTI | SWT.FULL_SELECTION | SWT.BORDER | SWT.V_SCROLL | SWT.H_SCROLL);
-		section.toolkit().adapt(tree, true, false);
+		frame = page.toolkit().createComposite(area);
+		Tree tree = new Tree(frame, (columns.size() == 1 ? SWT.SINGLE
+				: SWT.MULTI) | SWT.FULL_SELECTION | SWT.BORDER | SWT.V_SCROLL | SWT.H_SCROLL);
+		page.toolkit().adapt(tree, true, false);
 		tree.setHeaderVisible(columns.size() > 1 || columns.isEmpty());
 		tree.setData("org.clusterwright.id", this.id);
 		PlatformUI.getWorkbench().getHelpSystem().setHelp(tree, "org.clusterwright.ui." + this.id.replace('.', '_'));
@@ -106,12 +107,11 @@ public final class ElementTree implements Field {
 		viewer.setUseHashlookup(true);
 		viewer.setContentProvider(new ElementRow.Contents());
 		CellTips.on(viewer);
-		section.page().passWheelUnlessScrolling(tree);
-		keys();
+		keys = new CellKeys(this, columns.size() != 1);
 		setColumns(columns);
 		viewer.setInput(rows);
 		viewer.addPostSelectionChangedListener(e -> selectionChanged());
-		tree.addListener(SWT.FocusIn, e -> section.page().focused(this));
+		tree.addListener(SWT.FocusIn, e -> page.focused(this));
 		// The viewer reports a selection late, and a button or a key must not act on the row before.
 		tree.addListener(SWT.FocusOut, e -> selectionChanged());
 		tree.addListener(SWT.KeyDown, e -> {
@@ -125,27 +125,22 @@ public final class ElementTree implements Field {
 				editFirst();
 			}
 		});
-		section.page().add(this);
+		page.add(this);
 	}
 
-	private void editFirst() {
+	void editFirst() {
 		selectedElement().ifPresent(element -> columns.stream().filter(c -> c.isEditable(element)).findFirst()
 				.ifPresent(c -> viewer.editElement(new ElementRow(selected, List.of()), columns.indexOf(c))));
 	}
 
-	private void keys() {
-		ColumnViewerEditorActivationStrategy when = new ColumnViewerEditorActivationStrategy(viewer) {
-			@Override
-			protected boolean isEditorActivationEvent(ColumnViewerEditorActivationEvent event) {
-				return !hasSeveralSelected() && switch (event.eventType) {
-					case ColumnViewerEditorActivationEvent.MOUSE_DOUBLE_CLICK_SELECTION, ColumnViewerEditorActivationEvent.TRAVERSAL, ColumnViewerEditorActivationEvent.PROGRAMMATIC -> true;
-					case ColumnViewerEditorActivationEvent.KEY_PRESSED -> event.keyCode == SWT.F2 || event.keyCode == SWT.CR || event.keyCode == SWT.KEYPAD_CR;
-					default -> false;
-				};
-			}
-		};
-		TreeViewerEditor.create(viewer, new TreeViewerFocusCellManager(viewer, new FocusCellOwnerDrawHighlighter(viewer, false)), when,
-				ColumnViewerEditor.TABBING_HORIZONTAL | ColumnViewerEditor.TABBING_MOVE_TO_ROW_NEIGHBOR | ColumnViewerEditor.TABBING_VERTICAL | ColumnViewerEditor.KEYBOARD_ACTIVATION);
+	/** Has the rows of such elements start closed. */
+	public void fold(Predicate<EObject> which) {
+		folded = which;
+	}
+
+	/** From the top down. */
+	List<ElementPath> paths() {
+		return ElementRow.paths(rows);
 	}
 
 	/** Lets the columns follow from the design. */
@@ -167,7 +162,7 @@ public final class ElementTree implements Field {
 			TreeViewerColumn shown = new TreeViewerColumn(viewer, SWT.NONE);
 			shown.getColumn().setText(column.title());
 			shown.getColumn().setResizable(true);
-			ElementCells made = new ElementCells(this, column, cells.isEmpty());
+			ElementCells made = new ElementCells(this, keys, column, cells.isEmpty());
 			cells.add(made);
 			shown.setLabelProvider(made.labels());
 			shown.setEditingSupport(made.editing(viewer));
@@ -206,11 +201,7 @@ public final class ElementTree implements Field {
 	}
 
 	public DesignFormPage page() {
-		return section.page();
-	}
-
-	FormSection section() {
-		return section;
+		return page;
 	}
 
 	/** Holds the tree and its buttons. */
@@ -383,11 +374,7 @@ public final class ElementTree implements Field {
 		refreshing = true;
 		viewer.getTree().setRedraw(false);
 		try {
-			// New and renamed rows start open.
-			List<Object> closed = Stream.of(viewer.getTree().getItems()).filter(item -> item.getItemCount() > 0 && !item.getExpanded()).map(TreeItem::getData).toList();
-			viewer.setInput(rows);
-			viewer.expandAll();
-			closed.forEach(row -> viewer.setExpandedState(row, false));
+			ElementRow.show(viewer, rows, path -> folded.test(elements.get(path)));
 			boolean isWider = ColumnWidths.fit(viewer.getTree(), columns, layout);
 			frame.layout();
 			if (height.fit(ElementRow.paths(rows).size()) || isWider) {

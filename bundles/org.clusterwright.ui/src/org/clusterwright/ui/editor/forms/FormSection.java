@@ -1,5 +1,6 @@
 package org.clusterwright.ui.editor.forms;
 
+import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -8,10 +9,14 @@ import java.util.stream.Stream;
 
 import org.clusterwright.core.edits.ElementNames;
 import org.clusterwright.core.properties.Property;
+import org.clusterwright.core.properties.ReferenceProperty;
 import org.clusterwright.dsl.ide.ElementPath;
+import org.clusterwright.model.design.Block;
 import org.clusterwright.model.design.Named;
 import org.clusterwright.model.design.Node;
 import org.clusterwright.model.design.Partition;
+import org.clusterwright.model.design.Statement;
+import org.clusterwright.model.effective.Statements;
 import org.eclipse.emf.ecore.EObject;
 import org.eclipse.jface.layout.GridDataFactory;
 import org.eclipse.jface.layout.GridLayoutFactory;
@@ -24,7 +29,6 @@ import org.eclipse.swt.widgets.Control;
 import org.eclipse.swt.widgets.Label;
 import org.eclipse.ui.forms.widgets.ExpandableComposite;
 import org.eclipse.ui.forms.widgets.FormToolkit;
-import org.eclipse.ui.forms.widgets.ScrolledForm;
 import org.eclipse.ui.forms.widgets.Section;
 
 /**
@@ -34,6 +38,7 @@ import org.eclipse.ui.forms.widgets.Section;
 public final class FormSection {
 	/** Mark, label, control, reset. */
 	static final int COLUMNS = 4;
+	private static final int TABLE_LINES = 9;
 
 	private final DesignFormPage page;
 	private final Supplier<Optional<ElementPath>> target;
@@ -85,10 +90,6 @@ public final class FormSection {
 		section.setExpanded(expanded);
 	}
 
-	String title() {
-		return title;
-	}
-
 	/** Says in the title whose details these are, because the list that selects them may be scrolled out of sight. */
 	public void setSubject(Optional<String> subject) {
 		String text = title + subject.map(name -> ": " + name.replace("&", "&&")).orElse("");
@@ -117,18 +118,6 @@ public final class FormSection {
 				? own + " (" + name(element.eContainer()) + ")" : own;
 	}
 
-	boolean isShown() {
-		return section.getVisible();
-	}
-
-	/** Opens the section, scrolls it to the top of the page and moves the focus into it. */
-	void reveal(ScrolledForm form) {
-		section.setExpanded(true);
-		form.reflow(true);
-		page.focusFirstIn(grid);
-		form.setOrigin(0, section.getDisplay().map(section, form.getContent(), 0, 0).y);
-	}
-
 	/** Shows or hides the whole section; true where that changes something, and the page has to be laid out anew. */
 	public boolean setShown(boolean shown) {
 		GridData data = (GridData) section.getLayoutData();
@@ -154,7 +143,7 @@ public final class FormSection {
 		page.rowsChanged();
 	}
 
-	private boolean isEmpty() {
+	boolean isEmpty() {
 		return Stream.of(grid.getChildren()).noneMatch(Control::getVisible);
 	}
 
@@ -170,6 +159,26 @@ public final class FormSection {
 
 	public void text(String id, String title, Property property) {
 		new TextField(new FieldFrame(this, id, title, property), target, 1);
+	}
+
+	/** A field for each of a table's columns, so that both edit the same. */
+	public void fields(String id, ElementColumn... columns) {
+		for (ElementColumn column : columns) {
+			String key = id + "-" + column.title().toLowerCase(Locale.ROOT).replace(' ', '-');
+			if (column.property().orElseThrow() instanceof ReferenceProperty reference) {
+				choice(key, column.title() + ":", reference);
+			} else {
+				text(key, column.title() + ":", column.property().orElseThrow());
+			}
+		}
+	}
+
+	/** The statements of a kind in the section's element, as a table. */
+	public ElementTree table(String id, Class<? extends Statement> kind, ElementColumn... columns) {
+		ElementTree table = ElementTree.table(this, id, TABLE_LINES, state -> target.get().flatMap(state::find).stream()
+				.flatMap(block -> Statements.all((Block) block, kind).stream()).toList(), columns);
+		new ElementActions(table).removable().movable();
+		return table;
 	}
 
 	/** A typed text of several lines. */

@@ -3,6 +3,7 @@ package org.clusterwright.ui.editor.forms;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
+
 import org.eclipse.swt.SWT;
 import org.eclipse.swt.custom.ScrolledComposite;
 import org.eclipse.swt.graphics.GC;
@@ -14,7 +15,9 @@ import org.eclipse.swt.widgets.Control;
 import org.eclipse.swt.widgets.Display;
 import org.eclipse.swt.widgets.Event;
 import org.eclipse.swt.widgets.Listener;
+import org.eclipse.swt.widgets.Table;
 import org.eclipse.swt.widgets.Text;
+import org.eclipse.swt.widgets.Tree;
 import org.eclipse.ui.forms.widgets.FormToolkit;
 import org.eclipse.ui.forms.widgets.ScrolledForm;
 
@@ -76,7 +79,10 @@ public final class FormWidgets extends FormToolkit {
 			control.addListener(SWT.MouseUp, e -> {
 				pressed = false;
 				keepFocus();
-				revealLater();
+				// Scrolling would put another row under the pointer.
+				if (!(control instanceof Tree || control instanceof Table)) {
+					revealLater();
+				}
 			});
 			control.addListener(SWT.Selection, e -> keepFocus());
 			control.addListener(SWT.FocusIn, e -> page(control).ifPresent(this::focused));
@@ -118,6 +124,23 @@ public final class FormWidgets extends FormToolkit {
 		return Optional.ofNullable((Control) page.getData(LAST_FOCUS)).filter(c -> !c.isDisposed() && c.isEnabled());
 	}
 
+	/** A table has the focus also while one of its cells is edited. */
+	static boolean hasFocusWithin(Control control) {
+		return Stream.iterate(control.getDisplay().getFocusControl(), Objects::nonNull, Control::getParent)
+				.anyMatch(control::equals);
+	}
+
+	static void forgetFocus(ScrolledComposite page) {
+		page.setData(LAST_FOCUS, null);
+	}
+
+	/** Scrolls a page instead of the control under the pointer. */
+	static void scroll(ScrolledComposite page, Event wheel) {
+		wheel.doit = false;
+		Point origin = page.getOrigin();
+		page.setOrigin(origin.x, origin.y - wheel.count * page.getVerticalBar().getIncrement());
+	}
+
 	/** Gives a control the focus without scrolling to it. */
 	static void focusInPlace(Control control) {
 		page(control).ifPresent(page -> page.setData(LAST_FOCUS, control));
@@ -143,13 +166,18 @@ public final class FormWidgets extends FormToolkit {
 
 	/** GTK measures new rows only before it paints them; until then a cell editor lies over the first row. */
 	static void placeEditorAfterPaint(Control table) {
+		afterPaint(table, () -> table.notifyListeners(SWT.Resize, new Event()));
+	}
+
+	static void afterPaint(Control table, Runnable run) {
+		table.redraw();
 		table.addListener(SWT.Paint, new Listener() {
 			@Override
 			public void handleEvent(Event paint) {
 				table.removeListener(SWT.Paint, this);
 				table.getDisplay().asyncExec(() -> {
 					if (!table.isDisposed()) {
-						table.notifyListeners(SWT.Resize, new Event());
+						run.run();
 					}
 				});
 			}

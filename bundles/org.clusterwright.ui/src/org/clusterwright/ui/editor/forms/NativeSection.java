@@ -3,12 +3,20 @@ package org.clusterwright.ui.editor.forms;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
+
 import org.clusterwright.core.properties.NativeStatements;
 import org.clusterwright.core.properties.NativeStatements.Kind;
 import org.clusterwright.dsl.ide.ElementPath;
 import org.clusterwright.dsl.ide.RefusedEdit;
 import org.clusterwright.dsl.ide.Regions;
 import org.clusterwright.model.design.Block;
+import org.clusterwright.model.design.DrbdVolume;
+import org.clusterwright.model.design.FenceDevice;
+import org.clusterwright.model.design.Option;
+import org.clusterwright.model.design.Raw;
+import org.clusterwright.model.design.ServiceResource;
+import org.clusterwright.model.design.Setting;
+import org.clusterwright.model.design.Statement;
 import org.clusterwright.model.findings.Place;
 import org.eclipse.emf.ecore.EObject;
 import org.eclipse.jface.dialogs.MessageDialog;
@@ -26,19 +34,47 @@ final class NativeSection {
 
 	NativeSection(DesignFormPage page, Composite column) {
 		this.page = page;
-		section = page.section(column, FormMessages.native_title, this::selected);
-		section.note(FormMessages.native_note);
-		statements = ElementTree.table(section, "native", 4, s -> NativeStatements.of(s.cluster(), page.area()),
-				ElementColumn.shown(FormMessages.native_columnWhere, 16, e -> NativeStatements.where(e.eContainer())), ElementColumn.shown(FormMessages.native_columnWhat, 20, NativeStatements::what),
-				ElementColumn.shown(FormMessages.native_columnText, 16, NativeSection::firstLine));
-		statements.whenEmpty(FormMessages.native_none);
-		new ElementActions(statements).button("add", FormMessages.native_add, e -> true, this::add).onInsert(this::add).removable().movable().button("show", FormMessages.native_show,
-				Optional::isPresent, this::show);
+		Outline outline = page.outline().orElse(null);
+		ElementActions actions;
+		if (outline == null) {
+			section = page.section(column, FormMessages.native_title, this::selected);
+			statements = table(section);
+			actions = new ElementActions(statements).removable().movable();
+			section.setExpanded(page.state().filter(s -> rows(s).isEmpty()).isEmpty());
+			statements.addRefreshListener(this::count);
+		} else {
+			table(outline.heading(OutlineMessages.options, this::rows).unlessEmpty().section());
+			section = outline.form(FormMessages.native_columnWhat, row -> Optional.of(row)
+					.filter(NativeSection::isNative));
+			statements = outline.tree();
+			actions = outline.actions();
+		}
+		actions.addition("add-option", OutlineMessages.option, e -> true, this::add).button("show",
+				FormMessages.native_show, Optional::isPresent, this::show);
 		section.text("native-name", FormMessages.native_name, NativeStatements.name());
 		section.text("native-anchor", FormMessages.native_anchor, NativeStatements.anchor());
 		section.lines("native-text", FormMessages.native_text, TEXT_LINES, NativeStatements.text());
-		section.setExpanded(page.state().filter(s -> NativeStatements.of(s.cluster(), page.area()).isEmpty()).isEmpty());
-		statements.addRefreshListener(this::count);
+	}
+
+	/** Whether a row of an outline is one of this section's. */
+	static boolean isNative(EObject row) {
+		return row instanceof Option || row instanceof Raw || row instanceof DrbdVolume || row instanceof Setting;
+	}
+
+	/** The options of an agent are parameters in its own form. */
+	private List<Statement> rows(FormState state) {
+		return NativeStatements.of(state.cluster(), page.area()).stream().filter(row -> !(row instanceof Option
+				&& (row.eContainer() instanceof FenceDevice
+				|| row.eContainer() instanceof ServiceResource started && "agent".equals(started.getType())))).toList();
+	}
+
+	private ElementTree table(FormSection in) {
+		in.note(FormMessages.native_note);
+		return ElementTree.table(in, "native", 4, this::rows,
+				ElementColumn.shown(FormMessages.native_columnWhere, 16, e -> NativeStatements.where(e.eContainer())),
+				ElementColumn.shown(FormMessages.native_columnWhat, 20, NativeStatements::what),
+				ElementColumn.shown(FormMessages.native_columnText, 16, NativeSection::firstLine))
+				.whenEmpty(FormMessages.native_none);
 	}
 
 	private Optional<ElementPath> selected() {

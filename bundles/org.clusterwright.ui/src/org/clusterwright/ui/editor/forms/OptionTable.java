@@ -10,8 +10,10 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+
 import org.clusterwright.core.properties.ParameterRow;
 import org.clusterwright.core.session.TypedValues.Typed;
 import org.clusterwright.dsl.ide.EditResult;
@@ -44,6 +46,7 @@ import org.eclipse.swt.SWT;
 import org.eclipse.swt.layout.GridData;
 import org.eclipse.swt.widgets.Button;
 import org.eclipse.swt.widgets.Composite;
+import org.eclipse.swt.widgets.Event;
 import org.eclipse.swt.widgets.Label;
 import org.eclipse.swt.widgets.Table;
 import org.eclipse.swt.widgets.Text;
@@ -63,6 +66,7 @@ public final class OptionTable implements Field {
 	private final Button secret;
 	private final Map<Button, Predicate<EObject>> actions = new HashMap<>();
 	private final CellTyping typing;
+	private final int lines;
 	private List<ParameterRow> rows = List.of();
 	private List<String> signature = List.of();
 	private ElementPath path;
@@ -72,6 +76,7 @@ public final class OptionTable implements Field {
 	public OptionTable(FormSection section, String id, int lines, boolean secrets, Function<EObject, List<ParameterRow>> source) {
 		this.section = section;
 		this.source = source;
+		this.lines = lines;
 		String key = section.page().key() + "." + id;
 		typing = new CellTyping(section.page(), key, this::repaint);
 		Composite area = section.toolkit().createComposite(section.grid());
@@ -91,7 +96,7 @@ public final class OptionTable implements Field {
 		table.setData("org.clusterwright.id", key);
 		PlatformUI.getWorkbench().getHelpSystem().setHelp(table, "org.clusterwright.ui." + key.replace('.', '_'));
 		table.setData(HELP, (Supplier<String>) this::help);
-		GridData data = new GridData(SWT.FILL, SWT.FILL, true, true);
+		GridData data = new GridData(SWT.FILL, SWT.FILL, true, true, 2, 1);
 		data.heightHint = (lines + 1) * table.getItemHeight() + 6;
 		data.widthHint = FormSection.characters(table, 50);
 		frame.setLayoutData(data);
@@ -102,12 +107,12 @@ public final class OptionTable implements Field {
 		editing();
 		TableColumnLayout layout = new TableColumnLayout();
 		frame.setLayout(layout);
-		column(layout, FormMessages.forms_columnParameter, 22, OptionCells.Kind.NAME);
-		column(layout, FormMessages.forms_columnValue, 17, OptionCells.Kind.VALUE);
-		column(layout, FormMessages.forms_columnSource, 10, OptionCells.Kind.SOURCE);
+		column(layout, FormMessages.forms_columnParameter, 20, OptionCells.Kind.NAME);
+		column(layout, FormMessages.forms_columnValue, 22, OptionCells.Kind.VALUE);
+		column(layout, FormMessages.forms_columnSource, 9, OptionCells.Kind.SOURCE);
 		Composite buttons = section.toolkit().createComposite(area);
-		GridDataFactory.fillDefaults().align(SWT.FILL, SWT.BEGINNING).applyTo(buttons);
-		GridLayoutFactory.fillDefaults().spacing(0, 4).applyTo(buttons);
+		GridDataFactory.fillDefaults().span(2, 1).grab(true, false).hint(1, SWT.DEFAULT).applyTo(buttons);
+		RowLayoutFactory.fillDefaults().spacing(4).applyTo(buttons);
 		reset = button(buttons, key + ".reset", FormMessages.forms_optionReset, () -> {
 			reset();
 			// The button is grey then, and the next one would get the focus.
@@ -118,6 +123,7 @@ public final class OptionTable implements Field {
 			refresh();
 			table.redraw();
 		});
+		filter.addListener(SWT.KeyDown, this::leaveFilter);
 		more.addListener(SWT.Selection, e -> refresh());
 		viewer.addSelectionChangedListener(e -> enable());
 		table.addListener(SWT.Paint, e -> {
@@ -142,17 +148,11 @@ public final class OptionTable implements Field {
 		actions.put(button(reset.getParent(), id() + "." + id, title, run), enabled);
 	}
 
-	/** Shows the selected row's help below the table. The buttons go there too, which leaves it the whole width. */
+	/** Shows the selected row's help below the table. Defaults then fill the lines that would stay empty. */
 	public void showHelp() {
 		Composite buttons = reset.getParent();
-		((GridData) control().getParent().getLayoutData()).horizontalSpan = 2;
-		Stream.of(buttons.getChildren()).forEach(button -> button.setLayoutData(null));
-		RowLayoutFactory.fillDefaults().spacing(4).applyTo(buttons);
-		GridDataFactory.fillDefaults().span(2, 1).grab(true, false).hint(1, SWT.DEFAULT).applyTo(buttons);
 		helpLine = section.toolkit().createLabel(buttons.getParent(), "\n", SWT.WRAP);
-		helpLine.moveAbove(buttons);
-		GridDataFactory.fillDefaults().span(2, 1).hint(1, helpLine.computeSize(SWT.DEFAULT, SWT.DEFAULT).y)
-				.applyTo(helpLine);
+		GridDataFactory.fillDefaults().span(2, 1).grab(true, false).hint(1, SWT.DEFAULT).applyTo(helpLine);
 	}
 
 	private String whyEmpty() {
@@ -165,7 +165,6 @@ public final class OptionTable implements Field {
 	private Button button(Composite parent, String id, String title, Runnable run) {
 		Button button = section.toolkit().createButton(parent, title, SWT.PUSH);
 		button.setData("org.clusterwright.id", id);
-		GridDataFactory.fillDefaults().grab(true, false).applyTo(button);
 		button.addListener(SWT.Selection, e -> run.run());
 		return button;
 	}
@@ -207,7 +206,8 @@ public final class OptionTable implements Field {
 		if (kind == OptionCells.Kind.VALUE) {
 			column.setEditingSupport(OptionCells.editing(this, viewer));
 		}
-		layout.setColumnData(column.getColumn(), new ColumnWeightData(characters, FormSection.characters(viewer.getTable(), characters), true));
+		layout.setColumnData(column.getColumn(), new ColumnWeightData(characters,
+				FormSection.characters(viewer.getTable(), characters * 2 / 3), true));
 	}
 
 	@Override
@@ -266,7 +266,7 @@ public final class OptionTable implements Field {
 			// It would hide the parameters of the newly selected element.
 			filter.setText("");
 		}
-		List<ParameterRow> shown = owner().map(o -> source.apply(o).stream().filter(r -> isShown(r, o)).toList()).orElse(List.of());
+		List<ParameterRow> shown = owner().map(this::shown).orElse(List.of());
 		List<String> seen = new ArrayList<>(List.of(String.valueOf(state.isWritable())));
 		shown.forEach(r -> seen.add(OptionCells.signature(this, r)));
 		if (!seen.equals(signature) && !viewer.isCellEditorActive()) {
@@ -283,6 +283,26 @@ public final class OptionTable implements Field {
 			IntStream.range(0, rows.size()).forEach(i -> control().getItem(i).setData(rows.get(i)));
 		}
 		enable();
+	}
+
+	private List<ParameterRow> shown(EObject owner) {
+		Map<Boolean, List<ParameterRow>> all = source.apply(owner).stream()
+				.collect(Collectors.partitioningBy(row -> isShown(row, owner)));
+		int spare = helpLine == null || !filter.getText().isBlank() ? 0 : Math.max(0, lines - all.get(true).size());
+		return Stream.concat(all.get(true).stream(), all.get(false).stream().limit(spare)).toList();
+	}
+
+	/** From the filter, Down goes to the first match and Enter edits it. */
+	private void leaveFilter(Event key) {
+		boolean edits = key.keyCode == SWT.CR || key.keyCode == SWT.KEYPAD_CR;
+		if ((edits || key.keyCode == SWT.ARROW_DOWN) && !rows.isEmpty()) {
+			key.doit = false;
+			control().setFocus();
+			viewer.setSelection(new StructuredSelection(rows.getFirst()), true);
+			if (edits) {
+				edit(rows.getFirst());
+			}
+		}
 	}
 
 	private boolean isShown(ParameterRow row, EObject owner) {
@@ -310,6 +330,11 @@ public final class OptionTable implements Field {
 		if (helpLine != null) {
 			helpLine.setText(selectedRow().or(() -> rows.stream().findFirst())
 					.flatMap(row -> owner().map(row.property()::help)).orElse("").replace("&", "&&"));
+			if (helpLine.isVisible() && helpLine.computeSize(helpLine.getSize().x, SWT.DEFAULT).y > helpLine.getSize()
+					.y) {
+				section.page().getManagedForm().getForm().getBody().layout(true, true);
+				section.page().getManagedForm().reflow(true);
+			}
 		}
 		if (secret != null) {
 			secret.setEnabled(writable && selectedRow().isPresent());

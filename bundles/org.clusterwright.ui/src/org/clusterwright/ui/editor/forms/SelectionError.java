@@ -30,7 +30,8 @@ public final class SelectionError {
 
 	private void refresh() {
 		shown = tree.page().state().flatMap(state -> tree.selectedElement()
-				.flatMap(element -> state.findings().in(element).stream().filter(Finding::isError).findFirst()));
+				.flatMap(element -> state.findings().in(element).stream().filter(Finding::isError)
+				.filter(error -> state.findings().area(error) == tree.page().area()).findFirst()));
 		String text = shown.map(error -> ConfiguredNote.plain(error.message()) + " " + FormMessages.forms_showField)
 				.orElse("");
 		if (!text.equals(link.getText())) {
@@ -38,10 +39,6 @@ public final class SelectionError {
 			link.setVisible(shown.isPresent());
 			((GridData) link.getLayoutData()).exclude = shown.isEmpty();
 			link.getParent().layout();
-			// The line must not cover the row that was just added.
-			if (shown.isPresent() && (tree.control().isFocusControl() || tree.viewer().isCellEditorActive())) {
-				FormWidgets.reveal(tree.control());
-			}
 		}
 	}
 }

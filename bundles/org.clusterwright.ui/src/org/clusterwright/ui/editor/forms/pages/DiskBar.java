@@ -52,7 +52,7 @@ final class DiskBar {
 		GridData data = (GridData) canvas.getLayoutData();
 		data.grabExcessVerticalSpace = false;
 		data.heightHint = LINES * lineHeight() + 3 * PAD + 2 * RIM;
-		data.widthHint = FormSection.characters(canvas, 60);
+		data.widthHint = FormSection.characters(canvas, 40);
 		canvas.addListener(SWT.Paint, e -> paint(e.gc));
 		canvas.addListener(SWT.Resize, e -> canvas.redraw());
 		canvas.addListener(SWT.FocusIn, e -> canvas.redraw());

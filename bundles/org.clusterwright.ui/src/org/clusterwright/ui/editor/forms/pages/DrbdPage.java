@@ -3,6 +3,7 @@ package org.clusterwright.ui.editor.forms.pages;
 import static org.clusterwright.core.properties.SettingProperty.in;
 import static org.clusterwright.core.properties.SettingProperty.of;
 import static org.clusterwright.model.design.DesignPackage.Literals.DRBD_PEER__DISK;
+import static org.clusterwright.model.design.DesignPackage.Literals.DRBD_RESOURCE;
 import static org.clusterwright.model.design.DesignPackage.Literals.DRBD_RESOURCE__DISK;
 import static org.clusterwright.model.design.DesignPackage.Literals.DRBD_RESOURCE__HOSTS;
 import static org.clusterwright.model.design.DesignPackage.Literals.DRBD_RESOURCE__LABEL;
@@ -41,12 +42,14 @@ import org.clusterwright.ui.editor.forms.FormHost;
 import org.clusterwright.ui.editor.forms.FormMessages;
 import org.clusterwright.ui.editor.forms.FormSection;
 import org.clusterwright.ui.editor.forms.OptionTable;
+import org.clusterwright.ui.editor.forms.Outline;
+import org.clusterwright.ui.editor.forms.OutlineMessages;
 import org.eclipse.emf.ecore.EObject;
 import org.eclipse.swt.widgets.Composite;
 
 /** DRBD: what holds for all resources, and the resources with their hosts, disks and options. */
 public final class DrbdPage extends DesignFormPage {
-	private ElementTree resources;
+	private Outline outline;
 
 	public DrbdPage(FormHost editor) {
 		super(editor, FormArea.DRBD, FormMessages.drbd_title);
@@ -54,19 +57,20 @@ public final class DrbdPage extends DesignFormPage {
 
 	@Override
 	protected void fill(Composite body) {
-		Composite left = column(body, 2);
-		resources(section(left, FormMessages.drbd_resources));
-		new OptionTable(section(left, FormMessages.drbd_options, resources::selected).about(resources),
-				"options", 6, true, ParameterRow::drbd);
-		resource(section(left, FormMessages.drbd_resource, resources::selected).about(resources));
-		hosts(section(left, FormMessages.drbd_hosts).about(resources));
-		Composite right = column(body, 1);
-		common(linked(section(right, FormMessages.drbd_common, this::drbd)));
-		policies(section(right, FormMessages.drbd_splitBrain, this::drbd));
-		startup(section(right, FormMessages.drbd_startup, this::drbd));
-		new OptionTable(linked(section(right, FormMessages.drbd_commonOptions, this::drbd)),
-				"common-options", 9, true, ParameterRow::drbd);
-		offsets(section(right, FormMessages.drbd_columnMetaDisk, resources::selected).about(resources));
+		outline = outline(body, row -> List.of());
+		resources();
+		resource(outline.form(FormMessages.drbd_resource, DrbdResource.class));
+		hosts(outline.form(FormMessages.drbd_hosts, DrbdResource.class));
+		new OptionTable(outline.form(FormMessages.drbd_options, DrbdResource.class), "options", 6, true,
+				ParameterRow::drbd);
+		offsets(outline.form(FormMessages.drbd_columnMetaDisk, DrbdResource.class));
+		Outline.Heading all = outline.heading(OutlineMessages.drbdSettings).when(state -> drbd().isPresent())
+				.holding(Drbd.class::isInstance);
+		common(all.section(FormMessages.drbd_common, this::drbd));
+		policies(all.section(FormMessages.drbd_splitBrain, this::drbd));
+		startup(all.section(FormMessages.drbd_startup, this::drbd));
+		new OptionTable(all.section(FormMessages.drbd_commonOptions, this::drbd), "common-options", 9, true,
+				ParameterRow::drbd);
 	}
 
 	private Optional<ElementPath> drbd() {
@@ -99,16 +103,20 @@ public final class DrbdPage extends DesignFormPage {
 		section.text("degr-wfc-timeout", FormMessages.drbd_degrWfcTimeout, in("startup", "degr-wfc-timeout"));
 	}
 
-	private void resources(FormSection section) {
-		resources = ElementTree.table(section, "resources", 5, s -> Statements.first(s.cluster(), Drbd.class).map(d -> Statements.all(d, DrbdResource.class)).orElse(List.of()),
-				ElementColumn.of(FormMessages.forms_columnName, 5, FeatureProperty.name()), ElementColumn.of(FormMessages.drbd_columnDisk, 8, FeatureProperty.of(DRBD_RESOURCE__DISK)),
-				ElementColumn.of(FormMessages.drbd_columnHosts, 20, hosts()),
+	private void resources() {
+		ElementColumn disk = ElementColumn.of(FormMessages.drbd_columnDisk, 8, FeatureProperty.of(DRBD_RESOURCE__DISK));
+		Outline.Heading all = outline.heading(FormMessages.drbd_resources, s -> Statements.first(s.cluster(),
+				Drbd.class).map(d -> Statements.all(d, DrbdResource.class)).orElse(List.of()));
+		ElementTree resources = all.table("resources", Additions.NAME, disk,
 				ElementColumn.shown(FormMessages.drbd_columnDevice, 10, e -> replica(e).map(r -> r.volume().device().value()).orElse("")),
-				ElementColumn.of(FormMessages.drbd_columnPort, 5, of("port").derivedBy(DrbdFacts::port)),
+				new ElementColumn(FormMessages.drbd_columnPort, 5, Optional.of(of("port").derivedBy(DrbdFacts::port)),
+				e -> state().map(s -> DrbdFacts.differingPorts(s.effective(), e)).orElse("")),
 				ElementColumn.shown(FormMessages.drbd_columnUsable, 9, e -> replica(e).flatMap(r -> r.volume().usableBytes()).map(SizeTexts::of).orElse("")));
 		resources.whenEmpty(FormMessages.drbd_noResources);
 		new ConfiguredNote(resources, ConfiguredResources.Kind.DRBD);
-		new ElementActions(resources).add("add", FormMessages.forms_add, DrbdEdits::addResource).removable().movable();
+		new ElementActions(resources).removable().movable();
+		new Additions(outline).of(DRBD_RESOURCE, OutlineMessages.drbdResource, DrbdEdits::addResource, Additions.NAME,
+				disk);
 	}
 
 	private Optional<ReplicatedResource> replica(EObject design) {
@@ -145,9 +153,11 @@ public final class DrbdPage extends DesignFormPage {
 	/** One row a host. The columns are made anew for each resource, so that a cell always writes to the one that its title names. */
 	private void hosts(FormSection section) {
 		section.note(FormMessages.drbd_hostsNote);
-		ElementTree.table(section, "peers", 3, s -> resources.selectedElement().map(r -> DrbdFacts.hostsOf(s.effective(), r)).orElse(List.of())).columnsFrom(state -> {
+		ElementTree.table(section, "peers", 3, s -> outline.around(DrbdResource.class)
+				.map(r -> DrbdFacts.hostsOf(s.effective(), r)).orElse(List.of())).columnsFrom(state -> {
 			List<ElementColumn> columns = new ArrayList<>(List.of(ElementColumn.shown(FormMessages.drbd_columnHost, 14, n -> String.valueOf(((Node) n).getName()))));
-			resources.selectedElement().map(DrbdResource.class::cast).filter(r -> r.getName() != null).ifPresent(r -> columns.addAll(columns(r.getName())));
+			outline.around(DrbdResource.class).filter(r -> r.getName() != null)
+					.ifPresent(r -> columns.addAll(columns(r.getName())));
 			return columns;
 		});
 	}

@@ -1,5 +1,7 @@
 package org.clusterwright.ui.editor.forms.pages;
 
+import static org.clusterwright.model.design.DesignPackage.Literals.BOND;
+import static org.clusterwright.model.design.DesignPackage.Literals.NETWORK;
 import static org.clusterwright.model.design.DesignPackage.Literals.NETWORK__BOND;
 import static org.clusterwright.model.design.DesignPackage.Literals.NETWORK__BRIDGE;
 import static org.clusterwright.model.design.DesignPackage.Literals.NETWORK__LABEL;
@@ -7,13 +9,12 @@ import static org.clusterwright.model.design.DesignPackage.Literals.NETWORK__NIC
 import static org.clusterwright.model.design.DesignPackage.Literals.NETWORK__SECOND_SUBNET;
 import static org.clusterwright.model.design.DesignPackage.Literals.NETWORK__SUBNET;
 import static org.clusterwright.model.design.DesignPackage.Literals.NETWORK__VLAN;
+import static org.clusterwright.model.design.DesignPackage.Literals.ROUTE;
 import static org.clusterwright.model.design.DesignPackage.Literals.ROUTE__DESTINATION;
 import static org.clusterwright.model.design.DesignPackage.Literals.ROUTE__GATEWAY;
 
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Supplier;
 
 import org.clusterwright.core.edits.NetworkEdits;
 import org.clusterwright.core.properties.ContainedNameProperty;
@@ -23,7 +24,6 @@ import org.clusterwright.core.properties.Property;
 import org.clusterwright.core.properties.ReferenceProperty;
 import org.clusterwright.core.properties.RoleProperty;
 import org.clusterwright.core.properties.SettingProperty;
-import org.clusterwright.dsl.ide.ElementPath;
 import org.clusterwright.model.design.Bond;
 import org.clusterwright.model.design.Bonds;
 import org.clusterwright.model.design.Network;
@@ -34,15 +34,15 @@ import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNetwork;
 import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.findings.Code;
-import org.clusterwright.ui.editor.forms.DesignFormPage;
 import org.clusterwright.ui.editor.forms.ElementActions;
 import org.clusterwright.ui.editor.forms.ElementColumn;
 import org.clusterwright.ui.editor.forms.ElementTree;
 import org.clusterwright.ui.editor.forms.FormMessages;
 import org.clusterwright.ui.editor.forms.FormSection;
 import org.clusterwright.ui.editor.forms.OptionTable;
+import org.clusterwright.ui.editor.forms.Outline;
+import org.clusterwright.ui.editor.forms.OutlineMessages;
 import org.eclipse.emf.ecore.EObject;
-import org.eclipse.swt.widgets.Composite;
 
 /** The sections of networks and bonds. */
 final class NetworkSections {
@@ -51,26 +51,23 @@ final class NetworkSections {
 	private NetworkSections() {
 	}
 
-	static void fill(DesignFormPage page, Composite column) {
-		ElementTree networks = networks(page.section(column, FormMessages.network_networks));
-		network(page.section(column, FormMessages.network_network, networks::selected).about(networks));
-		routes(page.section(column, FormMessages.network_routes, networks::selected).about(networks), networks);
-		ElementTree bonds = bonds(page.section(column, FormMessages.network_bonds));
-		// The parameters are those of the statement, which may be of several bonds.
-		Supplier<Optional<ElementPath>> group = () -> bonds.selectedElement().map(b -> ElementPath.of(b.eContainer()));
-		bond(page.section(column, FormMessages.network_bond, group).about(bonds));
-		new OptionTable(page.section(column, FormMessages.network_bondParameters, group).about(bonds),
-				"bond-parameters", 4, false,
-				o -> o instanceof Bonds b ? ParameterRow.of(b, BOND_FIELDS) : List.of());
-	}
-
-	private static ElementTree networks(FormSection section) {
-		ElementTree networks = ElementTree.table(section, "networks", 4, s -> Statements.all(s.cluster(), Network.class),
-				ElementColumn.of(FormMessages.forms_columnName, 8, FeatureProperty.name()), ElementColumn.of(FormMessages.network_columnSubnet, 16, subnet()),
+	static void fill(Outline outline) {
+		ElementColumn subnet = ElementColumn.of(FormMessages.network_columnSubnet, 16, subnet());
+		ElementTree networks = outline.heading(FormMessages.network_networks, Network.class).table("networks",
+				Additions.NAME, subnet,
 				ElementColumn.of(FormMessages.network_columnBond, 8, ReferenceProperty.of(NETWORK__BOND)),
 				ElementColumn.of(FormMessages.network_columnBridge, 8, new ContainedNameProperty(NETWORK__BRIDGE)));
-		new ElementActions(networks).add("add", FormMessages.forms_add, NetworkEdits::addNetwork).removable().movable();
-		return networks;
+		new ElementActions(networks).removable().movable();
+		network(outline.form(FormMessages.network_network, Network.class));
+		ElementColumn[] route = {
+				ElementColumn.of(FormMessages.network_columnDestination, 18, FeatureProperty.required(ROUTE__DESTINATION)),
+				ElementColumn.of(FormMessages.network_columnVia, 16, FeatureProperty.required(ROUTE__GATEWAY)) };
+		outline.form(OutlineMessages.route, Route.class).fields("route", route);
+		new Additions(outline).of(NETWORK, FormMessages.network_network, NetworkEdits::addNetwork, Additions.NAME,
+				subnet)
+				.in(Network.class, ROUTE, OutlineMessages.route, NetworkEdits::addRoute, route)
+				.of(BOND, FormMessages.network_bond, NetworkEdits::addBond);
+		bonds(outline);
 	}
 
 	private static Property subnet() {
@@ -111,20 +108,18 @@ final class NetworkSections {
 		section.choice("snooping", FormMessages.network_bridgeSnooping, SettingProperty.in("bridge", "multicast-snooping"));
 	}
 
-	private static void routes(FormSection section, ElementTree networks) {
-		ElementTree routes = ElementTree.table(section, "routes", 3, s -> networks.selectedElement().map(n -> Statements.all((Network) n, Route.class)).orElse(List.of()),
-				ElementColumn.of(FormMessages.network_columnDestination, 18, FeatureProperty.required(ROUTE__DESTINATION)),
-				ElementColumn.of(FormMessages.network_columnVia, 16, FeatureProperty.required(ROUTE__GATEWAY)));
-		new ElementActions(routes).addIn("add", FormMessages.forms_add, networks::selected, (network, beside) -> NetworkEdits.addRoute((Network) network, beside)).removable();
-	}
-
-	private static ElementTree bonds(FormSection section) {
-		ElementTree bonds = ElementTree.table(section, "bonds", 4, s -> Statements.all(s.cluster(), Bonds.class).stream().flatMap(b -> b.getBonds().stream()).toList(),
-				ElementColumn.of(FormMessages.forms_columnName, 10, FeatureProperty.name()), ElementColumn.shown(FormMessages.network_columnTogether, 18, NetworkSections::together));
-		new ElementActions(bonds).add("add", FormMessages.forms_add, NetworkEdits::addBond).removable().movable().button("separate", FormMessages.network_separate,
-				e -> e.filter(b -> ((Bonds) b.eContainer()).getBonds().size() > 1).isPresent(),
-				() -> bonds.selected().ifPresent(p -> section.page().edit(p, b -> NetworkEdits.separate((Bond) b), section.page()::told)));
-		return bonds;
+	private static void bonds(Outline outline) {
+		outline.heading(FormMessages.network_bonds, s -> Statements.all(s.cluster(), Bonds.class).stream()
+				.flatMap(b -> b.getBonds().stream()).toList()).unlessEmpty()
+				.table("bonds", Additions.NAME, ElementColumn.shown(FormMessages.network_columnTogether, 18,
+				NetworkSections::together));
+		// The parameters are those of the statement, which may be of several bonds.
+		FormSection section = outline.form(FormMessages.network_bond, row -> Optional.of(row)
+				.filter(Bond.class::isInstance).map(EObject::eContainer)).about(outline.tree());
+		bond(section);
+		new OptionTable(section, "bond-parameters", 4, false, o -> ParameterRow.of((Bonds) o, BOND_FIELDS));
+		outline.actions().move("separate", FormMessages.network_separate, row -> row.orElse(null) instanceof Bond bond
+				&& !together(bond).isEmpty(), bond -> NetworkEdits.separate((Bond) bond));
 	}
 
 	/** The other bonds that share the parameters. */

@@ -2,15 +2,17 @@ package org.clusterwright.ui.editor.forms.pages;
 
 import static org.clusterwright.model.design.DesignPackage.Literals.BMC;
 import static org.clusterwright.model.design.DesignPackage.Literals.BMC__ADDRESS;
-import static org.clusterwright.model.design.DesignPackage.Literals.NAMED__NAME;
+import static org.clusterwright.model.design.DesignPackage.Literals.NIC;
 import static org.clusterwright.model.design.DesignPackage.Literals.NIC__BOND;
 import static org.clusterwright.model.design.DesignPackage.Literals.NIC__LINK;
 import static org.clusterwright.model.design.DesignPackage.Literals.NIC__MAC;
+import static org.clusterwright.model.design.DesignPackage.Literals.NODE;
 import static org.clusterwright.model.design.DesignPackage.Literals.NODE__NODE_ID;
 import static org.clusterwright.model.design.DesignPackage.Literals.NODE__SHORT_NAME;
 import static org.clusterwright.model.design.DesignPackage.Literals.NODE__VOTES;
 import static org.clusterwright.model.design.DesignPackage.Literals.PLUGGED__SWITCH;
 import static org.clusterwright.model.design.DesignPackage.Literals.PLUGGED__SWITCH_PORT;
+import static org.clusterwright.model.design.DesignPackage.Literals.PSU;
 import static org.clusterwright.model.design.DesignPackage.Literals.PSU__OUTLET;
 import static org.clusterwright.model.design.DesignPackage.Literals.PSU__PDU;
 
@@ -20,7 +22,6 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 import org.clusterwright.core.edits.NodeEdits;
-import org.clusterwright.core.facts.MissingMacs;
 import org.clusterwright.core.properties.ChildProperty;
 import org.clusterwright.core.properties.Derivation;
 import org.clusterwright.core.properties.FeatureProperty;
@@ -31,7 +32,11 @@ import org.clusterwright.core.properties.ReferenceProperty;
 import org.clusterwright.core.properties.SettingProperty;
 import org.clusterwright.model.design.Nic;
 import org.clusterwright.model.design.Node;
+import org.clusterwright.model.design.NodeAddress;
 import org.clusterwright.model.design.Psu;
+import org.clusterwright.model.design.Route;
+import org.clusterwright.model.design.Switch;
+import org.clusterwright.model.design.SwitchPort;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveNetwork;
 import org.clusterwright.model.effective.EffectiveNode;
@@ -46,16 +51,16 @@ import org.clusterwright.ui.editor.forms.FormHost;
 import org.clusterwright.ui.editor.forms.FormMessages;
 import org.clusterwright.ui.editor.forms.FormSection;
 import org.clusterwright.ui.editor.forms.FormState;
+import org.clusterwright.ui.editor.forms.Outline;
+import org.clusterwright.ui.editor.forms.OutlineMessages;
 import org.eclipse.emf.ecore.EObject;
 import org.eclipse.swt.widgets.Composite;
 
 /** Nodes with their NICs and addresses, the networks, and what is plugged where. */
 public final class NodesPage extends DesignFormPage {
-	private ElementTree nodes;
-	private ElementActions nodeActions;
-	private FormSection macs;
-	/** Stays set, so that the table does not vanish under the last address that is typed. */
-	private boolean hasLackedMacs;
+	private static final int LINES = 16;
+
+	private Outline outline;
 
 	public NodesPage(FormHost editor) {
 		super(editor, FormArea.NETWORK, FormMessages.network_title);
@@ -63,30 +68,45 @@ public final class NodesPage extends DesignFormPage {
 
 	@Override
 	protected void fill(Composite body) {
-		Composite left = column(body, 1);
-		nodes(section(left, FormMessages.network_nodes));
-		ElementTree nics = nics(section(left, FormMessages.network_nics, nodes::selected).about(nodes));
-		node(section(left, FormMessages.network_node, nodes::selected).about(nodes));
-		nic(section(left, FormMessages.network_nic, nics::selected).about(nics));
-		psus(section(left, FormMessages.network_psus, nodes::selected).about(nodes));
-		Composite right = column(body, 1);
-		macs = section(right, FormMessages.network_macs);
-		macs(macs);
-		addresses(section(right, FormMessages.network_addresses));
-		NetworkSections.fill(this, right);
-		CablingSections.fill(this, right);
+		outline = outline(body, NodesPage::children);
+		outline.tree().fold(row -> row instanceof Node || row instanceof Switch);
+		addresses(outline.heading(FormMessages.network_nodes, Node.class).holding(NodeAddress.class::isInstance)
+				.section());
+		macs(outline.heading(FormMessages.network_macs).section());
+		node(outline.form(FormMessages.network_node, Node.class));
+		ElementColumn[] nic = { Additions.NAME,
+				ElementColumn.of(FormMessages.network_columnMac, 18, FeatureProperty.of(NIC__MAC)),
+				ElementColumn.of(FormMessages.network_columnBond, 9, ReferenceProperty.of(NIC__BOND)),
+				ElementColumn.of(FormMessages.network_columnSwitch, 10, ReferenceProperty.of(PLUGGED__SWITCH)),
+				ElementColumn.of(FormMessages.network_columnPort, 6, FeatureProperty.of(PLUGGED__SWITCH_PORT)) };
+		outline.form(FormMessages.network_nics, Node.class).table("nics", Nic.class, nic);
+		nic(outline.form(FormMessages.network_nic, Nic.class), nic);
+		outline.form(OutlineMessages.psu, Psu.class).fields("psu", Additions.NAME,
+				ElementColumn.of(FormMessages.network_columnPdu, 12, ReferenceProperty.of(PSU__PDU)),
+				ElementColumn.of(FormMessages.network_columnOutlet, 8, FeatureProperty.of(PSU__OUTLET)));
+		outline.actions().addGuided(ElementActions.additionOf(NODE), FormMessages.network_node + "\u2026",
+				FormMessages.network_addNodeAsk, (cluster, row, decisions) -> NodeEdits.add(cluster,
+				row.filter(Node.class::isInstance), decisions));
+		new Additions(outline).in(Node.class, NIC, FormMessages.network_nic, NodeEdits::addNic).in(Node.class, PSU,
+				OutlineMessages.psu, NodeEdits::addPsu);
+		NetworkSections.fill(outline);
+		CablingSections.fill(outline);
+	}
+
+	private static List<EObject> children(EObject row) {
+		return row.eContents().stream().filter(child -> child instanceof Nic || child instanceof Psu
+				|| child instanceof Route || child instanceof SwitchPort).toList();
 	}
 
 	@Override
 	protected void refreshed(FormState state) {
-		if (macs.setShown(hasLackedMacs)) {
-			getManagedForm().reflow(true);
-		}
+		// The outline shows the sections. This override is released API.
 	}
 
 	/** The NICs of all nodes, as the one place for what blocks an export. */
 	private void macs(FormSection section) {
-		ElementTree.table(section, "macs", 12, this::nicsToComplete,
+		section.note(OutlineMessages.pasteHint);
+		ElementTree.table(section, "macs", LINES, NodesPage::allNics,
 				ElementColumn.shown(FormMessages.network_columnNode, 12,
 						nic -> String.valueOf(((Node) nic.eContainer()).getName())),
 				// Not editable, so that Tab goes from one address to the next.
@@ -95,26 +115,18 @@ public final class NodesPage extends DesignFormPage {
 						FeatureProperty.of(NIC__MAC).about(Code.NIC_WITHOUT_MAC)));
 	}
 
-	private List<Nic> nicsToComplete(FormState state) {
-		hasLackedMacs |= MissingMacs.in(state.findings().all()).isPresent();
-		return !hasLackedMacs ? List.of() : Statements.all(state.cluster(), Node.class).stream()
-				.flatMap(node -> Statements.all(node, Nic.class).stream()).toList();
+	private static List<Nic> allNics(FormState state) {
+		return Statements.all(state.cluster(), Node.class).stream().flatMap(node -> Statements.all(node, Nic.class)
+				.stream()).toList();
 	}
 
 	private static Derivation ofNode(java.util.function.Function<EffectiveNode, Effective<?>> value) {
 		return (c, o) -> o instanceof Node node ? c.node(node).map(value) : Optional.empty();
 	}
 
-	private void nodes(FormSection section) {
-		nodes = ElementTree.table(section, "nodes", 4, s -> Statements.all(s.cluster(), Node.class), ElementColumn.of(FormMessages.forms_columnName, 16, FeatureProperty.name()),
-				ElementColumn.of(FormMessages.network_columnId, 5, id()), ElementColumn.of(FormMessages.network_columnVotes, 6, votes()),
-				ElementColumn.of(FormMessages.network_columnShort, 10, shortName()));
-		nodeActions = new ElementActions(nodes).addGuided("add", FormMessages.forms_add, FormMessages.network_addNodeAsk, NodeEdits::add).removable().movable();
-	}
-
-	/** As the Add button above the nodes. */
+	/** As Add > Node. */
 	public void addNode() {
-		nodeActions.insert();
+		outline.actions().insert(NODE);
 	}
 
 	private static Property id() {
@@ -144,23 +156,10 @@ public final class NodesPage extends DesignFormPage {
 		section.text("rack", FormMessages.network_rack, SettingProperty.of("rack"));
 	}
 
-	private List<Nic> nicsOfSelected() {
-		return nodes.selectedElement().map(n -> Statements.all((Node) n, Nic.class)).orElse(List.of());
-	}
-
-	private ElementTree nics(FormSection section) {
-		ElementTree nics = ElementTree.table(section, "nics", 7, s -> nicsOfSelected(), ElementColumn.of(FormMessages.forms_columnName, 8, FeatureProperty.name()),
-				ElementColumn.of(FormMessages.network_columnMac, 18, FeatureProperty.of(NIC__MAC)),
-				ElementColumn.of(FormMessages.network_columnBond, 9, ReferenceProperty.of(NIC__BOND)),
-				ElementColumn.of(FormMessages.network_columnLink, 5, FeatureProperty.of(NIC__LINK).derivedBy(NodesPage::link)),
-				ElementColumn.of(FormMessages.network_columnSwitch, 10, ReferenceProperty.of(PLUGGED__SWITCH)),
-				ElementColumn.of(FormMessages.network_columnPort, 6, FeatureProperty.of(PLUGGED__SWITCH_PORT)));
-		new ElementActions(nics).addIn("add", FormMessages.forms_add, nodes::selected, (node, beside) -> NodeEdits.addNic((Node) node, beside)).removable().movable();
-		return nics;
-	}
-
-	private static void nic(FormSection section) {
-		section.fact("nic-name", FormMessages.network_nicName, (c, o) -> o instanceof Nic nic && nic.getName() != null ? Optional.of(Effective.set(nic.getName(), nic, NAMED__NAME)) : Optional.empty());
+	private static void nic(FormSection section, ElementColumn[] columns) {
+		section.fields("nic", columns);
+		section.text("nic-link", FormMessages.network_columnLink + ":", FeatureProperty.of(NIC__LINK)
+				.derivedBy(NodesPage::link));
 		section.choice("nic-speed", FormMessages.network_nicSpeed, SettingProperty.of("speed"));
 		section.text("nic-ethtool", FormMessages.network_nicEthtool, SettingProperty.of("ethtool"));
 		section.text("nic-card", FormMessages.network_nicCard, SettingProperty.of("card"));
@@ -172,17 +171,11 @@ public final class NodesPage extends DesignFormPage {
 				: Optional.empty();
 	}
 
-	private void psus(FormSection section) {
-		ElementTree psus = ElementTree.table(section, "psus", 3, s -> nodes.selectedElement().map(n -> Statements.all((Node) n, Psu.class)).orElse(List.of()),
-				ElementColumn.of(FormMessages.forms_columnName, 10, FeatureProperty.name()), ElementColumn.of(FormMessages.network_columnPdu, 12, ReferenceProperty.of(PSU__PDU)),
-				ElementColumn.of(FormMessages.network_columnOutlet, 8, FeatureProperty.of(PSU__OUTLET)));
-		new ElementActions(psus).addIn("add", FormMessages.forms_add, nodes::selected, (node, beside) -> NodeEdits.addPsu((Node) node, beside)).removable().movable();
-	}
-
 	/** The matrix of nodes and networks: derived addresses are grey, written ones are not. */
 	private void addresses(FormSection section) {
 		section.note(FormMessages.network_addressesNote);
-		ElementTree.table(section, "addresses", 4, s -> Statements.all(s.cluster(), Node.class)).columnsFrom(state -> {
+		ElementTree.table(section, "addresses", LINES, s -> Statements.all(s.cluster(), Node.class))
+				.columnsFrom(state -> {
 			List<ElementColumn> columns = new ArrayList<>(List.of(ElementColumn.shown(FormMessages.network_columnNode, 14, e -> String.valueOf(((Node) e).getName()))));
 			state.effective().networks().all().stream().flatMap(NodesPage::addressesOn).distinct().forEach(a -> columns
 					.add(a.version() == IpVersion.V4 ? ElementColumn.of(a.network(), 16, a) : ElementColumn.of(a.network() + " " + a.version(), 22, a)));

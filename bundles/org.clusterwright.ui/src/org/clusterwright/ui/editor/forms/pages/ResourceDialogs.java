@@ -7,6 +7,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
+
 import org.clusterwright.core.edits.CibResourceEdits;
 import org.clusterwright.core.facts.AgentFacts;
 import org.clusterwright.core.properties.CibRows;
@@ -14,14 +15,16 @@ import org.clusterwright.dsl.ide.RefusedEdit;
 import org.clusterwright.model.cib.KnownAgents;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.DesignPackage;
+import org.clusterwright.model.design.Named;
 import org.clusterwright.model.design.ResourceStatement;
+import org.clusterwright.model.design.Service;
 import org.clusterwright.model.edit.NextFree;
 import org.clusterwright.model.effective.Secrets;
 import org.clusterwright.ui.editor.forms.ElementTree;
 import org.clusterwright.ui.editor.forms.FormMessages;
 import org.eclipse.osgi.util.NLS;
 
-/** The dialogs behind the buttons of {@link ResourceSections}. */
+/** The dialogs that add and arrange resources in Pacemaker's words. */
 record ResourceDialogs(ElementTree tree) {
 	/** No agent has a parameter of these names. */
 	private static final String NAME = "#name";
@@ -45,7 +48,7 @@ record ResourceDialogs(ElementTree tree) {
 		(isBundle ? Map.of("image", "") : AgentFacts.required(KnownAgents.of(design()), agent))
 				.forEach((key, help) -> dialog.text(key, key, Secrets.isPassword(key) ? "secret " + name : "", help));
 		if (!isBundle) {
-			dialog.choice(PARENT, FormMessages.resources_parent, parentsAfter(""), true).optional();
+			dialog.choice(PARENT, FormMessages.resources_parent, parents(), true).optional();
 		}
 		dialog.run((design, values) -> CibResourceEdits.add(design, Objects.toString(values.remove(PARENT), ""),
 				values.remove(NAME), agent.endsWith(":") ? agent + values.remove("unit") : agent, values));
@@ -96,7 +99,14 @@ record ResourceDialogs(ElementTree tree) {
 
 	/** The name of the selected resource, or empty. */
 	String selected() {
-		return tree.selectedElement().map(row -> ((ResourceStatement) row).getName()).orElse("");
+		return tree.selectedElement().filter(row -> row instanceof ResourceStatement || row instanceof Service)
+				.map(row -> ((Named) row).getName()).orElse("");
+	}
+
+	/** The selected group is first. */
+	private List<String> parents() {
+		List<String> all = parentsAfter("");
+		return Stream.concat(Stream.of(selected()).filter(all::contains), all.stream()).distinct().toList();
 	}
 
 	private List<String> parentsAfter(String first) {

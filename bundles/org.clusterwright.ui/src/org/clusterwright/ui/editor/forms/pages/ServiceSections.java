@@ -1,8 +1,9 @@
 package org.clusterwright.ui.editor.forms.pages;
 
-import static org.clusterwright.model.design.DesignPackage.Literals.DRBD_RESOURCE;
-import static org.clusterwright.model.design.DesignPackage.Literals.RESOURCE_DEFINITION__TYPE;
-import static org.clusterwright.model.design.DesignPackage.Literals.SERVICE_RESOURCE__TYPE;
+import static org.clusterwright.model.design.DesignPackage.Literals.RESOURCE_DEFINITION;
+import static org.clusterwright.model.design.DesignPackage.Literals.RESOURCE_STATEMENT;
+import static org.clusterwright.model.design.DesignPackage.Literals.SERVICE;
+import static org.clusterwright.model.design.DesignPackage.Literals.SERVICE_RESOURCE;
 import static org.clusterwright.model.design.DesignPackage.Literals.SERVICE__DOMAIN;
 import static org.clusterwright.model.design.DesignPackage.Literals.SERVICE__PATTERN;
 import static org.clusterwright.model.design.DesignPackage.Literals.SERVICE__PER_NODE;
@@ -13,37 +14,38 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+
 import org.clusterwright.core.edits.ElementNames;
+import org.clusterwright.core.edits.NewVolume;
 import org.clusterwright.core.edits.ServiceEdits;
+import org.clusterwright.core.edits.ServiceList;
 import org.clusterwright.core.facts.AgentFacts;
+import org.clusterwright.core.facts.ResourceOutline;
+import org.clusterwright.core.facts.ResourceTitles;
 import org.clusterwright.core.facts.ResourceTypes;
-import org.clusterwright.core.properties.ByKindProperty;
 import org.clusterwright.core.properties.FeatureProperty;
+import org.clusterwright.core.properties.FormArea;
 import org.clusterwright.core.properties.ParameterRow;
-import org.clusterwright.core.properties.Property;
 import org.clusterwright.core.properties.ReferenceProperty;
-import org.clusterwright.core.properties.ResourceRows;
 import org.clusterwright.core.properties.SettingProperty;
+import org.clusterwright.core.properties.SizeInput;
 import org.clusterwright.core.properties.WordProperty;
 import org.clusterwright.dsl.ide.ElementPath;
 import org.clusterwright.dsl.ide.ElementsInText;
 import org.clusterwright.model.cib.KnownAgents;
 import org.clusterwright.model.design.Block;
 import org.clusterwright.model.design.Cluster;
-import org.clusterwright.model.design.DesignPackage;
 import org.clusterwright.model.design.ResourceDefinition;
+import org.clusterwright.model.design.ResourceStatement;
 import org.clusterwright.model.design.Service;
 import org.clusterwright.model.design.ServiceResource;
-import org.clusterwright.model.design.Statement;
 import org.clusterwright.model.design.VmService;
-import org.clusterwright.model.edit.NextFree;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.NodePattern;
-import org.clusterwright.model.effective.Settings;
 import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.stack.Stacks;
 import org.clusterwright.ui.editor.forms.DesignFormPage;
@@ -53,46 +55,39 @@ import org.clusterwright.ui.editor.forms.ElementColumn;
 import org.clusterwright.ui.editor.forms.ElementTree;
 import org.clusterwright.ui.editor.forms.FormMessages;
 import org.clusterwright.ui.editor.forms.FormSection;
+import org.clusterwright.ui.editor.forms.FormState;
 import org.clusterwright.ui.editor.forms.OptionTable;
-import org.clusterwright.ui.editor.forms.SelectionError;
+import org.clusterwright.ui.editor.forms.Outline;
+import org.clusterwright.ui.editor.forms.OutlineMessages;
 import org.eclipse.emf.ecore.EObject;
 import org.eclipse.osgi.util.NLS;
-import org.eclipse.swt.widgets.Button;
-import org.eclipse.swt.widgets.Composite;
 
-/** Services as trees of what starts after what, guests under rgmanager, and resources that several services share. */
+/** Services with their resources in start order, guests that the cluster runs, and stated and shared resources. */
 final class ServiceSections {
 	/** Parameters that services and guests have fields for. */
 	private static final List<String> FIELDS = List.of("autostart", "depend", "depend-mode", "runs-with", "avoid", "recovery", "max-restarts", "restart-expire-time", "exclusive");
 
 	private final DesignFormPage page;
 	private final ElementTree tree;
-	private final FormSection service;
-	private final FormSection vm;
-	private final FormSection resource;
-	private final FormSection parameters;
-	private final Button chooseAgent;
-	private FormSection definitionParameters;
+	private final Outline outline;
+	private final Additions additions;
+	private FormState listed;
+	private ResourceOutline resources;
 
-	ServiceSections(DesignFormPage page, Composite list, Composite details) {
-		this.page = page;
-		FormSection all = page.section(list, FormMessages.services_services);
-		Property name = new ByKindProperty(Map.of(DesignPackage.Literals.SERVICE, FeatureProperty.name(), DesignPackage.Literals.SERVICE_RESOURCE, FeatureProperty.name()));
-		tree = ElementTree.tree(all, "services", 10, s -> roots(s.cluster()), e -> Statements.all((Block) e, ServiceResource.class),
-				new ElementColumn(FormMessages.services_columnService, 24, Optional.of(name), ServiceSections::title), ElementColumn.shown(FormMessages.services_columnDomain, 14, ServiceSections::domain));
-		new SelectionError(tree);
-		new ElementActions(tree).add("add", FormMessages.services_addService, ServiceEdits::addService)
-				.button("add-with-disk", FormMessages.services_addWithDisk, e -> true, () -> DiskServiceDialog.open(tree))
-				.add("add-vm", FormMessages.services_addVm, ServiceEdits::addVm)
-				.addAsking("add-child", FormMessages.services_addChild, e -> e.filter(o -> !(o instanceof VmService)).isPresent(),
-						() -> askForType(FormMessages.services_addInto).map(type -> (c, parent) -> ServiceEdits
-								.addOf(type, kind -> ServiceEdits.addChild(parent, kind))))
-				.addAsking("add-sibling", FormMessages.services_addSibling, e -> e.filter(ServiceResource.class::isInstance).isPresent(),
-						() -> askForType(FormMessages.services_addBeside).map(type -> (c, beside) -> ServiceEdits
-								.addOf(type, kind -> ServiceEdits.addSibling(beside, kind)))).removable()
-				.movable().move("nest", FormMessages.services_nest, e -> e.filter(ServiceResource.class::isInstance).isPresent(), e -> ServiceEdits.nest((ServiceResource) e))
-				.move("unnest", FormMessages.services_unnest, e -> e.filter(o -> o.eContainer() instanceof ServiceResource).isPresent(), e -> ServiceEdits.unnest((ServiceResource) e));
-		service = page.section(details, FormMessages.services_service, only(Service.class)).about(tree);
+	ServiceSections(Outline outline) {
+		this.outline = outline;
+		tree = outline.tree();
+		page = tree.page();
+		additions = new Additions(outline);
+		outline.labels(this::title);
+		outline.heading(OutlineMessages.services, this::roots).section().note(OutlineMessages.servicesNote);
+		menus();
+		ResourceForm.fill(outline, FormMessages.services_resource);
+		FormSection configured = outline.form(FormMessages.services_resource, row -> resources.source(row)
+				.map(source -> row));
+		configured.note(OutlineMessages.configured);
+		configured.button("resource-source", FormMessages.resources_show, this::showSource);
+		FormSection service = outline.form(FormMessages.services_service, Service.class);
 		service.text("service-name", FormMessages.forms_name, FeatureProperty.name());
 		service.choice("service-domain", FormMessages.services_inDomain, ReferenceProperty.of(SERVICE__DOMAIN));
 		service.check("service-per-node", FormMessages.services_perNode, FeatureProperty.of(SERVICE__PER_NODE));
@@ -102,18 +97,71 @@ final class ServiceSections {
 		service.text("service-udp-ports", FormMessages.services_udpPorts, SettingProperty.of("udp-ports"));
 		service.text("service-packages", FormMessages.services_packages, SettingProperty.of("packages"));
 		common(service, "service");
-		vm = page.section(details, FormMessages.services_vm, only(VmService.class));
+		new OptionTable(service, "service-parameters", 4, true, one -> ParameterRow.of((Block) one,
+				fields("clients", "tcp-ports", "udp-ports", "packages")));
+		FormSection vm = outline.form(FormMessages.services_vm, VmService.class);
 		vm.choice("vm-guest", FormMessages.services_vmGuest, ReferenceProperty.required(VM_SERVICE__GUEST));
 		vm.choice("vm-domain", FormMessages.services_inDomain, ReferenceProperty.of(VM_SERVICE__DOMAIN));
 		common(vm, "vm");
 		vm.choice("vm-migrate", FormMessages.services_migrate, SettingProperty.of("migrate"));
 		vm.text("vm-stop-timeout", FormMessages.services_stopTimeout, SettingProperty.of("stop-timeout"));
-		resource = page.section(details, FormMessages.services_resource, only(ServiceResource.class));
-		resource.choice("resource-type", FormMessages.services_type, type(FeatureProperty.required(SERVICE_RESOURCE__TYPE)));
-		names(resource);
-		parameters = page.section(details, FormMessages.services_parameters, tree::selected);
-		new OptionTable(parameters, "parameters", 7, true, this::parameters);
-		chooseAgent = resource.button("choose-agent", FormMessages.resources_agent, this::chooseAgent);
+		new OptionTable(vm, "vm-parameters", 4, true, one -> ParameterRow.of((Block) one,
+				fields("migrate", "stop-timeout")));
+	}
+
+	private void menus() {
+		Predicate<EObject> inTree = row -> row instanceof ServiceResource && !ServiceList.lists(row);
+		outline.actions()
+				.addition(ElementActions.additionOf(SERVICE_RESOURCE), OutlineMessages.resource,
+				row -> outline.around(Service.class).isPresent(), this::addResource)
+				.addition(ElementActions.additionOf(RESOURCE_STATEMENT), OutlineMessages.resource,
+				row -> outline.around(Service.class).isEmpty() && hasCib(), new ResourceDialogs(tree)::add)
+				.addition("add-volume", OutlineMessages.volume, row -> volumeOwner().isPresent(), this::addVolume)
+				.add(ElementActions.additionOf(SERVICE), FormMessages.services_service, ServiceEdits::addService)
+				.addition("add-with-disk", OutlineMessages.diskService, row -> true, () -> DiskServiceDialog.open(tree))
+				.move("nest", FormMessages.services_nest, row -> row.filter(inTree).isPresent(),
+				row -> ServiceEdits.nest((ServiceResource) row))
+				.move("unnest", FormMessages.services_unnest, row -> row.map(EObject::eContainer).filter(inTree)
+				.isPresent(), row -> ServiceEdits.unnest((ServiceResource) row))
+				.button("choose-agent", FormMessages.resources_agent,
+				row -> row.orElse(null) instanceof ServiceResource one && "agent".equals(one.getType()),
+				this::chooseAgent);
+	}
+
+	private boolean hasCib() {
+		return Stacks.resources(listed.effective()).isPresent();
+	}
+
+	private void addResource() {
+		boolean isList = hasCib();
+		askForType().ifPresent(type -> additions.ask(type, (design, row) -> ServiceEdits.addOf(type,
+				kind -> isList ? ServiceList.add(Additions.around(row, Block.class), kind) : ServiceEdits.addChild(row,
+				kind)), ResourceForm::required));
+	}
+
+	/** The selected service, or the only one. A service on every node cannot mount an ordinary file system. */
+	private Optional<Service> volumeOwner() {
+		List<Service> all = Statements.all(listed.cluster(), Service.class);
+		return outline.around(Service.class).or(() -> all.stream().filter(one -> all.size() == 1).findAny())
+				.filter(service -> !service.isPerNode());
+	}
+
+	private void addVolume() {
+		Service service = volumeOwner().orElseThrow();
+		ElementPath path = ElementPath.of(service);
+		Function<Cluster, NewVolume> volume = copy -> new NewVolume(Additions.around(path.find(copy), Service.class));
+		additions.tryOut(volume.andThen(NewVolume::places), places -> additions
+				.dialog(OutlineMessages.volume, NLS.bind(OutlineMessages.volumeAsk, service.getName()))
+				.text("size", FormMessages.diskService_size, "", OutlineMessages.sizeHint)
+				.text("mount", FormMessages.diskService_mountPoint, "", "")
+				.choice("place", OutlineMessages.volumePlace, places, true)
+				.run((design, values) -> volume.apply(design).add(values.get("place"),
+				SizeInput.ofStorage(values.get("size")), values.get("mount"))));
+	}
+
+	private void showSource() {
+		tree.selectedElement().flatMap(resources::source).flatMap(source -> ElementsInText.place(source,
+				listed.snapshot().design().text())).ifPresent(page::reveal);
 	}
 
 	private void chooseAgent() {
@@ -128,47 +176,36 @@ final class ServiceSections {
 		return agents;
 	}
 
-	/** The name of some resources says what they run. */
-	private static void names(FormSection section) {
-		Predicate<EObject> address = r -> ((ServiceResource) r).getType().equals("ip");
-		Predicate<EObject> drbd = namedAfter("drbd", "resource");
-		Predicate<EObject> unit = namedAfter("systemd", "unit");
-		section.where(address.or(drbd).or(unit).negate()).text("resource-name", FormMessages.forms_name, FeatureProperty.name());
-		section.where(address).text("resource-address", FormMessages.services_address, FeatureProperty.name());
-		section.where(unit).text("resource-unit", FormMessages.services_unit, FeatureProperty.name());
-		section.where(drbd).choice("resource-drbd", FormMessages.forms_name,
-				new WordProperty(FeatureProperty.name(), r -> NextFree.names(r, DRBD_RESOURCE).stream().sorted().toList()));
-	}
-
-	private static Predicate<EObject> namedAfter(String type, String key) {
-		return r -> r instanceof ServiceResource resource && resource.getType().equals(type) && Settings.find(resource, key).isEmpty();
-	}
-
-	private List<ParameterRow> parameters(EObject element) {
-		return switch (element) {
-			case Service s -> ParameterRow.of(s, fields("clients", "tcp-ports", "udp-ports", "packages"));
-			case VmService v -> ParameterRow.of(v, fields("migrate", "stop-timeout"));
-			default -> ResourceRows.of(page.state().orElseThrow().effective(), (Block) element);
-		};
-	}
-
 	private static Set<String> fields(String... own) {
 		return Stream.concat(FIELDS.stream(), Stream.of(own)).collect(Collectors.toSet());
 	}
 
-	/** @param where a message with the selected element's name */
-	private Optional<String> askForType(String where) {
+	private Optional<String> askForType() {
 		Set<String> types = page.state().map(s -> s.effective().catalog().resourceAgents().types()).orElse(Set.of());
 		Map<String, String> described = ResourceTypes.described(types);
 		if (types.contains("agent")) {
 			described.putAll(agents());
 		}
-		return tree.selectedElement().flatMap(selected -> TypeDialog.ask(tree.control().getShell(), FormMessages.services_addTitle, NLS.bind(where, ElementNames.of(selected)),
+		return tree.selectedElement().flatMap(selected -> TypeDialog.ask(tree.control().getShell(),
+				FormMessages.services_addTitle, NLS.bind(selected instanceof Service ? FormMessages.services_addInto
+				: OutlineMessages.addAfter, ElementNames.of(selected)),
 				NLS.bind(FormMessages.services_addAsk, types.contains("systemd") ? "systemd" : "script"), described));
 	}
 
-	private static List<Statement> roots(Cluster cluster) {
-		return cluster.getStatements().stream().filter(s -> s instanceof Service || s instanceof VmService).toList();
+	/** What a service or a fence device generates has no row of its own. */
+	private List<EObject> roots(FormState state) {
+		if (state != listed) {
+			listed = state;
+			resources = new ResourceOutline(state.effective());
+		}
+		return Stream.<EObject>concat(state.cluster().getStatements().stream().filter(one -> one instanceof Service
+				|| one instanceof VmService),
+				resources.roots().stream().filter(row -> resources.source(row).map(ServiceSections::isConfigured)
+				.orElse(!FormArea.isFenceDevice(row)))).toList();
+	}
+
+	private static boolean isConfigured(EObject source) {
+		return FormArea.of(source) == FormArea.OVERVIEW && !(source instanceof Cluster);
 	}
 
 	private static Optional<Effective<?>> pattern(Service service) {
@@ -178,29 +215,14 @@ final class ServiceSections {
 		return Optional.of(service).filter(Service::isPerNode).map(s -> Effective.derived(NodePattern.usual(s.getName()), s, "the service's name and the node's short name"));
 	}
 
-	private static Property type(FeatureProperty feature) {
-		return new WordProperty(feature, o -> List.copyOf(Stacks.catalog(o).resourceAgents().types()));
-	}
-
-	private static String title(EObject element) {
-		return switch (element) {
-			case ServiceResource r -> r.getType() + " " + r.getName();
-			case VmService v -> "vm " + ReferenceProperty.of(VM_SERVICE__GUEST).written(v).orElse("?");
-			default -> ElementsInText.title(element);
-		};
-	}
-
-	private static String domain(EObject element) {
-		return switch (element) {
-			case Service s when s.isPerNode() -> FormMessages.services_everyNode;
-			case Service s -> ReferenceProperty.of(SERVICE__DOMAIN).written(s).orElse("");
-			case VmService v -> ReferenceProperty.of(VM_SERVICE__DOMAIN).written(v).orElse("");
+	private String title(EObject row) {
+		return switch (row) {
+			case ServiceResource started -> ResourceTitles.of(listed.effective(), started);
+			case ResourceStatement stated -> (stated.getAgent() == null ? stated.getKind() + " " : "")
+					+ ResourceTitles.of(listed.effective(), stated);
+			case ResourceDefinition shared -> ElementNames.own(shared);
 			default -> "";
 		};
-	}
-
-	private Supplier<Optional<ElementPath>> only(Class<? extends EObject> kind) {
-		return () -> tree.selectedElement().filter(kind::isInstance).map(ElementPath::of);
 	}
 
 	private static void common(FormSection section, String prefix) {
@@ -217,28 +239,10 @@ final class ServiceSections {
 		section.choice(prefix + "-exclusive", FormMessages.services_exclusive, SettingProperty.of("exclusive"));
 	}
 
-	/** Shows the sections of the selected kind only. */
-	void showSections() {
-		chooseAgent.setVisible(tree.selectedElement().orElse(null) instanceof ServiceResource child
-				&& "agent".equals(child.getType()));
-		resource.setSubject(tree.selectedElement().map(ServiceSections::title));
-		parameters.setSubject(tree.selectedElement().map(ServiceSections::title));
-		vm.setSubject(tree.selectedElement().filter(VmService.class::isInstance).flatMap(ReferenceProperty.of(VM_SERVICE__GUEST)::written));
-		boolean changed = service.setShown(service.target().get().isPresent()) | vm.setShown(vm.target().get().isPresent()) | resource.setShown(resource.target().get().isPresent())
-				| parameters.setShown(tree.selected().isPresent()) | definitionParameters.setShown(definitionParameters.target().get().isPresent());
-		if (changed) {
-			page.getManagedForm().reflow(true);
-		}
-	}
-
-	void definitions(Composite column) {
-		FormSection section = page.section(column, FormMessages.services_definitions);
-		ElementTree definitions = ElementTree.table(section, "definitions", 3, s -> Statements.all(s.cluster(), ResourceDefinition.class),
-				ElementColumn.of(FormMessages.services_columnType, 12, type(FeatureProperty.required(RESOURCE_DEFINITION__TYPE))),
-				ElementColumn.of(FormMessages.forms_columnName, 18, FeatureProperty.name()));
-		new ElementActions(definitions).add("add", FormMessages.forms_add, ServiceEdits::addDefinition).removable().movable();
-		definitionParameters = page.section(column, FormMessages.services_definitionParameters, definitions::selected)
-				.about(definitions);
-		new OptionTable(definitionParameters, "definition-parameters", 4, true, this::parameters);
+	void definitions() {
+		outline.heading(FormMessages.services_definitions, ResourceDefinition.class).unlessEmpty()
+				.table("definitions", Additions.NAME, ElementColumn.shown(FormMessages.services_columnType, 12,
+				row -> String.valueOf(((ResourceDefinition) row).getType())));
+		additions.of(RESOURCE_DEFINITION, OutlineMessages.definition, ServiceEdits::addDefinition);
 	}
 }

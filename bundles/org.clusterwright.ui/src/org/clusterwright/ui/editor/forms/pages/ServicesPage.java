@@ -1,21 +1,29 @@
 package org.clusterwright.ui.editor.forms.pages;
 
+import static org.clusterwright.model.design.DesignPackage.Literals.DOMAIN_MEMBER;
 import static org.clusterwright.model.design.DesignPackage.Literals.DOMAIN_MEMBER__NODE;
 import static org.clusterwright.model.design.DesignPackage.Literals.DOMAIN_MEMBER__PRIORITY;
+import static org.clusterwright.model.design.DesignPackage.Literals.FAILOVER_DOMAIN;
 import static org.clusterwright.model.design.DesignPackage.Literals.FAILOVER_DOMAIN__NO_FAILBACK;
 import static org.clusterwright.model.design.DesignPackage.Literals.FAILOVER_DOMAIN__ORDERED;
 import static org.clusterwright.model.design.DesignPackage.Literals.FAILOVER_DOMAIN__RESTRICTED;
+import static org.clusterwright.model.design.DesignPackage.Literals.GUEST;
+import static org.clusterwright.model.design.DesignPackage.Literals.GUEST_DISK;
+import static org.clusterwright.model.design.DesignPackage.Literals.GUEST_NIC;
 import static org.clusterwright.model.design.DesignPackage.Literals.GUEST_NIC__BRIDGE;
 import static org.clusterwright.model.design.DesignPackage.Literals.GUEST_NIC__MAC;
 import static org.clusterwright.model.design.DesignPackage.Literals.GUEST__PREFERS;
+import static org.clusterwright.model.design.DesignPackage.Literals.VM_SERVICE;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
+
+import org.clusterwright.core.constraints.ConstraintRow;
 import org.clusterwright.core.edits.GuestEdits;
 import org.clusterwright.core.edits.ServiceEdits;
-import org.clusterwright.core.facts.ConfiguredResources;
+import org.clusterwright.core.edits.ServiceList;
 import org.clusterwright.core.properties.FeatureProperty;
 import org.clusterwright.core.properties.FormArea;
 import org.clusterwright.core.properties.GuestDiskProperty;
@@ -23,31 +31,34 @@ import org.clusterwright.core.properties.ParameterRow;
 import org.clusterwright.core.properties.Property;
 import org.clusterwright.core.properties.ReferenceProperty;
 import org.clusterwright.core.properties.SettingProperty;
+import org.clusterwright.model.design.Cluster;
+import org.clusterwright.model.design.ConstraintStatement;
 import org.clusterwright.model.design.DomainMember;
 import org.clusterwright.model.design.FailoverDomain;
 import org.clusterwright.model.design.Guest;
 import org.clusterwright.model.design.GuestDisk;
 import org.clusterwright.model.design.GuestNic;
 import org.clusterwright.model.design.ResourceStatement;
+import org.clusterwright.model.design.Service;
+import org.clusterwright.model.design.ServiceResource;
 import org.clusterwright.model.design.VmService;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveGuest;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.Statements;
-import org.clusterwright.model.stack.Stacks;
 import org.clusterwright.ui.constraints.ConstraintMessages;
-import org.clusterwright.ui.editor.forms.ConfiguredNote;
 import org.clusterwright.ui.editor.forms.ConstraintTable;
 import org.clusterwright.ui.editor.forms.DesignFormPage;
 import org.clusterwright.ui.editor.forms.ElementActions;
 import org.clusterwright.ui.editor.forms.ElementColumn;
-import org.clusterwright.ui.editor.forms.ElementTree;
 import org.clusterwright.ui.editor.forms.FormHost;
 import org.clusterwright.ui.editor.forms.FormMessages;
 import org.clusterwright.ui.editor.forms.FormSection;
 import org.clusterwright.ui.editor.forms.FormState;
 import org.clusterwright.ui.editor.forms.OptionTable;
+import org.clusterwright.ui.editor.forms.Outline;
+import org.clusterwright.ui.editor.forms.OutlineMessages;
 import org.eclipse.emf.ecore.EObject;
 import org.eclipse.swt.widgets.Composite;
 
@@ -55,90 +66,37 @@ import org.eclipse.swt.widgets.Composite;
 public final class ServicesPage extends DesignFormPage {
 	private static final Set<String> GUEST_FIELDS = Set.of("memory", "cpus", "image", "install", "os-variant", "autostart");
 
-	private final List<FormSection> guestSections = new ArrayList<>();
-	private List<FormSection> domainSections;
-	private ElementTree guests;
-	private ElementTree domains;
-	private ServiceSections services;
-	private ResourceSections resources;
-
 	public ServicesPage(FormHost editor) {
 		super(editor, FormArea.SERVICES, FormMessages.services_title);
 	}
 
 	@Override
 	protected void fill(Composite body) {
-		if (state().filter(ServicesPage::leadsWithResources).isPresent()) {
-			getManagedForm().getForm().setText(FormMessages.resources_heading);
-			resources = new ResourceSections(this, column(body, 1), column(body, 4));
-			Composite rest = continuation(body);
-			constraints(rest);
-			services = new ServiceSections(this, rest, rest);
-			domainsAndDefinitions(rest);
-			guestColumn(rest);
-		} else if (state().filter(state -> !hasGuests(state)).isPresent()) {
-			services = new ServiceSections(this, column(body, 1), column(body, 1));
-			Composite rest = continuation(body);
-			domainsAndDefinitions(rest);
-			guestColumn(rest);
-		} else {
-			guestColumn(column(body, 1));
-			Composite right = column(body, 1);
-			services = new ServiceSections(this, right, right);
-			domainsAndDefinitions(right);
+		Outline outline = outline(body, this::children);
+		outline.tree().fold(row -> row instanceof Guest || row instanceof FailoverDomain);
+		ServiceSections services = new ServiceSections(outline);
+		guests(outline);
+		Predicate<FormState> hasConstraints = state -> ConstraintRow.areOffered(state.effective());
+		ConstraintTable constraints = new ConstraintTable(outline.heading(ConstraintMessages.title).when(hasConstraints)
+				.holding(ConstraintStatement.class::isInstance).section().tall(),
+				new ResourceDialogs(outline.tree())::selected);
+		outline.actions().addition("add-constraint", OutlineMessages.constraint, row -> state().filter(hasConstraints)
+				.isPresent(), constraints::add);
+		domains(outline);
+		services.definitions();
+	}
+
+	private List<? extends EObject> children(EObject row) {
+		if (row.eContents().stream().anyMatch(ServiceList::lists)) {
+			return row instanceof Service one ? ServiceList.of(state().orElseThrow().effective(), one) : List.of();
 		}
-	}
-
-	private static boolean leadsWithResources(FormState state) {
-		return Statements.first(state.cluster(), ResourceStatement.class).isPresent()
-				|| Stacks.resources(state.effective()).isPresent() && !hasGuests(state)
-						&& state.effective().services().all().isEmpty();
-	}
-
-	private static boolean hasGuests(FormState state) {
-		return Statements.first(state.cluster(), Guest.class).isPresent();
-	}
-
-	private void guestColumn(Composite column) {
-		guests(section(column, FormMessages.services_guests));
-		guest(guestSection(column, FormMessages.services_guest));
-		disks(guestSection(column, FormMessages.services_disks));
-		nics(guestSection(column, FormMessages.services_nics));
-		new OptionTable(guestSection(column, FormMessages.services_guestParameters), "guest-parameters", 4, false, guest -> ParameterRow.of((Guest) guest, GUEST_FIELDS));
-	}
-
-	private void constraints(Composite column) {
-		new ConstraintTable(section(column, ConstraintMessages.title), resources::selected);
-	}
-
-	private void domainsAndDefinitions(Composite column) {
-		if (resources == null) {
-			resources = new ResourceSections(this, column, column);
-			constraints(column);
-		}
-		domains(section(column, FormMessages.services_domains));
-		domainSections = List.of(section(column, FormMessages.services_domain, domains::selected).about(domains),
-				section(column, FormMessages.services_members, domains::selected).about(domains));
-		domain(domainSections.getFirst());
-		members(domainSections.getLast());
-		services.definitions(column);
-	}
-
-	private FormSection guestSection(Composite column, String title) {
-		guestSections.add(section(column, title, () -> guests.selected()));
-		return guestSections.getLast();
+		return row.eContents().stream().filter(one -> one instanceof ServiceResource || one instanceof ResourceStatement
+				|| one instanceof GuestDisk || one instanceof GuestNic || one instanceof DomainMember).toList();
 	}
 
 	@Override
 	protected void refreshed(FormState state) {
-		services.showSections();
-		resources.showSections(state);
-		guestSections.forEach(section -> section.setSubject(guests.selectedElement().map(guest -> ((Guest) guest).getName())));
-		if (guestSections.stream().map(section -> section.setShown(hasGuests(state))).toList().contains(true)
-				| domainSections.stream().map(section -> section.setShown(domains.selected().isPresent())).toList()
-						.contains(true)) {
-			getManagedForm().reflow(true);
-		}
+		// The outline shows the sections. This override is released API.
 	}
 
 	private static Property prefers() {
@@ -151,13 +109,32 @@ public final class ServicesPage extends DesignFormPage {
 				.map(node -> Effective.derived(node, guest, "the first choice of its failover domain")));
 	}
 
-	private void guests(FormSection section) {
-		guests = ElementTree.table(section, "guests", 6, s -> Statements.all(s.cluster(), Guest.class), ElementColumn.of(FormMessages.forms_columnName, 12, FeatureProperty.name()),
-				ElementColumn.of(FormMessages.services_columnMemory, 9, SettingProperty.of("memory")), ElementColumn.of(FormMessages.services_columnCpus, 6, SettingProperty.of("cpus")),
-				ElementColumn.of(FormMessages.services_columnPrefers, 14, prefers()));
-		guests.whenEmpty(FormMessages.services_noGuests);
-		new ConfiguredNote(guests, ConfiguredResources.Kind.GUESTS);
-		new ElementActions(guests).add("add", FormMessages.forms_add, GuestEdits::add).removable().movable();
+	private void guests(Outline outline) {
+		ElementColumn memory = ElementColumn.of(FormMessages.services_columnMemory, 9, SettingProperty.of("memory"));
+		ElementColumn cpus = ElementColumn.of(FormMessages.services_columnCpus, 6, SettingProperty.of("cpus"));
+		new ElementActions(outline.heading(FormMessages.services_guests, Guest.class).unlessEmpty().table("guests",
+				Additions.NAME, memory, cpus, ElementColumn.of(FormMessages.services_columnPrefers, 14, prefers())))
+				.removable().movable();
+		FormSection guest = outline.form(FormMessages.services_guest, Guest.class);
+		guest(guest);
+		new OptionTable(guest, "guest-parameters", 4, false, one -> ParameterRow.of((Guest) one, GUEST_FIELDS));
+		FormSection disk = outline.form(OutlineMessages.guestDisk, GuestDisk.class);
+		disk.choice("disk-volume", FormMessages.services_columnVolume + ":", new GuestDiskProperty());
+		disk.fact("disk-device", FormMessages.volumes_device, (cluster, one) -> disk(one).map(found -> found.device()
+				.map(path -> path + " → " + found.target().value())));
+		outline.form(OutlineMessages.guestNic, GuestNic.class).fields("nic",
+				ElementColumn.of(FormMessages.services_columnBridge, 12, ReferenceProperty.required(GUEST_NIC__BRIDGE)),
+				ElementColumn.of(FormMessages.services_columnMac, 20, FeatureProperty.of(GUEST_NIC__MAC).derivedBy(ServicesPage::mac)));
+		new Additions(outline).of(GUEST, FormMessages.services_guest, GuestEdits::add, Additions.NAME, memory, cpus)
+				.in(Guest.class, GUEST_DISK, OutlineMessages.guestDisk, GuestEdits::addDisk)
+				.in(Guest.class, GUEST_NIC, OutlineMessages.guestNic, GuestEdits::addNic);
+		outline.actions().add(ElementActions.additionOf(VM_SERVICE), OutlineMessages.vm, row -> hasUnmanagedGuest(),
+				ServiceEdits::addVm);
+	}
+
+	private boolean hasUnmanagedGuest() {
+		Cluster design = state().orElseThrow().cluster();
+		return Statements.all(design, Guest.class).size() > Statements.all(design, VmService.class).size();
 	}
 
 	private static void guest(FormSection section) {
@@ -171,22 +148,8 @@ public final class ServicesPage extends DesignFormPage {
 		section.choice("guest-autostart", FormMessages.services_libvirtAutostart, SettingProperty.of("autostart"));
 	}
 
-	private void disks(FormSection section) {
-		ElementTree disks = ElementTree.table(section, "disks", 3, s -> guests.selectedElement().map(g -> Statements.all((Guest) g, GuestDisk.class)).orElse(List.of()),
-				ElementColumn.of(FormMessages.services_columnVolume, 16, new GuestDiskProperty()),
-				ElementColumn.shown(FormMessages.services_columnDevice, 24, e -> disk(e).map(d -> d.device().value() + " → " + d.target().value()).orElse("")));
-		new ElementActions(disks).addIn("add", FormMessages.forms_add, guests::selected, (g, beside) -> GuestEdits.addDisk((Guest) g, beside)).removable().movable();
-	}
-
 	private Optional<org.clusterwright.model.effective.EffectiveGuest.Disk> disk(EObject design) {
 		return state().flatMap(s -> s.effective().guests().of((Guest) design.eContainer())).flatMap(g -> g.disks().stream().filter(d -> d.design() == design).findFirst());
-	}
-
-	private void nics(FormSection section) {
-		ElementTree nics = ElementTree.table(section, "nics", 3, s -> guests.selectedElement().map(g -> Statements.all((Guest) g, GuestNic.class)).orElse(List.of()),
-				ElementColumn.of(FormMessages.services_columnBridge, 12, ReferenceProperty.required(GUEST_NIC__BRIDGE)),
-				ElementColumn.of(FormMessages.services_columnMac, 20, FeatureProperty.of(GUEST_NIC__MAC).derivedBy(ServicesPage::mac)));
-		new ElementActions(nics).addIn("add", FormMessages.forms_add, guests::selected, (g, beside) -> GuestEdits.addNic((Guest) g, beside)).removable().movable();
 	}
 
 	private static Optional<Effective<?>> mac(EffectiveCluster cluster, EObject nic) {
@@ -194,10 +157,22 @@ public final class ServicesPage extends DesignFormPage {
 				: Optional.empty();
 	}
 
-	private void domains(FormSection section) {
-		domains = ElementTree.table(section, "domains", 5, s -> Statements.all(s.cluster(), FailoverDomain.class),
-				ElementColumn.of(FormMessages.forms_columnName, 16, FeatureProperty.name()), ElementColumn.shown(FormMessages.services_columnMembers, 26, ServicesPage::members));
-		new ElementActions(domains).add("add", FormMessages.forms_add, ServiceEdits::addDomain).removable().movable();
+	private static void domains(Outline outline) {
+		outline.heading(FormMessages.services_domains, FailoverDomain.class).unlessEmpty().table("domains",
+				Additions.NAME, ElementColumn.shown(FormMessages.services_columnMembers, 26, ServicesPage::members));
+		ElementColumn[] member = {
+				ElementColumn.of(FormMessages.services_columnNode, 18, ReferenceProperty.required(DOMAIN_MEMBER__NODE)),
+				ElementColumn.of(FormMessages.services_columnPriority, 9, FeatureProperty.of(DOMAIN_MEMBER__PRIORITY)
+				.derivedBy(ServicesPage::priority)) };
+		FormSection domain = outline.form(FormMessages.services_domain, FailoverDomain.class);
+		domain(domain);
+		domain.table("members", DomainMember.class, member);
+		outline.form(OutlineMessages.member, DomainMember.class).fields("member", member);
+		new Additions(outline).of(FAILOVER_DOMAIN, OutlineMessages.domain, ServiceEdits::addDomain)
+				.in(FailoverDomain.class, DOMAIN_MEMBER, OutlineMessages.member, ServiceEdits::addMember);
+		outline.actions().move("number", FormMessages.services_number,
+				row -> row.filter(FailoverDomain.class::isInstance).isPresent(),
+				row -> ServiceEdits.number((FailoverDomain) row));
 	}
 
 	private static String members(EObject domain) {
@@ -209,14 +184,6 @@ public final class ServicesPage extends DesignFormPage {
 		section.check("ordered", FormMessages.services_ordered, FeatureProperty.of(FAILOVER_DOMAIN__ORDERED));
 		section.check("restricted", FormMessages.services_restricted, FeatureProperty.of(FAILOVER_DOMAIN__RESTRICTED));
 		section.check("no-failback", FormMessages.services_noFailback, FeatureProperty.of(FAILOVER_DOMAIN__NO_FAILBACK));
-	}
-
-	private void members(FormSection section) {
-		ElementTree members = ElementTree.table(section, "members", 4, s -> domains.selectedElement().map(d -> Statements.all((FailoverDomain) d, DomainMember.class)).orElse(List.of()),
-				ElementColumn.of(FormMessages.services_columnNode, 18, ReferenceProperty.required(DOMAIN_MEMBER__NODE)),
-				ElementColumn.of(FormMessages.services_columnPriority, 9, FeatureProperty.of(DOMAIN_MEMBER__PRIORITY).derivedBy(ServicesPage::priority)));
-		new ElementActions(members).addIn("add", FormMessages.forms_add, domains::selected, (d, beside) -> ServiceEdits.addMember((FailoverDomain) d, beside)).removable().movable()
-				.button("number", FormMessages.services_number, e -> domains.selected().isPresent(), () -> domains.selected().ifPresent(p -> edit(p, d -> ServiceEdits.number((FailoverDomain) d), this::told)));
 	}
 
 	private static Optional<Effective<?>> priority(EffectiveCluster cluster, EObject member) {

@@ -1,10 +1,12 @@
 package org.clusterwright.ui.editor.forms.pages;
 
+import static org.clusterwright.model.design.DesignPackage.Literals.DISK;
 import static org.clusterwright.model.design.DesignPackage.Literals.DISK__LABEL;
 import static org.clusterwright.model.design.DesignPackage.Literals.DISK__SECTOR_SIZE;
 import static org.clusterwright.model.design.DesignPackage.Literals.HARDWARE_RAID;
 import static org.clusterwright.model.design.DesignPackage.Literals.HARDWARE_RAID__LEVEL;
 import static org.clusterwright.model.design.DesignPackage.Literals.HARDWARE_RAID__MEMBERS;
+import static org.clusterwright.model.design.DesignPackage.Literals.PARTITION;
 import static org.clusterwright.model.design.DesignPackage.Literals.PARTITION__ALIGNMENT;
 import static org.clusterwright.model.design.DesignPackage.Literals.PARTITION__AMOUNT;
 import static org.clusterwright.model.design.DesignPackage.Literals.PARTITION__BOOT;
@@ -16,6 +18,7 @@ import static org.clusterwright.model.design.DesignPackage.Literals.PARTITION__N
 import static org.clusterwright.model.design.DesignPackage.Literals.PARTITION__START;
 import static org.clusterwright.model.design.DesignPackage.Literals.PARTITION__SWAP;
 import static org.clusterwright.model.design.DesignPackage.Literals.PARTITION__TYPE_CODE;
+import static org.clusterwright.model.design.DesignPackage.Literals.RAID_ARRAY;
 import static org.clusterwright.model.design.DesignPackage.Literals.RAID_ARRAY__FILE_SYSTEM;
 import static org.clusterwright.model.design.DesignPackage.Literals.RAID_ARRAY__LEVEL;
 import static org.clusterwright.model.design.DesignPackage.Literals.RAID_ARRAY__MEMBERS;
@@ -39,11 +42,13 @@ import org.clusterwright.core.properties.FormArea;
 import org.clusterwright.core.properties.ParameterRow;
 import org.clusterwright.core.properties.Property;
 import org.clusterwright.core.properties.SettingProperty;
+import org.clusterwright.core.properties.SizeInput;
 import org.clusterwright.core.properties.WordProperty;
 import org.clusterwright.core.properties.WordsProperty;
 import org.clusterwright.dsl.ide.ElementPath;
 import org.clusterwright.model.design.Block;
 import org.clusterwright.model.design.Disk;
+import org.clusterwright.model.design.Named;
 import org.clusterwright.model.design.Node;
 import org.clusterwright.model.design.Partition;
 import org.clusterwright.model.design.PercentBase;
@@ -57,12 +62,13 @@ import org.clusterwright.ui.editor.forms.CopyText;
 import org.clusterwright.ui.editor.forms.DesignFormPage;
 import org.clusterwright.ui.editor.forms.ElementActions;
 import org.clusterwright.ui.editor.forms.ElementColumn;
-import org.clusterwright.ui.editor.forms.ElementTree;
 import org.clusterwright.ui.editor.forms.FormHost;
 import org.clusterwright.ui.editor.forms.FormMessages;
 import org.clusterwright.ui.editor.forms.FormSection;
 import org.clusterwright.ui.editor.forms.FormState;
 import org.clusterwright.ui.editor.forms.OptionTable;
+import org.clusterwright.ui.editor.forms.Outline;
+import org.clusterwright.ui.editor.forms.OutlineMessages;
 import org.eclipse.emf.ecore.EObject;
 import org.eclipse.jface.viewers.LabelProvider;
 import org.eclipse.jface.window.Window;
@@ -72,11 +78,7 @@ import org.eclipse.ui.dialogs.ElementListSelectionDialog;
 
 /** Disks and software RAID, their partitions drawn to scale, and the sums behind each partition's place. */
 public final class StoragePage extends DesignFormPage {
-	private ElementTree disks;
-	private ElementTree partitions;
-	private FormSection disk;
-	private FormSection array;
-	private FormSection arrayMore;
+	private Outline outline;
 	private DiskBar bar;
 	private CopyText sums;
 
@@ -86,50 +88,74 @@ public final class StoragePage extends DesignFormPage {
 
 	@Override
 	protected void fill(Composite body) {
-		Composite left = column(body, 3);
-		disks(section(left, FormMessages.storage_disks));
-		partitions(section(left, FormMessages.storage_partitions).about(disks));
-		FormSection partition = section(left, FormMessages.storage_partition, partitions::selected).about(partitions);
-		partition(partition);
-		Composite right = column(body, 1);
-		disk = section(right, FormMessages.storage_disk, () -> selected(Disk.class)).about(disks);
-		disk(disk);
-		array = section(right, FormMessages.storage_array, () -> selected(RaidArray.class)).about(disks);
+		outline = outline(body, row -> row.eContents().stream().filter(Partition.class::isInstance).toList());
+		outline.labels(this::title);
+		outline.heading(OutlineMessages.disks, s -> StorageFacts.all(s.cluster())).table("disks", Additions.NAME,
+				ElementColumn.shown(FormMessages.storage_columnNodes, 12, StorageFacts::nodes),
+				ElementColumn.shown(FormMessages.storage_columnSize, 10, e -> shown(e, c -> StorageFacts.size(c, e)
+				.map(v -> v.value().replaceFirst(",.*", "")))))
+				.whenEmpty(FormMessages.storage_noDisks);
+		bar = new DiskBar(outline.form(FormMessages.storage_bar, StoragePage::diskOf), "bar", this::select);
+		partitions(outline.form(FormMessages.storage_partitions, row -> diskOf(row).filter(row::equals)));
+		disk(outline.form(FormMessages.storage_disk, Disk.class));
+		FormSection array = outline.form(FormMessages.storage_array, RaidArray.class);
 		array(array);
-		arrayMore = section(right, FormMessages.storage_arrayParameters, () -> selected(RaidArray.class)).about(disks);
-		new OptionTable(arrayMore, "array-parameters", 5, false, o -> o instanceof RaidArray a ? ParameterRow.of(a, Set.of()) : List.of());
-		FormSection arithmetic = section(right, FormMessages.storage_sums, partitions::selected).about(partitions);
+		new OptionTable(array, "array-parameters", 5, false, o -> ParameterRow.of((RaidArray) o, Set.of()));
+		partition(outline.form(FormMessages.storage_partition, Partition.class));
+		FormSection arithmetic = outline.form(FormMessages.storage_sums, Partition.class);
 		arithmetic.note(FormMessages.storage_sumsNote);
 		sums = new CopyText(arithmetic, "sums", 6);
+		outline.actions().addition(ElementActions.additionOf(PARTITION), FormMessages.storage_partition + "\u2026",
+				row -> selectedDisk().isPresent(), this::addPartition)
+				.button("own", FormMessages.storage_own, e -> e.filter(d -> !without(d).isEmpty()).isPresent(),
+				this::own);
+		new Additions(outline).of(DISK, FormMessages.storage_disk, StorageEdits::addDisk, Additions.NAME,
+				ElementColumn.of(FormMessages.storage_columnSize, 10, new DiskSizeProperty()))
+				.of(RAID_ARRAY, OutlineMessages.array, StorageEdits::addArray);
 	}
 
 	@Override
 	protected void refreshed(FormState state) {
-		Optional<PlannedDisk> planned = disks.selectedElement().flatMap(d -> StorageFacts.planned(state.effective(), d));
-		bar.show(planned, planned.map(d -> StorageFacts.wholeUse(state.effective(), d)).orElse(""),
-				partitions.selectedElement().filter(Partition.class::isInstance).map(Partition.class::cast), state.isWritable());
-		sums.show(partitions.selectedElement().map(p -> StorageFacts.arithmetic(state.effective(), p)).orElse(""));
-		boolean isArray = selected(RaidArray.class).isPresent();
-		if (disk.setShown(!isArray) | array.setShown(isArray) | arrayMore.setShown(isArray)) {
-			getManagedForm().reflow(true);
-		}
+		Optional<PlannedDisk> planned = selectedDisk().flatMap(d -> StorageFacts.planned(state.effective(), d));
+		Optional<Partition> partition = outline.around(Partition.class);
+		bar.show(planned, planned.map(d -> StorageFacts.wholeUse(state.effective(), d)).orElse(""), partition,
+				state.isWritable());
+		sums.show(partition.map(p -> StorageFacts.arithmetic(state.effective(), p)).orElse(""));
 	}
 
-	private Optional<ElementPath> selected(Class<? extends EObject> kind) {
-		return disks.selectedElement().filter(kind::isInstance).map(ElementPath::of);
+	private static Optional<Block> diskOf(EObject row) {
+		return row instanceof Partition ? diskOf(row.eContainer())
+				: row instanceof Disk || row instanceof RaidArray ? Optional.of((Block) row) : Optional.empty();
+	}
+
+	private Optional<Block> selectedDisk() {
+		return outline.tree().selectedElement().flatMap(StoragePage::diskOf);
+	}
+
+	private String title(EObject row) {
+		return row instanceof Partition ? shown(row, c -> StorageFacts.device(c, row)
+				.map(v -> v.value().replaceFirst(".*/", "")))
+				: row.eContainer() instanceof Node node ? ((Named) row).getName() + " (" + node.getName() + ")" : "";
 	}
 
 	private <T> String shown(EObject element, Function<EffectiveCluster, Optional<T>> value) {
 		return state().flatMap(s -> value.apply(s.effective())).map(String::valueOf).orElse("");
 	}
 
-	private void disks(FormSection section) {
-		disks = ElementTree.table(section, "disks", 4, s -> StorageFacts.all(s.cluster()), ElementColumn.of(FormMessages.forms_columnName, 16, FeatureProperty.name()),
-				ElementColumn.shown(FormMessages.storage_columnNodes, 12, StorageFacts::nodes),
-				ElementColumn.shown(FormMessages.storage_columnSize, 10, e -> shown(e, c -> StorageFacts.size(c, e).map(v -> v.value().replaceFirst(",.*", "")))));
-		disks.whenEmpty(FormMessages.storage_noDisks);
-		new ElementActions(disks).add("add", FormMessages.storage_addDisk, StorageEdits::addDisk).add("add-array", FormMessages.storage_addArray, StorageEdits::addArray)
-				.button("own", FormMessages.storage_own, e -> e.filter(d -> !without(d).isEmpty()).isPresent(), this::own).removable().movable();
+	private void addPartition() {
+		Block disk = selectedDisk().orElseThrow();
+		ElementPath path = ElementPath.of(disk);
+		String name = ((Named) disk).getName();
+		Optional<Partition> giving = StorageEdits.giving(disk);
+		String message = giving.map(one -> NLS.bind(OutlineMessages.partitionSplit, name, one.getNumber()))
+				.orElse(NLS.bind(OutlineMessages.partitionAsk, name));
+		ValuesDialog dialog = new Additions(outline).dialog(FormMessages.storage_partition, message)
+				.text("size", FormMessages.storage_size, "", OutlineMessages.sizeHint);
+		(giving.isEmpty() ? dialog.optional() : dialog).run((design, values) -> {
+			Block owner = Additions.around(path.find(design), Block.class);
+			return values.isEmpty() ? StorageEdits.addPartition(owner) : StorageEdits.addPartition(owner,
+					SizeInput.ofStorage(values.get("size")));
+		});
 	}
 
 	/** The nodes that have no disk of their own by the name of one of all nodes. */
@@ -142,12 +168,13 @@ public final class StoragePage extends DesignFormPage {
 
 	/** Asks for a node, and gives it a block of its own of the selected disk. */
 	private void own() {
-		Disk common = disks.selectedElement().filter(Disk.class::isInstance).map(Disk.class::cast).orElse(null);
+		Disk common = selectedDisk().filter(Disk.class::isInstance).map(Disk.class::cast).orElse(null);
 		if (common == null || !isWritable()) {
 			return;
 		}
 		String name = common.getName();
-		ElementListSelectionDialog list = new ElementListSelectionDialog(disks.control().getShell(), new LabelProvider());
+		ElementListSelectionDialog list = new ElementListSelectionDialog(outline.tree().control().getShell(),
+				new LabelProvider());
 		list.setTitle(FormMessages.storage_ownTitle);
 		list.setMessage(NLS.bind(FormMessages.storage_ownAsk, name));
 		list.setElements(without(common).toArray());
@@ -159,7 +186,7 @@ public final class StoragePage extends DesignFormPage {
 		edit(cluster -> Statements.all(cluster, Node.class).stream().filter(n -> chosen.equals(n.getName())).findFirst().ifPresent(n -> made.set(ElementPath.of(StorageEdits.own(n, name)))),
 				result -> {
 					if (told(result) && made.get() != null) {
-						disks.select(made.get());
+						outline.tree().select(made.get());
 					}
 				});
 	}
@@ -201,20 +228,17 @@ public final class StoragePage extends DesignFormPage {
 
 	/** A partition is selected by its place, since numbers may change with it. */
 	private void select(Partition partition) {
-		partitions.select(ElementPath.of(partition));
+		outline.tree().select(ElementPath.of(partition));
 	}
 
 	private void partitions(FormSection section) {
-		bar = new DiskBar(section, "bar", this::select);
-		partitions = ElementTree.table(section, "partitions", 9, s -> disks.selectedElement().map(d -> Statements.all((Block) d, Partition.class)).orElse(List.of()),
-				ElementColumn.shown(FormMessages.storage_columnDevice, 10, e -> shown(e, c -> StorageFacts.device(c, e).map(v -> v.value().replaceFirst(".*/", "")))),
+		section.table("partitions", Partition.class, ElementColumn.shown(FormMessages.storage_columnDevice, 10,
+				this::title),
 				ElementColumn.of(FormMessages.storage_columnAmount, 11, amount()),
 				ElementColumn.shown(FormMessages.storage_columnSize, 9, e -> shown(e, c -> StorageFacts.partitionSize(c, e).map(v -> v.value().replaceFirst(",.*", "")))),
-				ElementColumn.shown(FormMessages.storage_columnUse, 12, e -> state().map(s -> StorageFacts.use(s.effective(), e)).orElse("")),
-				ElementColumn.of(FormMessages.storage_columnStart, 10, start()),
-				ElementColumn.shown(FormMessages.storage_columnEnd, 10, e -> shown(e, c -> StorageFacts.end(c, e).map(Effective::value))));
-		partitions.whenEmpty(FormMessages.storage_noPartitions);
-		new ElementActions(partitions).addIn("add", FormMessages.forms_add, disks::selected, (d, beside) -> StorageEdits.addPartition((Block) d)).removable().movable();
+				ElementColumn.shown(FormMessages.storage_columnUse, 12, e -> state()
+				.map(s -> StorageFacts.use(s.effective(), e)).orElse("")))
+				.whenEmpty(FormMessages.storage_noPartitions);
 	}
 
 	private static Property amount() {
@@ -230,7 +254,8 @@ public final class StoragePage extends DesignFormPage {
 	}
 
 	private boolean isGpt() {
-		return state().flatMap(s -> disks.selectedElement().flatMap(d -> StorageFacts.planned(s.effective(), d))).filter(PlannedDisk::isGpt).isPresent();
+		return state().flatMap(s -> selectedDisk().flatMap(d -> StorageFacts.planned(s.effective(), d)))
+				.filter(PlannedDisk::isGpt).isPresent();
 	}
 
 	private void partition(FormSection section) {

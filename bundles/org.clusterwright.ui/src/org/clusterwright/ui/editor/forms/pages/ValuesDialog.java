@@ -10,13 +10,14 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
+
 import org.clusterwright.dsl.ide.EditResult;
 import org.clusterwright.dsl.ide.ElementPath;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.ui.AreaDialog;
 import org.clusterwright.ui.DropDowns;
 import org.clusterwright.ui.editor.forms.ElementTree;
-import org.clusterwright.ui.editor.forms.FormMessages;
+import org.clusterwright.ui.editor.forms.OutlineMessages;
 import org.eclipse.emf.ecore.EObject;
 import org.eclipse.jface.layout.GridDataFactory;
 import org.eclipse.swt.SWT;
@@ -90,7 +91,7 @@ final class ValuesDialog extends AreaDialog {
 			text.setText(one.value());
 			text.setMessage(one.hint());
 			text.setToolTipText(one.hint());
-			text.selectAll();
+			text.addListener(SWT.FocusIn, e -> text.selectAll());
 			fields.put(one.key(), text::getText);
 			return text;
 		}
@@ -112,7 +113,7 @@ final class ValuesDialog extends AreaDialog {
 			if (!value.isEmpty()) {
 				values.put(one.key(), value);
 			} else if (!optional.contains(one.key())) {
-				setErrorMessage(one.label() + ": " + FormMessages.forms_required);
+				setErrorMessage(one.label().replaceFirst(":?$", ": ") + OutlineMessages.required);
 				return;
 			}
 		}
@@ -126,7 +127,13 @@ final class ValuesDialog extends AreaDialog {
 		if (result instanceof EditResult.Rejected rejected && getShell() != null) {
 			setErrorMessage(rejected.reason());
 			getButton(OK).setEnabled(true);
+		} else if (result instanceof EditResult.Edited edited && edited.replacements().isEmpty()
+				&& getShell() != null) {
+			// The user has declined to endanger other storage, and may want another size.
+			setErrorMessage(OutlineMessages.unchanged);
+			getButton(OK).setEnabled(true);
 		} else if (close() && tree.page().told(result)) {
+			tree.control().setFocus();
 			tree.select(made);
 		}
 	}

@@ -13,8 +13,6 @@ import static org.clusterwright.model.design.DesignPackage.Literals.VOLUME_GROUP
 
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -23,7 +21,6 @@ import org.clusterwright.core.edits.VolumeEdits;
 import org.clusterwright.core.facts.ConfiguredResources;
 import org.clusterwright.core.facts.VolumeFacts;
 import org.clusterwright.core.properties.AmountProperty;
-import org.clusterwright.core.properties.ByKindProperty;
 import org.clusterwright.core.properties.ContainedNameProperty;
 import org.clusterwright.core.properties.Derivation;
 import org.clusterwright.core.properties.FeatureProperty;
@@ -32,10 +29,11 @@ import org.clusterwright.core.properties.ParameterRow;
 import org.clusterwright.core.properties.PhysicalVolumeProperty;
 import org.clusterwright.core.properties.Property;
 import org.clusterwright.core.properties.ReferenceProperty;
-import org.clusterwright.dsl.ide.ElementPath;
 import org.clusterwright.model.design.Block;
+import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.LogicalVolume;
 import org.clusterwright.model.design.PercentBase;
+import org.clusterwright.model.design.PhysicalVolume;
 import org.clusterwright.model.design.VolumeGroup;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveGfs2;
@@ -43,14 +41,14 @@ import org.clusterwright.model.effective.EffectiveMount;
 import org.clusterwright.model.effective.Statements;
 import org.clusterwright.ui.editor.forms.ConfiguredNote;
 import org.clusterwright.ui.editor.forms.DesignFormPage;
-import org.clusterwright.ui.editor.forms.ElementActions;
 import org.clusterwright.ui.editor.forms.ElementColumn;
-import org.clusterwright.ui.editor.forms.ElementTree;
 import org.clusterwright.ui.editor.forms.FormHost;
 import org.clusterwright.ui.editor.forms.FormMessages;
 import org.clusterwright.ui.editor.forms.FormSection;
 import org.clusterwright.ui.editor.forms.FormState;
 import org.clusterwright.ui.editor.forms.OptionTable;
+import org.clusterwright.ui.editor.forms.Outline;
+import org.clusterwright.ui.editor.forms.OutlineMessages;
 import org.eclipse.emf.ecore.EObject;
 import org.eclipse.swt.widgets.Composite;
 
@@ -59,65 +57,49 @@ public final class VolumesPage extends DesignFormPage {
 	private static final Set<String> GROUP_FIELDS = Set.of("clustered", "extent-size");
 	private static final Set<String> VOLUME_FIELDS = Set.of("journals", "lock-protocol", "lock-table", "mounted-by", "mount-options");
 
-	private ElementTree tree;
-	private FormSection volume;
-	private FormSection volumeMore;
-
 	public VolumesPage(FormHost editor) {
 		super(editor, FormArea.VOLUMES, FormMessages.volumes_title);
 	}
 
 	@Override
 	protected void fill(Composite body) {
-		Composite left = column(body, 3);
-		tree(section(left, FormMessages.volumes_tree));
-		volume = section(left, FormMessages.volumes_volume, this::selectedVolume).about(tree);
+		Outline outline = outline(body, VolumesPage::children);
+		Property device = new PhysicalVolumeProperty();
+		outline.labels(row -> row instanceof PhysicalVolume ? device.written(row).orElse("") : "");
+		ElementColumn size = ElementColumn.shown(FormMessages.volumes_columnSize, 13,
+				e -> shown(s -> VolumeFacts.size(s.effective(), e)));
+		ElementColumn use = ElementColumn.shown(FormMessages.volumes_columnUse, 20,
+				e -> shown(s -> VolumeFacts.use(s.effective(), e)));
+		ElementColumn amount = ElementColumn.of(FormMessages.volumes_columnAmount, 12, amount());
+		new ConfiguredNote(outline.heading(OutlineMessages.groups, VolumeGroup.class)
+				.table("groups", Additions.NAME, size, use).whenEmpty(FormMessages.volumes_none),
+				ConfiguredResources.Kind.VOLUMES);
+		FormSection group = outline.form(FormMessages.volumes_group, VolumeGroup.class);
+		group(group);
+		group.table("volumes", LogicalVolume.class, Additions.NAME, amount, size, use);
+		new OptionTable(group, "group-parameters", 4, false, o -> ParameterRow.of((Block) o, GROUP_FIELDS));
+		FormSection volume = outline.form(FormMessages.volumes_volume, LogicalVolume.class);
 		volume(volume);
-		volumeMore = section(left, FormMessages.volumes_volumeParameters, this::selectedVolume).about(tree);
-		new OptionTable(volumeMore, "volume-parameters", 5, false, o -> o instanceof Block b ? ParameterRow.of(b, VOLUME_FIELDS) : List.of());
-		Composite right = column(body, 1);
-		group(section(right, FormMessages.volumes_group, this::selectedGroup)
-				.about(tree, VolumeEdits::groupOf));
-		new OptionTable(section(right, FormMessages.volumes_groupParameters, this::selectedGroup)
-				.about(tree, VolumeEdits::groupOf), "group-parameters", 4, false,
-				o -> o instanceof Block b ? ParameterRow.of(b, GROUP_FIELDS) : List.of());
-		FormSection lvm = section(right, FormMessages.volumes_lvm);
+		new OptionTable(volume, "volume-parameters", 5, false, o -> ParameterRow.of((Block) o, VOLUME_FIELDS));
+		outline.form(OutlineMessages.physicalVolume, PhysicalVolume.class).text("physical", FormMessages.volumes_device,
+				device);
+		FormSection lvm = outline.heading(FormMessages.volumes_lvm).holding("lvm").section().tall();
 		lvm.note(FormMessages.volumes_lvmNote);
 		new OptionTable(lvm, "lvm", 6, false, ParameterRow::lvm);
+		new Additions(outline).of(VOLUME_GROUP, OutlineMessages.group, VolumeEdits::addGroup)
+				.in(VolumeGroup.class, LOGICAL_VOLUME, OutlineMessages.logicalVolume,
+				(one, row) -> VolumeEdits.addVolume((Cluster) one.eContainer(), row), Additions.NAME, amount)
+				.in(VolumeGroup.class, PHYSICAL_VOLUME, OutlineMessages.physicalVolume,
+				(one, row) -> VolumeEdits.addPhysicalVolume((Cluster) one.eContainer(), row));
 	}
 
 	@Override
 	protected void refreshed(FormState state) {
-		boolean shown = selectedVolume().isPresent();
-		if (volume.setShown(shown) | volumeMore.setShown(shown)) {
-			getManagedForm().reflow(true);
-		}
-	}
-
-	private Optional<ElementPath> selectedGroup() {
-		return VolumeEdits.groupOf(tree.selectedElement()).map(ElementPath::of);
-	}
-
-	private Optional<ElementPath> selectedVolume() {
-		return tree.selectedElement().filter(LogicalVolume.class::isInstance).map(ElementPath::of);
+		// The outline shows the sections. This override is released API.
 	}
 
 	private String shown(Function<FormState, String> text) {
 		return state().map(text).orElse("");
-	}
-
-	private void tree(FormSection section) {
-		Property name = new ByKindProperty(Map.of(VOLUME_GROUP, FeatureProperty.name(), LOGICAL_VOLUME, FeatureProperty.name(), PHYSICAL_VOLUME, new PhysicalVolumeProperty()));
-		Property amount = new ByKindProperty(Map.of(LOGICAL_VOLUME, amount()));
-		tree = ElementTree.tree(section, "tree", 8, s -> Statements.all(s.cluster(), VolumeGroup.class), VolumesPage::children,
-				ElementColumn.of(FormMessages.forms_columnName, 18, name), ElementColumn.of(FormMessages.volumes_columnAmount, 12, amount),
-				ElementColumn.shown(FormMessages.volumes_columnSize, 13, e -> shown(s -> VolumeFacts.size(s.effective(), e))),
-				ElementColumn.shown(FormMessages.volumes_columnUse, 20, e -> shown(s -> VolumeFacts.use(s.effective(), e))));
-		tree.whenEmpty(FormMessages.volumes_none);
-		new ConfiguredNote(tree, ConfiguredResources.Kind.VOLUMES);
-		new ElementActions(tree).add("add-group", FormMessages.volumes_addGroup, VolumeEdits::addGroup)
-				.add("add-volume", FormMessages.volumes_addVolume, e -> VolumeEdits.groupOf(e).isPresent(), VolumeEdits::addVolume)
-				.add("add-pv", FormMessages.volumes_addPhysical, e -> VolumeEdits.groupOf(e).isPresent(), VolumeEdits::addPhysicalVolume).removable().movable();
 	}
 
 	private static List<EObject> children(EObject element) {

@@ -1,0 +1,245 @@
+package org.clusterwright.ui.editor.forms;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import org.clusterwright.core.edits.ElementNames;
+import org.clusterwright.core.properties.ByKindProperty;
+import org.clusterwright.core.properties.FeatureProperty;
+import org.clusterwright.core.properties.NativeStatements;
+import org.clusterwright.core.properties.Property;
+import org.clusterwright.dsl.ide.ElementPath;
+import org.clusterwright.model.design.Bonds;
+import org.clusterwright.model.design.DesignFactory;
+import org.clusterwright.model.design.DesignPackage;
+import org.clusterwright.model.design.Named;
+import org.clusterwright.model.design.Section;
+import org.clusterwright.model.design.Statement;
+import org.clusterwright.model.effective.Statements;
+import org.eclipse.emf.ecore.EClass;
+import org.eclipse.emf.ecore.EObject;
+import org.eclipse.jface.layout.GridLayoutFactory;
+import org.eclipse.swt.SWT;
+import org.eclipse.swt.custom.SashForm;
+import org.eclipse.swt.widgets.Composite;
+import org.eclipse.swt.widgets.Control;
+import org.eclipse.ui.forms.widgets.ScrolledForm;
+import org.eclipse.xtext.EcoreUtil2;
+
+/**
+ * The tree beside the forms of a page. It selects one thing, and the page shows the sections for that and no others. A
+ * heading stands for all things of a kind, or for settings that have no row.
+ */
+public final class Outline {
+	/** A row that is not an element of the design. */
+	public final class Heading {
+		private final Section row = DesignFactory.eINSTANCE.createSection();
+		private final Function<FormState, List<? extends EObject>> rows;
+		private final List<FormSection> sections = new ArrayList<>();
+		private Predicate<FormState> isOffered = state -> true;
+		private Predicate<EObject> holds = element -> false;
+
+		private Heading(String title, Function<FormState, List<? extends EObject>> rows) {
+			this.rows = rows;
+			row.setName(title);
+			// A path needs a container.
+			DesignFactory.eINSTANCE.createCluster().getStatements().add(row);
+		}
+
+		public Heading when(Predicate<FormState> condition) {
+			isOffered = condition;
+			return this;
+		}
+
+		public Heading unlessEmpty() {
+			return when(state -> !rows.apply(state).isEmpty());
+		}
+
+		/** Leads here from elements that have no row. */
+		public Heading holding(Predicate<EObject> elements) {
+			holds = elements;
+			return this;
+		}
+
+		/** Leads here from a block of settings, such as {@code sbd}. */
+		public Heading holding(String block) {
+			return holding(element -> element instanceof Section section && block.equals(section.getName()));
+		}
+
+		/** A section on the cluster, shown while this heading is selected. */
+		public FormSection section() {
+			return section(row.getName(), () -> Optional.of(ElementPath.ROOT));
+		}
+
+		public FormSection section(String title, Supplier<Optional<ElementPath>> target) {
+			sections.add(page.section(column, title, target));
+			shown.put(sections.getLast(), () -> tree.selectedElement().equals(Optional.of(row)));
+			return sections.getLast();
+		}
+
+		/** A section with the rows below this heading as a table, to compare them or to change many at once. */
+		public ElementTree table(String id, ElementColumn... columns) {
+			return ElementTree.table(section(), id, TABLE_LINES, rows, columns);
+		}
+	}
+
+	private static final int TABLE_LINES = 16;
+	private static final int PERCENT = 33;
+
+	private final DesignFormPage page;
+	private final Composite column;
+	private final ElementTree tree;
+	private final ElementActions actions;
+	private final List<Heading> headings = new ArrayList<>();
+	private final Map<FormSection, BooleanSupplier> shown = new LinkedHashMap<>();
+	private final Function<EObject, List<? extends EObject>> children;
+	private Function<EObject, String> labels = element -> "";
+	private boolean isStarted;
+
+	Outline(DesignFormPage page, Composite column, Function<EObject, List<? extends EObject>> children) {
+		this.page = page;
+		this.column = column;
+		this.children = children;
+		ScrolledForm form = page.getManagedForm().getForm();
+		SashForm split = (SashForm) form.getParent();
+		Property name = new ByKindProperty(DesignPackage.eINSTANCE.getEClassifiers().stream()
+				.filter(type -> type instanceof EClass kind && DesignPackage.Literals.NAMED.isSuperTypeOf(kind))
+				.collect(Collectors.toMap(EClass.class::cast, kind -> FeatureProperty.name())));
+		tree = new ElementTree(page, split, "outline", 1, this::roots, this::children,
+				List.of(new ElementColumn(FormMessages.forms_columnName, 1, Optional.of(name), this::label)));
+		tree.area().moveAbove(null);
+		GridLayoutFactory.fillDefaults().extendedMargins(4, 0, 4, 4).spacing(0, 4).applyTo(tree.area());
+		split.setWeights(PERCENT, 100 - PERCENT);
+		tree.control().addListener(SWT.FocusIn, e -> FormWidgets.forgetFocus(form));
+		tree.control().addListener(SWT.DefaultSelection, e -> {
+			tree.selectionChanged();
+			page.focusFirstIn(column);
+		});
+		actions = new ElementActions(tree).removable().movable();
+		new SelectionError(tree);
+	}
+
+	static boolean isHeading(EObject row) {
+		return row instanceof Section && ElementColumn.isStandIn(row);
+	}
+
+	public ElementTree tree() {
+		return tree;
+	}
+
+	public ElementActions actions() {
+		return actions;
+	}
+
+	/** @param texts for the rows; an empty one stands for the element's name */
+	public void labels(Function<EObject, String> texts) {
+		labels = texts;
+	}
+
+	public Heading heading(String title) {
+		return heading(title, state -> List.of());
+	}
+
+	/** A heading over the cluster's statements of a kind. */
+	public Heading heading(String title, Class<? extends Statement> kind) {
+		return heading(title, state -> Statements.all(state.cluster(), kind));
+	}
+
+	public Heading heading(String title, Function<FormState, List<? extends EObject>> rows) {
+		headings.add(new Heading(title, rows));
+		return headings.getLast();
+	}
+
+	/** A section on the selected element, shown while that is of a kind. */
+	public FormSection form(String title, Class<? extends EObject> kind) {
+		return form(title, row -> Optional.of(row).filter(kind::isInstance));
+	}
+
+	/** A section on what follows from the selected element, shown while something does. */
+	public FormSection form(String title, Function<EObject, Optional<? extends EObject>> subject) {
+		Supplier<Optional<EObject>> element = () -> tree.selectedElement().filter(row -> !isHeading(row))
+				.flatMap(subject);
+		FormSection section = page.section(column, title, () -> element.get().map(ElementPath::of));
+		shown.put(section, () -> element.get().isPresent());
+		return section.about(tree, row -> element.get());
+	}
+
+	/** The selected element, or what it is in, if that is of a kind. */
+	public <T extends EObject> Optional<T> around(Class<T> kind) {
+		return tree.selectedElement().map(row -> EcoreUtil2.getContainerOfType(row, kind));
+	}
+
+	private List<Section> roots(FormState state) {
+		return headings.stream().filter(heading -> heading.isOffered.test(state)).map(heading -> heading.row).toList();
+	}
+
+	private List<? extends EObject> children(EObject row) {
+		for (Heading heading : headings) {
+			if (heading.row == row) {
+				return heading.rows.apply(page.state().orElseThrow());
+			}
+		}
+		return children.apply(row);
+	}
+
+	private String label(EObject row) {
+		String own = isHeading(row) ? "" : NativeSection.isNative(row) ? NativeStatements.what(row) : labels.apply(row);
+		return own.isEmpty() && !(row instanceof Named) ? ElementNames.own(row) : own;
+	}
+
+	/** Shows the sections of the selected row. A page opens on the first thing below its first heading. */
+	void refresh() {
+		if (!isStarted && !tree.paths().isEmpty()) {
+			isStarted = true;
+			tree.paths().stream().limit(2).filter(path -> !isHeading(tree.element(path).orElseThrow()))
+					.forEach(tree::select);
+		}
+		shown.forEach((section, isShown) -> {
+			if (section.setShown(isShown.getAsBoolean() && !section.isEmpty())) {
+				page.rowsChanged();
+				page.getManagedForm().getForm().setOrigin(0, 0);
+			}
+		});
+	}
+
+	/** Selects the row of an element, or the nearest that holds it. */
+	void select(EObject element) {
+		for (EObject around = element; around != null; around = around.eContainer()) {
+			EObject one = around instanceof Bonds bonds && !bonds.getBonds().isEmpty() ? bonds.getBonds().get(0)
+					: around;
+			Optional<ElementPath> row = Stream.concat(Stream.of(one), headings.stream()
+					.filter(heading -> heading.holds.test(one)).map(heading -> heading.row))
+					.map(ElementPath::of).filter(path -> tree.element(path).isPresent()).findFirst();
+			if (row.isPresent()) {
+				tree.select(row.get());
+				return;
+			}
+		}
+	}
+
+	/** The row of the heading whose sections have a control. */
+	Optional<ElementPath> headingOf(Control control) {
+		List<Composite> parents = Stream.iterate(control.getParent(), Objects::nonNull, Control::getParent).toList();
+		return headings.stream().filter(heading -> heading.sections.stream().map(FormSection::grid)
+				.anyMatch(parents::contains))
+				.map(heading -> ElementPath.of(heading.row)).filter(path -> tree.element(path).isPresent()).findFirst();
+	}
+
+	/** Selects the row whose sections have a control: a heading, or what the selected row is in. */
+	void turnTo(Control control) {
+		headingOf(control).ifPresent(tree::select);
+		if (!ProblemField.isShown(control)) {
+			tree.selectedElement().map(EObject::eContainer).ifPresent(this::select);
+		}
+	}
+}

@@ -1,0 +1,80 @@
+package org.clusterwright.ui.editor.forms;
+
+import org.eclipse.osgi.util.NLS;
+
+/** The texts of the pages' outlines, their menus, and the dialogs that add things. */
+public final class OutlineMessages extends NLS {
+	public static String add;
+	public static String edit;
+	public static String addTitle;
+	public static String addAsk;
+	public static String rename;
+	public static String remove;
+	public static String up;
+	public static String down;
+	public static String paste;
+	public static String pasteTooLong;
+	public static String pasteTooWide;
+	public static String pasteLine;
+	public static String pasteHint;
+	public static String options;
+	public static String option;
+	public static String psu;
+	public static String route;
+	public static String networkSwitch;
+	public static String switchPort;
+	public static String pdu;
+	public static String host;
+	public static String equipment;
+	public static String equipmentNote;
+	public static String fenceDevice;
+	public static String fenceAgentAsk;
+	public static String fenceValuesAsk;
+	public static String fenceMethod;
+	public static String unfence;
+	public static String fencedBy;
+	public static String notFenced;
+	public static String disks;
+	public static String array;
+	public static String partitionAsk;
+	public static String partitionSplit;
+	public static String sizeHint;
+	public static String drbdResource;
+	public static String drbdSettings;
+	public static String groups;
+	public static String group;
+	public static String logicalVolume;
+	public static String physicalVolume;
+	public static String services;
+	public static String servicesNote;
+	public static String resource;
+	public static String volume;
+	public static String volumeAsk;
+	public static String volumePlace;
+	public static String diskService;
+	public static String guestDisk;
+	public static String guestNic;
+	public static String vm;
+	public static String constraint;
+	public static String domain;
+	public static String member;
+	public static String definition;
+	public static String required;
+	public static String unchanged;
+	public static String fenceReach;
+	public static String plug;
+	public static String delay;
+	public static String rules;
+	public static String drbdName;
+	public static String value;
+	public static String operation;
+	public static String configured;
+	public static String addAfter;
+
+	static {
+		initializeMessages("org.clusterwright.ui.editor.forms.outline", OutlineMessages.class);
+	}
+
+	private OutlineMessages() {
+	}
+}
