@@ -23,6 +23,7 @@ import org.clusterwright.core.extension.DriftVerdict;
 import org.clusterwright.core.files.IoMessages;
 import org.clusterwright.core.imports.ConnectedCluster;
 import org.clusterwright.core.imports.SshSource;
+import org.clusterwright.core.incidents.Diagnosis;
 import org.clusterwright.core.incidents.Inquiry;
 import org.clusterwright.core.live.NodeLogs;
 import org.clusterwright.core.live.SharedAnswers;
@@ -246,10 +247,13 @@ final class Logs implements Verb {
 
 		void end(Map<String, Long> unread) {
 			Map<String, Long> clocks = LogClocks.guess(told);
+			Diagnosis diagnosis = events ? evidence.judge(unread) : Diagnosis.NONE;
 			if (events) {
-				printer.answer(evidence.judge(unread), others.groups());
+				printer.answer(diagnosis, others.groups());
 			}
-			printer.end(clocks, LogStories.of(told, clocks).stream().filter(s -> s.end() >= filter.since() && s.begin() <= filter.until()).toList(), read.values());
+			printer.end(clocks, LogStories.of(told, clocks).stream()
+					.filter(s -> s.end() >= filter.since() && s.begin() <= filter.until())
+					.map(diagnosis::revise).toList(), read.values());
 		}
 	}
 

@@ -7,28 +7,38 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
+import org.clusterwright.core.logs.LogStory;
+
 /**
  * The whole answer: how things stand, what is still wrong, and what is over.
  *
  * @param standing a sentence for the end of the logs, and one for each saved status
  * @param verdicts those from logs are in the order of time
  * @param unusual  the errors that stand out, and belong to no verdict
+ * @param starts   what started elsewhere after each loss of a node
  */
 public record Diagnosis(List<String> standing, List<Verdict> verdicts, List<Verdict.Quote> unusual,
-		String unusualAdvice) {
+		String unusualAdvice, List<ResourceStart> starts) {
 	public static final Diagnosis NONE = new Diagnosis(List.of(), List.of(), List.of());
 	/** A log without dates counts from 1970. */
 	private static final long UNDATED_MILLIS = 10 * 365 * 86_400_000L;
 	private static final long FOLLOWS_MILLIS = 600_000;
 
 	public Diagnosis(List<String> standing, List<Verdict> verdicts, List<Verdict.Quote> unusual) {
-		this(standing, verdicts, unusual, "");
+		this(standing, verdicts, unusual, "", List.of());
 	}
 
 	/** With another sentence about how things stand, such as on what could not be read. */
 	public Diagnosis with(String sentence) {
 		return new Diagnosis(Stream.concat(standing.stream(), Stream.of(sentence)).toList(), verdicts, unusual,
-				unusualAdvice);
+				unusualAdvice, starts);
+	}
+
+	/** The story with the verdicts' answer to what came back, and when. */
+	public LogStory revise(LogStory story) {
+		return new LogStory(story.about(), story.isOver(), story.steps().stream()
+				.flatMap(step -> starts.stream().filter(start -> start.isToldBy(story, step)).findFirst()
+						.map(start -> start.revise(step).stream()).orElseGet(() -> Stream.of(step))).toList());
 	}
 
 	/** What no rule knows comes last, so that it hides nothing. */

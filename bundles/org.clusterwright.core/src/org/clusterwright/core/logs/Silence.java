@@ -17,7 +17,9 @@ final class Silence {
 
 	void add(LogEvent event) {
 		if (SIGNS.contains(event.rule().id())) {
-			if (first == null || isSettled || event.time() - first.time() > MOST_MILLIS) {
+			// Links go down a little earlier, but the verdicts count from the loss of the token.
+			if (first == null || isSettled || event.time() - first.time() > MOST_MILLIS
+					|| first.rule().id().equals("link-down") && event.rule().id().equals("peer-silent")) {
 				first = event;
 				isSettled = false;
 			}

@@ -1,19 +1,15 @@
 package org.clusterwright.evidence.incidents;
 
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import org.clusterwright.core.incidents.Verdict;
-import org.clusterwright.model.text.WordList;
 
 /**
  * A node that was lost or fenced.
@@ -23,7 +19,6 @@ import org.clusterwright.model.text.WordList;
 record NodeIncident(Timeline timeline, Outage outage, List<Outage> mirrors) {
 	private static final long TOGETHER_MILLIS = 120_000;
 	private static final long AT_ONCE_MILLIS = 10_000;
-	private static final long RECOVERY_MILLIS = 60_000;
 	private static final int MOST_TOGETHER = 64;
 
 	/** Nodes that lose each other are one incident. It is about the one that was fenced, or else the suspect. */
@@ -171,31 +166,12 @@ record NodeIncident(Timeline timeline, Outage outage, List<Outage> mirrors) {
 				.ifPresent(line -> parts.add(line.host() + " lost its quorum"));
 		reset().ifPresent(boot -> parts.add(node() + " booted at " + Timeline.clock(boot.time())
 				+ " without having shut down"));
-		recovery().ifPresent(parts::add);
+		new Recovery(this).text().ifPresent(parts::add);
 		boolean isOver = outage.end() < Timeline.NEVER;
 		parts.add(outage.back().isPresent() ? node() + " rejoined " + (outage.isCrash() ? "at "
 				+ Timeline.clock(outage.end()) : "after " + Timeline.duration(outage.end() - begin()))
 				: isOver && outage.waived().isPresent() ? "The cluster went on without " + node()
 				: isOver ? node() + " was lost again later" : node() + " has not rejoined in these logs");
 		return new Verdict.Course(begin(), outage.lastSign(), outage.end(), String.join("; ", parts) + ".", 1);
-	}
-
-	/** What started elsewhere in one go, once the node was out of the way. */
-	private Optional<String> recovery() {
-		long from = outage.first(outage.isFenced() || outage.has(Outage.REQUEST) ? Outage.FENCED : Outage.LOSS)
-				.map(Logged::time).orElse(Timeline.NEVER);
-		long last = from;
-		Map<String, Long> started = new LinkedHashMap<>();
-		for (Logged line : timeline.between(from, Math.min(outage.end(), from + Clues.WINDOW), "service-started")
-				.filter(line -> !line.node().equals(node())).toList()) {
-			if (line.time() - last <= RECOVERY_MILLIS) {
-				last = line.time();
-				timeline.configuration().map(known -> known.serviceUpWith(line.resource()))
-						.orElse(Optional.of(line.resource())).ifPresent(name -> started.putIfAbsent(name, line.time()));
-			}
-		}
-		return started.isEmpty() ? Optional.empty() : Optional.of((started.size() > 3 ? started.size() + " resources"
-				: WordList.of(started.keySet())) + (started.size() == 1 ? " was" : " were") + " back after "
-				+ Timeline.duration(Collections.max(started.values()) - begin()));
 	}
 }

@@ -79,7 +79,8 @@ public final class Verdicts {
 				now.map(PresentState::sentence).stream()).flatMap(sentences -> sentences).toList();
 		Diagnosis diagnosis = new Diagnosis(standing.isEmpty() && dossier.saved.isPresent()
 				? List.of("Only configuration was given, so how the cluster runs is unknown.") : standing, verdicts,
-				unusual, StrayErrors.advice(unusual));
+				unusual, StrayErrors.advice(unusual),
+				all.incidents.stream().map(Recovery::new).flatMap(Recovery::starts).toList());
 		return !dossier.logs.hasDropped() ? diagnosis : diagnosis.with("Only the last " + LogEvidence.MOST_EVENTS
 				+ " events were judged; choose an earlier end to see the ones before.");
 	}

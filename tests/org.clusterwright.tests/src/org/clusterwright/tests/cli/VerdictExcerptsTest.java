@@ -87,4 +87,18 @@ class VerdictExcerptsTest {
 				CommandLine.run("logs", "--events", log.toString()).out().lines()
 						.filter(line -> line.contains("High load")).toList());
 	}
+
+	/** From a practice cluster: node2 crashes, and later node1 is fenced on request. A PDU's device moves each time. */
+	@Test
+	void theStepsHaveTheVerdictsServicesAndTimes() {
+		String log = Designs.root().resolve("testdata/logs/crash-and-delayed-fence.log").toString();
+		String answer = CommandLine.run("logs", "--events", "--all", log, "--design",
+				Designs.root().resolve("examples/guests.cluster").toString()).out();
+		for (String passage : List.of("vm2 was back after 9 s; node2 rejoined after 26 s",
+				"08:02:42 → fencing took 5 s, 9 s after the loss → vm2 on node1 after 9 s → back after 26 s",
+				"vm2 and vm1 were back 10 s after the fence delay of 15 s",
+				"vm1 on node2 10 s after the fence delay of 15 s → back")) {
+			assertTrue(answer.contains(passage), passage + " in " + answer);
+		}
+	}
 }

@@ -94,8 +94,10 @@ class LogStoriesTest {
 
 	@Test
 	void bothSidesOfACutAreOneStoryEach() throws Exception {
-		assertEquals(List.of("an-node02 lost Dec 17 19:46:58 → fencing took 7 s, 14 s after the loss → vm3 on an-node01 after 16 s → back after 53 s",
-				"an-node01 lost Dec 17 19:46:58 → not fenced, since an-node02 was fenced first"), texts(timeline(CUT_1, CUT_2)));
+		assertEquals(List.of("an-node02 lost Dec 17 19:47:00 → fencing took 7 s, 12 s after the loss "
+				+ "→ vm3 on an-node01 after 14 s → back after 51 s",
+				"an-node01 lost Dec 17 19:47:00 → not fenced, since an-node02 was fenced first"),
+				texts(timeline(CUT_1, CUT_2)));
 	}
 
 	@Test

@@ -47,7 +47,7 @@ final class Paragraphs {
 		}
 		if (!history.stories().isEmpty()) {
 			text.add(Style.SECTION, Messages.story_steps);
-			history.newest().stream().limit(MOST).forEach(text::story);
+			history.newest().stream().limit(MOST).map(diagnosis::revise).forEach(text::story);
 		}
 		if (!findings.others().isEmpty()) {
 			text.add(Style.SECTION, Messages.story_others);
