@@ -24,6 +24,7 @@ import org.clusterwright.model.effective.EffectiveFenceDevice;
 import org.clusterwright.model.effective.EffectiveFenceMethod;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.FenceTarget;
+import org.clusterwright.model.effective.FenceTargets;
 import org.clusterwright.model.effective.Origin;
 import org.clusterwright.model.effective.Parameter;
 import org.clusterwright.model.effective.Settings;
@@ -58,7 +59,6 @@ public class FenceTargetChecks extends DslChecks {
 							|| call.parameter("pcmk_host_list").isPresent() && (call.plug().isPresent()
 									|| call.isForBmc())))
 					.forEach(call -> isItsOwn(call, effective.fenceTargets().of(call), taken));
-			someResourceReaches(effective, node);
 			Set<FenceTarget> told = new HashSet<>();
 			for (EffectiveFenceCall call : calls) {
 				if (call.device().isEmpty() || !addressIsFound(effective, call, reported) || isOfTheCluster(effective, call, reported)) {
@@ -85,15 +85,53 @@ public class FenceTargetChecks extends DslChecks {
 		}
 	}
 
-	/** Guides give each resource a fixed plug, and rely on bans to have the right one used. */
-	private void someResourceReaches(EffectiveCluster cluster, EffectiveNode victim) {
-		List<EffectiveFenceCall> usable = cluster.fencing().allMethods(victim).stream()
-				.flatMap(method -> method.calls().stream()).filter(call -> cluster.nodes().stream()
-						.anyMatch(node -> node != victim && cluster.failover().mayCall(node, call))).toList();
-		if (!usable.isEmpty() && usable.stream().allMatch(call -> StandIn.is(call.design())
-				&& cluster.fenceTargets().of(call) instanceof FenceTarget.OfNode hit && hit.node() != victim
-				&& call.plug().isPresent())) {
-			isTheVictim(cluster, usable.getFirst(), (FenceTarget.OfNode) cluster.fenceTargets().of(usable.getFirst()));
+	/** Guides give each resource a fixed plug, and rely on bans to have the right one used. That needs two nodes. */
+	@Check
+	public void resourcesReachTheirNode(Cluster design) {
+		EffectiveCluster cluster = effective(design);
+		FenceTargets targets = cluster.fenceTargets();
+		Set<EObject> reported = new HashSet<>();
+		List<EffectiveFenceCall> misdirected = new ArrayList<>();
+		for (EffectiveNode victim : cluster.nodes()) {
+			List<EffectiveFenceCall> usable = cluster.fencing().allMethods(victim).stream()
+					.flatMap(method -> method.calls().stream()).filter(targets::isUsable).toList();
+			usable.stream().filter(targets::isMisdirected).forEach(misdirected::add);
+			if (!usable.isEmpty() && usable.stream().allMatch(targets::isMisdirected)) {
+				// The one that is banned from a node was meant for it.
+				EffectiveFenceCall meant = usable.stream().filter(call -> !cluster.failover().mayCall(victim, call))
+						.findFirst().orElse(usable.getFirst());
+				reported.add(StandIn.source(meant.design()));
+				isTheVictim(cluster, meant, (FenceTarget.OfNode) targets.of(meant));
+			}
+		}
+		for (EffectiveFenceCall call : misdirected) {
+			if (reported.add(StandIn.source(call.design())) && targets.of(call) instanceof FenceTarget.OfNode hit) {
+				report(Code.FENCE_PLUG_FIXED, call.design(), Literals.FENCE_CALL__DEVICE,
+						call.design().getDevice().getName(), hit.node().uname().value(), call.victim().uname().value());
+			}
+		}
+	}
+
+	/** A plug can be any name. It is suspect where those of the same agent are the names of nodes. */
+	@Check
+	public void plugsNameNodes(Cluster design) {
+		EffectiveCluster cluster = effective(design);
+		List<EffectiveFenceCall> calls = cluster.nodes().stream().map(cluster.fencing()::allMethods)
+				.flatMap(List::stream).flatMap(method -> method.calls().stream())
+				.filter(call -> StandIn.is(call.design()) && call.plug().isPresent()).toList();
+		Set<String> agents = calls.stream()
+				.filter(call -> cluster.fenceTargets().of(call) instanceof FenceTarget.OfNode)
+				.map(call -> call.device().orElseThrow().agent().value()).collect(Collectors.toSet());
+		for (EffectiveFenceCall call : calls) {
+			if (agents.contains(call.device().orElseThrow().agent().value())
+					&& cluster.fenceTargets().of(call) instanceof FenceTarget.Unknown
+					&& call.parameter("pcmk_host_list").or(() -> call.parameter("pcmk_host_map")).isEmpty()
+					&& !cluster.failover().mayCall(call.victim(), call)) {
+				report(Code.FENCE_HOST_UNKNOWN, call.design(), Literals.FENCE_CALL__DEVICE,
+						call.design().getDevice().getName(), "has the plug '" + call.plug().get().value().value()
+								+ "', which is no node; did you mean " + call.victim().uname().value() + "?",
+						FixArg.of("meant", List.of()));
+			}
 		}
 	}
 
@@ -125,7 +163,8 @@ public class FenceTargetChecks extends DslChecks {
 	private void isTheVictim(EffectiveCluster cluster, EffectiveFenceCall call, FenceTarget.OfNode target) {
 		EffectiveNode victim = call.victim();
 		if (target.node() != victim) {
-			Optional<String> device = cluster.fencing().callable().stream().filter(d -> reaches(cluster, d, call))
+			Optional<String> device = cluster.fencing().callable().stream()
+					.filter(d -> !StandIn.is(call.design()) && reaches(cluster, d, call))
 					.findFirst().map(d -> d.design().getName());
 			String cure = device.map(d -> "; call " + d)
 					.or(() -> cluster.hostNames().bmcName(victim).filter(b -> call.plug().isEmpty()).map(b -> "; its own is " + b.value())).orElse("");

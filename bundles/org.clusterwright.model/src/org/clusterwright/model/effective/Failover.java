@@ -190,4 +190,9 @@ public interface Failover {
 	default boolean confirmsTooEarly(EffectiveFenceCall call) {
 		return false;
 	}
+
+	/** If not, the cluster may begin with any of the node's methods. */
+	default boolean triesMethodsInOrder(EffectiveNode node) {
+		return true;
+	}
 }

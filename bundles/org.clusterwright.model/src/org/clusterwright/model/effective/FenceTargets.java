@@ -46,6 +46,21 @@ public final class FenceTargets {
 		return targets.computeIfAbsent(call, this::find);
 	}
 
+	/** Whether any node but the victim may make the call. */
+	public boolean isUsable(EffectiveFenceCall call) {
+		return cluster.nodes().stream()
+				.anyMatch(node -> node != call.victim() && cluster.failover().mayCall(node, call));
+	}
+
+	/**
+	 * Whether a fence resource can be used against the victim although its plug is another node's. Pacemaker keeps a
+	 * fixed plug whatever the target is, and a ban only says who must not run the agent.
+	 */
+	public boolean isMisdirected(EffectiveFenceCall call) {
+		return StandIn.is(call.design()) && call.plug().isPresent() && of(call) instanceof FenceTarget.OfNode hit
+				&& hit.node() != call.victim() && isUsable(call);
+	}
+
 	private FenceTarget find(EffectiveFenceCall call) {
 		Optional<FenceAgent> agent = call.metadata();
 		Optional<String> nodeName = text(call, "nodename");

@@ -1,6 +1,7 @@
 package org.clusterwright.model.failure;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -54,7 +55,7 @@ final class Attempt {
 		fencers = failover.fencers(partition);
 		by = fencers.getFirst();
 		now = start;
-		for (EffectiveFenceMethod method : methods(cluster, victim)) {
+		for (EffectiveFenceMethod method : worstOrder()) {
 			if (succeeded.isEmpty()) {
 				play(method);
 			}
@@ -62,6 +63,13 @@ final class Attempt {
 		if (succeeded.isEmpty()) {
 			giveUp();
 		}
+	}
+
+	/** Where chance picks the device, the prediction must not count on luck. */
+	private List<EffectiveFenceMethod> worstOrder() {
+		List<EffectiveFenceMethod> methods = methods(cluster, victim);
+		return failover.triesMethodsInOrder(victim) ? methods : methods.stream().sorted(Comparator.comparing(
+				method -> method.calls().stream().noneMatch(cluster.fenceTargets()::isMisdirected))).toList();
 	}
 
 	/** With {@code configure} applied. */

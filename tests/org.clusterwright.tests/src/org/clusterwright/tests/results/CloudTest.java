@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Objects;
 
 import org.clusterwright.model.effective.EffectiveCluster;
+import org.clusterwright.model.failure.Fence;
 import org.clusterwright.model.failure.Parts;
 import org.clusterwright.model.failure.Prediction;
 import org.clusterwright.model.failure.Verdict;
@@ -96,6 +97,7 @@ class CloudTest {
 			aws    | routing_table=rtb-1    |                              | agent-misused .*routing_table
 			aws    | i-0a*1                 | shop1                        | cloud-instance
 			aws    | token 30s              | token 30s  transport udp     | totem-frail .*multicast
+			google | port=b                 | port=bb                      | fence-host-unknown .*fb.*did you mean b
 			google | port=b                 | port=a                       | fence-other-node
 			google | (?s)avoids a(.*)avoids b | avoids b$1avoids a         | fence-other-node
 			azure  | /[*][*]/ | primitive p azure-lb { params port=62500 } | agent-misused .*port of 'probe'
@@ -122,5 +124,36 @@ class CloudTest {
 		String text = design("google");
 		assertEquals(predict(text.replaceAll(".* fa .*", ""), "b").fences().getFirst().atMillis(),
 				predict(text, "b").fences().getFirst().atMillis());
+	}
+
+	private static String threeAtGoogle() {
+		return design("google").replace("property", """
+				node c id 3 { nic eth0 mac 02:00:00:00:00:03 }
+				property""").replace("group g", """
+				primitive fc fence_gce { params port=c zone=z }
+				location fc avoids c
+				group g""");
+	}
+
+	/** Pacemaker 2.1.5 picked any of such devices, whatever their order, and reported success. */
+	@ParameterizedTest
+	@ValueSource(strings = { "a", "b", "c" })
+	void fixedPlugsOfThreeNodesNeedHostLists(String node) {
+		String text = threeAtGoogle();
+		assertEquals(1, warnings(text).stream().filter(message -> message
+				.matches("fence-plug-fixed .*'f" + node + "'.*pcmk_host_list=" + node)).count());
+		assertEquals(Fence.Result.WRONG_NODE, predict(text, node).fences().getFirst().result());
+
+		String listed = text.replaceAll("port=(.)", "$0 pcmk_host_list=$1");
+		assertEquals(List.of(), warnings(listed));
+		assertEquals(Fence.Result.FENCED, predict(listed, node).fences().getFirst().result());
+	}
+
+	@Test
+	void aMistypedPlugIsBlamedOnItsOwnDevice() {
+		assertEquals(List.of("fence-other-node This call fences 'b' instead of 'c': b belongs to b"),
+				warnings(threeAtGoogle().replace("port=c", "port=b")).stream()
+						.filter(message -> message.startsWith("fence-other-node") || message.contains("'fc'"))
+						.toList());
 	}
 }

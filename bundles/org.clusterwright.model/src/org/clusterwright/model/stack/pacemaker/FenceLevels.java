@@ -79,6 +79,10 @@ final class FenceLevels {
 		return !devices.containsKey(call) || admission.test(devices.get(call), node.uname().value());
 	}
 
+	boolean hasLevels(EffectiveNode node) {
+		return graph.cib().section("fencing-topology").stream().anyMatch(level -> isFor(level, node.uname().value()));
+	}
+
 	private List<EffectiveFenceMethod> findMethods(EffectiveNode node) {
 		List<EffectiveFenceMethod> stated = cluster.fencing().methods(node).stream()
 				.filter(method -> !calls(method).isEmpty()).toList();

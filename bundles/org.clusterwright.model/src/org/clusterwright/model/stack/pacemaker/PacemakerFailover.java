@@ -79,6 +79,11 @@ final class PacemakerFailover implements Failover {
 	}
 
 	@Override
+	public boolean triesMethodsInOrder(EffectiveNode node) {
+		return FenceLevels.of(cluster).map(levels -> levels.hasLevels(node)).orElse(true);
+	}
+
+	@Override
 	public boolean mayCall(EffectiveNode node, EffectiveFenceCall call) {
 		return FenceLevels.of(cluster).map(levels -> levels.mayCall(node, call)).orElse(true);
 	}
