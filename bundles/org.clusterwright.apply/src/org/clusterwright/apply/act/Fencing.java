@@ -9,6 +9,7 @@ import java.util.stream.Collectors;
 import org.clusterwright.apply.cib.CibEdits;
 import org.clusterwright.apply.cib.CibElement;
 import org.clusterwright.apply.cib.ClusterMonitor;
+import org.clusterwright.apply.cib.ResourceChange;
 import org.clusterwright.apply.guard.DrbdCopies;
 import org.clusterwright.apply.guard.Guards;
 import org.clusterwright.apply.guard.QuorumRemains;
@@ -22,6 +23,8 @@ import org.clusterwright.apply.step.StepBuilder;
 import org.clusterwright.apply.step.StepKind;
 import org.clusterwright.core.readers.CrmMon;
 import org.clusterwright.model.constraints.FencingProperties;
+import org.clusterwright.model.effective.EffectiveCluster;
+import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.text.WordList;
 
 /**
@@ -61,6 +64,9 @@ public final class Fencing {
 		if (node.isOnline()) {
 			draft.warn(name + " is a healthy member, and loses its power abruptly. To take it out gently, use "
 					+ (node.isRemote() ? "standby." : "stop or reboot."));
+			draft.design().node(name).map(this::delayMillis).filter(millis -> millis >= 1000)
+					.ifPresent(millis -> draft.warn("It first runs on through its fence delay, which is "
+							+ millis / 1000 + " s in the design."));
 			if (new QuorumRemains(name, node.name()).violation(draft.state()).isPresent()) {
 				draft.warn("The others may lose quorum without " + name + ", and stop all services.");
 			}
@@ -70,6 +76,13 @@ public final class Fencing {
 				.isPresent();
 		step.run(speaker, "stonith_admin " + (staysOff ? "--fence " : "--reboot ") + quote(node.name()));
 		addRecovery(step);
+	}
+
+	private long delayMillis(EffectiveNode victim) {
+		EffectiveCluster cluster = draft.design().cluster();
+		return cluster.fencing().allMethods(victim).stream().flatMap(method -> method.calls().stream())
+				.filter(cluster.fenceTargets()::isUsable).findFirst()
+				.map(call -> cluster.failover().delay(call).millis()).orElse(0L);
 	}
 
 	public void addConfirmation() throws IOException {
@@ -96,6 +109,10 @@ public final class Fencing {
 					: node.isRemote() ? Impact.of(forecast, cib -> CibEdits.withStandby(cib, node.name(), true))
 					: Impact.of(forecast, cib -> cib, "--node-fail", node.name());
 			impact.ifPresent(known -> step.causes(known.noticed()));
+			// The simulator tells only of the starts elsewhere, since a failed node stops nothing.
+			impact.filter(known -> node.isOnline()).ifPresent(known -> step.interrupts(known.noticed().stream()
+					.filter(change -> known.before().running().getOrDefault(change.resource(), List.of())
+							.contains(node.name())).map(ResourceChange::service).toList()));
 			impact.filter(known -> node.isOnline())
 					.ifPresent(known -> EditCib.warnOfLoss(draft, known.askConsent(step, id -> false)));
 			// A node in trouble has to be fenced whatever that costs.
