@@ -109,6 +109,9 @@ final class FileSteps {
 			draft.note("A service or guest that runs now keeps its old " + WordList.of(later)
 					+ " until it next starts.");
 		}
+		draft.design().cluster().guests().all().stream().map(guest -> guest.name().value())
+				.filter(guest -> later.stream().anyMatch(path -> path.endsWith("/" + guest + ".xml")))
+				.forEach(step::redefines);
 		step.activated(files);
 	}
 

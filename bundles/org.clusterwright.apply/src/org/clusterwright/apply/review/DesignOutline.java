@@ -15,6 +15,7 @@ import org.clusterwright.apply.state.WrittenPasswords;
 import org.clusterwright.apply.step.LiveCib;
 import org.clusterwright.core.edits.ElementNames;
 import org.clusterwright.dsl.ide.ParsedDesign;
+import org.clusterwright.model.catalog.SettingSpec;
 import org.clusterwright.model.design.Bonds;
 import org.clusterwright.model.design.CibClause;
 import org.clusterwright.model.design.CibPair;
@@ -32,8 +33,10 @@ import org.clusterwright.model.design.ResourceStatement;
 import org.clusterwright.model.design.Section;
 import org.clusterwright.model.design.ServiceResource;
 import org.clusterwright.model.design.Setting;
+import org.clusterwright.model.design.VmService;
 import org.clusterwright.model.effective.Secrets;
 import org.clusterwright.model.secrets.StandIns;
+import org.clusterwright.model.stack.Stacks;
 import org.eclipse.emf.ecore.EObject;
 import org.eclipse.emf.ecore.EStructuralFeature;
 import org.eclipse.xtext.nodemodel.ILeafNode;
@@ -78,7 +81,7 @@ final class DesignOutline {
 			return Stream.empty();
 		}
 		return switch (element) {
-			case Setting setting -> value(setting.getKey(), setting);
+			case Setting setting -> value(setting.getKey(), setting).map(own -> own.withDefault(defaultOf(setting)));
 			case Option option -> value(option.getKey(), option);
 			case CibPair pair -> value(pair.getKey(), pair);
 			case ConfigEntry entry when entry.getStatements().isEmpty() -> value(entry.getKey(), entry);
@@ -97,6 +100,12 @@ final class DesignOutline {
 	private Stream<Outline> value(String key, EObject parameter) {
 		String text = text(parameter, "values");
 		return Stream.of(Outline.value(key, text.isEmpty() ? "yes" : text));
+	}
+
+	/** Only for a vm. Other blocks may inherit a value, and the catalog's default would then mislead. */
+	private static String defaultOf(Setting setting) {
+		return setting.eContainer() instanceof VmService vm
+				? Stacks.catalog(vm).spec(vm, setting.getKey()).flatMap(SettingSpec::defaultText).orElse("") : "";
 	}
 
 	private static Form form(EObject element) {

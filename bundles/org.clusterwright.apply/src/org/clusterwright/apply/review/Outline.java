@@ -8,8 +8,9 @@ import java.util.List;
  *
  * @param label what the user calls it, beginning with its kind: "node one", "token"
  * @param value empty unless it is a {@link Form#VALUE} or a {@link Form#TEXT}
+ * @param defaultValue what holds without the value; empty if that is unknown
  */
-record Outline(Form form, String label, String value, List<Outline> parts) {
+record Outline(Form form, String label, String value, List<Outline> parts, String defaultValue) {
 	enum Form {
 		VALUE,
 		/** A value that is too long to be shown, or may hold what nobody should see. */
@@ -20,6 +21,10 @@ record Outline(Form form, String label, String value, List<Outline> parts) {
 		MEMBER,
 		/** Only holds its parts, so a new one reads like a changed one. */
 		SECTION
+	}
+
+	Outline(Form form, String label, String value, List<Outline> parts) {
+		this(form, label, value, parts, "");
 	}
 
 	static Outline value(String label, String value) {
@@ -43,6 +48,10 @@ record Outline(Form form, String label, String value, List<Outline> parts) {
 		return new Outline(form, label, "", List.copyOf(merged));
 	}
 
+	Outline withDefault(String text) {
+		return new Outline(form, label, value, parts, text);
+	}
+
 	boolean isElement() {
 		return form == Form.ELEMENT || form == Form.MEMBER;
 	}
@@ -53,6 +62,6 @@ record Outline(Form form, String label, String value, List<Outline> parts) {
 
 	/** What stands for it on the side that lacks it. */
 	Outline emptied() {
-		return new Outline(form, label, "", List.of());
+		return new Outline(form, label, "", List.of(), defaultValue);
 	}
 }

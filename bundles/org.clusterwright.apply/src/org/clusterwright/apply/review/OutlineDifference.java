@@ -16,6 +16,7 @@ import org.clusterwright.apply.review.Outline.Form;
 /** Compares two outlines, and words what differs with the old and the new value. */
 final class OutlineDifference {
 	static final String ARROW = " \u2192 ";
+	static final String DEFAULT = " (default)";
 	private static final int MOST_PARTS = 4;
 
 	private final List<String> oldPath;
@@ -96,14 +97,18 @@ final class OutlineDifference {
 			return before.isEmpty() ? "is added" : after.isEmpty() ? "is removed" : "changes";
 		}
 		// A value that becomes a secret, or was one, is a password whatever its parameter is called.
-		return shown(before, isSecret(after)) + ARROW + shown(after, isSecret(before));
+		return shown(old, isSecret(after)) + ARROW + shown(next, isSecret(before));
 	}
 
 	private static boolean isSecret(String value) {
 		return value.startsWith("secret ") || value.equals(CibSecrets.HIDDEN);
 	}
 
-	private static String shown(String value, boolean isHidden) {
+	private static String shown(Outline part, boolean isHidden) {
+		String value = part.value();
+		if (value.isEmpty() && !part.defaultValue().isEmpty()) {
+			return part.defaultValue() + DEFAULT;
+		}
 		return value.isEmpty() ? "(not set)" : isHidden && !isSecret(value) ? CibSecrets.HIDDEN : value;
 	}
 

@@ -109,7 +109,7 @@ public final class Reviewer {
 	}
 
 	private static boolean hasSameValues(String one, String other) {
-		Matcher values = VALUES.matcher(one);
+		Matcher values = VALUES.matcher(one.replace(OutlineDifference.DEFAULT, ""));
 		return values.find() && other.endsWith(values.group());
 	}
 

@@ -13,17 +13,19 @@ import org.clusterwright.model.text.WordList;
  * @param deletedServices those that leave the cluster's configuration as a whole, and guests
  * @param deletedParts    fence devices, and resources of services that stay
  * @param lasting         what a rollback leaves as it is, although that could be undone by hand
+ * @param redefined       guests that keep their old definition for as long as they run
  */
 public record Consequences(List<String> deletedServices, List<String> deletedParts, List<String> started,
-		List<String> promoted, List<String> rebooted, List<String> lasting) {
+		List<String> promoted, List<String> rebooted, List<String> lasting, List<String> redefined) {
 
 	public static final Consequences NONE = new Consequences(List.of(), List.of(), List.of(), List.of(), List.of(),
-			List.of());
+			List.of(), List.of());
 
 	static Consequences of(List<Step> steps) {
 		return new Consequences(all(steps, Consequences::deletedServices), all(steps, Consequences::deletedParts),
 				all(steps, Consequences::started), all(steps, Consequences::promoted),
-				all(steps, Consequences::rebooted), all(steps, Consequences::lasting));
+				all(steps, Consequences::rebooted), all(steps, Consequences::lasting),
+				all(steps, Consequences::redefined));
 	}
 
 	private static List<String> all(List<Step> steps, Function<Consequences, List<String>> part) {
@@ -41,6 +43,8 @@ public record Consequences(List<String> deletedServices, List<String> deletedPar
 		add(phrases, "reboots", rebooted);
 		add(phrases, "starts", started);
 		add(phrases, "promotes", promoted);
+		add(phrases, "leaves a restart pending for",
+				redefined.stream().filter(guest -> !interrupted.contains(guest) && !started.contains(guest)).toList());
 		return phrases;
 	}
 

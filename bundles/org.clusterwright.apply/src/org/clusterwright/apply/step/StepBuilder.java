@@ -44,6 +44,7 @@ public final class StepBuilder {
 	private final Set<String> promoted = new LinkedHashSet<>();
 	private final Set<String> rebooted = new LinkedHashSet<>();
 	private final Set<String> lasting = new LinkedHashSet<>();
+	private final Set<String> redefined = new LinkedHashSet<>();
 	private final Set<Step.DesignLine> lines = new TreeSet<>(Comparator.comparing(Step.DesignLine::number));
 	private final Set<String> notes = new LinkedHashSet<>();
 	private final List<String> irreversible = new ArrayList<>();
@@ -258,6 +259,12 @@ public final class StepBuilder {
 		return draft.isBuild() ? this : note("A rollback keeps " + what + ".");
 	}
 
+	/** The guest gets a definition that it reads only when it starts. */
+	public StepBuilder redefines(String guest) {
+		redefined.add(guest);
+		return this;
+	}
+
 	Step build() {
 		List<String> nodes = subjects.isEmpty()
 				? actions.stream().flatMap(action -> action.nodes().stream()).distinct().toList()
@@ -267,6 +274,7 @@ public final class StepBuilder {
 				Collections.unmodifiableMap(edits), lines.stream().limit(MOST_LINES).toList(), List.copyOf(notes),
 				List.copyOf(irreversible), List.copyOf(actions),
 				new Consequences(List.copyOf(deletedServices), List.copyOf(deletedParts), List.copyOf(started),
-						List.copyOf(promoted), List.copyOf(rebooted), List.copyOf(lasting)), shortDiff.toString());
+						List.copyOf(promoted), List.copyOf(rebooted), List.copyOf(lasting), List.copyOf(redefined)),
+				shortDiff.toString());
 	}
 }

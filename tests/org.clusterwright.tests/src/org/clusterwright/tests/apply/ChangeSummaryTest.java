@@ -12,6 +12,7 @@ import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.state.JournalEntry;
 import org.clusterwright.apply.step.ChangePlan;
 import org.clusterwright.apply.step.Review;
+import org.clusterwright.tests.Designs;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -110,5 +111,14 @@ class ChangeSummaryTest {
 				"summary": "This change to shop interrupts web."}""").orElseThrow();
 		assertEquals(List.of("This change to shop interrupts web.", ""), List.of(entry.summary(), entry.impact()));
 		assertEquals(List.of(), entry.moreChanges());
+	}
+
+	@Test
+	void aGuestsTimeoutChangesFromItsDefault() {
+		String text = Designs.read("examples/guests.cluster");
+		Design usual = design(text);
+		Design longer = design(edited(text, "vm vm1 in prefer_node1", "vm vm1 in prefer_node1 { stop-timeout 400s }"));
+		assertEquals("vm vm1: stop-timeout 300s (default) > 400s", summary(usual, longer));
+		assertEquals("vm vm1: stop-timeout 400s > 300s (default)", summary(longer, usual));
 	}
 }

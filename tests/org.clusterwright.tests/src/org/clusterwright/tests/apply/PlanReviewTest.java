@@ -243,4 +243,14 @@ class PlanReviewTest {
 		state.section("transient_attributes").set("id", state.id())
 				.setPair("instance_attributes", "fail-count-" + id + "#start_0", "INFINITY");
 	}
+
+	@Test
+	void aGuestsNewMemoryWaitsForItsRestart() throws IOException {
+		String text = Designs.read("examples/guests.cluster");
+		ChangePlan plan = new SimulatedCluster(text, directory)
+				.planWithoutStorage(edited(text, "vm1 { memory 4GiB", "vm1 { memory 6GiB")).plan();
+		assertEquals(List.of(), plan.obstacles());
+		assertTrue(plan.summary().endsWith(" interrupts no service and leaves a restart pending for vm1."),
+				plan.summary());
+	}
 }
