@@ -2,6 +2,7 @@ package org.clusterwright.remote.ui.changes;
 
 import java.io.IOException;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
@@ -42,7 +43,9 @@ final class NodeLogin implements Shells.Login {
 		NodeShell shell = watching.get(node);
 		if (shell == null) {
 			SshHost host = node.host();
-			shell = new SshShell(host, node.watch(), () -> sudoPassword(host, cluster.questions()));
+			// It asks no question of its own: a user who has declined the status's would be asked a second time.
+			shell = new SshShell(host, node.watch(),
+					() -> accepted(host).or(() -> Objects.requireNonNullElse(sudoPassword, Optional.empty())));
 			watching.put(node, shell);
 		}
 		return shell;

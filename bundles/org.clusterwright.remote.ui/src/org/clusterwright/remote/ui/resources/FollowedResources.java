@@ -136,9 +136,14 @@ final class FollowedResources {
 
 	/** The status watches the same programs, so a quiet cluster is spared a second question every few seconds. */
 	private boolean isUnchanged(Instant now) {
-		return failure.isEmpty() && askedAt.isAfter(changedAt.plus(SETTLED))
-				&& now.isBefore(askedAt.plus(LONGEST_PAUSE))
-				&& FollowedStatus.known(cluster).flatMap(status -> statusWhenAsked.map(status::runsAsIn)).orElse(false);
+		Optional<ClusterStatus> known = FollowedStatus.known(cluster)
+				.filter(any -> now.isBefore(askedAt.plus(LONGEST_PAUSE)));
+		if (failure.isPresent()) {
+			// The cluster is stopped, or sudo refuses and logs each try.
+			return known.filter(status -> !status.knowsServices()).isPresent();
+		}
+		return askedAt.isAfter(changedAt.plus(SETTLED))
+				&& known.flatMap(status -> statusWhenAsked.map(status::runsAsIn)).orElse(false);
 	}
 
 	/** Asking a node that the user has disconnected meanwhile would connect it again. */

@@ -41,7 +41,7 @@ public record Operator(IWorkbenchPage page, OpenDesign design, LiveCluster clust
 		return LiveClusters.of(design).map(cluster -> new Operator(page, design, cluster));
 	}
 
-	/** Keeps the menus current while no list is in sight. It never reads first, since that may ask for a password. */
+	/** Keeps the menus current while no list is in sight. It reads only what a list has read before. */
 	public static void refresh(OpenDesign design, LiveCluster cluster) {
 		FollowedResources resources = FollowedResources.of(cluster);
 		resources.reading().flatMap(any -> snapshot(design)).ifPresent(resources::ask);
