@@ -44,10 +44,15 @@ public record Request(Kind kind, String subject, String node, String command, Li
 
 	/** Empty unless it is an operator's action. Its options are left out: only the operator gives consent. */
 	public static Optional<Request> of(AdvisedAction advised) {
-		List<String> words = advised.words().stream().takeWhile(word -> !word.startsWith("--")).toList();
+		return of(advised.verb(), advised.words());
+	}
+
+	/** @param arguments what follows the cluster in an advised command */
+	public static Optional<Request> of(String verb, List<String> arguments) {
+		List<String> words = arguments.stream().takeWhile(word -> !word.startsWith("--")).toList();
 		for (Kind kind : Kind.values()) {
 			List<String> own = List.of(kind.word().split(" "));
-			if (advised.verb().equals("operate") && Collections.indexOfSubList(words, own) == 0) {
+			if (verb.equals("operate") && Collections.indexOfSubList(words, own) == 0) {
 				String first = words.stream().skip(own.size()).findFirst().orElse("");
 				String second = words.stream().skip(own.size() + 1L).findFirst().orElse("");
 				return Optional.of(kind.isForNode() ? new Request(kind, "", first) : new Request(kind, first, second));

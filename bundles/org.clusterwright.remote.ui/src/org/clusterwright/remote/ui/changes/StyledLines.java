@@ -3,6 +3,7 @@ package org.clusterwright.remote.ui.changes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.clusterwright.apply.desk.DesktopAdvice;
 import org.clusterwright.core.diagram.Palette;
 import org.clusterwright.core.logs.VisibleText;
 import org.clusterwright.ui.preview.PaneColours;
@@ -116,7 +117,8 @@ public final class StyledLines {
 	}
 
 	private StyledLines add(Style style, String text) {
-		text.lines().forEach(line -> lines.add(new Line(style, VisibleText.of(line))));
+		String shown = style == Style.CODE ? text : DesktopAdvice.text(text);
+		shown.lines().forEach(line -> lines.add(new Line(style, VisibleText.of(line))));
 		return this;
 	}
 

@@ -2,6 +2,7 @@ package org.clusterwright.remote.ui.cluster;
 
 import java.util.Optional;
 
+import org.clusterwright.apply.desk.DesktopAdvice;
 import org.clusterwright.apply.operate.ReadOnlyMark;
 import org.clusterwright.core.live.LiveCluster;
 import org.clusterwright.core.session.ClusterSession;
@@ -27,7 +28,7 @@ public final class ReadOnlyClusters {
 	public static boolean refuses(IWorkbenchPage page, LiveCluster cluster) {
 		Optional<String> refusal = mark(page, cluster).flatMap(ReadOnlyMark::refusal);
 		refusal.ifPresent(text -> MessageDialog.openInformation(page.getWorkbenchWindow().getShell(),
-				Messages.readOnly_title, text.replace("&", "&&")));
+				Messages.readOnly_title, DesktopAdvice.text(text).replace("&", "&&")));
 		return refusal.isPresent();
 	}
 }

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.function.Consumer;
 
 import org.clusterwright.apply.desk.ChangeDesk;
+import org.clusterwright.apply.desk.DesktopAdvice;
 import org.clusterwright.apply.operate.ActionPlan;
 import org.clusterwright.apply.operate.ActionResult;
 import org.clusterwright.apply.operate.Request;
@@ -24,6 +25,7 @@ import org.eclipse.jface.dialogs.Dialog;
 import org.eclipse.jface.dialogs.IDialogConstants;
 import org.eclipse.jface.layout.GridDataFactory;
 import org.eclipse.jface.layout.GridLayoutFactory;
+import org.eclipse.jface.layout.RowLayoutFactory;
 import org.eclipse.jface.resource.JFaceResources;
 import org.eclipse.osgi.util.NLS;
 import org.eclipse.swt.SWT;
@@ -64,6 +66,7 @@ final class ActionDialog extends Dialog {
 	private Label title;
 	private ActionChoices choices;
 	private StyledText details;
+	private Composite cures;
 	private Label prompt;
 	private Text name;
 	private ProgressBar progress;
@@ -115,6 +118,10 @@ final class ActionDialog extends Dialog {
 		GridDataFactory.fillDefaults().grab(true, true)
 				.hint(convertWidthInCharsToPixels(COLUMNS), convertHeightInCharsToPixels(LINES)).applyTo(details);
 		details.addTraverseListener(e -> e.doit |= e.detail == SWT.TRAVERSE_TAB_NEXT);
+		cures = new Composite(area, SWT.NONE);
+		GridDataFactory.fillDefaults().grab(true, false).hint(convertWidthInCharsToPixels(COLUMNS), SWT.DEFAULT)
+				.applyTo(cures);
+		RowLayoutFactory.fillDefaults().wrap(true).applyTo(cures);
 		prompt = new Label(area, SWT.WRAP);
 		GridDataFactory.fillDefaults().grab(true, false).hint(convertWidthInCharsToPixels(COLUMNS), SWT.DEFAULT)
 				.applyTo(prompt);
@@ -208,9 +215,21 @@ final class ActionDialog extends Dialog {
 
 	private void show(StyledLines lines, String words) {
 		lines.showIn(details);
+		showCures();
 		prompt.setText(VisibleText.of(words).replace("&", "&&"));
 		prompt.requestLayout();
 		updateControls();
+	}
+
+	/** Each opens a dialog of its own. This one stays, so that the refused action can be tried again. */
+	private void showCures() {
+		List.of(cures.getChildren()).forEach(Control::dispose);
+		for (Request cure : DesktopAdvice.actions(plan == null ? List.of() : plan.obstacles())) {
+			Widgets.button(cures, "action.cure", VisibleText.of(cure.title()).replace("&", "&&") + "...",
+					() -> new ActionDialog(getParentShell(), changes, designText, reading, cure, ended).open());
+		}
+		Widgets.setShown(cures, cures.getChildren().length > 0);
+		cures.getParent().layout(true, true);
 	}
 
 	private void showTitle(Request shown) {

@@ -17,6 +17,8 @@ import org.eclipse.swt.layout.GridData;
 import org.eclipse.swt.widgets.Button;
 import org.eclipse.swt.widgets.Composite;
 import org.eclipse.swt.widgets.Link;
+import org.eclipse.swt.widgets.Menu;
+import org.eclipse.swt.widgets.MenuItem;
 
 /** One cause in one line, with the button for its cure. Unfolded, it says what follows from it and what else to do. */
 final class CauseRow extends Composite {
@@ -27,6 +29,7 @@ final class CauseRow extends Composite {
 	}
 
 	private final Function<AdvisedAction, Optional<Cure>> cures;
+	private final Runnable copyAll;
 	private final StyledText says;
 	private final Link fold;
 	private final Composite below;
@@ -34,9 +37,10 @@ final class CauseRow extends Composite {
 
 	/** Its buttons stay for as long as it does, so that none changes its meaning under the pointer. */
 	CauseRow(Composite parent, List<AdvisedAction> actions, Function<AdvisedAction, Optional<Cure>> cures,
-			Consumer<Boolean> open) {
+			Consumer<Boolean> open, Runnable copyAll) {
 		super(parent, SWT.NONE);
 		this.cures = cures;
+		this.copyAll = copyAll;
 		setBackground(parent.getBackground());
 		setBackgroundMode(SWT.INHERIT_FORCE);
 		// A last resort is offered only beside its condition.
@@ -61,9 +65,13 @@ final class CauseRow extends Composite {
 		});
 	}
 
-	private static StyledText text(Composite parent) {
+	private StyledText text(Composite parent) {
 		StyledText text = new StyledText(parent, SWT.MULTI | SWT.WRAP | SWT.READ_ONLY);
 		text.setCaret(null);
+		text.setMenu(new Menu(text));
+		MenuItem copy = new MenuItem(text.getMenu(), SWT.PUSH);
+		copy.setText(Messages.cause_copyAll);
+		copy.addListener(SWT.Selection, e -> copyAll.run());
 		GridDataFactory.fillDefaults().grab(true, false).align(SWT.FILL, SWT.CENTER).hint(120, SWT.DEFAULT)
 				.applyTo(text);
 		return text;

@@ -11,7 +11,9 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
+import org.clusterwright.apply.operate.Request;
 import org.clusterwright.core.diagram.Palette;
+import org.clusterwright.core.logs.VisibleText;
 import org.clusterwright.core.status.AdvisedAction;
 import org.clusterwright.core.status.ClusterStatus;
 import org.clusterwright.core.status.Concern;
@@ -21,8 +23,12 @@ import org.clusterwright.model.findings.Severity;
 import org.clusterwright.remote.ui.resources.Operator;
 import org.clusterwright.remote.ui.status.CauseRow.Content;
 import org.eclipse.jface.layout.GridLayoutFactory;
+import org.eclipse.osgi.util.NLS;
 import org.eclipse.swt.SWT;
 import org.eclipse.swt.custom.ScrolledComposite;
+import org.eclipse.swt.dnd.Clipboard;
+import org.eclipse.swt.dnd.TextTransfer;
+import org.eclipse.swt.dnd.Transfer;
 import org.eclipse.swt.graphics.Color;
 import org.eclipse.swt.graphics.RGB;
 import org.eclipse.swt.widgets.Composite;
@@ -94,8 +100,7 @@ public final class JudgementText {
 				.toList()) {
 			String topic = cause.code() + " " + cause.about();
 			Optional<String> handled = handled(cause, status, isFenced);
-			String advice = handled.orElse(operator.isPresent() ? cause.advice()
-					: cause.look() + cause.command().map(" "::concat).orElse(""));
+			String advice = handled.orElse(operator.isPresent() ? cause.advice() : withoutButtons(cause));
 			String effects = cause.effects().stream().map(effect -> "\u25b6 " + effect + "\n")
 					.collect(Collectors.joining());
 			next.add(new Content(topic + " " + counts.merge(topic, 1, Integer::sum), color(cause.severity()),
@@ -114,6 +119,21 @@ public final class JudgementText {
 		}
 	}
 
+	private static String withoutButtons(StatusCause cause) {
+		return cause.advice() + cause.actions().stream().findFirst().filter(action -> !action.isLastResort())
+				.flatMap(Request::of).map(cure -> " " + NLS.bind(Messages.cause_keep, VisibleText.of(cure.title())))
+				.orElse("");
+	}
+
+	/** Folded details are included. */
+	private void copyAll() {
+		String text = shown.stream().map(content -> (content.says() + "\n" + content.details()).strip() + "\n")
+				.collect(Collectors.joining("\n"));
+		Clipboard clipboard = new Clipboard(list.getDisplay());
+		clipboard.setContents(new Object[] { text }, new Transfer[] { TextTransfer.getInstance() });
+		clipboard.dispose();
+	}
+
 	private void show(List<Content> next) {
 		shown = next;
 		isOpen.keySet().retainAll(next.stream().map(Content::key).toList());
@@ -125,7 +145,7 @@ public final class JudgementText {
 					action -> operator.flatMap(present -> present.cure(action)), open -> {
 						isOpen.put(content.key(), open);
 						show(shown);
-					}));
+					}, this::copyAll));
 			row.moveBelow(null);
 			row.show(content, isOpen.getOrDefault(content.key(), content.isOpen()));
 		}

@@ -6,6 +6,8 @@ import org.eclipse.osgi.util.NLS;
 public final class Messages extends NLS {
 	public static String age_now;
 	public static String age_old;
+	public static String cause_copyAll;
+	public static String cause_keep;
 	public static String cause_less;
 	public static String cause_more;
 	public static String clusters_failover;
