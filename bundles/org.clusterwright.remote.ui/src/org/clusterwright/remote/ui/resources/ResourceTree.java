@@ -20,6 +20,7 @@ import org.eclipse.jface.viewers.ITreeContentProvider;
 import org.eclipse.jface.viewers.StructuredSelection;
 import org.eclipse.jface.viewers.TreeViewer;
 import org.eclipse.jface.viewers.TreeViewerColumn;
+import org.eclipse.jface.window.ToolTip;
 import org.eclipse.swt.SWT;
 import org.eclipse.swt.graphics.Color;
 import org.eclipse.swt.graphics.Font;
@@ -27,6 +28,7 @@ import org.eclipse.swt.graphics.Image;
 import org.eclipse.swt.graphics.RGB;
 import org.eclipse.swt.layout.FillLayout;
 import org.eclipse.swt.widgets.Composite;
+import org.eclipse.swt.widgets.Event;
 import org.eclipse.swt.widgets.Tree;
 import org.eclipse.swt.widgets.TreeColumn;
 
@@ -50,7 +52,13 @@ public final class ResourceTree {
 		viewer.setContentProvider(new Content());
 		viewer.setComparer(new ByKey());
 		viewer.setUseHashlookup(true);
-		ColumnViewerToolTipSupport.enableFor(viewer);
+		new ColumnViewerToolTipSupport(viewer, ToolTip.NO_RECREATE, false) {
+			/** Given the event, JFace takes the focus from a dialog that just opened, which then ignores Esc. */
+			@Override
+			protected void afterHideToolTip(Event event) {
+				super.afterHideToolTip(event != null && event.type == SWT.Deactivate ? null : event);
+			}
+		};
 		images = new LocalResourceManager(JFaceResources.getResources(), control());
 		column(Messages.columnName, false, PlacedRow::name);
 		column(Messages.columnState, true, row -> !isCurrent ? Messages.unknown
