@@ -30,6 +30,7 @@ public final class ReplicaLines {
 	}
 
 	/** Returns any other diagram as it is. */
+	@Deprecated
 	public static Scene addTo(Scene scene) {
 		List<Box> nodes = boxes(scene, Kind.NODE).toList();
 		Optional<Box> network = boxes(scene, Kind.NETWORK).findFirst();

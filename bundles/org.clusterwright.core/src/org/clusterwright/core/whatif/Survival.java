@@ -19,6 +19,7 @@ public record Survival(String survived, String notSurvived, String uncertain) {
 	private static final int MOST_NAMED = 2;
 
 	/** @param matrix of single failures */
+	@Deprecated
 	public static Survival of(Matrix matrix) {
 		return new Survival(
 				listed(rows(matrix, Severity.INFO)
