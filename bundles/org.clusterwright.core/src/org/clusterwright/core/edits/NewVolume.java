@@ -11,6 +11,9 @@ import org.clusterwright.core.facts.DiskBarLayout;
 import org.clusterwright.core.facts.SizeTexts;
 import org.clusterwright.core.facts.StorageFacts;
 import org.clusterwright.dsl.ide.RefusedEdit;
+import org.clusterwright.model.cibedit.CibRewrite;
+import org.clusterwright.model.config.CibView;
+import org.clusterwright.model.constraints.ResourceGraph;
 import org.clusterwright.model.design.Block;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.DesignFactory;
@@ -130,7 +133,26 @@ public final class NewVolume {
 			// Otherwise one open file keeps the service from stopping, and gets the node fenced.
 			Parameters.set(mount, "force-unmount", "yes");
 		}
+		if (mount.eContainer() instanceof ServiceResource replica && replica.getType().equals("drbd")) {
+			values("drbd", "resource").stream().findFirst().ifPresent(first -> promoteWith(replica.getName(), first));
+		}
 		return mount;
+	}
+
+	/** With unequal scores, Pacemaker would promote the two on different nodes and leave the service stopped. */
+	private void promoteWith(String added, String first) {
+		if (Stacks.resources(cluster).isPresent()) {
+			CibRewrite.edit(design, cib -> cloneOf(cib, added).ifPresent(dependent -> cloneOf(cib, first)
+					.ifPresent(primary -> cib.root().child("configuration").flatMap(all -> all.child("constraints"))
+							.orElseThrow().add("rsc_colocation", cib.root().origin()).set("id", "")
+							.set("rsc", dependent).set("with-rsc", primary).set("score", "INFINITY")
+							.set("rsc-role", "Promoted").set("with-rsc-role", "Promoted"))));
+		}
+	}
+
+	private static Optional<String> cloneOf(CibView cib, String replica) {
+		return new ResourceGraph(cib).resources().stream().filter(one -> one.top().isPromotable()
+				&& one.parameter("drbd_resource").equals(Optional.of(replica))).map(one -> one.top().id()).findFirst();
 	}
 
 	private ServiceResource inGroup(EffectiveVolumeGroup group, long free, String name, Size size) {

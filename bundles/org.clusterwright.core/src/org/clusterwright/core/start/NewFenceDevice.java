@@ -9,10 +9,12 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import org.clusterwright.core.edits.CibResourceEdits;
 import org.clusterwright.core.edits.FenceEdits;
+import org.clusterwright.core.edits.OperationSlot;
 import org.clusterwright.core.properties.CallParameterProperty;
 import org.clusterwright.core.properties.ChildProperty;
 import org.clusterwright.core.properties.Entered;
@@ -20,8 +22,10 @@ import org.clusterwright.core.properties.FeatureProperty;
 import org.clusterwright.core.properties.Property;
 import org.clusterwright.core.properties.SettingProperty;
 import org.clusterwright.dsl.ide.RefusedEdit;
+import org.clusterwright.dsl.ide.fixes.FenceMethodFixes;
 import org.clusterwright.model.catalog.FenceAgent;
 import org.clusterwright.model.catalog.FenceWords;
+import org.clusterwright.model.cib.CibStatements;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.DesignPackage.Literals;
 import org.clusterwright.model.design.FenceDevice;
@@ -31,10 +35,15 @@ import org.clusterwright.model.design.Pdu;
 import org.clusterwright.model.design.Psu;
 import org.clusterwright.model.design.Setting;
 import org.clusterwright.model.effective.AgentNeeds;
+import org.clusterwright.model.effective.EffectiveCluster;
+import org.clusterwright.model.effective.EffectiveFenceMethod;
+import org.clusterwright.model.effective.EffectiveNode;
+import org.clusterwright.model.effective.StandIn;
 import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.stack.Stacks;
+import org.eclipse.emf.ecore.util.EcoreUtil;
 
-/** A fence device with what its agent requires, which becomes the last method of each node that it reaches. */
+/** A fence device with what its agent requires, and its calls for each node that it reaches. */
 public final class NewFenceDevice {
 	/** A value to ask for. Its label is also its key. */
 	public record Input(String label, String suggested, String hint) {
@@ -140,6 +149,9 @@ public final class NewFenceDevice {
 			throw new RefusedEdit(label(nodes.getFirst()) + ": Enter one for at least one node.");
 		}
 		Set<String> taken = new HashSet<>();
+		EffectiveCluster before = Stacks.effective(design);
+		Map<Node, Optional<EffectiveFenceMethod>> switching = before.nodes().stream()
+				.collect(Collectors.toMap(EffectiveNode::design, node -> outletMethod(before, node, values)));
 		for (Node node : reached) {
 			FenceMethod method = FenceEdits.addMethod(node, Optional.empty(), Optional.of(device));
 			String own = values.get(label(node));
@@ -151,7 +163,33 @@ public final class NewFenceDevice {
 			} else if (device.isPerNode() && BMC_ADDRESS.written(node).isEmpty()) {
 				Entered.write(label(node), node, BMC_ADDRESS, Objects.toString(own, ""));
 			}
+			switching.get(node).ifPresent(other -> join(method, other));
+		}
+		if (!CibStatements.addsDefaults(design)) {
+			// Without a monitor, a dead device is noticed only when it has to fence.
+			CibResourceEdits.change(device,
+					(graph, resource) -> new OperationSlot("monitor", 0, "interval").set(graph, resource, "60s"));
 		}
 		return device;
+	}
+
+	/** The method that switches the node's outlets on other PDUs, if the new device is a PDU too. */
+	private Optional<EffectiveFenceMethod> outletMethod(EffectiveCluster cluster, EffectiveNode node,
+			Map<String, String> values) {
+		return cluster.fencing().allMethods(node).stream()
+				.filter(method -> AgentNeeds.fencesThrough(agent.name(), "outlet") && !method.calls().isEmpty())
+				.filter(method -> method.calls().stream().allMatch(call -> call.goesThrough("outlet") && call.address()
+						.filter(address -> address.value().value().equals(values.get(ADDRESS))).isEmpty()))
+				.findFirst();
+	}
+
+	/** A node on two PDUs is off only while both outlets are. A method for each would report success too early. */
+	private static void join(FenceMethod added, EffectiveFenceMethod other) {
+		if (StandIn.is(other.design())) {
+			throw new RefusedEdit("The other PDU is a resource. Add this one as a resource too, in the same level.");
+		}
+		EcoreUtil.remove(added);
+		other.design().getStatements().addAll(List.copyOf(added.getStatements()));
+		FenceMethodFixes.switchTogether(other.design());
 	}
 }

@@ -5,23 +5,28 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import org.clusterwright.core.edits.NewVolume;
+import org.clusterwright.core.edits.ServiceList;
 import org.clusterwright.core.facts.FenceFacts;
 import org.clusterwright.core.properties.Entered;
 import org.clusterwright.core.properties.SizeInput;
-import org.clusterwright.core.edits.ServiceList;
 import org.clusterwright.core.start.NewFenceDevice;
 import org.clusterwright.dsl.ide.ClusterEditor;
 import org.clusterwright.dsl.ide.EditResult;
 import org.clusterwright.dsl.ide.Replacement;
+import org.clusterwright.formats.cib.Cib;
+import org.clusterwright.model.cibedit.CibRewrite;
 import org.clusterwright.model.constraints.CibResource;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.Service;
@@ -35,7 +40,9 @@ import org.clusterwright.model.stack.Stacks;
 import org.clusterwright.model.stack.pacemaker.CibTree;
 import org.clusterwright.model.values.Size;
 import org.clusterwright.tests.Designs;
+import org.clusterwright.tests.Tool;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The Add menu's larger edits and the start order, judged by the CIB that they lead to. */
 class AddingTest {
@@ -95,6 +102,34 @@ class AddingTest {
 					.usableBytes().orElseThrow() / (double) Size.GIB));
 			assertNoNewProblem(text, after);
 		});
+	}
+
+	@Test
+	void bothVolumesArePromotedOnOneNodeButNotOnAFencedCopy(@TempDir Path directory) {
+		Tool.require("crm_simulate");
+		String cib = new Cib().generate(Designs.effective(edited(POSTGRESQL, volume("", "5GiB", WAL)))).getFirst()
+				.content().text().replace("<cib ", "<cib have-quorum='1' ");
+		for (String weak : List.of("db", "wal")) {
+			String syncing = cib.replace("<status/>",
+					"<status>" + nodeState(1, weak, "10") + nodeState(2, weak, "10000") + "</status>");
+			String actions = Tool.run(directory, Map.of(), syncing, "crm_simulate", "-Rp").assertOk().output();
+			assertTrue(actions.matches("(?s).*Start +postgresql.*"), actions);
+			String fenced = syncing.replace("</constraints>", "<rsc_location id='stale' rsc='drbd-" + weak
+					+ "-clone' role='Promoted' node='node1.example.com' score='-INFINITY'/></constraints>");
+			actions = Tool.run(directory, Map.of(), fenced, "crm_simulate", "-Rp").assertOk().output();
+			assertFalse(actions.matches("(?s).*Promote +drbd-" + weak + "[^\n]*node1.*"), actions);
+		}
+	}
+
+	private static String nodeState(int id, String weak, String score) {
+		String scores = Stream.of("db", "wal")
+				.map(name -> "<nvpair id='%s%d' name='master-drbd-%1$s' value='%s'/>".formatted(name, id,
+						name.equals(weak) ? score : "10000")).collect(Collectors.joining());
+		return """
+				<node_state id="%d" uname="node%1$d.example.com" in_ccm="true" crmd="online" join="member"
+				expected="member">
+				<transient_attributes id="%1$d"><instance_attributes id="s%1$d">%s</instance_attributes>
+				</transient_attributes></node_state>""".formatted(id, scores);
 	}
 
 	@Test
@@ -189,6 +224,26 @@ class AddingTest {
 			assertTrue(NewFenceDevice.agents(cluster.design()).get(agent).startsWith("PDU"));
 			assertNoNewProblem(WITHOUT_PDUS, after);
 		}
+	}
+
+	private static Consumer<Cluster> strip(int number) {
+		return device("fence_apc", Map.of("Name", "strip" + number, "Address", "10.20.0.20" + number,
+				"Outlet of node1", "3", "Outlet of node2", "4"));
+	}
+
+	@Test
+	void aSecondPduIsSwitchedTogetherWithTheFirst() {
+		String after = edited(edited(WITHOUT_PDUS, strip(1)), strip(2));
+		assertEquals(List.of(List.of("bmc_node2"), List.of("strip1", "strip2")),
+				CibTree.view(Designs.effective(after)).levels("node2.example.com"));
+		assertNoNewProblem(WITHOUT_PDUS, after);
+	}
+
+	@Test
+	void aDeviceThatIsAddedToAnImportIsMonitored() {
+		String after = edited(edited(WITHOUT_PDUS, CibRewrite::convert), strip(1));
+		assertTrue(CibTree.graph(Designs.effective(after)).resource("strip1").orElseThrow().element().all()
+				.anyMatch(part -> part.value("name").equals(Optional.of("monitor"))), after);
 	}
 
 	@Test

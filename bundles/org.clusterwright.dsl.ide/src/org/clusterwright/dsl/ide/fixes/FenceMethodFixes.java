@@ -25,7 +25,7 @@ import org.clusterwright.model.stack.Stacks;
 import org.eclipse.emf.ecore.util.EcoreUtil;
 
 /** Fence methods that would not, or not only, take the node away. */
-final class FenceMethodFixes {
+public final class FenceMethodFixes {
 	private static final DesignFactory MAKE = DesignFactory.eINSTANCE;
 
 	static final List<FixRule> RULES = List.of(
@@ -206,6 +206,11 @@ final class FenceMethodFixes {
 						method.getStatements().add(call);
 					});
 		}
+		switchTogether(method);
+	}
+
+	/** Makes a method switch all of its outlets off, and only then on. */
+	public static void switchTogether(FenceMethod method) {
 		offThenOn(method);
 		offFirst(method);
 	}
