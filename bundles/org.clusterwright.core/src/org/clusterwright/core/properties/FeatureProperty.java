@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+
 import org.clusterwright.core.edits.DependentWords;
 import org.clusterwright.core.edits.Renames;
 import org.clusterwright.dsl.ide.RefusedEdit;
@@ -19,7 +20,7 @@ import org.clusterwright.model.values.Cidr;
 import org.clusterwright.model.values.Counts;
 import org.clusterwright.model.values.Mac;
 import org.clusterwright.model.values.Percent;
-import org.clusterwright.model.values.Size;
+import org.clusterwright.model.values.Respelling;
 import org.clusterwright.model.values.YesNo;
 import org.eclipse.emf.common.util.Enumerator;
 import org.eclipse.emf.ecore.EAttribute;
@@ -102,7 +103,7 @@ public record FeatureProperty(EAttribute feature, boolean isOptional, Optional<D
 		return switch (feature.getEType().getName()) {
 			case "Count" -> Counts.parse(text);
 			case "Address" -> Address.parseAny(text);
-			case "Mac" -> Mac.parse(text);
+			case "Mac" -> Mac.parse(Respelling.mac(text).stream().findFirst().orElse(text));
 			case "Cidr" -> Cidr.parseAny(text);
 			case "Size" -> SizeInput.parse(text);
 			case "Percent" -> Percent.parse(text);

@@ -36,7 +36,7 @@ record FailureAdvice(String text, EObject element) {
 		}
 		Prediction prediction = Predictions.of(cluster).failure(List.of(part));
 		if (part.node().isPresent() && prediction.fences().stream().anyMatch(f -> f.result() != Fence.Result.FENCED)) {
-			return new FailureAdvice("Add a fence method that still works then.", fencing);
+			return new FailureAdvice("Add a fence device that still works then, such as a PDU or SBD.", fencing);
 		}
 		return new FailureAdvice(byPart(part, prediction), element);
 	}

@@ -5,6 +5,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+
 import org.clusterwright.core.properties.PlacedFindings;
 import org.clusterwright.core.properties.Property;
 import org.clusterwright.core.session.TypedValues;
@@ -13,7 +14,9 @@ import org.clusterwright.core.session.TypedValues.Typed;
 import org.clusterwright.dsl.ide.ElementPath;
 import org.clusterwright.dsl.ide.ElementsInText;
 import org.clusterwright.dsl.ide.Regions;
+import org.clusterwright.model.design.ServiceResource;
 import org.clusterwright.model.effective.Effective;
+import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.findings.Finding;
 import org.clusterwright.model.findings.Place;
 import org.clusterwright.model.findings.Severity;
@@ -159,6 +162,12 @@ final class FieldFrame {
 	}
 
 	static Optional<Regions.Region> placeOf(EObject element) {
+		if (element instanceof ServiceResource resource) {
+			// What starts later is written inside it, but has rows of its own.
+			Optional<Regions.Region> next = Statements.first(resource, ServiceResource.class).flatMap(Regions::of);
+			return Regions.of(resource).map(all -> next
+					.map(inner -> new Regions.Region(all.offset(), inner.offset() - all.offset())).orElse(all));
+		}
 		return Regions.of(element).map(r -> element.eContainer() == null ? new Regions.Region(r.offset(), 0) : r);
 	}
 
