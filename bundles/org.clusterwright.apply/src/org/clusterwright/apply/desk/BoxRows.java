@@ -13,8 +13,11 @@ import org.clusterwright.core.diagram.Shape.Box;
 import org.clusterwright.core.diagram.Shape.Kind;
 import org.clusterwright.core.status.PlannedCluster;
 import org.clusterwright.model.effective.EffectiveCluster;
+import org.clusterwright.model.stack.ManagedService;
+import org.clusterwright.model.stack.Stacks;
+import org.eclipse.emf.ecore.EObject;
 
-/** Which running resource a box of a diagram stands for. */
+/** Which running resource a box of a diagram or an element of the design stands for. */
 public final class BoxRows {
 	private BoxRows() {
 	}
@@ -35,6 +38,15 @@ public final class BoxRows {
 		// Each node may have a service of its own that mounts a shared file system.
 		return only(rows.stream(), isMeant)
 				.or(() -> only(rows.stream().filter(top -> node.equals(Optional.of(top.name()))), isMeant));
+	}
+
+	/** The element of the design that a resource's row stands for. */
+	public static Optional<EObject> element(PlacedRow row, EffectiveCluster design) {
+		return ManagedService.all(design).stream().filter(managed -> managed.name().equals(row.name())).findFirst()
+				.<EObject>map(managed -> managed.service().design())
+				.or(() -> row.resource()
+						.flatMap(resource -> Stacks.resources(design).flatMap(graph -> graph.resource(resource.id())))
+						.map(resource -> resource.element().origin().element()));
 	}
 
 	private static Optional<PlacedRow> only(Stream<PlacedRow> rows, Predicate<Resource> isMeant) {

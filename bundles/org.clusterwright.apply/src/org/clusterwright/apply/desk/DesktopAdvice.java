@@ -20,15 +20,20 @@ public final class DesktopAdvice {
 
 	/** The message with the title of an action, or the name of a view, for each command. */
 	public static String text(String message) {
-		return COMMAND.matcher(ALTERNATIVE.matcher(message).replaceAll("."))
+		return COMMAND.matcher(ALTERNATIVE.matcher(spelledOut(message)).replaceAll("."))
 				.replaceAll(command -> Matcher.quoteReplacement(name(command,
 						command.start() == 0 || message.startsWith(". ", command.start() - 2) ? "The" : "the")));
 	}
 
 	/** The actions that the messages advise, in their order. */
 	public static List<Request> actions(List<String> messages) {
-		return messages.stream().flatMap(message -> COMMAND.matcher(message).results())
+		return messages.stream().flatMap(message -> COMMAND.matcher(spelledOut(message)).results())
 				.flatMap(command -> action(command).stream()).distinct().toList();
+	}
+
+	/** An explanation names only the arguments of the command. */
+	private static String spelledOut(String message) {
+		return message.replace("The action is \"", "The action is \"clusterwright operate FILE ");
 	}
 
 	private static String name(MatchResult command, String article) {

@@ -38,7 +38,7 @@ public record PlacedRow(String key, Type type, ResourceRow row, Optional<Resourc
 		CLUSTER, NODE, HEADING, GUEST, SERVICE, REPLICATED, FENCE_DEVICE
 	}
 
-	/** The cluster, each node with what runs on it, and then all other resources. */
+	/** The cluster, what is not running, each node with what runs on it, and then all other resources. */
 	public static List<PlacedRow> of(ResourceList list, PlannedCluster design) {
 		List<ResourceRow> all = ResourceRow.of(list, design);
 		Map<String, Resource> byKey = list.resources().stream().flatMap(Resource::withMembers)
@@ -59,10 +59,10 @@ public record PlacedRow(String key, Type type, ResourceRow row, Optional<Resourc
 						.add(placed(row, node, byKey)));
 			}
 		}
-		return Stream.of(Stream.of(plain(Type.CLUSTER, all.getFirst(), List.of())),
+		return Stream.of(Stream.of(plain(Type.CLUSTER, all.getFirst(), List.of())), heading("Not running", stopped),
 				all.getFirst().children().stream()
 						.map(node -> plain(Type.NODE, node, running.getOrDefault(node.name(), List.of()))),
-				heading("Elsewhere", elsewhere), heading("Not running", stopped)).flatMap(rows -> rows).toList();
+				heading("Elsewhere", elsewhere)).flatMap(rows -> rows).toList();
 	}
 
 	private static PlacedRow plain(Type type, ResourceRow row, List<PlacedRow> children) {

@@ -33,11 +33,9 @@ record FormNavigation(DesignEditor editor, List<Object> pages) {
 		});
 	}
 
-	/** Opens the form of what is written at a place. Whoever works in the source stays there. */
+	/** Opens the form of what is written at a place. */
 	void showForm(Place place) {
-		IWorkbenchPage page = editor.getSite().getPage();
-		boolean isInSource = page.getActivePart() == editor && editor.getSelectedPage() == editor.source();
-		SnapshotFeed.whenChecked(editor, snapshot -> elementAt(snapshot, place).filter(element -> !isInSource)
+		SnapshotFeed.whenChecked(editor, snapshot -> elementAt(snapshot, place)
 				.ifPresentOrElse(element -> showForm(element, place), () -> editor.reveal(place)));
 	}
 

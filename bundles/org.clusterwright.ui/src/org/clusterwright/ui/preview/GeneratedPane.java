@@ -3,6 +3,7 @@ package org.clusterwright.ui.preview;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+
 import org.clusterwright.core.diff.PlanChange;
 import org.clusterwright.core.plan.FileRef;
 import org.clusterwright.core.plan.Plan;
@@ -18,6 +19,7 @@ import org.clusterwright.ui.design.EditedDesign;
 import org.clusterwright.ui.design.OpenDesign;
 import org.clusterwright.ui.design.SelectedRegion;
 import org.clusterwright.ui.design.SnapshotFeed;
+import org.clusterwright.ui.editor.DesignEditor;
 import org.eclipse.core.resources.IFile;
 import org.eclipse.core.runtime.ListenerList;
 import org.eclipse.jface.action.ToolBarManager;
@@ -401,10 +403,12 @@ public final class GeneratedPane {
 		return shown != null && session != null && session.isUpToDate(shown) ? shown.trace().flatMap(t -> t.place(origin)) : Optional.empty();
 	}
 
-	/** Goes to where the design says what is at the caret of the native text, or what that follows from. */
 	public void openOrigin() {
-		text.originAtCaret().flatMap(this::place).ifPresentOrElse(p -> design.showForm(p), () -> pane.getDisplay()
-				.beep());
+		// Whoever works beside the source stays there.
+		boolean isInSource = design instanceof DesignEditor editor && editor.getSelectedPage() == editor.source()
+				&& editor.getSite().getPage().getActivePart() == editor;
+		text.originAtCaret().flatMap(this::place).ifPresentOrElse(
+				isInSource ? design::reveal : place -> design.showForm(place), pane.getDisplay()::beep);
 	}
 
 	/** Goes to the next line that the selection of the design makes, in this file or the next that has any. */

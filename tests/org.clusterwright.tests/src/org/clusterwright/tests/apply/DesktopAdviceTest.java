@@ -18,6 +18,7 @@ class DesktopAdviceTest {
 			It failed. "clusterwright logs FILE --events" says why.   | It failed. The Logs view says why.
 			See "clusterwright status --practice".                    | See the Status view.
 			Click it, or run: clusterwright operate FILE read-only off | Click it.
+			The action is "unstandby n1".                             | The action is "Take n1 out of standby".
 			Run "pcs status".                                         | Run "pcs status".
 			""")
 	void aCommandGetsTheDesktopsName(String message, String expected) {

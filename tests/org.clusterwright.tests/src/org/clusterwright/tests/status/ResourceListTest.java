@@ -29,6 +29,7 @@ import org.clusterwright.core.status.Facts;
 import org.clusterwright.core.status.NodeState;
 import org.clusterwright.core.status.PlannedCluster;
 import org.clusterwright.core.status.Probe;
+import org.clusterwright.model.design.Named;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.tests.Designs;
 import org.junit.jupiter.api.Test;
@@ -68,6 +69,7 @@ class ResourceListTest {
 		assertEquals(List.of("an-node01: fence device"), places(tree(monitor), "pdu2"));
 		String broken = Designs.read("testdata/status/crm_mon-dead-bmc.xml");
 		List<PlacedRow> tree = tree(broken);
+		assertEquals("Not running", tree.get(1).name());
 		assertEquals(List.of("Not running: fence device"), places(tree, "ipmi_an02"));
 		list(broken).resources().forEach(resource -> assertEquals(Math.max(1, resource.nodes().size()),
 				places(tree, resource.name()).size(), resource.name()));
@@ -76,10 +78,14 @@ class ResourceListTest {
 	@Test
 	void theDailyActionsComeFirstAndABoxFindsItsResource() {
 		List<PlacedRow> tree = tree(Designs.read("testdata/status/crm_mon.xml"));
+		PlacedRow node = tree.stream().filter(row -> row.name().equals("an-node01")).findFirst().orElseThrow();
 		assertEquals(List.of("Put an-node01 in standby", "Fence an-node01"),
-				tree.get(1).mainActions().stream().map(Request::title).toList());
+				node.mainActions().stream().map(Request::title).toList());
 		EffectiveCluster design = Designs.effective(Designs.tutorial().replace("stack rhcs3", "stack el9"));
 		PlannedCluster planned = PlannedCluster.of(design);
+		PlacedRow clone = node.children().stream().filter(row -> row.name().equals("drbd-r0-clone"))
+				.findFirst().orElseThrow();
+		assertEquals("r0", ((Named) BoxRows.element(clone, design).orElseThrow()).getName());
 		Scene scene = StorageScene.of(design, false);
 		List<String> titles = scene.boxes().stream()
 				.flatMap(box -> BoxRows.find(box, scene.node(box), design, planned, tree).stream())

@@ -5,12 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
+
 import org.clusterwright.apply.state.JournalEntry;
 import org.clusterwright.core.status.Answer;
 import org.clusterwright.core.status.ClusterStatus;
 import org.clusterwright.core.status.Concern;
 import org.clusterwright.core.status.FailoverObstacle;
 import org.clusterwright.core.status.Probe;
+import org.clusterwright.core.status.StatusCause;
 import org.clusterwright.tests.Designs;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -40,6 +42,15 @@ class SickStatusTest {
 		String said = machines.status().judgements().toString();
 		assertTrue(said.contains("FILE " + advised + " node2"), said);
 		assertFalse(said.contains("FILE " + useless + " node2"), said);
+	}
+
+	@Test
+	void theDesktopOffersOnlyTheGuardedConfirmation() {
+		String report = Designs.read("testdata/status/inherited/node1-unfenced/crm_mon.xml")
+				.replaceAll("\"(node\\d)\"", "\"$1.example.com\"");
+		machines.answers.values().forEach(said -> said.put(Probe.SERVICES, new Answer(0, report)));
+		assertEquals(List.of("Check its fence devices now."), machines.status().causes().stream()
+				.filter(cause -> cause.code().equals("fencing-stuck")).map(StatusCause::advice).toList());
 	}
 
 	@Test

@@ -1,8 +1,8 @@
 package org.clusterwright.remote.ui.resources;
 
-import java.util.List;
 import java.util.Optional;
 
+import org.clusterwright.apply.desk.BoxRows;
 import org.clusterwright.apply.operate.PlacedRow;
 import org.clusterwright.apply.operate.Request;
 import org.clusterwright.core.live.LiveCluster;
@@ -12,7 +12,6 @@ import org.clusterwright.core.session.ClusterSnapshot;
 import org.clusterwright.core.status.AdvisedAction;
 import org.clusterwright.dsl.ide.ElementsInText;
 import org.clusterwright.model.findings.Place;
-import org.clusterwright.model.stack.ManagedService;
 import org.clusterwright.remote.ui.changes.Changes;
 import org.clusterwright.remote.ui.changes.ChangesView;
 import org.clusterwright.remote.ui.cluster.LiveClusters;
@@ -118,11 +117,9 @@ public record Operator(IWorkbenchPage page, OpenDesign design, LiveCluster clust
 		}
 	}
 
-	/** Where the design has the service of a row. */
 	Optional<Place> place(PlacedRow row) {
-		return snapshot(design).flatMap(shown -> shown.effective().stream().map(ManagedService::all)
-				.flatMap(List::stream).filter(managed -> managed.name().equals(row.name())).findFirst()
-				.flatMap(managed -> ElementsInText.place(managed.service().design(), shown.design().text())));
+		return snapshot(design).flatMap(shown -> shown.effective().flatMap(cluster -> BoxRows.element(row, cluster))
+				.flatMap(element -> ElementsInText.place(element, shown.design().text())));
 	}
 
 	/** Operate has no room for an editor. */

@@ -103,6 +103,9 @@ record RecentIncidents(Diagnosis diagnosis, Map<String, LogEvent> nodeEvents, Op
 	Optional<Verdict> last() {
 		long latest = diagnosis.verdicts().stream().mapToLong(Verdict::time).max().orElse(0);
 		return diagnosis.verdicts().stream().filter(verdict -> verdict.end() >= latest - TOGETHER_MILLIS)
+				// A recovery must not stand for trouble that began after it.
+				.filter(verdict -> !verdict.isOver()
+						|| diagnosis.stillWrong().stream().noneMatch(open -> open.time() > verdict.end()))
 				.min(Comparator.comparing((Verdict verdict) -> quoted(verdict).findAny().isEmpty())
 						.thenComparing(Verdict::isOver).thenComparingLong(verdict -> -verdict.end()));
 	}
