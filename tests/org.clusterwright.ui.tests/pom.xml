@@ -18,6 +18,8 @@
         <product>org.clusterwright.rcp.product</product>
         <application>org.clusterwright.rcp.application</application>
         <trimStackTrace>false</trimStackTrace>
+        <!-- They share a workbench, and the default order differs from one file system to the next. -->
+        <runOrder>alphabetical</runOrder>
         <!-- Headless tests run beside these: the quick compiler and the simplest collector leave them most of the processor. -->
         <argLine>-Xms1g -Xmx1g -XX:+UseSerialGC -XX:+UseTransparentHugePages -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=200m --enable-native-access=ALL-UNNAMED "-Dclusterwright.root=${clusterwright.root}"</argLine>
         <bundleStartLevel>

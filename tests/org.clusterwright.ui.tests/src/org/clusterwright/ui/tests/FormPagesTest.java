@@ -1,5 +1,6 @@
 package org.clusterwright.ui.tests;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
@@ -174,13 +175,22 @@ class FormPagesTest {
 
 	@Test
 	void aPageStaysWhereItWasScrolled() throws Exception {
+		// In a tall window, the form has nothing to scroll.
+		FormWalk.with(1280, 600, 1, () -> assertDoesNotThrow(this::scrollLeaveAndReturn));
+	}
+
+	private void scrollLeaveAndReturn() throws Exception {
 		open(NETWORK);
 		ScrolledForm form = Workbench.find(ScrolledForm.class, "network.form");
 		Clicks.select("network.outline", "Networks", "bcn");
 		Text name = field("network.network-name");
 		assertTrue(name.setFocus() && Workbench.until(name::isFocusControl), "no focus");
 		Workbench.settle();
-		form.setOrigin(0, 150);
+		Workbench.await(() -> {
+			form.setOrigin(0, 150);
+			Workbench.settle();
+			return form.getOrigin().y == 150;
+		}, () -> "the form does not scroll");
 		editor.setActivePage(OVERVIEW);
 		editor.setActivePage(NETWORK);
 		name.getParent().notifyListeners(SWT.MouseDown, new Event());
