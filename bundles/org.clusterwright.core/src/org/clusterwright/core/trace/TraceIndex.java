@@ -144,9 +144,9 @@ public final class TraceIndex {
 		fillOnce();
 		long[] hits = new long[64];
 		int count = 0;
-		for (int element : selected(0, from, length > 0 ? offset + length : from)) {
-			int begin = begins[element];
-			int end = begins[(element == 0 ? 0 : regions.last(element)) + 1];
+		for (Elements elements : selected(0, from, length > 0 ? offset + length : from)) {
+			int begin = begins[elements.first()];
+			int end = begins[elements.last() + 1];
 			if (count + end - begin > hits.length) {
 				hits = Arrays.copyOf(hits, Math.max(2 * hits.length, count + end - begin));
 			}
@@ -174,12 +174,21 @@ public final class TraceIndex {
 		return known.place(offset, 0).line() - 1;
 	}
 
-	private List<Integer> selected(int element, int from, int to) {
+	/** A range of element numbers. */
+	private record Elements(int first, int last) {
+	}
+
+	private List<Elements> selected(int element, int from, int to) {
 		List<Integer> children = regions.childrenAt(element, from, to);
 		if (children.isEmpty() || element > 0 && regions.isWithin(element, from, to)) {
-			return List.of(withEntries(element));
+			int whole = withEntries(element);
+			return List.of(new Elements(whole, whole == 0 ? 0 : regions.last(whole)));
 		}
-		List<Integer> found = new ArrayList<>();
+		List<Elements> found = new ArrayList<>();
+		if (element > 0 && regions.isWithin(element, from, Integer.MAX_VALUE)) {
+			// Its head is selected, and only some of what is inside.
+			found.add(new Elements(element, element));
+		}
 		for (int child : children) {
 			selected(child, from, to).stream().filter(e -> !found.contains(e)).forEach(found::add);
 		}

@@ -403,6 +403,7 @@ public final class GeneratedPane {
 		return shown != null && session != null && session.isUpToDate(shown) ? shown.trace().flatMap(t -> t.place(origin)) : Optional.empty();
 	}
 
+	/** Goes to where the design says what is at the caret of the native text, or what that follows from. */
 	public void openOrigin() {
 		// Whoever works beside the source stays there.
 		boolean isInSource = design instanceof DesignEditor editor && editor.getSelectedPage() == editor.source()

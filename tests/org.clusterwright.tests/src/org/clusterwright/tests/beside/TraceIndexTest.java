@@ -65,6 +65,14 @@ class TraceIndexTest {
 	}
 
 	@Test
+	void theStartOfABlockMakesItsOwnLinesButNotThoseOfTheRest() {
+		int from = text.indexOf("node an-node01 id 1");
+		GeneratedLines made = index.made(from, text.indexOf("nic eth2 mac") - from);
+		String marked = lines(made, file("an-node01", "/etc/cluster/cluster.conf"), true).toString();
+		assertTrue(marked.contains("nodeid=\"1\"") && !marked.contains("<method"), marked);
+	}
+
+	@Test
 	void aSelectionMakesWhatItsStatementsMake() {
 		int from = text.indexOf("nic eth0 mac");
 		int to = text.indexOf("nic eth2 mac");

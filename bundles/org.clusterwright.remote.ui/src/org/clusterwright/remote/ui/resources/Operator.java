@@ -117,6 +117,7 @@ public record Operator(IWorkbenchPage page, OpenDesign design, LiveCluster clust
 		}
 	}
 
+	/** Where the design has the resource of a row. */
 	Optional<Place> place(PlacedRow row) {
 		return snapshot(design).flatMap(shown -> shown.effective().flatMap(cluster -> BoxRows.element(row, cluster))
 				.flatMap(element -> ElementsInText.place(element, shown.design().text())));
