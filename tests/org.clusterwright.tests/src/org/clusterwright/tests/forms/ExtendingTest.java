@@ -92,7 +92,8 @@ class ExtendingTest {
 			add(selected, "drbd");
 			add("groups", "fs");
 			assertEquals(List.of("nfsserver nfs", "exportfs homes", "ip 192.168.1.20/24"), started().subList(4, 7), text);
-			assertEquals(List.of("mountpoint=!", "device=/dev/drbd1", "fstype=xfs", "options="), rows("groups_fs"));
+			assertEquals(List.of("mountpoint=!", "device=/dev/drbd1", "fstype=xfs", "options=", "start-timeout=60s",
+					"stop-timeout=60s", "monitor-interval=20s", "monitor-timeout=40s"), rows("groups_fs"));
 		}
 	}
 
@@ -123,7 +124,8 @@ class ExtendingTest {
 	@Test
 	void anAddressIsAFreeOneThatClientsReach() {
 		add("nfs", "ip");
-		assertEquals(List.of("monitor-link=yes", "host-name="), rows("192.168.1.22/24"));
+		assertEquals(List.of("monitor-link=yes", "host-name=", "start-timeout=20s",
+				"stop-timeout=20s", "monitor-interval=10s", "monitor-timeout=20s"), rows("192.168.1.22/24"));
 		text = DESIGN.replace("start ip 192.168.1.20/24", "");
 		add("nfs", "ip");
 		assertEquals("ip 192.168.1.10/24", started().getLast());
@@ -132,7 +134,8 @@ class ExtendingTest {
 	@Test
 	void anExportIsLikeTheLastOne() {
 		edit(c -> ServiceEdits.addSibling(at(c, "homes"), "exportfs"));
-		assertEquals(List.of("clientspec=192.168.1.0/24", "directory=!", "fsid=2", "options="), rows("files_export"));
+		assertEquals(List.of("clientspec=192.168.1.0/24", "directory=!", "fsid=2", "options=", "start-timeout=40s",
+				"stop-timeout=120s", "monitor-interval=10s", "monitor-timeout=20s"), rows("files_export"));
 	}
 
 	@Test
