@@ -19,10 +19,10 @@ import org.clusterwright.ui.design.EditedDesign;
 import org.clusterwright.ui.design.OpenDesign;
 import org.clusterwright.ui.design.SelectedRegion;
 import org.clusterwright.ui.design.SnapshotFeed;
-import org.clusterwright.ui.editor.DesignEditor;
 import org.eclipse.core.resources.IFile;
 import org.eclipse.core.runtime.ListenerList;
 import org.eclipse.jface.action.ToolBarManager;
+import org.eclipse.jface.dialogs.IPageChangeProvider;
 import org.eclipse.jface.layout.GridDataFactory;
 import org.eclipse.jface.layout.GridLayoutFactory;
 import org.eclipse.jface.text.source.SourceViewer;
@@ -34,6 +34,7 @@ import org.eclipse.swt.widgets.Composite;
 import org.eclipse.swt.widgets.Display;
 import org.eclipse.ui.IWorkbenchPart;
 import org.eclipse.ui.IWorkbenchPartSite;
+import org.eclipse.ui.texteditor.ITextEditor;
 
 /**
  * The native files that a design makes, node by node, fresh while it is typed; what is selected in the design is marked in them, and what is clicked in them
@@ -406,8 +407,8 @@ public final class GeneratedPane {
 	/** Goes to where the design says what is at the caret of the native text, or what that follows from. */
 	public void openOrigin() {
 		// Whoever works beside the source stays there.
-		boolean isInSource = design instanceof DesignEditor editor && editor.getSelectedPage() == editor.source()
-				&& editor.getSite().getPage().getActivePart() == editor;
+		boolean isInSource = site.getPage().getActivePart() == design && design instanceof IPageChangeProvider pages
+				&& pages.getSelectedPage() instanceof ITextEditor;
 		text.originAtCaret().flatMap(this::place).ifPresentOrElse(
 				isInSource ? design::reveal : place -> design.showForm(place), pane.getDisplay()::beep);
 	}
