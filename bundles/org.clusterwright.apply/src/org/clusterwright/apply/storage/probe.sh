@@ -12,9 +12,16 @@ has_metadata() { # device, its sectors
 		grep -q '83 74 02 6[bcd]'
 }
 
+# A file can be there without its device: ELRepo's drbd9x-utils creates /dev/drbd0 to /dev/drbd15.
+lacks_device() { # device file
+	[ -d /sys/dev/block ] && [ ! -e "/sys/class/block/${1##*/}" ] && numbers=$(stat -c '0x%t 0x%T' "$1") &&
+		[ ! -e "/sys/dev/block/$((${numbers% *})):$((${numbers#* }))" ]
+}
+
 device() { # path
 	[ -b "$1" ] || return 0
 	real=$(readlink -f "$1")
+	! lacks_device "$real" || return 0
 	read -r sectors < "/sys/class/block/${real##*/}/size" || { echo "failed reading the size of $1"; return 0; }
 	case $real in
 	# A secondary cannot be read, and the attempt could make a promotion fail.
@@ -41,6 +48,7 @@ disk_tag() { # disk, tag
 disk() { # path
 	[ -b "$1" ] || return 0
 	real=$(readlink -f "$1")
+	! lacks_device "$real" || return 0
 	if ! sizes=$(blockdev --getsize64 --getss "$1" 2>/dev/null); then
 		# A card reader without a card, or a BMC's virtual drive, has no size.
 		read -r sectors < "/sys/class/block/${real##*/}/size" && [ "$sectors" = 0 ] ||
