@@ -2,8 +2,8 @@ package org.clusterwright.apply.plan;
 
 import java.io.IOException;
 import java.security.SecureRandom;
-import java.util.HexFormat;
 import java.util.List;
+
 import org.clusterwright.apply.nodes.Scripts;
 import org.clusterwright.apply.step.Action;
 import org.clusterwright.apply.step.Commands;
@@ -17,12 +17,13 @@ import org.clusterwright.core.document.DocumentBuilder;
  */
 record PcsAuthentication(List<String> added, List<String> all, List<String> unames) implements Action {
 	private static final String TOKENS = "/var/lib/pcsd/known-hosts";
+	private static final List<String> CHARACTER_CLASSES = List.of("ABCDEFGHJKLMNPQRSTUVWXYZ", "23456789",
+			"abcdefghijkmnpqrstuvwxyz", "%+,-.=_");
+	private static final int PASSWORD_LENGTH = 64;
 
 	@Override
 	public void perform(Site site) throws IOException {
-		byte[] random = new byte[24];
-		new SecureRandom().nextBytes(random);
-		String password = HexFormat.of().formatHex(random);
+		String password = password();
 		new Commands.Quiet(added, "systemctl start pcsd\n" + Scripts.print("hacluster:" + password + "\n")
 				+ " | chpasswd")
 				.perform(site);
@@ -31,6 +32,17 @@ record PcsAuthentication(List<String> added, List<String> all, List<String> unam
 		site.log(first + "# " + command());
 		site.run(first, Scripts.print(password + "\n") + " | " + command());
 		new NodeCopy(TOKENS, first, all.stream().filter(node -> !node.equals(first)).toList()).perform(site);
+	}
+
+	/** The classes take turns, so that pam_pwquality finds enough of each, and no repetition, sequence or word. */
+	private static String password() {
+		SecureRandom random = new SecureRandom();
+		StringBuilder password = new StringBuilder();
+		for (int i = 0; i < PASSWORD_LENGTH; i++) {
+			String characters = CHARACTER_CLASSES.get(i % CHARACTER_CLASSES.size());
+			password.append(characters.charAt(random.nextInt(characters.length())));
+		}
+		return password.toString();
 	}
 
 	private String command() {
