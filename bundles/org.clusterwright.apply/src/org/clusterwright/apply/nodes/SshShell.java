@@ -25,7 +25,7 @@ public final class SshShell implements NodeShell {
 	private static final int MOST_BYTES = 64 << 20;
 	private static final int LONGEST_LINE = 16 << 20;
 	/** Most logins are root's, and need no round trip to find that out. */
-	private static final String AS_ROOT = "sh -c '[ \"$(id -u)\" = 0 ] && exec sh -s; exec sudo -n sh -s'";
+	private static final String AS_ROOT = "sh -c '[ \"$(id -u)\" = 0 ] && exec sh -s; LC_ALL=C exec sudo -n sh -s'";
 	private static final String WITH_PASSWORD = "sudo -k -S -p '' ";
 	private static final String STARTED = "clusterwright-script-started";
 
@@ -72,6 +72,10 @@ public final class SshShell implements NodeShell {
 		int start = result.output().indexOf(STARTED + "\n");
 		if (start >= 0) {
 			return new Result(result.exit(), result.output().substring(start + STARTED.length() + 1), result.errors());
+		}
+		if (result.errors().contains("must have a tty")) {
+			throw new IOException("sudo on " + host.name() + " requires a terminal. With visudo there, add \"Defaults:"
+					+ host.user() + " !requiretty\" as the last line");
 		}
 		// sudo says why it refuses only in words, which are translated and differ in sudo-rs.
 		if (password == null && result.exit() == 1) {
