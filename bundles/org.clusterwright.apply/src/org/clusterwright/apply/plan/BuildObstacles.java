@@ -8,7 +8,9 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+
 import org.clusterwright.apply.nodes.RefusalCode;
+import org.clusterwright.apply.nodes.Scripts;
 import org.clusterwright.apply.plan.BuildState.ModuleState;
 import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.state.Skip;
@@ -45,6 +47,9 @@ public final class BuildObstacles {
 		report(all, this::packages, why -> draft.refuse(RefusalCode.NOT_READY, why));
 		report(tryingModules, this::modules, why -> draft.refuse(RefusalCode.NOT_READY, why));
 		report(all.stream().filter(node -> !tryingModules.contains(node)).toList(), this::modules, draft::warn);
+		List<String> starting = all.stream().filter(this::startsMaskedUnit).toList();
+		report(starting, this::maskedUnits, why -> draft.refuse(RefusalCode.NOT_READY, why));
+		report(all.stream().filter(node -> !starting.contains(node)).toList(), this::maskedUnits, draft::note);
 		report(draft.newNodes(), this::nameServers, why -> draft.refuse(RefusalCode.NOT_READY, why));
 	}
 
@@ -120,6 +125,28 @@ public final class BuildObstacles {
 					+ KernelModules.drbdSigner(cluster).orElse("signer's") + " key with \"mokutil --import FILE\", "
 					+ "reboot, and confirm it at the console; or turn Secure Boot off.";
 		});
+	}
+
+	/** A mask that the cluster has run with must not keep it from being changed. */
+	private boolean startsMaskedUnit(String node) {
+		List<String> masked = new ArrayList<>(state.maskedUnits(node, false));
+		masked.addAll(state.maskedUnits(node, true));
+		return !masked.isEmpty() && (draft.newNodes().contains(node) || draft.isNewWork(old -> {
+			List<String> before = NeededUnits.of(old, node);
+			return !before.containsAll(masked) && !before.containsAll(NeededUnits.of(draft.design(), node));
+		}));
+	}
+
+	private List<String> maskedUnits(String node) {
+		List<String> found = new ArrayList<>();
+		for (boolean atRuntime : List.of(false, true)) {
+			List<String> units = state.maskedUnits(node, atRuntime);
+			if (!units.isEmpty()) {
+				found.add("the design needs " + WordList.of(units) + ", which " + (units.size() == 1 ? "is" : "are")
+						+ " masked. Run: systemctl unmask " + (atRuntime ? "--runtime " : "") + Scripts.words(units));
+			}
+		}
+		return found;
 	}
 
 	private List<String> nameServers(String node) {

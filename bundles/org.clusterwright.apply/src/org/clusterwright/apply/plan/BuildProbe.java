@@ -25,6 +25,7 @@ public final class BuildProbe {
 	static final String MODULE = "module ";
 	static final String REPOSITORIES = "repositories";
 	static final String NAME_SERVERS = "name-servers";
+	static final String MASKED_UNITS = "masked-units";
 
 	private BuildProbe() {
 	}
@@ -39,6 +40,10 @@ public final class BuildProbe {
 		StringBuilder script = new StringBuilder("\n" + Scripts.resource(BuildProbe.class, "build.sh"));
 		if (hasSteps) {
 			tested(cluster, node).forEach(step -> script.append(ask(STEP + step.id(), "show_step", step.test())));
+		}
+		if (!skipped.contains(Skip.SYSTEM)) {
+			script.append(ask(MASKED_UNITS, Stream.concat(Stream.of("show_masked_units"),
+					NeededUnits.of(design, node).stream()).toArray(String[]::new)));
 		}
 		if (hasSteps && !skipped.contains(Skip.STORAGE)) {
 			modules(cluster, node).forEach(module -> script.append(ask(MODULE + module, "show_module", module,

@@ -44,6 +44,7 @@ public final class BuildState {
 	private final Map<String, Map<String, ModuleState>> modules = new HashMap<>();
 	private final Map<String, Repositories> repositories = new HashMap<>();
 	private final Map<String, List<String>> nameServers = new HashMap<>();
+	private final Map<String, Answer> maskedUnits = new HashMap<>();
 	private final List<Fact<?>> unknowns = new ArrayList<>();
 
 	public BuildState(EffectiveCluster cluster, List<NodeState> nodes) {
@@ -60,6 +61,7 @@ public final class BuildState {
 			}
 			read(node, BuildProbe.REPOSITORIES, END).ifPresent(
 					answer -> repositories.put(name, new Repositories(answer.after("lacks "), answer.after("error "))));
+			read(node, BuildProbe.MASKED_UNITS, END).ifPresent(answer -> maskedUnits.put(name, answer));
 			read(node, BuildProbe.NAME_SERVERS, END).ifPresent(answer -> nameServers.put(name, answer.lines()));
 		}
 	}
@@ -117,5 +119,11 @@ public final class BuildState {
 	/** Those that the node has from its network settings. */
 	List<String> nameServers(String node) {
 		return nameServers.getOrDefault(node, List.of());
+	}
+
+	/** Of those that the design needs. A mask at runtime ends with the next boot. */
+	List<String> maskedUnits(String node, boolean atRuntime) {
+		return Stream.ofNullable(maskedUnits.get(node))
+				.flatMap(answer -> answer.after(atRuntime ? "run " : "etc ").stream()).distinct().toList();
 	}
 }

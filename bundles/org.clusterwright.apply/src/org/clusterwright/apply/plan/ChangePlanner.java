@@ -106,6 +106,7 @@ public final class ChangePlanner {
 		FenceSteps fencing = new FenceSteps(draft, cib);
 		CorosyncSteps corosyncSteps = new CorosyncSteps(draft, corosync);
 		membership.addLeave(forecast);
+		new NodeNaming(draft).addSteps();
 		setup.addPackages();
 		setup.addNewNodes();
 		setup.addKeys();

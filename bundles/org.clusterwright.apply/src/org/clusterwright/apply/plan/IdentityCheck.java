@@ -43,7 +43,8 @@ public final class IdentityCheck {
 						name + " cannot be reached: " + draft.state().unreachable().get(name)
 						+ ". Every node of the design must answer." + (draft.design().software().hasCib()
 								? " If it is down, go on with --without " + name + "." : ""));
-			} else if (isRightMachine(node, state.get())) {
+			} else if ((mayBeUnnamed(state.get()) || checkName(node, state.get())) && checkMachine(node, state.get())
+					&& checkStack(state.get())) {
 				checkCluster(state.get());
 			}
 		}
@@ -51,18 +52,28 @@ public final class IdentityCheck {
 
 	/** If it is not, the draft is refused. */
 	public boolean isRightMachine(EffectiveNode node, NodeState state) {
-		return checkMachine(node, state) && checkStack(state);
+		return checkName(node, state) && checkMachine(node, state) && checkStack(state);
+	}
+
+	/** {@link NodeNaming} then judges its name, so that the other obstacles of the build are found with it. */
+	private boolean mayBeUnnamed(NodeState state) {
+		return draft.design().software().hasCib() && draft.isNew(state);
+	}
+
+	private boolean checkName(EffectiveNode node, NodeState state) {
+		String uname = node.systemName().value();
+		if (!NodeNaming.hasName(node, state)) {
+			draft.refuse(RefusalCode.WRONG_MACHINE,
+					"The machine that answers for " + state.name() + " is " + state.fact("uname") + ", not "
+					+ uname + ". Check the address and your SSH configuration. " + (draft.isNew(state)
+							? "If it is the right machine, set its host name."
+							: "A node is never renamed: remove it and add it."));
+			return false;
+		}
+		return true;
 	}
 
 	private boolean checkMachine(EffectiveNode node, NodeState state) {
-		String uname = node.systemName().value();
-		if (!List.of(uname, uname.split("\\.")[0], state.name()).contains(state.fact("uname"))) {
-			draft.refuse(RefusalCode.WRONG_MACHINE,
-					"The machine that answers for " + state.name() + " is " + state.fact("uname") + ", not "
-					+ uname + ". Check the address and your SSH configuration. A node is never renamed: remove it and "
-					+ "add it.");
-			return false;
-		}
 		if (state.isSimulated() != draft.isSimulated()) {
 			draft.refuse(RefusalCode.WRONG_MACHINE,
 					state.name() + " is a real machine, and other nodes are those of a practice cluster. "

@@ -45,6 +45,7 @@ final class NodeSetup {
 
 	/** Refuses what would stop the build. */
 	void check() {
+		new NodeNaming(draft).check();
 		work.check();
 	}
 

@@ -38,6 +38,30 @@ show_module() { # name, and who signs it if it does not come with the kernel
 	fi
 }
 
+# Of these units and all that they require. The files tell also of a unit whose package is still to come.
+show_masked_units() { # full names
+	set -f
+	seen=
+	while [ $# -gt 0 ]; do
+		seen="$seen $*"
+		required=$(timeout 20 systemctl show -p Id -p Requires -p BindsTo -- "$@" 2> /dev/null | sed -n 's/^[^=]*=//p')
+		set --
+		for unit in $required; do
+			case "$seen $* " in *" $unit "*) ;; *) set -- "$@" "$unit" ;; esac
+		done
+	done
+	for unit in $seen; do
+		case $unit in *@*) seen="$seen ${unit%%@*}@.${unit##*.}" ;; esac
+	done
+	for unit in $seen; do
+		for top in etc run; do
+			# A link to /dev/null, or an empty file.
+			[ ! -e "/$top/systemd/system/$unit" ] || [ -s "/$top/systemd/system/$unit" ] || echo "$top $unit"
+		done
+	done
+	echo end
+}
+
 # The name servers that come from the network settings, and go with them. A static resolv.conf stays.
 show_name_servers() {
 	file=/etc/resolv.conf

@@ -169,7 +169,8 @@ public final class Draft {
 		return nodes().stream().filter(name -> isNew(node(name))).toList();
 	}
 
-	private boolean isNew(NodeState node) {
+	/** Whether it is in no cluster yet. */
+	public boolean isNew(NodeState node) {
 		return node.hasMark(Marks.NEW) || clusterName(node).isEmpty();
 	}
 
@@ -191,7 +192,7 @@ public final class Draft {
 	/** The name that the cluster has for a node, which may have left the design. */
 	public String uname(NodeState node) {
 		return design().node(node.name()).or(() -> previous().flatMap(old -> old.node(node.name())))
-				.filter(known -> !known.systemName().value().equals(known.uname().value()))
+				.filter(known -> isNew(node) || !known.systemName().value().equals(known.uname().value()))
 				.map(known -> known.uname().value()).orElseGet(() -> node.fact("uname"));
 	}
 

@@ -168,4 +168,39 @@ class BuildStepsTest {
 		}
 		Tool.run(root, "sh", "-c", "shellcheck ./*.sh").assertOk();
 	}
+
+	@Test
+	void maskedUnitsAreFoundWithAndWithoutTheirPackages() throws IOException {
+		PrivateNode node = new PrivateNode(root, example("nfs", "el9"));
+		node.standIn("systemctl", "case $* in show*pacemaker*) echo Requires=site@a.service ;; *) exit 1 ;; esac");
+		node.write("/run/systemd/system/pcsd.service", "");
+		node.write("/etc/systemd/system/corosync.service", "[Unit]");
+		node.run("for unit in nfs-server.service rpcbind.socket site@.service drbd.service cups.service; do "
+				+ "ln -s /dev/null /etc/systemd/system/$unit; done").assertOk();
+		assertEquals(List.of("nfs-server.service rpcbind.socket site@.service", "--runtime pcsd.service"),
+				node.plan(Skip.PACKAGES, Skip.STORAGE).obstacles().stream()
+						.map(text -> text.replaceFirst(".*systemctl unmask ", "")).toList());
+	}
+
+	@Test
+	void aMaskStopsOnlyTheChangeThatNeedsTheUnit() throws IOException {
+		String text = LivePlanTest.DESIGN.replace("start ip 192.168.10.60/24", "start systemd shop");
+		for (String built : List.of(LivePlanTest.DESIGN, text)) {
+			SimulatedCluster cluster = new SimulatedCluster(built, root);
+			cluster.answer("two", "masked-units", "etc shop.service\nend\n");
+			ChangePlan plan = cluster.plan(text).plan();
+			assertSays(built.equals(text) ? plan.notes() : plan.obstacles(), "On two", "unmask shop.service");
+		}
+	}
+
+	@ParameterizedTest
+	@CsvSource({"localhost.localdomain, 10, true", "localhost, 99, false", "mail, 10, false"})
+	void onlyAnUnnamedMachineWithItsMacGetsAName(String name, String mac, boolean isNamed) throws IOException {
+		ChangePlan plan = BuildCoverageTest.build(SimulatedCluster.design(LivePlanTest.DESIGN.replace("1 { nic eno1",
+				"1 { nic eno1 mac 00:00:5E:00:53:10")), Map.of("facts", new Fact.Known<>("uname " + name), "macs",
+						new Fact.Known<>("00:00:5e:00:53:" + mac), "masked-units", new Fact.Known<>("etc a\nend")));
+		assertEquals(isNamed, titles(plan).getFirst().equals("Name one"));
+		assertEquals(!isNamed, plan.obstacles().toString().contains("set-hostname one.example.com"));
+		assertSays(plan.obstacles(), "set-hostname two.example.com", "unmask a");
+	}
 }
