@@ -5,8 +5,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+
 import org.clusterwright.core.diagram.Shape.Box;
 import org.clusterwright.dsl.ide.ElementsInText;
+import org.clusterwright.model.findings.Lines;
 import org.clusterwright.model.findings.Place;
 
 /** Where the things of a diagram are written in the text of its design. */
@@ -14,8 +16,9 @@ public final class TextPlaces {
 	private final Map<Box, Place> places = new HashMap<>();
 
 	public TextPlaces(Scene scene, String text) {
+		Lines lines = new Lines(text);
 		for (Box box : scene.boxes()) {
-			box.element().flatMap(e -> ElementsInText.place(e, text)).ifPresent(p -> places.put(box, p));
+			box.element().flatMap(e -> ElementsInText.placeIn(e, lines)).ifPresent(p -> places.put(box, p));
 		}
 	}
 

@@ -14,6 +14,7 @@ import org.clusterwright.model.design.Named;
 import org.clusterwright.model.design.Setting;
 import org.clusterwright.model.effective.Origin;
 import org.clusterwright.model.effective.StandIn;
+import org.clusterwright.model.findings.Lines;
 import org.clusterwright.model.findings.Place;
 import org.eclipse.emf.ecore.EObject;
 import org.eclipse.xtext.nodemodel.ICompositeNode;
@@ -31,8 +32,13 @@ public final class ElementsInText {
 
 	/** Where an element is written; nowhere for elements that are not of a text. */
 	public static Optional<Place> place(EObject element, String text) {
+		return placeIn(element, new Lines(text));
+	}
+
+	/** The same, for many elements of one text. */
+	public static Optional<Place> placeIn(EObject element, Lines lines) {
 		ICompositeNode node = NodeModelUtils.getNode(StandIn.source(element));
-		return node == null ? Optional.empty() : Optional.of(Place.in(text, node.getOffset(), node.getLength()));
+		return node == null ? Optional.empty() : Optional.of(lines.place(node.getOffset(), node.getLength()));
 	}
 
 	/** The element that the reference at a place means. */

@@ -196,23 +196,27 @@ final class ScenePainter {
 		}
 		if (ShapeStyle.hasOutline(box)) {
 			int corner = zoom < READABLE ? 0 : 2 * look.corner();
-			gc.setBackground(color(paint.fill()));
-			gc.fillRoundRectangle(look.x(), look.y(), look.width(), look.height(), corner, corner);
+			boolean lit = selected || overlay.lights(box);
+			Color edge = color(selected ? palette.selection() : lit ? palette.path() : paint.edge());
+			int width = lit ? 2 : box.kind() == Kind.NODE ? (int) Math.max(live == null ? 1 : 3, 1 / zoom)
+					: live == null ? (int) Math.max(1, look.edge()) : 1;
+			// Cairo fills a small round box several times faster than it strokes one.
+			boolean stroked = dotted || box.kind() == Kind.NODE;
+			if (!stroked) {
+				fill(gc, look, edge, corner, -width / 2, 100);
+			}
+			int inset = stroked ? 0 : width - width / 2;
+			fill(gc, look, color(paint.fill()), corner, inset, 100);
 			if (live != null && live.tone() == Tone.FILLING) {
 				gc.setAlpha(FILLED);
-				gc.setBackground(color(palette.line(LinkKind.REPLICATION)));
-				gc.fillRoundRectangle(look.x(), look.y(), look.width() * live.done() / 100, look.height(), corner, corner);
+				fill(gc, look, color(palette.line(LinkKind.REPLICATION)), corner, inset, live.done());
 				gc.setAlpha(255);
 			}
-			boolean lit = selected || overlay.lights(box);
-			gc.setForeground(color(selected ? palette.selection() : lit ? palette.path() : paint.edge()));
-			gc.setLineWidth(lit ? 2 : box.kind() == Kind.NODE ? (int) Math.max(live == null ? 1 : 3, 1 / zoom)
-					: live == null ? (int) look.edge() : 1);
-			if (dotted) {
-				gc.setLineDash(DOTS);
-			}
-			gc.drawRoundRectangle(look.x(), look.y(), look.width(), look.height(), corner, corner);
-			if (dotted) {
+			if (stroked) {
+				gc.setForeground(edge);
+				gc.setLineWidth(width);
+				gc.setLineDash(dotted ? DOTS : null);
+				gc.drawRoundRectangle(look.x(), look.y(), look.width(), look.height(), corner, corner);
 				gc.setLineStyle(SWT.LINE_SOLID);
 			}
 		}
@@ -222,6 +226,14 @@ final class ScenePainter {
 		if (live == null && ShapeStyle.hasBadge(box)) {
 			badge(gc, look.badge(box), palette);
 		}
+	}
+
+	/** Fills a box from the left, up to {@code inset} from its edges. */
+	private static void fill(GC gc, ShapeStyle look, Color color, int corner, int inset, int percent) {
+		int arc = corner == 0 ? 0 : Math.max(0, corner - 2 * inset);
+		gc.setBackground(color);
+		gc.fillRoundRectangle(look.x() + inset, look.y() + inset, (look.width() - 2 * inset) * percent / 100,
+				look.height() - 2 * inset, arc, arc);
 	}
 
 	/** A soft ring around what is selected. */

@@ -12,6 +12,7 @@ import org.clusterwright.core.whatif.Forecast;
 import org.clusterwright.core.whatif.Matrix;
 import org.clusterwright.dsl.ide.ElementsInText;
 import org.clusterwright.model.failure.Parts;
+import org.clusterwright.model.findings.Lines;
 import org.clusterwright.model.findings.Place;
 import org.clusterwright.model.stack.Stacks;
 import org.clusterwright.ui.Messages;
@@ -175,7 +176,9 @@ public final class WhatIfView extends ViewPart {
 			Matrix.Progress progress) {
 		return snapshot.root().map(Stacks::effective).filter(c -> !c.nodes().isEmpty()).map(cluster -> {
 			Map<String, Place> places = new HashMap<>();
-			Parts.of(cluster).all().forEach(part -> ElementsInText.place(part.design(), snapshot.design().text()).ifPresent(p -> places.put(part.name(), p)));
+			Lines lines = new Lines(snapshot.design().text());
+			Parts.of(cluster).all().forEach(part -> ElementsInText.placeIn(part.design(), lines)
+					.ifPresent(p -> places.put(part.name(), p)));
 			return new Survey(pairs ? Matrix.pairs(cluster, monitor::isCanceled, progress) : Matrix.singles(cluster, monitor::isCanceled), places,
 					Optional.of(cluster.stack()).filter(s -> !PracticePlan.runs(s)).map(s -> s.name().toString()), PracticePlan.obstacle(cluster).isEmpty());
 		});
