@@ -2,6 +2,7 @@ package org.clusterwright.apply.operate;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 import org.clusterwright.apply.operate.ResourceList.Mark;
@@ -44,6 +45,6 @@ final class ClustatReader {
 		String id = group.id();
 		return new Resource(id, ResourceList.nameOf(id, design), "", state,
 				group.owner().map(design::called).stream().toList(), List.of(), List.copyOf(marks),
-				List.of(), List.of());
+				List.of(), List.of(), Map.of());
 	}
 }

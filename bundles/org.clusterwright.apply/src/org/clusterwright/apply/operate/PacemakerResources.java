@@ -1,6 +1,8 @@
 package org.clusterwright.apply.operate;
 
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -98,7 +100,17 @@ final class PacemakerResources {
 		return new Resource(id, name, members.isEmpty() && !instances.isEmpty() ? instances.getFirst().agent() : "",
 				state(instances, nodes, members), nodes, nodes(instances, Instance::isPromoted),
 				marks.keySet().stream().filter(marks::get).sorted().toList(),
-				constraints.getOrDefault(id, List.of()).stream().map(this::constraint).toList(), members);
+				constraints.getOrDefault(id, List.of()).stream().map(this::constraint).toList(), members,
+				marks.get(Mark.CLONED) ? byNode(instances, members) : Map.of());
+	}
+
+	private Map<String, State> byNode(List<Instance> instances, List<Resource> members) {
+		Map<String, List<Instance>> placed = new HashMap<>();
+		instances.forEach(instance -> instance.nodes()
+				.forEach(node -> placed.computeIfAbsent(design.called(node), first -> new ArrayList<>())
+				.add(instance)));
+		return placed.keySet().stream()
+				.collect(Collectors.toMap(node -> node, node -> state(placed.get(node), List.of(node), members)));
 	}
 
 	private State state(List<Instance> instances, List<String> nodes, List<Resource> members) {
@@ -112,7 +124,8 @@ final class PacemakerResources {
 			return State.CHANGING;
 		}
 		return nodes.isEmpty() ? State.STOPPED
-				: members.stream().anyMatch(m -> m.nodes().isEmpty()) ? State.PARTLY_RUNNING : State.RUNNING;
+				: members.stream().anyMatch(m -> Collections.disjoint(m.nodes(), nodes)) ? State.PARTLY_RUNNING
+				: State.RUNNING;
 	}
 
 	private List<String> nodes(List<Instance> instances, Predicate<Instance> wanted) {

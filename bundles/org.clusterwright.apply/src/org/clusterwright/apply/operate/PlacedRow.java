@@ -77,11 +77,10 @@ public record PlacedRow(String key, Type type, ResourceRow row, Optional<Resourc
 	private static PlacedRow placed(ResourceRow row, String node, Map<String, Resource> byKey) {
 		Resource resource = byKey.get(row.key());
 		boolean isAway = !resource.nodes().isEmpty() && !resource.nodes().contains(node);
-		// The list has one state for all instances, so the trouble may be on another node.
-		boolean isOfAll = resource.nodes().size() > 1 && resource.state() != State.RUNNING;
+		State state = resource.byNode().getOrDefault(node, resource.state());
 		return new PlacedRow(row.key() + " on " + node, type(resource), row, Optional.of(resource),
-				isAway ? "not running here" : row.state() + (isOfAll ? " on some node" : ""),
-				isAway ? Tone.CAUTION : row.tone(), role(resource, node),
+				isAway ? "not running here" : resource.stateText(state),
+				isAway ? Tone.CAUTION : ResourceRow.tone(resource, state, row.notes()), role(resource, node),
 				row.children().stream().map(member -> placed(member, node, byKey)).toList());
 	}
 

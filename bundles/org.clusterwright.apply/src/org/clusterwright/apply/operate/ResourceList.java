@@ -61,9 +61,11 @@ public record ResourceList(boolean hasCib, boolean hasQuorum, boolean isInMainte
 	 * @param agent    empty for a group or clone
 	 * @param nodes    where any of it is active
 	 * @param members  the primitives of a group or clone; the instances of a clone are one
+	 * @param byNode   the state of a clone's instances on each of its nodes
 	 */
 	public record Resource(String id, String name, String agent, State state, List<String> nodes,
-			List<String> promoted, List<Mark> marks, List<Constraint> constraints, List<Resource> members) {
+			List<String> promoted, List<Mark> marks, List<Constraint> constraints, List<Resource> members,
+			Map<String, State> byNode) {
 		public boolean is(Mark mark) {
 			return marks.contains(mark);
 		}
@@ -83,7 +85,11 @@ public record ResourceList(boolean hasCib, boolean hasQuorum, boolean isInMainte
 		}
 
 		public String stateText() {
-			return state.word() + (is(Mark.DISABLED) ? ", disabled" : "") + (is(Mark.UNMANAGED) ? ", unmanaged" : "");
+			return stateText(state);
+		}
+
+		String stateText(State shown) {
+			return shown.word() + (is(Mark.DISABLED) ? ", disabled" : "") + (is(Mark.UNMANAGED) ? ", unmanaged" : "");
 		}
 
 		/** Such as "running on node1". */

@@ -108,7 +108,8 @@ public record ResourceRow(String key, String name, String state, String place, L
 			kinds.add(Kind.CLEAR);
 		}
 		return new ResourceRow(keyOf(resource), resource.name(), resource.stateText(), resource.places(),
-				notes, tone(resource, notes), kinds.stream().map(k -> new Request(k, resource.name(), "")).toList(),
+				notes, tone(resource, resource.state(), notes),
+				kinds.stream().map(k -> new Request(k, resource.name(), "")).toList(),
 				resource.members().stream().map(member -> row(list, member, false)).toList());
 	}
 
@@ -116,8 +117,8 @@ public record ResourceRow(String key, String name, String state, String place, L
 		return "resource " + resource.id();
 	}
 
-	private static Tone tone(Resource resource, List<String> notes) {
-		return switch (resource.state()) {
+	static Tone tone(Resource resource, State state, List<String> notes) {
+		return switch (state) {
 		case RUNNING -> notes.isEmpty() && !resource.is(Mark.UNMANAGED) && !resource.is(Mark.DISABLED)
 				&& !resource.activeNodes().isEmpty() ? Tone.GOOD : Tone.CAUTION;
 		case STOPPED -> resource.is(Mark.DISABLED) ? Tone.IDLE

@@ -113,6 +113,10 @@ class ResourceListTest {
 		ResourceList list = list(monitor.replaceFirst("unclean=\"false\"", "unclean=\"true\""));
 		assertEquals(State.UNKNOWN, list.resource("pdu2").orElseThrow().state());
 		assertEquals(State.RUNNING, list.resource("ipmi_an01").orElseThrow().state());
+		assertEquals(List.of("unknown BAD", "running GOOD"),
+				PlacedRow.of(list, TUTORIAL).stream().flatMap(top -> top.children().stream())
+						.filter(row -> row.name().equals("drbd-r0-clone")).map(row -> row.state() + " " + row.tone())
+						.toList());
 	}
 
 	@Test
