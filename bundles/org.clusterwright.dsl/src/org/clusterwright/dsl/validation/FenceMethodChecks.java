@@ -77,6 +77,23 @@ public class FenceMethodChecks extends DslChecks {
 		if (!outlets.isEmpty() && outlets.size() == method.calls().size() && outlets.values().stream().allMatch(o -> o.pdu().isPresent())) {
 			everyFeedIsCut(node, method, outlets.values());
 		}
+		if (!outlets.isEmpty() && outlets.size() == method.calls().size() && Statements.first(node.design(), Psu.class)
+				.isEmpty()) {
+			impliedFeedsAreCut(cluster, node, method, outlets.values());
+		}
+	}
+
+	/** Only a warning: without 'psu', two devices may be two ways to one outlet, or one may feed the other. */
+	private void impliedFeedsAreCut(EffectiveCluster cluster, EffectiveNode node, EffectiveFenceMethod method,
+			Collection<FenceTarget.Outlet> cut) {
+		Set<String> missed = cluster.fencing().allMethods(node).stream()
+				.flatMap(other -> outlets(cluster, other).values().stream()).map(String::valueOf)
+				.collect(Collectors.toCollection(TreeSet::new));
+		cut.forEach(outlet -> missed.remove(outlet.toString()));
+		if (!missed.isEmpty()) {
+			reportValue(Code.OUTLETS_MISSED, Severity.WARNING, method.name(), node.design(), node.name().value(),
+					String.join(", ", missed));
+		}
 	}
 
 	/** Once all supplies were cut, the BMC is off or still starting: the call fails, and with it the method. */

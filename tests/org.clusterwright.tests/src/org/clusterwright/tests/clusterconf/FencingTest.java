@@ -172,6 +172,9 @@ class FencingTest {
 		fails("outlets-order", FED_TWICE.formatted("call pdu1 port 1 action off\ncall pdu1 port 1 action \"on\"\ncall pdu2 port 1 action off\ncall pdu2 port 1 action \"on\""));
 		fails("outlets-left-off", FED_TWICE.formatted(off + "call pdu1 port 1 action \"on\""));
 		fails("outlets-missed", FED_TWICE.formatted("call pdu1 port 1 action reboot"));
+		String uncabled = FED_TWICE.replaceAll("psu p. on pdu. outlet 1", "");
+		fails("outlets-missed", uncabled.formatted("call pdu1 port 1 } method other { call pdu2 port 1"));
+		passes("outlets-missed", uncabled.formatted(off + on));
 		fails("outlet-beyond-count", FED_TWICE.formatted(off.replace("pdu1 port 1", "pdu1 port 9") + on.replace("pdu1 port 1", "pdu1 port 9")));
 		fails("outlet-of-other", FED_TWICE.formatted(off.replace("pdu1 port 1", "pdu1 port 2") + on.replace("pdu1 port 1", "pdu1 port 2")));
 	}

@@ -35,7 +35,10 @@ public final class FenceMethodFixes {
 			of(Code.OUTLETS_REBOOT, p -> p.change(FenceMethod.class, "Switch all outlets off, then all on", FenceMethodFixes::offThenOn)),
 			of(Code.OUTLETS_ORDER, p -> p.change(FenceMethod.class, "Switch all outlets off first", FenceMethodFixes::offFirst)),
 			of(Code.OUTLETS_LEFT_OFF, p -> p.change(FenceMethod.class, "Switch the outlets back on", FenceMethodFixes::addOn)),
-			of(Code.OUTLETS_MISSED, p -> p.change(FenceMethod.class, "Switch all of the node's outlets", FenceMethodFixes::addMissed)),
+			of(Code.OUTLETS_MISSED, p -> p.change(FenceMethod.class, "Switch all of the node's outlets",
+			FenceMethodFixes::addMissed)
+						.filter(cure -> p.at(Node.class).flatMap(node -> Statements.first(node, Psu.class))
+						.isPresent())),
 			of(Code.OUTLET_OF_OTHER, FenceMethodFixes::ownOutlet),
 			also(Code.OUTLET_BEYOND_COUNT, "call", FenceMethodFixes::ownOutlet),
 			of(Code.NO_POWER_OFF, FenceMethodFixes::reboot),
