@@ -13,6 +13,8 @@ import org.clusterwright.core.facts.StorageFacts;
 import org.clusterwright.dsl.ide.RefusedEdit;
 import org.clusterwright.model.cibedit.CibRewrite;
 import org.clusterwright.model.config.CibView;
+import org.clusterwright.model.config.ConfigElement;
+import org.clusterwright.model.constraints.CibResource;
 import org.clusterwright.model.constraints.ResourceGraph;
 import org.clusterwright.model.design.Block;
 import org.clusterwright.model.design.Cluster;
@@ -32,6 +34,7 @@ import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveResource;
 import org.clusterwright.model.effective.EffectiveVolumeGroup;
 import org.clusterwright.model.effective.GroupSpace;
+import org.clusterwright.model.effective.Origin;
 import org.clusterwright.model.effective.PlannedDisk;
 import org.clusterwright.model.effective.Settings;
 import org.clusterwright.model.effective.Statements;
@@ -142,17 +145,28 @@ public final class NewVolume {
 	/** With unequal scores, Pacemaker would promote the two on different nodes and leave the service stopped. */
 	private void promoteWith(String added, String first) {
 		if (Stacks.resources(cluster).isPresent()) {
-			CibRewrite.edit(design, cib -> cloneOf(cib, added).ifPresent(dependent -> cloneOf(cib, first)
-					.ifPresent(primary -> cib.root().child("configuration").flatMap(all -> all.child("constraints"))
-							.orElseThrow().add("rsc_colocation", cib.root().origin()).set("id", "")
-							.set("rsc", dependent).set("with-rsc", primary).set("score", "INFINITY")
-							.set("rsc-role", "Promoted").set("with-rsc-role", "Promoted"))));
+			CibRewrite.edit(design, cib -> agentOf(cib, added)
+					.ifPresent(dependent -> agentOf(cib, first).ifPresent(primary -> tie(cib, dependent, primary))));
 		}
 	}
 
-	private static Optional<String> cloneOf(CibView cib, String replica) {
-		return new ResourceGraph(cib).resources().stream().filter(one -> one.top().isPromotable()
-				&& one.parameter("drbd_resource").equals(Optional.of(replica))).map(one -> one.top().id()).findFirst();
+	private static void tie(CibView cib, CibResource dependent, CibResource primary) {
+		ConfigElement constraints = cib.root().child("configuration").flatMap(all -> all.child("constraints"))
+				.orElseThrow();
+		Origin origin = cib.root().origin();
+		constraints.add("rsc_colocation", origin).set("id", "").set("rsc", dependent.top().id())
+				.set("with-rsc", primary.top().id()).set("score", "INFINITY").set("rsc-role", "Promoted")
+				.set("with-rsc-role", "Promoted");
+		// The agent gives no score to a copy that may be stale, but the colocation alone would promote it anyway.
+		constraints.add("rsc_location", origin).set("id", "").set("rsc", dependent.top().id())
+				.add("rule", origin).set("id", "").set("role", "Promoted").set("score", "-INFINITY")
+				.add("expression", origin).set("id", "").set("attribute", "master-" + dependent.id())
+				.set("operation", "not_defined");
+	}
+
+	private static Optional<CibResource> agentOf(CibView cib, String replica) {
+		return new ResourceGraph(cib).resources().stream().filter(one -> one.isPrimitive() && one.top().isPromotable()
+				&& one.parameter("drbd_resource").equals(Optional.of(replica))).findFirst();
 	}
 
 	private ServiceResource inGroup(EffectiveVolumeGroup group, long free, String name, Size size) {

@@ -173,8 +173,9 @@ final class OpenStatements {
 			// Only the rules of locations are evaluated again for each winner.
 			dcDecidesSettings |= !statement.tag().equals("rsc_location");
 		}
-		List<String> asked = rule.all().flatMap(part -> Stream.of("attribute", "score-attribute")
-				.flatMap(name -> part.value(name).stream())).filter(name -> !isKnown(name)).toList();
+		List<String> asked = rule.all().filter(part -> scheduler.assumed(part).isEmpty())
+				.flatMap(part -> Stream.of("attribute", "score-attribute").flatMap(name -> part.value(name).stream()))
+				.filter(name -> !isKnown(name)).toList();
 		Optional<String> changing = asked.stream().filter(this::isKeptByAnAgent).findFirst();
 		asked.stream().filter(name -> !isKeptByAnAgent(name) && !name.startsWith("#")).forEach(unset::add);
 		Set<ConfigElement> open = rule.all().filter(part -> part.tag().equals("date_expression")

@@ -215,7 +215,8 @@ final class Round {
 				int node = i;
 				Optional<Boolean> guessed = guess.map(known -> known.nodes().contains(nodes.name(node)));
 				if (Rules.holds(graph, rule, location.resource(), name -> nodes.attribute(node, name),
-						part -> guessed.filter(either -> guess.get().expressions().contains(part)))) {
+						part -> guessed.filter(either -> guess.get().expressions().contains(part))
+								.or(() -> scheduler.assumed(part)))) {
 					String score = rule.value("score").or(() -> rule.value("score-attribute")
 							.map(name -> nodes.attribute(node, name)))
 							.orElse(guessed.map(high -> high ? "INFINITY" : "0").orElse("-INFINITY"));

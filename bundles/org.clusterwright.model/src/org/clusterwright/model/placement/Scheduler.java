@@ -150,6 +150,14 @@ public final class Scheduler {
 		return attributes.get(node).get(name);
 	}
 
+	/** The result of an expression that asks whether an instance has a promotion score, as each is assumed to. */
+	public Optional<Boolean> assumed(ConfigElement expression) {
+		return expression.value("attribute").filter(name -> name.startsWith("master-"))
+				.flatMap(name -> graph.resource(name.substring("master-".length()))).filter(CibResource::isPromotable)
+				.flatMap(scored -> expression.value("operation")).filter(operation -> operation.endsWith("defined"))
+				.map("defined"::equals);
+	}
+
 	/** What node-health-strategy makes of the health attributes that the CIB keeps for a node. */
 	public int health(int node) {
 		String plan = property("node-health-strategy").orElse("none");

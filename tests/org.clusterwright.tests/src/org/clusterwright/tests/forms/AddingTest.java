@@ -22,6 +22,7 @@ import org.clusterwright.core.facts.FenceFacts;
 import org.clusterwright.core.properties.Entered;
 import org.clusterwright.core.properties.SizeInput;
 import org.clusterwright.core.start.NewFenceDevice;
+import org.clusterwright.core.whatif.Predictions;
 import org.clusterwright.dsl.ide.ClusterEditor;
 import org.clusterwright.dsl.ide.EditResult;
 import org.clusterwright.dsl.ide.Replacement;
@@ -33,6 +34,8 @@ import org.clusterwright.model.design.Service;
 import org.clusterwright.model.design.ServiceResource;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.Statements;
+import org.clusterwright.model.failure.Part;
+import org.clusterwright.model.failure.Parts;
 import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.findings.Finding;
 import org.clusterwright.model.findings.Severity;
@@ -105,7 +108,7 @@ class AddingTest {
 	}
 
 	@Test
-	void bothVolumesArePromotedOnOneNodeButNotOnAFencedCopy(@TempDir Path directory) {
+	void bothVolumesArePromotedOnOneNodeButNotOnAStaleCopy(@TempDir Path directory) {
 		Tool.require("crm_simulate");
 		String cib = new Cib().generate(Designs.effective(edited(POSTGRESQL, volume("", "5GiB", WAL)))).getFirst()
 				.content().text().replace("<cib ", "<cib have-quorum='1' ");
@@ -116,9 +119,25 @@ class AddingTest {
 			assertTrue(actions.matches("(?s).*Start +postgresql.*"), actions);
 			String fenced = syncing.replace("</constraints>", "<rsc_location id='stale' rsc='drbd-" + weak
 					+ "-clone' role='Promoted' node='node1.example.com' score='-INFINITY'/></constraints>");
-			actions = Tool.run(directory, Map.of(), fenced, "crm_simulate", "-Rp").assertOk().output();
-			assertFalse(actions.matches("(?s).*Promote +drbd-" + weak + "[^\n]*node1.*"), actions);
+			String unscored = syncing.replaceFirst("<nvpair id='" + weak + "1'[^>]*>", "");
+			for (String stale : List.of(fenced, unscored)) {
+				actions = Tool.run(directory, Map.of(), stale, "crm_simulate", "-Rp").assertOk().output();
+				assertFalse(actions.matches("(?s).*Promote +drbd-" + weak + "[^\n]*node1.*"), actions);
+			}
 		}
+	}
+
+	@Test
+	void aSecondVolumeChangesNoPrediction() {
+		for (String part : List.of("node1", "node2", "node1/lan")) {
+			assertEquals(predicted(POSTGRESQL, part), predicted(edited(POSTGRESQL, volume("", "5GiB", WAL)), part));
+		}
+	}
+
+	private static String predicted(String text, String name) {
+		EffectiveCluster cluster = Designs.effective(text);
+		Part part = Parts.of(cluster).all().stream().filter(one -> one.name().equals(name)).findFirst().orElseThrow();
+		return Predictions.of(cluster).failure(List.of(part)).verdict().label();
 	}
 
 	private static String nodeState(int id, String weak, String score) {

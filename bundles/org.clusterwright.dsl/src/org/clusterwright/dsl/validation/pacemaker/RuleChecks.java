@@ -48,6 +48,7 @@ public class RuleChecks extends ResultChecks {
 		Set<String> known = new HashSet<>(measured);
 		// Other agents can set an attribute too, and are mostly told its name.
 		graph.resources().forEach(resource -> resource.parameter("name").ifPresent(known::add));
+		graph.resources().stream().filter(CibResource::isPromotable).forEach(one -> known.add("master-" + one.id()));
 		graph.cib().section("nodes").forEach(node -> known.addAll(CibView.parameters(node).keySet()));
 		graph.cib().section("constraints").stream().flatMap(ConfigElement::all)
 				.map(part -> part.attributes().get("attribute")).filter(Objects::nonNull)
