@@ -154,6 +154,10 @@ record LabDirectory(Path path) {
 	}
 
 	private static Path parent() throws IOException {
+		Optional<String> impossible = PracticeHost.whyImpossible();
+		if (impossible.isPresent()) {
+			throw new PracticeHost.Unfit(impossible.get());
+		}
 		Object user = Files.getAttribute(Path.of("/proc/self"), "unix:uid");
 		Path parent = Path.of("/tmp", "clusterwright-practice-" + user);
 		try {

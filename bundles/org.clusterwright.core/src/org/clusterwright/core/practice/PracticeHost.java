@@ -5,6 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
+import org.clusterwright.remote.local.LocalMachine;
+
 /** What a practice cluster needs of the machine that it runs on. */
 public final class PracticeHost {
 	/** This machine cannot run a practice cluster until somebody does what the message says. */
@@ -14,13 +16,25 @@ public final class PracticeHost {
 		Unfit(List<String> obstacles) {
 			super("this machine cannot run a practice cluster yet:\n" + String.join("\n", obstacles));
 		}
+
+		Unfit(String reason) {
+			super(reason);
+		}
 	}
 
 	private PracticeHost() {
 	}
 
+	/** Why no practice cluster can run here, whatever is installed, as a sentence. Does no I/O. */
+	public static Optional<String> whyImpossible() {
+		return LocalMachine.current().whyNoPractice();
+	}
+
 	/** What is missing and how to get it, in sentences; empty if nothing is. */
 	public static List<String> obstacles() throws IOException {
+		if (whyImpossible().isPresent()) {
+			return List.of(whyImpossible().get());
+		}
 		LabDirectory lab = LabDirectory.create(Optional.empty());
 		try {
 			return obstacles(lab);
