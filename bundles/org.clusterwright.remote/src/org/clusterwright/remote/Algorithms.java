@@ -40,6 +40,7 @@ public record Algorithms(Map<String, String> written) {
 	}
 
 	void apply(Session session) {
+		PostQuantumExchanges.enable(session);
 		session.setConfig(AUTHORITY, offered(AUTHORITY));
 		for (String name : EL6.keySet()) {
 			String offered = offered(name);
@@ -55,6 +56,9 @@ public record Algorithms(Map<String, String> written) {
 	/** {@code +} adds to what is offered anyway, {@code ^} puts in front, {@code -} takes away; anything else replaces it. */
 	private String offered(String name) {
 		String usual = JSch.getConfig(name.equals("cipher") || name.equals("mac") ? name + ".s2c" : name);
+		if (name.equals("kex")) {
+			usual = PostQuantumExchanges.appendedTo(usual);
+		}
 		String value = written.getOrDefault(name, "+");
 		List<String> named = Arrays.asList(value.replaceFirst("^[+^-]", "").split(","));
 		List<String> offered = new ArrayList<>(Arrays.asList(usual.split(",")));
@@ -72,6 +76,12 @@ public record Algorithms(Map<String, String> written) {
 		}
 		offered.removeIf(String::isEmpty);
 		return String.join(",", offered);
+	}
+
+	/** Whether a host offers one of those that {@link #withEl6} adds. */
+	static boolean includesEl6(String proposal) {
+		return EL6.values().stream().flatMap(names -> Stream.of(names.split(",")))
+				.anyMatch(List.of(proposal.split(","))::contains);
 	}
 
 	/** Those that a connection uses although they are no longer trusted. */

@@ -26,6 +26,12 @@ final class ConnectFailure {
 		if (keys != null && keys.refusal() != null) {
 			return new LoginException(keys.refusal(), Obstacle.HOST_KEY, keys.changed(), failure);
 		}
+		if (failure instanceof JSchAlgoNegoFailException e && !Algorithms.includesEl6(e.getServerProposal())) {
+			String kind = e.getAlgorithmName().equals("kex") ? "key exchange" : e.getAlgorithmName();
+			return new LoginException(host + " supports only " + e.getServerProposal() + " as " + kind
+					+ ", and Clusterwright offers " + e.getJSchProposal()
+					+ ". Allow one that both have, there or in your SSH configuration", Obstacle.LOGIN, null, failure);
+		}
 		Obstacle obstacle = failure instanceof JSchAlgoNegoFailException ? Obstacle.ALGORITHMS : Obstacle.LOGIN;
 		return refused(host, certificateProblems, failure).<IOException>map(why -> new LoginException(why, obstacle, null, failure)).orElseGet(() -> unreached(host, failure));
 	}

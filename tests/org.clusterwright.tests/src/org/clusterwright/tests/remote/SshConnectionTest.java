@@ -241,4 +241,15 @@ class SshConnectionTest {
 			assertTrue(assertThrows(IOException.class, () -> new SshConnection(host, SshQuestions.NOBODY).connect()).getMessage().endsWith(":" + port + " refuses connections: is sshd running there?"));
 		}
 	}
+
+	@Test
+	@StartsPrograms
+	void aHostMayInsistOnAPostQuantumKeyExchange() throws Exception {
+		try (Sshd strict = Sshd.start(directory, "KexAlgorithms sntrup761x25519-sha512@openssh.com")) {
+			assertEquals("in", run(strict.host("node"), new User(null), "echo in"));
+			String refusal = assertThrows(IOException.class,
+					() -> run(strict.host("node", "KexAlgorithms -sntrup*"), new User(null), "true")).getMessage();
+			assertTrue(refusal.contains("mlkem1024nistp384") && !refusal.contains("--el6"), refusal);
+		}
+	}
 }
