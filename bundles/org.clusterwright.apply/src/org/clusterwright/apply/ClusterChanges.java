@@ -139,7 +139,7 @@ public final class ClusterChanges implements AutoCloseable {
 			throws IOException {
 		return survey(given, secrets, isRollback, known, new Survey(shells, place,
 				node -> Survey.onRealNodes(BuildProbe.questions(given, node, skipped))
-						+ storageQuestions(given, node)));
+						+ storageQuestions(given, node)).alsoInTerminal());
 	}
 
 	/** The lock and the history are needed on the day when DRBD is suspended, and LVM's commands hang on it. */

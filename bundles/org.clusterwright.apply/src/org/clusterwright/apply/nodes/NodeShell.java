@@ -29,6 +29,11 @@ public interface NodeShell extends AutoCloseable {
 	 */
 	Result run(String script, Duration patience, Consumer<String> lines) throws IOException;
 
+	/** For a script that only reads, after {@link TerminalRequired}. Its standard error is lost. */
+	default Result readInTerminal(String script, Duration patience) throws IOException {
+		return run(script, patience, line -> { });
+	}
+
 	/** Ends the connection. The next script makes a new one. */
 	@Override
 	void close();

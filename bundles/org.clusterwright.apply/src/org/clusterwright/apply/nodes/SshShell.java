@@ -9,16 +9,20 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+
+import org.clusterwright.model.text.ShellQuote;
 import org.clusterwright.remote.HostLink;
 import org.clusterwright.remote.Obstacle;
 import org.clusterwright.remote.SshConnection;
 import org.clusterwright.remote.SshHost;
 import org.clusterwright.remote.SshProcess;
 import org.clusterwright.remote.SshQuestions;
+import org.clusterwright.remote.TerminalSize;
 
 /** A node's shell over SSH, as root or through sudo. */
 public final class SshShell implements NodeShell {
@@ -26,8 +30,18 @@ public final class SshShell implements NodeShell {
 	private static final int LONGEST_LINE = 16 << 20;
 	/** Most logins are root's, and need no round trip to find that out. */
 	private static final String AS_ROOT = "sh -c '[ \"$(id -u)\" = 0 ] && exec sh -s; LC_ALL=C exec sudo -n sh -s'";
-	private static final String WITH_PASSWORD = "sudo -k -S -p '' ";
+	private static final String WITH_PASSWORD = "env LC_ALL=C sudo -k -S -p '' ";
 	private static final String STARTED = "clusterwright-script-started";
+	private static final String ENDED = "clusterwright-script-ended";
+	/** sudo may read the terminal and change its modes, so the input comes before it, and the output after it. */
+	private static final String IN_TERMINAL = "stty raw -echo || exit; printf '\\n%%s\\n\\n' " + STARTED
+			+ "; input=$(head -c %s); output=$(printf '%%s\\n' \"$input\" | %s); status=$?; printf '%%s\\n' " + ENDED
+			+ " \"$output\"; exit $status";
+
+	@FunctionalInterface
+	private interface Channel {
+		Result execute(String command, String input) throws IOException;
+	}
 
 	private final SshHost host;
 	private final SshQuestions questions;
@@ -63,37 +77,50 @@ public final class SshShell implements NodeShell {
 
 	@Override
 	public Result run(String script, Duration patience, Consumer<String> lines) throws IOException {
+		return asRoot(script, (command, input) -> execute(command, input, patience, lines, false));
+	}
+
+	@Override
+	public Result readInTerminal(String script, Duration patience) throws IOException {
+		return asRoot(script, (command, input) -> {
+			String wrapped = IN_TERMINAL.formatted(input.getBytes(StandardCharsets.UTF_8).length, command);
+			Result result = execute("sh -c " + ShellQuote.single(wrapped), input, patience, line -> { }, true);
+			String[] parts = result.output().split(ENDED + "\n", 2);
+			return new Result(result.exit(), parts.length > 1 ? parts[1] : "", "");
+		});
+	}
+
+	private Result asRoot(String script, Channel channel) throws IOException {
 		// The shell reads the whole function before it runs any of it. The first line sets the script's output apart
 		// from what a login prints.
 		String input = "main() {\nPATH=$PATH:/usr/sbin:/sbin; LC_ALL=C; export PATH LC_ALL; umask 022\n"
 				+ "printf '\\n%s\\n' " + STARTED + "\n" + script + "\n}\nmain < /dev/null\n";
-		Result result = password == null ? execute(AS_ROOT, input, patience, lines)
-				: execute(WITH_PASSWORD + "sh -s", password + "\n" + input, patience, lines);
+		Result result = password == null ? channel.execute(AS_ROOT, input)
+				: channel.execute(WITH_PASSWORD + "sh -s", password + "\n" + input);
 		int start = result.output().indexOf(STARTED + "\n");
 		if (start >= 0) {
 			return new Result(result.exit(), result.output().substring(start + STARTED.length() + 1), result.errors());
 		}
 		if (result.errors().contains("must have a tty")) {
-			throw new IOException("sudo on " + host.name() + " requires a terminal. With visudo there, add \"Defaults:"
-					+ host.user() + " !requiretty\" as the last line");
+			throw new TerminalRequired(host);
 		}
 		// sudo says why it refuses only in words, which are translated and differ in sudo-rs.
 		if (password == null && result.exit() == 1) {
-			password = checkedPassword(patience, result);
-			return run(script, patience, lines);
+			password = checkedPassword(channel, result);
+			return asRoot(script, channel);
 		}
 		throw new IOException(host.user() + " cannot become root on " + host.name() + ": " + result.lastWords());
 	}
 
 	/** After a wrong password, sudo would take the lines of a script for further attempts. */
-	private String checkedPassword(Duration patience, Result without) throws IOException {
+	private String checkedPassword(Channel channel, Result without) throws IOException {
 		// A poll that kept trying a wrong password would lock the account.
 		if (refusal != null) {
 			throw refusal;
 		}
 		String given = sudoPassword.get().orElseThrow(() -> new IOException("sudo on " + host.name()
 				+ " wants a password for " + host.user() + ", and none was given (" + without.lastWords() + ")"));
-		Result result = execute(WITH_PASSWORD + "true", given + "\n", patience, line -> { });
+		Result result = channel.execute(WITH_PASSWORD + "true", given + "\n");
 		if (!result.isOk()) {
 			refusal = new IOException("sudo on " + host.name() + " refuses " + host.user() + ": " + result.lastWords());
 			throw refusal;
@@ -101,13 +128,15 @@ public final class SshShell implements NodeShell {
 		return given;
 	}
 
-	private Result execute(String command, String input, Duration patience, Consumer<String> lines)
+	private Result execute(String command, String input, Duration patience, Consumer<String> lines, boolean inTerminal)
 			throws IOException {
-		Capture output = new Capture(lines);
+		CountDownLatch echoIsOff = new CountDownLatch(inTerminal ? 1 : 0);
+		Capture output = new Capture(lines.andThen(line -> echoIsOff.countDown()));
 		Capture errors = new Capture(line -> { });
 		AtomicBoolean isLate = new AtomicBoolean();
 		CompletableFuture<Void> done = new CompletableFuture<>();
-		try (SshProcess process = connected().run(command, output, errors)) {
+		try (SshProcess process = inTerminal ? connected().terminal(command, "dumb", new TerminalSize(80, 24), output)
+				: connected().run(command, output, errors)) {
 			done.orTimeout(patience.toMillis(), TimeUnit.MILLISECONDS).exceptionallyAsync(timeout -> {
 				isLate.set(true);
 				close();
@@ -115,6 +144,9 @@ public final class SshShell implements NodeShell {
 				process.close();
 				return null;
 			});
+			if (!echoIsOff.await(1, TimeUnit.MINUTES)) {
+				throw new TerminalRequired(host);
+			}
 			send(input, process);
 			OptionalInt exit = process.waitFor();
 			output.checkSize();

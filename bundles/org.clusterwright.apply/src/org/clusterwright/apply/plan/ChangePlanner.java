@@ -5,9 +5,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+
 import org.clusterwright.apply.cib.Hold;
 import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.nodes.Shells;
+import org.clusterwright.apply.state.Survey;
 import org.clusterwright.apply.step.ChangePlan;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.FileChange;
@@ -60,7 +62,10 @@ public final class ChangePlanner {
 			new MissingParts(draft).check();
 			inputs.state().behind().forEach(draft::bringBack);
 		}
-		if (!draft.isRefused() && draft.design().software().hasCib()) {
+		boolean isKnown = !draft.isRefused();
+		inputs.state().nodes().forEach(node -> node.answer(Survey.SUDO_OBSTACLE).ifKnown()
+				.ifPresent(why -> draft.refuse(RefusalCode.NOT_READY, why + ".")));
+		if (isKnown && draft.design().software().hasCib()) {
 			return new ChangePlanner(draft, shells).plan();
 		}
 		if (!draft.isRefused()) {

@@ -20,6 +20,7 @@ import org.clusterwright.apply.nodes.NodeShell;
 import org.clusterwright.apply.nodes.Scripts;
 import org.clusterwright.apply.nodes.Sections;
 import org.clusterwright.apply.nodes.Shells;
+import org.clusterwright.apply.nodes.TerminalRequired;
 import org.clusterwright.core.live.DesignNode;
 import org.clusterwright.core.live.Place;
 import org.clusterwright.core.readers.CrmMon;
@@ -35,6 +36,8 @@ import org.clusterwright.model.text.ShellQuote;
 
 /** Asks all nodes at once what they have. */
 public final class Survey {
+	/** The heading of the reason why nothing can be changed on a node that has answered. */
+	public static final String SUDO_OBSTACLE = "sudo-obstacle";
 	/** Without these, nothing can be said of a node, so it counts as not having answered. */
 	private static final List<String> BASICS = List.of("facts", "os-release", "redhat-release", "macs", "processes",
 			"mounts", "keys", "installed", "links", "modes", "marks", "pending", "released", "entry", "lock", "design",
@@ -55,6 +58,7 @@ public final class Survey {
 	private final Shells shells;
 	private final Place place;
 	private final Function<String, String> moreQuestions;
+	private boolean mayUseTerminal;
 
 	/** @param moreQuestions for a node's name, shell commands that only read and that {@code ask} further questions */
 	public Survey(Shells shells, Place place, Function<String, String> moreQuestions) {
@@ -63,19 +67,24 @@ public final class Survey {
 		this.moreQuestions = moreQuestions;
 	}
 
+	/** Also reads a node whose sudo requires a terminal, so that a plan can name its other obstacles with that one. */
+	public Survey alsoInTerminal() {
+		mayUseTerminal = true;
+		return this;
+	}
+
 	/** @param extraPaths files to read beside those of the design */
 	public ClusterState of(Design design, Collection<DesignNode> nodes, Collection<String> extraPaths)
 			throws IOException {
 		// The design's values are for one thread, so the scripts are written first.
 		Sections sections = new Sections();
 		Map<DesignNode, String> scripts = new LinkedHashMap<>();
-		nodes.forEach(node -> scripts.put(node, sections.function() + script(design, node.name(), extraPaths)));
+		nodes.forEach(node -> scripts.put(node, script(design, node.name(), extraPaths)));
 		Map<String, String> failures = new ConcurrentHashMap<>();
 		Map<DesignNode, Optional<NodeState>> answers = Shells.inParallel(nodes, node -> {
 			try {
 				shells.add(node);
-				NodeShell.Result result = shells.query(node.name(), scripts.get(node));
-				return Optional.of(read(node.name(), sections, result));
+				return Optional.of(ask(node.name(), sections, scripts.get(node)));
 			} catch (InterruptedIOException e) {
 				throw e;
 			} catch (IOException e) {
@@ -85,6 +94,24 @@ public final class Survey {
 		});
 		return new ClusterState(StaleMarks.setAside(answers.values().stream().flatMap(Optional::stream).toList()),
 				new TreeMap<>(failures));
+	}
+
+	private NodeState ask(String node, Sections sections, String script) throws IOException {
+		try {
+			return read(node, sections, shells.query(node, sections.function() + script));
+		} catch (TerminalRequired obstacle) {
+			if (!mayUseTerminal) {
+				throw obstacle;
+			}
+			try {
+				return read(node, sections, shells.of(node).readInTerminal(sections.function() + "ask " + SUDO_OBSTACLE
+						+ " printf %s " + ShellQuote.single(obstacle.getMessage()) + "\n" + script, Shells.QUERY));
+			} catch (InterruptedIOException e) {
+				throw e;
+			} catch (IOException e) {
+				throw obstacle;
+			}
+		}
 	}
 
 	private static NodeState read(String node, Sections sections, NodeShell.Result result) throws IOException {

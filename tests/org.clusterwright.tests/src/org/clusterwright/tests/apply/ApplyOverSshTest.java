@@ -191,6 +191,12 @@ class ApplyOverSshTest {
 				.forEach(node -> hosts.run(node,
 				"echo 'administrator ALL=(ALL) NOPASSWD: ALL' > /etc/sudoers.d/administrator"));
 		run("plan", "--user", "administrator").assertExit(0);
+
+		hosts.run("one", "echo 'administrator ALL=(ALL) ALL' > /etc/sudoers.d/administrator");
+		Stream.of("one", "two").forEach(node -> hosts.run(node,
+				"echo 'Defaults requiretty, use_pty' >> /etc/sudoers.d/administrator; hostname not-" + node));
+		run("plan", "--user", "administrator", "--password-file", right).assertSays("is not-one")
+				.assertSays("is not-two").assertSays("Defaults:administrator !requiretty");
 	}
 
 	@Test
