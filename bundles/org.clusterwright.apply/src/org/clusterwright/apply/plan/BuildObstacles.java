@@ -5,9 +5,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.nodes.Scripts;
@@ -29,6 +31,7 @@ public final class BuildObstacles {
 	/** In the files of ifupdown, NetworkManager and netplan, so that native options and raw lines count too. */
 	private static final Pattern NAME_SERVERS = Pattern.compile("(?m)^\\s*(dns[-_]nameserver|dns=\\w|nameservers:"
 			+ "|nameserver |iface .* dhcp|method=auto|dhcp[46]: (true|yes))");
+	private static final Pattern WATCHDOG_DRIVER = Pattern.compile("dog|wdt|_tco|i6300esb");
 
 	private final Draft draft;
 	private final BuildState state;
@@ -45,11 +48,16 @@ public final class BuildObstacles {
 		state.unknowns().forEach(draft::known);
 		List<String> all = draft.nodes();
 		report(all, this::packages, why -> draft.refuse(RefusalCode.NOT_READY, why));
-		report(tryingModules, this::modules, why -> draft.refuse(RefusalCode.NOT_READY, why));
-		report(all.stream().filter(node -> !tryingModules.contains(node)).toList(), this::modules, draft::warn);
+		List<String> loading = all.stream().filter(node -> tryingModules.contains(node) || loadsNewModule(node))
+				.toList();
+		report(loading, this::modules, why -> draft.refuse(RefusalCode.NOT_READY, why));
+		report(all.stream().filter(node -> !loading.contains(node)).toList(), this::modules, draft::warn);
 		List<String> starting = all.stream().filter(this::startsMaskedUnit).toList();
 		report(starting, this::maskedUnits, why -> draft.refuse(RefusalCode.NOT_READY, why));
 		report(all.stream().filter(node -> !starting.contains(node)).toList(), this::maskedUnits, draft::note);
+		report(draft.newNodes().stream().filter(node -> !mayGetWatchdog(node)).toList(), this::watchdog,
+				why -> draft.refuse(RefusalCode.NOT_READY, why));
+		report(draft.newNodes(), this::doubts, draft::warn);
 		report(draft.newNodes(), this::nameServers, why -> draft.refuse(RefusalCode.NOT_READY, why));
 	}
 
@@ -94,9 +102,22 @@ public final class BuildObstacles {
 		return String.join(" ", sentences);
 	}
 
+	private Map<String, ModuleState> unusableModules(String node) {
+		Map<String, ModuleState> found = new TreeMap<>(state.modules(node));
+		state.listed(node, BuildProbe.FORBIDDEN_MODULES, "").forEach(name -> found.put(name, ModuleState.FORBIDDEN));
+		found.values().removeAll(List.of(ModuleState.LOADED, ModuleState.READY));
+		found.entrySet().removeIf(module -> mayCome(node, module.getKey(), module.getValue()));
+		return found;
+	}
+
+	private boolean loadsNewModule(String node) {
+		return unusableModules(node).keySet().stream().anyMatch(module -> draft.newNodes().contains(node)
+				|| draft.isNewWork(old -> !BuildProbe.usedModules(old, node).contains(module)
+						&& BuildProbe.usedModules(draft.design(), node).contains(module)));
+	}
+
 	private List<String> modules(String node) {
-		return state.modules(node).entrySet().stream()
-				.filter(module -> !mayCome(node, module.getKey(), module.getValue()))
+		return unusableModules(node).entrySet().stream()
 				.flatMap(module -> whyNot(draft.cluster(), module.getKey(), module.getValue()).stream()).toList();
 	}
 
@@ -119,8 +140,9 @@ public final class BuildObstacles {
 							: "Run: " + KernelModules.INSTALL_OPTIONAL);
 			case OTHER_KERNEL -> "the module " + module + " is installed only for another kernel than the running "
 					+ "one. Reboot into that kernel, one node at a time, or install the module for this one.";
-			case FORBIDDEN -> "loading the module " + module + " is forbidden. Remove its \"install\" line from "
-					+ "/etc/modprobe.d, or boot without kernel.modules_disabled.";
+			case FORBIDDEN -> "loading the module " + module + " is forbidden. Remove the \"install\" and "
+					+ "\"blacklist\" lines for it, and for the modules that it needs, from /etc/modprobe.d; or boot "
+					+ "without module_blacklist and kernel.modules_disabled.";
 			case REJECTED -> "Secure Boot would reject the module " + module + ". Enroll the "
 					+ KernelModules.drbdSigner(cluster).orElse("signer's") + " key with \"mokutil --import FILE\", "
 					+ "reboot, and confirm it at the console; or turn Secure Boot off.";
@@ -129,8 +151,8 @@ public final class BuildObstacles {
 
 	/** A mask that the cluster has run with must not keep it from being changed. */
 	private boolean startsMaskedUnit(String node) {
-		List<String> masked = new ArrayList<>(state.maskedUnits(node, false));
-		masked.addAll(state.maskedUnits(node, true));
+		List<String> masked = new ArrayList<>(masked(node, false));
+		masked.addAll(masked(node, true));
 		return !masked.isEmpty() && (draft.newNodes().contains(node) || draft.isNewWork(old -> {
 			List<String> before = NeededUnits.of(old, node);
 			return !before.containsAll(masked) && !before.containsAll(NeededUnits.of(draft.design(), node));
@@ -140,7 +162,7 @@ public final class BuildObstacles {
 	private List<String> maskedUnits(String node) {
 		List<String> found = new ArrayList<>();
 		for (boolean atRuntime : List.of(false, true)) {
-			List<String> units = state.maskedUnits(node, atRuntime);
+			List<String> units = masked(node, atRuntime);
 			if (!units.isEmpty()) {
 				found.add("the design needs " + WordList.of(units) + ", which " + (units.size() == 1 ? "is" : "are")
 						+ " masked. Run: systemctl unmask " + (atRuntime ? "--runtime " : "") + Scripts.words(units));
@@ -149,10 +171,41 @@ public final class BuildObstacles {
 		return found;
 	}
 
+	private List<String> masked(String node, boolean atRuntime) {
+		return state.listed(node, BuildProbe.MASKED_UNITS, atRuntime ? "run " : "etc ");
+	}
+
+	private List<String> watchdog(String node) {
+		return state.listed(node, BuildProbe.MISSING_DEVICES, "watchdog ").stream()
+				.map(device -> "SBD's watchdog " + device + " is missing. Turn it on in the firmware or add one to the "
+						+ "virtual machine, and have its driver loaded at boot.").toList();
+	}
+
+	/** Whether the node or the design has a driver loaded at the next boot. */
+	private boolean mayGetWatchdog(String node) {
+		return Stream.concat(state.listed(node, BuildProbe.MISSING_DEVICES, "at-boot ").stream(),
+				draft.design().files(node).stream().filter(file -> Design.target(file).startsWith("/etc/modules"))
+						.map(file -> file.content().text())).anyMatch(WATCHDOG_DRIVER.asPredicate());
+	}
+
+	/** The reboot, or the site's own rules, may set these right. */
+	private List<String> doubts(String node) {
+		List<String> found = new ArrayList<>(mayGetWatchdog(node) ? watchdog(node) : List.of());
+		state.listed(node, BuildProbe.MISSING_DEVICES, "disk ").forEach(disk -> found.add("the SBD disk " + disk
+				+ " is missing. Unless it comes with the design's network or multipath, attach it first."));
+		state.listed(node, BuildProbe.OTHER_FIREWALLS, "").forEach(unit -> found.add(unit + " starts beside the "
+				+ "design's firewall, and may block the cluster. To leave it off from the next boot, run: systemctl "
+				+ "disable " + unit));
+		state.listed(node, BuildProbe.ROOT_LOGIN, "").forEach(line -> found.add("sshd has \"" + line + "\", and guests "
+				+ "migrate live as root. Let root in with a key from the other nodes, in a Match block of "
+				+ "sshd_config."));
+		return found;
+	}
+
 	private List<String> nameServers(String node) {
 		boolean isReplaced = steps.in(Phase.BEFORE_REBOOT).stream()
 				.anyMatch(step -> step.handling() == Handling.RUN && step.nodeNames().contains(node));
-		List<String> lost = state.nameServers(node);
+		List<String> lost = state.listed(node, BuildProbe.NAME_SERVERS, "");
 		if (!isReplaced || lost.isEmpty() || draft.design().files(node).stream()
 				.filter(file -> Design.target(file).matches("/etc/(network/|netplan/|NetworkManager/|resolv).*"))
 				.anyMatch(file -> NAME_SERVERS.matcher(file.content().text()).find())) {

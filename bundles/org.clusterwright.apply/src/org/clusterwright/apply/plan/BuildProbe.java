@@ -1,11 +1,13 @@
 package org.clusterwright.apply.plan;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+
 import org.clusterwright.apply.nodes.Scripts;
 import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.state.Skip;
@@ -16,7 +18,11 @@ import org.clusterwright.model.catalog.ManagedPart;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.Packaging;
 import org.clusterwright.model.effective.RequiredPackage;
+import org.clusterwright.model.sbd.SbdVariable;
 import org.clusterwright.model.stack.pacemaker.KernelModules;
+import org.clusterwright.model.stack.pacemaker.Locking;
+import org.clusterwright.model.stack.pacemaker.Sbd;
+import org.clusterwright.model.stack.pacemaker.SbdSettings;
 import org.clusterwright.model.text.ShellQuote;
 
 /** The questions about a node's build steps. {@link BuildState} reads the answers. */
@@ -26,6 +32,10 @@ public final class BuildProbe {
 	static final String REPOSITORIES = "repositories";
 	static final String NAME_SERVERS = "name-servers";
 	static final String MASKED_UNITS = "masked-units";
+	static final String FORBIDDEN_MODULES = "forbidden-modules";
+	static final String MISSING_DEVICES = "missing-devices";
+	static final String OTHER_FIREWALLS = "other-firewalls";
+	static final String ROOT_LOGIN = "root-login";
 
 	private BuildProbe() {
 	}
@@ -40,10 +50,10 @@ public final class BuildProbe {
 		StringBuilder script = new StringBuilder("\n" + Scripts.resource(BuildProbe.class, "build.sh"));
 		if (hasSteps) {
 			tested(cluster, node).forEach(step -> script.append(ask(STEP + step.id(), "show_step", step.test())));
+			script.append(systemQuestions(design, node, skipped));
 		}
 		if (!skipped.contains(Skip.SYSTEM)) {
-			script.append(ask(MASKED_UNITS, Stream.concat(Stream.of("show_masked_units"),
-					NeededUnits.of(design, node).stream()).toArray(String[]::new)));
+			script.append(ask(MASKED_UNITS, "show_masked_units", NeededUnits.of(design, node)));
 		}
 		if (hasSteps && !skipped.contains(Skip.STORAGE)) {
 			modules(cluster, node).forEach(module -> script.append(ask(MODULE + module, "show_module", module,
@@ -61,6 +71,33 @@ public final class BuildProbe {
 		return script.toString();
 	}
 
+	private static String systemQuestions(Design design, String node, Set<Skip> skipped) {
+		EffectiveCluster cluster = design.cluster();
+		List<String> modules = new ArrayList<>(usedModules(design, node));
+		if (skipped.contains(Skip.STORAGE)) {
+			modules.removeAll(KernelModules.needed(cluster));
+		}
+		StringBuilder script = new StringBuilder(ask(FORBIDDEN_MODULES, "show_forbidden_modules", modules));
+		if (design.buildSteps().find(BuildSteps.SBD).isPresent()) {
+			List<String> words = new ArrayList<>(List.of(SbdSettings.of(cluster).file(),
+					Sbd.options(cluster).getOrDefault(SbdVariable.SBD_WATCHDOG_DEV.name(), "")));
+			words.addAll(Sbd.devices(cluster));
+			script.append(ask(MISSING_DEVICES, "show_missing_devices", words));
+		}
+		Stream.of("firewalld", "nftables").filter(cluster.bootServices()::startsAtBoot).findFirst()
+				.ifPresent(own -> script.append(ask(OTHER_FIREWALLS, "show_other_firewalls", own)));
+		design.buildSteps().find(BuildSteps.SSH).ifPresent(step -> script.append(ask(ROOT_LOGIN, "show_root_login")));
+		return script.toString();
+	}
+
+	static List<String> usedModules(Design design, String node) {
+		return design.node(node).map(known -> KernelModules.used(design.cluster(), known)).orElse(List.of());
+	}
+
+	private static String ask(String heading, String function, List<String> arguments) {
+		return ask(heading, Stream.concat(Stream.of(function), arguments.stream()).toArray(String[]::new));
+	}
+
 	private static String ask(String heading, String... command) {
 		return Stream.concat(Stream.of(heading), Stream.of(command)).map(ShellQuote::single)
 				.collect(Collectors.joining(" ", "ask ", "\n"));
@@ -73,8 +110,12 @@ public final class BuildProbe {
 	}
 
 	static List<String> modules(EffectiveCluster cluster, String node) {
+		List<String> modules = new ArrayList<>(KernelModules.needed(cluster));
+		if (Locking.usesSctp(cluster)) {
+			modules.add("sctp");
+		}
 		return BuildSteps.of(cluster).in(Phase.MODULES).stream().anyMatch(step -> step.nodeNames().contains(node))
-				? KernelModules.needed(cluster) : List.of();
+				? modules : List.of();
 	}
 
 	/** What a node would answer that is exactly as an earlier design has it. */

@@ -37,14 +37,16 @@ public final class BuildState {
 	}
 
 	private static final List<String> END = List.of("end");
+	private static final List<String> LISTS = List.of(BuildProbe.NAME_SERVERS, BuildProbe.MASKED_UNITS,
+			BuildProbe.FORBIDDEN_MODULES, BuildProbe.MISSING_DEVICES, BuildProbe.OTHER_FIREWALLS,
+			BuildProbe.ROOT_LOGIN);
 	private static final List<String> MODULE_STATES = Stream.of(ModuleState.values())
 			.map(state -> state.name().toLowerCase(Locale.ROOT)).toList();
 
 	private final Map<String, Map<String, Answer>> steps = new HashMap<>();
 	private final Map<String, Map<String, ModuleState>> modules = new HashMap<>();
 	private final Map<String, Repositories> repositories = new HashMap<>();
-	private final Map<String, List<String>> nameServers = new HashMap<>();
-	private final Map<String, Answer> maskedUnits = new HashMap<>();
+	private final Map<List<String>, Answer> lists = new HashMap<>();
 	private final List<Fact<?>> unknowns = new ArrayList<>();
 
 	public BuildState(EffectiveCluster cluster, List<NodeState> nodes) {
@@ -61,8 +63,9 @@ public final class BuildState {
 			}
 			read(node, BuildProbe.REPOSITORIES, END).ifPresent(
 					answer -> repositories.put(name, new Repositories(answer.after("lacks "), answer.after("error "))));
-			read(node, BuildProbe.MASKED_UNITS, END).ifPresent(answer -> maskedUnits.put(name, answer));
-			read(node, BuildProbe.NAME_SERVERS, END).ifPresent(answer -> nameServers.put(name, answer.lines()));
+			for (String heading : LISTS) {
+				read(node, heading, END).ifPresent(answer -> lists.put(List.of(name, heading), answer));
+			}
 		}
 	}
 
@@ -116,14 +119,9 @@ public final class BuildState {
 		return Optional.ofNullable(repositories.get(node));
 	}
 
-	/** Those that the node has from its network settings. */
-	List<String> nameServers(String node) {
-		return nameServers.getOrDefault(node, List.of());
-	}
-
-	/** Of those that the design needs. A mask at runtime ends with the next boot. */
-	List<String> maskedUnits(String node, boolean atRuntime) {
-		return Stream.ofNullable(maskedUnits.get(node))
-				.flatMap(answer -> answer.after(atRuntime ? "run " : "etc ").stream()).distinct().toList();
+	/** Of an answer that is a list, what follows the prefix in each line that has it. */
+	List<String> listed(String node, String heading, String prefix) {
+		return Stream.ofNullable(lists.get(List.of(node, heading))).flatMap(answer -> answer.after(prefix).stream())
+				.distinct().toList();
 	}
 }

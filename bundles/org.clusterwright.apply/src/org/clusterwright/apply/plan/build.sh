@@ -19,6 +19,23 @@ rejects_key() { # a part of the key's name
 	! { grep asymmetri /proc/keys; mokutil --list-enrolled; } 2> /dev/null | grep -qiF -e "$1"
 }
 
+# Whether the module, or one that it needs, is kept from loading. One that is loaded now is gone after a reboot.
+is_forbidden() { # module
+	commands=$(modprobe --show-depends "$1" 2> /dev/null)
+	# Some packages wrap the loading in a command of their own.
+	! echo "$commands" | grep -vE 'modprobe|insmod' | grep -qE '^install (.*[/ ;])?(true|false|exit|logger|:)( |$)' ||
+		return 0
+	case $commands in
+	*insmod*) [ -d "/sys/module/$1" ] || ! grep -qsx 1 /proc/sys/kernel/modules_disabled || return 0 ;;
+	esac
+	grep -qsE "(^| )module_blacklist=([^ ]*,)?$1(,| |\$)" /proc/cmdline
+}
+
+show_forbidden_modules() { # names
+	for module; do ! is_forbidden "$module" || echo "$module"; done
+	echo end
+}
+
 show_module() { # name, and who signs it if it does not come with the kernel
 	[ ! -d "/sys/module/$1" ] || { echo loaded; return; }
 	signer=$2
@@ -27,10 +44,10 @@ show_module() { # name, and who signs it if it does not come with the kernel
 	esac
 	if [ -n "$2" ] && rejects_key "$signer"; then
 		echo rejected
-	elif grep -qsx 1 /proc/sys/kernel/modules_disabled; then
+	elif grep -qsx 1 /proc/sys/kernel/modules_disabled || is_forbidden "$1"; then
 		echo forbidden
-	elif commands=$(modprobe --dry-run --verbose "$1" 2> /dev/null); then
-		if echo "$commands" | grep -qE '^install (.*/)?(true|false) *$'; then echo forbidden; else echo ready; fi
+	elif modprobe --dry-run "$1" > /dev/null 2>&1; then
+		echo ready
 	elif find /lib/modules/ -name "$1.ko*" 2> /dev/null | grep -q .; then
 		echo other_kernel
 	else
@@ -59,6 +76,33 @@ show_masked_units() { # full names
 			[ ! -e "/$top/systemd/system/$unit" ] || [ -s "/$top/systemd/system/$unit" ] || echo "$top $unit"
 		done
 	done
+	echo end
+}
+
+show_missing_devices() { # sbd's file, the design's watchdog if it has one, SBD's disks
+	watchdog=${2:-$(sed -n 's/^ *SBD_WATCHDOG_DEV=\([^ ]*\).*/\1/p' "$1" 2> /dev/null | tail -n 1 | tr -d \"\')}
+	if [ ! -c "${watchdog:=/dev/watchdog}" ]; then
+		echo "watchdog $watchdog"
+		grep -hs '^[[:alnum:]]' /etc/modules /etc/modules-load.d/*.conf | while read -r module _; do
+			[ -d "/sys/module/$module" ] || is_forbidden "$module" || echo "at-boot $module"
+		done
+	fi
+	shift 2
+	for disk; do [ -b "$disk" ] || echo "disk $disk"; done
+	echo end
+}
+
+show_other_firewalls() { # the design's
+	for unit in ufw firewalld nftables iptables; do
+		# Ubuntu enables the unit of ufw, which does nothing until this is set.
+		[ $unit != ufw ] || grep -qs '^ENABLED=yes' /etc/ufw/ufw.conf || continue
+		[ $unit = "$1" ] || ! systemctl is-enabled $unit 2> /dev/null | grep -qxE 'enabled|alias' || echo $unit
+	done
+	echo end
+}
+
+show_root_login() {
+	sshd -T 2> /dev/null | grep -ixE 'permitrootlogin (no|forced-commands-only)|deny(users|groups) root'
 	echo end
 }
 

@@ -84,6 +84,9 @@ class BuildStepsTest {
 		assertSays(node.plan(Skip.PACKAGES).obstacles(), "drbd is forbidden", "dns 192.0.2.53");
 		node.write("/etc/systemd/resolved.conf", "[Resolve]\nDNS=192.0.2.53\n");
 		node.write("/sys/module/drbd/version", "8.4.11\n");
+		// It would be gone after the reboot.
+		assertSays(node.plan(Skip.PACKAGES).obstacles(), "drbd is forbidden");
+		node.write("/etc/modprobe.d/site.conf", "");
 		assertEquals(List.of(), node.plan(Skip.PACKAGES).obstacles());
 		assertSays(BuildCoverageTest.build(node.design(), Map.of("module drbd", new Fact.Known<>("missing\n")))
 				.obstacles(), "apt install \"linux-modules-extra-");
@@ -202,5 +205,29 @@ class BuildStepsTest {
 		assertEquals(isNamed, titles(plan).getFirst().equals("Name one"));
 		assertEquals(!isNamed, plan.obstacles().toString().contains("set-hostname one.example.com"));
 		assertSays(plan.obstacles(), "set-hostname two.example.com", "unmask a");
+	}
+
+	@Test
+	void aHardenedMachineShowsAllItsObstaclesAtOnce() throws IOException {
+		Tool.require("modprobe");
+		PrivateNode node = new PrivateNode(root, SimulatedCluster.design(Designs.read("testdata/machines/gfs2.cluster")
+				.replaceFirst("stack \\w+", "$0\ndlm { protocol sctp }")));
+		node.write("/etc/modprobe.d/site.conf", "install sctp /bin/false\ninstall bridge /usr/bin/true\n"
+				+ "install cramfs /bin/false\ninstall tun modprobe --ignore-install tun || true\n");
+		node.write("/sys/module/sctp/version", "");
+		node.write("/etc/default/sbd", "SBD_WATCHDOG_DEV=\"/dev/none\"\n");
+		node.write("/etc/systemd/system/sbd.service", "");
+		node.write("/etc/ufw/ufw.conf", "ENABLED=yes\n");
+		node.standIn("systemctl", "case $* in *ufw | *nftables) echo enabled ;; *) exit 1 ;; esac");
+		node.standIn("sshd", "echo permitrootlogin no");
+		ChangePlan plan = node.plan(Skip.PACKAGES, Skip.STORAGE);
+		assertSays(plan.obstacles(), "sctp is forbidden", "bridge is forbidden", "unmask sbd", "watchdog /dev/none");
+		assertEquals(4, plan.obstacles().size(), plan.obstacles().toString());
+		assertSays(plan.warnings(), "disable ufw", "permitrootlogin no", "virtio-sbd is missing");
+
+		node.write("/etc/modules-load.d/site.conf", "i6300esb\n");
+		plan = node.plan(Skip.PACKAGES, Skip.STORAGE);
+		assertEquals(3, plan.obstacles().size());
+		assertSays(plan.warnings(), "watchdog /dev/none");
 	}
 }

@@ -188,4 +188,18 @@ class NewNodeWorkTest {
 				"Check that node3 has the shared disks")), titles.toString());
 		assertTrue(plan.steps().stream().noneMatch(step -> step.effect() == Effect.DESTROYS_DATA), titles.toString());
 	}
+
+	@Test
+	void thePasswordOfPcsPassesAStrictPolicy() throws IOException {
+		Design design = design("gfs2");
+		PrivateSite site = new PrivateSite(root, design, "node1", "node2");
+		for (String node : design.nodeNames()) {
+			site.node(node).standIn("systemctl", "exit 0");
+			site.node(node).standIn("chpasswd", "cut -d : -f 2 | grep '[[:upper:]]' | grep '[[:lower:]]' | grep '[0-9]'"
+					+ " | grep '[[:punct:]]' | grep -v '\\(.\\)\\1' | grep -qE '.{32}'");
+			site.node(node).standIn("pcs", "echo password accepted; exit 1");
+		}
+		assertHas(assertThrows(IOException.class, () -> site.perform(BuildCoverageTest.build(design, Map.of()),
+				"Authenticate")).getMessage(), "password accepted");
+	}
 }

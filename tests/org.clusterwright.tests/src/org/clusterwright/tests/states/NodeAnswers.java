@@ -108,6 +108,8 @@ record NodeAnswers(ModelCluster cluster, Machine node) {
 		case "monitor" -> node.runsPacemaker ? cluster.tools.monitor(CibText.live(cluster, node)) : null;
 		case "constraints" -> Texts.first("(?s)(<constraints>.*</constraints>)", node.configuration);
 		case "build-step" -> "done\n";
+		case "masked-units", "forbidden-modules", "missing-devices", "other-firewalls", "root-login" -> "end\n";
+		case "package-manager" -> "apt-get\n";
 		case "features" -> "Pacemaker 2.1.5 (Build: a3f44794f94)\n Supporting v3.16.1: agent-manpages\n";
 		case "storage" -> drbd.storage();
 		case "drbd-state", "drbd-events" -> drbd.events();

@@ -2,8 +2,12 @@ package org.clusterwright.model.stack.pacemaker;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+
+import org.clusterwright.model.config.CibView;
 import org.clusterwright.model.effective.EffectiveCluster;
+import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.RequiredPackage;
 
 /** The kernel modules that a design needs, and that a minimal installation of its distribution may lack. */
@@ -13,6 +17,9 @@ public final class KernelModules {
 	/** Installs the {@link #optional} modules for the running kernel and for every later one. */
 	public static final String INSTALL_OPTIONAL = "apt install \"linux-modules-extra-$(uname -r)\" && "
 			+ "apt install linux-image-generic";
+	private static final Map<String, List<String>> OF_PACKAGES = Map.of("mdadm", List.of("md_mod"), "lvm2",
+			List.of("dm_mod"), "firewalld", List.of("nf_tables", "nf_conntrack"), "nftables",
+			List.of("nf_tables", "nf_conntrack"));
 
 	private KernelModules() {
 	}
@@ -42,6 +49,36 @@ public final class KernelModules {
 			modules.add("iscsi_target_mod");
 		}
 		return modules;
+	}
+
+	/** All that a node loads for the design, also those that every kernel has and loads by itself. */
+	public static List<String> used(EffectiveCluster cluster, EffectiveNode node) {
+		List<String> modules = new ArrayList<>(needed(cluster));
+		if (cluster.replication().resources().stream().noneMatch(resource -> resource.isOn(node))) {
+			modules.remove("drbd");
+		}
+		if (Locking.usesSctp(cluster)) {
+			modules.add("sctp");
+		}
+		if (cluster.bootServices().needsMultipath()) {
+			modules.add("dm_multipath");
+		}
+		cluster.interfaces().of(node).forEach(device -> modules.add(switch (device.kind()) {
+			case BOND -> "bonding";
+			case VLAN -> "8021q";
+			case BRIDGE -> "bridge";
+			default -> "";
+		}));
+		cluster.packages().forEach(required -> modules.addAll(OF_PACKAGES.getOrDefault(required.name(), List.of())));
+		CibTree.view(cluster).resources().stream().filter(resource -> resource.tag().equals("primitive"))
+				.forEach(resource -> modules.addAll(switch (CibView.agent(resource)) {
+					case "ocf:heartbeat:Filesystem" -> CibView.parameter(resource, "fstype").stream().toList();
+					case "ocf:heartbeat:nfsserver", "ocf:heartbeat:exportfs" -> List.of("nfsd");
+					case "ocf:heartbeat:iscsi" -> List.of("iscsi_tcp");
+					case "ocf:heartbeat:VirtualDomain" -> List.of("tun");
+					default -> List.of();
+				}));
+		return modules.stream().filter(name -> name.matches("\\w+")).distinct().toList();
 	}
 
 	/** A command that fails, and names the module, if the running kernel lacks one. It loads none. */
