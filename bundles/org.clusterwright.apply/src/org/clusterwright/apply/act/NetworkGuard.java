@@ -27,6 +27,10 @@ public record NetworkGuard(Draft draft, List<String> nodes, List<FileChange> fil
 				? "Have the console ready. If the node is unreachable afterwards, run rollback.sh there."
 				: "Unless it is reached again, and reaches what it did before, the node restores its old files and "
 				+ "reboots " + REVERT_AFTER.toMinutes() + " minutes after it has booted.");
+		if (!draft.isOffline()) {
+			// From here on, the node reboots by itself.
+			step.add(new NewLogin(nodes));
+		}
 		for (String node : nodes) {
 			List<String> paths = files.stream().filter(file -> file.node().equals(node)
 					&& file.kind() == FileKind.NETWORK)

@@ -83,6 +83,7 @@ public final class Reboot implements Action {
 
 	@Override
 	public void perform(Site site) throws IOException {
+		new NewLogin(nodes).perform(site);
 		Shells.inParallel(nodes, node -> {
 			site.log(node + ": rebooting");
 			site.run(node, ": > " + NOT_YET + "; sync");
@@ -124,6 +125,7 @@ public final class Reboot implements Action {
 
 	@Override
 	public void describe(DocumentBuilder out) {
+		new NewLogin(nodes).describe(out);
 		out.run(Action.on(nodes), "reboot");
 		out.text("Log in again, and return to the bundle's directory.");
 	}

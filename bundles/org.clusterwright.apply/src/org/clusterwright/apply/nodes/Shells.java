@@ -51,6 +51,7 @@ public final class Shells implements AutoCloseable {
 	private volatile Clock clock = new Clock() { };
 	private final Login login;
 	private final Map<String, NodeShell> shells = new ConcurrentHashMap<>();
+	private final Map<String, DesignNode> added = new ConcurrentHashMap<>();
 
 	public Shells(Login login) {
 		this.login = login;
@@ -71,12 +72,18 @@ public final class Shells implements AutoCloseable {
 
 	public synchronized void add(DesignNode node) throws IOException {
 		if (!shells.containsKey(node.name())) {
+			added.put(node.name(), node);
 			shells.put(node.name(), login.open(node));
 		}
 	}
 
 	public NodeShell of(String node) {
 		return Objects.requireNonNull(shells.get(node), node);
+	}
+
+	/** Another shell than {@link #of}, which the caller closes. */
+	public NodeShell openAnother(String node) throws IOException {
+		return login.open(added.get(node));
 	}
 
 	/** Runs a script that only reads. */

@@ -61,6 +61,7 @@ final class RecordedCluster implements Shells.Login, Site, Shells.Clock {
 
 	final List<String> scripts = new CopyOnWriteArrayList<>();
 	final Set<String> down = ConcurrentHashMap.newKeySet();
+	final Set<String> refusingLogins = ConcurrentHashMap.newKeySet();
 	final List<String> log = new CopyOnWriteArrayList<>();
 	final ClusterChanges changes = new ClusterChanges(Designs.LANGUAGE, this, Place.SITE, Optional.empty());
 
@@ -229,10 +230,11 @@ final class RecordedCluster implements Shells.Login, Site, Shells.Clock {
 
 	@Override
 	public NodeShell open(DesignNode node) {
+		boolean isRefused = refusingLogins.contains(node.name());
 		return new NodeShell() {
 			@Override
 			public Result run(String script, Duration patience, Consumer<String> lines) throws IOException {
-				if (down.contains(node.name())) {
+				if (isRefused || down.contains(node.name())) {
 					throw new NoAnswer("no route");
 				}
 				return query(node.name(), script);
