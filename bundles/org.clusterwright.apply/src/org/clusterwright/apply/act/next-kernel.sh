@@ -8,14 +8,17 @@ elif ! drbdadm sh-resources 2> /dev/null | grep -q .; then
   echo "this node has no DRBD resource"
   exit 0
 fi
-# Without grubby, GRUB's first entry is the highest version.
-kernel=$(grubby --default-kernel 2> /dev/null | grep vmlinuz-) ||
-  kernel=$(find /boot/ -maxdepth 1 -name 'vmlinuz-*' | sort -V | tail -n 1)
+# Without grubby, GRUB's first entry is the highest version. POWER has vmlinux, and SUSE has Image on Arm and image
+# on IBM Z. A compressed vmlinux is for debuggers.
+kernel=$(grubby --default-kernel 2> /dev/null | grep -E '/(vmlinu[xz]|[Ii]mage)-') ||
+  kernel=$(find /boot/ -maxdepth 1 | grep -E '/(vmlinu[xz]|[Ii]mage)-[0-9]' | grep -vE '[.]([gx]z|zst|hmac)$' |
+    sort -t - -k 2V | tail -n 1)
 if [ -z "$kernel" ]; then
   echo "no kernel was found in /boot, so it is not known whether the next one has DRBD. The node was not rebooted"
   exit 1
 fi
-kernel=${kernel##*vmlinuz-}
+kernel=${kernel##*/}
+kernel=${kernel#*-}
 found=$(modinfo -k "$kernel" -F version drbd 2> /dev/null | head -n 1)
 if [ -z "$found" ] || [ "${found%%.*}" -lt "$major" ]; then
   echo "the kernel $kernel would boot next, and has no module for DRBD $major${found:+, only for $found}."

@@ -75,7 +75,7 @@ final class OperateCommand implements Command {
 				  --destroy-data  agree to losing the changes of the node that --discard names
 				  --alone        agree to starting without the nodes that are down, whose data may be newer
 				  --node-is-off  vouch that the node of confirm-fenced has no power, or those that start cannot fence
-				  --command TEXT  what update runs on each node, as root, in place of apt-get or dnf
+				  --command TEXT  what update runs on each node, as root, in place of apt-get, dnf or zypper
 				  --without LIST  the nodes and fence devices that a job goes without, separated by commas
 				  --discard NODE  the node whose changes a split brain loses
 				  --break-lock ID  first remove the lock of an apply or a job that has died

@@ -24,14 +24,18 @@ import org.clusterwright.model.text.WordList;
 /** Plans a job. It changes nothing on the nodes. */
 public final class JobPlanner {
 	private static final List<String> NEEDED = List.of("quorum", "cib", "stored-cib", "monitor", "job",
-			"drbd-state");
+			"drbd-state", UpdateCommands.HEADING);
 
 	private JobPlanner() {
 	}
 
 	/** What a survey has to ask beside its basics. */
 	public static String questions(Job job) {
-		return Journal.JOB_QUESTIONS + Survey.onRealNodes(job.kind() == Job.Kind.START ? OverrideQuorum.QUESTION : "");
+		return Journal.JOB_QUESTIONS + Survey.onRealNodes(switch (job.kind()) {
+			case START -> OverrideQuorum.QUESTION;
+			case UPDATE -> UpdateCommands.QUESTION;
+			default -> "";
+		});
 	}
 
 	/**

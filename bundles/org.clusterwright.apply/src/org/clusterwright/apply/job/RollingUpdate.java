@@ -26,9 +26,6 @@ import org.clusterwright.apply.step.StepBuilder;
 import org.clusterwright.apply.step.StepKind;
 import org.clusterwright.core.readers.CrmMon;
 import org.clusterwright.formats.Passwords;
-import org.clusterwright.formats.setup.SoftwareSteps;
-import org.clusterwright.model.stack.pacemaker.Distribution;
-import org.clusterwright.model.text.ShellQuote;
 import org.clusterwright.model.text.WordList;
 
 /** Updates and reboots nodes, one at a time. */
@@ -91,7 +88,8 @@ final class RollingUpdate {
 			job.targets().forEach(node -> draft.check(Guards.copiesRemain(draft, node)));
 		}
 		if (job.job.kind() == Job.Kind.UPDATE && job.job.command().isEmpty()
-				&& !draft.cluster().stack().name().hasSystem()) {
+				&& draft.members().stream().filter(node -> isLeft(StepKind.PACKAGES, node))
+						.anyMatch(node -> UpdateCommands.of(draft, node).isEmpty())) {
 			draft.refuse(RefusalCode.UNSUPPORTED,
 					"The package manager of this system is not known. Give the command that updates a node "
 					+ "with --command.");
@@ -143,19 +141,20 @@ final class RollingUpdate {
 
 	private void addUpdate(StepBuilder step, List<String> node) {
 		if (!job.job.command().isEmpty()) {
-			step.add(new NodeScript(node, "running your command",
-					SoftwareSteps.LOGIN_LOCALE + "\ncd\neval " + ShellQuote.single(job.job.command())))
+			step.add(new NodeScript(node, "running your command", UpdateCommands.given(job.job.command())))
 					.note("Runs as root: " + Passwords.masked(job.job.command()));
 		} else if (draft.isSimulated()) {
 			step.note("A practice node has no packages of its own, so none is updated.");
 		} else {
-			step.run(node, SoftwareSteps.updateUnattended(Distribution.of(draft.cluster().stack().name()))
-					.toArray(String[]::new));
+			step.run(node, UpdateCommands.of(draft, node.getFirst()).orElseThrow().toArray(String[]::new));
 		}
 	}
 
 	private void addReturn(String name, FenceSteps fencing) throws IOException {
 		StepBuilder step = draft.step(StepKind.RESTART_NODE, "Bring " + name + " back").about(List.of(name));
+		if (job.job.kind() == Job.Kind.UPDATE) {
+			KeptBuildSteps.of(draft, name).addAfterReboot(step);
+		}
 		new StartNodes(job.forecast).addReturn(step, name, () -> fencing.addCheck(step, name));
 	}
 }

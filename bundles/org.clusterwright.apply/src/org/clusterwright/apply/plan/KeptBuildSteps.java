@@ -1,13 +1,19 @@
 package org.clusterwright.apply.plan;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
 import org.clusterwright.apply.nodes.Scripts;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.NodeScript;
 import org.clusterwright.apply.step.StepBuilder;
 import org.clusterwright.formats.setup.BuildStep;
+import org.clusterwright.formats.setup.BuildSteps;
+import org.clusterwright.model.effective.EffectiveCluster;
+import org.clusterwright.model.stack.pacemaker.KernelModules;
 import org.clusterwright.model.text.ShellQuote;
 
 /**
@@ -19,8 +25,18 @@ public record KeptBuildSteps(List<BuildStep> steps, String node) {
 	private static final String DONE = Scripts.STATE + "/built";
 
 	public static KeptBuildSteps of(Draft draft, String node) {
-		return new KeptBuildSteps(draft.isSimulated() || !draft.cluster().stack().name().hasSystem() ? List.of()
-				: BuildProbe.tested(draft.cluster(), node), node);
+		if (draft.isSimulated() || !draft.cluster().stack().name().hasSystem()) {
+			return new KeptBuildSteps(List.of(), node);
+		}
+		return new KeptBuildSteps(Stream.concat(BuildSteps.of(draft.cluster()).in(BuildStep.Phase.MODULES).stream()
+				.filter(step -> step.nodeNames().contains(node)).map(step -> withoutLoading(step, draft.cluster())),
+				BuildProbe.tested(draft.cluster(), node).stream()).toList(), node);
+	}
+
+	/** A new kernel must have the modules. It is for their agents to load them. */
+	private static BuildStep withoutLoading(BuildStep modules, EffectiveCluster cluster) {
+		return new BuildStep(modules.id(), modules.phase(), BuildStep.Handling.CHECK, modules.nodes(),
+				modules.section(), "", Optional.empty(), List.of(), KernelModules.check(KernelModules.needed(cluster)));
 	}
 
 	private static String test(BuildStep step) {
@@ -36,14 +52,26 @@ public record KeptBuildSteps(List<BuildStep> steps, String node) {
 				step -> "if " + test(step) + "; then mkdir -p " + DONE + "; : > " + file(step) + "; fi\n");
 	}
 
+	/** Before the reboot, since the cluster may start at boot. */
 	public void addAfter(StepBuilder update) {
+		// An update may take a module from the kernel that is about to go.
+		new KeptBuildSteps(steps.stream().filter(step -> step.phase() != BuildStep.Phase.MODULES).toList(), node)
+				.addRepair(update, false);
+	}
+
+	/** Only the new kernel and the restarted daemons show all that the update has done. */
+	public void addAfterReboot(StepBuilder comeback) {
+		addRepair(comeback, true);
+	}
+
+	private void addRepair(StepBuilder update, boolean isLast) {
 		add(update, "checking that the update has undone no build step", step -> {
 			String section = "\"" + step.section() + "\" in the runbook";
 			String redo = step.handling() != BuildStep.Handling.RUN ? "" : "echo " + ShellQuote.single("redoing "
 					+ section) + "\nsh -ec " + ShellQuote.single(String.join("\n", step.commands())) + " || :\n";
 			return "if [ -e " + file(step) + " ] && ! " + test(step) + "; then\n" + redo + test(step) + " || { echo "
 					+ ShellQuote.single("the update has undone a build step. Follow " + section) + "; exit 1; }\nfi\n"
-					+ "rm -f " + file(step) + "\n";
+					+ (isLast ? "rm -f " + file(step) + "\n" : "");
 		});
 	}
 

@@ -23,6 +23,7 @@ import org.clusterwright.formats.setup.BuildSteps;
 import org.clusterwright.formats.setup.SoftwareSteps;
 import org.clusterwright.model.catalog.ManagedPart;
 import org.clusterwright.model.effective.KeyFile;
+import org.clusterwright.model.effective.Packaging;
 import org.clusterwright.model.sbd.SbdState;
 import org.clusterwright.model.stack.pacemaker.Distribution;
 import org.clusterwright.model.stack.pacemaker.Sbd;
@@ -69,6 +70,13 @@ final class NodeSetup {
 			step.run(where, SoftwareSteps.installUnattended(Distribution.of(draft.cluster().stack().name()), packages)
 					.toArray(String[]::new));
 		});
+		if (draft.cluster().stack().packaging().format() != Packaging.Format.DEB) {
+			step.note("If they bring an OpenSSL that sshd cannot run with, openssh-server is upgraded too.");
+		}
+		if (nodes.values().stream().flatMap(List::stream).anyMatch(added::contains)) {
+			draft.note("Apply installs only the missing packages. Update and reboot new nodes first, as in the "
+					+ "runbook.");
+		}
 		if (draft.isOffline()) {
 			step.note("The nodes must reach their repositories. " + BuildObstacles.repositoryAdvice(draft.cluster()));
 		}

@@ -33,6 +33,9 @@ public final class SoftwareSteps {
 	private static final String APT_UPDATE = "(tries=0; until said=$(apt-get -qq update 2>&1); do echo \"$said\"; "
 			+ "tries=$((tries + 1)); [ $tries -lt 120 ] && echo \"$said\" | grep -q lists/lock || exit 1; sleep 5; "
 			+ "done)";
+	/** On older EL9, a package can pull in an OpenSSL with which the installed sshd refuses every login. */
+	private static final String KEEP_SSHD = "if sshd -t 2>&1 | grep 'OpenSSL version mismatch'; "
+			+ "then dnf -y upgrade openssh-server; fi";
 	private static final String UNATTENDED_APT = "DEBIAN_FRONTEND=noninteractive NEEDRESTART_SUSPEND=1 apt-get -qy "
 			+ "-o DPkg::Lock::Timeout=600 -o Dpkg::Options::=--force-confold";
 
@@ -49,7 +52,7 @@ public final class SoftwareSteps {
 	/** The step "packages" for a node that may be running: it takes only these, asks nothing and starts nothing. */
 	public static List<String> installUnattended(Distribution distribution, List<String> packages) {
 		return switch (distribution.family()) {
-			case EL -> List.of(LOGIN_LOCALE, "dnf -y install " + words(packages));
+			case EL -> List.of(LOGIN_LOCALE, "dnf -y install " + words(packages), KEEP_SSHD);
 			case DEBIAN -> List.of(APT_UPDATE, LOGIN_LOCALE,
 					"([ -e " + POLICY + " ] || { trap 'rm -f " + POLICY + "' EXIT; "
 					+ "printf '#!/bin/sh\\nexit 101\\n' > " + POLICY + "; chmod 755 " + POLICY + "; }; "
@@ -62,10 +65,16 @@ public final class SoftwareSteps {
 	 * repository cannot be reached.
 	 */
 	public static List<String> updateUnattended(Distribution distribution) {
-		return switch (distribution.family()) {
+		return updateUnattended(distribution.family());
+	}
+
+	/** The same, for any release of the family. */
+	public static List<String> updateUnattended(PackageFamily family) {
+		return switch (family) {
 			case EL -> List.of(LOGIN_LOCALE, "dnf -y upgrade");
-			case DEBIAN -> List.of(APT_UPDATE.replace(" update ", " --error-on=any update "), LOGIN_LOCALE,
-					UNATTENDED_APT + " --with-new-pkgs upgrade");
+			// An older apt ignores this setting, but rejects --error-on.
+			case DEBIAN -> List.of(APT_UPDATE.replace(" update ", " -o APT::Update::Error-Mode=any update "),
+					LOGIN_LOCALE, UNATTENDED_APT + " --with-new-pkgs upgrade");
 		};
 	}
 

@@ -13,6 +13,9 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+
+import org.clusterwright.apply.act.Reboot;
+import org.clusterwright.apply.nodes.Scripts;
 import org.clusterwright.apply.operate.ActionPlan;
 import org.clusterwright.apply.operate.ClusterActions;
 import org.clusterwright.apply.operate.ReadOnlyMark;
@@ -272,5 +275,48 @@ class JobsTest {
 		ActionPlan plan = plan(Kind.START, "node1");
 		assertTrue(plan.startsAlone() && plan.canRun(), plan.obstacles().toString());
 		assertSays(verdict, plan.warnings());
+	}
+
+	@Test
+	void aNodeThatTakesNoNewLoginIsNotRebooted() throws IOException {
+		Step reboot = steps(Kind.REBOOT, "node2").get(2);
+		cluster.answer("node2", "processes", "");
+		cluster.refusingLogins.add("node2");
+		assertFails("node2 was not rebooted, because a new login fails", reboot);
+		assertFalse(cluster.hasRun("systemctl --no-block reboot"));
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "0, 0, 1", "102, 0, 1", "103 102, 0, 2", "103 103 103 0, 1, 3", "106, 1, 1", "107, 1, 1" })
+	void zypperMayAskForARebootOrAnotherRun(String codes, int exit, int runs) throws IOException {
+		cluster.answer("node2", "package-manager", "zypper\n");
+		Step update = steps(Kind.UPDATE, "node2").get(2);
+		cluster.answer("node2", "processes", "");
+		cluster.perform(update);
+		Files.writeString(directory.resolve("codes"), codes.replace(' ', '\n') + "\n");
+		Files.writeString(directory.resolve("zypper"),
+				"#!/bin/sh\n[ $2 = update ] || exit 0\necho run; read code <&3; exit $code\n");
+		Tool.Result result = Tool.run(directory, Map.of(), "chmod +x zypper; PATH=$PWD:$PATH; exec 3< codes\n"
+				+ cluster.scripts.stream().filter(script -> script.contains("zypper")).findFirst().orElseThrow(), "sh",
+				"-e");
+		assertEquals(exit, Integer.signum(result.exit()), result.output());
+		assertEquals("run\n".repeat(runs), result.output());
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "vmlinux-6.4.0-9 vmlinux-6.4.0-10", "vmlinuz-6.4.0-10 vmlinux-6.4.0-10.gz", "Image Image-6.4.0-10" })
+	void theNextKernelIsFoundOnEveryArchitecture(String files) {
+		assertEquals("the kernel 6.4.0-10 has DRBD 9\n", Tool.run(directory, Map.of(), "touch " + files
+				+ "; echo 9 > version; major=9; modinfo() { echo 9; }; grubby() { :; }\n"
+				+ Scripts.resource(Reboot.class, "next-kernel.sh").replaceAll("/sys/module/drbd/|/boot/", "./"), "sh",
+				"-e").output());
+	}
+
+	@Test
+	void aNodeThatHasBootedWithoutABuildStepDoesNotReturn() throws IOException {
+		Step back = steps(Kind.UPDATE, "node2").get(4);
+		cluster.reply("undone a build step", 1, "");
+		assertFails("a command failed on node2", back);
+		assertFalse(cluster.hasRun("systemctl start"));
 	}
 }

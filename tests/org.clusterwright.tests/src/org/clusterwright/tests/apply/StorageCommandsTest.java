@@ -20,6 +20,7 @@ import org.clusterwright.model.stack.pacemaker.Distribution;
 import org.clusterwright.tests.StagedNode;
 import org.clusterwright.tests.StartsPrograms;
 import org.clusterwright.tests.Tool;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -144,5 +145,19 @@ class StorageCommandsTest {
 		assertHas(fill().output(), "an interrupted run has left incomplete data");
 		run("rmdir nfs/*").assertOk();
 		fill().assertOk();
+	}
+
+	@Test
+	void sshdIsUpgradedIfAPackageHasBrokenIt() {
+		node.program("dnf", "echo \"$@\"").program("sshd", "echo OpenSSL version mismatch. >&2; exit 255");
+		assertHas(run(String.join("\n", SoftwareSteps.installUnattended(Distribution.EL9, List.of("any")))).output(),
+				"upgrade openssh-server");
+	}
+
+	@Test
+	void aDeviceFileWithoutItsDeviceIsAbsent() {
+		Assumptions.assumeTrue(run("test -d /sys/dev/block && mknod drbd9999 b 147 9999").exit() == 0, "needs root");
+		assertEquals("", run(Scripts.resource(StorageSteps.class, "probe.sh") + "device drbd9999; disk drbd9999")
+				.output());
 	}
 }

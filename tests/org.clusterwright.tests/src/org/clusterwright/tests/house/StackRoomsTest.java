@@ -64,9 +64,10 @@ class StackRoomsTest {
 			"core.monitoring",
 			// The steps and the drift of a Pacemaker cluster.
 			"apply.plan.CorosyncSteps", "apply.step.LiveCib", "apply.plan.Membership", "apply.act.StartNodes", "apply.plan.NodeSetup", "apply.plan.ResourceSteps",
-			"formats.setup", "apply.plan.BuildObstacles", "apply.plan.BuildProbe",
+			"formats.setup", "apply.plan.BuildObstacles", "apply.plan.BuildProbe", "apply.plan.NeededUnits",
+			"apply.plan.KeptBuildSteps",
 			"apply.plan.QuorumCertificates", "apply.plan.SbdSteps", "apply.plan.SbdChange", "apply.plan.SbdComparison",
-			"apply.drift.Failover", "apply.drift.SbdAdoption", "apply.job.RollingUpdate");
+			"apply.drift.Failover", "apply.drift.SbdAdoption", "apply.job.UpdateCommands");
 	/** Many enums have an OTHER, so that one counts only with its class. */
 	private static final String CONSTANT = "(?:StackName\\.|Distribution\\.|(?!OTHER))(?:" + String.join("|", StackName.all()).toUpperCase(Locale.ROOT) + ")\\b";
 	private static final String NAME = "(?:" + CONSTANT + "|\"(?:" + String.join("|", StackName.all()) + ")\"|Stacks\\.usual\\(\\)(?!\\.))";
