@@ -3,8 +3,11 @@ package org.clusterwright.core.compare;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
 import org.clusterwright.core.diff.LineDiff;
 import org.clusterwright.model.effective.Secrets;
 
@@ -12,6 +15,10 @@ import org.clusterwright.model.effective.Secrets;
 final class SecretMask {
 	/** The word before a placeholder, an equals sign and a quote between: {@code passwd="}. */
 	private static final Pattern BEFORE = Pattern.compile("([\\w.-]+)[ \\t]*=?[ \\t]*[\"']?$");
+
+	/** In the CIB, that word is {@code value} for every parameter, and the name says which one it is. */
+	private static final Pattern PAIR = Pattern
+			.compile("\\s*<nvpair(?: id=\"[^\"]*\")? name=\"([^\"]*)\" value=\"[^\"]*\"/>\\s*");
 
 	private SecretMask() {
 	}
@@ -65,8 +72,18 @@ final class SecretMask {
 			}
 		}
 		List<Pattern> whole = lines.stream().map(SecretMask::withAnyValue).toList();
+		Set<String> unchanged = Set.copyOf(LineDiff.lines(generated));
+		Set<String> secretNames = lines.stream().map(PAIR::matcher).filter(Matcher::matches).map(pair -> pair.group(1))
+				.collect(Collectors.toSet());
 		StringBuilder text = new StringBuilder();
 		for (String line : LineDiff.lines(written)) {
+			Matcher pair = PAIR.matcher(line);
+			if (unchanged.contains(line)
+					|| pair.matches() && !secretNames.contains(pair.group(1))
+					&& !Secrets.mayBePassword(pair.group(1))) {
+				text.append(line).append('\n');
+				continue;
+			}
 			int same = 0;
 			while (same < lines.size() && !whole.get(same).matcher(line).matches()) {
 				same++;

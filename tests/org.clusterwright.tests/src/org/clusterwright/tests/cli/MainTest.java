@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.google.gson.JsonParser;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -17,7 +16,9 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+
 import org.clusterwright.core.cli.Main;
+import org.clusterwright.core.compare.WrittenTree;
 import org.clusterwright.tests.Designs;
 import org.clusterwright.tests.Plans;
 import org.clusterwright.tests.StartsPrograms;
@@ -25,6 +26,8 @@ import org.clusterwright.tests.Tool;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+
+import com.google.gson.JsonParser;
 
 /** The verbs, on a design of two nodes; of the native files only /etc/hosts is asked for. */
 class MainTest {
@@ -145,6 +148,18 @@ class MainTest {
 		CommandLine run = CommandLine.run("generate", other, "-o", out);
 		assertEquals(2, run.exit());
 		assertTrue(run.err().contains("Use another directory for other"), run.err());
+	}
+
+	@Test
+	void onlyThePasswordsOfAWrittenCibAreMasked() throws IOException {
+		String file = Designs.root().resolve("examples/nfs.cluster").toString();
+		Path out = top.resolve("out");
+		CommandLine.run("generate", file, "-o", out.toString());
+		assertFalse(CommandLine.run("generate", file, "-o", out.toString()).err().contains("version-not-raised"));
+		String pairs = "<nvpair id=\"%s\" name=\"login\" value=\"%s\"/>\n<nvpair name=\"delay\" value=\"%d\"/>\n";
+		Path written = Files.writeString(top.resolve("cib.xml"), pairs.formatted("old", "hidden", 5));
+		assertEquals(pairs.formatted("old", "@SECRET(a)@", 5),
+				WrittenTree.shown(written, pairs.formatted("new", "@SECRET(a)@", 9)).orElseThrow());
 	}
 
 	@Test
