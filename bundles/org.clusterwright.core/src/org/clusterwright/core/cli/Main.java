@@ -43,6 +43,8 @@ public final class Main {
 
 	/** {@code -Dclusterwright.progress=true} says that standard error is a terminal; the launcher script knows. */
 	public static void main(String[] args) {
+		// A PNG needs no display, and a stale DISPLAY would stop it.
+		System.setProperty("java.awt.headless", "true");
 		UserHome.follow(System.getenv("HOME"));
 		// Not System.out: a PrintStream hides that its writes fail.
 		Output out = new Output(new FileOutputStream(FileDescriptor.out));

@@ -1,12 +1,7 @@
 package org.clusterwright.core.diagram;
 
-import com.github.weisj.jsvg.SVGDocument;
-import com.github.weisj.jsvg.parser.LoaderContext;
-import com.github.weisj.jsvg.parser.SVGLoader;
-import com.github.weisj.jsvg.renderer.NullPlatformSupport;
-import com.github.weisj.jsvg.view.FloatSize;
-import com.github.weisj.jsvg.view.ViewBox;
 import java.awt.Graphics2D;
+import java.awt.GraphicsEnvironment;
 import java.awt.RenderingHints;
 import java.awt.image.BufferedImage;
 import java.io.ByteArrayInputStream;
@@ -15,6 +10,13 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 import javax.imageio.ImageIO;
+
+import com.github.weisj.jsvg.SVGDocument;
+import com.github.weisj.jsvg.parser.LoaderContext;
+import com.github.weisj.jsvg.parser.SVGLoader;
+import com.github.weisj.jsvg.renderer.NullPlatformSupport;
+import com.github.weisj.jsvg.view.FloatSize;
+import com.github.weisj.jsvg.view.ViewBox;
 
 /** A scene as PNG: its SVG, painted without a display. */
 public final class PngPicture {
@@ -27,9 +29,10 @@ public final class PngPicture {
 
 	/**
 	 * @param scale pixels for each unit of the scene
-	 * @throws IOException when the diagram would be too large
+	 * @throws IOException when the diagram would be too large, or this machine has no fonts
 	 */
 	public static byte[] of(Scene scene, Palette palette, double scale) throws IOException {
+		requireFonts();
 		byte[] svg = SvgPicture.of(scene, palette).getBytes(StandardCharsets.UTF_8);
 		SVGDocument document = Objects.requireNonNull(new SVGLoader().load(new ByteArrayInputStream(svg), null, LoaderContext.createDefault()), "our own SVG");
 		FloatSize size = document.size();
@@ -48,5 +51,14 @@ public final class PngPicture {
 		ByteArrayOutputStream out = new ByteArrayOutputStream();
 		ImageIO.write(image, "png", out);
 		return out.toByteArray();
+	}
+
+	/** Java has no exception of its own for missing fonts or font libraries. */
+	private static void requireFonts() throws IOException {
+		try {
+			GraphicsEnvironment.getLocalGraphicsEnvironment().getAvailableFontFamilyNames();
+		} catch (LinkageError | InternalError | RuntimeException e) {
+			throw new IOException("a PNG needs fontconfig and a font on this machine; install them, or write SVG", e);
+		}
 	}
 }

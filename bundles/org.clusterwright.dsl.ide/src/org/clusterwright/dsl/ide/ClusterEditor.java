@@ -172,9 +172,10 @@ public final class ClusterEditor {
 		return new EditResult.Edited(length == 0 ? format(text) : format(text, offset, length));
 	}
 
-	/** The formatter knows one kind of line end; what differs in that alone is no change. */
+	/** The formatter writes this machine's line ends; what differs in that alone is no change. */
 	private static List<Replacement> replacements(String text, List<ITextReplacement> edits) {
-		return new StatementLayout(text).inItsLineEnds(edits.stream().map(e -> new Replacement(e.getOffset(), e.getLength(), e.getReplacementText())).toList()).stream()
+		return new StatementLayout(text).inItsLineEnds(edits.stream().map(e -> new Replacement(e.getOffset(),
+				e.getLength(), withoutReturns(e.getReplacementText()))).toList()).stream()
 				.filter(r -> !withoutReturns(text.substring(r.offset(), r.offset() + r.length())).equals(withoutReturns(r.text()))).toList();
 	}
 
