@@ -63,18 +63,57 @@
     <key sequence="M1+\" commandId="org.clusterwright.rcp.sideBySide" schemeId="org.clusterwright.rcp.keys"/>
     <key sequence="M1+Q" commandId="org.eclipse.ui.file.exit" schemeId="org.clusterwright.rcp.keys"/>
     <key sequence="F8" commandId="org.clusterwright.ui.nextTourStep" schemeId="org.clusterwright.rcp.keys"/>
-    <key sequence="M1+M3+1" commandId="org.eclipse.ui.perspectives.showPerspective" schemeId="org.clusterwright.rcp.keys">
+    <key platform="gtk" sequence="M1+M3+1" commandId="org.eclipse.ui.perspectives.showPerspective" schemeId="org.clusterwright.rcp.keys">
       <parameter id="org.eclipse.ui.perspectives.showPerspective.perspectiveId" value="org.clusterwright.rcp.cluster"/>
     </key>
-    <key sequence="M1+M3+2" commandId="org.eclipse.ui.perspectives.showPerspective" schemeId="org.clusterwright.rcp.keys">
+    <key platform="gtk" sequence="M1+M3+2" commandId="org.eclipse.ui.perspectives.showPerspective" schemeId="org.clusterwright.rcp.keys">
       <parameter id="org.eclipse.ui.perspectives.showPerspective.perspectiveId" value="org.clusterwright.rcp.whatIf"/>
     </key>
-    <key sequence="M1+M3+3" commandId="org.eclipse.ui.perspectives.showPerspective" schemeId="org.clusterwright.rcp.keys">
+    <key platform="gtk" sequence="M1+M3+3" commandId="org.eclipse.ui.perspectives.showPerspective" schemeId="org.clusterwright.rcp.keys">
       <parameter id="org.eclipse.ui.perspectives.showPerspective.perspectiveId" value="org.clusterwright.rcp.operate"/>
     </key>
     <key sequence="M2+M3+D" commandId="org.eclipse.ui.views.showView" schemeId="org.clusterwright.rcp.keys">
       <parameter id="org.eclipse.ui.views.showView.viewId" value="org.clusterwright.ui.designs"/>
     </key>
+    <!-- Windows reports AltGr as Ctrl+Alt. A key without a command removes one of Eclipse's. -->
+    <key platform="win32" sequence="M2+M3+1" commandId="org.eclipse.ui.perspectives.showPerspective"
+        schemeId="org.clusterwright.rcp.keys">
+      <parameter id="org.eclipse.ui.perspectives.showPerspective.perspectiveId" value="org.clusterwright.rcp.cluster"/>
+    </key>
+    <key platform="win32" sequence="M2+M3+2" commandId="org.eclipse.ui.perspectives.showPerspective"
+        schemeId="org.clusterwright.rcp.keys">
+      <parameter id="org.eclipse.ui.perspectives.showPerspective.perspectiveId" value="org.clusterwright.rcp.whatIf"/>
+    </key>
+    <key platform="win32" sequence="M2+M3+3" commandId="org.eclipse.ui.perspectives.showPerspective"
+        schemeId="org.clusterwright.rcp.keys">
+      <parameter id="org.eclipse.ui.perspectives.showPerspective.perspectiveId" value="org.clusterwright.rcp.operate"/>
+    </key>
+    <key platform="win32" sequence="M2+M3+B" commandId="org.clusterwright.ui.toggleBeside"
+        schemeId="org.clusterwright.rcp.keys"/>
+    <key platform="win32" sequence="M2+M3+I" commandId="org.clusterwright.ui.import"
+        schemeId="org.clusterwright.rcp.keys"/>
+    <key platform="win32" sequence="M2+M3+E" commandId="org.clusterwright.ui.exportBundles"
+        schemeId="org.clusterwright.rcp.keys"/>
+    <key platform="win32" sequence="M2+M3+W" commandId="org.clusterwright.ui.generate"
+        schemeId="org.clusterwright.rcp.keys"/>
+    <key platform="win32" sequence="M2+M3+M" commandId="org.clusterwright.ui.widenGenerated"
+        schemeId="org.clusterwright.rcp.keys"/>
+    <key platform="win32" sequence="M2+M3+." commandId="org.clusterwright.ui.nextMade"
+        schemeId="org.clusterwright.rcp.keys"/>
+    <key platform="win32" sequence="M2+M3+," commandId="org.clusterwright.ui.previousMade"
+        schemeId="org.clusterwright.rcp.keys"/>
+    <key platform="win32" sequence="M2+M3+L" commandId="org.clusterwright.ui.onlyMade"
+        schemeId="org.clusterwright.rcp.keys"/>
+    <key platform="win32" sequence="M2+M3+[" commandId="org.eclipse.ui.edit.text.folding.collapse_all"
+        contextId="org.clusterwright.ui.designText" schemeId="org.clusterwright.rcp.keys"/>
+    <key platform="win32" sequence="M2+M3+]" commandId="org.eclipse.ui.edit.text.folding.expand_all"
+        contextId="org.clusterwright.ui.designText" schemeId="org.clusterwright.rcp.keys"/>
+    <key platform="win32" sequence="M1+M3+G" schemeId="org.eclipse.ui.defaultAcceleratorConfiguration"/>
+    <key platform="win32" sequence="M1+M3+T" schemeId="org.eclipse.ui.defaultAcceleratorConfiguration"/>
+    <key platform="win32" sequence="M1+M3+J" schemeId="org.eclipse.ui.defaultAcceleratorConfiguration"
+        contextId="org.eclipse.ui.textEditorScope"/>
+    <key platform="win32" sequence="M1+M3+/" schemeId="org.eclipse.ui.defaultAcceleratorConfiguration"
+        contextId="org.eclipse.ui.textEditorScope"/>
   </extension>
 
   <!-- ===== commands ===== -->

@@ -506,17 +506,17 @@
     <context id="org.clusterwright.ui.designForm" name="%context.designForm" parentId="org.eclipse.ui.contexts.window"/>
   </extension>
   <extension point="org.eclipse.ui.bindings">
-    <key sequence="M1+M3+B" commandId="org.clusterwright.ui.toggleBeside" contextId="org.eclipse.ui.contexts.window" schemeId="org.eclipse.ui.defaultAcceleratorConfiguration"/>
-    <key sequence="M1+M3+I" commandId="org.clusterwright.ui.import" contextId="org.eclipse.ui.contexts.window" schemeId="org.eclipse.ui.defaultAcceleratorConfiguration"/>
-    <key sequence="M1+M3+E" commandId="org.clusterwright.ui.exportBundles" contextId="org.eclipse.ui.contexts.window" schemeId="org.eclipse.ui.defaultAcceleratorConfiguration"/>
-    <key sequence="M1+M3+W" commandId="org.clusterwright.ui.generate" contextId="org.eclipse.ui.contexts.window" schemeId="org.eclipse.ui.defaultAcceleratorConfiguration"/>
+    <key platform="gtk" sequence="M1+M3+B" commandId="org.clusterwright.ui.toggleBeside" contextId="org.eclipse.ui.contexts.window" schemeId="org.eclipse.ui.defaultAcceleratorConfiguration"/>
+    <key platform="gtk" sequence="M1+M3+I" commandId="org.clusterwright.ui.import" contextId="org.eclipse.ui.contexts.window" schemeId="org.eclipse.ui.defaultAcceleratorConfiguration"/>
+    <key platform="gtk" sequence="M1+M3+E" commandId="org.clusterwright.ui.exportBundles" contextId="org.eclipse.ui.contexts.window" schemeId="org.eclipse.ui.defaultAcceleratorConfiguration"/>
+    <key platform="gtk" sequence="M1+M3+W" commandId="org.clusterwright.ui.generate" contextId="org.eclipse.ui.contexts.window" schemeId="org.eclipse.ui.defaultAcceleratorConfiguration"/>
     <key sequence="F3" commandId="org.clusterwright.ui.openOrigin" contextId="org.clusterwright.ui.generatedText" schemeId="org.eclipse.ui.defaultAcceleratorConfiguration"/>
     <key sequence="M1+K" commandId="org.eclipse.ui.edit.findNext" contextId="org.clusterwright.ui.generatedText" schemeId="org.eclipse.ui.defaultAcceleratorConfiguration"/>
     <key sequence="M1+M2+K" commandId="org.eclipse.ui.edit.findPrevious" contextId="org.clusterwright.ui.generatedText" schemeId="org.eclipse.ui.defaultAcceleratorConfiguration"/>
-    <key sequence="M1+M3+M" commandId="org.clusterwright.ui.widenGenerated" contextId="org.eclipse.ui.contexts.window" schemeId="org.eclipse.ui.defaultAcceleratorConfiguration"/>
-    <key sequence="M1+M3+." commandId="org.clusterwright.ui.nextMade" contextId="org.eclipse.ui.contexts.window" schemeId="org.eclipse.ui.defaultAcceleratorConfiguration"/>
-    <key sequence="M1+M3+," commandId="org.clusterwright.ui.previousMade" contextId="org.eclipse.ui.contexts.window" schemeId="org.eclipse.ui.defaultAcceleratorConfiguration"/>
-    <key sequence="M1+M3+O" commandId="org.clusterwright.ui.onlyMade" contextId="org.eclipse.ui.contexts.window" schemeId="org.eclipse.ui.defaultAcceleratorConfiguration"/>
+    <key platform="gtk" sequence="M1+M3+M" commandId="org.clusterwright.ui.widenGenerated" contextId="org.eclipse.ui.contexts.window" schemeId="org.eclipse.ui.defaultAcceleratorConfiguration"/>
+    <key platform="gtk" sequence="M1+M3+." commandId="org.clusterwright.ui.nextMade" contextId="org.eclipse.ui.contexts.window" schemeId="org.eclipse.ui.defaultAcceleratorConfiguration"/>
+    <key platform="gtk" sequence="M1+M3+," commandId="org.clusterwright.ui.previousMade" contextId="org.eclipse.ui.contexts.window" schemeId="org.eclipse.ui.defaultAcceleratorConfiguration"/>
+    <key platform="gtk" sequence="M1+M3+O" commandId="org.clusterwright.ui.onlyMade" contextId="org.eclipse.ui.contexts.window" schemeId="org.eclipse.ui.defaultAcceleratorConfiguration"/>
     <key sequence="M2+M3+C N" commandId="org.clusterwright.ui.compareNodes" contextId="org.eclipse.ui.contexts.window" schemeId="org.eclipse.ui.defaultAcceleratorConfiguration"/>
     <key sequence="M2+M3+C E" commandId="org.clusterwright.ui.compareExport" contextId="org.eclipse.ui.contexts.window" schemeId="org.eclipse.ui.defaultAcceleratorConfiguration"/>
     <key sequence="M2+M3+C F" commandId="org.clusterwright.ui.compareFile" contextId="org.eclipse.ui.contexts.window" schemeId="org.eclipse.ui.defaultAcceleratorConfiguration"/>
@@ -535,8 +535,8 @@
     <key sequence="M2+M3+R" commandId="org.clusterwright.ui.rename" contextId="org.clusterwright.ui.designOutline" schemeId="org.eclipse.ui.defaultAcceleratorConfiguration"/>
     <key sequence="M1+M2+[" commandId="org.eclipse.ui.edit.text.folding.collapse" contextId="org.clusterwright.ui.designText" schemeId="org.eclipse.ui.defaultAcceleratorConfiguration"/>
     <key sequence="M1+M2+]" commandId="org.eclipse.ui.edit.text.folding.expand" contextId="org.clusterwright.ui.designText" schemeId="org.eclipse.ui.defaultAcceleratorConfiguration"/>
-    <key sequence="M1+M3+[" commandId="org.eclipse.ui.edit.text.folding.collapse_all" contextId="org.clusterwright.ui.designText" schemeId="org.eclipse.ui.defaultAcceleratorConfiguration"/>
-    <key sequence="M1+M3+]" commandId="org.eclipse.ui.edit.text.folding.expand_all" contextId="org.clusterwright.ui.designText" schemeId="org.eclipse.ui.defaultAcceleratorConfiguration"/>
+    <key platform="gtk" sequence="M1+M3+[" commandId="org.eclipse.ui.edit.text.folding.collapse_all" contextId="org.clusterwright.ui.designText" schemeId="org.eclipse.ui.defaultAcceleratorConfiguration"/>
+    <key platform="gtk" sequence="M1+M3+]" commandId="org.eclipse.ui.edit.text.folding.expand_all" contextId="org.clusterwright.ui.designText" schemeId="org.eclipse.ui.defaultAcceleratorConfiguration"/>
   </extension>
 
   <!-- ===== colours: light here, dark in css/dark.css ===== -->

@@ -3,13 +3,13 @@ package org.clusterwright.remote.ui.terminal;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
+
 import org.eclipse.core.commands.common.CommandException;
 import org.eclipse.core.runtime.ILog;
 import org.eclipse.jface.bindings.Binding;
 import org.eclipse.jface.bindings.keys.KeySequence;
 import org.eclipse.jface.bindings.keys.KeyStroke;
 import org.eclipse.jface.bindings.keys.SWTKeySupport;
-import org.eclipse.jface.util.Util;
 import org.eclipse.swt.SWT;
 import org.eclipse.swt.widgets.Event;
 import org.eclipse.swt.widgets.Menu;
@@ -93,8 +93,9 @@ final class WorkbenchKeys {
 
 	private static boolean isOurs(Event event, Binding binding) {
 		boolean control = (event.stateMask & SWT.MOD1) != 0;
-		// On Windows, Ctrl+Alt is also AltGr, which types characters.
-		boolean perspective = binding.getParameterizedCommand().getId().equals(IWorkbenchCommandConstants.PERSPECTIVES_SHOW_PERSPECTIVE) && !Util.isWindows();
-		return control && ((event.stateMask & SWT.SHIFT) != 0 || LEAVING.contains(event.keyCode) || perspective) || binding.getContextId().equals(CONTEXT);
+		boolean perspective = binding.getParameterizedCommand().getId()
+				.equals(IWorkbenchCommandConstants.PERSPECTIVES_SHOW_PERSPECTIVE);
+		return control && ((event.stateMask & SWT.SHIFT) != 0 || LEAVING.contains(event.keyCode)) || perspective
+				|| binding.getContextId().equals(CONTEXT);
 	}
 }
