@@ -470,6 +470,8 @@ public final class Messages extends NLS {
 	public static String welcome_steps;
 	public static String welcome_practice;
 	public static String welcome_practiceText;
+	public static String welcome_whatIf;
+	public static String welcome_whatIfText;
 	public static String refusal_show;
 	public static String rows_button;
 	public static String rows_message;

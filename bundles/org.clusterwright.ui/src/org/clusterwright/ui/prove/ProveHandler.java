@@ -2,6 +2,7 @@ package org.clusterwright.ui.prove;
 
 import java.util.Optional;
 
+import org.clusterwright.core.practice.PracticeHost;
 import org.clusterwright.ui.design.ActiveDesign;
 import org.clusterwright.ui.design.DesignFiles;
 import org.clusterwright.ui.design.OpenDesign;
@@ -25,6 +26,10 @@ public final class ProveHandler extends AbstractHandler {
 		}
 		IWorkbenchWindow window = HandlerUtil.getActiveWorkbenchWindow(event);
 		Shell shell = window.getShell();
+		if (PracticeHost.whyImpossible().isPresent()) {
+			MessageDialog.openInformation(shell, Messages.title, PracticeHost.whyImpossible().get());
+			return null;
+		}
 		Optional<OpenDesign> design = ActiveDesign.meant(window.getActivePage());
 		if (design.isEmpty()) {
 			MessageDialog.openInformation(shell, Messages.title, org.clusterwright.ui.Messages.design_none);

@@ -2,6 +2,8 @@ package org.clusterwright.ui.start;
 
 import java.util.List;
 import java.util.Map;
+
+import org.clusterwright.core.practice.PracticeHost;
 import org.clusterwright.ui.Icons;
 import org.clusterwright.ui.Messages;
 import org.clusterwright.ui.design.DesignFiles;
@@ -36,6 +38,7 @@ import org.eclipse.swt.widgets.Label;
 import org.eclipse.swt.widgets.Link;
 import org.eclipse.ui.IEditorReference;
 import org.eclipse.ui.IPartListener2;
+import org.eclipse.ui.IWorkbenchCommandConstants;
 import org.eclipse.ui.IWorkbenchPage;
 import org.eclipse.ui.IWorkbenchPartReference;
 import org.eclipse.ui.IWorkbenchWindow;
@@ -172,7 +175,15 @@ public final class WelcomePart extends IntroPart {
 	private void start(Composite column) {
 		first = entry(column, "live", "connect", Messages.welcome_connect, Messages.welcome_connectText, () -> run("org.clusterwright.remote.ui.connectToCluster"));
 		entry(column, "design", "newDesign", Messages.welcome_newDesign, Messages.welcome_newDesignText, () -> run("org.clusterwright.ui.createDesign"));
-		entry(column, "node", "practice", Messages.welcome_practice, Messages.welcome_practiceText, this::practice);
+		if (PracticeHost.whyImpossible().isEmpty()) {
+			entry(column, "node", "practice", Messages.welcome_practice, Messages.welcome_practiceText,
+					() -> withExample("org.clusterwright.remote.ui.practice.start", Map.of()));
+		} else {
+			entry(column, "what-if", "whatIf", Messages.welcome_whatIf, Messages.welcome_whatIfText,
+					() -> withExample(IWorkbenchCommandConstants.PERSPECTIVES_SHOW_PERSPECTIVE,
+							Map.of(IWorkbenchCommandConstants.PERSPECTIVES_SHOW_PERSPECTIVE_PARM_ID,
+									"org.clusterwright.rcp.whatIf")));
+		}
 	}
 
 	private void others(Composite page) {
@@ -210,13 +221,13 @@ public final class WelcomePart extends IntroPart {
 		}
 	}
 
-	private void practice() {
+	private void withExample(String command, Map<String, String> parameters) {
 		IWorkbenchPage page = window().getActivePage();
 		try {
 			close();
 			ExamplesWizard.openInDesignFolder(Example.GUESTS, page);
 			DesignFiles.showOverview(page.getActiveEditor());
-			WelcomeActions.command("org.clusterwright.remote.ui.practice.start", Map.of(), page.getWorkbenchWindow());
+			WelcomeActions.command(command, parameters, page.getWorkbenchWindow());
 		} catch (CoreException e) {
 			ILog.of(getClass()).log(e.getStatus());
 			ErrorDialog.openError(window().getShell(), Messages.welcome_title, null, e.getStatus());

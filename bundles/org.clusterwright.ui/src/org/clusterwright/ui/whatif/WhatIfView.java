@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
+import org.clusterwright.core.practice.PracticeHost;
 import org.clusterwright.core.practice.PracticePlan;
 import org.clusterwright.core.session.ClusterSnapshot;
 import org.clusterwright.core.whatif.Forecast;
@@ -215,7 +216,7 @@ public final class WhatIfView extends ViewPart {
 
 	private void offerPractice() {
 		timeline.sentence(survey.oldStack().map(stack -> NLS.bind(Messages.whatIf_oldStack, stack)).orElse(Messages.whatIf_prediction));
-		if (survey.practicable() || survey.oldStack().isPresent()) {
+		if (PracticeHost.whyImpossible().isEmpty() && (survey.practicable() || survey.oldStack().isPresent())) {
 			timeline.link(survey.practicable() ? Messages.whatIf_practice : Messages.whatIf_practiceToday, this::practice);
 		}
 		timeline.paragraph("");

@@ -12,8 +12,10 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+
 import org.clusterwright.core.help.Guide;
 import org.clusterwright.core.plan.FileRef;
 import org.clusterwright.dsl.ide.ParsedDesign;
@@ -274,6 +276,21 @@ class StartTest {
 		assertEquals("9000", shown("newDesign.net.storage.mtu"));
 		assertEquals("", shown("newDesign.net.lan.mtu"));
 		assertTrue(Workbench.look(Text.class, "newDesign.net.lan.vlan").isEmpty());
+	}
+
+	@Test
+	void theWelcomePageOffersWhatIfWherePracticeCannotRun() {
+		var intros = PlatformUI.getWorkbench().getIntroManager();
+		Optional.ofNullable(intros.getIntro()).ifPresent(intros::closeIntro);
+		String processor = System.setProperty("os.arch", "aarch64");
+		try {
+			intros.showIntro(Workbench.window(), false);
+			assertEquals("welcome.whatIf", Workbench.all(Link.class, Workbench.find(Composite.class, "welcome")).get(2)
+					.getData("org.clusterwright.id"));
+		} finally {
+			System.setProperty("os.arch", processor);
+			Workbench.find(Button.class, "welcome.close").notifyListeners(SWT.Selection, new Event());
+		}
 	}
 
 	@Test

@@ -104,6 +104,10 @@ public final class PracticeStart {
 	}
 
 	private void start(String text, Stack own) {
+		if (PracticeHost.whyImpossible().isPresent()) {
+			MessageDialog.openInformation(window.getShell(), Messages.title, PracticeHost.whyImpossible().get());
+			return;
+		}
 		Optional<StackName> stack = PracticePlan.runs(own) ? Optional.of(own.name()) : practice.running().map(r -> r.cluster().plan().stack()).or(() -> otherStack(own));
 		if (stack.isPresent() && mayBuildImage()) {
 			practice.start(text, stack.get());

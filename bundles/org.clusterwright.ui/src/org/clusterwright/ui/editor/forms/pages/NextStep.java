@@ -4,11 +4,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+
 import org.clusterwright.core.bundle.BundleFormat;
 import org.clusterwright.core.compare.ExportState;
 import org.clusterwright.core.compare.WrittenPlace;
 import org.clusterwright.core.compare.WrittenTree;
 import org.clusterwright.core.facts.MissingMacs;
+import org.clusterwright.core.practice.PracticeHost;
 import org.clusterwright.core.session.ClusterSnapshot;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.findings.Finding;
@@ -45,12 +47,14 @@ record NextStep(String sentence, String label, String command, Optional<Finding>
 		}
 		Optional<MissingMacs> macs = MissingMacs.in(snapshot.findings());
 		if (macs.isPresent()) {
-			return new NextStep(NLS.bind(OverviewMessages.overview_nextMacs, macs.get().message()),
+			return new NextStep(PracticeHost.whyImpossible().isPresent() ? macs.get().message() + "."
+					: NLS.bind(OverviewMessages.overview_nextMacs, macs.get().message()),
 					OverviewMessages.overview_enterMacs, EXPORT, macs.map(MissingMacs::first));
 		}
 		Path folder = file.flatMap(LastWritten::bundles).filter(Files::isDirectory).orElse(null);
 		if (folder == null) {
-			return new NextStep(OverviewMessages.overview_next, OverviewMessages.overview_export, EXPORT);
+			return new NextStep(PracticeHost.whyImpossible().isEmpty() ? OverviewMessages.overview_next
+					: OverviewMessages.overview_nextWhatIf, OverviewMessages.overview_export, EXPORT);
 		}
 		if (file.flatMap(LastWritten::bundleFormat).equals(Optional.of(BundleFormat.RPM))) {
 			// Packages are not looked into, so they may be out of date.

@@ -86,6 +86,7 @@ public final class OverviewMessages extends NLS {
 	public static String overview_noPrediction;
 	public static String overview_allFailures;
 	public static String overview_next;
+	public static String overview_nextWhatIf;
 	public static String overview_nextError;
 	public static String overview_nextMacs;
 	public static String overview_moreFailures;
