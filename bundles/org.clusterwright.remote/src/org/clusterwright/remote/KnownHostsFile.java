@@ -6,7 +6,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 import java.util.ArrayList;
@@ -18,8 +17,11 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
+
+import org.clusterwright.remote.local.LocalFiles;
 
 /** A file of known hosts, as sshd(8) describes it. What is no entry stays as it is. */
 final class KnownHostsFile {
@@ -104,7 +106,7 @@ final class KnownHostsFile {
 	/** Adds a line and touches no other. In a file that hides its names this one is hidden too. */
 	void add(String name, HostKey key, boolean hidden) throws IOException {
 		if (!Files.isDirectory(path.getParent())) {
-			Files.createDirectory(path.getParent(), PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+			LocalFiles.of(path).createPrivateDirectory(path.getParent());
 		}
 		String before = Files.exists(path) ? Files.readString(path, StandardCharsets.ISO_8859_1) : "";
 		byte[] salt = new byte[SALT];
@@ -125,7 +127,7 @@ final class KnownHostsFile {
 		try {
 			Files.copy(real, next, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.COPY_ATTRIBUTES);
 			Files.writeString(next, kept.stream().map(l -> l + "\n").collect(Collectors.joining()), StandardCharsets.ISO_8859_1);
-			Files.move(next, real, StandardCopyOption.ATOMIC_MOVE);
+			LocalFiles.of(real).rename(next, real);
 		} finally {
 			Files.deleteIfExists(next);
 		}

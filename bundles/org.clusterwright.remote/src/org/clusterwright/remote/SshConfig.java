@@ -16,6 +16,8 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
+import org.clusterwright.remote.local.LocalMachine;
+
 /**
  * The user's configuration of OpenSSH, as ssh_config(5) reads it: the first value counts, {@code Include} and {@code Host} with patterns, {@code Match all}, {@code final},
  * {@code host}, {@code originalhost}, {@code user} and {@code localuser}. {@code Match exec} runs no program here and does not match.
@@ -23,12 +25,13 @@ import java.util.regex.Pattern;
 public final class SshConfig {
 	/** The system property with the account's home, set where {@code user.home} was changed to follow HOME. */
 	public static final String ACCOUNT_HOME = "clusterwright.account.home";
-	private static final Pattern LINE = Pattern.compile("\\s*([A-Za-z0-9]+)(?:\\s*=\\s*|\\s+)(.*?)\\s*");
+	/** Editors on Windows may begin a file with a byte order mark. */
+	private static final Pattern LINE = Pattern.compile("\uFEFF?\\s*([A-Za-z0-9]+)(?:\\s*=\\s*|\\s+)(.*?)\\s*");
 	/** As OpenSSH has it: a file may include itself. */
 	private static final int MOST_INCLUDED = 16;
 
 	/** For all users of this machine. */
-	private static final Path SYSTEM = Path.of("/etc/ssh");
+	private static final Path SYSTEM = Path.of(LocalMachine.current().ssh().systemFolder());
 
 	private final List<Path> files;
 	private final Path home;
@@ -80,7 +83,9 @@ public final class SshConfig {
 
 	/** The agent of the one who runs this. */
 	Optional<Path> agent() {
-		return Optional.ofNullable(System.getenv("SSH_AUTH_SOCK")).filter(a -> ownMachine && !a.isEmpty()).map(Path::of);
+		Optional<String> variable = Optional.ofNullable(System.getenv("SSH_AUTH_SOCK")).filter(a -> !a.isEmpty());
+		return LocalMachine.of(home).ssh().usualAgent(variable).filter(a -> ownMachine)
+				.map(home.getFileSystem()::getPath);
 	}
 
 	/** Hosts that all users of this machine know. */
@@ -193,18 +198,22 @@ public final class SshConfig {
 
 	/** As glob(3) finds them. */
 	private List<Path> included(String written, Path folder) throws IOException {
-		Path pattern = folder.resolve(written.startsWith("~/") ? home + written.substring(1) : written);
-		List<Path> found = List.of(pattern.isAbsolute() ? pattern.getRoot() : Path.of(""));
-		for (Path part : pattern) {
+		String name = LocalMachine.of(home).ssh().fileName(written);
+		boolean isInHome = name.startsWith("~/");
+		String pattern = isInHome ? name.replaceFirst("~/+", "") : name;
+		// On Windows, a path cannot hold a wildcard.
+		int plain = pattern.split("[*?\\[]", -1)[0].lastIndexOf('/') + 1;
+		List<Path> found = List.of((isInHome ? home : folder).resolve(pattern.substring(0, plain)));
+		for (String part : pattern.substring(plain).split("/")) {
 			List<Path> next = new ArrayList<>();
 			for (Path in : found) {
-				if (!part.toString().matches(".*[*?\\[].*")) {
+				if (!part.matches(".*[*?\\[].*")) {
 					next.add(in.resolve(part));
 				} else if (Files.isDirectory(in)) {
-					try (DirectoryStream<Path> inside = Files.newDirectoryStream(in, part.toString())) {
+					try (DirectoryStream<Path> inside = Files.newDirectoryStream(in, part)) {
 						inside.forEach(p -> {
 							// An editor's copies are no part of a configuration.
-							if (!p.getFileName().toString().startsWith(".") || part.toString().startsWith(".")) {
+							if (!p.getFileName().toString().startsWith(".") || part.startsWith(".")) {
 								next.add(p);
 							}
 						});

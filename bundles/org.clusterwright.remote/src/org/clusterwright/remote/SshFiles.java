@@ -1,10 +1,5 @@
 package org.clusterwright.remote;
 
-import com.jcraft.jsch.ChannelSftp;
-import com.jcraft.jsch.JSchException;
-import com.jcraft.jsch.SftpATTRS;
-import com.jcraft.jsch.SftpException;
-import com.jcraft.jsch.SftpProgressMonitor;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
@@ -12,11 +7,19 @@ import java.io.OutputStream;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
+
+import org.clusterwright.remote.local.LocalFiles;
+
+import com.jcraft.jsch.ChannelSftp;
+import com.jcraft.jsch.JSchException;
+import com.jcraft.jsch.SftpATTRS;
+import com.jcraft.jsch.SftpException;
+import com.jcraft.jsch.SftpProgressMonitor;
 
 /**
  * The files of a host, over SFTP; for one thread at a time, which {@link #close} frees from any other. A file appears under its name only when it is there as a whole. Links to folders are not followed.
@@ -112,19 +115,22 @@ public final class SshFiles implements Closeable {
 	public void download(String path, Path into, Progress progress) throws IOException {
 		SftpATTRS is = attempt(path, () -> channel.stat(exact(path)));
 		String name = name(path);
+		requireStorable(into, List.of(name));
 		Path target = into.resolve(name).normalize();
 		if (name.isEmpty() || !into.normalize().equals(target.getParent())) {
 			throw new IOException(path + " cannot be used as a file name here");
 		}
 		if (is.isDir()) {
+			List<Entry> entries = list(path);
+			requireStorable(into, entries.stream().map(entry -> name + "/" + entry.name()).toList());
 			Files.createDirectories(target);
-			for (Entry entry : list(path)) {
+			for (Entry entry : entries) {
 				if (!entry.folder() || !entry.link()) {
 					download(path + "/" + entry.name(), target, progress);
 				}
 			}
 		} else if (is.isReg() && (!Files.exists(target) || progress.replaces(target.toString(), entry(target), entry(name, is)))) {
-			Path part = Files.createTempFile(into, name, PART);
+			Path part = LocalFiles.of(into).createPrivateBeside(target);
 			try (OutputStream out = Files.newOutputStream(part)) {
 				attempt(path, () -> {
 					channel.get(exact(path), out, new Copying(name, is.getSize(), progress));
@@ -132,10 +138,17 @@ public final class SshFiles implements Closeable {
 				});
 				failWhenCancelled(progress);
 				out.close();
-				Files.move(part, target, StandardCopyOption.REPLACE_EXISTING);
+				LocalFiles.of(into).rename(part, target);
 			} finally {
 				Files.deleteIfExists(part);
 			}
+		}
+	}
+
+	private static void requireStorable(Path into, List<String> names) throws IOException {
+		Optional<String> problem = LocalFiles.of(into).whyNotStorable(names);
+		if (problem.isPresent()) {
+			throw new IOException(problem.get() + "; pack it with tar on the node, and copy the archive");
 		}
 	}
 
@@ -215,10 +228,7 @@ public final class SshFiles implements Closeable {
 	}
 
 	private static int permissions(Path file) throws IOException {
-		if (!file.getFileSystem().supportedFileAttributeViews().contains("unix")) {
-			return Files.isDirectory(file) ? 0755 : 0644;
-		}
-		return (int) Files.getAttribute(file, "unix:mode") & NEW_PERMISSIONS;
+		return LocalFiles.of(file).facts(file.toRealPath()).mode() & NEW_PERMISSIONS;
 	}
 
 	private void remove(String part) {

@@ -2,6 +2,7 @@ package org.clusterwright.remote;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -12,6 +13,8 @@ import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+
+import org.clusterwright.remote.local.LocalMachine;
 
 /**
  * Where and how to log in.
@@ -33,7 +36,9 @@ public record SshHost(String name, String address, int port, String user, List<S
 	private static final List<String> USUAL_KEYS = List.of("id_ed25519", "id_ecdsa", "id_rsa", "id_dsa");
 	private static final Pattern HOP = Pattern.compile("(?:ssh://)?(?:(.+)@)?(\\[[^\\]]+]|[^:]+)(?::(\\d+))?");
 	/** The old way to write a jump host. */
-	private static final Pattern FORWARDER = Pattern.compile("(?:\\S*/)?ssh\\s+(?:-[qxTaA]+\\s+)*(?:-W\\s+\\[?%h]?:%p\\s+(\\S+)|(\\S+)\\s+-W\\s+\\[?%h]?:%p)\\s*");
+	private static final Pattern FORWARDER = Pattern.compile(
+			"(?:(?:\\S*[/\\\\])?ssh(?:\\.exe)?|\"(?:[^\"]*[/\\\\])?ssh(?:\\.exe)?\")"
+					+ "\\s+(?:-[qxTaA]+\\s+)*(?:-W\\s+\\[?%h]?:%p\\s+(\\S+)|(\\S+)\\s+-W\\s+\\[?%h]?:%p)\\s*");
 	private static final int MOST_HOPS = 8;
 	private static final Duration TIMEOUT = Duration.ofSeconds(10);
 	/** What the user runs ends with its connection, so a network that fails over, or a hung server, gets its time. */
@@ -61,7 +66,11 @@ public record SshHost(String name, String address, int port, String user, List<S
 
 	/** A host by its name in the user's configuration of OpenSSH. */
 	public static SshHost of(String name, Known known, SshConfig config) throws IOException {
-		return of(name, Optional.empty(), Optional.empty(), known, config, 0);
+		try {
+			return of(name, Optional.empty(), Optional.empty(), known, config, 0);
+		} catch (InvalidPathException e) {
+			throw new IOException("the SSH configuration for " + name + " has an invalid path: " + e.getInput(), e);
+		}
 	}
 
 	private static SshHost of(String name, Optional<String> user, Optional<Integer> port, Known known, SshConfig config, int hops) throws IOException {
@@ -142,6 +151,7 @@ public record SshHost(String name, String address, int port, String user, List<S
 		Path path(String written) {
 			String path = written.replace("%%", "\0").replace("%d", home.toString()).replace("%h", address).replace("%n", name).replace("%p", String.valueOf(port)).replace("%r", user)
 					.replace("%u", System.getProperty("user.name")).replace('\0', '%');
+			path = LocalMachine.of(home).ssh().fileName(path);
 			return path.startsWith("~/") ? home.resolve(path.substring(2)) : home.resolve(path);
 		}
 	}

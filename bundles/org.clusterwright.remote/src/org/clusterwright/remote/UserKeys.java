@@ -1,12 +1,5 @@
 package org.clusterwright.remote;
 
-import com.jcraft.jsch.AgentIdentityRepository;
-import com.jcraft.jsch.AgentProxyException;
-import com.jcraft.jsch.Identity;
-import com.jcraft.jsch.IdentityRepository;
-import com.jcraft.jsch.JSch;
-import com.jcraft.jsch.JSchException;
-import com.jcraft.jsch.SSHAgentConnector;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -17,6 +10,15 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.Vector;
+
+import org.clusterwright.remote.local.LocalMachine;
+
+import com.jcraft.jsch.AgentIdentityRepository;
+import com.jcraft.jsch.AgentProxyException;
+import com.jcraft.jsch.Identity;
+import com.jcraft.jsch.IdentityRepository;
+import com.jcraft.jsch.JSch;
+import com.jcraft.jsch.JSchException;
 
 /** The keys with which a user can log in to a host: those of the configuration, then those of the agent. One that the agent has too is left to it, since it asks for no passphrase. */
 final class UserKeys implements IdentityRepository {
@@ -80,11 +82,12 @@ final class UserKeys implements IdentityRepository {
 	}
 
 	private static List<Identity> agent(SshHost host, SshQuestions questions) {
-		if (host.agent().filter(Files::exists).isEmpty()) {
+		if (host.agent().isEmpty()) {
 			return List.of();
 		}
 		try {
-			return List.copyOf(new AgentIdentityRepository(new SSHAgentConnector(host.agent().get())).getIdentities());
+			return LocalMachine.current().ssh().agents(host.agent().get()).stream()
+					.flatMap(agent -> new AgentIdentityRepository(agent).getIdentities().stream()).toList();
 		} catch (AgentProxyException e) {
 			questions.warn("the ssh agent does not answer: " + e.getMessage());
 			return List.of();

@@ -13,6 +13,7 @@ import java.util.Optional;
 import org.clusterwright.apply.nodes.Refusal;
 import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.core.live.Place;
+import org.clusterwright.remote.local.LocalMachine;
 
 /**
  * The user's mark on a cluster that Clusterwright must not change. It goes by the cluster's name, so it holds for
@@ -26,18 +27,13 @@ public final class ReadOnlyMark {
 	public ReadOnlyMark(Map<String, String> environment, String cluster, Place place) {
 		this.cluster = cluster;
 		this.place = place;
-		Path home = directory(environment, "HOME").orElse(Path.of(System.getProperty("user.home")));
-		file = directory(environment, "XDG_CONFIG_HOME").orElse(home.resolve(".config"))
-				.resolve("clusterwright/read-only").resolve(URLEncoder.encode(cluster, StandardCharsets.UTF_8) + "."
+		file = LocalMachine.current().settings(environment)
+				.resolve("read-only").resolve(URLEncoder.encode(cluster, StandardCharsets.UTF_8) + "."
 						+ place.name().toLowerCase(Locale.ROOT));
 	}
 
 	Place place() {
 		return place;
-	}
-
-	private static Optional<Path> directory(Map<String, String> environment, String variable) {
-		return Optional.ofNullable(environment.get(variable)).map(Path::of).filter(Path::isAbsolute);
 	}
 
 	public boolean isSet() {

@@ -1,14 +1,13 @@
 package org.clusterwright.apply.run;
 
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+
 import org.clusterwright.apply.nodes.Refusal;
 import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.nodes.Scripts;
@@ -22,6 +21,7 @@ import org.clusterwright.apply.step.Site;
 import org.clusterwright.core.bundle.Bundle;
 import org.clusterwright.core.export.BundleExport;
 import org.clusterwright.core.logs.VisibleText;
+import org.clusterwright.remote.local.LocalMachine;
 
 /** One apply, from taking the lock to giving it up. */
 public final class PlanRun {
@@ -47,11 +47,7 @@ public final class PlanRun {
 	/** The user as the journal and the lock name them. */
 	public static String who() {
 		String user = System.getProperty("user.name");
-		try {
-			return VisibleText.of(user + "@" + Files.readString(Path.of("/proc/sys/kernel/hostname")).strip());
-		} catch (IOException e) {
-			return VisibleText.of(user);
-		}
+		return VisibleText.of(user + LocalMachine.current().name().map("@"::concat).orElse(""));
 	}
 
 	/**

@@ -7,11 +7,12 @@ import java.nio.channels.FileChannel;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.List;
+
 import org.clusterwright.core.write.FlushedDirectory;
+import org.clusterwright.remote.local.LocalFiles;
 import org.eclipse.core.runtime.IProgressMonitor;
 
 /** A bundle as a tree on the disk: what {@code tar xzf} would make of its archive. */
@@ -32,7 +33,7 @@ public final class DirectoryTree {
 		for (BundleEntry entry : bundle.entries()) {
 			FlushedDirectory.checkCancelled(monitor);
 			Path path = inside(top, entry.path());
-			try (FileChannel channel = FileChannel.open(path, StandardOpenOption.WRITE, StandardOpenOption.CREATE_NEW)) {
+			try (FileChannel channel = LocalFiles.of(path).create(path, entry.mode())) {
 				setMode(path, entry.mode());
 				OutputStream out = Channels.newOutputStream(channel);
 				entry.writeTo(out);
@@ -49,7 +50,7 @@ public final class DirectoryTree {
 
 	private static void setMode(Path path, int mode) throws IOException {
 		try {
-			Files.setPosixFilePermissions(path, FlushedDirectory.permissions(mode));
+			LocalFiles.of(path).setMode(path, mode);
 		} catch (FileSystemException e) {
 			throw new IOException("the file system does not support file modes; export archives instead (--format tar.gz)", e);
 		}

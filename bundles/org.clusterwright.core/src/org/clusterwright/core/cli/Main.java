@@ -1,7 +1,6 @@
 package org.clusterwright.core.cli;
 
 import java.io.FileDescriptor;
-import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -16,6 +15,8 @@ import org.clusterwright.core.files.IoMessages;
 import org.clusterwright.core.files.Sha256;
 import org.clusterwright.dsl.ide.ClusterLanguage;
 import org.clusterwright.model.catalog.StackName;
+import org.clusterwright.remote.local.LocalConsole;
+import org.clusterwright.remote.local.LocalMachine;
 
 /** The command line: one verb, the same code as the desktop, on a flat class path and without OSGi. */
 public final class Main {
@@ -46,13 +47,14 @@ public final class Main {
 		// A PNG needs no display, and a stale DISPLAY would stop it.
 		System.setProperty("java.awt.headless", "true");
 		UserHome.follow(System.getenv("HOME"));
+		LocalConsole console = LocalMachine.current().console();
 		// Not System.out: a PrintStream hides that its writes fail.
-		Output out = new Output(new FileOutputStream(FileDescriptor.out));
-		Output err = new Output(new FileOutputStream(FileDescriptor.err));
+		Output out = new Output(console.output(FileDescriptor.out));
+		Output err = new Output(console.output(FileDescriptor.err));
 		// What a library prints must not end up in JSON or in the language server's protocol.
 		System.setOut(System.err);
 		Thread.ofPlatform().daemon().name("prepare").start(Main::prepare);
-		int exit = run(args, new Streams(System.in, out, err, System.getenv(), Boolean.getBoolean("clusterwright.progress")), new Once());
+		int exit = run(args, new Streams(console.input(), out, err, System.getenv(), console.showsErrors()), new Once());
 		// System.exit first searches the class path for a logger, which takes a twentieth of a run.
 		if (exit != Verb.OK || isAnotherThreadAwaited()) {
 			System.exit(exit);

@@ -12,11 +12,13 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+
 import org.clusterwright.core.bundle.BundleArchive;
 import org.clusterwright.core.plan.FileRef;
 import org.clusterwright.core.plan.NodeTree;
 import org.clusterwright.core.plan.Plan;
 import org.clusterwright.formats.NativeFile;
+import org.clusterwright.remote.local.LocalFiles;
 
 /** Generated files as they are on the disk, in directories or in bundles, and how a plan stands to it. Reads a file again only when its time or size changed; to be used off the UI thread, by one thread at a time. */
 public final class WrittenTree {
@@ -95,11 +97,12 @@ public final class WrittenTree {
 	private String text(WrittenPlace.Spot spot) throws IOException {
 		BasicFileAttributes attributes = Files.readAttributes(spot.file(), BasicFileAttributes.class);
 		long time = attributes.lastModifiedTime().toMillis();
+		Object identity = LocalFiles.of(spot.file()).facts(spot.file().toRealPath()).identity();
 		Cached cached = cache.get(spot.file());
 		// A new file may have the old one's time and size, but then it is another file.
-		if (cached == null || cached.time() != time || cached.size() != attributes.size() || !Objects.equals(cached.key(), attributes.fileKey())) {
+		if (cached == null || cached.time() != time || cached.size() != attributes.size() || !Objects.equals(cached.key(), identity)) {
 			Map<String, String> texts = spot.isInArchive() ? BundleArchive.texts(spot.file()) : Map.of(WHOLE, read(spot.file(), attributes));
-			cached = new Cached(attributes.fileKey(), time, attributes.size(), texts);
+			cached = new Cached(identity, time, attributes.size(), texts);
 			cache.put(spot.file(), cached);
 		}
 		String text = cached.texts().get(spot.isInArchive() ? spot.inside() : WHOLE);

@@ -1,17 +1,16 @@
 package org.clusterwright.core.console;
 
 import java.io.BufferedReader;
-import java.io.File;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
+
 import org.clusterwright.formats.xml.XmlTree.Element;
 import org.clusterwright.remote.SshConnection;
 import org.clusterwright.remote.SshTunnel;
+import org.clusterwright.remote.local.LocalMachine;
 
 /**
  * A guest's screen, and the local program that shows it.
@@ -38,9 +37,7 @@ public record GuestScreen(RunningGuest guest, String protocol, String address, i
 	}
 
 	private static Optional<Path> installed(String program, Map<String, String> environment) {
-		return Stream.of(environment.getOrDefault("PATH", "").split(File.pathSeparator))
-				.map(directory -> Path.of(directory, program))
-				.filter(file -> file.isAbsolute() && Files.isRegularFile(file) && Files.isExecutable(file)).findFirst();
+		return LocalMachine.current().program(program, environment);
 	}
 
 	private static String address(Element graphics) {
@@ -66,7 +63,7 @@ public record GuestScreen(RunningGuest guest, String protocol, String address, i
 
 	private List<String> command(int localPort) {
 		// For vncviewer, one colon would give the number of a display.
-		return viewer.endsWith(REMOTE_VIEWER)
+		return viewer.getFileName().toString().startsWith(REMOTE_VIEWER)
 				? List.of(viewer.toString(), "--title=" + guest.name() + " on " + guest.node(),
 						protocol + "://" + SshTunnel.ADDRESS + ":" + localPort)
 				: List.of(viewer.toString(), SshTunnel.ADDRESS + "::" + localPort);

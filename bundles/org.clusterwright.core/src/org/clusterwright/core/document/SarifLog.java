@@ -1,9 +1,5 @@
 package org.clusterwright.core.document;
 
-import com.google.gson.GsonBuilder;
-import com.google.gson.JsonArray;
-import com.google.gson.JsonElement;
-import com.google.gson.JsonObject;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -11,6 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+
 import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.findings.Explanation;
 import org.clusterwright.model.findings.Explanations;
@@ -18,6 +15,12 @@ import org.clusterwright.model.findings.Finding;
 import org.clusterwright.model.findings.Lines;
 import org.clusterwright.model.findings.Place;
 import org.clusterwright.model.findings.Severity;
+import org.clusterwright.remote.local.LocalFiles;
+
+import com.google.gson.GsonBuilder;
+import com.google.gson.JsonArray;
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
 
 /** The problems of designs in SARIF 2.1.0, which code scanning services and editors read. */
 public final class SarifLog {
@@ -106,7 +109,7 @@ public final class SarifLog {
 			location.addProperty("uri", encoded(real(root).relativize(path)));
 			location.addProperty("uriBaseId", "%SRCROOT%");
 		} else {
-			location.addProperty("uri", "file://" + encoded(path));
+			location.addProperty("uri", path.getRoot().toUri() + encoded(path.getRoot().relativize(path)));
 		}
 		return location;
 	}
@@ -122,7 +125,7 @@ public final class SarifLog {
 
 	private static String encoded(Path path) {
 		StringBuilder uri = new StringBuilder();
-		for (byte one : path.toString().getBytes(StandardCharsets.UTF_8)) {
+		for (byte one : LocalFiles.withSlashes(path).getBytes(StandardCharsets.UTF_8)) {
 			String character = String.valueOf((char) (one & 0xff));
 			uri.append(character.matches(PLAIN_IN_URI) ? character
 					: "%" + HexFormat.of().withUpperCase().toHexDigits(one));

@@ -24,7 +24,7 @@ import org.clusterwright.core.bundle.DeflatedFiles;
 import org.clusterwright.core.bundle.RpmArchive;
 import org.clusterwright.core.bundle.Tarball;
 import org.clusterwright.core.document.Document;
-import org.clusterwright.core.files.DirectoryExchange;
+import org.clusterwright.core.files.OpenDirectory;
 import org.clusterwright.core.files.OutputLock;
 import org.clusterwright.core.files.TreeScan;
 import org.clusterwright.core.plan.ManagedFiles;
@@ -37,6 +37,7 @@ import org.clusterwright.model.effective.ClusterVersions;
 import org.clusterwright.model.effective.Packaging;
 import org.clusterwright.model.effective.Stack;
 import org.clusterwright.model.stack.Stacks;
+import org.clusterwright.remote.local.LocalFiles;
 import org.eclipse.core.runtime.IProgressMonitor;
 
 /** Writes the bundles of a design: all of them, or none. What the desktop's "Export" and the verb {@code export} do. */
@@ -142,7 +143,7 @@ public final class BundleExport {
 		List<BundleEntry> common = request.format() == BundleFormat.TAR_GZ ? contents.common() : List.of();
 		Thread.ofPlatform().daemon().name("export").start(() -> {
 			deflated.prepare(common);
-			DirectoryExchange.prepare();
+			LocalFiles.of(directory).prepare();
 		});
 		for (NodeTree tree : trees) {
 			FlushedDirectory.checkCancelled(monitor);
@@ -157,6 +158,18 @@ public final class BundleExport {
 			if (twice.isPresent()) {
 				return new Result.Refused("two files of " + bundle.top() + " would both be " + twice.get() + " in the bundle");
 			}
+		}
+		List<String> paths = new ArrayList<>();
+		for (Bundle bundle : bundles) {
+			paths.add(fileName(bundle));
+			if (request.format() == BundleFormat.DIRECTORY) {
+				bundle.entries().forEach(entry -> paths.add(bundle.top() + "/" + entry.path()));
+			}
+		}
+		Optional<String> unstorable = LocalFiles.of(directory).whyNotStorable(paths);
+		if (unstorable.isPresent()) {
+			return new Result.Refused(unstorable.get() + "; nothing was written. Use another name"
+					+ (request.format() == BundleFormat.DIRECTORY ? ", or export archives instead" : ""));
 		}
 		return put(directory, bundles, warnings(contents, bundles));
 	}
@@ -233,6 +246,7 @@ public final class BundleExport {
 
 	private Result putAlone(Path directory, List<Bundle> bundles, List<String> warnings) throws IOException {
 		Switchover.recover(directory);
+		StagedExport.clearLeftovers(directory);
 		List<String> names = bundles.stream().map(this::fileName).toList();
 		Map<String, TreeScan> before = new LinkedHashMap<>();
 		before.put(ExportMarker.NAME, TreeScan.withTop(directory.resolve(ExportMarker.NAME)));
@@ -245,6 +259,9 @@ public final class BundleExport {
 			if (reason.isPresent()) {
 				return new Result.Refused(directory.resolve(name) + " " + reason.get() + ", so it was not replaced. Rename it, or export to another directory");
 			}
+		}
+		for (String name : before.keySet()) {
+			LocalFiles.of(directory).requireReplaceable(directory.resolve(name));
 		}
 		marker.remove(names);
 		marker.remove(stale);
@@ -279,8 +296,10 @@ public final class BundleExport {
 			case TAR_GZ -> staged.file(name, out -> Tarball.write(out, bundle, request.time(), deflated, monitor));
 			case RPM -> {
 				boolean node = request.plan().tree(bundle.top()).isPresent();
-				RpmArchive.write(path, bundle, new RpmArchive.Labels(cluster, node ? cluster + "-" + bundle.top() : cluster, version(), request.time()), monitor);
-				staged.keep(path);
+				Path built = staged.scratch(name);
+				RpmArchive.write(built, bundle, new RpmArchive.Labels(cluster, node ? cluster + "-" + bundle.top() : cluster, version(), request.time()), monitor);
+				staged.file(name, out -> Files.copy(built, out));
+				OpenDirectory.delete(built.getParent());
 			}
 			case DIRECTORY -> {
 				staged.tree(bundle, request.time(), monitor);

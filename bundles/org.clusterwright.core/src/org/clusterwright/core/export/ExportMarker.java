@@ -11,8 +11,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+
 import org.clusterwright.core.bundle.BundlePath;
 import org.clusterwright.core.files.Sha256;
+import org.clusterwright.remote.local.LocalFiles;
 
 /** The file in a directory of exports that says which files are ours there, of which cluster, and their sums: what it does not name, or what has another sum now, is never replaced. */
 final class ExportMarker {
@@ -69,7 +71,7 @@ final class ExportMarker {
 			there = all.filter(p -> !Files.isDirectory(p, LinkOption.NOFOLLOW_LINKS)).sorted().toList();
 		}
 		for (Path file : there) {
-			Written written = files.get(directory.relativize(file).toString());
+			Written written = files.get(LocalFiles.withSlashes(directory.relativize(file)));
 			if (written == null) {
 				return Optional.of(file.equals(path) ? "was not written by clusterwright" : "contains a file that clusterwright did not write (" + path.relativize(file) + ")");
 			}

@@ -8,17 +8,18 @@ import java.nio.channels.FileChannel;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+
 import org.clusterwright.core.bundle.Bundle;
 import org.clusterwright.core.bundle.DirectoryTree;
 import org.clusterwright.core.files.TreeScan;
 import org.clusterwright.core.files.WorkDirectory;
 import org.clusterwright.core.write.FlushedDirectory;
+import org.clusterwright.remote.local.LocalFiles;
 import org.eclipse.core.runtime.IProgressMonitor;
 
 /**
@@ -40,16 +41,16 @@ final class StagedExport implements AutoCloseable {
 		this.mode = mode;
 	}
 
-	/** To be called by one program at a time. Clears what runs that were killed have left. {@code mode} is that of the archives. */
+	/** To be called by one program at a time. {@code mode} is that of the archives. */
 	static StagedExport begin(Path directory, int mode) throws IOException {
-		clearLeftovers(directory);
 		String name = PREFIX + ProcessHandle.current().pid();
 		WorkDirectory stage = WorkDirectory.make(directory.toRealPath().resolve(name));
 		Files.createDirectory(stage.path().resolve(WorkDirectory.NEW));
 		return new StagedExport(stage, name, mode);
 	}
 
-	private static void clearLeftovers(Path directory) throws IOException {
+	/** Clears what runs that were killed have left. */
+	static void clearLeftovers(Path directory) throws IOException {
 		List<Path> left;
 		try (Stream<Path> all = Files.list(directory)) {
 			left = all.filter(StagedExport::isLeftover).toList();
@@ -57,7 +58,9 @@ final class StagedExport implements AutoCloseable {
 		for (Path one : left) {
 			Optional<WorkDirectory> ours = WorkDirectory.takeOver(one);
 			if (ours.isPresent()) {
-				ours.get().close();
+				try (WorkDirectory stage = ours.get()) {
+					new StepwiseSwitchover(stage).recover();
+				}
 			}
 		}
 	}
@@ -86,23 +89,25 @@ final class StagedExport implements AutoCloseable {
 	/** Writes a new file; {@code name} is a path below the directory whose parents are there. */
 	void file(String name, Body body) throws IOException {
 		Path path = path(name);
-		try (FileChannel channel = FileChannel.open(path, StandardOpenOption.WRITE, StandardOpenOption.CREATE_NEW)) {
+		try (FileChannel channel = LocalFiles.of(path).create(path, mode)) {
 			OutputStream out = new BufferedOutputStream(Channels.newOutputStream(channel), BUFFER);
 			body.writeTo(out);
 			out.flush();
 		}
-		keep(path);
-	}
-
-	/** An archive that was put at {@link #path}. */
-	void keep(Path path) throws IOException {
 		setMode(path, mode);
 		written.add(path);
 	}
 
+	/** A path in a new private directory, for a library that creates its file itself. */
+	Path scratch(String name) throws IOException {
+		Path directory = path(".scratch");
+		LocalFiles.of(directory).createPrivateDirectory(directory);
+		return directory.resolve(name);
+	}
+
 	private static void setMode(Path path, int mode) throws IOException {
 		try {
-			Files.setPosixFilePermissions(path, FlushedDirectory.permissions(mode));
+			LocalFiles.of(path).setMode(path, mode);
 		} catch (FileSystemException e) {
 			// A memory stick has no modes; what matters is inside the archive.
 		}

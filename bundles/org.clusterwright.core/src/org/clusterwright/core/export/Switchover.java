@@ -6,15 +6,15 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.clusterwright.core.files.DirectoryExchange;
+
 import org.clusterwright.core.files.TreeScan;
 import org.clusterwright.core.files.WorkDirectory;
 import org.clusterwright.core.write.FlushedDirectory;
+import org.clusterwright.remote.local.LocalFiles;
 
 /**
  * Replaces many files and directories of one directory in one step. First each name becomes a link that leads through {@link #NOW} to what it was; then {@code NOW}, which is a link
@@ -43,12 +43,14 @@ final class Switchover {
 	private final String stageName;
 	private final Path directory;
 	private final Path now;
+	private final LocalFiles files;
 
 	/** {@code stage} lies in the directory, and is called so. */
 	Switchover(WorkDirectory stage, String stageName) {
 		this.stage = stage;
 		this.stageName = stageName;
 		directory = stage.place();
+		files = LocalFiles.of(directory);
 		now = directory.resolve(NOW);
 	}
 
@@ -61,8 +63,8 @@ final class Switchover {
 	void replace(Map<String, TreeScan> before) throws IOException {
 		Files.createDirectory(stage.path().resolve(WorkDirectory.OLD));
 		Files.createDirectory(stage.path().resolve(WorkDirectory.LINKS));
-		if (!begin()) {
-			oneByOne(before);
+		if (!files.renamesOverDirectories() || !begin()) {
+			new StepwiseSwitchover(stage).replace(before);
 			return;
 		}
 		String which = WorkDirectory.OLD;
@@ -76,7 +78,7 @@ final class Switchover {
 				}
 			}
 			FlushedDirectory.flush(directory);
-			Files.move(Files.createSymbolicLink(stage.path().resolve(WorkDirectory.LINKS).resolve(NOW), target(WorkDirectory.NEW)), now, StandardCopyOption.ATOMIC_MOVE);
+			files.rename(Files.createSymbolicLink(stage.path().resolve(WorkDirectory.LINKS).resolve(NOW), target(WorkDirectory.NEW)), now);
 			which = WorkDirectory.NEW;
 		} finally {
 			settle(which);
@@ -112,25 +114,25 @@ final class Switchover {
 		Path link = Files.createSymbolicLink(stage.path().resolve(WorkDirectory.LINKS).resolve(name), Path.of(NOW, name));
 		if (Files.exists(place, LinkOption.NOFOLLOW_LINKS)) {
 			Files.createSymbolicLink(old, Path.of("..", WorkDirectory.LINKS, name));
-			if (DirectoryExchange.exchange(link, place)) {
+			if (files.exchange(link, place)) {
 				return;
 			}
 			Files.delete(old);
 			if (Files.isDirectory(place, LinkOption.NOFOLLOW_LINKS)) {
-				Files.move(place, old, StandardCopyOption.ATOMIC_MOVE);
+				files.rename(place, old);
 			} else {
 				keep(place, old);
 			}
 		}
-		Files.move(link, place, StandardCopyOption.ATOMIC_MOVE);
+		files.rename(link, place);
 	}
 
 	/** Without moving it where a file can have a second name. */
-	private static void keep(Path place, Path old) throws IOException {
+	private void keep(Path place, Path old) throws IOException {
 		try {
 			Files.createLink(old, place);
 		} catch (UnsupportedOperationException | FileSystemException e) {
-			Files.move(place, old, StandardCopyOption.ATOMIC_MOVE);
+			files.rename(place, old);
 		}
 	}
 
@@ -144,14 +146,14 @@ final class Switchover {
 			Path real = real(which, link.getFileName().toString());
 			if (!Files.exists(real, LinkOption.NOFOLLOW_LINKS)) {
 				Files.delete(link);
-			} else if (!DirectoryExchange.exchange(real, link)) {
+			} else if (!files.exchange(real, link)) {
 				if (Files.isDirectory(real, LinkOption.NOFOLLOW_LINKS)) {
 					Files.delete(link);
 				}
-				Files.move(real, link, StandardCopyOption.ATOMIC_MOVE);
+				files.rename(real, link);
 			} else if (!leadsThroughNow(real, link.getFileName())) {
 				// Somebody has put something of his own there in this moment.
-				DirectoryExchange.exchange(real, link);
+				files.exchange(real, link);
 			}
 		}
 		Files.delete(now);
@@ -183,28 +185,5 @@ final class Switchover {
 		} catch (IOException e) {
 			return false;
 		}
-	}
-
-	/** What goes comes first, so that a run that is stopped here leaves nothing that it does not know as its own. */
-	private void oneByOne(Map<String, TreeScan> before) throws IOException {
-		Path fresh = stage.path().resolve(WorkDirectory.NEW);
-		for (boolean goes : new boolean[] {true, false}) {
-			for (String name : before.keySet()) {
-				Path place = directory.resolve(name);
-				if (Files.exists(fresh.resolve(name)) == goes) {
-					continue;
-				}
-				if (!before.get(name).equals(TreeScan.withTop(place))) {
-					throw new Changed(name);
-				}
-				if (Files.exists(place, LinkOption.NOFOLLOW_LINKS) && (goes || Files.isDirectory(place, LinkOption.NOFOLLOW_LINKS))) {
-					Files.move(place, stage.path().resolve(WorkDirectory.OLD).resolve(name), StandardCopyOption.ATOMIC_MOVE);
-				}
-				if (!goes) {
-					Files.move(fresh.resolve(name), place, StandardCopyOption.ATOMIC_MOVE);
-				}
-			}
-		}
-		FlushedDirectory.flush(directory);
 	}
 }

@@ -7,11 +7,10 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.UserPrincipal;
 import java.util.Optional;
 import java.util.function.Predicate;
+
+import org.clusterwright.remote.local.LocalFiles;
 
 /**
  * Gives a file a new content in one step: whenever the program or the machine is stopped, there is the old content or the new one, never a part.
@@ -47,7 +46,8 @@ public final class FileReplacement {
 	 */
 	public static void write(Path file, Predicate<byte[]> made, byte[] content) throws IOException {
 		Path real = file.toRealPath();
-		if (isLaidBySomebodyElse(file, real)) {
+		// In a shared directory anybody can put a link to a file that only we may write.
+		if (LocalFiles.of(file).isForeignLink(file, real)) {
 			throw new IOException(file + " is a symbolic link owned by " + Files.getOwner(file, LinkOption.NOFOLLOW_LINKS).getName() + "; specify its target, " + real);
 		}
 		if (!Files.isRegularFile(real)) {
@@ -57,16 +57,6 @@ public final class FileReplacement {
 			throw new IOException(file + " cannot be written");
 		}
 		replace(real, content, Optional.of(real), made);
-	}
-
-	/** In a shared directory anybody can put a link to a file that only we may write. */
-	private static boolean isLaidBySomebodyElse(Path file, Path real) throws IOException {
-		Path self = Path.of("/proc/self");
-		if (!Files.isSymbolicLink(file) || !Files.exists(self)) {
-			return false;
-		}
-		UserPrincipal owner = Files.getOwner(file, LinkOption.NOFOLLOW_LINKS);
-		return !owner.equals(Files.getOwner(self)) && !owner.equals(Files.getOwner(real)) && !owner.equals(Files.getOwner(Path.of("/")));
 	}
 
 	private static void replace(Path file, byte[] content, Optional<Path> old, Predicate<byte[]> made) throws IOException {
@@ -80,15 +70,17 @@ public final class FileReplacement {
 		for (WorkDirectory left : WorkDirectory.leftovers(file, KIND)) {
 			left.close();
 		}
+		LocalFiles files = LocalFiles.of(file);
 		try (WorkDirectory work = WorkDirectory.beside(file, KIND)) {
 			Path fresh = work.path().resolve(WorkDirectory.NEW);
-			try (FileChannel channel = FileChannel.open(fresh, StandardOpenOption.WRITE, StandardOpenOption.CREATE_NEW)) {
+			try (FileChannel channel = old.isPresent() ? files.createSuccessor(fresh, old.get())
+					: files.create(fresh, 0666)) {
 				ByteBuffer buffer = ByteBuffer.wrap(content);
 				while (buffer.hasRemaining()) {
 					channel.write(buffer);
 				}
 				if (old.isPresent()) {
-					Ownership.copy(old.get(), fresh);
+					files.copyAccess(old.get(), fresh);
 				}
 				channel.force(true);
 			}
@@ -96,31 +88,35 @@ public final class FileReplacement {
 				throw new IOException(file + " was just changed by another program and was not replaced; try again");
 			}
 		} catch (FileSystemException e) {
-			throw new IOException(file + " cannot be written: " + (e.getReason() == null ? "another program is changing " + directory : e.getReason()), e);
+			throw new IOException(file + " cannot be written: "
+					+ (e.getReason() == null ? "another program is changing " + directory
+					: e.getReason().replace(file + " is ", "it is ")), e);
 		}
 		flush(directory);
 	}
 
 	/** Looks at what was there when it is not there any more, so that nobody can write to it in between. */
 	private static boolean exchange(Path fresh, Path place, boolean replaces, Predicate<byte[]> made) throws IOException {
-		if (replaces && DirectoryExchange.exchange(fresh, place)) {
+		LocalFiles files = LocalFiles.of(place);
+		files.requireReplaceable(place);
+		if (replaces && files.exchange(fresh, place)) {
 			if (Files.isRegularFile(fresh, LinkOption.NOFOLLOW_LINKS) && made.test(Files.readAllBytes(fresh))) {
 				return true;
 			}
-			DirectoryExchange.exchange(fresh, place);
+			files.exchange(fresh, place);
 			return false;
 		}
 		if (replaces && !made.test(Files.readAllBytes(place))) {
 			return false;
 		}
-		Files.move(fresh, place, StandardCopyOption.ATOMIC_MOVE);
+		files.rename(fresh, place);
 		return true;
 	}
 
 	/** Makes the directory remember the new name over a power cut, where the system can. */
 	private static void flush(Path directory) {
-		try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
-			channel.force(true);
+		try {
+			LocalFiles.of(directory).flush(directory);
 		} catch (IOException e) {
 			// Some systems open no directories; the content is whole there too.
 		}

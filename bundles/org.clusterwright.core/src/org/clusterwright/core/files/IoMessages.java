@@ -18,6 +18,9 @@ public final class IoMessages {
 			return e.getFile() + ": permission denied";
 		}
 		if (failure instanceof FileSystemException e) {
+			if (e.getReason() != null && e.getReason().startsWith(e.getFile() + " is ")) {
+				return e.getReason();
+			}
 			return e.getFile() + ": " + (e.getReason() == null ? e.getClass().getSimpleName() : e.getReason());
 		}
 		return failure.getMessage() == null ? failure.getClass().getSimpleName() : failure.getMessage();

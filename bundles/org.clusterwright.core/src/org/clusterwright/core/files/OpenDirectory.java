@@ -13,6 +13,9 @@ import java.nio.file.attribute.PosixFileAttributes;
 import java.util.ArrayList;
 import java.util.List;
 
+import org.clusterwright.remote.local.FileFacts;
+import org.clusterwright.remote.local.LocalFiles;
+
 /**
  * A directory that is held open, and the way into those below it. No link is followed to them, whatever others rename or replace meanwhile. Where the system cannot open a directory from within
  * another, paths must do.
@@ -36,7 +39,7 @@ public final class OpenDirectory implements AutoCloseable {
 		if (stream instanceof SecureDirectoryStream<Path> secure) {
 			return new OpenDirectory(inner, secure.newDirectoryStream(name, LinkOption.NOFOLLOW_LINKS));
 		}
-		if (!Files.isDirectory(inner, LinkOption.NOFOLLOW_LINKS)) {
+		if (!facts(name).isDirectory()) {
 			throw new NotDirectoryException(inner.toString());
 		}
 		return of(inner);
@@ -49,7 +52,16 @@ public final class OpenDirectory implements AutoCloseable {
 		return names;
 	}
 
-	/** Those of a link are its own. */
+	FileFacts facts(Path name) throws IOException {
+		return LocalFiles.of(path).facts(stream, path.resolve(name));
+	}
+
+	/**
+	 * Those of a link are its own.
+	 *
+	 * @deprecated Fails on Windows; use {@link TreeScan}.
+	 */
+	@Deprecated
 	public PosixFileAttributes attributes(Path name) throws IOException {
 		return stream instanceof SecureDirectoryStream<Path> secure ? secure.getFileAttributeView(name, PosixFileAttributeView.class, LinkOption.NOFOLLOW_LINKS).readAttributes()
 				: Files.readAttributes(path.resolve(name), PosixFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
@@ -57,7 +69,7 @@ public final class OpenDirectory implements AutoCloseable {
 
 	/** Deletes a file or link, or a directory with all that is in it. */
 	private void remove(Path name) throws IOException {
-		boolean directory = attributes(name).isDirectory();
+		boolean directory = facts(name).isDirectory();
 		if (directory) {
 			try (OpenDirectory inner = enter(name)) {
 				for (Path one : inner.names()) {
@@ -66,7 +78,7 @@ public final class OpenDirectory implements AutoCloseable {
 			}
 		}
 		if (!(stream instanceof SecureDirectoryStream<Path> secure)) {
-			Files.delete(path.resolve(name));
+			LocalFiles.of(path).delete(path.resolve(name));
 		} else if (directory) {
 			secure.deleteDirectory(name);
 		} else {

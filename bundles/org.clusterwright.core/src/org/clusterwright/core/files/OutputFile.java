@@ -11,6 +11,8 @@ import java.nio.file.attribute.UserDefinedFileAttributeView;
 import java.util.Arrays;
 import java.util.Optional;
 
+import org.clusterwright.remote.local.LocalFiles;
+
 /**
  * A document or picture that is made anew again and again. What somebody wrote into it meanwhile, results into a test plan say, is kept beside it. The file itself remembers what was written
  * (an extended attribute with its sum); one that does not is taken for the user's.
@@ -29,6 +31,7 @@ public final class OutputFile {
 		}
 		Optional<Path> kept = Optional.empty();
 		if (Files.exists(file)) {
+			LocalFiles.of(file).requireReplaceable(file);
 			byte[] before = Files.readAllBytes(file);
 			if (before.length > 0 && !Arrays.equals(before, content) && !Sha256.of(before).equals(sum(file))) {
 				kept = Optional.of(Files.copy(file.toRealPath(), free(file.toRealPath()), StandardCopyOption.COPY_ATTRIBUTES, LinkOption.NOFOLLOW_LINKS));

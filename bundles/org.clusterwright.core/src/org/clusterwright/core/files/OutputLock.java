@@ -1,22 +1,18 @@
 package org.clusterwright.core.files;
 
+import java.io.Closeable;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
-import java.nio.channels.FileLock;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.BasicFileAttributes;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+
+import org.clusterwright.remote.local.LocalFiles;
 
 /** One writer at a time in a place that several programs and people may write to. The system takes the lock back when its process ends, however it ends; a file that is left then locks nothing. */
 public final class OutputLock implements AutoCloseable {
@@ -26,11 +22,11 @@ public final class OutputLock implements AutoCloseable {
 	private static final Set<Path> HERE = ConcurrentHashMap.newKeySet();
 
 	private final Path file;
-	private final FileChannel channel;
+	private final Closeable lock;
 
-	private OutputLock(Path file, FileChannel channel) {
+	private OutputLock(Path file, Closeable lock) {
 		this.file = file;
-		this.channel = channel;
+		this.lock = lock;
 	}
 
 	/**
@@ -64,25 +60,7 @@ public final class OutputLock implements AutoCloseable {
 	}
 
 	private static Optional<OutputLock> attempt(Path file) throws IOException {
-		if (!Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
-			make(file);
-		} else if (!Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
-			throw new IOException(file + " is in the way; remove it");
-		}
-		FileChannel channel;
-		try {
-			channel = FileChannel.open(file, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS);
-		} catch (NoSuchFileException e) {
-			return Optional.empty();
-		}
-		Object key = key(file);
-		FileLock lock = channel.tryLock();
-		// Who had it before has deleted the file with it.
-		if (lock != null && key != null && key.equals(key(file))) {
-			return Optional.of(new OutputLock(file, channel));
-		}
-		channel.close();
-		return Optional.empty();
+		return LocalFiles.of(file).tryLock(file, () -> make(file)).map(lock -> new OutputLock(file, lock));
 	}
 
 	/** Others must be able to open it for writing, so it gets its mode where nobody can exchange it, and then its name. */
@@ -90,7 +68,7 @@ public final class OutputLock implements AutoCloseable {
 		try (WorkDirectory work = WorkDirectory.beside(file, "lock")) {
 			Path made = Files.createFile(work.path().resolve(WorkDirectory.NEW));
 			try {
-				Files.setPosixFilePermissions(made, PosixFilePermissions.fromString("rw-rw-rw-"));
+				LocalFiles.of(made).setMode(made, 0666);
 				Files.createLink(file, made);
 			} catch (FileAlreadyExistsException e) {
 				// Somebody was quicker.
@@ -103,20 +81,10 @@ public final class OutputLock implements AutoCloseable {
 		}
 	}
 
-	private static Object key(Path file) throws IOException {
-		try {
-			return Files.readAttributes(file, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS).fileKey();
-		} catch (NoSuchFileException e) {
-			return null;
-		}
-	}
-
 	@Override
 	public void close() throws IOException {
-		try (channel) {
-			Files.deleteIfExists(file);
-		} catch (FileSystemException e) {
-			// It is somebody else's in a directory where each may delete only his own.
+		try {
+			lock.close();
 		} finally {
 			HERE.remove(file);
 		}

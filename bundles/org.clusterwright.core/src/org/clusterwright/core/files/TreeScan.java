@@ -6,11 +6,13 @@ import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
-import java.nio.file.attribute.PosixFileAttributes;
 import java.nio.file.attribute.PosixFilePermission;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+
+import org.clusterwright.remote.local.FileFacts;
+import org.clusterwright.remote.local.LocalFiles;
 
 /** What a path names and what lies below it, no link followed, by paths below it; two scans are equal when nobody changed anything between them. */
 public record TreeScan(SortedMap<String, Stamp> entries) {
@@ -38,7 +40,7 @@ public record TreeScan(SortedMap<String, Stamp> entries) {
 	public static TreeScan withTop(Path top) throws IOException {
 		TreeScan scan = of(top);
 		try {
-			scan.entries.put("", stamp(Files.readAttributes(top, PosixFileAttributes.class, LinkOption.NOFOLLOW_LINKS)));
+			scan.entries.put("", stamp(LocalFiles.of(top).facts(top)));
 		} catch (NoSuchFileException e) {
 			// Nothing is there.
 		}
@@ -47,7 +49,7 @@ public record TreeScan(SortedMap<String, Stamp> entries) {
 
 	private static void scan(OpenDirectory directory, String prefix, SortedMap<String, Stamp> entries) throws IOException {
 		for (Path name : directory.names()) {
-			Stamp stamp = stamp(directory.attributes(name));
+			Stamp stamp = stamp(directory.facts(name));
 			entries.put(prefix + name, stamp);
 			if (stamp.kind() == Kind.DIRECTORY) {
 				try (OpenDirectory inner = directory.enter(name)) {
@@ -57,9 +59,10 @@ public record TreeScan(SortedMap<String, Stamp> entries) {
 		}
 	}
 
-	private static Stamp stamp(PosixFileAttributes attributes) {
-		return attributes.isDirectory() ? new Stamp(Kind.DIRECTORY, attributes.permissions(), attributes.fileKey(), 0, FileTime.fromMillis(0))
-				: new Stamp(attributes.isRegularFile() ? Kind.FILE : Kind.OTHER, attributes.permissions(), attributes.fileKey(), attributes.size(), attributes.lastModifiedTime());
+	private static Stamp stamp(FileFacts facts) {
+		Kind kind = facts.isDirectory() ? Kind.DIRECTORY : facts.isFile() ? Kind.FILE : Kind.OTHER;
+		return new Stamp(kind, FileFacts.permissions(facts.mode()), facts.identity(),
+				facts.isDirectory() ? 0 : facts.size(), facts.isDirectory() ? FileTime.fromMillis(0) : facts.time());
 	}
 
 	public boolean isFile(String path) {
@@ -72,13 +75,13 @@ public record TreeScan(SortedMap<String, Stamp> entries) {
 
 	/** Whether this can be a copy of what was there under that name. */
 	public boolean isLike(String path, Path copy) throws IOException {
-		Stamp now = stamp(Files.readAttributes(copy, PosixFileAttributes.class, LinkOption.NOFOLLOW_LINKS));
+		Stamp now = stamp(LocalFiles.of(copy).facts(copy));
 		Stamp then = entries.get(path);
 		return then != null && now.kind() == then.kind() && (now.kind() != Kind.FILE || now.size() == then.size() && now.time().toMillis() == then.time().toMillis());
 	}
 
 	/** Whether this is what was there under that name. */
 	public boolean isStill(String path, Path now) throws IOException {
-		return entries.containsKey(path) && entries.get(path).key().equals(Files.readAttributes(now, PosixFileAttributes.class, LinkOption.NOFOLLOW_LINKS).fileKey());
+		return entries.containsKey(path) && entries.get(path).key().equals(LocalFiles.of(now).facts(now).identity());
 	}
 }

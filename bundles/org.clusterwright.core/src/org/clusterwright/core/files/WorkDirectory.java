@@ -1,29 +1,24 @@
 package org.clusterwright.core.files;
 
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.BasicFileAttributes;
-import java.nio.file.attribute.PosixFilePermission;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.locks.LockSupport;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
+import org.clusterwright.remote.local.HeldDirectory;
+import org.clusterwright.remote.local.LocalFiles;
+
 /**
- * A hidden directory that only its maker can enter, beside a place that something is on its way to. Whoever may write there too can rename it and put a link under its name, so that name is not
- * used any more once it is made: the directory is held open, and {@link #path} leads to it by the system's list of open files. What is in it is finished, with its mode, before it is moved out.
+ * A hidden directory beside a place that something is on its way to. It is held open, so that nobody can exchange it.
+ * What is in it is finished, with its mode, before it is moved out.
  * Its name says which process it belongs to, so that the next one knows what a killed one has left.
  */
 public final class WorkDirectory implements AutoCloseable {
@@ -33,33 +28,16 @@ public final class WorkDirectory implements AutoCloseable {
 	public static final String LINKS = "links";
 	private static final Set<String> CONTENTS = Set.of(NEW, OLD, LINKS);
 
-	private static final Set<PosixFilePermission> OWNER_ONLY = PosixFilePermissions.fromString("rwx------");
-	private static final Set<PosixFilePermission> TO_PASS_THROUGH = PosixFilePermissions.fromString("rwx--x--x");
-	/** File systems of memory sticks and other systems, which do not know whose a file is: nobody can be kept out there. */
-	private static final Pattern WITHOUT_OWNERS = Pattern.compile("vfat|msdos|exfat|ntfs3?|cifs|smb.*|9p|fuse.*");
-	private static final Path OPEN_FILES = Path.of("/proc/self/fd");
-	private static final int ATTEMPTS = 1000;
-
 	private static final Set<Path> IN_USE = ConcurrentHashMap.newKeySet();
 	private static final AtomicLong NUMBER = new AtomicLong();
 
 	private final Path named;
-	private final FileChannel held;
-	private final Path path;
+	private final HeldDirectory held;
+	private boolean isKept;
 
-	private WorkDirectory(Path named) throws IOException {
+	private WorkDirectory(Path named, HeldDirectory held) {
 		this.named = named;
-		try {
-			held = FileChannel.open(named, StandardOpenOption.READ, LinkOption.NOFOLLOW_LINKS);
-		} catch (IOException e) {
-			throw new IOException(busy(named), e);
-		}
-		try {
-			path = find();
-		} catch (IOException e) {
-			held.close();
-			throw e;
-		}
+		this.held = held;
 	}
 
 	/** {@code kind} is a word that tells purposes apart. */
@@ -71,15 +49,10 @@ public final class WorkDirectory implements AutoCloseable {
 	public static WorkDirectory make(Path named) throws IOException {
 		IN_USE.add(named);
 		try {
-			if (named.getFileSystem().supportedFileAttributeViews().contains("posix")) {
-				Files.createDirectory(named, PosixFilePermissions.asFileAttribute(OWNER_ONLY));
-			} else {
-				Files.createDirectory(named);
-			}
-			WorkDirectory made = new WorkDirectory(named);
-			if (!made.isOurs() || !made.contents().isEmpty()) {
+			WorkDirectory made = new WorkDirectory(named, LocalFiles.of(named).createWorkDirectory(named));
+			if (!made.held.isOurs() || !made.contents().isEmpty()) {
 				made.held.close();
-				throw new IOException(busy(named));
+				throw new IOException(HeldDirectory.busy(named));
 			}
 			return made;
 		} catch (IOException e) {
@@ -90,91 +63,25 @@ public final class WorkDirectory implements AutoCloseable {
 
 	/** The way to it that nobody can change. */
 	public Path path() {
-		return path;
+		return held.path();
 	}
 
-	/** The directory that it was made in. It cannot be moved to another one, which would take permission to write to it. */
+	/** The directory that it was made in. */
 	public Path place() {
-		return path.startsWith(OPEN_FILES) ? path.resolve("..") : named.getParent();
+		return held.parent();
 	}
 
 	/** Lets others read what they know the name of and may read. */
 	public void letPass() throws IOException {
 		try {
-			Files.setPosixFilePermissions(path, TO_PASS_THROUGH);
+			LocalFiles.of(named).setMode(path(), 0711);
 		} catch (FileSystemException | UnsupportedOperationException e) {
 			// A memory stick has no modes.
 		}
 	}
 
-	/** Java does not tell the number of an open file. Another thread may look into the directory at this moment, but not for long. */
-	private Path find() throws IOException {
-		if (!Files.isDirectory(OPEN_FILES)) {
-			return named;
-		}
-		for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
-			Object key = key(named, LinkOption.NOFOLLOW_LINKS);
-			List<Path> same = new ArrayList<>();
-			try (Stream<Path> all = Files.list(OPEN_FILES)) {
-				for (Path one : all.toList()) {
-					if (key.equals(keyOfOpen(one))) {
-						same.add(one);
-					}
-				}
-			}
-			if (same.size() == 1) {
-				return same.get(0);
-			}
-			LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(1));
-		}
-		throw new IOException(busy(named));
-	}
-
-	private static String busy(Path named) {
-		return "another program is changing " + named.getParent() + "; try again";
-	}
-
-	private static Object keyOfOpen(Path one) {
-		try {
-			return key(one);
-		} catch (IOException e) {
-			return null; // closed since
-		}
-	}
-
-	private static Object key(Path path, LinkOption... options) throws IOException {
-		return Files.readAttributes(path, BasicFileAttributes.class, options).fileKey();
-	}
-
-	private String fileSystemType() {
-		try {
-			return Files.getFileStore(path).type();
-		} catch (IOException e) {
-			// In a chroot the mount table does not list it. An unknown type gets the strictest check.
-			return "";
-		}
-	}
-
-	private boolean isOurs() throws IOException {
-		Path self = Path.of("/proc/self");
-		// The type is asked for last, because finding it reads the whole mount table.
-		return !Files.exists(self) || isPrivate() && Files.getOwner(path).equals(Files.getOwner(self))
-				|| isOursByType(fileSystemType(), self);
-	}
-
-	private boolean isOursByType(String type, Path self) throws IOException {
-		// An NFS server takes root for nobody.
-		return WITHOUT_OWNERS.matcher(type).matches()
-				|| isPrivate() && type.startsWith("nfs") && Files.getAttribute(self, "unix:uid").equals(0);
-	}
-
-	private boolean isPrivate() throws IOException {
-		Set<PosixFilePermission> mode = Files.getPosixFilePermissions(path);
-		return mode.equals(OWNER_ONLY) || mode.equals(TO_PASS_THROUGH);
-	}
-
 	private List<String> contents() throws IOException {
-		try (Stream<Path> all = Files.list(path)) {
+		try (Stream<Path> all = Files.list(path())) {
 			return all.map(p -> p.getFileName().toString()).toList();
 		}
 	}
@@ -184,8 +91,8 @@ public final class WorkDirectory implements AutoCloseable {
 		if (!Files.isDirectory(left, LinkOption.NOFOLLOW_LINKS) || !Files.isReadable(left)) {
 			return Optional.empty();
 		}
-		WorkDirectory found = new WorkDirectory(left);
-		if (found.isOurs() && CONTENTS.containsAll(found.contents())) {
+		WorkDirectory found = new WorkDirectory(left, LocalFiles.of(left).hold(left));
+		if (found.held.isOurs() && CONTENTS.containsAll(found.contents())) {
 			return Optional.of(found);
 		}
 		found.held.close();
@@ -219,17 +126,22 @@ public final class WorkDirectory implements AutoCloseable {
 		return "." + target.getFileName() + ".clusterwright-" + kind + "-";
 	}
 
+	/** While it holds the only copy of something, closing leaves it for the next run to recover. */
+	public void setKept(boolean isKept) {
+		this.isKept = isKept;
+	}
+
 	/** Deletes it with all that is in it. What cannot be deleted now the next run tries again: what was to be done is done or undone by now. */
 	@Override
 	public void close() throws IOException {
 		try (held) {
+			if (isKept) {
+				return;
+			}
 			for (String one : contents()) {
-				OpenDirectory.delete(path.resolve(one));
+				OpenDirectory.delete(path().resolve(one));
 			}
-			Path place = place().resolve(named.getFileName());
-			if (key(place, LinkOption.NOFOLLOW_LINKS).equals(key(path))) {
-				Files.delete(place);
-			}
+			held.delete();
 		} catch (FileSystemException e) {
 			// Somebody is still writing there, or has given it another name.
 		} finally {

@@ -12,6 +12,8 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Set;
 import java.util.regex.Pattern;
 
+import org.clusterwright.remote.local.LocalFiles;
+
 /** Reads a folder, including the archives at its top. Links that lead out of it are not followed: in a copy of another machine they would point at this one's files. */
 final class FolderSource extends SimpleFileVisitor<Path> {
 	private static final int MAX_DEPTH = 30;
@@ -98,6 +100,6 @@ final class FolderSource extends SimpleFileVisitor<Path> {
 	}
 
 	private String entry(Path file) {
-		return "/" + top.relativize(file).toString().replace(file.getFileSystem().getSeparator(), "/");
+		return "/" + LocalFiles.withSlashes(top.relativize(file));
 	}
 }

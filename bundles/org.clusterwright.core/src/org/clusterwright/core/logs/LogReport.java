@@ -9,14 +9,15 @@ import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.zip.GZIPOutputStream;
+
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
+import org.clusterwright.remote.local.LocalFiles;
 
 /**
  * An archive (tar.gz) to give to others: a log for each host, all of them merged, and what happened to the cluster. Passwords and keys are hidden. Lines must come in the order of time.
@@ -104,7 +105,7 @@ public final class LogReport implements Closeable {
 			events.line(story.text());
 		}
 		Path folder = archive.toAbsolutePath().getParent();
-		Path made = Files.createTempFile(folder, "." + archive.getFileName(), "");
+		Path made = LocalFiles.of(archive).createPrivateBeside(archive);
 		try {
 			try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(made)); TarArchiveOutputStream tar = new TarArchiveOutputStream(new GZIPOutputStream(out), StandardCharsets.UTF_8.name())) {
 				tar.setBigNumberMode(TarArchiveOutputStream.BIGNUMBER_POSIX);
@@ -117,7 +118,7 @@ public final class LogReport implements Closeable {
 					tar.closeArchiveEntry();
 				}
 			}
-			Files.move(made, archive, StandardCopyOption.REPLACE_EXISTING);
+			LocalFiles.of(archive).rename(made, archive);
 		} finally {
 			Files.deleteIfExists(made);
 		}

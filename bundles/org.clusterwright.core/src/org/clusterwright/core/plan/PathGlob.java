@@ -28,11 +28,16 @@ public final class PathGlob {
 	}
 
 	public boolean matches(NativePath path) {
-		Path whole = Path.of(path.text());
+		Path whole = Path.of(withoutColons(path.text()));
 		return matchers.stream().anyMatch(m -> m.matches(whole));
 	}
 
 	private static PathMatcher matcher(String pattern) {
-		return FileSystems.getDefault().getPathMatcher("glob:" + pattern);
+		return FileSystems.getDefault().getPathMatcher("glob:" + withoutColons(pattern));
+	}
+
+	/** A path on Windows cannot hold a colon, and no native path has a semicolon. */
+	private static String withoutColons(String text) {
+		return text.replace(':', ';');
 	}
 }

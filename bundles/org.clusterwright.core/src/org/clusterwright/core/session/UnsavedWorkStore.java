@@ -6,7 +6,6 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
@@ -16,12 +15,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+
 import org.clusterwright.core.files.FileReplacement;
+import org.clusterwright.remote.local.LocalFiles;
 
 /** Keeps unsaved work in a directory that only the user can read, one file for each design, so that it outlives a crash. May be used by several threads. */
 public final class UnsavedWorkStore {
 	private static final String ENDING = ".json";
-	private static final String OWNER_ONLY = "rwx------";
 
 	private final Path directory;
 	/** For each design the number of the latest word on it; what was asked for earlier and comes later is stale. */
@@ -46,10 +46,8 @@ public final class UnsavedWorkStore {
 			return;
 		}
 		if (!Files.isDirectory(directory)) {
-			Files.createDirectories(directory);
-			if (directory.getFileSystem().supportedFileAttributeViews().contains("posix")) {
-				Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString(OWNER_ONLY));
-			}
+			Files.createDirectories(directory.toAbsolutePath().getParent());
+			LocalFiles.of(directory).createPrivateDirectory(directory);
 		}
 		FileReplacement.put(path(work.file()), work.toJson().getBytes(StandardCharsets.UTF_8));
 	}

@@ -5,25 +5,25 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermission;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+
 import org.clusterwright.core.files.OpenDirectory;
 import org.clusterwright.core.plan.NodeTree;
 import org.clusterwright.core.plan.Plan;
 import org.clusterwright.formats.NativeFile;
+import org.clusterwright.remote.local.LocalFiles;
+import org.clusterwright.remote.local.LocalMachine;
 
 /** Applies the patches of a plan to the files of a base tree with the system's awk, as the node would, and gives the files whole. */
 public final class BasePatcher {
 	private static final int OWNER_ONLY = 0700;
 	private static final long SECONDS = 30;
-	private static final Path NOTHING = Path.of("/dev/null");
 
 	private final Path base;
 
@@ -60,30 +60,25 @@ public final class BasePatcher {
 		if (there && (!Files.isRegularFile(source) || !source.toRealPath().startsWith(base))) {
 			throw new IOException(source + " is not a regular file in the base tree");
 		}
-		int mode = there ? mode(source) : patch.modeOfNewTarget()
+		int mode = there ? LocalFiles.of(source).facts(source).mode() : patch.modeOfNewTarget()
 				.orElseThrow(() -> new IOException("the base tree has no " + patch.target() + ", which the patch for " + tree.name() + " changes; copy it from the node to " + source));
 		boolean secret = (program.mode() & ~OWNER_ONLY) == 0;
-		return new TreeFile(tree.name(), patch.target(), secret ? mode & OWNER_ONLY : mode, run(program, there ? source : NOTHING));
+		return new TreeFile(tree.name(), patch.target(), secret ? mode & OWNER_ONLY : mode, run(program, source, there));
 	}
 
-	private static int mode(Path file) throws IOException {
-		Set<PosixFilePermission> permissions = Files.getPosixFilePermissions(file, LinkOption.NOFOLLOW_LINKS);
-		int mode = 0;
-		for (PosixFilePermission permission : permissions) {
-			mode |= 0400 >> permission.ordinal();
-		}
-		return mode;
-	}
-
-	private static byte[] run(TreeFile program, Path source) throws IOException {
-		Path work = Files.createTempDirectory("clusterwright-patch", PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+	private static byte[] run(TreeFile program, Path source, boolean there) throws IOException {
+		Path work = Path.of(System.getProperty("java.io.tmpdir"), "clusterwright-patch" + UUID.randomUUID());
+		LocalFiles.of(work).createPrivateDirectory(work);
 		try {
 			Path script = Files.write(work.resolve("patch.awk"), program.content());
 			Path out = work.resolve("out");
 			Path err = work.resolve("err");
-			ProcessBuilder awk = new ProcessBuilder("awk", "-f", script.toString()).redirectInput(source.toFile()).redirectOutput(out.toFile()).redirectError(err.toFile());
+			Path in = there ? source : Files.createFile(work.resolve("empty"));
+			// Without BINMODE, gawk and mawk on Windows change the line ends.
+			ProcessBuilder awk = new ProcessBuilder("awk", "-v", "BINMODE=3", "-f", script.toString())
+					.redirectInput(in.toFile()).redirectOutput(out.toFile()).redirectError(err.toFile());
 			awk.environment().put("LC_ALL", "C");
-			int exit = await(awk.start(), program);
+			int exit = await(start(awk), program);
 			if (exit != 0) {
 				String complaint = Files.readString(err, StandardCharsets.ISO_8859_1).lines().findFirst().orElse("exit " + exit);
 				throw new IOException("awk cannot apply " + program.relative() + " to " + source + ": " + complaint);
@@ -91,6 +86,15 @@ public final class BasePatcher {
 			return Files.readAllBytes(out);
 		} finally {
 			OpenDirectory.delete(work);
+		}
+	}
+
+	private static Process start(ProcessBuilder awk) throws IOException {
+		try {
+			return awk.start();
+		} catch (IOException e) {
+			throw LocalMachine.current().program("awk", System.getenv()).isPresent() ? e
+					: new IOException("patching a base tree needs awk on the PATH; install it, or leave out --base", e);
 		}
 	}
 

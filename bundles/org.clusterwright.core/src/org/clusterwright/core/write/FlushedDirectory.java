@@ -9,11 +9,8 @@ import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermission;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -22,8 +19,10 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.Stream;
-import org.clusterwright.core.files.Ownership;
+
 import org.clusterwright.core.files.TreeScan;
+import org.clusterwright.remote.local.FileFacts;
+import org.clusterwright.remote.local.LocalFiles;
 import org.eclipse.core.runtime.IProgressMonitor;
 import org.eclipse.core.runtime.OperationCanceledException;
 
@@ -64,9 +63,9 @@ public final class FlushedDirectory {
 		}
 		written.add(writeNew(top.resolve(TreeMarker.NAME), comparison.marker().text(), MARKER_MODE));
 		for (Path directory : directories) {
-			String relative = top.relativize(directory).toString();
+			String relative = LocalFiles.withSlashes(top.relativize(directory));
 			if (relative.isEmpty() ? Files.isDirectory(old, LinkOption.NOFOLLOW_LINKS) : comparison.scan().isDirectory(relative) && comparison.scan().isStill(relative, old.resolve(relative))) {
-				Ownership.copy(old.resolve(relative), directory);
+				LocalFiles.of(top).copyAccess(old.resolve(relative), directory);
 			}
 		}
 		written.addAll(directories);
@@ -118,9 +117,7 @@ public final class FlushedDirectory {
 
 	/** Makes what a file or directory holds, or a directory's list of names, survive a power cut. */
 	public static void flush(Path path) throws IOException {
-		try (FileChannel channel = FileChannel.open(path, StandardOpenOption.READ)) {
-			channel.force(true);
-		}
+		LocalFiles.of(path).flush(path);
 	}
 
 	static boolean isEmpty(Path directory) throws IOException {
@@ -131,14 +128,7 @@ public final class FlushedDirectory {
 
 	/** The lowest nine bits of a POSIX mode. */
 	public static Set<PosixFilePermission> permissions(int mode) {
-		Set<PosixFilePermission> permissions = EnumSet.noneOf(PosixFilePermission.class);
-		PosixFilePermission[] fromHighest = PosixFilePermission.values();
-		for (int i = 0; i < fromHighest.length; i++) {
-			if ((mode & 0400 >> i) != 0) {
-				permissions.add(fromHighest[i]);
-			}
-		}
-		return permissions;
+		return FileFacts.permissions(mode);
 	}
 
 	/** The gate of names is NativePath; this is the second lock on the same door. */
@@ -161,18 +151,17 @@ public final class FlushedDirectory {
 
 	private static void makeDirectory(Path directory) throws IOException {
 		Files.createDirectory(directory);
-		Files.setPosixFilePermissions(directory, permissions(DIRECTORY_MODE));
+		LocalFiles.of(directory).setMode(directory, DIRECTORY_MODE);
 	}
 
 	private static Path writeNew(Path path, byte[] content, int mode) throws IOException {
-		Set<StandardOpenOption> options = EnumSet.of(StandardOpenOption.WRITE, StandardOpenOption.CREATE_NEW);
-		try (FileChannel channel = FileChannel.open(path, options, PosixFilePermissions.asFileAttribute(permissions(0600)))) {
+		try (FileChannel channel = LocalFiles.of(path).create(path, mode)) {
 			ByteBuffer buffer = ByteBuffer.wrap(content);
 			while (buffer.hasRemaining()) {
 				channel.write(buffer);
 			}
 		}
-		Files.setPosixFilePermissions(path, permissions(mode));
+		LocalFiles.of(path).setMode(path, mode);
 		return path;
 	}
 }

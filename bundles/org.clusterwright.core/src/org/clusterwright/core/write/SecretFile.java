@@ -4,13 +4,14 @@ import java.io.BufferedInputStream;
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.Writer;
 import java.nio.ByteBuffer;
+import java.nio.channels.Channels;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFileAttributes;
-import java.nio.file.attribute.PosixFilePermissions;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -24,6 +25,7 @@ import java.util.function.Consumer;
 import org.clusterwright.dsl.ide.TextLimits;
 import org.clusterwright.model.effective.Secrets;
 import org.clusterwright.model.values.Spelling;
+import org.clusterwright.remote.local.LocalFiles;
 
 /** A file of secrets: lines {@code name=value}, and comments that begin with #. Values are taken verbatim. It must be its owner's alone. */
 public final class SecretFile implements SecretSource {
@@ -31,7 +33,6 @@ public final class SecretFile implements SecretSource {
 	/** Followed by a name, says that its value is meant as it is written. Older releases take it for a comment. */
 	private static final String VERBATIM = "# verbatim ";
 	private static final String LINE_END = "\r*+\n|\r";
-	private static final String MODE = "rw-------";
 
 	private final Map<String, String> values = new HashMap<>();
 	private final List<String> warnings = new ArrayList<>();
@@ -74,7 +75,7 @@ public final class SecretFile implements SecretSource {
 	/** For the value of an option, where {@code -} is standard input. A pipe from the shell is private too. */
 	public static SecretFile read(String name, InputStream standardInput, Consumer<String> warn) throws IOException {
 		Path file = Path.of(name);
-		boolean isPipe = name.matches("/dev/stdin|/(dev|proc/self)/fd/[0-9]+") && !Files.isRegularFile(file);
+		boolean isPipe = LocalFiles.of(file).isShellPipe(name);
 		if (!isPipe && !name.equals("-")) {
 			return read(file, warn);
 		}
@@ -100,8 +101,10 @@ public final class SecretFile implements SecretSource {
 			DoubtfulValue.of(secret.getValue()).ifPresent(doubt -> text.append(VERBATIM).append(secret.getKey()).append('\n'));
 			text.append(secret.getKey()).append('=').append(secret.getValue()).append('\n');
 		}
-		Files.createFile(file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(MODE)));
-		Files.writeString(file, text);
+		try (Writer out = Channels.newWriter(LocalFiles.of(file).create(file, LocalFiles.PRIVATE),
+				StandardCharsets.UTF_8)) {
+			out.append(text);
+		}
 	}
 
 	/** The first line of a file that is its owner's alone: a passphrase. @throws IOException with a message for the user */
@@ -111,17 +114,10 @@ public final class SecretFile implements SecretSource {
 
 	/** The text of a file that is its owner's alone: a secret key. @throws IOException with a message for the user */
 	public static String text(Path file) throws IOException {
-		PosixFileAttributes attributes = Files.readAttributes(file, PosixFileAttributes.class);
-		if (!attributes.isRegularFile()) {
+		if (!Files.readAttributes(file, BasicFileAttributes.class).isRegularFile()) {
 			throw new IOException(file + " is not a regular file");
 		}
-		String mode = PosixFilePermissions.toString(attributes.permissions());
-		if (!mode.equals(MODE)) {
-			throw new IOException(file + " has mode " + mode + "; a secrets file must have mode " + MODE + " (chmod 0600)");
-		}
-		if (!attributes.owner().getName().equals(owner())) {
-			throw new IOException(file + " is owned by " + attributes.owner().getName() + "; a secrets file must be owned by you (" + owner() + ")");
-		}
+		LocalFiles.of(file).requirePrivate(file);
 		try (InputStream in = Files.newInputStream(file)) {
 			return text(file, in);
 		}
@@ -146,12 +142,6 @@ public final class SecretFile implements SecretSource {
 
 	private static String withoutMark(String text) {
 		return text.startsWith("\uFEFF") ? text.substring(1) : text;
-	}
-
-	/** Who this process is, as owners of files are named. */
-	private static String owner() throws IOException {
-		Path self = Path.of("/proc/self");
-		return Files.exists(self) ? Files.getOwner(self).getName() : System.getProperty("user.name");
 	}
 
 	private void parse(Path file, String text) throws IOException {

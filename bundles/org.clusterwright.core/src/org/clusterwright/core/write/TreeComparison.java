@@ -12,8 +12,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+
 import org.clusterwright.core.files.Sha256;
 import org.clusterwright.core.files.TreeScan;
+import org.clusterwright.remote.local.LocalFiles;
 
 /** Compares files on their way into a directory with what is there, and decides of each path what the new tree has there. */
 final class TreeComparison {
@@ -43,7 +45,6 @@ final class TreeComparison {
 		this.before = before;
 		this.written = before.sums();
 		request.files().forEach(f -> generated.put(f.relative(), f));
-		obstacle = findObstacle();
 		for (TreeFile file : generated.values()) {
 			compare(file);
 		}
@@ -54,6 +55,7 @@ final class TreeComparison {
 				keepOrRemove(path, ours);
 			}
 		}
+		obstacle = findObstacle();
 	}
 
 	/** Whether nothing is to be done: the tree is as it should be, or cannot become so. */
@@ -79,7 +81,10 @@ final class TreeComparison {
 				return Optional.of("no permission to replace " + target.resolve(path) + "; use a directory of your own");
 			}
 		}
-		return Optional.empty();
+		List<String> paths = new ArrayList<>(generated.keySet());
+		paths.addAll(taken.values());
+		return LocalFiles.of(target).whyNotStorable(paths)
+				.map(reason -> reason + "; nothing was written. Use another name, or export archives instead");
 	}
 
 	/** The files to be written anew. */
@@ -110,7 +115,7 @@ final class TreeComparison {
 			return;
 		}
 		String there = scan.isFile(path) ? Sha256.of(target.resolve(path)) : "";
-		if (there.equals(sum) && scan.entries().get(path).mode().equals(FlushedDirectory.permissions(file.mode()))) {
+		if (there.equals(sum) && LocalFiles.of(target).hasMode(target.resolve(path), file.mode())) {
 			taken.put(path, path);
 			sums.put(path, sum);
 		} else if (there.equals(sum) || there.equals(written.get(path))) {

@@ -1,21 +1,18 @@
 package org.clusterwright.core.write;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+
 import org.clusterwright.core.write.TreeUpdate.Cause;
 import org.clusterwright.core.write.TreeUpdate.Refused;
+import org.clusterwright.remote.local.LocalFiles;
 
 /** Why a tree must not or cannot be put into a place, whatever its files are. */
 final class TreePlace {
-	/** How blanks and the like are written in the list of mounts. */
-	private static final Pattern OCTAL = Pattern.compile("\\\\([0-7]{3})");
-
 	private TreePlace() {
 	}
 
@@ -24,6 +21,10 @@ final class TreePlace {
 		Path parent = target.getParent();
 		if (parent == null) {
 			return refused(Cause.PLACE, target + " cannot be replaced");
+		}
+		Optional<String> unstorable = LocalFiles.of(target).whyNotStorable(List.of(target.getFileName().toString()));
+		if (unstorable.isPresent()) {
+			return refused(Cause.PLACE, unstorable.get());
 		}
 		if (!Files.isDirectory(parent)) {
 			return refused(Cause.PLACE, "directory " + parent + " does not exist; create it first");
@@ -66,7 +67,7 @@ final class TreePlace {
 		if (Path.of("").toAbsolutePath().startsWith(target)) {
 			return Optional.of("is your current directory, which cannot be replaced while you are in it; use a directory inside it, such as -o out");
 		}
-		Optional<String> mounted = mounted(target);
+		Optional<String> mounted = LocalFiles.of(target).mountPoint(target);
 		if (mounted.isPresent()) {
 			return Optional.of(mounted.get().equals(target.toString()) ? "is a mount point and cannot be replaced as a whole; use a directory inside it"
 					: "cannot be replaced as a whole, since something is mounted on " + mounted.get());
@@ -75,20 +76,6 @@ final class TreePlace {
 			return Optional.of("is replaced as a whole, which requires write permission on " + target.getParent() + "; use a directory inside it");
 		}
 		return Optional.empty();
-	}
-
-	/** A mount point at a directory or below: what is mounted there would go with the old tree. */
-	private static Optional<String> mounted(Path directory) throws IOException {
-		Path mounts = Path.of("/proc/self/mounts");
-		if (!Files.isReadable(mounts)) {
-			return Optional.empty();
-		}
-		// Other people's names may be in any encoding.
-		return new String(Files.readAllBytes(mounts), StandardCharsets.UTF_8).lines().map(l -> unescaped(l.split(" ")[1])).filter(p -> (p + "/").startsWith(directory + "/")).findFirst();
-	}
-
-	private static String unescaped(String name) {
-		return OCTAL.matcher(name).replaceAll(m -> Matcher.quoteReplacement(String.valueOf((char) Integer.parseInt(m.group(1), 8))));
 	}
 
 	private static Optional<Refused> refused(Cause cause, String reason) {

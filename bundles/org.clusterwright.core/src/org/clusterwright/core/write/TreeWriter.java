@@ -7,17 +7,17 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.Collections;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.clusterwright.core.files.DirectoryExchange;
+
 import org.clusterwright.core.files.OpenDirectory;
 import org.clusterwright.core.files.OutputLock;
 import org.clusterwright.core.files.TreeScan;
 import org.clusterwright.core.files.WorkDirectory;
 import org.clusterwright.core.write.TreeUpdate.Cause;
+import org.clusterwright.remote.local.LocalFiles;
 import org.eclipse.core.runtime.IProgressMonitor;
 
 /**
@@ -88,6 +88,8 @@ public final class TreeWriter {
 		Path fresh = work.path().resolve(WorkDirectory.NEW);
 		Path place = work.place().resolve(target.getFileName());
 		TreeScan scan = comparison.scan();
+		LocalFiles files = LocalFiles.of(place);
+		files.requireReplaceable(place);
 		try {
 			if (!FlushedDirectory.write(fresh, place, comparison, monitor)) {
 				return false;
@@ -97,9 +99,9 @@ public final class TreeWriter {
 			if (!scan.equals(TreeScan.of(place))) {
 				return false;
 			}
-			if (scan.entries().isEmpty()) {
+			if (scan.entries().isEmpty() && (files.renamesOverDirectories() || !Files.isDirectory(place))) {
 				// rename(2) puts a directory in place of an empty one in one step, and of no other.
-				Files.move(fresh, place, StandardCopyOption.ATOMIC_MOVE);
+				files.rename(fresh, place);
 			} else {
 				exchange(work, place);
 				if (!scan.equals(TreeScan.of(fresh))) {
@@ -122,16 +124,19 @@ public final class TreeWriter {
 	/** Should this be killed where it takes two steps, the next run brings the old tree back. */
 	private static void exchange(WorkDirectory work, Path place) throws IOException {
 		Path fresh = work.path().resolve(WorkDirectory.NEW);
-		if (!DirectoryExchange.exchange(fresh, place)) {
+		LocalFiles files = LocalFiles.of(place);
+		if (!files.exchange(fresh, place)) {
 			Path aside = work.path().resolve(WorkDirectory.OLD);
-			Files.move(place, aside, StandardCopyOption.ATOMIC_MOVE);
+			files.rename(place, aside);
 			try {
-				Files.move(fresh, place, StandardCopyOption.ATOMIC_MOVE);
+				files.rename(fresh, place);
 			} catch (FileSystemException e) {
-				Files.move(aside, place, StandardCopyOption.ATOMIC_MOVE);
+				work.setKept(true);
+				files.rename(aside, place);
+				work.setKept(false);
 				throw e;
 			}
-			Files.move(aside, fresh, StandardCopyOption.ATOMIC_MOVE);
+			files.rename(aside, fresh);
 		}
 	}
 
@@ -141,7 +146,7 @@ public final class TreeWriter {
 		Set<Object> there = TreeScan.of(place).entries().values().stream().map(TreeScan.Stamp::key).collect(Collectors.toSet());
 		if (TreeScan.of(fresh).entries().entrySet().stream().anyMatch(e -> !e.getValue().equals(written.entries().get(e.getKey())) && !there.contains(e.getValue().key()))) {
 			Path saved = place.resolveSibling(target.getFileName() + ".saved-" + System.currentTimeMillis());
-			Files.move(fresh, saved, StandardCopyOption.ATOMIC_MOVE);
+			LocalFiles.of(place).rename(fresh, saved);
 			throw new IOException(request.directory() + " is being changed by another program and was not written; that program's latest changes are in " + target.resolveSibling(saved.getFileName()));
 		}
 	}
@@ -152,7 +157,9 @@ public final class TreeWriter {
 			try (left) {
 				Path old = left.path().resolve(WorkDirectory.OLD);
 				if (Files.exists(old, LinkOption.NOFOLLOW_LINKS) && !Files.exists(target, LinkOption.NOFOLLOW_LINKS)) {
-					Files.move(old, target, StandardCopyOption.ATOMIC_MOVE);
+					left.setKept(true);
+					LocalFiles.of(target).rename(old, target);
+					left.setKept(false);
 				}
 			}
 		}

@@ -1,6 +1,9 @@
 package org.clusterwright.remote.local;
 
 import java.io.File;
+import java.nio.file.FileSystems;
+import java.nio.file.Path;
+import java.util.Map;
 import java.util.Optional;
 
 /** What differs between the systems that this program runs on. */
@@ -9,6 +12,26 @@ public interface LocalMachine {
 	static LocalMachine current() {
 		return File.separatorChar == '/' ? PosixMachine.INSTANCE : WindowsMachine.INSTANCE;
 	}
+
+	/** The current machine, unless the path's file system is {@linkplain WindowsMachine#simulate simulated}. */
+	static LocalMachine of(Path path) {
+		return path.getFileSystem() == FileSystems.getDefault() ? current() : WindowsMachine.of(path.getFileSystem());
+	}
+
+	LocalFiles files();
+
+	LocalConsole console();
+
+	LocalSsh ssh();
+
+	/** The host's name, without asking a name server. */
+	Optional<String> name();
+
+	/** An installed program, by its name without an extension. Only absolute folders of the PATH count. */
+	Optional<Path> program(String name, Map<String, String> environment);
+
+	/** The folder for the user's settings, which the desktop and the command line share. */
+	Path settings(Map<String, String> environment);
 
 	/** Why no practice cluster can run here, whatever is installed, as a sentence. Does no I/O. */
 	Optional<String> whyNoPractice();

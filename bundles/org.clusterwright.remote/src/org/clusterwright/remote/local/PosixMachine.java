@@ -1,10 +1,57 @@
 package org.clusterwright.remote.local;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Linux, and systems like it. */
 final class PosixMachine implements LocalMachine {
 	static final LocalMachine INSTANCE = new PosixMachine();
+
+	private final LocalFiles files = new PosixFiles();
+
+	@Override
+	public LocalFiles files() {
+		return files;
+	}
+
+	@Override
+	public LocalConsole console() {
+		return new PosixConsole();
+	}
+
+	@Override
+	public LocalSsh ssh() {
+		return new PosixSsh();
+	}
+
+	@Override
+	public Optional<String> name() {
+		try {
+			return Optional.of(Files.readString(Path.of("/proc/sys/kernel/hostname")).strip());
+		} catch (IOException e) {
+			return Optional.empty();
+		}
+	}
+
+	@Override
+	public Optional<Path> program(String name, Map<String, String> environment) {
+		return Stream.of(environment.getOrDefault("PATH", "").split(":")).map(folder -> Path.of(folder, name))
+				.filter(file -> file.isAbsolute() && Files.isRegularFile(file) && Files.isExecutable(file)).findFirst();
+	}
+
+	@Override
+	public Path settings(Map<String, String> environment) {
+		Path home = folder(environment, "HOME").orElse(Path.of(System.getProperty("user.home")));
+		return folder(environment, "XDG_CONFIG_HOME").orElse(home.resolve(".config")).resolve("clusterwright");
+	}
+
+	private static Optional<Path> folder(Map<String, String> environment, String variable) {
+		return Optional.ofNullable(environment.get(variable)).map(Path::of).filter(Path::isAbsolute);
+	}
 
 	@Override
 	public Optional<String> whyNoPractice() {

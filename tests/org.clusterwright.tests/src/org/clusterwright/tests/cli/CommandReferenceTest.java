@@ -112,10 +112,9 @@ class CommandReferenceTest {
 		return out.toString(StandardCharsets.UTF_8);
 	}
 
-	/** Without LocalTerminal, whose flags are those of stty. */
 	private static List<Path> sources() throws IOException {
 		try (Stream<Path> files = Files.list(Designs.root().resolve(CORE + "cli"))) {
-			return files.filter(file -> !file.endsWith("LocalTerminal.java")).toList();
+			return files.toList();
 		}
 	}
 

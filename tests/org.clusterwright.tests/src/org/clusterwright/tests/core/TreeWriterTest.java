@@ -19,12 +19,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.clusterwright.core.files.DirectoryExchange;
+
 import org.clusterwright.core.write.TreeFile;
 import org.clusterwright.core.write.TreeRequest;
 import org.clusterwright.core.write.TreeUpdate;
 import org.clusterwright.core.write.TreeWriter;
 import org.clusterwright.formats.NativePath;
+import org.clusterwright.remote.local.LocalMachine;
 import org.clusterwright.tests.FlatJava;
 import org.clusterwright.tests.StartsPrograms;
 import org.clusterwright.tests.Tool;
@@ -252,7 +253,7 @@ class TreeWriterTest {
 	/** A process that may call the system. */
 	public static final class Exchanging {
 		public static void main(String[] args) {
-			System.out.println(DirectoryExchange.exchange(Path.of(args[0]), Path.of(args[1])));
+			System.out.println(LocalMachine.current().files().exchange(Path.of(args[0]), Path.of(args[1])));
 		}
 	}
 

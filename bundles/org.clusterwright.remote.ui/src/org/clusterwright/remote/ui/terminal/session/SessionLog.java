@@ -3,21 +3,18 @@ package org.clusterwright.remote.ui.terminal.session;
 import java.io.BufferedWriter;
 import java.io.Closeable;
 import java.io.IOException;
-import java.nio.channels.Channels;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.FileAttribute;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.OffsetDateTime;
 import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Consumer;
+
+import org.clusterwright.remote.local.LocalFiles;
 
 /** What a host writes, as text in a file. What was typed at a password prompt is left out, also where the program showed it. */
 final class SessionLog implements Closeable {
@@ -35,15 +32,13 @@ final class SessionLog implements Closeable {
 	SessionLog(Path file, String node, Consumer<String> failed) throws IOException {
 		this.file = file;
 		this.failed = failed;
-		out = new BufferedWriter(Channels.newWriter(Files.newByteChannel(file, Set.of(StandardOpenOption.CREATE, StandardOpenOption.APPEND), mine(file)), StandardCharsets.UTF_8));
+		if (!Files.exists(file)) {
+			// Nobody else is to read what hosts say to an administrator.
+			LocalFiles.of(file).create(file, LocalFiles.PRIVATE).close();
+		}
+		out = Files.newBufferedWriter(file, StandardOpenOption.APPEND);
 		out.write("--- " + node + " " + OffsetDateTime.now().truncatedTo(ChronoUnit.SECONDS).format(DateTimeFormatter.ISO_OFFSET_DATE_TIME) + " ---\n");
 		out.flush();
-	}
-
-	/** Nobody else is to read what hosts say to an administrator. */
-	private static FileAttribute<?>[] mine(Path file) {
-		boolean posix = file.getFileSystem().supportedFileAttributeViews().contains("posix");
-		return posix ? new FileAttribute<?>[] { PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")) } : new FileAttribute<?>[0];
 	}
 
 	Path file() {
