@@ -48,8 +48,8 @@ disk_tag() { # disk, tag
 disk() { # path
 	[ -b "$1" ] || return 0
 	real=$(readlink -f "$1")
-	! lacks_device "$real" || return 0
 	if ! sizes=$(blockdev --getsize64 --getss "$1" 2>/dev/null); then
+		! lacks_device "$real" || return 0
 		# A card reader without a card, or a BMC's virtual drive, has no size.
 		read -r sectors < "/sys/class/block/${real##*/}/size" && [ "$sectors" = 0 ] ||
 			echo "disk $1 $((${sectors:-0} * 512)) 512 free unknown unknown unknown"
