@@ -74,7 +74,7 @@ final class NodeSetup {
 			step.note("If they bring an OpenSSL that sshd cannot run with, openssh-server is upgraded too.");
 		}
 		if (nodes.values().stream().flatMap(List::stream).anyMatch(added::contains)) {
-			draft.note("Apply installs only the missing packages. Update and reboot new nodes first, as in the "
+			step.note("Apply installs only the missing packages. Update and reboot new nodes first, as in the "
 					+ "runbook.");
 		}
 		if (draft.isOffline()) {
