@@ -3,6 +3,8 @@ package org.clusterwright.rcp;
 import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +27,8 @@ import org.eclipse.jface.resource.FontRegistry;
 import org.eclipse.jface.resource.ImageDescriptor;
 import org.eclipse.jface.resource.JFaceResources;
 import org.eclipse.osgi.util.NLS;
+import org.eclipse.swt.SWT;
+import org.eclipse.swt.widgets.Display;
 import org.eclipse.ui.IWorkbenchWindow;
 import org.eclipse.ui.application.IWorkbenchConfigurer;
 import org.eclipse.ui.application.IWorkbenchWindowConfigurer;
@@ -45,9 +49,12 @@ class Advisor extends WorkbenchAdvisor {
 			Map.entry("IMG_DLGBAN_QUICKFIX_DLG", "wizban/quick_fix.svg"));
 
 	private final List<Path> files;
+	/** What the launcher of Windows has passed on since the start, such as after a double click. */
+	private final List<Path> handedOver = new ArrayList<>();
 
 	Advisor(List<Path> files) {
 		this.files = List.copyOf(files);
+		Display.getCurrent().addListener(SWT.OpenDocument, event -> handedOver.add(Path.of(event.text)));
 	}
 
 	@Override
@@ -105,6 +112,28 @@ class Advisor extends WorkbenchAdvisor {
 		Set<Path> all = new LinkedHashSet<>(files);
 		// What was typed into them when the program was killed comes back.
 		all.addAll(UnsavedWorkKeeper.left());
+		openAll(all, window);
+	}
+
+	/** Only the main loop calls this, so no file opens during the start or behind a dialog. */
+	@Override
+	public void eventLoopIdle(Display display) {
+		IWorkbenchWindow window = handedOver.isEmpty() ? null
+				: getWorkbenchConfigurer().getWorkbench().getActiveWorkbenchWindow();
+		if (window == null) {
+			super.eventLoopIdle(display);
+			return;
+		}
+		List<Path> all = List.copyOf(handedOver);
+		handedOver.clear();
+		if (window.getShell().getMinimized()) {
+			window.getShell().setMinimized(false);
+		}
+		window.getShell().forceActive();
+		openAll(all, window);
+	}
+
+	private void openAll(Collection<Path> all, IWorkbenchWindow window) {
 		for (Path file : all) {
 			try {
 				open(file, window);
