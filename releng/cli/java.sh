@@ -11,13 +11,18 @@ cli_flags="$cli_flags -Dguice_bytecode_gen_option=DISABLED"
 
 cli_java() { LC_ALL=C.UTF-8 ${cli_nice-} "$JAVA_HOME/bin/java" $cli_flags ${cli_archive:+"$cli_archive"} -cp "$cli_path" "$@"; }
 
-# cli_run VERB ARG...   replaces the shell with the command line.
-cli_run() {
-  cli_use_archive "$1"
+# cli_tune VERB   adds the flags of that verb. releng/package/portable lists the verbs that have some.
+cli_tune() {
   # The language server runs for hours: the optimizing compiler pays for the code that stays hot, and the heap must not grow with the machine.
   [ "$1" != lsp ] || cli_flags="$cli_flags -XX:TieredStopAtLevel=4 -XX:Tier4InvocationThreshold=60000 -XX:Tier4CompileThreshold=120000 -XX:Tier4BackEdgeThreshold=200000 -Xms128m -Xmn64m -Xmx1g"
   # Reading logs keeps little, but would fill any heap that it is given with what it has dropped.
   [ "$1" != logs ] || cli_flags="$cli_flags -Xms96m -Xmn32m -XX:MinHeapFreeRatio=15 -XX:MarkSweepDeadRatio=0"
+}
+
+# cli_run VERB ARG...   replaces the shell with the command line.
+cli_run() {
+  cli_use_archive "$1"
+  cli_tune "$1"
   cli_progress=false; if [ -t 2 ]; then cli_progress=true; fi
   if [ -t 1 ]; then cli_flags="$cli_flags -Dclusterwright.screen=true"; fi
   export LC_ALL=C.UTF-8
@@ -50,11 +55,10 @@ cli_start_archive() {
 # kept when a run with it does what it should; a JVM that dies of it does so in the work folder.
 # It needs a subshell, for the lock and the traps. Its arguments are those of flock.
 cli_make_archive() {
-  exec 9> "$cli_dir/lock-$cli_kind"
-  flock "$@" 9 && [ ! -s "$cli_file" ] || return 0
+  find "$cli_dir" -name 'work.*' -prune -mmin +60 -exec rm -rf {} +
+  cli_lock "$@" && [ ! -s "$cli_file" ] || return 0
   # Under the lock, these can only be left over from a run that was killed.
   rm -rf "$cli_dir/work.$cli_kind".*
-  find "$cli_dir" -name 'work.*' -prune -mmin +60 -exec rm -rf {} +
   cli_work=$(mktemp -d "$cli_dir/work.$cli_kind.XXXXXX") || return 0
   trap 'rm -rf "$cli_work"; exit 1' HUP INT TERM
   if cli_main_job "-XX:DumpLoadedClassList=$cli_work/classes" \
@@ -65,6 +69,16 @@ cli_make_archive() {
     touch "$cli_dir/failed"
   fi || :
   rm -rf "$cli_work"
+}
+
+# Without flock, a directory is the lock: nobody waits for it, and that of a killed run expires like a work folder.
+cli_lock() {
+  if command -v flock > /dev/null; then
+    exec 9> "$cli_dir/lock-$cli_kind"
+    flock "$@" 9
+  else
+    mkdir "$cli_dir/work.lock-$cli_kind" 2> /dev/null && trap 'rmdir "$cli_dir/work.lock-$cli_kind"' EXIT
+  fi
 }
 
 # cli_main_job FLAG...   The second generate finds the files of the first, as most do.
