@@ -2,9 +2,10 @@
 """Prints the copyright file of a release: copyright.py [--spdx] DIRECTORY
 
 The licenses come from the table in "bundled", and their texts and notices from the files that are shipped.
---spdx prints only the license expression, for the RPM.
+--spdx prints the license expression of the release's finished copyright file, for the RPM.
 """
 import fnmatch
+import os
 import re
 import subprocess
 import sys
@@ -22,7 +23,8 @@ Clusterwright is distributed under the Eclipse Public License 2.0. It comes
 with the libraries below, in desktop/plugins. The jars in cli hold classes of
 the same libraries under the same licenses; some are rewritten to start faster.
 Each library is published on Maven Central, under the version in its name. An
-Eclipse plug-in's about.html describes its parts.
+Eclipse plug-in's about.html describes its parts. A download of the command
+line alone has only the libraries in cli, and its archive has no runtime.
 
 On Debian systems, the full texts of the common licenses are in
 /usr/share/common-licenses/Apache-2.0, /usr/share/common-licenses/GPL-2,
@@ -33,8 +35,8 @@ RUNTIME = """\
 Files: runtime (OpenJDK {version})
 Copyright: Oracle and/or its affiliates, and the OpenJDK contributors
 License: {license}
- runtime/legal has the license, its exceptions, and the notices of the
- libraries in the JDK. The source is at https://github.com/openjdk.
+ runtime/legal has the license, its exceptions, and the notices of the JDK's
+ maker and libraries. The source is at https://github.com/openjdk.
 """
 BSD = """\
 Redistribution and use in source and binary forms, with or without
@@ -114,8 +116,10 @@ def copyright_file(release: Path) -> str:
     table = entries(release)
     runtime = release / "runtime"
     version = re.findall(r'(?m)^JAVA_VERSION="(.*)"', (runtime / "release").read_text(encoding="utf-8"))[0]
+    # The release's own Java may be for Windows.
+    java = Path(os.environ.get("JAVA_HOME", runtime)) / "bin/java"
     # Bouncy Castle's jars have their license only as a class that prints it.
-    castle = subprocess.run([runtime / "bin/java", "-cp", next(release.glob("desktop/plugins/bcprov_*")),
+    castle = subprocess.run([java, "-cp", next(release.glob("desktop/plugins/bcprov_*")),
                              "org.bouncycastle.LICENSE"], check=True, capture_output=True, text=True).stdout
     # ICU's jar has none. The JDK holds a part of ICU, under the same license.
     unicode = (runtime / "legal/java.base/icu.md").read_text(encoding="utf-8")
@@ -130,8 +134,9 @@ def copyright_file(release: Path) -> str:
 
 def main(arguments: list[str]) -> None:
     if len(arguments) == 2 and arguments[0] == "--spdx":
-        names = [name for entry in entries(Path(arguments[1])) for name in entry.license.split(" AND ")]
-        print(" AND ".join(dict.fromkeys([*names, RUNTIME_LICENSE])))
+        table = (Path(arguments[1]) / "COPYRIGHT").read_text(encoding="utf-8").partition("=" * 79)[0]
+        names = [name for line in re.findall(r"(?m)^License: (.*)", table) for name in line.split(" AND ")]
+        print(" AND ".join(dict.fromkeys(names)))
     elif len(arguments) == 1:
         sys.stdout.buffer.write(copyright_file(Path(arguments[0])).encode())
     else:
