@@ -16,11 +16,13 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
 
 import org.clusterwright.model.values.Size;
 
 import com.sun.jna.platform.win32.Kernel32;
 import com.sun.jna.platform.win32.Kernel32Util;
+import com.sun.jna.platform.win32.WinBase;
 import com.sun.jna.platform.win32.WinNT;
 import com.sun.jna.platform.win32.Wincon;
 import com.sun.jna.ptr.IntByReference;
@@ -33,6 +35,8 @@ final class WindowsConsole implements LocalConsole {
 	private static final int COOKED = Wincon.ENABLE_LINE_INPUT | Wincon.ENABLE_PROCESSED_INPUT
 			| Wincon.ENABLE_ECHO_INPUT;
 	private static final int CHUNK = 4096;
+	private static final int EVENTS_AT_ONCE = 32;
+	private static final int ALT = 0x12;
 	private static final String CTRL_Z = "\u001a";
 	private static final long RESIZE_POLL_MILLIS = 250;
 
@@ -125,7 +129,7 @@ final class WindowsConsole implements LocalConsole {
 		return Optional.of(new Size(window.Right - window.Left + 1, window.Bottom - window.Top + 1));
 	}
 
-	/** There is no signal, and reading keys discards the console's event. */
+	/** There is no signal, and the console's event is about its buffer, not its window. */
 	@Override
 	public void onResize(Runnable changed) {
 		Thread.ofPlatform().daemon().name("console size").start(() -> {
@@ -159,7 +163,7 @@ final class WindowsConsole implements LocalConsole {
 				Wincon.ENABLE_VIRTUAL_TERMINAL_INPUT | (hidden ? Wincon.ENABLE_ECHO_INPUT : 0));
 		try {
 			show(question.replace("\n", "\r\n"));
-			return typed().lines().findFirst().filter(line -> !line.startsWith(CTRL_Z));
+			return line().lines().findFirst().filter(line -> !line.startsWith(CTRL_Z));
 		} catch (IOException e) {
 			return Optional.empty();
 		} finally {
@@ -167,15 +171,29 @@ final class WindowsConsole implements LocalConsole {
 		}
 	}
 
-	/** A line, or in raw mode some keys; empty after Ctrl+C and when the console has gone. */
-	private String typed() {
+	/** Empty after Ctrl+C, and when the console has gone. */
+	private String line() {
 		char[] text = new char[CHUNK];
 		IntByReference count = new IntByReference();
-		if (!Win32.call("kernel32", "ReadConsoleW", keys, text, CHUNK, count, null) || count.getValue() == 0) {
-			return "";
+		boolean isRead = Win32.call("kernel32", "ReadConsoleW", keys, text, CHUNK, count, null);
+		return isRead ? new String(text, 0, count.getValue()) : "";
+	}
+
+	/** Reads only what is there: a read that is still pending at exit can take the shell's next line. */
+	private String rawKeys() {
+		StringBuilder text = new StringBuilder();
+		Wincon.INPUT_RECORD[] events = (Wincon.INPUT_RECORD[]) new Wincon.INPUT_RECORD().toArray(EVENTS_AT_ONCE);
+		IntByReference count = new IntByReference();
+		while ((text.isEmpty() || Character.isHighSurrogate(text.charAt(text.length() - 1)))
+				&& KERNEL.WaitForSingleObject(keys, WinBase.INFINITE) == WinBase.WAIT_OBJECT_0
+				&& KERNEL.ReadConsoleInput(keys, events, events.length, count)) {
+			Stream.of(events).limit(count.getValue()).filter(event -> event.EventType == Wincon.INPUT_RECORD.KEY_EVENT)
+					.map(event -> event.Event.KeyEvent)
+					// A character that is entered by its number arrives when Alt is released.
+					.filter(key -> key.uChar != 0 && (key.bKeyDown || key.wVirtualKeyCode == ALT))
+					.forEach(key -> text.repeat(key.uChar, Math.max(1, key.wRepeatCount)));
 		}
-		String some = new String(text, 0, count.getValue());
-		return Character.isHighSurrogate(text[count.getValue() - 1]) ? some + typed() : some;
+		return text.toString();
 	}
 
 	private void show(String text) throws IOException {
@@ -189,7 +207,7 @@ final class WindowsConsole implements LocalConsole {
 
 		private InputStream next() throws IOException {
 			if (pending.available() == 0) {
-				String text = typed();
+				String text = isRaw ? rawKeys() : line();
 				if (!isRaw) {
 					text = text.startsWith(CTRL_Z) ? "" : text.replace("\r", "");
 				}
