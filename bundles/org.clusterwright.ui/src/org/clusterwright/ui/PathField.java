@@ -68,7 +68,8 @@ public final class PathField {
 
 	/** What is written; absent where nothing is. @throws InvalidPathException when it cannot be a path */
 	public Optional<Path> path() {
-		String path = text.getText().strip().replaceFirst("^~(?=/|$)", Matcher.quoteReplacement(System.getProperty("user.home")));
+		String path = text.getText().strip().replaceFirst("^~(?=[/\\\\]|$)",
+				Matcher.quoteReplacement(System.getProperty("user.home")));
 		return path.isEmpty() ? Optional.empty() : Optional.of(Path.of(path).normalize());
 	}
 

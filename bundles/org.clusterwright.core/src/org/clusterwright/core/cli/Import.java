@@ -116,7 +116,7 @@ final class Import implements Verb {
 			if (ImportSources.isStandardInput(source)) {
 				found.addAll(ImportSources.read("standard input", ImportSources.node(source), streams.in()));
 				continue;
-			} else if (ImportSources.isContent(source) && !Files.exists(ImportSources.path(source))) {
+			} else if (ImportSources.isContent(source) && !ImportSources.exists(source)) {
 				throw new UsageException("a source is no existing file; to import text, pipe it to 'import -'");
 			}
 			List<FoundFile> files = SshSource.isRemote(source) ? fetch(NodeLogin.at(source, arguments, answers.orElseThrow()), arguments, streams) : ImportSources.read(source);
@@ -155,8 +155,8 @@ final class Import implements Verb {
 
 	private static void refuseSource(Path output, Arguments arguments, ImportedDesign design) throws UsageException, IOException {
 		for (String name : Stream.concat(arguments.operands().stream(), design.files().stream().map(f -> f.file().name())).toList()) {
-			Path source = ImportSources.path(name);
-			if (Files.exists(output) && Files.exists(source) && Files.isSameFile(output, source)) {
+			if (Files.exists(output) && ImportSources.exists(name)
+					&& Files.isSameFile(output, ImportSources.path(name))) {
 				throw new UsageException(output + " is one of the sources; write the design to another file");
 			}
 		}

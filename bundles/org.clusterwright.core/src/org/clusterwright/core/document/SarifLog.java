@@ -100,7 +100,7 @@ public final class SarifLog {
 
 	private JsonObject location(String file) {
 		JsonObject location = new JsonObject();
-		if (file.equals("-")) {
+		if (file.equals("-") || file.startsWith("ssh://")) {
 			location.addProperty("uri", file);
 			return location;
 		}

@@ -28,6 +28,11 @@ public final class ImportSources {
 		return Path.of(location(operand));
 	}
 
+	/** Whether an operand names a file or folder. On Windows, an address or a pasted text is not even a path. */
+	public static boolean exists(String operand) {
+		return new File(location(operand)).exists();
+	}
+
 	public static Optional<String> node(String operand) {
 		Matcher named = NAMED.matcher(operand);
 		return named.matches() && !new File(operand).exists() ? Optional.of(named.group(1)) : Optional.empty();

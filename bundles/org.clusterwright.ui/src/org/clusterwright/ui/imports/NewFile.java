@@ -37,7 +37,8 @@ final class NewFile {
 
 	/** A leading tilde stands for the home directory. */
 	static File expanded(String typed) {
-		return new File(typed.strip().replaceFirst("^~(?=/|$)", Matcher.quoteReplacement(System.getProperty("user.home"))));
+		return new File(typed.strip().replaceFirst("^~(?=[/\\\\]|$)",
+				Matcher.quoteReplacement(System.getProperty("user.home"))));
 	}
 
 	private void browse() {
