@@ -60,7 +60,8 @@ final class DesignLocation {
 	}
 
 	private File file() {
-		String typed = text.getText().strip().replaceFirst("^~(?=/)", Matcher.quoteReplacement(System.getProperty("user.home")));
+		String typed = text.getText().strip().replaceFirst("^~(?=[/\\\\])",
+				Matcher.quoteReplacement(System.getProperty("user.home")));
 		return new File(typed.endsWith(EXTENSION) ? typed : typed + EXTENSION);
 	}
 
