@@ -130,7 +130,7 @@ public final class TreeWriter {
 			files.rename(place, aside);
 			try {
 				files.rename(fresh, place);
-			} catch (FileSystemException e) {
+			} catch (IOException e) {
 				work.setKept(true);
 				files.rename(aside, place);
 				work.setKept(false);
