@@ -28,7 +28,7 @@ public class Application implements IApplication {
 		System.setProperty("org.eclipse.swt.image.disablement", "desaturated");
 		Display.setAppName(NAME);
 		Display display = PlatformUI.createDisplay();
-		WineLinks.keepFonts(display);
+		WineLinks.install(display);
 		try {
 			Location workspace = Platform.getInstanceLocation();
 			if (!locked(workspace)) {

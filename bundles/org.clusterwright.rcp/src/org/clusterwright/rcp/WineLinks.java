@@ -3,27 +3,46 @@ package org.clusterwright.rcp;
 import org.eclipse.core.runtime.ILog;
 import org.eclipse.swt.SWT;
 import org.eclipse.swt.widgets.Display;
+import org.eclipse.swt.widgets.Event;
 import org.eclipse.swt.widgets.Link;
 
 /**
- * Wine's link control deletes its font when it is destroyed. All other controls share that font, so closing Welcome
- * would garble them and can crash the desktop.
+ * Wine's link control deletes its font when it is destroyed, though all other controls share that font. And if a click
+ * destroys it, as on Welcome, it then writes to freed memory, which crashes the desktop later.
  */
 final class WineLinks {
 	private static final int WM_SETFONT = 0x30;
+	private static final Object POSTPONED = new Object();
 
 	private WineLinks() {
 	}
 
 	/** Does nothing except under Wine. */
-	static void keepFonts(Display display) {
+	static void install(Display display) {
 		if (SWT.getPlatform().equals("win32") && System.getenv("WINECONFIGDIR") != null) {
 			display.addFilter(SWT.Dispose, event -> {
 				if (event.widget instanceof Link link) {
 					takeFont(link);
 				}
 			});
+			display.addFilter(SWT.Selection, event -> {
+				if (event.widget instanceof Link link && event.data != POSTPONED) {
+					postpone(event, link);
+				}
+			});
 		}
+	}
+
+	private static void postpone(Event click, Link link) {
+		Event later = new Event();
+		later.text = click.text;
+		later.data = POSTPONED;
+		click.type = SWT.None;
+		link.getDisplay().asyncExec(() -> {
+			if (!link.isDisposed()) {
+				link.notifyListeners(SWT.Selection, later);
+			}
+		});
 	}
 
 	/** {@code setFont(null)} would give it the shared font again. */
