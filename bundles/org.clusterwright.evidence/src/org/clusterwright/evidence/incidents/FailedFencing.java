@@ -67,6 +67,7 @@ record FailedFencing(NodeIncident incident) {
 		}
 		String advice = "Run the fence agent by hand with the action \"status\", and correct the device. " + (isOver
 				? "Give the node a second way to be fenced." : "If you have seen that the node is off, confirm it with "
+						+ "\"clusterwright operate FILE confirm-fenced NODE\", or without its checks with "
 						+ (failed.program().startsWith("fence") ? "\"fence_ack_manual " : "\"stonith_admin --confirm ")
 						+ failed.word("node") + "\"; if it is not off, that destroys data.");
 		if (!said.isEmpty()) {
