@@ -1,14 +1,21 @@
 package org.clusterwright.ui;
 
+import org.eclipse.jface.util.Util;
 import org.eclipse.swt.graphics.GC;
 
 /** Text in the cells of tables and trees. GTK shows line breaks there, but does not wrap by itself. */
 public final class CellText {
+	/** The tables of Windows draw one line, with a box for each break. */
+	static final boolean CAN_WRAP = !Util.isWindows();
+
 	private CellText() {
 	}
 
 	/** Replaces spaces with line breaks so that no line is wider than {@code width} pixels, unless it is a single word. */
 	public static String wrapped(GC gc, String text, int width) {
+		if (!CAN_WRAP) {
+			return text.replace('\n', ' ');
+		}
 		if (width <= 0 || gc.textExtent(text).x <= width) {
 			return text;
 		}

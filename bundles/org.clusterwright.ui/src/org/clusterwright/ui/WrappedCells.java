@@ -87,6 +87,9 @@ public final class WrappedCells {
 	}
 
 	private static String wrapped(GC gc, String text, int width) {
+		if (!CellText.CAN_WRAP) {
+			return text.replace('\n', ' ');
+		}
 		StringBuilder lines = new StringBuilder();
 		String rest = text;
 		for (int line = 1; line < MOST_LINES && rest.length() > 1 && gc.textExtent(rest).x > width; line++) {
