@@ -26,9 +26,8 @@ class Change:
         """As a RAID controller or a SAN would. The node's kernel is left to notice it."""
         for node in (node for node in self.design.nodes if node.name in rack.nodes):
             machine = rack.machines[node.name]
-            drives = machine.hardware.drives[::-1] if machine.disks_reversed else machine.hardware.drives
             sizes = {disk.name: disk.sectors * disk.sector_size for disk in node.disks}
-            for position, drive in enumerate(drives):
+            for position, drive in enumerate(machine.drives):
                 size = sizes.get(drive.disk.name, 0)
                 if size > drive.disk.sectors * drive.disk.sector_size:
                     machine.monitor("block_resize", device=f"disk{position}", size=size)

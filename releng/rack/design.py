@@ -136,7 +136,7 @@ class Design:
 
 def java_command(*arguments: object) -> list[str]:
     return [str(Path(os.environ["JAVA_HOME"], "bin", "java")), "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC",
-            "-cp", os.environ["CLASSPATH"], *map(str, arguments)]
+            *map(str, arguments)]
 
 
 def java(*arguments: object) -> str:

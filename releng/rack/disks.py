@@ -1,4 +1,5 @@
 """The disks of a machine as sparse files, and QEMU's options for them."""
+import re
 from dataclasses import dataclass
 from pathlib import Path
 
@@ -14,6 +15,8 @@ PLAIN_SYSTEM_DISK = Disk("system", 20 << 21, 512, "gpt", False, "", [Partition(1
 class Drive:
     disk: Disk
     file: Path
+    # 1 or 2 for the paths to a multipath disk.
+    path: int = 0
 
     @property
     def is_system(self) -> bool:
@@ -31,10 +34,11 @@ class Drive:
     def options(self, position: int) -> list[str]:
         # What the machine has sent to the disk survives a power cut; what is in its own memory does not.
         size = self.disk.sector_size
+        wwn = f",wwn=0x{self.disk.wwid[1:]}" if self.path else ""
         return ["-drive", f"if=none,id=disk{position},file={self.file},format={self.format},cache=unsafe,"
                 "discard=unmap,file.locking=off",
                 "-device", f"scsi-hd,drive=disk{position},scsi-id={position},vendor=RACK,serial={self.serial},"
-                f"logical_block_size={size},physical_block_size={size}"]
+                f"id=scsi{position},logical_block_size={size},physical_block_size={size}{wwn}"]
 
 
 def drives(node: Node, folder: Path) -> list[Drive]:
@@ -48,7 +52,11 @@ def drives(node: Node, folder: Path) -> list[Drive]:
             raise Failure(f"the disk {disk.name} of {node.name} needs a size")
         if disk.name.startswith("disk/") and not disk.name.startswith("disk/by-id/"):
             raise Failure(f"these machines cannot have a disk named {disk.name}; use sdX or disk/by-id/NAME")
-        result.append(Drive(disk, folder / f"{'shared' if disk.shared else node.name}-{disk.name.replace('/', '_')}"))
+        is_multipath = disk.name.startswith("mapper/")
+        if is_multipath and not re.fullmatch("35[0-9a-f]{15}", disk.wwid):
+            raise Failure(f"the disk {disk.name} needs a WWID that QEMU can give it: 35 and 15 hexadecimal digits")
+        file = folder / f"{'shared' if disk.shared else node.name}-{disk.name.replace('/', '_')}"
+        result += [Drive(disk, file, path) for path in ((1, 2) if is_multipath else (0,))]
     return result
 
 

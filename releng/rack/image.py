@@ -12,12 +12,19 @@ from pathlib import Path
 from host import Failure, run, say
 
 GUEST_FILES = Path(__file__).with_name("guest")
-SUITES = {"debian12": "bookworm", "debian13": "trixie"}
+EL_FILES = Path(__file__).with_name("el")
+SUITES = {"debian12": "bookworm", "debian13": "trixie", "el9": "trixie", "el10": "trixie"}
 SIZE = 6 << 30
 DRBD9 = "drbd-dkms"
 BASE_PACKAGES = "dbus,openssh-server,initramfs-tools,zstd,ifupdown,less,fdisk,e2fsprogs"
 # What Debian's installer adds to that if it is given no root password, and no task but "SSH server".
 STOCK_PACKAGES = ["sudo", "apparmor", "systemd-timesyncd"]
+# What a minimal EL has, by Debian's names.
+EL_PACKAGES = ("--no-install-recommends network-manager firewalld dnf dnf-plugins-core rpm sudo chrony lvm2 xfsprogs "
+               "parted gawk ethtool iputils-arping policycoreutils libpam-systemd libpam-pwquality cracklib-runtime "
+               "ca-certificates").split()
+# Only mmdebstrap needs these. A minimal EL has not even tar.
+NOT_ON_EL = ["usr/bin/apt*", "usr/*bin/dpkg*", "var/lib/dpkg/status*", "usr/bin/tar", "usr/sbin/*-rc.d"]
 
 # Runs in the new system. Installing under emulation would take longer than all the rest of a build.
 SETUP = """
@@ -30,7 +37,6 @@ systemctl enable rack-installer.service rack-console.socket
 systemctl mask apt-daily.timer apt-daily-upgrade.timer e2scrub_all.timer e2scrub_reap.service fstrim.timer \
     man-db.timer logrotate.timer dpkg-db-backup.timer exim4.service exim4-base.timer cron.service getty@.service \
     serial-getty@.service
-rm -f /etc/resolv.conf
 """
 
 
@@ -62,14 +68,22 @@ def cache() -> Path:
     return Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache", "clusterwright", "machines")
 
 
+def is_el(stack: str) -> bool:
+    return stack.startswith("el")
+
+
+def setup(stack: str) -> str:
+    return SETUP + ((EL_FILES / "image.sh").read_text() if is_el(stack) else "") + "rm -f /etc/resolv.conf\n"
+
+
 def find(stack: str, packages: list[str], modules: Sequence[Path] = ()) -> Image:
     """Where the image is, or will be once it is built."""
     if stack not in SUITES:
-        raise Failure(f"machines can be built for {' and '.join(SUITES)}, not for {stack}; use --stack")
-    digest = hashlib.sha256(repr((BASE_PACKAGES, SETUP, sorted(set(packages)))).encode())
+        raise Failure(f"machines can be built for {', '.join(SUITES)}, not for {stack}; use --stack")
+    digest = hashlib.sha256(repr((BASE_PACKAGES, setup(stack), sorted(set(packages)))).encode())
     for file in sorted(path for path in GUEST_FILES.rglob("*") if path.is_file()) + sorted(modules):
         digest.update(file.read_bytes())
-    return Image(cache() / f"{stack}-{digest.hexdigest()[:12]}")
+    return Image(cache() / f"{'el' if is_el(stack) else stack}-{digest.hexdigest()[:12]}")
 
 
 def build(stack: str, packages: list[str], modules: Sequence[Path] = ()) -> Image:
@@ -87,7 +101,7 @@ def build(stack: str, packages: list[str], modules: Sequence[Path] = ()) -> Imag
             pack_modules(modules, work)
             packages = [f"/{DRBD9}.deb" if name == DRBD9 else name for name in packages]
         with log.open("w") as output:
-            command = bootstrap_command(SUITES[stack], packages, work)
+            command = bootstrap_command(stack, packages, work)
             if subprocess.run(command, stdin=subprocess.DEVNULL, stdout=output, stderr=output).returncode:
                 raise Failure(f"the image could not be built; see {log}")
         # The machines have no way out, so apt must not look for a mirror there, or for this host's proxy.
@@ -95,6 +109,8 @@ def build(stack: str, packages: list[str], modules: Sequence[Path] = ()) -> Imag
         (work / "root/etc/apt/apt.conf.d/99mmdebstrap").unlink(missing_ok=True)
         shutil.copy(work / "root/var/lib/dpkg/status", Image(work).installed)
         shutil.copy(work / "root/usr/share/keyrings/debian-archive-keyring.gpg", Image(work).keyring)
+        for pattern in NOT_ON_EL if is_el(stack) else []:
+            run("rm", "-f", *(work / "root").glob(pattern))
         # Debian 12's GRUB and kernel do not know the features that a newer mke2fs turns on.
         run("mke2fs", "-q", "-t", "ext4", "-L", "root", "-O", "^orphan_file,^metadata_csum_seed",
             "-E", "assume_storage_prezeroed=1", "-d", work / "root", work / "root.ext4", f"{SIZE >> 20}M")
@@ -106,13 +122,17 @@ def build(stack: str, packages: list[str], modules: Sequence[Path] = ()) -> Imag
     return image
 
 
-def pack_modules(modules: Sequence[Path], work: Path) -> None:
-    """Makes a package that stands in for LINBIT's. It only installs beside the kernel that the files are for."""
+def kernel_of(modules: Sequence[Path]) -> str:
     found = [re.search(rb"vermagic=(\S+)", module.read_bytes()) for module in modules]
     kernels = {match[1].decode() for match in found if match}
     if None in found or len(kernels) != 1:
         raise Failure("--drbd-module takes uncompressed .ko files for one kernel")
-    kernel = kernels.pop()
+    return kernels.pop()
+
+
+def pack_modules(modules: Sequence[Path], work: Path) -> None:
+    """Makes a package that stands in for LINBIT's. It only installs beside the kernel that the files are for."""
+    kernel = kernel_of(modules)
     tree = work / DRBD9
     run("install", "-D", "-m", "644", "-t", tree / f"lib/modules/{kernel}/updates", *modules)
     (tree / "DEBIAN").mkdir()
@@ -126,13 +146,14 @@ def pack_modules(modules: Sequence[Path], work: Path) -> None:
     shutil.rmtree(tree)
 
 
-def bootstrap_command(suite: str, packages: list[str], work: Path) -> list[str]:
+def bootstrap_command(stack: str, packages: list[str], work: Path) -> list[str]:
+    suite = SUITES[stack]
     proxy = run("apt-config", "dump", "--no-empty", "Acquire::http", "Acquire::https").splitlines()
     hooks = [
         f'cp -r {shlex.quote(str(GUEST_FILES))}/. "$1"',
         f'install -D -m 600 {shlex.quote(str(work / "key.pub"))} "$1/root/.ssh/authorized_keys"',
         *(f'mv {shlex.quote(str(package))} "$1"' for package in work.glob("*.deb")),
-        'chroot "$1" sh -ec ' + shlex.join([SETUP, "-", *packages]),
+        'chroot "$1" sh -ec ' + shlex.join([setup(stack), "-", *packages]),
     ]
     # Its own namespaces make sure that no mount and no process outlives an interrupted build.
     return ["unshare", "--mount", "--uts", "--pid", "--fork", "--kill-child", "--mount-proc",

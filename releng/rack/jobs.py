@@ -3,7 +3,9 @@ import re
 import shlex
 from pathlib import Path
 
+from el_repository import PATCH
 from host import Failure
+from image import is_el
 from rack import in_parallel
 from trial import Trial
 
@@ -68,11 +70,13 @@ def expect_gentle_update(trial: Trial, boots_before: list[int]) -> None:
 def update(trial: Trial) -> None:
     """operate update installs a new version of a package on each node, and reboots it."""
     consoles = [trial.rack.consoles[node] for node in trial.rack.nodes]
-    in_parallel(lambda console: console.run(OFFER_UPDATE), consoles)
+    offer, query = (("dnf config-manager --set-enabled updates", "rpm -q --qf '%{VERSION}'")
+                    if is_el(trial.rack.design.stack) else (OFFER_UPDATE, "dpkg-query -W -f '${Version}'"))
+    in_parallel(lambda console: console.run(offer), consoles)
     before = boots(trial)
     operate(trial, "update")
     for console in consoles:
-        expect(console.run("dpkg-query -W -f '${Version}' patch-day") == "2", f"{console.name} was not updated")
+        expect(console.run(f"{query} {PATCH}") == "2", f"{console.name} was not updated")
     expect_gentle_update(trial, before)
 
 
@@ -137,8 +141,12 @@ def new_disk(trial: Trial) -> None:
     trial.rack.consoles[trial.other].run(SWAP_DISK, 600)
     trial.await_writes()
     trial.applier.converge(file, trial.rack.design, trial.folder)
+    await_whole_arrays(trial, trial.other)
+
+
+def await_whole_arrays(trial: Trial, node: str) -> None:
     trial.rack.clock.wait_until(
-        lambda: trial.rack.consoles[trial.other].attempt("! grep -svx 0 /sys/block/md*/md/degraded | grep .")[0] == 0,
+        lambda: trial.rack.consoles[node].attempt("! grep -svx 0 /sys/block/md*/md/degraded | grep .")[0] == 0,
         300, "every RAID array is whole")
 
 

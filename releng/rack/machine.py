@@ -62,6 +62,11 @@ class Machine:
     def is_on(self) -> bool:
         return self.process is not None
 
+    @property
+    def drives(self) -> list[Drive]:
+        """By their SCSI IDs."""
+        return self.hardware.drives[::-1] if self.disks_reversed else self.hardware.drives
+
     def power_on(self) -> None:
         with self.lock:
             if not self.is_on:
@@ -148,8 +153,8 @@ class Machine:
                    "-chardev", f"file,id=log,path={self.log},append=on", "-serial", "chardev:log",
                    "-device", "virtio-rng-pci", "-device", "virtio-scsi-pci"]
         # QEMU's watchdog keeps the host's time, so under a stretched clock it would fire early.
-        command += ["-device", "i6300esb"] if self.clock.stretch == 1 else []
-        for position, drive in enumerate(hardware.drives[::-1] if self.disks_reversed else hardware.drives):
+        command += ["-device", "i6300esb,addr=1f"] if self.clock.stretch == 1 else []
+        for position, drive in enumerate(self.drives):
             command += drive.options(position)
         # With a VLAN filter, QEMU 7.2's NIC drops all tagged frames once a snapshot has been restored.
         for nic in hardware.nics:

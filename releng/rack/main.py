@@ -13,6 +13,9 @@ from pathlib import Path
 import answers
 import clients
 import design as designs
+import el_packages
+import el_repository
+import first_steps
 import image as images
 import repository as repositories
 import verdict
@@ -46,6 +49,9 @@ def parse_arguments() -> argparse.Namespace:
     parser.add_argument("--by-apply", action="store_true", help="build with one apply instead of the runbook")
     parser.add_argument("--stock", action="store_true",
                         help="like --by-apply, but from a minimal Debian, through sudo and the design's own network")
+    parser.add_argument("--harden", action="store_true", help="for EL: harden the blank nodes as CIS level 1 does")
+    parser.add_argument("--new", metavar="ANSWERS",
+                        help='on stock machines: check that "new ANSWERS --from" the blank nodes writes the design')
     parser.add_argument("--change", type=Path, action="append", default=[], metavar="FILE",
                         help="a changed design for the scenario change; several are applied in turn")
     parser.add_argument("--drbd-module", type=Path, action="append", default=[], metavar="FILE",
@@ -60,7 +66,6 @@ def parse_arguments() -> argparse.Namespace:
                         default=1 if has_kvm() else EMULATED_STRETCH,
                         help=f"slow the machines' clocks N times (default: 1 with KVM, otherwise {EMULATED_STRETCH})")
     arguments = parser.parse_intermixed_args()
-    arguments.by_apply |= arguments.stock
     if unknown := [name for name in arguments.scenarios if name not in SCENARIOS]:
         parser.error(f"there is no scenario {unknown[0]}; there are {', '.join(SCENARIOS)}")
     if "change" in arguments.scenarios and not arguments.change:
@@ -96,7 +101,14 @@ def build(rack: Rack, workload: workloads.Workload, snapshots: Snapshots, applie
     cluster = Cluster(rack)
     try:
         if arguments.by_apply:
-            applier.converge(arguments.design, rack.design, arguments.output / "build")
+            applier.write_login()
+            applier.write_secrets(rack.design)
+            folder = arguments.output / "build"
+            if arguments.new:
+                applier.repeat(lambda: first_steps.check_new(applier, arguments.new, folder), folder)
+            if images.is_el(rack.design.stack):
+                applier.repeat(lambda: first_steps.follow_plan(applier, folder), folder)
+            applier.converge(arguments.design, rack.design, folder)
         else:
             administrator.build()
         cluster.await_health()
@@ -131,7 +143,8 @@ def try_scenario(name: str, trial: Trial, snapshot: Path) -> Result:
 def run_all(rack: Rack, workload: workloads.Workload, changes: list[Change], site: Site | None,
             arguments: argparse.Namespace) -> Report:
     report = Report(rack.design.name, rack.design.stack, workload.title, has_kvm(), rack.clock.stretch,
-                    arguments.without_fencing, by_apply=arguments.by_apply, stock=arguments.stock)
+                    arguments.without_fencing, by_apply=arguments.by_apply, stock=arguments.stock,
+                    hardened=arguments.harden)
     snapshots = Snapshots(rack, arguments.design.stem, arguments.by_apply, site)
     applier = Applier(rack, arguments.design, arguments.stack, arguments.hold, site)
     try:
@@ -185,15 +198,23 @@ def refuse_unsupported(design: designs.Design, arguments: argparse.Namespace) ->
     """These would only fail late in the build."""
     if others := [guest.resource for guest in design.guests if not (guest.cdrom and guest.disk)]:
         raise Failure(f"these machines install guests from a CD image onto a disk, and {others[0]} lacks one of them")
-    if images.DRBD9 in design.packages and not arguments.drbd_module:
+    if {images.DRBD9, el_packages.KMOD} & set(design.packages) and not arguments.drbd_module:
         raise Failure("Debian has no DRBD 9; give its module with --drbd-module")
     if arguments.stock and (images.DRBD9 in design.packages or design.arbiters):
         raise Failure("stock machines have no DRBD 9 and no qnetd host; use --by-apply")
+    if images.is_el(design.stack) and (lacking := set(design.packages) - el_packages.PACKAGES.keys()):
+        raise Failure(f"the stand-in for EL lacks {', '.join(sorted(lacking))}; see releng/rack/el_packages.py")
+    if arguments.harden and not images.is_el(design.stack):
+        raise Failure("--harden is only for el9 and el10")
+    if arguments.new and not arguments.stock:
+        raise Failure("--new needs --stock")
 
 
 def start(arguments: argparse.Namespace, work: Path) -> int:
     say("exporting the bundles")
     design = designs.load(arguments.design, arguments.stack, work / "bundles")
+    arguments.stock |= images.is_el(design.stack)
+    arguments.by_apply |= arguments.stock
     refuse_unsupported(design, arguments)
     changes = [Change(file, designs.load(file, arguments.stack, work / f"bundles-{number}"))
                for number, file in enumerate(arguments.change)]
@@ -201,17 +222,23 @@ def start(arguments: argparse.Namespace, work: Path) -> int:
     if arguments.stock and workload.client_network() not in (login_network(design), None):
         raise Failure("for --stock, the floating address must be on the design's first network")
     packages = design.packages + workload.packages() + ["corosync-qnetd" for _ in design.arbiters]
-    image = images.build(design.stack, images.STOCK_PACKAGES if arguments.stock else packages,
-                         arguments.drbd_module if images.DRBD9 in packages else [])
     added = [package for change in changes for package in change.design.packages]
-    repository = repositories.build(image, design.stack, packages + added) if arguments.stock else None
+    repository = None
+    if images.is_el(design.stack):
+        image = images.build(design.stack, images.EL_PACKAGES)
+        repository = el_repository.build(image, arguments.drbd_module)
+    elif arguments.stock:
+        image = images.build(design.stack, images.STOCK_PACKAGES)
+        repository = repositories.build(image, design.stack, packages + added)
+    else:
+        image = images.build(design.stack, packages, arguments.drbd_module if images.DRBD9 in packages else [])
     arguments.output = arguments.output or Path(os.environ["RACK_REPORTS"], time.strftime("%Y%m%d-%H%M%S"))
     arguments.output = arguments.output.resolve()
     arguments.output.mkdir(parents=True, exist_ok=True)
     start_ssh_agent(image.key, work)
     rack = Rack(design, image, Clock(arguments.stretch), work, arguments.output, workload.client_network())
     try:
-        site = Site(rack, repository, arguments.output) if repository else None
+        site = Site(rack, repository, arguments.output, arguments.harden) if repository else None
         report = run_all(rack, workload, changes, site, arguments)
         report.write(arguments.output)
         print(f"\n{report.text()}\nThe report and the logs are in {arguments.output}.", flush=True)

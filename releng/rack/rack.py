@@ -25,7 +25,9 @@ NODE_MIB = 1536
 CLIENT_MIB = 512
 # The client has the nodes' image, but no use for their daemons.
 CLIENT_OPTIONS = [f"systemd.mask={unit}.service"
-                  for unit in ("corosync", "pacemaker", "pcsd", "pcsd-ruby", "nfs-server", "postgresql")]
+                  for unit in ("corosync", "pacemaker", "pcsd", "pcsd-ruby", "nfs-server", "postgresql", "firewalld")]
+# The NIC appears before the installer has written its stanza for ifupdown.
+START_NIC = "[ ! -d /etc/network ] || ifup --all --allow hotplug"
 T = TypeVar("T")
 
 
@@ -88,7 +90,7 @@ class Rack:
             self.pdus[pdu].outlets[outlet] = True
         self.update_power()
         self.consoles[node.name].wait_until_booted()
-        self.consoles[node.name].run("ifup --all --allow hotplug")
+        self.consoles[node.name].run(START_NIC)
 
     def hang(self, name: str) -> None:
         """A paused machine's watchdog stands still too, so the rack acts for one that the machine has armed."""
@@ -142,8 +144,7 @@ class Rack:
         if CLIENT in self.machines:
             self.machines[CLIENT].power_on()
         in_parallel(Console.wait_until_booted, self.consoles.values())
-        # The NIC appeared before the installer had written its stanza.
-        in_parallel(lambda console: console.run("ifup --all --allow hotplug"), self.consoles.values())
+        in_parallel(lambda console: console.run(START_NIC), self.consoles.values())
 
     def chassis(self, name: str, request: str) -> str:
         machine = self.machines[name]

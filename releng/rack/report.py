@@ -3,6 +3,8 @@ import json
 from dataclasses import asdict, dataclass, field
 from pathlib import Path
 
+from image import is_el
+
 
 @dataclass
 class Result:
@@ -36,6 +38,7 @@ class Report:
     build_real_seconds: int | None = None
     by_apply: bool = False
     stock: bool = False
+    hardened: bool = False
     # How often an apply had failed and was run again, which --hold allows.
     resumes: int = 0
     results: list[Result] = field(default_factory=list)
@@ -53,7 +56,10 @@ class Report:
         if self.by_apply:
             lines.append("- The cluster was built by `clusterwright apply`.")
         if self.stock:
-            lines.append("- It began with a minimal Debian, and logged in over the design's network, with sudo.")
+            system = "stand-in for EL" if is_el(self.stack) else "Debian"
+            lines.append(f"- It began with a minimal {system}, and logged in over the design's network, with sudo.")
+        if self.hardened:
+            lines.append("- The nodes were hardened as by CIS level 1.")
         if self.resumes:
             lines.append(f"- **An apply failed and was run again, {self.resumes} times in all.**")
         if self.without_fencing:

@@ -45,13 +45,19 @@ def build(image: images.Image, stack: str, packages: list[str]) -> Path:
 
 
 def download(image: images.Image, stack: str, packages: list[str], work: Path) -> list[Path]:
+    run(*prepare_apt(image, stack, work), "install", "--download-only", *packages)
+    return sorted((work / "archives").glob("*.deb"))
+
+
+def prepare_apt(image: images.Image, stack: str, work: Path) -> list[str]:
+    """The command of an apt-get that sees the image's packages as installed."""
     for name in ("lists", "archives"):
         (work / name / "partial").mkdir(parents=True)
     (work / "sources.list").write_text("\n".join(images.apt_sources(images.SUITES[stack])) + "\n")
     settings = {"Dir::Etc::SourceList": work / "sources.list", "Dir::Etc::SourceParts": "-",
                 "Dir::Etc::Trusted": image.keyring, "Dir::State": work, "Dir::State::status": image.installed,
-                "Dir::Cache": work, "APT::Install-Recommends": "true", "Acquire::Languages": "none"}
+                "Dir::Cache": work, "Dir::Cache::pkgcache": "pkgcache.bin", "Dir::Cache::srcpkgcache": "sources.bin",
+                "APT::Install-Recommends": "true", "Acquire::Languages": "none"}
     apt = ["apt-get", "-qy", *(f"--option={name}={value}" for name, value in settings.items())]
     run(*apt, "update", "--error-on=any")
-    run(*apt, "install", "--download-only", *packages)
-    return sorted((work / "archives").glob("*.deb"))
+    return apt

@@ -2,6 +2,7 @@
 import shlex
 from collections.abc import Callable
 
+import disk_failures
 import jobs
 import predictions
 from design import Nic
@@ -168,6 +169,7 @@ SCENARIOS: dict[str, Callable[[Trial], None]] = {
     "switch": switch, "power-loss": power_loss, "change": change, "update": jobs.update,
     "update-killed": jobs.update_killed, "stop-start": jobs.stop_start, "dead-node": jobs.dead_node,
     "new-disk": jobs.new_disk, "survivor": jobs.survivor, "split-brain": jobs.split_brain, "hang-second": hang_second,
+    "raid-member": disk_failures.raid_member, "path": disk_failures.path,
 }
 
 
@@ -190,6 +192,10 @@ def obstacle(name: str, trial: Trial) -> str:
         return "it takes two nodes without a PDU"
     if name in ("cut-replication", "update-killed", "new-disk", "split-brain") and not trial.cluster.replicas:
         return "the design has no DRBD"
+    if name == "raid-member" and "mdadm" not in design.packages:
+        return "the design has no software RAID"
+    if name == "path" and not any(drive.path for machine in trial.rack.machines.values() for drive in machine.drives):
+        return "the design has no multipath disk"
     if name == "switch" and not any(nic.via or nic.position for node in design.nodes for nic in node.nics):
         return "the design has neither switches nor bonds"
     return ""

@@ -8,7 +8,7 @@ from design import read_bundle
 from host import digest
 from rack import Rack
 from runbook import build_sections
-from stock import INSTALLER, LOCK_ROOT, Site
+from stock import Site
 
 
 def is_complete(snapshot: Path) -> bool:
@@ -27,7 +27,7 @@ class Snapshots:
 
     def __init__(self, rack: Rack, design_name: str, by_apply: bool, site: Site | None) -> None:
         folder = image.cache() / f"snapshots-{design_name}-{rack.design.stack}{'-stock' if site else ''}"
-        system = (rack.image, site.repository, INSTALLER, LOCK_ROOT) if site else rack.image
+        system = (rack.image, site.repository, site.installer, site.hardening) if site else rack.image
         self.blank = folder / hardware_digest(rack, system) / "blank"
         # The built machines depend on what is installed, run and typed, not on the prose of the manuals.
         files = [(name, text) for bundle in rack.design.bundles.values() for name, text in read_bundle(bundle).items()

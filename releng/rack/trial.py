@@ -18,7 +18,7 @@ WRITES = 10
 STATUS_COMMANDS = {
     "crm_mon.xml": "crm_mon -1 --inactive --output-as=xml",
     "quorum.txt": "corosync-quorumtool -s; corosync-cfgtool -s",
-    "kernel.txt": "grep -Hs '' /proc/drbd /proc/net/bonding/*",
+    "kernel.txt": "grep -Hs '' /proc/drbd /proc/mdstat /proc/net/bonding/*",
     "drbd.txt": "[ ! -e /proc/drbd ] || drbdsetup events2 --now --statistics",
     "constraints.xml": "cibadmin --query --scope constraints",
 }
