@@ -74,7 +74,7 @@ chmod -R 770 /var/log/pacemaker
 mkdir -m 700 var/lib/nfs/statd var/lib/nfs/rpc_pipefs
 mv var/lib/nfs/sm* var/lib/nfs/statd
 touch etc/exports var/lib/nfs/etab var/lib/nfs/rmtab
-""" + write("etc/idmapd.conf", "[General]\n") + write(
+""" + write("etc/idmapd.conf", "[Mapping]\nNobody-Group=nogroup\n") + write(
             "etc/nfs.conf",
             "[general]\npipefs-directory=/var/lib/nfs/rpc_pipefs\n[statd]\nstate-directory-path=/var/lib/nfs/statd\n")
         + write("usr/lib/systemd/system/var-lib-nfs-rpc_pipefs.mount", """[Unit]
