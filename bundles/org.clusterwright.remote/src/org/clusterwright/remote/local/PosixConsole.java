@@ -15,8 +15,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-import org.clusterwright.model.values.Size;
-
 /** The controlling terminal, set with stty. */
 final class PosixConsole implements LocalConsole {
 	private static final File DEVICE = new File("/dev/tty");

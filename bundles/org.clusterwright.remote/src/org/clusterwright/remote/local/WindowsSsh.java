@@ -54,6 +54,7 @@ final class WindowsSsh implements LocalSsh {
 	}
 
 	/** A pipe has no queue, and all nodes are logged in to at once. */
+	@SuppressWarnings("resource") // Closing the channel closes its file.
 	private static FileChannel connect(String pipe) throws IOException {
 		for (int attempt = 1;; attempt++) {
 			try {
