@@ -5,13 +5,13 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ThreadFactory;
@@ -52,18 +52,14 @@ public final class LogIndex implements Closeable {
 		return Thread.ofPlatform().daemon().name(name).factory();
 	}
 
-	/** Begins to read a log that has an end. */
+	/** Begins to read a log that has an end. A closed index reads nothing. */
 	public LogSource add(LogFile file) {
-		LogSource source = source(file, sources.size());
-		files.execute(() -> read(source));
-		return source;
+		return source(file, sources.size(), files);
 	}
 
 	/** Begins to read a log that is still written; closing the source ends that. */
 	public LogSource follow(LogFile file) {
-		LogSource source = source(file, Integer.MAX_VALUE);
-		Thread.ofPlatform().daemon().name("follows " + source.name()).start(() -> read(source));
-		return source;
+		return source(file, Integer.MAX_VALUE, Thread.ofPlatform().daemon().name("follows " + file.name())::start);
 	}
 
 	/** Adds text that somebody pasted. */
@@ -72,10 +68,15 @@ public final class LogIndex implements Closeable {
 		return add(new LogFile(name, now, Stamp.wallClock(now), name, () -> new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8))));
 	}
 
-	private synchronized LogSource source(LogFile file, int rank) {
+	private synchronized LogSource source(LogFile file, int rank, Executor reader) {
 		LogSource source = new LogSource(file, rank, this);
+		// A view can be closed while another thread still lists its files.
+		if (closed) {
+			return source;
+		}
 		sources.add(source);
 		reading++;
+		reader.execute(() -> read(source));
 		if (!sorting) {
 			sorting = true;
 			Thread.ofPlatform().daemon().name("sorts logs").start(this::sort);

@@ -3,6 +3,7 @@ package org.clusterwright.core.logs;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.InterruptedIOException;
 import java.util.Optional;
 
 /** A log that a {@link LogIndex} reads. */
@@ -58,11 +59,7 @@ public final class LogSource implements Closeable {
 	void read() {
 		State end = State.FAILED;
 		try {
-			LogText kept = LogText.of(file);
-			synchronized (this) {
-				text = kept;
-			}
-			read(kept);
+			read(keepText());
 			end = State.COMPLETE;
 		} catch (IOException e) {
 			problem = VisibleText.of(e.getMessage() == null ? e.getClass().getSimpleName() : e.getMessage());
@@ -70,6 +67,19 @@ public final class LogSource implements Closeable {
 		} finally {
 			state = end;
 		}
+	}
+
+	private LogText keepText() throws IOException {
+		LogText kept = LogText.of(file);
+		synchronized (this) {
+			text = kept;
+			// The index has ended, and would never delete this text.
+			if (closed) {
+				kept.close();
+				throw new InterruptedIOException("closed before it was read");
+			}
+		}
+		return kept;
 	}
 
 	private void read(LogText kept) throws IOException {

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.InputStream;
 import java.io.PipedInputStream;
 import java.io.PipedOutputStream;
 import java.nio.charset.StandardCharsets;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+
 import org.clusterwright.core.logs.LogFile;
 import org.clusterwright.core.logs.LogFiles;
 import org.clusterwright.core.logs.LogFilter;
@@ -138,5 +140,14 @@ class LogIndexTest {
 			LogLines.Histogram histogram = lines.histogram(lines.time(0), lines.time(lines.size() - 1), 7);
 			assertEquals(200_000, IntStream.of(histogram.lines()).sum());
 		}
+	}
+
+	@Test
+	void aClosedIndexTakesNoMoreLogs() throws Exception {
+		LogIndex index = new LogIndex();
+		index.close();
+		index.add("late", ONE);
+		index.follow(new LogFile("live", Instant.EPOCH, 0, "one", InputStream::nullInputStream));
+		assertEquals(List.of(), index.sources());
 	}
 }

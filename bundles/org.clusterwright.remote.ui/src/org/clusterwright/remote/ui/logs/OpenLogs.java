@@ -140,20 +140,23 @@ final class OpenLogs implements Closeable {
 	void open(List<Path> paths) {
 		Job job = Job.createSystem(Messages.open_reading, monitor -> {
 			LogFiles opened = new LogFiles((name, problem) -> tell(name, problem));
-			synchronized (files) {
-				files.add(opened);
-			}
 			for (Path path : paths) {
 				try {
-					if (opened.add(path) == 0) {
+					if (!closed && opened.add(path) == 0) {
 						tell(path.toString(), new IOException(Messages.open_noLogs));
 					}
 				} catch (IOException e) {
 					tell(path.toString(), e);
 				}
 			}
+			synchronized (files) {
+				files.add(opened);
+			}
 			for (LogFile file : opened.files()) {
 				index.add(file);
+			}
+			if (closed) {
+				release();
 			}
 			ask();
 		});
@@ -172,17 +175,19 @@ final class OpenLogs implements Closeable {
 		events.close();
 		tails.close();
 		// Ending tails talks to hosts.
-		Thread.ofPlatform().daemon().name("closes logs").start(() -> {
-			try {
-				index.close();
-				synchronized (files) {
-					for (LogFiles opened : files) {
-						opened.close();
-					}
+		Thread.ofPlatform().daemon().name("closes logs").start(this::release);
+	}
+
+	private void release() {
+		try {
+			index.close();
+			synchronized (files) {
+				while (!files.isEmpty()) {
+					files.removeLast().close();
 				}
-			} catch (IOException e) {
-				ILog.of(OpenLogs.class).warn("a log was not closed", e);
 			}
-		});
+		} catch (IOException e) {
+			ILog.of(OpenLogs.class).warn("a log was not closed", e);
+		}
 	}
 }
