@@ -21,6 +21,7 @@ import org.clusterwright.formats.stacks.StackChoice;
 import org.clusterwright.model.findings.Finding;
 import org.clusterwright.model.findings.Place;
 import org.clusterwright.model.findings.Severity;
+import org.clusterwright.remote.local.LocalMachine;
 
 import com.google.gson.stream.JsonWriter;
 
@@ -55,7 +56,9 @@ record ImportPrinter(ImportedDesign design, Optional<Path> file, Streams streams
 		long errors = design.findings().stream().filter(Finding::isError).count();
 		long warnings = design.findings().stream().filter(f -> f.severity() == Severity.WARNING).count();
 		if (errors + warnings > 0) {
-			streams.note("the design has " + count(errors, "error") + " and " + count(warnings, "warning") + file.map(f -> "; to see them: clusterwright validate " + f).orElse(""));
+			streams.note("the design has " + count(errors, "error") + " and " + count(warnings, "warning")
+					+ file.map(f -> "; to see them: clusterwright validate "
+							+ LocalMachine.current().quote(f.toString())).orElse(""));
 		}
 	}
 

@@ -18,6 +18,7 @@ import org.clusterwright.model.failure.Part;
 import org.clusterwright.model.failure.Part.Kind;
 import org.clusterwright.model.findings.Finding;
 import org.clusterwright.model.stack.Stacks;
+import org.clusterwright.remote.local.LocalMachine;
 
 /** Boots a design on this machine, and breaks it. */
 final class Practice implements Verb {
@@ -120,7 +121,9 @@ final class Practice implements Verb {
 		if (PracticeCluster.exists(Path.of(file))) {
 			return new PracticeException("the practice cluster of " + file + " is still starting");
 		}
-		return new PracticeException("no practice cluster of " + file + " is running; start one with \"clusterwright practice " + file + " up\"");
+		return new PracticeException("no practice cluster of " + file
+				+ " is running; start one with \"clusterwright practice " + LocalMachine.current().quote(file)
+				+ " up\"");
 	}
 
 	private static void check(String action, List<String> names, boolean json) throws UsageException {
@@ -147,8 +150,11 @@ final class Practice implements Verb {
 			return FINDINGS;
 		}
 		if (!PracticePlan.runs(Stacks.of(design.root().orElseThrow()))) {
-			throw new PracticeException(PracticePlan.obstacle(Stacks.effective(design.root().orElseThrow())).orElseThrow() + ":\n  clusterwright practice " + file + " up --stack "
-					+ PracticePlan.stacks().getFirst() + "\nTo see what a failure would do on its own stack:\n  clusterwright what-if " + file);
+			String word = LocalMachine.current().quote(file);
+			throw new PracticeException(PracticePlan.obstacle(Stacks.effective(design.root().orElseThrow()))
+					.orElseThrow() + ":\n  clusterwright practice " + word + " up --stack "
+					+ PracticePlan.stacks().getFirst()
+					+ "\nTo see what a failure would do on its own stack:\n  clusterwright what-if " + word);
 		}
 		PracticePlan plan = PracticePlan.of(design);
 		long errors = design.findings().stream().filter(Finding::isError).count();

@@ -1,7 +1,5 @@
 package org.clusterwright.core.cli;
 
-import com.google.gson.Gson;
-
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -12,6 +10,9 @@ import org.clusterwright.core.practice.PracticeCluster;
 import org.clusterwright.core.practice.PracticeException;
 import org.clusterwright.core.practice.PracticePlan;
 import org.clusterwright.core.practice.PracticeState;
+import org.clusterwright.remote.local.LocalMachine;
+
+import com.google.gson.Gson;
 
 /** What {@code practice} prints. Much of it quotes the nodes, which must not control the terminal. */
 final class PracticePrinter {
@@ -23,7 +24,7 @@ final class PracticePrinter {
 
 	PracticePrinter(PracticeCluster cluster, String file, Streams streams) {
 		this.cluster = cluster;
-		this.file = file;
+		this.file = LocalMachine.current().quote(file);
 		this.streams = streams;
 	}
 

@@ -35,4 +35,7 @@ public interface LocalMachine {
 
 	/** Why no practice cluster can run here, whatever is installed, as a sentence. Does no I/O. */
 	Optional<String> whyNoPractice();
+
+	/** A file's name as one word of a command that the user is to type here. */
+	String quote(String file);
 }

@@ -7,6 +7,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
+import org.clusterwright.model.text.ShellQuote;
+
 /** Linux, and systems like it. */
 final class PosixMachine implements LocalMachine {
 	static final LocalMachine INSTANCE = new PosixMachine();
@@ -60,5 +62,10 @@ final class PosixMachine implements LocalMachine {
 		// The nodes' seccomp filter has the system call numbers of x86-64.
 		return system.equals("Linux") && processor.equals("amd64") ? Optional.empty() : Optional.of(
 				"Practice clusters need Linux on x86-64, and this is " + system + " on " + processor + ".");
+	}
+
+	@Override
+	public String quote(String file) {
+		return file.matches("[\\p{L}\\w./:@%+=,-]+") ? file : ShellQuote.single(file);
 	}
 }

@@ -73,4 +73,10 @@ public final class WindowsMachine implements LocalMachine {
 	public Optional<String> whyNoPractice() {
 		return Optional.of("Practice clusters need Linux on x86-64, and this is Windows.");
 	}
+
+	/** No name has a double quote, and cmd knows no single ones. */
+	@Override
+	public String quote(String file) {
+		return file.matches("[\\p{L}\\w./:\\\\-]+") ? file : '"' + file + '"';
+	}
 }

@@ -24,6 +24,7 @@ import org.clusterwright.core.write.TreeRequest;
 import org.clusterwright.core.write.TreeUpdate;
 import org.clusterwright.core.write.TreeWriter;
 import org.clusterwright.formats.NativePath;
+import org.clusterwright.remote.local.LocalMachine;
 import org.clusterwright.tests.WindowsDisk;
 import org.eclipse.core.runtime.NullProgressMonitor;
 import org.eclipse.core.runtime.OperationCanceledException;
@@ -175,5 +176,13 @@ class WindowsFilesTest {
 		assertThrows(OperationCanceledException.class, () -> OutputLock.take(disk.path("lock"), () -> {
 			throw new OperationCanceledException();
 		}));
+	}
+
+	@Test
+	void aHintQuotesAFileForTheLocalShell() {
+		assertEquals("C:\\sites\\a.cluster", LocalMachine.of(out).quote("C:\\sites\\a.cluster"));
+		assertEquals("\"my sites\\a.cluster\"", LocalMachine.of(out).quote("my sites\\a.cluster"));
+		assertEquals("sites/a.cluster", LocalMachine.current().quote("sites/a.cluster"));
+		assertEquals("'my $ites/a.cluster'", LocalMachine.current().quote("my $ites/a.cluster"));
 	}
 }
