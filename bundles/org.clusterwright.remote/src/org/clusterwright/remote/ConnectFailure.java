@@ -65,7 +65,7 @@ final class ConnectFailure {
 				return new UnreachedException("the host name " + host.address() + " cannot be resolved", Obstacle.NAME, failure);
 			}
 			if (cause instanceof NoRouteToHostException) {
-				return new UnreachedException(host + " cannot be reached: no route", Obstacle.SILENT, failure);
+				return new UnreachedException("there is no route to " + host, Obstacle.SILENT, failure);
 			}
 			if (cause instanceof SocketTimeoutException || cause instanceof ConnectException && said.contains("timed out")) {
 				return silent(host, failure);
@@ -83,6 +83,7 @@ final class ConnectFailure {
 		if (message.contains("timeout") || message.contains("timed out")) {
 			return silent(host, failure);
 		}
-		return new UnreachedException(host + " cannot be reached: " + INNER.matcher(message).replaceFirst(""), Obstacle.CLOSED, failure);
+		return new UnreachedException("the connection to " + host + " failed: " + INNER.matcher(message)
+				.replaceFirst(""), Obstacle.CLOSED, failure);
 	}
 }

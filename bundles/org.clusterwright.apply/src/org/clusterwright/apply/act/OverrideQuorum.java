@@ -22,8 +22,13 @@ public record OverrideQuorum(Forecast forecast, List<String> nodes, List<String>
 		Draft draft = forecast.draft();
 		String missing = WordList.of(absent);
 		Optional<String> doubt = whyFencingProvesNothing();
-		draft.warn("This overrides quorum. " + doubt.map(why -> why + ". If " + missing + " still runs, services run "
-				+ "twice.").orElse("Pacemaker first fences " + missing + ", unless it knows that nothing runs there."));
+		draft.warn("This overrides quorum. " + doubt.map(why -> why + ". If " + String.join(" or ", absent)
+				+ " still runs, services run twice.")
+				.orElse("Pacemaker first fences " + missing + ", unless it knows that nothing runs there."));
+		if (doubt.isEmpty()) {
+			step.note("If no fence device reaches " + missing + ", this waits. Then cut the power there, and "
+					+ "meanwhile use confirm-fenced.");
+		}
 		step.add(new Vouch(List.of(), true));
 		absent.forEach(node -> Vouch.requireOff(draft, forecast.shells(), step, node, doubt.isEmpty()));
 		warnOfData(draft, missing);

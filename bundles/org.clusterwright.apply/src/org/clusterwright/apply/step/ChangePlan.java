@@ -121,7 +121,7 @@ public record ChangePlan(String cluster, List<Step> steps, Map<String, RefusalCo
 		if (steps.stream().anyMatch(step -> step.isUnpredicted() && step.effect() == Effect.ONE_NODE_AT_A_TIME)) {
 			impacts.add("moves the services that run there");
 		} else if (services.isEmpty()) {
-			impacts.add(has(Effect.RESTARTS) ? "may restart services" : "interrupts no service");
+			impacts.add(impactWithoutServices());
 		}
 		// A service whose every interrupted resource only stops does not come back by itself.
 		List<String> deleted = consequences().deletedServices();
@@ -137,6 +137,17 @@ public record ChangePlan(String cluster, List<Step> steps, Map<String, RefusalCo
 			impacts.add("interrupts " + WordList.of(others));
 		}
 		return impacts;
+	}
+
+	/** A lost node may be running services of which the others know nothing. */
+	private String impactWithoutServices() {
+		List<String> fenced = steps.stream().filter(step -> step.kind() == StepKind.FENCE && step.isOutage())
+				.flatMap(step -> step.nodes().stream()).toList();
+		if (!fenced.isEmpty()) {
+			return "stops whatever still runs on " + WordList.of(fenced);
+		}
+		return has(Effect.RESTARTS) ? "may restart services"
+				: isOutage() ? "may interrupt services" : "interrupts no service";
 	}
 
 	public String undoSentence() {

@@ -178,6 +178,7 @@ class JobsTest {
 		assertRefused("confirm-fenced node1", Kind.STOP, "");
 		assertRefused("confirm-fenced node1", Kind.START, "");
 		assertTrue(plan(Kind.FENCE, "node1").isOutage());
+		assertSays("stops whatever still runs on node1", plan(Kind.FENCE, "node1").outline());
 		assertSays("node2# stonith_admin --reboot node1.example.com", plan(Kind.FENCE, "node1").commandLines());
 	}
 
@@ -274,6 +275,7 @@ class JobsTest {
 		cluster.answer("node1", "drbd-disks", disks);
 		ActionPlan plan = plan(Kind.START, "node1");
 		assertTrue(plan.startsAlone() && plan.canRun(), plan.obstacles().toString());
+		assertSays("meanwhile use confirm-fenced", plan.outline());
 		assertSays(verdict, plan.warnings());
 	}
 
