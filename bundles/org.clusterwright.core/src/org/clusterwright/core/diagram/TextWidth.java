@@ -15,21 +15,23 @@ final class TextWidth {
 	/** Of the longest line. */
 	static int of(Labeled labeled) {
 		ShapeStyle.Type type = ShapeStyle.type(labeled.at(0, 0, 0, 0));
-		double longest = labeled.label().stream()
-				.mapToDouble(line -> line.codePoints().mapToDouble(TextWidth::letter).sum()).max().orElse(0);
+		double longest = 0;
+		for (String line : labeled.label()) {
+			int hundredths = 0;
+			for (int at = 0; at < line.length(); at = line.offsetByCodePoints(at, 1)) {
+				hundredths += hundredths(line.codePointAt(at));
+			}
+			longest = Math.max(longest, hundredths / 100.0);
+		}
 		return (int) Math.ceil(longest * type.size() / SIZE * (type.isBold() ? BOLD : 1));
 	}
 
-	private static double letter(int letter) {
-		if (" .,:;'/ijlIJ".indexOf(letter) >= 0) {
-			return 3.75;
-		}
-		if ("frt-()".indexOf(letter) >= 0) {
-			return 4.6;
-		}
-		if ("mwMW%@".indexOf(letter) >= 0 || letter >= FIRST_IDEOGRAPH) {
-			return SIZE;
-		}
-		return Character.isUpperCase(letter) ? 8.7 : 7;
+	private static int hundredths(int letter) {
+		return switch (letter) {
+			case ' ', '.', ',', ':', ';', '\'', '/', 'i', 'j', 'l', 'I', 'J' -> 375;
+			case 'f', 'r', 't', '-', '(', ')' -> 460;
+			case 'm', 'w', 'M', 'W', '%', '@' -> 1100;
+			default -> letter >= FIRST_IDEOGRAPH ? 1100 : Character.isUpperCase(letter) ? 870 : 700;
+		};
 	}
 }
