@@ -172,6 +172,14 @@ class InstallOnNodeTest {
 		install("--force-host").assertOk();
 	}
 
+	@Test
+	void aNicInABondIsKnownByItsOwnAddress() throws IOException {
+		// As with systemd's MACAddressPolicy=persistent, where no interface shows the address of a card.
+		fact("sys/class/net/eth0/address", "de:46:93:1e:b9:92\n");
+		fact("sys/class/net/eth0/bonding_slave/perm_hwaddr", "00:e0:81:c7:ec:49\n");
+		install().assertOk();
+	}
+
 	private static void addSealedSecrets(Path bundle) throws IOException {
 		Files.writeString(bundle.resolve("secrets.gpg"), "sealed");
 		Files.writeString(bundle.resolve("SHA256SUMS"), Tool.run(bundle, "sha256sum", "secrets.gpg").assertOk().output(), StandardOpenOption.APPEND);

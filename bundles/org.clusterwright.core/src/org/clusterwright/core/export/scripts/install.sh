@@ -104,7 +104,8 @@ check_host() {
 	esac
 	macs=$(awk -F '\t' '$1 == "mac" { print $2 }' "$here/MANIFEST")
 	[ -n "$macs" ] || return 0
-	for card in /sys/class/net/*/address; do
+	# A NIC in a bond shows the address of the bond, which udev may have made up.
+	for card in /sys/class/net/*/address /sys/class/net/*/bonding_slave/perm_hwaddr; do
 		read -r address 2>/dev/null < "$card" || continue
 		address=$(say "$address" | tr ABCDEF abcdef)
 		case "$newline$macs$newline" in *"$newline$address$newline"*) return 0 ;; esac
