@@ -8,7 +8,6 @@ import org.clusterwright.core.logs.VisibleText;
 import org.clusterwright.remote.SecretRequest;
 import org.clusterwright.remote.SshHost;
 import org.clusterwright.remote.SshQuestions;
-import org.clusterwright.remote.SshSecurity;
 import org.clusterwright.remote.TerminalSize;
 import org.clusterwright.remote.local.LocalConsole;
 import org.clusterwright.remote.local.LocalMachine;
@@ -93,8 +92,8 @@ final class LocalTerminal implements SshQuestions {
 
 	@Override
 	public synchronized void warn(String text) {
-		// Every connection to every node has the same to say about a setting.
-		if (SshSecurity.isAboutSetting(text) && !warned.add(text)) {
+		// Every login repeats the same about a setting or a banner, and the wait for a reboot has many.
+		if (!warned.add(text)) {
 			return;
 		}
 		streams.warn(VisibleText.of(text));

@@ -23,7 +23,8 @@ class NewFromMachinesTest {
 
 	private Sshd machine(int number) throws IOException, InterruptedException {
 		return Sshd.start(folder, "ForceCommand sh " + Designs.root().resolve("testdata/machines/new-machine.sh") + " "
-				+ number + " ID=debian VERSION_ID=12");
+				+ number + " ID=debian VERSION_ID=12",
+				"Banner " + Files.writeString(folder.resolve("banner"), "Authorized users only\n"));
 	}
 
 	@Test
@@ -59,6 +60,9 @@ class NewFromMachinesTest {
 					"ssh://again");
 			assertTrue(twice.exit() != 0 && twice.out().isEmpty()
 					&& twice.err().contains("a and again are the same machine"), twice.err());
+
+			String said = CommandLine.run("new", "nfs", "-F", config, "--from", "ssh://a", "--from", "ssh://a").err();
+			assertEquals(1, said.lines().filter(line -> line.endsWith("Authorized users only")).count(), said);
 		}
 	}
 }
