@@ -9,9 +9,6 @@ import java.nio.file.Files;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import org.clusterwright.core.start.NewDesign;
@@ -64,23 +61,23 @@ class TemplateDesignsTest {
 	@ParameterizedTest
 	@EnumSource
 	void newWarnsExactlyWhereTheManualHasNoRun(Template template) {
-		List<String[]> table = Designs.read("docs/reference/tested.md").lines()
-				.dropWhile(line -> !line.startsWith("| Template"))
-				.takeWhile(line -> line.startsWith("|")).map(line -> line.split("\\|")).toList();
-		String[] row = table.stream().filter(cells -> cells[1].contains("`" + template.id() + "`")).findFirst()
-				.orElseThrow();
+		List<String[]> rows = Designs.read("docs/reference/tested.md").lines()
+				.dropWhile(line -> !line.startsWith("| Template")).takeWhile(line -> line.startsWith("|"))
+				.map(line -> line.split("\\|")).filter(cells -> cells[1].contains("`" + template.id() + "`")).toList();
+		assertFalse(rows.isEmpty());
 		for (StackName stack : StackName.withSystem()) {
-			String cell = IntStream.range(2, row.length).filter(i -> table.getFirst()[i].contains("`" + stack + "`"))
-					.mapToObj(i -> row[i]).collect(Collectors.joining());
+			List<String[]> runs = rows.stream().filter(cells -> cells[2].contains("`" + stack + "`")).toList();
+			boolean isShared = runs.stream().anyMatch(cells -> cells[3].contains("shared LUN"));
 			for (String version : List.of("8.4", "9")) {
 				NewDesign design = new NewDesign(Map.of("template", template.id(), "stack", stack.toString(),
-						"storage", cell.contains("shared LUN") ? "san" : "drbd", "drbd-version", version,
+						"storage", isShared ? "san" : "drbd", "drbd-version", version,
 						"workload", template == Template.QNETD ? "guests" : "postgresql"));
-				// The runs with these footnotes had DRBD 9.
-				String run = design.question("drbd-version").map(Question::value).orElse("").equals("9")
-						? ".*machines [²³].*" : ".*machines(?! [²³]).*";
-				Optional<String> line = design.untested();
-				assertEquals(cell.matches(run), line.isEmpty(), stack + " " + version + " " + line);
+				String storage = design.question("drbd-version").map(Question::value).orElse("");
+				String expected = runs.stream().filter(cells -> cells[3].contains(storage)).findFirst()
+						.map(cells -> cells[2].contains("stand-in") ? ".* has run on a stand-in .*" : "")
+						.orElse(".* has not run .*");
+				String line = design.untested().orElse("");
+				assertTrue(line.matches(expected), stack + " " + version + " " + line);
 			}
 		}
 	}
