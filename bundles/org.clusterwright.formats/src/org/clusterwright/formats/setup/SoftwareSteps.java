@@ -132,7 +132,7 @@ public final class SoftwareSteps {
 		if (cluster.replication().design().isPresent()) {
 			steps.add(repository("elrepo").withCommands("dnf install elrepo-release").withText(distribution.title()
 					+ " does not ship DRBD; it comes from ELRepo. On RHEL, download `elrepo-release` from the ELRepo "
-					+ "site first."));
+					+ "site, and give dnf that file instead."));
 		}
 		List<String> fromEpel = cluster.packages().stream().filter(required -> required.source().equals("EPEL"))
 				.map(required -> "`" + required.name() + "`").toList();

@@ -16,7 +16,7 @@ public enum BlockKind {
 	KEPT_UNPROMOTED("%1$s has target-role=%3$s", "enable %1$s", "Enable it, unless that was done on purpose."),
 	UNMANAGED("%1$s is not managed by the cluster", "maintenance off %1$s", "End that when the work is done."),
 	TICKET("%1$s needs the ticket %3$s", "", "Grant or activate it, but only if no other site has it."),
-	FAILED("%1$s %3$s", "cleanup %1$s", "Remove the cause, then clear the failure."),
+	FAILED("%1$s %3$s", "cleanup %1$s", "Remove the cause, which the logs may show, then clear the failure."),
 	STANDBY("%2$s is in standby", "unstandby %2$s", "End the standby when the node is ready."),
 	NODE_MAINTENANCE("%2$s is in maintenance mode", "maintenance off %2$s", "End that when the work is done."),
 	BAN("a ban or move keeps %1$s %3$s", "clear %1$s", "Clear it, unless it is still needed."),

@@ -73,7 +73,8 @@ final class Failures {
 			// The failures of a guest node's connection count for its machine.
 			String banned = status.graph.implied().node(id).filter(remote -> !remote.isOfBundle())
 					.flatMap(RemoteNode::container).map(CibResource::id).orElse(id);
-			add(List.of(banned, node), primitive, node, count == Scores.INFINITY ? "has failed for good" + where
+			add(List.of(banned, node), primitive, node, count == Scores.INFINITY ? "has failed, and is not retried"
+					+ where
 					: "has reached its limit of " + threshold + (threshold == 1 ? " failure" : " failures") + where,
 					failures.reversed().stream().findFirst());
 		}
