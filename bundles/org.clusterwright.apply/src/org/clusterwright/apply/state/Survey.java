@@ -172,12 +172,15 @@ public final class Survey {
 		return name + "=" + ShellQuote.single(String.join("\n", lines)) + "\n";
 	}
 
-	/** What the patch would make of the file. The program comes through a pipe, since it may hold a password. */
+	/**
+	 * What the patch would make of the file. The program comes through a pipe, since it may hold a password. It stays
+	 * on descriptor 0: bash 5.2 crashes when a pipeline copies that one in a script from standard input.
+	 */
 	private static String patched(NativeFile.Patch patch) {
 		String path = quote(patch.target().text());
 		String ifMissing = patch.modeOfNewTarget().isPresent() ? "from=/dev/null" : "absent";
 		return "show_patched() { from=" + path + "; [ -f \"$from\" ] || " + ifMissing + "; "
-				+ Scripts.print(patch.content().text()) + " | awk -f /dev/fd/3 3<&0 < \"$from\"; }\nask "
+				+ Scripts.print(patch.content().text()) + " | awk -f /dev/stdin \"$from\"; }\nask "
 				+ quote("patched " + patch.target().text()) + " show_patched\n";
 	}
 }

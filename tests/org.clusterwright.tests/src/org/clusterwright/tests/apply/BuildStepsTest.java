@@ -10,13 +10,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+
 import org.clusterwright.apply.drift.Drift;
 import org.clusterwright.apply.nodes.Fact;
+import org.clusterwright.apply.state.ClusterState;
 import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.state.Skip;
+import org.clusterwright.apply.state.Survey;
 import org.clusterwright.apply.step.ChangePlan;
 import org.clusterwright.apply.step.Effect;
 import org.clusterwright.apply.step.Step;
+import org.clusterwright.core.live.DesignNode;
+import org.clusterwright.core.live.Place;
 import org.clusterwright.formats.NativeFile;
 import org.clusterwright.formats.setup.BuildScripts;
 import org.clusterwright.tests.Designs;
@@ -229,5 +234,15 @@ class BuildStepsTest {
 		plan = node.plan(Skip.PACKAGES, Skip.STORAGE);
 		assertEquals(3, plan.obstacles().size());
 		assertSays(plan.warnings(), "watchdog /dev/none");
+	}
+
+	@Test
+	void theShellOfElShowsWhatAPatchWouldDo() throws IOException {
+		Design design = SimulatedCluster.design(Designs.read("testdata/machines/el10-postgresql.cluster"));
+		Survey survey = new Survey(new PrivateSite(root, design, "node1").shells(), Place.SITE, node -> "");
+		ClusterState state = survey.of(design, DesignNode.of(design.cluster()).subList(0, 1), List.of());
+		assertEquals(Map.of(), state.unreachable());
+		Fact<String> patched = state.nodes().getFirst().answer("patched /etc/multipath.conf");
+		assertTrue(patched.ifKnown().orElse("").contains("3500005e000000001"), patched.whyUnknown()::toString);
 	}
 }

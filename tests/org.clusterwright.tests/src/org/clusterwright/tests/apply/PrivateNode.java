@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Assumptions;
 final class PrivateNode {
 	private static final String ENTER = """
 			for top in etc var run sys; do mount --bind "$HOME/$top" "/$top" || exit; done
-			hostname "$1" && cd "$HOME/bundle" && PATH=$HOME/bin:$PATH exec sh "$HOME/script"
+			hostname "$1" && cd "$HOME/bundle" && PATH=$HOME/bin:$PATH exec sh -s < "$HOME/script"
 			""";
 
 	private final Path root;
@@ -37,6 +37,9 @@ final class PrivateNode {
 		Assumptions.assumeTrue(Tool.run(root, "unshare", "-rmnu", "true").exit() == 0, "needs user namespaces");
 		Tool.run(root, "sh", "-ec", "mkdir -p bin etc var/tmp run sys; cp /etc/passwd /etc/group etc; "
 				+ "cp \"$(command -v awk)\" bin").assertOk();
+		if (design.cluster().stack().name().toString().startsWith("el")) {
+			Files.createSymbolicLink(root.resolve("bin/sh"), Path.of("/bin/bash"));
+		}
 		Tool.run(root, Map.of(), BundleUpload.script(BundleExport.installers(design.parsed(), design.plan()).getFirst(),
 				root + "/bundle"), "sh", "-e").assertOk();
 	}
@@ -59,7 +62,8 @@ final class PrivateNode {
 
 	/** In the bundle's directory, under the short host name that an installer sets. */
 	Tool.Result run(String script) throws IOException {
-		write("/script", script);
+		// As it arrives over SSH.
+		write("/script", "main() {\n" + script + "\n}\nmain < /dev/null\n");
 		return Tool.run(root, Map.of("HOME", root.toString()), "", "unshare", "-rmnu", "sh", "-c", ENTER, "sh",
 				design.nodeNames().getFirst());
 	}
