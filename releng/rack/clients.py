@@ -44,7 +44,7 @@ class Nfs(Workload):
 
 class Postgresql(Workload):
     title = "a PostgreSQL client that commits, and holds a transaction open"
-    server = "pgsql"
+    server = "pgsql|postgresql"
     transparent = False
 
     def packages(self) -> list[str]:

@@ -219,6 +219,8 @@ def start(arguments: argparse.Namespace, work: Path) -> int:
     changes = [Change(file, designs.load(file, arguments.stack, work / f"bundles-{number}"))
                for number, file in enumerate(arguments.change)]
     workload = clients.choose(design)
+    if arguments.scenarios and not workload.title:
+        raise Failure("there is no client for this kind of service, so no scenario can run; use --build-only")
     if arguments.stock and workload.client_network() not in (login_network(design), None):
         raise Failure("for --stock, the floating address must be on the design's first network")
     packages = design.packages + workload.packages() + ["corosync-qnetd" for _ in design.arbiters]
