@@ -22,7 +22,8 @@ record MachineRun(StackName stack, String storage, Set<Template> templates) {
 			new MachineRun(DEBIAN12, "DRBD 9", Set.of(Template.QNETD, Template.GUESTS)),
 			new MachineRun(DEBIAN13, "DRBD 8.4", Set.of(Template.NFS, Template.POSTGRESQL)),
 			new MachineRun(DEBIAN13, "the storage san", Set.of(Template.GFS2)),
-			new MachineRun(EL9, "DRBD 9", Set.of(Template.NFS)));
+			new MachineRun(EL9, "DRBD 9", Set.of(Template.NFS)),
+			new MachineRun(EL10, "DRBD 9", Set.of(Template.POSTGRESQL)));
 	private static final Set<StackName> STAND_INS = Set.of(EL9, EL10);
 
 	/**
