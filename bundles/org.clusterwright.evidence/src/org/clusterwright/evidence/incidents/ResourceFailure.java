@@ -158,6 +158,11 @@ record ResourceFailure(Timeline timeline, Logged line, String resource, Optional
 	}
 
 	Cause cause() {
+		return cause(node());
+	}
+
+	/** @param nodes all on which it failed like this. The advice is for each, since a cleanup forgets them all. */
+	Cause cause(String nodes) {
 		Clues ranking = new Clues(timeline, node(), time(), terms());
 		List<Logged> clues = ranking.rank(timeline.between(Math.max(time() - Clues.WINDOW, action().equals("monitor")
 				? begin() : time() - BESIDE_MILLIS), time()).filter(other -> other.isBefore(line)
@@ -172,9 +177,9 @@ record ResourceFailure(Timeline timeline, Logged line, String resource, Optional
 		Optional<String> stated = stated(said);
 		if (stated.isPresent()) {
 			String step = Remedy.of(said).or(() -> Remedy.of(Stream.of(result()).filter(text -> !timedOut())))
-					.or(() -> beside.map(Logged::advice)).map(text -> "On " + node() + ": " + text)
+					.or(() -> beside.map(Logged::advice)).map(text -> "On " + nodes + ": " + text)
 					.orElse(timedOut() ? waiting()
-							: "Fix that on " + node() + "; the application's log may say more.");
+							: "Fix that on " + nodes + "; the application's log may say more.");
 			return Cause.shown(kind, beside.isEmpty() ? stated.get() : Cause.sentence(stated.get()) + besideText,
 					advice(step), said).alsoFrom(Stream.concat(beside.stream(), Stream.of(line))).with(clues);
 		}
@@ -185,12 +190,12 @@ record ResourceFailure(Timeline timeline, Logged line, String resource, Optional
 			return Cause.suggested(kind, symptom() + besideText + named.filter(other -> !named.equals(beside))
 					.map(other -> " Just before, " + other.program() + " said: " + other.message()).orElse(""),
 					advice(Remedy.of(named.stream().toList()).or(() -> beside.map(Logged::advice))
-							.orElse("Look into that on " + node() + ".") + (timedOut() ? " " + waiting() : "")),
+							.orElse("Look into that on " + nodes + ".") + (timedOut() ? " " + waiting() : "")),
 					Stream.concat(beside.stream(), named.stream()).toList()).with(clues);
 		}
 		return Cause.unknown(kind, (symptom() + " " + (isUnitState() ? "Its own lines in the system log of " + node()
 				+ ", just before, would show why." : Clues.notShown(clues))).strip(),
-				advice((timedOut() ? waiting() + " " : "") + search())).with(clues);
+				advice((timedOut() ? waiting() + " " : "") + search(nodes))).with(clues);
 	}
 
 	/** The agents of that time do not name their resource. */
@@ -254,12 +259,12 @@ record ResourceFailure(Timeline timeline, Logged line, String resource, Optional
 		return "Find out what it waited for; raise its " + action() + " timeout only if it needs longer.";
 	}
 
-	private String search() {
+	private String search(String nodes) {
 		if (isUnitState()) {
-			return "Run \"journalctl -u UNIT\" on " + node() + ".";
+			return "Run \"journalctl -u UNIT\" on " + nodes + ".";
 		}
 		String logs = "Read the application's own log" + (timeline.hasLogged(node(), time() - OUTPUT_MILLIS, time())
-				? " on " : " and the system log of ") + node() + ".";
+				? " on " : " and the system log of ") + nodes + ".";
 		return logs + (isOfRgmanager() ? " The agent's lines are in /var/log/cluster/rgmanager.log."
 				: " There, \"crm_resource --force-check -V -r " + resource + "\" shows what the agent finds.");
 	}

@@ -167,7 +167,8 @@ final class ResourceHistory {
 
 	private Verdict verdict(Stretch stretch, List<ResourceFailure> same) {
 		ResourceFailure failure = same.getFirst();
-		Cause cause = failure.cause();
+		String nodes = WordList.of(same.stream().map(ResourceFailure::node).distinct().toList());
+		Cause cause = failure.cause(nodes);
 		Optional<ResourceFailure> unstopped = stretch.failures.stream().takeWhile(other -> other != failure)
 				.filter(other -> other.isOfRgmanager() && other.action().equals("stop")
 						&& !other.node().equals(failure.node())).findFirst();
@@ -175,7 +176,6 @@ final class ResourceHistory {
 			cause = new Cause(cause.kind(), cause.certainty(), cause.text(), "Begin on " + unstopped.get().node()
 					+ ": it could not stop there, so that node may still hold it.", cause.lines(), cause.clues());
 		}
-		String nodes = WordList.of(same.stream().map(ResourceFailure::node).distinct().toList());
 		return cause.verdict(failure.what(nodes) + ".", failure.subject(), new Verdict.Course(failure.time(),
 				same.getLast().time(), stretch.end == null ? Timeline.NEVER : stretch.end.time(),
 				outcome(stretch, failure), same.size()), Stream.of(failure.line()));
