@@ -1,10 +1,10 @@
 package org.clusterwright.core.status;
 
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
 
 import org.clusterwright.core.logs.VisibleText;
@@ -22,7 +22,7 @@ public final class WhyText {
 	/** @param commands gives the one that cures a cause */
 	public static List<String> lines(Explanation why, Function<Blocker, Optional<String>> commands) {
 		List<String> lines = new ArrayList<>(List.of(why.state()));
-		Set<String> advised = new HashSet<>();
+		Map<String, List<String>> advised = new HashMap<>();
 		for (Explanation.Chain chain : why.chains().stream().limit(MOST_CAUSES).toList()) {
 			List<String> links = chain.links();
 			Optional<String> command = commands.apply(chain.cause());
@@ -30,7 +30,11 @@ public final class WhyText {
 			(links.size() <= MOST_LINKS ? links : List.of(links.getFirst(), "(" + (links.size() - 2) + " more steps)",
 					links.getLast())).forEach(link -> lines.add("  " + link + ", and"));
 			lines.add("  " + chain.cause().says() + ".");
-			if (advised.add(chain.cause().advice() + command)) {
+			List<String> earlier = advised.putIfAbsent(chain.cause().advice() + command, chain.nodes());
+			if (earlier != null) {
+				lines.add("  To do: The same as " + (earlier.equals(chain.nodes()) ? "above"
+						: "for " + FailoverReasons.some(earlier)) + ".");
+			} else {
 				lines.add("  To do: " + chain.cause().advice());
 				command.ifPresent(words -> lines.add("    " + words));
 			}

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
+import org.clusterwright.core.status.WhyText;
 import org.clusterwright.model.stack.pacemaker.CibTree;
 import org.clusterwright.model.why.Explanation;
 import org.clusterwright.tests.Designs;
@@ -85,6 +86,15 @@ class WhyTest {
 			""")
 	void theCauseIsNamedAndIsAll(String statements, String words) {
 		assertCured(settled(statements, "", text -> text), words);
+	}
+
+	@Test
+	void aCureThatHelpsTwoNodesIsGivenOnceAndNamedForBoth() {
+		String cib = settled("location cli-ban-x: stack avoids a  location cli-ban-y: stack avoids b", "",
+				text -> text.replace("attributes standby=on", ""));
+		assertEquals(List.of("  To do: Clear it, unless it is still needed.", "  To do: The same as for a."),
+				WhyText.lines(why(cib), cause -> Optional.empty()).stream().filter(line -> line.contains("To do"))
+						.toList());
 	}
 
 	@Test
