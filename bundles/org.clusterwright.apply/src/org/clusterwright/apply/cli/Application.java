@@ -1,6 +1,7 @@
 package org.clusterwright.apply.cli;
 
 import java.io.IOException;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -113,13 +114,10 @@ final class Application implements Progress {
 			call.print(ChangeSummary.of(plan) + ".");
 		}
 		if (!lacking.isEmpty()) {
-			String what = WordList.of(lacking.stream().map(consent -> consent.phrase(plan)).toList());
-			Optional<String> typed = call.ask("This " + what + " on " + session.place()
+			Optional<String> typed = call.ask("This " + harms(lacking, plan) + " on " + session.place()
 					+ ". To go on, type the cluster's name: ", false);
 			if (typed.filter(name -> name.strip().equals(plan.cluster())).isEmpty()) {
-				throw new Refusal(RefusalCode.CONSENT, "this " + what + ", which needs " + WordList.of(lacking.stream()
-						.map(CONSENT_FLAGS::get).toList())
-						+ ", or the cluster's name typed. Nothing was changed");
+				throw new Refusal(RefusalCode.CONSENT, "this " + demand(lacking, plan) + ". Nothing was changed");
 			}
 		} else if (!call.has(YES)) {
 			Optional<String> typed = call.ask("Apply this to " + session.place() + " " + plan.cluster() + "? (yes/no) ",
@@ -130,6 +128,16 @@ final class Application implements Progress {
 						+ "Nothing was changed");
 			}
 		}
+	}
+
+	private static String harms(Collection<Consent> consents, ChangePlan plan) {
+		return WordList.of(consents.stream().map(consent -> consent.phrase(plan)).toList());
+	}
+
+	/** What there is to agree to, and how. It completes "This". */
+	static String demand(Collection<Consent> consents, ChangePlan plan) {
+		return harms(consents, plan) + ", which needs "
+				+ WordList.of(consents.stream().map(CONSENT_FLAGS::get).toList()) + ", or the cluster's name typed";
 	}
 
 	private int report(Outcome outcome) {

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.Set;
 
+import org.clusterwright.apply.ClusterChanges.Consent;
 import org.clusterwright.apply.SavedPlan;
 import org.clusterwright.apply.run.Proposal;
 import org.clusterwright.core.extension.Command;
@@ -82,6 +83,10 @@ final class PlanCommand implements Command {
 		PlanPrinter.print(session, proposal, session::say);
 		if (!proposal.plan().obstacles().isEmpty()) {
 			return ChangeCommands.REFUSED;
+		}
+		Set<Consent> needed = Consent.neededFor(proposal.plan());
+		if (!needed.isEmpty()) {
+			session.say("Applying it " + Application.demand(needed, proposal.plan()) + ".");
 		}
 		if (output.isPresent()) {
 			FileReplacement.put(output.get(),

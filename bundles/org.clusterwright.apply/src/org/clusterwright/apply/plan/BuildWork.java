@@ -107,7 +107,8 @@ final class BuildWork {
 				.filter(step -> step.phase() != Phase.HAND_OVER || draft.isBuild())
 				.map(step -> "\"" + step.section() + "\"").distinct().toList();
 		if (!named.isEmpty()) {
-			draft.note("Apply leaves this work in the runbook to you: " + WordList.of(named) + ".");
+			draft.note("Some work is left to you. Follow " + WordList.of(named)
+					+ " in the output of \"clusterwright runbook FILE\".");
 		}
 	}
 

@@ -67,8 +67,12 @@ class ConsentTest {
 	}
 
 	private Cli run(String command, String... more) {
+		return run(1, command, more);
+	}
+
+	private Cli run(int exit, String command, String... more) {
 		return Cli.run(Stream.concat(Stream.of(command, directory.resolve("files.cluster").toString(), "-F",
-				directory.resolve("config").toString()), Stream.of(more)).toArray(String[]::new)).assertExit(1);
+				directory.resolve("config").toString()), Stream.of(more)).toArray(String[]::new)).assertExit(exit);
 	}
 
 	@Test
@@ -93,6 +97,7 @@ class ConsentTest {
 		String secrets = Files.setPosixFilePermissions(Files.writeString(directory.resolve("secrets"),
 				"bmc=Secret-1\n"),
 				PosixFilePermissions.fromString("rw-------")).toString();
+		run(3, "plan").assertSays("Applying it destroys data, which needs --destroy-data, or the cluster's name");
 		run("apply", "--yes", "--destroy-data").assertSays("no value for the secret bmc; use --secrets");
 		run("apply", "--secrets", secrets, "--yes", "--allow-outage").assertSays("needs --destroy-data");
 		run("apply", "--secrets", secrets, "--destroy-data").assertSays("use --yes. Nothing was changed");
