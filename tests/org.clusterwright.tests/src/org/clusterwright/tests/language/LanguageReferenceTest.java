@@ -27,7 +27,7 @@ class LanguageReferenceTest {
 		Matcher m = Pattern.compile("(?ms)^```(cluster|cluster-part)\n(.*?)^```$")
 				.matcher(Designs.read("docs/reference/language.md") + Designs.read("docs/run/el6.md")
 						+ Designs.read("docs/start/takeover.md") + Designs.read("docs/design/networks.md")
-						+ Designs.read("docs/design/sbd.md"));
+						+ Designs.read("docs/design/fencing.md"));
 		while (m.find()) {
 			boolean whole = m.group(1).equals("cluster");
 			String text = whole ? m.group(2) : Designs.cluster(m.group(2));
