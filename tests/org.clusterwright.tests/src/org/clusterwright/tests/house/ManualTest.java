@@ -60,7 +60,8 @@ class ManualTest {
 		for (Path page : documents()) {
 			for (MatchResult link : LINK.matcher(Files.readString(page)).results().toList()) {
 				Path target = link.group(1).isEmpty() ? page : page.resolveSibling(link.group(1));
-				if (!Files.exists(target) || link.group(2) != null && !anchors(target).contains(link.group(2))) {
+				if (link.group().equals("]()") || !Files.exists(target)
+						|| link.group(2) != null && !anchors(target).contains(link.group(2))) {
 					broken.add(page.getFileName() + ": " + link.group());
 				}
 			}
