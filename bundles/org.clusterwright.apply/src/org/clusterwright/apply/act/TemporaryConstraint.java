@@ -35,7 +35,8 @@ public record TemporaryConstraint(String node, List<String> commands, String id,
 			site.log("Deleting the constraint " + id);
 			// Only a user who cancels wants the service left wherever it is.
 			site.shells().onAny(Stream.concat(others.stream(), Stream.of(node)).toList(),
-					cut instanceof InterruptedIOException ? delete : CibPush.SETTLE + "\n" + delete, LIFETIME);
+					cut instanceof InterruptedIOException ? delete : Settling.prepared(CibPush.SETTLE + "\n" + delete),
+					LIFETIME);
 			throw cut;
 		}
 	}

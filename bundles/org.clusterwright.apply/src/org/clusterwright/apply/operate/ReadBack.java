@@ -11,6 +11,7 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 import org.clusterwright.apply.act.CibPush;
+import org.clusterwright.apply.act.Settling;
 import org.clusterwright.apply.act.TemporaryConstraint;
 import org.clusterwright.apply.cib.CibElement;
 import org.clusterwright.apply.nodes.NodeShell;
@@ -135,7 +136,8 @@ final class ReadBack implements StepRun.Verification {
 	}
 
 	private void await() throws InterruptedIOException {
-		if (draft.shells.onAny(draft.speakers(), CibPush.SETTLE, LONG).filter(NodeShell.Result::isOk).isEmpty()) {
+		if (draft.shells.onAny(draft.speakers(), Settling.prepared(CibPush.SETTLE), LONG)
+				.filter(NodeShell.Result::isOk).isEmpty()) {
 			problems.add("The cluster was not seen to settle.");
 		}
 	}
@@ -170,16 +172,15 @@ final class ReadBack implements StepRun.Verification {
 			}
 		});
 		ResourceList before = draft.before();
+		String seeLogs = draft.state.withOwnFlag(". \"clusterwright logs FILE --events\" says why.");
 		Set<String> known = before.failures().stream().map(Failure::key).collect(Collectors.toSet());
 		after.failures().stream().filter(failure -> !known.contains(failure.key()))
-				.forEach(failure -> problems.add("The " + failure.text()
-						+ draft.state.withOwnFlag(". \"clusterwright logs FILE --events\" says why.")));
+				.forEach(failure -> problems.add("The " + failure.text() + seeLogs));
 		// A fencing clears the failure that led to it.
 		before.nodes().stream().filter(node -> node.isOnline()
 				&& after.node(node.name()).filter(now -> !now.isOnline()).isPresent())
 				.forEach(node -> problems.add(node.name()
-				+ " has left the cluster meanwhile, and may have been fenced. \"clusterwright logs FILE --events\" "
-				+ "says why."));
+						+ " has left the cluster meanwhile, and may have been fenced" + seeLogs));
 		for (Resource now : after.services()) {
 			Optional<Resource> expected = draft.predicted.flatMap(list -> list.resource(now.id()));
 			String sentence = now.name() + " is " + now.placement();

@@ -15,6 +15,7 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import org.clusterwright.apply.act.Settling;
 import org.clusterwright.apply.nodes.CommandFailure;
 import org.clusterwright.apply.nodes.NodeShell;
 import org.clusterwright.apply.nodes.Refusal;
@@ -76,8 +77,8 @@ final class LockedSite implements Site {
 
 	@Override
 	public void run(String node, String script) throws IOException {
-		NodeShell.Result result = execute(node, lock.guard() + environment + ENTER_BUNDLE + "task() {\n:\n" + script
-				+ "\n}\n" + TO_THE_END,
+		NodeShell.Result result = execute(node, lock.guard() + environment + ENTER_BUNDLE + Settling.prelude(script)
+				+ "task() {\n:\n" + script + "\n}\n" + TO_THE_END,
 				line -> {
 					if (!line.isBlank() && !line.endsWith(PASSED_CHECK)) {
 						log(node + ": " + line);

@@ -37,6 +37,8 @@ import org.clusterwright.tests.Tool;
  * simulator. drbdadm and clusvcadm only note how they were called.
  */
 final class OperatedCluster {
+	static final String SIMULATE = "crm_simulate --live-check --simulate --save-output \"$CIB_file.next\" > /dev/null "
+			+ "&& mv \"$CIB_file.next\" \"$CIB_file\"";
 	private static final Pattern MARK = Pattern.compile("section-[0-9a-f-]{36}");
 	private static final String NO_MARK = "any-section";
 	/** Pacemaker's tools are slow to start, and give the same answer for the same CIB. */
@@ -64,8 +66,7 @@ final class OperatedCluster {
 		OfflineState.of(design, design).nodes()
 				.forEach(node -> answers.put(node.name(), new HashMap<>(node.sections())));
 		Files.createDirectories(directory.resolve("bin"));
-		onWait("crm_simulate --live-check --simulate --save-output \"$CIB_file.next\" > /dev/null && "
-				+ "mv \"$CIB_file.next\" \"$CIB_file\"");
+		onWait(SIMULATE);
 		program("drbdadm", "[ \"$1\" != cstate ] || exec echo SyncTarget\necho \"$NODE drbdadm $*\" >> calls");
 		program("clusvcadm", "echo \"$NODE clusvcadm $*\" >> calls");
 		Shells shells = new Shells(node -> new Shell(node.name()));

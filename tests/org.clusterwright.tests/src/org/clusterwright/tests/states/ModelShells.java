@@ -14,6 +14,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 
+import org.clusterwright.apply.act.Settling;
 import org.clusterwright.apply.nodes.NoAnswer;
 import org.clusterwright.apply.nodes.NodeShell;
 import org.clusterwright.apply.nodes.Shells;
@@ -92,7 +93,9 @@ final class ModelShells implements Shells.Login, Shells.Clock {
 		}
 	}
 
-	private synchronized NodeShell.Result receive(Machine node, String script) throws IOException {
+	private synchronized NodeShell.Result receive(Machine node, String sent) throws IOException {
+		// The model's controller never idles while there is work.
+		String script = sent.replace(Settling.prelude(sent), "");
 		if (wasInterrupted && interruption == Interruption.KILL) {
 			throw new InterruptedIOException("killed");
 		} else if (!node.isOn || node.login == Machine.Login.SILENT) {

@@ -1,0 +1,97 @@
+package org.clusterwright.tests.apply;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+
+import org.clusterwright.apply.act.CibPush;
+import org.clusterwright.apply.act.Settling;
+import org.clusterwright.apply.nodes.NodeShell;
+import org.clusterwright.apply.operate.Request.Kind;
+import org.clusterwright.apply.state.Design;
+import org.clusterwright.tests.Designs;
+import org.clusterwright.tests.StartsPrograms;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The wait for a controller that idles although the scheduler has work. releng/live-operate meets the real one. */
+@StartsPrograms
+class SettlingTest {
+	private static final String TIME_OUT = "echo $(($(cat clock) + 300)) > clock; echo Timeout occurred >&2; exit 124";
+	private static final String FIRST_RECHECK = "--name clusterwright-recheck --update 1";
+	private static final String DELETION = "--name clusterwright-recheck --delete";
+
+	private static Design design;
+	private static String settled;
+
+	private OperatedCluster cluster;
+
+	@BeforeAll
+	static void start(@TempDir Path directory) throws IOException {
+		String text = Designs.read("examples/postgresql.cluster");
+		design = SimulatedCluster.design(text);
+		settled = new SimulatedCluster(text, directory).survey(text).state().cib().orElseThrow().xml();
+	}
+
+	@BeforeEach
+	void reset(@TempDir Path directory) throws IOException {
+		cluster = new OperatedCluster(design, settled, directory);
+		cluster.shell("date +%s > clock");
+		cluster.program("date", "[ \"$1\" != +%s ] || exec cat clock\nexec /bin/date \"$@\"");
+		cluster.program("attrd_updater", "echo \"$*\" >> calls");
+		controllerIs("S_IDLE");
+	}
+
+	/** In the words of Pacemaker 2.1.5. */
+	private void controllerIs(String state) throws IOException {
+		cluster.program("crmadmin", "case $* in --dc_lookup) echo Designated Controller is: node2 ;;\n"
+				+ "'--status node2') echo Controller on node2 in state " + state + ": ok ;; esac");
+	}
+
+	private void assertSettlesAfterARecheck(Kind kind, String subject, String node) throws IOException {
+		cluster.onWait("[ -e calls ] || { " + TIME_OUT + "; }\n" + OperatedCluster.SIMULATE);
+		assertEquals(List.of(), cluster.run(cluster.plan(kind, subject, node)).problems());
+		assertEquals(List.of(FIRST_RECHECK, DELETION), cluster.calls());
+	}
+
+	private NodeShell.Result settle() throws IOException {
+		return cluster.shell("set -e\n" + Settling.prepared(CibPush.SETTLE));
+	}
+
+	@Test
+	void theWaitBeforeAResultIsReadStartsTheNextTransition() throws IOException {
+		assertSettlesAfterARecheck(Kind.DISABLE, "db", "");
+	}
+
+	@Test
+	void soDoesAWaitAmongAStepsCommands() throws IOException {
+		assertSettlesAfterARecheck(Kind.STANDBY, "", "node1");
+	}
+
+	@Test
+	void aRunningTransitionIsNotAborted() throws IOException {
+		controllerIs("S_TRANSITION_ENGINE");
+		cluster.onWait(TIME_OUT);
+		assertEquals(new NodeShell.Result(124, "", "Timeout occurred\n"), settle());
+		assertEquals(List.of(), cluster.calls());
+	}
+
+	@Test
+	void aClusterThatNeverSettlesIsAskedOnlyThreeTimes() throws IOException {
+		cluster.onWait(TIME_OUT);
+		assertEquals(124, settle().exit());
+		assertEquals(List.of("1", "2", "3", DELETION),
+				cluster.calls().stream().map(call -> call.replaceFirst(".*--update ", "")).toList());
+	}
+
+	@Test
+	void aFailureIsNoTimeout() throws IOException {
+		cluster.onWait("echo Not connected >&2; exit 102");
+		assertEquals(new NodeShell.Result(102, "", "Not connected\n"), settle());
+		assertEquals(List.of(), cluster.calls());
+	}
+}
