@@ -77,6 +77,11 @@ public final class EditCib {
 		return suppose(cleaned);
 	}
 
+	/** Deletes the fencer's finished attempts on a node, the successful ones too. The CIB stays as it is. */
+	public void forgetFencing(String uname) {
+		lines.add("stonith_admin --cleanup --history " + quote(uname));
+	}
+
 	/** Returns the stop and the start. crm_resource enables the resource again also if the connection is lost. */
 	public List<Impact> restart(String id) throws IOException {
 		lines.add("crm_resource --restart --resource " + quote(id));

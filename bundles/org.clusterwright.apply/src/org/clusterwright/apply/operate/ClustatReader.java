@@ -25,7 +25,7 @@ final class ClustatReader {
 
 	private static Node node(Clustat.Node node, PlannedCluster design) {
 		String state = !node.isMember() ? "offline" : node.hasRgmanager() ? "online" : "without rgmanager";
-		return new Node(design.called(node.name()), node.name(), state, false, false);
+		return new Node(design.called(node.name()), node.name(), state, false, false, false);
 	}
 
 	private static Resource service(Clustat report, Clustat.Group group, PlannedCluster design) {

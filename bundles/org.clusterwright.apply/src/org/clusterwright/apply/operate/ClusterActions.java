@@ -123,7 +123,9 @@ public final class ClusterActions {
 				DesignNode.of(design.cluster()).stream().filter(node -> nodes.contains(node.name())).toList(),
 				List.of());
 		if (state.nodes().isEmpty()) {
-			throw new IOException("no node can be reached. "
+			throw new IOException((isFencing(request)
+					? "no node besides " + request.node() + " can be reached, so none can act on its fencing. "
+					: "no node can be reached. ")
 					+ String.join(". ", new LinkedHashSet<>(state.unreachable().values())));
 		}
 		return new ActionDraft(design, state, shells, request);

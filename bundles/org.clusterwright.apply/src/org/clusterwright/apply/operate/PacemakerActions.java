@@ -334,18 +334,29 @@ final class PacemakerActions {
 				&& node.filter(n -> !n.name().equals(failure.node())).isEmpty();
 		list.failures().stream().filter(isMeant).forEach(failure -> draft.facts.add(failure.text()));
 		CibElement cleaned = cib.copy();
-		boolean hasCounts = FailureHistory.forget(cleaned, primitives, node.map(Node::uname));
-		if (!hasCounts && draft.facts.isEmpty()) {
+		boolean hasFailures = FailureHistory.forget(cleaned, primitives, node.map(Node::uname))
+				|| list.failures().stream().anyMatch(isMeant);
+		// The history of a node that is still away tells whether it was fenced.
+		Predicate<Node> isBackAfterFailedFencing = other -> request.subject().isEmpty() && other.isOnline()
+				&& other.hasFailedFencing() && node.orElse(other).name().equals(other.name());
+		List<Node> targets = list.nodes().stream().filter(isBackAfterFailedFencing).toList();
+		targets.forEach(target -> draft.facts.add("fencing of " + target.name() + " failed earlier"));
+		if (!hasFailures && targets.isEmpty()) {
 			draft.effects.add("There are no failures to clean up.");
 			return;
 		}
 		List<String> options = (request.subject().isEmpty() ? Stream.of("")
 				: subjects.stream().map(r -> " --resource " + quote(r.id())))
 				.map(resource -> resource + node.map(n -> " --node " + quote(n.uname())).orElse("")).toList();
-		draft.goals.put("The failures are cleared", now -> now.failures().stream().noneMatch(isMeant));
+		draft.goals.put("The failures are cleared", now -> now.failures().stream().noneMatch(isMeant)
+				&& targets.stream().flatMap(target -> now.node(target.name()).stream())
+						.noneMatch(Node::hasFailedFencing));
 		EditCib edit = draft.edit();
-		show(edit.cleanUp(options, cleaned));
+		targets.forEach(target -> edit.forgetFencing(target.uname()));
+		show(edit.cleanUp(hasFailures ? options : List.of(), cleaned));
 		edit.add(draft.step(), draft.speaker(), List.of());
 		draft.warnings.add("The prediction assumes that the cause has been fixed. If not, it fails again.");
+		targets.forEach(target -> draft.warnings.add("The cluster forgets every attempt to fence " + target.name()
+				+ ". Only a fence test shows that the next one will work."));
 	}
 }

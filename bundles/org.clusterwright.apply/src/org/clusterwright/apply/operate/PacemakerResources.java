@@ -53,8 +53,8 @@ final class PacemakerResources {
 
 	private ResourceList list(CrmMon report) {
 		return new ResourceList(true, report.hasQuorum(), report.isInMaintenance(), report.hasFencing(),
-				report.nodes().stream().map(this::node).toList(), report.resources().stream().map(this::top).toList(),
-				failures(report));
+				report.nodes().stream().map(node -> node(node, report)).toList(),
+				report.resources().stream().map(this::top).toList(), failures(report));
 	}
 
 	/** A fail count can outlive its failed action, and still keep the resource off the node. */
@@ -72,10 +72,12 @@ final class PacemakerResources {
 		return List.copyOf(failures);
 	}
 
-	private Node node(CrmMon.Node node) {
+	private Node node(CrmMon.Node node, CrmMon report) {
 		String state = node.isUnclean() ? "unclean" : node.isJoining() ? "joining"
 				: !node.isOnline() ? "offline" : node.isLeaving() ? "leaving" : "online";
-		return new Node(design.called(node.name()), node.name(), state, node.isInStandby(), node.isInMaintenance());
+		return new Node(design.called(node.name()), node.name(), state, node.isInStandby(), node.isInMaintenance(),
+				report.fencings().stream().filter(fencing -> fencing.target().equals(node.name()))
+						.anyMatch(fencing -> fencing.status().equals("failed")));
 	}
 
 	private Resource top(CrmMon.Resource top) {

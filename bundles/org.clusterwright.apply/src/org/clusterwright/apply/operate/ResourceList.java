@@ -37,8 +37,10 @@ public record ResourceList(boolean hasCib, boolean hasQuorum, boolean isInMainte
 	/**
 	 * @param uname what the cluster calls it
 	 * @param state online, offline, unclean, joining or leaving
+	 * @param hasFailedFencing whether the fencer's history has a failed attempt on it
 	 */
-	public record Node(String name, String uname, String state, boolean isInStandby, boolean isInMaintenance) {
+	public record Node(String name, String uname, String state, boolean isInStandby, boolean isInMaintenance,
+			boolean hasFailedFencing) {
 		public boolean isOnline() {
 			return state.equals("online");
 		}

@@ -34,6 +34,7 @@ import org.clusterwright.apply.step.Precondition;
 import org.clusterwright.apply.step.Step;
 import org.clusterwright.apply.step.StepKind;
 import org.clusterwright.core.live.Place;
+import org.clusterwright.tests.Designs;
 import org.clusterwright.tests.StartsPrograms;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -96,6 +97,19 @@ class SickClusterTest {
 		});
 		ActionPlan plan = job(Kind.CONFIRM_FENCED, "node1");
 		assertFalse(plan.canRun(), shown(plan));
+	}
+
+	/** The history is a practice cluster's, after a confirmation by hand. */
+	@Test
+	void aCleanupForgetsAFailedFencingOnceTheNodeIsBack() throws IOException {
+		cluster.editAll("monitor", "<status ", Designs.read("testdata/status/fence-history-failed.xml") + "$0");
+		List<String> forgetting = List.of("node1# stonith_admin --cleanup --history node1.example.com");
+		assertEquals(forgetting, job(Kind.CLEANUP, "").commandLines());
+		assertEquals(forgetting, job(Kind.CLEANUP, "node1").commandLines());
+		assertEquals(List.of(), job(Kind.CLEANUP, "node2").commandLines());
+		assertEquals(List.of(), actions().plan(new Request(Kind.CLEANUP, "files", "")).commandLines());
+		cluster.loseFirstNode();
+		assertEquals(List.of(), job(Kind.CLEANUP, "").commandLines());
 	}
 
 	/** Two votes are needed, as with three nodes of which one is down. Only corosync runs on node1. */
