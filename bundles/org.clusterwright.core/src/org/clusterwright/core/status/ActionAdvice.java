@@ -43,17 +43,20 @@ public final class ActionAdvice {
 		String node = words.get("node");
 		String service = words.get("service");
 		return switch (concern) {
-			case NODE_DOWN -> refill("If it is beyond repair, put a blank machine of that name in its place, and run");
+			case NODE_DOWN -> both(nodeDown(node),
+					refill("If it is beyond repair, put a blank machine of that name in its place, and run"));
+			case NODE_SILENT -> hasQuorum() ? List.of() : regainQuorum();
 			case NOT_INSTALLED -> refill("If it is a blank machine that replaces the node, run");
 			case DISK_LOST -> refill("Once a blank disk is in its place, run");
 			case OLD_VERSION -> apply(OR);
 			case SERVICE_MISSING -> apply("To add it, run");
 			case NOT_MEMBER, NOT_RUNNING, TOO_OLD -> start(node);
-			case NO_QUORUM -> both(startAll(), hasQuorum() ? List.of()
-					: lastResort(operate("Only if you know that the others are off, run", "start", "--alone")));
-			case FENCING -> confirmFenced(node);
+			case NO_QUORUM -> hasQuorum() ? startAll() : regainQuorum();
+			case FENCING -> hasQuorum() ? confirmFenced(node) : regainQuorum();
 			case FENCING_STUCK -> both(operate("Once a device works, run", "fence", node), confirmFenced(node));
-			case FENCING_OFF, FENCING_FAILED, FENCING_PENDING -> operate(TEST, "check-fencing");
+			case FENCING_OFF, FENCING_PENDING -> operate(TEST, "check-fencing");
+			case FENCING_FAILED -> both(operate(TEST, "check-fencing"),
+					operate("Or, once it is a member, run", "cleanup", node));
 			case FENCE_STOPPED -> fenceDevice(service);
 			case SPLIT_BRAIN -> operate("To compare the copies and recover, run", "split-brain", words.get("replica"));
 			case STANDALONE -> lastResort(operate("If it is there, run", "split-brain", words.get("replica")));
@@ -138,6 +141,20 @@ public final class ActionAdvice {
 
 	private List<AdvisedAction> startAll() {
 		return operate("When the machines are ready, run", "start");
+	}
+
+	/** A lost quorum and a fencing are told as effects of the missing node, so its advice has their cures. */
+	private List<AdvisedAction> nodeDown(String node) {
+		if (!hasQuorum()) {
+			return regainQuorum();
+		}
+		return status.monitor().filter(monitor -> monitor.is(status.uname(node), "unclean")).isPresent()
+				? both(operate(TEST, "check-fencing"), confirmFenced(node)) : start(node);
+	}
+
+	private List<AdvisedAction> regainQuorum() {
+		return both(startAll(),
+				lastResort(operate("Only if you know that the missing nodes are off, run", "start", "--alone")));
 	}
 
 	private List<AdvisedAction> fenceDevice(String id) {

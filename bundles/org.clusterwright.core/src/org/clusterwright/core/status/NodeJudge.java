@@ -39,8 +39,16 @@ final class NodeJudge {
 		Set<String> strangers = new HashSet<>();
 		status.sight().values().forEach(s -> s.stream().filter(n -> status.node(n).isEmpty()).forEach(strangers::add));
 		strangers.forEach(s -> node(Concern.STRANGER, s));
-		status.nodes().stream().filter(NodeState::answers).flatMapToLong(n -> n.facts().victim().stream()).distinct()
+		status.nodes().stream().filter(NodeState::answers).filter(this::mayFence)
+				.flatMapToLong(n -> n.facts().victim().stream()).distinct()
 				.forEach(v -> status.design().nodes().stream().filter(n -> n.id() == v).forEach(n -> node(Concern.FENCING, n.name())));
+	}
+
+	/** Without quorum, Pacemaker calls a missing node unclean, but fences it only if its policy lets it go on. */
+	private boolean mayFence(NodeState node) {
+		return node.facts().membership().filter(seen -> !seen.quorate()).isEmpty()
+				|| node.facts().failover().monitor.isEmpty()
+				|| status.fenceHistory().stream().anyMatch(FenceEvent::isPending);
 	}
 
 	private void node(Concern concern, String name, String... words) {

@@ -25,7 +25,7 @@ public record StatusCause(Severity severity, String code, String about, String s
 		List<String> effects, String look, Optional<String> command, String advice, List<AdvisedAction> actions) {
 	private static final int MOST_EFFECTS = 6;
 	private static final String OTHER_TOOLS = "[^.]*\"pcs [^\"]*\" or \"crm [^\"]*\"\\.";
-	/** With the warning that follows it, which the action's dialog gives. */
+	/** With the warning that follows it, which the action gives itself. */
 	private static final String UNGUARDED_CONFIRMATION = "[^.]*\"stonith_admin --confirm [^\"]*\"\\.[^.]*\\.";
 
 	/** Where Clusterwright has the command, those of pcs and crm are left out. */
@@ -37,10 +37,10 @@ public record StatusCause(Severity severity, String code, String about, String s
 		}
 		AdvisedAction first = actions.getFirst();
 		String rest = look.replace(first.says(), "").replaceAll(OTHER_TOOLS, "");
-		String advice = actions.stream().map(AdvisedAction::says).reduce(rest, (text, own) -> text.replace(own, ""));
 		if (actions.stream().anyMatch(AdvisedAction::isLastResort)) {
-			advice = advice.replaceFirst(UNGUARDED_CONFIRMATION, "");
+			rest = rest.replaceFirst(UNGUARDED_CONFIRMATION, "");
 		}
+		String advice = actions.stream().map(AdvisedAction::says).reduce(rest, (text, own) -> text.replace(own, ""));
 		String lead = first.says().replace(" \"" + first.command() + "\".", ":").replaceFirst("^Or ", "Then ");
 		// "Then" must follow what comes first.
 		boolean isSequence = actions.size() > 1 && actions.get(1).says().startsWith("Then");

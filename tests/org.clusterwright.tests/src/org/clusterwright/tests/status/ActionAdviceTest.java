@@ -16,12 +16,14 @@ import org.clusterwright.apply.operate.Request;
 import org.clusterwright.core.cli.Main;
 import org.clusterwright.core.status.ActionAdvice;
 import org.clusterwright.core.status.AdvisedAction;
+import org.clusterwright.core.status.Answer;
 import org.clusterwright.core.status.ClusterStatus;
 import org.clusterwright.core.status.Concern;
 import org.clusterwright.core.status.FailoverObstacle;
 import org.clusterwright.core.status.FailoverOutlook.Reason;
 import org.clusterwright.core.status.Probe;
 import org.clusterwright.core.status.StatusCause;
+import org.clusterwright.tests.Designs;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -103,6 +105,15 @@ class ActionAdviceTest {
 	}
 
 	@Test
+	void aStuckFencingIsConfirmedOnlyWithTheGuards() {
+		StatusCause cause = new RecordedMachines("hang", "broken", "node2")
+				.change(Probe.SERVICES, "(name=\"node1[^>]* unclean=\")false", "$1true")
+				.change(Probe.SERVICES, "status=\"success\"", "status=\"failed\"").status().causes().getFirst();
+		assertEquals("fencing-stuck", cause.code());
+		assertTrue(cause.look().contains("confirm-fenced") && !cause.look().contains("stonith_admin"), cause.look());
+	}
+
+	@Test
 	void aReasonNamesItsNode() {
 		Reason standby = healthy().change(Probe.SERVICES, "(id=\"2\" online=\"true\" standby=\")false", "$1true")
 				.status().failover().reasons().getFirst();
@@ -122,6 +133,32 @@ class ActionAdviceTest {
 		List<String> advised = commands(all(healthy().stopped("node1").stopped("node2").status(), "files"));
 		assertTrue(advised.contains("clusterwright operate FILE start --alone"), advised.toString());
 		assertFalse(advised.toString().matches(".* (confirm-fenced|enable|cleanup) .*"), advised.toString());
+	}
+
+	/** The only node that has booted after a power cut, on a practice cluster. */
+	@Test
+	void aSurvivorWithoutQuorumFencesNobodyAndMayStartAlone() {
+		RecordedMachines machines = new RecordedMachines("move", "end", "node2");
+		machines.answers.get("node2").putAll(Map.of(
+				Probe.MEMBERS, new Answer(0, Designs.read("testdata/status/quorum-alone.txt")),
+				Probe.SERVICES, new Answer(0, Designs.read("testdata/status/crm_mon-alone.xml"))));
+		ClusterStatus status = machines.status();
+		assertFalse(status.judgements().stream().anyMatch(judgement -> judgement.concern() == Concern.FENCING));
+		assertEquals(List.of("start", "start --alone", ""), actionsForNode1(status));
+	}
+
+	@Test
+	void aDeadNodeIsFirstFencedAndThenStarted() {
+		RecordedMachines machines = new RecordedMachines("hang", "broken", "node2");
+		assertEquals(List.of("start node1", ""), actionsForNode1(machines.status()));
+		machines.change(Probe.SERVICES, "(name=\"node1[^>]* unclean=\")false", "$1true");
+		assertEquals(List.of("check-fencing", "confirm-fenced node1", ""), actionsForNode1(machines.status()));
+	}
+
+	/** The empty one is the apply that replaces it. */
+	private static List<String> actionsForNode1(ClusterStatus status) {
+		return status.causes().stream().filter(cause -> cause.says().equals("node1 is down"))
+				.flatMap(cause -> cause.actions().stream()).map(action -> String.join(" ", action.words())).toList();
 	}
 
 	@Test
