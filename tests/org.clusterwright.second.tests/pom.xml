@@ -1,6 +1,6 @@
 <project xmlns="http://maven.apache.org/POM/4.0.0">
   <modelVersion>4.0.0</modelVersion>
-  <parent><groupId>org.clusterwright</groupId><artifactId>org.clusterwright.parent</artifactId><version>1.3.0-SNAPSHOT</version><relativePath>../../pom.xml</relativePath></parent>
+  <parent><groupId>org.clusterwright</groupId><artifactId>org.clusterwright.parent</artifactId><version>1.4.0-SNAPSHOT</version><relativePath>../../pom.xml</relativePath></parent>
   <artifactId>org.clusterwright.second.tests</artifactId>
   <!-- The headless tests marked @SecondLane. Tycho forks one JVM per module, and its reports get mixed up when classes run side by side in one. -->
   <packaging>eclipse-test-plugin</packaging>
