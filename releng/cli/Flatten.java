@@ -30,8 +30,8 @@ import org.objectweb.asm.commons.JSRInlinerAdapter;
  * the first counts. Signatures are left out, since the JVM keeps no
  * signed class in its archives; so are the digests of the manifest, which are read at each start; and nothing is compressed. Classes older than
  * Java 6 get stack maps: the JVM archives no class without them, nor what inherits from one, which would be our whole parser.
- * Our own classes stay as the compiler wrote them; with {@code -Drewrite=off} those of the libraries do too.
- * Needs ASM and the jars on its class path.
+ * Our own classes stay as the compiler wrote them.
+ * Needs ASM on its class path.
  */
 public final class Flatten {
 	private static final long TIME = 1_000_000_000_000L;
@@ -45,21 +45,16 @@ public final class Flatten {
 	private static final String LEFT_OUT = "META-INF/[^/]*\\.(SF|RSA|DSA|EC|MF)|META-INF/(versions|maven)/.*|module-info\\.class";
 	private static final String JOINED = "META-INF/services/.*|plugin\\.properties";
 
-	private static final boolean REWRITE = !"off".equals(System.getProperty("rewrite"));
-
 	private final Map<String, byte[]> files = new LinkedHashMap<>();
 
 	private Flatten() {
 	}
 
-	public static void main(String[] args) throws IOException, ReflectiveOperationException {
+	public static void main(String[] args) throws IOException {
 		Flatten flatten = new Flatten();
 		Manifest manifest = new Manifest();
 		for (String jar : List.of(args).subList(1, args.length)) {
 			flatten.read(Path.of(jar), manifest);
-		}
-		if (REWRITE) {
-			new QuickStart(flatten.files, flatten).prepare();
 		}
 		// Xtext's own configuration is slow to set up, and would log into the verbs' standard output.
 		flatten.files.put("log4j.properties", "log4j.rootLogger=OFF\n".getBytes(StandardCharsets.ISO_8859_1));
@@ -97,7 +92,7 @@ public final class Flatten {
 			put(out, JarFile.MANIFEST_NAME, text.toByteArray());
 			for (Map.Entry<String, byte[]> entry : files.entrySet()) {
 				if (names.test(entry.getKey())) {
-					boolean rewrite = REWRITE && entry.getKey().endsWith(CLASS);
+					boolean rewrite = entry.getKey().endsWith(CLASS);
 					put(out, entry.getKey(), rewrite ? quicker(entry.getValue()) : entry.getValue());
 				}
 			}
@@ -126,7 +121,7 @@ public final class Flatten {
 	}
 
 	/** One that makes stack maps. */
-	ClassWriter writer() {
+	private ClassWriter writer() {
 		return new ClassWriter(ClassWriter.COMPUTE_FRAMES) {
 			@Override
 			protected String getCommonSuperClass(String one, String other) {
@@ -141,7 +136,7 @@ public final class Flatten {
 	}
 
 	/** The class itself and those it inherits from; an interface, like a class that is nowhere, is an Object to the verifier. */
-	List<String> superClasses(String name) {
+	private List<String> superClasses(String name) {
 		List<String> supers = new ArrayList<>();
 		for (String at = name; at != null; at = superClass(at)) {
 			supers.add(at);

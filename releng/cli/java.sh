@@ -6,8 +6,8 @@ cli_path=${cli_lib:=$root/.build/cli/lib}/clusterwright.jar:$cli_lib/openpgp.jar
 # One short run: the quick compiler alone, the simplest collector, the archive mapped without relocation, no byte code generated for reflection. -Xlog:disable: an archive that does not
 # fit is no news.
 cli_flags="-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:-UsePerfData -Xlog:disable -XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=0 -Djdk.reflect.useNativeAccessorOnly=true --enable-native-access=ALL-UNNAMED"
-# Only a build without the rewriting runs Guice, whose generated code makes newer JVMs print a warning.
-cli_flags="$cli_flags -Dguice_bytecode_gen_option=DISABLED"
+# Guice's generated code makes newer JVMs print a warning, and its stack traces only serve to explain wrong bindings.
+cli_flags="$cli_flags -Dguice_bytecode_gen_option=DISABLED -Dguice_include_stack_traces=OFF"
 
 cli_java() { LC_ALL=C.UTF-8 ${cli_nice-} "$JAVA_HOME/bin/java" $cli_flags ${cli_archive:+"$cli_archive"} -cp "$cli_path" "$@"; }
 
