@@ -110,8 +110,8 @@ sources() {
 
 all_modules() { modules | grep -v '^tests/'; }
 
-# Builds the desktop if its sources changed, and sets $product to its directory.
+# Builds the desktop if its sources changed, and sets $product to its directory. Arguments go to Maven.
 build_desktop() {
-  build .build/product.stamp .build/product.log "$(sources $(all_modules))" ./mvnx package -DskipTests -pl "$(all_modules | paste -sd,)"
+  build .build/product.stamp .build/product.log "$(sources $(all_modules))" ./mvnx package -DskipTests "$@" -pl "$(all_modules | paste -sd,)"
   product=$root/releng/org.clusterwright.product/target/products/org.clusterwright.product/linux/gtk/x86_64
 }

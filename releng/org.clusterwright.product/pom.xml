@@ -28,4 +28,15 @@
       </target></configuration></execution></executions>
     </plugin>
   </plugins></build>
+  <profiles><profile>
+    <!-- The bundles are resolved for every system, but only a release needs the other products: -Dall-systems. -->
+    <id>linux-only</id>
+    <activation><property><name>!all-systems</name></property></activation>
+    <build><plugins><plugin>
+      <groupId>org.eclipse.tycho</groupId><artifactId>target-platform-configuration</artifactId>
+      <configuration><environments combine.self="override">
+        <environment><os>linux</os><ws>gtk</ws><arch>x86_64</arch></environment>
+      </environments></configuration>
+    </plugin></plugins></build>
+  </profile></profiles>
 </project>
