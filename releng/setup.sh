@@ -22,6 +22,18 @@ need() {
   install_packages $need_missing || die "could not install the packages; see .build/apt.log, or run: $need_line"
 }
 
+# apt_get ARG...   waits up to ten minutes for another apt. DPkg::Lock::Timeout would not cover the lock of the lists.
+apt_get() {
+  apt_tries=0
+  until apt_said=$(LC_ALL=C DEBIAN_FRONTEND=noninteractive apt-get "$@" 2>&1); do
+    echo "$apt_said"
+    case $apt_said in *"Could not get lock"*) ;; *) return 1 ;; esac
+    apt_tries=$((apt_tries + 1)); [ $apt_tries -le 120 ] || return 1
+    sleep 5
+  done
+  echo "$apt_said"
+}
+
 # The packages' own services must not start here, hence policy-rc.d while it installs.
 install_packages() {
   mkdir -p "$root/.build"
@@ -30,7 +42,7 @@ install_packages() {
     printf '#!/bin/sh\nexit 101\n' > /usr/sbin/policy-rc.d; chmod +x /usr/sbin/policy-rc.d; install_policy=1
   fi
   install_status=0
-  { DEBIAN_FRONTEND=noninteractive apt-get update -qq && DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends "$@"; } \
+  { apt_get update -qq && apt_get install -y --no-install-recommends "$@"; } \
     > "$root/.build/apt.log" 2>&1 < /dev/null || install_status=$?
   [ -z "$install_policy" ] || rm -f /usr/sbin/policy-rc.d
   return $install_status
@@ -41,7 +53,7 @@ unpack() {
   unpack_to=$root/.build/oracles
   [ "$(cat "$unpack_to/packages" 2>/dev/null)" != "$*" ] || return 0
   rm -rf "$unpack_to"; mkdir -p "$unpack_to"
-  ( cd "$unpack_to" && { apt-get download "$@" || { apt-get update -qq && apt-get download "$@"; }; } || exit 1
+  ( cd "$unpack_to" && { apt-get download "$@" || { apt_get update -qq && apt-get download "$@"; }; } || exit 1
     for unpack_file in ./*.deb; do dpkg-deb -x "$unpack_file" . && rm "$unpack_file" || exit 1; done
     echo "$*" > packages ) > "$root/.build/unpack.log" 2>&1 < /dev/null || die "could not download $*; see .build/unpack.log"
 }
