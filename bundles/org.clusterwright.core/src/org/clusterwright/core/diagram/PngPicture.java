@@ -12,6 +12,7 @@ import java.util.Objects;
 import javax.imageio.ImageIO;
 
 import com.github.weisj.jsvg.SVGDocument;
+import com.github.weisj.jsvg.parser.DocumentLimits;
 import com.github.weisj.jsvg.parser.LoaderContext;
 import com.github.weisj.jsvg.parser.SVGLoader;
 import com.github.weisj.jsvg.renderer.NullPlatformSupport;
@@ -34,7 +35,11 @@ public final class PngPicture {
 	public static byte[] of(Scene scene, Palette palette, double scale) throws IOException {
 		requireFonts();
 		byte[] svg = SvgPicture.of(scene, palette).getBytes(StandardCharsets.UTF_8);
-		SVGDocument document = Objects.requireNonNull(new SVGLoader().load(new ByteArrayInputStream(svg), null, LoaderContext.createDefault()), "our own SVG");
+		// The library's limit on shapes is meant for files from strangers. Ours is the size of the image.
+		LoaderContext context = LoaderContext.builder().documentLimits(new DocumentLimits(
+				DocumentLimits.DEFAULT_MAX_NESTING_DEPTH, DocumentLimits.DEFAULT_MAX_USE_NESTING_DEPTH,
+				Integer.MAX_VALUE)).build();
+		SVGDocument document = Objects.requireNonNull(new SVGLoader().load(new ByteArrayInputStream(svg), null, context), "our own SVG");
 		FloatSize size = document.size();
 		long width = Math.round(size.width * scale);
 		long height = Math.round(size.height * scale);
