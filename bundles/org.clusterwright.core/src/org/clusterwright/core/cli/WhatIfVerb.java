@@ -129,7 +129,8 @@ final class WhatIfVerb implements Verb {
 
 	private static Part part(EffectiveCluster cluster, String name) throws UsageException {
 		List<Part> all = Matrix.singleParts(cluster);
-		return all.stream().filter(p -> p.name().equals(name)).findFirst().or(() -> byOtherName(cluster, name)).orElseThrow(
+		return all.stream().filter(p -> p.name().equals(name)).findFirst().or(() -> byOtherName(cluster, name))
+				.or(() -> Parts.of(cluster).standIn(name)).orElseThrow(
 				() -> new UsageException("the design has no part " + name + hint(name, all.stream().map(Part::name).toList()) + " (--list shows all parts)"));
 	}
 

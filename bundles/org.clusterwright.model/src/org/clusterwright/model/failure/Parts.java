@@ -23,6 +23,7 @@ import org.clusterwright.model.effective.EffectiveNetwork;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.Hypervisors;
 import org.clusterwright.model.effective.PlannedDisk;
+import org.clusterwright.model.effective.StandIn;
 import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.effective.Votes;
 import org.clusterwright.model.failure.Part.Kind;
@@ -71,11 +72,20 @@ public final class Parts {
 
 	/** Stand-ins for the switches and the power feed of a design that describes none. They are not among {@link #all}, and their {@code design} is the cluster. */
 	public List<Part> undescribed() {
+		return standIns().filter(p -> !byName.containsKey(p.name()) && byName.values().stream().noneMatch(known -> known.kind() == p.kind())).toList();
+	}
+
+	/** The stand-in of this name, unless the design has statements for such parts. Fence devices only imply their PDUs. */
+	public Optional<Part> standIn(String name) {
+		return standIns().filter(p -> p.name().equals(name) && byName.values().stream()
+				.noneMatch(known -> known.kind() == p.kind() && !StandIn.is(known.design()))).findFirst();
+	}
+
+	private Stream<Part> standIns() {
 		Cluster design = cluster.design();
 		return Stream.of(new Part(Kind.SWITCH, "switch", Optional.empty(), design, "the switch that the design does not describe"),
 				new Part(Kind.PDU, "pdu", Optional.empty(), design, "the PDU that the design does not describe"))
-				.filter(p -> !Wiring.of(cluster).isAllVirtual())
-				.filter(p -> !byName.containsKey(p.name()) && byName.values().stream().noneMatch(known -> known.kind() == p.kind())).toList();
+				.filter(p -> !Wiring.of(cluster).isAllVirtual());
 	}
 
 	public Optional<Part> named(String name) {

@@ -9,6 +9,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.clusterwright.model.design.Pdu;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveGuest;
@@ -17,6 +18,7 @@ import org.clusterwright.model.effective.EffectiveService;
 import org.clusterwright.model.effective.Settings;
 import org.clusterwright.model.effective.Span;
 import org.clusterwright.model.failure.Step.Topic;
+import org.clusterwright.model.text.WordList;
 import org.clusterwright.model.values.Counts;
 import org.eclipse.emf.ecore.EObject;
 
@@ -171,6 +173,10 @@ public final class WhatIf {
 	private Prediction predict(Collection<Part> parts, Function<Rack, Prediction> play) {
 		Rack rack = Rack.of(cluster, parts);
 		Prediction expected = UnknownFencing.of(cluster).limit(play.apply(rack));
+		if (rack.has(Part.Kind.PDU, cluster.design()) && !Wiring.of(cluster).pdus().isEmpty()) {
+			return expected.doubted("It depends on which PDU fails. The fence devices switch "
+					+ WordList.of(Wiring.of(cluster).pdus().stream().map(Pdu::getName).toList()) + ".");
+		}
 		Optional<String> open = open(rack);
 		if (open.isPresent()) {
 			Prediction worst = UnknownFencing.of(cluster).limit(play.apply(rack.worstCase()));
