@@ -75,7 +75,7 @@ public final class SbdFile implements ImportableFormat {
 
 	@Override
 	public List<NativeFile> generate(EffectiveCluster cluster) {
-		if (cluster.daemons().section(SbdSettings.SECTION).isEmpty()) {
+		if (!isPatched(cluster)) {
 			return List.of();
 		}
 		SbdSettings sbd = SbdSettings.of(cluster);
@@ -95,6 +95,11 @@ public final class SbdFile implements ImportableFormat {
 				"[Service]\nTimeoutStartSec=" + (sbd.startDelay() + START_SECONDS))));
 	}
 
+	private static boolean isPatched(EffectiveCluster cluster) {
+		return cluster.daemons().section(SbdSettings.SECTION).flatMap(written -> SbdSettings.of(cluster).section())
+				.isPresent();
+	}
+
 	private static Map<String, Effective<String>> lines(EffectiveCluster cluster) {
 		Map<String, Effective<String>> lines = new LinkedHashMap<>();
 		SbdSettings.of(cluster).variables().forEach((variable, value) -> lines.put(variable.name(), value));
@@ -106,7 +111,7 @@ public final class SbdFile implements ImportableFormat {
 
 	/** Whether a node's file needs no patch. Adopting drift has to tell that without asking the node again. */
 	public static boolean isAsDesigned(EffectiveCluster cluster, String path, String text) {
-		if (!SbdSettings.FILES.contains(path) || cluster.daemons().section(SbdSettings.SECTION).isEmpty()) {
+		if (!SbdSettings.FILES.contains(path) || !isPatched(cluster)) {
 			return false;
 		}
 		Map<String, SbdVariable.Assignment> file = SbdVariable.read(text);

@@ -58,6 +58,9 @@ public class SbdChecks extends ResultChecks {
 			setting(Severity.WARNING, "watchdog", watchdog, "a node that hangs counts as fenced, but is not reset");
 		}
 		sbd.section().ifPresent(section -> section(sbd, section));
+		cluster.daemons().section(SbdSettings.SECTION).filter(written -> sbd.section().isEmpty())
+				.flatMap(unused -> Settings.text(unused, "timeout")).ifPresent(timeout -> setting(Severity.WARNING,
+						"timeout", timeout, "it has no effect beside sbd's file as raw text. Remove one of the two"));
 	}
 
 	private void section(SbdSettings sbd, Section section) {

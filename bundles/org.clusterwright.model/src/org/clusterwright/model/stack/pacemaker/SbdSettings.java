@@ -72,13 +72,16 @@ public final class SbdSettings {
 
 	private SbdSettings(EffectiveCluster cluster) {
 		this.cluster = cluster;
-		section = cluster.daemons().section(SECTION);
-		cib = section.isPresent() ? CibTree.withoutSbdTimeouts(cluster) : CibTree.graph(cluster);
+		Optional<Section> written = cluster.daemons().section(SECTION);
+		cib = written.isPresent() ? CibTree.withoutSbdTimeouts(cluster) : CibTree.graph(cluster);
 		devices = cib.resources().stream().filter(CibResource::isFenceDevice)
 				.filter(device -> SbdReliance.isAgent(device.agent())).toList();
 		raw = Stream.concat(Stream.<Block>of(cluster.design()), cluster.nodes().stream().map(EffectiveNode::design))
 				.flatMap(block -> Statements.all(block, Raw.class).stream())
 				.filter(text -> text.getText() != null && FILES.contains(String.valueOf(text.getPath()))).findFirst();
+		// A new design's section has only a timeout for its disk, and gives way to a file that the author adds.
+		section = written.filter(own -> raw.isEmpty() || devices.isEmpty() || own.getStatements().size() != 1
+				|| Settings.find(own, "timeout").isEmpty());
 	}
 
 	public static SbdSettings of(EffectiveCluster cluster) {
@@ -241,7 +244,8 @@ public final class SbdSettings {
 	/** The cluster properties that follow from the section. */
 	static Map<String, Effective<String>> properties(EffectiveCluster cluster) {
 		Map<String, Effective<String>> properties = new TreeMap<>();
-		if (cluster.daemons().section(SECTION).isPresent() && CibStatements.addsDefaults(cluster.design())) {
+		if (cluster.daemons().section(SECTION).isPresent() && CibStatements.addsDefaults(cluster.design())
+				&& of(cluster).section.isPresent()) {
 			SbdSettings sbd = of(cluster);
 			properties.put(SbdReliance.FENCE_TIMEOUT, sbd.because(sbd.fenceTimeout() + "s", "1.2 x SBD's wait + 60 s"));
 			if (!sbd.hasDisks()) {
