@@ -145,7 +145,7 @@ final class NetworkQuestions {
 	/** Once the storage is known: the lock manager wants one link, and so may two primaries on a single cable. */
 	void proposeSecondLink() {
 		EffectiveCluster built = Stacks.effective(cluster);
-		if (nodes.size() < 2 || !ask.peek("second-link").isEmpty() || !built.failover().placesByCib()
+		if (nodes.size() < 2 || !ask.peek("second-link").isEmpty()
 				|| built.volumes().groups().stream().anyMatch(group -> group.clustered().value())) {
 			return;
 		}
@@ -154,10 +154,7 @@ final class NetworkQuestions {
 				&& built.networks().replicationNetwork()
 						.filter(n -> n.design().getBond() == null && n.link().value().equals(first)).isPresent();
 		ask.topic(Question.Topic.NETWORKS);
-		Stream.of(STORAGE, CLUSTER, LAN).filter(networks::containsKey).filter(name -> !wouldFreeze
-				&& !networks.get(name).getRoles().contains(NetworkRole.CLUSTER) && (ask.isVirtual()
-						|| !built.networks().of(networks.get(name)).orElseThrow().link().value().equals(first)))
-				.findFirst().ifPresent(this::secondLink);
+		built.networks().usualSecondLink().filter(any -> !wouldFreeze).ifPresent(n -> secondLink(n.name().value()));
 	}
 
 	Network lan() {

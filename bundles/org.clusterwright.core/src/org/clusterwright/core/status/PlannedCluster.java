@@ -149,12 +149,12 @@ public record PlannedCluster(String name, String stack, String manager, long ver
 	private static List<Network> networks(EffectiveCluster cluster, EffectiveNode node) {
 		return Stream.concat(cluster.interfaces().of(node).stream().flatMap(i -> i.network().stream()),
 				cluster.networks().all().stream().filter(n -> NetworkOwner.isExternal(n.design()) && !n.link().value().isEmpty()))
-				.map(PlannedCluster::network).toList();
+				.map(n -> network(cluster, n)).toList();
 	}
 
-	private static Network network(EffectiveNetwork network) {
+	private static Network network(EffectiveCluster cluster, EffectiveNetwork network) {
 		return new Network(network.label().value(), network.link().value(), Stream.of(network.link(), network.carrier(), network.device()).map(Effective::value).distinct().toList(),
-				Set.copyOf(network.design().getRoles()));
+				Set.copyOf(network.design().getRoles().stream().filter(role -> cluster.networks().hasRole(network, role)).toList()));
 	}
 
 	private static Link link(EffectiveNic nic) {

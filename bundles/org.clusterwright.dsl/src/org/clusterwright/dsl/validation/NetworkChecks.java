@@ -95,7 +95,16 @@ public class NetworkChecks extends DslChecks {
 		List<EffectiveNetwork> networks = effective(cluster).networks().all();
 		Map<NetworkRole, List<EffectiveNetwork>> byRole = new EnumMap<>(NetworkRole.class);
 		for (EffectiveNetwork network : networks) {
-			network.design().getRoles().forEach(r -> byRole.computeIfAbsent(r, k -> new ArrayList<>()).add(network));
+			for (NetworkRole role : network.design().getRoles().stream().distinct().toList()) {
+				if (effective(cluster).networks().hasRole(network, role)) {
+					byRole.computeIfAbsent(role, k -> new ArrayList<>()).add(network);
+				} else {
+					report(Code.SECOND_LINK_UNUSED, network.design(), DesignPackage.Literals.NETWORK__ROLES,
+							network.name().value(), effective(cluster).networks().withRole(role)
+									.map(other -> "its second link is '" + other.name().value() + "'")
+									.orElse("only the knet transport has a second link"));
+				}
+			}
 		}
 		byRole.forEach((role, same) -> {
 			if (same.size() > 1) {

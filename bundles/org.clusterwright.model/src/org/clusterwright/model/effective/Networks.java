@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
+import org.clusterwright.model.catalog.StackName;
 import org.clusterwright.model.design.Bond;
 import org.clusterwright.model.design.DesignPackage;
 import org.clusterwright.model.design.Network;
@@ -67,7 +68,7 @@ public final class Networks {
 
 	/** Whether corosync speaks on the network: as ring 0 or as a second ring. */
 	public boolean isRing(EffectiveNetwork network) {
-		return network.design().getRoles().contains(NetworkRole.RING1) || clusterNetwork().filter(n -> n.design() == network.design()).isPresent();
+		return hasRole(network, NetworkRole.RING1) || clusterNetwork().filter(n -> n.design() == network.design()).isPresent();
 	}
 
 	/** The network that DRBD replicates over: the one with the role, else the cluster's. */
@@ -82,11 +83,36 @@ public final class Networks {
 
 	public Optional<EffectiveNetwork> withRole(NetworkRole role) {
 		for (EffectiveNetwork network : networks) {
-			if (network.design().getRoles().contains(role)) {
+			if (hasRole(network, role)) {
 				return Optional.of(network);
 			}
 		}
 		return Optional.empty();
+	}
+
+	/**
+	 * Whether the network has the role, and the role counts. The second link that a new design comes with gives way
+	 * to what its author adds: another second link, or a transport that has only one.
+	 */
+	public boolean hasRole(EffectiveNetwork network, NetworkRole role) {
+		if (!network.design().getRoles().contains(role)) {
+			return false;
+		} else if (role != NetworkRole.RING1 || usualSecondLink().orElse(null) != network) {
+			return true;
+		}
+		return networks.stream().noneMatch(other -> other != network && other.design().getRoles().contains(role))
+				&& cluster.daemons().section("totem").flatMap(totem -> Settings.text(totem, "transport"))
+						.filter(transport -> !transport.value().equals("knet")).isEmpty();
+	}
+
+	/** Where a new design has its second link: the quietest of the templates' networks that has other NICs than the first. */
+	public Optional<EffectiveNetwork> usualSecondLink() {
+		StackName stack = cluster.stack().name();
+		return clusterNetwork().filter(any -> stack != StackName.RHCS3 && stack.hasSystem())
+				.flatMap(first -> Stream.of("storage", "cluster", "lan")
+						.flatMap(name -> networks.stream().filter(n -> n != first && n.name().value().equals(name)))
+						.filter(n -> n.link().value().isEmpty() || !n.link().value().equals(first.link().value()))
+						.findFirst());
 	}
 
 	/** The networks on a bond, in the author's order. */

@@ -103,6 +103,8 @@ record FixCase(String rule, String text, String expected) {
 		all.add(two("network-without-subnet", "network sn \"Storage Network\" 10.21.0.0/16", "10.10.0.0/16", "unnumbered"));
 		all.add(two("network-without-device", "10.10.0.0/16 on bond1 replication", "on bond1 replication", "replication"));
 		all.add(two("no-cluster-network", "vbr0 cluster\n", "vbr0 cluster", "vbr0"));
+		all.add(new FixCase("second-link-unused", changed(Designs.read("examples/nfs.cluster"), "stack el9",
+				"stack el9  totem { transport udpu }"), "on bond0 { addresses"));
 		all.add(two("network-role-twice", "on bond1 cluster", "on bond1 replication", "on bond1 cluster replication"));
 		all.add(two("gateway-outside-subnet", "gateway 10.255.255.254", "gateway 10.255.255.254", "gateway 10.25.255.254"));
 		all.add(two("two-default-routes", "default-route no", "on bond1 replication", "on bond1 { gateway 10.10.255.254 }"));

@@ -60,6 +60,8 @@ final class NetworkFixes {
 			of(Code.NETWORK_WITHOUT_DEVICE, NetworkFixes::unusedBonds),
 			of(Code.NO_CLUSTER_NETWORK, p -> Statements.first(p.cluster(), Network.class).stream()
 					.flatMap(n -> p.change(n, "Give '" + n.getName() + "' the cluster role", x -> x.getRoles().add(NetworkRole.CLUSTER)))),
+			of(Code.SECOND_LINK_UNUSED, p -> p.change(Network.class, "Remove the ring1 role from this network",
+					n -> n.getRoles().removeIf(NetworkRole.RING1::equals))),
 			of(Code.NETWORK_ROLE_TWICE, p -> p.change(Network.class, "Remove the " + p.arg("role") + " role from this network", n -> n.getRoles().remove(NetworkRole.get(p.arg("role"))))),
 			of(Code.GATEWAY_OUTSIDE_SUBNET, NetworkFixes::lastHost),
 			of(Code.TWO_DEFAULT_ROUTES, p -> p.change(Network.class, "Set 'default-route no' here", n -> Parameters.set(n, "default-route", "no"))),
