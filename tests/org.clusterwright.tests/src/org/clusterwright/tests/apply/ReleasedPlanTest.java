@@ -13,7 +13,6 @@ import java.util.stream.Stream;
 import org.clusterwright.apply.SavedPlan;
 import org.clusterwright.model.text.ShellQuote;
 import org.clusterwright.tests.Designs;
-import org.clusterwright.tests.SecondLane;
 import org.clusterwright.tests.StartsPrograms;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -23,7 +22,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The plan files and journals that the releases wrote still apply, and leave each password where it is. */
 @StartsPrograms
-@SecondLane
 class ReleasedPlanTest {
 	private static final List<String> NODES = List.of("one", "two");
 
@@ -64,7 +62,7 @@ class ReleasedPlanTest {
 	}
 
 	@ParameterizedTest
-	@CsvSource({"14ae6c67, shop.cluster", "14ae6c67, gone.cluster", "33ea0c2b, gone.cluster"})
+	@CsvSource({"14ae6c67, shop.cluster", "14ae6c67, gone.cluster", "33ea0c2b, gone.cluster", "c6a8d753, gone.cluster"})
 	void thePlanAppliesWithOrWithoutItsDesignFile(String release, String name) throws Exception {
 		unpack(release);
 		Path saved = released.resolve("shop.plan");

@@ -7,14 +7,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-import org.clusterwright.tests.SecondLane;
 import org.clusterwright.tests.StartsPrograms;
 import org.clusterwright.tests.Tool;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,10 +22,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * What a script got from any release, it still gets, unless differences.txt says why not. With
- * RECORD=VERSION:LAUNCHER,... a chain without a recording is first recorded from those releases.
+ * RECORD=VERSION:LAUNCHER,... the releases after a recording's newest are first added to it.
  */
 @StartsPrograms
-@SecondLane
 class ReleasedChainsTest {
 	/** An allowed difference: patterns for the chain and for its recorded line. */
 	private record Difference(String chains, String fact) {
@@ -43,8 +41,8 @@ class ReleasedChainsTest {
 	@MethodSource("chains")
 	void aScriptGetsWhatItGot(Chain chain) throws IOException, InterruptedException {
 		Path file = Released.file("chains/recorded/" + chain + ".txt");
-		if (System.getenv("RECORD") != null && Files.notExists(file)) {
-			Files.write(file, record(chain, System.getenv("RECORD").split(",")));
+		if (System.getenv("RECORD") != null) {
+			Files.write(file, record(chain, recordedRuns(chain, file), System.getenv("RECORD").split(",")));
 		}
 		List<String> recorded = Files.readAllLines(file);
 		assertEquals(chain.lines(), recorded.stream().filter(line -> !line.startsWith("\t")).toList());
@@ -71,19 +69,40 @@ class ReleasedChainsTest {
 				.map(line -> line.strip().split(": ", 2)).map(parts -> new Difference(parts[0], parts[1])).toList();
 	}
 
-	private List<String> record(Chain chain, String... releases) throws IOException, InterruptedException {
-		Map<String, List<Set<String>>> runs = new TreeMap<>();
+	/** By release, the facts of each line. */
+	private static TreeMap<String, List<Set<String>>> recordedRuns(Chain chain, Path file) throws IOException {
+		TreeMap<String, List<Set<String>>> runs = new TreeMap<>();
+		int index = -1;
+		for (String line : Files.exists(file) ? Files.readAllLines(file) : List.<String>of()) {
+			String[] parts = line.split("\t");
+			if (!line.startsWith("\t")) {
+				index++;
+				continue;
+			}
+			for (String version : parts[2].split(" ")) {
+				runs.computeIfAbsent(version, any -> Stream.<Set<String>>generate(HashSet::new)
+						.limit(chain.lines().size()).toList()).get(index).add(parts[1]);
+			}
+		}
+		return runs;
+	}
+
+	private List<String> record(Chain chain, TreeMap<String, List<Set<String>>> runs, String... releases)
+			throws IOException, InterruptedException {
+		Set<String> recorded = Set.copyOf(runs.keySet());
 		for (String[] release : Stream.of(releases).map(one -> one.split(":", 2)).toList()) {
-			runs.put(release[0], chain.run((where, line) -> launch(release[1], where, line),
-					Files.createDirectory(directory.resolve(release[0]))));
+			if (runs.ceilingKey(release[0]) == null) {
+				runs.put(release[0], chain.run((where, line) -> launch(release[1], where, line),
+						Files.createDirectory(directory.resolve(release[0]))));
+			}
 		}
 		List<String> lines = new ArrayList<>();
 		for (int i = 0; i < chain.lines().size(); i++) {
 			int index = i;
 			// A script of an older release cannot have used a command or a syntax that came later.
-			Set<String> newest = runs.get(Collections.max(runs.keySet())).get(index);
-			runs.values().removeIf(run -> Stream.of("exit 1", "exit 2")
-					.anyMatch(failure -> run.get(index).contains(failure) && !newest.contains(failure)));
+			Set<String> newest = runs.lastEntry().getValue().get(index);
+			runs.entrySet().removeIf(run -> !recorded.contains(run.getKey()) && Stream.of("exit 1", "exit 2")
+					.anyMatch(failure -> run.getValue().get(index).contains(failure) && !newest.contains(failure)));
 			Map<String, String> facts = new TreeMap<>();
 			runs.forEach((version, run) -> run.get(index)
 					.forEach(fact -> facts.merge(fact, version, (a, b) -> a + " " + b)));

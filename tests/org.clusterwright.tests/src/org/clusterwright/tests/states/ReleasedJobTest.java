@@ -11,17 +11,19 @@ import java.util.stream.Stream;
 
 import org.clusterwright.tests.Designs;
 import org.clusterwright.tests.StartsPrograms;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** A reboot that release 33ea0c2b has left half done. */
+/** A reboot that a release has left half done. */
 @StartsPrograms
 class ReleasedJobTest {
-	@Test
-	void theSameJobFinishesIt(@TempDir Path directory) throws IOException {
+	@ParameterizedTest
+	@ValueSource(strings = {"33ea0c2b", "c6a8d753"})
+	void theSameJobFinishesIt(String release, @TempDir Path directory) throws IOException {
 		ModelCluster cluster = Trial.build("two, standby node2, stopped node2", new PacemakerTools(directory));
 		for (Machine node : cluster.nodes) {
-			Path stored = Designs.root().resolve("testdata/released/33ea0c2b/unfinished-job/" + node.name);
+			Path stored = Designs.root().resolve("testdata/released/" + release + "/unfinished-job/" + node.name);
 			try (Stream<Path> files = Files.walk(stored)) {
 				for (Path file : files.filter(Files::isRegularFile).toList()) {
 					node.files.put(Machine.STATE + "/" + stored.relativize(file), Files.readString(file));

@@ -47,6 +47,12 @@ class ReleasedWorkspaceTest {
 		assertComesBack(true);
 	}
 
+	@Test
+	void soTheyDoFromReleaseC6a8d753() throws IOException, InterruptedException {
+		unpackWorkspace("c6a8d753", "left");
+		assertComesBack(true);
+	}
+
 	private void assertComesBack(boolean hasOutline) throws IOException, InterruptedException {
 		Path design = directory.resolve("an-clusterA.cluster");
 		String text = Files.readString(design);
