@@ -37,7 +37,6 @@
     <module>features/org.clusterwright.feature</module>
     <module>releng/org.clusterwright.product</module>
     <module>tests/org.clusterwright.tests</module>
-    <module>tests/org.clusterwright.second.tests</module>
     <module>tests/org.clusterwright.ui.tests</module>
   </modules>
   <build>

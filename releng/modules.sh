@@ -30,6 +30,12 @@ jar_paths() {
     '{ gsub(/\./, "/", $1); print repository "/" $1 "/" $2 "/" $3 "/" $2 "-" $3 ".jar" }'
 }
 
+# headless_libraries   prints the class path of the libraries below the workbench, with a colon after each.
+headless_libraries() {
+  target_artifacts | grep -vE ' org\.eclipse\.(swt|ui|jface|e4|help|team|compare)' | jar_paths \
+    | while read -r jar; do [ ! -f "$jar" ] || printf '%s:' "$jar"; done
+}
+
 # need_generated_sources   generates the model and the parser in a fresh clone, which also downloads the libraries.
 need_generated_sources() {
   mkdir -p "$root/.build"

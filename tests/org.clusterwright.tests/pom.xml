@@ -9,7 +9,7 @@
       <configuration>
         <trimStackTrace>false</trimStackTrace>
         <!-- The optimising compiler would take as much processor time as the tests themselves. -->
-        <argLine>-Xms1g -Xmx1g -XX:+UseSerialGC -XX:+UseTransparentHugePages -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=200m --enable-native-access=ALL-UNNAMED "-Dclusterwright.root=${clusterwright.root}"</argLine>
+        <argLine>-Xms1g -Xmx1g -XX:+UseSerialGC -XX:+UseTransparentHugePages -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=200m --enable-native-access=ALL-UNNAMED</argLine>
         <excludedGroups>second-lane</excludedGroups>
       </configuration>
     </plugin>

@@ -3,6 +3,8 @@
   <parent><groupId>org.clusterwright</groupId><artifactId>org.clusterwright.parent</artifactId><version>1.4.0-SNAPSHOT</version><relativePath>../../pom.xml</relativePath></parent>
   <artifactId>org.clusterwright.ui.tests</artifactId>
   <packaging>eclipse-test-plugin</packaging>
+  <!-- Any order must pass: try -Dtest.order=random. A fixed one lets a failure be repeated. -->
+  <properties><test.order>alphabetical</test.order></properties>
   <build><plugins>
     <plugin>
       <groupId>org.eclipse.tycho</groupId><artifactId>target-platform-configuration</artifactId>
@@ -18,10 +20,9 @@
         <product>org.clusterwright.rcp.product</product>
         <application>org.clusterwright.rcp.application</application>
         <trimStackTrace>false</trimStackTrace>
-        <!-- They share a workbench, and the default order differs from one file system to the next. -->
-        <runOrder>alphabetical</runOrder>
+        <runOrder>${test.order}</runOrder>
         <!-- Headless tests run beside these: the quick compiler and the simplest collector leave them most of the processor. -->
-        <argLine>-Xms1g -Xmx1g -XX:+UseSerialGC -XX:+UseTransparentHugePages -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=200m --enable-native-access=ALL-UNNAMED "-Dclusterwright.root=${clusterwright.root}"</argLine>
+        <argLine>-Xms1g -Xmx1g -XX:+UseSerialGC -XX:+UseTransparentHugePages -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=200m --enable-native-access=ALL-UNNAMED</argLine>
         <bundleStartLevel>
           <bundle><id>org.apache.felix.scr</id><level>2</level><autoStart>true</autoStart></bundle>
           <bundle><id>org.apache.aries.spifly.dynamic.bundle</id><level>2</level><autoStart>true</autoStart></bundle>

@@ -5,6 +5,8 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
 import org.clusterwright.dsl.ide.ClusterLanguage;
 import org.clusterwright.dsl.ide.ParsedDesign;
 import org.clusterwright.formats.NativeFormat;
@@ -24,9 +26,12 @@ public final class Designs {
 	private Designs() {
 	}
 
-	/** The top of the repository. */
+	/** The top of the repository, which is the working directory or above it. */
 	public static Path root() {
-		return Path.of(System.getProperty("clusterwright.root"));
+		Path start = Path.of(System.getProperty("clusterwright.root", "")).toAbsolutePath();
+		return Stream.iterate(start, Objects::nonNull, Path::getParent)
+				.filter(folder -> Files.exists(folder.resolve("targetplatform/clusterwright.target"))).findFirst()
+				.orElseThrow(() -> new IllegalStateException("run the tests inside the repository, not in " + start));
 	}
 
 	public static String read(String path) {

@@ -3,8 +3,6 @@ package org.clusterwright.tests.apply;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -38,7 +36,7 @@ class AffectedServicesTest {
 	@Test
 	void aServiceIsMarkedAtItsStorageButNeverOverTrouble() throws IOException {
 		EffectiveCluster cluster = Designs.effective(
-				Files.readString(Path.of(System.getProperty("clusterwright.root"), "examples/apache.cluster")));
+				Designs.read("examples/apache.cluster"));
 		assertEquals(Set.of("/var/www: affected", "/dev/drbd0: affected", "node1: plan interrupts web"),
 				marks(cluster, "web", NOTHING));
 		LiveState broken = scene -> scene.boxes().stream().filter(box -> box.kind() == Kind.DRBD)

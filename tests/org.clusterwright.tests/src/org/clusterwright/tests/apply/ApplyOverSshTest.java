@@ -14,7 +14,6 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.stream.Stream;
-import org.clusterwright.tests.SecondLane;
 import org.clusterwright.tests.StartsPrograms;
 import org.clusterwright.tests.Wait;
 import org.junit.jupiter.api.AfterEach;
@@ -24,7 +23,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** plan, apply, history and rollback from the command line, on rhcs3, with real SSH, sudo and install.sh. */
 @StartsPrograms
-@SecondLane
 class ApplyOverSshTest {
 	private static final String DESIGN = """
 			cluster shop version 1 {

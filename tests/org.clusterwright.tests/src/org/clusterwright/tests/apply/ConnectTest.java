@@ -9,7 +9,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.stream.Stream;
-import org.clusterwright.tests.SecondLane;
 import org.clusterwright.tests.StartsPrograms;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -18,7 +17,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The commands with {@code ssh://} in place of a design, on two hosts with real SSH and sudo. */
 @StartsPrograms
-@SecondLane
 class ConnectTest {
 	/** It has no fencing, which is an error in a design. */
 	private static final String SET_UP = """

@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.stream.Stream;
 
 import org.clusterwright.apply.step.Marks;
-import org.clusterwright.tests.SecondLane;
 import org.clusterwright.tests.StartsPrograms;
 import org.clusterwright.tests.remote.Sshd;
 import org.junit.jupiter.api.AfterEach;
@@ -22,7 +21,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The command line's consents, over SSH. The nodes replay their answers, and fail at the first change: the lock. */
 @StartsPrograms
-@SecondLane
 class ConsentTest {
 	private static final String AGREED = "got as far as the lock";
 	private static final String NODE = """

@@ -24,7 +24,6 @@ import org.clusterwright.apply.drift.Drift;
 import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.step.ChangePlan;
 import org.clusterwright.apply.step.Marks;
-import org.clusterwright.tests.SecondLane;
 import org.clusterwright.tests.StartsPrograms;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,7 +35,6 @@ import com.google.gson.JsonElement;
 
 /** Losing any one section of a real answer never adds a step that can run, and never makes a problem look fine. */
 @StartsPrograms
-@SecondLane
 class DamagedSurveyTest {
 	private static final long SEED = Long.getLong("seed", 20261228);
 	private static final String STATUS = "status of ";

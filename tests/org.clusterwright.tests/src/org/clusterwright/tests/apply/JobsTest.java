@@ -27,7 +27,6 @@ import org.clusterwright.apply.step.Step;
 import org.clusterwright.apply.step.StepKind;
 import org.clusterwright.core.live.Place;
 import org.clusterwright.tests.Designs;
-import org.clusterwright.tests.SecondLane;
 import org.clusterwright.tests.StartsPrograms;
 import org.clusterwright.tests.Tool;
 import org.junit.jupiter.api.BeforeEach;
@@ -38,7 +37,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** An operator's jobs, planned from the answers of virtual machines. The service runs on node1. */
 @StartsPrograms
-@SecondLane
 class JobsTest {
 	private static final String PROBE = "neighbor()";
 

@@ -21,7 +21,6 @@ import org.clusterwright.apply.step.Effect;
 import org.clusterwright.apply.step.Marks;
 import org.clusterwright.apply.step.Step;
 import org.clusterwright.tests.Designs;
-import org.clusterwright.tests.SecondLane;
 import org.clusterwright.tests.StartsPrograms;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -31,7 +30,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Changes while a node or a fence device is down, and replacing a node or a disk, on recorded answers. */
 @StartsPrograms
-@SecondLane
 class RepairTest {
 	private RecordedCluster cluster;
 

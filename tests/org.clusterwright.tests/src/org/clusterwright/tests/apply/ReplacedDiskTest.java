@@ -24,7 +24,6 @@ import org.clusterwright.apply.step.Effect;
 import org.clusterwright.apply.step.Marks;
 import org.clusterwright.apply.step.Step;
 import org.clusterwright.core.live.Place;
-import org.clusterwright.tests.SecondLane;
 import org.clusterwright.tests.StartsPrograms;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -35,7 +34,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Neither old metadata nor an old mark is believed over the disks. */
 @StartsPrograms
-@SecondLane
 class ReplacedDiskTest {
 	private static final Design EXTERNAL = RecordedCluster.changed("port 7789", "port 7789  meta-disk /dev/nvme0n1p3");
 

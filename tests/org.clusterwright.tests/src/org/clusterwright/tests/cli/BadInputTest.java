@@ -15,7 +15,6 @@ import java.util.stream.IntStream;
 import org.clusterwright.dsl.ide.TextLimits;
 import org.clusterwright.tests.Designs;
 import org.clusterwright.tests.FlatJava;
-import org.clusterwright.tests.SecondLane;
 import org.clusterwright.tests.StartsPrograms;
 import org.clusterwright.tests.TimeLimits;
 import org.clusterwright.tests.Tool;
@@ -23,7 +22,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Input that nobody would write: clear findings, no stack trace and no hang, in a process with 256 MiB. */
-@SecondLane
 @StartsPrograms
 class BadInputTest {
 	/** The kernel ends a process after this much work of processors, which says the same on a machine that is busy otherwise. */

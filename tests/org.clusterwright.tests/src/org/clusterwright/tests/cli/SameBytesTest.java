@@ -6,14 +6,12 @@ import java.nio.file.Path;
 import java.util.List;
 import org.clusterwright.tests.Designs;
 import org.clusterwright.tests.FlatJava;
-import org.clusterwright.tests.SecondLane;
 import org.clusterwright.tests.StartsPrograms;
 import org.clusterwright.tests.Tool;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The same design gives the same bytes and the same findings, whatever the machine thinks of languages and times. */
-@SecondLane
 @StartsPrograms
 class SameBytesTest {
 	@TempDir

@@ -35,7 +35,6 @@ import org.clusterwright.model.stack.Stacks;
 import org.clusterwright.tests.Designs;
 import org.clusterwright.tests.FlatJava;
 import org.clusterwright.tests.Plans;
-import org.clusterwright.tests.SecondLane;
 import org.clusterwright.tests.StartsPrograms;
 import org.clusterwright.tests.Tool;
 import org.clusterwright.tests.Wait;
@@ -48,7 +47,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Nothing leaves its place, nothing half written looks whole, nothing of others is touched. */
-@SecondLane
 class BundleSafetyTest {
 	@TempDir
 	Path top;

@@ -24,7 +24,6 @@ import org.clusterwright.formats.NativeSyntax;
 import org.clusterwright.tests.Designs;
 import org.clusterwright.tests.FlatJava;
 import org.clusterwright.tests.Plans;
-import org.clusterwright.tests.SecondLane;
 import org.clusterwright.tests.StartsPrograms;
 import org.clusterwright.tests.Tool;
 import org.clusterwright.tests.Wait;
@@ -32,7 +31,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Bundles in the hands of the programs that open them, and the same bytes wherever they are made. */
-@SecondLane
 @StartsPrograms
 class BundleToolsTest {
 	@TempDir

@@ -11,7 +11,6 @@ import java.util.Map;
 import java.util.function.UnaryOperator;
 
 import org.clusterwright.tests.Designs;
-import org.clusterwright.tests.SecondLane;
 import org.clusterwright.tests.StartsPrograms;
 import org.clusterwright.tests.Tool;
 import org.junit.jupiter.api.Assumptions;
@@ -21,7 +20,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What install.sh says about a node whose DRBD and corosync files differ from the bundle's. */
-@SecondLane
 @StartsPrograms
 class InstallChangesTest {
 	private static final String RESOURCE = "etc/drbd.d/files.res";

@@ -20,7 +20,6 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.clusterwright.tests.Designs;
-import org.clusterwright.tests.SecondLane;
 import org.clusterwright.tests.StartsPrograms;
 import org.clusterwright.tests.Tool;
 import org.clusterwright.tests.Wait;
@@ -30,7 +29,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** install.sh and rollback.sh killed with kill -9: run again it completes, or rollback brings back every byte. */
-@SecondLane
 @StartsPrograms
 class InstallKilledTest {
 	private static final int POINTS = 200;

@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.clusterwright.tests.Designs;
-import org.clusterwright.tests.SecondLane;
 import org.clusterwright.tests.StartsPrograms;
 import org.clusterwright.tests.Tool;
 import org.clusterwright.tests.Wait;
@@ -28,7 +27,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The scripts on the machine itself, without --root: a busybox in a chroot is the node, with its own /proc and /sys and fake programs of the cluster. */
-@SecondLane
 @StartsPrograms
 class InstallOnNodeTest {
 	private static final List<String> PROGRAMS = List.of("sh", "awk", "sed", "cat", "sha256sum", "stat", "mktemp", "rm", "rmdir", "mkdir", "mv", "cp", "dd", "ln", "readlink", "sort", "id", "head",

@@ -16,7 +16,6 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javax.xml.parsers.DocumentBuilderFactory;
 import org.clusterwright.tests.Designs;
-import org.clusterwright.tests.SecondLane;
 import org.clusterwright.tests.StartsPrograms;
 import org.clusterwright.tests.Tool;
 import org.junit.jupiter.api.BeforeAll;
@@ -28,7 +27,6 @@ import org.w3c.dom.Element;
 import org.w3c.dom.NodeList;
 
 /** What install.sh has put into a tree, with secrets and without, as the programs read it that it is for; and that tree brought back. */
-@SecondLane
 @StartsPrograms
 class InstalledTreeTest {
 	/** All of ASCII that is printed, with blanks at both ends, and letters of other alphabets. */

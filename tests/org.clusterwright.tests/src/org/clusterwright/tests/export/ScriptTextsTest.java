@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.clusterwright.core.export.BundleScripts;
 import org.clusterwright.model.catalog.StackName;
-import org.clusterwright.tests.SecondLane;
 import org.clusterwright.tests.StartsPrograms;
 import org.clusterwright.tests.Tool;
 import org.junit.jupiter.api.io.TempDir;
@@ -18,7 +17,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** The texts of the bundle's scripts, as they travel. */
-@SecondLane
 class ScriptTextsTest {
 	/** What EL6 has without further packages; of the rest the scripts ask with command -v first. */
 	private static final List<String> NOT_THERE = List.of("grep", "find", "xargs", "cmp", "perl", "python", "realpath", "local", "declare", "pgrep", "pidof", "hostname", "tac");

@@ -3,14 +3,12 @@ package org.clusterwright.tests.export;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.clusterwright.tests.Designs;
-import org.clusterwright.tests.SecondLane;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Begins each test with the unpacked bundle of the tutorial's first node, and a tree like a fresh node's beside it. */
-@SecondLane
 class Unpacked {
 	@TempDir(factory = Installation.InMemory.class)
 	static Path exported;

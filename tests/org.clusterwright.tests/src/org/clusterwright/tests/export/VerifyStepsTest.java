@@ -10,7 +10,6 @@ import java.nio.file.Path;
 import java.util.Map;
 
 import org.clusterwright.tests.Designs;
-import org.clusterwright.tests.SecondLane;
 import org.clusterwright.tests.StartsPrograms;
 import org.clusterwright.tests.Tool;
 import org.junit.jupiter.api.Assumptions;
@@ -19,7 +18,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** verify.sh on a Debian node, before and after the steps. The node is a busybox in a chroot, with fake programs. */
-@SecondLane
 @StartsPrograms
 class VerifyStepsTest {
 	private static final String DONE = "case $3 in networking | nftables | chrony | pcsd) echo enabled ;; "

@@ -31,7 +31,6 @@ import org.clusterwright.model.placement.Scheduler;
 import org.clusterwright.model.placement.Situation;
 import org.clusterwright.model.stack.pacemaker.CibTree;
 import org.clusterwright.tests.Designs;
-import org.clusterwright.tests.SecondLane;
 import org.clusterwright.tests.StartsPrograms;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -42,7 +41,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  * many random CIBs are tried.
  */
 @StartsPrograms
-@SecondLane
 class PlacementOracleTest {
 	private static final int SEEDS = Integer.parseInt(System.getenv().getOrDefault("PLACEMENT_SEEDS", "40"));
 

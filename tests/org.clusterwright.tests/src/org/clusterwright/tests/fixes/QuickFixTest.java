@@ -21,13 +21,11 @@ import org.clusterwright.dsl.ide.fixes.QuickFixes;
 import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.findings.Finding;
 import org.clusterwright.tests.Designs;
-import org.clusterwright.tests.SecondLane;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 /** Every fix cures its finding, makes no new error and leaves comments alone. */
-@SecondLane
 class QuickFixTest {
 	private static final QuickFixes FIXES = new QuickFixes(Designs.LANGUAGE);
 	private static final Pattern COMMENT = Pattern.compile("//[^\\n]*|/\\*.*?\\*/|\"[^\"]*\"");

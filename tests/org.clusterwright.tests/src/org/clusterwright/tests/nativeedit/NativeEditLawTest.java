@@ -35,7 +35,6 @@ import org.clusterwright.formats.ifcfg.Ifcfg;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.stack.Stacks;
 import org.clusterwright.tests.Designs;
-import org.clusterwright.tests.SecondLane;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -43,7 +42,6 @@ import org.junit.jupiter.params.provider.ValueSource;
  * The law of editing in place, on every line of every editable file of the examples: what is proposed makes the edited text byte for byte and keeps the
  * design's comments, anything else is refused with a reason. Prints what share is accepted.
  */
-@SecondLane
 class NativeEditLawTest {
 	private static final Pattern COMMENT = Pattern.compile("//[^\n]*");
 	private static final Pattern ADDRESS = Pattern.compile("\\b(\\d+\\.\\d+\\.\\d+\\.)(\\d+)\\b");

@@ -14,7 +14,6 @@ import java.util.stream.Stream;
 import org.clusterwright.formats.cibtext.CibText;
 import org.clusterwright.formats.imports.FoundFile;
 import org.clusterwright.tests.Designs;
-import org.clusterwright.tests.SecondLane;
 import org.clusterwright.tests.StartsPrograms;
 import org.clusterwright.tests.Tool;
 import org.clusterwright.tests.pacemaker.CibOutline.Detail;
@@ -25,7 +24,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** A text gives the CIB that the real pcs or crm made of it, or printed it from. */
-@SecondLane
 class CibTextOracleTest {
 	private static final String EVERYTHING = "testdata/cib-text/pcs-everything/";
 

@@ -15,7 +15,6 @@ import java.util.regex.Pattern;
 import org.clusterwright.formats.NativeFile;
 import org.clusterwright.formats.cib.Cib;
 import org.clusterwright.tests.Designs;
-import org.clusterwright.tests.SecondLane;
 import org.clusterwright.tests.StartsPrograms;
 import org.clusterwright.tests.Tool;
 import org.junit.jupiter.api.BeforeEach;
@@ -23,7 +22,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Changing a running cluster with the load step. Pacemaker's tools work on a file; crm_simulate plays the cluster. */
-@SecondLane
 @StartsPrograms
 class ReplaceCibTest {
 	private static final String SECRETS = "bmc=hunter2'<&>\npdu=hunter3\n";

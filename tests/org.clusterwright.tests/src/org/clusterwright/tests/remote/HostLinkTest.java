@@ -30,7 +30,6 @@ import org.clusterwright.remote.SshConfig;
 import org.clusterwright.remote.SshConnection;
 import org.clusterwright.remote.SshHost;
 import org.clusterwright.remote.SshQuestions;
-import org.clusterwright.tests.SecondLane;
 import org.clusterwright.tests.StartsPrograms;
 import org.clusterwright.tests.TimeLimits;
 import org.clusterwright.tests.Wait;
@@ -40,7 +39,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Connections that are kept, to the system's own sshd. */
 @Timeout(Wait.TEST_HANG_SECONDS)
-@SecondLane
 class HostLinkTest {
 	private static final String TRUSTING = "StrictHostKeyChecking accept-new";
 

@@ -31,7 +31,6 @@ import org.clusterwright.model.catalog.Catalog;
 import org.clusterwright.model.effective.Secrets;
 import org.clusterwright.model.stack.Stacks;
 import org.clusterwright.tests.Designs;
-import org.clusterwright.tests.SecondLane;
 import org.clusterwright.tests.StartsPrograms;
 import org.clusterwright.tests.Tool;
 import org.junit.jupiter.api.Test;
@@ -40,7 +39,6 @@ import org.w3c.dom.Element;
 import org.xml.sax.InputSource;
 
 /** The runbook and the test plan for EL9 and Debian 12. {@link RunbookTest} checks the laws that hold for every stack. */
-@SecondLane
 class PacemakerRunbookTest {
 	private static final Pattern EL6 = Pattern.compile("(?i)\\b(cman\\w*|rgmanager|clustat|clusvcadm|clvmd|ricci|chkconfig|el6(?!\\.iso)|yum|ifcfg|iptables|qdiskd?|ntpd|fence_tool"
 			+ "|fence_node|fence_ack_manual|obliterate|post.join.delay|tutorial)\\b|/etc/init\\.d|cluster\\.conf|/proc/drbd|/var/log/messages|vgcreate -c");

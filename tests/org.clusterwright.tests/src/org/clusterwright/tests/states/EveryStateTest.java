@@ -14,7 +14,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import org.clusterwright.tests.Designs;
-import org.clusterwright.tests.SecondLane;
 import org.clusterwright.tests.StartsPrograms;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,7 +23,6 @@ import org.junit.jupiter.api.io.TempDir;
  * and STATES_SEED chooses others. TRIAL runs a single {@link Trial}, and prints what happens in it.
  */
 @StartsPrograms
-@SecondLane
 class EveryStateTest {
 	private static final int STATES = Integer.parseInt(System.getenv().getOrDefault("STATES", "11"));
 	private static final long SEED = Long.parseLong(System.getenv().getOrDefault("STATES_SEED", "1"));

@@ -16,7 +16,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.clusterwright.tests.Designs;
-import org.clusterwright.tests.SecondLane;
 import org.clusterwright.tests.StartsPrograms;
 import org.clusterwright.tests.TimeLimits;
 import org.clusterwright.tests.Tool;
@@ -27,7 +26,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The fence-peer script with fake programs first on its PATH: only a fence_node that returned 0 may lead to exit code 7. */
-@SecondLane
 @StartsPrograms
 class FencePeerTest {
 	private static final String FENCE_SECONDS = "120";

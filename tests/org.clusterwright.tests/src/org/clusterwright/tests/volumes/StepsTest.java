@@ -19,7 +19,6 @@ import org.clusterwright.formats.guests.RunningGuestCheck;
 import org.clusterwright.formats.lvm.LvmSteps;
 import org.clusterwright.formats.services.ServiceSteps;
 import org.clusterwright.tests.Designs;
-import org.clusterwright.tests.SecondLane;
 import org.clusterwright.tests.StagedNode;
 import org.clusterwright.tests.StartsPrograms;
 import org.clusterwright.tests.Tool;
@@ -29,7 +28,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The scripts of volumes and services: judged by shells and shellcheck, and run with programs that only write down how they were called. */
-@SecondLane
 class StepsTest {
 	private static final List<NativeFormat> FORMATS = List.of(new LvmSteps(), new FileSystemSteps(), new ServiceSteps(), new ProvisionScripts(RunningGuestCheck.CLUSTAT));
 

@@ -158,7 +158,7 @@ class ChangesViewTest {
 
 	@Test
 	void aBuildNeedsItsSecretsAndTheClustersName() throws Exception {
-		String text = Files.readString(Path.of(System.getProperty("clusterwright.root"), "examples/apache.cluster"))
+		String text = Files.readString(Path.of(Workbench.ROOT, "examples/apache.cluster"))
 				.replace("secret pdu", "secret bmc").replace("stable-name data  ", "");
 		nodes.beBlank(text);
 		plan("changes-build", text);

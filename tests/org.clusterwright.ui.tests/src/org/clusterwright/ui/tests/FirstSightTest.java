@@ -94,7 +94,7 @@ class FirstSightTest {
 	@Test
 	void theFileWithMostOfTheSelectionReplacesOneWithALittle() throws Exception {
 		String text = Files.readString(
-				Path.of(System.getProperty("clusterwright.root"), "testdata/machines/nfs.cluster"));
+				Path.of(Workbench.ROOT, "testdata/machines/nfs.cluster"));
 		DesignEditor editor = FormWalk.open(text);
 		GeneratedPane pane = Workbench.shownBeside(editor);
 		editor.source().viewer().getTextWidget().notifyListeners(SWT.KeyDown, new Event());
@@ -137,7 +137,7 @@ class FirstSightTest {
 
 	@Test
 	void overviewFixesAFailureInOneStep() throws Exception {
-		String text = Files.readString(Path.of(System.getProperty("clusterwright.root"), "examples/postgresql.cluster"))
+		String text = Files.readString(Path.of(Workbench.ROOT, "examples/postgresql.cluster"))
 				.replace(" ring1", "");
 		DesignEditor editor = FormWalk.open(text);
 		FormWalk.show(editor, "overview");

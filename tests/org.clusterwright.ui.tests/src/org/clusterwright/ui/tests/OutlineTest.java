@@ -25,7 +25,7 @@ class OutlineTest {
 	}
 
 	private static String postgresql() throws IOException {
-		return Files.readString(Path.of(System.getProperty("clusterwright.root"), "examples/postgresql.cluster"));
+		return Files.readString(Path.of(Workbench.ROOT, "examples/postgresql.cluster"));
 	}
 
 	private static void awaitTitles(String page, String... titles) {

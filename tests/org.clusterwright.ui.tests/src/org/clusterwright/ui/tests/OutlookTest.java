@@ -27,7 +27,7 @@ class OutlookTest {
 	@Test
 	void itIsAListAndShowsWhenItGoesOnOutOfSight() throws Exception {
 		DesignEditor editor = Workbench.open(Workbench.design("outlook",
-				Files.readString(Path.of(System.getProperty("clusterwright.root"), "examples/apache.cluster"))));
+				Files.readString(Path.of(Workbench.ROOT, "examples/apache.cluster"))));
 		editor.setActivePage("org.clusterwright.ui.page.network");
 		List<String> texts = new ArrayList<>();
 		List<Integer> modes = new ArrayList<>();

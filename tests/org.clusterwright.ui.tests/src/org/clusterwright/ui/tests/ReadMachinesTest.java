@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The wizard reads new machines. */
 class ReadMachinesTest {
-	private static final Path SCRIPT = Path.of(System.getProperty("clusterwright.root"),
+	private static final Path SCRIPT = Path.of(Workbench.ROOT,
 			"testdata/machines/new-machine.sh");
 
 	@TempDir

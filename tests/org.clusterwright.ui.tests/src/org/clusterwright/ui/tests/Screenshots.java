@@ -46,7 +46,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Takes the manual's pictures for releng/screenshots. Its name keeps it out of the test runs. */
 class Screenshots {
-	private static final Path ROOT = Path.of(System.getProperty("clusterwright.root"));
+	private static final Path ROOT = Path.of(Workbench.ROOT);
 	private static final String OPERATE = "org.clusterwright.remote.ui.";
 	/** The first practice cluster builds its image. */
 	private static final int CLUSTER_MILLIS = 600_000;

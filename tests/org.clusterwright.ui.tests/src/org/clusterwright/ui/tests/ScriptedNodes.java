@@ -87,7 +87,7 @@ final class ScriptedNodes implements Shells.Login {
 
 	private static String system(Design design) {
 		try {
-			return Files.readString(Path.of(System.getProperty("clusterwright.root"), "testdata/systems",
+			return Files.readString(Path.of(Workbench.ROOT, "testdata/systems",
 					design.cluster().stack().name().toString()));
 		} catch (IOException e) {
 			throw new UncheckedIOException(e);

@@ -3,6 +3,7 @@ package org.clusterwright.ui.tests;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -44,6 +45,8 @@ import org.eclipse.ui.ide.IDE;
 final class Workbench {
 	/** Only ends a test that hangs. It is no limit for how long the product may take: the benchmarks have those. */
 	static final int PATIENCE_MILLIS = 60_000;
+	/** The top of the repository. Maven, releng/ui-loop and Eclipse all run the tests in their module's folder. */
+	static final String ROOT = Path.of("../..").toAbsolutePath().normalize().toString();
 	private static final int STEP_MILLIS = 20;
 	/** More than any one test uses. Older ones are deleted, or every test would pay for redrawing the problems of all tests before it. */
 	private static final int KEPT_PROJECTS = 5;

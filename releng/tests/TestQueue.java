@@ -3,6 +3,7 @@ import java.io.PrintStream;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.platform.engine.TestExecutionResult;
@@ -15,16 +16,18 @@ import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
 
 /**
- * One of the JVMs of {@code ./test --quick}. Each JVM takes the next test class that no other has taken, by creating
- * a file of the class's name in the results folder. The file gets one line for each test: {@code passed},
- * {@code skipped REASON} or {@code failed}.
+ * One of the JVMs that run the headless tests. Each takes the next test class that no other has taken, by creating a
+ * file of the class's name in the results folder. The file gets one line for each test: {@code passed},
+ * {@code skipped REASON} or {@code failed MESSAGE}. Its last line is {@code took MILLISECONDS}.
  */
-public final class QuickTests implements TestExecutionListener {
+public final class TestQueue implements TestExecutionListener {
+	private static final boolean QUICK = Boolean.getBoolean("clusterwright.quick");
+
 	private final ProgramGuard guard;
 	private final String className;
 	private final PrintStream results;
 
-	private QuickTests(ProgramGuard guard, String className, PrintStream results) {
+	private TestQueue(ProgramGuard guard, String className, PrintStream results) {
 		this.guard = guard;
 		this.className = className;
 		this.results = results;
@@ -32,13 +35,13 @@ public final class QuickTests implements TestExecutionListener {
 
 	/** Takes the folder of the tests' sources and the results folder. */
 	public static void main(String[] args) throws IOException {
-		ProgramGuard guard = ProgramGuard.install();
+		ProgramGuard guard = QUICK ? ProgramGuard.install() : new ProgramGuard();
 		Launcher launcher = LauncherFactory.create();
 		for (String className : testClasses(Path.of(args[0]))) {
 			Path file = Path.of(args[1], className);
 			if (claim(file)) {
 				try (PrintStream results = new PrintStream(file.toFile())) {
-					new QuickTests(guard, className, results).run(launcher);
+					new TestQueue(guard, className, results).run(launcher);
 				}
 			}
 		}
@@ -46,11 +49,17 @@ public final class QuickTests implements TestExecutionListener {
 		System.exit(0);
 	}
 
+	/** Those that start programs take longest. They come first, so that the JVMs end at about the same time. */
 	private static List<String> testClasses(Path sources) throws IOException {
+		List<String> slow = new ArrayList<>();
+		List<String> others = new ArrayList<>();
 		try (Stream<Path> files = Files.walk(sources)) {
-			return files.map(file -> sources.relativize(file).toString()).filter(name -> name.endsWith("Test.java"))
-					.map(name -> name.replaceFirst("\\.java$", "").replace('/', '.')).sorted().toList();
+			for (Path file : files.filter(any -> any.toString().endsWith("Test.java")).sorted().toList()) {
+				(Files.readString(file).contains("@StartsPrograms") ? slow : others)
+						.add(sources.relativize(file).toString().replaceFirst("\\.java$", "").replace('/', '.'));
+			}
 		}
+		return Stream.concat(slow.stream(), others.stream()).toList();
 	}
 
 	private static boolean claim(Path file) throws IOException {
@@ -63,8 +72,14 @@ public final class QuickTests implements TestExecutionListener {
 	}
 
 	private void run(Launcher launcher) {
-		launcher.execute(LauncherDiscoveryRequestBuilder.request().selectors(DiscoverySelectors.selectClass(className))
-				.filters(TagFilter.excludeTags("starts-programs")).build(), this);
+		LauncherDiscoveryRequestBuilder request = LauncherDiscoveryRequestBuilder.request()
+				.selectors(DiscoverySelectors.selectClass(className));
+		if (QUICK) {
+			request.filters(TagFilter.excludeTags("starts-programs"));
+		}
+		long start = System.nanoTime();
+		launcher.execute(request.build(), this);
+		results.println("took " + (System.nanoTime() - start) / 1_000_000);
 	}
 
 	@Override
@@ -76,8 +91,8 @@ public final class QuickTests implements TestExecutionListener {
 	public void executionFinished(TestIdentifier test, TestExecutionResult result) {
 		boolean startedProgram = guard.takeStart();
 		if (result.getStatus() == TestExecutionResult.Status.FAILED) {
-			failed(test, startedProgram ? ProgramGuard.ADVICE : "");
-			result.getThrowable().ifPresent(QuickTests::describe);
+			failed(test, startedProgram ? ProgramGuard.ADVICE : result.getThrowable().map(String::valueOf).orElse(""));
+			result.getThrowable().ifPresent(TestQueue::describe);
 		} else if (startedProgram) {
 			failed(test, ProgramGuard.ADVICE);
 		} else if (result.getStatus() == TestExecutionResult.Status.ABORTED) {
@@ -91,9 +106,9 @@ public final class QuickTests implements TestExecutionListener {
 		results.println("skipped " + reason.replaceFirst("^Assumption failed: ", "").replace('\n', ' '));
 	}
 
-	private void failed(TestIdentifier test, String advice) {
-		results.println("failed");
-		System.out.println("FAILED " + className + " " + test.getLegacyReportingName() + " " + advice);
+	private void failed(TestIdentifier test, String message) {
+		results.println("failed " + (test.getLegacyReportingName() + ": " + message).replaceAll("\\R", " "));
+		System.out.println("FAILED " + className + " " + test.getLegacyReportingName());
 	}
 
 	/** Prints the messages, and the frames in our own code. */
