@@ -10,7 +10,23 @@
         <trimStackTrace>false</trimStackTrace>
         <!-- The optimising compiler would take as much processor time as the tests themselves. -->
         <argLine>-Xms1g -Xmx1g -XX:+UseSerialGC -XX:+UseTransparentHugePages -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=200m --enable-native-access=ALL-UNNAMED</argLine>
-        <excludedGroups>second-lane</excludedGroups>
+        <!--
+          releng/tests/queue runs every class on a flat class path. These also run under OSGi, where each library,
+          service lookup and packaged resource depends on the bundles' manifests.
+        -->
+        <includes>
+          <include>**/BundleContentsTest.java</include>
+          <include>**/cli/ExportTest.java</include>
+          <include>**/cli/MainTest.java</include>
+          <include>**/LanguageServerTest.java</include>
+          <include>**/LogIndexTest.java</include>
+          <include>**/NetplanImportTest.java</include>
+          <include>**/PictureFormatsTest.java</include>
+          <include>**/PracticeFilesTest.java</include>
+          <include>**/ReleasedPlanTest.java</include>
+          <include>**/SshConnectionTest.java</include>
+          <include>**/WhyCommandTest.java</include>
+        </includes>
       </configuration>
     </plugin>
   </plugins></build>
