@@ -15,6 +15,7 @@ import org.clusterwright.apply.step.ChangePlan;
 import org.clusterwright.apply.step.Consequences;
 import org.clusterwright.apply.step.Precondition;
 import org.clusterwright.apply.step.Review;
+import org.clusterwright.apply.step.Risk;
 import org.clusterwright.apply.step.Step;
 
 import com.google.gson.Gson;
@@ -38,6 +39,7 @@ public final class PlanJson {
 		json.add("consents", GSON.toJsonTree(Consent.neededFor(plan).stream()
 				.map(consent -> consent.name().toLowerCase(Locale.ROOT).replace('_', '-')).toList()));
 		add(plan.consequences(), json);
+		add(plan.risk(), json);
 		json.addProperty("effect", plan.effect().id());
 		json.addProperty("outage", plan.isOutage());
 		json.addProperty("destroysData", plan.destroysData());
@@ -73,12 +75,18 @@ public final class PlanJson {
 		json.addProperty("outage", step.isOutage());
 		json.add("services", GSON.toJsonTree(step.services()));
 		add(step.consequences(), json);
+		add(step.risk(), json);
 		json.add("resources", array(step.changes(), PlanJson::of));
 		json.addProperty("diff", step.diff());
 		json.add("designLines", GSON.toJsonTree(step.lines()));
 		json.add("notes", GSON.toJsonTree(step.notes()));
 		json.add("irreversible", GSON.toJsonTree(step.irreversible()));
 		return json;
+	}
+
+	private static void add(Risk risk, JsonObject json) {
+		json.add("canDisturb", GSON.toJsonTree(Risk.words(risk.subjects())));
+		json.add("notChecked", GSON.toJsonTree(risk.gaps().stream().map(Risk.Gap::sentence).toList()));
 	}
 
 	private static JsonObject of(ResourceChange change) {

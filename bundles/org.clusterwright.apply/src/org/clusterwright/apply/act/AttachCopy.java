@@ -18,6 +18,7 @@ import org.clusterwright.apply.state.NodeStorage;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.Effect;
 import org.clusterwright.apply.step.Forecast;
+import org.clusterwright.apply.step.Risk;
 import org.clusterwright.apply.step.RunTogether;
 import org.clusterwright.apply.step.ShellLines;
 import org.clusterwright.apply.step.StepBuilder;
@@ -50,14 +51,14 @@ public final class AttachCopy {
 				commands.put(node.name().value(), ShellLines.script(Procedure.DRBD_FIRST_START, here));
 			}
 		}
-		step.add(new RunTogether(commands, Effect.NONE));
+		step.add(new RunTogether(Risk.DATA, commands, Effect.NONE));
 	}
 
 	/** Attaches a node's new disks, and starts the resource there if it is down. */
 	public static void toBeFilled(StepBuilder step, ReplicatedResource resource, EffectiveNode node) {
 		String name = resource.name().value();
 		requireOwnMetadata(step, CopyDisk.on(resource, node), true);
-		step.aboutReplicas(List.of(name)).run(List.of(node.name().value()), "modprobe drbd",
+		step.aboutReplicas(List.of(name)).run(Risk.DATA, List.of(node.name().value()), "modprobe drbd",
 				"drbdadm adjust " + quote(name));
 	}
 
@@ -65,7 +66,7 @@ public final class AttachCopy {
 	public static void byPacemaker(StepBuilder step, ReplicatedResource resource, EffectiveNode node,
 			List<String> primitives) {
 		requireOwnMetadata(step, CopyDisk.on(resource, node), true);
-		primitives.forEach(id -> step.run(List.of(node.name().value()),
+		primitives.forEach(id -> step.run(Risk.SERVICES, List.of(node.name().value()),
 				"crm_resource --cleanup --resource " + quote(id) + " --node " + quote(node.uname().value())));
 	}
 

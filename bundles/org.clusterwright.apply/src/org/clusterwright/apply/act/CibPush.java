@@ -27,6 +27,7 @@ import org.clusterwright.apply.nodes.Sections;
 import org.clusterwright.apply.step.Action;
 import org.clusterwright.apply.step.Forecast;
 import org.clusterwright.apply.step.LiveCib;
+import org.clusterwright.apply.step.Risk;
 import org.clusterwright.apply.step.ServiceFailure;
 import org.clusterwright.apply.step.Site;
 import org.clusterwright.apply.step.StepBuilder;
@@ -101,6 +102,11 @@ public record CibPush(String node, LiveCib cib, UnaryOperator<CibElement> edit, 
 	@Override
 	public List<String> nodes() {
 		return List.of(node);
+	}
+
+	@Override
+	public Risk risk() {
+		return Risk.SERVICES.and(Risk.FENCING);
 	}
 
 	@Override

@@ -14,6 +14,7 @@ import org.clusterwright.apply.state.ClusterState;
 import org.clusterwright.apply.state.NodeState;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.Precondition;
+import org.clusterwright.apply.step.Risk;
 import org.clusterwright.apply.step.StepBuilder;
 import org.clusterwright.apply.step.StepKind;
 
@@ -78,7 +79,7 @@ public final class CmanFencing {
 		}
 		// A second -v would print the devices' passwords.
 		draft.step(StepKind.FENCE, "Fence " + name).about(List.of(name)).outage()
-				.run(here, "fence_node -v " + quote(uname));
+				.run(Risk.MEMBERSHIP, here, "fence_node -v " + quote(uname));
 		addFinalCheck();
 	}
 
@@ -97,7 +98,7 @@ public final class CmanFencing {
 		StepBuilder step = draft.step(StepKind.FENCE, "Tell the cluster that " + name + " is off").about(List.of(name));
 		Vouch.requireOff(draft, shells, step, name, false);
 		// It waits for fenced without end. Left behind, it would confirm some later fencing of a node that runs.
-		step.requires(awaited).run(here,
+		step.requires(awaited).run(Risk.FENCING, here,
 				"echo absolutely | timeout " + PATIENCE.toSeconds() + " fence_ack_manual " + quote(uname));
 		addFinalCheck();
 	}

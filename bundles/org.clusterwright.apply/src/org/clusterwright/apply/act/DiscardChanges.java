@@ -9,6 +9,7 @@ import java.util.function.UnaryOperator;
 import org.clusterwright.apply.guard.DrbdCopy;
 import org.clusterwright.apply.nodes.Refusal;
 import org.clusterwright.apply.nodes.RefusalCode;
+import org.clusterwright.apply.step.Risk;
 import org.clusterwright.apply.step.StepBuilder;
 
 /** Ends a split brain: one copy gives up what was written to it since the split. */
@@ -43,10 +44,11 @@ public final class DiscardChanges {
 	public void add(StepBuilder step, Optional<EditCib> ban, UnaryOperator<String> called) {
 		String name = quote(resource);
 		// Otherwise the two would meet before the one has been told to give way, and part again.
-		step.run(victim.isWhollyStandAlone() ? List.of() : List.of(victim.node()), "drbdadm disconnect " + name);
+		step.run(Risk.DATA, victim.isWhollyStandAlone() ? List.of() : List.of(victim.node()),
+				"drbdadm disconnect " + name);
 		kept.forEach(copy -> copy.connections().forEach((peer, state) -> {
 			if (state.equals("StandAlone") && (peer.isEmpty() || called.apply(peer).equals(victim.node()))) {
-				step.run(List.of(copy.node()),
+				step.run(Risk.DATA, List.of(copy.node()),
 						"drbdadm connect " + quote(resource + (peer.isEmpty() ? "" : ":" + peer)));
 			}
 		}));
@@ -56,7 +58,7 @@ public final class DiscardChanges {
 		commands.add("timeout 60 sh -c " + quote("until drbdadm cstate \"$0\" | grep -Eq \"Connected|Sync[ST]\"; "
 				+ "do sleep 1; done") + " " + name);
 		ban.ifPresentOrElse(edit -> edit.add(step, victim.node(), List.of(), commands),
-				() -> step.run(List.of(victim.node()), commands.toArray(String[]::new)));
+				() -> step.run(Risk.DATA, List.of(victim.node()), commands.toArray(String[]::new)));
 		step.destroysData();
 	}
 }

@@ -15,6 +15,7 @@ import org.clusterwright.apply.guard.CopyDisk;
 import org.clusterwright.apply.state.NodeStorage;
 import org.clusterwright.apply.step.Commands;
 import org.clusterwright.apply.step.Effect;
+import org.clusterwright.apply.step.Risk;
 import org.clusterwright.apply.step.ShellLines;
 import org.clusterwright.apply.step.StepBuilder;
 import org.clusterwright.formats.Procedure;
@@ -44,7 +45,7 @@ public record DiscardCopy(List<CopyDisk> disks) {
 		Map<String, List<String>> nodes = new LinkedHashMap<>();
 		disks.stream().collect(Collectors.groupingBy(CopyDisk::node, LinkedHashMap::new, Collectors.toList()))
 				.forEach((node, own) -> nodes.computeIfAbsent(commands.apply(own), key -> new ArrayList<>()).add(node));
-		nodes.forEach((lines, where) -> step.add(new Commands.Run(where, lines, Effect.DESTROYS_DATA)));
+		nodes.forEach((lines, where) -> step.add(new Commands.Run(Risk.DATA, where, lines, Effect.DESTROYS_DATA)));
 	}
 
 	private static List<String> resources(List<CopyDisk> some) {

@@ -26,6 +26,7 @@ import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.Forecast;
 import org.clusterwright.apply.step.LiveCib;
 import org.clusterwright.apply.step.Marks;
+import org.clusterwright.apply.step.Risk;
 import org.clusterwright.apply.step.StepBuilder;
 import org.clusterwright.formats.Passwords;
 import org.clusterwright.model.text.WordList;
@@ -129,7 +130,7 @@ public final class EditCib {
 	}
 
 	private Action lasting(List<String> node, String commands) {
-		return wayBack.isEmpty() ? new Commands.Run(node, commands)
+		return wayBack.isEmpty() ? new Commands.Run(Risk.SERVICES, node, commands)
 				: Attempt.toMove(impacts.getLast(), node, commands, String.join("\n", wayBack),
 						"The ban has been cleared.");
 	}
@@ -144,14 +145,16 @@ public final class EditCib {
 	public static void addMaintenance(Forecast forecast, StepBuilder step) {
 		List<String> members = forecast.draft().members();
 		step.add(Marks.set(members, Marks.MAINTENANCE))
-				.run(members.subList(0, 1), "crm_attribute --name " + LiveCib.MAINTENANCE_MODE + " --update true");
+				.run(Risk.SERVICES, members.subList(0, 1), "crm_attribute --name " + LiveCib.MAINTENANCE_MODE
+				+ " --update true");
 		forecast.setOwnProperty(LiveCib.MAINTENANCE_MODE, Marks.MAINTENANCE);
 	}
 
 	/** Removes a node that has left. */
 	public static void addForget(Forecast forecast, StepBuilder step, String uname) {
 		step.requires(Guards.isNoMember(uname))
-				.run(forecast.draft().members().subList(0, 1), "crm_node --force --remove " + quote(uname));
+				.run(Risk.QUORUM, forecast.draft().members().subList(0, 1),
+				"crm_node --force --remove " + quote(uname));
 		forecast.note(cib -> CibEdits.withoutNode(cib, uname));
 	}
 }

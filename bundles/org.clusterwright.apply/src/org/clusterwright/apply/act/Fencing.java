@@ -19,6 +19,7 @@ import org.clusterwright.apply.nodes.Scripts;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.Forecast;
 import org.clusterwright.apply.step.NodeScript;
+import org.clusterwright.apply.step.Risk;
 import org.clusterwright.apply.step.StepBuilder;
 import org.clusterwright.apply.step.StepKind;
 import org.clusterwright.core.readers.CrmMon;
@@ -74,7 +75,8 @@ public final class Fencing {
 		predict(step);
 		boolean staysOff = property(forecast.cib(), "stonith-action").filter(action -> action.endsWith("off"))
 				.isPresent();
-		step.run(speaker, "stonith_admin " + (staysOff ? "--fence " : "--reboot ") + quote(node.name()));
+		step.run(Risk.MEMBERSHIP, speaker, "stonith_admin " + (staysOff ? "--fence " : "--reboot ")
+				+ quote(node.name()));
 		addRecovery(step);
 	}
 
@@ -97,7 +99,7 @@ public final class Fencing {
 		step.note("If Pacemaker is trying a fence device just then, recovery begins when that attempt has ended.");
 		Vouch.requireOff(draft, forecast.shells(), step, name, false);
 		predict(step);
-		step.run(speaker, "stonith_admin --confirm " + quote(node.name()));
+		step.run(Risk.FENCING, speaker, "stonith_admin --confirm " + quote(node.name()));
 		addRecovery(step);
 	}
 
@@ -137,12 +139,12 @@ public final class Fencing {
 		}
 		Optional<String> peer = draft.design().node(name).map(known -> known.systemName().value());
 		if (peer.isPresent() && new DrbdCopies(draft).isUsed()) {
-			step.add(new NodeScript(draft.members().stream()
+			step.add(new NodeScript(Risk.DATA, draft.members().stream()
 					.filter(other -> monitor.online().contains(draft.uname(other))).toList(),
 					"looking for DRBD resources that wait for this fencing",
 					"peer=" + quote(peer.get()) + "\n" + Scripts.resource(Fencing.class, "resume-io.sh")))
 					.note("Where DRBD has frozen its I/O for this fencing, that is resumed.");
 		}
-		step.run(speaker, CibPush.SETTLE);
+		step.run(Risk.NONE, speaker, CibPush.SETTLE);
 	}
 }

@@ -7,6 +7,7 @@ import org.clusterwright.apply.step.Commands;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.FileChange;
 import org.clusterwright.apply.step.FileKind;
+import org.clusterwright.apply.step.Risk;
 import org.clusterwright.apply.step.StepBuilder;
 
 /** Makes a node undo a change to its network by itself, unless a new connection confirms it. */
@@ -41,7 +42,7 @@ public record NetworkGuard(Draft draft, List<String> nodes, List<FileChange> fil
 			String unit = "[Unit]\nDescription=Undo a network change that was not confirmed\nDefaultDependencies=no\n"
 					+ "After=local-fs.target\n[Service]\nExecStart=/bin/sh " + SCRIPT + "\n";
 			// After an interrupted change, the list from before it is the one that counts.
-			step.add(new Commands.Quiet(List.of(node), "[ -e " + SCRIPT + " ] || { for address in "
+			step.add(new Commands.Quiet(Risk.CONNECTIONS, List.of(node), "[ -e " + SCRIPT + " ] || { for address in "
 					+ Scripts.words(addresses()) + "; do { ! " + PING + " || echo \"$address\"; } & done; wait; } > "
 					+ REACHED + "\n" + Scripts.print(script) + " > " + SCRIPT + "\n" + Scripts.print(unit) + " > "
 					+ UNIT_FILE + "\nmkdir -p \"$(dirname " + WANTED + ")\"; ln -sf " + UNIT_FILE + " " + WANTED
@@ -63,7 +64,8 @@ public record NetworkGuard(Draft draft, List<String> nodes, List<FileChange> fil
 				+ " || { echo \"$address does not answer\"; exit 1; }; done",
 				"it reaches every host that it reached before",
 				REVERT_AFTER.dividedBy(2));
-		step.add(new Commands.Quiet(nodes, "[ -e " + SCRIPT + " ] || { echo the node has undone the change; exit 1; }\n"
+		step.add(new Commands.Quiet(Risk.NONE, nodes, "[ -e " + SCRIPT
+				+ " ] || { echo the node has undone the change; exit 1; }\n"
 				+ "rm -f " + WANTED + "; systemctl stop " + UNIT + "; rm -f " + UNIT_FILE + " " + SCRIPT + " " + REACHED
 				+ "; systemctl daemon-reload"));
 	}

@@ -12,12 +12,18 @@ import org.clusterwright.apply.nodes.Refusal;
 import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.nodes.Shells;
 import org.clusterwright.apply.step.Action;
+import org.clusterwright.apply.step.Risk;
 import org.clusterwright.apply.step.Site;
 import org.clusterwright.core.document.DocumentBuilder;
 
 /** Stops unless the nodes accept a new login. An open connection outlasts a broken sshd or an expired account. */
 record NewLogin(List<String> nodes) implements Action {
 	private static final int ATTEMPTS = 3;
+
+	@Override
+	public Risk risk() {
+		return Risk.NONE;
+	}
 
 	@Override
 	public void perform(Site site) throws IOException {

@@ -9,6 +9,7 @@ import org.clusterwright.apply.guard.DrbdCopies;
 import org.clusterwright.apply.nodes.Scripts;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.Forecast;
+import org.clusterwright.apply.step.Risk;
 import org.clusterwright.apply.step.StepBuilder;
 import org.clusterwright.model.text.WordList;
 
@@ -35,10 +36,10 @@ public record OverrideQuorum(Forecast forecast, List<String> nodes, List<String>
 
 		StartNodes start = new StartNodes(forecast);
 		start.addCorosync(step, nodes, nodes.size());
-		step.run(nodes, "corosync-cmapctl -s quorum.cancel_wait_for_all u8 1");
+		step.run(Risk.QUORUM, nodes, "corosync-cmapctl -s quorum.cancel_wait_for_all u8 1");
 		// A quorum device may have given its vote to the others, and is not overruled.
 		if (!start.hasQuorumDevice()) {
-			step.run(nodes.subList(0, 1), "sleep 2", HAS_QUORUM + " || corosync-quorumtool -e "
+			step.run(Risk.QUORUM, nodes.subList(0, 1), "sleep 2", HAS_QUORUM + " || corosync-quorumtool -e "
 					+ "\"$(corosync-quorumtool -s | sed -n 's/^Total votes: *//p')\"");
 		}
 		step.await(nodes, HAS_QUORUM, "the cluster has quorum", Duration.ofMinutes(2));

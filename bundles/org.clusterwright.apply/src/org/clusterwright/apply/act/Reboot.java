@@ -17,6 +17,7 @@ import org.clusterwright.apply.step.Action;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.LongWait;
 import org.clusterwright.apply.step.NodeScript;
+import org.clusterwright.apply.step.Risk;
 import org.clusterwright.apply.step.Site;
 import org.clusterwright.apply.step.StepBuilder;
 import org.clusterwright.core.document.DocumentBuilder;
@@ -43,7 +44,7 @@ public final class Reboot implements Action {
 		}
 		if (!draft.isSimulated() && draft.cluster().stack().packaging().format() == Packaging.Format.DEB) {
 			// The NICs get their names in the initramfs.
-			step.run(nodes, "update-initramfs -u");
+			step.run(Risk.NONE, nodes, "update-initramfs -u");
 		}
 		add(draft, step, nodes);
 	}
@@ -66,7 +67,7 @@ public final class Reboot implements Action {
 		// A node that was rebooted by hand has no module loaded to compare with. Only DRBD 9 names its peers.
 		boolean hasNine = draft.state().nodes().stream().flatMap(node -> DrbdCopies.on(node).stream())
 				.flatMap(copy -> copy.connections().stream()).anyMatch(peer -> peer.name().isPresent());
-		step.add(new NodeScript(nodes, "looking for DRBD in the kernel that boots next",
+		step.add(new NodeScript(Risk.NONE, nodes, "looking for DRBD in the kernel that boots next",
 				"major=" + (hasNine ? 9 : 8) + "\n" + Scripts.resource(Reboot.class, "next-kernel.sh")))
 				.note("Stops before the reboot if the kernel that boots next lacks DRBD's module.");
 	}
@@ -79,6 +80,11 @@ public final class Reboot implements Action {
 	@Override
 	public List<String> commandLines() {
 		return List.of(COMMAND);
+	}
+
+	@Override
+	public Risk risk() {
+		return Risk.MEMBERSHIP.and(Risk.CONNECTIONS);
 	}
 
 	@Override

@@ -14,6 +14,7 @@ import org.clusterwright.apply.step.Commands;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.Effect;
 import org.clusterwright.apply.step.Forecast;
+import org.clusterwright.apply.step.Risk;
 import org.clusterwright.apply.step.StepBuilder;
 import org.clusterwright.model.sbd.SbdHeader;
 
@@ -58,7 +59,8 @@ public record RewriteSbd(Draft draft, List<SbdHeader> headers) {
 		Optional<SbdHeader> old = draft.members().stream().flatMap(node -> draft.node(node).sbd().stream())
 				.flatMap(sbd -> sbd.header(header.disk()).stream()).findFirst();
 		step.show("the header of " + header.disk(), old.map(SbdHeader::timeouts).orElse(""), header.timeouts())
-				.add(new Commands.Run(draft.nodes().subList(0, 1), condition + sbd(header.disk()) + " -1 "
+				.add(new Commands.Run(Risk.FENCING.and(Risk.DATA), draft.nodes().subList(0, 1), condition
+				+ sbd(header.disk()) + " -1 "
 						+ header.watchdog() + " -2 " + header.allocate() + " -3 " + header.loop() + " -4 "
 						+ header.msgwait() + " create", old.isPresent() ? Effect.RELOAD : Effect.DESTROYS_DATA));
 		if (old.isEmpty()) {

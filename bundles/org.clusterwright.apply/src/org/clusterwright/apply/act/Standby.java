@@ -22,6 +22,7 @@ import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.Forecast;
 import org.clusterwright.apply.step.Marks;
 import org.clusterwright.apply.step.Precondition;
+import org.clusterwright.apply.step.Risk;
 import org.clusterwright.apply.step.StepBuilder;
 import org.clusterwright.model.text.WordList;
 
@@ -101,7 +102,7 @@ public record Standby(Forecast forecast, String name, String uname) {
 			step.mayRestart();
 		}
 		List<Action> actions = new ArrayList<>(begin(term));
-		actions.addAll(List.of(new Commands.Run(node, CibPush.SETTLE), new Check(afterward)));
+		actions.addAll(List.of(new Commands.Run(Risk.NONE, node, CibPush.SETTLE), new Check(afterward)));
 		if (draft.isOut(name)) {
 			// It may be half changed, and is no place to go back to.
 			actions.forEach(step::add);
@@ -113,7 +114,7 @@ public record Standby(Forecast forecast, String name, String uname) {
 	List<Action> begin(Term term) {
 		List<String> node = List.of(name);
 		List<Action> actions = new ArrayList<>(List.of(Marks.set(node, Marks.STANDBY),
-				new Commands.Run(node, command(term, "--update on"))));
+				new Commands.Run(Risk.SERVICES, node, command(term, "--update on"))));
 		if (term == Term.UNTIL_RESTART) {
 			actions.add(new Check(List.of(Guards.standbyHasBegun(List.of(uname)))));
 		}
@@ -135,7 +136,7 @@ public record Standby(Forecast forecast, String name, String uname) {
 	}
 
 	private Action ending(List<String> where, Term term) {
-		return new Commands.Run(where, command(term, "--delete") + "\n" + CibPush.SETTLE);
+		return new Commands.Run(Risk.SERVICES, where, command(term, "--delete") + "\n" + CibPush.SETTLE);
 	}
 
 	private String ended() {
@@ -145,7 +146,7 @@ public record Standby(Forecast forecast, String name, String uname) {
 	/** Deletes the lasting standby that interrupted work may have left, once something else keeps the node empty. */
 	void addDropLasting(StepBuilder step, String speaker) {
 		if (isMarked()) {
-			step.run(List.of(speaker), command(Term.LASTING, "--delete"));
+			step.run(Risk.SERVICES, List.of(speaker), command(Term.LASTING, "--delete"));
 		}
 	}
 
@@ -156,11 +157,11 @@ public record Standby(Forecast forecast, String name, String uname) {
 		}
 		boolean endsBoth = isUntilRestart() && (isMarked() || forecast.draft().state().hasMark(Marks.STOPPED));
 		if (endsBoth) {
-			step.run(List.of(name), command(Term.UNTIL_RESTART, "--delete"));
+			step.run(Risk.SERVICES, List.of(name), command(Term.UNTIL_RESTART, "--delete"));
 			forecast.note(this::withoutTransient);
 		}
 		if (!isOperators()) {
-			step.run(List.of(name), command(Term.LASTING, "--delete"));
+			step.run(Risk.SERVICES, List.of(name), command(Term.LASTING, "--delete"));
 			forecast.note(cib -> CibEdits.withStandby(cib, uname, false));
 		}
 	}

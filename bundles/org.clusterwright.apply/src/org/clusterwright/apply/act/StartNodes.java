@@ -20,6 +20,7 @@ import org.clusterwright.apply.step.CorosyncSettings;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.Forecast;
 import org.clusterwright.apply.step.Marks;
+import org.clusterwright.apply.step.Risk;
 import org.clusterwright.apply.step.StepBuilder;
 import org.clusterwright.model.catalog.ManagedPart;
 import org.clusterwright.model.stack.pacemaker.QuorumDevice;
@@ -50,14 +51,15 @@ public record StartNodes(Forecast forecast) {
 
 	void addCorosync(StepBuilder step, List<String> nodes, int members) {
 		nodes.forEach(node -> AttachCopy.guardStart(forecast, step, node));
-		step.run(nodes, "systemctl start corosync" + (hasQuorumDevice() ? " corosync-qdevice" : "")).await(nodes,
+		step.run(Risk.MEMBERSHIP, nodes, "systemctl start corosync" + (hasQuorumDevice() ? " corosync-qdevice" : ""))
+				.await(nodes,
 				"[ \"$(corosync-cmapctl runtime. | grep -c 'members.*status.* = joined')\" -ge " + members + " ]",
 				"corosync has " + members + (members == 1 ? " node" : " nodes"), JOIN);
 	}
 
 	void addPacemaker(StepBuilder step, List<String> nodes) {
 		nodes.forEach(forecast::noteReturn);
-		step.run(nodes, "systemctl start pacemaker").await(nodes, ClusterMonitor.COMMAND
+		step.run(Risk.MEMBERSHIP, nodes, "systemctl start pacemaker").await(nodes, ClusterMonitor.COMMAND
 				+ " | grep \"<node name=.$(crm_node -n). .*online=.true.*pending=.false\"",
 				"Pacemaker has the node online", JOIN);
 	}
@@ -80,7 +82,7 @@ public record StartNodes(Forecast forecast) {
 			return;
 		}
 		standby.addEnd(step);
-		step.run(node, CibPush.SETTLE);
+		step.run(Risk.NONE, node, CibPush.SETTLE);
 		forecastReturn(step, name);
 		awaitCopies(step, name);
 		checks.run();
@@ -118,7 +120,7 @@ public record StartNodes(Forecast forecast) {
 		if (hasReplicas()) {
 			step.requires(new ReplicasAreReady(draft.uname(name)));
 		}
-		step.run(List.of(name), CibPush.SETTLE);
+		step.run(Risk.NONE, List.of(name), CibPush.SETTLE);
 	}
 
 	private Set<String> expectedCopies(String uname) {

@@ -18,6 +18,7 @@ import org.clusterwright.apply.step.Effect;
 import org.clusterwright.apply.step.Forecast;
 import org.clusterwright.apply.step.LiveCib;
 import org.clusterwright.apply.step.Marks;
+import org.clusterwright.apply.step.Risk;
 import org.clusterwright.apply.step.StepBuilder;
 import org.clusterwright.apply.step.StepKind;
 
@@ -90,7 +91,7 @@ public record StopCluster(Forecast forecast, List<String> nodes) {
 
 	private void stopServices(StepBuilder step) {
 		Draft draft = forecast.draft();
-		step.add(Marks.set(draft.members(), Marks.HELD)).add(new Commands.Run(List.of(speaker()),
+		step.add(Marks.set(draft.members(), Marks.HELD)).add(new Commands.Run(Risk.SERVICES, List.of(speaker()),
 				"crm_attribute --name " + LiveCib.STOP_ALL + " --update true\n" + CibPush.SETTLE, Effect.FULL_STOP));
 		if (draft.state().quorateMonitor().isPresent()) {
 			step.requires(Guards.nodesAreEmpty(draft.unames(running())));
@@ -104,8 +105,9 @@ public record StopCluster(Forecast forecast, List<String> nodes) {
 		if (!running().isEmpty()) {
 			refuseIfFrozen(forecast, "stop the cluster");
 		}
-		step.add(Marks.set(nodes, Marks.STOPPED)).add(new Commands.Run(nodes, StopNode.PACEMAKER, Effect.FULL_STOP))
-				.add(new Commands.Run(nodes, StopNode.COROSYNC, Effect.FULL_STOP));
+		step.add(Marks.set(nodes, Marks.STOPPED)).add(new Commands.Run(Risk.MEMBERSHIP, nodes, StopNode.PACEMAKER,
+				Effect.FULL_STOP))
+				.add(new Commands.Run(Risk.MEMBERSHIP, nodes, StopNode.COROSYNC, Effect.FULL_STOP));
 	}
 
 	private void nameServices(StepBuilder step) {
@@ -120,7 +122,7 @@ public record StopCluster(Forecast forecast, List<String> nodes) {
 	public void addRelease(StepBuilder step, String speaker) {
 		Draft draft = forecast.draft();
 		boolean isDesigned = draft.design().text(speaker, LiveCib.PATH).contains('"' + LiveCib.STOP_ALL + '"');
-		step.run(List.of(speaker), "crm_attribute --name " + LiveCib.STOP_ALL
+		step.run(Risk.SERVICES, List.of(speaker), "crm_attribute --name " + LiveCib.STOP_ALL
 				+ (isDesigned ? " --update false" : " --delete")).add(Marks.clear(draft.members(), Marks.HELD));
 	}
 }

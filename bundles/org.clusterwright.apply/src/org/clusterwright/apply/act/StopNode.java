@@ -17,6 +17,7 @@ import org.clusterwright.apply.step.Effect;
 import org.clusterwright.apply.step.Forecast;
 import org.clusterwright.apply.step.Marks;
 import org.clusterwright.apply.step.Precondition;
+import org.clusterwright.apply.step.Risk;
 import org.clusterwright.apply.step.StepBuilder;
 import org.clusterwright.core.readers.CrmMon;
 
@@ -39,7 +40,7 @@ public record StopNode(Forecast forecast, String name, String uname) {
 	/** Begins the set-up of new nodes, which may run Debian's sample cluster, or an unfinished build. */
 	public static void addOnBlankNodes(Draft draft, StepBuilder step, List<String> nodes) {
 		nodes.forEach(node -> step.requires(new NodeIsBlank(node, draft.isBuild())));
-		step.add(Marks.set(nodes, Marks.NEW)).run(nodes, PACEMAKER, COROSYNC);
+		step.add(Marks.set(nodes, Marks.NEW)).run(Risk.MEMBERSHIP, nodes, PACEMAKER, COROSYNC);
 	}
 
 	public void add(StepBuilder step, Sequel sequel) throws IOException {
@@ -65,7 +66,7 @@ public record StopNode(Forecast forecast, String name, String uname) {
 			standby.addDropLasting(step, draft.state().speaker().orElseThrow().name());
 		}
 		step.add(Marks.set(node, Marks.OUT))
-				.add(new Commands.Run(node, PACEMAKER + "\n" + COROSYNC, Effect.ONE_NODE_AT_A_TIME));
+				.add(new Commands.Run(Risk.MEMBERSHIP, node, PACEMAKER + "\n" + COROSYNC, Effect.ONE_NODE_AT_A_TIME));
 	}
 
 	private List<Precondition> mayLeave(boolean isMember) {

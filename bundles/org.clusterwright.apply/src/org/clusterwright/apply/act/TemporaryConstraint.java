@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 import org.clusterwright.apply.nodes.Refusal;
 import org.clusterwright.apply.nodes.Scripts;
 import org.clusterwright.apply.step.Action;
+import org.clusterwright.apply.step.Risk;
 import org.clusterwright.apply.step.Site;
 import org.clusterwright.core.document.DocumentBuilder;
 
@@ -20,6 +21,11 @@ public record TemporaryConstraint(String node, List<String> commands, String id,
 		implements Action {
 	/** A little longer than the wait for the cluster. */
 	public static final Duration LIFETIME = Duration.ofMinutes(35);
+
+	@Override
+	public Risk risk() {
+		return Risk.SERVICES;
+	}
 
 	@Override
 	public void perform(Site site) throws IOException {

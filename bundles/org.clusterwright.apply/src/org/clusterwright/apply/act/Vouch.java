@@ -6,6 +6,7 @@ import org.clusterwright.apply.nodes.Shells;
 import org.clusterwright.apply.step.Action;
 import org.clusterwright.apply.step.ChangePlan;
 import org.clusterwright.apply.step.Draft;
+import org.clusterwright.apply.step.Risk;
 import org.clusterwright.apply.step.Site;
 import org.clusterwright.apply.step.StepBuilder;
 import org.clusterwright.core.document.DocumentBuilder;
@@ -44,6 +45,11 @@ public record Vouch(List<String> seenOff, boolean overridesQuorum) implements Ac
 		draft.warn("A machine that hangs or is cut off is silent too, and may write again at any moment. Go on "
 				+ "only if you have seen that " + name + " has no power, and keep it off until this is done.");
 		step.add(new Vouch(List.of(name), false)).requires(silent.vouchedFor());
+	}
+
+	@Override
+	public Risk risk() {
+		return Risk.NONE;
 	}
 
 	@Override

@@ -8,6 +8,7 @@ import org.clusterwright.apply.nodes.NodeShell;
 import org.clusterwright.apply.nodes.Refusal;
 import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.step.Action;
+import org.clusterwright.apply.step.Risk;
 import org.clusterwright.apply.step.Site;
 import org.clusterwright.core.document.DocumentBuilder;
 import org.clusterwright.core.readers.DrbdState;
@@ -18,6 +19,11 @@ import org.clusterwright.core.readers.DrbdState;
  * @param expected the resources that Pacemaker may run there
  */
 public record AwaitCopies(String node, List<String> others, Set<String> expected) implements Action {
+	@Override
+	public Risk risk() {
+		return Risk.NONE;
+	}
+
 	@Override
 	public void perform(Site site) throws IOException {
 		List<DrbdState.Resource> theirs = new ArrayList<>();

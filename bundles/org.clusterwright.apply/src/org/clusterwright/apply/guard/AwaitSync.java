@@ -16,6 +16,7 @@ import org.clusterwright.apply.nodes.Refusal;
 import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.step.Action;
 import org.clusterwright.apply.step.Commands;
+import org.clusterwright.apply.step.Risk;
 import org.clusterwright.apply.step.Site;
 import org.clusterwright.core.document.DocumentBuilder;
 import org.clusterwright.core.readers.DrbdState;
@@ -41,6 +42,11 @@ public record AwaitSync(List<String> nodes, String resource, Predicate<DrbdState
 
 	private String what() {
 		return "the DRBD resource " + resource + " is in sync";
+	}
+
+	@Override
+	public Risk risk() {
+		return Risk.NONE;
 	}
 
 	@Override

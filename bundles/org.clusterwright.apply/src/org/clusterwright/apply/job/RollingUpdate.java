@@ -22,6 +22,7 @@ import org.clusterwright.apply.state.JournalEntry;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.Marks;
 import org.clusterwright.apply.step.NodeScript;
+import org.clusterwright.apply.step.Risk;
 import org.clusterwright.apply.step.StepBuilder;
 import org.clusterwright.apply.step.StepKind;
 import org.clusterwright.core.readers.CrmMon;
@@ -141,12 +142,14 @@ final class RollingUpdate {
 
 	private void addUpdate(StepBuilder step, List<String> node) {
 		if (!job.job.command().isEmpty()) {
-			step.add(new NodeScript(node, "running your command", UpdateCommands.given(job.job.command())))
+			step.add(new NodeScript(Risk.SERVICES.and(Risk.DATA).unchecked("your command"), node,
+					"running your command", UpdateCommands.given(job.job.command())))
 					.note("Runs as root: " + Passwords.masked(job.job.command()));
 		} else if (draft.isSimulated()) {
 			step.note("A practice node has no packages of its own, so none is updated.");
 		} else {
-			step.run(node, UpdateCommands.of(draft, node.getFirst()).orElseThrow().toArray(String[]::new));
+			step.run(Risk.SERVICES.unchecked("updating the packages"), node, UpdateCommands.of(draft, node.getFirst())
+					.orElseThrow().toArray(String[]::new));
 		}
 	}
 

@@ -14,6 +14,7 @@ import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.state.ClusterState;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.Marks;
+import org.clusterwright.apply.step.Risk;
 import org.clusterwright.apply.step.StepBuilder;
 import org.clusterwright.apply.step.StepKind;
 import org.clusterwright.core.readers.CrmMon;
@@ -62,7 +63,7 @@ final class Startup {
 			}
 			addRelease(step, starting);
 			missing.forEach(node -> step.requires(Guards.isFenced(node, draft.uname(node))));
-			step.run(starting.subList(0, 1), CibPush.SETTLE);
+			step.run(Risk.NONE, starting.subList(0, 1), CibPush.SETTLE);
 			for (String node : isRunning && !isHeld ? starting : List.<String>of()) {
 				start.forecastReturn(step, node);
 				if (!job.runs(node)) {

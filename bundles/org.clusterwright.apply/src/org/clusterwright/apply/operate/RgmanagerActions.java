@@ -13,6 +13,7 @@ import org.clusterwright.apply.operate.ResourceList.Mark;
 import org.clusterwright.apply.operate.ResourceList.Node;
 import org.clusterwright.apply.operate.ResourceList.Resource;
 import org.clusterwright.apply.operate.ResourceList.State;
+import org.clusterwright.apply.step.Risk;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveService;
 
@@ -76,7 +77,8 @@ final class RgmanagerActions {
 	}
 
 	private void run(String options, Resource service, String more, String effect) throws Refusal {
-		draft.step().run(List.of(draft.speaker()), "clusvcadm " + options + " " + quote(service.id()) + more);
+		draft.step().run(Risk.SERVICES, List.of(draft.speaker()), "clusvcadm " + options + " " + quote(service.id())
+				+ more);
 		draft.effects.add(service.name() + " " + effect + ".");
 	}
 

@@ -11,6 +11,7 @@ import org.clusterwright.apply.step.Commands;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.FileChange;
 import org.clusterwright.apply.step.FileKind;
+import org.clusterwright.apply.step.Risk;
 import org.clusterwright.apply.step.StepBuilder;
 import org.clusterwright.apply.step.StepKind;
 import org.clusterwright.formats.setup.BuildStep;
@@ -70,7 +71,8 @@ final class BuildWork {
 		for (BuildStep step : steps.in(phase)) {
 			List<String> where = nodes.stream().filter(nodes(step)::contains).toList();
 			if (step.handling() == Handling.RUN && !step.commands().isEmpty() && !where.isEmpty()) {
-				show(setup, step, where, List.of()).run(where, step.call());
+				show(setup, step, where, List.of()).run(Risk.SERVICES.unchecked("preparing the system"), where,
+						step.call());
 			}
 		}
 	}
@@ -92,7 +94,8 @@ final class BuildWork {
 			for (BuildStep step : undone) {
 				// Node by node, so that what is left after an interruption is a part of what was approved.
 				state.undone(step).forEach((node, found) -> show(prepare, step, List.of(node), found));
-				prepare.run(List.copyOf(state.undone(step).keySet()), step.call());
+				prepare.run(Risk.SERVICES.unchecked("preparing the system"), List.copyOf(state.undone(step).keySet()),
+						step.call());
 			}
 			if (!draft.isBuild()) {
 				prepare.note("To leave these settings as they are, use --skip " + Skip.SYSTEM.word() + ".");

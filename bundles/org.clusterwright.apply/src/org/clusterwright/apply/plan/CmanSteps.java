@@ -16,6 +16,7 @@ import org.clusterwright.apply.state.NodeState;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.FileChange;
 import org.clusterwright.apply.step.FileKind;
+import org.clusterwright.apply.step.Risk;
 import org.clusterwright.apply.step.StepBuilder;
 import org.clusterwright.apply.step.StepKind;
 import org.clusterwright.core.runbook.Headings;
@@ -118,7 +119,7 @@ final class CmanSteps {
 		step.requires(health.asPlanned()).install(files);
 		services.addMarks();
 		// Every node has the file, so -S leaves out ccs_sync, which would need ricci's password.
-		step.reload(nodes.subList(0, 1), "cman_tool version -r -S").await(nodes,
+		step.reload(Risk.MEMBERSHIP, nodes.subList(0, 1), "cman_tool version -r -S").await(nodes,
 				"cman_tool status | grep -x 'Config Version: " + version + "'", "cman has the new version",
 				Duration.ofMinutes(1));
 		if (concernsServices && (wanted.runsServices() || RgmanagerState.of(draft.state()).isPresent())) {

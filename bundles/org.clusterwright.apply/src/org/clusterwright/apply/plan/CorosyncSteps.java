@@ -13,6 +13,7 @@ import org.clusterwright.apply.step.CorosyncSettings;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.FileChange;
 import org.clusterwright.apply.step.FileKind;
+import org.clusterwright.apply.step.Risk;
 import org.clusterwright.apply.step.StepBuilder;
 import org.clusterwright.apply.step.StepKind;
 import org.clusterwright.model.stack.pacemaker.Totem;
@@ -47,10 +48,10 @@ final class CorosyncSteps {
 			}
 			step.requires(new NodesAreOnline(draft.unames(members), List.of()));
 			// One reload makes every node read its own copy, and its exit code says nothing about the others.
-			step.run(members.subList(0, 1), change.versions().corosyncIsBefore("3")
+			step.run(Risk.NONE, members.subList(0, 1), change.versions().corosyncIsBefore("3")
 					? "COROSYNC_MAIN_CONFIG_FILE=files" + CorosyncSettings.PATH + " corosync -t"
 					: "corosync -t -c files" + CorosyncSettings.PATH).install(files)
-					.reload(members.subList(0, 1), "corosync-cfgtool -R");
+					.reload(Risk.MEMBERSHIP, members.subList(0, 1), "corosync-cfgtool -R");
 			members.stream().collect(Collectors.groupingBy(this::readBack, LinkedHashMap::new, Collectors.toList()))
 					.forEach((test, nodes) -> step.await(nodes, test, "corosync has the new settings", PATIENCE));
 			addQuorumDevice(() -> step, change.keys().stream().anyMatch(key -> key.startsWith("quorum.device.")));
@@ -97,11 +98,11 @@ final class CorosyncSteps {
 		}
 		StepBuilder step = steps.get();
 		if (!isWanted) {
-			step.reload(nodes, "systemctl disable --now " + DEVICE);
+			step.reload(Risk.QUORUM, nodes, "systemctl disable --now " + DEVICE);
 			return;
 		}
 		for (String node : nodes) {
-			step.reload(List.of(node), "systemctl restart " + DEVICE).await(List.of(node),
+			step.reload(Risk.QUORUM, List.of(node), "systemctl restart " + DEVICE).await(List.of(node),
 					"corosync-qdevice-tool -s | grep '^State:.*Connected'", "the quorum device answers", PATIENCE);
 		}
 	}

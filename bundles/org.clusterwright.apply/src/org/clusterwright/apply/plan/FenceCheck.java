@@ -7,6 +7,7 @@ import org.clusterwright.apply.nodes.Refusal;
 import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.nodes.Shells;
 import org.clusterwright.apply.step.Action;
+import org.clusterwright.apply.step.Risk;
 import org.clusterwright.apply.step.Site;
 import org.clusterwright.core.document.DocumentBuilder;
 
@@ -14,6 +15,11 @@ import org.clusterwright.core.document.DocumentBuilder;
 record FenceCheck(List<Query> queries) implements Action {
 	/** @param nodes those that ask */
 	record Query(FenceQuery device, List<String> nodes) {
+	}
+
+	@Override
+	public Risk risk() {
+		return Risk.NONE;
 	}
 
 	/** Many PDUs take one login at a time, so the nodes ask in turn. */

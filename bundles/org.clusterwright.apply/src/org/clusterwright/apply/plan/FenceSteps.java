@@ -20,6 +20,7 @@ import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.FileChange;
 import org.clusterwright.apply.step.LiveCib;
 import org.clusterwright.apply.step.Marks;
+import org.clusterwright.apply.step.Risk;
 import org.clusterwright.apply.step.StepBuilder;
 import org.clusterwright.apply.step.StepKind;
 import org.clusterwright.core.readers.CrmMon;
@@ -162,8 +163,9 @@ public final class FenceSteps {
 		if (!failed.isEmpty()) {
 			StepBuilder step = draft.step(StepKind.RESOURCES, "Clean up the failures of " + WordList.of(failed));
 			List<String> speaker = List.of(draft.state().speaker().orElseThrow().name());
-			failed.forEach(id -> step.run(speaker, "crm_resource --cleanup --resource " + ShellWords.quote(id)));
-			step.run(speaker, CibPush.SETTLE);
+			failed.forEach(id -> step.run(Risk.FENCING, speaker,
+					"crm_resource --cleanup --resource " + ShellWords.quote(id)));
+			step.run(Risk.NONE, speaker, CibPush.SETTLE);
 		}
 	}
 

@@ -21,6 +21,7 @@ import org.clusterwright.apply.state.Skip;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.FileChange;
 import org.clusterwright.apply.step.FileKind;
+import org.clusterwright.apply.step.Risk;
 import org.clusterwright.apply.step.StepBuilder;
 import org.clusterwright.apply.step.StepKind;
 import org.clusterwright.formats.Procedure;
@@ -94,13 +95,15 @@ final class FileSteps {
 				.nodes(files.stream().filter(file -> file.kind() == kind && !file.isCosmetic()).toList());
 		List<String> withUnits = FileChange.nodes(files.stream().filter(file -> file.kind() == FileKind.UNIT).toList());
 		if (nodes.apply(FileKind.UNIT).isEmpty()) {
-			step.run(withUnits, "systemctl daemon-reload");
+			step.run(Risk.NONE, withUnits, "systemctl daemon-reload");
 		} else {
-			step.reload(withUnits, "systemctl daemon-reload");
+			step.reload(Risk.NONE, withUnits, "systemctl daemon-reload");
 		}
 		if (!draft.isSimulated()) {
-			step.reload(nodes.apply(FileKind.SYSCTL), "sysctl --quiet --system");
-			step.reload(nodes.apply(FileKind.CHRONY), "systemctl restart chronyd");
+			step.reload(Risk.SERVICES.and(Risk.CONNECTIONS).unchecked("loading the kernel's settings"),
+					nodes.apply(FileKind.SYSCTL), "sysctl --quiet --system");
+			step.reload(Risk.SERVICES.unchecked("a jump of the clock"), nodes.apply(FileKind.CHRONY),
+					"systemctl restart chronyd");
 		}
 		List<String> later = files.stream().filter(file -> file.before().isPresent() && !file.isRemoved()
 				&& !file.isCosmetic() && (file.kind() == FileKind.OTHER || file.kind() == FileKind.UNIT))
@@ -133,7 +136,8 @@ final class FileSteps {
 		}
 		if (!nodes.isEmpty()) {
 			StepBuilder step = draft.step(StepKind.SYSTEM, "Set what starts at boot")
-					.run(nodes, "sh steps/" + Procedure.BOOT_SERVICES);
+					.run(Risk.SERVICES.unchecked("starting or stopping these units"), nodes,
+					"sh steps/" + Procedure.BOOT_SERVICES);
 			wrong.forEach((unit, isOn) -> step.show(unit + " at boot", isOn ? "off" : "on", isOn ? "on" : "off"));
 		}
 	}
@@ -154,7 +158,7 @@ final class FileSteps {
 		} else if (closes && areRules) {
 			StepBuilder step = draft.step(StepKind.FIREWALL, "Open the new ports");
 			rules.forEach((node, added) -> step.show("the running firewall of " + node, "", String.join("\n+", added))
-					.reload(List.of(node), added.stream()
+					.reload(Risk.CONNECTIONS, List.of(node), added.stream()
 							.map(rule -> "nft " + quote("add rule inet filter input " + rule))
 							.toArray(String[]::new)));
 		} else {
@@ -170,7 +174,7 @@ final class FileSteps {
 				&& !ownRules(name, "firewall").equals(ownRules(name, "firewall-file"))).toList();
 		if (!edited.isEmpty()) {
 			StepBuilder step = draft.step(StepKind.FIREWALL, "Put the running firewall back to its file")
-					.reload(edited, "nft -f " + NFTABLES);
+					.reload(Risk.CONNECTIONS, edited, "nft -f " + NFTABLES);
 			for (String node : edited) {
 				Optional<String> running = Optional.of(ownRules(node, "firewall"));
 				Optional<String> written = Optional.of(ownRules(node, "firewall-file"));
@@ -195,9 +199,11 @@ final class FileSteps {
 		}
 		StepBuilder step = draft.step(StepKind.FIREWALL, title);
 		List<String> nftables = FileChange.nodes(files.stream().filter(file -> file.path().equals(NFTABLES)).toList());
-		step.run(nftables, "nft -c -f files" + NFTABLES).install(files).reload(nftables, "nft -f " + NFTABLES);
+		step.run(Risk.NONE, nftables, "nft -c -f files" + NFTABLES).install(files)
+				.reload(Risk.CONNECTIONS, nftables, "nft -f " + NFTABLES);
 		if (!draft.isSimulated()) {
-			step.reload(FileChange.nodes(files.stream().filter(file -> file.path().contains("firewalld")).toList()),
+			step.reload(Risk.CONNECTIONS, FileChange.nodes(files.stream()
+					.filter(file -> file.path().contains("firewalld")).toList()),
 					"firewall-cmd --reload");
 		}
 		reloaded.addAll(nftables);

@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import org.clusterwright.apply.nodes.Scripts;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.NodeScript;
+import org.clusterwright.apply.step.Risk;
 import org.clusterwright.apply.step.StepBuilder;
 import org.clusterwright.formats.setup.BuildStep;
 import org.clusterwright.formats.setup.BuildSteps;
@@ -77,7 +78,8 @@ public record KeptBuildSteps(List<BuildStep> steps, String node) {
 
 	private void add(StepBuilder update, String what, Function<BuildStep, String> script) {
 		if (!steps.isEmpty()) {
-			update.add(new NodeScript(List.of(node), what, steps.stream().map(script).collect(Collectors.joining())))
+			update.add(new NodeScript(Risk.SERVICES.unchecked("updating the packages"), List.of(node), what,
+					steps.stream().map(script).collect(Collectors.joining())))
 					.note("Redoes the build steps that the update undoes.");
 		}
 	}

@@ -26,6 +26,7 @@ import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.Forecast;
 import org.clusterwright.apply.step.LiveCib;
 import org.clusterwright.apply.step.Marks;
+import org.clusterwright.apply.step.Risk;
 import org.clusterwright.apply.step.StepBuilder;
 import org.clusterwright.apply.step.StepKind;
 import org.clusterwright.core.edits.RenamedNics;
@@ -191,7 +192,7 @@ public final class Membership {
 		List<String> node = List.of(name);
 		StepBuilder step = draft.step(StepKind.REMOVE_NODE, "Take " + name + " out of the cluster for good");
 		new StopNode(forecast, name, uname).add(step, StopNode.Sequel.REMOVAL);
-		step.run(node, "systemctl --quiet disable pacemaker corosync",
+		step.run(Risk.NONE, node, "systemctl --quiet disable pacemaker corosync",
 				"mv --backup=numbered " + CorosyncSettings.PATH + " " + CorosyncSettings.PATH + ".removed")
 				.add(Marks.clear(node, Marks.STANDBY)).add(Marks.clear(node, Marks.OUT))
 				.note("Its disks and its other files are left as they are.");
@@ -231,7 +232,7 @@ public final class Membership {
 			step.add(Marks.set(replaced, Marks.OUT)).add(Marks.clear(replaced, Marks.NEW));
 			new StartNodes(forecast).add(step, replaced,
 					(int) draft.nodes().stream().filter(name -> !draft.isOut(name)).count());
-			step.run(replaced.subList(0, 1), CibPush.SETTLE).add(Marks.clear(replaced, Marks.OUT));
+			step.run(Risk.NONE, replaced.subList(0, 1), CibPush.SETTLE).add(Marks.clear(replaced, Marks.OUT));
 			for (String name : replaced) {
 				new StartNodes(forecast).forecastReturn(step, name);
 			}

@@ -15,6 +15,7 @@ import org.clusterwright.apply.nodes.Shells;
 import org.clusterwright.apply.step.Action;
 import org.clusterwright.apply.step.Commands;
 import org.clusterwright.apply.step.Draft;
+import org.clusterwright.apply.step.Risk;
 import org.clusterwright.apply.step.Site;
 import org.clusterwright.apply.step.StepKind;
 import org.clusterwright.core.document.DocumentBuilder;
@@ -49,7 +50,7 @@ record MigrationLogins(Map<String, List<String>> names, List<String> added) impl
 				NodeSections.migrationNames(site, draft.design().node(node).orElseThrow()).stream()).distinct()
 				.toList()));
 		draft.step(StepKind.SYSTEM, "Let root log in between the nodes, for live migration")
-				.run(draft.nodes(), "mkdir -p -m 700 /root/.ssh", CREATE)
+				.run(Risk.NONE, draft.nodes(), "mkdir -p -m 700 /root/.ssh", CREATE)
 				.add(new MigrationLogins(names, draft.newNodes()))
 				.note("Each node's " + KEY + ".pub is added to root's authorized_keys on all nodes, and its host keys "
 						+ "to root's known_hosts.")
@@ -57,9 +58,14 @@ record MigrationLogins(Map<String, List<String>> names, List<String> added) impl
 	}
 
 	@Override
+	public Risk risk() {
+		return Risk.NONE;
+	}
+
+	@Override
 	public void perform(Site site) throws IOException {
 		String lines = String.join("", Shells.inParallel(names.keySet(), node -> admit(site, node)).values());
-		new Commands.Quiet(List.copyOf(names.keySet()), APPEND + lines
+		new Commands.Quiet(Risk.NONE, List.copyOf(names.keySet()), APPEND + lines
 				+ "! command -v restorecon > /dev/null || restorecon -R /root/.ssh\nsync").perform(site);
 		Shells.inParallel(names.keySet(), node -> {
 			for (String other : names.keySet().stream().filter(name -> !name.equals(node)).toList()) {

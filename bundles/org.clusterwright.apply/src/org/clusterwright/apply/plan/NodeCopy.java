@@ -10,12 +10,18 @@ import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.nodes.Scripts;
 import org.clusterwright.apply.nodes.Shells;
 import org.clusterwright.apply.step.Action;
+import org.clusterwright.apply.step.Risk;
 import org.clusterwright.apply.step.Site;
 import org.clusterwright.core.document.DocumentBuilder;
 import org.clusterwright.model.text.WordList;
 
 /** Copies a secret file or directory between nodes, through the workstation's memory. */
 record NodeCopy(String path, String from, List<String> to) implements Action {
+	@Override
+	public Risk risk() {
+		return Risk.NONE;
+	}
+
 	@Override
 	public void perform(Site site) throws IOException {
 		if (to.isEmpty()) {

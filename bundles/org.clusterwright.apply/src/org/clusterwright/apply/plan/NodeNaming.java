@@ -8,6 +8,7 @@ import org.clusterwright.apply.guard.NodeIsBlank;
 import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.state.NodeState;
 import org.clusterwright.apply.step.Draft;
+import org.clusterwright.apply.step.Risk;
 import org.clusterwright.apply.step.StepKind;
 import org.clusterwright.formats.ShellWords;
 import org.clusterwright.model.effective.EffectiveNode;
@@ -33,7 +34,7 @@ record NodeNaming(Draft draft) {
 		misnamed().filter(this::mayName).forEach(node -> draft.step(StepKind.SYSTEM, "Name " + node)
 				.requires(new NodeIsBlank(node, draft.isBuild())).outlastsRollback("the host names")
 				.show("host name of " + node, found(node), wanted(node))
-				.run(List.of(node), "hostname " + ShellWords.quote(wanted(node))));
+				.run(Risk.NONE, List.of(node), "hostname " + ShellWords.quote(wanted(node))));
 	}
 
 	private Stream<String> misnamed() {

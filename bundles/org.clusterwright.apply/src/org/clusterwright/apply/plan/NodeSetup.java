@@ -15,6 +15,7 @@ import org.clusterwright.apply.state.Skip;
 import org.clusterwright.apply.step.Action;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.FileChange;
+import org.clusterwright.apply.step.Risk;
 import org.clusterwright.apply.step.StepBuilder;
 import org.clusterwright.apply.step.StepKind;
 import org.clusterwright.formats.Procedure;
@@ -67,7 +68,8 @@ final class NodeSetup {
 		StepBuilder step = draft.step(StepKind.PACKAGES, "Install packages").outlastsRollback("the new packages");
 		nodes.forEach((packages, where) -> {
 			step.show("packages on " + WordList.of(where), "", String.join(" ", packages));
-			step.run(where, SoftwareSteps.installUnattended(Distribution.of(draft.cluster().stack().name()), packages)
+			step.run(Risk.SERVICES.unchecked("installing packages"), where,
+					SoftwareSteps.installUnattended(Distribution.of(draft.cluster().stack().name()), packages)
 					.toArray(String[]::new));
 		});
 		if (draft.cluster().stack().packaging().format() != Packaging.Format.DEB) {
@@ -91,11 +93,12 @@ final class NodeSetup {
 			StopNode.addOnBlankNodes(draft, step, nodes);
 			work.addTo(step, BuildStep.Phase.BEFORE_FILES, nodes);
 			// The newest CIB wins when a node joins, even one from another cluster.
-			step.run(nodes, "for file in /var/lib/pacemaker/cib/cib*; "
+			step.run(Risk.NONE, nodes, "for file in /var/lib/pacemaker/cib/cib*; "
 					+ "do [ ! -f \"$file\" ] || mv --backup=numbered \"$file\" /var/lib/pacemaker/; done");
 			step.install(files, "--older");
 			if (draft.isSimulated()) {
-				step.run(nodes, "systemctl daemon-reload", "[ ! -f /etc/nftables.conf ] || nft -f /etc/nftables.conf");
+				step.run(Risk.CONNECTIONS, nodes, "systemctl daemon-reload",
+						"[ ! -f /etc/nftables.conf ] || nft -f /etc/nftables.conf");
 			} else {
 				addFirstBoot(step, nodes);
 			}
@@ -122,9 +125,9 @@ final class NodeSetup {
 					: "The machine keeps its own network settings. They must not cover the NICs that the design "
 							+ "configures.");
 		}
-		step.run(nodes, "sh steps/" + Procedure.BOOT_SERVICES);
+		step.run(Risk.SERVICES, nodes, "sh steps/" + Procedure.BOOT_SERVICES);
 		Reboot.addForFiles(draft, step, nodes);
-		step.run(nodes, "sh verify.sh --complete");
+		step.run(Risk.NONE, nodes, "sh verify.sh --complete");
 	}
 
 	private List<String> unames(List<String> nodes) {
@@ -146,7 +149,7 @@ final class NodeSetup {
 						.outlastsRollback(path);
 				if (holders.isEmpty()) {
 					String file = quote(path);
-					step.run(List.of(source), "[ -s " + file + " ] || (mkdir -p \"$(dirname " + file
+					step.run(Risk.NONE, List.of(source), "[ -s " + file + " ] || (mkdir -p \"$(dirname " + file
 							+ ")\" && umask 077 && head -c " + key.bytes() + " /dev/urandom > " + file + ".new && mv "
 							+ file + ".new " + file + ")");
 				}

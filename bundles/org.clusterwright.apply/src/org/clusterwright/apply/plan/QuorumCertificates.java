@@ -18,6 +18,7 @@ import org.clusterwright.apply.step.Commands;
 import org.clusterwright.apply.step.CorosyncSettings;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.Marks;
+import org.clusterwright.apply.step.Risk;
 import org.clusterwright.apply.step.Site;
 import org.clusterwright.apply.step.StepBuilder;
 import org.clusterwright.apply.step.StepKind;
@@ -66,8 +67,13 @@ record QuorumCertificates(DesignNode arbiter, String cluster, String node) imple
 	}
 
 	private static Action begin(List<String> nodes) {
-		return new Commands.Quiet(nodes, Marks.command(MARK) + "\n[ ! -e " + DATABASE
+		return new Commands.Quiet(Risk.QUORUM, nodes, Marks.command(MARK) + "\n[ ! -e " + DATABASE
 				+ " ] || mv -T --backup=numbered " + DATABASE + " " + DATABASE + ".old");
+	}
+
+	@Override
+	public Risk risk() {
+		return Risk.NONE;
 	}
 
 	@Override

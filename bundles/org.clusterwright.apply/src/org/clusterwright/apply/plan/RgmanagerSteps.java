@@ -17,6 +17,7 @@ import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.FileChange;
 import org.clusterwright.apply.step.Marks;
+import org.clusterwright.apply.step.Risk;
 import org.clusterwright.apply.step.StepBuilder;
 import org.clusterwright.model.text.WordList;
 
@@ -183,7 +184,7 @@ final class RgmanagerSteps {
 		if (!shutDown.isEmpty()) {
 			step.note("Note where " + WordList.of(shutDown) + " run. They are shut down before the reload, and "
 					+ "enabled again after it.");
-			step.run(draft.design().nodeNames().subList(0, 1),
+			step.run(Risk.SERVICES, draft.design().nodeNames().subList(0, 1),
 					shutDown.stream().map(name -> "clusvcadm -d " + quote("vm:" + name)).toArray(String[]::new));
 		}
 		marks.forEach((mark, nodes) -> step.add(Marks.set(nodes, mark)));

@@ -10,6 +10,7 @@ import java.util.Optional;
 import org.clusterwright.apply.nodes.Refusal;
 import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.step.Action;
+import org.clusterwright.apply.step.Risk;
 import org.clusterwright.apply.step.ServiceFailure;
 import org.clusterwright.apply.step.Site;
 import org.clusterwright.core.document.DocumentBuilder;
@@ -38,6 +39,11 @@ record RgmanagerWatch(String node, Duration pollInterval, List<Start> starts) im
 	/** Fails unless these services run. */
 	record NoneLost(String node, List<String> ids) implements Action {
 		@Override
+		public Risk risk() {
+			return Risk.NONE;
+		}
+
+		@Override
 		public void perform(Site site) throws IOException {
 			RgmanagerState state = settled(site, node, 0);
 			List<String> lost = ids.stream().filter(id -> !state.runs(id)).map(id -> id + " is " + state.word(id))
@@ -57,6 +63,11 @@ record RgmanagerWatch(String node, Duration pollInterval, List<Start> starts) im
 
 	private long quietSeconds() {
 		return 20 + 2 * pollInterval.toSeconds();
+	}
+
+	@Override
+	public Risk risk() {
+		return Risk.SERVICES;
 	}
 
 	@Override

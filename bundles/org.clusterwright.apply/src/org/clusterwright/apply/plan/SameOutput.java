@@ -11,6 +11,7 @@ import org.clusterwright.apply.nodes.Refusal;
 import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.nodes.Shells;
 import org.clusterwright.apply.step.Action;
+import org.clusterwright.apply.step.Risk;
 import org.clusterwright.apply.step.Site;
 import org.clusterwright.core.document.DocumentBuilder;
 import org.clusterwright.core.document.RichText;
@@ -21,6 +22,11 @@ import org.clusterwright.core.document.RichText;
  * @param advice sentences that say what to do
  */
 record SameOutput(List<String> nodes, String test, String advice) implements Action {
+	@Override
+	public Risk risk() {
+		return Risk.NONE;
+	}
+
 	@Override
 	public void perform(Site site) throws IOException {
 		Map<String, List<String>> outputs = Shells.inParallel(nodes, node -> {

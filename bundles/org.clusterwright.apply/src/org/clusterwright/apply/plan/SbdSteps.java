@@ -9,6 +9,7 @@ import java.util.TreeMap;
 import org.clusterwright.apply.act.RewriteSbd;
 import org.clusterwright.apply.nodes.Scripts;
 import org.clusterwright.apply.step.Draft;
+import org.clusterwright.apply.step.Risk;
 import org.clusterwright.apply.step.StepBuilder;
 import org.clusterwright.apply.step.StepKind;
 import org.clusterwright.formats.NativeFile;
@@ -44,7 +45,8 @@ final class SbdSteps {
 					"Attach the SBD disk " + device + ", then apply again."));
 		}
 		devices.forEach(device -> step.add(sameDisk(draft.nodes(), device)));
-		step.run(added, "systemctl enable sbd").require(added, "(" + test + ")", NodeSetup.runbook("SBD"));
+		step.run(Risk.FENCING, added, "systemctl enable sbd")
+				.require(added, "(" + test + ")", NodeSetup.runbook("SBD"));
 	}
 
 	static SameOutput sameDisk(List<String> nodes, String device) {
@@ -61,7 +63,7 @@ final class SbdSteps {
 			}
 			if (!draft.isBuild()) {
 				String member = draft.members().getFirst();
-				step.add(new NodeCopy(file, member, List.of(node))).run(List.of(node), "sed -i -E "
+				step.add(new NodeCopy(file, member, List.of(node))).run(Risk.FENCING, List.of(node), "sed -i -E "
 						+ quote("/^SBD_OPTS=/ s/-n *[[:alnum:]._-]+/-n " + draft.uname(node) + "/") + " " + file)
 						.note(node + " gets the " + file + " of " + member + ", with its own name.");
 				continue;
@@ -76,7 +78,7 @@ final class SbdSteps {
 			List<String> lines = values.entrySet().stream()
 					.map(pair -> pair.getKey() + "=\"" + pair.getValue().replaceAll("[\"$`\\\\]", "\\\\$0") + "\"")
 					.toList();
-			step.show(file + " on " + node, "", String.join("\n+", lines)).run(List.of(node),
+			step.show(file + " on " + node, "", String.join("\n+", lines)).run(Risk.FENCING, List.of(node),
 					"sed -i -E '/^(" + String.join("|", values.keySet()) + ")=/d' " + file,
 					"printf '%s\\n' '' " + Scripts.words(lines) + " >> " + file);
 		}

@@ -5,6 +5,7 @@ import java.util.Optional;
 
 import org.clusterwright.apply.state.NodeState;
 import org.clusterwright.apply.step.Draft;
+import org.clusterwright.apply.step.Risk;
 import org.clusterwright.apply.step.StepBuilder;
 import org.clusterwright.apply.step.StepKind;
 import org.clusterwright.formats.Procedure;
@@ -35,7 +36,7 @@ public final class TimeZoneChange {
 			return;
 		}
 		StepBuilder step = draft.step(StepKind.SYSTEM, "Set the time zone")
-				.run(nodes, "sh steps/" + Procedure.TIME_ZONE)
+				.run(Risk.SERVICES.unchecked("the new time zone"), nodes, "sh steps/" + Procedure.TIME_ZONE)
 				.note("Programs that run now may keep the old time zone until they next start.");
 		if (!draft.isBuild() && draft.previous().flatMap(old -> wanted(old.cluster())).isEmpty()) {
 			step.outlastsRollback("the new time zone");

@@ -13,6 +13,9 @@ public interface Action {
 	/** @throws Refusal if it fails on a node */
 	void perform(Site site) throws IOException;
 
+	/** It has no default, so that nothing counts as harmless because nobody has thought about it. */
+	Risk risk();
+
 	/** Those on which it works. */
 	default List<String> nodes() {
 		return List.of();

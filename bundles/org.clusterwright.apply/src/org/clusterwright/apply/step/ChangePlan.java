@@ -80,6 +80,16 @@ public record ChangePlan(String cluster, List<Step> steps, Map<String, RefusalCo
 		return steps.stream().flatMap(step -> step.irreversible().stream()).distinct().toList();
 	}
 
+	public Risk risk() {
+		return steps.stream().map(Step::risk).reduce(Risk.NONE, Risk::and);
+	}
+
+	/** Earlier files and settings can be put back, but data cannot. */
+	private List<String> uncheckedForData() {
+		return risk().gaps().stream().filter(gap -> gap.subjects().contains(Risk.Subject.DATA)).map(Risk.Gap::cause)
+				.toList();
+	}
+
 	/** One sentence for somebody who does not run the cluster. */
 	public String summary() {
 		if (isOnlyUnwell) {
@@ -101,6 +111,10 @@ public record ChangePlan(String cluster, List<Step> steps, Map<String, RefusalCo
 			impacts.add("formats new storage");
 		}
 		impacts.addAll(review.phrases());
+		if (!risk().gaps().isEmpty()) {
+			impacts.add("is not checked for all its effects on " + WordList.of(Risk.words(risk().gaps().stream()
+					.flatMap(gap -> gap.subjects().stream()).toList())));
+		}
 		// Commas would run the lists of names into each other.
 		boolean hasLists = impacts.size() > 1 && impacts.stream().anyMatch(impact -> impact.contains(" and "));
 		String between = impacts.size() > 2 ? "; " : ", ";
@@ -121,7 +135,7 @@ public record ChangePlan(String cluster, List<Step> steps, Map<String, RefusalCo
 		if (steps.stream().anyMatch(step -> step.isUnpredicted() && step.effect() == Effect.ONE_NODE_AT_A_TIME)) {
 			impacts.add("moves the services that run there");
 		} else if (services.isEmpty()) {
-			impacts.add(impactWithoutServices());
+			impactWithoutServices().ifPresent(impacts::add);
 		}
 		// A service whose every interrupted resource only stops does not come back by itself.
 		List<String> deleted = consequences().deletedServices();
@@ -140,14 +154,16 @@ public record ChangePlan(String cluster, List<Step> steps, Map<String, RefusalCo
 	}
 
 	/** A lost node may be running services of which the others know nothing. */
-	private String impactWithoutServices() {
+	private Optional<String> impactWithoutServices() {
 		List<String> fenced = steps.stream().filter(step -> step.kind() == StepKind.FENCE && step.isOutage())
 				.flatMap(step -> step.nodes().stream()).toList();
 		if (!fenced.isEmpty()) {
-			return "stops whatever still runs on " + WordList.of(fenced);
+			return Optional.of("stops whatever still runs on " + WordList.of(fenced));
 		}
-		return has(Effect.RESTARTS) ? "may restart services"
-				: isOutage() ? "may interrupt services" : "interrupts no service";
+		if (has(Effect.RESTARTS) || isOutage()) {
+			return Optional.of(has(Effect.RESTARTS) ? "may restart services" : "may interrupt services");
+		}
+		return Optional.of("interrupts no service").filter(promise -> risk().gaps().isEmpty());
 	}
 
 	public String undoSentence() {
@@ -160,6 +176,9 @@ public record ChangePlan(String cluster, List<Step> steps, Map<String, RefusalCo
 		if (!siteObstacles.isEmpty()) {
 			return "It can be undone on a practice cluster, which says nothing about real nodes.";
 		}
+		if (!uncheckedForData().isEmpty()) {
+			return "It is not checked whether " + WordList.of(uncheckedForData()) + " can be undone.";
+		}
 		List<String> lasting = consequences().lasting();
 		return lasting.isEmpty() ? "Every step can be undone."
 				: "A rollback undoes it, but keeps " + WordList.of(lasting) + ".";
@@ -167,7 +186,8 @@ public record ChangePlan(String cluster, List<Step> steps, Map<String, RefusalCo
 
 	/** Whether it can be undone, also on real nodes. */
 	public boolean isReversible() {
-		return irreversible().isEmpty() && siteWork.isEmpty() && siteObstacles.isEmpty();
+		return irreversible().isEmpty() && uncheckedForData().isEmpty() && siteWork.isEmpty()
+				&& siteObstacles.isEmpty();
 	}
 
 	private boolean has(Effect effect) {

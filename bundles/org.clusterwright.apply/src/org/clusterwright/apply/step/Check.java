@@ -11,6 +11,11 @@ public record Check(List<Precondition> preconditions) implements Action {
 	public static final String UNSAFE = "it is not safe to go on. ";
 
 	@Override
+	public Risk risk() {
+		return Risk.NONE;
+	}
+
+	@Override
 	public void perform(Site site) throws IOException {
 		site.require(preconditions);
 	}

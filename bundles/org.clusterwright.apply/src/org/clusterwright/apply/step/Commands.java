@@ -19,10 +19,9 @@ public final class Commands {
 	}
 
 	/** Runs commands, a complete one on each line, and stops at the first that fails. Standard input is empty. */
-	public record Run(List<String> nodes, String commands, Effect effect) implements Action {
-		/** For commands that touch nothing that runs. */
-		public Run(List<String> nodes, String commands) {
-			this(nodes, commands, Effect.NONE);
+	public record Run(Risk risk, List<String> nodes, String commands, Effect effect) implements Action {
+		public Run(Risk risk, List<String> nodes, String commands) {
+			this(risk, nodes, commands, Effect.NONE);
 		}
 
 		@Override
@@ -48,7 +47,7 @@ public final class Commands {
 	}
 
 	/** Runs commands that only apply needs, and that a procedure leaves out. */
-	public record Quiet(List<String> nodes, String commands) implements Action {
+	public record Quiet(Risk risk, List<String> nodes, String commands) implements Action {
 		@Override
 		public void perform(Site site) throws IOException {
 			Shells.inParallel(nodes, node -> {
@@ -70,6 +69,11 @@ public final class Commands {
 	 */
 	public record Await(List<String> nodes, String test, String what, Duration patience) implements Action {
 		private static final Duration LONGEST_PAUSE = Duration.ofSeconds(2);
+
+		@Override
+		public Risk risk() {
+			return Risk.NONE;
+		}
 
 		@Override
 		public void perform(Site site) throws IOException {
@@ -106,6 +110,11 @@ public final class Commands {
 	 * @param advice sentences that say what to do
 	 */
 	public record Require(List<String> nodes, String test, String advice) implements Action {
+		@Override
+		public Risk risk() {
+			return Risk.NONE;
+		}
+
 		@Override
 		public void perform(Site site) throws IOException {
 			Shells.inParallel(nodes, node -> {

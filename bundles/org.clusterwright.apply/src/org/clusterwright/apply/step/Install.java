@@ -21,6 +21,11 @@ public record Install(List<FileChange> files, List<String> options) implements A
 	/** Removes those copies. */
 	record Activated(List<FileChange> files) implements Action {
 		@Override
+		public Risk risk() {
+			return Risk.NONE;
+		}
+
+		@Override
 		public void perform(Site site) throws IOException {
 			Map<String, List<FileChange>> byNode = byNode(files);
 			Shells.inParallel(byNode.keySet(), node -> {
@@ -57,6 +62,12 @@ public record Install(List<FileChange> files, List<String> options) implements A
 	}
 
 	@Override
+	public Risk risk() {
+		return files.stream().filter(Install::hasUnknownReader)
+				.map(file -> Risk.SERVICES.unchecked("changing " + file.path())).reduce(Risk.NONE, Risk::and);
+	}
+
+	@Override
 	public void perform(Site site) throws IOException {
 		Map<String, List<FileChange>> byNode = byNode(files);
 		Shells.Work<String, String> install = node -> {
@@ -84,6 +95,16 @@ public record Install(List<FileChange> files, List<String> options) implements A
 		byNode(files).forEach((node, own) -> nodes
 				.computeIfAbsent(removal(own, "/root/removed") + command(own, ""), k -> new ArrayList<>()).add(node));
 		nodes.forEach((commands, where) -> out.run(Action.on(where), commands));
+	}
+
+	/** The other files take effect through a later action, or when a guest starts. A new host name harms nobody. */
+	private static boolean hasUnknownReader(FileChange file) {
+		return !file.isCosmetic() && switch (file.kind()) {
+			case OTHER -> !file.after().or(file::before).orElse("").contains("</domain>");
+			case HOSTS -> !FileChange.statements(file.after().orElse("").replaceAll("[ \t]+", " "))
+					.containsAll(FileChange.statements(file.before().orElse("").replaceAll("[ \t]+", " ")));
+			default -> false;
+		};
 	}
 
 	/** install.sh removes nothing, so files that have left the design are moved aside. */

@@ -10,7 +10,7 @@ import org.clusterwright.core.document.RichText;
  *
  * @param what stands for it in the log
  */
-public record NodeScript(List<String> nodes, String what, String script) implements Action {
+public record NodeScript(Risk risk, List<String> nodes, String what, String script) implements Action {
 	@Override
 	public void perform(Site site) throws IOException {
 		for (String node : nodes) {

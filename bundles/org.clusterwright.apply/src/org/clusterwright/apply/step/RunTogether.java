@@ -10,7 +10,7 @@ import org.clusterwright.apply.nodes.Shells;
 import org.clusterwright.core.document.DocumentBuilder;
 
 /** Runs each node's own commands, all at the same time: DRBD's first start waits for the peers. */
-public record RunTogether(Map<String, String> commands, Effect effect) implements Action {
+public record RunTogether(Risk risk, Map<String, String> commands, Effect effect) implements Action {
 	@Override
 	public List<String> nodes() {
 		return List.copyOf(commands.keySet());
@@ -19,7 +19,7 @@ public record RunTogether(Map<String, String> commands, Effect effect) implement
 	@Override
 	public void perform(Site site) throws IOException {
 		Shells.inParallel(commands.keySet(), node -> {
-			new Commands.Run(List.of(node), commands.get(node)).perform(site);
+			new Commands.Run(risk, List.of(node), commands.get(node)).perform(site);
 			return node;
 		});
 	}

@@ -27,7 +27,7 @@ import org.clusterwright.apply.cib.ResourceChange;
 public record Step(StepKind kind, String title, List<String> nodes, List<String> replicas, Effect effect,
 		List<String> services, List<ResourceChange> changes, boolean isOutage, boolean isUnpredicted, String diff,
 		Map<String, String> edits, List<DesignLine> lines, List<String> notes, List<String> irreversible,
-		List<Action> actions, Consequences consequences, String shortDiff) {
+		List<Action> actions, Consequences consequences, String shortDiff, Risk risk) {
 
 	/** @param number counts from 1 */
 	public record DesignLine(int number, String text) {
@@ -49,11 +49,14 @@ public record Step(StepKind kind, String title, List<String> nodes, List<String>
 			Consequences.add(phrases, "may restart", services.isEmpty() ? List.of("services") : List.of());
 			Consequences.add(phrases, "restarts", staying.stream().filter(name -> !onlyStops(name)).toList());
 			Consequences.add(phrases, "stops", staying.stream().filter(this::onlyStops).toList());
-		} else if (effect != Effect.NONE || more.isEmpty()) {
+		} else if (effect != Effect.NONE || more.isEmpty() && risk.gaps().isEmpty()) {
 			phrases.add(effect.words() + (isUnpredicted && services.isEmpty() ? "; services move" : ""));
 			Consequences.add(phrases, "interrupts", staying);
 		}
 		phrases.addAll(more);
+		if (!risk.gaps().isEmpty()) {
+			phrases.add(phrases.isEmpty() ? "not checked" : "not fully checked");
+		}
 		return String.join("; ", phrases);
 	}
 

@@ -32,6 +32,7 @@ public final class StepBuilder {
 	private final Set<String> replicas = new LinkedHashSet<>();
 	private final Map<String, String> edits = new LinkedHashMap<>();
 	private Effect effect = Effect.NONE;
+	private Risk total = Risk.NONE;
 	private boolean isOutage;
 	private boolean isUnpredicted;
 	private final Set<String> services = new LinkedHashSet<>();
@@ -58,7 +59,16 @@ public final class StepBuilder {
 
 	public StepBuilder add(Action action) {
 		actions.add(action);
-		return atLeast(action.effect());
+		// A node that is in no cluster yet has nothing to disturb.
+		boolean isApart = !action.nodes().isEmpty() && draft.newNodes().containsAll(action.nodes());
+		return risks(isApart ? new Risk(action.risk().subjects(), List.of()) : action.risk()).atLeast(action.effect());
+	}
+
+	/** For what Pacemaker does in answer to its actions. */
+	public StepBuilder risks(Risk more) {
+		total = total.and(more);
+		more.gaps().forEach(gap -> note(gap.sentence()));
+		return this;
 	}
 
 	/** Names the nodes that it is about, where they are not those of its actions. */
@@ -84,13 +94,13 @@ public final class StepBuilder {
 	}
 
 	/** Runs commands that make a daemon or the kernel take new settings. */
-	public StepBuilder reload(List<String> nodes, String... commands) {
-		return nodes.isEmpty() ? this : add(new Commands.Run(nodes, String.join("\n", commands), Effect.RELOAD));
+	public StepBuilder reload(Risk risk, List<String> nodes, String... commands) {
+		return nodes.isEmpty() ? this : add(new Commands.Run(risk, nodes, String.join("\n", commands), Effect.RELOAD));
 	}
 
 	/** See {@link Commands.Run}. */
-	public StepBuilder run(List<String> nodes, String... commands) {
-		return nodes.isEmpty() ? this : add(new Commands.Run(nodes, String.join("\n", commands)));
+	public StepBuilder run(Risk risk, List<String> nodes, String... commands) {
+		return nodes.isEmpty() ? this : add(new Commands.Run(risk, nodes, String.join("\n", commands)));
 	}
 
 	/** See {@link Commands.Await}. */
@@ -275,6 +285,6 @@ public final class StepBuilder {
 				List.copyOf(irreversible), List.copyOf(actions),
 				new Consequences(List.copyOf(deletedServices), List.copyOf(deletedParts), List.copyOf(started),
 						List.copyOf(promoted), List.copyOf(rebooted), List.copyOf(lasting), List.copyOf(redefined)),
-				shortDiff.toString());
+				shortDiff.toString(), total);
 	}
 }

@@ -11,6 +11,7 @@ import org.clusterwright.apply.guard.AwaitSync;
 import org.clusterwright.apply.step.Commands;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.Marks;
+import org.clusterwright.apply.step.Risk;
 import org.clusterwright.apply.step.ShellLines;
 import org.clusterwright.apply.step.StepBuilder;
 import org.clusterwright.apply.step.StepKind;
@@ -60,7 +61,7 @@ record DrbdMoveWork(StorageSite site, DrbdMove move) {
 			// DRBD 9 keeps a bitmap for each peer, and the new one needs that of the old.
 			for (ReplicaHost host : hasPeerIds ? knowing : List.<ReplicaHost>of()) {
 				String connection = quote(move.name() + ":" + gone);
-				step.run(DrbdMove.names(List.of(host)), "! " + events() + " | grep -Fq " + quote(peer)
+				step.run(Risk.DATA, DrbdMove.names(List.of(host)), "! " + events() + " | grep -Fq " + quote(peer)
 						+ " || drbdadm del-peer " + connection
 						+ (host.isDiskless() ? "" : "\ndrbdadm forget-peer " + connection));
 			}

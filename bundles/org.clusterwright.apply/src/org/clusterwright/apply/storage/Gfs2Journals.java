@@ -5,6 +5,7 @@ import java.util.Map;
 
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.Effect;
+import org.clusterwright.apply.step.Risk;
 import org.clusterwright.apply.step.RunTogether;
 import org.clusterwright.apply.step.ShellLines;
 import org.clusterwright.apply.step.StepKind;
@@ -46,7 +47,7 @@ record Gfs2Journals(StorageSite site, Draft draft) {
 		String sizes = "sizes=$(unshare --mount sh -c 'mount -t gfs2meta \"$0\" /mnt && stat -c %s /mnt/jindex/*' "
 				+ ShellWords.quote(point) + ")";
 		draft.step(StepKind.STORAGE, "Give " + point + " " + wanted + " journals")
-				.add(new RunTogether(Map.of(node.getFirst(), String.join("\n", sizes, "set -- $sizes",
+				.add(new RunTogether(Risk.DATA, Map.of(node.getFirst(), String.join("\n", sizes, "set -- $sizes",
 						"mib=$(($1 / 1048576))",
 						ShellLines.require("[ $# -ge " + wanted + " ] || gfs2_jadd -j $((" + wanted
 								+ " - $#)) -J $((mib < " + LEAST_MIB + " ? " + LEAST_MIB + " : mib)) "

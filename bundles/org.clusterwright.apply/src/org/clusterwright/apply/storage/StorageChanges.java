@@ -13,6 +13,7 @@ import java.util.function.Function;
 import org.clusterwright.apply.step.Action;
 import org.clusterwright.apply.step.Effect;
 import org.clusterwright.apply.step.Precondition;
+import org.clusterwright.apply.step.Risk;
 import org.clusterwright.apply.step.RunTogether;
 import org.clusterwright.apply.step.StepBuilder;
 import org.clusterwright.apply.step.StepKind;
@@ -81,7 +82,7 @@ final class StorageChanges {
 		nodes.forEach(node -> byNode.put(node.name().value(), String.join("\n", commands.apply(node))));
 		byNode.values().removeIf(String::isEmpty);
 		Work added = new Work(title, kind, origin, replicas.isEmpty() ? StepKind.STORAGE : StepKind.DRBD_COPIES,
-				step -> step.aboutReplicas(replicas).add(new RunTogether(byNode, kind.effect)));
+				step -> step.aboutReplicas(replicas).add(new RunTogether(Risk.DATA, byNode, kind.effect)));
 		return byNode.isEmpty() ? added : add(added);
 	}
 

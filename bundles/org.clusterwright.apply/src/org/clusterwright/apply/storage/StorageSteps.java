@@ -22,6 +22,7 @@ import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.FileChange;
 import org.clusterwright.apply.step.FileKind;
 import org.clusterwright.apply.step.Marks;
+import org.clusterwright.apply.step.Risk;
 import org.clusterwright.apply.step.ShellLines;
 import org.clusterwright.apply.step.StepBuilder;
 import org.clusterwright.apply.step.StepKind;
@@ -294,7 +295,8 @@ public final class StorageSteps {
 				: "Take down the DRBD resource" + (leaving.size() == 1 ? " " : "s ") + WordList.of(leaving));
 		for (String name : site.isPresent() ? leaving : List.<String>of()) {
 			// drbdsetup needs no file, and refuses a device that is in use.
-			step.run(FileChange.nodes(drbdFiles), "if [ -e /proc/drbd ] && drbdsetup events2 --now | grep -Fq "
+			step.run(Risk.DATA, FileChange.nodes(drbdFiles),
+					"if [ -e /proc/drbd ] && drbdsetup events2 --now | grep -Fq "
 					+ quote("exists resource name:" + name + " ") + "; then drbdsetup down " + quote(name) + "; fi")
 					.note("The data of " + name + " stays on its disks.");
 		}
