@@ -20,6 +20,7 @@ import org.clusterwright.apply.nodes.Scripts;
 import org.clusterwright.apply.nodes.Sections;
 import org.clusterwright.apply.nodes.Shells;
 import org.clusterwright.apply.state.Design;
+import org.clusterwright.apply.state.NftRules;
 import org.clusterwright.apply.state.NodeState;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.FileChange;
@@ -128,6 +129,7 @@ final class SystemDrift {
 		Set<String> tables = FileChange.statements(written).stream().filter(SystemDrift::beginsTable)
 				.collect(Collectors.toSet());
 		UnaryOperator<String> rules = path.contains("firewalld") ? SystemDrift::firewalldRules
+				: path.contains("nft") ? listing -> new NftRules(listing).partOf(new NftRules(written))
 				: listing -> rulesIn(tables, listing);
 		return TextLines.compare(rules.apply(running), rules.apply(written)).stream()
 				.filter(line -> line.kind() != TextLines.Kind.SAME)
@@ -136,7 +138,7 @@ final class SystemDrift {
 	}
 
 	private static boolean beginsTable(String line) {
-		return line.startsWith("table ") || line.startsWith("*");
+		return line.startsWith("*");
 	}
 
 	/** Other programs have tables of their own, and libvirt adds rules for its bridges to those of iptables. */

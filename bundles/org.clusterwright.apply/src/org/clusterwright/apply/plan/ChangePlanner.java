@@ -121,7 +121,8 @@ public final class ChangePlanner {
 		setup.addBuildSteps();
 		files.addBootServices();
 		TimeZoneChange.add(draft);
-		files.openFirewall();
+		FirewallSteps firewall = new FirewallSteps(draft);
+		firewall.open();
 		storage.prepareJoin();
 		List<FileChange> restarting = new ArrayList<>(storage.takeFilesForStoppedNodes());
 		restarting.addAll(files.takeFilesReadAtBoot());
@@ -147,7 +148,7 @@ public final class ChangePlanner {
 			storage.addRefills(node -> cib.operatorHas(Hold.Kind.STANDBY, draft.uname(node)));
 		}
 		storage.addRemovals();
-		files.closeFirewall();
+		firewall.close();
 		files.addRest();
 		fencing.addFirstCheck();
 	}

@@ -1,19 +1,12 @@
 package org.clusterwright.apply.plan;
 
-import static org.clusterwright.formats.ShellWords.quote;
-
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 import org.clusterwright.apply.cib.CibElement;
 import org.clusterwright.apply.state.NodeState;
@@ -29,12 +22,9 @@ import org.clusterwright.model.cib.CibOwnership;
 import org.clusterwright.model.effective.BootServices;
 import org.clusterwright.model.text.WordList;
 
-/** The steps for files that need no more than a reload, and for the firewall. */
+/** The steps for files that need no more than a reload. */
 final class FileSteps {
-	private static final String NFTABLES = "/etc/nftables.conf";
-
 	private final Draft draft;
-	private final Set<String> reloaded = new HashSet<>();
 
 	FileSteps(Draft draft) {
 		this.draft = draft;
@@ -136,94 +126,8 @@ final class FileSteps {
 		}
 		if (!nodes.isEmpty()) {
 			StepBuilder step = draft.step(StepKind.SYSTEM, "Set what starts at boot")
-					.run(Risk.SERVICES.unchecked("starting or stopping these units"), nodes,
-					"sh steps/" + Procedure.BOOT_SERVICES);
+					.run(Risk.NONE, nodes, "sh steps/" + Procedure.BOOT_SERVICES);
 			wrong.forEach((unit, isOn) -> step.show(unit + " at boot", isOn ? "off" : "on", isOn ? "on" : "off"));
 		}
-	}
-
-	/** Ports open before anything needs them, and close when nothing does any more. */
-	void openFirewall() {
-		List<FileChange> files = draft.files(file -> file.kind() == FileKind.FIREWALL);
-		boolean closes = files.stream().anyMatch(file -> !lacking(file.before(), file.after()).isEmpty());
-		Map<String, List<String>> rules = new LinkedHashMap<>();
-		files.forEach(file -> rules.computeIfAbsent(file.node(), node -> new ArrayList<>())
-				.addAll(lacking(file.after(), file.before())));
-		rules.values().removeIf(List::isEmpty);
-		boolean areRules = files.stream().allMatch(file -> file.path().equals(NFTABLES) && file.before().isPresent())
-				&& rules.values().stream().flatMap(List::stream)
-				.allMatch(rule -> rule.matches(".* accept comment \".*\""));
-		if (rules.isEmpty()) {
-			return;
-		} else if (closes && areRules) {
-			StepBuilder step = draft.step(StepKind.FIREWALL, "Open the new ports");
-			rules.forEach((node, added) -> step.show("the running firewall of " + node, "", String.join("\n+", added))
-					.reload(Risk.CONNECTIONS, List.of(node), added.stream()
-							.map(rule -> "nft " + quote("add rule inet filter input " + rule))
-							.toArray(String[]::new)));
-		} else {
-			reload("Reload the firewall");
-		}
-	}
-
-	void closeFirewall() {
-		reload("Close the old ports");
-		List<String> edited = draft.members().stream().filter(name -> !reloaded.contains(name)
-				&& draft.design().file(name, NFTABLES).isPresent() && Stream.of("firewall", "firewall-file")
-						.allMatch(heading -> draft.node(name).answer(heading).ifKnown().isPresent())
-				&& !ownRules(name, "firewall").equals(ownRules(name, "firewall-file"))).toList();
-		if (!edited.isEmpty()) {
-			StepBuilder step = draft.step(StepKind.FIREWALL, "Put the running firewall back to its file")
-					.reload(Risk.CONNECTIONS, edited, "nft -f " + NFTABLES);
-			for (String node : edited) {
-				Optional<String> running = Optional.of(ownRules(node, "firewall"));
-				Optional<String> written = Optional.of(ownRules(node, "firewall-file"));
-				step.show("the running firewall of " + node, String.join("\n-", lacking(running, written)),
-						String.join("\n+", lacking(written, running)));
-			}
-			noteForeignRules(step, edited);
-		}
-	}
-
-	/** The lines of the tables that the node's file defines. Other programs have tables of their own. */
-	private String ownRules(String node, String section) {
-		List<String> written = draft.node(node).lines("firewall-file");
-		return Arrays.stream(draft.node(node).section(section).split("(?m)^(?=table )"))
-				.filter(table -> table.lines().limit(1).anyMatch(written::contains)).collect(Collectors.joining());
-	}
-
-	private void reload(String title) {
-		List<FileChange> files = draft.take(file -> file.kind() == FileKind.FIREWALL);
-		if (files.isEmpty()) {
-			return;
-		}
-		StepBuilder step = draft.step(StepKind.FIREWALL, title);
-		List<String> nftables = FileChange.nodes(files.stream().filter(file -> file.path().equals(NFTABLES)).toList());
-		step.run(Risk.NONE, nftables, "nft -c -f files" + NFTABLES).install(files)
-				.reload(Risk.CONNECTIONS, nftables, "nft -f " + NFTABLES);
-		if (!draft.isSimulated()) {
-			step.reload(Risk.CONNECTIONS, FileChange.nodes(files.stream()
-					.filter(file -> file.path().contains("firewalld")).toList()),
-					"firewall-cmd --reload");
-		}
-		reloaded.addAll(nftables);
-		noteForeignRules(step, nftables);
-		step.activated(files);
-	}
-
-	private void noteForeignRules(StepBuilder step, List<String> nodes) {
-		List<String> foreign = nodes.stream().flatMap(node -> draft.node(node).answer("firewall").ifKnown().stream())
-				.flatMap(String::lines)
-				.filter(line -> line.startsWith("table ") && !line.startsWith("table inet filter "))
-				.map(line -> line.replace(" {", "")).distinct().toList();
-		if (!foreign.isEmpty()) {
-			step.note("The file flushes all rules, also those of other programs: " + WordList.of(foreign) + ".");
-		}
-	}
-
-	/** The statements of one text that the other does not have. */
-	private static List<String> lacking(Optional<String> text, Optional<String> other) {
-		Set<String> known = new HashSet<>(FileChange.statements(other.orElse("")));
-		return FileChange.statements(text.orElse("")).stream().filter(line -> !known.contains(line)).toList();
 	}
 }

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Set;
 
 import org.clusterwright.apply.act.Reboot;
+import org.clusterwright.apply.act.ReloadFirewall;
 import org.clusterwright.apply.act.StopNode;
 import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.state.Skip;
@@ -97,8 +98,9 @@ final class NodeSetup {
 					+ "do [ ! -f \"$file\" ] || mv --backup=numbered \"$file\" /var/lib/pacemaker/; done");
 			step.install(files, "--older");
 			if (draft.isSimulated()) {
-				step.run(Risk.CONNECTIONS, nodes, "systemctl daemon-reload",
-						"[ ! -f /etc/nftables.conf ] || nft -f /etc/nftables.conf");
+				step.run(Risk.NONE, nodes, "systemctl daemon-reload");
+				new ReloadFirewall(draft).addLoad(step, nodes.stream()
+						.filter(node -> draft.design().file(node, ReloadFirewall.NFTABLES).isPresent()).toList());
 			} else {
 				addFirstBoot(step, nodes);
 			}

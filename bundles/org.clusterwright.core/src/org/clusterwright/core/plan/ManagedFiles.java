@@ -21,7 +21,8 @@ public final class ManagedFiles {
 			paths(ManagedPart.NETWORK, "/etc/(network/|netplan/|systemd/network/|NetworkManager/|sysconfig/network"
 					+ "|udev/rules\\.d/.*net|modprobe\\.d/bonding|hostname).*"),
 			paths(ManagedPart.HOSTS, "/etc/hosts"),
-			paths(ManagedPart.FIREWALL, "/etc/(nftables\\.conf|firewalld/.*|sysconfig/ip6?tables)"),
+			paths(ManagedPart.FIREWALL, "/etc/(nftables\\.conf|firewalld/.*|sysconfig/ip6?tables"
+					+ "|systemd/system/nftables\\.service\\.d/own-rules\\.conf)"),
 			paths(ManagedPart.PACKAGES, "/etc/(apt|needrestart)/.*|" + STEPS + "0[12]-.*"),
 			paths(ManagedPart.CLOCK, "/etc/(chrony|ntp).*|" + STEPS + "14-.*"),
 			paths(ManagedPart.BOOT, STEPS + "10-.*"));

@@ -36,7 +36,11 @@ public final class NftablesConf implements EditableFormat, ImportableFormat {
 	private static final NativePath PATH = new NativePath("/etc/nftables.conf");
 	private static final String HEAD = """
 			#!/usr/sbin/nft -f
-			flush ruleset
+			# Replaces only this chain. Containers, guests and other programs keep their rules.
+			add table inet filter
+			add chain inet filter input
+			flush chain inet filter input
+			delete chain inet filter input
 
 			table inet filter {
 				chain input {
@@ -44,6 +48,8 @@ public final class NftablesConf implements EditableFormat, ImportableFormat {
 					ct state established,related accept
 					iif lo accept
 			""";
+	/** What comes before the table, today or in the file of an earlier release. */
+	private static final Pattern CLEARING = Pattern.compile("flush ruleset|add table inet filter|(add|flush|delete) chain inet filter input");
 	private static final String FOR_ANYONE = """
 					meta l4proto { icmp, ipv6-icmp } accept
 					tcp dport 22 accept comment "ssh"
@@ -62,7 +68,7 @@ public final class NftablesConf implements EditableFormat, ImportableFormat {
 	/** Without a known cluster subnet the ruleset would cut corosync off, so there is none. */
 	@Override
 	public List<NativeFile> generate(EffectiveCluster cluster) {
-		if (!cluster.firewall().managed().value() || cluster.networks().clusterNetwork().flatMap(EffectiveNetwork::subnet).isEmpty()) {
+		if (!isGenerated(cluster)) {
 			return List.of();
 		}
 		RawFragments raw = new RawFragments(cluster);
@@ -76,6 +82,10 @@ public final class NftablesConf implements EditableFormat, ImportableFormat {
 			files.add(new NativeFile.Whole(PATH, 0644, NativeSyntax.PLAIN, out.put(fixed, TAIL).finish(), Optional.of(node)));
 		}
 		return files;
+	}
+
+	static boolean isGenerated(EffectiveCluster cluster) {
+		return cluster.firewall().managed().value() && cluster.networks().clusterNetwork().flatMap(EffectiveNetwork::subnet).isPresent();
 	}
 
 	/** Even without an address of its own, a bridge would let its guests reach sshd, by link-local IPv6 or the node's other addresses. */
@@ -129,7 +139,7 @@ public final class NftablesConf implements EditableFormat, ImportableFormat {
 
 	@Override
 	public List<NativeFact> facts(String path, String text) {
-		return NativeLine.split(text).stream().filter(l -> !l.key().isEmpty()).map(l -> new NativeFact("rule " + l.key(), "", l.offset(), l.length())).toList();
+		return NativeLine.split(text).stream().filter(l -> !l.key().isEmpty() && !CLEARING.matcher(l.key()).matches()).map(l -> new NativeFact("rule " + l.key(), "", l.offset(), l.length())).toList();
 	}
 
 	/** A ruleset is either imported in full or not managed at all. */
@@ -152,7 +162,8 @@ public final class NftablesConf implements EditableFormat, ImportableFormat {
 	public void finish(List<FoundFile> files, DesignDraft draft) {
 		RuleImport rules = new RuleImport(this, draft);
 		String head = head(draft.effective()).finish().text();
-		if (files.stream().allMatch(f -> hasOurShape(f.text(), head)) && !generate(draft.effective()).isEmpty()) {
+		if (files.stream().allMatch(f -> hasOurShape(f.text(), head)
+				|| hasOurShape(f.text(), head.replaceFirst("(?s)\n# .*?\n\n", "\nflush ruleset\n\n"))) && !generate(draft.effective()).isEmpty()) {
 			rules.read(PATH, files, rule -> ListedPorts.in(rule, LISTED));
 		} else {
 			rules.leaveUnmanaged();

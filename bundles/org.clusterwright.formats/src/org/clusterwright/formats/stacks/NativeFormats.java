@@ -18,6 +18,7 @@ import org.clusterwright.formats.fencepeer.FencePeer;
 import org.clusterwright.formats.fencepeer.FencePeerWrapper;
 import org.clusterwright.formats.firewalls.FirewalldZones;
 import org.clusterwright.formats.firewalls.NftablesConf;
+import org.clusterwright.formats.firewalls.NftablesDropIn;
 import org.clusterwright.formats.gfs2.DlmConf;
 import org.clusterwright.formats.gfs2.FileSystemSteps;
 import org.clusterwright.formats.gfs2.Fstab;
@@ -156,7 +157,7 @@ public final class NativeFormats {
 		NativeFormat network = network(distribution);
 		NativeFormat firewall = firewall(distribution);
 		return switch (distribution.family()) {
-			case EL -> List.of(network, firewall, TimeServers.EL, new NfsServerDropIn());
+			case EL -> List.of(network, firewall, TimeServers.EL, new NfsServerDropIn(), new NftablesDropIn());
 			case DEBIAN -> List.of(network, firewall, TimeServers.DEBIAN, new DatabaseFiles(), new NfsServerDropIn(),
 					new UpdateGuards());
 		};

@@ -1,0 +1,76 @@
+package org.clusterwright.apply.plan;
+
+import static org.clusterwright.apply.act.ReloadFirewall.NFTABLES;
+import static org.clusterwright.apply.act.ReloadFirewall.lacking;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+import org.clusterwright.apply.act.ReloadFirewall;
+import org.clusterwright.apply.step.Draft;
+import org.clusterwright.apply.step.FileChange;
+import org.clusterwright.apply.step.FileKind;
+import org.clusterwright.apply.step.StepBuilder;
+import org.clusterwright.apply.step.StepKind;
+
+/** Ports open before anything needs them, and close when nothing does any more. */
+final class FirewallSteps {
+	private final Draft draft;
+	private final ReloadFirewall firewall;
+	private final Set<String> reloaded = new HashSet<>();
+
+	FirewallSteps(Draft draft) {
+		this.draft = draft;
+		firewall = new ReloadFirewall(draft);
+	}
+
+	void open() {
+		List<FileChange> files = draft.files(file -> file.kind() == FileKind.FIREWALL);
+		boolean closes = files.stream().anyMatch(file -> !lacking(file.before(), file.after()).isEmpty());
+		Map<String, List<String>> rules = new LinkedHashMap<>();
+		files.forEach(file -> rules.computeIfAbsent(file.node(), node -> new ArrayList<>())
+				.addAll(lacking(file.after(), file.before())));
+		rules.values().removeIf(List::isEmpty);
+		boolean areRules = files.stream().allMatch(file -> file.path().equals(NFTABLES) && file.before().isPresent())
+				&& rules.values().stream().flatMap(List::stream)
+				.allMatch(rule -> rule.matches(".* accept comment \".*\""));
+		if (!closes || !rules.isEmpty() && !areRules) {
+			reload("Reload the firewall");
+		} else if (!rules.isEmpty()) {
+			StepBuilder step = draft.step(StepKind.FIREWALL, "Open the new ports");
+			rules.forEach((node, added) -> firewall
+					.addRules(step.show("the running firewall of " + node, "", String.join("\n+", added)), node,
+					added));
+		}
+	}
+
+	void close() {
+		reload("Close the old ports");
+		List<String> edited = draft.members().stream().filter(name -> !reloaded.contains(name)
+				&& draft.design().file(name, NFTABLES).isPresent()
+				&& !firewall.ownRules(name, "firewall").equals(firewall.ownRules(name, "firewall-file"))).toList();
+		if (!edited.isEmpty()) {
+			StepBuilder step = draft.step(StepKind.FIREWALL, "Put the running firewall back to its file");
+			firewall.addLoad(step, edited);
+			for (String node : edited) {
+				Optional<String> running = firewall.ownRules(node, "firewall");
+				Optional<String> written = firewall.ownRules(node, "firewall-file");
+				step.show("the running firewall of " + node, String.join("\n-", lacking(running, written)),
+						String.join("\n+", lacking(written, running)));
+			}
+		}
+	}
+
+	private void reload(String title) {
+		List<FileChange> files = draft.take(file -> file.kind() == FileKind.FIREWALL);
+		if (!files.isEmpty()) {
+			firewall.add(draft.step(StepKind.FIREWALL, title), files);
+			reloaded.addAll(FileChange.nodes(files));
+		}
+	}
+}
