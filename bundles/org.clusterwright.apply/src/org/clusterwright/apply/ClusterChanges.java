@@ -285,7 +285,7 @@ public final class ClusterChanges implements AutoCloseable {
 
 	private Draft.Inputs surveyAgain(Proposal proposal) throws IOException {
 		Draft.Inputs inputs = proposal.inputs();
-		return survey(inputs.design(), inputs.secrets(), proposal.rollback() > 0, inputs.previous());
+		return survey(inputs.design().asGenerated(), inputs.secrets(), proposal.rollback() > 0, inputs.previous());
 	}
 
 	/** Tells a practice cluster of the design that its nodes have, in case an apply has died just before that. */

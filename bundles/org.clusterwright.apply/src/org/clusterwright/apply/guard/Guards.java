@@ -13,7 +13,6 @@ import org.clusterwright.apply.state.NodeState;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.Precondition;
 import org.clusterwright.core.readers.CrmMon;
-import org.clusterwright.model.sbd.SbdState;
 import org.clusterwright.model.text.WordList;
 
 /** The preconditions that take only a look at crm_mon's report, at the processes or at {@link DrbdCopies}. */
@@ -94,7 +93,8 @@ public final class Guards {
 		return new Guard("sbd has its disks on the node that stays", RefusalCode.FENCING, FEW_LOOKS,
 				state -> any(state.nodes().stream().filter(node -> !node.name().equals(name)
 						&& "1".equals(node.cmap().get("quorum.two_node")) && (node.answer("sbd").isUnknown()
-								|| node.sbd().filter(SbdState::hasLostDisks).isPresent())).map(NodeState::name))
+								|| node.sbd().filter(sbd -> sbd.isRunning() && !sbd.livesOnDisks()).isPresent()))
+						.map(NodeState::name))
 						.map(other -> "sbd on " + other + " is not seen to have its disks, so that node would reset "
 								+ "itself when " + name + " leaves." + NodesAreOnline.SEE_STATUS));
 	}

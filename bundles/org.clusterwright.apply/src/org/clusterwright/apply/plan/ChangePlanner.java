@@ -83,7 +83,7 @@ public final class ChangePlanner {
 			corosync.check();
 		}
 		storage.check();
-		sbd.check();
+		sbd.check(corosync);
 		new MissingParts(draft).refuseFullStop();
 		boolean isPossible = !draft.isRefused();
 		// The steps are worth reading while a repository or a module is still missing.

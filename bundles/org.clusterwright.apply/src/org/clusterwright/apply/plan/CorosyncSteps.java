@@ -8,7 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import org.clusterwright.apply.guard.NodesAreOnline;
+import org.clusterwright.apply.act.ReloadCorosync;
 import org.clusterwright.apply.step.CorosyncSettings;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.FileChange;
@@ -46,12 +46,9 @@ final class CorosyncSteps {
 						.show(key + " in the corosync that runs on " + node, old.get(key),
 								change.wanted(node).get(key))));
 			}
-			step.requires(new NodesAreOnline(draft.unames(members), List.of()));
-			// One reload makes every node read its own copy, and its exit code says nothing about the others.
-			step.run(Risk.NONE, members.subList(0, 1), change.versions().corosyncIsBefore("3")
+			new ReloadCorosync(draft, members).add(step, files, change.versions().corosyncIsBefore("3")
 					? "COROSYNC_MAIN_CONFIG_FILE=files" + CorosyncSettings.PATH + " corosync -t"
-					: "corosync -t -c files" + CorosyncSettings.PATH).install(files)
-					.reload(Risk.MEMBERSHIP, members.subList(0, 1), "corosync-cfgtool -R");
+					: "corosync -t -c files" + CorosyncSettings.PATH);
 			members.stream().collect(Collectors.groupingBy(this::readBack, LinkedHashMap::new, Collectors.toList()))
 					.forEach((test, nodes) -> step.await(nodes, test, "corosync has the new settings", PATIENCE));
 			addQuorumDevice(() -> step, change.keys().stream().anyMatch(key -> key.startsWith("quorum.device.")));

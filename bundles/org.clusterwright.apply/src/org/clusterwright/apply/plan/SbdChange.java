@@ -91,10 +91,16 @@ final class SbdChange {
 						Math.max(header.msgwait(), old.msgwait()))).orElse(header);
 	}
 
-	void check() {
+	void check(CorosyncChange corosync) {
+		if (draft.isSimulated() && draft.isNewWork(old -> !SbdComparison.assumedAnswer(old.cluster())
+				.equals(SbdComparison.assumedAnswer(draft.cluster())))) {
+			draft.note("A practice cluster keeps the SBD settings that it was started with. Real nodes would restart "
+					+ "to change them; \"runbook --since\" shows those steps.");
+		}
 		if (found.isEmpty()) {
 			return;
 		}
+		checkQuorum(corosync);
 		SbdReliance before = SbdComparison.reliance(forecast.cib());
 		SbdReliance after = SbdComparison.reliance(merged());
 		if (changesTimeouts() || changesFile) {
@@ -113,6 +119,27 @@ final class SbdChange {
 				draft.note("SBD's timeout is " + sbd.timeout() + " s and stays so, but checks and predictions assume "
 						+ wanted.timeout().value() + " s. Set 'sbd { timeout " + sbd.timeout() + "s }'.");
 			}
+		}
+	}
+
+	/** Without disks, sbd resets its node as soon as it distrusts quorum. No moment of the change may give it cause. */
+	private void checkQuorum(CorosyncChange corosync) {
+		boolean changesQuorum = draft.design().manages(ManagedPart.COROSYNC)
+				&& corosync.keys().stream().anyMatch(key -> key.startsWith("quorum."));
+		if (!changesQuorum && !changesFile || found.stream().anyMatch(sbd -> !sbd.disks().isEmpty())
+				|| found.stream().noneMatch(sbd -> sbd.isRunning() || sbd.isEnabled())) {
+			return;
+		}
+		long sync = Sbd.syncSeconds(draft.cluster()).orElse(0L);
+		long timeout = found.stream().mapToLong(sbd -> changed(sbd).timeout()).min().orElseThrow();
+		if (timeout < sync) {
+			draft.refuse(RefusalCode.FENCING, "sbd would reset every node, because its timeout of " + timeout
+					+ " s is below the quorum device's sync timeout of " + sync + " s. Set 'sbd { timeout "
+					+ (sync + Sbd.DEFAULT_WATCHDOG_SECONDS) + "s }' in the design.");
+		} else if (changesFile && corosync.wanted().get(WaitForAll.TWO_NODE).equals("1")) {
+			draft.requireFullStop("with two_node and no disk, sbd resets a node as soon as the other one leaves");
+		} else if (changesFile && changesQuorum) {
+			draft.requireFullStop("sbd's settings must fit the quorum settings at every moment, and both change");
 		}
 	}
 

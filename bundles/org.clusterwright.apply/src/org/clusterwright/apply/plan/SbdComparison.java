@@ -29,7 +29,9 @@ public final class SbdComparison {
 	public SbdComparison(Draft draft) {
 		this.draft = draft;
 		wanted = SbdSettings.of(draft.cluster());
-		draft.members().forEach(node -> draft.node(node).sbd().ifPresent(sbd -> found.put(node, sbd)));
+		// The practice cluster sets sbd up by itself. Only the guards go by its answer there.
+		draft.members().stream().filter(node -> !draft.isSimulated())
+				.forEach(node -> draft.node(node).sbd().ifPresent(sbd -> found.put(node, sbd)));
 	}
 
 	static Map<String, String> properties(CibElement cib) {

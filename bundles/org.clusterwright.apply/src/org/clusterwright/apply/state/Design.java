@@ -93,6 +93,11 @@ public final class Design {
 				Optional.of(PracticePlan.of(parsed)));
 	}
 
+	/** As it was before {@link #on}. The nodes are always asked about this, so that their answers can be compared. */
+	public Design asGenerated() {
+		return new Design(parsed, cluster, generated, Optional.empty());
+	}
+
 	/** The same design, with the files that these nodes are to have. */
 	public Design on(ClusterState state) throws IOException {
 		return (state.isSimulated() ? simulated() : this).inLayoutOf(state);

@@ -52,8 +52,8 @@ public final class Survey {
 	private static final String FOR_GUARDS = "ask features show_reply " + FeatureSet.COMMAND + "\n"
 			+ onRealNodes("ask drbd-state limited sh -c " + quote(DrbdState.COMMAND) + "\n"
 					+ "! grep -REqs 'meta-disk[[:space:]\"]+/' /etc/drbd.conf /etc/drbd.d || ask " + NodeStorage.BACKING
-					+ " limited sh -c " + ShellQuote.single(NodeStorage.FUNCTIONS + "backing_disks")
-					+ "\n! command -v sbd > /dev/null || ask sbd limited sh -c " + quote(SbdState.COMMAND));
+					+ " limited sh -c " + ShellQuote.single(NodeStorage.FUNCTIONS + "backing_disks"))
+			+ "! command -v sbd > /dev/null || ask sbd limited sh -c " + quote(SbdState.COMMAND) + "\n";
 
 	private final Shells shells;
 	private final Place place;

@@ -80,12 +80,10 @@ public record SbdState(Map<String, SbdVariable.Assignment> file, List<SbdHeader>
 	 * disk's watcher must also have started anew, as it does for a new header.
 	 */
 	public Optional<Long> formerTimeout() {
-		String start = watchdogFolder(SbdVariable.SBD_WATCHDOG_DEV.in(file)) + "/timeout:";
 		boolean hasNewWatcher = lines.stream().dropWhile(line -> !line.startsWith("sbd: watcher: Cluster"))
 				.anyMatch(line -> line.startsWith("sbd: watcher: /"));
-		return lines.stream().filter(line -> hasNewWatcher && !headers.isEmpty() && line.startsWith(start))
-				.flatMap(line -> Span.millis(line.substring(start.length())).stream()).map(millis -> millis / 1000)
-				.filter(seconds -> seconds != timeout()).findFirst();
+		return watchdogTimeout().filter(seconds -> hasNewWatcher && !headers.isEmpty() && seconds != timeout())
+				.findFirst();
 	}
 
 	public boolean isRunning() {
@@ -109,6 +107,22 @@ public record SbdState(Map<String, SbdVariable.Assignment> file, List<SbdHeader>
 	/** Whether it runs, but would miss a message. One of two disks is enough, and two of three. */
 	public boolean hasLostDisks() {
 		return isRunning() && 2 * disks().stream().filter(this::watches).count() < disks().size();
+	}
+
+	/** Whether it would keep its node running while it distrusts quorum. */
+	public boolean livesOnDisks() {
+		return has("sbd: watcher: /") && !hasLostDisks();
+	}
+
+	/** The least that the running daemon may have, in seconds. Its file may have been edited since it started. */
+	public long shortestTimeout() {
+		return hasOwnOptions() ? 0 : watchdogTimeout().reduce(timeout(), Math::min);
+	}
+
+	private Stream<Long> watchdogTimeout() {
+		String start = watchdogFolder(SbdVariable.SBD_WATCHDOG_DEV.in(file)) + "/timeout:";
+		return lines.stream().filter(line -> line.startsWith(start))
+				.flatMap(line -> Span.millis(line.substring(start.length())).stream()).map(millis -> millis / 1000);
 	}
 
 	/** How many seconds systemd lets it take to start; empty if there is no limit, or it is not known. */
