@@ -34,7 +34,13 @@ record NodeNaming(Draft draft) {
 		misnamed().filter(this::mayName).forEach(node -> draft.step(StepKind.SYSTEM, "Name " + node)
 				.requires(new NodeIsBlank(node, draft.isBuild())).outlastsRollback("the host names")
 				.show("host name of " + node, found(node), wanted(node))
-				.run(Risk.NONE, List.of(node), "hostname " + ShellWords.quote(wanted(node))));
+				.run(Risk.NONE, List.of(node), command(ShellWords.quote(wanted(node)))));
+	}
+
+	/** NetworkManager and DHCP clients replace a name unless it is static. A minimal Debian has no hostnamed. */
+	private static String command(String name) {
+		return "hostnamectl set-hostname " + name + " || { echo " + name + " > /etc/hostname && hostname " + name
+				+ "; }";
 	}
 
 	private Stream<String> misnamed() {
