@@ -15,6 +15,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.function.Consumer;
 import org.clusterwright.core.live.DesignNode;
 
 /** The shells of a cluster's nodes, by the names that the design gives them. For any thread. */
@@ -94,15 +95,21 @@ public final class Shells implements AutoCloseable {
 	/** Runs a script on the first of the nodes that can be reached. Empty if none can. */
 	public Optional<NodeShell.Result> onAny(List<String> nodes, String script, Duration patience)
 			throws InterruptedIOException {
+		return onAny(nodes, script, patience, line -> { });
+	}
+
+	/** @param lines gets its output as it comes */
+	public Optional<NodeShell.Result> onAny(List<String> nodes, String script, Duration patience,
+			Consumer<String> lines) throws InterruptedIOException {
 		if (nodes.isEmpty()) {
 			return Optional.empty();
 		}
 		try {
-			return Optional.of(of(nodes.getFirst()).run(script, patience, line -> { }));
+			return Optional.of(of(nodes.getFirst()).run(script, patience, lines));
 		} catch (InterruptedIOException e) {
 			throw e;
 		} catch (IOException e) {
-			return onAny(nodes.subList(1, nodes.size()), script, patience);
+			return onAny(nodes.subList(1, nodes.size()), script, patience, lines);
 		}
 	}
 

@@ -107,11 +107,10 @@ public final class ClusterActions {
 			return now.fencing().get().run(log);
 		}
 		Request request = plan.request();
-		ReadBack readBack = new ReadBack(now.draft(), now.splitBrain(), log);
-		return readBack.result(new StepRun(shells, now.draft().proposal.orElseThrow(),
-				new JobAction.Lines(log, 0, () -> false),
-				new Preconditions(List.of(), () -> survey(request, plan.nodes()).state))
-				.runAction(request.words(), request.title(), readBack));
+		StepRun run = new StepRun(shells, now.draft().proposal.orElseThrow(), new JobAction.Lines(log, 0, () -> false),
+				new Preconditions(List.of(), () -> survey(request, plan.nodes()).state));
+		ReadBack readBack = new ReadBack(now.draft(), now.splitBrain(), run.site()::log);
+		return readBack.result(run.runAction(request.words(), request.title(), readBack));
 	}
 
 	private ActionDraft survey(Request request, List<String> nodes) throws IOException {

@@ -17,6 +17,7 @@ import org.clusterwright.apply.cib.CibElement;
 import org.clusterwright.apply.nodes.NodeShell;
 import org.clusterwright.apply.nodes.Refusal;
 import org.clusterwright.apply.nodes.RefusalCode;
+import org.clusterwright.apply.nodes.Scripts;
 import org.clusterwright.apply.nodes.Sections;
 import org.clusterwright.apply.operate.ResourceList.Failure;
 import org.clusterwright.apply.operate.ResourceList.Resource;
@@ -72,6 +73,7 @@ final class ReadBack implements StepRun.Verification {
 		} catch (IOException e) {
 			problems.add("The result is unknown: " + e.getMessage() + ".");
 		}
+		found.addAll(outcome.warnings());
 		return new ActionResult(List.copyOf(found), List.copyOf(problems), last,
 				outcome.code().orElse(RefusalCode.FAILED));
 	}
@@ -136,10 +138,27 @@ final class ReadBack implements StepRun.Verification {
 	}
 
 	private void await() throws InterruptedIOException {
-		if (draft.shells.onAny(draft.speakers(), Settling.prepared(CibPush.SETTLE), LONG)
+		// Pacemaker may try a dead BMC for minutes.
+		String unawaited = "unawaited=$(printf '%s\\n' " + Scripts.words(draft.before().resources().stream()
+				.filter(resource -> resource.is(ResourceList.Mark.FENCE_DEVICE) && !isConcerned(resource))
+				.map(Resource::id).toList()) + ")\n";
+		if (draft.shells.onAny(draft.speakers(), Settling.prepared(unawaited + CibPush.SETTLE), LONG, log)
 				.filter(NodeShell.Result::isOk).isEmpty()) {
 			problems.add("The cluster was not seen to settle.");
 		}
+	}
+
+	/** Whether the action was to do something with a resource at the top. Trouble with others is not its failure. */
+	private boolean isConcerned(Resource top) {
+		Request request = draft.request;
+		return draft.predicted.isEmpty() || request.kind() == Request.Kind.CLEANUP && request.subject().isEmpty()
+				|| top.withMembers().anyMatch(part -> List.of(part.id(), part.name()).contains(request.subject())
+						|| draft.changes.stream()
+								.anyMatch(change -> !change.isFenceDevice() && change.resource().equals(part.id())));
+	}
+
+	private void report(boolean isOwn, String trouble) {
+		(isOwn ? problems : found).add(isOwn ? trouble : "Apart from this action: " + trouble);
 	}
 
 	private boolean hasConstraint(ResourceList list) {
@@ -175,11 +194,12 @@ final class ReadBack implements StepRun.Verification {
 		String seeLogs = draft.state.withOwnFlag(". \"clusterwright logs FILE --events\" says why.");
 		Set<String> known = before.failures().stream().map(Failure::key).collect(Collectors.toSet());
 		after.failures().stream().filter(failure -> !known.contains(failure.key()))
-				.forEach(failure -> problems.add("The " + failure.text() + seeLogs));
+				.forEach(failure -> report(after.resource(failure.resource()).map(after::top).map(this::isConcerned)
+						.orElse(true), "The " + failure.text() + seeLogs));
 		// A fencing clears the failure that led to it.
 		before.nodes().stream().filter(node -> node.isOnline()
 				&& after.node(node.name()).filter(now -> !now.isOnline()).isPresent())
-				.forEach(node -> problems.add(node.name()
+				.forEach(node -> report(before.resources().stream().anyMatch(this::isConcerned), node.name()
 						+ " has left the cluster meanwhile, and may have been fenced" + seeLogs));
 		for (Resource now : after.services()) {
 			Optional<Resource> expected = draft.predicted.flatMap(list -> list.resource(now.id()));
@@ -189,8 +209,12 @@ final class ReadBack implements StepRun.Verification {
 				boolean isHarmless = now.state() == State.RUNNING && now.nodes().size() >= expected.get().nodes().size()
 						&& now.promoted().size() >= expected.get().promoted().size()
 						&& draft.request.kind() != Request.Kind.DISABLE;
-				(isHarmless ? found : problems).add(sentence + "; predicted was " + expected.get().placement() + "."
-						+ (isHarmless ? "" : why(now)));
+				String surprise = sentence + "; predicted was " + expected.get().placement() + ".";
+				if (isHarmless) {
+					found.add(surprise);
+				} else {
+					report(isConcerned(now), surprise + why(now));
+				}
 			} else if (before.resource(now.id()).filter(r -> r.placement().equals(now.placement())).isEmpty()
 					|| draft.changes.stream().anyMatch(change -> change.service().equals(now.name()))) {
 				found.add(sentence + ".");

@@ -39,14 +39,18 @@ final class LockedSite implements Site {
 	private static final String ENTER_BUNDLE = "cd " + Scripts.STATE + "/bundle 2> /dev/null || cd /\n";
 	/** If the connection is lost, the first cat dies and the second lets the command finish. */
 	private static final String TO_THE_END = """
+			counted() (set -e; trap '[ $? = 0 ] || echo "%s${ran:-0}"' EXIT; task)
 			exec 3>&1
-			status=$({ { (set -e; task) 2>&1 3>&- 4>&- 8>&-; echo $? >&4; } | { cat || cat > /dev/null; } >&3; } 4>&1)
+			status=$({ { counted 2>&1 3>&- 4>&- 8>&-; echo $? >&4; } | { cat || cat > /dev/null; } >&3; } 4>&1)
 			exit "$status"
-			""";
+			""".formatted(CommandFailure.COUNT);
+	/** The bundle's scripts then advise none of their own options, which the user could not give. */
+	private static final String UNATTENDED = "export CLUSTERWRIGHT_UNATTENDED=yes\n";
+	private static final Duration SILENCE = Duration.ofSeconds(9);
 
 	private final Shells shells;
 	private final ClusterLock lock;
-	private final Progress progress;
+	private final Heartbeat heartbeat;
 	private final Preconditions checks;
 	private final SecretSource given;
 	private final boolean isSimulated;
@@ -60,7 +64,7 @@ final class LockedSite implements Site {
 		this.checks = checks;
 		this.shells = shells;
 		this.lock = lock;
-		this.progress = progress;
+		heartbeat = new Heartbeat(progress::log, SILENCE);
 		Design design = proposal.design();
 		given = proposal.inputs().secrets();
 		isSimulated = design.practice().isPresent();
@@ -77,10 +81,11 @@ final class LockedSite implements Site {
 
 	@Override
 	public void run(String node, String script) throws IOException {
-		NodeShell.Result result = execute(node, lock.guard() + environment + ENTER_BUNDLE + Settling.prelude(script)
-				+ "task() {\n:\n" + script + "\n}\n" + TO_THE_END,
+		long start = nanoTime();
+		NodeShell.Result result = execute(node, lock.guard() + environment + UNATTENDED + ENTER_BUNDLE
+				+ Settling.prelude(script) + "task() {\n:\n" + script + "\n}\n" + TO_THE_END,
 				line -> {
-					if (!line.isBlank() && !line.endsWith(PASSED_CHECK)) {
+					if (!line.isBlank() && !line.endsWith(PASSED_CHECK) && !line.startsWith(CommandFailure.COUNT)) {
 						log(node + ": " + line);
 					}
 				});
@@ -88,7 +93,10 @@ final class LockedSite implements Site {
 			throw new Refusal(RefusalCode.LOCKED, "Nothing was run on " + node + ": " + result.lastWords() + ".");
 		}
 		if (!result.isOk()) {
-			throw new CommandFailure(node, result);
+			String question = "seconds=" + (Duration.ofNanos(nanoTime() - start).toSeconds() + 2) + "\n"
+					+ Scripts.resource(LockedSite.class, "failed-units.sh");
+			throw new CommandFailure(node, result, shells.onAny(List.of(node), question, Duration.ofMinutes(1))
+					.map(NodeShell.Result::output).orElse(""));
 		}
 	}
 
@@ -127,7 +135,11 @@ final class LockedSite implements Site {
 
 	@Override
 	public void log(String line) {
-		progress.log(withoutSecrets(line));
+		heartbeat.log(withoutSecrets(line));
+	}
+
+	Heartbeat heartbeat() {
+		return heartbeat;
 	}
 
 	String withoutSecrets(String text) {

@@ -82,7 +82,7 @@ public final class StepRun {
 		return Instant.now().truncatedTo(ChronoUnit.SECONDS).toString();
 	}
 
-	Site site() {
+	public Site site() {
 		return site;
 	}
 
@@ -134,13 +134,14 @@ public final class StepRun {
 				}
 				perform(i, steps.get(i));
 			}
+			site.heartbeat().start("Reading the result back");
 			verification.run();
 			entry = entry.endedAs(JournalEntry.DONE, now());
 			record(whenComplete);
 			return new Outcome(entry, Optional.empty(), site.warnings(), false, Optional.empty());
 		} catch (IOException e) {
 			boolean isCancelled = e instanceof InterruptedIOException;
-			String message = isCancelled ? "cancelled" : e.getMessage();
+			String message = isCancelled ? "cancelled" : explained(e.getMessage());
 			Thread.interrupted();
 			entry = entry.endedAs(isCancelled ? JournalEntry.CANCELLED : JournalEntry.FAILED, now());
 			try {
@@ -151,11 +152,22 @@ public final class StepRun {
 			return new Outcome(entry, Optional.of(proposal.state().withOwnFlag(site.withoutSecrets(message))),
 					site.warnings(), !(e instanceof ServiceFailure), Optional.of(
 							e instanceof Refusal refusal ? refusal.code() : RefusalCode.FAILED));
+		} finally {
+			site.heartbeat().stop();
 		}
+	}
+
+	private String explained(String failure) {
+		Set<String> lost = site.lostNodes();
+		LostNodes witnesses = new LostNodes(site.shells(), proposal.design(),
+				nodes.stream().filter(node -> !lost.contains(node)).toList());
+		String more = lost.stream().sorted().map(witnesses::explain).collect(Collectors.joining());
+		return more.isEmpty() ? failure : failure.replaceFirst("\\.?$", ".") + more;
 	}
 
 	private void perform(int index, Step step) throws IOException {
 		progress.stepStarted(index, step);
+		site.heartbeat().start(step.title());
 		for (Action action : step.actions()) {
 			action.perform(site);
 		}

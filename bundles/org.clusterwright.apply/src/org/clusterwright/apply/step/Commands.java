@@ -5,7 +5,9 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
+import org.clusterwright.apply.nodes.CommandFailure;
 import org.clusterwright.apply.nodes.NodeShell;
 import org.clusterwright.apply.nodes.Refusal;
 import org.clusterwright.apply.nodes.RefusalCode;
@@ -31,11 +33,18 @@ public final class Commands {
 
 		@Override
 		public void perform(Site site) throws IOException {
+			List<String> lines = commandLines();
+			// The shell's own -e ignores a failure before "&&".
+			String script = IntStream.range(0, lines.size())
+					.mapToObj(i -> lines.get(i) + "\n[ $? = 0 ] || exit 1; ran=" + (i + 1) + "\n")
+					.collect(Collectors.joining());
 			Shells.inParallel(nodes, node -> {
-				commands.lines().forEach(line -> site.log(node + "# " + line));
-				// The shell's own -e ignores a failure before "&&".
-				site.run(node, commands.lines().map(line -> line + "\n[ $? = 0 ] || exit 1\n")
-						.collect(Collectors.joining()));
+				lines.forEach(line -> site.log(node + "# " + line));
+				try {
+					site.run(node, script);
+				} catch (CommandFailure failure) {
+					throw failure.naming(lines);
+				}
 				return node;
 			});
 		}

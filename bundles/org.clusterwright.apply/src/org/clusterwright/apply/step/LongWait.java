@@ -2,9 +2,9 @@ package org.clusterwright.apply.step;
 
 import java.time.Duration;
 
-/** Says once a minute what holds up a wait, since the user may be able to remove that. */
+/** Says every few seconds what holds up a wait, since the user may be able to remove that. */
 public final class LongWait {
-	private static final long INTERVAL = Duration.ofMinutes(1).toNanos();
+	private static final long INTERVAL = Duration.ofSeconds(6).toNanos();
 
 	private final Site site;
 	private final String node;

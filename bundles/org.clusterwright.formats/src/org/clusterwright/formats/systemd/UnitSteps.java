@@ -22,7 +22,7 @@ public final class UnitSteps implements NativeFormat {
 					return 0
 				fi
 				if [ "$2" = on ]; then verb=enable; else verb=disable; fi
-				systemctl --quiet "$verb" ${3:+--now} -- "$1"
+				systemctl --quiet "$verb" ${3:+--now} -- "$1" || die "systemctl $verb ${3:+--now }$1 has failed; see journalctl -u $1"
 				say "$1: ${verb}d"
 				if [ "$2" = off ] && systemctl --quiet is-active -- "$1"; then
 					say "  It is still running. On a new node, reboot or stop it before the cluster first starts."

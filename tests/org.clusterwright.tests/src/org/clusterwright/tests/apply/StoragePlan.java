@@ -108,7 +108,7 @@ record StoragePlan(ChangePlan plan, StorageSteps steps, List<String> fullStop, L
 	/** The same without the check of the exit status that follows each command. */
 	Map<String, String> commands(String title) {
 		Map<String, String> commands = scripts(title);
-		commands.replaceAll((node, script) -> script.replace("\n[ $? = 0 ] || exit 1", "").strip());
+		commands.replaceAll((node, script) -> script.replaceAll("\n\\[ \\$\\? = 0 ].*", "").strip());
 		return commands;
 	}
 

@@ -19,6 +19,7 @@ import org.clusterwright.apply.nodes.NoAnswer;
 import org.clusterwright.apply.nodes.NodeShell;
 import org.clusterwright.apply.nodes.Shells;
 import org.clusterwright.core.live.DesignNode;
+import org.clusterwright.core.readers.CrmMon;
 import org.clusterwright.core.readers.DrbdState;
 
 /** The product's connections to the model during one command, its clock, and the way in which it is interrupted. */
@@ -152,6 +153,11 @@ final class ModelShells implements Shells.Login, Shells.Clock {
 	private NodeShell.Result answer(Machine node, String script) {
 		if (script.equals("cibadmin --query")) {
 			return result(node.runsPacemaker, node.runsPacemaker ? CibText.live(cluster, node) : "");
+		} else if (script.equals(CrmMon.COMMAND)) {
+			return result(node.runsPacemaker,
+					node.runsPacemaker ? cluster.tools.monitor(CibText.live(cluster, node)) : "");
+		} else if (script.contains("journalctl --quiet")) {
+			return result(true, "");
 		} else if (script.contains("CIB_file=$work/")) {
 			return cluster.tools.predict(script);
 		} else if (script.startsWith("section_mark=")) {

@@ -39,7 +39,7 @@ final class NodeCommands {
 			texts.add(script.substring(start + PRINT.length(), end).replace("'\\''", "'"));
 			from = end + 1;
 		}
-		outline = (rest + script.substring(from)).replace("\n[ $? = 0 ] || exit 1", "").strip() + "\n";
+		outline = (rest + script.substring(from)).replaceAll("\n\\[ \\$\\? = 0 ].*", "").strip() + "\n";
 		addFiles();
 		addDaemons();
 		addPacemaker();
@@ -101,7 +101,8 @@ final class NodeCommands {
 		on("cd\neval 'update-packages'", match -> node.updates++);
 		ignore(":", "true", "sleep \\d+", "update-initramfs -u", "corosync -t.*", "for address in .* ping .*",
 				"timeout 5 logger -t clusterwright .*",
-				"modprobe drbd", "set -e; umask 077", "unset LC_ALL; export LANG=\\S+", "if (?s:.*)/built/.*",
+				"modprobe drbd", "unawaited=.*", "set -e; umask 077", "unset LC_ALL; export LANG=\\S+",
+				"if (?s:.*)/built/.*",
 				"\\[ -e \\S+/revert.sh ](?s:.*?)systemctl daemon-reload.*",
 				"major=\\d\n(?s:.*)has DRBD \\$found\"");
 	}
