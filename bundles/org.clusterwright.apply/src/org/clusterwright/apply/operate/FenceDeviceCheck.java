@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.clusterwright.apply.cib.CibElement;
 import org.clusterwright.apply.cib.CibSecrets;
@@ -41,8 +42,7 @@ final class FenceDeviceCheck {
 
 	void plan() throws IOException {
 		ResourceList list = draft.list();
-		List<Resource> found = (draft.request.subject().isEmpty() ? list.resources() : draft.subjects()).stream()
-				.flatMap(Resource::withMembers).filter(r -> r.is(Mark.FENCE_DEVICE) && r.members().isEmpty()).toList();
+		List<Resource> found = devices(draft.request.subject().isEmpty() ? list.resources() : draft.subjects());
 		if (found.isEmpty()) {
 			throw new Refusal(RefusalCode.UNKNOWN_NAME,
 					draft.request.subject().isEmpty() ? "The cluster has no fence device to ask."
@@ -51,24 +51,44 @@ final class FenceDeviceCheck {
 		if (!list.hasFencing()) {
 			unchecked.add("Fencing is turned off (stonith-enabled=false), so no device is ever used.");
 		}
+		addAll(found, device -> true, draft.speakers());
+		questions.forEach(question -> draft.questions
+				.add(new ActionPlan.Step(question.node(), question.query().commands(question.isFirst()))));
+		unchecked.forEach(questions.isEmpty() ? why -> draft.refusals.put(why, RefusalCode.FENCING)
+				: draft.warnings::add);
+		draft.effects.add("Each device must report the running nodes as on. Nothing is switched, so this does not "
+				+ "show that a device switches the right machine.");
+	}
+
+	/** Asks a node's devices now, from the other nodes. Those that cannot be asked become warnings. */
+	List<String> faultsFor(Node target) throws IOException {
+		addAll(devices(draft.list().resources()), device -> !device.plugs(target.uname()).isEmpty(),
+				draft.speakers().stream().filter(node -> !node.equals(target.name())).toList());
+		draft.warnings.addAll(unchecked);
+		unchecked.clear();
+		return run(line -> { }).problems();
+	}
+
+	private static List<Resource> devices(List<Resource> among) {
+		return among.stream().flatMap(Resource::withMembers)
+				.filter(r -> r.is(Mark.FENCE_DEVICE) && r.members().isEmpty()).toList();
+	}
+
+	private void addAll(List<Resource> found, Predicate<FenceDevice> isWanted, List<String> askers) throws Refusal {
 		CibElement configuration = draft.cib().configuration();
 		List<CibElement> bans = configuration.all("rsc_location")
 				.filter(constraint -> constraint.get("score").equals("-INFINITY")).toList();
 		Map<String, CibElement> ids = configuration.byId();
 		for (Resource device : found) {
-			List<String> users = draft.speakers().stream().filter(node -> bans.stream()
+			List<String> users = askers.stream().filter(node -> bans.stream()
 					.noneMatch(ban -> ban.get("rsc").equals(device.id())
 							&& draft.planned.called(ban.get("node")).equals(node))).toList();
 			if (device.is(Mark.DISABLED) || !ids.containsKey(device.id())) {
 				unchecked.add(device.id() + " is disabled, so it is never used.");
-			} else {
-				add(new FenceDevice(ids.get(device.id()), ids), users, list);
+			} else if (isWanted.test(new FenceDevice(ids.get(device.id()), ids))) {
+				add(new FenceDevice(ids.get(device.id()), ids), users, draft.list());
 			}
 		}
-		unchecked.forEach(questions.isEmpty() ? why -> draft.refusals.put(why, RefusalCode.FENCING)
-				: draft.warnings::add);
-		draft.effects.add("Each device must report the running nodes as on. Nothing is switched, so this does not "
-				+ "show that a device switches the right machine.");
 	}
 
 	private void add(FenceDevice device, List<String> users, ResourceList list) {
@@ -86,7 +106,6 @@ final class FenceDeviceCheck {
 			for (String node : users) {
 				boolean isFirst = node.equals(users.getFirst());
 				questions.add(new Question(query, node, isFirst));
-				draft.questions.add(new ActionPlan.Step(node, query.commands(isFirst)));
 			}
 		}
 	}

@@ -92,13 +92,17 @@ final class PacemakerActions {
 		Node node = draft.node(draft.request.node());
 		Standby standby = new Standby(draft.forecast(), node.name(), node.uname());
 		String sentence = node.name() + (isOn ? " is in standby" : " is not in standby");
-		draft.goals.put(sentence, now -> now.node(node.name()).filter(n -> n.isInStandby() == isOn).isPresent());
-		if (isOn && !node.isInStandby()) {
+		// crm_mon shows a node as in standby while only its corosync runs. Then only the attribute tells.
+		boolean hasAttribute = Stream.concat(cib.configuration().all("node"), cib.all("node_state"))
+				.anyMatch(owner -> owner.get("uname").equals(node.uname()) && hasTrue(owner, "standby"));
+		draft.goals.put(sentence,
+				now -> now.node(node.name()).filter(n -> n.isJoining() || n.isInStandby() == isOn).isPresent());
+		if (isOn && !(hasAttribute && node.isInStandby())) {
 			warnOfStandby(node, show(standby.addForOperator(draft.step(), draft.speaker())).after());
 			return;
 		}
 		nodeAttribute(node, "standby", isOn, node.isInStandby());
-		if (!isOn && node.isInStandby() && commands.isEmpty()) {
+		if (!isOn && node.isInStandby() && !node.isJoining() && commands.isEmpty()) {
 			throw new Refusal(RefusalCode.HELD,
 					"No attribute has put " + node.name() + " in standby, so a failure has. Clean it up.");
 		}
@@ -339,10 +343,9 @@ final class PacemakerActions {
 		// The history of a node that is still away tells whether it was fenced.
 		Predicate<Node> isBackAfterFailedFencing = other -> request.subject().isEmpty() && other.isOnline()
 				&& other.hasFailedFencing() && node.orElse(other).name().equals(other.name());
-		List<Node> targets = list.nodes().stream().filter(isBackAfterFailedFencing).toList();
-		targets.forEach(target -> draft.facts.add("fencing of " + target.name() + " failed earlier"));
+		List<Node> targets = fenceable(list.nodes().stream().filter(isBackAfterFailedFencing).toList());
 		if (!hasFailures && targets.isEmpty()) {
-			draft.effects.add("There are no failures to clean up.");
+			draft.effects.add("There are no " + (draft.facts.isEmpty() ? "" : "other ") + "failures to clean up.");
 			return;
 		}
 		List<String> options = (request.subject().isEmpty() ? Stream.of("")
@@ -358,5 +361,22 @@ final class PacemakerActions {
 		draft.warnings.add("The prediction assumes that the cause has been fixed. If not, it fails again.");
 		targets.forEach(target -> draft.warnings.add("The cluster forgets every attempt to fence " + target.name()
 				+ ". Only a fence test shows that the next one will work."));
+	}
+
+	/** Status trusts fencing again once its failure is forgotten, so the devices are asked first. */
+	private List<Node> fenceable(List<Node> failed) throws IOException {
+		List<Node> fenceable = new ArrayList<>();
+		for (Node node : failed) {
+			draft.facts.add("fencing of " + node.name() + " failed earlier");
+			List<String> faults = new FenceDeviceCheck(draft).faultsFor(node);
+			if (faults.isEmpty()) {
+				fenceable.add(node);
+			} else {
+				draft.warnings.add("The failed fencing of " + node.name()
+						+ " stays on record until its devices answer. "
+						+ String.join(" ", faults));
+			}
+		}
+		return fenceable;
 	}
 }

@@ -98,14 +98,14 @@ final class PacemakerMove {
 		draft.request = new Request(Request.Kind.MOVE, resource.name(), target.name());
 		moved.addTo(draft, "");
 		released.addTo(draft, "Once the constraint is gone: ");
+		draft.goals.put(resource.name() + " is on " + target.name(), now -> isOn(now, target));
 		if (isOn(released.after(), target)) {
 			draft.effects.add("The constraint is then deleted, and " + resource.name() + " stays on " + target.name()
 					+ ".");
-			draft.goals.put(resource.name() + " is on " + target.name(), now -> isOn(now, target));
 		} else if (resource.is(Mark.PROMOTABLE)) {
 			draft.warnings.add("With the present promotion scores, " + resource.name() + " moves back once the "
-					+ "constraint is gone. It stays on " + target.name() + " only if its agent changes them, as those "
-					+ "of databases do.");
+					+ "constraint is gone. It stays on " + target.name() + " only if its agent changes them. "
+					+ "Otherwise the move fails; use ban or standby to keep it away.");
 		} else {
 			List<String> last = new ArrayList<>();
 			released.after().resource(resource.id()).ifPresent(r -> last.addAll(r.activeNodes()));

@@ -41,6 +41,10 @@ public record ResourceList(boolean hasCib, boolean hasQuorum, boolean isInMainte
 	 */
 	public record Node(String name, String uname, String state, boolean isInStandby, boolean isInMaintenance,
 			boolean hasFailedFencing) {
+		public boolean isJoining() {
+			return state.equals("joining");
+		}
+
 		public boolean isOnline() {
 			return state.equals("online");
 		}
