@@ -47,6 +47,7 @@ final class RollingUpdate {
 			return;
 		}
 		FenceSteps fencing = new FenceSteps(draft, job.cib);
+		addDownloads();
 		for (String node : draft.members().stream().sorted(Comparator.comparing((String name) -> !isOut(name))
 				.thenComparing(this::load)).toList()) {
 			boolean reboots = isLeft(StepKind.REBOOT, node);
@@ -96,6 +97,17 @@ final class RollingUpdate {
 					+ "with --command.");
 		}
 		StopCluster.refuseIfFrozen(job.forecast, "take a node out");
+	}
+
+	/** What would stop an update should show while every node is still in service. */
+	private void addDownloads() {
+		List<String> nodes = draft.members().stream().filter(node -> isLeft(StepKind.PACKAGES, node)).toList();
+		if (job.job.kind() == Job.Kind.UPDATE && job.job.command().isEmpty() && !draft.isSimulated()
+				&& !draft.hasNodeOut() && !nodes.isEmpty()) {
+			StepBuilder step = draft.step(StepKind.CHECK, "Download the updates");
+			nodes.forEach(node -> step.run(Risk.NONE, List.of(node),
+					UpdateCommands.rehearsal(UpdateCommands.of(draft, node).orElseThrow()).toArray(String[]::new)));
+		}
 	}
 
 	private boolean isOut(String node) {

@@ -1,5 +1,6 @@
 package org.clusterwright.apply.job;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -32,12 +33,20 @@ final class UpdateCommands {
 		return Optional.ofNullable(switch (draft.node(node).answer(HEADING).ifKnown().orElse("").strip()) {
 			case "apt-get" -> SoftwareSteps.updateUnattended(PackageFamily.DEBIAN);
 			case "dnf" -> SoftwareSteps.updateUnattended(PackageFamily.EL);
-			case "yum" -> List.of(SoftwareSteps.LOGIN_LOCALE, "yum -y update");
+			case "yum" -> List.of(SoftwareSteps.LOGIN_LOCALE, "yum clean expire-cache", "yum -y update");
 			case "zypper" -> List.of(SoftwareSteps.LOGIN_LOCALE, "export ZYPP_LOCK_TIMEOUT=600", RUN_ZYPPER,
 					"zypper --non-interactive refresh", "run_zypper zypper --non-interactive update");
 			case "" -> stack.hasSystem() ? SoftwareSteps.updateUnattended(Distribution.of(stack)) : null;
 			default -> null;
 		});
+	}
+
+	/** The same commands up to the download. They meet a dead repository, a conflict, a full disk or a license. */
+	static List<String> rehearsal(List<String> commands) {
+		List<String> lines = new ArrayList<>(commands);
+		String last = lines.removeLast();
+		lines.add(last + (last.matches("(dnf|yum) .*") ? " --downloadonly" : " --download-only"));
+		return lines;
 	}
 
 	/** The script for the user's own command. Each zypper in it is judged by itself, so that the rest still runs. */

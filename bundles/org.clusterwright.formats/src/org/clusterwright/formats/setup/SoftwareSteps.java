@@ -71,7 +71,7 @@ public final class SoftwareSteps {
 	/** The same, for any release of the family. */
 	public static List<String> updateUnattended(PackageFamily family) {
 		return switch (family) {
-			case EL -> List.of(LOGIN_LOCALE, "dnf -y upgrade");
+			case EL -> List.of(LOGIN_LOCALE, "dnf -y --refresh upgrade");
 			// An older apt ignores this setting, but rejects --error-on.
 			case DEBIAN -> List.of(APT_UPDATE.replace(" update ", " -o APT::Update::Error-Mode=any update "),
 					LOGIN_LOCALE, UNATTENDED_APT + " --with-new-pkgs upgrade");

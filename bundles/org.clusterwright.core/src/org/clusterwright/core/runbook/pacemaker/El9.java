@@ -76,7 +76,7 @@ final class El9 implements SystemdLinux {
 
 	@Override
 	public String update() {
-		return "dnf upgrade";
+		return "dnf --refresh upgrade";
 	}
 
 	@Override
