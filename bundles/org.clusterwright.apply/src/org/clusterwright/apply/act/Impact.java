@@ -15,6 +15,7 @@ import org.clusterwright.apply.cib.ResourceChange;
 import org.clusterwright.apply.cib.Simulation;
 import org.clusterwright.apply.guard.DrbdCopies;
 import org.clusterwright.apply.guard.Guards;
+import org.clusterwright.apply.guard.ReplicaIsCurrent;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.Forecast;
 import org.clusterwright.apply.step.LiveCib;
@@ -83,6 +84,10 @@ public record Impact(Forecast forecast, ClusterMonitor before, Simulation.Outcom
 		DrbdCopies.agents(outcome.after()).forEach((id, resource) -> outcome.monitor().promoted(id).stream()
 				.filter(uname -> !before.promoted(id).isEmpty() && !before.promoted(id).contains(uname))
 				.forEach(uname -> forecast.require(step, Guards.copyIsCurrent(forecast.draft(), resource, uname))));
+		for (ReplicaIsCurrent successor : ReplicaIsCurrent.between(before, outcome.monitor())) {
+			forecast.require(step, successor);
+			successor.doubts(forecast.draft().state()).forEach(forecast.draft()::warn);
+		}
 		outcome.after().configuration().all("primitive").forEach(primitive -> before.promoted(primitive.id())
 				.forEach(uname -> guardDemotion(step, primitive, uname)));
 	}

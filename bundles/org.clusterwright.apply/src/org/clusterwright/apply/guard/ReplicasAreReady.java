@@ -10,8 +10,9 @@ import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.state.ClusterState;
 import org.clusterwright.apply.step.Precondition;
 import org.clusterwright.core.readers.CrmMon;
+import org.clusterwright.core.readers.Replica;
 
-/** The promotable resources on a node that is back have caught up. Their agents say so with a promotion score. */
+/** The promotable resources on a node that is back have caught up. */
 public record ReplicasAreReady(String uname) implements Precondition {
 	@Override
 	public RefusalCode code() {
@@ -39,8 +40,22 @@ public record ReplicasAreReady(String uname) implements Precondition {
 		CibElement cib = state.cib().orElseThrow();
 		// DRBD is asked itself.
 		Set<String> drbd = DrbdCopies.agents(cib).keySet();
-		return monitor.activeOn(List.of(uname)).stream().filter(id -> !drbd.contains(id) && lags(id, monitor, cib))
-				.findFirst().map(id -> "The replica of " + id + " on " + uname + " cannot be promoted yet.");
+		return replicas(state).filter(id -> state.replica(id, uname).isStale()).findFirst()
+				.map(id -> "The replica of " + id + " on " + uname + " is stale: " + state.replica(id, uname).reason()
+				+ ".")
+				.or(() -> monitor.activeOn(List.of(uname)).stream()
+				.filter(id -> !drbd.contains(id) && lags(id, monitor, cib))
+						.findFirst().map(id -> "The replica of " + id + " on " + uname + " cannot be promoted yet."));
+	}
+
+	@Override
+	public List<String> doubts(ClusterState state) {
+		return replicas(state).flatMap(id -> state.replica(id, uname).doubt(id, uname).stream()).toList();
+	}
+
+	private Stream<String> replicas(ClusterState state) {
+		ClusterMonitor monitor = state.quorateMonitor().orElseThrow();
+		return Replica.ids(monitor.report()).stream().filter(monitor.activeOn(List.of(uname))::contains);
 	}
 
 	/** Of several replicas, an agent may give only one a score. Some agents give none, not even to the primary. */

@@ -53,7 +53,10 @@ public record ServicesRemain(Shells shells, String uname, Set<String> excused) i
 						+ NodesAreOnline.SEE_STATUS)
 				.or(() -> stranded.isEmpty() ? Optional.empty()
 						: Optional.of("No other node could take over " + WordList.of(stranded) + "."
-								+ WhyNot.in(outcome.after(), uname).apply(stranded.getFirst())));
+								+ WhyNot.in(outcome.after(), uname).apply(stranded.getFirst())))
+				// Scores change as nodes come back, so another copy than the planned one may be promoted by now.
+				.or(() -> ReplicaIsCurrent.between(monitor, outcome.monitor()).stream()
+						.flatMap(successor -> successor.violation(state).stream()).findFirst());
 	}
 
 	private Simulation.Outcome emptied(ClusterState state, CibElement cib) throws IOException {

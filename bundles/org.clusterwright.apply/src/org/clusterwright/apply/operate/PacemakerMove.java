@@ -72,10 +72,8 @@ final class PacemakerMove {
 	}
 
 	private boolean hasStaleReplica(Node target) {
-		return draft.state.quorateMonitor().flatMap(monitor -> monitor.report().node(target.uname()))
-				.filter(node -> node.isOnline() && !node.isInStandby()
-						&& resource.withMembers().map(Resource::id).anyMatch(node.staleReplicas()::contains))
-				.isPresent();
+		return target.isOnline() && !target.isInStandby() && resource.is(Mark.PROMOTABLE) && resource.withMembers()
+				.anyMatch(member -> draft.state.replica(member.id(), target.uname()).isStale());
 	}
 
 	private String constraint() {

@@ -153,7 +153,7 @@ final class LockedSite implements Site {
 	}
 
 	List<String> warnings() {
-		return List.copyOf(warnings);
+		return warnings.stream().distinct().toList();
 	}
 
 	@Override

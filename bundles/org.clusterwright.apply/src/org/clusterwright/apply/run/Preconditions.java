@@ -54,6 +54,7 @@ public final class Preconditions {
 			List<String> awaited = preconditions.stream().flatMap(one -> one.awaited(state).stream()).toList();
 			if (awaited.isEmpty() || site.nanoTime() - deadline > 0) {
 				awaited.forEach(site::warn);
+				preconditions.stream().flatMap(one -> one.doubts(state).stream()).forEach(site::warn);
 				return;
 			}
 			wait.goesOn(awaited.getFirst());

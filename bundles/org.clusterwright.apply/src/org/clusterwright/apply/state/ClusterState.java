@@ -8,10 +8,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.clusterwright.apply.cib.CibElement;
 import org.clusterwright.apply.cib.ClusterMonitor;
 import org.clusterwright.apply.nodes.Refusal;
+import org.clusterwright.core.readers.CrmMon;
+import org.clusterwright.core.readers.Replica;
 
 /**
  * What all nodes answered.
@@ -74,6 +77,13 @@ public record ClusterState(List<NodeState> nodes, Map<String, String> unreachabl
 	/** What crm_mon says on a node with quorum. Empty if there is none. */
 	public Optional<ClusterMonitor> quorateMonitor() {
 		return speaker().flatMap(NodeState::monitor).filter(ClusterMonitor::hasQuorum);
+	}
+
+	/** The copy of a promotable primitive on a node. Needs a node where Pacemaker answers. */
+	public Replica replica(String id, String uname) {
+		CrmMon report = speaker().flatMap(NodeState::monitor).orElseThrow().report();
+		return Replica.of(report, id, uname, nodes.stream().flatMap(node -> node.answer("monitor").ifKnown().stream())
+				.collect(Collectors.joining("\n")));
 	}
 
 	/** The live CIB; of a stopped cluster, the newest on the nodes' disks. It holds passwords. */

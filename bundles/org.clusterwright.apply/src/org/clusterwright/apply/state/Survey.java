@@ -26,6 +26,7 @@ import org.clusterwright.core.live.Place;
 import org.clusterwright.core.readers.CrmMon;
 import org.clusterwright.core.readers.DrbdState;
 import org.clusterwright.core.readers.FeatureSet;
+import org.clusterwright.core.readers.Replica;
 import org.clusterwright.formats.NativeFile;
 import org.clusterwright.model.catalog.ManagedPart;
 import org.clusterwright.model.effective.BootServices;
@@ -146,7 +147,8 @@ public final class Survey {
 				+ variable("designs", designs) + Scripts.resource(Survey.class, "survey.sh")
 				+ (place == Place.PRACTICE ? ASK_PRACTICE : "")
 				+ onRealNodes(software(design, node))
-				+ "show_monitor() { limited " + CrmMon.COMMAND + "; }\n"
+				+ Replica.FUNCTIONS + "show_monitor() { found=$(limited " + CrmMon.COMMAND
+				+ ") && printf '%s\\n' \"$found\" && replica_states \"$found\"; }\n"
 				+ (cluster.stack().name().hasSystem() ? ""
 						: "ask versions limited sh -c " + quote(ClusterVersions.COMMAND) + "\n")
 				+ (design.software().hasCib() ? "ask_pacemaker\n" + FOR_GUARDS : "ask_cman\n")

@@ -1,5 +1,6 @@
 package org.clusterwright.apply.step;
 
+import java.util.List;
 import java.util.Optional;
 
 import org.clusterwright.apply.nodes.RefusalCode;
@@ -30,5 +31,10 @@ public interface Precondition {
 	/** What the cluster is still working on, as a sentence. That is waited for much longer, and is no violation. */
 	default Optional<String> awaited(ClusterState state) {
 		return Optional.empty();
+	}
+
+	/** What it lets pass without knowing, in sentences for the result. */
+	default List<String> doubts(ClusterState state) {
+		return List.of();
 	}
 }

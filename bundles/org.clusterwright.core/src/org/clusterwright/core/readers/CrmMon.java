@@ -26,10 +26,10 @@ public record CrmMon(boolean hasController, boolean hasQuorum, Map<String, Strin
 	 * @param flags      the attributes that are true
 	 * @param isRemote   it runs Pacemaker Remote, and no corosync
 	 * @param featureSet older versions do not tell it
-	 * @param staleReplicas the primitives whose agent has noted that it must not promote them here
+	 * @param attributes its node attributes, lasting or not
 	 */
 	public record Node(String name, String id, Set<String> flags, boolean isRemote, Optional<FeatureSet> featureSet,
-			Set<String> staleReplicas) {
+			Map<String, String> attributes) {
 		public boolean isOnline() {
 			return flags.contains("online");
 		}

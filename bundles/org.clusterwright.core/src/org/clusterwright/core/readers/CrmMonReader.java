@@ -101,7 +101,7 @@ final class CrmMonReader {
 				root.children("summary", "cluster_options").findFirst().map(Element::attributes).orElse(Map.of()),
 				root.children("nodes", "node").map(n -> new Node(n.get("name"), n.get("id"), n.flags(),
 						n.get("type").equals("remote"), FeatureSet.read(n.get("feature_set")),
-						staleReplicas(root, n.get("name")))).toList(),
+						attributes(root, n.get("name")))).toList(),
 				root.children("resources").flatMap(section -> resources(section).stream()).toList(),
 				root.children("failures", "failure").map(CrmMonReader::failure).toList(),
 				root.children("node_history", "node").flatMap(CrmMonReader::failCounts).toList(),
@@ -162,11 +162,9 @@ final class CrmMonReader {
 		return text.matches("-?[0-9]{1,18}") ? Long.parseLong(text) : 0;
 	}
 
-	/** As have_master_right in the agent pgsql reads it. */
-	private static Set<String> staleReplicas(Element root, String node) {
+	private static Map<String, String> attributes(Element root, String node) {
 		return root.children("node_attributes", "node").filter(owner -> owner.get("name").equals(node))
 				.flatMap(owner -> owner.children("attribute"))
-				.filter(pair -> pair.get("name").endsWith("-data-status") && pair.get("value").equals("DISCONNECT"))
-				.map(pair -> pair.get("name").replaceFirst("-data-status$", "")).collect(Collectors.toSet());
+				.collect(Collectors.toMap(pair -> pair.get("name"), pair -> pair.get("value"), (a, b) -> a));
 	}
 }

@@ -268,8 +268,8 @@ public enum Concern {
 			"It has told the cluster to stop all resources, and nothing is going to start them again.",
 			"Do not undo it by hand."),
 	REPLICA_STALE(Severity.WARNING, "{service} has no current replica on {node}",
-			"Its agent has marked that copy as disconnected, and will not promote it.",
-			"See the database's log there. If that node was the primary before, copy the database from the present "
+			"That copy lacks the latest writes: {why}.",
+			"See the database's log there. If it is a former primary of PostgreSQL, copy the database from the present "
 					+ "one before you remove PGSQL.lock."),
 	NO_PRIMARY(Severity.ERROR, "{service} has no primary",
 			"It runs on {nodes}, but is promoted nowhere, so it serves no client.",

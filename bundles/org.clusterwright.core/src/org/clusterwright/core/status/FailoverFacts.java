@@ -36,6 +36,8 @@ public final class FailoverFacts {
 	final boolean suspended;
 	/** The lines of {@code alerts} in {@code probe.sh}. */
 	final List<String> alerts;
+	/** The lines of {@code replica_states}. */
+	final List<String> replicas;
 	final ApplyReport apply;
 	final Optional<SbdState> sbd;
 	/** Of the Pacemaker that is installed; told only while that does not run. */
@@ -65,6 +67,7 @@ public final class FailoverFacts {
 				&& !answers.get(Probe.FENCING).text().contains("member count");
 		sbd = SbdState.read(answers.getOrDefault(Probe.FENCING, nothing).text());
 		alerts = answers.getOrDefault(Probe.ALERTS, nothing).text().lines().toList();
+		replicas = services.lines().filter(line -> line.startsWith("replica ")).toList();
 		apply = ApplyReport.of(answers.getOrDefault(Probe.APPLY, nothing).text());
 		featureSet = FeatureSet.read(answers.getOrDefault(Probe.SYSTEM, nothing).text());
 	}

@@ -98,7 +98,9 @@ public enum FailoverObstacle {
 	JOB_RUNNING(Reply.UNKNOWN, "The answer can change with each step of the job.", "Wait for the job to end."),
 	REPLICAS_STALE(Reply.NO, "If {dead} dies, {services} would stay down: no other copy of {resource} is current.",
 			"Reconnect its replicas."),
-	NO_PRIMARY(Reply.NO, "{resource} is down already: it is promoted on no node.", "See the problem about it.");
+	NO_PRIMARY(Reply.NO, "{resource} is down already: it is promoted on no node.", "See the problem about it."),
+	STALE_PROMOTED(Reply.NO, "If {dead} dies, {resource} would lose writes: its stale copy on {node} would be promoted.",
+			"Repair that replica, or put {node} in standby.");
 
 	private final Reply reply;
 	private final String says;

@@ -134,12 +134,14 @@ final class FailoverPlacement {
 			String problem = node.get().facts().failover().deathProblem;
 			reasons.ifDead(dead, FailoverObstacle.NOT_SIMULATED, "why", problem.isEmpty() ? "" : " (" + problem + ")");
 		}
+		Replicas replicas = new Replicas(status, live.source());
+		death.ifPresent(known -> replicas.judgeTakeover(dead, known, reasons));
 		// A service also stays down when something that it needs does: another lost resource, or a clone.
 		List<Cause> shared = Stream.concat(lost.stream(), live.resources().stream().filter(Resource::isCloned))
 				.flatMap(resource -> causes(live, resource, dead).stream()).distinct().toList();
 		Optional<Resource> unpromoted = lost.stream().filter(resource -> lacksOnlyScore(resource, uname)).findFirst();
 		Cause unexplained = unpromoted.map(r -> new Cause(r.active().flatMap(member -> member.nodes.stream())
-				.allMatch(host -> host.equals(uname) || live.staleReplicas(r).contains(host))
+				.allMatch(host -> host.equals(uname) || replicas.stale(r).containsKey(host))
 						? FailoverObstacle.REPLICAS_STALE : FailoverObstacle.NO_PROMOTION_SCORE, "resource", r.id))
 				.orElse(new Cause(FailoverObstacle.NO_PLACE, "uname", uname));
 		for (Resource resource : lost) {

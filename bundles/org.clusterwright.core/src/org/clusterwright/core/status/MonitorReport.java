@@ -159,13 +159,6 @@ final class MonitorReport {
 		return report.fencings().stream().map(FenceEvent::of).toList();
 	}
 
-	/** The online nodes on which the agent will not promote it. */
-	List<String> staleReplicas(Resource resource) {
-		return report.nodes().stream().filter(node -> node.isOnline() && !node.isInStandby()
-				&& resource.active().anyMatch(member -> node.staleReplicas().contains(member.id)))
-				.map(CrmMon.Node::name).toList();
-	}
-
 	CrmMon source() {
 		return report;
 	}

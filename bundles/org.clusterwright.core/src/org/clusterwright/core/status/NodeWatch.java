@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
+import org.clusterwright.core.readers.Replica;
 import org.clusterwright.core.status.NodeState.Contact;
 import org.clusterwright.model.sbd.SbdState;
 import org.clusterwright.remote.HostLink;
@@ -63,8 +64,8 @@ public final class NodeWatch implements Closeable {
 
 	private static String script() {
 		try (InputStream in = NodeWatch.class.getResourceAsStream("probe.sh")) {
-			return new String(in.readAllBytes(), StandardCharsets.UTF_8).replace("# NodeWatch defines sbd_state.",
-					"sbd_state() {\n" + SbdState.POLL_COMMAND + "}");
+			return new String(in.readAllBytes(), StandardCharsets.UTF_8).replace("# NodeWatch defines sbd_state and replica_states.",
+					Replica.FUNCTIONS + "sbd_state() {\n" + SbdState.POLL_COMMAND + "}");
 		} catch (IOException e) {
 			throw new UncheckedIOException(e);
 		}

@@ -35,9 +35,10 @@ final class PacemakerJudge {
 					.forEach(resource -> found.add(Concern.NO_PRIMARY, Thing.SERVICE, resource.id, Optional.empty(),
 							"service", resource.id, "nodes",
 							Judgements.listed(resource.hosts().stream().map(status.design()::called).toList())));
-			monitor.resources().stream().filter(resource -> !resource.promoted.isEmpty()).forEach(resource -> monitor
-					.staleReplicas(resource).forEach(uname -> found.add(Concern.REPLICA_STALE, Thing.SERVICE,
-							resource.id, Optional.of(status.design().called(uname)), "service", resource.id)));
+			monitor.resources().stream().filter(resource -> !resource.promoted.isEmpty()).forEach(resource ->
+					new Replicas(status, monitor.source()).stale(resource).forEach((uname, why) -> found.add(
+							Concern.REPLICA_STALE, Thing.SERVICE, resource.id,
+							Optional.of(status.design().called(uname)), "service", resource.id, "why", why)));
 			status.nodes().forEach(node -> newerThan(status, node.name()).ifPresent(theirs -> found.add(Concern.TOO_OLD,
 					Thing.NODE, node.name(), Optional.of(node.name()), "theirs", theirs.toString(),
 					"own", node.facts().failover().featureSet.orElseThrow().toString())));

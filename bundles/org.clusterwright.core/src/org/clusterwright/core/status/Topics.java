@@ -90,7 +90,7 @@ record Topics(ClusterStatus status) {
 		case ALL_STOPPED -> List.of("left-stopped");
 		case NOTHING_RUNS -> List.of("resource-stopped", "stopped");
 		case IMPAIRED -> List.of(words.get("concern") + " " + words.get("name"));
-		case REPLICAS_STALE -> List.of("replica-stale " + words.get("resource"));
+		case REPLICAS_STALE, STALE_PROMOTED -> List.of("replica-stale " + words.get("resource"));
 		// The others share their code with a judgement, if there is one.
 		default -> List.of(reason.obstacle().id() + " " + words.getOrDefault("resource", node), reason.obstacle().id());
 		};

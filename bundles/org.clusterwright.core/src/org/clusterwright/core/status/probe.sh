@@ -21,7 +21,7 @@ every() { s=$1; shift; while :; do for p in "$@"; do tell "$p"; done; sleep "$s"
 has() { command -v "$1" > /dev/null; }
 
 members() { if has cman_tool; then cman_tool status && cman_tool nodes; else corosync-quorumtool -s; fi; }
-# NodeWatch defines sbd_state.
+# NodeWatch defines sbd_state and replica_states.
 fencing() { if has fence_tool; then fence_tool ls; elif has sbd; then sbd_state; fi; }
 # Before 2.0.3, crm_mon has only --as-xml.
 xml=--output-as=xml
@@ -36,6 +36,7 @@ services() {
   # 2.0.3 lacks --exclude.
   [ $code -ne 64 ] || { x=$(crm_mon -1 $xml 2>&1); code=$?; }
   printf '%s\n' "$x" | grep -v -e '<last_update' -e '<pacemakerd '
+  replica_states "$x"
   return $code
 }
 # Without the counters of DRBD, which never stand still.

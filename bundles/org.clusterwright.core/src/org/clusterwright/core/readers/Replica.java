@@ -1,0 +1,108 @@
+package org.clusterwright.core.readers;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * A copy of a database that replicates by itself. A promotion score does not say that it is current: Redis's agent
+ * keeps the score of a replica whose link is down.
+ *
+ * @param reason a clause; empty if it is current
+ */
+public record Replica(State state, String reason) {
+	/** Defines the shell function {@code replica_states}, whose output {@link #of} reads. */
+	public static final String FUNCTIONS = functions();
+
+	private static final Replica CURRENT = new Replica(State.CURRENT, "");
+
+	public enum State {
+		CURRENT, STALE, NOT_CHECKED
+	}
+
+	private static String functions() {
+		try (InputStream in = Replica.class.getResourceAsStream("replicas.sh")) {
+			return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+		} catch (IOException e) {
+			throw new UncheckedIOException(e);
+		}
+	}
+
+	/** The primitives that have a primary. DRBD is not among them, since the kernel tells of its copies. */
+	public static List<String> ids(CrmMon report) {
+		return report.instances().stream().filter(one -> one.isPromoted() && !one.agent().endsWith(":drbd"))
+				.map(CrmMon.Instance::id).distinct().toList();
+	}
+
+	/** The nodes on which a primitive takes over from a primary. One that joins other primaries does not. */
+	public static List<String> successors(String id, CrmMon before, CrmMon after) {
+		return Collections.disjoint(primaries(id, before), primaries(id, after)) ? primaries(id, after) : List.of();
+	}
+
+	private static List<String> primaries(String id, CrmMon report) {
+		return report.instances().stream().filter(one -> one.id().equals(id) && one.isPromoted())
+				.flatMap(one -> one.nodes().stream()).toList();
+	}
+
+	/** @param answer what the nodes have printed with crm_mon's report */
+	public static Replica of(CrmMon report, String id, String uname, String answer) {
+		if (primaries(id, report).contains(uname)) {
+			return CURRENT;
+		}
+		List<CrmMon.Instance> instances = report.instances().stream().filter(one -> one.id().equals(id)).toList();
+		boolean runs = instances.stream().anyMatch(one -> one.nodes().contains(uname));
+		String agent = instances.stream().map(CrmMon.Instance::agent).findFirst().orElse(id);
+		Map<String, String> attributes = report.node(uname).map(CrmMon.Node::attributes).orElse(Map.of());
+		if (attributes.containsKey(id + "-data-status")) {
+			// The primary's monitor copies it from pg_stat_replication; see control_slave_status in the agent pgsql.
+			String status = attributes.get(id + "-data-status");
+			return status.startsWith("STREAMING|") ? CURRENT : stale("its agent has marked it " + status);
+		}
+		return !runs ? notChecked("it does not run there now") : switch (agent) {
+			case "ocf:heartbeat:redis", "ocf:heartbeat:mysql", "ocf:heartbeat:mariadb" ->
+				asAnswered(id + "@" + uname, answer);
+			case "ocf:heartbeat:pgsqlms" -> byPafScore(attributes.getOrDefault("master-" + id, ""));
+			// Its server starts only with the promotion, which ends once it is in sync.
+			case "ocf:heartbeat:galera" -> stale("it has not joined the Galera cluster");
+			default -> notChecked("its agent " + agent + " does not tell");
+		};
+	}
+
+	/** _check_locations gives connected standbys 1000, 990 and so on, and the others less than 0. */
+	private static Replica byPafScore(String score) {
+		return score.startsWith("-") ? stale("its agent has found it disconnected or lagging")
+				: score.matches("[1-9][0-9]*0") ? CURRENT : notChecked("its agent has not rated it yet");
+	}
+
+	private static Replica asAnswered(String copy, String answer) {
+		return answer.lines().filter(line -> line.startsWith("replica " + copy + " "))
+				.map(line -> (line + " ").split(" ", 4)).findFirst().map(words -> switch (words[2]) {
+					case "current" -> CURRENT;
+					case "stale" -> stale(words[3].strip());
+					default -> notChecked(words[3].strip());
+				}).orElse(notChecked("its server could not be asked"));
+	}
+
+	private static Replica stale(String reason) {
+		return new Replica(State.STALE, reason);
+	}
+
+	private static Replica notChecked(String reason) {
+		return new Replica(State.NOT_CHECKED, reason);
+	}
+
+	public boolean isStale() {
+		return state == State.STALE;
+	}
+
+	/** Empty if its state is known. */
+	public Optional<String> doubt(String id, String node) {
+		return Optional.of("Not checked: whether the replica of " + id + " on " + node + " is current, because "
+				+ reason + ".").filter(sentence -> state == State.NOT_CHECKED);
+	}
+}
