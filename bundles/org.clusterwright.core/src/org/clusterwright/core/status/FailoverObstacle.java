@@ -99,7 +99,8 @@ public enum FailoverObstacle {
 	REPLICAS_STALE(Reply.NO, "If {dead} dies, {services} would stay down: no other copy of {resource} is current.",
 			"Reconnect its replicas."),
 	NO_PRIMARY(Reply.NO, "{resource} is down already: it is promoted on no node.", "See the problem about it."),
-	STALE_PROMOTED(Reply.NO, "If {dead} dies, {resource} would lose writes: its stale copy on {node} would be promoted.",
+	STALE_PROMOTED(Reply.NO,
+			"If {dead} dies, {resource} would lose writes: its stale copy on {node} would be promoted.",
 			"Repair that replica, or put {node} in standby.");
 
 	private final Reply reply;

@@ -10,7 +10,6 @@ import org.clusterwright.formats.TracedWriter;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.Origin;
 import org.clusterwright.model.effective.WholeTexts;
-import org.clusterwright.model.stack.pacemaker.Distribution;
 
 /** Debian's unit flushes all rules when it stops or restarts. With this, it deletes only the design's chain. */
 public final class NftablesDropIn implements NativeFormat {
@@ -30,8 +29,7 @@ public final class NftablesDropIn implements NativeFormat {
 	/** A ruleset that the design has as raw text may have other chains. */
 	@Override
 	public List<NativeFile> generate(EffectiveCluster cluster) {
-		boolean isUsed = Distribution.of(cluster.stack().name()).choose(false, NftablesConf.isGenerated(cluster));
-		return cluster.nodes().stream().filter(node -> isUsed
+		return cluster.nodes().stream().filter(node -> NftablesConf.isGenerated(cluster)
 				&& !WholeTexts.of(cluster, Optional.of(node.design())).containsKey("/etc/nftables.conf"))
 				.<NativeFile>map(node -> new NativeFile.Whole(PATH, 0644, NativeSyntax.PLAIN, new TracedWriter()
 						.put(new Origin.Default(cluster.design(), "nft(8)"), TEXT).finish(), Optional.of(node)))

@@ -157,9 +157,9 @@ public final class NativeFormats {
 		NativeFormat network = network(distribution);
 		NativeFormat firewall = firewall(distribution);
 		return switch (distribution.family()) {
-			case EL -> List.of(network, firewall, TimeServers.EL, new NfsServerDropIn(), new NftablesDropIn());
+			case EL -> List.of(network, firewall, TimeServers.EL, new NfsServerDropIn());
 			case DEBIAN -> List.of(network, firewall, TimeServers.DEBIAN, new DatabaseFiles(), new NfsServerDropIn(),
-					new UpdateGuards());
+					new UpdateGuards(), new NftablesDropIn());
 		};
 	}
 

@@ -11,7 +11,9 @@ newline='
 '
 say() { printf '%s\n' "$*"; }
 warn() { printf '%s\n' "$program: $*" >&2; }
-die() { warn "$*"; exit 1; }
+# Whoever runs "clusterwright apply" cannot give our options, and its earlier steps may have changed something.
+without_options() { sed -E 's/,? or use --[^.]*//; s/[.;] [^.;]*use --[^.]*//; s/\. Nothing was changed$//'; }
+die() { if [ -n "${CLUSTERWRIGHT_UNATTENDED-}" ]; then warn "$(say "$*" | without_options)"; else warn "$*"; fi; exit 1; }
 # What a signal makes us say goes to the user, also while the errors of a step go to a file.
 exec 9>&2
 usage() { warn "$*; try: $program --help"; exit 2; }
