@@ -1,4 +1,5 @@
 """What is done to the cluster while the clients write. Every scenario ends with all nodes back."""
+import re
 import shlex
 from collections.abc import Callable
 
@@ -164,12 +165,36 @@ def change(trial: Trial) -> None:
             trial.count_resets()
 
 
+def new_volume(trial: Trial) -> None:
+    """Apply is killed while it copies files to the new volume of --change, and run again. Then the node hangs."""
+    changed = trial.changes[0]
+    applier = trial.applier
+    applier.write_login()
+    applier.write_secrets(changed.design)
+    consent = ["--yes", "--destroy-data"]
+    applier.run("apply", changed.file, trial.folder, *consent, exit_code=-9, kill_after=r"Copying \d+ KiB")
+    lock = re.findall(r"--break-lock (\w+)", applier.run("apply", changed.file, trial.folder, *consent, exit_code=1))[0]
+    applier.insist("apply", changed.file, trial.folder, *consent, "--break-lock", lock)
+    applier.insist("plan", changed.file, trial.folder)
+    trial.cluster.expect(changed.design)
+    trial.await_writes()
+    trial.expect_fencing(trial.active)
+    trial.rack.hang(trial.active)
+    trial.await_fencing(trial.active)
+    trial.await_writes()
+    trial.bring_back(trial.active)
+    # The files below the mount are stale by now.
+    applier.insist("rollback", changed.file, trial.folder, "--yes")
+    trial.cluster.expect(trial.rack.design)
+    trial.await_writes()
+
+
 SCENARIOS: dict[str, Callable[[Trial], None]] = {
     "move": move, "standby": standby, "hang": hang, "unplug": unplug, "cut-replication": cut_replication,
     "switch": switch, "power-loss": power_loss, "change": change, "update": jobs.update,
     "update-killed": jobs.update_killed, "stop-start": jobs.stop_start, "dead-node": jobs.dead_node,
     "new-disk": jobs.new_disk, "survivor": jobs.survivor, "split-brain": jobs.split_brain, "hang-second": hang_second,
-    "raid-member": disk_failures.raid_member, "path": disk_failures.path,
+    "raid-member": disk_failures.raid_member, "path": disk_failures.path, "new-volume": new_volume,
 }
 
 
@@ -180,7 +205,7 @@ def obstacle(name: str, trial: Trial) -> str:
         return "there is no client for this kind of service"
     if len(design.nodes) < 2:
         return "the design has only one node"
-    if name == "change" and not trial.changes:
+    if name in ("change", "new-volume") and not trial.changes:
         return "no changed design was given with --change"
     if name == "hang-second" and len(design.of_type("IPaddr2")) < 2:
         return "the design has no second service"

@@ -62,7 +62,7 @@ public record CibPush(String node, LiveCib cib, UnaryOperator<CibElement> edit, 
 	/**
 	 * Adds the edit to a step, and returns what Pacemaker does about it.
 	 *
-	 * @param mustStop the resources that it is to stop, because they leave the design
+	 * @param mustStop the resources that it is to stop, because they leave the design or their files are copied
 	 */
 	public static List<ResourceChange> add(Forecast forecast, StepBuilder step, String node,
 			UnaryOperator<CibElement> edit, String manual, List<String> mustStop) throws IOException {
@@ -221,7 +221,8 @@ public record CibPush(String node, LiveCib cib, UnaryOperator<CibElement> edit, 
 			}
 			List<String> active = expected.mustStop().stream().filter(now.monitor().running()::containsKey).toList();
 			if (!active.isEmpty()) {
-				throw new Refusal(RefusalCode.STILL_ACTIVE, WordList.of(active) + " did not stop, and was not removed");
+				throw new Refusal(RefusalCode.STILL_ACTIVE, WordList.of(active)
+						+ " did not stop, and was left as it is");
 			}
 			if (idle.isEmpty() || !awaitsPromotion(before, now) || site.nanoTime() - deadline > 0) {
 				failures.forEach(failure -> site.warn("During the change, " + failure + "."));

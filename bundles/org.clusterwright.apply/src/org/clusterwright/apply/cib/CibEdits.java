@@ -58,8 +58,27 @@ public final class CibEdits {
 
 	/** Deleted resources would stop in no order, so they are stopped while their constraints still exist. */
 	public static CibElement stopRemoved(CibElement cib, CibElement design) {
+		return withStopped(cib, removedResources(cib, design).stream().map(CibElement::id).toList());
+	}
+
+	/** Whether {@link #withStopped} holds the resource. */
+	public static boolean isStoppedByApply(CibElement resource) {
+		return resource.pair("meta_attributes", "target-role").filter(role -> isTemporary(role.id())).isPresent();
+	}
+
+	/** Undoes {@link #withStopped}. */
+	public static CibElement withoutStops(CibElement cib) {
 		CibElement changed = cib.copy();
-		for (CibElement resource : removedResources(changed, design)) {
+		changed.configuration().all("nvpair").filter(pair -> pair.id().endsWith(CibMerge.STOP_SUFFIX))
+				.forEach(pair -> pair.parent().remove());
+		return changed;
+	}
+
+	/** Stops resources until any design is loaded. One that an operator has stopped stays so afterward. */
+	public static CibElement withStopped(CibElement cib, List<String> ids) {
+		CibElement changed = cib.copy();
+		for (CibElement resource : changed.configuration().all().stream()
+				.filter(element -> element.isResource() && ids.contains(element.id())).toList()) {
 			Optional<CibElement> role = resource.pair("meta_attributes", "target-role");
 			if (role.filter(pair -> pair.get("value").equalsIgnoreCase("Stopped")).isEmpty()) {
 				role.ifPresent(CibElement::remove);

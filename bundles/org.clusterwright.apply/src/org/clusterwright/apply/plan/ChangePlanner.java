@@ -82,6 +82,7 @@ public final class ChangePlanner {
 		if (draft.design().manages(ManagedPart.COROSYNC)) {
 			corosync.check();
 		}
+		storage.findMountChanges(forecast);
 		storage.check();
 		sbd.check(corosync);
 		new MissingParts(draft).refuseFullStop();
@@ -138,6 +139,7 @@ public final class ChangePlanner {
 		}
 		storage.addSteps();
 		resources.addLoad();
+		storage.finishLoad();
 		if (!membership.replaced().isEmpty() || !draft.state().behind().isEmpty()) {
 			fencing.addCleanup();
 		}

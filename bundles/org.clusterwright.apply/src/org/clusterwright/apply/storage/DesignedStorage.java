@@ -96,10 +96,15 @@ final class DesignedStorage {
 		if (volume.filter(v -> !old.volumes().existsOn(v, node)).isPresent()) {
 			return Optional.empty();
 		}
-		return volume.flatMap(this::bytes)
-				.or(() -> old.replication().at(path).flatMap(r -> r.volumeAt(path)).flatMap(v -> v.usableBytes()))
-				.or(() -> layout.device(path).flatMap(BlockDevice::bytes).map(Effective::value))
-				.or(() -> Optional.of(DiskSearch.SECTOR));
+		return bytes(old, node, path).or(() -> Optional.of(DiskSearch.SECTOR));
+	}
+
+	/** The size that a design gives a device, if it tells. */
+	static Optional<Long> bytes(EffectiveCluster design, EffectiveNode node, String path) {
+		return design.volumes().at(path).flatMap(volume -> design.volumes().groupOf(volume)
+				.flatMap(group -> GroupGrowth.bytes(design, group, volume)))
+				.or(() -> design.replication().at(path).flatMap(r -> r.volumeAt(path)).flatMap(v -> v.usableBytes()))
+				.or(() -> design.partitions().of(node).device(path).flatMap(BlockDevice::bytes).map(Effective::value));
 	}
 
 	private Optional<Long> bytes(EffectiveVolume volume) {

@@ -7,7 +7,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
+import org.clusterwright.apply.act.MountStorage;
 import org.clusterwright.apply.state.NodeStorage;
 import org.clusterwright.apply.step.Marks;
 import org.clusterwright.apply.step.ShellLines;
@@ -110,7 +112,7 @@ final class FileSystemLayer {
 				nodes, node -> {
 					String prepare = ShellLines.script(Procedure.MOUNT_POINTS, List.of());
 					return !mounts ? List.of(prepare)
-							: List.of(prepare, "mountpoint -q " + quote(point) + " || " + Storage.mountCommand(volume));
+							: Stream.concat(Stream.of(prepare), MountStorage.onEmptyPoint(volume).stream()).toList();
 				});
 		site.changes().add("Prepare " + point + " for the guests", Kind.PLAIN, mount.point().origin(),
 				nodes.stream().filter(node -> mounts).limit(1).toList(), node -> forGuests(volume, mount));

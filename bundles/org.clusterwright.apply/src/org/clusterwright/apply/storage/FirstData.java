@@ -3,11 +3,16 @@ package org.clusterwright.apply.storage;
 import static org.clusterwright.formats.ShellWords.quote;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
+import org.clusterwright.apply.act.MountStorage;
+import org.clusterwright.apply.cib.CibMount;
 import org.clusterwright.apply.nodes.Scripts;
 import org.clusterwright.apply.state.NodeStorage;
 import org.clusterwright.apply.step.Commands;
@@ -22,6 +27,7 @@ import org.clusterwright.core.runbook.ServiceData;
 import org.clusterwright.core.runbook.ServiceDisk;
 import org.clusterwright.formats.Procedure;
 import org.clusterwright.formats.lvm.SoleUse;
+import org.clusterwright.formats.setup.CopyFilesStep;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveGuest;
 import org.clusterwright.model.effective.EffectiveNode;
@@ -30,9 +36,18 @@ import org.clusterwright.model.effective.EffectiveVolume;
 import org.clusterwright.model.effective.EffectiveVolumeGroup;
 import org.clusterwright.model.effective.ReplicaDisk;
 import org.clusterwright.model.effective.ServiceFileSystem;
+import org.clusterwright.model.text.WordList;
 
-/** What a new service or guest needs on its storage before Pacemaker starts it for the first time. */
-record FirstData(StorageSite site) {
+/**
+ * What a new service or guest needs on its storage before Pacemaker starts it for the first time.
+ *
+ * @param livePaths the mount points within services that the cluster has already
+ */
+record FirstData(StorageSite site, Map<String, MountChanges.LivePath> livePaths) {
+	/** How a node gets a device for itself, and gives it back. */
+	private record Access(List<String> take, List<String> giveBack) {
+	}
+
 	private EffectiveCluster cluster() {
 		return site.cluster();
 	}
@@ -45,58 +60,150 @@ record FirstData(StorageSite site) {
 				continue;
 			}
 			Placement.guest(site.runbook(), service).ifPresent(guest -> guest(service, guest, nodes.getFirst()));
-			for (ServiceDisk disk : ServiceData.disks(site.runbook(), service)) {
-				if (site.isHandedOver(disk.device()) && done.add(disk.device())) {
-					fill(service, disk, nodes.getFirst());
+			List<ServiceDisk> disks = new ArrayList<>(newDisks(service).filter(disk -> done.add(disk.device()))
+					.toList());
+			while (!disks.isEmpty()) {
+				ServiceDisk outer = disks.getFirst();
+				if (livePaths.containsKey(point(outer))) {
+					fillLive(service, disks.removeFirst());
+				} else {
+					List<ServiceDisk> nested = disks.stream()
+							.filter(disk -> disk == outer || point(disk).startsWith(point(outer) + "/")).toList();
+					fill(service, nested, nodes.getFirst());
+					disks.removeAll(nested);
 				}
 			}
 			NodeDatabase.of(site.runbook(), service).forEach(database -> database(service, database, nodes));
 		}
 	}
 
-	private void fill(EffectiveService service, ServiceDisk disk, EffectiveNode home) {
-		Optional<EffectiveVolume> volume = cluster().volumes().at(disk.device());
-		Optional<EffectiveVolumeGroup> group = volume.flatMap(cluster().volumes()::groupOf).filter(g -> !g.local());
-		Optional<ServiceFileSystem> direct = ServiceFileSystem.all(cluster()).stream()
-				.filter(fs -> fs.device().value().equals(disk.device())).findFirst();
-		// The node that has created it, so that a run after a crash finds nothing left active on another one.
-		EffectiveNode node = direct.map(ServiceFileSystem::nodes).or(() -> group.map(EffectiveVolumeGroup::nodes))
-				.map(List::getFirst).orElse(home);
-		Optional<String> drbd = direct.flatMap(ServiceFileSystem::replica)
-				.filter(r -> !cluster().replication().isDualPrimary(r) && !site.managed().hasDrbd(r.name().value()))
-				.map(resource -> quote(resource.name().value()));
-		Optional<SoleUse> use = group.filter(g -> !site.managed().hasGroup(g.name().value()))
-				.map(g -> new SoleUse(cluster(), g));
+	/** Those of the file systems that {@link #plan} fills. */
+	Stream<String> points() {
+		return cluster().services().all().stream().flatMap(this::newDisks).map(FirstData::point);
+	}
+
+	/** The outer ones come first. */
+	private Stream<ServiceDisk> newDisks(EffectiveService service) {
+		return ServiceData.disks(site.runbook(), service).stream().filter(disk -> site.isHandedOver(disk.device()))
+				.sorted(Comparator.comparing(FirstData::point));
+	}
+
+	private static String point(ServiceDisk disk) {
+		return CibMount.plain(disk.mountPoint());
+	}
+
+	private Optional<EffectiveVolumeGroup> group(ServiceDisk disk) {
+		return cluster().volumes().at(disk.device()).flatMap(cluster().volumes()::groupOf).filter(g -> !g.local());
+	}
+
+	private Optional<ServiceFileSystem> direct(ServiceDisk disk) {
+		return ServiceFileSystem.all(cluster()).stream().filter(fs -> fs.device().value().equals(disk.device()))
+				.findFirst();
+	}
+
+	private Access access(ServiceDisk disk, EffectiveNode node) {
 		if (site.on(node).isMounted(disk.mountPoint())
 				&& !site.on(node).mountedAt(disk.mountPoint()).equals(site.kernelPath(node, disk.device()))) {
 			site.refuse("Another file system is mounted at " + disk.mountPoint() + " on " + StorageSite.name(node)
 					+ ". Remove it in a change of its own before you add the new one.");
 		}
-		List<String> commands = new ArrayList<>();
-		drbd.ifPresent(name -> commands.add("drbdadm primary " + name));
-		use.ifPresent(u -> commands.addAll(u.take()));
-		if (direct.isEmpty() && volume.flatMap(EffectiveVolume::fileSystem).isEmpty()) {
+		Access access = new Access(new ArrayList<>(), new ArrayList<>());
+		direct(disk).flatMap(ServiceFileSystem::replica)
+				.filter(r -> !cluster().replication().isDualPrimary(r) && !site.managed().hasDrbd(r.name().value()))
+				.map(resource -> quote(resource.name().value())).ifPresent(name -> {
+					access.take.add("drbdadm primary " + name);
+					access.giveBack.addAll(List.of("udevadm settle || true", "drbdadm secondary " + name));
+				});
+		group(disk).filter(g -> !site.managed().hasGroup(g.name().value())).ifPresent(group -> {
+			access.take.addAll(new SoleUse(cluster(), group).take());
+			access.giveBack.addAll(new SoleUse(cluster(), group).giveBack());
+			if (group.nodes().getFirst() != node && !group.clustered().value()) {
+				site.refuse("The new group " + group.name().value()
+						+ " belongs to " + StorageSite.name(group.nodes().getFirst())
+						+ " at first. Move the service that gets " + disk.mountPoint() + " there, and plan again.");
+			}
+		});
+		if (direct(disk).isEmpty() && cluster().volumes().at(disk.device()).flatMap(EffectiveVolume::fileSystem)
+				.isEmpty()) {
 			site.requireBlank(node, disk.device(), disk.type(), "a file system of the type " + disk.type());
-			commands.add(ShellLines.confirmed(Procedure.OTHER_FILE_SYSTEM, disk.device()));
+			access.take.add(ShellLines.confirmed(Procedure.OTHER_FILE_SYSTEM, disk.device()));
 		}
-		commands.addAll(contents(service, disk));
-		use.ifPresent(u -> commands.addAll(u.giveBack()));
-		drbd.ifPresent(name -> commands.addAll(List.of("udevadm settle || true", "drbdadm secondary " + name)));
+		return access;
+	}
+
+	/** @param disks one, and those that are mounted inside it */
+	private void fill(EffectiveService service, List<ServiceDisk> disks, EffectiveNode home) {
+		ServiceDisk outer = disks.getFirst();
+		// The node that has created it, so that a run after a crash finds nothing left active on another one.
+		EffectiveNode node = direct(outer).map(ServiceFileSystem::nodes)
+				.or(() -> group(outer).map(EffectiveVolumeGroup::nodes)).map(List::getFirst).orElse(home);
+		List<Access> accesses = disks.stream().map(disk -> access(disk, node)).toList();
+		List<String> commands = new ArrayList<>();
+		accesses.stream().flatMap(access -> access.take.stream()).distinct().forEach(commands::add);
+		disks.forEach(disk -> commands.addAll(contents(service, disk, disk != outer)));
+		disks.reversed().forEach(disk -> commands.addAll(unmount(disk)));
+		accesses.stream().flatMap(access -> access.giveBack.stream()).distinct().forEach(commands::add);
+		StorageChanges.Work work = site.changes().add(title(service, disks), Kind.CREATE, service.name().origin(),
+				List.of(node), here -> commands);
 		List<String> mounting = List.of(StorageSite.name(node));
-		String mark = NodeStorage.mountMark(disk.device());
-		site.changes().add("Put the first data of " + service.name().value() + " on " + disk.mountPoint(),
+		for (ServiceDisk disk : disks) {
+			String mark = NodeStorage.mountMark(disk.device());
+			work.requires(site.deviceIsUnused(disk.device())).first(Marks.set(mounting, mark))
+					.last(Marks.clear(mounting, mark));
+		}
+	}
+
+	private static String title(EffectiveService service, List<ServiceDisk> disks) {
+		return "Put the first data of " + service.name().value() + " on "
+				+ WordList.of(disks.stream().map(ServiceDisk::mountPoint).toList());
+	}
+
+	private void fillLive(EffectiveService service, ServiceDisk disk) {
+		MountChanges.LivePath path = livePaths.get(point(disk));
+		String name = path.copy().node();
+		EffectiveNode node = cluster().nodes().stream().filter(one -> StorageSite.name(one).equals(name)).findFirst()
+				.orElseThrow();
+		Access access = access(disk, node);
+		DesignedStorage.bytes(cluster(), node, disk.device()).filter(size -> size < path.bytes())
+				.ifPresent(size -> site.refuse("The files at " + disk.mountPoint()
+				+ " take " + ShellLines.size(path.bytes())
+						+ ", but " + disk.device() + " has only " + ShellLines.size(size) + ". Make it larger."));
+		List<String> filling = new ArrayList<>(contents(service, disk, true));
+		filling.addAll(path.holdsFiles() ? List.of("umount " + quote(disk.mountPoint())) : unmount(disk));
+		List<String> commands = new ArrayList<>();
+		if (!path.holdsFiles()) {
+			commands.add(ShellLines.require("! find " + quote(disk.mountPoint() + "/")
+					+ " ! -type d 2>/dev/null | grep -q .",
+					disk.mountPoint() + " holds files now. Plan again, so that they are copied"));
+			commands.addAll(access.take);
+		}
+		commands.add(MountStorage.privately(filling));
+		commands.addAll(access.giveBack);
+		StorageChanges.Work work = site.changes().add(path.holdsFiles()
+				? "Copy the files at " + disk.mountPoint() + " to " + disk.device() : title(service, List.of(disk)),
 				Kind.CREATE, service.name().origin(), List.of(node), here -> commands)
-				.requires(site.deviceIsUnused(disk.device())).first(Marks.set(mounting, mark))
-				.last(Marks.clear(mounting, mark));
+				.requires(site.deviceIsUnused(disk.device()));
+		if (path.holdsFiles()) {
+			String[] operands = { disk.mountPoint(), disk.device(), disk.type() };
+			List<String> checks = new ArrayList<>(access.take);
+			checks.add(CopyFilesStep.call("check", operands));
+			work.parts().addFirst(step -> path.copy().add(step.note("The new volume would hide the files that " + name
+					+ " has there, so they are copied and verified. The service must be on that node, and is "
+					+ "stopped from here until the design is loaded. The originals stay below the mount."), checks,
+					CopyFilesStep.call("onto", operands), access.giveBack));
+		}
+	}
+
+	private List<String> unmount(ServiceDisk disk) {
+		String point = quote(disk.mountPoint());
+		return Stream.concat(site.runbook().system().relabel(point).stream(), Stream.of("umount " + point)).toList();
 	}
 
 	/** A file system that has data keeps it. The mark tells such data from that of an interrupted run. */
-	private List<String> contents(EffectiveService service, ServiceDisk disk) {
+	private List<String> contents(EffectiveService service, ServiceDisk disk, boolean isNested) {
 		String point = quote(disk.mountPoint());
 		DiskCommands runbook = ServiceData.commands(site.runbook(), service, disk);
-		List<String> commands = new ArrayList<>(List.of(runbook.makeMountPoint(),
-				"findmnt --source " + quote(disk.device()) + " --mountpoint " + point + " >/dev/null || "
-						+ runbook.mount()));
+		List<String> commands = new ArrayList<>(MountStorage.forFirstData(disk, runbook, isNested));
 		if (!runbook.fill().isEmpty()) {
 			String mark = quote(Scripts.STATE + "/filling" + disk.device().replace('/', '-'));
 			List<String> filling = new ArrayList<>(List.of("mkdir -p " + Scripts.STATE, "touch " + mark, "sync"));
@@ -104,11 +211,11 @@ record FirstData(StorageSite site) {
 			filling.addAll(List.of("sync", "rm " + mark));
 			commands.addAll(ShellLines.onlyIf("! ls -A " + point + " | grep -qvx lost+found", filling));
 			commands.add(ShellLines.require("[ ! -e " + mark + " ]", "an interrupted run has left incomplete data in "
-					+ disk.mountPoint() + ". It is mounted now; empty it, and apply again. If you have completed "
+					+ disk.device() + ". Empty that file system, and apply again. If you have completed "
 					+ "the data since, remove " + mark + " instead"));
+			// Copied files may lack a directory that the service exports.
+			runbook.fill().stream().filter(line -> line.startsWith("mkdir -p ")).forEach(commands::add);
 		}
-		commands.addAll(site.runbook().system().relabel(point));
-		commands.add("umount " + point);
 		return commands;
 	}
 

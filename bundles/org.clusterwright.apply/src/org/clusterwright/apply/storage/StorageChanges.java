@@ -1,5 +1,6 @@
 package org.clusterwright.apply.storage;
 
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -7,7 +8,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.function.Function;
 
 import org.clusterwright.apply.step.Action;
@@ -39,10 +39,15 @@ final class StorageChanges {
 		}
 	}
 
+	@FunctionalInterface
+	interface Part {
+		void addTo(StepBuilder step) throws IOException;
+	}
+
 	/** The making of one step. */
 	record Work(String title, Kind kind, Origin origin, StepKind stepKind, List<Precondition> preconditions,
-			List<Consumer<StepBuilder>> parts) {
-		private Work(String title, Kind kind, Origin origin, StepKind stepKind, Consumer<StepBuilder> part) {
+			List<Part> parts) {
+		private Work(String title, Kind kind, Origin origin, StepKind stepKind, Part part) {
 			this(title, kind, origin, stepKind, new ArrayList<>(), new ArrayList<>(List.of(part)));
 		}
 
@@ -87,12 +92,12 @@ final class StorageChanges {
 	}
 
 	/** Adds an act that attaches or discards DRBD copies. */
-	Work addAct(String title, Kind kind, Origin origin, Consumer<StepBuilder> act) {
+	Work addAct(String title, Kind kind, Origin origin, Part act) {
 		return add(new Work(title, kind, origin, StepKind.DRBD_COPIES, act));
 	}
 
 	/** Adds an act that discards DRBD copies, ahead of the work that makes their new disks. */
-	void addFirst(String title, Origin origin, Consumer<StepBuilder> act) {
+	void addFirst(String title, Origin origin, Part act) {
 		work.addFirst(new Work(title, Kind.CREATE, origin, StepKind.DRBD_COPIES, act));
 	}
 

@@ -2,6 +2,7 @@ package org.clusterwright.apply.storage;
 
 import static org.clusterwright.formats.ShellWords.quote;
 
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -21,6 +22,7 @@ import org.clusterwright.apply.state.Skip;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.FileChange;
 import org.clusterwright.apply.step.FileKind;
+import org.clusterwright.apply.step.Forecast;
 import org.clusterwright.apply.step.Marks;
 import org.clusterwright.apply.step.Risk;
 import org.clusterwright.apply.step.ShellLines;
@@ -46,6 +48,7 @@ public final class StorageSteps {
 	/** Absent where storage is not planned: on a practice cluster, on rhcs3, and without a node. */
 	private final Optional<StorageSite> site;
 	private final List<FileChange> drbdFiles;
+	private Optional<MountChanges> mounts = Optional.empty();
 	private boolean needsLockManager;
 	/** Also those that a practice cluster only makes in its CIB. */
 	private List<DrbdMove> moves = List.of();
@@ -88,6 +91,14 @@ public final class StorageSteps {
 		return design.node(node).filter(known -> isPlanned(design)).map(known -> "show_storage() "
 				+ StorageProbe.script(design.cluster(), known) + "ask " + NodeStorage.SECTION + " show_storage\n")
 				.orElse("");
+	}
+
+	/** Asks the nodes about the mount points that come or go. A practice cluster mounts nothing. */
+	public void findMountChanges(Forecast forecast) throws IOException {
+		if (!draft.isBuild() && !draft.isSimulated()) {
+			mounts = Optional.of(new MountChanges(forecast));
+			mounts.get().find(site.filter(known -> draft.design().manages(ManagedPart.STORAGE)));
+		}
 	}
 
 	/**
@@ -176,7 +187,7 @@ public final class StorageSteps {
 		lvm.plan(false);
 		fileSystems.plan();
 		noteGrownGuests(known);
-		new FirstData(known).plan();
+		new FirstData(known, mounts.map(MountChanges::added).orElse(Map.of())).plan();
 		fileSystems.release();
 		lvm.release();
 		drbd.release();
@@ -232,7 +243,8 @@ public final class StorageSteps {
 	 * has the old resources that stay. New nodes have all their files but those on shared storage. After a full stop,
 	 * or in a build, no service runs and DRBD is down.
 	 */
-	public void addSteps() {
+	public void addSteps() throws IOException {
+		mounts.ifPresent(known -> known.refuseOtherWork(draft.steps()));
 		site.ifPresent(known -> moves.forEach(move -> new DrbdMoveWork(known, move).addRelease(draft)));
 		List<FileChange> files = draft.take(file -> !file.isRemoved()
 				&& (file.kind() == FileKind.DRBD || file.kind() == FileKind.LVM));
@@ -248,14 +260,28 @@ public final class StorageSteps {
 					+ "sizes in a change of their own.");
 		}
 		// Options come first: a resync follows them, and nothing delays DRBD's resize once its disks have grown.
-		all.stream().filter(work -> work.kind() == Kind.RELOAD && !isStopped).forEach(this::add);
-		all.stream().filter(work -> work.kind() != Kind.RELOAD).forEach(this::add);
+		for (Work work : all.stream().filter(one -> one.kind() == Kind.RELOAD && !isStopped).toList()) {
+			add(work);
+		}
+		if (mounts.isPresent()) {
+			mounts.get().addCopiesBack();
+		}
+		for (Work work : all.stream().filter(one -> one.kind() != Kind.RELOAD).toList()) {
+			add(work);
+		}
 	}
 
-	private void add(Work work) {
+	/** Right after the step that loads the design. */
+	public void finishLoad() {
+		mounts.ifPresent(MountChanges::finishLoad);
+	}
+
+	private void add(Work work) throws IOException {
 		StepBuilder step = draft.step(work.stepKind(), work.title()).because(work.origin().element());
 		work.preconditions().forEach(step::requires);
-		work.parts().forEach(part -> part.accept(step));
+		for (StorageChanges.Part part : work.parts()) {
+			part.addTo(step);
+		}
 		if (work.kind() == Kind.GROW || work.kind() == Kind.CREATE) {
 			step.irreversible(ShellLines.asPhrase(work.title()));
 		}

@@ -8,12 +8,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.clusterwright.core.document.DocumentBuilder;
 import org.clusterwright.core.document.RichText;
 import org.clusterwright.formats.NativeFile;
 import org.clusterwright.formats.Procedure;
 import org.clusterwright.formats.ShellWords;
 import org.clusterwright.formats.lvm.SoleUse;
+import org.clusterwright.formats.setup.CopyFilesStep;
 import org.clusterwright.formats.setup.WorkloadSteps;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveNode;
@@ -115,7 +117,7 @@ public final class ServiceData {
 					begin();
 					startDrbd();
 				}
-				fill(service, disk.device(), disk.mountPoint(), disk.type());
+				fill(service, disk.device(), disk.mountPoint(), disk.type(), List.of());
 			}
 		}
 	}
@@ -124,7 +126,8 @@ public final class ServiceData {
 		return resource.parameter(key).map(p -> p.value().value()).filter(v -> !v.isBlank());
 	}
 
-	private void fill(EffectiveService service, String device, String point, String type) {
+	/** {@code outer} are the commands that later release the file systems around this one. They stay mounted meanwhile. */
+	private void fill(EffectiveService service, String device, String point, String type, List<String> outer) {
 		Optional<ReplicatedResource> drbd = site.cluster().replication().at(device).filter(r -> !site.cluster().replication().isDualPrimary(r));
 		List<String> lines = new ArrayList<>();
 		Optional<SoleUse> group = site.cluster().volumes().at(device).flatMap(site.cluster().volumes()::groupOf).map(g -> new SoleUse(site.cluster(), g));
@@ -136,19 +139,29 @@ public final class ServiceData {
 			lines.add("sh steps/" + Procedure.OTHER_FILE_SYSTEM + " " + ShellWords.quote(device));
 		}
 		DiskCommands commands = commands(service, device, point, type);
+		boolean isCopied = !outer.isEmpty() && site.hasStep(CopyFilesStep.NAME);
+		if (site.hasStep(CopyFilesStep.NAME)) {
+			lines.add(CopyFilesStep.call("first", point, device, type) + (outer.isEmpty() && hasDatabase(service, point) ? " database" : ""));
+		}
 		lines.addAll(List.of(commands.makeMountPoint(), commands.mount()));
 		// A group with a system ID belongs to the node that created it until the service takes it over.
 		EffectiveNode node = site.cluster().volumes().at(device).flatMap(site.cluster().volumes()::groupOf)
 				.filter(g -> site.cluster().lvmConfiguration().failsOver(g) && !site.cluster().lvmConfiguration().isTagged(g)).map(g -> g.nodes().getFirst())
 				.or(() -> Placement.nodes(site, service).stream().findFirst()).orElse(site.first());
 		out.run("For " + RichText.value(site.manual().id(site, service)) + ", on " + RunbookCluster.code(node) + ":",
-				CommandChain.of(lines) + "\n" + CommandChain.of(commands.checkAndFill()));
+				CommandChain.of(lines) + "\n" + (isCopied ? commands.checkMounted() : CommandChain.of(commands.checkAndFill())));
 		new FileShares(site, service).ownership(out, point);
 		List<String> after = new ArrayList<>(site.system().relabel(ShellWords.quote(point)));
 		after.add("umount " + ShellWords.quote(point));
 		exclusive.ifPresent(v -> after.add("lvchange -an " + v));
 		drbd.ifPresent(r -> after.add("drbdadm secondary " + ShellWords.quote(r.name().value())));
 		group.ifPresent(g -> after.addAll(g.giveBack()));
+		after.removeAll(outer);
+		for (ServiceDisk inner : disks(service)) {
+			if (site.hasStep(CopyFilesStep.NAME) && inner.mountPoint().startsWith(point + "/") && done.add(inner.device())) {
+				fill(service, inner.device(), inner.mountPoint(), inner.type(), Stream.concat(outer.stream(), after.stream()).toList());
+			}
+		}
 		boolean database = hasDatabase(service, point);
 		boolean website = isWebsite(service, point);
 		out.run(database ? "The database is empty; restore a dump once the cluster runs it. Now release the file system:" : "Copy the service's files to " + RichText.value(website ? WEB + "/html" : point) + ", then:", CommandChain.of(after));

@@ -59,6 +59,7 @@ import org.clusterwright.formats.services.ServiceSteps;
 import org.clusterwright.formats.services.TimeServers;
 import org.clusterwright.formats.services.TimeZoneStep;
 import org.clusterwright.formats.setup.BuildScripts;
+import org.clusterwright.formats.setup.CopyFilesStep;
 import org.clusterwright.formats.sysctl.RawSysctl;
 import org.clusterwright.formats.sysctl.SysctlPatch;
 import org.clusterwright.formats.systemd.EnabledUnits;
@@ -174,6 +175,7 @@ public final class NativeFormats {
 		// storage and guests
 		formats.addAll(List.of(new MultipathAliases(), new PartitionSteps(), new DrbdConf(), new DrbdUpSteps(), new LvmConf(), new LockdSteps(), new FileSystemSteps(),
 				new LibvirtDomains(), new ProvisionScripts(RunningGuestCheck.CIBADMIN), new ServiceFileSystemStep(), new DlmConf(), new SctpStep(), new ReleaseStep()));
+		formats.add(new CopyFilesStep());
 		formats.add(new FencePeerWrapper());
 		formats.add(TimeZoneStep.SYSTEMD);
 		formats.add(new BuildScripts());

@@ -4,15 +4,19 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 
 import org.clusterwright.apply.act.CibPush;
 import org.clusterwright.apply.act.Settling;
 import org.clusterwright.apply.nodes.NodeShell;
 import org.clusterwright.apply.operate.Request.Kind;
+import org.clusterwright.apply.run.Heartbeat;
 import org.clusterwright.apply.state.Design;
 import org.clusterwright.tests.Designs;
 import org.clusterwright.tests.StartsPrograms;
+import org.clusterwright.tests.Wait;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -22,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 @StartsPrograms
 class SettlingTest {
 	private static final String TIME_OUT = "echo $(($(cat clock) + 300)) > clock; echo Timeout occurred >&2; exit 124";
+	private static final String PENDING = "printf 'Pending actions:\\n\\tAction 22: spool_start_0\\ton ctl1\\n'; ";
 	private static final String FIRST_RECHECK = "--name clusterwright-recheck --update 1";
 	private static final String DELETION = "--name clusterwright-recheck --delete";
 
@@ -93,5 +98,30 @@ class SettlingTest {
 		cluster.onWait("echo Not connected >&2; exit 102");
 		assertEquals(new NodeShell.Result(102, "", "Not connected\n"), settle());
 		assertEquals(List.of(), cluster.calls());
+	}
+
+	@Test
+	void whatAnIdleControllerWillNotRunIsNamedAndNotAwaited() throws IOException {
+		cluster.onWait(PENDING + TIME_OUT);
+		assertEquals(new NodeShell.Result(0, "Waiting for spool_start_0 on ctl1\n".repeat(4)
+				+ "The controller is idle, and will not run spool_start_0 on ctl1\n", ""), settle());
+	}
+
+	@Test
+	void onlyAnUnawaitedResourceEndsTheWaitEarly() throws IOException {
+		controllerIs("S_TRANSITION_ENGINE");
+		cluster.onWait(PENDING + TIME_OUT);
+		assertEquals(0, cluster.shell(Settling.prepared("unawaited=spool\n" + CibPush.SETTLE)).exit());
+		assertEquals(124, cluster.shell(Settling.prepared("unawaited=spoo\n" + CibPush.SETTLE)).exit());
+	}
+
+	@Test
+	void aSilenceIsBrokenWithWhatIsUnderWay() {
+		List<String> log = new CopyOnWriteArrayList<>();
+		Heartbeat heartbeat = new Heartbeat(log::add, Duration.ofMillis(5));
+		heartbeat.start("a step");
+		heartbeat.log("node1# reboot");
+		Wait.until(() -> log.getLast().endsWith(" s after: node1# reboot"), "a sign of life");
+		heartbeat.stop();
 	}
 }

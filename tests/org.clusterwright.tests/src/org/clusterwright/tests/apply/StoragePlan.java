@@ -1,5 +1,6 @@
 package org.clusterwright.tests.apply;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.io.IOException;
@@ -77,7 +78,7 @@ record StoragePlan(ChangePlan plan, StorageSteps steps, List<String> fullStop, L
 		StorageSteps steps = new StorageSteps(draft);
 		steps.check();
 		List<FileChange> whileStopped = steps.takeFilesForStoppedNodes();
-		steps.addSteps();
+		assertDoesNotThrow(steps::addSteps);
 		steps.addRemovals();
 		if (draft.stepCount() > 0) {
 			steps.checkHealth();

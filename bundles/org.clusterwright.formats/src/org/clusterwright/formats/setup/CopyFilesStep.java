@@ -1,0 +1,58 @@
+package org.clusterwright.formats.setup;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.clusterwright.formats.NativeFile;
+import org.clusterwright.formats.NativeFormat;
+import org.clusterwright.formats.ShellWords;
+import org.clusterwright.formats.StepScript;
+import org.clusterwright.model.effective.EffectiveCluster;
+import org.clusterwright.model.effective.Origin;
+import org.clusterwright.model.stack.pacemaker.CibTree;
+
+/** The step that keeps a new file system from hiding files, and a removed one from uncovering stale ones. */
+public final class CopyFilesStep implements NativeFormat {
+	public static final String NAME = "44-copy-files.sh";
+
+	@Override
+	public String id() {
+		return "copy-files";
+	}
+
+	@Override
+	public List<NativeFile> generate(EffectiveCluster cluster) {
+		return CibTree.of(cluster).all().filter(element -> element.value("type").equals(Optional.of("Filesystem"))
+				&& !cluster.nodes().isEmpty()).limit(1).<NativeFile>map(mount -> {
+					Origin fixed = new Origin.Default(cluster.design(), "mount(8)");
+					StepScript script = StepScript.forNodes(Optional.empty(), cluster.nodes(), fixed,
+							List.of("Copies the files at a mount point to or from a service's file system."), "");
+					script.out().put(fixed, body());
+					return script.finish(NAME);
+				}).toList();
+	}
+
+	/** @param mode {@code first}, {@code check} or {@code onto} with a point, device and type; or {@code back} */
+	public static String call(String mode, String... operands) {
+		return "sh steps/" + NAME + " " + mode + Stream.of(operands).map(word -> " " + ShellWords.quote(word))
+				.collect(Collectors.joining());
+	}
+
+	/** The script for a node that has no bundle. */
+	public static String standalone() {
+		return "set -eu\nexport LC_ALL=C\nsay() { echo \"$*\"; }\ndie() { say \"$*\" >&2; exit 1; }\n" + body();
+	}
+
+	private static String body() {
+		try (InputStream in = CopyFilesStep.class.getResourceAsStream("copy-files.sh")) {
+			return new String(in.readAllBytes(), StandardCharsets.UTF_8).replaceFirst("# shellcheck.*\n", "");
+		} catch (IOException e) {
+			throw new UncheckedIOException(e);
+		}
+	}
+}

@@ -1,0 +1,63 @@
+package org.clusterwright.tests.apply;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+
+import org.clusterwright.apply.act.ReloadFirewall;
+import org.clusterwright.apply.state.NftRules;
+import org.clusterwright.apply.step.ChangePlan;
+import org.clusterwright.tests.Designs;
+import org.clusterwright.tests.StartsPrograms;
+import org.clusterwright.tests.Tool;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A change of the firewall leaves the rules of other programs, and is called harmless only if it closes nothing. */
+@StartsPrograms
+class FirewallChangeTest {
+	private static final String OTHERS = "add table ip nat; add chain ip nat containers; add chain inet filter bans";
+
+	@TempDir
+	Path directory;
+
+	@Test
+	void aReloadAndARestartKeepWhatOthersHaveAdded() throws IOException {
+		Path nft = Tool.file(Designs.root().resolve(".build/oracles/usr/sbin/nft"));
+		assumeTrue(Tool.run(directory, "unshare", "--net", "true").exit() == 0, "needs a network namespace");
+		String file = RecordedCluster.DESIGN.text("node1", ReloadFirewall.NFTABLES);
+		Files.writeString(directory.resolve("new"), file);
+		Files.writeString(directory.resolve("old"),
+				"flush ruleset\n" + file.substring(file.indexOf("\ntable ")).replace("2224", "2225"));
+		String stop = RecordedCluster.DESIGN.text("node1", "/etc/systemd/system/nftables.service.d/own-rules.conf")
+				.split("\nExecStop=\nExecStop=-/usr/sbin/")[1].strip();
+		String[] listings = Tool.run(directory, Map.of(), "PATH=" + nft.getParent() + "\n" + String.join(
+				"; nft list ruleset; echo ==\n", "nft -f ./new", "nft -f ./old; nft '" + OTHERS + "'; nft -f ./new",
+				stop,
+				"nft -f ./new", ""), "unshare", "--net", "sh", "-e").assertOk().output().split("==\n");
+		NftRules alone = new NftRules(listings[0]);
+		assertTrue(alone.partOf(alone).contains("2224"));
+		for (int i = 1; i <= 3; i++) {
+			assertTrue(listings[i].contains("chain containers") && listings[i].contains("chain bans"), listings[i]);
+			assertEquals(i == 2 ? "" : alone.partOf(alone), new NftRules(listings[i]).partOf(alone));
+		}
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "'111, 662, 2049', '111, 2049', true", "'111, 662, 2049', '111, 662, 999, 2049', false",
+			"'(?s)add table.*?input\\n\\n', 'flush ruleset\\n', true", "dport 22 accept, dport 2222 accept, false" })
+	void onlyOpeningIsHarmless(String designed, String found, boolean isHarmless) throws IOException {
+		RecordedCluster cluster = new RecordedCluster("built", directory);
+		cluster.editAll("file /etc/nftables.conf", designed, found.translateEscapes());
+		ChangePlan plan = cluster.plan(RecordedCluster.DESIGN).plan();
+		assertTrue(plan.summary().contains(isHarmless ? "interrupts no service" : "not checked"), plan.summary());
+		assertEquals(isHarmless, plan.summary().contains("interrupts no service"));
+	}
+}
