@@ -12,6 +12,7 @@ import org.clusterwright.apply.step.Action;
 import org.clusterwright.apply.step.Check;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.Forecast;
+import org.clusterwright.apply.step.Risk;
 import org.clusterwright.apply.step.ServiceFailure;
 import org.clusterwright.apply.step.Site;
 import org.clusterwright.core.document.DocumentBuilder;
@@ -57,6 +58,11 @@ public final class ServicesRun implements SimulatedCondition, Action {
 					+ "everything is in service. " + refusal.getMessage().replace(Check.UNSAFE, ""));
 		}
 		idle.forEach(one -> site.warn(planned.draft().state().withOwnFlag(one.sentence())));
+	}
+
+	@Override
+	public Risk risk() {
+		return Risk.NONE;
 	}
 
 	@Override

@@ -77,7 +77,7 @@ class MountChangeTest {
 	@CsvSource({ "below 1 1 500 0 0, Copy the files at /srv/nfs/export", "below 0 0 4 0 0, Put the first data",
 			"below 1 1 2000000 0 0, Make it larger", "below 1, has not told what is at" })
 	void aNewVolumeGetsTheFilesThatItWouldHide(String below, String expected) throws IOException {
-		cluster.editAll("storage", "\\A", "device /dev/mapper/more /dev/sdx 1073741824 none\n");
+		cluster.editAll("storage", "\\A", "device /dev/mapper/more /dev/sdx 1073741824 -\n");
 		ChangePlan plan = plan(SimulatedCluster.design(WITH_VOLUME), below);
 		assertTrue(outline(plan).contains(expected), outline(plan));
 	}

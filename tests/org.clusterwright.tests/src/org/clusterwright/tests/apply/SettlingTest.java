@@ -121,7 +121,7 @@ class SettlingTest {
 		Heartbeat heartbeat = new Heartbeat(log::add, Duration.ofMillis(5));
 		heartbeat.start("a step");
 		heartbeat.log("node1# reboot");
-		Wait.until(() -> log.getLast().endsWith(" s after: node1# reboot"), "a sign of life");
+		Wait.until("a sign of life", () -> log.getLast().endsWith(" s after: node1# reboot"));
 		heartbeat.stop();
 	}
 }

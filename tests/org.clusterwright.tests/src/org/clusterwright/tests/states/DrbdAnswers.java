@@ -1,15 +1,13 @@
 package org.clusterwright.tests.states;
 
 import java.util.List;
-import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /** What a node tells of DRBD, in the lines of the recorded answers. */
 record DrbdAnswers(ModelCluster cluster, Machine node) {
 	private static final String END = "exists -\n";
-
-	private Optional<ReplicatedData> up() {
-		return cluster.drbd().filter(data -> data.isUp(node));
-	}
+	private static final String LUN = "device /dev/sdd /dev/sdd 1073741824 -\n";
 
 	private String recorded() {
 		return cluster.layout.recorded(node.name).get("storage");
@@ -25,8 +23,19 @@ record DrbdAnswers(ModelCluster cluster, Machine node) {
 		return line + "\n";
 	}
 
+	/** The recording has one resource. A second one gets its lines, with other names and numbers. */
+	private String each(Function<ReplicatedData, String> lines) {
+		return cluster.data.stream().filter(data -> data.isDrbd).map(data -> data == cluster.drbd().orElseThrow()
+				? lines.apply(data) : lines.apply(data).replaceAll("files|data(?=-1)", "more")
+						.replaceAll("(minor[: ]|drbd|^ )0", "$11").replace("sda", "sdc").replace("7789", "7790"))
+				.collect(Collectors.joining());
+	}
+
 	String events() {
-		return up().map(data -> {
+		return each(data -> {
+			if (!data.isUp(node)) {
+				return "";
+			}
 			StringBuilder connections = new StringBuilder();
 			StringBuilder devices = new StringBuilder(line("device", "", "disk", data.on(node).disk));
 			// DRBD 8.4 lists no connection while it is StandAlone.
@@ -39,7 +48,7 @@ record DrbdAnswers(ModelCluster cluster, Machine node) {
 			}
 			return line("resource", "", "role", role(data, node), "suspended", data.isFrozen(node) ? "fencing" : "no")
 					+ connections + devices;
-		}).orElse("") + END;
+		}) + END;
 	}
 
 	private List<Machine> others() {
@@ -68,29 +77,35 @@ record DrbdAnswers(ModelCluster cluster, Machine node) {
 	String proc() {
 		Machine peer = others().getFirst();
 		return !cluster.layout.isPair() ? "version: 9.2.12 (api:2/proto:86-122)\n"
-				: "version: 8.4.11 (api:1/proto:86-101)\n" + up().map(data -> " 0: cs:"
+				: "version: 8.4.11 (api:1/proto:86-101)\n" + each(data -> !data.isUp(node) ? "" : " 0: cs:"
 						+ (replication(data, peer).startsWith("Sync") ? replication(data, peer)
 								: connection(data, peer).replace("Connecting", "WFConnection"))
 						+ " ro:" + role(data, node) + "/" + role(data, peer) + " ds:" + data.on(node).disk + "/"
 						+ disk(data, peer) + " C r-----\n    ns:424 nr:2308 dw:19748 dr:246 al:5 bm:0 lo:0 pe:0 ua:0 "
-						+ "ap:0 ep:1 wo:f oos:560\n").orElse("");
+						+ "ap:0 ep:1 wo:f oos:560\n");
 	}
 
 	/** Of "drbdadm dstate", which reads the metadata of a resource that is down. */
 	String disks() {
-		return cluster.drbd().map(data -> cluster.layout.service() + (data.on(node).isBlank && !data.isUp(node) ? ""
-				: " " + data.on(node).disk + "/" + disk(data, others().getFirst())) + "\n").orElse(null);
+		return cluster.drbd().isEmpty() ? null : each(data -> cluster.layout.service()
+				+ (data.on(node).isBlank && !data.isUp(node) ? ""
+				: " " + data.on(node).disk + "/" + disk(data, others().getFirst())) + "\n");
 	}
 
 	String storage() {
 		if (cluster.drbd().isEmpty()) {
 			return END + "end\n";
 		}
-		ReplicatedData.Copy copy = cluster.drbd().get().on(node);
-		String rest = Texts.match("(?m)^(mounted|in-use /dev/drbd|device /dev/drbd" + (up().isPresent() ? "1" : "")
+		return Texts.lines(Texts.all("(<nvpair .*name=\"device\".*)", node.configuration).stream().map("cib "::concat))
+				+ events() + each(this::storage) + (cluster.layout == Layout.VOLUMES ? LUN : "");
+	}
+
+	private String storage(ReplicatedData data) {
+		ReplicatedData.Copy copy = data.on(node);
+		String rest = Texts.match("(?m)^(mounted|in-use /dev/drbd|device /dev/drbd" + (data.isUp(node) ? "1" : "")
 				+ ").*\n", recorded().substring(recorded().indexOf("\nresource " + cluster.layout.service()) + 1))
 				.replaceAll("");
-		return Texts.first("(cib .*\n)", recorded()) + events()
+		return Texts.first("(cib .*\n)", recorded())
 				+ (copy.isBlank ? "" : "metadata " + cluster.layout.service() + "/0 "
 						+ (copy.disk.matches("Inconsistent|Diskless") ? "inconsistent\n" : "consistent\n"))
 				+ (copy.isBlank ? rest.replace(" drbd\n", " -\n") : rest);

@@ -80,7 +80,8 @@ class EveryStateTest {
 		// These take longest, and have most of their steps in common.
 		List<String> slow = List.of("apply nodes", "apply nodes --skip", "apply cluster", "apply resource");
 		String chosen = any(slow, random);
-		for (String form : Order.ALL.stream().filter(one -> !slow.contains(one) || one.equals(chosen)).toList()) {
+		for (String form : Order.ALL.stream().filter(layout::takes)
+				.filter(one -> !slow.contains(one) || one.equals(chosen)).toList()) {
 			// So that a change to the product does not change the later states.
 			Random own = new Random(random.nextLong());
 			if (lacksNode || !form.contains("--without")) {

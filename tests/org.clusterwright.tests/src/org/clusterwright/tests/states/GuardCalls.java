@@ -14,6 +14,7 @@ import org.clusterwright.apply.act.AttachCopy;
 import org.clusterwright.apply.act.CibCommand;
 import org.clusterwright.apply.act.CibPush;
 import org.clusterwright.apply.act.CmanFencing;
+import org.clusterwright.apply.act.CopyFiles;
 import org.clusterwright.apply.act.DiscardChanges;
 import org.clusterwright.apply.act.DiscardCopy;
 import org.clusterwright.apply.act.EditCib;
@@ -21,12 +22,14 @@ import org.clusterwright.apply.act.Fencing;
 import org.clusterwright.apply.act.NetworkGuard;
 import org.clusterwright.apply.act.OverrideQuorum;
 import org.clusterwright.apply.act.Reboot;
+import org.clusterwright.apply.act.ReloadCorosync;
 import org.clusterwright.apply.act.RewriteSbd;
 import org.clusterwright.apply.act.Standby;
 import org.clusterwright.apply.act.StartNodes;
 import org.clusterwright.apply.act.StopCluster;
 import org.clusterwright.apply.act.StopNode;
 import org.clusterwright.apply.cib.CibElement;
+import org.clusterwright.apply.cib.CibMount;
 import org.clusterwright.apply.cib.ClusterMonitor;
 import org.clusterwright.apply.guard.AwaitSync;
 import org.clusterwright.apply.guard.CopyDisk;
@@ -41,7 +44,9 @@ import org.clusterwright.apply.guard.NodeIsSilent;
 import org.clusterwright.apply.guard.NodesAreOnline;
 import org.clusterwright.apply.guard.QuorumRemains;
 import org.clusterwright.apply.guard.QuorumReturns;
+import org.clusterwright.apply.guard.ReplicaIsCurrent;
 import org.clusterwright.apply.guard.ReplicasAreReady;
+import org.clusterwright.apply.guard.SbdTrustsQuorum;
 import org.clusterwright.apply.guard.ServicesRemain;
 import org.clusterwright.apply.guard.ServicesRun;
 import org.clusterwright.apply.guard.StorageCondition;
@@ -64,13 +69,15 @@ import org.clusterwright.core.readers.CrmMon;
 import org.clusterwright.core.readers.InService;
 import org.clusterwright.core.status.PlannedCluster;
 import org.clusterwright.core.write.SecretSource;
+import org.clusterwright.formats.setup.CopyFilesStep;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.ReplicatedResource;
 import org.clusterwright.model.sbd.SbdHeader;
 
 /** Calls a judge or an act by its word in a case of {@link GuardsTest}. A word is followed by a node and an option. */
 final class GuardCalls {
-	private static final String PREFIX = "^(?:offline |applying |)(external |tiebreaker |pair |foreign |ping |)";
+	private static final String PREFIX = "^(?:offline |applying |)"
+			+ "(external |tiebreaker |pair |foreign |ping |quorum |)";
 
 	final List<String> answers = new ArrayList<>();
 	private final Draft draft;
@@ -160,6 +167,8 @@ final class GuardCalls {
 		case "stopped?" -> Guards.clusterIsStopped(List.of(node));
 		case "sbd-outlives?" -> Guards.sbdOutlives(node);
 		case "sbd-on-quorum?" -> Guards.sbdLivesOnQuorum(List.of(node));
+		case "sbd-trusts?" -> new SbdTrustsQuorum(List.of(node), Long.parseLong(option));
+		case "replica?" -> new ReplicaIsCurrent(ModelCluster.REPLICA, uname);
 		case "gone?" -> new NodeIsGone(node, uname);
 		case "blank?" -> new NodeIsBlank(node, option.equals("build"));
 		case "silent?" -> NodeIsSilent.of(draft, site.shellsWithout(node), node);
@@ -182,6 +191,9 @@ final class GuardCalls {
 	private void act(String word) throws IOException {
 		List<String> here = List.of(node);
 		switch (word) {
+		case "reload-corosync" -> new ReloadCorosync(draft, draft.members()).add(step, List.of(), "corosync -t");
+		case "copy-back" -> new CopyFiles(forecast, node, Optional.of(CibMount.all(forecast.cib()).getLast()),
+				List.of(option)).add(step, List.of(), CopyFilesStep.call("back", "/srv/wal"), List.of("true"));
 		case "require" -> step.requires(condition(option));
 		case "check-services" -> step.add(new ServicesRun(forecast, Set.of()));
 		case "stop-node" -> new StopNode(forecast, node, uname).add(step, StopNode.Sequel.valueOf(option));

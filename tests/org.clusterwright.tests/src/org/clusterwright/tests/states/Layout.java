@@ -21,9 +21,13 @@ enum Layout {
 	/** Three nodes with DRBD 9 and power fencing. */
 	THREE,
 	/** Three nodes without DRBD, and with SBD on a watchdog alone. */
-	SBD;
+	SBD,
+	/** Two nodes with two DRBD resources, one mounted inside the other. */
+	VOLUMES;
 
 	private static final String RECORDED = "testdata/machines/recorded/";
+	private static final String INNER = "start fs wal { id wal  device /dev/drbd1  mountpoint /srv/wal  fstype ext4 }";
+	private static final String QUORUM_DEVICE = "qdevice { host 192.168.10.9 }";
 	private final Map<String, Design> designs = new HashMap<>();
 	private final Map<String, Map<String, String>> recordings = new HashMap<>();
 	private final Map<String, Map<String, String>> installed = new HashMap<>();
@@ -62,12 +66,33 @@ enum Layout {
 			case "pair" -> text().replace("between node1, node2, node3", "between node1, node2")
 					.replaceAll("member node3 priority \\d+", "");
 			case "foreign" -> text().replaceFirst("stack \\w+", "stack other  manages resources");
+			case "firewall" -> text().replace("protect yes", "protect yes\nfirewall { allow-tcp 9100 }");
+			case "quorum" -> withOtherQuorum(text());
+			case "sbd" -> withLongerWatchdog();
+			case "sbd-quorum" -> withOtherQuorum(withLongerWatchdog());
+			case "no-volume" -> text().replace(INNER, "");
+			case "volume" -> text().replace(INNER, INNER + INNER.replace("wal", "log").replace("drbd1", "sdd"))
+					.replace("protect yes", "protect yes\ndisk sdd size 1GiB { shared yes }");
 			case "ping" -> text().replace("protect yes", "protect yes\nprimitive p ocf:pacemaker:ping");
 			default -> throw new IllegalArgumentException(change);
 			});
 			return Design.of(parsed).orElseThrow(() -> new AssertionError(parsed.findings().stream()
 					.filter(Finding::isError).map(Finding::message).toList()));
 		});
+	}
+
+	/** Whether a change of {@link #design(String)} means anything here. */
+	boolean takes(String change) {
+		return change.contains("volume") ? this == VOLUMES : !change.contains("sbd") || this == SBD;
+	}
+
+	private String withLongerWatchdog() {
+		return text().replace("TIMEOUT=5", "TIMEOUT=35").replace("watchdog-timeout 10", "watchdog-timeout 70");
+	}
+
+	private String withOtherQuorum(String text) {
+		return this == DEVICE ? text.replace(QUORUM_DEVICE, "")
+				: text.replace("protect yes", "protect yes\n" + QUORUM_DEVICE);
 	}
 
 	private String text() {
@@ -80,10 +105,15 @@ enum Layout {
 		String storage = "(?s)disk sdb.*?\n {4}}";
 		return switch (this) {
 		case TWO, THREE -> text;
-		case DEVICE -> text.replace("votequorum { wait-for-all yes }", "qdevice { host 192.168.10.9 }");
+		case DEVICE -> text.replace("votequorum { wait-for-all yes }", QUORUM_DEVICE);
 		case DATABASE -> text.replaceAll(storage, "promotable ledger-clone { primitive ledger ocf:heartbeat:pgsql }");
 		case SBD -> text.replaceAll(storage, "").replaceAll("method bmc .*|bmc 10.*", "")
-				.replaceAll("fence-device .*", "pacemaker { option stonith-watchdog-timeout 10 }");
+				.replaceAll("fence-device .*", "pacemaker { option stonith-watchdog-timeout 10 }\n"
+						+ "raw /etc/default/sbd at file \"SBD_WATCHDOG_TIMEOUT=5\"");
+		case VOLUMES -> text.replaceFirst("disk sdb(.*)data(.*)", "$0\ndisk sdc$1more$2")
+				.replaceFirst("resource files .*", "$0\nresource more on sdc1 { minor 1  port 7790 }")
+				.replace(app, "start fs outer { id outer  mountpoint /srv  fstype ext4  start drbd more { "
+						+ INNER + app + " } }");
 		};
 	}
 

@@ -38,6 +38,8 @@ final class Machine {
 	boolean runsCorosync;
 	boolean runsDevice;
 	String loadedCorosyncConf = "";
+	String loadedSbdFile = "";
+	boolean hasLoadedFirewall;
 	int expectedVotes;
 	boolean waitsForAll;
 	boolean hadQuorum;
@@ -67,6 +69,10 @@ final class Machine {
 
 	String edited(String heading, String answer) {
 		return edits.containsKey(heading) ? edits.get(heading).apply(Objects.toString(answer, "")) : answer;
+	}
+
+	String sbdFile() {
+		return files.getOrDefault("/etc/default/sbd", "");
 	}
 
 	boolean reaches(Machine other) {

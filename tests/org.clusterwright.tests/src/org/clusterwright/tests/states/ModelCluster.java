@@ -3,9 +3,12 @@ package org.clusterwright.tests.states;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /** The truth about a cluster, and how it reacts. Votes and fencing are modeled; Pacemaker's scheduler is real. */
 final class ModelCluster {
@@ -22,6 +25,8 @@ final class ModelCluster {
 	/** What has happened, for the report of a violation. */
 	final List<String> trace = new ArrayList<>();
 	final Checker checker = new Checker(this);
+	/** For a mount point, where its current files are: true is on its volume, and false below that. */
+	final Map<String, Set<Boolean>> currentFiles = new HashMap<>();
 	boolean fenceDevicesWork = true;
 	boolean quorumDeviceWorks = true;
 	/** The user's design is from before the quorum device was added. */
@@ -34,6 +39,9 @@ final class ModelCluster {
 		nodes = layout.nodes().stream().map(Machine::new).toList();
 		if (layout != Layout.SBD) {
 			data.add(new ReplicatedData(this, layout.hasDrbd() ? "drbd-" + layout.service() : REPLICA));
+		}
+		if (layout == Layout.VOLUMES) {
+			data.add(new ReplicatedData(this, "drbd-more"));
 		}
 		for (Machine node : nodes) {
 			node.files.putAll(layout.files(node.name));
@@ -94,6 +102,7 @@ final class ModelCluster {
 		}
 		node.runsCorosync = true;
 		node.loadedCorosyncConf = node.files.get(Machine.COROSYNC_CONF);
+		node.loadedSbdFile = node.sbdFile();
 		node.waitsForAll = node.loadedCorosyncConf.contains("wait_for_all: 1");
 		for (Machine member : members(node)) {
 			member.expectedVotes = nodes.size() + (node.loadedCorosyncConf.contains("device {") ? 1 : 0);
@@ -212,6 +221,9 @@ final class ModelCluster {
 
 	private boolean watchdogFires(Machine node) {
 		node.hadQuorum |= node.runsPacemaker && hasQuorum(node);
+		boolean distrustsQuorum = node.runsCorosync && node.loadedCorosyncConf.contains("device {")
+				&& node.loadedSbdFile.contains("TIMEOUT=5");
+		checker.require(!distrustsQuorum, "sbd's timeout is too short for the quorum device");
 		boolean fires = layout == Layout.SBD && node.hadQuorum && !hasQuorum(node);
 		if (fires) {
 			trace.add("the watchdog resets " + node);
@@ -273,6 +285,12 @@ final class ModelCluster {
 			return false;
 		} else {
 			node.running.put(id, new Machine.Instance(false, operation.digest()));
+			Stream.of("wal", "log").filter(point -> id.equals(APP)).forEach(point -> {
+				boolean isOnVolume = node.running.containsKey(point);
+				Set<Boolean> current = currentFiles.put(point, Set.of(isOnVolume));
+				checker.require(current == null || current.contains(isOnVolume),
+						"the service starts without its files");
+			});
 			copies.ifPresent(one -> one.on(node).isStandAlone = one.on(node).hasDiverged);
 		}
 		copies.ifPresent(ReplicatedData::update);

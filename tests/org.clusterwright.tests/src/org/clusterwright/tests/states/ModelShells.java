@@ -156,6 +156,8 @@ final class ModelShells implements Shells.Login, Shells.Clock {
 		} else if (script.equals(CrmMon.COMMAND)) {
 			return result(node.runsPacemaker,
 					node.runsPacemaker ? cluster.tools.monitor(CibText.live(cluster, node)) : "");
+		} else if (script.contains("copy\" look ")) {
+			return result(true, node.running.containsKey("outer") ? "below 1 1 100 900 100" : "below 0 0 0 900 0");
 		} else if (script.contains("journalctl --quiet")) {
 			return result(true, "");
 		} else if (script.contains("CIB_file=$work/")) {

@@ -82,7 +82,7 @@ record NodeAnswers(ModelCluster cluster, Machine node) {
 		DrbdAnswers drbd = new DrbdAnswers(cluster, node);
 		String[] words = heading.split(" ", 2);
 		return switch (words[0]) {
-		case "facts" -> recorded(heading) + (cluster.layout == Layout.DEVICE ? "qdevice-certificates yes\n" : "");
+		case "facts" -> recorded(heading) + "qdevice-certificates yes\n";
 		case "processes" -> (node.runsCorosync ? "corosync\n" : "") + (node.runsDevice ? "corosync-qdevic\n" : "")
 				+ (node.runsPacemaker ? "pacemakerd\n" : "");
 		case "file", "patched" -> node.files.get(words[1]);
@@ -115,7 +115,9 @@ record NodeAnswers(ModelCluster cluster, Machine node) {
 		case "drbd-state", "drbd-events" -> drbd.events();
 		case "drbd-disks" -> drbd.disks();
 		case "drbd-proc" -> cluster.drbd().isPresent() ? drbd.proc() : null;
-		case "drbd-users", "drbd-log", "redhat-release", "sbd" -> null;
+		case "drbd-users", "drbd-log", "redhat-release" -> null;
+		case "sbd" -> cluster.layout != Layout.SBD ? null : node.sbdFile() + "UnitFileState=enabled\n"
+				+ (node.runsCorosync ? "sbd: inquisitor\nsbd: watcher: Pacemaker\nsbd: watcher: Cluster\n" : "");
 		default -> recorded(heading);
 		};
 	}

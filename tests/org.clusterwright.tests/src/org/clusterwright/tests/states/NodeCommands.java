@@ -4,6 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
@@ -44,6 +45,8 @@ final class NodeCommands {
 		addDaemons();
 		addPacemaker();
 		addDrbd();
+		addReloads();
+		addVolumes();
 	}
 
 	/** Returns whether all have succeeded. The caller lets the cluster react to the last one. */
@@ -142,6 +145,29 @@ final class NodeCommands {
 					}
 					return cluster.hasQuorum(node);
 				});
+	}
+
+	private void addReloads() {
+		on("nft -f .*", match -> node.hasLoadedFirewall = true);
+		on("corosync-cfgtool -R", match -> cluster.members(node).forEach(member -> {
+			member.loadedCorosyncConf = member.files.get(Machine.COROSYNC_CONF);
+			member.expectedVotes = cluster.nodes.size() + (member.loadedCorosyncConf.contains("device {") ? 1 : 0);
+		}));
+		on("systemctl (restart|disable --now) corosync-qdevice", match -> node.runsDevice = match.group(1)
+				.equals("restart"));
+		test("corosync-qdevice-tool .*", match -> node.runsDevice && cluster.quorumDeviceWorks);
+		ignore("nft -c .*", "\\[ \"\\$\\(corosync-cmapctl (-g|nodelist).*", "test -c '/dev/watchdog.*");
+	}
+
+	private void addVolumes() {
+		test("mountpoint -q /srv(/wal)? .*", match -> node.running.containsKey(match.group(1) == null
+				? "outer" : "wal"));
+		on("sh steps/44-copy-files.sh (?:onto|back) /srv/(\\w+).*", match -> {
+			if (cluster.checker.hosts(ModelCluster.APP).isEmpty() && node.running.containsKey("outer")) {
+				cluster.currentFiles.put(match.group(1), Set.of(true, false));
+			}
+		});
+		ignore("sh steps/44-copy-files.sh check .*", "echo yes \\| sh steps/42-.*", "unshare --mount .*");
 	}
 
 	/** systemd stops Pacemaker before corosync. */

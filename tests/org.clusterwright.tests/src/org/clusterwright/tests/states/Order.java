@@ -10,7 +10,8 @@ record Order(String text) {
 			"ban service NODE", "clear service", "enable service", "disable service", "restart service", "cleanup",
 			"maintenance-on", "maintenance-off", "check-fencing", "split-brain service NODE", "apply unchanged",
 			"apply resource", "apply nodes", "apply nodes --skip", "apply cluster", "rollback", "update --without",
-			"reboot NODE --without", "apply resource --without", "apply nodes --without");
+			"reboot NODE --without", "apply resource --without", "apply nodes --without", "apply firewall",
+			"apply quorum", "apply sbd", "apply sbd-quorum", "apply volume", "apply no-volume");
 
 	String verb() {
 		return text.split(" ")[0];

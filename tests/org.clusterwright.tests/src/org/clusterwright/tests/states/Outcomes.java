@@ -77,8 +77,7 @@ final class Outcomes {
 				"the node is unclean");
 		case "standby" -> done(cluster.isInStandby(first), "the node is not in standby");
 		case "unstandby" -> done(!cluster.isInStandby(first), "the node is in standby");
-		case "move" -> done(hosts.contains(first) || hasRun && operator.agreement.shown().contains("will not stay"),
-				"the service is not there");
+		case "move" -> done(hosts.contains(first), "the service is not there");
 		case "restart" -> done(!hosts.isEmpty() || operator.agreement.outage(), "the service does not run");
 		case "ban" -> {
 			isSet("-on-" + first.uname, true);
@@ -114,6 +113,8 @@ final class Outcomes {
 			design.files(node.name).forEach(file -> done(Layout.withSecrets(file.content().text())
 					.equals(node.files.get(Design.target(file))), "a node lacks " + Design.target(file)));
 			done(node.loadedCorosyncConf.equals(node.files.get(Machine.COROSYNC_CONF)), "corosync has old settings");
+			done(node.loadedSbdFile.equals(node.sbdFile()), "sbd has old settings");
+			done(node.hasLoadedFirewall || !order.change().equals("firewall"), "the firewall is old");
 			done(node.configuration.contains("other.state") == order.change().equals("resource"), "the CIB is old");
 			done(!blank.contains(node) || cluster.isInStandby(node) || order.text().contains("--skip")
 					|| cluster.drbd().orElseThrow().on(node).isCurrent, "a new disk is not filled yet");

@@ -146,7 +146,7 @@ final class ReplicatedData {
 			return;
 		}
 		unbanned = allowed;
-		String prefix = "drbd-fence-by-handler-" + cluster.layout.service() + "-";
+		String prefix = "drbd-fence-by-handler-" + id.substring("drbd-".length()) + "-";
 		String clone = id + "-clone";
 		String ban = "<rsc_location rsc=\"" + clone + "\" id=\"" + prefix + clone + "\">\n<rule role=\"Master\" "
 				+ "score=\"-INFINITY\" id=\"" + prefix + "rule-" + clone + "\">\n"
@@ -154,7 +154,7 @@ final class ReplicatedData {
 						+ node.uname + "\" id=\"" + prefix + "expr-" + node.id + "-" + clone + "\"/>"))
 				+ "</rule>\n</rsc_location>\n";
 		cluster.configure(caller, caller.configuration
-				.replaceAll("(?s)<rsc_location [^>]*drbd-fence-by-handler.*?</rsc_location>\n", "")
+				.replaceAll("(?s)<rsc_location [^>]*" + prefix + clone + ".*?</rsc_location>\n", "")
 				.replace("</constraints>", (allowed.equals(cluster.nodes) ? "" : ban) + "</constraints>"));
 	}
 
