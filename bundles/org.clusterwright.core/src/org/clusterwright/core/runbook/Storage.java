@@ -13,6 +13,7 @@ import org.clusterwright.core.document.RichText;
 import org.clusterwright.formats.Procedure;
 import org.clusterwright.formats.ShellWords;
 import org.clusterwright.formats.lvm.SoleUse;
+import org.clusterwright.formats.setup.CopyFilesStep;
 import org.clusterwright.model.effective.EffectiveGfs2;
 import org.clusterwright.model.effective.EffectiveMount;
 import org.clusterwright.model.effective.EffectiveNode;
@@ -169,7 +170,8 @@ public final class Storage {
 		out.section("Mount");
 		mounted.stream().map(v -> v.mount().orElseThrow().point()).filter(p -> p.value().startsWith("/var/") && !p.value().startsWith("/var/lib/libvirt/")).forEach(
 				p -> out.warn("Mounting hides whatever is in " + RunbookCluster.code(p) + " now. Stop any program that uses it, and copy over what you want to keep."));
-		out.text("The script prepares the mount points; it mounts nothing.");
+		out.text("The script prepares the mount points; it mounts nothing." + (!site.hasStep(CopyFilesStep.NAME) ? ""
+				: " If one holds files, copy them first with " + RichText.value(CopyFilesStep.call("onto", "POINT", "DEVICE", "TYPE")) + "."));
 		site.runEach(out, n -> {
 			List<EffectiveVolume> here = mounted.stream().filter(v -> v.mount().orElseThrow().nodes().contains(n)).toList();
 			boolean script = site.step(n, Procedure.MOUNT_POINTS).isPresent();

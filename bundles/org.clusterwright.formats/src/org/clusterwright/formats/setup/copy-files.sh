@@ -60,6 +60,8 @@ copy() { # source, target
 	# cp ignores a failure to keep these unless they are named.
 	kept=xattr
 	! has_selinux || kept=xattr,context
+	# The new directories would inherit it. cp gives the target the source's mode last.
+	chmod g-s "$2"
 	cp -ax --preserve=$kept "$1/." "$2"
 	# A database's backup fails on a directory that only root can read. fsck makes it again.
 	[ ! -d "$2/lost+found" ] || rmdir --ignore-fail-on-non-empty "$2/lost+found"
