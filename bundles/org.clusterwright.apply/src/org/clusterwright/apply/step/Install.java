@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import org.clusterwright.apply.nodes.Scripts;
 import org.clusterwright.apply.nodes.Shells;
@@ -100,7 +101,8 @@ public record Install(List<FileChange> files, List<String> options) implements A
 	/** The other files take effect through a later action, or when a guest starts. A new host name harms nobody. */
 	private static boolean hasUnknownReader(FileChange file) {
 		return !file.isCosmetic() && switch (file.kind()) {
-			case OTHER -> !file.after().or(file::before).orElse("").contains("</domain>");
+			case OTHER -> Stream.of("</domain>", "virt-install ")
+					.noneMatch(file.after().or(file::before).orElse("")::contains);
 			case HOSTS -> !FileChange.statements(file.after().orElse("").replaceAll("[ \t]+", " "))
 					.containsAll(FileChange.statements(file.before().orElse("").replaceAll("[ \t]+", " ")));
 			default -> false;

@@ -8,7 +8,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-import org.clusterwright.model.catalog.StackName;
 import org.clusterwright.model.design.Bond;
 import org.clusterwright.model.design.DesignPackage;
 import org.clusterwright.model.design.Network;
@@ -107,8 +106,8 @@ public final class Networks {
 
 	/** Where a new design has its second link: the quietest of the templates' networks that has other NICs than the first. */
 	public Optional<EffectiveNetwork> usualSecondLink() {
-		StackName stack = cluster.stack().name();
-		return clusterNetwork().filter(any -> stack != StackName.RHCS3 && stack.hasSystem())
+		Stack stack = cluster.stack();
+		return clusterNetwork().filter(any -> stack.versions(cluster).isPresent() && stack.name().hasSystem())
 				.flatMap(first -> Stream.of("storage", "cluster", "lan")
 						.flatMap(name -> networks.stream().filter(n -> n != first && n.name().value().equals(name)))
 						.filter(n -> n.link().value().isEmpty() || !n.link().value().equals(first.link().value()))

@@ -114,7 +114,8 @@ class ChangeProcedureTest {
 		assertEquals(rolling, added.subList(added.size() - 3, added.size() - 1));
 		assertEquals("Reload corosync: reload", added.getLast());
 		List<String> removed = steps(linked, DESIGN);
-		assertEquals(List.of("Reload corosync: reload", rolling.get(0), rolling.get(1), "Close the old ports: reload"),
+		assertEquals(List.of("Reload corosync: reload", rolling.get(0), rolling.get(1),
+				"Close the old ports: reload; not fully checked"),
 				removed.subList(removed.size() - 4, removed.size()));
 	}
 
@@ -169,7 +170,7 @@ class ChangeProcedureTest {
 	void portsOpenFirstAndCloseLast() throws IOException {
 		String nfs = Designs.read("testdata/machines/nfs.cluster");
 		List<String> steps = steps(nfs, edited(nfs, "clients 192.168.10.0/24", "clients 192.168.10.0/25"));
-		assertEquals(List.of("Open the new ports: reload", "Close the old ports: reload"), steps);
+		assertEquals(List.of("Open the new ports: reload", "Close the old ports: reload; not fully checked"), steps);
 	}
 
 	@Test

@@ -67,7 +67,7 @@ class DamagedSurveyTest {
 				}, "cannot be made now"), scenario("edited by hand", "built", DESIGN, cluster -> {
 					cluster.edit("node1", "file /etc/hosts", "192.168.10.50", "192.168.10.51");
 					cluster.edit("node2", "firewall", "policy drop", "policy accept");
-				}, "interrupts no service"));
+				}, "is not checked for all its effects on services and connections"));
 	}
 
 	@ParameterizedTest(name = "{0}")

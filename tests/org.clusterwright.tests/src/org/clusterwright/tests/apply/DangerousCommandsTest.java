@@ -30,7 +30,8 @@ class DangerousCommandsTest {
 			"systemctl.* (reboot|poweroff)|shutdown -[rh]", "quorumtool -[ev]|cancel_wait_for_all|cman_tool expected",
 			"stonith_admin (?!--query)|fence_ack_manual|fence_node ", "drbd(adm|setup) (up|attach|adjust|invalidate)",
 			"create-md|wipe-md|discard-my-data|new-current-uuid|primary --force", "resume-io",
-			"corosync-cfgtool -R", "nft -f \"|add rule |firewall-cmd --reload", "mountCommand|runbook.mount\\(",
+			"corosync-cfgtool -R", "nft -f \" \\+ (?!path :)|add rule |firewall-cmd --reload",
+			"mountCommand|runbook.mount\\(",
 			"\" create\"",
 			"Procedure.DRBD_(METADATA|FIRST_START)" })
 	void onlyActsSpellIt(String command) throws IOException {

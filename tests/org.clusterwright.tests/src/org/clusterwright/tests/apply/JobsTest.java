@@ -102,7 +102,7 @@ class JobsTest {
 		cluster.answer("node1", "marks", "out\nstandby\n");
 		cluster.answer("node2", "job", new JournalEntry(1, 1, "root", Instant.now().minusSeconds(hours * 3600L)
 				.toString(), "", JournalEntry.FAILED, 1, 0, "", "", all.stream()
-						.map(step -> new JournalEntry.StepRecord("", "none", List.of(), all.indexOf(step) < 7,
+						.map(step -> new JournalEntry.StepRecord("", "none", List.of(), all.indexOf(step) < 8,
 								step.kind().id(), step.nodes(), List.of())).toList(),
 				"", List.of(), List.of(), "", List.of(), words).json());
 		List<String> outline = outline(Kind.UPDATE, "");
@@ -290,7 +290,7 @@ class JobsTest {
 	@CsvSource({ "0, 0, 1", "102, 0, 1", "103 102, 0, 2", "103 103 103 0, 1, 3", "106, 1, 1", "107, 1, 1" })
 	void zypperMayAskForARebootOrAnotherRun(String codes, int exit, int runs) throws IOException {
 		cluster.answer("node2", "package-manager", "zypper\n");
-		Step update = steps(Kind.UPDATE, "node2").get(2);
+		Step update = steps(Kind.UPDATE, "node2").get(3);
 		cluster.answer("node2", "processes", "");
 		cluster.perform(update);
 		Files.writeString(directory.resolve("codes"), codes.replace(' ', '\n') + "\n");
@@ -314,7 +314,7 @@ class JobsTest {
 
 	@Test
 	void aNodeThatHasBootedWithoutABuildStepDoesNotReturn() throws IOException {
-		Step back = steps(Kind.UPDATE, "node2").get(4);
+		Step back = steps(Kind.UPDATE, "node2").get(5);
 		cluster.reply("undone a build step", 1, "");
 		assertFails("a command failed on node2", back);
 		assertFalse(cluster.hasRun("systemctl start"));

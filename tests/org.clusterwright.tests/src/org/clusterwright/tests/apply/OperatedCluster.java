@@ -75,7 +75,7 @@ final class OperatedCluster {
 	}
 
 	void onWait(String commands) throws IOException {
-		program("crm_resource", "[ \"$2\" = --wait ] || exec /usr/sbin/crm_resource \"$@\"\n" + commands);
+		program("crm_resource", "case $* in *--wait*) ;; *) exec /usr/sbin/crm_resource \"$@\" ;; esac\n" + commands);
 	}
 
 	void program(String name, String script) throws IOException {

@@ -15,6 +15,7 @@ import java.util.List;
 import org.clusterwright.apply.nodes.Scripts;
 import org.clusterwright.apply.state.NodeStorage;
 import org.clusterwright.apply.storage.StorageSteps;
+import org.clusterwright.formats.setup.CopyFilesStep;
 import org.clusterwright.formats.setup.SoftwareSteps;
 import org.clusterwright.model.stack.pacemaker.Distribution;
 import org.clusterwright.tests.StagedNode;
@@ -124,6 +125,8 @@ class StorageCommandsTest {
 		node.silent("drbdadm", "mount", "umount").program("findmnt", "exit 1");
 		String script = StoragePlan.build(NFS, name -> "disk /dev/sda 1073741824 512 free - - -\nend")
 				.scripts("Put the first data").get("node1");
+		// CopyFilesTest runs that step, with real mounts.
+		run("mkdir -p steps; : > steps/" + CopyFilesStep.NAME);
 		return run(script.replace("/srv/nfs", "nfs").replace(Scripts.STATE, "state"));
 	}
 

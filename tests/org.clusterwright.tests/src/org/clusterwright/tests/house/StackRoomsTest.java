@@ -65,7 +65,7 @@ class StackRoomsTest {
 			// The steps and the drift of a Pacemaker cluster.
 			"apply.plan.CorosyncSteps", "apply.step.LiveCib", "apply.plan.Membership", "apply.act.StartNodes", "apply.plan.NodeSetup", "apply.plan.ResourceSteps",
 			"formats.setup", "apply.plan.BuildObstacles", "apply.plan.BuildProbe", "apply.plan.NeededUnits",
-			"apply.plan.KeptBuildSteps",
+			"apply.plan.KeptBuildSteps", "apply.act.ReloadCorosync", "apply.guard.SbdTrustsQuorum",
 			"apply.plan.QuorumCertificates", "apply.plan.SbdSteps", "apply.plan.SbdChange", "apply.plan.SbdComparison",
 			"apply.drift.Failover", "apply.drift.SbdAdoption", "apply.job.UpdateCommands");
 	/** Many enums have an OTHER, so that one counts only with its class. */

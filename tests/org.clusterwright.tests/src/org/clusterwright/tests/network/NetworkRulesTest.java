@@ -56,6 +56,7 @@ class NetworkRulesTest {
 
 	private static final List<Case> CASES = List.of(
 			new Case("address-outside-subnet", "node n2 id 2 {", "node n2 id 2 { address sn 10.11.0.2"),
+			new Case("second-link-unused", "network sn 10.10.0.0/16 on bond1", "stack el9  totem { transport udpu }  network storage 10.10.0.0/16 on bond1 ring1"),
 			new Case("address-not-a-host", "node n2 id 2 {", "node n2 id 2 { address sn 10.10.255.255"),
 			new Case("address-not-a-host", "id 2 {", "id 0 {"),
 			new Case("address-not-a-host", "bmc 10.20.1.2", "bmc 10.20.255.255"),

@@ -76,7 +76,7 @@ class ClusterBuildTest {
 		String text = runbook(QNETD.replace("stack debian12", "stack el9").replace("start drbd files {",
 				"start openldap directory\nstart agent a { type ocf:heartbeat:anything }\nstart drbd files {"));
 		int from = 0;
-		for (String part : List.of("dnf upgrade && reboot", "dnf install epel-release", "openldap-servers",
+		for (String part : List.of("dnf --refresh upgrade && reboot", "dnf install epel-release", "openldap-servers",
 				"is known for `ocf:heartbeat:anything`", "modinfo -F version drbd",
 				"--set-enabled highavailability\ndnf install pcs corosync-qnetd")) {
 			from = text.indexOf(part, from);
