@@ -53,9 +53,7 @@ public record CopyFiles(Forecast forecast, String node, Optional<CibMount> holde
 		step.interrupts(users.stream().map(id -> forecast.live().serviceName(ids.get(id).topResource().id())).toList());
 		CibPush.add(forecast, step, node, cib -> CibEdits.withStopped(cib, users), byHand(Optional.of("Stopped")),
 				users);
-		if (forecast.isPossible() && (users.stream().anyMatch(forecast::runs)
-				|| holder.filter(mount -> !forecast.monitor()
-				.orElseThrow().activeOn(draft.unames(List.of(node))).contains(mount.primitive().id())).isPresent())) {
+		if (forecast.isPossible() && (users.stream().anyMatch(forecast::runs) || !isHolderMounted())) {
 			draft.refuse(RefusalCode.HELD, "Pacemaker would not stop " + WordList.of(users) + " while it keeps their "
 					+ "storage on " + node + ", so no copy can be made. Check their constraints and failures.");
 		}
@@ -63,6 +61,11 @@ public record CopyFiles(Forecast forecast, String node, Optional<CibMount> holde
 				new CibPush.Expected(List.of(), Optional.empty(), List.of(), Set.of()), "");
 		step.add(new Attempt(List.of(run(placeCheck(), List.of(copy))), List.of(start, run(release, List.of())),
 				"The service has been started again, on its old storage."));
+	}
+
+	private boolean isHolderMounted() {
+		return holder.stream().allMatch(mount -> forecast.monitor().orElseThrow()
+				.activeOn(List.of(forecast.draft().uname(node))).contains(mount.primitive().id()));
 	}
 
 	/** A person's stop outlasts the loading of the design. */

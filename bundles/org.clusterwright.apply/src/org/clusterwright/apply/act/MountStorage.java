@@ -14,6 +14,9 @@ import org.clusterwright.model.text.ShellQuote;
 
 /** Mounts a file system by hand. That hides what is at its mount point, so each way of doing it sees to that. */
 public final class MountStorage {
+	/** A test for after {@link #forFirstData}: the file system was empty, and has just got its files. */
+	public static final String HAS_COPIED = "echo \"$said\" | grep -q ^Copying";
+
 	private MountStorage() {
 	}
 
@@ -22,9 +25,8 @@ public final class MountStorage {
 		String path = volume.mount().orElseThrow().point().value();
 		String isMounted = "mountpoint -q " + quote(path);
 		return List.of(ShellLines.require(isMounted + " || [ -z \"$(find " + quote(path + "/")
-				+ " -xdev ! -type d -print -quit)\" ]", path
-				+ " holds files, which the new volume would hide. Move them "
-						+ "away, apply again, and move them onto the volume"),
+				+ " -xdev ! -type d -print -quit)\" ]", path + " holds files, which the new volume would hide. "
+						+ "Move them away, apply again, and move them onto the volume"),
 				isMounted + " || " + Storage.mountCommand(volume));
 	}
 
@@ -34,11 +36,11 @@ public final class MountStorage {
 	 * @param isNested whether those are on another new file system. Otherwise a package's empty database stays behind.
 	 */
 	public static List<String> forFirstData(ServiceDisk disk, DiskCommands runbook, boolean isNested) {
-		return List.of(CopyFilesStep.call("first", disk.mountPoint(), disk.device(), disk.type())
-				+ (disk.hasDatabase() && !isNested ? " database" : ""), runbook.makeMountPoint(),
+		String copy = CopyFilesStep.call("first", disk.mountPoint(), disk.device(), disk.type())
+				+ (disk.hasDatabase() && !isNested ? " database" : "");
+		return List.of("said=$(" + copy + ")", "[ -z \"$said\" ] || echo \"$said\"", runbook.makeMountPoint(),
 				"findmnt --source " + quote(disk.device()) + " --mountpoint " + quote(disk.mountPoint())
-				+ " >/dev/null || "
-						+ runbook.mount());
+						+ " >/dev/null || " + runbook.mount());
 	}
 
 	/** Runs commands whose mounts no other process sees, for a path that a running service uses. */

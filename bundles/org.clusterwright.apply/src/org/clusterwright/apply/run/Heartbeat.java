@@ -47,8 +47,8 @@ public final class Heartbeat {
 			while (thread == Thread.currentThread()) {
 				if (System.nanoTime() - lastSign >= silence.toNanos()) {
 					lastSign = System.nanoTime();
-					out.accept("Still busy, " + Duration.ofNanos(lastSign - lastLine).toSeconds()
-							+ " s after: " + last);
+					long seconds = Duration.ofNanos(lastSign - lastLine).toSeconds();
+					out.accept(last.startsWith("Still ") ? last : "Still busy, " + seconds + " s after: " + last);
 				}
 				wait(Math.max(1, silence.minusNanos(System.nanoTime() - lastSign).toMillis()));
 			}

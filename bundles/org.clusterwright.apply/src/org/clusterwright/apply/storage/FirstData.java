@@ -118,8 +118,8 @@ record FirstData(StorageSite site, Map<String, MountChanges.LivePath> livePaths)
 			access.take.addAll(new SoleUse(cluster(), group).take());
 			access.giveBack.addAll(new SoleUse(cluster(), group).giveBack());
 			if (group.nodes().getFirst() != node && !group.clustered().value()) {
-				site.refuse("The new group " + group.name().value()
-						+ " belongs to " + StorageSite.name(group.nodes().getFirst())
+				site.refuse("The new group " + group.name().value() + " belongs to "
+						+ StorageSite.name(group.nodes().getFirst())
 						+ " at first. Move the service that gets " + disk.mountPoint() + " there, and plan again.");
 			}
 		});
@@ -165,9 +165,9 @@ record FirstData(StorageSite site, Map<String, MountChanges.LivePath> livePaths)
 				.orElseThrow();
 		Access access = access(disk, node);
 		DesignedStorage.bytes(cluster(), node, disk.device()).filter(size -> size < path.bytes())
-				.ifPresent(size -> site.refuse("The files at " + disk.mountPoint()
-				+ " take " + ShellLines.size(path.bytes())
-						+ ", but " + disk.device() + " has only " + ShellLines.size(size) + ". Make it larger."));
+				.ifPresent(size -> site.refuse("The files at " + disk.mountPoint() + " take "
+						+ ShellLines.size(path.bytes()) + ", but " + disk.device() + " has only "
+						+ ShellLines.size(size) + ". Make it larger."));
 		List<String> filling = new ArrayList<>(contents(service, disk, true));
 		filling.addAll(path.holdsFiles() ? List.of("umount " + quote(disk.mountPoint())) : unmount(disk));
 		List<String> commands = new ArrayList<>();
@@ -209,12 +209,14 @@ record FirstData(StorageSite site, Map<String, MountChanges.LivePath> livePaths)
 			List<String> filling = new ArrayList<>(List.of("mkdir -p " + Scripts.STATE, "touch " + mark, "sync"));
 			filling.addAll(runbook.fill());
 			filling.addAll(List.of("sync", "rm " + mark));
-			commands.addAll(ShellLines.onlyIf("! ls -A " + point + " | grep -qvx lost+found", filling));
+			// A node's own files lack what the cluster adds for a server, but a database among them is complete.
+			commands.addAll(ShellLines.onlyIf("! ls -A " + point + " | grep -qvx lost+found"
+					+ (isNested || disk.hasDatabase() ? "" : " || " + MountStorage.HAS_COPIED), filling));
 			commands.add(ShellLines.require("[ ! -e " + mark + " ]", "an interrupted run has left incomplete data in "
 					+ disk.device() + ". Empty that file system, and apply again. If you have completed "
 					+ "the data since, remove " + mark + " instead"));
 			// Copied files may lack a directory that the service exports.
-			runbook.fill().stream().filter(line -> line.startsWith("mkdir -p ")).forEach(commands::add);
+			runbook.fill().stream().filter(line -> isNested && line.startsWith("mkdir -p ")).forEach(commands::add);
 		}
 		return commands;
 	}

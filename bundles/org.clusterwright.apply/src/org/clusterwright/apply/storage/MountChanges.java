@@ -157,8 +157,7 @@ final class MountChanges {
 
 	private void noteEmpty(CibMount mount) {
 		draft.note("The files of " + mount.point() + " stay on " + mount.device()
-				+ ", where the service no longer sees "
-				+ "them.");
+				+ ", where the service no longer sees them.");
 	}
 
 	private void refuseUnseen(String point, CibMount holder) {
@@ -170,8 +169,7 @@ final class MountChanges {
 	private List<String> nodesOf(List<String> ids) {
 		return draft.isOffline() ? draft.members().subList(0, 1) : draft.members().stream().filter(node -> forecast
 				.monitor().filter(now -> !Collections.disjoint(now.activeOn(List.of(draft.uname(node))), ids))
-				.isPresent())
-				.toList();
+				.isPresent()).toList();
 	}
 
 	/** Not a part of the survey, because counting a service's files takes long. Empty after refusing. */
