@@ -16,10 +16,12 @@ import org.clusterwright.apply.cib.Simulation;
 import org.clusterwright.apply.guard.DrbdCopies;
 import org.clusterwright.apply.guard.Guards;
 import org.clusterwright.apply.guard.ReplicaIsCurrent;
+import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.Forecast;
 import org.clusterwright.apply.step.LiveCib;
 import org.clusterwright.apply.step.StepBuilder;
+import org.clusterwright.core.readers.Replica;
 
 /** What Pacemaker's answer to an act means for services and data, and so which consent and guards the act needs. */
 public record Impact(Forecast forecast, ClusterMonitor before, Simulation.Outcome outcome) {
@@ -88,8 +90,27 @@ public record Impact(Forecast forecast, ClusterMonitor before, Simulation.Outcom
 			forecast.require(step, successor);
 			successor.doubts(forecast.draft().state()).forEach(forecast.draft()::warn);
 		}
+		guardFailback(before);
 		outcome.after().configuration().all("primitive").forEach(primitive -> before.promoted(primitive.id())
 				.forEach(uname -> guardDemotion(step, primitive, uname)));
+	}
+
+	/** A copy that is started and promoted in one go has had no time to catch up, and no check can come between. */
+	void guardFailback(ClusterMonitor earlier) {
+		for (ReplicaIsCurrent copy : ReplicaIsCurrent.between(earlier, outcome.monitor())) {
+			if (earlier.activeOn(List.of(copy.uname())).contains(copy.id())) {
+				continue;
+			}
+			String event = "Pacemaker would promote " + copy.id() + " on " + copy.uname() + " once it starts there";
+			if (Replica.isPromotedAtOnce(earlier.report(), copy.id())) {
+				String top = outcome.after().configuration().byId().get(copy.id()).topResource().id();
+				forecast.draft().refuse(RefusalCode.STALE_COPY, event + ", and lose the writes that it has missed. "
+						+ "First use \"clusterwright operate FILE ban " + top + " " + copy.uname()
+						+ "\", and clear that ban when the node is back.");
+			} else {
+				forecast.draft().warn(event + ". Not checked: whether its agent waits until it has caught up.");
+			}
+		}
 	}
 
 	private void guardDemotion(StepBuilder step, CibElement primitive, String uname) {

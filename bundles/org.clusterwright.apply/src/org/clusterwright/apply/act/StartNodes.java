@@ -5,7 +5,9 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.clusterwright.apply.cib.CibEdits;
 import org.clusterwright.apply.cib.CibElement;
@@ -149,11 +151,15 @@ public record StartNodes(Forecast forecast) {
 				scores.put(score, best);
 			}
 		});
+		Optional<ClusterMonitor> whileAway = forecast.monitor();
+		Consumer<Impact> judge = impact -> {
+			step.causes(impact.noticed());
+			impact.guardFailback(whileAway.orElseThrow());
+		};
 		Impact.of(forecast, cib -> CibEdits.withPromotionScores(cib, uname, Map.of()), "--node-up", uname)
-				.ifPresent(impact -> step.causes(impact.noticed()));
+				.ifPresent(judge);
 		if (!scores.isEmpty()) {
-			Impact.of(forecast, cib -> CibEdits.withPromotionScores(cib, uname, scores))
-					.ifPresent(impact -> step.causes(impact.noticed()));
+			Impact.of(forecast, cib -> CibEdits.withPromotionScores(cib, uname, scores)).ifPresent(judge);
 		}
 	}
 }

@@ -13,9 +13,9 @@ import org.clusterwright.core.readers.Replica;
 public record ReplicaIsCurrent(String id, String uname) implements Precondition {
 	/** One for each copy that takes over between two states. */
 	public static List<ReplicaIsCurrent> between(ClusterMonitor before, ClusterMonitor after) {
-		return Replica.ids(before.report()).stream().flatMap(id -> Replica.successors(id, before.report(),
-				after.report())
-				.stream().map(uname -> new ReplicaIsCurrent(id, uname))).toList();
+		return Replica.ids(before.report()).stream()
+				.flatMap(id -> Replica.successors(id, before.report(), after.report()).stream()
+						.map(uname -> new ReplicaIsCurrent(id, uname))).toList();
 	}
 
 	@Override

@@ -41,10 +41,10 @@ public record ReplicasAreReady(String uname) implements Precondition {
 		// DRBD is asked itself.
 		Set<String> drbd = DrbdCopies.agents(cib).keySet();
 		return replicas(state).filter(id -> state.replica(id, uname).isStale()).findFirst()
-				.map(id -> "The replica of " + id + " on " + uname + " is stale: " + state.replica(id, uname).reason()
-				+ ".")
+				.map(id -> "The replica of " + id + " on " + uname + " is stale: "
+						+ state.replica(id, uname).reason() + ".")
 				.or(() -> monitor.activeOn(List.of(uname)).stream()
-				.filter(id -> !drbd.contains(id) && lags(id, monitor, cib))
+						.filter(id -> !drbd.contains(id) && lags(id, monitor, cib))
 						.findFirst().map(id -> "The replica of " + id + " on " + uname + " cannot be promoted yet."));
 	}
 

@@ -90,7 +90,7 @@ public final class StepBuilder {
 			actions.removeLast();
 		}
 		all.add(precondition);
-		return add(new Check(List.copyOf(all)));
+		return add(new Check(all.stream().distinct().toList()));
 	}
 
 	/** Runs commands that make a daemon or the kernel take new settings. */

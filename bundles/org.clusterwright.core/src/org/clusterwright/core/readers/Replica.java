@@ -8,6 +8,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * A copy of a database that replicates by itself. A promotion score does not say that it is current: Redis's agent
@@ -20,6 +21,10 @@ public record Replica(State state, String reason) {
 	public static final String FUNCTIONS = functions();
 
 	private static final Replica CURRENT = new Replica(State.CURRENT, "");
+
+	/** These agents let a copy be promoted as soon as it runs, so only its server can tell whether it is current. */
+	private static final Set<String> ASKED = Set.of("ocf:heartbeat:redis", "ocf:heartbeat:mysql",
+			"ocf:heartbeat:mariadb");
 
 	public enum State {
 		CURRENT, STALE, NOT_CHECKED
@@ -44,6 +49,11 @@ public record Replica(State state, String reason) {
 		return Collections.disjoint(primaries(id, before), primaries(id, after)) ? primaries(id, after) : List.of();
 	}
 
+	/** Whether its agent is known not to wait for a copy that has just started. */
+	public static boolean isPromotedAtOnce(CrmMon report, String id) {
+		return report.instances().stream().anyMatch(one -> one.id().equals(id) && ASKED.contains(one.agent()));
+	}
+
 	private static List<String> primaries(String id, CrmMon report) {
 		return report.instances().stream().filter(one -> one.id().equals(id) && one.isPromoted())
 				.flatMap(one -> one.nodes().stream()).toList();
@@ -63,9 +73,10 @@ public record Replica(State state, String reason) {
 			String status = attributes.get(id + "-data-status");
 			return status.startsWith("STREAMING|") ? CURRENT : stale("its agent has marked it " + status);
 		}
-		return !runs ? notChecked("it does not run there now") : switch (agent) {
-			case "ocf:heartbeat:redis", "ocf:heartbeat:mysql", "ocf:heartbeat:mariadb" ->
-				asAnswered(id + "@" + uname, answer);
+		if (!runs) {
+			return notChecked("it does not run there now");
+		}
+		return ASKED.contains(agent) ? asAnswered(id + "@" + uname, answer) : switch (agent) {
 			case "ocf:heartbeat:pgsqlms" -> byPafScore(attributes.getOrDefault("master-" + id, ""));
 			// Its server starts only with the promotion, which ends once it is in sync.
 			case "ocf:heartbeat:galera" -> stale("it has not joined the Galera cluster");
