@@ -36,7 +36,7 @@ public record CopyFiles(Forecast forecast, String node, Optional<CibMount> holde
 	/** Fails where the path is only an empty directory of the node's own disk. */
 	public List<String> placeCheck() {
 		return holder.map(mount -> ShellLines.require("mountpoint -q " + quote(mount.point()),
-				mount.point() + " is not mounted on " + node + ". Plan again")).stream().toList();
+				mount.point() + " is not mounted on " + node + ". Move its service there")).stream().toList();
 	}
 
 	/**

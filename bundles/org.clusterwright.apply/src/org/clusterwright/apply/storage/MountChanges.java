@@ -156,6 +156,7 @@ final class MountChanges {
 	}
 
 	private void noteEmpty(CibMount mount) {
+		unchecked = unchecked.and(Risk.SERVICES.unchecked("an empty " + mount.point()));
 		draft.note("The files of " + mount.point() + " stay on " + mount.device()
 				+ ", where the service no longer sees them.");
 	}
@@ -209,7 +210,7 @@ final class MountChanges {
 	void addCopiesBack() throws IOException {
 		for (Map.Entry<String, CopyFiles> mount : copiedBack.entrySet()) {
 			StepBuilder step = draft.step(StepKind.STORAGE, "Copy the files of " + mount.getKey() + " off their volume")
-					.note("Stale files are hidden below this mount. They are set aside, and the current ones take "
+					.note("Any stale files below this mount are set aside, and the current ones take "
 							+ "their place. The service is stopped from here until the design is loaded.");
 			mount.getValue().add(step, List.of(), CopyFilesStep.call("back", mount.getKey()), List.of());
 		}

@@ -103,7 +103,6 @@ onto_device() { # mode, device, type, "database" if the files may be a package's
 
 back() {
 	mountpoint -q "$point" || die "nothing is mounted at $point on this node"
-	! is_empty "$below" || [ -e "$below/$unfinished" ] || return 0
 	mount --bind "$point" $stage/device
 	must_fit $stage/device "$below"
 	must_be_unused
