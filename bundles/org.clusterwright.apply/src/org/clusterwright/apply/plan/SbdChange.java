@@ -92,7 +92,7 @@ final class SbdChange {
 	}
 
 	void check(CorosyncChange corosync) {
-		if (draft.isSimulated() && draft.isNewWork(old -> !SbdComparison.assumedAnswer(old.cluster())
+		if (draft.isSimulated() && !changesFile && draft.isNewWork(old -> !SbdComparison.assumedAnswer(old.cluster())
 				.equals(SbdComparison.assumedAnswer(draft.cluster())))) {
 			draft.note("A practice cluster keeps the SBD settings that it was started with. Real nodes would restart "
 					+ "to change them; \"runbook --since\" shows those steps.");
@@ -224,7 +224,8 @@ final class SbdChange {
 				: wanted.value(SbdVariable.SBD_WATCHDOG_DEV).value();
 		String facts = ShellQuote.single(SbdState.watchdogFolder(device));
 		long seconds = changed(sbd).timeout();
-		step.require(List.of(node), "test -c " + ShellQuote.single(device) + " && ! grep -qsx 1 " + facts
+		String test = draft.isSimulated() ? "test -p " : "test -c ";
+		step.require(List.of(node), test + ShellQuote.single(device) + " && ! grep -qsx 1 " + facts
 				+ "/nowayout && cat " + facts + "/max_timeout 2> /dev/null | awk '{ exit ($1 > 0 && $1 < " + seconds
 				+ ") }'", "The watchdog " + device + " must exist, allow " + seconds
 				+ " s, and not have nowayout set.");

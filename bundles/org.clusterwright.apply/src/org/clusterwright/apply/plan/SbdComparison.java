@@ -29,9 +29,10 @@ public final class SbdComparison {
 	public SbdComparison(Draft draft) {
 		this.draft = draft;
 		wanted = SbdSettings.of(draft.cluster());
-		// The practice cluster sets sbd up by itself. Only the guards go by its answer there.
-		draft.members().stream().filter(node -> !draft.isSimulated())
-				.forEach(node -> draft.node(node).sbd().ifPresent(sbd -> found.put(node, sbd)));
+		// A practice cluster sets sbd's disks up by itself, with other headers than the design's.
+		draft.members().forEach(node -> draft.node(node).sbd()
+				.filter(sbd -> !draft.isSimulated() || sbd.disks().isEmpty() && !wanted.hasDisks())
+				.ifPresent(sbd -> found.put(node, sbd)));
 	}
 
 	static Map<String, String> properties(CibElement cib) {

@@ -13,12 +13,15 @@ import org.clusterwright.core.plan.Plan;
 import org.clusterwright.formats.NativeFile;
 import org.clusterwright.formats.TracedSpan;
 import org.clusterwright.formats.TracedText;
+import org.clusterwright.formats.corosync.SbdFile;
 import org.clusterwright.model.design.Cluster;
+import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.stack.Stacks;
 
 /** Adapts a design's generated files to what practice nodes and their simulated devices can do. */
 final class PracticeFiles {
 	private static final String COROSYNC = "/etc/corosync/corosync.conf";
+	private static final String SBD = "/etc/default/sbd";
 	private static final Pattern END = Pattern.compile("\\z");
 	private static final Pattern NET_MODEL = Pattern.compile("(?m)^[ \\t]*model:[ \\t]*net");
 	private static final Pattern TLS = Pattern.compile("(?m)^[ \\t]*tls:.*\\n");
@@ -30,7 +33,7 @@ final class PracticeFiles {
 	private PracticeFiles() {
 	}
 
-	/** Patches are left out: they change files of packages that the nodes do not have or use. */
+	/** Most patches are left out: they change files of packages that the nodes do not have or use. */
 	static Plan of(Plan generated) {
 		Map<String, String> bridges = new HashMap<>();
 		generated.trees().stream().limit(1)
@@ -41,8 +44,19 @@ final class PracticeFiles {
 	}
 
 	private static NodeTree of(NodeTree tree, Map<String, String> bridges) {
-		return new NodeTree(tree.node(), tree.files().stream().filter(file -> !(file instanceof NativeFile.Patch))
+		return new NodeTree(tree.node(), tree.files().stream()
+				.filter(file -> !(file instanceof NativeFile.Patch patch) || setsOnlySbdTimeout(tree, patch))
 				.map(file -> file instanceof NativeFile.Whole whole ? adapt(whole, bridges) : file).toList());
+	}
+
+	/** node/fencing.sh gives the file that timeout at the first boot, so apply can change it later. */
+	private static boolean setsOnlySbdTimeout(NodeTree tree, NativeFile.Patch patch) {
+		if (!patch.target().text().equals(SBD)) {
+			return false;
+		}
+		EffectiveCluster cluster = Stacks.effective((Cluster) tree.node().design().eContainer());
+		return cluster.stack().sbd(cluster).filter(sbd -> sbd.disks().isEmpty()
+				&& SbdFile.isAsDesigned(cluster, SBD, "SBD_WATCHDOG_TIMEOUT=" + sbd.watchdogSeconds())).isPresent();
 	}
 
 	private static NativeFile adapt(NativeFile.Whole file, Map<String, String> bridges) {

@@ -111,7 +111,8 @@ public final class SbdFile implements ImportableFormat {
 
 	/** Whether a node's file needs no patch. Adopting drift has to tell that without asking the node again. */
 	public static boolean isAsDesigned(EffectiveCluster cluster, String path, String text) {
-		if (!SbdSettings.FILES.contains(path) || !isPatched(cluster)) {
+		// Without nodes to ask, an earlier patch stands for the file. It would read as one with only defaults.
+		if (!SbdSettings.FILES.contains(path) || !isPatched(cluster) || text.endsWith(PROGRAM)) {
 			return false;
 		}
 		Map<String, SbdVariable.Assignment> file = SbdVariable.read(text);

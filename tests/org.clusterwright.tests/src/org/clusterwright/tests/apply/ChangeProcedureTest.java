@@ -195,4 +195,15 @@ class ChangeProcedureTest {
 		assertEquals(List.of(1, ""), List.of(refused.exit(), refused.out()));
 		assertTrue(refused.err().contains("never upgraded in place"), refused.err());
 	}
+
+	@Test
+	void aQuorumDeviceComesAndGoesBesideDisklessSbdInAFullStop() throws IOException {
+		String sbd = "sbd { watchdog /dev/watchdog }";
+		List<String> designs = List.of(with(sbd), with(sbd + " qdevice { host 192.168.10.40 }"));
+		for (List<String> change : List.of(designs, designs.reversed())) {
+			ChangePlan plan = plan(change.getFirst(), change.getLast());
+			assertEquals(List.of(), plan.obstacles());
+			assertEquals(Effect.FULL_STOP, plan.effect());
+		}
+	}
 }
