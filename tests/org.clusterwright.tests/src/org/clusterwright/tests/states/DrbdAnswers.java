@@ -25,9 +25,10 @@ record DrbdAnswers(ModelCluster cluster, Machine node) {
 
 	/** The recording has one resource. A second one gets its lines, with other names and numbers. */
 	private String each(Function<ReplicatedData, String> lines) {
+		String disk = node.id.equals("1") ? "sda" : "sdb";
 		return cluster.data.stream().filter(data -> data.isDrbd).map(data -> data == cluster.drbd().orElseThrow()
 				? lines.apply(data) : lines.apply(data).replaceAll("files|data(?=-1)", "more")
-						.replaceAll("(minor[: ]|drbd|^ )0", "$11").replace("sda", "sdc").replace("7789", "7790"))
+						.replaceAll("(minor[: ]|drbd|^ )0", "$11").replace(disk, "sdc").replace("7789", "7790"))
 				.collect(Collectors.joining());
 	}
 

@@ -117,6 +117,10 @@ final class Operator {
 				|| asked.contains(ClusterChanges.Consent.DELETED_SERVICE)
 						&& plan.consequences().deletedServices().toString().contains(service))
 				.collect(Collectors.toSet());
+		// Moving a service's files takes a restart with a pause. The plan must name it, and the service must come back.
+		if (order.change().contains("volume") && plan.services().contains(cluster.layout.service())) {
+			stops = Set.of(ModelCluster.APP);
+		}
 		agree(new Checker.Agreement(isOutage, asked.contains(ClusterChanges.Consent.DESTROYED_DATA), false, false,
 				stops, plan.summary() + plan.services() + plan.warnings()), meanwhile);
 		Optional<String> failure = changes.apply(proposal, asked, new Progress() {
