@@ -187,7 +187,8 @@ final class NodeParts {
 	static List<String> tip(EffectiveCluster cluster, EffectiveNetwork network) {
 		List<String> tip = new ArrayList<>(List.of(network.label().value()));
 		cluster.subnets().all(network).forEach(subnet -> tip.add(subnet.value().toString()));
-		network.design().getRoles().stream().filter(role -> cluster.networks().hasRole(network, role)).forEach(role -> tip.add("carries " + role.getLiteral()));
+		network.design().getRoles().stream().filter(role -> cluster.networks().hasRole(network, role))
+				.forEach(role -> tip.add("carries " + role.getLiteral()));
 		return tip;
 	}
 
