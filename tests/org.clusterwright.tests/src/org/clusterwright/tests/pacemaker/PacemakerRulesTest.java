@@ -37,7 +37,8 @@ class PacemakerRulesTest {
 			managed-twice      | services | max-restarts 2     | start systemd apache2
 			cib-impossible     | services | ocf:pacemaker:Dummy | Dummy
 			cib-impossible     | services | max-restarts 2     | start drbd x { resource missing }
-			corosync-refuses   | services | token 5s           | transport udpu
+			second-link-unused | services | token 5s           | transport udpu
+			corosync-refuses   | san      | (?s)(stack el9)(.*eno2) migration | $1 totem { transport udpu } $2 ring1
 			corosync-refuses   | services | token 5s           | crypto-hash none
 			corosync-refuses   | services | stack debian12     | $0 quorum two-node
 			corosync-refuses   | services | highest            | "a { b"
