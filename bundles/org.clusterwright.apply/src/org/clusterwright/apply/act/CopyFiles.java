@@ -51,8 +51,9 @@ public record CopyFiles(Forecast forecast, String node, Optional<CibMount> holde
 				"No file was moved."));
 		Map<String, CibElement> ids = forecast.cib().configuration().byId();
 		step.interrupts(users.stream().map(id -> forecast.live().serviceName(ids.get(id).topResource().id())).toList());
-		CibPush.add(forecast, step, node, cib -> CibEdits.withStopped(cib, users), byHand(Optional.of("Stopped")),
-				users);
+		// What depends on them stops too.
+		step.causes(CibPush.add(forecast, step, node, cib -> CibEdits.withStopped(cib, users),
+				byHand(Optional.of("Stopped")), users));
 		if (forecast.isPossible() && (users.stream().anyMatch(forecast::runs) || !isHolderMounted())) {
 			draft.refuse(RefusalCode.HELD, "Pacemaker would not stop " + WordList.of(users) + " while it keeps their "
 					+ "storage on " + node + ", so no copy can be made. Check their constraints and failures.");

@@ -23,6 +23,7 @@ import org.clusterwright.apply.act.NetworkGuard;
 import org.clusterwright.apply.act.OverrideQuorum;
 import org.clusterwright.apply.act.Reboot;
 import org.clusterwright.apply.act.ReloadCorosync;
+import org.clusterwright.apply.act.ReloadFirewall;
 import org.clusterwright.apply.act.RewriteSbd;
 import org.clusterwright.apply.act.Standby;
 import org.clusterwright.apply.act.StartNodes;
@@ -77,7 +78,7 @@ import org.clusterwright.model.sbd.SbdHeader;
 /** Calls a judge or an act by its word in a case of {@link GuardsTest}. A word is followed by a node and an option. */
 final class GuardCalls {
 	private static final String PREFIX = "^(?:offline |applying |)"
-			+ "(external |tiebreaker |pair |foreign |ping |quorum |)";
+			+ "(external |tiebreaker |pair |foreign |ping |quorum |no-volume |flush |)";
 
 	final List<String> answers = new ArrayList<>();
 	private final Draft draft;
@@ -191,9 +192,13 @@ final class GuardCalls {
 	private void act(String word) throws IOException {
 		List<String> here = List.of(node);
 		switch (word) {
-		case "reload-corosync" -> new ReloadCorosync(draft, draft.members()).add(step, List.of(), "corosync -t");
-		case "copy-back" -> new CopyFiles(forecast, node, Optional.of(CibMount.all(forecast.cib()).getLast()),
-				List.of(option)).add(step, List.of(), CopyFilesStep.call("back", "/srv/wal"), List.of("true"));
+		case "reload-corosync" -> new ReloadCorosync(draft, draft.members()).add(step,
+				List.of(changed(node, Machine.COROSYNC_CONF)), "corosync -t");
+		case "reload-firewall" -> new ReloadFirewall(draft).add(step, List.of(edited(option.split("~"))));
+		case "open-port" -> new ReloadFirewall(draft).addRules(step, node, List.of(option));
+		case "copy-back" -> copyFiles().add(step, List.of(), CopyFilesStep.call("back", "/srv/wal"),
+				List.of("true"));
+		case "start-by-hand" -> copyFiles().addStartByHand(step);
 		case "require" -> step.requires(condition(option));
 		case "check-services" -> step.add(new ServicesRun(forecast, Set.of()));
 		case "stop-node" -> new StopNode(forecast, node, uname).add(step, StopNode.Sequel.valueOf(option));
@@ -267,6 +272,17 @@ final class GuardCalls {
 
 	private static FileChange changed(String name, String path) {
 		return new FileChange(name, path, Optional.empty(), Optional.of(""), "", Set.of(), false, false);
+	}
+
+	/** @param parts the path, the old text and the new one, with a semicolon between lines */
+	private FileChange edited(String[] parts) {
+		return new FileChange(node, parts[0], Optional.of(parts[1].replace(';', '\n')),
+				Optional.of(parts[2].replace(';', '\n')), "", Set.of(), false, false);
+	}
+
+	private CopyFiles copyFiles() {
+		return new CopyFiles(forecast, node, Optional.of(CibMount.all(forecast.cib()).getLast()),
+				List.of(option.split(" ")));
 	}
 
 	private ClusterMonitor monitor() {

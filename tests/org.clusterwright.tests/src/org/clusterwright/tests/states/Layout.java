@@ -67,6 +67,7 @@ enum Layout {
 					.replaceAll("member node3 priority \\d+", "");
 			case "foreign" -> text().replaceFirst("stack \\w+", "stack other  manages resources");
 			case "firewall" -> text().replace("protect yes", "protect yes\nfirewall { allow-tcp 9100 }");
+			case "flush" -> text().replace("protect yes", "raw /etc/nftables.conf at file \"flush ruleset\"");
 			case "quorum" -> withOtherQuorum(text());
 			case "sbd" -> withLongerWatchdog();
 			case "sbd-quorum" -> withOtherQuorum(withLongerWatchdog());

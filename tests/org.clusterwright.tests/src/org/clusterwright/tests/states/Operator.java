@@ -3,6 +3,7 @@ package org.clusterwright.tests.states;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -116,10 +117,10 @@ final class Operator {
 		Set<String> stops = Checker.SERVICES.stream().filter(service -> isOutage && order.change().equals("cluster")
 				|| asked.contains(ClusterChanges.Consent.DELETED_SERVICE)
 						&& plan.consequences().deletedServices().toString().contains(service))
-				.collect(Collectors.toSet());
+				.collect(Collectors.toCollection(HashSet::new));
 		// Moving a service's files takes a restart with a pause. The plan must name it, and the service must come back.
 		if (order.change().contains("volume") && plan.services().contains(cluster.layout.service())) {
-			stops = Set.of(ModelCluster.APP);
+			stops.add(ModelCluster.APP);
 		}
 		agree(new Checker.Agreement(isOutage, asked.contains(ClusterChanges.Consent.DESTROYED_DATA), false, false,
 				stops, plan.summary() + plan.services() + plan.warnings()), meanwhile);

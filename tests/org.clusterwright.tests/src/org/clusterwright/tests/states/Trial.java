@@ -80,7 +80,8 @@ final class Trial {
 
 	/**
 	 * @param fault its word and its node. Other forms change only the answers: NODES~HEADING~PATTERN~REPLACEMENT
-	 *              edits one, and "cman STATE" and "sbd-disk" add recorded ones.
+	 *              edits one, and "cman STATE" and "sbd-disk" add recorded ones. "pending PATH" is a file that
+	 *              an interrupted apply has replaced.
 	 */
 	static void strike(ModelCluster cluster, String fault) {
 		String[] edit = fault.replace("\\n", "\n").split("~", -1);
@@ -93,6 +94,10 @@ final class Trial {
 		if (words[0].equals("sbd-disk")) {
 			cluster.nodes.forEach(node -> node.edits.put("sbd", none -> Texts.first("(?s)===== sbd\n(.*?)=====",
 					Designs.read("testdata/machines/recorded/survey/sbd/node1.txt"))));
+			return;
+		}
+		if (words[0].equals("pending")) {
+			cluster.node(words[2]).files.put(Machine.STATE + "/active" + words[1], "");
 			return;
 		}
 		if (words[0].equals("cman")) {
