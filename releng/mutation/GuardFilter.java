@@ -21,7 +21,8 @@ import org.pitest.plugin.Feature;
 public final class GuardFilter implements MutationInterceptorFactory, MutationInterceptor {
 	/** Methods that only make words. Neither they nor the calls to them are mutated. */
 	private static final Set<String> WORDS = Set.of("about", "aboutReplicas", "advice", "afterTakeover", "causes",
-			"currency", "describe", "endByHand", "estimate", "goesOn", "isSupport", "log", "nameServices", "noticed",
+			"currency", "describe", "endByHand", "estimate", "goesOn", "isSupport", "log", "nameClones",
+			"nameServices", "noticed",
 			"progress", "reboots", "share", "text", "warn", "warnOfData", "warnOfLoss", "StepBuilder.note",
 			"Draft.note");
 	/** Likewise those that keep the forecast, write out a CIB, or find out after a push what has not started. */

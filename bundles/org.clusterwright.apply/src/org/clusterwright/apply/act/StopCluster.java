@@ -3,10 +3,12 @@ package org.clusterwright.apply.act;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 import org.clusterwright.apply.cib.CibElement;
 import org.clusterwright.apply.cib.ClusterMonitor;
 import org.clusterwright.apply.cib.Hold;
+import org.clusterwright.apply.guard.DrbdCopies;
 import org.clusterwright.apply.guard.Guards;
 import org.clusterwright.apply.guard.NodeIsGone;
 import org.clusterwright.apply.guard.NodesAreOnline;
@@ -59,6 +61,7 @@ public record StopCluster(Forecast forecast, List<String> nodes) {
 		if (stopsServices) {
 			StepBuilder step = draft.step(StepKind.RESTART_CLUSTER, "Stop the services");
 			nameServices(step);
+			nameClones(step);
 			draft.absentNodes().forEach(node -> forecast.require(step, new NodeIsGone(node, draft.uname(node))));
 			forecast.require(step, new NodesAreOnline(draft.unames(running()), List.of()));
 			stopServices(step);
@@ -116,6 +119,16 @@ public record StopCluster(Forecast forecast, List<String> nodes) {
 				.map(monitor -> monitor.running().keySet()).orElse(resources.keySet()).stream().map(resources::get)
 				.filter(r -> r != null && r.tag().equals("primitive") && !Impact.isSupport(forecast.live(), r))
 				.map(r -> forecast.live().serviceName(r.topResource().id())).sorted().toList());
+	}
+
+	/** A clone that the design does not call a service may still be a database. DRBD is missed through its service. */
+	private void nameClones(StepBuilder step) {
+		Set<String> running = forecast.draft().state().quorateMonitor().orElseThrow().running().keySet();
+		Set<String> drbd = DrbdCopies.agents(forecast.cib()).keySet();
+		forecast.cib().configuration().all("primitive")
+				.filter(one -> running.contains(one.id()) && !drbd.contains(one.id()) && !one.isFenceDevice()
+						&& Impact.isSupport(forecast.live(), one))
+				.map(one -> one.topResource().id()).distinct().forEach(clone -> step.note(clone + " stops."));
 	}
 
 	/** Ends stop-all-resources. Deleting it would be drift if the design has it. */
