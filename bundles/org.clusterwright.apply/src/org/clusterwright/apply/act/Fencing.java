@@ -72,6 +72,10 @@ public final class Fencing {
 				draft.warn("The others may lose quorum without " + name + ", and stop all services.");
 			}
 		}
+		if (node.isJoining()) {
+			draft.warn("Not checked: what runs on " + name
+					+ " without its Pacemaker. This will stop all services there.");
+		}
 		predict(step);
 		boolean staysOff = property(forecast.cib(), "stonith-action").filter(action -> action.endsWith("off"))
 				.isPresent();

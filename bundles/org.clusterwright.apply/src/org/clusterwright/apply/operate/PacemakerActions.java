@@ -181,6 +181,12 @@ final class PacemakerActions {
 				? "Until maintenance mode ends, nothing in it is monitored, restarted or moved, even if it fails."
 				: "The prediction does not know what was started or stopped by hand meanwhile. Pacemaker checks that "
 						+ "first, and corrects it."));
+		if (!isOn && !commands.isEmpty()) {
+			// A Pacemaker that stops in maintenance mode leaves its resources running.
+			draft.state.nodes().stream().filter(node -> !node.runs("pacemakerd")).forEach(node -> draft.warnings
+					.add("Not checked: what still runs on " + node.name() + ", where Pacemaker is stopped. It would "
+							+ "then run twice. Start the cluster there first."));
+		}
 	}
 
 	private void resourceMaintenance(Resource resource, boolean isOn) throws Refusal {

@@ -245,4 +245,12 @@ class PacemakerActionsTest {
 				"node1 drbdadm connect --discard-my-data db"), cluster.calls());
 		assertNoConstraint();
 	}
+
+	@Test
+	void theEndOfMaintenanceNamesANodeWhoseServicesNobodySees() throws IOException {
+		cluster.shell("crm_attribute --name maintenance-mode --update true");
+		assertFalse(cluster.plan(Kind.MAINTENANCE_OFF, "", "").warnings().toString().contains("Not checked"));
+		cluster.answer("node2", "processes", "corosync\n");
+		assertTrue(cluster.plan(Kind.MAINTENANCE_OFF, "", "").warnings().toString().contains("still runs on node2"));
+	}
 }
