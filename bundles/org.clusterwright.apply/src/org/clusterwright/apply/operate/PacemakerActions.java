@@ -17,6 +17,7 @@ import org.clusterwright.apply.act.EditCib;
 import org.clusterwright.apply.act.Impact;
 import org.clusterwright.apply.act.Standby;
 import org.clusterwright.apply.cib.CibElement;
+import org.clusterwright.apply.cib.ResourceChange;
 import org.clusterwright.apply.nodes.Refusal;
 import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.operate.ResourceList.Constraint;
@@ -24,6 +25,7 @@ import org.clusterwright.apply.operate.ResourceList.Mark;
 import org.clusterwright.apply.operate.ResourceList.Node;
 import org.clusterwright.apply.operate.ResourceList.Resource;
 import org.clusterwright.apply.operate.ResourceList.State;
+import org.clusterwright.apply.state.NodeState;
 import org.clusterwright.model.cib.CibOwnership;
 import org.clusterwright.model.cib.ValueOwner;
 import org.clusterwright.model.text.WordList;
@@ -177,16 +179,39 @@ final class PacemakerActions {
 						+ ". Name each to end that.");
 			}
 		}
-		finish(sentence + " already.", List.of()).ifPresent(prediction -> draft.warnings.add(isOn
-				? "Until maintenance mode ends, nothing in it is monitored, restarted or moved, even if it fails."
-				: "The prediction does not know what was started or stopped by hand meanwhile. Pacemaker checks that "
-						+ "first, and corrects it."));
-		if (!isOn && !commands.isEmpty()) {
-			// A Pacemaker that stops in maintenance mode leaves its resources running.
-			draft.state.nodes().stream().filter(node -> !node.runs("pacemakerd")).forEach(node -> draft.warnings
-					.add("Not checked: what still runs on " + node.name() + ", where Pacemaker is stopped. It would "
-							+ "then run twice. Start the cluster there first."));
+		Optional<Prediction> prediction = finish(sentence + " already.", List.of());
+		if (prediction.isPresent() && isOn) {
+			draft.warnings.add("Until maintenance mode ends, nothing in it is monitored, restarted or moved, even if "
+					+ "it fails.");
+		} else if (prediction.isPresent()) {
+			draft.warnings.add("The prediction does not know what was started or stopped by hand meanwhile. Pacemaker "
+					+ "checks that first, and corrects it.");
+			guardUnwatchedNodes(prediction.get());
 		}
+	}
+
+	/** A Pacemaker that stops in maintenance mode leaves its resources running. */
+	private void guardUnwatchedNodes(Prediction prediction) throws Refusal {
+		List<String> starting = prediction.changes().stream().filter(change -> !change.isFenceDevice()
+				&& (change.kind() == ResourceChange.Kind.START || change.kind() == ResourceChange.Kind.PROMOTE))
+				.map(ResourceChange::service).distinct().toList();
+		for (NodeState node : draft.state.nodes().stream().filter(one -> !one.runs("pacemakerd")).toList()) {
+			String doubt = "what still runs on " + node.name() + ", where Pacemaker is stopped. ";
+			if (!starting.isEmpty() && !isAccountedFor(draft.node(node.name()).uname())) {
+				throw new Refusal(RefusalCode.STILL_ACTIVE, "The cluster does not know " + doubt + WordList.of(starting)
+						+ " could run twice. First use \"clusterwright operate FILE start " + node.name()
+						+ "\", or switch that node off.");
+			}
+			draft.warnings.add("Not checked: " + doubt + "It would then run twice. Start the cluster there first.");
+		}
+	}
+
+	/** The scheduler, and so the prediction, acts on a node's resource history. Fencing erases that history. */
+	private boolean isAccountedFor(String uname) {
+		return cib.all("node_state").filter(state -> state.get("uname").equals(uname))
+				.flatMap(state -> state.all("lrm_resource")).findAny().isPresent()
+				|| draft.state.quorateMonitor().stream().flatMap(monitor -> monitor.report().fencings().stream())
+						.anyMatch(fencing -> fencing.target().equals(uname) && fencing.status().equals("success"));
 	}
 
 	private void resourceMaintenance(Resource resource, boolean isOn) throws Refusal {

@@ -138,6 +138,10 @@ public final class StorageSteps {
 			plan(designed);
 			isSame = designed.changes().work().isEmpty() && designed.changes().refusals().isEmpty();
 		}
+		if (!draft.cluster().replication().resources().isEmpty()) {
+			draft.warn("Not checked: the disks and DRBD's copies. A replaced disk is filled only by an apply with "
+					+ "all nodes.");
+		}
 		if (!isSame) {
 			draft.refuse(RefusalCode.STORAGE,
 					"The storage cannot change without " + WordList.of(draft.absentNodes()) + ", and "

@@ -122,6 +122,7 @@ final class Operator {
 		if (order.change().contains("volume") && plan.services().contains(cluster.layout.service())) {
 			stops.add(ModelCluster.APP);
 		}
+		warnings = plan.warnings().toString();
 		agree(new Checker.Agreement(isOutage, asked.contains(ClusterChanges.Consent.DESTROYED_DATA), false, false,
 				stops, plan.summary() + plan.services() + plan.warnings()), meanwhile);
 		Optional<String> failure = changes.apply(proposal, asked, new Progress() {

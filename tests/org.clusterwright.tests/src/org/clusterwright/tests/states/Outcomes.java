@@ -71,7 +71,7 @@ final class Outcomes {
 					"a node is not updated");
 			areBack(targets, true);
 		}
-		case "apply", "rollback" -> isApplied(targets);
+		case "apply", "rollback" -> isApplied(targets, operator.warnings.contains("Not checked: the disks"));
 		case "fence" -> done(first.running.isEmpty(), "the node runs on");
 		case "confirm-fenced" -> done(anyMember(node -> node != first && !node.unclean.containsKey(first)),
 				"the node is unclean");
@@ -107,7 +107,7 @@ final class Outcomes {
 		done(anyMember(node -> node.configuration.contains(words) == isWanted), "the CIB is not as asked");
 	}
 
-	private void isApplied(List<Machine> targets) {
+	private void isApplied(List<Machine> targets, boolean leavesDisks) {
 		Design design = cluster.layout.design(order.change());
 		for (Machine node : targets) {
 			design.files(node.name).forEach(file -> done(Layout.withSecrets(file.content().text())
@@ -116,7 +116,7 @@ final class Outcomes {
 			done(node.loadedSbdFile.equals(node.sbdFile()), "sbd has old settings");
 			done(node.hasLoadedFirewall || !order.change().equals("firewall"), "the firewall is old");
 			done(node.configuration.contains("other.state") == order.change().equals("resource"), "the CIB is old");
-			done(!blank.contains(node) || cluster.isInStandby(node) || order.text().contains("--skip")
+			done(!blank.contains(node) || cluster.isInStandby(node) || order.text().contains("--skip") || leavesDisks
 					|| cluster.drbd().orElseThrow().on(node).isCurrent, "a new disk is not filled yet");
 			done(hasBooted(node) || !order.change().equals("nodes"), "a node has not rebooted");
 		}
