@@ -70,6 +70,8 @@ public final class Fencing {
 							+ millis / 1000 + " s in the design."));
 			if (new QuorumRemains(name, node.name()).violation(draft.state()).isPresent()) {
 				draft.warn("The others may lose quorum without " + name + ", and stop all services.");
+			} else {
+				step.requires(new QuorumRemains(name, node.name()));
 			}
 		}
 		if (node.isJoining()) {
@@ -126,6 +128,7 @@ public final class Fencing {
 		} catch (Refusal unpredicted) {
 			// The services stay down until this is done, so it does not wait for the simulator.
 			draft.warn(unpredicted.getMessage());
+			draft.warn("Not checked: what the others take over. This may stop all services of " + name + ".");
 		}
 		new DrbdCopies(draft).whyNeeded(name).ifPresent(draft::warn);
 	}

@@ -49,8 +49,11 @@ public record StopNode(Forecast forecast, String name, String uname) {
 		boolean isMember = draft.node(name).runs("pacemakerd");
 		List<Precondition> conditions = new ArrayList<>(mayLeave(isMember));
 		conditions.forEach(condition -> forecast.require(step, condition));
-		if (isMember) {
+		// A Pacemaker that stops in maintenance mode leaves its resources running.
+		if (isMember || sequel == Sequel.STAYS_STOPPED) {
 			StopCluster.refuseIfFrozen(forecast, "take a node out");
+		}
+		if (isMember) {
 			requireReturn(step, sequel);
 		}
 		Standby standby = new Standby(forecast, name, uname);

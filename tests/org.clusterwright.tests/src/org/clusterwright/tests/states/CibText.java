@@ -47,6 +47,10 @@ final class CibText {
 		}
 		Map<String, String> attributes = new TreeMap<>();
 		cluster.data.forEach(data -> data.score(node).ifPresent(score -> attributes.put("master-" + data.id, score)));
+		// The pgsql agent keeps this beside its score. With several replicas, only this tells which one lags.
+		cluster.dataOf(ModelCluster.REPLICA).filter(data -> cluster.nodes.size() > 2 && data.isUp(node))
+				.ifPresent(data -> attributes.put(data.id + "-data-status", node.isPromoted(data.id) ? "LATEST"
+						: data.on(node).isCurrent ? "STREAMING|SYNC" : "DISCONNECT"));
 		node.failed.forEach(id -> attributes.put("fail-count-" + id + "#start_0", "INFINITY"));
 		// For the scheduler, a node that shuts down is as good as in standby.
 		if (node.isInStandbyUntilRestart || node.isLeaving) {

@@ -105,7 +105,7 @@ final class NodeCommands {
 		ignore(":", "true", "sleep \\d+", "update-initramfs -u", "corosync -t.*", "for address in .* ping .*",
 				"timeout 5 logger -t clusterwright .*",
 				"modprobe drbd", "unawaited=.*", "set -e; umask 077", "unset LC_ALL; export LANG=\\S+",
-				"if (?s:.*)/built/.*",
+				"if (?s:.*)/built/.*(?:(?s:.*)has undone a build step.*\nfi)?",
 				"\\[ -e \\S+/revert.sh ](?s:.*?)systemctl daemon-reload.*",
 				"major=\\d\n(?s:.*)has DRBD \\$found\"");
 	}

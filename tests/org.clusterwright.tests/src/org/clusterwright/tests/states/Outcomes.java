@@ -17,6 +17,7 @@ final class Outcomes {
 	private final List<Machine> inStandby;
 	private final List<Machine> blank;
 	private final Map<Machine, Integer> boots = new HashMap<>();
+	private boolean hadConsent;
 
 	Outcomes(ModelCluster cluster, Order order) {
 		this.cluster = cluster;
@@ -33,9 +34,14 @@ final class Outcomes {
 		return order.bringsDesign() || order.verb().matches("update|reboot");
 	}
 
+	/** The outage that an interrupted command was allowed has happened, so its repetition does not ask again. */
+	void keepConsent(Checker.Agreement first) {
+		hadConsent = first.outage();
+	}
+
 	/** Consent to an outage during a restart is none to a cluster that stays down. */
 	void servicesAreBack(Checker.Agreement agreed) {
-		if (restartsNodes() || order.verb().matches("stop|standby|ban|move") && !agreed.outage()) {
+		if (restartsNodes() || order.verb().matches("stop|standby|ban|move") && !agreed.outage() && !hadConsent) {
 			served.stream().filter(id -> cluster.nodes.stream().allMatch(node -> node.configuration.contains(id)))
 					.forEach(id -> checker.require(checker.inService().contains(id), id + " stays down"));
 		}

@@ -115,6 +115,7 @@ final class Trial {
 	}
 
 	private void resume() {
+		outcomes.keepConsent(operator.agreement);
 		cluster.nodes.forEach(node -> node.files.remove(Machine.STATE + "/lock"));
 		Operator.Ending again = operator.give(undisturbed(), () -> { });
 		if (again == Operator.Ending.REFUSED && cluster.pause() | cluster.pause()) {
