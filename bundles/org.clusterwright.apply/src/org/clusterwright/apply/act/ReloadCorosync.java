@@ -4,6 +4,7 @@ import java.util.List;
 
 import org.clusterwright.apply.guard.NodesAreOnline;
 import org.clusterwright.apply.guard.SbdTrustsQuorum;
+import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.FileChange;
 import org.clusterwright.apply.step.Risk;
@@ -22,5 +23,12 @@ public record ReloadCorosync(Draft draft, List<String> members) {
 		// One reload makes every node read its own copy, and its exit code says nothing about the others.
 		List<String> first = members.subList(0, 1);
 		step.run(Risk.NONE, first, check).install(files).reload(Risk.MEMBERSHIP, first, "corosync-cfgtool -R");
+	}
+
+	/** New votes count at once, while a quorum device gives its own only when its client has connected. */
+	public void needAllVotes() {
+		draft.members().stream().filter(name -> !members.contains(name)).forEach(name -> draft.refuse(
+				RefusalCode.QUORUM_LOSS, "This changes how votes are counted, so the others may lose quorum without "
+						+ name + ". First use \"clusterwright operate FILE start " + name + "\"."));
 	}
 }

@@ -63,7 +63,7 @@ public final class Simulation {
 		if (!result.isOk() || after.isEmpty() || monitor.isEmpty()) {
 			throw new Refusal(RefusalCode.UNSEEN,
 					"crm_simulate on " + node + " fails on this configuration, so its effects are unknown: "
-					+ Passwords.masked(result.lastWords()));
+					+ (result.isOk() ? "its result cannot be read." : Passwords.masked(result.lastWords())));
 		}
 		List<CibElement> graphs = new ArrayList<>();
 		for (Map.Entry<String, String> answer : answers.entrySet()) {

@@ -46,6 +46,9 @@ final class CorosyncSteps {
 						.show(key + " in the corosync that runs on " + node, old.get(key),
 								change.wanted(node).get(key))));
 			}
+			if (change.keys().stream().anyMatch(key -> key.contains("quorum"))) {
+				new ReloadCorosync(draft, members).needAllVotes();
+			}
 			new ReloadCorosync(draft, members).add(step, files, change.versions().corosyncIsBefore("3")
 					? "COROSYNC_MAIN_CONFIG_FILE=files" + CorosyncSettings.PATH + " corosync -t"
 					: "corosync -t -c files" + CorosyncSettings.PATH);

@@ -194,6 +194,7 @@ final class GuardCalls {
 		switch (word) {
 		case "reload-corosync" -> new ReloadCorosync(draft, draft.members()).add(step,
 				List.of(changed(node, Machine.COROSYNC_CONF)), "corosync -t");
+		case "need-votes" -> new ReloadCorosync(draft, here).needAllVotes();
 		case "reload-firewall" -> new ReloadFirewall(draft).add(step, List.of(edited(option.split("~"))));
 		case "open-port" -> new ReloadFirewall(draft).addRules(step, node, List.of(option));
 		case "copy-back" -> copyFiles().add(step, List.of(), CopyFilesStep.call("back", "/srv/wal"),
