@@ -27,6 +27,8 @@ import org.clusterwright.model.effective.Settings;
 public final class CibStatements {
 	/** The parameter of the cluster that, with {@code no}, keeps out of the CIB what the design does not ask for. */
 	public static final String DEFAULTS = "cib-defaults";
+	/** The parameter of a service or vm that asks for the constraints between its DRBD resources. */
+	public static final String PROMOTE_TOGETHER = "promote-together";
 
 	private CibStatements() {
 	}

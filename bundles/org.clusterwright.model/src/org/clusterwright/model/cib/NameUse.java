@@ -1,6 +1,7 @@
 package org.clusterwright.model.cib;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +36,8 @@ public record NameUse(EObject owner, EAttribute feature, int start, String name,
 	private static final Pattern LISTED = Pattern.compile("([^\\s,;]++)");
 	private static final Pattern MAPPED = Pattern.compile("(?<![^\\s;])([^\\s;:=]++)[:=]");
 	private static final Pattern COMPARED = Pattern.compile("#uname\\s++(?:eq|ne)\\s++(?:string\\s++)?'?([\\w.-]++)");
+	/** The node attribute with a resource's promotion score. */
+	private static final Pattern SCORED = Pattern.compile("(?<![\\w.-])master-([\\w.-]++)");
 
 	/** In the order of the text. */
 	public static List<NameUse> in(Cluster design) {
@@ -47,7 +50,9 @@ public record NameUse(EObject owner, EAttribute feature, int start, String name,
 		if (element instanceof ResourceStatement) {
 			return find(element, Literals.RESOURCE_STATEMENT__AGENT, TEMPLATE, false);
 		} else if (element instanceof CibRule) {
-			return find(element, Literals.CIB_RULE__TEXT, COMPARED, true);
+			return Stream.concat(find(element, Literals.CIB_RULE__TEXT, COMPARED, true).stream(),
+					find(element, Literals.CIB_RULE__TEXT, SCORED, false).stream())
+					.sorted(Comparator.comparingInt(NameUse::start)).toList();
 		} else if (!(element instanceof TextValue)) {
 			return List.of();
 		}
@@ -63,6 +68,7 @@ public record NameUse(EObject owner, EAttribute feature, int start, String name,
 		return switch (role) {
 			case "link with", "link then", "id-ref",
 					"set-id-ref" -> find(element, Literals.TEXT_VALUE__TEXT, FIRST, false);
+			case "score-attribute" -> find(element, Literals.TEXT_VALUE__TEXT, SCORED, false);
 			case "level devices" -> find(element, Literals.TEXT_VALUE__TEXT, LISTED, false);
 			case "link prefers", "link avoids", "level target", "pcmk_host_list", StatedElements.NODE_ORDER ->
 				find(element, Literals.TEXT_VALUE__TEXT, LISTED, true);

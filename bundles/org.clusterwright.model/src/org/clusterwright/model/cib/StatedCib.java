@@ -47,6 +47,12 @@ public final class StatedCib {
 		return resources;
 	}
 
+	/** For reading only; {@link #addTo} reports their mistakes. */
+	public List<ConfigElement> constraints() {
+		return Statements.all(design, ConstraintStatement.class).stream()
+				.flatMap(constraint -> StatedConstraint.of(constraint, style, new Mistakes()).stream()).toList();
+	}
+
 	/** Call it once. */
 	public Collection<Mistakes.Mistake> addTo(ConfigElement root) {
 		ConfigElement configuration = StatedElements.part(root, "configuration");

@@ -136,6 +136,11 @@ final class Mirror {
 		return hosts.stream().filter(h -> hasLostDisk(h) && membership.rack().isRunning(h)).map(h -> "the backing disk on " + h.name().value() + " is gone" + reaction).toList();
 	}
 
+	/** Whether a node has detached its disk, and reads from a peer. */
+	boolean isDetached(EffectiveNode node) {
+		return hasLostDisk(node) && access(node) == Access.OK;
+	}
+
 	private boolean hasQuorum(List<EffectiveNode> side) {
 		String quorum = cluster.replication().hasQuorum(resource) ? option("options", "quorum") : "1";
 		return side.size() >= (quorum.matches("[0-9]{1,2}") ? Integer.parseInt(quorum) : quorum.equals("all") ? hosts.size() : hosts.size() / 2 + 1);

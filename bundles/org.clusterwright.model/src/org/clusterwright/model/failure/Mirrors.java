@@ -2,14 +2,17 @@ package org.clusterwright.model.failure;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import org.clusterwright.model.constraints.ResourceGraph;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.EffectivePhysicalVolume;
@@ -42,6 +45,24 @@ final class Mirrors {
 	/** For each resource, who replicates with whom. */
 	List<List<List<EffectiveNode>>> sides() {
 		return all.stream().map(Mirror::sides).toList();
+	}
+
+	/** The promotion scores that are not the usual ones, by attribute and node, as drbd_update_master_score sets them. */
+	Map<String, Map<String, String>> promotionScores(ResourceGraph graph) {
+		Map<String, Map<String, String>> scores = new HashMap<>();
+		for (Mirror mirror : membership.rack().disks().failed().isEmpty() ? List.<Mirror>of() : all) {
+			if (cluster.nodes().stream().noneMatch(mirror::isDetached)) {
+				continue;
+			}
+			graph.resources().stream().filter(agent -> agent.parameter("drbd_resource")
+					.filter(mirror.resource.name().value()::equals).isPresent()).forEach(agent -> {
+						String[] steps = agent.parameter("adjust_master_score").map(String::strip)
+								.filter(own -> own.matches("[0-9]+( +[0-9]+){3}")).orElse("0 10 1000 10000").split(" +");
+						scores.put("master-" + agent.id(), cluster.nodes().stream().collect(Collectors.toMap(
+								node -> node.uname().value(), node -> steps[mirror.isDetached(node) ? 1 : 3], (a, b) -> a)));
+					});
+		}
+		return scores;
 	}
 
 	/** Before the cluster reacts. */

@@ -196,7 +196,7 @@ final class OpenStatements {
 	}
 
 	private boolean isKnown(String attribute) {
-		return monitors.keeps(attribute)
+		return monitors.keeps(attribute) || scheduler.isDrbdScore(attribute)
 				|| scheduler.allNodes().stream().anyMatch(node -> scheduler.attribute(node, attribute).isPresent());
 	}
 

@@ -60,7 +60,7 @@ final class Recovery {
 
 	Result afterFailure() {
 		workloads.all().forEach(l -> workloads.home(l).ifPresent(busy::add));
-		transition = workloads.schedule().map(known -> new Transition(cluster, workloads, membership, false,
+		transition = workloads.schedule().map(known -> new Transition(cluster, workloads, membership, mirrors, false,
 				(load, node) -> isExposed(load) && (workloads.home(load).orElse(null) == node
 						? access(load, node) == Access.NO_QUORUM : obstacle(load, node).isPresent())));
 		List<Fate> fates = new ArrayList<>();
@@ -84,7 +84,7 @@ final class Recovery {
 	}
 
 	Result afterColdStart() {
-		transition = workloads.schedule().map(known -> new Transition(cluster, workloads, membership, true,
+		transition = workloads.schedule().map(known -> new Transition(cluster, workloads, membership, mirrors, true,
 				(load, node) -> isExposed(load) && obstacle(load, node).isPresent()));
 		return new Result(withDependencies(workloads.all().stream().map(this::started).toList()), spans, transition);
 	}
@@ -128,6 +128,10 @@ final class Recovery {
 		}
 		boolean live = restart.isEmpty() && (failover.migratesLive(load.service())
 				|| schedule.graph.implied().node(load.name()).isPresent());
+		if (mirrors.of(load).stream().anyMatch(mirror -> mirror.isDetached(home))) {
+			return Optional.of(start(load, live ? Kind.MIGRATED : Kind.MOVED, partition::contains, DEMOTION,
+					"DRBD has lost its disk on " + home.name().value() + ", which lowers its promotion score there"));
+		}
 		return Optional.of(start(load, live ? Kind.MIGRATED : Kind.MOVED, partition::contains, Span.NONE,
 				target.isEmpty() ? "" : transition.get().motive(load, partition)));
 	}

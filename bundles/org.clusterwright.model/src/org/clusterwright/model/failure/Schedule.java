@@ -58,7 +58,7 @@ final class Schedule {
 	Schedule(EffectiveCluster cluster, Map<String, EffectiveNode> placed, boolean allStarted) {
 		this.cluster = cluster;
 		graph = Stacks.resources(cluster).orElseThrow();
-		scheduler = new Scheduler(graph);
+		scheduler = new Scheduler(graph, cluster.stack().versions(cluster).orElseThrow());
 		monitors = new Monitors(cluster, graph);
 		healthy = Rack.of(cluster, List.of());
 		cluster.nodes().forEach(node -> byUname.put(node.uname().value(), node));

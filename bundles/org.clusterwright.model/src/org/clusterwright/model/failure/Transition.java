@@ -40,7 +40,7 @@ final class Transition {
 	 * @param cold whether nothing ran before
 	 * @param fails whether a service would fail on a node, so that Pacemaker ends up avoiding that node
 	 */
-	Transition(EffectiveCluster cluster, Workloads workloads, Membership membership, boolean cold,
+	Transition(EffectiveCluster cluster, Workloads workloads, Membership membership, Mirrors mirrors, boolean cold,
 			BiPredicate<Load, EffectiveNode> fails) {
 		this.cluster = cluster;
 		this.workloads = workloads;
@@ -48,6 +48,7 @@ final class Transition {
 		schedule = workloads.schedule().orElseThrow();
 		before = cold ? Layout.EMPTY : schedule.before;
 		Map<String, Map<String, String>> attributes = schedule.monitors.values(membership.rack());
+		attributes.putAll(mirrors.promotionScores(schedule.graph));
 		for (List<EffectiveNode> partition : membership.acting()) {
 			boolean same = !cold && partition.size() == cluster.nodes().size() && membership.lostRemotes().isEmpty()
 					&& attributes.equals(schedule.usual.attributes()) && workloads.all().stream()

@@ -2,6 +2,7 @@ package org.clusterwright.model.placement;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.clusterwright.model.constraints.Role;
 import org.clusterwright.model.constraints.Scores;
 import org.clusterwright.model.placement.Influence.Mode;
@@ -74,8 +75,11 @@ final class Assignment {
 		group.children.forEach(member -> place(member, preferred));
 	}
 
-	private void placePrimitive(Item primitive, int preferred) {
+	private void weigh(Item primitive, Predicate<Tie> which) {
 		for (Tie tie : List.copyOf(primitive.leaders)) {
+			if (!which.test(tie)) {
+				continue;
+			}
 			boolean optional = tie.dependentRole() == Role.PROMOTED
 					|| tie.score() < 0 && tie.score() > -Scores.INFINITY;
 			int[] before = primitive.scores.clone();
@@ -86,10 +90,17 @@ final class Assignment {
 			}
 		}
 		for (Tie tie : primitive.followers) {
-			if (tie.influences(tie.primary())) {
+			if (which.test(tie) && tie.influences(tie.primary())) {
 				primitive.scores = Influence.add(nodes, primitive.scores, tie.dependent(), tie, Mode.PLAIN, true);
 			}
 		}
+	}
+
+	private void placePrimitive(Item primitive, int preferred) {
+		// Pacemaker 3 applies the mandatory colocations first.
+		Predicate<Tie> first = tie -> !nodes.isThree() || Math.abs(tie.score()) == Scores.INFINITY;
+		weigh(primitive, first);
+		weigh(primitive, first.negate());
 		for (int node = 0; primitive.disabled && node < nodes.count; node++) {
 			primitive.ban(node);
 		}

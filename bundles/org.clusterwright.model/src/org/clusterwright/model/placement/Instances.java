@@ -15,7 +15,7 @@ final class Instances {
 	private final Item clone;
 	private final int[] counts;
 	private final int perNode;
-	/** Preferences for other resources only matter if some node goes without an instance. */
+	/** Before Pacemaker 3, preferences for other resources only matter if some node goes without an instance. */
 	private boolean choosy;
 
 	Instances(Nodes nodes, Assignment assignment, Item clone) {
@@ -52,7 +52,7 @@ final class Instances {
 		}
 		int available = (int) IntStream.range(0, nodes.count)
 				.filter(node -> nodes.isAvailable(node) && clone.scores[node] != Item.ABSENT).count();
-		choosy = clone.children.size() < available;
+		choosy = nodes.isThree() || clone.children.size() < available;
 		int even = Math.max(1, clone.children.size() / Math.max(1, available));
 		for (Item instance : clone.children) {
 			int previous = instance.previousLocation();

@@ -55,6 +55,20 @@ final class Nodes {
 		return kept != null && kept.containsKey(name(node)) ? kept.get(name(node)) : scheduler.attribute(node, name);
 	}
 
+	/** The same for a rule. Unless the situation says otherwise, DRBD's copies are up to date. */
+	String askedAttribute(int node, String name) {
+		String value = attribute(node, name);
+		return value == null && scheduler.isDrbdScore(name) ? String.valueOf(Scheduler.PROMOTION_SCORE) : value;
+	}
+
+	boolean seesThroughGroups() {
+		return scheduler.seesThroughGroups;
+	}
+
+	boolean isThree() {
+		return scheduler.isThree;
+	}
+
 	boolean has(int node, String flag) {
 		String value = attribute(node, flag);
 		return value != null && CibResource.isTrue(value);

@@ -74,7 +74,7 @@ record Promotion(Nodes nodes, Item promotable) {
 
 	private void addColocations() {
 		for (Tie tie : promotable.leaders) {
-			if (tie.dependentRole() == Role.PROMOTED) {
+			if (tie.dependentRole() == Role.PROMOTED && !nodes.isThree()) {
 				promotable.scores = Influence.add(nodes, promotable.scores, tie.primary(), tie, Mode.PLAIN,
 						!tie.isMandatory());
 			}

@@ -214,11 +214,11 @@ final class Round {
 			for (int i = 0; i < nodes.count; i++) {
 				int node = i;
 				Optional<Boolean> guessed = guess.map(known -> known.nodes().contains(nodes.name(node)));
-				if (Rules.holds(graph, rule, location.resource(), name -> nodes.attribute(node, name),
+				if (Rules.holds(graph, rule, location.resource(), name -> nodes.askedAttribute(node, name),
 						part -> guessed.filter(either -> guess.get().expressions().contains(part))
 								.or(() -> scheduler.assumed(part)))) {
 					String score = rule.value("score").or(() -> rule.value("score-attribute")
-							.map(name -> nodes.attribute(node, name)))
+							.map(name -> nodes.askedAttribute(node, name)))
 							.orElse(guessed.map(high -> high ? "INFINITY" : "0").orElse("-INFINITY"));
 					locate(location, Role.of(rule.value("role").orElse("")), node, Scores.parse(score));
 				}

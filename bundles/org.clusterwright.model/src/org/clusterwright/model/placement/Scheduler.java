@@ -17,6 +17,7 @@ import org.clusterwright.model.constraints.CibResource;
 import org.clusterwright.model.constraints.Location;
 import org.clusterwright.model.constraints.ResourceGraph;
 import org.clusterwright.model.constraints.Scores;
+import org.clusterwright.model.effective.ClusterVersions;
 import org.clusterwright.model.effective.Effective;
 
 /** Places the resources of a CIB on its nodes. For one thread. */
@@ -24,6 +25,10 @@ public final class Scheduler {
 	/** The promotion score that every instance is assumed to have: what DRBD's agent gives an up-to-date copy. */
 	public static final int PROMOTION_SCORE = 10_000;
 
+	final boolean seesThroughGroups;
+	/** Whether it schedules as Pacemaker 3.0.0 does. */
+	final boolean isThree;
+	private final ClusterVersions versions;
 	private final ResourceGraph graph;
 	private final Optional<Guess> guess;
 	private final Set<Lapse> lapses;
@@ -39,11 +44,19 @@ public final class Scheduler {
 	private final boolean symmetric;
 	private final boolean stopsAll;
 
+	/** As Pacemaker 2.1.5. */
 	public Scheduler(ResourceGraph graph) {
-		this(graph, Optional.empty(), Set.of());
+		this(graph, new ClusterVersions("2.1.5", "3.1"));
 	}
 
-	private Scheduler(ResourceGraph graph, Optional<Guess> guess, Set<Lapse> lapses) {
+	public Scheduler(ResourceGraph graph, ClusterVersions versions) {
+		this(graph, versions, Optional.empty(), Set.of());
+	}
+
+	private Scheduler(ResourceGraph graph, ClusterVersions versions, Optional<Guess> guess, Set<Lapse> lapses) {
+		this.versions = versions;
+		seesThroughGroups = seesThroughGroups(versions);
+		isThree = !versions.pacemakerIsBefore("3");
 		this.graph = graph;
 		this.guess = guess;
 		this.lapses = lapses;
@@ -67,16 +80,22 @@ public final class Scheduler {
 		stopsAll = property("stop-all-resources").filter(CibResource::isTrue).isPresent();
 	}
 
+	/** Whether a group's followers count for what the group follows: pcmk__with_group_colocations(), since 2.1.6. */
+	public static boolean seesThroughGroups(ClusterVersions versions) {
+		return !versions.pacemakerIsBefore("2.1.6");
+	}
+
 	/** The same CIB, with one rule decided by a guess. */
 	public Scheduler guessing(Guess other) {
 		boolean ofLocation = graph.locations().stream().flatMap(location -> location.rules().stream())
 				.anyMatch(rule -> graph.referred(rule) == other.rule());
-		return new Scheduler(ofLocation ? graph : graph.assuming(other.rule()), Optional.of(other), lapses);
+		return new Scheduler(ofLocation ? graph : graph.assuming(other.rule()), versions, Optional.of(other),
+				lapses);
 	}
 
 	/** The same CIB, where Pacemaker does not follow one kind of constraint. */
 	public Scheduler with(Lapse lapse) {
-		return new Scheduler(graph, guess, Set.of(lapse));
+		return new Scheduler(graph, versions, guess, Set.of(lapse));
 	}
 
 	boolean has(Lapse lapse) {
@@ -156,6 +175,12 @@ public final class Scheduler {
 				.flatMap(name -> graph.resource(name.substring("master-".length()))).filter(CibResource::isPromotable)
 				.flatMap(scored -> expression.value("operation")).filter(operation -> operation.endsWith("defined"))
 				.map("defined"::equals);
+	}
+
+	/** Whether a node attribute is the promotion score of a DRBD resource. */
+	public boolean isDrbdScore(String attribute) {
+		return attribute.startsWith("master-") && graph.resource(attribute.substring("master-".length()))
+				.filter(scored -> scored.agent().equals("ocf:linbit:drbd")).isPresent();
 	}
 
 	/** What node-health-strategy makes of the health attributes that the CIB keeps for a node. */

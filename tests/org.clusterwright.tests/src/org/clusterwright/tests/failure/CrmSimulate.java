@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.clusterwright.model.config.ConfigElement;
@@ -36,13 +37,13 @@ final class CrmSimulate {
 		graph.implied().nodes().forEach(node -> remoteNodes.add(node.name()));
 		remoteNodes.forEach(name -> status.add("node_state", root.origin()).set("id", name).set("uname", name)
 				.set("remote_node", "true"));
-		List<String> events = new ArrayList<>(List.of("-q", "1", "-O", "up.xml"));
+		List<String> events = new ArrayList<>(List.of("-O", "up.xml"));
 		members(graph).forEach(node -> events.add("--node-up=" + node));
 		root.all().flatMap(element -> element.value("ticket").stream()).distinct()
 				.forEach(ticket -> events.add("--ticket-grant=" + ticket));
 		AgentAttributes.addTo(graph);
 		Files.writeString(folder.resolve("cib.xml"), Cibs.text(root).replaceAll(UNMANAGING, "name=\"later-$1\""));
-		started = finish(run("cib.xml", events).orElseThrow(), "up.xml", "1");
+		started = finish(run("cib.xml", "1", events).orElseThrow(), "up.xml", "1");
 		Path up = folder.resolve("up.xml");
 		Files.writeString(up, Files.readString(up).replace("name=\"later-", "name=\""));
 	}
@@ -57,10 +58,10 @@ final class CrmSimulate {
 	 */
 	Optional<SortedSet<String>> without(String node, boolean quorum) {
 		String votes = quorum ? "1" : "0";
-		return run(inputWithout(node), List.of("-q", votes, "--node-fail=" + node, "-O", "down.xml")).map(begun -> {
+		return run(inputWithout(node), votes, List.of("--node-fail=" + node, "-O", "down.xml")).map(begun -> {
 			SortedSet<String> first = finish(begun, "down.xml", votes);
 			SortedSet<String> places = promotions(first) >= promotions(started) ? first
-					: run("down.xml", List.of("-q", votes)).filter(next -> promotions(next) > promotions(first)
+					: run("down.xml", votes, List.of()).filter(next -> promotions(next) > promotions(first)
 							&& withoutRoles(next).equals(withoutRoles(first))).orElse(first);
 			places.removeIf(place -> place.replace("*", "").endsWith("@" + node));
 			return places;
@@ -91,6 +92,22 @@ final class CrmSimulate {
 		}
 	}
 
+	/** Where everything runs after a change to the started cluster's CIB, once nothing moves any more. */
+	SortedSet<String> after(Consumer<ConfigElement> change) throws IOException {
+		ConfigElement cib = Cibs.tree(Files.readString(folder.resolve("up.xml")));
+		change.accept(cib);
+		Files.writeString(folder.resolve("changed.xml"), Cibs.text(cib));
+		SortedSet<String> places = started;
+		for (int transitions = 0; transitions < 5; transitions++) {
+			SortedSet<String> next = run("changed.xml", "1", List.of("-O", "changed.xml")).orElseThrow();
+			if (next.equals(places)) {
+				return places;
+			}
+			places = next;
+		}
+		throw new AssertionError("it does not settle: " + places);
+	}
+
 	/** The cluster nodes. */
 	static List<String> members(ResourceGraph graph) {
 		return graph.cib().section("nodes").stream().filter(node -> !node.value("type").orElse("").equals("remote"))
@@ -99,11 +116,11 @@ final class CrmSimulate {
 
 	/** What waits for a connection to a remote node may start only in a later transition. */
 	private SortedSet<String> finish(SortedSet<String> places, String file, String votes) {
-		if (remoteNodes.isEmpty() || run(file, List.of("-q", votes))
+		if (remoteNodes.isEmpty() || run(file, votes, List.of())
 				.filter(next -> next.size() + promotions(next) > places.size() + promotions(places)).isEmpty()) {
 			return places;
 		}
-		return finish(run(file, List.of("-q", votes, "-O", file)).orElseThrow(), file, votes);
+		return finish(run(file, votes, List.of("-O", file)).orElseThrow(), file, votes);
 	}
 
 	private static long promotions(SortedSet<String> places) {
@@ -114,17 +131,21 @@ final class CrmSimulate {
 		return places.stream().map(place -> place.replace("*", "")).sorted().toList();
 	}
 
-	private Optional<SortedSet<String>> run(String file, List<String> events) {
-		String[] command = Stream.concat(Stream.of("crm_simulate", "-S", "--output-as=xml", "-x", file),
+	private Optional<SortedSet<String>> run(String file, String votes, List<String> events) {
+		String[] command = Stream.concat(Stream.of("crm_simulate", "-S", "--output-as=xml", "-x", file, "-q", votes),
 				events.stream()).toArray(String[]::new);
 		Tool.Result result = Tool.run(folder, Map.of("CIB_shadow_dir", folder.toString()), "", command);
 		if (result.output().contains("An invalid transition was produced")) {
 			return Optional.empty();
 		}
 		String output = result.assertOk().output();
-		String end = "</revised_cluster_status>";
-		ConfigElement status = Cibs.tree(output.substring(output.indexOf("<revised_cluster_status"),
-				output.indexOf(end) + end.length()));
+		// After events for nodes, Pacemaker 3.0.0 leaves the result out of its XML. It is in the saved CIB.
+		boolean isRevised = output.contains("<revised_cluster_status");
+		String shown = isRevised ? output : Tool.run(folder, Map.of("CIB_shadow_dir", folder.toString()), "",
+				"crm_simulate", "--output-as=xml", "-x", events.get(events.indexOf("-O") + 1)).output();
+		String tag = isRevised ? "revised_cluster_status" : "cluster_status";
+		ConfigElement status = Cibs.tree(shown.substring(shown.indexOf("<" + tag), shown.indexOf("</" + tag))
+				+ "</" + tag + ">");
 		SortedSet<String> places = new TreeSet<>();
 		status.children("resources").stream().flatMap(ConfigElement::all).filter(e -> e.tag().equals("resource"))
 				.forEach(resource -> resource.children("node").forEach(node -> places.add(

@@ -1,7 +1,6 @@
 package org.clusterwright.tests.failure;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,13 +18,10 @@ import java.util.stream.Stream;
 import org.clusterwright.core.imports.DesignImport;
 import org.clusterwright.core.imports.ImportSources;
 import org.clusterwright.formats.imports.FoundFile;
-import org.clusterwright.model.constraints.CibResource;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNode;
-import org.clusterwright.model.failure.Fate;
 import org.clusterwright.model.failure.PlacedResource;
 import org.clusterwright.model.failure.Prediction;
-import org.clusterwright.model.failure.WhatIf;
 import org.clusterwright.model.placement.Layout;
 import org.clusterwright.model.placement.Scheduler;
 import org.clusterwright.model.placement.Situation;
@@ -74,7 +70,8 @@ class PlacementOracleTest {
 	@ParameterizedTest
 	@MethodSource({ "examples", "mechanisms" })
 	void anExample(String name) throws IOException {
-		EffectiveCluster cluster = Designs.effective(Designs.read(name).replace("stack rhcs3", "stack el9"));
+		EffectiveCluster cluster = Designs.effective(RealScheduler.onItsStack(Designs.read(name)
+				.replace("stack rhcs3", "stack el9")));
 		compare(cluster, Cibs.text(CibTree.of(cluster)));
 	}
 
@@ -107,7 +104,7 @@ class PlacementOracleTest {
 
 	static void compareScheduler(Path folder, String cib) throws IOException {
 		CrmSimulate oracle = new CrmSimulate(folder, cib);
-		Scheduler scheduler = new Scheduler(Cibs.graph(cib));
+		Scheduler scheduler = new Scheduler(Cibs.graph(cib), RealScheduler.versions());
 		Layout before = scheduler.first(new Situation(Set.copyOf(scheduler.nodes()), Map.of(), Map.of(), Set.of()));
 		assertEquals(oracle.started(), places(before), "at the start");
 		for (String node : scheduler.nodes()) {
@@ -120,35 +117,7 @@ class PlacementOracleTest {
 	}
 
 	private void compare(EffectiveCluster cluster, String cib) throws IOException {
-		CrmSimulate oracle = new CrmSimulate(folder, cib);
-		for (EffectiveNode node : cluster.nodes()) {
-			Prediction prediction = WhatIf.of(cluster).failure(RackTest.parts(cluster, node.name().value()));
-			assertEquals(List.of(), prediction.unknowns());
-			assertEquals(oracle.started(), places(prediction, PlacedResource::from, PlacedResource::promotedFrom));
-			oracle.without(node.uname().value(), !prediction.quorate().isEmpty()).ifPresent(expected -> {
-				assertEquals(expected, places(prediction, PlacedResource::on, PlacedResource::promotedOn),
-						"without " + node.name().value() + ": " + prediction.summary());
-				prediction.services().forEach(fate -> compare(cluster, fate, expected));
-			});
-		}
-	}
-
-	/** What the user reads agrees with it too. */
-	private static void compare(EffectiveCluster cluster, Fate fate, Set<String> expected) {
-		String id = fate.isOfService() ? CibTree.resourceId(cluster, fate.service()).orElseThrow() : fate.name();
-		CibResource resource = CibTree.graph(cluster).resource(id).orElseThrow();
-		if (resource.isBundle()) {
-			assertTrue(fate.on().stream().allMatch(node -> expected.stream().anyMatch(place -> place
-					.matches(id + "-podman-.@" + node.name().value() + "|.*@" + node.name().value() + "\\*"))), id);
-			return;
-		}
-		List<String> nodes = expected.stream().filter(p -> p.startsWith(resource.primitives().getFirst().id() + "@"))
-				.map(place -> place.replaceAll(".*@|\\*", "")).toList();
-		List<String> predicted = fate.on().stream().map(node -> node.uname().value()).toList();
-		boolean partlyDown = fate.kind() == Fate.Kind.DOWN && fate.why().contains(" cannot run, ")
-				&& expected.stream().noneMatch(place -> place.startsWith(fate.why().split(" ")[0] + "@"));
-		assertTrue(partlyDown || (resource.isClone() ? nodes.containsAll(predicted) : nodes.equals(predicted)),
-				fate.name() + " is " + fate.kind() + " on " + predicted + ", not on " + nodes);
+		assertEquals(List.of(), new RealScheduler(folder, cib).compareLostNodes(cluster));
 	}
 
 	private static EffectiveCluster imported(Path... files) throws IOException {
@@ -156,7 +125,8 @@ class PlacementOracleTest {
 		for (Path file : files) {
 			found.addAll(ImportSources.read(file.toString()));
 		}
-		return Designs.effective(new DesignImport(Designs.LANGUAGE).read(found, List.of("/source")).text());
+		return Designs.effective(RealScheduler.onItsStack(new DesignImport(Designs.LANGUAGE)
+				.read(found, List.of("/source")).text()));
 	}
 
 	private static SortedSet<String> places(Layout layout) {

@@ -79,6 +79,7 @@ public final class CibTree {
 		if (!cib.addsDefaults) {
 			cib.dropUnlessNeeded(forStorage);
 		}
+		new ReplicaTies(cib, stated).write();
 		if (!topology.children().isEmpty() && (!withStatements || needsLevels(cluster.design())
 				|| CibStatements.all(cluster.design()).anyMatch(s -> "fencing-level".equals(s.getKind())))) {
 			configuration.children().add(topology);

@@ -1,0 +1,168 @@
+package org.clusterwright.tests.failure;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+import org.clusterwright.model.config.ConfigElement;
+import org.clusterwright.model.effective.EffectiveCluster;
+import org.clusterwright.model.failure.PlacedResource;
+import org.clusterwright.model.failure.Prediction;
+import org.clusterwright.model.failure.WhatIf;
+import org.clusterwright.model.stack.pacemaker.CibTree;
+import org.clusterwright.tests.Designs;
+import org.clusterwright.tests.StartsPrograms;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** The constraints that are derived for DRBD, and what-if's promotion scores, judged by crm_simulate. */
+@StartsPrograms
+class ReplicaTiesTest {
+	private static final String ONE = Designs.read("examples/postgresql.cluster");
+	private static final String TWO = ONE.replace("    drbd {", "disk sdc size 50GiB label gpt { partition 1 rest }\n"
+			+ "drbd { resource wal on sdc1 { minor 1  port 7790 }\n").replace("start ip ",
+					"start drbd wal { start fs wal_fs { mountpoint /srv/wal  fstype ext4 } }\nstart ip ");
+	/** What Add Volume wrote in 1.3.0. */
+	private static final String WRITTEN = with(TWO, """
+			colocation drbd-wal-clone:Promoted with drbd-db-clone:Promoted
+			location drbd-wal-clone rule "not_defined master-drbd-wal" role=Promoted score=-INFINITY
+			""");
+	private static final String FOLLOWER = with(ONE.replace("monitor-link yes", ""),
+			"service web { runs-with service:db  start ip 192.168.10.51/24 { monitor-link yes } }\n");
+	private static final String CURRENT = "10000";
+
+	@TempDir
+	Path folder;
+
+	private static String with(String design, String statements) {
+		return design.replace("    silence {", statements + "    silence {");
+	}
+
+	static Stream<String> designs() {
+		return Stream.of(TWO, TWO.replace(" no-failback", ""), WRITTEN,
+				with(TWO, "colocation drbd-db-clone:Promoted with drbd-wal-clone:Promoted\n"));
+	}
+
+	private static EffectiveCluster cluster(String design) {
+		return Designs.effective(RealScheduler.onItsStack(design));
+	}
+
+	private CrmSimulate start(String design) throws IOException {
+		return new CrmSimulate(folder, Cibs.text(CibTree.of(cluster(design))));
+	}
+
+	/** An empty value deletes the attribute. */
+	private static void set(ConfigElement cib, int node, String name, String value) {
+		ConfigElement set = cib.all().filter(one -> one.id().equals("agents-" + node)).findFirst().orElseThrow();
+		assertTrue(set.children().removeIf(pair -> pair.value("name").orElseThrow().equals(name)), name);
+		if (!value.isEmpty()) {
+			set.add("nvpair", set.origin()).set("id", name + node).set("name", name).set("value", value);
+		}
+	}
+
+	private static ConfigElement locate(ConfigElement cib, String id, String score) {
+		ConfigElement constraints = cib.child("configuration").orElseThrow().child("constraints").orElseThrow();
+		return constraints.add("rsc_location", cib.origin()).set("id", "test-" + id).set("rsc", id)
+				.set("node", "node1.example.com").set("score", score);
+	}
+
+	@ParameterizedTest(name = "{index}")
+	@MethodSource("designs")
+	void theServiceRunsWhileANodeHasAllCopiesCurrent(String design) throws IOException {
+		CrmSimulate oracle = start(design);
+		for (String db : List.of(CURRENT, "10", "")) {
+			for (String wal : List.of(CURRENT, "10", "")) {
+				Set<String> places = oracle.after(cib -> {
+					set(cib, 1, "master-drbd-db", db);
+					set(cib, 1, "master-drbd-wal", wal);
+				});
+				// A node whose disk is behind still reads from its peer. One without a score has no data.
+				String node = db.isEmpty() || wal.isEmpty() ? "postgresql-pgsql@node2" : "postgresql-pgsql@";
+				assertTrue(places.toString().contains(node), db + " and " + wal + ": " + places);
+			}
+		}
+	}
+
+	/** The handler bans a peer that is cut off, and the agent gives such a copy 1000 at most. */
+	@ParameterizedTest(name = "{index}")
+	@MethodSource("designs")
+	void neitherTheHandlersBanNorAMoveKeepsItStopped(String design) throws IOException {
+		CrmSimulate oracle = start(design);
+		for (String id : List.of("drbd-db", "drbd-wal")) {
+			assertTrue(oracle.after(cib -> {
+				set(cib, 1, "master-" + id, "1000");
+				locate(cib, id + "-clone", "-INFINITY").set("role", "Promoted");
+			}).contains("postgresql-pgsql@node2.example.com"), id);
+			assertTrue(oracle.after(cib -> {
+				set(cib, 1, "master-" + id, "");
+				locate(cib, "db", "INFINITY");
+			}).contains("postgresql-pgsql@node2.example.com"), id);
+		}
+		assertTrue(oracle.after(cib -> locate(cib, "db", "-INFINITY")).contains("postgresql-pgsql@node2.example.com"));
+	}
+
+	@Test
+	void noCopyWithoutAScoreIsPromoted() throws IOException {
+		Set<String> places = start(TWO).after(cib -> {
+			set(cib, 1, "master-drbd-db", "");
+			set(cib, 2, "master-drbd-wal", "");
+		});
+		assertFalse(places.toString().contains("*"), places.toString());
+	}
+
+	@Test
+	void upgradingADesignWithWrittenTiesMovesNothing() throws IOException {
+		CrmSimulate oracle = start(WRITTEN.replace("clients ", "promote-together no  clients "));
+		ConfigElement derived = CibTree.of(cluster(WRITTEN)).child("configuration").orElseThrow();
+		assertEquals(oracle.started(), oracle.after(cib -> cib.child("configuration").orElseThrow().children()
+				.replaceAll(part -> part.tag().equals("constraints") ? derived.child(part.tag()).orElseThrow()
+				: part)));
+	}
+
+	@Test
+	void aFollowerMovesTheDrbdBelowIt() throws IOException {
+		assertTrue(agree(FOLLOWER, "node1/lan", "ethmonitor-bond0", "0")
+				.contains("postgresql-pgsql@node2.example.com"));
+	}
+
+	@Test
+	void whatIfFollowsTheSchedulerOfTheStack() throws IOException {
+		String untied = FOLLOWER.replace("runs-with", "promote-together no  runs-with");
+		agree(untied, "node1/lan", "ethmonitor-bond0", "0");
+		assertEquals("outage", predict(Designs.effective(untied), "node1/lan").verdict().label());
+		// As crm_simulate 3.0.0 has it.
+		assertEquals("failover",
+				predict(Designs.effective(untied.replace("debian12", "debian13")), "node1/lan").verdict().label());
+	}
+
+	@Test
+	void whatIfKnowsTheScoreOfAFailedDisk() throws IOException {
+		assertTrue(agree(ONE, "node1/sdb", "master-drbd-db", "10").contains("postgresql-pgsql@node2.example.com"));
+		for (String design : List.of(TWO, WRITTEN, ONE.replace("clients ", "stickiness INFINITY  clients "))) {
+			agree(design, "node1/sdb", "master-drbd-db", "10");
+		}
+		agree(TWO, "node1/sdc", "master-drbd-wal", "10");
+	}
+
+	private Set<String> agree(String design, String part, String attribute, String value) throws IOException {
+		Set<String> real = new TreeSet<>(start(design).after(cib -> set(cib, 1, attribute, value)));
+		Set<String> predicted = PlacementOracleTest.places(predict(cluster(design), part), PlacedResource::on,
+				PlacedResource::promotedOn);
+		Stream.of(real, predicted).forEach(places -> places.removeIf(place -> place.matches("(bmc|pdu).*")));
+		assertEquals(real, predicted);
+		return real;
+	}
+
+	private static Prediction predict(EffectiveCluster cluster, String part) {
+		return WhatIf.of(cluster).failure(RackTest.parts(cluster, part));
+	}
+}
