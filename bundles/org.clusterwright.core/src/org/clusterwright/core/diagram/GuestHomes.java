@@ -10,6 +10,7 @@ import org.clusterwright.model.design.DomainMember;
 import org.clusterwright.model.design.FailoverDomain;
 import org.clusterwright.model.design.Guest;
 import org.clusterwright.model.design.VmService;
+import org.clusterwright.model.edit.GuestServices;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveGuest;
@@ -21,8 +22,10 @@ import org.clusterwright.model.effective.Statements;
 final class GuestHomes {
 	private final Map<Guest, FailoverDomain> domains = new HashMap<>();
 	private final Map<Guest, EffectiveNode> stated = new HashMap<>();
+	private final EffectiveCluster cluster;
 
 	GuestHomes(EffectiveCluster cluster) {
+		this.cluster = cluster;
 		Statements.all(cluster.design(), VmService.class).forEach(vm -> domains.put(vm.getGuest(), vm.getDomain()));
 		cluster.services().all().stream().filter(EffectiveService::isStated)
 				.forEach(s -> s.guest().ifPresent(guest -> s.preferred().ifPresent(node -> stated.put(guest, node))));
@@ -37,5 +40,19 @@ final class GuestHomes {
 		return Stream.ofNullable(domains.get(guest.design())).flatMap(d -> Statements.all(d, DomainMember.class).stream())
 				.sorted(Comparator.comparing(DomainMember::getPriority, Comparator.nullsFirst(Comparator.naturalOrder())))
 				.flatMap(member -> guest.nodes().stream().filter(n -> n.design() == member.getNode())).findFirst();
+	}
+
+	/** A guest that the cluster does not run is drawn on one node only, since it fails over to none. */
+	boolean isShownOn(EffectiveGuest guest, EffectiveNode node) {
+		return isProtected(guest) || of(guest).or(() -> guest.nodes().stream().findFirst()).orElse(node) == node;
+	}
+
+	String label(EffectiveGuest guest) {
+		return guest.name().value() + (isProtected(guest) ? "" : " (no failover)");
+	}
+
+	private boolean isProtected(EffectiveGuest guest) {
+		return GuestServices.runner(cluster, guest.design()).isPresent()
+				|| !GuestServices.areKnown(cluster.design());
 	}
 }

@@ -195,7 +195,7 @@ final class NodeParts {
 	private List<Labeled> guests(EffectiveNetwork network) {
 		List<Labeled> all = cluster.guests().all().stream().filter(g -> g.nodes().isEmpty() || g.nodes().contains(node))
 				.filter(g -> g.nics().stream().anyMatch(nic -> nic.bridge().value().equals(network.device().value())))
-				.map(this::guest).toList();
+				.filter(g -> homes.isShownOn(g, node)).map(this::guest).toList();
 		List<Labeled> here = new ArrayList<>(all.stream().filter(guest -> guest.mark() == Mark.NONE).toList());
 		if (all.size() <= MANY_GUESTS || here.size() == all.size()) {
 			return all;
@@ -210,7 +210,7 @@ final class NodeParts {
 		Optional<EffectiveNode> home = homes.of(guest);
 		return Labeled.of(Kind.GUEST, guest.design(), home.orElse(node) == node ? Mark.NONE : Mark.ELSEWHERE,
 				List.of("guest", home.map(h -> "normally runs on " + h.name().value()).orElse("runs anywhere")),
-				guest.name().value());
+				homes.label(guest));
 	}
 
 	private Labeled marked(Kind kind, EObject element, List<String> tip, String... label) {

@@ -238,7 +238,7 @@ final class StorageStacks {
 
 	/** The guest or file system directly on a DRBD device. */
 	private Optional<Item> user(EffectiveNode node, ReplicatedResource resource, ReplicaVolume volume) {
-		return cluster.guests().on(resource).filter(g -> options.shows(Layer.GUESTS)).map(g -> guest(node, g))
+		return cluster.guests().on(resource).filter(g -> options.shows(Layer.GUESTS) && homes.isShownOn(g, node)).map(g -> guest(node, g))
 				.or(() -> mount(node, f -> resource.volumeAt(f.device().value()).filter(v -> v == volume).isPresent()));
 	}
 
@@ -273,7 +273,8 @@ final class StorageStacks {
 		Optional.ofNullable(volumeMounts.get(volume.design())).ifPresent(fs -> users.add(mount(node,
 				MountHomes.point(fs).orElseThrow(), volume.nodes(), fs.design(), "mounted where its service runs")));
 		for (EffectiveGuest guest : cluster.guests().all()) {
-			if (options.shows(Layer.GUESTS) && guest.disks().stream().anyMatch(d -> d.volume().filter(v -> v == volume).isPresent())) {
+			if (options.shows(Layer.GUESTS) && guest.disks().stream().anyMatch(d -> d.volume().filter(v -> v == volume).isPresent())
+					&& homes.isShownOn(guest, node)) {
 				users.add(guest(node, guest));
 			}
 		}
@@ -296,7 +297,7 @@ final class StorageStacks {
 	private Item guest(EffectiveNode node, EffectiveGuest guest) {
 		List<String> tip = List.of("guest, " + guest.memory().value() + " of memory, " + guest.cpus().value() + (guest.cpus().value() == 1 ? " CPU" : " CPUs"),
 				homes.of(guest).map(h -> "normally runs on " + h.name().value()).orElse("runs anywhere"));
-		return new Item(Kind.GUEST, guest.name().value(), homes.of(guest).filter(h -> h != node).isPresent(), guest.design(), tip);
+		return new Item(Kind.GUEST, homes.label(guest), homes.of(guest).filter(h -> h != node).isPresent(), guest.design(), tip);
 	}
 
 	private String sized(String label, Optional<Long> bytes) {

@@ -53,6 +53,20 @@ record DiskPlacement(Cluster cluster, Decisions decisions) {
 		}
 	}
 
+	/** Takes back {@link #restrict} for the services whose disks every node has. */
+	void release() {
+		EffectiveCluster effective = Stacks.effective(cluster);
+		for (EffectiveService service : effective.services().all()) {
+			if (service.design() instanceof Service written && written.getDomain() != null
+					&& String.valueOf(written.getDomain().getName()).startsWith("with_disks")
+					&& effective.storageStart().replicasOf(service).isEmpty()
+					&& effective.storageStart().reachedFrom(service).equals(effective.nodes())) {
+				written.setDomain(null);
+				decisions.changes(ElementNames.of(written) + " may run on every node again");
+			}
+		}
+	}
+
 	private static List<Node> members(FailoverDomain domain) {
 		return Statements.all(domain, DomainMember.class).stream().map(DomainMember::getNode).toList();
 	}

@@ -18,13 +18,18 @@ import org.clusterwright.model.design.DualPrimary;
 import org.clusterwright.model.design.Named;
 import org.clusterwright.model.design.Node;
 import org.clusterwright.model.design.Partition;
+import org.clusterwright.model.design.Section;
+import org.clusterwright.model.design.Setting;
 import org.clusterwright.model.edit.Insertions;
 import org.clusterwright.model.edit.NextFree;
+import org.clusterwright.model.edit.Parameters;
 import org.clusterwright.model.effective.EffectiveCluster;
+import org.clusterwright.model.effective.Settings;
 import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.stack.Stacks;
 import org.eclipse.emf.ecore.EObject;
 import org.eclipse.emf.ecore.util.EcoreUtil;
+import org.eclipse.xtext.EcoreUtil2;
 
 /** New DRBD resources. */
 public final class DrbdEdits {
@@ -43,6 +48,10 @@ public final class DrbdEdits {
 	public static DrbdResource addResource(Cluster cluster, Optional<EObject> beside) {
 		String free = new NextFree(cluster).partitions().stream().findFirst().or(() -> partitionBlankDisk(cluster))
 				.orElseThrow(() -> new RefusedEdit("Every partition is in use. A DRBD resource needs one on each of its nodes; add a disk or a partition on the Storage page first."));
+		return add(cluster, free, beside);
+	}
+
+	private static DrbdResource add(Cluster cluster, String free, Optional<EObject> beside) {
 		List<Node> nodes = Statements.all(cluster, Node.class);
 		if (nodes.size() < 2) {
 			throw new RefusedEdit("A DRBD resource needs two nodes. Add another node on the Nodes & Network page first.");
@@ -57,23 +66,40 @@ public final class DrbdEdits {
 		if (nodes.size() > 2) {
 			resource.getHosts().addAll(nodes.subList(0, 2));
 		}
+		there.reversed().stream().limit(1).forEach(last -> protectLike(resource, last, drbd));
 		return Insertions.put(drbd, beside, resource);
+	}
+
+	/** An import leaves the common defaults out, and states protocol and fencing in each resource. */
+	private static void protectLike(DrbdResource resource, DrbdResource other, Drbd drbd) {
+		for (Setting setting : Settings.find(drbd, "leave-out").isEmpty() ? List.<Setting>of() : EcoreUtil2.getAllContentsOfType(other, Setting.class)) {
+			if (String.valueOf(setting.getKey()).matches("protocol|fencing|(un)?fence-peer|after-resync-target|quorum|on-no-quorum")) {
+				Insertions.put(setting.eContainer() instanceof Section section ? Parameters.section(resource, section.getName()) : resource, EcoreUtil.copy(setting));
+			}
+		}
 	}
 
 	/** Adds a resource on this very partition, for a service to promote on one node. */
 	public static DrbdResource addResource(Partition partition, String name) {
-		Cluster cluster = (Cluster) EcoreUtil.getRootContainer(partition);
-		EffectiveCluster effective = Stacks.effective(cluster);
-		String device = StorageFacts.planned(effective, partition.eContainer())
+		DrbdResource replica = addResource((Cluster) EcoreUtil.getRootContainer(partition), device(partition), name);
+		endDualPrimary(replica);
+		return replica;
+	}
+
+	/** It is dual-primary if all resources are. */
+	static DrbdResource addResource(Cluster cluster, String device, String name) {
+		String unused = NextFree.unused(cluster, DesignPackage.Literals.DRBD_RESOURCE, name);
+		DrbdResource replica = add(cluster, device, Optional.empty());
+		replica.setName(unused);
+		return replica;
+	}
+
+	static String device(Partition partition) {
+		EffectiveCluster effective = Stacks.effective((Cluster) EcoreUtil.getRootContainer(partition));
+		return StorageFacts.planned(effective, partition.eContainer())
 				.flatMap(disk -> StorageFacts.partition(effective, partition).map(disk::plainDevice))
 				.orElseThrow(() -> new RefusedEdit("Disk: " + ((Named) partition.eContainer()).getName()
 				+ " cannot be partitioned."));
-		Set<String> taken = NextFree.names(cluster, DesignPackage.Literals.DRBD_RESOURCE);
-		DrbdResource replica = addResource(cluster, Optional.empty());
-		replica.setName(taken.contains(name) ? NextFree.name(name, taken) : name);
-		replica.setDisk(device.replaceFirst("^/dev/", ""));
-		endDualPrimary(replica);
-		return replica;
 	}
 
 	/** Gives a disk that was added for the resource its one partition. */

@@ -1,11 +1,11 @@
 package org.clusterwright.core.edits;
 
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
 import org.clusterwright.dsl.ide.RefusedEdit;
+import org.clusterwright.dsl.ide.UsesByValue;
 import org.clusterwright.model.design.Bridge;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.DesignFactory;
@@ -14,8 +14,10 @@ import org.clusterwright.model.design.Guest;
 import org.clusterwright.model.design.GuestDisk;
 import org.clusterwright.model.design.GuestNic;
 import org.clusterwright.model.design.Setting;
+import org.clusterwright.model.design.VolumeGroup;
 import org.clusterwright.model.edit.Insertions;
 import org.clusterwright.model.edit.NextFree;
+import org.clusterwright.model.edit.StorageGraph;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveVolume;
 import org.clusterwright.model.effective.ReplicatedResource;
@@ -45,16 +47,13 @@ public final class GuestEdits {
 	}
 
 	/** A disk on the first logical volume, or else DRBD resource, that nothing uses. */
-	private static Optional<GuestDisk> freeDisk(Cluster cluster) {
+	static Optional<GuestDisk> freeDisk(Cluster cluster) {
 		EffectiveCluster effective = Stacks.effective(cluster);
-		Set<EObject> used = new HashSet<>();
-		Statements.all(cluster, Guest.class).forEach(g -> Statements.all(g, GuestDisk.class).forEach(d -> used.addAll(d.eCrossReferences())));
-		effective.volumes().groups().forEach(g -> g.physicalVolumes().forEach(p -> p.resource().ifPresent(used::add)));
-		effective.services().all().forEach(s -> effective.storageStart().replicasOf(s).forEach(r -> used.add(r.design())));
+		Set<EObject> used = StorageGraph.of(effective).used();
 		GuestDisk disk = MAKE.createGuestDisk();
-		effective.volumes().all().stream().filter(v -> v.fileSystem().isEmpty() && v.mount().isEmpty() && !effective.volumes().isBelowDrbd(v))
+		effective.volumes().all().stream().filter(v -> v.fileSystem().isEmpty() && v.mount().isEmpty() && !((VolumeGroup) v.design().eContainer()).isLocal())
 				.map(EffectiveVolume::design).filter(v -> !used.contains(v)).findFirst().ifPresentOrElse(disk::setVolume, () -> effective.replication().resources()
-						.stream().map(ReplicatedResource::design).filter(r -> !used.contains(r)).findFirst().ifPresent(disk::setResource));
+						.stream().map(ReplicatedResource::design).filter(r -> !used.contains(r) && UsesByValue.of(r).isEmpty()).findFirst().ifPresent(disk::setResource));
 		return Optional.of(disk).filter(d -> !d.eCrossReferences().isEmpty());
 	}
 

@@ -66,7 +66,10 @@ record Handover(Cluster cluster, Decisions decisions) {
 			case LogicalVolume volume -> redirect(volume, unused(volume, LogicalVolume.class).stream()
 					.filter(other -> other.getGfs2() == null && other.getFileSystem() == null).toList(),
 					"Remove what uses it");
-			case Partition partition -> partitions(List.of(partition));
+			case Partition partition -> {
+				partitions(List.of(partition));
+				Leftovers.offerSpace(partition, decisions);
+			}
 			case Disk disk -> partitions(Statements.all(disk, Partition.class));
 			case RaidArray array -> partitions(Statements.all(array, Partition.class));
 			case ServiceResource resource -> nested(resource);

@@ -4,12 +4,14 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
 import org.clusterwright.core.facts.StorageFacts;
 import org.clusterwright.dsl.ide.UsesByValue;
 import org.clusterwright.model.design.Block;
+import org.clusterwright.model.design.CibPair;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.Disk;
 import org.clusterwright.model.design.DrbdResource;
@@ -20,6 +22,7 @@ import org.clusterwright.model.design.Node;
 import org.clusterwright.model.design.Partition;
 import org.clusterwright.model.design.RaidArray;
 import org.clusterwright.model.design.ResourceDefinition;
+import org.clusterwright.model.design.ResourceStatement;
 import org.clusterwright.model.design.Service;
 import org.clusterwright.model.design.ServiceResource;
 import org.clusterwright.model.design.Setting;
@@ -58,6 +61,9 @@ record NamedUses(Removal removal, Decisions decisions) {
 			if (value.eContainer() instanceof Setting setting && removal.stays(setting)
 					&& EcoreUtil.isAncestor(cluster, setting)) {
 				follow(element, setting, value);
+			} else if (value.eContainer() instanceof CibPair && element instanceof DrbdResource) {
+				Optional.ofNullable(EcoreUtil2.getContainerOfType(value, ResourceStatement.class))
+						.ifPresent(removal::take);
 			}
 		}
 	}
@@ -73,7 +79,7 @@ record NamedUses(Removal removal, Decisions decisions) {
 		return switch (element) {
 			case DrbdResource resource -> with(element, cluster, null, Stacks.effective(cluster).replication()
 					.resource(resource).stream().flatMap(r -> r.volumes().stream()).map(v -> v.device().value()));
-			case VolumeGroup group -> with(element, cluster, "vg-name", Stream.ofNullable(group.getName()));
+			case VolumeGroup group -> UsesByValue.of(group);
 			case Partition partition when partition.eContainer().eContainer() == cluster ->
 				with(element, cluster, null, devices(cluster, partition));
 			case Disk disk when disk.eContainer() == cluster -> UsesByValue.of(disk);

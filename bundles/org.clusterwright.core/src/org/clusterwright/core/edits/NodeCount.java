@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
+import org.clusterwright.model.cib.CibStatements;
 import org.clusterwright.model.design.Block;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.Network;
@@ -140,7 +141,11 @@ final class NodeCount {
 					.forEach(key -> remove(section, key, "which is not for two-node quorum"));
 		}
 		if (Stacks.catalog(cluster).spec(VOTEQUORUM, WAIT).isPresent() && !waitsForAll(cluster)) {
-			// Two-node quorum implies it.
+			// Two-node quorum implies it. Our designs state it, so that it outlasts a change of the quorum mode.
+			if (CibStatements.addsDefaults(cluster) && Statements.section(cluster, VOTEQUORUM)
+					.flatMap(section -> Settings.find(section, WAIT)).isEmpty()) {
+				Parameters.set(Parameters.section(cluster, VOTEQUORUM), WAIT, "yes");
+			}
 			decisions.note("With two-node quorum, nothing starts after both nodes have been down until both are back.");
 		}
 		new FenceDelays(cluster, decisions).askForWinner();

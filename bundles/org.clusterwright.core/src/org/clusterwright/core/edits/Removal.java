@@ -7,6 +7,7 @@ import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -28,15 +29,18 @@ import org.clusterwright.model.design.FailoverDomain;
 import org.clusterwright.model.design.FenceDevice;
 import org.clusterwright.model.design.FenceMethod;
 import org.clusterwright.model.design.Gfs2;
+import org.clusterwright.model.design.Guest;
 import org.clusterwright.model.design.Network;
 import org.clusterwright.model.design.Node;
 import org.clusterwright.model.design.Partition;
 import org.clusterwright.model.design.PartitionKind;
 import org.clusterwright.model.design.RaidArray;
 import org.clusterwright.model.design.ResourceDefinition;
+import org.clusterwright.model.design.ResourceStatement;
 import org.clusterwright.model.design.ServiceResource;
 import org.clusterwright.model.design.Unfence;
 import org.clusterwright.model.edit.ConfigReferences;
+import org.clusterwright.model.edit.GuestServices;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNetwork;
 import org.clusterwright.model.effective.Settings;
@@ -113,8 +117,22 @@ public final class Removal {
 	/** As {@link #remove(EObject)}, but asks what becomes of its users, and tells what goes or changes with it. */
 	public static void remove(EObject element, Decisions decisions) {
 		Cluster cluster = (Cluster) EcoreUtil.getRootContainer(element);
+		Optional<Leftovers> leftovers = Optional.of(element).filter(Leftovers::follow).map(whole -> new Leftovers(cluster, decisions));
 		ConfigReferences configured = new ConfigReferences(cluster);
-		new Handover(cluster, decisions).from(element);
+		EObject asked = ServiceList.promoter(element).map(EObject.class::cast).orElse(element);
+		new Handover(cluster, decisions).from(asked);
+		remove(asked, cluster, decisions, configured);
+		leftovers.ifPresent(Leftovers::remove);
+	}
+
+	/** For an element that nothing uses. */
+	static void removeAlone(EObject element, Decisions decisions) {
+		if (EcoreUtil.getRootContainer(element) instanceof Cluster cluster) {
+			remove(element, cluster, decisions, new ConfigReferences(cluster));
+		}
+	}
+
+	private static void remove(EObject element, Cluster cluster, Decisions decisions, ConfigReferences configured) {
 		Removal removal = new Removal(element, decisions);
 		removal.refuseNetwork();
 		removal.takeAsked();
@@ -253,6 +271,7 @@ public final class Removal {
 				NamedUses.keepNested((ServiceResource) use, List.of());
 				take(use);
 			});
+			case Guest guest -> GuestServices.runner(Stacks.effective((Cluster) guest.eContainer()), guest).filter(ResourceStatement.class::isInstance).ifPresent(this::take);
 			case Gfs2 gfs2 -> named(gfs2, "clusterfs", gfs2.getName()).toList().forEach(this::take);
 			case Disk disk when !isOverridden(disk) -> takeUsers(disk, Stream.concat(Stream.of(new DeviceReferences(disk).device()), partitions(disk)));
 			case RaidArray array -> takeUsers(array, Stream.concat(Stream.of(new DeviceReferences(array).device()), partitions(array)));

@@ -1,6 +1,5 @@
 package org.clusterwright.core.edits;
 
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,6 +27,7 @@ import org.clusterwright.model.design.Service;
 import org.clusterwright.model.design.ServiceResource;
 import org.clusterwright.model.design.Statement;
 import org.clusterwright.model.design.VmService;
+import org.clusterwright.model.edit.GuestServices;
 import org.clusterwright.model.edit.Insertions;
 import org.clusterwright.model.edit.NextFree;
 import org.clusterwright.model.edit.Parameters;
@@ -92,12 +92,10 @@ public final class ServiceEdits {
 
 	/** Puts the first guest that the cluster does not run under its control. */
 	public static VmService addVm(Cluster cluster, Optional<EObject> beside) {
-		Set<Guest> run = new HashSet<>();
-		Statements.all(cluster, VmService.class).forEach(v -> run.add(v.getGuest()));
-		VmService vm = MAKE.createVmService();
-		vm.setGuest(Statements.all(cluster, Guest.class).stream().filter(g -> !run.contains(g)).findFirst()
+		EffectiveCluster effective = Stacks.effective(cluster);
+		return GuestServices.add(Stream.concat(beside.filter(Guest.class::isInstance).map(Guest.class::cast).stream(), Statements.all(cluster, Guest.class).stream())
+				.filter(g -> GuestServices.runner(effective, g).isEmpty()).findFirst()
 				.orElseThrow(() -> new RefusedEdit("Every guest is already managed by " + Stacks.of(cluster).programs().services() + ". Add a guest first.")));
-		return Insertions.put(cluster, beside, vm);
 	}
 
 	public static ResourceDefinition addDefinition(Cluster cluster, Optional<EObject> beside) {

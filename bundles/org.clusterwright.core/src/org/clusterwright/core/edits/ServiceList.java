@@ -117,6 +117,14 @@ public final class ServiceList {
 		return added;
 	}
 
+	/** For the only mount on a DRBD resource, the statement that promotes that. The two are a volume. */
+	public static Optional<ServiceResource> promoter(EObject element) {
+		return element instanceof ServiceResource mount && head(mount) != mount && Statements
+				.all(head(mount), ServiceResource.class).stream()
+				.filter(child -> StorageFirst.carries(head(mount), child.getType())).count() == 1
+						? Optional.of(head(mount)) : Optional.empty();
+	}
+
 	private static ServiceResource head(ServiceResource resource) {
 		return "fs".equals(resource.getType()) && resource.eContainer() instanceof ServiceResource parent
 				&& "drbd".equals(parent.getType()) ? parent : resource;

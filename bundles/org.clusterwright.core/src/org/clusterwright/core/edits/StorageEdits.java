@@ -13,6 +13,7 @@ import org.clusterwright.core.facts.DiskBarLayout;
 import org.clusterwright.core.facts.SizeTexts;
 import org.clusterwright.core.facts.StorageFacts;
 import org.clusterwright.dsl.ide.RefusedEdit;
+import org.clusterwright.dsl.ide.UsesByValue;
 import org.clusterwright.model.design.Block;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.DesignFactory;
@@ -22,6 +23,7 @@ import org.clusterwright.model.design.Named;
 import org.clusterwright.model.design.Node;
 import org.clusterwright.model.design.Partition;
 import org.clusterwright.model.design.PartitionKind;
+import org.clusterwright.model.design.PhysicalVolume;
 import org.clusterwright.model.design.RaidArray;
 import org.clusterwright.model.design.RestAmount;
 import org.clusterwright.model.design.SizeAmount;
@@ -38,6 +40,7 @@ import org.clusterwright.model.stack.Stacks;
 import org.clusterwright.model.values.Size;
 import org.eclipse.emf.ecore.EObject;
 import org.eclipse.emf.ecore.util.EcoreUtil;
+import org.eclipse.xtext.EcoreUtil2;
 
 /** New disks, partitions and arrays, and disks that one node has differently. */
 public final class StorageEdits {
@@ -65,6 +68,17 @@ public final class StorageEdits {
 		}
 		new NextFree(cluster).stableName().ifPresent(name -> Parameters.set(disk, StableName.KEY, name));
 		return Insertions.put(cluster, beside, disk);
+	}
+
+	/** Adds a disk for new data: not sda, and none that an imported design uses without listing it. */
+	public static Disk addDataDisk(Cluster cluster) {
+		Disk disk = addDisk(cluster, Optional.empty());
+		while (disk.getName().equals("sda") || !UsesByValue.of(disk).isEmpty() || !UsesByValue.replicating(disk).isEmpty()
+				|| EcoreUtil2.getAllContentsOfType(disk.eContainer(), PhysicalVolume.class).stream()
+						.anyMatch(one -> DeviceReferences.bare(one.getDevice()).startsWith(disk.getName()))) {
+			disk.setName(nextDisk(disk.getName()).orElseThrow());
+		}
+		return disk;
 	}
 
 	/** sdc after sdb, nvme2n1 after nvme1n1; empty if the name is not of a series. */

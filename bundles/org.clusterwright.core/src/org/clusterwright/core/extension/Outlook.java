@@ -73,7 +73,16 @@ public final class Outlook {
 								.map(running -> Map.entry(baseline, resizes.against(running))).stream())
 						.reduce((a, b) -> b.getValue().kind().compareTo(a.getValue().kind()) > 0 ? b : a))
 				.map(worst -> "Compared with " + worst.getKey().name() + ", " + worst.getValue().sentence()
-						+ effects(language, worst.getKey(), worst.getValue(), after, later.orElseThrow()));
+						+ effects(language, start(language, worst, before, later.orElseThrow()), worst.getValue(),
+						after,
+								later.orElseThrow()));
+	}
+
+	/** What apply is asked to start from. Where the text before the edit will do, earlier edits stay out of it. */
+	private static String start(ClusterLanguage language, Map.Entry<Baseline, Resizes.Comparison> worst, String before,
+			EffectiveCluster later) {
+		return effective(language, before).map(earlier -> new Resizes(earlier, later).against(earlier).kind())
+				.filter(worst.getValue().kind()::equals).isPresent() ? before : worst.getKey().text();
 	}
 
 	/**
@@ -106,7 +115,7 @@ public final class Outlook {
 				space -> !space.isMoved() && sizes.getOrDefault(space.name(), Long.MAX_VALUE) <= space.after());
 	}
 
-	private static String effects(ClusterLanguage language, Baseline baseline, Resizes.Comparison size, String after,
+	private static String effects(ClusterLanguage language, String start, Resizes.Comparison size, String after,
 			EffectiveCluster later) {
 		if (size.kind() == Resizes.Kind.NEW || size.kind() == Resizes.Kind.SAME) {
 			return "";
@@ -114,7 +123,7 @@ public final class Outlook {
 		List<String> effects = Stacks.resources(later).isEmpty()
 				? List.of("Apply does not change storage on " + later.stack().name()
 						+ ", and the step scripts do not resize it. Do that by hand.")
-				: of(language, baseline.text(), after);
+				: of(language, start, after);
 		return " If the cluster runs that design: "
 				+ (size.isDiskEnlarged() ? "Enlarge the disk itself on its nodes first. " : "")
 				+ (effects.isEmpty() ? "What apply would do is not known while the design has errors."

@@ -74,7 +74,8 @@ public record CallParameterProperty(String key, Set<Code> codes) implements Prop
 	}
 
 	@Override
-	public void write(EObject owner, String text) {
+	public void write(EObject owner, String typed) {
+		String text = SizeInput.respell(spec(owner), typed.strip());
 		complaint(owner, text).ifPresent(c -> {
 			throw new RefusedEdit(c);
 		});
@@ -103,7 +104,7 @@ public record CallParameterProperty(String key, Set<Code> codes) implements Prop
 
 	@Override
 	public Optional<String> complaint(EObject owner, String text) {
-		return ParameterSpecs.complaint(spec(owner), text);
+		return ParameterSpecs.complaint(spec(owner), SizeInput.respell(spec(owner), text.strip()));
 	}
 
 	@Override

@@ -65,6 +65,9 @@ public final class CibRows {
 		if (!name.matches("[\\w.:-]+")) {
 			throw new RefusedEdit("A name has only letters, digits and _ . : -");
 		}
+		if (set.equals("utilization") && !resource.getKind().matches("primitive|template|remote")) {
+			throw new RefusedEdit("Only a primitive has utilization.");
+		}
 		new CibProperty(new CibSlot.Pair(TAGS.get(SETS.indexOf(set)), name), "", Parameter.unknown(name),
 				Optional.empty()).write(resource, text);
 	}

@@ -1,12 +1,12 @@
 package org.clusterwright.core.properties;
 
-import java.util.Locale;
 import java.util.Optional;
 
 import org.clusterwright.dsl.ide.RefusedEdit;
 import org.clusterwright.model.catalog.SettingSpec;
 import org.clusterwright.model.catalog.ValueType;
 import org.clusterwright.model.edit.TypedText;
+import org.clusterwright.model.values.Respelling;
 import org.clusterwright.model.values.Size;
 
 /** Sizes as they are typed into a form. */
@@ -29,9 +29,16 @@ public final class SizeInput {
 		return Size.parse(respell(text));
 	}
 
-	/** A parameter's value as the language spells it; only sizes and rates change. */
+	/** A parameter's value as the language spells it; only sizes, rates and times change. */
 	static String respell(Optional<SettingSpec> spec, String text) {
 		ValueType type = spec.map(SettingSpec::type).orElse(null);
+		if (type instanceof ValueType.Time time && !type.accepts(text)) {
+			// Where a program counts milliseconds, a number alone could be meant either way.
+			boolean isSeconds = text.equals("0") || text.matches("[0-9]+") && time.unitMillis() == 1000;
+			return isSeconds ? text + "s"
+					: text.matches("[0-9.]+") ? text : Respelling.duration(text.replace(" ", "")).stream().findFirst()
+					.orElse(text);
+		}
 		if (type instanceof ValueType.Speed && text.matches("[0-9]+\\h*[A-Za-z]+(/s)?")) {
 			return respell(text.replace("/s", "")) + "/s";
 		}
@@ -41,6 +48,6 @@ public final class SizeInput {
 	/** The forms show a space before the unit. A single letter is a power of 1024, as for LVM, sfdisk and DRBD. */
 	private static String respell(String text) {
 		String joined = text.replaceFirst("(?<=[0-9])\\h+(?=[A-Za-z])", "");
-		return joined.matches("(?i)[0-9]+[KMGT]") ? joined.toUpperCase(Locale.ROOT) + "iB" : joined;
+		return Respelling.size(joined).stream().findFirst().orElse(joined);
 	}
 }

@@ -23,7 +23,6 @@ import org.clusterwright.model.edit.NextFree;
 import org.clusterwright.model.edit.Parameters;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.Settings;
-import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.stack.Stacks;
 import org.eclipse.emf.ecore.util.EcoreUtil;
 
@@ -40,13 +39,11 @@ public record DiskService(String name, String disk, String size, String mountPoi
 	/** With what the design leaves unused. The design stays as it is. */
 	public static DiskService suggested(Cluster design) {
 		Cluster cluster = EcoreUtil.copy(design);
-		// In a design without disks, sda is the system's.
-		boolean isFirst = Statements.first(cluster, Disk.class).isEmpty();
-		Disk disk = StorageEdits.addDisk(cluster, Optional.empty());
+		Disk disk = StorageEdits.addDataDisk(cluster);
 		Service service = ServiceEdits.addService(cluster, Optional.empty());
 		String type = Settings.text(ServiceEdits.addChild(Optional.of(service), "fs"), "fstype")
 				.map(Effective::value).orElse("ext4");
-		return new DiskService(service.getName(), isFirst ? "sdb" : disk.getName(), disk.getSize().text(),
+		return new DiskService(service.getName(), disk.getName(), disk.getSize().text(),
 				mountPointOf(service.getName()), type, freeAddress(service), "");
 	}
 

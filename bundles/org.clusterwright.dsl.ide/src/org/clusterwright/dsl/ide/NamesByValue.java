@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
+import org.clusterwright.model.design.CibPair;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.DesignPackage;
 import org.clusterwright.model.design.Disk;
@@ -13,6 +14,7 @@ import org.clusterwright.model.design.DrbdResource;
 import org.clusterwright.model.design.Gfs2;
 import org.clusterwright.model.design.Guest;
 import org.clusterwright.model.design.Host;
+import org.clusterwright.model.design.LogicalVolume;
 import org.clusterwright.model.design.Named;
 import org.clusterwright.model.design.Node;
 import org.clusterwright.model.design.RaidArray;
@@ -23,6 +25,7 @@ import org.clusterwright.model.design.ServiceResource;
 import org.clusterwright.model.design.Setting;
 import org.clusterwright.model.design.Statement;
 import org.clusterwright.model.design.TextValue;
+import org.clusterwright.model.design.VolumeGroup;
 import org.clusterwright.model.effective.EffectiveService;
 import org.clusterwright.model.effective.NodePattern;
 import org.clusterwright.model.effective.RaceWinners;
@@ -112,7 +115,9 @@ final class NamesByValue {
 			case Service s -> Set.of("depend", "avoid", "runs-with");
 			case ResourceStatement r -> Set.of("depend", "avoid", "runs-with");
 			case Guest g -> Set.of("depend", "avoid", "runs-with");
-			case DrbdResource r -> Set.of("after", "resource");
+			case DrbdResource r -> Set.of("after", "resync-after", "resource", "drbd_resource");
+			case VolumeGroup g -> Set.of("vg-name", "vgname", "volgrpname");
+			case LogicalVolume v -> Set.of("lv-name", "lvname");
 			case Node n -> Set.of("become-primary-on", RaceWinners.KEY);
 			case Host h -> Set.of("host", "ip", "ipaddr", "target", "clientspec", "ntp", "relay");
 			default -> Set.of();
@@ -125,11 +130,20 @@ final class NamesByValue {
 		for (EObject other : EcoreUtil2.eAllContents(cluster)) {
 			if (other instanceof Setting setting && "depend".equals(setting.getKey()) && element instanceof Service service && service.isPerNode()) {
 				found.addAll(instanceNames(cluster, service, setting));
-			} else if (other instanceof Setting setting && keys.contains(String.valueOf(setting.getKey()))) {
-				setting.getValues().stream().filter(v -> v instanceof TextValue t && (prefix + name(element).orElse("")).equals(t.getText())).forEach(v -> found.add(new NamedValue(v, DesignPackage.Literals.TEXT_VALUE__TEXT, 0, prefix.length(), n -> prefix + n)));
+			} else if (other instanceof TextValue file && element instanceof Guest guest && key(other.eContainer()).matches("config|xmlfile")
+					&& String.valueOf(file.getText()).endsWith("/" + guest.getName() + ".xml")) {
+				String directory = file.getText().substring(0, file.getText().lastIndexOf('/') + 1);
+				found.add(new NamedValue(file, DesignPackage.Literals.TEXT_VALUE__TEXT, 0, directory.length(), n -> directory + n + ".xml"));
+			} else if (keys.contains(key(other)) && (!(element instanceof LogicalVolume) || values(element.eContainer()).stream()
+					.anyMatch(group -> group.owner().eContainer().eContainer() == other.eContainer()))) {
+				other.eContents().stream().filter(v -> v instanceof TextValue t && (prefix + name(element).orElse("")).equals(t.getText())).forEach(v -> found.add(new NamedValue(v, DesignPackage.Literals.TEXT_VALUE__TEXT, 0, prefix.length(), n -> prefix + n)));
 			}
 		}
 		return found;
+	}
+
+	private static String key(EObject parameter) {
+		return String.valueOf(parameter instanceof Setting setting ? setting.getKey() : parameter instanceof CibPair pair ? pair.getKey() : "");
 	}
 
 	/** The values of {@code depend} that name an instance of a per-node service by the usual pattern. */

@@ -54,7 +54,10 @@ public final class Renaming {
 	}
 
 	public List<Mention> mentions() {
-		return Mention.of(design, symbol);
+		// The IDs that are generated from the name follow too, which only a trial shows.
+		List<Replacement> changed = edit(design.text(), "x" + symbol.name() + "x") instanceof EditResult.Edited edited ? edited.replacements() : List.of();
+		return Mention.of(design, symbol).stream().filter(mention -> changed.stream()
+				.noneMatch(change -> change.offset() <= mention.place().offset() && mention.place().offset() < change.offset() + change.length())).toList();
 	}
 
 	public Optional<Problem> problem(String name) {

@@ -11,6 +11,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 import org.clusterwright.model.catalog.FenceAgent;
+import org.clusterwright.model.constraints.CibResource;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.DesignPackage;
 import org.clusterwright.model.design.Psu;
@@ -24,6 +25,7 @@ import org.clusterwright.model.effective.StandIn;
 import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.findings.Severity;
+import org.clusterwright.model.stack.Stacks;
 import org.eclipse.xtext.validation.Check;
 
 /** Whether a node that is to be fenced really loses its power or its access. From fenced(8), and what the tutorial warns of. */
@@ -43,6 +45,8 @@ public class FenceMethodChecks extends DslChecks {
 			List<EffectiveFenceMethod> methods = effective.fencing().methods(node);
 			if (methods.isEmpty() && effective.nodes().size() > 1 && !effective.stack().hasConfiguredFencing(effective, node)) {
 				report(Code.NOT_FENCED, node.design(), DesignPackage.Literals.NAMED__NAME, node.name().value());
+			} else if (effective.nodes().size() == 1 && startsNothingWithoutDevice(effective) && !effective.stack().hasConfiguredFencing(effective, node)) {
+				reportValue(Code.NOT_FENCED, Severity.WARNING, node.name(), node.design(), node.name().value());
 			}
 			for (EffectiveFenceMethod method : methods) {
 				if (method.calls().isEmpty()) {
@@ -168,5 +172,11 @@ public class FenceMethodChecks extends DslChecks {
 			}
 		}
 		return outlets;
+	}
+
+	/** While stonith-enabled is true, Pacemaker wants a fence device even for a single node. */
+	private static boolean startsNothingWithoutDevice(EffectiveCluster cluster) {
+		return Stacks.resources(cluster).filter(graph -> !graph.resources().isEmpty() && graph.resources().stream().noneMatch(CibResource::isFenceDevice)
+				&& graph.property("stonith-enabled").map(on -> CibResource.isTrue(on.value())).orElse(true)).isPresent();
 	}
 }

@@ -24,6 +24,7 @@ public final class KeptValues {
 	private final List<List<PlacedValue<?, ?>>> before = new ArrayList<>();
 	private final Spaces spaces;
 	private final EditedElements edited;
+	private final RepeatedFacts repeated;
 
 	/** Remembers the values as they are. */
 	public KeptValues(Cluster cluster) {
@@ -31,11 +32,13 @@ public final class KeptValues {
 		EffectiveCluster effective = Stacks.effective(cluster);
 		KINDS.forEach(k -> before.add(k.byElement(effective).values().stream().filter(v -> v.state() == PlacedValue.State.DERIVED).toList()));
 		spaces = new Spaces(effective);
+		repeated = new RepeatedFacts(cluster);
 		edited = new EditedElements(cluster);
 	}
 
 	/** Writes down, after an edit of the model, what it changed without saying so; tells what cannot stay, since it follows from what was changed. */
 	public List<AffectedSpace> restore() {
+		repeated.follow();
 		edited.finish();
 		EffectiveCluster now = Stacks.effective(cluster);
 		for (int i = 0; i < KINDS.size(); i++) {

@@ -310,6 +310,12 @@ public final class NextFree {
 		return effective.partitions().common().disks().stream().filter(d -> d.shared().value() && d.partitions().isEmpty()).map(d -> d.device()).filter(d -> !used.contains(d)).toList();
 	}
 
+	/** The name itself, unless an element of the kind has it. */
+	public static String unused(EObject anywhere, EClass kind, String name) {
+		Set<String> taken = names(anywhere, kind);
+		return taken.contains(name) ? name(name, taken) : name;
+	}
+
 	private Set<String> usedDevices() {
 		Set<String> used = new HashSet<>();
 		effective.replication().resources().forEach(r -> r.volumes().forEach(v -> v.disks().forEach(d -> d.disk().ifPresent(p -> used.add(p.value())))));

@@ -22,6 +22,7 @@ record FixCase(String rule, String text, String expected) {
 		hardware(all);
 		quorum(all);
 		all.addAll(ConfigureFixCases.all());
+		all.addAll(UnfinishedFixCases.all());
 		totem(all);
 		fenceDevices(all);
 		fenceMethods(all);

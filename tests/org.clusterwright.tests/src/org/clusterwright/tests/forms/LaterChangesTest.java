@@ -151,7 +151,8 @@ class LaterChangesTest {
 				configure cib { location away { rsc db  node node2.example.com  score 100 } }
 				silence"""), "service db", Map.of());
 		assertEquals(List.of("service web loses depend service:db"), edit.changed());
-		assertEquals(List.of("location away in a configure block"), edit.gone());
+		assertEquals(List.of("location away in a configure block", "DRBD resource db", "partition 1 of sdb", "disk sdb",
+				"failover domain prefer_node1"), edit.gone());
 	}
 
 	private static String resizing(String before, String after, Baseline... baselines) {

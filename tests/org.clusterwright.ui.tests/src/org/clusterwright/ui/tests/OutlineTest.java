@@ -1,6 +1,7 @@
 package org.clusterwright.ui.tests;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -11,6 +12,7 @@ import java.util.stream.Stream;
 
 import org.clusterwright.ui.editor.DesignEditor;
 import org.eclipse.swt.widgets.Control;
+import org.eclipse.swt.widgets.Shell;
 import org.eclipse.swt.widgets.Tree;
 import org.eclipse.swt.widgets.TreeItem;
 import org.eclipse.ui.forms.widgets.Section;
@@ -45,16 +47,39 @@ class OutlineTest {
 		DesignEditor editor = FormWalk.open(postgresql());
 		FormWalk.show(editor, "services");
 		awaitTitles("services", "Service: db");
-		Clicks.dialogs(Clicks.fill("values.size", "50G"), Clicks.fill("values.mount", "/var/lib/postgresql/wal"),
-				Clicks.button("OK"));
+		Clicks.dialogs(Clicks.fill("values.Size", "50G"), Clicks.fill("values.Mount point", "/var/lib/postgresql/wal"),
+				Clicks.button("Add"));
 		Clicks.press("services.outline.add-volume");
-		awaitService("drbd db", "db_fs on db", "drbd wal", "wal_fs on wal", "ip 192.168.10.50/24", "pgsql postgresql");
-		awaitTitles("services", "Resource: wal_fs");
+		String db = "volume db at /var/lib/postgresql";
+		String wal = "volume wal at /var/lib/postgresql/wal";
+		awaitService(db, wal, "ip 192.168.10.50/24", "pgsql postgresql");
+		awaitTitles("services", "Volume: wal", "Resource: wal_fs");
 		Clicks.press("services.outline.down");
-		awaitService("drbd db", "db_fs on db", "ip 192.168.10.50/24", "drbd wal", "wal_fs on wal", "pgsql postgresql");
+		awaitService(db, "ip 192.168.10.50/24", wal, "pgsql postgresql");
 		editor.undo();
 		editor.undo();
 		assertEquals(postgresql(), editor.document().get());
+	}
+
+	@Test
+	void aGuestIsAddedAndRemovedWholeEachInOneStepOfUndo() throws Exception {
+		String tutorial = Files.readString(Path.of(Workbench.ROOT, "examples/an-clusterA.cluster"));
+		DesignEditor editor = FormWalk.open(tutorial);
+		FormWalk.show(editor, "services");
+		Clicks.dialogs(Clicks.fill("values.Disk size", "much"),
+				shells -> shells.stream().map(Shell::getDefaultButton).anyMatch(add -> add != null && !add.isEnabled()),
+				Clicks.fill("values.Disk size", "100gb"), Clicks.button("Add"));
+		Clicks.press("services.outline.add-guest");
+		awaitTitles("services", "Guest: vm5", "Cluster-managed guest: vm5");
+		String added = editor.document().get();
+		assertTrue(added.contains("vm vm5 in primary_n01") && added.contains("disk sdb size 100GB"), added);
+		Clicks.dialogs(Clicks.button("Remove All"));
+		Clicks.press("services.outline.remove");
+		Workbench.await(() -> editor.document().get().equals(tutorial), editor.document()::get);
+		editor.undo();
+		assertEquals(added, editor.document().get());
+		editor.undo();
+		assertEquals(tutorial, editor.document().get());
 	}
 
 	@Test

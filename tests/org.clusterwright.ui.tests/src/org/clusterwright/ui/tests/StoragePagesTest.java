@@ -77,7 +77,7 @@ class StoragePagesTest {
 	/** Adds something with the values that its dialog suggests. */
 	private static void add(String id) {
 		Idle.awaitJobs();
-		List<String> done = Clicks.dialogs(Clicks.button("OK"));
+		List<String> done = Clicks.dialogs(Clicks.button("Add"));
 		Clicks.press(id);
 		Workbench.await(() -> !done.isEmpty(), "nothing was asked");
 		Idle.awaitJobs();
@@ -143,7 +143,7 @@ class StoragePagesTest {
 	void aFenceDeviceIsAddedFromTheAgentsList() throws Exception {
 		DesignEditor editor = open("fencing");
 		Clicks.dialogs(Clicks.type("fence_apc_snmp"), Clicks.button("OK"), Clicks.fill("values.Outlet of an-node01",
-				"5"), Clicks.button("OK"));
+				"5"), Clicks.button("Add"));
 		Clicks.press("fencing.outline.add-fencedevice");
 		await(() -> text(editor).contains("call pdu1 port 5"), editor);
 		await(() -> text(editor).contains("fence-device pdu1 agent fence_apc_snmp at pdu1\n"), editor);

@@ -45,14 +45,12 @@ record Renames(Editor editor) {
 		if (!edited.affected().isEmpty()) {
 			throw Refusal.because("Cannot rename: it " + Fixes.danger(edited.affected()) + ".");
 		}
-		tellMentions(revision, renaming, edited);
+		tellMentions(revision, renaming);
 		return editor.edit(revision, edited.replacements());
 	}
 
-	private void tellMentions(Revision revision, Renaming renaming, EditResult.Edited edited) {
+	private void tellMentions(Revision revision, Renaming renaming) {
 		List<Integer> lines = renaming.mentions().stream().map(mention -> mention.place().offset())
-				.filter(at -> edited.replacements().stream()
-						.noneMatch(change -> change.offset() <= at && at < change.offset() + change.length()))
 				.map(at -> revision.text().position(at).getLine() + 1).distinct().toList();
 		if (!lines.isEmpty()) {
 			String listed = lines.size() <= MOST_LINES ? WordList.of(lines)

@@ -1,7 +1,10 @@
 package org.clusterwright.dsl.validation.pacemaker;
 
 import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
@@ -19,11 +22,14 @@ import org.clusterwright.model.constraints.RemoteNode;
 import org.clusterwright.model.constraints.ResourceGraph;
 import org.clusterwright.model.constraints.Scores;
 import org.clusterwright.model.design.Cluster;
+import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.findings.FixArg;
 import org.clusterwright.model.findings.Severity;
+import org.clusterwright.model.placement.Traits;
 import org.clusterwright.model.stack.pacemaker.CibTree;
+import org.clusterwright.model.text.WordList;
 import org.clusterwright.model.values.Spelling;
 import org.eclipse.xtext.validation.Check;
 
@@ -56,27 +62,66 @@ public class RuleChecks extends ResultChecks {
 				.forEach(name -> at(Code.ATTRIBUTE_NEVER_SET, name.origin(), name.value(),
 						measured.isEmpty() ? "add a clone of ocf:pacemaker:ping or ethmonitor"
 								: "the cluster measures " + Wording.list(measured),
-						FixArg.of("meant", measured.size() == 1 ? measured : List.of())));
-		bansOfAll(effective(design), known);
+						FixArg.of("meant", measured.size() == 1 ? measured : List.of()),
+						FixArg.of("name", List.of(name.value()))));
+		for (ConfigElement constraint : graph.cib().section("constraints")) {
+			constraint.children("rule").forEach(rule -> unsetAttributes(effective(design), constraint, rule, known));
+		}
 	}
 
-	private void bansOfAll(EffectiveCluster cluster, Set<String> known) {
+	private void unsetAttributes(EffectiveCluster cluster, ConfigElement constraint, ConfigElement rule,
+			Set<String> known) {
 		ResourceGraph graph = CibTree.graph(cluster);
-		graph.cib().section("constraints").stream().flatMap(constraint -> constraint.children("rule").stream())
-				.filter(rule -> Scores.parse(rule.value("score").orElse("")) == -Scores.INFINITY
-						&& (rule.children().size() == 1 || rule.value("boolean-op").orElse("").equals("or")))
-				.flatMap(rule -> rule.children("expression").stream())
-				.filter(test -> test.value("operation").orElse("").matches("not_defined|ne"))
-				.map(test -> test.attributes().get("attribute")).filter(Objects::nonNull)
-				.filter(name -> !name.value().matches("#.*|ping.*|ethmonitor.*|opa-.*") && !known.contains(name.value())
-						&& !CibTree.ownership(cluster).isClustersName(name.value()))
-				.forEach(name -> at(Code.ATTRIBUTE_NEVER_SET, graph.resources().stream()
-						.anyMatch(agent -> Purpose.of(agent) == Purpose.SERVER && agent.isPrimitive()
-								&& agent.isPromotable())
-						|| CibOwnership.hasUnknownAgent(graph.cib()) ? Severity.INFO : Severity.WARNING, name.origin(),
-						name.value(), "without it, this rule bans every node. If an agent or a script sets it, list "
-								+ "it in '"
-								+ CibOwnership.KEY + "'", FixArg.of("meant", List.of())));
+		boolean bans = Scores.parse(rule.value("score").orElse("")) == -Scores.INFINITY
+				&& (rule.children().size() == 1 || rule.value("boolean-op").orElse("").equals("or"));
+		for (ConfigElement test : rule.all().toList()) {
+			Effective<String> name = test.attributes().get(test.tag().equals("rule") ? "score-attribute" : "attribute");
+			if (name == null || name.value().matches("#.*|ping.*|ethmonitor.*|opa-.*") || known.contains(name.value())
+					|| CibTree.ownership(cluster).isClustersName(name.value())) {
+				continue;
+			}
+			boolean bansAll = bans && rule.children().contains(test)
+					&& test.value("operation").orElse("").matches("not_defined|ne");
+			String effect = bansAll ? "without it, this rule bans every node. " : "this rule treats all nodes alike. ";
+			if (name.value().startsWith("master-")) {
+				at(Code.ATTRIBUTE_NEVER_SET, name.origin(), name.value(), effect
+						+ "No promotable resource has that name",
+						FixArg.of("meant", constraint.value("rsc").flatMap(graph::resource).stream()
+								.flatMap(clone -> clone.primitives().stream()).filter(CibResource::isPromotable)
+								.map(scored -> "master-" + scored.id()).toList()),
+								FixArg.of("name", List.of(name.value())));
+			} else if (bansAll || CibStatements.addsDefaults(cluster.design())) {
+				// An import leaves out the attributes that operators have set.
+				at(Code.ATTRIBUTE_NEVER_SET, mayBeOfAnAgent(graph) ? Severity.INFO : Severity.WARNING, name.origin(),
+						name.value(), effect + "If an agent or a script sets it, list it in '" + CibOwnership.KEY + "'",
+						FixArg.of("meant", List.of()));
+			}
+		}
+	}
+
+	private static boolean mayBeOfAnAgent(ResourceGraph graph) {
+		return CibOwnership.hasUnknownAgent(graph.cib()) || graph.resources().stream()
+				.anyMatch(agent -> Purpose.of(agent) == Purpose.SERVER && agent.isPrimitive() && agent.isPromotable());
+	}
+
+	/** The generator ties the DRBD resources of a service, but leaves alone what is in Pacemaker's own words. */
+	@Check
+	public void replicasChooseTogether(Cluster design) {
+		ResourceGraph graph = graph(design);
+		Map<CibResource, Set<CibResource>> below = new LinkedHashMap<>();
+		graph.colocations().stream().filter(tie -> tie.isMandatory() && !tie.dependent().top().isClone()
+				&& Purpose.in(tie.primary().top()).contains(Purpose.DRBD) && tie.primary().top().isPromotable()
+				&& Traits.count(tie.primary().top(), "promoted-max", 1) == 1).forEach(tie -> below
+						.computeIfAbsent(tie.dependent().top(), top -> new LinkedHashSet<>()).add(tie.primary().top()));
+		below.forEach((user, clones) -> {
+			if (clones.size() > 1 && graph.locations().stream().flatMap(location -> location.rules().stream())
+					.flatMap(rule -> rule.value("score-attribute").stream())
+					.flatMap(name -> graph.resource(name.replaceFirst("^master-", "")).stream())
+					.noneMatch(scored -> clones.contains(scored.top()))) {
+				at(Code.DRBD_PROMOTED_APART, user.element().origin(), user.id(),
+						WordList.of(clones.stream().map(CibResource::id).toList()));
+			}
+		});
 	}
 
 	@Check

@@ -1,6 +1,5 @@
 package org.clusterwright.ui.editor.forms;
 
-import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
@@ -14,6 +13,8 @@ import org.clusterwright.core.edits.ElementNames;
 import org.clusterwright.core.edits.Removal;
 import org.clusterwright.core.edits.Reordering;
 import org.clusterwright.core.edits.ServiceList;
+import org.clusterwright.core.forms.FormEdit;
+import org.clusterwright.core.forms.Things;
 import org.clusterwright.dsl.ide.EditResult;
 import org.clusterwright.dsl.ide.ElementPath;
 import org.clusterwright.dsl.ide.RefusedEdit;
@@ -66,7 +67,7 @@ public final class ElementActions {
 	public ElementActions(ElementTree tree) {
 		this.tree = tree;
 		menus = new ActionMenus(tree);
-		onInsert = () -> menus.add(changeable().map(element -> additionOf(element.eClass())).orElse(""));
+		onInsert = () -> menus.add(changeable().map(element -> Things.isVolume(element) ? "add-volume" : additionOf(element.eClass())).orElse(""));
 		tree.control().addListener(SWT.KeyDown, e -> {
 			boolean alt = (e.stateMask & SWT.MODIFIER_MASK) == SWT.ALT;
 			if (tree.hasSeveralSelected()) {
@@ -97,7 +98,7 @@ public final class ElementActions {
 
 	/** The ID of the addition that Insert runs on a row of this kind. */
 	public static String additionOf(EClass kind) {
-		return "add-" + kind.getName().toLowerCase(Locale.ROOT);
+		return FormEdit.idOf(kind);
 	}
 
 	/** An item of the Add menu. */
@@ -108,7 +109,11 @@ public final class ElementActions {
 
 	/** Does what the Add menu's item for a kind does. */
 	public void insert(EClass kind) {
-		menus.add(additionOf(kind));
+		insert(additionOf(kind));
+	}
+
+	void insert(String id) {
+		menus.add(id);
 	}
 
 	private boolean isWritable() {
@@ -248,13 +253,13 @@ public final class ElementActions {
 	private void remove() {
 		changeable().filter(e -> isWritable()).ifPresent(element -> {
 			ElementPath path = ElementPath.of(element);
-			GuidedDialog.run(tree.page(), NLS.bind(FormMessages.forms_removeAsk, ElementNames.of(element)), FormMessages.forms_removeTitle,
+			GuidedDialog.run(tree.page(), NLS.bind(FormMessages.forms_removeAsk, Things.title(element)), FormMessages.forms_removeTitle,
 					(cluster, decisions) -> Removal.remove(path.find(cluster).orElseThrow(() -> new RefusedEdit(FormMessages.forms_gone)), decisions), result -> {
 						if (tree.page().told(result)) {
 							tree.control().setFocus();
 						}
 						if (result instanceof EditResult.Edited edited && !edited.replacements().isEmpty()) {
-							tree.page().notice(NLS.bind(FormMessages.forms_removed, ElementNames.of(element)));
+							tree.page().notice(NLS.bind(FormMessages.forms_removed, Things.title(element)));
 						}
 					});
 		});

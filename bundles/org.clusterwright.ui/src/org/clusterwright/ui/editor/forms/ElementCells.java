@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import org.clusterwright.core.forms.Things;
 import org.clusterwright.core.properties.PlacedFindings;
 import org.clusterwright.core.properties.Property;
 import org.clusterwright.core.session.TypedValues.Typed;
@@ -56,7 +57,7 @@ final class ElementCells {
 	}
 
 	private List<Finding> findings(EObject element) {
-		return tree.page().state().map(s -> first ? s.findings().in(element) : column.property().map(p -> s.findings().of(element, p)).orElse(List.of())).orElse(List.of());
+		return tree.page().state().map(s -> first ? Things.parts(element).stream().flatMap(part -> s.findings().in(part).stream()).toList() : column.property().map(p -> s.findings().of(element, p)).orElse(List.of())).orElse(List.of());
 	}
 
 	/** All that can be seen of a cell, to know whether it has to be painted anew. */

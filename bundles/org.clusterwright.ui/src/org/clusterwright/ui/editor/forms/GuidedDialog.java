@@ -5,14 +5,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import org.clusterwright.core.edits.Decisions;
 import org.clusterwright.core.edits.GuidedEdit;
 import org.clusterwright.core.edits.Question;
-import org.clusterwright.core.extension.Baseline;
 import org.clusterwright.core.extension.Outlook;
 import org.clusterwright.dsl.ide.EditResult;
 import org.clusterwright.model.design.Cluster;
@@ -41,13 +39,6 @@ final class GuidedDialog extends Dialog {
 	private static final int MOST_BUTTONS = 3;
 	private static final int MOST_ITEMS = 100;
 	private static final int CHARACTERS = 84;
-
-	/** What the edit means for a cluster that runs the baseline of this name. */
-	private record Consequences(String baseline, List<String> sentences) {
-		static Consequences of(Baseline baseline, String design) {
-			return new Consequences(baseline.name(), Outlook.of(DesignServices.language(), baseline.text(), design));
-		}
-	}
 
 	private final DesignFormPage page;
 	private final String title;
@@ -193,18 +184,17 @@ final class GuidedDialog extends Dialog {
 		getButton(OK).requestLayout();
 		Stream.of(outlook.getChildren()).forEach(Control::dispose);
 		grow();
-		Supplier<List<Baseline>> baselines = page.editor().forms().baselines();
-		page.ask(text -> Consequences.of(baselines.get().getFirst(), next.text()), found -> {
-			if (!outlook.isDisposed() && edit == next && !found.sentences().isEmpty()) {
+		page.ask(text -> Outlook.of(DesignServices.language(), text, next.text()), found -> {
+			if (!outlook.isDisposed() && edit == next && !found.isEmpty()) {
 				showOutlook(found);
 			}
 		});
 	}
 
-	private void showOutlook(Consequences found) {
-		Label heading = heading(outlook, NLS.bind(FormMessages.forms_outlook, found.baseline()));
+	private void showOutlook(List<String> found) {
+		Label heading = heading(outlook, FormMessages.forms_outlook);
 		((GridData) heading.getLayoutData()).horizontalSpan = 2;
-		for (String sentence : found.sentences()) {
+		for (String sentence : found) {
 			Label bullet = new Label(outlook, SWT.NONE);
 			bullet.setText("\u2022");
 			GridDataFactory.swtDefaults().align(SWT.BEGINNING, SWT.BEGINNING).applyTo(bullet);

@@ -10,23 +10,19 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import org.clusterwright.core.edits.ElementNames;
-import org.clusterwright.core.properties.ByKindProperty;
-import org.clusterwright.core.properties.FeatureProperty;
+import org.clusterwright.core.forms.FormFields;
+import org.clusterwright.core.forms.Things;
 import org.clusterwright.core.properties.NativeStatements;
-import org.clusterwright.core.properties.Property;
 import org.clusterwright.dsl.ide.ElementPath;
 import org.clusterwright.model.design.Bonds;
 import org.clusterwright.model.design.DesignFactory;
-import org.clusterwright.model.design.DesignPackage;
 import org.clusterwright.model.design.Named;
 import org.clusterwright.model.design.Section;
 import org.clusterwright.model.design.Statement;
 import org.clusterwright.model.effective.Statements;
-import org.eclipse.emf.ecore.EClass;
 import org.eclipse.emf.ecore.EObject;
 import org.eclipse.jface.layout.GridLayoutFactory;
 import org.eclipse.swt.SWT;
@@ -112,11 +108,9 @@ public final class Outline {
 		this.children = children;
 		ScrolledForm form = page.getManagedForm().getForm();
 		SashForm split = (SashForm) form.getParent();
-		Property name = new ByKindProperty(DesignPackage.eINSTANCE.getEClassifiers().stream()
-				.filter(type -> type instanceof EClass kind && DesignPackage.Literals.NAMED.isSuperTypeOf(kind))
-				.collect(Collectors.toMap(EClass.class::cast, kind -> FeatureProperty.name())));
 		tree = new ElementTree(page, split, "outline", 1, this::roots, this::children,
-				List.of(new ElementColumn(FormMessages.forms_columnName, 1, Optional.of(name), this::label)));
+				List.of(new ElementColumn(FormMessages.forms_columnName, 1, Optional.of(FormFields.NAME),
+				this::label)));
 		tree.area().moveAbove(null);
 		GridLayoutFactory.fillDefaults().extendedMargins(4, 0, 4, 4).spacing(0, 4).applyTo(tree.area());
 		split.setWeights(PERCENT, 100 - PERCENT);
@@ -216,7 +210,7 @@ public final class Outline {
 	void select(EObject element) {
 		for (EObject around = element; around != null; around = around.eContainer()) {
 			EObject one = around instanceof Bonds bonds && !bonds.getBonds().isEmpty() ? bonds.getBonds().get(0)
-					: around;
+					: Things.rowOf(around);
 			Optional<ElementPath> row = Stream.concat(Stream.of(one), headings.stream()
 					.filter(heading -> heading.holds.test(one)).map(heading -> heading.row))
 					.map(ElementPath::of).filter(path -> tree.element(path).isPresent()).findFirst();

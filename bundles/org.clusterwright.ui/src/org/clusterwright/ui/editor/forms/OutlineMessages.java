@@ -7,6 +7,12 @@ public final class OutlineMessages extends NLS {
 	public static String add;
 	public static String edit;
 	public static String addTitle;
+	public static String adds;
+	public static String anyway;
+	public static String storage;
+	public static String diskSize;
+	public static String addresses;
+	public static String volumeTitle;
 	public static String addAsk;
 	public static String rename;
 	public static String remove;

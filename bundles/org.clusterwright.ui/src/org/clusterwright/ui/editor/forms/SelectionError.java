@@ -2,6 +2,7 @@ package org.clusterwright.ui.editor.forms;
 
 import java.util.Optional;
 
+import org.clusterwright.core.forms.Things;
 import org.clusterwright.model.findings.Finding;
 import org.eclipse.jface.layout.GridDataFactory;
 import org.eclipse.swt.SWT;
@@ -30,7 +31,8 @@ public final class SelectionError {
 
 	private void refresh() {
 		shown = tree.page().state().flatMap(state -> tree.selectedElement()
-				.flatMap(element -> state.findings().in(element).stream().filter(Finding::isError)
+				.flatMap(element -> Things.parts(element).stream().flatMap(part -> state.findings().in(part).stream())
+				.filter(Finding::isError)
 				.filter(error -> state.findings().area(error) == tree.page().area()).findFirst()));
 		String text = shown.map(error -> ConfiguredNote.plain(error.message()) + " " + FormMessages.forms_showField)
 				.orElse("");

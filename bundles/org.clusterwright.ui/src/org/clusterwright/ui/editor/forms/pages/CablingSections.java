@@ -1,20 +1,15 @@
 package org.clusterwright.ui.editor.forms.pages;
 
-import static org.clusterwright.model.design.DesignPackage.Literals.HOST;
 import static org.clusterwright.model.design.DesignPackage.Literals.HOST__ADDRESS;
 import static org.clusterwright.model.design.DesignPackage.Literals.HOST__ALIASES;
-import static org.clusterwright.model.design.DesignPackage.Literals.PDU;
 import static org.clusterwright.model.design.DesignPackage.Literals.PDU__ADDRESS;
 import static org.clusterwright.model.design.DesignPackage.Literals.PLUGGED__SWITCH;
 import static org.clusterwright.model.design.DesignPackage.Literals.PLUGGED__SWITCH_PORT;
-import static org.clusterwright.model.design.DesignPackage.Literals.SWITCH;
-import static org.clusterwright.model.design.DesignPackage.Literals.SWITCH_PORT;
 import static org.clusterwright.model.design.DesignPackage.Literals.SWITCH_PORT__PEER;
 import static org.clusterwright.model.design.DesignPackage.Literals.SWITCH_PORT__UPLINK;
 import static org.clusterwright.model.design.DesignPackage.Literals.SWITCH__ADDRESS;
 import static org.clusterwright.model.design.DesignPackage.Literals.SWITCH__STACKED_WITH;
 
-import org.clusterwright.core.edits.NetworkEdits;
 import org.clusterwright.core.properties.FeatureProperty;
 import org.clusterwright.core.properties.ReferenceProperty;
 import org.clusterwright.core.properties.SettingProperty;
@@ -49,10 +44,6 @@ final class CablingSections {
 				FeatureProperty.required(HOST__ADDRESS));
 		outline.form(OutlineMessages.host, Host.class).fields("host", Additions.NAME, host,
 				ElementColumn.of(FormMessages.network_columnAliases, 18, new WordsProperty(HOST__ALIASES)));
-		new Additions(outline).of(SWITCH, OutlineMessages.networkSwitch, NetworkEdits::addSwitch)
-				.in(Switch.class, SWITCH_PORT, OutlineMessages.switchPort, NetworkEdits::addSwitchPort)
-				.of(PDU, OutlineMessages.pdu, NetworkEdits::addPdu)
-				.of(HOST, OutlineMessages.host, NetworkEdits::addHost, Additions.NAME, host);
 	}
 
 	private static void switches(Outline outline) {

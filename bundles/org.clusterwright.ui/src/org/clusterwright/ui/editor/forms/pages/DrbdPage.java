@@ -3,7 +3,6 @@ package org.clusterwright.ui.editor.forms.pages;
 import static org.clusterwright.core.properties.SettingProperty.in;
 import static org.clusterwright.core.properties.SettingProperty.of;
 import static org.clusterwright.model.design.DesignPackage.Literals.DRBD_PEER__DISK;
-import static org.clusterwright.model.design.DesignPackage.Literals.DRBD_RESOURCE;
 import static org.clusterwright.model.design.DesignPackage.Literals.DRBD_RESOURCE__DISK;
 import static org.clusterwright.model.design.DesignPackage.Literals.DRBD_RESOURCE__HOSTS;
 import static org.clusterwright.model.design.DesignPackage.Literals.DRBD_RESOURCE__LABEL;
@@ -12,7 +11,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-import org.clusterwright.core.edits.DrbdEdits;
 import org.clusterwright.core.facts.ConfiguredResources;
 import org.clusterwright.core.facts.DrbdFacts;
 import org.clusterwright.core.facts.SizeTexts;
@@ -115,8 +113,7 @@ public final class DrbdPage extends DesignFormPage {
 		resources.whenEmpty(FormMessages.drbd_noResources);
 		new ConfiguredNote(resources, ConfiguredResources.Kind.DRBD);
 		new ElementActions(resources).removable().movable();
-		new Additions(outline).of(DRBD_RESOURCE, OutlineMessages.drbdResource, DrbdEdits::addResource, Additions.NAME,
-				disk);
+		Additions.fill(outline);
 	}
 
 	private Optional<ReplicatedResource> replica(EObject design) {

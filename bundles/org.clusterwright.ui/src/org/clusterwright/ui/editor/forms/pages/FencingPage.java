@@ -1,13 +1,9 @@
 package org.clusterwright.ui.editor.forms.pages;
 
-import static org.clusterwright.model.design.DesignPackage.Literals.FENCE_CALL;
 import static org.clusterwright.model.design.DesignPackage.Literals.FENCE_CALL__DEVICE;
-import static org.clusterwright.model.design.DesignPackage.Literals.FENCE_DEVICE;
 import static org.clusterwright.model.design.DesignPackage.Literals.FENCE_DEVICE__PATTERN;
 import static org.clusterwright.model.design.DesignPackage.Literals.FENCE_DEVICE__PDU;
 import static org.clusterwright.model.design.DesignPackage.Literals.FENCE_DEVICE__PER_NODE;
-import static org.clusterwright.model.design.DesignPackage.Literals.FENCE_METHOD;
-import static org.clusterwright.model.design.DesignPackage.Literals.UNFENCE;
 
 import java.util.List;
 import java.util.Optional;
@@ -15,7 +11,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import org.clusterwright.core.edits.CibResourceEdits;
-import org.clusterwright.core.edits.FenceEdits;
 import org.clusterwright.core.facts.FenceFacts;
 import org.clusterwright.core.facts.FenceTexts;
 import org.clusterwright.core.properties.CallParameterProperty;
@@ -25,7 +20,6 @@ import org.clusterwright.core.properties.ParameterRow;
 import org.clusterwright.core.properties.Property;
 import org.clusterwright.core.properties.ReferenceProperty;
 import org.clusterwright.core.properties.SettingProperty;
-import org.clusterwright.core.start.NewFenceDevice;
 import org.clusterwright.model.design.FenceCall;
 import org.clusterwright.model.design.FenceDevice;
 import org.clusterwright.model.design.FenceMethod;
@@ -41,7 +35,6 @@ import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.stack.Stacks;
 import org.clusterwright.ui.editor.forms.CopyText;
 import org.clusterwright.ui.editor.forms.DesignFormPage;
-import org.clusterwright.ui.editor.forms.ElementActions;
 import org.clusterwright.ui.editor.forms.ElementColumn;
 import org.clusterwright.ui.editor.forms.FormHost;
 import org.clusterwright.ui.editor.forms.FormMessages;
@@ -51,7 +44,6 @@ import org.clusterwright.ui.editor.forms.OptionTable;
 import org.clusterwright.ui.editor.forms.Outline;
 import org.clusterwright.ui.editor.forms.OutlineMessages;
 import org.eclipse.emf.ecore.EObject;
-import org.eclipse.osgi.util.NLS;
 import org.eclipse.swt.widgets.Composite;
 
 /** Fence devices, and how each node is fenced: its methods in order, what fenced will run, how a person tests it. */
@@ -73,12 +65,8 @@ public final class FencingPage extends DesignFormPage {
 		outline.tree().fold(FencingPage::isStep);
 		outline.tree().tracing(row -> row instanceof Node node ? Statements.first(node, FenceMethod.class)
 				: Optional.of(row));
-		outline.actions().only(row -> !(row instanceof Node)).addition(ElementActions.additionOf(FENCE_DEVICE),
-				OutlineMessages.fenceDevice, row -> true, this::addDevice);
-		new Additions(outline).in(Node.class, FENCE_METHOD, OutlineMessages.fenceMethod, FenceEdits::addMethod)
-				.in(Node.class, UNFENCE, OutlineMessages.unfence, (node, row) -> FenceEdits.addUnfence(node));
-		outline.actions().add(ElementActions.additionOf(FENCE_CALL), FormMessages.fencing_call,
-				row -> row.filter(FencingPage::isStep).isPresent(), (cluster, row) -> FenceEdits.addCall(row));
+		outline.actions().only(row -> !(row instanceof Node));
+		Additions.fill(outline);
 		devices();
 		methods();
 		sbd(outline.heading("SBD").when(state -> sbd("timeout").isOffered(state.cluster())).holding("sbd").section());
@@ -138,23 +126,6 @@ public final class FencingPage extends DesignFormPage {
 		return d.isPerNode() ? FormMessages.fencing_eachNode : Optional.ofNullable(d.getPdu()).map(Pdu::getName)
 				.or(() -> ParameterRow.of(d).stream().filter(row -> Stacks.fenceWords(d).isAddress(row.key()))
 						.flatMap(row -> row.property().written(d).stream()).findFirst()).orElse("");
-	}
-
-	private void addDevice() {
-		Additions additions = new Additions(outline);
-		additions.tryOut(NewFenceDevice::agents, agents -> TypeDialog.ask(getSite().getShell(),
-				FormMessages.fencing_addTitle, FormMessages.fencing_addTitle, OutlineMessages.fenceAgentAsk, agents)
-				.ifPresent(agent -> addDevice(additions, agent)));
-	}
-
-	private static void addDevice(Additions additions, String agent) {
-		additions.tryOut(design -> new NewFenceDevice(design, agent).inputs(), inputs -> {
-			ValuesDialog dialog = additions.dialog(OutlineMessages.fenceDevice, NLS.bind(OutlineMessages.fenceValuesAsk,
-					agent));
-			// The device itself says what is missing.
-			inputs.forEach(one -> dialog.text(one.label(), one.label(), one.suggested(), one.hint()).optional());
-			dialog.run((design, values) -> new NewFenceDevice(design, agent).complete(values));
-		});
 	}
 
 	private static void device(FormSection section) {

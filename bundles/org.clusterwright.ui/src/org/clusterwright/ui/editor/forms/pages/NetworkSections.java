@@ -1,7 +1,5 @@
 package org.clusterwright.ui.editor.forms.pages;
 
-import static org.clusterwright.model.design.DesignPackage.Literals.BOND;
-import static org.clusterwright.model.design.DesignPackage.Literals.NETWORK;
 import static org.clusterwright.model.design.DesignPackage.Literals.NETWORK__BOND;
 import static org.clusterwright.model.design.DesignPackage.Literals.NETWORK__BRIDGE;
 import static org.clusterwright.model.design.DesignPackage.Literals.NETWORK__LABEL;
@@ -9,7 +7,6 @@ import static org.clusterwright.model.design.DesignPackage.Literals.NETWORK__NIC
 import static org.clusterwright.model.design.DesignPackage.Literals.NETWORK__SECOND_SUBNET;
 import static org.clusterwright.model.design.DesignPackage.Literals.NETWORK__SUBNET;
 import static org.clusterwright.model.design.DesignPackage.Literals.NETWORK__VLAN;
-import static org.clusterwright.model.design.DesignPackage.Literals.ROUTE;
 import static org.clusterwright.model.design.DesignPackage.Literals.ROUTE__DESTINATION;
 import static org.clusterwright.model.design.DesignPackage.Literals.ROUTE__GATEWAY;
 
@@ -63,10 +60,6 @@ final class NetworkSections {
 				ElementColumn.of(FormMessages.network_columnDestination, 18, FeatureProperty.required(ROUTE__DESTINATION)),
 				ElementColumn.of(FormMessages.network_columnVia, 16, FeatureProperty.required(ROUTE__GATEWAY)) };
 		outline.form(OutlineMessages.route, Route.class).fields("route", route);
-		new Additions(outline).of(NETWORK, FormMessages.network_network, NetworkEdits::addNetwork, Additions.NAME,
-				subnet)
-				.in(Network.class, ROUTE, OutlineMessages.route, NetworkEdits::addRoute, route)
-				.of(BOND, FormMessages.network_bond, NetworkEdits::addBond);
 		bonds(outline);
 	}
 

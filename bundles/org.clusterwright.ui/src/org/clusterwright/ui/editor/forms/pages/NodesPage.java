@@ -2,7 +2,6 @@ package org.clusterwright.ui.editor.forms.pages;
 
 import static org.clusterwright.model.design.DesignPackage.Literals.BMC;
 import static org.clusterwright.model.design.DesignPackage.Literals.BMC__ADDRESS;
-import static org.clusterwright.model.design.DesignPackage.Literals.NIC;
 import static org.clusterwright.model.design.DesignPackage.Literals.NIC__BOND;
 import static org.clusterwright.model.design.DesignPackage.Literals.NIC__LINK;
 import static org.clusterwright.model.design.DesignPackage.Literals.NIC__MAC;
@@ -12,16 +11,15 @@ import static org.clusterwright.model.design.DesignPackage.Literals.NODE__SHORT_
 import static org.clusterwright.model.design.DesignPackage.Literals.NODE__VOTES;
 import static org.clusterwright.model.design.DesignPackage.Literals.PLUGGED__SWITCH;
 import static org.clusterwright.model.design.DesignPackage.Literals.PLUGGED__SWITCH_PORT;
-import static org.clusterwright.model.design.DesignPackage.Literals.PSU;
 import static org.clusterwright.model.design.DesignPackage.Literals.PSU__OUTLET;
 import static org.clusterwright.model.design.DesignPackage.Literals.PSU__PDU;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
-import org.clusterwright.core.edits.NodeEdits;
 import org.clusterwright.core.properties.ChildProperty;
 import org.clusterwright.core.properties.Derivation;
 import org.clusterwright.core.properties.FeatureProperty;
@@ -44,7 +42,6 @@ import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.values.IpVersion;
 import org.clusterwright.ui.editor.forms.DesignFormPage;
-import org.clusterwright.ui.editor.forms.ElementActions;
 import org.clusterwright.ui.editor.forms.ElementColumn;
 import org.clusterwright.ui.editor.forms.ElementTree;
 import org.clusterwright.ui.editor.forms.FormHost;
@@ -70,9 +67,12 @@ public final class NodesPage extends DesignFormPage {
 	protected void fill(Composite body) {
 		outline = outline(body, NodesPage::children);
 		outline.tree().fold(row -> row instanceof Node || row instanceof Switch);
-		addresses(outline.heading(FormMessages.network_nodes, Node.class).holding(NodeAddress.class::isInstance)
-				.section());
+		FormSection all = outline.heading(FormMessages.network_nodes, Node.class).holding(NodeAddress.class::isInstance).section();
+		all.note(FormMessages.network_addressesNote);
+		addresses(all, "addresses", LINES, state -> Statements.all(state.cluster(), Node.class));
 		macs(outline.heading(FormMessages.network_macs).section());
+		addresses(outline.form(OutlineMessages.addresses, Node.class), "own-addresses", 1,
+				state -> outline.around(Node.class).stream().toList());
 		node(outline.form(FormMessages.network_node, Node.class));
 		ElementColumn[] nic = { Additions.NAME,
 				ElementColumn.of(FormMessages.network_columnMac, 18, FeatureProperty.of(NIC__MAC)),
@@ -84,11 +84,7 @@ public final class NodesPage extends DesignFormPage {
 		outline.form(OutlineMessages.psu, Psu.class).fields("psu", Additions.NAME,
 				ElementColumn.of(FormMessages.network_columnPdu, 12, ReferenceProperty.of(PSU__PDU)),
 				ElementColumn.of(FormMessages.network_columnOutlet, 8, FeatureProperty.of(PSU__OUTLET)));
-		outline.actions().addGuided(ElementActions.additionOf(NODE), FormMessages.network_node + "\u2026",
-				FormMessages.network_addNodeAsk, (cluster, row, decisions) -> NodeEdits.add(cluster,
-				row.filter(Node.class::isInstance), decisions));
-		new Additions(outline).in(Node.class, NIC, FormMessages.network_nic, NodeEdits::addNic).in(Node.class, PSU,
-				OutlineMessages.psu, NodeEdits::addPsu);
+		Additions.fill(outline);
 		NetworkSections.fill(outline);
 		CablingSections.fill(outline);
 	}
@@ -172,9 +168,8 @@ public final class NodesPage extends DesignFormPage {
 	}
 
 	/** The matrix of nodes and networks: derived addresses are grey, written ones are not. */
-	private void addresses(FormSection section) {
-		section.note(FormMessages.network_addressesNote);
-		ElementTree.table(section, "addresses", LINES, s -> Statements.all(s.cluster(), Node.class))
+	private void addresses(FormSection section, String id, int lines, Function<FormState, List<? extends EObject>> nodes) {
+		ElementTree.table(section, id, lines, nodes)
 				.columnsFrom(state -> {
 			List<ElementColumn> columns = new ArrayList<>(List.of(ElementColumn.shown(FormMessages.network_columnNode, 14, e -> String.valueOf(((Node) e).getName()))));
 			state.effective().networks().all().stream().flatMap(NodesPage::addressesOn).distinct().forEach(a -> columns

@@ -1,9 +1,5 @@
 package org.clusterwright.ui.editor.forms.pages;
 
-import static org.clusterwright.model.design.DesignPackage.Literals.RESOURCE_DEFINITION;
-import static org.clusterwright.model.design.DesignPackage.Literals.RESOURCE_STATEMENT;
-import static org.clusterwright.model.design.DesignPackage.Literals.SERVICE;
-import static org.clusterwright.model.design.DesignPackage.Literals.SERVICE_RESOURCE;
 import static org.clusterwright.model.design.DesignPackage.Literals.SERVICE__DOMAIN;
 import static org.clusterwright.model.design.DesignPackage.Literals.SERVICE__PATTERN;
 import static org.clusterwright.model.design.DesignPackage.Literals.SERVICE__PER_NODE;
@@ -14,27 +10,23 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import org.clusterwright.core.edits.ElementNames;
-import org.clusterwright.core.edits.NewVolume;
 import org.clusterwright.core.edits.ServiceEdits;
 import org.clusterwright.core.edits.ServiceList;
 import org.clusterwright.core.facts.AgentFacts;
 import org.clusterwright.core.facts.ResourceOutline;
 import org.clusterwright.core.facts.ResourceTitles;
-import org.clusterwright.core.facts.ResourceTypes;
+import org.clusterwright.core.forms.FormFields;
+import org.clusterwright.core.forms.Things;
 import org.clusterwright.core.properties.FeatureProperty;
 import org.clusterwright.core.properties.FormArea;
 import org.clusterwright.core.properties.ParameterRow;
 import org.clusterwright.core.properties.ReferenceProperty;
 import org.clusterwright.core.properties.SettingProperty;
-import org.clusterwright.core.properties.SizeInput;
-import org.clusterwright.core.properties.WordProperty;
-import org.clusterwright.dsl.ide.ElementPath;
 import org.clusterwright.dsl.ide.ElementsInText;
 import org.clusterwright.model.cib.KnownAgents;
 import org.clusterwright.model.design.Block;
@@ -46,11 +38,7 @@ import org.clusterwright.model.design.ServiceResource;
 import org.clusterwright.model.design.VmService;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.NodePattern;
-import org.clusterwright.model.effective.Statements;
-import org.clusterwright.model.stack.Stacks;
 import org.clusterwright.ui.editor.forms.DesignFormPage;
-import org.clusterwright.ui.editor.forms.DiskServiceDialog;
-import org.clusterwright.ui.editor.forms.ElementActions;
 import org.clusterwright.ui.editor.forms.ElementColumn;
 import org.clusterwright.ui.editor.forms.ElementTree;
 import org.clusterwright.ui.editor.forms.FormMessages;
@@ -60,7 +48,6 @@ import org.clusterwright.ui.editor.forms.OptionTable;
 import org.clusterwright.ui.editor.forms.Outline;
 import org.clusterwright.ui.editor.forms.OutlineMessages;
 import org.eclipse.emf.ecore.EObject;
-import org.eclipse.osgi.util.NLS;
 
 /** Services with their resources in start order, guests that the cluster runs, and stated and shared resources. */
 final class ServiceSections {
@@ -70,7 +57,6 @@ final class ServiceSections {
 	private final DesignFormPage page;
 	private final ElementTree tree;
 	private final Outline outline;
-	private final Additions additions;
 	private FormState listed;
 	private ResourceOutline resources;
 
@@ -78,10 +64,14 @@ final class ServiceSections {
 		this.outline = outline;
 		tree = outline.tree();
 		page = tree.page();
-		additions = new Additions(outline);
 		outline.labels(this::title);
 		outline.heading(OutlineMessages.services, this::roots).section().note(OutlineMessages.servicesNote);
 		menus();
+		FormSection volume = outline.form(OutlineMessages.volumeTitle, row -> Optional.of(row).filter(Things::isVolume))
+				.about(tree, row -> row.map(Things::namesake));
+		volume.text("volume-name", FormMessages.forms_name, FormFields.NAME);
+		volume.text("volume-size", FormMessages.storage_size, FormFields.SIZE);
+		volume.fact("volume-storage", OutlineMessages.storage, Things::layers);
 		ResourceForm.fill(outline, FormMessages.services_resource);
 		FormSection configured = outline.form(FormMessages.services_resource, row -> resources.source(row)
 				.map(source -> row));
@@ -99,8 +89,13 @@ final class ServiceSections {
 		common(service, "service");
 		new OptionTable(service, "service-parameters", 4, true, one -> ParameterRow.of((Block) one,
 				fields("clients", "tcp-ports", "udp-ports", "packages")));
-		FormSection vm = outline.form(FormMessages.services_vm, VmService.class);
-		vm.choice("vm-guest", FormMessages.services_vmGuest, ReferenceProperty.required(VM_SERVICE__GUEST));
+	}
+
+	/** How the cluster runs a guest, below the guest's own fields. */
+	void guests() {
+		FormSection vm = outline.form(FormMessages.services_vm,
+				row -> Things.parts(row).stream().filter(VmService.class::isInstance).findFirst()).about(tree);
+		vm.where(one -> Things.rowOf(one) == one).choice("vm-guest", FormMessages.services_vmGuest, ReferenceProperty.required(VM_SERVICE__GUEST));
 		vm.choice("vm-domain", FormMessages.services_inDomain, ReferenceProperty.of(VM_SERVICE__DOMAIN));
 		common(vm, "vm");
 		vm.choice("vm-migrate", FormMessages.services_migrate, SettingProperty.of("migrate"));
@@ -112,13 +107,6 @@ final class ServiceSections {
 	private void menus() {
 		Predicate<EObject> inTree = row -> row instanceof ServiceResource && !ServiceList.lists(row);
 		outline.actions()
-				.addition(ElementActions.additionOf(SERVICE_RESOURCE), OutlineMessages.resource,
-				row -> outline.around(Service.class).isPresent(), this::addResource)
-				.addition(ElementActions.additionOf(RESOURCE_STATEMENT), OutlineMessages.resource,
-				row -> outline.around(Service.class).isEmpty() && hasCib(), new ResourceDialogs(tree)::add)
-				.addition("add-volume", OutlineMessages.volume, row -> volumeOwner().isPresent(), this::addVolume)
-				.add(ElementActions.additionOf(SERVICE), FormMessages.services_service, ServiceEdits::addService)
-				.addition("add-with-disk", OutlineMessages.diskService, row -> true, () -> DiskServiceDialog.open(tree))
 				.move("nest", FormMessages.services_nest, row -> row.filter(inTree).isPresent(),
 				row -> ServiceEdits.nest((ServiceResource) row))
 				.move("unnest", FormMessages.services_unnest, row -> row.map(EObject::eContainer).filter(inTree)
@@ -126,37 +114,6 @@ final class ServiceSections {
 				.button("choose-agent", FormMessages.resources_agent,
 				row -> row.orElse(null) instanceof ServiceResource one && "agent".equals(one.getType()),
 				this::chooseAgent);
-	}
-
-	private boolean hasCib() {
-		return Stacks.resources(listed.effective()).isPresent();
-	}
-
-	private void addResource() {
-		boolean isList = hasCib();
-		askForType().ifPresent(type -> additions.ask(type, (design, row) -> ServiceEdits.addOf(type,
-				kind -> isList ? ServiceList.add(Additions.around(row, Block.class), kind) : ServiceEdits.addChild(row,
-				kind)), ResourceForm::required));
-	}
-
-	/** The selected service, or the only one. A service on every node cannot mount an ordinary file system. */
-	private Optional<Service> volumeOwner() {
-		List<Service> all = Statements.all(listed.cluster(), Service.class);
-		return outline.around(Service.class).or(() -> all.stream().filter(one -> all.size() == 1).findAny())
-				.filter(service -> !service.isPerNode());
-	}
-
-	private void addVolume() {
-		Service service = volumeOwner().orElseThrow();
-		ElementPath path = ElementPath.of(service);
-		Function<Cluster, NewVolume> volume = copy -> new NewVolume(Additions.around(path.find(copy), Service.class));
-		additions.tryOut(volume.andThen(NewVolume::places), places -> additions
-				.dialog(OutlineMessages.volume, NLS.bind(OutlineMessages.volumeAsk, service.getName()))
-				.text("size", FormMessages.diskService_size, "", OutlineMessages.sizeHint)
-				.text("mount", FormMessages.diskService_mountPoint, "", "")
-				.choice("place", OutlineMessages.volumePlace, places, true)
-				.run((design, values) -> volume.apply(design).add(values.get("place"),
-				SizeInput.ofStorage(values.get("size")), values.get("mount"))));
 	}
 
 	private void showSource() {
@@ -180,18 +137,6 @@ final class ServiceSections {
 		return Stream.concat(FIELDS.stream(), Stream.of(own)).collect(Collectors.toSet());
 	}
 
-	private Optional<String> askForType() {
-		Set<String> types = page.state().map(s -> s.effective().catalog().resourceAgents().types()).orElse(Set.of());
-		Map<String, String> described = ResourceTypes.described(types);
-		if (types.contains("agent")) {
-			described.putAll(agents());
-		}
-		return tree.selectedElement().flatMap(selected -> TypeDialog.ask(tree.control().getShell(),
-				FormMessages.services_addTitle, NLS.bind(selected instanceof Service ? FormMessages.services_addInto
-				: OutlineMessages.addAfter, ElementNames.of(selected)),
-				NLS.bind(FormMessages.services_addAsk, types.contains("systemd") ? "systemd" : "script"), described));
-	}
-
 	/** What a service or a fence device generates has no row of its own. */
 	private List<EObject> roots(FormState state) {
 		if (state != listed) {
@@ -199,7 +144,7 @@ final class ServiceSections {
 			resources = new ResourceOutline(state.effective());
 		}
 		return Stream.<EObject>concat(state.cluster().getStatements().stream().filter(one -> one instanceof Service
-				|| one instanceof VmService),
+				|| one instanceof VmService && Things.rowOf(one) == one),
 				resources.roots().stream().filter(row -> resources.source(row).map(ServiceSections::isConfigured)
 				.orElse(!FormArea.isFenceDevice(row)))).toList();
 	}
@@ -217,6 +162,7 @@ final class ServiceSections {
 
 	private String title(EObject row) {
 		return switch (row) {
+			case ServiceResource mount when Things.isVolume(mount) -> Things.title(mount);
 			case ServiceResource started -> ResourceTitles.of(listed.effective(), started);
 			case ResourceStatement stated -> (stated.getAgent() == null ? stated.getKind() + " " : "")
 					+ ResourceTitles.of(listed.effective(), stated);
@@ -227,10 +173,10 @@ final class ServiceSections {
 
 	private static void common(FormSection section, String prefix) {
 		section.choice(prefix + "-autostart", FormMessages.services_autostart, SettingProperty.of("autostart"));
-		section.choice(prefix + "-depend", FormMessages.services_depend, new WordProperty(SettingProperty.of("depend"), ServiceEdits::dependencies));
+		section.choice(prefix + "-depend", FormMessages.services_depend, FormFields.DEPEND);
 		section.choice(prefix + "-depend-mode", FormMessages.services_dependMode, SettingProperty.of("depend-mode"));
-		section.choice(prefix + "-runs-with", FormMessages.services_runsWith, new WordProperty(SettingProperty.of("runs-with"), ServiceEdits::companions));
-		section.choice(prefix + "-avoid", FormMessages.services_avoid, new WordProperty(SettingProperty.of("avoid"), ServiceEdits::dependencies));
+		section.choice(prefix + "-runs-with", FormMessages.services_runsWith, FormFields.RUNS_WITH);
+		section.choice(prefix + "-avoid", FormMessages.services_avoid, FormFields.AVOID);
 		section.choice(prefix + "-avoid-mode", FormMessages.services_avoidMode, SettingProperty.of("avoid-mode"));
 		section.text(prefix + "-ping", FormMessages.services_ping, SettingProperty.of("ping"));
 		section.choice(prefix + "-recovery", FormMessages.services_recovery, SettingProperty.of("recovery"));
@@ -243,6 +189,5 @@ final class ServiceSections {
 		outline.heading(FormMessages.services_definitions, ResourceDefinition.class).unlessEmpty()
 				.table("definitions", Additions.NAME, ElementColumn.shown(FormMessages.services_columnType, 12,
 				row -> String.valueOf(((ResourceDefinition) row).getType())));
-		additions.of(RESOURCE_DEFINITION, OutlineMessages.definition, ServiceEdits::addDefinition);
 	}
 }

@@ -1,51 +1,42 @@
 package org.clusterwright.ui.editor.forms.pages;
 
-import static org.clusterwright.model.design.DesignPackage.Literals.DOMAIN_MEMBER;
 import static org.clusterwright.model.design.DesignPackage.Literals.DOMAIN_MEMBER__NODE;
 import static org.clusterwright.model.design.DesignPackage.Literals.DOMAIN_MEMBER__PRIORITY;
-import static org.clusterwright.model.design.DesignPackage.Literals.FAILOVER_DOMAIN;
 import static org.clusterwright.model.design.DesignPackage.Literals.FAILOVER_DOMAIN__NO_FAILBACK;
 import static org.clusterwright.model.design.DesignPackage.Literals.FAILOVER_DOMAIN__ORDERED;
 import static org.clusterwright.model.design.DesignPackage.Literals.FAILOVER_DOMAIN__RESTRICTED;
-import static org.clusterwright.model.design.DesignPackage.Literals.GUEST;
-import static org.clusterwright.model.design.DesignPackage.Literals.GUEST_DISK;
-import static org.clusterwright.model.design.DesignPackage.Literals.GUEST_NIC;
 import static org.clusterwright.model.design.DesignPackage.Literals.GUEST_NIC__BRIDGE;
 import static org.clusterwright.model.design.DesignPackage.Literals.GUEST_NIC__MAC;
-import static org.clusterwright.model.design.DesignPackage.Literals.GUEST__PREFERS;
-import static org.clusterwright.model.design.DesignPackage.Literals.VM_SERVICE;
 
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 import org.clusterwright.core.constraints.ConstraintRow;
-import org.clusterwright.core.edits.GuestEdits;
 import org.clusterwright.core.edits.ServiceEdits;
 import org.clusterwright.core.edits.ServiceList;
+import org.clusterwright.core.forms.FormFields;
+import org.clusterwright.core.forms.Things;
 import org.clusterwright.core.properties.FeatureProperty;
 import org.clusterwright.core.properties.FormArea;
 import org.clusterwright.core.properties.GuestDiskProperty;
 import org.clusterwright.core.properties.ParameterRow;
-import org.clusterwright.core.properties.Property;
 import org.clusterwright.core.properties.ReferenceProperty;
 import org.clusterwright.core.properties.SettingProperty;
-import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.ConstraintStatement;
 import org.clusterwright.model.design.DomainMember;
 import org.clusterwright.model.design.FailoverDomain;
 import org.clusterwright.model.design.Guest;
 import org.clusterwright.model.design.GuestDisk;
 import org.clusterwright.model.design.GuestNic;
+import org.clusterwright.model.design.Named;
 import org.clusterwright.model.design.ResourceStatement;
 import org.clusterwright.model.design.Service;
 import org.clusterwright.model.design.ServiceResource;
-import org.clusterwright.model.design.VmService;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
-import org.clusterwright.model.effective.EffectiveGuest;
-import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.Statements;
 import org.clusterwright.ui.constraints.ConstraintMessages;
 import org.clusterwright.ui.editor.forms.ConstraintTable;
@@ -74,12 +65,15 @@ public final class ServicesPage extends DesignFormPage {
 	protected void fill(Composite body) {
 		Outline outline = outline(body, this::children);
 		outline.tree().fold(row -> row instanceof Guest || row instanceof FailoverDomain);
+		Additions.fill(outline);
 		ServiceSections services = new ServiceSections(outline);
 		guests(outline);
+		services.guests();
 		Predicate<FormState> hasConstraints = state -> ConstraintRow.areOffered(state.effective());
 		ConstraintTable constraints = new ConstraintTable(outline.heading(ConstraintMessages.title).when(hasConstraints)
 				.holding(ConstraintStatement.class::isInstance).section().tall(),
-				new ResourceDialogs(outline.tree())::selected);
+				() -> outline.tree().selectedElement().filter(row -> row instanceof ResourceStatement || row instanceof Service)
+						.map(row -> ((Named) row).getName()).orElse(""));
 		outline.actions().addition("add-constraint", OutlineMessages.constraint, row -> state().filter(hasConstraints)
 				.isPresent(), constraints::add);
 		domains(outline);
@@ -88,10 +82,12 @@ public final class ServicesPage extends DesignFormPage {
 
 	private List<? extends EObject> children(EObject row) {
 		if (row.eContents().stream().anyMatch(ServiceList::lists)) {
-			return row instanceof Service one ? ServiceList.of(state().orElseThrow().effective(), one) : List.of();
+			return row instanceof Service one ? ServiceList.of(state().orElseThrow().effective(), one).stream()
+					.filter(resource -> Things.rowOf(resource) == resource).toList() : List.of();
 		}
 		return row.eContents().stream().filter(one -> one instanceof ServiceResource || one instanceof ResourceStatement
-				|| one instanceof GuestDisk || one instanceof GuestNic || one instanceof DomainMember).toList();
+				|| one instanceof GuestDisk || one instanceof GuestNic || one instanceof DomainMember)
+				.flatMap(one -> Things.rowOf(one) == one ? Stream.of(one) : children(one).stream()).toList();
 	}
 
 	@Override
@@ -99,49 +95,33 @@ public final class ServicesPage extends DesignFormPage {
 		// The outline shows the sections. This override is released API.
 	}
 
-	private static Property prefers() {
-		return ReferenceProperty.of(GUEST__PREFERS).derivedBy((c, o) -> o instanceof Guest g ? preferred(c, g).map(n -> n.map(v -> v.name().value())) : Optional.empty());
-	}
-
-	private static Optional<Effective<EffectiveNode>> preferred(EffectiveCluster cluster, Guest guest) {
-		return cluster.guests().of(guest).flatMap(EffectiveGuest::preferred).or(() -> cluster.services().all().stream()
-				.filter(s -> s.design() instanceof VmService vm && vm.getGuest() == guest).flatMap(s -> s.preferred().stream()).findFirst()
-				.map(node -> Effective.derived(node, guest, "the first choice of its failover domain")));
-	}
-
 	private void guests(Outline outline) {
 		ElementColumn memory = ElementColumn.of(FormMessages.services_columnMemory, 9, SettingProperty.of("memory"));
 		ElementColumn cpus = ElementColumn.of(FormMessages.services_columnCpus, 6, SettingProperty.of("cpus"));
 		new ElementActions(outline.heading(FormMessages.services_guests, Guest.class).unlessEmpty().table("guests",
-				Additions.NAME, memory, cpus, ElementColumn.of(FormMessages.services_columnPrefers, 14, prefers())))
+				Additions.NAME, memory, cpus, ElementColumn.of(FormMessages.services_columnPrefers, 14, FormFields.PREFERRED_NODE)))
 				.removable().movable();
 		FormSection guest = outline.form(FormMessages.services_guest, Guest.class);
 		guest(guest);
 		new OptionTable(guest, "guest-parameters", 4, false, one -> ParameterRow.of((Guest) one, GUEST_FIELDS));
 		FormSection disk = outline.form(OutlineMessages.guestDisk, GuestDisk.class);
 		disk.choice("disk-volume", FormMessages.services_columnVolume + ":", new GuestDiskProperty());
+		disk.text("disk-size", FormMessages.storage_size, FormFields.SIZE);
+		disk.fact("disk-storage", OutlineMessages.storage, Things::layers);
 		disk.fact("disk-device", FormMessages.volumes_device, (cluster, one) -> disk(one).map(found -> found.device()
 				.map(path -> path + " → " + found.target().value())));
 		outline.form(OutlineMessages.guestNic, GuestNic.class).fields("nic",
 				ElementColumn.of(FormMessages.services_columnBridge, 12, ReferenceProperty.required(GUEST_NIC__BRIDGE)),
 				ElementColumn.of(FormMessages.services_columnMac, 20, FeatureProperty.of(GUEST_NIC__MAC).derivedBy(ServicesPage::mac)));
-		new Additions(outline).of(GUEST, FormMessages.services_guest, GuestEdits::add, Additions.NAME, memory, cpus)
-				.in(Guest.class, GUEST_DISK, OutlineMessages.guestDisk, GuestEdits::addDisk)
-				.in(Guest.class, GUEST_NIC, OutlineMessages.guestNic, GuestEdits::addNic);
-		outline.actions().add(ElementActions.additionOf(VM_SERVICE), OutlineMessages.vm, row -> hasUnmanagedGuest(),
-				ServiceEdits::addVm);
-	}
-
-	private boolean hasUnmanagedGuest() {
-		Cluster design = state().orElseThrow().cluster();
-		return Statements.all(design, Guest.class).size() > Statements.all(design, VmService.class).size();
 	}
 
 	private static void guest(FormSection section) {
 		section.text("guest-name", FormMessages.forms_name, FeatureProperty.name());
-		section.choice("prefers", FormMessages.services_prefers, prefers());
+		section.choice("prefers", FormMessages.services_prefers, FormFields.PREFERRED_NODE);
 		section.text("memory", FormMessages.services_memory, SettingProperty.of("memory"));
 		section.text("cpus", FormMessages.services_cpus, SettingProperty.of("cpus"));
+		section.text("guest-size", OutlineMessages.diskSize, FormFields.SIZE);
+		section.fact("guest-storage", OutlineMessages.storage, Things::layers);
 		section.text("image", FormMessages.services_images, SettingProperty.of("image"));
 		section.text("install", FormMessages.services_install, SettingProperty.of("install"));
 		section.text("os-variant", FormMessages.services_osVariant, SettingProperty.of("os-variant"));
@@ -168,8 +148,6 @@ public final class ServicesPage extends DesignFormPage {
 		domain(domain);
 		domain.table("members", DomainMember.class, member);
 		outline.form(OutlineMessages.member, DomainMember.class).fields("member", member);
-		new Additions(outline).of(FAILOVER_DOMAIN, OutlineMessages.domain, ServiceEdits::addDomain)
-				.in(FailoverDomain.class, DOMAIN_MEMBER, OutlineMessages.member, ServiceEdits::addMember);
 		outline.actions().move("number", FormMessages.services_number,
 				row -> row.filter(FailoverDomain.class::isInstance).isPresent(),
 				row -> ServiceEdits.number((FailoverDomain) row));

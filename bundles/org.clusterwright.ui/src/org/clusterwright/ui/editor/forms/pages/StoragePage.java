@@ -1,12 +1,10 @@
 package org.clusterwright.ui.editor.forms.pages;
 
-import static org.clusterwright.model.design.DesignPackage.Literals.DISK;
 import static org.clusterwright.model.design.DesignPackage.Literals.DISK__LABEL;
 import static org.clusterwright.model.design.DesignPackage.Literals.DISK__SECTOR_SIZE;
 import static org.clusterwright.model.design.DesignPackage.Literals.HARDWARE_RAID;
 import static org.clusterwright.model.design.DesignPackage.Literals.HARDWARE_RAID__LEVEL;
 import static org.clusterwright.model.design.DesignPackage.Literals.HARDWARE_RAID__MEMBERS;
-import static org.clusterwright.model.design.DesignPackage.Literals.PARTITION;
 import static org.clusterwright.model.design.DesignPackage.Literals.PARTITION__ALIGNMENT;
 import static org.clusterwright.model.design.DesignPackage.Literals.PARTITION__AMOUNT;
 import static org.clusterwright.model.design.DesignPackage.Literals.PARTITION__BOOT;
@@ -18,7 +16,6 @@ import static org.clusterwright.model.design.DesignPackage.Literals.PARTITION__N
 import static org.clusterwright.model.design.DesignPackage.Literals.PARTITION__START;
 import static org.clusterwright.model.design.DesignPackage.Literals.PARTITION__SWAP;
 import static org.clusterwright.model.design.DesignPackage.Literals.PARTITION__TYPE_CODE;
-import static org.clusterwright.model.design.DesignPackage.Literals.RAID_ARRAY;
 import static org.clusterwright.model.design.DesignPackage.Literals.RAID_ARRAY__FILE_SYSTEM;
 import static org.clusterwright.model.design.DesignPackage.Literals.RAID_ARRAY__LEVEL;
 import static org.clusterwright.model.design.DesignPackage.Literals.RAID_ARRAY__MEMBERS;
@@ -33,6 +30,7 @@ import java.util.function.Function;
 
 import org.clusterwright.core.edits.StorageEdits;
 import org.clusterwright.core.facts.StorageFacts;
+import org.clusterwright.core.forms.FormEdits;
 import org.clusterwright.core.properties.AmountProperty;
 import org.clusterwright.core.properties.ChildProperty;
 import org.clusterwright.core.properties.Derivation;
@@ -42,7 +40,6 @@ import org.clusterwright.core.properties.FormArea;
 import org.clusterwright.core.properties.ParameterRow;
 import org.clusterwright.core.properties.Property;
 import org.clusterwright.core.properties.SettingProperty;
-import org.clusterwright.core.properties.SizeInput;
 import org.clusterwright.core.properties.WordProperty;
 import org.clusterwright.core.properties.WordsProperty;
 import org.clusterwright.dsl.ide.ElementPath;
@@ -60,7 +57,6 @@ import org.clusterwright.model.effective.PlannedPartition;
 import org.clusterwright.model.effective.Statements;
 import org.clusterwright.ui.editor.forms.CopyText;
 import org.clusterwright.ui.editor.forms.DesignFormPage;
-import org.clusterwright.ui.editor.forms.ElementActions;
 import org.clusterwright.ui.editor.forms.ElementColumn;
 import org.clusterwright.ui.editor.forms.FormHost;
 import org.clusterwright.ui.editor.forms.FormMessages;
@@ -95,8 +91,8 @@ public final class StoragePage extends DesignFormPage {
 				ElementColumn.shown(FormMessages.storage_columnSize, 10, e -> shown(e, c -> StorageFacts.size(c, e)
 				.map(v -> v.value().replaceFirst(",.*", "")))))
 				.whenEmpty(FormMessages.storage_noDisks);
-		bar = new DiskBar(outline.form(FormMessages.storage_bar, StoragePage::diskOf), "bar", this::select);
-		partitions(outline.form(FormMessages.storage_partitions, row -> diskOf(row).filter(row::equals)));
+		bar = new DiskBar(outline.form(FormMessages.storage_bar, FormEdits::diskOf), "bar", this::select);
+		partitions(outline.form(FormMessages.storage_partitions, row -> FormEdits.diskOf(row).filter(row::equals)));
 		disk(outline.form(FormMessages.storage_disk, Disk.class));
 		FormSection array = outline.form(FormMessages.storage_array, RaidArray.class);
 		array(array);
@@ -105,13 +101,9 @@ public final class StoragePage extends DesignFormPage {
 		FormSection arithmetic = outline.form(FormMessages.storage_sums, Partition.class);
 		arithmetic.note(FormMessages.storage_sumsNote);
 		sums = new CopyText(arithmetic, "sums", 6);
-		outline.actions().addition(ElementActions.additionOf(PARTITION), FormMessages.storage_partition + "\u2026",
-				row -> selectedDisk().isPresent(), this::addPartition)
-				.button("own", FormMessages.storage_own, e -> e.filter(d -> !without(d).isEmpty()).isPresent(),
+		outline.actions().button("own", FormMessages.storage_own, e -> e.filter(d -> !without(d).isEmpty()).isPresent(),
 				this::own);
-		new Additions(outline).of(DISK, FormMessages.storage_disk, StorageEdits::addDisk, Additions.NAME,
-				ElementColumn.of(FormMessages.storage_columnSize, 10, new DiskSizeProperty()))
-				.of(RAID_ARRAY, OutlineMessages.array, StorageEdits::addArray);
+		Additions.fill(outline);
 	}
 
 	@Override
@@ -123,13 +115,8 @@ public final class StoragePage extends DesignFormPage {
 		sums.show(partition.map(p -> StorageFacts.arithmetic(state.effective(), p)).orElse(""));
 	}
 
-	private static Optional<Block> diskOf(EObject row) {
-		return row instanceof Partition ? diskOf(row.eContainer())
-				: row instanceof Disk || row instanceof RaidArray ? Optional.of((Block) row) : Optional.empty();
-	}
-
 	private Optional<Block> selectedDisk() {
-		return outline.tree().selectedElement().flatMap(StoragePage::diskOf);
+		return outline.tree().selectedElement().flatMap(FormEdits::diskOf);
 	}
 
 	private String title(EObject row) {
@@ -140,22 +127,6 @@ public final class StoragePage extends DesignFormPage {
 
 	private <T> String shown(EObject element, Function<EffectiveCluster, Optional<T>> value) {
 		return state().flatMap(s -> value.apply(s.effective())).map(String::valueOf).orElse("");
-	}
-
-	private void addPartition() {
-		Block disk = selectedDisk().orElseThrow();
-		ElementPath path = ElementPath.of(disk);
-		String name = ((Named) disk).getName();
-		Optional<Partition> giving = StorageEdits.giving(disk);
-		String message = giving.map(one -> NLS.bind(OutlineMessages.partitionSplit, name, one.getNumber()))
-				.orElse(NLS.bind(OutlineMessages.partitionAsk, name));
-		ValuesDialog dialog = new Additions(outline).dialog(FormMessages.storage_partition, message)
-				.text("size", FormMessages.storage_size, "", OutlineMessages.sizeHint);
-		(giving.isEmpty() ? dialog.optional() : dialog).run((design, values) -> {
-			Block owner = Additions.around(path.find(design), Block.class);
-			return values.isEmpty() ? StorageEdits.addPartition(owner) : StorageEdits.addPartition(owner,
-					SizeInput.ofStorage(values.get("size")));
-		});
 	}
 
 	/** The nodes that have no disk of their own by the name of one of all nodes. */

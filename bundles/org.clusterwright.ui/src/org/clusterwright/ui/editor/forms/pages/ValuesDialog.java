@@ -1,137 +1,207 @@
 package org.clusterwright.ui.editor.forms.pages;
 
-import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.BiFunction;
-import java.util.function.Supplier;
 
+import org.clusterwright.core.edits.Decisions;
+import org.clusterwright.core.forms.EditTrial;
+import org.clusterwright.core.forms.Entries;
+import org.clusterwright.core.forms.FormEdit;
+import org.clusterwright.core.forms.Things;
 import org.clusterwright.dsl.ide.EditResult;
 import org.clusterwright.dsl.ide.ElementPath;
-import org.clusterwright.model.design.Cluster;
+import org.clusterwright.model.text.WordList;
 import org.clusterwright.ui.AreaDialog;
+import org.clusterwright.ui.DesignServices;
 import org.clusterwright.ui.DropDowns;
 import org.clusterwright.ui.editor.forms.ElementTree;
 import org.clusterwright.ui.editor.forms.OutlineMessages;
-import org.eclipse.emf.ecore.EObject;
+import org.eclipse.jface.dialogs.IMessageProvider;
 import org.eclipse.jface.layout.GridDataFactory;
+import org.eclipse.osgi.util.NLS;
 import org.eclipse.swt.SWT;
+import org.eclipse.swt.widgets.Button;
 import org.eclipse.swt.widgets.Combo;
 import org.eclipse.swt.widgets.Composite;
 import org.eclipse.swt.widgets.Control;
 import org.eclipse.swt.widgets.Label;
 import org.eclipse.swt.widgets.Text;
 
-/** Asks for a few values and makes one edit with them. If that is refused, it stays open and says why. */
+/** Asks for the values of an edit, and tries the edit out while they are typed. */
 final class ValuesDialog extends AreaDialog {
-	/** @param choices suggestions, unless {@code fixed} */
-	private record Asked(String key, String label, String value, String hint, List<String> choices, boolean fixed) {
-	}
+	private static final int PAUSE_MILLIS = 200;
+	private static final int CHARACTERS = 50;
+	private static final String ID = "org.clusterwright.id";
 
 	private final ElementTree tree;
-	private final String title;
-	private final String message;
-	private final List<Asked> asked = new ArrayList<>();
-	private final Set<String> optional = new HashSet<>();
-	private final Map<String, Supplier<String>> fields = new HashMap<>();
-	private BiFunction<Cluster, Map<String, String>, EObject> change;
+	private final FormEdit edit;
+	private final Optional<ElementPath> row;
+	/** Only what the user has changed. The other fields follow the suggestions. */
+	private final Map<String, String> typed = new HashMap<>();
+	private final Map<String, Control> fields = new HashMap<>();
+	private final Runnable check = () -> check(() -> { });
+	private EditTrial trial;
+	private Label effects;
+	private boolean isShowing;
+	private boolean isEditing;
 
-	/** @param button the text of the button that opens it */
-	ValuesDialog(ElementTree tree, String button, String message) {
-		super(tree.control().getShell(), button.replace("\u2026", ""), 2);
+	private ValuesDialog(ElementTree tree, FormEdit edit, String type) {
+		super(tree.control().getShell(), title(edit), 2);
 		this.tree = tree;
-		this.title = button.replace("\u2026", "");
-		this.message = message;
+		this.edit = edit;
+		row = tree.selected();
+		typed.put(Entries.TYPE, type);
 	}
 
-	ValuesDialog text(String key, String label, String value, String hint) {
-		asked.add(new Asked(key, label, value, hint, List.of(), false));
-		return this;
+	private static String title(FormEdit edit) {
+		return edit.adds() ? NLS.bind(OutlineMessages.addTitle, edit.title()) : edit.title();
 	}
 
-	/** Starts with the first choice. */
-	ValuesDialog choice(String key, String label, List<String> choices, boolean fixed) {
-		asked.add(new Asked(key, label, choices.getFirst(), "", choices, fixed));
-		return this;
+	static void open(ElementTree tree, FormEdit edit, String type) {
+		ValuesDialog dialog = new ValuesDialog(tree, edit, type);
+		dialog.tryOut(() -> {
+			if (dialog.trial.entries().asked().isEmpty()) {
+				tree.page().told(new EditResult.Rejected(List.of(), dialog.trial.refusal().orElseThrow()));
+			} else {
+				dialog.open();
+			}
+		});
 	}
 
-	/** The last field may stay empty. */
-	ValuesDialog optional() {
-		optional.add(asked.getLast().key());
-		return this;
+	/** {@code then} runs unless the values have changed meanwhile. */
+	private void tryOut(Runnable then) {
+		Map<String, String> values = Map.copyOf(typed);
+		tree.page().ask(text -> EditTrial.of(DesignServices.language(), text, edit, row, values), found -> {
+			if (!tree.control().isDisposed() && values.equals(typed)) {
+				trial = found;
+				then.run();
+			}
+		});
 	}
 
-	/** {@code edit} gets the values that are not empty by their keys, and returns the element to select. */
-	void run(BiFunction<Cluster, Map<String, String>, EObject> edit) {
-		change = edit;
-		open();
+	private void check(Runnable then) {
+		if (!effects.isDisposed() && !isEditing) {
+			tryOut(() -> {
+				if (!effects.isDisposed() && !isEditing) {
+					show();
+					then.run();
+				}
+			});
+		}
 	}
 
 	@Override
 	protected void fill(Composite area) {
-		setTitle(title);
-		setMessage(message);
-		for (Asked one : asked) {
-			new Label(area, SWT.NONE).setText(one.label().replaceFirst(":?$", ":"));
-			Control field = field(area, one);
-			field.setData("org.clusterwright.id", "values." + one.key());
-			field.addListener(SWT.Modify, e -> setErrorMessage(null));
-			GridDataFactory.fillDefaults().grab(true, false).applyTo(field);
+		setTitle(title(edit));
+		for (Entries.Entry entry : trial.entries().asked()) {
+			new Label(area, SWT.NONE).setText(entry.label().replace("&", "&&") + ":");
+			Control field = field(area, entry);
+			fields.put(entry.label(), field);
+			field.setData(ID, "values." + entry.label());
+			field.addListener(SWT.Modify, e -> {
+				if (!isShowing) {
+					typed.put(entry.label(), field instanceof Text text ? text.getText() : ((Combo) field).getText());
+					// Enter must work before the check has caught up.
+					getButton(OK).setEnabled(true);
+					field.getDisplay().timerExec(PAUSE_MILLIS, check);
+				}
+			});
+			GridDataFactory.fillDefaults().grab(true, false).hint(convertWidthInCharsToPixels(CHARACTERS), SWT.DEFAULT)
+					.applyTo(field);
 		}
+		effects = new Label(area, SWT.WRAP);
+		effects.setData(ID, "values.effects");
+		GridDataFactory.fillDefaults().span(2, 1).grab(true, true).hint(1, convertHeightInCharsToPixels(3))
+				.applyTo(effects);
 	}
 
-	private Control field(Composite area, Asked one) {
-		if (one.choices().isEmpty()) {
+	private static Control field(Composite area, Entries.Entry entry) {
+		if (entry.choices().isEmpty()) {
 			Text text = new Text(area, SWT.BORDER);
-			text.setText(one.value());
-			text.setMessage(one.hint());
-			text.setToolTipText(one.hint());
+			text.setText(entry.value());
+			text.setMessage(entry.hint());
+			text.setToolTipText(entry.hint());
 			text.addListener(SWT.FocusIn, e -> text.selectAll());
-			fields.put(one.key(), text::getText);
 			return text;
 		}
-		Combo combo = new Combo(area, one.fixed() ? SWT.READ_ONLY : SWT.DROP_DOWN);
-		one.choices().forEach(combo::add);
-		combo.select(0);
-		if (one.fixed()) {
+		Combo combo = new Combo(area, entry.isFree() ? SWT.DROP_DOWN : SWT.READ_ONLY);
+		if (!entry.isFree()) {
 			DropDowns.adapt(combo);
 		}
-		fields.put(one.key(), combo::getText);
 		return combo;
 	}
 
 	@Override
-	protected void okPressed() {
-		Map<String, String> values = new LinkedHashMap<>();
-		for (Asked one : asked) {
-			String value = fields.get(one.key()).get().strip();
-			if (!value.isEmpty()) {
-				values.put(one.key(), value);
-			} else if (!optional.contains(one.key())) {
-				setErrorMessage(one.label().replaceFirst(":?$", ": ") + OutlineMessages.required);
-				return;
+	protected void createButtonsForButtonBar(Composite parent) {
+		super.createButtonsForButtonBar(parent);
+		show();
+	}
+
+	private void show() {
+		isShowing = true;
+		trial.entries().asked().stream().filter(entry -> !entry.isFree() || !typed.containsKey(entry.label()))
+				.forEach(this::suggest);
+		isShowing = false;
+		// An empty field is no mistake before the user has had a turn.
+		boolean isUntouched = typed.size() == 1
+				&& trial.entries().asked().stream().anyMatch(entry -> entry.value().isEmpty());
+		setMessage(trial.warnings().stream().findFirst().orElse(trial.entries().message()),
+				trial.warnings().isEmpty() ? IMessageProvider.NONE : IMessageProvider.WARNING);
+		setErrorMessage(trial.refusal().filter(reason -> !isUntouched).or(() -> trial.errors().stream().findFirst())
+				.orElse(null));
+		effects.setText((trial.added().size() > 1 ? NLS.bind(OutlineMessages.adds, WordList.of(trial.added()))
+				: trial.refusal().filter(reason -> isUntouched).orElse("")).replace("&", "&&"));
+		String verb = edit.adds() ? OutlineMessages.add : edit.title();
+		Button button = getButton(OK);
+		button.setText(trial.errors().isEmpty() ? verb : NLS.bind(OutlineMessages.anyway, verb));
+		button.setEnabled(trial.refusal().isEmpty());
+		setButtonLayoutData(button);
+		button.requestLayout();
+	}
+
+	private void suggest(Entries.Entry entry) {
+		Control field = fields.get(entry.label());
+		if (field instanceof Text text && !text.getText().equals(entry.value())) {
+			text.setText(entry.value());
+			text.selectAll();
+		} else if (field instanceof Combo combo) {
+			if (!List.of(combo.getItems()).equals(entry.choices())) {
+				combo.setItems(entry.choices().toArray(String[]::new));
 			}
+			combo.select(entry.choices().indexOf(entry.value()));
 		}
-		getButton(OK).setEnabled(false);
+	}
+
+	@Override
+	protected void okPressed() {
+		List<String> seen = trial.errors();
+		check(() -> {
+			// An error may need another page, so it stops only a user who has not seen it yet.
+			if (trial.refusal().isEmpty() && seen.containsAll(trial.errors())) {
+				makeEdit();
+			}
+		});
+	}
+
+	private void makeEdit() {
+		isEditing = true;
+		Entries entries = new Entries(typed, new Decisions(Map.of()));
 		AtomicReference<ElementPath> made = new AtomicReference<>();
-		tree.page().edit(title, design -> made.set(ElementPath.of(change.apply(design, new LinkedHashMap<>(values)))),
-				result -> finish(result, made.get()));
+		tree.page().edit(title(edit), design -> made.set(ElementPath.of(Things.rowOf(edit.apply(design,
+				row.flatMap(path -> path.find(design)), entries)))), result -> finish(result, made.get()));
 	}
 
 	private void finish(EditResult result, ElementPath made) {
+		isEditing = false;
 		if (result instanceof EditResult.Rejected rejected && getShell() != null) {
 			setErrorMessage(rejected.reason());
-			getButton(OK).setEnabled(true);
 		} else if (result instanceof EditResult.Edited edited && edited.replacements().isEmpty()
 				&& getShell() != null) {
 			// The user has declined to endanger other storage, and may want another size.
 			setErrorMessage(OutlineMessages.unchanged);
-			getButton(OK).setEnabled(true);
 		} else if (close() && tree.page().told(result)) {
 			tree.control().setFocus();
 			tree.select(made);

@@ -1,13 +1,10 @@
 package org.clusterwright.ui.editor.forms.pages;
 
 import static org.clusterwright.core.properties.SettingProperty.of;
-import static org.clusterwright.model.design.DesignPackage.Literals.LOGICAL_VOLUME;
 import static org.clusterwright.model.design.DesignPackage.Literals.LOGICAL_VOLUME__AMOUNT;
 import static org.clusterwright.model.design.DesignPackage.Literals.LOGICAL_VOLUME__FILE_SYSTEM;
 import static org.clusterwright.model.design.DesignPackage.Literals.LOGICAL_VOLUME__GFS2;
 import static org.clusterwright.model.design.DesignPackage.Literals.LOGICAL_VOLUME__MOUNT_POINT;
-import static org.clusterwright.model.design.DesignPackage.Literals.PHYSICAL_VOLUME;
-import static org.clusterwright.model.design.DesignPackage.Literals.VOLUME_GROUP;
 import static org.clusterwright.model.design.DesignPackage.Literals.VOLUME_GROUP__LOCAL;
 import static org.clusterwright.model.design.DesignPackage.Literals.VOLUME_GROUP__PREFERS;
 
@@ -17,7 +14,6 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-import org.clusterwright.core.edits.VolumeEdits;
 import org.clusterwright.core.facts.ConfiguredResources;
 import org.clusterwright.core.facts.VolumeFacts;
 import org.clusterwright.core.properties.AmountProperty;
@@ -30,7 +26,6 @@ import org.clusterwright.core.properties.PhysicalVolumeProperty;
 import org.clusterwright.core.properties.Property;
 import org.clusterwright.core.properties.ReferenceProperty;
 import org.clusterwright.model.design.Block;
-import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.LogicalVolume;
 import org.clusterwright.model.design.PercentBase;
 import org.clusterwright.model.design.PhysicalVolume;
@@ -86,11 +81,7 @@ public final class VolumesPage extends DesignFormPage {
 		FormSection lvm = outline.heading(FormMessages.volumes_lvm).holding("lvm").section().tall();
 		lvm.note(FormMessages.volumes_lvmNote);
 		new OptionTable(lvm, "lvm", 6, false, ParameterRow::lvm);
-		new Additions(outline).of(VOLUME_GROUP, OutlineMessages.group, VolumeEdits::addGroup)
-				.in(VolumeGroup.class, LOGICAL_VOLUME, OutlineMessages.logicalVolume,
-				(one, row) -> VolumeEdits.addVolume((Cluster) one.eContainer(), row), Additions.NAME, amount)
-				.in(VolumeGroup.class, PHYSICAL_VOLUME, OutlineMessages.physicalVolume,
-				(one, row) -> VolumeEdits.addPhysicalVolume((Cluster) one.eContainer(), row));
+		Additions.fill(outline);
 	}
 
 	@Override

@@ -1,0 +1,168 @@
+package org.clusterwright.core.edits;
+
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.stream.Stream;
+
+import org.clusterwright.dsl.ide.RefusedEdit;
+import org.clusterwright.model.cib.CibStatements;
+import org.clusterwright.model.design.Block;
+import org.clusterwright.model.design.Cluster;
+import org.clusterwright.model.design.DesignFactory;
+import org.clusterwright.model.design.DesignPackage.Literals;
+import org.clusterwright.model.design.DrbdResource;
+import org.clusterwright.model.design.DualPrimary;
+import org.clusterwright.model.design.Guest;
+import org.clusterwright.model.design.GuestDisk;
+import org.clusterwright.model.design.GuestNic;
+import org.clusterwright.model.design.Named;
+import org.clusterwright.model.design.Node;
+import org.clusterwright.model.design.Setting;
+import org.clusterwright.model.edit.GuestServices;
+import org.clusterwright.model.edit.Insertions;
+import org.clusterwright.model.edit.NextFree;
+import org.clusterwright.model.edit.Parameters;
+import org.clusterwright.model.effective.Effective;
+import org.clusterwright.model.effective.EffectiveCluster;
+import org.clusterwright.model.effective.EffectiveGuest;
+import org.clusterwright.model.effective.EffectiveNode;
+import org.clusterwright.model.effective.EffectivePhysicalVolume;
+import org.clusterwright.model.effective.EffectiveService;
+import org.clusterwright.model.effective.EffectiveVolumeGroup;
+import org.clusterwright.model.effective.ReplicatedResource;
+import org.clusterwright.model.effective.Settings;
+import org.clusterwright.model.effective.Statements;
+import org.clusterwright.model.stack.Stacks;
+import org.clusterwright.model.values.Size;
+import org.eclipse.emf.common.util.ECollections;
+import org.eclipse.emf.ecore.EObject;
+import org.eclipse.emf.ecore.util.EcoreUtil;
+
+/** Adds a guest with all that it needs: its disk, a NIC, and the service that starts and recovers it. */
+public final class NewGuest {
+	private final Cluster design;
+	private final EffectiveCluster cluster;
+	private final Optional<EffectiveGuest> like;
+
+	/** @param row the guest whose settings and kind of storage the new one gets; otherwise the last one */
+	public NewGuest(Cluster design, Optional<EObject> row) {
+		this.design = design;
+		cluster = Stacks.effective(design);
+		like = cluster.guests().described().stream()
+				.reduce((one, next) -> row.filter(one.design()::equals).isPresent() ? one : next);
+	}
+
+	/** The names of the nodes. The first has the fewest guests, of those that have the disks of the others. */
+	public List<String> nodes() {
+		List<EffectiveNode> homes = cluster.services().all().stream().filter(EffectiveService::isVm)
+				.flatMap(service -> service.preferred().stream()).toList();
+		return cluster.nodes().stream()
+				.sorted(Comparator.<EffectiveNode, Boolean>comparing(
+						node -> like.filter(other -> other.nodes().contains(node)).isEmpty())
+						.thenComparing(node -> Collections.frequency(homes, node)))
+				.map(node -> node.name().value()).toList();
+	}
+
+	/** Where the disk of a guest that prefers this node can be. Whatever shrinks other storage is last. */
+	public List<String> places(String node) {
+		return List.copyOf(sources(node(node)).keySet());
+	}
+
+	private EffectiveNode node(String name) {
+		return cluster.nodes().stream().filter(one -> one.name().value().equals(name)).findFirst()
+				.orElseThrow(() -> new RefusedEdit("Add a node on the Nodes & Network page first."));
+	}
+
+	private Map<String, BiConsumer<Guest, Size>> sources(EffectiveNode node) {
+		Map<String, BiConsumer<Guest, Size>> sources = new LinkedHashMap<>();
+		if (like.filter(other -> !other.images().isEmpty()).isPresent()) {
+			sources.put("An image file in " + cluster.guests().images(like.get().design()).value(),
+					(guest, size) -> Parameters.set(guest, "image", Stream.concat(Settings.list(guest, "image").stream()
+							.map(Effective::value), Stream.of(size.text())).map(Parameters::text).toList()));
+		}
+		FreeSpace space = new FreeSpace(cluster);
+		space.inGroups(group -> suits(group, node)).forEach((place, source) -> sources.put(place,
+				(guest, size) -> attach(guest, source.add(storageName(guest), size))));
+		GuestEdits.freeDisk(design).ifPresent(disk -> sources.put("The unused "
+				+ ElementNames.of(disk.eCrossReferences().getFirst()) + ", in its present size",
+				(guest, size) -> Insertions.put(guest, disk)));
+		space.replicated().forEach((place, source) -> sources.put(place,
+				(guest, size) -> attach(guest, share((DrbdResource) source.add(storageName(guest), size), node))));
+		return sources;
+	}
+
+	private static String storageName(Guest guest) {
+		return guest.getName().replaceAll("[^\\w-]", "_");
+	}
+
+	/** A group on DRBD holds the guests of one node, or GFS2, so that a split brain has one side to discard. */
+	private boolean suits(EffectiveVolumeGroup group, EffectiveNode node) {
+		Node preferred = group.design().getPrefers();
+		return group.clustered().value() && group.nodes().contains(node)
+				&& (preferred == null || preferred == node.design())
+				&& (group.physicalVolumes().stream().noneMatch(EffectivePhysicalVolume::isOnDrbd)
+						|| group.volumes().stream().allMatch(volume -> volume.gfs2().isEmpty()));
+	}
+
+	/** The guest migrates live if the others do. rgmanager cannot promote DRBD for a guest, so there it always does. */
+	private DrbdResource share(DrbdResource replica, EffectiveNode node) {
+		List<ReplicatedResource> others = like.map(EffectiveGuest::replicas).orElse(List.of());
+		if ((Stacks.resources(cluster).isEmpty() || others.stream().anyMatch(cluster.replication()::isDualPrimary))
+				&& Statements.first((Block) replica.eContainer(), DualPrimary.class).isEmpty()) {
+			Insertions.put(replica, DesignFactory.eINSTANCE.createDualPrimary());
+		}
+		others.stream().filter(other -> other.isOn(node)).findFirst()
+				.ifPresent(other -> ECollections.setEList(replica.getHosts(), other.design().getHosts()));
+		if (!replica.getHosts().isEmpty() && !replica.getHosts().contains(node.design())) {
+			replica.getHosts().set(1, node.design());
+		}
+		return replica;
+	}
+
+	private static void attach(Guest guest, Named storage) {
+		GuestDisk disk = Insertions.put(guest, DesignFactory.eINSTANCE.createGuestDisk());
+		disk.eSet(storage instanceof DrbdResource ? Literals.GUEST_DISK__RESOURCE : Literals.GUEST_DISK__VOLUME,
+				storage);
+	}
+
+	/** Adds the guest alone, so that its name and size can be set before {@link #complete}. */
+	public Guest begin() {
+		Guest guest = DesignFactory.eINSTANCE.createGuest();
+		Set<String> names = NextFree.names(design, Literals.GUEST);
+		guest.setName(NextFree.first("vm", names));
+		// Raw XML and options may hold the other guest's disks and addresses.
+		like.stream().flatMap(other -> other.design().getStatements().stream())
+				.filter(one -> one instanceof GuestNic || one instanceof Setting setting
+						&& !String.valueOf(setting.getKey()).matches("uuid|vnc-port|image|autostart|description|title"))
+				.forEach(one -> guest.getStatements().add(EcoreUtil.copy(one)));
+		Statements.all(guest, GuestNic.class).forEach(nic -> nic.setMac(null));
+		Insertions.put(design, guest);
+		if (Statements.first(guest, GuestNic.class).isEmpty() && !NextFree.names(design, Literals.BRIDGE).isEmpty()) {
+			GuestEdits.addNic(guest, Optional.empty());
+		}
+		return guest;
+	}
+
+	/** @param place one of {@link #places} */
+	public Guest complete(Guest guest, String node, String place, Size size) {
+		addDisk(guest, node, place, size);
+		// The failover domain says it from here on.
+		guest.setPrefers(node(node).design());
+		GuestServices.add(guest);
+		guest.setPrefers(null);
+		return guest;
+	}
+
+	/** Gives a guest another disk, with its storage. */
+	public void addDisk(Guest guest, String node, String place, Size size) {
+		FreeSpace.chosen(sources(node(node)), place).accept(guest, size);
+		GuestServices.vm(guest).filter(vm -> !CibStatements.addsDefaults(design))
+				.ifPresent(vm -> Parameters.set(vm, CibStatements.PROMOTE_TOGETHER, "yes"));
+	}
+}

@@ -1,0 +1,112 @@
+package org.clusterwright.core.forms;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+import org.clusterwright.core.edits.Decisions;
+import org.clusterwright.core.properties.Entered;
+import org.clusterwright.core.properties.Property;
+import org.clusterwright.dsl.ide.RefusedEdit;
+import org.eclipse.emf.ecore.EObject;
+
+/**
+ * Answers one run of an edit with what the user has entered, and records what it asks. A dialog is made from that. An
+ * edit asks for all of its values before it refuses any, and then calls {@link #complete}.
+ */
+public final class Entries {
+	/** The key of the agent or type that was chosen before the dialog. */
+	public static final String TYPE = "#type";
+
+	/**
+	 * @param value   what was entered, or else the suggestion
+	 * @param choices if there are any, the value is one of them unless {@code isFree}
+	 */
+	public record Entry(String label, String value, String hint, List<String> choices, boolean isFree) {
+	}
+
+	private final Map<String, String> given;
+	private final Decisions decisions;
+	private final List<Entry> asked = new ArrayList<>();
+	private final List<Runnable> pending = new ArrayList<>();
+	private String message = "You can change this and the other settings later.";
+
+	/** @param given by their labels */
+	public Entries(Map<String, String> given, Decisions decisions) {
+		this.given = Map.copyOf(given);
+		this.decisions = decisions;
+	}
+
+	public List<Entry> asked() {
+		return List.copyOf(asked);
+	}
+
+	/** What the edit does, for the head of its dialog. */
+	public String message() {
+		return message;
+	}
+
+	void explain(String sentences) {
+		message = sentences;
+	}
+
+	Decisions decisions() {
+		return decisions;
+	}
+
+	String type() {
+		return given.get(TYPE);
+	}
+
+	String optional(String label, String suggested, String hint) {
+		return ask(label, suggested, hint, List.of());
+	}
+
+	String text(String label, String suggested, String hint) {
+		return required(label, optional(label, suggested, hint));
+	}
+
+	/** Any text; the first of the usual ones is suggested. */
+	String text(String label, List<String> usual) {
+		return required(label, ask(label, usual.getFirst(), "", usual));
+	}
+
+	String choice(String label, List<String> choices) {
+		String value = Optional.ofNullable(given.get(label)).filter(choices::contains)
+				.or(() -> choices.stream().findFirst()).orElse("");
+		asked.add(new Entry(label, value, "", choices, false));
+		return value;
+	}
+
+	/** Asks for a property of an element. {@link #complete} writes it. */
+	void field(String label, EObject element, Property property, String otherwise) {
+		String suggested = property.written(element).orElse(otherwise);
+		List<String> choices = property.choices(element);
+		String value = choices.isEmpty() ? optional(label, suggested, "")
+				: choice(label, Stream.concat(Stream.of(suggested), choices.stream()).distinct().toList());
+		pending.add(() -> Entered.write(label, element, property, value));
+	}
+
+	/** @throws RefusedEdit with the label of the first value that is missing or wrong */
+	void complete() {
+		pending.forEach(Runnable::run);
+		pending.clear();
+	}
+
+	private String ask(String label, String suggested, String hint, List<String> usual) {
+		asked.add(new Entry(label, given.getOrDefault(label, suggested).replaceAll("^\\h+|[\\h\\v]+$", ""), hint, usual,
+				true));
+		return asked.getLast().value();
+	}
+
+	private String required(String label, String value) {
+		if (value.isEmpty()) {
+			pending.add(() -> {
+				throw new RefusedEdit(label + ": Enter a value.");
+			});
+		}
+		return value;
+	}
+}

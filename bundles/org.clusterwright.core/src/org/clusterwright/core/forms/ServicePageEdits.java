@@ -1,0 +1,166 @@
+package org.clusterwright.core.forms;
+
+import static org.clusterwright.core.forms.FormEdit.adding;
+import static org.clusterwright.core.forms.FormEdit.addingIn;
+import static org.clusterwright.core.forms.FormEdit.around;
+import static org.clusterwright.core.forms.FormEdit.idOf;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+import org.clusterwright.core.edits.ElementNames;
+import org.clusterwright.core.edits.GuestEdits;
+import org.clusterwright.core.edits.NewGuest;
+import org.clusterwright.core.edits.NewVolume;
+import org.clusterwright.core.edits.ServiceEdits;
+import org.clusterwright.core.edits.ServiceList;
+import org.clusterwright.core.facts.AgentFacts;
+import org.clusterwright.core.facts.ResourceTypes;
+import org.clusterwright.core.forms.FormEdit.Dialog;
+import org.clusterwright.core.properties.FeatureProperty;
+import org.clusterwright.core.properties.ResourceRows;
+import org.clusterwright.core.properties.SettingProperty;
+import org.clusterwright.core.properties.SizeInput;
+import org.clusterwright.core.start.DiskService;
+import org.clusterwright.model.cib.CibStatements;
+import org.clusterwright.model.cib.KnownAgents;
+import org.clusterwright.model.design.Block;
+import org.clusterwright.model.design.Cluster;
+import org.clusterwright.model.design.DesignPackage.Literals;
+import org.clusterwright.model.design.FailoverDomain;
+import org.clusterwright.model.design.Guest;
+import org.clusterwright.model.design.GuestDisk;
+import org.clusterwright.model.design.Service;
+import org.clusterwright.model.design.ServiceResource;
+import org.clusterwright.model.design.TextValue;
+import org.clusterwright.model.edit.GuestServices;
+import org.clusterwright.model.edit.NextFree;
+import org.clusterwright.model.effective.Effective;
+import org.clusterwright.model.effective.Statements;
+import org.clusterwright.model.stack.Stacks;
+import org.eclipse.emf.ecore.EObject;
+import org.eclipse.xtext.EcoreUtil2;
+
+/** The Add menu of the page of guests and services. */
+final class ServicePageEdits {
+	private static final String SIZE = "20GiB";
+	private static final String PLACE = "Space from";
+
+	private ServicePageEdits() {
+	}
+
+	static List<FormEdit> all() {
+		return List.of(
+				FormEdit.of(idOf(Literals.SERVICE_RESOURCE), "Resource", Dialog.VALUES, ServicePageEdits::addResource)
+						.in(Service.class).choosing(ServicePageEdits::types),
+				StatedResourceEdits.addition().when((design, row) -> hasCib(design) && service(row).isEmpty()),
+				FormEdit.of("add-volume", "Volume", Dialog.VALUES, ServicePageEdits::addVolume)
+						.when((design, row) -> volumeOwner(design, row).isPresent()),
+				adding(Literals.SERVICE, "Service", ServiceEdits::addService),
+				FormEdit.of("add-with-disk", "Service with Disk", Dialog.VALUES, ServicePageEdits::addServiceWithDisk),
+				FormEdit.of(idOf(Literals.GUEST), "Guest", Dialog.VALUES, ServicePageEdits::addGuest),
+				FormEdit.of(idOf(Literals.GUEST_DISK), "Guest Disk", Dialog.VALUES, ServicePageEdits::addGuestDisk)
+						.in(Guest.class),
+				addingIn(Guest.class, Literals.GUEST_NIC, "Guest NIC", GuestEdits::addNic),
+				addingIn(Guest.class, Literals.VM_SERVICE, "Service for This Guest",
+						(guest, row) -> GuestServices.add(guest).getGuest()).when((design, row) -> GuestServices
+								.vm(around(row, Guest.class)).isEmpty() && !CibStatements.isWritten(design)),
+				adding(Literals.FAILOVER_DOMAIN, "Failover Domain", ServiceEdits::addDomain),
+				addingIn(FailoverDomain.class, Literals.DOMAIN_MEMBER, "Domain Member", ServiceEdits::addMember),
+				adding(Literals.RESOURCE_DEFINITION, "Shared Resource", ServiceEdits::addDefinition));
+	}
+
+	private static boolean hasCib(Cluster design) {
+		return Stacks.of(design).configurable().contains("cib");
+	}
+
+	private static Optional<Service> service(Optional<EObject> row) {
+		return row.map(element -> EcoreUtil2.getContainerOfType(element, Service.class));
+	}
+
+	private static Map<String, String> types(Cluster design) {
+		Set<String> types = Stacks.catalog(design).resourceAgents().types();
+		Map<String, String> described = ResourceTypes.described(types);
+		if (types.contains("agent")) {
+			described.putAll(AgentFacts.described(KnownAgents.of(design)));
+			described.keySet().removeIf(agent -> agent.endsWith(":"));
+		}
+		return described;
+	}
+
+	private static EObject addResource(Cluster design, Optional<EObject> row, Entries entries) {
+		ServiceResource made = ServiceEdits.addOf(entries.type(), kind -> hasCib(design)
+				? ServiceList.add(around(row, Block.class), kind) : ServiceEdits.addChild(row, kind));
+		entries.explain("Adds " + ElementNames.withPlace(made) + ".");
+		entries.field(FormFields.nameLabel(made), made,
+				made.getType().equals("drbd") ? FormFields.DRBD_RESOURCE : FeatureProperty.name(), "");
+		ResourceRows.missing(made).forEach(needed -> entries.field(needed.key(), made, needed.property(), ""));
+		return made;
+	}
+
+	/** The selected service, or the only one. A service on every node cannot mount an ordinary file system. */
+	private static Optional<Service> volumeOwner(Cluster design, Optional<EObject> row) {
+		List<Service> all = Statements.all(design, Service.class);
+		return service(row).or(() -> all.stream().filter(one -> all.size() == 1).findAny())
+				.filter(service -> !service.isPerNode());
+	}
+
+	private static EObject addVolume(Cluster design, Optional<EObject> row, Entries entries) {
+		Service service = volumeOwner(design, row).orElseThrow();
+		entries.explain("Adds a file system to service " + service.getName()
+				+ ". It is mounted before the servers start.");
+		NewVolume volume = new NewVolume(service);
+		String size = entries.text("Size", SIZE, FormEdits.SIZE_HINT);
+		String point = entries.text("Mount point", NextFree.first("/srv/data", EcoreUtil2
+				.getAllContentsOfType(design, TextValue.class).stream().map(value -> String.valueOf(value.getText()))
+				.collect(Collectors.toSet())), "");
+		String place = entries.choice(PLACE, volume.places());
+		entries.complete();
+		return volume.add(place, SizeInput.ofStorage(size), point);
+	}
+
+	private static EObject addServiceWithDisk(Cluster design, Optional<EObject> row, Entries entries) {
+		entries.explain("Adds a blank disk on every node, a DRBD resource on it, and a service that mounts it.");
+		DiskService usual = DiskService.suggested(design);
+		String name = entries.text("Name", usual.name(), "");
+		DiskService service = new DiskService(name, entries.text("Disk", usual.disk(), ""),
+				entries.text("Size", usual.size(), ""), entries.text("Mount point", DiskService.mountPointOf(name), ""),
+				entries.text("File system", usual.fileSystem(), ""),
+				entries.optional("Address", usual.address(), "None"),
+				entries.optional("Server", "", "Its systemd unit or init script, if any"));
+		entries.complete();
+		return service.addTo(design);
+	}
+
+	private static EObject addGuest(Cluster design, Optional<EObject> row, Entries entries) {
+		entries.explain("Adds a guest, its disk, and the service that recovers it when its node fails.");
+		NewGuest adding = new NewGuest(design, row);
+		Guest guest = adding.begin();
+		entries.field("Name", guest, FeatureProperty.name(), "");
+		entries.field("Memory", guest, SettingProperty.of("memory"), "2GiB");
+		entries.field("CPUs", guest, SettingProperty.of("cpus"), "2");
+		String size = entries.text("Disk size", SIZE, FormEdits.SIZE_HINT);
+		String node = entries.choice("Preferred node", adding.nodes());
+		String place = entries.choice(PLACE, adding.places(node));
+		entries.complete();
+		return adding.complete(guest, node, place, SizeInput.ofStorage(size));
+	}
+
+	private static EObject addGuestDisk(Cluster design, Optional<EObject> row, Entries entries) {
+		Guest guest = around(row, Guest.class);
+		entries.explain("Adds a disk to guest " + guest.getName() + ", with its storage.");
+		NewGuest adding = new NewGuest(design, Optional.of(guest));
+		String node = FormFields.PREFERRED_NODE.effective(Stacks.effective(design), guest).map(Effective::value)
+				.or(() -> adding.nodes().stream().findFirst()).orElse("");
+		String size = entries.text("Size", SIZE, FormEdits.SIZE_HINT);
+		String place = entries.choice(PLACE, adding.places(node));
+		entries.complete();
+		List<GuestDisk> before = Statements.all(guest, GuestDisk.class);
+		adding.addDisk(guest, node, place, SizeInput.ofStorage(size));
+		return Statements.all(guest, GuestDisk.class).stream().filter(disk -> !before.contains(disk))
+				.map(EObject.class::cast).findFirst().orElse(guest);
+	}
+}

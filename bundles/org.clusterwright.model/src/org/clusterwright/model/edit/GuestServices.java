@@ -1,0 +1,129 @@
+package org.clusterwright.model.edit;
+
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+import org.clusterwright.model.catalog.Unimported;
+import org.clusterwright.model.design.Cluster;
+import org.clusterwright.model.design.DesignFactory;
+import org.clusterwright.model.design.DesignPackage.Literals;
+import org.clusterwright.model.design.DomainMember;
+import org.clusterwright.model.design.FailoverDomain;
+import org.clusterwright.model.design.Guest;
+import org.clusterwright.model.design.Node;
+import org.clusterwright.model.design.Setting;
+import org.clusterwright.model.design.VmService;
+import org.clusterwright.model.effective.Effective;
+import org.clusterwright.model.effective.EffectiveCluster;
+import org.clusterwright.model.effective.Settings;
+import org.clusterwright.model.effective.Statements;
+import org.clusterwright.model.stack.Stacks;
+import org.eclipse.emf.ecore.EObject;
+import org.eclipse.emf.ecore.util.EcoreUtil;
+
+/** The statement that has the cluster run a guest. */
+public final class GuestServices {
+	private record Runners(Map<String, EObject> byGuest) {
+	}
+
+	private GuestServices() {
+	}
+
+	/** The guest's {@code vm}, or the resource that names it. Absent if the cluster does not run the guest. */
+	public static Optional<EObject> runner(EffectiveCluster cluster, Guest guest) {
+		Optional<EObject> vm = vm(guest).map(EObject.class::cast);
+		return vm.or(() -> Optional.ofNullable(cluster.theme(Runners.class, () -> stated(cluster)).byGuest()
+				.get(guest.getName())));
+	}
+
+	/** False if an import has not read the cluster's resources, which may then run or use anything. */
+	public static boolean areKnown(Cluster design) {
+		return Settings.list(design, Unimported.KEY).stream().map(Effective::value)
+				.noneMatch(List.of(Unimported.CIB.word(), Unimported.CLUSTER_CONF.word())::contains);
+	}
+
+	private static Runners stated(EffectiveCluster cluster) {
+		Map<String, EObject> found = new HashMap<>();
+		Stacks.resources(cluster).stream().flatMap(graph -> graph.resources().stream())
+				.filter(resource -> resource.agent().endsWith(":VirtualDomain"))
+				.forEach(resource -> Stream.concat(resource.parameter("config").stream(), Stream.of(resource.id()))
+						.forEach(name -> found.putIfAbsent(name.replaceAll(".*/|\\.xml$", ""),
+								resource.element().origin().element())));
+		return new Runners(found);
+	}
+
+	public static Optional<VmService> vm(Guest guest) {
+		return Statements.all((Cluster) guest.eContainer(), VmService.class).stream()
+				.filter(vm -> vm.getGuest() == guest).findFirst();
+	}
+
+	/** Adds a {@code vm} with the recovery settings of the design's last one, on the node that the guest prefers. */
+	public static VmService add(Guest guest) {
+		Cluster design = (Cluster) guest.eContainer();
+		VmService vm = DesignFactory.eINSTANCE.createVmService();
+		Statements.all(design, VmService.class).reversed().stream().limit(1)
+				.flatMap(last -> Statements.all(last, Setting.class).stream())
+				.filter(setting -> String.valueOf(setting.getKey())
+						.matches("autostart|recovery|max-restarts|restart-expire-time|path|ping|.*-timeout"))
+				.forEach(setting -> vm.getStatements().add(EcoreUtil.copy(setting)));
+		vm.setGuest(guest);
+		Insertions.put(design, vm);
+		EffectiveCluster cluster = Stacks.effective(design);
+		// rgmanager cannot wait for the storage of a guest. Pacemaker would only keep the new guest stopped.
+		if (Stacks.resources(cluster).isPresent()) {
+			Parameters.unset(vm, "autostart");
+		}
+		cluster.guests().of(guest).flatMap(known -> known.preferred().map(Effective::value)
+				.or(() -> known.nodes().stream().findFirst())).ifPresent(node -> prefer(vm, node.design()));
+		return vm;
+	}
+
+	/** Puts a guest into a failover domain that has this node first, and all others that have its disks. */
+	public static void prefer(VmService vm, Node node) {
+		Cluster design = (Cluster) vm.eContainer();
+		EffectiveCluster cluster = Stacks.effective(design);
+		Set<Node> nodes = new LinkedHashSet<>(List.of(node));
+		FailoverDomain old = vm.getDomain();
+		if (old != null && old.isRestricted()) {
+			nodes.addAll(members(old));
+		} else {
+			cluster.guests().of(vm.getGuest()).ifPresent(guest -> guest.nodes()
+					.forEach(one -> nodes.add(one.design())));
+		}
+		boolean isRestricted = nodes.size() < cluster.nodes().size();
+		boolean noFailback = old == null || old.isNoFailback();
+		vm.setDomain(Statements.all(design, FailoverDomain.class).stream()
+				.filter(one -> one.isOrdered() && (one.isRestricted() || !isRestricted))
+				.filter(one -> old == null || one.isNoFailback() == noFailback)
+				.filter(one -> Set.copyOf(members(one)).equals(nodes) && members(one).getFirst() == node).findFirst()
+				.orElseGet(() -> addDomain(design, List.copyOf(nodes), noFailback)));
+	}
+
+	private static List<Node> members(FailoverDomain domain) {
+		return Statements.all(domain, DomainMember.class).stream().filter(member -> member.getNode() != null)
+				.sorted(Comparator.comparing(member -> Objects.requireNonNullElse(member.getPriority(), 1L)))
+				.map(DomainMember::getNode).toList();
+	}
+
+	private static FailoverDomain addDomain(Cluster design, List<Node> nodes, boolean noFailback) {
+		FailoverDomain domain = DesignFactory.eINSTANCE.createFailoverDomain();
+		domain.setName(NextFree.unused(design, Literals.FAILOVER_DOMAIN, "prefer_" + nodes.getFirst().getName()));
+		domain.setOrdered(true);
+		domain.setRestricted(true);
+		domain.setNoFailback(noFailback);
+		for (Node node : nodes) {
+			DomainMember member = DesignFactory.eINSTANCE.createDomainMember();
+			member.setNode(node);
+			member.setPriority(domain.getStatements().size() + 1L);
+			domain.getStatements().add(member);
+		}
+		return Insertions.put(design, domain);
+	}
+}

@@ -1,0 +1,198 @@
+package org.clusterwright.tests.forms;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.StringTokenizer;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+import org.clusterwright.core.edits.Decisions;
+import org.clusterwright.core.edits.GuidedEdit;
+import org.clusterwright.core.edits.Removal;
+import org.clusterwright.core.imports.DesignImport;
+import org.clusterwright.core.imports.ImportSources;
+import org.clusterwright.dsl.ide.EditResult;
+import org.clusterwright.dsl.ide.ElementPath;
+import org.clusterwright.dsl.ide.Replacement;
+import org.clusterwright.formats.imports.FoundFile;
+import org.clusterwright.model.design.Cluster;
+import org.clusterwright.model.findings.Code;
+import org.clusterwright.model.findings.Finding;
+import org.clusterwright.tests.Designs;
+import org.clusterwright.tests.StartsPrograms;
+import org.clusterwright.tests.failure.RealScheduler;
+import org.eclipse.emf.ecore.EObject;
+import org.eclipse.emf.ecore.util.EcoreUtil;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * Takes up to eight random edits from each kind of design. After each, either validate names a fault, or the real
+ * programs agree that all is well. WALKS sets the number of walks, and WALK_SEED that of the first.
+ */
+@StartsPrograms
+class EditWalkTest {
+	private static final int WALKS = Integer.parseInt(System.getenv().getOrDefault("WALKS", "40"));
+	private static final int FIRST = Integer.parseInt(System.getenv().getOrDefault("WALK_SEED", "0"));
+	/** These make a whole thing, so they have no excuse. */
+	private static final Set<String> WHOLE = Set.of("add-guest", "add-volume", "rename");
+	private static final Map<Path, WalkedDesign> STARTS = new HashMap<>();
+
+	@TempDir
+	static Path folder;
+	private static RealPrograms programs;
+
+	private final List<String> steps = new ArrayList<>();
+	private Optional<ElementPath> recent = Optional.empty();
+	private WalkedDesign design;
+
+	static IntStream seeds() {
+		programs = new RealPrograms(folder);
+		return IntStream.range(FIRST, FIRST + WALKS);
+	}
+
+	@ParameterizedTest(name = "WALKS=1 WALK_SEED={0}")
+	@MethodSource("seeds")
+	void everyEditLeavesAWorkingCluster(int seed) throws IOException {
+		Random random = new Random(new SplittableRandom(seed).nextLong());
+		design = start(seed);
+		int length = random.nextInt(2, 9);
+		try {
+			for (int tries = 0; steps.size() <= length && tries < 40; tries++) {
+				Cluster root = design.cluster.design();
+				Optional<RandomEdit> edit = RandomEdit.draw(root, recent.flatMap(path -> path.find(root)), random);
+				if (edit.isPresent()) {
+					take(edit.get());
+				}
+			}
+		} catch (AssertionError | RuntimeException e) {
+			throw new AssertionError(e + "\nafter " + String.join("\nthen ", steps), e);
+		}
+		assertTrue(steps.size() > 1, "every edit was refused");
+	}
+
+	/** Two walks of three begin at a template or the tutorial, and the third at an import. */
+	private WalkedDesign start(int seed) throws IOException {
+		boolean imports = seed % 3 == 2;
+		try (Stream<Path> listed = Files.list(Designs.root().resolve(imports ? "testdata/ordinary" : "examples"))) {
+			List<Path> all = listed.filter(path -> Files.isDirectory(path) == imports).sorted().toList();
+			Path path = all.get((imports ? seed / 3 : seed - seed / 3) % all.size());
+			steps.add(path.getFileName().toString());
+			if (!STARTS.containsKey(path)) {
+				STARTS.put(path, new WalkedDesign(RealScheduler.onItsStack(imports ? imported(path)
+						: Files.readString(path))));
+			}
+			return STARTS.get(path);
+		}
+	}
+
+	private static String imported(Path cluster) throws IOException {
+		List<FoundFile> found = new ArrayList<>(ImportSources.read(cluster.resolve("cib.xml").toString()));
+		if (Files.exists(cluster.resolve("nodes"))) {
+			found.addAll(ImportSources.read(cluster.resolve("nodes").toString()));
+		}
+		return new DesignImport(Designs.LANGUAGE).read(found, List.of("/source")).text();
+	}
+
+	/** An edit whose fault is named is undone, so that it hides no other. */
+	private void take(RandomEdit edit) throws IOException {
+		steps.add(edit.title());
+		WalkedDesign next = edited(design, edit).orElse(null);
+		if (next == null) {
+			steps.removeLast();
+			return;
+		}
+		List<Finding> problems = next.problemsBeyond(design);
+		if (WHOLE.contains(edit.kind())) {
+			assertEquals(List.of(), problems.stream().filter(one -> one.isError() || edit.kind().equals("rename"))
+					// An import of a CIB alone has no network for DRBD.
+					.filter(one -> one.code() != Code.DRBD_NO_ADDRESS || !design.cluster.networks().all().isEmpty())
+					.map(one -> one.code().id() + " " + one.message()).toList(), "new problems");
+		}
+		if (next.parsed.hasErrors() || !works(next, problems.isEmpty() || WHOLE.contains(edit.kind()))) {
+			steps.add(steps.removeLast() + " (undone)");
+			return;
+		}
+		if (edit.kind().equals("rename")) {
+			List<String> words = List.of(edit.title().split(" ")).reversed();
+			Map<String, Integer> other = otherWords(next, text -> text.replace(words.get(0), words.get(1)));
+			// IDs and interface names are made from names, with or without a suffix.
+			other.keySet().removeIf(word -> word.contains(words.get(1))
+					|| word.matches(".*(_link[0-9]|nic[0-9]|_set_).*"));
+			assertEquals(Map.of(), other, "a rename changes more than names");
+		} else if (isRemovedWhole(edit)) {
+			removalGivesTheFilesBack(next);
+		}
+		design = next;
+	}
+
+	/** Values have no row. A BMC's address and a blank disk's partition are entered with something, and outlive it. */
+	private static boolean isRemovedWhole(RandomEdit edit) {
+		return edit.kind().matches("add-(?!value|op|vmservice|drbdresource).*") && !edit.title()
+				.contains("BMC address");
+	}
+
+	private static boolean works(WalkedDesign next, boolean must) throws IOException {
+		try {
+			programs.judge(next);
+			return true;
+		} catch (AssertionError fault) {
+			if (must) {
+				throw fault;
+			}
+			return false;
+		}
+	}
+
+	private Optional<WalkedDesign> edited(WalkedDesign from, RandomEdit edit) {
+		EditResult result = GuidedEdit.edit(Designs.LANGUAGE, from.text, new Decisions(Map.of()), (root, decisions) -> {
+			EObject element = edit.change().apply(root, decisions);
+			if (EcoreUtil.isAncestor(root, element)) {
+				recent = Optional.of(ElementPath.of(element));
+			}
+		});
+		if (!(result instanceof EditResult.Edited made) || made.replacements().isEmpty()) {
+			return Optional.empty();
+		}
+		return Optional.of(new WalkedDesign(Replacement.apply(from.text, made.replacements())));
+	}
+
+	private void removalGivesTheFilesBack(WalkedDesign next) {
+		EObject added = recent.flatMap(path -> path.find(next.cluster.design())).orElseThrow();
+		Optional<ElementPath> kept = recent;
+		WalkedDesign back = edited(next, RandomEdit.on(added, "remove", "", Removal::remove)).orElseThrow();
+		recent = kept;
+		assertEquals(List.of(), back.parsed.findings().stream().filter(Finding::isError).map(Finding::message).toList(),
+				"removing it again");
+		assertEquals(Map.of(), otherWords(back, UnaryOperator.identity()), "removing it again gives other files");
+		assertEquals(design.files(), back.files());
+	}
+
+	/** Names also decide the order of lines, and the width of columns. */
+	private Map<String, Integer> otherWords(WalkedDesign other, UnaryOperator<String> oldNames) {
+		Map<String, Integer> surplus = new HashMap<>();
+		for (WalkedDesign one : List.of(design, other)) {
+			one.files().forEach((path, text) -> {
+				for (StringTokenizer words = new StringTokenizer(oldNames.apply(text),
+						" \t\n,;\"'"); words.hasMoreTokens();) {
+					surplus.merge(words.nextToken(), one == other ? 1 : -1, (a, b) -> a + b == 0 ? null : a + b);
+				}
+			});
+		}
+		return surplus;
+	}
+}
