@@ -36,3 +36,12 @@ def follow_plan(applier: Applier, folder: Path) -> None:
     for command in dict.fromkeys(commands):
         rack.note(f"as the plan says: {command}")
         in_parallel(lambda node: rack.consoles[node].run(command, 300, b"y\n"), rack.nodes)
+
+
+def keep_looking_for_names(applier: Applier) -> None:
+    """NetworkManager looks for a host name whenever an address changes. Until the reboot, that is every few seconds."""
+    change = "ip address add 198.51.100.1/32 dev lo; sleep 2; ip address del 198.51.100.1/32 dev lo; sleep 2"
+    command = (f"nmcli general logging level KEEP domains DNS:TRACE && systemd-run sh -c 'while :; do {change}; done'"
+               " && sleep 12 && [ $(journalctl -u NetworkManager | grep -c 'set-hostname: updating') -ge 3 ]")
+    in_parallel(lambda node: applier.rack.consoles[node].run(command, 120), applier.rack.nodes)
+    applier.rack.note("NetworkManager keeps looking for host names")

@@ -108,6 +108,7 @@ def build(rack: Rack, workload: workloads.Workload, snapshots: Snapshots, applie
                 applier.repeat(lambda: first_steps.check_new(applier, arguments.new, folder), folder)
             if images.is_el(rack.design.stack):
                 applier.repeat(lambda: first_steps.follow_plan(applier, folder), folder)
+                applier.repeat(lambda: first_steps.keep_looking_for_names(applier), folder)
             applier.converge(arguments.design, rack.design, folder)
         else:
             administrator.build()

@@ -56,7 +56,8 @@ record DrbdSettings(StorageSite site, ReplicatedResource resource) {
 			identities(drbd.hosts(other).getOrDefault(host.name().value(), Map.of())).stream()
 					.filter(designed::contains).findFirst()
 					.ifPresent(taken -> site.refuse("The new DRBD resource " + name() + " would get the " + taken
-							+ " of " + other + ". Give it another, or remove " + other + " in a change of its own."));
+							+ " of " + other + ". Give it another, or remove " + other + " in a change of its own. "
+							+ "Apply does not rename a DRBD resource; if you have, give it its old name back."));
 		}
 	}
 

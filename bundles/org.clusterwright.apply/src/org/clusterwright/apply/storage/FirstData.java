@@ -105,7 +105,8 @@ record FirstData(StorageSite site, Map<String, MountChanges.LivePath> livePaths)
 		if (site.on(node).isMounted(disk.mountPoint())
 				&& !site.on(node).mountedAt(disk.mountPoint()).equals(site.kernelPath(node, disk.device()))) {
 			site.refuse("Another file system is mounted at " + disk.mountPoint() + " on " + StorageSite.name(node)
-					+ ". Remove it in a change of its own before you add the new one.");
+					+ ". Remove it in a change of its own before you add the new one. Apply does not rename a volume; "
+					+ "if you have, give it its old name back.");
 		}
 		Access access = new Access(new ArrayList<>(), new ArrayList<>());
 		direct(disk).flatMap(ServiceFileSystem::replica)

@@ -23,6 +23,7 @@ import org.clusterwright.model.stack.Stacks;
 import org.clusterwright.model.text.WordList;
 import org.eclipse.emf.ecore.EObject;
 import org.eclipse.emf.ecore.EReference;
+import org.eclipse.emf.ecore.util.EcoreUtil;
 
 /** Keeps services and guests off the nodes that lack their disks. */
 record DiskPlacement(Cluster cluster, Decisions decisions) {
@@ -57,12 +58,16 @@ record DiskPlacement(Cluster cluster, Decisions decisions) {
 	void release() {
 		EffectiveCluster effective = Stacks.effective(cluster);
 		for (EffectiveService service : effective.services().all()) {
-			if (service.design() instanceof Service written && written.getDomain() != null
-					&& String.valueOf(written.getDomain().getName()).startsWith("with_disks")
-					&& effective.storageStart().replicasOf(service).isEmpty()
+			EObject written = service.design();
+			EReference feature = written instanceof VmService ? Literals.VM_SERVICE__DOMAIN : Literals.SERVICE__DOMAIN;
+			if (!service.isStated() && written.eGet(feature) instanceof FailoverDomain domain && !domain.isOrdered()
+					&& String.valueOf(domain.getName()).startsWith("with_disks")
 					&& effective.storageStart().reachedFrom(service).equals(effective.nodes())) {
-				written.setDomain(null);
+				written.eUnset(feature);
 				decisions.changes(ElementNames.of(written) + " may run on every node again");
+				if (IncomingReferences.to(Set.of(domain)).isEmpty()) {
+					EcoreUtil.remove(domain);
+				}
 			}
 		}
 	}

@@ -92,7 +92,7 @@ record FreeSpace(EffectiveCluster cluster) {
 		String unused = NextFree.unused(cluster.design(), Literals.LOGICAL_VOLUME, name);
 		LogicalVolume volume = VolumeEdits.addVolume(cluster.design(), Optional.of(group.design()));
 		volume.setName(unused);
-		volume.setAmount(StorageEdits.amount(size));
+		volume.setAmount(StorageEdits.amount(size.roundedUpTo(group.extentSize().value().bytes())));
 		return volume;
 	}
 

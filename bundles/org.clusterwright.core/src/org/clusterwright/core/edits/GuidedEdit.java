@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -66,6 +67,19 @@ public record GuidedEdit(List<Question> questions, List<String> gone, List<Strin
 		return new GuidedEdit(decisions.questions(), decisions.gone(), decisions.changed(), decisions.notes(),
 				errors.stream().map(error -> "Line " + error.place().line() + ": " + error.message()).toList(), result,
 				after);
+	}
+
+	/** The problems that a design has only after an edit. One that was there may now be worded differently. */
+	public static List<Finding> newProblems(ClusterLanguage language, String before, String after) {
+		List<Finding> found = new ArrayList<>(language.validate(after).findings());
+		language.validate(before).findings().stream()
+				.filter(old -> !removeFirst(found, now -> now.message().equals(old.message()))).toList()
+				.forEach(old -> removeFirst(found, now -> now.code() == old.code()));
+		return found;
+	}
+
+	private static boolean removeFirst(List<Finding> findings, Predicate<Finding> which) {
+		return findings.stream().filter(which).findFirst().map(findings::remove).orElse(false);
 	}
 
 	/** Only the change of the text. */

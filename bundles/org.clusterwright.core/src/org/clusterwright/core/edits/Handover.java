@@ -153,6 +153,9 @@ record Handover(Cluster cluster, Decisions decisions) {
 				&& effective.networks().replicationNetwork().filter(n -> n.design() == network).isPresent()) {
 			role(network, NetworkRole.REPLICATION, "DRBD replicates over it.");
 		}
+		if (network.getRoles().contains(NetworkRole.RING1)) {
+			decisions.changes("corosync loses its second link, over " + network.getName());
+		}
 		if (network.getBridge() != null) {
 			List<Use> uses = uses(network.getBridge());
 			ask("bridge", uses.stream().map(Use::from), others(network.getBridge(), Bridge.class), "Remove these NICs")

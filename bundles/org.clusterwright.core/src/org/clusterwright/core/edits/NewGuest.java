@@ -1,5 +1,6 @@
 package org.clusterwright.core.edits;
 
+import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -7,12 +8,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
 import org.clusterwright.dsl.ide.RefusedEdit;
 import org.clusterwright.model.cib.CibStatements;
 import org.clusterwright.model.design.Block;
+import org.clusterwright.model.design.Bridge;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.DesignFactory;
 import org.clusterwright.model.design.DesignPackage.Literals;
@@ -22,6 +25,7 @@ import org.clusterwright.model.design.Guest;
 import org.clusterwright.model.design.GuestDisk;
 import org.clusterwright.model.design.GuestNic;
 import org.clusterwright.model.design.Named;
+import org.clusterwright.model.design.Network;
 import org.clusterwright.model.design.Node;
 import org.clusterwright.model.design.Setting;
 import org.clusterwright.model.edit.GuestServices;
@@ -35,6 +39,7 @@ import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.EffectivePhysicalVolume;
 import org.clusterwright.model.effective.EffectiveService;
 import org.clusterwright.model.effective.EffectiveVolumeGroup;
+import org.clusterwright.model.effective.NetworkOwner;
 import org.clusterwright.model.effective.ReplicatedResource;
 import org.clusterwright.model.effective.Settings;
 import org.clusterwright.model.effective.Statements;
@@ -135,7 +140,12 @@ public final class NewGuest {
 	public Guest begin() {
 		Guest guest = DesignFactory.eINSTANCE.createGuest();
 		Set<String> names = NextFree.names(design, Literals.GUEST);
-		guest.setName(NextFree.first("vm", names));
+		// A renamed guest's storage keeps its name.
+		Stream.of(Literals.DRBD_RESOURCE, Literals.LOGICAL_VOLUME)
+				.forEach(kind -> names.addAll(NextFree.names(design, kind)));
+		guest.setName(cluster.guests().all().stream().map(other -> other.name().value())
+				.filter(name -> name.matches("vm[0-9]+")).reduce((one, next) -> next)
+				.map(last -> NextFree.name(last, names)).orElseGet(() -> NextFree.first("vm", names)));
 		// Raw XML and options may hold the other guest's disks and addresses.
 		like.stream().flatMap(other -> other.design().getStatements().stream())
 				.filter(one -> one instanceof GuestNic || one instanceof Setting setting
@@ -149,14 +159,42 @@ public final class NewGuest {
 		return guest;
 	}
 
+	/** Where a guest can be connected in a design without bridges. The clients' network is first. */
+	public List<String> networksToBridge() {
+		return !NextFree.names(design, Literals.BRIDGE).isEmpty() || !CibStatements.addsDefaults(design) ? List.of()
+				: cluster.networks().all().stream().filter(network -> !NetworkOwner.isExternal(network.design()))
+						.sorted(Comparator.comparing(network -> cluster.networks().gateways(network).isEmpty()))
+						.map(network -> network.name().value()).toList();
+	}
+
+	/** Gives a network its bridge, and the guest a NIC on that. */
+	public void connect(Guest guest, String network) {
+		Bridge bridge = DesignFactory.eINSTANCE.createBridge();
+		bridge.setName("vbr0");
+		((Network) ReferenceCandidates.find(design, Literals.NETWORK, network).orElseThrow()).setBridge(bridge);
+		GuestEdits.addNic(guest, Optional.empty());
+	}
+
 	/** @param place one of {@link #places} */
 	public Guest complete(Guest guest, String node, String place, Size size) {
 		addDisk(guest, node, place, size);
+		keepApart(guest);
 		// The failover domain says it from here on.
 		guest.setPrefers(node(node).design());
 		GuestServices.add(guest);
 		guest.setPrefers(null);
 		return guest;
+	}
+
+	/** A guest that once had this name has kept the UUID and the MAC addresses that are derived from it. */
+	private void keepApart(Guest guest) {
+		List<String> taken = cluster.guests().all().stream().map(other -> other.uuid().value()).toList();
+		String uuid = Stacks.effective(design).guests().of(guest).orElseThrow().uuid().value();
+		if (taken.contains(uuid)) {
+			Parameters.set(guest, "uuid", UUID.nameUUIDFromBytes((uuid + taken).getBytes(StandardCharsets.UTF_8))
+					.toString());
+			Statements.all(guest, GuestNic.class).forEach(nic -> nic.setMac(new NextFree(design).guestMac()));
+		}
 	}
 
 	/** Gives a guest another disk, with its storage. */

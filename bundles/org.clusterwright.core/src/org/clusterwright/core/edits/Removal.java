@@ -22,6 +22,7 @@ import org.clusterwright.model.design.Bonds;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.DesignPackage.Literals;
 import org.clusterwright.model.design.Disk;
+import org.clusterwright.model.design.Drbd;
 import org.clusterwright.model.design.DrbdPeer;
 import org.clusterwright.model.design.DrbdResource;
 import org.clusterwright.model.design.DrbdVolume;
@@ -41,6 +42,7 @@ import org.clusterwright.model.design.ServiceResource;
 import org.clusterwright.model.design.Unfence;
 import org.clusterwright.model.edit.ConfigReferences;
 import org.clusterwright.model.edit.GuestServices;
+import org.clusterwright.model.edit.Parameters;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNetwork;
 import org.clusterwright.model.effective.Settings;
@@ -141,8 +143,15 @@ public final class Removal {
 		told.changed().forEach(decisions::changes);
 		if (element instanceof Node node) {
 			new NodeCount(cluster, decisions).follow(node.getVotes() == null ? -1 : -node.getVotes());
+			new DiskPlacement(cluster, decisions).release();
 		}
 		configured.removeOrphans().forEach(decisions::removes);
+		// Without a resource, these two would only surprise the next one.
+		Statements.first(cluster, Drbd.class).filter(drbd -> removal.taken.stream().anyMatch(DrbdResource.class::isInstance)
+				&& Statements.first(drbd, DrbdResource.class).isEmpty()).ifPresent(drbd -> {
+					DrbdEdits.endDualPrimary(drbd);
+					Parameters.unset(drbd, "leave-out");
+				});
 	}
 
 	/** Whether neither an element nor anything around it is being removed. */

@@ -12,14 +12,18 @@ import org.clusterwright.model.design.Block;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.DesignPackage.Literals;
 import org.clusterwright.model.design.Disk;
+import org.clusterwright.model.design.FenceDevice;
+import org.clusterwright.model.design.Guest;
 import org.clusterwright.model.design.Named;
 import org.clusterwright.model.design.Partition;
 import org.clusterwright.model.design.RaidArray;
 import org.clusterwright.model.design.ResourceStatement;
 import org.clusterwright.model.design.ServiceResource;
+import org.clusterwright.model.edit.GuestServices;
 import org.clusterwright.model.edit.Names;
 import org.clusterwright.model.edit.NextFree;
 import org.clusterwright.model.effective.Statements;
+import org.clusterwright.model.stack.Stacks;
 import org.eclipse.emf.ecore.util.EcoreUtil;
 
 /** Gives elements new names. References follow by themselves, since they are written by the name that their target has then. */
@@ -31,8 +35,13 @@ public final class Renames {
 		complaint(element, name).ifPresent(c -> {
 			throw new RefusedEdit(c);
 		});
-		if (element instanceof ResourceStatement && !name.equals(element.getName())) {
+		if ((element instanceof ResourceStatement || element instanceof FenceDevice && CibResourceEdits
+				.find((Cluster) element.eContainer(), name).isPresent()) && !name.equals(element.getName())) {
 			CibResourceEdits.requireFree((Cluster) EcoreUtil.getRootContainer(element), name);
+		}
+		if (element instanceof Guest guest && guest.getStatements().isEmpty() && guest.eContainer() instanceof Cluster design
+				&& GuestServices.runner(Stacks.effective(design), guest).filter(ResourceStatement.class::isInstance).isPresent()) {
+			throw new RefusedEdit("The definition of " + guest.getName() + " is only on the nodes. Import it before you rename the guest.");
 		}
 		if (element instanceof Disk || element instanceof RaidArray) {
 			renameDisk((Block) element, name);

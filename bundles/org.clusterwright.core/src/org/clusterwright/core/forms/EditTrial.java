@@ -6,10 +6,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 import org.clusterwright.core.edits.Decisions;
+import org.clusterwright.core.edits.GuidedEdit;
 import org.clusterwright.dsl.ide.ClusterEditor;
 import org.clusterwright.dsl.ide.ClusterLanguage;
 import org.clusterwright.dsl.ide.EditResult;
@@ -49,20 +49,11 @@ public record EditTrial(Entries entries, Optional<String> refusal, List<String> 
 			return new EditTrial(entries, Optional.of(((EditResult.Rejected) result).reason()), List.of(), List.of(),
 					List.of());
 		}
-		List<Finding> before = language.validate(text).findings();
-		List<Finding> after = new ArrayList<>(language.validate(Replacement.apply(text, edited.replacements()))
-				.findings());
-		// A problem that was there may now be worded differently, as when it lists the guests.
-		before.stream().filter(old -> !removeFirst(after, now -> now.message().equals(old.message()))).toList()
-				.forEach(old -> removeFirst(after, now -> now.code() == old.code()));
+		List<Finding> after = GuidedEdit.newProblems(language, text, Replacement.apply(text, edited.replacements()));
 		return new EditTrial(entries, Optional.empty(), added, messages(after, Severity.ERROR).toList(),
 				Stream.concat(edited.affected().stream().limit(1).map(space -> "This " + (space.isMoved() ? "moves "
 						: "shrinks ") + space.name() + ". On an installed cluster, that destroys its data."),
 						messages(after, Severity.WARNING)).toList());
-	}
-
-	private static boolean removeFirst(List<Finding> findings, Predicate<Finding> which) {
-		return findings.stream().filter(which).findFirst().map(findings::remove).orElse(false);
 	}
 
 	private static Stream<String> messages(List<Finding> findings, Severity severity) {

@@ -20,6 +20,7 @@ import org.clusterwright.core.forms.FormEdit.Dialog;
 import org.clusterwright.core.properties.DiskSizeProperty;
 import org.clusterwright.core.properties.FeatureProperty;
 import org.clusterwright.core.properties.FormArea;
+import org.clusterwright.core.properties.ReferenceProperty;
 import org.clusterwright.core.properties.SizeInput;
 import org.clusterwright.core.start.NewFenceDevice;
 import org.clusterwright.model.design.Block;
@@ -64,8 +65,7 @@ public final class FormEdits {
 						.add(design, row.filter(Node.class::isInstance), entries.decisions())),
 				addingIn(Node.class, Literals.NIC, "NIC", NodeEdits::addNic),
 				addingIn(Node.class, Literals.PSU, "Power Supply", NodeEdits::addPsu),
-				adding(Literals.NETWORK, "Network", NetworkEdits::addNetwork).named()
-						.asking("Subnet", FeatureProperty.of(Literals.NETWORK__SUBNET)),
+				FormEdit.of(idOf(Literals.NETWORK), "Network", Dialog.VALUES, FormEdits::addNetwork),
 				addingIn(Network.class, Literals.ROUTE, "Route", NetworkEdits::addRoute)
 						.asking("Destination", FeatureProperty.required(Literals.ROUTE__DESTINATION))
 						.asking("Via", FeatureProperty.required(Literals.ROUTE__GATEWAY)),
@@ -76,6 +76,20 @@ public final class FormEdits {
 				adding(Literals.PDU, "PDU", NetworkEdits::addPdu),
 				adding(Literals.HOST, "Other Host", NetworkEdits::addHost).named()
 						.asking("Address", FeatureProperty.required(Literals.HOST__ADDRESS)));
+	}
+
+	private static EObject addNetwork(Cluster design, Optional<EObject> row, Entries entries) {
+		Network network = NetworkEdits.addNetwork(design, Optional.empty());
+		entries.field("Name", network, FeatureProperty.name(), "");
+		entries.field("Subnet", network, FeatureProperty.of(Literals.NETWORK__SUBNET), "");
+		if (network.getBond() != null) {
+			entries.field("Bond", network, ReferenceProperty.of(Literals.NETWORK__BOND), "");
+		}
+		if (network.getVlan() != null) {
+			entries.explain("Every link has a network, so this one is a VLAN. The switches must carry it.");
+			entries.field("VLAN", network, FeatureProperty.of(Literals.NETWORK__VLAN), "");
+		}
+		return network;
 	}
 
 	private static List<FormEdit> fencing() {

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import org.clusterwright.core.edits.ElementNames;
 import org.clusterwright.core.edits.GuestEdits;
@@ -47,6 +48,7 @@ import org.eclipse.xtext.EcoreUtil2;
 /** The Add menu of the page of guests and services. */
 final class ServicePageEdits {
 	private static final String SIZE = "20GiB";
+	private static final String NONE = "no network";
 	private static final String PLACE = "Space from";
 
 	private ServicePageEdits() {
@@ -145,7 +147,14 @@ final class ServicePageEdits {
 		String size = entries.text("Disk size", SIZE, FormEdits.SIZE_HINT);
 		String node = entries.choice("Preferred node", adding.nodes());
 		String place = entries.choice(PLACE, adding.places(node));
+		List<String> networks = adding.networksToBridge();
+		// A new bridge changes the nodes' network, so it is only offered.
+		String network = networks.isEmpty() ? NONE
+				: entries.choice("Add a bridge to", Stream.concat(Stream.of(NONE), networks.stream()).toList());
 		entries.complete();
+		if (!network.equals(NONE)) {
+			adding.connect(guest, network);
+		}
 		return adding.complete(guest, node, place, SizeInput.ofStorage(size));
 	}
 

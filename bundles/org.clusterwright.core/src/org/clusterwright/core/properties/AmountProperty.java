@@ -10,15 +10,18 @@ import org.clusterwright.dsl.ide.RefusedEdit;
 import org.clusterwright.dsl.ide.Regions;
 import org.clusterwright.dsl.ide.Regions.Region;
 import org.clusterwright.model.design.Amount;
+import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.DesignFactory;
 import org.clusterwright.model.design.PercentAmount;
 import org.clusterwright.model.design.PercentBase;
 import org.clusterwright.model.design.RestAmount;
 import org.clusterwright.model.design.SectorAmount;
 import org.clusterwright.model.design.SizeAmount;
+import org.clusterwright.model.design.VolumeGroup;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.findings.Code;
+import org.clusterwright.model.stack.Stacks;
 import org.clusterwright.model.values.Counts;
 import org.clusterwright.model.values.Percent;
 import org.eclipse.emf.ecore.EObject;
@@ -73,6 +76,10 @@ public record AmountProperty(EReference feature, List<PercentBase> bases, Set<Co
 			next = parse(text.strip());
 		} catch (IllegalArgumentException e) {
 			throw new RefusedEdit(e.getMessage());
+		}
+		// As lvcreate does.
+		if (next instanceof SizeAmount typed && owner.eContainer() instanceof VolumeGroup group && group.eContainer() instanceof Cluster design) {
+			Stacks.effective(design).volumes().of(group).ifPresent(known -> typed.setSize(typed.getSize().roundedUpTo(known.extentSize().value().bytes())));
 		}
 		switch (owner.eGet(feature)) {
 			case SizeAmount old when next instanceof SizeAmount made -> old.setSize(made.getSize());

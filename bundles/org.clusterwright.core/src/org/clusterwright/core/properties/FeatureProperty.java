@@ -7,11 +7,13 @@ import java.util.Set;
 
 import org.clusterwright.core.edits.DependentWords;
 import org.clusterwright.core.edits.Renames;
+import org.clusterwright.core.edits.Renumbering;
 import org.clusterwright.dsl.ide.RefusedEdit;
 import org.clusterwright.dsl.ide.Regions;
 import org.clusterwright.dsl.ide.Regions.Region;
 import org.clusterwright.model.design.DesignPackage;
 import org.clusterwright.model.design.Named;
+import org.clusterwright.model.design.Network;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.findings.Code;
@@ -81,6 +83,9 @@ public record FeatureProperty(EAttribute feature, boolean isOptional, Optional<D
 			DependentWords.missing(owner, feature).ifPresent(m -> {
 				throw new RefusedEdit(m);
 			});
+			if (feature == DesignPackage.Literals.NETWORK__SUBNET) {
+				Renumbering.follow((Network) owner, (Cidr) value);
+			}
 			owner.eSet(feature, value);
 			DependentWords.written(owner, feature);
 		}

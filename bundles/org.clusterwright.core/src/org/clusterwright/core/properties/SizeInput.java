@@ -42,7 +42,12 @@ public final class SizeInput {
 		if (type instanceof ValueType.Speed && text.matches("[0-9]+\\h*[A-Za-z]+(/s)?")) {
 			return respell(text.replace("/s", "")) + "/s";
 		}
-		return type instanceof ValueType.Bytes && !TypedText.isSecret(text) ? respell(text) : text;
+		if (!(type instanceof ValueType.Bytes) || TypedText.isSecret(text)) {
+			return text;
+		}
+		// Memory is sold in GB and counted in GiB.
+		String binary = respell(text.replaceFirst("(?i)(?<=[KMGT])B$", ""));
+		return !type.accepts(respell(text)) && type.accepts(binary) ? binary : respell(text);
 	}
 
 	/** The forms show a space before the unit. A single letter is a power of 1024, as for LVM, sfdisk and DRBD. */

@@ -131,7 +131,7 @@ final class NamesByValue {
 			if (other instanceof Setting setting && "depend".equals(setting.getKey()) && element instanceof Service service && service.isPerNode()) {
 				found.addAll(instanceNames(cluster, service, setting));
 			} else if (other instanceof TextValue file && element instanceof Guest guest && key(other.eContainer()).matches("config|xmlfile")
-					&& String.valueOf(file.getText()).endsWith("/" + guest.getName() + ".xml")) {
+					&& String.valueOf(file.getText()).endsWith("/" + guest.getName() + ".xml") && !guest.getStatements().isEmpty()) {
 				String directory = file.getText().substring(0, file.getText().lastIndexOf('/') + 1);
 				found.add(new NamedValue(file, DesignPackage.Literals.TEXT_VALUE__TEXT, 0, directory.length(), n -> directory + n + ".xml"));
 			} else if (keys.contains(key(other)) && (!(element instanceof LogicalVolume) || values(element.eContainer()).stream()

@@ -268,7 +268,9 @@ public class GuestChecks extends DslChecks {
 	}
 
 	private void reportUuid(Code code, Guest guest, String uuid) {
-		Settings.find(guest, "uuid").ifPresent(s -> report(code, s, DesignPackage.Literals.SETTING__VALUES, uuid));
+		// A renamed guest keeps the UUID that its old name gives to a later one.
+		Settings.find(guest, "uuid").ifPresentOrElse(s -> report(code, s, DesignPackage.Literals.SETTING__VALUES, uuid),
+				() -> report(code, guest, DesignPackage.Literals.NAMED__NAME, uuid));
 	}
 
 	/** A fragment that is not whole elements could close the ones around it. */

@@ -70,7 +70,8 @@ public record NameUse(EObject owner, EAttribute feature, int start, String name,
 					"set-id-ref" -> find(element, Literals.TEXT_VALUE__TEXT, FIRST, false);
 			case "score-attribute" -> find(element, Literals.TEXT_VALUE__TEXT, SCORED, false);
 			case "level devices" -> find(element, Literals.TEXT_VALUE__TEXT, LISTED, false);
-			case "link prefers", "link avoids", "level target", "pcmk_host_list", StatedElements.NODE_ORDER ->
+			case "link prefers", "link avoids", "level target", "pcmk_host_list", "node_list",
+					StatedElements.NODE_ORDER ->
 				find(element, Literals.TEXT_VALUE__TEXT, LISTED, true);
 			case "pcmk_host_map" -> find(element, Literals.TEXT_VALUE__TEXT, MAPPED, true);
 			default -> List.of();

@@ -132,7 +132,8 @@ final class Mirror {
 
 	/** What the resource does about failed backing disks, as the ends of sentences that begin with its name. */
 	List<String> diskTrouble() {
-		String reaction = option("disk", "on-io-error").equals("pass_on") ? ": I/O errors are passed on to what runs there (on-io-error pass_on)" : ": it detaches and uses a peer's copy";
+		String reaction = option("disk", "on-io-error").equals("pass_on") ? ": I/O errors are passed on to what runs there (on-io-error pass_on)" : ": it detaches"
+				+ (hosts.stream().anyMatch(this::hasCopy) ? " and uses a peer's copy" : "");
 		return hosts.stream().filter(h -> hasLostDisk(h) && membership.rack().isRunning(h)).map(h -> "the backing disk on " + h.name().value() + " is gone" + reaction).toList();
 	}
 

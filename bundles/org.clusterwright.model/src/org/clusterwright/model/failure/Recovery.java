@@ -132,7 +132,8 @@ final class Recovery {
 			return Optional.of(start(load, live ? Kind.MIGRATED : Kind.MOVED, partition::contains, DEMOTION,
 					"DRBD has lost its disk on " + home.name().value() + ", which lowers its promotion score there"));
 		}
-		return Optional.of(start(load, live ? Kind.MIGRATED : Kind.MOVED, partition::contains, Span.NONE,
+		return Optional.of(start(load, live ? Kind.MIGRATED : Kind.MOVED, partition::contains,
+				mirrors.promotionScores(schedule.graph).isEmpty() ? Span.NONE : DEMOTION,
 				target.isEmpty() ? "" : transition.get().motive(load, partition)));
 	}
 

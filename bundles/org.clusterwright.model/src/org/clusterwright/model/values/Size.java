@@ -35,6 +35,11 @@ public record Size(String text, long bytes) implements Comparable<Size> {
 		}
 	}
 
+	/** The next multiple of so many bytes; this very size if it is one. */
+	public Size roundedUpTo(long unit) {
+		return unit <= 0 || bytes % unit == 0 ? this : ofBytes(Math.ceilDiv(bytes, unit) * unit);
+	}
+
 	/** A size of so many bytes in the largest binary unit that says it exactly. */
 	public static Size ofBytes(long bytes) {
 		for (String unit : new String[] { "TiB", "GiB", "MiB", "KiB" }) {

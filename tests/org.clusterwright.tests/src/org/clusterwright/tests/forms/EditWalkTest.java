@@ -128,7 +128,7 @@ class EditWalkTest {
 			return;
 		}
 		if (edit.kind().equals("rename")) {
-			List<String> words = List.of(edit.title().split(" ")).reversed();
+			List<String> words = List.of(edit.title().replace("mapper/", "").split(" ")).reversed();
 			Map<String, Integer> other = otherWords(next, text -> text.replace(words.get(0), words.get(1)));
 			// IDs and interface names are made from names, with or without a suffix.
 			other.keySet().removeIf(word -> word.contains(words.get(1))
@@ -140,10 +140,13 @@ class EditWalkTest {
 		design = next;
 	}
 
-	/** Values have no row. A BMC's address and a blank disk's partition are entered with something, and outlive it. */
+	/**
+	 * Values have no row. A BMC's address, a bridge and a blank disk's partition outlive what they came with. Unused
+	 * storage that a guest has taken goes with it.
+	 */
 	private static boolean isRemovedWhole(RandomEdit edit) {
-		return edit.kind().matches("add-(?!value|op|vmservice|drbdresource).*") && !edit.title()
-				.contains("BMC address");
+		return edit.kind().matches("add-(?!value|op|vmservice|drbdresource).*")
+				&& !edit.title().matches(".*(BMC address|bridge to=(?!no )|The unused).*");
 	}
 
 	private static boolean works(WalkedDesign next, boolean must) throws IOException {

@@ -133,6 +133,27 @@ class WholeThingsTest {
 	}
 
 	@Test
+	void aNetworkMovesWithItsAddresses() {
+		Property subnet = FeatureProperty.of(Literals.NETWORK__SUBNET);
+		assertEquals(POSTGRESQL.replace("192.168.10.", "172.16.5."),
+				set(POSTGRESQL, "network lan", subnet, "172.16.5.0/24"));
+		assertEquals(POSTGRESQL.replace("10.20.0.", "10.9.8."),
+				set(POSTGRESQL, "network cluster", subnet, "10.9.8.0/24"));
+		assertTrue(set(POSTGRESQL, "network lan", subnet, "192.168.8.0/22").contains("ip 192.168.10.50/22"));
+	}
+
+	@Test
+	void aGuestCanTakeTheOldNameOfAnother() {
+		String text = add(set(GUESTS, "guest vm2", FormFields.NAME, "mail"), "add-guest",
+				Map.of("Name", "vm2", "Disk size", "100gb", "Memory", "8 gb"));
+		assertEquals(3, Designs.effective(text).guests().all().stream().map(one -> one.uuid().value()).distinct()
+				.count());
+		assertTrue(text.contains("memory 8GiB") && text.contains(" 95368MiB"), text);
+		assertTrue(Designs.codes(text.replaceFirst("(?s)(guest vm2 .*?)uuid \\S+", "$1")).toString()
+				.contains("uuid-twice"));
+	}
+
+	@Test
 	void aDelayIsInSeconds() {
 		assertTrue(set(POSTGRESQL, "call to bmc", CallParameterProperty.of("delay"), "20").contains("delay 20s"));
 		assertTrue(set(Designs.tutorial(), "call to ipmi", CallParameterProperty.of("delay"), "15")

@@ -256,6 +256,10 @@ final class GuardCalls {
 		case "manage" -> edit.run(List.of(CibCommand.attribute("", "maintenance-mode", Optional.empty())));
 		case "restart" -> edit.restart(option.isEmpty() ? service : option);
 		case "cleanup" -> edit.cleanUp(List.of(""), forecast.cib());
+		case "forget-fencing" -> {
+			edit.forgetFencing(uname);
+			edit.cleanUp(List.of(), forecast.cib());
+		}
 		case "move" -> {
 			edit.runBriefly(CibCommand.move(draft.cluster(), service, uname, false), "cli-prefer-" + service);
 			edit.release();

@@ -127,6 +127,9 @@ public class GuardsTest {
 			if (!step.services().isEmpty() || step.isUnpredicted()) {
 				lines.add("interrupts " + step.services());
 			}
+			if (step.title().startsWith("Download")) {
+				lines.add("downloads first");
+			}
 			step.risk().gaps().forEach(gap -> lines.add("has not checked " + gap.cause()));
 			step.changes().forEach(change -> lines.add("causes " + change.text()));
 			step.actions().stream().flatMap(action -> action.parts().stream()).flatMap(GuardsTest::outline)

@@ -15,6 +15,7 @@ import org.clusterwright.model.design.GuestDisk;
 import org.clusterwright.model.design.GuestNic;
 import org.clusterwright.model.design.LogicalVolume;
 import org.clusterwright.model.design.Node;
+import org.clusterwright.model.design.Setting;
 import org.clusterwright.model.edit.Parameters;
 import org.clusterwright.model.effective.EffectiveVolume;
 import org.clusterwright.model.effective.Settings;
@@ -53,7 +54,7 @@ final class GuestFixes {
 			removing(Code.VM_DEFINITION, s -> "Remove it so that " + s.services() + " uses the generated definition"),
 			value(Code.GUEST_CACHE, "none"),
 			removing(Code.GUEST_UUID, "Remove the UUID and use a derived one"),
-			removing(Code.GUEST_UUID_TWICE, "Remove the UUID and use a derived one"));
+			of(Code.GUEST_UUID_TWICE, p -> p.change(Setting.class, "Remove the UUID and use a derived one", EcoreUtil::remove)));
 
 	private GuestFixes() {
 	}

@@ -14,6 +14,8 @@ import org.clusterwright.core.edits.Question;
 import org.clusterwright.core.extension.Outlook;
 import org.clusterwright.dsl.ide.EditResult;
 import org.clusterwright.model.design.Cluster;
+import org.clusterwright.model.findings.Finding;
+import org.clusterwright.model.findings.Severity;
 import org.clusterwright.ui.DesignServices;
 import org.clusterwright.ui.DropDowns;
 import org.eclipse.jface.dialogs.Dialog;
@@ -176,19 +178,34 @@ final class GuidedDialog extends Dialog {
 				list(FormMessages.forms_removeChanged, edit.changed()), String.join("\n\n", edit.notes()),
 				list(FormMessages.forms_errorsLeft, edit.errors())).filter(part -> !part.isEmpty())
 				.collect(Collectors.joining("\n\n")).replace("&", "&&"));
-		((GridData) effects.getLayoutData()).exclude = effects.getText().isEmpty();
 		getButton(OK).setEnabled(refusal.isEmpty());
 		boolean removesMore = action.equals(FormMessages.forms_removeTitle) && !edit.gone().isEmpty();
 		getButton(OK).setText(removesMore ? FormMessages.forms_removeAll : action);
 		setButtonLayoutData(getButton(OK));
 		getButton(OK).requestLayout();
 		Stream.of(outlook.getChildren()).forEach(Control::dispose);
-		grow();
-		page.ask(text -> Outlook.of(DesignServices.language(), text, next.text()), found -> {
-			if (!outlook.isDisposed() && edit == next && !found.isEmpty()) {
-				showOutlook(found);
+		String known = effects.getText();
+		showEffects(known, OutlineMessages.estimating);
+		page.ask(text -> Map.entry(warnings(text, next), Outlook.of(DesignServices.language(), text, next.text())),
+				found -> {
+			if (!outlook.isDisposed() && edit == next) {
+				showEffects(known, list(OutlineMessages.newWarnings, found.getKey()));
+				if (!found.getValue().isEmpty()) {
+					showOutlook(found.getValue());
+				}
 			}
 		});
+	}
+
+	private static List<String> warnings(String before, GuidedEdit edit) {
+		return GuidedEdit.newProblems(DesignServices.language(), before, edit.text()).stream()
+				.filter(problem -> problem.severity() == Severity.WARNING).map(Finding::message).toList();
+	}
+
+	private void showEffects(String known, String more) {
+		effects.setText((known + "\n\n" + more.replace("&", "&&")).strip());
+		((GridData) effects.getLayoutData()).exclude = effects.getText().isEmpty();
+		grow();
 	}
 
 	private void showOutlook(List<String> found) {

@@ -7,6 +7,9 @@ public final class OutlineMessages extends NLS {
 	public static String add;
 	public static String edit;
 	public static String addTitle;
+	public static String estimating;
+	public static String newWarnings;
+	public static String volumeNote;
 	public static String adds;
 	public static String anyway;
 	public static String storage;

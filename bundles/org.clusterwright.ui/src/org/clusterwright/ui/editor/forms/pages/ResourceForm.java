@@ -9,6 +9,7 @@ import java.util.function.Supplier;
 import org.clusterwright.core.edits.CibResourceEdits;
 import org.clusterwright.core.edits.OperationSlot;
 import org.clusterwright.core.forms.FormFields;
+import org.clusterwright.core.forms.Things;
 import org.clusterwright.core.properties.CibRows;
 import org.clusterwright.core.properties.FeatureProperty;
 import org.clusterwright.core.properties.ParameterRow;
@@ -63,9 +64,11 @@ final class ResourceForm {
 
 	private static void names(FormSection section) {
 		for (String label : List.of("Name", "Address", "Unit")) {
-			section.where(row -> FormFields.nameLabel(row).equals(label))
+			section.where(row -> FormFields.nameLabel(row).equals(label) && !Things.isVolume(row))
 					.text("resource-" + label.toLowerCase(Locale.ROOT), label + ":", FeatureProperty.name());
 		}
+		section.where(Things::isVolume).text("mount-name", FormMessages.services_resource + ":",
+				FeatureProperty.name());
 		section.where(row -> FormFields.nameLabel(row).equals("DRBD resource")).choice("resource-drbd",
 				OutlineMessages.drbdName, FormFields.DRBD_RESOURCE);
 	}

@@ -72,6 +72,7 @@ final class ServiceSections {
 		volume.text("volume-name", FormMessages.forms_name, FormFields.NAME);
 		volume.text("volume-size", FormMessages.storage_size, FormFields.SIZE);
 		volume.fact("volume-storage", OutlineMessages.storage, Things::layers);
+		volume.note(OutlineMessages.volumeNote);
 		ResourceForm.fill(outline, FormMessages.services_resource);
 		FormSection configured = outline.form(FormMessages.services_resource, row -> resources.source(row)
 				.map(source -> row));

@@ -177,7 +177,8 @@ final class ValuesDialog extends AreaDialog {
 
 	@Override
 	protected void okPressed() {
-		List<String> seen = trial.errors();
+		// Enter in a field is no consent to an error.
+		List<String> seen = getButton(OK).isFocusControl() ? trial.errors() : List.of();
 		check(() -> {
 			// An error may need another page, so it stops only a user who has not seen it yet.
 			if (trial.refusal().isEmpty() && seen.containsAll(trial.errors())) {
