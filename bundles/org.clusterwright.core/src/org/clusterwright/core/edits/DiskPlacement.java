@@ -33,7 +33,8 @@ record DiskPlacement(Cluster cluster, Decisions decisions) {
 		Map<EObject, List<Node>> stray = new LinkedHashMap<>();
 		for (EffectiveService service : effective.services().all()) {
 			List<EffectiveNode> reached = effective.storageStart().reachedFrom(service);
-			if (which.test(service.design()) && !reached.isEmpty() && !reached.containsAll(service.nodes())
+			if (!service.isStated() && which.test(service.design()) && !reached.isEmpty()
+					&& !reached.containsAll(service.nodes())
 					&& !(service.design() instanceof Service written && written.isPerNode())) {
 				stray.put(service.design(), effective.nodes().stream().filter(reached::contains)
 						.map(EffectiveNode::design).toList());

@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 
 import org.clusterwright.core.edits.CibResourceEdits;
 import org.clusterwright.core.edits.FenceEdits;
+import org.clusterwright.core.edits.NodeEdits;
 import org.clusterwright.core.edits.OperationSlot;
 import org.clusterwright.core.properties.CallParameterProperty;
 import org.clusterwright.core.properties.ChildProperty;
@@ -160,6 +161,7 @@ public final class NewFenceDevice {
 			} else if (hasPlugs) {
 				Entered.write(label(node), method.getStatements().getFirst(), CallParameterProperty.of(agent.words()
 						.plug()), own);
+				plugIn(node, own);
 			} else if (device.isPerNode() && BMC_ADDRESS.written(node).isEmpty()) {
 				Entered.write(label(node), node, BMC_ADDRESS, Objects.toString(own, ""));
 			}
@@ -171,6 +173,17 @@ public final class NewFenceDevice {
 					(graph, resource) -> new OperationSlot("monitor", 0, "interval").set(graph, resource, "60s"));
 		}
 		return device;
+	}
+
+	/** The outlet that fences a node also feeds it. A node whose cords the design does not list stays so. */
+	private void plugIn(Node node, String outlet) {
+		List<Psu> supplies = Statements.all(node, Psu.class);
+		if (device.getPdu() != null && !supplies.isEmpty() && outlet(node).isEmpty() && outlet.matches("[0-9]{1,6}")) {
+			Psu supply = supplies.stream().filter(one -> one.getPdu() == null || one.getPdu() == device.getPdu())
+					.findFirst().orElseGet(() -> NodeEdits.addPsu(node, Optional.empty()));
+			supply.setPdu(device.getPdu());
+			supply.setOutlet(Long.valueOf(outlet));
+		}
 	}
 
 	/** The method that switches the node's outlets on other PDUs, if the new device is a PDU too. */

@@ -38,9 +38,7 @@ public final class GuestServices {
 
 	/** The guest's {@code vm}, or the resource that names it. Absent if the cluster does not run the guest. */
 	public static Optional<EObject> runner(EffectiveCluster cluster, Guest guest) {
-		Optional<EObject> vm = vm(guest).map(EObject.class::cast);
-		return vm.or(() -> Optional.ofNullable(cluster.theme(Runners.class, () -> stated(cluster)).byGuest()
-				.get(guest.getName())));
+		return Optional.ofNullable(cluster.theme(Runners.class, () -> runners(cluster)).byGuest().get(guest.getName()));
 	}
 
 	/** False if an import has not read the cluster's resources, which may then run or use anything. */
@@ -49,8 +47,13 @@ public final class GuestServices {
 				.noneMatch(List.of(Unimported.CIB.word(), Unimported.CLUSTER_CONF.word())::contains);
 	}
 
-	private static Runners stated(EffectiveCluster cluster) {
+	private static Runners runners(EffectiveCluster cluster) {
 		Map<String, EObject> found = new HashMap<>();
+		Statements.all(cluster.design(), VmService.class).stream().filter(vm -> vm.getGuest() != null)
+				.forEach(vm -> found.putIfAbsent(vm.getGuest().getName(), vm));
+		if (Statements.all(cluster.design(), Guest.class).stream().map(Guest::getName).allMatch(found::containsKey)) {
+			return new Runners(found);
+		}
 		Stacks.resources(cluster).stream().flatMap(graph -> graph.resources().stream())
 				.filter(resource -> resource.agent().endsWith(":VirtualDomain"))
 				.forEach(resource -> Stream.concat(resource.parameter("config").stream(), Stream.of(resource.id()))

@@ -52,6 +52,7 @@ public final class StorageGraph {
 					.flatMap(copy -> Stream.concat(copy.disk().map(Effective::value).stream(), copy.metaDevice()
 					.stream()))
 					.distinct().forEach(path -> addDevice(resource.design(), path));
+			hasUnknownUses |= !below.containsKey(resource.design());
 		}
 		cluster.volumes().groups().forEach(
 				group -> group.physicalVolumes().forEach(one -> addDevice(group.design(), one.device().value())));
@@ -136,7 +137,7 @@ public final class StorageGraph {
 		};
 	}
 
-	/** Whether a device is named by its label or UUID, so that it could be any. */
+	/** Whether a device could be any, because it is named by its label or UUID, or is no disk of the design. */
 	public boolean hasUnknownUses() {
 		return hasUnknownUses;
 	}

@@ -134,7 +134,7 @@ class EditWalkTest {
 			other.keySet().removeIf(word -> word.contains(words.get(1))
 					|| word.matches(".*(_link[0-9]|nic[0-9]|_set_).*"));
 			assertEquals(Map.of(), other, "a rename changes more than names");
-		} else if (isRemovedWhole(edit)) {
+		} else if (isRemovedWhole(edit) && cords(next) == cords(design)) {
 			removalGivesTheFilesBack(next);
 		}
 		design = next;
@@ -147,6 +147,11 @@ class EditWalkTest {
 	private static boolean isRemovedWhole(RandomEdit edit) {
 		return edit.kind().matches("add-(?!value|op|vmservice|drbdresource).*")
 				&& !edit.title().matches(".*(BMC address|bridge to=(?!no )|The unused).*");
+	}
+
+	/** A new PDU's cord stays when its fence device goes, and the other PDU alone then fences nothing. */
+	private static int cords(WalkedDesign design) {
+		return (design.text.split(" outlet ").length - 1) / Math.max(1, design.cluster.nodes().size());
 	}
 
 	private static boolean works(WalkedDesign next, boolean must) throws IOException {

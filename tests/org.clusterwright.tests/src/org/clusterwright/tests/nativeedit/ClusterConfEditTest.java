@@ -63,7 +63,8 @@ class ClusterConfEditTest {
 	void callsOfFenceDevicesHaveParametersToo() {
 		NativeEdit edit = replace("<device name=\"ipmi_an01\" ", "<device name=\"ipmi_an01\" ", "<device name=\"ipmi_an01\" action=\"reboot\"/>", "<device name=\"ipmi_an01\" action=\"reboot\" delay=\"15\"/>");
 		assertTrue(lines(edit).contains("+method ipmi { call ipmi action reboot delay 15s }"), lines(edit).toString());
-		assertTrue(assertInstanceOf(Refused.class, replace("port=\"2\"", "port=\"3\"")).reason().contains("Outlet 3 of pdu2 feeds nothing"), "a mistake is told before it fences the wrong node");
+		assertTrue(lines(replace("port=\"2\"", "port=\"3\"")).toString().contains("+psu psu1 on pdu2 outlet 3"), "the power supply moves too");
+		assertInstanceOf(Refused.class, replace("port=\"2\"", "port=\"1\""), "a mistake is told before it fences the wrong node");
 	}
 
 	@Test

@@ -76,8 +76,12 @@ class StoragePagesTest {
 
 	/** Adds something with the values that its dialog suggests. */
 	private static void add(String id) {
+		add(id, "Add");
+	}
+
+	private static void add(String id, String button) {
 		Idle.awaitJobs();
-		List<String> done = Clicks.dialogs(Clicks.button("Add"));
+		List<String> done = Clicks.dialogs(Clicks.button(button));
 		Clicks.press(id);
 		Workbench.await(() -> !done.isEmpty(), "nothing was asked");
 		Idle.awaitJobs();
@@ -124,7 +128,8 @@ class StoragePagesTest {
 		select("fencing.outline", "Fence methods", "an-node01", "pdu", "pdu2");
 		assertTrue(Workbench.until(() -> Workbench.find(Text.class, "fencing.runs").getText().startsWith("fence_apc")));
 		enter("fencing.call-port", "8");
-		changed(editor, before, "method pdu { call pdu2 port 1 action", "method pdu { call pdu2 port 8 action");
+		changed(editor, before, before, before.replace("call pdu2 port 1 action", "call pdu2 port 8 action")
+				.replace("on pdu2 outlet 1", "on pdu2 outlet 8"));
 	}
 
 	@Test
@@ -145,7 +150,7 @@ class StoragePagesTest {
 		Clicks.dialogs(Clicks.type("fence_apc_snmp"), Clicks.button("OK"), Clicks.fill("values.Outlet of an-node01",
 				"5"), Clicks.button("Add"));
 		Clicks.press("fencing.outline.add-fencedevice");
-		await(() -> text(editor).contains("call pdu1 port 5"), editor);
+		await(() -> text(editor).contains("call pdu1 port 5") && text(editor).contains("psu2 on pdu1 outlet 5"), editor);
 		await(() -> text(editor).contains("fence-device pdu1 agent fence_apc_snmp at pdu1\n"), editor);
 		assertTrue(Workbench.until(() -> Workbench.find(Text.class, "fencing.resource-name").getText().equals("pdu1")));
 	}
@@ -329,7 +334,8 @@ class StoragePagesTest {
 		add("storage.outline.add-partition");
 		await(() -> text(editor).contains("partition 1 rest"), editor);
 		show(editor, "drbd");
-		add("drbd.outline.add-drbdresource");
+		// It has no network to replicate over.
+		add("drbd.outline.add-drbdresource", "Add Anyway");
 		await(() -> text(editor).contains("resource r0 on sda1"), editor);
 		show(editor, "volumes");
 		Clicks.press("volumes.outline.add-volumegroup");

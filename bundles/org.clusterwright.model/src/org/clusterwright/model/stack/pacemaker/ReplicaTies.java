@@ -62,16 +62,18 @@ final class ReplicaTies {
 			}
 		}
 		List<Set<String>> sets = new ArrayList<>();
-		for (Set<String> used : users.values()) {
+		for (Set<String> used : users.values().stream().filter(clones -> clones.size() > 1).toList()) {
 			Set<String> joined = new LinkedHashSet<>();
 			sets.stream().filter(set -> !Collections.disjoint(set, used)).forEach(joined::addAll);
 			sets.removeIf(set -> !Collections.disjoint(set, used));
 			joined.addAll(used);
 			sets.add(joined);
 		}
-		sets.stream().filter(set -> set.size() > 1).forEach(set -> tie(set, users.values()));
+		sets.forEach(set -> tie(set, users.values()));
 		if (!Scheduler.seesThroughGroups(StatedVersions.of(cib.cluster))) {
-			users.keySet().forEach(this::followDirectly);
+			Set<String> groups = cib.resources.children("group").stream().map(ConfigElement::id)
+					.collect(Collectors.toSet());
+			users.keySet().forEach(id -> followDirectly(id, groups));
 		}
 	}
 
@@ -100,9 +102,7 @@ final class ReplicaTies {
 	}
 
 	/** Before 2.1.6, what is colocated with a group has no say in where the group's DRBD is promoted. */
-	private void followDirectly(String id) {
-		Set<String> groups = cib.resources.children("group").stream().map(ConfigElement::id)
-				.collect(Collectors.toSet());
+	private void followDirectly(String id, Set<String> groups) {
 		Set<String> heard = reached(id, other -> !groups.contains(other));
 		Set<String> below = below(id);
 		if (below.stream().noneMatch(clone -> heard.contains(clone) || isWritten(id, clone))) {

@@ -11,15 +11,18 @@ public final class DiskServiceDialog extends AreaDialog {
 	}
 
 	/** @param services gets the new service as its selection */
+	@Deprecated
 	public static void open(ElementTree services) {
 		services.page().outline().ifPresent(outline -> outline.actions().insert("add-with-disk"));
 	}
 
+	@Deprecated
 	@Override
 	protected void fill(Composite area) {
 		// It has no instances. The overrides are released API.
 	}
 
+	@Deprecated
 	@Override
 	protected void okPressed() {
 		close();

@@ -101,6 +101,8 @@ final class ValuesDialog extends AreaDialog {
 			Control field = field(area, entry);
 			fields.put(entry.label(), field);
 			field.setData(ID, "values." + entry.label());
+			// Enter in a field is no consent to an error.
+			field.addListener(SWT.Traverse, e -> e.doit &= e.detail != SWT.TRAVERSE_RETURN || trial.errors().isEmpty());
 			field.addListener(SWT.Modify, e -> {
 				if (!isShowing) {
 					typed.put(entry.label(), field instanceof Text text ? text.getText() : ((Combo) field).getText());
@@ -177,8 +179,7 @@ final class ValuesDialog extends AreaDialog {
 
 	@Override
 	protected void okPressed() {
-		// Enter in a field is no consent to an error.
-		List<String> seen = getButton(OK).isFocusControl() ? trial.errors() : List.of();
+		List<String> seen = trial.errors();
 		check(() -> {
 			// An error may need another page, so it stops only a user who has not seen it yet.
 			if (trial.refusal().isEmpty() && seen.containsAll(trial.errors())) {
