@@ -8,6 +8,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import org.clusterwright.apply.state.NftRules;
@@ -23,12 +25,19 @@ public record ReloadFirewall(Draft draft) {
 	/** The lines that make room for the chain. They are no rules. */
 	private static final String CLEARING = "flush ruleset|(add|flush|delete) (table|chain) inet filter( input)?";
 	private static final Pattern PORTS = Pattern.compile("(.* dport )(?:\\{ (.*) }|(\\S+)) accept( comment .*)?");
+	private static final Pattern RANGE = Pattern.compile("(.* dport |.* port=\")([0-9]{1,5})-([0-9]{1,5})(.*)");
 
 	/** The rules of one text that the other does not have. */
 	public static List<String> lacking(Optional<String> text, Optional<String> other) {
 		Set<String> known = new HashSet<>(FileChange.statements(other.orElse("")));
 		return FileChange.statements(text.orElse("")).stream()
 				.filter(line -> !known.contains(line) && !line.matches(CLEARING)).toList();
+	}
+
+	/** Whether the new file may allow something that the old one does not. */
+	public static boolean opens(FileChange file) {
+		return !permissions(lacking(file.before(), file.after()))
+				.containsAll(permissions(lacking(file.after(), file.before())));
 	}
 
 	/** @param rules each accepts something */
@@ -81,11 +90,18 @@ public record ReloadFirewall(Draft draft) {
 	}
 
 	/** Ports for the same addresses share a rule, which is rewritten when one is added. */
-	private static List<String> permissions(List<String> rules) {
+	private static Set<String> permissions(List<String> rules) {
 		return rules.stream().flatMap(rule -> {
 			Matcher parts = PORTS.matcher(rule);
 			return !parts.matches() ? Stream.of(rule)
 					: Stream.of(parts.group(parts.group(2) == null ? 3 : 2).split(", ")).map(parts.group(1)::concat);
-		}).toList();
+		}).flatMap(ReloadFirewall::eachPort).collect(Collectors.toSet());
+	}
+
+	private static Stream<String> eachPort(String rule) {
+		Matcher range = RANGE.matcher(rule);
+		return !range.matches() ? Stream.of(rule)
+				: IntStream.rangeClosed(Integer.parseInt(range.group(2)), Integer.parseInt(range.group(3)))
+						.mapToObj(port -> range.group(1) + port + range.group(4));
 	}
 }

@@ -1,6 +1,8 @@
 package org.clusterwright.core.edits;
 
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -73,6 +75,20 @@ record FenceDelays(Cluster cluster, Decisions decisions) {
 			decisions.pick("winner", "In a split, two nodes fence each other at once, unless one gets a head start.",
 					nodes, node -> "Let " + node.getName() + " win: delay its fencing by " + USUAL, "No delay", false)
 					.flatMap(FenceDelays::firstCall).ifPresent(call -> Parameters.set(call, "delay", USUAL));
+		}
+	}
+
+	/** Runs a removal. If it takes the only delay with it, the node's next call gets that. */
+	void keepThrough(Runnable removal) {
+		Map<Node, String> before = new LinkedHashMap<>();
+		Statements.all(cluster, Node.class).forEach(node -> firstCall(node).map(FenceDelays::waiting).orElse(List.of())
+				.stream().filter(delay -> key(delay).equals("delay")).forEach(delay -> before.put(node, value(delay))));
+		removal.run();
+		if (waiting(cluster).isEmpty()) {
+			before.forEach((node, time) -> firstCall(node).filter(FenceDelays::canWait).ifPresent(call -> {
+				Parameters.set(call, "delay", time);
+				decisions.changes("the fence delay of " + node.getName() + " moves to " + call.getDevice().getName());
+			}));
 		}
 	}
 

@@ -104,7 +104,7 @@ final class Leftovers {
 		Removal.removeAlone(element, decisions);
 	}
 
-	/** StorageEdits leaves a partition an odd size in MiB when it gives the rest of the disk to a new one. */
+	/** StorageEdits leaves a partition a size in MiB when it gives the rest of the disk to a new one. */
 	static void offerSpace(Partition going, Decisions decisions) {
 		if (going.getAmount() instanceof RestAmount && Reordering.neighbour(going, -1)
 				.orElse(null) instanceof Partition before

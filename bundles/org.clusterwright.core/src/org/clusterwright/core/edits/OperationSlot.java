@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.clusterwright.dsl.ide.RefusedEdit;
 import org.clusterwright.model.cib.CibStyle;
+import org.clusterwright.model.cib.StatedElements;
 import org.clusterwright.model.cib.SuggestedOperations;
 import org.clusterwright.model.cib.UsualIds;
 import org.clusterwright.model.config.CibView;
@@ -78,7 +79,14 @@ public record OperationSlot(String action, int index, String name) implements Ci
 	/** Adds another operation of this action, whatever the index. */
 	void add(ResourceGraph graph, ConfigElement owner, Map<String, String> attributes) {
 		ConfigElement operation = blank(owner);
-		attributes.forEach(operation::set);
+		attributes.forEach((key, value) -> {
+			if (key.equals(StatedElements.CHECK_LEVEL)) {
+				operation.add("instance_attributes", owner.origin()).set("id", "").add("nvpair", owner.origin())
+						.set("id", "").set("name", key).set("value", value);
+			} else {
+				operation.set(key, value);
+			}
+		});
 		requireFree(graph, owner, operation, operation.value("interval").orElseThrow());
 		adopt(graph, owner, operation);
 		insert(owner, operation);

@@ -27,6 +27,7 @@ import org.clusterwright.model.design.DrbdPeer;
 import org.clusterwright.model.design.DrbdResource;
 import org.clusterwright.model.design.DrbdVolume;
 import org.clusterwright.model.design.FailoverDomain;
+import org.clusterwright.model.design.FenceCall;
 import org.clusterwright.model.design.FenceDevice;
 import org.clusterwright.model.design.FenceMethod;
 import org.clusterwright.model.design.Gfs2;
@@ -35,6 +36,7 @@ import org.clusterwright.model.design.Network;
 import org.clusterwright.model.design.Node;
 import org.clusterwright.model.design.Partition;
 import org.clusterwright.model.design.PartitionKind;
+import org.clusterwright.model.design.Pdu;
 import org.clusterwright.model.design.RaidArray;
 import org.clusterwright.model.design.ResourceDefinition;
 import org.clusterwright.model.design.ResourceStatement;
@@ -137,7 +139,11 @@ public final class Removal {
 	private static void remove(EObject element, Cluster cluster, Decisions decisions, ConfigReferences configured) {
 		Removal removal = new Removal(element, decisions);
 		removal.refuseNetwork();
-		removal.takeAsked();
+		if (element instanceof FenceDevice || element instanceof FenceMethod || element instanceof FenceCall || element instanceof Pdu) {
+			new FenceDelays(cluster, decisions).keepThrough(removal::takeAsked);
+		} else {
+			removal.takeAsked();
+		}
 		Preview told = removal.preview("", new EditResult.Edited(List.of()));
 		told.gone().forEach(decisions::removes);
 		told.changed().forEach(decisions::changes);

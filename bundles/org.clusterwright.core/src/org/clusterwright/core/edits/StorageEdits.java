@@ -181,7 +181,7 @@ public final class StorageEdits {
 		if (left <= 0) {
 			throw new RefusedEdit("Partition " + partition.getNumber() + " has only " + SizeTexts.of(bytes) + ".");
 		}
-		partition.setAmount(amount(Size.ofBytes(left * Size.MIB)));
+		partition.setAmount(amount(Size.parse(left + "MiB")));
 	}
 
 	private static Optional<Long> bytes(Partition partition) {

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -20,8 +21,15 @@ import org.clusterwright.apply.step.ChangePlan;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.Effect;
 import org.clusterwright.apply.step.Step;
+import org.clusterwright.core.edits.Decisions;
+import org.clusterwright.core.edits.GuidedEdit;
+import org.clusterwright.core.edits.Removal;
 import org.clusterwright.core.status.Concern;
 import org.clusterwright.core.write.SecretSource;
+import org.clusterwright.dsl.ide.EditResult;
+import org.clusterwright.dsl.ide.Replacement;
+import org.clusterwright.model.design.Guest;
+import org.clusterwright.model.effective.Statements;
 import org.clusterwright.tests.Designs;
 import org.clusterwright.tests.status.RecordedMachines;
 import org.junit.jupiter.api.Test;
@@ -164,6 +172,18 @@ class ChangeProcedureTest {
 		assertTrue(plan(DESIGN, four).obstacles().getFirst().startsWith("Add or remove one node at a time"));
 		assertTrue(plan(DESIGN, edited(DESIGN, "two id 2", "two id 5")).obstacles().getFirst()
 				.startsWith("two has the ID 2"));
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = {"el9", "debian12"})
+	void theDrbdPortOfARemovedGuestClosesLast(String stack) throws IOException {
+		String guests = Designs.read("examples/guests.cluster").replaceFirst("stack \\w+", "stack " + stack);
+		EditResult.Edited removal = (EditResult.Edited) GuidedEdit.edit(Designs.LANGUAGE, guests,
+				new Decisions(Map.of()),
+				(root, decisions) -> Removal.remove(Statements.all(root, Guest.class).getLast(), decisions));
+		List<String> steps = steps(guests, Replacement.apply(guests, removal.replacements()));
+		assertEquals(List.of("Close the old ports: reload; not fully checked"),
+				steps.stream().filter(step -> step.contains("ports") || step.contains("firewall")).toList());
 	}
 
 	@Test

@@ -62,7 +62,8 @@ class EditWalkTest {
 
 	static IntStream seeds() {
 		programs = new RealPrograms(folder);
-		return IntStream.range(FIRST, FIRST + WALKS);
+		// The last three take paths that few walks do.
+		return IntStream.concat(IntStream.range(FIRST, FIRST + WALKS), IntStream.of(729, 920, 972));
 	}
 
 	@ParameterizedTest(name = "WALKS=1 WALK_SEED={0}")

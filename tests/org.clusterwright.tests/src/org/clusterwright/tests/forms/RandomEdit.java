@@ -12,6 +12,7 @@ import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import org.clusterwright.core.edits.Decisions;
 import org.clusterwright.core.edits.ElementNames;
@@ -115,7 +116,10 @@ record RandomEdit(String kind, String title, BiFunction<Cluster, Decisions, EObj
 		} else if (row instanceof Disk) {
 			value = old.replaceFirst("[a-z]$", "q" + (char) random.nextInt('a', 'z'));
 		} else {
-			value = (row instanceof RaidArray ? "md" : row instanceof Bond ? "bond" : "zq") + random.nextInt(100, 127);
+			String kind = row instanceof RaidArray ? "md" : row instanceof Bond ? "bond" : "zq";
+			String text = NodeModelUtils.getNode(row).getRootNode().getText();
+			value = Stream.generate(() -> kind + random.nextInt(100, 127)).filter(name -> !text.contains(name))
+					.findFirst().orElseThrow();
 		}
 		return on(row, renames ? "rename" : "set", "field " + FormFields.ALL.indexOf(field) + " " + old
 				+ " " + value, (same, decisions) -> field.write(same, value));
