@@ -57,6 +57,10 @@ public final class CibResourceEdits {
 				return;
 			}
 			ResourceGraph graph = new ResourceGraph(cib);
+			graph.resources().stream().filter(one -> one.isPrimitive() && one.agent().equals(agent)
+					&& agent.matches(".*:(controld|lvmlockd)")).findFirst().ifPresent(one -> {
+						throw new RefusedEdit("A node can run this only once, and " + one.id() + " already does.");
+					});
 			ConfigElement made = outer.add("primitive", outer.origin()).set("id", name);
 			new CibSlot.Agent().set(graph, made, agent);
 			parameters.forEach((key, text) -> new CibSlot.Pair("instance_attributes", key).set(graph, made,

@@ -135,6 +135,15 @@ class ReplicaTiesTest {
 	}
 
 	@Test
+	void drbdFollowsWhatItsServiceRunsWith() throws IOException {
+		CrmSimulate oracle = start(with(ONE.replace("clients ", "runs-with service:web  clients "),
+				"service web { start ip 192.168.10.51/24 }\n"));
+		assertTrue(oracle.after(cib -> locate(cib, "web", "-INFINITY")).contains("postgresql-pgsql@node2.example.com"));
+		Set<String> places = oracle.after(cib -> set(cib, 1, "master-drbd-db", ""));
+		assertTrue(places.contains("postgresql-pgsql@node2.example.com"), places.toString());
+	}
+
+	@Test
 	void whatIfFollowsTheSchedulerOfTheStack() throws IOException {
 		String untied = FOLLOWER.replace("runs-with", "promote-together no  runs-with");
 		agree(untied, "node1/lan", "ethmonitor-bond0", "0");

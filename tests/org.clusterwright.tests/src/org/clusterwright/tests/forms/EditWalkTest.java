@@ -22,6 +22,7 @@ import java.util.stream.Stream;
 import org.clusterwright.core.edits.Decisions;
 import org.clusterwright.core.edits.GuidedEdit;
 import org.clusterwright.core.edits.Removal;
+import org.clusterwright.core.forms.FormFields;
 import org.clusterwright.core.imports.DesignImport;
 import org.clusterwright.core.imports.ImportSources;
 import org.clusterwright.dsl.ide.EditResult;
@@ -29,6 +30,7 @@ import org.clusterwright.dsl.ide.ElementPath;
 import org.clusterwright.dsl.ide.Replacement;
 import org.clusterwright.formats.imports.FoundFile;
 import org.clusterwright.model.design.Cluster;
+import org.clusterwright.model.design.DrbdResource;
 import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.findings.Finding;
 import org.clusterwright.tests.Designs;
@@ -36,6 +38,7 @@ import org.clusterwright.tests.StartsPrograms;
 import org.clusterwright.tests.failure.RealScheduler;
 import org.eclipse.emf.ecore.EObject;
 import org.eclipse.emf.ecore.util.EcoreUtil;
+import org.eclipse.xtext.EcoreUtil2;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -62,8 +65,8 @@ class EditWalkTest {
 
 	static IntStream seeds() {
 		programs = new RealPrograms(folder);
-		// The last three take paths that few walks do.
-		return IntStream.concat(IntStream.range(FIRST, FIRST + WALKS), IntStream.of(729, 920, 972));
+		// The last ones take paths that few walks do.
+		return IntStream.concat(IntStream.range(FIRST, FIRST + WALKS), IntStream.of(84, 729, 920, 972));
 	}
 
 	@ParameterizedTest(name = "WALKS=1 WALK_SEED={0}")
@@ -78,12 +81,30 @@ class EditWalkTest {
 				Optional<RandomEdit> edit = RandomEdit.draw(root, recent.flatMap(path -> path.find(root)), random);
 				if (edit.isPresent()) {
 					take(edit.get());
+					if (edit.get().kind().equals("add-volume")) {
+						renameItsStorage();
+					}
 				}
 			}
 		} catch (AssertionError | RuntimeException e) {
 			throw new AssertionError(e + "\nafter " + String.join("\nthen ", steps), e);
 		}
 		assertTrue(steps.size() > 1, "every edit was refused");
+	}
+
+	/** A detour, since chance alone seldom renames the DRBD resource of a new volume. */
+	private void renameItsStorage() throws IOException {
+		WalkedDesign before = design;
+		Optional<ElementPath> kept = recent;
+		int taken = steps.size();
+		for (DrbdResource last : EcoreUtil2.getAllContentsOfType(design.cluster.design(), DrbdResource.class)
+				.reversed().stream().limit(1).toList()) {
+			take(RandomEdit.on(last, "rename", last.getName() + " zq99",
+					(same, decisions) -> FormFields.NAME.write(same, "zq99")));
+		}
+		steps.subList(taken, steps.size()).clear();
+		design = before;
+		recent = kept;
 	}
 
 	/** Two walks of three begin at a template or the tutorial, and the third at an import. */
@@ -106,7 +127,9 @@ class EditWalkTest {
 		if (Files.exists(cluster.resolve("nodes"))) {
 			found.addAll(ImportSources.read(cluster.resolve("nodes").toString()));
 		}
-		return new DesignImport(Designs.LANGUAGE).read(found, List.of("/source")).text();
+		return new DesignImport(Designs.LANGUAGE).read(found, List.of("/source")).text()
+				// The test may choose a stack whose default is another DRBD than the one that the handlers are for.
+				.replaceFirst("(?s)drbd \\{\n(?!\\s*version)(?=.*peer\\.9\\.sh)", "$0        version 9\n");
 	}
 
 	/** An edit whose fault is named is undone, so that it hides no other. */

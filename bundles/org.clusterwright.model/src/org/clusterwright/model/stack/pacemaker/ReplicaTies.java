@@ -70,6 +70,7 @@ final class ReplicaTies {
 			sets.add(joined);
 		}
 		sets.forEach(set -> tie(set, users.values()));
+		users.forEach((id, clones) -> followLeaders(id, clones, users));
 		if (!Scheduler.seesThroughGroups(StatedVersions.of(cib.cluster))) {
 			Set<String> groups = cib.resources.children("group").stream().map(ConfigElement::id)
 					.collect(Collectors.toSet());
@@ -99,6 +100,28 @@ final class ReplicaTies {
 					.filter(found::add).filter(passes).forEach(open::add);
 		}
 		return found;
+	}
+
+	/** A service that runs with one without DRBD needs its own DRBD promoted there, unless others use that too. */
+	private void followLeaders(String id, Set<String> clones, Map<String, Set<String>> users) {
+		for (ConfigElement tie : colocations.getOrDefault(id, List.of())) {
+			String leader = value(tie, "with-rsc");
+			for (String clone : Set.of().equals(users.get(leader)) ? clones : Set.<String>of()) {
+				if (!isWritten(clone, leader) && !isWritten(leader, clone) && users.keySet().stream().allMatch(
+						user -> !users.get(user).contains(clone) || reached(user, any -> true).contains(leader))) {
+					cib.constraints.add("rsc_colocation", origin(clone))
+							.set("id", cib.id("promote-" + clone + "-with-" + leader))
+							.set("rsc", clone).set("rsc-role", PROMOTED).set("with-rsc", leader)
+							.set("score", "INFINITY");
+					// Only a preference, so that the leader also runs while no copy is current.
+					rule(leader, "counts", clone, "defined").set("score-attribute", attribute(clone)).attributes()
+							.remove("role");
+					if (clones.size() == 1) {
+						needScore(clone, clone);
+					}
+				}
+			}
+		}
 	}
 
 	/** Before 2.1.6, what is colocated with a group has no say in where the group's DRBD is promoted. */
