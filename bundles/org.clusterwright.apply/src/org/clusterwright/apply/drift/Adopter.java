@@ -147,7 +147,7 @@ final class Adopter {
 			String node = design().nodeNames().getFirst();
 			String text = CibTakeover.text(current.cib().orElseThrow().cib(), generated(node, Cib.PATH.text()),
 					first.cib().orElseThrow().ownersById().get(id), isRecord);
-			accept(id, editable().propose(node, Cib.PATH, text), "");
+			accept(id, editable().exactly().propose(node, Cib.PATH, text), "");
 			return;
 		}
 		if (id.startsWith("sbd:")) {
@@ -165,7 +165,7 @@ final class Adopter {
 			return;
 		}
 		// The text that the node should have is the base, so a practice cluster's own lines are no edit.
-		NativeEdit edit = editable().propose(file.node(), new NativePath(file.path()),
+		NativeEdit edit = editable().exactly().propose(file.node(), new NativePath(file.path()),
 				asGenerated(file, file.after().orElseThrow()), asGenerated(file, file.before().orElseThrow()));
 		accept(id, edit, NodeDifferences.isClusterWide(design(), file.path()) ? file.path() : "");
 	}

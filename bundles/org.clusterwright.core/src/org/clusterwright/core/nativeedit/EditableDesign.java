@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.TreeSet;
+import java.util.concurrent.CancellationException;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -38,7 +38,7 @@ import org.clusterwright.model.stack.Stacks;
 
 /**
  * One state of a design's text, of which generated files are edited. An edit is led back by the file's trace, applied to the text, and believed only
- * when the file is generated anew byte for byte as it was edited; otherwise it is refused with a reason. For one thread.
+ * when the file is generated anew as it was edited. If it only means the same, the edit is an offer; otherwise it is refused with a reason. For one thread.
  */
 public final class EditableDesign {
 	/** Longer texts are no configuration files of ours. */
@@ -53,6 +53,8 @@ public final class EditableDesign {
 	private final Map<String, EditableFormat> editors = new HashMap<>();
 	/** The errors that keep a design, as it is or as it would become, from being edited this way. */
 	private final Predicate<Finding> isObstacle;
+	private BooleanSupplier isCanceled = () -> false;
+	private boolean isExact;
 
 	public EditableDesign(ClusterLanguage language, String text) {
 		this(language, text, Finding::isError);
@@ -107,13 +109,84 @@ public final class EditableDesign {
 		if (edited.length() > LONGEST || edited.lines().count() > file.get().content().text().lines().count() + MOST_ADDED_LINES) {
 			return refused(Place.START, "The text is too long for this file.");
 		}
+		return isExact ? search(node, file.get(), edited, generated -> false) : new MeantEdit(language, this, node, file.get(), edited).answer();
+	}
+
+	/** For the files of a running cluster, whose IDs must stay, and in which nothing follows from anything else. */
+	public EditableDesign exactly() {
+		isExact = true;
+		return this;
+	}
+
+	/** Once this is true, proposing ends with a {@link CancellationException}. */
+	public EditableDesign canceledBy(BooleanSupplier canceled) {
+		isCanceled = canceled;
+		return this;
+	}
+
+	void checkCanceled() {
+		if (isCanceled.getAsBoolean()) {
+			throw new CancellationException();
+		}
+	}
+
+	EditableDesign with(String other) {
+		return new EditableDesign(language, other, isObstacle).canceledBy(isCanceled);
+	}
+
+	ParsedDesign parsed() {
+		return parsed;
+	}
+
+	EffectiveCluster cluster() {
+		return effective.orElseThrow();
+	}
+
+	/** Unlike its name, a node's position outlasts a rename. */
+	int position(String node) {
+		return plan.orElseThrow().trees().indexOf(plan.get().tree(node).orElseThrow());
+	}
+
+	Optional<NativeFile> file(String node, NativePath path) {
+		return fileAt(position(node), path);
+	}
+
+	Optional<NativeFile> fileAt(int position, NativePath path) {
+		return plan.flatMap(p -> fileAt(p, position, path));
+	}
+
+	private static Optional<NativeFile> fileAt(Plan plan, int position, NativePath path) {
+		return plan.trees().stream().limit(position + 1).reduce((a, b) -> b).flatMap(t -> t.file(path.text()));
+	}
+
+	boolean hasTheFilesOf(EditableDesign other) {
+		return plan.filter(own -> ChangedFiles.between(other.plan.orElseThrow(), own).isEmpty()).isPresent();
+	}
+
+	/** Makes the whole plan anew. Empty if the design has errors, or lacks the file. */
+	Optional<Offer> offer(OfferKind kind, Attempt.Made attempt, String node, NativePath path) {
+		ParsedDesign design = attempt.design();
+		Set<String> known = parsed.findings().stream().map(EditableDesign::identity).collect(Collectors.toSet());
+		List<Finding> fresh = design.findings().stream().filter(f -> !known.contains(identity(f))).toList();
+		String name = plan.orElseThrow().tree(node).orElseThrow().name();
+		return design.root().flatMap(r -> plan(Stacks.effective(r), design)).flatMap(after -> fileAt(after, position(node), path).map(file -> {
+			List<OtherFile> others = ChangedFiles.between(plan.get(), after).stream().filter(o -> !o.node().equals(name) || !o.path().equals(path.text())).toList();
+			return new Offer(kind, new Proposal(TextLines.replacements(text, design.text(), attempt.replacements()), design.text(), attempt.changes(), others, fresh), file.content().text());
+		}));
+	}
+
+	/** By the format's rules or the file's trace. @param meansTheEdit whether another text is as good as the edited one */
+	NativeEdit search(String node, NativeFile file, String edited, Predicate<String> meansTheEdit) {
+		checkCanceled();
+		Optional<NodeTree> tree = plan.orElseThrow().tree(node);
+		NativePath path = file.path();
 		EffectiveCluster cluster = effective.orElseThrow();
 		EditableFormat format = editors.computeIfAbsent(node + path, k -> FileEditors.of(NativeFormats.of(cluster.stack()), cluster, tree.get().name(), path));
-		List<NativeChange> changes = format.changes(cluster, tree.get().node(), file.get(), edited);
-		String before = file.get().content().text();
-		Search search = new Search(tree.get().name(), path, edited, changes, new ReverseSearch(language, format, text, tree.get().name(), path, before, edited, changes, isObstacle));
+		List<NativeChange> changes = format.changes(cluster, tree.get().node(), file, edited);
+		String before = file.content().text();
+		Search search = new Search(tree.get().name(), path, edited, changes, new ReverseSearch(language, format, text, tree.get().name(), path, before, edited, changes, isObstacle, meansTheEdit));
 		NativeEdit result = search.result();
-		return result instanceof Refused refused && refused.offers().stream().noneMatch(o -> o.kind() == OfferKind.RAW) ? withCommentsAtTheEnd(refused, format, tree.get(), file.get(), edited) : result;
+		return result instanceof Refused refused && refused.offers().stream().noneMatch(o -> o.kind() == OfferKind.RAW) ? withCommentsAtTheEnd(refused, format, tree.get(), file, edited) : result;
 	}
 
 	/** A comment of the author's own, wherever it was put, can be kept as raw text behind the file's lines. */
@@ -127,7 +200,7 @@ public final class EditableDesign {
 			return refused;
 		}
 		List<NativeChange> changes = format.changes(effective.orElseThrow(), tree.node(), file, moved);
-		ReverseSearch attempts = new ReverseSearch(language, format, text, tree.name(), file.path(), file.content().text(), moved, changes, isObstacle);
+		ReverseSearch attempts = new ReverseSearch(language, format, text, tree.name(), file.path(), file.content().text(), moved, changes, isObstacle, generated -> false);
 		Optional<Proposal> kept = attempts.run(ChangeSelection.RAW) instanceof Attempt.Made made ? new Search(tree.name(), file.path(), moved, changes, attempts).proposal(made, moved) : Optional.empty();
 		List<Offer> offers = new ArrayList<>(refused.offers());
 		kept.ifPresent(p -> offers.add(new Offer(OfferKind.RAW, p, moved)));
@@ -140,10 +213,6 @@ public final class EditableDesign {
 
 	private Optional<Plan> plan(EffectiveCluster cluster, ParsedDesign design) {
 		return new Planner().plan(cluster, design.findings().stream().filter(isObstacle).toList()) instanceof Plan p ? Optional.of(p) : Optional.empty();
-	}
-
-	private static Optional<String> content(Plan plan, String node, NativePath path) {
-		return plan.tree(node).flatMap(t -> t.file(path.text())).map(f -> f.content().text());
 	}
 
 	/** The search for an edit that holds the law: the best ways first, then others, then those that are only offered. */
@@ -167,6 +236,7 @@ public final class EditableDesign {
 			Attempt.Failed reason = null;
 			Attempt.Respelled respelled = null;
 			for (int i = 0; i < ranks; i++) {
+				checkCanceled();
 				switch (attempts.run(ChangeSelection.here(i))) {
 					case Attempt.Made made -> {
 						Optional<Proposal> proposal = proposal(made, edited);
@@ -199,8 +269,10 @@ public final class EditableDesign {
 				Stream.of(ChangeSelection.PARTLY_RAW, ChangeSelection.RAW).map(attempts::run).flatMap(a -> a instanceof Attempt.Made made ? proposal(made, edited).stream() : Stream.empty()).findFirst()
 						.ifPresent(p -> offers.add(new Offer(OfferKind.RAW, p, edited)));
 				// Raw text has a fixed place in the file, which may not be where it was typed.
-				if (offers.isEmpty() && attempts.run(ChangeSelection.PARTLY_RAW) instanceof Attempt.Respelled moved) {
-					proposal(moved.made(), moved.text()).ifPresent(p -> offers.add(new Offer(OfferKind.RESPELLED, p, moved.text())));
+				for (ChangeSelection selection : List.of(ChangeSelection.PARTLY_RAW, ChangeSelection.RAW)) {
+					if (offers.isEmpty() && attempts.run(selection) instanceof Attempt.Respelled moved) {
+						proposal(moved.made(), moved.text()).ifPresent(p -> offers.add(new Offer(OfferKind.RESPELLED, p, moved.text())));
+					}
 				}
 			}
 			if (reason == null) {
@@ -224,45 +296,8 @@ public final class EditableDesign {
 
 		/** Believes an attempt only after the whole plan was made anew and the file in it is the wanted text. */
 		private Optional<Proposal> proposal(Attempt.Made attempt, String wanted) {
-			ParsedDesign design = attempt.design();
-			Optional<Plan> after = design.root().flatMap(r -> plan(Stacks.effective(r), design));
-			if (after.flatMap(p -> p.tree(node)).flatMap(t -> t.file(path.text())).filter(f -> f.content().text().equals(wanted)).isEmpty()) {
-				return Optional.empty();
-			}
-			Set<String> known = parsed.findings().stream().map(EditableDesign::identity).collect(Collectors.toSet());
-			List<Finding> fresh = design.findings().stream().filter(f -> !known.contains(identity(f))).toList();
-			return Optional.of(new Proposal(TextLines.replacements(text, design.text(), attempt.replacements()), design.text(), attempt.changes(), others(plan.orElseThrow(), after.get()), fresh));
-		}
-
-		private List<OtherFile> others(Plan before, Plan after) {
-			Map<String, Map<String, NativeFile>> now = files(after);
-			Map<String, Map<String, NativeFile>> was = files(before);
-			List<OtherFile> others = new ArrayList<>();
-			Set<String> nodes = new TreeSet<>(was.keySet());
-			nodes.addAll(now.keySet());
-			for (String name : nodes) {
-				Map<String, NativeFile> old = was.getOrDefault(name, Map.of());
-				Map<String, NativeFile> fresh = now.getOrDefault(name, Map.of());
-				Set<String> paths = new TreeSet<>(old.keySet());
-				paths.addAll(fresh.keySet());
-				for (String file : paths) {
-					if (!name.equals(node) || !file.equals(path.text())) {
-						change(old.get(file), fresh.get(file)).ifPresent(c -> others.add(new OtherFile(name, file, c)));
-					}
-				}
-			}
-			return others;
-		}
-
-		private static Optional<OtherFile.Change> change(NativeFile was, NativeFile is) {
-			if (was == null || is == null) {
-				return Optional.of(was == null ? OtherFile.Change.NEW : OtherFile.Change.GONE);
-			}
-			return was.content().text().equals(is.content().text()) && was.mode() == is.mode() ? Optional.empty() : Optional.of(OtherFile.Change.CHANGED);
-		}
-
-		private static Map<String, Map<String, NativeFile>> files(Plan plan) {
-			return plan.trees().stream().collect(Collectors.toMap(NodeTree::name, t -> t.files().stream().collect(Collectors.toMap(f -> f.path().text(), f -> f)), (a, b) -> a, TreeMap::new));
+			checkCanceled();
+			return offer(OfferKind.RESPELLED, attempt, node, path).filter(o -> o.text().equals(wanted)).map(Offer::proposal);
 		}
 	}
 

@@ -47,6 +47,7 @@ final class ReverseSearch {
 	private final Set<String> before;
 	private final List<NativeChange> changes;
 	private final Predicate<Finding> isObstacle;
+	private final Predicate<String> meansTheEdit;
 	/** Several choices often come to the same design. */
 	private final Map<String, ParsedDesign> checked = new HashMap<>();
 
@@ -55,7 +56,8 @@ final class ReverseSearch {
 	 * @param changes what differs in the text, on a model that nobody changes
 	 */
 	ReverseSearch(ClusterLanguage language, EditableFormat format, String text, String node, NativePath path, String before, String edited, List<NativeChange> changes,
-			Predicate<Finding> isObstacle) {
+			Predicate<Finding> isObstacle, Predicate<String> meansTheEdit) {
+		this.meansTheEdit = meansTheEdit;
 		this.isObstacle = isObstacle;
 		this.language = language;
 		this.editor = new ClusterEditor(language);
@@ -78,6 +80,8 @@ final class ReverseSearch {
 		private final Set<String> seen = new HashSet<>();
 		private Optional<Supplier<Attempt>> firstRound = Optional.empty();
 		private boolean settled;
+		private Attempt.Respelled same;
+		private Optional<Finding> error = Optional.empty();
 
 		Try(ChangeSelection choice) {
 			this.choice = choice;
@@ -85,7 +89,17 @@ final class ReverseSearch {
 
 		/** If a value appears twice and only one was edited, later rounds flip it back and forth. The first round then did what the user meant. */
 		Attempt run() {
-			Attempt last = rounds();
+			Attempt last;
+			try {
+				last = rounds();
+			} catch (RuntimeException e) {
+				// Formats expect a valid design, which a half-made edit need not be.
+				last = failed(error.orElseThrow(() -> e));
+			}
+			// An order or an ID is not worth a patch.
+			if (same != null && !(last instanceof Attempt.Made made && Patches.size(made.design()) <= Patches.size(same.made().design()))) {
+				return same;
+			}
 			return last instanceof Attempt.Made || settled && last instanceof Attempt.Respelled ? last
 					: firstRound.map(Supplier::get).filter(Attempt.Respelled.class::isInstance).orElse(last);
 		}
@@ -113,9 +127,11 @@ final class ReverseSearch {
 				}
 				round.applied.stream().map(DesignChange::description).filter(d -> !said.contains(d)).forEach(said::add);
 				parsed = checked.computeIfAbsent(design, language::validate);
-				Optional<Finding> error = parsed.findings().stream().filter(isObstacle).findFirst();
-				if (error.isPresent()) {
-					return failed("This would cause an error in the design: " + error.get().message());
+				error = parsed.findings().stream().filter(isObstacle).findFirst();
+				if (error.isPresent() && !parsed.isWhole()) {
+					break;
+				} else if (error.isPresent()) {
+					continue; // only the finished design has to be valid
 				}
 				made = parsed.root().flatMap(r -> file(Stacks.effective(r)));
 				if (made.isEmpty()) {
@@ -126,9 +142,16 @@ final class ReverseSearch {
 				if (generated.equals(edited)) {
 					return outcome;
 				}
+				if (same == null && meansTheEdit.test(generated)) {
+					TextLines.Difference difference = TextLines.difference(generated, edited);
+					same = new Attempt.Respelled(outcome, generated, difference.place(), "The design formats this differently. " + difference.reason());
+				}
 				if (i == 0) {
 					firstRound = Optional.of(() -> otherwise(generated, outcome));
 				}
+			}
+			if (error.isPresent()) {
+				return failed(error.get());
 			}
 			return made.isEmpty() ? failed("The design cannot express this.") : otherwise(made.get().content().text(), new Attempt.Made(parsed, replacements, said));
 		}
@@ -153,6 +176,10 @@ final class ReverseSearch {
 			int end = edited.indexOf('\n', offset);
 			String line = edited.substring(offset, end < 0 ? edited.length() : end);
 			return change.place().length() > 0 && before.contains(line);
+		}
+
+		private Attempt failed(Finding finding) {
+			return failed("This would cause an error in the design: " + finding.message());
 		}
 
 		private Attempt failed(String reason) {

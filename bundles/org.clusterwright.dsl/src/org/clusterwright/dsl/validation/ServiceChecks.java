@@ -18,6 +18,7 @@ import org.clusterwright.model.edit.Names;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveService;
+import org.clusterwright.model.effective.Firewall;
 import org.clusterwright.model.effective.NetworkMount;
 import org.clusterwright.model.effective.Parameter;
 import org.clusterwright.model.effective.Services;
@@ -99,6 +100,17 @@ public class ServiceChecks extends DslChecks {
 			} else if (services.all().stream().anyMatch(s -> s != instance && s.id().equals(instance.id()))) {
 				report(Code.SERVICE_INSTANCE_NAME, design, place, name, "is already used by another service");
 			}
+		}
+	}
+
+	@Check
+	public void migrationHasSsh(Cluster cluster) {
+		EffectiveCluster effective = effective(cluster);
+		Firewall firewall = effective.firewall();
+		if (!firewall.sshClients().isEmpty() && firewall.managed().value() && !effective.guests().all().isEmpty()) {
+			effective.networks().migrationNetwork().map(List::of).orElseGet(effective.hostNames()::hostNetworks).stream()
+					.flatMap(network -> Firewall.nodeAddresses(effective, network).stream()).filter(address -> firewall.sshClientsIn(address).isEmpty()).findFirst()
+					.ifPresent(address -> reportOrigin(Code.SSH_CLOSED, firewall.sshClients().getFirst().origin(), address.value()));
 		}
 	}
 

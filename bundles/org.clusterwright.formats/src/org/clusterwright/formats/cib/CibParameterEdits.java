@@ -2,7 +2,6 @@ package org.clusterwright.formats.cib;
 
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,10 +18,9 @@ import org.clusterwright.formats.NativeChange;
 import org.clusterwright.formats.NativeChange.DesignChange;
 import org.clusterwright.formats.NativeChange.Reach;
 import org.clusterwright.formats.config.ParsedConfig;
+import org.clusterwright.formats.meaning.TreeMeaning;
 import org.clusterwright.model.config.CibView;
-import org.clusterwright.model.config.ConfigDiff;
 import org.clusterwright.model.config.ConfigElement;
-import org.clusterwright.model.config.ConfigFile;
 import org.clusterwright.model.constraints.CibResource;
 import org.clusterwright.model.constraints.ResourceGraph;
 import org.clusterwright.model.design.Block;
@@ -50,7 +48,7 @@ import org.eclipse.emf.ecore.util.EcoreUtil;
  * Leads changed times, parameters and meta attributes of cib.xml back to the parameters of services and guests. Their
  * trace does not do: a new line has none, and the design spells times and the IDs of pairs and operations its own way.
  */
-final class CibParameterEdits {
+public final class CibParameterEdits {
 	private static final Pattern INTERVAL_ID = Pattern.compile("-interval-[0-9]{1,9}[a-z]{0,4}\"");
 	private static final Pattern TIME = Pattern.compile("([0-9]{1,9}) *(s|sec|m|min|h|hr)?");
 
@@ -65,6 +63,11 @@ final class CibParameterEdits {
 						.ifPresent(now -> compare(block, old, now)));
 			}
 		}
+	}
+
+	/** Each may or may not bring the CIB closer to the wanted one. */
+	public static List<DesignChange> candidates(EffectiveCluster cluster, ConfigElement wanted) {
+		return new CibParameterEdits(cluster, CibTree.graph(cluster), new ResourceGraph(new CibView(wanted))).changes;
 	}
 
 	/** Empty unless parameters explain all of the edit. */
@@ -88,10 +91,10 @@ final class CibParameterEdits {
 		Cluster copy = EcoreUtil.copy(cluster.design());
 		new CibParameterEdits(Stacks.effective(copy), old, now).changes.forEach(change -> change.change().run());
 		ConfigElement result = CibParser.parse(CibPrinter.print(CibTree.of(Stacks.effective(copy))).text()).root();
-		if (!ConfigDiff.between(ConfigFile.CIB, meaning(result), meaning(wanted.root())).isEmpty()) {
+		if (!TreeMeaning.facts(result).equals(TreeMeaning.facts(wanted.root()))) {
 			return List.of();
 		}
-		if (ConfigDiff.between(ConfigFile.CIB, meaning(before), wanted.root()).isEmpty()) {
+		if (TreeMeaning.facts(before).equals(TreeMeaning.facts(wanted.root()))) {
 			return List.of(NativeChange.spelling(place, "Times are written in seconds."));
 		}
 		return found.stream().map(way -> NativeChange.of(place, List.of(way), "The design cannot express this.",
@@ -104,18 +107,6 @@ final class CibParameterEdits {
 
 	private static Set<String> ids(ConfigElement root) {
 		return root.all().map(ConfigElement::id).collect(Collectors.toSet());
-	}
-
-	private static ConfigElement meaning(ConfigElement root) {
-		for (ConfigElement element : root.all().toList()) {
-			if (element.tag().matches("op|nvpair|instance_attributes|meta_attributes")) {
-				element.attributes().remove("id");
-				element.children().sort(Comparator.comparing(child -> child.value("name").orElse("")));
-				Stream.of("timeout", "interval").forEach(name -> element.attributes()
-						.computeIfPresent(name, (key, time) -> time.map(CibParameterEdits::inSeconds)));
-			}
-		}
-		return root;
 	}
 
 	private static String inSeconds(String time) {
@@ -189,7 +180,8 @@ final class CibParameterEdits {
 				.flatMap(s -> s.all().stream())
 				.filter(resource -> resource.design() == started).findFirst()
 				.map(cluster.withoutStated().services()::definition);
-		if (defined.isEmpty() || Secrets.mayBePassword(name) || !(defined.get().design() instanceof Block block)) {
+		if (defined.isEmpty() || Secrets.mayBePassword(name) || name.equals("ip") && name.equals(started.getType())
+				|| !(defined.get().design() instanceof Block block)) {
 			return;
 		}
 		OcfAgents.type(cluster, started.getType()).stream().flatMap(type -> type.nativeNames().entrySet().stream())
@@ -230,7 +222,7 @@ final class CibParameterEdits {
 	/** The key and value of the parameter that stands for a meta attribute; empty if there is none. */
 	private static List<String> parameterForMeta(String name, String value) {
 		return switch (name) {
-			case "resource-stickiness" -> List.of("stickiness", value);
+			case "resource-stickiness" -> List.of("stickiness", value.replaceFirst("^\\+?INFINITY$", "1000000"));
 			case "priority" -> List.of(name, value);
 			case "failure-timeout" -> List.of("restart-expire-time", value);
 			case "target-role" -> value.equals("Stopped") ? List.of("autostart", "no") : List.of();

@@ -14,7 +14,7 @@ import org.clusterwright.model.config.ConfigFile;
 import org.clusterwright.model.findings.Lines;
 
 /** Turns the XML of a CIB into a tree of values. */
-final class CibParser {
+public final class CibParser {
 	private final ParsedConfig parsed = new ParsedConfig(ConfigFile.CIB, "cib");
 	private final Lines lines;
 
@@ -23,7 +23,7 @@ final class CibParser {
 	}
 
 	/** Also takes the {@code <configuration>} alone, as {@code pcs cluster cib --config} prints it. */
-	static ParsedConfig parse(String text) {
+	public static ParsedConfig parse(String text) {
 		CibParser parser = new CibParser(text);
 		ReadResult<XmlTree> xml = new XmlParser().read(text);
 		parser.parsed.errors().addAll(xml.errors());

@@ -14,6 +14,7 @@ import org.clusterwright.formats.xml.XmlTree.Element;
 import org.clusterwright.model.catalog.SettingSpec;
 import org.clusterwright.model.design.Block;
 import org.clusterwright.model.design.Cluster;
+import org.clusterwright.model.design.DesignFactory;
 import org.clusterwright.model.design.DomainMember;
 import org.clusterwright.model.design.FailoverDomain;
 import org.clusterwright.model.design.FenceCall;
@@ -22,14 +23,18 @@ import org.clusterwright.model.design.Named;
 import org.clusterwright.model.design.Node;
 import org.clusterwright.model.design.Option;
 import org.clusterwright.model.design.Raw;
+import org.clusterwright.model.design.ResourceDefinition;
 import org.clusterwright.model.design.Service;
+import org.clusterwright.model.design.ServiceResource;
 import org.clusterwright.model.design.Setting;
 import org.clusterwright.model.design.VmService;
+import org.clusterwright.model.edit.Insertions;
 import org.clusterwright.model.edit.Parameters;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveFenceDevice;
 import org.clusterwright.model.effective.Origin;
 import org.clusterwright.model.effective.Parameter;
+import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.text.XmlEscape;
 import org.clusterwright.model.values.Counts;
 import org.eclipse.emf.ecore.EObject;
@@ -151,6 +156,9 @@ final class AttributeEdits {
 			}
 			case Block block when name.equals("domain") && (block instanceof Service || block instanceof VmService) ->
 				List.of(new DesignChange(Reach.HERE, where, feature(block, block.eClass().getEStructuralFeature(name), is)));
+			// Its definition is only implied. A parameter at the start would turn the reference into another resource.
+			case ServiceResource started when element.attribute("ref").isEmpty() && cluster.services().shared().stream().anyMatch(r -> r.name().origin().element() == started) ->
+				List.of(new DesignChange(Reach.HERE, where, () -> write(definition(started), element, name, is)));
 			case FailoverDomain domain -> List.of();
 			case FenceMethod method -> List.of();
 			case Cluster design when SECTIONS.containsKey(element.name()) -> List.of(new DesignChange(Reach.HERE, SECTIONS.get(element.name()) + ": " + what,
@@ -158,6 +166,16 @@ final class AttributeEdits {
 			case Block block -> List.of(new DesignChange(Reach.HERE, where, () -> write(block, element, name, is)));
 			default -> List.of();
 		};
+	}
+
+	private ResourceDefinition definition(ServiceResource started) {
+		return Statements.all(cluster.design(), ResourceDefinition.class).stream().filter(d -> started.getType().equals(d.getType()) && started.getName().equals(d.getName()))
+				.findFirst().orElseGet(() -> {
+					ResourceDefinition made = DesignFactory.eINSTANCE.createResourceDefinition();
+					made.setType(started.getType());
+					made.setName(started.getName());
+					return Insertions.put(cluster.design(), made);
+				});
 	}
 
 	private void write(Block block, Element element, String name, String is) {

@@ -83,7 +83,8 @@ final class ClusterConfEdits {
 		}
 		before.attributes().stream().filter(a -> now.attribute(a.name()).isEmpty())
 				.forEach(a -> add(now.offset(), now.open().length(), a.name() + " is derived from the design and cannot be removed here.", a.offset(), () -> attributes.removed(before, a)));
-		for (ElementPairs.Pair pair : ElementPairs.of(before.elements(), now.elements()).pairs()) {
+		boolean isUnordered = before.name().matches("cluster|rm|fencedevices|failoverdomains|resources|clusternodes|clusternode|logging|cman");
+		for (ElementPairs.Pair pair : (isUnordered ? ElementPairs.inAnyOrder(before.elements(), now.elements()) : ElementPairs.of(before.elements(), now.elements())).pairs()) {
 			if (pair.before().isPresent() && pair.now().isPresent()) {
 				compare(pair.before().get(), pair.now().get(), skipped);
 			} else if (pair.now().isPresent()) {

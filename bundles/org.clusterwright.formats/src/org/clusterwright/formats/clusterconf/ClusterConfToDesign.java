@@ -76,6 +76,9 @@ final class ClusterConfToDesign {
 				name.ifPresent(n -> node(parent, element, n, n.substring(0, n.length() - end.length())));
 				yield name.isPresent();
 			}
+			case "cman" -> element.name().matches("(alt)?multicast") && multicast(Parameters.section(there.design(), "cman"), element);
+			case "logging" -> element.name().equals("logging_daemon") && daemon(Parameters.section(there.design(), "logging"), element);
+			case "quorumd" -> element.name().equals("heuristic") && heuristic(Parameters.section(there.design(), "quorumd"), parent, element);
 			case "cluster" -> !nodes.isEmpty() && SECTIONS.containsKey(element.name()) && element(parent, element);
 			default -> new ServicesToDesign(elements, nodes).add(there, parent, block, element);
 		};

@@ -1,6 +1,7 @@
 package org.clusterwright.formats.clusterconf;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -11,6 +12,27 @@ import org.clusterwright.model.text.Diff;
 record ElementPairs(List<Pair> pairs) {
 	/** {@code before} is absent for a new element, {@code now} for one that is gone; {@code previous} is the one above in the edited text. */
 	record Pair(Optional<Element> before, Optional<Element> now, Optional<Element> previous) {
+	}
+
+	/** Where order means nothing, an element that has only moved is still the same. */
+	static ElementPairs inAnyOrder(List<Element> before, List<Element> now) {
+		List<Element> gone = new ArrayList<>(before);
+		List<Element> added = new ArrayList<>();
+		List<Pair> pairs = new ArrayList<>();
+		for (int j = 0; j < now.size(); j++) {
+			String key = key(now.get(j));
+			Optional<Element> was = gone.stream().filter(b -> key(b).equals(key)).findFirst();
+			if (was.isPresent()) {
+				gone.remove(was.get());
+				pairs.add(new Pair(was, Optional.of(now.get(j)), previous(now, j)));
+			} else {
+				added.add(now.get(j));
+			}
+		}
+		settle(gone, added, now, pairs);
+		// Fence devices come after the nodes in the file, but a new call needs its device.
+		pairs.sort(Comparator.comparing(pair -> pair.now().filter(e -> e.name().matches("fencedevices|failoverdomains|resources")).isEmpty()));
+		return new ElementPairs(pairs);
 	}
 
 	static ElementPairs of(List<Element> before, List<Element> now) {

@@ -152,7 +152,7 @@ public final class Lifting {
 	}
 
 	/** A native value in the design's spelling. */
-	static Optional<String> designText(ValueType type, String value) {
+	public static Optional<String> designText(ValueType type, String value) {
 		return Stream.of(type instanceof ValueType.Flag ? flag(value) : type.designText(value), value).filter(type::accepts).findFirst();
 	}
 

@@ -5,11 +5,11 @@ import org.clusterwright.formats.TracedWriter;
 import org.clusterwright.model.config.ConfigElement;
 
 /** Prints a tree in the layout of pcs. The format has no quoting; a rule refuses what it cannot hold. A repeated key is {@code key:2} in the tree. */
-final class CorosyncPrinter {
+public final class CorosyncPrinter {
 	private CorosyncPrinter() {
 	}
 
-	static TracedText print(ConfigElement root) {
+	public static TracedText print(ConfigElement root) {
 		TracedWriter out = new TracedWriter();
 		body(root, "", out);
 		return out.finish();

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.clusterwright.formats.DesignWords;
 import org.clusterwright.formats.NativeChange;
 import org.clusterwright.formats.NativeChange.DesignChange;
@@ -18,9 +19,12 @@ import org.clusterwright.model.design.Block;
 import org.clusterwright.model.design.Drbd;
 import org.clusterwright.model.design.Statement;
 import org.clusterwright.model.edit.Parameters;
+import org.clusterwright.model.effective.DrbdLayout;
+import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.Origin;
 import org.clusterwright.model.effective.ReplicatedResource;
+import org.clusterwright.model.effective.Settings;
 import org.clusterwright.model.findings.Lines;
 import org.clusterwright.model.findings.Place;
 import org.eclipse.emf.ecore.EObject;
@@ -140,7 +144,11 @@ final class DrbdEdits {
 		List<DesignChange> found = new ArrayList<>(oneLine(inner));
 		String refusal = is.isEmpty() ? "Your own comments, blank lines and sections can only go at the end of the resource or file, as a raw block."
 				: "The design cannot express " + is.get().key() + " here.";
-		if (is.isPresent()) {
+		if (is.filter(s -> s.key().equals("hosts") && s.sections().contains("connection-mesh")).isPresent()) {
+			cluster.replication().resources().stream().filter(r -> is.get().sections().contains(section(r))).map(ReplicatedResource::design).forEach(r -> found.add(
+					new DesignChange(Reach.HERE, DesignWords.title(r) + ": layout mesh", () -> Parameters.set(r, DrbdLayout.KEY, Stream.concat(
+							Settings.list(r, DrbdLayout.KEY).stream().map(Effective::value), Stream.of(DrbdLayout.MESH.word())).distinct().map(Parameters::text).toList()))));
+		} else if (is.isPresent()) {
 			try {
 				found.addAll(ways(is.get()).add(is.get(), behind(line)));
 			} catch (IllegalArgumentException e) {

@@ -22,8 +22,10 @@ import org.clusterwright.formats.imports.NativeFact;
 import org.clusterwright.formats.imports.Probe;
 import org.clusterwright.formats.xml.XmlParser;
 import org.clusterwright.formats.xml.XmlTree.Element;
+import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNode;
+import org.clusterwright.model.findings.Place;
 
 /** firewalld zones for the cluster's networks and a policy for its services. The node's own zones are left alone. */
 public final class FirewalldZones implements EditableFormat, ImportableFormat {
@@ -106,6 +108,10 @@ public final class FirewalldZones implements EditableFormat, ImportableFormat {
 				.forEach(path -> rules.read(path, byPath.get(path.text()), rule -> listed(path, rule)));
 	}
 
+	private static boolean admitsSsh(String zone) {
+		return root(zone).stream().flatMap(r -> r.elements().stream()).anyMatch(e -> meaning(e).equals("service name=ssh"));
+	}
+
 	/** A port in a zone is only open to that zone's sources. */
 	private static Optional<ListedPorts> listed(NativePath path, String rule) {
 		return ListedPorts.in(rule, LISTED).filter(p -> path.equals(ZonePrinter.POLICY));
@@ -116,6 +122,12 @@ public final class FirewalldZones implements EditableFormat, ImportableFormat {
 		List<ReadError> errors = new XmlParser().read(edited).errors();
 		if (!errors.isEmpty()) {
 			return List.of(NativeChange.of(errors.getFirst().place(), List.of(), "The XML is not well-formed: " + errors.getFirst().message(), Optional.empty()));
+		}
+		if (admitsSsh(file.content().text()) && !admitsSsh(edited)) {
+			List<Effective<String>> now = cluster.firewall().sshClients();
+			List<String> rest = (now.isEmpty() ? cluster.networks().all().stream().flatMap(n -> cluster.subnets().all(n).stream()).map(s -> s.value().toString())
+					: now.stream().map(Effective::value)).filter(subnet -> !file.content().text().contains("<source address=\"" + subnet + "\"")).toList();
+			return List.of(NativeChange.of(Place.START, NewClient.ofSsh(cluster, rest), "Say who may use SSH with firewall { ssh-clients SUBNET }.", Optional.empty()));
 		}
 		return new TracedEdits(this, cluster, node, file, edited).changes(d -> d.newLine().filter(l -> d instanceof NativeDiff.Added)
 				.flatMap(l -> listed(file.path(), l.key())).map(p -> p.addition(cluster.design())).or(() -> NewClient.in(d, CLIENT, cluster))

@@ -11,10 +11,12 @@ import org.clusterwright.formats.NativeChange.DesignChange;
 import org.clusterwright.formats.NativeChange.Reach;
 import org.clusterwright.formats.NativeDiff;
 import org.clusterwright.model.catalog.ValueType;
+import org.clusterwright.model.edit.Parameters;
 import org.clusterwright.model.edit.ServiceSetup;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveService;
+import org.clusterwright.model.effective.Firewall;
 
 /** A rule for a service's floating address that was added with a source, or has gained one. */
 final class NewClient {
@@ -31,6 +33,13 @@ final class NewClient {
 				.flatMap(rule -> cluster.services().all().stream().filter(s -> has(cluster, s, rule.group("address"))).findFirst()
 						// Adding a rule must not shut out those who can connect now.
 						.filter(s -> !added || !s.clients().isEmpty()).map(s -> List.of(admit(s, rule.group("client")))));
+	}
+
+	/** No change unless there are some, and all are valid. */
+	static List<DesignChange> ofSsh(EffectiveCluster cluster, List<String> clients) {
+		return clients.isEmpty() || !clients.stream().allMatch(ValueType.SUBNET::accepts) ? List.of()
+				: List.of(new DesignChange(Reach.HERE, "firewall: " + Firewall.SSH_CLIENTS + " " + String.join(", ", clients), () -> Parameters.set(
+						Parameters.section(cluster.design(), "firewall"), Firewall.SSH_CLIENTS, clients.stream().map(Parameters::text).toList())));
 	}
 
 	private static boolean has(EffectiveCluster cluster, EffectiveService service, String address) {

@@ -7,6 +7,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.clusterwright.formats.EditableFormat;
 import org.clusterwright.formats.NativeChange;
 import org.clusterwright.formats.NativeDiff;
@@ -29,6 +30,7 @@ import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.Firewall;
 import org.clusterwright.model.effective.Firewall.Opening;
 import org.clusterwright.model.effective.Origin;
+import org.clusterwright.model.findings.Place;
 import org.clusterwright.model.values.IpVersion;
 
 /** /etc/nftables.conf: drops all incoming traffic except SSH, ICMP and the design's ports. Raw text goes at the end of the input chain. */
@@ -50,10 +52,8 @@ public final class NftablesConf implements EditableFormat, ImportableFormat {
 			""";
 	/** What comes before the table, today or in the file of an earlier release. */
 	private static final Pattern CLEARING = Pattern.compile("flush ruleset|add table inet filter|(add|flush|delete) chain inet filter input");
-	private static final String FOR_ANYONE = """
-					meta l4proto { icmp, ipv6-icmp } accept
-					tcp dport 22 accept comment "ssh"
-			""";
+	private static final String SSH = "tcp dport 22 accept comment \"ssh\"";
+	private static final Pattern SSH_RULE = Pattern.compile("(?m)^[ \\t]*+(?:tcp dport (?:22|ssh) )?ip6? saddr (\\{[^}\\n]*}|\\S+) (?:tcp dport (?:22|ssh) )?accept\\b.*");
 	private static final String TAIL = "\t}\n}\n";
 	/** nft rejects longer ones. */
 	private static final int LONGEST_COMMENT = 128;
@@ -96,7 +96,9 @@ public final class NftablesConf implements EditableFormat, ImportableFormat {
 			Origin origin = Origin.derived(bridge.origin().element(), "the network is unnumbered, so only guests use it");
 			out.put(origin, "\t\tiifname \"").put(bridge.map(name -> name.replaceAll("[^\\w.-]", "_"))).line(origin, "\" drop comment \"guests only\"");
 		}
-		return out.put(fixed, FOR_ANYONE);
+		out.line(fixed, "\t\tmeta l4proto { icmp, ipv6-icmp } accept");
+		cluster.firewall().sshClients().forEach(client -> out.put(client.map(a -> "\t\t" + match("saddr", a) + SSH + "\n")));
+		return cluster.firewall().sshClients().isEmpty() ? out.line(fixed, "\t\t" + SSH) : out;
 	}
 
 	/** Ports for the same addresses share a rule. Those open to all get one each, which keeps them easy to add and remove. */
@@ -178,6 +180,12 @@ public final class NftablesConf implements EditableFormat, ImportableFormat {
 
 	@Override
 	public List<NativeChange> changes(EffectiveCluster cluster, EffectiveNode node, NativeFile file, String edited) {
+		List<String> clients = SSH_RULE.matcher(edited).results().filter(rule -> rule.group().contains("dport"))
+				.flatMap(rule -> Stream.of(rule.group(1).split("[{}, ]+"))).filter(a -> !a.isEmpty()).distinct().toList();
+		if (!clients.isEmpty() && edited.lines().noneMatch(l -> l.strip().startsWith("tcp dport 22 accept"))
+				&& !clients.equals(cluster.firewall().sshClients().stream().map(Effective::value).toList())) {
+			return List.of(NativeChange.of(Place.START, NewClient.ofSsh(cluster, clients), "SSH can only be narrowed to subnets and addresses.", Optional.empty()));
+		}
 		return new TracedEdits(this, cluster, node, file, edited).changes(d -> d.newLine().filter(l -> d instanceof NativeDiff.Added)
 				.flatMap(l -> ListedPorts.in(l.key(), LISTED)).map(p -> p.addition(cluster.design())).or(() -> NewClient.in(d, CLIENT, cluster))
 				.orElseGet(() -> TracedEdits.keepRaw(d, node.design(), PATH)));

@@ -101,7 +101,7 @@ final class ZonePrinter {
 					: cluster.subnets().all(network, IpVersion.V4).stream().map(s -> s.<String>map(String::valueOf)).toList();
 			if (!openings.isEmpty()) {
 				// The zone takes its sources out of the default zone, where SSH was open.
-				Firewall.opening(cluster, "ssh", Protocol.TCP, new PortRange(22, 22), network).ifPresent(ssh -> sources
+				Firewall.opening(cluster, "ssh", Protocol.TCP, new PortRange(22, 22), network).ifPresent(ssh -> sources.stream().flatMap(s -> cluster.firewall().sshClientsIn(s).stream())
 						.forEach(s -> openings.addFirst(new Opening(ssh.purpose(), ssh.protocol(), ssh.ports(), Optional.of(s), ssh.origin()))));
 			}
 			zone(title, label(network).map(l -> "The " + l + ", where the nodes of " + cluster.name().value() + " " + purpose + "."), sources, openings);
@@ -121,7 +121,9 @@ final class ZonePrinter {
 			List<String> allowed = openings.stream().filter(o -> ports(o).equals(ports(opening))).map(o -> o.source().orElseThrow().value()).toList();
 			Optional<String> service = service(opening);
 			if (!sources.stream().map(Effective::value).allMatch(allowed::contains)) {
-				rule(opening, out);
+				if (written.add(ports(opening) + opening.source().map(Effective::value))) {
+					rule(opening, out);
+				}
 			} else if (written.add(service.orElse(ports(opening)))) {
 				service.ifPresentOrElse(s -> out.line(opening.origin(), "  <service name=\"" + s + "\"/>"), () -> portLine(opening, out));
 			}

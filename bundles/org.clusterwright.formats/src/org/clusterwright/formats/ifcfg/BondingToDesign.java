@@ -16,6 +16,7 @@ import org.clusterwright.model.edit.Parameters;
 import org.clusterwright.model.effective.Bonding;
 import org.clusterwright.model.effective.EffectiveBond;
 import org.clusterwright.model.effective.EffectiveCluster;
+import org.clusterwright.model.effective.EffectiveNic;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.Origin;
 import org.clusterwright.model.effective.Settings;
@@ -67,6 +68,11 @@ final class BondingToDesign {
 	}
 
 	private Runnable change(String name, String value, Origin origin) {
+		for (EffectiveNic nic : name.equals("primary") && !(origin instanceof Origin.Set own && own.element() instanceof Option) ? cluster.hardware().members(node, bond) : List.<EffectiveNic>of()) {
+			if (cluster.nicNames().device(nic.design()).value().equals(value)) {
+				return () -> Parameters.set(bond.block(), "primary-link", nic.link().orElseThrow().value().toString());
+			}
+		}
 		if (origin instanceof Origin.Derived derived) {
 			throw new IllegalArgumentException(name + " is derived from " + derived.rule());
 		}

@@ -8,9 +8,12 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import org.clusterwright.formats.NativeFile;
 import org.clusterwright.formats.NativeLine;
 import org.clusterwright.formats.NativeReader;
+import org.clusterwright.formats.NativeSyntax;
 import org.clusterwright.formats.corosync.CorosyncLayout;
+import org.clusterwright.formats.corosync.CorosyncParser;
 import org.clusterwright.formats.drbd.DrbdConf;
 import org.clusterwright.formats.drbd.DrbdParser;
 import org.clusterwright.formats.firewalls.FirewalldZones;
@@ -24,6 +27,8 @@ import org.clusterwright.formats.imports.ImportableFormat;
 import org.clusterwright.formats.imports.NativeFact;
 import org.clusterwright.formats.ini.IniParser;
 import org.clusterwright.formats.keyfiles.Keyfiles;
+import org.clusterwright.formats.meaning.NftMeaning;
+import org.clusterwright.formats.meaning.TreeMeaning;
 import org.clusterwright.formats.services.NfsConf;
 import org.clusterwright.formats.systemd.LinkFiles;
 import org.clusterwright.formats.xml.XmlParser;
@@ -72,6 +77,25 @@ public final class FileMeaning {
 		return BY_FACTS.stream().filter(kind -> kind.format.wants(path)).limit(1)
 				.anyMatch(kind -> kind.reader.read(found).errors().isEmpty()
 						&& haveSameFacts(facts(kind.format, path, found), facts(kind.format, path, wanted)));
+	}
+
+	/** What a version of a generated file says, by keys without layout or comments. Empty if it is not understood. */
+	public static Optional<Map<String, String>> of(NativeFile file, String text) {
+		String path = file.path().text();
+		if (file.syntax() == NativeSyntax.XML) {
+			return TreeMeaning.ofXml(text);
+		} else if (path.equals(COROSYNC_CONF)) {
+			return Optional.of(CorosyncParser.parse(text)).filter(parsed -> parsed.errors().isEmpty())
+					.map(parsed -> TreeMeaning.facts(parsed.root()));
+		} else if (path.equals("/etc/nftables.conf")) {
+			return Optional.of(NftMeaning.facts(text));
+		}
+		Optional<Map<String, List<String>>> facts = path.equals(HOSTS) ? Optional.of(lookups(text))
+				: BY_FACTS.stream().filter(kind -> kind.format.wants(path)).findFirst()
+						.filter(kind -> kind.reader.read(text).errors().isEmpty())
+						.map(kind -> facts(kind.format, path, text));
+		return facts.map(all -> all.keySet().stream()
+				.collect(Collectors.toMap(key -> key, key -> String.join("\n", all.get(key)))));
 	}
 
 	/** The settings of {@code wanted} in the layout of {@code own}. Empty if this kind of file is only replaced. */

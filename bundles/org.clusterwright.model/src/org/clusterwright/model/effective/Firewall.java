@@ -20,6 +20,7 @@ import org.clusterwright.model.design.Node;
 import org.clusterwright.model.design.Option;
 import org.clusterwright.model.design.Raw;
 import org.clusterwright.model.design.Section;
+import org.clusterwright.model.values.Cidr;
 import org.clusterwright.model.values.IpVersion;
 import org.clusterwright.model.values.PortRange;
 
@@ -42,6 +43,9 @@ public final class Firewall {
 
 	/** The parameters that pin the ports of NFS 3's helper daemons. */
 	public static final List<String> NFS_PORTS = List.of("mountd-port", "statd-port", "lockd-tcpport", "lockd-udpport");
+
+	/** The parameter that narrows the rules for SSH. */
+	public static final String SSH_CLIENTS = "ssh-clients";
 
 	/** The purpose of the ports for replication. */
 	public static final String DRBD = "DRBD";
@@ -106,10 +110,31 @@ public final class Firewall {
 		List<Opening> found = new ArrayList<>(ofEveryNode());
 		replication(node, found);
 		cluster.networks().clusterNetwork().ifPresent(n -> tcp("ssh", 22, 22, n, found));
+		if (!sshClients().isEmpty()) {
+			List<Opening> ssh = found.stream().filter(o -> o.purpose().equals("ssh")).toList();
+			found.removeAll(ssh);
+			ssh.forEach(o -> sshClientsIn(o.source().orElseThrow()).forEach(s -> found.add(new Opening(o.purpose(), o.protocol(), o.ports(), Optional.of(s), o.origin()))));
+		}
 		dhcp(found);
 		found.addAll(ofAgents());
 		found.addAll(forClients(IpVersion.V4));
 		return List.copyOf(found);
+	}
+
+	/** Empty if the design does not limit them. */
+	public List<Effective<String>> sshClients() {
+		return section.map(s -> Settings.list(s, SSH_CLIENTS)).orElse(List.of()).stream().filter(c -> ValueType.SUBNET.accepts(c.value())).toList();
+	}
+
+	/** The parts of a subnet or address that may use SSH. */
+	public List<Effective<String>> sshClientsIn(Effective<String> source) {
+		Cidr whole = subnet(source.value());
+		return sshClients().isEmpty() ? List.of(source) : sshClients().stream().filter(c -> subnet(c.value()).overlaps(whole))
+				.map(c -> subnet(c.value()).prefix() > whole.prefix() ? c : source).distinct().toList();
+	}
+
+	private static Cidr subnet(String text) {
+		return Cidr.around(text.contains("/") ? text : text + (text.contains(":") ? "/128" : "/32"));
 	}
 
 	/** What every node lets in over IPv6. The cluster's own traffic never uses it. */

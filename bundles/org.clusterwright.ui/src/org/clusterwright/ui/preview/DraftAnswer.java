@@ -2,6 +2,7 @@ package org.clusterwright.ui.preview;
 
 import java.util.List;
 import java.util.Objects;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.clusterwright.core.nativeedit.EditableDesign;
 import org.clusterwright.core.nativeedit.NativeEdit;
@@ -46,9 +47,9 @@ record DraftAnswer(FileRef file, String design, String typed, NativeEdit edit) {
 	}
 
 	/** Works it out; that takes a while. */
-	static DraftAnswer of(String design, FileRef file, NativeDrafts.Draft draft) {
+	static DraftAnswer of(String design, FileRef file, NativeDrafts.Draft draft, BooleanSupplier canceled) {
 		return new DraftAnswer(file, design, draft.text(),
-				new EditableDesign(DesignServices.language(), design).propose(file.node(), new NativePath(file.path()), draft.base(), draft.text()));
+				new EditableDesign(DesignServices.language(), design).canceledBy(canceled).propose(file.node(), new NativePath(file.path()), draft.base(), draft.text()));
 	}
 
 	/** Shows the design edit, or why there is none. */

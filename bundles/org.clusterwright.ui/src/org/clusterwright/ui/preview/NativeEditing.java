@@ -1,6 +1,7 @@
 package org.clusterwright.ui.preview;
 
 import java.util.Optional;
+import java.util.concurrent.CancellationException;
 import org.clusterwright.core.plan.FileRef;
 import org.clusterwright.core.session.ClusterSession;
 import org.clusterwright.dsl.ide.EditResult;
@@ -26,6 +27,7 @@ final class NativeEditing {
 	private final EditBar bar;
 	private final NativeText text;
 	private boolean working;
+	private volatile boolean canceled;
 	/** The last draft that became an edit of the design. */
 	private IUndoableOperation applied;
 	/** Said until the next key: why an applied draft came to nothing. */
@@ -78,6 +80,7 @@ final class NativeEditing {
 	}
 
 	private void key(VerifyEvent event) {
+		canceled |= event.keyCode == SWT.ESC;
 		if (isEdited() && !working && (event.keyCode == SWT.CR || event.keyCode == SWT.KEYPAD_CR) && event.stateMask == SWT.MOD1) {
 			event.doit = false;
 			apply();
@@ -101,13 +104,22 @@ final class NativeEditing {
 		working = true;
 		note = null;
 		refresh();
-		session.get().ask(now -> DraftAnswer.of(now, file, draft.get()), answer -> {
+		canceled = false;
+		session.get().ask(now -> answer(now, file, draft.get()), answer -> {
 			working = false;
 			if (!text.widget().isDisposed()) {
 				refresh();
-				show(answer, session.get(), design.get());
+				answer.filter(a -> !canceled).ifPresent(a -> show(a, session.get(), design.get()));
 			}
 		});
+	}
+
+	private Optional<DraftAnswer> answer(String design, FileRef file, NativeDrafts.Draft draft) {
+		try {
+			return Optional.of(DraftAnswer.of(design, file, draft, () -> canceled));
+		} catch (CancellationException e) {
+			return Optional.empty();
+		}
 	}
 
 	private void show(DraftAnswer answer, ClusterSession session, EditedDesign design) {

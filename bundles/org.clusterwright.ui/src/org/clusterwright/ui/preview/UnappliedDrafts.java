@@ -82,7 +82,7 @@ public final class UnappliedDrafts {
 		}
 		pane().ifPresent(p -> p.select(file));
 		String text = design.document().get();
-		Optional<DraftAnswer> answer = Waiting.on(Messages.native_working, cancelled -> DraftAnswer.of(text, file, draft.get()));
+		Optional<DraftAnswer> answer = Waiting.on(Messages.native_working, cancelled -> DraftAnswer.of(text, file, draft.get(), cancelled));
 		return answer.isPresent() && switch (answer.get().ask(shell())) {
 			case DraftAnswer.Next.Nothing nothing -> {
 				drafts().discard(file);

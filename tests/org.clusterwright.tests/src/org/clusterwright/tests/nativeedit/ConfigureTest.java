@@ -87,16 +87,21 @@ class ConfigureTest {
 
 	@Test
 	void anyOtherEditBecomesAnOverride() {
-		assertEquals(words(with("cib { primitive ipmi_an01 { params { username admin } } }")), words(edited(DESIGN, Cib.PATH, "value=\"root\"", "value=\"admin\"")));
 		String added = edited(DESIGN, CorosyncConf.PATH, "sha256\n", "sha256\n    knet_mtu: 1400\n");
 		assertEquals(words(with("corosync { totem { knet_mtu 1400 } }")), words(added));
 	}
 
 	@Test
+	void oneNodesLoginSplitsTheSharedDevice() {
+		String split = words(edited(DESIGN, Cib.PATH, "value=\"root\"", "value=\"admin\""));
+		assertTrue(split.matches("(?!.*configure).*device ipmi_an01 [^}]* admin .*device ipmi_an02 [^}]* root .*"), split);
+	}
+
+	@Test
 	void existingOverridesStayAsTheyAreWritten() {
 		String kept = "cib {\n        // Same as the default, on purpose.\n        property { stonith-enabled true }\n        order a { first vm1  then vm2 }";
-		assertEquals(words(with(kept + " constraints { sequence a, b } }").replace("configure cib", "order b: vm3 then vm4 configure cib")),
-				words(edited(with(kept + "\n    }"), Cib.PATH, "    </constraints>", "      <rsc_order id=\"b\" first=\"vm3\" first-action=\"start\" then=\"vm4\" then-action=\"start\"/>\n$0")));
+		assertEquals(words(with(kept + " }").replace("configure cib", "order b: vm3 then vm4 configure cib")),
+				words(((NativeEdit.Refused) edit(with(kept + "\n    }"), Cib.PATH, "    </constraints>", "      <rsc_order id=\"b\" first=\"vm3\" first-action=\"start\" then=\"vm4\" then-action=\"start\"/>\n$0")).offers().getFirst().proposal().design()));
 	}
 
 	@Test

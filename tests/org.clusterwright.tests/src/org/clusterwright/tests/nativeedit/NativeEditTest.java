@@ -298,13 +298,13 @@ class NativeEditTest {
 	void eachOfSeveralChangesIsSaidInItsBestWay() {
 		On vbr2 = On.tutorial("an-node01", IFCFG + "vbr2");
 		for (String more : List.of("USERCTL=\"no\"\n", "# jumbo frames\n")) {
-			Offer wider = refused(vbr2.propose(vbr2.text() + "MTU=\"9000\"\n" + more), "same on every node").offers().get(0);
+			Offer wider = refused(vbr2.propose(vbr2.text() + "MTU=\"9000\"\n" + more), "same on every node").offers().get(more.startsWith("#") ? 1 : 0);
 			assertEquals(OfferKind.WIDER, wider.kind());
 			assertEquals("network ifn: mtu 9000 on every node", wider.proposal().changes().get(0));
 			assertTrue(wider.text().contains(more) && vbr2.after(wider.proposal()).text().equals(wider.text()), wider.text());
 		}
 		On eth0 = On.tutorial("an-node01", IFCFG + "eth0");
-		Offer raw = refused(eth0.propose(eth0.text() + "MTU=\"9000\"\n# jumbo frames\n"), "comment").offers().get(0);
+		Offer raw = refused(eth0.propose(eth0.text() + "MTU=\"9000\"\n# jumbo frames\n"), "comment").offers().getLast();
 		assertEquals(List.of("NIC eth0: option MTU 9000", "node an-node01: keep \u201c# jumbo frames\u201d as raw text at the end of " + IFCFG + "eth0"), raw.proposal().changes());
 	}
 

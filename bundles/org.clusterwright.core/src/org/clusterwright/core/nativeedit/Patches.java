@@ -1,0 +1,18 @@
+package org.clusterwright.core.nativeedit;
+
+import org.clusterwright.dsl.ide.ParsedDesign;
+import org.clusterwright.model.design.ConfigEntry;
+import org.clusterwright.model.design.Raw;
+import org.eclipse.xtext.EcoreUtil2;
+
+/** The raw text and configure blocks of a design, which the checks understand less well than statements. */
+final class Patches {
+	private Patches() {
+	}
+
+	static long size(ParsedDesign design) {
+		return design.root().stream().flatMap(root -> EcoreUtil2.eAllContentsAsList(root).stream())
+				.mapToLong(element -> element instanceof Raw raw ? raw.getText().strip().lines().count()
+						: element instanceof ConfigEntry entry ? 1 + entry.getValues().size() : 0).sum();
+	}
+}
