@@ -101,7 +101,8 @@ final class NodeLogin {
 		ParsedDesign parsed = DesignInput.read(design, streams).parse(language);
 		EffectiveCluster cluster = Stacks.effective(parsed.root().orElseThrow(() -> new UsageException(design + " is not a valid design; run \"clusterwright validate\" for details")));
 		if (cluster.nodes().isEmpty()) {
-			throw new UsageException(design + " has no nodes");
+			throw new UsageException(design + language.validate(parsed.text()).syntaxError()
+					.map(error -> ":" + error.place().line() + ": " + error.message()).orElse(" has no nodes"));
 		}
 		return new ReadDesign(cluster, parsed.text(), language);
 	}

@@ -2,6 +2,8 @@ package org.clusterwright.core.merge;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -83,9 +85,11 @@ public final class DesignMerge {
 	/** An imported secret must not pick up the password of an unrelated secret with the same name. */
 	private void separateSecrets(Cluster imported, ImportedDesign found) {
 		Set<String> taken = Secrets.usedIn(design).keySet();
-		UnaryOperator<String> rename = name -> !taken.contains(name) ? name : IntStream.iterate(2, i -> i + 1).mapToObj(i -> name + "_" + i)
+		Map<String, String> same = sameSecrets(imported);
+		UnaryOperator<String> rename = name -> same.containsKey(name) ? same.get(name) : !taken.contains(name) ? name : IntStream.iterate(2, i -> i + 1).mapToObj(i -> name + "_" + i)
 				.filter(free -> !taken.contains(free) && !found.secrets().containsKey(free)).findFirst().orElseThrow();
 		found.passwords().forEach((name, value) -> passwords.put(rename.apply(name), value));
+		passwords.keySet().removeAll(taken);
 		imported.eAllContents().forEachRemaining(element -> {
 			if (element instanceof SecretValue secret) {
 				secret.setSecret(rename.apply(secret.getSecret()));
@@ -93,6 +97,15 @@ public final class DesignMerge {
 				raw.setText(Secrets.PLACEHOLDER.matcher(raw.getText()).replaceAll(m -> Secrets.placeholder(rename.apply(m.group(1)))));
 			}
 		});
+	}
+
+	/** The design's secret for each imported one that stands in its place. */
+	private Map<String, String> sameSecrets(Cluster imported) {
+		Map<DesignFacts.Entry, String> own = new DesignFacts(design).values();
+		Map<String, Set<String>> names = new HashMap<>();
+		new DesignFacts(imported).values().forEach((entry, value) -> Secrets.namesIn(value)
+				.forEach(name -> names.computeIfAbsent(name, n -> new HashSet<>()).addAll(Secrets.namesIn(own.getOrDefault(entry, "")))));
+		return names.keySet().stream().filter(name -> names.get(name).size() == 1).collect(Collectors.toMap(name -> name, name -> names.get(name).iterator().next()));
 	}
 
 	/** The text that was compared, to which edits apply. */

@@ -17,6 +17,7 @@ import org.clusterwright.core.merge.DesignFacts.Entry;
 import org.clusterwright.core.merge.Evidence.Subject;
 import org.clusterwright.formats.imports.ImportableFormat;
 import org.clusterwright.model.design.Cluster;
+import org.clusterwright.model.effective.Secrets;
 
 /** Picks, from the suggested edits, those that bring the design closer to the sources. */
 final class EditSearch {
@@ -129,13 +130,20 @@ final class EditSearch {
 		}
 		Set<Subject> resolved = only(current, next);
 		List<Entry> sideEffects = sideEffects(next);
-		if (!removesUnseen(next, resolved, sideEffects)) {
+		if (!rewritesPassword(next, resolved) && !removesUnseen(next, resolved, sideEffects)) {
 			List<Mismatch> mismatches = resolved.stream().map(unresolved()::get).toList();
 			String title = next.edits().getFirst().title().orElseGet(() -> effect(mismatches));
 			List<String> files = sideEffects.stream().map(Entry::path).filter(path -> !path.startsWith("/proc/")).distinct().sorted().toList();
 			steps.add(new Step(next.edits(), resolved, new Difference(title, mismatches, files, true)));
 			current = new State(next.copy(), next.facts(), next.mismatches(), List.of());
 		}
+	}
+
+	/** A secret agrees with any value in the sources, so the comparison with those would not notice. */
+	private boolean rewritesPassword(State next, Set<Subject> resolved) {
+		Set<String> keys = resolved.stream().map(Subject::key).collect(Collectors.toSet());
+		return next.facts().values().entrySet().stream().anyMatch(fact -> fact.getValue().contains(Secrets.MARK) && !keys.contains(fact.getKey().key())
+				&& !current.facts().values().getOrDefault(fact.getKey(), fact.getValue()).equals(fact.getValue()));
 	}
 
 	private static String effect(List<Mismatch> mismatches) {

@@ -61,7 +61,17 @@ final class MeantEdit {
 				answer = after(split, answer);
 			}
 		}
-		return withComments(answer);
+		return withComments(offers(answer).stream().anyMatch(offer -> isMeant(offer.text())) ? answer
+				: fromAfar().orElse(answer));
+	}
+
+	private Optional<NativeEdit> fromAfar() {
+		return DistantOwners.of(design.cluster(), file.content().text(), tidy.text()).flatMap(edit -> {
+			design.checkCanceled();
+			return edit.appliedTo(language, design.parsed().text()).flatMap(text -> design.offer(OfferKind.RESPELLED,
+					new Attempt.Made(language.validate(text), List.of(), List.of(edit.description())), node,
+					file.path())).stream();
+		}).filter(offer -> isMeant(offer.text())).findFirst().map(offer -> of(List.of(offer)));
 	}
 
 	private NativeEdit in(EditableDesign start) {

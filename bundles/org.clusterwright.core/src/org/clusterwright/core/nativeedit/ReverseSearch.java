@@ -189,7 +189,7 @@ final class ReverseSearch {
 
 		/** A change that cannot be said is the better reason for whatever went wrong. */
 		private Optional<Attempt> blocked() {
-			return changes.stream().filter(c -> choice.of(c).isEmpty()).findFirst().map(c -> ReverseSearch.this.refused(c));
+			return changes.stream().filter(c -> choice.of(c).isEmpty() && !(c.spelling() && error.isPresent())).findFirst().map(c -> ReverseSearch.this.refused(c));
 		}
 	}
 

@@ -43,7 +43,9 @@ public class FenceMethodChecks extends DslChecks {
 		EffectiveCluster effective = effective(cluster);
 		for (EffectiveNode node : effective.nodes()) {
 			List<EffectiveFenceMethod> methods = effective.fencing().methods(node);
-			if (methods.isEmpty() && effective.nodes().size() > 1 && !effective.stack().hasConfiguredFencing(effective, node)) {
+			if (Fencing.isRaw(node)) {
+				report(Code.NOT_CHECKED, node.design(), DesignPackage.Literals.NAMED__NAME, "the fencing of " + node.name().value(), "it is raw text");
+			} else if (methods.isEmpty() && effective.nodes().size() > 1 && !effective.stack().hasConfiguredFencing(effective, node)) {
 				report(Code.NOT_FENCED, node.design(), DesignPackage.Literals.NAMED__NAME, node.name().value());
 			} else if (effective.nodes().size() == 1 && startsNothingWithoutDevice(effective) && !effective.stack().hasConfiguredFencing(effective, node)) {
 				reportValue(Code.NOT_FENCED, Severity.WARNING, node.name(), node.design(), node.name().value());

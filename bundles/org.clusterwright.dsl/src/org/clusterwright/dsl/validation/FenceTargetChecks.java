@@ -11,6 +11,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 import org.clusterwright.model.catalog.FenceAgent;
+import org.clusterwright.model.catalog.ManagedPart;
 import org.clusterwright.model.cib.CibStatements;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.DesignPackage.Literals;
@@ -232,7 +233,9 @@ public class FenceTargetChecks extends DslChecks {
 			address(call, reported, "that name is not in /etc/hosts" + own);
 		} else {
 			Origin origin = address.get().value().origin();
-			if (reported.add(origin.element())) {
+			if (!describesHosts && !cluster.manages(ManagedPart.HOSTS) && reported.add(origin.element())) {
+				reportValue(Code.NOT_CHECKED, Severity.INFO, address.get().value(), origin.element(), "whether " + name + " resolves without DNS", "the design does not describe /etc/hosts");
+			} else if (reported.add(origin.element())) {
 				Severity severity = describesHosts || CibStatements.addsDefaults(cluster.design()) ? Severity.WARNING : Severity.INFO;
 				reportValue(Code.FENCE_BY_DNS, severity, address.get().value(), origin.element(), name, own);
 			}

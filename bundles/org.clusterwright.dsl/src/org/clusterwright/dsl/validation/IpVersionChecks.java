@@ -3,6 +3,7 @@ package org.clusterwright.dsl.validation;
 import java.util.HashSet;
 import java.util.Set;
 
+import org.clusterwright.model.catalog.StackFamily;
 import org.clusterwright.model.design.Bmc;
 import org.clusterwright.model.design.DesignPackage.Literals;
 import org.clusterwright.model.design.Network;
@@ -28,7 +29,9 @@ public class IpVersionChecks extends DslChecks {
 		Networks networks = effective(design).networks();
 		networks.of(design).ifPresent(network -> network.subnet(IpVersion.V6).ifPresent(subnet -> {
 			boolean byDefault = network.subnet().isEmpty() && networks.isRing(network);
-			if (byDefault || !design.getRoles().isEmpty()) {
+			boolean isSupported = effective(design).stack().name().family() == StackFamily.PACEMAKER
+					&& (network.subnet().isPresent() || !effective(design).firewall().managed().value() || !effective(design).stack().name().hasSystem());
+			if (!isSupported && (byDefault || !design.getRoles().isEmpty())) {
 				String role = describe(byDefault ? NetworkRole.CLUSTER : design.getRoles().get(0));
 				reportValue(Code.IPV6_NOT_SUPPORTED, Severity.ERROR, subnet, design, "the " + role + " network '" + design.getName() + "'", subnet.value());
 			}

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
+import org.clusterwright.model.catalog.ManagedPart;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveMount;
@@ -20,6 +21,7 @@ import org.clusterwright.model.effective.ReplicatedResource;
 import org.clusterwright.model.failure.Companions;
 import org.clusterwright.model.findings.Arg;
 import org.clusterwright.model.findings.Code;
+import org.clusterwright.model.findings.Severity;
 import org.clusterwright.model.values.Spelling;
 import org.eclipse.xtext.validation.Check;
 
@@ -38,7 +40,9 @@ public class MountChecks extends DslChecks {
 	public void servicesMountWhatIsTheirs(Cluster cluster) {
 		EffectiveCluster effective = effective(cluster);
 		for (EffectiveResource resource : effective.services().defined()) {
-			if (resource.type().equals("drbd")) {
+			if (resource.type().equals("drbd") && !effective.manages(ManagedPart.STORAGE) && effective.replication().resources().isEmpty()) {
+				resource.parameter("resource").ifPresent(r -> reportValue(Code.NOT_CHECKED, Severity.INFO, r.value(), cluster, "DRBD resource " + r.value().value(), "the design does not describe DRBD"));
+			} else if (resource.type().equals("drbd")) {
 				resource.parameter("resource").filter(r -> effective.replication().resources().stream().noneMatch(x -> x.name().value().equals(r.value().value())))
 						.ifPresent(r -> at(r, resource, Code.RESOURCE_DEVICE, Arg.of("device", r.value().value()), "DRBD resource"));
 			}

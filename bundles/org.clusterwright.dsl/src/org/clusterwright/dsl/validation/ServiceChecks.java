@@ -26,6 +26,7 @@ import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.findings.Arg;
 import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.stack.Stacks;
+import org.clusterwright.model.values.IpVersion;
 import org.eclipse.emf.ecore.EAttribute;
 import org.eclipse.xtext.validation.Check;
 
@@ -118,6 +119,9 @@ public class ServiceChecks extends DslChecks {
 	public void clientsReachTheProgram(Cluster cluster) {
 		EffectiveCluster effective = effective(cluster);
 		for (EffectiveService service : effective.services().all()) {
+			service.addresses().stream().filter(a -> effective.firewall().managed().value() && !service.clients().isEmpty()
+					&& service.clients().stream().noneMatch(c -> IpVersion.of(c.value()) == IpVersion.of(a.value())))
+					.forEach(a -> reportOrigin(Code.SERVICE_PORT_CLOSED, a.origin(), a.value(), "an " + IpVersion.of(a.value()) + " subnet to 'clients'"));
 			effective.firewall().closed(service).ifPresent(u -> report(Code.SERVICE_PORT_CLOSED, u.origin().element(), DesignPackage.Literals.NAMED__NAME, u.program().script(),
 					service.isStated() ? "'setup tcp-ports=PORT' to the resource"
 							: effective.catalog().spec("service", "tcp-ports").isPresent() ? "'tcp-ports PORT' to the service" : "'firewall { allow-tcp PORT }'"));

@@ -87,6 +87,11 @@ final class CibImport {
 	}
 
 	void settings() {
+		// A script need not name the nodes. Pacemaker adds each as it joins.
+		if (cib.section("nodes").isEmpty()) {
+			cib.root().child("configuration").flatMap(all -> all.child("nodes")).ifPresent(nodes -> draft.effective().nodes()
+					.forEach(node -> nodes.add("node", nodes.origin()).set("id", node.id().value().toString()).set("uname", node.uname().value())));
+		}
 		// A CIB that is imported by itself keeps its head.
 		if (!file.alone() || cib.root().value("epoch").isEmpty()) {
 			dropState();

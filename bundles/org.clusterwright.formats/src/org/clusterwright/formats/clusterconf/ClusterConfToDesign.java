@@ -17,6 +17,7 @@ import org.clusterwright.model.design.FenceCall;
 import org.clusterwright.model.design.FenceDevice;
 import org.clusterwright.model.design.FenceMethod;
 import org.clusterwright.model.design.Heuristic;
+import org.clusterwright.model.design.NetworkRole;
 import org.clusterwright.model.design.Node;
 import org.clusterwright.model.design.Section;
 import org.clusterwright.model.design.Statement;
@@ -24,6 +25,7 @@ import org.clusterwright.model.design.Unfence;
 import org.clusterwright.model.edit.Insertions;
 import org.clusterwright.model.edit.Parameters;
 import org.clusterwright.model.effective.EffectiveCluster;
+import org.clusterwright.model.effective.EffectiveNetwork;
 import org.clusterwright.model.stack.Stacks;
 import org.clusterwright.model.values.Address;
 import org.clusterwright.model.values.Counts;
@@ -76,12 +78,26 @@ final class ClusterConfToDesign {
 				name.ifPresent(n -> node(parent, element, n, n.substring(0, n.length() - end.length())));
 				yield name.isPresent();
 			}
+			case "clusternode" -> block instanceof Node node && switch (element.name()) {
+				case "altname" -> secondRing(there, node, element) || ring1Name(node, element);
+				case "fence" -> fence(node, element);
+				case "unfence" -> unfence(node, element);
+				default -> false;
+			};
 			case "cman" -> element.name().matches("(alt)?multicast") && multicast(Parameters.section(there.design(), "cman"), element);
 			case "logging" -> element.name().equals("logging_daemon") && daemon(Parameters.section(there.design(), "logging"), element);
 			case "quorumd" -> element.name().equals("heuristic") && heuristic(Parameters.section(there.design(), "quorumd"), parent, element);
 			case "cluster" -> !nodes.isEmpty() && SECTIONS.containsKey(element.name()) && element(parent, element);
 			default -> new ServicesToDesign(elements, nodes).add(there, parent, block, element);
 		};
+	}
+
+	/** If the name is the node's on a network, that network is the second ring. */
+	private static boolean secondRing(EffectiveCluster there, Node node, Element altname) {
+		Optional<EffectiveNetwork> ring = there.networks().all().stream().filter(n -> altname.attributes().size() == 1
+				&& there.node(node).map(own -> there.hostNames().name(own, n).value()).equals(altname.attribute("name"))).findFirst();
+		ring.map(n -> n.design().getRoles()).filter(roles -> !roles.contains(NetworkRole.RING1)).ifPresent(roles -> roles.add(NetworkRole.RING1));
+		return ring.isPresent();
 	}
 
 	private boolean element(Element root, Element element) {

@@ -147,7 +147,7 @@ public final class SbdFile implements ImportableFormat {
 	@Override
 	public boolean wants(String path) {
 		return SbdSettings.FILES.contains(path) || path.equals(HEADERS) || path.endsWith("sbd_status_--full")
-				|| path.matches("(/(?!etc/)[^/]+)?/sbd([._-][\\w.-]*)?");
+				|| path.matches("(/[^/]+)?/sbd([._-][\\w.-]*)?");
 	}
 
 	@Override

@@ -113,7 +113,7 @@ final class DrbdEdits {
 			return NativeChange.spelling(place, "This comment is generated with the option below it.");
 		}
 		if (was.isEmpty()) {
-			return line.source().isBlank() || isSection(line) && now.hasSection(line.key()) ? spelling(place, line) : form(place, line);
+			return line.source().isBlank() || isSection(line) && (now.hasSection(line.key()) || isOfOptions(line)) ? spelling(place, line) : form(place, line);
 		}
 		if (now.says(was.get())) {
 			return NativeChange.spelling(place, "Each statement in a section must be on its own line.");
@@ -159,6 +159,11 @@ final class DrbdEdits {
 			found.add(raw(added));
 		}
 		return new NativeChange(place, found, refusal, Optional.of(last.<EObject>map(ReplicatedResource::design).orElse(drbd)), line.source().isBlank());
+	}
+
+	/** Such a section goes with its last option. */
+	private boolean isOfOptions(NativeLine line) {
+		return cluster.replication().dialect().sections().stream().anyMatch(name -> line.key().matches(".*/" + name + "/[{}]"));
 	}
 
 	private static boolean isSection(NativeLine line) {

@@ -1,6 +1,7 @@
 package org.clusterwright.formats.drbd;
 
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -24,8 +25,18 @@ final class DrbdHosts {
 
 	/** The node with this name, address or short name, or else a new one. */
 	Node find(String name, String address) {
-		return found.computeIfAbsent(name, n -> draft.node(name).or(() -> first(node -> node.systemName().value().equals(name))).or(() -> first(node -> hasAddress(node, address)))
-				.or(() -> first(node -> shortName(node.name().value()).equals(shortName(name)))).orElseGet(() -> add(name)));
+		return found.computeIfAbsent(name, n -> existing(name, address).orElseGet(() -> add(name)));
+	}
+
+	/** One of these hosts, by name with its address, that the cluster's own list of nodes lacks. With fewer than two matches, the names may only differ. */
+	Optional<String> outsider(Map<String, String> hosts) {
+		List<String> others = hosts.keySet().stream().filter(name -> existing(name, hosts.get(name)).isEmpty()).toList();
+		return others.stream().findFirst().filter(name -> hosts.size() - others.size() > 1 && known.nodes().stream().allMatch(node -> node.id().isSet()));
+	}
+
+	private Optional<Node> existing(String name, String address) {
+		return draft.node(name).or(() -> first(node -> node.systemName().value().equals(name))).or(() -> first(node -> hasAddress(node, address)))
+				.or(() -> first(node -> shortName(node.name().value()).equals(shortName(name))));
 	}
 
 	private Optional<Node> first(Predicate<EffectiveNode> test) {

@@ -2,8 +2,10 @@ package org.clusterwright.formats.drbd;
 
 import java.util.Comparator;
 import java.util.EnumSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -82,6 +84,12 @@ final class ResourceToDesign {
 			return Optional.of("a host has no IPv4 address");
 		} else if (volumes.size() > MOST_VOLUMES || !volumes.stream().allMatch(v -> VOLUME.matcher(v).matches() && firstDisk(v).isPresent())) {
 			return Optional.of("a volume has no number or no disk, or there are too many");
+		}
+		Map<String, String> addresses = new LinkedHashMap<>();
+		hosts.forEach(host -> addresses.put(name(host), ADDRESS.matcher(addressOf(host)).replaceFirst("$2")));
+		Optional<String> outsider = hosts.size() > 2 ? new DrbdHosts(draft).outsider(addresses) : Optional.empty();
+		if (outsider.isPresent()) {
+			return Optional.of(outsider.get() + " is no member of the cluster");
 		}
 		boolean plain = section.words().size() == 2 && NAME.matcher(name(section)).matches()
 				&& Stream.concat(Stream.of(section), hosts.stream()).flatMap(s -> Stream.concat(Stream.of(s), s.sections().stream().filter(this::isVolume)))

@@ -30,7 +30,7 @@ record RuleImport(ImportableFormat format, DesignDraft draft) {
 	/** Nor may nodes that have no firewall get one from an import. */
 	void addNone() {
 		EffectiveCluster cluster = draft.effective();
-		if (!format.generate(cluster).isEmpty() || cluster.services().all().stream().anyMatch(s -> cluster.firewall().closed(s).isPresent())) {
+		if (!format.generate(cluster).isEmpty() || cluster.networks().usesIpv6() || cluster.services().all().stream().anyMatch(s -> cluster.firewall().closed(s).isPresent())) {
 			leaveUnmanaged();
 		}
 	}

@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 import org.clusterwright.formats.NativeValues;
 import org.clusterwright.formats.imports.DesignDraft;
 import org.clusterwright.formats.imports.ImportNote;
+import org.clusterwright.model.catalog.StackFamily;
 import org.clusterwright.model.catalog.ValueType;
 import org.clusterwright.model.design.DesignFactory;
 import org.clusterwright.model.design.Network;
@@ -153,8 +154,11 @@ final class NetworkImport {
 			return;
 		}
 		setAddress(cluster, node.design(), found.get());
-		Map<String, NetworkRole> links = draft.links().isEmpty() ? Map.of(node.hostName().value(), NetworkRole.CLUSTER) : draft.links();
-		Stream.concat(Stream.of(found.get().toString()), names(found.get()).stream()).map(links::get).filter(Objects::nonNull).findFirst()
+		takeRole(found.get(), draft.links().isEmpty() ? Map.of(node.hostName().value(), NetworkRole.CLUSTER) : draft.links());
+	}
+
+	private void takeRole(Address found, Map<String, NetworkRole> links) {
+		Stream.concat(Stream.of(found.toString()), names(found).stream()).map(links::get).filter(Objects::nonNull).findFirst()
 				.filter(role -> networks().noneMatch(n -> n.getRoles().contains(role))).ifPresent(network.getRoles()::add);
 	}
 
@@ -186,14 +190,15 @@ final class NetworkImport {
 		}
 	}
 
-	/** The cluster's own networks cannot have an IPv6 subnet, so this waits until the roles are known. Their IPv6 variables are passed through. */
+	/** On EL6, the cluster's own networks cannot have an IPv6 subnet, so this waits until the roles are known. Their IPv6 variables are passed through. */
 	static void addIpv6(DesignDraft draft, Map<Node, List<FoundDevice>> found) {
 		EffectiveCluster cluster = draft.effective();
 		for (EffectiveNetwork network : cluster.networks().all()) {
 			Map<Node, FoundDevice> devices = new LinkedHashMap<>();
 			found.forEach((node, own) -> own.stream().filter(d -> d.name().equals(network.device().value()) && d.hasStatement()).findFirst()
 					.ifPresent(d -> devices.put(node, d)));
-			if (network.design().getRoles().isEmpty() && devices.size() == cluster.nodes().size() && (devices.size() == 1 || !cluster.networks().isRing(network))) {
+			if (devices.size() == cluster.nodes().size() && (cluster.stack().name().family() == StackFamily.PACEMAKER
+					|| network.design().getRoles().isEmpty() && (devices.size() == 1 || !cluster.networks().isRing(network)))) {
 				new NetworkImport(draft, cluster, network.design(), devices).ipv6();
 			}
 		}
@@ -205,6 +210,7 @@ final class NetworkImport {
 			addRouted(subnet, d -> d.ipv6().map(Cidr::around));
 			EffectiveCluster now = draft.effective();
 			devices.forEach((node, device) -> setAddress(now, node, FoundDevice.ipv6Address(device.ipv6().orElseThrow())));
+			devices.values().forEach(device -> takeRole(FoundDevice.ipv6Address(device.ipv6().orElseThrow()), draft.links()));
 			gateways(d -> d.get("IPV6_DEFAULTGW").flatMap(g -> NativeValues.parsed(g, IpVersion.V6::parse)));
 		});
 	}

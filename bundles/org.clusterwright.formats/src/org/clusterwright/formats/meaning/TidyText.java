@@ -1,10 +1,12 @@
 package org.clusterwright.formats.meaning;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -20,6 +22,8 @@ public record TidyText(String text, List<Comment> comments) {
 	private static final Pattern AFTER_SPACE = Pattern.compile("\"[^\"\n]*+\"|'[^'\n]*+'|(?<!\\S)#(.*)");
 	/** To corosync, NetworkManager and ifupdown, a # after a value is part of it. */
 	private static final Pattern WHOLE_LINE = Pattern.compile("(?m)^[ \\t]*+#(.*)");
+	private static final Pattern TAG = Pattern.compile("<([\\w:-]++)((?:\\s++[\\w:-]++=(?:\"[^\"]*+\"|'[^']*+'))++)");
+	private static final Pattern ATTRIBUTE = Pattern.compile("\\s++([\\w:-]++)=([\"'])(.*?)\\2");
 	private static final Pattern DRBD_STATEMENT = Pattern.compile("(?:\"[^\"]*+\"|[^{};])*+[{};]?");
 
 	/** @param subject the line that it ends, or else the next one */
@@ -59,12 +63,32 @@ public record TidyText(String text, List<Comment> comments) {
 		return TRAILING.matcher(text).replaceAll(found -> found.group(1) == null ? "$0" : "");
 	}
 
+	/** With the order of attributes and the quotes that the generated file has. */
+	private static String likeGenerated(MatchResult tag, String base) {
+		String sample = TAG.matcher(base).results().filter(other -> other.group(1).equals(tag.group(1)))
+				.map(other -> other.group(2)).findFirst().orElse("");
+		String quote = sample.endsWith("'") ? "'" : "\"";
+		return sample.isEmpty() ? tag.group() : ATTRIBUTE.matcher(tag.group(2)).results()
+				.sorted(Comparator.comparingLong(one -> Integer.toUnsignedLong(sample.indexOf(" " + one.group(1)
+				+ "="))))
+				.map(one -> one.group(3).contains(quote) ? one.group() : " " + one.group(1) + "=" + quote
+				+ one.group(3) + quote)
+				.collect(Collectors.joining("", "<" + tag.group(1), ""));
+	}
+
+	private static Stream<String> parts(NativeFile file, String line) {
+		if (file.syntax() == NativeSyntax.XML) {
+			return Stream.of(TAG.matcher(line)
+					.replaceAll(tag -> Matcher.quoteReplacement(likeGenerated(tag, file.content().text()))));
+		}
+		return file.syntax() == NativeSyntax.DRBD && !line.strip().startsWith("#")
+				? DRBD_STATEMENT.matcher(line).results().map(MatchResult::group) : Stream.of(line);
+	}
+
 	private static String laidOut(NativeFile file, String text) {
 		Set<String> known = file.content().text().lines().collect(Collectors.toSet());
 		return text.lines().flatMap(line -> known.contains(line) ? Stream.of(line)
-				: (file.syntax() == NativeSyntax.DRBD && !line.strip().startsWith("#")
-						? DRBD_STATEMENT.matcher(line).results().map(part -> part.group()) : Stream.of(line))
-						.filter(part -> !part.isBlank()).map(String::stripTrailing))
+				: parts(file, line).filter(part -> !part.isBlank()).map(String::stripTrailing))
 				.collect(Collectors.joining("\n", "", "\n"));
 	}
 }

@@ -1,10 +1,13 @@
 package org.clusterwright.formats.stacks;
 
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -15,6 +18,7 @@ import org.clusterwright.formats.NativeSyntax;
 import org.clusterwright.formats.corosync.CorosyncLayout;
 import org.clusterwright.formats.corosync.CorosyncParser;
 import org.clusterwright.formats.drbd.DrbdConf;
+import org.clusterwright.formats.drbd.DrbdFileTree;
 import org.clusterwright.formats.drbd.DrbdParser;
 import org.clusterwright.formats.firewalls.FirewalldZones;
 import org.clusterwright.formats.guests.LibvirtDomains;
@@ -89,13 +93,25 @@ public final class FileMeaning {
 					.map(parsed -> TreeMeaning.facts(parsed.root()));
 		} else if (path.equals("/etc/nftables.conf")) {
 			return Optional.of(NftMeaning.facts(text));
+		} else if (file.syntax() == NativeSyntax.DRBD
+				&& new DrbdParser().read(text).tree().stream().anyMatch(FileMeaning::repeatsAnOption)) {
+			return Optional.empty();
 		}
 		Optional<Map<String, List<String>>> facts = path.equals(HOSTS) ? Optional.of(lookups(text))
 				: BY_FACTS.stream().filter(kind -> kind.format.wants(path)).findFirst()
 						.filter(kind -> kind.reader.read(text).errors().isEmpty())
 						.map(kind -> facts(kind.format, path, text));
 		return facts.map(all -> all.keySet().stream()
-				.collect(Collectors.toMap(key -> key, key -> String.join("\n", all.get(key)))));
+				.collect(Collectors.toMap(key -> key, key -> String.join("\n", key.endsWith("BONDING_OPTS")
+						? new TreeSet<>(List.of(all.get(key).getLast().split("\\s+"))) : all.get(key)))));
+	}
+
+	/** The facts have only the first. */
+	private static boolean repeatsAnOption(DrbdFileTree piece) {
+		Set<String> seen = new HashSet<>();
+		return piece instanceof DrbdFileTree.Section section && (section.entries().stream().map(DrbdFileTree::key)
+				.anyMatch(key -> !key.matches("host|include") && !seen.add(key))
+				|| section.body().stream().anyMatch(FileMeaning::repeatsAnOption));
 	}
 
 	/** The settings of {@code wanted} in the layout of {@code own}. Empty if this kind of file is only replaced. */

@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.clusterwright.model.catalog.ManagedPart;
 import org.clusterwright.model.catalog.ServiceProgram;
 import org.clusterwright.model.catalog.ValueType;
 import org.clusterwright.model.design.Named;
@@ -86,7 +87,7 @@ public final class Firewall {
 
 	/** Whether the firewall is not ours, or the design lists ports for programs that it does not name. */
 	public boolean isLeftToUser() {
-		return !managed().value() || section.filter(s -> Settings.find(s, "allow-tcp").isPresent()
+		return !managed().value() || !cluster.manages(ManagedPart.FIREWALL) && cluster.networks().all().isEmpty() || section.filter(s -> Settings.find(s, "allow-tcp").isPresent()
 				|| Settings.find(s, "allow-udp").isPresent()).isPresent();
 	}
 

@@ -133,7 +133,7 @@ public final class HostNames {
 	private List<Line> collectLines(EffectiveNode node) {
 		List<Line> lines = new ArrayList<>();
 		Optional<EffectiveNetwork> own = cluster.networks().clusterNetwork();
-		own.ifPresent(n -> cluster.networks().address(node, n).ifPresent(a -> {
+		own.ifPresent(n -> cluster.networks().addresses(node, n).stream().findFirst().ifPresent(a -> {
 			List<Effective<String>> names = new ArrayList<>(chosenNames(node, n).orElseGet(() -> clusterNames(node, n)));
 			names.addAll(Settings.list(node.design(), "aliases"));
 			lines.add(new Line(a, distinct(names)));
@@ -144,7 +144,8 @@ public final class HostNames {
 			if (own.isEmpty() || network != own.get()) {
 				List<Effective<String>> names = new ArrayList<>(chosenNames(node, network).orElseGet(() -> List.of(name(node, network))));
 				cluster.networks().migrationNetwork().filter(m -> m == network).flatMap(m -> cluster.stack().migrationName(node, m)).ifPresent(names::add);
-				cluster.networks().addresses(node, network).forEach(a -> lines.add(new Line(a, distinct(names))));
+				// Programs prefer IPv6 where a name has both, but the cluster's ports are open for IPv4.
+				cluster.networks().addresses(node, network).stream().limit(network.design().getRoles().isEmpty() ? 2 : 1).forEach(a -> lines.add(new Line(a, distinct(names))));
 			}
 		}
 		return lines;

@@ -83,7 +83,7 @@ final class ResourcePlanner {
 
 	private ReplicaHost host(EffectiveNode node, Optional<DrbdPeer> peer, Effective<Long> port) {
 		Optional<Effective<Address>> address = peer.flatMap(p -> Settings.parsed(p, "address", Address::parseAny))
-				.or(() -> cluster.networks().replicationNetwork().flatMap(n -> cluster.networks().address(node, n)));
+				.or(() -> cluster.networks().replicationNetwork().flatMap(n -> cluster.networks().addresses(node, n).stream().findFirst()));
 		return new ReplicaHost(node, peer, address, peer.flatMap(p -> number(p, "port")).orElse(port));
 	}
 

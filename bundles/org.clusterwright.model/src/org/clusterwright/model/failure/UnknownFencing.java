@@ -6,10 +6,11 @@ import java.util.stream.Stream;
 
 import org.clusterwright.model.catalog.Unimported;
 import org.clusterwright.model.effective.EffectiveCluster;
+import org.clusterwright.model.effective.Fencing;
 import org.clusterwright.model.effective.Settings;
 
-/** An import without the file that configures fencing cannot tell what follows the loss of a node. */
-record UnknownFencing(Optional<Unimported> missing) {
+/** Where fencing was not imported or is raw text, nothing tells what follows the loss of a node. */
+record UnknownFencing(Optional<String> missing) {
 	/** Once the design fences a node, the file was merged in or its content written by hand. */
 	static UnknownFencing of(EffectiveCluster cluster) {
 		return cluster.theme(UnknownFencing.class, () -> new UnknownFencing(Stream
@@ -17,7 +18,9 @@ record UnknownFencing(Optional<Unimported> missing) {
 				.filter(part -> Settings.list(cluster.design(), Unimported.KEY).stream()
 						.anyMatch(word -> word.value().equals(part.word())))
 				.filter(part -> cluster.nodes().stream().allMatch(node -> cluster.fencing().methods(node).isEmpty()
-						&& !cluster.stack().hasConfiguredFencing(cluster, node))).findFirst()));
+						&& !cluster.stack().hasConfiguredFencing(cluster, node))).findFirst().map(Unimported::advice)
+				.or(() -> cluster.nodes().stream().filter(Fencing::isRaw).findFirst()
+						.map(node -> "The fence methods of " + node.name().value() + " are raw text"))));
 	}
 
 	/** Ends a prediction at the new membership. What nodes do without quorum is in the missing file, too. */
@@ -26,7 +29,7 @@ record UnknownFencing(Optional<Unimported> missing) {
 				|| played.lostAt().isEmpty() && played.fences().isEmpty()) {
 			return played;
 		}
-		String why = missing.get().advice() + ".";
+		String why = missing.get() + ".";
 		List<Step> known = played.timeline().stream()
 				.filter(step -> step.topic().compareTo(Step.Topic.FENCING) < 0).toList();
 		return new Prediction(played.failed(), Verdict.UNKNOWN, why, played.rack(), played.quorate(), played.lostAt(),

@@ -68,6 +68,14 @@ class DesignMergeTest {
 	}
 
 	@Test
+	void aMergeLeavesUntouchedPasswordsAlone() {
+		String design = Designs.read("examples/postgresql.cluster");
+		String merged = takeAll(merge(design, files(design.replace("clients ", "stickiness 7  clients "), "cib.xml|corosync.conf")));
+		assertEquals(Secrets.usedIn(Designs.effective(design).design()).keySet(), Secrets.usedIn(Designs.effective(merged).design()).keySet());
+		assertTrue(merged.contains("stickiness 7"), merged);
+	}
+
+	@Test
 	void anUnchangedClusterHasNoDifferencesWhicheverFilesAreImported() {
 		for (String only : List.of(ALL, "cluster.conf", "r1.res", "an-node01.*ifcfg-bond0", "/hosts", "lvm.conf")) {
 			assertEquals(List.of(), titles(merge(DESIGN, files(DESIGN, only))), only);

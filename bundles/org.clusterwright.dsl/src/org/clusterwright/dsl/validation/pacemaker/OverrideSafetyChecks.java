@@ -26,6 +26,7 @@ import org.clusterwright.model.design.Configure;
 import org.clusterwright.model.design.DesignFactory;
 import org.clusterwright.model.design.DesignPackage.Literals;
 import org.clusterwright.model.design.FenceCall;
+import org.clusterwright.model.design.Node;
 import org.clusterwright.model.effective.AddressOwners;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
@@ -36,8 +37,11 @@ import org.clusterwright.model.effective.FenceTarget;
 import org.clusterwright.model.effective.Origin;
 import org.clusterwright.model.effective.Parameter;
 import org.clusterwright.model.findings.Code;
+import org.clusterwright.model.findings.Severity;
 import org.clusterwright.model.stack.pacemaker.CibTree;
 import org.clusterwright.model.stack.pacemaker.CorosyncTree;
+import org.clusterwright.model.values.Address;
+import org.clusterwright.model.values.IpVersion;
 import org.eclipse.xtext.validation.Check;
 
 /**
@@ -88,6 +92,18 @@ public class OverrideSafetyChecks extends DslChecks {
 				}
 			});
 		}
+	}
+
+	/** Pacemaker turns a reboot by several devices into "off" for all, and then "on". */
+	@Check
+	public void devicesOfOneLevelStayOff(Cluster design) {
+		EffectiveCluster cluster = effective(design);
+		CibView cib = CibTree.view(cluster);
+		cib.fenceDevices().stream().filter(device -> CibView.parameter(device, "pcmk_off_action").equals(Optional.of("reboot")))
+				.filter(device -> cluster.nodes().stream().flatMap(node -> cib.levels(node.uname().value()).stream())
+						.anyMatch(level -> level.contains(device.id()) && !level.getLast().equals(device.id())))
+				.forEach(device -> reportValue(Code.FENCE_OPTION_UNSAFE, Severity.WARNING, CibView.parameters(device).get("pcmk_off_action"), design, "with pcmk_off_action=reboot, "
+						+ device.id() + " restores the power before the next device cuts it, so a node with two supplies keeps running"));
 	}
 
 	private static Optional<String> flaw(EffectiveCluster cluster, ConfigElement device, String name, String value) {
@@ -175,12 +191,18 @@ public class OverrideSafetyChecks extends DslChecks {
 				nodes.stream().filter(n -> n.origin().element() == node.origin().element()).forEach(own -> {
 					Stream.of("name", "nodeid", "quorum_votes").forEach(key -> same(own, node, key));
 					// A host name may well resolve to the designed address.
-					if (cluster.networks().clusterNetwork().isPresent() && node.value("ring0_addr").flatMap(AddressOwners::address).isPresent()) {
+					if (cluster.networks().clusterNetwork().isPresent() && node.value("ring0_addr").flatMap(AddressOwners::address).filter(a -> !isOwnIpv6(cluster, own, a)).isPresent()) {
 						same(own, node, "ring0_addr");
 					}
 				});
 			}
 		}
+	}
+
+	/** On the same network, so that predictions hold. A generated firewall would block it. */
+	private static boolean isOwnIpv6(EffectiveCluster cluster, ConfigElement section, Address address) {
+		return !cluster.firewall().managed().value() && cluster.node((Node) section.origin().element())
+				.flatMap(node -> cluster.networks().address(node, cluster.networks().clusterNetwork().orElseThrow(), IpVersion.V6)).filter(own -> own.value().equals(address)).isPresent();
 	}
 
 	private void same(ConfigElement designed, ConfigElement actual, String key) {

@@ -186,6 +186,8 @@ public class StorageStartChecks extends DslChecks {
 	private void reportByHand(EffectiveCluster cluster, List<Need> needs) {
 		Set<Part> parts = parts(needs);
 		parts.removeIf(p -> p.type().equals("clusterfs")); // gfs2-unmounted says that
+		// What starts storage that the design does not describe is unknown.
+		parts.removeIf(p -> cluster.replication().resources().isEmpty() && !p.equals(cluster.storageStart().volumeLocks()));
 		if (!parts.isEmpty()) {
 			Optional<EffectiveVolumeGroup> group = cluster.volumes().groups().stream().filter(g -> parts.contains(cluster.storageStart().volumeLocks()) && g.clustered().value()).findFirst();
 			EObject place = group.<EObject>map(EffectiveVolumeGroup::design).orElseGet(() -> cluster.replication().resources().get(0).design());

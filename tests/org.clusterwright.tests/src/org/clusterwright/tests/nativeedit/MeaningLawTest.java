@@ -1,0 +1,110 @@
+package org.clusterwright.tests.nativeedit;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+import org.clusterwright.core.edits.GuidedEdit;
+import org.clusterwright.core.imports.DesignImport;
+import org.clusterwright.core.imports.ImportSources;
+import org.clusterwright.formats.NativeFile;
+import org.clusterwright.formats.NativeSyntax;
+import org.clusterwright.formats.imports.FoundFile;
+import org.clusterwright.formats.stacks.FileMeaning;
+import org.clusterwright.tests.Designs;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Changes a random number of a design, and types the result into a generated file instead. See EDITS and EDIT_SEED. */
+class MeaningLawTest {
+	private static final List<String> EXAMPLES = List.of("postgresql", "guests", "an-clusterA", "nfs", "qnetd",
+			"apache");
+	/** A value with its unit, or the end of an address. */
+	private static final Pattern NUMBER = Pattern.compile("(?m)(?<=[ .=])(?<!id |link |version |partition )[0-9]{1,5}"
+			+ "(?=(m?s|[MG]iB(/s)?|/[0-9]+)?( |$))");
+
+	static IntStream seeds() {
+		int first = Integer.parseInt(System.getenv().getOrDefault("EDIT_SEED", "0"));
+		return IntStream.range(first, first + Integer.parseInt(System.getenv().getOrDefault("EDITS", "36")));
+	}
+
+	@ParameterizedTest(name = "EDITS=1 EDIT_SEED={0}")
+	@MethodSource("seeds")
+	void theFileLeadsBackToTheDesignInAnyLayout(int seed) {
+		Random random = new Random(new SplittableRandom(seed).nextLong());
+		TypedDesign design = TypedDesign.example(EXAMPLES.get(seed % EXAMPLES.size()));
+		TypedDesign changed = Stream.generate(() -> changed(design.text, random)).limit(100)
+				.filter(one -> !one.parsed.hasErrors() && !touched(design, one).isEmpty()).findFirst().orElseThrow();
+		List<NativeFile> files = touched(design, changed);
+		NativeFile file = files.get(random.nextInt(files.size()));
+		String typed = file.content().text();
+		String what = file.path() + " for " + changed.text.lines().filter(line -> !design.text.contains(line)).toList();
+		TypedDesign result = design.typing(file, typed);
+		assertEquals(typed, result.file(file.path().text()).content().text(), what);
+		// One of several files of a kind, such as a bond's, rightly changes alone.
+		if (files.stream().filter(other -> folder(other).equals(folder(file))).count() == 1) {
+			assertEquals(Set.of(), result.filesUnlike(changed), what);
+		}
+		TypedDesign untidy = design.typing(file, untidy(design.file(file.path().text()), typed, random));
+		assertEquals(Set.of(), untidy.filesUnlike(result), "untidy " + what);
+		assertTrue(untidy.text.contains("// ticket 4711"), "the comment in " + what);
+	}
+
+	@ParameterizedTest(name = "EDITS=1 EDIT_SEED={0}")
+	@MethodSource("seeds")
+	void noImportedNumberIsDead(int seed) throws IOException {
+		List<Path> clusters;
+		try (Stream<Path> listed = Files.list(Designs.root().resolve("testdata/ordinary"))) {
+			clusters = listed.filter(path -> Files.exists(path.resolve("nodes"))).sorted().toList();
+		}
+		Path cluster = clusters.get(seed % clusters.size());
+		List<FoundFile> found = new ArrayList<>(ImportSources.read(cluster.resolve("cib.xml").toString()));
+		found.addAll(ImportSources.read(cluster.resolve("nodes").toString()));
+		TypedDesign design = new TypedDesign(new DesignImport(Designs.LANGUAGE).read(found, List.of()).text()
+				.replaceAll("(?m)^ *//.*", ""));
+		TypedDesign changed = changed(design.text, new Random(new SplittableRandom(seed).nextLong()));
+		assertTrue(!GuidedEdit.newProblems(Designs.LANGUAGE, design.text, changed.text).isEmpty()
+				|| !changed.filesUnlike(design).isEmpty(),
+				cluster + " " + changed.text.lines().filter(line -> !design.text.contains(line)).toList());
+	}
+
+	private static String folder(NativeFile file) {
+		return file.path().text().replaceFirst("(?<!^/etc)/[^/]*$", "");
+	}
+
+	private static TypedDesign changed(String design, Random random) {
+		List<MatchResult> numbers = NUMBER.matcher(design).results().toList();
+		MatchResult number = numbers.get(random.nextInt(numbers.size()));
+		return new TypedDesign(design.substring(0, number.start())
+				+ (Integer.parseInt(number.group()) + random.nextInt(1, 9)) + design.substring(number.end()));
+	}
+
+	private static List<NativeFile> touched(TypedDesign before, TypedDesign after) {
+		return after.first().files().stream().filter(file -> before.first().file(file.path().text())
+				.filter(old -> !FileMeaning.of(old, old.content().text())
+						.equals(FileMeaning.of(file, file.content().text()))).isPresent()).toList();
+	}
+
+	private static String untidy(NativeFile base, String typed, Random random) {
+		List<String> known = new ArrayList<>(base.content().text().lines().toList());
+		boolean isXml = base.syntax() == NativeSyntax.XML;
+		return typed.lines().map(line -> known.remove(line) || line.strip().startsWith("#") ? line
+				: (isXml ? "<!-- ticket 4711 -->" : "# ticket 4711") + "\n".repeat(random.nextInt(1, 3))
+						+ " ".repeat(random.nextInt(6))
+						+ (isXml ? line.replaceFirst("( \\w+=\"[^\"]*\")( \\w+=\"[^\"]*\")", "$2$1") : line).strip())
+				.collect(Collectors.joining("\n", "", "\n"));
+	}
+}

@@ -1,0 +1,71 @@
+package org.clusterwright.tests.nativeedit;
+
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+import org.clusterwright.core.nativeedit.EditableDesign;
+import org.clusterwright.core.nativeedit.NativeEdit;
+import org.clusterwright.core.plan.NodeTree;
+import org.clusterwright.core.plan.Plan;
+import org.clusterwright.core.plan.Planner;
+import org.clusterwright.core.plan.Planning;
+import org.clusterwright.dsl.ide.ParsedDesign;
+import org.clusterwright.dsl.ide.Replacement;
+import org.clusterwright.formats.NativeFile;
+import org.clusterwright.formats.meaning.TreeMeaning;
+import org.clusterwright.model.stack.Stacks;
+import org.clusterwright.tests.Designs;
+
+/** A design whose first node's files a test edits. */
+final class TypedDesign {
+	final String text;
+	final ParsedDesign parsed;
+	private final Planning planning;
+
+	TypedDesign(String text) {
+		this.text = text;
+		parsed = Designs.LANGUAGE.validate(text);
+		planning = new Planner().plan(Stacks.effective(parsed.root().orElseThrow()), parsed.findings());
+	}
+
+	static TypedDesign example(String name) {
+		return new TypedDesign(Designs.read("examples/" + name + ".cluster"));
+	}
+
+	NodeTree first() {
+		return ((Plan) planning).trees().getFirst();
+	}
+
+	NativeFile file(String end) {
+		return first().files().stream().filter(file -> file.path().text().endsWith(end)).findFirst().orElseThrow();
+	}
+
+	NativeEdit propose(NativeFile file, String typed) {
+		return new EditableDesign(Designs.LANGUAGE, text).propose(first().name(), file.path(), typed);
+	}
+
+	/** Takes the proposal or the first offer, and fails if there is none. */
+	TypedDesign typing(NativeFile file, String typed) {
+		NativeEdit answer = propose(file, typed);
+		if (answer instanceof NativeEdit.Refused refused) {
+			assertFalse(refused.offers().isEmpty(), file.path() + ": " + refused.reason());
+			answer = refused.offers().getFirst().proposal();
+		}
+		return new TypedDesign(Replacement.apply(text, ((NativeEdit.Proposal) answer).replacements()));
+	}
+
+	/** By node and path. */
+	Set<String> filesUnlike(TypedDesign other) {
+		return TreeMeaning.differences(files(), other.files());
+	}
+
+	private Map<String, String> files() {
+		Map<String, String> files = new TreeMap<>();
+		((Plan) planning).trees().forEach(tree -> tree.files()
+				.forEach(file -> files.put(tree.name() + file.path().text(), file.content().text())));
+		return files;
+	}
+}
