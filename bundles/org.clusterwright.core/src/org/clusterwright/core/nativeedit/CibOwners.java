@@ -1,6 +1,7 @@
 package org.clusterwright.core.nativeedit;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,11 +32,9 @@ import org.clusterwright.model.edit.Parameters;
 import org.clusterwright.model.effective.AddressOwners;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveFenceCall;
-import org.clusterwright.model.effective.EffectiveService;
 import org.clusterwright.model.effective.Secrets;
 import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.stack.Stacks;
-import org.clusterwright.model.stack.pacemaker.CibTree;
 import org.eclipse.emf.ecore.EObject;
 import org.eclipse.emf.ecore.util.EcoreUtil;
 import org.eclipse.xtext.EcoreUtil2;
@@ -43,13 +42,13 @@ import org.eclipse.xtext.EcoreUtil2;
 /** The statements that may own what was edited in cib.xml. {@link TreeSearch} tries them. */
 final class CibOwners {
 	private final EffectiveCluster cluster;
-	private final Set<String> generatedIds;
+	private final Map<String, EObject> sources = new HashMap<>();
 	private final Set<String> typedIds;
 	private final List<OwnerEdit> found = new ArrayList<>();
 
 	private CibOwners(EffectiveCluster cluster, ConfigElement generated, ConfigElement typed) {
 		this.cluster = cluster;
-		generatedIds = generated.all().map(ConfigElement::id).collect(Collectors.toSet());
+		generated.all().forEach(element -> sources.put(element.id(), element.origin().element()));
 		typedIds = typed.all().map(ConfigElement::id).collect(Collectors.toSet());
 	}
 
@@ -150,7 +149,7 @@ final class CibOwners {
 			return;
 		}
 		Optional<ConfigElement> renamed = typedParent.children(gone.tag()).stream()
-				.filter(other -> !generatedIds.contains(other.id()) && isAlike(gone, other)).findFirst();
+				.filter(other -> !sources.containsKey(other.id()) && isAlike(gone, other)).findFirst();
 		if (renamed.isPresent()) {
 			rename(gone, renamed.get());
 		} else if (gone.all().noneMatch(part -> part.tag().equals("primitive") && typedIds.contains(part.id()))
@@ -188,9 +187,9 @@ final class CibOwners {
 	}
 
 	private void leaveDomain(DomainMember member, Optional<String> resource) {
-		cluster.services().all().stream().filter(service -> CibTree.resourceId(cluster, service).equals(resource))
-				.map(EffectiveService::design).filter(block -> block.eCrossReferences().contains(member.eContainer()))
-				.forEach(block -> found.add(OwnerEdit.of(block, "no failover domain",
+		resource.map(sources::get)
+				.filter(block -> block.eCrossReferences().contains(member.eContainer()))
+				.ifPresent(block -> found.add(OwnerEdit.of(block, "no failover domain",
 						same -> same.eUnset(same.eClass().getEStructuralFeature("domain")))));
 		found.add(OwnerEdit.of(member, "removed, and the domain unrestricted", same -> {
 			((FailoverDomain) same.eContainer()).setRestricted(false);

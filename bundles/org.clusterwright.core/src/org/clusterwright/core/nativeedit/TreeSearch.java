@@ -27,8 +27,6 @@ import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.stack.Stacks;
-import org.clusterwright.model.stack.pacemaker.CibTree;
-import org.clusterwright.model.stack.pacemaker.CorosyncTree;
 
 /**
  * Leads an edit of cib.xml or corosync.conf to the statements that own what it touches. An edit of an owner is kept if
@@ -94,7 +92,7 @@ final class TreeSearch {
 		checkCanceled.run();
 		ParsedDesign next = trials++ >= MOST_TRIALS ? null : edit.appliedTo(language, design.text())
 				.map(language::parse).filter(ParsedDesign::isWhole).orElse(null);
-		if (next == null) {
+		if (next == null || cluster(next).nodes().isEmpty()) {
 			return false;
 		}
 		ConfigElement goal = edit.hasConsequences() ? followed(tree(next)) : wanted;
@@ -138,7 +136,7 @@ final class TreeSearch {
 			ConfigDiff.between(ConfigFile.CIB, own, goal).stream().limit(3)
 					.forEach(entry -> changes.add((entry.key() + " " + String.join(", ", entry.values())).strip()));
 			CibRewrite.state(root, goal);
-			ConfigElement stated = CibTree.of(Stacks.effective(root));
+			ConfigElement stated = Cib.tree(Stacks.effective(root));
 			CibRewrite.to(root, TreeMeaning.repeat(stated, goal, copy(stated, Map.of())));
 			return;
 		}
@@ -158,8 +156,7 @@ final class TreeSearch {
 
 	private ConfigElement tree(ParsedDesign parsed) {
 		EffectiveCluster cluster = cluster(parsed);
-		return isCib ? CibTree.of(cluster) : cluster.nodes().isEmpty() ? CorosyncTree.of(cluster)
-				: CorosyncTree.of(cluster, owner(cluster));
+		return isCib ? Cib.tree(cluster) : CorosyncConf.tree(cluster, owner(cluster));
 	}
 
 	private EffectiveNode owner(EffectiveCluster cluster) {

@@ -26,7 +26,6 @@ import org.clusterwright.model.effective.EffectiveFenceCall;
 import org.clusterwright.model.effective.EffectiveFenceDevice;
 import org.clusterwright.model.effective.EffectiveFenceMethod;
 import org.clusterwright.model.effective.EffectiveNode;
-import org.clusterwright.model.effective.Fencing;
 import org.clusterwright.model.effective.Parameter;
 import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.findings.Arg;
@@ -95,7 +94,7 @@ public class FenceDeviceChecks extends DslChecks {
 			effective.fencing().methods(node).forEach(m -> m.calls().forEach(c -> called.add(c.design().getDevice())));
 			effective.fencing().unfence(node).forEach(c -> called.add(c.design().getDevice()));
 		}
-		Statements.all(cluster, FenceDevice.class).stream().filter(d -> !called.contains(d) && effective.nodes().stream().noneMatch(Fencing::isRaw))
+		Statements.all(cluster, FenceDevice.class).stream().filter(d -> !called.contains(d) && effective.nodes().stream().noneMatch(effective.stack()::hasRawFencing))
 				.forEach(d -> report(Code.UNUSED_FENCE_DEVICE, d, DesignPackage.Literals.NAMED__NAME, d.getName()));
 		// Pacemaker starts and monitors it all the same.
 		for (EffectiveFenceDevice device : effective.fencing().devices()) {

@@ -43,7 +43,7 @@ public class FenceMethodChecks extends DslChecks {
 		EffectiveCluster effective = effective(cluster);
 		for (EffectiveNode node : effective.nodes()) {
 			List<EffectiveFenceMethod> methods = effective.fencing().methods(node);
-			if (Fencing.isRaw(node)) {
+			if (effective.stack().hasRawFencing(node)) {
 				report(Code.NOT_CHECKED, node.design(), DesignPackage.Literals.NAMED__NAME, "the fencing of " + node.name().value(), "it is raw text");
 			} else if (methods.isEmpty() && effective.nodes().size() > 1 && !effective.stack().hasConfiguredFencing(effective, node)) {
 				report(Code.NOT_FENCED, node.design(), DesignPackage.Literals.NAMED__NAME, node.name().value());

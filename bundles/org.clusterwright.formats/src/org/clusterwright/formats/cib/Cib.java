@@ -19,6 +19,7 @@ import org.clusterwright.formats.imports.NativeFact;
 import org.clusterwright.formats.imports.Probe;
 import org.clusterwright.model.cib.CibStatements;
 import org.clusterwright.model.config.CibView;
+import org.clusterwright.model.config.ConfigElement;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.stack.pacemaker.CibTree;
@@ -36,6 +37,11 @@ public final class Cib implements EditableFormat, ImportableFormat {
 	@Override
 	public List<NativeFile> generate(EffectiveCluster cluster) {
 		return List.of(new NativeFile.Whole(PATH, 0600, NativeSyntax.XML, CibPrinter.print(CibTree.of(cluster)), Optional.empty(), true), LoadStep.of(cluster));
+	}
+
+	/** A fresh tree of what the file says, with the origin of each value. */
+	public static ConfigElement tree(EffectiveCluster cluster) {
+		return CibTree.of(cluster);
 	}
 
 	/** Unlike the installed file, this one gets the values of its secrets. */

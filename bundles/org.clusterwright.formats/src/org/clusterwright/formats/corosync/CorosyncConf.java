@@ -21,6 +21,7 @@ import org.clusterwright.formats.imports.FoundFile;
 import org.clusterwright.formats.imports.ImportableFormat;
 import org.clusterwright.formats.imports.NativeFact;
 import org.clusterwright.formats.imports.Probe;
+import org.clusterwright.model.config.ConfigElement;
 import org.clusterwright.model.config.NodeCopies;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNode;
@@ -62,6 +63,11 @@ public final class CorosyncConf implements EditableFormat, ImportableFormat {
 		return Stream.concat(commonChanges(cluster, node, file, CorosyncLayout.edit(generated, common)).stream(),
 				Stream.of(NativeChange.of(place, List.of(local), "The design cannot express this.", Optional.empty())))
 				.toList();
+	}
+
+	/** A fresh tree of what a node's file says, with the origin of each value. */
+	public static ConfigElement tree(EffectiveCluster cluster, EffectiveNode node) {
+		return CorosyncTree.of(cluster, node);
 	}
 
 	private List<NativeChange> commonChanges(EffectiveCluster cluster, EffectiveNode node, NativeFile file,

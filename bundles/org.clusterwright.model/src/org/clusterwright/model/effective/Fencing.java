@@ -18,7 +18,6 @@ import org.clusterwright.model.design.FenceDevice;
 import org.clusterwright.model.design.FenceMethod;
 import org.clusterwright.model.design.Node;
 import org.clusterwright.model.design.Pdu;
-import org.clusterwright.model.design.Raw;
 import org.clusterwright.model.design.Setting;
 import org.clusterwright.model.design.Unfence;
 
@@ -48,12 +47,6 @@ public final class Fencing {
 				add(device, Optional.empty());
 			}
 		}
-	}
-
-	/** Whether a node's fence methods are raw text of cluster.conf, which no check or prediction reads. */
-	public static boolean isRaw(EffectiveNode node) {
-		return Statements.all(node.design(), Raw.class).stream().anyMatch(raw -> String.valueOf(raw.getPath()).endsWith("cluster.conf")
-				&& String.valueOf(raw.getText()).replaceAll("(?s)<!--.*?-->", "").matches("(?s).*<method\\b.*<device\\b.*"));
 	}
 
 	/** The devices of the generated files. A per-node device that only some nodes call exists only for those. */

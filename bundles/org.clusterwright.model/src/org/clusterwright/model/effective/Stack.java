@@ -136,6 +136,11 @@ public interface Stack {
 		return List.of();
 	}
 
+	/** Whether a node's fence methods are raw text, which no check or prediction reads. */
+	default boolean hasRawFencing(EffectiveNode node) {
+		return false;
+	}
+
 	/** Whether a {@code configure} block gives a node a fence device. */
 	default boolean hasConfiguredFencing(EffectiveCluster cluster, EffectiveNode node) {
 		return false;

@@ -6,7 +6,6 @@ import java.util.stream.Stream;
 
 import org.clusterwright.model.catalog.Unimported;
 import org.clusterwright.model.effective.EffectiveCluster;
-import org.clusterwright.model.effective.Fencing;
 import org.clusterwright.model.effective.Settings;
 
 /** Where fencing was not imported or is raw text, nothing tells what follows the loss of a node. */
@@ -19,7 +18,7 @@ record UnknownFencing(Optional<String> missing) {
 						.anyMatch(word -> word.value().equals(part.word())))
 				.filter(part -> cluster.nodes().stream().allMatch(node -> cluster.fencing().methods(node).isEmpty()
 						&& !cluster.stack().hasConfiguredFencing(cluster, node))).findFirst().map(Unimported::advice)
-				.or(() -> cluster.nodes().stream().filter(Fencing::isRaw).findFirst()
+				.or(() -> cluster.nodes().stream().filter(cluster.stack()::hasRawFencing).findFirst()
 						.map(node -> "The fence methods of " + node.name().value() + " are raw text"))));
 	}
 

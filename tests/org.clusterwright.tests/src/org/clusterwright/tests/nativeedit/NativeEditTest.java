@@ -304,7 +304,9 @@ class NativeEditTest {
 			assertTrue(wider.text().contains(more) && vbr2.after(wider.proposal()).text().equals(wider.text()), wider.text());
 		}
 		On eth0 = On.tutorial("an-node01", IFCFG + "eth0");
-		Offer raw = refused(eth0.propose(eth0.text() + "MTU=\"9000\"\n# jumbo frames\n"), "comment").offers().getLast();
+		List<Offer> offers = refused(eth0.propose(eth0.text() + "MTU=\"9000\"\n# jumbo frames\n"), "jumbo frames").offers();
+		assertTrue(offers.getFirst().proposal().design().contains("// jumbo frames"));
+		Offer raw = offers.getLast();
 		assertEquals(List.of("NIC eth0: option MTU 9000", "node an-node01: keep \u201c# jumbo frames\u201d as raw text at the end of " + IFCFG + "eth0"), raw.proposal().changes());
 	}
 

@@ -7,12 +7,14 @@ import java.util.regex.Pattern;
 
 import org.clusterwright.model.catalog.Catalog;
 import org.clusterwright.model.catalog.StackName;
+import org.clusterwright.model.design.Raw;
 import org.clusterwright.model.effective.BootServices;
 import org.clusterwright.model.effective.ClusterFile;
 import org.clusterwright.model.effective.Conventions;
 import org.clusterwright.model.effective.DeviceNames.MapInfix;
 import org.clusterwright.model.effective.DrbdDialect;
 import org.clusterwright.model.effective.EffectiveCluster;
+import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.Failover;
 import org.clusterwright.model.effective.Firewall;
 import org.clusterwright.model.effective.KeyFile;
@@ -25,6 +27,7 @@ import org.clusterwright.model.effective.Quorum;
 import org.clusterwright.model.effective.RaidDialect;
 import org.clusterwright.model.effective.RequiredPackage;
 import org.clusterwright.model.effective.Stack;
+import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.effective.StorageTools;
 import org.clusterwright.model.stack.linux.DrbdSettings;
 
@@ -135,5 +138,11 @@ public final class Rhcs3 implements Stack {
 	@Override
 	public Limits limits() {
 		return LIMITS;
+	}
+
+	@Override
+	public boolean hasRawFencing(EffectiveNode node) {
+		return Statements.all(node.design(), Raw.class).stream().anyMatch(raw -> String.valueOf(raw.getPath()).endsWith("cluster.conf")
+				&& String.valueOf(raw.getText()).replaceAll("(?s)<!--.*?-->", "").contains("<device"));
 	}
 }
