@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.Optional;
 import java.util.Set;
@@ -78,5 +79,14 @@ class OwnerEditTest {
 		NativeFile file = design.file("cib.xml");
 		assertThrows(CancellationException.class, () -> new EditableDesign(Designs.LANGUAGE, design.text)
 				.canceledBy(() -> true).propose("node1", file.path(), file.content().text().replace("10.50", "10.60")));
+	}
+
+	@Test
+	void aCommentTakesNoPasswordIntoTheDesign() {
+		TypedDesign design = TypedDesign.example("postgresql");
+		NativeFile file = design.file("cib.xml");
+		String result = design.typing(file, file.content().text().replace("  <constraints>",
+				"  <constraints>\n<!-- <nvpair name='password' value='hush7'/> -->")).text;
+		assertTrue(result.contains("// <nvpair name='password' value='***'/>"), result);
 	}
 }
