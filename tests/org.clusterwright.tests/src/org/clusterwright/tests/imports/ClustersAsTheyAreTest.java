@@ -166,4 +166,12 @@ class ClustersAsTheyAreTest {
 		assertEquals(isPassword, !imported().contains("hush7"));
 		assertEquals(isPassword, !PasswordFinder.inFile("", "<nvpair name='" + name + "' value='hush7'/>").isEmpty());
 	}
+
+	@Test
+	void filesThatNoFormatReadsAreSeen() throws IOException {
+		write("oak/etc/motd", "Welcome\n");
+		List<String> seen = new ArrayList<>();
+		assertEquals(List.of(), ImportSources.read(folder.toString(), seen::add));
+		assertEquals(List.of(folder + "/oak/etc/motd"), seen);
+	}
 }
