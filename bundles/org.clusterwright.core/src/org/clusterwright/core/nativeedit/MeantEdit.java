@@ -101,9 +101,7 @@ final class MeantEdit {
 				design::checkCanceled);
 		Optional<Attempt.Made> made = search.run(typed);
 		Optional<Offer> offer = made.flatMap(one -> design.offer(OfferKind.RESPELLED, one, node, file.path()));
-		// Following the trace is slow, so it waits for the split.
-		if (offer.isPresent() && (search.hasConsequences() || growth(offer.get()) <= 0
-				|| SharedStatements.splits(start.cluster(), touched).findAny().isPresent())) {
+		if (offer.isPresent() && (search.hasConsequences() || growth(offer.get()) <= 0)) {
 			return of(List.of(offer.get()));
 		}
 		Optional<Finding> error = made.stream().flatMap(one -> one.design().findings().stream())
