@@ -150,7 +150,7 @@ public final class NetworkSettings {
 				nfsPort("statd-port", "The port of rpc.statd", "662"),
 				nfsPort("lockd-tcpport", "The TCP port of lockd", "32803"),
 				nfsPort("lockd-udpport", "The UDP port of lockd", "32769"),
-				SettingSpec.of(Firewall.SSH_CLIENTS, ValueType.SUBNET, "The only subnets or addresses to which the generated rules open SSH. The node's own firewalld zones and iptables rules may still admit others.", "Clusterwright").many(),
+				SettingSpec.of(Firewall.SSH_CLIENTS, ValueType.SUBNET, "The only subnets or addresses to which the generated rules open SSH. The node's own zones and rules may still admit others.", "Clusterwright").many(),
 				SettingSpec.of("allow-tcp", ValueType.PORTS, "Extra TCP ports or ranges (5900-5999) to open to everyone, on every node.", "iptables-restore(8)").many(),
 				SettingSpec.of("allow-udp", ValueType.PORTS, "Extra UDP ports or ranges to open to everyone, on every node.", "iptables-restore(8)").many());
 	}
