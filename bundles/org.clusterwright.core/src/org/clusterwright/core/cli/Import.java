@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -23,7 +24,9 @@ import org.clusterwright.core.imports.SshSource;
 import org.clusterwright.core.live.SharedAnswers;
 import org.clusterwright.core.write.SecretFile;
 import org.clusterwright.dsl.ide.ClusterLanguage;
+import org.clusterwright.formats.imports.FileOwners;
 import org.clusterwright.formats.imports.FoundFile;
+import org.clusterwright.formats.stacks.StackDetection;
 import org.clusterwright.model.catalog.Protection;
 import org.clusterwright.remote.HostLink;
 
@@ -66,7 +69,7 @@ final class Import implements Verb {
 				  -o FILE         write the design to FILE instead of standard output
 				  --secrets FILE  save the passwords in a new file with mode 0600, for generate --secrets; the design contains only their names
 				  --protect       write "protect yes": apply asks before it deletes a service or undoes another's change
-				  --report        show how each line was imported
+				  --report        show how each line was imported, and which local files were skipped
 				  --json          print the report and the design's problems as one JSON object
 				""" + NodeLogin.HOST_DETAILS;
 	}
@@ -108,6 +111,7 @@ final class Import implements Verb {
 
 	private ImportedDesign design(Arguments arguments, Streams streams) throws UsageException, IOException {
 		List<FoundFile> found = new ArrayList<>();
+		Set<String> skipped = new TreeSet<>();
 		List<String> local = new ArrayList<>();
 		// Looking for the terminal starts a program.
 		Optional<SharedAnswers> answers = arguments.operands().stream().anyMatch(SshSource::isRemote)
@@ -119,7 +123,7 @@ final class Import implements Verb {
 			} else if (ImportSources.isContent(source) && !ImportSources.exists(source)) {
 				throw new UsageException("a source is no existing file; to import text, pipe it to 'import -'");
 			}
-			List<FoundFile> files = SshSource.isRemote(source) ? fetch(NodeLogin.at(source, arguments, answers.orElseThrow()), arguments, streams) : ImportSources.read(source);
+			List<FoundFile> files = SshSource.isRemote(source) ? fetch(NodeLogin.at(source, arguments, answers.orElseThrow()), arguments, streams) : ImportSources.read(source, arguments.has(REPORT) ? skipped::add : name -> { });
 			if (files.isEmpty() && arguments.operands().size() > 1) {
 				streams.warn("no cluster configuration found in " + source);
 			}
@@ -129,7 +133,13 @@ final class Import implements Verb {
 			found.addAll(files);
 		}
 		try {
-			return new DesignImport(language.get(), arguments.has(Protection.OPTION)).read(found, local);
+			ImportedDesign design = new DesignImport(language.get(), arguments.has(Protection.OPTION)).read(found, local);
+			design.files().forEach(file -> skipped.remove(file.file().name()));
+			design.notes().forEach(note -> skipped.remove(note.file()));
+			// These are read for the node's name and the stack.
+			found.stream().filter(file -> FileOwners.namesTheMachine(file.path()) || StackDetection.namesTheSystem(file.path())).forEach(file -> skipped.remove(file.name()));
+			skipped.forEach(name -> streams.note("skipped " + ImportPrinter.printable(name)));
+			return design;
 		} catch (ImportRefused e) {
 			throw new IOException(ImportPrinter.printable(e.getMessage()), e);
 		}

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -48,8 +49,14 @@ public final class ImportSources {
 	 * @throws IOException with a message for the user if the source cannot be read
 	 */
 	public static List<FoundFile> read(String operand) throws IOException {
+		return read(operand, name -> { });
+	}
+
+	/** @param seen gets the name of every file that is met in a folder or archive */
+	public static List<FoundFile> read(String operand, Consumer<String> seen) throws IOException {
 		Path source = path(operand);
 		SourceTree tree = new SourceTree(source.toString(), node(operand));
+		tree.tell(seen);
 		if (operand.isEmpty() || !Files.exists(source)) {
 			throw new IOException(operand.isEmpty() ? "a source has no name" : source + " does not exist");
 		}

@@ -2,6 +2,7 @@ package org.clusterwright.core.imports;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -63,6 +64,9 @@ final class PastedFile {
 			PastedCharacters.clean(own, report.from(section.from()));
 			IntStream.range(0, own.size()).forEach(i -> lines.set(section.from() + i, own.get(i)));
 			indentation(section);
+			Iterator<String> joined = List.copyOf(WrappedListing.joined(lines.subList(section.from(), section.to())))
+					.iterator();
+			change(section.from(), section.to(), line -> joined.next(), "joined wrapped lines");
 		}
 		List<FoundFile> files = sections.size() > 1 ? files(sections) : List.of(new FoundFile(file.name(), file.path(),
 				file.node(), String.join("\n", lines), file.alone(), file.root(), file.problem()));

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -64,6 +65,7 @@ final class SourceTree {
 	/** Sorted, so that a folder and its archive give the same design. */
 	private final SortedMap<String, FoundFile> files = new TreeMap<>();
 	private final Set<String> loose = new HashSet<>();
+	private Consumer<String> seen = name -> { };
 	private int entries;
 	private long bytes;
 	private boolean statusSkipped;
@@ -74,6 +76,11 @@ final class SourceTree {
 		this.node = node;
 	}
 
+	/** Gets the name of every file, whether it is read or not. */
+	void tell(Consumer<String> listener) {
+		seen = listener;
+	}
+
 	/** Call this once for each entry. */
 	boolean wants(String entry) throws Aborted {
 		if (Thread.currentThread().isInterrupted()) {
@@ -81,6 +88,9 @@ final class SourceTree {
 		}
 		if (++entries > MOST_ENTRIES) {
 			throw tooMuch();
+		}
+		if (entry.length() <= LONGEST_PATH && !entry.endsWith("/")) {
+			seen.accept(source + entry);
 		}
 		if (entry.length() > LONGEST_PATH || COPY.matcher(entry).find()) {
 			return false;

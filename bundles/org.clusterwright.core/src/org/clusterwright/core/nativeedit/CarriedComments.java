@@ -13,9 +13,9 @@ import org.clusterwright.dsl.ide.ParsedDesign;
 import org.clusterwright.dsl.ide.Replacement;
 import org.clusterwright.formats.NativeFile;
 import org.clusterwright.formats.NativeLine;
-import org.clusterwright.formats.imports.NativePasswords;
 import org.clusterwright.formats.meaning.TidyText;
 import org.clusterwright.model.findings.Place;
+import org.clusterwright.model.secrets.PasswordFinder;
 import org.eclipse.emf.ecore.EObject;
 
 /** Puts the comments that a user typed into a generated file above the statements that their lines come from. */
@@ -38,7 +38,8 @@ final class CarriedComments {
 			int start = text.lastIndexOf('\n', at - 1) + 1;
 			// A line that was commented out may hold a password.
 			inserted.merge(start, text.substring(start, at).replaceFirst("\\S.*", "") + "// "
-					+ NativePasswords.masked(comment.text()) + end, String::concat);
+					+ PasswordFinder.replaced(comment.text(), PasswordFinder.inFile(file.path().text(),
+					comment.text()), found -> "***") + end, String::concat);
 		}
 		return Replacement.apply(text, inserted.entrySet().stream()
 				.map(entry -> new Replacement(entry.getKey(), 0, entry.getValue())).toList());

@@ -41,7 +41,7 @@ import org.clusterwright.model.stack.Stacks;
  * when the file is generated anew as it was edited. If it only means the same, the edit is an offer; otherwise it is refused with a reason. For one thread.
  */
 public final class EditableDesign {
-	/** Longer texts are no configuration files of ours. */
+	/** No edit adds more than this. */
 	private static final int LONGEST = 200_000;
 	private static final int MOST_ADDED_LINES = 1_000;
 
@@ -106,7 +106,7 @@ public final class EditableDesign {
 		if (file.get().content().text().equals(edited)) {
 			return new Unchanged();
 		}
-		if (edited.length() > LONGEST || edited.lines().count() > file.get().content().text().lines().count() + MOST_ADDED_LINES) {
+		if (edited.length() > file.get().content().text().length() + LONGEST || edited.lines().count() > file.get().content().text().lines().count() + MOST_ADDED_LINES) {
 			return refused(Place.START, "The text is too long for this file.");
 		}
 		return isExact ? search(node, file.get(), edited, generated -> false) : new MeantEdit(language, this, node, file.get(), edited).answer();

@@ -101,7 +101,9 @@ final class MeantEdit {
 				design::checkCanceled);
 		Optional<Attempt.Made> made = search.run(typed);
 		Optional<Offer> offer = made.flatMap(one -> design.offer(OfferKind.RESPELLED, one, node, file.path()));
-		if (offer.isPresent() && (search.hasConsequences() || growth(offer.get()) <= 0)) {
+		// Following the trace is slow, so it waits for the split.
+		if (offer.isPresent() && (search.hasConsequences() || growth(offer.get()) <= 0
+				|| SharedStatements.splits(start.cluster(), touched).findAny().isPresent())) {
 			return of(List.of(offer.get()));
 		}
 		Optional<Finding> error = made.stream().flatMap(one -> one.design().findings().stream())

@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -214,8 +215,9 @@ public final class Firewall {
 	/** What services offer to their clients, but only on their floating addresses; on all addresses of the node where a service has none. */
 	private void services(List<Opening> found) {
 		Set<List<Object>> open = new HashSet<>();
+		Map<String, Effective<String>> overridden = cluster.stack().overriddenAddresses(cluster);
 		for (ServicePrograms.Used used : cluster.services().all().stream().flatMap(s -> listeners(s).stream()).toList()) {
-			for (Optional<Effective<String>> address : orAny(used.addresses())) {
+			for (Optional<Effective<String>> address : orAny(used.addresses().stream().map(a -> Objects.requireNonNullElse(overridden.get(a.value()), a)).toList())) {
 				for (Optional<Effective<String>> client : orAny(sources(used))) {
 					if (open.add(List.of(used.program(), address.map(Effective::value), client.map(Effective::value)))) {
 						used.program().tcp().forEach(p -> found.add(offered(used, Protocol.TCP, p, client, address)));

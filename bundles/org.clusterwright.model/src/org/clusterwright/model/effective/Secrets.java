@@ -21,10 +21,11 @@ public final class Secrets {
 	public static final String MARK = "@SECRET(";
 
 	/** These make a name that of a password wherever they stand in it. */
-	private static final String PARTS = "pas+w(or)?d|passw|passphrase|passcode|secret|community|credential"
+	private static final String PARTS = "pas+w(or)?d|pswd|passw|passphrase|passcode|secret|community|credential"
 			+ "|(api|auth|private|pass)key|(api|auth|access)[_-]?token";
 	/** These do so only as whole words. */
-	private static final String WORDS = "pass|psk|rootpw|bindpw|requirepass|masterauth|session[_-]auth"
+	private static final String WORDS = "(db|sql|admin|adm|root|user|bind|repl|auth|api|ldap|smtp|ftp|store|app|login)?(pass|pw|psw)"
+			+ "|psk|requirepass|masterauth|session[_-]auth"
 			+ "|erlang[_-]cookie|hexadecimal[_-]kg";
 	/** Found in the name of a password, in lowercase. Both Java and awk read this regular expression. */
 	public static final String PASSWORD_NAMES = PARTS + "|(^|[^a-z0-9])(" + WORDS + "|key[0-9])($|[_-])"
@@ -36,12 +37,12 @@ public final class Secrets {
 	 * What programs call their passwords, as a word or a part of one: {@code shared-secret}, {@code WPA_PSK}, {@code KEY_PASSPHRASE_work}; not what only goes with them. A fence agent's {@code key} is the
 	 * name under which a node has reserved a disk, and no secret. A regular expression.
 	 */
-	public static final String PASSWORD = "(?i:(?:" + PARTS.replace("(", "(?:") + "|(?<![a-z0-9])(?:" + WORDS
+	public static final String PASSWORD = "(?i:(?:" + PARTS.replace("(", "(?:") + "|(?<![a-z0-9])(?:" + WORDS.replace("(", "(?:")
 			+ "|token(?=\" value=|=\"?+(?![0-9]++\\b))|(?-i:KEY|key(?=[0-9])|(?<=[_-])key)[0-9]?))"
 			+ "(?:[_-](?!script|file|mgmt|method|use[_-]empty)[\\w-]*)?)";
 	/** Every match of {@link #PASSWORD} contains one of these. */
-	private static final String[] PASSWORD_WORDS = { "pass", "secret", "community", "session_auth", "psk", "rootpw",
-			"bindpw", "masterauth", "key", "token", "pasw", "pwd", "credential", "erlang", "hexadecimal" };
+	private static final String[] PASSWORD_WORDS = { "pass", "secret", "community", "session_auth", "psk", "psw",
+			"pw ", "pw\t", "pw=", "pw\"", "pw'", "pw:", "pw_", "pw-", "rootpw", "bindpw", "masterauth", "key", "token", "pasw", "pwd", "credential", "erlang", "hexadecimal" };
 	private static final boolean[] WORD_STARTS = wordStarts();
 	private static final Pattern PASSWORD_NAME = Pattern
 			.compile("(?i:" + PASSWORD_NAMES + ")|(?<![A-Za-z0-9])KEY($|[_-])");
@@ -62,7 +63,7 @@ public final class Secrets {
 
 	/** Also true for "token", where only the value tells. */
 	public static boolean mayBePassword(String name) {
-		return mayNamePassword(name) && PASSWORD_NAME.matcher(name).find() && !HARMLESS_NAME.matcher(name).find();
+		return mayNamePassword(name + "=") && PASSWORD_NAME.matcher(name).find() && !HARMLESS_NAME.matcher(name).find();
 	}
 
 	/** The same where the value is known, which tells a cloud's token from corosync's, and a key from its file. */

@@ -1,6 +1,7 @@
 package org.clusterwright.model.effective;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -134,6 +135,11 @@ public interface Stack {
 	/** What can follow {@code configure}. */
 	default List<String> configurable() {
 		return List.of();
+	}
+
+	/** The floating addresses that an option or a patch gives to {@code ip} resources, by the address in their names. */
+	default Map<String, Effective<String>> overriddenAddresses(EffectiveCluster cluster) {
+		return Map.of();
 	}
 
 	/** Whether a node's fence methods are raw text, which no check or prediction reads. */

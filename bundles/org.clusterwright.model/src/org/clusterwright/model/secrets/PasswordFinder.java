@@ -20,7 +20,7 @@ public final class PasswordFinder {
 			.compile("\\$[{(]|\\$[A-Z_]++\\b|\\*{3}|\u2026|\\(hidden\\)|@SECRET\\(|[|>][+-]?$");
 	private static final String QUOTED = "\"(?![\\s>]|/>)(?:[^\"\\\\\\n]++|\\\\.)++\"|'(?![\\s>]|/>)[^'\\n]++'";
 	private static final String VALUE = "(?<value>" + QUOTED + "|[^\\s\"']++)";
-	private static final String NAME = "(?<![\\w.-])(?<!@SECRET\\()(?<name>[\\w.-]{3,80}+)";
+	private static final String NAME = "(?<![\\w.-])(?<!@SECRET\\()(?<name>[\\w.-]{2,80}+)";
 	private static final String ARGUMENTS = "\\b[^|;\"\\n]{0,200}? ";
 	private static final Pattern OPTION = Pattern.compile(",[a-z_]++=|,(?:r[ow]|soft|hard|no[a-z]++|_netdev)(?![^,])");
 

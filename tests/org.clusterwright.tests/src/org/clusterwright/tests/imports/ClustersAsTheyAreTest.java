@@ -18,6 +18,7 @@ import org.clusterwright.formats.imports.FoundFile;
 import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.findings.Finding;
 import org.clusterwright.model.findings.Severity;
+import org.clusterwright.model.secrets.PasswordFinder;
 import org.clusterwright.model.stack.pacemaker.CibTree;
 import org.clusterwright.tests.Designs;
 import org.junit.jupiter.api.Test;
@@ -155,5 +156,22 @@ class ClustersAsTheyAreTest {
 		String design = Designs.read("examples/" + example + ".cluster");
 		assertFalse(codes(design, Severity.WARNING).contains(code));
 		assertTrue(codes(design.replaceAll(from, to), Severity.WARNING).contains(code));
+	}
+
+	@ParameterizedTest
+	@CsvSource({"pw, true", "db_pw, true", "dbpass, true", "adminpw, true", "pswd, true", "bypass, false"})
+	void aShortNameOfAPasswordCounts(String name, boolean isPassword) throws IOException {
+		cluster("10.1.0.");
+		write("crm.txt", SCRIPT + "primitive app ocf:mill:app params " + name + "=hush7\n");
+		assertEquals(isPassword, !imported().contains("hush7"));
+		assertEquals(isPassword, !PasswordFinder.inFile("", "<nvpair name='" + name + "' value='hush7'/>").isEmpty());
+	}
+
+	@Test
+	void filesThatNoFormatReadsAreSeen() throws IOException {
+		write("oak/etc/motd", "Welcome\n");
+		List<String> seen = new ArrayList<>();
+		assertEquals(List.of(), ImportSources.read(folder.toString(), seen::add));
+		assertEquals(List.of(folder + "/oak/etc/motd"), seen);
 	}
 }

@@ -4,12 +4,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
 
 import org.clusterwright.core.nativeedit.EditableDesign;
+import org.clusterwright.core.nativeedit.NativeEdit;
 import org.clusterwright.formats.NativeFile;
 import org.clusterwright.formats.stacks.FileMeaning;
 import org.clusterwright.tests.Designs;
@@ -78,5 +81,28 @@ class OwnerEditTest {
 		NativeFile file = design.file("cib.xml");
 		assertThrows(CancellationException.class, () -> new EditableDesign(Designs.LANGUAGE, design.text)
 				.canceledBy(() -> true).propose("node1", file.path(), file.content().text().replace("10.50", "10.60")));
+	}
+
+	@Test
+	void aCommentTakesNoPasswordIntoTheDesign() {
+		TypedDesign design = TypedDesign.example("postgresql");
+		NativeFile file = design.file("cib.xml");
+		String result = design.typing(file, file.content().text().replace("  <constraints>",
+				"  <constraints>\n<!-- <nvpair name='password' value='hush7'/> -->")).text;
+		assertTrue(result.contains("// <nvpair name='password' value='***'/>"), result);
+	}
+
+	/** Release 1.3.0 wrote the option, and adopting drift writes a patch. */
+	@Test
+	void theFirewallHasTheAddressOfTheFinishedCib() {
+		TypedDesign design = TypedDesign.example("postgresql");
+		NativeFile file = design.file("cib.xml");
+		NativeEdit.Proposal adopted = (NativeEdit.Proposal) new EditableDesign(Designs.LANGUAGE, design.text).exactly()
+				.propose("node1", file.path(), file.content().text().replace("\"192.168.10.50", "\"192.168.10.60"));
+		for (String text : List.of(adopted.design(), design.text.replace("monitor-link yes",
+				"option ip 192.168.10.60"))) {
+			assertEquals(design.file("/nftables.conf").content().text().replace("10.50", "10.60"),
+					new TypedDesign(text).file("/nftables.conf").content().text());
+		}
 	}
 }

@@ -1,5 +1,6 @@
 package org.clusterwright.model.stack.pacemaker;
 
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -14,6 +15,7 @@ import org.clusterwright.model.config.CibView;
 import org.clusterwright.model.config.ConfigFile;
 import org.clusterwright.model.constraints.CibResource;
 import org.clusterwright.model.design.LogicalVolume;
+import org.clusterwright.model.effective.AddressOwners;
 import org.clusterwright.model.effective.AgentNeeds;
 import org.clusterwright.model.effective.BootServices;
 import org.clusterwright.model.effective.ClusterFile;
@@ -35,6 +37,7 @@ import org.clusterwright.model.effective.Packaging;
 import org.clusterwright.model.effective.Quorum;
 import org.clusterwright.model.effective.RequiredPackage;
 import org.clusterwright.model.effective.SbdSetup;
+import org.clusterwright.model.effective.ServiceAddresses;
 import org.clusterwright.model.effective.Stack;
 import org.clusterwright.model.effective.StorageTools;
 import org.eclipse.emf.ecore.EObject;
@@ -268,5 +271,14 @@ public final class PacemakerStack implements Stack {
 		return Sbd.fencesWithoutDevice(cluster) || CibStatements.isWritten(cluster.design())
 				&& CibTree.view(cluster).fencing(node.uname().value()).stream().flatMap(List::stream)
 						.anyMatch(device -> CibStatements.isWritten(device.origin()) && !CibView.agent(device).endsWith("fence_kdump"));
+	}
+
+	@Override
+	public Map<String, Effective<String>> overriddenAddresses(EffectiveCluster cluster) {
+		Map<String, Effective<String>> found = new HashMap<>();
+		CibTree.graph(cluster).resources().forEach(resource -> ServiceAddresses.address(resource.element().origin().element()).ifPresent(named -> resource.parameter("ip")
+				.flatMap(AddressOwners::address).filter(actual -> !actual.equals(named))
+				.ifPresent(actual -> found.put(named.toString(), CibView.parameters(resource.element()).get("ip")))));
+		return found;
 	}
 }
