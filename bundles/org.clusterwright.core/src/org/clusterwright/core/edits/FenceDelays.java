@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
+import org.clusterwright.model.catalog.Silences;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.FenceCall;
 import org.clusterwright.model.design.FenceDevice;
@@ -14,7 +15,9 @@ import org.clusterwright.model.design.Node;
 import org.clusterwright.model.design.Option;
 import org.clusterwright.model.design.Setting;
 import org.clusterwright.model.edit.Parameters;
+import org.clusterwright.model.effective.Settings;
 import org.clusterwright.model.effective.Statements;
+import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.stack.Stacks;
 import org.clusterwright.model.text.WordList;
 import org.eclipse.emf.ecore.EObject;
@@ -71,7 +74,9 @@ record FenceDelays(Cluster cluster, Decisions decisions) {
 	void askForWinner() {
 		List<Node> nodes = Statements.all(cluster, Node.class).stream()
 				.filter(node -> firstCall(node).filter(FenceDelays::canWait).isPresent()).toList();
-		if (waiting(cluster).isEmpty()) {
+		boolean acceptsRace = Statements.section(cluster, Silences.SECTION)
+				.flatMap(section -> Settings.find(section, Code.FENCE_RACE.id())).isPresent();
+		if (waiting(cluster).isEmpty() && !acceptsRace) {
 			decisions.pick("winner", "In a split, two nodes fence each other at once, unless one gets a head start.",
 					nodes, node -> "Let " + node.getName() + " win: delay its fencing by " + USUAL, "No delay", false)
 					.flatMap(FenceDelays::firstCall).ifPresent(call -> Parameters.set(call, "delay", USUAL));

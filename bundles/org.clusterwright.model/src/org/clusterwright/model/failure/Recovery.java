@@ -184,8 +184,8 @@ final class Recovery {
 		Fate stays = fate(load, Kind.UNAFFECTED, List.of(home), 0, "");
 		boolean alive = known.survives(home, membership.partitionOf(host));
 		if (membership.acting().isEmpty()) {
-			return alive && (failover.noQuorum() == Failover.NoQuorum.FREEZE || isUnmanaged(load)) ? stays
-					: orphaned(load, host);
+			boolean isLeftAlone = failover.noQuorum() == Failover.NoQuorum.FREEZE || isUnmanaged(load);
+			return alive && isLeftAlone && !membership.partitions().isEmpty() ? stays : orphaned(load, host);
 		}
 		List<EffectiveNode> partition = membership.acting().getFirst();
 		if (isUnmanaged(load) || !membership.unclean(partition.getFirst()).isEmpty()) {

@@ -66,7 +66,7 @@ class EditWalkTest {
 	static IntStream seeds() {
 		programs = new RealPrograms(folder);
 		// The last ones take paths that few walks do.
-		return IntStream.concat(IntStream.range(FIRST, FIRST + WALKS), IntStream.of(84, 729, 920, 972));
+		return IntStream.concat(IntStream.range(FIRST, FIRST + WALKS), IntStream.of(84, 729, 920, 972, 1670));
 	}
 
 	@ParameterizedTest(name = "WALKS=1 WALK_SEED={0}")

@@ -127,6 +127,12 @@ class LaterChangesTest {
 	}
 
 	@Test
+	void aDesignThatAcceptsTheRaceGetsNoDelay() {
+		GuidedEdit edit = remove(addNode(example("an-clusterA"), Map.of()).text(), "node an-node03", Map.of());
+		assertEquals(List.of(), asked(edit));
+	}
+
+	@Test
 	void aDrbdResourceNamesItsService() {
 		assertEquals(List.of("service db"), remove(TWO, "DRBD resource db", Map.of()).gone());
 		String kept = remove(TWO, "disk sdb", Map.of("service db", "Keep the service, without this storage")).text();
