@@ -201,7 +201,7 @@ public final class DesignImport {
 			Parameters.set(draft.design(), ClusterVersions.PACEMAKER_KEY, versions.pacemaker());
 			Parameters.set(draft.design(), ClusterVersions.COROSYNC_KEY, versions.corosync());
 		});
-		List<ImportableFormat> formats = NativeFormats.importable(stack);
+		List<ImportableFormat> formats = NativeFormats.importable(stack, given);
 		Map<String, ImportableFormat> kinds = new HashMap<>();
 		TranslatedFiles translated = new TranslatedFiles(given, formats, draft);
 		List<FoundFile> found = translated.files();

@@ -48,7 +48,7 @@ final class CibOwners {
 
 	private CibOwners(EffectiveCluster cluster, ConfigElement generated, ConfigElement typed) {
 		this.cluster = cluster;
-		generated.all().forEach(element -> sources.put(element.id(), element.origin().element()));
+		generated.all().forEach(element -> sources.put(element.id(), CibParameterEdits.statement(element)));
 		typedIds = typed.all().map(ConfigElement::id).collect(Collectors.toSet());
 	}
 
@@ -71,11 +71,23 @@ final class CibOwners {
 		Map<String, ConfigElement> wanted = TreeMeaning.children(typed);
 		TreeMeaning.children(own).forEach((key, child) -> Optional.ofNullable(wanted.remove(key)).ifPresentOrElse(
 				twin -> compare(child, twin, subject), () -> missing(child, typed)));
+		if (own.tag().equals("group") && CibParameterEdits.statement(own) instanceof Service service) {
+			wanted.values().stream().filter(added -> added.tag().equals("primitive")
+					&& !sources.containsKey(added.id()))
+					.forEach(added -> found.add(new NewMember(cluster, added).after(previous(typed, added, service))));
+		}
 		wanted.values().forEach(added -> compare(new ConfigElement(added.tag(), added.origin()), added, subject));
 	}
 
+	/** The statement of the member before a new one. */
+	private Block previous(ConfigElement group, ConfigElement added, Service service) {
+		return group.children("primitive").stream().takeWhile(member -> member != added)
+				.map(member -> sources.get(member.id())).filter(ServiceResource.class::isInstance)
+				.map(Block.class::cast).reduce(service, (first, second) -> second);
+	}
+
 	private void changed(ConfigElement own, ConfigElement typed, ConfigElement subject) {
-		EObject owner = subject.origin().element();
+		EObject owner = CibParameterEdits.statement(subject);
 		String name = typed.value("name").orElse("");
 		String value = TreeMeaning.values(typed).getOrDefault("value", "");
 		if (owner instanceof DomainMember member) {
@@ -137,7 +149,7 @@ final class CibOwners {
 	}
 
 	private void missing(ConfigElement gone, ConfigElement typedParent) {
-		EObject owner = gone.origin().element();
+		EObject owner = CibParameterEdits.statement(gone);
 		if (typedIds.contains(gone.id()) && !gone.id().isEmpty()) {
 			return;
 		} else if (!gone.tag().matches("primitive|group|clone")) {
@@ -162,11 +174,11 @@ final class CibOwners {
 	private static boolean isAlike(ConfigElement gone, ConfigElement other) {
 		Set<String> differences = TreeMeaning.differences(TreeMeaning.facts(gone), TreeMeaning.facts(other));
 		return differences.stream().allMatch(key -> key.equals("@id")
-				|| isAddress(gone.origin().element()) && key.contains("/nvpair "));
+				|| isAddress(CibParameterEdits.statement(gone)) && key.contains("/nvpair "));
 	}
 
 	private void rename(ConfigElement gone, ConfigElement renamed) {
-		EObject owner = gone.origin().element();
+		EObject owner = CibParameterEdits.statement(gone);
 		Optional<String> address = CibView.parameter(renamed, "ip");
 		if (isAddress(owner) && address.isPresent() && !address.equals(CibView.parameter(gone, "ip"))) {
 			address((Named) owner, "ip", address.get());

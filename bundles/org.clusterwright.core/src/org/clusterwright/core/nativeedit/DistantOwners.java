@@ -1,29 +1,78 @@
 package org.clusterwright.core.nativeedit;
 
 import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
+import org.clusterwright.core.edits.Renames;
+import org.clusterwright.formats.DesignWords;
+import org.clusterwright.formats.NativeFile;
+import org.clusterwright.formats.NativeSyntax;
+import org.clusterwright.model.design.DrbdResource;
+import org.clusterwright.model.design.DualPrimary;
+import org.clusterwright.model.design.Named;
+import org.clusterwright.model.design.Option;
 import org.clusterwright.model.design.ServiceResource;
+import org.clusterwright.model.design.Setting;
+import org.clusterwright.model.edit.Parameters;
+import org.clusterwright.model.effective.DrbdFiles;
 import org.clusterwright.model.effective.EffectiveCluster;
+import org.clusterwright.model.effective.Origin;
+import org.clusterwright.model.text.WordList;
+import org.eclipse.emf.ecore.EObject;
+import org.eclipse.emf.ecore.util.EcoreUtil;
 import org.eclipse.xtext.EcoreUtil2;
 
-/** The owners of floating addresses, DRBD ports and minors, which also appear far from the files that define them. */
+/** The owners of names, addresses, ports and whole sections, which lie far from the lines that show them. */
 final class DistantOwners {
 	private static final Pattern NUMBER = Pattern.compile("[0-9]++(?:\\.[0-9]++)*+");
+	private static final Pattern WORD = Pattern.compile("[\\w-]++");
 	private static final int MOST = 24;
 
 	private DistantOwners() {
 	}
 
-	/** Gives each owner that the edited lines had each number that they have now. */
-	static Stream<OwnerEdit> of(EffectiveCluster cluster, String before, String typed) {
-		Set<String> old = numbers(before, typed);
-		return numbers(typed, before).stream().filter(number -> !old.contains(number))
-				.flatMap(number -> Stream.concat(addresses(cluster, old, number), replicas(cluster, old, number)))
-				.limit(MOST);
+	/** Gives each owner that the edited lines had each number or name that they have now. */
+	static Stream<OwnerEdit> of(EffectiveCluster cluster, NativeFile file, String typed) {
+		String before = file.content().text();
+		Set<String> old = changed(NUMBER, before, typed);
+		Stream<OwnerEdit> numbers = changed(NUMBER, typed, before).stream().filter(number -> !old.contains(number))
+				.flatMap(number -> Stream.concat(addresses(cluster, old, number), replicas(cluster, old, number)));
+		return Stream.of(names(cluster, file, typed), removal(file, typed), numbers).flatMap(all -> all).limit(MOST);
+	}
+
+	private static Stream<OwnerEdit> names(EffectiveCluster cluster, NativeFile file, String typed) {
+		Set<String> old = changed(WORD, file.content().text(), typed);
+		Set<String> now = changed(WORD, typed, file.content().text());
+		return EcoreUtil2.getAllContentsOfType(cluster.design(), Named.class).stream()
+				.filter(named -> old.contains(named.getName()) && !now.contains(named.getName()))
+				.flatMap(named -> now.stream().filter(name -> !old.contains(name))
+						.map(name -> OwnerEdit.of(named, "renamed to " + name, same -> {
+							Renames.rename(same, name);
+							// The user has not renamed the file.
+							if (same instanceof DrbdResource resource && file.syntax() == NativeSyntax.DRBD) {
+								Parameters.set(resource, DrbdFiles.KEY, file.path().text());
+							}
+						})));
+	}
+
+	/** Removes the settings behind all lines that are gone. One at a time, the design might have errors in between. */
+	private static Stream<OwnerEdit> removal(NativeFile file, String typed) {
+		Set<String> kept = typed.lines().collect(Collectors.toSet());
+		List<EObject> gone = Pattern.compile(".+").matcher(file.content().text()).results()
+				.filter(line -> !kept.contains(line.group()))
+				.flatMapToInt(line -> IntStream.range(line.start(), line.end())).mapToObj(file.content()::originAt)
+				.flatMap(Optional::stream).map(Origin::element).distinct()
+				.filter(one -> one instanceof Setting || one instanceof Option || one instanceof DualPrimary).toList();
+		return gone.isEmpty() ? Stream.empty() : Stream.of(new OwnerEdit(
+				"removed " + WordList.of(gone.stream().map(DesignWords::title).toList()), false,
+				design -> gone.stream().map(one -> design.eResource().getEObject(one.eResource().getURIFragment(one)))
+						.toList().forEach(EcoreUtil::remove)));
 	}
 
 	private static Stream<OwnerEdit> addresses(EffectiveCluster cluster, Set<String> old, String number) {
@@ -40,9 +89,9 @@ final class DistantOwners {
 				.flatMap(key -> OwnerEdit.setting(one.design(), key, number)));
 	}
 
-	private static Set<String> numbers(String text, String other) {
+	private static Set<String> changed(Pattern token, String text, String other) {
 		Set<String> same = other.lines().collect(Collectors.toSet());
-		return text.lines().filter(line -> !same.contains(line)).flatMap(line -> NUMBER.matcher(line).results())
+		return text.lines().filter(line -> !same.contains(line)).flatMap(line -> token.matcher(line).results())
 				.map(found -> found.group()).collect(Collectors.toCollection(LinkedHashSet::new));
 	}
 }

@@ -134,6 +134,10 @@ public final class EditableDesign {
 		return new EditableDesign(language, other, isObstacle).canceledBy(isCanceled);
 	}
 
+	List<NodeTree> trees() {
+		return plan.orElseThrow().trees();
+	}
+
 	ParsedDesign parsed() {
 		return parsed;
 	}

@@ -1,12 +1,14 @@
 package org.clusterwright.core.nativeedit;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -61,17 +63,27 @@ final class MeantEdit {
 				answer = after(split, answer);
 			}
 		}
-		return withComments(offers(answer).stream().anyMatch(offer -> isMeant(offer.text())) ? answer
-				: fromAfar().orElse(answer));
+		if (offers(answer).stream().noneMatch(offer -> isMeant(offer.text()) && growth(offer) <= 0)) {
+			answer = fromAfar(offers(answer).isEmpty() ? this::hasTheEdit : this::isMeant).orElse(answer);
+		}
+		return withComments(offers(answer).isEmpty() ? merged().orElse(answer) : answer);
 	}
 
-	private Optional<NativeEdit> fromAfar() {
-		return DistantOwners.of(design.cluster(), file.content().text(), tidy.text()).flatMap(edit -> {
+	/** The last resort, because it takes as long as an import. {@link TreeSearch} has no need of it. */
+	private Optional<NativeEdit> merged() {
+		return TreeSearch.takes(file.path()) ? Optional.empty() : MergedEdit.of(language, design, file, tidy.text())
+				.flatMap(made -> design.offer(Patches.size(made.design()) > Patches.size(design.parsed())
+						? OfferKind.RAW : OfferKind.RESPELLED, made, node, file.path()))
+				.filter(offer -> isMeant(offer.text())).map(offer -> of(List.of(offer)));
+	}
+
+	private Optional<NativeEdit> fromAfar(Predicate<String> suffices) {
+		return DistantOwners.of(design.cluster(), file, tidy.text()).flatMap(edit -> {
 			design.checkCanceled();
 			return edit.appliedTo(language, design.parsed().text()).flatMap(text -> design.offer(OfferKind.RESPELLED,
 					new Attempt.Made(language.validate(text), List.of(), List.of(edit.description())), node,
 					file.path())).stream();
-		}).filter(offer -> isMeant(offer.text())).findFirst().map(offer -> of(List.of(offer)));
+		}).filter(offer -> suffices.test(offer.text())).findFirst().map(offer -> of(List.of(offer)));
 	}
 
 	private NativeEdit in(EditableDesign start) {
@@ -159,6 +171,12 @@ final class MeantEdit {
 
 	private boolean isMeant(String generated) {
 		return FileMeaning.of(file, generated).equals(meaning);
+	}
+
+	/** Whether all that the user touched is as typed. Other lines may have followed. */
+	private boolean hasTheEdit(String generated) {
+		return FileMeaning.of(file, generated).filter(
+				facts -> Collections.disjoint(touched, TreeMeaning.differences(facts, meaning.get()))).isPresent();
 	}
 
 	/** Whether statements say what was typed, and no more. */

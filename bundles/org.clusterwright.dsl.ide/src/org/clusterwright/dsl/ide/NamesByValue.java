@@ -118,6 +118,7 @@ final class NamesByValue {
 			case DrbdResource r -> Set.of("after", "resync-after", "resource", "drbd_resource");
 			case VolumeGroup g -> Set.of("vg-name", "vgname", "volgrpname");
 			case LogicalVolume v -> Set.of("lv-name", "lvname");
+			case Cluster c -> Set.of("cluster-name");
 			case Node n -> Set.of("become-primary-on", RaceWinners.KEY);
 			case Host h -> Set.of("host", "ip", "ipaddr", "target", "clientspec", "ntp", "relay");
 			default -> Set.of();

@@ -226,7 +226,8 @@ public class FenceTargetChecks extends DslChecks {
 		String last = name.substring(name.lastIndexOf('.') + 1);
 		String own = cluster.hostNames().bmcName(call.victim()).filter(b -> isOfOneMachine(call)).map(b -> "; the BMC of " + call.victim().name().value() + " is " + b.value()).orElse("");
 		// Otherwise the nodes keep their own /etc/hosts, which may well have the name.
-		boolean describesHosts = !cluster.networks().all().isEmpty() || !cluster.hostNames().isEmpty();
+		boolean describesHosts = cluster.manages(ManagedPart.HOSTS) ? !cluster.networks().all().isEmpty() || !cluster.hostNames().isEmpty()
+				: cluster.addressOwners().all().stream().anyMatch(owner -> owner.kind() != AddressOwners.Kind.NODE && owner.kind() != AddressOwners.Kind.GATEWAY);
 		if (!HOST_NAME.matcher(name).matches()) {
 			address(call, reported, "that is neither an address nor a host name");
 		} else if (describesHosts && name.contains(".") && (last.equals("ipmi") || cluster.networks().all().stream().anyMatch(n -> cluster.networks().suffix(n).value().equals(last)))) {

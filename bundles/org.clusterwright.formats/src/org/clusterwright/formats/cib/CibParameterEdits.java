@@ -30,6 +30,7 @@ import org.clusterwright.model.design.DrbdResource;
 import org.clusterwright.model.design.Option;
 import org.clusterwright.model.design.Service;
 import org.clusterwright.model.design.ServiceResource;
+import org.clusterwright.model.design.Setting;
 import org.clusterwright.model.design.VmService;
 import org.clusterwright.model.edit.Insertions;
 import org.clusterwright.model.edit.Parameters;
@@ -42,6 +43,7 @@ import org.clusterwright.model.findings.Place;
 import org.clusterwright.model.stack.Stacks;
 import org.clusterwright.model.stack.pacemaker.CibTree;
 import org.clusterwright.model.stack.pacemaker.OcfAgents;
+import org.eclipse.emf.ecore.EObject;
 import org.eclipse.emf.ecore.util.EcoreUtil;
 
 /**
@@ -58,11 +60,17 @@ public final class CibParameterEdits {
 	private CibParameterEdits(EffectiveCluster cluster, ResourceGraph before, ResourceGraph wanted) {
 		this.cluster = cluster;
 		for (CibResource own : CibTree.graph(cluster).resources()) {
-			if (own.element().origin().element() instanceof Block block) {
+			if (statement(own.element()) instanceof Block block) {
 				before.resource(own.id()).ifPresent(old -> wanted.resource(own.id())
 						.ifPresent(now -> compare(block, old, now)));
 			}
 		}
+	}
+
+	/** What an element is generated from. Its origin is that of its ID, which a parameter may set. */
+	public static EObject statement(ConfigElement element) {
+		EObject source = element.origin().element();
+		return source instanceof Setting setting && "id".equals(setting.getKey()) ? source.eContainer() : source;
 	}
 
 	/** Each may or may not bring the CIB closer to the wanted one. */

@@ -16,6 +16,7 @@ import org.clusterwright.formats.imports.ImportNote;
 import org.clusterwright.model.constraints.CibResource;
 import org.clusterwright.model.constraints.ResourceGraph;
 import org.clusterwright.model.design.Guest;
+import org.clusterwright.model.design.Raw;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.text.WordList;
@@ -36,7 +37,7 @@ final class ResourceNotes {
 
 	void write() {
 		missing("ocf:linbit:drbd", "drbd_resource", name -> cluster.replication().resources().stream()
-				.anyMatch(resource -> resource.name().value().equals(name)),
+				.anyMatch(resource -> resource.name().value().equals(name)) || isRawReplica(name),
 				"to get the disks and the replication of %s, import /etc/drbd.d too");
 		missing("ocf:heartbeat:LVM-activate", "vgname", this::hasGroup,
 				"to get the volumes of %s, import /etc/lvm/backup too");
@@ -47,6 +48,11 @@ final class ResourceNotes {
 				.collect(Collectors.toSet());
 		missing("ocf:heartbeat:VirtualDomain", "config", path -> guests.contains(path.replaceFirst(".*/", "")),
 				"to get the guests' memory, disks and networks, import %s too");
+	}
+
+	private boolean isRawReplica(String name) {
+		Pattern head = Pattern.compile("\\bresource\\s+\"?" + Pattern.quote(name) + "\"?\\s*\\{");
+		return Statements.all(draft.design(), Raw.class).stream().anyMatch(raw -> head.matcher(raw.getText()).find());
 	}
 
 	private boolean hasGroup(String name) {

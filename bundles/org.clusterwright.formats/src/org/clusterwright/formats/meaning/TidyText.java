@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 
 import org.clusterwright.formats.NativeFile;
 import org.clusterwright.formats.NativeSyntax;
+import org.clusterwright.model.values.Cidr;
 
 /** An edited file without the user's comments, and with the new lines laid out as generated ones are. */
 public record TidyText(String text, List<Comment> comments) {
@@ -24,6 +25,7 @@ public record TidyText(String text, List<Comment> comments) {
 	private static final Pattern WHOLE_LINE = Pattern.compile("(?m)^[ \\t]*+#(.*)");
 	private static final Pattern TAG = Pattern.compile("<([\\w:-]++)((?:\\s++[\\w:-]++=(?:\"[^\"]*+\"|'[^']*+'))++)");
 	private static final Pattern ATTRIBUTE = Pattern.compile("\\s++([\\w:-]++)=([\"'])(.*?)\\2");
+	private static final Pattern PREFIX = Pattern.compile("\\s*PREFIX=[\"']?([12]?[0-9]|3[0-2])[\"']?\\s*");
 	private static final Pattern DRBD_STATEMENT = Pattern.compile("(?:\"[^\"]*+\"|[^{};])*+[{};]?");
 
 	/** @param subject the line that it ends, or else the next one */
@@ -77,6 +79,10 @@ public record TidyText(String text, List<Comment> comments) {
 	}
 
 	private static Stream<String> parts(NativeFile file, String line) {
+		Matcher prefix = PREFIX.matcher(line);
+		if (file.syntax() == NativeSyntax.IFCFG && prefix.matches() && file.content().text().contains("\nNETMASK=")) {
+			return Stream.of("NETMASK=\"" + Cidr.parse("0.0.0.0/" + prefix.group(1)).netmask() + "\"");
+		}
 		if (file.syntax() == NativeSyntax.XML) {
 			return Stream.of(TAG.matcher(line)
 					.replaceAll(tag -> Matcher.quoteReplacement(likeGenerated(tag, file.content().text()))));

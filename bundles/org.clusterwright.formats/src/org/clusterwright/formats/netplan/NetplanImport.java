@@ -60,9 +60,13 @@ final class NetplanImport {
 		});
 	}
 
-	void read() {
+	void readDevices() {
 		texts.forEach((file, text) -> text.problems().forEach(problem -> report(file, text, problem)));
 		DeviceDescription.read(descriptions(), draft);
+	}
+
+	void read() {
+		readDevices();
 		for (FoundDevices node : nodes) {
 			node.devices().stream().filter(device -> device.kind() == Kind.NIC).forEach(nic -> name(node, nic));
 		}
@@ -77,7 +81,7 @@ final class NetplanImport {
 		}
 	}
 
-	private Map<Node, List<DeviceDescription>> descriptions() {
+	Map<Node, List<DeviceDescription>> descriptions() {
 		Map<Node, List<DeviceDescription>> descriptions = new LinkedHashMap<>();
 		nodes.forEach(node -> descriptions.put(node.node(), node.devices().stream().map(Device::description).toList()));
 		return descriptions;

@@ -71,16 +71,11 @@ public final class FileMeaning {
 			return true;
 		} else if (path.equals(COROSYNC_CONF)) {
 			return CorosyncLayout.edit(found, wanted).equals(found);
-		} else if (path.equals(HOSTS)) {
-			return lookups(found).equals(lookups(wanted));
-		} else if (path.startsWith(NetplanDevice.DIRECTORY + "/")) {
-			return NetplanText.isSame(found, wanted);
 		} else if (path.matches(BY_LINES)) {
 			return words(found).equals(words(wanted));
 		}
-		return BY_FACTS.stream().filter(kind -> kind.format.wants(path)).limit(1)
-				.anyMatch(kind -> kind.reader.read(found).errors().isEmpty()
-						&& haveSameFacts(facts(kind.format, path, found), facts(kind.format, path, wanted)));
+		return facts(path, found).flatMap(own -> facts(path, wanted).filter(other -> haveSameFacts(own, other)))
+				.isPresent();
 	}
 
 	/** What a version of a generated file says, by keys without layout or comments. Empty if it is not understood. */
@@ -96,6 +91,13 @@ public final class FileMeaning {
 		} else if (file.syntax() == NativeSyntax.DRBD
 				&& new DrbdParser().read(text).tree().stream().anyMatch(FileMeaning::repeatsAnOption)) {
 			return Optional.empty();
+		}
+		return facts(path, text);
+	}
+
+	private static Optional<Map<String, String>> facts(String path, String text) {
+		if (path.startsWith(NetplanDevice.DIRECTORY + "/")) {
+			return NetplanText.facts(text);
 		}
 		Optional<Map<String, List<String>>> facts = path.equals(HOSTS) ? Optional.of(lookups(text))
 				: BY_FACTS.stream().filter(kind -> kind.format.wants(path)).findFirst()
@@ -136,10 +138,10 @@ public final class FileMeaning {
 		return Stream.concat(first.stream(), second.stream()).distinct().toList();
 	}
 
-	private static boolean haveSameFacts(Map<String, List<String>> found, Map<String, List<String>> wanted) {
+	private static boolean haveSameFacts(Map<String, String> found, Map<String, String> wanted) {
 		return found.keySet().equals(wanted.keySet()) && wanted.entrySet().stream().allMatch(
-				fact -> fact.getValue().equals(found.get(fact.getKey())) || fact.getValue().size() == 1
-						&& Secrets.PLACEHOLDER.matcher(fact.getValue().getFirst().replace("\"", "")).matches());
+				fact -> fact.getValue().equals(found.get(fact.getKey()))
+						|| Secrets.PLACEHOLDER.matcher(fact.getValue().replace("\"", "")).matches());
 	}
 
 	private static List<List<String>> words(String text) {

@@ -32,6 +32,7 @@ import org.clusterwright.formats.hosts.SshRoute;
 import org.clusterwright.formats.ifcfg.Ifcfg;
 import org.clusterwright.formats.ifcfg.RouteFiles;
 import org.clusterwright.formats.ifupdown.InterfacesFile;
+import org.clusterwright.formats.imports.FoundFile;
 import org.clusterwright.formats.imports.ImportableFormat;
 import org.clusterwright.formats.iptables.IptablesPatch;
 import org.clusterwright.formats.keyfiles.Keyfiles;
@@ -45,6 +46,7 @@ import org.clusterwright.formats.netboot.BondingStatus;
 import org.clusterwright.formats.netboot.NetworkHost;
 import org.clusterwright.formats.netboot.PersistentNetRules;
 import org.clusterwright.formats.netboot.SystemRelease;
+import org.clusterwright.formats.netplan.DescribedNetplan;
 import org.clusterwright.formats.netplan.NetplanFile;
 import org.clusterwright.formats.partitions.MultipathAliases;
 import org.clusterwright.formats.partitions.MultipathDisks;
@@ -99,6 +101,13 @@ public final class NativeFormats {
 	/** The formats of a stack that can be read into a design, in the order in which they are read, except that those which list the nodes go first. They finish in reverse order. */
 	public static List<ImportableFormat> importable(Stack stack) {
 		return importable(stack.name());
+	}
+
+	/** The same for given files. A system without a stack may have netplan. */
+	public static List<ImportableFormat> importable(Stack stack, List<FoundFile> files) {
+		ImportableFormat netplan = new DescribedNetplan();
+		return stack.name().hasSystem() || files.stream().noneMatch(file -> netplan.recognises(file) && !netplan.interfaces(file).isEmpty())
+				? importable(stack) : pacemakerReaders(netplan, firewall(Distribution.of(stack.name())));
 	}
 
 	/** The readers of all stacks, for collecting files before their stack is known. */

@@ -106,7 +106,8 @@ public final class RaceWinners {
 	}
 
 	private long number(ReplicatedResource resource, String name) {
-		return replication.option(resource, "net", name).map(Effective::value).filter(v -> v.matches("[0-9]{1,9}"))
+		return replication.statedOption(resource, "net", name).map(Effective::value)
+				.filter(v -> v.matches("[0-9]{1,9}"))
 				.map(Long::parseLong).orElse(0L);
 	}
 
@@ -117,6 +118,6 @@ public final class RaceWinners {
 	}
 
 	private Optional<Effective<String>> handler(ReplicatedResource resource) {
-		return replication.option(resource, HANDLERS, FENCE_PEER);
+		return replication.statedOption(resource, HANDLERS, FENCE_PEER);
 	}
 }

@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.clusterwright.model.catalog.Catalog;
 import org.clusterwright.model.catalog.SettingSpec;
 import org.clusterwright.model.design.Block;
@@ -12,6 +13,7 @@ import org.clusterwright.model.design.Drbd;
 import org.clusterwright.model.design.DrbdResource;
 import org.clusterwright.model.design.DualPrimary;
 import org.clusterwright.model.design.Option;
+import org.clusterwright.model.design.Raw;
 import org.clusterwright.model.design.Section;
 
 /** DRBD: its global and common options, and the resources with hosts, minors, ports, addresses and backing disks. */
@@ -30,6 +32,8 @@ public final class Replication {
 	private final List<ReplicatedResource> resources;
 	private final Map<DrbdResource, ReplicatedResource> byDesign = new HashMap<>();
 	private final Map<String, ReplicatedResource> byDevice = new HashMap<>();
+	private final Map<DrbdResource, RawDrbdOptions> rawOptions = new HashMap<>();
+	private final RawDrbdOptions rawCommon;
 
 	Replication(EffectiveCluster cluster) {
 		catalog = cluster.catalog();
@@ -37,6 +41,7 @@ public final class Replication {
 		dialect = drbd.map(d -> DrbdDialect.of(cluster.stack(), d)).orElseGet(cluster.stack()::drbd);
 		wrapsFencePeer = cluster.stack().wrapsFencePeer();
 		common = new DrbdOptions(catalog, dialect, drbd.orElse(null));
+		rawCommon = new RawDrbdOptions(Stream.concat(Statements.all(cluster.design(), Raw.class).stream(), drbd.stream().flatMap(RawDrbdOptions::in)));
 		drbd.ifPresent(this::completeCommon);
 		drbd.ifPresent(this::readGlobals);
 		resources = drbd.map(d -> new ResourcePlanner(cluster, dialect, d).plan()).orElse(List.of());
@@ -132,6 +137,21 @@ public final class Replication {
 
 	/** What holds for a resource: said there, else in the common part, else DRBD's own default. Absent where leaving it out is its value. */
 	public Optional<Effective<String>> option(ReplicatedResource resource, String section, String name) {
+		return raw(resource).find(name).or(() -> rawCommon.find(name).filter(any -> resource.options().find(section, name).isEmpty()))
+				.or(() -> statedOption(resource, section, name));
+	}
+
+	/** Whether raw text gives an option to some of the resource's hosts or connections, and not to all alike. */
+	public boolean isUneven(ReplicatedResource resource, String name) {
+		return raw(resource).isUneven(name, resource.hosts().size());
+	}
+
+	private RawDrbdOptions raw(ReplicatedResource resource) {
+		return rawOptions.computeIfAbsent(resource.design(), design -> new RawDrbdOptions(RawDrbdOptions.in(design)));
+	}
+
+	/** Without raw text, which must not change what is generated around it. */
+	Optional<Effective<String>> statedOption(ReplicatedResource resource, String section, String name) {
 		return resource.options().find(section, name).or(() -> common.find(section, name)).map(DrbdOption::text).or(() -> builtIn(resource, section, name));
 	}
 
@@ -153,7 +173,7 @@ public final class Replication {
 	}
 
 	public boolean isDualPrimary(ReplicatedResource resource) {
-		return option(resource, "net", "allow-two-primaries").filter(v -> v.value().equals("yes")).isPresent();
+		return statedOption(resource, "net", "allow-two-primaries").filter(v -> v.value().equals("yes")).isPresent();
 	}
 
 	/** Whether the stack's own program is the fence-peer handler of any resource. */

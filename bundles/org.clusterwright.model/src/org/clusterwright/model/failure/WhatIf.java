@@ -118,7 +118,7 @@ public final class WhatIf {
 	private Gist gist(List<Part> parts) {
 		Rack rack = Rack.of(cluster, parts);
 		if (open(rack).isPresent() || Damage.mayDoubt(cluster, rack)
-				|| UnknownFencing.of(cluster).missing().isPresent()) {
+				|| UnknownFencing.of(cluster).missing().isPresent() || !UnknownPaths.of(cluster).isEmpty()) {
 			return new Gist(failure(parts).verdict(), Set.copyOf(cluster.nodes()));
 		}
 		Timeline timeline = new Timeline(lines);
@@ -172,7 +172,7 @@ public final class WhatIf {
 	/** Plays the failure a second time with everything that the design leaves open turning out badly. If that ends differently, the outcome is unknown. */
 	private Prediction predict(Collection<Part> parts, Function<Rack, Prediction> play) {
 		Rack rack = Rack.of(cluster, parts);
-		Prediction expected = UnknownFencing.of(cluster).limit(play.apply(rack));
+		Prediction expected = UnknownPaths.of(cluster).limit(rack, UnknownFencing.of(cluster).limit(play.apply(rack)));
 		if (rack.has(Part.Kind.PDU, cluster.design()) && !Wiring.of(cluster).pdus().isEmpty()) {
 			return expected.doubted("It depends on which PDU fails. The fence devices switch "
 					+ WordList.of(Wiring.of(cluster).pdus().stream().map(Pdu::getName).toList()) + ".");

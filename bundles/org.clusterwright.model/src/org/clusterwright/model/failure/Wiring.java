@@ -43,7 +43,7 @@ public final class Wiring {
 	private final EffectiveCluster cluster;
 	private final List<Switch> switches;
 	private final List<SwitchPort> uplinks;
-	private final List<EffectiveNetwork> rings;
+	final CorosyncLinks corosync;
 	private final Map<Switch, List<Switch>> stacks;
 	private final Map<Switch, List<Switch>> linked;
 	private final Map<EffectiveNode, Map<Network, List<Nic>>> links = new IdentityHashMap<>();
@@ -58,7 +58,7 @@ public final class Wiring {
 		this.cluster = cluster;
 		switches = Statements.all(cluster.design(), Switch.class);
 		uplinks = findUplinks();
-		rings = cluster.networks().all().stream().filter(cluster.networks()::isRing).toList();
+		corosync = CorosyncLinks.of(cluster);
 		stacks = index(groups(switches, Wiring::areStacked));
 		linked = index(connected(switches, uplinks));
 	}
@@ -78,7 +78,7 @@ public final class Wiring {
 
 	/** The networks that corosync uses. */
 	public List<EffectiveNetwork> rings() {
-		return rings;
+		return corosync.networks();
 	}
 
 	/** The NICs that carry a network on a node, in the order in which a bond takes them. */

@@ -59,9 +59,14 @@ public final class NetplanText {
 
 	/** Whether two files are valid and say the same, whatever their style and the order of their keys. */
 	public static boolean isSame(String one, String other) {
-		List<NetplanText> both = List.of(ofFile(one), ofFile(other));
-		return both.stream().allMatch(text -> text.problems.isEmpty())
-				&& both.getFirst().meaning().equals(both.getLast().meaning());
+		return facts(one).isPresent() && facts(one).equals(facts(other));
+	}
+
+	/** What a file says, by the paths of its keys. Empty unless it is valid. */
+	public static Optional<Map<String, String>> facts(String file) {
+		return Optional.of(ofFile(file)).filter(text -> text.problems.isEmpty()).map(text -> text.meaning().entrySet()
+				.stream().collect(Collectors.toMap(fact -> String.join("\n", fact.getKey()),
+						fact -> String.join("\n", fact.getValue()), String::concat)));
 	}
 
 	/** The version can only be 2, the order of ports has no effect, and netplan puts IPv4 before IPv6. */

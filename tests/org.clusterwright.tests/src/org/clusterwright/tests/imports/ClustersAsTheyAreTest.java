@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 import org.clusterwright.core.imports.DesignImport;
 import org.clusterwright.core.imports.ImportSources;
 import org.clusterwright.formats.imports.FoundFile;
+import org.clusterwright.model.effective.Replication;
 import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.findings.Finding;
 import org.clusterwright.model.findings.Severity;
@@ -173,5 +174,28 @@ class ClustersAsTheyAreTest {
 		List<String> seen = new ArrayList<>();
 		assertEquals(List.of(), ImportSources.read(folder.toString(), seen::add));
 		assertEquals(List.of(folder + "/oak/etc/motd"), seen);
+	}
+
+	@Test
+	void netplanIsReadOnAnySystem() throws IOException {
+		cluster("10.1.0.");
+		write("crm.txt", SCRIPT.replace("10.1.0.9", "pdu.ipmi"));
+		for (String node : List.of("oak", "fir")) {
+			write(node + "/etc/os-release", "ID=ubuntu\nVERSION_ID=20.04\nPRETTY_NAME=Ubuntu\n");
+			write(node + "/etc/netplan/50-cloud-init.yaml", "network:\n  version: 2\n  ethernets:\n    ens3:\n"
+					+ "      optional: true\n      addresses: [10.1.0." + (node.equals("oak") ? 1 : 2) + "/24]\n");
+		}
+		String design = imported();
+		assertTrue(design.contains("stack other") && design.contains("10.1.0.0/24 on nic ens3 cluster"), design);
+		assertEquals(List.of(), codes(design, Severity.ERROR));
+		assertFalse(codes(design, Severity.WARNING).contains(Code.FENCE_BY_DNS), "no hosts file was read");
+	}
+
+	@Test
+	void theOptionsOfARawConnectionCount() throws IOException {
+		cluster("10.1.0.");
+		write("logs.res", DRBD.formatted("connection { host oak; host fir; net { fencing resource-only; } }"));
+		Replication drbd = Designs.effective(imported()).replication();
+		assertEquals("resource-only", drbd.option(drbd.resources().getFirst(), "disk", "fencing").get().value());
 	}
 }

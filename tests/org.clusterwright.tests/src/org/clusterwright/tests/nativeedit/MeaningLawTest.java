@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.SplittableRandom;
@@ -28,13 +29,18 @@ import org.clusterwright.tests.Designs;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Changes a random number of a design, and types the result into a generated file instead. See EDITS and EDIT_SEED. */
+/** Changes a random value of a design, and types the result into a generated file instead. See EDITS and EDIT_SEED. */
 class MeaningLawTest {
 	private static final List<String> EXAMPLES = List.of("postgresql", "guests", "an-clusterA", "nfs", "qnetd",
-			"apache");
+			"apache", "guests ubuntu2404");
 	/** A value with its unit, or the end of an address. */
 	private static final Pattern NUMBER = Pattern.compile("(?m)(?<=[ .=])(?<!id |link |version |partition )[0-9]{1,5}"
 			+ "(?=(m?s|[MG]iB(/s)?|/[0-9]+)?( |$))");
+	private static final Map<String, String> OTHER_WORDS = Map.of("yes", "no", "no", "yes", "admin", "root",
+			"ext4", "xfs", "xfs", "ext4", "active-backup", "balance-xor", "restart", "relocate", "true", "false",
+			"disconnect", "call-pri-lost-after-sb");
+	private static final Pattern WORD = Pattern.compile("(?m)(?<=[ =])(?<!manage |protect |cib-defaults )("
+			+ String.join("|", OTHER_WORDS.keySet()) + ")(?= |$)");
 
 	static IntStream seeds() {
 		int first = Integer.parseInt(System.getenv().getOrDefault("EDIT_SEED", "0"));
@@ -45,7 +51,7 @@ class MeaningLawTest {
 	@MethodSource("seeds")
 	void theFileLeadsBackToTheDesignInAnyLayout(int seed) {
 		Random random = new Random(new SplittableRandom(seed).nextLong());
-		TypedDesign design = TypedDesign.example(EXAMPLES.get(seed % EXAMPLES.size()));
+		TypedDesign design = example(EXAMPLES.get(seed % EXAMPLES.size()).split(" "));
 		TypedDesign changed = Stream.generate(() -> changed(design.text, random)).limit(100)
 				.filter(one -> !one.parsed.hasErrors() && !touched(design, one).isEmpty()).findFirst().orElseThrow();
 		List<NativeFile> files = touched(design, changed);
@@ -58,14 +64,16 @@ class MeaningLawTest {
 		if (files.stream().filter(other -> folder(other).equals(folder(file))).count() == 1) {
 			assertEquals(Set.of(), result.filesUnlike(changed), what);
 		}
-		TypedDesign untidy = design.typing(file, untidy(design.file(file.path().text()), typed, random));
+		String commented = untidy(design.file(file.path().text()), typed, random);
+		TypedDesign untidy = design.typing(file, commented);
 		assertEquals(Set.of(), untidy.filesUnlike(result), "untidy " + what);
-		assertTrue(untidy.text.contains("// ticket 4711"), "the comment in " + what);
+		// An edit that only removes lines gets no comment.
+		assertEquals(commented.contains("ticket"), untidy.text.contains("// ticket 4711"), "the comment in " + what);
 	}
 
 	@ParameterizedTest(name = "EDITS=1 EDIT_SEED={0}")
 	@MethodSource("seeds")
-	void noImportedNumberIsDead(int seed) throws IOException {
+	void noImportedValueIsDead(int seed) throws IOException {
 		List<Path> clusters;
 		try (Stream<Path> listed = Files.list(Designs.root().resolve("testdata/ordinary"))) {
 			clusters = listed.filter(path -> Files.exists(path.resolve("nodes"))).sorted().toList();
@@ -81,11 +89,23 @@ class MeaningLawTest {
 				cluster + " " + changed.text.lines().filter(line -> !design.text.contains(line)).toList());
 	}
 
+	private static TypedDesign example(String[] nameAndStack) {
+		TypedDesign design = TypedDesign.example(nameAndStack[0]);
+		return nameAndStack.length == 1 ? design : new TypedDesign(design.text.replaceFirst("(?m)^ +version 9", "")
+				.replaceFirst("stack \\w+", "stack " + nameAndStack[1]));
+	}
+
 	private static String folder(NativeFile file) {
 		return file.path().text().replaceFirst("(?<!^/etc)/[^/]*$", "");
 	}
 
 	private static TypedDesign changed(String design, Random random) {
+		List<MatchResult> words = WORD.matcher(design).results().toList();
+		if (!words.isEmpty() && random.nextInt(4) == 0) {
+			MatchResult word = words.get(random.nextInt(words.size()));
+			return new TypedDesign(design.substring(0, word.start()) + OTHER_WORDS.get(word.group())
+					+ design.substring(word.end()));
+		}
 		List<MatchResult> numbers = NUMBER.matcher(design).results().toList();
 		MatchResult number = numbers.get(random.nextInt(numbers.size()));
 		return new TypedDesign(design.substring(0, number.start())
@@ -103,7 +123,8 @@ class MeaningLawTest {
 		boolean isXml = base.syntax() == NativeSyntax.XML;
 		return typed.lines().map(line -> known.remove(line) || line.strip().startsWith("#") ? line
 				: (isXml ? "<!-- ticket 4711 -->" : "# ticket 4711") + "\n".repeat(random.nextInt(1, 3))
-						+ " ".repeat(random.nextInt(6))
+						+ (base.syntax() == NativeSyntax.YAML ? line.replaceFirst("\\S.*", "")
+								: " ".repeat(random.nextInt(6)))
 						+ (isXml ? line.replaceFirst("( \\w+=\"[^\"]*\")( \\w+=\"[^\"]*\")", "$2$1") : line).strip())
 				.collect(Collectors.joining("\n", "", "\n"));
 	}

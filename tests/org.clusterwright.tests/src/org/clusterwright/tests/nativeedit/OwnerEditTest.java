@@ -37,6 +37,9 @@ class OwnerEditTest {
 			an-clusterA | cluster.conf  | </rm> | $0<logging debug="on"/> | fencing . | logging { debug yes } $0
 			an-clusterA | cluster.conf  | node="1"/>      | node="1"><multicast addr="239.1.1.1"/></cman> | fencing . \
 					| cman { multicast 239.1.1.1 } $0
+			guests      | vm1.res       | (?s)net \\{.*?} | ''           | (7789) +dual-primary | $1
+			postgresql  | db.res        | resource db     | resource pg    | (?s)resource db (.*?\\{)(.*)drbd db \
+					| resource pg $1 file /etc/drbd.d/db.res $2drbd pg
 			""")
 	void everythingDerivedFollows(String example, String path, String from, String to, String old, String now) {
 		TypedDesign design = TypedDesign.example(example);
@@ -44,6 +47,38 @@ class OwnerEditTest {
 		TypedDesign result = design.typing(file, file.content().text().replaceAll(from, to));
 		assertEquals(Set.of(), result.filesUnlike(new TypedDesign(design.text.replaceAll(old, now))));
 		assertFalse(result.text.contains("configure ") || result.text.contains("raw "), result.text);
+	}
+
+	@ParameterizedTest
+	@CsvSource({"IPaddr2, ip, 192.168.10.51, start ip 192.168.10.51", "MailTo, email, a@example.com, start MailTo more",
+			"Delay, startdelay, 3, start agent more"})
+	void aNewMemberBecomesAStatement(String type, String name, String value, String statement) {
+		TypedDesign design = TypedDesign.example("postgresql");
+		NativeFile file = design.file("cib.xml");
+		TypedDesign result = design.typing(file, file.content().text().replace("<primitive id=\"postgresql", """
+				<primitive id="more" class="ocf" provider="heartbeat" type="%s">
+				<instance_attributes id="a"><nvpair id="b" name="%s" value="%s"/></instance_attributes>
+				<operations><op id="c" name="monitor" interval="33s"/></operations></primitive>
+				<primitive id="postgresql""".formatted(type, name, value)));
+		assertTrue(result.text.contains(statement) && !result.text.contains("configure "), result.text);
+		assertEquals(name.equals("ip"), result.file("/nftables.conf").content().text().contains("10.51"));
+	}
+
+	@Test
+	void aPrefixMeansItsNetmask() {
+		TypedDesign design = TypedDesign.example("an-clusterA");
+		NativeFile file = design.file("ifcfg-vbr2");
+		String typed = file.content().text().replace("255.0.1", "255.0.21");
+		assertEquals(design.typing(file, typed).text,
+				design.typing(file, typed.replaceFirst("NETMASK.*", "PREFIX=16")).text);
+	}
+
+	@Test
+	void importIsTheLastResort() {
+		TypedDesign design = TypedDesign.example("guests");
+		NativeFile file = design.file("/etc/hosts");
+		TypedDesign result = design.typing(file, file.content().text().replace("node2.storage", "node2.storage n2s"));
+		assertEquals(Set.of("node1/etc/hosts", "node2/etc/hosts"), result.filesUnlike(design));
 	}
 
 	@Test

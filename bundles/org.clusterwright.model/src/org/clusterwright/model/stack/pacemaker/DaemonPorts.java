@@ -43,7 +43,7 @@ final class DaemonPorts {
 			sources.forEach(s -> found.add(new Opening("corosync", Protocol.UDP, Optional.of(ports), Optional.of(s), ports.origin())));
 		}
 		if (!links.isEmpty() && ConfigFile.COROSYNC.block(cluster.design()).isPresent()) {
-			IntStream.range(links.size(), MOST_LINKS).forEach(link -> openConfiguredLink(cluster, link, found));
+			IntStream.range(1, MOST_LINKS).forEach(link -> openConfiguredLink(cluster, link, found));
 		}
 		// pcs connects to the node names.
 		open(cluster, "pcsd", Protocol.TCP, PCSD, Stream.concat(links.stream().limit(1), cluster.hostNames().hostNetworks().stream()).distinct(), found);
@@ -57,9 +57,11 @@ final class DaemonPorts {
 	}
 
 	private static void openConfiguredLink(EffectiveCluster cluster, int link, List<Opening> found) {
+		Optional<EffectiveNetwork> open = new Totem(cluster).links().stream().skip(link).findFirst();
 		CorosyncTree.of(cluster).all().map(node -> node.attributes().get("ring" + link + "_addr"))
 				.filter(Objects::nonNull).forEach(peer -> AddressOwners.address(peer.value())
 						.or(() -> cluster.addressOwners().of(peer.value()).map(AddressOwners.Owner::address))
+						.filter(address -> open.flatMap(network -> cluster.subnets().containing(network, address)).isEmpty())
 						.ifPresent(address -> found.add(new Opening("corosync", Protocol.UDP,
 								Optional.of(corosync(cluster, link)), Optional.of(peer.map(name -> address.toString())),
 								peer.origin()))));

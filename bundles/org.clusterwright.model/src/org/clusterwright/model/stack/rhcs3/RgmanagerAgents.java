@@ -23,7 +23,7 @@ final class RgmanagerAgents implements ResourceAgents {
 
 	/** What the agents, or mount(8) on their behalf, take and nothing else. */
 	private static final Map<String, String[]> WORDS = Map.of("fs fstype", new String[] {"ext4", "ext3", "ext2", "xfs", "btrfs", "gfs2", "jfs", "reiserfs", "tmpfs", "vfat", "vxfs"},
-			"clusterfs fstype", new String[] {"gfs2", "gfs"}, "netfs fstype", new String[] {"nfs", "nfs4", "cifs"}, "ip family", new String[] {"auto", "inet", "inet6"},
+			"clusterfs fstype", new String[] {"gfs2", "gfs"}, "netfs fstype", new String[] {"nfs", "nfs4", "cifs"}, "ip family", new String[] {"auto", "inet", "inet6", "ipv4", "ipv6"},
 			"oracledb type", new String[] {"base", "base-em", "10g", "ias", "10g-ias"}, "SAPDatabase DBTYPE", new String[] {"ORA", "DB6", "ADA"});
 
 	private static final SettingSpec INLINE = SettingSpec.of(ResourceAgents.INLINE, ValueType.FLAG, "Define it inline in the service instead of as a shared resource", "rgmanager").orElse("no");
