@@ -129,7 +129,7 @@ public final class DesignImport {
 	/** @param secrets gets the values of the design's secrets */
 	private ParsedDesign written(Filled filled, Map<String, String> secrets, List<String> sources) {
 		DesignDraft draft = filled.draft();
-		MissingParts.mark(draft, filled.read().keySet(), filled.texts().isPartial(), protection);
+		MissingParts.mark(draft, filled.read(), filled.texts().isPartial(), protection);
 		ImportedScope.mark(draft, filled.read().keySet());
 		secrets.putAll(draft.secrets());
 		secrets.keySet().retainAll(Secrets.usedIn(draft.design()).keySet());

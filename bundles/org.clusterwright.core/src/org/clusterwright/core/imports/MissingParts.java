@@ -1,13 +1,16 @@
 package org.clusterwright.core.imports;
 
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 import org.clusterwright.formats.corosync.CorosyncConf;
+import org.clusterwright.formats.drbd.DrbdConf;
 import org.clusterwright.formats.imports.DesignDraft;
+import org.clusterwright.formats.imports.FoundFile;
 import org.clusterwright.formats.imports.ImportNote;
 import org.clusterwright.formats.imports.ImportableFormat;
 import org.clusterwright.model.catalog.Protection;
@@ -19,6 +22,8 @@ import org.clusterwright.model.design.Nic;
 import org.clusterwright.model.design.Node;
 import org.clusterwright.model.design.Statement;
 import org.clusterwright.model.edit.Parameters;
+import org.clusterwright.model.effective.Effective;
+import org.clusterwright.model.effective.Replication;
 import org.clusterwright.model.effective.Settings;
 import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.findings.Code;
@@ -29,13 +34,15 @@ import org.clusterwright.model.stack.Stacks;
 final class MissingParts {
 	private static final Set<Code> CODES = Set.of(Code.RESOURCES_NOT_IMPORTED, Code.COROSYNC_NOT_IMPORTED,
 			Code.NICS_NOT_IMPORTED);
+	private static final Pattern COMMON = Pattern.compile("(?m)^\\h*+(common|global)\\s*+\\{");
 
 	private MissingParts() {
 	}
 
 	/** @param isPartial whether what stands for the CIB shows only a part of it */
-	static void mark(DesignDraft draft, Collection<ImportableFormat> read, boolean isPartial,
+	static void mark(DesignDraft draft, Map<ImportableFormat, List<FoundFile>> files, boolean isPartial,
 			Optional<Boolean> protection) {
+		Set<ImportableFormat> read = files.keySet();
 		List<Node> nodes = Statements.all(draft.design(), Node.class);
 		boolean pacemaker = Stacks.of(draft.design()).name().family() == StackFamily.PACEMAKER;
 		boolean corosync = read.stream().anyMatch(CorosyncConf.class::isInstance);
@@ -54,6 +61,10 @@ final class MissingParts {
 				&& nodes.stream().map(node -> Statements.first(node, Nic.class).isEmpty()).distinct().count() > 1) {
 			missing.add(Unimported.NICS);
 		}
+		if (resources && read.stream().filter(DrbdConf.class::isInstance).map(files::get)
+				.anyMatch(own -> lacksCommon(draft, own))) {
+			missing.add(Unimported.DRBD_COMMON);
+		}
 		// Services that were read are those of a cluster that somebody else may work on.
 		if (protection.orElse(resources)) {
 			addAtTop(draft, Protection.KEY, List.of("yes"));
@@ -61,6 +72,14 @@ final class MissingParts {
 		if (!missing.isEmpty()) {
 			addAtTop(draft, Unimported.KEY, missing.stream().map(Unimported::word).toList());
 		}
+	}
+
+	/** It matters only if a resource does not set its fencing itself. */
+	private static boolean lacksCommon(DesignDraft draft, List<FoundFile> files) {
+		Replication drbd = draft.effective().replication();
+		return files.stream().allMatch(file -> file.fileName().endsWith(".res") && !COMMON.matcher(file.text()).find())
+				&& drbd.resources().stream().anyMatch(one -> !drbd.hasQuorum(one) && drbd.option(one, "disk", "fencing")
+						.map(Effective::origin).equals(drbd.leftOut("fencing").map(Effective::origin)));
 	}
 
 	private static void addAtTop(DesignDraft draft, String key, List<String> words) {

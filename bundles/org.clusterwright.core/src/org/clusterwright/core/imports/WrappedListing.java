@@ -39,15 +39,15 @@ final class WrappedListing {
 				.boxed().collect(Collectors.toSet());
 		// A terminal fills the line, and breaks inside words. One full line of a mail's width proves nothing.
 		boolean isTerminal = (rests.size() > 1 || width >= USUAL_TERMINAL)
-				&& rests.stream().allMatch(i -> columns(lines.get(i - 1)) == width);
+				&& isBrokenAtWidth(lines, rests, width);
 		List<StringBuilder> joined = new ArrayList<>();
 		for (int i = 0; i < lines.size(); i++) {
 			String line = lines.get(i);
 			if (rests.contains(i) || isTerminal && i > 0 && columns(lines.get(i - 1)) == width
 					&& !lines.get(i - 1).endsWith("\\") && line.matches(" [^ A-Z].*")) {
 				boolean isNewPair = lines.get(i - 1).matches(".*=[^\\s?&,;\"]+") && line.matches("[\\w-]+=.*");
-				joined.getLast().append(isTerminal && !isNewPair || lines.get(i - 1).endsWith(" ") ? "" : " ")
-						.append(line);
+				boolean isInWord = isTerminal && !isNewPair && columns(lines.get(i - 1)) == width;
+				joined.getLast().append(isInWord || lines.get(i - 1).endsWith(" ") ? "" : " ").append(line);
 				continue;
 			}
 			while (joined.size() < i && STATEMENT.matcher(line).matches()) {
@@ -57,6 +57,13 @@ final class WrappedListing {
 		}
 		return rests.isEmpty() || width < NARROWEST ? source : Stream.concat(joined.stream().map(String::valueOf),
 				Stream.generate(() -> "")).limit(lines.size()).toList();
+	}
+
+	/** A line is one short if it ended in a space, which copying drops. */
+	private static boolean isBrokenAtWidth(List<String> lines, Set<Integer> rests, int width) {
+		List<Integer> lacking = rests.stream().map(i -> lines.get(i - 1))
+				.map(line -> line.endsWith(" ") ? 2 * (width - columns(line)) : width - columns(line)).toList();
+		return lacking.stream().allMatch(columns -> columns <= (rests.size() > 2 ? 1 : 0));
 	}
 
 	private static boolean isRest(String above, String line, int width) {

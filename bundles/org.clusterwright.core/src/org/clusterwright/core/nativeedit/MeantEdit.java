@@ -113,6 +113,12 @@ final class MeantEdit {
 				design::checkCanceled);
 		Optional<Attempt.Made> made = search.run(typed);
 		Optional<Offer> offer = made.flatMap(one -> design.offer(OfferKind.RESPELLED, one, node, file.path()));
+		if (offer.isPresent() && members(offer.get().text()) > members(own.content().text())
+				&& !isMeant(offer.get().text())) {
+			// The statement brings its agent's timeouts, which a patch can do without.
+			return of(Stream.concat(offer.stream(), offers(start.search(node, own, typed, this::isMeant)).stream()
+					.limit(1).map(patch -> new Offer(OfferKind.RAW, patch.proposal(), patch.text()))).toList());
+		}
 		// Following the trace is slow, so it waits for the split.
 		if (offer.isPresent() && (search.hasConsequences() || growth(offer.get()) <= 0
 				|| SharedStatements.splits(start.cluster(), touched).findAny().isPresent())) {
@@ -127,6 +133,10 @@ final class MeantEdit {
 		NativeEdit traced = start.search(node, own, typed, this::isMeant);
 		return offer.filter(one -> offers(traced).stream().noneMatch(other -> isMeant(other.text())
 				&& growth(other) <= growth(one))).map(one -> of(List.of(one))).orElse(traced);
+	}
+
+	private static int members(String cib) {
+		return cib.split("<primitive ").length;
 	}
 
 	private NativeEdit after(OwnerEdit split, NativeEdit otherwise) {

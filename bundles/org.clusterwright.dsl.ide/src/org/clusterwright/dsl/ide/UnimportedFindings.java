@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.clusterwright.model.catalog.ManagedPart;
 import org.clusterwright.model.catalog.Unimported;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.Nic;
@@ -32,6 +33,8 @@ final class UnimportedFindings {
 			Code.NODE_WITHOUT_STORAGE, Code.STORAGE_UNTIED, Code.DRBD_UNFOLLOWED, Code.COLOCATION_MISSING,
 			Code.ORDER_MISSING, Code.CONFIG_INVALID);
 	private static final Set<Code> OF_MEMBERSHIP = Set.of(Code.NO_NODES, Code.WAITS_FOR_ALL, Code.NO_CLUSTER_NETWORK);
+	private static final Set<Code> OF_DRBD = Set.of(Code.FAILOVER_FENCING, Code.DUAL_PRIMARY_FENCING,
+			Code.DUAL_PRIMARY_HANDLER, Code.DRBD_UNFENCED, Code.DRBD_NO_PROTOCOL);
 	/** The first argument of these is the node. */
 	private static final Set<Code> OF_NICS = Set.of(Code.NETWORK_NIC_MISSING, Code.BOND_WITHOUT_NICS);
 
@@ -68,6 +71,7 @@ final class UnimportedFindings {
 			case CIB, CLUSTER_CONF -> resources(part, place);
 			case COROSYNC_CONF -> Optional.of(membership(place));
 			case NICS -> nics(place);
+			case DRBD_COMMON -> drbdCommon(place);
 		};
 		finding.ifPresent(findings::add);
 	}
@@ -88,6 +92,20 @@ final class UnimportedFindings {
 		findings.removeIf(finding -> OF_MEMBERSHIP.contains(finding.code()));
 		return new Finding(Code.COROSYNC_NOT_IMPORTED, noNodes ? Severity.ERROR : Severity.INFO, place,
 				List.of((noNodes ? "The nodes are unknown. " : "") + Unimported.COROSYNC_CONF.advice()));
+	}
+
+	/** Once the design manages storage, its own common options are what the nodes get. */
+	private Optional<Finding> drbdCommon(Place place) {
+		EffectiveCluster cluster = Stacks.effective(design);
+		Optional<INode> leftOut = cluster.replication().leftOut("fencing")
+				.map(word -> NodeModelUtils.getNode(word.origin().element()));
+		if (cluster.manages(ManagedPart.STORAGE) || leftOut.isEmpty()) {
+			return Optional.empty();
+		}
+		findings.removeIf(finding -> OF_DRBD.contains(finding.code())
+				&& finding.place().line() == leftOut.get().getStartLine());
+		return Optional.of(new Finding(Code.NOT_CHECKED, Severity.INFO, place,
+				List.of("whether a split can damage DRBD's data", Unimported.DRBD_COMMON.advice())));
 	}
 
 	private Optional<Finding> nics(Place place) {

@@ -59,7 +59,7 @@ public class DrbdSafetyChecks extends DslChecks {
 		replication.leftOut("protocol").filter(word -> !replication.dialect().hasNetProtocol())
 				.filter(word -> !replication.protocol(resource).isSet() && set(replication, resource, "net", "protocol").isEmpty())
 				.ifPresent(word -> findings.add(Code.DRBD_NO_PROTOCOL, Severity.ERROR, word, resource.name().value()));
-		replication.leftOut("fencing").filter(word -> set(replication, resource, "disk", "fencing").isEmpty() && !replication.hasQuorum(resource))
+		replication.leftOut("fencing").filter(word -> replication.option(resource, "disk", "fencing").orElseThrow().origin().equals(word.origin()) && !replication.hasQuorum(resource))
 				.filter(word -> !replication.isDualPrimary(resource) && moving(cluster, r -> r == resource).isEmpty())
 				.ifPresent(word -> findings.add(Code.DRBD_UNFENCED, Severity.WARNING, word, resource.name().value()));
 	}

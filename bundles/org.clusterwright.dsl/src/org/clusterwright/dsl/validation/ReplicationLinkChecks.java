@@ -8,15 +8,13 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.DesignPackage.Literals;
 import org.clusterwright.model.design.DrbdResource;
 import org.clusterwright.model.design.NetworkRole;
-import org.clusterwright.model.design.Raw;
 import org.clusterwright.model.design.Setting;
-import org.clusterwright.model.effective.AddressOwners;
 import org.clusterwright.model.effective.DrbdOption;
+import org.clusterwright.model.effective.DrbdRaw;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNetwork;
@@ -25,7 +23,6 @@ import org.clusterwright.model.effective.Networks;
 import org.clusterwright.model.effective.ReplicaHost;
 import org.clusterwright.model.effective.ReplicatedResource;
 import org.clusterwright.model.effective.Settings;
-import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.findings.Arg;
 import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.findings.Severity;
@@ -36,7 +33,6 @@ import org.eclipse.xtext.validation.Check;
 
 /** The network that DRBD replicates over: apart from the users' traffic, and faster than a resync. */
 public class ReplicationLinkChecks extends DslChecks {
-	private static final Pattern RAW_END = Pattern.compile("\\bhost\\s+\"?([\\w.-]+)\"?\\s+address\\s+(?:ipv[46]\\s+)?\\[?([0-9a-fA-F.:]+)]?:([0-9]+)");
 	private static final long USUAL_SPEED = 1000;
 	private static final Pattern NATIVE_RATE = Pattern.compile("([0-9]{1,12})([KkMmGg]?)");
 
@@ -51,13 +47,8 @@ public class ReplicationLinkChecks extends DslChecks {
 
 	@Check
 	public void rawConnectionsHaveTheAddresses(DrbdResource resource) {
-		String raw = Statements.all(resource, Raw.class).stream().map(r -> String.valueOf(r.getText())).collect(Collectors.joining("\n"));
-		for (ReplicaHost host : raw.isEmpty() ? List.<ReplicaHost>of() : effective(resource).replication().resource(resource).map(ReplicatedResource::hosts).orElse(List.of())) {
-			List<String> ends = RAW_END.matcher(raw).results().filter(end -> end.group(1).equals(host.name().value()))
-					.map(end -> AddressOwners.address(end.group(2)).map(Address::toString).orElse(end.group(2)) + ":" + end.group(3)).toList();
-			host.address().map(a -> a.map(ip -> ip + ":" + host.port().value())).filter(own -> !ends.isEmpty() && !ends.contains(own.value()))
-					.ifPresent(own -> reportValue(Code.RAW_HIDES, Severity.WARNING, own, resource, own.value()));
-		}
+		effective(resource).replication().resource(resource).map(DrbdRaw::hiddenAddresses).orElse(List.of())
+				.forEach(own -> reportValue(Code.RAW_HIDES, Severity.WARNING, own, resource, own.value()));
 	}
 
 	/** An address that is written must be the node's own. Nodes without any address on a network are not described. */

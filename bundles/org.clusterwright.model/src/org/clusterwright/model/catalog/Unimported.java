@@ -8,7 +8,9 @@ public enum Unimported {
 	CLUSTER_CONF("cluster.conf", "fencing and services are unknown", "cp /etc/cluster/cluster.conf ."),
 	COROSYNC_CONF("corosync.conf", "the design has defaults for links and quorum, not the cluster's settings",
 			"cp /etc/corosync/corosync.conf ."),
-	NICS("nics", "", "");
+	NICS("nics", "", ""),
+	DRBD_COMMON("global_common.conf", "DRBD's fencing and other common options are unknown",
+			"cp /etc/drbd.d/global_common.conf .");
 
 	public static final String KEY = "not-imported";
 

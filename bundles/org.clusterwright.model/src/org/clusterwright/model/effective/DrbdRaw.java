@@ -1,12 +1,15 @@
 package org.clusterwright.model.effective;
 
 import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.Drbd;
 import org.clusterwright.model.design.DrbdResource;
 import org.clusterwright.model.design.Raw;
 import org.clusterwright.model.design.Section;
+import org.clusterwright.model.values.Address;
 
 /**
  * Verbatim fragments of DRBD's files: in a section or a resource, where the path does not matter, or in the cluster with the file's path. The
@@ -14,6 +17,7 @@ import org.clusterwright.model.design.Section;
  */
 public final class DrbdRaw {
 	public static final String GLOBAL_COMMON = "/etc/drbd.d/global_common.conf";
+	private static final Pattern RAW_END = Pattern.compile("\\bhost\\s+\"?([\\w.-]+)\"?\\s+address\\s+(?:ipv[46]\\s+)?\\[?([0-9a-fA-F.:]+)]?:([0-9]+)");
 
 	private DrbdRaw() {
 	}
@@ -70,5 +74,15 @@ public final class DrbdRaw {
 			}
 		}
 		return depth == 0 && !open;
+	}
+
+	/** The addresses and ports of a resource's hosts, in whose place raw connections have others. */
+	public static List<Effective<String>> hiddenAddresses(ReplicatedResource resource) {
+		String raw = Statements.all(resource.design(), Raw.class).stream().map(r -> String.valueOf(r.getText())).collect(Collectors.joining("\n"));
+		return raw.isEmpty() ? List.of() : resource.hosts().stream().flatMap(host -> {
+			List<String> ends = RAW_END.matcher(raw).results().filter(end -> end.group(1).equals(host.name().value()))
+					.map(end -> AddressOwners.address(end.group(2)).map(Address::toString).orElse(end.group(2)) + ":" + end.group(3)).toList();
+			return host.address().map(a -> a.map(ip -> ip + ":" + host.port().value())).filter(own -> !ends.isEmpty() && !ends.contains(own.value())).stream();
+		}).toList();
 	}
 }

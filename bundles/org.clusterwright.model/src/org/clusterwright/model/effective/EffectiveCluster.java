@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import org.clusterwright.model.catalog.Catalog;
 import org.clusterwright.model.catalog.ManagedPart;
 import org.clusterwright.model.catalog.Protection;
+import org.clusterwright.model.catalog.Unimported;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.DesignPackage;
 import org.clusterwright.model.design.Node;
@@ -269,5 +270,10 @@ public final class EffectiveCluster {
 			themes.put(type, theme);
 		}
 		return type.cast(theme);
+	}
+
+	/** Whether the design was imported without this part. */
+	public boolean lacks(Unimported part) {
+		return Settings.list(design(), Unimported.KEY).stream().anyMatch(word -> word.value().equals(part.word()));
 	}
 }

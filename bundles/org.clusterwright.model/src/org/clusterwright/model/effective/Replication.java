@@ -132,7 +132,7 @@ public final class Replication {
 	}
 
 	public Effective<String> protocol(ReplicatedResource resource) {
-		return resource.protocol().or(this::protocol).orElseThrow();
+		return raw(resource).find("protocol").or(resource::protocol).or(this::protocol).orElseThrow();
 	}
 
 	/** What holds for a resource: said there, else in the common part, else DRBD's own default. Absent where leaving it out is its value. */

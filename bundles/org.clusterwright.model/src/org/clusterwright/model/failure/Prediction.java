@@ -60,4 +60,10 @@ public record Prediction(List<Part> failed, Verdict verdict, String summary, Rac
 				unfenceable, replicas, services, timeline, Stream.concat(unknowns.stream(), Stream.of(unknown)).toList(),
 				assumptions, resources);
 	}
+
+	/** Ends it before a topic, from which on not even a bad outcome is certain. */
+	Prediction unknownFrom(Step.Topic topic, String why) {
+		List<Step> known = timeline.stream().filter(step -> step.topic().compareTo(topic) < 0).toList();
+		return new Prediction(failed, Verdict.UNKNOWN, why, rack, quorate, lostAt, List.of(), List.of(), List.of(), List.of(), List.of(), known, List.of(why));
+	}
 }

@@ -1,21 +1,17 @@
 package org.clusterwright.model.failure;
 
-import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 import org.clusterwright.model.catalog.Unimported;
 import org.clusterwright.model.effective.EffectiveCluster;
-import org.clusterwright.model.effective.Settings;
 
 /** Where fencing was not imported or is raw text, nothing tells what follows the loss of a node. */
 record UnknownFencing(Optional<String> missing) {
 	/** Once the design fences a node, the file was merged in or its content written by hand. */
 	static UnknownFencing of(EffectiveCluster cluster) {
 		return cluster.theme(UnknownFencing.class, () -> new UnknownFencing(Stream
-				.of(Unimported.CIB, Unimported.CLUSTER_CONF)
-				.filter(part -> Settings.list(cluster.design(), Unimported.KEY).stream()
-						.anyMatch(word -> word.value().equals(part.word())))
+				.of(Unimported.CIB, Unimported.CLUSTER_CONF).filter(cluster::lacks)
 				.filter(part -> cluster.nodes().stream().allMatch(node -> cluster.fencing().methods(node).isEmpty()
 						&& !cluster.stack().hasConfiguredFencing(cluster, node))).findFirst().map(Unimported::advice)
 				.or(() -> cluster.nodes().stream().filter(cluster.stack()::hasRawFencing).findFirst()
@@ -28,10 +24,6 @@ record UnknownFencing(Optional<String> missing) {
 				|| played.lostAt().isEmpty() && played.fences().isEmpty()) {
 			return played;
 		}
-		String why = missing.get() + ".";
-		List<Step> known = played.timeline().stream()
-				.filter(step -> step.topic().compareTo(Step.Topic.FENCING) < 0).toList();
-		return new Prediction(played.failed(), Verdict.UNKNOWN, why, played.rack(), played.quorate(), played.lostAt(),
-				List.of(), List.of(), List.of(), List.of(), List.of(), known, List.of(why));
+		return played.unknownFrom(Step.Topic.FENCING, missing.get() + ".");
 	}
 }

@@ -10,6 +10,8 @@ import org.clusterwright.model.failure.Verdict;
 import org.clusterwright.model.failure.WhatIf;
 import org.clusterwright.tests.Designs;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Predictions follow the finished files, however the design spells them. */
 class FinishedFilesTest {
@@ -48,5 +50,18 @@ class FinishedFilesTest {
 		String raw = " raw db.res at \"on node%d.example.com\" '''options { on-no-quorum %s; }'''";
 		assertEquals(Verdict.UNKNOWN, without(TWO_LINKS.replace("port 7789", "port 7789"
 				+ raw.formatted(1, "io-error") + raw.formatted(2, "suspend-io")), "node1").verdict());
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = {"not-imported corosync.conf", "raw /etc/corosync/corosync.conf at file '''totem { }'''"})
+	void aSplitIsUnknownWithoutTheLinks(String statement) {
+		assertEquals(Verdict.UNKNOWN, without(ONE_LINK.replace("protect yes", statement), "cluster").verdict());
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = {"not-imported global_common.conf",
+			"promotable logs { primitive copy ocf:linbit:drbd { params drbd_resource=unread } }"})
+	void aCutIsUnknownWithoutDrbdsFiles(String statement) {
+		assertEquals(Verdict.UNKNOWN, without(TWO_LINKS.replace("protect yes", statement), "cluster").verdict());
 	}
 }

@@ -198,4 +198,13 @@ class ClustersAsTheyAreTest {
 		Replication drbd = Designs.effective(imported()).replication();
 		assertEquals("resource-only", drbd.option(drbd.resources().getFirst(), "disk", "fencing").get().value());
 	}
+
+	@Test
+	void fencingMayBeInTheCommonFile() throws IOException {
+		cluster("10.1.0.");
+		write("logs.res", DRBD.formatted(""));
+		assertFalse(codes(imported(), Severity.WARNING).contains(Code.DRBD_UNFENCED));
+		write("global_common.conf", "global { usage-count no; }\n");
+		assertTrue(codes(imported(), Severity.WARNING).contains(Code.DRBD_UNFENCED));
+	}
 }

@@ -18,7 +18,7 @@ import org.clusterwright.tests.StartsPrograms;
 import org.clusterwright.tests.Tool;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The listings that crmsh and pcs printed, as fold(1) breaks them for a terminal and for a mail. */
 @StartsPrograms
@@ -31,8 +31,8 @@ class WrappedListingTest {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = {"-w80", "-w97", "-sw76"})
-	void itReadsLikeTheCleanOne(String option) throws IOException {
+	@CsvSource({"-w80, ''", "-w97, ''", "-sw76, ''", "-w80, s/ $//", "-sw72, s/ $//"})
+	void itReadsLikeTheCleanOne(String option, String trim) throws IOException {
 		List<Path> listings = new ArrayList<>();
 		try (Stream<Path> all = Files.walk(Designs.root().resolve("testdata/cib-text"))) {
 			for (Path file : all.filter(Files::isRegularFile).sorted().toList()) {
@@ -45,8 +45,8 @@ class WrappedListingTest {
 		List<String> different = new ArrayList<>();
 		for (Path listing : listings) {
 			Path wrapped = folder.resolve(listing.getFileName());
-			Tool.run(folder, "sh", "-c", "fold \"$0\" \"$1\" > \"$2\"", option, listing.toString(), wrapped.toString())
-					.assertOk();
+			Tool.run(folder, "sh", "-c", "fold \"$0\" \"$1\" | sed \"$3\" > \"$2\"", option, listing.toString(),
+					wrapped.toString(), trim).assertOk();
 			String clean = imported(listing);
 			TextLines.compare(clean, imported(wrapped)).stream().filter(line -> line.kind() != TextLines.Kind.SAME)
 					.limit(2).forEach(line -> different.add(listing.getFileName() + ": " + line.text().strip()));

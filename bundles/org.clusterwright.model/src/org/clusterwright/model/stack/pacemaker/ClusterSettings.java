@@ -71,7 +71,7 @@ final class ClusterSettings {
 								+ " of a resource. Apply never writes them, and they are no drift", "Clusterwright").many(),
 				ManagedPart.setting(),
 				Protection.setting(),
-				Unimported.setting(Unimported.CIB, Unimported.COROSYNC_CONF, Unimported.NICS),
+				Unimported.setting(Unimported.CIB, Unimported.COROSYNC_CONF, Unimported.NICS, Unimported.DRBD_COMMON),
 				of("imported-from", PATH, "The files that the design was imported from", source).many());
 	}
 
