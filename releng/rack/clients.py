@@ -6,6 +6,7 @@ from cluster import Cluster
 from console import Console
 from design import PASSWORD, Design, Network, read_bundle
 from guest_writes import Guests
+from host import Failure
 from rack import CLIENT
 from workloads import Several, Workload
 
@@ -13,6 +14,16 @@ STORE_REQUEST = rb"""#!/bin/sh -e
 echo "$QUERY_STRING" >> /var/www/records/client
 sync /var/www/records/client /var/www/records
 printf 'Content-Type: text/plain\n\nstored'
+"""
+MAKE_IMAGE = """
+cd "$(mktemp -d)"
+mkdir bin cgi-bin
+cat > cgi-bin/store
+chmod 755 . cgi-bin/store
+cp /usr/bin/busybox bin
+for program in sh sync httpd; do ln -s busybox bin/$program; done
+tar -c . | podman import --change 'CMD ["/bin/httpd", "-f", "-p", "8080"]' --change 'STOPSIGNAL 9' - "$1"
+sync
 """
 
 
@@ -65,6 +76,21 @@ class Postgresql(Workload):
 
     def stored(self, cluster: Cluster) -> list[list[str]]:
         return [self.query(cluster, "SELECT record FROM records;").split()]
+
+
+class Paf(Postgresql):
+    server = "pgsqlms"
+
+    def repair(self, console: Console) -> None:
+        for path, script in read_bundle(self.design.bundles[console.name]).items():
+            if path.startswith("steps/46-paf-"):
+                console.run("cat > /run/paf.sh && sh /run/paf.sh rebuild", 300, stdin=script)
+
+    def stored(self, cluster: Cluster) -> list[list[str]]:
+        standbys = self.query(cluster, "SELECT application_name FROM pg_stat_replication WHERE state = 'streaming';")
+        if len(standbys.split()) != len(cluster.members) - 1:
+            raise Failure(f"these standbys stream: {standbys.split()}")
+        return super().stored(cluster)
 
 
 class Mariadb(Workload):
@@ -166,6 +192,29 @@ class Http(Workload):
         return [read_files(self.on_server(cluster), "/var/www/records")]
 
 
+class Container(Workload):
+    """The design must mount a volume at /var/www/records, and publish port 8080."""
+    title = "an HTTP client whose requests a container stores"
+    server = "podman"
+    transparent = False
+
+    def packages(self) -> list[str]:
+        return [*super().packages(), "busybox-static"]
+
+    def provide(self, cluster: Cluster) -> None:
+        image = self.beside_server(self.server).parameters["image"]
+        for node in cluster.rack.nodes:
+            cluster.rack.consoles[node].run(f"sh -ec {shlex.quote(MAKE_IMAGE)} - {shlex.quote(image)}", 300,
+                                            stdin=STORE_REQUEST)
+
+    def commands(self, cluster: Cluster, name: str) -> dict[str, list[str]]:
+        return {CLIENT: ["http", f"http://{self.address()}:8080/cgi-bin/store", name]}
+
+    def stored(self, cluster: Cluster) -> list[list[str]]:
+        options = self.beside_server(self.server).parameters["run_opts"]
+        return [read_files(self.on_server(cluster), re.findall(r"(\S+):/var/www/records", options)[0])]
+
+
 class Redis(Workload):
     title = "a Redis client"
     server = "redis-server"
@@ -213,7 +262,7 @@ class Gfs2(Workload):
 
 
 def choose(design: Design) -> Workload:
-    clients = [kind(design) for kind in (Nfs, Postgresql, Mariadb, Iscsi, Samba, Http, Redis)
+    clients = [kind(design) for kind in (Nfs, Postgresql, Paf, Mariadb, Iscsi, Samba, Http, Container, Redis)
                if design.of_type(kind.server)]
     if clients:
         return Several(clients) if len(clients) > 1 else clients[0]

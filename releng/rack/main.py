@@ -100,6 +100,7 @@ def build(rack: Rack, workload: workloads.Workload, snapshots: Snapshots, applie
     administrator = Administrator(rack, arguments.output / "build")
     cluster = Cluster(rack)
     try:
+        applier.repeat(lambda: workload.provide(cluster), arguments.output / "build")
         if arguments.by_apply:
             applier.write_login()
             applier.write_secrets(rack.design)

@@ -136,6 +136,7 @@ class Trial:
 
     def bring_back(self, node: str) -> None:
         self.rack.consoles[node].wait_until_booted()
+        self.workload.repair(self.rack.consoles[node])
         self.follow("Bring a node back", node)
 
     def start_all(self) -> None:

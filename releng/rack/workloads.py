@@ -102,6 +102,12 @@ class Workload:
     def on_server(self, cluster: Cluster) -> Console:
         return cluster.rack.consoles[self.active_node(cluster)]
 
+    def provide(self, cluster: Cluster) -> None:
+        """What the blank nodes need from the service's owner."""
+
+    def repair(self, console: Console) -> None:
+        """What the runbook asks for on a failed node, before it joins again."""
+
     def prepare(self, cluster: Cluster) -> None:
         """What the runbook leaves to the service's owner. It is done once, before the snapshot."""
 
@@ -136,6 +142,14 @@ class Several(Workload):
 
     def packages(self) -> list[str]:
         return [package for part in self.parts.values() for package in part.packages()]
+
+    def provide(self, cluster: Cluster) -> None:
+        for part in self.parts.values():
+            part.provide(cluster)
+
+    def repair(self, console: Console) -> None:
+        for part in self.parts.values():
+            part.repair(console)
 
     def prepare(self, cluster: Cluster) -> None:
         for part in self.parts.values():

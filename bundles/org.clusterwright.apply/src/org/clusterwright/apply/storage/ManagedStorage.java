@@ -12,7 +12,7 @@ import org.clusterwright.model.effective.EffectiveCluster;
 final class ManagedStorage {
 	private static final Pattern NAME = Pattern.compile("<nvpair .*\\bname=\"(\\w+)\"");
 	private static final Pattern VALUE = Pattern.compile("\\bvalue=\"([^\"]*)\"");
-	private static final Pattern POSTGRES = Pattern.compile("<primitive .*type=\"pgsql\"");
+	private static final Pattern POSTGRES = Pattern.compile("<primitive .*type=\"pgsql(ms)?\"");
 
 	private final EffectiveCluster cluster;
 	private final Set<String> parameters = new HashSet<>();

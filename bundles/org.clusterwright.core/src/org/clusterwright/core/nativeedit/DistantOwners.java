@@ -13,9 +13,7 @@ import org.clusterwright.core.edits.Renames;
 import org.clusterwright.formats.DesignWords;
 import org.clusterwright.formats.NativeFile;
 import org.clusterwright.formats.NativeSyntax;
-import org.clusterwright.model.design.DrbdResource;
 import org.clusterwright.model.design.DualPrimary;
-import org.clusterwright.model.design.Named;
 import org.clusterwright.model.design.Option;
 import org.clusterwright.model.design.ServiceResource;
 import org.clusterwright.model.design.Setting;
@@ -23,6 +21,7 @@ import org.clusterwright.model.edit.Parameters;
 import org.clusterwright.model.effective.DrbdFiles;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.Origin;
+import org.clusterwright.model.effective.ReplicatedResource;
 import org.clusterwright.model.text.WordList;
 import org.eclipse.emf.ecore.EObject;
 import org.eclipse.emf.ecore.util.EcoreUtil;
@@ -46,18 +45,18 @@ final class DistantOwners {
 		return Stream.of(names(cluster, file, typed), removal(file, typed), numbers).flatMap(all -> all).limit(MOST);
 	}
 
+	/** Only where a name is defined. Elsewhere, another name means another thing. */
 	private static Stream<OwnerEdit> names(EffectiveCluster cluster, NativeFile file, String typed) {
 		Set<String> old = changed(WORD, file.content().text(), typed);
 		Set<String> now = changed(WORD, typed, file.content().text());
-		return EcoreUtil2.getAllContentsOfType(cluster.design(), Named.class).stream()
-				.filter(named -> old.contains(named.getName()) && !now.contains(named.getName()))
-				.flatMap(named -> now.stream().filter(name -> !old.contains(name))
-						.map(name -> OwnerEdit.of(named, "renamed to " + name, same -> {
+		return cluster.replication().resources().stream().map(ReplicatedResource::design)
+				.filter(resource -> file.syntax() == NativeSyntax.DRBD && old.contains("resource")
+						&& old.contains(resource.getName()))
+				.flatMap(resource -> now.stream().filter(name -> !old.contains(name))
+						.map(name -> OwnerEdit.of(resource, "renamed to " + name, same -> {
 							Renames.rename(same, name);
 							// The user has not renamed the file.
-							if (same instanceof DrbdResource resource && file.syntax() == NativeSyntax.DRBD) {
-								Parameters.set(resource, DrbdFiles.KEY, file.path().text());
-							}
+							Parameters.set(same, DrbdFiles.KEY, file.path().text());
 						})));
 	}
 

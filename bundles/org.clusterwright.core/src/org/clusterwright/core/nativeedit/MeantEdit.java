@@ -72,9 +72,14 @@ final class MeantEdit {
 	/** The last resort, because it takes as long as an import. {@link TreeSearch} has no need of it. */
 	private Optional<NativeEdit> merged() {
 		return TreeSearch.takes(file.path()) ? Optional.empty() : MergedEdit.of(language, design, file, tidy.text())
-				.flatMap(made -> design.offer(Patches.size(made.design()) > Patches.size(design.parsed())
-						? OfferKind.RAW : OfferKind.RESPELLED, made, node, file.path()))
-				.filter(offer -> isMeant(offer.text())).map(offer -> of(List.of(offer)));
+				.flatMap(made -> design.offer(OfferKind.RESPELLED, made, node, file.path()))
+				.filter(offer -> isMeant(offer.text())).map(offer -> of(List.of(asPatch(offer))));
+	}
+
+	/** Raw text is never taken without asking, even if it gives exactly what was typed. */
+	private Offer asPatch(Offer offer) {
+		return offer.text().equals(typed) && growth(offer) > 0 ? new Offer(OfferKind.RAW, offer.proposal(), typed)
+				: offer;
 	}
 
 	private Optional<NativeEdit> fromAfar(Predicate<String> suffices) {

@@ -16,7 +16,9 @@ import org.clusterwright.formats.Procedure;
 import org.clusterwright.formats.ShellWords;
 import org.clusterwright.formats.lvm.SoleUse;
 import org.clusterwright.formats.setup.CopyFilesStep;
+import org.clusterwright.formats.setup.PafSteps;
 import org.clusterwright.formats.setup.WorkloadSteps;
+import org.clusterwright.model.effective.ContainerOptions;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.EffectiveResource;
@@ -49,6 +51,7 @@ public final class ServiceData {
 		data.create();
 		site.cluster().services().all().stream().filter(s -> !s.isVm()).forEach(data::write);
 		PostgresData.write(site, out);
+		PafSteps.databases(site.cluster()).forEach(database -> new PafData(site, database).write(out));
 		data.configuration();
 		new ProxiesAndTargets(site).write(out);
 	}
@@ -199,6 +202,9 @@ public final class ServiceData {
 		}
 		FileShares shares = new FileShares(site, service);
 		shares.directories(point).forEach(d -> lines.add("mkdir -p " + ShellWords.quote(d)));
+		// podman does not create a volume's directory. A name with a dot may be that of a file.
+		site.cluster().services().agents(service).stream().flatMap(agent -> ContainerOptions.of(agent).stream()).flatMap(c -> c.volumes().stream())
+				.map(v -> v.source().value()).filter(d -> d.startsWith(point + "/") && d.matches(".*/[^./]+(\\.d)?/?")).forEach(d -> lines.add("mkdir -p " + ShellWords.quote(d)));
 		if (service.all().stream().anyMatch(r -> r.type().equals("nfsnotify"))) {
 			parameter(service, "nfs-shared-infodir").filter(d -> d.startsWith(point + "/")).ifPresent(d -> lines.addAll(site.system().prepareNfsState(ShellWords.quote(d))));
 		}

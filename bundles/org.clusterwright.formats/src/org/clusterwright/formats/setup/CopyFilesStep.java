@@ -32,7 +32,7 @@ public final class CopyFilesStep implements NativeFormat {
 					Origin fixed = new Origin.Default(cluster.design(), "mount(8)");
 					StepScript script = StepScript.forNodes(Optional.empty(), cluster.nodes(), fixed,
 							List.of("Copies the files at a mount point to or from a service's file system."), "");
-					script.out().put(fixed, body());
+					script.out().put(fixed, body("copy-files.sh"));
 					return script.finish(NAME);
 				}).toList();
 	}
@@ -45,11 +45,11 @@ public final class CopyFilesStep implements NativeFormat {
 
 	/** The script for a node that has no bundle. */
 	public static String standalone() {
-		return "set -eu\nexport LC_ALL=C\nsay() { echo \"$*\"; }\ndie() { say \"$*\" >&2; exit 1; }\n" + body();
+		return "set -eu\nexport LC_ALL=C\nsay() { echo \"$*\"; }\ndie() { say \"$*\" >&2; exit 1; }\n" + body("copy-files.sh");
 	}
 
-	private static String body() {
-		try (InputStream in = CopyFilesStep.class.getResourceAsStream("copy-files.sh")) {
+	static String body(String script) {
+		try (InputStream in = CopyFilesStep.class.getResourceAsStream(script)) {
 			return new String(in.readAllBytes(), StandardCharsets.UTF_8).replaceFirst("# shellcheck.*\n", "");
 		} catch (IOException e) {
 			throw new UncheckedIOException(e);

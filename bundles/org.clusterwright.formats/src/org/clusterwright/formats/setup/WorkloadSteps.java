@@ -1,13 +1,18 @@
 package org.clusterwright.formats.setup;
 
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import org.clusterwright.formats.ShellWords;
 import org.clusterwright.formats.setup.BuildStep.Handling;
 import org.clusterwright.formats.setup.BuildStep.Phase;
+import org.clusterwright.model.constraints.CibResource;
+import org.clusterwright.model.effective.ContainerOptions;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveMount;
 import org.clusterwright.model.effective.EffectiveNode;
@@ -90,12 +95,39 @@ public final class WorkloadSteps {
 		cluster.services().all().stream().filter(service -> service.nodes().size() > 1).findFirst()
 				.ifPresent(service -> steps.add(new BuildStep("move", Phase.HAND_OVER, Handling.NAME, cluster.nodes(),
 						service.isVm() ? "Move a running guest" : "Move a service")));
+		addImages();
 		addAccounts();
 		addReplication();
 	}
 
 	private BuildStep step(String id, Handling handling, String section) {
 		return new BuildStep(id, Phase.SERVICES, handling, cluster.nodes(), section);
+	}
+
+	/** The agent would pull an image only at a failover, within its start timeout, and while the registry is up. */
+	private void addImages() {
+		Map<List<String>, Set<EffectiveNode>> images = new LinkedHashMap<>();
+		Set<String> pulled = new HashSet<>();
+		for (EffectiveService service : cluster.services().all()) {
+			cluster.services().agents(service).stream().filter(agent -> ContainerOptions.of(agent).isPresent())
+					.forEach(agent -> agent.parameter("image").ifPresent(image -> {
+						images.computeIfAbsent(List.of(agent.type(), image), key -> new LinkedHashSet<>())
+								.addAll(service.nodes());
+						agent.parameter("allow_pull").filter(CibResource::isTrue).ifPresent(yes -> pulled.add(image));
+					}));
+		}
+		int number = 0;
+		for (List<String> key : images.keySet()) {
+			boolean pulls = pulled.contains(key.getLast());
+			String image = " -- " + ShellWords.quote(key.getLast());
+			String test = key.getFirst() + " image inspect --format '{{.Id}}'" + image;
+			steps.add(new BuildStep("image-" + ++number, Phase.SYSTEM, pulls ? Handling.RUN : Handling.CHECK,
+					List.copyOf(images.get(key)), "Container images")
+					.withText(pulls ? "Pull the image now, so that a failover does not wait for the registry:"
+							: "The agent may not pull this image. Pull, load or build it; this must then print its ID:")
+					.withCommands(pulls ? key.getFirst() + " pull" + image : test)
+					.withTest(test + " > /dev/null 2>&1 || exit 1"));
+		}
 	}
 
 	private void addAccounts() {

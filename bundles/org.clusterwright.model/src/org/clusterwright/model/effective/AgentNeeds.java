@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -42,7 +43,21 @@ public record AgentNeeds(String agent, Map<String, Effective<String>> parameters
 
 	/** The values that the table gives an agent under a key, as they are written there. */
 	public static List<String> facts(String agent, String key) {
-		return Collections.unmodifiableList(FACTS.getOrDefault(type(agent) + " " + key, List.of()));
+		// A unit that is named like an agent does not work as the agent does.
+		boolean isUnit = agent.startsWith("systemd:") || agent.startsWith("lsb:") || agent.startsWith("service:");
+		return Collections.unmodifiableList(
+				FACTS.getOrDefault((isUnit ? "unit:" : "") + type(agent) + " " + key, List.of()));
+	}
+
+	/** The values of all agents under a key, sorted. */
+	public static List<String> ofAllAgents(String key) {
+		return FACTS.entrySet().stream().filter(fact -> fact.getKey().endsWith(" " + key))
+				.flatMap(fact -> fact.getValue().stream()).distinct().sorted().toList();
+	}
+
+	/** Whether the table gives it one of these values under a key. */
+	public boolean has(String key, String... any) {
+		return !Collections.disjoint(facts(agent, key), List.of(any));
 	}
 
 	/** @param way a value of "through" in the table */
@@ -59,17 +74,21 @@ public record AgentNeeds(String agent, Map<String, Effective<String>> parameters
 		return type(agent);
 	}
 
-	/** A unit that is named like an agent does not replicate as the agent does. */
+	/** Those that it needs besides its clients'. */
 	public List<Port> ports() {
-		return agent.matches("(systemd|lsb|service):.*") ? List.of()
-				: Stream.of("anybody", "nodes").flatMap(caller -> facts(agent, caller).stream()
-						.flatMap(fact -> port(fact.split("/"), caller.equals("nodes")).stream())).toList();
+		return Stream.concat(ports("anybody"), ports("nodes")).toList();
 	}
 
-	private Optional<Port> port(String[] fact, boolean isForNodes) {
-		return Optional.of(value(fact[1])).filter(port -> ValueType.PORTS.accepts(port.value()))
-				.map(port -> new Port(Firewall.Protocol.valueOf(fact[0].toUpperCase(Locale.ROOT)),
-						port.map(PortRange::parse), isForNodes));
+	/** Empty if it has none, or they are not known. */
+	public List<Port> clientPorts() {
+		return ports("clients").toList();
+	}
+
+	private Stream<Port> ports(String caller) {
+		return facts(agent, caller).stream().map(fact -> fact.split("/")).filter(fact -> fact.length > 1)
+				.flatMap(fact -> value(fact[1]).filter(port -> ValueType.PORTS.accepts(port.value()))
+						.map(port -> new Port(Firewall.Protocol.valueOf(fact[0].toUpperCase(Locale.ROOT)),
+								port.map(PortRange::parse), caller.equals("nodes"))).stream());
 	}
 
 	/** Of the first requirement that is not met, the parameters of which one is needed. */
@@ -79,19 +98,46 @@ public record AgentNeeds(String agent, Map<String, Effective<String>> parameters
 						&& !parameters.get(name).value().matches("(?i)|false|no|off|0"))).findFirst();
 	}
 
-	/** Those that the design has to install itself. */
+	/** Those that the design has to install itself, on a stack for which the table has no package. */
 	public List<Effective<String>> programs() {
-		return facts(agent, "program").stream().map(this::value).toList();
+		return Stream.concat(values("program").stream(), values("bring").stream()).toList();
 	}
 
 	/** Where a database may keep its files; empty for anything else. */
 	public List<Effective<String>> dataDirectories() {
-		return facts(agent, "data").stream().map(this::value).toList();
+		return values("data");
 	}
 
-	private Effective<String> value(String fact) {
-		String[] parts = fact.split(":");
-		return parts.length > 1 && parameters.containsKey(parts[0]) ? parameters.get(parts[0])
-				: Effective.byDefault(parts[parts.length - 1], origin.element(), type());
+	/** For a key whose facts are {@code PARAMETER:VALUE}, or only a value. */
+	public List<Effective<String>> values(String key) {
+		return facts(agent, key).stream().flatMap(fact -> value(fact).stream()).toList();
+	}
+
+	/** For a key whose facts name parameters: the absolute paths in those. */
+	public List<Effective<String>> paths(String key) {
+		return facts(agent, key).stream().map(parameters::get).filter(Objects::nonNull)
+				.flatMap(list -> Stream.of(list.value().split("[ ,]+")).filter(path -> path.startsWith("/"))
+						.map(path -> list.map(all -> path))).toList();
+	}
+
+	/** For a key whose facts have parameters in braces. Those without a value are left out. */
+	public List<String> filled(String key) {
+		return facts(agent, key).stream().flatMap(fact -> {
+			String[] parts = fact.split("[{}]", -1);
+			return parts.length == 1 ? Stream.of(fact) : value(parts[1] + (parts[1].contains(":") ? "" : ":"))
+					.map(value -> parts[0] + value.value() + parts[2]).stream();
+		}).toList();
+	}
+
+	/** The value of a parameter, if it is set. */
+	public Optional<String> parameter(String name) {
+		return Optional.ofNullable(parameters.get(name)).map(Effective::value);
+	}
+
+	private Optional<Effective<String>> value(String fact) {
+		String[] parts = fact.split(":", -1);
+		return parts.length > 1 && parameters.containsKey(parts[0]) ? Optional.of(parameters.get(parts[0]))
+				: Optional.of(parts[parts.length - 1]).filter(usual -> !usual.isEmpty())
+						.map(usual -> Effective.byDefault(usual, origin.element(), type()));
 	}
 }

@@ -12,7 +12,8 @@ public record PostgresAccess(EffectiveService service, Optional<EffectiveResourc
 
 	/** Absent unless the service runs PostgreSQL and has clients. */
 	public static Optional<PostgresAccess> of(EffectiveCluster cluster, EffectiveService service) {
-		if (service.clients().isEmpty() || cluster.servicePrograms().of(service).stream().noneMatch(u -> u.program().script().equals("postgresql"))) {
+		if (service.clients().isEmpty() || cluster.services().agents(service).stream().anyMatch(a -> a.type().equals("pgsqlms"))
+				|| cluster.servicePrograms().of(service).stream().noneMatch(u -> u.program().script().equals("postgresql"))) {
 			return Optional.empty();
 		}
 		return Optional.of(new PostgresAccess(service, service.all().stream().map(cluster.services()::definition).filter(r -> r.type().equals("pgsql")).findFirst()));

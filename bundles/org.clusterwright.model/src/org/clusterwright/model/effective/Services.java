@@ -325,4 +325,9 @@ public final class Services {
 		return Stream.iterate(dependency(service), Optional::isPresent, next -> dependency(next.orElseThrow())).limit(all().size())
 				.anyMatch(next -> next.orElseThrow().id().equals(service.id()));
 	}
+
+	/** The agents of a service's resources, in start order; none on EL6. */
+	public List<AgentNeeds> agents(EffectiveService service) {
+		return service.inStartOrder().stream().flatMap(r -> cluster.stack().agentNeeds(cluster, definition(r)).stream()).toList();
+	}
 }

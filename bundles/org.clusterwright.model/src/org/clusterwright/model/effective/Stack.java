@@ -173,4 +173,9 @@ public interface Stack {
 				device.parameters().stream().collect(Collectors.toMap(p -> p.key(), p -> p.value(), (a, b) -> a)),
 				device.name().origin())).toList();
 	}
+
+	/** The agent of a service's resource with its written parameters. Empty if it has none, and on EL6. */
+	default Optional<AgentNeeds> agentNeeds(EffectiveCluster cluster, EffectiveResource defined) {
+		return Optional.empty();
+	}
 }

@@ -182,7 +182,7 @@ class NativeEditTest {
 		assertLines(r0.replace("# This is the resource used for the shared GFS2 partition.", "# Shared"), "-" + resource, "+        resource r0 Shared on sda5".replace("Shared", "\"Shared\""));
 		On three = new On(Designs.read("examples/three-nodes.cluster"), "hv2", "/etc/drbd.d/r23.res");
 		assertEquals(List.of("-            peer hv3 on sda5", "+            peer hv3 on sda5 {", "+                port 7799", "+            }"), lines(three.design(), three.replace("10.21.0.3:7790", "10.21.0.3:7799")));
-		refused(r0.replace("resource r0 {", "resource r9 {"), "cannot be renamed here");
+		assertTrue(((Proposal) r0.replace("resource r0 {", "resource r9 {")).design().contains("volume-group shared-vg0 on r9"));
 		refused(r0.replace("/dev/sda5;", "/dev/sda5"), "missing semicolon");
 	}
 

@@ -5,6 +5,7 @@ import java.util.stream.Stream;
 
 import org.clusterwright.model.catalog.StackName;
 import org.clusterwright.model.cib.AgentCatalog;
+import org.clusterwright.model.effective.AgentNeeds;
 import org.clusterwright.model.effective.DrbdDialect;
 
 /**
@@ -79,6 +80,12 @@ public enum Distribution {
 		boolean fsid = has(Trait.EXPORTFS_NEEDS_FSID) && agent.equals("ocf:heartbeat:exportfs");
 		return Stream.concat(AgentCatalog.of(agent).stream().flatMap(known -> known.required().stream()),
 				fsid ? Stream.of("fsid") : Stream.empty()).toList();
+	}
+
+	/** The packages with the programs that an agent runs, as far as its own package does not depend on them. */
+	public List<String> packagesFor(String agent) {
+		return !agent.matches("ocf:(heartbeat|pacemaker):.*") ? List.of()
+				: Stream.of(choose("el", "debian"), stack.toString()).flatMap(key -> AgentNeeds.facts(agent, key).stream()).toList();
 	}
 
 	/** As VERSION_ID in its os-release, without the minor releases of EL. */

@@ -26,6 +26,7 @@ import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNetwork;
 import org.clusterwright.model.effective.EffectiveNode;
+import org.clusterwright.model.effective.EffectiveResource;
 import org.clusterwright.model.effective.EffectiveService;
 import org.clusterwright.model.effective.Failover;
 import org.clusterwright.model.effective.Firewall;
@@ -280,5 +281,18 @@ public final class PacemakerStack implements Stack {
 				.flatMap(AddressOwners::address).filter(actual -> !actual.equals(named))
 				.ifPresent(actual -> found.put(named.toString(), CibView.parameters(resource.element()).get("ip")))));
 		return found;
+	}
+
+	@Override
+	public Optional<AgentNeeds> agentNeeds(EffectiveCluster cluster, EffectiveResource defined) {
+		Optional<ResourceType> type = OcfAgents.type(cluster, defined.type());
+		Map<String, Effective<String>> parameters = new HashMap<>();
+		type.ifPresent(known -> defined.parameters().forEach(p -> parameters.put(known.nativeNames().getOrDefault(p.key(), p.key()), p.value())));
+		Optional<String> agent = switch (defined.type()) {
+			case "agent" -> defined.parameter("type").map(p -> p.value().value());
+			case "systemd" -> Optional.of("systemd:" + parameters.getOrDefault("unit", defined.name()).value());
+			default -> type.flatMap(ResourceType::agent);
+		};
+		return agent.map(name -> new AgentNeeds(name, parameters, defined.name().origin()));
 	}
 }

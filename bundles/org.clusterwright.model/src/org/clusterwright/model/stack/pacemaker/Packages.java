@@ -29,10 +29,14 @@ final class Packages {
 	private final EffectiveCluster cluster;
 	private final Distribution distribution;
 	private final Map<String, RequiredPackage> needed = new LinkedHashMap<>();
+	/** The agents of daemons whose service names packages. Ours could replace another build of the same daemon. */
+	private final List<String> ownServers;
 
 	private Packages(EffectiveCluster cluster, Distribution distribution) {
 		this.cluster = cluster;
 		this.distribution = distribution;
+		ownServers = cluster.services().all().stream().filter(s -> !s.setup("packages").isEmpty()).flatMap(s -> cluster.services().agents(s).stream())
+				.filter(agent -> !agent.values("unit").isEmpty()).map(AgentNeeds::agent).toList();
 	}
 
 	static List<RequiredPackage> of(EffectiveCluster cluster, Distribution distribution) {
@@ -77,9 +81,8 @@ final class Packages {
 	private void resourceAgent(String agent) {
 		String why = "the agent " + agent;
 		PackagedAgents.packageOf(distribution, agent).ifPresent(name -> add(why, HIGH_AVAILABILITY, name, name));
-		if (agent.startsWith("ocf:heartbeat:")) {
-			add(why, BASE, String.join(" ", AgentNeeds.facts(agent, "el")),
-					String.join(" ", AgentNeeds.facts(agent, "debian")));
+		if (!ownServers.contains(agent)) {
+			distribution.packagesFor(agent).forEach(name -> add(why, BASE, name, name));
 		}
 	}
 

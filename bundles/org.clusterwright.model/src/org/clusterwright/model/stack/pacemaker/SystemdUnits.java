@@ -107,6 +107,8 @@ final class SystemdUnits implements BootServices {
 				add(unit, new Effective<>(used.mustRun(), used.origin()), used.mustRun() ? "A cluster service needs it running." : MANAGED, used.mustRun());
 			}
 		}
+		cluster.stack().agentNeeds(cluster).stream().filter(agent -> distribution.family() == PackageFamily.DEBIAN && !distribution.packagesFor(agent.agent()).isEmpty())
+				.forEach(agent -> agent.values("unit").forEach(unit -> add(unit.value(), new Effective<>(false, agent.origin()), MANAGED, false)));
 		if (units.containsKey("smbd")) {
 			add("nmbd", usual(false), "Every node would announce the same NetBIOS name.", false);
 		}

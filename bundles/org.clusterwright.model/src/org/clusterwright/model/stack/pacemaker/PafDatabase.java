@@ -1,0 +1,44 @@
+package org.clusterwright.model.stack.pacemaker;
+
+import java.util.List;
+import java.util.Optional;
+
+import org.clusterwright.model.constraints.CibResource;
+import org.clusterwright.model.constraints.ResourceGraph;
+import org.clusterwright.model.constraints.Role;
+import org.clusterwright.model.effective.AddressOwners;
+import org.clusterwright.model.effective.EffectiveCluster;
+import org.clusterwright.model.effective.EffectiveNode;
+
+/**
+ * A PostgreSQL instance under the agent pgsqlms, of PostgreSQL Automatic Failover.
+ *
+ * @param address the floating address that runs with the primary, from which the standbys stream
+ * @param nodes the first one is the primary at first
+ */
+public record PafDatabase(CibResource primitive, Optional<String> address, List<EffectiveNode> nodes) {
+	public static final String AGENT = "ocf:heartbeat:pgsqlms";
+
+	public static List<PafDatabase> all(EffectiveCluster cluster) {
+		ResourceGraph graph = CibTree.graph(cluster);
+		return graph.resources().stream().filter(one -> one.agent().equals(AGENT) && !cluster.nodes().isEmpty())
+				.map(one -> new PafDatabase(one, address(graph, one.top()),
+						new StatedPlaces(cluster, graph).allowed(List.of(one.top())))).toList();
+	}
+
+	private static Optional<String> address(ResourceGraph graph, CibResource clone) {
+		return graph.colocations().stream()
+				.filter(tie -> tie.isMandatory() && tie.primary().top() == clone && tie.primaryRole() == Role.PROMOTED)
+				.flatMap(tie -> tie.dependent().primitives().stream()).flatMap(one -> one.parameter("ip").stream())
+				.filter(ip -> AddressOwners.address(ip).isPresent()).findFirst();
+	}
+
+	public String pgdata() {
+		return primitive.needs().dataDirectories().getFirst().value();
+	}
+
+	/** On Debian, {@link #pgdata} has only the configuration. */
+	public String data() {
+		return primitive.parameter("datadir").orElse(pgdata());
+	}
+}
