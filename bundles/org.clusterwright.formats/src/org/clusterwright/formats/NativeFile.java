@@ -6,10 +6,12 @@ import java.util.Optional;
 import java.util.Set;
 
 import org.clusterwright.model.effective.EffectiveNode;
+import org.clusterwright.model.effective.FileAccess;
+import org.clusterwright.model.effective.Origin;
 import org.clusterwright.model.effective.Secrets;
 
 /**
- * A generated file: for one node, or where {@code node} is absent the same for every node. Owner is root:root always; {@code mode} is the
+ * A generated file: for one node, or where {@code node} is absent the same for every node. Its owner is root:root unless {@link #access} says otherwise; {@code mode} is the
  * POSIX mode.
  */
 public sealed interface NativeFile {
@@ -24,6 +26,16 @@ public sealed interface NativeFile {
 	TracedText content();
 
 	Optional<EffectiveNode> node();
+
+	/** What the design sets for the node. Elsewhere, a file with a password stays private. */
+	default FileAccess access() {
+		return FileAccess.of(content().originAt(0).filter(Origin.Set.class::isInstance).map(Origin::element).orElse(null));
+	}
+
+	/** Its mode on the node. */
+	default int installedMode() {
+		return access().mode().orElse(mode());
+	}
 
 	/** Whether its placeholders stay on the node too, because a step fills them in as it reads the file. */
 	default boolean keepsPlaceholders() {

@@ -6,6 +6,7 @@ import java.util.Optional;
 
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNode;
+import org.clusterwright.model.effective.FileAccess;
 import org.clusterwright.model.effective.ServiceAddresses;
 import org.clusterwright.model.effective.WholeTexts;
 import org.clusterwright.model.stack.linux.OwnFiles;
@@ -20,8 +21,8 @@ public final class WholeFiles {
 		List<NativeFile> files = new ArrayList<>();
 		WholeTexts.of(cluster, node.map(EffectiveNode::design)).forEach((path, raw) -> {
 			String text = ServiceAddresses.expand(raw, raw.getText().substring(raw.getText().startsWith("\n") ? 1 : 0));
-			TracedText content = new TracedWriter().put(RawFragments.origin(raw), text.isEmpty() || text.endsWith("\n") ? text : text + "\n").finish();
-			files.add(new NativeFile.Whole(new NativePath(path), mode(path, text), syntax(path), content, node));
+			TracedText content = new TracedWriter().put(RawFragments.origin(raw), text.isEmpty() && raw.getSettings().isEmpty() || text.endsWith("\n") ? text : text + "\n").finish();
+			files.add(new NativeFile.Whole(new NativePath(path), FileAccess.of(raw).mode().orElse(mode(path, text)), syntax(path), content, node));
 		});
 		return files;
 	}

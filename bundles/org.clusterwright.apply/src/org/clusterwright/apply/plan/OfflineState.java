@@ -50,7 +50,8 @@ public final class OfflineState {
 		if (old.isPresent()) {
 			sections.put("modes", lines(earlier.describedFiles(name).stream()
 					.filter(NativeFile.Whole.class::isInstance)
-					.map(file -> Integer.toOctalString(file.mode()) + " 0 " + Design.target(file))));
+					.map(file -> "%o 0 %s\n%s %2$s".formatted(file.installedMode(), Design.target(file),
+							file.access().owner().orElse("root:root")))));
 			sections.put("processes", "corosync\npacemakerd\n");
 			sections.put("packages", lines(cluster.packages().stream().map(RequiredPackage::name)));
 			sections.put("keys", lines(cluster.keyFiles().stream().map(key -> "same  " + key.path().value())));

@@ -225,6 +225,11 @@ public final class NodeState {
 		return Optional.ofNullable(stats.get(path)).map(Stat::mode);
 	}
 
+	/** False if that is not known. */
+	public boolean isOwnedBy(String path, String userAndGroup) {
+		return answer("modes").ifKnown().orElse("").lines().anyMatch((userAndGroup + " " + path)::equals);
+	}
+
 	/** In seconds since 1970. */
 	public Optional<String> modified(String path) {
 		return Optional.ofNullable(stats.get(path)).map(Stat::modified);

@@ -165,7 +165,7 @@ for file in $paths $(show_installed 2> /dev/null) /etc/drbd.d/*.res; do
 	[ "$ask_status" != 0 ] || existing="$existing $file"
 done
 # shellcheck disable=SC2086 # install.sh allows no spaces in paths
-[ -z "$existing" ] || ask modes stat -L -c '%a %Y %n' $existing
+[ -z "$existing" ] || ask modes stat -L --printf '%a %Y %n\n%U:%G %n\n' $existing
 
 ask marks show_marks
 ask pending show_pending

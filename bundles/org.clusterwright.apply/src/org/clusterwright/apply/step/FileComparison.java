@@ -109,16 +109,18 @@ public final class FileComparison {
 		Optional<String> active = node.activeFile(path).map(text -> withPlaceholders(text, template));
 		boolean hasNewSecret = Stream.of(node.file(path), node.activeFile(path)).flatMap(Optional::stream)
 				.anyMatch(text -> hasOtherSecret(text, file));
-		Optional<Integer> otherMode = node.mode(path).filter(mode -> !isPatch && mode != file.mode());
+		Optional<Integer> otherMode = node.mode(path).filter(mode -> !isPatch && mode != file.installedMode());
+		Optional<String> newOwner = owner(node, file).filter(owner -> !node.isOwnedBy(path, owner));
 		boolean isSame = current
 				.filter(text -> text.equals(wanted) || !isPatch && !isNew && isRespelled(node, file, text)).isPresent();
-		if (isSame && !node.isPending(path) && !hasNewSecret && otherMode.isEmpty()) {
+		if (isSame && !node.isPending(path) && !hasNewSecret && otherMode.isEmpty() && newOwner.isEmpty()) {
 			return Optional.empty();
 		}
 		// After an interrupted change to another design, the daemons may have either version.
 		Optional<String> before = active.equals(Optional.of(wanted)) ? current : active;
 		String diff = diff(node, path, before.orElse(""), wanted) + (hasNewSecret ? "@@ a secret changes\n" : "")
-				+ otherMode.map(mode -> "@@ mode %o becomes %o\n".formatted(mode, file.mode())).orElse("");
+				+ otherMode.map(mode -> "@@ mode %o becomes %o\n".formatted(mode, file.installedMode())).orElse("")
+				+ newOwner.map("@@ the owner becomes %s\n"::formatted).orElse("");
 		// The file may also have been edited since the interruption.
 		if (!current.equals(before) && !current.equals(Optional.of(wanted)) && FileKind.of(path) != FileKind.CIB) {
 			diff += "@@ also, in the version on the disk\n" + diff(node, path, current.orElse(""), wanted);
@@ -133,6 +135,13 @@ public final class FileComparison {
 		missing.retainAll(file.secrets());
 		return Optional.of(new FileChange(node.name(), path, before, Optional.of(wanted), diff, missing, hasNewSecret,
 				mountPoint(path).isPresent()));
+	}
+
+	/** Owners count only where this design or the last one names them. */
+	private Optional<String> owner(NodeState node, NativeFile file) {
+		return file.access().owner().or(() -> previous.stream().flatMap(old -> old.files(node.name()).stream())
+				.filter(old -> old.path().equals(file.path()) && old.access().owner().isPresent()).findFirst()
+				.map(old -> "root:root"));
 	}
 
 	/**

@@ -42,22 +42,22 @@ final class Manifest {
 
 	void file(NativeFile file, BundleEntry entry) {
 		switch (file) {
-			case NativeFile.Whole whole -> line("file", entry.sha256(), mode(entry), OWNER, whole.path().text(), gates.of(file), escape(file), sources.of(file));
+			case NativeFile.Whole whole -> line("file", entry.sha256(), mode(file.installedMode()), file.access().owner().orElse(OWNER), whole.path().text(), gates.of(file), escape(file), sources.of(file));
 			case NativeFile.Patch patch -> line("patch", entry.sha256(), NOTHING, NOTHING, patch.target().text(), gates.of(file), NOTHING, sources.of(file));
 			case NativeFile.Step step -> step(file, entry);
 		}
 	}
 
 	private void step(NativeFile file, BundleEntry entry) {
-		line("step", entry.sha256(), mode(entry), OWNER, BundlePath.name(file), InstallGuards.NONE, escape(file), sources.of(file));
+		line("step", entry.sha256(), mode(entry.mode()), OWNER, BundlePath.name(file), InstallGuards.NONE, escape(file), sources.of(file));
 	}
 
 	private static String escape(NativeFile file) {
 		return !file.secrets().isEmpty() ? file.syntax().name().toLowerCase(Locale.ROOT) : NOTHING;
 	}
 
-	private static String mode(BundleEntry entry) {
-		return Integer.toOctalString(010000 | entry.mode()).substring(1);
+	private static String mode(int bits) {
+		return Integer.toOctalString(010000 | bits).substring(1);
 	}
 
 	private void line(String... fields) {

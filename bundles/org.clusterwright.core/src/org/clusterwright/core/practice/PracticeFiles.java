@@ -13,9 +13,12 @@ import org.clusterwright.core.plan.Plan;
 import org.clusterwright.formats.NativeFile;
 import org.clusterwright.formats.TracedSpan;
 import org.clusterwright.formats.TracedText;
+import org.clusterwright.formats.TracedWriter;
 import org.clusterwright.formats.corosync.SbdFile;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.effective.EffectiveCluster;
+import org.clusterwright.model.effective.FileAccess;
+import org.clusterwright.model.effective.Origin;
 import org.clusterwright.model.stack.Stacks;
 
 /** Adapts a design's generated files to what practice nodes and their simulated devices can do. */
@@ -64,7 +67,10 @@ final class PracticeFiles {
 			case COROSYNC -> corosync(file.content());
 			// The simulated BMCs offer cipher suite 3 only.
 			case PracticePlan.CIB -> monitorBridges(replace(file.content(), CIPHER, match -> "3"), bridges);
-			default -> file.content();
+			// Practice nodes lack the application's account.
+			default -> file.access().equals(FileAccess.of(null)) ? file.content() : new TracedWriter()
+					.put(Origin.derived(file.content().originAt(0).orElseThrow().element(), "owned by root"),
+							file.content().text()).finish();
 		};
 		return content.equals(file.content()) ? file : new NativeFile.Whole(file.path(), file.mode(), file.syntax(),
 				content, file.node(), file.keepsPlaceholders());

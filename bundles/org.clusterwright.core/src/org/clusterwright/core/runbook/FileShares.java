@@ -36,7 +36,7 @@ record FileShares(RunbookCluster site, EffectiveService service) {
 
 	void sambaAccounts(DocumentBuilder out) {
 		boolean several = site.nodes().size() > 1;
-		if (several && !Stream.of("netbios name", "private dir", "state directory").allMatch(key -> samba(key).findAny().isPresent())) {
+		if (several && samba("clustering").noneMatch("yes"::equalsIgnoreCase) && !Stream.of("netbios name", "private dir", "state directory").allMatch(key -> samba(key).findAny().isPresent())) {
 			out.note("Samba keeps accounts and its identity on each node. To make them fail over, set `netbios name` in `smb.conf`, "
 					+ "and point `private dir` and `state directory` to the service's file system.");
 		}

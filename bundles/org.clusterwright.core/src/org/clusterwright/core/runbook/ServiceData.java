@@ -271,7 +271,7 @@ public final class ServiceData {
 					+ ". A file under `/etc` can be part of the design: `raw PATH at file`.");
 		}
 		List<String> programs = site.cluster().servicePrograms().all().stream().map(u -> u.program().script()).toList();
-		site.cluster().servicePrograms().all().stream().filter(u -> u.program().script().startsWith("postgresql")).map(u -> u.clients().isEmpty()).distinct()
+		site.cluster().servicePrograms().all().stream().filter(u -> u.program().script().startsWith("postgresql")).map(u -> u.clients().isEmpty() && PafSteps.databases(site.cluster()).isEmpty()).distinct()
 				.forEach(closed -> out.note(closed ? "PostgreSQL starts out listening on localhost only. Clients need `listen_addresses = '*'` in `postgresql.conf`, and a line in `pg_hba.conf`." + clientsHint()
 						: "The service's clients log in to PostgreSQL with a password. Once the cluster runs it, create their accounts on the active node: `runuser -u postgres -- createuser --pwprompt NAME`."));
 		otherServers();
@@ -294,10 +294,10 @@ public final class ServiceData {
 				.map(u -> "The bundle does not configure " + RichText.value(u.program().script()) + ", apart from any files in your design. Make sure that it listens on "
 						+ RunbookCluster.listed(u.addresses().stream().map(RunbookCluster::code).toList()) + ", and that any data is on storage that fails over with it.")
 				.distinct().forEach(out::note);
-		site.tree(site.first()).stream().flatMap(t -> t.files().stream()).filter(f -> f instanceof NativeFile.Whole && OwnFiles.accepts(f.path().text()) && (f.mode() & 0077) == 0)
+		site.tree(site.first()).stream().flatMap(t -> t.files().stream()).filter(f -> f instanceof NativeFile.Whole && OwnFiles.accepts(f.path().text()) && (f.mode() & 0077) == 0 && f.access().owner().isEmpty() && f.access().mode().isEmpty())
 				// Netplan's files have that mode with or without a password.
 				.filter(f -> !f.path().text().startsWith("/etc/netplan/"))
-				.forEach(f -> out.note(RichText.value(f.path().text()) + " holds a password, so only root can read it. A server that starts as another user cannot."));
+				.forEach(f -> out.note(RichText.value(f.path().text()) + " holds a password, so only root can read it. A server that starts as another user cannot; for that, give the file an `owner`."));
 	}
 
 	private String clientsHint() {

@@ -2,6 +2,7 @@ package org.clusterwright.dsl.stacks;
 
 import org.clusterwright.dsl.validation.ClusterDslValidator;
 import org.clusterwright.dsl.validation.pacemaker.AgentChecks;
+import org.clusterwright.dsl.validation.pacemaker.AgentFactChecks;
 import org.clusterwright.dsl.validation.pacemaker.AgentNeedChecks;
 import org.clusterwright.dsl.validation.pacemaker.CibChecks;
 import org.clusterwright.dsl.validation.pacemaker.CibLimitChecks;
@@ -58,7 +59,7 @@ import org.eclipse.xtext.validation.ComposedChecks;
 		HiddenParameterChecks.class, ResourceSafetyChecks.class,
 
 		// the finished CIB and corosync.conf
-		ConstraintChecks.class, CloneChecks.class, AgentChecks.class, AgentNeedChecks.class,
+		ConstraintChecks.class, CloneChecks.class, AgentChecks.class, AgentNeedChecks.class, AgentFactChecks.class,
 		CibLimitChecks.class, CibNameChecks.class, OperationChecks.class, StonithChecks.class,
 		CorosyncResultChecks.class, CorosyncNodeChecks.class, VersionChecks.class,
 		TotemValueChecks.class, CloudChecks.class, TimeoutChecks.class, RuleChecks.class,

@@ -9,6 +9,7 @@ import org.clusterwright.model.design.DesignPackage.Literals;
 import org.clusterwright.model.design.ResourceStatement;
 import org.clusterwright.model.design.Section;
 import org.clusterwright.model.design.Service;
+import org.clusterwright.model.effective.ContainerOptions;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveService;
@@ -16,6 +17,7 @@ import org.clusterwright.model.effective.Parameter;
 import org.clusterwright.model.effective.Settings;
 import org.clusterwright.model.findings.Arg;
 import org.clusterwright.model.findings.Code;
+import org.clusterwright.model.text.WordList;
 import org.clusterwright.model.values.Cidr;
 import org.eclipse.xtext.validation.Check;
 
@@ -34,12 +36,19 @@ public class ClientChecks extends DslChecks {
 	private void clients(Block design, String name) {
 		EffectiveCluster cluster = effective(design);
 		cluster.services().instances(design).stream().findFirst().filter(s -> !s.clients().isEmpty() && catalog(design).spec("service", "clients").isPresent()).ifPresent(service -> {
+			List<String> published = cluster.services().agents(service).stream().flatMap(a -> ContainerOptions.of(a).stream())
+					.filter(c -> !c.usesHostNetwork()).flatMap(c -> c.publishedPorts().stream()).toList();
 			if (!cluster.firewall().managed().value()) {
 				reportOrigin(Code.CLIENTS_NOT_LIMITED, service.clients().getFirst().origin(), name, "the design does not manage the firewall");
+			} else if (!published.isEmpty()) {
+				reportOrigin(Code.CLIENTS_NOT_LIMITED, service.clients().getFirst().origin(), name, "the container engine forwards port " + WordList.of(published)
+						+ " past the firewall; to limit it, use '--network host' and 'tcp-ports' instead of '-p'");
 			} else if (cluster.firewall().listeners(service).isEmpty()) {
 				reportOrigin(Code.CLIENTS_NOT_LIMITED, service.clients().getFirst().origin(), name, "its ports are not known; list them with 'tcp-ports'");
 			} else {
 				exports(cluster, service);
+				openToAll(cluster, service).ifPresent(other -> reportOrigin(Code.CLIENTS_NOT_LIMITED, service.clients().getFirst().origin(), name,
+						other.reference() + " opens the same ports to everybody; give it 'clients' too"));
 			}
 			for (Effective<String> client : service.clients()) {
 				Cidr subnet = ValueType.Subnet.read(client.value());
@@ -48,6 +57,13 @@ public class ClientChecks extends DslChecks {
 				}
 			}
 		});
+	}
+
+	/** A service without an address opens its ports on all addresses. */
+	private static Optional<EffectiveService> openToAll(EffectiveCluster cluster, EffectiveService service) {
+		List<?> own = cluster.firewall().listeners(service).stream().flatMap(u -> u.program().tcp().stream()).toList();
+		return cluster.services().all().stream().filter(other -> other.clients().isEmpty() && other.addresses().isEmpty()
+				&& cluster.firewall().listeners(other).stream().flatMap(u -> u.program().tcp().stream()).anyMatch(own::contains)).findFirst();
 	}
 
 	private void exports(EffectiveCluster cluster, EffectiveService service) {

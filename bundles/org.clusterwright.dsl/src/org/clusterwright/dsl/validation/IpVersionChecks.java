@@ -32,15 +32,21 @@ public class IpVersionChecks extends DslChecks {
 			boolean isSupported = effective(design).stack().name().family() == StackFamily.PACEMAKER
 					&& (network.subnet().isPresent() || !effective(design).firewall().managed().value() || !effective(design).stack().name().hasSystem());
 			if (!isSupported && (byDefault || !design.getRoles().isEmpty())) {
-				String role = describe(byDefault ? NetworkRole.CLUSTER : design.getRoles().get(0));
-				reportValue(Code.IPV6_NOT_SUPPORTED, Severity.ERROR, subnet, design, "the " + role + " network '" + design.getName() + "'", subnet.value());
+				String role = describe(design.getRoles().isEmpty() ? NetworkRole.CLUSTER : design.getRoles().get(0));
+				reportValue(Code.IPV6_NOT_SUPPORTED, Severity.ERROR, subnet, design, "the " + role + " network '" + design.getName() + "'", subnet.value() + remedy(design, network.subnet().isPresent()));
 			}
 		}));
 	}
 
+	private String remedy(Network design, boolean hasIpv4) {
+		return effective(design).stack().name().family() == StackFamily.PACEMAKER ? ", add an IPv4 subnet beside it, or set 'firewall { manage no }'"
+				: hasIpv4 ? "; the network has IPv4 already, so remove this subnet" : "";
+	}
+
 	private static String describe(NetworkRole role) {
 		return switch (role) {
-			case UNSET, CLUSTER, RING1 -> "cluster";
+			case UNSET, CLUSTER -> "cluster";
+			case RING1 -> "ring1";
 			case REPLICATION -> "DRBD replication";
 			case MIGRATION -> "live migration";
 		};

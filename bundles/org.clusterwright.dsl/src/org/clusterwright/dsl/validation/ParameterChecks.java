@@ -23,6 +23,7 @@ import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.netplan.NetplanDevice;
 import org.clusterwright.model.netplan.NetplanText;
 import org.clusterwright.model.secrets.StandIns;
+import org.clusterwright.model.stack.linux.OwnFiles;
 import org.eclipse.emf.ecore.EAttribute;
 import org.eclipse.emf.ecore.EObject;
 import org.eclipse.xtext.validation.Check;
@@ -124,7 +125,7 @@ public class ParameterChecks extends DslChecks {
 		if (element instanceof Raw raw && attribute == DesignPackage.Literals.RAW__TEXT && String.valueOf(raw.getPath()).startsWith(NetplanDevice.DIRECTORY)) {
 			return NetplanText.hasSecretsOnlyAsPasswords(StandIns.asWritten(raw.getText()));
 		}
-		return element instanceof Raw raw && attribute == DesignPackage.Literals.RAW__TEXT && !"/etc/hosts".equals(raw.getPath()) && Secrets.onlyAsPasswords(StandIns.asWritten(quoted(raw)));
+		return element instanceof Raw raw && attribute == DesignPackage.Literals.RAW__TEXT && !"/etc/hosts".equals(raw.getPath()) && (OwnFiles.takesBareSecrets(raw) || Secrets.onlyAsPasswords(StandIns.asWritten(quoted(raw))));
 	}
 
 	/** Values in a keyfile have no quotes. */

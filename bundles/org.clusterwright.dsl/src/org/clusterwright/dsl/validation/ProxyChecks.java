@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 
 import org.clusterwright.model.design.DesignPackage.Literals;
 import org.clusterwright.model.design.Raw;
+import org.clusterwright.model.effective.AddressOwners;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.Firewall;
@@ -23,8 +24,9 @@ import org.eclipse.xtext.validation.Check;
 /** Whether the design's haproxy.cfg still fits its addresses and ports. */
 public class ProxyChecks extends DslChecks {
 	private static final String CONFIGURATION = "/etc/haproxy/haproxy.cfg";
-	/** An IPv4 address or none, and one port. HAProxy's other forms are not judged. */
-	private static final Pattern ENDPOINT = Pattern.compile("(?:ipv4@)?([0-9.]{7,15}|\\*?):([0-9]{1,5})");
+	/** An address or none, and one port. HAProxy's other forms are not judged. */
+	private static final Pattern ENDPOINT = Pattern
+			.compile("(?:ipv[46]@)?\\[?([0-9.]{7,15}|\\*?|\\p{XDigit}{0,4}:[\\p{XDigit}:]{1,38})]?:([0-9]{1,5})");
 	private static final int HTTPS = 443;
 	private static final int MOST_REPORTS = 20;
 
@@ -44,31 +46,31 @@ public class ProxyChecks extends DslChecks {
 		}
 		Set<String> addresses = new HashSet<>();
 		cluster.services().floatingAddresses().values().forEach(address -> addresses.add(address.toString()));
-		cluster.networks().all().forEach(network -> Firewall.nodeAddresses(cluster, network)
-				.forEach(address -> addresses.add(address.value())));
+		cluster.networks().all().forEach(network -> cluster.nodes().forEach(node -> cluster.networks()
+				.addresses(node, network).forEach(address -> addresses.add(address.value().toString()))));
 		for (ProxyText.Line line : text.lines().stream().filter(each -> each.keyword().equals("bind")).toList()) {
 			Stream.of(line.words().get(1).split(",")).map(ENDPOINT::matcher).filter(Matcher::matches)
 					.filter(endpoint -> fault(cluster, addresses, line, endpoint).isPresent()).findFirst()
 					.ifPresent(endpoint -> report(Code.PROXY_BIND, raw, Literals.RAW__PATH, line.text(),
 							fault(cluster, addresses, line, endpoint).orElseThrow(), FixArg.of("floating", own),
 							FixArg.of("old", Stream.of(endpoint.group(1))
-									.filter(old -> !addresses.contains(old) && !old.matches("(0|127)\\..*"))
+									.filter(old -> !addresses.contains(old) && !old.matches("(0|127)\\..*|.*:.*"))
 									.toList())));
 		}
 	}
 
 	private static Optional<String> fault(EffectiveCluster cluster, Set<String> addresses, ProxyText.Line line,
 			Matcher endpoint) {
-		String address = endpoint.group(1);
+		String address = AddressOwners.address(endpoint.group(1)).map(String::valueOf).orElse(endpoint.group(1));
 		int port = Integer.parseInt(endpoint.group(2));
 		Optional<String> daemon = cluster.stack().portOwner(port);
 		if (daemon.isPresent()) {
 			return Optional.of("that is the port of " + daemon.get() + "; choose another");
-		} else if (address.startsWith("127.")) {
+		} else if (address.startsWith("127.") || address.equals("::1")) {
 			return Optional.empty();
-		} else if (!address.matches("\\*?|0\\.0\\.0\\.0") && !addresses.contains(address)) {
+		} else if (!address.matches("\\*?|::|0\\.0\\.0\\.0") && !addresses.contains(address)) {
 			return Optional.of("no service or node has that address");
-		} else if (isClosed(cluster, port)) {
+		} else if (isClosed(cluster, address, port)) {
 			return Optional.of("the firewall does not open that port; add it to the service's tcp-ports");
 		} else if (port == HTTPS && line.mode().equals("http") && !line.words().contains("ssl")) {
 			return Optional.of("it expects plain HTTP there; add 'ssl crt FILE', or use 'mode tcp'");
@@ -86,8 +88,9 @@ public class ProxyChecks extends DslChecks {
 								.map(name -> "did you mean '" + name + "'?").findFirst().orElse("add it")));
 	}
 
-	private static boolean isClosed(EffectiveCluster cluster, int port) {
-		return cluster.firewall().managed().value() && cluster.firewall().forClients(IpVersion.V4).stream()
+	private static boolean isClosed(EffectiveCluster cluster, String address, int port) {
+		IpVersion version = address.contains(":") && !address.equals("::") ? IpVersion.V6 : IpVersion.V4;
+		return cluster.firewall().managed().value() && cluster.firewall().forClients(version).stream()
 				.filter(opening -> opening.protocol() == Firewall.Protocol.TCP)
 				.flatMap(opening -> opening.ports().stream())
 				.noneMatch(ports -> ports.value().first() <= port && port <= ports.value().last());

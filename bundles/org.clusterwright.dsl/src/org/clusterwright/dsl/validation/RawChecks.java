@@ -19,10 +19,14 @@ import org.clusterwright.model.design.Value;
 import org.clusterwright.model.effective.Contents;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNode;
+import org.clusterwright.model.effective.FileAccess;
+import org.clusterwright.model.effective.Secrets;
 import org.clusterwright.model.effective.Settings;
 import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.effective.WholeTexts;
+import org.clusterwright.model.findings.Arg;
 import org.clusterwright.model.findings.Code;
+import org.clusterwright.model.stack.linux.OwnFiles;
 import org.clusterwright.model.values.Spelling;
 import org.eclipse.emf.ecore.EObject;
 import org.eclipse.emf.ecore.EStructuralFeature;
@@ -43,6 +47,18 @@ public class RawChecks extends DslChecks {
 					"use a plain path under /etc, /opt or /usr/local that neither the cluster software nor the system manages");
 		} else if (!paths.isEmpty() && !paths.contains(raw.getPath())) {
 			report(Code.RAW_WRITTEN_NOWHERE, raw, DesignPackage.Literals.RAW__PATH, raw.getPath(), String.join(", ", nearest(raw.getPath(), paths)));
+		}
+	}
+
+	@Check
+	public void ownerAndModeFit(Raw raw) {
+		Set<String> seen = new HashSet<>();
+		for (Setting setting : raw.getSettings()) {
+			FileAccess.mistake(setting).or(() -> Optional.of("it is set twice").filter(why -> !seen.add(setting.getKey())))
+					.or(() -> Optional.of("only a whole file of your own can have it").filter(why -> !OwnFiles.isOwn(raw)))
+					.or(() -> FileAccess.of(raw).mode().filter(mode -> "mode".equals(setting.getKey()) && (mode & 07) != 0 && String.valueOf(raw.getText()).contains(Secrets.MARK))
+							.map(mode -> "every user could read the password; use 'owner root:GROUP mode 0640'"))
+					.ifPresent(why -> report(Code.BAD_VALUE, setting, DesignPackage.Literals.SETTING__VALUES, Arg.of("parameter", String.valueOf(setting.getKey())), why));
 		}
 	}
 

@@ -6,12 +6,15 @@ import java.util.stream.Stream;
 
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.Raw;
+import org.clusterwright.model.effective.AgentNeeds;
+import org.clusterwright.model.effective.ContainerOptions;
 import org.clusterwright.model.effective.Conventions;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveResource;
 import org.clusterwright.model.effective.EffectiveService;
 import org.clusterwright.model.effective.Parameter;
+import org.clusterwright.model.effective.ServerFiles;
 import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.failure.Companions;
 import org.clusterwright.model.findings.Arg;
@@ -20,7 +23,8 @@ import org.eclipse.xtext.validation.Check;
 
 /** Whether a service finds its data after a failover. */
 public class ServiceDataChecks extends DslChecks {
-	private static final List<String> DATA_PATHS = List.of("directory", "nfs-shared-infodir", "pgdata", "datadir");
+	/** A container takes these from the node that it runs on. */
+	private static final String OF_THE_NODE = "/(dev|etc|lib|proc|run|sys|tmp|usr|var/log|var/run)(/.*)?";
 
 	@Check
 	public void dataMovesWithItsService(Cluster design) {
@@ -38,14 +42,26 @@ public class ServiceDataChecks extends DslChecks {
 			List<String> mounts = Stream.concat(own.stream(), shared).map(m -> m.replaceFirst("/*$", "/")).toList();
 			Stream<Effective<String>> written = resources.stream()
 					.filter(r -> r.parameter("fsid").filter(id -> id.value().value().matches("0|root")).isEmpty())
-					.flatMap(r -> (r.type().equals("nfsexport") ? Stream.of("path") : DATA_PATHS.stream())
-							.flatMap(key -> r.parameter(key).stream())).map(Parameter::value);
+					.flatMap(r -> r.type().equals("nfsexport") ? r.parameter("path").map(Parameter::value).stream()
+							: cluster.stack().agentNeeds(cluster, r).stream().flatMap(agent -> kept(cluster, agent)));
 			Stream.concat(written, usualData(cluster, service, resources))
 					.filter(path -> mounts.stream().noneMatch((path.value() + "/")::startsWith))
+					.filter(path -> cluster.services().agents(service).stream()
+					.noneMatch(a -> a.provides(path.value())))
 					.filter(path -> !isMountedByCompanion(cluster, service, path.value()))
 					.forEach(path -> reportOrigin(Code.DATA_STAYS_BEHIND, path.origin(), Arg.of("path", path.value()),
 							service.name().value(), Arg.of("mount", own.getFirst())));
 		}
+	}
+
+	private static Stream<Effective<String>> kept(EffectiveCluster cluster, AgentNeeds agent) {
+		Stream<Effective<String>> volumes = ContainerOptions.of(agent).stream().flatMap(one -> one.volumes().stream())
+				.filter(volume -> !volume.isReadOnly() && !volume.source().value().matches(OF_THE_NODE))
+				.map(ContainerOptions.Volume::source);
+		Stream<Effective<String>> configured = agent.dataDirectories().isEmpty() ? Stream.empty()
+				: new ServerFiles(cluster, agent).directories().stream();
+		return Stream.of(agent.paths("keeps").stream(), agent.dataDirectories().stream().filter(Effective::isSet),
+				configured, volumes).flatMap(paths -> paths);
 	}
 
 	/** Where the databases keep their data if no resource says otherwise. A configuration of the user's own may. */

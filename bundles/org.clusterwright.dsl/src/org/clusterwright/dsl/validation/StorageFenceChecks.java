@@ -6,6 +6,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.DesignPackage.Literals;
@@ -17,6 +18,7 @@ import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.EffectiveVolumeGroup;
 import org.clusterwright.model.effective.Parameter;
 import org.clusterwright.model.findings.Code;
+import org.clusterwright.model.findings.Severity;
 import org.eclipse.xtext.validation.Check;
 
 /** Fencing that takes a node's access to a shared disk instead of its power, and gives it back when the node starts. From fence_node(8) and fence_scsi(8). */
@@ -83,6 +85,12 @@ public class StorageFenceChecks extends DslChecks {
 				return;
 			}
 		}
+		// The design does not show what a pool or an array is on. SBD's disks must stay open to all.
+		List<String> forSbd = cluster.stack().sbd(cluster).map(sbd -> sbd.disks()).orElse(List.of());
+		cluster.partitions().of(call.victim()).disks().stream().filter(disk -> disk.shared().value()).map(disk -> "/dev/" + disk.name())
+				.filter(path -> !devices.isEmpty() && cluster.quorum().disk().isEmpty() && Stream.concat(devices.stream(), forSbd.stream()).noneMatch(d -> d.matches(Pattern.quote(path) + "(p[0-9]+|-part[0-9]+|(?<=[a-z])[0-9]+)?") || !directory(d).equals(directory(path))))
+				.findFirst().ifPresent(path -> reportValue(Code.SCSI_DEVICES_MISSED, Severity.WARNING, written.get().value(), call.design().getDevice(),
+						call.design().getDevice().getName(), String.join(" and ", devices), "shared storage", path));
 	}
 
 	private static String directory(String device) {

@@ -38,7 +38,11 @@ public class UnfinishedChecks extends DslChecks {
 			return;
 		}
 		StorageGraph graph = StorageGraph.of(effective(design));
-		for (Disk disk : graph.hasUnknownUses() ? List.<Disk>of() : disks) {
+		// A pool or an array finds its own disks.
+		boolean isOpen = graph.hasUnknownUses() || effective(design).stack().agentNeeds(effective(design)).stream()
+				.anyMatch(agent -> agent.has("is", "volume") && agent.paths("uses").isEmpty()
+						&& !agent.type().startsWith("LVM"));
+		for (Disk disk : isOpen ? List.<Disk>of() : disks) {
 			// The first may be the system's, and a quorum disk is found by its label.
 			boolean mayBeUsed = Statements.first(disk, Partition.class).isEmpty() && disk == disks.getFirst()
 					|| Settings.find(disk, "shared").isPresent() && effective(design).quorum().disk().isPresent();

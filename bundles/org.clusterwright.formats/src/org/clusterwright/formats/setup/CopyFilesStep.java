@@ -45,7 +45,8 @@ public final class CopyFilesStep implements NativeFormat {
 
 	/** The script for a node that has no bundle. */
 	public static String standalone() {
-		return "set -eu\nexport LC_ALL=C\nsay() { echo \"$*\"; }\ndie() { say \"$*\" >&2; exit 1; }\n" + body("copy-files.sh");
+		return "set -eu\nexport LC_ALL=C\nsay() { echo \"$*\"; }\ndie() { say \"$*\" >&2; exit 1; }\n"
+				+ body("copy-files.sh");
 	}
 
 	static String body(String script) {

@@ -11,9 +11,9 @@ import org.clusterwright.model.stack.pacemaker.Trait;
 
 /** Where EL's defaults do not suit a cluster: SELinux, the journal and Apache. */
 record ElSteps(EffectiveCluster cluster, Distribution distribution, List<BuildStep> steps) {
-	private static final String UNLESS_DISABLED = "[ \"$(getenforce 2> /dev/null)\" != Disabled ] || exit 0\n";
+	static final String UNLESS_DISABLED = "[ \"$(getenforce 2> /dev/null)\" != Disabled ] || exit 0\n";
 	/** The tests read the policy store, since semanage takes a second to start. */
-	private static final String STORE = "/var/lib/selinux/*/active";
+	static final String STORE = "/var/lib/selinux/*/active";
 	private static final String HANDLER_MODULE = "clusterwright_drbd";
 
 	void add() {
@@ -34,6 +34,7 @@ record ElSteps(EffectiveCluster cluster, Distribution distribution, List<BuildSt
 					cluster.nodes(), "HAProxy"), "haproxy_connect_any"));
 		}
 		addGuests();
+		new LabelSteps(cluster, steps).add();
 		if (cluster.services().defined().stream().anyMatch(resource -> resource.type().equals("apache"))) {
 			steps.add(step("apache-status", "Apache's status page")
 					.withText("The resource agent checks Apache through `/server-status`, and reports a failure if "

@@ -33,9 +33,21 @@ public final class PafSteps implements NativeFormat {
 				: PafDatabase.all(cluster).stream().filter(database -> database.address().isPresent()).toList();
 	}
 
-	/** @param mode {@code primary}, {@code standby}, {@code stop} or {@code rebuild} */
+	/** @param mode {@code primary}, {@code standby}, {@code stop}, {@code update} or {@code rebuild} */
 	public static String call(PafDatabase database, String mode) {
 		return "sh steps/" + name(database) + " " + mode;
+	}
+
+	/** Keeps the standbys pointed at the primary when its address or port changes. */
+	static BuildStep update(PafDatabase database) {
+		String file = ShellWords.quote(database.pgdata() + "/paf.conf");
+		String wanted = "host=" + database.address().orElseThrow() + " port="
+				+ database.primitive().parameter("pgport").orElse(DEFAULTS.get("pgport")) + " ";
+		return new BuildStep(name(database).replaceAll("^46-|\\.sh$", ""), BuildStep.Phase.SYSTEM,
+				BuildStep.Handling.RUN, database.nodes(), "The address of PostgreSQL's primary")
+				.withText("After a change of the database's address or port, tell the standbys. This does nothing "
+						+ "on a new node.").withCommands(call(database, "update"))
+				.withTest("[ ! -e " + file + " ] || grep -qF " + ShellWords.quote(wanted) + " " + file);
 	}
 
 	private static String name(PafDatabase database) {

@@ -2,6 +2,7 @@
 #   primary   creates the database unless it exists, and starts it for the standbys to copy
 #   standby   copies the primary. It refuses if this node has tables of its own.
 #   stop      stops what "primary" has started, so that the cluster can take over
+#   update    gives a database that was set up here the design's address and port
 #   rebuild   copies the primary, whatever this node has. The old data is moved aside, never deleted.
 cd /
 role=paf_replication
@@ -40,13 +41,14 @@ save_password() {
 
 configure() {
 	config=$(setting config_file) && rules=$(setting hba_file) || die "$pgdata has no valid configuration"
-	as_owner tee "${config%/*}/paf.conf" > /dev/null <<-END
+	as_owner tee "$pgdata/paf.conf" > /dev/null <<-END
+		data_directory = '$datadir'
 		listen_addresses = '*'
 		port = $pgport
 		primary_conninfo = 'host=$address port=$pgport user=$role application_name=$own_name'
 	END
 	[ "$(setting wal_keep_size)" != 0 ] || printf '\nwal_keep_size = 1GB\n' | append "$config"
-	grep -q "^include 'paf.conf'" "$config" || printf "\ninclude 'paf.conf'\n" | append "$config"
+	grep -q "^include '.*/paf.conf'" "$config" || printf "\ninclude '%s'\n" "$pgdata/paf.conf" | append "$config"
 	# A node that still has the floating address must not stream from itself.
 	grep -q "$role" "$rules" || printf '%s\n' '' "host replication $role samehost reject" \
 		"host replication $role all scram-sha-256" 'host all all all scram-sha-256' | append "$rules"
@@ -100,7 +102,7 @@ standby() {
 	configure
 }
 
-if is_set_up_by_hand; then
+if [ "${1:-}" != update ] && is_set_up_by_hand; then
 	[ "${1:-}" != rebuild ] || die "replication was set up by hand here; copy the primary in the same way"
 	say "Replication was set up by hand here, and stays as it is."
 	exit 0
@@ -112,10 +114,15 @@ stop)
 	[ ! -e "$started" ] || ! is_running || control -m fast -w stop
 	rm -f "$started"
 	;;
+update)
+	[ -e "$pgdata/paf.conf" ] || exit 0
+	configure
+	! is_running || control reload
+	;;
 rebuild)
 	copy
 	configure
 	;;
-*) die "usage: sh $0 primary|standby|stop|rebuild" ;;
+*) die "usage: sh $0 primary|standby|stop|update|rebuild" ;;
 esac
 sync

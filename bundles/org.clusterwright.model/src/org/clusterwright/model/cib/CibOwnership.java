@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import org.clusterwright.model.config.CibView;
 import org.clusterwright.model.config.ConfigElement;
 import org.clusterwright.model.design.Cluster;
+import org.clusterwright.model.effective.AgentNeeds;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.Settings;
 
@@ -25,9 +26,11 @@ public final class CibOwnership {
 	/** What holds for any design. */
 	public static final CibOwnership BUILT_IN = new CibOwnership(List.of(), Set.of());
 
-	/** From Pacemaker, and from the sources of mysql, redis, pgsql, db2 and rabbitmq-cluster in resource-agents. */
-	private static final List<String> CLUSTERS_NAMES = List.of("dc-version", "cluster-infrastructure", "have-watchdog",
-			"last-lrm-refresh", "*_REPL_INFO", "*-data-status", "db2hadr_*_fal", "rmq-node-attr-last-known-*");
+	/** Pacemaker's and the agents'. Plain words such as "revision" are left out, since people may use them too. */
+	private static final List<String> CLUSTERS_NAMES = Stream.concat(
+			Stream.of("dc-version", "cluster-infrastructure", "have-watchdog", "last-lrm-refresh"),
+			AgentNeeds.ofAllAgents("writes").stream().filter(fact -> fact.matches("(node|property)/.*[*-].*"))
+					.map(fact -> fact.split("/")[1])).toList();
 	/** People set these for Pacemaker, and for the agents mysql, mariadb and redis. */
 	private static final Pattern READ_NAMES = Pattern
 			.compile("site-name|cluster-name|.*_mysql_master_IP|.*-tunnel-port");
@@ -101,8 +104,14 @@ public final class CibOwnership {
 		if (named.stream().anyMatch(name -> name.contains(":") && matches(name, place.id() + ":" + place.name()))) {
 			return ValueOwner.CLUSTER;
 		}
-		return place.set().equals("utilization") && place.type().matches("VirtualDomain|Xen")
-				&& place.name().matches("cpu|hv_memory|host_memory") ? ValueOwner.DESIGN_IF_STATED : ValueOwner.DESIGN;
+		return place.set().equals("utilization") && AgentNeeds.facts(place.type(), "writes")
+				.contains("utilization/" + place.name()) ? ValueOwner.DESIGN_IF_STATED : ValueOwner.DESIGN;
+	}
+
+	/** Whether an agent or its hooks are known to set a node attribute. */
+	public static boolean isWrittenBy(AgentNeeds agent, String attribute) {
+		return agent.filled("writes").stream()
+				.anyMatch(fact -> matches(fact, "status/" + attribute) || matches(fact, "node/" + attribute));
 	}
 
 	/** A regular expression could take exponential time for a pattern with many stars. */

@@ -33,7 +33,7 @@ public record AgentNeeds(String agent, Map<String, Effective<String>> parameters
 			String[] words = line.split(" ");
 			for (String type : words[0].split(",")) {
 				for (int i = 1; i < words.length; i++) {
-					String[] fact = words[i].split("=");
+					String[] fact = words[i].split("=", 2);
 					facts.computeIfAbsent(type + " " + fact[0], key -> new ArrayList<>()).add(fact[1]);
 				}
 			}
@@ -127,6 +127,16 @@ public record AgentNeeds(String agent, Map<String, Effective<String>> parameters
 			return parts.length == 1 ? Stream.of(fact) : value(parts[1] + (parts[1].contains(":") ? "" : ":"))
 					.map(value -> parts[0] + value.value() + parts[2]).stream();
 		}).toList();
+	}
+
+	/** Whether a path is, or lies in, a device or directory that it brings up. */
+	public boolean provides(String path) {
+		return filled("makes").stream().anyMatch(made -> made.length() > 1 && isWithin(path, made));
+	}
+
+	/** Whether a path is a directory, or lies below it. */
+	public static boolean isWithin(String path, String directory) {
+		return (path + "/").startsWith(directory.endsWith("/") ? directory : directory + "/");
 	}
 
 	/** The value of a parameter, if it is set. */

@@ -7,6 +7,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -100,7 +101,19 @@ public final class Firewall {
 			service.setup(protocol + "-ports").stream().filter(p -> ValueType.PORTS.accepts(p.value())).forEach(p -> found.add(
 					new ServicePrograms.Used(ServiceProgram.read(programName(service) + " " + protocol + "=" + p.value()), false, p.origin(), service.addresses(), service.clients())));
 		}
+		// Without 'clients', nobody has said that such a server is for other hosts.
+		if (!service.clients().isEmpty() && !listsPorts(service)) {
+			cluster.services().agents(service).stream().filter(agent -> cluster.catalog().resourceAgents().programOf(agent.type()).isEmpty())
+					.forEach(agent -> agent.clientPorts().forEach(port -> found.add(new ServicePrograms.Used(
+							ServiceProgram.read(agent.type() + " " + port.protocol().name().toLowerCase(Locale.ROOT) + "=" + port.range().value()),
+							false, agent.origin(), service.addresses(), service.clients()))));
+		}
 		return found;
+	}
+
+	/** Whether a service has 'tcp-ports' or 'udp-ports'. */
+	public static boolean listsPorts(EffectiveService service) {
+		return !service.setup("tcp-ports").isEmpty() || !service.setup("udp-ports").isEmpty();
 	}
 
 	private static String programName(EffectiveService service) {

@@ -149,7 +149,7 @@ public final class Services {
 				Effective<String> name = Effective.set(s.getName() == null ? "" : s.getName(), s, DesignPackage.Literals.NAMED__NAME);
 				List<EffectiveResource> tree = tree(s);
 				all.add(new EffectiveService(s, false, name, reference(s.getDomain(), s, DesignPackage.Literals.SERVICE__DOMAIN), nodes(s.getDomain()),
-						preferred(s.getDomain()), Parameter.written(cluster.catalog(), s), tree, inStartOrder(tree)));
+						preferred(s.getDomain()), Parameter.written(cluster.catalog(), s), tree, inStartOrder(s, tree)));
 			} else if (statement instanceof VmService v) {
 				Optional<Effective<String>> name = reference(v.getGuest(), v, DesignPackage.Literals.VM_SERVICE__GUEST);
 				all.add(new EffectiveService(v, true, name.orElseGet(() -> Effective.byDefault("", v, "no guest is set")),
@@ -172,19 +172,21 @@ public final class Services {
 		List<Parameter> parameters = Parameter.written(cluster.catalog(), service).stream()
 				.map(p -> p.key().equals("depend") ? new Parameter(p.key(), p.type(), p.value().map(d -> NodePattern.expand(d, written, node))) : p).toList();
 		List<EffectiveResource> tree = tree(service);
-		return new EffectiveService(service, false, name, domain, List.of(node), Optional.of(node), parameters, tree, inStartOrder(tree));
+		return new EffectiveService(service, false, name, domain, List.of(node), Optional.of(node), parameters, tree, inStartOrder(service, tree));
 	}
 
-	private List<EffectiveResource> inStartOrder(List<EffectiveResource> tree) {
+	private List<EffectiveResource> inStartOrder(Service service, List<EffectiveResource> tree) {
 		List<EffectiveResource> order = new ArrayList<>();
-		start("service", tree, order);
+		start("service", tree, SiblingOrder.isAsWritten(service), order);
 		return order;
 	}
 
-	private void start(String parent, List<EffectiveResource> siblings, List<EffectiveResource> order) {
-		siblings.stream().filter(r -> !agents.isForbidden(parent, r.type())).sorted(Comparator.comparingInt(r -> agents.startLevel(parent, r.type()))).forEach(r -> {
+	private void start(String parent, List<EffectiveResource> siblings, boolean isAsWritten, List<EffectiveResource> order) {
+		List<EffectiveResource> byType = siblings.stream().filter(r -> !agents.isForbidden(parent, r.type()))
+				.sorted(Comparator.comparingInt(r -> isAsWritten ? 0 : agents.startLevel(parent, r.type()))).toList();
+		new SiblingOrder(siblings, r -> cluster.stack().agentNeeds(cluster, definition(r))).from(byType).forEach(r -> {
 			order.add(r);
-			start(r.type(), r.children(), order);
+			start(r.type(), r.children(), isAsWritten, order);
 		});
 	}
 

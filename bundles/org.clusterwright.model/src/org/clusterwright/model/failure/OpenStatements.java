@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.clusterwright.model.cib.CibOwnership;
 import org.clusterwright.model.config.ConfigElement;
 import org.clusterwright.model.config.Vocabulary;
 import org.clusterwright.model.constraints.CibResource;
@@ -206,6 +207,7 @@ final class OpenStatements {
 		return attribute.matches(OF_AGENTS) || graph.resources().stream()
 				.filter(r -> r.agent().startsWith("ocf:") && !r.agent().matches(".*:(pingd?|ethmonitor)"))
 				.anyMatch(r -> attribute.startsWith(r.id() + "-") || attribute.endsWith("-" + r.id())
+						|| CibOwnership.isWrittenBy(r.needs(), attribute)
 						|| words.contains(r.agent().replaceFirst(".*:", "").toLowerCase(Locale.ROOT))
 						|| r.parameters().values().stream().anyMatch(value -> value.value().equals(attribute)));
 	}

@@ -56,7 +56,7 @@ final class CibCommands {
 		out.text("These commands build the same configuration as " + RunbookCluster.script(Procedure.LOAD_CIB) + ". Read them to see what it does, or run them instead for the first build. "
 				+ "They work on a file; only the last one changes the cluster.");
 		out.run("Start with an empty configuration. On any node:", "(umask 077; cibadmin --query > " + FILE + ")\n" + CIBADMIN
-				+ "--delete-all --force --xpath '//resources/* | //constraints/* | //fencing-topology | //status/*'");
+				+ "--delete-all --force --xpath '//resources/* | //constraints/* | //fencing-topology | //rsc_defaults | //status/*'");
 		for (ConfigElement section : cib.child("configuration").orElseThrow().children()) {
 			switch (section.tag()) {
 				case "nodes" -> out.run("Node attributes:", lines(section.children().stream().filter(n -> !n.children().isEmpty()).map(n -> xml("nodes", n)).toList()));

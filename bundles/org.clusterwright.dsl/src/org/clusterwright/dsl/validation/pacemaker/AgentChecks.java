@@ -33,9 +33,16 @@ public class AgentChecks extends ResultChecks {
 		boolean unfences = graph.resources().stream().anyMatch(each -> Stream.of("provides", "requires")
 				.anyMatch(name -> each.meta(name).filter("unfencing"::equals).isPresent()));
 		for (CibResource resource : graph.resources()) {
+			// StorageUses has the order of storage, and a LUN needs its own target.
+			if (resource.needs().has("is", "server", "support", "address") && resource.parameter("target_iqn")
+					.isEmpty()) {
+				follows(resource, later -> resource.needs().has("after", Purpose.type(later)), "what it needs");
+			}
 			switch (Purpose.type(resource)) {
-				case "exportfs" -> follows(resource, later -> Purpose.type(later).equals("nfsserver"),
-						"the NFS server");
+				case "fence_sbd" -> Optional.ofNullable(resource.parameters().get("devices"))
+						.filter(list -> list.value().contains(";")).ifPresent(list -> at(Code.AGENT_MISUSED,
+								list.origin(), resource.agent(), "needs commas between its disks; with semicolons, "
+										+ "it finds none of them and cannot fence"));
 				case "iSCSILogicalUnit" -> logicalUnit(resource, targets);
 				case "IPaddr2", "IPaddr" -> stated(resource, "ip")
 						.filter(ip -> AddressOwners.address(ip.value()).isEmpty())

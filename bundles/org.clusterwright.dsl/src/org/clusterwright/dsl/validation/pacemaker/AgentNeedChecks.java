@@ -1,18 +1,30 @@
 package org.clusterwright.dsl.validation.pacemaker;
 
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 import org.clusterwright.dsl.validation.ForStack;
 import org.clusterwright.model.catalog.ManagedPart;
+import org.clusterwright.model.catalog.ResourceAgents;
+import org.clusterwright.model.catalog.ServiceProgram;
 import org.clusterwright.model.catalog.StackFamily;
 import org.clusterwright.model.cib.AgentCatalog;
+import org.clusterwright.model.cib.KnownAgents;
 import org.clusterwright.model.constraints.CibResource;
 import org.clusterwright.model.design.Cluster;
+import org.clusterwright.model.design.DesignPackage.Literals;
 import org.clusterwright.model.effective.AgentNeeds;
+import org.clusterwright.model.effective.ContainerOptions;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveService;
+import org.clusterwright.model.effective.Firewall;
+import org.clusterwright.model.effective.Origin;
+import org.clusterwright.model.effective.ServerFiles;
 import org.clusterwright.model.findings.Code;
+import org.clusterwright.model.stack.pacemaker.Distribution;
+import org.clusterwright.model.text.WordList;
 import org.eclipse.xtext.validation.Check;
 
 /** What the agents of the finished CIB need, and the design does not give them. */
@@ -25,30 +37,82 @@ public class AgentNeedChecks extends ResultChecks {
 		for (EffectiveService service : cluster.services().all()) {
 			cluster.stack().resourceIds(cluster, service).stream().filter(seen::add)
 					.flatMap(id -> graph(design).resource(id).stream()).flatMap(top -> top.primitives().stream())
-					.filter(primitive -> primitive.agent().startsWith("ocf:")).forEach(primitive -> {
-						ports(cluster, service, primitive);
+					.forEach(primitive -> {
+						if (!ports(cluster, service, primitive)) {
+							unknown(cluster, service, primitive);
+						}
 						programs(cluster, service, primitive);
 					});
 		}
 	}
 
-	private void ports(EffectiveCluster cluster, EffectiveService service, CibResource primitive) {
-		// An agent that is misspelled has a message of its own.
-		boolean isMisspelled = AgentCatalog.meant(primitive.agent(), AgentCatalog.agents()).isPresent();
-		if (!isMisspelled && Purpose.of(primitive) == Purpose.SERVER
-				&& AgentNeeds.facts(primitive.agent(), "clients").isEmpty()
-				&& cluster.catalog().resourceAgents().programOf(Purpose.type(primitive)).isEmpty()
-				&& cluster.manages(ManagedPart.FIREWALL) && !cluster.firewall().isLeftToUser()
-				&& service.setup("tcp-ports").isEmpty() && service.setup("udp-ports").isEmpty()) {
-			at(Code.AGENT_PORTS_UNKNOWN, primitive.element().origin(), primitive.id(), primitive.agent(),
-					setting(service, "tcp-ports", "PORT"));
+	private static boolean isDaemon(EffectiveCluster cluster, CibResource primitive) {
+		String type = primitive.needs().type();
+		ResourceAgents agents = cluster.catalog().resourceAgents();
+		return primitive.agent().startsWith("ocf:") ? agents.programOf(type).isPresent()
+				: !agents.program(type).equals(ServiceProgram.unknown(type));
+	}
+
+	/** Returns whether its ports have a message, here or elsewhere. */
+	private boolean ports(EffectiveCluster cluster, EffectiveService service, CibResource primitive) {
+		AgentNeeds needs = primitive.needs();
+		if (Purpose.of(primitive) != Purpose.SERVER || needs.has("clients", "none") || isDaemon(cluster, primitive)
+				|| !cluster.manages(ManagedPart.FIREWALL) || cluster.firewall().isLeftToUser()
+				|| Firewall.listsPorts(service) || ContainerOptions.of(needs)
+						.filter(one -> !one.publishedPorts().isEmpty() && !one.usesHostNetwork()).isPresent()) {
+			return false;
+		}
+		Origin origin = primitive.element().origin();
+		if (!primitive.agent().startsWith("ocf:")) {
+			// ServiceChecks speaks if nothing else in the service listens.
+			if (!service.addresses().isEmpty() && cluster.firewall().closed(service).isEmpty()) {
+				at(Code.SERVICE_PORT_CLOSED, origin, needs.type(), setting(service, "tcp-ports", "PORT"));
+			}
+			return !service.addresses().isEmpty();
+		} else if (needs.clientPorts().isEmpty()) {
+			if (!isMisspelled(primitive)) {
+				at(Code.AGENT_PORTS_UNKNOWN, origin, primitive.id(), primitive.agent(),
+						setting(service, "tcp-ports", "PORT") + (needs.values("is").isEmpty()
+								? ". Its packages, data and start order are not checked either" : ""));
+			}
+		} else if (service.clients().isEmpty()) {
+			at(Code.SERVICE_PORT_CLOSED, origin, primitive.id(), setting(service, "clients", "SUBNET") + " to open "
+					+ WordList.of(needs.clientPorts().stream().map(port -> port.range().value()).distinct().toList()));
+		}
+		return true;
+	}
+
+	/** Such an agent has a message of its own. */
+	private static boolean isMisspelled(CibResource primitive) {
+		return primitive.needs().values("is").isEmpty() && isConfigured(primitive.element().origin())
+				&& AgentCatalog.meant(primitive.agent(), AgentCatalog.agents()).isPresent();
+	}
+
+	/** DistributionChecks has the note for an OCF agent in Pacemaker's own words. */
+	private void unknown(EffectiveCluster cluster, EffectiveService service, CibResource primitive) {
+		boolean hasNote = primitive.agent().startsWith("ocf:") && isConfigured(primitive.element().origin())
+				&& KnownAgents.of(cluster).agent(primitive.agent()).isEmpty();
+		if (primitive.needs().values("is").isEmpty() && !primitive.isFenceDevice() && !hasNote
+				&& !isDaemon(cluster, primitive)) {
+			List<String> open = Stream.of(Firewall.listsPorts(service) ? "" : "ports",
+					service.setup("packages").isEmpty() ? "packages" : "", "data", "start order")
+					.filter(word -> !word.isEmpty()).toList();
+			at(Code.NOT_CHECKED, primitive.element().origin(),
+					"the " + WordList.of(open) + " of '" + primitive.id() + "'", primitive.agent() + " is unknown");
+			new ServerFiles(cluster, primitive.needs()).privateFiles().stream()
+					.filter(file -> !file.getPath().startsWith("/etc/systemd/"))
+					.forEach(file -> at(Code.NOT_CHECKED, new Origin.Set(file, Literals.RAW__PATH),
+							"whether '" + primitive.id() + "' can read " + file.getPath(), "only root may read a file "
+									+ "with a secret; add 'owner USER' after 'at file'"));
 		}
 	}
 
 	private void programs(EffectiveCluster cluster, EffectiveService service, CibResource primitive) {
 		if (cluster.manages(ManagedPart.PACKAGES) && service.setup("packages").isEmpty()) {
-			primitive.needs().programs().forEach(program -> at(Code.AGENT_PROGRAM_MISSING, primitive.element().origin(),
-					primitive.id(), program.value(), setting(service, "packages", "NAME")));
+			boolean isPackaged = !Distribution.of(cluster.stack().name()).packagesFor(primitive.agent()).isEmpty();
+			(isPackaged ? primitive.needs().values("bring") : primitive.needs().programs()).forEach(
+					program -> at(Code.AGENT_PROGRAM_MISSING, primitive.element().origin(), primitive.id(),
+							program.value(), setting(service, "packages", "NAME")));
 		}
 	}
 

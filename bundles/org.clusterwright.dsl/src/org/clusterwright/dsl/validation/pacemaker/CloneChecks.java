@@ -21,17 +21,9 @@ import org.eclipse.xtext.validation.Check;
 /** Resources of the finished CIB that are cloned in a way that their agents do not support, or are not cloned. */
 @ForStack(family = StackFamily.PACEMAKER)
 public class CloneChecks extends ResultChecks {
-	/** They refuse to run without roles, or do nothing until they are promoted. */
-	private static final Set<String> ONLY_WITH_ROLES = Set.of("drbd", "galera", "mariadb", "Stateful", "conntrackd",
-			"sg_persist", "mpathpersist", "rabbitmq-server-ha", "pgsqlms", "SAPHana", "SAPHanaController");
-	/** They also run alone, but copies without roles do not replicate. */
-	private static final Set<String> REPLICATING = Set.of("redis", "pgsql", "db2");
-	private static final Set<String> NOTIFIED = Set.of("drbd", "mariadb", "pgsqlms");
 	/** Those that the Filesystem agent refuses in a clone, and their like. */
 	private static final Set<String> LOCAL_FILE_SYSTEMS = Set.of("ext2", "ext3", "ext4", "xfs", "jfs", "reiserfs",
 			"btrfs", "vfat");
-	private static final Set<String> ON_EVERY_NODE = Set.of("ping", "pingd", "ethmonitor", "controld", "lvmlockd",
-			"clvm");
 
 	static boolean isMeantToBePromoted(CibResource primitive) {
 		String type = Purpose.type(primitive);
@@ -39,8 +31,8 @@ public class CloneChecks extends ResultChecks {
 		boolean replicates = primitive.parameter("rep_mode").filter(mode -> !mode.equals("none")).isPresent()
 				|| type.equals("mysql") && primitive.parameter("replication_user").isPresent();
 		boolean counted = top.meta("promoted-max").or(() -> top.meta("master-max")).isPresent();
-		return primitive.agent().startsWith("ocf:") && (ONLY_WITH_ROLES.contains(type) || replicates
-				|| top.isClone() && (REPLICATING.contains(type) && mayBeConfigured(top)
+		return primitive.agent().startsWith("ocf:") && (primitive.needs().has("roles", "always") || replicates
+				|| top.isClone() && (primitive.needs().has("replicates", "yes") && mayBeConfigured(top)
 						|| (counted || Instances.isOn(primitive, "promotable")) && canBePromoted(primitive)));
 	}
 
@@ -66,7 +58,7 @@ public class CloneChecks extends ResultChecks {
 					exclusive(primitive).filter(why -> configured || CibNameChecks.isUntyped(primitive))
 							.ifPresent(why -> at(Code.CLONE_OF_EXCLUSIVE, why.origin(), primitive.id(), why.value()));
 				} else if (severalNodes && !top.isClone() && primitive.agent().startsWith("ocf:")
-						&& ON_EVERY_NODE.contains(Purpose.type(primitive))
+						&& primitive.needs().has("everywhere", "yes")
 						&& (top.isPrimitive() || Purpose.of(primitive) == Purpose.LOCKING)) {
 					at(Code.CLONE_MISSING, primitive.element().origin(), primitive.id(), Purpose.type(primitive));
 				}
@@ -89,7 +81,7 @@ public class CloneChecks extends ResultChecks {
 			at(Code.PROMOTE_UNSUPPORTED, origin, top.id(), primitives.getFirst().agent());
 		} else if (!Instances.isOn(top, "notify")) {
 			// A DRBD clone that turns notify off is an unsafe-property.
-			primitives.stream().filter(primitive -> NOTIFIED.contains(Purpose.type(primitive)))
+			primitives.stream().filter(primitive -> primitive.needs().has("notify", "yes"))
 					.filter(primitive -> top.meta("notify").isEmpty() || Purpose.of(primitive) != Purpose.DRBD)
 					.filter(primitive -> primitive.parameter("ignore_missing_notifications")
 							.filter(CibResource::isTrue).isEmpty())
@@ -117,7 +109,8 @@ public class CloneChecks extends ResultChecks {
 					.map(ip -> ip.map(address -> "every node would answer at " + address));
 			case "VirtualDomain" -> parameter.apply("config")
 					.map(file -> file.map(name -> "every node would start the guest in " + name));
-			default -> Optional.empty();
+			default -> Optional.of(new Effective<>(Purpose.type(primitive) + " must run on only one node at a time",
+					primitive.element().origin())).filter(why -> primitive.needs().has("twice", "no"));
 		};
 	}
 

@@ -21,8 +21,7 @@ enum Purpose {
 			return FENCING;
 		}
 		List<String> listed = AgentNeeds.facts(primitive.agent(), "is");
-		return !listed.isEmpty() ? valueOf(listed.getFirst().toUpperCase(Locale.ROOT))
-				: type(primitive).equals("drbd") && primitive.agent().startsWith("ocf:") ? DRBD : SERVER;
+		return listed.isEmpty() ? SERVER : valueOf(listed.getFirst().toUpperCase(Locale.ROOT));
 	}
 
 	/** Those of all primitives in a resource. */

@@ -2,6 +2,7 @@ package org.clusterwright.dsl.validation.pacemaker;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -16,6 +17,7 @@ import org.clusterwright.model.design.DrbdResource;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.Origin;
+import org.clusterwright.model.effective.ServerFiles;
 
 /** Which primitives use storage that others bring up, judged by their parameters and whatever the constraints say. */
 final class StorageUses {
@@ -35,12 +37,15 @@ final class StorageUses {
 	private final Map<String, List<String>> drbdOfGroups = new HashMap<>();
 	private final Map<String, String> drbdOfDevices = new HashMap<>();
 	private final List<CibResource> mounts;
+	private final List<CibResource> otherVolumes;
 	private final List<Use> uses = new ArrayList<>();
 
 	StorageUses(EffectiveCluster cluster, ResourceGraph graph) {
 		this.cluster = cluster;
 		List<CibResource> primitives = graph.resources().stream().filter(CibResource::isPrimitive).toList();
 		primitives.forEach(this::offer);
+		otherVolumes = primitives.stream().filter(each -> Purpose.of(each) == Purpose.VOLUME && group(each).isEmpty())
+				.toList();
 		mounts = primitives.stream()
 				.filter(each -> Purpose.of(each) == Purpose.MOUNT && each.parameter("directory").isPresent()).toList();
 		cluster.volumes().groups().forEach(group -> drbdOfGroups.put(group.name().value(), group.physicalVolumes()
@@ -80,7 +85,13 @@ final class StorageUses {
 	private void find(CibResource user) {
 		Purpose purpose = Purpose.of(user);
 		boolean remote = purpose == Purpose.MOUNT && user.parameter("fstype").filter("lustre"::equals).isPresent();
-		for (Effective<String> value : user.parameters().values()) {
+		// A file's first path on each mount is enough.
+		Set<List<CibResource>> named = new HashSet<>();
+		Stream<Effective<String>> inFiles = new ServerFiles(cluster, user.needs()).paths().stream()
+				.filter(path -> named.add(mountAbove(user, path.value())))
+				.map(path -> new Effective<>(path.value(), user.element().origin()));
+		for (Effective<String> value : Stream.concat(user.parameters().values().stream(), inFiles).toList()) {
+			use(user, value, otherVolumes.stream().filter(volume -> volume.needs().provides(value.value())).toList());
 			if (value.value().startsWith("/dev/")) {
 				use(user, value, device(value.value()));
 			} else if (value.value().startsWith("/") && !remote && purpose != Purpose.SUPPORT) {

@@ -7,6 +7,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import org.clusterwright.model.design.Raw;
+import org.clusterwright.model.effective.Secrets;
 import org.clusterwright.model.effective.ServiceAddresses;
 import org.clusterwright.model.effective.WholeTexts;
 
@@ -19,7 +20,7 @@ public final class OwnFiles {
 			+ "sysconfig/iptables sysconfig/ip6tables sysconfig/nfs sysconfig/network sysconfig/network-scripts modprobe.d/bonding.conf udev/rules.d/70-persistent-net.rules")
 			.split(" ")).map(name -> "/etc/" + name).toList();
 	/** Files that only run something through one of {@link #ACTIVE}. */
-	private static final Pattern KNOWN = Pattern.compile("/etc/(?:samba/smb\\.conf|(?:chrony/)?chrony\\.conf|ntp\\.conf|exports|motd|issue|resolv\\.conf"
+	private static final Pattern KNOWN = Pattern.compile("/etc/(?:samba/smb\\.conf|(?:chrony/)?chrony\\.conf|ntp\\.conf|ctdb/(?:nodes|public_addresses)|exports|motd|issue|resolv\\.conf"
 			+ "|chrony/sources\\.d/[\\w.-]+\\.sources|postgresql/\\d+/\\w+/(?:pg_hba|pg_ident|postgresql|conf\\.d/[\\w.-]+)\\.conf)");
 	/** Matched without blanks, which Samba ignores in a parameter's name. */
 	private static final Pattern ACTIVE = Pattern.compile("exec|script|command|program|action|include|confdir|configfile|configbackend|preload|librar|module|hook|winbinddprivileged"
@@ -27,7 +28,9 @@ public final class OwnFiles {
 
 	/** The lines of haproxy.cfg that neither start a program nor write a file. */
 	private static final Pattern PLAIN_HAPROXY = Pattern.compile("|#.*|global|defaults|(?:user|group) haproxy|log (?:global|/dev/log \\w+)"
-			+ "|(?:frontend|backend|listen|default_backend|mode|balance|maxconn|retries) [\\w.-]+|timeout [\\w-]+ \\w+|bind [0-9.*]*:[0-9]+"
+			+ "|(?:frontend|backend|listen|default_backend|mode|balance|maxconn|retries) [\\w.-]+|timeout [\\w-]+ \\w+|bind (?:ipv[46]@)?[\\p{XDigit}.:*\\[\\]]*:[0-9]+(?: v4v6| v6only| transparent){0,3}"
+			+ "|stats (?:enable|(?:uri|auth|realm|refresh) \\S+|http-request auth unless \\{ http_auth\\(\\w+\\) })|userlist \\w+|user \\w+ (?:insecure-)?password \\S+"
+			+ "|cookie [\\w ]+|http-request (?:add|set)-header [\\w-]+ [\\w.-]+"
 			+ "|option (?:httplog|tcplog|forwardfor|dontlognull|redispatch|httpchk(?: GET /[\\w./?&=%:+,~-]*)?)"
 			+ "|server [\\w.-]+ [\\w.:\\[\\]-]+(?: check| backup| (?:port|weight|maxconn) [0-9]+| init-addr libc,none){0,9}");
 
@@ -46,6 +49,17 @@ public final class OwnFiles {
 	/** Whether a raw text is such a file. */
 	public static boolean isOwn(Raw raw) {
 		return WholeTexts.ANCHOR.equals(raw.getAnchor()) && raw.getPath() != null && accepts(raw.getPath());
+	}
+
+	/**
+	 * Whether its secrets need no quotes. In a script, a value would become code. The text before each tells its line from
+	 * the others on the node, so that the value can be kept and hidden.
+	 */
+	public static boolean takesBareSecrets(Raw raw) {
+		List<String> lines = raw.getText().strip().lines().map(String::strip).toList();
+		return isOwn(raw) && !lines.getFirst().startsWith("#!") && !raw.getPath().matches("/etc/(cron|profile).*|.*\\.sh")
+				&& (lines.size() == 1 || lines.stream().noneMatch(line -> line.startsWith(Secrets.MARK)))
+				&& !Secrets.PLACEHOLDER.matcher(raw.getText()).replaceAll("").contains(Secrets.MARK);
 	}
 
 	/** The first line that may run something. A file of an unknown kind may be a cron job or a unit, so all of it counts. */

@@ -84,7 +84,7 @@ public enum Distribution {
 
 	/** The packages with the programs that an agent runs, as far as its own package does not depend on them. */
 	public List<String> packagesFor(String agent) {
-		return !agent.matches("ocf:(heartbeat|pacemaker):.*") ? List.of()
+		return !agent.matches("(ocf:heartbeat|ocf:pacemaker|systemd):.*") ? List.of()
 				: Stream.of(choose("el", "debian"), stack.toString()).flatMap(key -> AgentNeeds.facts(agent, key).stream()).toList();
 	}
 

@@ -290,7 +290,7 @@ public final class PacemakerStack implements Stack {
 		type.ifPresent(known -> defined.parameters().forEach(p -> parameters.put(known.nativeNames().getOrDefault(p.key(), p.key()), p.value())));
 		Optional<String> agent = switch (defined.type()) {
 			case "agent" -> defined.parameter("type").map(p -> p.value().value());
-			case "systemd" -> Optional.of("systemd:" + parameters.getOrDefault("unit", defined.name()).value());
+			case "systemd" -> Optional.of("systemd:" + catalog().resourceAgents().program(parameters.getOrDefault("unit", defined.name()).value()).script());
 			default -> type.flatMap(ResourceType::agent);
 		};
 		return agent.map(name -> new AgentNeeds(name, parameters, defined.name().origin()));

@@ -91,7 +91,8 @@ final class Packages {
 			add("time synchronization", BASE, "chrony", "chrony");
 		}
 		add("unpacking the bundle", BASE, "tar", "");
-		if (cluster.replication().design().isPresent() || !cluster.guests().all().isEmpty()) {
+		if (cluster.replication().design().isPresent() || !cluster.guests().all().isEmpty()
+				|| !SelinuxLabels.of(cluster).directories().isEmpty() || !SelinuxLabels.of(cluster).ports().isEmpty()) {
 			add("SELinux settings", BASE, "policycoreutils-python-utils", "");
 		}
 		add("copying between nodes", BASE, "openssh-clients rsync", "openssh-client openssh-server rsync");

@@ -13,6 +13,7 @@ import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveResource;
 import org.clusterwright.model.effective.EffectiveService;
 import org.clusterwright.model.effective.Settings;
+import org.clusterwright.model.effective.SiblingOrder;
 import org.clusterwright.model.findings.Code;
 
 /** The parameters that say which kind of Pacemaker resource a service becomes. */
@@ -28,6 +29,9 @@ final class ServiceLayout {
 					+ " order and on one node", SOURCE).orElse("yes"),
 			SettingSpec.of(PROMOTABLE, ValueType.FLAG, "For a service per node: whether Pacemaker promotes an instance,"
 					+ " as for a database with one primary", SOURCE).orElse("no"),
+			SettingSpec.of(SiblingOrder.KEY, new ValueType.Word(List.of("types", "written")), "How resources beside "
+					+ "each other start: storage, exports and addresses first, or all as written", "Clusterwright")
+					.orElse("types"),
 			KeptIds.CLONE_ID);
 	/** A parameter of every resource. */
 	static final SettingSpec PARALLEL = SettingSpec.of("parallel", ValueType.FLAG, "In a service with 'grouped no':"

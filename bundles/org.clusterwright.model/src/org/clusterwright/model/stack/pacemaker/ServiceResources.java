@@ -26,6 +26,7 @@ import org.clusterwright.model.effective.NetworkMount;
 import org.clusterwright.model.effective.NetworkOwner;
 import org.clusterwright.model.effective.Origin;
 import org.clusterwright.model.effective.Parameter;
+import org.clusterwright.model.effective.ServerFiles;
 import org.clusterwright.model.effective.Settings;
 import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.stack.pacemaker.CibDraft.Need;
@@ -332,6 +333,8 @@ final class ServiceResources {
 		definitions(service).forEach(r -> needs.addAll(needs(r)));
 		devices(service).forEach(d -> storage.provider(d).ifPresent(needs::add));
 		Stream.concat(paths(service), devices(service)).flatMap(storage::mountsAbove).forEach(needs::add);
+		cluster.services().agents(service).stream().flatMap(agent -> new ServerFiles(cluster, agent).paths().stream())
+				.flatMap(path -> storage.mountsAbove(path.value())).forEach(needs::add);
 		service.parameter("depend").flatMap(d -> folded(d.value().value())).ifPresent(other -> definitions(other).forEach(r -> needs.addAll(needs(r))));
 		return needs;
 	}

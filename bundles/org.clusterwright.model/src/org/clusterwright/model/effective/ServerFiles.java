@@ -1,0 +1,74 @@
+package org.clusterwright.model.effective;
+
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+import org.clusterwright.model.catalog.ValueType;
+import org.clusterwright.model.design.DesignPackage.Literals;
+import org.clusterwright.model.design.Raw;
+
+/** The design's own files that configure a server, and the paths and ports that they name. */
+public final class ServerFiles {
+	private static final Pattern PATH = Pattern.compile("(?<![\\w/.-])/[\\w.+@-][\\w./+@-]*+");
+
+	private final AgentNeeds server;
+	private final List<Effective<String>> lines;
+
+	public ServerFiles(EffectiveCluster cluster, AgentNeeds server) {
+		this.server = server;
+		lines = cluster.theme(All.class, () -> new All(Contents.all(cluster, Raw.class).stream()
+				.filter(raw -> WholeTexts.ANCHOR.equals(raw.getAnchor()) && raw.getText() != null).toList())).files
+				.stream().filter(raw -> isItsFile(String.valueOf(raw.getPath())))
+				.flatMap(raw -> raw.getText().lines().map(String::strip)
+						.filter(line -> !line.startsWith("#") && !line.startsWith(";"))
+						.map(line -> Effective.set(line, raw, Literals.RAW__PATH))).toList();
+	}
+
+	private record All(List<Raw> files) {
+	}
+
+	/** Besides those of the table, its unit's files and those that are named like it, as /etc/zabbix is. */
+	private boolean isItsFile(String path) {
+		String name = server.type().split("[-@]", 2)[0];
+		return server.values("config").stream().anyMatch(file -> file.value().equals(path))
+				|| Stream.concat(AgentNeeds.facts(server.agent(), "files").stream(), Stream.of("/etc/" + name + "/",
+						"/etc/" + name + ".", "/etc/systemd/system/" + server.type() + ".service"))
+						.anyMatch(path::startsWith) && (server.has("is", "server") || server.values("is").isEmpty());
+	}
+
+	/** All that they name, and the volumes of a container. */
+	public List<Effective<String>> paths() {
+		return Stream.concat(lines.stream().flatMap(ServerFiles::paths), ContainerOptions.of(server).stream()
+				.flatMap(container -> container.volumes().stream()).map(ContainerOptions.Volume::source))
+				.filter(path -> path.value().startsWith("/") && !path.value().startsWith("/dev/")).toList();
+	}
+
+	/** Those that only root can read, because they hold a secret and have neither an owner nor a mode. */
+	public List<Raw> privateFiles() {
+		return lines.stream().filter(line -> line.value().contains(Secrets.MARK))
+				.map(line -> (Raw) line.origin().element()).distinct().filter(raw -> raw.getSettings().isEmpty())
+				.toList();
+	}
+
+	/** The directories that they give the server for its data. */
+	public List<Effective<String>> directories() {
+		return settings("data-key").flatMap(line -> paths(line).limit(1)).toList();
+	}
+
+	/** The TCP ports that they have it listen on. */
+	public List<String> ports() {
+		return settings("port-key").map(line -> line.value().split("[\\s;]", 2)[0].replaceFirst(".*:", ""))
+				.filter(ValueType.PORTS::accepts).toList();
+	}
+
+	private Stream<Effective<String>> settings(String key) {
+		return AgentNeeds.facts(server.agent(), key).stream().flatMap(name -> lines.stream().flatMap(line -> Pattern
+				.compile("(?i)(?:^|[{;]\\s*+)" + name + "[\\s=]++([^;]++)").matcher(line.value().replace("\"", ""))
+				.results().map(found -> line.map(text -> found.group(1)))));
+	}
+
+	private static Stream<Effective<String>> paths(Effective<String> line) {
+		return PATH.matcher(line.value()).results().map(found -> line.map(text -> found.group()));
+	}
+}
