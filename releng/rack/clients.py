@@ -21,7 +21,7 @@ mkdir bin cgi-bin
 cat > cgi-bin/store
 chmod 755 . cgi-bin/store
 cp /usr/bin/busybox bin
-for program in sh sync httpd; do ln -s busybox bin/$program; done
+for program in sh sync true httpd; do ln -s busybox bin/$program; done
 tar -c . | podman import --change 'CMD ["/bin/httpd", "-f", "-p", "8080"]' --change 'STOPSIGNAL 9' - "$1"
 sync
 """

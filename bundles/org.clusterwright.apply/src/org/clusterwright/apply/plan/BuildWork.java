@@ -19,7 +19,7 @@ import org.clusterwright.formats.setup.BuildStep.Handling;
 import org.clusterwright.formats.setup.BuildStep.Phase;
 import org.clusterwright.formats.setup.BuildSteps;
 import org.clusterwright.formats.setup.PafSteps;
-import org.clusterwright.model.stack.pacemaker.PafDatabase;
+import org.clusterwright.model.stack.PafDatabase;
 import org.clusterwright.model.text.WordList;
 
 /** Plans the build steps that follow a node's packages and files: it runs them, checks them or names them. */

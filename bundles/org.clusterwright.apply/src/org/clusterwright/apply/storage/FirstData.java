@@ -38,7 +38,7 @@ import org.clusterwright.model.effective.EffectiveVolumeGroup;
 import org.clusterwright.model.effective.Origin;
 import org.clusterwright.model.effective.ReplicaDisk;
 import org.clusterwright.model.effective.ServiceFileSystem;
-import org.clusterwright.model.stack.pacemaker.PafDatabase;
+import org.clusterwright.model.stack.PafDatabase;
 import org.clusterwright.model.text.WordList;
 
 /**

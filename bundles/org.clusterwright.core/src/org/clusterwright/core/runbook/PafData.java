@@ -4,7 +4,7 @@ import org.clusterwright.core.document.DocumentBuilder;
 import org.clusterwright.core.document.RichText;
 import org.clusterwright.formats.setup.PafSteps;
 import org.clusterwright.model.effective.EffectiveNode;
-import org.clusterwright.model.stack.pacemaker.PafDatabase;
+import org.clusterwright.model.stack.PafDatabase;
 
 /** The section on a database under PAF. */
 record PafData(RunbookCluster site, PafDatabase database) {

@@ -13,8 +13,7 @@ import org.clusterwright.formats.StepScript;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.Origin;
-import org.clusterwright.model.stack.Stacks;
-import org.clusterwright.model.stack.pacemaker.PafDatabase;
+import org.clusterwright.model.stack.PafDatabase;
 
 /** A step script for each database under PAF, which makes its primary and its standbys. */
 public final class PafSteps implements NativeFormat {
@@ -29,7 +28,7 @@ public final class PafSteps implements NativeFormat {
 
 	/** Without an address, the standbys would not know where the primary is. */
 	public static List<PafDatabase> databases(EffectiveCluster cluster) {
-		return Stacks.resources(cluster).isEmpty() || !cluster.stack().name().hasSystem() ? List.of()
+		return !cluster.stack().name().hasSystem() ? List.of()
 				: PafDatabase.all(cluster).stream().filter(database -> database.address().isPresent()).toList();
 	}
 

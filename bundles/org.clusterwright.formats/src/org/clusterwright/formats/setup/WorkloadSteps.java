@@ -124,8 +124,10 @@ public final class WorkloadSteps {
 			String test = key.getFirst() + " image inspect --format '{{.Id}}'" + image;
 			steps.add(new BuildStep("image-" + ++number, Phase.SYSTEM, pulls ? Handling.RUN : Handling.CHECK,
 					List.copyOf(images.get(key)), "Container images")
-					.withText(pulls ? "Pull the image now, so that a failover does not wait for the registry:"
-							: "The agent may not pull this image. Pull, load or build it; this must then print its ID:")
+					.withText((key.getFirst().equals("podman") ? "Unless the resource has a `monitor_cmd`, the image "
+							+ "must contain `/bin/true`; the agent can neither watch nor stop it otherwise. " : "")
+							+ (pulls ? "Pull the image now, so that a failover does not wait for the registry:"
+									: "The agent may not pull it. Load or build it; this must then print its ID:"))
 					.withCommands(pulls ? key.getFirst() + " pull" + image : test)
 					.withTest(test + " > /dev/null 2>&1 || exit 1"));
 		}

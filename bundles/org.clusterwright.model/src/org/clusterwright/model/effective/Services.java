@@ -332,4 +332,9 @@ public final class Services {
 	public List<AgentNeeds> agents(EffectiveService service) {
 		return service.inStartOrder().stream().flatMap(r -> cluster.stack().agentNeeds(cluster, definition(r)).stream()).toList();
 	}
+
+	/** The nodes of the services that an outermost resource of the CIB belongs to. */
+	public List<EffectiveNode> nodesOf(String id) {
+		return all().stream().filter(s -> cluster.stack().resourceIds(cluster, s).contains(id)).flatMap(s -> s.nodes().stream()).distinct().toList();
+	}
 }

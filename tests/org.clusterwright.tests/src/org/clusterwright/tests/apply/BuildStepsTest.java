@@ -112,6 +112,7 @@ class BuildStepsTest {
 		assertEquals("Wired 1.nmconnection\nifcfg-eth0\n", node.run("ls /etc/NetworkManager/*.before*").output());
 		assertSays(node.run("cat /etc/httpd/conf.d/status.conf"), "# SetHandler server-status\n<Location");
 
+		node.standIn("getenforce", "echo Enforcing");
 		node.standIn("semanage", "exit 0");
 		assertSays(node.runStep("selinux-drbd"), "exit=1", "have not had their effect");
 		node.standIn("getenforce", "echo Disabled");

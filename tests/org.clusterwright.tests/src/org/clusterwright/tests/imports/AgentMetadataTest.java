@@ -94,7 +94,8 @@ class AgentMetadataTest {
 				+ "\"op start timeout=90\", \"op monitor interval=15s timeout=20s\"\n");
 		assertEquals(cib(effective(without)), cib(effective(design)));
 		assertEquals(problems(without).stream().filter(text -> !text.matches(".*(acme|brand_new).*")).toList(),
-				problems(design));
+				problems(design).stream().filter(text -> !text.startsWith("Not checked")).toList());
+		assertHas(problems(design), "Not checked: the ports, packages, data and start order of 'shop'");
 		assertHas(problems(without), "acme", "brand_new");
 	}
 

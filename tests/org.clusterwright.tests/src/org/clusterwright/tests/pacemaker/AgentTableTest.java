@@ -94,7 +94,7 @@ class AgentTableTest {
 			agent-misused          | ;        | ,        | primitive f stonith:fence_sbd { params devices="/a%s/b" }
 			agent-misused          | /b       | /a       | clone m { primitive f Filesystem { params device=x:/a \
 					directory=/a fstype=nfs } } clone c { primitive p CTDB { params ctdb_recovery_lock=%s/lock } }
-			mount-unawaited        | ''       | order m then db | clone m { primitive f Filesystem { params device=x:/a \
+			mount-unawaited        | '' | order m then db | clone m { primitive f Filesystem { params device=x:/a \
 					directory=/a fstype=nfs } } %s
 			start-order-changed    | ''       | start-order written | service s { %s start portblock b { protocol tcp \
 					portno 9 action block } start ip 192.168.10.9 }
@@ -109,13 +109,13 @@ class AgentTableTest {
 
 	@ParameterizedTest
 	@CsvSource(delimiter = '|', textBlock = """
-			login named ip           | login named ip
+			login alias ip           | login alias ip
 			login vault inside ip    | login vault inside ip
 			inside vault             | vault inside
-			ip login lvm named       | login lvm named ip
+			ip login lvm alias       | login lvm alias ip
 			unit login ip            | ip unit login
 			login replica            | replica login
-			named login              | named login
+			alias login              | alias login
 			written unit login ip    | unit login ip
 			""")
 	void storageStartsBeforeItsUsersAndAWorkingOrderStays(String written, String started) {
@@ -124,7 +124,7 @@ class AgentTableTest {
 				"vault", "start agent vault { type ocf:heartbeat:crypt "
 						+ "option encrypted_dev /dev/sdx option crypt_dev v }",
 				"inside", "start fs inside { device /dev/mapper/v mountpoint /a }",
-				"named", "start fs named { device /dev/disk/by-label/b mountpoint /b }",
+				"alias", "start fs alias { device /dev/disk/by-label/b mountpoint /b }",
 				"replica", "start fs replica { device /dev/drbd7 mountpoint /c }",
 				"lvm", "start lvm lvm { vg-name g }", "ip", "start ip 192.168.10.9", "unit", "start systemd unit");
 		EffectiveCluster cluster = Designs.effective(with(Stream.of(written.split(" ")).map(statements::get)

@@ -44,7 +44,9 @@ class VirtualWizardTest {
 	@Test
 	void everyTemplateWorksOnVirtualMachines() {
 		for (Template template : Template.values()) {
-			assertEquals(List.of(), remarks("fencing=sbd net.lan.by=other template=" + template.id()), template.id());
+			List<String> remarks = remarks("fencing=sbd net.lan.by=other template=" + template.id());
+			assertEquals(template == Template.CUSTOM ? List.of("systemd:app is unknown") : List.of(),
+					remarks.stream().map(text -> text.replaceFirst(".*Not checked.* because ", "")).toList());
 		}
 		assertEquals(List.of(), remarks("fencing=sbd storage=san nic.lan1.name=ens3 nic.cluster1.name=ens4"));
 		assertEquals(List.of(), remarks("nodes=1 net.lan.by=other"));

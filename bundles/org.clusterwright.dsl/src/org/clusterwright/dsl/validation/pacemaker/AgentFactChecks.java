@@ -22,9 +22,9 @@ import org.clusterwright.model.effective.EffectiveResource;
 import org.clusterwright.model.effective.EffectiveService;
 import org.clusterwright.model.effective.Origin;
 import org.clusterwright.model.findings.Code;
+import org.clusterwright.model.stack.PafDatabase;
 import org.clusterwright.model.stack.pacemaker.Distribution;
 import org.clusterwright.model.stack.pacemaker.PackageFamily;
-import org.clusterwright.model.stack.pacemaker.PafDatabase;
 import org.clusterwright.model.text.WordList;
 import org.eclipse.xtext.validation.Check;
 
@@ -52,9 +52,8 @@ public class AgentFactChecks extends ResultChecks {
 
 	/** Each site of a cluster may have its own resource for the same name. */
 	private static boolean mayMeet(EffectiveCluster cluster, CibResource one, CibResource other) {
-		List<List<EffectiveNode>> nodes = Stream.of(one, other).map(resource -> cluster.services().all().stream()
-				.filter(service -> cluster.stack().resourceIds(cluster, service).contains(resource.top().id()))
-				.flatMap(service -> service.nodes().stream()).toList()).toList();
+		List<List<EffectiveNode>> nodes = Stream.of(one, other)
+				.map(resource -> cluster.services().nodesOf(resource.top().id())).toList();
 		return nodes.contains(List.of()) || !Collections.disjoint(nodes.getFirst(), nodes.getLast());
 	}
 
@@ -104,7 +103,7 @@ public class AgentFactChecks extends ResultChecks {
 			return false;
 		}
 		AgentNeeds agent = both.getFirst();
-		return (early.type().equals("agent") || agent.has("is", "support")) && !agent.has("is", "server")
+		return (early.type().equals("agent") || agent.has("is", "support")) && !agent.has("is", "server", "address")
 				&& !agent.has("after", both.getLast().type()) && agent.parameters().values().stream()
 						.noneMatch(value -> both.getLast().provides(value.value()));
 	}

@@ -24,6 +24,7 @@ import org.clusterwright.model.effective.Origin;
 import org.clusterwright.model.effective.ServerFiles;
 import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.stack.pacemaker.Distribution;
+import org.clusterwright.model.stack.pacemaker.PackagedAgents;
 import org.clusterwright.model.text.WordList;
 import org.eclipse.xtext.validation.Check;
 
@@ -108,8 +109,10 @@ public class AgentNeedChecks extends ResultChecks {
 	}
 
 	private void programs(EffectiveCluster cluster, EffectiveService service, CibResource primitive) {
-		if (cluster.manages(ManagedPart.PACKAGES) && service.setup("packages").isEmpty()) {
-			boolean isPackaged = !Distribution.of(cluster.stack().name()).packagesFor(primitive.agent()).isEmpty();
+		Distribution distribution = Distribution.of(cluster.stack().name());
+		if (cluster.manages(ManagedPart.PACKAGES) && service.setup("packages").isEmpty()
+				&& !PackagedAgents.isMissing(distribution, primitive.agent())) {
+			boolean isPackaged = !distribution.packagesFor(primitive.agent()).isEmpty();
 			(isPackaged ? primitive.needs().values("bring") : primitive.needs().programs()).forEach(
 					program -> at(Code.AGENT_PROGRAM_MISSING, primitive.element().origin(), primitive.id(),
 							program.value(), setting(service, "packages", "NAME")));

@@ -81,7 +81,8 @@ public class CloneChecks extends ResultChecks {
 			at(Code.PROMOTE_UNSUPPORTED, origin, top.id(), primitives.getFirst().agent());
 		} else if (!Instances.isOn(top, "notify")) {
 			// A DRBD clone that turns notify off is an unsafe-property.
-			primitives.stream().filter(primitive -> primitive.needs().has("notify", "yes"))
+			primitives.stream().filter(primitive -> primitive.needs().has("notify", "yes")
+					&& primitive.needs().has("roles", "always"))
 					.filter(primitive -> top.meta("notify").isEmpty() || Purpose.of(primitive) != Purpose.DRBD)
 					.filter(primitive -> primitive.parameter("ignore_missing_notifications")
 							.filter(CibResource::isTrue).isEmpty())

@@ -1,4 +1,4 @@
-package org.clusterwright.model.stack.pacemaker;
+package org.clusterwright.model.stack;
 
 import java.util.List;
 import java.util.Optional;
@@ -20,10 +20,11 @@ public record PafDatabase(CibResource primitive, Optional<String> address, List<
 	public static final String AGENT = "ocf:heartbeat:pgsqlms";
 
 	public static List<PafDatabase> all(EffectiveCluster cluster) {
-		ResourceGraph graph = CibTree.graph(cluster);
-		return graph.resources().stream().filter(one -> one.agent().equals(AGENT) && !cluster.nodes().isEmpty())
-				.map(one -> new PafDatabase(one, address(graph, one.top()),
-						new StatedPlaces(cluster, graph).allowed(List.of(one.top())))).toList();
+		return Stacks.resources(cluster).stream().flatMap(graph -> graph.resources().stream()
+				.filter(one -> one.agent().equals(AGENT))
+				.map(one -> new PafDatabase(one, address(graph, one.top()), cluster.services()
+				.nodesOf(one.top().id()))))
+				.filter(database -> !database.nodes.isEmpty()).toList();
 	}
 
 	private static Optional<String> address(ResourceGraph graph, CibResource clone) {
