@@ -13,7 +13,6 @@ import org.clusterwright.model.design.Raw;
 import org.clusterwright.model.effective.AddressOwners;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
-import org.clusterwright.model.effective.Firewall;
 import org.clusterwright.model.effective.ServiceAddresses;
 import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.findings.FixArg;
@@ -90,9 +89,6 @@ public class ProxyChecks extends DslChecks {
 
 	private static boolean isClosed(EffectiveCluster cluster, String address, int port) {
 		IpVersion version = address.contains(":") && !address.equals("::") ? IpVersion.V6 : IpVersion.V4;
-		return cluster.firewall().managed().value() && cluster.firewall().forClients(version).stream()
-				.filter(opening -> opening.protocol() == Firewall.Protocol.TCP)
-				.flatMap(opening -> opening.ports().stream())
-				.noneMatch(ports -> ports.value().first() <= port && port <= ports.value().last());
+		return cluster.firewall().managed().value() && !cluster.firewall().isOpen(port, version);
 	}
 }

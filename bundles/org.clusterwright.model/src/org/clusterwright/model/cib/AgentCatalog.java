@@ -15,6 +15,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.clusterwright.model.catalog.DataLines;
+import org.clusterwright.model.effective.AgentNeeds;
 import org.clusterwright.model.values.Spelling;
 
 /**
@@ -117,7 +118,8 @@ public final class AgentCatalog {
 	/** The known name that an unknown one is a slip for. Any other unknown name may come from a newer version. */
 	public static Optional<String> meant(String name, Collection<String> known) {
 		int reach = name.length() >= LONG_NAME ? 2 : name.length() >= SHORT_NAME ? 1 : 0;
-		if (known.contains(name)) {
+		// The catalog lacks some packaged agents, such as pgsqlms.
+		if (known.contains(name) || name.startsWith("ocf:heartbeat:") && !AgentNeeds.facts(name, "is").isEmpty()) {
 			return Optional.empty();
 		}
 		return known.stream().filter(word -> Math.abs(word.length() - name.length()) <= reach)

@@ -111,6 +111,12 @@ public final class Firewall {
 		return found;
 	}
 
+	/** Whether any clients may reach a TCP port. */
+	public boolean isOpen(int port, IpVersion version) {
+		return forClients(version).stream().filter(o -> o.protocol() == Protocol.TCP).flatMap(o -> o.ports().stream())
+				.anyMatch(ports -> ports.value().first() <= port && port <= ports.value().last());
+	}
+
 	/** Whether a service has 'tcp-ports' or 'udp-ports'. */
 	public static boolean listsPorts(EffectiveService service) {
 		return !service.setup("tcp-ports").isEmpty() || !service.setup("udp-ports").isEmpty();

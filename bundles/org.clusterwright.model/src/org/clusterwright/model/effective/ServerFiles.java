@@ -57,9 +57,10 @@ public final class ServerFiles {
 	}
 
 	/** The TCP ports that they have it listen on. */
-	public List<String> ports() {
-		return settings("port-key").map(line -> line.value().split("[\\s;]", 2)[0].replaceFirst(".*:", ""))
-				.filter(ValueType.PORTS::accepts).toList();
+	public List<String> ports(boolean withLoopback) {
+		return settings("port-key").map(line -> line.value().split("[\\s;]", 2)[0])
+				.filter(end -> withLoopback || !end.matches("(127\\.|localhost|\\[::1]).*"))
+				.map(end -> end.replaceFirst(".*:", "")).filter(ValueType.PORTS::accepts).toList();
 	}
 
 	private Stream<Effective<String>> settings(String key) {

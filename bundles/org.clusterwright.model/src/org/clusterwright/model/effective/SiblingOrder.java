@@ -72,7 +72,8 @@ public final class SiblingOrder {
 						.anyMatch(provider -> within(user).anyMatch(agent -> mayBeOn(agent, provider)));
 	}
 
-	private static boolean mayBeOn(AgentNeeds agent, AgentNeeds provider) {
+	/** Whether a mount or volume names its disk in a way that leaves open if it is one of the provider's. */
+	public static boolean mayBeOn(AgentNeeds agent, AgentNeeds provider) {
 		List<String> keys = AgentNeeds.facts(agent.agent(), "uses");
 		// A login does not say what its disks are called.
 		String open = provider.filled("makes").isEmpty() ? "/dev/(?!drbd)" : "/dev/(disk|mapper)/|/dev/md";

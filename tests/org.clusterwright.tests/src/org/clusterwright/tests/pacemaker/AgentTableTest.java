@@ -90,6 +90,13 @@ class AgentTableTest {
 					start Dummy d }
 			data-stays-behind      | /b/c:/c  | /a/c:/c  | service s { start fs a { device /dev/sdx mountpoint /a \
 					start podman c { image i run-opts "-v %s" } } }
+			service-port-closed    | ''       | tcp-ports 81 | service s { %s start nginx n } \
+					raw /etc/nginx/nginx.conf at file "listen 81;"
+			not-checked            | ''       | owner redis | primitive p redis \
+					raw /etc/redis/redis.conf at file %s "requirepass @SECRET(a)@"
+			not-checked            | crypt    | Delay    | primitive p %s
+			group-order            | mdraid   | Delay    | group g { primitive a LVM-activate { params vgname=v } \
+					primitive b %s primitive c Filesystem { params device=/dev/v/a directory=/a } }
 			default-timeout-unused | timeout 9s | record-pending no | op-defaults { %s }
 			agent-misused          | ;        | ,        | primitive f stonith:fence_sbd { params devices="/a%s/b" }
 			agent-misused          | /b       | /a       | clone m { primitive f Filesystem { params device=x:/a \

@@ -21,6 +21,7 @@ import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.EffectiveResource;
 import org.clusterwright.model.effective.EffectiveService;
 import org.clusterwright.model.effective.Origin;
+import org.clusterwright.model.effective.SiblingOrder;
 import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.stack.PafDatabase;
 import org.clusterwright.model.stack.pacemaker.Distribution;
@@ -75,7 +76,7 @@ public class AgentFactChecks extends ResultChecks {
 				.forEach(mount -> at(Code.MOUNT_UNAWAITED, mount.element().origin(),
 						mount.parameter("directory").orElse(mount.id()),
 						Purpose.isClusterFileSystem(mount) && !isConfigured(mount.element().origin())
-								? "add 'start clusterfs NAME' to its service"
+								? "add 'start clusterfs NAME' to its service, or order it after " + mount.top().id()
 								: "order it after " + mount.top().id() + ", and colocate it with that"));
 	}
 
@@ -92,6 +93,30 @@ public class AgentFactChecks extends ResultChecks {
 								late -> at(Code.START_ORDER_CHANGED, early.name().origin(), early.text(), late.text()));
 			}
 		}
+	}
+
+	/** Disks that come after all that could be on them were meant to come before. */
+	@Check
+	public void disksComeFirst(Cluster design) {
+		for (CibResource top : graph(design).tops()) {
+			List<CibResource> members = top.primitives();
+			for (CibResource disks : members.stream().filter(one -> one.needs().has("disks", "yes")).toList()) {
+				List<CibResource> users = members.stream().filter(user -> !user.agent().equals(disks.agent())
+						&& (uses(user, disks) || SiblingOrder.mayBeOn(user.needs(), disks.needs())
+								&& !user.needs().filled("makes").isEmpty() && !uses(disks, user)
+								&& members.stream().noneMatch(other -> other != user && uses(user, other))))
+						.toList();
+				if (!users.isEmpty() && members.indexOf(users.getLast()) < members.indexOf(disks)
+						&& !uses(users.getFirst(), disks)) {
+					at(Code.GROUP_ORDER, users.getFirst().element().origin(), users.getFirst().id(), disks.id(),
+							"disks that nothing later uses");
+				}
+			}
+		}
+	}
+
+	private static boolean uses(CibResource user, CibResource provider) {
+		return user.needs().paths("uses").stream().anyMatch(device -> provider.needs().provides(device.value()));
 	}
 
 	/** Servers, and the types that have a rank, are rightly sorted behind their storage and address. */

@@ -23,9 +23,12 @@ import org.clusterwright.model.effective.Firewall;
 import org.clusterwright.model.effective.Origin;
 import org.clusterwright.model.effective.ServerFiles;
 import org.clusterwright.model.findings.Code;
+import org.clusterwright.model.stack.PafDatabase;
 import org.clusterwright.model.stack.pacemaker.Distribution;
 import org.clusterwright.model.stack.pacemaker.PackagedAgents;
 import org.clusterwright.model.text.WordList;
+import org.clusterwright.model.values.IpVersion;
+import org.clusterwright.model.values.PortRange;
 import org.eclipse.xtext.validation.Check;
 
 /** What the agents of the finished CIB need, and the design does not give them. */
@@ -43,6 +46,7 @@ public class AgentNeedChecks extends ResultChecks {
 							unknown(cluster, service, primitive);
 						}
 						programs(cluster, service, primitive);
+						files(cluster, primitive);
 					});
 		}
 	}
@@ -54,7 +58,7 @@ public class AgentNeedChecks extends ResultChecks {
 				: !agents.program(type).equals(ServiceProgram.unknown(type));
 	}
 
-	/** Returns whether its ports have a message, here or elsewhere. */
+	/** Returns whether nothing more need be said if the agent is unknown. */
 	private boolean ports(EffectiveCluster cluster, EffectiveService service, CibResource primitive) {
 		AgentNeeds needs = primitive.needs();
 		if (Purpose.of(primitive) != Purpose.SERVER || needs.has("clients", "none") || isDaemon(cluster, primitive)
@@ -69,11 +73,11 @@ public class AgentNeedChecks extends ResultChecks {
 			if (!service.addresses().isEmpty() && cluster.firewall().closed(service).isEmpty()) {
 				at(Code.SERVICE_PORT_CLOSED, origin, needs.type(), setting(service, "tcp-ports", "PORT"));
 			}
-			return !service.addresses().isEmpty();
+			return false;
 		} else if (needs.clientPorts().isEmpty()) {
 			if (!isMisspelled(primitive)) {
 				at(Code.AGENT_PORTS_UNKNOWN, origin, primitive.id(), primitive.agent(),
-						setting(service, "tcp-ports", "PORT") + (needs.values("is").isEmpty()
+						setting(service, "tcp-ports", "PORT") + (needs.values("is").isEmpty() && !isConfigured(origin)
 								? ". Its packages, data and start order are not checked either" : ""));
 			}
 		} else if (service.clients().isEmpty()) {
@@ -85,7 +89,7 @@ public class AgentNeedChecks extends ResultChecks {
 
 	/** Such an agent has a message of its own. */
 	private static boolean isMisspelled(CibResource primitive) {
-		return primitive.needs().values("is").isEmpty() && isConfigured(primitive.element().origin())
+		return isConfigured(primitive.element().origin())
 				&& AgentCatalog.meant(primitive.agent(), AgentCatalog.agents()).isPresent();
 	}
 
@@ -100,11 +104,38 @@ public class AgentNeedChecks extends ResultChecks {
 					.filter(word -> !word.isEmpty()).toList();
 			at(Code.NOT_CHECKED, primitive.element().origin(),
 					"the " + WordList.of(open) + " of '" + primitive.id() + "'", primitive.agent() + " is unknown");
-			new ServerFiles(cluster, primitive.needs()).privateFiles().stream()
+		}
+	}
+
+	private void files(EffectiveCluster cluster, CibResource primitive) {
+		AgentNeeds needs = primitive.needs();
+		ServerFiles files = new ServerFiles(cluster, needs);
+		// Databases start as their own user.
+		if (needs.values("is").isEmpty() && !isDaemon(cluster, primitive) || !needs.dataDirectories().isEmpty()) {
+			files.privateFiles().stream()
 					.filter(file -> !file.getPath().startsWith("/etc/systemd/"))
 					.forEach(file -> at(Code.NOT_CHECKED, new Origin.Set(file, Literals.RAW__PATH),
 							"whether '" + primitive.id() + "' can read " + file.getPath(), "only root may read a file "
 									+ "with a secret; add 'owner USER' after 'at file'"));
+		}
+		// An agent's own parameter for the port wins over the file.
+		if (needs.clientPorts().isEmpty() && cluster.manages(ManagedPart.FIREWALL) && cluster.firewall().managed()
+				.value()) {
+			files.ports(false).stream().filter(port -> !cluster.firewall().isOpen(PortRange.parse(port).first(),
+					IpVersion.V4)).forEach(port -> at(Code.SERVICE_PORT_CLOSED, primitive.element().origin(),
+							primitive.id(), port + ", which its configuration names, to 'tcp-ports'"));
+		}
+	}
+
+	/** An imported cluster has all of this already. */
+	@Check
+	public void workThatIsLeftIsNamed(Cluster design) {
+		for (CibResource resource : effective(design).manages(ManagedPart.PACKAGES) ? graph(design).resources()
+				: List.<CibResource>of()) {
+			(resource.isBundle() ? List.of("the image, directories and ports")
+					: AgentNeeds.facts(resource.agent(), "yours")).forEach(what -> at(Code.NOT_CHECKED,
+							resource.element().origin(), what.replace('_', ' ') + " of '" + resource.id() + "'",
+							"the build leaves that to you"));
 		}
 	}
 
@@ -112,6 +143,10 @@ public class AgentNeedChecks extends ResultChecks {
 		Distribution distribution = Distribution.of(cluster.stack().name());
 		if (cluster.manages(ManagedPart.PACKAGES) && service.setup("packages").isEmpty()
 				&& !PackagedAgents.isMissing(distribution, primitive.agent())) {
+			primitive.parameter("bindir").filter(directory -> primitive.agent().equals(PafDatabase.AGENT)
+					&& !AgentNeeds.isWithin(directory, distribution.postgresPrograms()) && !directory.equals("/bin"))
+					.ifPresent(directory -> at(Code.AGENT_PROGRAM_MISSING, primitive.element().origin(), primitive.id(),
+							directory + "/pg_ctl", setting(service, "packages", "NAME")));
 			boolean isPackaged = !distribution.packagesFor(primitive.agent()).isEmpty();
 			(isPackaged ? primitive.needs().values("bring") : primitive.needs().programs()).forEach(
 					program -> at(Code.AGENT_PROGRAM_MISSING, primitive.element().origin(), primitive.id(),

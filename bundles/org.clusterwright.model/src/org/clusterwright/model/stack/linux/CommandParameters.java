@@ -48,7 +48,7 @@ public final class CommandParameters {
 	/** What root would run because of a value, if that is nothing ordinary. */
 	public static Optional<String> command(String name, String value) {
 		String key = name.replace('_', '-').toLowerCase(Locale.ROOT);
-		if (value.isBlank() || HARMLESS.contains(key)) {
+		if (value.isBlank() || HARMLESS.contains(key) || key.equals("backing-path")) {
 			return Optional.empty();
 		}
 		if (HARMLESS.size() < MOST_HARMLESS && Stream.of(SHELL, PROGRAM, ARGUMENTS).noneMatch(p -> p.matcher(key).matches()) && key.length() < MOST_HARMLESS) {

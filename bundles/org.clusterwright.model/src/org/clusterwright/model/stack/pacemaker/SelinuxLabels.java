@@ -68,10 +68,12 @@ public final class SelinuxLabels {
 					&& mount.matches("/home/.+|/mnt/.+/.+")).findFirst().orElse(path)));
 			// The other mounts of a single server are for its data too. Samba and containers name all of theirs.
 			mounts.stream().filter(mount -> isAlone && !server.has("domain", "smbd_t", "container_t", "virsh_t")
-					&& own.stream().noneMatch(path -> AgentNeeds.isWithin(path, mount)))
+					&& (own.stream().noneMatch(path -> AgentNeeds.isWithin(path, mount))
+							|| files.paths().stream().map(Effective::value).anyMatch(path -> AgentNeeds.isWithin(path,
+									mount) && own.stream().noneMatch(data -> AgentNeeds.isWithin(path, data)))))
 					.forEach(mount -> label(server, mount));
 			Stream.of(Stream.concat(server.clientPorts().stream(), server.ports().stream())
-					.map(port -> port.range().value().toString()), files.ports().stream(),
+					.map(port -> port.range().value().toString()), files.ports(true).stream(),
 					service.setup("tcp-ports").stream().map(Effective::value).filter(port -> isAlone))
 					.flatMap(all -> all).filter(ValueType.PORTS::accepts).map(PortRange::parse)
 					.forEach(range -> label(server, range));
