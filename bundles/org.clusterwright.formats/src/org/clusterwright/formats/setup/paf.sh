@@ -40,7 +40,8 @@ save_password() {
 }
 
 configure() {
-	config=$(setting config_file) && rules=$(setting hba_file) || die "$pgdata has no valid configuration"
+	config=$(setting config_file) || die "$pgdata has no valid configuration"
+	rules=$(setting hba_file)
 	as_owner tee "$pgdata/paf.conf" > /dev/null <<-END
 		data_directory = '$datadir'
 		listen_addresses = '*'
@@ -75,8 +76,9 @@ primary() {
 
 copy() {
 	! is_running || die "PostgreSQL runs on this node; stop it, or put the node in standby, and try again"
-	! mountpoint -q "$datadir" && [ ! -L "$datadir" ] ||
+	if mountpoint -q "$datadir" || [ -L "$datadir" ]; then
 		die "$datadir cannot be moved aside; keep the data in a directory below it"
+	fi
 	source=$address
 	answers "$source" || source=$first
 	answers "$source" || die "no primary answers at $address or $first"
