@@ -62,8 +62,9 @@ def hang(trial: Trial) -> None:
 
 
 def hang_second(trial: Trial) -> None:
-    """Like hang, for the node of the last service."""
-    trial.active = trial.cluster.node_of(trial.rack.design.of_type("IPaddr2")[-1].id)
+    """Like hang, for another node that runs a service."""
+    busy = [trial.cluster.node_of(address.id) for address in trial.rack.design.of_type("IPaddr2")]
+    trial.active = next((node for node in reversed(busy) if node != trial.active), trial.active)
     trial.other = next(node for node in trial.rack.nodes if node != trial.active)
     hang(trial)
 
