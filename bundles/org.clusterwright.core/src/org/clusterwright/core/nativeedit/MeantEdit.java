@@ -73,7 +73,15 @@ final class MeantEdit {
 	private Optional<NativeEdit> merged() {
 		return TreeSearch.takes(file.path()) ? Optional.empty() : MergedEdit.of(language, design, file, tidy.text())
 				.flatMap(made -> design.offer(OfferKind.RESPELLED, made, node, file.path()))
-				.filter(offer -> isMeant(offer.text())).map(offer -> of(List.of(asPatch(offer))));
+				.filter(offer -> isMeant(offer.text()) && !overrides(offer)).map(offer -> of(List.of(asPatch(offer))));
+	}
+
+	/** An import keeps whatever it does not understand, even in place of what must follow the design. */
+	private boolean overrides(Offer offer) {
+		boolean onlyAdds = Collections.disjoint(touched,
+				FileMeaning.of(file, file.content().text()).orElseThrow().keySet());
+		return Patches.options(parsed(offer)) > Patches.options(design.parsed())
+				|| growth(offer) > (onlyAdds ? touched.size() : 0);
 	}
 
 	/** Raw text is never taken without asking, even if it gives exactly what was typed. */

@@ -2,6 +2,7 @@ package org.clusterwright.core.nativeedit;
 
 import org.clusterwright.dsl.ide.ParsedDesign;
 import org.clusterwright.model.design.ConfigEntry;
+import org.clusterwright.model.design.Option;
 import org.clusterwright.model.design.Raw;
 import org.eclipse.xtext.EcoreUtil2;
 
@@ -14,5 +15,10 @@ final class Patches {
 		return design.root().stream().flatMap(root -> EcoreUtil2.eAllContentsAsList(root).stream())
 				.mapToLong(element -> element instanceof Raw raw ? raw.getText().strip().lines().count()
 						: element instanceof ConfigEntry entry ? 1 + entry.getValues().size() : 0).sum();
+	}
+
+	/** The native keys that are passed through unchecked. */
+	static int options(ParsedDesign design) {
+		return design.root().map(root -> EcoreUtil2.getAllContentsOfType(root, Option.class).size()).orElse(0);
 	}
 }

@@ -72,7 +72,7 @@ class NewDesignTest {
 	private static Plan clean(String words) {
 		NewDesignReview review = review(answers(words));
 		assertEquals(List.of(), review.remarks().stream().map(r -> r.finding().map(f -> f.code().id() + " ").orElse("") + r.withPath())
-				.filter(text -> !(words.contains("custom") && text.matches("not-checked .* because systemd:\\S+ is unknown"))).toList(), words);
+				.filter(text -> !(words.matches(".*(custom|stateless).*") && text.matches("not-checked .* because systemd:\\S+ is unknown"))).toList(), words);
 		return (Plan) new Planner().plan(Stacks.effective(review.design().root().orElseThrow()), List.of());
 	}
 

@@ -55,6 +55,8 @@ class VolumeRulesTest {
 	private static final Set<String> OURS = Stream.of(Code.values()).map(Code::id)
 			// g2 has no service on purpose. UnfinishedFixCases has that warning.
 			.filter(c -> !c.equals("guest-without-service"))
+			// It is Pacemaker's, and AgentTableTest has it.
+			.filter(c -> !c.equals("mount-unawaited"))
 			.filter(c -> c.matches("(lvm|volume|volumes|physical-volume|gfs2|mount|file-system|guest)-.*|power-of-two|local-disk-moves")).collect(Collectors.toCollection(TreeSet::new));
 
 	/** Codes that rules of other themes say too. */

@@ -132,6 +132,11 @@ public class AgentNeedChecks extends ResultChecks {
 	public void workThatIsLeftIsNamed(Cluster design) {
 		for (CibResource resource : effective(design).manages(ManagedPart.PACKAGES) ? graph(design).resources()
 				: List.<CibResource>of()) {
+			if (resource.isPrimitive()
+					&& PackagedAgents.isMissing(Distribution.of(effective(design).stack().name()), resource.agent())) {
+				// That has its own warning.
+				continue;
+			}
 			(resource.isBundle() ? List.of("the image, directories and ports")
 					: AgentNeeds.facts(resource.agent(), "yours")).forEach(what -> at(Code.NOT_CHECKED,
 							resource.element().origin(), what.replace('_', ' ') + " of '" + resource.id() + "'",
