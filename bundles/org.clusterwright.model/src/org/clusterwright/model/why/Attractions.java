@@ -12,7 +12,8 @@ import org.clusterwright.model.constraints.Scores;
 
 /** Why a resource is on one node, although another is open to it. */
 record Attractions(CibStatus status, Obstacles obstacles) {
-	List<Blocker> of(CibResource resource, Role role, String here, String there) {
+	/** @param isOnlyOne whether the question is about no other node than "there" */
+	List<Blocker> of(CibResource resource, Role role, String here, String there, boolean isOnlyOne) {
 		List<Blocker> found = new ArrayList<>();
 		String name = status.called.apply(here);
 		CibResource top = resource.top();
@@ -38,7 +39,8 @@ record Attractions(CibStatus status, Obstacles obstacles) {
 		int stickiness = top.primitives().stream().mapToInt(part -> status.scheduler.traits(part).stickiness())
 				.reduce(0, Scores::add);
 		if (stickiness > 0) {
-			found.add(Blocker.of(BlockKind.STICKINESS, top.id(), name).with("", Obstacles.text(stickiness)));
+			found.add(new Blocker(BlockKind.STICKINESS, top.id(), name, "", Obstacles.text(stickiness), "",
+					isOnlyOne ? status.called.apply(there) : ""));
 		}
 		return found;
 	}

@@ -4,7 +4,7 @@ import java.util.Locale;
 
 /**
  * Where an explanation can end, the most telling first.
- * In the texts, %1$s is the resource, %2$s the node and %3$s the detail.
+ * In the texts, %1$s is the resource, %2$s the node and %3$s the detail. In the action, %3$s is the target.
  */
 public enum BlockKind {
 	NO_QUORUM("the cluster has no quorum", "start", "Bring the missing nodes back."),
@@ -39,7 +39,7 @@ public enum BlockKind {
 	TOGETHER("%1$s goes with %3$s", "", "Move that one."),
 	MOVED("a move has left %1$s tied to %2$s", "clear %1$s", "Clear it, unless it is still needed."),
 	PREFERENCE("%1$s %3$s", "", "Change that score, if it is not meant."),
-	STICKINESS("%1$s stays where it is, with a stickiness of %3$s", "move %1$s", "Move it, if you want to.");
+	STICKINESS("%1$s stays where it is, with a stickiness of %3$s", "move %1$s %3$s", "Move it, if you want to.");
 
 	final String says;
 	final String action;

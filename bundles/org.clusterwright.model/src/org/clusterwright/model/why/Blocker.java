@@ -9,8 +9,14 @@ import java.util.stream.Stream;
  * @param node    as the reader calls it
  * @param element the ID of the constraint or ticket, or the name of the attribute
  * @param quote   the agent's own words, without the passwords that are known
+ * @param target  the node to which the action moves it
  */
-public record Blocker(BlockKind kind, String resource, String node, String element, String detail, String quote) {
+public record Blocker(BlockKind kind, String resource, String node, String element, String detail, String quote,
+		String target) {
+	public Blocker(BlockKind kind, String resource, String node, String element, String detail, String quote) {
+		this(kind, resource, node, element, detail, quote, "");
+	}
+
 	static Blocker of(BlockKind kind, String resource, String node) {
 		return new Blocker(kind, resource, node, "", "", "");
 	}
@@ -26,8 +32,8 @@ public record Blocker(BlockKind kind, String resource, String node, String eleme
 
 	/** The words after {@code operate FILE} that cure it; empty if no action does. */
 	public List<String> action() {
-		return Stream.of(kind.action.split(" ")).filter(word -> !word.isEmpty())
-				.map(word -> word.formatted(resource, node)).toList();
+		return Stream.of(kind.action.split(" ")).map(word -> word.formatted(resource, node, target))
+				.filter(word -> !word.isEmpty()).toList();
 	}
 
 	/** Whole sentences. */

@@ -92,7 +92,8 @@ public final class Explainer {
 		List<String> open = new ArrayList<>();
 		closed.forEach((node, found) -> {
 			if (found.isEmpty() && !hosts.contains(node)) {
-				attractions(resource, running.contains(node) ? role : Role.STARTED, staying, node).forEach(found::add);
+				attractions(resource, running.contains(node) ? role : Role.STARTED, staying, node, asked.size() == 1)
+						.forEach(found::add);
 				open.addAll(found.isEmpty() ? List.of(node) : List.of());
 			}
 		});
@@ -107,7 +108,8 @@ public final class Explainer {
 		return closed;
 	}
 
-	private List<Blocker> attractions(CibResource resource, Role role, List<String> staying, String node) {
+	private List<Blocker> attractions(CibResource resource, Role role, List<String> staying, String node,
+			boolean isOnlyOne) {
 		CibResource top = resource.top();
 		if (top.hasInstances() && role == Role.STARTED) {
 			return present.limit(resource, node, role).filter(limit -> !staying.isEmpty()).stream().toList();
@@ -119,7 +121,7 @@ public final class Explainer {
 					.map(host -> Blocker.of(BlockKind.TOGETHER, resource.id(), "").with("",
 							top.children().getFirst() + ", which is on " + status.called.apply(host))).toList();
 		}
-		return new Attractions(status, obstacles).of(resource, role, staying.getFirst(), node);
+		return new Attractions(status, obstacles).of(resource, role, staying.getFirst(), node, isOnlyOne);
 	}
 
 	/** A scheduler's input is from before its transition, in which others may take the room. */
@@ -146,6 +148,9 @@ public final class Explainer {
 					? " does not run." : " runs only in part.");
 		} else if (hosts.isEmpty()) {
 			return resource + " runs on " + present.named(running) + ", but is not promoted.";
+		} else if (hosts.size() > 1 && !resource.top().hasInstances()) {
+			return resource + " is active on " + present.named(hosts) + " at once. Unless it is migrating, that can "
+					+ "destroy its data; by default, Pacemaker stops it everywhere and starts it once.";
 		}
 		return resource + (status.isPromotable(resource) ? " is promoted on " : " runs on ") + present.named(hosts)
 				+ (staying.isEmpty() ? ", but may not stay." : ".");

@@ -193,12 +193,21 @@ final class Obstacles {
 					.orElse(id);
 			found.add(Blocker.of(BlockKind.PROMOTION_SCORE, id, status.called.apply(node)).with("master-" + instance,
 					"its score is " + (score.isEmpty() ? "not set" : text(score.getAsInt()))
-							+ (own.isEmpty() ? "" : ", and " + locations.values(own, node))));
+							+ (own.isEmpty() ? "" : ", and " + locations.values(own, node))
+							+ lastPrimary(id).filter(last -> !last.equals(node)).map(status.called)
+									.map(last -> "; the last primary was " + last).orElse("")));
 			if (status.role(primitive, node).isEmpty()) {
 				provisional.add(found.getLast());
 			}
 		}
 		return found;
+	}
+
+	/** redis, mysql and mariadb note it in a property, and pgsql in an attribute of the node. */
+	private Optional<String> lastPrimary(String id) {
+		return status.graph.property(id + "_REPL_INFO").map(info -> info.value().replaceFirst("\\|.*", ""))
+				.filter(name -> !name.isEmpty()).or(() -> status.nodes.stream()
+						.filter(node -> "LATEST".equals(status.attributes(node).get(id + "-data-status"))).findFirst());
 	}
 
 	OptionalInt promotionScore(CibResource top, String node) {
