@@ -12,15 +12,16 @@ import org.clusterwright.core.status.FailoverOutlook.Reason;
 import org.clusterwright.core.status.FailoverOutlook.Reply;
 import org.clusterwright.core.status.FenceEvent;
 
-/** Prints the headline of {@code status}: whether services would come back if a node died now. */
+/** Prints the headline of {@code status}: what is down, and whether services would come back if a node died now. */
 final class FailoverPrinter {
 	private FailoverPrinter() {
 	}
 
 	/** They end with an empty line. The reasons are told with their causes. */
-	static List<String> lines(FailoverOutlook outlook) {
-		List<String> lines = new ArrayList<>(List.of(outlook.headline()));
-		outlook.notes().forEach(note -> lines.add("  " + note));
+	static List<String> lines(ClusterStatus status) {
+		List<String> lines = new ArrayList<>(status.outage().stream().toList());
+		lines.add(status.failover().headline());
+		status.failover().notes().forEach(note -> lines.add("  " + note));
 		lines.add("");
 		return lines;
 	}
@@ -35,6 +36,7 @@ final class FailoverPrinter {
 
 	static void json(ClusterStatus status, JsonWriter json) throws IOException {
 		FailoverOutlook outlook = status.failover();
+		FindingReport.texts(json, "down", status.down());
 		json.name("failover").beginObject().name("answer").value(outlook.reply().id()).name("reasons").beginArray();
 		for (Reason reason : outlook.reasons()) {
 			json.beginObject().name("answer").value(reason.reply().id()).name("code").value(reason.obstacle().id());

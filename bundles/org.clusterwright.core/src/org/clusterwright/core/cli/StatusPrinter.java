@@ -62,11 +62,11 @@ final class StatusPrinter {
 	}
 
 	private List<String> steady(ClusterStatus status, DriftVerdict drift) {
-		return Stream.concat(FailoverPrinter.lines(status.failover()).stream(), body(status, drift, false).stream()).toList();
+		return Stream.concat(FailoverPrinter.lines(status).stream(), body(status, drift, false).stream()).toList();
 	}
 
 	private void show(ClusterStatus status, DriftVerdict drift) {
-		FailoverPrinter.lines(status.failover()).forEach(out::line);
+		FailoverPrinter.lines(status).forEach(out::line);
 		out.line((status.isPractice() ? "PRACTICE " : "") + status.design().name() + " at " + TIME.format(status.time()) + ": " + status.summary());
 		body(status, drift, true).forEach(out::line);
 		out.flush();

@@ -1,6 +1,7 @@
 package org.clusterwright.core.readers;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +25,18 @@ public final class InService {
 	public static Set<String> primitives(CrmMon report, Set<String> gone) {
 		return report.resources().stream().flatMap(top -> instances(top, gone).stream()).map(CrmMon.Instance::id)
 				.collect(Collectors.toCollection(TreeSet::new));
+	}
+
+	/** The resources at the top of which a part is meant to serve, and does not. */
+	public static List<String> down(CrmMon report) {
+		Set<String> serving = primitives(report);
+		return report.resources().stream().filter(top -> {
+			List<String> meant = top.instances().stream().filter(one -> !one.isFenceDevice() && !one.isDisabled()
+					&& !one.isOrphaned()).map(CrmMon.Instance::id).toList();
+			// One replica of a bundle is enough.
+			return top.kind() == CrmMon.Kind.BUNDLE ? !meant.isEmpty() && Collections.disjoint(serving, meant)
+					: !serving.containsAll(meant);
+		}).map(CrmMon.Resource::id).toList();
 	}
 
 	/** Whether a promotable clone runs and is meant to serve, but is promoted nowhere. */

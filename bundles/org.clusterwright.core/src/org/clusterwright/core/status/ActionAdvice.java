@@ -122,6 +122,11 @@ public final class ActionAdvice {
 	}
 
 	private List<AdvisedAction> confirmFenced(String node) {
+		List<FenceEvent> own = status.fenceHistory().stream().filter(event -> event.target().equals(node)).toList();
+		if (own.stream().anyMatch(FenceEvent::isPending) && own.stream().noneMatch(one -> one.isOpenFailure(own))) {
+			// The first attempt may still work.
+			return List.of();
+		}
 		return lastResort(operate("If no device can fence " + VisibleText.of(node)
 				+ ", cut its power first. Only then run", "confirm-fenced", node));
 	}

@@ -12,6 +12,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
+import org.clusterwright.core.logs.VisibleText;
+import org.clusterwright.core.readers.CrmMon;
+import org.clusterwright.core.readers.InService;
 import org.clusterwright.core.status.NodeState.Contact;
 import org.clusterwright.core.status.PlannedCluster.Node;
 import org.clusterwright.core.status.PlannedCluster.Service;
@@ -177,6 +180,21 @@ public final class ClusterStatus {
 	/** With judgements from elsewhere, and for those of holds the words of the action that ends each. */
 	public List<StatusCause> causes(List<Judgement> others, Map<Judgement, List<String>> cures) {
 		return others.isEmpty() ? causes : StatusCause.of(new Symptoms(this).all(others, cures));
+	}
+
+	/** Empty unless a node has shown crm_mon's report, and a controller is elected. */
+	public Optional<CrmMon> report() {
+		return monitor().filter(MonitorReport::isElected).map(known -> known.report);
+	}
+
+	/** What Pacemaker is meant to run, and runs or promotes nowhere. A part without quorum cannot know that. */
+	public List<String> down() {
+		return report().filter(CrmMon::hasQuorum).map(InService::down).orElse(List.of());
+	}
+
+	/** A sentence that names what is {@link #down}. */
+	public Optional<String> outage() {
+		return Optional.of(down()).filter(ids -> !ids.isEmpty()).map(ids -> "Down: " + VisibleText.of(String.join(", ", ids)) + ".");
 	}
 
 	/** Empty unless a node has shown Pacemaker's CIB. */

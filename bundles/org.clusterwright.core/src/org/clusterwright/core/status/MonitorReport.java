@@ -92,7 +92,7 @@ final class MonitorReport {
 		}
 	}
 
-	private final CrmMon report;
+	final CrmMon report;
 	private final Map<String, Resource> resources = new LinkedHashMap<>();
 	private final Map<String, Member> members = new LinkedHashMap<>();
 

@@ -10,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 import org.clusterwright.apply.operate.Request;
@@ -153,6 +154,16 @@ class ActionAdviceTest {
 		assertEquals(List.of("start node1", ""), actionsForNode1(machines.status()));
 		machines.change(Probe.SERVICES, "(name=\"node1[^>]* unclean=\")false", "$1true");
 		assertEquals(List.of("check-fencing", "confirm-fenced node1", ""), actionsForNode1(machines.status()));
+		machines.change(Probe.SERVICES, "status=\"success\"", "status=\"pending\"");
+		assertEquals(List.of("check-fencing", ""), actionsForNode1(machines.status()));
+	}
+
+	@Test
+	void whatIsDownIsNamed() {
+		assertEquals(Optional.empty(), healthy().status().outage());
+		assertEquals(Optional.of("Down: files."), healthy()
+				.change(Probe.SERVICES, "(IPaddr2\" role=)\"Started\" active=\"true", "$1\"Stopped\" active=\"false")
+				.status().outage());
 	}
 
 	/** The empty one is the apply that replaces it. */

@@ -25,13 +25,19 @@ public final class FailoverHeadline {
 	}
 
 	public void show(FailoverOutlook outlook) {
-		String next = (outlook.headline() + " " + String.join(" ", outlook.notes())).strip();
+		show("", outlook);
+	}
+
+	/** @param outage a line that comes first, or nothing */
+	void show(String outage, FailoverOutlook outlook) {
+		String next = (outage + outlook.headline() + " " + String.join(" ", outlook.notes())).strip();
 		if (next.equals(text.getText())) {
 			return;
 		}
 		Color color = color(outlook.reply(), text);
 		text.setText(next);
-		text.setStyleRange(new StyleRange(0, outlook.headline().length(), color, null, SWT.BOLD));
+		text.setStyleRange(new StyleRange(0, outage.length(), color(FailoverOutlook.Reply.NO, text), null, SWT.BOLD));
+		text.setStyleRange(new StyleRange(outage.length(), outlook.headline().length(), color, null, SWT.BOLD));
 		text.requestLayout();
 	}
 

@@ -143,7 +143,7 @@ public final class StatusView extends ViewPart {
 		if (known) {
 			showIncident(now);
 			line.show(next);
-			headline.show(now.failover());
+			headline.show(now.outage().map(line -> line + "\n").orElse(""), now.failover());
 			judgements.show(now, incidents::isFenced, Operator.in(getSite().getPage()));
 			nodes.show(StatusTable.withCommas(now));
 		} else {
