@@ -322,7 +322,7 @@ public final class LogFiles implements Closeable {
 		return head.length > 262 && new String(head, 257, 5, StandardCharsets.ISO_8859_1).equals("ustar");
 	}
 
-	private static boolean isLog(byte[] head) {
+	public static boolean isLog(byte[] head) {
 		return LogSample.of(head, Instant.EPOCH).isLog();
 	}
 
