@@ -52,9 +52,11 @@ final class OperateCommand implements Command {
 				predicted effect, asks, runs them, and reads the result back. See docs/run/maintenance.md.
 				With ssh://[user@]host[:port] in place of a design, it finds the other nodes from that one.
 				  move SERVICE [NODE]        move it, or migrate it live; no constraint stays behind (also: migrate)
-				  standby NODE               empty the node; unstandby NODE brings it back
+				  standby NODE               empty the node
+				  unstandby NODE             bring it back
 				  maintenance on|off [NAME]  for the cluster, a node or a service
-				  enable SERVICE             let it run; disable SERVICE stops it
+				  enable SERVICE             let it run
+				  disable SERVICE            stop it
 				  restart SERVICE            stop it and start it, with all that depends on it
 				  ban SERVICE [NODE]         keep it off a node until it is cleared
 				  cleanup [NAME]             forget the failures of the cluster, a node or a service
@@ -65,7 +67,8 @@ final class OperateCommand implements Command {
 				These jobs take the lock and go into the history. To resume one, run it again.
 				  update [NODE]              empty, update, reboot and bring back one node at a time
 				  reboot NODE                the same without the update
-				  stop [NODE]                stop the cluster there, or everywhere; start [NODE] starts it
+				  stop [NODE]                stop the cluster there, or everywhere
+				  start [NODE]               start it there, or everywhere
 				  fence NODE                 have the cluster cut its power
 				  confirm-fenced NODE        tell the cluster that you have cut its power
 				A SERVICE is a service or guest of the design, or the ID of any resource.

@@ -17,8 +17,6 @@ import org.clusterwright.model.findings.Code;
  */
 record CommandSyntax(String name, String purpose, List<Option> options, List<Value> operands) {
 	private static final Pattern OPTION = Pattern.compile("(?<![\\w-])(--?[a-zA-Z][\\w-]*)(?: (\\w[^\\s\\]]*))?");
-	/** A list item may name a second action in its description: "empty the node; unstandby NODE brings it back". */
-	private static final Pattern SECOND_ACTION = Pattern.compile("; ([a-z][a-z-]+) ([A-Z]{2,}).*");
 	private static final String LITERAL = "[a-z][a-z0-9.-]*";
 	private static final String FILES = "F|FILE|CONFIG|KEY|OLD|OTHER|PLAN|PAGE|ARCHIVE|[A-Z]+\\.[a-z]+";
 	private static final int LONGEST_SUMMARY = 72;
@@ -138,8 +136,6 @@ record CommandSyntax(String name, String purpose, List<Option> options, List<Val
 			String first = entry.term().split(" ")[0];
 			if (first.matches(LITERAL)) {
 				words.putIfAbsent(first, summary(entry.text()));
-				SECOND_ACTION.matcher(entry.text()).results().filter(second -> entry.term().endsWith(second.group(2)))
-						.forEach(second -> words.putIfAbsent(second.group(1), summary(second.group().substring(2))));
 			}
 		}
 		return words;

@@ -62,6 +62,6 @@ final class Help implements Verb {
 		return List.of(
 				"Every command accepts --stack NAME to override the design's stack: " + String.join(", ", StackName.all()) + ".",
 				"FILE is a .cluster design, or - for standard input. Run \"clusterwright help COMMAND\" for details.",
-				"Exit code: 0 success; 1 the design has errors; 2 usage or I/O error.");
+				"Exit code: 0 success; 1 errors, refused or failed; 2 usage or I/O error; 3 plan or drift found differences.");
 	}
 }

@@ -150,10 +150,8 @@ class ManualTest {
 		return unknown.stream().map(word -> command + " " + word).toList();
 	}
 
-	/** An item of a list may name a second word: "empty the node; unstandby NODE brings it back". */
 	private static boolean lists(String help, String word) {
-		return word.matches("[a-z][a-z-]+") && (help.contains("\n  " + word + " ")
-				|| Pattern.compile("; " + word + " \\[?[A-Z]{2}").matcher(help).find());
+		return word.matches("[a-z][a-z-]+") && help.contains("\n  " + word + " ");
 	}
 
 	/** @param command empty for the list of commands */
