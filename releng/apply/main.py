@@ -7,10 +7,13 @@
                          No healthy node may be fenced, nothing may run twice, and apply must resume to the end.
   jobs [COUNT] [SEED]    the same for update, reboot, stop, start and fencing, without crashes (default: 30); then a
                          change without one node
+  mishaps ZIP [COUNT] [SEED]
+                         bans, failures and lost nodes at random (default: 60); records the logs and the status
   bench                  an unchanged plan against status, and a token change against a restart of the cluster
   quick                  three random changes
 
 CLUSTERWRIGHT is the command to test. After a failure, the designs, output and logs are saved in the directory KEEP."""
+import pathlib
 import random
 import signal
 import sys
@@ -20,6 +23,7 @@ import bench
 import jobs
 import kills
 import kinds
+import mishaps
 import random_changes
 from cluster import Failure, Unfit
 
@@ -44,6 +48,8 @@ def run(name: str, words: list[str]) -> bool:
         jobs.run(*count_and_seed(words, 30))
     elif name == "kinds" and set(words) <= kinds.KINDS.keys():
         kinds.run(words)
+    elif name == "mishaps" and 1 <= len(words) <= 3 and all(word.isdecimal() for word in words[1:]):
+        mishaps.run(pathlib.Path(words[0]), *count_and_seed(words[1:], 60))
     elif name == "bench" and not words:
         bench.run()
     elif name == "quick" and not words:

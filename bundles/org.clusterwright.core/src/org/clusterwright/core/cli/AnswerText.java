@@ -25,18 +25,19 @@ final class AnswerText {
 		AnswerText text = new AnswerText(isWhole);
 		text.lines.addAll(diagnosis.standing());
 		text.section("Still wrong", diagnosis.stillWrong());
-		text.section(diagnosis.stillWrong().isEmpty() ? "Incidents, all of them over" : "Earlier incidents, now over",
+		text.section(diagnosis.isCalm() ? "Incidents, all of them over" : "Earlier incidents, now over",
 				diagnosis.over());
 		if (text.hasShortened) {
 			text.lines.add("--all gives every verdict in full; --around TIME picks one.");
 		}
+		boolean isQuiet = diagnosis.verdicts().isEmpty() && diagnosis.isCalm();
 		if (!diagnosis.unusual().isEmpty()) {
-			text.lines.addAll(diagnosis.verdicts().isEmpty()
+			text.lines.addAll(isQuiet
 					? List.of("No incident was recognized, but these lines stand out:")
 					: List.of("", "Other lines that stand out:"));
 			diagnosis.unusual().forEach(quote -> text.lines.add("    | " + quote.text()));
 			text.paragraph("To do:", diagnosis.unusualAdvice());
-		} else if (diagnosis.verdicts().isEmpty() && !diagnosis.standing().isEmpty()) {
+		} else if (isQuiet && !diagnosis.standing().isEmpty()) {
 			text.lines.add("No incident was recognized in what was read.");
 		}
 		return text.lines;

@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 import java.util.stream.Stream;
@@ -167,7 +168,8 @@ final class Logs implements Verb {
 			long since = moment("--since", arguments, last).or(() -> around.map(a -> a - BEFORE)).orElse(designs.isEmpty() || arguments.has("--follow") ? Long.MIN_VALUE : now - DAY);
 			LogFilter filter = lines.between(since, moment("--until", arguments, last).or(() -> around.map(a -> a + AFTER)).orElse(Long.MAX_VALUE));
 			inquiry.limitTo(filter.since(), filter.until());
-			Printing printing = new Printing(new SmallHeap(), filter, arguments.has("--events"), printer, inquiry, new ArrayList<>(), new TreeMap<>(), new OtherProblems());
+			Printing printing = new Printing(new SmallHeap(), filter, arguments.has("--events"), printer, inquiry, new ArrayList<>(), new TreeMap<>(), new OtherProblems(),
+					new PastedCommands(designs.size() == 1 ? designs.getFirst() : arguments.value("--design").orElse(""), arguments)::in);
 			if (arguments.has("--follow")) {
 				follow(links, arguments.value("--since").isPresent() ? ALL_LINES : LAST_LINES, printing, streams);
 			} else {
@@ -228,7 +230,7 @@ final class Logs implements Verb {
 	}
 
 	/** Which lines are printed, and how. */
-	private record Printing(SmallHeap heap, LogFilter filter, boolean events, LogPrinter printer, Inquiry evidence, List<LogEvent> told, Map<String, LogExtent> read, OtherProblems others) {
+	private record Printing(SmallHeap heap, LogFilter filter, boolean events, LogPrinter printer, Inquiry evidence, List<LogEvent> told, Map<String, LogExtent> read, OtherProblems others, UnaryOperator<String> pasted) {
 		void print(LogLine line) {
 			heap.countLine();
 			// Before the filter: fencing may have begun in a line that is not wanted.
@@ -247,7 +249,7 @@ final class Logs implements Verb {
 
 		void end(Map<String, Long> unread) {
 			Map<String, Long> clocks = LogClocks.guess(told);
-			Diagnosis diagnosis = events ? evidence.judge(unread) : Diagnosis.NONE;
+			Diagnosis diagnosis = events ? evidence.judge(unread).withAdvice(pasted) : Diagnosis.NONE;
 			if (events) {
 				printer.answer(diagnosis, others.groups());
 			}
@@ -272,7 +274,7 @@ final class Logs implements Verb {
 
 	private static void save(Path archive, List<LogFile> files, LogFilter filter, Streams streams) throws IOException {
 		try (LogReport report = new LogReport(archive)) {
-			print(files, new Printing(new SmallHeap(), filter, false, new LogPrinter.Saved(report), Inquiry.open(), new ArrayList<>(), new TreeMap<>(), new OtherProblems()), streams);
+			print(files, new Printing(new SmallHeap(), filter, false, new LogPrinter.Saved(report), Inquiry.open(), new ArrayList<>(), new TreeMap<>(), new OtherProblems(), UnaryOperator.identity()), streams);
 			streams.note(archive + ": " + report.finish() + " lines");
 		}
 	}

@@ -2,10 +2,14 @@ package org.clusterwright.core.cli;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 
 /** Text for people, broken at blanks. */
 final class Paragraph {
 	private static final int WIDTH = 100;
+	/** A command in quotes stays on one line, so that it can be pasted. */
+	private static final Pattern WORD = Pattern.compile("\"[a-z][^\"]{0,300}\"\\S*|\\S+");
 
 	private Paragraph() {
 	}
@@ -28,8 +32,8 @@ final class Paragraph {
 	private static List<String> lines(String first, String indent, String text) {
 		List<String> lines = new ArrayList<>();
 		StringBuilder line = new StringBuilder(first);
-		for (String word : text.split("\\s+")) {
-			if (line.length() + 1 + word.length() > WIDTH) {
+		for (String word : WORD.matcher(text.replaceAll("\\s+", " ")).results().map(MatchResult::group).toList()) {
+			if (line.length() + 1 + word.length() > WIDTH && line.length() > indent.length()) {
 				lines.add(line.toString());
 				line = new StringBuilder(indent);
 			}

@@ -125,6 +125,8 @@ final class VerdictPrinter {
 	static JsonObject json(Diagnosis diagnosis) {
 		JsonObject object = new JsonObject();
 		object.add("standing", array(diagnosis.standing()));
+		object.add("down", array(diagnosis.down()));
+		object.add("stopped", array(diagnosis.stopped()));
 		object.add("unusual", array(diagnosis.unusual().stream().map(Verdict.Quote::text).toList()));
 		return object;
 	}

@@ -50,7 +50,7 @@ public final class SavedConfiguration {
 			+ "|SBD_[A-Z_]++=|==Dumping header|Resource: \\S++ \\(class="
 			+ "|(?:totem|nodelist|quorum|logging|system|aisexec|service|global|common|resource\\s++[^\\s{]++)\\s*+\\{");
 	private static final Pattern LISTING = Pattern.compile("(?:Cluster Name|Resources|Stonith "
-			+ "Devices|Group|Clone|Master):|(?:node|primitive|property|pcs) ");
+			+ "Devices|Group|Clone|Master|\\w+ Constraints):|(?:node|primitive|property|pcs) ");
 	private static final Pattern COMMENT_OR_PROMPT = Pattern.compile("$|[#$]|\\S++(?: \\S*)?(?<=[#$]) |\\S++ [#$] ");
 	private static final Pattern XML_PREAMBLE = Pattern.compile("(?s)\\uFEFF|<\\?xml[^>]*+>?|<!--.*?(?:-->|\\z)");
 
@@ -104,6 +104,15 @@ public final class SavedConfiguration {
 	/** Where files were missing, it has defaults. */
 	public EffectiveCluster cluster() {
 		return cluster;
+	}
+
+	/** The nodes that a plain constraint closes to a resource, which the files need not define. */
+	public List<String> bans(String resource) {
+		return Stacks.resources(cluster).stream().flatMap(graph -> graph.cib().section("constraints").stream())
+				.filter(ban -> ban.value("rsc").equals(Optional.of(resource))
+						&& ban.value("score").equals(Optional.of("-INFINITY"))
+						&& ban.value("role").orElse("Started").equals("Started"))
+				.flatMap(ban -> ban.value("node").stream()).toList();
 	}
 
 	/** Those of the imported design. Some may come from the files that are missing. */

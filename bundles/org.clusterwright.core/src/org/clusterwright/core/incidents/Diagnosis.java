@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 import org.clusterwright.core.logs.LogStory;
@@ -16,22 +17,29 @@ import org.clusterwright.core.logs.LogStory;
  * @param verdicts those from logs are in the order of time
  * @param unusual  the errors that stand out, and belong to no verdict
  * @param starts   what started elsewhere after each loss of a node
+ * @param down     the resources that run nowhere, or are promoted nowhere
+ * @param stopped  more of them, of which the evidence does not show whether that is meant
  */
 public record Diagnosis(List<String> standing, List<Verdict> verdicts, List<Verdict.Quote> unusual,
-		String unusualAdvice, List<ResourceStart> starts) {
+		String unusualAdvice, List<ResourceStart> starts, List<String> down, List<String> stopped) {
 	public static final Diagnosis NONE = new Diagnosis(List.of(), List.of(), List.of());
 	/** A log without dates counts from 1970. */
 	private static final long UNDATED_MILLIS = 10 * 365 * 86_400_000L;
 	private static final long FOLLOWS_MILLIS = 600_000;
 
 	public Diagnosis(List<String> standing, List<Verdict> verdicts, List<Verdict.Quote> unusual) {
-		this(standing, verdicts, unusual, "", List.of());
+		this(standing, verdicts, unusual, "", List.of(), List.of(), List.of());
 	}
 
 	/** With another sentence about how things stand, such as on what could not be read. */
 	public Diagnosis with(String sentence) {
 		return new Diagnosis(Stream.concat(standing.stream(), Stream.of(sentence)).toList(), verdicts, unusual,
-				unusualAdvice, starts);
+				unusualAdvice, starts, down, stopped);
+	}
+
+	public Diagnosis withAdvice(UnaryOperator<String> change) {
+		return new Diagnosis(standing, verdicts.stream().map(each -> each.withAdvice(change.apply(each.advice())))
+				.toList(), unusual, unusualAdvice, starts, down, stopped);
 	}
 
 	/** The story with the verdicts' answer to what came back, and when. */
@@ -41,10 +49,17 @@ public record Diagnosis(List<String> standing, List<Verdict> verdicts, List<Verd
 						.map(start -> start.revise(step).stream()).orElseGet(() -> Stream.of(step))).toList());
 	}
 
-	/** What no rule knows comes last, so that it hides nothing. */
+	/** Whether nothing is known to be wrong or out of service. */
+	public boolean isCalm() {
+		return down.isEmpty() && stopped.isEmpty() && stillWrong().isEmpty();
+	}
+
+	/** What is down comes before the trouble of other resources, and what no rule knows comes last. */
 	public List<Verdict> stillWrong() {
-		return arranged(false).stream().sorted(Comparator.comparing(each -> each.kind().equals(Verdict.COMPLAINT)))
-				.toList();
+		return arranged(false).stream().sorted(Comparator
+				.comparing((Verdict each) -> each.kind().equals(Verdict.COMPLAINT))
+				.thenComparing(each -> !down.isEmpty() && !each.subject().resource().isEmpty()
+						&& !each.subject().isMembership() && !down.contains(each.subject().resource()))).toList();
 	}
 
 	public List<Verdict> over() {

@@ -99,6 +99,10 @@ public record Verdict(String kind, String what, Certainty certainty, String caus
 		return new Verdict(kind, what, certainty, cause, advice, subject, other, quotes, settings);
 	}
 
+	public Verdict withAdvice(String other) {
+		return new Verdict(kind, what, certainty, cause, other, subject, course, quotes, settings);
+	}
+
 	public long time() {
 		return course.begin();
 	}

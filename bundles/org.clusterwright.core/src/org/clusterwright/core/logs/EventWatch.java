@@ -15,7 +15,7 @@ public final class EventWatch {
 	/** The scheduler repeats these at every decision, and corosync many times a second. */
 	private static final Set<String> REPEATED = Set.of("failure-recorded", "threshold-reached", "retransmits", "no-fencing", "qdevice-lost", "dlm-blocked", "dlm-no-library", "io-error",
 			"totem-stuck", "mtu-mismatch", "wrong-key", "no-quorum", "waits-for-all", "sbd-disk", "cannot-fence", "qdevice-refused", "drbd-wrong-secret", "hung-task", "reservation-conflict", "mtu-unknown", "active-twice", "config-suspended",
-			"stale-replica");
+			"stale-replica", "primary-awaited");
 	private static final long AGAIN = 20 * 60_000;
 
 	private final EventRules rules;

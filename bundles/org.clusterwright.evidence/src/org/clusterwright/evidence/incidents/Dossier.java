@@ -35,7 +35,7 @@ public final class Dossier implements Inquiry {
 	Optional<SavedConfiguration> saved = Optional.empty();
 	Optional<String> corosyncFile = Optional.empty();
 	Supplier<List<Finding>> problems = List::of;
-	Supplier<Optional<Explainer>> savedCib = Optional::empty;
+	private Supplier<Optional<Explainer>> savedCib = Optional::empty;
 	Optional<ClusterStatus> live = Optional.empty();
 	final List<SavedStatus> statuses = new ArrayList<>();
 	private final Set<String> statusNames = new HashSet<>();
@@ -86,6 +86,13 @@ public final class Dossier implements Inquiry {
 			}
 		});
 		return warnings;
+	}
+
+	/** It is read when it is first needed. */
+	Optional<Explainer> cib() {
+		Optional<Explainer> read = savedCib.get();
+		savedCib = () -> read;
+		return read;
 	}
 
 	/** A text that is no status output is passed over. */

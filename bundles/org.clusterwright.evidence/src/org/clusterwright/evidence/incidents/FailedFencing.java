@@ -7,6 +7,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import org.clusterwright.core.incidents.Verdict;
+import org.clusterwright.formats.ShellWords;
 
 /** What went wrong with the fencing of a node: it failed, worked only later, or was confirmed while the node ran. */
 record FailedFencing(NodeIncident incident) {
@@ -65,11 +66,12 @@ record FailedFencing(NodeIncident incident) {
 					&& (line.program().matches(".*fence_(?!pcmk).*|external/.*") && line.isError()
 							|| line.message().contains("fence_") && Remedy.of(List.of(line)).isPresent())));
 		}
+		String target = ShellWords.quote(failed.word("node"));
 		String advice = "Run the fence agent by hand with the action \"status\", and correct the device. " + (isOver
 				? "Give the node a second way to be fenced." : "If you have seen that the node is off, confirm it with "
-						+ "\"clusterwright operate FILE confirm-fenced NODE\", or without its checks with "
+						+ "\"clusterwright operate FILE confirm-fenced " + target + "\", or without its checks with "
 						+ (failed.program().startsWith("fence") ? "\"fence_ack_manual " : "\"stonith_admin --confirm ")
-						+ failed.word("node") + "\"; if it is not off, that destroys data.");
+						+ target + "\"; if it is not off, that destroys data.");
 		if (!said.isEmpty()) {
 			String text = said.stream().map(Logged::text).distinct().collect(Collectors.joining(" / "));
 			return Cause.shown("fencing-failed", text + hint(text), Remedy.of(said).map(step -> step + " ").orElse("")

@@ -82,7 +82,8 @@ final class FaultHistory {
 		Logged first = stretch.first();
 		boolean isHere = line.host().equals(first.host());
 		boolean ends = Fault.ends(first, line) && (isHere
-				|| first.is("no-fencing", "active-twice", "dlm-blocked", "connectivity-lost", "stale-replica"));
+				|| first.is("no-fencing", "active-twice", "dlm-blocked", "connectivity-lost", "stale-replica",
+						"primary-awaited"));
 		boolean isRestart = isHere && !Fault.has(first, Trait.LASTS)
 				&& (line.is("booted") || line.is("corosync-started")
 						&& (first.isOfCluster() || DaemonExit.isOne(first)));
@@ -147,6 +148,8 @@ final class FaultHistory {
 		Logged line = stretch.first();
 		if (DaemonExit.isOne(line)) {
 			return nodes.isStopping(line.host(), line.time()) && line.is("", "daemon-exited");
+		} else if (line.is("io-error")) {
+			return isUnused(line.word("disk"));
 		} else if (Fault.has(line, Trait.FOLLOWS) && !line.is("peer-silent") && !isLastingLossOfQuorum(stretch)
 				&& (nodes.isAnyStopping(line.time()) || nodes.isAnyStopping(line.time() + NEAR_MILLIS))) {
 			return true;
@@ -160,6 +163,12 @@ final class FaultHistory {
 				|| !hasEnd(line) && stretch.last().time() - line.time() < NEAR_MILLIS
 						&& timeline.hasLogged(line.host(), stretch.last().time() + NEAR_MILLIS, Timeline.NEVER);
 		return Fault.has(line, Trait.SETTLES) && isStart && hasSettled;
+	}
+
+	/** Tools probe these devices, which are no hardware. A file system or DRBD on one would log errors of its own. */
+	private boolean isUnused(String disk) {
+		return disk.matches("(?:loop|nbd|z?ram|sr|fd)[0-9]+") && timeline.configuration().stream().noneMatch(known ->
+				known.cib().resources().stream().anyMatch(resource -> known.terms(resource.id()).contains(disk)));
 	}
 
 	/** A worse fault of the same thing, or the cause of this symptom, has a verdict. */

@@ -23,9 +23,9 @@ final class Frequency {
 	private long routineSince = Long.MAX_VALUE;
 
 	/** The same for such lines. Words with a digit do not count. */
-	static long key(LogLine line) {
+	static long key(LogLine line, boolean isProblem) {
 		byte[] bytes = line.bytes();
-		long hash = line.host().hashCode() * 131L + line.program().hashCode();
+		long hash = line.host().hashCode() * 131L + line.program().hashCode() + Boolean.hashCode(isProblem);
 		long beforeWord = hash;
 		boolean hasDigit = false;
 		for (int at = line.message(), end = line.end(); at < end; at++) {

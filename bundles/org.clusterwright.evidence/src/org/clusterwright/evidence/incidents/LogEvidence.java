@@ -76,7 +76,7 @@ public final class LogEvidence {
 				log.setNamed();
 			}
 		}
-		Frequency frequency = frequency(line);
+		Frequency frequency = frequency(line, severity);
 		int repeats = frequency.add(line.time());
 		Optional<LogEvent> read = watch.read(line);
 		if (read.isPresent()) {
@@ -102,11 +102,11 @@ public final class LogEvidence {
 				: hosts.getOrDefault(name, new HostLog());
 	}
 
-	private Frequency frequency(LogLine line) {
+	private Frequency frequency(LogLine line, Severity severity) {
 		if (frequencies.size() == MOST_FREQUENCIES) {
 			frequencies.clear();
 		}
-		return frequencies.computeIfAbsent(Frequency.key(line), key -> new Frequency());
+		return frequencies.computeIfAbsent(Frequency.key(line, severity.isProblem()), key -> new Frequency());
 	}
 
 	private static String text(LogLine line, int end) {

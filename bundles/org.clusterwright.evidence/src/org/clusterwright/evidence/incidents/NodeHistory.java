@@ -23,6 +23,7 @@ final class NodeHistory {
 	private static final long STOP_MILLIS = 600_000;
 	/** A machine has its own name within this time of its boot. */
 	private static final long NAMING_MILLIS = 60_000;
+	private static final String MEMBER = "is a member";
 	private static final String WITHOUT_CLUSTER = "has no cluster software running";
 	private final Timeline timeline;
 	private final List<Outage> outages = new ArrayList<>();
@@ -59,7 +60,7 @@ final class NodeHistory {
 					"fence-confirmed", "fence-failed", "fence-device-failed", "no-fence-device", "cannot-fence",
 					"fenced-but-alive", "sbd-reset", "expelled" -> fencing(line);
 			case "service-started", "service-promoted" -> states.putIfAbsent(line.node(),
-					new TreeMap<>(Map.of(line.time(), "is a member")));
+					new TreeMap<>(Map.of(line.time(), MEMBER)));
 			default -> { }
 		}
 		if (DaemonExit.endsCluster(line)) {
@@ -221,7 +222,7 @@ final class NodeHistory {
 				isAway = outage.back().isEmpty();
 			}
 			if (!isAway || outage.restart().isPresent()) {
-				set(each, line, isAway ? "has started, but not joined" : "is a member");
+				set(each, line, isAway ? "has started, but not joined" : MEMBER);
 			}
 		}
 		if (line.is("node-back")) {
@@ -260,6 +261,12 @@ final class NodeHistory {
 				.mapToLong(Outage::end).max().orElse(from);
 		return timeline.by(node, from, time - Timeline.MOMENT, "booted", "corosync-started").mapToLong(Logged::time)
 				.reduce(Math.max(from, back), Math::max);
+	}
+
+	Set<String> membersAt(long time) {
+		Map<String, String> all = statesAt(time);
+		all.entrySet().removeIf(state -> !state.getValue().equals(MEMBER) || NodeNames.isOnlyId(state.getKey()));
+		return all.keySet();
 	}
 
 	/** By node, such as "is a member". */

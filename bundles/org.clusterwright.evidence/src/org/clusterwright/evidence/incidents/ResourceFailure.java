@@ -103,7 +103,9 @@ record ResourceFailure(Timeline timeline, Logged line, String resource, Optional
 		}
 		String operation = "(?:" + Pattern.quote(line.word("node")) + "-)?" + Pattern.quote(resource)
 				+ "(?::[0-9]+)?[_:](?:probe|" + Pattern.quote(action()) + ")(?:_[0-9]+)?";
-		List<Logged> near = here(begin(), time() + Timeline.MOMENT).filter(other -> other.is("agent-said")
+		// What follows the stop of its recovery belongs to the next start.
+		List<Logged> near = here(begin(), time() + Timeline.MOMENT).takeWhile(other -> !other.is("service-stopped")
+				|| other.time() <= time() || !other.resource().equals(resource)).filter(other -> other.is("agent-said")
 				&& other.word("resource").equals(resource) && previous.filter(other::isBefore).isEmpty()).toList();
 		// Between two logs, the order within a second means nothing.
 		List<Logged> errors = Cause.firstAndLast(near.stream()
@@ -173,6 +175,11 @@ record ResourceFailure(Timeline timeline, Logged line, String resource, Optional
 				.min(Comparator.comparing((Logged other) -> other.is("high-load")).thenComparing(Logged.ORDER));
 		String kind = action().replaceFirst("_.*", "").replace("failure", "resource") + "-failed";
 		String besideText = beside.map(other -> " At that time, on that node: " + other.text() + ".").orElse("");
+		Optional<Logged> outside = stoppedOutside(ranking);
+		if (outside.isPresent()) {
+			return Cause.shown(kind, "Its unit was stopped outside the cluster, as by \"systemctl stop\" or an update.",
+					advice("Stop and restart it only through the cluster, or in maintenance."), List.of(outside.get()));
+		}
 		List<Logged> said = said();
 		Optional<String> stated = stated(said);
 		if (stated.isPresent()) {
@@ -196,6 +203,14 @@ record ResourceFailure(Timeline timeline, Logged line, String resource, Optional
 		return Cause.unknown(kind, (symptom() + " " + (isUnitState() ? "Its own lines in the system log of " + node()
 				+ ", just before, would show why." : Clues.notShown(clues))).strip(),
 				advice((timedOut() ? waiting() + " " : "") + search(nodes))).with(clues);
+	}
+
+	/** A stop that Pacemaker has asked for ends with a result, which would be the previous one. */
+	private Optional<Logged> stoppedOutside(Clues ranking) {
+		return timeline.by(node(), begin(), time(), "unit-stopping").filter(stop -> action().equals("monitor")
+				&& previous.filter(stop::isBefore).isEmpty() && ranking.names(stop)
+				&& timeline.by(node(), stop.time(), time(), "service-stopped").noneMatch(done -> done.isBefore(line)))
+				.max(Logged.ORDER);
 	}
 
 	/** The agents of that time do not name their resource. */

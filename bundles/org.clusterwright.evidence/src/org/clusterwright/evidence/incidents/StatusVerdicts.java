@@ -14,43 +14,47 @@ import org.clusterwright.core.incidents.Verdict;
 import org.clusterwright.core.incidents.Verdict.Certainty;
 import org.clusterwright.core.logs.LogMoment;
 import org.clusterwright.core.logs.VisibleText;
+import org.clusterwright.evidence.saved.Condition;
 import org.clusterwright.evidence.saved.SavedStatus;
-import org.clusterwright.model.why.Explainer;
+import org.clusterwright.model.text.WordList;
+import org.clusterwright.model.why.Blocker;
 import org.clusterwright.model.why.Explanation;
 
 /** Joins saved status output to the verdicts on the logs, so that each incident is told once. */
 final class StatusVerdicts {
 	private static final int MOST_SUMMARIES = 4;
 	private static final int MOST_QUOTED = 3;
+	private static final int MOST_ASKED = 20;
 
 	private final List<SavedStatus> statuses;
 	private final Timeline timeline;
-	private final Optional<Explainer> cib;
+	private final Dossier dossier;
 
 	StatusVerdicts(Dossier dossier, Timeline timeline) {
 		this.timeline = timeline;
 		statuses = dossier.statuses;
-		cib = statuses.stream().allMatch(status -> status.problems().isEmpty()) ? Optional.empty()
-				: dossier.savedCib.get();
+		this.dossier = dossier;
 	}
 
 	List<Verdict> joinedWith(List<Verdict> ofLogs) {
 		List<Verdict> verdicts = new ArrayList<>(ofLogs);
-		long well = wellAt(statuses);
-		verdicts.replaceAll(each -> each.isOver() || each.end() == 0 || each.end() >= well || !isSeenInStatus(each)
-				? each : each.with(new Verdict.Course(each.time(), each.end(), well, "The status of "
-						+ LogMoment.text(well) + " shows nothing wrong.", each.course().times())));
 		List<Verdict> own = new ArrayList<>();
 		Set<String> said = new HashSet<>();
 		for (SavedStatus status : statuses) {
 			for (SavedStatus.Problem problem : status.problems()) {
 				Optional<Verdict> same = verdicts.reversed().stream().filter(each -> isSame(each, problem, status))
 						.findFirst();
+				Optional<Verdict> cause = verdicts.reversed().stream().filter(each -> causes(each, problem))
+						.findFirst();
 				if (same.isPresent() && problem.isCauseShown() && same.get().certainty() == Certainty.UNKNOWN) {
 					verdicts.set(verdicts.indexOf(same.get()), verdict(problem).with(same.get().course()));
+				} else if (same.isEmpty() && cause.isPresent()) {
+					Verdict.Course course = cause.get().course();
+					verdicts.set(verdicts.indexOf(cause.get()), cause.get().with(new Verdict.Course(course.begin(),
+							course.end(), course.over(), "The status shows: " + problem.what(), course.times())));
 				} else if (same.isEmpty() && ofLogs.stream().noneMatch(each -> outdates(each, status, problem))
 						&& said.add(problem.what())) {
-					own.add(explained(verdict(problem)));
+					own.add(explained(verdict(problem), status));
 				}
 			}
 		}
@@ -66,14 +70,25 @@ final class StatusVerdicts {
 	}
 
 	/** What a status does not show of a resource, the CIB or the logs may. */
-	private Verdict explained(Verdict bare) {
+	private Verdict explained(Verdict bare, SavedStatus status) {
 		String resource = bare.subject().resource();
 		if (bare.certainty() != Certainty.UNKNOWN || resource.isEmpty()) {
 			return bare;
 		}
-		List<Explanation.Chain> chains = cib.filter(known -> bare.kind().matches("stopped|not-promoted"))
-				.flatMap(known -> known.why(resource, Optional.empty()))
-				.filter(why -> !why.isInService() && why.doubt().isEmpty()).map(Explanation::chains).orElse(List.of());
+		List<String> stopped = !bare.kind().matches("stopped|not-promoted") ? List.of() : Stream.concat(
+				Stream.of(resource), status.resources().keySet().stream().filter(id -> bare.kind().equals("stopped")
+						&& status.resources().get(id) == Condition.DOWN)).distinct().limit(MOST_ASKED).toList();
+		Set<Blocker> seen = new HashSet<>();
+		List<Explanation.Chain> chains = stopped.stream()
+				.flatMap(id -> dossier.cib().flatMap(known -> known.why(id, Optional.empty())).stream())
+				.filter(why -> !why.isInService() && why.doubt().isEmpty()).flatMap(why -> why.chains().stream())
+				.filter(chain -> seen.add(chain.cause())).toList();
+		List<String> bans = dossier.saved.stream().flatMap(saved -> stopped.stream().filter(id -> !saved.bans(id)
+				.isEmpty()).map(id -> id + " is banned from " + WordList.of(saved.bans(id)) + ".")).toList();
+		if (chains.isEmpty() && !bans.isEmpty()) {
+			return revised(bare, Certainty.SUGGESTED, VisibleText.of(String.join(" ", bans)),
+					"Remove the bans that are no longer needed.", List.of());
+		}
 		if (!chains.isEmpty()) {
 			return revised(bare, Certainty.SHOWN, VisibleText.of(chains.stream().limit(MOST_QUOTED)
 					.map(Explanation.Chain::text).collect(Collectors.joining(". Also, ", "By the CIB, ", "."))),
@@ -98,16 +113,14 @@ final class StatusVerdicts {
 				Stream.concat(Logged.quotes(lines.stream()).stream(), bare.quotes().stream()).toList(), List.of());
 	}
 
-	/** When the nodes and resources were last seen in order; 0 if they were not. */
-	private static long wellAt(List<SavedStatus> statuses) {
-		return statuses.stream().flatMap(status -> status.problems().stream()).anyMatch(each -> !each.isOver()) ? 0
-				: statuses.stream().filter(SavedStatus::listsResources).flatMapToLong(status -> status.time().stream())
-						.max().orElse(0);
-	}
-
-	/** The cluster's status says nothing about links, disks and replicas. */
-	private static boolean isSeenInStatus(Verdict verdict) {
-		return !verdict.subject().resource().isEmpty() || verdict.subject().isMembership();
+	/** A status shows only effects. */
+	private static boolean causes(Verdict verdict, SavedStatus.Problem problem) {
+		return !verdict.isOver() && switch (problem.kind()) {
+			case "replication" -> verdict.kind().matches("split-brain|drbd-.*|disk") && !problem.isCauseShown();
+			case "quorum-lost", "network" -> verdict.subject().isMembership();
+			case "not-promoted" -> verdict.kind().equals("no-primary");
+			default -> false;
+		};
 	}
 
 	/** A status from the middle of a node's incident shows only what the logs then tell to its end. */

@@ -16,14 +16,19 @@ import java.util.stream.Stream;
 import org.clusterwright.core.incidents.Diagnosis;
 import org.clusterwright.core.incidents.Verdict;
 import org.clusterwright.core.logs.LogMoment;
+import org.clusterwright.core.status.ClusterStatus;
+import org.clusterwright.evidence.saved.Condition;
+import org.clusterwright.model.findings.Severity;
 import org.clusterwright.model.text.WordList;
 
 /** Rebuilds the histories of nodes, resources and other faults from the evidence, and judges each incident in them. */
 public final class Verdicts {
+	static final String FENCE_LOOP = "fence-loop";
 	private static final long LOOP_MILLIS = 3_600_000;
 	private static final long LEAD_MILLIS = 60_000;
 	private static final int LOOP_TIMES = 3;
 	private static final int MOST_NAMED = 4;
+	private static final int MOST_CAUSES = 3;
 
 	private final Timeline timeline;
 	private final NodeHistory nodes;
@@ -65,24 +70,42 @@ public final class Verdicts {
 	static Diagnosis of(Dossier dossier) {
 		Verdicts all = new Verdicts(dossier.logs, dossier.configuration);
 		long to = Math.min(dossier.until, Timeline.NEVER);
+		LastState last = new LastState(dossier, new LoggedResources(all.timeline, all.nodes.membersAt(to), to));
 		List<Verdict> ofLogs = all.verdicts.stream().filter(each -> each.end() >= dossier.since && each.time() <= to)
 				.map(new OwnWork(all.timeline)::notedIn).toList();
 		StatusVerdicts statuses = new StatusVerdicts(dossier, all.timeline);
-		List<Verdict> verdicts = statuses.joinedWith(ofLogs);
-		Optional<PresentState> now = dossier.live.map(PresentState::new);
-		now.ifPresent(state -> verdicts.replaceAll(state::revised));
+		List<Verdict> verdicts = statuses.joinedWith(ofLogs.stream().map(last::revised).toList());
 		List<Verdict.Quote> unusual = new StrayErrors(all.timeline, all.nodes).beside(ofLogs, dossier.since, to)
 				.stream()
 				.filter(quote -> verdicts.stream().noneMatch(each -> each.quotes().contains(quote))).toList();
 		new ConfigurationVerdicts(dossier).addTo(verdicts);
-		List<String> standing = Stream.of(all.standing(to).stream(), all.timeline.skews(), statuses.summaries(),
-				now.map(PresentState::sentence).stream()).flatMap(sentences -> sentences).toList();
+		List<String> standing = Stream.of(outOfService(last), all.standing(to, last).stream(), all.timeline.skews(),
+				statuses.summaries(), dossier.live.map(Verdicts::now).stream()).flatMap(sentences -> sentences)
+				.toList();
 		Diagnosis diagnosis = new Diagnosis(standing.isEmpty() && dossier.saved.isPresent()
 				? List.of("Only configuration was given, so how the cluster runs is unknown.") : standing, verdicts,
 				unusual, StrayErrors.advice(unusual),
-				all.incidents.stream().map(Recovery::new).flatMap(Recovery::starts).toList());
+				all.incidents.stream().map(Recovery::new).flatMap(Recovery::starts).toList(),
+				last.in(Condition.DOWN), last.in(Condition.STOPPED));
 		return !dossier.logs.hasDropped() ? diagnosis : diagnosis.with("Only the last " + LogEvidence.MOST_EVENTS
 				+ " events were judged; choose an earlier end to see the ones before.");
+	}
+
+	private static Stream<String> outOfService(LastState last) {
+		return Stream.of(Condition.DOWN, Condition.STOPPED).filter(condition -> !last.in(condition).isEmpty())
+				.map(condition -> {
+					List<String> named = last.in(condition).stream().map(id -> id + last.stoppedBy(id).map(Logged::time)
+							.filter(time -> time != 0).map(time -> " since " + LogMoment.text(time)).orElse(""))
+							.toList();
+					return condition == Condition.DOWN ? "Down: " + few(named) + "." : "Stopped: " + few(named)
+							+ ". The logs do not show whether that is meant; add the output of \"crm_mon -1rf\".";
+				});
+	}
+
+	private static String now(ClusterStatus status) {
+		return "Now: " + status.summary() + "." + status.causes().stream()
+				.filter(cause -> cause.severity() != Severity.INFO).limit(MOST_CAUSES)
+				.map(cause -> " " + cause.says() + ".").collect(Collectors.joining());
 	}
 
 	private void judge(NodeIncident incident) {
@@ -112,12 +135,27 @@ public final class Verdicts {
 		List<Logged> times = fencings.computeIfAbsent(finding.what() + kind, key -> new ArrayList<>());
 		times.removeIf(earlier -> fenced.time() - earlier.time() > LOOP_MILLIS);
 		times.add(fenced);
-		if (times.size() == LOOP_TIMES && !kind.equals("requested")) {
-			verdicts.add(Cause.unknown("fence-loop", "It may be meeting the same fault after each reboot.",
-					"Keep the cluster from starting at boot on that node until the fault is fixed.")
-					.verdict(incident.node() + " was fenced " + LOOP_TIMES + " times in an hour, each time in the same "
-							+ "way.", Verdict.Subject.ofNode(incident.node()), incident.course(), times.stream()));
+		if (times.size() < LOOP_TIMES || kind.equals("requested")) {
+			return;
 		}
+		// It is over once the node has stayed for longer than two of its rounds took.
+		long twoRounds = fenced.time() - times.get(times.size() - LOOP_TIMES).time();
+		Verdict.Course last = incident.course();
+		boolean isOver = last.isOver() && timeline.end(Timeline.NEVER).orElse(0) - last.over() > twoRounds;
+		String node = incident.node();
+		Verdict.Course course = new Verdict.Course(times.getFirst().time(), last.end(),
+				isOver ? last.over() : Timeline.NEVER,
+				last.outcome() + (isOver ? "" : " Nothing shows that the cause is gone."), 1);
+		verdicts.removeIf(each -> each.kind().equals(FENCE_LOOP) && each.subject().node().equals(node)
+				&& each.end() >= course.begin());
+		Verdict loop = Cause.suggested(FENCE_LOOP, "It meets the same fault each time that it joins.", "First keep "
+				+ node + " out: leave it off, or keep the cluster from starting at boot there. Then fix the fault.",
+				List.of()).verdict("Fence loop: " + node + " was fenced " + times.size() + " times in an hour, each "
+						+ "time in the same way.", Verdict.Subject.ofNode(node), course, Stream.of(fenced));
+		verdicts.replaceAll(each -> each.kind().equals(kind) && each.end() == last.end()
+				? each.with(course.from(each.time())) : each);
+		verdicts.add(loop);
+		blocking.put(loop, course.begin() - Clues.WINDOW);
 	}
 
 	/** A node that starts again and never meets the others need not log any error. */
@@ -159,7 +197,7 @@ public final class Verdicts {
 				});
 	}
 
-	private Optional<String> standing(long until) {
+	private Optional<String> standing(long until, LastState last) {
 		OptionalLong end = timeline.end(until);
 		if (end.isEmpty()) {
 			return Optional.empty();
@@ -184,7 +222,8 @@ public final class Verdicts {
 				|| incidents.stream().anyMatch(incident -> incident.node().equals(state.getKey())))
 				.forEach(state -> byState.computeIfAbsent(state.getValue(), key -> new ArrayList<>())
 						.add(state.getKey()));
-		List<String> failed = resources.failedAt(until);
+		List<String> failed = resources.failedAt(until).stream().filter(id -> last.condition(id)
+				.filter(known -> known != Condition.RUNNING && known != Condition.BARRED).isEmpty()).toList();
 		if (!failed.isEmpty()) {
 			byState.put("has failed", failed);
 		}
@@ -197,11 +236,14 @@ public final class Verdicts {
 						: parts.isEmpty() ? "these logs do not show which nodes are members" : parts) + ".");
 	}
 
-	private static String describe(List<String> names, String state) {
-		String who = names.size() <= MOST_NAMED ? WordList.of(names)
+	private static String few(List<String> names) {
+		return names.size() <= MOST_NAMED ? WordList.of(names)
 				: String.join(", ", names.subList(0, MOST_NAMED - 1)) + " and " + (names.size() - MOST_NAMED + 1)
 						+ " more";
-		return who + " " + (names.size() == 1 ? state : state.replace("a member", "members").replace("is ", "are ")
-				.replace("was ", "were ").replace("has ", "have ").replace("its ", "their "));
+	}
+
+	private static String describe(List<String> names, String state) {
+		return few(names) + " " + (names.size() == 1 ? state : state.replace("a member", "members")
+				.replace("is ", "are ").replace("was ", "were ").replace("has ", "have ").replace("its ", "their "));
 	}
 }

@@ -35,9 +35,9 @@ record FailedAction(String resource, String task, String node, boolean isComplet
 		});
 	}
 
-	/** Pacemaker's own reason for a timeout only repeats that it is one. */
+	/** Pacemaker's own reason for a timeout only repeats that it is one, and that for a unit is its state. */
 	boolean showsCause() {
-		return !reason.isEmpty() && !result.equalsIgnoreCase("Timed Out");
+		return !reason.matches("|failed|inactive") && !result.equalsIgnoreCase("Timed Out");
 	}
 
 	String told() {

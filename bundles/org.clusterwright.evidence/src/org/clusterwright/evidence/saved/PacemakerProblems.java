@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 import org.clusterwright.evidence.saved.PacemakerText.Fencing;
 import org.clusterwright.evidence.saved.Report.Draft;
 import org.clusterwright.evidence.saved.Report.Rank;
+import org.clusterwright.formats.ShellWords;
 
 /** Finds what is wrong with quorum, nodes and fencing in Pacemaker's status. */
 final class PacemakerProblems {
@@ -37,6 +38,16 @@ final class PacemakerProblems {
 					(old, last) -> status.resources.isEmpty() ? old : last);
 			new ResourceProblems(status, report).find(nodes(status, controller, report));
 			long time = Line.time(updated).orElse(Long.MIN_VALUE);
+			if (time >= newest && !status.resources.isEmpty()) {
+				report.resources.clear();
+				status.resources.values().forEach(one -> report.resources.put(one.id, status.condition(one)));
+				status.ids(one -> one.is("stonith") && status.condition(one) == Condition.DOWN)
+						.forEach(id -> report.resources.put(id, Condition.BARRED));
+				report.listsStopped = status.listsStopped();
+				// The line of a clone or bundle may stand for members that it does not name.
+				report.listsAll = status.listsStopped() && status.ids(one -> one.flags.contains("clone")
+						|| one.is("bundle")).isEmpty();
+			}
 			if (time > newest && !status.resources.isEmpty() && report.drafts.subList(first, report.drafts.size())
 					.stream().allMatch(draft -> draft.rank == Rank.OVER)) {
 				for (; newest != Long.MIN_VALUE && open < first; open++) {
@@ -67,10 +78,9 @@ final class PacemakerProblems {
 						: controller.endsWith(" NONE") ? "no DC" : "quorum not shown");
 		int all = status.resources.size();
 		int running = status.ids(one -> !one.nodes.isEmpty()).size();
-		boolean isFull = !Line.quote(status.lines, "(?i)(full list of|inactive) resources:").isEmpty();
 		return nodes + "; " + parts(all == 0 ? "no resources listed"
 				: running + " of " + all + (all == 1 ? " resource" : " resources") + " running"
-						+ (isFull || running < all ? "" : " (stopped ones may not be listed)"),
+						+ (status.listsStopped() || running < all ? "" : " (stopped ones may not be listed)"),
 				part(status.ids(one -> one.is("disabled")), "disabled"), status.says(PacemakerText.MAINTENANCE)
 						? "maintenance mode"
 						: part(status.ids(one -> one.is("unmanaged") || one.is("maintenance")), "unmanaged"));
@@ -100,6 +110,11 @@ final class PacemakerProblems {
 				.ifPresent(blocking::add));
 		List<String> offline = status.nodesIn("OFFLINE$");
 		report.offline(offline, status.nodeLines(offline));
+		if (status.says(PacemakerText.FENCING_OFF)) {
+			report.add(Rank.DEGRADED, "fencing-off", "Fencing is disabled.", "Add a fence device for every node, and "
+					+ "enable it.", List.of(PacemakerText.FENCING_OFF))
+					.cause("A lost node is taken to be off, so its resources may run twice.");
+		}
 		List<String> joining = status.nodesIn("pending");
 		if (!joining.isEmpty()) {
 			report.add(Rank.DEGRADED, "node-pending", subject(joining, "has", "have") + " not joined Pacemaker.",
@@ -120,7 +135,8 @@ final class PacemakerProblems {
 		List<String> lines = Stream.concat(Stream.ofNullable(node).map(PacemakerText.Node::line),
 				events.stream().map(Fencing::line)).toList();
 		String advice = "Check the fence devices, and the fencer's lines in Pacemaker's log." + (!isOpen ? ""
-				: " Only if you have made sure that the node is off, run \"stonith_admin --confirm NODE\".");
+				: " Only if you have made sure that the node is off, run \"stonith_admin --confirm "
+						+ ShellWords.quote(name) + "\".");
 		if (failed.isPresent() && !(isOpen && isMadeUp)) {
 			Draft draft = report.add(isOpen ? Rank.FENCING : Rank.OVER, "fencing-failed", name + " could not be fenced"
 					+ (isOpen ? ", and recovery waits for that." : " earlier; nothing waits for that now."), advice,

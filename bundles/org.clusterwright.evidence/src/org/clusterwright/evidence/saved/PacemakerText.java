@@ -1,6 +1,7 @@
 package org.clusterwright.evidence.saved;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -19,6 +20,7 @@ import org.clusterwright.core.readers.CrmMon;
 final class PacemakerText {
 	static final String MAINTENANCE = "The cluster will not attempt to start, stop or recover services";
 	static final String ALL_STOPPED = "The cluster will keep all resources stopped";
+	static final String FENCING_OFF = "stonith-enabled=false";
 	private static final int MOST_NODES = 64;
 	private static final String NODES = "(?:Remote)?(Online|OFFLINE): \\[([^\\]]*)\\]?";
 	private static final String NODE = "(?:Remote)?Node (\\S+)(?: \\(\\S+\\))?: "
@@ -66,6 +68,9 @@ final class PacemakerText {
 	final Map<String, Resource> resources = new LinkedHashMap<>();
 	final Map<String, List<FailedAction>> failures = new LinkedHashMap<>();
 	final Map<String, List<Fencing>> fencings = new LinkedHashMap<>();
+	/** By resource, the nodes on which its fail count has reached the threshold. */
+	private final Map<String, Set<String>> exhausted = new HashMap<>();
+	private String countedNode = "";
 	private Resource parent;
 	private int parentIndent;
 	/** With --group-by-node, resources stand below their node. */
@@ -86,6 +91,11 @@ final class PacemakerText {
 					.ifPresent(match -> state(parent, line, line.text()));
 			line.match(FENCING).ifPresent(match -> fencings.computeIfAbsent(match.group(1), key -> new ArrayList<>())
 					.add(new Fencing(match.group(2), Objects.toString(match.group(3), ""), line.text())));
+			line.match("Node:? ([^ :]+)(?: \\(\\S+\\))?:").ifPresent(match -> countedNode = match.group(1));
+			line.match("(\\S+): migration-threshold=([1-9]\\d{0,8}) fail-count=(\\d{1,9})\\b.*")
+					.filter(match -> Integer.parseInt(match.group(3)) >= Integer.parseInt(match.group(2)))
+					.ifPresent(match -> exhausted.computeIfAbsent(CrmMon.withoutNumber(match.group(1)),
+							key -> new LinkedHashSet<>()).add(countedNode));
 			FailedAction.read(line).ifPresent(failure -> failures
 					.computeIfAbsent(owner(failure), key -> new ArrayList<>()).add(failure));
 		}
@@ -187,6 +197,26 @@ final class PacemakerText {
 
 	private static List<String> words(String text) {
 		return Stream.of(text.split("[ (),:]+")).filter(word -> !word.isEmpty()).toList();
+	}
+
+	/** One failed start bars a node, unless start-failure-is-fatal is off, which only the fail counts would show. */
+	List<String> barred(Resource one) {
+		Stream<String> unstarted = failures.getOrDefault(one.id, List.of()).stream()
+				.filter(failure -> countedNode.isEmpty() && failure.task().equals("start")).map(FailedAction::node);
+		return Stream.concat(exhausted.getOrDefault(one.id, Set.of()).stream(), unstarted)
+				.filter(node -> !one.nodes.contains(node)).distinct().toList();
+	}
+
+	Condition condition(Resource one) {
+		if (one.nodes.isEmpty() && !one.is("FAILED") && (one.is("ORPHANED") || one.is("disabled"))) {
+			return one.is("ORPHANED") ? Condition.DELETED : Condition.DISABLED;
+		}
+		return one.nodes.isEmpty() || one.lacksPromotion() ? Condition.DOWN
+				: one.is("FAILED") || !barred(one).isEmpty() ? Condition.BARRED : Condition.RUNNING;
+	}
+
+	boolean listsStopped() {
+		return !Line.quote(lines, "(?i)(full list of|inactive) resources:").isEmpty();
 	}
 
 	/** The nodes whose state begins like this. */

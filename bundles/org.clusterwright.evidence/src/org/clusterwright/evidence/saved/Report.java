@@ -60,6 +60,9 @@ final class Report {
 	final List<Draft> drafts = new ArrayList<>();
 	/** By subject. */
 	final Map<String, String> summaries = new LinkedHashMap<>();
+	final Map<String, Condition> resources = new LinkedHashMap<>();
+	boolean listsStopped;
+	boolean listsAll;
 	private final LongStream.Builder times = LongStream.builder();
 
 	Draft add(Rank rank, String kind, String what, String advice, List<String> lines) {
@@ -113,7 +116,8 @@ final class Report {
 				draft.node, draft.what, draft.cause, draft.isCauseShown, draft.advice,
 				draft.lines.stream().distinct().limit(4).toList(), draft.time, draft.rank == Rank.OVER)).toList();
 		return summaries.isEmpty() ? Optional.empty() : Optional
-				.of(new SavedStatus(name, String.join("; ", summaries.values()), problems, times.build().max()));
+				.of(new SavedStatus(name, String.join("; ", summaries.values()), problems, times.build().max(),
+						resources, listsStopped, listsAll));
 	}
 
 	static String names(Collection<String> names) {

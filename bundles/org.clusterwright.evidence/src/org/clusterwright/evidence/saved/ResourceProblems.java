@@ -79,7 +79,11 @@ final class ResourceProblems {
 			}
 		}
 		behind.forEach((draft, ids) -> draft.what += " " + subject(ids, "waits", "wait") + " behind it in its group.");
+		// The fencer also uses a device that is stopped because its node is in standby.
+		stopped.removeIf(id -> !standby.isEmpty() && status.resources.get(id).is("stonith")
+				&& !status.failures.containsKey(id));
 		if (!stopped.isEmpty()) {
+			stopped.sort(Comparator.comparing(id -> status.resources.get(id).is("stonith")));
 			stopped(stopped);
 		}
 	}
@@ -118,7 +122,10 @@ final class ResourceProblems {
 			draft.what = id + " is promoted nowhere: it " + deed + ".";
 		} else {
 			draft.what += one.nodes.contains("") ? " It runs now." : " It runs on " + names(one.nodes) + " now.";
-			draft.rank = one.is("clone") && !one.nodes.containsAll(nodes) ? Rank.DEGRADED : Rank.OVER;
+			List<String> barred = status.barred(one);
+			draft.what += barred.isEmpty() ? "" : " It cannot run on " + names(barred) + " until it is cleaned up.";
+			draft.rank = !barred.isEmpty() || one.is("clone") && !one.nodes.containsAll(nodes) ? Rank.DEGRADED
+					: Rank.OVER;
 			return;
 		}
 		byResource.put(id, draft);

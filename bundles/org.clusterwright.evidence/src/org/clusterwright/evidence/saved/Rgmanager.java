@@ -40,10 +40,13 @@ final class Rgmanager {
 		String quorum = Line.value(lines, "Member Status: (Quorate|Inquorate)");
 		report.summaries.put("cluster", parts(part(online, "online"), part(offline, "offline"), quorum.isEmpty()
 				? "quorum not shown" : quorum.equals("Quorate") ? "with quorum" : "without quorum") + "; "
-				+ parts(services.isEmpty() ? "no services listed" : ids(services, row -> !lost.contains(row.group(2))
-						&& row.group(3).matches("started|checking|migrating")).size() + " of " + services.size()
+				+ parts(services.isEmpty() ? "no services listed" : ids(services, row -> runs(row, lost)).size()
+						+ " of " + services.size()
 						+ " services running", part(ids(services, row -> row.group(3).equals("disabled")), "disabled"),
 						part(ids(services, row -> row.group(4).contains("Z")), "frozen")));
+		services.forEach(row -> report.resources.put(row.group(1), row.group(3).equals("disabled") ? Condition.DISABLED
+				: runs(row, lost) ? Condition.RUNNING : Condition.DOWN));
+		report.listsStopped |= !services.isEmpty();
 		List<String> absent = Line.quote(lines, "Member Status: Inquorate|\\S+ (\\d+ )?Offline(, .*)?");
 		Line.all(lines, "\\S+ (\\d+ )?Offline, Quorum Disk").forEach(disk -> report.add(Rank.DEGRADED, "qdevice-lost",
 				"The quorum disk is offline.", "Read qdiskd's lines in the system log.", List.of(disk.group())));
@@ -69,6 +72,10 @@ final class Rgmanager {
 					nodes.stream().map(MatchResult::group).toList());
 		}
 		services(services, lost, report);
+	}
+
+	private static boolean runs(MatchResult service, Set<String> lost) {
+		return !lost.contains(service.group(2)) && service.group(3).matches("started|checking|migrating");
 	}
 
 	private static void services(List<MatchResult> services, Set<String> lost, Report report) {

@@ -1,11 +1,13 @@
 package org.clusterwright.evidence.saved;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.clusterwright.core.logs.VisibleText;
+import org.clusterwright.core.readers.CrmMon;
 
 /**
  * What the saved output of the status commands of Pacemaker, corosync, cman, rgmanager and DRBD shows. One text may
@@ -14,8 +16,11 @@ import org.clusterwright.core.logs.VisibleText;
  * @param summary  one line; of several outputs of one command, it describes the last
  * @param problems the worst and most causal first, those that are over last
  * @param time     when the newest output was made
+ * @param resources as the last output lists them; a fence device is no service, so it is at worst barred
+ * @param listsAll whether a resource that is not listed does not exist
  */
-public record SavedStatus(String name, String summary, List<Problem> problems, OptionalLong time) {
+public record SavedStatus(String name, String summary, List<Problem> problems, OptionalLong time,
+		Map<String, Condition> resources, boolean listsStopped, boolean listsAll) {
 	private static final int MOST_LINES_BEFORE = 60;
 	/** Status output has one of these, and most other files can be refused without splitting them. */
 	private static final List<String> WORDS = List.of("DC:", "Online", "OFFLINE", "Node", "(ocf:", "(stonith:", "(lsb:",
@@ -37,11 +42,6 @@ public record SavedStatus(String name, String summary, List<Problem> problems, O
 			String advice, List<String> lines, OptionalLong time, boolean isOver) {
 	}
 
-	/** Whether it has the resource manager's list, and not only votes, links or replicas. */
-	public boolean listsResources() {
-		return summary.matches(".* (?:resource|service)s? running(?! \\(stopped).*");
-	}
-
 	/** Whether a file that begins like this is status output, and not a log, script or manual that quotes some. */
 	public static boolean isOne(String head) {
 		if (WORDS.stream().noneMatch(head::contains)) {
@@ -57,6 +57,11 @@ public record SavedStatus(String name, String summary, List<Problem> problems, O
 
 	private static boolean isLog(List<Line> lines) {
 		return lines.stream().filter(line -> line.starts(LOG_LINE)).count() * 2 > lines.size();
+	}
+
+	/** A live status, judged like a saved one. */
+	public static Optional<SavedStatus> of(CrmMon monitor) {
+		return read("", String.join("\n", XmlStatus.lines(monitor, "")));
 	}
 
 	/** Empty if the text holds no status output. Passwords that an agent printed are not hidden. */

@@ -53,10 +53,11 @@ final class XmlStatus {
 		return lines;
 	}
 
-	private static List<String> lines(CrmMon mon, String time) {
+	static List<String> lines(CrmMon mon, String time) {
 		List<String> lines = new ArrayList<>(List.of("Current DC: " + (!mon.hasController() ? "NONE"
 				: mon.hasQuorum() ? "partition with quorum" : "partition WITHOUT quorum"), "Last updated: " + time,
 				when(mon.isInMaintenance(), PacemakerText.MAINTENANCE),
+				when(!mon.hasFencing() && mon.nodes().size() > 1, PacemakerText.FENCING_OFF),
 				when(mon.stopsAllResources(), PacemakerText.ALL_STOPPED)));
 		mon.nodes().forEach(node -> lines.add("Node " + node.name() + ": " + state(node)));
 		lines.add("Full List of Resources:");
@@ -80,6 +81,8 @@ final class XmlStatus {
 				+ " on %s '%s' (%s): call=%s, status='%s', exitreason='%s', last-rc-change='%s'".formatted(Stream
 						.of("node", "exitstatus", "exitcode", "call", "status", "exitreason", "last-rc-change")
 						.map(key -> failure.attributes().getOrDefault(key, "")).toArray())));
+		mon.failCounts().forEach(count -> lines.addAll(List.of("Node: " + count.node() + ":", count.resource()
+				+ ": migration-threshold=" + count.threshold() + " fail-count=" + count.count())));
 		mon.fencings().forEach(event -> lines.add(event.action() + " of " + event.target() + " " + event.status()
 				+ when(!event.reason().isEmpty(), " (" + event.reason() + ")") + ": completed=" + event.completed()));
 		mon.bans().stream().filter(ban -> ban.score() <= -CrmMon.INFINITY)

@@ -43,7 +43,11 @@ class SavedStatusTest {
 	private static final String[][] CASES = { { HEAD + RUNS, "" }, { HEAD + STOPPED, "stopped" },
 			{ HEAD + STOPPED.replace("\n", " (disabled)\n"), "" },
 			{ HEAD.replace("birch ]", "]\nNode birch: standby") + RUNS, "" },
-			{ HEAD + GROUP + FAILURE, "start-failed" }, { HEAD + RUNS + FAILURE, "start-failed(over)" },
+			{ HEAD + GROUP + FAILURE, "start-failed" }, { HEAD + RUNS + FAILURE, "start-failed" },
+			{ HEAD + RUNS + FAILURE.replace("start", "monitor"), "monitor-failed(over)" },
+			{ XML.replace("</summary>", "<cluster_options stonith-enabled=\"false\"/></summary>\n"
+					+ "<nodes><node name=\"a\" online=\"true\"/><node name=\"b\" online=\"true\"/></nodes>"),
+				"start-failed fencing-off" },
 			{ HEAD + STOPPED + HEAD.replace("10:05", "10:09") + RUNS, "stopped(over)" },
 			{ UNCLEAN.replace("with q", "WITHOUT\nq") + GROUP + VOTES, "quorum-lost" },
 			{ UNCLEAN + GROUP, "fencing-pending" }, { UNCLEAN + GROUP + FENCING, "fencing-failed" },

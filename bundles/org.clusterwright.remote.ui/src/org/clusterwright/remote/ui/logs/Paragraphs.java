@@ -31,12 +31,12 @@ final class Paragraphs {
 		List<Verdict> wrong = diagnosis.stillWrong();
 		diagnosis.standing().forEach(sentence -> text.add(Style.STEP, sentence));
 		text.verdicts(Messages.story_wrong, wrong);
-		text.verdicts(wrong.isEmpty() ? Messages.story_over : Messages.story_earlier, diagnosis.over());
+		text.verdicts(diagnosis.isCalm() ? Messages.story_over : Messages.story_earlier, diagnosis.over());
 		// The log of a crashed node is always unread, and saying so must not push the crash out of sight.
 		unread.forEach(sentence -> text.add(Style.TROUBLE, sentence));
 		if (findings == Findings.NONE || history.read().isEmpty()) {
 			text.add(Style.PLAIN, history.read().isEmpty() ? Messages.story_unread : Messages.story_searching);
-		} else if (diagnosis.verdicts().isEmpty()) {
+		} else if (diagnosis.verdicts().isEmpty() && diagnosis.isCalm()) {
 			text.add(Style.TITLE, history.marks().isEmpty() ? Messages.story_nothing : Messages.story_fine);
 			history.read().forEach(extent -> text.add(Style.ADVICE, extent.text()));
 		}

@@ -1,0 +1,114 @@
+package org.clusterwright.evidence.incidents;
+
+import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+import org.clusterwright.core.incidents.Verdict;
+import org.clusterwright.evidence.saved.Condition;
+import org.clusterwright.model.text.WordList;
+import org.clusterwright.model.why.BlockKind;
+import org.clusterwright.model.why.Explanation;
+
+/**
+ * How things stand at the end of all evidence. The newest source that shows something decides, and what none shows is
+ * unknown. Whether an incident is over follows from this.
+ */
+final class LastState {
+	private static final long COUNTING_MILLIS = 30_000;
+
+	private final LoggedResources logged;
+	/** The newest first. */
+	private final List<Snapshot> snapshots;
+	private final Dossier dossier;
+
+	LastState(Dossier dossier, LoggedResources logged) {
+		this.dossier = dossier;
+		this.logged = logged;
+		snapshots = Stream.concat(dossier.live.map(Snapshot::of).stream(), dossier.statuses.stream()
+				.filter(status -> !status.resources().isEmpty()).map(Snapshot::of))
+				.sorted(Comparator.comparingLong(Snapshot::time).reversed()).toList();
+	}
+
+	/** The resources in one condition. */
+	List<String> in(Condition condition) {
+		return Stream.concat(logged.ids().stream(), snapshots.stream()
+				.flatMap(one -> one.resources().keySet().stream()))
+				.distinct().filter(id -> condition(id).equals(Optional.of(condition))).toList();
+	}
+
+	Optional<Condition> condition(String id) {
+		Optional<Condition> ofLogs = logged.condition(id);
+		long changed = logged.get(id).changed;
+		return snapshots.stream().filter(one -> changed == 0 || one.follows(changed - Timeline.MOMENT))
+				.flatMap(one -> one.condition(id).stream()).findFirst()
+				.or(() -> ofLogs.filter(Condition.STOPPED::equals).flatMap(stopped -> byCib(id))).or(() -> ofLogs);
+	}
+
+	/** A CIB does not say when it was saved, so it only tells whether a stop was meant. */
+	private Optional<Condition> byCib(String id) {
+		return dossier.cib().flatMap(cib -> {
+			Optional<Explanation> why = cib.why(id, Optional.empty());
+			return why.isEmpty() ? Optional.of(Condition.DELETED) : why.filter(known -> known.chains().stream()
+					.anyMatch(chain -> chain.links().isEmpty() && chain.cause().kind() == BlockKind.DISABLED))
+					.map(known -> Condition.DISABLED);
+		});
+	}
+
+	/** The line with which it went out of service, if the logs leave it so. */
+	Optional<Logged> stoppedBy(String id) {
+		return logged.condition(id).filter(EnumSet.of(Condition.DOWN, Condition.STOPPED)::contains)
+				.map(stopped -> logged.get(id).stopped);
+	}
+
+	Verdict revised(Verdict verdict) {
+		Verdict ofLogs = verdict.subject().resource().isEmpty() || verdict.subject().isMembership() ? verdict
+				: byLogs(verdict, verdict.subject().resource());
+		return snapshots.stream().limit(1).filter(last -> !ofLogs.isOver() && last.follows(verdict.end())
+				&& refutes(last, verdict)).findFirst().map(last -> verdict.isOver() ? verdict : ended(verdict,
+						last.time() == Timeline.NEVER ? verdict.end() : last.time(),
+						last.title() + " shows that it is over.")).orElse(ofLogs);
+	}
+
+	private Verdict byLogs(Verdict verdict, String id) {
+		LoggedResources.Resource one = logged.get(id);
+		List<String> barred = one.barred.entrySet().stream().filter(bar -> bar.getValue().is("failures-counted")
+				? bar.getValue().time() <= verdict.end() + COUNTING_MILLIS
+						&& bar.getValue().time() >= verdict.time() - Timeline.MOMENT
+						&& verdict.kind().equals(bar.getValue().word("operation").replace("_0", "-failed"))
+				: bar.getKey().equals(verdict.subject().node())).map(Map.Entry::getKey).toList();
+		boolean isCleaned = one.cleaned != null && one.cleaned.time() > verdict.end()
+				&& (one.barred.isEmpty() || one.cleaned.node().equals(verdict.subject().node()));
+		if (one.deleted != null && one.running.isEmpty()) {
+			return verdict.isOver() ? verdict : ended(verdict, one.deleted.time(), "It was deleted at "
+					+ Timeline.clock(one.deleted.time()) + ".");
+		} else if (isCleaned && barred.isEmpty() && !verdict.isOver()) {
+			return ended(verdict, one.cleaned.time(), "It was cleaned up at " + Timeline.clock(one.cleaned.time())
+					+ ".");
+		}
+		return barred.isEmpty() ? verdict : ended(verdict, Timeline.NEVER, verdict.course().outcome()
+				+ " It cannot run on " + WordList.of(barred) + " until it is cleaned up.");
+	}
+
+	private static boolean refutes(Snapshot status, Verdict verdict) {
+		if (verdict.kind().equals(Verdicts.FENCE_LOOP)) {
+			// All looks well between two fencings.
+			return false;
+		} else if (!verdict.subject().resource().isEmpty()) {
+			return status.condition(verdict.subject().resource())
+					.filter(EnumSet.of(Condition.RUNNING, Condition.DELETED)::contains).isPresent();
+		} else if (verdict.subject().isMembership()) {
+			return status.soundness().contains(verdict.kind().matches("fencing-failed|no-fence-device")
+					? Snapshot.Part.FENCING : Snapshot.Part.MEMBERS);
+		}
+		return verdict.kind().matches("replication|split-brain|drbd-(?:unrelated|secret|quorum)")
+				&& status.soundness().contains(Snapshot.Part.REPLICAS);
+	}
+
+	private static Verdict ended(Verdict verdict, long time, String outcome) {
+		return verdict.with(new Verdict.Course(verdict.time(), verdict.end(), time, outcome, verdict.course().times()));
+	}
+}

@@ -1,0 +1,163 @@
+package org.clusterwright.evidence.incidents;
+
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+
+import org.clusterwright.evidence.saved.Condition;
+import org.clusterwright.model.constraints.CibResource;
+
+/** Where the logs leave each resource: where it runs, where it is barred, and since when it is stopped. */
+final class LoggedResources {
+	/** Longer than a burst, in which repeated lines are not kept. */
+	private static final long REPEAT_MILLIS = 15_000;
+	private static final Pattern REPLICA = Pattern.compile(".*-(?:podman|docker|bundle)-(?:[0-9]+|ip-.*)");
+
+	/** Its lines are null if the logs have none. */
+	static final class Resource {
+		final Set<String> running = new TreeSet<>();
+		final Set<String> promoted = new TreeSet<>();
+		final Map<String, Logged> barred = new TreeMap<>();
+		private final Set<String> stoppedOn = new HashSet<>();
+		/** The scheduler's last decision. */
+		Logged planned;
+		/** With which it went out of service. */
+		Logged stopped;
+		Logged cleaned;
+		Logged deleted;
+		/** When it last started or stopped. */
+		long changed;
+		private boolean isPromotable;
+		private boolean isClone;
+		private boolean isFenceDevice;
+
+		private Set<String> serving() {
+			return isPromotable ? promoted : running;
+		}
+
+		private void leave(String node, Logged line) {
+			stopped = stopped == null || serving().contains(node) ? line : stopped;
+			changed = running.contains(node) || changed == 0 ? line.time() : changed;
+			promoted.remove(node);
+			if (!line.is("service-demoted")) {
+				running.remove(node);
+				stoppedOn.add(node);
+			}
+		}
+	}
+
+	private final Timeline timeline;
+	private final Set<String> members;
+	private final Map<String, Resource> resources = new LinkedHashMap<>();
+	private long lastDecision;
+
+	/** @param members at that time */
+	LoggedResources(Timeline timeline, Set<String> members, long until) {
+		this.timeline = timeline;
+		this.members = members;
+		timeline.between(-Timeline.NEVER, until).forEach(this::add);
+		// The scheduler names a bar at each decision, for as long as it lasts.
+		resources.values().forEach(one -> one.barred.values()
+				.removeIf(bar -> bar.is("threshold-reached") && lastDecision - bar.time() > REPEAT_MILLIS));
+	}
+
+	private void add(Logged line) {
+		switch (line.kind()) {
+			case "service-started", "service-watched", "service-promoted" -> runs(of(line), line);
+			case "service-stopped", "service-demoted" -> of(line).leave(line.node(), line);
+			case "service-planned" -> {
+				of(line).planned = line;
+				of(line).isClone = !line.word("service").equals(line.resource());
+			}
+			case "service-deleted" -> of(line).deleted = line;
+			case "service-failed" -> of(line).deleted = null;
+			case "threshold-reached" -> of(line).barred.merge(line.node(), line,
+					(known, again) -> known.is("failures-counted") ? known : again);
+			case "failures-counted" -> counted(of(line), line);
+			case "fence-device-added" -> of(line).isFenceDevice = true;
+			case "scheduled" -> lastDecision = line.time();
+			// A node's fail counts end with its membership.
+			case "shutdown", "manager-stopping" -> resources.values().forEach(one -> one.barred.remove(line.node()));
+			case "fenced", "fence-confirmed", "booted" -> resources.values().forEach(one -> {
+				one.barred.remove(line.node());
+				one.leave(line.node(), line);
+			});
+			default -> { }
+		}
+	}
+
+	private Resource of(Logged line) {
+		return resources.computeIfAbsent(line.resource(), id -> new Resource());
+	}
+
+	private static void runs(Resource one, Logged line) {
+		one.running.add(line.node());
+		one.stoppedOn.remove(line.node());
+		one.deleted = null;
+		one.changed = line.time();
+		if (line.is("service-promoted")) {
+			one.isPromotable = true;
+			one.promoted.add(line.node());
+		} else if (line.is("service-started")) {
+			one.barred.remove(line.node());
+		}
+	}
+
+	private static void counted(Resource one, Logged line) {
+		if (line.word("count").equals("INFINITY")) {
+			one.barred.put(line.node(), line);
+		} else if (line.word("count").matches("\\((?:unset|null)\\)")) {
+			one.cleaned = line;
+			one.barred.remove(line.node());
+		}
+	}
+
+	Set<String> ids() {
+		return resources.keySet();
+	}
+
+	Resource get(String id) {
+		return resources.getOrDefault(id, new Resource());
+	}
+
+	/** Empty if the logs do not show it. */
+	Optional<Condition> condition(String id) {
+		Resource one = get(id);
+		if (one.deleted != null && one.running.isEmpty()) {
+			return Optional.of(Condition.DELETED);
+		} else if (!one.serving().isEmpty()) {
+			return Optional.of(one.barred.isEmpty() ? Condition.RUNNING : Condition.BARRED);
+		} else if (!isService(id) || !staysStopped(one)) {
+			return Optional.empty();
+		}
+		// The system log has the same lines for a ban, a standby and a resource that is disabled.
+		return Optional.of(one.barred.keySet().containsAll(members) ? Condition.DOWN : Condition.STOPPED);
+	}
+
+	private boolean isService(String id) {
+		return !get(id).isFenceDevice && !REPLICA.matcher(id).matches() && timeline.configuration()
+				.flatMap(known -> known.cib().resource(id)).filter(CibResource::isFenceDevice).isEmpty();
+	}
+
+	/** A start elsewhere would show only in the log of that node, or of the one that schedules. */
+	private boolean staysStopped(Resource one) {
+		if (members.isEmpty() || one.stopped == null || one.planned == null
+				|| one.isClone && !one.isPromotable && !one.stoppedOn.containsAll(members)) {
+			return false;
+		}
+		boolean hasAllLogs = members.stream().allMatch(node -> timeline.hasLogged(node, one.stopped.time(),
+				Timeline.NEVER));
+		String change = one.planned.word("change");
+		if (one.isPromotable) {
+			return hasAllLogs && !change.equals("Promote");
+		}
+		return (change.equals("Stop") || one.planned.word("why").endsWith("(blocked)")) && (hasAllLogs
+				|| members.contains(one.planned.host()) && timeline.by(one.planned.host(), one.planned.time(),
+						Timeline.NEVER, "booted", "shutdown").findAny().isEmpty());
+	}
+}

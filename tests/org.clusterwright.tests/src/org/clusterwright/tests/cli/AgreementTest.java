@@ -1,0 +1,128 @@
+package org.clusterwright.tests.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
+
+import javax.xml.xpath.XPathConstants;
+import javax.xml.xpath.XPathExpressionException;
+import javax.xml.xpath.XPathFactory;
+
+import org.clusterwright.core.readers.CrmMon;
+import org.clusterwright.core.readers.InService;
+import org.clusterwright.tests.Designs;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.w3c.dom.NodeList;
+import org.xml.sax.InputSource;
+
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
+
+/**
+ * After each step of "releng/live-apply mishaps", the whole logs, the saved status and the live status must agree with
+ * Pacemaker's own XML. MISHAPS names another recording.
+ */
+class AgreementTest {
+	private static final List<String> LOGS = List.of("node1.log", "node2.log");
+
+	private record Answer(Set<String> down, Set<String> stopped, List<String> wrong) {
+	}
+
+	@TempDir
+	Path directory;
+	private final List<String> faults = new ArrayList<>();
+	private final Set<String> seen = new TreeSet<>();
+
+	@Test
+	void allSourcesAgreeOrCannotTell() throws Exception {
+		Path recording = Designs.root().resolve(System.getenv().getOrDefault("MISHAPS", "testdata/logs/mishaps.zip"));
+		try (ZipFile steps = new ZipFile(recording.toFile())) {
+			for (ZipEntry entry : Collections.list(steps.entries())) {
+				String name = entry.getName().split("/")[1];
+				Files.write(directory.resolve(name), steps.getInputStream(entry).readAllBytes(),
+						StandardOpenOption.CREATE,
+						LOGS.contains(name) ? StandardOpenOption.APPEND : StandardOpenOption.TRUNCATE_EXISTING);
+				if (name.equals("live.json")) {
+					compare(entry.getName().split("/")[0]);
+				}
+			}
+		}
+		assertEquals("", String.join("; ", faults));
+		assertEquals(Set.of("barred", "down", "lost", "well"), seen);
+	}
+
+	private void compare(String step) throws Exception {
+		String service = "//resource[not(starts-with(@resource_agent, 'stonith')) and @orphaned='false']";
+		Set<String> idle = select(service + "/@id");
+		idle.removeAll(select(service + "[@role='Started' or @role='Promoted']/@id"));
+		Set<String> down = new TreeSet<>(idle);
+		down.removeAll(select(service + "[@target_role='Stopped']/@id"));
+		boolean isBarred = !select("//resource_history[@fail-count='INFINITY' or @fail-count=1000000]/@id").isEmpty();
+		boolean isLost = !select("/*/nodes/node[@online='false']/@name").isEmpty();
+		boolean isWrong = isBarred || isLost || !down.isEmpty();
+		seen.add(isLost ? "lost" : !down.isEmpty() ? "down" : isBarred ? "barred" : "well");
+		for (String files : List.of("crm_mon.txt", "crm_mon.xml", "crm_mon.txt node1.log node2.log")) {
+			Answer saved = answer(files.split(" "));
+			expect(step + " " + files + " down", down, saved.down());
+			expect(step + " " + files + " stopped", Set.of(), saved.stopped());
+			expect(step + " " + files + " wrong " + saved.wrong(), isWrong, !saved.wrong().isEmpty());
+		}
+		Answer logs = answer(LOGS.toArray(String[]::new));
+		Set<String> named = new TreeSet<>(logs.down());
+		named.addAll(logs.stopped());
+		// The deletion of a stopped resource is not logged.
+		named.removeIf(id -> id.equals("extra") && logs.stopped().contains(id) && !idle.contains(id));
+		expect(step + " logs out of service", idle, named);
+		if (logs.stopped().isEmpty() || !isWrong || isBarred || isLost) {
+			expect(step + " logs wrong " + logs.wrong(), isWrong, !logs.wrong().isEmpty());
+		}
+		CrmMon report = CrmMon.read(Files.readString(directory.resolve("crm_mon.xml"))).orElseThrow();
+		expect(step + " live down", report.resources().stream().filter(top -> !Collections.disjoint(top.ids(), down))
+				.map(CrmMon.Resource::id).toList(), InService.down(report));
+		// A standby or a resource that is disabled is a warning too.
+		String live = Files.readString(directory.resolve("live.json"));
+		expect(step + " live wrong", isWrong, live.contains("\"error\"") || isWrong && live.contains("\"warning\""));
+	}
+
+	private void expect(String what, Object expected, Object found) {
+		if (!expected.equals(found)) {
+			faults.add(what + ": " + found + " instead of " + expected);
+		}
+	}
+
+	private Set<String> select(String path) throws XPathExpressionException {
+		NodeList found = (NodeList) XPathFactory.newInstance().newXPath().evaluate(path,
+				new InputSource(directory.resolve("crm_mon.xml").toUri().toString()), XPathConstants.NODESET);
+		return IntStream.range(0, found.getLength()).mapToObj(i -> found.item(i).getNodeValue())
+				.collect(Collectors.toCollection(TreeSet::new));
+	}
+
+	private Answer answer(String... files) {
+		CommandLine run = CommandLine.run(Stream.concat(Stream.of("logs", "--events", "--json"),
+				Stream.of(files).map(name -> directory.resolve(name).toString())).toArray(String[]::new));
+		assertEquals(0, run.exit(), run.err());
+		List<JsonObject> lines = run.out().lines().map(line -> JsonParser.parseString(line).getAsJsonObject()).toList();
+		return new Answer(names(lines, "down"), names(lines, "stopped"), lines.stream()
+				.filter(line -> line.has("verdict") && !line.get("over").getAsBoolean())
+				.map(line -> line.get("verdict").getAsString()).toList());
+	}
+
+	private static Set<String> names(List<JsonObject> lines, String field) {
+		return lines.stream().filter(line -> line.has(field)).flatMap(line -> line.getAsJsonArray(field).asList()
+				.stream()).map(JsonElement::getAsString).collect(Collectors.toSet());
+	}
+}
