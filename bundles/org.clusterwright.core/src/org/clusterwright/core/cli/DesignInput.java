@@ -34,7 +34,7 @@ record DesignInput(String name, TextLimits.Decoded content) {
 		if (Files.isDirectory(file)) {
 			throw new IOException(name + " is a directory");
 		}
-		OtherReader.of(file).ifPresent(streams::note);
+		OtherReader.inPlaceOfDesign(file).ifPresent(streams::note);
 		if (Files.isRegularFile(file) && Files.size(file) > TextLimits.MAX_BYTES) {
 			return new DesignInput(name, tooLarge(Files.size(file)));
 		}

@@ -133,7 +133,12 @@ public final class Main {
 		}
 		StackOption option = StackOption.of(rest);
 		option.stack().ifPresent(language::readFor);
-		return verb.run(option.others(), streams);
+		try {
+			return verb.run(option.others(), streams);
+		} catch (IOException e) {
+			OtherReader.after(name, option.others()).ifPresent(streams::note);
+			throw e;
+		}
 	}
 
 	/** The words before {@code --}, after which everything is a name. */

@@ -4,7 +4,9 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -13,7 +15,7 @@ import org.clusterwright.core.incidents.Inquiry;
 import org.clusterwright.core.logs.LogFiles;
 import org.clusterwright.formats.ShellWords;
 
-/** Names the command that reads a file which was given in place of a design. */
+/** Names the command that reads a file which was given to another one. */
 final class OtherReader {
 	private static final int HEAD_BYTES = 8192;
 	private static final Pattern ARCHIVE = Pattern.compile(".*\\.(?:tar|tgz|txz|tbz2?|zip|gz|xz|bz2)");
@@ -22,7 +24,24 @@ final class OtherReader {
 	private OtherReader() {
 	}
 
-	static Optional<String> of(Path file) throws IOException {
+	/** After a command that takes other files has failed on its first one. */
+	static Optional<String> after(String verb, List<String> words) {
+		boolean mayBeWrong = verb.matches("import|why") || verb.equals("logs") && !words.contains("--events");
+		try {
+			// These commands read configuration and archives too.
+			return !mayBeWrong || words.isEmpty() || ARCHIVE.matcher(words.getFirst()).matches() ? Optional.empty()
+					: of(Path.of(words.getFirst()), false, !verb.equals("logs"));
+		} catch (IOException | InvalidPathException e) {
+			return Optional.empty();
+		}
+	}
+
+	static Optional<String> inPlaceOfDesign(Path file) throws IOException {
+		return of(file, true, true).map(advice -> file + " is no design; " + advice);
+	}
+
+	private static Optional<String> of(Path file, boolean refusesConfiguration, boolean refusesLogs)
+			throws IOException {
 		String name = file.toString();
 		if (name.endsWith(".cluster") || !Files.isRegularFile(file)) {
 			return Optional.empty();
@@ -33,13 +52,13 @@ final class OtherReader {
 		}
 		String head = new String(bytes, StandardCharsets.UTF_8);
 		String imports = "to make one of it, run: clusterwright import " + ShellWords.quote(name);
-		String logs = "to see what it shows, run: clusterwright logs " + ShellWords.quote(name) + " --events";
+		String logs = "to see what that file shows, run: clusterwright logs " + ShellWords.quote(name) + " --events";
 		if (DESIGN.matcher(head).find()) {
 			return Optional.empty();
 		} else if (SavedConfiguration.isOne(name, head)) {
-			return Optional.of(name + " is no design; " + imports);
+			return Optional.of(imports).filter(advice -> refusesConfiguration);
 		}
-		return ARCHIVE.matcher(name).matches() || Inquiry.open().wants(name, head) || LogFiles.isLog(bytes)
-				? Optional.of(name + " is no design; " + logs) : Optional.empty();
+		return ARCHIVE.matcher(name).matches() || Inquiry.open().wants(name, head)
+				|| refusesLogs && LogFiles.isLog(bytes) ? Optional.of(logs) : Optional.empty();
 	}
 }

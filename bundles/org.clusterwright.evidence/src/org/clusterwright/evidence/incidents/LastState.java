@@ -2,6 +2,7 @@ package org.clusterwright.evidence.incidents;
 
 import java.util.Comparator;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,6 +25,7 @@ final class LastState {
 	/** The newest first. */
 	private final List<Snapshot> snapshots;
 	private final Dossier dossier;
+	private final Map<String, Optional<Condition>> conditions = new HashMap<>();
 
 	LastState(Dossier dossier, LoggedResources logged) {
 		this.dossier = dossier;
@@ -41,6 +43,10 @@ final class LastState {
 	}
 
 	Optional<Condition> condition(String id) {
+		return conditions.computeIfAbsent(id, this::byNewestSource);
+	}
+
+	private Optional<Condition> byNewestSource(String id) {
 		Optional<Condition> ofLogs = logged.condition(id);
 		long changed = logged.get(id).changed;
 		return snapshots.stream().filter(one -> changed == 0 || one.follows(changed - Timeline.MOMENT))

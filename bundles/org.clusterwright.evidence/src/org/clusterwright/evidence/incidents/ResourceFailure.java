@@ -103,9 +103,10 @@ record ResourceFailure(Timeline timeline, Logged line, String resource, Optional
 		}
 		String operation = "(?:" + Pattern.quote(line.word("node")) + "-)?" + Pattern.quote(resource)
 				+ "(?::[0-9]+)?[_:](?:probe|" + Pattern.quote(action()) + ")(?:_[0-9]+)?";
-		// What follows the stop of its recovery belongs to the next start.
-		List<Logged> near = here(begin(), time() + Timeline.MOMENT).takeWhile(other -> !other.is("service-stopped")
-				|| other.time() <= time() || !other.resource().equals(resource)).filter(other -> other.is("agent-said")
+		// Where the log has fractions of a second, what follows a failed check belongs to the recovery.
+		long end = time() % Timeline.MOMENT != 0 && line.host().equals(node()) && action().equals("monitor") ? time()
+				: time() + Timeline.MOMENT;
+		List<Logged> near = here(begin(), end).filter(other -> other.is("agent-said")
 				&& other.word("resource").equals(resource) && previous.filter(other::isBefore).isEmpty()).toList();
 		// Between two logs, the order within a second means nothing.
 		List<Logged> errors = Cause.firstAndLast(near.stream()

@@ -5,6 +5,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.stream.Collectors;
@@ -14,9 +15,9 @@ import org.clusterwright.core.incidents.Verdict;
 import org.clusterwright.core.incidents.Verdict.Certainty;
 import org.clusterwright.core.logs.LogMoment;
 import org.clusterwright.core.logs.VisibleText;
-import org.clusterwright.evidence.saved.Condition;
 import org.clusterwright.evidence.saved.SavedStatus;
 import org.clusterwright.model.text.WordList;
+import org.clusterwright.model.why.BlockKind;
 import org.clusterwright.model.why.Blocker;
 import org.clusterwright.model.why.Explanation;
 
@@ -48,14 +49,17 @@ final class StatusVerdicts {
 						.findFirst();
 				if (same.isPresent() && problem.isCauseShown() && same.get().certainty() == Certainty.UNKNOWN) {
 					verdicts.set(verdicts.indexOf(same.get()), verdict(problem).with(same.get().course()));
-				} else if (same.isEmpty() && cause.isPresent()) {
-					Verdict.Course course = cause.get().course();
-					verdicts.set(verdicts.indexOf(cause.get()), cause.get().with(new Verdict.Course(course.begin(),
-							course.end(), course.over(), "The status shows: " + problem.what(), course.times())));
+				} else if (same.isEmpty() && cause.isPresent() || same.isPresent() && !problem.stopped().isEmpty()) {
+					Verdict told = same.orElseGet(cause::get);
+					Verdict.Course course = told.course();
+					verdicts.set(verdicts.indexOf(told), told.with(new Verdict.Course(course.begin(), course.end(),
+							course.over(), told.isOver() ? course.outcome() : "The status shows: " + problem.what(),
+							course.times())));
 				} else if (same.isEmpty() && ofLogs.stream().noneMatch(each -> outdates(each, status, problem))
 						&& said.add(problem.what())) {
-					own.add(explained(verdict(problem), status));
+					own.add(explained(verdict(problem), problem));
 				}
+				apartFrom(problem).filter(apart -> said.add(apart.what())).ifPresent(own::add);
 			}
 		}
 		verdicts.addAll(own);
@@ -69,19 +73,32 @@ final class StatusVerdicts {
 						: ", " + LogMoment.text(status.time().getAsLong())) + ": " + status.summary() + ".");
 	}
 
+	/** The CIB may show that what is stopped beside a failed resource has a cause of its own. */
+	private Optional<Verdict> apartFrom(SavedStatus.Problem failure) {
+		List<String> apart = failure.stopped().stream().filter(id -> !failure.isOver() && !failure.resource().isEmpty()
+				&& !failure.kind().equals("stopped")).limit(MOST_ASKED).filter(id -> !chains(id).isEmpty()
+						&& chains(id).stream().map(chain -> chain.cause().kind())
+								.noneMatch(Set.of(BlockKind.FAILED, BlockKind.PROMOTION_SCORE)::contains)).toList();
+		return apart.stream().findFirst().map(first -> new SavedStatus.Problem("stopped", first, "", WordList.of(apart)
+				+ " cannot run anywhere.", "", false, "", List.of(), OptionalLong.empty(), false, apart))
+				.map(problem -> explained(verdict(problem), problem));
+	}
+
+	private List<Explanation.Chain> chains(String id) {
+		return dossier.cib().flatMap(known -> known.why(id, Optional.empty()))
+				.filter(why -> !why.isInService() && why.doubt().isEmpty()).map(Explanation::chains).orElse(List.of());
+	}
+
 	/** What a status does not show of a resource, the CIB or the logs may. */
-	private Verdict explained(Verdict bare, SavedStatus status) {
+	private Verdict explained(Verdict bare, SavedStatus.Problem problem) {
 		String resource = bare.subject().resource();
 		if (bare.certainty() != Certainty.UNKNOWN || resource.isEmpty()) {
 			return bare;
 		}
-		List<String> stopped = !bare.kind().matches("stopped|not-promoted") ? List.of() : Stream.concat(
-				Stream.of(resource), status.resources().keySet().stream().filter(id -> bare.kind().equals("stopped")
-						&& status.resources().get(id) == Condition.DOWN)).distinct().limit(MOST_ASKED).toList();
+		List<String> stopped = bare.kind().equals("not-promoted") ? List.of(resource) : problem.stopped().stream()
+				.filter(id -> bare.kind().equals("stopped")).limit(MOST_ASKED).toList();
 		Set<Blocker> seen = new HashSet<>();
-		List<Explanation.Chain> chains = stopped.stream()
-				.flatMap(id -> dossier.cib().flatMap(known -> known.why(id, Optional.empty())).stream())
-				.filter(why -> !why.isInService() && why.doubt().isEmpty()).flatMap(why -> why.chains().stream())
+		List<Explanation.Chain> chains = stopped.stream().flatMap(id -> chains(id).stream())
 				.filter(chain -> seen.add(chain.cause())).toList();
 		List<String> bans = dossier.saved.stream().flatMap(saved -> stopped.stream().filter(id -> !saved.bans(id)
 				.isEmpty()).map(id -> id + " is banned from " + WordList.of(saved.bans(id)) + ".")).toList();

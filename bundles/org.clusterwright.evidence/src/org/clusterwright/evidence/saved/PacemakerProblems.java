@@ -47,6 +47,10 @@ final class PacemakerProblems {
 				// The line of a clone or bundle may stand for members that it does not name.
 				report.listsAll = status.listsStopped() && status.ids(one -> one.flags.contains("clone")
 						|| one.is("bundle")).isEmpty();
+				if (controller.contains("WITHOUT") || controller.endsWith(" NONE")) {
+					// Nodes that this one does not see may run them.
+					report.listsAll &= !report.resources.values().removeIf(Condition.DOWN::equals);
+				}
 			}
 			if (time > newest && !status.resources.isEmpty() && report.drafts.subList(first, report.drafts.size())
 					.stream().allMatch(draft -> draft.rank == Rank.OVER)) {

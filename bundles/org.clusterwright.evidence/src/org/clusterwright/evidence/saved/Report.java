@@ -36,6 +36,7 @@ final class Report {
 		boolean isCauseShown;
 		String advice;
 		List<String> lines;
+		final List<String> stopped = new ArrayList<>();
 		OptionalLong time = OptionalLong.empty();
 
 		Draft about(String resourceName, String nodeName) {
@@ -114,7 +115,8 @@ final class Report {
 		}
 		List<Problem> problems = distinct.values().stream().map(draft -> new Problem(draft.kind, draft.resource,
 				draft.node, draft.what, draft.cause, draft.isCauseShown, draft.advice,
-				draft.lines.stream().distinct().limit(4).toList(), draft.time, draft.rank == Rank.OVER)).toList();
+				draft.lines.stream().distinct().limit(4).toList(), draft.time, draft.rank == Rank.OVER,
+				draft.stopped)).toList();
 		return summaries.isEmpty() ? Optional.empty() : Optional
 				.of(new SavedStatus(name, String.join("; ", summaries.values()), problems, times.build().max(),
 						resources, listsStopped, listsAll));

@@ -79,6 +79,7 @@ final class ResourceProblems {
 			}
 		}
 		behind.forEach((draft, ids) -> draft.what += " " + subject(ids, "waits", "wait") + " behind it in its group.");
+		behind.forEach((draft, ids) -> draft.stopped.addAll(ids));
 		// The fencer also uses a device that is stopped because its node is in standby.
 		stopped.removeIf(id -> !standby.isEmpty() && status.resources.get(id).is("stonith")
 				&& !status.failures.containsKey(id));
@@ -179,12 +180,14 @@ final class ResourceProblems {
 		if (!outages.isEmpty() && !isAllStandby && !stopsAll) {
 			// The output has no constraints, so it does not prove that they depend on it.
 			outages.getFirst().what += " Not running, possibly as a result: " + names(ids) + ".";
+			outages.getFirst().stopped.addAll(ids);
 			return;
 		}
 		List<Resource> resources = ids.stream().map(status.resources::get).toList();
 		Draft draft = report.add(Rank.STOPPED, "stopped", subject(ids, "runs", "run") + " nowhere.",
 				SCORES + " \"crm_verify -LV\" shows errors in the configuration.",
 				resources.stream().map(one -> one.lines.getFirst()).toList()).about(ids.getFirst(), "");
+		draft.stopped.addAll(ids);
 		if (stopsAll) {
 			draft.cause("The cluster property stop-all-resources is set.").advice = "Set it to false.";
 		} else if (isAllStandby) {

@@ -37,9 +37,10 @@ public record SavedStatus(String name, String summary, List<Problem> problems, O
 	 * @param lines    at most four; XML is restated as lines of text output
 	 * @param time     of the failure, if the output has it
 	 * @param isOver   the output also shows that the cluster has recovered from it
+	 * @param stopped  the resources that run nowhere, and have no problem but this one
 	 */
 	public record Problem(String kind, String resource, String node, String what, String cause, boolean isCauseShown,
-			String advice, List<String> lines, OptionalLong time, boolean isOver) {
+			String advice, List<String> lines, OptionalLong time, boolean isOver, List<String> stopped) {
 	}
 
 	/** Whether a file that begins like this is status output, and not a log, script or manual that quotes some. */

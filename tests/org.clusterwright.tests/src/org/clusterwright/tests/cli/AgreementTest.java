@@ -78,6 +78,8 @@ class AgreementTest {
 		for (String files : List.of("crm_mon.txt", "crm_mon.xml", "crm_mon.txt node1.log node2.log")) {
 			Answer saved = answer(files.split(" "));
 			expect(step + " " + files + " down", down, saved.down());
+			expect(step + " " + files + " untold", List.of(),
+					down.stream().filter(id -> !saved.wrong().toString().contains(id)).toList());
 			expect(step + " " + files + " stopped", Set.of(), saved.stopped());
 			expect(step + " " + files + " wrong " + saved.wrong(), isWrong, !saved.wrong().isEmpty());
 		}
@@ -118,7 +120,7 @@ class AgreementTest {
 		List<JsonObject> lines = run.out().lines().map(line -> JsonParser.parseString(line).getAsJsonObject()).toList();
 		return new Answer(names(lines, "down"), names(lines, "stopped"), lines.stream()
 				.filter(line -> line.has("verdict") && !line.get("over").getAsBoolean())
-				.map(line -> line.get("verdict").getAsString()).toList());
+				.map(line -> line.get("verdict").getAsString() + line.get("outcome")).toList());
 	}
 
 	private static Set<String> names(List<JsonObject> lines, String field) {

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A file in place of a design gets the command that reads it. */
+/** A file given to the wrong command gets the one that reads it. */
 class WrongFileTest {
 	@TempDir
 	Path directory;
@@ -22,6 +22,8 @@ class WrongFileTest {
 	@ParameterizedTest
 	@CsvSource(delimiter = '|', textBlock = """
 			status   | logs   | Online: [ n1 n2 ]
+			import   | logs   | Online: [ n1 n2 ]
+			logs     | logs   | Online: [ n1 n2 ]
 			validate | logs   | Mar  3 10:00:00 n1 corosync[3]: [MAIN  ] Completed service synchronization
 			validate | import | node 1: n1;node 2: n2;primitive p Dummy;property stonith-enabled=false
 			what-if  | import | totem {;version: 2;};nodelist {;node {;name: n1;nodeid: 1;ring0_addr: 10.0.0.1;};}
