@@ -69,19 +69,23 @@ final class MeantEdit {
 		return withComments(offers(answer).isEmpty() ? merged().orElse(answer) : answer);
 	}
 
-	/** The last resort, because it takes as long as an import. {@link TreeSearch} has no need of it. */
+	/**
+	 * The last resort, because it takes as long as an import. {@link TreeSearch} has no need of it. It is only for
+	 * additions, since an import would put raw text in place of what must follow the design.
+	 */
 	private Optional<NativeEdit> merged() {
-		return TreeSearch.takes(file.path()) ? Optional.empty() : MergedEdit.of(language, design, file, tidy.text())
+		if (TreeSearch.takes(file.path())
+				|| !Collections.disjoint(touched, FileMeaning.of(file, file.content().text()).orElseThrow().keySet())) {
+			return Optional.empty();
+		}
+		return MergedEdit.of(language, design, file, tidy.text())
 				.flatMap(made -> design.offer(OfferKind.RESPELLED, made, node, file.path()))
 				.filter(offer -> isMeant(offer.text()) && !overrides(offer)).map(offer -> of(List.of(asPatch(offer))));
 	}
 
-	/** An import keeps whatever it does not understand, even in place of what must follow the design. */
+	/** An import keeps whatever it does not understand, even a whole file that cannot work. */
 	private boolean overrides(Offer offer) {
-		boolean onlyAdds = Collections.disjoint(touched,
-				FileMeaning.of(file, file.content().text()).orElseThrow().keySet());
-		return Patches.options(parsed(offer)) > Patches.options(design.parsed())
-				|| growth(offer) > (onlyAdds ? touched.size() : 0);
+		return Patches.options(parsed(offer)) > Patches.options(design.parsed()) || growth(offer) > touched.size();
 	}
 
 	/** Raw text is never taken without asking, even if it gives exactly what was typed. */
