@@ -1,6 +1,7 @@
 package org.clusterwright.apply.act;
 
 import static org.clusterwright.formats.ShellWords.quote;
+import static org.clusterwright.model.text.AdvisedCommand.command;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -62,6 +63,6 @@ public record DiscardCopy(List<CopyDisk> disks) {
 		boolean isInUse = own.managesDrbd(name) || others.stream().anyMatch(other -> other.managesDrbd(name));
 		return !isInUse || others.stream().anyMatch(other -> other.drbd().isUpToDate(name)) ? Optional.empty()
 				: Optional.of("No other node has an up-to-date copy of " + name + " to fill " + disk
-						+ ". See \"clusterwright status\".");
+						+ ". See " + command("status") + ".");
 	}
 }

@@ -1,6 +1,7 @@
 package org.clusterwright.apply.act;
 
 import static org.clusterwright.formats.ShellWords.quote;
+import static org.clusterwright.model.text.AdvisedCommand.operate;
 
 import java.io.IOException;
 import java.util.List;
@@ -46,8 +47,7 @@ public final class Fencing {
 		draft = forecast.draft();
 		String uname = draft.design().node(name).isPresent() ? draft.uname(name) : name;
 		monitor = draft.state().quorateMonitor().orElseThrow(() -> new Refusal(RefusalCode.NOT_RUNNING, "No other node "
-				+ "runs the cluster with quorum, so none would act on it. First use \"clusterwright operate FILE "
-				+ "start\"."));
+				+ "runs the cluster with quorum, so none would act on it. First use " + operate("start") + "."));
 		node = monitor.report().node(uname)
 				.orElseThrow(() -> new Refusal(RefusalCode.UNKNOWN_NAME, "The cluster does not know " + uname + "."));
 		speaker = List.of(draft.state().speaker().orElseThrow().name());

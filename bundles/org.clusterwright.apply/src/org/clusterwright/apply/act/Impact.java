@@ -1,5 +1,7 @@
 package org.clusterwright.apply.act;
 
+import static org.clusterwright.model.text.AdvisedCommand.operate;
+
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -105,8 +107,8 @@ public record Impact(Forecast forecast, ClusterMonitor before, Simulation.Outcom
 			if (Replica.isPromotedAtOnce(earlier.report(), copy.id())) {
 				String top = outcome.after().configuration().byId().get(copy.id()).topResource().id();
 				forecast.draft().refuse(RefusalCode.STALE_COPY, event + ", and lose the writes that it has missed. "
-						+ "First use \"clusterwright operate FILE ban " + top + " " + copy.uname()
-						+ "\", and clear that ban when the node is back.");
+						+ "First use " + operate("ban", top, copy.uname())
+						+ ", and clear that ban when the node is back.");
 			} else {
 				forecast.draft().warn(event + ". Not checked: whether its agent waits until it has caught up.");
 			}

@@ -1,5 +1,7 @@
 package org.clusterwright.apply.act;
 
+import static org.clusterwright.model.text.AdvisedCommand.operate;
+
 import java.util.List;
 
 import org.clusterwright.apply.guard.NodesAreOnline;
@@ -29,6 +31,6 @@ public record ReloadCorosync(Draft draft, List<String> members) {
 	public void needAllVotes() {
 		draft.members().stream().filter(name -> !members.contains(name)).forEach(name -> draft.refuse(
 				RefusalCode.QUORUM_LOSS, "This changes how votes are counted, so the others may lose quorum without "
-						+ name + ". First use \"clusterwright operate FILE start " + name + "\"."));
+						+ name + ". First use " + operate("start", name) + "."));
 	}
 }

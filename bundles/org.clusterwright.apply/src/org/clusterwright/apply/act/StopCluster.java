@@ -1,5 +1,7 @@
 package org.clusterwright.apply.act;
 
+import static org.clusterwright.model.text.AdvisedCommand.operate;
+
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -33,8 +35,8 @@ public record StopCluster(Forecast forecast, List<String> nodes) {
 	public static void refuseIfFrozen(Forecast forecast, String what) {
 		forecast.live().holdsInForce().stream().filter(Hold::freezes).findFirst().ifPresent(hold -> forecast.draft()
 				.refuse(RefusalCode.HELD, "This change has to " + what + ", which is not safe while " + hold.sentence()
-						+ ". End that first, with \"clusterwright operate FILE maintenance off"
-						+ (hold.subject().equals("cluster") ? "" : " " + hold.subject()) + "\"."));
+						+ ". End that first, with "
+						+ operate("maintenance", "off", hold.subject().equals("cluster") ? "" : hold.subject()) + "."));
 	}
 
 	private List<String> running() {

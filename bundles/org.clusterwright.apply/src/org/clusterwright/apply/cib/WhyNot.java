@@ -1,5 +1,7 @@
 package org.clusterwright.apply.cib;
 
+import static org.clusterwright.model.text.AdvisedCommand.command;
+
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
@@ -25,6 +27,6 @@ public final class WhyNot {
 				.filter(why -> !why.isInService() && why.doubt().isEmpty()).map(why -> why.chains().stream()
 				.filter(chain -> !List.of(leaving).contains(chain.cause().node())).toList())
 				.filter(chains -> !chains.isEmpty()).map(chains -> " " + Explanation.sentences(chains))
-				.orElse(" See \"clusterwright status\".");
+				.orElse(" See " + command("status") + ".");
 	}
 }

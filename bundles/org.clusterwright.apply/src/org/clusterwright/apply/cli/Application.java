@@ -5,9 +5,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 import org.clusterwright.apply.ClusterChanges;
 import org.clusterwright.apply.ClusterChanges.Consent;
@@ -35,9 +32,6 @@ final class Application implements Progress {
 	private static final Map<Consent, String> CONSENT_FLAGS = Map.of(Consent.OUTAGE, "--allow-outage",
 			Consent.DESTROYED_DATA, "--destroy-data", Consent.DELETED_SERVICE, "--allow-delete", Consent.UNDONE_CHANGE,
 			"--allow-undo");
-	static final Set<String> OPTIONS = Set.of(Session.SECRETS, Session.SKIP, Session.WITHOUT, BREAK_LOCK);
-	static final Set<String> FLAGS = Stream.concat(Stream.of(YES, PlanPrinter.DIFF), CONSENT_FLAGS.values().stream())
-			.collect(Collectors.toUnmodifiableSet());
 	static final String HELP = """
 			  --yes          do not ask. This covers restarts that the plan names, but none of the next four.
 			  --allow-outage  agree to a full stop, or to a service that is left with nowhere to run

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.Set;
 import org.clusterwright.apply.SavedPlan;
 import org.clusterwright.apply.nodes.Refusal;
 import org.clusterwright.apply.nodes.RefusalCode;
@@ -39,16 +38,6 @@ final class ApplyCommand implements Command {
 				refused if the cluster has changed since. After a failure or a crash, apply again: it does what is
 				left. See docs/run/change.md.
 				""" + Application.HELP;
-	}
-
-	@Override
-	public Set<String> optionsWithValue() {
-		return Application.OPTIONS;
-	}
-
-	@Override
-	public Set<String> flags() {
-		return Application.FLAGS;
 	}
 
 	@Override

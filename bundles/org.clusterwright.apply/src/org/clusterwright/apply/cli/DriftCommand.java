@@ -1,5 +1,7 @@
 package org.clusterwright.apply.cli;
 
+import static org.clusterwright.model.text.AdvisedCommand.command;
+
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import java.io.IOException;
@@ -11,7 +13,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.clusterwright.apply.drift.Adoption;
@@ -34,7 +35,7 @@ final class DriftCommand implements Command {
 	private static final String ADOPT = "--adopt";
 	private static final String YES = "--yes";
 	private static final String INDENT = "    ";
-	private static final String PUT_BACK = "To put the cluster back to the design, run \"clusterwright apply\".";
+	private static final String PUT_BACK = "To put the cluster back to the design, run " + command("apply") + ".";
 
 	@Override
 	public String name() {
@@ -56,7 +57,7 @@ final class DriftCommand implements Command {
 		return """
 				Compares the nodes with each other, their files with the design, and what runs with both. Standby,
 				maintenance mode and bans are listed as kept, and are a problem if they leave a service nowhere to go.
-				It changes nothing on the nodes; "apply" puts them back. See docs/run/change.md.
+				It changes nothing on the nodes; "apply" puts them back. See docs/run/drift.md.
 				  --adopt        take the differences with these IDs into the design; without IDs, all where the
 				                 design has not changed too. It shows the edit and asks first.
 				  --yes          do not ask
@@ -64,16 +65,6 @@ final class DriftCommand implements Command {
 				Exit codes: 0 no drift, or all adopted; 3 drift or a problem, or something was not adopted;
 				1 refused, or nothing found but not everything checked; 2 usage or I/O error.
 				""" + Session.SUDO_HELP;
-	}
-
-	@Override
-	public Set<String> optionsWithValue() {
-		return Set.of();
-	}
-
-	@Override
-	public Set<String> flags() {
-		return Set.of(ADOPT, YES);
 	}
 
 	@Override
@@ -156,7 +147,7 @@ final class DriftCommand implements Command {
 		session.json().add("left", array(left));
 		session.json().addProperty("designDiff", diff);
 		session.say(adopted.isEmpty() ? "The design is unchanged." : "Adopted " + WordList.of(adopted)
-				+ ". Run \"clusterwright apply\" to record the design on the nodes.");
+				+ ". Run " + command("apply") + " to record the design on the nodes.");
 		if (!left.isEmpty()) {
 			session.say(PUT_BACK);
 			return ChangeCommands.CHANGES;

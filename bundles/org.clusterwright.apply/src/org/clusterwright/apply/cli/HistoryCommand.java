@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -42,16 +41,6 @@ final class HistoryCommand implements Command {
 				  --design N     print the design of entry N instead
 				  --json         print the entries, with their steps, as one JSON object
 				""" + Session.SUDO_HELP;
-	}
-
-	@Override
-	public Set<String> optionsWithValue() {
-		return Set.of(DESIGN);
-	}
-
-	@Override
-	public Set<String> flags() {
-		return Set.of();
 	}
 
 	@Override

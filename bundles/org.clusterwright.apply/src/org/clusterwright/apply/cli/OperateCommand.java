@@ -89,16 +89,6 @@ final class OperateCommand implements Command {
 	}
 
 	@Override
-	public Set<String> optionsWithValue() {
-		return Set.of(DISCARD, BREAK_LOCK, COMMAND, Session.SKIP, Session.WITHOUT);
-	}
-
-	@Override
-	public Set<String> flags() {
-		return Set.of(YES, DRY_RUN, ALLOW_OUTAGE, DESTROY_DATA, ALONE, NODE_IS_OFF);
-	}
-
-	@Override
 	public boolean takesAddress() {
 		return true;
 	}

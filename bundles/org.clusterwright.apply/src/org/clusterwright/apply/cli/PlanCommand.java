@@ -48,16 +48,6 @@ final class PlanCommand implements Command {
 	}
 
 	@Override
-	public Set<String> optionsWithValue() {
-		return Set.of("-o", Session.SECRETS, Session.SKIP, Session.WITHOUT);
-	}
-
-	@Override
-	public Set<String> flags() {
-		return Set.of(PlanPrinter.DIFF);
-	}
-
-	@Override
 	public int run(Invocation call) throws IOException {
 		return Session.run(call, session -> {
 			Optional<Path> output = output(session);

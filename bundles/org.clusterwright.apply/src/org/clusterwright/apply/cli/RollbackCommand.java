@@ -1,12 +1,11 @@
 package org.clusterwright.apply.cli;
 
+import static org.clusterwright.model.text.AdvisedCommand.command;
+
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.clusterwright.apply.ClusterChanges;
 import org.clusterwright.apply.nodes.Refusal;
 import org.clusterwright.apply.nodes.RefusalCode;
@@ -45,16 +44,6 @@ final class RollbackCommand implements Command {
 	}
 
 	@Override
-	public Set<String> optionsWithValue() {
-		return Stream.concat(Application.OPTIONS.stream(), Stream.of(TO, "-o")).collect(Collectors.toSet());
-	}
-
-	@Override
-	public Set<String> flags() {
-		return Application.FLAGS;
-	}
-
-	@Override
 	public int run(Invocation call) throws IOException {
 		Optional<Integer> named = HistoryCommand.number(call, TO);
 		return Session.run(call, session -> {
@@ -74,8 +63,8 @@ final class RollbackCommand implements Command {
 			}
 			int exit = new Application(session).run(earlier, number, Optional.empty());
 			if (exit == ChangeCommands.OK && !session.design().isStoredAs(earlier.parsed().text())) {
-				session.say("Your file is unchanged. \"clusterwright history --design " + number
-						+ "\" prints what runs now.");
+				session.say("Your file is unchanged. " + command("history", "--design", String.valueOf(number))
+						+ " prints what runs now.");
 			}
 			return exit;
 		});

@@ -10,7 +10,6 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import org.clusterwright.apply.support.SupportCase;
 import org.clusterwright.core.extension.Command;
 import org.clusterwright.core.extension.Invocation;
@@ -59,16 +58,6 @@ final class SupportCommand implements Command {
 				  --json         print one JSON object: the page's file, and what is missing
 				A part that cannot be fetched is named on the page and in a warning; the exit code is still 0.
 				""" + Session.SUDO_HELP;
-	}
-
-	@Override
-	public Set<String> optionsWithValue() {
-		return Set.of(OUTPUT, SINCE, UNTIL);
-	}
-
-	@Override
-	public Set<String> flags() {
-		return Set.of();
 	}
 
 	@Override

@@ -1,50 +1,41 @@
 package org.clusterwright.apply.desk;
 
 import java.util.List;
-import java.util.Optional;
-import java.util.regex.MatchResult;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
+import org.clusterwright.apply.nodes.AdvisedOption;
 import org.clusterwright.apply.operate.Request;
+import org.clusterwright.model.text.AdvisedCommand;
 
-/** Turns the commands that refusals and warnings advise into the desktop's actions and views. */
+/** Turns the commands and options that messages advise into the desktop's buttons and views. */
 public final class DesktopAdvice {
-	private static final Pattern COMMAND = Pattern
-			.compile("\"clusterwright (operate|status|logs|apply)(?: FILE| ssh://HOST)? ?([^\"]*)\"");
-	/** Follows a sentence that has named the desktop's way already. */
-	private static final Pattern ALTERNATIVE = Pattern.compile(", or run: clusterwright operate FILE .*");
-
 	private DesktopAdvice() {
 	}
 
-	/** The message with the title of an action, or the name of a view, for each command. */
+	/** The message with the name of a button or a view for each command and option. */
 	public static String text(String message) {
-		return COMMAND.matcher(ALTERNATIVE.matcher(spelledOut(message)).replaceAll("."))
-				.replaceAll(command -> Matcher.quoteReplacement(name(command,
-						command.start() == 0 || message.startsWith(". ", command.start() - 2) ? "The" : "the")));
+		String text = AdvisedCommand.replaced(message, DesktopAdvice::name);
+		text = AdvisedOption.WITHOUT.replaced(text, parts -> "\"Go Without\" for " + parts);
+		return AdvisedOption.BREAK_LOCK.replaced(text, id -> "\"Break Lock\"");
 	}
 
-	/** The actions that the messages advise, in their order. */
+	/** The actions that the messages advise, in their order. While a node can be fenced, it is not confirmed as off. */
 	public static List<Request> actions(List<String> messages) {
-		return messages.stream().flatMap(message -> COMMAND.matcher(spelledOut(message)).results())
-				.flatMap(command -> action(command).stream()).distinct().toList();
+		List<Request> all = messages.stream().flatMap(message -> AdvisedCommand.in(message).stream())
+				.flatMap(command -> Request.of(command.verb(), command.words()).stream()).distinct().toList();
+		return all.stream().filter(request -> request.kind() != Request.Kind.CONFIRM_FENCED
+				|| !all.contains(new Request(Request.Kind.FENCE, "", request.node()))).toList();
 	}
 
-	/** An explanation names only the arguments of the command. */
-	private static String spelledOut(String message) {
-		return message.replace("The action is \"", "The action is \"clusterwright operate FILE ");
-	}
-
-	private static String name(MatchResult command, String article) {
-		return switch (command.group(1)) {
-		case "logs" -> article + " Logs view";
+	private static String name(AdvisedCommand command) {
+		return switch (command.verb()) {
+		case "logs" -> "the Logs view";
+		case "status" -> "the Status view";
 		case "apply" -> "Apply in the Changes view";
-		default -> action(command).map(request -> "\"" + request.title() + "\"").orElse(article + " Status view");
+		case "drift" -> "Drift in the Changes view";
+		case "history" -> "History in the Changes view";
+		case "operate" -> Request.of(command.verb(), command.words()).map(request -> "\"" + request.title() + "\"")
+				.orElse("the Read-Only button of the Status view");
+		default -> command.quoted();
 		};
-	}
-
-	private static Optional<Request> action(MatchResult command) {
-		return Request.of(command.group(1), List.of(command.group(2).split(" ")));
 	}
 }

@@ -1,7 +1,5 @@
 package org.clusterwright.apply.drift;
 
-import static org.clusterwright.formats.ShellWords.quote;
-
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.util.ArrayList;
@@ -23,6 +21,7 @@ import org.clusterwright.apply.drift.Drift.Item;
 import org.clusterwright.apply.drift.Drift.Kind;
 import org.clusterwright.apply.state.ClusterState;
 import org.clusterwright.apply.step.LiveCib;
+import org.clusterwright.model.text.AdvisedCommand;
 import org.clusterwright.model.text.WordList;
 
 /** Lists what operators have set, and finds the holds that leave a service nowhere to go. */
@@ -62,10 +61,11 @@ final class HoldCheck {
 			Set<String> effect = effects.getOrDefault(hold, Set.of());
 			String title = hold.sentence() + (effect.isEmpty() ? "" : ", so " + String.join(", and ", effect));
 			findings.add(new Item(Kind.HOLD, id(hold), title, "", !effect.isEmpty(), Cause.CLUSTER,
-					state.withOwnFlag("To end it, " + action(hold).map(words -> "use \"clusterwright operate FILE "
-							+ words + "\", or ").orElse("")) + "run on a node: "
+					"To end it, " + action(hold).map(words -> "use " + new AdvisedCommand("operate",
+							AdvisedCommand.DESIGN, words).forPractice(state.isSimulated()).quoted() + ", or ")
+							.orElse("") + "run on a node: "
 							+ CibCommand.endByHand(hold, live.live()),
-					action(hold).map(words -> List.of(words.split(" "))).orElse(List.of())));
+					action(hold).orElse(List.of())));
 		}
 	}
 
@@ -125,16 +125,17 @@ final class HoldCheck {
 				+ failed.map(node -> " nowhere to go if " + node + " fails").orElse(" nowhere to run");
 	}
 
-	private static Optional<String> action(Hold hold) {
+	private static Optional<List<String>> action(Hold hold) {
 		if (hold.subject().equals("cluster")) {
-			return Optional.of("maintenance off").filter(words -> hold.setting().startsWith("maintenance-mode"));
+			return Optional.of(List.of("maintenance", "off"))
+					.filter(words -> hold.setting().startsWith("maintenance-mode"));
 		}
 		return Optional.ofNullable(switch (hold.kind()) {
-			case STANDBY -> "unstandby ";
-			case MAINTENANCE, UNMANAGED -> "maintenance off ";
-			case DISABLED -> "enable ";
-			case BAN, MOVE -> "clear ";
+			case STANDBY -> List.of("unstandby", hold.subject());
+			case MAINTENANCE, UNMANAGED -> List.of("maintenance", "off", hold.subject());
+			case DISABLED -> List.of("enable", hold.subject());
+			case BAN, MOVE -> List.of("clear", hold.subject());
 			case UNMONITORED -> null;
-		}).map(verb -> verb + quote(hold.subject()));
+		});
 	}
 }

@@ -1,5 +1,8 @@
 package org.clusterwright.apply.guard;
 
+import static org.clusterwright.model.text.AdvisedCommand.command;
+import static org.clusterwright.model.text.AdvisedCommand.operate;
+
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,7 +38,7 @@ public record AwaitCopies(String node, List<String> others, Set<String> expected
 			String name = DrbdCopies.name(peer);
 			if (expected.contains(name) && own.resource(name).isEmpty() && !peer.isConnected()) {
 				throw new Refusal(RefusalCode.NOT_IN_SYNC, "the DRBD resource " + name + " has not started on " + node
-						+ ". \"clusterwright logs FILE --events\" says why");
+						+ ". To find out why, see " + command("logs", "--events"));
 			}
 		}
 		for (DrbdState.Resource copy : own.resources()) {
@@ -43,7 +46,7 @@ public record AwaitCopies(String node, List<String> others, Set<String> expected
 			long peers = theirs.stream().filter(peer -> DrbdCopies.name(peer).equals(name)).count();
 			if (copy.isStandAlone()) {
 				throw new Refusal(RefusalCode.NOT_IN_SYNC, "the DRBD resource " + name + " is StandAlone on " + node
-						+ ". See \"clusterwright operate FILE split-brain " + name + "\"");
+						+ ". See " + operate("split-brain", name));
 			}
 			// A copy whose peers are away or in standby has nobody to wait for.
 			if (peers > 0) {

@@ -1,6 +1,7 @@
 package org.clusterwright.apply.guard;
 
 import static org.clusterwright.formats.ShellWords.quote;
+import static org.clusterwright.model.text.AdvisedCommand.command;
 
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -93,7 +94,7 @@ public record AwaitSync(List<String> nodes, String resource, Predicate<DrbdState
 		}
 		throw new Refusal(RefusalCode.NOT_IN_SYNC,
 				"the DRBD resource " + resource + " on " + node + " is not in sync, and has not been syncing "
-				+ "for " + PATIENCE.toMinutes() + " minutes (" + shown + "). See \"clusterwright status\"");
+				+ "for " + PATIENCE.toMinutes() + " minutes (" + shown + "). See " + command("status"));
 	}
 
 	/** Empty until the rate can be told. */

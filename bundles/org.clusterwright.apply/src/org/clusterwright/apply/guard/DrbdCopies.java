@@ -1,5 +1,7 @@
 package org.clusterwright.apply.guard;
 
+import static org.clusterwright.model.text.AdvisedCommand.operate;
+
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -131,7 +133,7 @@ public record DrbdCopies(Draft draft, ClusterState state) {
 	private String advice(String resource) {
 		Map<String, DrbdState.Resource> copies = copies(resource);
 		if (copies.values().stream().anyMatch(DrbdState.Resource::isStandAlone) && copies.size() > 1) {
-			return "See \"clusterwright operate FILE split-brain " + resource + "\".";
+			return "See " + operate("split-brain", resource) + ".";
 		}
 		if (copies.values().stream().flatMap(copy -> copy.volumes().stream())
 				.anyMatch(volume -> volume.disk().matches("Diskless|Failed") && !volume.isClient())) {
@@ -144,8 +146,8 @@ public record DrbdCopies(Draft draft, ClusterState state) {
 				.filter(node -> !node.isRemote() && (!node.isOnline() || node.isInStandby())).findFirst();
 		boolean isDownOnPeer = copies.values().stream().anyMatch(copy -> copy.connections().size() >= copies.size());
 		return away.filter(node -> isDownOnPeer)
-				.map(node -> "First use \"clusterwright operate FILE " + (node.isOnline() ? "unstandby " : "start ")
-						+ node.name() + "\", and wait until it is in sync.")
+				.map(node -> "First use " + operate(node.isOnline() ? "unstandby" : "start", node.name())
+						+ ", and wait until it is in sync.")
 				.orElse("Check the replication network." + NodesAreOnline.SEE_STATUS);
 	}
 }

@@ -1,5 +1,7 @@
 package org.clusterwright.apply.guard;
 
+import static org.clusterwright.model.text.AdvisedCommand.operate;
+
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Collections;
@@ -99,7 +101,7 @@ public final class IdleServices {
 				.anyMatch(count -> count.isAtThreshold() && needed.contains(top(count.resource()))))) {
 			return new Idle(service, what + ": " + String.join("; ", failures)
 					+ (cib.isAsFound() ? ". Remove the cause," : ". Correct the design or roll back. If the cause is "
-							+ "on the node, remove it") + " and use \"clusterwright operate FILE cleanup\".", false);
+							+ "on the node, remove it") + " and use " + operate("cleanup") + ".", false);
 		}
 		boolean isExplained = isDisabled || isHeld(needed, holds) || awaitsNode;
 		return new Idle(service, what + "." + why.apply(first), isExplained);

@@ -1,5 +1,7 @@
 package org.clusterwright.apply.guard;
 
+import static org.clusterwright.model.text.AdvisedCommand.command;
+
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -41,7 +43,7 @@ public record NoBlankCopy(String node) implements Precondition {
 				.anyMatch(other -> other.isSameVolume(disk) && !other.content.equals(NodeStorage.NONE))).findFirst()
 				.map(disk -> disk.path + " on " + node + " is blank, but DRBD would take it for the copy of "
 						+ disk.resource + " that its metadata describes. While another node runs " + disk.resource
-						+ ", fill it with \"clusterwright apply\", or as in the runbook's \"Replace a disk\".")
+						+ ", fill it with " + command("apply") + ", or as in the runbook's \"Replace a disk\".")
 				.or(() -> state.nodes().stream().filter(other -> other.name().equals(node) || !blank.isEmpty())
 						.flatMap(other -> other.answer(NodeStorage.BACKING).whyUnknown().stream()).findFirst()
 						.map(reason -> "DRBD's disks are not known: " + reason + "."));

@@ -1,5 +1,7 @@
 package org.clusterwright.apply.guard;
 
+import static org.clusterwright.model.text.AdvisedCommand.operate;
+
 import java.util.Optional;
 import org.clusterwright.apply.cib.ClusterMonitor;
 import org.clusterwright.apply.nodes.RefusalCode;
@@ -24,7 +26,7 @@ public record NodeIsGone(String name, String uname) implements Precondition {
 		Optional<ClusterMonitor> monitor = state.quorateMonitor();
 		if (monitor.isEmpty()) {
 			return Optional.of("Without " + name + ", the cluster has no quorum or does not run. To start it all the "
-					+ "same, use \"clusterwright operate FILE start\".");
+					+ "same, use " + operate("start") + ".");
 		}
 		Optional<CrmMon.Node> node = monitor.get().report().node(uname);
 		if (node.filter(CrmMon.Node::isUnclean).isPresent()) {
@@ -32,12 +34,11 @@ public record NodeIsGone(String name, String uname) implements Precondition {
 					+ fencingAdvice(name));
 		}
 		return node.filter(one -> one.isOnline() || one.isJoining()).map(one -> name + " is still in the cluster, so "
-				+ "it cannot be left out. Repair the login to it, or first stop or fence it with \"clusterwright "
-				+ "operate\".");
+				+ "it cannot be left out. Repair the login to it, or first use " + operate("stop", name) + " or "
+				+ operate("fence", name) + ".");
 	}
 
 	public static String fencingAdvice(String name) {
-		return "Use \"clusterwright operate FILE fence " + name + "\", or cut its power and use \"clusterwright "
-				+ "operate FILE confirm-fenced " + name + "\".";
+		return "Use " + operate("fence", name) + ", or cut its power and use " + operate("confirm-fenced", name) + ".";
 	}
 }

@@ -1,5 +1,7 @@
 package org.clusterwright.apply.guard;
 
+import static org.clusterwright.model.text.AdvisedCommand.command;
+
 import java.util.List;
 import java.util.Optional;
 
@@ -16,7 +18,7 @@ import org.clusterwright.model.text.WordList;
  */
 public record NodesAreOnline(List<String> unames, List<String> takers) implements Precondition {
 	public static final String NO_ANSWER = "The cluster has no quorum, or Pacemaker does not answer.";
-	public static final String SEE_STATUS = " See \"clusterwright status\".";
+	public static final String SEE_STATUS = " See " + command("status") + ".";
 
 	@Override
 	public RefusalCode code() {

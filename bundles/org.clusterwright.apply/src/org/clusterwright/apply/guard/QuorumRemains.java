@@ -1,5 +1,7 @@
 package org.clusterwright.apply.guard;
 
+import static org.clusterwright.model.text.AdvisedCommand.operate;
+
 import java.util.List;
 import java.util.Optional;
 import org.clusterwright.apply.nodes.Fact;
@@ -60,7 +62,7 @@ public record QuorumRemains(String name, String uname) implements Precondition {
 			return "The quorum device does not vote. Check its host, and the network to it.";
 		}
 		return count.total() < count.expected()
-				? "First bring the missing nodes back, with \"clusterwright operate FILE start\"."
+				? "First bring the missing nodes back, with " + operate("start") + "."
 				: "Two nodes alone need two_node in corosync.conf; no-quorum-policy=ignore is not enough.";
 	}
 }

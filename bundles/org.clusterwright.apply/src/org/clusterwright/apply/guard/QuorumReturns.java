@@ -1,5 +1,7 @@
 package org.clusterwright.apply.guard;
 
+import static org.clusterwright.model.text.AdvisedCommand.operate;
+
 import java.util.Optional;
 import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.state.ClusterState;
@@ -32,7 +34,6 @@ public record QuorumReturns(String name) implements Precondition {
 		boolean startsAlone = flags.matches(".*(2Node|Qdevice|AutoTieBreaker).*") && !flags.contains("WaitForAll");
 		return !isLast || startsAlone ? Optional.empty() : Optional.of(name + " is the last node, and would come back "
 				+ "without quorum, so its services would stay down. First bring another node back. Or use "
-				+ "\"clusterwright operate FILE stop " + name + "\", do the work by hand, and use \"clusterwright "
-				+ "operate FILE start --alone\".");
+				+ operate("stop", name) + ", do the work by hand, and use " + operate("start", "--alone") + ".");
 	}
 }

@@ -1,5 +1,8 @@
 package org.clusterwright.apply.guard;
 
+import static org.clusterwright.model.text.AdvisedCommand.command;
+import static org.clusterwright.model.text.AdvisedCommand.operate;
+
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -29,9 +32,10 @@ public record ReplicasAreReady(String uname) implements Precondition {
 		return state.quorateMonitor().map(monitor -> monitor.report().failCounts().stream()
 				.filter(count -> count.node().equals(uname) && count.isAtThreshold()).map(CrmMon.FailCount::resource)
 				.filter(id -> !monitor.promoted(id).isEmpty()).findFirst()
-				.map(id -> id + " has failed on " + uname + ", so it has no replica there. \"clusterwright logs FILE "
-						+ "--events\" says why. Remove the cause, and use \"clusterwright operate FILE cleanup " + id
-						+ "\".")).orElse(Optional.of(NodesAreOnline.NO_ANSWER));
+				.map(id -> id + " has failed on " + uname + ", so it has no replica there. "
+						+ "To find out why, see " + command("logs", "--events")
+						+ ". Remove the cause, and use " + operate("cleanup", id) + "."))
+						.orElse(Optional.of(NodesAreOnline.NO_ANSWER));
 	}
 
 	@Override

@@ -57,7 +57,7 @@ public final class ServicesRun implements SimulatedCondition, Action {
 			throw refusal.code() != code() ? refusal : new ServiceFailure("the job has done its part, but not "
 					+ "everything is in service. " + refusal.getMessage().replace(Check.UNSAFE, ""));
 		}
-		idle.forEach(one -> site.warn(planned.draft().state().withOwnFlag(one.sentence())));
+		idle.forEach(one -> site.warn(one.sentence()));
 	}
 
 	@Override

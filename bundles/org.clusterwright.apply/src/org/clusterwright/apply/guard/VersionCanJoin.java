@@ -1,5 +1,7 @@
 package org.clusterwright.apply.guard;
 
+import static org.clusterwright.model.text.AdvisedCommand.operate;
+
 import java.util.List;
 import java.util.Optional;
 import org.clusterwright.apply.nodes.RefusalCode;
@@ -31,6 +33,6 @@ public record VersionCanJoin(Draft draft, String name) implements Precondition {
 		return state.node(name).flatMap(NodeState::featureSet).flatMap(own -> own.refusedBy(members)
 				.map(theirs -> "Pacemaker on " + name + " has the feature set " + own + ", and cannot join nodes with "
 						+ theirs + ". " + (own.major() > theirs.major() ? "Stop the whole cluster to update the others."
-								: "Finish the update with \"clusterwright operate FILE update " + name + "\".")));
+								: "Finish the update with " + operate("update", name) + ".")));
 	}
 }

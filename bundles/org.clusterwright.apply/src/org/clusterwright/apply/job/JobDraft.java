@@ -11,6 +11,7 @@ import org.clusterwright.apply.cib.ClusterMonitor;
 import org.clusterwright.apply.guard.IdleServices;
 import org.clusterwright.apply.guard.NodeIsGone;
 import org.clusterwright.apply.guard.ServicesRun;
+import org.clusterwright.apply.nodes.AdvisedOption;
 import org.clusterwright.apply.nodes.Refusal;
 import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.nodes.Shells;
@@ -73,7 +74,7 @@ final class JobDraft {
 	void refuseUnlessLeftOut() {
 		for (String node : absent().stream().filter(name -> !job.without().contains(name)).toList()) {
 			draft.refuse(RefusalCode.UNREACHABLE, JobPlanner.silence(draft.state(), node)
-					+ " If it is booting, wait for it. If it is down, go on with --without " + node + ".");
+					+ " If it is booting, wait for it. If it is down, use " + AdvisedOption.WITHOUT.with(node) + ".");
 		}
 	}
 

@@ -1,11 +1,15 @@
 package org.clusterwright.apply.job;
 
+import static org.clusterwright.model.text.AdvisedCommand.command;
+import static org.clusterwright.model.text.AdvisedCommand.operate;
+
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.clusterwright.apply.act.Fencing;
 import org.clusterwright.apply.act.OverrideQuorum;
+import org.clusterwright.apply.nodes.AdvisedOption;
 import org.clusterwright.apply.nodes.Refusal;
 import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.nodes.Shells;
@@ -83,7 +87,7 @@ public final class JobPlanner {
 						+ "has no node " + job.node() + "; its nodes are " + WordList.of(design.nodeNames()) + "."));
 		if (!job.isFencing()) {
 			throw new Refusal(RefusalCode.UNSUPPORTED, node.name() + " is a remote node, to which no job logs in. "
-					+ "Before you work on it, use \"clusterwright operate FILE standby " + node.name() + "\", and "
+					+ "Before you work on it, use " + operate("standby", node.name()) + ", and "
 					+ "disable the resource that connects it.");
 		}
 	}
@@ -115,8 +119,8 @@ public final class JobPlanner {
 		}
 		if (!draft.newNodes().isEmpty()) {
 			throw new Refusal(RefusalCode.NOT_READY,
-					WordList.of(draft.newNodes()) + " is in no cluster. Set it up with \"clusterwright "
-					+ "apply\", or go on with --without " + String.join(",", draft.newNodes()) + ".");
+					WordList.of(draft.newNodes()) + " is in no cluster. Set it up with " + command("apply")
+					+ ", or use " + AdvisedOption.WITHOUT.with(String.join(",", draft.newNodes())) + ".");
 		}
 		// A restart would put its files into effect on some nodes only. After a crash, a node has to start anyway.
 		if (state.nodes().stream().flatMap(node -> node.lines("pending").stream())

@@ -1,5 +1,7 @@
 package org.clusterwright.apply.job;
 
+import static org.clusterwright.model.text.AdvisedCommand.operate;
+
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.List;
@@ -81,7 +83,7 @@ final class RollingUpdate {
 		} else if (!stopped.isEmpty() || draft.state().quorateMonitor().isEmpty()
 				|| Stream.of(Marks.STOPPED, Marks.HELD).anyMatch(draft.state()::hasMark)) {
 			draft.refuse(RefusalCode.NOT_RUNNING, "The cluster is not running" + (stopped.isEmpty() ? " with quorum"
-					: " on " + WordList.of(stopped)) + ". First use \"clusterwright operate FILE start\".");
+					: " on " + WordList.of(stopped)) + ". First use " + operate("start") + ".");
 			return;
 		}
 		new MissingParts(draft).check();

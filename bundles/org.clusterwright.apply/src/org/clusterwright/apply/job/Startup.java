@@ -1,5 +1,8 @@
 package org.clusterwright.apply.job;
 
+import static org.clusterwright.model.text.AdvisedCommand.command;
+import static org.clusterwright.model.text.AdvisedCommand.operate;
+
 import java.io.IOException;
 import java.util.List;
 import java.util.stream.Stream;
@@ -94,7 +97,7 @@ final class Startup {
 
 	private void warnOfReturn(String node) {
 		if (state.behind().contains(node)) {
-			draft.warn(node + " has missed the last apply. \"clusterwright apply\" brings it up to date before it "
+			draft.warn(node + " has missed the last apply. " + command("apply") + " brings it up to date before it "
 					+ "starts the cluster there; this does not.");
 		}
 		if (state.quorateMonitor().flatMap(monitor -> monitor.report().node(draft.uname(node)))
@@ -113,8 +116,7 @@ final class Startup {
 				standby(node).addEnd(step);
 			}
 			if (standby(node).isOperators()) {
-				draft.warn(node + " is in standby, and runs nothing until you use \"clusterwright operate FILE "
-						+ "unstandby " + node + "\".");
+				draft.warn(node + " is in standby, and runs nothing until you use " + operate("unstandby", node) + ".");
 			}
 		}
 		if (state.hasMark(Marks.HELD)) {

@@ -186,7 +186,7 @@ public final class ClusterActions {
 			}
 			draft.propose();
 		} catch (Refusal refusal) {
-			draft.refusals.put(draft.state.withOwnFlag(refusal.getMessage()), refusal.code());
+			draft.refusals.put(refusal.getMessage(), refusal.code());
 		}
 		return new Planned(draft, fencing, splitBrain);
 	}

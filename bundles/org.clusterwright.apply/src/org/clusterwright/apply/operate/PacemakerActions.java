@@ -1,6 +1,7 @@
 package org.clusterwright.apply.operate;
 
 import static org.clusterwright.formats.ShellWords.quote;
+import static org.clusterwright.model.text.AdvisedCommand.operate;
 
 import java.io.IOException;
 import java.util.ArrayList;
@@ -199,8 +200,8 @@ final class PacemakerActions {
 			String doubt = "what still runs on " + node.name() + ", where Pacemaker is stopped. ";
 			if (!starting.isEmpty() && !isAccountedFor(draft.node(node.name()).uname())) {
 				throw new Refusal(RefusalCode.STILL_ACTIVE, "The cluster does not know " + doubt + WordList.of(starting)
-						+ " could run twice. First use \"clusterwright operate FILE start " + node.name()
-						+ "\", or switch that node off.");
+						+ " could run twice. First use " + operate("start", node.name())
+						+ ", or switch that node off.");
 			}
 			draft.warnings.add("Not checked: " + doubt + "It would then run twice. Start the cluster there first.");
 		}

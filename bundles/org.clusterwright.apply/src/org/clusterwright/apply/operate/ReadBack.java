@@ -1,5 +1,7 @@
 package org.clusterwright.apply.operate;
 
+import static org.clusterwright.model.text.AdvisedCommand.command;
+
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Duration;
@@ -191,7 +193,7 @@ final class ReadBack implements StepRun.Verification {
 			}
 		});
 		ResourceList before = draft.before();
-		String seeLogs = draft.state.withOwnFlag(". \"clusterwright logs FILE --events\" says why.");
+		String seeLogs = ". To find out why, see " + command("logs", "--events") + ".";
 		Set<String> known = before.failures().stream().map(Failure::key).collect(Collectors.toSet());
 		after.failures().stream().filter(failure -> !known.contains(failure.key()))
 				.forEach(failure -> report(after.resource(failure.resource()).map(after::top).map(this::isConcerned)

@@ -1,5 +1,7 @@
 package org.clusterwright.apply.operate;
 
+import static org.clusterwright.model.text.AdvisedCommand.operate;
+
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -13,6 +15,7 @@ import java.util.Optional;
 import org.clusterwright.apply.nodes.Refusal;
 import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.core.live.Place;
+import org.clusterwright.model.text.AdvisedCommand;
 import org.clusterwright.remote.local.LocalMachine;
 
 /**
@@ -51,9 +54,9 @@ public final class ReadOnlyMark {
 
 	/** Why a change is refused, and how to lift that; empty unless the mark is set. */
 	public Optional<String> refusal() {
-		return Optional.of(place + " " + cluster + " is marked read-only. To lift that, turn off Read-Only in the "
-				+ "Status view, or run: clusterwright operate FILE read-only off"
-				+ (place == Place.PRACTICE ? " --practice" : "")).filter(sentence -> isSet());
+		return Optional.of(place + " " + cluster + " is marked read-only. To lift that, use "
+				+ operate("read-only", "off", place == Place.PRACTICE ? AdvisedCommand.PRACTICE : "") + ".")
+				.filter(sentence -> isSet());
 	}
 
 	public void check() throws Refusal {

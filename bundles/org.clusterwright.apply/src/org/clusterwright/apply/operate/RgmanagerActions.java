@@ -1,6 +1,7 @@
 package org.clusterwright.apply.operate;
 
 import static org.clusterwright.formats.ShellWords.quote;
+import static org.clusterwright.model.text.AdvisedCommand.command;
 
 import java.io.IOException;
 import java.util.Comparator;
@@ -64,7 +65,7 @@ final class RgmanagerActions {
 		if (service.state() == State.UNKNOWN && !service.nodes().isEmpty()) {
 			throw new Refusal(RefusalCode.NODE_NOT_GONE, service.name() + " was on " + service.nodes()
 					.getFirst() + ", which is lost. Nothing can be "
-					+ "done with it until that node is fenced. See \"clusterwright status\".");
+					+ "done with it until that node is fenced. See " + command("status") + ".");
 		}
 		if (service.is(Mark.UNMANAGED)) {
 			throw new Refusal(RefusalCode.HELD, service.name() + " is frozen. Take it out of maintenance mode first.");

@@ -1,5 +1,7 @@
 package org.clusterwright.apply.plan;
 
+import static org.clusterwright.model.text.AdvisedCommand.command;
+
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -114,7 +116,7 @@ final class BuildWork {
 				.map(step -> "\"" + step.section() + "\"").distinct().toList();
 		if (!named.isEmpty()) {
 			draft.note("Some work is left to you. Follow " + WordList.of(named)
-					+ " in the output of \"clusterwright runbook FILE\".");
+					+ " in the output of " + command("runbook") + ".");
 		}
 	}
 

@@ -1,6 +1,7 @@
 package org.clusterwright.apply.plan;
 
 import static org.clusterwright.formats.ShellWords.quote;
+import static org.clusterwright.model.text.AdvisedCommand.command;
 
 import java.util.List;
 import java.util.Optional;
@@ -66,14 +67,14 @@ record CmanHealth(Draft draft, RgmanagerConfiguration design) {
 		} else if (CmanSteps.runningVersion(node).isEmpty()) {
 			return Optional.of("cman is not running on " + name + ". Find out why, and start it there.");
 		} else if (node.section("cman").contains("Activity blocked")) {
-			return Optional.of(name + " has no quorum. See \"clusterwright status\".");
+			return Optional.of(name + " has no quorum. See " + command("status") + ".");
 		} else if (node.lines("cman-nodes").stream().anyMatch(line -> line.matches("\\s*\\d+\\s+[Xd]\\s.*"))) {
-			return Optional.of("Not every node is a member, as " + name + " sees it. See \"clusterwright status\".");
+			return Optional.of("Not every node is a member, as " + name + " sees it. See " + command("status") + ".");
 		} else if (!node.section("fence-domain").contains("member count")) {
 			return Optional.of("fenced does not answer on " + name + ", or is outside the fence domain. See "
 					+ "\"fence_tool ls\" there.");
 		} else if (node.lines("fence-domain").stream().noneMatch(line -> line.matches("wait state\\s+none\\s*"))) {
-			return Optional.of("fenced on " + name + " waits for fencing or quorum. See \"clusterwright status\".");
+			return Optional.of("fenced on " + name + " waits for fencing or quorum. See " + command("status") + ".");
 		} else if (needsRgmanager && RgmanagerState.of(node).isEmpty()) {
 			return Optional.of("rgmanager does not answer on " + name + ". Find out why, and start it there.");
 		}
@@ -98,7 +99,7 @@ record CmanHealth(Draft draft, RgmanagerConfiguration design) {
 			draft.warn(sentence + " What it depends on is disabled.");
 		} else if (!hasSteps) {
 			draft.refuse(RefusalCode.NOT_IN_SERVICE,
-					sentence + " Find out why with \"clusterwright logs\". Then disable it, and enable it again.");
+					sentence + " Find out why with " + command("logs") + ". Then disable it, and enable it again.");
 		} else if (state.services().containsKey(id)) {
 			// The steps may be the cure. If they are not, the plan after them is refused.
 			draft.warn(sentence);
@@ -123,7 +124,7 @@ record CmanHealth(Draft draft, RgmanagerConfiguration design) {
 		} else if (state.get().resources().stream().flatMap(resource -> resource.volumes().stream())
 				.anyMatch(own -> own.peers().stream().anyMatch(peer -> !own.isUpToDate() || !peer.isUpToDate()))) {
 			draft.refuse(RefusalCode.NOT_IN_SYNC, "DRBD is not in sync on " + node.name()
-					+ ". Wait for the resync, or see \"clusterwright status\".");
+					+ ". Wait for the resync, or see " + command("status") + ".");
 		}
 	}
 }

@@ -3,6 +3,7 @@ package org.clusterwright.apply.plan;
 import java.io.IOException;
 import java.util.List;
 import org.clusterwright.apply.cib.FenceQuery;
+import org.clusterwright.apply.nodes.AdvisedOption;
 import org.clusterwright.apply.nodes.Refusal;
 import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.nodes.Shells;
@@ -41,8 +42,8 @@ record FenceCheck(List<Query> queries) implements Action {
 		FenceQuery.Verdict verdict = query.device().ask(node, isFirst, script -> site.query(node, script));
 		if (verdict.result() == FenceQuery.Result.FAILED) {
 			throw new Refusal(RefusalCode.FENCING,
-					"the fence device " + verdict.text() + ". To go on while it is broken, add --without "
-					+ query.device());
+					"the fence device " + verdict.text() + ". To go on while it is broken, use "
+					+ AdvisedOption.WITHOUT.with(query.device().toString()));
 		}
 		if (verdict.result() == FenceQuery.Result.UNKNOWN && isFirst) {
 			site.warn("The fence device " + verdict.text() + ".");

@@ -1,5 +1,7 @@
 package org.clusterwright.apply.plan;
 
+import static org.clusterwright.model.text.AdvisedCommand.operate;
+
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -173,7 +175,7 @@ public final class FenceSteps {
 	public void addFirstCheck() {
 		if (draft.stepCount() > 0 && !unchecked.isEmpty() && !draft.isOffline()) {
 			draft.note("These fence devices cannot be checked before the cluster uses them: " + WordList.of(unchecked)
-					+ ". Afterward, run the action check-fencing of \"clusterwright operate\".");
+					+ ". Afterward, run " + operate("check-fencing") + ".");
 		}
 		if (draft.stepCount() > 0 && !early.isEmpty() && !draft.isOffline()) {
 			draft.insert(0, StepKind.CHECK, TITLE).add(new FenceCheck(early));

@@ -1,5 +1,7 @@
 package org.clusterwright.apply.plan;
 
+import static org.clusterwright.model.text.AdvisedCommand.operate;
+
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -10,6 +12,7 @@ import org.clusterwright.apply.cib.Hold;
 import org.clusterwright.apply.cib.ResourceChange;
 import org.clusterwright.apply.guard.IdleServices;
 import org.clusterwright.apply.guard.NodesAreOnline;
+import org.clusterwright.apply.nodes.AdvisedOption;
 import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.state.ClusterState;
 import org.clusterwright.apply.state.NodeState;
@@ -50,8 +53,9 @@ final class HealthCheck {
 		List<String> stopped = expected.stream().filter(name -> !draft.node(name).runs("pacemakerd")).toList();
 		if (!stopped.isEmpty()) {
 			draft.refuse(RefusalCode.NOT_RUNNING, "The cluster is not running on " + WordList.of(stopped)
-					+ ". Find out why, and start it with \"clusterwright operate FILE start\""
-					+ (stopped.equals(expected) ? "." : ", or go on with --without " + String.join(",", stopped)
+					+ ". Find out why, and start it with " + operate("start")
+					+ (stopped.equals(expected) ? "." : ", or use " + AdvisedOption.WITHOUT.with(String.join(",",
+					stopped))
 							+ "."));
 			return;
 		}

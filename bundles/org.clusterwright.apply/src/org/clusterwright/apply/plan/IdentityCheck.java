@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.clusterwright.apply.nodes.AdvisedOption;
 import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.state.NodeState;
 import org.clusterwright.apply.state.Skip;
@@ -42,7 +43,7 @@ public final class IdentityCheck {
 				draft.refuse(RefusalCode.UNREACHABLE,
 						name + " cannot be reached: " + draft.state().unreachable().get(name)
 						+ ". Every node of the design must answer." + (draft.design().software().hasCib()
-								? " If it is down, go on with --without " + name + "." : ""));
+								? " If it is down, use " + AdvisedOption.WITHOUT.with(name) + "." : ""));
 			} else if ((mayBeUnnamed(state.get()) || checkName(node, state.get())) && checkMachine(node, state.get())
 					&& checkStack(state.get())) {
 				checkCluster(state.get());

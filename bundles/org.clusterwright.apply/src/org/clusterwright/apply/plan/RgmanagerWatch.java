@@ -1,6 +1,7 @@
 package org.clusterwright.apply.plan;
 
 import static org.clusterwright.formats.ShellWords.quote;
+import static org.clusterwright.model.text.AdvisedCommand.command;
 
 import java.io.IOException;
 import java.time.Duration;
@@ -50,7 +51,7 @@ record RgmanagerWatch(String node, Duration pollInterval, List<Start> starts) im
 					.toList();
 			if (!lost.isEmpty()) {
 				throw new ServiceFailure("the cluster has the new configuration, but has lost what ran before: "
-						+ WordList.of(lost) + ". \"clusterwright logs\" shows why.", true);
+						+ WordList.of(lost) + ". To find out why, see " + command("logs") + ".", true);
 			}
 		}
 
@@ -98,7 +99,7 @@ record RgmanagerWatch(String node, Duration pollInterval, List<Start> starts) im
 		}
 		throw new Refusal(RefusalCode.NOT_SETTLED,
 				"rgmanager " + (last.isEmpty() ? "does not answer on " + node : "has not settled")
-				+ " after " + PATIENCE_SECONDS + " s. See \"clusterwright status\".");
+				+ " after " + PATIENCE_SECONDS + " s. See " + command("status") + ".");
 	}
 
 	@Override

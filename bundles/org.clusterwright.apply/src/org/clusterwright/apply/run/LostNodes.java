@@ -1,5 +1,7 @@
 package org.clusterwright.apply.run;
 
+import static org.clusterwright.model.text.AdvisedCommand.command;
+
 import java.io.InterruptedIOException;
 import java.time.Duration;
 import java.util.List;
@@ -45,6 +47,6 @@ record LostNodes(Shells shells, Design design, List<String> others) {
 				+ report.failures().stream().filter(failure -> failure.node().equals(node.name()))
 						.map(failure -> " The " + failure.task() + " of " + failure.resource() + " has failed there.")
 						.distinct().collect(Collectors.joining())
-				+ " See \"clusterwright status FILE\" before you go on.";
+				+ " See " + command("status") + " before you go on.";
 	}
 }

@@ -48,7 +48,7 @@ public final class Preconditions {
 				if (look++ == looks) {
 					throw new Refusal(violations.values().iterator().next(), Check.UNSAFE + sentences);
 				}
-				wait.goesOn(state.withOwnFlag(sentences));
+				wait.goesOn(sentences);
 				continue;
 			}
 			List<String> awaited = preconditions.stream().flatMap(one -> one.awaited(state).stream()).toList();

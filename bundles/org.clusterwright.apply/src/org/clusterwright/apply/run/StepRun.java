@@ -149,7 +149,7 @@ public final class StepRun {
 			} catch (IOException unrecorded) {
 				site.log("Not every node has the end of this in its journal: " + unrecorded.getMessage());
 			}
-			return new Outcome(entry, Optional.of(proposal.state().withOwnFlag(site.withoutSecrets(message))),
+			return new Outcome(entry, Optional.of(site.withoutSecrets(message)),
 					site.warnings(), !(e instanceof ServiceFailure), Optional.of(
 							e instanceof Refusal refusal ? refusal.code() : RefusalCode.FAILED));
 		} finally {

@@ -47,13 +47,6 @@ public record ClusterState(List<NodeState> nodes, Map<String, String> unreachabl
 		return nodes.stream().anyMatch(NodeState::isSimulated);
 	}
 
-	/** Without the flag, a command that a message about a practice cluster quotes would act on the real one. */
-	public String withOwnFlag(String message) {
-		return !isSimulated() ? message
-				: message.replaceAll("(\"clusterwright (?:operate|apply|status|logs)(?![^\"]*--practice)[^\"]*)\"",
-						"$1 --practice\"");
-	}
-
 	public boolean skips(Skip skip) {
 		return nodes.stream().anyMatch(node -> node.lines(Skip.SECTION).contains(skip.word()));
 	}

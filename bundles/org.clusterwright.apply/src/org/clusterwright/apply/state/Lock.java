@@ -4,6 +4,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
+import org.clusterwright.apply.nodes.AdvisedOption;
+
 /**
  * The lock that an apply holds on every node while it runs.
  *
@@ -22,6 +24,6 @@ public record Lock(String id, String holder, String since, String lastActive) {
 
 	public String sentence() {
 		return holder + " has held the lock since " + since + ", and last ran a command at " + lastActive
-				+ ". If that has died, break the lock with --break-lock " + id + ".";
+				+ ". If that has died, use " + AdvisedOption.BREAK_LOCK.with(id) + ".";
 	}
 }

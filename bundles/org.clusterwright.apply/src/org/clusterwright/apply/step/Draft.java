@@ -258,7 +258,7 @@ public final class Draft {
 
 	/** @param sentences what is wrong, then what to do */
 	public void refuse(RefusalCode code, String sentences) {
-		obstacles.put(state().withOwnFlag(sentences), code);
+		obstacles.put(sentences, code);
 	}
 
 	/** Empty if the fact is absent, or after refusing because it is unknown. */
@@ -291,7 +291,7 @@ public final class Draft {
 
 	/** A note that keeps the cluster from being called "as designed". */
 	public void warn(String sentences) {
-		warnings.add(state().withOwnFlag(sentences));
+		warnings.add(sentences);
 		note(sentences);
 	}
 
@@ -315,7 +315,7 @@ public final class Draft {
 	}
 
 	public void note(String sentences) {
-		notes.add(state().withOwnFlag(sentences));
+		notes.add(sentences);
 	}
 
 	/** Notes secrets that have no value on the nodes. */

@@ -1,5 +1,7 @@
 package org.clusterwright.apply.storage;
 
+import static org.clusterwright.model.text.AdvisedCommand.command;
+
 import java.util.List;
 import java.util.Optional;
 
@@ -112,7 +114,7 @@ record DrbdMoveCheck(StorageSite site, Draft draft, DrbdMove move) {
 			if (!state.isEmpty()) {
 				site.refuse("The nodes of " + subject() + " cannot change while it is " + state + " on "
 						+ StorageSite.name(host.node()) + ", whose copy stays. Start the service that uses it, end "
-						+ "any standby, and wait for any resync; see \"clusterwright status\".");
+						+ "any standby, and wait for any resync; see " + command("status") + ".");
 			}
 		}
 		if (!site.managed().hasDrbd(name) || !site.wanted().hasDrbd(name)) {

@@ -1,5 +1,7 @@
 package org.clusterwright.apply.storage;
 
+import static org.clusterwright.model.text.AdvisedCommand.command;
+
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -79,7 +81,7 @@ record DrbdRefill(StorageSite site, Draft draft, ReplicatedResource resource, Ef
 						: needsPrimary && !drbd.isPrimary(name()) && !drbd.seesPrimary(name()) ? "not primary" : "";
 		return Optional.of(host() + " needs a new copy of the DRBD resource " + name() + ", but that is " + state
 				+ " on " + survivor + ", which has to fill it. Get its service running there first; see "
-				+ "\"clusterwright status\".").filter(sentence -> !state.isEmpty());
+				+ command("status") + ".").filter(sentence -> !state.isEmpty());
 	}
 
 	private void checkDisks(ReplicaVolume volume) {

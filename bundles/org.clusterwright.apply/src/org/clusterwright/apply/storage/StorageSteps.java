@@ -1,6 +1,7 @@
 package org.clusterwright.apply.storage;
 
 import static org.clusterwright.formats.ShellWords.quote;
+import static org.clusterwright.model.text.AdvisedCommand.command;
 
 import java.io.IOException;
 import java.util.ArrayList;
@@ -353,7 +354,7 @@ public final class StorageSteps {
 	public void reportFaults() {
 		boolean isSplit = site.map(DrbdHealth::new).filter(DrbdHealth::hasStandAlone).isPresent();
 		faults().forEach(isSplit ? fault -> draft.refuse(RefusalCode.NOT_IN_SYNC,
-				fault + " See \"clusterwright status\".") : draft::warn);
+				fault + " See " + command("status") + ".") : draft::warn);
 	}
 
 	private List<String> faults() {

@@ -1,10 +1,8 @@
 package org.clusterwright.core.cli;
 
 import java.io.IOException;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Supplier;
 import org.clusterwright.core.extension.Command;
 import org.clusterwright.core.extension.Extension;
@@ -40,12 +38,7 @@ record AddedVerb(Command command, Supplier<ClusterLanguage> language) implements
 
 	@Override
 	public int run(List<String> words, Streams streams) throws UsageException, IOException {
-		Set<String> valued = new HashSet<>(NodeLogin.VALUED);
-		valued.addAll(command.optionsWithValue());
-		Set<String> flags = new HashSet<>(NodeLogin.PLAIN);
-		flags.addAll(command.flags());
-		flags.add("--json");
-		Arguments arguments = Arguments.parse(words, valued, flags);
+		Arguments arguments = Arguments.parse(words, this);
 		Optional<String> address = arguments.operands().stream().filter(SshSource::isRemote).findFirst();
 		if (address.isPresent() && !command.takesAddress()) {
 			throw new IOException(DesignInput.importFirst(address.get()));

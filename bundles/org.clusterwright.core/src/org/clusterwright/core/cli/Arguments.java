@@ -25,12 +25,11 @@ final class Arguments {
 	}
 
 	/** @throws UsageException for an option that the verb does not have, a missing value, or an option written twice */
-	static Arguments parse(List<String> words, Set<String> valued, Set<String> plain) throws UsageException {
-		return parse(words, valued, plain, Set.of());
-	}
-
-	/** As above; the options {@code repeated}, which are also {@code valued}, may be written several times. */
-	static Arguments parse(List<String> words, Set<String> valued, Set<String> plain, Set<String> repeated) throws UsageException {
+	static Arguments parse(List<String> words, Verb verb) throws UsageException {
+		Map<String, Option> declared = new HashMap<>();
+		for (Option option : Option.in(verb.details())) {
+			declared.put(option.name(), option);
+		}
 		Arguments parsed = new Arguments();
 		boolean options = true;
 		for (int i = 0; i < words.size(); i++) {
@@ -43,12 +42,13 @@ final class Arguments {
 				int equals = word.startsWith("--") ? word.indexOf('=') : -1;
 				String written = equals < 0 ? word : word.substring(0, equals);
 				String name = written.equals("--output") ? OUTPUT : written;
-				if (plain.contains(name) && equals < 0) {
+				Option option = declared.get(name);
+				if (option != null && !option.takesValue() && equals < 0) {
 					parsed.flags.add(name);
-				} else if (valued.contains(name)) {
-					parsed.add(name, equals < 0 ? next(name, words, ++i) : word.substring(equals + 1), repeated.contains(name));
+				} else if (option != null && option.takesValue()) {
+					parsed.add(name, equals < 0 ? next(name, words, ++i) : word.substring(equals + 1), option.isRepeatable());
 				} else {
-					throw new UsageException((plain.contains(name) ? "unexpected value for option " : "unknown option ") + name);
+					throw new UsageException((option != null ? "unexpected value for option " : "unknown option ") + name);
 				}
 			}
 		}

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 import org.clusterwright.core.cli.CommandSyntax.Kind;
-import org.clusterwright.core.cli.CommandSyntax.Option;
+import org.clusterwright.core.cli.CommandSyntax.Offer;
 import org.clusterwright.core.cli.CommandSyntax.Value;
 import org.clusterwright.model.text.ShellQuote;
 
@@ -73,7 +73,7 @@ final class BashCompletion {
 	}
 
 	private static String syntax(CommandSyntax command) {
-		String options = command.options().stream().map(Option::name).collect(Collectors.joining(" "));
+		String options = command.options().stream().map(Offer::name).collect(Collectors.joining(" "));
 		String values = command.options().stream().filter(option -> option.value().kind() != Kind.NONE)
 				.map(option -> "[" + option.name() + "]=" + value(option.value())).collect(Collectors.joining(" "));
 		String operands = command.operands().stream().map(BashCompletion::value).collect(Collectors.joining(" "));

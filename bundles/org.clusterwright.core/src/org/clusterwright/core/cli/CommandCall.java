@@ -4,6 +4,7 @@ import com.google.gson.Gson;
 import com.google.gson.GsonBuilder;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
+import com.google.gson.JsonPrimitive;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -160,7 +161,7 @@ final class CommandCall implements Invocation, AutoCloseable {
 
 	@Override
 	public void warn(String message) {
-		streams.warn(message);
+		streams.warn(pasted(message));
 	}
 
 	@Override
@@ -173,7 +174,7 @@ final class CommandCall implements Invocation, AutoCloseable {
 		Gson gson = new GsonBuilder().disableHtmlEscaping().serializeNulls().create();
 		report.printJson(streams, json -> {
 			for (Map.Entry<String, JsonElement> member : members.entrySet()) {
-				gson.toJson(member.getValue(), json.name(member.getKey()));
+				gson.toJson(pasted(member.getKey(), member.getValue()), json.name(member.getKey()));
 			}
 		});
 	}
@@ -193,6 +194,21 @@ final class CommandCall implements Invocation, AutoCloseable {
 		if (signal != null) {
 			signal.close();
 		}
+	}
+
+	private JsonElement pasted(String key, JsonElement json) {
+		if (key.equals("design") || key.equals("diff")) {
+			// The user's own text stays as it is.
+			return json;
+		}
+		if (json.isJsonArray()) {
+			json.getAsJsonArray().asList().replaceAll(item -> pasted(key, item));
+		} else if (json.isJsonObject()) {
+			json.getAsJsonObject().asMap().replaceAll(this::pasted);
+		} else if (json instanceof JsonPrimitive text && text.isString()) {
+			return new JsonPrimitive(pasted(text.getAsString()));
+		}
+		return json;
 	}
 
 	private String pasted(String text) {

@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.clusterwright.model.catalog.StackName;
@@ -15,7 +14,7 @@ import org.clusterwright.model.findings.Code;
  *
  * @param operands what each operand is; the last entry stands for all further ones
  */
-record CommandSyntax(String name, String purpose, List<Option> options, List<Value> operands) {
+record CommandSyntax(String name, String purpose, List<Offer> options, List<Value> operands) {
 	private static final Pattern OPTION = Pattern.compile("(?<![\\w-])(--?[a-zA-Z][\\w-]*)(?: (\\w[^\\s\\]]*))?");
 	private static final String LITERAL = "[a-z][a-z0-9.-]*";
 	private static final String FILES = "F|FILE|CONFIG|KEY|OLD|OTHER|PLAN|PAGE|ARCHIVE|[A-Z]+\\.[a-z]+";
@@ -42,48 +41,33 @@ record CommandSyntax(String name, String purpose, List<Option> options, List<Val
 		}
 	}
 
-	record Option(String name, Value value, String summary) {
+	record Offer(String name, Value value, String summary) {
 	}
 
 	static List<CommandSyntax> of(List<Verb> verbs) {
 		return verbs.stream().map(verb -> {
 			List<HelpText.Entry> entries = HelpText.read(verb.details());
-			return new CommandSyntax(verb.name(), verb.purpose(), options(verb, entries),
+			return new CommandSyntax(verb.name(), verb.purpose(), options(verb),
 					operands(verb, entries, verbs));
 		}).toList();
 	}
 
-	private static List<Option> options(Verb verb, List<HelpText.Entry> entries) {
-		Map<String, Option> options = new LinkedHashMap<>();
-		for (HelpText.Entry entry : entries) {
-			OPTION.matcher(entry.term()).results()
-					.forEach(found -> add(options, found, found.start() == 0 ? summary(entry.text()) : ""));
-		}
-		OPTION.matcher(verb.synopsis()).results().forEach(found -> add(options, found, ""));
-		Option output = options.get(Arguments.OUTPUT);
-		if (output != null) {
-			options.put("--output", new Option("--output", output.value(), output.summary()));
-		}
-		options.put("--stack",
-				new Option("--stack", Value.oneOf(Stream.of(StackName.all())), "override the design's stack"));
-		options.put("--help", new Option("--help", Value.of(Kind.NONE), "show the command's help"));
-		return List.copyOf(options.values());
-	}
-
-	/** An option may be described several times, with one of its words each time. */
-	private static void add(Map<String, Option> options, MatchResult found, String summary) {
-		options.merge(found.group(1), new Option(found.group(1), value(found.group(2)), summary), (first, next) -> {
-			if (next.value().kind() != Kind.WORDS) {
-				return first;
+	private static List<Offer> options(Verb verb) {
+		List<Offer> options = new ArrayList<>();
+		for (Option option : Option.in(verb.details())) {
+			Value value = value(option.placeholder());
+			options.add(new Offer(option.name(), value, summary(option.description())));
+			if (option.name().equals(Arguments.OUTPUT)) {
+				options.add(new Offer("--output", value, summary(option.description())));
 			}
-			Stream<String> words = Stream.of(first, next).flatMap(option -> option.value().words().keySet().stream());
-			boolean aboutOneWord = !next.summary().isEmpty();
-			return new Option(first.name(), Value.oneOf(words), aboutOneWord ? "" : first.summary());
-		});
+		}
+		options.add(new Offer("--stack", Value.oneOf(Stream.of(StackName.all())), "override the design's stack"));
+		options.add(new Offer("--help", Value.of(Kind.NONE), "show the command's help"));
+		return options;
 	}
 
 	private static Value value(String placeholder) {
-		if (placeholder == null) {
+		if (placeholder.isEmpty()) {
 			return Value.of(Kind.NONE);
 		} else if (isWords(placeholder)) {
 			return Value.oneOf(Stream.of(placeholder.split("\\|")));

@@ -1,7 +1,6 @@
 package org.clusterwright.core.cli;
 
 import java.util.List;
-import java.util.Set;
 
 /** Prints a shell's completion script, made from the help of the commands. */
 final class Completion implements Verb {
@@ -39,7 +38,7 @@ final class Completion implements Verb {
 
 	@Override
 	public int run(List<String> words, Streams streams) throws UsageException {
-		List<String> shells = Arguments.parse(words, Set.of(), Set.of()).operands();
+		List<String> shells = Arguments.parse(words, this).operands();
 		if (shells.size() != 1) {
 			throw new UsageException("specify one shell: bash, zsh or fish");
 		}

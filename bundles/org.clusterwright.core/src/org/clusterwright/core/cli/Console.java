@@ -2,7 +2,6 @@ package org.clusterwright.core.cli;
 
 import java.io.IOException;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Supplier;
 import org.clusterwright.core.console.ConsoleRefusal;
 import org.clusterwright.core.console.GuestScreen;
@@ -49,8 +48,7 @@ final class Console implements Verb {
 
 	@Override
 	public int run(List<String> words, Streams streams) throws UsageException, IOException {
-		Arguments arguments = Arguments.parse(words, NodeLogin.VALUED,
-				NodeLogin.union(NodeLogin.PLAIN, Set.of("--screen", "--dry-run", "--json")));
+		Arguments arguments = Arguments.parse(words, this);
 		if (arguments.operands().size() != 2 || arguments.operands().get(1).isBlank()) {
 			throw new UsageException("specify a design or ssh://HOST, and a guest");
 		}

@@ -31,10 +31,10 @@ record DesignInput(String name, TextLimits.Decoded content) {
 		if (!Files.exists(file)) {
 			throw new NoSuchFileException(name);
 		}
+		OtherReader.inPlaceOfDesign(file).ifPresent(streams::note);
 		if (Files.isDirectory(file)) {
 			throw new IOException(name + " is a directory");
 		}
-		OtherReader.inPlaceOfDesign(file).ifPresent(streams::note);
 		if (Files.isRegularFile(file) && Files.size(file) > TextLimits.MAX_BYTES) {
 			return new DesignInput(name, tooLarge(Files.size(file)));
 		}

@@ -7,7 +7,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
-import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -64,10 +63,12 @@ final class Diagram implements Verb {
 	public String details() {
 		return """
 				Prints the diagram, or writes it to a file.
-				  --kind storage   disks, partitions, DRBD, LVM, file systems and guests of all nodes (default)
-				  --kind network   guests, bridges, bonds, NICs, switches, BMCs and power
-				  --kind constraints  what starts after what, what runs with what, and where
-				  --format FORMAT  svg, png or txt (default: from the extension of the -o file, otherwise txt)
+				  -o FILE          the file to write
+				  --kind storage|network|constraints  what to draw.
+				                   storage (default): disks, partitions, DRBD, LVM, file systems and guests of all nodes.
+				                   network: guests, bridges, bonds, NICs, switches, BMCs and power.
+				                   constraints: order, colocation and location constraints
+				  --format svg|png|txt  the file format (default: from the extension of the -o file, otherwise txt)
 				  --sizes          show sizes (storage)
 				  --nodes A,B      show only these nodes
 				  --hide PARTS     hide any of guests,system,power,notes
@@ -80,8 +81,7 @@ final class Diagram implements Verb {
 
 	@Override
 	public int run(List<String> words, Streams streams) throws UsageException, IOException {
-		Arguments arguments = Arguments.parse(words, NodeLogin.union(Set.of("--kind", "--format", Arguments.OUTPUT, "--scale", "--nodes", "--hide"), NodeLogin.HOST_VALUED),
-				NodeLogin.union(Set.of("--sizes", "--dark", "--comment"), NodeLogin.HOST_PLAIN));
+		Arguments arguments = Arguments.parse(words, this);
 		if (arguments.operands().size() != 1) {
 			throw new UsageException("specify one file");
 		}

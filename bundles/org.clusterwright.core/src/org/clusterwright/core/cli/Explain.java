@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.findings.Explanation;
 import org.clusterwright.model.findings.Explanations;
@@ -38,7 +37,7 @@ final class Explain implements Verb {
 
 	@Override
 	public int run(List<String> words, Streams streams) throws UsageException {
-		Arguments arguments = Arguments.parse(words, Set.of(), Set.of());
+		Arguments arguments = Arguments.parse(words, this);
 		if (arguments.operands().isEmpty()) {
 			for (Code code : Code.values()) {
 				streams.out().line("%-28s %-7s %s".formatted(code.id(), code.severity().label(), Explanations.of(code).meaning()));

@@ -6,7 +6,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Supplier;
 
 import org.clusterwright.core.bundle.BundleFormat;
@@ -73,12 +72,12 @@ final class Export implements Verb {
 				Bundles are reproducible; SOURCE_DATE_EPOCH sets their timestamps.
 				Prints the SHA-256 of each archive in sha256sum format. See docs/run/offline.md.
 				  -o DIR                 output directory; created if necessary
-				  --node N               export only this node; can be repeated
-				  --format FORMAT        tar.gz (default), dir for plain directories, rpm for packages that only unpack to /usr/share/clusterwright
+				  --node N...            export only this node; can be repeated
+				  --format tar.gz|dir|rpm  tar.gz (default), dir for plain directories, rpm for packages that only unpack to /usr/share/clusterwright
 				  --packages DIR         add the .rpm files in DIR (.deb for Debian) to the bundles
 				  --with-secrets         include secret values, encrypted for gpg -d; by default they are left out
 				  --secrets FILE         read the values from NAME=VALUE lines, as for generate
-				  --passphrase-file FILE read the passphrase from the first line of FILE (owned by you, mode 0600) instead of prompting
+				  --passphrase-file FILE  read the passphrase from the first line of FILE (owned by you, mode 0600) instead of prompting
 				  --sign KEY             sign the bundles with an RSA key from gpg --export-secret-keys --armor (owned by you, mode 0600)
 				  --sign-passphrase-file FILE  like --passphrase-file, for the signing key
 				  --since OLD            add change.html and change.md: the steps from the design OLD to this one
@@ -89,8 +88,7 @@ final class Export implements Verb {
 
 	@Override
 	public int run(List<String> words, Streams streams) throws UsageException, IOException {
-		Arguments arguments = Arguments.parse(words, Set.of(Arguments.OUTPUT, NODE, FORMAT, PACKAGES, SECRETS, PASSPHRASE, SIGN, SIGN_PASSPHRASE,
-				EarlierDesign.OPTION), Set.of(WITH_SECRETS, MANAGED_ONLY, JSON), Set.of(NODE));
+		Arguments arguments = Arguments.parse(words, this);
 		if (arguments.operands().size() != 1) {
 			throw new UsageException("specify one file");
 		}

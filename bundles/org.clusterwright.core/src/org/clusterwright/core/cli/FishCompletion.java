@@ -3,7 +3,7 @@ package org.clusterwright.core.cli;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.clusterwright.core.cli.CommandSyntax.Kind;
-import org.clusterwright.core.cli.CommandSyntax.Option;
+import org.clusterwright.core.cli.CommandSyntax.Offer;
 import org.clusterwright.core.cli.CommandSyntax.Value;
 
 /** The completion script for fish. */
@@ -50,7 +50,7 @@ final class FishCompletion {
 		StringBuilder script = new StringBuilder(FUNCTIONS);
 		for (CommandSyntax command : commands) {
 			script.append('\n').append(line("__fish_is_first_arg", " -a " + command.name(), command.purpose()));
-			for (Option option : command.options()) {
+			for (Offer option : command.options()) {
 				String name = option.name().startsWith("--") ? " -l " + option.name().substring(2)
 						: " -s " + option.name().substring(1);
 				script.append(line("__clusterwright_in " + command.name(), name
@@ -63,7 +63,7 @@ final class FishCompletion {
 
 	private static void operands(CommandSyntax command, StringBuilder script) {
 		String valued = command.options().stream().filter(option -> option.value().kind() != Kind.NONE)
-				.map(Option::name).collect(Collectors.joining(" "));
+				.map(Offer::name).collect(Collectors.joining(" "));
 		for (int number = 1; number <= command.operands().size(); number++) {
 			Value operand = command.operands().get(number - 1);
 			String condition = "__clusterwright_operand " + command.name()

@@ -5,7 +5,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Supplier;
 import org.clusterwright.core.files.FileReplacement;
 import org.clusterwright.core.files.IoMessages;
@@ -50,7 +49,7 @@ final class Format implements Verb {
 
 	@Override
 	public int run(List<String> words, Streams streams) throws UsageException, IOException {
-		Arguments arguments = Arguments.parse(words, Set.of(), Set.of("--check", "--json"));
+		Arguments arguments = Arguments.parse(words, this);
 		if (arguments.operands().isEmpty()) {
 			throw new UsageException("specify at least one file");
 		}

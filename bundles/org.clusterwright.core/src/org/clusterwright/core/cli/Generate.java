@@ -6,7 +6,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -36,7 +35,6 @@ final class Generate implements Verb {
 	private static final String NODE = "--node";
 	private static final String ONLY = "--only";
 	private static final String BASE = "--base";
-	private static final Set<String> OPTIONS = Set.of(Arguments.OUTPUT, NODE, ONLY, BASE, "--secrets");
 
 	private static final String JSON = "--json";
 	private static final String REPLACE_EDITED = "--replace-edited";
@@ -71,12 +69,12 @@ final class Generate implements Verb {
 				  -o DIR           output directory
 				  --node N         only this node's files; other files are left alone
 				  --only GLOB      only the files whose path on the node matches: /etc/drbd.d/*, *.res, **/cluster/**; other files are left alone
-				  --replace-edited also replace the files that you have edited; your versions go to DIR/.clusterwright-edited
+				  --replace-edited  also replace the files that you have edited; your versions go to DIR/.clusterwright-edited
 				  --base ROOT      also apply the patches to the files under ROOT and write the results
 				  --secrets FILE   read secrets from NAME=VALUE lines in FILE (owned by you, mode 0600). Any others are taken from the
 				                   environment (CLUSTERWRIGHT_SECRET_NAME), or left as @SECRET(NAME)@ with a warning.
 				                   FILE may be a pipe, or - for standard input
-				  --for-comparison write only the configuration files, even if the design is unsafe to run, for comparison with the files it was
+				  --for-comparison  write only the configuration files, even if the design is unsafe to run, for comparison with the files it was
 				                   imported from (which also supply its secrets). Never install these files
 				  --json           print problems and written files as one JSON object
 				""";
@@ -84,7 +82,7 @@ final class Generate implements Verb {
 
 	@Override
 	public int run(List<String> words, Streams streams) throws UsageException, IOException {
-		Arguments arguments = Arguments.parse(words, OPTIONS, Set.of(REPLACE_EDITED, FOR_COMPARISON, JSON));
+		Arguments arguments = Arguments.parse(words, this);
 		if (arguments.operands().size() != 1) {
 			throw new UsageException("specify one file");
 		}

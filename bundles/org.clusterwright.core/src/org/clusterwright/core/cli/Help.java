@@ -1,7 +1,6 @@
 package org.clusterwright.core.cli;
 
 import java.util.List;
-import java.util.Set;
 import org.clusterwright.model.catalog.StackName;
 
 /** Says what the verbs do. */
@@ -34,7 +33,7 @@ final class Help implements Verb {
 
 	@Override
 	public int run(List<String> words, Streams streams) throws UsageException {
-		Arguments arguments = Arguments.parse(words, Set.of(), Set.of());
+		Arguments arguments = Arguments.parse(words, this);
 		if (arguments.operands().size() > 1) {
 			throw new UsageException("specify one command");
 		}

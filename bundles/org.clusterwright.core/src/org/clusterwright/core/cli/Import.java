@@ -10,7 +10,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import org.clusterwright.core.files.OutputFile;
@@ -76,9 +75,7 @@ final class Import implements Verb {
 
 	@Override
 	public int run(List<String> words, Streams streams) throws UsageException, IOException {
-		Set<String> flags = Stream.concat(Stream.of(JSON, REPORT, Protection.OPTION), NodeLogin.HOST_PLAIN.stream())
-				.collect(Collectors.toSet());
-		Arguments arguments = Arguments.parse(words, Set.of(Arguments.OUTPUT, SECRETS, "-F", "--password-file"), flags);
+		Arguments arguments = Arguments.parse(words, this);
 		if (arguments.operands().isEmpty()) {
 			throw new UsageException("specify what to import");
 		}

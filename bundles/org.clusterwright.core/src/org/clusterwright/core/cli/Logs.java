@@ -12,7 +12,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -95,19 +94,19 @@ final class Logs implements Verb {
 				  --since TIME   start at this time: "2011-09-15 16:08:19", "Sep 15 16:08", 16:08, or 90s, 10m, 2h, 1d before the end of the logs
 				  --until TIME   stop at this time
 				  --around TIME  from 10 minutes before this time to 20 minutes after it
-				  --host H       only lines from this host; can be repeated
+				  --host H...    only lines from this host; can be repeated
 				  --severity S   minimum severity: emerg, alert, crit, err, warning, notice, info or debug. If a log has no severities, they are guessed from the message text
 				  --grep REGEX   only lines that match this regular expression, such as 'fence|drbd'; start with (?i) to ignore case
 				  --json         one JSON object per line: time, host, program and text; with --events also event, means, look, and seconds if the start was logged too; the incidents come last
 				  --follow       keep following the running nodes, across log rotation and lost connections, until Ctrl+C
-				  --save ARCHIVE write the lines to ARCHIVE (tar.gz) for sharing: the log of each node, the merged log and a summary of events. Passwords and keys are masked
+				  --save ARCHIVE  write the lines to ARCHIVE (tar.gz) for sharing: the log of each node, the merged log and a summary of events. Passwords and keys are masked
 				If timestamps have no year, it is taken from the date of the file. Lines from one file stay in order. Control characters are shown as <1B>.
 				""" + NodeLogin.DETAILS;
 	}
 
 	@Override
 	public int run(List<String> words, Streams streams) throws UsageException, IOException {
-		Arguments arguments = Arguments.parse(words, NodeLogin.union(Set.of("--since", "--until", "--around", "--host", "--severity", "--grep", "--save", "--design"), NodeLogin.VALUED), NodeLogin.union(Set.of("--events", "--all", "--json", "--follow"), NodeLogin.PLAIN), Set.of("--host"));
+		Arguments arguments = Arguments.parse(words, this);
 		List<String> designs = arguments.operands().stream().filter(o -> o.endsWith(DESIGN) || SshSource.isRemote(o)).toList();
 		if (arguments.operands().isEmpty()) {
 			throw new UsageException("specify log files, folders, archives, a design or ssh://HOST");

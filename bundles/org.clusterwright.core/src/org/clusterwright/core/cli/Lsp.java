@@ -3,7 +3,6 @@ package org.clusterwright.core.cli;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Supplier;
 import org.clusterwright.dsl.ide.ClusterLanguage;
 import org.clusterwright.dsl.ide.lsp.DesignServer;
@@ -46,7 +45,7 @@ final class Lsp implements Verb {
 
 	@Override
 	public int run(List<String> words, Streams streams) throws UsageException, IOException {
-		if (!Arguments.parse(words, Set.of(), Set.of("--stdio")).operands().isEmpty()) {
+		if (!Arguments.parse(words, this).operands().isEmpty()) {
 			throw new UsageException("lsp takes no files; the editor sends them");
 		}
 		if (streams.progress()) {

@@ -2,7 +2,6 @@ package org.clusterwright.core.cli;
 
 import java.io.IOException;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Prints the help of all commands as a man page. It has no date, so that it is reproducible. */
@@ -64,7 +63,7 @@ final class ManPage implements Verb {
 
 	@Override
 	public int run(List<String> words, Streams streams) throws UsageException, IOException {
-		if (!Arguments.parse(words, Set.of(), Set.of()).operands().isEmpty()) {
+		if (!Arguments.parse(words, this).operands().isEmpty()) {
 			throw new UsageException("man takes no arguments");
 		}
 		Output out = streams.out();

@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Supplier;
 
 import org.clusterwright.core.logs.VisibleText;
@@ -63,7 +62,7 @@ final class Migrate implements Verb {
 
 	@Override
 	public int run(List<String> words, Streams streams) throws UsageException, IOException {
-		Arguments arguments = Arguments.parse(words, Set.of(Arguments.OUTPUT), Set.of("--json"));
+		Arguments arguments = Arguments.parse(words, this);
 		if (arguments.operands().size() != 1 || target.get().isEmpty()) {
 			throw new UsageException("specify one design and the new stack: --stack " + String.join("|", StackName.withSystem().stream().map(StackName::toString).toList()));
 		}

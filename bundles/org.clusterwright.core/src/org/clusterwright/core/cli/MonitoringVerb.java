@@ -7,7 +7,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Supplier;
 import org.clusterwright.core.export.Manuals;
 import org.clusterwright.core.monitoring.Monitoring;
@@ -50,6 +49,7 @@ final class MonitoringVerb implements Verb {
 		return """
 				Prints Prometheus rules for ha_cluster_exporter that expect the nodes, links, DRBD copies and services
 				of a design, or writes them to a file. Each alert links to its section of the runbook.
+				  -o FILE            the file to write
 				  --runbook-url URL  where you publish the runbook, as HTML or Markdown (default: runbook.html)
 				  --scrape-config    write the scrape configuration that the rules expect instead
 				  --network N        scrape the nodes on this network (default: the first with a gateway)
@@ -62,8 +62,7 @@ final class MonitoringVerb implements Verb {
 
 	@Override
 	public int run(List<String> words, Streams streams) throws UsageException, IOException {
-		Arguments arguments = Arguments.parse(words, Set.of(URL, JOB, NETWORK, Arguments.OUTPUT),
-				Set.of(SCRAPE, LINKS));
+		Arguments arguments = Arguments.parse(words, this);
 		check(arguments);
 		URI url = url(arguments.value(URL).orElse("runbook.html"));
 		Optional<Path> file = arguments.file();

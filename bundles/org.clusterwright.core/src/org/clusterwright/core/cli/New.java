@@ -7,7 +7,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -63,7 +62,7 @@ final class New implements Verb {
 		return """
 				Example: clusterwright new nfs --stack debian12 name=files net.lan.subnet=192.168.5.0/24 --protect -o files.cluster
 				  -o FILE      the file to create; never overwritten. Default: standard output
-				  --from ssh://[user@]host[:port]  read a machine's system, name, NICs, addresses and blank disks; once for each node, in their order
+				  --from ssh://[user@]host[:port]...  read a machine's system, name, NICs, addresses and blank disks; once for each node, in their order
 				  --like FILE  take networks, fence devices and disks from this design, with the next free addresses
 				  --protect    write "protect yes": apply asks before it deletes a service or undoes another's change
 				  --questions  list the keys with their current values; some answers add more keys
@@ -72,8 +71,7 @@ final class New implements Verb {
 
 	@Override
 	public int run(List<String> words, Streams streams) throws UsageException, IOException {
-		Arguments arguments = Arguments.parse(words, NodeLogin.union(Set.of(Arguments.OUTPUT, LIKE, FROM), NodeLogin.HOST_VALUED),
-				NodeLogin.union(Set.of(QUESTIONS, Protection.OPTION), NodeLogin.HOST_PLAIN), Set.of(FROM));
+		Arguments arguments = Arguments.parse(words, this);
 		Map<String, String> given = answers(arguments);
 		Map<String, String> answers = new HashMap<>();
 		if (arguments.value(LIKE).isPresent()) {

@@ -4,11 +4,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.clusterwright.core.imports.AddressLogin;
 import org.clusterwright.core.live.ClusterLogin;
 import org.clusterwright.core.live.DesignNode;
@@ -27,11 +25,6 @@ import org.clusterwright.remote.SshQuestions;
 
 /** How the verbs that talk to running nodes find them. */
 final class NodeLogin {
-	static final Set<String> VALUED = Set.of("-F", "--password-file", "--user", "--network");
-	static final Set<String> PLAIN = Set.of("--el6", "--practice");
-	/** The options for hosts that are named directly rather than by a design. */
-	static final Set<String> HOST_PLAIN = Set.of("--el6");
-	static final Set<String> HOST_VALUED = Set.of("-F", "--password-file");
 	/** For the commands that need a node only if they are given an address. */
 	static final String ADDRESS_DETAILS = """
 			In place of a design, ssh://[user@]host[:port] reads the running cluster of that node, and changes nothing there.
@@ -150,12 +143,6 @@ final class NodeLogin {
 			throw new UsageException("-F: " + own.get() + " cannot be read");
 		}
 		return own;
-	}
-
-	static Set<String> union(Set<String> one, Set<String> other) {
-		Set<String> all = new HashSet<>(one);
-		all.addAll(other);
-		return all;
 	}
 
 	/** The host with the user and algorithms that the options ask for. */

@@ -43,7 +43,10 @@ final class OtherReader {
 	private static Optional<String> of(Path file, boolean refusesConfiguration, boolean refusesLogs)
 			throws IOException {
 		String name = file.toString();
-		if (name.endsWith(".cluster") || !Files.isRegularFile(file)) {
+		if (Files.isDirectory(file) && refusesConfiguration) {
+			return Optional.of("a folder is read by \"clusterwright logs " + ShellWords.quote(name) + " --events\" and "
+					+ "\"clusterwright import " + ShellWords.quote(name) + "\"");
+		} else if (name.endsWith(".cluster") || !Files.isRegularFile(file)) {
 			return Optional.empty();
 		}
 		byte[] bytes;

@@ -3,35 +3,36 @@ package org.clusterwright.core.cli;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 import org.clusterwright.core.imports.SshSource;
-import org.clusterwright.core.logs.VisibleText;
-import org.clusterwright.formats.ShellWords;
+import org.clusterwright.model.text.AdvisedCommand;
 
 /** Puts the user's own design or address, and login options, into advised commands, so that they can be pasted. */
 record PastedCommands(String operand, Arguments arguments) {
-	private static final Pattern ADVISED = Pattern
-			.compile("clusterwright ([a-z]+) (?:FILE|ssh://HOST)\\b(?=([^\"\n]*))");
-	private static final String PRACTICE = "--practice";
 	private static final Set<String> WITHOUT_LOGIN = Set.of("runbook", "show");
 
-	String in(String text) {
-		if (!operand.endsWith(".cluster") && !SshSource.isRemote(operand)) {
-			return text;
+	String in(String message) {
+		return AdvisedCommand.replaced(message, command -> pasted(command).quoted());
+	}
+
+	/** For a command that stands alone. */
+	String line(String command) {
+		return AdvisedCommand.replaced("\"" + command + "\"", read -> pasted(read).line());
+	}
+
+	private AdvisedCommand pasted(AdvisedCommand command) {
+		String cluster = operand.endsWith(".cluster") || SshSource.isRemote(operand) ? operand : command.cluster();
+		if (WITHOUT_LOGIN.contains(command.verb())) {
+			return new AdvisedCommand(command.verb(), cluster, command.words());
 		}
-		List<String> words = new ArrayList<>(List.of(operand));
-		NodeLogin.VALUED.stream().sorted()
-				.forEach(option -> arguments.value(option).ifPresent(value -> words.addAll(List.of(option, value))));
-		NodeLogin.HOST_PLAIN.stream().filter(arguments::has).forEach(words::add);
-		String cluster = words.stream().map(VisibleText::of).map(ShellWords::quote).collect(Collectors.joining(" "));
-		return ADVISED.matcher(text).replaceAll(command -> {
-			// Without the flag, advice for a practice cluster would act on the real one.
-			String flag = arguments.has(PRACTICE) && !command.group(2).contains(PRACTICE) ? " " + PRACTICE : "";
-			return Matcher.quoteReplacement("clusterwright " + command.group(1) + " " + (WITHOUT_LOGIN
-					.contains(command.group(1)) ? ShellWords.quote(VisibleText.of(operand)) : cluster + flag));
-		});
+		List<String> words = new ArrayList<>();
+		for (Option option : Option.in(NodeLogin.DETAILS)) {
+			arguments.value(option.name()).ifPresent(value -> words.addAll(List.of(option.name(), value)));
+			if (arguments.has(option.name()) && !option.name().equals(AdvisedCommand.PRACTICE)) {
+				words.add(option.name());
+			}
+		}
+		words.addAll(command.words());
+		return new AdvisedCommand(command.verb(), cluster, words).forPractice(arguments.has(AdvisedCommand.PRACTICE));
 	}
 }

@@ -6,7 +6,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Supplier;
 
 import org.clusterwright.core.practice.PracticeCluster;
@@ -52,8 +51,7 @@ final class Practice implements Verb {
 				Runs 1 to 4 nodes with real systemd, corosync, Pacemaker and fence agents, without root and cut off from this machine's files and networks. Hardware and storage are simulated.
 				The first start builds the nodes' image, which needs a Debian mirror. Your secrets are not read: every password is "practice".
 				  up                boot the nodes and wait for the resources; the cluster runs until "down"
-				  up --since OLD    boot the design OLD instead, to rehearse the change to FILE with "apply --practice"
-				  status [--json]   power, broken parts, guests, what the hardware did last, and Pacemaker's view
+				  status            power, broken parts, guests, what the hardware did last, and Pacemaker's view
 				  crash NODE        hang its kernel; its BMC still answers
 				  unplug NODE       pull its power cords; its BMC goes dark too
 				  cut NODE NETWORK  disconnect a node from one network
@@ -61,6 +59,8 @@ final class Practice implements Verb {
 				  heal [PART...]    repair these parts or this node; without any, repair everything and boot all nodes
 				  wait              wait until failed nodes are fenced and Pacemaker has nothing left to do, for up to 3 minutes
 				  down              stop it and remove everything but the image
+				  --since OLD       with "up": boot the design OLD instead, to rehearse the change to FILE with "apply --practice"
+				  --json            with "status": print one JSON object
 				To reach its nodes, add --practice to "ssh", "logs" or "status". For a design whose stack cannot run here, add --stack to "up".
 				The exit code is 1 if the cluster came up with failures, did not settle, or a guest ran twice.
 				""";
@@ -68,7 +68,7 @@ final class Practice implements Verb {
 
 	@Override
 	public int run(List<String> words, Streams streams) throws UsageException, IOException {
-		Arguments arguments = Arguments.parse(words, Set.of("--since"), Set.of("--json"));
+		Arguments arguments = Arguments.parse(words, this);
 		List<String> operands = arguments.operands();
 		if (operands.size() < 2 || operands.getFirst().equals(DesignInput.STANDARD_INPUT)) {
 			throw new UsageException("specify a design file and what to do: " + ACTIONS);

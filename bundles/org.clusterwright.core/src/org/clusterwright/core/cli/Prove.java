@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.SequencedMap;
-import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -70,7 +69,7 @@ final class Prove implements Verb {
 				Boots the design as a practice cluster and runs its test plan: each node with each fence method, each switch, each network, a migration, a cold start. The report has the evidence
 				beside the prediction. Each test is real, simulated or not provable here, and only real ones can pass. It takes a few minutes; Ctrl+C stops it and leaves nothing behind.
 				  -o FILE          the report (default: NAME.proof.html beside the design)
-				  --format FORMAT  html or md (default: from the extension of the -o file)
+				  --format html|md  the file format (default: from the extension of the -o file)
 				  --only TEST...   only these tests, such as F1 Q1; F means all fencing tests, and N1 both N1a and N1b
 				  --list           list the tests, and run none
 				  --compare OTHER  say what has changed since OTHER: another design, which is then proven too, or the saved --json output of an earlier run
@@ -86,7 +85,7 @@ final class Prove implements Verb {
 
 	@Override
 	public int run(List<String> words, Streams streams) throws UsageException, IOException {
-		Arguments arguments = Arguments.parse(spread(words), Set.of(Arguments.OUTPUT, "--format", "--only", "--compare", "--logs", "--jobs", JunitFile.OPTION), Set.of("--json", "--list", IGNORE), Set.of("--only"));
+		Arguments arguments = Arguments.parse(spread(words), this);
 		JunitFile junit = new JunitFile(arguments, streams);
 		try {
 			if (arguments.operands().size() != 1) {

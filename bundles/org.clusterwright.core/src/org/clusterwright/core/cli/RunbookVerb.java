@@ -7,7 +7,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
-import java.util.Set;
 import java.util.function.Supplier;
 import org.clusterwright.core.document.Document;
 import org.clusterwright.core.export.Manuals;
@@ -52,15 +51,15 @@ final class RunbookVerb implements Verb {
 				Prints the runbook of a design, or writes it to a file. It contains no passwords.
 				  --test-plan      write the test plan instead: fencing and network tests, with space for the results
 				  --since OLD      write a change procedure instead: the steps from the design OLD to this one
-				  --format FORMAT  html (a single printable file) or md (default: from the extension of the -o file, otherwise md)
+				  -o FILE          the file to write
+				  --format html|md  html (a single printable file) or md (default: from the extension of the -o file, otherwise md)
 				A design with errors has no runbook; the errors are printed and the exit code is 1.
 				""";
 	}
 
 	@Override
 	public int run(List<String> words, Streams streams) throws UsageException, IOException {
-		Arguments arguments = Arguments.parse(words, Set.of("--format", Arguments.OUTPUT, EarlierDesign.OPTION),
-				Set.of("--test-plan"));
+		Arguments arguments = Arguments.parse(words, this);
 		if (arguments.has("--test-plan") && arguments.value(EarlierDesign.OPTION).isPresent()) {
 			throw new UsageException("--test-plan cannot be combined with " + EarlierDesign.OPTION);
 		}

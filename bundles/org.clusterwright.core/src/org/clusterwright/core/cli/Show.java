@@ -3,7 +3,6 @@ package org.clusterwright.core.cli;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Supplier;
 import org.clusterwright.core.plan.NodeTree;
 import org.clusterwright.core.plan.Plan;
@@ -44,7 +43,7 @@ final class Show implements Verb {
 
 	@Override
 	public int run(List<String> words, Streams streams) throws UsageException, IOException {
-		Arguments arguments = Arguments.parse(words, Set.of("--node"), Set.of());
+		Arguments arguments = Arguments.parse(words, this);
 		if (arguments.operands().isEmpty() || arguments.operands().size() > 2) {
 			throw new UsageException("specify one file and one path");
 		}

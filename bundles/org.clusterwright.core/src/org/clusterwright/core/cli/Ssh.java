@@ -48,7 +48,7 @@ final class Ssh implements Verb {
 	@Override
 	public int run(List<String> words, Streams streams) throws UsageException, IOException {
 		int command = command(words);
-		Arguments arguments = Arguments.parse(words.subList(0, command), NodeLogin.VALUED, NodeLogin.PLAIN);
+		Arguments arguments = Arguments.parse(words.subList(0, command), this);
 		if (arguments.operands().size() < 2) {
 			throw new UsageException("specify a design and one of its nodes");
 		}
@@ -73,10 +73,11 @@ final class Ssh implements Verb {
 
 	/** Where the command begins: behind the second word that is neither an option nor its value. */
 	private static int command(List<String> words) {
+		List<String> valued = Option.in(NodeLogin.DETAILS).stream().filter(Option::takesValue).map(Option::name).toList();
 		int operands = 0;
 		int at = 0;
 		for (; at < words.size() && operands < 2; at++) {
-			if (NodeLogin.VALUED.contains(words.get(at))) {
+			if (valued.contains(words.get(at))) {
 				at++;
 			} else if (!words.get(at).startsWith("-")) {
 				operands++;

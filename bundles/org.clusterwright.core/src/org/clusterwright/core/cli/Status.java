@@ -1,9 +1,7 @@
 package org.clusterwright.core.cli;
 
 import java.io.IOException;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Supplier;
 
 import org.clusterwright.core.extension.DriftVerdict;
@@ -51,9 +49,7 @@ final class Status implements Verb {
 
 	@Override
 	public int run(List<String> words, Streams streams) throws UsageException, IOException {
-		Set<String> plain = new HashSet<>(NodeLogin.PLAIN);
-		plain.addAll(Set.of("--watch", "--json"));
-		Arguments arguments = Arguments.parse(words, NodeLogin.VALUED, plain);
+		Arguments arguments = Arguments.parse(words, this);
 		if (arguments.operands().isEmpty() || arguments.has("--watch") && arguments.operands().size() > 1) {
 			throw new UsageException("specify one design, or ssh://HOST");
 		}

@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 
 import org.clusterwright.core.extension.DriftVerdict;
 import org.clusterwright.core.logs.VisibleText;
+import org.clusterwright.core.status.AdvisedAction;
 import org.clusterwright.core.status.AliasJson;
 import org.clusterwright.core.status.ClusterStatus;
 import org.clusterwright.core.status.ClusterStatus.Placed;
@@ -27,6 +28,7 @@ import org.clusterwright.core.status.StatusTable;
 import org.clusterwright.core.status.StatusTable.Cell;
 import org.clusterwright.model.findings.Severity;
 import org.clusterwright.model.stack.ServiceAlias;
+import org.clusterwright.model.text.AdvisedCommand;
 
 import com.google.gson.Gson;
 import com.google.gson.stream.JsonWriter;
@@ -85,8 +87,11 @@ final class StatusPrinter {
 			lines.add("%-8s %s".formatted(cause.severity() == Severity.ERROR ? "ERROR" : cause.severity().label(),
 					cause.says()));
 			cause.firstEffects().forEach(effect -> lines.add(INDENT + "- " + effect));
-			lines.addAll(Paragraph.lines(pasted.in(cause.means() + " " + cause.look()).strip(), INDENT));
-			cause.command().ifPresent(command -> lines.add(INDENT + "  " + pasted.in(command)));
+			lines.addAll(Paragraph.lines(pasted.in(cause.means() + " " + cause.advice() + " " + cause.actions().stream().findFirst().map(first -> first.lead() + ":").orElse("")).strip(), INDENT));
+			for (AdvisedAction action : cause.actions()) {
+				lines.addAll(action == cause.actions().getFirst() ? List.of() : Paragraph.lines(action.lead() + ":", INDENT));
+				lines.add(INDENT + "  " + pasted.line(action.command()));
+			}
 		}
 		if (causes.isEmpty() && status.isCertain() && status.failover().reply() != Reply.NO) {
 			lines.add(!status.hasDesign() ? "No problem was found." : drift.state() == DriftVerdict.State.NONE ? "Everything matches the design."
@@ -95,7 +100,7 @@ final class StatusPrinter {
 		if (status.hasDesign()) {
 			lines.addAll(causes.isEmpty() ? List.of() : List.of(""));
 			lines.add("Drift: " + VisibleText.of(drift.summary()));
-			difference.ifPresent(cause -> lines.add("  " + cause.says() + "; see \"clusterwright drift\"."));
+			difference.ifPresent(cause -> lines.add("  " + cause.says() + "; see " + pasted.in(AdvisedCommand.command("drift")) + "."));
 		}
 		lines.add("");
 		lines.addAll(table(StatusTable.of(status), load));
@@ -175,7 +180,7 @@ final class StatusPrinter {
 					.name("about").value(cause.about()).name("says").value(cause.says()).name("means")
 					.value(cause.means());
 			FindingReport.texts(json, "effects", cause.effects());
-			json.name("look").value(pasted.in(cause.look())).name("command").value(cause.command().map(pasted::in)
+			json.name("look").value(pasted.in(cause.look())).name("command").value(cause.command().map(pasted::line)
 					.orElse(null)).endObject();
 		}
 		json.endArray().name("drift").beginObject().name("state").value(drift.state().name().toLowerCase(Locale.ROOT))

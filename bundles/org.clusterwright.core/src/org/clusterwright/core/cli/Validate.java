@@ -5,7 +5,6 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.clusterwright.core.compare.SiteConflicts;
@@ -52,7 +51,7 @@ final class Validate implements Verb {
 
 	@Override
 	public int run(List<String> words, Streams streams) throws UsageException, IOException {
-		Arguments arguments = Arguments.parse(words, NodeLogin.HOST_VALUED, NodeLogin.union(Set.of("--apart", "--json", "--sarif"), NodeLogin.HOST_PLAIN));
+		Arguments arguments = Arguments.parse(words, this);
 		if (arguments.has("--json") && arguments.has("--sarif")) {
 			throw new UsageException("--json and --sarif cannot both go to standard output");
 		}

@@ -20,8 +20,8 @@ interface Verb {
 	String purpose();
 
 	/**
-	 * The options and what else is worth knowing, in lines. Shell completion and the man page are made from this and
-	 * the synopsis; {@link HelpText} describes the layout.
+	 * The options and what else is worth knowing, in lines. This declares each {@link Option};
+	 * {@link HelpText} describes the layout.
 	 */
 	String details();
 

@@ -5,7 +5,6 @@ import java.io.InputStream;
 import java.net.URI;
 import java.net.URL;
 import java.util.List;
-import java.util.Set;
 import java.util.jar.Attributes;
 import java.util.jar.Manifest;
 
@@ -34,7 +33,7 @@ final class Version implements Verb {
 
 	@Override
 	public int run(List<String> words, Streams streams) throws UsageException, IOException {
-		if (!Arguments.parse(words, Set.of(), Set.of()).operands().isEmpty()) {
+		if (!Arguments.parse(words, this).operands().isEmpty()) {
 			throw new UsageException("version takes no arguments");
 		}
 		streams.out().line("clusterwright " + version() + " (Java " + Runtime.version().feature() + ")");

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.clusterwright.core.whatif.Matrix;
@@ -68,8 +67,7 @@ final class WhatIfVerb implements Verb {
 
 	@Override
 	public int run(List<String> words, Streams streams) throws UsageException, IOException {
-		Arguments arguments = Arguments.parse(words, NodeLogin.union(Set.of(MOVE), NodeLogin.HOST_VALUED),
-				NodeLogin.union(Set.of(PAIRS, LIST, COLD_START, JSON), NodeLogin.HOST_PLAIN));
+		Arguments arguments = Arguments.parse(words, this);
 		check(arguments);
 		DesignInput source = RunningNodes.input(arguments.operands().getFirst(), arguments, language, streams);
 		ParsedDesign design = source.validate(language.get());

@@ -7,7 +7,6 @@ import java.nio.file.Path;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -66,8 +65,7 @@ final class Why implements Verb {
 
 	@Override
 	public int run(List<String> words, Streams streams) throws UsageException, IOException {
-		Arguments arguments = Arguments.parse(words, NodeLogin.VALUED,
-				NodeLogin.union(Set.of("--json"), NodeLogin.PLAIN));
+		Arguments arguments = Arguments.parse(words, this);
 		List<String> operands = arguments.operands();
 		if (operands.size() < 2 || operands.size() > 3) {
 			throw new UsageException("specify a design, ssh://HOST or a saved CIB, and then a resource");
@@ -90,7 +88,7 @@ final class Why implements Verb {
 					.forEach(work -> streams.warn(work.says() + ". " + work.look()));
 			return print(status.why(name, node).orElseThrow(() -> unknown(cib, name, node)),
 					cause -> new ActionAdvice(status).of(cause).stream().findFirst().map(AdvisedAction::command)
-							.map(new PastedCommands(source, arguments)::in), arguments, streams);
+							.map(new PastedCommands(source, arguments)::line), arguments, streams);
 		} catch (InterruptedException e) {
 			throw new IOException("cancelled", e);
 		}

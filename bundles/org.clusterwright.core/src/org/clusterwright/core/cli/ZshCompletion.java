@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.clusterwright.core.cli.CommandSyntax.Kind;
-import org.clusterwright.core.cli.CommandSyntax.Option;
+import org.clusterwright.core.cli.CommandSyntax.Offer;
 import org.clusterwright.core.cli.CommandSyntax.Value;
 import org.clusterwright.model.text.ShellQuote;
 
@@ -53,7 +53,7 @@ final class ZshCompletion {
 	}
 
 	/** All are offered again, since the help has no fixed way to say that an option can be repeated. */
-	private static String option(Option option) {
+	private static String option(Offer option) {
 		boolean valued = option.value().kind() != Kind.NONE;
 		return "*" + option.name() + (valued && option.name().startsWith("--") ? "=" : "")
 				+ (option.summary().isEmpty() ? "" : "[" + option.summary().replaceAll("[\\\\\\[\\]:]", "\\\\$0") + "]")

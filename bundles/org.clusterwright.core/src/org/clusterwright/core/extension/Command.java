@@ -1,9 +1,8 @@
 package org.clusterwright.core.extension;
 
 import java.io.IOException;
-import java.util.Set;
 
-/** A command that talks to the nodes of a design. It also takes {@code --json} and the login options of status. */
+/** A command that talks to the nodes of a design. It also takes the login options of status. */
 public interface Command {
 	String name();
 
@@ -13,12 +12,8 @@ public interface Command {
 	/** One sentence for the list of commands. */
 	String purpose();
 
-	/** The help text, in lines. */
+	/** The help text, in lines. A row like "  --name VALUE  description" declares an option. */
 	String details();
-
-	Set<String> optionsWithValue();
-
-	Set<String> flags();
 
 	/** Whether {@code ssh://[user@]host[:port]} may stand in place of the design. */
 	default boolean takesAddress() {

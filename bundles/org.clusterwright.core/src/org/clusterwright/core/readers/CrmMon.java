@@ -112,6 +112,12 @@ public record CrmMon(boolean hasController, boolean hasQuorum, Map<String, Strin
 			return agent.startsWith("stonith:");
 		}
 
+		/** A guest is on two nodes between the two halves of a live migration. */
+		public boolean isActiveTwice() {
+			return nodes.size() > 1 && !isChanging() && !isFenceDevice()
+					&& (isBlocked() || !isManaged || !agent.matches(".*:(VirtualDomain|Xen)"));
+		}
+
 		/** It is being started, stopped, promoted, demoted or migrated. */
 		public boolean isChanging() {
 			return role.endsWith("ing") || !pending.isEmpty() && !pending.equals("Monitoring");

@@ -2,12 +2,14 @@ package org.clusterwright.core.status;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import org.clusterwright.core.logs.VisibleText;
-import org.clusterwright.formats.ShellWords;
+import org.clusterwright.core.readers.CrmMon;
+import org.clusterwright.model.text.AdvisedCommand;
+import org.clusterwright.model.why.BlockKind;
 import org.clusterwright.model.why.Blocker;
 
 /** Which action solves which problem, on the stack and in the state of one cluster. */
@@ -19,8 +21,8 @@ public final class ActionAdvice {
 			"maintenance", "split-brain", "fence", "confirm-fenced"));
 	/** Without quorum these are refused, or start nothing. */
 	private static final Set<String> NEED_QUORUM = Set.of("fence", "confirm-fenced", "enable", "cleanup", "move");
-	/** After advice that says when to do it, and how with the stack's own tools. */
-	private static final String OR = "Or run";
+	private static final String THEN = "Then run";
+	private static final String LATER = "When the work is done, run";
 	private static final String THAT = "To do that, run";
 	private static final String TEST = "To see whether the fence devices answer, run";
 
@@ -48,7 +50,7 @@ public final class ActionAdvice {
 			case NODE_SILENT -> hasQuorum() ? List.of() : regainQuorum();
 			case NOT_INSTALLED -> refill("If it is a blank machine that replaces the node, run");
 			case DISK_LOST -> refill("Once a blank disk is in its place, run");
-			case OLD_VERSION -> apply(OR);
+			case OLD_VERSION -> apply("Or run");
 			case SERVICE_MISSING -> apply("To add it, run");
 			case NOT_MEMBER, NOT_RUNNING, TOO_OLD -> start(node);
 			case NO_QUORUM -> hasQuorum() ? startAll() : regainQuorum();
@@ -60,14 +62,15 @@ public final class ActionAdvice {
 			case FENCE_STOPPED -> fenceDevice(service);
 			case SPLIT_BRAIN -> operate("To compare the copies and recover, run", "split-brain", words.get("replica"));
 			case STANDALONE -> lastResort(operate("If it is there, run", "split-brain", words.get("replica")));
-			case FAILED -> both(operate(THAT, "disable", service), operate("Then run", "enable", service));
+			case FAILED -> both(operate(THAT, "disable", service), operate(THEN, "enable", service));
 			case RESOURCE_STOPPED -> both(status.monitor().stream().flatMap(monitor -> monitor.failCounts().stream())
 					.anyMatch(count -> count.resource().equals(service)) || !words.getOrDefault("failure", "").isEmpty()
-							? operate(OR, "cleanup", service) : List.of(), clearIfBanned(service));
-			case RESOURCE_FAILED, BARRED, FAIL_COUNT -> operate(OR, "cleanup", service);
+							? operate(THEN, "cleanup", service) : List.of(), clearIfBanned(service));
+			case RESOURCE_FAILED, BARRED, FAIL_COUNT -> operate(THEN, "cleanup", service);
 			case MAINTENANCE -> operate(THAT, "maintenance", "off");
 			case BY_HAND, GUEST_OFF -> operate(THAT, "enable", service);
-			case STOPPED -> both(operate("If it is disabled and is needed, run", "enable", service),
+			case STOPPED -> both(mayBeDisabled(service)
+					? operate("If it is disabled and is needed, run", "enable", service) : List.of(),
 					clearIfBanned(service));
 			case WRONG_NODE -> isMovable(service) ? operate("To move it, run", "move", service) : List.of();
 			case AWAY -> isMovable(service) ? operate(THAT, "move", service, words.get("planned")) : List.of();
@@ -93,12 +96,12 @@ public final class ActionAdvice {
 			case FENCE_DEVICE_DOWN -> fenceDevice(words.get("device"));
 			case NO_FENCE_DEVICE -> apply("To apply it, run");
 			case MAINTENANCE -> operate(THAT, "maintenance", "off");
-			case NODE_MAINTENANCE -> operate(OR, "maintenance", "off", node);
-			case UNMANAGED, FROZEN -> operate(OR, "maintenance", "off", resource);
+			case NODE_MAINTENANCE -> operate(LATER, "maintenance", "off", node);
+			case UNMANAGED, FROZEN -> operate(LATER, "maintenance", "off", resource);
 			case BY_HAND, STORAGE_STOPPED -> operate(THAT, "enable", resource);
-			case STANDBY -> operate(OR, "unstandby", node);
-			case BAN -> operate(OR, "clear", resource);
-			case FAIL_COUNT -> operate(OR, "cleanup", resource);
+			case STANDBY -> operate(LATER, "unstandby", node);
+			case BAN -> operate("To clear it, run", "clear", resource);
+			case FAIL_COUNT -> operate(THEN, "cleanup", resource);
 			default -> List.of();
 		};
 	}
@@ -116,7 +119,7 @@ public final class ActionAdvice {
 		return switch (job[0]) {
 			case "confirm-fenced" -> confirmFenced(job[job.length - 1]);
 			case "fence" -> lastResort(operate("If the node still has to be fenced, run", job));
-			default -> both(operate("To finish the job, run it again with the same options:", job),
+			default -> both(operate("To finish the job, add the options that it had, and run", job),
 					job[0].equals("start") ? List.of() : operate("To give it up, run", "start"));
 		};
 	}
@@ -166,8 +169,15 @@ public final class ActionAdvice {
 		if (status.monitor().flatMap(monitor -> monitor.member(id)).filter(device -> device.disabled).isPresent()) {
 			return operate("To enable it, run", "enable", id);
 		}
-		return both(both(operate(OR, "cleanup", id), clearIfBanned(id)),
+		return both(both(operate(THEN, "cleanup", id), clearIfBanned(id)),
 				operate("To see whether it answers, run", "check-fencing", id));
+	}
+
+	private boolean mayBeDisabled(String service) {
+		return status.why(service, Optional.empty()).map(why -> why.chains().stream()
+				.anyMatch(chain -> chain.cause().kind() == BlockKind.DISABLED))
+				.orElseGet(() -> status.report().stream().allMatch(report -> report.resources().stream()
+						.flatMap(top -> top.instances().stream()).anyMatch(CrmMon.Instance::isDisabled)));
 	}
 
 	private List<AdvisedAction> clearIfBanned(String name) {
@@ -201,12 +211,8 @@ public final class ActionAdvice {
 	}
 
 	private List<AdvisedAction> command(String lead, String verb, String... words) {
-		// Names come from the nodes, and the command gets pasted into a shell.
-		String quoted = Stream.of(words).map(word -> " " + ShellWords.quote(VisibleText.of(word)))
-				.collect(Collectors.joining());
-		// Without the flag, advice for a practice cluster would act on the real one.
-		String command = "clusterwright " + verb + (status.hasDesign() ? " FILE" : " ssh://HOST") + quoted
-				+ (status.isPractice() ? " --practice" : "");
+		String command = new AdvisedCommand(verb, status.hasDesign() ? AdvisedCommand.DESIGN : AdvisedCommand.ADDRESS,
+				List.of(words)).forPractice(status.isPractice()).line();
 		return isOtherStack ? List.of() : List.of(
 				new AdvisedAction(command, lead + " \"" + command + "\".", lead, verb, List.of(words), false));
 	}

@@ -1,10 +1,12 @@
 package org.clusterwright.core.status;
 
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
 import org.clusterwright.formats.ShellWords;
 import org.clusterwright.model.findings.Severity;
+import org.clusterwright.model.text.AdvisedCommand;
 
 /** What can be said of a running cluster: in a few words, what it means, and what to do. {@code {name}} stands for a word. */
 public enum Concern {
@@ -158,19 +160,19 @@ public enum Concern {
 			"Check the log of the node where it ran, and clean up there. Then disable the service and enable it again."),
 	FENCE_STOPPED(Severity.ERROR, "Fence device {service} is stopped",
 			"The cluster may not be able to fence nodes with it.{failure}",
-			"Check that the device answers and accepts the login. Then run \"pcs resource cleanup {service}\" or \"crm resource cleanup {service}\"."),
+			"Check that the device answers and accepts the login.| Then run \"pcs resource cleanup {service}\" or \"crm resource cleanup {service}\"."),
 	FENCING_OFF(Severity.ERROR, "Fencing is disabled",
 			"The cluster does not fence failed nodes. Two nodes may write to the same disk.",
 			"Set the cluster property stonith-enabled to true, once the fence devices work."),
 	RESOURCE_STOPPED(Severity.ERROR, "{service} is stopped",
 			"The cluster should run it.{cause}{failure}",
-			"Find the cause in the nodes' logs and fix it. After a failure, run \"pcs resource cleanup {service}\" or \"crm resource cleanup {service}\"."),
+			"Find the cause in the nodes' logs and fix it.| After a failure, run \"pcs resource cleanup {service}\" or \"crm resource cleanup {service}\"."),
 	RESOURCE_FAILED(Severity.ERROR, "{service} has failed",
 			"The cluster is recovering it, or leaves it alone until somebody has checked it.",
-			"Check the log of the node where it ran. Once the cause is fixed, run \"pcs resource cleanup {service}\" or \"crm resource cleanup {service}\"."),
+			"Check the log of the node where it ran, and fix the cause.| Then run \"pcs resource cleanup {service}\" or \"crm resource cleanup {service}\"."),
 	BARRED(Severity.ERROR, "{service} can no longer run on {node}",
 			"It failed there too often, so the cluster will not start it or move it there.{failure}",
-			"Fix the cause, then run \"pcs resource cleanup {service}\" or \"crm resource cleanup {service}\"."),
+			"Fix the cause.| Then run \"pcs resource cleanup {service}\" or \"crm resource cleanup {service}\"."),
 	MAINTENANCE(Severity.WARNING, "The cluster is in maintenance mode",
 			"It does not start, stop or monitor anything. A failed service stays down.",
 			"When the work is done, set the cluster property maintenance-mode to false."),
@@ -206,12 +208,12 @@ public enum Concern {
 			"{advice}"),
 	DRIFT(Severity.WARNING, "The cluster differs from the design in {things}",
 			"Somebody has changed the cluster, or the design has changed and was not applied.",
-			"Run \"clusterwright drift\" for the details."),
+			"See " + AdvisedCommand.command("drift") + " for the details."),
 
 	// --- failover ---
 	FENCING_STUCK(Severity.ERROR, "{what} {node} has failed",
 			"The last attempt ended at {time}{failure}. Nothing that {node} ran is recovered until one succeeds.",
-			"Check its fence devices now. If you have seen for yourself that it is off, run \"stonith_admin --confirm {uname}\". If it is not off, that destroys data."),
+			"Check its fence devices now.| If you have seen for yourself that it is off, run \"stonith_admin --confirm {uname}\". If it is not off, that destroys data."),
 	FENCING_FAILED(Severity.WARNING, "{what} {node} failed earlier",
 			"The last attempt ended at {time}{failure}, and no device has succeeded since.",
 			"Repair and test its fence devices. Then run \"stonith_admin --cleanup --history {uname}\"."),
@@ -234,7 +236,7 @@ public enum Concern {
 			"Wait for that before you unplug anything else."),
 	FAIL_COUNT(Severity.INFO, "{service} has failed {times} on {node}",
 			"The cluster still counts that.{limit}",
-			"Find the cause in the log of {node}. Then run \"pcs resource cleanup {service}\" or \"crm resource cleanup {service}\"."),
+			"Find the cause in the log of {node}.| Then run \"pcs resource cleanup {service}\" or \"crm resource cleanup {service}\"."),
 	ALERT_MISSING(Severity.WARNING, "Alerts cannot be sent from {node}",
 			"The alert agent {path} is missing or not executable, so nobody is told about failures.",
 			"Install it as the runbook describes."),
@@ -277,7 +279,10 @@ public enum Concern {
 					+ "back the node that was primary last. Forcing an old copy loses data."),
 	TOO_OLD(Severity.ERROR, "Pacemaker on {node} is too old to join",
 			"It has the feature set {own}, and the others have {theirs}.",
-			"Finish the update of that node.");
+			"Finish the update of that node."),
+	ACTIVE_TWICE(Severity.ERROR, "{service} is active on {nodes} at the same time",
+			"It must run only once. Two copies can corrupt its data, or answer on the same address.",
+			"Stop the copy that was started outside the cluster, and make sure that it does not start at boot.");
 
 	private final Severity severity;
 	private final String says;
@@ -318,7 +323,7 @@ public enum Concern {
 			case BOND_MISSING -> "missing";
 			case WRONG_LINK -> "wrong link";
 			case CROSSED -> "other switch";
-			case TWICE -> "runs twice";
+			case TWICE, ACTIVE_TWICE -> "runs twice";
 			case FAILED, RESOURCE_FAILED -> "failed";
 			case RESOURCE_STOPPED -> "stopped";
 			case WRONG_NODE -> "wrong node";
@@ -351,8 +356,13 @@ public enum Concern {
 		return filled(means, words);
 	}
 
-	String look(Map<String, String> words) {
-		return filled(look, words);
+	String look(Map<String, String> words, List<AdvisedAction> actions) {
+		return advice(look, words, actions);
+	}
+
+	/** What follows a bar in the text is the way by hand. It is left out where Clusterwright has an action. */
+	static String advice(String text, Map<String, String> words, List<AdvisedAction> actions) {
+		return filled(actions.isEmpty() ? text.replace("|", "") : text.split("\\|", 2)[0], words);
 	}
 
 	static String filled(String text, Map<String, String> words) {

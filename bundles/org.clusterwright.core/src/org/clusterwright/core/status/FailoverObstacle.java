@@ -32,7 +32,7 @@ public enum FailoverObstacle {
 	NO_FENCE_DEVICE(Reply.NO, "If {dead} dies, recovery hangs: no device is set up to fence it.",
 			"Add a fence device for it to the design, and apply that."),
 	FENCE_DEVICE_DOWN(Reply.NO, "If {dead} dies, recovery hangs: it cannot be fenced without {devices}.",
-			"Check that the device answers and accepts the login. Then enable the device, or run "
+			"Check that the device answers and accepts the login.| Then enable the device, or run "
 					+ "\"pcs resource cleanup {device}\" or \"crm resource cleanup {device}\"."),
 	SBD_BROKEN(Reply.NO, "If {dead} dies, it is not fenced safely: {why}.", "{advice}"),
 	NO_FENCE_DOMAIN(Reply.NO, "If {dead} dies, it is not fenced: {node} is not in the fence domain.",
@@ -41,7 +41,7 @@ public enum FailoverObstacle {
 	DRBD_QUORUM_AT_RISK(Reply.NO, "If {dead} dies, {replica} loses DRBD quorum: only {left} of its {all} nodes would "
 			+ "be connected.", "Reconnect the other nodes of {replica}."),
 	UNMANAGED(Reply.NO, "If {dead} dies, {services} would stay down: {resource} is not managed by the cluster.",
-			"When the work is done, run \"pcs resource manage {resource}\" or \"crm resource manage {resource}\", "
+			"|When the work is done, run \"pcs resource manage {resource}\" or \"crm resource manage {resource}\", "
 					+ "and end its maintenance mode if it has one."),
 	FROZEN(Reply.NO, "If {dead} dies, {services} would stay down: it is frozen.",
 			"When the work is done, run \"clusvcadm -U {resource}\"."),
@@ -56,17 +56,17 @@ public enum FailoverObstacle {
 	OFFLINE(Reply.NO, "If {dead} dies, {services} would stay down: {node} is offline.",
 			"Bring {node} back into the cluster."),
 	STANDBY(Reply.NO, "If {dead} dies, {services} would stay down: {node} is in standby.",
-			"When the work is done, run \"pcs node unstandby {uname}\" or \"crm node online {uname}\"."),
+			"|When the work is done, run \"pcs node unstandby {uname}\" or \"crm node online {uname}\"."),
 	NODE_MAINTENANCE(Reply.NO, "If {dead} dies, {services} would stay down: {node} is in maintenance mode.",
-			"When the work is done, run \"pcs node unmaintenance {uname}\" or \"crm node ready {uname}\"."),
+			"|When the work is done, run \"pcs node unmaintenance {uname}\" or \"crm node ready {uname}\"."),
 	BAN(Reply.NO, "If {dead} dies, {services} would stay down: a ban or move has left {resource} banned from {node}.",
-			"Run \"pcs resource clear {resource}\" or \"crm resource clear {resource}\"."),
+			"|Run \"pcs resource clear {resource}\" or \"crm resource clear {resource}\"."),
 	LOCKED_OUT(Reply.NO, "If {dead} dies, {services} would stay down: DRBD has locked {node} out as outdated.",
 			"Reconnect DRBD. It removes its constraint after the resync."),
 	CONSTRAINT(Reply.NO, "If {dead} dies, {services} would stay down: {constraint} keeps {resource} off {node}.",
 			"Look at that constraint. {advice}"),
 	FAIL_COUNT(Reply.NO, "If {dead} dies, {services} would stay down: {resource} has failed too often on {node}.",
-			"Fix the cause, then run \"pcs resource cleanup {resource}\" or \"crm resource cleanup {resource}\"."),
+			"Fix the cause.| Then run \"pcs resource cleanup {resource}\" or \"crm resource cleanup {resource}\"."),
 	NO_PLACE(Reply.NO, "If {dead} dies, {services} would stay down: Pacemaker finds no node that can take over.",
 			"Run \"crm_simulate --live-check --show-scores --node-fail {uname}\" on a node, and check constraints, "
 					+ "node health and capacity."),
@@ -139,8 +139,8 @@ public enum FailoverObstacle {
 		for (int i = 0; i + 1 < words.length; i += 2) {
 			named.put(words[i], VisibleText.of(words[i + 1]));
 		}
-		return new Reason(this, List.copyOf(dead), Concern.filled(says, named), Concern.filled(look, named),
-				List.of(), Map.copyOf(named))
-				.advising(advice.of(this, named));
+		List<AdvisedAction> actions = advice.of(this, named);
+		return new Reason(this, List.copyOf(dead), Concern.filled(says, named), Concern.advice(look, named, actions),
+				List.of(), Map.copyOf(named)).advising(actions);
 	}
 }

@@ -26,8 +26,9 @@ final class Judgements {
 		for (int i = 0; i + 1 < words.length; i += 2) {
 			named.put(words[i], VisibleText.of(words[i + 1]));
 		}
-		all.add(new Judgement(concern, thing, name, node, concern.says(named), concern.means(named), concern.look(named))
-				.advising(advice.apply(concern, named)));
+		List<AdvisedAction> actions = advice.apply(concern, named);
+		all.add(new Judgement(concern, thing, name, node, concern.says(named), concern.means(named), concern.look(named, actions))
+				.advising(actions));
 	}
 
 	/** The most urgent first. */

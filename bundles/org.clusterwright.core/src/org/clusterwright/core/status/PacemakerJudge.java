@@ -31,6 +31,10 @@ final class PacemakerJudge {
 	void judge() {
 		status.monitor().ifPresent(monitor -> {
 			history(monitor);
+			monitor.report.resources().stream().flatMap(top -> top.instances().stream())
+					.filter(CrmMon.Instance::isActiveTwice).forEach(one -> found.add(Concern.ACTIVE_TWICE,
+							Thing.SERVICE, one.id(), Optional.empty(), "service", one.id(), "nodes",
+							Judgements.listed(one.nodes().stream().map(status.design()::called).toList())));
 			monitor.resources().stream().filter(resource -> monitor.isElected() && resource.lacksPrimary())
 					.forEach(resource -> found.add(Concern.NO_PRIMARY, Thing.SERVICE, resource.id, Optional.empty(),
 							"service", resource.id, "nodes",

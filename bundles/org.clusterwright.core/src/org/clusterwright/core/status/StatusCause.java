@@ -24,29 +24,18 @@ import org.clusterwright.model.findings.Severity;
 public record StatusCause(Severity severity, String code, String about, String says, String means,
 		List<String> effects, String look, Optional<String> command, String advice, List<AdvisedAction> actions) {
 	private static final int MOST_EFFECTS = 6;
-	private static final String OTHER_TOOLS = "[^.]*\"pcs [^\"]*\" or \"crm [^\"]*\"\\.";
-	/** With the warning that follows it, which the action gives itself. */
-	private static final String UNGUARDED_CONFIRMATION = "[^.]*\"stonith_admin --confirm [^\"]*\"\\.[^.]*\\.";
 
-	/** Where Clusterwright has the command, those of pcs and crm are left out. */
+	/** @param look may end with the sentences of the actions */
 	static StatusCause alone(Severity severity, String code, String about, String says, String means, String look,
 			List<AdvisedAction> actions) {
-		if (actions.isEmpty()) {
-			return new StatusCause(severity, code, about, says, means, List.of(), look, Optional.empty(), look,
-					actions);
-		}
-		AdvisedAction first = actions.getFirst();
-		String rest = look.replace(first.says(), "").replaceAll(OTHER_TOOLS, "");
-		if (actions.stream().anyMatch(AdvisedAction::isLastResort)) {
-			rest = rest.replaceFirst(UNGUARDED_CONFIRMATION, "");
-		}
-		String advice = actions.stream().map(AdvisedAction::says).reduce(rest, (text, own) -> text.replace(own, ""));
-		String lead = first.says().replace(" \"" + first.command() + "\".", ":").replaceFirst("^Or ", "Then ");
-		// "Then" must follow what comes first.
-		boolean isSequence = actions.size() > 1 && actions.get(1).says().startsWith("Then");
-		return new StatusCause(severity, code, about, says, means, List.of(),
-				isSequence ? look : (rest + " " + lead).replaceAll(" +", " ").strip(),
-				Optional.of(first.command()).filter(command -> !isSequence), advice.strip(), actions);
+		String advice = look.replace(AdvisedAction.appended("", actions), "").strip();
+		// A service that is disabled to be enabled again needs both commands, in their order.
+		Optional<AdvisedAction> own = actions.stream().findFirst()
+				.filter(first -> first.words().indexOf("disable") != 0);
+		String text = own.map(first -> (AdvisedAction.appended(advice, actions.subList(1, actions.size())) + " "
+				+ first.lead() + ":").strip()).orElse(look);
+		return new StatusCause(severity, code, about, says, means, List.of(), text, own.map(AdvisedAction::command),
+				advice, actions);
 	}
 
 	static List<StatusCause> of(List<Symptom> symptoms) {

@@ -19,6 +19,7 @@ record Topics(ClusterStatus status) {
 	List<String> of(Judgement found) {
 		String name = found.name();
 		String node = found.node().orElse("");
+		String itself = found.concern() + " " + name + " " + node;
 		Stream<String> own = switch (found.concern()) {
 		case FENCING_STUCK, TOO_OLD, NODE_DOWN, NODE_SILENT, NODE_LEFT, NODE_QUIET, NOT_MEMBER, NOT_RUNNING, FENCING ->
 			Stream.of("node " + name, ANY_NODE);
@@ -28,17 +29,17 @@ record Topics(ClusterStatus status) {
 		case MAINTENANCE -> Stream.of(MAINTENANCE);
 		case NO_CONNECTION -> Stream.of(REPLICATION, "copy " + name);
 		case SPLIT_BRAIN, STANDALONE, DISK_LOST, SYNCING, NO_DATA, NOT_CONNECTED ->
-			Stream.of(found.says(), "copy " + name);
-		case LOCKED_OUT, STILL_LOCKED_OUT -> Stream.of(found.says(), "locked " + node);
-		case BOND_DOWN, NETWORK_DOWN, BOND_MISSING -> Stream.concat(Stream.of(found.says(), "network " + node),
+			Stream.of(itself, "copy " + name);
+		case LOCKED_OUT, STILL_LOCKED_OUT -> Stream.of(itself, "locked " + node);
+		case BOND_DOWN, NETWORK_DOWN, BOND_MISSING -> Stream.concat(Stream.of(itself, "network " + node),
 				status.design().node(node).stream().flatMap(planned -> planned.networks().stream())
 						.filter(network -> network.link().equals(name)).flatMap(network -> network.roles().stream())
 						.map(Topics::network));
-		case FENCE_STOPPED -> Stream.of(found.says(), "device " + name, DEVICES);
+		case FENCE_STOPPED -> Stream.of(itself, "device " + name, DEVICES);
 		case ALERT_MISSING, ALERT_FAILED -> Stream.of("alerts");
 		// Those that mean the same and need the same are one.
 		default -> Stream.of(found.concern() + found.means() + found.look()
-				+ (causes(found).isEmpty() && found.thing() != Judgement.Thing.SERVICE ? "" : found.says()));
+				+ (causes(found).isEmpty() && found.thing() != Judgement.Thing.SERVICE ? "" : itself));
 		};
 		return Stream.concat(own, Stream.of(found.concern().id() + " " + name, found.concern().id())).toList();
 	}

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
+import org.clusterwright.dsl.validation.pacemaker.ConfigureChecks;
 import org.clusterwright.model.cib.Mistakes;
 import org.clusterwright.model.design.CibPart;
 import org.clusterwright.model.design.ConfigEntry;
@@ -50,7 +51,7 @@ final class ConfigureConsequences {
 	}
 
 	private static boolean lacksAPart(Finding finding) {
-		return finding.args().getLast().startsWith("it needs");
+		return finding.args().getLast().startsWith(ConfigureChecks.LACKS);
 	}
 
 	private static Optional<EObject> statement(Finding finding, ParsedDesign design) {
@@ -83,6 +84,6 @@ final class ConfigureConsequences {
 	/** What is inside such a block was meant to change a resource that has another name. */
 	private static boolean lacksItsAgent(Finding finding) {
 		return finding.code() == Code.CONFIG_INVALID && finding.args().size() > 1
-				&& finding.args().get(1).startsWith("it needs agent");
+				&& finding.args().get(1).startsWith(ConfigureChecks.LACKS + "agent");
 	}
 }

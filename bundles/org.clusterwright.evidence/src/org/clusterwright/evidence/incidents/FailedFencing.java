@@ -1,5 +1,7 @@
 package org.clusterwright.evidence.incidents;
 
+import static org.clusterwright.model.text.AdvisedCommand.operate;
+
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -69,7 +71,7 @@ record FailedFencing(NodeIncident incident) {
 		String target = ShellWords.quote(failed.word("node"));
 		String advice = "Run the fence agent by hand with the action \"status\", and correct the device. " + (isOver
 				? "Give the node a second way to be fenced." : "If you have seen that the node is off, confirm it with "
-						+ "\"clusterwright operate FILE confirm-fenced " + target + "\", or without its checks with "
+						+ operate("confirm-fenced", target) + ", or without its checks with "
 						+ (failed.program().startsWith("fence") ? "\"fence_ack_manual " : "\"stonith_admin --confirm ")
 						+ target + "\"; if it is not off, that destroys data.");
 		if (!said.isEmpty()) {

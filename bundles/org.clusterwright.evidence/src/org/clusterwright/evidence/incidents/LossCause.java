@@ -1,5 +1,7 @@
 package org.clusterwright.evidence.incidents;
 
+import static org.clusterwright.model.text.AdvisedCommand.command;
+
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -197,7 +199,7 @@ final class LossCause {
 		if (own.isPresent()) {
 			return finding(did("") + " on request", Cause.shown("requested", "That was " + OwnWork.describe(own.get())
 					+ ".", "Nothing, if that was meant. It is entry " + own.get().word("entry")
-							+ " of \"clusterwright history\".", List.of(own.get(), line)));
+							+ " of " + command("history") + ".", List.of(own.get(), line)));
 		}
 		return finding(did("") + " on request", Cause.shown("requested", line.is("fencing-decided")
 				? "Somebody asked Pacemaker to fence it; the cluster had found no fault." : Fault.explain(line),

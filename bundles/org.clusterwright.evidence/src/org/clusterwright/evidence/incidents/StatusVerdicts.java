@@ -7,7 +7,6 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.regex.Matcher;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -80,7 +79,7 @@ final class StatusVerdicts {
 						&& chains(id).stream().map(chain -> chain.cause().kind())
 								.noneMatch(Set.of(BlockKind.FAILED, BlockKind.PROMOTION_SCORE)::contains)).toList();
 		return apart.stream().findFirst().map(first -> new SavedStatus.Problem("stopped", first, "", WordList.of(apart)
-				+ " cannot run anywhere.", "", false, "", List.of(), OptionalLong.empty(), false, apart))
+				+ " cannot run anywhere.", "", false, "", "", List.of(), OptionalLong.empty(), false, apart))
 				.map(problem -> explained(verdict(problem), problem));
 	}
 
@@ -120,9 +119,7 @@ final class StatusVerdicts {
 						&& ranking.names(line)));
 		return named.isEmpty() ? bare : revised(bare, Certainty.SUGGESTED, "The log says of it: "
 				+ named.stream().map(Logged::message).collect(Collectors.joining(" / ")),
-				Remedy.of(named).map(step -> bare.advice().replaceFirst("^.*?(?= Then )",
-						Matcher.quoteReplacement(step)))
-						.orElse(bare.advice()), named);
+				problem.advice(Remedy.of(named)), named);
 	}
 
 	private static Verdict revised(Verdict bare, Certainty certainty, String cause, String advice, List<Logged> lines) {
@@ -163,8 +160,8 @@ final class StatusVerdicts {
 	private static Verdict verdict(SavedStatus.Problem problem) {
 		long time = problem.time().orElse(0);
 		return new Verdict(problem.kind(), problem.what(), problem.isCauseShown() ? Certainty.SHOWN : Certainty.UNKNOWN,
-				problem.cause(), Remedy.of(Stream.of(problem.cause()).filter(cause -> problem.isCauseShown()))
-						.map(step -> problem.advice().replace("Fix that.", step)).orElse(problem.advice()),
+				problem.cause(),
+				problem.advice(Remedy.of(Stream.of(problem.cause()).filter(cause -> problem.isCauseShown()))),
 				new Verdict.Subject(problem.node(), problem.resource(), "", false),
 				new Verdict.Course(time, time, problem.isOver() ? time : Timeline.NEVER, "", 1),
 				problem.lines().stream().map(line -> new Verdict.Quote(line, -1)).toList(), List.of());

@@ -3,6 +3,7 @@ package org.clusterwright.evidence.saved;
 import static org.clusterwright.evidence.saved.Report.part;
 import static org.clusterwright.evidence.saved.Report.parts;
 import static org.clusterwright.evidence.saved.Report.subject;
+import static org.clusterwright.model.text.AdvisedCommand.operate;
 
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -138,9 +139,10 @@ final class PacemakerProblems {
 				|| (node == null ? failed.isPresent() && !isMadeUp : node.state().startsWith("UNCLEAN"));
 		List<String> lines = Stream.concat(Stream.ofNullable(node).map(PacemakerText.Node::line),
 				events.stream().map(Fencing::line)).toList();
-		String advice = "Check the fence devices, and the fencer's lines in Pacemaker's log." + (!isOpen ? ""
-				: " Only if you have made sure that the node is off, run \"stonith_admin --confirm "
-						+ ShellWords.quote(name) + "\".");
+		String advice = "Check the fence devices, and the fencer's lines in Pacemaker's log."
+				+ (!isOpen || isPending && failed.isEmpty() ? ""
+				: " Only if you have made sure that the node is off, run " + operate("confirm-fenced", name)
+						+ ", or on a node \"stonith_admin --confirm " + ShellWords.quote(name) + "\".");
 		if (failed.isPresent() && !(isOpen && isMadeUp)) {
 			Draft draft = report.add(isOpen ? Rank.FENCING : Rank.OVER, "fencing-failed", name + " could not be fenced"
 					+ (isOpen ? ", and recovery waits for that." : " earlier; nothing waits for that now."), advice,

@@ -35,6 +35,7 @@ final class Report {
 		String cause = "This output does not show why.";
 		boolean isCauseShown;
 		String advice;
+		String afterRepair = "";
 		List<String> lines;
 		final List<String> stopped = new ArrayList<>();
 		OptionalLong time = OptionalLong.empty();
@@ -114,7 +115,7 @@ final class Report {
 			}
 		}
 		List<Problem> problems = distinct.values().stream().map(draft -> new Problem(draft.kind, draft.resource,
-				draft.node, draft.what, draft.cause, draft.isCauseShown, draft.advice,
+				draft.node, draft.what, draft.cause, draft.isCauseShown, draft.advice, draft.afterRepair,
 				draft.lines.stream().distinct().limit(4).toList(), draft.time, draft.rank == Rank.OVER,
 				draft.stopped)).toList();
 		return summaries.isEmpty() ? Optional.empty() : Optional

@@ -101,9 +101,9 @@ final class ResourceProblems {
 				.about(id, nodes.getFirst());
 		draft.time = worst.stream().flatMapToLong(failure -> Line.time(failure.line()).stream()).min();
 		explain(draft, worst);
-		draft.advice = (draft.isCauseShown ? "Fix that" : "Read the agent's lines in the system log of " + names(nodes)
-				+ ", and fix what they name") + ". Then clear the failure with \"crm_resource --cleanup -r "
-				+ id + "\".";
+		draft.advice = draft.isCauseShown ? "Fix that."
+				: "Read the agent's lines in the system log of " + names(nodes) + ", and fix what they name.";
+		draft.afterRepair = "Then clear the failure with \"crm_resource --cleanup -r " + id + "\".";
 		if (one == null) {
 			draft.what += " This output does not list it as running; \"crm_mon -1r\" also lists what is stopped.";
 		} else if (one.is("FAILED")) {

@@ -40,7 +40,12 @@ public record SavedStatus(String name, String summary, List<Problem> problems, O
 	 * @param stopped  the resources that run nowhere, and have no problem but this one
 	 */
 	public record Problem(String kind, String resource, String node, String what, String cause, boolean isCauseShown,
-			String advice, List<String> lines, OptionalLong time, boolean isOver, List<String> stopped) {
+			String advice, String afterRepair, List<String> lines, OptionalLong time, boolean isOver,
+			List<String> stopped) {
+		/** With a better first step, if the advice begins with a repair. */
+		public String advice(Optional<String> repair) {
+			return afterRepair.isEmpty() ? advice : repair.orElse(advice) + " " + afterRepair;
+		}
 	}
 
 	/** Whether a file that begins like this is status output, and not a log, script or manual that quotes some. */

@@ -69,8 +69,8 @@ record Outcome(EffectiveCluster cluster, Workloads workloads, Membership members
 	private String summary(Verdict verdict, Collection<List<Fate>> alike) {
 		List<String> clauses = new ArrayList<>(fencing());
 		List<Fate> told = toldOf(alike);
-		if (membership.quorate().isEmpty() && told.stream().noneMatch(f -> f.why().contains("no node is left") || f.why().contains("no quorum"))) {
-			clauses.add(membership.partitions().isEmpty() ? "no node is left" : "there is no quorum");
+		if (membership.quorate().isEmpty() && told.stream().noneMatch(f -> f.why().contains(Recovery.NO_NODE) || f.why().contains(Recovery.NO_QUORUM))) {
+			clauses.add(membership.partitions().isEmpty() ? Recovery.NO_NODE : Recovery.NO_QUORUM);
 		}
 		Stream.of(Replica.State.SPLIT_BRAIN, Replica.State.LOST).filter(this::has).forEach(s -> clauses.add(s == Replica.State.LOST ? "DRBD has no copy left" : "DRBD has a split brain"));
 		if (verdict == Verdict.DEGRADED) {

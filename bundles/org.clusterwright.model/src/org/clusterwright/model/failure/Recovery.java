@@ -23,6 +23,8 @@ import org.clusterwright.model.failure.Workloads.Load;
 
 /** What becomes of each service and guest once membership, fencing and replication have settled. */
 final class Recovery {
+	static final String NO_NODE = "no node is left";
+	static final String NO_QUORUM = "there is no quorum";
 	/** DRBD starts and is promoted, then volumes and file systems follow, one after the other. */
 	private static final Span STORAGE_START = Span.typical(5_000, "start of the storage, typically");
 
@@ -139,7 +141,7 @@ final class Recovery {
 
 	private Fate started(Load load) {
 		if (membership.acting().isEmpty()) {
-			return fate(load, Kind.BLOCKED, List.of(), membership.now(), "there is no quorum");
+			return fate(load, Kind.BLOCKED, List.of(), membership.now(), NO_QUORUM);
 		}
 		List<EffectiveNode> unclean = membership.unclean(membership.acting().getFirst().getFirst());
 		if (!unclean.isEmpty()) {
@@ -165,7 +167,7 @@ final class Recovery {
 
 	private Fate orphaned(Load load, EffectiveNode home) {
 		if (membership.acting().isEmpty()) {
-			return fate(load, Kind.DOWN, List.of(), membership.now(), membership.partitions().isEmpty() ? "no node is left" : "there is no quorum");
+			return fate(load, Kind.DOWN, List.of(), membership.now(), membership.partitions().isEmpty() ? NO_NODE : NO_QUORUM);
 		}
 		if (isUnmanaged(load)) {
 			return fate(load, Kind.BLOCKED, List.of(), membership.now(), UNMANAGED);
@@ -215,7 +217,7 @@ final class Recovery {
 		}
 		if (stops) {
 			return othersAct ? fate(load, Kind.BLOCKED, List.of(), membership.now(), "it is stopped without quorum, and " + unfenced(List.of(home)))
-					: fate(load, Kind.DOWN, List.of(), membership.now(), "there is no quorum");
+					: fate(load, Kind.DOWN, List.of(), membership.now(), NO_QUORUM);
 		}
 		return storageTrouble(load, home).or(() -> rescheduled(load, home)).or(() -> networkTrouble(load, home)).orElseGet(() -> {
 			boolean waited = load.locks() && membership.lostAt().isPresent() || mirrors.of(load).stream().anyMatch(m -> m.freezes() && !m.isWhole());

@@ -1,5 +1,7 @@
 package org.clusterwright.model.why;
 
+import static org.clusterwright.model.text.AdvisedCommand.operate;
+
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -32,7 +34,8 @@ public record Explanation(String resource, String state, boolean isInService, Li
 	public static String sentences(List<Chain> chains) {
 		Blocker first = chains.getFirst().cause();
 		return "Cause: " + chains.getFirst().text() + ". " + first.advice()
-				+ (first.action().isEmpty() ? "" : " The action is \"" + String.join(" ", first.action()) + "\".")
+				+ (first.action().isEmpty() ? "" : " To do that, use " + operate(first.action().toArray(String[]::new))
+				+ ".")
 				+ chains.stream().limit(MOST_IN_A_SENTENCE).skip(1)
 						.filter(chain -> chain.cause().kind().compareTo(BlockKind.TOGETHER) < 0)
 						.map(chain -> " Also, " + chain.text() + ".").collect(Collectors.joining());

@@ -155,7 +155,7 @@ class JobsTest {
 		assertTrue(plan(Kind.START, "").canRun());
 		cluster.stopFirstNode();
 		cluster.down.add("node1");
-		assertRefused("go on with --without node1", Kind.START, "");
+		assertRefused("use --without node1", Kind.START, "");
 	}
 
 	@Test
@@ -171,7 +171,7 @@ class JobsTest {
 	@Test
 	void aLostNodeHoldsUpEveryJobButFencing() throws IOException {
 		cluster.loseFirstNode();
-		assertRefused("go on with --without node1", Kind.UPDATE, "");
+		assertRefused("use --without node1", Kind.UPDATE, "");
 		assertRefused("node1 cannot be reached", Kind.START, "node1");
 		assertRefused("confirm-fenced node1", Kind.STOP, "");
 		assertRefused("confirm-fenced node1", Kind.START, "");

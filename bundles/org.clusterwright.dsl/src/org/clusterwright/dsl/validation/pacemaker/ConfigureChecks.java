@@ -51,6 +51,8 @@ import org.eclipse.xtext.validation.Check;
 /** Whether Pacemaker and corosync accept their files once the {@code configure} blocks are applied. */
 @ForStack(family = StackFamily.PACEMAKER)
 public class ConfigureChecks extends DslChecks {
+	/** Begins the reason for an element that lacks a part. */
+	public static final String LACKS = "it needs ";
 	private static final Pattern XML_NAME = Pattern.compile("[\\p{L}_][\\p{L}\\p{N}_.:-]*");
 	private static final Pattern COROSYNC_KEY = Pattern.compile("[\\w./-]+(?::[0-9]+)?");
 	private static final Pattern SCORE = Pattern.compile("[+-]?(?:INFINITY|[0-9]+)");
@@ -221,12 +223,12 @@ public class ConfigureChecks extends DslChecks {
 			return;
 		}
 		kind(element).attributes().values().stream().filter(a -> a.required() && element.value(a.name()).isEmpty())
-				.forEach(a -> invalid(element.origin(), title(element), "it needs " + a.name()));
+				.forEach(a -> invalid(element.origin(), title(element), LACKS + a.name()));
 		List<String> choices = NEEDS.getOrDefault(element.tag(), List.of());
 		Predicate<String> has = part -> element.value(part).isPresent() || element.child(part).isPresent();
 		if (!choices.isEmpty() && choices.stream().noneMatch(choice -> Stream.of(choice.split(" ")).allMatch(has))) {
 			String needs = choices.stream().map(c -> c.replace("class type", "agent").replace("resource_set", "set").replace(" ", " and ")).collect(Collectors.joining(", or "));
-			invalid(element.origin(), title(element), "it needs " + needs + meant(element));
+			invalid(element.origin(), title(element), LACKS + needs + meant(element));
 		}
 	}
 

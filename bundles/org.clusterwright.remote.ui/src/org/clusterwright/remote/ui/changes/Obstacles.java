@@ -19,17 +19,6 @@ public final class Obstacles {
 	private Obstacles() {
 	}
 
-	static boolean suggestWithout(List<String> obstacles) {
-		return obstacles.stream().anyMatch(obstacle -> obstacle.contains("--without"));
-	}
-
-	/** Names the desktop's buttons where a message names options of the command line. */
-	public static String withButtons(String message) {
-		return message.replaceAll("(go on|break the lock) with (?=--(without|break-lock) )", "choose ")
-				.replaceAll("--without(?= )", Messages.withoutName)
-				.replaceAll("--break-lock \\w+", Messages.lockBreak.replace("&", ""));
-	}
-
 	static String holder(Lock lock) {
 		return VisibleText.of(NLS.bind(Messages.lockHeld, new Object[] {lock.holder(),
 			Widgets.localTime(lock.since()), Widgets.localTime(lock.lastActive()), lock.id()}));

@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.TreeSet;
 
 import org.clusterwright.apply.desk.PlanReport;
+import org.clusterwright.apply.nodes.AdvisedOption;
 import org.clusterwright.apply.run.ChangeSummary;
 import org.clusterwright.apply.step.ChangePlan;
 import org.clusterwright.apply.step.Effect;
@@ -72,7 +73,7 @@ final class PlanPage extends ChangesPage {
 		breakLock.setEnabled(isIdle);
 		// A dead fence device shows only when an apply asks it.
 		Widgets.setShown(without, shown != null && (!shown.without().isEmpty()
-				|| Obstacles.suggestWithout(shown.plan().obstacles())
+				|| shown.plan().obstacles().stream().anyMatch(AdvisedOption.WITHOUT::isIn)
 				|| changes.run().filter(run -> !run.hasSucceeded()).isPresent()));
 		without.setEnabled(isCurrent);
 		Widgets.setShown(apply, !isLocked);
@@ -105,7 +106,7 @@ final class PlanPage extends ChangesPage {
 			describeUndo(change, lines);
 		} else {
 			lines.error(change.summary());
-			change.obstacles().stream().map(Obstacles::withButtons).forEach(lines::plain);
+			change.obstacles().forEach(lines::plain);
 		}
 		if (change.steps().isEmpty() && shown.canApply()) {
 			lines.plain(Messages.planUnrecorded);

@@ -175,7 +175,7 @@ final class ProgressPage extends ChangesPage {
 			lines.plain(hasStarted ? NLS.bind(advice, shown.stepsDone(), total) : Messages.runNoStep);
 		}
 		if (!shown.endedByCancel()) {
-			lines.sentence(Obstacles.withButtons(shown.failure().orElseThrow()));
+			lines.sentence(shown.failure().orElseThrow());
 		}
 	}
 }

@@ -274,7 +274,7 @@ final class ActionDialog extends Dialog {
 		plan = next;
 		showTitle(next.request());
 		StyledLines lines = new StyledLines();
-		next.obstacles().stream().map(Obstacles::withButtons).forEach(lines::error);
+		next.obstacles().forEach(lines::error);
 		section(lines, Messages.headingCaution, next.warnings(), lines::warning);
 		section(lines, Messages.headingFacts, next.facts(), lines::plain);
 		section(lines, Messages.headingEffect, next.outline(), lines::plain);
@@ -328,7 +328,7 @@ final class ActionDialog extends Dialog {
 
 	private void showResult(StyledLines log, ActionResult result) {
 		section(log, Messages.headingFound, result.found(), log::plain);
-		result.problems().stream().map(Obstacles::withButtons).map(StyledLines::asSentence).forEach(log::error);
+		result.problems().stream().map(StyledLines::asSentence).forEach(log::error);
 		show(log, result.isOk() ? Messages.done : request.kind().isJob() ? Messages.resume : Messages.failed);
 		details.setTopIndex(details.getLineCount());
 		Button close = getButton(IDialogConstants.CANCEL_ID);
