@@ -4,6 +4,7 @@
   <!-- ===== what every part shares: the menu of the running cluster, and what can be opened for a node ===== -->
   <extension point="org.eclipse.ui.commands">
     <category id="org.clusterwright.remote.ui.operate" name="%category.operate"/>
+    <command id="org.clusterwright.remote.ui.compareApplied" name="%command.compareApplied" categoryId="org.clusterwright.ui.commands"/>
     <command id="org.clusterwright.remote.ui.openTerminal" name="%command.openTerminal" description="%command.openTerminal.description" categoryId="org.clusterwright.remote.ui.operate"/>
     <command id="org.clusterwright.remote.ui.openLog" name="%command.openLog" description="%command.openLog.description" categoryId="org.clusterwright.remote.ui.operate"/>
     <command id="org.clusterwright.remote.ui.openStatus" name="%command.openStatus" description="%command.openStatus.description" categoryId="org.clusterwright.remote.ui.operate"/>
@@ -57,23 +58,24 @@
     <menuContribution locationURI="menu:org.eclipse.ui.main.menu?after=org.clusterwright.ui.design">
       <menu id="org.clusterwright.remote.ui.menu" label="%menu.cluster">
         <command commandId="org.clusterwright.remote.ui.connectToCluster" mnemonic="n"/>
-        <separator name="design" visible="true"/>
-        <command commandId="org.clusterwright.remote.ui.connectAll" mnemonic="A"/>
-        <command commandId="org.clusterwright.remote.ui.disconnectAll" mnemonic="i"/>
+        <menu id="org.clusterwright.remote.ui.connections" label="%menu.connections">
+          <command commandId="org.clusterwright.remote.ui.connectAll" mnemonic="A"/>
+          <command commandId="org.clusterwright.remote.ui.disconnectAll" mnemonic="i"/>
+          <command commandId="org.clusterwright.remote.ui.addHost" mnemonic="o"/>
+        </menu>
         <separator name="open" visible="true"/>
         <command commandId="org.clusterwright.remote.ui.openTerminal" mnemonic="T"/>
         <command commandId="org.clusterwright.remote.ui.openLog" mnemonic="L"/>
         <command commandId="org.clusterwright.remote.ui.openStatus" mnemonic="S"/>
         <separator name="additions" visible="true"/>
         <separator name="practice" visible="true"/>
-        <command commandId="org.clusterwright.remote.ui.practice.start"/>
-        <command commandId="org.clusterwright.remote.ui.practice.stop" mnemonic="P"/>
-        <separator name="place" visible="true"/>
-        <command commandId="org.clusterwright.remote.ui.site" mnemonic="e" style="radio"/>
-        <command commandId="org.clusterwright.remote.ui.practice" mnemonic="c" style="radio"/>
-        <command commandId="org.clusterwright.remote.ui.practiceFile" mnemonic="h"/>
-        <separator name="host" visible="true"/>
-        <command commandId="org.clusterwright.remote.ui.addHost" mnemonic="o"/>
+        <menu id="org.clusterwright.remote.ui.practiceMenu" label="%menu.practice">
+          <command commandId="org.clusterwright.remote.ui.practice.start"/>
+          <command commandId="org.clusterwright.remote.ui.practice.stop" mnemonic="P"/>
+          <command commandId="org.clusterwright.remote.ui.site" mnemonic="e" style="radio"/>
+          <command commandId="org.clusterwright.remote.ui.practice" mnemonic="c" style="radio"/>
+          <command commandId="org.clusterwright.remote.ui.practiceFile" mnemonic="h"/>
+        </menu>
       </menu>
     </menuContribution>
     <menuContribution locationURI="toolbar:org.clusterwright.remote.ui.cluster">
@@ -125,8 +127,8 @@
     <menuContribution locationURI="toolbar:org.clusterwright.ui.toolbar?after=org.clusterwright.ui.exportBundles">
       <command commandId="org.clusterwright.remote.ui.practice.start" mode="FORCE_TEXT"/>
     </menuContribution>
-    <menuContribution locationURI="menu:org.clusterwright.ui.design?endof=additions">
-      <command commandId="org.clusterwright.remote.ui.practice.start"/>
+    <menuContribution locationURI="menu:org.clusterwright.ui.compareDesign?after=applied">
+      <command commandId="org.clusterwright.remote.ui.compareApplied" label="%compare.withApplied"/>
     </menuContribution>
   </extension>
 
@@ -226,6 +228,9 @@
     <key sequence="M1+NUMPAD_0" commandId="org.clusterwright.remote.ui.terminal.usualSize" contextId="org.clusterwright.remote.ui.terminalFocus" schemeId="org.eclipse.ui.defaultAcceleratorConfiguration"/>
   </extension>
   <extension point="org.eclipse.ui.handlers">
+    <handler commandId="org.clusterwright.remote.ui.compareApplied" class="org.clusterwright.remote.ui.changes.CompareAppliedHandler">
+      <enabledWhen><reference definitionId="org.clusterwright.ui.designIsEdited"/></enabledWhen>
+    </handler>
     <handler commandId="org.clusterwright.remote.ui.openTerminal" class="org.clusterwright.remote.ui.terminal.OpenTerminalHandler"/>
     <handler commandId="org.eclipse.ui.edit.copy" class="org.clusterwright.remote.ui.terminal.TerminalCommand:COPY">
       <activeWhen><with variable="activePartId"><equals value="org.clusterwright.remote.ui.terminals"/></with></activeWhen>
@@ -285,12 +290,9 @@
       <separator name="type" visible="true"/>
       <command commandId="org.clusterwright.remote.ui.terminal.together" style="toggle"/>
       <command commandId="org.clusterwright.remote.ui.terminal.togetherHere"/>
-      <command commandId="org.clusterwright.remote.ui.terminal.compare" style="toggle"/>
       <command commandId="org.clusterwright.remote.ui.terminal.password"/>
       <separator name="more" visible="true"/>
-      <command commandId="org.clusterwright.remote.ui.terminal.clear"/>
       <command commandId="org.clusterwright.remote.ui.terminal.files"/>
-      <command commandId="org.clusterwright.remote.ui.terminal.log"/>
       <separator name="leave" visible="true"/>
       <command commandId="org.clusterwright.remote.ui.terminal.leave"/>
     </menuContribution>
@@ -353,11 +355,6 @@
     <key sequence="M1+M2+J" commandId="org.clusterwright.remote.ui.showResources"
         contextId="org.eclipse.ui.contexts.window" schemeId="org.eclipse.ui.defaultAcceleratorConfiguration"/>
   </extension>
-  <extension point="org.eclipse.ui.menus">
-    <menuContribution locationURI="menu:org.clusterwright.remote.ui.menu?endof=open">
-      <command commandId="org.clusterwright.remote.ui.showResources" mnemonic="w"/>
-    </menuContribution>
-  </extension>
 
   <!-- ===== changes ===== -->
   <extension point="org.eclipse.ui.views">
@@ -407,8 +404,10 @@
   </extension>
   <extension point="org.eclipse.ui.menus">
     <menuContribution locationURI="menu:org.clusterwright.remote.ui.menu?endof=additions">
-      <command commandId="org.clusterwright.remote.ui.support" mnemonic="u"/>
-      <command commandId="org.clusterwright.remote.ui.supportFromFiles" mnemonic="f"/>
+      <menu id="org.clusterwright.remote.ui.supportMenu" label="%menu.support">
+        <command commandId="org.clusterwright.remote.ui.support" mnemonic="u"/>
+        <command commandId="org.clusterwright.remote.ui.supportFromFiles" mnemonic="f"/>
+      </menu>
     </menuContribution>
   </extension>
 

@@ -79,6 +79,8 @@
     <view id="org.clusterwright.ui.tour" name="%view.tour" icon="icons/step.svg" category="org.clusterwright.ui.views" class="org.clusterwright.ui.start.TourView" restorable="false"/>
   </extension>
   <extension point="org.eclipse.ui.commands">
+    <command id="org.clusterwright.ui.compareOther" name="%command.compareOther" categoryId="org.clusterwright.ui.commands"/>
+    <command id="org.clusterwright.ui.compareSaves" name="%command.compareSaves" categoryId="org.clusterwright.ui.commands"/>
     <command id="org.clusterwright.ui.createDesign" name="%command.createDesign" categoryId="org.clusterwright.ui.commands" defaultHandler="org.clusterwright.ui.start.NewDesignHandler"/>
     <command id="org.clusterwright.ui.search" name="%command.search" categoryId="org.clusterwright.ui.commands" defaultHandler="org.clusterwright.ui.browse.SearchHandler"/>
     <command id="org.clusterwright.ui.saveRunbook" name="%command.saveRunbook" categoryId="org.clusterwright.ui.commands" defaultHandler="org.clusterwright.ui.generate.ManualHandler"/>
@@ -227,6 +229,12 @@
     </definition>
   </extension>
   <extension point="org.eclipse.ui.handlers">
+    <handler commandId="org.clusterwright.ui.compareOther" class="org.clusterwright.ui.history.CompareDesignHandler">
+      <enabledWhen><reference definitionId="org.clusterwright.ui.designIsEdited"/></enabledWhen>
+    </handler>
+    <handler commandId="org.clusterwright.ui.compareSaves" class="org.clusterwright.ui.history.CompareDesignHandler">
+      <enabledWhen><reference definitionId="org.clusterwright.ui.designIsEdited"/></enabledWhen>
+    </handler>
     <handler commandId="org.clusterwright.ui.formatDesign" class="org.clusterwright.ui.editor.source.FormatHandler">
       <enabledWhen><reference definitionId="org.clusterwright.ui.designTextIsEdited"/></enabledWhen>
     </handler>
@@ -362,24 +370,26 @@
         <command commandId="org.clusterwright.ui.prove" mnemonic="v"/>
         <separator name="additions" visible="true"/>
         <separator name="source" visible="true"/>
-        <command commandId="org.clusterwright.ui.rename" mnemonic="%command.rename.mnemonic"/>
-        <command commandId="org.clusterwright.ui.formatDesign" mnemonic="%command.format.mnemonic"/>
-        <menu id="org.clusterwright.ui.comments" label="%menu.comments">
-          <command commandId="org.clusterwright.ui.toggleComment" mnemonic="%command.toggleComment.mnemonic"/>
-          <command commandId="org.clusterwright.ui.addBlockComment" mnemonic="A"/>
-          <command commandId="org.clusterwright.ui.removeBlockComment" mnemonic="R"/>
-          <command commandId="org.clusterwright.ui.insertFigure" mnemonic="%command.insertFigure.mnemonic"/>
+        <menu id="org.clusterwright.ui.source" label="%menu.source">
+          <command commandId="org.clusterwright.ui.rename" mnemonic="%command.rename.mnemonic"/>
+          <command commandId="org.clusterwright.ui.formatDesign" mnemonic="%command.format.mnemonic"/>
+          <menu id="org.clusterwright.ui.comments" label="%menu.comments">
+            <command commandId="org.clusterwright.ui.toggleComment" mnemonic="%command.toggleComment.mnemonic"/>
+            <command commandId="org.clusterwright.ui.addBlockComment" mnemonic="A"/>
+            <command commandId="org.clusterwright.ui.removeBlockComment" mnemonic="R"/>
+            <command commandId="org.clusterwright.ui.insertFigure" mnemonic="%command.insertFigure.mnemonic"/>
+          </menu>
+          <menu id="org.clusterwright.ui.folding" label="%menu.folding">
+            <command commandId="org.eclipse.ui.edit.text.folding.toggle" label="%folding.toggle"/>
+            <command commandId="org.eclipse.ui.edit.text.folding.collapse"/>
+            <command commandId="org.eclipse.ui.edit.text.folding.expand"/>
+            <command commandId="org.eclipse.ui.edit.text.folding.collapse_all"/>
+            <command commandId="org.eclipse.ui.edit.text.folding.expand_all"/>
+          </menu>
+          <command commandId="org.clusterwright.ui.toggleOccurrences" style="toggle" mnemonic="%command.toggleOccurrences.mnemonic"/>
+          <command commandId="org.eclipse.ui.edit.text.toggleWordWrap" style="toggle" label="%wordWrap" mnemonic="%wordWrap.mnemonic"/>
+          <command commandId="org.eclipse.ui.edit.text.toggleShowWhitespaceCharacters" style="toggle" mnemonic="%whitespace.mnemonic"/>
         </menu>
-        <menu id="org.clusterwright.ui.folding" label="%menu.folding">
-          <command commandId="org.eclipse.ui.edit.text.folding.toggle" label="%folding.toggle"/>
-          <command commandId="org.eclipse.ui.edit.text.folding.collapse"/>
-          <command commandId="org.eclipse.ui.edit.text.folding.expand"/>
-          <command commandId="org.eclipse.ui.edit.text.folding.collapse_all"/>
-          <command commandId="org.eclipse.ui.edit.text.folding.expand_all"/>
-        </menu>
-        <command commandId="org.clusterwright.ui.toggleOccurrences" style="toggle" mnemonic="%command.toggleOccurrences.mnemonic"/>
-        <command commandId="org.eclipse.ui.edit.text.toggleWordWrap" style="toggle" label="%wordWrap" mnemonic="%wordWrap.mnemonic"/>
-        <command commandId="org.eclipse.ui.edit.text.toggleShowWhitespaceCharacters" style="toggle" mnemonic="%whitespace.mnemonic"/>
       </menu>
     </menuContribution>
     <menuContribution locationURI="menu:navigate?after=open.ext">
@@ -394,12 +404,6 @@
       <command commandId="org.clusterwright.ui.formatDesign">
         <visibleWhen><reference definitionId="org.clusterwright.ui.designIsEdited"/></visibleWhen>
       </command>
-      <command commandId="org.clusterwright.ui.toggleComment">
-        <visibleWhen><reference definitionId="org.clusterwright.ui.designIsEdited"/></visibleWhen>
-      </command>
-      <command commandId="org.clusterwright.ui.insertFigure">
-        <visibleWhen><reference definitionId="org.clusterwright.ui.designIsEdited"/></visibleWhen>
-      </command>
       <command commandId="org.clusterwright.ui.rename">
         <visibleWhen><reference definitionId="org.clusterwright.ui.designIsEdited"/></visibleWhen>
       </command>
@@ -407,9 +411,6 @@
         <visibleWhen><reference definitionId="org.clusterwright.ui.designIsEdited"/></visibleWhen>
       </command>
       <command commandId="org.clusterwright.ui.findReferences">
-        <visibleWhen><reference definitionId="org.clusterwright.ui.designIsEdited"/></visibleWhen>
-      </command>
-      <command commandId="org.clusterwright.ui.quickOutline">
         <visibleWhen><reference definitionId="org.clusterwright.ui.designIsEdited"/></visibleWhen>
       </command>
     </menuContribution>
@@ -433,6 +434,11 @@
     <menuContribution locationURI="menu:org.clusterwright.ui.design?endof=additions">
       <command commandId="org.clusterwright.ui.toggleBeside" icon="icons/beside.svg" style="toggle" mnemonic="S"/>
       <command commandId="org.clusterwright.ui.widenGenerated" icon="icons/widen.svg"/>
+      <menu id="org.clusterwright.ui.compareDesign" label="%menu.compareDesign">
+        <command commandId="org.clusterwright.ui.compareSaves" label="%compare.withSaves"/>
+        <separator name="applied"/>
+        <command commandId="org.clusterwright.ui.compareOther" label="%compare.withOther"/>
+      </menu>
       <menu id="org.clusterwright.ui.compare" label="%menu.compare">
         <command commandId="org.clusterwright.ui.compareNodes" label="%compare.withNodes" icon="icons/compare.svg"/>
         <command commandId="org.clusterwright.ui.compareExport" label="%compare.withExport"/>
@@ -476,7 +482,6 @@
       <separator name="org.clusterwright.ui.compare" visible="true"/>
       <command commandId="org.clusterwright.ui.compareNodes" icon="icons/compare.svg"/>
       <command commandId="org.clusterwright.ui.compareExport"/>
-      <command commandId="org.clusterwright.ui.compareFile"/>
     </menuContribution>
     <menuContribution locationURI="popup:org.clusterwright.ui.generated.files?after=additions">
       <command commandId="org.clusterwright.ui.openOrigin"/>

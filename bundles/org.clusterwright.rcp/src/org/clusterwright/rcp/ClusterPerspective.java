@@ -24,7 +24,7 @@ public final class ClusterPerspective implements IPerspectiveFactory {
 	@Override
 	public void createInitialLayout(IPageLayout layout) {
 		String editors = layout.getEditorArea();
-		layout.createFolder("left", IPageLayout.LEFT, 0.14f, editors).addView(DesignsView.ID);
+		layout.createPlaceholderFolder("left", IPageLayout.LEFT, 0.2f, editors).addPlaceholder(DesignsView.ID);
 		layout.createPlaceholderFolder("outline", IPageLayout.BOTTOM, 0.55f, "left")
 				.addPlaceholder(IPageLayout.ID_OUTLINE);
 		IPlaceholderFolderLayout below = layout.createPlaceholderFolder("below", IPageLayout.BOTTOM, 0.78f, editors);
@@ -49,9 +49,8 @@ public final class ClusterPerspective implements IPerspectiveFactory {
 		right.addPlaceholder(HelpView.ID);
 		// A guide links to the help, so neither may cover the other.
 		layout.createPlaceholderFolder("guide", IPageLayout.TOP, 0.4f, "right").addPlaceholder(GuideView.ID);
-		for (String view : new String[] { DesignsView.ID, IPageLayout.ID_OUTLINE, IPageLayout.ID_PROBLEM_VIEW, DiagramView.ID, WhatIfView.ID,
-				GeneratedView.ID, ClusterView.ID, StatusView.ID, RunbookView.ID, OperatePerspective.TERMINALS, OperatePerspective.LOGS, HelpView.ID,
-				GuideView.ID, IPageLayout.ID_PROGRESS_VIEW }) {
+		for (String view : new String[] { DesignsView.ID, IPageLayout.ID_OUTLINE, IPageLayout.ID_PROBLEM_VIEW, DiagramView.ID,
+				GeneratedView.ID, ClusterView.ID, StatusView.ID, OperatePerspective.TERMINALS, OperatePerspective.LOGS, IPageLayout.ID_PROGRESS_VIEW }) {
 			layout.addShowViewShortcut(view);
 		}
 	}

@@ -73,7 +73,7 @@ final class Menus extends ActionBarAdvisor {
 		recent.add(new RecentMenu(window));
 		menu.add(recent);
 		menu.add(new GroupMarker(IWorkbenchActionConstants.NEW_EXT));
-		add(menu, ActionFactory.CLOSE, ActionFactory.CLOSE_ALL);
+		add(menu, ActionFactory.CLOSE);
 		menu.add(new GroupMarker(IWorkbenchActionConstants.CLOSE_EXT));
 		add(menu, ActionFactory.SAVE, ActionFactory.SAVE_AS, ActionFactory.SAVE_ALL, ActionFactory.REVERT);
 		menu.add(new GroupMarker(IWorkbenchActionConstants.SAVE_EXT));
@@ -83,7 +83,6 @@ final class Menus extends ActionBarAdvisor {
 		menu.add(new GroupMarker(IWorkbenchActionConstants.MB_ADDITIONS));
 		menu.add(new GroupMarker(IWorkbenchActionConstants.MRU));
 		menu.add(new Separator());
-		menu.add(command("org.eclipse.ui.file.restartWorkbench"));
 		menu.add(command("org.eclipse.ui.file.exit"));
 		menu.add(new GroupMarker(IWorkbenchActionConstants.FILE_END));
 		return menu;

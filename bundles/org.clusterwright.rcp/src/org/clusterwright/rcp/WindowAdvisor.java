@@ -18,7 +18,7 @@ import org.eclipse.ui.application.WorkbenchWindowAdvisor;
 
 /** The window: its size, its bars, its title. */
 class WindowAdvisor extends WorkbenchWindowAdvisor {
-	private static final Point SIZE = new Point(1280, 800);
+	private static final Point SIZE = new Point(1440, 800);
 	/** The height in pixels of a line of the largest font that SIZE suits. */
 	private static final double LINE_HEIGHT = 19;
 

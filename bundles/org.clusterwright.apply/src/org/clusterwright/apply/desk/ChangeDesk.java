@@ -27,6 +27,7 @@ import org.clusterwright.apply.run.Progress;
 import org.clusterwright.apply.run.Proposal;
 import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.state.JournalEntry;
+import org.clusterwright.core.extension.Baseline;
 import org.clusterwright.core.live.Place;
 import org.clusterwright.core.write.SecretSource;
 import org.clusterwright.dsl.ide.ClusterLanguage;
@@ -66,6 +67,18 @@ public record ChangeDesk(Supplier<ClusterLanguage> language, Shells.Login login,
 		try (ClusterChanges changes = open()) {
 			Design design = design(text);
 			return plan(changes, changes.earlierDesign(design, changes.history(design), entry), Map.of(), entry);
+		}
+	}
+
+	/** The design of the last apply that ran to its end. */
+	public Baseline lastApplied(String text) throws IOException {
+		try (ClusterChanges changes = open()) {
+			Design design = design(text);
+			List<JournalEntry> history = changes.history(design);
+			JournalEntry last = history.reversed().stream().filter(entry -> entry.job().isEmpty() && entry.isComplete())
+					.findFirst().orElseThrow(() -> new IOException("Nothing has been applied to this cluster yet."));
+			return new Baseline(place + ": applied by " + last.who() + " at " + last.started(),
+					changes.designOf(design, last.number()));
 		}
 	}
 

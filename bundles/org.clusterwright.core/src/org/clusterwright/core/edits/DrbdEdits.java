@@ -54,7 +54,7 @@ public final class DrbdEdits {
 	private static DrbdResource add(Cluster cluster, String free, Optional<EObject> beside) {
 		List<Node> nodes = Statements.all(cluster, Node.class);
 		if (nodes.size() < 2) {
-			throw new RefusedEdit("A DRBD resource needs two nodes. Add another node on the Nodes & Network page first.");
+			throw new RefusedEdit("A DRBD resource needs two nodes. Add another node on the Nodes page first.");
 		}
 		Drbd drbd = drbd(cluster);
 		List<DrbdResource> there = Statements.all(drbd, DrbdResource.class);

@@ -59,7 +59,7 @@ public final class GuestEdits {
 
 	public static GuestDisk addDisk(Guest guest, Optional<EObject> beside) {
 		GuestDisk disk = freeDisk((Cluster) guest.eContainer())
-				.orElseThrow(() -> new RefusedEdit("Every logical volume is in use. Add one on the LVM & GFS2 page or in the source first."));
+				.orElseThrow(() -> new RefusedEdit("Every logical volume is in use. Add one on the LVM page or in the source first."));
 		return Insertions.put(guest, beside, disk);
 	}
 
@@ -67,7 +67,7 @@ public final class GuestEdits {
 		GuestNic nic = MAKE.createGuestNic();
 		List<EObject> bridges = ReferenceCandidates.all(guest, DesignPackage.Literals.BRIDGE);
 		if (bridges.isEmpty()) {
-			throw new RefusedEdit("No network has a bridge. Add one on the Nodes & Network page first.");
+			throw new RefusedEdit("No network has a bridge. Add one on the Nodes page first.");
 		}
 		nic.setBridge((Bridge) bridges.get(bridges.size() - 1));
 		return Insertions.put(guest, beside, nic);

@@ -24,11 +24,11 @@ public final class FieldHelp {
 
 	private static final Map<String, Page> PAGES = Map.of(
 			"overview", new Page("Overview", "stages", s -> sections("cluster", s, "")),
-			"network", new Page("Nodes & Network", "bare#Plan the networks", "node", "network", "bonds", "nic", "network.bridge", "switch", "pdu"),
+			"network", new Page("Nodes", "bare#Plan the networks", "node", "network", "bonds", "nic", "network.bridge", "switch", "pdu"),
 			"fencing", new Page("Fencing", "quorum#Why fencing", "fencing", "fencedevice", "pdu"),
 			"storage", new Page("Storage", "bare#Partition the disk", "disk", "partition", "raidarray"),
 			"drbd", new Page("DRBD", "drbd", s -> Stream.concat(sections("drbd", s, "drbd.").stream(), Stream.of("drbdresource", "drbdpeer")).toList()),
-			"volumes", new Page("LVM & GFS2", "gfs2", "volumegroup", "logicalvolume", "lvm", "gfs"),
+			"volumes", new Page("LVM", "gfs2", "volumegroup", "logicalvolume", "lvm", "gfs"),
 			"guests", new Page("Guests", "bare#The first guest", "guest"),
 			"services", new Page("Services", "gfs2#One owner", s -> List.of("service", "vmservice", "failoverdomain", s.programs().services(), "guest")));
 	private static final String WIZARD = "wizard_";

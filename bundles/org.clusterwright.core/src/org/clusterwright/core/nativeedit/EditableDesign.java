@@ -151,8 +151,9 @@ public final class EditableDesign {
 		return plan.orElseThrow().trees().indexOf(plan.get().tree(node).orElseThrow());
 	}
 
-	Optional<NativeFile> file(String node, NativePath path) {
-		return fileAt(position(node), path);
+	/** Empty if the design has errors, or does not generate it. */
+	public Optional<NativeFile> file(String node, NativePath path) {
+		return plan.flatMap(p -> p.tree(node)).flatMap(tree -> tree.file(path.text()));
 	}
 
 	Optional<NativeFile> fileAt(int position, NativePath path) {

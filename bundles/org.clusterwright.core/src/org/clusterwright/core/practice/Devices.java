@@ -57,6 +57,7 @@ final class Devices {
 	/** A sentence for each device that nothing answers for. */
 	final List<String> unsimulated = new ArrayList<>();
 
+	final List<String> absent;
 	final VirtualFencing virtual;
 	private final EffectiveCluster cluster;
 	private final Cabling cabling;
@@ -66,6 +67,7 @@ final class Devices {
 	Devices(EffectiveCluster cluster, Cabling cabling, List<Primitive> resources) {
 		this.cluster = cluster;
 		this.cabling = cabling;
+		absent = resources.stream().filter(r -> r.standard().equals(STONITH) && !plays(r.type())).map(Primitive::id).toList();
 		virtual = new VirtualFencing(cluster);
 		resources.stream().filter(r -> r.standard().equals(STONITH)).forEach(this::addCaller);
 		cluster.nodes().forEach(node -> cluster.hardware().bmc(node).filter(b -> b.getAddress() != null).ifPresent(bmc -> addBmc(node, bmc)));
@@ -75,6 +77,10 @@ final class Devices {
 		// They answer ping, for the agents and heuristics that ask. A "host" may be a service's address, which must stay free.
 		cluster.addressOwners().all().stream().filter(o -> o.kind() == AddressOwners.Kind.GATEWAY && taken.add(o.address())).limit(MOST).forEach(
 				o -> cabling.attach(o.address(), (rack, node) -> rack.reaches(node, Optional.of(o.address()))).ifPresent(p -> hosts.add(new RoomPlan.Host(o.name(), p, false, 0))));
+	}
+
+	static boolean plays(String agent) {
+		return VirtualFencing.plays(agent) || IPMI_AGENT.matcher(agent).matches() || agent.equals("fence_apc");
 	}
 
 	/** Why a call cannot show here what it would do to the real hardware. */
@@ -92,7 +98,7 @@ final class Devices {
 			return virtual.obstacle(device);
 		}
 		boolean ipmi = isIpmi(device);
-		if (!ipmi && !device.type().equals("fence_apc")) {
+		if (!plays(device.type())) {
 			return Optional.of("there is no simulated device for " + device.type() + ", only for fence_ipmilan and its aliases, fence_apc, libvirt, VMware, Proxmox and SBD");
 		}
 		if (!ipmi && device.parameter("ssh", "secure").filter(s -> s.matches("(?i)1|yes|true|on")).isPresent()) {

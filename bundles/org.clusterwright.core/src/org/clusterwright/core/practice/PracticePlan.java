@@ -189,6 +189,16 @@ public final class PracticePlan {
 		return List.copyOf(devices.unsimulated);
 	}
 
+	/** Whether a practice cluster has any device for a fence agent, such as {@code fence_apc}. */
+	public static boolean simulates(String agent) {
+		return Devices.plays(agent);
+	}
+
+	/** The IDs of the fence devices whose agents it does not {@link #simulates simulate}. */
+	public List<String> absentDevices() {
+		return devices.absent;
+	}
+
 	/** Why a fence call cannot show here what it would do to the real hardware, as a clause; absent if it can. */
 	public Optional<String> unsimulated(EffectiveFenceCall call) {
 		return devices.obstacle(call);

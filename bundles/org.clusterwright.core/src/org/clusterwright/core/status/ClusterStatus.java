@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 import org.clusterwright.core.logs.VisibleText;
+import org.clusterwright.core.practice.PracticePlan;
 import org.clusterwright.core.readers.CrmMon;
 import org.clusterwright.core.readers.InService;
 import org.clusterwright.core.status.NodeState.Contact;
@@ -106,6 +107,9 @@ public final class ClusterStatus {
 		new NetworkJudge(this, found).judge();
 		new ServiceJudge(this, found).judge();
 		new PacemakerJudge(this, found).judge();
+		report().stream().filter(any -> practice).flatMap(report -> report.resources().stream()).flatMap(top -> top.instances().stream())
+				.filter(one -> one.isFenceDevice() && !PracticePlan.simulates(one.agent().substring("stonith:".length())))
+				.forEach(device -> found.leaveUnchecked(device.id()));
 		List<Judgement> all = hasDesign ? found.ordered() : NoDesign.judgements(found.ordered());
 		FailoverOutlook judged = new FailoverJudge(this, all).outlook();
 		FailoverOutlook outlook = hasDesign ? judged : NoDesign.outlook(judged);

@@ -31,6 +31,13 @@ final class Judgements {
 				.advising(actions));
 	}
 
+	/** That a fence device fails where nothing simulates it is no failure of the cluster. */
+	void leaveUnchecked(String device) {
+		if (all.removeIf(found -> found.thing() == Thing.SERVICE && found.name().equals(device))) {
+			add(Concern.UNCHECKED, Thing.SERVICE, device, Optional.empty(), "things", "the fence device " + device);
+		}
+	}
+
 	/** The most urgent first. */
 	List<Judgement> ordered() {
 		return all.stream().distinct().sorted(Judgement.ORDER).toList();

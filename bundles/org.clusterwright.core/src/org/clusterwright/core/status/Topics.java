@@ -36,6 +36,7 @@ record Topics(ClusterStatus status) {
 						.filter(network -> network.link().equals(name)).flatMap(network -> network.roles().stream())
 						.map(Topics::network));
 		case FENCE_STOPPED -> Stream.of(itself, "device " + name, DEVICES);
+		case UNCHECKED -> Stream.of(itself, "device " + name);
 		case ALERT_MISSING, ALERT_FAILED -> Stream.of("alerts");
 		// Those that mean the same and need the same are one.
 		default -> Stream.of(found.concern() + found.means() + found.look()

@@ -29,9 +29,15 @@ public record FailureSummary(int survived, int notSurvived, int uncertain, List<
 	 * @param outcome the prediction's summary
 	 * @param advice  what would help, as a sentence
 	 * @param element where the advice is followed
+	 * @param cases   how many failures it stands for, such as one for each node
 	 */
 	public record Weakness(Verdict verdict, List<Word> words, String outcome, String advice, ElementPath element,
-			Optional<Fix> fix) {
+			Optional<Fix> fix, int cases) {
+		public Weakness(Verdict verdict, List<Word> words, String outcome, String advice, ElementPath element,
+				Optional<Fix> fix) {
+			this(verdict, words, outcome, advice, element, fix, 1);
+		}
+
 		public String title() {
 			return words.stream().map(Word::text).collect(Collectors.joining(" "));
 		}
@@ -53,7 +59,7 @@ public record FailureSummary(int survived, int notSurvived, int uncertain, List<
 		List<Weakness> weaknesses = matrix.rows().stream().filter(row -> severity(row) != Severity.INFO).map(row -> {
 			FailureAdvice advice = FailureAdvice.of(cluster, row);
 			return new Weakness(row.cells().verdict(), words(row), row.summary(), advice.text(),
-					ElementPath.of(advice.element()), fixes.find(cluster, row));
+					ElementPath.of(advice.element()), fixes.find(cluster, row), row.cases().size());
 		}).toList();
 		return new FailureSummary(count(matrix, Severity.INFO), count(matrix, Severity.ERROR),
 				count(matrix, Severity.WARNING), weaknesses);

@@ -24,13 +24,13 @@ final class BesideSplit implements PaneWidth {
 	private static final String BUNDLE = "org.clusterwright.ui";
 	private static final String LAST = "beside";
 	private static final int WHOLE = 1000;
-	private static final int DEFAULT_SHARE = 395;
+	private static final int DEFAULT_SHARE = 488;
 	private static final int LEAST_SHARE = 100;
 	private static final int SASH = 4;
 	/** In a narrower editor, neither side is usable. */
 	private static final int ROOMY_CHARACTERS = 100;
 	/** A diagram is shrunk to fit, so it needs more for its labels to be readable. */
-	private static final int ROOMY_FOR_DIAGRAM = 180;
+	private static final int ROOMY_FOR_DIAGRAM = 240;
 
 	private final DesignEditor editor;
 	private final SashForm split;

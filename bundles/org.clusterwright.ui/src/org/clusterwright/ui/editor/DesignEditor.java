@@ -16,7 +16,6 @@ import org.clusterwright.ui.diagram.PicturePage;
 import org.clusterwright.ui.editor.forms.DesignFormPage;
 import org.clusterwright.ui.editor.forms.FormFollower;
 import org.clusterwright.ui.editor.forms.FormHost;
-import org.clusterwright.ui.editor.forms.FormTabs;
 import org.clusterwright.ui.editor.forms.FormWidgets;
 import org.clusterwright.ui.editor.forms.RefusedValues;
 import org.clusterwright.ui.editor.source.FormatHandler;
@@ -168,7 +167,6 @@ public final class DesignEditor extends FormEditor implements FormHost, PaneHost
 	@Override
 	protected void pageChange(int index) {
 		boolean diagram = pages.get(index) instanceof PicturePage;
-		FormTabs.keepTitles(getContainer(), diagram);
 		beside.pageShown(diagram);
 		super.pageChange(index);
 		IContextService contexts = getSite().getService(IContextService.class);

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import org.clusterwright.core.crm.CrmEdit;
 import org.clusterwright.core.nativeedit.EditableDesign;
 import org.clusterwright.core.nativeedit.NativeEdit;
 import org.clusterwright.core.plan.FileRef;
@@ -49,7 +50,7 @@ record DraftAnswer(FileRef file, String design, String typed, NativeEdit edit) {
 	/** Works it out; that takes a while. */
 	static DraftAnswer of(String design, FileRef file, NativeDrafts.Draft draft, BooleanSupplier canceled) {
 		return new DraftAnswer(file, design, draft.text(),
-				new EditableDesign(DesignServices.language(), design).canceledBy(canceled).propose(file.node(), new NativePath(file.path()), draft.base(), draft.text()));
+				CrmEdit.propose(new EditableDesign(DesignServices.language(), design).canceledBy(canceled), file.node(), new NativePath(file.path()), draft.base(), draft.text()));
 	}
 
 	/** Shows the design edit, or why there is none. */

@@ -5,6 +5,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.clusterwright.ui.Messages;
+import org.eclipse.jface.action.ActionContributionItem;
 import org.eclipse.jface.action.IAction;
 import org.eclipse.jface.action.ToolBarManager;
 import org.eclipse.jface.layout.GridDataFactory;
@@ -99,8 +100,19 @@ final class FileChooser {
 	}
 
 	void addTools(List<IAction> actions) {
-		ToolBarManager tools = new ToolBarManager(SWT.FLAT);
-		actions.forEach(tools::add);
+		ToolBarManager tools = new ToolBarManager(SWT.FLAT | SWT.RIGHT);
+		for (IAction action : actions) {
+			ActionContributionItem item = new ActionContributionItem(action);
+			tools.add(item);
+			// A tool for one kind of file takes no room beside the others.
+			action.addPropertyChangeListener(e -> {
+				if (item.isVisible() != (action.isEnabled() || action.isChecked())) {
+					item.setVisible(!item.isVisible());
+					tools.update(true);
+					bar.requestLayout();
+				}
+			});
+		}
 		tools.createControl(bar).setData("org.clusterwright.id", "generated.fileTools");
 		bar.addDisposeListener(e -> tools.dispose());
 	}

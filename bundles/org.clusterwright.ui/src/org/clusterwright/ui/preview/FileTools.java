@@ -20,11 +20,13 @@ final class FileTools {
 	private final NativeText text;
 	private final FindBar finder;
 	private final Optional<PaneWidth> width;
+	private final IAction form;
 	private final IAction find;
 	private final IAction wrap;
 	private final IAction widen;
 
-	FileTools(Optional<PaneWidth> width, NativeText text, FindBar finder) {
+	FileTools(Optional<PaneWidth> width, NativeText text, FindBar finder, IAction form) {
+		this.form = form;
 		this.text = text;
 		this.finder = finder;
 		this.width = width;
@@ -51,7 +53,7 @@ final class FileTools {
 
 	/** A view has no editor to fill; it can be maximized. */
 	List<IAction> actions() {
-		return width.isEmpty() ? List.of(find, wrap) : List.of(find, wrap, widen);
+		return width.isEmpty() ? List.of(form, find, wrap) : List.of(form, find, wrap, widen);
 	}
 
 	FindBar finder() {

@@ -60,6 +60,7 @@ public final class GeneratedPane {
 	private final NativeText text;
 	private final NativeEditing editing;
 	private final FileTools fileTools;
+	private final CibForm form = new CibForm(this::showSelected);
 	private final OriginBar why;
 	private final GeneratedLinesLookup lookup;
 	private final FileFollower follower;
@@ -104,11 +105,11 @@ public final class GeneratedPane {
 		tree = chooser.tree();
 		text = new NativeText(files);
 		text.widget().setData(WIDGET, this);
-		fileTools = new FileTools(width, text, new FindBar(files, site, text));
+		fileTools = new FileTools(width, text, new FindBar(files, site, text), form);
 		chooser.addTools(fileTools.actions());
 		EditBar bar = new EditBar(files);
 		why = new OriginBar(files, p -> design().ifPresent(e -> e.reveal(p)));
-		editing = new NativeEditing(this, bar, text);
+		editing = new NativeEditing(this, bar, text, form);
 		PaneKeys.track(text.widget(), PaneKeys.TEXT, site);
 		PaneKeys.track(tree.control(), PaneKeys.TREE, site);
 		PaneKeys.onUserCaret(text.widget(), this::nativeMoved);
@@ -152,7 +153,7 @@ public final class GeneratedPane {
 				pane.clearFilters();
 				pane.select(file);
 				if (place.length() > 0 && pane.chosen().equals(Optional.of(file))) {
-					pane.reveal(place);
+					pane.reveal(pane.editing.isEdited() ? place : pane.form.place(place));
 				}
 			}
 		}));
@@ -311,10 +312,10 @@ public final class GeneratedPane {
 		selected = tree.selected().isPresent();
 		NativeFile file = shown().map(Shown::file).orElse(null);
 		chooser.refresh();
-		text.show(file, shown == null ? null : shown.trace().orElse(null), editing.isEdited(), editing::document);
+		text.show(form.shown(file, editing.current()), shown == null ? null : shown.trace().orElse(null), editing.isEdited(), editing::document);
 		editing.refresh();
 		fileTools.finder().refresh();
-		text.showChanges(file == null ? List.of() : marks.edit().in(chosen.ref()));
+		text.showChanges(file == null ? List.of() : form.changes(marks.edit().in(chosen.ref())));
 		boolean other = before != null && !before.equals(chosen);
 		explainsCursor &= !other;
 		if (other || !awaitsMade) {
@@ -373,7 +374,7 @@ public final class GeneratedPane {
 	}
 
 	private void highlight(boolean reveal) {
-		text.highlight(shown().map(s -> marks.made().lines(s.file())).orElse(List.of()));
+		text.highlight(shown().map(s -> form.lines(marks.made().lines(s.file()))).orElse(List.of()));
 		if (reveal) {
 			text.revealHighlighted();
 		}

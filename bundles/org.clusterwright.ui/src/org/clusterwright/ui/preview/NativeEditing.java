@@ -26,6 +26,7 @@ final class NativeEditing {
 	private final GeneratedPane pane;
 	private final EditBar bar;
 	private final NativeText text;
+	private final CibForm form;
 	private boolean working;
 	private volatile boolean canceled;
 	/** The last draft that became an edit of the design. */
@@ -33,7 +34,8 @@ final class NativeEditing {
 	/** Said until the next key: why an applied draft came to nothing. */
 	private String note;
 
-	NativeEditing(GeneratedPane pane, EditBar bar, NativeText text) {
+	NativeEditing(GeneratedPane pane, EditBar bar, NativeText text, CibForm form) {
+		this.form = form;
 		this.pane = pane;
 		this.bar = bar;
 		this.text = text;
@@ -48,7 +50,7 @@ final class NativeEditing {
 	/** The document of the shown file: what the user made of it and did not apply, else what the design makes. */
 	IDocument document() {
 		GeneratedPane.Shown shown = pane.shown().orElseThrow();
-		String generated = shown.file().content().text();
+		String generated = form.file().content().text();
 		return drafts().map(d -> d.document(shown.ref(), generated)).orElseGet(() -> new Document(generated));
 	}
 
@@ -61,12 +63,13 @@ final class NativeEditing {
 		Optional<GeneratedPane.Shown> shown = pane.shown();
 		boolean open = pane.edited().isPresent();
 		text.viewer().setEditable(shown.isPresent() && open && !working);
-		if (shown.isEmpty()) {
+		form.setEdited(isEdited());
+		if (shown.isEmpty() || form.file() == null) {
 			bar.hide();
 			return;
 		}
 		Optional<NativeDrafts.Draft> draft = current();
-		String generated = shown.get().file().content().text();
+		String generated = form.file().content().text();
 		String state = draft.map(d -> d.base().equals(generated) ? Messages.native_edited : Messages.native_editedOld).orElse(open ? Messages.native_hint : Messages.native_closed);
 		bar.show(working ? Messages.native_working : note != null && draft.isPresent() ? note : state, draft.isPresent(), !working);
 	}
@@ -159,7 +162,7 @@ final class NativeEditing {
 		return pane.edited().map(EditedDesign::drafts);
 	}
 
-	private Optional<NativeDrafts.Draft> current() {
+	Optional<NativeDrafts.Draft> current() {
 		return pane.shown().flatMap(s -> drafts().flatMap(d -> d.of(s.ref())));
 	}
 

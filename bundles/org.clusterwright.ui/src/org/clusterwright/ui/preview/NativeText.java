@@ -8,12 +8,10 @@ import org.clusterwright.core.trace.GeneratedLines;
 import org.clusterwright.core.trace.TraceIndex;
 import org.clusterwright.dsl.ide.Reason;
 import org.clusterwright.formats.NativeFile;
-import org.clusterwright.formats.NativeSyntax;
 import org.clusterwright.model.effective.Origin;
 import org.clusterwright.ui.Colours;
 import org.eclipse.jface.layout.GridDataFactory;
 import org.eclipse.jface.layout.GridLayoutFactory;
-import org.eclipse.jface.layout.PixelConverter;
 import org.eclipse.jface.resource.JFaceResources;
 import org.eclipse.jface.text.BadLocationException;
 import org.eclipse.jface.text.Document;
@@ -82,6 +80,7 @@ final class NativeText {
 		text.setLeftMargin(6);
 		text.setData("org.clusterwright.id", "generated.text");
 		GridDataFactory.fillDefaults().grab(true, true).hint(1, 1).applyTo(text);
+		HangingIndent.install(text);
 		margin = new LineMargin(text);
 		text.addListener(SWT.Paint, this::fade);
 		IPropertyChangeListener recolour = event -> {
@@ -91,7 +90,6 @@ final class NativeText {
 			} else if (event.getProperty().equals(JFaceResources.TEXT_FONT)) {
 				text.setFont(JFaceResources.getTextFont());
 				margin.refresh();
-				indentWrapped();
 			}
 		};
 		Colours.registry().addListener(recolour);
@@ -116,7 +114,7 @@ final class NativeText {
 
 	/** Null shows nothing. {@code index} explains the file; {@code text} gives the document that says it, or what the user made of it and has not applied. */
 	void show(NativeFile file, TraceIndex index, boolean draft, Supplier<IDocument> text) {
-		boolean same = shown != null && file != null && shown.path().equals(file.path());
+		boolean same = shown != null && file != null && shown.path().equals(file.path()) && shown.syntax() == file.syntax();
 		int top = same ? widget().getTopIndex() : 0;
 		trace = index;
 		shown = file;
@@ -125,7 +123,6 @@ final class NativeText {
 			highlight(List.of());
 			matches = List.of();
 			margin.showChanges(List.of());
-			indentWrapped();
 		}
 		String before = document.get();
 		IDocument next = file == null ? new Document() : fetch(text);
@@ -156,12 +153,6 @@ final class NativeText {
 		int top = widget().getTopIndex();
 		widget().setWordWrap(wrap);
 		widget().setTopIndex(top);
-	}
-
-	/** The rest of a wrapped line starts to the right of most lines, so that it does not look like a new one. */
-	private void indentWrapped() {
-		int columns = shown != null && shown.syntax() == NativeSyntax.XML ? 12 : 6;
-		widget().setWrapIndent(new PixelConverter(widget()).convertWidthInCharsToPixels(columns));
 	}
 
 	/** Frames what was found. */
@@ -234,6 +225,7 @@ final class NativeText {
 		TextPresentation presentation = NativeColouring.of(shown.syntax(), document.get());
 		presentation.mergeStyleRanges(matches.stream().filter(m -> m.getOffset() + m.getLength() <= document.getLength())
 				.map(NativeText::framed).toArray(StyleRange[]::new));
+		presentation.mergeStyleRanges(HangingIndent.narrowed(document.get(), widget()));
 		StyleChange.apply(widget(), presentation);
 	}
 

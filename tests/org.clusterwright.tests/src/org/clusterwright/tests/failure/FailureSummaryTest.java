@@ -27,6 +27,7 @@ class FailureSummaryTest {
 		String text = Designs.read("examples/an-clusterA.cluster");
 		FailureSummary summary = summary(text);
 		assertEquals(List.of(5, 5), List.of(summary.notSurvived(), summary.uncertain()));
+		assertEquals(10, summary.weaknesses().stream().mapToInt(Weakness::cases).sum());
 		Weakness power = weakness(summary, "pdu2 fails");
 		assertEquals(Optional.empty(), power.fix());
 		assertEquals("Feed each node from two PDUs.", power.advice());

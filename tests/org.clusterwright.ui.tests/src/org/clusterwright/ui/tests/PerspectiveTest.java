@@ -1,7 +1,6 @@
 package org.clusterwright.ui.tests;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -45,8 +44,7 @@ class PerspectiveTest {
 		Workbench.page().resetPerspective();
 		assertNull(Workbench.page().findViewReference(IPageLayout.ID_OUTLINE), "two trees of one design");
 		assertEquals(ClusterPerspective.ID, Workbench.page().getPerspective().getId());
-		assertNotNull(Workbench.page().findView(DesignsView.ID));
-		for (String view : List.of(DiagramView.ID, IPageLayout.ID_PROBLEM_VIEW)) {
+		for (String view : List.of(DesignsView.ID, DiagramView.ID, IPageLayout.ID_PROBLEM_VIEW)) {
 			assertNull(Workbench.page().findViewReference(view), view);
 		}
 	}

@@ -14,6 +14,7 @@ import org.clusterwright.core.logs.LogFilter;
 import org.clusterwright.core.logs.LogStory;
 import org.clusterwright.remote.ui.logs.History.Mark;
 import org.eclipse.swt.widgets.Control;
+import org.eclipse.ui.IViewSite;
 
 /** Tells of trouble that running nodes have just logged while nobody sees the logs. */
 final class Herald {
@@ -23,6 +24,8 @@ final class Herald {
 	private final Control logs;
 	private final IntConsumer open;
 	private final Notice notice;
+	private final StatusLineNotice inWindow;
+	private final Set<String> told = new HashSet<>();
 	private final Map<String, Long> heard = new HashMap<>();
 	private final Set<Integer> known = new HashSet<>();
 	private int line = -1;
@@ -31,10 +34,12 @@ final class Herald {
 	 * @param logs what shows them
 	 * @param open is told the number of a line that somebody wants to see
 	 */
-	Herald(Control logs, IntConsumer open) {
+	Herald(Control logs, IViewSite site, IntConsumer open) {
 		this.logs = logs;
 		this.open = open;
 		notice = new Notice(logs, () -> this.open.accept(line));
+		inWindow = new StatusLineNotice(site, () -> this.open.accept(line));
+		logs.addDisposeListener(e -> inWindow.close());
 	}
 
 	/** The logs of these nodes are being read. */
@@ -64,7 +69,14 @@ final class Herald {
 
 	private void show(Optional<LogStory> story, LogEvent last) {
 		LogEvent event = story.map(s -> s.steps().get(0).event()).orElse(last);
-		line = event.line();
-		notice.show(story.map(s -> s.steps().get(0).text()).orElse(event.text()), event.rule().meaning());
+		String title = story.map(s -> s.steps().get(0).text()).orElse(event.text());
+		// Each later line of a story would bring its beginning back.
+		if (told.add(event.time() + title)) {
+			line = event.line();
+			inWindow.show(title, event.rule().meaning());
+			if (logs.getShell().getMinimized()) {
+				notice.show(title, event.rule().meaning());
+			}
+		}
 	}
 }

@@ -22,7 +22,7 @@ final class LinePainter {
 	private static final int SPACE = 2;
 	private static final int PADDING = 2;
 	/** With fewer characters to a row, date and program make way for the message. */
-	private static final int NARROW = 70;
+	private static final int NARROW = 120;
 
 	private final Control on;
 	private List<Highlight> highlights = List.of();

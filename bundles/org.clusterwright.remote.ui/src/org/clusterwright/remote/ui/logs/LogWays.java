@@ -4,9 +4,12 @@ import java.util.List;
 import java.util.Optional;
 import org.clusterwright.core.logs.LogEvent;
 import org.clusterwright.model.findings.Place;
+import org.eclipse.ui.IViewSite;
 
 /** What the panel needs of the workbench: where logs come from, and where they lead to. */
 interface LogWays {
+	IViewSite getViewSite();
+
 	/** Follows all nodes of the open design. */
 	void followNodes();
 

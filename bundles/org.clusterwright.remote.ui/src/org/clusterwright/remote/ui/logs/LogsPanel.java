@@ -80,7 +80,7 @@ final class LogsPanel extends Composite {
 	LogsPanel(Composite parent, LogWays ways) {
 		super(parent, SWT.NONE);
 		this.ways = ways;
-		herald = new Herald(this, line -> {
+		herald = new Herald(this, ways.getViewSite(), line -> {
 			ways.activate();
 			go(line);
 		});

@@ -57,6 +57,8 @@ public final class Messages extends NLS {
 	public static String stopNoDesign;
 	public static String stopNotRunning;
 	public static String title;
+	public static String start_anyway;
+	public static String start_limits;
 
 	static {
 		NLS.initializeMessages("org.clusterwright.remote.ui.practice.messages", Messages.class);

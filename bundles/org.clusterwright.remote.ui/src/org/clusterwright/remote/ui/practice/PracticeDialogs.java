@@ -2,6 +2,7 @@ package org.clusterwright.remote.ui.practice;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -35,7 +36,8 @@ final class PracticeDialogs {
 
 	/** Says nothing if all went well. */
 	static void started(PracticeCluster cluster) {
-		List<String> troubles = troubles(cluster);
+		// The user has agreed to go without these devices.
+		List<String> troubles = cluster.troubles().stream().filter(trouble -> Collections.disjoint(List.of(trouble.split("[\\s,:]+")), cluster.plan().absentDevices())).toList();
 		if (!troubles.isEmpty()) {
 			open(MessageDialog.WARNING, Messages.started_troubles, troubles, "\n\n");
 		}

@@ -5,8 +5,10 @@ import java.lang.reflect.InvocationTargetException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 
 import org.clusterwright.core.files.IoMessages;
+import org.clusterwright.core.practice.PracticeException;
 import org.clusterwright.core.practice.PracticeHost;
 import org.clusterwright.core.practice.PracticePlan;
 import org.clusterwright.core.session.ClusterSession;
@@ -15,6 +17,7 @@ import org.clusterwright.model.catalog.StackName;
 import org.clusterwright.model.effective.Stack;
 import org.clusterwright.ui.DecisionDialog;
 import org.clusterwright.ui.DecisionDialog.Answer;
+import org.clusterwright.ui.DesignServices;
 import org.clusterwright.ui.design.OpenDesign;
 import org.clusterwright.ui.generate.ReadyDesign;
 import org.eclipse.core.commands.common.CommandException;
@@ -22,6 +25,7 @@ import org.eclipse.core.runtime.ILog;
 import org.eclipse.jface.dialogs.IDialogConstants;
 import org.eclipse.jface.dialogs.MessageDialog;
 import org.eclipse.osgi.util.NLS;
+import org.eclipse.swt.custom.BusyIndicator;
 import org.eclipse.ui.IWorkbenchWindow;
 import org.eclipse.ui.PartInitException;
 import org.eclipse.ui.handlers.IHandlerService;
@@ -109,10 +113,23 @@ public final class PracticeStart {
 			return;
 		}
 		Optional<StackName> stack = PracticePlan.runs(own) ? Optional.of(own.name()) : practice.running().map(r -> r.cluster().plan().stack()).or(() -> otherStack(own));
-		if (stack.isPresent() && mayBuildImage()) {
+		if (stack.isPresent() && acceptsLimits(text, stack.get()) && mayBuildImage()) {
 			practice.start(text, stack.get());
 			show.run();
 		}
+	}
+
+	private boolean acceptsLimits(String text, StackName stack) {
+		List<String> limits = new ArrayList<>();
+		BusyIndicator.showWhile(CompletableFuture.runAsync(() -> {
+			try {
+				limits.addAll(PracticePlan.of(DesignServices.language().on(stack).parse(text)).unsimulated());
+			} catch (PracticeException e) {
+				// The start says why it is impossible.
+			}
+		}));
+		Answer boot = new Answer("practice.anyway", Messages.start_anyway);
+		return limits.isEmpty() || ask(Messages.start_limits + "\n\n" + String.join("\n", limits).replace("&", "&&"), boot, CANCEL).equals(boot.id());
 	}
 
 	private Optional<StackName> otherStack(Stack own) {

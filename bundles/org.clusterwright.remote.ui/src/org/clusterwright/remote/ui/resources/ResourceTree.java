@@ -1,9 +1,14 @@
 package org.clusterwright.remote.ui.resources;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
+import org.clusterwright.apply.desk.GridRow.Cell;
+import org.clusterwright.apply.desk.GridRow;
 import org.clusterwright.apply.operate.PlacedRow;
 import org.clusterwright.apply.operate.ResourceRow.Tone;
 import org.clusterwright.core.diagram.Palette;
@@ -23,7 +28,7 @@ import org.eclipse.jface.viewers.TreeViewerColumn;
 import org.eclipse.jface.window.ToolTip;
 import org.eclipse.swt.SWT;
 import org.eclipse.swt.graphics.Color;
-import org.eclipse.swt.graphics.Font;
+import org.eclipse.swt.graphics.GC;
 import org.eclipse.swt.graphics.Image;
 import org.eclipse.swt.graphics.RGB;
 import org.eclipse.swt.layout.FillLayout;
@@ -32,13 +37,19 @@ import org.eclipse.swt.widgets.Event;
 import org.eclipse.swt.widgets.Tree;
 import org.eclipse.swt.widgets.TreeColumn;
 
-/** What runs where, by node. What is selected and expanded stays so while the cluster changes. */
+/** What runs where, with a column for each node. What is selected and expanded stays so while the cluster changes. */
 public final class ResourceTree {
-	private static final int COLUMN_GAP = 24;
+	private static final int COLUMN_GAP = 14;
+	/** For an icon and the arrow that unfolds a row. */
+	private static final int NAME_INDENT = 44;
+	private static final int FIRST_NODE = 2;
+	/** With more, the columns of some are out of sight. */
+	private static final int FEW_NODES = 3;
 
 	private final TreeViewer viewer;
 	private final LocalResourceManager images;
-	private List<PlacedRow> rows = List.of();
+	private List<GridRow> rows = List.of();
+	private List<String> nodes = List.of();
 	private boolean isCurrent = true;
 
 	public ResourceTree(Composite parent, Runnable selected) {
@@ -60,10 +71,13 @@ public final class ResourceTree {
 			}
 		};
 		images = new LocalResourceManager(JFaceResources.getResources(), control());
-		column(Messages.columnName, false, PlacedRow::name);
-		column(Messages.columnState, true, row -> !isCurrent ? Messages.unknown
-				: row.state() + (row.row().notes().isEmpty() ? "" : " (!)"));
-		column(Messages.columnRole, false, PlacedRow::role);
+		control().setHeaderVisible(true);
+		control().setLinesVisible(true);
+		column(Messages.columnName, row -> new Cell(row.placed().name(), Tone.IDLE));
+		column(Messages.columnState, row -> !isCurrent ? new Cell(Messages.unknown, Tone.IDLE)
+				: nodes.size() <= FEW_NODES || row.cells().size() != 1 ? row.state()
+				: new Cell(row.state().text() + " (" + String.join("", row.cells().keySet()) + ")", row.state()
+				.tone()));
 		viewer.setInput(this);
 		viewer.addSelectionChangedListener(e -> selected.run());
 		// The children are not there yet when the tree tells of it.
@@ -72,50 +86,69 @@ public final class ResourceTree {
 
 	/** As wide as their texts: names that differ at the end must be seen whole, even if the view has to scroll. */
 	private void fitColumns() {
-		if (!control().isDisposed()) {
-			for (TreeColumn column : control().getColumns()) {
-				column.pack();
-				column.setWidth(column.getWidth() + COLUMN_GAP);
+		if (control().isDisposed()) {
+			return;
+		}
+		List<GridRow> members = Stream.of(viewer.getExpandedElements())
+				.flatMap(row -> ((GridRow) row).children().stream()).toList();
+		// Packing a column would measure each of its rows.
+		GC gc = new GC(control());
+		for (int i = 0; i < control().getColumnCount(); i++) {
+			TreeColumn column = control().getColumn(i);
+			ColumnLabelProvider labels = (ColumnLabelProvider) viewer.getLabelProvider(i);
+			int width = Stream.concat(Stream.of(column.getText() + "  "), Stream.concat(rows.stream(), members.stream())
+					.map(labels::getText)).distinct().sorted(Comparator.comparing(text -> -text.length())).limit(3)
+					.mapToInt(text -> gc.stringExtent(text).x).max().orElse(0) + COLUMN_GAP
+					+ (i > 0 ? 0 : members.isEmpty() ? NAME_INDENT : 3 * NAME_INDENT / 2);
+			if (width > column.getWidth()) {
+				column.setWidth(width);
 			}
 		}
+		gc.dispose();
 	}
 
-	private void column(String heading, boolean isState, Function<PlacedRow, String> text) {
+	private TreeColumn column(String heading, Function<GridRow, Cell> cell) {
 		boolean isName = control().getColumnCount() == 0;
 		TreeViewerColumn column = new TreeViewerColumn(viewer, SWT.LEFT);
-		column.getColumn().setText(heading);
+		column.getColumn().setText(VisibleText.of(heading));
 		column.setLabelProvider(new ColumnLabelProvider() {
 			@Override
 			public String getText(Object row) {
-				return VisibleText.of(text.apply((PlacedRow) row));
+				return VisibleText.of(cell.apply((GridRow) row).text());
 			}
 
 			@Override
 			public Image getImage(Object row) {
-				return isName ? images.create(Icons.named(icon((PlacedRow) row))) : null;
-			}
-
-			@Override
-			public Font getFont(Object row) {
-				return isName && isTop((PlacedRow) row)
-						? JFaceResources.getFontRegistry().getBold(JFaceResources.DEFAULT_FONT) : null;
+				return isName ? images.get(Icons.named(icon(((GridRow) row).placed()))) : null;
 			}
 
 			@Override
 			public String getToolTipText(Object row) {
-				return getText(row).isEmpty() ? null : getText(row).replace("&", "&&");
+				PlacedRow placed = ((GridRow) row).placed();
+				return !isName || placed.role().isEmpty() || placed.type() == PlacedRow.Type.REPLICATED ? null
+						: VisibleText.of(placed.role()).replace("&", "&&");
 			}
 
 			@Override
 			public Color getForeground(Object row) {
-				return !isCurrent ? control().getDisplay().getSystemColor(SWT.COLOR_WIDGET_DISABLED_FOREGROUND)
-						: isState ? color(((PlacedRow) row).tone()) : null;
+				return isCurrent ? color(cell.apply((GridRow) row).tone())
+						: control().getDisplay().getSystemColor(SWT.COLOR_WIDGET_DISABLED_FOREGROUND);
 			}
 		});
+		return column.getColumn();
 	}
 
-	private boolean isTop(PlacedRow row) {
-		return rows.stream().anyMatch(top -> top.key().equals(row.key()));
+	/** A click on the heading of a node selects its row, which has its actions. */
+	private void showNodes(List<String> next) {
+		nodes = next;
+		Stream.of(control().getColumns()).skip(FIRST_NODE).forEach(TreeColumn::dispose);
+		Cell empty = new Cell("", Tone.IDLE);
+		for (String node : nodes) {
+			column(node, row -> isCurrent ? row.cells().getOrDefault(node, empty) : empty).addListener(SWT.Selection,
+					e -> rows.stream().filter(row -> row.placed().type() == PlacedRow.Type.NODE
+							&& row.placed().name().equals(node))
+							.forEach(row -> viewer.setSelection(new StructuredSelection(row), true)));
+		}
 	}
 
 	private static String icon(PlacedRow row) {
@@ -132,11 +165,14 @@ public final class ResourceTree {
 	}
 
 	private Color color(Tone tone) {
+		if (tone == Tone.IDLE) {
+			return null;
+		}
 		RGB ground = control().getBackground().getRGB();
 		Palette palette = ground.red + ground.green + ground.blue < 3 * 128 ? Palette.DARK : Palette.LIGHT;
 		int rgb = tone == Tone.GOOD ? palette.good()
 				: tone == Tone.BAD ? palette.alarm() : palette.caution();
-		return tone == Tone.IDLE ? null : new Color(rgb >> 16 & 0xFF, rgb >> 8 & 0xFF, rgb & 0xFF);
+		return new Color(rgb >> 16 & 0xFF, rgb >> 8 & 0xFF, rgb & 0xFF);
 	}
 
 	Tree control() {
@@ -144,27 +180,37 @@ public final class ResourceTree {
 	}
 
 	public Optional<PlacedRow> selected() {
-		return Optional.ofNullable((PlacedRow) viewer.getStructuredSelection().getFirstElement());
+		return Optional.ofNullable((GridRow) viewer.getStructuredSelection().getFirstElement()).map(GridRow::placed);
 	}
 
-	public void show(List<PlacedRow> next, boolean isNextCurrent) {
-		if (next.equals(rows) && isCurrent == isNextCurrent) {
+	public void show(List<PlacedRow> tree, boolean isNextCurrent) {
+		List<GridRow> before = rows;
+		rows = GridRow.of(tree);
+		if (rows.equals(before) && isCurrent == isNextCurrent) {
 			return;
 		}
-		List<String> filled = rows.stream().filter(top -> !top.children().isEmpty()).map(PlacedRow::key).toList();
-		Optional<String> thing = selected().map(row -> row.row().key());
-		rows = next;
-		isCurrent = isNextCurrent;
-		viewer.refresh();
-		rows.stream().filter(top -> !filled.contains(top.key())).forEach(top -> viewer.expandToLevel(top, 1));
-		if (selected().isEmpty()) {
-			// The selection goes with a resource that has moved.
-			rows.stream().flatMap(top -> top.children().stream())
-					.filter(row -> thing.equals(Optional.of(row.row().key()))).findFirst()
-					.or(() -> rows.stream().findFirst())
-					.ifPresent(row -> viewer.setSelection(new StructuredSelection(row), false));
+		List<String> names = tree.stream().filter(top -> top.type() == PlacedRow.Type.NODE).map(PlacedRow::name)
+				.toList();
+		if (!names.equals(nodes)) {
+			showNodes(names);
 		}
+		if (isCurrent == isNextCurrent && keys(rows).equals(keys(before))) {
+			IntStream.range(0, rows.size()).filter(i -> !rows.get(i).equals(before.get(i))).mapToObj(rows::get)
+					.forEach(viewer::refresh);
+		} else {
+			isCurrent = isNextCurrent;
+			viewer.refresh();
+		}
+		rows.stream().filter(row -> selected().isEmpty() && row.placed().type() == PlacedRow.Type.CLUSTER)
+				.forEach(row -> {
+					viewer.setSelection(new StructuredSelection(row), false);
+					control().setTopItem(control().getItem(0));
+				});
 		fitColumns();
+	}
+
+	private static List<String> keys(List<GridRow> rows) {
+		return rows.stream().map(GridRow::key).toList();
 	}
 
 	private final class Content implements ITreeContentProvider {
@@ -175,7 +221,7 @@ public final class ResourceTree {
 
 		@Override
 		public Object[] getChildren(Object row) {
-			return ((PlacedRow) row).children().toArray();
+			return ((GridRow) row).children().toArray();
 		}
 
 		@Override
@@ -185,13 +231,13 @@ public final class ResourceTree {
 
 		@Override
 		public boolean hasChildren(Object row) {
-			return !((PlacedRow) row).children().isEmpty();
+			return !((GridRow) row).children().isEmpty();
 		}
 	}
 
 	private static final class ByKey implements IElementComparer {
 		private static Object key(Object element) {
-			return element instanceof PlacedRow row ? row.key() : element;
+			return element instanceof GridRow row ? row.key() : element;
 		}
 
 		@Override

@@ -172,7 +172,8 @@ public final class ResourcesPanel {
 	}
 
 	private void showSelection() {
-		List<String> lines = tree.selected().map(placed -> placed.row().notes()).orElse(List.of());
+		List<String> lines = tree.selected().filter(placed -> placed.resource().isPresent())
+				.map(placed -> placed.row().notes()).orElse(List.of());
 		String text = String.join("\n", lines.stream().limit(MOST_NOTES).map(ResourcesPanel::literal).toList())
 				+ (lines.size() > MOST_NOTES ? " ..." : "");
 		if (!notes.getText().equals(text)) {

@@ -48,10 +48,10 @@ final class CauseRow extends Composite {
 		GridDataFactory.fillDefaults().grab(true, false).applyTo(this);
 		says = text(this);
 		says.setWrapIndent(INDENT);
-		first.ifPresent(action -> addButton(this, action));
 		fold = new Link(this, SWT.NONE);
 		fold.setLayoutData(new GridData());
 		fold.addListener(SWT.Selection, e -> open.accept(!isOpen()));
+		first.ifPresent(action -> addButton(this, action));
 		int columns = getChildren().length;
 		GridLayoutFactory.fillDefaults().numColumns(columns).spacing(8, 0).applyTo(this);
 		below = new Composite(this, SWT.NONE);
@@ -60,7 +60,7 @@ final class CauseRow extends Composite {
 		details = text(below);
 		((GridData) details.getLayoutData()).horizontalSpan = 2;
 		actions.stream().skip(first.isPresent() ? 1 : 0).forEach(action -> {
-			text(below).setText(action.lead());
+			text(below).setText(action.lead() + ":");
 			addButton(below, action);
 		});
 	}
@@ -80,7 +80,7 @@ final class CauseRow extends Composite {
 	private void addButton(Composite parent, AdvisedAction action) {
 		cures.apply(action).ifPresent(cure -> {
 			Button button = Widgets.button(parent, "status.cure", cure.label(), cure.open());
-			button.setLayoutData(new GridData());
+			GridDataFactory.swtDefaults().align(SWT.END, SWT.BEGINNING).applyTo(button);
 			button.setToolTipText(cure.title().replace("&", "&&"));
 		});
 	}

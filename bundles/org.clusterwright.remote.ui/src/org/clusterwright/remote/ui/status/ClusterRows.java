@@ -44,7 +44,6 @@ import org.eclipse.ui.PlatformUI;
 final class ClusterRows {
 	private static final int MOST_IN_SIGHT = 5;
 	private static final int PAUSE_MILLIS = 1000;
-	private static final int COLUMNS = 4;
 	private static final int GAP = 12;
 
 	/** @param cluster empty while none of the design is connected */
@@ -64,8 +63,9 @@ final class ClusterRows {
 		table.setScrollbarsMode(SWT.NONE);
 		Widgets.identify(table, "status.clusters", Messages.clusters_list);
 		GridDataFactory.fillDefaults().grab(true, false).hint(1, 1).applyTo(table);
-		for (int i = 0; i < COLUMNS; i++) {
-			new TableColumn(table, SWT.NONE);
+		table.setHeaderVisible(true);
+		for (String heading : Messages.clusters_columns.split(",")) {
+			new TableColumn(table, SWT.NONE).setText(heading);
 		}
 		table.addListener(SWT.Selection, e -> {
 			if (table.getSelectionIndex() >= 0) {

@@ -29,7 +29,7 @@ public final class FailoverHeadline {
 	}
 
 	/** @param outage a line that comes first, or nothing */
-	void show(String outage, FailoverOutlook outlook) {
+	public void show(String outage, FailoverOutlook outlook) {
 		String next = (outage + outlook.headline() + " " + String.join(" ", outlook.notes())).strip();
 		if (next.equals(text.getText())) {
 			return;

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
+import org.clusterwright.apply.desk.DesktopAdvice;
 import org.clusterwright.apply.operate.Request;
 import org.clusterwright.core.diagram.Palette;
 import org.clusterwright.core.logs.VisibleText;
@@ -101,12 +102,12 @@ public final class JudgementText {
 			String topic = cause.code() + " " + cause.about();
 			Optional<String> handled = handled(cause, status, isFenced);
 			String advice = handled.orElse(operator.isPresent() ? cause.advice() : withoutButtons(cause));
-			String effects = cause.effects().stream().map(effect -> "\u25b6 " + effect + "\n")
+			String effects = cause.effects().stream().map(effect -> "\u2022 " + effect + "\n")
 					.collect(Collectors.joining());
 			next.add(new Content(topic + " " + counts.merge(topic, 1, Integer::sum), color(cause.severity()),
-					"\u25cf " + cause.says(), (effects + (cause.means() + " " + advice).strip()).strip(),
+					sign(cause.severity()) + cause.says(), ((cause.means() + " " + DesktopAdvice.text(advice)).strip() + "\n" + effects).strip(),
 					handled.isPresent() || operator.isEmpty() ? List.of() : cause.actions(),
-					operator.isEmpty() || next.isEmpty() && cause.severity() == Severity.ERROR));
+					operator.isEmpty() || next.isEmpty() && !cause.code().equals(Concern.UNCHECKED.id())));
 		}
 		if (next.isEmpty()) {
 			boolean asked = status.isCertain();
@@ -170,6 +171,14 @@ public final class JudgementText {
 	static Palette palette(Control control) {
 		RGB ground = control.getBackground().getRGB();
 		return ground.red + ground.green + ground.blue < 3 * 128 ? Palette.DARK : Palette.LIGHT;
+	}
+
+	private static String sign(Severity severity) {
+		return switch (severity) {
+			case ERROR -> "\u2716 ";
+			case WARNING -> "\u25b2 ";
+			case INFO -> "\u25cb ";
+		};
 	}
 
 	private int color(Severity severity) {

@@ -66,6 +66,8 @@ public final class Messages extends NLS {
 	public static String test_what;
 	public static String test_writing;
 	public static String test_yourself;
+	public static String tab_failover;
+	public static String clusters_columns;
 
 	static {
 		NLS.initializeMessages("org.clusterwright.remote.ui.status.messages", Messages.class);

@@ -38,6 +38,7 @@ public final class StatusView extends ViewPart {
 	private Composite content;
 	private StatusLine line;
 	private FailoverHeadline headline;
+	private HeadlineBanner banner;
 	private Link incident;
 	/** Null while no cluster is connected. */
 	private IncidentWatch incidents;
@@ -71,11 +72,7 @@ public final class StatusView extends ViewPart {
 		GridLayoutFactory.fillDefaults().spacing(0, 0).applyTo(content);
 		line = new StatusLine(content);
 		GridDataFactory.fillDefaults().grab(true, false).applyTo(line);
-		headline = new FailoverHeadline(content);
-		incident = new Link(content, SWT.WRAP);
-		incident.setData("org.clusterwright.id", "status.incident");
-		GridDataFactory.fillDefaults().grab(true, false).indent(8, 2).hint(1, SWT.DEFAULT).applyTo(incident);
-		incident.addListener(SWT.Selection, e -> showVerdict());
+		banner = new HeadlineBanner(content);
 		test = new TestBar(content);
 		parts = new Composite(content, SWT.NONE);
 		GridDataFactory.fillDefaults().grab(true, true).hint(1, 1).applyTo(parts);
@@ -85,6 +82,14 @@ public final class StatusView extends ViewPart {
 		addTab(Messages.tab_resources, resources.control());
 		nodes = new NodeColumns(tabs);
 		addTab(Messages.tab_nodes, nodes.control());
+		Composite readiness = new Composite(tabs, SWT.NONE);
+		GridLayoutFactory.fillDefaults().applyTo(readiness);
+		headline = new FailoverHeadline(readiness);
+		incident = new Link(readiness, SWT.WRAP);
+		incident.setData("org.clusterwright.id", "status.incident");
+		GridDataFactory.fillDefaults().grab(true, false).indent(8, 2).hint(1, SWT.DEFAULT).applyTo(incident);
+		incident.addListener(SWT.Selection, e -> showVerdict());
+		addTab(Messages.tab_failover, readiness);
 		tabs.setSelection(0);
 		parts.addListener(SWT.Resize, e -> arrange());
 		leave = ActiveDesign.follow(getSite().getPage(), this::follow);
@@ -96,14 +101,14 @@ public final class StatusView extends ViewPart {
 		tab.setControl(control);
 	}
 
-	/** Beside each other where it is wide. Otherwise the causes take the height that they need, up to half. */
+	/** Beside each other where it is wide. Otherwise the causes take a quarter of the height, or up to half. */
 	private void arrange() {
 		Point size = parts.getSize();
 		if (isWide()) {
 			judgements.control().setBounds(0, 0, size.x / 2, size.y);
 			tabs.setBounds(size.x / 2, 0, size.x - size.x / 2, size.y);
 		} else {
-			int height = Math.min(judgements.height(size.x), size.y / 2);
+			int height = Math.clamp(judgements.height(size.x), size.y / 4, size.y / 2);
 			judgements.control().setBounds(0, 0, size.x, height);
 			tabs.setBounds(0, height, size.x, size.y - height);
 		}
@@ -140,10 +145,11 @@ public final class StatusView extends ViewPart {
 			endIncidents();
 		}
 		watch = next;
+		banner.show(known ? next : null);
 		if (known) {
 			showIncident(now);
 			line.show(next);
-			headline.show(now.outage().map(line -> line + "\n").orElse(""), now.failover());
+			headline.show(now.failover());
 			judgements.show(now, incidents::isFenced, Operator.in(getSite().getPage()));
 			nodes.show(StatusTable.withCommas(now));
 		} else {

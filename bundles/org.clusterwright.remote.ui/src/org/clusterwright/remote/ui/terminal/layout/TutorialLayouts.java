@@ -6,7 +6,9 @@ import org.clusterwright.remote.ui.terminal.layout.Layout.Tab;
 /** The windows that the tutorial works with. */
 public final class TutorialLayouts {
 	/** EL6 has the first file, Debian the second, and newer systems may have neither. */
-	private static final String SYSLOG = "f=/var/log/messages; [ -e $f ] || f=/var/log/syslog; if [ -e $f ]; then exec tail -n 50 -F $f; else exec journalctl -n 50 -f; fi";
+	private static final String SYSLOG = "f=/var/log/messages; [ -e $f ] || f=/var/log/syslog; if [ -e $f ]; then exec tail -n 50 -F $f; else exec journalctl -n 50 -f; fi"
+			// The pane names the node, so only the time and the program stay in front of the message.
+			+ " | sed -ru 's/^([0-9-]{10}T|[A-Z][a-z]{2} +[0-9]+ )([0-9:]{8})[^ ]* [^ ]+ (pacemaker-)?([^ :[]+)(\\[[0-9]+\\])?: +/\\2 \\4: /'";
 
 	/** What the tutorial looks at when a link fails. All of the file is too high for two rows of terminals, and would hide the links' state. */
 	private static final String BOND = "watch -t grep -E \"'^(Currently|MII Status|Slave Interface|Speed|Link Failure)'\" /proc/net/bonding/";

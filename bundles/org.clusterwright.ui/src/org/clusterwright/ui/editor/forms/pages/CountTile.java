@@ -59,6 +59,9 @@ final class CountTile {
 		gc.setAlpha(255);
 		gc.setForeground(strong);
 		gc.setFont(JFaceResources.getHeaderFont());
+		if (gc.stringExtent(OverviewMessages.overview_notSurvived).x > size.x) {
+			gc.setFont(JFaceResources.getFontRegistry().getBold(JFaceResources.DEFAULT_FONT));
+		}
 		Point extent = gc.stringExtent(text());
 		gc.drawString(text(), Math.max(0, (size.x - extent.x) / 2), (size.y - extent.y) / 2, true);
 	}

@@ -80,7 +80,8 @@ final class FailureList {
 		weaknesses = summary.map(FailureSummary::weaknesses).orElse(List.of());
 		all.setText(summary.isEmpty() ? OverviewMessages.overview_noPrediction
 				: weaknesses.size() <= MOST_LINES ? OverviewMessages.overview_allFailures
-						: NLS.bind(OverviewMessages.overview_moreFailures, weaknesses.size() - MOST_LINES));
+						: NLS.bind(OverviewMessages.overview_moreFailures,
+								weaknesses.stream().skip(MOST_LINES).mapToInt(Weakness::cases).sum()));
 		if (before.equals(texts())) {
 			return false;
 		}
@@ -114,11 +115,16 @@ final class FailureList {
 		GridDataFactory.swtDefaults().align(SWT.END, SWT.BEGINNING).applyTo(link);
 	}
 
-	private static String markup(Weakness weakness) {
+	private String markup(Weakness weakness) {
 		String title = weakness.words().stream()
 				.map(word -> (word.isName() ? "<b>%s</b>" : "%s").formatted(XmlEscape.TEXT.escape(word.text())))
-				.collect(Collectors.joining(" "));
-		String advice = weakness.fix().map(fix -> fix.title() + ".").orElse(weakness.advice());
+				.collect(Collectors.joining(" "))
+				+ (weakness.cases() > 1 ? " " + NLS.bind(OverviewMessages.overview_cases, weakness.cases()) : "");
+		int index = weaknesses.indexOf(weakness);
+		boolean isRepeated = index > 0 && weakness.fix().isPresent()
+				&& weaknesses.get(index - 1).fix().equals(weakness.fix());
+		String advice = isRepeated ? OverviewMessages.overview_sameFix
+				: weakness.fix().map(fix -> fix.title() + ".").orElse(weakness.advice());
 		return "<form><p>" + Character.toUpperCase(title.charAt(0)) + title.substring(1) + ": "
 				+ weakness.verdict().label() + ". " + XmlEscape.TEXT.escape(advice) + "</p></form>";
 	}

@@ -101,6 +101,8 @@ public final class OverviewMessages extends NLS {
 	public static String overview_nextInstall;
 	public static String overview_nextAgain;
 	public static String overview_nextPackages;
+	public static String overview_cases;
+	public static String overview_sameFix;
 
 	static {
 		initializeMessages("org.clusterwright.ui.editor.forms.pages.messages", OverviewMessages.class);
