@@ -56,7 +56,7 @@ public record ResourceRow(String key, String name, String state, String place, L
 		// The row of a failed resource may be scrolled out of sight.
 		List<String> failures = list.failures().stream().map(Failure::text).toList();
 		Tone tone = !list.hasQuorum() || !list.hasFencing() ? Tone.BAD
-				: cautions.isEmpty() && failures.isEmpty() ? Tone.GOOD : Tone.CAUTION;
+				: cautions.isEmpty() ? Tone.GOOD : Tone.CAUTION;
 		return new ResourceRow("cluster", design.name(),
 				cautions.isEmpty() ? "has quorum" : String.join(", ", cautions), "", failures, tone, actions,
 				list.nodes().stream().map(node -> row(list, node)).toList());

@@ -30,7 +30,9 @@ final class OtherReader {
 		try {
 			// These commands read configuration and archives too.
 			return !mayBeWrong || words.isEmpty() || ARCHIVE.matcher(words.getFirst()).matches() ? Optional.empty()
-					: of(Path.of(words.getFirst()), false, !verb.equals("logs"));
+					: Files.isDirectory(Path.of(words.getFirst())) && !verb.equals("logs")
+							? Optional.of(logs(words.getFirst()))
+							: of(Path.of(words.getFirst()), verb.equals("logs"), !verb.equals("logs"));
 		} catch (IOException | InvalidPathException e) {
 			return Optional.empty();
 		}
@@ -43,7 +45,7 @@ final class OtherReader {
 	private static Optional<String> of(Path file, boolean refusesConfiguration, boolean refusesLogs)
 			throws IOException {
 		String name = file.toString();
-		if (Files.isDirectory(file) && refusesConfiguration) {
+		if (Files.isDirectory(file) && refusesConfiguration && refusesLogs) {
 			return Optional.of("a folder is read by \"clusterwright logs " + ShellWords.quote(name) + " --events\" and "
 					+ "\"clusterwright import " + ShellWords.quote(name) + "\"");
 		} else if (name.endsWith(".cluster") || !Files.isRegularFile(file)) {
@@ -54,14 +56,17 @@ final class OtherReader {
 			bytes = in.readNBytes(HEAD_BYTES);
 		}
 		String head = new String(bytes, StandardCharsets.UTF_8);
-		String imports = "to make one of it, run: clusterwright import " + ShellWords.quote(name);
-		String logs = "to see what that file shows, run: clusterwright logs " + ShellWords.quote(name) + " --events";
+		String imports = "to make a design of it, run: clusterwright import " + ShellWords.quote(name);
 		if (DESIGN.matcher(head).find()) {
 			return Optional.empty();
 		} else if (SavedConfiguration.isOne(name, head)) {
 			return Optional.of(imports).filter(advice -> refusesConfiguration);
 		}
 		return ARCHIVE.matcher(name).matches() || Inquiry.open().wants(name, head)
-				|| refusesLogs && LogFiles.isLog(bytes) ? Optional.of(logs) : Optional.empty();
+				|| refusesLogs && LogFiles.isLog(bytes) ? Optional.of(logs(name)) : Optional.empty();
+	}
+
+	private static String logs(String name) {
+		return "to see what its logs or status show, run: clusterwright logs " + ShellWords.quote(name) + " --events";
 	}
 }

@@ -118,6 +118,10 @@ final class Practice implements Verb {
 	}
 
 	static PracticeException notRunning(String file) throws IOException {
+		Optional<String> other = OtherReader.inPlaceOfDesign(Path.of(file));
+		if (other.isPresent()) {
+			return new PracticeException(other.get());
+		}
 		if (PracticeCluster.exists(Path.of(file))) {
 			return new PracticeException("the practice cluster of " + file + " is still starting");
 		}

@@ -170,7 +170,7 @@ final class StatusPrinter {
 			if (node.isPresent()) {
 				json.name("node").value(node.get());
 			}
-			json.name("says").value(judgement.says()).name("means").value(judgement.means()).name("look").value(judgement.look());
+			json.name("says").value(judgement.says()).name("means").value(judgement.means()).name("look").value(AdvisedCommand.replaced(judgement.look(), command -> command.forPractice(status.isPractice()).quoted()));
 			FailoverPrinter.actions(judgement.actions(), json);
 			json.endObject();
 		}

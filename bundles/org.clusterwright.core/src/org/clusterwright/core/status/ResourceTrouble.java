@@ -23,7 +23,7 @@ public record ResourceTrouble(String name, boolean fence, boolean running, List<
 	}
 
 	static List<ResourceTrouble> of(CrmMon report) {
-		if (report.stopsAllResources() || report.isInMaintenance()) {
+		if (report.stopsAllResources()) {
 			return List.of();
 		}
 		List<String> online = report.onlineNodes();
@@ -40,7 +40,8 @@ public record ResourceTrouble(String name, boolean fence, boolean running, List<
 				.forEach(failure -> failures.put(failure.resource(), failure.reason()));
 		Map<String, ResourceTrouble> found = new LinkedHashMap<>();
 		for (Instance instance : report.instances()) {
-			if (instance.isManaged() && !instance.isDisabled() && !instance.isOrphaned()) {
+			// A failure that bars a resource outlasts maintenance mode.
+			if ((instance.isManaged() && !report.isInMaintenance() || blocked.containsKey(instance.id())) && !instance.isDisabled() && !instance.isOrphaned()) {
 				String id = instance.id();
 				boolean running = instance.isActive() || found.containsKey(id) && found.get(id).running;
 				found.put(id, new ResourceTrouble(id, instance.isFenceDevice(), running,

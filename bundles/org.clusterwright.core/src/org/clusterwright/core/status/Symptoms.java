@@ -76,6 +76,7 @@ final class Symptoms {
 		case RESOURCE_STOPPED, STOPPED, LOST -> new Effect("Not running", VisibleText.of(found.name()));
 		case OUTDATED, LOCKED_OUT -> new Effect("Out of date", VisibleText.of(where));
 		case ALONE -> new Effect("Only one copy", VisibleText.of(where));
+		case FENCING -> Effect.of(found.says() + ", and recovery waits for that");
 		case BARRED, FAIL_COUNT -> Effect.of("");
 		default -> Effect.of(found.says());
 		}, topics.of(found), causes, false);
@@ -125,7 +126,7 @@ final class Symptoms {
 		String says = reason.says().replaceFirst("\\.$", "");
 		return new Symptom(StatusCause.alone(Severity.WARNING, reason.obstacle().id(), node.orElse(resource), says, "",
 				reason.look(), reason.actions()),
-				Effect.of(reason.nodes().isEmpty() && reason.obstacle() != FailoverObstacle.NOT_FENCED_YET ? ""
+				Effect.of(reason.nodes().isEmpty() ? ""
 						: says.replaceFirst(": .*", "")), List.of(), causes, false);
 	}
 

@@ -70,8 +70,9 @@ record FailedFencing(NodeIncident incident) {
 		}
 		String target = ShellWords.quote(failed.word("node"));
 		String advice = "Run the fence agent by hand with the action \"status\", and correct the device. " + (isOver
-				? "Give the node a second way to be fenced." : "If you have seen that the node is off, confirm it with "
-						+ operate("confirm-fenced", target) + ", or without its checks with "
+				? "Give the node a second way to be fenced." : "Then run " + operate("fence", failed.word("node"))
+						+ ". Only if no device works and you have seen that the node is off, confirm it with "
+						+ operate("confirm-fenced", failed.word("node")) + ", or without its checks with "
 						+ (failed.program().startsWith("fence") ? "\"fence_ack_manual " : "\"stonith_admin --confirm ")
 						+ target + "\"; if it is not off, that destroys data.");
 		if (!said.isEmpty()) {

@@ -70,4 +70,14 @@ class SickStatusTest {
 		assertEquals(problems, machines.status().judgements().stream()
 				.filter(found -> found.says().matches("ms_pg has no current replica on node\\d")).count());
 	}
+
+	@Test
+	void maintenanceModeHidesNoFailedStart() {
+		String report = Designs.read("testdata/status/crm_mon-dead-bmc.xml");
+		for (String mode : List.of("false", "true")) {
+			machines.answers.values().forEach(said -> said.put(Probe.SERVICES,
+					new Answer(0, report.replace("maintenance-mode=\"false", "maintenance-mode=\"" + mode))));
+			assertTrue(machines.status().judgements().stream().anyMatch(one -> one.concern() == Concern.FENCE_STOPPED));
+		}
+	}
 }

@@ -65,7 +65,7 @@ final class OperateChecks {
 	}
 
 	static void assertEachThingHasOneMenu() {
-		awaitSame(() -> ofBox(Pictures.box("vm3")), "Move...", "an-node02", "vm3");
+		awaitSame(() -> ofBox(Pictures.box("vm3")), "Move...", "vm3");
 		awaitSame(() -> ofBox(Pictures.box("an-node02")), "Fence...", "an-node02");
 		Table nodes = Workbench.find(Table.class, "cluster.nodes");
 		nodes.setSelection(1);

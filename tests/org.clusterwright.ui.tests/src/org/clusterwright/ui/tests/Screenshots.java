@@ -192,7 +192,7 @@ class Screenshots {
 	private static void move() throws Exception {
 		Clicks.run(OPERATE + "showResources");
 		Workbench.await(() -> Workbench.find(Tree.class, "resources.tree").getItemCount() > 1, "no resources");
-		Clicks.select("resources.tree", "node1", "vm1");
+		Clicks.select("resources.tree", "vm1");
 		Clicks.press("resources.move");
 		Workbench.await(() -> Workbench.look(Button.class, "action.run").filter(Button::isEnabled).isPresent(),
 				"no prediction");

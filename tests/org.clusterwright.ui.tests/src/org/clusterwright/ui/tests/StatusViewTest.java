@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
+import java.util.List;
 
 import org.clusterwright.core.live.LiveCluster;
 import org.clusterwright.core.live.LiveNode;
@@ -79,7 +80,7 @@ class StatusViewTest {
 					"a node is cut off before connecting");
 			OperateChecks.assertDiagramMenusAreShort();
 			Workbench.find(Link.class, "status.empty").notifyListeners(SWT.Selection, new Event());
-			assertTrue(Workbench.until(() -> judged().equals("No problem was found in the running cluster.")), StatusViewTest::judged);
+			assertTrue(Workbench.until(() -> judged().startsWith("No problem was found in the running cluster.")), StatusViewTest::judged);
 			assertTrue(headline().contains("come back? Yes."), headline());
 			assertEquals("vm1, vm2", Workbench.find(Table.class, "status.table").getItem(1).getText(1));
 			assertResourcesAreListed(editor);
@@ -91,8 +92,9 @@ class StatusViewTest {
 			nodes.log("an-node01", "16:08:19", "fenced[12403]: fencing node an-node02.alteeve.com");
 			assertTrue(Workbench.until(() -> judged().contains("an-node02 is being fenced")), StatusViewTest::judged);
 			assertTrue(headline().endsWith("come back? No."), headline());
+			Workbench.await(() -> Workbench.find(StyledText.class, "status.headline").getText().endsWith("are down"), "no outage");
 			assertFalse(judged().contains("is it booting"), judged());
-			OperateChecks.awaitCause("an-node02 has not been fenced yet");
+			OperateChecks.awaitCause("recovery waits for that");
 			Workbench.page().showView(DiagramView.ID);
 			assertTrue(Workbench.until(() -> Pictures.look().isPresent()));
 			assertTrue(Pictures.tool("live").isEnabled(), "the picture shows it too");
@@ -134,8 +136,8 @@ class StatusViewTest {
 			OperateChecks.assertTheButtonOpensTheMoveBack(cluster);
 
 			Table rows = Workbench.find(Table.class, "status.clusters");
-			Workbench.await(() -> rows.isVisible() && rows.getItem(1).getText(2).equals("failover: no"), "no answer");
-			assertEquals("failover: unknown", rows.getItem(0).getText(2));
+			Workbench.await(() -> rows.isVisible() && rows.getItem(1).getText(2).equals("no"), "no answer");
+			assertEquals("unknown", rows.getItem(0).getText(2));
 			rows.setSelection(0);
 			rows.notifyListeners(SWT.Selection, new Event());
 			Workbench.await(Workbench.find(Link.class, "status.empty")::isVisible, "the other cluster is not shown");
@@ -150,8 +152,9 @@ class StatusViewTest {
 		Tree tree = Workbench.find(Tree.class, "resources.tree");
 		Workbench.await(() -> tree.getItemCount() > 0, "no resources are listed");
 		assertTrue(tree.isVisible());
-		TreeItem guest = Clicks.item("resources.tree", "an-node02", "vm3");
-		assertEquals("running guest", guest.getText(1) + " " + guest.getText(2));
+		TreeItem guest = Clicks.item("resources.tree", "vm3");
+		assertEquals("an-node02", tree.getColumn(3).getText());
+		assertEquals(List.of("", "\u2714 running"), List.of(guest.getText(2), guest.getText(3)));
 		assertTrue(Workbench.look(Button.class, "resources.move").isEmpty());
 		tree.setSelection(guest);
 		tree.notifyListeners(SWT.Selection, new Event());

@@ -147,7 +147,8 @@ final class ClusterRows {
 			column.pack();
 			column.setWidth(column.getWidth() + GAP);
 		}
-		((GridData) table.getLayoutData()).heightHint = Math.min(rows.size(), MOST_IN_SIGHT) * table.getItemHeight();
+		((GridData) table.getLayoutData()).heightHint = Math.min(rows.size(), MOST_IN_SIGHT) * table.getItemHeight()
+				+ Math.max(table.getHeaderHeight(), 3 * table.getItemHeight() / 2);
 		table.requestLayout();
 	}
 

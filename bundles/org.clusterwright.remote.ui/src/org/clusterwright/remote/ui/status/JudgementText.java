@@ -115,6 +115,9 @@ public final class JudgementText {
 					: status.nodes().stream().anyMatch(status::isStale) ? Messages.judged_stale
 					: Messages.judged_connecting, "", List.of(), false));
 		}
+		if (operator.isPresent() && !status.failover().notes().isEmpty()) {
+			next.add(new Content("limits", palette().faint(), sign(Severity.INFO) + Messages.judged_limits, String.join(" ", status.failover().notes()), List.of(), false));
+		}
 		if (!next.equals(shown)) {
 			show(next);
 		}

@@ -68,6 +68,7 @@ public final class Messages extends NLS {
 	public static String test_yourself;
 	public static String tab_failover;
 	public static String clusters_columns;
+	public static String judged_limits;
 
 	static {
 		NLS.initializeMessages("org.clusterwright.remote.ui.status.messages", Messages.class);
