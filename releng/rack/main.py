@@ -17,6 +17,7 @@ import el_packages
 import el_repository
 import first_steps
 import image as images
+import life
 import repository as repositories
 import verdict
 import workloads
@@ -236,6 +237,8 @@ def start(arguments: argparse.Namespace, work: Path) -> int:
         repository = repositories.build(image, design.stack, packages + added)
     else:
         image = images.build(design.stack, packages, arguments.drbd_module if images.DRBD9 in packages else [])
+        if "life" in (arguments.scenarios or SCENARIOS) and changes and design.stack == "debian12":
+            life.mirror(image, design)
     arguments.output = arguments.output or Path(os.environ["RACK_REPORTS"], time.strftime("%Y%m%d-%H%M%S"))
     arguments.output = arguments.output.resolve()
     arguments.output.mkdir(parents=True, exist_ok=True)

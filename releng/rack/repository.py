@@ -27,21 +27,52 @@ def build(image: images.Image, stack: str, packages: list[str]) -> Path:
     pool = work / "pool"
     shutil.rmtree(work, ignore_errors=True)
     pool.mkdir(parents=True)
-
-    def recompress(file: Path) -> None:
-        run("bash", "-eo", "pipefail", "-c", RECOMPRESS, "-", file, pool / file.name.replace("%3a", "."))
-
     try:
-        with ThreadPoolExecutor(os.cpu_count()) as threads:
-            list(threads.map(recompress, download(image, stack, packages, work)))
-        for index in ("Packages", "Release"):
-            text = run("apt-ftparchive", "--no-md5", "--no-sha1", "--no-sha512", index.lower(), ".", cwd=pool)
-            # The machines' clocks lag behind, and apt refuses an index from the future.
-            (pool / index).write_text(re.sub(r"(?m)^Date: .*", "Date: Sat, 01 Jan 2000 00:00:00 UTC", text))
+        publish(download(image, stack, packages, work), pool)
         pool.rename(folder)
     finally:
         shutil.rmtree(work, ignore_errors=True)
     return folder
+
+
+def build_upgrade(image: images.Image, packages: list[str]) -> Path:
+    """A mirror with what takes an image of Debian 12 to 13, and no updates for Debian 12."""
+    folder = images.cache() / f"upgrade-{digest(image, sorted(set(packages)))}"
+    if folder.exists():
+        return folder
+    say("downloading Debian 13 for the rack's mirror")
+    work = folder.with_suffix(".part")
+    pool = work / "pool"
+    shutil.rmtree(work, ignore_errors=True)
+    pool.mkdir(parents=True)
+    try:
+        run(*prepare_apt(image, "debian13", work), "dist-upgrade", "--download-only", *packages)
+        publish(sorted((work / "archives").glob("*.deb")), pool)
+        for suite, text in (("bookworm", "Package: rack\nVersion: 1\nArchitecture: all\n\n"), ("trixie", (pool / "Packages").read_text())):
+            top = pool / "dists" / suite
+            (top / "main/binary-amd64").mkdir(parents=True)
+            (top / "main/binary-amd64/Packages").write_text(text)
+            (top / "Release").write_text(f"Origin: Debian\nCodename: {suite}\n" + index("release", top))
+        pool.rename(folder)
+    finally:
+        shutil.rmtree(work, ignore_errors=True)
+    return folder
+
+
+def publish(files: list[Path], pool: Path) -> None:
+    def recompress(file: Path) -> None:
+        run("bash", "-eo", "pipefail", "-c", RECOMPRESS, "-", file, pool / file.name.replace("%3a", "."))
+
+    with ThreadPoolExecutor(os.cpu_count()) as threads:
+        list(threads.map(recompress, files))
+    for name in ("Packages", "Release"):
+        (pool / name).write_text(index(name.lower(), pool))
+
+
+def index(kind: str, folder: Path) -> str:
+    text = run("apt-ftparchive", "--no-md5", "--no-sha1", "--no-sha512", kind, ".", cwd=folder)
+    # The machines' clocks lag behind, and apt refuses an index from the future.
+    return re.sub(r"(?m)^Date: .*", "Date: Sat, 01 Jan 2000 00:00:00 UTC", text)
 
 
 def download(image: images.Image, stack: str, packages: list[str], work: Path) -> list[Path]:

@@ -5,6 +5,7 @@ from collections.abc import Callable
 
 import disk_failures
 import jobs
+import life
 import predictions
 from design import Nic
 from runbook import find_section
@@ -196,6 +197,7 @@ SCENARIOS: dict[str, Callable[[Trial], None]] = {
     "update-killed": jobs.update_killed, "stop-start": jobs.stop_start, "dead-node": jobs.dead_node,
     "new-disk": jobs.new_disk, "survivor": jobs.survivor, "split-brain": jobs.split_brain, "hang-second": hang_second,
     "raid-member": disk_failures.raid_member, "path": disk_failures.path, "new-volume": new_volume,
+    "life": life.life,
 }
 
 
@@ -206,8 +208,10 @@ def obstacle(name: str, trial: Trial) -> str:
         return "there is no client for this kind of service"
     if len(design.nodes) < 2:
         return "the design has only one node"
-    if name in ("change", "new-volume") and not trial.changes:
+    if name in ("change", "new-volume", "life") and not trial.changes:
         return "no changed design was given with --change"
+    if name == "life" and (design.stack != "debian12" or not design.of_type("pgsql") or trial.applier.site):
+        return "it takes PostgreSQL on Debian 12, and no stock machines"
     if name == "hang-second" and len(design.of_type("IPaddr2")) < 2:
         return "the design has no second service"
     if name == "move" and not find_section(design, "Move a (service|running guest)"):

@@ -22,6 +22,7 @@ import org.clusterwright.apply.nodes.Shells;
 import org.clusterwright.apply.plan.BuildProbe;
 import org.clusterwright.apply.plan.ChangePlanner;
 import org.clusterwright.apply.plan.Membership;
+import org.clusterwright.apply.plan.StackUpgrade;
 import org.clusterwright.apply.review.Reviewer;
 import org.clusterwright.apply.run.ClusterLock;
 import org.clusterwright.apply.run.Journal;
@@ -40,12 +41,14 @@ import org.clusterwright.apply.state.Survey;
 import org.clusterwright.apply.step.ChangePlan;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.Review;
+import org.clusterwright.apply.step.StepKind;
 import org.clusterwright.apply.storage.StorageSteps;
 import org.clusterwright.core.live.DesignNode;
 import org.clusterwright.core.live.Place;
 import org.clusterwright.core.practice.PracticeCluster;
 import org.clusterwright.core.write.SecretSource;
 import org.clusterwright.dsl.ide.ClusterLanguage;
+import org.clusterwright.model.catalog.StackName;
 import org.clusterwright.model.effective.Secrets;
 import org.clusterwright.model.text.WordList;
 
@@ -55,7 +58,7 @@ public final class ClusterChanges implements AutoCloseable {
 
 	/** What a plain yes does not cover. */
 	public enum Consent {
-		OUTAGE, DESTROYED_DATA, DELETED_SERVICE, UNDONE_CHANGE;
+		OUTAGE, DESTROYED_DATA, DELETED_SERVICE, UNDONE_CHANGE, UPGRADE;
 
 		public static Set<Consent> neededFor(ChangePlan plan) {
 			Set<Consent> needed = EnumSet.noneOf(Consent.class);
@@ -64,6 +67,10 @@ public final class ClusterChanges implements AutoCloseable {
 			}
 			if (plan.destroysData()) {
 				needed.add(DESTROYED_DATA);
+			}
+			if (plan.steps().stream()
+					.anyMatch(step -> step.kind() == StepKind.PACKAGES && !step.irreversible().isEmpty())) {
+				needed.add(UPGRADE);
 			}
 			Review review = plan.review();
 			if (review.isProtected() && !plan.consequences().deletedServices().isEmpty()) {
@@ -79,6 +86,7 @@ public final class ClusterChanges implements AutoCloseable {
 		public String phrase(ChangePlan plan) {
 			return switch (this) {
 				case OUTAGE -> "is an outage";
+				case UPGRADE -> "upgrades the operating system";
 				case DESTROYED_DATA -> "destroys data";
 				case DELETED_SERVICE -> "deletes " + WordList.of(plan.consequences().deletedServices());
 				case UNDONE_CHANGE -> WordList.of(plan.review().phrases());
@@ -93,6 +101,7 @@ public final class ClusterChanges implements AutoCloseable {
 	private Set<Skip> skipped = Set.of();
 	private List<String> without = List.of();
 	private String copy = "";
+	private boolean plansUpgrade;
 
 	/** @param designFile identifies the practice cluster, whose simulated hardware follows the design */
 	public ClusterChanges(ClusterLanguage language, Shells.Login login, Place place, Optional<Path> designFile) {
@@ -105,6 +114,11 @@ public final class ClusterChanges implements AutoCloseable {
 	/** Leaves these out of all later plans. */
 	public void skip(Set<Skip> more) {
 		skipped = Set.copyOf(more);
+	}
+
+	/** From now on, nodes with the release before the design's get a plan instead of a refusal. */
+	public void planUpgrades() {
+		plansUpgrade = true;
 	}
 
 	/** Goes without these nodes and fence devices from now on. They are not asked. */
@@ -138,7 +152,8 @@ public final class ClusterChanges implements AutoCloseable {
 	private Draft.Inputs survey(Design given, SecretSource secrets, boolean isRollback, Optional<Design> known)
 			throws IOException {
 		return survey(given, secrets, isRollback, known, new Survey(shells, place,
-				node -> Survey.onRealNodes(BuildProbe.questions(given, node, skipped))
+				node -> Survey.onRealNodes(BuildProbe.questions(given, node, skipped) + (plansUpgrade
+						&& given.cluster().stack().name() == StackName.DEBIAN13 ? StackUpgrade.question() : ""))
 						+ storageQuestions(given, node)).alsoInTerminal());
 	}
 

@@ -101,7 +101,8 @@ public final class Reboot implements Action {
 				if (site.nanoTime() - deadline > 0) {
 					throw new Refusal(RefusalCode.UNREACHABLE,
 							node + " is not back " + PATIENCE.toMinutes() + " minutes after its reboot: "
-							+ failure.get() + ". If its address has changed, correct your SSH configuration");
+							+ failure.get() + ". Check its console. If its address has changed, correct your SSH "
+							+ "configuration");
 				}
 				wait.goesOn(failure.get());
 				site.shells().of(node).close();

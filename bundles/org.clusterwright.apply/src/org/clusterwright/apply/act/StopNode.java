@@ -34,6 +34,8 @@ public record StopNode(Forecast forecast, String name, String uname) {
 		RESTART,
 		/** A restart with a version of Pacemaker that is not known yet. */
 		UPDATE,
+		/** A restart with the next release of the system. */
+		UPGRADE,
 		REMOVAL
 	}
 
@@ -103,7 +105,7 @@ public record StopNode(Forecast forecast, String name, String uname) {
 		if (forecast.draft().isOffline()) {
 			return;
 		}
-		if (sequel == Sequel.RESTART || sequel == Sequel.UPDATE) {
+		if (sequel == Sequel.RESTART || sequel == Sequel.UPDATE || sequel == Sequel.UPGRADE) {
 			forecast.require(step, new QuorumReturns(name));
 		}
 		if (sequel == Sequel.RESTART || sequel == Sequel.STAYS_STOPPED) {

@@ -31,7 +31,7 @@ final class Application implements Progress {
 	private static final String BREAK_LOCK = "--break-lock";
 	private static final Map<Consent, String> CONSENT_FLAGS = Map.of(Consent.OUTAGE, "--allow-outage",
 			Consent.DESTROYED_DATA, "--destroy-data", Consent.DELETED_SERVICE, "--allow-delete", Consent.UNDONE_CHANGE,
-			"--allow-undo");
+			"--allow-undo", Consent.UPGRADE, Session.UPGRADE);
 	static final String HELP = """
 			  --yes          do not ask. This covers restarts that the plan names, but none of the next four.
 			  --allow-outage  agree to a full stop, or to a service that is left with nowhere to run

@@ -37,7 +37,7 @@ final class ApplyCommand implements Command {
 				Shows the plan, asks, carries it out with a live log, and reads the result back. A saved plan is
 				refused if the cluster has changed since. After a failure or a crash, apply again: it does what is
 				left. See docs/run/change.md.
-				""" + Application.HELP;
+				""" + Session.UPGRADE_HELP + Application.HELP;
 	}
 
 	@Override

@@ -41,7 +41,7 @@ final class PlanCommand implements Command {
 				  --diff         show new files and resources in full, not as one line each
 				  -o PLAN        save the plan, for "apply PLAN"; it holds no passwords
 				  --json         print the plan as one JSON object
-				""" + Session.PLANNING_HELP
+				""" + Session.UPGRADE_HELP + Session.PLANNING_HELP
 				+ "Exit codes: 0 nothing to do; 3 there are changes; 1 refused, or what should run does not;\n"
 				+ "2 usage or I/O error.\n"
 				+ Session.SUDO_HELP;

@@ -48,6 +48,10 @@ final class Session {
 			  --secrets F    new values for secrets, as NAME=VALUE lines (mode 0600); also CLUSTERWRIGHT_SECRET_NAME.
 			                 The others stay as the cluster has them.
 			""";
+	static final String UPGRADE = "--upgrade";
+	static final String UPGRADE_HELP = """
+			  --upgrade      upgrade nodes from Debian 12 to 13 in place, if the design says "stack debian13"
+			""";
 	static final String SUDO_HELP = "A user other than root works through sudo, with --password-file if it asks.\n";
 
 	@FunctionalInterface
@@ -77,6 +81,9 @@ final class Session {
 				: shell(call.host(name, node)), place(), file.filter(f -> call.value("-F").isEmpty()));
 		changes.skip(skipped(call));
 		changes.leaveOut(without(call));
+		if (call.has(UPGRADE)) {
+			changes.planUpgrades();
+		}
 		file.ifPresent(changes::setCopy);
 		json.addProperty("place", place().name().toLowerCase(Locale.ROOT));
 		json.add("aliases", AliasJson.of(ServiceAlias.all(design.cluster())));

@@ -57,6 +57,7 @@ public record ChangeDesk(Supplier<ClusterLanguage> language, Shells.Login login,
 	public PlanReport plan(String text, Map<String, String> secrets, int rollback, List<String> without)
 			throws IOException {
 		try (ClusterChanges changes = open()) {
+			changes.planUpgrades();
 			changes.leaveOut(without);
 			return plan(changes, design(text), secrets, rollback);
 		}
@@ -96,6 +97,7 @@ public record ChangeDesk(Supplier<ClusterLanguage> language, Shells.Login login,
 		Proposal proposal = report.proposal();
 		mark(proposal.design()).check();
 		try (ClusterChanges changes = open()) {
+			changes.planUpgrades();
 			changes.leaveOut(report.without());
 			// This connects to every node of the plan, including those that leave the cluster.
 			changes.survey(proposal.design(), proposal.inputs().secrets(), proposal.rollback() > 0);

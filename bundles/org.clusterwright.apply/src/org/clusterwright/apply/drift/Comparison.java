@@ -16,8 +16,10 @@ import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.state.NodeState;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.core.write.SecretSource;
+import org.clusterwright.formats.setup.DebianUpgrade;
 import org.clusterwright.model.catalog.ManagedPart;
 import org.clusterwright.model.effective.EffectiveNode;
+import org.clusterwright.model.text.AdvisedCommand;
 
 /** Compares a design with what the nodes have answered. It asks them nothing more. */
 final class Comparison {
@@ -49,6 +51,13 @@ final class Comparison {
 						Cause.UNKNOWN, "Apply sets it up."));
 			}
 		}
+		String stack = draft.cluster().stack().name().toString();
+		members.stream().filter(node -> !draft.isSimulated() && (draft.needsUpgrade(node.name())
+				|| DebianUpgrade.leads(stack, node.stack().orElse("")))).forEach(node -> findings.add(new Item(
+						Kind.RUNNING, "system:" + node.name(), node.name() + (draft.needsUpgrade(node.name())
+								? " is not upgraded to Debian 13 yet" : " already runs Debian 13"), "", false,
+						Cause.UNKNOWN, "With \"stack debian13\" in the design, use "
+								+ AdvisedCommand.command("apply", "--upgrade") + ".")));
 		new NodeDifferences(draft, members, findings).find();
 		files = new FileDrift(draft, members, findings);
 		files.find();

@@ -1,5 +1,6 @@
 package org.clusterwright.apply.guard;
 
+import static org.clusterwright.model.text.AdvisedCommand.command;
 import static org.clusterwright.model.text.AdvisedCommand.operate;
 
 import java.util.List;
@@ -8,6 +9,7 @@ import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.state.ClusterState;
 import org.clusterwright.apply.state.NodeState;
 import org.clusterwright.apply.step.Draft;
+import org.clusterwright.apply.step.Marks;
 import org.clusterwright.apply.step.Precondition;
 import org.clusterwright.core.readers.CrmMon;
 import org.clusterwright.core.readers.FeatureSet;
@@ -26,6 +28,10 @@ public record VersionCanJoin(Draft draft, String name) implements Precondition {
 
 	@Override
 	public Optional<String> violation(ClusterState state) {
+		String finishUpgrade = "Finish the upgrade with " + command("apply", "--upgrade") + ".";
+		if (state.node(name).filter(node -> node.hasMark(Marks.UPGRADE)).isPresent()) {
+			return Optional.of(name + " is halfway between Debian 12 and 13. " + finishUpgrade);
+		}
 		List<FeatureSet> members = state.nodes().stream()
 				.filter(node -> !node.name().equals(name) && node.runs("pacemakerd"))
 				.flatMap(node -> node.monitor().flatMap(monitor -> monitor.report().node(draft.uname(node)))
@@ -33,6 +39,7 @@ public record VersionCanJoin(Draft draft, String name) implements Precondition {
 		return state.node(name).flatMap(NodeState::featureSet).flatMap(own -> own.refusedBy(members)
 				.map(theirs -> "Pacemaker on " + name + " has the feature set " + own + ", and cannot join nodes with "
 						+ theirs + ". " + (own.major() > theirs.major() ? "Stop the whole cluster to update the others."
+								: state.notUpgraded().contains(name) ? finishUpgrade
 								: "Finish the update with " + operate("update", name) + ".")));
 	}
 }

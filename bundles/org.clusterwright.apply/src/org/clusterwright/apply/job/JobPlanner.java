@@ -71,6 +71,7 @@ public final class JobPlanner {
 					"The cluster has " + WordList.of(strangers) + ", and the design does not. Use a design "
 					+ "with all nodes, or ssh://HOST.");
 		}
+		checkUpgrade(job, draft, found);
 		switch (job.kind()) {
 			case UPDATE, REBOOT -> new RollingUpdate(planned).plan();
 			case STOP -> new Shutdown(planned).plan();
@@ -144,5 +145,22 @@ public final class JobPlanner {
 	static String silence(ClusterState state, String node) {
 		return state.unreachable().containsKey(node)
 				? node + " cannot be reached: " + state.unreachable().get(node) + "." : node + " is left out.";
+	}
+
+	/** An update within the old release does not let a node catch up, and after a full stop a new node may lead. */
+	private static void checkUpgrade(Job job, Draft draft, ClusterState found) {
+		List<String> older = found.notUpgraded().stream()
+				.filter(node -> job.node().isEmpty() || job.node().equals(node)).toList();
+		if (older.isEmpty() || job.kind() == Job.Kind.START) {
+			return;
+		}
+		String sentences = "The cluster is halfway through an upgrade, so " + WordList.of(older) + " may not be able "
+				+ "to rejoin with Debian 12. Finish the upgrade with " + command("apply", "--upgrade") + ".";
+		// Apply cannot upgrade a system that the design does not name, so the user's own command has to.
+		if (job.isFencing() || !draft.cluster().stack().name().hasSystem()) {
+			draft.warn(sentences);
+		} else {
+			draft.refuse(RefusalCode.CANNOT_RETURN, sentences);
+		}
 	}
 }

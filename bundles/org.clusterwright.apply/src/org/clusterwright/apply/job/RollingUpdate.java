@@ -3,7 +3,6 @@ package org.clusterwright.apply.job;
 import static org.clusterwright.model.text.AdvisedCommand.operate;
 
 import java.io.IOException;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -20,6 +19,7 @@ import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.plan.FenceSteps;
 import org.clusterwright.apply.plan.KeptBuildSteps;
 import org.clusterwright.apply.plan.MissingParts;
+import org.clusterwright.apply.plan.NodeOutages;
 import org.clusterwright.apply.state.JournalEntry;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.Marks;
@@ -50,8 +50,7 @@ final class RollingUpdate {
 		}
 		FenceSteps fencing = new FenceSteps(draft, job.cib);
 		addDownloads();
-		for (String node : draft.members().stream().sorted(Comparator.comparing((String name) -> !isOut(name))
-				.thenComparing(this::load)).toList()) {
+		for (String node : NodeOutages.leastBusyFirst(draft)) {
 			boolean reboots = isLeft(StepKind.REBOOT, node);
 			if (reboots) {
 				addStopAndReboot(node);
@@ -114,13 +113,6 @@ final class RollingUpdate {
 
 	private boolean isOut(String node) {
 		return draft.isOut(node) || draft.node(node).hasMark(Marks.STANDBY);
-	}
-
-	/** How many services would have to leave the node. */
-	private long load(String node) {
-		return draft.state().quorateMonitor().orElseThrow().report().resources().stream()
-				.filter(top -> top.instances().stream().anyMatch(one -> one.nodes().contains(draft.uname(node))
-						&& !one.isFenceDevice() && (top.kind() != CrmMon.Kind.CLONE || one.isPromoted()))).count();
 	}
 
 	private boolean isLeft(StepKind kind, String node) {

@@ -36,7 +36,8 @@ final class BuildWork {
 	BuildWork(Draft draft) {
 		this.draft = draft;
 		steps = draft.isSimulated() ? new BuildSteps(List.of()) : draft.design().buildSteps();
-		state = new BuildState(draft.cluster(), draft.nodes().stream().map(draft::node).toList());
+		state = new BuildState(draft.cluster(), draft.nodes().stream().filter(node -> !draft.needsUpgrade(node))
+				.map(draft::node).toList());
 		added = draft.newNodes();
 		files = draft.files(file -> !file.isCosmetic());
 	}
@@ -59,7 +60,8 @@ final class BuildWork {
 	}
 
 	private List<String> nodes(BuildStep step) {
-		return step.nodeNames().stream().filter(draft.nodes()::contains).toList();
+		return step.nodeNames().stream().filter(draft.nodes()::contains).filter(node -> !draft.needsUpgrade(node))
+				.toList();
 	}
 
 	private boolean isNewOn(BuildStep step, String node) {

@@ -40,9 +40,11 @@ public final class ChangePlanner {
 	private final Forecast forecast;
 	private final NodeOutages outages;
 	private final SbdChange sbd;
+	private final StackUpgrade upgrade;
 
 	private ChangePlanner(Draft draft, Optional<Shells> shells) {
 		this.draft = draft;
+		upgrade = new StackUpgrade(draft);
 		cib = new LiveCib(draft);
 		storage = new StorageSteps(draft);
 		membership = new Membership(draft, cib.live());
@@ -152,6 +154,7 @@ public final class ChangePlanner {
 		storage.addRemovals();
 		firewall.close();
 		files.addRest();
+		upgrade.addSteps(forecast, fencing);
 		fencing.addFirstCheck();
 	}
 

@@ -119,7 +119,8 @@ final class FileSteps {
 					.filter(service -> node.startsAtBoot(service.name()).map(on -> on != service.on().value())
 							.orElse(getsPackages)).toList();
 			services.forEach(service -> wrong.put(service.name(), service.on().value()));
-			if (!services.isEmpty() && draft.design().step(name, Procedure.BOOT_SERVICES).isPresent()) {
+			if (!services.isEmpty() && !draft.needsUpgrade(name) && draft.design().step(name, Procedure.BOOT_SERVICES)
+					.isPresent()) {
 				nodes.add(name);
 			}
 		}

@@ -1,5 +1,7 @@
 package org.clusterwright.apply.plan;
 
+import static org.clusterwright.model.text.AdvisedCommand.command;
+
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -7,12 +9,15 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.clusterwright.apply.nodes.AdvisedOption;
+import org.clusterwright.apply.nodes.Fact;
 import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.state.NodeState;
 import org.clusterwright.apply.state.Skip;
 import org.clusterwright.apply.step.Draft;
+import org.clusterwright.apply.step.Marks;
 import org.clusterwright.core.export.BundleExport;
 import org.clusterwright.formats.osrelease.OsRelease;
+import org.clusterwright.formats.setup.DebianUpgrade;
 import org.clusterwright.model.effective.ClusterVersions;
 import org.clusterwright.model.effective.EffectiveNode;
 
@@ -45,15 +50,32 @@ public final class IdentityCheck {
 						+ ". Every node of the design must answer." + (draft.design().software().hasCib()
 								? " If it is down, use " + AdvisedOption.WITHOUT.with(name) + "." : ""));
 			} else if ((mayBeUnnamed(state.get()) || checkName(node, state.get())) && checkMachine(node, state.get())
-					&& checkStack(state.get())) {
+					&& (mayUpgrade(state.get()) || checkStack(state.get()))) {
 				checkCluster(state.get());
 			}
 		}
 	}
 
-	/** If it is not, the draft is refused. */
+	private boolean mayUpgrade(NodeState state) {
+		if (!draft.needsUpgrade(state.name())) {
+			return false;
+		}
+		Fact<String> answer = state.answer(StackUpgrade.HEADING);
+		if (!draft.isOffline() && answer.ifKnown().isEmpty() && !answer.isUnknown()) {
+			draft.refuse(RefusalCode.WRONG_MACHINE, state.name() + (state.hasMark(Marks.UPGRADE)
+					? " is halfway through its upgrade" : " runs debian12") + ", and the design is for debian13. "
+					+ "To upgrade the nodes in place, one at a time, use " + command("apply", "--upgrade")
+					+ ". If the design is wrong, correct its stack.");
+		}
+		return true;
+	}
+
+	/** If it is not, the draft is refused. During an upgrade, the design may be for either release. */
 	public boolean isRightMachine(EffectiveNode node, NodeState state) {
-		return checkName(node, state) && checkMachine(node, state) && checkStack(state);
+		String wanted = draft.cluster().stack().name().toString();
+		boolean isMixed = !draft.isSimulated() && (draft.needsUpgrade(state.name())
+				|| DebianUpgrade.leads(wanted, state.stack().orElse("")) && !draft.state().notUpgraded().isEmpty());
+		return checkName(node, state) && checkMachine(node, state) && (isMixed || checkStack(state));
 	}
 
 	/** {@link NodeNaming} then judges its name, so that the other obstacles of the build are found with it. */
@@ -113,8 +135,9 @@ public final class IdentityCheck {
 				state.name() + " runs " + found + ", and the design is for " + wanted + ". " + (state.isSimulated()
 				? "Add --stack " + found + ", as when the practice cluster was started."
 				: "If the design is wrong, correct its stack. "
-						+ "A stack is never upgraded in place, because a failed upgrade has no way back. "
-						+ "Build a new cluster and move the services; \"clusterwright migrate\" converts the design."));
+						+ "Apply upgrades in place only the members of a cluster, from debian12 to debian13. "
+						+ "Otherwise reinstall the machine, or build a new cluster; "
+						+ "\"clusterwright migrate\" converts the design."));
 		return false;
 	}
 

@@ -19,9 +19,24 @@ import org.clusterwright.apply.step.Marks;
 import org.clusterwright.apply.step.StepBuilder;
 import org.clusterwright.apply.step.StepKind;
 import org.clusterwright.apply.storage.StorageSteps;
+import org.clusterwright.core.readers.CrmMon;
 
 /** The steps of an apply for which the cluster stops: on one node at a time, or on all. */
-record NodeOutages(Draft draft, Forecast forecast) {
+public record NodeOutages(Draft draft, Forecast forecast) {
+	/** The members in the order that moves services least often. One that is out already comes first. */
+	public static List<String> leastBusyFirst(Draft draft) {
+		return draft.members().stream().sorted(Comparator
+				.comparing((String name) -> !draft.isOut(name) && !draft.node(name).hasMark(Marks.STANDBY))
+				.thenComparing(name -> load(draft, name))).toList();
+	}
+
+	/** How many services would have to leave the node. */
+	private static long load(Draft draft, String node) {
+		return draft.state().quorateMonitor().stream().flatMap(monitor -> monitor.report().resources().stream())
+				.filter(top -> top.instances().stream().anyMatch(one -> one.nodes().contains(draft.uname(node))
+						&& !one.isFenceDevice() && (top.kind() != CrmMon.Kind.CLONE || one.isPromoted()))).count();
+	}
+
 	void addStart() {
 		List<String> nodes = draft.design().nodeNames();
 		new StartNodes(forecast).add(draft.step(StepKind.ADD_NODE, "Start the cluster"), nodes, nodes.size());
@@ -52,7 +67,7 @@ record NodeOutages(Draft draft, Forecast forecast) {
 		for (String node : draft.members().stream().sorted(Comparator.comparing(isOut.negate()::test)).toList()) {
 			List<FileChange> own = files.stream().filter(file -> file.node().equals(node)).toList();
 			boolean restarts = !own.isEmpty() || also.contains(node);
-			if (restarts || isOut.test(node)) {
+			if ((restarts || isOut.test(node)) && !draft.needsUpgrade(node)) {
 				StopCluster.refuseIfFrozen(forecast, "take a node out");
 				addRolling(node, own, restarts);
 			}

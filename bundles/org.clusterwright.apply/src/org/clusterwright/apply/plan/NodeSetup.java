@@ -55,7 +55,8 @@ final class NodeSetup {
 	static List<String> missingPackages(Draft draft, String node) {
 		Set<String> installed = draft.node(node).packages().ifKnown().orElse(Map.of()).keySet();
 		return draft.design().packages().stream()
-				.filter(name -> !draft.isSimulated() && !draft.state().skips(Skip.PACKAGES))
+				.filter(name -> !draft.isSimulated() && !draft.state().skips(Skip.PACKAGES)
+				&& !draft.needsUpgrade(node))
 				.filter(name -> !installed.contains(name)).toList();
 	}
 

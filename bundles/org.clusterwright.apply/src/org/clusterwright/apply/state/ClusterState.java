@@ -15,6 +15,7 @@ import org.clusterwright.apply.cib.ClusterMonitor;
 import org.clusterwright.apply.nodes.Refusal;
 import org.clusterwright.core.readers.CrmMon;
 import org.clusterwright.core.readers.Replica;
+import org.clusterwright.formats.setup.DebianUpgrade;
 
 /**
  * What all nodes answered.
@@ -148,5 +149,11 @@ public record ClusterState(List<NodeState> nodes, Map<String, String> unreachabl
 			}
 		}
 		return Optional.empty();
+	}
+
+	/** The nodes that still have the old system, while others have been upgraded. */
+	public List<String> notUpgraded() {
+		return nodes.stream().filter(old -> nodes.stream().anyMatch(other -> DebianUpgrade
+				.leads(old.stack().orElse(""), other.stack().orElse("")))).map(NodeState::name).toList();
 	}
 }

@@ -19,6 +19,7 @@ import org.clusterwright.apply.nodes.Sections;
 import org.clusterwright.core.files.Sha256;
 import org.clusterwright.core.readers.DrbdState;
 import org.clusterwright.core.readers.FeatureSet;
+import org.clusterwright.formats.osrelease.OsRelease;
 import org.clusterwright.model.sbd.SbdState;
 
 /**
@@ -316,5 +317,10 @@ public final class NodeState {
 	@Override
 	public String toString() {
 		return name;
+	}
+
+	/** The stack that is made for its system, if that is known. */
+	public Optional<String> stack() {
+		return osRelease().ifKnown().flatMap(text -> OsRelease.read(text).stack("")).map(Object::toString);
 	}
 }

@@ -22,6 +22,8 @@ import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.state.NodeState;
 import org.clusterwright.apply.state.Skip;
 import org.clusterwright.core.write.SecretSource;
+import org.clusterwright.formats.setup.DebianUpgrade;
+import org.clusterwright.model.catalog.StackName;
 import org.clusterwright.model.effective.EffectiveCluster;
 
 /** A plan in the making, and all that it is made from. For one thread. */
@@ -151,6 +153,15 @@ public final class Draft {
 	/** Whether the plan has to start the cluster on a member. */
 	public boolean isOut(String name) {
 		return node(name).hasMark(Marks.OUT) || returning.contains(name);
+	}
+
+	/** Whether a member has the release before the design's, or is on its way from that. */
+	public boolean needsUpgrade(String name) {
+		Optional<String> stack = isOffline() ? previous().map(old -> old.cluster().stack().name().toString())
+				: node(name).stack();
+		return !isSimulated() && !isNew(node(name)) && (node(name).hasMark(Marks.UPGRADE)
+				? cluster().stack().name() == StackName.DEBIAN13
+				: stack.filter(found -> DebianUpgrade.leads(found, cluster().stack().name().toString())).isPresent());
 	}
 
 	/** Whether a node is out, or in a standby that is not an operator's. */

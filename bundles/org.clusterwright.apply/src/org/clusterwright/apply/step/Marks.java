@@ -24,6 +24,9 @@ public final class Marks {
 	/** Apply has set stop-all-resources. */
 	public static final String HELD = StaleMarks.HELD;
 
+	/** Apply has begun to upgrade the node's system, which may be between two releases. */
+	public static final String UPGRADE = "upgrade";
+
 	private static final String RUNNING = "running-";
 	private static final String DIRECTORY = Scripts.STATE + "/marks";
 

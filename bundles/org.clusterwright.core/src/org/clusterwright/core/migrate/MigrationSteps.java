@@ -4,6 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 import org.clusterwright.formats.ShellWords;
+import org.clusterwright.formats.setup.DebianUpgrade;
+import org.clusterwright.model.catalog.StackName;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveGuest;
 
@@ -15,6 +17,9 @@ record MigrationSteps(EffectiveCluster before, EffectiveCluster after, Departure
 	private static final String UNTOUCHED = "The old cluster has not been touched.";
 
 	List<MigrationStep> all() {
+		if (DebianUpgrade.leads(before.stack().name().toString(), after.stack().name().toString())) {
+			return InPlaceSteps.ALL;
+		}
 		String system = after.stack().programs().system();
 		boolean guests = !before.guests().all().isEmpty();
 		boolean virtual = !before.nodes().isEmpty() && before.nodes().stream().allMatch(before.hypervisors()::isVirtual);
@@ -60,7 +65,9 @@ record MigrationSteps(EffectiveCluster before, EffectiveCluster after, Departure
 	private String whyNotRolling() {
 		return before.stack().name().family() != after.stack().name().family()
 				? "There is no rolling upgrade: old and new nodes would fence each other."
-				: "These steps rebuild the cluster, which keeps the old disks as a way back. Whether its nodes could "
-						+ "be upgraded one at a time instead depends on the distribution; see its manual.";
+				: "These steps rebuild the cluster, which keeps the old disks as a way back. "
+						+ (before.stack().name() == StackName.EL9 && after.stack().name() == StackName.EL10
+								? "Red Hat supports no rolling upgrade between major releases in general; ask it whether its procedure for 9 to 10 covers your cluster."
+								: "Clusterwright upgrades in place only from Debian 12 to 13; for other pairs, ask your vendor.");
 	}
 }

@@ -50,6 +50,7 @@ public final class ActionAdvice {
 			case NODE_SILENT -> hasQuorum() ? List.of() : regainQuorum();
 			case NOT_INSTALLED -> refill("If it is a blank machine that replaces the node, run");
 			case DISK_LOST -> refill("Once a blank disk is in its place, run");
+			case MIXED_VERSIONS -> upgrade();
 			case OLD_VERSION -> apply("Or run");
 			case SERVICE_MISSING -> apply("To add it, run");
 			case NOT_MEMBER, NOT_RUNNING, TOO_OLD -> start(node);
@@ -75,7 +76,8 @@ public final class ActionAdvice {
 			case WRONG_NODE -> isMovable(service) ? operate("To move it, run", "move", service) : List.of();
 			case AWAY -> isMovable(service) ? operate(THAT, "move", service, words.get("planned")) : List.of();
 			case APPLY_SILENT, APPLY_UNFINISHED -> words.containsKey("rollback") && status.hasDesign()
-					? command("To finish it, run", "rollback") : apply("To finish it, run");
+					? command("To finish it, run", "rollback")
+					: !upgrade().isEmpty() ? upgrade() : apply("To finish it, run");
 			case JOB_SILENT, JOB_UNFINISHED -> resume(words.get("job").split(" "));
 			default -> List.of();
 		};
@@ -137,9 +139,17 @@ public final class ActionAdvice {
 	/** One node can only be started into a cluster that runs. */
 	private List<AdvisedAction> start(String node) {
 		if (PacemakerJudge.newerThan(status, node).isPresent()) {
-			return operate("To update it and let it join, run", "update", node);
+			return !upgrade().isEmpty() ? upgrade() : operate("To update it and let it join, run", "update", node);
 		}
 		return hasQuorum() ? operate("When the machine is ready to join, run", "start", node) : startAll();
+	}
+
+	/** Debian 13 has Pacemaker 3, whose feature sets begin at 3.20. */
+	private List<AdvisedAction> upgrade() {
+		return status.hasDesign() && !status.isPractice() && status.design().stack().equals("debian13")
+				&& status.nodes().stream().flatMap(node -> node.facts().failover().featureSet.stream())
+						.anyMatch(own -> own.major() == 3 && own.minor() < 20)
+								? command("To finish the upgrade to Debian 13, run", "apply", "--upgrade") : List.of();
 	}
 
 	private boolean hasQuorum() {

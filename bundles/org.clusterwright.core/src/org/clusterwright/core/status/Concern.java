@@ -282,7 +282,10 @@ public enum Concern {
 			"Finish the update of that node."),
 	ACTIVE_TWICE(Severity.ERROR, "{service} is active on {nodes} at the same time",
 			"It must run only once. Two copies can corrupt its data, or answer on the same address.",
-			"Stop the copy that was started outside the cluster, and make sure that it does not start at boot.");
+			"Stop the copy that was started outside the cluster, and make sure that it does not start at boot."),
+	MIXED_VERSIONS(Severity.WARNING, "Pacemaker on {nodes} is older than on the other nodes",
+			"Once all older nodes have left the cluster, none of them can rejoin.",
+			"Finish the update or upgrade before you stop or reboot an older node.");
 
 	private final Severity severity;
 	private final String says;

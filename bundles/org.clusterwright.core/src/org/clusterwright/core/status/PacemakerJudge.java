@@ -31,6 +31,7 @@ final class PacemakerJudge {
 	void judge() {
 		status.monitor().ifPresent(monitor -> {
 			history(monitor);
+			versions(monitor.report);
 			monitor.report.resources().stream().flatMap(top -> top.instances().stream())
 					.filter(CrmMon.Instance::isActiveTwice).forEach(one -> found.add(Concern.ACTIVE_TWICE,
 							Thing.SERVICE, one.id(), Optional.empty(), "service", one.id(), "nodes",
@@ -68,6 +69,19 @@ final class PacemakerJudge {
 		return status.node(name).filter(NodeState::answers).flatMap(node -> node.facts().failover().featureSet)
 				.flatMap(own -> status.monitor().flatMap(monitor -> own.refusedBy(monitor.featureSets()))
 						.filter(theirs -> theirs.major() >= own.major()));
+	}
+
+	private void versions(CrmMon report) {
+		List<FeatureSet> all = report.nodes().stream().filter(CrmMon.Node::isOnline)
+				.flatMap(node -> node.featureSet().stream()).toList();
+		List<String> older = report.nodes().stream().filter(node -> node.isOnline() && node.featureSet()
+				.filter(own -> all
+				.stream().anyMatch(other -> other.major() == own.major() && other.minor() > own.minor())).isPresent())
+				.map(node -> status.design().called(node.name())).toList();
+		if (!older.isEmpty()) {
+			found.add(Concern.MIXED_VERSIONS, Thing.CLUSTER, status.design().name(), Optional.empty(), "nodes",
+					Judgements.listed(older));
+		}
 	}
 
 	private void history(MonitorReport monitor) {

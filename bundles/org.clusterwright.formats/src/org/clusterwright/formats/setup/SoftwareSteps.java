@@ -28,15 +28,15 @@ public final class SoftwareSteps {
 
 	private static final String SECTION = "Packages";
 	/** Debian would start a package's services at once, beside Pacemaker. */
-	private static final String POLICY = "/usr/sbin/policy-rc.d";
+	static final String POLICY = "/usr/sbin/policy-rc.d";
 	/** DPkg::Lock::Timeout does not cover the lock on the lists, which the daily update takes. */
-	private static final String APT_UPDATE = "(tries=0; until said=$(apt-get -qq update 2>&1); do echo \"$said\"; "
+	static final String APT_UPDATE = "(tries=0; until said=$(apt-get -qq update 2>&1); do echo \"$said\"; "
 			+ "tries=$((tries + 1)); [ $tries -lt 120 ] && echo \"$said\" | grep -q lists/lock || exit 1; sleep 5; "
 			+ "done)";
 	/** On older EL9, a package can pull in an OpenSSL with which the installed sshd refuses every login. */
 	private static final String KEEP_SSHD = "if sshd -t 2>&1 | grep 'OpenSSL version mismatch'; "
 			+ "then dnf -y upgrade openssh-server; fi";
-	private static final String UNATTENDED_APT = "DEBIAN_FRONTEND=noninteractive NEEDRESTART_SUSPEND=1 apt-get -qy "
+	static final String UNATTENDED_APT = "DEBIAN_FRONTEND=noninteractive NEEDRESTART_SUSPEND=1 apt-get -qy "
 			+ "-o DPkg::Lock::Timeout=600 -o Dpkg::Options::=--force-confold";
 
 	private final EffectiveCluster cluster;

@@ -3,6 +3,9 @@ package org.clusterwright.tests.nativeedit;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -20,7 +23,10 @@ import org.clusterwright.formats.cibtext.CibText;
 import org.clusterwright.formats.imports.FoundFile;
 import org.clusterwright.model.config.ConfigElement;
 import org.clusterwright.tests.Designs;
+import org.clusterwright.tests.StartsPrograms;
+import org.clusterwright.tests.Tool;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -95,6 +101,17 @@ class CrmTextTest {
 				.replaceFirst("primitive ", slip));
 		assertEquals(List.of(), refused.offers());
 		assertEquals(3, refused.place().line());
+	}
+
+	@Test
+	@StartsPrograms
+	void crmshReadsItAsTheSameCib(@TempDir Path directory) throws IOException {
+		Tool.require("crm");
+		EditableDesign design = design("postgresql");
+		Files.writeString(directory.resolve("text"), listing(design));
+		Tool.run(directory, "sh", "-c", "cibadmin --empty > cib.xml && CIB_file=cib.xml crm -F configure load update "
+				+ "text");
+		assertEquals(meaning(cib(design).content().text()), meaning(Files.readString(directory.resolve("cib.xml"))));
 	}
 
 	@Test

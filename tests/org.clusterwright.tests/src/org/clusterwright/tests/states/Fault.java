@@ -13,13 +13,15 @@ enum Fault {
 	/** It is cut off, and so is the user with it. Unplugged, it has no link either. */
 	ISOLATED, UNPLUGGED,
 	SLOW, NO_LOGIN,
-	STOPPED_MARK, HELD_MARK, STANDBY_MARK, OUT_MARK, REFILL_MARK;
+	STOPPED_MARK, HELD_MARK, STANDBY_MARK, OUT_MARK, REFILL_MARK,
+	OLD_SYSTEM;
 
 	boolean fits(Layout layout) {
 		return switch (this) {
 		case DEAD_DEVICE, OLD_DESIGN -> layout == Layout.DEVICE;
 		case BROKEN_FENCING -> layout != Layout.SBD;
 		case SYNCING, OUTDATED, BLANK, SPLIT_BRAIN, REFILL_MARK -> layout.hasDrbd();
+		case OLD_SYSTEM -> layout.isPair();
 		default -> true;
 		};
 	}
@@ -31,6 +33,7 @@ enum Fault {
 		case REPLICA -> addReplica(cluster, node);
 		case BROKEN_FENCING -> cluster.fenceDevicesWork = false;
 		case DEAD_DEVICE -> cluster.quorumDeviceWorks = false;
+		case OLD_SYSTEM -> node.isOld = true;
 		case OLD_DESIGN -> cluster.hasOldDesign = true;
 		case EXPIRED_BAN -> {
 			cluster.edit(node, service + " --ban --lifetime PT1M --node " + node.uname);

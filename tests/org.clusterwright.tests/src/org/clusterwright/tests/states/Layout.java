@@ -57,7 +57,7 @@ enum Layout {
 	Design design(String change) {
 		return designs.computeIfAbsent(change, key -> {
 			var parsed = Designs.LANGUAGE.validate(switch (change) {
-			case "unchanged" -> text();
+			case "unchanged", "upgrade" -> text();
 			case "resource" -> text().replace("/run/app.state", "/run/other.state");
 			case "nodes" -> text().replace("gateway 192.168.10.1", "gateway 192.168.10.2");
 			case "cluster" -> text().replace("protect yes", "protect yes\ntotem { link-mode active }");

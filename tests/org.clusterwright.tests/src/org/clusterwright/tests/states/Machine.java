@@ -34,6 +34,8 @@ final class Machine {
 	boolean hasLink = true;
 	int boots;
 	int updates;
+	/** It has Debian 12 in a layout that is for 13. */
+	boolean isOld;
 
 	boolean runsCorosync;
 	boolean runsDevice;

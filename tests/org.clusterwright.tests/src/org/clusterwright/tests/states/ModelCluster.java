@@ -31,6 +31,7 @@ final class ModelCluster {
 	boolean quorumDeviceWorks = true;
 	/** The user's design is from before the quorum device was added. */
 	boolean hasOldDesign;
+	boolean isUpgrading;
 
 	/** Builds and starts it. Its history has an earlier design to roll back to. */
 	ModelCluster(Layout layout, PacemakerTools tools) {

@@ -110,7 +110,11 @@ record NodeAnswers(ModelCluster cluster, Machine node) {
 		case "build-step" -> "done\n";
 		case "masked-units", "forbidden-modules", "missing-devices", "other-firewalls", "root-login" -> "end\n";
 		case "package-manager" -> "apt-get\n";
-		case "features" -> "Pacemaker 2.1.5 (Build: a3f44794f94)\n Supporting v3.16.1: agent-manpages\n";
+		case "os-release" -> node.isOld ? Layout.THREE.recorded(node.name).get(heading) : recorded(heading);
+		case "upgrade" -> "end -\n";
+		case "features" -> !node.isOld && cluster.nodes.stream().anyMatch(other -> other.isOld)
+				? "Pacemaker 3.0.0 (Build: 3.0.0)\n Supporting v3.20.0: agent-manpages\n"
+				: "Pacemaker 2.1.5 (Build: a3f44794f94)\n Supporting v3.16.1: agent-manpages\n";
 		case "storage" -> drbd.storage();
 		case "drbd-state", "drbd-events" -> drbd.events();
 		case "drbd-disks" -> drbd.disks();

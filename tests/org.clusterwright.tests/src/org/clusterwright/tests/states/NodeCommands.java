@@ -115,8 +115,22 @@ final class NodeCommands {
 			cluster.startCorosync(node);
 			node.runsDevice |= match.group(1) != null;
 		});
-		on("systemctl start pacemaker", match -> cluster.startPacemaker(node));
+		on("systemctl start pacemaker", match -> {
+			cluster.checker.require(!node.isOld || cluster.partition(node).contains(node) || cluster.nodes.stream()
+					.noneMatch(other -> !other.isOld && other.isOn && !other.running.isEmpty() && node.reaches(other)),
+					"an older node is started into a cluster that turns it away");
+			cluster.startPacemaker(node);
+		});
+		on("for nic in (?s:.*) dist-upgrade (?s:.*)try-restart ssh.service", match -> {
+			cluster.checker.require(!node.runsCorosync, "a member is upgraded");
+			node.isOld = false;
+		});
+		ignore("rm -rf /var/cache/apt/trixie (?s:.*)--download-only .*\nrm -rf \\S+", "sh steps/1\\d-.*",
+				"crm_resource --show-metadata .*");
 		test("systemctl stop pacemaker", match -> {
+			cluster.checker.require(!node.isOld || !node.runsPacemaker || cluster.isUpgrading
+					|| cluster.nodes.stream().allMatch(other -> other.isOld || !other.runsPacemaker),
+					"an older node is stranded");
 			node.isLeaving = node.runsPacemaker;
 			return !cluster.waitsForFencing(node);
 		});

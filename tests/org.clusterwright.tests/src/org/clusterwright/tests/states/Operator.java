@@ -100,6 +100,10 @@ final class Operator {
 	private Ending apply(ClusterChanges changes, Runnable meanwhile) throws IOException {
 		changes.leaveOut(without);
 		changes.skip(order.text().contains("--skip") ? EnumSet.allOf(Skip.class) : Set.of());
+		cluster.isUpgrading = order.change().equals("upgrade");
+		if (cluster.isUpgrading) {
+			changes.planUpgrades();
+		}
 		Design design = cluster.layout.design(order.change());
 		int entry = 0;
 		if (order.verb().equals("rollback")) {

@@ -11,7 +11,8 @@ record Order(String text) {
 			"maintenance-on", "maintenance-off", "check-fencing", "split-brain service NODE", "apply unchanged",
 			"apply resource", "apply nodes", "apply nodes --skip", "apply cluster", "rollback", "update --without",
 			"reboot NODE --without", "apply resource --without", "apply nodes --without", "apply firewall",
-			"apply quorum", "apply sbd", "apply sbd-quorum", "apply volume", "apply no-volume");
+			"apply quorum", "apply sbd", "apply sbd-quorum", "apply volume", "apply no-volume",
+			"apply upgrade");
 
 	String verb() {
 		return text.split(" ")[0];

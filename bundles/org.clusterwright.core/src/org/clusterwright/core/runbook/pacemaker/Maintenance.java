@@ -20,6 +20,7 @@ import org.clusterwright.core.runbook.SharedDisks;
 import org.clusterwright.core.runbook.VirtualMachines;
 import org.clusterwright.formats.NativeFile;
 import org.clusterwright.formats.Procedure;
+import org.clusterwright.model.catalog.StackName;
 import org.clusterwright.model.effective.EffectiveGuest;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.EffectiveService;
@@ -98,6 +99,9 @@ record Maintenance(RunbookCluster site, DocumentBuilder out, Resources resources
 		out.items(List.of("An update may re-enable services at boot. " + RunbookCluster.script(Procedure.BOOT_SERVICES) + " resets them.",
 				link(Headings.BACK) + ", and check that the cluster is healthy before you start on the next."));
 		out.note("Update " + site.all() + " within a few days. A node with an older Pacemaker may be unable to rejoin once the others are newer.");
+		if (site.cluster().stack().name() == StackName.DEBIAN12) {
+			out.text("To upgrade to Debian 13, change the design's `stack` line and run `clusterwright apply FILE --upgrade`. `clusterwright runbook FILE --since OLD` writes the same steps as a procedure.");
+		}
 	}
 
 	private void everyday(EffectiveService service) {

@@ -6,17 +6,21 @@ import java.util.regex.Pattern;
 import org.clusterwright.dsl.validation.DslChecks;
 import org.clusterwright.dsl.validation.ForStack;
 import org.clusterwright.model.catalog.StackFamily;
+import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.DesignPackage.Literals;
 import org.clusterwright.model.design.Raw;
 import org.clusterwright.model.design.Setting;
+import org.clusterwright.model.effective.Origin;
 import org.clusterwright.model.effective.Settings;
 import org.clusterwright.model.findings.Arg;
 import org.clusterwright.model.findings.Code;
+import org.clusterwright.model.stack.pacemaker.CibTree;
 import org.clusterwright.model.stack.pacemaker.Distribution;
 import org.clusterwright.model.stack.pacemaker.PackageFamily;
 import org.clusterwright.model.stack.pacemaker.Trait;
 import org.eclipse.emf.ecore.EObject;
 import org.eclipse.emf.ecore.EStructuralFeature;
+import org.eclipse.xtext.EcoreUtil2;
 import org.eclipse.xtext.validation.Check;
 
 /** Paths that only work on another release of Debian. */
@@ -29,6 +33,17 @@ public class DebianChecks extends DslChecks {
 	@Check
 	public void postgresqlIsInstalled(Setting setting) {
 		setting.getValues().stream().findFirst().map(Settings::text).ifPresent(path -> checkVersion(path, setting, Literals.SETTING__VALUES));
+	}
+
+	/** Resources in Pacemaker's own words have such paths too. */
+	@Check
+	public void statedPostgresqlIsInstalled(Cluster design) {
+		if (distribution(design).family() == PackageFamily.DEBIAN) {
+			CibTree.view(effective(design)).root().all().filter(element -> element.tag().equals("nvpair"))
+					.flatMap(pair -> Optional.ofNullable(pair.attributes().get("value")).stream())
+					.filter(value -> value.origin() instanceof Origin.Set && EcoreUtil2.getContainerOfType(value.origin().element(), Setting.class) == null)
+					.forEach(value -> checkVersion(value.value(), value.origin().element(), null));
+		}
 	}
 
 	@Check

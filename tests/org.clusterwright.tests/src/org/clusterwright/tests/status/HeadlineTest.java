@@ -1,0 +1,55 @@
+package org.clusterwright.tests.status;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.time.Instant;
+import java.util.List;
+
+import org.clusterwright.apply.desk.Headline;
+import org.clusterwright.core.status.Concern;
+import org.clusterwright.core.status.Probe;
+import org.junit.jupiter.api.Test;
+
+/** The first line of the Status view. */
+class HeadlineTest {
+	private final RecordedMachines machines = new RecordedMachines("move", "end", "node1", "node2");
+	private final Headline headline = new Headline();
+
+	private String at(int minute) {
+		return headline.of(machines.status(), Instant.EPOCH.plusSeconds(60L * minute)).text();
+	}
+
+	private void stopTheAddress() {
+		machines.change(Probe.SERVICES, "(IPaddr2\" role=\")Started(\" active=\")true", "$1Stopped$2false");
+	}
+
+	@Test
+	void anOutageIsTimedFromWhenItWasSeenToBegin() {
+		assertTrue(at(0).startsWith("Services run"), at(0));
+		stopTheAddress();
+		assertEquals("files is down", at(1));
+		assertEquals("files has been down for 3 min", at(4));
+	}
+
+	@Test
+	void oneThatWasThereBeforeMayBeOlder() {
+		stopTheAddress();
+		at(0);
+		assertEquals("files has been down for at least 2 min", at(2));
+	}
+
+	@Test
+	void whatIsNotSeenIsNotFine() {
+		machines.answers.clear();
+		assertEquals("The state of the services is unknown", at(0));
+	}
+
+	@Test
+	void mixedVersionsAreNamed() {
+		machines.change(Probe.SERVICES, "(name=\"node2[^>]* feature_set=\")[\\d.]+", "$13.20.0");
+		assertEquals(List.of("Pacemaker on node1 is older than on the other nodes"),
+				machines.status().judgements().stream().filter(found -> found.concern() == Concern.MIXED_VERSIONS)
+						.map(found -> found.says()).toList());
+	}
+}
