@@ -33,13 +33,13 @@ final class Application implements Progress {
 			Consent.DESTROYED_DATA, "--destroy-data", Consent.DELETED_SERVICE, "--allow-delete", Consent.UNDONE_CHANGE,
 			"--allow-undo", Consent.UPGRADE, Session.UPGRADE);
 	static final String HELP = """
-			  --yes          do not ask. This covers restarts that the plan names, but none of the next four.
-			  --allow-outage  agree to a full stop, or to a service that is left with nowhere to run
-			  --destroy-data  agree to partitioning and formatting blank disks
-			  --allow-delete  agree to deleting services, if the design says "protect yes"
-			  --allow-undo   agree to undoing another's change, if the design says "protect yes"
+			  --yes          do not ask, even if services restart. The next four options are still needed.
+			  --allow-outage  allow stopping the whole cluster, or leaving a service with no node to run on
+			  --destroy-data  allow partitioning and formatting blank disks
+			  --allow-delete  allow deleting services, if the design says "protect yes"
+			  --allow-undo   allow undoing somebody else's change, if the design says "protect yes"
 			  --diff         show new files and resources in full, not as one line each
-			  --break-lock ID  first remove the lock of an apply that has died
+			  --break-lock ID  first remove the lock that a crashed apply has left
 			  --json         print the plan and the outcome as one JSON object; the log goes to standard error
 			""" + Session.PLANNING_HELP
 			+ "Exit codes: 0 done, or nothing to do; 1 refused or failed; 2 usage or I/O error.\n" + Session.SUDO_HELP;
@@ -57,6 +57,9 @@ final class Application implements Progress {
 		session.readOnlyMark().check();
 		Optional<String> lockId = call.value(BREAK_LOCK);
 		if (lockId.isPresent()) {
+			if (call.has(Session.UPGRADE)) {
+				call.print("If a node is still upgrading its packages, this first waits for that to end.");
+			}
 			session.changes().breakLock(design, lockId.get());
 		}
 		Proposal proposal = plan(design, rollback);

@@ -28,15 +28,15 @@ final class ApplyCommand implements Command {
 
 	@Override
 	public String purpose() {
-		return "build or change the cluster, as plan lists it";
+		return "build or change the cluster to match the design";
 	}
 
 	@Override
 	public String details() {
 		return """
-				Shows the plan, asks, carries it out with a live log, and reads the result back. A saved plan is
-				refused if the cluster has changed since. After a failure or a crash, apply again: it does what is
-				left. See docs/run/change.md.
+				Shows the plan, asks you, carries it out, and checks the result. A saved plan is refused if the cluster
+				has changed since it was made. After a failure or a crash, run apply again to do the remaining steps.
+				See docs/run/change.md.
 				""" + Session.UPGRADE_HELP + Application.HELP;
 	}
 

@@ -49,17 +49,17 @@ final class DriftCommand implements Command {
 
 	@Override
 	public String purpose() {
-		return "list where the nodes and what runs on them differ from the design";
+		return "list where the running cluster differs from the design";
 	}
 
 	@Override
 	public String details() {
 		return """
-				Compares the nodes with each other, their files with the design, and what runs with both. Standby,
-				maintenance mode and bans are listed as kept, and are a problem if they leave a service nowhere to go.
-				It changes nothing on the nodes; "apply" puts them back. See docs/run/drift.md.
-				  --adopt        take the differences with these IDs into the design; without IDs, all where the
-				                 design has not changed too. It shows the edit and asks first.
+				Compares the nodes with each other, and their files and running settings with the design. Standby,
+				maintenance mode and bans are listed too, but count as a problem only if a service has no node to fail
+				over to. It changes nothing on the nodes; "apply" restores the design there. See docs/run/drift.md.
+				  --adopt        copy the differences with these IDs into the design. Without IDs, it copies all except
+				                 settings that you have also edited in the design. It shows the edit and asks first.
 				  --yes          do not ask
 				  --json         print the result as one JSON object
 				Exit codes: 0 no drift, or all adopted; 3 drift or a problem, or something was not adopted;

@@ -37,7 +37,7 @@ final class HistoryCommand implements Command {
 	@Override
 	public String details() {
 		return """
-				Reads the journal that the nodes keep, oldest entry first, with what operate has done. Times are in UTC.
+				Lists the applies and actions that Clusterwright has recorded on the nodes, oldest first, in UTC.
 				  --design N     print the design of entry N instead
 				  --json         print the entries, with their steps, as one JSON object
 				""" + Session.SUDO_HELP;

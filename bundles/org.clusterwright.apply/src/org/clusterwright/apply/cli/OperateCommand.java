@@ -48,40 +48,41 @@ final class OperateCommand implements Command {
 	@Override
 	public String details() {
 		return """
-				Without an action, lists the nodes, services and resources. An action shows its commands and their
-				predicted effect, asks, runs them, and reads the result back. See docs/run/maintenance.md.
+				Without an action, lists the nodes, services and resources. With one, it shows the commands and their
+				predicted effect, asks you, runs them, and checks the result. See docs/run/maintenance.md.
 				With ssh://[user@]host[:port] in place of a design, it finds the other nodes from that one.
-				  move SERVICE [NODE]        move it, or migrate it live; no constraint stays behind (also: migrate)
-				  standby NODE               empty the node
-				  unstandby NODE             bring it back
-				  maintenance on|off [NAME]  for the cluster, a node or a service
-				  enable SERVICE             let it run
-				  disable SERVICE            stop it
-				  restart SERVICE            stop it and start it, with all that depends on it
-				  ban SERVICE [NODE]         keep it off a node until it is cleared
-				  cleanup [NAME]             forget the failures of the cluster, a node or a service
-				  clear SERVICE              delete the moves and bans that others have left
-				  check-fencing [DEVICE]     ask the fence devices for their status; nothing is switched
-				  split-brain RESOURCE       show each copy of a DRBD resource; with --discard, recover
-				  read-only [on|off]         refuse actions, apply and rollback on this cluster, for this user
-				These jobs take the lock and go into the history. To resume one, run it again.
-				  update [NODE]              empty, update, reboot and bring back one node at a time
-				  reboot NODE                the same without the update
-				  stop [NODE]                stop the cluster there, or everywhere
-				  start [NODE]               start it there, or everywhere
-				  fence NODE                 have the cluster cut its power
-				  confirm-fenced NODE        tell the cluster that you have cut its power
+				  move SERVICE [NODE]        move or live-migrate a service, and leave no constraint (also: migrate)
+				  standby NODE               put a node in standby, which moves its services away
+				  unstandby NODE             take a node out of standby
+				  maintenance on|off [NAME]  set maintenance mode for the cluster, a node or a service
+				  enable SERVICE             allow a service to start
+				  disable SERVICE            stop a service, and keep it stopped
+				  restart SERVICE            restart a service and everything that depends on it
+				  ban SERVICE [NODE]         keep a service off a node until you clear the ban
+				  cleanup [NAME]             clear the failures of the cluster, a node or a service
+				  clear SERVICE              remove the constraints that moves and bans have left
+				  check-fencing [DEVICE]     ask the fence devices for the power status; no node is fenced
+				  split-brain RESOURCE       compare the copies of a DRBD resource; with --discard, recover
+				  read-only [on|off]         keep yourself from changing this cluster by accident
+				The following actions are called jobs. While one runs, nobody else can change the cluster with
+				Clusterwright. If a job is interrupted, run it again to finish it.
+				  update [NODE]              install package updates and reboot, one node at a time
+				  reboot NODE                move a node's services away, reboot it, and let it rejoin
+				  stop [NODE]                stop the cluster on one node, or on all nodes
+				  start [NODE]               start the cluster on one node, or on all nodes
+				  fence NODE                 have the cluster fence a node
+				  confirm-fenced NODE        tell the cluster that you have powered off a node yourself
 				A SERVICE is a service or guest of the design, or the ID of any resource.
 				  --dry-run      only show the commands and the prediction
-				  --yes          do not ask. This covers none of the next four.
-				  --allow-outage  agree that a service which the action does not name stops, or that a node is fenced
-				  --destroy-data  agree to losing the changes of the node that --discard names
-				  --alone        agree to starting without the nodes that are down, whose data may be newer
-				  --node-is-off  vouch that the node of confirm-fenced has no power, or those that start cannot fence
-				  --command TEXT  what update runs on each node, as root, in place of apt-get, dnf or zypper
-				  --without LIST  the nodes and fence devices that a job goes without, separated by commas
-				  --discard NODE  the node whose changes a split brain loses
-				  --break-lock ID  first remove the lock of an apply or a job that has died
+				  --yes          do not ask for confirmation. The next four options must still be given where needed.
+				  --allow-outage  allow the action to stop other services, or to fence a node
+				  --destroy-data  accept losing the changes on the node that --discard names
+				  --alone        start without the nodes that are down, although their data may be newer
+				  --node-is-off  confirm that you have powered off the missing nodes
+				  --command TEXT  the command that "update" runs on each node as root, instead of apt-get, dnf or zypper
+				  --without LIST  run a job although these nodes or fence devices are down; separate them by commas
+				  --discard NODE  resolve a split brain by discarding the changes on this node
+				  --break-lock ID  first remove the lock that a crashed apply or job has left
 				  --skip macs    do not check the nodes' MAC addresses
 				  --json         print one JSON object; the log goes to standard error
 				Exit codes: 0 done, or nothing to do; 1 refused or failed; 2 usage or I/O error.

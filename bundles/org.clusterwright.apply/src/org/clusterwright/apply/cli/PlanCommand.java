@@ -28,21 +28,21 @@ final class PlanCommand implements Command {
 
 	@Override
 	public String purpose() {
-		return "list the steps that would bring the running cluster to the design";
+		return "list the steps that would make the running cluster match the design";
 	}
 
 	@Override
 	public String details() {
 		return """
-				Compares the design with the nodes. It lists the changes with their old and new values, what they undo
-				of other people's work, and the steps in order, each with its diff, the design's lines behind it, and
-				its effect: none, reload, restarts these services, one node at a time, full stop, or destroys data.
-				Restarts come from the cluster's own crm_simulate. It changes nothing.
+				Compares the design with the nodes, and changes nothing. It lists each change with its old and new
+				value, and says if that would undo somebody else's work. Then it lists the steps in order. Each step
+				shows its diff, the lines of the design that cause it, and its effect on services and data.
+				The cluster's own crm_simulate predicts which resources restart.
 				  --diff         show new files and resources in full, not as one line each
 				  -o PLAN        save the plan, for "apply PLAN"; it holds no passwords
 				  --json         print the plan as one JSON object
 				""" + Session.UPGRADE_HELP + Session.PLANNING_HELP
-				+ "Exit codes: 0 nothing to do; 3 there are changes; 1 refused, or what should run does not;\n"
+				+ "Exit codes: 0 nothing to do; 3 there are changes; 1 refused, or a service is not running;\n"
 				+ "2 usage or I/O error.\n"
 				+ Session.SUDO_HELP;
 	}

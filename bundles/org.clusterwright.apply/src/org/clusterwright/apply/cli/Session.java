@@ -52,7 +52,7 @@ final class Session {
 	static final String UPGRADE_HELP = """
 			  --upgrade      upgrade nodes from Debian 12 to 13 in place, if the design says "stack debian13"
 			""";
-	static final String SUDO_HELP = "A user other than root works through sudo, with --password-file if it asks.\n";
+	static final String SUDO_HELP = "Users other than root need sudo. Give its password with --password-file.\n";
 
 	@FunctionalInterface
 	interface Work {

@@ -60,6 +60,8 @@ public final class Headline {
 		} else if (!names(status, Set.of(Concern.TWICE, Concern.ACTIVE_TWICE, Concern.SPLIT_BRAIN, Concern.PARTITION))
 				.isEmpty()) {
 			return new Line(Tone.BAD, "Data is at risk");
+		} else if (!names(status, Set.of(Concern.FENCING, Concern.FENCING_STUCK)).isEmpty()) {
+			return new Line(Tone.BAD, "The cluster is waiting for fencing");
 		} else if (!stopped.isEmpty()) {
 			return new Line(Tone.CAUTION, subject(stopped, "is", "are") + " not running");
 		} else if (status.services().stream().noneMatch(ClusterStatus.Placed::isRunning)) {

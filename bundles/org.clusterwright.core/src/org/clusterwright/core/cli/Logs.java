@@ -86,11 +86,11 @@ final class Logs implements Verb {
 		return """
 				SOURCE is a log file, a folder or an archive, as made by logrotate, sosreport or crm_report (tar, zip, gzip, bzip2, xz), or - for standard input. In folders and archives,
 				all files whose lines begin with a timestamp are read. A design (FILE.cluster) stands for its running nodes, and ssh://[user@]host[:port] for all nodes of that cluster: their system logs are read over SSH, for the last day or from --since.
-				  --events       how things stand at the end, what is still wrong, and earlier incidents: each with its cause, how sure that is, its lines, and what to do. Saved status
+				  --events       summarize the logs: the final state, what is still wrong, and earlier incidents. Each incident has its cause, how certain that is, its log lines, and what to do. Saved status
 				                 output and configuration files among the sources are judged too. Unless the output is a terminal, the cluster's events and the errors that no
 				                 rule explains follow. From standard input, the events come first
-				  --all          with --events: every verdict in full, every event, and what the events mean
-				  --design FILE  with --events: name the settings of this design that bear on each verdict. Without it, those of a design or a cib.xml among the sources
+				  --all          with --events: every incident in full, every event, and what the events mean
+				  --design FILE  with --events: name the settings in this design that are relevant to each incident. By default, a design or cib.xml among the sources is used
 				  --since TIME   start at this time: "2011-09-15 16:08:19", "Sep 15 16:08", 16:08, or 90s, 10m, 2h, 1d before the end of the logs
 				  --until TIME   stop at this time
 				  --around TIME  from 10 minutes before this time to 20 minutes after it

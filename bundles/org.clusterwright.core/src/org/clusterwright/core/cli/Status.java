@@ -37,10 +37,10 @@ final class Status implements Verb {
 	public String details() {
 		return """
 				Queries all nodes of a design over SSH: membership and quorum, services and guests, DRBD, bonds. The answers are compared with each other and with the design. The report says what is wrong: each cause once, with its effects and what to do. Nothing is installed or changed on the nodes.
-				Its first line answers whether a node's services would come back if it died now: yes, no or unknown, with the reasons.
-				It includes the verdict of "drift". It needs root or sudo; what it may not read is unknown.
-				With ssh://[user@]host[:port] in place of a design, it finds the other nodes from that one, and there is no drift.
-				Several clusters are asked at the same time, without drift. Each gets one line, the worst first.
+				It begins with the services that are down. Then it says whether services would fail over if a node died now: yes, no or unknown.
+				It also summarizes what "drift" would find. It needs root or sudo, and reports whatever it may not read as unknown.
+				With ssh://[user@]host[:port] in place of a design, it finds the other nodes from that one, and has no design to compare with.
+				If you name several clusters, each gets one line, the worst first, and drift is not checked.
 				  --watch        keep running and print the status whenever it changes, until Ctrl+C
 				  --json         one JSON object: that answer, nodes, services and judgements, each with its severity, summary, meaning and what to do
 				The exit code is 1 if there is an error, and otherwise 2 if it could not read enough to answer.

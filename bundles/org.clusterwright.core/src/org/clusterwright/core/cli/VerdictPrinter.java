@@ -20,7 +20,7 @@ final class VerdictPrinter {
 		NONE,
 		/** The events with repeats folded, the summary and the other errors. */
 		FOLDED,
-		/** Also every verdict in full, every event, and what each kind means. */
+		/** Also every incident in full, every event, and what each kind means. */
 		ALL
 	}
 

@@ -60,7 +60,7 @@ final class WhatIfVerb implements Verb {
 				  --cold-start    start the cluster after a full stop, with the given parts broken
 				  --move SERVICE  move a service or guest to the node given as PART
 				  --json          print one object, with every prediction in full
-				No part is made to fail. A design with errors is predicted as far as possible; the
+				This breaks nothing. A design with errors is predicted as far as possible; the
 				errors are printed and the exit code is 1. The outcome does not affect the exit code.
 				""" + NodeLogin.ADDRESS_DETAILS + NodeLogin.HOST_DETAILS;
 	}

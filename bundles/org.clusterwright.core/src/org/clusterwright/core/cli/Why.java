@@ -55,7 +55,7 @@ final class Why implements Verb {
 	public String details() {
 		return """
 				Follows a service or resource through its groups and constraints to the standby, ban, failure, ticket,
-				attribute or full node that holds it back, and names the cure. With NODE, it asks only about that one.
+				attribute or full node that blocks it, and says what to do. With NODE, it considers only that node.
 				A design (FILE.cluster) or an address stands for the running Pacemaker cluster, which is not changed.
 				Any other file, or -, is the output of "cibadmin --query" or a pe-input file, compressed or not.
 				  --json         one JSON object: resource, state, inService, causes, afterward and doubt

@@ -43,7 +43,7 @@ record MachineRun(StackName stack, String storage, Set<Template> templates) {
 		String others = runs.stream().map(run -> (STAND_INS.contains(run.stack) ? "a stand-in for " : "")
 				+ words(run.stack, storage.map(chosen -> run.storage))).distinct()
 				.collect(Collectors.joining(", or "));
-		return Optional.of(subject + " has not run on machines"
+		return Optional.of(subject + " has not been tested on virtual machines"
 				+ (runs.isEmpty() ? "" : " with " + words(stack, storage) + ", only with " + others)
 				+ ". Test its failover first.");
 	}

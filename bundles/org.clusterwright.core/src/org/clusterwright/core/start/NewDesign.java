@@ -106,7 +106,7 @@ public final class NewDesign {
 		}
 	}
 
-	/** One line, if the template or its workload has not run on machines with the chosen stack and storage. */
+	/** One line, if the template or its workload has not been tested on virtual machines with the chosen stack and storage. */
 	public Optional<String> untested() {
 		return MachineRun.warning(templates, Stacks.of(cluster).name(),
 				question("drbd-version").map(version -> "DRBD " + version.value())

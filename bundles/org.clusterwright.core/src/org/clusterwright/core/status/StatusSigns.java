@@ -181,6 +181,6 @@ public record StatusSigns(ClusterStatus status) implements LiveState {
 			return "";
 		}
 		String listed = String.join(" ", names);
-		return ": " + (listed.length() <= LONGEST_GUEST_LIST ? listed : names.size() + (names.size() == 1 ? " guest" : " guests"));
+		return ": runs " + (listed.length() <= LONGEST_GUEST_LIST ? listed : names.size() + (names.size() == 1 ? " guest" : " guests"));
 	}
 }

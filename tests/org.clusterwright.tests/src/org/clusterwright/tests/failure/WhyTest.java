@@ -92,7 +92,7 @@ class WhyTest {
 	void aCureThatHelpsTwoNodesIsGivenOnceAndNamedForBoth() {
 		String cib = settled("location cli-ban-x: stack avoids a  location cli-ban-y: stack avoids b", "",
 				text -> text.replace("attributes standby=on", ""));
-		assertEquals(List.of("  To do: Clear it, unless it is still needed.", "  To do: The same as for a."),
+		assertEquals(List.of("  To do: Clear the constraint if you no longer need it.", "  To do: The same as for a."),
 				WhyText.lines(why(cib), cause -> Optional.empty()).stream().filter(line -> line.contains("To do"))
 						.toList());
 	}

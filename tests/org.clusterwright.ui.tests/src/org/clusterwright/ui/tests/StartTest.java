@@ -254,7 +254,7 @@ class StartTest {
 		assertTrue(Workbench.until(wizard::canFinish));
 		assertTrue(dialog.getShell().getDefaultButton().getText().contains("Next"));
 		assertTrue(Workbench.find(Link.class, "newDesign.steps.cluster").getText().matches("1. Cluster.*7. Review.*"));
-		assertTrue(dialog.getCurrentPage().getMessage().contains("has not run on machines with el9"));
+		assertTrue(dialog.getCurrentPage().getMessage().contains("has not been tested on virtual machines with el9"));
 		type("newDesign.name", "hv-one");
 		assertFalse(wizard.canFinish(), "it would save the design of the earlier answers");
 		assertTrue(Workbench.until(wizard::canFinish));

@@ -134,6 +134,7 @@ class StatusViewTest {
 			PlatformUI.getWorkbench().showPerspective(OperatePerspective.ID, Workbench.window());
 			cluster.connect();
 			OperateChecks.assertTheButtonOpensTheMoveBack(cluster);
+			screenshot("status-resync");
 
 			Table rows = Workbench.find(Table.class, "status.clusters");
 			Workbench.await(() -> rows.isVisible() && rows.getItem(1).getText(2).equals("no"), "no answer");

@@ -94,6 +94,7 @@ public final class Messages extends NLS {
 	public static String showLog;
 	public static String showInDesign;
 	public static String why;
+	public static String startAlone;
 
 	static {
 		NLS.initializeMessages("org.clusterwright.remote.ui.resources.messages", Messages.class);

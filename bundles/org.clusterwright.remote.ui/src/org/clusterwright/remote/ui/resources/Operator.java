@@ -64,7 +64,8 @@ public record Operator(IWorkbenchPage page, OpenDesign design, LiveCluster clust
 		case "apply" -> cure(Messages.planChanges, () -> changes().ifPresent(ChangesView::plan));
 		case "rollback" -> cure(Messages.showHistory, () -> changes().ifPresent(ChangesView::showHistory));
 		case "logs" -> cure(Messages.showLog.replace("&", ""), this::showLog);
-		default -> Request.of(advised).map(request -> new Cure(ActionLabels.of(request).replace("&", ""),
+		default -> Request.of(advised).map(request -> new Cure(advised.words().contains("--alone")
+				? Messages.startAlone : ActionLabels.of(request).replace("&", ""),
 				VisibleText.of(request.title()), () -> open(request)));
 		};
 	}
