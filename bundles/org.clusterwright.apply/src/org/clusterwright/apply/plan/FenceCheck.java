@@ -55,5 +55,7 @@ record FenceCheck(List<Query> queries) implements Action {
 	@Override
 	public void describe(DocumentBuilder out) {
 		out.run(Action.on(queries.getFirst().nodes().subList(0, 1)), "crm_mon -1 --inactive");
+		out.text("Every fence device must be started, without failures. Then run `clusterwright operate FILE "
+				+ "check-fencing`, or check that this node's fence agents can ask for the other nodes' power state.");
 	}
 }

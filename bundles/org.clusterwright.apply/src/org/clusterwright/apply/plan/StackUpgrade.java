@@ -88,13 +88,18 @@ public final class StackUpgrade {
 			new StartNodes(forecast).addReturn(back, node, () -> fencing.addCheck(back, node));
 		}
 		draft.note("The point of no return is when the cluster stops on " + order.getLast() + ". After that, no node "
-				+ "with Debian 12 can join. Before it, you can reinstall an upgraded node with Debian 12.");
+				+ "with Debian 12 can join. Until then, do not restart the cluster on such a node, because an "
+				+ "upgraded node that has become the DC can turn it away.");
 	}
 
 	private void check(CibElement cib, List<String> untouched) {
 		UpgradeObstacles obstacles = new UpgradeObstacles(draft);
 		obstacles.checkCib(cib);
-		untouched.stream().filter(node -> !draft.isOffline()).forEach(obstacles::checkNode);
+		if (draft.isOffline()) {
+			obstacles.addChecksByHand(nodes);
+		} else {
+			untouched.forEach(obstacles::checkNode);
+		}
 		if (!draft.design().managesAll() || draft.state().skips(Skip.PACKAGES) || draft.state().skips(Skip.SYSTEM)) {
 			draft.refuse(RefusalCode.UNSUPPORTED, "Apply upgrades only nodes whose packages, system and files it "
 					+ "manages. Upgrade them by hand, as \"clusterwright migrate\" describes, and then apply.");
@@ -151,6 +156,10 @@ public final class StackUpgrade {
 		agents.stream().filter(agent -> PackagedAgents.packageOf(Distribution.DEBIAN12, agent).isPresent())
 				.forEach(agent -> reboot.require(node, "crm_resource --show-metadata " + ShellQuote.single(agent)
 						+ " > /dev/null", "The agent " + agent + " does not run there. Install it, and apply again."));
+		if (draft.isOffline() && draft.design().packages().contains("drbd-dkms")) {
+			reboot.require(node, "modinfo -F version drbd | grep -q '^9'", "DKMS has not built DRBD 9 for the new "
+					+ "kernel. Install drbd-dkms from LINBIT's repository for trixie, and reboot.");
+		}
 		reboot.activated(own).add(Marks.clear(node, Marks.UPGRADE));
 	}
 }

@@ -4,6 +4,7 @@ import static org.clusterwright.model.text.AdvisedCommand.operate;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -11,8 +12,15 @@ import java.util.stream.Stream;
 
 import org.clusterwright.apply.cib.CibElement;
 import org.clusterwright.apply.nodes.RefusalCode;
+import org.clusterwright.apply.nodes.Scripts;
+import org.clusterwright.apply.step.Action;
 import org.clusterwright.apply.step.Draft;
+import org.clusterwright.apply.step.Risk;
+import org.clusterwright.apply.step.Site;
+import org.clusterwright.apply.step.StepKind;
+import org.clusterwright.core.document.DocumentBuilder;
 import org.clusterwright.model.stack.pacemaker.Distribution;
+import org.clusterwright.model.stack.pacemaker.DroppedConfig;
 import org.clusterwright.model.stack.pacemaker.PackagedAgents;
 import org.clusterwright.model.text.WordList;
 
@@ -27,17 +35,52 @@ record UpgradeObstacles(Draft draft) {
 			"pinned", "%s pins package versions in %s. Remove the pins for the upgrade.",
 			"unfinished", "On %s, the installation of %s is unfinished. Run dpkg --configure -a.",
 			"converts", "%s has %s. Debian 13 replaces that with a version that changes its data or configuration, "
-					+ "and the old one cannot stay. Upgrade the nodes by hand after a backup, and then apply.",
+					+ "and the old one cannot stay. Once it has run on an upgraded node, it must not move back. "
+					+ "Back it up, upgrade the nodes by hand as its manual says, and then apply.",
 			"old-ssh", "%s has OpenSSH %s, which can lock you out during the upgrade. First use " + operate("update")
 					+ ".",
 			"sysctl", "%s has settings in %s, which Debian 13 does not read. Move them to /etc/sysctl.d.",
 			"space", "On %s, %s. Make room there.");
-	/** From Pacemaker's xml/upgrade-3.10-*.xsl and its change log: what version 3 removes or ignores. */
-	private static final Set<String> DROPPED_ELEMENTS = Set.of("master", "rkt", "lifetime");
-	private static final Set<String> DROPPED_ATTRIBUTES = Set.of("masters", "moon", "rsc-instance",
-			"with-rsc-instance", "first-instance", "then-instance");
+	private static final String OLD_SERVER = " stays installed, and its data is not converted. Debian 13 has no "
+			+ "updates for it. The new C library may sort text differently, so run REINDEX in each database that "
+			+ "warns of a collation version mismatch.";
+	/** Pacemaker's xml/upgrade-3.10-*.xsl also take these out, so a running cluster would change unnoticed. */
+	private static final Set<String> DROPPED_ATTRIBUTES = Set.of("rsc-instance", "with-rsc-instance", "first-instance",
+			"then-instance");
 	private static final Set<String> DROPPED_SETTINGS = Set.of("remove-after-stop", "restart-type", "can_fail",
 			"can-fail", "role_after_failure");
+
+	/** A procedure has not seen the nodes, so its reader makes the checks. */
+	void addChecksByHand(List<String> nodes) {
+		draft.step(StepKind.CHECK, "Look for obstacles")
+				.note("Back up your data and each node's /etc. If you can reach the nodes, \"clusterwright plan FILE "
+						+ "--upgrade\" makes these checks for you, and also checks the running CIB.")
+				.note("Work in tmux or on the console, because a lost connection would end dpkg. After an "
+						+ "interruption, repeat the step that you were in.")
+				.add(new ByHand(nodes));
+	}
+
+	private record ByHand(List<String> nodes) implements Action {
+		@Override
+		public Risk risk() {
+			return Risk.NONE;
+		}
+
+		@Override
+		public void perform(Site site) {
+			throw new IllegalStateException("only a procedure has this step");
+		}
+
+		@Override
+		public void describe(DocumentBuilder out) {
+			out.run(Action.on(nodes), "sh << 'END'\n" + Scripts.resource(StackUpgrade.class, "upgrade.sh")
+					.replaceAll("(?m)^#.*\n", "").replace("\t", "  ") + "END");
+			out.text("The last line must be `end -`. Deal with every other line first. They mean:");
+			new TreeMap<>(OF_NODE).forEach((word, text) -> out.text("`" + word + "`: "
+					+ text.formatted("NODE", "DETAIL")));
+			out.text("`postgresql`: The server" + OLD_SERVER);
+		}
+	}
 
 	void checkNode(String node) {
 		Map<String, List<String>> found = draft.known(draft.node(node).answer(StackUpgrade.HEADING)).stream()
@@ -48,9 +91,7 @@ record UpgradeObstacles(Draft draft) {
 		}
 		found.keySet().stream().filter(OF_NODE::containsKey).forEach(word -> draft.refuse(RefusalCode.NOT_READY,
 				OF_NODE.get(word).formatted(node, WordList.of(found.get(word)))));
-		found.getOrDefault("postgresql", List.of()).forEach(server -> draft.warn(server + " stays installed, and its "
-				+ "data is not converted. Debian 13 has no updates for it. The new C library may sort text "
-				+ "differently, so run REINDEX in each database that warns of a collation version mismatch."));
+		found.getOrDefault("postgresql", List.of()).forEach(server -> draft.warn(server + OLD_SERVER));
 	}
 
 	/** The running CIB may have more than the design. */
@@ -73,10 +114,14 @@ record UpgradeObstacles(Draft draft) {
 	}
 
 	private static Stream<String> dropped(CibElement element) {
-		return Stream.of(Stream.of(element.tag()).filter(DROPPED_ELEMENTS::contains),
+		String tag = element.tag();
+		Stream<Optional<DroppedConfig>> unsupported = Stream.concat(
+				Stream.of(DroppedConfig.ofElement(tag), DroppedConfig.ofRules(tag, element.children("rule").count())),
+				element.attributes().keySet().stream()
+						.map(name -> DroppedConfig.ofAttribute(tag, name, element.get(name))));
+		return Stream.of(unsupported.flatMap(Optional::stream).map(DroppedConfig::what),
 				element.attributes().keySet().stream().filter(DROPPED_ATTRIBUTES::contains),
 				Stream.of(element.get("name")).filter(DROPPED_SETTINGS::contains),
-				Stream.of(element.get("class")).filter(Set.of("nagios", "upstart")::contains),
 				Stream.of("fencing levels above 9").filter(any -> element.get("index").matches("0*[1-9]\\d+")))
 				.flatMap(names -> names);
 	}

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -39,6 +40,8 @@ public record Migration(String cluster, StackName from, StackName to, List<Migra
 	private static final Set<Code> IGNORED = Set.of(Code.NETWORK_SETTING_IGNORED, Code.RAW_WRITTEN_NOWHERE, Code.BOND_OPTION_CONFLICT);
 	/** Only notes in a design, but they change how a migrated cluster behaves. */
 	private static final Set<Code> APPROXIMATE = Set.of(Code.NEAREST_EQUIVALENT, Code.AUTOSTART_IGNORED, Code.RESOURCE_RENAMED);
+
+	private static final Pattern VERSIONED_DATA = Pattern.compile("/var/lib/(?:postgresql|pgsql)/([0-9][0-9.]*)/\\w+");
 
 	public Migration {
 		notes = List.copyOf(notes);
@@ -80,6 +83,7 @@ public record Migration(String cluster, StackName from, StackName to, List<Migra
 		ParsedDesign migrated = language.validate(Replacement.apply(design.text(), edits));
 		EffectiveCluster after = Stacks.effective(migrated.root().orElseThrow());
 		problems(design, migrated, edits, notes);
+		noteVersionedData(design.text(), to, notes);
 		new ChangedValues(before, after, notes).report();
 		departure.explain(before, after, notes);
 		return new Migration(before.name().value(), before.stack().name(), to, notes.sorted(), new MigrationSteps(before, after, departure).all(), edits);
@@ -110,6 +114,13 @@ public record Migration(String cluster, StackName from, StackName to, List<Migra
 				}
 			}
 		});
+	}
+
+	/** No check reports such a directory, because it works under any name. */
+	private static void noteVersionedData(String text, StackName to, Notes notes) {
+		VERSIONED_DATA.matcher(text).results().forEach(path -> notes.add(Kind.DECISION, path.start(), path.group(),
+				"By its name, this holds data of PostgreSQL " + path.group(1) + ". Only that version can read it. If "
+						+ to + " has another, keep the old server or convert the data."));
 	}
 
 	/** Every error on the new stack, and the warnings that the old one did not have. */

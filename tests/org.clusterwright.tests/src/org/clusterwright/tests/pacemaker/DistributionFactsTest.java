@@ -42,6 +42,7 @@ class DistributionFactsTest {
 			no-lock-manager    | el10     | el9      | volume-group v on /dev/mapper/a { volume x 1GiB }
 			no-lock-manager    | el10     | el9      | service s { start clusterfs c { device /dev/a  mountpoint /a } }
 			no-lock-manager    | el10     | el9      | configure cib { primitive p { agent ocf:pacemaker:controld } }
+			postgresql-version | ubuntu2404 | debian12 | service s { start systemd "postgresql@15-main" }
 			postgresql-version | ubuntu2404 | debian12 | raw /etc/postgresql/15/main/pg_hba.conf at file "local"
 			foreign-path       | el9      | debian12 | raw /etc/postgresql/15/main/pg_hba.conf at file "local"
 			""")

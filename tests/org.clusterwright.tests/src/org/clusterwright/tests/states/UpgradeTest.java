@@ -46,6 +46,7 @@ class UpgradeTest {
 			, node1~upgrade~^~FAILS / apply upgrade                             | only on what it has seen
 			, .*~cib~(name=")resource-stickiness~$1restart-type / apply upgrade | does not support restart-type
 			, .*~cib~heartbeat" type="Dummy~pacemaker" type="o2cb / apply upgrade | the agent ocf:pacemaker:o2cb
+			, .*~cib~<node id~<node type="ping" id / apply upgrade              | nodes of the type ping
 			, .*~cib~app.state~other.state / apply upgrade                      | must be the only change
 			, .*~file /etc/drbd.d/files.res~7789~7788 / apply upgrade           | must be the only change
 			, off node2 / apply upgrade --without                               | needs every node
@@ -88,6 +89,7 @@ class UpgradeTest {
 		ChangePlan plan = ChangePlanner.plan(new Draft.Inputs(next, Optional.of(old), OfflineState.of(old, next),
 				SecretSource.NONE, true, false), Optional.empty()).plan();
 		assertEquals(List.of(), plan.obstacles());
+		assertEquals("Look for obstacles", plan.steps().getFirst().title());
 		assertEquals(Set.of(ClusterChanges.Consent.UPGRADE), ClusterChanges.Consent.neededFor(plan));
 		assertEquals(template.equals("gfs2"), plan.steps().stream().flatMap(step -> step.actions().stream())
 				.flatMap(action -> action.commandLines().stream()).anyMatch(line -> line.contains("dlm-fencing")));

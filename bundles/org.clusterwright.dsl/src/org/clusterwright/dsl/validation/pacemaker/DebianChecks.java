@@ -26,9 +26,9 @@ import org.eclipse.xtext.validation.Check;
 /** Paths that only work on another release of Debian. */
 @ForStack(family = StackFamily.PACEMAKER)
 public class DebianChecks extends DslChecks {
-	/** Not the data directory, which can have any name. */
+	/** Not the data directory, which can have any name. A unit is named after its configuration. */
 	private static final Pattern VERSIONED = Pattern.compile(
-			"^(?:/(?:usr/lib|etc)/postgresql/(?=[0-9]+/)|/var/log/postgresql/postgresql-(?=[0-9]+-))([0-9]+)");
+			"^(?:/(?:usr/lib|etc)/postgresql/(?=[0-9]+/)|(?:/var/log/postgresql/postgresql-|postgresql@)(?=[0-9]+-))([0-9]+)");
 
 	@Check
 	public void postgresqlIsInstalled(Setting setting) {
@@ -43,6 +43,8 @@ public class DebianChecks extends DslChecks {
 					.flatMap(pair -> Optional.ofNullable(pair.attributes().get("value")).stream())
 					.filter(value -> value.origin() instanceof Origin.Set && EcoreUtil2.getContainerOfType(value.origin().element(), Setting.class) == null)
 					.forEach(value -> checkVersion(value.value(), value.origin().element(), null));
+			CibTree.view(effective(design)).root().all().filter(element -> element.tag().equals("primitive"))
+					.forEach(unit -> checkVersion(unit.value("type").orElse(""), unit.origin().element(), null));
 		}
 	}
 

@@ -27,6 +27,7 @@ import org.clusterwright.model.effective.Origin;
 import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.stack.pacemaker.CibTree;
 import org.clusterwright.model.stack.pacemaker.Distribution;
+import org.clusterwright.model.stack.pacemaker.DroppedConfig;
 import org.clusterwright.model.stack.pacemaker.PackageNames;
 import org.clusterwright.model.stack.pacemaker.PackagedAgents;
 import org.clusterwright.model.stack.pacemaker.StatedVersions;
@@ -40,12 +41,6 @@ public class DistributionChecks extends DslChecks {
 	/** Paths that match the pattern, and what the design's distribution has in their place. */
 	private record ForeignPath(String pattern, String instead) {
 	}
-
-	/** What to use in place of the elements that Pacemaker 3.0 dropped, by its ChangeLog.md. */
-	private static final Map<String, String> DROPPED_ELEMENTS = Map.of(
-			"master", "use a clone with the meta attribute promotable",
-			"rkt", "use podman or docker",
-			"lifetime", "use a rule in a location constraint");
 
 	private static final Map<String, String> SUCCESSORS = Map.of("fence_drac", "fence_idrac or fence_drac5",
 			"fence_amt", "fence_amt_ws", "fence_vmware", "fence_vmware_rest");
@@ -174,26 +169,15 @@ public class DistributionChecks extends DslChecks {
 
 	private void checkSupport(ConfigElement element) {
 		String tag = element.tag();
-		if (DROPPED_ELEMENTS.containsKey(tag)) {
-			reportSource(Code.CONFIG_DROPPED, element.origin(), "'" + tag + "'", DROPPED_ELEMENTS.get(tag));
-		}
+		DroppedConfig.ofElement(tag).ifPresent(dropped -> reportDropped(dropped, element.origin()));
 		List<ConfigElement> rules = element.children("rule");
-		if (rules.size() > 1 && !tag.equals("rule") && !tag.equals("lifetime")) {
-			reportSource(Code.CONFIG_DROPPED, rules.getLast().origin(), "several top-level rules",
-					"give each rule its own " + (tag.equals("rsc_location") ? "location" : "set"));
-		}
-		element.attributes().forEach((name, value) -> {
-			if (name.equals("masters")) {
-				reportSource(Code.CONFIG_DROPPED, value.origin(), "'masters'", "use promoted-max");
-			} else if (name.equals("moon")) {
-				reportSource(Code.CONFIG_DROPPED, value.origin(), "'moon'", "remove it");
-			} else if (name.equals("class") && value.value().matches("nagios|upstart")) {
-				reportSource(Code.CONFIG_DROPPED, value.origin(), "the class " + value.value(),
-						"use an OCF agent or a systemd unit");
-			} else if (tag.equals("node") && name.equals("type") && value.value().equals("ping")) {
-				reportSource(Code.CONFIG_DROPPED, value.origin(), "nodes of the type ping", "remove the node");
-			}
-		});
+		DroppedConfig.ofRules(tag, rules.size()).ifPresent(dropped -> reportDropped(dropped, rules.getLast().origin()));
+		element.attributes().forEach((name, value) -> DroppedConfig.ofAttribute(tag, name, value.value())
+				.ifPresent(dropped -> reportDropped(dropped, value.origin())));
+	}
+
+	private void reportDropped(DroppedConfig dropped, Origin origin) {
+		reportSource(Code.CONFIG_DROPPED, origin, dropped.what(), dropped.instead());
 	}
 
 	private void reportSource(Code code, Origin origin, Object... args) {
