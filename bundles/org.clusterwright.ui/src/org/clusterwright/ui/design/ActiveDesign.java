@@ -65,9 +65,11 @@ public final class ActiveDesign {
 		});
 	}
 
-	/** The design of a window; absent where no view has asked for it. */
+	/** The design of a window; that of the editor in front where no view has asked for it. */
 	public static Optional<OpenDesign> in(IWorkbenchPage page) {
-		return Optional.ofNullable(ALL.get(page)).map(a -> a.design);
+		ActiveDesign active = ALL.get(page);
+		return active != null ? Optional.ofNullable(active.design)
+				: Optional.ofNullable(page).flatMap(shown -> EditedDesign.of(shown.getActiveEditor()));
 	}
 
 	/** The design that a command is about: that of the editor in front, else the one that the views show. */

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import org.clusterwright.ui.editor.forms.DesignFormPage;
 import org.clusterwright.ui.editor.forms.FormHistoryAction;
+import org.eclipse.jface.action.IMenuManager;
 import org.eclipse.ui.IActionBars;
 import org.eclipse.ui.IEditorPart;
 import org.eclipse.ui.IWorkbenchPage;
@@ -23,7 +24,12 @@ public final class DesignEditorContributor extends MultiPageEditorActionBarContr
 	/** "Insert" and "Writable" would take the room that messages need in the status line. */
 	private static final List<String> UNWANTED = List.of(ITextEditorActionConstants.STATUS_CATEGORY_INPUT_MODE, ITextEditorActionConstants.STATUS_CATEGORY_ELEMENT_STATE);
 
-	private final BasicTextEditorActionContributor text = new BasicTextEditorActionContributor();
+	private final BasicTextEditorActionContributor text = new BasicTextEditorActionContributor() {
+		/** Its five entries would make Edit too long. Their keys work without them. */
+		@Override
+		public void contributeToMenu(IMenuManager menu) {
+		}
+	};
 	private final List<FormHistoryAction> history = new ArrayList<>();
 	private DesignEditor editor;
 

@@ -58,11 +58,10 @@ class AtAGlanceTest {
 		Workbench.shownBeside(editor);
 		StyledText file = Workbench.pane(editor).viewer().getTextWidget();
 		int column = new PixelConverter(file).convertWidthInCharsToPixels(1);
-		int tag = file.getText().indexOf("<fencedevice ");
-		file.setTopIndex(file.getLineAtOffset(tag));
+		int tag = file.getText().indexOf("<!-- Predicted");
 		Workbench.await(() -> file.getLineWrapIndent(file.getLineAtOffset(tag)) > file.getLocationAtOffset(tag).x,
 				"it wraps to the left of its tag");
-		assertTrue(file.getLocationAtOffset(tag).x < 6 * column);
+		assertTrue(file.getLocationAtOffset(tag).x < 4 * column);
 	}
 
 	@Test

@@ -3,7 +3,6 @@ package org.clusterwright.ui.tests;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -19,6 +18,7 @@ import org.clusterwright.ui.editor.DesignEditor;
 import org.clusterwright.ui.editor.source.SourcePage;
 import org.eclipse.core.resources.IFile;
 import org.eclipse.jface.fieldassist.ControlDecoration;
+import org.eclipse.jface.resource.JFaceResources;
 import org.eclipse.jface.text.IDocument;
 import org.eclipse.swt.SWT;
 import org.eclipse.swt.custom.CTabFolder;
@@ -371,9 +371,9 @@ class FormPagesTest {
 		CTabFolder tabs = tabs(field("overview.name"));
 		int fencing = 2;
 		// No node has a fence method; that is said at the nodes, and at the tab where it is fixed.
-		assertEquals(Icons.of(Severity.ERROR), tabs.getItem(fencing).getImage());
+		assertEquals(JFaceResources.getResources().get(Icons.overlay(Severity.ERROR)), tabs.getItem(fencing).getImage());
 		assertTrue(tabs.getItem(fencing).getToolTipText().startsWith("Errors: "), tabs.getItem(fencing).getToolTipText());
-		assertNotNull(tabs.getItem(tabs.getItemCount() - 1).getImage());
+		assertEquals(tabs.getItem(fencing).getImage(), tabs.getItem(tabs.getItemCount() - 1).getImage());
 		editor.setActivePage(NETWORK);
 		upToDate();
 		assertTrue(decoration(field("network.name")).getDescriptionText().contains("not-fenced"), decoration(field("network.name")).getDescriptionText());

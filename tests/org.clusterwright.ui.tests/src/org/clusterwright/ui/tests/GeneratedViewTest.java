@@ -112,7 +112,10 @@ class GeneratedViewTest {
 				fresh.setText(text().getText());
 				fresh.setStyleRanges(expected.toArray(StyleRange[]::new));
 				for (int offset = 0; offset < fresh.getCharCount(); offset++) {
-					assertEquals(fresh.getStyleRangeAtOffset(offset), text().getStyleRangeAtOffset(offset), delay);
+					StyleRange shown = text().getStyleRangeAtOffset(offset);
+					boolean isIndent = fresh.getTextRange(0, offset + 1).matches("(?s).*\n +");
+					assertEquals(isIndent, shown != null && shown.metrics != null, delay);
+					assertEquals(fresh.getStyleRangeAtOffset(offset), isIndent ? null : shown, delay);
 				}
 				fresh.getShell().dispose();
 			}

@@ -12,6 +12,7 @@ import org.clusterwright.remote.ui.logs.LogsView;
 import org.clusterwright.remote.ui.status.StatusView;
 import org.clusterwright.ui.design.ActiveDesign;
 import org.eclipse.swt.SWT;
+import org.eclipse.swt.custom.CTabFolder;
 import org.eclipse.swt.custom.StyledText;
 import org.eclipse.swt.widgets.Event;
 import org.eclipse.swt.widgets.Link;
@@ -61,6 +62,8 @@ class LastIncidentTest {
 
 	private static Link expect(String part) {
 		Link link = Workbench.find(Link.class, "status.incident");
+		CTabFolder tabs = (CTabFolder) link.getParent().getParent();
+		tabs.setSelection(tabs.getItemCount() - 1);
 		assertTrue(Workbench.until(() -> link.isVisible() && link.getText().contains(part)), link::getText);
 		return link;
 	}

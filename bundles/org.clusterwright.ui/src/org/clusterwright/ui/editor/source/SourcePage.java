@@ -1,9 +1,11 @@
 package org.clusterwright.ui.editor.source;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.clusterwright.core.session.ClusterSession;
 import org.clusterwright.core.session.ClusterSnapshot;
 import org.clusterwright.core.session.DocumentEdit;
@@ -23,6 +25,8 @@ import org.eclipse.core.resources.IFile;
 import org.eclipse.core.resources.IResource;
 import org.eclipse.core.runtime.CoreException;
 import org.eclipse.core.runtime.IProgressMonitor;
+import org.eclipse.jface.action.ActionContributionItem;
+import org.eclipse.jface.action.IAction;
 import org.eclipse.jface.action.IMenuManager;
 import org.eclipse.jface.action.IStatusLineManager;
 import org.eclipse.jface.dialogs.ErrorDialog;
@@ -63,6 +67,7 @@ import org.eclipse.ui.ide.ResourceUtil;
 import org.eclipse.ui.part.MultiPageEditorPart;
 import org.eclipse.ui.part.MultiPageEditorSite;
 import org.eclipse.ui.texteditor.ChainedPreferenceStore;
+import org.eclipse.ui.texteditor.ITextEditorActionConstants;
 import org.eclipse.ui.texteditor.SourceViewerDecorationSupport;
 import org.eclipse.ui.views.contentoutline.IContentOutlinePage;
 
@@ -159,6 +164,17 @@ public final class SourcePage extends TextEditor {
 		if (recalledWrap) {
 			setWordWrap(true);
 		}
+	}
+
+	/** These are in the menu bar, or on the Tab key. */
+	@Override
+	protected void editorContextMenuAboutToShow(IMenuManager menu) {
+		super.editorContextMenuAboutToShow(menu);
+		List<IAction> unwanted = Stream.of(ITextEditorActionConstants.REVERT_TO_SAVED, ITextEditorActionConstants.SAVE,
+				ITextEditorActionConstants.SHIFT_LEFT, ITextEditorActionConstants.SHIFT_RIGHT).map(this::getAction).toList();
+		Stream.of(menu.getItems())
+				.filter(item -> item instanceof ActionContributionItem entry && unwanted.contains(entry.getAction()))
+				.forEach(menu::remove);
 	}
 
 	/** The platform's submenus (Team, Open With, Show In, Compare With and so on) are about projects and version control. */
