@@ -71,7 +71,7 @@ final class Diagram implements Verb {
 				  --format svg|png|txt  the file format (default: from the extension of the -o file, otherwise txt)
 				  --sizes          show sizes (storage)
 				  --nodes A,B      show only these nodes
-				  --hide PARTS     hide any of guests,system,power,notes
+				  --hide PARTS     hide any of guests,system,power,notes; system is the operating system's partitions
 				  --dark           use a dark background (svg, png)
 				  --comment        start each line with #, for use as a file header (txt)
 				  --scale N        scale factor, 0.5 to 8 (png; default: 2)

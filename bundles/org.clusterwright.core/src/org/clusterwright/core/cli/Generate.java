@@ -75,7 +75,7 @@ final class Generate implements Verb {
 				                   environment (CLUSTERWRIGHT_SECRET_NAME), or left as @SECRET(NAME)@ with a warning.
 				                   FILE may be a pipe, or - for standard input
 				  --for-comparison  write only the configuration files, even if the design is unsafe to run, for comparison with the files it was
-				                   imported from (which also supply its secrets). Never install these files
+				                   imported from. Passwords are read from those files. Never install these files
 				  --json           print problems and written files as one JSON object
 				""";
 	}

@@ -55,7 +55,7 @@ final class Practice implements Verb {
 				  crash NODE        hang its kernel; its BMC still answers
 				  unplug NODE       pull its power cords; its BMC goes dark too
 				  cut NODE NETWORK  disconnect a node from one network
-				  fail PART...      break a switch, a PDU or any other part that "what-if" knows, such as NODE/eth0 or NODE/bmc
+				  fail PART...      simulate a failure of a switch, a PDU, a NIC (NODE/eth0), a BMC (NODE/bmc) or other hardware
 				  heal [PART...]    repair these parts or this node; without any, repair everything and boot all nodes
 				  wait              wait until failed nodes are fenced and Pacemaker has nothing left to do, for up to 3 minutes
 				  down              stop it and remove everything but the image

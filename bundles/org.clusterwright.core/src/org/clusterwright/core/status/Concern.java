@@ -99,7 +99,7 @@ public enum Concern {
 			"Do not stop or reboot {node}."),
 	NO_DATA(Severity.WARNING, "{replica} has no valid copy yet",
 			"Neither node is up to date: the initial sync was never started.",
-			"Start it as described in the runbook. The node you name is the source; the other one is overwritten."),
+			"Start the sync as the runbook (the generated build guide) describes. The node that you choose is the source, and the other copy is overwritten."),
 	NOT_CONNECTED(Severity.WARNING, "{replica} is not connected yet",
 			"It was attached, but never connected.",
 			"Run \"drbdadm connect {replica}\" on both nodes."),
@@ -285,7 +285,10 @@ public enum Concern {
 			"Stop the copy that was started outside the cluster, and make sure that it does not start at boot."),
 	MIXED_VERSIONS(Severity.WARNING, "Pacemaker on {nodes} is older than on the other nodes",
 			"Once all older nodes have left the cluster, none of them can rejoin.",
-			"Finish the update or upgrade before you stop or reboot an older node.");
+			"Finish the update or upgrade before you stop or reboot an older node."),
+	FENCE_LOOP(Severity.WARNING, "{node} may be in a fence loop",
+			"It was fenced three times within an hour. Unless those were tests, it may be fenced again soon.",
+			"First keep {node} out: leave it off, or keep the cluster from starting at boot there. Then find the cause in the logs.");
 
 	private final Severity severity;
 	private final String says;

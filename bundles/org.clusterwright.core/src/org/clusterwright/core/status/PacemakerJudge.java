@@ -86,6 +86,9 @@ final class PacemakerJudge {
 
 	private void history(MonitorReport monitor) {
 		List<FenceEvent> history = status.fenceHistory();
+		history.stream().map(FenceEvent::target).distinct()
+				.filter(node -> FenceLoop.isRunning(history, node, status.time()))
+				.forEach(node -> found.add(Concern.FENCE_LOOP, Thing.NODE, node, Optional.of(node)));
 		for (FenceEvent event : history) {
 			String uname = status.uname(event.target());
 			boolean unclean = monitor.is(uname, "unclean");

@@ -17,6 +17,7 @@ import org.clusterwright.core.incidents.Diagnosis;
 import org.clusterwright.core.incidents.Verdict;
 import org.clusterwright.core.logs.LogMoment;
 import org.clusterwright.core.status.ClusterStatus;
+import org.clusterwright.core.status.FenceLoop;
 import org.clusterwright.evidence.saved.Condition;
 import org.clusterwright.model.findings.Severity;
 import org.clusterwright.model.text.WordList;
@@ -24,9 +25,9 @@ import org.clusterwright.model.text.WordList;
 /** Rebuilds the histories of nodes, resources and other faults from the evidence, and judges each incident in them. */
 public final class Verdicts {
 	static final String FENCE_LOOP = "fence-loop";
-	private static final long LOOP_MILLIS = 3_600_000;
+	private static final long LOOP_MILLIS = FenceLoop.WINDOW.toMillis();
 	private static final long LEAD_MILLIS = 60_000;
-	private static final int LOOP_TIMES = 3;
+	private static final int LOOP_TIMES = FenceLoop.TIMES;
 	private static final int MOST_NAMED = 4;
 	private static final int MOST_CAUSES = 3;
 

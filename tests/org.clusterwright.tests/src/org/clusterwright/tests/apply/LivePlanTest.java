@@ -217,7 +217,7 @@ class LivePlanTest {
 		assertRefused(cluster.plan(edited(DESIGN, "version 3", "version 2")).plan(), "The nodes have version 3");
 		assertRefused(cluster.plan(edited(DESIGN, "cluster shop", "cluster mall")).plan(),
 				"belongs to the cluster shop");
-		assertRefused(cluster.plan(edited(DESIGN, "debian12", "debian13")).plan(), "never upgraded in place");
+		assertRefused(cluster.plan(edited(DESIGN, "debian12", "debian13")).plan(), "apply FILE --upgrade");
 		cluster.answer("two", "facts", "uname one.example.com");
 		assertRefused(cluster.plan(DESIGN).plan(), "answers for two is one.example.com");
 	}

@@ -19,6 +19,8 @@ import org.clusterwright.core.status.Probe;
 import org.clusterwright.core.status.StatusCause;
 import org.clusterwright.tests.Designs;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What status says about failover without a simulation, mostly on what real machines have said. */
 class FailoverTest {
@@ -131,6 +133,15 @@ class FailoverTest {
 		assertEquals(Map.of("node1", Reply.NO, "node2", Reply.UNKNOWN), machines.status().failover().nodes());
 		machines.change(Probe.SERVICES, "no-quorum-policy=\"stop\"", "no-quorum-policy=\"ignore\"");
 		assertEquals(List.of(), against(machines.status()));
+	}
+
+	@ParameterizedTest
+	@CsvSource({"16:00:00Z;16:05:00.5Z;18:10:00 +02:00, true", "16:05:00Z;16:10:00.1Z;16:10:00.2Z, false",
+		"15:50:00Z;15:55:00Z;16:00:00Z, false", "14:00:00Z;16:05:00Z;16:10:00Z, false"})
+	void aFenceLoopShowsBetweenTwoFencings(String times, boolean isLoop) {
+		String events = times.replaceAll("([^;]+);?", "<fence_event action='reboot' target='node2.example.com' "
+				+ "status='success' delegate='n' completed='2011-09-15 $1'/>");
+		assertEquals(isLoop, said(withHistory(events)).contains("node2 may be in a fence loop"));
 	}
 
 	@Test
