@@ -90,7 +90,7 @@ public final class Outline {
 	}
 
 	private static final int TABLE_LINES = 16;
-	private static final int PERCENT = 33;
+	private static final int PERCENT = 38;
 
 	private final DesignFormPage page;
 	private final Composite column;
