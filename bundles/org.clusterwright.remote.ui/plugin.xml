@@ -70,8 +70,8 @@
         <separator name="additions" visible="true"/>
         <separator name="practice" visible="true"/>
         <menu id="org.clusterwright.remote.ui.practiceMenu" label="%menu.practice">
-          <command commandId="org.clusterwright.remote.ui.practice.start"/>
-          <command commandId="org.clusterwright.remote.ui.practice.stop" mnemonic="P"/>
+          <command commandId="org.clusterwright.remote.ui.practice.start" mnemonic="P"/>
+          <command commandId="org.clusterwright.remote.ui.practice.stop" mnemonic="S"/>
           <command commandId="org.clusterwright.remote.ui.site" mnemonic="e" style="radio"/>
           <command commandId="org.clusterwright.remote.ui.practice" mnemonic="c" style="radio"/>
           <command commandId="org.clusterwright.remote.ui.practiceFile" mnemonic="h"/>

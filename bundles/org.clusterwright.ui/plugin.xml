@@ -175,6 +175,7 @@
     <command id="org.clusterwright.ui.previousMade" name="%command.previousMade" description="%command.previousMade.description" categoryId="org.clusterwright.ui.commands"/>
     <command id="org.clusterwright.ui.onlyMade" name="%command.onlyMade" description="%command.onlyMade.description" categoryId="org.clusterwright.ui.commands"/>
     <command id="org.clusterwright.ui.widenGenerated" name="%command.widenGenerated" description="%command.widenGenerated.description" categoryId="org.clusterwright.ui.commands"/>
+    <command id="org.clusterwright.ui.crmSyntax" name="%command.crmSyntax" categoryId="org.clusterwright.ui.commands"/>
     <command id="org.clusterwright.ui.compareNodes" name="%command.compareNodes" description="%command.compareNodes.description" categoryId="org.clusterwright.ui.commands"/>
     <command id="org.clusterwright.ui.compareExport" name="%command.compareExport" description="%command.compareExport.description" categoryId="org.clusterwright.ui.commands"/>
     <command id="org.clusterwright.ui.compareFile" name="%command.compareFile" description="%command.compareFile.description" categoryId="org.clusterwright.ui.commands">
@@ -304,6 +305,9 @@
     </handler>
     <handler commandId="org.clusterwright.ui.onlyMade" class="org.clusterwright.ui.preview.PaneCommand:ONLY_MADE">
       <enabledWhen><reference definitionId="org.clusterwright.ui.filesAreShown"/></enabledWhen>
+    </handler>
+    <handler commandId="org.clusterwright.ui.crmSyntax" class="org.clusterwright.ui.preview.PaneCommand:CRM">
+      <enabledWhen><reference definitionId="org.clusterwright.ui.designIsEdited"/></enabledWhen>
     </handler>
     <handler commandId="org.clusterwright.ui.widenGenerated" class="org.clusterwright.ui.preview.PaneCommand:WIDEN">
       <enabledWhen><reference definitionId="org.clusterwright.ui.designIsEdited"/></enabledWhen>

@@ -61,7 +61,7 @@ final class Practice implements Verb {
 				  down              stop it and remove everything but the image
 				  --since OLD       with "up": boot the design OLD instead, to rehearse the change to FILE with "apply --practice"
 				  --json            with "status": print one JSON object
-				To reach its nodes, add --practice to "ssh", "logs" or "status". For a design whose stack cannot run here, add --stack to "up".
+				To reach its nodes, add --practice to "ssh", "logs" or "status". For a design whose stack cannot run here, choose another one, as in "up --stack el9".
 				The exit code is 1 if the cluster came up with failures, did not settle, or a guest ran twice.
 				""";
 	}

@@ -64,6 +64,12 @@ final class FileTools {
 		return text.widget().getWordWrap();
 	}
 
+	void toggleForm() {
+		if (form.isEnabled()) {
+			form.run();
+		}
+	}
+
 	void toggleWrap() {
 		setWrap(!isWrapped());
 		preferences.putBoolean(WRAP, isWrapped());

@@ -18,7 +18,7 @@ import org.eclipse.ui.menus.UIElement;
 /** The small commands of the pane; which one it is, plugin.xml says behind the class. */
 public final class PaneCommand extends AbstractHandler implements IExecutableExtension, IElementUpdater {
 	private enum What {
-		OPEN_ORIGIN, NEXT_MADE, PREVIOUS_MADE, ONLY_MADE, FIND, FIND_NEXT, FIND_PREVIOUS, WRAP, WIDEN, TO_DESIGN
+		OPEN_ORIGIN, NEXT_MADE, PREVIOUS_MADE, ONLY_MADE, FIND, FIND_NEXT, FIND_PREVIOUS, WRAP, WIDEN, TO_DESIGN, CRM
 	}
 
 	private What what;
@@ -39,6 +39,7 @@ public final class PaneCommand extends AbstractHandler implements IExecutableExt
 				case FIND_NEXT -> pane.fileTools().finder().next(1);
 				case FIND_PREVIOUS -> pane.fileTools().finder().next(-1);
 				case WRAP -> pane.fileTools().toggleWrap();
+				case CRM -> pane.fileTools().toggleForm();
 				case WIDEN -> pane.fileTools().toggleWide();
 				case TO_DESIGN -> toDesign(HandlerUtil.getActiveEditor(event));
 				case ONLY_MADE -> {

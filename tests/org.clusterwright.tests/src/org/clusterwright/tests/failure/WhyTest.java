@@ -75,7 +75,7 @@ class WhyTest {
 	@CsvSource(delimiter = '|', textBlock = """
 			location cli-ban-x: stack avoids a                                        | clear stack
 			location disk rule "not_defined pingd" score=-INFINITY                    | where pingd is not set
-			location app rule "date gt 2001-01-01" score=-INFINITY                    | a rule on the time
+			location app rule "date gt 2001-01-01" score=-INFINITY                    | a time-based rule
 			property symmetric-cluster=false                                          | no constraint admits stack
 			property maintenance-mode=true                                            | maintenance off
 			primitive db Dummy { meta target-role=Stopped } order db then stack       | waits for db; db is disabled

@@ -95,7 +95,7 @@ class AtAGlanceTest {
 		GeneratedPane pane = Workbench.pane(editor);
 		pane.select(new FileRef("an-node01", "/etc/pacemaker/cib.xml"));
 		StyledText file = pane.viewer().getTextWidget();
-		toggleForm();
+		Clicks.run("org.clusterwright.ui.crmSyntax");
 		try {
 			int at = file.getText().indexOf("username=apc");
 			assertTrue(at > 0, file.getText());

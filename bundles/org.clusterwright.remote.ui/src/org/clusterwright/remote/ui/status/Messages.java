@@ -18,6 +18,7 @@ public final class Messages extends NLS {
 	public static String empty_design;
 	public static String empty_nodes;
 	public static String empty_off;
+	public static String empty_practice;
 	public static String incident_last;
 	public static String incident_logs;
 	public static String incident_noAnswer;

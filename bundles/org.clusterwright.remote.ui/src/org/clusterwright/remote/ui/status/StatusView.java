@@ -1,11 +1,15 @@
 package org.clusterwright.remote.ui.status;
 
+import java.util.Optional;
+
 import org.clusterwright.core.live.LiveNode;
 import org.clusterwright.core.session.ClusterSession;
 import org.clusterwright.core.status.ClusterStatus;
 import org.clusterwright.core.status.ClusterWatch;
 import org.clusterwright.core.status.StatusTable;
+import org.clusterwright.remote.ui.cluster.LiveClusters;
 import org.clusterwright.remote.ui.logs.LogsView;
+import org.clusterwright.remote.ui.practice.Practice;
 import org.clusterwright.remote.ui.resources.FollowedStatus;
 import org.clusterwright.remote.ui.resources.Operator;
 import org.clusterwright.remote.ui.resources.ResourcesPanel;
@@ -35,6 +39,8 @@ public final class StatusView extends ViewPart {
 
 	private Composite area;
 	private Link empty;
+	private Optional<Practice> practice = Optional.empty();
+	private final Runnable practiceChanged = this::showEmpty;
 	private Composite content;
 	private StatusLine line;
 	private FailoverHeadline headline;
@@ -144,6 +150,11 @@ public final class StatusView extends ViewPart {
 		if (next != watch || !known) {
 			endIncidents();
 		}
+		if (next != watch) {
+			practice.ifPresent(old -> old.removeListener(practiceChanged));
+			practice = Optional.ofNullable(next).map(ClusterWatch::cluster).flatMap(LiveClusters::practice);
+			practice.ifPresent(shown -> shown.addListener(practiceChanged));
+		}
 		watch = next;
 		banner.show(known ? next : null);
 		if (known) {
@@ -153,15 +164,28 @@ public final class StatusView extends ViewPart {
 			judgements.show(now, incidents::isFenced, Operator.in(getSite().getPage()));
 			nodes.show(StatusTable.withCommas(now));
 		} else {
-			empty.setText(next == null ? Messages.empty_design : next.cluster().nodes().isEmpty() ? Messages.empty_nodes
-					: NLS.bind(Messages.empty_off, plain(next.cluster().name())) + " <a>" + Messages.empty_connect + "</a>");
-			empty.getParent().layout();
+			showEmpty();
 		}
 		Control top = known ? content : empty.getParent();
 		if (((StackLayout) area.getLayout()).topControl != top) {
 			((StackLayout) area.getLayout()).topControl = top;
 			area.layout();
 			resources.refresh();
+		}
+	}
+
+	/** While a practice cluster boots, there is nothing to connect to. */
+	private void showEmpty() {
+		if (empty.isDisposed()) {
+			return;
+		}
+		String text = watch == null ? Messages.empty_design : watch.cluster().nodes().isEmpty() ? Messages.empty_nodes
+				: practice.map(Practice::phase).orElse(null) instanceof Practice.Phase.Busy busy
+						? NLS.bind(Messages.empty_practice, plain(busy.step()))
+				: NLS.bind(Messages.empty_off, plain(watch.cluster().name())) + " <a>" + Messages.empty_connect + "</a>";
+		if (!text.equals(empty.getText())) {
+			empty.setText(text);
+			empty.getParent().layout();
 		}
 	}
 
@@ -216,6 +240,7 @@ public final class StatusView extends ViewPart {
 	@Override
 	public void dispose() {
 		leave.run();
+		practice.ifPresent(old -> old.removeListener(practiceChanged));
 		endIncidents();
 		if (status != null) {
 			status.end();
