@@ -48,7 +48,8 @@ def build_upgrade(image: images.Image, packages: list[str]) -> Path:
     try:
         run(*prepare_apt(image, "debian13", work), "dist-upgrade", "--download-only", *packages)
         publish(sorted((work / "archives").glob("*.deb")), pool)
-        for suite, text in (("bookworm", "Package: rack\nVersion: 1\nArchitecture: all\n\n"), ("trixie", (pool / "Packages").read_text())):
+        for suite, text in (("bookworm", "Package: rack\nVersion: 1\nArchitecture: all\n\n"),
+                            ("trixie", (pool / "Packages").read_text())):
             top = pool / "dists" / suite
             (top / "main/binary-amd64").mkdir(parents=True)
             (top / "main/binary-amd64/Packages").write_text(text)

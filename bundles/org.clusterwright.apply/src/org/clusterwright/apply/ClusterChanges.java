@@ -48,7 +48,7 @@ import org.clusterwright.core.live.Place;
 import org.clusterwright.core.practice.PracticeCluster;
 import org.clusterwright.core.write.SecretSource;
 import org.clusterwright.dsl.ide.ClusterLanguage;
-import org.clusterwright.model.catalog.StackName;
+import org.clusterwright.formats.setup.DebianUpgrade;
 import org.clusterwright.model.effective.Secrets;
 import org.clusterwright.model.text.WordList;
 
@@ -153,7 +153,8 @@ public final class ClusterChanges implements AutoCloseable {
 			throws IOException {
 		return survey(given, secrets, isRollback, known, new Survey(shells, place,
 				node -> Survey.onRealNodes(BuildProbe.questions(given, node, skipped) + (plansUpgrade
-						&& given.cluster().stack().name() == StackName.DEBIAN13 ? StackUpgrade.question() : ""))
+						&& DebianUpgrade.endsAt(given.cluster().stack().name().toString())
+								? StackUpgrade.question() : ""))
 						+ storageQuestions(given, node)).alsoInTerminal());
 	}
 

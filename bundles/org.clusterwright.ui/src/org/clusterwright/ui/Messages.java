@@ -484,13 +484,6 @@ public final class Messages extends NLS {
 	public static String export_showProblem;
 	public static String generated_crm;
 	public static String generated_crmTip;
-	public static String history_title;
-	public static String history_other;
-	public static String history_version;
-	public static String history_restore;
-	public static String history_saved;
-	public static String history_tooLarge;
-	public static String history_encoding;
 
 	static {
 		initializeMessages("org.clusterwright.ui.messages", Messages.class);

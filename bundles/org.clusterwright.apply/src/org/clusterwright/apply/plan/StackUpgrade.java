@@ -154,8 +154,8 @@ public final class StackUpgrade {
 		StepBuilder reboot = draft.step(StepKind.REBOOT, "Reboot " + name);
 		Reboot.add(draft, reboot, node);
 		agents.stream().filter(agent -> PackagedAgents.packageOf(Distribution.DEBIAN12, agent).isPresent())
-				.forEach(agent -> reboot.require(node, "crm_resource --show-metadata " + ShellQuote.single(agent)
-						+ " > /dev/null", "The agent " + agent + " does not run there. Install it, and apply again."));
+				.forEach(agent -> reboot.require(node, DebianUpgrade.agentTest(agent),
+						"The agent " + agent + " does not run there. Install it, and apply again."));
 		if (draft.isOffline() && draft.design().packages().contains("drbd-dkms")) {
 			reboot.require(node, "modinfo -F version drbd | grep -q '^9'", "DKMS has not built DRBD 9 for the new "
 					+ "kernel. Install drbd-dkms from LINBIT's repository for trixie, and reboot.");

@@ -23,7 +23,6 @@ import org.clusterwright.apply.state.NodeState;
 import org.clusterwright.apply.state.Skip;
 import org.clusterwright.core.write.SecretSource;
 import org.clusterwright.formats.setup.DebianUpgrade;
-import org.clusterwright.model.catalog.StackName;
 import org.clusterwright.model.effective.EffectiveCluster;
 
 /** A plan in the making, and all that it is made from. For one thread. */
@@ -160,7 +159,7 @@ public final class Draft {
 		Optional<String> stack = isOffline() ? previous().map(old -> old.cluster().stack().name().toString())
 				: node(name).stack();
 		return !isSimulated() && !isNew(node(name)) && (node(name).hasMark(Marks.UPGRADE)
-				? cluster().stack().name() == StackName.DEBIAN13
+				? DebianUpgrade.endsAt(cluster().stack().name().toString())
 				: stack.filter(found -> DebianUpgrade.leads(found, cluster().stack().name().toString())).isPresent());
 	}
 

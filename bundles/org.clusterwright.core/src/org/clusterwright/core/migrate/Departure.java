@@ -26,4 +26,9 @@ interface Departure {
 
 	/** The command that stops a service and keeps it stopped. */
 	String disable(EffectiveService service);
+
+	/** Whether the vendor has its own upgrade in place, which we have not run. */
+	static boolean hasVendorUpgrade(StackName from, StackName to) {
+		return from == StackName.EL9 && to == StackName.EL10;
+	}
 }

@@ -5,7 +5,6 @@ import java.util.List;
 
 import org.clusterwright.formats.ShellWords;
 import org.clusterwright.formats.setup.DebianUpgrade;
-import org.clusterwright.model.catalog.StackName;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveGuest;
 
@@ -66,7 +65,7 @@ record MigrationSteps(EffectiveCluster before, EffectiveCluster after, Departure
 		return before.stack().name().family() != after.stack().name().family()
 				? "There is no rolling upgrade: old and new nodes would fence each other."
 				: "These steps rebuild the cluster, which keeps the old disks as a way back. "
-						+ (before.stack().name() == StackName.EL9 && after.stack().name() == StackName.EL10
+						+ (Departure.hasVendorUpgrade(before.stack().name(), after.stack().name())
 								? "Red Hat supports no rolling upgrade between major releases in general; ask it whether its procedure for 9 to 10 covers your cluster."
 								: "Clusterwright upgrades in place only from Debian 12 to 13; for other pairs, ask your vendor.");
 	}

@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 
 import org.clusterwright.core.logs.VisibleText;
 import org.clusterwright.core.readers.CrmMon;
+import org.clusterwright.formats.setup.DebianUpgrade;
 import org.clusterwright.model.text.AdvisedCommand;
 import org.clusterwright.model.why.BlockKind;
 import org.clusterwright.model.why.Blocker;
@@ -146,7 +147,7 @@ public final class ActionAdvice {
 
 	/** Debian 13 has Pacemaker 3, whose feature sets begin at 3.20. */
 	private List<AdvisedAction> upgrade() {
-		return status.hasDesign() && !status.isPractice() && status.design().stack().equals("debian13")
+		return status.hasDesign() && !status.isPractice() && DebianUpgrade.endsAt(status.design().stack())
 				&& status.nodes().stream().flatMap(node -> node.facts().failover().featureSet.stream())
 						.anyMatch(own -> own.major() == 3 && own.minor() < 20)
 								? command("To finish the upgrade to Debian 13, run", "apply", "--upgrade") : List.of();

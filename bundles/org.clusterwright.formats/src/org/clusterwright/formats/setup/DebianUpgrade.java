@@ -32,7 +32,16 @@ public record DebianUpgrade(Collection<String> packages) {
 
 	/** Whether a cluster can go from one stack to the other in place. */
 	public static boolean leads(String from, String to) {
-		return from.equals(StackName.DEBIAN12.toString()) && to.equals(StackName.DEBIAN13.toString());
+		return from.equals(StackName.DEBIAN12.toString()) && endsAt(to);
+	}
+
+	public static boolean endsAt(String stack) {
+		return stack.equals(StackName.DEBIAN13.toString());
+	}
+
+	/** Fails if the agent no longer runs. It changes nothing. */
+	public static String agentTest(String agent) {
+		return "crm_resource --show-metadata " + ShellWords.quote(agent) + " > /dev/null";
 	}
 
 	/** Fetches the packages, and fails if one that was installed by hand would go. The node's sources stay. */

@@ -17,7 +17,6 @@ import java.util.Optional;
 
 import org.clusterwright.core.extension.Baseline;
 import org.clusterwright.dsl.ide.TextLimits;
-import org.clusterwright.ui.Messages;
 import org.clusterwright.ui.design.ActiveDesign;
 import org.clusterwright.ui.design.OpenDesign;
 import org.eclipse.core.commands.AbstractHandler;
@@ -69,19 +68,19 @@ public final class CompareDesignHandler extends AbstractHandler {
 	}
 
 	private static Baseline save(long millis, String text) {
-		return new Baseline(NLS.bind(Messages.history_saved, TIME.format(Instant.ofEpochMilli(millis))), text);
+		return new Baseline(NLS.bind(HistoryMessages.saved, TIME.format(Instant.ofEpochMilli(millis))), text);
 	}
 
 	private static String read(InputStream content, String charset) throws IOException {
 		try (content) {
 			byte[] bytes = content.readNBytes(TextLimits.MAX_BYTES + 1);
 			if (bytes.length > TextLimits.MAX_BYTES) {
-				throw new IOException(Messages.history_tooLarge);
+				throw new IOException(HistoryMessages.tooLarge);
 			}
 			return Charset.forName(charset).newDecoder().decode(ByteBuffer.wrap(bytes)).toString()
 					.replaceFirst("^\ufeff", "");
 		} catch (CharacterCodingException e) {
-			throw new IOException(NLS.bind(Messages.history_encoding, charset), e);
+			throw new IOException(NLS.bind(HistoryMessages.encoding, charset), e);
 		}
 	}
 }

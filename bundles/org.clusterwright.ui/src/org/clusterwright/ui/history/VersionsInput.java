@@ -65,13 +65,13 @@ public final class VersionsInput extends CompareEditorInput {
 		this.design = design;
 		this.current = current;
 		this.reader = reader;
-		setTitle(NLS.bind(Messages.history_title, design.getName()));
+		setTitle(NLS.bind(HistoryMessages.title, design.getName()));
 		CompareConfiguration configuration = getCompareConfiguration();
 		configuration.setProperty(CompareConfiguration.MIRRORED, false);
 		configuration.setLeftEditable(false);
 		configuration.setRightEditable(false);
 		configuration.setLeftLabel(design.getName());
-		configuration.setRightLabel(Messages.history_other);
+		configuration.setRightLabel(HistoryMessages.other);
 	}
 
 	/** @param reader is called in the background, and gives at least one version or says why not */
@@ -103,14 +103,14 @@ public final class VersionsInput extends CompareEditorInput {
 	public Control createContents(Composite parent) {
 		Composite area = new Composite(parent, SWT.NONE);
 		GridLayoutFactory.swtDefaults().numColumns(4).applyTo(area);
-		new Label(area, SWT.NONE).setText(Messages.history_version);
+		new Label(area, SWT.NONE).setText(HistoryMessages.version);
 		Combo choice = new Combo(area, SWT.READ_ONLY);
 		choice.setData("org.clusterwright.id", "history.version");
 		choice.setItems(versions.stream().map(Baseline::name).toArray(String[]::new));
 		choice.select(0);
 		Button restore = new Button(area, SWT.PUSH);
 		restore.setData("org.clusterwright.id", "history.restore");
-		restore.setText(Messages.history_restore);
+		restore.setText(HistoryMessages.restore);
 		restore.addListener(SWT.Selection, e -> restore(versions.get(choice.getSelectionIndex()).text()));
 		Label same = new Label(area, SWT.NONE);
 		same.setText(Messages.compare_same);
@@ -132,7 +132,7 @@ public final class VersionsInput extends CompareEditorInput {
 					IDocument document = editor.document();
 					if (!document.get().equals(text)) {
 						DocumentEdit.apply(document, List.of(new Replacement(0, document.getLength(), text)));
-						DesignHistory.name(document, Action.removeMnemonics(Messages.history_restore));
+						DesignHistory.name(document, Action.removeMnemonics(HistoryMessages.restore));
 					}
 					page.closeEditor(page.findEditor(this), false);
 				});

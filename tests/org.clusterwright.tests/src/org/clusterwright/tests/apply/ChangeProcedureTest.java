@@ -211,6 +211,8 @@ class ChangeProcedureTest {
 		assertEquals(runbook.out(), Files.readString(site.resolve("two/change.md")));
 
 		Files.writeString(Path.of(next), edited(DESIGN, "debian12", "debian13"));
+		assertTrue(Cli.run("runbook", next, "--since", old).out().contains("apt-mark showhold"));
+		Files.writeString(Path.of(next), edited(DESIGN, "debian12", "ubuntu2404"));
 		Cli refused = Cli.run("runbook", next, "--since", old);
 		assertEquals(List.of(1, ""), List.of(refused.exit(), refused.out()));
 		assertTrue(refused.err().contains("never upgraded in place"), refused.err());

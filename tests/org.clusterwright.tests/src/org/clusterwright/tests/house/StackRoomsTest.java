@@ -67,7 +67,8 @@ class StackRoomsTest {
 			"formats.setup", "apply.plan.BuildObstacles", "apply.plan.BuildProbe", "apply.plan.NeededUnits",
 			"apply.plan.KeptBuildSteps", "apply.act.ReloadCorosync", "apply.guard.SbdTrustsQuorum",
 			"apply.plan.QuorumCertificates", "apply.plan.SbdSteps", "apply.plan.SbdChange", "apply.plan.SbdComparison",
-			"apply.drift.Failover", "apply.drift.SbdAdoption", "apply.job.UpdateCommands");
+			"apply.drift.Failover", "apply.drift.SbdAdoption", "apply.job.UpdateCommands",
+			"apply.plan.StackUpgrade", "apply.plan.UpgradeObstacles");
 	/** Many enums have an OTHER, so that one counts only with its class. */
 	private static final String CONSTANT = "(?:StackName\\.|Distribution\\.|(?!OTHER))(?:" + String.join("|", StackName.all()).toUpperCase(Locale.ROOT) + ")\\b";
 	private static final String NAME = "(?:" + CONSTANT + "|\"(?:" + String.join("|", StackName.all()) + ")\"|Stacks\\.usual\\(\\)(?!\\.))";

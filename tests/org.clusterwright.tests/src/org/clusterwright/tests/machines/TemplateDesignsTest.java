@@ -75,7 +75,7 @@ class TemplateDesignsTest {
 				String storage = design.question("drbd-version").map(Question::value).orElse("");
 				String expected = runs.stream().filter(cells -> cells[3].contains(storage)).findFirst()
 						.map(cells -> cells[2].contains("stand-in") ? ".* has run on a stand-in .*" : "")
-						.orElse(".* has not run .*");
+						.orElse(".* has not been tested .*");
 				String line = design.untested().orElse("");
 				assertTrue(line.matches(expected), stack + " " + version + " " + line);
 			}
@@ -93,7 +93,7 @@ class TemplateDesignsTest {
 	@CsvSource({ "drbd-quorum, guests", "qnetd, postgresql" })
 	void otherWorkloadHasNotRun(String template, String workload) {
 		assertTrue(new NewDesign(Map.of("template", template, "stack", "debian12", "drbd-version", "9", "workload",
-				workload)).untested().orElseThrow().contains(template + " with " + workload + " has not run"));
+				workload)).untested().orElseThrow().contains(template + " with " + workload + " has not been tested"));
 	}
 
 	@ParameterizedTest

@@ -1,11 +1,9 @@
 package org.clusterwright.ui.editor.source;
 
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.clusterwright.core.session.ClusterSession;
 import org.clusterwright.core.session.ClusterSnapshot;
 import org.clusterwright.core.session.DocumentEdit;
@@ -25,8 +23,6 @@ import org.eclipse.core.resources.IFile;
 import org.eclipse.core.resources.IResource;
 import org.eclipse.core.runtime.CoreException;
 import org.eclipse.core.runtime.IProgressMonitor;
-import org.eclipse.jface.action.ActionContributionItem;
-import org.eclipse.jface.action.IAction;
 import org.eclipse.jface.action.IMenuManager;
 import org.eclipse.jface.action.IStatusLineManager;
 import org.eclipse.jface.dialogs.ErrorDialog;
@@ -49,12 +45,9 @@ import org.eclipse.jface.util.IPropertyChangeListener;
 import org.eclipse.jface.viewers.ISelection;
 import org.eclipse.jface.viewers.IStructuredSelection;
 import org.eclipse.osgi.util.NLS;
-import org.eclipse.swt.SWT;
 import org.eclipse.swt.custom.CaretListener;
 import org.eclipse.swt.custom.StyledText;
 import org.eclipse.swt.widgets.Composite;
-import org.eclipse.swt.widgets.Menu;
-import org.eclipse.swt.widgets.MenuItem;
 import org.eclipse.swt.widgets.Shell;
 import org.eclipse.text.undo.DocumentUndoManagerRegistry;
 import org.eclipse.text.undo.IDocumentUndoManager;
@@ -67,7 +60,6 @@ import org.eclipse.ui.ide.ResourceUtil;
 import org.eclipse.ui.part.MultiPageEditorPart;
 import org.eclipse.ui.part.MultiPageEditorSite;
 import org.eclipse.ui.texteditor.ChainedPreferenceStore;
-import org.eclipse.ui.texteditor.ITextEditorActionConstants;
 import org.eclipse.ui.texteditor.SourceViewerDecorationSupport;
 import org.eclipse.ui.views.contentoutline.IContentOutlinePage;
 
@@ -154,7 +146,7 @@ public final class SourcePage extends TextEditor {
 		projection.addSummarizableAnnotationType(LiveProblems.type(Severity.WARNING));
 		projection.install();
 		viewer().doOperation(ProjectionViewer.TOGGLE);
-		leaveOutIdeMenus(getSourceViewer().getTextWidget().getMenu());
+		SourceMenu.leaveOutIdeMenus(getSourceViewer().getTextWidget().getMenu());
 		connect();
 		addPropertyListener((source, property) -> {
 			if (property == PROP_DIRTY) {
@@ -166,26 +158,10 @@ public final class SourcePage extends TextEditor {
 		}
 	}
 
-	/** These are in the menu bar, or on the Tab key. */
 	@Override
 	protected void editorContextMenuAboutToShow(IMenuManager menu) {
 		super.editorContextMenuAboutToShow(menu);
-		List<IAction> unwanted = Stream.of(ITextEditorActionConstants.REVERT_TO_SAVED, ITextEditorActionConstants.SAVE,
-				ITextEditorActionConstants.SHIFT_LEFT, ITextEditorActionConstants.SHIFT_RIGHT).map(this::getAction).toList();
-		Stream.of(menu.getItems())
-				.filter(item -> item instanceof ActionContributionItem entry && unwanted.contains(entry.getAction()))
-				.forEach(menu::remove);
-	}
-
-	/** The platform's submenus (Team, Open With, Show In, Compare With and so on) are about projects and version control. */
-	private static void leaveOutIdeMenus(Menu menu) {
-		menu.addListener(SWT.Show, e -> {
-			for (MenuItem item : menu.getItems()) {
-				if (item.getData() instanceof IMenuManager submenu && !String.valueOf(submenu.getId()).startsWith("org.clusterwright.")) {
-					item.dispose();
-				}
-			}
-		});
+		SourceMenu.leaveOutDoubles(menu, this);
 	}
 
 	@Override
