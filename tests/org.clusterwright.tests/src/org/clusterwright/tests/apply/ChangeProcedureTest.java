@@ -215,7 +215,7 @@ class ChangeProcedureTest {
 		Files.writeString(Path.of(next), edited(DESIGN, "debian12", "ubuntu2404"));
 		Cli refused = Cli.run("runbook", next, "--since", old);
 		assertEquals(List.of(1, ""), List.of(refused.exit(), refused.out()));
-		assertTrue(refused.err().contains("never upgraded in place"), refused.err());
+		assertTrue(refused.err().contains("Otherwise reinstall the machine"), refused.err());
 	}
 
 	@Test
