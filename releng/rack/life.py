@@ -89,7 +89,7 @@ def upgrade(trial: Trial) -> None:
 
 
 def strike(trial: Trial, chance: random.Random) -> None:
-    """It returns as soon as the node has been told to join, so the next fault may meet a resync."""
+    """It returns as soon as the node has joined, so the next fault may meet a resync."""
     rack = trial.rack
     fault = chance.choice(["hang", "corosync", "address", "address", "server", "server"])
     active = trial.workload.active_node(trial.cluster)
@@ -108,6 +108,9 @@ def strike(trial: Trial, chance: random.Random) -> None:
         trial.await_writes()
         rack.consoles[node].wait_until_booted()
         rack.consoles[node].run("systemctl start pacemaker", 300)
+        # Pacemaker rightly does not fence a node that dies before it has joined.
+        online = 'crm_mon -1 | grep -E "Online:.* $(crm_node -n) "'
+        rack.clock.wait_until(lambda: rack.consoles[node].attempt(online)[0] == 0, 400, f"{node} is online")
     else:
         rack.note(f"fault: the {fault} fails on {active}")
         address = rack.design.of_type("IPaddr2")[0].parameters["ip"]
