@@ -95,7 +95,8 @@ class Walk:
                 if state.count(' online="true"') == len(self.present()) and 'unclean="true"' not in state and (
                         "S_IDLE" in self.on_one("crmadmin -S $(crmadmin -qD)")):
                     return
-        raise Failure("the cluster does not settle")
+        raise Failure("the cluster does not settle:\n" + "\n".join(
+            self.cluster.attempt(node, "crm_mon -1rf; tail -30 /var/log/messages").output for node in self.present()))
 
     def record(self, archive: zipfile.ZipFile, folder: str) -> None:
         """Of the logs, only what is new."""

@@ -127,6 +127,9 @@ final class VerdictPrinter {
 		object.add("standing", array(diagnosis.standing()));
 		object.add("down", array(diagnosis.down()));
 		object.add("stopped", array(diagnosis.stopped()));
+		JsonObject nodes = new JsonObject();
+		diagnosis.nodes().forEach((node, state) -> nodes.addProperty(node, state.name().toLowerCase(Locale.ROOT)));
+		object.add("nodes", nodes);
 		object.add("unusual", array(diagnosis.unusual().stream().map(Verdict.Quote::text).toList()));
 		return object;
 	}

@@ -9,6 +9,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 import org.clusterwright.core.logs.LogStory;
+import org.clusterwright.core.state.NodeCondition;
 
 /**
  * The whole answer: how things stand, what is still wrong, and what is over.
@@ -21,25 +22,26 @@ import org.clusterwright.core.logs.LogStory;
  * @param stopped  more of them, of which the evidence does not show whether that is meant
  */
 public record Diagnosis(List<String> standing, List<Verdict> verdicts, List<Verdict.Quote> unusual,
-		String unusualAdvice, List<ResourceStart> starts, List<String> down, List<String> stopped) {
+		String unusualAdvice, List<ResourceStart> starts, List<String> down, List<String> stopped,
+		Map<String, NodeCondition> nodes) {
 	public static final Diagnosis NONE = new Diagnosis(List.of(), List.of(), List.of());
 	/** A log without dates counts from 1970. */
 	private static final long UNDATED_MILLIS = 10 * 365 * 86_400_000L;
 	private static final long FOLLOWS_MILLIS = 600_000;
 
 	public Diagnosis(List<String> standing, List<Verdict> verdicts, List<Verdict.Quote> unusual) {
-		this(standing, verdicts, unusual, "", List.of(), List.of(), List.of());
+		this(standing, verdicts, unusual, "", List.of(), List.of(), List.of(), Map.of());
 	}
 
 	/** With another sentence about how things stand, such as on what could not be read. */
 	public Diagnosis with(String sentence) {
 		return new Diagnosis(Stream.concat(standing.stream(), Stream.of(sentence)).toList(), verdicts, unusual,
-				unusualAdvice, starts, down, stopped);
+				unusualAdvice, starts, down, stopped, nodes);
 	}
 
 	public Diagnosis withAdvice(UnaryOperator<String> change) {
 		return new Diagnosis(standing, verdicts.stream().map(each -> each.withAdvice(change.apply(each.advice())))
-				.toList(), unusual, unusualAdvice, starts, down, stopped);
+				.toList(), unusual, unusualAdvice, starts, down, stopped, nodes);
 	}
 
 	/** The story with the verdicts' answer to what came back, and when. */

@@ -112,9 +112,9 @@ public record CrmMon(boolean hasController, boolean hasQuorum, Map<String, Strin
 			return agent.startsWith("stonith:");
 		}
 
-		/** A guest is on two nodes between the two halves of a live migration. */
+		/** A guest is on two nodes in a live migration, and a deleted clone is listed as one resource. */
 		public boolean isActiveTwice() {
-			return nodes.size() > 1 && !isChanging() && !isFenceDevice()
+			return nodes.size() > 1 && !isChanging() && !isFenceDevice() && !isOrphaned()
 					&& (isBlocked() || !isManaged || !agent.matches(".*:(VirtualDomain|Xen)"));
 		}
 

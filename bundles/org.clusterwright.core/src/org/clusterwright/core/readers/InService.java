@@ -1,7 +1,6 @@
 package org.clusterwright.core.readers;
 
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,24 +24,6 @@ public final class InService {
 	public static Set<String> primitives(CrmMon report, Set<String> gone) {
 		return report.resources().stream().flatMap(top -> instances(top, gone).stream()).map(CrmMon.Instance::id)
 				.collect(Collectors.toCollection(TreeSet::new));
-	}
-
-	/** The resources at the top of which a part is meant to serve, and does not. */
-	public static List<String> down(CrmMon report) {
-		Set<String> serving = primitives(report);
-		return report.resources().stream().filter(top -> {
-			List<String> meant = top.instances().stream().filter(one -> !one.isFenceDevice() && !one.isDisabled()
-					&& !one.isOrphaned()).map(CrmMon.Instance::id).toList();
-			// One replica of a bundle is enough.
-			return top.kind() == CrmMon.Kind.BUNDLE ? !meant.isEmpty() && Collections.disjoint(serving, meant)
-					: !serving.containsAll(meant);
-		}).map(CrmMon.Resource::id).toList();
-	}
-
-	/** Whether a promotable clone runs and is meant to serve, but is promoted nowhere. */
-	public static boolean lacksPrimary(CrmMon.Resource top) {
-		return instances(top, Set.of()).isEmpty()
-				&& top.instances().stream().anyMatch(one -> runs(one) && !one.isDisabled() && !one.isOrphaned());
 	}
 
 	/**
@@ -76,11 +57,18 @@ public final class InService {
 	}
 
 	private static List<CrmMon.Instance> instances(CrmMon.Resource top, Set<String> gone) {
-		List<CrmMon.Instance> running = top.instances().stream()
-				.filter(one -> runs(one) && (one.nodes().isEmpty() || !gone.containsAll(one.nodes()))).toList();
-		boolean serves = !top.isPromotable() || running.stream()
-				.anyMatch(one -> one.isPromoted() || one.targetRole().matches("(?i)unpromoted|slave"));
-		return serves ? running : List.of();
+		List<CrmMon.Instance> running = running(top.instances(), gone);
+		return !top.isPromotable() || hasPrimary(running) ? running : List.of();
+	}
+
+	public static List<CrmMon.Instance> running(List<CrmMon.Instance> all, Set<String> gone) {
+		return all.stream().filter(one -> runs(one) && (one.nodes().isEmpty() || !gone.containsAll(one.nodes())))
+				.toList();
+	}
+
+	/** Also true if none is meant to be promoted. */
+	public static boolean hasPrimary(List<CrmMon.Instance> running) {
+		return running.stream().anyMatch(one -> one.isPromoted() || one.targetRole().matches("(?i)unpromoted|slave"));
 	}
 
 	private static boolean runs(CrmMon.Instance instance) {

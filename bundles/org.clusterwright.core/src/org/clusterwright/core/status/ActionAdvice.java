@@ -177,7 +177,8 @@ public final class ActionAdvice {
 	}
 
 	private List<AdvisedAction> fenceDevice(String id) {
-		if (status.monitor().flatMap(monitor -> monitor.member(id)).filter(device -> device.disabled).isPresent()) {
+		if (status.monitor().flatMap(monitor -> monitor.member(id)).filter(device -> !device.isMeantToRun())
+				.isPresent()) {
 			return operate("To enable it, run", "enable", id);
 		}
 		return both(both(operate(THEN, "cleanup", id), clearIfBanned(id)),

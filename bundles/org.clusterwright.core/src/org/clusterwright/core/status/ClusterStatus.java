@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 import org.clusterwright.core.logs.VisibleText;
 import org.clusterwright.core.practice.PracticePlan;
 import org.clusterwright.core.readers.CrmMon;
-import org.clusterwright.core.readers.InService;
+import org.clusterwright.core.state.ShownState;
 import org.clusterwright.core.status.NodeState.Contact;
 import org.clusterwright.core.status.PlannedCluster.Node;
 import org.clusterwright.core.status.PlannedCluster.Service;
@@ -191,9 +191,14 @@ public final class ClusterStatus {
 		return monitor().filter(MonitorReport::isElected).map(known -> known.report);
 	}
 
-	/** What Pacemaker is meant to run, and runs or promotes nowhere. A part without quorum cannot know that. */
+	/** In the same terms as a saved status, with the cluster's names for its resources. */
+	public ShownState state() {
+		return monitor().map(known -> known.state).orElseGet(() -> new Placement(this).ofRgmanager());
+	}
+
+	/** What is meant to run, and runs or is promoted nowhere. A part without quorum cannot know that. */
 	public List<String> down() {
-		return report().filter(CrmMon::hasQuorum).map(InService::down).orElse(List.of());
+		return state().down();
 	}
 
 	/** A sentence that names what is {@link #down}. */

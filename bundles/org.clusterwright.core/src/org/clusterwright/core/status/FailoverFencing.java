@@ -3,7 +3,8 @@ package org.clusterwright.core.status;
 import java.util.List;
 import java.util.Optional;
 
-import org.clusterwright.core.status.MonitorReport.Member;
+import org.clusterwright.core.state.ResourceState.Trait;
+import org.clusterwright.core.state.ResourceState;
 import org.clusterwright.model.catalog.FenceAgent;
 import org.clusterwright.model.catalog.StackName;
 import org.clusterwright.model.sbd.SbdState;
@@ -50,7 +51,7 @@ final class FailoverFencing {
 		}
 		Optional<List<List<String>>> ways = setup.get().ways(uname);
 		List<String> broken = ways.map(all -> all.stream().flatMap(List::stream))
-				.orElseGet(() -> monitor.fenceDevices().stream().map(device -> device.id)).distinct()
+				.orElseGet(() -> monitor.fenceDevices().stream().map(ResourceState::id)).distinct()
 				.filter(device -> isBroken(monitor, device, dead)).toList();
 		String named = FailoverReasons.some(broken.stream().map(d -> d + " (" + state(monitor, d) + ")").toList());
 		List<List<String>> working = ways.orElse(List.of()).stream()
@@ -91,29 +92,29 @@ final class FailoverFencing {
 	 * disabled, or banned from all survivors, and one that has failed is not going to work.
 	 */
 	private boolean isBroken(MonitorReport monitor, String id, String dead) {
-		Optional<Member> device = monitor.member(id);
-		if (device.isEmpty() || device.get().disabled || device.get().failed) {
+		Optional<ResourceState> device = monitor.member(id);
+		if (device.isEmpty() || !device.get().isMeantToRun() || device.get().is(Trait.FAILED)) {
 			return true;
 		}
 		boolean hasFailed = monitor.failCounts().stream().anyMatch(count -> count.resource().equals(id));
-		return hasFailed && device.get().nodes.isEmpty() || members.stream().filter(node -> !node.equals(dead))
+		return hasFailed && device.get().active().isEmpty() || members.stream().filter(node -> !node.equals(dead))
 				.map(status::uname).allMatch(node -> isBarred(monitor, id, node));
 	}
 
 	private static boolean isBarred(MonitorReport monitor, String id, String uname) {
 		return monitor.bans().stream().anyMatch(ban -> ban.resource().equals(id) && ban.node().equals(uname))
-				|| monitor.failCounts().stream()
-						.anyMatch(f -> f.resource().equals(id) && f.node().equals(uname) && f.isAtThreshold());
+				|| monitor.member(id).filter(device -> device.barred().contains(uname)).isPresent();
 	}
 
 	private static String state(MonitorReport monitor, String id) {
 		boolean hasFailed = monitor.failCounts().stream().anyMatch(count -> count.resource().equals(id));
-		return monitor.member(id).map(d -> d.disabled ? "disabled" : d.failed || hasFailed ? "failed" : "banned")
+		return monitor.member(id).map(d -> !d.isMeantToRun() ? "disabled" : d.is(Trait.FAILED) || hasFailed
+				? "failed" : "banned")
 				.orElse("missing");
 	}
 
 	private boolean isBmc(MonitorReport monitor, String id) {
-		return monitor.member(id).map(device -> device.agent.substring(device.agent.indexOf(':') + 1))
+		return monitor.member(id).map(device -> device.agent().substring(device.agent().indexOf(':') + 1))
 				.flatMap(agent -> StackName.of(status.design().stack())
 						.flatMap(stack -> Stacks.named(stack).catalog().fenceAgents().of(agent)))
 				.filter(FenceAgent::isOfOneMachine).isPresent();

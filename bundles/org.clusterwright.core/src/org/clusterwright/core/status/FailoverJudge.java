@@ -197,6 +197,8 @@ final class FailoverJudge {
 	}
 
 	private void notes() {
+		judgements.stream().filter(j -> j.concern() == Concern.FENCE_LOOP).forEach(j -> reasons
+				.note("Do not count on " + j.name() + ": it may be fenced again soon."));
 		List<String> pinned = status.services().stream()
 				.filter(s -> s.isRunning() && s.planned().filter(p -> p.nodes().size() == 1).isPresent())
 				.map(Placed::name).toList();

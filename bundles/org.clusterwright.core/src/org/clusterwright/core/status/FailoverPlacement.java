@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 import org.clusterwright.core.readers.CrmMon.Ban;
+import org.clusterwright.core.state.ResourceState.Trait;
 import org.clusterwright.core.status.ClusterStatus.Placed;
 import org.clusterwright.core.status.MonitorReport.Resource;
 import org.clusterwright.core.status.PlannedCluster.Service;
@@ -140,7 +141,7 @@ final class FailoverPlacement {
 		List<Cause> shared = Stream.concat(lost.stream(), live.resources().stream().filter(Resource::isCloned))
 				.flatMap(resource -> causes(live, resource, dead).stream()).distinct().toList();
 		Optional<Resource> unpromoted = lost.stream().filter(resource -> lacksOnlyScore(resource, uname)).findFirst();
-		Cause unexplained = unpromoted.map(r -> new Cause(r.active().flatMap(member -> member.nodes.stream())
+		Cause unexplained = unpromoted.map(r -> new Cause(r.active().flatMap(member -> member.active().stream())
 				.allMatch(host -> host.equals(uname) || replicas.stale(r).containsKey(host))
 						? FailoverObstacle.REPLICAS_STALE : FailoverObstacle.NO_PROMOTION_SCORE, "resource", r.id))
 				.orElse(new Cause(FailoverObstacle.NO_PLACE, "uname", uname));
@@ -189,7 +190,7 @@ final class FailoverPlacement {
 	/** DRBD's agent keeps its scores current. Those of databases may set them only when the primary is gone. */
 	private static boolean lacksOnlyScore(Resource resource, String dead) {
 		return !resource.promoted.isEmpty()
-				&& resource.active().allMatch(m -> isElsewhere(m.nodes, dead) && !m.agent.endsWith(":drbd"));
+				&& resource.active().allMatch(m -> isElsewhere(m.active(), dead) && !m.agent().endsWith(":drbd"));
 	}
 
 	private boolean isStranded(MonitorReport live, Resource resource, String dead) {
@@ -207,9 +208,10 @@ final class FailoverPlacement {
 			return Optional.of(ofNode(FailoverObstacle.NODE_MAINTENANCE, dead));
 		}
 		// A node in maintenance mode makes every clone on it look unmanaged.
-		return resource.active().filter(m -> m.unmanaged && m.nodes.stream().noneMatch(n -> live.is(n, "maintenance")))
+		return resource.active().filter(m -> m.is(Trait.UNMANAGED) && m.active().stream()
+				.noneMatch(n -> live.is(n, "maintenance")))
 				.findFirst().map(member -> new Cause(FailoverObstacle.UNMANAGED, "resource",
-						resource.active().allMatch(m -> m.unmanaged) ? resource.id : member.id));
+						resource.active().allMatch(m -> m.is(Trait.UNMANAGED)) ? resource.id : member.id()));
 	}
 
 	private Cause ofNode(FailoverObstacle obstacle, String node) {

@@ -14,7 +14,7 @@ import org.clusterwright.core.readers.CrmMon;
  * @param reason    why it failed; may be empty
  */
 public record FenceEvent(String target, String action, String state, String by, String completed, String reason) {
-	static FenceEvent of(CrmMon.Fencing event) {
+	public static FenceEvent of(CrmMon.Fencing event) {
 		return new FenceEvent(event.target(), event.action(), event.status(), event.delegate(), event.completed(),
 				event.reason());
 	}

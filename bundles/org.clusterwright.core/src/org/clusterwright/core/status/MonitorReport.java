@@ -10,55 +10,28 @@ import java.util.stream.Stream;
 import org.clusterwright.core.readers.CrmMon;
 import org.clusterwright.core.readers.CrmMon.Ban;
 import org.clusterwright.core.readers.CrmMon.FailCount;
-import org.clusterwright.core.readers.CrmMon.Instance;
 import org.clusterwright.core.readers.FeatureSet;
 import org.clusterwright.core.readers.InService;
+import org.clusterwright.core.state.ReportedState;
+import org.clusterwright.core.state.ResourceState.Trait;
+import org.clusterwright.core.state.ResourceState;
+import org.clusterwright.core.state.ShownState;
 
 /** crm_mon's report, arranged for the questions about failover. Nodes have the cluster's names. */
 final class MonitorReport {
-	/** A primitive; the instances of a clone are one. */
-	static final class Member {
-		final String id;
-		final String agent;
-		final Set<String> nodes = new LinkedHashSet<>();
-		boolean failed;
-		boolean disabled;
-		boolean unmanaged;
-
-		private Member(String id, String agent) {
-			this.id = id;
-			this.agent = agent;
-		}
-
-		boolean isFenceDevice() {
-			return agent.startsWith("stonith:");
-		}
-	}
-
 	/** A primitive, group, clone or bundle that is not inside another one. */
 	static final class Resource {
 		final String id;
-		final Map<String, Member> members = new LinkedHashMap<>();
+		final Map<String, ResourceState> members = new LinkedHashMap<>();
 		final Set<String> promoted = new LinkedHashSet<>();
 		private final CrmMon.Resource source;
 
-		private Resource(CrmMon.Resource source) {
+		private Resource(CrmMon.Resource source, ReportedState reported) {
 			this.id = source.id();
 			this.source = source;
-			source.instances().forEach(this::add);
-		}
-
-		private void add(Instance instance) {
-			Member member = members.computeIfAbsent(instance.id(), key -> new Member(key, instance.agent()));
-			member.failed |= instance.isFailed() && !instance.isFailureIgnored();
-			member.unmanaged |= !instance.isManaged();
-			member.disabled |= instance.isDisabled() || instance.isOrphaned();
-			if (instance.isActive()) {
-				member.nodes.addAll(instance.nodes());
-				if (instance.isPromoted()) {
-					promoted.addAll(instance.nodes());
-				}
-			}
+			reported.primitives(source).forEach(member -> members.put(member.id(), member));
+			source.instances().stream().filter(one -> one.isActive() && one.isPromoted())
+					.forEach(one -> promoted.addAll(one.nodes()));
 		}
 
 		boolean isCloned() {
@@ -71,7 +44,7 @@ final class MonitorReport {
 		}
 
 		boolean lacksPrimary() {
-			return InService.lacksPrimary(source) && active().noneMatch(member -> member.unmanaged);
+			return active().anyMatch(ResourceState::lacksPrimary) && active().noneMatch(m -> m.is(Trait.UNMANAGED));
 		}
 
 		/** Its own ID, and those of all that is inside. */
@@ -80,25 +53,29 @@ final class MonitorReport {
 		}
 
 		/** The members that run and are meant to. */
-		Stream<Member> active() {
-			return members.values().stream().filter(m -> !m.isFenceDevice() && !m.disabled && !m.nodes.isEmpty());
+		Stream<ResourceState> active() {
+			return members.values().stream().filter(m -> !m.isFenceDevice() && m.isMeantToRun() && !m.active()
+					.isEmpty());
 		}
 
 		/** Where it serves: a promotable clone only where it is promoted. */
 		Set<String> hosts() {
 			Set<String> hosts = new LinkedHashSet<>();
-			active().forEach(member -> hosts.addAll(promoted.isEmpty() ? member.nodes : promoted));
+			active().forEach(member -> hosts.addAll(promoted.isEmpty() ? member.active() : promoted));
 			return hosts;
 		}
 	}
 
 	final CrmMon report;
+	final ShownState state;
 	private final Map<String, Resource> resources = new LinkedHashMap<>();
-	private final Map<String, Member> members = new LinkedHashMap<>();
+	private final Map<String, ResourceState> members = new LinkedHashMap<>();
 
 	MonitorReport(CrmMon report) {
 		this.report = report;
-		report.resources().forEach(resource -> resources.put(resource.id(), new Resource(resource)));
+		ReportedState reported = new ReportedState(report);
+		state = reported.shown(true);
+		report.resources().forEach(resource -> resources.put(resource.id(), new Resource(resource, reported)));
 		resources.values().forEach(resource -> members.putAll(resource.members));
 	}
 
@@ -139,12 +116,12 @@ final class MonitorReport {
 		return Optional.ofNullable(resources.get(id));
 	}
 
-	Optional<Member> member(String id) {
+	Optional<ResourceState> member(String id) {
 		return Optional.ofNullable(members.get(id));
 	}
 
-	List<Member> fenceDevices() {
-		return members.values().stream().filter(Member::isFenceDevice).toList();
+	List<ResourceState> fenceDevices() {
+		return members.values().stream().filter(ResourceState::isFenceDevice).toList();
 	}
 
 	List<Ban> bans() {

@@ -11,6 +11,7 @@ import org.clusterwright.core.readers.CrmMon;
 import org.clusterwright.core.readers.CrmMon.Ban;
 import org.clusterwright.core.readers.CrmMon.FailCount;
 import org.clusterwright.core.readers.FeatureSet;
+import org.clusterwright.core.state.ResourceState.Trait;
 import org.clusterwright.core.status.Judgement.Thing;
 import org.clusterwright.core.status.PlannedCluster.Replica;
 import org.clusterwright.model.sbd.SbdState;
@@ -32,10 +33,10 @@ final class PacemakerJudge {
 		status.monitor().ifPresent(monitor -> {
 			history(monitor);
 			versions(monitor.report);
-			monitor.report.resources().stream().flatMap(top -> top.instances().stream())
-					.filter(CrmMon.Instance::isActiveTwice).forEach(one -> found.add(Concern.ACTIVE_TWICE,
+			monitor.state.resources().values().stream()
+					.filter(one -> one.is(Trait.ACTIVE_TWICE)).forEach(one -> found.add(Concern.ACTIVE_TWICE,
 							Thing.SERVICE, one.id(), Optional.empty(), "service", one.id(), "nodes",
-							Judgements.listed(one.nodes().stream().map(status.design()::called).toList())));
+							Judgements.listed(one.active().stream().map(status.design()::called).toList())));
 			monitor.resources().stream().filter(resource -> monitor.isElected() && resource.lacksPrimary())
 					.forEach(resource -> found.add(Concern.NO_PRIMARY, Thing.SERVICE, resource.id, Optional.empty(),
 							"service", resource.id, "nodes",
@@ -87,7 +88,7 @@ final class PacemakerJudge {
 	private void history(MonitorReport monitor) {
 		List<FenceEvent> history = status.fenceHistory();
 		history.stream().map(FenceEvent::target).distinct()
-				.filter(node -> FenceLoop.isRunning(history, node, status.time()))
+				.filter(node -> FenceLoop.isRunning(history, node, zone -> status.time()))
 				.forEach(node -> found.add(Concern.FENCE_LOOP, Thing.NODE, node, Optional.of(node)));
 		for (FenceEvent event : history) {
 			String uname = status.uname(event.target());

@@ -8,6 +8,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import org.clusterwright.core.state.NodeCondition;
+import org.clusterwright.core.state.ResourceState;
+import org.clusterwright.core.state.ShownState;
 import org.clusterwright.core.status.ClusterStatus.Health;
 import org.clusterwright.core.status.ClusterStatus.Placed;
 import org.clusterwright.core.status.PlannedCluster.Service;
@@ -71,5 +75,16 @@ final class Placement {
 			state.ifPresent(s -> nodes.addAll(named(s)));
 		}
 		return List.copyOf(nodes);
+	}
+
+	/** A guest that runs behind rgmanager's back is not down. */
+	ShownState ofRgmanager() {
+		Map<String, ResourceState> resources = new LinkedHashMap<>();
+		status.services().forEach(placed -> placed.state().ifPresent(state -> resources.put(state.name(),
+				ResourceState.ofRgmanager(state.name(), placed.isRunning() && state.phase() == ServiceState.Phase.STOPPED
+						? "started" : state.word(), Set.copyOf(placed.nodes())))));
+		return new ShownState(resources, status.nodes().stream().collect(Collectors.toMap(NodeState::name,
+				node -> status.health(node) == Health.MEMBER ? NodeCondition.MEMBER : NodeCondition.LOST, (a, b) -> a)),
+				status.managers().stream().flatMap(n -> n.facts().membership().stream()).anyMatch(Membership::quorate), false);
 	}
 }

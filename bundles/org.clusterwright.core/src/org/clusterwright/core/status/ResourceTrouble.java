@@ -1,13 +1,11 @@
 package org.clusterwright.core.status;
 
-import java.util.HashMap;
-import java.util.LinkedHashMap;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
-import java.util.stream.Collectors;
 import org.clusterwright.core.readers.CrmMon;
-import org.clusterwright.core.readers.CrmMon.FailCount;
-import org.clusterwright.core.readers.CrmMon.Instance;
+import org.clusterwright.core.state.ReportedState;
+import org.clusterwright.core.state.ResourceState.Trait;
+import org.clusterwright.core.state.ResourceState;
 
 /**
  * A resource that Pacemaker should run and does not, or may not run on some node because it failed there too often.
@@ -26,35 +24,19 @@ public record ResourceTrouble(String name, boolean fence, boolean running, List<
 		if (report.stopsAllResources()) {
 			return List.of();
 		}
-		List<String> online = report.onlineNodes();
-		Map<String, List<String>> blocked = report.failCounts().stream()
-				.filter(count -> online.contains(count.node()))
-				.filter(count -> count.isAtThreshold() || count.count() >= CrmMon.INFINITY)
-				.collect(Collectors.groupingBy(FailCount::resource,
-						Collectors.mapping(FailCount::node, Collectors.toList())));
-		Map<String, String> failures = new HashMap<>();
-		report.failures().forEach(failure -> failures.put(failure.resource(), failure.reason()));
-		// The failure that bars it from a node matters more than one that it has recovered from.
-		report.failures().stream()
-				.filter(failure -> blocked.getOrDefault(failure.resource(), List.of()).contains(failure.node()))
-				.forEach(failure -> failures.put(failure.resource(), failure.reason()));
-		Map<String, ResourceTrouble> found = new LinkedHashMap<>();
-		for (Instance instance : report.instances()) {
-			// A failure that bars a resource outlasts maintenance mode.
-			if ((instance.isManaged() && !report.isInMaintenance() || blocked.containsKey(instance.id())) && !instance.isDisabled() && !instance.isOrphaned()) {
-				String id = instance.id();
-				boolean running = instance.isActive() || found.containsKey(id) && found.get(id).running;
-				found.put(id, new ResourceTrouble(id, instance.isFenceDevice(), running,
-						blocked.getOrDefault(id, List.of()).stream().distinct().toList(), failures.getOrDefault(id, "")));
-			}
-		}
-		return found.values().stream().filter(t -> !t.blocked.isEmpty() || !t.running && !t.waitsForPeer(report)).toList();
+		ReportedState reported = new ReportedState(report);
+		// A failure that bars a resource outlasts maintenance mode.
+		return report.resources().stream().flatMap(reported::primitives)
+				.filter(one -> one.isMeantToRun() && !one.barred().isEmpty() || one.isMissing() && one.active().isEmpty()
+						&& !one.is(Trait.UNMANAGED) && !report.isInMaintenance())
+				.map(one -> new ResourceTrouble(one.id(), one.isFenceDevice(), !one.active().isEmpty(),
+						List.copyOf(one.barred()), why(one, report))).toList();
 	}
 
-	/** A node's fence device is usually banned from that node, so it is rightly stopped while the node is the only one left. */
-	private boolean waitsForPeer(CrmMon report) {
-		List<String> online = report.onlineNodes();
-		return fence && why.isEmpty() && online.size() == 1
-				&& report.bans().stream().anyMatch(ban -> ban.resource().equals(name) && online.contains(ban.node()));
+	/** The failure that bars it from a node matters more than one that it has recovered from. */
+	private static String why(ResourceState one, CrmMon report) {
+		return report.failures().reversed().stream().filter(failure -> failure.resource().equals(one.id()))
+				.max(Comparator.comparing(failure -> one.barred().contains(failure.node())))
+				.map(CrmMon.Failure::reason).orElse("");
 	}
 }

@@ -37,11 +37,6 @@ final class ServiceJudge {
 			Optional<ResourceTrouble> trouble = pacemaker.flatMap(p -> p.trouble(placed.name()).or(() -> placed.state().flatMap(s -> p.trouble(s.name()))));
 			trouble.ifPresent(t -> t.blocked().stream().filter(n -> t.running()).forEach(n -> resource(Concern.BARRED, placed, t, Optional.of(status.design().called(n)))));
 			boolean stopped = trouble.filter(t -> !t.running()).isPresent() && !placed.isRunning() && placed.lost().isEmpty();
-			// The fencer also uses a device that is stopped because its node is in standby.
-			if (stopped && trouble.get().fence() && trouble.get().why().isEmpty() && status.monitor().filter(m -> m.nodes().stream().anyMatch(n -> m.is(n, "standby"))
-					&& m.member(trouble.get().name()).filter(device -> !device.disabled).isPresent()).isPresent()) {
-				continue;
-			}
 			if (stopped) {
 				resource(trouble.get().fence() ? Concern.FENCE_STOPPED : Concern.RESOURCE_STOPPED, placed, trouble.get(), trouble.get().blocked().stream().findFirst().map(status.design()::called));
 			} else if (placed.state().filter(s -> s.phase() == Phase.FAILED).isPresent()) {

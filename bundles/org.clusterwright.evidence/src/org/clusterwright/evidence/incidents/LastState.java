@@ -6,10 +6,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 import org.clusterwright.core.incidents.Verdict;
-import org.clusterwright.evidence.saved.Condition;
+import org.clusterwright.core.state.Condition;
+import org.clusterwright.core.state.NodeCondition;
 import org.clusterwright.model.text.WordList;
 import org.clusterwright.model.why.BlockKind;
 import org.clusterwright.model.why.Explanation;
@@ -24,21 +26,37 @@ final class LastState {
 	private final LoggedResources logged;
 	/** The newest first. */
 	private final List<Snapshot> snapshots;
+	private final Timeline timeline;
+	private final Map<String, LoggedNode> loggedNodes;
+	private final long end;
 	private final Dossier dossier;
 	private final Map<String, Optional<Condition>> conditions = new HashMap<>();
 
-	LastState(Dossier dossier, LoggedResources logged) {
+	LastState(Dossier dossier, Timeline timeline, Map<String, LoggedNode> loggedNodes, long until) {
 		this.dossier = dossier;
-		this.logged = logged;
+		this.timeline = timeline;
+		this.loggedNodes = loggedNodes;
+		end = timeline.end(until).orElse(0);
+		logged = new LoggedResources(timeline, loggedNodes, until);
 		snapshots = Stream.concat(dossier.live.map(Snapshot::of).stream(), dossier.statuses.stream()
-				.filter(status -> !status.resources().isEmpty()).map(Snapshot::of))
+				.filter(status -> !status.state().resources().isEmpty()).map(Snapshot::of))
 				.sorted(Comparator.comparingLong(Snapshot::time).reversed()).toList();
+	}
+
+	/** Only the logs tell a node that was fenced from one that was stopped. */
+	Map<String, NodeCondition> nodes() {
+		Map<String, NodeCondition> nodes = new TreeMap<>();
+		loggedNodes.forEach((node, state) -> nodes.put(node, state.condition));
+		snapshots.stream().limit(1).forEach(last -> last.state().nodes().forEach((uname, shown) -> nodes.merge(
+				timeline.names().of(uname), shown, (known, same) -> !last.follows(end)
+						|| known == NodeCondition.FENCED && shown == NodeCondition.STOPPED ? known : shown)));
+		return nodes;
 	}
 
 	/** The resources in one condition. */
 	List<String> in(Condition condition) {
 		return Stream.concat(logged.ids().stream(), snapshots.stream()
-				.flatMap(one -> one.resources().keySet().stream()))
+				.flatMap(one -> one.state().resources().keySet().stream()))
 				.distinct().filter(id -> condition(id).equals(Optional.of(condition))).toList();
 	}
 
@@ -50,7 +68,7 @@ final class LastState {
 		Optional<Condition> ofLogs = logged.condition(id);
 		long changed = logged.get(id).changed;
 		return snapshots.stream().filter(one -> changed == 0 || one.follows(changed - Timeline.MOMENT))
-				.flatMap(one -> one.condition(id).stream()).findFirst()
+				.flatMap(one -> one.state().condition(id).stream()).findFirst()
 				.or(() -> ofLogs.filter(Condition.STOPPED::equals).flatMap(stopped -> byCib(id))).or(() -> ofLogs);
 	}
 
@@ -99,19 +117,24 @@ final class LastState {
 				+ " It cannot run on " + WordList.of(barred) + " until it is cleaned up.");
 	}
 
-	private static boolean refutes(Snapshot status, Verdict verdict) {
+	private boolean refutes(Snapshot status, Verdict verdict) {
 		if (verdict.kind().equals(Verdicts.FENCE_LOOP)) {
 			// All looks well between two fencings.
 			return false;
 		} else if (!verdict.subject().resource().isEmpty()) {
-			return status.condition(verdict.subject().resource())
+			return status.state().condition(verdict.subject().resource())
 					.filter(EnumSet.of(Condition.RUNNING, Condition.DELETED)::contains).isPresent();
 		} else if (verdict.subject().isMembership()) {
-			return status.soundness().contains(verdict.kind().matches("fencing-failed|no-fence-device")
-					? Snapshot.Part.FENCING : Snapshot.Part.MEMBERS);
+			// Another node that somebody has stopped keeps no incident open.
+			return status.isSettled() && (verdict.kind().matches("fencing-failed|no-fence-device")
+					|| status.state().nodes().entrySet().stream()
+					.filter(node -> node.getValue() != NodeCondition.MEMBER)
+							.map(node -> timeline.names().of(node.getKey()))
+							.allMatch(node -> loggedNodes.get(node) == LoggedNode.STOPPED
+									&& !node.equals(timeline.names().of(verdict.subject().node()))));
 		}
 		return verdict.kind().matches("replication|split-brain|drbd-(?:unrelated|secret|quorum)")
-				&& status.soundness().contains(Snapshot.Part.REPLICAS);
+				&& status.hasSoundReplicas();
 	}
 
 	private static Verdict ended(Verdict verdict, long time, String outcome) {

@@ -1,5 +1,6 @@
 package org.clusterwright.evidence.incidents;
 
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -8,8 +9,12 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
-import org.clusterwright.evidence.saved.Condition;
+import org.clusterwright.core.state.Condition;
+import org.clusterwright.core.state.NodeCondition;
+import org.clusterwright.core.state.ResourceState.Trait;
+import org.clusterwright.core.state.ResourceState;
 import org.clusterwright.model.constraints.CibResource;
 
 /** Where the logs leave each resource: where it runs, where it is barred, and since when it is stopped. */
@@ -52,14 +57,19 @@ final class LoggedResources {
 	}
 
 	private final Timeline timeline;
+	private final Map<String, LoggedNode> nodes;
 	private final Set<String> members;
+	/** What ran on a node is down from its loss, and not only from its fencing. */
+	private final Map<String, Logged> losses = new HashMap<>();
 	private final Map<String, Resource> resources = new LinkedHashMap<>();
 	private long lastDecision;
 
-	/** @param members at that time */
-	LoggedResources(Timeline timeline, Set<String> members, long until) {
+	/** @param nodes at that time */
+	LoggedResources(Timeline timeline, Map<String, LoggedNode> nodes, long until) {
 		this.timeline = timeline;
-		this.members = members;
+		this.nodes = nodes;
+		members = nodes.keySet().stream().filter(node -> nodes.get(node) == LoggedNode.MEMBER
+				&& !NodeNames.isOnlyId(node)).collect(Collectors.toSet());
 		timeline.between(-Timeline.NEVER, until).forEach(this::add);
 		// The scheduler names a bar at each decision, for as long as it lasts.
 		resources.values().forEach(one -> one.barred.values()
@@ -80,12 +90,14 @@ final class LoggedResources {
 					(known, again) -> known.is("failures-counted") ? known : again);
 			case "failures-counted" -> counted(of(line), line);
 			case "fence-device-added" -> of(line).isFenceDevice = true;
-			case "scheduled" -> lastDecision = line.time();
+			case "node-lost" -> losses.putIfAbsent(line.node(), line);
+		case "node-back" -> losses.remove(line.node());
+		case "scheduled" -> lastDecision = line.time();
 			// A node's fail counts end with its membership.
 			case "shutdown", "manager-stopping" -> resources.values().forEach(one -> one.barred.remove(line.node()));
 			case "fenced", "fence-confirmed", "booted" -> resources.values().forEach(one -> {
 				one.barred.remove(line.node());
-				one.leave(line.node(), line);
+				one.leave(line.node(), losses.getOrDefault(line.node(), line));
 			});
 			default -> { }
 		}
@@ -128,15 +140,14 @@ final class LoggedResources {
 	/** Empty if the logs do not show it. */
 	Optional<Condition> condition(String id) {
 		Resource one = get(id);
-		if (one.deleted != null && one.running.isEmpty()) {
-			return Optional.of(Condition.DELETED);
-		} else if (!one.serving().isEmpty()) {
-			return Optional.of(one.barred.isEmpty() ? Condition.RUNNING : Condition.BARRED);
-		} else if (!isService(id) || !staysStopped(one)) {
-			return Optional.empty();
-		}
+		boolean isDeleted = one.deleted != null && one.running.isEmpty();
+		boolean isSeenServing = one.serving().stream()
+				.anyMatch(node -> nodes.getOrDefault(node, LoggedNode.MEMBER).condition != NodeCondition.LOST);
 		// The system log has the same lines for a ban, a standby and a resource that is disabled.
-		return Optional.of(one.barred.keySet().containsAll(members) ? Condition.DOWN : Condition.STOPPED);
+		return Optional.of(new ResourceState(id, one.serving(), one.barred.keySet(), isDeleted ? Set.of(Trait.DELETED)
+				: one.barred.keySet().containsAll(members) ? Set.of() : Set.of(Trait.PURPOSE_UNKNOWN)).condition())
+				.filter(shown -> isDeleted || isSeenServing
+						|| one.serving().isEmpty() && isService(id) && staysStopped(one));
 	}
 
 	private boolean isService(String id) {

@@ -23,8 +23,6 @@ final class NodeHistory {
 	private static final long STOP_MILLIS = 600_000;
 	/** A machine has its own name within this time of its boot. */
 	private static final long NAMING_MILLIS = 60_000;
-	private static final String MEMBER = "is a member";
-	private static final String WITHOUT_CLUSTER = "has no cluster software running";
 	private final Timeline timeline;
 	private final List<Outage> outages = new ArrayList<>();
 	private final Map<String, NavigableMap<Long, Outage>> byNode = new HashMap<>();
@@ -33,7 +31,7 @@ final class NodeHistory {
 	private final Map<Logged, Long> answered = new HashMap<>();
 	private final Map<String, List<String>> members = new HashMap<>();
 	private final Map<String, NavigableMap<Long, Boolean>> stopping = new HashMap<>();
-	private final Map<String, NavigableMap<Long, String>> states = new TreeMap<>();
+	private final Map<String, NavigableMap<Long, LoggedNode>> states = new TreeMap<>();
 	private final Set<String> running = new HashSet<>();
 	private final Set<String> inquorate = new HashSet<>();
 
@@ -60,15 +58,15 @@ final class NodeHistory {
 					"fence-confirmed", "fence-failed", "fence-device-failed", "no-fence-device", "cannot-fence",
 					"fenced-but-alive", "sbd-reset", "expelled" -> fencing(line);
 			case "service-started", "service-promoted" -> states.putIfAbsent(line.node(),
-					new TreeMap<>(Map.of(line.time(), MEMBER)));
+					new TreeMap<>(Map.of(line.time(), LoggedNode.MEMBER)));
 			default -> { }
 		}
 		if (DaemonExit.endsCluster(line)) {
 			running.remove(line.host());
 			boolean isCorosync = DaemonExit.daemon(line).equals("corosync");
 			if (isCorosync ? !new DaemonExit(timeline, line).findsAnother()
-					: !WITHOUT_CLUSTER.equals(statesAt(line.time()).get(line.host()))) {
-				set(line.host(), line, isCorosync ? WITHOUT_CLUSTER : "has no Pacemaker running");
+					: !LoggedNode.NO_COROSYNC.equals(statesAt(line.time()).get(line.host()))) {
+				set(line.host(), line, isCorosync ? LoggedNode.NO_COROSYNC : LoggedNode.NO_PACEMAKER);
 			}
 		} else if (line.isOfCluster() && !DaemonExit.isOne(line)) {
 			running.add(line.host());
@@ -82,12 +80,12 @@ final class NodeHistory {
 					.filter(line -> !line.host().equals(outage.node) && !inquorate.contains(line.host())).findFirst()
 					.ifPresent(line -> {
 						outage.setWaived(line);
-						set(outage.node, line, "is away");
+						set(outage.node, line, LoggedNode.AWAY);
 					});
 		}
 	}
 
-	private void set(String node, Logged line, String state) {
+	private void set(String node, Logged line, LoggedNode state) {
 		states.computeIfAbsent(node, key -> new TreeMap<>()).put(line.time(), state);
 	}
 
@@ -102,7 +100,7 @@ final class NodeHistory {
 		Optional.ofNullable(latest.get(host)).ifPresent(outage -> outage.setRestarted(line));
 		// Checking a configuration logs a start too, so only a boot changes the state.
 		if (line.is("booted") && !isPassingName(line)) {
-			set(host, line, "has booted, but not joined");
+			set(host, line, LoggedNode.BOOTED);
 		}
 		latest.values().forEach(outage -> outage.dropRequestsOf(host));
 		members.remove(host);
@@ -129,7 +127,7 @@ final class NodeHistory {
 		if (timeline.by(line.node(), line.time() - BOOT_MILLIS, line.time())
 				.noneMatch(earlier -> earlier.isBefore(line) && DaemonExit.endsCluster(earlier))) {
 			setStopping(line.node(), line, true);
-			set(line.node(), line, "was stopped");
+			set(line.node(), line, LoggedNode.STOPPED);
 		}
 	}
 
@@ -169,8 +167,8 @@ final class NodeHistory {
 	private void lost(String node, Logged line) {
 		if (!node.equals(line.host())) {
 			Outage outage = outage(node, line);
-			set(node, line, outage.isFenced() ? "is fenced" : outage.isIncident() ? "is lost, with no fencing logged"
-					: isStopping(node, line.time()) ? "was stopped" : "has left");
+			set(node, line, outage.isFenced() ? LoggedNode.FENCED : outage.isIncident() ? LoggedNode.LOST
+					: isStopping(node, line.time()) ? LoggedNode.STOPPED : LoggedNode.LEFT);
 		}
 	}
 
@@ -184,8 +182,9 @@ final class NodeHistory {
 			latest.values().forEach(other -> other.dropRequestsOf(line.node()));
 		}
 		if (outage.back().isEmpty()) {
-			set(line.node(), line, outage.isFenced() ? "is fenced" : line.is(Outage.UNFENCED) ? "could not be fenced"
-					: line.is("sbd-reset", "expelled", "fenced-but-alive") ? "has left" : "is to be fenced");
+			set(line.node(), line, outage.isFenced() ? LoggedNode.FENCED : line.is(Outage.UNFENCED)
+					? LoggedNode.UNFENCED
+					: line.is("sbd-reset", "expelled", "fenced-but-alive") ? LoggedNode.LEFT : LoggedNode.TO_FENCE);
 		}
 	}
 
@@ -222,7 +221,7 @@ final class NodeHistory {
 				isAway = outage.back().isEmpty();
 			}
 			if (!isAway || outage.restart().isPresent()) {
-				set(each, line, isAway ? "has started, but not joined" : MEMBER);
+				set(each, line, isAway ? LoggedNode.STARTED : LoggedNode.MEMBER);
 			}
 		}
 		if (line.is("node-back")) {
@@ -263,15 +262,8 @@ final class NodeHistory {
 				.reduce(Math.max(from, back), Math::max);
 	}
 
-	Set<String> membersAt(long time) {
-		Map<String, String> all = statesAt(time);
-		all.entrySet().removeIf(state -> !state.getValue().equals(MEMBER) || NodeNames.isOnlyId(state.getKey()));
-		return all.keySet();
-	}
-
-	/** By node, such as "is a member". */
-	Map<String, String> statesAt(long time) {
-		Map<String, String> found = new TreeMap<>();
+	Map<String, LoggedNode> statesAt(long time) {
+		Map<String, LoggedNode> found = new TreeMap<>();
 		states.forEach((node, own) -> Optional.ofNullable(own.floorEntry(time))
 				.ifPresent(state -> found.put(node, state.getValue())));
 		return found;

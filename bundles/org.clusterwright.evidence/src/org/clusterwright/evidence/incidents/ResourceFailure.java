@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 
 import org.clusterwright.core.incidents.Verdict;
 import org.clusterwright.evidence.incidents.Fault.Trait;
+import org.clusterwright.evidence.saved.SavedStatus;
 
 /**
  * An operation of a resource that failed, and why.
@@ -292,6 +293,6 @@ record ResourceFailure(Timeline timeline, Logged line, String resource, Optional
 					+ "\" and \"clusvcadm -e " + service + "\"." : "");
 		}
 		return first + (action().equals("stop") ? " With fencing, a failed stop gets the node fenced." : "")
-				+ " Then clear the failure: \"crm_resource --cleanup -r " + resource + "\".";
+				+ " " + SavedStatus.cleanup(resource);
 	}
 }

@@ -14,7 +14,9 @@ import org.clusterwright.core.incidents.Verdict;
 import org.clusterwright.core.incidents.Verdict.Certainty;
 import org.clusterwright.core.logs.LogMoment;
 import org.clusterwright.core.logs.VisibleText;
+import org.clusterwright.core.status.ClusterStatus;
 import org.clusterwright.evidence.saved.SavedStatus;
+import org.clusterwright.model.findings.Severity;
 import org.clusterwright.model.text.WordList;
 import org.clusterwright.model.why.BlockKind;
 import org.clusterwright.model.why.Blocker;
@@ -62,7 +64,20 @@ final class StatusVerdicts {
 			}
 		}
 		verdicts.addAll(own);
+		dossier.live.filter(live -> verdicts.stream().allMatch(Verdict::isOver)).flatMap(StatusVerdicts::worst)
+				.ifPresent(verdicts::add);
 		return verdicts;
+	}
+
+	/** The logs need not show an error for what is wrong now, as with a ban. */
+	private static Optional<Verdict> worst(ClusterStatus live) {
+		return live.causes().stream().filter(cause -> cause.severity() == Severity.ERROR || !live.down().isEmpty())
+				.findFirst().map(cause -> verdict(new SavedStatus.Problem(cause.code(), "", "",
+						live.down().isEmpty() ? cause.says() + "."
+								: VisibleText.of(WordList.of(live.down())) + " cannot run.",
+						(cause.says() + ". " + cause.means()).strip(), true,
+						cause.look() + cause.command().map(line -> " \"" + line + "\".").orElse(""), "", List.of(),
+						OptionalLong.empty(), false, List.of())));
 	}
 
 	Stream<String> summaries() {

@@ -16,9 +16,10 @@ import java.util.stream.Stream;
 import org.clusterwright.core.incidents.Diagnosis;
 import org.clusterwright.core.incidents.Verdict;
 import org.clusterwright.core.logs.LogMoment;
+import org.clusterwright.core.logs.VisibleText;
+import org.clusterwright.core.state.Condition;
 import org.clusterwright.core.status.ClusterStatus;
 import org.clusterwright.core.status.FenceLoop;
-import org.clusterwright.evidence.saved.Condition;
 import org.clusterwright.model.findings.Severity;
 import org.clusterwright.model.text.WordList;
 
@@ -71,7 +72,7 @@ public final class Verdicts {
 	static Diagnosis of(Dossier dossier) {
 		Verdicts all = new Verdicts(dossier.logs, dossier.configuration);
 		long to = Math.min(dossier.until, Timeline.NEVER);
-		LastState last = new LastState(dossier, new LoggedResources(all.timeline, all.nodes.membersAt(to), to));
+		LastState last = new LastState(dossier, all.timeline, all.nodesAt(to), to);
 		List<Verdict> ofLogs = all.verdicts.stream().filter(each -> each.end() >= dossier.since && each.time() <= to)
 				.map(new OwnWork(all.timeline)::notedIn).toList();
 		StatusVerdicts statuses = new StatusVerdicts(dossier, all.timeline);
@@ -87,7 +88,7 @@ public final class Verdicts {
 				? List.of("Only configuration was given, so how the cluster runs is unknown.") : standing, verdicts,
 				unusual, StrayErrors.advice(unusual),
 				all.incidents.stream().map(Recovery::new).flatMap(Recovery::starts).toList(),
-				last.in(Condition.DOWN), last.in(Condition.STOPPED));
+				last.in(Condition.DOWN), last.in(Condition.STOPPED), last.nodes());
 		return !dossier.logs.hasDropped() ? diagnosis : diagnosis.with("Only the last " + LogEvidence.MOST_EVENTS
 				+ " events were judged; choose an earlier end to see the ones before.");
 	}
@@ -95,7 +96,8 @@ public final class Verdicts {
 	private static Stream<String> outOfService(LastState last) {
 		return Stream.of(Condition.DOWN, Condition.STOPPED).filter(condition -> !last.in(condition).isEmpty())
 				.map(condition -> {
-					List<String> named = last.in(condition).stream().map(id -> id + last.stoppedBy(id).map(Logged::time)
+					List<String> named = last.in(condition).stream()
+							.map(id -> VisibleText.of(id) + last.stoppedBy(id).map(Logged::time)
 							.filter(time -> time != 0).map(time -> " since " + LogMoment.text(time)).orElse(""))
 							.toList();
 					return condition == Condition.DOWN ? "Down: " + few(named) + "." : "Stopped: " + few(named)
@@ -198,31 +200,36 @@ public final class Verdicts {
 				});
 	}
 
-	private Optional<String> standing(long until, LastState last) {
-		OptionalLong end = timeline.end(until);
-		if (end.isEmpty()) {
-			return Optional.empty();
-		}
-		Map<String, String> states = nodes.statesAt(until);
+	private Map<String, LoggedNode> nodesAt(long until) {
+		Map<String, LoggedNode> states = nodes.statesAt(until);
 		// That the others are gone is only the view of the node that was cut off.
 		for (NodeIncident incident : incidents) {
 			boolean isOpen = incident.begin() <= until && incident.outage().end() >= until;
 			Optional<Split> split = Split.of(incident.outages());
 			if (isOpen && split.isPresent()) {
 				incident.outages().stream().filter(each -> !each.isFenced()).forEach(each -> states.put(each.node,
-						split.get().one().contains(each.node) ? "is on one side" : "is on the other"));
+						split.get().one().contains(each.node) ? LoggedNode.ONE_SIDE : LoggedNode.OTHER_SIDE));
 			} else if (isOpen && !incident.mirrors().isEmpty()) {
 				incident.mirrors().stream().filter(other -> !other.isFenced() && other.end() >= until)
 						.forEach(other -> states.compute(other.node, (node, known) -> !incident.outage().observers()
-								.contains(node) ? null : incident.outage().isFenced() ? "is a member" : known));
-				states.merge(incident.node(), "is cut off", (known, cut) -> known.equals("is a member") ? cut : known);
+								.contains(node) ? null : incident.outage().isFenced() ? LoggedNode.MEMBER : known));
+				states.merge(incident.node(), LoggedNode.CUT_OFF, (known, cut) -> known.equals(LoggedNode.MEMBER) ? cut
+						: known);
 			}
 		}
+		states.keySet().removeIf(node -> NodeNames.isOnlyId(node)
+				&& incidents.stream().noneMatch(incident -> incident.node().equals(node)));
+		return states;
+	}
+
+	private Optional<String> standing(long until, LastState last) {
+		OptionalLong end = timeline.end(until);
+		if (end.isEmpty()) {
+			return Optional.empty();
+		}
 		Map<String, List<String>> byState = new TreeMap<>();
-		states.entrySet().stream().filter(state -> !NodeNames.isOnlyId(state.getKey())
-				|| incidents.stream().anyMatch(incident -> incident.node().equals(state.getKey())))
-				.forEach(state -> byState.computeIfAbsent(state.getValue(), key -> new ArrayList<>())
-						.add(state.getKey()));
+		nodesAt(until).forEach((node, state) -> byState.computeIfAbsent(state.text, key -> new ArrayList<>())
+				.add(node));
 		List<String> failed = resources.failedAt(until).stream().filter(id -> last.condition(id)
 				.filter(known -> known != Condition.RUNNING && known != Condition.BARRED).isEmpty()).toList();
 		if (!failed.isEmpty()) {

@@ -143,8 +143,10 @@ final class Drbd {
 				resource.isSuspended() ? "I/O is suspended" : "", isSyncing ? "a resync is under way" : "",
 				disks.isEmpty() ? "" : "the local disk is " + names(disks), peerDisks.isEmpty() ? ""
 						: "a peer's disk is " + names(peerDisks).replace("DUnknown", "not shown"));
-		boolean isDiskless = what.contains("Diskless") || disks.contains("Failed") || peerDisks.contains("Failed");
-		String advice = what.contains("StandAlone") ? "StandAlone does not reconnect by itself. Search the kernel log "
+		boolean isDiskless = Stream.concat(disks.stream(), peerDisks.stream())
+				.anyMatch(disk -> disk.matches("Diskless|Failed"));
+		String advice = resource.connections().stream().anyMatch(peer -> peer.state().equals("StandAlone"))
+				? "StandAlone does not reconnect by itself. Search the kernel log "
 				+ "of each node for \"Split-Brain\"; if there was none, run \"drbdadm connect RESOURCE\"."
 				: !broken.isEmpty() ? "Check that DRBD is up on the peer and not StandAlone, then the network. " + LOG
 				: isDiskless ? "Unless that node is diskless on purpose, check its backing disk. " + LOG

@@ -2,7 +2,9 @@ package org.clusterwright.evidence.saved;
 
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.clusterwright.core.readers.CrmMon;
 
 /**
@@ -24,15 +26,30 @@ record FailedAction(String resource, String task, String node, boolean isComplet
 		return line.match(TECHNICAL).or(() -> line.match(FRIENDLY)).map(match -> {
 			Line rest = new Line(match.group(4), 0);
 			String status = rest.find("(?:status='?|^ could not be executed \\()([^,':)]*)");
-			boolean isComplete = status.matches("(?i)complete|done|");
 			String reason = rest.find("exitreason='(.*?)(?:', (?:last-rc|queued)|',?$|$)")
 					+ rest.find("^ (?:returned '[^']*' \\(|could not be executed \\([^:)]*: )(.*?)"
 							+ "(?:\\) (?:at \\w{3} |after \\d)|\\)?$)");
-			return new FailedAction(CrmMon.withoutNumber(match.group(1)),
-					match.group(2).replaceFirst("probe|asyncmon|last_failure", "monitor").replaceFirst("[_-].*", ""),
-					match.group(3), isComplete, isComplete ? rest.find("^(?: '| returned '|,.*\\): )([^']*)") : status,
-					reason.equals("none") ? "" : reason, line.text());
+			return of(CrmMon.withoutNumber(match.group(1)), match.group(2), match.group(3), status,
+					rest.find("^(?: '| returned '|,.*\\): )([^']*)"), reason, line.text());
 		});
+	}
+
+	static FailedAction of(CrmMon.Failure failure) {
+		UnaryOperator<String> said = key -> failure.attributes().getOrDefault(key, "").replaceAll("\\s+", " ");
+		String operation = failure.key().split(" ", 2)[0];
+		return of(failure.resource(), new Line(operation, 0).find("_" + TASK + "_\\d+$"), failure.node(),
+				said.apply("status"), said.apply("exitstatus"), said.apply("exitreason"), operation
+						+ " on %s '%s' (%s): call=%s, status='%s', exitreason='%s', last-rc-change='%s'".formatted(
+								Stream.of("node", "exitstatus", "exitcode", "call", "status", "exitreason",
+										"last-rc-change").map(said).toArray()));
+	}
+
+	private static FailedAction of(String resource, String task, String node, String status, String exit,
+			String reason, String line) {
+		boolean isComplete = status.matches("(?i)complete|done|");
+		return new FailedAction(resource, task.replaceFirst("probe|asyncmon|last_failure|^$", "monitor")
+				.replaceFirst("[_-].*", ""), node, isComplete, isComplete ? exit : status,
+				reason.equals("none") ? "" : reason, line);
 	}
 
 	/** Pacemaker's own reason for a timeout only repeats that it is one, and that for a unit is its state. */

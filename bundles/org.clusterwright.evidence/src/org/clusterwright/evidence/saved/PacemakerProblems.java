@@ -5,55 +5,46 @@ import static org.clusterwright.evidence.saved.Report.parts;
 import static org.clusterwright.evidence.saved.Report.subject;
 import static org.clusterwright.model.text.AdvisedCommand.operate;
 
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import org.clusterwright.evidence.saved.PacemakerText.Fencing;
+import org.clusterwright.core.readers.CrmMon.Fencing;
+import org.clusterwright.core.readers.CrmMon.Node;
+import org.clusterwright.core.state.NodeCondition;
+import org.clusterwright.core.state.ResourceState.Trait;
+import org.clusterwright.core.status.Concern;
+import org.clusterwright.core.status.FenceEvent;
+import org.clusterwright.core.status.FenceLoop;
+import org.clusterwright.core.status.Judgement;
 import org.clusterwright.evidence.saved.Report.Draft;
 import org.clusterwright.evidence.saved.Report.Rank;
 import org.clusterwright.formats.ShellWords;
 
 /** Finds what is wrong with quorum, nodes and fencing in Pacemaker's status. */
 final class PacemakerProblems {
-	private static final String ABSENT = "OFFLINE|UNCLEAN \\(offline";
-
 	private PacemakerProblems() {
 	}
 
-	static void find(List<List<Line>> outputs, Report report) {
-		PacemakerText before = null;
+	static void find(List<PacemakerStatus> outputs, Report report) {
+		PacemakerStatus before = null;
 		int open = report.drafts.size();
 		long newest = Long.MIN_VALUE;
-		for (List<Line> output : outputs) {
-			PacemakerText status = new PacemakerText(output);
+		for (PacemakerStatus status : outputs) {
 			int first = report.drafts.size();
-			String updated = Line.value(output, "Last updated: (.{0,25}).*");
-			String controller = Line.value(status.lines, "(Current DC: .*)");
-			report.madeAt(updated);
-			report.summaries.merge("cluster", summary(status, controller),
-					(old, last) -> status.resources.isEmpty() ? old : last);
-			new ResourceProblems(status, report).find(nodes(status, controller, report));
-			long time = Line.time(updated).orElse(Long.MIN_VALUE);
-			if (time >= newest && !status.resources.isEmpty()) {
-				report.resources.clear();
-				status.resources.values().forEach(one -> report.resources.put(one.id, status.condition(one)));
-				status.ids(one -> one.is("stonith") && status.condition(one) == Condition.DOWN)
-						.forEach(id -> report.resources.put(id, Condition.BARRED));
-				report.listsStopped = status.listsStopped();
-				// The line of a clone or bundle may stand for members that it does not name.
-				report.listsAll = status.listsStopped() && status.ids(one -> one.flags.contains("clone")
-						|| one.is("bundle")).isEmpty();
-				if (controller.contains("WITHOUT") || controller.endsWith(" NONE")) {
-					// Nodes that this one does not see may run them.
-					report.listsAll &= !report.resources.values().removeIf(Condition.DOWN::equals);
-				}
-			}
-			if (time > newest && !status.resources.isEmpty() && report.drafts.subList(first, report.drafts.size())
+			boolean hasResources = !status.state.resources().isEmpty();
+			report.madeAt(status.updated);
+			report.summaries.merge("cluster", summary(status), (old, last) -> hasResources ? last : old);
+			new ResourceProblems(status, report).find(nodes(status, report));
+			long time = Line.time(status.updated).orElse(Long.MIN_VALUE);
+			report.state = time >= newest && hasResources ? status.state : report.state;
+			if (time > newest && hasResources && report.drafts.subList(first, report.drafts.size())
 					.stream().allMatch(draft -> draft.rank == Rank.OVER)) {
 				for (; newest != Long.MIN_VALUE && open < first; open++) {
 					report.drafts.get(open).rank = Rank.OVER;
@@ -63,64 +54,71 @@ final class PacemakerProblems {
 				report.add(Rank.ROOT, "network", "The nodes do not see each other: each output lists the other's "
 						+ "nodes as offline.", "If both were made at the same time, check the addresses in "
 						+ "\"corosync-cfgtool -s\", the firewall and corosync's key on each node.", Stream
-						.of(before, status).flatMap(one -> one.nodeLines(one.nodesIn(ABSENT)).stream()).toList());
+						.of(before, status).flatMap(one -> one.nodeLines(one.absent()).stream()).toList());
 			}
 			newest = Math.max(newest, time);
 			before = status;
 		}
 	}
 
-	private static boolean misses(PacemakerText one, PacemakerText other) {
-		List<String> online = other.nodesIn("online");
-		return !online.isEmpty() && new HashSet<>(one.nodesIn(ABSENT)).containsAll(online);
+	private static boolean misses(PacemakerStatus one, PacemakerStatus other) {
+		List<String> online = other.nodes(NodeCondition.MEMBER);
+		return !online.isEmpty() && new HashSet<>(one.absent()).containsAll(online);
 	}
 
-	private static String summary(PacemakerText status, String controller) {
-		String nodes = parts(part(status.nodesIn("online"), "online"), part(status.nodesIn("standby"), "in standby"),
-				part(status.nodesIn("maintenance"), "in maintenance"), part(status.nodesIn("pending"), "joining"),
-				part(status.nodesIn("OFFLINE"), "offline"), part(status.nodesIn("UNCLEAN"), "unclean"),
-				controller.contains("with quorum") ? "with quorum" : controller.contains("WITHOUT") ? "without quorum"
-						: controller.endsWith(" NONE") ? "no DC" : "quorum not shown");
-		int all = status.resources.size();
-		int running = status.ids(one -> !one.nodes.isEmpty()).size();
-		return nodes + "; " + parts(all == 0 ? "no resources listed"
-				: running + " of " + all + (all == 1 ? " resource" : " resources") + " running"
-						+ (status.listsStopped() || running < all ? "" : " (stopped ones may not be listed)"),
-				part(status.ids(one -> one.is("disabled")), "disabled"), status.says(PacemakerText.MAINTENANCE)
+	private static String summary(PacemakerStatus status) {
+		String nodes = parts(part(status.members(node -> !node.isInStandby() && !node.isInMaintenance()), "online"),
+				part(status.members(Node::isInStandby), "in standby"),
+				part(status.members(node -> node.isInMaintenance() && !node.isInStandby()), "in maintenance"),
+				part(status.nodes(NodeCondition.JOINING), "joining"),
+				part(status.nodes(NodeCondition.STOPPED), "offline"), part(status.nodes(NodeCondition.LOST), "unclean"),
+				!status.monitor.hasController() ? "no DC" : !status.monitor.hasQuorum() ? "without quorum"
+						: status.controllerLine().contains("with quorum") ? "with quorum" : "quorum not shown");
+		int all = status.state.resources().size();
+		int running = status.ids(one -> !one.running().isEmpty()).size();
+		return nodes + "; " + parts(all == 0 ? "no resources listed" : running + " of " + all
+				+ (all == 1 ? " resource" : " resources") + " running"
+				+ (status.state.listsStopped() || running < all ? "" : " (stopped ones may not be listed)"),
+				part(status.ids(one -> one.is(Trait.DISABLED)), "disabled"), status.monitor.isInMaintenance()
 						? "maintenance mode"
-						: part(status.ids(one -> one.is("unmanaged") || one.is("maintenance")), "unmanaged"));
+						: part(status.ids(one -> one.is(Trait.UNMANAGED) && !one.is(Trait.BLOCKED)), "unmanaged"));
 	}
 
 	/** Returns the problem that can keep every resource from starting. */
-	private static Optional<Draft> nodes(PacemakerText status, String controller, Report report) {
-		if (controller.endsWith(" NONE")) {
+	private static Optional<Draft> nodes(PacemakerStatus status, Report report) {
+		String controller = status.controllerLine();
+		if (!status.monitor.hasController()) {
 			// Until a DC is elected, the states of the nodes mean nothing.
 			return Optional.of(report.add(Rank.ROOT, "no-controller", "Pacemaker has elected no DC.",
 					"That is normal just after a start. If it lasts, run \"corosync-quorumtool -s\" on each node, "
 							+ "and read Pacemaker's log.", List.of(controller)));
 		}
 		List<Draft> blocking = new ArrayList<>();
-		boolean lacksQuorum = controller.contains("WITHOUT");
+		boolean lacksQuorum = !status.monitor.hasQuorum();
 		if (lacksQuorum) {
-			blocking.add(report.noQuorum(status.nodesIn(ABSENT),
-					Stream.concat(Stream.of(controller), status.nodeLines(status.nodesIn(ABSENT)).stream()).toList()));
-			if (!status.ids(one -> !one.nodes.isEmpty() && !one.is("stonith")).isEmpty()) {
+			blocking.add(report.noQuorum(status.absent(),
+					Stream.concat(Stream.of(controller), status.nodeLines(status.absent()).stream()).toList()));
+			if (!status.ids(one -> !one.running().isEmpty() && !one.isFenceDevice()).isEmpty()) {
 				// The cluster may be set to ignore quorum.
 				blocking.clear();
 			}
 		}
-		Set<String> targets = new LinkedHashSet<>(status.fencings.keySet());
-		targets.addAll(status.nodesIn(lacksQuorum ? "UNCLEAN \\(online" : "UNCLEAN"));
-		targets.forEach(node -> fencing(status, node, report).filter(draft -> draft.rank != Rank.OVER)
-				.ifPresent(blocking::add));
-		List<String> offline = status.nodesIn("OFFLINE$");
+		Map<String, List<Fencing>> targets = status.monitor.fencings().stream()
+				.filter(event -> !FenceEvent.of(event).isUnfencing())
+				.collect(Collectors.groupingBy(Fencing::target, LinkedHashMap::new, Collectors.toList()));
+		status.nodes(node -> node.isUnclean() && (!lacksQuorum || node.isOnline()))
+				.forEach(node -> targets.putIfAbsent(node, List.of()));
+		targets.forEach((node, events) -> fencing(status, node, events, report)
+				.filter(draft -> draft.rank != Rank.OVER).ifPresent(blocking::add));
+		List<String> offline = status.nodes(NodeCondition.STOPPED);
 		report.offline(offline, status.nodeLines(offline));
-		if (status.says(PacemakerText.FENCING_OFF)) {
-			report.add(Rank.DEGRADED, "fencing-off", "Fencing is disabled.", "Add a fence device for every node, and "
-					+ "enable it.", List.of(PacemakerText.FENCING_OFF))
-					.cause("A lost node is taken to be off, so its resources may run twice.");
+		if (!status.monitor.hasFencing()) {
+			live(Rank.DEGRADED, Concern.FENCING_OFF, "", List.of("stonith-enabled=false"), report);
 		}
-		List<String> joining = status.nodesIn("pending");
+		if (status.monitor.isInMaintenance()) {
+			live(Rank.DEGRADED, Concern.MAINTENANCE, "", List.of(), report);
+		}
+		List<String> joining = status.nodes(NodeCondition.JOINING);
 		if (!joining.isEmpty()) {
 			report.add(Rank.DEGRADED, "node-pending", subject(joining, "has", "have") + " not joined Pacemaker.",
 					"If that lasts, check that Pacemaker runs there, and read its log.", status.nodeLines(joining))
@@ -129,16 +127,19 @@ final class PacemakerProblems {
 		return blocking.stream().findFirst();
 	}
 
-	private static Optional<Draft> fencing(PacemakerText status, String name, Report report) {
-		List<Fencing> events = status.fencings.getOrDefault(name, List.of());
+	private static Optional<Draft> fencing(PacemakerStatus status, String name, List<Fencing> events, Report report) {
+		if (Line.time(status.updated).stream().anyMatch(time -> FenceLoop.isRunning(events.stream().map(FenceEvent::of)
+				.toList(), name, zone -> Instant.ofEpochMilli(time).minusSeconds(zone.getTotalSeconds())))) {
+			live(Rank.ROOT, Concern.FENCE_LOOP, name, events.stream().map(status::line).toList(), report);
+		}
 		Optional<Fencing> failed = events.stream().filter(event -> event.status().equals("failed")).findFirst();
 		boolean isPending = events.stream().anyMatch(event -> event.status().equals("pending"));
-		boolean isMadeUp = failed.filter(event -> event.line().contains("(a later attempt")).isPresent();
-		PacemakerText.Node node = status.nodes.get(name);
+		boolean isMadeUp = failed.filter(event -> status.line(event).contains("(a later attempt")).isPresent();
+		Node node = status.nodes.get(name);
 		boolean isOpen = isPending
-				|| (node == null ? failed.isPresent() && !isMadeUp : node.state().startsWith("UNCLEAN"));
-		List<String> lines = Stream.concat(Stream.ofNullable(node).map(PacemakerText.Node::line),
-				events.stream().map(Fencing::line)).toList();
+				|| (node == null ? failed.isPresent() && !isMadeUp : node.isUnclean());
+		List<String> lines = Stream.concat(status.nodeLines(List.of(name)).stream(),
+				events.stream().map(status::line)).toList();
 		String advice = "Check the fence devices, and the fencer's lines in Pacemaker's log."
 				+ (!isOpen || isPending && failed.isEmpty() ? ""
 				: " Only if you have made sure that the node is off, run " + operate("confirm-fenced", name)
@@ -147,13 +148,13 @@ final class PacemakerProblems {
 			Draft draft = report.add(isOpen ? Rank.FENCING : Rank.OVER, "fencing-failed", name + " could not be fenced"
 					+ (isOpen ? ", and recovery waits for that." : " earlier; nothing waits for that now."), advice,
 					lines).about("", name);
-			draft.time = Line.time(failed.get().line());
+			draft.time = Line.time(status.line(failed.get()));
 			String reason = failed.get().reason();
 			return Optional.of(reason.isEmpty() ? draft : draft.cause("The fencer says: " + reason));
 		}
 		List<String> unstopped = status.failures.keySet().stream().filter(id -> status.failures.get(id).stream()
 				.anyMatch(failure -> failure.task().equals("stop") && failure.node().equals(name))).toList();
-		if (isOpen && !unstopped.isEmpty() && node != null && !node.state().contains("offline")) {
+		if (isOpen && !unstopped.isEmpty() && node != null && node.isOnline()) {
 			return Optional.of(report.add(Rank.FENCING, "fencing-pending",
 					name + " is to be fenced, and recovery waits for that.",
 					"The node still runs, so do not confirm it "
@@ -163,5 +164,11 @@ final class PacemakerProblems {
 		return !isOpen ? Optional.empty() : Optional.of(report.add(Rank.FENCING, "fencing-pending", name
 				+ (isPending ? " is being fenced" : " is unclean: it has yet to be fenced")
 				+ ", and recovery waits for that.", advice, lines).about("", name));
+	}
+
+	/** With the code and the words that a live status has for it. */
+	private static void live(Rank rank, Concern concern, String node, List<String> lines, Report report) {
+		Judgement same = Judgement.ofCluster(concern, "", "node", node);
+		report.add(rank, concern.id(), same.says() + ".", same.look(), lines).about("", node).cause(same.means());
 	}
 }

@@ -13,6 +13,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.clusterwright.core.logs.VisibleText;
+import org.clusterwright.core.state.ShownState;
 import org.clusterwright.evidence.saved.SavedStatus.Problem;
 import org.clusterwright.model.text.WordList;
 
@@ -62,9 +64,7 @@ final class Report {
 	final List<Draft> drafts = new ArrayList<>();
 	/** By subject. */
 	final Map<String, String> summaries = new LinkedHashMap<>();
-	final Map<String, Condition> resources = new LinkedHashMap<>();
-	boolean listsStopped;
-	boolean listsAll;
+	ShownState state = ShownState.NOTHING;
 	private final LongStream.Builder times = LongStream.builder();
 
 	Draft add(Rank rank, String kind, String what, String advice, List<String> lines) {
@@ -114,13 +114,14 @@ final class Report {
 				distinct.putIfAbsent(draft.what, draft);
 			}
 		}
+		// XML can hold any character.
 		List<Problem> problems = distinct.values().stream().map(draft -> new Problem(draft.kind, draft.resource,
-				draft.node, draft.what, draft.cause, draft.isCauseShown, draft.advice, draft.afterRepair,
-				draft.lines.stream().distinct().limit(4).toList(), draft.time, draft.rank == Rank.OVER,
-				draft.stopped)).toList();
-		return summaries.isEmpty() ? Optional.empty() : Optional
-				.of(new SavedStatus(name, String.join("; ", summaries.values()), problems, times.build().max(),
-						resources, listsStopped, listsAll));
+				draft.node, VisibleText.of(draft.what), VisibleText.of(draft.cause), draft.isCauseShown,
+				VisibleText.of(draft.advice), VisibleText.of(draft.afterRepair),
+				draft.lines.stream().distinct().limit(4).map(VisibleText::of).toList(), draft.time,
+				draft.rank == Rank.OVER, draft.stopped)).toList();
+		return summaries.isEmpty() ? Optional.empty() : Optional.of(new SavedStatus(name,
+				VisibleText.of(String.join("; ", summaries.values())), problems, times.build().max(), state));
 	}
 
 	static String names(Collection<String> names) {

@@ -4,6 +4,8 @@ import static org.clusterwright.evidence.saved.Report.names;
 import static org.clusterwright.evidence.saved.Report.part;
 import static org.clusterwright.evidence.saved.Report.parts;
 import static org.clusterwright.evidence.saved.Report.subject;
+import static org.clusterwright.model.text.AdvisedCommand.command;
+import static org.clusterwright.model.text.AdvisedCommand.operate;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -14,10 +16,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.MatchResult;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.clusterwright.evidence.saved.PacemakerText.Resource;
+import org.clusterwright.core.readers.CrmMon;
+import org.clusterwright.core.state.NodeCondition;
+import org.clusterwright.core.state.ResourceState.Trait;
+import org.clusterwright.core.state.ResourceState;
 import org.clusterwright.evidence.saved.Report.Draft;
 import org.clusterwright.evidence.saved.Report.Rank;
 
@@ -29,62 +33,59 @@ final class ResourceProblems {
 	/** A failure of one matters more than of those before it. */
 	private static final List<String> TASKS = List.of("monitor", "migrate", "demote", "promote", "start", "stop");
 
-	private final PacemakerText status;
+	private final PacemakerStatus status;
 	private final Report report;
 	private final List<String> standby;
 	/** The problems that may keep other resources from starting. */
 	private final List<Draft> outages = new ArrayList<>();
 	private final Map<String, Draft> byResource = new HashMap<>();
-	private final Set<Resource> unpromoted = new HashSet<>();
+	private final Set<String> unpromoted = new HashSet<>();
 
-	ResourceProblems(PacemakerText status, Report report) {
+	ResourceProblems(PacemakerStatus status, Report report) {
 		this.status = status;
 		this.report = report;
-		standby = status.nodesIn("standby");
+		standby = status.members(CrmMon.Node::isInStandby);
 	}
 
 	/** @param blocking the problem that can keep every resource from starting */
 	void find(Optional<Draft> blocking) {
 		blocking.ifPresent(outages::add);
 		status.failures.forEach(this::failed);
-		List<String> failed = status.ids(one -> one.is("FAILED") && !byResource.containsKey(one.id));
+		List<String> failed = status.ids(one -> one.is(Trait.FAILED) && !byResource.containsKey(one.id()));
 		if (!failed.isEmpty()) {
 			Draft draft = report.add(Rank.FAILED, "resource-failed", subject(failed, "has", "have") + " failed.", LOG,
-					Line.quote(status.lines, ".* FAILED\\b.*")).about(failed.getFirst(), "");
+					firstLines(failed)).about(failed.getFirst(), "");
 			failed.forEach(id -> byResource.put(id, draft));
 			outages.add(draft);
 		}
-		Map<Resource, Draft> groups = new HashMap<>();
-		Map<Resource, String> disabled = new HashMap<>();
+		Map<String, Draft> groups = new HashMap<>();
+		Map<String, String> disabled = new HashMap<>();
 		Map<Draft, List<String>> behind = new LinkedHashMap<>();
 		List<String> stopped = new ArrayList<>();
-		for (Resource one : status.resources.values()) {
+		for (ResourceState one : status.state.resources().values()) {
 			troubled(one, blocking.isPresent());
-			if (!one.nodes.isEmpty() || one.is("ORPHANED")) {
+			if (!one.running().isEmpty() || one.is(Trait.DELETED)) {
 				continue;
 			}
-			if (byResource.containsKey(one.id)) {
-				groups.putIfAbsent(one.top, byResource.get(one.id));
-			} else if (one.is("disabled")) {
-				disabled.putIfAbsent(one.top, one.id);
-			} else if (groups.containsKey(one.top)) {
-				behind.computeIfAbsent(groups.get(one.top), key -> new ArrayList<>()).add(one.id);
-			} else if (disabled.containsKey(one.top)) {
-				String first = disabled.get(one.top);
-				groups.put(one.top, report.add(Rank.STOPPED, "stopped", one.id + " runs nowhere.",
-						"Enable " + first + ".", one.lines).about(one.id, "")
+			if (byResource.containsKey(one.id())) {
+				groups.putIfAbsent(one.top(), byResource.get(one.id()));
+			} else if (one.is(Trait.DISABLED)) {
+				disabled.putIfAbsent(one.top(), one.id());
+			} else if (groups.containsKey(one.top())) {
+				behind.computeIfAbsent(groups.get(one.top()), key -> new ArrayList<>()).add(one.id());
+			} else if (disabled.containsKey(one.top())) {
+				String first = disabled.get(one.top());
+				groups.put(one.top(), report.add(Rank.STOPPED, "stopped", one.id() + " runs nowhere.",
+						"Run " + operate("enable", first) + ".", status.lines(one.id())).about(one.id(), "")
 						.cause(first + " is disabled, and comes before it in its group."));
-			} else {
-				stopped.add(one.id);
+			} else if (one.isMissing()) {
+				stopped.add(one.id());
 			}
 		}
 		behind.forEach((draft, ids) -> draft.what += " " + subject(ids, "waits", "wait") + " behind it in its group.");
 		behind.forEach((draft, ids) -> draft.stopped.addAll(ids));
-		// The fencer also uses a device that is stopped because its node is in standby.
-		stopped.removeIf(id -> !standby.isEmpty() && status.resources.get(id).is("stonith")
-				&& !status.failures.containsKey(id));
 		if (!stopped.isEmpty()) {
-			stopped.sort(Comparator.comparing(id -> status.resources.get(id).is("stonith")));
+			stopped.sort(Comparator.comparing(id -> status.state.resources().get(id).isFenceDevice()));
 			stopped(stopped);
 		}
 	}
@@ -95,7 +96,7 @@ final class ResourceProblems {
 		List<String> nodes = worst.stream().map(FailedAction::node).distinct().toList();
 		String deed = (task.equals("monitor") ? "failed its monitor" : task.endsWith("mote")
 				? "could not be " + task + "d" : "could not " + task) + " on " + names(nodes);
-		Resource one = status.resources.get(id);
+		ResourceState one = status.state.resources().get(id);
 		Draft draft = report.add(Rank.FAILED, task + "-failed", id + " " + deed + ".", "",
 				Stream.concat(worst.stream(), all.stream()).map(FailedAction::line).toList())
 				.about(id, nodes.getFirst());
@@ -103,34 +104,35 @@ final class ResourceProblems {
 		explain(draft, worst);
 		draft.advice = draft.isCauseShown ? "Fix that."
 				: "Read the agent's lines in the system log of " + names(nodes) + ", and fix what they name.";
-		draft.afterRepair = "Then clear the failure with \"crm_resource --cleanup -r " + id + "\".";
+		draft.afterRepair = SavedStatus.cleanup(id);
 		if (one == null) {
 			draft.what += " This output does not list it as running; \"crm_mon -1r\" also lists what is stopped.";
-		} else if (one.is("FAILED")) {
-			draft.what += one.is("blocked") || one.is("unmanaged") ? " Pacemaker does not recover it."
+		} else if (one.is(Trait.FAILED)) {
+			draft.what += one.is(Trait.BLOCKED) || one.is(Trait.UNMANAGED) ? " Pacemaker does not recover it."
 					: " It has not been recovered yet.";
 			// A failed stop is the reason for fencing its node.
 			draft.rank = task.equals("stop") ? Rank.ROOT : Rank.FAILED;
-		} else if (one.nodes.isEmpty() && (one.is("disabled") || task.equals("monitor")
+		} else if (one.running().isEmpty() && (one.is(Trait.DISABLED) || task.equals("monitor")
 				&& worst.stream().noneMatch(failure -> failure.result().matches("(?i)not (ins|conf).*|inv.*")))) {
 			// Pacemaker restarts a resource after such a failure, so something else may keep it stopped.
 			draft.rank = Rank.DEGRADED;
 			return;
-		} else if (one.nodes.isEmpty()) {
+		} else if (one.running().isEmpty()) {
 			draft.what = id + " runs nowhere: it " + deed + "."
 					+ (standby.isEmpty() ? "" : " " + subject(standby, "is", "are") + " in standby.");
-		} else if (one.lacksPromotion() && task.equals("promote")) {
+		} else if (one.lacksPrimary() && task.equals("promote")) {
 			draft.what = id + " is promoted nowhere: it " + deed + ".";
 		} else {
-			draft.what += one.nodes.contains("") ? " It runs now." : " It runs on " + names(one.nodes) + " now.";
-			List<String> barred = status.barred(one);
+			draft.what += one.running().contains("") ? " It runs now." : " It runs on " + names(one.running())
+					+ " now.";
+			List<String> barred = List.copyOf(one.barred());
 			draft.what += barred.isEmpty() ? "" : " It cannot run on " + names(barred) + " until it is cleaned up.";
-			draft.rank = !barred.isEmpty() || one.is("clone") && !one.nodes.containsAll(nodes) ? Rank.DEGRADED
+			draft.rank = !barred.isEmpty() || one.is(Trait.CLONED) && !one.running().containsAll(nodes) ? Rank.DEGRADED
 					: Rank.OVER;
 			return;
 		}
 		byResource.put(id, draft);
-		if (one != null && !one.is("stonith")) {
+		if (one != null && !one.isFenceDevice()) {
 			outages.add(draft);
 		}
 	}
@@ -152,61 +154,79 @@ final class ResourceProblems {
 	}
 
 	/** What the resource's own lines show, where no failed action explains it. */
-	private void troubled(Resource one, boolean isClusterBlocked) {
-		if (byResource.containsKey(one.id)) {
+	private void troubled(ResourceState one, boolean isClusterBlocked) {
+		if (byResource.containsKey(one.id())) {
 			return;
 		}
 		Draft draft;
-		if (one.is("twice") && one.nodes.size() > 1) {
-			draft = report.add(Rank.DATA, "active-twice", one.id + " is active on " + names(one.nodes) + " at once.",
-					"Unless it is migrating, check whether it is also started outside the cluster.", one.lines);
-		} else if (one.is("blocked") && !one.nodes.isEmpty() && outages.isEmpty()) {
-			draft = report.add(Rank.FAILED, "resource-failed", one.id + " is blocked.", LOG, one.lines);
-		} else if (one.lacksPromotion() && !one.nodes.isEmpty() && !isClusterBlocked && unpromoted.add(one.top)) {
-			draft = report.add(Rank.STOPPED, "not-promoted", one.id + " runs, but is promoted nowhere.",
-					"Check whether its data is up to date. " + SCORES, one.lines);
+		if (one.is(Trait.ACTIVE_TWICE)) {
+			draft = report.add(Rank.DATA, "active-twice", one.id() + " is active on " + names(one.active())
+					+ " at once.",
+					"Unless it is migrating, check whether it is also started outside the cluster.",
+					status.lines(one.id()));
+		} else if (one.is(Trait.BLOCKED) && !one.running().isEmpty() && outages.isEmpty()) {
+			draft = report.add(Rank.FAILED, "resource-failed", one.id() + " is blocked.", LOG, status.lines(one.id()));
+		} else if (one.lacksPrimary() && !isClusterBlocked && unpromoted.add(one.top())) {
+			draft = report.add(Rank.STOPPED, "not-promoted", one.id() + " runs, but is promoted nowhere.",
+					"Check whether its data is up to date. " + SCORES, status.lines(one.id()));
 		} else {
+			if (!one.barred().isEmpty() && one.isMeantToRun() && !status.failures.containsKey(one.id())) {
+				report.add(Rank.DEGRADED, "resource-failed", one.id() + " has failed too often to run on "
+						+ names(one.barred()) + ".", LOG, status.lines(one.id())).about(one.id(), "")
+						.afterRepair = SavedStatus
+								.cleanup(one.id());
+			}
 			return;
 		}
-		byResource.put(one.id, draft.about(one.id, ""));
-		if (!one.is("stonith")) {
+		byResource.put(one.id(), draft.about(one.id(), ""));
+		if (!one.isFenceDevice()) {
 			outages.add(draft);
 		}
 	}
 
 	private void stopped(List<String> ids) {
-		boolean isAllStandby = !standby.isEmpty() && status.nodesIn("online|maintenance|.*on-fail").isEmpty();
-		boolean stopsAll = status.says(PacemakerText.ALL_STOPPED);
+		boolean isAllStandby = !standby.isEmpty() && status
+				.members(node -> !node.isInStandby() || node.flags().contains("standby_onfail")).isEmpty();
+		boolean stopsAll = status.monitor.stopsAllResources();
 		if (!outages.isEmpty() && !isAllStandby && !stopsAll) {
 			// The output has no constraints, so it does not prove that they depend on it.
 			outages.getFirst().what += " Not running, possibly as a result: " + names(ids) + ".";
 			outages.getFirst().stopped.addAll(ids);
 			return;
 		}
-		List<Resource> resources = ids.stream().map(status.resources::get).toList();
+		List<ResourceState> resources = ids.stream().map(status.state.resources()::get).toList();
 		Draft draft = report.add(Rank.STOPPED, "stopped", subject(ids, "runs", "run") + " nowhere.",
-				SCORES + " \"crm_verify -LV\" shows errors in the configuration.",
-				resources.stream().map(one -> one.lines.getFirst()).toList()).about(ids.getFirst(), "");
+				command("why", ids.getFirst()) + " names the cause. On a node, " + SCORES
+						+ " \"crm_verify -LV\" shows errors in the configuration.",
+				firstLines(ids)).about(ids.getFirst(), "");
 		draft.stopped.addAll(ids);
 		if (stopsAll) {
 			draft.cause("The cluster property stop-all-resources is set.").advice = "Set it to false.";
 		} else if (isAllStandby) {
 			draft.cause(subject(standby, "is", "are") + " in standby, and no other node is online.")
-					.advice = "Take a node out of standby.";
-		} else if (status.says(PacemakerText.MAINTENANCE)
-				|| resources.stream().allMatch(one -> one.is("unmanaged") || one.is("maintenance"))) {
+					.advice = "Take a node out of standby: " + operate("unstandby", standby.getFirst()) + ".";
+		} else if (status.monitor.isInMaintenance()
+				|| resources.stream().allMatch(one -> one.is(Trait.UNMANAGED))) {
 			draft.cause("Pacemaker starts nothing that is unmanaged or in maintenance.")
 					.advice = "When the work is done, end the maintenance or manage the resources again.";
 		} else {
-			Set<String> affected = resources.stream().flatMap(one -> Stream.of(one.id, one.top.id))
-					.collect(Collectors.toSet());
+			Set<String> tops = resources.stream().map(ResourceState::top).collect(Collectors.toSet());
+			Set<String> affected = status.monitor.resources().stream().filter(top -> tops.contains(top.id()))
+					.flatMap(top -> top.ids().stream()).collect(Collectors.toSet());
 			String facts = parts(part(ids.stream().filter(status.failures::containsKey).toList(), "failed earlier"),
-					part(standby, "in standby"), part(status.nodesIn("OFFLINE"), "offline"),
-					part(status.ids(one -> one.is("disabled")), "disabled"),
-					names(Line.all(status.lines, "\\S+ prevents (\\S+) from running on .*")
-							.filter(ban -> affected.contains(ban.group(1))).map(MatchResult::group).toList()),
+					part(standby, "in standby"), part(status.nodes(NodeCondition.STOPPED), "offline"),
+					part(status.ids(one -> one.is(Trait.DISABLED)), "disabled"),
+					names(status.monitor.bans().stream()
+							.filter(ban -> affected.contains(ban.resource()) && ban.score() <= -CrmMon.INFINITY
+									&& !ban.promotedOnly())
+							.map(ban -> ban.id() + " prevents " + ban.resource() + " from running on " + ban.node())
+							.toList()),
 					Line.value(status.lines, "(?i)(?:WARNING: )?(no stonith devices and stonith-enabled.*)"));
 			draft.cause += facts.isEmpty() ? "" : " It may matter: " + facts + ".";
 		}
+	}
+
+	private List<String> firstLines(List<String> ids) {
+		return ids.stream().flatMap(id -> status.lines(id).stream().limit(1)).toList();
 	}
 }

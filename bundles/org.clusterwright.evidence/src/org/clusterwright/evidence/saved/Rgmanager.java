@@ -5,6 +5,7 @@ import static org.clusterwright.evidence.saved.Report.part;
 import static org.clusterwright.evidence.saved.Report.parts;
 import static org.clusterwright.evidence.saved.Report.subject;
 
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -14,6 +15,9 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.clusterwright.core.readers.Clustat;
+import org.clusterwright.core.state.NodeCondition;
+import org.clusterwright.core.state.ResourceState;
+import org.clusterwright.core.state.ShownState;
 import org.clusterwright.evidence.saved.Report.Rank;
 
 /** Finds what is wrong in one output of clustat. */
@@ -40,13 +44,18 @@ final class Rgmanager {
 		String quorum = Line.value(lines, "Member Status: (Quorate|Inquorate)");
 		report.summaries.put("cluster", parts(part(online, "online"), part(offline, "offline"), quorum.isEmpty()
 				? "quorum not shown" : quorum.equals("Quorate") ? "with quorum" : "without quorum") + "; "
-				+ parts(services.isEmpty() ? "no services listed" : ids(services, row -> runs(row, lost)).size()
+				+ parts(services.isEmpty() ? "no services listed" : ids(services, row -> !state(row, lost).running()
+				.isEmpty()).size()
 						+ " of " + services.size()
 						+ " services running", part(ids(services, row -> row.group(3).equals("disabled")), "disabled"),
 						part(ids(services, row -> row.group(4).contains("Z")), "frozen")));
-		services.forEach(row -> report.resources.put(row.group(1), row.group(3).equals("disabled") ? Condition.DISABLED
-				: runs(row, lost) ? Condition.RUNNING : Condition.DOWN));
-		report.listsStopped |= !services.isEmpty();
+		if (!services.isEmpty()) {
+			// It does not show whether a node that is offline has been fenced.
+			report.state = new ShownState(new LinkedHashMap<>(), new HashMap<>(), !quorum.equals("Inquorate"), false);
+			services.forEach(row -> report.state.resources().put(row.group(1), state(row, lost)));
+			known.forEach(node -> report.state.nodes().put(node,
+					lost.contains(node) ? NodeCondition.LOST : NodeCondition.MEMBER));
+		}
 		List<String> absent = Line.quote(lines, "Member Status: Inquorate|\\S+ (\\d+ )?Offline(, .*)?");
 		Line.all(lines, "\\S+ (\\d+ )?Offline, Quorum Disk").forEach(disk -> report.add(Rank.DEGRADED, "qdevice-lost",
 				"The quorum disk is offline.", "Read qdiskd's lines in the system log.", List.of(disk.group())));
@@ -74,8 +83,9 @@ final class Rgmanager {
 		services(services, lost, report);
 	}
 
-	private static boolean runs(MatchResult service, Set<String> lost) {
-		return !lost.contains(service.group(2)) && service.group(3).matches("started|checking|migrating");
+	private static ResourceState state(MatchResult row, Set<String> lost) {
+		return ResourceState.ofRgmanager(row.group(1), row.group(3),
+				lost.contains(row.group(2)) ? Set.of() : Set.of(row.group(2)));
 	}
 
 	private static void services(List<MatchResult> services, Set<String> lost, Report report) {

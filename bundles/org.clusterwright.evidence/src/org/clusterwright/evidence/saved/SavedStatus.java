@@ -1,13 +1,15 @@
 package org.clusterwright.evidence.saved;
 
+import static org.clusterwright.model.text.AdvisedCommand.operate;
+
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.clusterwright.core.logs.VisibleText;
-import org.clusterwright.core.readers.CrmMon;
+import org.clusterwright.core.state.ShownState;
+import org.clusterwright.formats.ShellWords;
 
 /**
  * What the saved output of the status commands of Pacemaker, corosync, cman, rgmanager and DRBD shows. One text may
@@ -16,11 +18,10 @@ import org.clusterwright.core.readers.CrmMon;
  * @param summary  one line; of several outputs of one command, it describes the last
  * @param problems the worst and most causal first, those that are over last
  * @param time     when the newest output was made
- * @param resources as the last output lists them; a fence device is no service, so it is at worst barred
- * @param listsAll whether a resource that is not listed does not exist
+ * @param state    as the newest output shows it
  */
 public record SavedStatus(String name, String summary, List<Problem> problems, OptionalLong time,
-		Map<String, Condition> resources, boolean listsStopped, boolean listsAll) {
+		ShownState state) {
 	private static final int MOST_LINES_BEFORE = 60;
 	/** Status output has one of these, and most other files can be refused without splitting them. */
 	private static final List<String> WORDS = List.of("DC:", "Online", "OFFLINE", "Node", "(ocf:", "(stonith:", "(lsb:",
@@ -65,19 +66,22 @@ public record SavedStatus(String name, String summary, List<Problem> problems, O
 		return lines.stream().filter(line -> line.starts(LOG_LINE)).count() * 2 > lines.size();
 	}
 
-	/** A live status, judged like a saved one. */
-	public static Optional<SavedStatus> of(CrmMon monitor) {
-		return read("", String.join("\n", XmlStatus.lines(monitor, "")));
-	}
-
 	/** Empty if the text holds no status output. Passwords that an agent printed are not hidden. */
 	public static Optional<SavedStatus> read(String name, String text) {
 		Report report = new Report();
-		List<Line> lines = Line.split(XmlStatus.asText(text, report));
-		PacemakerProblems.find(Line.outputs(lines, PacemakerText.ONCE, PacemakerText.SIGN), report);
+		XmlStatus xml = new XmlStatus(text, report);
+		List<Line> lines = Line.split(text + "\n" + String.join("\n", xml.lines));
+		PacemakerProblems.find(Stream.concat(Line.outputs(lines, PacemakerText.ONCE, PacemakerText.SIGN).stream()
+				.map(output -> new PacemakerText(output).status()), xml.statuses.stream()).toList(), report);
 		Line.outputs(lines, Rgmanager.ONCE, Rgmanager.SIGN).forEach(output -> Rgmanager.find(output, report));
 		Membership.find(lines, report);
 		Drbd.find(lines, report);
 		return report.status(VisibleText.of(name));
+	}
+
+	/** The advice that follows the repair of a failed resource. */
+	public static String cleanup(String id) {
+		return "Then clear the failure with " + operate("cleanup", id) + ", or on a node \"crm_resource --cleanup -r "
+				+ ShellWords.quote(id) + "\".";
 	}
 }

@@ -21,7 +21,7 @@ import javax.xml.xpath.XPathExpressionException;
 import javax.xml.xpath.XPathFactory;
 
 import org.clusterwright.core.readers.CrmMon;
-import org.clusterwright.core.readers.InService;
+import org.clusterwright.core.state.ReportedState;
 import org.clusterwright.tests.Designs;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -39,7 +39,7 @@ import com.google.gson.JsonParser;
 class AgreementTest {
 	private static final List<String> LOGS = List.of("node1.log", "node2.log");
 
-	private record Answer(Set<String> down, Set<String> stopped, List<String> wrong) {
+	private record Answer(Set<String> down, Set<String> stopped, List<String> wrong, Set<String> members) {
 	}
 
 	@TempDir
@@ -73,17 +73,20 @@ class AgreementTest {
 		down.removeAll(select(service + "[@target_role='Stopped']/@id"));
 		boolean isBarred = !select("//resource_history[@fail-count='INFINITY' or @fail-count=1000000]/@id").isEmpty();
 		boolean isLost = !select("/*/nodes/node[@online='false']/@name").isEmpty();
+		Set<String> members = select("/*/nodes/node[@online='true']/@name");
 		boolean isWrong = isBarred || isLost || !down.isEmpty();
 		seen.add(isLost ? "lost" : !down.isEmpty() ? "down" : isBarred ? "barred" : "well");
 		for (String files : List.of("crm_mon.txt", "crm_mon.xml", "crm_mon.txt node1.log node2.log")) {
 			Answer saved = answer(files.split(" "));
 			expect(step + " " + files + " down", down, saved.down());
+			expect(step + " " + files + " members", members, saved.members());
 			expect(step + " " + files + " untold", List.of(),
 					down.stream().filter(id -> !saved.wrong().toString().contains(id)).toList());
 			expect(step + " " + files + " stopped", Set.of(), saved.stopped());
 			expect(step + " " + files + " wrong " + saved.wrong(), isWrong, !saved.wrong().isEmpty());
 		}
 		Answer logs = answer(LOGS.toArray(String[]::new));
+		expect(step + " logs members", members, logs.members());
 		Set<String> named = new TreeSet<>(logs.down());
 		named.addAll(logs.stopped());
 		// The deletion of a stopped resource is not logged.
@@ -94,7 +97,7 @@ class AgreementTest {
 		}
 		CrmMon report = CrmMon.read(Files.readString(directory.resolve("crm_mon.xml"))).orElseThrow();
 		expect(step + " live down", report.resources().stream().filter(top -> !Collections.disjoint(top.ids(), down))
-				.map(CrmMon.Resource::id).toList(), InService.down(report));
+				.map(CrmMon.Resource::id).toList(), new ReportedState(report).shown(true).down());
 		// A standby or a resource that is disabled is a warning too.
 		String live = Files.readString(directory.resolve("live.json"));
 		expect(step + " live wrong", isWrong, live.contains("\"error\"") || isWrong && live.contains("\"warning\""));
@@ -120,7 +123,11 @@ class AgreementTest {
 		List<JsonObject> lines = run.out().lines().map(line -> JsonParser.parseString(line).getAsJsonObject()).toList();
 		return new Answer(names(lines, "down"), names(lines, "stopped"), lines.stream()
 				.filter(line -> line.has("verdict") && !line.get("over").getAsBoolean())
-				.map(line -> line.get("verdict").getAsString() + line.get("outcome")).toList());
+				.map(line -> line.get("verdict").getAsString() + line.get("outcome")).toList(),
+				lines.stream().filter(line -> line.has("standing"))
+						.flatMap(line -> line.getAsJsonObject("nodes").entrySet().stream())
+						.filter(node -> node.getValue().getAsString().equals("member"))
+						.map(node -> node.getKey().split("\\.")[0] + ".example.com").collect(Collectors.toSet()));
 	}
 
 	private static Set<String> names(List<JsonObject> lines, String field) {

@@ -68,6 +68,8 @@ import org.clusterwright.apply.step.StepBuilder;
 import org.clusterwright.apply.step.StepKind;
 import org.clusterwright.core.readers.CrmMon;
 import org.clusterwright.core.readers.InService;
+import org.clusterwright.core.state.ReportedState;
+import org.clusterwright.core.state.ResourceState;
 import org.clusterwright.core.status.PlannedCluster;
 import org.clusterwright.core.write.SecretSource;
 import org.clusterwright.formats.setup.CopyFilesStep;
@@ -138,7 +140,8 @@ final class GuardCalls {
 		case "has-copies?" -> new StartNodes(forecast).hasCopies();
 		case "stale-marks?" -> draft.node(node).staleMarks();
 		case "in-service?" -> monitor().inService() + ", without a primary: " + monitor().report().resources().stream()
-				.filter(InService::lacksPrimary).map(CrmMon.Resource::id).toList();
+				.filter(top -> new ReportedState(monitor().report()).primitives(top)
+						.anyMatch(ResourceState::lacksPrimary)).map(CrmMon.Resource::id).toList();
 		case "lost?" -> InService.lost(monitor().report().resources(), monitor().report().resources(), Set.of(uname));
 		case "idle?" -> new IdleServices(forecast.live(), monitor()).find(forecast).stream()
 				.map(idle -> (idle.isExplained() ? "explained: " : "FAULT: ") + idle.sentence()).toList();

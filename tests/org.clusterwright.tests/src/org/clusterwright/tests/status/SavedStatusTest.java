@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.clusterwright.evidence.saved.SavedStatus.Problem;
 import org.clusterwright.evidence.saved.SavedStatus;
 import org.clusterwright.tests.Growth;
@@ -58,6 +59,15 @@ class SavedStatusTest {
 					+ "ip_stop_0 (node=alder, call=9, rc=-2, status=Timed Out): unknown exec error\n", "stop-failed" },
 			{ "Current DC: NONE\nNode alder: UNCLEAN (offline)\n" + GROUP, "no-controller" },
 			{ "Error: cluster is not currently running on this node\n", "not-running" },
+			{ HEAD + RUNS.replace("Started alder", "ORPHANED Started [ alder birch ]"), "" },
+			{ HEAD + RUNS.replace("alder", "[ alder birch ]"), "active-twice" },
+			{ HEAD + RUNS + "Node: birch:\n  * ip: migration-threshold=3 fail-count=3\n", "resource-failed" },
+			{ HEAD + "The cluster will not attempt to start, stop or recover services\n" + RUNS, "maintenance" },
+			{ HEAD.replace("birch ]", "]\nNode birch: OFFLINE (maintenance)")
+					+ RUNS.replace("alder", "birch (unmanaged)"), "node-lost" },
+			{ HEAD + RUNS + Stream.of("10:00", "10:02", "10:04").map(time -> "reboot of birch successful: delegate="
+					+ "alder, completed='2026-05-02 " + time + ":00 +02:00'\n").collect(Collectors.joining()),
+				"fence-loop" },
 			{ XML, "start-failed" }, { XML.substring(0, 120), "unknown" },
 			{ CLUSTAT + " vm:a alder started\n vm:b (none) disabled\nThen it failed\n", "" },
 			{ CLUSTAT + " vm:a (alder) failed\n", "resource-failed" },

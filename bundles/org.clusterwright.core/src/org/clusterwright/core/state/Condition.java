@@ -1,4 +1,4 @@
-package org.clusterwright.evidence.saved;
+package org.clusterwright.core.state;
 
 /** What some evidence shows of a resource. If it shows none of these, the resource's condition is unknown. */
 public enum Condition {
