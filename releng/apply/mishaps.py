@@ -88,15 +88,19 @@ class Walk:
         return " ".join(words)
 
     def settle(self) -> None:
-        for _ in range(90):
+        for attempt in range(120):
             time.sleep(1)
+            if attempt == 60:
+                # A node that is back before its fencing is confirmed stops its cluster software.
+                self.on_all("systemctl start pacemaker")
             with contextlib.suppress(Failure):
                 state = self.cluster.on(self.present()[0], "crm_resource --wait --timeout=5s; crm_mon --output-as=xml")
                 if state.count(' online="true"') == len(self.present()) and 'unclean="true"' not in state and (
                         "S_IDLE" in self.on_one("crmadmin -S $(crmadmin -qD)")):
                     return
         raise Failure("the cluster does not settle:\n" + "\n".join(
-            self.cluster.attempt(node, "crm_mon -1rf; tail -30 /var/log/messages").output for node in self.present()))
+            self.cluster.attempt(node, "crm_mon -1rf; grep -av sshd /var/log/messages | tail -30").output
+            for node in self.present()))
 
     def record(self, archive: zipfile.ZipFile, folder: str) -> None:
         """Of the logs, only what is new."""
