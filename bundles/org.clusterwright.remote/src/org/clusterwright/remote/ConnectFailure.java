@@ -74,7 +74,7 @@ final class ConnectFailure {
 				return new UnreachedException("this machine has no route to the network of " + host, Obstacle.NETWORK, failure);
 			}
 			if (cause instanceof ConnectException) {
-				return new UnreachedException(host + " refuses connections: is sshd running there?", Obstacle.CLOSED, failure);
+				return new UnreachedException(host + " refuses connections; check that sshd runs there", Obstacle.CLOSED, failure);
 			}
 			if (cause instanceof SocketException) {
 				return new UnreachedException(host + " closed the connection before the login was complete", Obstacle.CLOSED, failure);

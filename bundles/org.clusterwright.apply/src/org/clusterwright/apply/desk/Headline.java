@@ -2,6 +2,7 @@ package org.clusterwright.apply.desk;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.time.OffsetDateTime;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -40,6 +41,8 @@ public final class Headline {
 		List<String> down = down(status);
 		outages.keySet().retainAll(down);
 		down.forEach(name -> outages.putIfAbsent(name, new Since(now, wasKnown)));
+		status.downSince().map(OffsetDateTime::toInstant).ifPresent(stop -> outages.replaceAll(
+				(name, seen) -> seen.isExact || seen.time.isBefore(stop) ? seen : new Since(stop, false)));
 		wasKnown = status.knowsServices() && !lacksQuorum(status);
 		if (down.isEmpty()) {
 			return withoutOutage(status);

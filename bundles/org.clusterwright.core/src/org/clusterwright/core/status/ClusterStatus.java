@@ -2,11 +2,14 @@ package org.clusterwright.core.status;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -76,6 +79,7 @@ public final class ClusterStatus {
 	private final List<Judgement> judgements;
 	private final FailoverOutlook failover;
 	private final List<StatusCause> causes;
+	private final Optional<OffsetDateTime> downSince;
 
 	/** @param practice the cluster is one without real disks, so none are missed */
 	public ClusterStatus(PlannedCluster design, List<NodeState> nodes, Instant time, boolean practice) {
@@ -119,6 +123,8 @@ public final class ClusterStatus {
 		this.judgements = judge.map(j -> j.judgements(all, states)).orElse(all);
 		this.failover = judge.map(j -> j.outlook(outlook, judgements())).orElse(outlook);
 		this.causes = StatusCause.of(new Symptoms(this).all(List.of(), Map.of()));
+		List<OffsetDateTime> stops = down().stream().flatMap(id -> explainer().flatMap(cib -> cib.downSince(id)).stream()).toList();
+		this.downSince = stops.stream().max(Comparator.naturalOrder()).filter(last -> stops.size() == down().size());
 	}
 
 	private Set<String> members(Membership membership) {
@@ -203,7 +209,13 @@ public final class ClusterStatus {
 
 	/** A sentence that names what is {@link #down}. */
 	public Optional<String> outage() {
-		return Optional.of(down()).filter(ids -> !ids.isEmpty()).map(ids -> "Down: " + VisibleText.of(String.join(", ", ids)) + ".");
+		return Optional.of(down()).filter(ids -> !ids.isEmpty()).map(ids -> "Down: " + VisibleText.of(String.join(", ", ids))
+				+ downSince.map(DateTimeFormatter.ofPattern("', since at least' MMM d HH:mm:ss", Locale.US)::format).orElse("") + ".");
+	}
+
+	/** By the nodes' clocks, a time since which all of {@link #down} has been down. It may have begun earlier. */
+	public Optional<OffsetDateTime> downSince() {
+		return downSince;
 	}
 
 	/** Empty unless a node has shown Pacemaker's CIB. */

@@ -1,5 +1,6 @@
 package org.clusterwright.model.why;
 
+import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -24,6 +25,7 @@ import org.clusterwright.model.placement.Situation;
 /** Answers for one CIB, on any thread. */
 public final class Explainer {
 	private final CibStatus status;
+	private final OffsetDateTime time;
 	private final Obstacles obstacles;
 	private final Rivals present;
 	private final Dependencies now;
@@ -35,6 +37,7 @@ public final class Explainer {
 	 * @param called gives the reader's name for a node of the CIB
 	 */
 	public Explainer(ResourceGraph cib, OffsetDateTime time, UnaryOperator<String> called) {
+		this.time = time;
 		status = new CibStatus(cib, time, called);
 		obstacles = new Obstacles(status);
 		present = new Rivals(status, new Layout(hosts(Role.STARTED), hosts(Role.PROMOTED), Map.of(), Map.of()));
@@ -71,6 +74,21 @@ public final class Explainer {
 		String plain = CibStatus.withoutNumber(id);
 		return status.graph.named(plain).stream().filter(found -> found.id().equals(plain)
 				&& (node.isEmpty() || !named.isEmpty())).findFirst().map(resource -> explain(resource, named));
+	}
+
+	/**
+	 * The time of the last result of a resource that is out of service, so it has been since then or longer. Empty
+	 * unless every node has a result: one that is away may have run it later.
+	 */
+	public synchronized Optional<OffsetDateTime> downSince(String id) {
+		return status.graph.resource(id).filter(resource -> why(id, Optional.empty()).stream()
+				.noneMatch(Explanation::isInService)).map(resource -> status.nodes.stream().mapToLong(node -> resource
+						.primitives().stream().filter(any -> status.isHeard(node))
+						.flatMap(primitive -> status.history(primitive, node).stream())
+						.flatMap(history -> CibStatus.results(history).stream())
+						.mapToLong(result -> result.number("last-rc-change")).max().orElse(0)).summaryStatistics())
+				.filter(times -> times.getMin() > 0 && times.getMax() > 0 && times.getMax() <= time.toEpochSecond())
+				.map(times -> Instant.ofEpochSecond(times.getMax()).atOffset(time.getOffset()));
 	}
 
 	private Explanation explain(CibResource resource, List<String> named) {

@@ -238,7 +238,7 @@ class SshConnectionTest {
 			closer.join();
 			int port = silent.getLocalPort();
 			silent.close();
-			assertTrue(assertThrows(IOException.class, () -> new SshConnection(host, SshQuestions.NOBODY).connect()).getMessage().endsWith(":" + port + " refuses connections: is sshd running there?"));
+			assertTrue(assertThrows(IOException.class, () -> new SshConnection(host, SshQuestions.NOBODY).connect()).getMessage().endsWith(":" + port + " refuses connections; check that sshd runs there"));
 		}
 	}
 

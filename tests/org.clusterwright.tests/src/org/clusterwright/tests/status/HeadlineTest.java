@@ -4,11 +4,17 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 
 import org.clusterwright.apply.desk.Headline;
+import org.clusterwright.core.readers.ExplainedCib;
 import org.clusterwright.core.status.Concern;
 import org.clusterwright.core.status.Probe;
+import org.clusterwright.tests.Designs;
 import org.junit.jupiter.api.Test;
 
 /** The first line of the Status view. */
@@ -51,5 +57,16 @@ class HeadlineTest {
 		assertEquals(List.of("Pacemaker on node1 is older than on the other nodes"),
 				machines.status().judgements().stream().filter(found -> found.concern() == Concern.MIXED_VERSIONS)
 						.map(found -> found.says()).toList());
+	}
+
+	@Test
+	void theCibTimesAnOutageUnlessANodeIsAway() {
+		String cib = Designs.read("testdata/status/inherited/no-primary/cib.xml").replace("\"17986542", "\"16986542");
+		String stopped = cib.replaceAll("(<lrm_rsc_op id=\"pg_ip[^>]*rc-code=\")0", "$17");
+		Function<String, Optional<Long>> since = xml -> ExplainedCib.read(xml, ZoneOffset.UTC, name -> name)
+				.orElseThrow().downSince("pg_ip").map(OffsetDateTime::toEpochSecond);
+		assertEquals(Optional.empty(), since.apply(cib));
+		assertEquals(Optional.of(1698654285L), since.apply(stopped));
+		assertEquals(Optional.empty(), since.apply(stopped.replaceFirst("(?s)<node_state id=\"1.*?</node_state>", "")));
 	}
 }
