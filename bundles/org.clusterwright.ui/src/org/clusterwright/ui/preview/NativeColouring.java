@@ -5,7 +5,9 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.clusterwright.core.crm.CrmListing;
 import org.clusterwright.dsl.ide.Highlighting.Kind;
+import org.clusterwright.formats.NativeFile;
 import org.clusterwright.formats.NativeSyntax;
 import org.clusterwright.ui.Colours;
 import org.eclipse.jface.text.TextPresentation;
@@ -25,6 +27,9 @@ public final class NativeColouring {
 	private static final Pattern SHELL = Pattern.compile("(?<comment>(?:^|(?<=\\s))#.*)|(?<string>\"(?:[^\"\\\\]|\\\\.)*+\"|'[^']*')|"
 			+ "(?<keyword>\\b(?:if|then|else|elif|fi|for|in|do|done|while|until|case|esac|function|return|exit|set)\\b)|(?<key>\\b[A-Za-z_]\\w*(?==)|\\$\\{?\\w+\\}?)|(?<number>\\b\\d+\\b)|" + SECRET,
 			Pattern.MULTILINE);
+	private static final Pattern CRM = Pattern.compile("(?<comment>^#.*)|\"?" + SECRET + "\"?|(?<string>\"[^\"\n]*\")|"
+			+ "(?<keyword>^\\w+|(?<=\\s)(?:params|meta|op|rule|utilization)(?= ))|(?<key>(?<=\\s)[$\\w.-]++(?==))|"
+			+ "(?<number>(?<=[=\\s])-?(?:\\d[\\w.]*+|inf(?=:)))", Pattern.MULTILINE);
 	private static final Pattern IFCFG = Pattern.compile("(?<comment>^\\s*#.*)|(?<key>^[A-Z_0-9]+(?==))|(?<string>\"[^\"\n]*\")|(?<number>\\b\\d[\\d.:]*\\b)|(?<keyword>(?<==)(?:yes|no|none)\\b)|" + SECRET,
 			Pattern.MULTILINE);
 	private static final Pattern HOSTS = Pattern.compile("(?<comment>#.*)|(?<number>^[0-9A-Fa-f.:]+)|(?<key>$^)|(?<string>$^)|(?<keyword>$^)|" + SECRET, Pattern.MULTILINE);
@@ -39,14 +44,22 @@ public final class NativeColouring {
 	}
 
 	public static TextPresentation of(NativeSyntax syntax, String text) {
+		return of(pattern(syntax), text);
+	}
+
+	static TextPresentation ofFile(NativeFile file, String text) {
+		return of(CrmListing.isListing(file.path(), file.content().text()) ? CRM : pattern(file.syntax()), text);
+	}
+
+	private static TextPresentation of(Pattern pattern, String text) {
 		TextPresentation presentation = new TextPresentation();
-		addTo(presentation, syntax, text);
+		addTo(presentation, pattern, text);
 		return presentation;
 	}
 
 	/** Colours a text and underlines some of its lines, counted from 0. */
 	public static void addTo(TextPresentation presentation, NativeSyntax syntax, String text, Set<Integer> underlined) {
-		addTo(presentation, syntax, text);
+		addTo(presentation, pattern(syntax), text);
 		int start = 0;
 		int line = 0;
 		for (int end = text.indexOf('\n'); start < text.length(); end = text.indexOf('\n', start), line++) {
@@ -61,8 +74,7 @@ public final class NativeColouring {
 		}
 	}
 
-	private static void addTo(TextPresentation presentation, NativeSyntax syntax, String text) {
-		Pattern pattern = pattern(syntax);
+	private static void addTo(TextPresentation presentation, Pattern pattern, String text) {
 		int[] groups = GROUPS.stream().mapToInt(kind -> pattern.namedGroups().get(kind.name().toLowerCase(Locale.ROOT))).toArray();
 		List<Color> colours = GROUPS.stream().map(Colours::of).toList();
 		for (Matcher m = pattern.matcher(text); m.find();) {

@@ -222,7 +222,7 @@ final class NativeText {
 		if (shown == null) {
 			return;
 		}
-		TextPresentation presentation = NativeColouring.of(shown.syntax(), document.get());
+		TextPresentation presentation = NativeColouring.ofFile(shown, document.get());
 		presentation.mergeStyleRanges(matches.stream().filter(m -> m.getOffset() + m.getLength() <= document.getLength())
 				.map(NativeText::framed).toArray(StyleRange[]::new));
 		presentation.mergeStyleRanges(HangingIndent.narrowed(document.get(), widget()));

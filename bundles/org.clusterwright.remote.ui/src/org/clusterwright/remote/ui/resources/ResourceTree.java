@@ -25,12 +25,15 @@ import org.eclipse.jface.viewers.ITreeContentProvider;
 import org.eclipse.jface.viewers.StructuredSelection;
 import org.eclipse.jface.viewers.TreeViewer;
 import org.eclipse.jface.viewers.TreeViewerColumn;
+import org.eclipse.jface.viewers.ViewerCell;
 import org.eclipse.jface.window.ToolTip;
 import org.eclipse.swt.SWT;
 import org.eclipse.swt.graphics.Color;
 import org.eclipse.swt.graphics.GC;
 import org.eclipse.swt.graphics.Image;
+import org.eclipse.swt.graphics.Point;
 import org.eclipse.swt.graphics.RGB;
+import org.eclipse.swt.graphics.Rectangle;
 import org.eclipse.swt.layout.FillLayout;
 import org.eclipse.swt.widgets.Composite;
 import org.eclipse.swt.widgets.Event;
@@ -82,6 +85,17 @@ public final class ResourceTree {
 		viewer.addSelectionChangedListener(e -> selected.run());
 		// The children are not there yet when the tree tells of it.
 		control().addListener(SWT.Expand, e -> e.display.asyncExec(this::fitColumns));
+		control().addListener(SWT.MenuDetect, this::placeMenu);
+	}
+
+	/** A key opens the menu at the selected row, and not at the pointer. */
+	private void placeMenu(Event event) {
+		if (event.detail == SWT.MENU_KEYBOARD && control().getSelectionCount() > 0) {
+			Rectangle row = control().getSelection()[0].getBounds();
+			Point below = control().toDisplay(Math.max(0, row.x), row.y + row.height);
+			event.x = below.x;
+			event.y = below.y;
+		}
 	}
 
 	/** As wide as their texts: names that differ at the end must be seen whole, even if the view has to scroll. */
@@ -112,6 +126,14 @@ public final class ResourceTree {
 		TreeViewerColumn column = new TreeViewerColumn(viewer, SWT.LEFT);
 		column.getColumn().setText(VisibleText.of(heading));
 		column.setLabelProvider(new ColumnLabelProvider() {
+			/** Most cells are empty, and stay so. */
+			@Override
+			public void update(ViewerCell shown) {
+				if (!getText(shown.getElement()).isEmpty() || !shown.getText().isEmpty()) {
+					super.update(shown);
+				}
+			}
+
 			@Override
 			public String getText(Object row) {
 				return VisibleText.of(cell.apply((GridRow) row).text());
@@ -191,22 +213,32 @@ public final class ResourceTree {
 		}
 		List<String> names = tree.stream().filter(top -> top.type() == PlacedRow.Type.NODE).map(PlacedRow::name)
 				.toList();
+		boolean hasSameRows = isCurrent == isNextCurrent && keys(rows).equals(keys(before));
+		isCurrent = isNextCurrent;
+		// On a large cluster, making, filling and fitting the columns are too much for one turn of the UI thread.
 		if (!names.equals(nodes)) {
 			showNodes(names);
-		}
-		if (isCurrent == isNextCurrent && keys(rows).equals(keys(before))) {
+			control().getDisplay().asyncExec(this::fill);
+		} else if (hasSameRows) {
 			IntStream.range(0, rows.size()).filter(i -> !rows.get(i).equals(before.get(i))).mapToObj(rows::get)
 					.forEach(viewer::refresh);
+			fitColumns();
 		} else {
-			isCurrent = isNextCurrent;
-			viewer.refresh();
+			fill();
 		}
+	}
+
+	private void fill() {
+		if (control().isDisposed()) {
+			return;
+		}
+		viewer.refresh();
 		rows.stream().filter(row -> selected().isEmpty() && row.placed().type() == PlacedRow.Type.CLUSTER)
 				.forEach(row -> {
 					viewer.setSelection(new StructuredSelection(row), false);
 					control().setTopItem(control().getItem(0));
 				});
-		fitColumns();
+		control().getDisplay().asyncExec(this::fitColumns);
 	}
 
 	private static List<String> keys(List<GridRow> rows) {
