@@ -66,7 +66,8 @@ public final class RunningServices implements LiveState {
 		String list = String.join(" ", names);
 		String word = list.length() <= (hasGuests ? LONGEST_LIST / 2 : LONGEST_LIST) ? list
 				: names.size() + (names.size() == 1 ? " service" : " services");
-		return new Sign(sign.severity(), sign.word() + (sign.word().isEmpty() ? "" : hasGuests ? ", " : ": ") + word,
+		return new Sign(sign.severity(), sign.word() + (sign.word().isEmpty() ? "" : hasGuests ? ", " : ": runs ")
+				+ word,
 				(sign.text() + "\nRunning here: " + WordList.of(names) + ".").strip());
 	}
 

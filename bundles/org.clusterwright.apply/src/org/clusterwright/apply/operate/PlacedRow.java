@@ -14,6 +14,7 @@ import org.clusterwright.apply.operate.ResourceList.Mark;
 import org.clusterwright.apply.operate.ResourceList.Resource;
 import org.clusterwright.apply.operate.ResourceList.State;
 import org.clusterwright.apply.operate.ResourceRow.Tone;
+import org.clusterwright.core.practice.PracticePlan;
 import org.clusterwright.core.status.PlannedCluster;
 
 /**
@@ -100,6 +101,18 @@ public record PlacedRow(String key, Type type, ResourceRow row, Optional<Resourc
 		default -> !resource.agent().isEmpty() ? resource.agent().replaceFirst(".*:", "")
 				: resource.is(Mark.CLONED) ? "clone" : "service";
 		};
+	}
+
+	/** On a practice cluster, a fence device that nothing simulates has not failed. */
+	public PlacedRow inPractice() {
+		if (type != Type.FENCE_DEVICE || PracticePlan.simulates(resource.orElseThrow().agent()
+				.replaceFirst(".*:", ""))) {
+			return new PlacedRow(key, type, row, resource, state, tone, role,
+					children.stream().map(PlacedRow::inPractice).toList());
+		}
+		ResourceRow idle = new ResourceRow(row.key(), name(), "not simulated", "", List.of(), Tone.IDLE, row.actions(),
+				List.of());
+		return new PlacedRow(key, type, idle, resource, idle.state(), idle.tone(), role, children);
 	}
 
 	public String name() {

@@ -12,6 +12,8 @@ import java.util.stream.Stream;
 import org.clusterwright.core.incidents.Verdict;
 import org.clusterwright.core.state.Condition;
 import org.clusterwright.core.state.NodeCondition;
+import org.clusterwright.core.status.Concern;
+import org.clusterwright.core.status.Judgement;
 import org.clusterwright.model.text.WordList;
 import org.clusterwright.model.why.BlockKind;
 import org.clusterwright.model.why.Explanation;
@@ -51,6 +53,12 @@ final class LastState {
 				timeline.names().of(uname), shown, (known, same) -> !last.follows(end)
 						|| known == NodeCondition.FENCED && shown == NodeCondition.STOPPED ? known : shown)));
 		return nodes;
+	}
+
+	/** A practice cluster has nothing behind such a fence device, so its failures mean nothing. */
+	boolean isUnsimulated(String id) {
+		return dossier.live.stream().flatMap(live -> live.judgements().stream()).anyMatch(found -> found
+				.concern() == Concern.UNCHECKED && found.thing() == Judgement.Thing.SERVICE && found.name().equals(id));
 	}
 
 	/** The resources in one condition. */

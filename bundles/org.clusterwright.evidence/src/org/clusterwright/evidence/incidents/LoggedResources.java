@@ -167,7 +167,9 @@ final class LoggedResources {
 		if (one.isPromotable) {
 			return hasAllLogs && !change.equals("Promote");
 		}
-		return (change.equals("Stop") || one.planned.word("why").endsWith("(blocked)")) && (hasAllLogs
+		// A move ends halfway if the next decision no longer has its start.
+		boolean isDropped = hasAllLogs && one.planned.isBefore(one.stopped) && lastDecision > one.stopped.time();
+		return (isDropped || change.equals("Stop") || one.planned.word("why").endsWith("(blocked)")) && (hasAllLogs
 				|| members.contains(one.planned.host()) && timeline.by(one.planned.host(), one.planned.time(),
 						Timeline.NEVER, "booted", "shutdown").findAny().isEmpty());
 	}

@@ -14,6 +14,7 @@ import org.clusterwright.core.incidents.Verdict;
 import org.clusterwright.core.incidents.Verdict.Certainty;
 import org.clusterwright.core.logs.LogMoment;
 import org.clusterwright.core.logs.VisibleText;
+import org.clusterwright.core.state.Condition;
 import org.clusterwright.core.status.ClusterStatus;
 import org.clusterwright.evidence.saved.SavedStatus;
 import org.clusterwright.model.findings.Severity;
@@ -64,9 +65,14 @@ final class StatusVerdicts {
 			}
 		}
 		verdicts.addAll(own);
-		dossier.live.filter(live -> verdicts.stream().allMatch(Verdict::isOver)).flatMap(StatusVerdicts::worst)
-				.ifPresent(verdicts::add);
+		dossier.live.filter(live -> verdicts.stream().noneMatch(each -> !each.isOver() && explains(each, live)))
+				.flatMap(StatusVerdicts::worst).ifPresent(verdicts::add);
 		return verdicts;
+	}
+
+	private static boolean explains(Verdict verdict, ClusterStatus live) {
+		return live.down().isEmpty() || verdict.subject().resource().isEmpty() || verdict.subject().isMembership()
+				|| live.state().condition(verdict.subject().resource()).equals(Optional.of(Condition.DOWN));
 	}
 
 	/** The logs need not show an error for what is wrong now, as with a ban. */

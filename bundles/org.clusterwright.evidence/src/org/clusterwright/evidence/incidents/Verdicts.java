@@ -76,7 +76,8 @@ public final class Verdicts {
 		List<Verdict> ofLogs = all.verdicts.stream().filter(each -> each.end() >= dossier.since && each.time() <= to)
 				.map(new OwnWork(all.timeline)::notedIn).toList();
 		StatusVerdicts statuses = new StatusVerdicts(dossier, all.timeline);
-		List<Verdict> verdicts = statuses.joinedWith(ofLogs.stream().map(last::revised).toList());
+		List<Verdict> verdicts = statuses.joinedWith(ofLogs.stream()
+				.filter(each -> !last.isUnsimulated(each.subject().resource())).map(last::revised).toList());
 		List<Verdict.Quote> unusual = new StrayErrors(all.timeline, all.nodes).beside(ofLogs, dossier.since, to)
 				.stream()
 				.filter(quote -> verdicts.stream().noneMatch(each -> each.quotes().contains(quote))).toList();
@@ -230,7 +231,8 @@ public final class Verdicts {
 		Map<String, List<String>> byState = new TreeMap<>();
 		nodesAt(until).forEach((node, state) -> byState.computeIfAbsent(state.text, key -> new ArrayList<>())
 				.add(node));
-		List<String> failed = resources.failedAt(until).stream().filter(id -> last.condition(id)
+		List<String> failed = resources.failedAt(until).stream()
+				.filter(id -> !last.isUnsimulated(id) && last.condition(id)
 				.filter(known -> known != Condition.RUNNING && known != Condition.BARRED).isEmpty()).toList();
 		if (!failed.isEmpty()) {
 			byState.put("has failed", failed);

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import org.clusterwright.apply.desk.BoxRows;
 import org.clusterwright.apply.desk.RunningServices;
@@ -135,5 +136,15 @@ class ResourceListTest {
 				.collect(Collectors.toMap(e -> e.getKey().text(), e -> e.getValue().getFirst().word())));
 		assertEquals(Set.of("/var/www " + Tone.ACTIVE, "/var/www " + Tone.FAINT), live.looks(scene).entrySet().stream()
 				.map(e -> e.getKey().text() + " " + e.getValue().tone()).collect(Collectors.toSet()));
+	}
+
+	@Test
+	void inPracticeOnlyASimulatedDeviceCanFail() {
+		String dead = Designs.read("testdata/status/crm_mon-dead-bmc.xml");
+		assertEquals(List.of("stopped CAUTION", "not simulated IDLE"),
+				Stream.of(dead, dead.replace("fence_ipmilan", "fence_apc_snmp")).flatMap(xml -> tree(xml).stream())
+						.map(PlacedRow::inPractice).flatMap(PlacedRow::withDescendants)
+						.filter(row -> row.name().equals("ipmi_an02")).map(row -> row.state() + " " + row.tone())
+						.toList());
 	}
 }

@@ -24,7 +24,6 @@ import org.eclipse.core.runtime.IStatus;
 import org.eclipse.core.runtime.ListenerList;
 import org.eclipse.core.runtime.Status;
 import org.eclipse.core.runtime.jobs.Job;
-import org.eclipse.osgi.util.NLS;
 import org.eclipse.swt.widgets.Display;
 
 /** The practice cluster of one design, whether it was started here or on the command line. For the UI thread. */
@@ -148,7 +147,7 @@ public final class Practice {
 	void start(String text, StackName stack) {
 		boolean replaces = running().isPresent();
 		enter(new Phase.Busy(Messages.step_checking, 0, true));
-		starting = new Job(NLS.bind(Messages.job_start, name())) {
+		starting = new Job(Messages.job_start) {
 			private final AtomicBoolean canceled = new AtomicBoolean();
 
 			@Override

@@ -17,6 +17,7 @@ import org.clusterwright.apply.operate.ResourceList;
 import org.clusterwright.apply.operate.ResourcePoll;
 import org.clusterwright.core.live.LiveCluster;
 import org.clusterwright.core.live.LiveNode;
+import org.clusterwright.core.live.Place;
 import org.clusterwright.core.session.ClusterSnapshot;
 import org.clusterwright.core.status.ClusterStatus;
 import org.clusterwright.core.status.PlannedCluster;
@@ -167,7 +168,8 @@ final class FollowedResources {
 		try {
 			PlannedCluster design = designs.get();
 			ResourceList list = poll.read(nodes, node -> shell(node, changes), design);
-			Reading next = new Reading(design, list, PlacedRow.of(list, design), Instant.now());
+			Reading next = new Reading(design, list, PlacedRow.of(list, design).stream()
+					.map(row -> cluster().place() == Place.PRACTICE ? row.inPractice() : row).toList(), Instant.now());
 			return () -> {
 				changedAt = reading.filter(last -> last.list.equals(list)).isPresent() ? changedAt : next.time;
 				reading = Optional.of(next);
