@@ -90,11 +90,11 @@ public final class Outline {
 	}
 
 	private static final int TABLE_LINES = 16;
-	private static final int PERCENT = 38;
 
 	private final DesignFormPage page;
 	private final Composite column;
 	private final ElementTree tree;
+	private final OutlineWidth width;
 	private final ElementActions actions;
 	private final List<Heading> headings = new ArrayList<>();
 	private final Map<FormSection, BooleanSupplier> shown = new LinkedHashMap<>();
@@ -113,7 +113,7 @@ public final class Outline {
 				this::label)));
 		tree.area().moveAbove(null);
 		GridLayoutFactory.fillDefaults().extendedMargins(4, 0, 4, 4).spacing(0, 4).applyTo(tree.area());
-		split.setWeights(PERCENT, 100 - PERCENT);
+		width = new OutlineWidth(split, tree.control());
 		tree.control().addListener(SWT.FocusIn, e -> FormWidgets.forgetFocus(form));
 		tree.control().addListener(SWT.DefaultSelection, e -> {
 			tree.selectionChanged();
@@ -198,6 +198,7 @@ public final class Outline {
 			tree.paths().stream().limit(2).filter(path -> !isHeading(tree.element(path).orElseThrow()))
 					.forEach(tree::select);
 		}
+		width.fitSoon();
 		shown.forEach((section, isShown) -> {
 			if (section.setShown(isShown.getAsBoolean() && !section.isEmpty())) {
 				page.rowsChanged();
