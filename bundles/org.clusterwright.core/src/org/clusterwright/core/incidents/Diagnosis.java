@@ -5,7 +5,9 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import org.clusterwright.core.logs.LogStory;
@@ -58,20 +60,30 @@ public record Diagnosis(List<String> standing, List<Verdict> verdicts, List<Verd
 
 	/** What is down comes before the trouble of other resources, and what no rule knows comes last. */
 	public List<Verdict> stillWrong() {
+		// Why it cannot start now matters more than why it stopped.
+		Set<String> unstarted = verdicts.stream().filter(each -> !each.isOver() && each.kind().equals("start-failed")
+				&& each.certainty() == Verdict.Certainty.SHOWN).map(each -> each.subject().resource())
+				.collect(Collectors.toSet());
 		return arranged(false).stream().sorted(Comparator
 				.comparing((Verdict each) -> each.kind().equals(Verdict.COMPLAINT))
 				.thenComparing(each -> !down.isEmpty() && !each.subject().resource().isEmpty()
-						&& !each.subject().isMembership() && !down.contains(each.subject().resource()))).toList();
+						&& !each.subject().isMembership() && !down.contains(each.subject().resource()))
+				.thenComparing(each -> each.kind().equals("monitor-failed")
+						&& unstarted.contains(each.subject().resource()))).toList();
 	}
 
 	public List<Verdict> over() {
 		return arranged(true);
 	}
 
-	/** The latest first, but a cause above what followed from it. Repeats are folded into the first one. */
+	/**
+	 * The latest first, but a cause above what followed from it. Repeats are folded into the first one, except for the
+	 * loss of a node that is still away.
+	 */
 	private List<Verdict> arranged(boolean isOver) {
 		Map<String, Verdict> folded = new LinkedHashMap<>();
-		verdicts.forEach(verdict -> folded.merge(verdict.what().replaceAll(" [0-9.]+ m?s\\b", "")
+		verdicts.forEach(verdict -> folded.merge((verdict.subject().isMembership() && !verdict.isOver())
+				+ verdict.what().replaceAll(" [0-9.]+ m?s\\b", "")
 				+ (verdict.certainty() == Verdict.Certainty.UNKNOWN ? "" : verdict.cause().replaceAll("[0-9]+", "")),
 				verdict, Diagnosis::fold));
 		List<List<Verdict>> groups = new ArrayList<>();

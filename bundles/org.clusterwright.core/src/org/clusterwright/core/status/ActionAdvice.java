@@ -1,5 +1,6 @@
 package org.clusterwright.core.status;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,6 +23,7 @@ public final class ActionAdvice {
 			"maintenance", "split-brain", "fence", "confirm-fenced"));
 	/** Without quorum these are refused, or start nothing. */
 	private static final Set<String> NEED_QUORUM = Set.of("fence", "confirm-fenced", "enable", "cleanup", "move");
+	private static final int BOOT_MINUTES = 10;
 	private static final String THEN = "Then run";
 	private static final String LATER = "When the work is done, run";
 	private static final String THAT = "To do that, run";
@@ -46,7 +48,7 @@ public final class ActionAdvice {
 		String node = words.get("node");
 		String service = words.get("service");
 		return switch (concern) {
-			case NODE_DOWN -> both(nodeDown(node),
+			case NODE_DOWN -> mayComeBack(node) ? nodeDown(node) : both(nodeDown(node),
 					refill("If it is beyond repair, put a blank machine of that name in its place, and run"));
 			case NODE_SILENT -> hasQuorum() ? List.of() : regainQuorum();
 			case NOT_INSTALLED -> refill("If it is a blank machine that replaces the node, run");
@@ -160,6 +162,13 @@ public final class ActionAdvice {
 
 	private List<AdvisedAction> startAll() {
 		return operate("When the machines are ready, run", "start");
+	}
+
+	/** A node that is being fenced, or has just been, usually boots and joins by itself. */
+	private boolean mayComeBack(String node) {
+		return status.fenceHistory().stream().filter(event -> event.target().equals(node)).anyMatch(event -> event
+				.isPending() || event.hasSucceeded() && !event.isByHand() && FenceLoop.time(event)
+						.anyMatch(time -> Duration.between(status.time(), time).abs().toMinutes() < BOOT_MINUTES));
 	}
 
 	/** A lost quorum and a fencing are told as effects of the missing node, so its advice has their cures. */

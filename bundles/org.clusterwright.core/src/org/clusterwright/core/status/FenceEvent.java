@@ -45,7 +45,7 @@ public record FenceEvent(String target, String action, String state, String by, 
 	}
 
 	/** Whether it failed, and no later attempt on that node failed too, or worked with a device. */
-	boolean isOpenFailure(List<FenceEvent> history) {
+	public boolean isOpenFailure(List<FenceEvent> history) {
 		return hasFailed() && history.stream()
 				.filter(other -> other.target.equals(target) && other.isUnfencing() == isUnfencing())
 				.noneMatch(other -> other.hasFailed() ? other.completed.compareTo(completed) > 0

@@ -32,7 +32,7 @@ public final class FenceLoop {
 	}
 
 	/** Requests that the fencer has merged end in the same second. */
-	private static Stream<OffsetDateTime> time(FenceEvent event) {
+	static Stream<OffsetDateTime> time(FenceEvent event) {
 		try {
 			return Stream.of(OffsetDateTime.parse(event.completed().replaceFirst(" ", "T").replace(" ", ""))
 					.withNano(0));

@@ -69,7 +69,8 @@ record FailedFencing(NodeIncident incident) {
 							|| line.message().contains("fence_") && Remedy.of(List.of(line)).isPresent())));
 		}
 		String target = ShellWords.quote(failed.word("node"));
-		String advice = "Run the fence agent by hand with the action \"status\", and correct the device. " + (isOver
+		String advice = (failed.program().startsWith("fence") ? "Run the fence agent by hand with the action \"status\""
+				: "Run " + operate("check-fencing")) + ", and correct the device. " + (isOver
 				? "Give the node a second way to be fenced." : "Then run " + operate("fence", failed.word("node"))
 						+ ". Only if no device works and you have seen that the node is off, confirm it with "
 						+ operate("confirm-fenced", failed.word("node")) + ", or without its checks with "

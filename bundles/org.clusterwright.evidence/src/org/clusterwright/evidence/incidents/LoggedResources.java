@@ -1,8 +1,10 @@
 package org.clusterwright.evidence.incidents;
 
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -15,7 +17,6 @@ import org.clusterwright.core.state.Condition;
 import org.clusterwright.core.state.NodeCondition;
 import org.clusterwright.core.state.ResourceState.Trait;
 import org.clusterwright.core.state.ResourceState;
-import org.clusterwright.model.constraints.CibResource;
 
 /** Where the logs leave each resource: where it runs, where it is barred, and since when it is stopped. */
 final class LoggedResources {
@@ -39,7 +40,7 @@ final class LoggedResources {
 		long changed;
 		private boolean isPromotable;
 		private boolean isClone;
-		private boolean isFenceDevice;
+		private boolean isStranded;
 
 		private Set<String> serving() {
 			return isPromotable ? promoted : running;
@@ -71,6 +72,7 @@ final class LoggedResources {
 		members = nodes.keySet().stream().filter(node -> nodes.get(node) == LoggedNode.MEMBER
 				&& !NodeNames.isOnlyId(node)).collect(Collectors.toSet());
 		timeline.between(-Timeline.NEVER, until).forEach(this::add);
+		resources.values().forEach(this::strand);
 		// The scheduler names a bar at each decision, for as long as it lasts.
 		resources.values().forEach(one -> one.barred.values()
 				.removeIf(bar -> bar.is("threshold-reached") && lastDecision - bar.time() > REPEAT_MILLIS));
@@ -80,17 +82,13 @@ final class LoggedResources {
 		switch (line.kind()) {
 			case "service-started", "service-watched", "service-promoted" -> runs(of(line), line);
 			case "service-stopped", "service-demoted" -> of(line).leave(line.node(), line);
-			case "service-planned" -> {
-				of(line).planned = line;
-				of(line).isClone = !line.word("service").equals(line.resource());
-			}
-			case "service-deleted" -> of(line).deleted = line;
+			case "service-planned" -> planned(of(line), line);
+		case "service-deleted" -> of(line).deleted = line;
 			case "service-failed" -> of(line).deleted = null;
 			case "threshold-reached" -> of(line).barred.merge(line.node(), line,
 					(known, again) -> known.is("failures-counted") ? known : again);
 			case "failures-counted" -> counted(of(line), line);
-			case "fence-device-added" -> of(line).isFenceDevice = true;
-			case "node-lost" -> losses.putIfAbsent(line.node(), line);
+				case "node-lost" -> losses.putIfAbsent(line.node(), line);
 		case "node-back" -> losses.remove(line.node());
 		case "scheduled" -> lastDecision = line.time();
 			// A node's fail counts end with its membership.
@@ -105,6 +103,33 @@ final class LoggedResources {
 
 	private Resource of(Logged line) {
 		return resources.computeIfAbsent(line.resource(), id -> new Resource());
+	}
+
+	/** The log of a lost node is often missing, but the scheduler says what it takes from there. */
+	private void planned(Resource one, Logged line) {
+		one.planned = line;
+		one.isClone = !line.word("service").equals(line.resource());
+		List<String> from = List.of(line.word("places").split("->", 2)[0].strip().split(" "));
+		String node = timeline.names().of(from.getLast());
+		if (losses.containsKey(node) && line.word("change").matches("Stop|Move")) {
+			one.running.add(node);
+			if (from.getFirst().matches("Promoted|Master")) {
+				one.isPromotable = true;
+				one.promoted.add(node);
+			}
+		}
+	}
+
+	/** What waits for the fencing of its node is out of service. A clone may also run where no log shows it. */
+	private void strand(Resource one) {
+		boolean isKnown = one.planned != null && (!one.isClone || one.planned.word("change").equals("Promote"));
+		for (String node : List.copyOf(one.serving())) {
+			if (isKnown && !members.isEmpty() && losses.containsKey(node) && losses.get(node).isBefore(one.planned)
+					&& EnumSet.of(LoggedNode.TO_FENCE, LoggedNode.UNFENCED).contains(nodes.get(node))) {
+				one.leave(node, losses.get(node));
+				one.isStranded = !one.planned.word("change").equals("Stop");
+			}
+		}
 	}
 
 	private static void runs(Resource one, Logged line) {
@@ -145,14 +170,14 @@ final class LoggedResources {
 				.anyMatch(node -> nodes.getOrDefault(node, LoggedNode.MEMBER).condition != NodeCondition.LOST);
 		// The system log has the same lines for a ban, a standby and a resource that is disabled.
 		return Optional.of(new ResourceState(id, one.serving(), one.barred.keySet(), isDeleted ? Set.of(Trait.DELETED)
-				: one.barred.keySet().containsAll(members) ? Set.of() : Set.of(Trait.PURPOSE_UNKNOWN)).condition())
+				: one.isStranded || one.barred.keySet().containsAll(members) ? Set.of()
+				: Set.of(Trait.PURPOSE_UNKNOWN)).condition())
 				.filter(shown -> isDeleted || isSeenServing
-						|| one.serving().isEmpty() && isService(id) && staysStopped(one));
+						|| one.serving().isEmpty() && isService(id) && (one.isStranded || staysStopped(one)));
 	}
 
 	private boolean isService(String id) {
-		return !get(id).isFenceDevice && !REPLICA.matcher(id).matches() && timeline.configuration()
-				.flatMap(known -> known.cib().resource(id)).filter(CibResource::isFenceDevice).isEmpty();
+		return !timeline.isFenceDevice(id) && !REPLICA.matcher(id).matches();
 	}
 
 	/** A start elsewhere would show only in the log of that node, or of the one that schedules. */

@@ -30,7 +30,7 @@ final class LossCause {
 	private static final long COVERED_MILLIS = 3_600_000;
 	private static final long AT_ONCE_MILLIS = 10_000;
 	private static final String LINK_ADVICE = "Check the links (\"corosync-cfgtool -s\"), the firewall and the "
-			+ "switches' logs. A second corosync link, over other switches, prevents this.";
+			+ "switches' logs. Corosync should have two links that share no switch.";
 	private static final Map<String, String> PHRASES = Map.of("panic", "crashed", "stall", "stalled", "out-of-memory",
 			"ran out of memory", "daemon-died", "lost its cluster software", "network", "lost the cluster network");
 

@@ -292,7 +292,9 @@ record ResourceFailure(Timeline timeline, Logged line, String resource, Optional
 			return first + (action().equals("stop") ? " Make sure that it has stopped; then \"clusvcadm -d " + service
 					+ "\" and \"clusvcadm -e " + service + "\"." : "");
 		}
-		return first + (action().equals("stop") ? " With fencing, a failed stop gets the node fenced." : "")
+		boolean isDevice = result().contains("Fence agent") || timeline.isFenceDevice(resource);
+		return (isDevice ? SavedStatus.checkDevice(resource) : first)
+				+ (action().equals("stop") ? " With fencing, a failed stop gets the node fenced." : "")
 				+ " " + SavedStatus.cleanup(resource);
 	}
 }

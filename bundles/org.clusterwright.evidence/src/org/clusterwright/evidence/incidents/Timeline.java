@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -16,6 +17,7 @@ import org.clusterwright.core.incidents.Verdict;
 import org.clusterwright.core.logs.LogClocks;
 import org.clusterwright.core.logs.LogMoment;
 import org.clusterwright.core.logs.VisibleText;
+import org.clusterwright.model.constraints.CibResource;
 
 /** The evidence of all nodes in the order of time, with one clock and one name for each node. */
 final class Timeline {
@@ -34,6 +36,7 @@ final class Timeline {
 	private final Map<String, List<Log>> logs = new HashMap<>();
 	private final NodeNames names;
 	private final Optional<Configuration> configuration;
+	private Set<String> fenceDevices;
 
 	Timeline(LogEvidence evidence, Optional<Configuration> configuration) {
 		this.configuration = configuration;
@@ -137,5 +140,15 @@ final class Timeline {
 		long seconds = Math.max(1, Math.round(millis / 1000.0));
 		return seconds < 180 ? seconds + " s" : seconds < 7200 ? Math.round(seconds / 60.0) + " min"
 				: Math.round(seconds / 3600.0) + " h";
+	}
+
+	boolean isFenceDevice(String id) {
+		if (fenceDevices == null) {
+			fenceDevices = between(-NEVER, NEVER, "fence-device-added").map(Logged::resource)
+					.collect(Collectors.toSet());
+		}
+		return fenceDevices.contains(id)
+				|| configuration().flatMap(known -> known.cib().resource(id)).filter(CibResource::isFenceDevice)
+				.isPresent();
 	}
 }

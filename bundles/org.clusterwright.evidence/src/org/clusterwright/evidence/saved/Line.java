@@ -1,5 +1,7 @@
 package org.clusterwright.evidence.saved;
 
+import static org.clusterwright.formats.ShellWords.quote;
+
 import java.time.DateTimeException;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
@@ -76,7 +78,8 @@ record Line(String text, int indent) {
 
 	static OptionalLong time(String text) {
 		try {
-			return TIME.matcher(text).results().map(time -> LocalDateTime.parse(time.group(), TIME_FORMAT))
+			return TIME.matcher(SPACES.matcher(text).replaceAll(" ")).results()
+					.map(time -> LocalDateTime.parse(time.group(), TIME_FORMAT))
 					.mapToLong(time -> time.toInstant(ZoneOffset.UTC).toEpochMilli()).max();
 		} catch (DateTimeException e) {
 			return OptionalLong.empty();

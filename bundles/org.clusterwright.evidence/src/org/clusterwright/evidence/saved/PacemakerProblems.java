@@ -7,6 +7,7 @@ import static org.clusterwright.model.text.AdvisedCommand.operate;
 
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -128,22 +129,27 @@ final class PacemakerProblems {
 	}
 
 	private static Optional<Draft> fencing(PacemakerStatus status, String name, List<Fencing> events, Report report) {
-		if (Line.time(status.updated).stream().anyMatch(time -> FenceLoop.isRunning(events.stream().map(FenceEvent::of)
-				.toList(), name, zone -> Instant.ofEpochMilli(time).minusSeconds(zone.getTotalSeconds())))) {
+		List<FenceEvent> history = events.stream().map(FenceEvent::of).toList();
+		if (Line.time(status.updated).stream().anyMatch(time -> FenceLoop.isRunning(history, name,
+				zone -> Instant.ofEpochMilli(time).minusSeconds(zone.getTotalSeconds())))) {
 			live(Rank.ROOT, Concern.FENCE_LOOP, name, events.stream().map(status::line).toList(), report);
 		}
-		Optional<Fencing> failed = events.stream().filter(event -> event.status().equals("failed")).findFirst();
+		Optional<Fencing> failed = events.stream().filter(event -> event.status().equals("failed"))
+				.max(Comparator.comparing(Fencing::completed));
 		boolean isPending = events.stream().anyMatch(event -> event.status().equals("pending"));
-		boolean isMadeUp = failed.filter(event -> status.line(event).contains("(a later attempt")).isPresent();
+		boolean isMadeUp = failed.filter(event -> status.line(event).contains("(a later attempt")
+				|| !event.completed().isEmpty() && !FenceEvent.of(event).isOpenFailure(history)).isPresent();
 		Node node = status.nodes.get(name);
 		boolean isOpen = isPending
 				|| (node == null ? failed.isPresent() && !isMadeUp : node.isUnclean());
 		List<String> lines = Stream.concat(status.nodeLines(List.of(name)).stream(),
 				events.stream().map(status::line)).toList();
-		String advice = "Check the fence devices, and the fencer's lines in Pacemaker's log."
-				+ (!isOpen || isPending && failed.isEmpty() ? ""
-				: " Only if you have made sure that the node is off, run " + operate("confirm-fenced", name)
-						+ ", or on a node \"stonith_admin --confirm " + ShellWords.quote(name) + "\".");
+		boolean hasFailed = failed.isPresent() && !isMadeUp;
+		String advice = "Check the fence devices with " + operate("check-fencing") + ", and read the fencer's log."
+				+ (isOpen && (hasFailed || !isPending) ? " Once one works, run " + operate("fence", name) + "." : "")
+				+ (!isOpen || !hasFailed ? "" : " Only if you have made sure that the node is off, run "
+						+ operate("confirm-fenced", name) + ", or on a node \"stonith_admin --confirm "
+						+ ShellWords.quote(name) + "\".");
 		if (failed.isPresent() && !(isOpen && isMadeUp)) {
 			Draft draft = report.add(isOpen ? Rank.FENCING : Rank.OVER, "fencing-failed", name + " could not be fenced"
 					+ (isOpen ? ", and recovery waits for that." : " earlier; nothing waits for that now."), advice,

@@ -102,7 +102,8 @@ final class ResourceProblems {
 				.about(id, nodes.getFirst());
 		draft.time = worst.stream().flatMapToLong(failure -> Line.time(failure.line()).stream()).min();
 		explain(draft, worst);
-		draft.advice = draft.isCauseShown ? "Fix that."
+		draft.advice = one != null && one.isFenceDevice() ? SavedStatus.checkDevice(id)
+				: draft.isCauseShown ? "Fix that."
 				: "Read the agent's lines in the system log of " + names(nodes) + ", and fix what they name.";
 		draft.afterRepair = SavedStatus.cleanup(id);
 		if (one == null) {

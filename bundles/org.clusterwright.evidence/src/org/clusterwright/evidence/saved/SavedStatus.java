@@ -84,4 +84,9 @@ public record SavedStatus(String name, String summary, List<Problem> problems, O
 		return "Then clear the failure with " + operate("cleanup", id) + ", or on a node \"crm_resource --cleanup -r "
 				+ ShellWords.quote(id) + "\".";
 	}
+
+	/** The repair of a failed fence device. crm_resource cannot run its agent. */
+	public static String checkDevice(String id) {
+		return "Check the device's power, network and login, and test it with " + operate("check-fencing", id) + ".";
+	}
 }

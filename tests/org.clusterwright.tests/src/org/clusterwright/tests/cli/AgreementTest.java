@@ -76,6 +76,7 @@ class AgreementTest {
 		Set<String> members = select("/*/nodes/node[@online='true']/@name");
 		boolean isWrong = isBarred || isLost || !down.isEmpty();
 		seen.add(isLost ? "lost" : !down.isEmpty() ? "down" : isBarred ? "barred" : "well");
+		String live = Files.readString(directory.resolve("live.json"));
 		for (String files : List.of("crm_mon.txt", "crm_mon.xml", "crm_mon.txt node1.log node2.log")) {
 			Answer saved = answer(files.split(" "));
 			expect(step + " " + files + " down", down, saved.down());
@@ -83,7 +84,9 @@ class AgreementTest {
 			expect(step + " " + files + " untold", List.of(),
 					down.stream().filter(id -> !saved.wrong().toString().contains(id)).toList());
 			expect(step + " " + files + " stopped", Set.of(), saved.stopped());
-			expect(step + " " + files + " wrong " + saved.wrong(), isWrong, !saved.wrong().isEmpty());
+			// Only XML has the whole history of fencing, and only the logs show that the causes differ.
+			boolean mayLoop = files.endsWith(".xml") && live.contains("fence-loop");
+			expect(step + " " + files + " wrong " + saved.wrong(), isWrong || mayLoop, !saved.wrong().isEmpty());
 		}
 		Answer logs = answer(LOGS.toArray(String[]::new));
 		expect(step + " logs members", members, logs.members());
@@ -99,7 +102,6 @@ class AgreementTest {
 		expect(step + " live down", report.resources().stream().filter(top -> !Collections.disjoint(top.ids(), down))
 				.map(CrmMon.Resource::id).toList(), new ReportedState(report).shown(true).down());
 		// A standby or a resource that is disabled is a warning too.
-		String live = Files.readString(directory.resolve("live.json"));
 		expect(step + " live wrong", isWrong, live.contains("\"error\"") || isWrong && live.contains("\"warning\""));
 	}
 

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.clusterwright.tests.Designs;
@@ -203,5 +204,16 @@ class LogVerdictsTest {
 			assertEquals(List.of("split-brain"), values("kind",
 					stamp + " drbd r0/0 drbd1 n2: Split-Brain detected but unresolved, dropping connection!\n"));
 		}
+	}
+
+	/** A practice cluster's survivor: its peer's BMC died, and then the peer crashed. */
+	@Test
+	void whatWaitsForFencingIsDown() {
+		String log = Designs.root().resolve("testdata/incidents/dead-bmc/node2.log").toString();
+		assertEquals(Set.of("drbd-web", "web_fs", "ip-192.168.10.50", "apache2"), objects("down", log).getFirst()
+				.getAsJsonArray("down").asList().stream().map(id -> id.getAsString()).collect(Collectors.toSet()));
+		assertEquals(List.of(true), objects("verdict", log).stream()
+				.filter(verdict -> verdict.get("kind").getAsString().endsWith("-failed"))
+				.map(verdict -> verdict.get("advice").getAsString().contains("check-fencing")).distinct().toList());
 	}
 }

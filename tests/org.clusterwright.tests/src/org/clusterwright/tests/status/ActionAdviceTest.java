@@ -155,7 +155,9 @@ class ActionAdviceTest {
 		machines.change(Probe.SERVICES, "(name=\"node1[^>]* unclean=\")false", "$1true");
 		assertEquals(List.of("check-fencing", "confirm-fenced node1", ""), actionsForNode1(machines.status()));
 		machines.change(Probe.SERVICES, "status=\"success\"", "status=\"pending\"");
-		assertEquals(List.of("check-fencing", ""), actionsForNode1(machines.status()));
+		assertEquals(List.of("check-fencing"), actionsForNode1(machines.status()));
+		assertEquals(List.of("start node1"), actionsForNode1(new RecordedMachines("hang", "broken", "node2")
+				.change(Probe.SERVICES, "completed=\"[^\"]*", "completed=\"2011-09-15 16:13:00Z").status()));
 	}
 
 	@Test

@@ -150,4 +150,18 @@ class SavedStatusTest {
 		List.of(HEAD + GROUP, FAILURE, CLONE, CLUSTAT, VOTES, DRBD, XML, FENCING).forEach(piece -> assertTrue(
 				Growth.isLinear(piece, 100_000, text -> SavedStatus.read("x", text)), piece));
 	}
+
+	@Test
+	void onlyAFencingThatHasFailedMayBeConfirmed() {
+		String event = "reboot of birch %s: delegate=alder, completed='2026-05-02 %s:00Z'\n";
+		String failed = UNCLEAN + GROUP + event.formatted("failed", "09:00");
+		assertEquals(List.of(true, false, false), Stream.of(failed, failed + event.formatted("successful", "09:01"),
+				UNCLEAN + GROUP).map(text -> read(text).problems().getFirst().advice().contains("confirm")).toList());
+	}
+
+	@Test
+	void xmlHasItsTime() {
+		assertEquals(read(HEAD).time(),
+				read(XML.replace("<summary>", "<summary><last_update time=\"Sat May  2 10:05:00 2026\"/>")).time());
+	}
 }
