@@ -16,7 +16,7 @@ cli_tune() {
   # The language server runs for hours: the optimizing compiler pays for the code that stays hot, and the heap must not grow with the machine.
   [ "$1" != lsp ] || cli_flags="$cli_flags -XX:TieredStopAtLevel=4 -XX:Tier4InvocationThreshold=60000 -XX:Tier4CompileThreshold=120000 -XX:Tier4BackEdgeThreshold=200000 -Xms128m -Xmn64m -Xmx1g"
   # Reading logs keeps little, but would fill any heap that it is given with what it has dropped.
-  [ "$1" != logs ] || cli_flags="$cli_flags -Xms96m -Xmn32m -XX:MinHeapFreeRatio=15 -XX:MarkSweepDeadRatio=0"
+  [ "$1" != logs ] || cli_flags="$cli_flags -Xms96m -Xmn20m -XX:SurvivorRatio=3 -XX:MinHeapFreeRatio=15 -XX:MarkSweepDeadRatio=0"
 }
 
 # cli_run VERB ARG...   replaces the shell with the command line.
@@ -33,7 +33,7 @@ cli_run() {
 cli_archive=
 cli_use_archive() {
   [ "${CLUSTERWRIGHT_ARCHIVE-}" != off ] || return 0
-  case ${1-} in export|runbook) cli_kind=documents ;; import|migrate|new|format) cli_kind=full ;; *) cli_kind=small ;; esac
+  case ${1-} in export|runbook) cli_kind=documents ;; import|migrate|new|format|status|why) cli_kind=full ;; *) cli_kind=small ;; esac
   cli_file=$cli_dir/archive-$cli_kind-$(echo "$JAVA_HOME${cli_build-}" | cat - "$JAVA_HOME/release" | cksum | tr ' ' -).jsa
   # What could not be made is tried again after a day.
   [ -s "$cli_file" ] || [ ! -w "$cli_dir" ] || [ -n "$(find "$cli_dir" -name failed -mmin -1440)" ] || cli_start_archive "${1-}"
@@ -86,6 +86,6 @@ cli_main_job() {
   cli_example=$root/examples/an-clusterA.cluster
   set -- "$@" org.clusterwright.core.cli.StartupTraining generate "$cli_example" -o "$cli_work/out" then generate "$cli_example" --stack el9 -o "$cli_work/el9"
   [ $cli_kind = small ] || set -- "$@" then export "$cli_example" -o "$cli_work/bundles"
-  [ $cli_kind != full ] || set -- "$@" then import "$cli_work/out"
+  [ $cli_kind != full ] || set -- "$@" then import "$cli_work/out" then import "$cli_work/el9"
   cli_java -XX:-CreateCoredumpOnCrash "-XX:ErrorFile=$cli_work/error.log" "$@" then generate "$cli_example" -o "$cli_work/out" >/dev/null 2>&1 </dev/null
 }
