@@ -350,7 +350,13 @@ public final class ClusterStatus {
 	/** Nobody would see a difference, but for the time. */
 	boolean isSame(ClusterStatus other) {
 		return judgements.equals(other.judgements) && causes.equals(other.causes) && failover.equals(other.failover) && fenceHistory().equals(other.fenceHistory())
-				&& services.equals(other.services) && design.equals(other.design) && StatusTable.of(this).equals(StatusTable.of(other));
+				&& services.equals(other.services) && design.equals(other.design)
+				&& (tableSources().equals(other.tableSources()) || StatusTable.of(this).equals(StatusTable.of(other)));
+	}
+
+	/** Cheaper to compare than the table, which an idle window would build every two seconds. */
+	private List<?> tableSources() {
+		return nodes.stream().map(n -> List.of(n.contact(), n.obstacle(), n.facts(), n.hasSaidAll(), health(n), isStale(n))).toList();
 	}
 
 	/** Whether every node has just answered, and all runs as it did then. */

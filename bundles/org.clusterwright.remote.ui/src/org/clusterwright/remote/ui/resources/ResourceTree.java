@@ -51,6 +51,7 @@ public final class ResourceTree {
 
 	private final TreeViewer viewer;
 	private final LocalResourceManager images;
+	private List<PlacedRow> source;
 	private List<GridRow> rows = List.of();
 	private List<String> nodes = List.of();
 	private boolean isCurrent = true;
@@ -207,7 +208,8 @@ public final class ResourceTree {
 
 	public void show(List<PlacedRow> tree, boolean isNextCurrent) {
 		List<GridRow> before = rows;
-		rows = GridRow.of(tree);
+		rows = tree == source ? rows : GridRow.of(tree);
+		source = tree;
 		if (rows.equals(before) && isCurrent == isNextCurrent) {
 			return;
 		}
