@@ -71,7 +71,9 @@ record FailedFencing(NodeIncident incident) {
 		String target = ShellWords.quote(failed.word("node"));
 		String advice = (failed.program().startsWith("fence") ? "Run the fence agent by hand with the action \"status\""
 				: "Run " + operate("check-fencing")) + ", and correct the device. " + (isOver
-				? "Give the node a second way to be fenced." : "Then run " + operate("fence", failed.word("node"))
+				? "Give the node a second way to be fenced."
+						: failed.is("fence-device-failed") ? "The cluster may still be trying another one."
+						: "Then run " + operate("fence", failed.word("node"))
 						+ ". Only if no device works and you have seen that the node is off, confirm it with "
 						+ operate("confirm-fenced", failed.word("node")) + ", or without its checks with "
 						+ (failed.program().startsWith("fence") ? "\"fence_ack_manual " : "\"stonith_admin --confirm ")

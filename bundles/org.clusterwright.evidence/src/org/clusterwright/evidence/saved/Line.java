@@ -1,7 +1,5 @@
 package org.clusterwright.evidence.saved;
 
-import static org.clusterwright.formats.ShellWords.quote;
-
 import java.time.DateTimeException;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;

@@ -7,6 +7,7 @@ import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -14,6 +15,7 @@ import org.clusterwright.apply.desk.Headline;
 import org.clusterwright.core.readers.ExplainedCib;
 import org.clusterwright.core.status.Concern;
 import org.clusterwright.core.status.Probe;
+import org.clusterwright.evidence.incidents.Dossier;
 import org.clusterwright.tests.Designs;
 import org.junit.jupiter.api.Test;
 
@@ -68,5 +70,14 @@ class HeadlineTest {
 		assertEquals(Optional.empty(), since.apply(cib));
 		assertEquals(Optional.of(1698654285L), since.apply(stopped));
 		assertEquals(Optional.empty(), since.apply(stopped.replaceFirst("(?s)<node_state id=\"1.*?</node_state>", "")));
+	}
+
+	@Test
+	void logsWithoutAnErrorTakeTheCauseFromTheStatus() {
+		stopTheAddress();
+		Dossier evidence = new Dossier();
+		evidence.addStatus(machines.status());
+		assertEquals(List.of("files cannot run."),
+				evidence.judge(Map.of()).stillWrong().stream().map(verdict -> verdict.what()).toList());
 	}
 }
