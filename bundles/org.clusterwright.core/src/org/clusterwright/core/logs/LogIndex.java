@@ -44,6 +44,8 @@ public final class LogIndex implements Closeable {
 	private boolean sorting;
 	private boolean closed;
 	private int reading;
+	/** A log came after this round of sorting began. It may be read to its end before the round is over. */
+	private boolean newSource;
 	/** The sorting thread sleeps until a line comes. */
 	private volatile boolean idle;
 	private volatile LogLines lines = new LogLines(new LineColumns(new LineBlock[0], names, new long[0]), LineOrder.EMPTY, null);
@@ -76,6 +78,7 @@ public final class LogIndex implements Closeable {
 		}
 		sources.add(source);
 		reading++;
+		newSource = true;
 		reader.execute(() -> read(source));
 		if (!sorting) {
 			sorting = true;
@@ -181,6 +184,7 @@ public final class LogIndex implements Closeable {
 		do {
 			synchronized (this) {
 				all = reading == 0 || closed;
+				newSource = false;
 			}
 			long begin = System.nanoTime();
 			boolean changed = sortNew();
@@ -195,7 +199,7 @@ public final class LogIndex implements Closeable {
 
 	/** @param all no log was being read when the list was made */
 	private synchronized boolean isDone(boolean all) {
-		sorting = !all || (reading > 0 || resort) && !closed;
+		sorting = !all || (newSource || resort) && !closed;
 		notifyAll();
 		return !sorting;
 	}

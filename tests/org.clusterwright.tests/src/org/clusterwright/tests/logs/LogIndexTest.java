@@ -23,6 +23,7 @@ import org.clusterwright.core.logs.LogFilter;
 import org.clusterwright.core.logs.LogIndex;
 import org.clusterwright.core.logs.LogLines;
 import org.clusterwright.core.logs.LogMoment;
+import org.clusterwright.core.logs.LogSource;
 import org.clusterwright.core.logs.LogView;
 import org.clusterwright.core.logs.Severity;
 import org.clusterwright.tests.Wait;
@@ -149,5 +150,23 @@ class LogIndexTest {
 		index.add("late", ONE);
 		index.follow(new LogFile("live", Instant.EPOCH, 0, "one", InputStream::nullInputStream));
 		assertEquals(List.of(), index.sources());
+	}
+
+	@Test
+	void aLogThatIsReadWholeDuringTheLastSortIsListed() throws Exception {
+		try (LogIndex index = new LogIndex()) {
+			index.add("one", ONE);
+			index.await();
+			// Listeners run on the sorting thread, just before it decides whether it is done.
+			index.addListener(() -> {
+				if (index.sources().size() == 1) {
+					LogSource late = index.add("two", TWO);
+					Wait.until("the late log is read", () -> late.state() == LogSource.State.COMPLETE);
+				}
+			});
+			index.setClock("another", 1);
+			index.await();
+			assertEquals("123456", order(index.lines()));
+		}
 	}
 }
