@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -82,7 +83,7 @@ public record Diagnosis(List<String> standing, List<Verdict> verdicts, List<Verd
 	 */
 	private List<Verdict> arranged(boolean isOver) {
 		Map<String, Verdict> folded = new LinkedHashMap<>();
-		verdicts.forEach(verdict -> folded.merge((verdict.subject().isMembership() && !verdict.isOver())
+		withoutEchoes().forEach(verdict -> folded.merge((verdict.subject().isMembership() && !verdict.isOver())
 				+ verdict.what().replaceAll(" [0-9.]+ m?s\\b", "")
 				+ (verdict.certainty() == Verdict.Certainty.UNKNOWN ? "" : verdict.cause().replaceAll("[0-9]+", "")),
 				verdict, Diagnosis::fold));
@@ -101,8 +102,20 @@ public record Diagnosis(List<String> standing, List<Verdict> verdicts, List<Verd
 		return groups.stream().flatMap(List::stream).toList();
 	}
 
+	/** A failed check adds nothing to a restart that fails in the same way. */
+	private Stream<Verdict> withoutEchoes() {
+		Function<Verdict, List<Object>> failure = each -> List.of(each.subject().resource(), each.subject().node(),
+				each.cause(), each.course().over());
+		Set<List<Object>> starts = verdicts.stream().filter(each -> each.kind().equals("start-failed")).map(failure)
+				.collect(Collectors.toSet());
+		return verdicts.stream()
+				.filter(each -> !each.kind().equals("monitor-failed") || !starts.contains(failure.apply(each)));
+	}
+
+	/** Only the later failure of a resource may still need a cleanup. */
 	private static Verdict fold(Verdict first, Verdict next) {
 		return first.with(new Verdict.Course(first.time(), next.end(), next.course().over(), next.course().outcome(),
-				first.course().times() + next.course().times()));
+				first.course().times() + next.course().times()))
+				.withAdvice((first.subject().resource().isEmpty() ? first : next).advice());
 	}
 }

@@ -222,7 +222,9 @@ final class FaultHistory {
 					: Cause.shown(kind, rule.meaning(), line.advice(), List.of(line));
 		}
 		Optional<Logged> split = timeline.between(line.time() - NEAR_MILLIS, line.time())
-				.filter(other -> Fault.has(other, Trait.SPLITS) && Fault.has(line, Trait.FOLLOWS)).findFirst();
+				.filter(other -> Fault.has(other, Trait.SPLITS) && Fault.has(line, Trait.FOLLOWS))
+				// The link may be another network's, or lead straight to a node that has died.
+				.filter(other -> !line.is("peer-silent") || !other.is("nic-down", "bond-dead")).findFirst();
 		if (split.isPresent()) {
 			return Cause.suggested(kind, "Just before, on " + split.get().host() + ": " + Fault.explain(split.get()),
 					split.get().advice(), List.of(split.get()));
@@ -236,7 +238,8 @@ final class FaultHistory {
 							+ "raise the token timeout.", List.of(same.get()));
 		}
 		Optional<Outage> left = nodes.outagesIn(line.time(), line.time() + Timeline.MOMENT)
-				.filter(outage -> kind.equals("quorum-lost") && line.time() - outage.begin() < NEAR_MILLIS).findFirst();
+				.filter(outage -> kind.equals("quorum-lost") && line.time() - outage.begin() < NEAR_MILLIS
+						&& !outage.node.equals(line.host())).findFirst();
 		if (left.isPresent()) {
 			return Cause.shown(kind, left.get().node + " left, and the rest has too few votes.", "See the votes "
 					+ "with \"corosync-quorumtool\". Two nodes need two_node, or a quorum device that answers.",

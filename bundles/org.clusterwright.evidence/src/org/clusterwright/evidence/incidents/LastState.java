@@ -14,6 +14,7 @@ import org.clusterwright.core.state.Condition;
 import org.clusterwright.core.state.NodeCondition;
 import org.clusterwright.core.status.Concern;
 import org.clusterwright.core.status.Judgement;
+import org.clusterwright.evidence.saved.SavedStatus;
 import org.clusterwright.model.text.WordList;
 import org.clusterwright.model.why.BlockKind;
 import org.clusterwright.model.why.Explanation;
@@ -94,6 +95,21 @@ final class LastState {
 	Optional<Logged> stoppedBy(String id) {
 		return logged.condition(id).filter(EnumSet.of(Condition.DOWN, Condition.STOPPED)::contains)
 				.map(stopped -> logged.get(id).stopped);
+	}
+
+	boolean waitsForFencing(String id) {
+		return logged.get(id).waitsForFencing;
+	}
+
+	/** A failure that is over still needs a cleanup, unless the logs show one on every node. */
+	Verdict withoutDoneCleanup(Verdict verdict) {
+		String id = verdict.subject().resource();
+		LoggedResources.Resource one = logged.get(id);
+		boolean isDone = one.cleaned != null && one.cleaned.time() > verdict.end()
+				&& one.counted.values().stream().allMatch(since -> since >= one.cleaned.time())
+				|| one.deleted != null && one.running.isEmpty();
+		return verdict.isOver() && isDone
+				? verdict.withAdvice(verdict.advice().replace(SavedStatus.cleanup(id), "").strip()) : verdict;
 	}
 
 	Verdict revised(Verdict verdict) {

@@ -29,6 +29,8 @@ final class LoggedResources {
 		final Set<String> running = new TreeSet<>();
 		final Set<String> promoted = new TreeSet<>();
 		final Map<String, Logged> barred = new TreeMap<>();
+		/** Since when each node has had a fail count for it. */
+		final Map<String, Long> counted = new HashMap<>();
 		private final Set<String> stoppedOn = new HashSet<>();
 		/** The scheduler's last decision. */
 		Logged planned;
@@ -38,6 +40,7 @@ final class LoggedResources {
 		Logged deleted;
 		/** When it last started or stopped. */
 		long changed;
+		boolean waitsForFencing;
 		private boolean isPromotable;
 		private boolean isClone;
 		private boolean isStranded;
@@ -127,6 +130,7 @@ final class LoggedResources {
 			if (isKnown && !members.isEmpty() && losses.containsKey(node) && losses.get(node).isBefore(one.planned)
 					&& EnumSet.of(LoggedNode.TO_FENCE, LoggedNode.UNFENCED).contains(nodes.get(node))) {
 				one.leave(node, losses.get(node));
+				one.waitsForFencing = true;
 				one.isStranded = !one.planned.word("change").equals("Stop");
 			}
 		}
@@ -146,10 +150,12 @@ final class LoggedResources {
 	}
 
 	private static void counted(Resource one, Logged line) {
+		one.counted.putIfAbsent(line.node(), line.time());
 		if (line.word("count").equals("INFINITY")) {
 			one.barred.put(line.node(), line);
 		} else if (line.word("count").matches("\\((?:unset|null)\\)")) {
 			one.cleaned = line;
+			one.counted.remove(line.node());
 			one.barred.remove(line.node());
 		}
 	}

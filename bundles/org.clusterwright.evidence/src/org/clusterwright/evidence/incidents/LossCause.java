@@ -324,8 +324,11 @@ final class LossCause {
 					+ "moment, so its own network is the suspect.", "Begin on " + node + ". " + LINK_ADVICE,
 					noticed().stream().toList())));
 		}
+		// Without the others' line, nothing shows when they noticed it.
+		boolean isMutual = timeline.between(begin, begin + NEAR_MILLIS, "peer-silent")
+				.anyMatch(line -> !line.host().equals(node));
 		// One that notices it much later may have been paused.
-		return noticed().filter(line -> !outage.observers().isEmpty() && incident.first().is("peer-silent")
+		return noticed().filter(line -> isMutual && !outage.observers().isEmpty() && incident.first().is("peer-silent")
 				&& (line.time() <= begin + 2 * Timeline.MOMENT || !line.is("peer-silent")))
 				.map(line -> finding(did("kept running, but lost the cluster network"), Cause.suggested("network",
 						"The nodes lost each other at the same time, so the fault is likely between them: a link, a "

@@ -166,6 +166,11 @@ record NodeIncident(Timeline timeline, Outage outage, List<Outage> mirrors) {
 				.ifPresent(line -> parts.add(line.host() + " lost its quorum"));
 		reset().ifPresent(boot -> parts.add(node() + " booted at " + Timeline.clock(boot.time())
 				+ " without having shut down"));
+		// If all devices failed, that has a verdict of its own.
+		outage.first("fenced").filter(fenced -> !outage.has(Outage.UNFENCED))
+				.flatMap(fenced -> outage.first("fence-device-failed").filter(failed -> failed.isBefore(fenced))
+						.map(failed -> failed.text() + ", so fencing ended only after "
+								+ Timeline.duration(fenced.time() - begin()))).ifPresent(parts::add);
 		new Recovery(this).text().ifPresent(parts::add);
 		boolean isOver = outage.end() < Timeline.NEVER;
 		parts.add(outage.back().isPresent() ? node() + " rejoined " + (outage.isCrash() ? "at "

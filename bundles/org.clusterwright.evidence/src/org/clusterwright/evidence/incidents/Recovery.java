@@ -7,7 +7,6 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 import org.clusterwright.core.incidents.ResourceStart;
-import org.clusterwright.model.constraints.CibResource;
 import org.clusterwright.model.text.WordList;
 
 /** Which services came back elsewhere after the loss of a node, and how long that took. */
@@ -32,7 +31,7 @@ final class Recovery {
 	Optional<String> text() {
 		long last = from;
 		Map<String, Long> started = new LinkedHashMap<>();
-		for (Logged line : startedSince(from).toList()) {
+		for (Logged line : startedSince(from).filter(this::isRecovery).toList()) {
 			if (line.time() - last <= LONGEST_GAP_MILLIS) {
 				last = line.time();
 				timeline.configuration().map(known -> known.serviceUpWith(line.resource()))
@@ -52,8 +51,7 @@ final class Recovery {
 
 	/** Services wait for the fencing. Fence devices do not, which gives them away where the CIB is unknown. */
 	private boolean isRecovery(Logged start) {
-		return start.time() >= from && timeline.configuration().flatMap(known -> known.cib().resource(start.resource()))
-				.filter(CibResource::isFenceDevice).isEmpty();
+		return start.time() >= from && !timeline.isFenceDevice(start.resource());
 	}
 
 	private Stream<Logged> startedSince(long time) {

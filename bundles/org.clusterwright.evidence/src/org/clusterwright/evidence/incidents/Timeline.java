@@ -144,7 +144,7 @@ final class Timeline {
 
 	boolean isFenceDevice(String id) {
 		if (fenceDevices == null) {
-			fenceDevices = between(-NEVER, NEVER, "fence-device-added").map(Logged::resource)
+			fenceDevices = between(-NEVER, NEVER, "fence-device-added", "fence-device-used").map(Logged::resource)
 					.collect(Collectors.toSet());
 		}
 		return fenceDevices.contains(id)

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -77,7 +78,8 @@ public final class Verdicts {
 				.map(new OwnWork(all.timeline)::notedIn).toList();
 		StatusVerdicts statuses = new StatusVerdicts(dossier, all.timeline);
 		List<Verdict> verdicts = statuses.joinedWith(ofLogs.stream()
-				.filter(each -> !last.isUnsimulated(each.subject().resource())).map(last::revised).toList());
+				.filter(each -> !last.isUnsimulated(each.subject().resource())).map(last::revised)
+				.map(last::withoutDoneCleanup).toList());
 		List<Verdict.Quote> unusual = new StrayErrors(all.timeline, all.nodes).beside(ofLogs, dossier.since, to)
 				.stream()
 				.filter(quote -> verdicts.stream().noneMatch(each -> each.quotes().contains(quote))).toList();
@@ -95,15 +97,21 @@ public final class Verdicts {
 	}
 
 	private static Stream<String> outOfService(LastState last) {
-		return Stream.of(Condition.DOWN, Condition.STOPPED).filter(condition -> !last.in(condition).isEmpty())
-				.map(condition -> {
-					List<String> named = last.in(condition).stream()
-							.map(id -> VisibleText.of(id) + last.stoppedBy(id).map(Logged::time)
-							.filter(time -> time != 0).map(time -> " since " + LogMoment.text(time)).orElse(""))
-							.toList();
-					return condition == Condition.DOWN ? "Down: " + few(named) + "." : "Stopped: " + few(named)
-							+ ". The logs do not show whether that is meant; add the output of \"crm_mon -1rf\".";
-				});
+		Map<Boolean, List<String>> byLoss = last.in(Condition.STOPPED).stream()
+				.collect(Collectors.partitioningBy(last::waitsForFencing));
+		return Stream.of(since(last.in(Condition.DOWN), last).map(named -> "Down: " + named + "."),
+				since(byLoss.get(true), last).map(named -> "Lost with a node that is not fenced yet: " + named + "."),
+				since(byLoss.get(false), last).map(named -> "Stopped: " + named
+						+ ". The logs do not show whether that is meant; add the output of \"crm_mon -1rf\"."))
+				.flatMap(Optional::stream);
+	}
+
+	/** A time that all of them share is given once. */
+	private static Optional<String> since(List<String> ids, LastState last) {
+		UnaryOperator<String> since = id -> last.stoppedBy(id).map(Logged::time).filter(time -> time != 0)
+				.map(time -> " since " + LogMoment.text(time)).orElse("");
+		return ids.stream().findFirst().map(since).map(first -> ids.stream().map(since).allMatch(first::equals)
+				? few(ids) + first : few(ids.stream().map(id -> id + since.apply(id)).toList())).map(VisibleText::of);
 	}
 
 	private static String now(ClusterStatus status) {

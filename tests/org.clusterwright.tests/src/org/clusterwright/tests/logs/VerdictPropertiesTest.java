@@ -191,7 +191,8 @@ class VerdictPropertiesTest {
 
 	private static boolean isPartOf(Verdict weak, Verdict full) {
 		return weak.time() >= full.time() - 120_000 && weak.time() <= full.end() + 120_000 && (weak.kind()
-				.equals(full.kind()) || PART_OF.getOrDefault(weak.kind(), Set.of()).contains(full.kind()));
+				.equals(full.kind()) || PART_OF.getOrDefault(weak.kind(), Set.of()).contains(full.kind())
+				|| full.outcome().contains(weak.what().replaceFirst("\\.$", "")));
 	}
 
 	@ParameterizedTest
