@@ -260,4 +260,14 @@ class ClusterStatusTest {
 		answers.values().forEach(a -> a.put(Probe.SERVICES, new Answer(0, status)));
 		return new ClusterStatus(planned, status(NOW).nodes(), NOW, false).judgements().stream().map(Judgement::concern).toList();
 	}
+
+	@Test
+	void aServiceOfRgmanagerIsDownUnlessItIsDisabled() {
+		assertEquals(Optional.empty(), status(NOW).outage());
+		answers.keySet().forEach(node -> {
+			change(node, Probe.SERVICES, "vm1\" state=\"112\" state_str=\"started", "vm1\" state=\"114\" state_str=\"failed");
+			change(node, Probe.SERVICES, "vm2\" state=\"112\" state_str=\"started", "vm2\" state=\"119\" state_str=\"disabled");
+		});
+		assertEquals(Optional.of("Down: vm:vm1."), status(NOW).outage());
+	}
 }

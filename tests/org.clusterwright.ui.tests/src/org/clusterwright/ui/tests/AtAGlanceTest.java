@@ -10,19 +10,25 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 import org.clusterwright.core.plan.FileRef;
+import org.clusterwright.remote.ui.resources.ResourceTree;
 import org.clusterwright.ui.editor.DesignEditor;
 import org.clusterwright.ui.preview.GeneratedPane;
 import org.eclipse.jface.action.ActionContributionItem;
 import org.eclipse.jface.layout.PixelConverter;
 import org.eclipse.swt.SWT;
+import org.eclipse.swt.custom.SashForm;
 import org.eclipse.swt.custom.StyledText;
+import org.eclipse.swt.layout.GridLayout;
 import org.eclipse.swt.widgets.Button;
 import org.eclipse.swt.widgets.Combo;
 import org.eclipse.swt.widgets.Control;
 import org.eclipse.swt.widgets.Event;
 import org.eclipse.swt.widgets.Menu;
 import org.eclipse.swt.widgets.MenuItem;
+import org.eclipse.swt.widgets.Shell;
 import org.eclipse.swt.widgets.ToolBar;
+import org.eclipse.swt.widgets.Tree;
+import org.eclipse.swt.widgets.TreeItem;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -99,6 +105,9 @@ class AtAGlanceTest {
 		try {
 			int at = file.getText().indexOf("username=apc");
 			assertTrue(at > 0, file.getText());
+			int keyword = file.getText().indexOf("primitive ");
+			Workbench.await(() -> Optional.ofNullable(file.getStyleRangeAtOffset(keyword))
+					.filter(style -> style.fontStyle == SWT.BOLD).isPresent(), "crm's keywords do not stand out");
 			file.replaceTextRange(at, "username=apc".length(), "username=power");
 			NativeEditingTest.whenShown("native.ok", ok -> NativeEditingTest.press((Button) ok));
 			Clicks.press("native.apply");
@@ -108,6 +117,37 @@ class AtAGlanceTest {
 			toggleForm();
 		}
 		assertTrue(file.getText().startsWith("<cib"));
+	}
+
+	@Test
+	void theTreeWidensForALongLabel() throws Exception {
+		DesignEditor editor = Workbench.open(Workbench.design("long-label",
+				Workbench.tutorialText().replace("primary_n01", "primary_n01" + "_and_more".repeat(5))));
+		Workbench.shownBeside(editor);
+		editor.setActivePage("org.clusterwright.ui.page.services");
+		SashForm split = (SashForm) Stream.<Control>iterate(Workbench.find(Tree.class, "services.outline"),
+				Control::getParent).filter(SashForm.class::isInstance).findFirst().orElseThrow();
+		Workbench.await(() -> split.getWeights()[0] > 0.8 * split.getWeights()[1], "the tree stays narrow");
+	}
+
+	@Test
+	void aKeyOpensTheMenuOfTheGridAtTheSelectedRow() {
+		Shell shell = new Shell(Workbench.window().getShell());
+		try {
+			shell.setLayout(new GridLayout());
+			new ResourceTree(shell, () -> { });
+			Tree grid = Workbench.all(Tree.class, shell).getFirst();
+			TreeItem row = new TreeItem(grid, SWT.NONE);
+			grid.setSelection(row);
+			shell.setBounds(100, 100, 400, 300);
+			shell.layout();
+			Event key = new Event();
+			key.detail = SWT.MENU_KEYBOARD;
+			grid.notifyListeners(SWT.MenuDetect, key);
+			assertEquals(row.getBounds().y + row.getBounds().height, grid.toControl(key.x, key.y).y);
+		} finally {
+			shell.dispose();
+		}
 	}
 
 	private static void toggleForm() {
