@@ -97,10 +97,15 @@ public final class ReportedState {
 				Trait.ACTIVE_TWICE, all.stream().anyMatch(Instance::isActiveTwice),
 				Trait.RESTING, all.getFirst().isFenceDevice() && !failed.contains(id) && !barred.containsKey(id)
 						&& (hasStandby || bannedFromLastNode.contains(id))));
+		// Pacemaker counts a resource as active from the moment that it begins to start.
+		Map<Boolean, List<Instance>> byStarting = InService.running(all, gone).stream()
+				.collect(Collectors.partitioningBy(one -> !one.isFenceDevice()
+						&& (one.role().equals("Starting") || one.pending().equals("Starting"))));
+		traits.put(Trait.STARTING, !byStarting.get(true).isEmpty());
 		traits.values().removeIf(holds -> !holds);
 		return new ResourceState(id, top.id(), all.getFirst().agent(),
 				ordered(all.stream().filter(Instance::isActive).flatMap(one -> one.nodes().stream())),
-				ordered(InService.running(all, gone).stream().flatMap(one -> one.nodes().isEmpty() ? Stream.of("")
+				ordered(byStarting.get(false).stream().flatMap(one -> one.nodes().isEmpty() ? Stream.of("")
 						: one.nodes().stream()).filter(node -> !gone.contains(node))),
 				ordered(all.stream().map(Instance::id).distinct()
 						.flatMap(part -> barred.getOrDefault(part, List.of()).stream())), traits.keySet());

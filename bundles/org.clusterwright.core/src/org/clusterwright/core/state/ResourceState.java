@@ -13,7 +13,7 @@ import java.util.Set;
 public record ResourceState(String id, String top, String agent, Set<String> active, Set<String> running,
 		Set<String> barred, Set<Trait> traits) {
 	public enum Trait {
-		CLONED, BUNDLED, DISABLED, DELETED, FAILED, BLOCKED, UNMANAGED, ACTIVE_TWICE,
+		CLONED, BUNDLED, DISABLED, DELETED, FAILED, BLOCKED, UNMANAGED, ACTIVE_TWICE, STARTING,
 		/** It serves only where it is promoted, and that is nowhere. */
 		UNPROMOTED,
 		/** A fence device that has no node to be monitored on. The fencer uses it all the same. */

@@ -287,7 +287,7 @@ public enum Concern {
 			"Once all older nodes have left the cluster, none of them can rejoin.",
 			"Finish the update or upgrade before you stop or reboot an older node."),
 	FENCE_LOOP(Severity.WARNING, "{node} may be in a fence loop",
-			"It was fenced three times within an hour. Unless those were tests, it may be fenced again soon.",
+			"It was fenced at least three times within an hour. Unless those were tests, it may be fenced again soon.",
 			"First keep {node} out: leave it off, or keep the cluster from starting at boot there. Then find the cause in the logs.");
 
 	private final Severity severity;

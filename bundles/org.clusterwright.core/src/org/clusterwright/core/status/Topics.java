@@ -12,6 +12,7 @@ record Topics(ClusterStatus status) {
 	private static final String ANY_NODE = "a node";
 	private static final String QUORUM = "quorum";
 	private static final String SPLIT = "split";
+	private static final String LOOP = "fence-loop ";
 	private static final String REPLICATION = "replication";
 	private static final String DEVICES = "fence devices";
 	private static final String MAINTENANCE = "maintenance off";
@@ -53,6 +54,11 @@ record Topics(ClusterStatus status) {
 		String name = found.name();
 		String node = found.node().orElse("");
 		return switch (found.concern()) {
+		case NODE_DOWN, NODE_SILENT, NODE_LEFT, NODE_QUIET, NOT_MEMBER, NOT_RUNNING, FENCING -> List.of(LOOP + name);
+		// A node that has just booted is alone for a moment.
+		case PARTITION -> status.nodes().stream()
+				.filter(one -> one.facts().membership().filter(view -> !view.quorate()).isPresent())
+				.map(one -> LOOP + one.name()).toList();
 		case NO_QUORUM -> List.of(SPLIT, ANY_NODE);
 		case HANGING -> List.of("fencing");
 		case NO_CONNECTION -> List.of(network(NetworkRole.REPLICATION), SPLIT);
@@ -82,7 +88,7 @@ record Topics(ClusterStatus status) {
 		case LAST_NODE, QUORUM_AT_RISK, STARTING -> List.of(ANY_NODE, SPLIT);
 		case SPLIT -> List.of(SPLIT);
 		case NOT_FENCED_YET, OFFLINE, NO_MANAGER, NO_ANSWER, NOT_READABLE, PARTLY_KNOWN ->
-			List.of("node " + node, "login " + node);
+			List.of("node " + node, "login " + node, LOOP + node);
 		case FENCE_DEVICE_DOWN -> List.of("device " + words.get("device"));
 		case NO_FENCE_DOMAIN -> List.of("outside-fence-domain " + node);
 		case NO_CURRENT_COPY, DRBD_QUORUM_AT_RISK, DRBD_QUORUM_UNKNOWN, DRBD_UNKNOWN -> copies(words.get("replica"));
@@ -111,6 +117,7 @@ record Topics(ClusterStatus status) {
 	List<String> causes(Blocker cause) {
 		return switch (cause.kind()) {
 		case ALL_STOPPED -> List.of("left-stopped");
+		case OFFLINE, UNFENCED, CHANGING -> List.of(LOOP + cause.node());
 		case ATTRIBUTE -> cause.detail().matches(".*\\b(ping|ethmonitor).*") ? List.of("network " + cause.node())
 				: List.of();
 		case PROMOTION_SCORE -> status.design().replicas().stream()

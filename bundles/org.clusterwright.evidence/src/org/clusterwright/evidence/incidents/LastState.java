@@ -97,6 +97,13 @@ final class LastState {
 				.map(stopped -> logged.get(id).stopped);
 	}
 
+	/** Whether all evidence is from nodes that have lost the rest of the cluster. */
+	boolean seesOnlyMinority() {
+		return snapshots.stream().findFirst().filter(last -> end == 0 || last.follows(end))
+				.map(last -> !last.state().hasQuorum() && last.state().nodes().containsValue(NodeCondition.LOST))
+				.orElse(loggedNodes.containsValue(LoggedNode.CUT_OFF) && !loggedNodes.containsValue(LoggedNode.MEMBER));
+	}
+
 	boolean waitsForFencing(String id) {
 		return logged.get(id).waitsForFencing;
 	}

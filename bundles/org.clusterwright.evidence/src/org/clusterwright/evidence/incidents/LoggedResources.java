@@ -176,10 +176,17 @@ final class LoggedResources {
 				.anyMatch(node -> nodes.getOrDefault(node, LoggedNode.MEMBER).condition != NodeCondition.LOST);
 		// The system log has the same lines for a ban, a standby and a resource that is disabled.
 		return Optional.of(new ResourceState(id, one.serving(), one.barred.keySet(), isDeleted ? Set.of(Trait.DELETED)
-				: one.isStranded || one.barred.keySet().containsAll(members) ? Set.of()
+				: one.isStranded || isRetried(one)
+				|| one.barred.keySet().containsAll(members) ? Set.of()
 				: Set.of(Trait.PURPOSE_UNKNOWN)).condition())
 				.filter(shown -> isDeleted || isSeenServing
 						|| one.serving().isEmpty() && isService(id) && (one.isStranded || staysStopped(one)));
+	}
+
+	/** A failure has barred it from a node, and the scheduler's newest decision is to start it. */
+	private boolean isRetried(Resource one) {
+		return !one.barred.isEmpty() && one.planned != null && one.planned.word("change").matches("Recover|Move|Start")
+				&& lastDecision - one.planned.time() <= REPEAT_MILLIS;
 	}
 
 	private boolean isService(String id) {
@@ -200,7 +207,8 @@ final class LoggedResources {
 		}
 		// A move ends halfway if the next decision no longer has its start.
 		boolean isDropped = hasAllLogs && one.planned.isBefore(one.stopped) && lastDecision > one.stopped.time();
-		return (isDropped || change.equals("Stop") || one.planned.word("why").endsWith("(blocked)")) && (hasAllLogs
+		return hasAllLogs && isRetried(one)
+				|| (isDropped || change.equals("Stop") || one.planned.word("why").endsWith("(blocked)")) && (hasAllLogs
 				|| members.contains(one.planned.host()) && timeline.by(one.planned.host(), one.planned.time(),
 						Timeline.NEVER, "booted", "shutdown").findAny().isEmpty());
 	}

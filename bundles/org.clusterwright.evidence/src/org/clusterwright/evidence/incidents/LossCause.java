@@ -321,7 +321,8 @@ final class LossCause {
 		}
 		if (incident.wasAlone()) {
 			return Optional.of(finding(plainly(), Cause.suggested("network", "It lost " + peers() + " in the same "
-					+ "moment, so its own network is the suspect.", "Begin on " + node + ". " + LINK_ADVICE,
+					+ "moment, so its own network is the suspect, unless they failed together.",
+					"If they are running, begin on " + node + ". " + LINK_ADVICE,
 					noticed().stream().toList())));
 		}
 		// Without the others' line, nothing shows when they noticed it.

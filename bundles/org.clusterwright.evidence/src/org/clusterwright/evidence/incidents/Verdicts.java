@@ -102,7 +102,9 @@ public final class Verdicts {
 		return Stream.of(since(last.in(Condition.DOWN), last).map(named -> "Down: " + named + "."),
 				since(byLoss.get(true), last).map(named -> "Lost with a node that is not fenced yet: " + named + "."),
 				since(byLoss.get(false), last).map(named -> "Stopped: " + named
-						+ ". The logs do not show whether that is meant; add the output of \"crm_mon -1rf\"."))
+						+ ". The logs do not show whether that is meant; add the output of \"crm_mon -1rf\"."),
+				Optional.of("Services may be down: nothing here shows what runs on the nodes that are out of contact.")
+						.filter(sentence -> last.in(Condition.DOWN).isEmpty() && last.seesOnlyMinority()))
 				.flatMap(Optional::stream);
 	}
 
@@ -160,7 +162,8 @@ public final class Verdicts {
 				last.outcome() + (isOver ? "" : " Nothing shows that the cause is gone."), 1);
 		verdicts.removeIf(each -> each.kind().equals(FENCE_LOOP) && each.subject().node().equals(node)
 				&& each.end() >= course.begin());
-		Verdict loop = Cause.suggested(FENCE_LOOP, "It meets the same fault each time that it joins.", "First keep "
+		Verdict loop = Cause.suggested(FENCE_LOOP, "It meets the same fault each time that it joins."
+				+ (finding.cause().isShown() ? " " + finding.what() + ". " + finding.cause().text() : ""), "First keep "
 				+ node + " out: leave it off, or keep the cluster from starting at boot there. Then fix the fault.",
 				List.of()).verdict("Fence loop: " + node + " was fenced " + times.size() + " times in an hour, each "
 						+ "time in the same way.", Verdict.Subject.ofNode(node), course, Stream.of(fenced));

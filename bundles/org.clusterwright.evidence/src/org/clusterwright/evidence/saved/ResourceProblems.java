@@ -120,6 +120,7 @@ final class ResourceProblems {
 			return;
 		} else if (one.running().isEmpty()) {
 			draft.what = id + " runs nowhere: it " + deed + "."
+					+ (one.is(Trait.STARTING) ? " It is still starting on " + names(one.active()) + "." : "")
 					+ (standby.isEmpty() ? "" : " " + subject(standby, "is", "are") + " in standby.");
 		} else if (one.lacksPrimary() && task.equals("promote")) {
 			draft.what = id + " is promoted nowhere: it " + deed + ".";
@@ -210,6 +211,9 @@ final class ResourceProblems {
 				|| resources.stream().allMatch(one -> one.is(Trait.UNMANAGED))) {
 			draft.cause("Pacemaker starts nothing that is unmanaged or in maintenance.")
 					.advice = "When the work is done, end the maintenance or manage the resources again.";
+		} else if (resources.getFirst().is(Trait.STARTING)) {
+			draft.cause(ids.getFirst() + " is still starting on " + names(resources.getFirst().active()) + ".")
+					.advice = "Look again in a moment. If that lasts, read its log there.";
 		} else {
 			Set<String> tops = resources.stream().map(ResourceState::top).collect(Collectors.toSet());
 			Set<String> affected = status.monitor.resources().stream().filter(top -> tops.contains(top.id()))

@@ -186,4 +186,13 @@ class MoreInputTest {
 		assertTrue(judge(List.of(lines("a", "kernel: EXT4-fs (dm-3): Remounting filesystem read-only"))).stillWrong()
 				.getFirst().what().contains("dm-3 has become read-only"));
 	}
+
+	@Test
+	void aNodeThatHasLostAllOthersCannotTellWhatRuns() throws IOException {
+		String lost = "pacemaker-controld[9]:  notice: Node %s state is now lost";
+		String first = judge(List.of(lines("a",
+				"corosync[8]:   [TOTEM ] A processor failed, forming new configuration.",
+				lost.formatted("b"), lost.formatted("c")))).standing().getFirst();
+		assertTrue(first.startsWith("Services may be down"), first);
+	}
 }

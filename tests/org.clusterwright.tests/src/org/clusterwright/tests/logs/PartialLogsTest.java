@@ -50,6 +50,14 @@ class PartialLogsTest {
 	}
 
 	@Test
+	void whatHasFailedIsDownUntilItHasStartedElsewhere() throws IOException {
+		assertEquals("Down: postgresql-pgsql since Jan 1 22:57:42.",
+				judge("incidents/slow-start", line -> true).standing().getFirst());
+		assertEquals(List.of(), judge("incidents/slow-start", line -> !line.contains(" node2 ")).down(),
+				"it may have started on the node whose log is missing");
+	}
+
+	@Test
 	void aDeadBondIsNotBlamedForASilentPeer() throws IOException {
 		assertEquals(Verdict.Certainty.UNKNOWN,
 				ofKind(until(SECOND_LEVEL, "2026-12-26T09:48:39"), "unknown").getFirst().certainty());

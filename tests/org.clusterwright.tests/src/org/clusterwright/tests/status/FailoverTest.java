@@ -145,6 +145,17 @@ class FailoverTest {
 	}
 
 	@Test
+	void aNodeInAFenceLoopIsNotToBeStarted() {
+		List<StatusCause> causes = withHistory(healthy().stopped("node2"),
+				"00;05;10".replaceAll("(\\d+);?", "<fence_event action='reboot' "
+				+ "target='node2.example.com' status='success' delegate='n' completed='2011-09-15 16:$1:00Z'/>"))
+				.causes();
+		assertEquals("fence-loop", causes.getFirst().code());
+		assertEquals(List.of(), causes.stream().flatMap(cause -> cause.actions().stream())
+				.filter(action -> action.words().contains("start")).toList());
+	}
+
+	@Test
 	void aFailedFencingCountsUntilADeviceHasWorked() {
 		String event = "<fence_event action='reboot' target='node2.example.com' status='%s' delegate='%s' "
 				+ "completed='2026-12-26 09:4%d:00Z'/>";
@@ -159,7 +170,11 @@ class FailoverTest {
 	}
 
 	private static ClusterStatus withHistory(String events) {
-		return healthy().change(Probe.SERVICES, "<status ",
+		return withHistory(healthy(), events);
+	}
+
+	private static ClusterStatus withHistory(RecordedMachines machines, String events) {
+		return machines.change(Probe.SERVICES, "<status ",
 				"<fence_history>" + events.replace('\'', '"') + "</fence_history><status ").status();
 	}
 

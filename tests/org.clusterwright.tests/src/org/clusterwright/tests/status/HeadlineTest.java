@@ -48,6 +48,12 @@ class HeadlineTest {
 	}
 
 	@Test
+	void whatIsStillStartingIsDown() {
+		machines.change(Probe.SERVICES, "(IPaddr2\" role=\")Started", "$1Starting");
+		assertEquals("files is down", at(0));
+	}
+
+	@Test
 	void whatIsNotSeenIsNotFine() {
 		machines.answers.clear();
 		assertEquals("The state of the services is unknown", at(0));

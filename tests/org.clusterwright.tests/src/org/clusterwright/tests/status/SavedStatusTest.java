@@ -68,6 +68,7 @@ class SavedStatusTest {
 			{ HEAD + RUNS + Stream.of("10:00", "10:02", "10:04").map(time -> "reboot of birch successful: delegate="
 					+ "alder, completed='2026-05-02 " + time + ":00 +02:00'\n").collect(Collectors.joining()),
 				"fence-loop" },
+			{ HEAD + RUNS.replace("Started", "Starting"), "stopped" },
 			{ XML, "start-failed" }, { XML.substring(0, 120), "unknown" },
 			{ CLUSTAT + " vm:a alder started\n vm:b (none) disabled\nThen it failed\n", "" },
 			{ CLUSTAT + " vm:a (alder) failed\n", "resource-failed" },
