@@ -59,7 +59,8 @@ class VerdictExcerptsTest {
 		String answer = answer(List.of(folder));
 		assertTrue(answer.lines().count() <= 45, answer);
 		assertTrue(answer.lines().toList().get(2).contains("18:40:24  apache2 could not stop"), answer);
-		assertEquals(13, answer(List.of(folder, "--all")).lines().filter(line -> line.startsWith("  To do:")).count());
+		// Apache's check and its restart fail alike, and count as one.
+		assertEquals(12, answer(List.of(folder, "--all")).lines().filter(line -> line.startsWith("  To do:")).count());
 	}
 
 	@Test
