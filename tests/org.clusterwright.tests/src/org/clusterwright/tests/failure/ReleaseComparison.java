@@ -1,0 +1,105 @@
+package org.clusterwright.tests.failure;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+import org.clusterwright.tests.failure.RandomSite.Service;
+
+/** Finds all that gets worse for a cluster when today's output takes the place of a release's. */
+final class ReleaseComparison {
+
+	/** No node: all is well. No copy: the node is lost. Otherwise the node's copy has this score, or none. */
+	record Trouble(String node, String copy, String score) {
+		static final Trouble NONE = new Trouble("", "", "");
+
+		SettledCluster strike(SettledCluster cluster) throws IOException {
+			if (node.isEmpty()) {
+				return cluster;
+			}
+			return copy.isEmpty() ? cluster.without(node) : cluster.withScore(copy, node, score);
+		}
+	}
+
+	sealed interface Harm {
+	}
+
+	/** Loading today's CIB during the trouble has interrupted it, or the trouble leaves it down only today. */
+	record Outage(Service service, Trouble trouble, SettledCluster old, SettledCluster today) implements Harm {
+		boolean isDown() {
+			return !today.running().containsKey(service.name());
+		}
+
+		@Override
+		public String toString() {
+			return service.name() + (isDown() ? " is down" : " is interrupted") + " in " + trouble + ": "
+					+ old.running() + " became " + today.running();
+		}
+	}
+
+	/** @param service the one whose address the rule names */
+	record Port(String rule, boolean opens, Optional<Service> service) implements Harm {
+		@Override
+		public String toString() {
+			return (opens ? "opens " : "closes ") + rule;
+		}
+	}
+
+	private final RandomSite site;
+	private final List<Harm> harms = new ArrayList<>();
+
+	ReleaseComparison(RandomSite site, ReleasedOutput old, ReleasedOutput today, Path folder) throws IOException {
+		this.site = site;
+		addPorts(today, old, true);
+		addPorts(old, today, false);
+		if (!Cibs.text(Cibs.tree(old.cib())).equals(Cibs.text(Cibs.tree(today.cib())))) {
+			addOutages(SettledCluster.start(folder, old.cib()), today.cib());
+		}
+	}
+
+	List<Harm> harms() {
+		return harms;
+	}
+
+	private void addPorts(ReleasedOutput with, ReleasedOutput without, boolean opens) {
+		for (String rule : with.openPorts()) {
+			if (!without.openPorts().contains(rule)) {
+				harms.add(new Port(rule, opens, site.services.stream()
+						.filter(service -> rule.contains("daddr " + service.address())).findFirst()));
+			}
+		}
+	}
+
+	private void addOutages(SettledCluster healthy, String cib) throws IOException {
+		SettledCluster upgraded = healthy.withConfiguration(cib);
+		for (Trouble trouble : troubles(healthy)) {
+			SettledCluster old = trouble.strike(healthy);
+			SettledCluster swapped = old == healthy ? upgraded : old.withConfiguration(cib);
+			SettledCluster today = trouble.strike(upgraded);
+			for (Service service : site.services) {
+				if (!old.running().containsKey(service.name())) {
+					continue;
+				}
+				if (swapped.interrupted().contains(service.name())) {
+					harms.add(new Outage(service, trouble, old, swapped));
+				}
+				if (today != swapped && !today.running().containsKey(service.name())) {
+					harms.add(new Outage(service, trouble, old, today));
+				}
+			}
+		}
+	}
+
+	/** Each node that runs a service is lost, and each copy in turn is behind or gone where it is in use. */
+	private List<Trouble> troubles(SettledCluster healthy) {
+		List<Trouble> troubles = new ArrayList<>(List.of(Trouble.NONE));
+		healthy.running().values().stream().distinct().forEach(node -> troubles.add(new Trouble(node, "", "")));
+		for (String copy : site.copies) {
+			String node = healthy.running().getOrDefault(copy.replaceFirst("\\d$", ""), "node1");
+			troubles.add(new Trouble(node, copy, troubles.size() % 3 == 0 ? "10" : ""));
+		}
+		return troubles;
+	}
+}

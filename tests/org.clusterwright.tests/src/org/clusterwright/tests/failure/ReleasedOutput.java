@@ -1,0 +1,94 @@
+package org.clusterwright.tests.failure;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+import org.clusterwright.core.cli.Main;
+import org.clusterwright.tests.Tool;
+
+/** What a release generates for the first node of a design. */
+record ReleasedOutput(String design, String cib, String firewall) {
+
+	private static final String DESIGN = "site.cluster";
+	private static final String CIB = "node1/etc/pacemaker/cib.xml";
+	private static final String FIREWALL = "node1/etc/nftables.conf";
+	private static final Pattern RULE = Pattern.compile("\t*(.*dport) (?:\\{ (.*) }|(\\S+)) accept.*");
+	private static final int DESIGNS_IN_A_RUN = 20;
+
+	static ReleasedOutput today(Path folder, String design) throws IOException {
+		ByteArrayOutputStream said = new ByteArrayOutputStream();
+		int exit = Main.run(generate(folder, design).toArray(String[]::new), InputStream.nullInputStream(), said, said);
+		assertEquals(0, exit, said + design);
+		return read(folder);
+	}
+
+	static ReleasedOutput recorded(Path zip, String release, long seed) throws IOException {
+		try (FileSystem archive = FileSystems.newFileSystem(zip)) {
+			return read(archive.getPath(release, String.valueOf(seed)));
+		}
+	}
+
+	/** @param checkout of that release, with its command line built */
+	static void record(Path zip, String release, Path checkout, Map<Long, String> designs, Path work)
+			throws IOException {
+		List<Long> seeds = List.copyOf(designs.keySet());
+		for (int from = 0; from < seeds.size(); from += DESIGNS_IN_A_RUN) {
+			List<String> command = new ArrayList<>(List.of(System.getProperty("java.home") + "/bin/java",
+					"-XX:TieredStopAtLevel=1", "-cp", checkout + "/.build/cli/lib/*",
+					"org.clusterwright.core.cli.StartupTraining"));
+			for (long seed : seeds.subList(from, Math.min(seeds.size(), from + DESIGNS_IN_A_RUN))) {
+				command.addAll(generate(work.resolve(release + "/" + seed), designs.get(seed)));
+				command.add("then");
+			}
+			command.removeLast();
+			Tool.run(work, command.toArray(String[]::new)).assertOk();
+		}
+		try (FileSystem archive = FileSystems.newFileSystem(zip, Map.of("create", "true"))) {
+			for (long seed : seeds) {
+				for (String name : List.of(DESIGN, CIB, FIREWALL)) {
+					Path entry = archive.getPath(release, String.valueOf(seed), name);
+					Files.createDirectories(entry.getParent());
+					Files.writeString(entry, Files.readString(work.resolve(entry.toString())));
+				}
+			}
+		}
+	}
+
+	private static List<String> generate(Path folder, String design) throws IOException {
+		Path file = Files.writeString(Files.createDirectories(folder).resolve(DESIGN), design);
+		return List.of("generate", file.toString(), "-o", folder.toString());
+	}
+
+	private static ReleasedOutput read(Path folder) throws IOException {
+		return new ReleasedOutput(Files.readString(folder.resolve(DESIGN)), Files.readString(folder.resolve(CIB)),
+				Files.readString(folder.resolve(FIREWALL)));
+	}
+
+	/** A rule for each, without its verdict. */
+	Set<String> openPorts() {
+		Set<String> open = new TreeSet<>();
+		for (String line : firewall.lines().toList()) {
+			Matcher rule = RULE.matcher(line);
+			if (rule.matches()) {
+				for (String port : rule.group(rule.group(2) == null ? 3 : 2).split(", ")) {
+					open.add(rule.group(1) + " " + port);
+				}
+			}
+		}
+		return open;
+	}
+}
