@@ -113,6 +113,11 @@ public class RuleChecks extends ResultChecks {
 				&& Purpose.in(tie.primary().top()).contains(Purpose.DRBD) && tie.primary().top().isPromotable()
 				&& Traits.count(tie.primary().top(), "promoted-max", 1) == 1).forEach(tie -> below
 						.computeIfAbsent(tie.dependent().top(), top -> new LinkedHashSet<>()).add(tie.primary().top()));
+		// The generator has seen to these. A follower's own DRBD is meant to have no say.
+		Set<CibResource> tied = new HashSet<>();
+		graph.colocations().stream().filter(tie -> !isConfigured(tie.constraint().origin()))
+				.forEach(tie -> tied.add(tie.dependent().top()));
+		below.values().forEach(clones -> clones.removeAll(tied));
 		below.forEach((user, clones) -> {
 			if (clones.size() > 1 && graph.locations().stream().flatMap(location -> location.rules().stream())
 					.flatMap(rule -> rule.value("score-attribute").stream())
