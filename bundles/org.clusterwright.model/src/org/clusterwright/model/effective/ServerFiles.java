@@ -1,6 +1,8 @@
 package org.clusterwright.model.effective;
 
+import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -11,6 +13,10 @@ import org.clusterwright.model.design.Raw;
 /** The design's own files that configure a server, and the paths and ports that they name. */
 public final class ServerFiles {
 	private static final Pattern PATH = Pattern.compile("(?<![\\w/.-])/[\\w.+@-][\\w./+@-]*+");
+	private static final Pattern QUOTED_OR_COMMENT = Pattern.compile("\"(?:\\\\.|[^\"])*+\"?|'[^']*+'?|#.*");
+	/** With a "-" before its path, such a file is optional and does not count. */
+	private static final List<String> UNIT_KEYS = List.of("ExecStart", "ExecStartPre", "WorkingDirectory",
+			"EnvironmentFile", "RequiresMountsFor");
 
 	private final AgentNeeds server;
 	private final List<Effective<String>> lines;
@@ -37,9 +43,38 @@ public final class ServerFiles {
 						.anyMatch(path::startsWith) && (server.has("is", "server") || server.values("is").isEmpty());
 	}
 
-	/** All that they name, and the volumes of a container. */
+	/** All that looks like a path in them, and the volumes of a container. Some may be URLs or mere text. */
 	public List<Effective<String>> paths() {
-		return Stream.concat(lines.stream().flatMap(ServerFiles::paths), ContainerOptions.of(server).stream()
+		return withVolumes(lines.stream().flatMap(ServerFiles::paths));
+	}
+
+	/** Those of {@link #paths} that are files or directories by the server's own syntax. */
+	public List<Effective<String>> filePaths() {
+		List<String> keys = new ArrayList<>(AgentNeeds.facts(server.agent(), "data-key"));
+		keys.addAll(AgentNeeds.facts(server.agent(), "path-key"));
+		List<Effective<String>> found = new ArrayList<>();
+		for (Effective<String> line : lines) {
+			List<String> names = new ArrayList<>(keys);
+			if (((Raw) line.origin().element()).getPath().startsWith("/etc/systemd/")) {
+				names.addAll(UNIT_KEYS);
+			}
+			if (line.value().contains("/") && !names.isEmpty()) {
+				Pattern.compile("(?i)(?:^|[{;]\\s*+)(?:" + String.join("|", names) + ")[\\s=]++(" + PATH + ")")
+						.matcher(syntax(line.value())).results()
+						.forEach(setting -> found.add(line.map(text -> setting.group(1))));
+			}
+		}
+		return withVolumes(found.stream());
+	}
+
+	/** A line without its comment and its quotes. What was quoted begins no other word or setting. */
+	private static String syntax(String line) {
+		return QUOTED_OR_COMMENT.matcher(line).replaceAll(part -> part.group().startsWith("#") ? ""
+				: Matcher.quoteReplacement(part.group().replaceAll("[\"']", "").replaceAll("[{;\\s]", "_")));
+	}
+
+	private List<Effective<String>> withVolumes(Stream<Effective<String>> paths) {
+		return Stream.concat(paths, ContainerOptions.of(server).stream()
 				.flatMap(container -> container.volumes().stream()).map(ContainerOptions.Volume::source))
 				.filter(path -> path.value().startsWith("/") && !path.value().startsWith("/dev/")).toList();
 	}

@@ -1,6 +1,7 @@
 package org.clusterwright.dsl.validation.pacemaker;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -98,14 +99,17 @@ final class MissingConstraints {
 		boolean waits = order.waits(user, provider, promoted);
 		CibResource dependent = user.top();
 		CibResource primary = Instances.inConstraints(provider);
-		List<Object> args = new ArrayList<>(List.of(user.id(), use.what().value(),
+		List<Object> args = new ArrayList<>(List.of(user.id(),
+				use.what().value() + (use.isGuess() ? " if that text in its configuration is a file's path" : ""),
 				!near.isEmpty() ? "is not ordered after" : waits ? "is not colocated with"
 						: "is neither colocated with nor ordered after",
 				likely.size() > 1 ? "any of " + Wording.list(likely.stream().map(Instances::inConstraints).toList())
 						: (promoted ? "the primary of '" : "'") + primary.id() + "'"));
 		List<Origin> places = new ArrayList<>();
+		boolean canShareANode = !Collections.disjoint(allowed.of(Ties.Unit.of(user, false)),
+				allowed.of(Ties.Unit.of(provider, promoted)));
 		// An order the other way around would make a cycle of the new one.
-		if (likely.size() == 1 && !order.waits(provider, user, false)) {
+		if (likely.size() == 1 && canShareANode && !order.waits(provider, user, false)) {
 			args.addAll(repairs(dependent, primary, promoted, near.isEmpty(), !waits, places));
 		}
 		removed(user, provider).ifPresent(places::add);

@@ -24,8 +24,9 @@ final class StorageUses {
 	/**
 	 * @param providers any one of them will do
 	 * @param what the device, path or service that is used
+	 * @param isGuess whether it is only text in a file that looks like a path
 	 */
-	record Use(CibResource user, List<CibResource> providers, Effective<String> what) {
+	record Use(CibResource user, List<CibResource> providers, Effective<String> what, boolean isGuess) {
 	}
 
 	private static final Pattern BY_RESOURCE = Pattern.compile("/dev/drbd/by-res/([^/]+).*");
@@ -87,7 +88,8 @@ final class StorageUses {
 		boolean remote = purpose == Purpose.MOUNT && user.parameter("fstype").filter("lustre"::equals).isPresent();
 		// A file's first path on each mount is enough.
 		Set<List<CibResource>> named = new HashSet<>();
-		Stream<Effective<String>> inFiles = new ServerFiles(cluster, user.needs()).paths().stream()
+		ServerFiles files = new ServerFiles(cluster, user.needs());
+		Stream<Effective<String>> inFiles = files.filePaths().stream()
 				.filter(path -> named.add(mountAbove(user, path.value())))
 				.map(path -> new Effective<>(path.value(), user.element().origin()));
 		for (Effective<String> value : Stream.concat(user.parameters().values().stream(), inFiles).toList()) {
@@ -96,6 +98,12 @@ final class StorageUses {
 				use(user, value, device(value.value()));
 			} else if (value.value().startsWith("/") && !remote && purpose != Purpose.SUPPORT) {
 				use(user, value, mountAbove(user, value.value()));
+			}
+		}
+		for (Effective<String> text : purpose == Purpose.SUPPORT ? List.<Effective<String>>of() : files.paths()) {
+			List<CibResource> found = mountAbove(user, text.value());
+			if (named.add(found) && !found.isEmpty() && !found.contains(user)) {
+				uses.add(new Use(user, found, new Effective<>(text.value(), user.element().origin()), true));
 			}
 		}
 		group(user).filter(group -> purpose == Purpose.VOLUME).ifPresent(group -> drbdOfGroups
@@ -137,7 +145,7 @@ final class StorageUses {
 
 	private void use(CibResource user, Effective<String> what, List<CibResource> found) {
 		if (!found.isEmpty() && !found.contains(user)) {
-			uses.add(new Use(user, found, what));
+			uses.add(new Use(user, found, what, false));
 		}
 	}
 

@@ -75,7 +75,9 @@ public final class CibTree {
 		int devices = cib.resources.children().size();
 		storage.write(own);
 		List<ConfigElement> forStorage = List.copyOf(cib.resources.children().subList(devices, cib.resources.children().size()));
-		services.write(new StatedTargets(stated.map(StatedCib::resources).orElse(List.of())));
+		MountTies mounts = new MountTies(cib);
+		services.write(new StatedTargets(stated.map(StatedCib::resources).orElse(List.of())), mounts);
+		mounts.write(stated);
 		if (!cib.addsDefaults) {
 			cib.dropUnlessNeeded(forStorage);
 		}

@@ -119,7 +119,7 @@ final class ServiceResources {
 
 	/** Whether it lies on storage that other services start. */
 	boolean racesStorage(EffectiveService service) {
-		return !needs(service).isEmpty() && folded.values().stream().anyMatch(s -> !s.resources().isEmpty());
+		return folded.values().stream().anyMatch(s -> !s.resources().isEmpty()) && !(needs(service).isEmpty() && mountsInFiles(service).isEmpty());
 	}
 
 	boolean isKnown(String reference) {
@@ -131,7 +131,7 @@ final class ServiceResources {
 				.or(() -> folded.values().stream().filter(s -> s.reference().equals(reference)).findFirst());
 	}
 
-	void write(StatedTargets targets) {
+	void write(StatedTargets targets, MountTies mounts) {
 		stated = targets;
 		folded.values().stream().filter(s -> s.all().stream().anyMatch(primitives::isInfrastructure)).forEach(s -> {
 			needs(s);
@@ -146,6 +146,8 @@ final class ServiceResources {
 			unit.services().forEach(s -> ids.put(s.id(), id));
 			boolean migrates = service.isVm() && GuestResource.canMigrate(cluster, service);
 			needs.forEach(n -> cib.require(id, List.of(migrates ? storage.forMigration(n) : n), Origin.derived(service.design(), "it needs its underlying storage")));
+			mountsInFiles(service).stream().filter(mount -> !needs.contains(mount))
+					.forEach(mount -> mounts.add(id, mount, Origin.derived(service.design(), "its configuration names files there")));
 			if (!unit.isClone()) {
 				policies.put(id, policy);
 			}
@@ -333,10 +335,13 @@ final class ServiceResources {
 		definitions(service).forEach(r -> needs.addAll(needs(r)));
 		devices(service).forEach(d -> storage.provider(d).ifPresent(needs::add));
 		Stream.concat(paths(service), devices(service)).flatMap(storage::mountsAbove).forEach(needs::add);
-		cluster.services().agents(service).stream().flatMap(agent -> new ServerFiles(cluster, agent).paths().stream())
-				.flatMap(path -> storage.mountsAbove(path.value())).forEach(needs::add);
 		service.parameter("depend").flatMap(d -> folded(d.value().value())).ifPresent(other -> definitions(other).forEach(r -> needs.addAll(needs(r))));
 		return needs;
+	}
+
+	private List<Need> mountsInFiles(EffectiveService service) {
+		return cluster.services().agents(service).stream().flatMap(agent -> new ServerFiles(cluster, agent).filePaths().stream())
+				.flatMap(path -> storage.mountsAbove(path.value())).distinct().toList();
 	}
 
 	private List<Need> needs(EffectiveResource defined) {
