@@ -31,6 +31,7 @@ final class FirewallSteps {
 
 	void open() {
 		List<FileChange> files = draft.files(file -> file.kind() == FileKind.FIREWALL);
+		LostAccess.warn(draft, files);
 		boolean closes = files.stream().anyMatch(file -> !lacking(file.before(), file.after()).isEmpty());
 		Map<String, List<String>> rules = new LinkedHashMap<>();
 		files.stream().filter(ReloadFirewall::opens).forEach(file -> rules

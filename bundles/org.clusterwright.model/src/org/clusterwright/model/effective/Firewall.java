@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+
 import org.clusterwright.model.catalog.ManagedPart;
 import org.clusterwright.model.catalog.ServiceProgram;
 import org.clusterwright.model.catalog.ValueType;
@@ -26,6 +27,7 @@ import org.clusterwright.model.design.Section;
 import org.clusterwright.model.values.Cidr;
 import org.clusterwright.model.values.IpVersion;
 import org.clusterwright.model.values.PortRange;
+import org.eclipse.emf.ecore.util.EcoreUtil;
 
 /** The ports that each node opens to the cluster's networks, and to anybody. */
 public final class Firewall {
@@ -104,11 +106,22 @@ public final class Firewall {
 		// Without 'clients', nobody has said that such a server is for other hosts.
 		if (!service.clients().isEmpty() && !listsPorts(service)) {
 			cluster.services().agents(service).stream().filter(agent -> cluster.catalog().resourceAgents().programOf(agent.type()).isEmpty())
+					.filter(agent -> !agent.clientPorts().isEmpty() && isMeantForClients(service, agent))
 					.forEach(agent -> agent.clientPorts().forEach(port -> found.add(new ServicePrograms.Used(
 							ServiceProgram.read(agent.type() + " " + port.protocol().name().toLowerCase(Locale.ROOT) + "=" + port.range().value()),
 							false, agent.origin(), service.addresses(), service.clients()))));
 		}
 		return found;
+	}
+
+	/** Beside another server it may be a back end, so the service's clients are its own only if they stand at it. */
+	private boolean isMeantForClients(EffectiveService service, AgentNeeds agent) {
+		if (service.isStated() && service.clients().stream().allMatch(c -> EcoreUtil.isAncestor(agent.origin().element(), c.origin().element()))) {
+			return true;
+		}
+		return cluster.servicePrograms().of(service).stream().noneMatch(used -> used.program().listens())
+				&& cluster.services().agents(service).stream().filter(other -> !other.agent().startsWith("systemd:") && !other.has("clients", "none"))
+						.filter(other -> other.has("is", "server") || other.values("is").isEmpty()).count() == 1;
 	}
 
 	/** Whether any clients may reach a TCP port. */

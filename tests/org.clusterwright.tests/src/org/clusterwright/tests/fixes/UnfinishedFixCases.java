@@ -22,6 +22,9 @@ final class UnfinishedFixCases {
 		return List.of(
 				new FixCase("guest-without-service", Designs.tutorial().replaceFirst("    vm vm4 .*\n", ""),
 						"vm vm4 in primary_n02"),
+				new FixCase("service-port-closed", POSTGRESQL.replace("monitor-link yes", "start agent cache")
+						.replace("    silence {", "    define agent cache { type ocf:heartbeat:redis }\n    silence {"),
+						"tcp-ports 6379"),
 				new FixCase("disk-unused", disk, "data  partition 1 rest }\n\n"),
 				new FixCase("drbd-unused", replica, "port 7789 }\n    }"),
 				new FixCase("drbd-promoted-apart", replica.replace("        clients ",

@@ -1,8 +1,11 @@
 package org.clusterwright.dsl.validation.pacemaker;
 
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 import org.clusterwright.dsl.validation.ForStack;
@@ -15,6 +18,7 @@ import org.clusterwright.model.cib.KnownAgents;
 import org.clusterwright.model.constraints.CibResource;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.DesignPackage.Literals;
+import org.clusterwright.model.design.Named;
 import org.clusterwright.model.effective.AgentNeeds;
 import org.clusterwright.model.effective.ContainerOptions;
 import org.clusterwright.model.effective.EffectiveCluster;
@@ -23,6 +27,7 @@ import org.clusterwright.model.effective.Firewall;
 import org.clusterwright.model.effective.Origin;
 import org.clusterwright.model.effective.ServerFiles;
 import org.clusterwright.model.findings.Code;
+import org.clusterwright.model.findings.FixArg;
 import org.clusterwright.model.stack.PafDatabase;
 import org.clusterwright.model.stack.pacemaker.Distribution;
 import org.clusterwright.model.stack.pacemaker.PackagedAgents;
@@ -83,8 +88,26 @@ public class AgentNeedChecks extends ResultChecks {
 		} else if (service.clients().isEmpty()) {
 			at(Code.SERVICE_PORT_CLOSED, origin, primitive.id(), setting(service, "clients", "SUBNET") + " to open "
 					+ WordList.of(needs.clientPorts().stream().map(port -> port.range().value()).distinct().toList()));
+		} else if (cluster.firewall().listeners(service).stream()
+				.noneMatch(used -> used.program().script().equals(needs.type()))) {
+			backEnd(service, primitive);
 		}
 		return true;
+	}
+
+	private void backEnd(EffectiveService service, CibResource primitive) {
+		Map<String, List<String>> ports = new TreeMap<>();
+		for (AgentNeeds.Port port : primitive.needs().clientPorts()) {
+			ports.computeIfAbsent(port.protocol() == Firewall.Protocol.UDP ? "udp-ports" : "tcp-ports",
+					key -> new ArrayList<>()).add(port.range().value().toString());
+		}
+		List<String> settings = new ArrayList<>();
+		ports.forEach((key, numbers) -> settings.add(setting(service, key, String.join(",", numbers))));
+		at(Code.SERVICE_PORT_CLOSED, primitive.element().origin(), primitive.id(),
+				WordList.of(settings) + ", unless it is only a back end",
+				FixArg.of("service", List.of(service.isStated() ? "" : ((Named) service.design()).getName())),
+				FixArg.of("tcp-ports", ports.getOrDefault("tcp-ports", List.of())),
+				FixArg.of("udp-ports", ports.getOrDefault("udp-ports", List.of())));
 	}
 
 	/** Such an agent has a message of its own. */

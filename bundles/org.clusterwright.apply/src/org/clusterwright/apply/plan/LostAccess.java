@@ -1,0 +1,73 @@
+package org.clusterwright.apply.plan;
+
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+import org.clusterwright.apply.step.Draft;
+import org.clusterwright.apply.step.FileChange;
+import org.clusterwright.model.design.Named;
+import org.clusterwright.model.effective.EffectiveCluster;
+import org.clusterwright.model.effective.EffectiveService;
+import org.clusterwright.model.text.WordList;
+
+/** Warns of the clients that a new firewall shuts out of a service that stays. */
+final class LostAccess {
+
+	/** @param staysOpen whether other clients keep the ports */
+	private record Loss(String source, String destination, String protocol, String service, boolean isStated,
+			boolean staysOpen) {
+	}
+
+	private LostAccess() {
+	}
+
+	static void warn(Draft draft, List<FileChange> files) {
+		Map<Loss, Set<String>> losses = new LinkedHashMap<>();
+		for (FileChange file : files) {
+			List<OpenPort> after = OpenPort.in(file.after().orElse(""));
+			for (OpenPort port : file.isRemoved() ? List.<OpenPort>of() : OpenPort.in(file.before().orElse(""))) {
+				if (after.stream().noneMatch(other -> other.covers(port))) {
+					boolean staysOpen = after.stream().anyMatch(other -> other.hasPortsOf(port)
+							&& other.destination().equals(port.destination()) && !port.destination().isEmpty());
+					serviceOf(draft.cluster(), port).ifPresent(service -> losses.computeIfAbsent(
+							new Loss(port.source(), port.destination(), port.protocol(),
+									((Named) service.design()).getName(), service.isStated(), staysOpen),
+							loss -> new LinkedHashSet<>()).add(port.ports().toString()));
+				}
+			}
+		}
+		losses.forEach((loss, ports) -> draft.warn(sentences(loss, ports)));
+	}
+
+	/** A service without an address has its ports open on all of them. */
+	private static Optional<EffectiveService> serviceOf(EffectiveCluster cluster, OpenPort port) {
+		for (EffectiveService service : cluster.services().all()) {
+			boolean hasAddress = service.addresses().stream().anyMatch(one -> one.value().equals(port.destination()));
+			boolean hasPort = service.addresses().isEmpty() && port.destination().isEmpty()
+					&& service.clients().stream().anyMatch(client -> client.value().equals(port.source()))
+					&& cluster.services().agents(service).stream().flatMap(agent -> agent.clientPorts().stream())
+							.anyMatch(own -> own.range().value().equals(port.ports()));
+			if ((hasAddress || hasPort) && service.design() instanceof Named) {
+				return Optional.of(service);
+			}
+		}
+		return Optional.empty();
+	}
+
+	private static String sentences(Loss loss, Set<String> ports) {
+		String what = loss.protocol().toUpperCase(Locale.ROOT) + (ports.size() == 1 ? " port " : " ports ")
+				+ WordList.of(ports) + (loss.destination().isEmpty() ? "" : " on " + loss.destination());
+		String who = loss.source().isEmpty() ? "Clients" : "Clients in " + loss.source();
+		if (loss.staysOpen()) {
+			return who + " lose access to " + what + ", unless they are among the 'clients' of " + loss.service() + ".";
+		}
+		String setting = loss.isStated() ? "setup %s-ports=%s" : "%s-ports %s";
+		return who + " lose access to " + what + ". To keep it, add '"
+				+ setting.formatted(loss.protocol(), String.join(",", ports)) + "' to " + loss.service() + ".";
+	}
+}
