@@ -7,9 +7,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+
 import org.clusterwright.apply.cib.ClusterMonitor;
 import org.clusterwright.apply.cib.Hold;
 import org.clusterwright.apply.cib.ResourceChange;
+import org.clusterwright.apply.guard.DrbdCopies;
 import org.clusterwright.apply.guard.IdleServices;
 import org.clusterwright.apply.guard.NodesAreOnline;
 import org.clusterwright.apply.nodes.AdvisedOption;
@@ -119,13 +121,18 @@ final class HealthCheck {
 	}
 
 	private void checkReplication() {
-		if (!draft.state().hasMark(Marks.HELD) && cib.live().configuration().all("rsc_location")
+		List<String> bans = cib.live().configuration().all("rsc_location")
 				.map(constraint -> FENCED.matcher(constraint.id())).filter(Matcher::matches)
-				.anyMatch(constraint -> !storage.isFenceOfMove(constraint.group(1)))) {
+				.filter(constraint -> !storage.isFenceOfMove(constraint.group(1))).map(Matcher::group).toList();
+		if (draft.state().hasMark(Marks.HELD) || bans.isEmpty()) {
+			storage.checkHealth();
+		} else if (storage.isAllInSync(DrbdCopies.agents(cib.live()).values())) {
+			bans.forEach(ban -> draft.refuse(RefusalCode.NOT_IN_SYNC, "DRBD has fenced a peer, and has left its ban "
+					+ "although all copies are in sync again. If it stays, run \"pcs constraint remove " + ban
+					+ "\" or \"crm configure delete " + ban + "\"."));
+		} else {
 			draft.refuse(RefusalCode.NOT_IN_SYNC,
 					"DRBD has fenced a peer whose data is outdated. Wait until the resync has finished.");
-		} else {
-			storage.checkHealth();
 		}
 	}
 

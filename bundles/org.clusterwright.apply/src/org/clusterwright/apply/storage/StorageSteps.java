@@ -5,6 +5,7 @@ import static org.clusterwright.model.text.AdvisedCommand.command;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -355,6 +356,13 @@ public final class StorageSteps {
 		boolean isSplit = site.map(DrbdHealth::new).filter(DrbdHealth::hasStandAlone).isPresent();
 		faults().forEach(isSplit ? fault -> draft.refuse(RefusalCode.NOT_IN_SYNC,
 				fault + " See " + command("status") + ".") : draft::warn);
+	}
+
+	/** Whether the nodes have shown each DRBD resource of the CIB up and in sync. */
+	public boolean isAllInSync(Collection<String> resources) {
+		List<String> running = site.stream().flatMap(known -> new DrbdHealth(known).running().stream())
+				.map(resource -> resource.name().value()).toList();
+		return !resources.isEmpty() && running.containsAll(resources) && moves.isEmpty() && faults().isEmpty();
 	}
 
 	private List<String> faults() {

@@ -100,7 +100,7 @@ final class Symptoms {
 				&& status.judgements().stream().anyMatch(found -> found.concern().isAboutApply());
 		String says = Pattern.compile("^(the|a|no) ").matcher(VisibleText.of(cause.says()))
 				.replaceFirst(word -> Character.toUpperCase(word.group().charAt(0)) + word.group().substring(1));
-		boolean isJudged = cause.kind() == BlockKind.LOCKED_OUT || topics.of(cause).matches("node .*|quorum");
+		boolean isJudged = topics.of(cause).matches("locked .*|node .*|quorum");
 		return new Symptom(StatusCause.alone(Severity.WARNING, cause.kind().id(),
 				cause.resource().isEmpty() ? cause.node() : cause.resource(), says, "",
 				isOfWork ? "The apply or job that has not ended may have done that. Do not undo it by hand."

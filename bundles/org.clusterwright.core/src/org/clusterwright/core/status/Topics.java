@@ -109,7 +109,7 @@ record Topics(ClusterStatus status) {
 		return switch (cause.kind()) {
 		case OFFLINE, UNFENCED, CHANGING, SHUTDOWN_LOCK -> "node " + cause.node();
 		case NO_QUORUM -> QUORUM;
-		case LOCKED_OUT -> "locked " + cause.node();
+		case LOCKED_OUT, LEFTOVER_BAN -> "locked " + cause.node();
 		default -> cause.action().isEmpty() ? cause.kind() + " " + cause.element() : String.join(" ", cause.action());
 		};
 	}

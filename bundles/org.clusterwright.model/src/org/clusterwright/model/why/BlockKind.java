@@ -5,6 +5,7 @@ import java.util.Locale;
 /**
  * Where an explanation can end, the most telling first.
  * In the texts, %1$s is the resource, %2$s the node and %3$s the detail. In the action, %3$s is the target.
+ * In the advice, %1$s is the constraint.
  */
 public enum BlockKind {
 	NO_QUORUM("the cluster has no quorum", "start", "Bring the missing nodes back."),
@@ -22,6 +23,9 @@ public enum BlockKind {
 	BAN("a ban or move keeps %1$s %3$s", "clear %1$s", "Clear the constraint if you no longer need it."),
 	LOCKED_OUT("DRBD has locked %2$s out of %1$s, because that copy has missed writes", "",
 			"Reconnect DRBD, and wait for the resync. Removing the constraint would serve old data."),
+	LEFTOVER_BAN("a leftover ban of DRBD keeps %1$s %3$s, although its agent calls that copy current", "",
+			"If \"drbdadm status\" there shows it connected and UpToDate, run \"pcs constraint remove %1$s\" or "
+					+ "\"crm configure delete %1$s\"."),
 	ATTRIBUTE("a rule keeps %1$s %3$s", "", "Fix what the node attribute reports, or change the rule."),
 	UNHEALTHY("%2$s counts as unhealthy: %3$s", "", "Repair what that attribute measures."),
 	PROMOTION_SCORE("the agent of %1$s does not offer %2$s for promotion: %3$s", "",
@@ -52,6 +56,7 @@ public enum BlockKind {
 	}
 
 	public String id() {
-		return name().toLowerCase(Locale.ROOT).replace('_', '-');
+		// Scripts know both of DRBD's bans by one name.
+		return (this == LEFTOVER_BAN ? LOCKED_OUT : this).name().toLowerCase(Locale.ROOT).replace('_', '-');
 	}
 }

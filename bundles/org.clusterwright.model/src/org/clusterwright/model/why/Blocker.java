@@ -38,6 +38,6 @@ public record Blocker(BlockKind kind, String resource, String node, String eleme
 
 	/** Whole sentences. */
 	public String advice() {
-		return kind.advice;
+		return kind.advice.formatted(element);
 	}
 }

@@ -91,7 +91,7 @@ final class LocationScores {
 	}
 
 	Blocker blocker(Entry entry, String node, boolean toPromote) {
-		BlockKind kind = entry.id().startsWith("drbd-fence-by-handler") ? BlockKind.LOCKED_OUT
+		BlockKind kind = entry.id().startsWith("drbd-fence-by-handler") ? drbdBan(entry, node)
 				: CibOwnership.ofConstraint(entry.id()) == ValueOwner.OPERATOR ? BlockKind.BAN
 				: entry.test().all().anyMatch(part -> status.dates.holds(part).orElse(false)) ? BlockKind.DATE
 				: entry.attributes().isEmpty() ? BlockKind.LOCATION : BlockKind.ATTRIBUTE;
@@ -101,6 +101,19 @@ final class LocationScores {
 						+ (kind == BlockKind.DATE ? " at " + status.dates.now().truncatedTo(ChronoUnit.MINUTES) : "")
 						+ (entry.attributes().isEmpty() ? "" : ", where " + values(entry.attributes(), node))
 						+ " (" + entry.id() + ")");
+	}
+
+	/** The agent gives its best score only to a primary, or to a current copy that knows the disks of all its peers. */
+	private BlockKind drbdBan(Entry entry, String node) {
+		for (CibResource agent : entry.location().resource().primitives()) {
+			List<String> scores = List.of(agent.parameter("adjust_master_score").orElse("0 10 1000 10000").split(" +"));
+			String best = scores.getLast();
+			if (scores.indexOf(best) == scores.size() - 1
+					&& status.scheduler.attribute(node, "master-" + agent.id()).filter(best::equals).isPresent()) {
+				return BlockKind.LEFTOVER_BAN;
+			}
+		}
+		return BlockKind.LOCKED_OUT;
 	}
 
 	String values(List<String> attributes, String node) {
