@@ -17,7 +17,8 @@ enum Correction {
 	PEERS_CONNECT("ports that its instances use among themselves"),
 	BACK_END_CLOSES("closes that port again"),
 	GUESSED_TIE_ENDS("removes the tie"),
-	LEADER_STAYS("stays where it is, and the follower waits");
+	LEADER_STAYS("stays where it is, and the follower waits"),
+	LEADER_CHOOSES("goes by its own copies and its failover domain again");
 
 	/** Words of its upgrade note in CHANGELOG.md. */
 	final String note;
@@ -66,11 +67,23 @@ enum Correction {
 				&& family.stream().anyMatch(other -> other.mention() == Mention.PATH)) {
 			return NEEDS_ITS_FILES;
 		}
+		if (!isFrom13 && family.size() > 1 && leaderHasChosen(outage, family)) {
+			return LEADER_CHOOSES;
+		}
 		if (!isFrom13 && family.stream().anyMatch(other -> other.mention() == Mention.TEXT
 				|| other.mention() == Mention.PATH && !RandomSite.STORAGE_NODES.containsAll(other.nodes()))) {
 			return GUESSED_TIE_ENDS;
 		}
 		return null;
+	}
+
+	/** It fails back as its domain says, or leaves its own bad copy, where 1.4.0 let a follower outweigh that. */
+	private static boolean leaderHasChosen(Outage outage, Set<Service> family) {
+		String node = outage.today().running().get(outage.service().name());
+		return family.stream().filter(leader -> leader.leaders().isEmpty())
+				.anyMatch(leader -> leader.failsBack() && leader.nodes().stream()
+						.filter(RandomSite.STORAGE_NODES::contains).limit(1).anyMatch(node::equals)
+						|| leader.copies().contains(outage.trouble().copy()) && !node.equals(outage.trouble().node()));
 	}
 
 	private static boolean runs(SettledCluster cluster, Service service) {

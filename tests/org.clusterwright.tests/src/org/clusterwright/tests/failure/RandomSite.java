@@ -40,7 +40,7 @@ final class RandomSite {
 	}
 
 	record Service(String name, String address, List<String> copies, List<Service> leaders, List<String> nodes,
-			Optional<Server> server, Mention mention, Optional<String> agent) {
+			boolean failsBack, Optional<Server> server, Mention mention, Optional<String> agent) {
 
 		/** Itself, and all that it runs with, directly or not. */
 		Set<Service> withLeaders() {
@@ -93,15 +93,16 @@ final class RandomSite {
 		leaders = leaders.subList(0, Math.min(leaders.size(), pick(List.of(0, 0, 1, 1, 1, 1, 2))));
 		List<String> allowed = new ArrayList<>(own.isEmpty() ? nodes : STORAGE_NODES);
 		Collections.shuffle(allowed, random);
-		boolean hasDomain = random.nextBoolean();
+		boolean hasDomain = random.nextBoolean() || allowed.size() < nodes.size();
 		if (hasDomain && leaders.isEmpty()) {
 			allowed = allowed.subList(0, 2);
 		}
 		Optional<Server> server = random.nextInt(4) > 0 ? Optional.of(servers.removeLast()) : Optional.empty();
 		Mention mention = server.isPresent() && copies.contains(SHARED_COPY) ? pick(List.of(Mention.values()))
 				: Mention.NONE;
-		Service service = new Service(name, "192.168.10." + (50 + services.size()), own, leaders, allowed, server,
-				mention, random.nextInt(3) == 0 ? Optional.of(agents.removeLast()) : Optional.empty());
+		Optional<String> agent = random.nextInt(3) == 0 ? Optional.of(agents.removeLast()) : Optional.empty();
+		Service service = new Service(name, "192.168.10." + (50 + services.size()), own, leaders, allowed,
+				hasDomain && random.nextInt(2) == 0, server, mention, agent);
 		services.add(service);
 		copies.addAll(own);
 		statements.add("service " + name + (hasDomain ? " in " + addDomain(service) : "") + " {" + body(service) + "}");
@@ -113,7 +114,7 @@ final class RandomSite {
 
 	private String addDomain(Service service) {
 		StringBuilder text = new StringBuilder("failover-domain for_" + service.name() + " ordered restricted "
-				+ pick(List.of("", "no-failback")) + " {");
+				+ (service.failsBack() ? "" : "no-failback") + " {");
 		for (int i = 0; i < service.nodes().size(); i++) {
 			text.append(" member " + service.nodes().get(i) + " priority " + (i + 1));
 		}

@@ -3,7 +3,9 @@ package org.clusterwright.tests.failure;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 import org.clusterwright.tests.failure.RandomSite.Service;
@@ -48,19 +50,29 @@ final class ReleaseComparison {
 	}
 
 	private final RandomSite site;
+	private final ReleasedOutput current;
+	private final Path folder;
+	private final Map<List<Object>, SettledCluster> failovers = new HashMap<>();
 	private final List<Harm> harms = new ArrayList<>();
 
-	ReleaseComparison(RandomSite site, ReleasedOutput old, ReleasedOutput today, Path folder) throws IOException {
+	ReleaseComparison(RandomSite site, ReleasedOutput today, Path folder) {
 		this.site = site;
-		addPorts(today, old, true);
-		addPorts(old, today, false);
-		if (!Cibs.text(Cibs.tree(old.cib())).equals(Cibs.text(Cibs.tree(today.cib())))) {
-			addOutages(SettledCluster.start(folder, old.cib()), today.cib());
-		}
+		this.current = today;
+		this.folder = folder;
 	}
 
-	List<Harm> harms() {
-		return harms;
+	List<Harm> harmsSince(ReleasedOutput old) throws IOException {
+		harms.clear();
+		addPorts(current, old, true);
+		addPorts(old, current, false);
+		if (!withoutComments(old).equals(withoutComments(current))) {
+			addOutages(SettledCluster.start(folder, old.cib()), current.cib());
+		}
+		return List.copyOf(harms);
+	}
+
+	private static String withoutComments(ReleasedOutput output) {
+		return Cibs.text(Cibs.tree(output.cib()));
 	}
 
 	private void addPorts(ReleasedOutput with, ReleasedOutput without, boolean opens) {
@@ -77,7 +89,12 @@ final class ReleaseComparison {
 		for (Trouble trouble : troubles(healthy)) {
 			SettledCluster old = trouble.strike(healthy);
 			SettledCluster swapped = old == healthy ? upgraded : old.withConfiguration(cib);
-			SettledCluster today = trouble.strike(upgraded);
+			// An upgrade that has moved nothing leaves the same cluster, whichever release it began with.
+			List<Object> key = List.of(upgraded.running(), trouble);
+			if (!failovers.containsKey(key)) {
+				failovers.put(key, trouble.strike(upgraded));
+			}
+			SettledCluster today = failovers.get(key);
 			for (Service service : site.services) {
 				if (!old.running().containsKey(service.name())) {
 					continue;
@@ -85,7 +102,7 @@ final class ReleaseComparison {
 				if (swapped.interrupted().contains(service.name())) {
 					harms.add(new Outage(service, trouble, old, swapped));
 				}
-				if (today != swapped && !today.running().containsKey(service.name())) {
+				if (old != healthy && !today.running().containsKey(service.name())) {
 					harms.add(new Outage(service, trouble, old, today));
 				}
 			}

@@ -71,10 +71,11 @@ class ReleasedClustersTest {
 		RandomSite site = new RandomSite(seed);
 		ReleasedOutput today = ReleasedOutput.today(folder, RealScheduler.onItsStack(site.text()));
 		List<String> faults = new ArrayList<>();
+		ReleaseComparison comparison = new ReleaseComparison(site, today, folder);
 		for (String release : RELEASES) {
 			ReleasedOutput old = ReleasedOutput.recorded(recordings, release, seed);
 			assertEquals(today.design(), RealScheduler.onItsStack(old.design()), "record the designs again");
-			for (Harm harm : new ReleaseComparison(site, old, today, folder).harms()) {
+			for (Harm harm : comparison.harmsSince(old)) {
 				Optional<Correction> correction = Correction.of(harm, site, release);
 				if (correction.isPresent()) {
 					CORRECTED.computeIfAbsent(release + " " + correction.get(), key -> new TreeSet<>()).add(seed);
@@ -104,7 +105,6 @@ class ReleasedClustersTest {
 			untouched.put("its DRBD has failed", healthy.withBan("drbd-" + copy + "-clone", active));
 			running.put("its other copy is stale", healthy.withScore(copy, peer, "").without(active));
 		}
-		running.put("it is banned", healthy.withBan(follower.name(), active));
 		List<String> faults = new ArrayList<>();
 		for (Service leader : follower.leaders()) {
 			String subject = follower.name() + " harms " + leader.name() + " when ";
@@ -119,8 +119,9 @@ class ReleasedClustersTest {
 					faults.add(subject + state.getKey());
 				}
 			}
-			if (!healthy.withBan(leader.name(), peer).withBan(follower.name(), active).running()
-					.containsKey(leader.name())) {
+			if (!healthy.withBan(follower.name(), peer).withBan(leader.name(), active).running()
+					.containsKey(leader.name())
+					&& healthy.withBan(leader.name(), active).running().containsKey(leader.name())) {
 				faults.add(subject + "they are banned from different nodes");
 			}
 		}

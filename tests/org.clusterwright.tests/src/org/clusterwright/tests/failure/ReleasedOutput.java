@@ -24,8 +24,8 @@ import org.clusterwright.tests.Tool;
 record ReleasedOutput(String design, String cib, String firewall) {
 
 	private static final String DESIGN = "site.cluster";
-	private static final String CIB = "node1/etc/pacemaker/cib.xml";
-	private static final String FIREWALL = "node1/etc/nftables.conf";
+	private static final String CIB = "out/node1/etc/pacemaker/cib.xml";
+	private static final String FIREWALL = "out/node1/etc/nftables.conf";
 	private static final Pattern RULE = Pattern.compile("\t*(.*dport) (?:\\{ (.*) }|(\\S+)) accept.*");
 	private static final int DESIGNS_IN_A_RUN = 20;
 
@@ -70,7 +70,7 @@ record ReleasedOutput(String design, String cib, String firewall) {
 
 	private static List<String> generate(Path folder, String design) throws IOException {
 		Path file = Files.writeString(Files.createDirectories(folder).resolve(DESIGN), design);
-		return List.of("generate", file.toString(), "-o", folder.toString());
+		return List.of("generate", file.toString(), "-o", folder.resolve("out").toString());
 	}
 
 	private static ReleasedOutput read(Path folder) throws IOException {

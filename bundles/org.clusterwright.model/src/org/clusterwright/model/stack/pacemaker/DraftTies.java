@@ -2,12 +2,14 @@ package org.clusterwright.model.stack.pacemaker;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 import org.clusterwright.model.cib.StatedCib;
 import org.clusterwright.model.config.ConfigElement;
@@ -17,12 +19,15 @@ final class DraftTies {
 
 	private final Map<String, ConfigElement> tops = new HashMap<>();
 	private final Map<String, List<String>> generated = new HashMap<>();
+	private final Map<String, Set<String>> bans = new HashMap<>();
 	private final List<ConfigElement> written;
 
 	DraftTies(CibDraft cib, Optional<StatedCib> stated) {
 		written = stated.map(StatedCib::constraints).orElse(List.of());
 		cib.resources.children().forEach(top -> tops.put(top.id(), top));
 		stated.ifPresent(statements -> statements.resources().forEach(top -> tops.put(top.id(), top)));
+		Stream.concat(cib.constraints.children().stream(), written.stream()).filter(DraftTies::isBan)
+				.forEach(ban -> bans.computeIfAbsent(value(ban, "rsc"), id -> new HashSet<>()).add(value(ban, "node")));
 		for (ConfigElement colocation : cib.constraints.children("rsc_colocation")) {
 			if (has(colocation, "score", "INFINITY")) {
 				generated.computeIfAbsent(value(colocation, "rsc"), id -> new ArrayList<>())
@@ -57,6 +62,17 @@ final class DraftTies {
 			}
 		}
 		return found;
+	}
+
+	/** Those that any of these resources must avoid. */
+	Set<String> bannedNodes(Set<String> resources) {
+		Set<String> banned = new HashSet<>();
+		resources.forEach(id -> banned.addAll(bans.getOrDefault(id, Set.of())));
+		return banned;
+	}
+
+	static boolean isBan(ConfigElement constraint) {
+		return constraint.value("node").isPresent() && has(constraint, "score", "-INFINITY");
 	}
 
 	boolean isWritten(String dependent, String primary) {

@@ -20,7 +20,7 @@ import org.clusterwright.model.stack.pacemaker.CibDraft.Need;
 
 /**
  * Has a server wait for the cluster file systems in which its configuration names files. Nobody has asked for that, so
- * it is done only where it takes no node away from the service. Elsewhere, the check of storage warns.
+ * it is mandatory only where it cannot keep the service from running. Elsewhere, the check of storage warns.
  */
 final class MountTies {
 
@@ -52,12 +52,20 @@ final class MountTies {
 			Set<String> storage = withPrimaries(wish.mount().id(), constraints);
 			Set<String> nodes = new HashSet<>();
 			cib.cluster.nodes().forEach(node -> nodes.add(node.uname().value()));
-			nodes.removeAll(bannedNodes(service, constraints));
-			boolean isTied = ties.primaries(wish.service(), any -> false).contains(wish.mount().id());
-			if (!isTied && !storage.contains(wish.service())
-					&& Collections.disjoint(nodes, bannedNodes(storage, constraints))
+			nodes.removeAll(ties.bannedNodes(service));
+			if (storage.contains(wish.service())
+					|| ties.primaries(wish.service(), any -> false).contains(wish.mount().id())) {
+				continue;
+			}
+			// A promotion or a leader would hold the service on a node that has lost the mount.
+			boolean isFreeToMove = ties.primaries(wish.service()).stream()
+					.allMatch(id -> runsWhereAllowed(id, ties, constraints));
+			if (isFreeToMove && Collections.disjoint(nodes, ties.bannedNodes(storage))
 					&& storage.stream().allMatch(id -> runsWhereAllowed(id, ties, constraints))) {
 				cib.require(wish.service(), List.of(wish.mount()), wish.origin());
+			} else if (ties.written().stream().noneMatch(
+					order -> has(order, "first", wish.mount().id()) && has(order, "then", wish.service()))) {
+				cib.order(wish.mount(), wish.service(), wish.origin()).set("kind", "Optional");
 			}
 		}
 	}
@@ -75,20 +83,6 @@ final class MountTies {
 		return found;
 	}
 
-	private static Set<String> bannedNodes(Set<String> resources, List<ConfigElement> constraints) {
-		Set<String> banned = new HashSet<>();
-		for (ConfigElement constraint : constraints) {
-			if (resources.contains(value(constraint, "rsc")) && isBan(constraint)) {
-				banned.add(value(constraint, "node"));
-			}
-		}
-		return banned;
-	}
-
-	private static boolean isBan(ConfigElement constraint) {
-		return constraint.value("node").isPresent() && has(constraint, "score", "-INFINITY");
-	}
-
 	/** False if anything but a plain ban may keep it from a node. */
 	private boolean runsWhereAllowed(String id, DraftTies ties, List<ConfigElement> constraints) {
 		Optional<ConfigElement> clone = ties.top(id).filter(top -> top.tag().matches("clone|master"));
@@ -96,7 +90,7 @@ final class MountTies {
 				&& value(pair, "value").equalsIgnoreCase("Stopped"))) {
 			return false;
 		}
-		int allowed = cib.cluster.nodes().size() - bannedNodes(withPrimaries(id, constraints), constraints).size();
+		int allowed = cib.cluster.nodes().size() - ties.bannedNodes(withPrimaries(id, constraints)).size();
 		for (String limit : List.of("clone-max", "promoted-max", "master-max")) {
 			Effective<String> most = CibView.meta(clone.get()).get(limit);
 			if (most != null && Scores.parse(most.value()) < allowed) {
@@ -104,7 +98,7 @@ final class MountTies {
 			}
 		}
 		for (ConfigElement constraint : constraints) {
-			boolean isPlain = isBan(constraint)
+			boolean isPlain = DraftTies.isBan(constraint)
 					|| constraint.tag().equals("rsc_colocation") && !value(constraint, "score").startsWith("-");
 			if (has(constraint, "rsc", id) && !isPlain || DraftTies.hasInASet(constraint, id)
 					|| constraint.value("rsc-pattern").isPresent()) {

@@ -16,8 +16,12 @@ import org.clusterwright.model.catalog.SettingSpec;
 import org.clusterwright.model.catalog.ValueType;
 import org.clusterwright.model.cib.CibStatements;
 import org.clusterwright.model.cib.StatedCib;
+import org.clusterwright.model.config.CibView;
 import org.clusterwright.model.config.ConfigElement;
+import org.clusterwright.model.constraints.Scores;
 import org.clusterwright.model.effective.ClusterVersions;
+import org.clusterwright.model.effective.Effective;
+import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.Origin;
 import org.clusterwright.model.placement.Scheduler;
 import org.clusterwright.model.stack.pacemaker.ReplicaUsers.User;
@@ -39,10 +43,10 @@ final class ReplicaTies {
 	private final DraftTies ties;
 	private final ReplicaUsers users;
 	private final ClusterVersions versions;
-	/** For each clone, the one that chooses its node: itself, unless they lie below the same service. */
-	private final Map<String, String> choosers = new LinkedHashMap<>();
+	private final Set<String> placed = new HashSet<>();
 	private final Set<String> following = new HashSet<>();
 	private final Set<List<String>> guarded = new HashSet<>();
+	private final Set<List<String>> lastWords = new HashSet<>();
 
 	ReplicaTies(CibDraft cib, Optional<StatedCib> stated) {
 		this.cib = cib;
@@ -82,10 +86,10 @@ final class ReplicaTies {
 			}
 		}
 		for (User user : itsUsers) {
-			user.needed().stream().filter(other -> choosers.containsKey(other) && !following.contains(other))
+			user.needed().stream().filter(other -> placed.contains(other) && !following.contains(other))
 					.forEach(candidates::add);
 		}
-		choosers.put(clone, clone);
+		placed.add(clone);
 		Optional<String> primary = candidates.stream().filter(other -> canFollow(clone, other)).findFirst();
 		if (primary.isEmpty()) {
 			// Services that do not need each other share a follower.
@@ -111,7 +115,7 @@ final class ReplicaTies {
 			ConfigElement colocation = cib.constraints.add("rsc_colocation", origin(clone))
 					.set("id", cib.id("promote-" + clone + "-with-" + primary)).set("rsc", clone)
 					.set("rsc-role", PROMOTED).set("with-rsc", primary);
-			if (choosers.containsKey(primary)) {
+			if (placed.contains(primary)) {
 				colocation.set("with-rsc-role", PROMOTED);
 			}
 			colocation.set("score", score);
@@ -127,7 +131,6 @@ final class ReplicaTies {
 	 * has none, the service is banned and not the first clone, which thus stays promoted while a new clone starts.
 	 */
 	private void chooseTogether(String first, String other, List<User> owners) {
-		choosers.put(other, first);
 		needScore(first, first);
 		rule(first, "counts", other, "defined").set("score-attribute", attribute(other));
 		owners.forEach(owner -> needScore(owner.id(), other));
@@ -135,14 +138,69 @@ final class ReplicaTies {
 
 	/** Before 2.1.6, what is colocated with a group has no say in where the group's DRBD is promoted. */
 	private void followDirectly(User user) {
-		Set<String> heard = ties.primaries(user.id(),
-				other -> ties.top(other).filter(top -> top.tag().equals("group")).isEmpty());
 		for (String clone : user.needed()) {
-			if (!following.contains(clone) && !heard.contains(clone) && !ties.isWritten(user.id(), clone)) {
+			if (following.contains(clone) || isHeard(user.id(), clone) || ties.isWritten(user.id(), clone)) {
+				continue;
+			}
+			List<String> leaders = new ArrayList<>(user.leaders());
+			leaders.removeAll(users.partsOf(user.id()));
+			leaders.removeIf(leader -> !users.neededBy(leader).contains(clone));
+			// A leader's second clone would take on the follower's bans through the first.
+			if (leaders.stream().allMatch(leader -> users.neededBy(leader).size() == 1 && isHeard(leader, clone)
+					&& isWeighedBefore(user.id(), leader))) {
 				cib.colocate(user.id(), new CibDraft.Need(clone, true), "INFINITY", Origin.derived(
 						ties.top(user.id()).orElseThrow().origin().element(), "so that it can move the DRBD below it"));
+				leaders.forEach(leader -> users.partsOf(leader).forEach(part -> giveLastWord(part, clone)));
+			} else {
+				preferItsNodes(user.id(), clone);
 			}
 		}
+	}
+
+	private boolean isHeard(String id, String clone) {
+		return ties.primaries(id, other -> !isGroup(other)).contains(clone);
+	}
+
+	private boolean isGroup(String id) {
+		return ties.top(id).filter(top -> top.tag().equals("group")).isPresent();
+	}
+
+	/** By cmp_dependent_priority of 2.1.5: the higher priority first, and then groups before primitives. */
+	private boolean isWeighedBefore(String follower, String leader) {
+		return isGroup(follower) && priority(follower) >= priority(leader);
+	}
+
+	private int priority(String id) {
+		Effective<String> priority = CibView.meta(ties.top(id).orElseThrow()).get("priority");
+		return priority == null ? 0 : Scores.parse(priority.value());
+	}
+
+	/**
+	 * A ban on a dependent only sets that node's weight to 1, which a later dependent can undo. So the leader is
+	 * weighed once more after its followers, through its first member, and adds 1 wherever it can run.
+	 */
+	private void giveLastWord(String leader, String clone) {
+		Optional<ConfigElement> first = ties.top(leader).orElseThrow().child("primitive");
+		if (first.isPresent() && lastWords.add(List.of(leader, clone))) {
+			cib.colocate(first.get().id(), new CibDraft.Need(clone, true), "INFINITY",
+					Origin.derived(first.get().origin().element(), "so that no follower overrules it"));
+			rule(leader, "counts", clone, "defined").set("score", "1");
+		}
+	}
+
+	/** For a follower that could overrule a leader. Only the design's own bans count, and as preferences. */
+	private void preferItsNodes(String follower, String clone) {
+		Set<String> banned = ties.bannedNodes(Set.of(follower));
+		if (ties.bannedNodes(Set.of(clone)).containsAll(banned)) {
+			return;
+		}
+		for (EffectiveNode node : cib.cluster.nodes()) {
+			if (!banned.contains(node.uname().value())) {
+				cib.locate("promote-" + clone + "-for-" + follower + "-" + node.name().value(), clone, node, STRONG,
+						origin(clone)).set("role", PROMOTED);
+			}
+		}
+		needScore(clone, clone);
 	}
 
 	/** The agent gives no score to a copy that may be stale, but a colocation or another's score would promote it. */
@@ -159,7 +217,7 @@ final class ReplicaTies {
 		String id = cib.id("promote-" + resource + "-" + verb + "-" + attribute(scored));
 		ConfigElement rule = cib.constraints.add("rsc_location", origin).set("id", id).set("rsc", resource)
 				.add("rule", origin).set("id", cib.id(id + "-rule"));
-		if (choosers.containsKey(resource)) {
+		if (placed.contains(resource)) {
 			rule.set("role", PROMOTED);
 		}
 		rule.add("expression", origin).set("id", cib.id(rule.id() + "-expr")).set("attribute", attribute(scored))

@@ -98,6 +98,11 @@ final class ReplicaUsers {
 		return tied;
 	}
 
+	/** The groups or other resources of the same service. */
+	List<String> partsOf(String id) {
+		return services.keySet().stream().filter(other -> services.get(other) == services.get(id)).toList();
+	}
+
 	Set<String> neededBy(String service) {
 		return needed.get(service);
 	}
