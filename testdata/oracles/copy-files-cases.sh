@@ -2,6 +2,7 @@
 # Tries ./copy, which is the step that copies files, on real file systems. Run it in a mount namespace of its own.
 set -eux
 mount -t tmpfs tmpfs /run
+mount -t tmpfs tmpfs /var/lib
 truncate -s 24M outer.img inner.img
 mkfs.ext4 -qF outer.img
 mkfs.ext4 -qF inner.img
@@ -22,6 +23,12 @@ refuses() { words=$1; shift; if "$@" 2> said; then exit 1; fi; grep -v '^+' said
 listing() { (cd "$point" && find . ! -type d -printf '%p %n %s %l\n' , -printf '%p %y %m %U %G\n' | sort); }
 # Puts a cp on the PATH that does this after its work.
 faulty_cp() { mkdir -p bin; printf '#!/bin/sh\n/bin/cp "$@"\n%s\n' "$1" > bin/cp; chmod +x bin/cp; }
+# Starts a process, and waits until it has come to $WAIT.
+WAIT='echo > /run/ready; exec sleep 600'
+mkfifo /run/ready
+held=
+trap 'for pid in $held; do kill "$pid"; done' EXIT
+hold() { "$@" & held="$held $!"; read -r _ < /run/ready; }
 before=$(listing)
 is_whole() { mount inner.img "$point"; [ "$(listing)" = "$before" ]; }
 
@@ -34,7 +41,7 @@ whole)
   python3 -c 'import os, sys; os.getxattr(sys.argv[1], "user.label")' "$point/sub/row" ;;
 killed)
   # shellcheck disable=SC2016 # the other shell expands it
-  faulty_cp 'echo half > /run/clusterwright-copy/device/torn; kill -9 $PPID'
+  faulty_cp 'echo half > /run/clusterwright-copy/device/sub/row; kill -9 $PPID'
   if (PATH=$PWD/bin:$PATH; copy onto); then exit 1; fi
   [ "$(listing)" = "$before" ]
   copy onto
@@ -47,23 +54,95 @@ too-large)
   mkfs.ext4 -qF inner.img 4M
   refuses 'has only' copy check ;;
 in-use)
-  exec 8< "$point/sub/row"
+  # A server that an agent has started will stop. Anybody else is an obstacle already.
+  hold env OCF_RESOURCE_INSTANCE=db sh -c "exec 8< '$point/sub/row'; $WAIT"
   copy check
-  refuses 'still use' copy onto ;;
-both-hold-files)
-  copy onto
-  echo later > "$point/sub/row"
-  refuses 'they differ' copy check
+  refuses 'still use' copy onto
+  hold sh -c "cd '$point'; $WAIT"
+  refuses "$! .* still use" copy check ;;
+container)
+  mkdir inside
+  hold unshare --mount sh -c "mount --bind '$point/sub' inside; umount -l outer; $WAIT"
+  refuses 'mounted at .*/inside' copy check
+  copy check --has-helpers
+  refuses 'mounted at .*/inside' copy onto --has-helpers
+  hold unshare --mount sh -c "mount --bind outer inside; umount -l outer; exec 8>> 'inside/the data/.hard'; $WAIT"
+  refuses 'still use' copy check ;;
+inodes)
+  seq 100 | (cd "$point" && xargs touch)
+  mkfs.ext4 -qF -N 32 inner.img
+  refuses 'inodes' copy check ;;
+mount-inside)
+  mount -t tmpfs tmpfs "$point/sub"
+  refuses 'is a mount inside' copy check
+  copy check --keeps "$point/sub" ;;
+immutable)
+  chattr +i "$point/sparse"
+  refuses 'immutable' copy check ;;
+empty)
+  find "$point" -mindepth 1 -delete
   copy first
   mount inner.img "$point"
-  grep -x first "$point/sub/row" ;;
+  [ "$(stat -c '%u:%g %a' "$point")" = '26:27 2750' ] ;;
+moved-by-hand)
+  faulty_cp 'exit 1'
+  if (PATH=$PWD/bin:$PATH; copy onto); then exit 1; fi
+  rm -r "$point/sub"
+  image=$(cksum inner.img)
+  copy check
+  [ "$(cksum inner.img)" = "$image" ]
+  refuses 'no verified copy' copy use
+  copy onto
+  mount inner.img "$point"
+  grep -x first "$point"/.clusterwright-replaced.*/sub/row ;;
+abandoned)
+  copy onto
+  echo later > "$point/sub/row"
+  copy onto
+  mount inner.img "$point"
+  grep -x later "$point/sub/row" ;;
+there-and-back)
+  copy onto
+  mount inner.img "$point"
+  head -c 12M /dev/urandom > "$point/large"
+  mkfs.ext4 -qF larger.img 48M
+  before=$(listing)
+  sh copy move "$point" "$PWD/larger.img" ext4
+  [ "$(listing)" = "$before" ]
+  sh copy look "$point" | grep "^record verified $PWD/larger.img"
+  umount "$point"
+  mount larger.img "$point"
+  echo later > "$point/sub/row"
+  rm "$point/link"
+  before=$(listing)
+  refuses 'they differ' copy check-move
+  sh copy use "$point" "$PWD/larger.img"
+  copy check-move
+  umount "$point"
+  copy move --from "$PWD/larger.img"
+  is_whole
+  grep -x later "$point/sub/row" ;;
+both-hold-files)
+  copy onto
+  mount inner.img "$point"
+  echo newer > "$point/sub/row"
+  umount "$point"
+  refuses 'they differ' copy check
+  refuses 'they differ' copy onto
+  copy first
+  mount inner.img "$point"
+  grep -x newer "$point/sub/row" ;;
 back)
   copy onto
   mount inner.img "$point"
   echo later > "$point/sub/row"
   rm "$point/link"
+  head -c 12M /dev/urandom > "$point/large"
   current=$(listing)
   sh copy look "$point" | grep '^below 1 1 '
+  sh copy back "$point"
+  # Its own first copy takes the room.
+  touch "$point/large"
   sh copy back "$point"
   umount "$point"
   [ "$(listing)" = "$current" ]

@@ -31,13 +31,14 @@ public final class CopyFilesStep implements NativeFormat {
 				&& !cluster.nodes().isEmpty()).limit(1).<NativeFile>map(mount -> {
 					Origin fixed = new Origin.Default(cluster.design(), "mount(8)");
 					StepScript script = StepScript.forNodes(Optional.empty(), cluster.nodes(), fixed,
-							List.of("Copies the files at a mount point to or from a service's file system."), "");
-					script.out().put(fixed, body("copy-files.sh"));
+							List.of("Copies the files at a mount point to or from a service's file system."),
+							"at the target, only what its record shows to be an older state of the same files");
+					script.out().put(fixed, body("copy-obstacles.sh") + body("copy-files.sh"));
 					return script.finish(NAME);
 				}).toList();
 	}
 
-	/** @param mode {@code first}, {@code check} or {@code onto} with a point, device and type; or {@code back} */
+	/** @param mode as in the script's usage */
 	public static String call(String mode, String... operands) {
 		return "sh steps/" + NAME + " " + mode + Stream.of(operands).map(word -> " " + ShellWords.quote(word))
 				.collect(Collectors.joining());
@@ -45,8 +46,8 @@ public final class CopyFilesStep implements NativeFormat {
 
 	/** The script for a node that has no bundle. */
 	public static String standalone() {
-		return "set -eu\nexport LC_ALL=C\nsay() { echo \"$*\"; }\ndie() { say \"$*\" >&2; exit 1; }\n"
-				+ body("copy-files.sh");
+		return "set -eu\nexport LC_ALL=C\nsay() { printf '%s\\n' \"$*\"; }\ndie() { say \"$*\" >&2; exit 1; }\n"
+				+ body("copy-obstacles.sh") + body("copy-files.sh");
 	}
 
 	static String body(String script) {

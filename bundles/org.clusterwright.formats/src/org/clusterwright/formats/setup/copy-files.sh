@@ -1,18 +1,28 @@
 # shellcheck shell=sh
-# Copies the files at a mount point between a file system and the directory that it covers. It never changes the source.
+# Copies the files at a mount point to the place that is to hold them. It never changes the source.
 # All its mounts are in a namespace of its own, so no server sees them, and they end with it.
+usage="usage: $0 MODE POINT [DEVICE TYPE] [--keeps INNER-POINT]... [--from DEVICE] [--has-helpers]
+  onto, first    copy the directory to a device; first leaves a device alone that has files
+  move           copy the file system at POINT to a device
+  back           copy the file system at POINT to the directory that it covers
+  check, check-move, check-back   only look for obstacles, while the service runs
+  begin, use     record that a copy has begun, or that the service may now start on it
+  look, record   print what is at POINT, or its record"
 stage=/run/clusterwright-copy
+records=/var/lib/clusterwright/copies
 unfinished=.clusterwright-copying
+replaced=.clusterwright-replaced
 
 entries() { # directory, tests of find
 	[ -d "$1" ] || return 0
-	(cd "$1" && shift && find . -xdev -mindepth 1 -path ./lost+found -prune -o -path "./$unfinished" -o "$@")
+	(cd "$1" && shift && find . -xdev -mindepth 1 \( -path ./lost+found -o -path "./$replaced.*" \) -prune \
+		-o -path "./$unfinished" -o "$@")
 }
 is_empty() {
 	first=$(entries "$1" -print -quit) || die "cannot read $1"
 	[ -z "$first" ]
 }
-used() { if [ -d "$1" ]; then du -skx "$1" 2> /dev/null | cut -f 1; else echo 0; fi; }
+used() { if [ -d "$1" ]; then du -sx "${2--k}" "$1" 2> /dev/null | cut -f 1; else echo 0; fi; }
 free() { df -Pk "$1" | awk 'END { print $4 }'; }
 has_selinux() { [ -e /sys/fs/selinux/enforce ]; }
 
@@ -21,9 +31,28 @@ open_below() {
 	holder=$(dirname "$point")
 	while [ ! -d "$holder" ]; do holder=$(dirname "$holder"); done
 	holder=$(stat -c %m "$holder")
-	mkdir -p $stage/below $stage/device
+	mkdir -p $stage/below $stage/above $stage/device
 	mount --bind "$holder" $stage/below
 	below=$stage/below${point#"${holder%/}"}
+}
+open_above() {
+	if mountpoint -q "$point"; then
+		mount --bind "$point" $stage/above
+	else
+		[ -n "$from" ] || die "nothing is mounted at $point on this node"
+		mount -o ro "$from" $stage/above
+	fi
+	source=$stage/above
+}
+open_device() {
+	! is_mounted_here "$device" || die "$device is what is mounted at $point"
+	mount -t "$type" -o "$access" "$device" $stage/device ||
+		die "$device cannot be mounted on this node. A DRBD resource must be primary here, and a volume active"
+	target=$stage/device
+}
+is_mounted_here() { # device, as the Filesystem agent takes it
+	spec=$(say "$1" | sed -E 's/^(-U *|--uuid[= ])/UUID=/; s/^(-L *|--label[= ])/LABEL=/; s/"//g')
+	findmnt --source "$spec" --mountpoint "$point" > /dev/null 2>&1
 }
 
 # A package comes with an empty database. PostgreSQL numbers what users create from 16384.
@@ -34,17 +63,6 @@ has_user_tables() {
 		END { exit !found }'
 }
 
-must_be_unused() {
-	users=$(find /proc/[0-9]*/cwd /proc/[0-9]*/fd -maxdepth 1 -type l -printf '%p %l/\n' 2> /dev/null |
-		grep -F " $point/" | cut -d / -f 3 | sort -u | paste -sd ' ')
-	[ -z "$users" ] || die "the processes $users still use $point. End them, so that its files can be copied"
-}
-
-must_fit() { # source, target
-	[ "$(used "$1")" -le "$(free "$2")" ] ||
-		die "the files at $point take $(used "$1") KiB, but their new place has only $(free "$2") KiB free"
-}
-
 # A checksum of all names, types, owners, modes, labels, links and contents.
 digest() {
 	format='%p %y %m %U %G %l'
@@ -53,84 +71,227 @@ digest() {
 		sort | sha256sum
 }
 
-copy() { # source, target
-	say "Copying $(used "$1") KiB of $point"
-	: > "$2/$unfinished"
-	sync -f "$2"
+# The record of a point begins with the state of its last copy, and that copy's device. Each other line has a seal of
+# files that this script may replace: a "copy" that it has made, or an "original" whose copy has gone into use.
+recorded() { [ ! -e "$record" ] || cat "$record"; }
+keep_record() { # standard input
+	mkdir -p $records
+	cat > "$record.new"
+	sync "$record.new"
+	mv "$record.new" "$record"
+	sync $records
+}
+set_state() { # state, more lines
+	state=$1
+	shift
+	{ say "$state ${device:-below}"; recorded | sed 1d; for line; do say "$line"; done; } | awk '!seen[$0]++' |
+		keep_record
+}
+# It breaks when a file changes, and is valid only against one other file system.
+seal() { # directory, the other one
+	{
+		blkid -p -o value -s UUID "$(findmnt -nvo SOURCE --target "$2" | tail -n 1)" 2> /dev/null || :
+		entries "$1" -type d -print -o -printf '%p %y %s %T@\n' | sort
+	} | sha256sum | cut -d ' ' -f 1
+}
+take_into_use() {
+	recorded | sed 1q | grep -Fqx -e "verified ${device:-below}" -e "in-use ${device:-below}" ||
+		die "this node has no verified copy of $point on record"
+	recorded | sed '1s/^verified/in-use/; s/^source /original /' | keep_record
+}
+
+# Prints empty, unfinished, copy, original or other.
+content_of_target() {
+	if [ -e "$target/$unfinished" ]; then
+		say unfinished
+	elif is_empty "$target"; then
+		say empty
+	else
+		sealed=$(seal "$target" "$source")
+		recorded | grep -Ex "(copy|original) $sealed" | sort | sed 's/ .*//; 1q' | grep . || say other
+	fi
+}
+# Prints what the target lacks, if anything.
+shortage() { # "reclaiming" if its files go
+	room=$(free "$target")
+	inodes=$(stat -f -c %d "$target")
+	if [ "$1" = reclaiming ]; then
+		room=$((room + $(used "$target")))
+		inodes=$((inodes + $(used "$target" --inodes)))
+	fi
+	needed=$(used "$source")
+	[ "$needed" -le "$room" ] || say "the files at $point take $needed KiB, but their new place has only $room KiB free"
+	needed=$(used "$source" --inodes)
+	[ "$(stat -f -c %c "$target")" = 0 ] || [ "$needed" -le "$inodes" ] ||
+		say "the files at $point need $needed inodes, but their new place has only $inodes free"
+}
+# Sets $clearing to what has to happen to the target's files.
+judge_target() {
+	content=$(content_of_target)
+	case $mode:$content in
+	*:empty) clearing=none ;;
+	*:unfinished) clearing=unfinished ;;
+	first:*) clearing=kept ;;
+	*:copy) clearing=delete ;;
+	*back:original) if [ -z "$(shortage keeping)" ]; then clearing=aside; else clearing=delete; fi ;;
+	*:original) clearing=delete ;;
+	*back:other) clearing=aside ;;
+	*) clearing=refused ;;
+	esac
+	case $clearing in
+	kept) return 0 ;;
+	delete | aside | refused)
+		if [ "$(seal "$target" /)" = "$(seal "$source" /)" ] || [ $clearing = refused ]; then
+			[ "$(digest "$source")" != "$(digest "$target")" ] || clearing=same
+		fi ;;
+	esac
+	case $clearing in
+	same) lack= ;;
+	refused) lack="both $device and $point hold files, and they differ. If those on $device are old, mount it elsewhere"
+		lack="$lack and empty it. To run the service on them instead, use --leave-files $point" ;;
+	delete | unfinished) lack=$(shortage reclaiming) ;;
+	*) lack=$(shortage keeping) ;;
+	esac
+	[ -z "$lack" ] || die "$lack"
+}
+set_aside() {
+	! is_empty "$target" || return 0
+	if [ "$mode" = back ]; then top=$stage/below shown=$holder; else top=$target shown=$point; fi
+	aside=$(mktemp -d "$top/$replaced.XXXXXX")
+	chown --reference="$source" "$aside"
+	entries "$target" -prune -exec mv -t "$aside" {} +
+	say "The old files that were in the way at $point are now in $shown/${aside##*/}"
+}
+clear_target() {
+	[ $clearing != aside ] || set_aside
+	: > "$target/$unfinished"
+	sync -f "$target"
+	case $clearing in
+	delete)
+		say "Removing an older state of the same files"
+		entries "$target" -prune -exec rm -rf --one-file-system {} + ;;
+	unfinished)
+		say "Removing an unfinished copy"
+		# What the source lacks may have been moved here by hand.
+		{ entries "$source" ! -type d -print0 && entries "$target" ! -type d -print0; } | sort -z | uniq -zd |
+			(cd "$target" && xargs -0r rm -f)
+		find "$target" -xdev -mindepth 1 -type d -empty -delete
+		set_aside ;;
+	esac
+}
+
+# This also gives the target the owner, mode, ACL and label of the source directory itself.
+copy_tree() {
 	# cp ignores a failure to keep these unless they are named.
 	kept=xattr
 	! has_selinux || kept=xattr,context
 	# The new directories would inherit it. cp gives the target the source's mode last.
-	chmod g-s "$2"
-	cp -ax --preserve=$kept "$1/." "$2"
+	chmod g-s "$target"
+	cp -ax --preserve=$kept "$source/." "$target"
+}
+copy() {
+	clear_target
+	say "Copying $(used "$source") KiB of $point"
+	copy_tree
 	# A database's backup fails on a directory that only root can read. fsck makes it again.
-	[ ! -d "$2/lost+found" ] || rmdir --ignore-fail-on-non-empty "$2/lost+found"
-	sync -f "$2"
-}
-
-verify() { # source, target
+	[ ! -d "$target/lost+found" ] || rmdir --ignore-fail-on-non-empty "$target/lost+found"
+	sync -f "$target"
+	if [ "$mode" != back ]; then
+		# So that the copy is read from the disk.
+		umount "$target"
+		open_device
+	fi
 	say "Verifying the copy"
-	[ "$(digest "$1")" = "$(digest "$2")" ] || die "the copy of $point differs from the original, which is unchanged"
-	rm "$2/$unfinished"
-	sync -f "$2"
+	[ "$(digest "$source")" = "$(digest "$target")" ] ||
+		die "the copy of $point differs from the original, which is unchanged"
+	must_be_unused
+	rm "$target/$unfinished"
+	sync -f "$target"
 }
-
-onto_device() { # mode, device, type, "database" if the files may be a package's empty one
-	! is_empty "$below" || return 0
-	[ "${4-}" != database ] || has_user_tables "$below" || return 0
-	mount -t "$3" "$2" $stage/device
-	if [ -e "$stage/device/$unfinished" ]; then
-		say "Removing an unfinished copy"
-		find $stage/device -xdev -mindepth 1 ! -name $unfinished -delete
-	elif ! is_empty $stage/device; then
-		if [ "$1" = first ]; then
-			say "$2 keeps its own files. Those at $point stay below it."
-			return 0
-		fi
-		[ "$(digest "$below")" = "$(digest $stage/device)" ] ||
-			die "both $2 and $point hold files, and they differ. If those on $2 are old, mount it elsewhere and empty it"
+transfer() {
+	must_hide_no_mount
+	judge_target
+	if [ $clearing = kept ]; then
+		say "$device keeps its own files. Those at $point stay below it."
 		return 0
 	fi
-	must_fit "$below" $stage/device
-	[ "$1" != check ] || return 0
+	must_have_no_flags
 	must_be_unused
-	copy "$below" $stage/device
-	# So that the copy is read from the disk.
-	umount $stage/device
-	mount -t "$3" "$2" $stage/device
-	verify "$below" $stage/device
+	[ "$access" = rw ] || return 0
+	set_state begun
+	if [ $clearing = same ]; then
+		say "The new place of $point has the same files already"
+	elif [ $clearing = none ] && is_empty "$source"; then
+		copy_tree
+	else
+		copy
+	fi
+	set_state verified "copy $(seal "$target" "$source")" "source $(seal "$source" "$target")"
+}
+onto_device() {
+	! mountpoint -q "$point" || die "something is mounted at $point already"
+	source=$below
+	if [ ! -d "$source" ]; then
+		[ "$mode" != onto ] || set_state verified
+		return 0
+	fi
+	[ -z "$database" ] || has_user_tables "$source" || return 0
+	open_device
+	if [ "$mode" = first ] && is_empty "$source"; then
+		! is_empty "$target" || copy_tree
+	else
+		transfer
+	fi
 }
 
-back() {
-	mountpoint -q "$point" || die "nothing is mounted at $point on this node"
-	mount --bind "$point" $stage/device
-	must_fit $stage/device "$below"
-	must_be_unused
-	: > "$below/$unfinished"
-	aside=$(mktemp -d $stage/below/.clusterwright-replaced.XXXXXX)
-	chown --reference="$below" "$aside"
-	find "$below" -mindepth 1 -maxdepth 1 ! -name $unfinished -exec mv -t "$aside" {} +
-	say "The old files that were hidden at $point are now in $holder/${aside##*/}"
-	copy $stage/device "$below"
-	verify $stage/device "$below"
-}
-
-# Prints 1 or 0 for whether anything is below, the same for files, and the KiB below, free there, and at the point.
+# The first line has 1 or 0 for whether anything is below, the same for files, and the KiB below, free there, and at
+# the point. The others are facts that hold.
 look() {
 	any=$(entries "$below" -printf 1 -quit)
 	file=$(entries "$below" ! -type d -printf 1 -quit)
-	[ ! -e "$below/$unfinished" ] || any=1
-	echo "below ${any:-0} ${file:-0} $(used "$below") $(free $stage/below) $(used "$point")"
+	size=$(used "$below")
+	room=$(free $stage/below)
+	if mountpoint -q "$point"; then
+		open_above
+		target=$below
+		[ "$(content_of_target)" = other ] || room=$((room + size))
+	fi
+	say "below ${any:-0} ${file:-0} $size $room $(used "$point")"
+	if mountpoint -q "$point"; then
+		above=$(entries "$source" ! -type d -print -quit)
+		[ -n "$above" ] || say volume-is-empty
+		[ -z "$device" ] || ! is_mounted_here "$device" || say same-device
+	elif [ -n "$file" ]; then
+		has_user_tables "$below" || say no-tables
+		# Enough to know a package's files again on another node.
+		[ "$size" -gt 65536 ] || say "digest $(digest "$below")"
+	fi
+	recorded | sed 's/^/record /; 1q'
 }
 
-[ $# -ge 2 ] || die "usage: $0 look|back POINT, or first|check|onto POINT DEVICE TYPE"
-if [ "$1" = first ] && { is_empty "$2" || mountpoint -q "$2"; }; then exit 0; fi
+[ $# -gt 0 ] || { say "$usage"; exit 0; }
+[ $# -ge 2 ] || die "$usage"
+if [ "$1" = first ] && { [ ! -d "$2" ] || mountpoint -q "$2"; }; then exit 0; fi
 # Unmounts still arrive from outside, so the namespace keeps no other device busy.
-[ -n "${copy_is_private-}" ] || copy_is_private=yes exec unshare --mount --propagation slave sh "$0" "$@"
+[ -n "${copy_is_private-}" ] ||
+	copy_is_private=$(readlink /proc/self/ns/mnt) exec unshare --mount --propagation slave sh "$0" "$@"
 mode=$1
 point=$(readlink -m "$2")
+record=$records/$(say "$2" | sed 's,//*,/,g; s,/$,,' | sha256sum | cut -c 1-16)
 shift 2
+device='' type='' from='' database='' keeps='' has_helpers=''
+while [ $# -gt 0 ]; do
+	case $1 in
+	--keeps) keeps=$(say "$keeps"; readlink -m "$2"); shift ;;
+	--from) from=$2; shift ;;
+	--has-helpers) has_helpers=1 ;;
+	database) database=1 ;;
+	*) if [ -z "$device" ]; then device=$1; else type=$1; fi ;;
+	esac
+	shift
+done
 cd /
+case $mode in check*) access=ro ;; *) access=rw ;; esac
 if [ "$mode" != look ]; then
 	# An interrupted apply leaves its copy running.
 	exec 7> $stage.lock
@@ -139,11 +300,15 @@ fi
 open_below
 case $mode in
 look) look ;;
-back) back ;;
-first | check | onto)
-	! mountpoint -q "$point" || die "something is mounted at $point already"
-	onto_device "$mode" "$@"
-	;;
-*) die "there is no mode $mode" ;;
+record) recorded ;;
+keep-record) keep_record ;;
+begin) set_state begun ;;
+use) take_into_use ;;
+first | check | onto) onto_device ;;
+move | check-move) open_above; open_device; transfer ;;
+back | check-back) open_above; target=$below; transfer ;;
+*) die "$usage" ;;
 esac
-! mountpoint -q $stage/device || umount $stage/device
+for place in $stage/device $stage/above; do
+	! mountpoint -q "$place" || umount "$place"
+done

@@ -1,0 +1,77 @@
+# shellcheck shell=sh disable=SC2154 # copy-files.sh sets the variables.
+# What would make a copy of $source, which servers see at $point, incomplete. These functions only read.
+
+# The cluster mounts its own inner file systems again.
+must_hide_no_mount() {
+	inner=$(findmnt -lno TARGET | point=$point awk 'index($0, ENVIRON["point"] "/") == 1' | grep -Fvx -e "$keeps" |
+		sed 1q)
+	[ -z "$inner" ] || die "$inner is a mount inside $point that the cluster does not know. Its files would be" \
+		"neither copied nor visible afterward. Unmount it, or make it a part of the service"
+}
+
+must_have_no_flags() {
+	flagged=$(entries "$source" \( -type f -o -type d \) -exec lsattr -d {} + 2> /dev/null |
+		sed -n 's,^[^ ]*[ia][^ ]* \./,,p' | sed 1q)
+	[ -z "$flagged" ] || die "$point/$flagged is immutable or append-only, and its copy would not be." \
+		"Clear that with chattr -ia, and set it again afterward"
+}
+
+# Prints the processes that have a file open or mapped. It goes by inode, since a container has other paths.
+holders() {
+	numbers=$(findmnt -nro MAJ:MIN --target "$source" | tail -n 1)
+	{
+		timeout -s KILL 300 find -L /proc/[0-9]*/cwd /proc/[0-9]*/root -maxdepth 0 -printf '%D %i %p\n' ||
+			[ $? = 1 ] || say hung
+		timeout -s KILL 300 find -L /proc/[0-9]*/fd -maxdepth 1 -printf '%D %i %p\n' || [ $? = 1 ] || say hung
+		grep -H " $(printf '%02x:%02x' "${numbers%:*}" "${numbers#*:}") " /proc/[0-9]*/maps |
+			awk -v device="$(stat -c %d "$source")" '{ print device, $5, $1 }'
+		find "$source" -xdev -printf '%D %i\n'
+	} 2> /dev/null | awk '
+		NF == 1 { print }
+		NF == 3 { split($3, part, "/"); pids[$1 " " $2] = pids[$1 " " $2] part[3] "\n" }
+		NF == 2 && $0 in pids { printf "%s", pids[$0] }'
+}
+
+# Prints a process and a place for each other mount of these files. It would go on showing the old ones.
+second_mounts() {
+	numbers=$(findmnt -nro MAJ:MIN --target "$source" | tail -n 1)
+	root=$(findmnt -lno FSROOT --target "$source" | tail -n 1)
+	[ "$source" != "$below" ] || root=${root%/}${point#"${holder%/}"}
+	grep -H " $numbers " /proc/[0-9]*/mountinfo 2> /dev/null | root=${root%/} point=$point awk -v stage="$stage" '
+		{ inside = $4 "/"; place = $5; gsub(/\\040/, " ", inside); gsub(/\\040/, " ", place); split($1, part, "/") }
+		index(inside, ENVIRON["root"] "/") == 1 && index(place "/", ENVIRON["point"] "/") != 1 &&
+			index(place, stage) != 1 && !seen[place]++ { print part[3], place }'
+}
+
+# Whether a process will outlast the stop of the service. In doubt it does not: the copy looks again.
+is_stranger() { # process
+	group=$(grep -E '^0::|:name=systemd:' "/proc/$1/cgroup") || group=
+	unit=$(say "$group" | sed -n 's,.*/system\.slice/\([^/]*\.slice/\)*\([^/]*\.service\).*,\2,p' | sed 1q)
+	[ -e "/proc/$1" ] && [ "$unit" != pacemaker.service ] || return 1
+	! grep -qz '^OCF_RESOURCE_INSTANCE=' "/proc/$1/environ" || return 1
+	# Pacemaker gives each unit that it starts this file.
+	settings=$([ -z "$unit" ] || systemctl show -p DropInPaths -p PartOf -p BindsTo -p UnitFileState "$unit") || return 1
+	case $settings in *50-pacemaker.conf*) return 1 ;; esac
+	if [ "$(readlink "/proc/$1/ns/mnt")" = "$copy_is_private" ] && [ "$(ps -o tty= -p "$1" | tr -d ' ?')" ]; then
+		return 0
+	elif [ -n "$has_helpers" ]; then
+		return 1
+	fi
+	! say "$settings" | grep -Eq '^(PartOf=.|BindsTo=.|UnitFileState=(static|disabled))'
+} 2> /dev/null
+
+must_be_unused() {
+	users=
+	for pid in $(holders | sort -u); do
+		[ "$pid" != hung ] || die "the open files of this node cannot be listed. A network mount may hang"
+		name=$(cat "/proc/$pid/comm" 2> /dev/null) || continue
+		if [ "$access" = rw ] || is_stranger "$pid"; then users="$users $pid ($name)"; fi
+	done
+	[ -z "$users" ] || die "the processes$users still use $point. End them, so that its files can be copied"
+	second_mounts | while read -r pid place; do
+		if [ "$access" = rw ] || is_stranger "$pid"; then
+			die "process $pid has files of $point mounted at $place, and would go on using the old ones." \
+				"End it, or unmount that"
+		fi
+	done
+}
