@@ -100,6 +100,7 @@ public final class ClusterChanges implements AutoCloseable {
 	private final Optional<Path> designFile;
 	private Set<Skip> skipped = Set.of();
 	private List<String> without = List.of();
+	private List<String> leftFiles = List.of();
 	private String copy = "";
 	private boolean plansUpgrade;
 
@@ -124,6 +125,11 @@ public final class ClusterChanges implements AutoCloseable {
 	/** Goes without these nodes and fence devices from now on. They are not asked. */
 	public void leaveOut(List<String> names) {
 		without = List.copyOf(names);
+	}
+
+	/** From now on, the files at these paths are not copied when their storage changes. */
+	public void leaveFiles(List<String> paths) {
+		leftFiles = List.copyOf(paths);
 	}
 
 	private List<DesignNode> asked(Design design) {
@@ -236,7 +242,8 @@ public final class ClusterChanges implements AutoCloseable {
 		return Drift.of(survey(design, SecretSource.NONE, false), Optional.of(shells));
 	}
 
-	private Proposal plan(Draft.Inputs inputs, int rollback) throws IOException {
+	private Proposal plan(Draft.Inputs surveyed, int rollback) throws IOException {
+		Draft.Inputs inputs = surveyed.leavingFiles(leftFiles);
 		return new Proposal(UUID.randomUUID().toString(), inputs, ChangePlanner.plan(inputs, Optional.of(shells)),
 				rollback, copy);
 	}

@@ -3,6 +3,7 @@ package org.clusterwright.apply.act;
 import static org.clusterwright.formats.ShellWords.quote;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 import org.clusterwright.apply.step.ShellLines;
 import org.clusterwright.core.runbook.DiskCommands;
@@ -38,9 +39,14 @@ public final class MountStorage {
 	public static List<String> forFirstData(ServiceDisk disk, DiskCommands runbook, boolean isNested) {
 		String copy = CopyFilesStep.call("first", disk.mountPoint(), disk.device(), disk.type())
 				+ (disk.hasDatabase() && !isNested ? " database" : "");
-		return List.of("said=$(" + copy + ")", "[ -z \"$said\" ] || echo \"$said\"", runbook.makeMountPoint(),
-				"findmnt --source " + quote(disk.device()) + " --mountpoint " + quote(disk.mountPoint())
-						+ " >/dev/null || " + runbook.mount());
+		return Stream.concat(Stream.of("said=$(" + copy + ")", "[ -z \"$said\" ] || echo \"$said\""),
+				overItsPoint(disk, runbook).stream()).toList();
+	}
+
+	/** For one that has got those files, or whose user leaves them. */
+	public static List<String> overItsPoint(ServiceDisk disk, DiskCommands runbook) {
+		return List.of(runbook.makeMountPoint(), "findmnt --source " + quote(disk.device()) + " --mountpoint "
+				+ quote(disk.mountPoint()) + " >/dev/null || " + runbook.mount());
 	}
 
 	/** Runs commands whose mounts no other process sees, for a path that a running service uses. */

@@ -130,6 +130,19 @@ public final class CibEdits {
 		return changed;
 	}
 
+	/** Until any design is loaded. */
+	public static CibElement withPromotionOnlyOn(CibElement cib, String clone, String role, String uname) {
+		CibElement changed = cib.copy();
+		String id = BAN_PREFIX + clone + "-elsewhere";
+		Optional.ofNullable(changed.configuration().byId().get(id)).ifPresent(CibElement::remove);
+		changed.configuration().section("constraints")
+				.add(new CibElement("rsc_location").set("id", id).set("rsc", clone))
+				.add(new CibElement("rule").set("id", id + "-rule").set("role", role).set("score", "-INFINITY"))
+				.add(new CibElement("expression").set("id", id + "-expr").set("attribute", "#uname")
+						.set("operation", "ne").set("value", uname));
+		return changed;
+	}
+
 	public static CibElement withStandby(CibElement cib, String uname, boolean isOn) {
 		CibElement changed = cib.copy();
 		changed.configuration().section("nodes").children("node").filter(node -> node.get("uname").equals(uname))

@@ -45,6 +45,7 @@ final class Session {
 	static final String PLANNING_HELP = """
 			  --without LIST  go on without these nodes or fence devices, if the change is safe without them
 			  --skip LIST    neither check nor change these, separated by commas: macs, packages, storage, system, dns
+			  --leave-files LIST  let services go on without the files at these paths, when their storage changes
 			  --secrets F    new values for secrets, as NAME=VALUE lines (mode 0600); also CLUSTERWRIGHT_SECRET_NAME.
 			                 The others stay as the cluster has them.
 			""";
@@ -81,6 +82,7 @@ final class Session {
 				: shell(call.host(name, node)), place(), file.filter(f -> call.value("-F").isEmpty()));
 		changes.skip(skipped(call));
 		changes.leaveOut(without(call));
+		call.value("--leave-files").ifPresent(list -> changes.leaveFiles(List.of(list.split(",(?=/)"))));
 		if (call.has(UPGRADE)) {
 			changes.planUpgrades();
 		}

@@ -56,9 +56,16 @@ public record ChangeDesk(Supplier<ClusterLanguage> language, Shells.Login login,
 	/** @param without nodes and fence devices that are down */
 	public PlanReport plan(String text, Map<String, String> secrets, int rollback, List<String> without)
 			throws IOException {
+		return plan(text, secrets, rollback, without, List.of());
+	}
+
+	/** @param leftFiles the paths whose files the services may go on without */
+	public PlanReport plan(String text, Map<String, String> secrets, int rollback, List<String> without,
+			List<String> leftFiles) throws IOException {
 		try (ClusterChanges changes = open()) {
 			changes.planUpgrades();
 			changes.leaveOut(without);
+			changes.leaveFiles(leftFiles);
 			return plan(changes, design(text), secrets, rollback);
 		}
 	}
@@ -99,6 +106,7 @@ public record ChangeDesk(Supplier<ClusterLanguage> language, Shells.Login login,
 		try (ClusterChanges changes = open()) {
 			changes.planUpgrades();
 			changes.leaveOut(report.without());
+			changes.leaveFiles(report.leftFiles());
 			// This connects to every node of the plan, including those that leave the cluster.
 			changes.survey(proposal.design(), proposal.inputs().secrets(), proposal.rollback() > 0);
 			return changes.apply(proposal, consents, progress);

@@ -15,6 +15,7 @@ public final class DesktopAdvice {
 	public static String text(String message) {
 		String text = AdvisedCommand.replaced(message, DesktopAdvice::name);
 		text = AdvisedOption.WITHOUT.replaced(text, parts -> "\"Go Without\" for " + parts);
+		text = AdvisedOption.LEAVE_FILES.replaced(text, path -> "\"Leave Files\" for " + path);
 		return AdvisedOption.BREAK_LOCK.replaced(text, id -> "\"Break Lock\"");
 	}
 

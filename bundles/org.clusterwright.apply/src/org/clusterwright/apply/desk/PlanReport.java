@@ -7,6 +7,7 @@ import java.util.stream.Stream;
 
 import org.clusterwright.apply.ClusterChanges;
 import org.clusterwright.apply.cib.CibElement;
+import org.clusterwright.apply.nodes.AdvisedOption;
 import org.clusterwright.apply.nodes.Refusal;
 import org.clusterwright.apply.run.Proposal;
 import org.clusterwright.apply.state.ClusterState;
@@ -51,6 +52,17 @@ public record PlanReport(Place place, Proposal proposal, String text, Optional<S
 	/** The number of the journal entry that it goes back to, or 0. */
 	public int rollback() {
 		return proposal.rollback();
+	}
+
+	/** The paths whose files it leaves. */
+	public List<String> leftFiles() {
+		return proposal.inputs().leftFiles();
+	}
+
+	/** Those, and the ones for which it is refused. */
+	public List<String> leavableFiles() {
+		return Stream.concat(leftFiles().stream(), plan().obstacles().stream()
+				.flatMap(obstacle -> AdvisedOption.LEAVE_FILES.valuesIn(obstacle).stream())).distinct().toList();
 	}
 
 	/** The nodes and fence devices that it goes without. */

@@ -28,6 +28,7 @@ public enum RefusalCode {
 	NOT_IN_SERVICE,
 	FENCING,
 	STORAGE,
+	FILES_LEFT,
 	NOT_READY,
 	DESIGN,
 	UNSUPPORTED,

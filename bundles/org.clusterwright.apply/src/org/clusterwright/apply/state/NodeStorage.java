@@ -12,6 +12,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 
+import org.clusterwright.apply.cib.CibMount;
 import org.clusterwright.apply.nodes.Fact;
 import org.clusterwright.apply.nodes.Scripts;
 import org.clusterwright.model.text.WordList;
@@ -67,6 +68,7 @@ public final class NodeStorage {
 	private final Set<String> cibDevices = new HashSet<>();
 	private final Set<String> mountedDevices = new HashSet<>();
 	private final Set<String> degraded = new HashSet<>();
+	private final Set<String> ownFiles = new HashSet<>();
 	private final List<String> marks;
 	private final NodeDrbd drbd = new NodeDrbd();
 
@@ -108,6 +110,7 @@ public final class NodeStorage {
 					Long.parseLong(words[2]) + Long.parseLong(words[3]), words.length > 4 ? words[4] : ""));
 			case "mounted" -> mounts.put(line.split(" ", 4)[3], new Mounted(words[2],
 					words[1].equals(UNKNOWN) ? OptionalLong.empty() : OptionalLong.of(Long.parseLong(words[1]))));
+			case "own-files" -> ownFiles.add(CibMount.plain(line.split(" ", 2)[1]));
 			case "expired" -> marks.remove(words[1]);
 			case "degraded" -> degraded.add(words[1]);
 			case "cib-device" -> cibDevices.add(words[1]);
@@ -145,6 +148,11 @@ public final class NodeStorage {
 
 	public boolean isMounted(String point) {
 		return mounts.containsKey(point);
+	}
+
+	/** Whether a designed mount point holds files while nothing is mounted there. */
+	public boolean hasOwnFiles(String point) {
+		return ownFiles.contains(CibMount.plain(point));
 	}
 
 	/** How much of its device the file system at a mount point does not use. */

@@ -32,12 +32,13 @@ public final class Draft {
 	 * @param isOffline  whether {@code state} is only what {@code previous} generates, and no node was asked
 	 * @param isRollback whether the design may be older than the nodes'
 	 * @param isReadBack whether all steps of this change have just run
+	 * @param leftFiles  the paths whose files the services may go on without
 	 */
 	public record Inputs(Design design, Optional<Design> previous, ClusterState state, SecretSource secrets,
-			boolean isOffline, boolean isRollback, boolean isReadBack) {
+			boolean isOffline, boolean isRollback, boolean isReadBack, List<String> leftFiles) {
 		public Inputs(Design design, Optional<Design> previous, ClusterState state, SecretSource secrets,
 				boolean isOffline, boolean isRollback) {
-			this(design, previous, state, secrets, isOffline, isRollback, false);
+			this(design, previous, state, secrets, isOffline, isRollback, false, List.of());
 		}
 
 		/** For work that goes by the cluster as it runs, and applies nothing of the design. */
@@ -46,7 +47,11 @@ public final class Draft {
 		}
 
 		public Inputs asReadBack() {
-			return new Inputs(design, previous, state, secrets, isOffline, isRollback, true);
+			return new Inputs(design, previous, state, secrets, isOffline, isRollback, true, leftFiles);
+		}
+
+		public Inputs leavingFiles(List<String> paths) {
+			return new Inputs(design, previous, state, secrets, isOffline, isRollback, isReadBack, paths);
 		}
 	}
 
@@ -109,6 +114,10 @@ public final class Draft {
 
 	public SecretSource givenSecrets() {
 		return inputs.secrets();
+	}
+
+	public List<String> leftFiles() {
+		return inputs.leftFiles();
 	}
 
 	public boolean isOffline() {
@@ -260,6 +269,10 @@ public final class Draft {
 	/** As they stand now. */
 	public List<Step> steps() {
 		return steps.stream().map(StepBuilder::build).toList();
+	}
+
+	public Optional<StepBuilder> firstStep(StepKind kind) {
+		return steps.stream().filter(step -> step.build().kind() == kind).findFirst();
 	}
 
 	public int stepCount() {

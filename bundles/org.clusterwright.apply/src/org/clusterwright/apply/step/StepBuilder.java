@@ -64,6 +64,15 @@ public final class StepBuilder {
 		return risks(isApart ? new Risk(action.risk().subjects(), List.of()) : action.risk()).atLeast(action.effect());
 	}
 
+	/** For bookkeeping, which has no risk and no effect. */
+	public void addFirst(Action action) {
+		actions.addFirst(action);
+	}
+
+	public List<String> nodes() {
+		return build().nodes();
+	}
+
 	/** For what Pacemaker does in answer to its actions. */
 	public StepBuilder risks(Risk more) {
 		total = total.and(more);

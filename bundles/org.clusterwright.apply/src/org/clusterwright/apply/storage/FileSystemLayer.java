@@ -22,6 +22,7 @@ import org.clusterwright.model.effective.EffectiveMount;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.EffectiveVolume;
 import org.clusterwright.model.effective.EffectiveVolumeGroup;
+import org.clusterwright.model.effective.ReplicatedResource;
 import org.clusterwright.model.effective.ServiceFileSystem;
 import org.clusterwright.model.values.Size;
 
@@ -87,12 +88,17 @@ final class FileSystemLayer {
 		EffectiveNode node = fs.nodes().getFirst();
 		String device = fs.device().value();
 		site.requireBlank(node, device, fs.type().value(), "a file system of the type " + fs.type().value());
-		fs.replica().map(resource -> resource.name().value())
-				.filter(name -> site.managed().hasDrbd(name) && !site.on(node).drbd().isPrimary(name))
+		String title = "Create the " + fs.type().value() + " file system on " + device;
+		Optional<ReplicatedResource> managed = fs.replica()
+				.filter(resource -> site.managed().hasDrbd(resource.name().value()));
+		// On Pacemaker's DRBD, the node that fills a file system also makes it.
+		if (managed.isPresent() && FirstData.newDisks(site).anyMatch(disk -> disk.device().equals(device))) {
+			return;
+		}
+		managed.map(resource -> resource.name().value()).filter(name -> !site.on(node).drbd().isPrimary(name))
 				.ifPresent(name -> site.refuse("A file system can only be added on the DRBD resource " + name
 						+ " while it is primary on " + StorageSite.name(node) + ". Move it there, and plan again."));
-		site.changes().add("Create the " + fs.type().value() + " file system on " + device, Kind.CREATE,
-				fs.resource().name().origin(), List.of(node),
+		site.changes().add(title, Kind.CREATE, fs.resource().name().origin(), List.of(node),
 				here -> List.of(ShellLines.confirmed(Procedure.SERVICE_FILE_SYSTEMS, device)))
 				.requires(site.deviceIsUnused(device));
 	}

@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -27,7 +26,6 @@ import org.clusterwright.core.runbook.ServiceData;
 import org.clusterwright.core.runbook.ServiceDisk;
 import org.clusterwright.formats.Procedure;
 import org.clusterwright.formats.lvm.SoleUse;
-import org.clusterwright.formats.setup.CopyFilesStep;
 import org.clusterwright.formats.setup.PafSteps;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveGuest;
@@ -37,6 +35,7 @@ import org.clusterwright.model.effective.EffectiveVolume;
 import org.clusterwright.model.effective.EffectiveVolumeGroup;
 import org.clusterwright.model.effective.Origin;
 import org.clusterwright.model.effective.ReplicaDisk;
+import org.clusterwright.model.effective.ReplicatedResource;
 import org.clusterwright.model.effective.ServiceFileSystem;
 import org.clusterwright.model.stack.PafDatabase;
 import org.clusterwright.model.text.WordList;
@@ -44,9 +43,10 @@ import org.clusterwright.model.text.WordList;
 /**
  * What a new service or guest needs on its storage before Pacemaker starts it for the first time.
  *
- * @param livePaths the mount points within services that the cluster has already
+ * @param data empty if no node is asked about its files
  */
-record FirstData(StorageSite site, Map<String, MountChanges.LivePath> livePaths) {
+record FirstData(StorageSite site, Optional<DataSteps> data) {
+
 	/** How a node gets a device for itself, and gives it back. */
 	private record Access(List<String> take, List<String> giveBack) {
 	}
@@ -63,12 +63,13 @@ record FirstData(StorageSite site, Map<String, MountChanges.LivePath> livePaths)
 				continue;
 			}
 			Placement.guest(site.runbook(), service).ifPresent(guest -> guest(service, guest, nodes.getFirst()));
-			List<ServiceDisk> disks = new ArrayList<>(newDisks(service).filter(disk -> done.add(disk.device()))
-					.toList());
+			List<ServiceDisk> disks = new ArrayList<>(newDisks(site, service)
+					.filter(disk -> done.add(disk.device())).toList());
 			while (!disks.isEmpty()) {
 				ServiceDisk outer = disks.getFirst();
-				if (livePaths.containsKey(point(outer))) {
-					fillLive(service, disks.removeFirst());
+				Optional<MountChanges.LivePath> live = data.flatMap(steps -> steps.livePath(point(outer)));
+				if (live.isPresent()) {
+					fillLive(service, disks.removeFirst(), live.get());
 				} else {
 					List<ServiceDisk> nested = disks.stream()
 							.filter(disk -> disk == outer || point(disk).startsWith(point(outer) + "/")).toList();
@@ -94,18 +95,18 @@ record FirstData(StorageSite site, Map<String, MountChanges.LivePath> livePaths)
 				node -> List.of(PafSteps.call(database, "stop")));
 	}
 
-	/** Those of the file systems that {@link #plan} fills. */
-	Stream<String> points() {
-		return cluster().services().all().stream().flatMap(this::newDisks).map(FirstData::point);
+	/** The file systems that {@link #plan} fills. */
+	static Stream<ServiceDisk> newDisks(StorageSite site) {
+		return site.cluster().services().all().stream().flatMap(service -> newDisks(site, service));
 	}
 
 	/** The outer ones come first. */
-	private Stream<ServiceDisk> newDisks(EffectiveService service) {
+	private static Stream<ServiceDisk> newDisks(StorageSite site, EffectiveService service) {
 		return ServiceData.disks(site.runbook(), service).stream().filter(disk -> site.isHandedOver(disk.device()))
 				.sorted(Comparator.comparing(FirstData::point));
 	}
 
-	private static String point(ServiceDisk disk) {
+	static String point(ServiceDisk disk) {
 		return CibMount.plain(disk.mountPoint());
 	}
 
@@ -118,20 +119,37 @@ record FirstData(StorageSite site, Map<String, MountChanges.LivePath> livePaths)
 				.findFirst();
 	}
 
-	private Access access(ServiceDisk disk, EffectiveNode node) {
-		if (site.on(node).isMounted(disk.mountPoint())
-				&& !site.on(node).mountedAt(disk.mountPoint()).equals(site.kernelPath(node, disk.device()))) {
-			site.refuse("Another file system is mounted at " + disk.mountPoint() + " on " + StorageSite.name(node)
-					+ ". Remove it in a change of its own before you add the new one. Apply does not rename a volume; "
-					+ "if you have, give it its old name back.");
+	private void refuseOtherMount(ServiceDisk disk) {
+		for (String name : site.users(disk.device())) {
+			Optional<String> mounted = site.named(name).mountedAt(disk.mountPoint());
+			if (mounted.isPresent() && !mounted.equals(site.kernelPath(site.node(name), disk.device()))) {
+				site.refuse("Another file system is mounted at " + disk.mountPoint() + " on " + name + ", which the "
+						+ "cluster does not know. Unmount it. If the service needs its files, first add it to the "
+						+ "design as it is, and then change the device.");
+			}
 		}
+	}
+
+	private Optional<ReplicatedResource> managedDrbd(ServiceDisk disk) {
+		return direct(disk).flatMap(ServiceFileSystem::replica)
+				.filter(resource -> site.managed().hasDrbd(resource.name().value()));
+	}
+
+	/** @param isLate whether Pacemaker has promoted the disk's DRBD resource on that node by then */
+	private Access access(ServiceDisk disk, EffectiveNode node, boolean isLate) {
 		Access access = new Access(new ArrayList<>(), new ArrayList<>());
-		direct(disk).flatMap(ServiceFileSystem::replica)
-				.filter(r -> !cluster().replication().isDualPrimary(r) && !site.managed().hasDrbd(r.name().value()))
-				.map(resource -> quote(resource.name().value())).ifPresent(name -> {
-					access.take.add("drbdadm primary " + name);
-					access.giveBack.addAll(List.of("udevadm settle || true", "drbdadm secondary " + name));
-				});
+		Optional<ReplicatedResource> replica = direct(disk).flatMap(ServiceFileSystem::replica);
+		String name = replica.map(resource -> resource.name().value()).orElse("");
+		if (managedDrbd(disk).isPresent()) {
+			if (!isLate && !site.on(node).drbd().isPrimary(name)) {
+				site.refuse("A file system can only be added on the DRBD resource " + name + " while it is primary on "
+						+ StorageSite.name(node) + ". Move it there, and plan again.");
+			}
+			access.take.addAll(makeIfBlank(disk, name));
+		} else if (replica.isPresent() && !isLate && !cluster().replication().isDualPrimary(replica.get())) {
+			access.take.add("drbdadm primary " + quote(name));
+			access.giveBack.addAll(List.of("udevadm settle || true", "drbdadm secondary " + quote(name)));
+		}
 		group(disk).filter(g -> !site.managed().hasGroup(g.name().value())).ifPresent(group -> {
 			access.take.addAll(new SoleUse(cluster(), group).take());
 			access.giveBack.addAll(new SoleUse(cluster(), group).giveBack());
@@ -141,27 +159,43 @@ record FirstData(StorageSite site, Map<String, MountChanges.LivePath> livePaths)
 						+ " at first. Move the service that gets " + disk.mountPoint() + " there, and plan again.");
 			}
 		});
-		if (direct(disk).isEmpty() && cluster().volumes().at(disk.device()).flatMap(EffectiveVolume::fileSystem)
-				.isEmpty()) {
+		if (isFormattedHere(disk)) {
 			site.requireBlank(node, disk.device(), disk.type(), "a file system of the type " + disk.type());
 			access.take.add(ShellLines.confirmed(Procedure.OTHER_FILE_SYSTEM, disk.device()));
 		}
 		return access;
 	}
 
+	/** A secondary cannot be read, so only this step can see whether the device is blank. */
+	private static List<String> makeIfBlank(ServiceDisk disk, String resource) {
+		String device = quote(disk.device());
+		String hasIt = "[ \"$(blkid -p -o value -s TYPE " + device + ")\" = " + quote(disk.type()) + " ]";
+		return List.of(
+				ShellLines.require("drbdadm role " + quote(resource) + " | grep -q ^Primary",
+						"the DRBD resource " + resource + " is not primary on this node. Move it here"),
+				ShellLines.require(hasIt + " || cmp -s -n 1048576 " + device + " /dev/zero",
+						disk.device() + " is neither blank nor " + disk.type() + ". If you no longer need its data, "
+								+ "make the file system yourself"),
+				hasIt + " || " + quote("mkfs." + disk.type()) + " " + device);
+	}
+
 	/** @param disks one, and those that are mounted inside it */
 	private void fill(EffectiveService service, List<ServiceDisk> disks, EffectiveNode home) {
 		ServiceDisk outer = disks.getFirst();
-		// The node that has created it, so that a run after a crash finds nothing left active on another one.
-		EffectiveNode node = direct(outer).map(ServiceFileSystem::nodes)
-				.or(() -> group(outer).map(EffectiveVolumeGroup::nodes)).map(List::getFirst).orElse(home);
-		List<Access> accesses = disks.stream().map(disk -> access(disk, node)).toList();
+		Optional<FirstFiles> files = data.map(DataSteps::firstFiles);
+		Optional<String> holder = files.flatMap(found -> found.nodeOf(point(outer)));
+		boolean copies = files.filter(found -> found.isLeft(point(outer))).isEmpty();
+		EffectiveNode node = holder.map(site::node).orElseGet(() -> usualNode(outer, home));
+		holder.ifPresent(name -> site.note("The files that " + name + " has at " + outer.mountPoint()
+				+ " are copied to " + outer.device() + ", unless that has files of its own."));
+		disks.forEach(this::refuseOtherMount);
+		List<Access> accesses = disks.stream().map(disk -> access(disk, node, false)).toList();
 		List<String> commands = new ArrayList<>();
 		accesses.stream().flatMap(access -> access.take.stream()).distinct().forEach(commands::add);
-		disks.forEach(disk -> commands.addAll(contents(service, disk, disk != outer)));
+		disks.forEach(disk -> commands.addAll(contents(service, disk, disk != outer, copies || disk != outer)));
 		disks.reversed().forEach(disk -> commands.addAll(unmount(disk)));
 		accesses.stream().flatMap(access -> access.giveBack.stream()).distinct().forEach(commands::add);
-		StorageChanges.Work work = site.changes().add(title(service, disks), Kind.CREATE, service.name().origin(),
+		StorageChanges.Work work = site.changes().add(title(service, disks), kind(disks), service.name().origin(),
 				List.of(node), here -> commands);
 		List<String> mounting = List.of(StorageSite.name(node));
 		for (ServiceDisk disk : disks) {
@@ -171,45 +205,72 @@ record FirstData(StorageSite site, Map<String, MountChanges.LivePath> livePaths)
 		}
 	}
 
+	/** The node that has created it, so that a run after a crash finds nothing left active on another one. */
+	private EffectiveNode usualNode(ServiceDisk disk, EffectiveNode home) {
+		List<EffectiveNode> nodes = direct(disk).map(ServiceFileSystem::nodes)
+				.or(() -> group(disk).map(EffectiveVolumeGroup::nodes)).orElse(List.of(home));
+		return managedDrbd(disk).flatMap(resource -> nodes.stream()
+				.filter(node -> site.on(node).drbd().isPrimary(resource.name().value())).findFirst())
+				.orElse(nodes.getFirst());
+	}
+
 	private static String title(EffectiveService service, List<ServiceDisk> disks) {
 		return "Put the first data of " + service.name().value() + " on "
 				+ WordList.of(disks.stream().map(ServiceDisk::mountPoint).toList());
 	}
 
-	private void fillLive(EffectiveService service, ServiceDisk disk) {
-		MountChanges.LivePath path = livePaths.get(point(disk));
-		String name = path.copy().node();
-		EffectiveNode node = cluster().nodes().stream().filter(one -> StorageSite.name(one).equals(name)).findFirst()
-				.orElseThrow();
-		Access access = access(disk, node);
-		DesignedStorage.bytes(cluster(), node, disk.device()).filter(size -> size < path.bytes())
-				.ifPresent(size -> site.refuse("The files at " + disk.mountPoint() + " take "
-						+ ShellLines.size(path.bytes()) + ", but " + disk.device() + " has only "
-						+ ShellLines.size(size) + ". Make it larger."));
-		List<String> filling = new ArrayList<>(contents(service, disk, true));
-		filling.addAll(path.holdsFiles() ? List.of("umount " + quote(disk.mountPoint())) : unmount(disk));
+	private void fillLive(EffectiveService service, ServiceDisk disk, MountChanges.LivePath path) {
+		if (path.filling() == MountChanges.Filling.NONE) {
+			return;
+		}
+		EffectiveNode node = site.node(path.node());
+		// A copy comes late, so that its service is not kept waiting for the promotion.
+		boolean isLate = direct(disk).flatMap(ServiceFileSystem::replica).flatMap(data.orElseThrow()::promotedOn)
+				.isPresent() && (path.transfer().isPresent() || managedDrbd(disk).isPresent());
+		boolean isMove = path.transfer().flatMap(FileTransfer::source).isPresent();
+		if (!isMove && path.filling() != MountChanges.Filling.WITHOUT_FILES) {
+			refuseOtherMount(disk);
+		}
+		Access access = access(disk, node, isLate);
 		List<String> commands = new ArrayList<>();
-		if (!path.holdsFiles()) {
+		if (path.filling() == MountChanges.Filling.FIRST_DATA) {
 			commands.add(ShellLines.require("! find " + quote(disk.mountPoint() + "/")
 					+ " ! -type d 2>/dev/null | grep -q .",
 					disk.mountPoint() + " holds files now. Plan again, so that they are copied"));
+		}
+		List<String> filling = contents(service, disk, true, path.filling() == MountChanges.Filling.FIRST_DATA);
+		if (path.transfer().isEmpty()) {
 			commands.addAll(access.take);
+			filling.addAll(unmount(disk));
+		} else {
+			filling.add("umount " + quote(disk.mountPoint()));
 		}
-		commands.add(MountStorage.privately(filling));
+		commands.add(isMove ? "sync" : MountStorage.privately(filling));
 		commands.addAll(access.giveBack);
-		StorageChanges.Work work = site.changes().add(path.holdsFiles()
+		StorageChanges.Work work = site.changes().add(path.transfer().isPresent()
 				? "Copy the files at " + disk.mountPoint() + " to " + disk.device() : title(service, List.of(disk)),
-				Kind.CREATE, service.name().origin(), List.of(node), here -> commands)
+				kind(List.of(disk)), service.name().origin(), List.of(node), here -> commands)
 				.requires(site.deviceIsUnused(disk.device()));
-		if (path.holdsFiles()) {
-			String[] operands = { disk.mountPoint(), disk.device(), disk.type() };
-			List<String> checks = new ArrayList<>(access.take);
-			checks.add(CopyFilesStep.call("check", operands));
-			work.parts().addFirst(step -> path.copy().add(step.note("The new volume would hide the files that " + name
-					+ " has there, so they are copied and verified. The service must be on that node, and is "
-					+ "stopped from here until the design is loaded. The originals stay below the mount."), checks,
-					CopyFilesStep.call("onto", operands), access.giveBack));
+		if (isLate) {
+			site.changes().postpone(work);
 		}
+		path.transfer().ifPresent(transfer -> {
+			DesignedStorage.bytes(cluster(), node, disk.device()).filter(size -> size < transfer.bytes())
+					.ifPresent(size -> site.refuse("The files at " + disk.mountPoint() + " take "
+							+ ShellLines.size(transfer.bytes()) + ", but " + disk.device() + " has only "
+							+ ShellLines.size(size) + ". Make it larger."));
+			work.parts().addFirst(step -> transfer.addCopy(step, disk.type(), access.take, access.giveBack));
+		});
+	}
+
+	/** Filling destroys nothing. But on a disk that no other layer knows, it also makes the file system. */
+	private Kind kind(List<ServiceDisk> disks) {
+		return disks.stream().anyMatch(this::isFormattedHere) ? Kind.CREATE : Kind.PLAIN;
+	}
+
+	private boolean isFormattedHere(ServiceDisk disk) {
+		return direct(disk).isEmpty()
+				&& cluster().volumes().at(disk.device()).flatMap(EffectiveVolume::fileSystem).isEmpty();
 	}
 
 	private List<String> unmount(ServiceDisk disk) {
@@ -218,10 +279,11 @@ record FirstData(StorageSite site, Map<String, MountChanges.LivePath> livePaths)
 	}
 
 	/** A file system that has data keeps it. The mark tells such data from that of an interrupted run. */
-	private List<String> contents(EffectiveService service, ServiceDisk disk, boolean isNested) {
+	private List<String> contents(EffectiveService service, ServiceDisk disk, boolean isNested, boolean copies) {
 		String point = quote(disk.mountPoint());
 		DiskCommands runbook = ServiceData.commands(site.runbook(), service, disk);
-		List<String> commands = new ArrayList<>(MountStorage.forFirstData(disk, runbook, isNested));
+		List<String> commands = new ArrayList<>(copies ? MountStorage.forFirstData(disk, runbook, isNested)
+				: MountStorage.overItsPoint(disk, runbook));
 		if (!runbook.fill().isEmpty()) {
 			String mark = quote(Scripts.STATE + "/filling" + disk.device().replace('/', '-'));
 			List<String> filling = new ArrayList<>(List.of("mkdir -p " + Scripts.STATE, "touch " + mark, "sync"));
@@ -229,7 +291,7 @@ record FirstData(StorageSite site, Map<String, MountChanges.LivePath> livePaths)
 			filling.addAll(List.of("sync", "rm " + mark));
 			// A node's own files lack what the cluster adds for a server, but a database among them is complete.
 			commands.addAll(ShellLines.onlyIf("! ls -A " + point + " | grep -qvx lost+found"
-					+ (isNested || disk.hasDatabase() ? "" : " || " + MountStorage.HAS_COPIED), filling));
+					+ (isNested || !copies || disk.hasDatabase() ? "" : " || " + MountStorage.HAS_COPIED), filling));
 			commands.add(ShellLines.require("[ ! -e " + mark + " ]", "an interrupted run has left incomplete data in "
 					+ disk.device() + ". Empty that file system, and apply again. If you have completed "
 					+ "the data since, remove " + mark + " instead"));
@@ -240,10 +302,10 @@ record FirstData(StorageSite site, Map<String, MountChanges.LivePath> livePaths)
 	}
 
 	private void database(EffectiveService service, NodeDatabase database, List<EffectiveNode> nodes) {
-		String data = service.all().stream().map(cluster().services()::definition)
+		String pgdata = service.all().stream().map(cluster().services()::definition)
 				.filter(resource -> resource.type().equals("pgsql")).flatMap(r -> r.parameter("pgdata").stream())
 				.map(parameter -> parameter.value().value()).findFirst().orElse(site.runbook().system().postgresData());
-		if (site.managed().hasPostgres(data)) {
+		if (site.managed().hasPostgres(pgdata)) {
 			return;
 		}
 		String name = service.name().value();
@@ -258,7 +320,7 @@ record FirstData(StorageSite site, Map<String, MountChanges.LivePath> livePaths)
 		// pg_basebackup leaves a backup_label, which the server renames when it starts.
 		site.changes().add("Have PostgreSQL's replication for " + name + " set up", service.name().origin(),
 				new Commands.Require(nodes.stream().skip(1).map(StorageSite::name).toList(),
-						"[ -s ~postgres/.pgpass ] && ls " + quote(data) + "/backup_label* >/dev/null", advice));
+						"[ -s ~postgres/.pgpass ] && ls " + quote(pgdata) + "/backup_label* >/dev/null", advice));
 	}
 
 	/** Pacemaker would boot a guest from its empty disk, unless the design keeps it stopped. */

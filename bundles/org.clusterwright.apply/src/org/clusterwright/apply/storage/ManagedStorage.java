@@ -26,14 +26,14 @@ final class ManagedStorage {
 			Matcher value = VALUE.matcher(line);
 			if (name.find() && value.find()) {
 				parameters.add(name.group(1) + "="
-						+ (name.group(1).equals("device") ? usualPath(value.group(1)) : value.group(1)));
+						+ (name.group(1).equals("device") ? usualPath(cluster, value.group(1)) : value.group(1)));
 			}
 			hasPostgres |= POSTGRES.matcher(line).find();
 		}
 	}
 
 	/** DRBD devices and logical volumes have several paths. */
-	private String usualPath(String device) {
+	static String usualPath(EffectiveCluster cluster, String device) {
 		return cluster.replication().at(device).flatMap(resource -> resource.volumeAt(device))
 				.map(volume -> volume.device().value())
 				.or(() -> cluster.volumes().at(device).map(volume -> volume.device().value()))
@@ -49,7 +49,7 @@ final class ManagedStorage {
 	}
 
 	boolean hasFileSystem(String device) {
-		return parameters.contains("device=" + usualPath(device));
+		return parameters.contains("device=" + usualPath(cluster, device));
 	}
 
 	boolean hasGuest(String name) {

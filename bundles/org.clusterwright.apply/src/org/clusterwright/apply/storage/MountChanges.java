@@ -1,231 +1,299 @@
 package org.clusterwright.apply.storage;
 
-import static org.clusterwright.formats.ShellWords.quote;
-
 import java.io.IOException;
-import java.util.Collection;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import org.clusterwright.apply.act.CopyFiles;
 import org.clusterwright.apply.cib.CibEdits;
+import org.clusterwright.apply.cib.CibElement;
 import org.clusterwright.apply.cib.CibMount;
-import org.clusterwright.apply.nodes.Fact;
-import org.clusterwright.apply.nodes.NodeShell;
-import org.clusterwright.apply.nodes.RefusalCode;
-import org.clusterwright.apply.nodes.Scripts;
+import org.clusterwright.apply.state.Skip;
 import org.clusterwright.apply.step.Draft;
-import org.clusterwright.apply.step.Effect;
 import org.clusterwright.apply.step.Forecast;
-import org.clusterwright.apply.step.Risk;
 import org.clusterwright.apply.step.ShellLines;
-import org.clusterwright.apply.step.Step;
-import org.clusterwright.apply.step.StepBuilder;
-import org.clusterwright.apply.step.StepKind;
-import org.clusterwright.formats.setup.CopyFilesStep;
+import org.clusterwright.model.effective.Origin;
 import org.clusterwright.model.text.WordList;
 
-/** Finds the files that a running service would lose sight of, or find again, when a mount comes or goes. */
+/**
+ * Follows the data. Where another device holds a path of a service after the change, its files are copied, or are seen
+ * not to exist, or the user has agreed to leave them. Anything else is refused.
+ */
 final class MountChanges {
-	private static final Pattern ANSWER = Pattern.compile("below ([01]) ([01]) (\\d{1,15}) (\\d{1,15}) (\\d{1,15})");
 
-	/** The directory at a mount point, without what is mounted there. */
-	private record Below(boolean hasEntries, boolean hasFiles, long bytes, long freeBytes, long bytesAbove) {
+	enum Filling {
+		COPY,
+		/** There are no files. */
+		FIRST_DATA,
+		/** The user leaves them. */
+		WITHOUT_FILES,
+		/** An interrupted apply has made the copy. */
+		NONE
 	}
 
-	/** A new mount point within a service that the cluster has. */
-	record LivePath(CopyFiles copy, boolean holdsFiles, long bytes) {
+	/** A path of a service that the cluster has, which gets a new file system. */
+	record LivePath(String node, Filling filling, Optional<FileTransfer> transfer) {
 	}
 
 	private final Forecast forecast;
 	private final Draft draft;
-	private final Map<String, LivePath> added = new LinkedHashMap<>();
-	private final Map<String, CopyFiles> copiedBack = new LinkedHashMap<>();
+	private final LeftFiles left;
 	private final List<CibMount> old;
-	private Risk unchecked = Risk.NONE;
+	private final List<CibMount> wanted;
+	private final Map<String, CibElement> staying;
+	private final Map<String, LivePath> livePaths = new LinkedHashMap<>();
+	private final List<FileTransfer> transfers = new ArrayList<>();
+	private final Set<String> fillable;
+	private final boolean plansStorage;
+	private final ServicePaths before;
+	private final ServicePaths after;
 
-	MountChanges(Forecast forecast) {
+	/** @param site empty where the storage is not planned */
+	MountChanges(Forecast forecast, Optional<StorageSite> site, LeftFiles left) {
 		this.forecast = forecast;
+		this.left = left;
 		draft = forecast.draft();
 		old = CibMount.all(forecast.cib());
+		wanted = CibMount.all(forecast.live().design());
+		staying = forecast.live().design().byId();
+		plansStorage = site.isPresent();
+		fillable = site.stream().flatMap(FirstData::newDisks).map(FirstData::point).collect(Collectors.toSet());
+		Origin origin = new Origin.Default(draft.cluster().design(), "the CIB");
+		before = new ServicePaths(forecast.cib(), draft.previous().or(() -> Optional.of(draft.design())), origin);
+		after = new ServicePaths(forecast.live().design(), Optional.of(draft.design()), origin);
 	}
 
-	/** @param site empty where the design does not manage the storage */
-	void find(Optional<StorageSite> site) throws IOException {
-		List<CibMount> wanted = CibMount.all(forecast.live().design());
-		Set<String> live = forecast.cib().configuration().byId().keySet();
-		Set<String> staying = forecast.live().design().byId().keySet();
-		Set<String> filled = site.stream().flatMap(known -> new FirstData(known, Map.of()).points())
-				.collect(Collectors.toSet());
-		for (CibMount mount : wanted.stream().filter(one -> !has(old, one.point())).toList()) {
-			Optional<CibMount> parent = parent(mount, wanted);
-			List<String> users = Stream.concat(mount.users().stream().filter(live::contains),
-					parent.stream().flatMap(outer -> outer.users().stream())).distinct().toList();
-			if (parent.isPresent() || !users.isEmpty()) {
-				if (filled.contains(mount.point())) {
-					add(mount.point(), parent, users);
-				} else {
-					unchecked = unchecked.and(Risk.DATA.unchecked("hiding the files at " + mount.point()));
-				}
+	void find() throws IOException {
+		List<CibMount> going = new ArrayList<>(old.stream().filter(mount -> !isAmong(mount, wanted)).toList());
+		for (CibMount mount : wanted.stream().filter(one -> !isAmong(one, old)).toList()) {
+			Optional<CibMount> replaced = going.stream().filter(one -> one.point().equals(mount.point())).findFirst();
+			if (replaced.isPresent()) {
+				going.remove(replaced.get());
+				replace(replaced.get(), mount);
+			} else {
+				add(mount);
 			}
 		}
-		for (CibMount mount : old.stream().filter(one -> !has(wanted, one.point())).toList()) {
-			Optional<CibMount> parent = parent(mount, wanted);
-			if (parent.isPresent() || mount.users().stream().anyMatch(staying::contains)) {
-				if (site.isEmpty() || parent.isEmpty() && (draft.isOffline()
-						|| wanted.stream().anyMatch(moved -> moved.device().equals(mount.device())))) {
-					unchecked = unchecked.and(Risk.DATA.unchecked("uncovering old files at " + mount.point()));
-				} else if (parent.isPresent()) {
-					removeInner(mount);
-				} else {
-					removeOuter(mount);
-				}
-			}
+		for (CibMount mount : going) {
+			remove(mount);
+		}
+		for (Map.Entry<String, String> database : before.databases().entrySet()) {
+			followDatabase(database.getKey(), database.getValue());
 		}
 	}
 
-	private static boolean has(List<CibMount> mounts, String point) {
-		return mounts.stream().anyMatch(mount -> mount.point().equals(point));
+	private boolean isAmong(CibMount mount, List<CibMount> mounts) {
+		return mounts.stream().anyMatch(other -> other.point().equals(mount.point()) && isOnSameDevice(mount, other));
+	}
+
+	private boolean isOnSameDevice(CibMount one, CibMount other) {
+		return one.device().equals(other.device()) || ManagedStorage.usualPath(draft.cluster(), one.device())
+				.equals(ManagedStorage.usualPath(draft.cluster(), other.device()));
 	}
 
 	/** The innermost file system around a mount that the cluster has and keeps. */
-	private Optional<CibMount> parent(CibMount mount, List<CibMount> wanted) {
-		return old.reversed().stream().filter(outer -> outer.contains(mount.point()) && has(wanted, outer.point()))
-				.findFirst();
+	private Optional<CibMount> parent(CibMount mount) {
+		return old.reversed().stream().filter(outer -> outer.contains(mount.point())
+				&& wanted.stream().anyMatch(kept -> kept.point().equals(outer.point()))).findFirst();
 	}
 
-	private void add(String point, Optional<CibMount> parent, List<String> users) throws IOException {
-		List<String> nodes = nodesOf(parent.map(outer -> List.of(outer.primitive().id())).orElse(users));
-		if (parent.isPresent() && nodes.isEmpty()) {
-			refuseUnseen(point, parent.get());
+	private void add(CibMount mount) throws IOException {
+		String point = mount.point();
+		Optional<CibMount> parent = parent(mount);
+		Set<String> live = forecast.cib().configuration().byId().keySet();
+		List<String> users = Stream.concat(mount.users().stream().filter(live::contains),
+				parent.stream().flatMap(outer -> outer.users().stream())).distinct().toList();
+		if (parent.isEmpty() && users.isEmpty()) {
 			return;
 		}
-		// While a service without shared storage is stopped, any node may have its files.
-		Map<String, Below> holding = new LinkedHashMap<>();
-		for (String node : nodes.isEmpty() ? draft.members() : parent.isPresent() ? nodes.subList(0, 1) : nodes) {
-			look(node, point).filter(below -> parent.isPresent() ? below.hasEntries() : below.hasFiles())
-					.ifPresent(below -> holding.put(node, below));
-		}
-		if (holding.size() > 1) {
-			draft.refuse(RefusalCode.STORAGE, WordList.of(holding.keySet()) + " each have files at " + point
-					+ ", which the new volume would hide. Have the service run on the one node whose files count.");
-		}
-		String node = Stream.of(holding.keySet(), nodes, draft.members()).flatMap(Collection::stream).findFirst()
-				.orElseThrow();
-		added.put(point, new LivePath(new CopyFiles(forecast, node, parent, users), !holding.isEmpty(),
-				holding.values().stream().mapToLong(Below::bytes).sum()));
-	}
-
-	private void removeInner(CibMount mount) throws IOException {
-		List<String> nodes = nodesOf(List.of(mount.primitive().id()));
-		if (nodes.isEmpty()) {
-			// An apply stops the file system itself only after the copy.
-			if (!CibEdits.isStoppedByApply(mount.primitive())) {
-				refuseUnseen(mount.point(), mount);
-			}
+		List<String> active = parent.isPresent() ? nodesOf(parent.get()) : nodesOf(users);
+		String node = active.isEmpty() ? nodeWithStorage(mount) : active.getFirst();
+		livePaths.put(point, new LivePath(node, Filling.WITHOUT_FILES, Optional.empty()));
+		if (left.isAgreed(point)) {
 			return;
 		}
-		Optional<Below> below = look(nodes.getFirst(), mount.point()).filter(Below::hasEntries);
-		if (below.isEmpty()) {
-			noteEmpty(mount);
-		} else if (below.get().bytesAbove() > below.get().freeBytes()) {
-			draft.refuse(RefusalCode.STORAGE, "The files at " + mount.point() + " have to replace the stale ones below "
-					+ "that mount. They take " + ShellLines.size(below.get().bytesAbove()) + ", but only "
-					+ ShellLines.size(below.get().freeBytes()) + " are free there. Make room first.");
+		if (active.isEmpty() && (parent.isPresent() || !draft.absentNodes().isEmpty())) {
+			left.refuse(point, "A new mount would hide any files at " + point + ", which cannot be seen while their "
+					+ "service is stopped. Start it, and plan again.");
+			return;
+		}
+		// Outside shared storage, each node has a directory of its own. The one that is in use counts first.
+		Map<String, PathView> holding = holding(parent.isPresent() ? List.of(node) : active, point, parent.isPresent());
+		if (holding.isEmpty() && parent.isEmpty()) {
+			holding = holding(draft.members().stream().filter(other -> !active.contains(other)).toList(), point, false);
+		}
+		if (holding.isEmpty()) {
+			livePaths.put(point, new LivePath(node, Filling.FIRST_DATA, Optional.empty()));
+		} else if (!fillable.contains(point)) {
+			left.refuse(point, "A new mount would hide the files at " + point + ". " + whyNoCopy(mount));
+		} else if (holding.size() > 1 || !active.isEmpty() && Collections.disjoint(active, holding.keySet())) {
+			left.refuse(point, "The new volume would hide the files at " + point + " on "
+					+ WordList.of(holding.keySet()) + ". Have the service run on the one node whose files count.");
 		} else {
-			copiedBack.put(mount.point(), new CopyFiles(forecast, nodes.getFirst(), Optional.of(mount), mount.users()));
+			holding.forEach((holder, view) -> addTransfer(new FileTransfer(point, Optional.empty(), mount.device(),
+					new CopyFiles(forecast, holder, parent, users), view)));
+		}
+	}
+
+	private Map<String, PathView> holding(List<String> nodes, String point, boolean countsDirectories)
+			throws IOException {
+		Map<String, PathView> holding = new LinkedHashMap<>();
+		for (String node : nodes) {
+			PathView view = PathView.ask(forecast, node, point, "");
+			if (countsDirectories ? view.hasEntries() : view.hasFiles()) {
+				holding.put(node, view);
+			}
+		}
+		return holding;
+	}
+
+	private void replace(CibMount source, CibMount target) throws IOException {
+		String point = source.point();
+		String node = nodeWithStorage(source);
+		livePaths.put(point, new LivePath(node, Filling.WITHOUT_FILES, Optional.empty()));
+		if (left.isAgreed(point)) {
+			return;
+		}
+		PathView view = PathView.ask(forecast, node, point, target.device());
+		if (view.isSameDevice() || isCopied(source, target.device())) {
+			livePaths.put(point, new LivePath(node, Filling.NONE, Optional.empty()));
+		} else if (fillable.contains(point)) {
+			addTransfer(new FileTransfer(point, Optional.of(source), target.device(), stop(source, node), view));
+		} else if (!view.isVolumeEmpty()) {
+			left.refuse(point, "The files at " + point + " are on " + source.device() + ", and the service would start "
+					+ "on " + target.device() + " instead. " + whyNoCopy(target));
+		}
+	}
+
+	private void remove(CibMount mount) throws IOException {
+		String point = mount.point();
+		Optional<CibMount> parent = parent(mount);
+		boolean hasUsers = Stream.concat(Stream.of(mount), parent.stream()).flatMap(one -> one.users().stream())
+				.map(staying::get).anyMatch(user -> user != null && ServicePaths.mayUseFiles(user));
+		// Whoever takes a path out of the servers' settings too has meant it.
+		boolean isNeeded = after.namesWithin(point) || hasUsers && !before.namesWithin(point);
+		if (!isNeeded && parent.isEmpty() || left.isAgreed(point) || isCopied(mount, "")) {
+			return;
+		}
+		String node = nodeWithStorage(mount);
+		PathView view = PathView.ask(forecast, node, point, "");
+		if (parent.isEmpty()) {
+			removeOuter(mount, view);
+		} else if (!nodesOf(parent.get()).contains(node)) {
+			left.refuse(point, "The files at " + point + " cannot be copied off their volume while "
+					+ parent.get().primitive().id() + " is stopped. Start its service, and plan again.");
+		} else if (!view.hasEntries() && (!isNeeded || view.isVolumeEmpty() && !plansStorage)) {
+			draft.note("Any files of " + point + " stay on " + mount.device() + ".");
+		} else if (!plansStorage) {
+			left.refuse(point, "Without its volume, the service would find stale files or none at " + point + ". "
+					+ whyNoCopy(mount));
+		} else if (view.bytesAbove() > view.freeBytes()) {
+			left.refuse(point, "The files at " + point + " have to be copied off their volume. They take "
+					+ ShellLines.size(view.bytesAbove()) + ", but only " + ShellLines.size(view.freeBytes())
+					+ " are free in " + parent.get().point() + ". Make room first.");
+		} else {
+			transfers.add(new FileTransfer(point, Optional.of(mount), "", stop(mount, node), view));
 		}
 	}
 
 	/** Each node has a directory of its own there, so there is no one place to copy to. */
-	private void removeOuter(CibMount mount) throws IOException {
+	private void removeOuter(CibMount mount, PathView view) throws IOException {
+		String point = mount.point();
+		// An inner mount that keeps its place in a moved outer one is judged with that.
+		if (old.stream().anyMatch(outer -> outer.contains(point) && wanted.stream().anyMatch(moved -> isOnSameDevice(
+				outer, moved) && isAmong(new CibMount(mount.primitive(),
+						moved.point() + point.substring(outer.point().length()), mount.device()), wanted)))) {
+			return;
+		}
+		Set<String> stale = draft.isOffline() ? Set.of() : holding(draft.members(), point, false).keySet();
+		if (!stale.isEmpty()) {
+			left.refuse(point, "Without its volume, the service would start on the stale files below the mount at "
+					+ point + " on " + WordList.of(stale) + ". The current ones stay on " + mount.device() + ".");
+		} else if (!view.isVolumeEmpty() || !draft.absentNodes().isEmpty()) {
+			left.refuse(point, "The service would no longer find the files of " + mount.device() + " at " + point
+					+ ". No shared storage is left there to copy them to.");
+		}
+	}
+
+	/** A database that is given another directory finds its tables only if they are there already. */
+	private void followDatabase(String id, String from) throws IOException {
+		String to = after.databases().getOrDefault(id, from);
+		if (to.equals(from) || after.placeOf(to).equals(before.placeOf(from)) || left.isAgreed(from)) {
+			return;
+		}
+		boolean isThere = !draft.isOffline() && after.placeOf(to).equals(before.placeOf(to));
+		if (isThere) {
+			List<String> nodes = before.holderOf(to).map(this::nodesOf).orElse(draft.members());
+			isThere = !holding(nodes, to, false).isEmpty();
+		}
+		if (!isThere) {
+			left.refuse(from, id + " has its data in " + from + ", and none is seen in " + to + ". Copy it there, or "
+					+ "keep the directory and change only the device that is mounted there.");
+		}
+	}
+
+	private void addTransfer(FileTransfer transfer) {
+		transfers.add(transfer);
+		livePaths.put(transfer.point(), new LivePath(transfer.stop().node(), Filling.COPY, Optional.of(transfer)));
+	}
+
+	/** A file system that is not mounted is held stopped too, and read from its device. */
+	private CopyFiles stop(CibMount source, String node) {
+		List<String> users = new ArrayList<>(source.users());
+		if (!nodesOf(source).isEmpty()) {
+			return new CopyFiles(forecast, node, Optional.of(source), users);
+		}
+		users.addFirst(source.primitive().id());
+		return new CopyFiles(forecast, node, parent(source).filter(outer -> !nodesOf(outer).isEmpty()), users);
+	}
+
+	/** Whether an interrupted apply has finished the copy, and has held the old file system stopped since. */
+	private boolean isCopied(CibMount source, String device) throws IOException {
+		if (!CibEdits.isStoppedByApply(source.primitive()) || !nodesOf(source).isEmpty()) {
+			return false;
+		}
 		for (String node : draft.members()) {
-			look(node, mount.point()).filter(Below::hasFiles).ifPresent(stale -> draft.refuse(RefusalCode.STORAGE,
-					"Without its volume, the service would start on the stale files that " + node + " has below the "
-							+ "mount at " + mount.point() + ". Disable the service, and move those files away first."));
+			if (!PathView.ask(forecast, node, source.point(), "").hasRecord(CopyRecord.State.IN_USE, device)) {
+				return false;
+			}
 		}
-		noteEmpty(mount);
+		return true;
 	}
 
-	private void noteEmpty(CibMount mount) {
-		unchecked = unchecked.and(Risk.SERVICES.unchecked("an empty " + mount.point()));
-		draft.note("The files of " + mount.point() + " stay on " + mount.device()
-				+ ", where the service no longer sees them.");
+	private String whyNoCopy(CibMount mount) {
+		if (!draft.absentNodes().isEmpty()) {
+			return "Apply copies files only with all nodes, so wait for " + WordList.of(draft.absentNodes()) + ".";
+		} else if (draft.state().skips(Skip.STORAGE)) {
+			return "Apply copies no files while it skips the storage.";
+		}
+		return plansStorage ? "Apply copies only to a disk that is free, and that one node mounts. " + mount.device()
+				+ " is none." : "Apply copies no files, because the design does not manage the storage.";
 	}
 
-	private void refuseUnseen(String point, CibMount holder) {
-		draft.refuse(RefusalCode.UNSEEN, "A mount at " + point + " comes or goes, and the files there cannot be seen "
-				+ "while " + holder.primitive().id() + " is stopped. Start its service, and plan again.");
+	private List<String> nodesOf(CibMount mount) {
+		return nodesOf(List.of(mount.primitive().id()));
 	}
 
-	/** A procedure cannot ask, so it checks that the service is on the first node. */
 	private List<String> nodesOf(List<String> ids) {
-		return draft.isOffline() ? draft.members().subList(0, 1) : draft.members().stream().filter(node -> forecast
-				.monitor().filter(now -> !Collections.disjoint(now.activeOn(List.of(draft.uname(node))), ids))
-				.isPresent()).toList();
+		return new ServiceNodes(forecast).running(ids);
 	}
 
-	/** Not a part of the survey, because counting a service's files takes long. Empty after refusing. */
-	private Optional<Below> look(String node, String point) throws IOException {
-		if (draft.isOffline()) {
-			return Optional.of(new Below(true, true, 0, 0, 0));
-		}
-		NodeShell.Result result = forecast.shells().query(node, Scripts.WORK_DIRECTORY
-				+ Scripts.print(CopyFilesStep.standalone())
-				+ " > \"$work/copy\"\nsh \"$work/copy\" look " + quote(point));
-		Matcher answer = ANSWER.matcher(result.output().strip());
-		if (!result.isOk() || !answer.matches()) {
-			return draft.known(new Fact.Unknown<>(node + " has not told what is at " + point
-					+ ": " + result.lastWords()));
-		}
-		return Optional.of(new Below(answer.group(1).equals("1"), answer.group(2).equals("1"),
-				1024 * Long.parseLong(answer.group(3)), 1024 * Long.parseLong(answer.group(4)),
-				1024 * Long.parseLong(answer.group(5))));
+	private String nodeWithStorage(CibMount mount) {
+		return new ServiceNodes(forecast).of(mount.primitive().topResource().id()).orElse(draft.members().getFirst());
 	}
 
-	Map<String, LivePath> added() {
-		return added;
+	Map<String, LivePath> livePaths() {
+		return livePaths;
 	}
 
-	/** The nodes and the files were chosen as the cluster is now, so no earlier step may move or restart anything. */
-	void refuseOtherWork(List<Step> earlier) {
-		List<String> points = Stream.concat(added.keySet().stream(), copiedBack.keySet().stream()).toList();
-		if (!copies().isEmpty() && (earlier.stream().anyMatch(step -> step.effect() == Effect.ONE_NODE_AT_A_TIME)
-				|| forecast.isStopped() || !forecast.ownProperties().isEmpty() || copiedBack.keySet().stream()
-						.anyMatch(gone -> points.stream().anyMatch(other -> other.startsWith(gone + "/"))))) {
-			draft.refuse(RefusalCode.UNSUPPORTED, "The files at " + WordList.of(points) + " have to be copied. Add or "
-					+ "remove each of these mounts in a change of its own, which restarts no node.");
-		}
-	}
-
-	/** Before new file systems are filled, which may take these files along. */
-	void addCopiesBack() throws IOException {
-		for (Map.Entry<String, CopyFiles> mount : copiedBack.entrySet()) {
-			StepBuilder step = draft.step(StepKind.STORAGE, "Copy the files of " + mount.getKey() + " off their volume")
-					.note("Any stale files below this mount are set aside, and the current ones take "
-							+ "their place. The service is stopped from here until the design is loaded.");
-			mount.getValue().add(step, List.of(), CopyFilesStep.call("back", mount.getKey()), List.of());
-		}
-	}
-
-	/** Right after the step that loads the design. */
-	void finishLoad() {
-		if (draft.stepCount() > 0) {
-			draft.lastStep().risks(unchecked);
-		}
-		copies().stream().filter(copy -> draft.isOffline()).forEach(copy -> copy.addStartByHand(draft.lastStep()));
-	}
-
-	private List<CopyFiles> copies() {
-		return Stream.concat(added.values().stream().filter(LivePath::holdsFiles).map(LivePath::copy),
-				copiedBack.values().stream()).toList();
+	List<FileTransfer> transfers() {
+		return transfers;
 	}
 }

@@ -68,6 +68,7 @@ final class StorageChanges {
 	}
 
 	private final List<Work> work = new ArrayList<>();
+	private final List<Work> late = new ArrayList<>();
 	private final List<Precondition> beforeNextWrite = new ArrayList<>();
 	private final Set<String> refusals = new LinkedHashSet<>();
 	private final Set<String> notes = new LinkedHashSet<>();
@@ -122,6 +123,16 @@ final class StorageChanges {
 
 	List<Work> work() {
 		return work;
+	}
+
+	/** Has work wait until Pacemaker has promoted its DRBD resource. */
+	void postpone(Work added) {
+		late.add(added);
+	}
+
+	/** The part of {@link #work} that is postponed. */
+	List<Work> late() {
+		return late;
 	}
 
 	Set<String> refusals() {

@@ -77,6 +77,10 @@ final class StorageSite {
 		return nodes.get(node.name().value());
 	}
 
+	EffectiveNode node(String name) {
+		return cluster().nodes().stream().filter(node -> name(node).equals(name)).findFirst().orElseThrow();
+	}
+
 	NodeStorage named(String node) {
 		return nodes.get(node);
 	}
@@ -103,7 +107,7 @@ final class StorageSite {
 	}
 
 	/** On other nodes, the same path may be another disk. */
-	private List<String> users(String device) {
+	List<String> users(String device) {
 		return users.getOrDefault(device, List.copyOf(new TreeSet<>(nodes.keySet())));
 	}
 

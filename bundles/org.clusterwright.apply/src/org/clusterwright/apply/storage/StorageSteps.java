@@ -50,7 +50,7 @@ public final class StorageSteps {
 	/** Absent where storage is not planned: on a practice cluster, on rhcs3, and without a node. */
 	private final Optional<StorageSite> site;
 	private final List<FileChange> drbdFiles;
-	private Optional<MountChanges> mounts = Optional.empty();
+	private Optional<DataSteps> data = Optional.empty();
 	private boolean needsLockManager;
 	/** Also those that a practice cluster only makes in its CIB. */
 	private List<DrbdMove> moves = List.of();
@@ -95,12 +95,9 @@ public final class StorageSteps {
 				.orElse("");
 	}
 
-	/** Asks the nodes about the mount points that come or go. A practice cluster mounts nothing. */
+	/** Asks the nodes about the paths whose storage changes. */
 	public void findMountChanges(Forecast forecast) throws IOException {
-		if (!draft.isBuild() && !draft.isSimulated()) {
-			mounts = Optional.of(new MountChanges(forecast));
-			mounts.get().find(site.filter(known -> draft.design().manages(ManagedPart.STORAGE)));
-		}
+		data = Optional.of(new DataSteps(forecast, site.filter(known -> draft.design().manages(ManagedPart.STORAGE))));
 	}
 
 	/**
@@ -193,7 +190,7 @@ public final class StorageSteps {
 		lvm.plan(false);
 		fileSystems.plan();
 		noteGrownGuests(known);
-		new FirstData(known, mounts.map(MountChanges::added).orElse(Map.of())).plan();
+		new FirstData(known, data).plan();
 		fileSystems.release();
 		lvm.release();
 		drbd.release();
@@ -250,7 +247,12 @@ public final class StorageSteps {
 	 * or in a build, no service runs and DRBD is down.
 	 */
 	public void addSteps() throws IOException {
-		mounts.ifPresent(known -> known.refuseOtherWork(draft.steps()));
+		List<Work> late = site.map(known -> known.changes().late()).orElse(List.of());
+		data.ifPresent(steps -> steps.refuseOtherWork(!late.isEmpty()));
+		if (data.isPresent() && site.isPresent()) {
+			draft.firstStep(StepKind.PACKAGES)
+					.ifPresent(step -> data.get().firstFiles().markEmptyPoints(site.get(), step));
+		}
 		site.ifPresent(known -> moves.forEach(move -> new DrbdMoveWork(known, move).addRelease(draft)));
 		List<FileChange> files = draft.take(file -> !file.isRemoved()
 				&& (file.kind() == FileKind.DRBD || file.kind() == FileKind.LVM));
@@ -269,17 +271,24 @@ public final class StorageSteps {
 		for (Work work : all.stream().filter(one -> one.kind() == Kind.RELOAD && !isStopped).toList()) {
 			add(work);
 		}
-		if (mounts.isPresent()) {
-			mounts.get().addCopiesBack();
+		if (data.isPresent()) {
+			data.get().addCopiesBack();
 		}
-		for (Work work : all.stream().filter(one -> one.kind() != Kind.RELOAD).toList()) {
+		for (Work work : all.stream().filter(one -> one.kind() != Kind.RELOAD && !late.contains(one)).toList()) {
 			add(work);
+		}
+		if (data.isPresent()) {
+			data.get().addHandover();
+			for (Work work : late) {
+				add(work);
+			}
+			data.get().addSwitch();
 		}
 	}
 
 	/** Right after the step that loads the design. */
 	public void finishLoad() {
-		mounts.ifPresent(MountChanges::finishLoad);
+		data.ifPresent(DataSteps::finishLoad);
 	}
 
 	private void add(Work work) throws IOException {

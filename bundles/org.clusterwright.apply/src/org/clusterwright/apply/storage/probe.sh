@@ -130,9 +130,12 @@ in_use() {
 	for source in $(echo "$sources" | grep '^/dev/' | sort -u); do echo "in-use $(readlink -f "$source")"; done
 }
 
-# Prints how many bytes of its device a mounted file system leaves unused.
+# Prints how many bytes of its device a mounted file system leaves unused, or that a mount would hide files.
 mounted() { # mount point
-	found=$(findmnt -nvo FSTYPE,SOURCE --mountpoint "$1") || return 0
+	if ! found=$(findmnt -nvo FSTYPE,SOURCE --mountpoint "$1"); then
+		[ ! -d "$1" ] || [ -z "$(find "$1/" -xdev ! -type d -print -quit 2>&1)" ] || echo "own-files $1"
+		return 0
+	fi
 	source=${found##* }
 	case $found in
 	ext[234]\ *)

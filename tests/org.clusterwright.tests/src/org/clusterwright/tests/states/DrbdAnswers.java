@@ -2,7 +2,6 @@ package org.clusterwright.tests.states;
 
 import java.util.List;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 
 /** What a node tells of DRBD, in the lines of the recorded answers. */
 record DrbdAnswers(ModelCluster cluster, Machine node) {
@@ -26,10 +25,16 @@ record DrbdAnswers(ModelCluster cluster, Machine node) {
 	/** The recording has one resource. A second one gets its lines, with other names and numbers. */
 	private String each(Function<ReplicatedData, String> lines) {
 		String disk = node.id.equals("1") ? "sda" : "sdb";
-		return cluster.data.stream().filter(data -> data.isDrbd).map(data -> data == cluster.drbd().orElseThrow()
-				? lines.apply(data) : lines.apply(data).replaceAll("files|data(?=-1)", "more")
-						.replaceAll("(minor[: ]|drbd|^ )0", "$11").replace(disk, "sdc").replace("7789", "7790"))
-				.collect(Collectors.joining());
+		StringBuilder all = new StringBuilder();
+		int minor = 0;
+		for (ReplicatedData data : cluster.data.stream().filter(one -> one.isDrbd).toList()) {
+			all.append(minor == 0 ? lines.apply(data)
+					: lines.apply(data).replaceAll("files|data(?=-1)", data.id.substring("drbd-".length()))
+							.replaceAll("(minor[: ]|drbd|^ )0", "$1" + minor).replace(disk, minor == 1 ? "sdc" : "sde")
+							.replace("7789", String.valueOf(7789 + minor)));
+			minor++;
+		}
+		return all.toString();
 	}
 
 	String events() {
@@ -98,7 +103,7 @@ record DrbdAnswers(ModelCluster cluster, Machine node) {
 			return END + "end\n";
 		}
 		return Texts.lines(Texts.all("(<nvpair .*name=\"device\".*)", node.configuration).stream().map("cib "::concat))
-				+ events() + each(this::storage) + (cluster.layout == Layout.VOLUMES ? LUN : "");
+				+ events() + each(this::storage) + (cluster.layout.hasVolumes() ? LUN : "");
 	}
 
 	private String storage(ReplicatedData data) {

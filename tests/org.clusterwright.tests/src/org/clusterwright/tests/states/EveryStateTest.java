@@ -2,6 +2,7 @@ package org.clusterwright.tests.states;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -9,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -25,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 @StartsPrograms
 class EveryStateTest {
 	private static final int STATES = Integer.parseInt(System.getenv().getOrDefault("STATES", "11"));
+	private static final int MIRRORS = Integer.parseInt(System.getenv().getOrDefault("MIRRORS", "1"));
 	private static final long SEED = Long.parseLong(System.getenv().getOrDefault("STATES_SEED", "1"));
 
 	@TempDir
@@ -60,6 +63,40 @@ class EveryStateTest {
 		assertTrue(interruptions >= STATES, "too few were interrupted");
 	}
 
+	/** After all changes of storage come MIRRORS seeds, each with a fault, another order and an interruption. */
+	@Test
+	void theFilesFollowTheServiceOnEitherNode() {
+		assumeTrue(System.getenv("TRIAL") == null);
+		tools = new PacemakerTools(directory);
+		for (String order : Order.OF_STORAGE) {
+			boolean isPlain = !order.contains("--");
+			mirror("spare, on node1" + (order.contains("--without") ? ", crashed node2" : "") + " / " + order
+					+ (isPlain ? " => done" : ""));
+		}
+		List<Fault> faults = Stream.of(Fault.values()).filter(fault -> fault.fits(Layout.SPARE)).toList();
+		for (long seed = SEED; seed < SEED + MIRRORS; seed++) {
+			Random random = new Random(new Random(seed).nextLong());
+			String state = "spare, on node1, " + Trial.word(any(faults, random)) + " node" + (1 + random.nextInt(2));
+			mirror(state + " / " + any(Order.OF_STORAGE, random));
+			mirror(state + " / " + any(Order.ALL.stream().filter(Layout.SPARE::takes).toList(), random)
+					.replace("NODE", any(Layout.SPARE.nodes(), random)));
+			run("spare, on node2 / " + any(Order.OF_STORAGE, random).split(" --")[0] + " / "
+					+ any(List.of("cancel", "kill", "fail"), random) + " " + (1 + random.nextInt(20)));
+		}
+		assertNoFailure();
+	}
+
+	/** Exchanging the nodes' states changes nothing in a plan but names and order. */
+	private void mirror(String text) {
+		String mirrored = Texts.match("node(\\d)", text)
+				.replaceAll(node -> node.group(1).equals("1") ? "node2" : "node1");
+		List<List<String>> plans = Stream.of(text, mirrored).flatMap(one -> run(one).stream()).map(trial -> trial
+				.outline().stream().map(line -> line.replaceAll("node\\d", "NODE")).sorted().toList()).toList();
+		if (Set.copyOf(plans).size() > 1) {
+			fail("the nodes are not treated alike: " + plans, text);
+		}
+	}
+
 	/** Every fault has its turn before one comes again. */
 	private static List<Fault> deal(List<Fault> deck, int count, Random random) {
 		return Stream.generate(() -> {
@@ -72,7 +109,8 @@ class EveryStateTest {
 
 	private void giveAllOrders(List<Fault> faults, Random random) {
 		Layout layout = any(Stream.of(Layout.values())
-				.filter(one -> faults.stream().allMatch(fault -> fault.fits(one))).toList(), random);
+				.filter(one -> one != Layout.SPARE && faults.stream().allMatch(fault -> fault.fits(one))).toList(),
+				random);
 		String state = Trial.word(layout) + faults.stream()
 				.map(fault -> ", " + Trial.word(fault) + " " + any(layout.nodes(), random))
 				.collect(Collectors.joining());

@@ -23,7 +23,9 @@ enum Layout {
 	/** Three nodes without DRBD, and with SBD on a watchdog alone. */
 	SBD,
 	/** Two nodes with two DRBD resources, one mounted inside the other. */
-	VOLUMES;
+	VOLUMES,
+	/** The same with a third that is unused, and with no preferred node. */
+	SPARE;
 
 	private static final String RECORDED = "testdata/machines/recorded/";
 	private static final String INNER = "start fs wal { id wal  device /dev/drbd1  mountpoint /srv/wal  fstype ext4 }";
@@ -38,6 +40,10 @@ enum Layout {
 
 	boolean hasDrbd() {
 		return this != DATABASE && this != SBD;
+	}
+
+	boolean hasVolumes() {
+		return this == VOLUMES || this == SPARE;
 	}
 
 	List<String> nodes() {
@@ -74,6 +80,10 @@ enum Layout {
 			case "no-volume" -> text().replace(INNER, "");
 			case "volume" -> text().replace(INNER, INNER + INNER.replace("wal", "log").replace("drbd1", "sdd"))
 					.replace("protect yes", "protect yes\ndisk sdd size 1GiB { shared yes }");
+			case "moved-volume" -> text().replace("/dev/drbd1", "/dev/sdd")
+					.replace("protect yes", "protect yes\ndisk sdd size 1GiB { shared yes }");
+			case "drbd-volume" -> text().replace("start fs wal { id wal  device /dev/drbd1",
+					"start drbd spare  start fs wal { id wal  device /dev/drbd2");
 			case "ping" -> text().replace("protect yes", "protect yes\nprimitive p ocf:pacemaker:ping");
 			default -> throw new IllegalArgumentException(change);
 			});
@@ -84,7 +94,10 @@ enum Layout {
 
 	/** Whether a change of {@link #design(String)} means anything here. */
 	boolean takes(String change) {
-		return change.contains("volume") ? this == VOLUMES : !change.contains("sbd") || this == SBD;
+		if (change.contains("drbd-volume")) {
+			return this == SPARE;
+		}
+		return change.contains("volume") ? hasVolumes() : !change.contains("sbd") || this == SBD;
 	}
 
 	private String withLongerWatchdog() {
@@ -111,6 +124,9 @@ enum Layout {
 		case SBD -> text.replaceAll(storage, "").replaceAll("method bmc .*|bmc 10.*", "")
 				.replaceAll("fence-device .*", "pacemaker { option stonith-watchdog-timeout 10 }\n"
 						+ "raw /etc/default/sbd at file \"SBD_WATCHDOG_TIMEOUT=5\"");
+		case SPARE -> VOLUMES.text().replaceFirst("disk sdb(.*)data(.*)", "$0\ndisk sde$1spare$2")
+				.replaceFirst("resource more .*", "$0\nresource spare on sde1 { minor 2  port 7791 }")
+				.replaceAll("failover-domain .*| in prefer_node1", "");
 		case VOLUMES -> text.replaceFirst("disk sdb(.*)data(.*)", "$0\ndisk sdc$1more$2")
 				.replaceFirst("resource files .*", "$0\nresource more on sdc1 { minor 1  port 7790 }")
 				.replace(app, "start fs outer { id outer  mountpoint /srv  fstype ext4  start drbd more { "

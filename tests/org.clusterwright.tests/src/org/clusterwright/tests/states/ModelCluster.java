@@ -3,12 +3,9 @@ package org.clusterwright.tests.states;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Stream;
 
 /** The truth about a cluster, and how it reacts. Votes and fencing are modeled; Pacemaker's scheduler is real. */
 final class ModelCluster {
@@ -25,8 +22,7 @@ final class ModelCluster {
 	/** What has happened, for the report of a violation. */
 	final List<String> trace = new ArrayList<>();
 	final Checker checker = new Checker(this);
-	/** For a mount point, where its current files are: true is on its volume, and false below that. */
-	final Map<String, Set<Boolean>> currentFiles = new HashMap<>();
+	final ModelFiles files = new ModelFiles(this);
 	boolean fenceDevicesWork = true;
 	boolean quorumDeviceWorks = true;
 	/** The user's design is from before the quorum device was added. */
@@ -41,8 +37,11 @@ final class ModelCluster {
 		if (layout != Layout.SBD) {
 			data.add(new ReplicatedData(this, layout.hasDrbd() ? "drbd-" + layout.service() : REPLICA));
 		}
-		if (layout == Layout.VOLUMES) {
+		if (layout.hasVolumes()) {
 			data.add(new ReplicatedData(this, "drbd-more"));
+		}
+		if (layout == Layout.SPARE) {
+			data.add(new ReplicatedData(this, "drbd-spare"));
 		}
 		for (Machine node : nodes) {
 			node.files.putAll(layout.files(node.name));
@@ -155,6 +154,20 @@ final class ModelCluster {
 			configure(node, CibText.configurationOf(after));
 		}
 		return !after.isEmpty();
+	}
+
+	/** Moves the service and its DRBD to a node, and a spare DRBD resource away from it. No constraint is left. */
+	void gatherOn(Machine target) {
+		String before = target.configuration;
+		for (Machine node : nodes) {
+			if (node != target || layout == Layout.SPARE) {
+				edit(target, "crm_resource --ban --node " + node.uname + " --resource "
+						+ (node == target ? "drbd-spare-clone --promoted" : layout.service()));
+			}
+		}
+		settle();
+		configure(target, before);
+		settle();
 	}
 
 	/** It and the others lose sight of each other. */
@@ -286,12 +299,7 @@ final class ModelCluster {
 			return false;
 		} else {
 			node.running.put(id, new Machine.Instance(false, operation.digest()));
-			Stream.of("wal", "log").filter(point -> id.equals(APP)).forEach(point -> {
-				boolean isOnVolume = node.running.containsKey(point);
-				Set<Boolean> current = currentFiles.put(point, Set.of(isOnVolume));
-				checker.require(current == null || current.contains(isOnVolume),
-						"the service starts without its files");
-			});
+			files.started(id, node);
 			copies.ifPresent(one -> one.on(node).isStandAlone = one.on(node).hasDiverged);
 		}
 		copies.ifPresent(ReplicatedData::update);

@@ -157,7 +157,9 @@ final class ModelShells implements Shells.Login, Shells.Clock {
 			return result(node.runsPacemaker,
 					node.runsPacemaker ? cluster.tools.monitor(CibText.live(cluster, node)) : "");
 		} else if (script.contains("copy\" look ")) {
-			return result(true, node.running.containsKey("outer") ? "below 1 1 100 900 100" : "below 0 0 0 900 0");
+			return result(true, ModelFiles.look(node, Texts.first("copy\" look /srv/?(\\w*)", script)));
+		} else if (script.startsWith("sh steps/44-copy-files.sh record ")) {
+			return result(true, node.files.getOrDefault(ModelFiles.RECORD + Texts.first("/srv/(\\w+)", script), ""));
 		} else if (script.contains("journalctl --quiet")) {
 			return result(true, "");
 		} else if (script.contains("CIB_file=$work/")) {

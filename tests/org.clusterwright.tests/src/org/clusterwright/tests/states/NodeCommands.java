@@ -4,7 +4,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
@@ -176,12 +175,14 @@ final class NodeCommands {
 	private void addVolumes() {
 		test("mountpoint -q /srv(/wal)? .*", match -> node.running.containsKey(match.group(1) == null
 				? "outer" : "wal"));
-		on("sh steps/44-copy-files.sh (?:onto|back) /srv/(\\w+).*", match -> {
-			if (cluster.checker.hosts(ModelCluster.APP).isEmpty() && node.running.containsKey("outer")) {
-				cluster.currentFiles.put(match.group(1), Set.of(true, false));
-			}
-		});
-		ignore("sh steps/44-copy-files.sh check .*", "echo yes \\| sh steps/42-.*", "unshare --mount .*");
+		test("sh steps/44-copy-files.sh (onto|back|move|begin|use) /srv/(\\w+) ?(/dev/\\w+)?.*",
+				match -> cluster.files.run(node, match.group(1), match.group(2), match.group(3)));
+		on("TEXT(\\d+) \\| sh steps/44-copy-files.sh keep-record /srv/(\\w+)",
+				match -> node.files.put(ModelFiles.RECORD + match.group(2), text(match.group(1))));
+		test("(?:drbdadm role |crm_resource --locate --resource drbd-)(\\w+).*",
+				match -> node.isPromoted("drbd-" + match.group(1)));
+		ignore("sh steps/44-copy-files.sh check.*", "echo yes \\| sh steps/42-.*", "unshare --mount .*", "sync",
+				"\\[ \"\\$\\(blkid .*");
 	}
 
 	/** systemd stops Pacemaker before corosync. */

@@ -2,6 +2,7 @@ package org.clusterwright.tests.states;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
@@ -39,6 +40,8 @@ final class Operator {
 	Checker.Agreement agreement;
 	String warnings = "";
 	final List<String> without;
+	/** The plan without its wording: its refusals' codes, its consents, and the kind of each step. */
+	final List<String> outline = new ArrayList<>();
 	private final ModelCluster cluster;
 	private final Order order;
 	private final Path home;
@@ -69,6 +72,13 @@ final class Operator {
 		return ending;
 	}
 
+	private void outline(ChangePlan plan) {
+		plan.refusals().values().forEach(code -> outline.add("refused: " + code));
+		outline.add("needs " + ClusterChanges.Consent.neededFor(plan));
+		plan.risk().gaps().forEach(gap -> outline.add("not checked: " + gap.cause()));
+		plan.steps().forEach(step -> outline.add(step.title() + ": " + step.effect() + " " + step.services()));
+	}
+
 	private void agree(Checker.Agreement given, Runnable meanwhile) {
 		cluster.trace.add(given.toString());
 		meanwhile.run();
@@ -85,6 +95,8 @@ final class Operator {
 				order.text().contains("service") ? cluster.layout.service() : "", order.node(),
 				order.verb().equals("update") ? "update-packages" : "", without));
 		warnings = plan.warnings().toString();
+		outline.add("can run: " + plan.canRun() + ", outage: " + plan.isOutage() + ", data: " + plan.destroysData());
+		plan.job().ifPresent(this::outline);
 		if (!plan.canRun()) {
 			return ending(plan.obstacles().isEmpty() ? Ending.NOTHING_TO_DO : Ending.REFUSED, plan.obstacles());
 		}
@@ -113,6 +125,7 @@ final class Operator {
 		}
 		Proposal proposal = changes.plan(design, SecretSource.NONE, entry);
 		ChangePlan plan = proposal.plan();
+		outline(plan);
 		if (!plan.obstacles().isEmpty() || plan.steps().isEmpty()) {
 			return ending(plan.obstacles().isEmpty() ? Ending.NOTHING_TO_DO : Ending.REFUSED, plan.obstacles());
 		}

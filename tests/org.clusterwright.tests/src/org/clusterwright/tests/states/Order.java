@@ -1,6 +1,7 @@
 package org.clusterwright.tests.states;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 /** What the user types, such as "move service node2", "reboot node1 --without" or "apply nodes --skip". */
 record Order(String text) {
@@ -13,6 +14,11 @@ record Order(String text) {
 			"reboot NODE --without", "apply resource --without", "apply nodes --without", "apply firewall",
 			"apply quorum", "apply sbd", "apply sbd-quorum", "apply volume", "apply no-volume",
 			"apply upgrade");
+
+	/** Each change of storage, plainly and with each option that must not excuse leaving files. */
+	static final List<String> OF_STORAGE = Stream.of("volume", "no-volume", "moved-volume", "drbd-volume")
+			.flatMap(change -> Stream.of("", " --without", " --skip").map(option -> "apply " + change + option))
+			.toList();
 
 	String verb() {
 		return text.split(" ")[0];

@@ -1,6 +1,7 @@
 package org.clusterwright.tests.states;
 
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.Function;
@@ -81,7 +82,8 @@ final class Trial {
 	/**
 	 * @param fault its word and its node. Other forms change only the answers: NODES~HEADING~PATTERN~REPLACEMENT
 	 *              edits one, and "cman STATE" and "sbd-disk" add recorded ones. "pending PATH" is a file that
-	 *              an interrupted apply has replaced.
+	 *              an interrupted apply has replaced. "on NODE" has everything run there, and "unmountable" has the
+	 *              inner volume fail everywhere.
 	 */
 	static void strike(ModelCluster cluster, String fault) {
 		String[] edit = fault.replace("\\n", "\n").split("~", -1);
@@ -94,6 +96,15 @@ final class Trial {
 		if (words[0].equals("sbd-disk")) {
 			cluster.nodes.forEach(node -> node.edits.put("sbd", none -> Texts.first("(?s)===== sbd\n(.*?)=====",
 					Designs.read("testdata/machines/recorded/survey/sbd/node1.txt"))));
+			return;
+		}
+		if (words[0].equals("on")) {
+			cluster.gatherOn(cluster.node(words[1]));
+			return;
+		}
+		if (words[0].equals("unmountable")) {
+			cluster.nodes.forEach(node -> node.failed.add("wal"));
+			cluster.settle();
 			return;
 		}
 		if (words[0].equals("pending")) {
@@ -114,6 +125,11 @@ final class Trial {
 		return new ModelShells(cluster, ModelShells.Interruption.NONE, 0);
 	}
 
+	/** What the plan has said, or why there was none. */
+	List<String> outline() {
+		return operator.outline;
+	}
+
 	private void resume() {
 		outcomes.keepConsent(operator.agreement);
 		cluster.nodes.forEach(node -> node.files.remove(Machine.STATE + "/lock"));
@@ -123,7 +139,7 @@ final class Trial {
 		}
 		judge(again);
 		cluster.checker.require(again == Operator.Ending.DONE || again == Operator.Ending.NOTHING_TO_DO
-				|| !hasOnly("replica.*"), "the same command does not finish the work on a healthy cluster");
+				|| !hasOnly("replica.*|on .*"), "the same command does not finish the work on a healthy cluster");
 	}
 
 	private void judge(Operator.Ending end) {

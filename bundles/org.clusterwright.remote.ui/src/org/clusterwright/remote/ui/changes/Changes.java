@@ -225,7 +225,14 @@ public final class Changes {
 	void planAgain(PlanReport report, Map<String, String> values, List<String> without, Runnable then) {
 		Map<String, String> given = Map.copyOf(values);
 		secrets = given;
-		plan(report.text(), desk -> desk.plan(report.text(), given, report.rollback(), without), then);
+		plan(report.text(), desk -> desk.plan(report.text(), given, report.rollback(), without, report.leftFiles()),
+				then);
+	}
+
+	void planLeavingFiles(PlanReport report, List<String> paths) {
+		Map<String, String> given = Map.copyOf(secrets());
+		plan(report.text(), desk -> desk.plan(report.text(), given, report.rollback(), report.without(), paths),
+				() -> { });
 	}
 
 	void planRollback(String text, int entry) {
@@ -239,7 +246,7 @@ public final class Changes {
 		Map<String, String> given = secrets;
 		plan(report.text(), desk -> {
 			desk.breakLock(report.text(), id);
-			return desk.plan(report.text(), given, report.rollback(), report.without());
+			return desk.plan(report.text(), given, report.rollback(), report.without(), report.leftFiles());
 		}, () -> { });
 	}
 

@@ -34,6 +34,7 @@ public final class Messages extends NLS {
 	public static String buttonShowHistory;
 	public static String buttonShowSite;
 	public static String buttonWithout;
+	public static String buttonLeaveFiles;
 	public static String canceled;
 	public static String causeBoth;
 	public static String causeCluster;
@@ -144,6 +145,8 @@ public final class Messages extends NLS {
 	public static String tabPlan;
 	public static String tabProgress;
 	public static String waiting;
+	public static String leaveFilesAsk;
+	public static String leaveFilesName;
 	public static String withoutAsk;
 	public static String withoutName;
 

@@ -3,6 +3,7 @@ package org.clusterwright.remote.ui.changes;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 import org.clusterwright.apply.desk.PlanReport;
 import org.clusterwright.apply.nodes.AdvisedOption;
@@ -24,6 +25,7 @@ import org.eclipse.swt.widgets.Composite;
 import org.eclipse.swt.widgets.Display;
 import org.eclipse.swt.widgets.Table;
 import org.eclipse.swt.widgets.TableItem;
+import org.eclipse.ui.dialogs.ListSelectionDialog;
 
 /** The steps of the plan, and the buttons that act on it. */
 final class PlanPage extends ChangesPage {
@@ -31,6 +33,7 @@ final class PlanPage extends ChangesPage {
 	private final Button secrets;
 	private final Button breakLock;
 	private final Button without;
+	private final Button leaveFiles;
 	private final Button rehearse;
 	private final Button apply;
 	private final Table steps;
@@ -44,6 +47,7 @@ final class PlanPage extends ChangesPage {
 				() -> askForSecrets(view.changes(), shown, false));
 		breakLock = Widgets.button(buttons, "changes.breakLock", Messages.buttonBreakLock, this::breakLock);
 		without = Widgets.button(buttons, "changes.without", Messages.buttonWithout, this::goWithout);
+		leaveFiles = Widgets.button(buttons, "changes.leaveFiles", Messages.buttonLeaveFiles, this::leaveFiles);
 		rehearse = Widgets.button(buttons, "changes.rehearse", Messages.buttonRehearse, () -> Rehearsal
 				.begin(view.getSite().getWorkbenchWindow(), view.changes(), shown, view::showProgress));
 		apply = Widgets.button(buttons, "changes.apply", Messages.buttonApply, this::apply);
@@ -76,6 +80,8 @@ final class PlanPage extends ChangesPage {
 				|| shown.plan().obstacles().stream().anyMatch(AdvisedOption.WITHOUT::isIn)
 				|| changes.run().filter(run -> !run.hasSucceeded()).isPresent()));
 		without.setEnabled(isCurrent);
+		Widgets.setShown(leaveFiles, shown != null && !shown.leavableFiles().isEmpty());
+		leaveFiles.setEnabled(isCurrent);
 		Widgets.setShown(apply, !isLocked);
 		apply.setEnabled(isCurrent && shown.canApply());
 		Widgets.setShown(rehearse, changes.cluster().place() == Place.SITE);
@@ -171,6 +177,17 @@ final class PlanPage extends ChangesPage {
 				report.lock().orElseThrow()) && isStillShown(changes, report)) {
 			changes.breakLock(report);
 			setFocus();
+		}
+	}
+
+	private void leaveFiles() {
+		PlanReport report = shown;
+		Changes changes = view.changes();
+		ListSelectionDialog dialog = ListSelectionDialog.of(report.leavableFiles()).title(Messages.leaveFilesName)
+				.message(Messages.leaveFilesAsk).preselect(report.leftFiles().toArray())
+				.create(view.getSite().getShell());
+		if (dialog.open() == Window.OK) {
+			changes.planLeavingFiles(report, Stream.of(dialog.getResult()).map(String.class::cast).toList());
 		}
 	}
 
