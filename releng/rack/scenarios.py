@@ -174,21 +174,35 @@ def new_volume(trial: Trial) -> None:
     applier.write_login()
     applier.write_secrets(changed.design)
     consent = ["--yes", "--destroy-data"]
-    applier.run("apply", changed.file, trial.folder, *consent, exit_code=-9, kill_after=r"Copying \d+ KiB")
+    applier.repeat(lambda: applier.run("apply", changed.file, trial.folder, *consent, exit_code=-9,
+                                       kill_after=r"Copying \d+ KiB"), trial.folder)
     lock = re.findall(r"--break-lock (\w+)", applier.run("apply", changed.file, trial.folder, *consent, exit_code=1))[0]
     applier.insist("apply", changed.file, trial.folder, *consent, "--break-lock", lock)
     applier.insist("plan", changed.file, trial.folder)
     trial.cluster.expect(changed.design)
     trial.await_writes()
+    trial.active = trial.workload.active_node(trial.cluster)
     trial.expect_fencing(trial.active)
     trial.rack.hang(trial.active)
     trial.await_fencing(trial.active)
     trial.await_writes()
     trial.bring_back(trial.active)
-    # The files below the mount are stale by now.
+    trial.cluster.await_health()
+    # The old files are stale by now.
     applier.insist("rollback", changed.file, trial.folder, "--yes")
     trial.cluster.expect(trial.rack.design)
     trial.await_writes()
+
+
+def larger_disk(trial: Trial) -> None:
+    """Like new-volume, with the service on the last node, for a --change that moves it to another disk."""
+    last = trial.rack.nodes[-1]
+    if trial.active != last:
+        service = trial.rack.design.of_type("IPaddr2")[0].group
+        trial.applier.insist("operate", trial.applier.file, trial.folder, "move", str(service), last, "--yes")
+        trial.active, trial.other = last, trial.active
+        trial.await_writes()
+    new_volume(trial)
 
 
 SCENARIOS: dict[str, Callable[[Trial], None]] = {
@@ -197,7 +211,7 @@ SCENARIOS: dict[str, Callable[[Trial], None]] = {
     "update-killed": jobs.update_killed, "stop-start": jobs.stop_start, "dead-node": jobs.dead_node,
     "new-disk": jobs.new_disk, "survivor": jobs.survivor, "split-brain": jobs.split_brain, "hang-second": hang_second,
     "raid-member": disk_failures.raid_member, "path": disk_failures.path, "new-volume": new_volume,
-    "life": life.life,
+    "larger-disk": larger_disk, "life": life.life,
 }
 
 
@@ -208,7 +222,7 @@ def obstacle(name: str, trial: Trial) -> str:
         return "there is no client for this kind of service"
     if len(design.nodes) < 2:
         return "the design has only one node"
-    if name in ("change", "new-volume", "life") and not trial.changes:
+    if name in ("change", "new-volume", "larger-disk", "life") and not trial.changes:
         return "no changed design was given with --change"
     if name == "life" and (design.stack != "debian12" or not design.of_type("pgsql") or trial.applier.site):
         return "it takes PostgreSQL on Debian 12, and no stock machines"
