@@ -10,10 +10,11 @@ crm_diff --no-version --original before --new after > changes || [ -s changes ]
 # A patch may leave elements in another order, and in a group that is the order of starting.
 if crm_diff --original before --patch changes > patched 2> /dev/null &&
 	crm_diff --no-version --original patched --new after > /dev/null; then
-	# Without num_updates in the version, changes of the status do not count.
-	version="<source admin_epoch=\"$admin_epoch\" epoch=\"$epoch\"/>"
-	version="$version<target admin_epoch=\"$admin_epoch\" epoch=\"$((epoch + 1))\"/>"
-	sed "1s|\$|<version>$version</version>|" changes | cibadmin --patch --xml-pipe > /dev/null || {
+	require_unchanged
+	# Pacemaker refuses a patch whose target is not newer than the CIB. Since 3.0.2, a source would need num_updates,
+	# which each change of the status outdates.
+	target="<target admin_epoch=\"$admin_epoch\" epoch=\"$((epoch + 1))\" num_updates=\"0\"/>"
+	sed "1s|\$|<version>$target</version>|" changes | cibadmin --patch --xml-pipe > /dev/null || {
 		require_unchanged
 		exit 1
 	}

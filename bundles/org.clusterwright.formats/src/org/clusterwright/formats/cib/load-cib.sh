@@ -243,7 +243,6 @@ require_unchanged() {
 	[ "$(version admin_epoch) $(version epoch)" = "$admin_epoch $epoch" ] ||
 		refuse "the cluster's configuration has changed since it was read. $outcome. Run this again"
 }
-# A patch that names the version applies only to that version. Without num_updates, changes of the status do not count.
 push() { # task
 	require_unchanged
 	before=$(merged current)
@@ -252,9 +251,11 @@ push() { # task
 	[ -n "$patch" ] || return 0
 	# A patch may leave elements in another order, and in a group that is the order of starting.
 	if crm_diff_of "$(crm_diff_of "$before" --patch "$patch")" --new "$after" --no-version > /dev/null; then
-		source="<source admin_epoch=\"$admin_epoch\" epoch=\"$epoch\"/>"
-		target="<target admin_epoch=\"$admin_epoch\" epoch=\"$((epoch + 1))\"/>"
-		printf '%s\n' "$patch" | sed "1s|\$|<version>$source$target</version>|" |
+		require_unchanged
+		# Pacemaker refuses a patch whose target is not newer than the CIB. Since 3.0.2, a source would need
+		# num_updates, which each change of the status outdates.
+		target="<target admin_epoch=\"$admin_epoch\" epoch=\"$((epoch + 1))\" num_updates=\"0\"/>"
+		printf '%s\n' "$patch" | sed "1s|\$|<version>$target</version>|" |
 			cibadmin --patch --xml-pipe > /dev/null || {
 			require_unchanged
 			refuse "Pacemaker refused the configuration. $outcome"
