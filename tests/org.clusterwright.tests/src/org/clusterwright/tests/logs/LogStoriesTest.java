@@ -67,6 +67,15 @@ class LogStoriesTest {
 		return timeline.stories().stream().map(LogStory::text).toList();
 	}
 
+	/** In the words of Pacemaker 3.0.2. */
+	@Test
+	void nothingStartsWithoutFencingResources() throws Exception {
+		assertEquals(List.of("no-fencing"), timeline("""
+				Jan  2 05:36:00 node1 pacemaker-schedulerd[142]:  error: Resource start-up disabled since no fencing \
+				resources have been defined. Either configure some or disable fencing with the fencing-enabled option.
+				""").events().stream().map(event -> event.rule().id()).toList());
+	}
+
 	@Test
 	void pacemakerFencesWhomAnAdministratorNames() throws Exception {
 		assertEquals(List.of("Fencing of db2 began Mar 22 10:56:55 → fencing took 32 s"), texts(timeline("""
