@@ -38,8 +38,8 @@ final class LeftFiles {
 		String option = AdvisedOption.LEAVE_FILES.with(quote(point));
 		if (draft.isOffline()) {
 			points.add(point);
-			draft.warn(obstacle + " Move the files yourself while the service is stopped. " + Procedure.LOAD_CIB
-					+ " then needs " + option + ".");
+			draft.warn(obstacle + " Move the files yourself while the service is stopped, and give "
+					+ Procedure.LOAD_CIB + " the option " + option + ".");
 		} else {
 			draft.refuse(RefusalCode.FILES_LEFT, obstacle + " To go on without those files, use " + option + ".");
 		}

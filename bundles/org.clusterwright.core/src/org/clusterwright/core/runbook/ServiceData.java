@@ -151,6 +151,10 @@ public final class ServiceData {
 		EffectiveNode node = site.cluster().volumes().at(device).flatMap(site.cluster().volumes()::groupOf)
 				.filter(g -> site.cluster().lvmConfiguration().failsOver(g) && !site.cluster().lvmConfiguration().isTagged(g)).map(g -> g.nodes().getFirst())
 				.or(() -> Placement.nodes(site, service).stream().findFirst()).orElse(site.first());
+		if (site.hasStep(CopyFilesStep.NAME) && outer.isEmpty() && site.nodes().size() > 1) {
+			out.text("These commands copy only the files that their node has at " + RichText.value(point) + ". Look there on every node first. If another one has the service's data, "
+					+ (group.isEmpty() ? "run them on that node instead." : "move it to this one."));
+		}
 		out.run("For " + RichText.value(site.manual().id(site, service)) + ", on " + RunbookCluster.code(node) + ":",
 				CommandChain.of(lines) + "\n" + (isCopied ? commands.checkMounted() : CommandChain.of(commands.checkAndFill())));
 		new FileShares(site, service).ownership(out, point);

@@ -42,7 +42,8 @@ final class LoadStep {
 				+ Secrets.HARMLESS_NAMES + "\"\n" + pattern("CLUSTERS_NAMES", ownership.clustersNames())
 				+ pattern("PRESUMED_NAMES", ownership.presumedNames()) + pattern("OPTIONS", CibOwnership.options())
 				+ "}\n" + resource("merge-cib.awk");
-		script.out().put(fixed, "merge='\n" + merge + "'\n").put(fixed, resource("load-cib.sh"));
+		script.out().put(fixed, "merge='\n" + merge + "'\n").put(fixed, resource("moved-paths.sh"))
+				.put(fixed, resource("load-cib.sh"));
 		return script.finish(Procedure.LOAD_CIB);
 	}
 

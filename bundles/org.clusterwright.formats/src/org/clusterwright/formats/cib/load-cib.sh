@@ -1,12 +1,14 @@
 # shellcheck shell=sh disable=SC2016,SC2154 # awk programs are in single quotes; the variables are set above
-usage="usage: $0 [fencing | --replace [--dry-run] [--yes]] [< SECRETS]"
-mode='' dry='' yes=''
+usage="usage: $0 [fencing | --replace [--dry-run] [--yes] [--leave-files PATHS]] [< SECRETS]"
+mode='' dry='' yes='' leave=''
 for word in "$@"; do
 	case $word in
 	'') ;;
 	fencing | --replace) [ -z "$mode" ] || die "$usage"; mode=$word ;;
 	--dry-run) dry=1 ;;
 	--yes) yes=1 ;;
+	--leave-files) leave=$leave, ;;
+	/*) case $leave in *,) leave=$leave$word ;; *) die "$usage" ;; esac ;;
 	*) die "$usage" ;;
 	esac
 done
@@ -222,10 +224,14 @@ if [ "$(cat "$work/merged")" != "$(cat "$work/released")" ]; then
 fi
 set -- "$work/stopping.actions" "$work/merged.actions" "$work/released.actions"
 [ -n "$(cat "$@")" ] || say "Nothing will start, stop or move."
+unfollowed=$(unfollowed_paths)
+[ -z "$unfollowed" ] || say "Another device would hold $unfollowed, and this node has no copy of those files on record."
 if [ -n "$dry" ]; then
 	say "Nothing was loaded (--dry-run)."
 	exit 0
 fi
+[ -z "$unfollowed" ] || refuse "a service could start on empty or stale files. Follow \"runbook --since\" on the node" \
+	"that runs it. To go on without those files, use --leave-files $unfollowed. $outcome"
 # Standard input may have held the secrets. A program that calls this without any terminal is not asked.
 [ -t 0 ] || (: < /dev/tty) 2> /dev/null || yes=1
 if [ -z "$yes" ] && { [ -s "$work/lost" ] || interrupts "$@"; }; then

@@ -108,6 +108,17 @@ class ReplaceCibTest {
 		return result.output();
 	}
 
+	@Test
+	void anotherDeviceNeedsACopyOrItsOwnConsent() throws IOException {
+		changeDesign(cib -> cib.replace("/dev/drbd0", "/dev/drbd1"));
+		assertSays(refused(SECRETS, "--replace --yes --leave-files /srv"), "--leave-files /srv/nfs.");
+		Files.writeString(folder.resolve("44-copy-files.sh"), "echo record in-use /dev/drbd1");
+		load(SECRETS, "--replace --yes").assertOk();
+		changeDesign(cib -> cib.replace("/dev/drbd1", "/dev/drbd2"));
+		refused(SECRETS, "--replace --yes");
+		load(SECRETS, "--replace --yes --leave-files /srv/nfs").assertOk();
+	}
+
 	private Tool.Result onTerminal(String answer, String options) throws IOException {
 		Tool.require("script");
 		Files.writeString(folder.resolve("secrets"), SECRETS);

@@ -1,0 +1,54 @@
+# shellcheck shell=sh disable=SC2016,SC2154 # awk programs are in single quotes; load-cib.sh sets the variables
+# Prints POINT|NEW DEVICE|OUTER POINT for each path of a staying service that another device is to hold.
+moved_paths() {
+	printf '%s\n' "$before" "$after" | awk '
+		function get(name) {
+			return match($0, " " name "=\"[^\"]*") ? substr($0, RSTART + length(name) + 3, RLENGTH - length(name) - 3) : ""
+		}
+		function outer(point) {
+			while (sub(/\/[^\/]*$/, "", point)) if ((1, point) in device && (2, point) in device) return point
+			return ""
+		}
+		function isNamed(cib, point) { return index(named[cib], " " point "/") }
+		$1 == "<cib" { cib++ }
+		$1 == "<group" { group = get("id"); groups[cib, group] = 1 }
+		$1 == "</group>" { group = "" }
+		$1 == "<primitive" { isMount = get("type") == "Filesystem" }
+		$1 == "<nvpair" { if (isMount) pair[get("name")] = get("value"); else named[cib] = named[cib] " " get("value") "/" }
+		$1 == "</primitive>" && isMount {
+			point = pair["directory"]
+			sub(/\/+$/, "", point)
+			device[cib, point] = pair["device"]
+			service[point] = group
+			isMount = 0
+		}
+		END {
+			for (point in service) {
+				was = (1, point) in device
+				stays = (1, service[point]) in groups && (2, service[point]) in groups
+				if (!((2, point) in device)) {
+					if (isNamed(2, point) || stays && !isNamed(1, point)) print point "|below|"
+				} else if (was && device[1, point] != device[2, point]) {
+					print point "|" device[2, point] "|"
+				} else if (!was && (stays || outer(point) != "")) {
+					print point "|" device[2, point] "|" outer(point) "/"
+				}
+			}
+		}'
+}
+
+# Prints those whose files are neither copied, nor seen to be absent, nor left on purpose.
+unfollowed_paths() {
+	moved_paths | while IFS='|' read -r point device outer; do
+		case ,$leave, in *",$point,"* | *",$point/,"*) continue ;; esac
+		seen=$(sh "$(dirname "$0")/44-copy-files.sh" look "$point" "$device" 2> /dev/null < /dev/null) || seen=
+		! say "$seen" | grep -Fqx -e "record in-use $device" -e same-device || continue
+		if [ -n "$outer" ]; then
+			mountpoint -q "$outer" && say "$seen" | grep -q '^below . 0 ' && continue
+		elif say "$seen" | grep -qx volume-is-empty; then
+			say "$seen" | grep -q '^below . 0 ' && continue
+		fi
+		say "$point"
+	done | sort | paste -sd ,
+}
+
