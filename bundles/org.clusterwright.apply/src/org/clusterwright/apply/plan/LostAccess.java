@@ -27,10 +27,13 @@ final class LostAccess {
 	}
 
 	static void warn(Draft draft, List<FileChange> files) {
+		if (!draft.cluster().firewall().managed().value()) {
+			return;
+		}
 		Map<Loss, Set<String>> losses = new LinkedHashMap<>();
 		for (FileChange file : files) {
 			List<OpenPort> after = OpenPort.in(file.after().orElse(""));
-			for (OpenPort port : file.isRemoved() ? List.<OpenPort>of() : OpenPort.in(file.before().orElse(""))) {
+			for (OpenPort port : OpenPort.in(file.before().orElse(""))) {
 				if (after.stream().noneMatch(other -> other.covers(port))) {
 					boolean staysOpen = after.stream().anyMatch(other -> other.hasPortsOf(port)
 							&& other.destination().equals(port.destination()) && !port.destination().isEmpty());

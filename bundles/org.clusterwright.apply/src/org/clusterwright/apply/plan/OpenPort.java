@@ -29,7 +29,7 @@ record OpenPort(String source, String destination, String protocol, PortRange po
 	static List<OpenPort> in(String file) {
 		List<String> zone = ZONE_SOURCE.matcher(file).results().map(found -> found.group(1)).toList();
 		List<OpenPort> open = new ArrayList<>();
-		Matcher rule = (file.contains("<zone") ? FIREWALLD : NFTABLES).matcher(file);
+		Matcher rule = (file.stripLeading().startsWith("<") ? FIREWALLD : NFTABLES).matcher(file);
 		while (rule.find()) {
 			String from = Objects.requireNonNullElse(rule.group("from"), String.join(",", zone));
 			for (String source : members(from)) {

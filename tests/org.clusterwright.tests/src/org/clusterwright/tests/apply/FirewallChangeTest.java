@@ -1,12 +1,14 @@
 package org.clusterwright.tests.apply;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 
 import org.clusterwright.apply.act.ReloadFirewall;
@@ -48,6 +50,27 @@ class FirewallChangeTest {
 			assertTrue(listings[i].contains("chain containers") && listings[i].contains("chain bans"), listings[i]);
 			assertEquals(i == 2 ? "" : alone.partOf(alone), new NftRules(listings[i]).partOf(alone));
 		}
+	}
+
+	@Test
+	void thePlanSaysWhoLosesAPort() throws IOException {
+		RecordedCluster cluster = new RecordedCluster("built", directory);
+		cluster.editAll("file /etc/nftables.conf", "111, 662, 2049", "111, 662, 2049, 6379");
+		assertEquals(List.of("Clients in 192.168.10.0/24 lose access to TCP port 6379 on 192.168.10.50. To keep it, "
+				+ "add 'tcp-ports 6379' to files."), cluster.plan(RecordedCluster.DESIGN).plan().warnings());
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "el9", "debian12" })
+	void soDoesAProcedure(String stack) throws IOException {
+		String design = Designs.read("examples/postgresql.cluster").replace("debian12", stack);
+		Path old = Files.writeString(directory.resolve("old.cluster"),
+				design.replace("clients ", "tcp-ports 6379  clients "));
+		Path next = Files.writeString(directory.resolve("new.cluster"), design.replace("0/24\n", "0/23\n"));
+		String procedure = Cli.run("runbook", next.toString(), "--since", old.toString()).assertExit(0).out()
+				.replaceAll("[>\\s]+", " ");
+		assertTrue(procedure.contains("lose access to TCP port 6379 on 192.168.10.50. To keep it"), procedure);
+		assertFalse(procedure.contains("port 5432 on"), procedure);
 	}
 
 	@ParameterizedTest

@@ -116,7 +116,26 @@ class ReplicaTiesTest {
 			set(cib, 1, "master-drbd-db", "");
 			set(cib, 2, "master-drbd-wal", "");
 		});
-		assertFalse(places.toString().contains("*"), places.toString());
+		assertEquals(List.of("drbd-db@node2.example.com*"),
+				places.stream().filter(place -> place.endsWith("*") || place.startsWith("postgresql")).toList());
+	}
+
+	@Test
+	void aResourceWithoutAnyScoreLeavesTheFirstPromoted() throws IOException {
+		Set<String> places = start(TWO).after(cib -> {
+			set(cib, 1, "master-drbd-wal", "");
+			set(cib, 2, "master-drbd-wal", "");
+		});
+		assertTrue(places.contains("drbd-db@node1.example.com*"), places.toString());
+	}
+
+	@Test
+	void aFailedLeaderMovesAlsoWhereItsFollowerCannot() throws IOException {
+		Set<String> places = start(FOLLOWER.replace(" in prefer_node1", "")).after(cib -> {
+			locate(cib, "postgresql-pgsql", "-INFINITY");
+			set(cib, 2, "ethmonitor-bond0", "0");
+		});
+		assertTrue(places.contains("postgresql-pgsql@node2.example.com"), places.toString());
 	}
 
 	@Test
@@ -140,7 +159,8 @@ class ReplicaTiesTest {
 				"service web { start ip 192.168.10.51/24 }\n"));
 		assertTrue(oracle.after(cib -> locate(cib, "web", "-INFINITY")).contains("postgresql-pgsql@node2.example.com"));
 		Set<String> places = oracle.after(cib -> set(cib, 1, "master-drbd-db", ""));
-		assertTrue(places.contains("postgresql-pgsql@node2.example.com"), places.toString());
+		assertTrue(places.contains("ip-192.168.10.51@node1.example.com"), places.toString());
+		assertFalse(places.toString().contains("*"), places.toString());
 	}
 
 	@Test

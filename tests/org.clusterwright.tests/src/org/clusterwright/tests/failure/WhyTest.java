@@ -88,6 +88,17 @@ class WhyTest {
 		assertCured(settled(statements, "", text -> text), words);
 	}
 
+	@ParameterizedTest
+	@CsvSource({ "10000, pcs constraint remove drbd-fence-by-handler-r0", "1000, wait for the resync" })
+	void aBanOfDrbdIsLeftOverOnlyForACurrentCopy(int score, String advice) {
+		String cib = settled("clone c { meta promotable=true primitive db ocf:linbit:drbd } order c:promote then app "
+				+ "location handler: c rule \"#uname ne b\" role=Promoted score=-INFINITY", "",
+				text -> text.replace("utilization ram=4", "attributes master-db=" + score))
+				.replace("\"handler\"", "\"drbd-fence-by-handler-r0\"");
+		String lines = WhyText.lines(why(cib), cause -> Optional.empty()).toString();
+		assertTrue(lines.contains(advice), lines);
+	}
+
 	@Test
 	void aCureThatHelpsTwoNodesIsGivenOnceAndNamedForBoth() {
 		String cib = settled("location cli-ban-x: stack avoids a  location cli-ban-y: stack avoids b", "",
