@@ -8,6 +8,7 @@ from collections.abc import Callable
 
 import changes
 import kills
+import races
 import trial
 from cluster import PATIENCE, STATE, Cluster, expect, practice_cluster
 from design import Design, first_design
@@ -195,7 +196,7 @@ def expect_no_secrets(cluster: Cluster) -> None:
 KINDS: dict[str, Callable[[Cluster], None]] = {
     "password": password, "token": token, "link": link, "quorum-device": quorum_device, "nodes": nodes,
     "full-stop": full_stop, "network": network, "saved-plan": saved_plan, "rollback": rollback, "lock": lock,
-    "dead-bmc": dead_bmc, "crash-while-out": kills.crash_while_out, "everyday": everyday}
+    "dead-bmc": dead_bmc, "crash-while-out": kills.crash_while_out, "races": races.run, "everyday": everyday}
 
 
 def run(names: list[str]) -> None:
