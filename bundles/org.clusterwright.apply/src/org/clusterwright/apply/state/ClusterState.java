@@ -76,8 +76,11 @@ public record ClusterState(List<NodeState> nodes, Map<String, String> unreachabl
 	/** The copy of a promotable primitive on a node. Needs a node where Pacemaker answers. */
 	public Replica replica(String id, String uname) {
 		CrmMon report = speaker().flatMap(NodeState::monitor).orElseThrow().report();
-		return Replica.of(report, id, uname, nodes.stream().flatMap(node -> node.answer("monitor").ifKnown().stream())
-				.collect(Collectors.joining("\n")));
+		Replica replica = Replica.of(report, id, uname, nodes.stream()
+				.flatMap(node -> node.answer("monitor").ifKnown().stream()).collect(Collectors.joining("\n")));
+		// Remote nodes and containers are never asked.
+		boolean isMember = report.node(uname).filter(node -> !node.isRemote()).isPresent();
+		return isMember && !unreachable.isEmpty() ? replica.staleIfUnasked() : replica;
 	}
 
 	/** The live CIB; of a stopped cluster, the newest on the nodes' disks. It holds passwords. */

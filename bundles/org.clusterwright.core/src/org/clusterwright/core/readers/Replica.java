@@ -21,6 +21,10 @@ public record Replica(State state, String reason) {
 	public static final String FUNCTIONS = functions();
 
 	private static final Replica CURRENT = new Replica(State.CURRENT, "");
+	private static final Replica UNASKED = notChecked("its node has not told of it");
+
+	/** A replica knows whose stream it gets. The server is the one that answers at the address which it follows. */
+	private static final List<String> ID_KINDS = List.of("stream ", "server ");
 
 	/** These agents let a copy be promoted as soon as it runs, so only its server can tell whether it is current. */
 	private static final Set<String> ASKED = Set.of("ocf:heartbeat:redis", "ocf:heartbeat:mysql",
@@ -76,7 +80,7 @@ public record Replica(State state, String reason) {
 		if (!runs) {
 			return notChecked("it does not run there now");
 		}
-		return ASKED.contains(agent) ? asAnswered(id + "@" + uname, answer) : switch (agent) {
+		return ASKED.contains(agent) ? asAnswered(report, id, uname, answer) : switch (agent) {
 			case "ocf:heartbeat:pgsqlms" -> byPafScore(attributes.getOrDefault("master-" + id, ""));
 			// Its server starts only with the promotion, which ends once it is in sync.
 			case "ocf:heartbeat:galera" -> stale("it has not joined the Galera cluster");
@@ -90,13 +94,49 @@ public record Replica(State state, String reason) {
 				: score.matches("[1-9][0-9]*0") ? CURRENT : notChecked("its agent has not rated it yet");
 	}
 
-	private static Replica asAnswered(String copy, String answer) {
-		return answer.lines().filter(line -> line.startsWith("replica " + copy + " "))
-				.map(line -> (line + " ").split(" ", 4)).findFirst().map(words -> switch (words[2]) {
-					case "current" -> CURRENT;
-					case "stale" -> stale(words[3].strip());
-					default -> notChecked(words[3].strip());
-				}).orElse(notChecked("its server could not be asked"));
+	private static Replica asAnswered(CrmMon report, String id, String uname, String answer) {
+		List<String> own = after("replica " + id + "@" + uname + " ", answer.lines().toList());
+		if (own.isEmpty()) {
+			return UNASKED;
+		}
+		List<String> faults = after("stale ", own);
+		if (!faults.isEmpty()) {
+			return stale(faults.getFirst());
+		}
+		List<String> followed = after("follows ", own);
+		List<List<String>> primaries = primaries(id, report).stream()
+				.map(node -> after("replica " + id + "@" + node + " is ", answer.lines().toList())).toList();
+		if (!primaries.isEmpty() && primaries.stream().allMatch(ids -> contradict(ids, followed))) {
+			return stale("it follows a server other than this cluster's primary");
+		}
+		if (!own.contains("current")) {
+			return notChecked(after("unknown ", own).stream().findFirst().orElse("its answer is incomplete"));
+		}
+		return followed.size() == ID_KINDS.size() && primaries.contains(followed) ? CURRENT
+				: notChecked("it is not known whether the server that it follows is this cluster's primary");
+	}
+
+	/** An ID that only one side has told contradicts nothing. */
+	private static boolean contradict(List<String> ids, List<String> others) {
+		for (String kind : ID_KINDS) {
+			List<String> one = after(kind, ids);
+			List<String> other = after(kind, others);
+			if (!one.isEmpty() && !other.isEmpty() && !one.equals(other)) {
+				return true;
+			}
+		}
+		return false;
+	}
+
+	/** The rest of each line that has the prefix. */
+	private static List<String> after(String prefix, List<String> lines) {
+		return lines.stream().filter(line -> line.startsWith(prefix))
+				.map(line -> line.substring(prefix.length()).strip()).toList();
+	}
+
+	/** For a copy on a node that may have failed to answer. Each node that does answer tells of its copies. */
+	public Replica staleIfUnasked() {
+		return equals(UNASKED) ? stale("its node does not answer") : this;
 	}
 
 	private static Replica stale(String reason) {

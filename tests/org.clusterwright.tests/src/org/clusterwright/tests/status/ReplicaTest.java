@@ -1,5 +1,6 @@
 package org.clusterwright.tests.status;
 
+import static org.clusterwright.tests.Sample.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -8,12 +9,18 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 
+import org.clusterwright.apply.guard.ReplicaIsCurrent;
+import org.clusterwright.apply.state.ClusterState;
+import org.clusterwright.apply.state.NodeState;
 import org.clusterwright.core.readers.CrmMon;
 import org.clusterwright.core.readers.Replica;
 import org.clusterwright.tests.Designs;
 import org.clusterwright.tests.StartsPrograms;
 import org.clusterwright.tests.Tool;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -33,7 +40,7 @@ class ReplicaTest {
 			<nvpair id="promotable" name="promotable" value="true"/></meta_attributes>
 			<primitive id="db" class="ocf" provider="heartbeat" type="%1$s"><instance_attributes id="parameters">
 			<nvpair id="config" name="config" value="redis.conf"/><nvpair id="rundir" name="rundir" value="."/>
-			<nvpair id="socket" name="socket" value="./replica.sock"/></instance_attributes></primitive></clone>
+			<nvpair id="socket" name="socket" value="./mysql.sock"/></instance_attributes></primitive></clone>
 			</resources><constraints/></configuration><status/></cib>
 			""";
 
@@ -55,13 +62,37 @@ class ReplicaTest {
 		assumeTrue(Tool.run(directory, "unshare", "--net", "true").exit() == 0, "needs a network namespace");
 		CrmMon report = report(agent, "master-db", "1000");
 		Files.writeString(directory.resolve("functions"), Replica.FUNCTIONS);
-		String answers = Tool.run(directory, Map.of("CIB_file", "cib.xml"), "", "unshare", "--net", "--pid",
+		String answers = Tool.run(directory, Map.of("CIB_file", "../cib.xml"), "", "unshare", "--net", "--pid",
 				"--kill-child", "sh", Tool.ownOracle("replica-cases.sh").toString(), agent,
 				Tool.file(Designs.root().resolve(".build/oracles/usr/sbin/nft")).toString()).assertOk().output();
-		assertEquals(List.of("CURRENT", "it cannot reach the primary", "it lags behind the primary", "NOT_CHECKED"),
-				answers.lines().filter(line -> line.startsWith("replica "))
-				.map(line -> Replica.of(report, "db", "b", line))
-						.map(copy -> copy.isStale() ? copy.reason() : copy.state().name()).toList(), answers);
+		String foreign = "it follows a server other than this cluster's primary";
+		Map<String, String> expected = new TreeMap<>(Map.of("foreign", foreign,
+				"alone", "its replication is not running", "by-name", "CURRENT", "by-another-address", "CURRENT",
+				"primary-not-asked", "NOT_CHECKED", "primary-hung", "it cannot reach the primary",
+				"lagging", "it lags behind the primary", "hung", "its server does not answer",
+				"dead", "its server does not answer"));
+		if (agent.equals("redis")) {
+			expected.putAll(Map.of("indirect", foreign, "foreign-with-another-password", foreign,
+					"alone", "it follows no primary", "login-refused", "NOT_CHECKED"));
+		}
+		Map<String, String> found = new TreeMap<>();
+		for (String state : answers.substring(answers.indexOf("== ") + 3).split("\n== ")) {
+			Replica copy = Replica.of(report, "db", "b", state);
+			found.put(state.lines().findFirst().orElseThrow(), copy.isStale() ? copy.reason() : copy.state().name());
+		}
+		assertEquals(expected, found, answers);
+	}
+
+	@Test
+	void aReplicaWhoseNodeDoesNotAnswerIsNotPromoted() throws IOException {
+		report("redis", "master-db", "1000");
+		String monitor = Files.readString(directory.resolve("monitor.xml"));
+		NodeState a = new NodeState("a", Map.of("monitor", monitor));
+		NodeState b = new NodeState("b", Map.of("monitor", monitor + "replica db@b unknown its login is refused\n"));
+		ReplicaIsCurrent guard = new ReplicaIsCurrent("db", "b");
+		assertHas(guard.violation(new ClusterState(List.of(a), Map.of("b", "no route"))).orElseThrow(),
+				"its node does not answer");
+		assertEquals(Optional.empty(), guard.violation(new ClusterState(List.of(a, b), Map.of("c", "no route"))));
 	}
 
 	@ParameterizedTest
