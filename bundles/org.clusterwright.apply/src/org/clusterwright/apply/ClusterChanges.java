@@ -35,6 +35,7 @@ import org.clusterwright.apply.state.ClusterState;
 import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.state.JournalEntry;
 import org.clusterwright.apply.state.Lock;
+import org.clusterwright.apply.state.NodeSecrets;
 import org.clusterwright.apply.state.NodeState;
 import org.clusterwright.apply.state.Skip;
 import org.clusterwright.apply.state.Survey;
@@ -190,6 +191,13 @@ public final class ClusterChanges implements AutoCloseable {
 		if (!leaving.isEmpty() || !oldPaths.isEmpty()) {
 			nodes.addAll(leaving);
 			state = survey.of(given, nodes, oldPaths);
+		}
+		if (previous.isPresent() && previous.get() != design) {
+			new NodeSecrets(shells.mask()).learn(previous.get(), state.nodes());
+		}
+		if (secrets != SecretSource.NONE) {
+			Secrets.usedIn(design.cluster().design()).keySet()
+					.forEach(name -> secrets.value(name).ifPresent(shells.mask()::add));
 		}
 		return new Draft.Inputs(design, previous, state.leavingOut(without), secrets, false, isRollback);
 	}

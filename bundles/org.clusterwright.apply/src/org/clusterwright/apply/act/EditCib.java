@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+
 import org.clusterwright.apply.cib.CibEdits;
 import org.clusterwright.apply.cib.CibElement;
 import org.clusterwright.apply.cib.MonitorAgents;
@@ -28,7 +29,6 @@ import org.clusterwright.apply.step.LiveCib;
 import org.clusterwright.apply.step.Marks;
 import org.clusterwright.apply.step.Risk;
 import org.clusterwright.apply.step.StepBuilder;
-import org.clusterwright.formats.Passwords;
 import org.clusterwright.model.text.WordList;
 
 /**
@@ -106,7 +106,7 @@ public final class EditCib {
 						.map(command -> command.line + " > /dev/null &&\n").collect(Collectors.joining())
 				+ "cat \"$CIB_file\"");
 		return CibElement.parse(result.output()).orElseThrow(() -> new Refusal(RefusalCode.FAILED,
-				"On a copy of the CIB, the command fails: " + Passwords.masked(result.lastWords())));
+				"On a copy of the CIB, the command fails: " + result.lastWords()));
 	}
 
 	/** @param meant the primitives that the user wants to stop */

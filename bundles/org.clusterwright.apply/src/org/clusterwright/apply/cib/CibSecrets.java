@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import org.clusterwright.core.readers.SecretValues;
+import org.clusterwright.core.readers.NodeMask;
 import org.clusterwright.core.write.SecretSource;
 import org.clusterwright.formats.Passwords;
 import org.clusterwright.model.effective.Secrets;
@@ -22,7 +22,7 @@ import org.clusterwright.model.secrets.StandIns;
 
 /** Gives the placeholders in a design's CIB their values, and knows which values of a CIB must not be shown. */
 public final class CibSecrets {
-	public static final String HIDDEN = SecretValues.HIDDEN;
+	public static final String HIDDEN = NodeMask.HIDDEN;
 
 	private final CibElement template;
 	private final Optional<CibElement> base;

@@ -17,7 +17,6 @@ import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.nodes.Scripts;
 import org.clusterwright.apply.nodes.Sections;
 import org.clusterwright.apply.nodes.Shells;
-import org.clusterwright.formats.Passwords;
 
 /** Asks a node's own crm_simulate what the cluster would do with a CIB. */
 public final class Simulation {
@@ -63,7 +62,7 @@ public final class Simulation {
 		if (!result.isOk() || after.isEmpty() || monitor.isEmpty()) {
 			throw new Refusal(RefusalCode.UNSEEN,
 					"crm_simulate on " + node + " fails on this configuration, so its effects are unknown: "
-					+ (result.isOk() ? "its result cannot be read." : Passwords.masked(result.lastWords())));
+					+ (result.isOk() ? "its result cannot be read." : result.lastWords()));
 		}
 		List<CibElement> graphs = new ArrayList<>();
 		for (Map.Entry<String, String> answer : answers.entrySet()) {

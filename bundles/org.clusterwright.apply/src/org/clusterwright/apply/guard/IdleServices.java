@@ -24,8 +24,6 @@ import org.clusterwright.apply.cib.WhyNot;
 import org.clusterwright.apply.step.Forecast;
 import org.clusterwright.apply.step.LiveCib;
 import org.clusterwright.core.readers.CrmMon;
-import org.clusterwright.core.readers.SecretValues;
-import org.clusterwright.formats.Passwords;
 
 /** Finds the services that are not disabled, and do not run all the same. */
 public final class IdleServices {
@@ -93,7 +91,7 @@ public final class IdleServices {
 				+ (monitor.running().containsKey(first) ? " is promoted on no node" : " does not run");
 		List<String> failures = monitor.report().failures().stream()
 				.filter(failure -> needed.contains(top(failure.resource())) && !serving.contains(failure.resource()))
-				.map(failure -> withoutSecrets(monitor.failures().get(failure.key()))).toList();
+				.map(failure -> monitor.failures().get(failure.key())).toList();
 		boolean isDisabled = monitor.report().instances().stream()
 				.anyMatch(one -> one.isDisabled() && needed.contains(one.top()));
 		// The failure of a monitor stays listed after the recovery.
@@ -105,11 +103,6 @@ public final class IdleServices {
 		}
 		boolean isExplained = isDisabled || isHeld(needed, holds) || awaitsNode;
 		return new Idle(service, what + "." + why.apply(first), isExplained);
-	}
-
-	/** An agent may quote its parameters, and the sentence goes into plan files. */
-	private String withoutSecrets(String text) {
-		return Passwords.masked(new SecretValues(cib.secretValues().stream()).hiddenIn(text));
 	}
 
 	private boolean isHeld(Set<String> needed, List<Hold> holds) {

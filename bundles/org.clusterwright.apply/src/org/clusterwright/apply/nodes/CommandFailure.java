@@ -25,7 +25,7 @@ public final class CommandFailure extends Refusal {
 		this("a command", node, result.exit(), COUNT_LINE.matcher(result.output()).results()
 				.mapToInt(count -> Integer.parseInt(count.group(1))).max().orElse(0),
 				(new NodeShell.Result(result.exit(), COUNT_LINE.matcher(result.output()).replaceAll(""),
-						result.errors()).lastWords() + "\n" + journal).strip());
+						result.errors(), result.mask()).lastWords() + "\n" + result.mask().apply(journal)).strip());
 	}
 
 	private CommandFailure(String command, String node, int exit, int linesRun, String cause) {

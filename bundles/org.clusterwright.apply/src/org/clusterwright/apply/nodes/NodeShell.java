@@ -4,10 +4,17 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 
 /** Root's shell on one node. */
 public interface NodeShell extends AutoCloseable {
-	record Result(int exit, String output, String errors) {
+	/** @param output for parsing; a message quotes {@link #lastWords} */
+	record Result(int exit, String output, String errors, UnaryOperator<String> mask) {
+		/** As the node has sent it. {@link Shells} adds the mask. */
+		public Result(int exit, String output, String errors) {
+			this(exit, output, errors, UnaryOperator.identity());
+		}
+
 		public boolean isOk() {
 			return exit == 0;
 		}
@@ -16,7 +23,7 @@ public interface NodeShell extends AutoCloseable {
 		public String lastWords() {
 			List<String> lines = (errors.isBlank() ? output : errors).lines().filter(l -> !l.isBlank()).toList();
 			return lines.isEmpty() ? "exit code " + exit
-					: String.join("\n", lines.subList(Math.max(0, lines.size() - 6), lines.size()));
+					: mask.apply(String.join("\n", lines.subList(Math.max(0, lines.size() - 6), lines.size())));
 		}
 	}
 

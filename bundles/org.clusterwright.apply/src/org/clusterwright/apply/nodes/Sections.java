@@ -6,8 +6,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 
-import org.clusterwright.formats.Passwords;
-
 /** The output of a script that answers several questions, each under a heading that no answer can contain. */
 public final class Sections {
 	/** Ends a script whose output {@link #facts} reads. The list shows which answers have been lost. */
@@ -59,7 +57,7 @@ public final class Sections {
 		}
 		String exit = status.lines().findFirst().orElseThrow();
 		List<String> errors = status.lines().skip(1).map(String::strip).filter(line -> !line.isEmpty()).limit(3)
-				.map(Passwords::masked).toList();
+				.toList();
 		return switch (exit) {
 			case "0" -> new Fact.Known<>(text);
 			case ABSENT -> new Fact.Absent<>();

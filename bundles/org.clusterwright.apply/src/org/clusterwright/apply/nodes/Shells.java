@@ -16,7 +16,9 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.Consumer;
+
 import org.clusterwright.core.live.DesignNode;
+import org.clusterwright.core.readers.NodeMask;
 
 /** The shells of a cluster's nodes, by the names that the design gives them. For any thread. */
 public final class Shells implements AutoCloseable {
@@ -51,11 +53,17 @@ public final class Shells implements AutoCloseable {
 
 	private volatile Clock clock = new Clock() { };
 	private final Login login;
+	private final NodeMask mask = new NodeMask();
 	private final Map<String, NodeShell> shells = new ConcurrentHashMap<>();
 	private final Map<String, DesignNode> added = new ConcurrentHashMap<>();
 
 	public Shells(Login login) {
 		this.login = login;
+	}
+
+	/** For all text from these nodes. Each survey tells it of their passwords. */
+	public NodeMask mask() {
+		return mask;
 	}
 
 	/** For nodes whose time is not this machine's. */
@@ -79,12 +87,17 @@ public final class Shells implements AutoCloseable {
 	}
 
 	public NodeShell of(String node) {
+		return new MaskedShell(unmasked(node), mask);
+	}
+
+	/** For the survey, which can only mask an answer once it has learned the passwords in it. */
+	public NodeShell unmasked(String node) {
 		return Objects.requireNonNull(shells.get(node), node);
 	}
 
 	/** Another shell than {@link #of}, which the caller closes. */
 	public NodeShell openAnother(String node) throws IOException {
-		return login.open(added.get(node));
+		return new MaskedShell(login.open(added.get(node)), mask);
 	}
 
 	/** Runs a script that only reads. */

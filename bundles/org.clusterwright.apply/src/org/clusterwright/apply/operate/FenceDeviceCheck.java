@@ -10,19 +10,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
+
 import org.clusterwright.apply.cib.CibElement;
-import org.clusterwright.apply.cib.CibSecrets;
 import org.clusterwright.apply.cib.FenceDevice;
 import org.clusterwright.apply.cib.FenceQuery;
-import org.clusterwright.apply.nodes.NodeShell;
 import org.clusterwright.apply.nodes.Refusal;
 import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.nodes.Scripts;
 import org.clusterwright.apply.operate.ResourceList.Mark;
 import org.clusterwright.apply.operate.ResourceList.Node;
 import org.clusterwright.apply.operate.ResourceList.Resource;
-import org.clusterwright.formats.Passwords;
 
 /** Asks each fence device from each node that may use it. Nothing is switched. */
 final class FenceDeviceCheck {
@@ -33,7 +30,6 @@ final class FenceDeviceCheck {
 
 	private final ActionDraft draft;
 	private final List<Question> questions = new ArrayList<>();
-	private final List<String> passwords = new ArrayList<>();
 	private final List<String> unchecked = new ArrayList<>();
 
 	FenceDeviceCheck(ActionDraft draft) {
@@ -97,8 +93,6 @@ final class FenceDeviceCheck {
 		} else if (device.needsFencer()) {
 			unchecked.add(device.id() + " cannot be checked: only Pacemaker can run its agent, or has its secret.");
 		} else {
-			device.options().entrySet().stream().filter(option -> option.getKey().matches(".*pass.*|community"))
-					.map(Map.Entry::getValue).filter(value -> !value.isEmpty()).forEach(passwords::add);
 			FenceQuery query = new FenceQuery(device, printOptions(device),
 					list.nodes().stream().filter(node -> node.isOnline() || draft.state.node(node.name()).isPresent())
 							.map(Node::uname).toList(),
@@ -116,11 +110,6 @@ final class FenceDeviceCheck {
 				+ "\"$(crm_resource -r " + quote(device.id()) + " -g $p)\"; done";
 	}
 
-	private String withoutPasswords(String text) {
-		return passwords.stream().reduce(Passwords.masked(text), (shown, secret) -> shown
-				.replaceAll("(?<![A-Za-z0-9])" + Pattern.quote(secret) + "(?![A-Za-z0-9])", CibSecrets.HIDDEN));
-	}
-
 	/** One at a time, since many PDUs take only one login. */
 	ActionResult run(Consumer<String> log) throws IOException {
 		List<String> found = new ArrayList<>();
@@ -128,11 +117,8 @@ final class FenceDeviceCheck {
 		for (Question question : questions) {
 			String node = question.node();
 			log.accept("Asking " + question.query() + " from " + node);
-			FenceQuery.Verdict verdict = question.query().ask(node, question.isFirst(), script -> {
-				NodeShell.Result result = draft.shells.of(node).run(script, PATIENCE, line -> { });
-				return result.isOk() ? result : new NodeShell.Result(result.exit(), withoutPasswords(result.output()),
-						withoutPasswords(result.errors()));
-			});
+			FenceQuery.Verdict verdict = question.query().ask(node, question.isFirst(),
+					script -> draft.shells.of(node).run(script, PATIENCE, line -> { }));
 			(verdict.result() == FenceQuery.Result.FAILED ? problems : found).add(verdict.text() + ".");
 		}
 		return new ActionResult(found, problems, Optional.of(draft.list()), RefusalCode.FENCING);

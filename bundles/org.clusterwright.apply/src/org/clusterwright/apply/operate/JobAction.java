@@ -22,7 +22,6 @@ import org.clusterwright.apply.state.NodeState;
 import org.clusterwright.apply.step.ChangePlan;
 import org.clusterwright.apply.step.Step;
 import org.clusterwright.apply.step.StepKind;
-import org.clusterwright.formats.Passwords;
 import org.clusterwright.model.text.WordList;
 
 /** Shows and runs a job as one of the actions. */
@@ -130,7 +129,7 @@ record JobAction(ActionDraft draft) {
 
 		@Override
 		public void log(String line) {
-			line.lines().forEach(part -> out.accept(steps > 0 ? "  " + part : Passwords.masked(part)));
+			line.lines().forEach(part -> out.accept(steps > 0 ? "  " + part : part));
 		}
 	}
 }

@@ -22,7 +22,6 @@ import org.clusterwright.apply.operate.ResourceList.State;
 import org.clusterwright.core.readers.CrmMon;
 import org.clusterwright.core.readers.CrmMon.Instance;
 import org.clusterwright.core.status.PlannedCluster;
-import org.clusterwright.formats.Passwords;
 import org.clusterwright.model.cib.CibOwnership;
 import org.clusterwright.model.cib.ValueOwner;
 
@@ -146,6 +145,6 @@ final class PacemakerResources {
 	private Failure failure(CrmMon.Failure failure) {
 		String node = design.called(failure.node());
 		return new Failure(failure.key(), failure.resource(), node, failure.task() + " of " + failure.resource()
-				+ " failed on " + node + ": " + Passwords.masked(failure.reason()));
+				+ " failed on " + node + ": " + failure.reason());
 	}
 }

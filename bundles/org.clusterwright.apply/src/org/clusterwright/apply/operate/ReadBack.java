@@ -27,7 +27,6 @@ import org.clusterwright.apply.operate.ResourceList.State;
 import org.clusterwright.apply.run.Outcome;
 import org.clusterwright.apply.run.StepRun;
 import org.clusterwright.apply.state.JournalEntry;
-import org.clusterwright.formats.Passwords;
 
 /** Waits for the cluster after an action, and compares what it has become with what was asked. */
 final class ReadBack implements StepRun.Verification {
@@ -67,7 +66,7 @@ final class ReadBack implements StepRun.Verification {
 				last = constraint.isPresent() ? read() : last;
 				checkConstraint(last);
 			} else if (!hasLooked) {
-				problems.add(Passwords.masked(outcome.failure().orElseThrow()));
+				problems.add(outcome.failure().orElseThrow());
 				if (outcome.code().orElseThrow() != RefusalCode.LOCKED) {
 					look();
 				}

@@ -17,6 +17,7 @@ import org.clusterwright.apply.plan.BuildState.ModuleState;
 import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.state.Skip;
 import org.clusterwright.apply.step.Draft;
+import org.clusterwright.core.readers.NodeMask;
 import org.clusterwright.formats.setup.BuildStep;
 import org.clusterwright.formats.setup.BuildStep.Handling;
 import org.clusterwright.formats.setup.BuildStep.Phase;
@@ -74,7 +75,7 @@ public final class BuildObstacles {
 		state.repositories(node).filter(answer -> !missing.isEmpty()).ifPresent(answer -> {
 			if (!answer.errors().isEmpty()) {
 				found.add("the package manager fails. Correct its repositories, or install the packages yourself. It "
-						+ "says: " + String.join(" ", answer.errors()));
+						+ "says: " + new NodeMask().hide(String.join(" ", answer.errors())));
 			}
 			List<String> lacking = missing.stream().filter(answer.lacking()::contains).toList();
 			if (!lacking.isEmpty()) {

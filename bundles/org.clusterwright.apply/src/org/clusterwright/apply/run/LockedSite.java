@@ -13,7 +13,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 import org.clusterwright.apply.act.Settling;
 import org.clusterwright.apply.nodes.CommandFailure;
@@ -27,7 +26,6 @@ import org.clusterwright.apply.step.FileChange;
 import org.clusterwright.apply.step.Precondition;
 import org.clusterwright.apply.step.Site;
 import org.clusterwright.core.practice.PracticePlan;
-import org.clusterwright.core.readers.SecretValues;
 import org.clusterwright.core.write.SecretSource;
 import org.clusterwright.model.effective.DrbdDialect;
 
@@ -55,7 +53,6 @@ final class LockedSite implements Site {
 	private final SecretSource given;
 	private final boolean isSimulated;
 	private final String environment;
-	private final SecretValues hidden;
 	private final Map<String, Set<String>> secretsInFiles;
 	private final List<String> warnings = new CopyOnWriteArrayList<>();
 	private final Set<String> lost = ConcurrentHashMap.newKeySet();
@@ -74,9 +71,7 @@ final class LockedSite implements Site {
 		secretsInFiles = new HashMap<>();
 		design.nodeNames().forEach(node -> design.files(node)
 				.forEach(file -> secretsInFiles.put(Design.target(file) + " " + node, file.secrets())));
-		Stream<String> inFiles = secretsInFiles.values().stream().flatMap(Set::stream)
-				.flatMap(n -> given.value(n).stream());
-		hidden = new SecretValues(Stream.concat(proposal.result().secretValues().stream(), inFiles));
+		proposal.result().secretValues().forEach(shells.mask()::add);
 	}
 
 	@Override
@@ -143,7 +138,7 @@ final class LockedSite implements Site {
 	}
 
 	String withoutSecrets(String text) {
-		return hidden.hiddenIn(text);
+		return shells.mask().hide(text);
 	}
 
 	@Override

@@ -19,6 +19,7 @@ import org.clusterwright.apply.nodes.Sections;
 import org.clusterwright.core.files.Sha256;
 import org.clusterwright.core.readers.DrbdState;
 import org.clusterwright.core.readers.FeatureSet;
+import org.clusterwright.core.readers.NodeMask;
 import org.clusterwright.formats.osrelease.OsRelease;
 import org.clusterwright.model.sbd.SbdState;
 
@@ -250,6 +251,15 @@ public final class NodeState {
 	/** See {@link StaleMarks}. */
 	public List<String> staleMarks() {
 		return lines("stale-marks");
+	}
+
+	/** Without passwords in what messages quote: the complaints of programs and of agents. */
+	NodeState masked(NodeMask mask) {
+		Map<String, Fact<String>> all = new LinkedHashMap<>(answers);
+		unknowns().forEach((heading, why) -> all.put(heading, new Fact.Unknown<>(mask.hide(why))));
+		// A heading with a path is that of a file, which is compared byte for byte.
+		all.replaceAll((heading, fact) -> heading.contains("/") ? fact : fact.map(mask::hideInExitReasons));
+		return all.equals(answers) ? this : of(name, all);
 	}
 
 	NodeState withStaleMarks(List<String> marks) {

@@ -93,19 +93,22 @@ public final class Survey {
 			}
 			return Optional.empty();
 		});
-		return new ClusterState(StaleMarks.setAside(answers.values().stream().flatMap(Optional::stream).toList()),
+		List<NodeState> states = answers.values().stream().flatMap(Optional::stream).toList();
+		new NodeSecrets(shells.mask()).learn(design, states);
+		return new ClusterState(StaleMarks.setAside(states.stream().map(node -> node.masked(shells.mask())).toList()),
 				new TreeMap<>(failures));
 	}
 
 	private NodeState ask(String node, Sections sections, String script) throws IOException {
+		NodeShell shell = shells.unmasked(node);
 		try {
-			return read(node, sections, shells.query(node, sections.function() + script));
+			return read(node, sections, shell.run(sections.function() + script, Shells.QUERY, line -> { }));
 		} catch (TerminalRequired obstacle) {
 			if (!mayUseTerminal) {
 				throw obstacle;
 			}
 			try {
-				return read(node, sections, shells.of(node).readInTerminal(sections.function() + "ask " + SUDO_OBSTACLE
+				return read(node, sections, shell.readInTerminal(sections.function() + "ask " + SUDO_OBSTACLE
 						+ " printf %s " + ShellQuote.single(obstacle.getMessage()) + "\n" + script, Shells.QUERY));
 			} catch (InterruptedIOException e) {
 				throw e;
@@ -115,13 +118,13 @@ public final class Survey {
 		}
 	}
 
-	private static NodeState read(String node, Sections sections, NodeShell.Result result) throws IOException {
-		NodeState state = NodeState.of(node, sections.facts(node, result.output())
-				.orElseThrow(() -> new IOException("its answer is incomplete: " + result.errors().strip())));
+	private NodeState read(String node, Sections sections, NodeShell.Result result) throws IOException {
+		NodeState state = NodeState.of(node, sections.facts(node, result.output()).orElseThrow(
+				() -> new IOException("its answer is incomplete: " + shells.mask().hide(result.errors().strip()))));
 		Optional<String> gap = BASICS.stream().flatMap(heading -> state.answer(heading).whyUnknown().stream())
 				.findFirst();
 		if (gap.isPresent()) {
-			throw new IOException(gap.get());
+			throw new IOException(shells.mask().hide(gap.get()));
 		}
 		return state;
 	}

@@ -139,6 +139,7 @@ final class NodeEvidence {
 		try (ClusterChanges changes = new ClusterChanges(language, this::shell, access.place(), Optional.empty())) {
 			Draft.Inputs survey = changes.survey(design, SecretSource.NONE, false);
 			survey.previous().ifPresent(previous -> evidence.mask.learn(previous.parsed().text()));
+			changes.shells().mask().values().forEach(evidence.mask::add);
 			keepFiles(survey.state(), design);
 			if (!access.hasDesign()) {
 				return;

@@ -72,6 +72,21 @@ sealed interface LogPrinter {
 		}
 	}
 
+	/** The lines of running nodes, without passwords. Each host has its own mask, since a key takes several lines. */
+	record MaskedLines(Output out, boolean json, Map<String, LogSecrets> masks) implements LogPrinter {
+		@Override
+		public void print(LogLine line, Optional<LogEvent> event) {
+			LogSecrets mask = masks.computeIfAbsent(line.host(), host -> new LogSecrets());
+			if (json) {
+				new Json(out).print(line, event, mask.hide(line.text()));
+				return;
+			}
+			int gap = line.missingHost();
+			String head = gap < 0 ? "" : VisibleText.of(line.bytes(), line.start(), gap) + VisibleText.of(line.host()) + " ";
+			out.write(head + mask.hide(VisibleText.of(line.bytes(), gap < 0 ? line.start() : gap, line.end())) + "\n");
+		}
+	}
+
 	/** The events, and below them once for each kind what it means. */
 	record Events(Output out, Set<EventRule> seen, VerdictPrinter verdicts) implements LogPrinter {
 		/** Prints each event as it comes. */
@@ -110,7 +125,7 @@ sealed interface LogPrinter {
 			if (!stories.isEmpty()) {
 				out.line("");
 				out.line("Summary");
-				stories.forEach(s -> out.line("  " + s.text()));
+				stories.forEach(s -> out.line("  " + new LogSecrets().hide(s.text())));
 			}
 			clocks.forEach((host, millis) -> out.line("The clock of " + host + " is about " + Math.abs(Math.round(millis / 1000.0)) + " s " + (millis > 0 ? "ahead" : "behind") + "; the summary above is corrected for this, but individual events are not"));
 			verdicts.printOthers();
@@ -150,6 +165,10 @@ sealed interface LogPrinter {
 
 		@Override
 		public void print(LogLine line, Optional<LogEvent> event) {
+			print(line, event, event.isPresent() ? new LogSecrets().hide(line.text()) : line.text());
+		}
+
+		private void print(LogLine line, Optional<LogEvent> event, String text) {
 			JsonObject object = new JsonObject();
 			if (line.hasStamp()) {
 				object.addProperty("time", LogMoment.iso(line.time()));
@@ -164,7 +183,7 @@ sealed interface LogPrinter {
 				object.addProperty("means", e.rule().meaning());
 				object.addProperty("look", e.rule().look());
 			});
-			object.addProperty("text", event.isPresent() ? new LogSecrets().hide(line.text()) : line.text());
+			object.addProperty("text", text);
 			out.line(VisibleText.escaped(object.toString()));
 		}
 
@@ -172,7 +191,7 @@ sealed interface LogPrinter {
 		public void end(Map<String, Long> clocks, List<LogStory> stories, Collection<LogExtent> read) {
 			for (LogStory story : stories) {
 				JsonObject object = new JsonObject();
-				object.addProperty("story", story.text());
+				object.addProperty("story", new LogSecrets().hide(story.text()));
 				object.addProperty("about", (story.about().kind() + " " + story.about().name()).strip());
 				object.addProperty("time", LogMoment.iso(story.begin()));
 				object.addProperty("over", story.isOver());
@@ -182,7 +201,7 @@ sealed interface LogPrinter {
 					one.addProperty("event", step.event().rule().id());
 					one.addProperty("host", step.event().host());
 					one.addProperty("after", step.seconds());
-					one.addProperty("says", step.text());
+					one.addProperty("says", new LogSecrets().hide(step.text()));
 					steps.add(one);
 				}
 				object.add("steps", steps);

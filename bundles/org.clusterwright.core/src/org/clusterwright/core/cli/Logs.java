@@ -127,7 +127,9 @@ final class Logs implements Verb {
 		}
 		LocalTerminal terminal = new LocalTerminal(streams);
 		SharedAnswers answers = NodeLogin.answers(terminal, arguments);
-		LogPrinter printer = LogPrinter.of(streams.out(), arguments.has("--events"), arguments.has("--json"),
+		LogPrinter printer = !designs.isEmpty() && !arguments.has("--events")
+				? new LogPrinter.MaskedLines(streams.out(), arguments.has("--json"), new TreeMap<>())
+				: LogPrinter.of(streams.out(), arguments.has("--events"), arguments.has("--json"),
 				arguments.has("--follow") || arguments.operands().contains(DesignInput.STANDARD_INPUT), detail(arguments, streams));
 		try (LogFiles sources = new LogFiles((name, failure) -> streams.complain(unread(name, failure)))) {
 			if (arguments.has("--events")) {

@@ -30,7 +30,7 @@ public final class LogSecrets {
 			Pattern.compile("(?i)(--?(?:password|passwd|passphrase|secret|community)[ =])" + VALUE),
 			// The iSCSITarget agent logs what targetcli says, which escapes nothing between its quotes.
 			Pattern.compile("(?i)(password is )(now .*)"),
-			Pattern.compile("(?i)((?:password|passphrase) (?:is|was) |auth[-_]key |identified by )" + VALUE),
+			Pattern.compile("(?i)((?:password|passphrase) (?:is|was) (?!(?:given|required|empty)[.,;)]*+(?!\\S))|auth[-_]key |identified by )" + VALUE),
 			Pattern.compile("(?i)(\\becho )" + VALUE + "(?=\\s{0,3}\\|\\s{0,3}(?:ch)?passwd)"),
 			// fence_ipmilan -a 10.0.0.1 -l admin -p x, ipmitool -P x
 			Pattern.compile("((?:fence_\\w+|ipmitool|snmp\\w+)\\b[^|]*?\\s-[pPAX] ?)" + VALUE),
@@ -41,6 +41,7 @@ public final class LogSecrets {
 			.compile("(?i)identified by|://|%| -[AXu]|curl|fence_|ipmitool|snmp|authorization|mysql|\\bpcs|\\$");
 	private static final Pattern KEY_BEGIN = Pattern.compile("-----BEGIN [A-Z ]*PRIVATE KEY");
 	private static final Pattern KEY_END = Pattern.compile("-----END [A-Z ]*PRIVATE KEY");
+	private static final String OWN_OPTION = "--secrets ";
 	private static final int LONGEST_KEY = 200;
 
 	/** So many lines of a private key may still follow. */
@@ -59,7 +60,9 @@ public final class LogSecrets {
 		if (!Secrets.mayNamePassword(line) && !CHANCE.matcher(line).find()) {
 			return line;
 		}
-		String hidden = PasswordFinder.replaced(line, PasswordFinder.inValue("", line), found -> HIDDEN);
+		// Our own option --secrets names a file.
+		String hidden = PasswordFinder.replaced(line, PasswordFinder.inValue("", line).stream()
+				.filter(found -> !line.startsWith(OWN_OPTION, found.start() - OWN_OPTION.length())).toList(), found -> HIDDEN);
 		for (Pattern pattern : NAMED) {
 			hidden = hideNamed(pattern, hidden);
 		}
@@ -73,7 +76,9 @@ public final class LogSecrets {
 		StringBuilder hidden = new StringBuilder();
 		int done = 0;
 		for (Matcher m = pattern.matcher(line); m.find();) {
-			if (m.start() >= done && Secrets.isPassword(m.group("name"), m.group("value").replace("\"", ""))) {
+			// As in "/etc/corosync/authkey: No such file".
+			boolean isPath = line.startsWith("/", m.start("name") - 1) && line.startsWith(": ", m.end("name"));
+			if (m.start() >= done && !isPath && Secrets.isPassword(m.group("name"), m.group("value").replace("\"", ""))) {
 				hidden.append(line, done, m.start("value")).append(HIDDEN);
 				done = m.end("value");
 			}

@@ -5,7 +5,6 @@ import java.time.ZoneOffset;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
-import org.clusterwright.core.logs.LogSecrets;
 import org.clusterwright.core.logs.VisibleText;
 import org.clusterwright.formats.cib.StoredCib;
 import org.clusterwright.formats.imports.NativePasswords;
@@ -24,13 +23,12 @@ public final class ExplainedCib {
 	 */
 	public static Optional<Explainer> read(String xml, ZoneOffset zone, UnaryOperator<String> called) {
 		return StoredCib.read(xml).map(graph -> {
-			SecretValues secrets = new SecretValues(graph.resources().stream()
-					.flatMap(resource -> resource.parameters().entrySet().stream())
+			NodeMask mask = new NodeMask();
+			graph.resources().stream().flatMap(resource -> resource.parameters().entrySet().stream())
 					.filter(pair -> NativePasswords.in(pair.getKey(), pair.getValue().value()))
-					.map(pair -> pair.getValue().value()));
+					.forEach(pair -> mask.add(pair.getValue().value()));
 			graph.cib().root().all().forEach(result -> result.value("exit-reason").filter(said -> !said.isEmpty())
-					.ifPresent(said -> result.set("exit-reason",
-							VisibleText.of(new LogSecrets().hide(secrets.hiddenIn(said))))));
+					.ifPresent(said -> result.set("exit-reason", VisibleText.of(mask.hide(said)))));
 			return new Explainer(graph, OffsetDateTime.now(zone), called);
 		});
 	}

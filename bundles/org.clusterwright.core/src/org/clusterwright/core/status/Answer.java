@@ -3,6 +3,8 @@ package org.clusterwright.core.status;
 import java.util.List;
 import java.util.Objects;
 import java.util.regex.Pattern;
+
+import org.clusterwright.core.readers.NodeMask;
 import org.clusterwright.formats.xml.XmlParser;
 
 /** What a probe said: the program's exit code, and its output with what it wrote to standard error. */
@@ -16,7 +18,7 @@ public record Answer(int code, String text) {
 	static final Answer TOO_LONG = new Answer(BROKEN_OFF, "its answer is too long");
 
 	public Answer {
-		Objects.requireNonNull(text);
+		text = new NodeMask().hideInExitReasons(Objects.requireNonNull(text));
 	}
 
 	/** From the lines that {@code probe.sh} sent, the first of which is the exit code. */
@@ -42,8 +44,8 @@ public record Answer(int code, String text) {
 	String complaint() {
 		List<String> errors = XML_ERROR.matcher(text).results().map(error -> error.group(1)).toList();
 		if (!errors.isEmpty()) {
-			return XmlParser.value(errors.getLast()).strip();
+			return new NodeMask().hide(XmlParser.value(errors.getLast()).strip());
 		}
-		return text.lines().map(String::strip).filter(l -> !l.isEmpty()).findFirst().orElse("exit code " + code);
+		return text.lines().map(String::strip).filter(l -> !l.isEmpty()).findFirst().map(new NodeMask()::hide).orElse("exit code " + code);
 	}
 }

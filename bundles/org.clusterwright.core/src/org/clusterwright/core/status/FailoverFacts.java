@@ -13,6 +13,7 @@ import org.clusterwright.core.readers.Clustat;
 import org.clusterwright.core.readers.CrmMon;
 import org.clusterwright.core.readers.ExplainedCib;
 import org.clusterwright.core.readers.FeatureSet;
+import org.clusterwright.core.readers.NodeMask;
 import org.clusterwright.core.readers.VoteCount;
 import org.clusterwright.model.sbd.SbdState;
 import org.clusterwright.model.why.Explainer;
@@ -66,7 +67,7 @@ public final class FailoverFacts {
 		outsideFenceDomain = answers.containsKey(Probe.FENCING) && !answers.get(Probe.FENCING).isBrokenOff()
 				&& !answers.get(Probe.FENCING).text().contains("member count");
 		sbd = SbdState.read(answers.getOrDefault(Probe.FENCING, nothing).text());
-		alerts = answers.getOrDefault(Probe.ALERTS, nothing).text().lines().toList();
+		alerts = new NodeMask().hide(answers.getOrDefault(Probe.ALERTS, nothing).text()).lines().toList();
 		replicas = services.lines().filter(line -> line.startsWith("replica ")).toList();
 		apply = ApplyReport.of(answers.getOrDefault(Probe.APPLY, nothing).text());
 		featureSet = FeatureSet.read(answers.getOrDefault(Probe.SYSTEM, nothing).text());

@@ -26,6 +26,18 @@ fencing() { if has fence_tool; then fence_tool ls; elif has sbd; then sbd_state;
 # Before 2.0.3, crm_mon has only --as-xml.
 xml=--output-as=xml
 ! crm_mon --version 2>&1 | grep -Eq '^Pacemaker (1[.]|2[.]0[.][0-2])' || xml=--as-xml
+# Reads a CIB, "==" and the XML to print. A password that an agent has quoted is hidden here, where it is known.
+without_passwords() {
+  awk '
+    !begun && tolower($0) ~ /name="[^"]*(pass|secret|token)/ && match($0, / value="[^"]+/) { secrets[substr($0, RSTART + 8, RLENGTH - 8)] }
+    !begun { begun = $0 == "=="; next }
+    match($0, /reason="[^"]+/) {
+      said = substr($0, RSTART + 8, RLENGTH - 8)
+      for (secret in secrets) if (index(said, secret)) said = substr(said, 1, index(said, secret) - 1) "(hidden)"
+      $0 = substr($0, 1, RSTART + 7) said substr($0, RSTART + RLENGTH)
+    }
+    { print }'
+}
 services() {
   if has clustat; then clustat -x; return; fi
   # The time of the answer would make each one new.
@@ -35,6 +47,7 @@ services() {
   [ $xml = --as-xml ] || { x=$(crm_mon -1 $xml --exclude=operations 2>&1); code=$?; }
   # 2.0.3 lacks --exclude.
   [ $code -ne 64 ] || { x=$(crm_mon -1 $xml 2>&1); code=$?; }
+  case $x in *reason=\"[!\"]*) x=$({ cibadmin --query --scope configuration 2> /dev/null; printf '\n==\n%s\n' "$x"; } | without_passwords) ;; esac
   printf '%s\n' "$x" | grep -v -e '<last_update' -e '<pacemakerd '
   replica_states "$x"
   return $code
@@ -79,25 +92,19 @@ failover() {
   placed "$work/now"; placed "$work/in"
   date +%z; without_parameters "$work/now"
 }
-# What "why" needs of a CIB, in few lines. A password that an agent has quoted is hidden here, where it is known.
+# What "why" needs of a CIB, in few lines.
 without_parameters() {
-  awk '
+  { cat "$1"; printf '\n==\n'; cat "$1"; } | without_passwords | awk '
     /<(resources|alerts|op_defaults)>/ { private = 1 }
     /<\/(resources|alerts|op_defaults)>/ { private = 0 }
     private && /<(instance_attributes|alerts)[ >]/ && !/\/>$/ { depth++ }
-    depth && tolower($0) ~ /name="[^"]*(pass|secret|token)/ && match($0, / value="[^"]+/) { secrets[substr($0, RSTART + 8, RLENGTH - 8)] }
     depth { if (/<\/(instance_attributes|alerts)>/) depth--; next }
-    match($0, / exit-reason="[^"]+/) {
-      said = substr($0, RSTART + 14, RLENGTH - 14)
-      for (secret in secrets) if (index(said, secret)) said = substr(said, 1, index(said, secret) - 1) "(hidden)"
-      $0 = substr($0, 1, RSTART + 13) said substr($0, RSTART + RLENGTH)
-    }
     {
       gsub(/^ +| (op-(digest|secure|restart|force)[a-z-]*|transition-magic|crm[a-z_-]*(origin|set)|options|run-command|description)="[^"]*"/, "")
       if (!/name="#digests-/) line = line $0
       if (length(line) > 600) { print line; line = "" }
     }
-    END { print line }' "$1"
+    END { print line }'
 }
 # Like every, but a simulation is repeated only when the CIB has changed, and every five minutes for rules with times.
 every_change() {

@@ -44,7 +44,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @StartsPrograms
 class ApplyGuardsTest {
 	private static final String HOSTS = "file /etc/hosts";
-	private static final Progress SILENT = new Progress() {
+	static final Progress SILENT = new Progress() {
 		@Override
 		public void stepStarted(int index, Step step) {
 			// The outcome tells enough.

@@ -78,6 +78,9 @@ class NodeVerbsTest {
 			assertEquals(2, half.exit());
 			assertTrue(half.out().endsWith("last words\n") && half.err().contains("an-node01 (127.0.0.1):1 refuses connections"), half.err());
 			assertEquals(0, run(Map.of("an-node01", 1, "an-node02", two.port), "", "logs", design, "--host", "an-node02").exit(), "the other one is not asked");
+			Files.writeString(directory.resolve("an-node02/messages"), stamp.format(now) + " an-node02 x: passwd=S3cret\n");
+			assertTrue(run(ports, "", "logs", design).out().contains("x: passwd=*****\n"));
+			assertTrue(run(ports, "", "logs", design, "--json").out().contains("x: passwd=*****\""));
 			Files.delete(directory.resolve("an-node02/messages"));
 			CommandLine none = run(ports, "", "logs", design, "--events", "--host", "an-node02");
 			assertEquals(2, none.exit());

@@ -180,6 +180,7 @@ class SimulatedDeathTest {
 		assertEquals("files_fs cannot run on node1 (probe: not installed): \"No mkfs for (hidden)\"", cause.says());
 		assertTrue(cause.effects().getFirst().startsWith("Not running: files"), cause::toString);
 		assertFalse(machines.answers.get("node1").get(Probe.FAILOVER).text().contains("hunter2"));
+		assertTrue(machines.answers.get("node1").get(Probe.SERVICES).text().contains("No mkfs for (hidden)"));
 	}
 
 	@Test
