@@ -28,7 +28,8 @@ final class Approval {
 
 	/** A step as {@link PlanJson} writes it. In the plans of release 14ae6c67, the last four are null. */
 	private record Approved(String title, String effect, boolean outage, Set<String> services, String diff,
-			Set<String> irreversible, String kind, Set<String> nodes, Set<String> drbdResources, Set<String> edits) {
+			boolean formatsBlankSpace, Set<String> irreversible, String kind, Set<String> nodes,
+			Set<String> drbdResources, Set<String> edits) {
 	}
 
 	private final List<Approved> steps;
@@ -65,6 +66,17 @@ final class Approval {
 			}
 		}
 		return List.copyOf(excess);
+	}
+
+	/** @throws Refusal if a step that was approved for blank space would now destroy data */
+	void requireStillBlank(ChangePlan now) throws Refusal {
+		for (Step step : now.steps()) {
+			if (step.effect() == Effect.DESTROYS_DATA && steps.stream()
+					.anyMatch(approved -> approved.formatsBlankSpace() && step.title().equals(approved.title()))) {
+				throw new Refusal(RefusalCode.CHANGED,
+						"the space for the step \"" + step.title() + "\" is no longer seen to be blank. Plan again");
+			}
+		}
 	}
 
 	private Set<String> all(Function<Approved, Collection<String>> part) {

@@ -107,6 +107,7 @@ public final class PlanJson {
 		json.add("starts", GSON.toJsonTree(consequences.started()));
 		json.add("promotes", GSON.toJsonTree(consequences.promoted()));
 		json.add("reboots", GSON.toJsonTree(consequences.rebooted()));
+		json.addProperty("formatsBlankSpace", consequences.formatsBlankSpace());
 	}
 
 	private static JsonObject of(Review.Undone undone) {

@@ -94,6 +94,9 @@ public record SavedPlan(String format, int formatVersion, String id, Place place
 		boolean isResumed = now.state().lastEntry().filter(last -> last.plan().equals(id) && !last.isComplete())
 				.isPresent();
 		JsonObject fresh = PlanJson.of(now.plan());
+		if (now.plan().destroysData()) {
+			new Approval(plan).requireStillBlank(now.plan());
+		}
 		if (isResumed) {
 			// Its own steps have changed the cluster, so the fingerprint cannot tell.
 			List<String> excess = new Approval(plan).excess(now.plan());

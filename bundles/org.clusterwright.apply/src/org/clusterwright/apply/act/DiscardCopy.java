@@ -22,8 +22,16 @@ import org.clusterwright.apply.step.StepBuilder;
 import org.clusterwright.formats.Procedure;
 import org.clusterwright.model.text.WordList;
 
-/** Makes DRBD forget what some disks hold. They must be blank or gone, and a resource in use must keep a good copy. */
-public record DiscardCopy(List<CopyDisk> disks) {
+/**
+ * Makes DRBD forget what some disks hold. They must be blank or gone, and a resource in use must keep a good copy.
+ *
+ * @param effect none if the disks were seen to hold nothing
+ */
+public record DiscardCopy(List<CopyDisk> disks, Effect effect) {
+	public DiscardCopy(List<CopyDisk> disks) {
+		this(disks, Effect.DESTROYS_DATA);
+	}
+
 	/** Needs no backing disk, so it can come before the new one exists. From then on, nothing can attach that. */
 	public void wipeMetadata(StepBuilder step) {
 		add(step, own -> own.stream().map(disk -> "drbdadm -- --force wipe-md " + quote(disk.name()))
@@ -46,7 +54,7 @@ public record DiscardCopy(List<CopyDisk> disks) {
 		Map<String, List<String>> nodes = new LinkedHashMap<>();
 		disks.stream().collect(Collectors.groupingBy(CopyDisk::node, LinkedHashMap::new, Collectors.toList()))
 				.forEach((node, own) -> nodes.computeIfAbsent(commands.apply(own), key -> new ArrayList<>()).add(node));
-		nodes.forEach((lines, where) -> step.add(new Commands.Run(Risk.DATA, where, lines, Effect.DESTROYS_DATA)));
+		nodes.forEach((lines, where) -> step.add(new Commands.Run(Risk.DATA, where, lines, effect)));
 	}
 
 	private static List<String> resources(List<CopyDisk> some) {

@@ -69,6 +69,7 @@ public final class NodeStorage {
 	private final Set<String> mountedDevices = new HashSet<>();
 	private final Set<String> degraded = new HashSet<>();
 	private final Set<String> ownFiles = new HashSet<>();
+	private final Set<String> zeros = new HashSet<>();
 	private final List<String> marks;
 	private final NodeDrbd drbd = new NodeDrbd();
 
@@ -112,6 +113,7 @@ public final class NodeStorage {
 					words[1].equals(UNKNOWN) ? OptionalLong.empty() : OptionalLong.of(Long.parseLong(words[1]))));
 			case "own-files" -> ownFiles.add(CibMount.plain(line.split(" ", 2)[1]));
 			case "expired" -> marks.remove(words[1]);
+			case "zeros" -> zeros.add(line);
 			case "degraded" -> degraded.add(words[1]);
 			case "cib-device" -> cibDevices.add(words[1]);
 			case "in-use" -> mountedDevices.add(words[1]);
@@ -170,6 +172,11 @@ public final class NodeStorage {
 		return device(path).map(Device::kernelPath)
 				.filter(kernel -> mounts.values().stream().anyMatch(mount -> mount.kernelPath().equals(kernel))
 						? !marks.contains(mountMark(path)) : mountedDevices.contains(kernel)).isPresent();
+	}
+
+	/** Whether zeros.sh has sampled just this part of a disk or device, and found nothing else. */
+	public boolean readsAsZeros(String path, long start, long bytes) {
+		return bytes > 0 && zeros.contains("zeros " + path + " " + start + " " + bytes);
 	}
 
 	/** Whether a RAID array lacks a member. */

@@ -107,7 +107,7 @@ public record ChangePlan(String cluster, List<Step> steps, Map<String, RefusalCo
 		}
 		List<String> impacts = new ArrayList<>(impacts());
 		impacts.addAll(consequences().phrases(services()));
-		if (destroysData()) {
+		if (destroysData() || consequences().formatsBlankSpace()) {
 			impacts.add("formats new storage");
 		}
 		impacts.addAll(review.phrases());

@@ -14,18 +14,21 @@ import org.clusterwright.model.text.WordList;
  * @param deletedParts    fence devices, and resources of services that stay
  * @param lasting         what a rollback leaves as it is, although that could be undone by hand
  * @param redefined       guests that keep their old definition for as long as they run
+ * @param formatsBlankSpace whether it creates storage where nothing can be lost
  */
 public record Consequences(List<String> deletedServices, List<String> deletedParts, List<String> started,
-		List<String> promoted, List<String> rebooted, List<String> lasting, List<String> redefined) {
+		List<String> promoted, List<String> rebooted, List<String> lasting, List<String> redefined,
+		boolean formatsBlankSpace) {
 
 	public static final Consequences NONE = new Consequences(List.of(), List.of(), List.of(), List.of(), List.of(),
-			List.of(), List.of());
+			List.of(), List.of(), false);
 
 	static Consequences of(List<Step> steps) {
 		return new Consequences(all(steps, Consequences::deletedServices), all(steps, Consequences::deletedParts),
 				all(steps, Consequences::started), all(steps, Consequences::promoted),
 				all(steps, Consequences::rebooted), all(steps, Consequences::lasting),
-				all(steps, Consequences::redefined));
+				all(steps, Consequences::redefined),
+				steps.stream().anyMatch(step -> step.consequences().formatsBlankSpace()));
 	}
 
 	private static List<String> all(List<Step> steps, Function<Consequences, List<String>> part) {

@@ -49,6 +49,8 @@ public record Step(StepKind kind, String title, List<String> nodes, List<String>
 			Consequences.add(phrases, "may restart", services.isEmpty() ? List.of("services") : List.of());
 			Consequences.add(phrases, "restarts", staying.stream().filter(name -> !onlyStops(name)).toList());
 			Consequences.add(phrases, "stops", staying.stream().filter(this::onlyStops).toList());
+		} else if (consequences.formatsBlankSpace()) {
+			phrases.add("formats blank space");
 		} else if (effect != Effect.NONE || more.isEmpty() && risk.gaps().isEmpty()) {
 			phrases.add(effect.words() + (isUnpredicted && services.isEmpty() ? "; services move" : ""));
 			Consequences.add(phrases, "interrupts", staying);

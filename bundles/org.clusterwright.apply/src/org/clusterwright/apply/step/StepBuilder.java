@@ -35,6 +35,7 @@ public final class StepBuilder {
 	private Risk total = Risk.NONE;
 	private boolean isOutage;
 	private boolean isUnpredicted;
+	private boolean formatsBlankSpace;
 	private final Set<String> services = new LinkedHashSet<>();
 	private final List<ResourceChange> changes = new ArrayList<>();
 	private final StringBuilder diff = new StringBuilder();
@@ -252,6 +253,11 @@ public final class StepBuilder {
 		return this;
 	}
 
+	public StepBuilder formatsBlankSpace() {
+		formatsBlankSpace = true;
+		return this;
+	}
+
 	public StepBuilder destroysData() {
 		return atLeast(Effect.DESTROYS_DATA);
 	}
@@ -293,7 +299,8 @@ public final class StepBuilder {
 				Collections.unmodifiableMap(edits), lines.stream().limit(MOST_LINES).toList(), List.copyOf(notes),
 				List.copyOf(irreversible), List.copyOf(actions),
 				new Consequences(List.copyOf(deletedServices), List.copyOf(deletedParts), List.copyOf(started),
-						List.copyOf(promoted), List.copyOf(rebooted), List.copyOf(lasting), List.copyOf(redefined)),
+						List.copyOf(promoted), List.copyOf(rebooted), List.copyOf(lasting), List.copyOf(redefined),
+						formatsBlankSpace),
 				shortDiff.toString(), total);
 	}
 }

@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 
 import org.clusterwright.apply.state.NodeStorage;
 import org.clusterwright.apply.step.ShellLines;
+import org.clusterwright.apply.storage.BlankSpace.Target;
 import org.clusterwright.apply.storage.StorageChanges.Kind;
 import org.clusterwright.formats.Procedure;
 import org.clusterwright.model.effective.Effective;
@@ -50,7 +51,9 @@ record DiskLayer(StorageSite site) {
 		List<String> growing = all.stream().flatMap(work -> work.growing().stream()).map(p -> describe(disk, p))
 				.distinct().toList();
 		add("Grow " + WordList.of(growing) + " on " + name, Kind.GROW, all, PartitionWork::grow);
-		add("Partition " + name, Kind.CREATE, all, (work, writes) -> {
+		String title = "Partition " + name;
+		Kind kind = site.blank().kindOf(title, all.stream().flatMap(work -> work.scripted().stream()).toList());
+		add(title, kind, all, (work, writes) -> {
 			List<String> commands = new ArrayList<>();
 			if (work.needsScript()) {
 				commands.addAll(writes && work.growing().isEmpty() ? work.makeRoom() : List.of());
@@ -80,18 +83,24 @@ record DiskLayer(StorageSite site) {
 
 	private void arrays() {
 		Map<String, List<EffectiveNode>> missing = new LinkedHashMap<>();
+		Map<String, List<Target>> devices = new LinkedHashMap<>();
 		Map<String, Origin> origins = new LinkedHashMap<>();
 		for (EffectiveNode node : site.cluster().nodes()) {
 			for (PlannedArray array : site.cluster().partitions().of(node).arrays()) {
 				if (site.runbook().step(node, Procedure.createArray(array.name())).isPresent()
 						&& isMissing(node, array)) {
 					missing.computeIfAbsent(array.name(), name -> new ArrayList<>()).add(node);
+					devices.computeIfAbsent(array.name(), name -> new ArrayList<>())
+							.add(new Target(node, array.device()));
 					origins.putIfAbsent(array.name(), array.level().origin());
 				}
 			}
 		}
-		missing.forEach((name, nodes) -> site.changes().add("Create the RAID array " + name, Kind.CREATE,
-				origins.get(name), nodes, node -> List.of(ShellLines.confirmed(Procedure.createArray(name)))));
+		missing.forEach((name, nodes) -> {
+			String title = "Create the RAID array " + name;
+			site.changes().add(title, site.blank().kindOf(title, devices.get(name)), origins.get(name), nodes,
+					node -> List.of(ShellLines.confirmed(Procedure.createArray(name))));
+		});
 	}
 
 	private boolean isMissing(EffectiveNode node, PlannedArray array) {
@@ -99,6 +108,7 @@ record DiskLayer(StorageSite site) {
 		if (site.on(node).device(array.device()).filter(device -> device.bytes() > 0).isEmpty()) {
 			members.forEach(member -> site.requireBlank(node, member, "", "a member of " + array.name()));
 			site.create(node, array.device());
+			site.blank().addDevice(node, array.device(), members);
 			return true;
 		}
 		List<String> swapped = members.stream().filter(member -> site.on(node).isDegraded(array.device())
@@ -106,8 +116,9 @@ record DiskLayer(StorageSite site) {
 						|| site.on(node).device(member).filter(NodeStorage.Device::isBlank).isPresent())).toList();
 		for (String member : swapped) {
 			site.requireBlank(node, member, "", "a member of " + array.name());
-			site.changes().add("Add " + member + " to the RAID array " + array.name() + " on " + StorageSite.name(node),
-					Kind.CREATE, array.level().origin(), List.of(node),
+			String title = "Add " + member + " to the RAID array " + array.name() + " on " + StorageSite.name(node);
+			Kind kind = site.blank().kindOf(title, List.of(new Target(node, member)));
+			site.changes().add(title, kind, array.level().origin(), List.of(node),
 					here -> List.of(ShellLines.confirmed(Procedure.addMember(array.name()), member)));
 		}
 		if (members.stream().filter(member -> !swapped.contains(member))

@@ -91,8 +91,9 @@ final class DrbdLayer {
 				.flatMap(node -> resources.stream().flatMap(resource -> withoutMetadata(resource, node).stream()))
 				.toList();
 		if (!disks.isEmpty()) {
-			site.changes().addAct(title, Kind.CREATE, resources.getFirst().name().origin(),
-					new DiscardCopy(disks)::createMetadata);
+			Kind kind = site.blank().kindOf(title, BlankSpace.disksOf(disks));
+			site.changes().addAct(title, kind, resources.getFirst().name().origin(),
+					new DiscardCopy(disks, kind.effect())::createMetadata);
 		}
 	}
 

@@ -66,8 +66,10 @@ record DrbdRefill(StorageSite site, Draft draft, ReplicatedResource resource, Ef
 		}
 		blank.forEach(disk -> checkDisks(disk.volume()));
 		if (!blank.isEmpty()) {
-			site.changes().addAct("Create the metadata of " + name() + " on " + host(), StorageChanges.Kind.CREATE,
-					resource.name().origin(), new DiscardCopy(blank)::createMetadata).requires(source)
+			String title = "Create the metadata of " + name() + " on " + host();
+			StorageChanges.Kind kind = site.blank().kindOf(title, BlankSpace.disksOf(blank));
+			site.changes().addAct(title, kind, resource.name().origin(),
+					new DiscardCopy(blank, kind.effect())::createMetadata).requires(source)
 					.first(Marks.set(List.of(host()), CopyMarks.refill(resource)));
 		}
 		site.note("The data of " + name() + " is copied from " + WordList.of(survivors) + " to " + host()

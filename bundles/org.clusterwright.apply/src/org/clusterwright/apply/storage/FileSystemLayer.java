@@ -68,8 +68,11 @@ final class FileSystemLayer {
 		if (!nodes.isEmpty()) {
 			lvm.requireFirstNode(group, "A file system");
 		}
-		site.changes().add("Create the file systems in the group " + group.name().value(), Kind.CREATE,
-				group.name().origin(), nodes, node -> lvm.script(group, Procedure.FILE_SYSTEMS));
+		String title = "Create the file systems in the group " + group.name().value();
+		Kind kind = site.blank().kindOf(title, BlankSpace.targets(nodes, node -> group.volumes().stream()
+				.filter(volume -> lacksFileSystem(volume, node)).map(volume -> volume.device().value()).toList()));
+		site.changes().add(title, kind, group.name().origin(), nodes,
+				node -> lvm.script(group, Procedure.FILE_SYSTEMS));
 	}
 
 	private boolean lacksFileSystem(EffectiveVolume volume, EffectiveNode node) {
@@ -92,13 +95,17 @@ final class FileSystemLayer {
 		Optional<ReplicatedResource> managed = fs.replica()
 				.filter(resource -> site.managed().hasDrbd(resource.name().value()));
 		// On Pacemaker's DRBD, the node that fills a file system also makes it.
-		if (managed.isPresent() && FirstData.newDisks(site).anyMatch(disk -> disk.device().equals(device))) {
+		// A service that goes back to its old disk finds one there.
+		boolean hasIt = site.on(node).device(device).filter(found -> found.content().equals(fs.type().value()))
+				.isPresent();
+		if (hasIt || managed.isPresent() && FirstData.newDisks(site).anyMatch(disk -> disk.device().equals(device))) {
 			return;
 		}
 		managed.map(resource -> resource.name().value()).filter(name -> !site.on(node).drbd().isPrimary(name))
 				.ifPresent(name -> site.refuse("A file system can only be added on the DRBD resource " + name
 						+ " while it is primary on " + StorageSite.name(node) + ". Move it there, and plan again."));
-		site.changes().add(title, Kind.CREATE, fs.resource().name().origin(), List.of(node),
+		site.changes().add(title, site.blank().kindOf(title, List.of(new BlankSpace.Target(node, device))),
+				fs.resource().name().origin(), List.of(node),
 				here -> List.of(ShellLines.confirmed(Procedure.SERVICE_FILE_SYSTEMS, device)))
 				.requires(site.deviceIsUnused(device));
 	}

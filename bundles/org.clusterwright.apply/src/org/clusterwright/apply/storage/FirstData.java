@@ -167,13 +167,16 @@ record FirstData(StorageSite site, Optional<DataSteps> data) {
 	}
 
 	/** A secondary cannot be read, so only this step can see whether the device is blank. */
-	private static List<String> makeIfBlank(ServiceDisk disk, String resource) {
+	private List<String> makeIfBlank(ServiceDisk disk, String resource) {
 		String device = quote(disk.device());
 		String hasIt = "[ \"$(blkid -p -o value -s TYPE " + device + ")\" = " + quote(disk.type()) + " ]";
+		// A copy may go back to a device that has its file system, and so asks for no consent to destroy data.
+		String isBlank = getsCopy(disk) ? "cmp -s -n 16777216 " + device + " /dev/zero"
+				: "{ blkid -p " + device + " >/dev/null; [ $? = 2 ]; }";
 		return List.of(
 				ShellLines.require("drbdadm role " + quote(resource) + " | grep -q ^Primary",
 						"the DRBD resource " + resource + " is not primary on this node. Move it here"),
-				ShellLines.require(hasIt + " || cmp -s -n 1048576 " + device + " /dev/zero",
+				ShellLines.require(hasIt + " || " + isBlank,
 						disk.device() + " is neither blank nor " + disk.type() + ". If you no longer need its data, "
 								+ "make the file system yourself"),
 				hasIt + " || " + quote("mkfs." + disk.type()) + " " + device);
@@ -195,7 +198,8 @@ record FirstData(StorageSite site, Optional<DataSteps> data) {
 		disks.forEach(disk -> commands.addAll(contents(service, disk, disk != outer, copies || disk != outer)));
 		disks.reversed().forEach(disk -> commands.addAll(unmount(disk)));
 		accesses.stream().flatMap(access -> access.giveBack.stream()).distinct().forEach(commands::add);
-		StorageChanges.Work work = site.changes().add(title(service, disks), kind(disks), service.name().origin(),
+		String title = title(service, disks);
+		StorageChanges.Work work = site.changes().add(title, kind(title, node, disks), service.name().origin(),
 				List.of(node), here -> commands);
 		List<String> mounting = List.of(StorageSite.name(node));
 		for (ServiceDisk disk : disks) {
@@ -247,9 +251,10 @@ record FirstData(StorageSite site, Optional<DataSteps> data) {
 		}
 		commands.add(isMove ? "sync" : MountStorage.privately(filling));
 		commands.addAll(access.giveBack);
-		StorageChanges.Work work = site.changes().add(path.transfer().isPresent()
-				? "Copy the files at " + disk.mountPoint() + " to " + disk.device() : title(service, List.of(disk)),
-				kind(List.of(disk)), service.name().origin(), List.of(node), here -> commands)
+		String title = getsCopy(disk) ? "Copy the files at " + disk.mountPoint() + " to " + disk.device()
+				: title(service, List.of(disk));
+		StorageChanges.Work work = site.changes()
+				.add(title, kind(title, node, List.of(disk)), service.name().origin(), List.of(node), here -> commands)
 				.requires(site.deviceIsUnused(disk.device()));
 		if (isLate) {
 			site.changes().postpone(work);
@@ -263,9 +268,16 @@ record FirstData(StorageSite site, Optional<DataSteps> data) {
 		});
 	}
 
-	/** Filling destroys nothing. But on a disk that no other layer knows, it also makes the file system. */
-	private Kind kind(List<ServiceDisk> disks) {
-		return disks.stream().anyMatch(this::isFormattedHere) ? Kind.CREATE : Kind.PLAIN;
+	/** Filling destroys nothing. But on a disk that no other layer formats, it also makes the file system. */
+	private Kind kind(String title, EffectiveNode node, List<ServiceDisk> disks) {
+		List<BlankSpace.Target> formatted = disks.stream()
+				.filter(disk -> isFormattedHere(disk) || managedDrbd(disk).isPresent() && !getsCopy(disk))
+				.map(disk -> new BlankSpace.Target(node, disk.device())).toList();
+		return formatted.isEmpty() ? Kind.PLAIN : site.blank().kindOf(title, formatted);
+	}
+
+	private boolean getsCopy(ServiceDisk disk) {
+		return data.flatMap(steps -> steps.livePath(point(disk))).flatMap(MountChanges.LivePath::transfer).isPresent();
 	}
 
 	private boolean isFormattedHere(ServiceDisk disk) {

@@ -20,7 +20,8 @@ public final class FormattedNodes {
 	 * @param nodes those of the design
 	 */
 	public static Optional<String> sentence(ChangePlan plan, List<String> nodes) {
-		Set<String> formatted = plan.steps().stream().filter(step -> step.effect() == Effect.DESTROYS_DATA)
+		Set<String> formatted = plan.steps().stream()
+				.filter(step -> step.effect() == Effect.DESTROYS_DATA || step.consequences().formatsBlankSpace())
 				.flatMap(step -> step.nodes().stream()).collect(Collectors.toSet());
 		List<String> others = nodes.stream().filter(node -> !formatted.contains(node)).toList();
 		return formatted.isEmpty() || others.isEmpty() ? Optional.empty()

@@ -33,11 +33,15 @@ record GroupGrowth(StorageSite site, EffectiveVolumeGroup group, EffectiveNode n
 		return site.on(node).physicalVolume(device).filter(volume -> volume.group().equals(group.name().value()));
 	}
 
+	List<String> newDevices() {
+		return devices().stream().filter(path -> member(path).isEmpty()).toList();
+	}
+
 	/** These are first writes to their devices. */
 	List<String> newPhysicalVolumes() {
 		List<String> commands = new ArrayList<>();
 		String name = group.name().value();
-		for (String device : devices().stream().filter(path -> member(path).isEmpty()).toList()) {
+		for (String device : newDevices()) {
 			if (group.local()) {
 				site.requireBlank(node, device, "", "a physical volume of " + name);
 				commands.add("vgs --noheadings -o pv_name " + quote(name) + " | xargs readlink -f | grep -Fqx "

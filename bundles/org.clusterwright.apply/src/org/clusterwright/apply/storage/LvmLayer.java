@@ -77,8 +77,9 @@ final class LvmLayer {
 			checkSettings(group);
 			requireFirstNode(group, "A volume");
 		}
-		add("Create the volumes of the group " + name, Kind.CREATE, group, lacking,
-				node -> script(group, step(group, node)));
+		String title = "Create the volumes of the group " + name;
+		Kind kind = site.blank().kindOf(title, BlankSpace.targets(lacking, node -> List.of(space(group))));
+		add(title, kind, group, lacking, node -> script(group, step(group, node)));
 		if (!isManaged && !group.local() && (!lacking.isEmpty() || site.wanted().hasGroup(name))) {
 			start(group, lacking.isEmpty());
 		} else if (!lacking.isEmpty() && group.clustered().value()) {
@@ -90,6 +91,11 @@ final class LvmLayer {
 			// Only now, because a volume that takes the rest leaves nothing for a new one.
 			extend(group, group.local() ? seeing : seeing.stream().limit(1).toList(), true);
 		}
+	}
+
+	/** Stands for the group's free extents. */
+	private static String space(EffectiveVolumeGroup group) {
+		return "/dev/" + group.name().value();
 	}
 
 	private Stream<ReplicatedResource> resources(EffectiveVolumeGroup group) {
@@ -106,8 +112,11 @@ final class LvmLayer {
 				.toList();
 		missing.forEach(volume -> (group.local() ? List.of(node) : group.nodes())
 				.forEach(other -> site.create(other, volume.device().value())));
+		missing.forEach(volume -> site.blank().addDevice(node, volume.device().value(), List.of(space(group))));
 		boolean isNew = witness.isEmpty() && !volumes.isInstalled(group);
 		if (isNew) {
+			// The free extents of a group that exists are not read, and may hold what a removed volume has left.
+			site.blank().addDevice(node, space(group), BlankSpace.physicalVolumes(group));
 			group.physicalVolumes().stream().map(volume -> volume.device().value()).forEach(device -> {
 				boolean isFree = site.on(node).physicalVolume(device).filter(p -> p.group().isEmpty()).isPresent();
 				site.requireBlank(node, device, isFree ? "LVM2_member" : "",
@@ -159,8 +168,10 @@ final class LvmLayer {
 	}
 
 	private void grow(EffectiveVolumeGroup group, List<EffectiveNode> witnesses) {
-		add("Initialize new disks for the group " + group.name().value(), Kind.CREATE, group, witnesses,
-				node -> new GroupGrowth(site, group, node).newPhysicalVolumes());
+		String title = "Initialize new disks for the group " + group.name().value();
+		Kind kind = site.blank().kindOf(title,
+				BlankSpace.targets(witnesses, node -> new GroupGrowth(site, group, node).newDevices()));
+		add(title, kind, group, witnesses, node -> new GroupGrowth(site, group, node).newPhysicalVolumes());
 		addWhereOwned("Grow the group " + group.name().value(), group, witnesses,
 				node -> new GroupGrowth(site, group, node).physicalVolumes());
 		extend(group, witnesses, false);

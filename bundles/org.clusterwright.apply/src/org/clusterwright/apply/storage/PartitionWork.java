@@ -9,6 +9,7 @@ import java.util.Optional;
 import org.clusterwright.apply.state.NodeStorage.Disk;
 import org.clusterwright.apply.state.NodeStorage.Entry;
 import org.clusterwright.apply.step.ShellLines;
+import org.clusterwright.apply.storage.BlankSpace.Target;
 import org.clusterwright.model.design.PartitionKind;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.PlannedDisk;
@@ -29,7 +30,7 @@ final class PartitionWork {
 	private final DiskSearch search;
 	private final List<PlannedPartition> growing = new ArrayList<>();
 	private final List<PlannedPartition> named = new ArrayList<>();
-	private boolean needsScript;
+	private final List<Target> scripted = new ArrayList<>();
 
 	PartitionWork(StorageSite site, EffectiveNode node, PlannedDisk planned) {
 		this.site = site;
@@ -40,8 +41,8 @@ final class PartitionWork {
 		List<PlannedPartition> ours = planned.partitions().stream().filter(p -> !layout.system().isOn(p)).toList();
 		Optional<Disk> disk = search.find();
 		ours.forEach(partition -> disk.filter(d -> d.entries().containsKey(partition.number()))
-				.ifPresentOrElse(d -> compare(d, partition), () -> create(partition)));
-		if (needsScript || !growing.isEmpty()) {
+				.ifPresentOrElse(d -> compare(d, partition), () -> create(disk, partition)));
+		if (needsScript() || !growing.isEmpty()) {
 			disk.flatMap(search::unfit).ifPresent(reason -> site.refuse(disk.get().path() + " on "
 					+ StorageSite.name(node) + " " + reason + ", so its partitions cannot be changed."
 					+ (search.isTooSmall(disk.get()) ? " If it has been enlarged, have the kernel look at it "
@@ -49,8 +50,15 @@ final class PartitionWork {
 		}
 	}
 
-	private void create(PlannedPartition partition) {
-		needsScript = true;
+	private void create(Optional<Disk> disk, PlannedPartition partition) {
+		Target target = new Target(node, partition.device());
+		scripted.add(target);
+		if (disk.isPresent()) {
+			site.blank().addPartition(target, disk.get(), layout.stableName(planned).isEmpty(), search.start(partition),
+					search.bytes(partition));
+		} else if (site.isCreated(node, planned.device())) {
+			site.blank().addDevice(node, partition.device(), List.of(planned.device()));
+		}
 		site.create(node, partition.device());
 	}
 
@@ -70,7 +78,7 @@ final class PartitionWork {
 					+ "the data at its end.");
 		} else if (!hasName(disk, partition) || site.on(node).device(partition.device()).isEmpty()) {
 			// The step names the partition, and has the kernel read the table.
-			needsScript = true;
+			scripted.add(new Target(node, partition.device()));
 			if (bytes < search.bytes(partition)) {
 				site.refuse(subject + " cannot grow while " + partition.device() + " does not lead to it. Apply the "
 						+ "design with the old size first.");
@@ -101,7 +109,12 @@ final class PartitionWork {
 	}
 
 	boolean needsScript() {
-		return needsScript;
+		return !scripted.isEmpty();
+	}
+
+	/** The partitions that the step's script creates or names. */
+	List<Target> scripted() {
+		return scripted;
 	}
 
 	List<PlannedPartition> growing() {

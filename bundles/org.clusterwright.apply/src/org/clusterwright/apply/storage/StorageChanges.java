@@ -15,6 +15,7 @@ import org.clusterwright.apply.step.Effect;
 import org.clusterwright.apply.step.Precondition;
 import org.clusterwright.apply.step.Risk;
 import org.clusterwright.apply.step.RunTogether;
+import org.clusterwright.apply.step.ShellLines;
 import org.clusterwright.apply.step.StepBuilder;
 import org.clusterwright.apply.step.StepKind;
 import org.clusterwright.model.effective.EffectiveNode;
@@ -29,6 +30,8 @@ final class StorageChanges {
 		RELOAD(Effect.RELOAD),
 		/** Writes to space on which blkid knows nothing, which does not prove that it holds nothing. */
 		CREATE(Effect.DESTROYS_DATA),
+		/** Writes to space that {@link BlankSpace} knows to be blank. */
+		CREATE_ON_BLANK(Effect.NONE),
 		/** Enlarges something that is in use, which cannot be undone. */
 		GROW(Effect.NONE);
 
@@ -36,6 +39,10 @@ final class StorageChanges {
 
 		Kind(Effect effect) {
 			this.effect = effect;
+		}
+
+		Effect effect() {
+			return effect;
 		}
 	}
 
@@ -104,7 +111,10 @@ final class StorageChanges {
 
 	private Work add(Work added) {
 		work.add(added);
-		if (added.kind() == Kind.CREATE) {
+		if (added.kind() == Kind.CREATE_ON_BLANK) {
+			added.parts().add(step -> step.formatsBlankSpace().irreversible(ShellLines.asPhrase(added.title())));
+		}
+		if (added.kind() == Kind.CREATE || added.kind() == Kind.CREATE_ON_BLANK) {
 			beforeNextWrite.forEach(added::requires);
 			beforeNextWrite.clear();
 		}

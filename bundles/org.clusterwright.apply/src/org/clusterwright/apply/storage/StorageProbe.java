@@ -40,12 +40,14 @@ final class StorageProbe {
 			}
 		}
 		devices(cluster, node).forEach(path -> calls.add("device " + quote(path)));
+		calls.addAll(BlankSpace.questions(cluster, node));
 		calls.add("expired_marks " + Marks.path(""));
 		if (!cluster.volumes().groups().isEmpty()) {
 			calls.add("lvm_volumes");
 		}
 		Mount.all(cluster).forEach(mount -> calls.add("mounted " + quote(mount.point())));
 		return "(\n" + NodeStorage.FUNCTIONS + Scripts.resource(StorageProbe.class, "probe.sh")
+				+ Scripts.resource(StorageProbe.class, "zeros.sh")
 				+ String.join("\n", calls) + "\necho " + NodeStorage.END + "\n)\n";
 	}
 

@@ -43,6 +43,7 @@ final class StorageSite {
 	private final ManagedStorage managed;
 	private final ManagedStorage wanted;
 	private final StorageChanges changes = new StorageChanges();
+	private final BlankSpace blank = new BlankSpace(this);
 	private final List<DrbdMove> moves = new ArrayList<>();
 	private final List<DrbdRefill> refills = new ArrayList<>();
 	private final Map<Place, Long> grown = new HashMap<>();
@@ -122,6 +123,10 @@ final class StorageSite {
 		return new StorageCondition("nobody else uses " + device, users(device), (node, storage) -> Optional
 				.of(device + " is now mounted on " + node.name() + ", or managed by Pacemaker. Plan again.")
 				.filter(sentence -> storage.isInCib(device) || storage.isMountedByAnother(device)));
+	}
+
+	BlankSpace blank() {
+		return blank;
 	}
 
 	StorageChanges changes() {

@@ -181,6 +181,7 @@ public final class StorageSteps {
 
 	/** From the bottom up, and then back down for what had to be started by hand. */
 	private void plan(StorageSite known) {
+		known.blank().recall(draft.state());
 		DrbdLayer drbd = new DrbdLayer(known, draft);
 		LvmLayer lvm = new LvmLayer(known, drbd);
 		FileSystemLayer fileSystems = new FileSystemLayer(known, lvm);

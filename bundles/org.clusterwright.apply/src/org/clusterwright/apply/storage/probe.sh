@@ -29,6 +29,7 @@ device() { # path
 	*) if has_metadata "$1" "$sectors"; then content=drbd; else content=$(tag "$1" -s TYPE -s PTTYPE); fi ;;
 	esac
 	echo "device $1 $real $((sectors * 512)) $content"
+	[ "$content" != - ] || unsigned="${unsigned-} $1"
 	missing=0
 	[ ! -r "/sys/class/block/${real##*/}/md/degraded" ] || read -r missing < "/sys/class/block/${real##*/}/md/degraded"
 	[ "$missing" = 0 ] || echo "degraded $1"
@@ -55,6 +56,7 @@ disk() { # path
 			echo "disk $1 $((${sectors:-0} * 512)) 512 free unknown unknown unknown"
 		return 0
 	fi
+	described="${described-} $1"
 	table=$(disk_tag "$1" PTTYPE)
 	case " $(lsblk -snpro NAME "$(findmnt -nvo SOURCE /)" 2>/dev/null | tr '\n' ' ')" in
 	*" $real "*) use=root ;;
@@ -69,8 +71,9 @@ disk() { # path
 
 all_disks() {
 	disks=$(lsblk -dnpro NAME,TYPE) || echo failed lsblk
-	echo "$disks" | while read -r name type; do
-		case $type:$name in
+	for found in $(echo "$disks" | tr ' ' ,); do
+		name=${found%,*}
+		case ${found##*,}:$name in
 		disk:/dev/drbd* | disk:/dev/nbd* | disk:/dev/rbd* | disk:/dev/zd* | disk:/dev/zram*) ;;
 		disk:*) disk "$name" ;;
 		esac
