@@ -53,6 +53,12 @@ class ReleasedWorkspaceTest {
 		assertComesBack(true);
 	}
 
+	@Test
+	void soTheyDoFromRelease47131e58() throws IOException, InterruptedException {
+		unpackWorkspace("47131e58", "left");
+		assertComesBack(true);
+	}
+
 	private void assertComesBack(boolean hasOutline) throws IOException, InterruptedException {
 		Path design = directory.resolve("an-clusterA.cluster");
 		String text = Files.readString(design);
