@@ -59,7 +59,7 @@ public final class ClusterEditor {
 			EditResult result = editExactly(LineEnds.withFeeds(text), change);
 			return result instanceof EditResult.Edited edited ? new EditResult.Edited(withReturns(edited.replacements()), edited.affected()) : result;
 		}
-		ParsedDesign parsed = language.parse(text);
+		ParsedDesign parsed = language.asWritten().parse(text);
 		Optional<UnreadableValues> unreadable = parsed.resource().flatMap(UnreadableValues::of);
 		if (parsed.root().isEmpty() || unreadable.isEmpty()) {
 			return broken(text);
@@ -67,7 +67,8 @@ public final class ClusterEditor {
 		Cluster root = parsed.root().get();
 		DesignDiff diff = new DesignDiff(text, root, unreadable.get(), grammar(), converters());
 		try {
-			List<AffectedSpace> affected = change.apply(root);
+			List<AffectedSpace> affected = language.stack().isPresent()
+					? StackOverride.during(root, language.stack().get(), change) : change.apply(root);
 			return new EditResult.Edited(diff.edits(), affected);
 		} catch (DesignDiff.Unsayable | RefusedEdit e) {
 			return new EditResult.Rejected(List.of(), e.getMessage());
@@ -138,7 +139,7 @@ public final class ClusterEditor {
 		if (LineEnds.areReturns(text)) {
 			return withReturns(format(LineEnds.withFeeds(text)));
 		}
-		ParsedDesign parsed = language.parse(text);
+		ParsedDesign parsed = language.asWritten().parse(text);
 		if (parsed.resource().flatMap(UnreadableValues::of).isEmpty()) {
 			return List.of();
 		}
@@ -165,7 +166,7 @@ public final class ClusterEditor {
 
 	/** As {@link #format(String)} or {@link #format(String, int, int)}, with the reason where it cannot be done; formats all where {@code length} is 0. */
 	public EditResult formatted(String text, int offset, int length) {
-		ParsedDesign parsed = language.parse(text);
+		ParsedDesign parsed = language.asWritten().parse(text);
 		if (parsed.resource().flatMap(UnreadableValues::of).isEmpty()) {
 			return broken(text);
 		}

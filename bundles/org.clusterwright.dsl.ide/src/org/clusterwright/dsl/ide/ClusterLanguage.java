@@ -90,6 +90,11 @@ public final class ClusterLanguage {
 		return stack;
 	}
 
+	/** This language without the choice of {@link #on}: each element of its models has its text. */
+	ClusterLanguage asWritten() {
+		return new ClusterLanguage(injector, Optional.empty());
+	}
+
 	Injector injector() {
 		return injector;
 	}

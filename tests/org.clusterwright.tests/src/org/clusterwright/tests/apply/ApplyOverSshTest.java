@@ -218,6 +218,22 @@ class ApplyOverSshTest {
 	}
 
 	@Test
+	void adoptingWithTheStackOptionLeavesTheStackLine() throws IOException {
+		for (String node : List.of("one", "two")) {
+			hosts.run(node, "sed -i 's/delay=\"15\"/delay=\"9\"/' " + CONF);
+		}
+		for (String line : List.of("    stack el9\n", "")) {
+			String text = edited(DESIGN, "    stack rhcs3\n", line);
+			Files.writeString(design, text);
+			run("drift", "--stack", "rhcs3", "--adopt", "file:" + CONF, "--yes").assertSays("Adopted file:" + CONF);
+			assertEquals(edited(text, "15s", "9s"), Files.readString(design));
+		}
+		Files.writeString(design, edited(CHANGED, "    stack rhcs3\n", ""));
+		run("apply", "--stack", "rhcs3", "--yes", "--allow-undo").assertExit(0);
+		run("history", "--stack", "rhcs3", "--design", "1").assertSays("delay 9s");
+	}
+
+	@Test
 	void driftIsFoundAndAdopted() throws IOException {
 		// These hosts have neither the packages nor chkconfig.
 		Cli before = run("drift").assertExit(3).assertSays("The package cman is missing on one and two")

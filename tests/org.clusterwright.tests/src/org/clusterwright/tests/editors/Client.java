@@ -29,6 +29,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.clusterwright.dsl.ide.ClusterLanguage;
 import org.clusterwright.dsl.ide.lsp.DesignServer;
 import org.clusterwright.tests.Designs;
 import org.clusterwright.tests.Wait;
@@ -51,7 +52,11 @@ final class Client implements AutoCloseable {
 
 	/** @param capabilities as lenient JSON */
 	Client(String capabilities) throws IOException {
-		DesignServer server = new DesignServer(() -> Designs.LANGUAGE, "test", complaints::add, fault -> {
+		this(capabilities, Designs.LANGUAGE);
+	}
+
+	Client(String capabilities, ClusterLanguage language) throws IOException {
+		DesignServer server = new DesignServer(() -> language, "test", complaints::add, fault -> {
 			complaints.add(fault + " " + List.of(fault.getStackTrace()));
 			return "a fault";
 		});

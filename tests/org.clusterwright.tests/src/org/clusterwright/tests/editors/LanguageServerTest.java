@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import org.clusterwright.dsl.ide.ClusterEditor;
 import org.clusterwright.dsl.ide.Replacement;
+import org.clusterwright.model.catalog.StackName;
 import org.clusterwright.tests.Designs;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -219,6 +220,28 @@ class LanguageServerTest {
 					applied(client, client.result("codeAction/resolve", all)));
 			client.type(URI, "version 1", "version 2");
 			assertEquals("-32801", text(client.ask("codeAction/resolve", all).get("error"), "code"));
+		}
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = {"    stack rhcs3\n", ""})
+	void editsForAnotherStackLeaveTheStackLine(String line) throws IOException {
+		String tidy = "cluster c {\n" + line + "    node a id 1\n    totem { tokn 5s }\n}\n";
+		String text = tidy.replace("    node", "node");
+		try (Client client = new Client(RICH, Designs.LANGUAGE.on(StackName.EL9))) {
+			client.open(URI, text);
+			for (String request : List.of("textDocument/formatting", "textDocument/rangeFormatting")) {
+				assertEquals(tidy,
+						client.edited(URI, client.result(request, client.at(URI, "n|ode")).getAsJsonArray().asList()));
+			}
+			JsonObject renaming = new JsonObject();
+			renaming.add("edit", rename(client, URI, "node |a", "b").get("result"));
+			assertEquals(text.replace("node a", "node b"), applied(client, renaming));
+			JsonArray actions = client.result("textDocument/codeAction", client.at(URI, "to|kn")).getAsJsonArray();
+			assertEquals(text.replace("tokn", "token"), applied(client, actions.get(0)));
+			for (String request : List.of("documentSymbol", "completion", "hover")) {
+				client.result("textDocument/" + request, client.at(URI, "|totem"));
+			}
 		}
 	}
 
