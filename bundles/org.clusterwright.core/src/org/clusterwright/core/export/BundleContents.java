@@ -52,6 +52,7 @@ final class BundleContents {
 	private final List<String> leftOut;
 	private final List<BundleEntry> documents = new ArrayList<>();
 	private final List<BundleEntry> scripts = new ArrayList<>();
+	private final Set<String> missingSecrets = new TreeSet<>();
 
 	/** The effective values are the export's own, since those of a session are for the UI thread alone; the plan is the one that was shown. */
 	BundleContents(BundleRequest request) throws IOException {
@@ -107,9 +108,15 @@ final class BundleContents {
 		}
 		entries.add(BundleEntry.of(Manifest.NAME, FILE, manifest.text()));
 		if (request.seal().isPresent()) {
+			secrets.stream().filter(request.seal().get()::lacks).forEach(missingSecrets::add);
 			request.seal().get().seal(secrets, request.time()).ifPresent(s -> entries.add(BundleEntry.of(SecretSeal.FILE, PRIVATE, s)));
 		}
 		return Bundle.of(tree.name(), entries, request.signer());
+	}
+
+	/** The secrets that the bundles made so far need, and that were to be sealed but have no value. */
+	Set<String> missingSecrets() {
+		return missingSecrets;
 	}
 
 	/** The cluster as a whole: the documents, and the directory of each node. */

@@ -333,6 +333,10 @@ public final class BundleExport {
 		}
 		request.literalPasswords().map(f -> f.place().line()).distinct()
 				.forEach(l -> warnings.add("line " + l + " of the design has a plain-text password, which ends up in the bundles; use a secret instead"));
+		if (!contents.missingSecrets().isEmpty()) {
+			warnings.add(SecretSeal.FILE + " lacks values that the bundles need: "
+					+ String.join(", ", contents.missingSecrets()) + ". Add them to the secrets file and export again");
+		}
 		contents.packagesLeftOut().forEach(p -> warnings.add(p + " and is left out; the nodes are " + contents.system() + " on x86_64"));
 		if (!contents.missingPackages().isEmpty()) {
 			warnings.add("packages missing from the bundles: " + String.join(", ", contents.missingPackages()));

@@ -53,10 +53,19 @@ public final class SecretSeal {
 		return source;
 	}
 
+	/** Whether {@link #seal} leaves a secret out. */
+	boolean lacks(String name) {
+		return value(name).isEmpty();
+	}
+
+	private Optional<String> value(String name) {
+		return source.value(name).filter(v -> !v.isEmpty());
+	}
+
 	/** The values of these secrets as lines NAME=VALUE, sealed; nothing where no value is known, or an empty one, which install.sh would not take. {@code time} is in seconds since 1970. */
 	Optional<byte[]> seal(Set<String> names, long time) throws IOException {
 		StringBuilder lines = new StringBuilder();
-		new TreeSet<>(names).forEach(n -> source.value(n).filter(v -> !v.isEmpty()).ifPresent(v -> lines.append(n).append('=').append(v).append('\n')));
+		new TreeSet<>(names).forEach(n -> value(n).ifPresent(v -> lines.append(n).append('=').append(v).append('\n')));
 		return lines.isEmpty() ? Optional.empty() : Optional.of(seal(lines.toString().getBytes(StandardCharsets.UTF_8), time));
 	}
 

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
 import java.util.Map;
 import org.clusterwright.tests.Designs;
 import org.clusterwright.tests.StartsPrograms;
@@ -114,6 +115,19 @@ class ExportTest {
 		assertTrue(run.err().contains("warning secret-missing No value for secret 'pdu'"), run.err());
 		assertTrue(Files.exists(Path.of(out, "an-node01/secrets.gpg")));
 		assertFalse(run.err().contains("qvxw7391") || run.out().contains("qvxw7391"));
+	}
+
+	@Test
+	void aValueThatTheSealedSecretsLackIsAWarningOfTheExport() throws IOException {
+		String passphrase = secret("passphrase", "open sesame\n").toString();
+		for (String pdu : List.of("", "pdu=\n", "pdu=b\n")) {
+			CommandLine run = CommandLine.run("export", design, "-o", out, "--node", "an-node01", "--with-secrets",
+					"--secrets", secret("values", "ipmi=a\n" + pdu).toString(), "--passphrase-file", passphrase,
+					"--json");
+			assertEquals(0, run.exit(), run.err());
+			assertEquals(!pdu.contains("b"), run.out().contains("secrets.gpg lacks values that the bundles need: pdu."),
+					run.out());
+		}
 	}
 
 	@Test
