@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.clusterwright.model.design.Cluster;
@@ -30,11 +31,14 @@ import org.clusterwright.model.stack.linux.OwnFiles;
 import org.clusterwright.model.values.Spelling;
 import org.eclipse.emf.ecore.EObject;
 import org.eclipse.emf.ecore.EStructuralFeature;
+import org.eclipse.xtext.nodemodel.INode;
+import org.eclipse.xtext.nodemodel.util.NodeModelUtils;
 import org.eclipse.xtext.validation.Check;
 
 /** Raw texts: that each goes into a file. And what a node will run as root because somebody wrote it into the design, as raw text or as a value. */
 public class RawChecks extends DslChecks {
 	private static final int SHOWN = 120;
+	private static final Pattern BLANKS_AFTER_QUOTES = Pattern.compile("'''\\h+\r?\n");
 
 	@Check
 	public void textGoesIntoAFile(Raw raw) {
@@ -47,6 +51,19 @@ public class RawChecks extends DslChecks {
 					"use a plain path under /etc, /opt or /usr/local that neither the cluster software nor the system manages");
 		} else if (!paths.isEmpty() && !paths.contains(raw.getPath())) {
 			report(Code.RAW_WRITTEN_NOWHERE, raw, DesignPackage.Literals.RAW__PATH, raw.getPath(), String.join(", ", nearest(raw.getPath(), paths)));
+		}
+	}
+
+	/** In double quotes, blanks can be seen. Dropping them unasked would change the files of stored designs. */
+	@Check
+	public void noBlanksFollowTheOpeningQuotes(Raw raw) {
+		if (!WholeTexts.isWhole(effective(raw).files(), raw)) {
+			return;
+		}
+		for (INode text : NodeModelUtils.findNodesForFeature(raw, DesignPackage.Literals.RAW__TEXT)) {
+			if (BLANKS_AFTER_QUOTES.matcher(NodeModelUtils.getTokenText(text)).lookingAt()) {
+				report(Code.RAW_BLANK_FIRST_LINE, raw, DesignPackage.Literals.RAW__TEXT, shown(raw.getPath()));
+			}
 		}
 	}
 

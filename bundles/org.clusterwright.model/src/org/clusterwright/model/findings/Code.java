@@ -154,6 +154,7 @@ public enum Code {
 	OPTION_IN_HEAD(Severity.ERROR),
 	RAW_NOT_XML(Severity.ERROR), RAW_NOT_RULES(Severity.ERROR),
 	RAW_ANCHOR(Severity.ERROR),
+	RAW_BLANK_FIRST_LINE(Severity.WARNING),
 	// fencing
 	POST_JOIN_DELAY(Severity.INFO),
 	POST_JOIN_DELAY_SHORT(Severity.WARNING),

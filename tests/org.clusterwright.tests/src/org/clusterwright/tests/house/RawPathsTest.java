@@ -1,13 +1,16 @@
 package org.clusterwright.tests.house;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.clusterwright.formats.NativeFile;
+import org.clusterwright.formats.WholeFiles;
 import org.clusterwright.model.design.Node;
 import org.clusterwright.model.design.Raw;
 import org.clusterwright.model.effective.EffectiveCluster;
@@ -49,6 +52,22 @@ class RawPathsTest {
 
 	private static Set<String> paths(EffectiveCluster cluster, List<Raw> raws) {
 		return cluster.files().rawPaths(raws.get(raws.size() - 1).eContainer());
+	}
+
+	@Test
+	void blanksAfterTheOpeningQuotesAreReportedAndStay() {
+		String code = Code.RAW_BLANK_FIRST_LINE.id();
+		String design = tutorial("raw /opt/a at file ''' \n#!/bin/sh\n'''\n");
+		assertTrue(Designs.codes(design).contains(code));
+		assertTrue(Designs.codes(design.replace("\n", "\r\n")).contains(code));
+		assertEquals(" \n#!/bin/sh\n",
+				WholeFiles.of(Designs.effective(design), Optional.empty()).getFirst().content().text());
+		assertFalse(Designs.codes(tutorial("""
+				raw /opt/a at file '''\n \na'''
+				raw /opt/b at file ''' b\n'''
+				raw /opt/c at file " \\nc"
+				raw /etc/hosts ''' \n# d'''
+				""")).contains(code));
 	}
 
 	@Test

@@ -27,6 +27,7 @@ final class ParameterFixes {
 			of(Code.UNKNOWN_PARAMETER, ParameterFixes::nearest),
 			also(Code.UNKNOWN_PARAMETER, "remove", p -> p.at(Setting.class).stream().flatMap(s -> p.change(s, "Remove '" + s.getKey() + "'", EcoreUtil::remove))),
 			of(Code.NO_EQUIVALENT, p -> p.at(Setting.class).stream().flatMap(s -> p.change(s, "Remove '" + s.getKey() + "'", EcoreUtil::remove))),
+			of(Code.RAW_BLANK_FIRST_LINE, p -> p.replace("Remove the blanks", p.written().replaceFirst("\\h+", ""))),
 			FixRule.removing(Code.AUTOSTART_IGNORED, "Remove 'autostart no'"),
 			of(Code.UNKNOWN_SECTION, ParameterFixes::nearestSection),
 			of(Code.ONE_VALUE_ONLY, p -> p.at(Setting.class).stream().flatMap(s -> p.change(s, "Keep only '" + Settings.text(s.getValues().get(0)) + "'",
