@@ -130,6 +130,10 @@ public class GuardsTest {
 			if (step.title().startsWith("Download")) {
 				lines.add("downloads first");
 			}
+			step.irreversible().forEach(what -> lines.add("cannot undo " + what));
+			if (step.diff().startsWith("--- the header")) {
+				lines.add("shows " + step.diff().replace('\n', ' '));
+			}
 			step.risk().gaps().forEach(gap -> lines.add("has not checked " + gap.cause()));
 			step.changes().forEach(change -> lines.add("causes " + change.text()));
 			step.actions().stream().flatMap(action -> action.parts().stream()).flatMap(GuardsTest::outline)
@@ -142,6 +146,7 @@ public class GuardsTest {
 		return switch (action) {
 		case Check check -> check.preconditions().stream().map(condition -> "checks that " + condition.text());
 		case Commands.Await await -> Stream.of("waits until " + await.what());
+		case Commands.Require require -> Stream.of(where + "requires " + require.test());
 		case Commands.Quiet quiet -> Stream.of(where + brief(quiet.commands()));
 		case NodeScript script -> Stream.of(where + script.script().lines().findFirst().orElseThrow() + ", " + script);
 		case TemporaryConstraint move -> Stream.concat(move.commandLines().stream().map(line -> where + brief(line)),

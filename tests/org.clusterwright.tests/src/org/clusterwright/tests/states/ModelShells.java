@@ -49,6 +49,7 @@ final class ModelShells implements Shells.Login, Shells.Clock {
 	private boolean isUnsettled;
 	private long nanos;
 	private int idlePauses;
+	private int newLogins;
 
 	/** @param at the changing script that is not run, counted from 1 */
 	ModelShells(ModelCluster cluster, Interruption interruption, int at) {
@@ -104,6 +105,9 @@ final class ModelShells implements Shells.Login, Shells.Clock {
 		} else if (node.login == Machine.Login.SLOW) {
 			throw new IOException("the command did not end in time");
 		}
+		if (script.equals("true") && node.edits.containsKey("logins")) {
+			return newLogin(node);
+		}
 		int task = script.indexOf("task() {\n");
 		if (task >= 0) {
 			String[] parts = script.substring(task + "task() {\n".length(), script.lastIndexOf("\n}\n"))
@@ -121,6 +125,19 @@ final class ModelShells implements Shells.Login, Shells.Clock {
 		}
 		settle();
 		return answer(node, Texts.match("^! grep -qsx .*\ncd .*\n", script).replaceFirst(""));
+	}
+
+	/** The answer "logins" has a word for the outcome of each attempt. Open connections go on working. */
+	private NodeShell.Result newLogin(Machine node) throws IOException {
+		String outcome = node.edited("logins", "").split(" ")[newLogins++];
+		return switch (outcome) {
+		case "works" -> result(true, "");
+		case "expired" -> result(false, "");
+		case "silent" -> throw new NoAnswer("connection refused");
+		case "denied" -> throw new IOException("the key is not accepted");
+		case "canceled" -> throw new InterruptedIOException("canceled");
+		default -> throw new IllegalArgumentException(outcome);
+		};
 	}
 
 	private boolean change(Machine node, String script) throws IOException {
