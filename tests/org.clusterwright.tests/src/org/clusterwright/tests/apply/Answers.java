@@ -1,6 +1,6 @@
 package org.clusterwright.tests.apply;
 
-import static org.clusterwright.tests.Sample.assertHas;
+import static org.clusterwright.tests.apply.Refusals.accepted;
 import static org.clusterwright.tests.apply.SimulatedCluster.edited;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -86,18 +86,14 @@ record Answers(Design design, ClusterState state, Shells shells) {
 	}
 
 	ChangePlan plan(Design next) throws IOException {
-		return ChangePlanner.plan(new Draft.Inputs(next, Optional.of(design), state, SecretSource.NONE, false, false),
-				Optional.of(shells)).plan();
+		return accepted(ChangePlanner.plan(new Draft.Inputs(next, Optional.of(design), state, SecretSource.NONE, false,
+				false), Optional.of(shells)).plan());
 	}
 
 	/** Plans without nodes, as {@code runbook --since} does. */
 	static ChangePlan offline(Design before, Design after) throws IOException {
-		return ChangePlanner.plan(new Draft.Inputs(after, Optional.of(before), OfflineState.of(before, after),
-				SecretSource.NONE, true, false), Optional.empty()).plan();
-	}
-
-	static void assertRefused(ChangePlan plan, String... words) {
-		assertHas(String.join("\n", plan.obstacles()), words);
+		return accepted(ChangePlanner.plan(new Draft.Inputs(after, Optional.of(before), OfflineState.of(before, after),
+				SecretSource.NONE, true, false), Optional.empty()).plan());
 	}
 
 	static void assertAccepted(ChangePlan plan) {

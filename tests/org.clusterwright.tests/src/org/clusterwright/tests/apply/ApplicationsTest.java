@@ -12,13 +12,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-import org.clusterwright.apply.plan.ChangePlanner;
-import org.clusterwright.apply.plan.OfflineState;
 import org.clusterwright.apply.state.Design;
-import org.clusterwright.apply.step.Draft;
 import org.clusterwright.core.edits.GuidedEdit;
 import org.clusterwright.core.edits.NodeEdits;
-import org.clusterwright.core.write.SecretSource;
 import org.clusterwright.formats.setup.BuildStep;
 import org.clusterwright.formats.setup.BuildSteps;
 import org.clusterwright.formats.setup.PafSteps;
@@ -42,9 +38,7 @@ class ApplicationsTest {
 	private static List<String> titles(String before, String after) throws IOException {
 		Design earlier = StoragePlan.design(before);
 		Design design = StoragePlan.design(after);
-		return ChangePlanner.plan(new Draft.Inputs(design, Optional.of(earlier), OfflineState.of(earlier, design),
-				SecretSource.NONE, true, false), Optional.empty()).plan().steps().stream().map(step -> step.title())
-				.toList();
+		return Answers.offline(earlier, design).steps().stream().map(step -> step.title()).toList();
 	}
 
 	@Test

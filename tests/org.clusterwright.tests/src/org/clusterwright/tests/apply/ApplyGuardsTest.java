@@ -6,6 +6,7 @@ import static org.clusterwright.tests.apply.RecordedCluster.NODES;
 import static org.clusterwright.tests.apply.RecordedCluster.REBOOTING;
 import static org.clusterwright.tests.apply.RecordedCluster.RESTARTING;
 import static org.clusterwright.tests.apply.RecordedCluster.TEXT;
+import static org.clusterwright.tests.apply.Refusals.refusedProposal;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -100,7 +101,7 @@ class ApplyGuardsTest {
 		Proposal proposal = cluster.plan(RESTARTING);
 		cluster.edit("node2", "storage", " disk:UpToDate", " disk:Inconsistent");
 		assertRefused("not up to date on node2", () -> apply(proposal));
-		assertRefused("not up to date on node2", () -> apply(cluster.plan(RESTARTING)));
+		assertRefused("not up to date on node2", () -> apply(refusedProposal(() -> cluster.plan(RESTARTING))));
 		cluster.become("built");
 		cluster.edit("node2", "packages", "(?m)^pcs .*\n", "");
 		assertRefused("no longer those of the plan: ", () -> apply(proposal));
@@ -127,7 +128,7 @@ class ApplyGuardsTest {
 		assertTrue(!down.isResumable() && down.failure().orElseThrow()
 				.contains("files_export-exportfs of files does not run"));
 		assertEquals(JournalEntry.FAILED, down.entry().outcome());
-		assertRefused("exportfs failed", () -> apply(cluster.plan(DESIGN)));
+		assertRefused("exportfs failed", () -> apply(refusedProposal(() -> cluster.plan(DESIGN))));
 	}
 
 	private SavedPlan interrupted(Design design, boolean isOfRelease) throws IOException {
@@ -210,7 +211,7 @@ class ApplyGuardsTest {
 	void aBuildThatLacksARepositoryShowsItsStepsAndDoesNotStart() throws IOException {
 		cluster.become("blank");
 		cluster.answer("node2", "repositories", "lacks pcs\nend\n");
-		Proposal proposal = cluster.plan(DESIGN, NEW_SECRETS);
+		Proposal proposal = refusedProposal(() -> cluster.plan(DESIGN, NEW_SECRETS));
 		assertEquals("Install packages", proposal.plan().steps().getFirst().title());
 		assertRefused("no enabled repository has pcs", () -> apply(proposal, Consent.DESTROYED_DATA));
 	}

@@ -1,5 +1,6 @@
 package org.clusterwright.tests.apply;
 
+import static org.clusterwright.tests.apply.Refusals.accepted;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -12,6 +13,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+
 import org.clusterwright.apply.nodes.Fact;
 import org.clusterwright.apply.plan.ChangePlanner;
 import org.clusterwright.apply.plan.OfflineState;
@@ -90,8 +92,8 @@ class BuildCoverageTest {
 					.forEach((heading, text) -> all.putIfAbsent(heading, new Fact.Known<>(text)));
 			nodes.add(NodeState.of(name, all));
 		}
-		return ChangePlanner.plan(new Draft.Inputs(design, Optional.of(other), new ClusterState(nodes, Map.of()),
-				SecretSource.NONE, true, false), Optional.empty()).plan();
+		return accepted(ChangePlanner.plan(new Draft.Inputs(design, Optional.of(other),
+				new ClusterState(nodes, Map.of()), SecretSource.NONE, true, false), Optional.empty()).plan());
 	}
 
 	@ParameterizedTest

@@ -1,5 +1,6 @@
 package org.clusterwright.tests.apply;
 
+import static org.clusterwright.tests.apply.Refusals.obstacles;
 import static org.clusterwright.tests.apply.SimulatedCluster.edited;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -10,22 +11,17 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Stream;
 
-import org.clusterwright.apply.plan.ChangePlanner;
-import org.clusterwright.apply.plan.OfflineState;
 import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.state.JournalEntry;
 import org.clusterwright.apply.step.ChangePlan;
-import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.Effect;
 import org.clusterwright.apply.step.Step;
 import org.clusterwright.core.edits.Decisions;
 import org.clusterwright.core.edits.GuidedEdit;
 import org.clusterwright.core.edits.Removal;
 import org.clusterwright.core.status.Concern;
-import org.clusterwright.core.write.SecretSource;
 import org.clusterwright.dsl.ide.EditResult;
 import org.clusterwright.dsl.ide.Replacement;
 import org.clusterwright.model.design.Guest;
@@ -48,8 +44,7 @@ class ChangeProcedureTest {
 	private static ChangePlan plan(String before, String after) throws IOException {
 		Design earlier = SimulatedCluster.design(before);
 		Design design = SimulatedCluster.design(after);
-		return ChangePlanner.plan(new Draft.Inputs(design, Optional.of(earlier), OfflineState.of(earlier, design),
-				SecretSource.NONE, true, false), Optional.empty()).plan();
+		return Answers.offline(earlier, design);
 	}
 
 	private static List<String> steps(String before, String after) throws IOException {
@@ -169,8 +164,8 @@ class ChangeProcedureTest {
 		String four = edited(DESIGN, "service web",
 				"node four id 4 { nic eno1  bmc 192.168.10.114  method bmc { call bmc } }\n"
 				+ THIRD);
-		assertTrue(plan(DESIGN, four).obstacles().getFirst().startsWith("Add or remove one node at a time"));
-		assertTrue(plan(DESIGN, edited(DESIGN, "two id 2", "two id 5")).obstacles().getFirst()
+		assertTrue(obstacles(() -> plan(DESIGN, four)).getFirst().startsWith("Add or remove one node at a time"));
+		assertTrue(obstacles(() -> plan(DESIGN, edited(DESIGN, "two id 2", "two id 5"))).getFirst()
 				.startsWith("two has the ID 2"));
 	}
 

@@ -1,6 +1,8 @@
 package org.clusterwright.tests.apply;
 
 import static org.clusterwright.tests.apply.RecordedCluster.NODES;
+import static org.clusterwright.tests.apply.Refusals.accepted;
+import static org.clusterwright.tests.apply.Refusals.refusedPlan;
 import static org.clusterwright.tests.apply.SimulatedCluster.design;
 import static org.clusterwright.tests.apply.SimulatedCluster.edited;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -111,7 +113,7 @@ class CibOwnershipTest {
 	}
 
 	private Proposal plan(String text, int rollback) throws IOException {
-		return cluster.changes.plan(design(text), SecretSource.NONE, rollback);
+		return accepted(cluster.changes.plan(design(text), SecretSource.NONE, rollback));
 	}
 
 	private static String diffs(ChangePlan plan) {
@@ -198,7 +200,18 @@ class CibOwnershipTest {
 		}
 		assertEquals(List.of("options", "room"), written(edited(unrelated(text), "=east", "=north"), 0));
 		assertEquals(List.of(), drift(edited(text, OWNS, OWNS + ", \"r*m\"")));
-		cluster.changes.leaveOut(List.of("node2"));
+	}
+
+	@Test
+	void aColleaguesAttributeIsNotPutBackWhileANodeIsLeftOut() throws IOException {
+		inherit();
+		String text = imported();
+		cluster.stopFirstNodeAfter(() -> {
+			inherit();
+			set("room", "west");
+			record(text);
+		});
+		cluster.changes.leaveOut(List.of("node1"));
 		assertEquals(List.of(), written(text, 0));
 	}
 
@@ -258,7 +271,7 @@ class CibOwnershipTest {
 	@Test
 	void drbdsBanDoesNotGoAwayWithARenamedClone() throws IOException {
 		cluster.editAll("cib", "</constraints>", BAN.formatted("node1"));
-		ChangePlan plan = cluster.plan(design(imported().replace("drbd-files-clone", "other"))).plan();
+		ChangePlan plan = refusedPlan(() -> cluster.plan(design(imported().replace("drbd-files-clone", "other"))));
 		assertTrue(plan.obstacles().toString().contains("would go away with drbd-files-clone"), plan.toString());
 	}
 
@@ -288,7 +301,7 @@ class CibOwnershipTest {
 				.replace("</constraints>", BAN.formatted("node2")));
 		cluster.answer("node2", "design", clean);
 		cluster.changes.leaveOut(List.of("node1"));
-		ChangePlan plan = cluster.changes.plan(SimulatedCluster.design(first), SecretSource.NONE, 1).plan();
+		ChangePlan plan = accepted(cluster.changes.plan(SimulatedCluster.design(first), SecretSource.NONE, 1).plan());
 		assertFalse(diffs(plan).contains("drbd-fence"), plan.toString());
 	}
 
@@ -302,7 +315,7 @@ class CibOwnershipTest {
 		cluster.edit("node2", "cib", "</constraints>", BAN.formatted("node2"));
 		List.of("entry", "design", "installed").forEach(heading -> cluster.answer("node2", heading, ""));
 		cluster.changes.leaveOut(List.of("node1"));
-		ChangePlan plan = cluster.changes.plan(SimulatedCluster.design(clean), SecretSource.NONE, 0).plan();
+		ChangePlan plan = accepted(cluster.changes.plan(SimulatedCluster.design(clean), SecretSource.NONE, 0).plan());
 		assertFalse(diffs(plan).contains("drbd-fence"), plan.toString());
 	}
 
@@ -313,7 +326,7 @@ class CibOwnershipTest {
 		String first = withOldBan(imported());
 		cluster.become("built");
 		NODES.forEach(node -> cluster.answer(node, "design", clean));
-		ChangePlan plan = cluster.changes.plan(SimulatedCluster.design(first), SecretSource.NONE, 1).plan();
+		ChangePlan plan = accepted(cluster.changes.plan(SimulatedCluster.design(first), SecretSource.NONE, 1).plan());
 		assertFalse(diffs(plan).contains("drbd-fence"), plan.toString());
 	}
 }

@@ -2,8 +2,8 @@ package org.clusterwright.tests.apply;
 
 import static org.clusterwright.tests.Sample.assertHas;
 import static org.clusterwright.tests.apply.Answers.assertAccepted;
-import static org.clusterwright.tests.apply.Answers.assertRefused;
 import static org.clusterwright.tests.apply.LivePlanTest.DESIGN;
+import static org.clusterwright.tests.apply.Refusals.assertRefused;
 import static org.clusterwright.tests.apply.SimulatedCluster.design;
 import static org.clusterwright.tests.apply.SimulatedCluster.edited;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -70,7 +70,7 @@ class ClusterRefusalsTest {
 			""")
 	void anUnwellClusterIsRefused(String nodes, String heading, String from, String to, String reason)
 			throws IOException {
-		assertRefused(healthy.replace(nodes, heading, from, to).plan(), reason);
+		assertRefused(() -> healthy.replace(nodes, heading, from, to).plan(), reason);
 	}
 
 	@ParameterizedTest
@@ -78,12 +78,13 @@ class ClusterRefusalsTest {
 	void aLinkMattersOnlyIfItsFileChanges(String link, String subject) throws IOException {
 		Answers linked = healthy.with("two", "links", "/etc/hosts " + link + "\n");
 		assertAccepted(linked.plan());
-		assertRefused(linked.plan(WITH_HOST), "/etc/hosts has to change on two, but " + subject + " is a symbolic");
+		assertRefused(() -> linked.plan(WITH_HOST),
+				"/etc/hosts has to change on two, but " + subject + " is a symbolic");
 	}
 
 	@Test
 	void aMemberThatWasReinstalledIsNotAdded() throws IOException {
-		assertRefused(blank("two").plan(), "two is a member of the cluster, but has lost its configuration");
+		assertRefused(() -> blank("two").plan(), "two is a member of the cluster, but has lost its configuration");
 	}
 
 	@Test
@@ -92,11 +93,12 @@ class ClusterRefusalsTest {
 		Answers running = blank.with("two", "processes", "corosync\n");
 		String cib = healthy.state().cib().orElseThrow().xml();
 		assertAccepted(blank.plan());
-		assertRefused(running.plan(), "two would be set up as a new machine, but it runs corosync or Pacemaker");
-		assertRefused(blank.with("two", "stored-cib", cib).plan(), "but its Pacemaker has ip-192.168.10.50");
+		assertRefused(() -> running.plan(), "two would be set up as a new machine, but it runs corosync or Pacemaker");
+		assertRefused(() -> blank.with("two", "stored-cib", cib).plan(), "but its Pacemaker has ip-192.168.10.50");
 		assertAccepted(running.with("two", "marks", Marks.NEW).plan());
-		assertRefused(healthy.with(".*", "marks", Marks.NEW).plan(), "but its Pacemaker has ip-192.168.10.50");
-		assertRefused(healthy.with("two", "marks", Marks.NEW).plan(), "two would be set up", "its Pacemaker has ip-");
+		assertRefused(() -> healthy.with(".*", "marks", Marks.NEW).plan(), "but its Pacemaker has ip-192.168.10.50");
+		assertRefused(() -> healthy.with("two", "marks", Marks.NEW).plan(), "two would be set up",
+				"its Pacemaker has ip-");
 		// Debian starts a sample cluster when the packages are installed.
 		assertAccepted(running.with("two", "cmap",
 				"totem.cluster_name (str) = debian\nnodelist.node.0.ring0_addr (str) = 127.0.0.1\n").plan());
@@ -127,7 +129,7 @@ class ClusterRefusalsTest {
 
 	@Test
 	void aNodeThatIsOnlineMustAnswerToLeave() throws IOException {
-		assertRefused(healthy.unreachable("two").plan(design(DESIGN.replaceFirst("node two.*", ""))),
+		assertRefused(() -> healthy.unreachable("two").plan(design(DESIGN.replaceFirst("node two.*", ""))),
 				"two.example.com is to leave the cluster, but cannot be reached: no route to host");
 	}
 
@@ -136,7 +138,7 @@ class ClusterRefusalsTest {
 		Answers fenced = healthy.withCib(cib -> cib.configuration().section("constraints")
 				.add(new CibElement("rsc_location").set("id", "drbd-fence-by-handler-r0-web").set("rsc", "web")
 						.set("node", "two.example.com").set("score", "-INFINITY"))).settled();
-		assertRefused(fenced.plan(WITH_HOST), "DRBD has fenced a peer");
+		assertRefused(() -> fenced.plan(WITH_HOST), "DRBD has fenced a peer");
 	}
 
 	@Test
@@ -144,13 +146,13 @@ class ClusterRefusalsTest {
 		Answers mixed = healthy.edit("one", "packages", text -> text + "corosync 3.1.7-1\n")
 				.edit("two", "packages", text -> text + "corosync 3.1.9-2\n");
 		assertAccepted(mixed.plan());
-		assertRefused(mixed.replace(".*", COROSYNC, "totem {", "totem {\ntoken: 9000").plan(),
+		assertRefused(() -> mixed.replace(".*", COROSYNC, "totem {", "totem {\ntoken: 9000").plan(),
 				"The nodes have corosync 3.1.7 and 3.1.9");
 	}
 
 	@Test
 	void corosyncGetsNoLowerConfigVersion() throws IOException {
-		assertRefused(healthy.replace(".*", COROSYNC, "totem {", "totem {\nconfig_version: 70").plan(),
+		assertRefused(() -> healthy.replace(".*", COROSYNC, "totem {", "totem {\nconfig_version: 70").plan(),
 				"corosync runs with config_version 70");
 	}
 
@@ -159,9 +161,9 @@ class ClusterRefusalsTest {
 		Answers held = healthy.withCib(cib -> cib.configuration().byId().get("web")
 				.setPair("meta_attributes", "is-managed", "false"));
 		assertAccepted(held.plan());
-		assertRefused(held.plan(JUMBO_FRAMES),
+		assertRefused(() -> held.plan(JUMBO_FRAMES),
 				"has to take a node out, which is not safe while web is unmanaged");
-		assertRefused(held.plan(changed("service web", "service www")), "web is unmanaged. That would end");
+		assertRefused(() -> held.plan(changed("service web", "service www")), "web is unmanaged. That would end");
 	}
 
 	@Test
@@ -170,15 +172,15 @@ class ClusterRefusalsTest {
 			cib.configuration().section("crm_config").setPair("cluster_property_set", "stonith-enabled", "false");
 			cib.all("node_state").toList().getLast().set("in_ccm", "false").set("crmd", "offline");
 		});
-		assertRefused(lost.plan(), "Pacemaker would fence two.example.com after this change");
+		assertRefused(() -> lost.plan(), "Pacemaker would fence two.example.com after this change");
 	}
 
 	@Test
 	void sbdIsNeitherTurnedOnNorOff() throws IOException {
 		Design sbd = design(edited(edited(DESIGN, "method bmc", "method sbd { call sbd }  method bmc"), "node one",
 				"fence-device sbd agent fence_sbd { devices /dev/mapper/sbd }\nnode one"));
-		assertRefused(Answers.offline(healthy.design(), sbd), "SBD is not turned on or off by apply");
-		assertRefused(Answers.offline(sbd, healthy.design()), "SBD is not turned on or off by apply");
+		assertRefused(() -> Answers.offline(healthy.design(), sbd), "SBD is not turned on or off by apply");
+		assertRefused(() -> Answers.offline(sbd, healthy.design()), "SBD is not turned on or off by apply");
 	}
 
 	@ParameterizedTest

@@ -1,6 +1,7 @@
 package org.clusterwright.tests.apply;
 
 import static org.clusterwright.tests.apply.PacemakerActionsTest.assertSays;
+import static org.clusterwright.tests.apply.Refusals.obstacles;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -8,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+
 import org.clusterwright.apply.operate.ActionPlan;
 import org.clusterwright.apply.operate.Request.Kind;
 import org.clusterwright.apply.state.Design;
@@ -98,26 +100,26 @@ class CmanJobsTest {
 	@Test
 	void onlyASilentNodeThatFencedWaitsForIsConfirmed() throws IOException {
 		cluster.down.clear();
-		assertSays("answers over SSH", plan(Kind.CONFIRM_FENCED).obstacles());
+		assertSays("answers over SSH", obstacles(() -> plan(Kind.CONFIRM_FENCED)));
 		cluster.answer(SURVIVOR, "file /etc/cluster/cluster.conf",
 				"<cluster name=\"an-clusterA\"><fence_daemon override_path=\"/run/other\"/></cluster>");
-		assertSays("sets an override_path", plan(Kind.CONFIRM_FENCED).obstacles());
+		assertSays("sets an override_path", obstacles(() -> plan(Kind.CONFIRM_FENCED)));
 		state("healthy");
-		assertSays("it is a member", plan(Kind.CONFIRM_FENCED).obstacles());
+		assertSays("it is a member", obstacles(() -> plan(Kind.CONFIRM_FENCED)));
 		for (String state : List.of("hang-fenced-by-ipmi", "node-left-cleanly", "lone-start-waiting")) {
 			state(state);
-			assertSays("fenced is not waiting", plan(Kind.CONFIRM_FENCED).obstacles());
+			assertSays("fenced is not waiting", obstacles(() -> plan(Kind.CONFIRM_FENCED)));
 		}
 	}
 
 	@Test
 	void fencingNeedsANodeThatWouldActOnIt() throws IOException {
 		cluster.answer(SURVIVOR, "cman-nodes", "");
-		assertSays("does not list", plan(Kind.FENCE).obstacles());
+		assertSays("does not list", obstacles(() -> plan(Kind.FENCE)));
 		for (String state : List.of("cman-stopped", "outside-fence-domain", "three-nodes-quorum-lost")) {
 			state(state);
-			assertSays("none would act", plan(Kind.FENCE).obstacles());
-			assertNamesASection(plan(Kind.CONFIRM_FENCED).obstacles());
+			assertSays("none would act", obstacles(() -> plan(Kind.FENCE)));
+			assertNamesASection(obstacles(() -> plan(Kind.CONFIRM_FENCED)));
 		}
 	}
 
@@ -125,7 +127,7 @@ class CmanJobsTest {
 	void theRestIsLeftToASectionThatTheRunbookHas() throws IOException {
 		for (Kind kind : List.of(Kind.UPDATE, Kind.REBOOT, Kind.STOP, Kind.START, Kind.RESTART, Kind.BAN)) {
 			for (String node : List.of("", SURVIVOR)) {
-				assertNamesASection(cluster.plan(kind, kind.isJob() ? "" : "vm1", node).obstacles());
+				assertNamesASection(obstacles(() -> cluster.plan(kind, kind.isJob() ? "" : "vm1", node)));
 			}
 		}
 	}

@@ -1,7 +1,7 @@
 package org.clusterwright.tests.apply;
 
 import static org.clusterwright.tests.apply.Answers.assertAccepted;
-import static org.clusterwright.tests.apply.Answers.assertRefused;
+import static org.clusterwright.tests.apply.Refusals.assertRefused;
 import static org.clusterwright.tests.apply.SimulatedCluster.design;
 import static org.clusterwright.tests.apply.SimulatedCluster.edited;
 import static org.junit.jupiter.api.Assertions.fail;
@@ -56,7 +56,8 @@ class CmanRefusalsTest {
 			drbd       | Connected(.*)/Up\\w+ | StandAlone$1/DUnknown     | DRBD is not in sync on an-node02
 			""")
 	void anUnwellNodeIsRefused(String heading, String pattern, String replacement, String reason) throws IOException {
-		assertRefused(healthy.edit(SECOND, heading, text -> text.replaceFirst(pattern, replacement)).plan(), reason);
+		assertRefused(() -> healthy.edit(SECOND, heading, text -> text.replaceFirst(pattern, replacement)).plan(),
+				reason);
 	}
 
 	@ParameterizedTest
@@ -68,13 +69,13 @@ class CmanRefusalsTest {
 			</clusternodes> | <clusternode name="c"/></clusternodes> | The number of nodes changes
 			""")
 	void whatCmanCannotReloadIsRefused(String from, String to, String reason) throws IOException {
-		assertRefused(healthy.replace(SECOND, CLUSTER_CONF, from, to).plan(), reason);
+		assertRefused(() -> healthy.replace(SECOND, CLUSTER_CONF, from, to).plan(), reason);
 	}
 
 	@Test
 	void nodesAndStorageAreLeftToTheRunbook() throws IOException {
-		assertRefused(healthy.with(SECOND, CLUSTER_CONF, null).plan(), "an-node02 is in no cluster yet");
-		assertRefused(healthy.plan(design(edited(TEXT, "rate 20MiB/s", "rate 30MiB/s"))),
+		assertRefused(() -> healthy.with(SECOND, CLUSTER_CONF, null).plan(), "an-node02 is in no cluster yet");
+		assertRefused(() -> healthy.plan(design(edited(TEXT, "rate 20MiB/s", "rate 30MiB/s"))),
 				"/etc/drbd.d/global_common.conf changes, and storage is in use");
 	}
 }

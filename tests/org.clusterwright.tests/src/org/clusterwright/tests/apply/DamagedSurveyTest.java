@@ -24,6 +24,7 @@ import org.clusterwright.apply.drift.Drift;
 import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.step.ChangePlan;
 import org.clusterwright.apply.step.Marks;
+import org.clusterwright.core.write.SecretSource;
 import org.clusterwright.tests.StartsPrograms;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -76,7 +77,7 @@ class DamagedSurveyTest {
 			Consumer<RecordedCluster> fault, String summary) throws IOException {
 		RecordedCluster cluster = new RecordedCluster(state, directory);
 		fault.accept(cluster);
-		ChangePlan whole = cluster.plan(design).plan();
+		ChangePlan whole = cluster.planOrRefusal(design, SecretSource.NONE).plan();
 		assertTrue(whole.summary().contains(summary), () -> PlanJson.of(whole).toString());
 		Random random = new Random(SEED + name.hashCode());
 		for (String heading : cluster.sections("node1").keySet().stream().filter(key -> !key.startsWith(STATUS))
@@ -88,7 +89,7 @@ class DamagedSurveyTest {
 				Map<String, String> sections = cluster.sections(node);
 				Map<String, String> intact = new LinkedHashMap<>(sections);
 				if (damage(sections, heading, damage, random)) {
-					check(whole, cluster.plan(design).plan(),
+					check(whole, cluster.planOrRefusal(design, SecretSource.NONE).plan(),
 							damage + " " + heading + " on " + node + ", seed " + SEED);
 				}
 				sections.clear();

@@ -1,5 +1,6 @@
 package org.clusterwright.tests.apply;
 
+import static org.clusterwright.tests.apply.Refusals.obstacles;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -47,7 +48,7 @@ class Drbd9AnswersTest {
 		Design changed = SimulatedCluster.design(TEXT.replace("rate 30MiB/s", "rate 40MiB/s"));
 		Answers.assertAccepted(cluster.plan(changed).plan());
 		cluster.edit("node3", "storage", " disk:UpToDate", " disk:Outdated");
-		assertTrue(cluster.plan(changed).plan().obstacles().toString().contains("node3"));
+		assertTrue(obstacles(() -> cluster.plan(changed)).toString().contains("node3"));
 	}
 
 	@Test

@@ -1,5 +1,8 @@
 package org.clusterwright.tests.apply;
 
+import static org.clusterwright.tests.apply.Refusals.accepted;
+import static org.clusterwright.tests.apply.Refusals.obstacles;
+import static org.clusterwright.tests.apply.Refusals.refusal;
 import static org.clusterwright.tests.apply.SimulatedCluster.edited;
 import static org.clusterwright.tests.apply.StorageProcedureTest.NFS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -72,8 +75,8 @@ class DrbdMoveTest {
 			after.practice().ifPresent(practice -> sections.put("practice", "debian12"));
 			return new NodeState(node.name(), sections);
 		}).toList();
-		return ChangePlanner.plan(new Draft.Inputs(after, Optional.of(before), new ClusterState(nodes, Map.of()),
-				SecretSource.NONE, true, false), Optional.empty()).plan();
+		return accepted(ChangePlanner.plan(new Draft.Inputs(after, Optional.of(before),
+				new ClusterState(nodes, Map.of()), SecretSource.NONE, true, false), Optional.empty()).plan());
 	}
 
 	private static List<String> titles(ChangePlan plan) {
@@ -115,7 +118,7 @@ class DrbdMoveTest {
 			drbd0 1072603136      | drbd0 1072607232        | room for 1072603136 bytes
 			""")
 	void aCopyThatMayNotBeGoodIsNoSource(String from, String to, String reason) {
-		String refusals = live(edited(SOURCE, from, to), TARGET, Map.of()).refusals();
+		String refusals = refusal(() -> live(edited(SOURCE, from, to), TARGET, Map.of()));
 		assertTrue(refusals.contains(reason), refusals);
 	}
 
@@ -128,8 +131,9 @@ class DrbdMoveTest {
 	@Test
 	void onlyMetadataThatApplyHasCreatedIsUsed() {
 		String used = edited(TARGET, "1072676352 -", "1072676352 drbd");
-		assertTrue(live(SOURCE, used, Map.of()).refusals().contains("data-1 on node3 is not blank (drbd)"));
-		assertTrue(live(SOURCE, "metadata files/0 consistent\n" + used, Map.of("node3", "drbd-copy-files")).refusals()
+		assertTrue(refusal(() -> live(SOURCE, used, Map.of())).contains("data-1 on node3 is not blank (drbd)"));
+		assertTrue(refusal(() -> live(SOURCE, "metadata files/0 consistent\n" + used,
+				Map.of("node3", "drbd-copy-files")))
 				.contains("is not blank (drbd)"));
 		UnaryOperator<String> installed = text -> text.replace("host node2", "host node3");
 		List<String> resumed = live(installed.apply(edited(SOURCE, "Connected role:Secondary", "StandAlone")),
@@ -145,11 +149,11 @@ class DrbdMoveTest {
 		Design first = StoragePlan.design(edited(edited(four, "node1, node2", "node3, node2"), "member node1",
 				"member node3"));
 		Design before = StoragePlan.design(four);
-		assertTrue(whole(before, both).obstacles().getFirst().contains("only node3 takes the place of node1"));
+		assertTrue(obstacles(() -> whole(before, both)).getFirst().contains("only node3 takes the place of node1"));
 		assertEquals(List.of(), whole(before, first).obstacles());
 		assertEquals(List.of(), whole(first, both).obstacles());
-		assertEquals(List.of("node3 is not in the cluster yet"), whole(StoragePlan.design(NFS),
-				StoragePlan.design(STAYS)).obstacles().stream().map(text -> text.split("\\.")[0]).toList());
+		assertEquals(List.of("node3 is not in the cluster yet"), obstacles(() -> whole(StoragePlan.design(NFS),
+				StoragePlan.design(STAYS))).stream().map(text -> text.split("\\.")[0]).toList());
 	}
 
 	@Test
@@ -165,7 +169,7 @@ class DrbdMoveTest {
 	void aDualPrimaryResourceGetsNoNewCopy() {
 		UnaryOperator<String> dual = text -> edited(text.substring(0, text.indexOf("    service files")), "minor 0",
 				"minor 0  dual-primary") + "}";
-		String refusals = StoragePlan.offline(dual.apply(THREE), dual.apply(LEAVES)).refusals();
+		String refusals = refusal(() -> StoragePlan.offline(dual.apply(THREE), dual.apply(LEAVES)));
 		assertTrue(refusals.contains("which is dual-primary") && refusals.contains(Replacement.NODE), refusals);
 	}
 

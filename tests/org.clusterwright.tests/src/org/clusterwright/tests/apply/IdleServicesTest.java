@@ -2,7 +2,8 @@ package org.clusterwright.tests.apply;
 
 import static org.clusterwright.tests.Sample.assertHas;
 import static org.clusterwright.tests.apply.Answers.assertAccepted;
-import static org.clusterwright.tests.apply.Answers.assertRefused;
+import static org.clusterwright.tests.apply.Refusals.assertRefused;
+import static org.clusterwright.tests.apply.Refusals.refusedPlan;
 import static org.clusterwright.tests.apply.SimulatedCluster.design;
 import static org.clusterwright.tests.apply.SimulatedCluster.edited;
 import static org.clusterwright.tests.apply.StorageProcedureTest.NFS;
@@ -55,12 +56,11 @@ class IdleServicesTest {
 	void aFailedStartIsRefusedUnlessSomethingChanges() throws IOException {
 		// "Not configured" keeps a resource from every node.
 		Answers failed = healthy.settled("--op-inject", "files_fs_start_0@node1.example.com=6");
-		ChangePlan plan = failed.plan();
-		assertRefused(plan, "files_fs of files does not run: start of files_fs failed on node1", "cleanup");
-		assertTrue(plan.isOnlyUnwell());
+		assertRefused(failed::plan, "files_fs of files does not run: start of files_fs failed on node1", "cleanup");
+		assertTrue(refusedPlan(failed::plan).isOnlyUnwell());
 		assertWarns(failed.plan(design(edited(NFS, "force-unmount yes", "force-unmount no"))),
 				"start of files_fs failed");
-		assertRefused(failed.withCib(cib -> standby(cib, "2")).settled().plan(), "start of files_fs failed");
+		assertRefused(() -> failed.withCib(cib -> standby(cib, "2")).settled().plan(), "start of files_fs failed");
 	}
 
 	@ParameterizedTest
@@ -75,7 +75,7 @@ class IdleServicesTest {
 
 	@Test
 	void aCloneThatIsPromotedNowhereIsRefused() throws IOException {
-		assertRefused(healthy.withCib(IdleServicesTest::takePromotionScores).settled().plan(),
+		assertRefused(() -> healthy.withCib(IdleServicesTest::takePromotionScores).settled().plan(),
 				"is promoted on no node", "files_fs of files does not run.");
 	}
 
@@ -83,7 +83,8 @@ class IdleServicesTest {
 	void standbyExplainsWhatHasNoNodeLeft() throws IOException {
 		Answers one = healthy.withCib(cib -> standby(cib, "2")).settled();
 		assertAccepted(one.plan());
-		assertRefused(one.withCib(IdleServicesTest::takePromotionScores).settled().plan(), "is promoted on no node");
+		assertRefused(() -> one.withCib(IdleServicesTest::takePromotionScores).settled().plan(),
+				"is promoted on no node");
 		assertWarns(one.withCib(cib -> standby(cib, "1")).settled().plan(),
 				"files_fs of files does not run. Cause: node1.example.com is in standby");
 	}
@@ -91,7 +92,7 @@ class IdleServicesTest {
 	@Test
 	void replicationThatHasEndedIsAProblemAndAResyncIsNot() throws IOException {
 		String recorded = StorageRefusalsTest.recorded("node2");
-		assertRefused(healthy.with("node2", "storage", edited(recorded, ":Connected", ":StandAlone")).plan(),
+		assertRefused(() -> healthy.with("node2", "storage", edited(recorded, ":Connected", ":StandAlone")).plan(),
 				"StandAlone on node2");
 		assertWarns(healthy.with("node2", "storage", edited(recorded, " disk:UpToDate", " disk:Inconsistent")).plan(),
 				"not up to date on node2");

@@ -1,6 +1,8 @@
 package org.clusterwright.tests.apply;
 
 import static org.clusterwright.tests.apply.PacemakerActionsTest.assertSays;
+import static org.clusterwright.tests.apply.Refusals.accepted;
+import static org.clusterwright.tests.apply.Refusals.obstacles;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -59,7 +61,7 @@ class JobsTest {
 	}
 
 	private ActionPlan plan(Kind kind, String node) throws IOException {
-		return actions().plan(new Request(kind, "", node));
+		return accepted(actions().plan(new Request(kind, "", node)));
 	}
 
 	private List<Step> steps(Kind kind, String node) throws IOException {
@@ -74,7 +76,7 @@ class JobsTest {
 	}
 
 	private void assertRefused(String reason, Kind kind, String node) throws IOException {
-		assertSays(reason, plan(kind, node).obstacles());
+		assertSays(reason, obstacles(() -> plan(kind, node)));
 	}
 
 	private void assertFails(String reason, Step step) {

@@ -1,5 +1,7 @@
 package org.clusterwright.tests.apply;
 
+import static org.clusterwright.tests.apply.Refusals.assertRefused;
+import static org.clusterwright.tests.apply.Refusals.refusedProposal;
 import static org.clusterwright.tests.apply.SimulatedCluster.edited;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -71,10 +73,6 @@ class LivePlanTest {
 
 	private static String estimate(String before, String after) {
 		return Outlook.of(Designs.LANGUAGE, before, after).getFirst();
-	}
-
-	private static void assertRefused(ChangePlan plan, String words) {
-		assertTrue(plan.obstacles().toString().contains(words), plan.obstacles().toString());
 	}
 
 	private static CibElement node(CibElement configuration, String id) {
@@ -182,7 +180,7 @@ class LivePlanTest {
 		String quorum = "Expected votes:   2\nTotal votes:      2\nQuorum:           2\n"
 				+ "         2          1 two.example.com\n         1          1 one.example.com (local)\n";
 		cluster.answer("one", "quorum", quorum);
-		assertRefused(cluster.plan(text).plan(), "would lose quorum");
+		assertRefused(() -> cluster.plan(text), "would lose quorum");
 	}
 
 	@Test
@@ -191,7 +189,7 @@ class LivePlanTest {
 		ChangePlan plan = cluster.plan(RESTARTING).plan();
 		assertEquals(List.of(), interrupted(plan));
 		assertTrue(plan.steps().getLast().notes().getFirst().endsWith("Pacemaker will interrupt web."));
-		assertRefused(cluster.plan(edited(DESIGN, "service mail { start ip 192.168.10.60/24 }", "")).plan(),
+		assertRefused(() -> cluster.plan(edited(DESIGN, "service mail { start ip 192.168.10.60/24 }", "")),
 				"would not stop");
 	}
 
@@ -207,19 +205,19 @@ class LivePlanTest {
 	@Test
 	void aClusterThatHasNotSettledIsRefused() throws IOException {
 		cluster.edit(configuration -> node(configuration, "1").setPair("instance_attributes", "standby", "on"));
-		Proposal proposal = cluster.plan(RESTARTING);
-		assertRefused(proposal.plan(), "has not settled");
+		Proposal proposal = refusedProposal(() -> cluster.plan(RESTARTING));
+		assertTrue(proposal.plan().obstacles().toString().contains("has not settled"));
 		assertTrue(proposal.result().isSettling());
 	}
 
 	@Test
 	void theWrongMachineClusterSystemOrVersionIsRefused() throws IOException {
-		assertRefused(cluster.plan(edited(DESIGN, "version 3", "version 2")).plan(), "The nodes have version 3");
-		assertRefused(cluster.plan(edited(DESIGN, "cluster shop", "cluster mall")).plan(),
+		assertRefused(() -> cluster.plan(edited(DESIGN, "version 3", "version 2")), "The nodes have version 3");
+		assertRefused(() -> cluster.plan(edited(DESIGN, "cluster shop", "cluster mall")),
 				"belongs to the cluster shop");
-		assertRefused(cluster.plan(edited(DESIGN, "debian12", "debian13")).plan(), "apply FILE --upgrade");
+		assertRefused(() -> cluster.plan(edited(DESIGN, "debian12", "debian13")), "apply FILE --upgrade");
 		cluster.answer("two", "facts", "uname one.example.com");
-		assertRefused(cluster.plan(DESIGN).plan(), "answers for two is one.example.com");
+		assertRefused(() -> cluster.plan(DESIGN), "answers for two is one.example.com");
 	}
 
 	@Test
@@ -237,7 +235,7 @@ class LivePlanTest {
 	void whatIsSkippedIsLeftAndNamed() throws IOException {
 		cluster.answer("two", "packages", "");
 		cluster.answer("two", "storage", "");
-		assertRefused(cluster.plan(DESIGN).plan(), "The storage of two is not known");
+		assertRefused(() -> cluster.plan(DESIGN), "The storage of two is not known");
 		cluster.answer("two", "skipped", "storage\n");
 		assertTrue(cluster.plan(DESIGN).plan().steps().stream().anyMatch(s -> s.title().equals("Install packages")));
 		cluster.answer("two", "skipped", "storage\npackages\n");
@@ -249,7 +247,7 @@ class LivePlanTest {
 	@Test
 	void aStoppedNodeIsRefusedUnlessAnApplyStoppedIt() throws IOException {
 		cluster.answer("two", "processes", "");
-		assertRefused(cluster.plan(RESTARTING).plan(), "not running on two");
+		assertRefused(() -> cluster.plan(RESTARTING), "not running on two");
 		cluster.answer("two", "marks", Marks.OUT + "\n" + Marks.STANDBY);
 		cluster.operate(configuration -> node(configuration, "2").setPair("instance_attributes", "standby", "on"));
 		ChangePlan plan = cluster.plan(DESIGN).plan();
@@ -327,8 +325,8 @@ class LivePlanTest {
 	void aPracticeClusterAsksForTheMacsThatNameTheNicsOfAllNodes() throws IOException {
 		String named = DESIGN.replace("eno1  bmc 192.168.10.111", "eth0 mac 00:00:5E:00:53:01  bmc 192.168.10.111")
 				.replace("eno1  bmc", "eth0 mac 00:00:5E:00:53:02  bmc").replace("eno1", "eth0");
-		assertRefused(new SimulatedCluster(named, directory).planWithoutStorage(edited(named, "service mail",
-				"node three id 3 { nic eth0  bmc 192.168.10.113  method bmc { call bmc } } service mail")).plan(),
+		assertRefused(() -> new SimulatedCluster(named, directory).planWithoutStorage(edited(named, "service mail",
+				"node three id 3 { nic eth0  bmc 192.168.10.113  method bmc { call bmc } } service mail")),
 				"Enter the MAC addresses of three first.");
 	}
 

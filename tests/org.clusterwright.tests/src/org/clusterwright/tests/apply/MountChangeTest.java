@@ -1,5 +1,6 @@
 package org.clusterwright.tests.apply;
 
+import static org.clusterwright.tests.apply.Refusals.assertRefused;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -8,9 +9,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import org.clusterwright.apply.cib.CibElement;
+import org.clusterwright.apply.cib.Simulation;
 import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.step.ChangePlan;
 import org.clusterwright.apply.step.Step;
+import org.clusterwright.core.live.DesignNode;
 import org.clusterwright.tests.Designs;
 import org.clusterwright.tests.StartsPrograms;
 import org.junit.jupiter.api.BeforeEach;
@@ -69,29 +73,51 @@ class MountChangeTest {
 		return cluster.plan(design).plan();
 	}
 
-	private static String outline(ChangePlan plan) {
-		return plan.obstacles() + " " + plan.notes() + plan.steps().stream().map(Step::title).toList();
+	private static String titles(ChangePlan plan) {
+		return plan.steps().stream().map(Step::title).toList().toString();
 	}
 
-	@ParameterizedTest
-	@CsvSource({ "below 1 1 500 0 0, Copy the files at /srv/nfs/export", "below 0 0 4 0 0, Put the first data",
-			"below 1 1 2000000 0 0, Make it larger", "below 1, has not told what is at" })
-	void aNewVolumeGetsTheFilesThatItWouldHide(String below, String expected) throws IOException {
+	private ChangePlan addVolume(String below) throws IOException {
 		cluster.editAll("storage", "\\A", "device /dev/mapper/more /dev/sdx 1073741824 -\n");
-		ChangePlan plan = plan(SimulatedCluster.design(WITH_VOLUME), below);
-		assertTrue(outline(plan).contains(expected), outline(plan));
+		return plan(SimulatedCluster.design(WITH_VOLUME), below);
+	}
+
+	private ChangePlan removeVolume(String point, String below) throws IOException {
+		cluster.editAll("cib", "<primitive [^>]*type=\"nfsserver\"", INNER.formatted(point) + "$0");
+		CibElement edited = CibElement.parse(cluster.sections("node1").get("cib")).orElseThrow();
+		cluster.shells().add(DesignNode.of(RecordedCluster.DESIGN.cluster()).getFirst());
+		String settled = new Simulation(cluster.shells(), "node1", id -> id).of(edited).after().xml();
+		RecordedCluster.NODES.forEach(node -> cluster.answer(node, "cib", settled));
+		cluster.editAll("monitor", "(?s)(<resource id=\")files_fs(\".*?</resource>)", "$0$1inner$2");
+		return plan(RecordedCluster.DESIGN, below);
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "/srv/nfs/export, below 1 1 9 500 400, off their volume",
-			"/srv/nfs/export, below 0 0 4 5 400, stay on",
-			"/srv/nfs/export, below 1 1 9 300 400, Make room",
+	@CsvSource({ "below 1 1 500 0 0, Copy the files at /srv/nfs/export", "below 0 0 4 0 0, Put the first data" })
+	void aNewVolumeGetsTheFilesThatItWouldHide(String below, String title) throws IOException {
+		assertInOrder(titles(addVolume(below)), title);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "below 1 1 2000000 0 0, Make it larger", "below 1, has not told what is at" })
+	void aNewVolumeThatMayNotHoldTheFilesIsRefused(String below, String reason) {
+		assertRefused(() -> addVolume(below), reason);
+	}
+
+	@Test
+	void aRemovalCopiesTheFilesBack() throws IOException {
+		assertInOrder(titles(removeVolume("/srv/nfs/export", "below 1 1 9 500 400")), "off their volume");
+	}
+
+	@Test
+	void aRemovalAboveAnEmptyDirectorySaysWhereTheFilesStay() throws IOException {
+		assertInOrder(removeVolume("/srv/nfs/export", "below 0 0 4 5 400").notes().toString(), "stay on");
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "/srv/nfs/export, below 1 1 9 300 400, Make room",
 			"/opt/data, below 1 1 9 500 400, start on the stale files" })
-	void aRemovalUncoversNoStaleFiles(String point, String below, String expected) throws IOException {
-		cluster.editAll("cib", "<primitive [^>]*type=\"nfsserver\"", INNER.formatted(point) + "$0");
-		cluster.editAll("cib", "(?s)(<lrm_resource id=\")files_fs(\".*?</lrm_resource>)", "$0$1inner$2");
-		cluster.editAll("monitor", "(?s)(<resource id=\")files_fs(\".*?</resource>)", "$0$1inner$2");
-		ChangePlan plan = plan(RecordedCluster.DESIGN, below);
-		assertTrue(outline(plan).contains(expected), outline(plan));
+	void aRemovalUncoversNoStaleFiles(String point, String below, String reason) {
+		assertRefused(() -> removeVolume(point, below), reason);
 	}
 }

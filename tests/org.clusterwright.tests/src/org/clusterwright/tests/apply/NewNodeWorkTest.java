@@ -1,6 +1,7 @@
 package org.clusterwright.tests.apply;
 
 import static org.clusterwright.tests.Sample.assertHas;
+import static org.clusterwright.tests.apply.Refusals.accepted;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -139,7 +140,7 @@ class NewNodeWorkTest {
 		Draft.Inputs joined = new Draft.Inputs(grown, Optional.of(design("gfs2")), OfflineState.of(grown, grown),
 				SecretSource.NONE, true, false);
 		for (Draft.Inputs inputs : List.of(joined, joined.asReadBack())) {
-			ChangePlan plan = ChangePlanner.plan(inputs, Optional.empty()).plan();
+			ChangePlan plan = accepted(ChangePlanner.plan(inputs, Optional.empty()).plan());
 			Answers.assertAccepted(plan);
 			assertEquals(inputs.isReadBack() ? 0 : 2,
 					plan.steps().stream().filter(step -> step.title().matches(".*(journals|live migration)")).count());

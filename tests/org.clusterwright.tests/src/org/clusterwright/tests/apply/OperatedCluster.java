@@ -1,5 +1,7 @@
 package org.clusterwright.tests.apply;
 
+import static org.clusterwright.tests.apply.Refusals.accepted;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -103,7 +105,7 @@ final class OperatedCluster {
 	}
 
 	ActionPlan plan(Request.Kind kind, String subject, String node) throws IOException {
-		return actions.plan(new Request(kind, subject, node));
+		return accepted(actions.plan(new Request(kind, subject, node)));
 	}
 
 	ActionResult run(ActionPlan plan) throws IOException {

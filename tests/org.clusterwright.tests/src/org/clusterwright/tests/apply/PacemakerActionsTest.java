@@ -1,5 +1,6 @@
 package org.clusterwright.tests.apply;
 
+import static org.clusterwright.tests.apply.Refusals.obstacles;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -90,8 +91,8 @@ class PacemakerActionsTest {
 		assertEquals(List.of("db stops on node2.", "Then db starts on node2."),
 				cluster.plan(Kind.RESTART, "db", "").effects());
 		done(Kind.DISABLE, "db", "");
-		assertSays("cannot be restarted", cluster.plan(Kind.RESTART, "db", "").obstacles());
-		assertSays("Name the node", cluster.plan(Kind.BAN, "db", "").obstacles());
+		assertSays("cannot be restarted", obstacles(() -> cluster.plan(Kind.RESTART, "db", "")));
+		assertSays("Name the node", obstacles(() -> cluster.plan(Kind.BAN, "db", "")));
 	}
 
 	@Test
@@ -144,7 +145,7 @@ class PacemakerActionsTest {
 	@Test
 	void aMoveNeverRemovesSomebodysBan() throws IOException {
 		cluster.shell("crm_resource --ban --resource db --node node2.example.com");
-		assertSays("a ban or move keeps db off node2", cluster.plan(Kind.MOVE, "db", "node2").obstacles());
+		assertSays("a ban or move keeps db off node2", obstacles(() -> cluster.plan(Kind.MOVE, "db", "node2")));
 		done(Kind.CLEAR, "db", "");
 		assertNoConstraint();
 	}
@@ -166,7 +167,7 @@ class PacemakerActionsTest {
 	void standbyOfTheLastNodeIsAnOutage() throws IOException {
 		assertSays("db is running on node2", done(Kind.STANDBY, "", "node1").found());
 		assertTrue(cluster.plan(Kind.STANDBY, "", "node2").isOutage());
-		assertSays("Cause: node1 is in standby", cluster.plan(Kind.MOVE, "db", "node1").obstacles());
+		assertSays("Cause: node1 is in standby", obstacles(() -> cluster.plan(Kind.MOVE, "db", "node1")));
 		assertFalse(done(Kind.UNSTANDBY, "", "node1").after().orElseThrow().node("node1").orElseThrow().isInStandby());
 	}
 
@@ -179,7 +180,7 @@ class PacemakerActionsTest {
 		assertEquals(List.of("node2.example.com is in maintenance mode", "db is disabled (target-role=Stopped)"),
 				new CibMerge(CibElement.parse(Files.readString(cluster.cib)).orElseThrow(), designed,
 						Optional.of(designed)).holds().stream().map(hold -> hold.sentence()).toList());
-		assertSays("is disabled as a whole", cluster.plan(Kind.ENABLE, "db_fs", "").obstacles());
+		assertSays("is disabled as a whole", obstacles(() -> cluster.plan(Kind.ENABLE, "db_fs", "")));
 		assertSays("db is running on node1", done(Kind.ENABLE, "db", "").found());
 	}
 

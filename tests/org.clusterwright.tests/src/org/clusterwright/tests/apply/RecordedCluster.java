@@ -1,5 +1,6 @@
 package org.clusterwright.tests.apply;
 
+import static org.clusterwright.tests.apply.Refusals.accepted;
 import static org.clusterwright.tests.apply.SimulatedCluster.edited;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -20,6 +21,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+
 import org.clusterwright.apply.ClusterChanges;
 import org.clusterwright.apply.nodes.CommandFailure;
 import org.clusterwright.apply.nodes.NoAnswer;
@@ -110,8 +112,14 @@ final class RecordedCluster implements Shells.Login, Site, Shells.Clock {
 
 	/** Edits the answers into those after node1 has left the cluster. The service runs on node2. */
 	void stopFirstNode() {
+		stopFirstNodeAfter(() -> { });
+	}
+
+	/** @param edits are made while both nodes still answer with a CIB */
+	void stopFirstNodeAfter(Runnable edits) {
 		become("standby");
 		editAll("cib", "<nvpair [^>]*name=\"standby\"[^>]*>", "");
+		edits.run();
 		edit("node2", "cib", "(?s)(<node_state id=\"1\" \\S+) .*?</node_state>",
 				"$1 in_ccm=\"false\" crmd=\"offline\" join=\"down\" expected=\"down\"/>");
 		edit("node2", "monitor", "online=\"true\" standby=\"true\"", "online=\"false\" standby=\"false\"");
@@ -181,6 +189,11 @@ final class RecordedCluster implements Shells.Login, Site, Shells.Clock {
 
 	/** Without waiting for the cluster to settle. */
 	Proposal plan(Design design, SecretSource secrets) throws IOException {
+		return accepted(planOrRefusal(design, secrets));
+	}
+
+	/** Only for a property that holds for refused plans too. */
+	Proposal planOrRefusal(Design design, SecretSource secrets) throws IOException {
 		Draft.Inputs inputs = changes.survey(design, secrets, false);
 		return new Proposal("test", inputs, ChangePlanner.plan(inputs, Optional.of(shells())), 0);
 	}

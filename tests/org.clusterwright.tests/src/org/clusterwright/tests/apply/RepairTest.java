@@ -4,6 +4,8 @@ import static org.clusterwright.tests.apply.PacemakerActionsTest.assertSays;
 import static org.clusterwright.tests.apply.RecordedCluster.DESIGN;
 import static org.clusterwright.tests.apply.RecordedCluster.RESTARTING;
 import static org.clusterwright.tests.apply.RecordedCluster.changed;
+import static org.clusterwright.tests.apply.Refusals.obstacles;
+import static org.clusterwright.tests.apply.Refusals.refusedPlan;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -50,19 +52,19 @@ class RepairTest {
 
 	@Test
 	void aChangeGoesWithoutANodeOnlyOnceThatIsKnownToBeGone() throws IOException {
-		assertSays("node1 is still in the cluster", plan(RESTARTING, "node1").obstacles());
-		assertSays("nod1 is neither", plan(RESTARTING, "nod1").obstacles());
+		assertSays("node1 is still in the cluster", obstacles(() -> plan(RESTARTING, "node1")));
+		assertSays("nod1 is neither", obstacles(() -> plan(RESTARTING, "nod1")));
 		assertThrows(IOException.class, () -> plan(RESTARTING, "node1", "node2"));
 		cluster.loseFirstNode();
-		assertSays("--without node1", plan(RESTARTING).obstacles());
-		assertSays("confirm-fenced node1", plan(RESTARTING, "node1").obstacles());
+		assertSays("--without node1", obstacles(() -> plan(RESTARTING)));
+		assertSays("confirm-fenced node1", obstacles(() -> plan(RESTARTING, "node1")));
 		cluster.stopFirstNode();
 		ChangePlan plan = plan(RESTARTING, "node1");
 		assertEquals(List.of("Check that the cluster runs without node1", "Change the cluster's resources"),
 				titles(plan));
 		assertEquals(List.of("node2"), plan.steps().getLast().nodes());
 		cluster.edit("node2", "monitor", "with_quorum=\"true\"", "with_quorum=\"false\"");
-		assertSays("has no quorum", plan(RESTARTING, "node1").obstacles());
+		assertSays("has no quorum", obstacles(() -> plan(RESTARTING, "node1")));
 		assertThrows(Refusal.class, () -> cluster.perform(plan.steps().getFirst()));
 	}
 
@@ -76,13 +78,13 @@ class RepairTest {
 			""")
 	void whatNeedsEveryNodeIsRefused(String passage, String replacement, String reason) throws IOException {
 		cluster.stopFirstNode();
-		assertSays(reason, plan(changed(passage, replacement), "node1").obstacles());
+		assertSays(reason, obstacles(() -> plan(changed(passage, replacement), "node1")));
 	}
 
 	@Test
 	void leavingOutTheSurvivorBuildsNoNewCluster() throws IOException {
 		cluster.become("node1", "blank");
-		ChangePlan plan = plan(DESIGN, "node2");
+		ChangePlan plan = refusedPlan(() -> plan(DESIGN, "node2"));
 		assertSays("Setting up node1 is not safe", plan.obstacles());
 		assertEquals(List.of(), plan.steps());
 	}
@@ -95,13 +97,13 @@ class RepairTest {
 		ChangePlan plan = plan(RESTARTING, "bmc_node2");
 		cluster.perform(plan.steps().getFirst());
 		assertSays("bmc_node2 is not checked", plan.warnings());
-		assertSays("is not safe without bmc_node2", plan(RecordedCluster.REBOOTING, "bmc_node2").obstacles());
+		assertSays("is not safe without bmc_node2", obstacles(() -> plan(RecordedCluster.REBOOTING, "bmc_node2")));
 	}
 
 	@Test
 	void aNodeThatWasLeftOutGetsItsFilesBeforeItJoins() throws IOException {
 		cluster.stopFirstNode();
-		assertSays("--without node1", plan(DESIGN).obstacles());
+		assertSays("--without node1", obstacles(() -> plan(DESIGN)));
 		cluster.edit("node2", "entry", "\"number\": \\d+", "\"number\": 9, \"without\": [\"node1\"]");
 		cluster.edit("node1", "file /etc/hosts", "192.168.10.50", "192.168.10.49");
 		assertEquals(List.of("Install files", "Bring node1 back"), titles(plan(DESIGN)).subList(1, 3));
@@ -119,9 +121,9 @@ class RepairTest {
 		assertTrue(plan.steps().stream().filter(step -> step.effect() != Effect.NONE)
 				.allMatch(step -> step.nodes().equals(List.of("node1"))));
 		assertFalse(plan.isOutage());
-		assertSays("must run on undisturbed", plan(RecordedCluster.REBOOTING).obstacles());
+		assertSays("must run on undisturbed", obstacles(() -> plan(RecordedCluster.REBOOTING)));
 		cluster.edit("node2", "storage", " disk:UpToDate", " disk:Outdated");
-		assertSays("not up to date on node2, which has to fill it", plan(DESIGN).obstacles());
+		assertSays("not up to date on node2, which has to fill it", obstacles(() -> plan(DESIGN)));
 		assertThrows(Refusal.class, () -> cluster.perform(plan.steps().get(titles.size() - 3)));
 		assertFalse(cluster.hasRun("create-md"));
 	}
@@ -149,14 +151,14 @@ class RepairTest {
 		cluster.answer("node1", "marks", Marks.NEW);
 		assertFalse(titles(plan(DESIGN)).isEmpty() || plan(DESIGN).destroysData());
 		cluster.edit("node2", "storage", "role:Primary", "role:Secondary");
-		assertSays("not primary on node2", plan(DESIGN).obstacles());
+		assertSays("not primary on node2", obstacles(() -> plan(DESIGN)));
 	}
 
 	@Test
 	void onlyABlankDiskIsFilled() throws IOException {
 		cluster.edit("node2", "storage", " disk:UpToDate", " disk:Diskless");
 		cluster.edit("node2", "storage", "(?m)(535805440) drbd$", "$1 ext4");
-		assertSays("has no metadata of files, but holds data", plan(DESIGN).obstacles());
+		assertSays("has no metadata of files, but holds data", obstacles(() -> plan(DESIGN)));
 		cluster.edit("node2", "storage", "ext4", "-");
 		assertEquals(List.of("Create the metadata of files on node2", "Copy the data of files to node2"),
 				titles(plan(DESIGN)).subList(1, 3));
@@ -164,7 +166,7 @@ class RepairTest {
 		cluster.answer("node2", "marks", "drbd-refill-files");
 		assertEquals("Copy the data of files to node2", titles(plan(DESIGN)).get(1));
 		cluster.edit("node1", "storage", "exists connection .*", "");
-		assertSays("StandAlone on node1", plan(DESIGN).obstacles());
+		assertSays("StandAlone on node1", obstacles(() -> plan(DESIGN)));
 	}
 
 	@Test

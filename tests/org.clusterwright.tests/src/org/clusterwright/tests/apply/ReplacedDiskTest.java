@@ -3,6 +3,7 @@ package org.clusterwright.tests.apply;
 import static org.clusterwright.tests.apply.PacemakerActionsTest.assertSays;
 import static org.clusterwright.tests.apply.RecordedCluster.DESIGN;
 import static org.clusterwright.tests.apply.RecordedCluster.NODES;
+import static org.clusterwright.tests.apply.Refusals.obstacles;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -223,14 +224,14 @@ class ReplacedDiskTest {
 	void aUsedDiskDoesNotInheritTheMetadata() throws IOException {
 		useExternalMetadata("ext4");
 		detachSecond("xfs");
-		assertSays("is not blank (xfs)", plan().obstacles());
+		assertSays("is not blank (xfs)", obstacles(() -> plan()));
 	}
 
 	@Test
 	void aBlankDiskThatIsAttachedAlreadyIsNamed() throws IOException {
 		useExternalMetadata("ext4");
 		setContent("node2", "-");
-		assertSays("run on node2: drbdadm invalidate files/0", plan().obstacles());
+		assertSays("run on node2: drbdadm invalidate files/0", obstacles(() -> plan()));
 	}
 
 	@Test

@@ -1,5 +1,6 @@
 package org.clusterwright.tests.apply;
 
+import static org.clusterwright.tests.apply.Refusals.obstacles;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -8,6 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+
 import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.state.Skip;
 import org.clusterwright.apply.step.ChangePlan;
@@ -64,7 +66,7 @@ class RepositoriesTest {
 		Stream.of("dnf", "rpmbuild", "createrepo_c").forEach(Tool::require);
 		PrivateNode node = new PrivateNode(root, BuildStepsTest.example("nfs", "el9"));
 		makeRpms(node);
-		String refusal = String.join("\n", node.plan(Skip.SYSTEM).obstacles());
+		String refusal = String.join("\n", obstacles(() -> node.plan(Skip.SYSTEM)));
 		assertTrue(refusal.startsWith("On node1 and node2, no enabled repository has corosync, pacemaker, kmod-drbd9x "
 				+ "and drbd9x-utils."), refusal);
 		assertTrue(refusal.contains("--set-enabled highavailability") && refusal.contains("install elrepo-release"));
@@ -74,7 +76,7 @@ class RepositoriesTest {
 		ChangePlan plan = node.plan(Skip.SYSTEM);
 		assertEquals(List.of(), plan.obstacles());
 		node.run("mv ~/elrepo ~/away").assertOk();
-		assertTrue(node.plan(Skip.SYSTEM).obstacles().getFirst().contains("the package manager fails"));
+		assertTrue(obstacles(() -> node.plan(Skip.SYSTEM)).getFirst().contains("the package manager fails"));
 		node.run("mv ~/away ~/elrepo").assertOk();
 		Step install = plan.steps().stream().filter(step -> step.kind() == StepKind.PACKAGES).findFirst().orElseThrow();
 		node.run(((Commands.Run) install.actions().getFirst()).commands()).assertOk();
@@ -105,10 +107,10 @@ class RepositoriesTest {
 
 		node.run(SoftwareSteps.installUnattended(Distribution.DEBIAN13, List.of("pcs")).getFirst()).assertOk();
 		offer(node, names(node.design()).stream().filter(name -> !name.equals("pcs")));
-		String refusal = String.join("\n", node.plan(Skip.SYSTEM).obstacles());
+		String refusal = String.join("\n", obstacles(() -> node.plan(Skip.SYSTEM)));
 		assertTrue(refusal.startsWith("On node1 and node2, no enabled repository has pcs."), refusal);
 
 		node.write("/etc/apt/sources.list", "deb cdrom:[Debian]/ trixie main\n");
-		assertTrue(node.plan(Skip.SYSTEM).obstacles().getFirst().contains("cdrom"));
+		assertTrue(obstacles(() -> node.plan(Skip.SYSTEM)).getFirst().contains("cdrom"));
 	}
 }

@@ -1,8 +1,8 @@
 package org.clusterwright.tests.apply;
 
+import static org.clusterwright.tests.apply.Refusals.assertRefused;
 import static org.clusterwright.tests.apply.SimulatedCluster.edited;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -15,7 +15,6 @@ import org.clusterwright.apply.SavedPlan;
 import org.clusterwright.apply.run.Proposal;
 import org.clusterwright.apply.state.JournalEntry;
 import org.clusterwright.apply.step.ChangePlan;
-import org.clusterwright.apply.step.Commands;
 import org.clusterwright.apply.step.Marks;
 import org.clusterwright.core.live.Place;
 import org.clusterwright.tests.Designs;
@@ -54,9 +53,7 @@ class ReviewFindingsTest {
 	void aRunningClusterIsNotBuiltAgain() throws IOException {
 		SimulatedCluster cluster = running(NFS);
 		NODES.forEach(node -> cluster.answer(node, "file /etc/corosync/corosync.conf", null));
-		ChangePlan plan = cluster.plan(NFS, name -> Optional.of(SimulatedCluster.PASSWORD)).plan();
-		assertFalse(plan.obstacles().isEmpty(), shown(plan) + plan.steps().stream().limit(2)
-				.flatMap(step -> step.actions().stream()).filter(Commands.Run.class::isInstance).toList());
+		assertRefused(() -> cluster.plan(NFS, name -> Optional.of(SimulatedCluster.PASSWORD)));
 	}
 
 	@Test
@@ -72,10 +69,9 @@ class ReviewFindingsTest {
 		SimulatedCluster cluster = running(NFS);
 		String next = Designs.read("testdata/machines/nfs-network.cluster");
 		cluster.answer("node2", "storage", edited(storage("node2"), " disk:UpToDate", " disk:Inconsistent"));
-		assertFalse(cluster.plan(next).plan().obstacles().isEmpty(), "set-up");
+		assertRefused(() -> cluster.plan(next));
 		cluster.answer("node1", "marks", Marks.STANDBY + "\n");
-		ChangePlan plan = cluster.plan(next).plan();
-		assertFalse(plan.obstacles().isEmpty(), shown(plan));
+		assertRefused(() -> cluster.plan(next));
 	}
 
 	@Test
@@ -88,8 +84,7 @@ class ReviewFindingsTest {
 			cluster.answer(node, "processes", "");
 			cluster.answer(node, "stored-cib", cib);
 		}
-		ChangePlan plan = cluster.plan(NFS).plan();
-		assertFalse(plan.obstacles().isEmpty() && plan.notes().isEmpty(), shown(plan));
+		assertRefused(() -> cluster.plan(NFS));
 	}
 
 	@Test

@@ -1,6 +1,7 @@
 package org.clusterwright.tests.apply;
 
 import static org.clusterwright.tests.apply.PacemakerActionsTest.assertSays;
+import static org.clusterwright.tests.apply.Refusals.obstacles;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -68,11 +69,11 @@ class RgmanagerActionsTest {
 
 	@Test
 	void theRestIsRefusedWithTheReason() throws IOException {
-		assertSays("no standby", cluster.plan(Kind.STANDBY, "", "an-node01").obstacles());
-		assertSays("no node an-node0", cluster.plan(Kind.MOVE, "vm1", "an-node0").obstacles());
-		assertSays("not among the nodes", cluster.plan(Kind.MOVE, "storage_n01", "an-node02").obstacles());
+		assertSays("no standby", obstacles(() -> cluster.plan(Kind.STANDBY, "", "an-node01")));
+		assertSays("no node an-node0", obstacles(() -> cluster.plan(Kind.MOVE, "vm1", "an-node0")));
+		assertSays("not among the nodes", obstacles(() -> cluster.plan(Kind.MOVE, "storage_n01", "an-node02")));
 		cluster.answer("an-node01", "clustat", withVm1("started", "failed"));
-		assertSays("may still be active", cluster.plan(Kind.CLEANUP, "vm1", "").obstacles());
+		assertSays("may still be active", obstacles(() -> cluster.plan(Kind.CLEANUP, "vm1", "")));
 	}
 
 	private static String recorded(String state) {
@@ -88,9 +89,9 @@ class RgmanagerActionsTest {
 		cluster.answer("an-node01", "clustat", recorded("guests-disabled"));
 		assertFalse(cluster.plan(Kind.DISABLE, "storage_n01", "").isOutage());
 		cluster.answer("an-node01", "clustat", recorded("peer-storage-disabled"));
-		assertSays("storage_n02 starts on an-node02", cluster.plan(Kind.MOVE, "vm1", "").obstacles());
+		assertSays("storage_n02 starts on an-node02", obstacles(() -> cluster.plan(Kind.MOVE, "vm1", "")));
 		cluster.answer("an-node01", "clustat", recorded("fencing-stuck"));
-		assertSays("until that node is fenced", cluster.plan(Kind.ENABLE, "vm3", "").obstacles());
+		assertSays("until that node is fenced", obstacles(() -> cluster.plan(Kind.ENABLE, "vm3", "")));
 	}
 
 	@Test
@@ -100,9 +101,9 @@ class RgmanagerActionsTest {
 		String running = recorded("version-mismatch");
 		String stopped = running.replaceFirst("started", "disabled").replaceFirst("started", "stopped");
 		cluster.answer("n1", "clustat", recorded("service-failed"));
-		assertSays("web has failed", cluster.plan(Kind.MAINTENANCE_ON, "", "").obstacles());
+		assertSays("web has failed", obstacles(() -> cluster.plan(Kind.MAINTENANCE_ON, "", "")));
 		cluster.answer("n1", "clustat", stopped);
-		assertSays("depends on db", cluster.plan(Kind.ENABLE, "web", "").obstacles());
+		assertSays("depends on db", obstacles(() -> cluster.plan(Kind.ENABLE, "web", "")));
 		assertSays("web starts too", cluster.plan(Kind.ENABLE, "db", "").effects());
 		cluster.answer("n1", "clustat", running);
 		ActionPlan plan = cluster.plan(Kind.DISABLE, "db", "");

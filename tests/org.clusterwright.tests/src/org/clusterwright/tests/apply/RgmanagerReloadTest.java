@@ -1,7 +1,7 @@
 package org.clusterwright.tests.apply;
 
 import static org.clusterwright.tests.apply.Answers.assertAccepted;
-import static org.clusterwright.tests.apply.Answers.assertRefused;
+import static org.clusterwright.tests.apply.Refusals.assertRefused;
 import static org.clusterwright.tests.apply.SimulatedCluster.design;
 import static org.clusterwright.tests.apply.SimulatedCluster.edited;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -115,12 +115,12 @@ class RgmanagerReloadTest {
 
 	@Test
 	void anOperatorsHoldIsNotOverridden() throws IOException {
-		assertRefused(plan("demo", 8, "db=n1"), "extra is disabled, and rgmanager would start it");
+		assertRefused(() -> plan("demo", 8, "db=n1"), "extra is disabled, and rgmanager would start it");
 		assertAccepted(plan("demo", 7, "db=n1"));
-		assertRefused(cluster("demo", 4, "web=n1").edit(".*", "clustat",
+		assertRefused(() -> cluster("demo", 4, "web=n1").edit(".*", "clustat",
 				xml -> xml.replace("flags_str=\"", "flags_str=\"frozen")).plan(design(text("demo", 5))),
 				"web is frozen");
-		assertRefused(plan("demo", 9, "db=n2"), "Disabling rgmanager");
+		assertRefused(() -> plan("demo", 9, "db=n2"), "Disabling rgmanager");
 	}
 
 	@ParameterizedTest

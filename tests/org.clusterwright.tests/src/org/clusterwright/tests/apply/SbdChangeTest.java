@@ -1,5 +1,7 @@
 package org.clusterwright.tests.apply;
 
+import static org.clusterwright.tests.apply.Refusals.obstacles;
+import static org.clusterwright.tests.apply.Refusals.refusedPlan;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -76,14 +78,14 @@ class SbdChangeTest {
 		assertEquals("+timeout 4s, msgwait 20s; node1; node2; +timeout 4s, msgwait 8s; wait",
 				changes(plan("timeout 4s")));
 		assertFalse(plan("timeout 30s").isOutage());
-		assertTrue(plan("timeout 30s  msgwait 30s").refusals().containsValue(RefusalCode.FENCING));
+		assertTrue(refusedPlan(() -> plan("timeout 30s  msgwait 30s")).refusals().containsValue(RefusalCode.FENCING));
 	}
 
 	@Test
 	void disksKeepTheirTimeoutUnlessOneIsSet() throws IOException {
 		assertEquals("wait", changes(plan("")));
 		cluster.editAll("sbd", ": 20", ": 80");
-		assertTrue(plan("").obstacles().toString().contains("takes 80 s, but is given up after 72 s"));
+		assertTrue(obstacles(() -> plan("")).toString().contains("takes 80 s, but is given up after 72 s"));
 	}
 
 	@Test
@@ -104,7 +106,7 @@ class SbdChangeTest {
 	@Test
 	void aDiskThatANodeCannotReadIsNotRewritten() throws IOException {
 		cluster.edit("node2", "sbd", "(?s)==Dumping.*", "");
-		assertTrue(plan("timeout 30s").refusals().containsValue(RefusalCode.UNSEEN));
+		assertTrue(refusedPlan(() -> plan("timeout 30s")).refusals().containsValue(RefusalCode.UNSEEN));
 		assertTrue(cluster.changes.drift(design("timeout 10s")).unchecked().toString().contains("SBD header"));
 	}
 

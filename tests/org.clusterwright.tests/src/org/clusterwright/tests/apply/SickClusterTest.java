@@ -3,6 +3,8 @@ package org.clusterwright.tests.apply;
 import static org.clusterwright.tests.apply.RecordedCluster.DESIGN;
 import static org.clusterwright.tests.apply.RecordedCluster.NODES;
 import static org.clusterwright.tests.apply.RecordedCluster.REBOOTING;
+import static org.clusterwright.tests.apply.Refusals.accepted;
+import static org.clusterwright.tests.apply.Refusals.assertRefused;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -64,7 +66,11 @@ class SickClusterTest {
 	}
 
 	private ActionPlan job(Kind kind, String node, String... without) throws IOException {
-		return actions().plan(new Request(kind, "", node, "", List.of(without)));
+		return plan(new Request(kind, "", node, "", List.of(without)));
+	}
+
+	private ActionPlan plan(Request request) throws IOException {
+		return accepted(actions().plan(request));
 	}
 
 	private static String shown(ActionPlan plan) {
@@ -95,8 +101,7 @@ class SickClusterTest {
 			public void close() {
 			}
 		});
-		ActionPlan plan = job(Kind.CONFIRM_FENCED, "node1");
-		assertFalse(plan.canRun(), shown(plan));
+		assertRefused(() -> job(Kind.CONFIRM_FENCED, "node1"));
 	}
 
 	/** The history is a practice cluster's, after a confirmation by hand. */
@@ -107,7 +112,7 @@ class SickClusterTest {
 		assertEquals(forgetting, job(Kind.CLEANUP, "").commandLines());
 		assertEquals(forgetting, job(Kind.CLEANUP, "node1").commandLines());
 		assertEquals(List.of(), job(Kind.CLEANUP, "node2").commandLines());
-		assertEquals(List.of(), actions().plan(new Request(Kind.CLEANUP, "files", "")).commandLines());
+		assertEquals(List.of(), plan(new Request(Kind.CLEANUP, "files", "")).commandLines());
 		cluster.loseFirstNode();
 		assertEquals(List.of(), job(Kind.CLEANUP, "").commandLines());
 	}
@@ -116,13 +121,12 @@ class SickClusterTest {
 	@Test
 	void stoppingOnlyCorosyncKeepsQuorum() throws IOException {
 		cluster.editAll("quorum", "Quorum: +1", "Quorum: 2");
-		assertFalse(job(Kind.STOP, "node1").canRun(), "control");
+		assertRefused(() -> job(Kind.STOP, "node1"), "quorum");
 		String votes = cluster.sections("node1").get("quorum");
 		cluster.stopFirstNode();
 		cluster.answer("node1", "processes", "corosync\n");
 		NODES.forEach(node -> cluster.answer(node, "quorum", votes));
-		ActionPlan plan = job(Kind.STOP, "node1");
-		assertTrue(!plan.canRun() || plan.isOutage(), shown(plan));
+		assertRefused(() -> job(Kind.STOP, "node1"), "would lose quorum");
 	}
 
 	/** The power went before "stop" had ended, and the cluster has since started at boot. */
@@ -133,7 +137,7 @@ class SickClusterTest {
 		assertTrue(job(Kind.STOP, "node1").isOutage(), "control");
 		NODES.forEach(node -> cluster.answer(node, "marks", Marks.STOPPED + "\n"));
 		ActionPlan plan = job(Kind.STOP, "node1");
-		assertTrue(!plan.canRun() || plan.isOutage(), shown(plan));
+		assertTrue(plan.isOutage(), shown(plan));
 	}
 
 	@Test
@@ -155,10 +159,9 @@ class SickClusterTest {
 	@Test
 	void skippingStorageDoesNotRebootTheOnlyGoodCopy() throws IOException {
 		cluster.edit("node2", "storage", " disk:UpToDate", " disk:Inconsistent");
-		assertFalse(cluster.plan(REBOOTING).plan().obstacles().isEmpty(), "control");
+		assertRefused(() -> cluster.plan(REBOOTING));
 		NODES.forEach(node -> cluster.answer(node, "skipped", "storage\n"));
-		ChangePlan plan = cluster.plan(REBOOTING).plan();
-		assertFalse(plan.obstacles().isEmpty(), shown(plan));
+		assertRefused(() -> cluster.plan(REBOOTING));
 	}
 
 	@Test
@@ -203,20 +206,19 @@ class SickClusterTest {
 	void aStopIsNotDoneWhileANodeIsUnseen() throws IOException {
 		cluster.stopFirstNode();
 		cluster.down.add("node2");
-		ActionPlan plan = job(Kind.STOP, "");
-		assertFalse(plan.obstacles().isEmpty(), shown(plan));
+		assertRefused(() -> job(Kind.STOP, ""));
 	}
 
 	@Test
 	void anotherCommandIsAnotherUpdate() throws IOException {
-		List<Step> all = actions().plan(new Request(Kind.UPDATE, "", "", "apt-get -y install curl", List.of())).job()
+		List<Step> all = plan(new Request(Kind.UPDATE, "", "", "apt-get -y install curl", List.of())).job()
 				.orElseThrow().steps();
 		cluster.answer("node2", "job", new JournalEntry(1, 1, "root", Instant.now().toString(), "",
 				JournalEntry.FAILED, 1, 0, "", "", all.stream().map(step -> new JournalEntry.StepRecord("", "none",
 						List.of(), all.indexOf(step) < 5, step.kind().id(), step.nodes(), List.of())).toList(),
 				"", List.of(), List.of(), "", List.of(), "update --command COMMAND").json());
-		ActionPlan plan = actions().plan(new Request(Kind.UPDATE, "", "", "apt-get -y install openssl", List.of()));
-		assertTrue(!plan.canRun() || plan.effects().toString().contains("Update node2"), shown(plan));
+		ActionPlan plan = plan(new Request(Kind.UPDATE, "", "", "apt-get -y install openssl", List.of()));
+		assertTrue(plan.effects().toString().contains("Update node2"), shown(plan));
 	}
 
 	@Test

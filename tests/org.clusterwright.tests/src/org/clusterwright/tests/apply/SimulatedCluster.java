@@ -1,5 +1,6 @@
 package org.clusterwright.tests.apply;
 
+import static org.clusterwright.tests.apply.Refusals.accepted;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -137,7 +138,7 @@ final class SimulatedCluster {
 
 	private Proposal plan(Design next, SecretSource secrets) throws IOException {
 		Draft.Inputs inputs = survey(next, secrets);
-		return new Proposal("test", inputs, ChangePlanner.plan(inputs, Optional.of(shells)), 0);
+		return accepted(new Proposal("test", inputs, ChangePlanner.plan(inputs, Optional.of(shells)), 0));
 	}
 
 	Shells shells() {

@@ -1,6 +1,8 @@
 package org.clusterwright.tests.apply;
 
 import static org.clusterwright.tests.apply.PacemakerActionsTest.assertSays;
+import static org.clusterwright.tests.apply.Refusals.obstacles;
+import static org.clusterwright.tests.apply.Refusals.refusedAction;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -54,7 +56,7 @@ class SplitBrainTest {
 
 	@Test
 	void bothCopiesAreShownAndNoneIsChosen() throws IOException {
-		ActionPlan plan = plan("");
+		ActionPlan plan = refusedAction(() -> plan(""));
 		assertEquals(List.of(), plan.steps());
 		assertSays("Choose the node", plan.obstacles());
 		assertSays("node1: Primary, UpToDate, StandAlone; 2048 KiB are marked as changed; used by /srv/nfs. Its kernel",
@@ -92,13 +94,13 @@ class SplitBrainTest {
 
 	@Test
 	void whatCouldLoseTheWrongDataIsRefused() throws IOException {
-		assertSays("First release /srv/nfs", plan("node1").obstacles());
-		assertSays("node3 has no copy", plan("node3").obstacles());
+		assertSays("First release /srv/nfs", obstacles(() -> plan("node1")));
+		assertSays("node3 has no copy", obstacles(() -> plan("node3")));
 		cluster.answer("node1", "drbd-proc", proc("8.4.11", "StandAlone", "Secondary", "Inconsistent", 0));
-		assertSays("node2 may have the only good one", plan("node2").obstacles());
+		assertSays("node2 may have the only good one", obstacles(() -> plan("node2")));
 		cluster.answer("node1", "drbd-proc", proc("8.4.11", "WFConnection", "Primary", "UpToDate", 0));
-		assertSays("has not found a split brain", plan("node2").obstacles());
+		assertSays("has not found a split brain", obstacles(() -> plan("node2")));
 		cluster.down.add("node1");
-		assertSays("The copy on node1 cannot be seen", plan("node2").obstacles());
+		assertSays("The copy on node1 cannot be seen", obstacles(() -> plan("node2")));
 	}
 }

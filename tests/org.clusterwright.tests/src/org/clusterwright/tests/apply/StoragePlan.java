@@ -1,5 +1,6 @@
 package org.clusterwright.tests.apply;
 
+import static org.clusterwright.tests.apply.Refusals.accepted;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -83,17 +84,11 @@ record StoragePlan(ChangePlan plan, StorageSteps steps, List<String> fullStop, L
 		if (draft.stepCount() > 0) {
 			steps.checkHealth();
 		}
-		return new StoragePlan(draft.build(List.of()), steps, draft.fullStopReasons(), whileStopped);
+		return new StoragePlan(accepted(draft.build(List.of())), steps, draft.fullStopReasons(), whileStopped);
 	}
 
-	/** Of a plan that is not refused. */
 	List<String> titles() {
-		assertEquals(List.of(), plan.obstacles());
 		return plan.steps().stream().map(Step::title).toList();
-	}
-
-	String refusals() {
-		return String.join("\n", plan.obstacles());
 	}
 
 	String notes() {

@@ -1,6 +1,7 @@
 package org.clusterwright.tests.apply;
 
 import static org.clusterwright.tests.Sample.assertHas;
+import static org.clusterwright.tests.apply.Refusals.refusal;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -130,12 +131,12 @@ class StorageProcedureTest {
 			"files on sdb1 { minor 0  port 7789 } | files on sdc { minor 0  port 7789 } | does not move data",
 			"archive | vault | would get the disk /dev/disk/by-partlabel/data-2 of archive" })
 	void whatWouldLoseDataIsRefused(String from, String to, String reason) {
-		assertHas(change(GROWN, from, to).refusals(), reason);
+		assertHas(refusal(() -> change(GROWN, from, to)), reason);
 	}
 
 	@Test
 	void aVolumeIsNeverShrunk() {
-		assertHas(change(MESH, "home 100GiB", "home 99GiB").refusals(), "store/home has 100 GiB", "never shrunk");
+		assertHas(refusal(() -> change(MESH, "home 100GiB", "home 99GiB")), "store/home has 100 GiB", "never shrunk");
 	}
 
 	@Test
@@ -145,7 +146,8 @@ class StorageProcedureTest {
 		assertEquals("[/etc/drbd.d/files.res on node1, /etc/drbd.d/files.res on node2]",
 				plan.whileStopped().toString());
 		assertEquals(List.of(), plan.titles());
-		assertHas(StoragePlan.offline(NFS, GROWN.replace("port 7789", "port 7800")).refusals(), "change of their own");
+		assertHas(refusal(() -> StoragePlan.offline(NFS, GROWN.replace("port 7789", "port 7800"))),
+				"change of their own");
 	}
 
 	@Test

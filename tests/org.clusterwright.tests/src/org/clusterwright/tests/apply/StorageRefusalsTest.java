@@ -2,10 +2,13 @@ package org.clusterwright.tests.apply;
 
 import static org.clusterwright.tests.Sample.assertHas;
 import static org.clusterwright.tests.apply.Answers.assertAccepted;
-import static org.clusterwright.tests.apply.Answers.assertRefused;
+import static org.clusterwright.tests.apply.Refusals.accepted;
+import static org.clusterwright.tests.apply.Refusals.assertRefused;
+import static org.clusterwright.tests.apply.Refusals.refusal;
 import static org.clusterwright.tests.apply.SimulatedCluster.design;
 import static org.clusterwright.tests.apply.SimulatedCluster.edited;
 import static org.clusterwright.tests.apply.StorageProcedureTest.NFS;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -86,7 +89,7 @@ class StorageRefusalsTest {
 	@Test
 	void aSharedDiskGrowsOnlyOnceEveryKernelHasItsNewSize() {
 		String larger = ACTIVE + edited(GROUP_SEEN, "10737418240", "21474836480");
-		assertHas(live(design(GROUP), node -> node.equals("c") ? GROUP_SEEN : larger).refusals(),
+		assertHas(refusal(() -> live(design(GROUP), node -> node.equals("c") ? GROUP_SEEN : larger)),
 				"/dev/mapper/lun is smaller on c than on a");
 		assertHas(live(design(GROUP), node -> larger).titles().toString(), "Grow the group g");
 	}
@@ -110,7 +113,7 @@ class StorageRefusalsTest {
 	@ParameterizedTest(name = "{0}")
 	@MethodSource("changes")
 	void aChangeOfTheDesignIsRefused(String reason, String before, String after) {
-		assertHas(StoragePlan.offline(before, after).refusals(), reason);
+		assertHas(refusal(() -> StoragePlan.offline(before, after)), reason);
 	}
 
 	@ParameterizedTest
@@ -120,21 +123,21 @@ class StorageRefusalsTest {
 			500MiB | 500MiB mount /  partition 2 rest | 512 | /dev/sdx does not hold the root file system
 			""")
 	void theWrongDiskIsNotPartitioned(String from, String to, int sectorSize, String reason) {
-		assertHas(StoragePlan.build(BASE.formatted(edited(DISK, from, to)),
-				node -> "disk /dev/sdx 1073741824 " + sectorSize + " free - - -\nend\n").refusals(), reason);
+		assertHas(refusal(() -> StoragePlan.build(BASE.formatted(edited(DISK, from, to)),
+				node -> "disk /dev/sdx 1073741824 " + sectorSize + " free - - -\nend\n")), reason);
 	}
 
 	@Test
 	void aPartitionWithoutItsLinkDoesNotGrow() {
-		assertHas(live(FILES, node -> edited(recorded(node), " 2095071 ", " 1048576 ")
-				.replaceAll("device /dev/disk.*\n", "")).refusals(),
+		assertHas(refusal(() -> live(FILES, node -> edited(recorded(node), " 2095071 ", " 1048576 ")
+				.replaceAll("device /dev/disk.*\n", ""))),
 				"cannot grow while /dev/disk/by-partlabel/data-1 does not lead to it");
 	}
 
 	@Test
 	void oneDiskDoesNotStandForTwo() {
 		String two = BASE.formatted(DISK + DISK.replace("sdb", "sdc").replace("data", "logs"));
-		assertHas(StoragePlan.build(two, node -> recorded("node1")).refusals(),
+		assertHas(refusal(() -> StoragePlan.build(two, node -> recorded("node1"))),
 				"No disk can be the disk for logs on a: /dev/sda is another disk of the design");
 	}
 
@@ -142,8 +145,8 @@ class StorageRefusalsTest {
 	void aNewCopyNeedsADiskAFreeNameAndPacemaker() {
 		String source = "resource r\nhost a\nminor 0\nhost b\nminor 0\nend\n";
 		String target = "exists resource name:r role:Secondary\nexists -\nend\n";
-		assertHas(live(design(edited(edited(MOVED, DISK, ""), "sdb1", "/dev/sdc")),
-				node -> node.equals("c") ? target : source).refusals(),
+		assertHas(refusal(() -> live(design(edited(edited(MOVED, DISK, ""), "sdb1", "/dev/sdc")),
+				node -> node.equals("c") ? target : source)),
 				"c is to get a new copy of the DRBD resource r, but already runs", "/dev/sdc on c does not exist",
 				"can only change while a service starts it");
 	}
@@ -155,14 +158,14 @@ class StorageRefusalsTest {
 		assertAccepted(Answers.offline(before, after));
 		ClusterState state = OfflineState.of(before, after);
 		String held = CibEdits.withProperty(state.cib().orElseThrow(), "maintenance-mode", true).xml();
-		assertRefused(offline(before, after, "cib", held),
+		assertRefused(() -> offline(before, after, "cib", held),
 				"has to stop r on b, which is not safe while the cluster is in maintenance mode");
 	}
 
 	@Test
 	void drbdDoesNotChangeUnseen() throws IOException {
 		assertAccepted(offline(FILES, FILES, "skipped", "storage"));
-		assertRefused(offline(FILES, design(edited(NFS, "30MiB/s", "40MiB/s")), "skipped", "storage"),
+		assertRefused(() -> offline(FILES, design(edited(NFS, "30MiB/s", "40MiB/s")), "skipped", "storage"),
 				"DRBD's files change, which cannot be judged with --skip storage");
 	}
 
@@ -170,14 +173,14 @@ class StorageRefusalsTest {
 	private static ChangePlan offline(Design before, Design after, String heading, String text) throws IOException {
 		ClusterState state = new Answers(before, OfflineState.of(before, after), null).with(".*", heading, text)
 				.state();
-		return ChangePlanner.plan(new Draft.Inputs(after, Optional.of(before), state, SecretSource.NONE, true, false),
-				Optional.empty()).plan();
+		return accepted(ChangePlanner.plan(new Draft.Inputs(after, Optional.of(before), state, SecretSource.NONE, true,
+				false), Optional.empty()).plan());
 	}
 
 	@Test
 	void theLockManagerIsNotAddedByHand() throws IOException {
 		String shared = BASE.formatted("volume-group g on /dev/mapper/lun { volume v 4GiB gfs2 v mount /shared }");
-		assertRefused(Answers.offline(design(BASE.formatted("")), design(shared)), "has no lock manager yet");
+		assertRefused(() -> Answers.offline(design(BASE.formatted("")), design(shared)), "has no lock manager yet");
 	}
 
 	@Test
@@ -185,8 +188,8 @@ class StorageRefusalsTest {
 		Design more = design(edited(GROUP, "fs xfs }", "fs xfs  volume w 1GiB }"));
 		String managed = "cib <nvpair name=\"vgname\" value=\"g\"/>\ncib <nvpair name=\"device\" value=\"/dev/g/v\"/>\n"
 				+ GROUP_SEEN;
-		assertEquals("", live(more, node -> (node.equals("a") ? ACTIVE : "") + managed).refusals());
-		assertHas(live(more, node -> (node.equals("b") ? ACTIVE : "") + managed).refusals(),
+		assertDoesNotThrow(() -> live(more, node -> (node.equals("a") ? ACTIVE : "") + managed));
+		assertHas(refusal(() -> live(more, node -> (node.equals("b") ? ACTIVE : "") + managed)),
 				"A volume can only be added to the group g while it is active on a");
 	}
 
@@ -194,7 +197,7 @@ class StorageRefusalsTest {
 	void aFileSystemIsAddedWhereDrbdIsPrimary() {
 		UnaryOperator<String> bare = node -> recorded(node).replaceAll("(?m)^(mounted|cib .*files_fs).*\n", "");
 		assertTrue(live(FILES, bare).titles().contains("Create the ext4 file system on /dev/drbd0"));
-		assertHas(live(FILES, node -> bare.apply(node.equals("node1") ? "node2" : "node1")).refusals(),
+		assertHas(refusal(() -> live(FILES, node -> bare.apply(node.equals("node1") ? "node2" : "node1"))),
 				"can only be added on the DRBD resource files while it is primary on node1");
 		assertEquals(List.of(), live(FILES, node -> "cib-device /dev/drbd0\n" + bare.apply(node)).titles());
 	}
@@ -202,15 +205,15 @@ class StorageRefusalsTest {
 	@Test
 	void onlyItsOwnMountsAreUnmountedByApply() {
 		UnaryOperator<String> byHand = node -> recorded(node).replaceAll("(?m)^cib .*\n", "");
-		assertHas(live(FILES, byHand).refusals(), "/dev/drbd0 is mounted on node1, and apply unmounts nothing");
-		assertEquals("", StoragePlan.of(FILES, Optional.of(FILES), false, byHand, Map.of("node1", "mounted-dev-drbd0"))
-				.refusals());
+		assertHas(refusal(() -> live(FILES, byHand)), "/dev/drbd0 is mounted on node1, and apply unmounts nothing");
+		assertDoesNotThrow(() -> StoragePlan.of(FILES, Optional.of(FILES), false, byHand,
+				Map.of("node1", "mounted-dev-drbd0")));
 		for (String since : List.of("expired mounted-dev-drbd0\n$0", "in-use /dev/drbd0")) {
-			assertHas(StoragePlan.of(FILES, Optional.of(FILES), false,
+			assertHas(refusal(() -> StoragePlan.of(FILES, Optional.of(FILES), false,
 					node -> byHand.apply(node).replaceAll("(?m)^mounted .*", since),
-					Map.of("node1", "mounted-dev-drbd0")).refusals(), "apply unmounts nothing");
+					Map.of("node1", "mounted-dev-drbd0"))), "apply unmounts nothing");
 		}
-		assertHas(live(design(GROUP), node -> ACTIVE + "in-use /dev/dm-1\n" + GROUP_SEEN).refusals(),
+		assertHas(refusal(() -> live(design(GROUP), node -> ACTIVE + "in-use /dev/dm-1\n" + GROUP_SEEN)),
 				"/dev/g/v is mounted on a, and apply unmounts nothing");
 	}
 
@@ -220,8 +223,8 @@ class StorageRefusalsTest {
 				"service s { start fs f { device /dev/mapper/lun  mountpoint /srv/f  fstype xfs } }"));
 		String idle = "device /dev/mapper/lun /dev/dm-0 1073741824 xfs\nend\n";
 		String mounted = "in-use /dev/dm-0\n" + idle;
-		assertEquals("", live(shared, node -> idle).refusals());
-		assertHas(live(shared, node -> node.equals("b") ? mounted : idle).refusals(), "lun is mounted on b");
+		assertDoesNotThrow(() -> live(shared, node -> idle));
+		assertHas(refusal(() -> live(shared, node -> node.equals("b") ? mounted : idle)), "lun is mounted on b");
 		assertEquals(List.of(),
 				live(shared, node -> node.equals("b") ? "mounted 0 /dev/dm-0 /srv/f\n" + mounted : idle).titles());
 	}

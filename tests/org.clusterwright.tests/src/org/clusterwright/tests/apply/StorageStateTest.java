@@ -1,6 +1,8 @@
 package org.clusterwright.tests.apply;
 
 import static org.clusterwright.tests.Sample.assertHas;
+import static org.clusterwright.tests.apply.Refusals.refusal;
+import static org.clusterwright.tests.apply.Refusals.refusedPlan;
 import static org.clusterwright.tests.apply.StorageProcedureTest.GROWN;
 import static org.clusterwright.tests.apply.StorageProcedureTest.NFS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -8,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
+import org.clusterwright.apply.step.ChangePlan;
 import org.clusterwright.tests.Designs;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -60,15 +63,15 @@ class StorageStateTest {
 			"disk /dev/sda 1073741824 512 free - - -;disk /dev/sdc 512 512 free unknown unknown x | sdc cannot be read",
 			"failed lvs | The storage of node2 is not known: lvs has failed" })
 	void aDiskThatIsNotBlankIsRefused(String lines, String reason) {
-		StoragePlan plan = StoragePlan.build(NFS,
-				node -> (node.equals("node2") ? lines.replace(';', '\n') + "\n" : BLANK_DISK) + SYSTEM_DISK);
-		assertHas(plan.refusals(), reason);
-		assertEquals(1, plan.plan().obstacles().size());
+		ChangePlan plan = refusedPlan(() -> StoragePlan.build(NFS,
+				node -> (node.equals("node2") ? lines.replace(';', '\n') + "\n" : BLANK_DISK) + SYSTEM_DISK));
+		assertHas(plan.obstacles().toString(), reason);
+		assertEquals(1, plan.obstacles().size());
 	}
 
 	@Test
 	void anAnswerThatBreaksOffIsNotTakenForABlankNode() {
-		assertHas(StoragePlan.build(NFS, node -> BLANK_DISK).refusals(), "the answer is incomplete");
+		assertHas(refusal(() -> StoragePlan.build(NFS, node -> BLANK_DISK)), "the answer is incomplete");
 	}
 
 	@Test
@@ -108,21 +111,22 @@ class StorageStateTest {
 
 	@Test
 	void aDiskThatHasNotBeenEnlargedIsRefused() {
-		assertHas(StoragePlan.live(NFS, GROWN, StorageStateTest::running).refusals(), "(1 GiB), but the design says");
+		assertHas(refusal(() -> StoragePlan.live(NFS, GROWN, StorageStateTest::running)),
+				"(1 GiB), but the design says");
 	}
 
 	@ParameterizedTest
 	@CsvSource({ "node1, role:Primary, role:Secondary", "node2, ' disk:UpToDate', ' disk:Inconsistent'",
 			"node2, connection:Connected, connection:Connecting", "node2, name:files, name:other" })
 	void disksOnlyGrowBelowAHealthyResource(String node, String from, String to) {
-		assertHas(StoragePlan.live(NFS, GROWN, edited(node, from, to)).refusals(), "can only grow while it is");
+		assertHas(refusal(() -> StoragePlan.live(NFS, GROWN, edited(node, from, to))), "can only grow while it is");
 	}
 
 	@Test
 	void metadataIsNeverCreatedForTheLastCopyOfAResourceThatPacemakerManages() {
-		StoragePlan plan = StoragePlan.live(NFS, NFS,
-				node -> running(node).replaceAll("(?m)^exists .*\n", "").replace(" drbd\n", " -\n"));
-		assertHas(plan.refusals(), "its disk on node2 has no metadata");
+		ChangePlan plan = refusedPlan(() -> StoragePlan.live(NFS, NFS,
+				node -> running(node).replaceAll("(?m)^exists .*\n", "").replace(" drbd\n", " -\n")));
+		assertHas(plan.obstacles().toString(), "its disk on node2 has no metadata");
 	}
 
 	@Test
@@ -137,9 +141,9 @@ class StorageStateTest {
 		String options = Designs.read("testdata/machines/nfs-options.cluster");
 		assertEquals(List.of("Install the storage's files"),
 				StoragePlan.live(NFS, options, node -> running(node).replaceAll("(?m)^exists .*\n", "")).titles());
-		StoragePlan split = StoragePlan.live(NFS, options,
-				node -> running(node).replace("connection:Connected", "connection:StandAlone"));
-		assertEquals(1, split.plan().steps().size());
-		assertHas(split.refusals(), "files is StandAlone on node1 and StandAlone on node2");
+		ChangePlan split = refusedPlan(() -> StoragePlan.live(NFS, options,
+				node -> running(node).replace("connection:Connected", "connection:StandAlone")));
+		assertEquals(1, split.steps().size());
+		assertHas(split.obstacles().toString(), "files is StandAlone on node1 and StandAlone on node2");
 	}
 }

@@ -1,6 +1,9 @@
 package org.clusterwright.tests.apply;
 
 import static org.clusterwright.tests.apply.RecordedCluster.NODES;
+import static org.clusterwright.tests.apply.Refusals.accepted;
+import static org.clusterwright.tests.apply.Refusals.obstacles;
+import static org.clusterwright.tests.apply.Refusals.refusal;
 import static org.clusterwright.tests.apply.SimulatedCluster.design;
 import static org.clusterwright.tests.apply.SimulatedCluster.edited;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -86,7 +89,7 @@ class TakeoverTest {
 		Design design = Design.of(Designs.LANGUAGE.validate(text)).orElseThrow();
 		Draft.Inputs inputs = FoundDesign.addedTo(cluster.changes.survey(design, SecretSource.NONE, false),
 				Designs.LANGUAGE);
-		return new Proposal("test", inputs, ChangePlanner.plan(inputs, Optional.of(cluster.shells())), 0);
+		return accepted(new Proposal("test", inputs, ChangePlanner.plan(inputs, Optional.of(cluster.shells())), 0));
 	}
 
 	private static List<String> installed(ChangePlan plan) {
@@ -197,8 +200,8 @@ class TakeoverTest {
 		assertEquals(List.of(), plan(text).plan().steps());
 		String change = plan(edited(text, "rw,sync", "ro,sync")).plan().toString();
 		assertTrue(change.contains("Later, when nothing is in maintenance mode"), change);
-		String stop = plan(edited(text, MANAGES, MANAGES + "\n    votequorum { last-man-standing yes }")).plan()
-				.obstacles().toString();
+		String stop = refusal(() -> plan(edited(text, MANAGES,
+				MANAGES + "\n    votequorum { last-man-standing yes }")));
 		assertTrue(stop.contains("which is not safe while"), stop);
 	}
 
@@ -297,7 +300,7 @@ class TakeoverTest {
 	void blankMachinesAreNotSetUp() throws IOException {
 		String text = imported();
 		cluster.become("blank");
-		assertTrue(plan(text).plan().obstacles().getFirst().contains("the design must also manage storage, network"));
+		assertTrue(obstacles(() -> plan(text)).getFirst().contains("the design must also manage storage, network"));
 	}
 
 	@Test

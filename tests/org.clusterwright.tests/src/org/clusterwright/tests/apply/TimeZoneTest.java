@@ -8,13 +8,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
-import org.clusterwright.apply.plan.ChangePlanner;
-import org.clusterwright.apply.plan.OfflineState;
+
 import org.clusterwright.apply.state.Design;
-import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.Step;
-import org.clusterwright.core.write.SecretSource;
 import org.clusterwright.dsl.ide.ParsedDesign;
 import org.clusterwright.dsl.ide.fixes.QuickFixes;
 import org.clusterwright.formats.Procedure;
@@ -65,8 +61,7 @@ class TimeZoneTest {
 	private static List<String> steps(String stack, String before, String after) throws IOException {
 		Design earlier = SimulatedCluster.design(design(stack, before));
 		Design later = SimulatedCluster.design(design(stack, after));
-		return ChangePlanner.plan(new Draft.Inputs(later, Optional.of(earlier), OfflineState.of(earlier, later),
-				SecretSource.NONE, true, false), Optional.empty()).plan().steps().stream().map(Step::title).toList();
+		return Answers.offline(earlier, later).steps().stream().map(Step::title).toList();
 	}
 
 	@ParameterizedTest
