@@ -9,10 +9,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+
 import org.clusterwright.apply.act.Fencing;
 import org.clusterwright.apply.act.OverrideQuorum;
+import org.clusterwright.apply.act.RewriteSbd;
 import org.clusterwright.apply.guard.NodeIsSilent;
 import org.clusterwright.apply.nodes.NoAnswer;
 import org.clusterwright.apply.nodes.Scripts;
@@ -20,9 +23,11 @@ import org.clusterwright.apply.nodes.SshShell;
 import org.clusterwright.apply.plan.KeptBuildSteps;
 import org.clusterwright.apply.plan.OfflineState;
 import org.clusterwright.apply.state.Design;
+import org.clusterwright.apply.step.Commands;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.NodeScript;
 import org.clusterwright.apply.step.StepKind;
+import org.clusterwright.model.sbd.SbdHeader;
 import org.clusterwright.remote.SshConfig;
 import org.clusterwright.remote.SshHost;
 import org.clusterwright.remote.SshQuestions;
@@ -99,6 +104,23 @@ class GuardScriptsTest {
 				""" + Scripts.resource(Fencing.class, "resume-io.sh").replace("/proc/drbd", "events"));
 		assertEquals(isResumed, Files.exists(directory.resolve("resume-io")), result.output());
 		assertEquals(isResumed, result.exit() == 0);
+	}
+
+	/** Installing sbd would tie it to this machine's corosync, so a function answers as sbd 1.5.2 did. */
+	@ParameterizedTest
+	@CsvSource({ "true, '', true", "mkfs.ext4 -q disk, '', false", "echo label: gpt | sfdisk disk, '', false",
+			"true, node1.example.com, true", "true, node1.example.com.au, false" })
+	void anSbdDiskMustBeBlankOrThisClusters(String preparation, String slot, boolean isAccepted) {
+		List.of("blkid", "mkfs.ext4", "sfdisk").forEach(Tool::require);
+		Design design = RecordedCluster.DESIGN;
+		Draft draft = new Draft(Draft.Inputs.asFound(design, OfflineState.of(design, design)));
+		new RewriteSbd(draft, List.of(new SbdHeader("disk", 30, 60)))
+				.addChecks(draft.step(StepKind.CHECK, "Check"), draft.nodes());
+		Commands.Require check = (Commands.Require) draft.steps().getFirst().actions().getLast();
+		shell("truncate -s 8M disk\n" + preparation).assertOk();
+		String sbd = slot.isEmpty() ? "false" : "printf '0\\t" + slot + "\\tclear\\t\\n'";
+		Tool.Result result = shell("sbd() { " + sbd + "; }\n" + check.test());
+		assertEquals(isAccepted, result.exit() == 0, result.output());
 	}
 
 	@Test
