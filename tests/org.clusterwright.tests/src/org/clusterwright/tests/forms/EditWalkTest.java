@@ -1,6 +1,8 @@
 package org.clusterwright.tests.forms;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -39,13 +41,16 @@ import org.clusterwright.tests.failure.RealScheduler;
 import org.eclipse.emf.ecore.EObject;
 import org.eclipse.emf.ecore.util.EcoreUtil;
 import org.eclipse.xtext.EcoreUtil2;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Takes up to eight random edits from each kind of design. After each, either validate names a fault, or the real
- * programs agree that all is well. WALKS sets the number of walks, and WALK_SEED that of the first.
+ * Takes up to eight random edits from each kind of design. After each, validate reports an error, or the real programs
+ * agree that all is well, or a new warning predicts the very fault that they find.
+ * WALKS sets the number of walks, and WALK_SEED that of the first.
  */
 @StartsPrograms
 class EditWalkTest {
@@ -63,8 +68,12 @@ class EditWalkTest {
 	private Optional<ElementPath> recent = Optional.empty();
 	private WalkedDesign design;
 
-	static IntStream seeds() {
+	@BeforeAll
+	static void findPrograms() {
 		programs = new RealPrograms(folder);
+	}
+
+	static IntStream seeds() {
 		// The last ones take paths that few walks do.
 		return IntStream.concat(IntStream.range(FIRST, FIRST + WALKS), IntStream.of(84, 729, 920, 972, 1670));
 	}
@@ -90,6 +99,17 @@ class EditWalkTest {
 			throw new AssertionError(e + "\nafter " + String.join("\nthen ", steps), e);
 		}
 		assertTrue(steps.size() > 1, "every edit was refused");
+	}
+
+	@Test
+	void onlyAWarningOfThatFaultIsAnExcuse() throws IOException {
+		String text = RealScheduler.onItsStack(Designs.read("examples/guests.cluster"));
+		WalkedDesign idle = new WalkedDesign(text.replaceFirst("}\\s*$", "guest idle\nguest spare\n}"));
+		List<Finding> problems = new ArrayList<>(idle.problemsBeyond(new WalkedDesign(text)));
+		assertFalse(works(idle, problems));
+		problems.removeIf(one -> one.code() == Code.GUEST_WITHOUT_SERVICE && one.args().contains("idle"));
+		assertFalse(problems.isEmpty());
+		assertThrows(AssertionError.class, () -> works(idle, problems));
 	}
 
 	/** A detour, since chance alone seldom renames the DRBD resource of a new volume. */
@@ -147,7 +167,7 @@ class EditWalkTest {
 					.filter(one -> one.code() != Code.DRBD_NO_ADDRESS || !design.cluster.networks().all().isEmpty())
 					.map(one -> one.code().id() + " " + one.message()).toList(), "new problems");
 		}
-		if (next.parsed.hasErrors() || !works(next, problems.isEmpty() || WHOLE.contains(edit.kind()))) {
+		if (next.parsed.hasErrors() || !works(next, WHOLE.contains(edit.kind()) ? List.of() : problems)) {
 			steps.add(steps.removeLast() + " (undone)");
 			return;
 		}
@@ -178,13 +198,14 @@ class EditWalkTest {
 		return (design.text.split(" outlet ").length - 1) / Math.max(1, design.cluster.nodes().size());
 	}
 
-	private static boolean works(WalkedDesign next, boolean must) throws IOException {
+	private static boolean works(WalkedDesign next, List<Finding> problems) throws IOException {
 		try {
 			programs.judge(next);
 			return true;
 		} catch (AssertionError fault) {
-			if (must) {
-				throw fault;
+			if (problems.stream().noneMatch(problem -> RealPrograms.predicts(problem, fault))) {
+				throw new AssertionError(fault.getMessage() + "\nNone of the new problems predicts this: "
+						+ problems.stream().map(one -> one.code() + " " + one.args()).toList(), fault);
 			}
 			return false;
 		}

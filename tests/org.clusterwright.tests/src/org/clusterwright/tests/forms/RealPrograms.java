@@ -18,6 +18,7 @@ import org.clusterwright.model.constraints.CibResource;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveGuest;
 import org.clusterwright.model.effective.EffectiveNode;
+import org.clusterwright.model.findings.Finding;
 import org.clusterwright.model.stack.Stacks;
 import org.clusterwright.model.stack.pacemaker.CibTree;
 import org.clusterwright.tests.Samples;
@@ -30,6 +31,7 @@ final class RealPrograms {
 	private static final Path SCHEMA = Samples.locate("oracles/schema/cluster-el6-assembled.rng");
 	private static final Map<String, String> PORTS = Map.of("pgsql", "5432", "mysql", "3306", "apache", "80",
 			"nfsserver", "2049", "iSCSITarget", "3260");
+	private static final String IDLE_GUEST = "the guest %s is not run by the cluster";
 
 	private final Path folder;
 	private final Set<String> accepted = new HashSet<>();
@@ -44,12 +46,6 @@ final class RealPrograms {
 
 	void judge(WalkedDesign design) throws IOException {
 		Optional<String> cib = design.file("/cib.xml");
-		String resources = cib.or(() -> design.file("/cluster.conf")).orElseThrow();
-		for (EffectiveGuest guest : design.cluster.guests().all()) {
-			String name = guest.name().value();
-			assertTrue(resources.contains(cib.isPresent() ? "/" + name + ".xml\"" : "<vm name=\"" + name + "\""),
-					"the cluster does not run a guest");
-		}
 		once(cib, text -> schedule(design.cluster, text));
 		once(design.file("/corosync.conf"), text -> Tool.run(folder, Tool.ownOracle("check-corosync").toString(),
 				write("corosync.conf", text)).assertOk());
@@ -63,6 +59,21 @@ final class RealPrograms {
 		if (cib.isPresent()) {
 			CibTree.graph(design.cluster).tops().forEach(top -> portsAreOpen(design, top));
 		}
+		// Last, because a warning can excuse it, and it must hide no other fault.
+		String resources = cib.or(() -> design.file("/cluster.conf")).orElseThrow();
+		for (EffectiveGuest guest : design.cluster.guests().all()) {
+			String name = guest.name().value();
+			assertTrue(resources.contains(cib.isPresent() ? "/" + name + ".xml\"" : "<vm name=\"" + name + "\""),
+					IDLE_GUEST.formatted(name));
+		}
+	}
+
+	/** Whether the problem tells the user of this fault of {@link #judge}, and names the same thing. */
+	static boolean predicts(Finding problem, AssertionError fault) {
+		return switch (problem.code()) {
+		case GUEST_WITHOUT_SERVICE -> fault.getMessage().startsWith(IDLE_GUEST.formatted(problem.args().getFirst()));
+		default -> false;
+		};
 	}
 
 	private void once(Optional<String> text, Check check) throws IOException {
