@@ -43,6 +43,7 @@ import org.clusterwright.apply.step.ChangePlan;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.Review;
 import org.clusterwright.apply.step.StepKind;
+import org.clusterwright.apply.storage.PafPlanner;
 import org.clusterwright.apply.storage.StorageSteps;
 import org.clusterwright.core.live.DesignNode;
 import org.clusterwright.core.live.Place;
@@ -205,7 +206,8 @@ public final class ClusterChanges implements AutoCloseable {
 	/** All that a precondition looks at, beside the basics. */
 	private String storageQuestions(Design design, String node) {
 		return Skip.asSection(skipped)
-				+ Survey.onRealNodes(skipped.contains(Skip.STORAGE) ? "" : StorageSteps.questions(design, node));
+				+ Survey.onRealNodes(skipped.contains(Skip.STORAGE) ? ""
+						: StorageSteps.questions(design, node) + PafPlanner.questions(design, node));
 	}
 
 	/** A design that an earlier version accepted may break a newer rule, and is still what the nodes have. */

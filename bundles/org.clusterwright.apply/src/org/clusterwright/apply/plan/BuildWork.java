@@ -20,8 +20,6 @@ import org.clusterwright.formats.setup.BuildStep;
 import org.clusterwright.formats.setup.BuildStep.Handling;
 import org.clusterwright.formats.setup.BuildStep.Phase;
 import org.clusterwright.formats.setup.BuildSteps;
-import org.clusterwright.formats.setup.PafSteps;
-import org.clusterwright.model.stack.PafDatabase;
 import org.clusterwright.model.text.WordList;
 
 /** Plans the build steps that follow a node's packages and files: it runs them, checks them or names them. */
@@ -107,7 +105,6 @@ final class BuildWork {
 				prepare.note("To leave these settings as they are, use --skip " + Skip.SYSTEM.word() + ".");
 			}
 		}
-		addStandbys();
 		steps.find(BuildSteps.SBD).filter(step -> !added.isEmpty() && isOwn(step))
 				.ifPresent(step -> SbdSteps.add(draft, step.test()));
 		steps.find(BuildSteps.SSH).filter(step -> !newlyNeeding(step).isEmpty() && isOwn(step))
@@ -119,21 +116,6 @@ final class BuildWork {
 		if (!named.isEmpty()) {
 			draft.note("Some work is left to you. Follow " + WordList.of(named)
 					+ " in the output of " + command("runbook") + ".");
-		}
-	}
-
-	/** A node that joins needs its copy of each database that the cluster runs already. */
-	private void addStandbys() {
-		for (PafDatabase database : PafSteps.databases(draft.cluster())) {
-			String id = database.primitive().id();
-			List<String> nodes = database.nodes().stream().map(node -> node.name().value()).filter(added::contains)
-					.toList();
-			if (!nodes.isEmpty() && !draft.isSimulated() && draft.state().cib().stream()
-					.flatMap(cib -> cib.configuration().all("primitive")).anyMatch(live -> live.id().equals(id))) {
-				draft.step(StepKind.SYSTEM, "Copy " + id + " to " + WordList.of(nodes))
-						.run(Risk.SERVICES.unchecked("copying the database"), nodes,
-						PafSteps.call(database, "standby"));
-			}
 		}
 	}
 

@@ -16,6 +16,7 @@ import org.clusterwright.apply.step.FileChange;
 import org.clusterwright.apply.step.FileKind;
 import org.clusterwright.apply.step.Forecast;
 import org.clusterwright.apply.step.LiveCib;
+import org.clusterwright.apply.storage.PafPlanner;
 import org.clusterwright.apply.storage.StorageSteps;
 import org.clusterwright.model.catalog.ManagedPart;
 
@@ -33,6 +34,7 @@ public final class ChangePlanner {
 	}
 
 	private final Draft draft;
+	private final Optional<Shells> shells;
 	private final LiveCib cib;
 	private final StorageSteps storage;
 	private final Membership membership;
@@ -44,6 +46,7 @@ public final class ChangePlanner {
 
 	private ChangePlanner(Draft draft, Optional<Shells> shells) {
 		this.draft = draft;
+		this.shells = shells;
 		upgrade = new StackUpgrade(draft);
 		cib = new LiveCib(draft);
 		storage = new StorageSteps(draft);
@@ -126,6 +129,7 @@ public final class ChangePlanner {
 		TimeZoneChange.add(draft);
 		FirewallSteps firewall = new FirewallSteps(draft);
 		firewall.open();
+		PafPlanner.addNewNodes(draft, shells);
 		storage.prepareJoin();
 		List<FileChange> restarting = new ArrayList<>(storage.takeFilesForStoppedNodes());
 		restarting.addAll(files.takeFilesReadAtBoot());
@@ -140,6 +144,7 @@ public final class ChangePlanner {
 			resources.addEviction(eviction.resource(), eviction.node());
 		}
 		storage.addSteps();
+		PafPlanner.addNewDatabases(draft, shells);
 		resources.addLoad();
 		storage.finishLoad();
 		if (!membership.replaced().isEmpty() || !draft.state().behind().isEmpty()) {

@@ -26,18 +26,15 @@ import org.clusterwright.core.runbook.ServiceData;
 import org.clusterwright.core.runbook.ServiceDisk;
 import org.clusterwright.formats.Procedure;
 import org.clusterwright.formats.lvm.SoleUse;
-import org.clusterwright.formats.setup.PafSteps;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveGuest;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.EffectiveService;
 import org.clusterwright.model.effective.EffectiveVolume;
 import org.clusterwright.model.effective.EffectiveVolumeGroup;
-import org.clusterwright.model.effective.Origin;
 import org.clusterwright.model.effective.ReplicaDisk;
 import org.clusterwright.model.effective.ReplicatedResource;
 import org.clusterwright.model.effective.ServiceFileSystem;
-import org.clusterwright.model.stack.PafDatabase;
 import org.clusterwright.model.text.WordList;
 
 /**
@@ -79,20 +76,6 @@ record FirstData(StorageSite site, Optional<DataSteps> data) {
 			}
 			NodeDatabase.of(site.runbook(), service).forEach(database -> database(service, database, nodes));
 		}
-		PafSteps.databases(cluster()).stream().filter(database -> !site.managed().hasPostgres(database.pgdata()))
-				.forEach(this::replicate);
-	}
-
-	private void replicate(PafDatabase database) {
-		List<EffectiveNode> first = database.nodes().subList(0, 1);
-		String name = database.primitive().id();
-		Origin origin = database.primitive().element().origin();
-		site.changes().add("Make the primary of " + name, Kind.PLAIN, origin, first,
-				node -> List.of(PafSteps.call(database, "primary")));
-		site.changes().add("Copy " + name + " to its standbys", Kind.PLAIN, origin,
-				database.nodes().stream().skip(1).toList(), node -> List.of(PafSteps.call(database, "standby")));
-		site.changes().add("Hand " + name + " over to the cluster", Kind.PLAIN, origin, first,
-				node -> List.of(PafSteps.call(database, "stop")));
 	}
 
 	/** The file systems that {@link #plan} fills. */

@@ -5,6 +5,7 @@ import org.clusterwright.core.document.RichText;
 import org.clusterwright.formats.setup.PafSteps;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.stack.PafDatabase;
+import org.clusterwright.model.text.WordList;
 
 /** The section on a database under PAF. */
 record PafData(RunbookCluster site, PafDatabase database) {
@@ -12,10 +13,16 @@ record PafData(RunbookCluster site, PafDatabase database) {
 		EffectiveNode first = database.nodes().getFirst();
 		out.section("The PostgreSQL database " + RichText.plain(database.primitive().id()));
 		out.text("Each node keeps a copy, and the standbys stream from " + RichText.value(database.address().get())
-				+ ". They do so asynchronously, so a failover can lose the last commits. Any client that the firewall "
-				+ "admits may log in with a password.");
-		out.run("Make the primary. A database that is there is kept. " + RunbookCluster.on(first),
-				PafSteps.call(database, "primary"));
+				+ ". They do so asynchronously, so a failover can lose the last commits.");
+		out.run("See what the nodes have. " + site.on(database.nodes()), PafSteps.call(database, "survey"));
+		out.text("The source is the node that prints `role primary` and `content tables`, or else `content objects`. "
+				+ "If that is not " + RichText.value(first.name().value()) + ", exchange the two nodes below. If "
+				+ "several have tables, move the data that you do not want aside. Stop PostgreSQL where it runs. Each "
+				+ "`tablespace` and `wal` of the source needs an empty directory of that name and owner on the others.");
+		out.text("A database that is there keeps its settings and its `pg_hba.conf`, but listens on all addresses. "
+				+ "A new one admits logins with a password from "
+				+ WordList.of(PafSteps.clients(site.cluster(), database).stream().map(RichText::value).toList()) + ".");
+		out.run("Make the primary. " + RunbookCluster.on(first), PafSteps.call(database, "primary"));
 		if (database.nodes().size() > 1) {
 			out.run("Copy it to the standbys. " + site.on(database.nodes().subList(1, database.nodes().size())),
 					PafSteps.call(database, "standby"));

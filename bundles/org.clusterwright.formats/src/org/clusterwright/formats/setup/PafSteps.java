@@ -10,6 +10,7 @@ import org.clusterwright.formats.NativeFile;
 import org.clusterwright.formats.NativeFormat;
 import org.clusterwright.formats.ShellWords;
 import org.clusterwright.formats.StepScript;
+import org.clusterwright.model.catalog.ValueType;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.Origin;
@@ -17,6 +18,20 @@ import org.clusterwright.model.stack.PafDatabase;
 
 /** A step script for each database under PAF, which makes its primary and its standbys. */
 public final class PafSteps implements NativeFormat {
+	/** Where the agent looks unless it has the parameter {@code pgdata}. */
+	public static final String USUAL_PGDATA = "/var/lib/pgsql/data";
+
+	private static final List<String> HELP = """
+			Makes this node's database the first primary, or a standby.
+			  survey    prints what this node has, and what stands in the way
+			  primary   creates the database unless it exists, and starts it for the standbys to copy
+			  standby   copies the primary, and tries the copy. It refuses if this node has tables of its own.
+			  stop      stops what "primary" has started, so that the cluster can take over
+			  update    gives a database that was set up here the design's address, port and clients
+			  rebuild   copies the primary, unless this node is ahead. The old data is moved aside, never deleted.
+			  share     on the primary, puts its configuration where the next new standby gets it
+			  show-password, save-password   print the password for replication, or read it from standard input
+			""".lines().toList();
 	/** The agent's own defaults. */
 	private static final Map<String, String> DEFAULTS = new TreeMap<>(Map.of("bindir", "/usr/bin",
 			"pghost", "/var/run/postgresql", "pgport", "5432", "start_opts", "", "system_user", "postgres"));
@@ -32,21 +47,39 @@ public final class PafSteps implements NativeFormat {
 				: PafDatabase.all(cluster).stream().filter(database -> database.address().isPresent()).toList();
 	}
 
-	/** @param mode {@code primary}, {@code standby}, {@code stop}, {@code update} or {@code rebuild} */
+	/** @param mode one of those that the script's head lists */
 	public static String call(PafDatabase database, String mode) {
 		return "sh steps/" + name(database) + " " + mode;
 	}
 
-	/** Keeps the standbys pointed at the primary when its address or port changes. */
-	static BuildStep update(PafDatabase database) {
+	/** What the mode {@code survey} does, for a node that has no bundle. */
+	public static String survey(PafDatabase database) {
+		StringBuilder script = new StringBuilder("export LC_ALL=C PATH=\"$PATH:/sbin:/usr/sbin\"\n");
+		parameters(database).forEach((name, value) -> script.append(name + "=" + ShellWords.quote(value) + "\n"));
+		return script + CopyFilesStep.body("paf-survey.sh") + "survey\n";
+	}
+
+	/** As addresses in pg_hba.conf. Without clients, everybody is one, as for the firewall. */
+	public static List<String> clients(EffectiveCluster cluster, PafDatabase database) {
+		List<String> clients = cluster.services().all().stream()
+				.filter(one -> cluster.stack().resourceIds(cluster, one).contains(database.primitive().top().id()))
+				.flatMap(service -> service.clients().stream())
+				.map(client -> String.valueOf(ValueType.Subnet.read(client.value()))).distinct().toList();
+		return clients.isEmpty() ? List.of("all") : clients;
+	}
+
+	/** Follows a new address or port, and new clients where the access rules came from the design. */
+	static BuildStep update(EffectiveCluster cluster, PafDatabase database) {
+		String clients = ShellWords.quote("# clients: " + String.join(" ", clients(cluster, database)));
 		String file = ShellWords.quote(database.pgdata() + "/paf.conf");
 		String wanted = "host=" + database.address().orElseThrow() + " port="
 				+ database.primitive().parameter("pgport").orElse(DEFAULTS.get("pgport")) + " ";
 		return new BuildStep(name(database).replaceAll("^46-|\\.sh$", ""), BuildStep.Phase.SYSTEM,
 				BuildStep.Handling.RUN, database.nodes(), "The address of PostgreSQL's primary")
-				.withText("After a change of the database's address or port, tell the standbys. This does nothing "
-						+ "on a new node.").withCommands(call(database, "update"))
-				.withTest("[ ! -e " + file + " ] || grep -qF " + ShellWords.quote(wanted) + " " + file);
+				.withText("After a change of the database's address, port or clients, tell its nodes. This does "
+						+ "nothing on a new node.").withCommands(call(database, "update"))
+				.withTest("[ ! -e " + file + " ] || { grep -qF " + ShellWords.quote(wanted) + " " + file
+						+ " && ! grep '^# clients: ' " + file + " | grep -qvxF " + clients + "; }");
 	}
 
 	private static String name(PafDatabase database) {
@@ -59,20 +92,28 @@ public final class PafSteps implements NativeFormat {
 				.flatMap(database -> database.nodes().stream().map(node -> script(cluster, database, node))).toList();
 	}
 
-	private static NativeFile script(EffectiveCluster cluster, PafDatabase database, EffectiveNode node) {
-		Origin fixed = new Origin.Default(cluster.design(), "ocf_heartbeat_pgsqlms(7)");
-		StepScript script = StepScript.forNodes(Optional.of(node), List.of(node), fixed,
-				List.of("Makes this node's database the first primary, or a standby."), "");
+	private static Map<String, String> parameters(PafDatabase database) {
 		Map<String, String> values = new LinkedHashMap<>();
 		DEFAULTS.forEach((name, usual) -> values.put(name, database.primitive().parameter(name).orElse(usual)));
 		values.put("pgdata", database.pgdata());
 		values.put("datadir", database.data().replaceFirst("(?<=.)/+$", ""));
+		return values;
+	}
+
+	private static NativeFile script(EffectiveCluster cluster, PafDatabase database, EffectiveNode node) {
+		Origin fixed = new Origin.Default(cluster.design(), "ocf_heartbeat_pgsqlms(7)");
+		StepScript script = StepScript.forNodes(Optional.of(node), List.of(node), fixed, HELP, "");
+		Map<String, String> values = parameters(database);
 		values.put("address", database.address().orElseThrow());
-		values.put("first", database.nodes().getFirst().hostName().value());
+		values.put("peers", String.join(" ", database.nodes().stream().filter(other -> other != node)
+				.map(other -> other.hostName().value()).toList()));
+		values.put("clients", String.join(" ", clients(cluster, database)));
 		values.put("own_name", node.uname().value());
 		values.put("key", cluster.daemons().value("totem", "keyfile").orElseThrow().value());
 		values.forEach((name, value) -> script.line(name + "=" + ShellWords.quote(value)));
-		script.out().put(fixed, CopyFilesStep.body("paf.sh"));
+		for (String part : List.of("paf-survey.sh", "paf-settings.sh", "paf.sh")) {
+			script.out().put(fixed, CopyFilesStep.body(part));
+		}
 		return script.finish(name(database));
 	}
 }

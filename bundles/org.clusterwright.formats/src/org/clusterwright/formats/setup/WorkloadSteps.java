@@ -95,7 +95,7 @@ public final class WorkloadSteps {
 		cluster.services().all().stream().filter(service -> service.nodes().size() > 1).findFirst()
 				.ifPresent(service -> steps.add(new BuildStep("move", Phase.HAND_OVER, Handling.NAME, cluster.nodes(),
 						service.isVm() ? "Move a running guest" : "Move a service")));
-		PafSteps.databases(cluster).forEach(database -> steps.add(PafSteps.update(database)));
+		PafSteps.databases(cluster).forEach(database -> steps.add(PafSteps.update(cluster, database)));
 		addImages();
 		addAccounts();
 		addReplication();

@@ -14,7 +14,7 @@ import org.clusterwright.model.effective.EffectiveNode;
  * A PostgreSQL instance under the agent pgsqlms, of PostgreSQL Automatic Failover.
  *
  * @param address the floating address that runs with the primary, from which the standbys stream
- * @param nodes the first one is the primary at first
+ * @param nodes the first one is the primary at first, unless another has the database already
  */
 public record PafDatabase(CibResource primitive, Optional<String> address, List<EffectiveNode> nodes) {
 	public static final String AGENT = "ocf:heartbeat:pgsqlms";

@@ -5,8 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,12 +15,9 @@ import org.clusterwright.core.edits.GuidedEdit;
 import org.clusterwright.core.edits.NodeEdits;
 import org.clusterwright.formats.setup.BuildStep;
 import org.clusterwright.formats.setup.BuildSteps;
-import org.clusterwright.formats.setup.PafSteps;
 import org.clusterwright.tests.Designs;
-import org.clusterwright.tests.StagedNode;
 import org.clusterwright.tests.StartsPrograms;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -31,9 +26,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ApplicationsTest {
 	private static final String BOTH = Designs.read("testdata/machines/applications.cluster");
 	private static final String FILE = "raw /etc/mill/mill.conf at file %s '''Login=miller:@SECRET(mill)@''' silence {";
-
-	@TempDir
-	Path folder;
 
 	private static List<String> titles(String before, String after) throws IOException {
 		Design earlier = StoragePlan.design(before);
@@ -56,22 +48,6 @@ class ApplicationsTest {
 				(cluster, decisions) -> NodeEdits.add(cluster, Optional.empty(), decisions)).text()
 				.replaceAll("nic eth([01])(?=\\n)", "$0 mac 00:00:5E:00:53:3$1"));
 		assertTrue(titles.contains("Copy orders to node3"), titles::toString);
-	}
-
-	@ParameterizedTest
-	@CsvSource({"base/5/16384, '', 3, has tables of its own", "base/5/1259, '', 0, PostgreSQL runs on this node",
-			"base/5/1259, application_name=node2, 3, set up by hand"})
-	void aStandbyKeepsWhatSomebodyUses(String file, String source, int status, String answer) throws IOException {
-		Path kept = folder.resolve("data").resolve(file);
-		Files.createDirectories(kept.getParent());
-		Files.createFile(kept);
-		StagedNode node = new StagedNode(folder, "node2.example.com").silent("pg_isready", "pg_basebackup")
-				.program("runuser", "shift 3; exec \"$@\"").program("getent", "echo ::::: $STATE | tr -d ' '")
-				.program("pg_ctl", "exit " + status).program("postgres", "echo " + source);
-		String script = new PafSteps().generate(Designs.effective(BOTH.replace("/usr/lib/postgresql/17", folder + "")
-				.replace("/var/lib/postgresql/17/main", folder + "/data"))).getLast().content().text();
-		String output = node.run("set -- standby\n" + script, "").output();
-		assertTrue(output.contains(answer) && Files.exists(kept), output);
 	}
 
 	@Test

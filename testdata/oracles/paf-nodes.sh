@@ -1,0 +1,37 @@
+#!/bin/sh
+# Two nodes with this machine's PostgreSQL, each with the empty database that Debian's package makes. All their files are
+# in memory, and they last until standard input ends. /run/NODE.pid names a process in each one's namespaces.
+# usage: unshare --mount --net --pid --fork --mount-proc sh paf-nodes.sh VERSION
+set -eu
+PATH=$PATH:/usr/sbin:/sbin
+version=$1
+
+if [ $# = 2 ]; then
+	hostname "node$2.example.com"
+	for directory in /etc/postgresql /etc/corosync /var/lib/postgresql /var/log/postgresql /run/postgresql /srv /dev/shm; do
+		mount -t tmpfs -o "mode=755,uid=$(id -u postgres),gid=$(id -g postgres)" tmpfs $directory
+	done
+	mkdir /srv/steps
+	echo first > /etc/corosync/authkey
+	ip link set lo up
+	ip link set "eth$2" up
+	ip address add "192.168.10.1$2/24" dev "eth$2"
+	# Nobody has the floating address yet, and ARP would take three seconds to tell.
+	ip route add unreachable 192.168.10.60
+	exec pg_createcluster --locale C -o ssl=off -o shared_buffers=1MB "$version" main -- --no-sync --wal-segsize=1
+fi
+
+mount -t tmpfs tmpfs /run
+mkdir /run/postgresql /run/bin
+# It would wait for the disks of the machine.
+ln -s /bin/true /run/bin/sync
+printf '%s\n' '127.0.0.1 localhost' '192.168.10.11 node1.example.com' '192.168.10.12 node2.example.com' > /run/hosts
+mount --bind /run/hosts /etc/hosts
+ip link add eth1 type veth peer name eth2
+for n in 1 2; do
+	unshare --mount --net --uts --ipc sh -c 'sleep infinity & echo $!' > /run/node$n.pid
+	ip link set eth$n netns "$(cat /run/node$n.pid)"
+	nsenter --target "$(cat /run/node$n.pid)" --mount --net --uts --ipc sh "$0" "$version" $n > /dev/null
+done
+echo ready
+read -r _ || true
