@@ -15,6 +15,7 @@ import org.clusterwright.core.edits.GuidedEdit;
 import org.clusterwright.core.edits.NodeEdits;
 import org.clusterwright.formats.setup.BuildStep;
 import org.clusterwright.formats.setup.BuildSteps;
+import org.clusterwright.model.findings.Code;
 import org.clusterwright.tests.Designs;
 import org.clusterwright.tests.StartsPrograms;
 import org.junit.jupiter.api.Test;
@@ -48,6 +49,13 @@ class ApplicationsTest {
 				(cluster, decisions) -> NodeEdits.add(cluster, Optional.empty(), decisions)).text()
 				.replaceAll("nic eth([01])(?=\\n)", "$0 mac 00:00:5E:00:53:3$1"));
 		assertTrue(titles.contains("Copy orders to node3"), titles::toString);
+	}
+
+	@Test
+	void aDatabaseWithoutClientsGetsAWarning() {
+		assertEquals(List.of(false, true), Stream.of(BOTH, BOTH.replaceFirst("setup clients=\\S+", ""))
+				.map(text -> Designs.LANGUAGE.validate(text).findings().stream()
+						.anyMatch(finding -> finding.code() == Code.CLIENTS_MISSING)).toList());
 	}
 
 	@Test

@@ -52,7 +52,17 @@ public class AgentNeedChecks extends ResultChecks {
 						}
 						programs(cluster, service, primitive);
 						files(cluster, primitive);
+						clients(cluster, service, primitive);
 					});
+		}
+	}
+
+	/** The firewall and a new database's pg_hba.conf come from the clients, if the design manages them. */
+	private void clients(EffectiveCluster cluster, EffectiveService service, CibResource primitive) {
+		if (primitive.agent().equals(PafDatabase.AGENT) && service.clients().isEmpty()
+				&& (cluster.manages(ManagedPart.FIREWALL) || cluster.manages(ManagedPart.STORAGE))) {
+			at(Code.CLIENTS_MISSING, primitive.element().origin(), primitive.id(),
+					setting(service, "clients", "SUBNET"));
 		}
 	}
 
