@@ -110,8 +110,8 @@ class MountChangeTest {
 	}
 
 	@Test
-	void aRemovalAboveAnEmptyDirectorySaysWhereTheFilesStay() throws IOException {
-		assertInOrder(removeVolume("/srv/nfs/export", "below 0 0 4 5 400").notes().toString(), "stay on");
+	void soDoesOneAboveAnEmptyDirectory() throws IOException {
+		assertInOrder(titles(removeVolume("/srv/nfs/export", "below 0 0 4 500 400")), "off their volume");
 	}
 
 	@ParameterizedTest
