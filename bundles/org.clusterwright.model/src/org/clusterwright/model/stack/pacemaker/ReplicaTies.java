@@ -44,6 +44,7 @@ final class ReplicaTies {
 	private final ReplicaUsers users;
 	private final ClusterVersions versions;
 	private final Set<String> placed = new HashSet<>();
+	private final Set<String> gathered = new HashSet<>();
 	private final Set<String> following = new HashSet<>();
 	private final Set<List<String>> guarded = new HashSet<>();
 	private final Set<List<String>> lastWords = new HashSet<>();
@@ -71,6 +72,7 @@ final class ReplicaTies {
 		clones.sort(Comparator.<String>comparingInt(clone -> -users.dependents(clone).size())
 				.thenComparing(writtenFollowers::contains));
 		clones.forEach(clone -> place(clone, byClone.get(clone)));
+		users.tied().forEach(this::gatherLeaders);
 		if (!Scheduler.seesThroughGroups(versions)) {
 			users.tied().forEach(this::followDirectly);
 		}
@@ -80,7 +82,7 @@ final class ReplicaTies {
 		Set<String> candidates = new LinkedHashSet<>();
 		for (User user : itsUsers) {
 			for (String leader : user.leaders()) {
-				if (users.neededBy(leader).isEmpty() && (canFollow(clone, leader) || user.needed().size() > 1)) {
+				if (users.neededBy(leader).isEmpty() && canFollow(clone, leader)) {
 					candidates.add(leader);
 				}
 			}
@@ -105,6 +107,27 @@ final class ReplicaTies {
 		}
 	}
 
+	/** A leader without DRBD prefers the node of its follower's other leader, which cannot see where it runs. */
+	private void gatherLeaders(User user) {
+		Optional<String> clone = user.needed().stream().filter(one -> !following.contains(one)).findFirst();
+		if (clone.isEmpty() || user.own().isEmpty()) {
+			return;
+		}
+		for (String leader : user.leaders()) {
+			if (users.neededBy(leader).isEmpty() && gathered.add(leader)) {
+				cib.colocate(leader, new CibDraft.Need(clone.get(), true), STRONG, origin(clone.get()));
+				withoutInfluence(cib.constraints.children().getLast());
+				preferItsNodes(leader, clone.get());
+			}
+		}
+	}
+
+	private void withoutInfluence(ConfigElement colocation) {
+		if (!versions.pacemakerIsBefore("2.1")) {
+			colocation.set("influence", "false");
+		}
+	}
+
 	private boolean canFollow(String clone, String primary) {
 		return users.dependents(primary).containsAll(users.dependents(clone));
 	}
@@ -119,8 +142,8 @@ final class ReplicaTies {
 				colocation.set("with-rsc-role", PROMOTED);
 			}
 			colocation.set("score", score);
-			if (!mayMove && !versions.pacemakerIsBefore("2.1")) {
-				colocation.set("influence", "false");
+			if (!mayMove) {
+				withoutInfluence(colocation);
 			}
 		}
 		needScore(clone, clone);
@@ -145,8 +168,9 @@ final class ReplicaTies {
 			List<String> leaders = new ArrayList<>(user.leaders());
 			leaders.removeAll(users.partsOf(user.id()));
 			leaders.removeIf(leader -> !users.neededBy(leader).contains(clone));
-			// A leader's second clone would take on the follower's bans through the first.
-			if (leaders.stream().allMatch(leader -> users.neededBy(leader).size() == 1 && isHeard(leader, clone)
+			// A second clone of its leaders would take on the follower's bans through the first.
+			boolean isOnlyOne = user.needed().size() - user.own().size() == 1;
+			if (leaders.stream().allMatch(leader -> isOnlyOne && isHeard(leader, clone)
 					&& isWeighedBefore(user.id(), leader))) {
 				cib.colocate(user.id(), new CibDraft.Need(clone, true), "INFINITY", Origin.derived(
 						ties.top(user.id()).orElseThrow().origin().element(), "so that it can move the DRBD below it"));
@@ -188,7 +212,7 @@ final class ReplicaTies {
 		}
 	}
 
-	/** For a follower that could overrule a leader. Only the design's own bans count, and as preferences. */
+	/** For a service that must not overrule the clone's owner. Only the design's own bans count, as preferences. */
 	private void preferItsNodes(String follower, String clone) {
 		Set<String> banned = ties.bannedNodes(Set.of(follower));
 		if (ties.bannedNodes(Set.of(clone)).containsAll(banned)) {
