@@ -9,12 +9,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import org.clusterwright.apply.cib.CibElement;
-import org.clusterwright.apply.cib.Simulation;
 import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.step.ChangePlan;
 import org.clusterwright.apply.step.Step;
-import org.clusterwright.core.live.DesignNode;
 import org.clusterwright.tests.Designs;
 import org.clusterwright.tests.StartsPrograms;
 import org.junit.jupiter.api.BeforeEach;
@@ -84,10 +81,7 @@ class MountChangeTest {
 
 	private ChangePlan removeVolume(String point, String below) throws IOException {
 		cluster.editAll("cib", "<primitive [^>]*type=\"nfsserver\"", INNER.formatted(point) + "$0");
-		CibElement edited = CibElement.parse(cluster.sections("node1").get("cib")).orElseThrow();
-		cluster.shells().add(DesignNode.of(RecordedCluster.DESIGN.cluster()).getFirst());
-		String settled = new Simulation(cluster.shells(), "node1", id -> id).of(edited).after().xml();
-		RecordedCluster.NODES.forEach(node -> cluster.answer(node, "cib", settled));
+		cluster.settle();
 		cluster.editAll("monitor", "(?s)(<resource id=\")files_fs(\".*?</resource>)", "$0$1inner$2");
 		return plan(RecordedCluster.DESIGN, below);
 	}

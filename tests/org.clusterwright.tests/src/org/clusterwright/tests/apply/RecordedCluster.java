@@ -23,6 +23,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import org.clusterwright.apply.ClusterChanges;
+import org.clusterwright.apply.cib.CibElement;
+import org.clusterwright.apply.cib.Simulation;
 import org.clusterwright.apply.nodes.CommandFailure;
 import org.clusterwright.apply.nodes.NoAnswer;
 import org.clusterwright.apply.nodes.NodeShell;
@@ -166,6 +168,14 @@ final class RecordedCluster implements Shells.Login, Site, Shells.Clock {
 
 	void editAll(String heading, String pattern, String replacement) {
 		NODES.forEach(node -> edit(node, heading, pattern, replacement));
+	}
+
+	/** Gives an edited CIB the status that it has once Pacemaker has reacted. The monitor's answer stays. */
+	void settle() throws IOException {
+		shells().add(DesignNode.of(DESIGN.cluster()).getFirst());
+		CibElement edited = CibElement.parse(sections("node1").get("cib")).orElseThrow();
+		String settled = new Simulation(shells(), "node1", id -> id).of(edited).after().xml();
+		editAll("cib", "(?s)<status>.*", Matcher.quoteReplacement(settled.substring(settled.indexOf("<status>"))));
 	}
 
 	/** For every script with these words. */

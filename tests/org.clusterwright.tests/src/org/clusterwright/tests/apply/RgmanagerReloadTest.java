@@ -2,6 +2,7 @@ package org.clusterwright.tests.apply;
 
 import static org.clusterwright.tests.apply.Answers.assertAccepted;
 import static org.clusterwright.tests.apply.Refusals.assertRefused;
+import static org.clusterwright.tests.apply.Refusals.refusedPlan;
 import static org.clusterwright.tests.apply.SimulatedCluster.design;
 import static org.clusterwright.tests.apply.SimulatedCluster.edited;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -69,18 +70,18 @@ class RgmanagerReloadTest {
 
 	@ParameterizedTest
 	@CsvSource(delimiter = '|', textBlock = """
-			priorities-swapped             | demo     | 2  | db=n2 web=n2          | false
-			service-added                  | demo     | 3  | db=n2 web=n2          | true
-			start-fails                    | demo     | 4  | db=n2 web=n2 extra=n2 | false
-			domain-restricted              | demo     | 6  | db=n1 web=n2 extra=n2 | false
-			service-attribute-autostart-no | demo     | 7  | db=n1 web=n2 extra=n2 | false
-			disabled-service-changed       | demo     | 8  | db=n1 web=n2          | true
-			rgmanager-disabled             | demo     | 9  | db=n2 web=n2 extra=n2 | true
-			guests-changed                 | tutorial | 8  |                       | false
-			storage-renamed                | tutorial | 10 |                       | true
+			priorities-swapped             | demo     | 2  | db=n2 web=n2          | false | false
+			service-added                  | demo     | 3  | db=n2 web=n2          | true  | false
+			start-fails                    | demo     | 4  | db=n2 web=n2 extra=n2 | false | false
+			domain-restricted              | demo     | 6  | db=n1 web=n2 extra=n2 | false | false
+			service-attribute-autostart-no | demo     | 7  | db=n1 web=n2 extra=n2 | false | false
+			disabled-service-changed       | demo     | 8  | db=n1 web=n2          | true  | true
+			rgmanager-disabled             | demo     | 9  | db=n2 web=n2 extra=n2 | true  | true
+			guests-changed                 | tutorial | 8  |                       | false | false
+			storage-renamed                | tutorial | 10 |                       | true  | false
 			""")
-	void thePlanNamesExactlyWhatStopped(String recording, String name, int version, String given, boolean isOutage)
-			throws IOException {
+	void thePlanNamesExactlyWhatStopped(String recording, String name, int version, String given, boolean isOutage,
+			boolean isRefused) throws IOException {
 		String places = given == null ? TUTORIAL : given;
 		Set<String> stopped = new TreeSet<>();
 		owners(places).forEach((service, node) -> {
@@ -89,7 +90,7 @@ class RgmanagerReloadTest {
 				stopped.add(service);
 			}
 		});
-		ChangePlan plan = plan(name, version, places);
+		ChangePlan plan = isRefused ? refusedPlan(() -> plan(name, version, places)) : plan(name, version, places);
 		assertEquals(StepKind.RESOURCES, plan.steps().getLast().kind());
 		assertEquals(stopped, new TreeSet<>(plan.services()));
 		assertEquals(isOutage, plan.isOutage());

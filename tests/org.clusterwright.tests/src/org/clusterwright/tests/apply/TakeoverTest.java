@@ -172,6 +172,7 @@ class TakeoverTest {
 				<primitive id="job" class="ocf" provider="pacemaker" type="Dummy"><operations><!-- slow -->
 				<op id="job-monitor-interval-17s" interval="17s" name="monitor"/>
 				</operations></primitive></resources>""");
+		cluster.settle();
 		String text = imported();
 		Proposal proposal = plan(edited(text, "interval=17s", "interval=27s"));
 		LiveCib cib = new LiveCib(new Draft(proposal.inputs()));
@@ -273,6 +274,7 @@ class TakeoverTest {
 	@Test
 	void aResourceThatWasDisabledAtTheImportCanBeEnabledInTheDesign() throws IOException {
 		cluster.editAll("cib", "(<group id=\"files\"[^>]*>)", "$1" + DISABLED);
+		cluster.settle();
 		String text = imported();
 		Proposal proposal = plan(text.replaceFirst("meta off: target-role=Stopped.*", ""));
 		assertTrue(proposal.plan().steps().stream().anyMatch(step -> step.diff().contains("target-role")), text);
@@ -283,6 +285,7 @@ class TakeoverTest {
 	void anErrorThatTheClusterHasDoesNotStopAPlan() throws IOException {
 		cluster.editAll("cib", "(?s)<primitive [^>]*class=\"stonith\".*?</primitive>", "");
 		cluster.editAll("cib", "(?s)<rsc_location [^>]*rsc=\"fence[^>]*/>|<fencing-topology>.*</fencing-topology>", "");
+		cluster.settle();
 		String text = imported();
 		assertTrue(Designs.LANGUAGE.validate(text).hasErrors());
 		assertEquals(List.of(), plan(text).plan().steps());
