@@ -256,7 +256,7 @@ record FirstData(StorageSite site, Optional<DataSteps> data) {
 		List<BlankSpace.Target> formatted = disks.stream()
 				.filter(disk -> isFormattedHere(disk) || managedDrbd(disk).isPresent() && !getsCopy(disk))
 				.map(disk -> new BlankSpace.Target(node, disk.device())).toList();
-		return formatted.isEmpty() ? Kind.PLAIN : site.blank().kindOf(title, formatted);
+		return formatted.isEmpty() ? Kind.FILL : site.blank().kindOf(title, formatted);
 	}
 
 	private boolean getsCopy(ServiceDisk disk) {

@@ -32,6 +32,8 @@ final class StorageChanges {
 		CREATE(Effect.DESTROYS_DATA),
 		/** Writes to space that {@link BlankSpace} knows to be blank. */
 		CREATE_ON_BLANK(Effect.NONE),
+		/** Puts files on a file system, where a rollback leaves them. */
+		FILL(Effect.NONE),
 		/** Enlarges something that is in use, which cannot be undone. */
 		GROW(Effect.NONE);
 

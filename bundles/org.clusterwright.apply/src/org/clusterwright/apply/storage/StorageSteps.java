@@ -155,7 +155,7 @@ public final class StorageSteps {
 		plan(real);
 		needsLockManager = false;
 		List<String> work = real.changes().work().stream()
-				.filter(one -> one.kind() == Kind.GROW || one.kind() == Kind.CREATE)
+				.filter(one -> one.kind() == Kind.GROW || one.kind() == Kind.CREATE || one.kind() == Kind.FILL)
 				.map(one -> ShellLines.asPhrase(one.title())).distinct()
 				.collect(Collectors.toCollection(ArrayList::new));
 		moves.forEach(move -> move.gone().forEach(
@@ -298,7 +298,7 @@ public final class StorageSteps {
 		for (StorageChanges.Part part : work.parts()) {
 			part.addTo(step);
 		}
-		if (work.kind() == Kind.GROW || work.kind() == Kind.CREATE) {
+		if (work.kind() == Kind.GROW || work.kind() == Kind.CREATE || work.kind() == Kind.FILL) {
 			step.irreversible(ShellLines.asPhrase(work.title()));
 		}
 	}

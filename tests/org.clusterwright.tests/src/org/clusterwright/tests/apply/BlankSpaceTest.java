@@ -82,8 +82,7 @@ class BlankSpaceTest {
 
 	private static List<String> destroying(ChangePlan plan) {
 		assertEquals(List.of(), plan.obstacles());
-		return plan.steps().stream().filter(step -> step.effect() == Effect.DESTROYS_DATA).map(Step::title)
-				.filter(title -> !title.startsWith("Put the first data")).toList();
+		return plan.steps().stream().filter(step -> step.effect() == Effect.DESTROYS_DATA).map(Step::title).toList();
 	}
 
 	private static List<Step> onBlankSpace(ChangePlan plan) {

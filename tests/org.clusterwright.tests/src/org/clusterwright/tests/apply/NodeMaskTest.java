@@ -88,7 +88,8 @@ class NodeMaskTest {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "Could not open /etc/corosync/authkey: No such file or directory",
-			"Host key verification failed.", "sudo: a password is required", "the administrator uses --secrets FILE\n" })
+			"Host key verification failed.", "sudo: a password is required",
+			"the administrator uses --secrets FILE\n" })
 	void aComplaintWithoutAPasswordStaysWhole(String complaint) {
 		NodeMask mask = new NodeMask();
 		mask.add("admin");
