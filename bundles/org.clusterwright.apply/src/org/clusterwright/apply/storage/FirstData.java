@@ -236,8 +236,11 @@ record FirstData(StorageSite site, Optional<DataSteps> data) {
 		commands.addAll(access.giveBack);
 		String title = getsCopy(disk) ? "Copy the files at " + disk.mountPoint() + " to " + disk.device()
 				: title(service, List.of(disk));
+		Kind kind = kind(title, node, List.of(disk));
+		// A rollback moves the files back.
 		StorageChanges.Work work = site.changes()
-				.add(title, kind(title, node, List.of(disk)), service.name().origin(), List.of(node), here -> commands)
+				.add(title, isMove && kind == Kind.FILL ? Kind.PLAIN : kind, service.name().origin(), List.of(node),
+						here -> commands)
 				.requires(site.deviceIsUnused(disk.device()));
 		if (isLate) {
 			site.changes().postpone(work);
