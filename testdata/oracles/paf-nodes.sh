@@ -31,7 +31,9 @@ ip link add eth1 type veth peer name eth2
 for n in 1 2; do
 	unshare --mount --net --uts --ipc sh -c 'sleep infinity & echo $!' > /run/node$n.pid
 	ip link set eth$n netns "$(cat /run/node$n.pid)"
-	nsenter --target "$(cat /run/node$n.pid)" --mount --net --uts --ipc sh "$0" "$version" $n > /dev/null
+	nsenter --target "$(cat /run/node$n.pid)" --mount --net --uts --ipc sh "$0" "$version" $n > /dev/null &
+	jobs="${jobs-} $!"
 done
+for job in $jobs; do wait "$job"; done
 echo ready
 read -r _ || true

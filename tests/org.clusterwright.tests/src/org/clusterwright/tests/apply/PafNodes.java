@@ -100,12 +100,13 @@ final class PafNodes implements Site, AutoCloseable {
 	}
 
 	/** @param joining the nodes that are new to a cluster that runs the database; none if the database is new */
-	ClusterState survey(String... joining) {
+	ClusterState survey(String... joining) throws IOException {
+		Sections sections = new Sections();
+		String script = sections.function() + PafPlanner.questions(design, "node1") + Sections.END;
+		Map<String, String> answers = Shells.inParallel(design.nodeNames(), node -> query(node, script).output());
 		List<NodeState> nodes = new ArrayList<>();
 		for (String node : design.nodeNames()) {
-			Sections sections = new Sections();
-			Map<String, Fact<String>> facts = new HashMap<>(sections.facts(node, query(node, sections.function()
-					+ PafPlanner.questions(design, node) + Sections.END).output()).orElseThrow());
+			Map<String, Fact<String>> facts = new HashMap<>(sections.facts(node, answers.get(node)).orElseThrow());
 			if (!List.of(joining).contains(node)) {
 				facts.put("file " + CorosyncSettings.PATH, new Fact.Known<>(design.text(node, CorosyncSettings.PATH)));
 				if (joining.length > 0) {
@@ -163,7 +164,7 @@ final class PafNodes implements Site, AutoCloseable {
 	}
 
 	@Override
-	public void require(List<Precondition> preconditions) throws Refusal {
+	public void require(List<Precondition> preconditions) throws IOException {
 		for (Precondition precondition : preconditions) {
 			Optional<String> violation = precondition.violation(survey());
 			if (violation.isPresent()) {
