@@ -234,7 +234,7 @@ public final class PafPlanner {
 		}
 		if (!source.walDirectory().isEmpty() && target.walDirectory().isEmpty()) {
 			draft.note(source.node() + " keeps the WAL of " + id + " in " + source.walDirectory() + ". Unless "
-					+ target.node() + " has an empty directory of that name and owner, it keeps the WAL with the data.");
+					+ target.node() + " has an empty directory of that name and owner, its WAL stays with the data.");
 		}
 		if (target.role() != Role.NONE) {
 			draft.note("The database in " + database.data() + " on " + target.node() + " has no tables, and is moved "

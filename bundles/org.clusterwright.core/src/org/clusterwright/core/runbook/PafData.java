@@ -18,7 +18,7 @@ record PafData(RunbookCluster site, PafDatabase database) {
 		out.text("The source is the node that prints `role primary` and `content tables`, or else `content objects`. "
 				+ "If that is not " + RichText.value(first.name().value()) + ", exchange the two nodes below. If "
 				+ "several have tables, move the data that you do not want aside. Stop PostgreSQL where it runs. Each "
-				+ "`tablespace` and `wal` of the source needs an empty directory of that name and owner on the others.");
+				+ "`tablespace` and `wal` of the source needs an empty directory of that name and owner elsewhere.");
 		out.text("A database that is there keeps its settings and its `pg_hba.conf`, but listens on all addresses. "
 				+ "A new one admits logins with a password from "
 				+ WordList.of(PafSteps.clients(site.cluster(), database).stream().map(RichText::value).toList()) + ".");
