@@ -63,6 +63,10 @@ final class MountTies {
 			if (isFreeToMove && Collections.disjoint(nodes, ties.bannedNodes(storage))
 					&& storage.stream().allMatch(id -> runsWhereAllowed(id, ties, constraints))) {
 				cib.require(wish.service(), List.of(wish.mount()), wish.origin());
+				// With a server's preferences added to it, Pacemaker 2.1.5 can restart the mount.
+				if (!StatedVersions.of(cib.cluster).pacemakerIsBefore("2.1")) {
+					cib.constraints.children().getLast().set("influence", "false");
+				}
 			} else if (ties.written().stream().noneMatch(
 					order -> has(order, "first", wish.mount().id()) && has(order, "then", wish.service()))) {
 				cib.order(wish.mount(), wish.service(), wish.origin()).set("kind", "Optional");
