@@ -13,6 +13,9 @@ import org.clusterwright.model.text.XmlEscape;
  * Pacemaker stack has, unlike pcs and crm.
  */
 public final class CibCommand {
+	/** Only reads. The ID of a resource follows. */
+	public static final String LOCATE = "crm_resource --locate --resource ";
+
 	final String line;
 	/** For a command that sends a service away for good: what lets it come back. */
 	final Optional<String> wayBack;

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
+import org.clusterwright.apply.act.CibCommand;
 import org.clusterwright.apply.act.CibPush;
 import org.clusterwright.apply.cib.CibDifference;
 import org.clusterwright.apply.cib.CibEdits;
@@ -107,7 +108,7 @@ final class DrbdHandover {
 				draft.refuse(RefusalCode.HELD, "Pacemaker would not promote " + promotion.id() + " on "
 						+ promotion.node() + ", where its service is. Check its constraints and failures.");
 			}
-			step.await(List.of(promotion.node()), "crm_resource --locate --resource " + quote(promotion.id())
+			step.await(List.of(promotion.node()), CibCommand.LOCATE + quote(promotion.id())
 					+ " | grep -Fq -e " + quote(": " + uname + " Promoted") + " -e " + quote(": " + uname + " Master"),
 					entry.getKey() + " is promoted", PATIENCE);
 		}
