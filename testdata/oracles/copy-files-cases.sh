@@ -27,7 +27,8 @@ faulty_cp() { mkdir -p bin; printf '#!/bin/sh\n/bin/cp "$@"\n%s\n' "$1" > bin/cp
 WAIT='echo > /run/ready; exec sleep 600'
 mkfifo /run/ready
 held=
-trap 'for pid in $held; do kill "$pid"; done' EXIT
+release() { for pid in $held; do kill "$pid"; done; }
+trap release EXIT
 hold() { "$@" & held="$held $!"; read -r _ < /run/ready; }
 before=$(listing)
 is_whole() { mount inner.img "$point"; [ "$(listing)" = "$before" ]; }
@@ -42,7 +43,7 @@ whole)
 killed)
   # shellcheck disable=SC2016 # the other shell expands it
   faulty_cp 'echo half > /run/clusterwright-copy/device/sub/row; kill -9 $PPID'
-  if (PATH=$PWD/bin:$PATH; copy onto); then exit 1; fi
+  if env PATH="$PWD/bin:$PATH" sh copy onto "$point" "$PWD/inner.img" ext4; then exit 1; fi
   [ "$(listing)" = "$before" ]
   copy onto
   is_whole ;;
@@ -86,7 +87,7 @@ empty)
   [ "$(stat -c '%u:%g %a' "$point")" = '26:27 2750' ] ;;
 moved-by-hand)
   faulty_cp 'exit 1'
-  if (PATH=$PWD/bin:$PATH; copy onto); then exit 1; fi
+  if env PATH="$PWD/bin:$PATH" sh copy onto "$point" "$PWD/inner.img" ext4; then exit 1; fi
   rm -r "$point/sub"
   image=$(cksum inner.img)
   copy check

@@ -284,7 +284,7 @@ while [ $# -gt 0 ]; do
 	case $1 in
 	--keeps) keeps=$(say "$keeps"; readlink -m "$2"); shift ;;
 	--from) from=$2; shift ;;
-	--has-helpers) has_helpers=1 ;;
+	--has-helpers) export has_helpers=1 ;;
 	database) database=1 ;;
 	*) if [ -z "$device" ]; then device=$1; else type=$1; fi ;;
 	esac

@@ -1,10 +1,10 @@
 # shellcheck shell=sh disable=SC2154 # copy-files.sh sets the variables.
 # What would make a copy of $source, which servers see at $point, incomplete. These functions only read.
 
-# The cluster mounts its own inner file systems again.
+# The cluster mounts its own inner file systems again. The NFS server has pipes in its directory, which are no files.
 must_hide_no_mount() {
-	inner=$(findmnt -lno TARGET | point=$point awk 'index($0, ENVIRON["point"] "/") == 1' | grep -Fvx -e "$keeps" |
-		sed 1q)
+	inner=$(findmnt -lno TARGET -t norpc_pipefs | point=$point awk 'index($0, ENVIRON["point"] "/") == 1' |
+		grep -Fvx -e "$keeps" | sed 1q)
 	[ -z "$inner" ] || die "$inner is a mount inside $point that the cluster does not know. Its files would be" \
 		"neither copied nor visible afterward. Unmount it, or make it a part of the service"
 }
