@@ -1,5 +1,6 @@
 package org.clusterwright.tests.failure;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -18,6 +19,7 @@ enum Correction {
 	BACK_END_CLOSES("closes that port again"),
 	GUESSED_TIE_ENDS("removes the tie"),
 	LEADER_STAYS("stays where it is, and the follower waits"),
+	LEADERS_PART("waits while they are on different nodes"),
 	LEADER_CHOOSES("goes by its own copies and its failover domain again");
 
 	/** Words of its upgrade note in CHANGELOG.md. */
@@ -55,6 +57,9 @@ enum Correction {
 		Set<Service> family = site.family(outage.service());
 		String copy = outage.trouble().copy();
 		if (outage.isDown()) {
+			if (!isFrom13 && leadersHaveParted(outage)) {
+				return LEADERS_PART;
+			}
 			boolean followerLostItsCopy = outage.trouble().score().isEmpty() && outage.service().withLeaders().stream()
 					.anyMatch(follower -> follower.copies().contains(copy) && !follower.leaders().isEmpty()
 							&& follower.leaders().stream().allMatch(leader -> runs(outage.today(), leader)));
@@ -75,6 +80,14 @@ enum Correction {
 			return GUESSED_TIE_ENDS;
 		}
 		return null;
+	}
+
+	/** One has left its own bad copy and both run, where 1.4.0 let each one's copies hold or stop the other. */
+	private static boolean leadersHaveParted(Outage outage) {
+		List<Service> leaders = outage.service().leaders();
+		return leaders.stream().allMatch(leader -> !leader.copies().isEmpty() && runs(outage.today(), leader))
+				&& leaders.stream().anyMatch(leader -> leader.copies().contains(outage.trouble().copy()))
+				&& leaders.stream().map(leader -> outage.today().running().get(leader.name())).distinct().count() > 1;
 	}
 
 	/** It fails back as its domain says, or leaves its own bad copy, where 1.4.0 let a follower outweigh that. */

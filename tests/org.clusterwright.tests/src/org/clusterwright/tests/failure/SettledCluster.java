@@ -28,10 +28,18 @@ record SettledCluster(Path folder, String cib, Map<String, String> running, Set<
 
 	static SettledCluster start(Path folder, String cib) throws IOException {
 		Tool.require("crm_simulate");
-		ResourceGraph graph = Cibs.graph(cib);
+		ResourceGraph graph = Cibs.graph(lean(cib));
 		AgentAttributes.addTo(graph);
 		return settle(folder, graph.cib().root(),
 				CrmSimulate.members(graph).stream().map(node -> "--node-up=" + node).toList());
+	}
+
+	/** The simulator validates and copies the CIB for each action. Monitors, probes and notifications place nothing. */
+	private static String lean(String cib) {
+		return cib.replaceFirst("(?<=validate-with=\")[^\"]*", "none")
+				.replaceAll("(?s)<operations>.*?</operations>|<nvpair [^>]*name=\"notify\"[^>]*>", "")
+				.replaceFirst("</cluster_property_set>",
+						"<nvpair id='probes' name='enable-startup-probes' value='false'/>$0");
 	}
 
 	SettledCluster without(String node) throws IOException {
@@ -74,7 +82,7 @@ record SettledCluster(Path folder, String cib, Map<String, String> running, Set<
 			ConfigElement nodes = section(root, "nodes");
 			List<ConfigElement> sections = root.child("configuration").orElseThrow().children();
 			sections.clear();
-			for (ConfigElement part : Cibs.tree(other).child("configuration").orElseThrow().children()) {
+			for (ConfigElement part : Cibs.tree(lean(other)).child("configuration").orElseThrow().children()) {
 				sections.add(part.tag().equals("nodes") ? nodes : part);
 			}
 		});
@@ -114,9 +122,7 @@ record SettledCluster(Path folder, String cib, Map<String, String> running, Set<
 					// What starts and stops forever serves nobody.
 					running.keySet().removeAll(tops(root, stopped));
 				}
-				// The first run has validated it, which takes half of the time.
-				String settled = Files.readString(file).replaceFirst("(?<=validate-with=\")[^\"]*", "none");
-				return new SettledCluster(folder, settled, running, tops(root, stopped));
+				return new SettledCluster(folder, Files.readString(file), running, tops(root, stopped));
 			}
 		}
 	}
