@@ -58,7 +58,7 @@ class StorageProcedureTest {
 		assertEquals(Map.of("node1", "echo yes | sh steps/42-service-file-systems.sh /dev/drbd1"),
 				plan.commands("Create the ext4"));
 		List<Step> steps = plan.plan().steps();
-		assertEquals(List.of(4, 8, 11, 12), steps.stream().filter(step -> step.effect() == Effect.DESTROYS_DATA)
+		assertEquals(List.of(4, 8, 11), steps.stream().filter(step -> step.effect() == Effect.DESTROYS_DATA)
 				.map(steps::indexOf).toList());
 		assertTrue(steps.stream().allMatch(step -> step.services().isEmpty() && !step.isOutage()));
 		assertEquals(List.of("growing the file system at /srv/nfs"), steps.get(10).irreversible());

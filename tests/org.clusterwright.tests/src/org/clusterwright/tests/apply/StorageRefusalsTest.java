@@ -196,8 +196,10 @@ class StorageRefusalsTest {
 	@Test
 	void aFileSystemIsAddedWhereDrbdIsPrimary() {
 		UnaryOperator<String> bare = node -> recorded(node).replaceAll("(?m)^(mounted|cib .*files_fs).*\n", "");
-		assertTrue(live(FILES, bare).titles().contains("Create the ext4 file system on /dev/drbd0"));
-		assertHas(refusal(() -> live(FILES, node -> bare.apply(node.equals("node1") ? "node2" : "node1"))),
+		assertHas(live(FILES, bare).scripts("Put the first data").get("node1"), "mkfs.ext4 /dev/drbd0");
+		assertHas(live(FILES, node -> bare.apply(node.equals("node1") ? "node2" : "node1"))
+				.scripts("Put the first data").get("node2"), "mkfs.ext4 /dev/drbd0");
+		assertHas(refusal(() -> live(FILES, node -> bare.apply(node).replace("Primary", "Secondary"))),
 				"can only be added on the DRBD resource files while it is primary on node1");
 		assertEquals(List.of(), live(FILES, node -> "cib-device /dev/drbd0\n" + bare.apply(node)).titles());
 	}

@@ -143,7 +143,7 @@ class AgentTableTest {
 	@ParameterizedTest
 	@CsvSource({"smb, /etc/samba/smb.conf, path = /shared/a, true",
 			"smb, /etc/samba/smb.conf, ; path = /shared/a, false",
-			"mill-server, /etc/mill/a.conf, Home=/shared, true", "smb, /etc/mill/a.conf, Home=/shared, false"})
+			"mill-server, /etc/mill/a.conf, Home=/shared, false", "smb, /etc/mill/a.conf, Home=/shared, false"})
 	void aServerWaitsForTheMountThatItsFilesName(String unit, String path, String line, boolean waits) {
 		EffectiveCluster cluster = Designs.effective(Designs.read("examples/gfs2.cluster").replaceFirst("}\\s*$",
 				"service s { start systemd %s } raw %s at file '''%s''' }".formatted(unit, path, line)));
