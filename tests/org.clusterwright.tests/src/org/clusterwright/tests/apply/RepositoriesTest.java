@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 
 import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.state.Skip;
+import org.clusterwright.apply.step.Action;
 import org.clusterwright.apply.step.ChangePlan;
 import org.clusterwright.apply.step.Commands;
 import org.clusterwright.apply.step.Step;
@@ -79,7 +80,11 @@ class RepositoriesTest {
 		assertTrue(obstacles(() -> node.plan(Skip.SYSTEM)).getFirst().contains("the package manager fails"));
 		node.run("mv ~/away ~/elrepo").assertOk();
 		Step install = plan.steps().stream().filter(step -> step.kind() == StepKind.PACKAGES).findFirst().orElseThrow();
-		node.run(((Commands.Run) install.actions().getFirst()).commands()).assertOk();
+		for (Action action : install.actions()) {
+			if (action instanceof Commands.Run run) {
+				node.run(run.commands()).assertOk();
+			}
+		}
 
 		// Once nothing is missing, nothing starts dnf.
 		node.standIn("dnf", "exit 1");
