@@ -180,7 +180,13 @@ class SimulatedDeathTest {
 		assertEquals("files_fs cannot run on node1 (probe: not installed): \"No mkfs for (hidden)\"", cause.says());
 		assertTrue(cause.effects().getFirst().startsWith("Not running: files"), cause::toString);
 		assertFalse(machines.answers.get("node1").get(Probe.FAILOVER).text().contains("hunter2"));
-		assertTrue(machines.answers.get("node1").get(Probe.SERVICES).text().contains("No mkfs for (hidden)"));
+		assertFalse(machines.answers.get("node1").get(Probe.SERVICES).text().contains("hunter2"));
+
+		// crm_mon lists a failure only if it has an operation key.
+		Path cib = directory.resolve("cib.xml");
+		Files.writeString(cib, Files.readString(cib).replace("rc-code=\"5\"",
+				"rc-code='1' operation_key='files_fs_monitor_0'"));
+		assertTrue(probe("services").text().contains("No mkfs for (hidden)"));
 	}
 
 	@Test
