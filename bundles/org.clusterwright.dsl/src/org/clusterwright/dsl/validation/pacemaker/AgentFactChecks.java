@@ -99,24 +99,27 @@ public class AgentFactChecks extends ResultChecks {
 	@Check
 	public void disksComeFirst(Cluster design) {
 		for (CibResource top : graph(design).tops()) {
-			List<CibResource> members = top.primitives();
-			for (CibResource disks : members.stream().filter(one -> one.needs().has("disks", "yes")).toList()) {
-				List<CibResource> users = members.stream().filter(user -> !user.agent().equals(disks.agent())
-						&& (uses(user, disks) || SiblingOrder.mayBeOn(user.needs(), disks.needs())
-								&& !user.needs().filled("makes").isEmpty() && !uses(disks, user)
-								&& members.stream().noneMatch(other -> other != user && uses(user, other))))
-						.toList();
-				if (!users.isEmpty() && members.indexOf(users.getLast()) < members.indexOf(disks)
-						&& !uses(users.getFirst(), disks)) {
-					at(Code.GROUP_ORDER, users.getFirst().element().origin(), users.getFirst().id(), disks.id(),
-							"disks that nothing later uses");
-				}
-			}
+			disksComeFirst(top.primitives());
 		}
 	}
 
-	private static boolean uses(CibResource user, CibResource provider) {
-		return user.needs().paths("uses").stream().anyMatch(device -> provider.needs().provides(device.value()));
+	private void disksComeFirst(List<CibResource> members) {
+		MadePaths made = new MadePaths(members);
+		Map<CibResource, List<CibResource>> used = new HashMap<>();
+		members.forEach(user -> used.put(user, user.needs().paths("uses").stream()
+				.flatMap(device -> made.providersOf(device.value()).stream()).toList()));
+		for (CibResource disks : members.stream().filter(one -> one.needs().has("disks", "yes")).toList()) {
+			List<CibResource> users = members.stream().filter(user -> !user.agent().equals(disks.agent())
+					&& (used.get(user).contains(disks) || used.get(user).stream().allMatch(user::equals)
+							&& !used.get(disks).contains(user) && SiblingOrder.mayBeOn(user.needs(), disks.needs())
+							&& !user.needs().filled("makes").isEmpty()))
+					.toList();
+			if (!users.isEmpty() && members.indexOf(users.getLast()) < members.indexOf(disks)
+					&& !used.get(users.getFirst()).contains(disks)) {
+				at(Code.GROUP_ORDER, users.getFirst().element().origin(), users.getFirst().id(), disks.id(),
+						"disks that nothing later uses");
+			}
+		}
 	}
 
 	/** Servers, and the types that have a rank, are rightly sorted behind their storage and address. */

@@ -38,15 +38,15 @@ final class StorageUses {
 	private final Map<String, List<String>> drbdOfGroups = new HashMap<>();
 	private final Map<String, String> drbdOfDevices = new HashMap<>();
 	private final List<CibResource> mounts;
-	private final List<CibResource> otherVolumes;
+	private final MadePaths otherVolumes;
 	private final List<Use> uses = new ArrayList<>();
 
 	StorageUses(EffectiveCluster cluster, ResourceGraph graph) {
 		this.cluster = cluster;
 		List<CibResource> primitives = graph.resources().stream().filter(CibResource::isPrimitive).toList();
 		primitives.forEach(this::offer);
-		otherVolumes = primitives.stream().filter(each -> Purpose.of(each) == Purpose.VOLUME && group(each).isEmpty())
-				.toList();
+		otherVolumes = new MadePaths(primitives.stream()
+				.filter(each -> Purpose.of(each) == Purpose.VOLUME && group(each).isEmpty()).toList());
 		mounts = primitives.stream()
 				.filter(each -> Purpose.of(each) == Purpose.MOUNT && each.parameter("directory").isPresent()).toList();
 		cluster.volumes().groups().forEach(group -> drbdOfGroups.put(group.name().value(), group.physicalVolumes()
@@ -93,7 +93,7 @@ final class StorageUses {
 				.filter(path -> named.add(mountAbove(user, path.value())))
 				.map(path -> new Effective<>(path.value(), user.element().origin()));
 		for (Effective<String> value : Stream.concat(user.parameters().values().stream(), inFiles).toList()) {
-			use(user, value, otherVolumes.stream().filter(volume -> volume.needs().provides(value.value())).toList());
+			use(user, value, otherVolumes.providersOf(value.value()));
 			if (value.value().startsWith("/dev/")) {
 				use(user, value, device(value.value()));
 			} else if (value.value().startsWith("/") && !remote && purpose != Purpose.SUPPORT) {
