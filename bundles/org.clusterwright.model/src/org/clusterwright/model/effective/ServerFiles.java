@@ -73,6 +73,10 @@ public final class ServerFiles {
 				: Matcher.quoteReplacement(part.group().replaceAll("[\"']", "").replaceAll("[{;\\s]", "_")));
 	}
 
+	private static String withoutComment(String line) {
+		return QUOTED_OR_COMMENT.matcher(line).replaceAll(part -> part.group().startsWith("#") ? "" : "$0");
+	}
+
 	private List<Effective<String>> withVolumes(Stream<Effective<String>> paths) {
 		return Stream.concat(paths, ContainerOptions.of(server).stream()
 				.flatMap(container -> container.volumes().stream()).map(ContainerOptions.Volume::source))
@@ -105,6 +109,6 @@ public final class ServerFiles {
 	}
 
 	private static Stream<Effective<String>> paths(Effective<String> line) {
-		return PATH.matcher(line.value()).results().map(found -> line.map(text -> found.group()));
+		return PATH.matcher(withoutComment(line.value())).results().map(found -> line.map(text -> found.group()));
 	}
 }
