@@ -102,6 +102,26 @@ abandoned)
   copy onto
   mount inner.img "$point"
   grep -x later "$point/sub/row" ;;
+written-since)
+  copy onto
+  echo later > "$point/sub/row"
+  refuses 'have changed' copy use
+  copy onto
+  copy use
+  mount inner.img "$point"
+  mkfs.ext4 -qF larger.img 48M
+  use() { sh copy use "$point" "$PWD/larger.img"; }
+  sh copy move "$point" "$PWD/larger.img" ext4
+  use
+  umount "$point"
+  refuses 'nothing is mounted' use
+  sh copy move "$point" "$PWD/larger.img" ext4 --from "$PWD/inner.img"
+  use
+  mount inner.img "$point"
+  hold sh -c "cd '$point'; $WAIT"
+  refuses 'still use' use
+  rm "$point/link"
+  refuses 'have changed' use ;;
 there-and-back)
   copy onto
   mount inner.img "$point"
@@ -117,7 +137,9 @@ there-and-back)
   rm "$point/link"
   before=$(listing)
   refuses 'they differ' copy check-move
+  mount inner.img "$point"
   sh copy use "$point" "$PWD/larger.img"
+  umount "$point"
   copy check-move
   umount "$point"
   copy move --from "$PWD/larger.img"

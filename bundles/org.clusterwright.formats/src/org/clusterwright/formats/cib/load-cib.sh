@@ -225,7 +225,7 @@ fi
 set -- "$work/stopping.actions" "$work/merged.actions" "$work/released.actions"
 [ -n "$(cat "$@")" ] || say "Nothing will start, stop or move."
 unfollowed=$(unfollowed_paths)
-[ -z "$unfollowed" ] || say "Another device would hold $unfollowed, and this node has no copy of those files on record."
+[ -z "$unfollowed" ] || say "Another device would hold $unfollowed, and this node has no current copy of those files."
 if [ -n "$dry" ]; then
 	say "Nothing was loaded (--dry-run)."
 	exit 0

@@ -42,7 +42,10 @@ unfollowed_paths() {
 	moved_paths | while IFS='|' read -r point device outer; do
 		case ,$leave, in *",$point,"* | *",$point/,"*) continue ;; esac
 		seen=$(sh "$(dirname "$0")/44-copy-files.sh" look "$point" "$device" 2> /dev/null < /dev/null) || seen=
-		! say "$seen" | grep -Fqx -e "record in-use $device" -e same-device || continue
+		! say "$seen" | grep -qx same-device || continue
+		if say "$seen" | grep -Fqx "record in-use $device"; then
+			sh "$(dirname "$0")/44-copy-files.sh" use "$point" "$device" >&2 < /dev/null && continue
+		fi
 		if [ -n "$outer" ]; then
 			mountpoint -q "$outer" && say "$seen" | grep -q '^below . 0 ' && continue
 		elif say "$seen" | grep -qx volume-is-empty; then

@@ -6,7 +6,7 @@ usage="usage: $0 MODE POINT [DEVICE TYPE] [--keeps INNER-POINT]... [--from DEVIC
   move           copy the file system at POINT to a device
   back           copy the file system at POINT to the directory that it covers
   check, check-move, check-back   only look for obstacles, while the service runs
-  begin, use     record that a copy has begun, or that the service may now start on it
+  begin, use     record that a copy has begun, or that the service may start on it if the source is unchanged
   look, record   print what is at POINT, or its record"
 stage=/run/clusterwright-copy
 records=/var/lib/clusterwright/copies
@@ -73,6 +73,7 @@ digest() {
 
 # The record of a point begins with the state of its last copy, and that copy's device. Each other line has a seal of
 # files that this script may replace: a "copy" that it has made, or an "original" whose copy has gone into use.
+# The line "read" has the state and the place of the last copy's source.
 recorded() { [ ! -e "$record" ] || cat "$record"; }
 keep_record() { # standard input
 	mkdir -p $records
@@ -84,19 +85,38 @@ keep_record() { # standard input
 set_state() { # state, more lines
 	state=$1
 	shift
-	{ say "$state ${device:-below}"; recorded | sed 1d; for line; do say "$line"; done; } | awk '!seen[$0]++' |
-		keep_record
+	{ say "$state ${device:-below}"; recorded | sed '1d; /^read /d'; for line; do say "$line"; done; } |
+		awk '!seen[$0]++' | keep_record
+}
+listing() { entries "$1" -type d -print -o -printf '%p %y %s %T@\n' | sort; }
+source_line() {
+	if [ "$source" = "$below" ]; then place=below; else place=above$from; fi
+	say "read $(listing "$source" | sha256sum | cut -d ' ' -f 1) $place"
 }
 # It breaks when a file changes, and is valid only against one other file system.
 seal() { # directory, the other one
 	{
 		blkid -p -o value -s UUID "$(findmnt -nvo SOURCE --target "$2" | tail -n 1)" 2> /dev/null || :
-		entries "$1" -type d -print -o -printf '%p %y %s %T@\n' | sort
+		listing "$1"
 	} | sha256sum | cut -d ' ' -f 1
+}
+# Somebody may have started the service since the copy, here or on another node.
+source_must_be_unchanged() {
+	place=$(recorded | sed -n 's/^read [^ ]* //p')
+	if [ "$place" = below ]; then
+		source=$below
+	else
+		from=${place#above}
+		open_above
+	fi
+	recorded | grep -Fqx "$(source_line)" || die "the files at $point have changed since their copy. Copy them again"
+	[ ! -d "$source" ] || must_be_unused
 }
 take_into_use() {
 	recorded | sed 1q | grep -Fqx -e "verified ${device:-below}" -e "in-use ${device:-below}" ||
 		die "this node has no verified copy of $point on record"
+	is_mounted_here "${device:-below}" || source_must_be_unchanged
+	recorded | grep -q '^verified ' || return 0
 	recorded | sed '1s/^verified/in-use/; s/^source /original /' | keep_record
 }
 
@@ -226,13 +246,13 @@ transfer() {
 	else
 		copy
 	fi
-	set_state verified "copy $(seal "$target" "$source")" "source $(seal "$source" "$target")"
+	set_state verified "copy $(seal "$target" "$source")" "source $(seal "$source" "$target")" "$(source_line)"
 }
 onto_device() {
 	! mountpoint -q "$point" || die "something is mounted at $point already"
 	source=$below
 	if [ ! -d "$source" ]; then
-		[ "$mode" != onto ] || set_state verified
+		[ "$mode" != onto ] || set_state verified "$(source_line)"
 		return 0
 	fi
 	[ -z "$database" ] || has_user_tables "$source" || return 0

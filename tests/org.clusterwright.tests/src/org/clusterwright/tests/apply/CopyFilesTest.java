@@ -19,7 +19,7 @@ class CopyFilesTest {
 	@ParameterizedTest
 	@ValueSource(strings = { "whole", "killed", "damaged", "too-large", "in-use", "both-hold-files", "back",
 			"database", "container", "inodes", "mount-inside", "immutable", "empty", "moved-by-hand", "abandoned",
-			"there-and-back" })
+			"written-since", "there-and-back" })
 	void noFileIsLostOrHidden(String trial, @TempDir Path directory) throws IOException {
 		Tool.require("mkfs.ext4");
 		assumeTrue(Tool.run(directory, "unshare", "--mount", "losetup", "--find").exit() == 0, "needs a loop device");

@@ -112,6 +112,8 @@ class ReplaceCibTest {
 	void anotherDeviceNeedsACopyOrItsOwnConsent() throws IOException {
 		changeDesign(cib -> cib.replace("/dev/drbd0", "/dev/drbd1"));
 		assertSays(refused(SECRETS, "--replace --yes --leave-files /srv"), "--leave-files /srv/nfs.");
+		Files.writeString(folder.resolve("44-copy-files.sh"), "echo record in-use /dev/drbd1; [ $1 != use ]");
+		assertSays(refused(SECRETS, "--replace --yes"), "no current copy");
 		Files.writeString(folder.resolve("44-copy-files.sh"), "echo record in-use /dev/drbd1");
 		load(SECRETS, "--replace --yes").assertOk();
 		changeDesign(cib -> cib.replace("/dev/drbd1", "/dev/drbd2"));
