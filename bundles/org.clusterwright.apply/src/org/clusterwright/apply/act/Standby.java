@@ -8,6 +8,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+
 import org.clusterwright.apply.cib.CibEdits;
 import org.clusterwright.apply.cib.CibElement;
 import org.clusterwright.apply.cib.ClusterMonitor;
@@ -23,7 +24,10 @@ import org.clusterwright.apply.step.Forecast;
 import org.clusterwright.apply.step.Marks;
 import org.clusterwright.apply.step.Precondition;
 import org.clusterwright.apply.step.Risk;
+import org.clusterwright.apply.step.Site;
 import org.clusterwright.apply.step.StepBuilder;
+import org.clusterwright.core.document.DocumentBuilder;
+import org.clusterwright.core.document.RichText;
 import org.clusterwright.model.text.WordList;
 
 /** Empties a node. If its services do not arrive elsewhere, they get it back. */
@@ -103,11 +107,35 @@ public record Standby(Forecast forecast, String name, String uname) {
 		}
 		List<Action> actions = new ArrayList<>(begin(term));
 		actions.addAll(List.of(new Commands.Run(Risk.NONE, node, CibPush.SETTLE), new Check(afterward)));
+		if (draft.isOffline() && draft.members().size() > 1) {
+			actions.add(new ArrivalByHand(node, command(term, "--delete")));
+		}
 		if (draft.isOut(name)) {
 			// It may be half changed, and is no place to go back to.
 			actions.forEach(step::add);
 		} else {
 			step.add(new Attempt(actions, List.of(ending(node, term), Marks.clear(node, Marks.STANDBY)), ended()));
+		}
+	}
+
+	/** A procedure has no status to compare with. A node is also empty if its services have failed elsewhere. */
+	private record ArrivalByHand(List<String> nodes, String undo) implements Action {
+		@Override
+		public Risk risk() {
+			return Risk.NONE;
+		}
+
+		@Override
+		public void perform(Site site) {
+			throw new IllegalStateException("only a procedure has this check");
+		}
+
+		@Override
+		public void describe(DocumentBuilder out) {
+			out.run(Action.on(nodes), "crm_mon -1 --inactive");
+			out.check(List.of(), "each service that may run elsewhere runs on another node, and answers its clients");
+			out.text("If one has failed to take over, do not stop the cluster here. End the standby with "
+					+ RichText.value(undo) + ", repair the other node, and repeat this step.");
 		}
 	}
 
