@@ -25,7 +25,8 @@ apt-get update --error-on=any"""
 def mirror(image: Image, design: Design) -> Path:
     """The first call needs the host's network."""
     kept = [name for name in design.packages if name != "fence-agents"]
-    return repository.build_upgrade(image, [*kept, "fence-agents-", "fence-agents-ipmilan", "fence-agents-apc"])
+    added = ["fence-agents-ipmilan", "fence-agents-apc", "tzdata-legacy"]
+    return repository.build_upgrade(image, [*kept, "fence-agents-", *added])
 
 
 def life(trial: Trial) -> None:

@@ -26,9 +26,13 @@ ssh=$(echo "$packages" | awk '$2 == "openssh-server" { print $3 }')
 ! dpkg --compare-versions "$ssh" lt-nl 1:9.2p1-2+deb12u7 || echo "old-ssh $ssh"
 ! grep -qs '^[[:space:]]*[a-z-]' /etc/sysctl.conf || echo "sysctl /etc/sysctl.conf"
 
-for need in /usr:2000 /var/cache/apt:1000 /boot:300; do
-	free=$(df --output=avail -BM "${need%:*}")
-	free=$(echo "$free" | tr -dc 0-9)
-	[ "$free" -ge "${need#*:}" ] || echo "space ${need%:*} has $free MiB free and needs ${need#*:}"
-done
+# Directories on one file system share its room. Subvolumes and bind mounts have the same source.
+room=$(df --output=source,avail -BM /usr /var/cache/apt /boot)
+echo "$room" | awk 'BEGIN { split("/usr /var/cache/apt /boot", path); split("2000 1000 300", size) }
+	NR > 1 { free[$1] = $NF + 0; need[$1] += size[NR - 1]; paths[$1] = paths[$1] " and " path[NR - 1] }
+	END {
+		for (disk in need) if (free[disk] < need[disk])
+			print "space the file system of", substr(paths[disk], 6),
+				"has", free[disk], "MiB free and needs", need[disk]
+	}'
 echo "end -"

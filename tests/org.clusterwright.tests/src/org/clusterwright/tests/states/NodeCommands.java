@@ -124,7 +124,7 @@ final class NodeCommands {
 			cluster.checker.require(!node.runsCorosync, "a member is upgraded");
 			node.isOld = false;
 		});
-		ignore("rm -rf /var/cache/apt/trixie (?s:.*)--download-only .*\nrm -rf \\S+", "sh steps/1\\d-.*",
+		ignore("rm -rf /var/cache/apt/trixie (?s:.*)--download-only .* && rm -rf \\S+", "sh steps/1\\d-.*",
 				"crm_resource --show-metadata .*");
 		test("systemctl stop pacemaker", match -> {
 			cluster.checker.require(!node.isOld || !node.runsPacemaker || cluster.isUpgrading
