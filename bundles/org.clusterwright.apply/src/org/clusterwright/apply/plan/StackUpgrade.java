@@ -1,6 +1,7 @@
 package org.clusterwright.apply.plan;
 
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
@@ -77,19 +78,43 @@ public final class StackUpgrade {
 		DebianUpgrade commands = new DebianUpgrade(Stream.concat(draft.design().packages().stream(), agents.stream()
 				.flatMap(agent -> PackagedAgents.packageOf(Distribution.DEBIAN13, agent).stream())).distinct()
 				.toList());
-		if (!untouched.isEmpty()) {
-			draft.step(StepKind.CHECK, "Download Debian 13").run(Risk.NONE, untouched,
-					commands.download().toArray(String[]::new));
-		}
 		List<String> order = NodeOutages.leastBusyFirst(draft).stream().filter(nodes::contains).toList();
+		// The members that still have the old scheduler, and the nodes that have the new one, as the steps go by.
+		List<String> old = new ArrayList<>(order.stream()
+				.filter(node -> untouched.contains(node) && draft.node(node).runs("pacemakerd")).toList());
+		List<String> upgraded = new ArrayList<>(draft.members());
+		upgraded.removeAll(nodes);
+		if (!untouched.isEmpty()) {
+			addDownload(commands, untouched, old);
+		}
+		if (old.isEmpty()) {
+			draft.note("Not checked: whether the new scheduler reads the CIB as the old one did. No node with "
+					+ "Debian 12 runs Pacemaker.");
+		}
 		for (String node : order) {
-			addNode(node, forecast, commands, agents);
+			if (old.equals(List.of(node)) && !upgraded.isEmpty()) {
+				draft.step(StepKind.CHECK, "Ask the new scheduler before the point of no return")
+						.add(NewProgramCheck.ofInstalledScheduler(upgraded.getFirst(), node));
+			}
+			old.remove(node);
+			addNode(node, forecast, commands, agents, old);
+			upgraded.add(node);
 			StepBuilder back = draft.step(StepKind.RESTART_NODE, "Bring " + node + " back").about(List.of(node));
 			new StartNodes(forecast).addReturn(back, node, () -> fencing.addCheck(back, node));
 		}
 		draft.note("The point of no return is when the cluster stops on " + order.getLast() + ". After that, no node "
 				+ "with Debian 12 can join. Until then, do not restart the cluster on such a node, because an "
 				+ "upgraded node that has become the DC can turn it away.");
+	}
+
+	private void addDownload(DebianUpgrade commands, List<String> untouched, List<String> old) {
+		StepBuilder step = draft.step(StepKind.CHECK, "Download Debian 13")
+				.note("Tries the new programs from the downloaded packages, and stops if they object.")
+				.run(Risk.NONE, untouched, commands.download().toArray(String[]::new))
+				.add(NewProgramCheck.ofDownloadedSshd(untouched));
+		if (!old.isEmpty()) {
+			step.add(NewProgramCheck.ofDownloadedScheduler(old.getLast()));
+		}
 	}
 
 	private void check(CibElement cib, List<String> untouched) {
@@ -129,7 +154,7 @@ public final class StackUpgrade {
 				&& file.diff().lines().anyMatch(line -> line.matches("[-+](?!\\s*fence-peer\\s).*")));
 	}
 
-	private void addNode(String name, Forecast forecast, DebianUpgrade commands, List<String> agents)
+	private void addNode(String name, Forecast forecast, DebianUpgrade commands, List<String> agents, List<String> old)
 			throws IOException {
 		List<String> node = List.of(name);
 		if (draft.node(name).runs("corosync")) {
@@ -151,7 +176,7 @@ public final class StackUpgrade {
 		BuildProbe.tested(draft.cluster(), name).stream().filter(build -> build.handling() == BuildStep.Handling.RUN)
 				.forEach(build -> step.run(risk, node, build.call()));
 		step.run(risk, node, "sh steps/" + Procedure.BOOT_SERVICES);
-		StepBuilder reboot = draft.step(StepKind.REBOOT, "Reboot " + name);
+		StepBuilder reboot = draft.step(StepKind.REBOOT, "Reboot " + name).add(NewProgramCheck.ofInstalledSshd(name));
 		Reboot.add(draft, reboot, node);
 		agents.stream().filter(agent -> PackagedAgents.packageOf(Distribution.DEBIAN12, agent).isPresent())
 				.forEach(agent -> reboot.require(node, DebianUpgrade.agentTest(agent),
@@ -159,6 +184,10 @@ public final class StackUpgrade {
 		if (draft.isOffline() && draft.design().packages().contains("drbd-dkms")) {
 			reboot.require(node, "modinfo -F version drbd | grep -q '^9'", "DKMS has not built DRBD 9 for the new "
 					+ "kernel. Install drbd-dkms from LINBIT's repository for trixie, and reboot.");
+		}
+		if (!old.isEmpty()) {
+			// While the node has its mark, no later plan lets it join without this check.
+			reboot.add(NewProgramCheck.ofInstalledScheduler(name, old.getLast()));
 		}
 		reboot.activated(own).add(Marks.clear(node, Marks.UPGRADE));
 	}

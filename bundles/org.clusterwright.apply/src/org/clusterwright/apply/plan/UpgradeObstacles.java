@@ -73,8 +73,7 @@ record UpgradeObstacles(Draft draft) {
 
 		@Override
 		public void describe(DocumentBuilder out) {
-			out.run(Action.on(nodes), "sh << 'END'\n" + Scripts.resource(StackUpgrade.class, "upgrade.sh")
-					.replaceAll("(?m)^#.*\n", "").replace("\t", "  ") + "END");
+			out.run(Action.on(nodes), NewProgramCheck.forPasting(Scripts.resource(StackUpgrade.class, "upgrade.sh")));
 			out.text("The last line must be `end -`. Deal with every other line first. They mean:");
 			new TreeMap<>(OF_NODE).forEach((word, text) -> out.text("`" + word + "`: "
 					+ text.formatted("NODE", "DETAIL")));
@@ -98,6 +97,11 @@ record UpgradeObstacles(Draft draft) {
 	void checkCib(CibElement configuration) {
 		for (CibElement element : configuration.all()) {
 			dropped(element).forEach(what -> refuse("Pacemaker 3 does not support " + what, element));
+			if (becomesUnique(element, configuration)) {
+				draft.refuse(RefusalCode.UNSUPPORTED, "Pacemaker 3 makes " + element.id() + " globally unique, because "
+						+ "its clone-node-max is above 1, and would stop its running instances. Before the upgrade, "
+						+ "give it the meta attribute globally-unique=false, which keeps it as it is.");
+			}
 			if (element.tag().equals("primitive") || element.tag().equals("template")) {
 				String agent = agent(element);
 				if (PackagedAgents.packageOf(Distribution.DEBIAN12, agent).isPresent()
@@ -106,6 +110,18 @@ record UpgradeObstacles(Draft draft) {
 				}
 			}
 		}
+	}
+
+	/** By detect_unique() in Pacemaker 3's lib/pengine/complex.c. Rules and references are left to its scheduler. */
+	private static boolean becomesUnique(CibElement clone, CibElement configuration) {
+		return clone.tag().matches("clone|master") && meta(clone, configuration, "globally-unique").isEmpty()
+				&& meta(clone, configuration, "clone-node-max").orElse("1").matches("\\+?0*([2-9]|[1-9]\\d+)");
+	}
+
+	private static Optional<String> meta(CibElement resource, CibElement configuration, String name) {
+		return Stream.concat(Stream.of(resource), configuration.children("rsc_defaults"))
+				.flatMap(owner -> owner.pair("meta_attributes", name).stream()).map(pair -> pair.get("value"))
+				.findFirst();
 	}
 
 	static String agent(CibElement resource) {

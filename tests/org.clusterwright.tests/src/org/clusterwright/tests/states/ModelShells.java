@@ -177,6 +177,8 @@ final class ModelShells implements Shells.Login, Shells.Clock {
 			return result(true, ModelFiles.look(node, Texts.first("copy\" look /srv/?(\\w*)", script)));
 		} else if (script.startsWith("sh steps/44-copy-files.sh record ")) {
 			return result(true, node.files.getOrDefault(ModelFiles.RECORD + Texts.first("/srv/(\\w+)", script), ""));
+		} else if (script.contains("$sshd -t") || script.contains("--run --xml-file \"$work/cib\"")) {
+			return askForUpgrade(node, script);
 		} else if (script.contains("journalctl --quiet")) {
 			return result(true, "");
 		} else if (script.contains("CIB_file=$work/")) {
@@ -199,6 +201,14 @@ final class ModelShells implements Shells.Login, Shells.Clock {
 					"<action name=\"status\" />");
 		}
 		return result(new NodeCommands(cluster, node, script).run(), "");
+	}
+
+	/** Its answers have names such as "downloaded-sshd" and "new-scheduler". UpgradeScriptsTest runs the scripts. */
+	private NodeShell.Result askForUpgrade(Machine node, String script) {
+		String installed = node.isOld ? "old" : "new";
+		String answer = node.edited((script.contains("downloaded()") ? "downloaded" : installed)
+				+ (script.contains("$sshd -t") ? "-sshd" : "-scheduler"), "ok");
+		return result(answer.equals("ok") || answer.startsWith("Not checked"), answer);
 	}
 
 	private static NodeShell.Result lock(Machine node, String script) {

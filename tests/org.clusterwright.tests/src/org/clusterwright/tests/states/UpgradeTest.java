@@ -65,6 +65,37 @@ class UpgradeTest {
 		assertTrue(trial.cluster.trace.getLast().contains("Check its console"), trial.cluster.trace.getLast());
 	}
 
+	@ParameterizedTest
+	@ValueSource(strings = {"node1~downloaded-sshd", "node2~downloaded-sshd", "node1~downloaded-scheduler",
+		"node1~old-scheduler"})
+	void theNewProgramsAreAskedBeforeAnythingIsInstalled(String answer) {
+		assertTrue(objecting(OLD, answer).nodes.stream().allMatch(node -> node.isOld && node.runsPacemaker));
+	}
+
+	@Test
+	void aNodeWhoseSshdObjectsIsNotRebooted() {
+		assertEquals(0, objecting(OLD + ", .*~downloaded-sshd~ok~Not checked", "node2~new-sshd").node("node2").boots);
+	}
+
+	@Test
+	void aNodeWhoseSchedulerObjectsDoesNotJoin() {
+		Machine node = objecting(OLD, "node2~new-scheduler").node("node2");
+		assertTrue(!node.runsCorosync && node.files.keySet().stream().anyMatch(path -> path.endsWith("upgrade")));
+	}
+
+	@Test
+	void theLastOldNodeStaysIfTheNewSchedulerObjects() {
+		objecting("two, old-system node1", "node2~new-scheduler");
+	}
+
+	/** Asserts that the upgrade stops with the program's words, and that the old system still serves. */
+	private ModelCluster objecting(String state, String answer) {
+		ModelCluster cluster = trial(state + ", " + answer + "~ok~its objection / apply upgrade").cluster;
+		assertTrue(cluster.trace.getLast().contains("its objection"), cluster.trace.toString());
+		assertTrue(cluster.node("node1").isOld && cluster.node("node1").running.containsKey(ModelCluster.APP));
+		return cluster;
+	}
+
 	@Test
 	void aNodeThatWasUpgradedByHandIsLeftRunning() {
 		Trial trial = trial("two, old-system node1 / apply upgrade");
