@@ -11,7 +11,6 @@ import org.clusterwright.apply.guard.Guards;
 import org.clusterwright.apply.nodes.NodeShell;
 import org.clusterwright.apply.nodes.Refusal;
 import org.clusterwright.apply.nodes.RefusalCode;
-import org.clusterwright.apply.nodes.Scripts;
 import org.clusterwright.apply.nodes.Shells;
 import org.clusterwright.apply.step.Action;
 import org.clusterwright.apply.step.Draft;
@@ -21,6 +20,7 @@ import org.clusterwright.apply.step.Risk;
 import org.clusterwright.apply.step.Site;
 import org.clusterwright.apply.step.StepBuilder;
 import org.clusterwright.core.document.DocumentBuilder;
+import org.clusterwright.core.readiness.ReadinessScript;
 import org.clusterwright.model.effective.Packaging;
 
 /** Reboots nodes, and waits until they answer over a new connection. */
@@ -68,7 +68,7 @@ public final class Reboot implements Action {
 		boolean hasNine = draft.state().nodes().stream().flatMap(node -> DrbdCopies.on(node).stream())
 				.flatMap(copy -> copy.connections().stream()).anyMatch(peer -> peer.name().isPresent());
 		step.add(new NodeScript(Risk.NONE, nodes, "looking for DRBD in the kernel that boots next",
-				"major=" + (hasNine ? 9 : 8) + "\n" + Scripts.resource(Reboot.class, "next-kernel.sh")))
+				"major=" + (hasNine ? 9 : 8) + "\n" + ReadinessScript.nextKernel()))
 				.note("Stops before the reboot if the kernel that boots next lacks DRBD's module.");
 	}
 

@@ -8,6 +8,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 import org.clusterwright.model.catalog.DataLines;
@@ -53,6 +55,17 @@ public record AgentNeeds(String agent, Map<String, Effective<String>> parameters
 	public static List<String> ofAllAgents(String key) {
 		return FACTS.entrySet().stream().filter(fact -> fact.getKey().endsWith(" " + key))
 				.flatMap(fact -> fact.getValue().stream()).distinct().sorted().toList();
+	}
+
+	/** All facts under these keys, sorted by their type and key, which have a space between them. */
+	public static Map<String, List<String>> table(Set<String> keys) {
+		Map<String, List<String>> table = new TreeMap<>();
+		FACTS.forEach((name, values) -> {
+			if (keys.contains(name.substring(name.indexOf(' ') + 1))) {
+				table.put(name, List.copyOf(values));
+			}
+		});
+		return table;
 	}
 
 	/** Whether the table gives it one of these values under a key. */

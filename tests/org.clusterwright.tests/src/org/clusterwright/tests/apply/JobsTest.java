@@ -16,8 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-import org.clusterwright.apply.act.Reboot;
-import org.clusterwright.apply.nodes.Scripts;
 import org.clusterwright.apply.operate.ActionPlan;
 import org.clusterwright.apply.operate.ClusterActions;
 import org.clusterwright.apply.operate.ReadOnlyMark;
@@ -28,6 +26,7 @@ import org.clusterwright.apply.state.JournalEntry;
 import org.clusterwright.apply.step.Step;
 import org.clusterwright.apply.step.StepKind;
 import org.clusterwright.core.live.Place;
+import org.clusterwright.core.readiness.ReadinessScript;
 import org.clusterwright.tests.Designs;
 import org.clusterwright.tests.StartsPrograms;
 import org.clusterwright.tests.Tool;
@@ -310,7 +309,7 @@ class JobsTest {
 	void theNextKernelIsFoundOnEveryArchitecture(String files) {
 		assertEquals("the kernel 6.4.0-10 has DRBD 9\n", Tool.run(directory, Map.of(), "touch " + files
 				+ "; echo 9 > version; major=9; modinfo() { echo 9; }; grubby() { :; }\n"
-				+ Scripts.resource(Reboot.class, "next-kernel.sh").replaceAll("/sys/module/drbd/|/boot/", "./"), "sh",
+				+ ReadinessScript.nextKernel().replaceAll("/sys/module/drbd/|/boot/", "./"), "sh",
 				"-e").output());
 	}
 

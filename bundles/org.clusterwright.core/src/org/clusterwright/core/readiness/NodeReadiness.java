@@ -1,0 +1,82 @@
+package org.clusterwright.core.readiness;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+import org.clusterwright.core.logs.VisibleText;
+import org.clusterwright.core.readers.NodeMask;
+
+/**
+ * One node's answer.
+ *
+ * @param problem   why it could check nothing; or empty
+ * @param resources the primitives that it may get, by their IDs
+ */
+public record NodeReadiness(String problem, Map<String, Entry> resources, Readiness reboot) {
+	static final String ROW = "readiness\t";
+	static final String LAST_ROW = ROW + "end";
+
+	/**
+	 * @param top       the ID of its group or clone, or else its own
+	 * @param isUntested whether it is a server for whose settings no test is known
+	 * @param monitor   the time between its monitors, if it runs on this node and has any
+	 * @param questions those that were answered
+	 */
+	public record Entry(String id, String top, boolean isFenceDevice, boolean isUntested, Optional<Duration> monitor,
+			List<String> questions, Readiness readiness) {
+	}
+
+	public static NodeReadiness notChecked(String why) {
+		return new NodeReadiness(why, Map.of(), Readiness.notChecked(why));
+	}
+
+	/** Reads the rows of the script's second round. */
+	public static NodeReadiness read(String output, NodeMask mask) {
+		List<String[]> failures = rows(output, "problem", 1);
+		if (!failures.isEmpty()) {
+			return notChecked(VisibleText.of(mask.hide(failures.getFirst()[0])));
+		} else if (rows(output, "node", 1).isEmpty() || output.lines().noneMatch(LAST_ROW::equals)) {
+			return notChecked("the node's answer is incomplete");
+		}
+		Map<String, List<Readiness.Remark>> remarks = new HashMap<>();
+		for (String[] row : rows(output, "finding", 4)) {
+			Readiness.State state = row[1].equals(Readiness.State.NOT_READY.id()) ? Readiness.State.NOT_READY
+					: Readiness.State.NOT_CHECKED;
+			remarks.computeIfAbsent(row[0], id -> new ArrayList<>())
+					.add(new Readiness.Remark(state, row[2], VisibleText.of(mask.hide(row[3]))));
+		}
+		Map<String, Entry> resources = new LinkedHashMap<>();
+		for (String[] row : rows(output, "resource", 5)) {
+			Optional<Duration> monitor = Optional.of(row[3]).filter(seconds -> seconds.matches("[1-9]\\d{0,8}"))
+					.map(seconds -> Duration.ofSeconds(Long.parseLong(seconds)));
+			resources.put(row[0], new Entry(row[0], row[1], row[2].equals("fence"), row[2].equals("untested"), monitor,
+					row[4].isEmpty() ? List.of() : List.of(row[4].split(" ")),
+					new Readiness(remarks.getOrDefault(row[0], List.of()))));
+		}
+		return new NodeReadiness("", resources, new Readiness(remarks.getOrDefault("", List.of())));
+	}
+
+	static List<String[]> rows(String output, String kind, int fields) {
+		String start = ROW + kind + "\t";
+		return output.lines().filter(line -> line.startsWith(start))
+				.map(line -> line.substring(start.length()).split("\t", fields)).filter(row -> row.length == fields)
+				.toList();
+	}
+
+	/** For a primitive, or all that are in a group or clone. Empty if the node was not asked about it. */
+	public Optional<Readiness> of(String id) {
+		if (!problem.isEmpty()) {
+			return Optional.of(Readiness.notChecked(problem));
+		} else if (resources.containsKey(id)) {
+			return Optional.of(resources.get(id).readiness());
+		}
+		List<Entry> members = resources.values().stream().filter(entry -> entry.top().equals(id)).toList();
+		return members.isEmpty() ? Optional.empty() : Optional
+				.of(new Readiness(members.stream().flatMap(entry -> entry.readiness().remarks().stream()).toList()));
+	}
+}

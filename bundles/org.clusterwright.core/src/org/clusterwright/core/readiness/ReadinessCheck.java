@@ -1,0 +1,115 @@
+package org.clusterwright.core.readiness;
+
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+
+import org.clusterwright.core.readers.NodeMask;
+
+import com.google.gson.JsonArray;
+import com.google.gson.JsonObject;
+
+/**
+ * One check, in two rounds. Each node first answers for itself. Then it is told what the others' running resources
+ * use, and gives its verdict. A node that fails in any way is "not checked".
+ */
+public final class ReadinessCheck implements AutoCloseable {
+	/** The script ends a round by itself before this. */
+	public static final Duration ROUND = Duration.ofSeconds(35);
+
+	/** The way to one node's script. */
+	@FunctionalInterface
+	public interface Exchange {
+		/** @param request one line */
+		String answer(String request) throws IOException;
+	}
+
+	private final JsonObject request = new JsonObject();
+	private final Map<Exchange, Future<String>> looks = new ConcurrentHashMap<>();
+	private final ExecutorService threads = Executors
+			.newCachedThreadPool(Thread.ofPlatform().daemon().name("readiness").factory());
+
+	/** Also logs in at the fence devices that Pacemaker has not asked lately. */
+	public ReadinessCheck withFenceDevices() {
+		request.addProperty("login", true);
+		return this;
+	}
+
+	/** Asks only about these primitives. */
+	public ReadinessCheck only(Collection<String> ids) {
+		request.add("only", ReadinessScript.array(ids));
+		return this;
+	}
+
+	/** Judges a configuration that is not loaded yet. */
+	public ReadinessCheck planned(String cib) {
+		request.addProperty("cib", cib);
+		return this;
+	}
+
+	/** Starts a node's first round in the background, if it has not begun. */
+	public void begin(Exchange node) {
+		looks.computeIfAbsent(node, same -> threads.submit(() -> node.answer(request.toString())));
+	}
+
+	/** @param nodes by their names */
+	public ClusterReadiness finish(Map<String, ? extends Exchange> nodes, NodeMask mask) throws InterruptedIOException {
+		nodes.values().forEach(this::begin);
+		Map<String, String> firsts = new LinkedHashMap<>();
+		for (String name : nodes.keySet()) {
+			firsts.put(name, await(looks.get(nodes.get(name))));
+		}
+		// As texts, so that one node's answer cannot become a part of another's request.
+		JsonArray peers = ReadinessScript.array(firsts.values().stream()
+				.flatMap(first -> NodeReadiness.rows(first, "shared", 1).stream()).map(row -> row[0]).toList());
+		Map<String, Future<String>> verdicts = new LinkedHashMap<>();
+		firsts.forEach(
+				(name, first) -> verdicts.put(name, threads.submit(() -> verdict(nodes.get(name), first, peers))));
+		Map<String, NodeReadiness> answers = new LinkedHashMap<>();
+		for (String name : nodes.keySet()) {
+			answers.put(name, NodeReadiness.read(await(verdicts.get(name)), mask));
+		}
+		return new ClusterReadiness(Instant.now(), answers);
+	}
+
+	private String verdict(Exchange node, String first, JsonArray peers) throws IOException {
+		List<String[]> own = NodeReadiness.rows(first, "own", 1);
+		if (own.isEmpty()) {
+			return first;
+		}
+		JsonObject second = request.deepCopy();
+		second.addProperty("own", own.getFirst()[0]);
+		second.add("peers", peers);
+		return node.answer(second.toString());
+	}
+
+	private static String await(Future<String> answer) throws InterruptedIOException {
+		try {
+			return answer.get();
+		} catch (InterruptedException e) {
+			throw new InterruptedIOException("cancelled");
+		} catch (ExecutionException e) {
+			if (e.getCause() instanceof InterruptedIOException canceled) {
+				throw canceled;
+			} else if (e.getCause() instanceof IOException failure) {
+				return NodeReadiness.ROW + "problem\t" + failure.getMessage();
+			}
+			throw new IllegalStateException(e.getCause());
+		}
+	}
+
+	@Override
+	public void close() {
+		threads.shutdownNow();
+	}
+}

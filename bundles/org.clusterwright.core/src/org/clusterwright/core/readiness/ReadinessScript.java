@@ -1,0 +1,90 @@
+package org.clusterwright.core.readiness;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+
+import org.clusterwright.model.effective.AgentNeeds;
+import org.clusterwright.model.text.ShellQuote;
+
+import com.google.gson.JsonArray;
+import com.google.gson.JsonObject;
+import com.google.gson.JsonPrimitive;
+
+/** Joins the Python modules of this package into the one script that a node runs. Nothing is stored there. */
+public final class ReadinessScript {
+	/** In a bundle. */
+	public static final String NAME = "ready.sh";
+	/** Each comes after those that it imports. */
+	private static final List<String> MODULES = List.of("base", "cib", "inquiry", "files", "firewall", "network",
+			"servers", "databases", "guests", "storage", "unknown", "units", "agents", "fencing", "boot", "verdict",
+			"main");
+	private static final Set<String> FACTS = Set.of("is", "makes", "uses", "clients", "program", "bring", "unit");
+	/** EL8 has Python only for its own tools. */
+	private static final String FIND_PYTHON = "python=$(command -v /usr/bin/python3 || "
+			+ "command -v /usr/libexec/platform-python || command -v python3) || ";
+	private static final String NO_PYTHON = "the node has no Python 3";
+	private static final String END = "END-OF-READINESS";
+	private static final String SOURCE = source();
+
+	private ReadinessScript() {
+	}
+
+	private static String source() {
+		StringBuilder text = new StringBuilder();
+		for (String module : MODULES) {
+			resource("ready_" + module + ".py").lines().filter(line -> !line.startsWith("from ready_"))
+					.forEach(line -> text.append(line).append('\n'));
+		}
+		JsonObject facts = new JsonObject();
+		AgentNeeds.table(FACTS).forEach((key, values) -> facts.add(key, array(values)));
+		return text + "AGENT_FACTS = " + facts + "\nNEXT_KERNEL = " + new JsonPrimitive(nextKernel()) + "\n";
+	}
+
+	static JsonArray array(Collection<String> texts) {
+		JsonArray array = new JsonArray();
+		texts.forEach(array::add);
+		return array;
+	}
+
+	/** Shell commands that fail unless the next kernel has DRBD, at least of the major version in $major. */
+	public static String nextKernel() {
+		return resource("next-kernel.sh");
+	}
+
+	/** Shell commands that read {@link #program} from standard input, and then answer one request for each line. */
+	static String launcher() {
+		return FIND_PYTHON + "{ printf 'readiness\\tproblem\\t%s\\nreadiness\\tend\\n' '" + NO_PYTHON + "'; exit; }\n"
+				+ "exec \"$python\" -I -S -B -c 'import sys; exec(sys.stdin.buffer.read("
+				+ SOURCE.getBytes(StandardCharsets.UTF_8).length + ")); serve()'";
+	}
+
+	static String program() {
+		return SOURCE;
+	}
+
+	/** Shell commands that answer one request. A here-document could put its passwords into a temporary file. */
+	public static String answering(String request) {
+		return "printf '%s\\n' " + ShellQuote.single(SOURCE + request) + " | {\n" + launcher() + "\n}";
+	}
+
+	/** The whole file for a person to run. Python reads its part from that file, which works on a full disk too. */
+	public static String standalone() {
+		return "#!/bin/sh\n# Asks whether this node could start the cluster's resources; see --help.\n"
+				+ FIND_PYTHON + "{ echo 'not checked: " + NO_PYTHON + "'; exit; }\n"
+				+ "sed '1,/^: <</d; $d' \"$0\" | \"$python\" -I -S -B - \"$@\"\nexit\n# shellcheck disable=SC2317\n"
+				+ ": <<'" + END + "'\n" + SOURCE + "sys.exit(by_hand(sys.argv[1:]))\n" + END + "\n";
+	}
+
+	private static String resource(String name) {
+		try (InputStream in = ReadinessScript.class.getResourceAsStream(name)) {
+			return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+		} catch (IOException e) {
+			throw new UncheckedIOException(e);
+		}
+	}
+}

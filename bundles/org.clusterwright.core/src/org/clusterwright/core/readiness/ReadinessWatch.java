@@ -1,0 +1,109 @@
+package org.clusterwright.core.readiness;
+
+import java.io.InterruptedIOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.RejectedExecutionException;
+
+import org.clusterwright.core.readers.NodeMask;
+import org.clusterwright.remote.HostLink;
+
+/** Keeps the last answers of a cluster's nodes, over connections that somebody else keeps. For any thread. */
+public final class ReadinessWatch implements AutoCloseable {
+	/** The check runs servers' tests and logs in at BMCs, which is too much for every refresh. */
+	private static final Duration INTERVAL = Duration.ofMinutes(5);
+
+	private final InstantSource clock;
+	private final Runnable changed;
+	private final Map<HostLink, LinkExchange> exchanges = new HashMap<>();
+	private final Set<String> known = new HashSet<>();
+	private ReadinessCheck check = new ReadinessCheck().withFenceDevices();
+	private ClusterReadiness latest = ClusterReadiness.NONE;
+	private Instant due = Instant.MIN;
+	private boolean isBusy;
+	private boolean isClosed;
+
+	/** @param changed called on any thread when a check has ended */
+	public ReadinessWatch(InstantSource clock, Runnable changed) {
+		this.clock = clock;
+		this.changed = changed;
+	}
+
+	/** Lets a node begin with the next check while the others are still being found. */
+	public synchronized void begin(HostLink link) {
+		if (!isClosed) {
+			check.begin(exchanges.computeIfAbsent(link, LinkExchange::new));
+		}
+	}
+
+	/** Starts a check in the background if one is due, or if one of these nodes has never been asked. */
+	public synchronized void refresh(Map<String, HostLink> nodes) {
+		boolean isDue = !clock.instant().isBefore(due) || !known.containsAll(nodes.keySet());
+		if (isBusy || isClosed || nodes.isEmpty() || !isDue) {
+			return;
+		}
+		isBusy = true;
+		due = clock.instant().plus(INTERVAL);
+		known.addAll(nodes.keySet());
+		nodes.values().forEach(this::begin);
+		Map<String, LinkExchange> named = new LinkedHashMap<>();
+		nodes.forEach((name, link) -> named.put(name, exchanges.get(link)));
+		ReadinessCheck begun = check;
+		Thread.ofPlatform().daemon().name("readiness").start(() -> finish(begun, named));
+	}
+
+	private void finish(ReadinessCheck begun, Map<String, LinkExchange> nodes) {
+		ClusterReadiness answers = ClusterReadiness.NONE;
+		try {
+			answers = begun.finish(nodes, new NodeMask());
+		} catch (InterruptedIOException | RejectedExecutionException e) {
+			// It has been closed.
+		} finally {
+			endCheck();
+			synchronized (this) {
+				latest = answers;
+				isBusy = false;
+			}
+			changed.run();
+		}
+	}
+
+	private void endCheck() {
+		List<LinkExchange> open;
+		synchronized (this) {
+			open = List.copyOf(exchanges.values());
+			exchanges.clear();
+			check.close();
+			check = new ReadinessCheck().withFenceDevices();
+		}
+		open.forEach(LinkExchange::close);
+	}
+
+	/** Has the next {@link #refresh} start a check. */
+	public synchronized void askAgain() {
+		due = Instant.MIN;
+	}
+
+	public synchronized boolean isBusy() {
+		return isBusy;
+	}
+
+	public synchronized ClusterReadiness latest() {
+		return latest;
+	}
+
+	@Override
+	public void close() {
+		synchronized (this) {
+			isClosed = true;
+		}
+		endCheck();
+	}
+}

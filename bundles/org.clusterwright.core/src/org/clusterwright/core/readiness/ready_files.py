@@ -1,0 +1,206 @@
+"""Questions about files, programs, accounts and room. An account is USER, or USER:GROUP:GROUP."""
+import grp
+import itertools
+import os
+import pwd
+import re
+import stat
+from typing import List, Set, Tuple
+from ready_base import BAD, ELSEWHERE, OK, Answer, ancestors, mount_of, once, query, run
+from ready_cib import Cib
+from ready_inquiry import GUESS, LIKELY, Inquiry, answer_to, is_pending, on_path, question, resolved
+
+LEAST_FREE_BYTES = 1 << 20
+VERBS = {"r": "read", "w": "write to", "x": "run or enter"}
+
+
+@once
+def identity(account: str) -> Tuple[int, Set[int]]:
+    """Root's for an account that does not exist, since that has a question of its own."""
+    user, *groups = account.split(":")
+    try:
+        entry = pwd.getpwuid(int(user)) if user.isdigit() else pwd.getpwnam(user or "root")
+        more = {int(name) if name.isdigit() else grp.getgrnam(name).gr_gid for name in groups}
+        return entry.pw_uid, set(os.getgrouplist(entry.pw_name, entry.pw_gid)) | more
+    except KeyError:
+        return 0, set()
+
+
+@once
+def own_rights(path: str, account: str) -> str:
+    uid, groups = identity(account)
+    found = os.stat(path)
+    if uid == 0 or uid != found.st_uid and has_acl(path):
+        return "rwx" if found.st_mode & 0o111 or stat.S_ISDIR(found.st_mode) else "rw"
+    bits = found.st_mode >> (6 if uid == found.st_uid else 3 if found.st_gid in groups else 0)
+    return "".join(right for right, bit in (("r", 4), ("w", 2), ("x", 1)) if bits & bit)
+
+
+def has_acl(path: str) -> bool:
+    try:
+        return any("acl" in name for name in os.listxattr(path))
+    except OSError:
+        return False
+
+
+def look_at(path: str, account: str, wanted: str) -> Answer:
+    real = resolved(path)
+    try:
+        os.stat(path)
+    except (FileNotFoundError, NotADirectoryError) as failure:
+        return Answer(BAD, f"{path}{' -> ' + real if os.path.islink(path) else ''}: {failure.strerror}")
+    for place, rights in [(each, "x") for each in ancestors(real)[:0:-1]] + [(real, wanted)]:
+        for right in sorted(set(rights) - set(own_rights(place, account))):
+            found = os.stat(place)
+            return Answer(BAD, f"{account.split(':')[0] or 'root'} may not {VERBS[right]} {place}, which has the mode "
+                          f"{found.st_mode & 0o7777:o} and the owner {found.st_uid}:{found.st_gid}")
+    return Answer(OK, "", {"mount": mount_of(real).point})
+
+
+@question("path")
+def ask_path(cib: Cib, path: str, account: str = "", rights: str = "") -> Answer:
+    if is_pending(cib, path):
+        return Answer(ELSEWHERE, path)
+    answer = on_path(resolved(path), lambda: look_at(path, account, rights))
+    if answer.state == OK and "w" in rights and not path.startswith("/dev/"):
+        room = answer_to(cib, "room", answer.facts["mount"])
+        return answer if room.state == OK else room
+    return answer
+
+
+@question("output")
+def ask_output(cib: Cib, path: str, account: str = "") -> Answer:
+    """A file that is created if need be, but not its directory."""
+    if is_pending(cib, path) or on_path(path, lambda: os.path.exists(path)):
+        return ask_path(cib, path, account, "w")
+    return ask_path(cib, os.path.dirname(path), account, "wx")
+
+
+@question("room")
+def ask_room(cib: Cib, point: str) -> Answer:
+    found = on_path(point, lambda: os.statvfs(point))
+    if "ro" in mount_of(point).options:
+        return Answer(BAD, f"the file system at {point} is mounted read-only")
+    free = found.f_bavail * found.f_frsize
+    if free < min(LEAST_FREE_BYTES, found.f_blocks * found.f_frsize // 20):
+        return Answer(BAD, f"the file system at {point} is full")
+    if found.f_files > 0 and found.f_favail < 8:
+        return Answer(BAD, f"the file system at {point} has run out of inodes")
+    return Answer(OK)
+
+
+def located(*names: str) -> str:
+    """The first of these programs that exists, or else the first name."""
+    for name in names:
+        for folder in [""] if "/" in name else os.environ["PATH"].split(":"):
+            if os.path.isfile(os.path.join(folder, name)):
+                return os.path.join(folder, name)
+    return names[0]
+
+
+def first_line(path: str) -> bytes:
+    def head() -> bytes:
+        if not os.path.isfile(path):
+            return b""
+        with open(path, "rb") as file:
+            return file.readline(256)
+    return on_path(path, head)
+
+
+def is_binary(path: str) -> bool:
+    return first_line(path).startswith(b"\x7fELF")
+
+
+def interpreter(path: str) -> str:
+    """Empty unless it is a script. A carriage return is part of the name, as it is for the kernel."""
+    line = os.fsdecode(first_line(path))
+    words: List[str] = re.findall(r"[^ \t\n]+", line[2:]) if line.startswith("#!") else []
+    if len(words) > 1 and words[0].endswith("/env") and re.match(r"\w[^=]*$", words[1]):
+        return words[1]
+    return words[0] if words else ""
+
+
+@question("program")
+def ask_program(cib: Cib, names: str, account: str = "") -> Answer:
+    """One of several names, with "|" between them, is enough."""
+    path = located(*names.split("|"))
+    if not path.startswith("/"):
+        return Answer(BAD, names.replace("|", " or ") + ": command not found")
+    answer = ask_path(cib, path, account, "x")
+    if answer.state != OK:
+        return answer
+    if "noexec" in mount_of(resolved(path)).options:
+        return Answer(BAD, f"{path} is on a file system that is mounted with noexec")
+    if not first_line(path):
+        return Answer(BAD, f"{path} is empty, or no file")
+    shell = interpreter(path)
+    if shell.startswith("/") and ask_path(cib, shell, account, "x").state == BAD or shell.endswith("\r"):
+        return Answer(BAD, f"{path}: bad interpreter {shell!r}")
+    return answer
+
+
+@question("libraries")
+def ask_libraries(cib: Cib, path: str) -> Answer:
+    missing = [line for line in run(["ldd", path])[1].splitlines() if "not found" in line]
+    return Answer(BAD, f"{path}: {missing[0]}") if missing else Answer(OK)
+
+
+@question("account")
+def ask_account(cib: Cib, name: str, table: str) -> Answer:
+    try:
+        number = name if name.isdigit() else pwd.getpwnam(name).pw_uid if table == "user" else grp.getgrnam(name).gr_gid
+    except KeyError:
+        return Answer(BAD, f"there is no {table} {name}")
+    return Answer(OK, "", {"id": str(number)})
+
+
+@question("owner")
+def ask_owner(cib: Cib, name: str, table: str, number: str, point: str) -> Answer:
+    own = ask_account(cib, name, table).facts.get("id", number)
+    if own != number:
+        return Answer(BAD, f"the {table} {name} has the ID {own}, but its files in {point} belong to {number}")
+    return Answer(OK)
+
+
+@once
+def owners(point: str) -> Set[Tuple[int, int, bool]]:
+    """Of a sample of the files: the user, the group, and whether the group has more rights than others."""
+    def sample() -> Set[Tuple[int, int, bool]]:
+        found, waiting = set(), [point]
+        for path in itertools.islice(waiting, 300):
+            try:
+                each = os.lstat(path)
+                found.add((each.st_uid, each.st_gid, bool(each.st_mode >> 3 & ~each.st_mode & 7)))
+                if stat.S_ISDIR(each.st_mode):
+                    with os.scandir(path) as entries:
+                        waiting.extend(entry.path for entry in itertools.islice(entries, 40))
+            except FileNotFoundError:
+                pass
+        return found
+    return on_path(point, sample)
+
+
+def need_account(inquiry: Inquiry, account: str, weight: str = LIKELY, share: bool = False) -> bool:
+    """It must exist, with the IDs that its files on the cluster's storage have."""
+    user, *groups = account.split(":")
+    for group in groups:
+        inquiry.ask(weight, "account", group, "group", share=share)
+    if user in ("", "root") or not inquiry.ask(weight, "account", user, "user", share=share):
+        return user in ("", "root")
+    uid, gids = identity(account)
+    for storage in inquiry.cib.before(inquiry.resource) if inquiry.runs_here and uid else []:
+        for point in storage.makes():
+            for owner, gid, counts in owners(point):
+                if owner == uid:
+                    inquiry.ask(GUESS, "owner", user, "user", str(uid), point, share=True)
+                elif gid in gids and counts:
+                    inquiry.ask(GUESS, "owner", grp.getgrgid(gid).gr_name, "group", str(gid), point, share=True)
+    return True
+
+
+@question("module")
+def ask_module(cib: Cib, name: str) -> Answer:
+    if os.path.exists("/sys/module/" + name):
+        return Answer(OK)
+    code, said = query(["modprobe", "--dry-run", "--", name])
+    return Answer(BAD if code else OK, said if code else "")

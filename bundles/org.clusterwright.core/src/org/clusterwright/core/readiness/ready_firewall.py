@@ -1,0 +1,213 @@
+"""Follows a client's first packet through the rules that the kernel has loaded."""
+import glob
+import ipaddress
+import json
+import os
+import re
+from typing import Any, Dict, List, NamedTuple, Optional, Set, Tuple
+from ready_base import BAD, OK, Answer, NotChecked, digest, once, query, read
+from ready_cib import Cib
+from ready_files import located
+from ready_inquiry import question, words_of
+
+
+class Match(NamedTuple):
+    field: str
+    # Names, numbers, subnets, and ranges as FIRST-LAST.
+    values: List[str]
+    is_negated: bool
+
+
+class Rule(NamedTuple):
+    matches: List[Match]
+    verdict: str
+    chain: str
+
+
+class Table(NamedTuple):
+    name: str
+    family: str
+    chains: Dict[str, List[Rule]]
+    # The policy of each chain that incoming packets enter.
+    inputs: Dict[str, str]
+
+
+def nft_values(value: Any, sets: Dict[str, Any]) -> List[str]:
+    if isinstance(value, list):
+        return [each for part in value for each in nft_values(part, sets)]
+    if not isinstance(value, dict):
+        return nft_values(sets[value], sets) if value in sets else [str(value)]
+    if "prefix" in value:
+        return ["{addr}/{len}".format(**value["prefix"])]
+    if "range" in value:
+        return ["{}-{}".format(*value["range"])]
+    return nft_values(value.get("set", value.get("elem", value.get("val", "?"))), sets)
+
+
+def nft_matches(left: Any, operator: str, values: List[str]) -> List[Match]:
+    source = next(iter(left.values())) if isinstance(left, dict) else {}
+    if not isinstance(source, dict) or operator not in ("==", "!=", "in") or "?" in values:
+        return [Match("other", [json.dumps(left)] + values, False)]
+    field = source.get("field", source.get("key", "other"))
+    field = {"l4proto": "protocol", "nexthdr": "protocol", "iifname": "iif"}.get(field, field)
+    header = source.get("protocol", "th")
+    implied = Match("family" if header in ("ip", "ip6") else "protocol", [header], False)
+    return [Match(field, values, operator == "!=")] + ([] if header in ("th", "ether") else [implied])
+
+
+def nft_rules(statements: List[Any], sets: Dict[str, Any], matches: List[Match]) -> List[Rule]:
+    for statement in statements:
+        name, value = next(iter(statement.items())) if isinstance(statement, dict) else ("xt", statement)
+        if name == "match":
+            matches = matches + nft_matches(value["left"], value["op"], nft_values(value["right"], sets))
+        elif name == "vmap":
+            pairs = sets.get(value["data"], []) if isinstance(value["data"], str) else value["data"]["set"]
+            return [rule for key, verdict in pairs for rule in nft_rules(
+                [verdict], sets, matches + nft_matches(value["key"], "==", nft_values(key, sets)))]
+        elif name in ("accept", "drop", "reject", "return", "jump", "goto"):
+            return [Rule(matches, name, value["target"] if name in ("jump", "goto") else "")]
+        elif name not in ("counter", "log"):
+            matches = matches + [Match("other", [name], False)]
+    return []
+
+
+def nft_tables(listing: str) -> List[Table]:
+    tables: Dict[str, Table] = {}
+    sets: Dict[str, Dict[str, Any]] = {}
+    for entry in json.JSONDecoder().raw_decode(listing[listing.index("{"):])[0]["nftables"]:
+        kind, item = next(iter(entry.items()))
+        name = "{} {}".format(item.get("family"), item.get("table"))
+        table = tables.setdefault(name, Table(name, item.get("family"), {}, {}))
+        if kind in ("set", "map"):
+            sets.setdefault(name, {})["@" + item["name"]] = item.get("elem", [])
+        elif kind == "chain" and item.get("hook") in ("input", "prerouting") and item.get("type") == "filter":
+            table.inputs[item["name"]] = item.get("policy", "accept")
+        elif kind == "rule":
+            table.chains.setdefault(item["chain"], []).extend(nft_rules(item["expr"], sets.get(name, {}), []))
+    return list(tables.values())
+
+
+def iptables_table(listing: str, family: str) -> Table:
+    fields = {"-p": "protocol", "--dport": "dport", "--dports": "dport", "-d": "daddr", "-s": "saddr", "-i": "iif",
+              "--state": "state", "--ctstate": "state"}
+    table = Table(family + " filter", family, {}, {})
+    for words in map(words_of, listing.splitlines()):
+        if words[:1] == [":INPUT"]:
+            table.inputs["INPUT"] = words[1].lower()
+        matches: List[Match] = []
+        for before, name, value in zip(words[1:], words[2:], words[3:]) if words[:1] == ["-A"] else ():
+            if name in ("-j", "-g"):
+                is_final = value in ("ACCEPT", "DROP", "REJECT", "RETURN")
+                verdict = value.lower() if is_final else "jump" if name == "-j" else "goto"
+                table.chains.setdefault(words[1], []).append(Rule(matches, verdict, value))
+                break
+            if name.startswith("-") and name not in ("-m", "--comment"):
+                values = (value.replace(":", "-") if "port" in name else value).lower().split(",")
+                matches.append(Match(fields.get(name, name), values, before == "!"))
+    return table
+
+
+def listed(*command: str) -> str:
+    code, said = query(command)
+    if code:
+        raise NotChecked("the firewall's rules cannot be read: " + said)
+    return said
+
+
+@once
+def firewall_tables() -> List[Table]:
+    """Asking for the rules of a kernel module that is not loaded would load it."""
+    tables: List[Table] = []
+    is_module = glob.glob(f"/lib/modules/{os.uname().release}/kernel/net/netfilter/nf_tables.ko*")
+    has_nft = os.path.exists("/sys/module/nf_tables") or not is_module
+    if has_nft and "/" in located("nft"):
+        tables = nft_tables(listed("nft", "--json", "list", "ruleset"))
+    for family in ("ip", "ip6"):
+        own = [table for table in tables if table.name == family + " filter" and "INPUT" in table.inputs]
+        save = located(family + "tables-nft-save", family + "tables-save")
+        # nft does not show what the rules of iptables match.
+        if has_nft and "/" in save and (own or "/" not in located("nft")):
+            tables = [table for table in tables if table not in own]
+            tables.append(iptables_table(listed(save, "-t", "filter"), family))
+        if "filter" in read(f"/proc/net/{family}_tables_names"):
+            save = located(family + "tables-legacy-save", family + "tables-save")
+            tables.append(iptables_table(listed(save, "-t", "filter"), family))
+    return tables
+
+
+class Packet:
+    """Its sender is not known, so a rule may apply for sure, or only perhaps."""
+
+    def __init__(self, protocol: str, port: str, address: str) -> None:
+        self.fields = {"protocol": protocol, "dport": port, "daddr": address, "state": "new",
+                       "family": "ip6" if ":" in address else "ip"}
+        # Rules that may let it in without naming its port, and rules that may stop it by its port.
+        self.loopholes: Set[str] = set()
+        self.hurdles: Set[str] = set()
+
+    def meets(self, match: Match) -> Optional[bool]:
+        own = self.fields.get(match.field, "")
+        if match.field == "iif" and match.values == ["lo"]:
+            return match.is_negated
+        if not own:
+            return None
+        return any(self.is_among(match.field, own, value) for value in match.values) != match.is_negated
+
+    @staticmethod
+    def is_among(field: str, own: str, value: str) -> bool:
+        first, last = value.split("-")[0], value.split("-")[-1]
+        if field == "dport":
+            return int(first) <= int(own) <= int(last)
+        if field == "daddr":
+            low, high = (ipaddress.ip_network(end, strict=False) for end in (first, last))
+            return int(low[0]) <= int(ipaddress.ip_address(own)) <= int(high[-1])
+        return own == {"6": "tcp", "17": "udp"}.get(value, value)
+
+    def follow(self, table: Table, chain: str, doubts: Tuple[Match, ...] = (), is_named: bool = False) -> str:
+        """Return "accept" if it is meant to get in, "drop" if not, and nothing if the chain leaves that open."""
+        for rule in table.chains.get(chain, []):
+            outcomes = [self.meets(match) for match in rule.matches]
+            if False in outcomes:
+                continue
+            unsure = tuple(match for match, outcome in zip(rule.matches, outcomes) if outcome is None)
+            names_port = is_named or any(match.field == "dport" for match in rule.matches)
+            # Each node has its own names for NICs, and admits other single peers.
+            mark = digest(re.sub(r"'[\d.]+(/32)?'", "", str([each for each in doubts + unsure if each.field != "iif"])))
+            verdict = rule.verdict
+            if verdict in ("jump", "goto"):
+                verdict = self.follow(table, rule.chain, doubts + unsure, names_port)
+                if verdict == "accept":
+                    return verdict
+            elif verdict == "accept" and (names_port or not doubts + unsure):
+                return verdict
+            if verdict in ("drop", "reject") and not unsure:
+                return "drop"
+            if verdict in ("drop", "reject") and names_port:
+                self.hurdles.add(mark)
+            elif verdict == "accept" or unsure and (verdict == "return" or rule.verdict == "goto" and not verdict):
+                self.loopholes.add(mark)
+            if not unsure and rule.verdict != "jump":
+                break
+        return ""
+
+
+@question("firewall")
+def ask_firewall(cib: Cib, port: str, protocol: str, address: str) -> Answer:
+    packet = Packet(protocol, port, address)
+    for table in firewall_tables():
+        for chain, policy in table.inputs.items() if table.family in ("inet", packet.fields["family"]) else ():
+            packet.loopholes.clear()
+            if (packet.follow(table, chain) or policy) == "drop":
+                return Answer(BAD, f"the firewall closes {protocol} port {port}, in the chain {chain} of the table "
+                              + table.name, {"loopholes": " ".join(packet.loopholes)})
+    return Answer(OK, "", {"hurdles": " ".join(sorted(packet.hurdles)), "loopholes": all_loopholes(protocol, address)})
+
+
+@once
+def all_loopholes(protocol: str, address: str) -> str:
+    """No rule opens port 0, so such a packet meets them all."""
+    packet = Packet(protocol, "0", address)
+    for table in firewall_tables():
+        for chain in table.inputs:
+            packet.follow(table, chain)
+    return " ".join(packet.loopholes)

@@ -1,0 +1,126 @@
+"""What guests and containers need on their host."""
+import glob
+import json
+import os
+import re
+from xml.etree import ElementTree
+from ready_base import BAD, OK, UNKNOWN, Answer, NotChecked, query, read, run
+from ready_cib import Cib, is_true
+from ready_files import located
+from ready_inquiry import GUESS, HINT, LIKELY, Inquiry, question, words_of
+from ready_servers import complaint, test_configuration
+
+
+@question("memory")
+def ask_memory(cib: Cib, size: str) -> Answer:
+    total = sum(map(int, re.findall(r"(?:Mem|Swap)Total: +(\d+)", read("/proc/meminfo")))) << 10
+    if int(size) > total:
+        return Answer(BAD, f"it needs {int(size) >> 20} MiB of memory, and the node has {total >> 20} MiB")
+    return Answer(OK)
+
+
+@question("libvirt")
+def ask_libvirt(cib: Cib, network: str) -> Answer:
+    """By its files, because a connection would start its daemon."""
+    if not glob.glob("/run/libvirt/libvirt-sock") + glob.glob("/run/libvirt/virtqemud-sock"):
+        return Answer(BAD, "libvirt has no socket in /run/libvirt")
+    folders = ("/run/libvirt/network", "/etc/libvirt/qemu/networks/autostart")
+    if network and not any(network + ".xml" in os.listdir(folder) for folder in folders if os.path.isdir(folder)):
+        return Answer(BAD, f"libvirt's network {network} is not active")
+    return Answer(OK)
+
+
+@question("machine")
+def ask_machine(cib: Cib, machine: str, emulator: str) -> Answer:
+    if not re.match("(qemu|kvm)", os.path.basename(emulator)) or not emulator.startswith("/usr/"):
+        raise NotChecked(f"{emulator} is not the system's QEMU")
+    code, said = run([emulator, "-machine", "help"])
+    return Answer(OK) if machine in said.split() else Answer(BAD, said if code else f"{emulator} has no {machine}")
+
+
+def need_guest(inquiry: Inquiry) -> None:
+    path = inquiry.resource.parameters.get("config", "")
+    # The cluster may start libvirt and its networks, and the agent does with start_resources.
+    is_started_later = is_true(inquiry.resource.parameters.get("start_resources", "")) or any(
+        not each.facts("is") for each in inquiry.waiting)
+    inquiry.ask(HINT if is_started_later else GUESS, "libvirt", "")
+    inquiry.ask(LIKELY, "path", path)
+    text = inquiry.text(path)
+    if text is None or os.path.exists(path):
+        # The test driver parses it in virsh's own memory.
+        test_configuration(inquiry, located("virsh"), lambda: path if text is None else guest_complaint(path))
+    try:
+        domain = ElementTree.fromstring(text or "")
+    except ElementTree.ParseError:
+        return
+    if domain.get("type") == "kvm":
+        inquiry.ask(LIKELY, "path", "/dev/kvm")
+    for memory in domain.iterfind("memory"):
+        unit = 1024 ** "BKMGT".index(memory.get("unit", "K")[0].upper())
+        inquiry.ask(LIKELY, "memory", str(int(memory.text or 0) * unit))
+    for file in domain.findall("os/loader") + domain.findall("os/kernel") + domain.findall("os/initrd"):
+        inquiry.ask(LIKELY, "path", file.text or "/")
+    emulator = domain.findtext("devices/emulator", "")
+    if emulator and inquiry.ask(LIKELY, "program", emulator):
+        for system in domain.iterfind("os/type[@machine]"):
+            inquiry.ask(LIKELY, "machine", system.get("machine", ""), emulator)
+    for source in domain.iterfind("devices/disk/source"):
+        if source.get("startupPolicy", "mandatory") == "mandatory":
+            disk = source.get("dev", source.get("file", ""))
+            if disk:
+                inquiry.ask(LIKELY, "device" if disk.startswith("/dev/") else "path", disk)
+            else:
+                inquiry.note(HINT, "device", "pool", Answer(UNKNOWN, "a disk is in a pool, or on the network"))
+    for source in domain.iterfind("devices/interface/source"):
+        if source.get("network"):
+            inquiry.ask(HINT if is_started_later else GUESS, "libvirt", source.get("network", ""))
+        elif source.get("bridge") or source.get("dev"):
+            inquiry.ask(LIKELY, "nic", source.get("bridge", source.get("dev", "")))
+
+
+def guest_complaint(path: str) -> str:
+    said = complaint(run(["virsh", "-c", "test:///default", "define", "--file", path]), "^error", "Failed to def")
+    # That driver lacks features which QEMU's has.
+    if re.search("(?i)unsupported conf|not supported|capabilities|hypervisor", said) and "unknown" not in said:
+        raise NotChecked("only QEMU's driver could judge its definition: " + said)
+    return said
+
+
+@question("image")
+def ask_image(cib: Cib, image: str, engine: str) -> Answer:
+    if engine == "docker":
+        # A connection to its socket would start it.
+        if not os.path.exists("/run/docker.pid"):
+            raise NotChecked("docker is not running")
+        code, said = query(["docker", "image", "inspect", "--format", "found", "--", image])
+        return Answer(OK) if code == 0 else Answer(BAD if "No such image" in said else UNKNOWN, said)
+    # Every command of podman writes to its store.
+    settings = re.sub("#.*", "", read("/etc/containers/storage.conf") or read("/usr/share/containers/storage.conf"))
+    stores = re.findall('"(/[^"]*)"', settings) + ["/var/lib/containers/storage"]
+    if os.geteuid() != 0 or any(map(cib.is_pending, stores)):
+        raise NotChecked("podman's images cannot be read")
+    name = image if ":" in image.split("/")[-1] else image + ":latest"
+    for index in [path for store in stores for path in glob.glob(store + "/*-images/images.json")]:
+        for entry in json.loads(read(index)):
+            names = [form for each in entry.get("names", []) for form in (each, each.replace("/library/", "/"))]
+            if any(("/" + each).endswith("/" + name) for each in names) or entry["id"].startswith(image) \
+                    or "@" in image and image.split("@")[1] in json.dumps(entry):
+                return Answer(OK)
+    return Answer(BAD, f"podman has no image {image}")
+
+
+def need_container(inquiry: Inquiry) -> None:
+    values = inquiry.resource.parameters
+    if inquiry.ask(LIKELY, "program", inquiry.resource.type):
+        weight = HINT if is_true(values.get("allow_pull", "")) else LIKELY
+        inquiry.ask(weight, "image", values.get("image", ""), inquiry.resource.type)
+    words = words_of(re.sub(r"(--volume|--publish|--env-file)=", r"\1 ", values.get("run_opts", "")))
+    for name, value in zip(words, words[1:]):
+        source = value.split(":")[0]
+        if name in ("-v", "--volume", "--env-file") and source.startswith("/"):
+            if source not in values.get("mount_points", "").split(","):
+                inquiry.ask(GUESS, "path", source)
+        elif name in ("-p", "--publish") and ":" in value:
+            host, _, port = value.rpartition(":")[0].rpartition(":")
+            # Its packets are forwarded, and pass none of the rules for input.
+            inquiry.ask(GUESS, "port", port, "udp" if value.endswith("/udp") else "tcp", host.strip("[]") or "0.0.0.0")

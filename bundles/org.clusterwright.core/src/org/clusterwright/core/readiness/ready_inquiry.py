@@ -1,0 +1,166 @@
+"""Collects the questions about one resource, with this node's answers."""
+import glob
+import os
+import re
+import shlex
+from typing import Callable, Dict, List, NamedTuple, Optional, Set
+from ready_base import BAD, ELSEWHERE, FILE_SECONDS, OK, PROGRAM_SECONDS, UNKNOWN, Answer, NotChecked, Result
+from ready_base import learn_secrets, limited, mount_of, once, read
+from ready_cib import Cib, Resource
+
+# When a failed question means "not ready".
+SURE = "always"
+LIKELY = "unless the active node fails it too"
+GUESS = "if the active node passes it"
+HINT = "never"
+
+Question = Callable[..., Answer]
+QUESTIONS: Dict[str, Question] = {}
+HUNG_MOUNTS: Set[str] = set()
+MOST_FILES = 2000
+
+
+class Item(NamedTuple):
+    kind: str
+    # These leave the node as they are, and so must hold no secret.
+    subject: List[str]
+    weight: str
+    # Whether only the active node can know of it, so that the others are asked afterward.
+    is_shared: bool
+    answer: Answer
+
+
+def question(kind: str) -> Callable[[Question], Question]:
+    """Register a function of the CIB and some texts. It runs once for the same texts, and within a time limit."""
+    def register(function: Question) -> Question:
+        QUESTIONS[kind] = function
+        return function
+    return register
+
+
+def on_path(path: str, work: Callable[[], Result]) -> Result:
+    """Wait only once for a mount that hangs."""
+    point = mount_of(path).point
+    if point in HUNG_MOUNTS:
+        raise NotChecked(f"the mount at {point} does not answer")
+    try:
+        return limited(work, FILE_SECONDS, path)
+    except NotChecked:
+        HUNG_MOUNTS.update({point} - {"/"})
+        raise
+
+
+@once
+def resolved(path: str) -> str:
+    return on_path(path, lambda: os.path.realpath(path))
+
+
+def is_pending(cib: Cib, path: str) -> bool:
+    return path.startswith("/") and (cib.is_pending(path) or cib.is_pending(resolved(path)))
+
+
+def attempted(work: Callable[[], Answer]) -> Answer:
+    try:
+        return work()
+    except NotChecked as failure:
+        return Answer(UNKNOWN, str(failure))
+    except OSError as failure:
+        return Answer(UNKNOWN, f"{failure.filename}: {failure.strerror}")
+    except Exception as failure:
+        # The text of the exception could quote a secret.
+        return Answer(UNKNOWN, f"something could not be read ({type(failure).__name__})")
+
+
+@once
+def answer_to(cib: Cib, kind: str, *subject: str) -> Answer:
+    return attempted(lambda: limited(lambda: QUESTIONS[kind](cib, *subject), PROGRAM_SECONDS + 1, subject[0]))
+
+
+def words_of(line: str) -> List[str]:
+    try:
+        return shlex.split(line) if re.search("[\"'\\\\]", line) else line.split()
+    except ValueError:
+        return line.split()
+
+
+def option(words: List[str], name: str, usual: str = "") -> str:
+    """The last value of an option on a command line."""
+    for word, following in zip(words, words[1:] + [""]):
+        if word == name:
+            usual = following
+        elif word.startswith(name + "=" if len(name) > 2 else name):
+            usual = word[len(name):].lstrip("=")
+    return usual
+
+
+class Inquiry:
+    def __init__(self, cib: Cib, resource: Resource) -> None:
+        self.cib = cib
+        self.resource = resource
+        self.items: Dict[str, Item] = {}
+        self.runs_here = cib.node in resource.started
+        self.is_proof = self.runs_here and resource.is_unchanged
+        self.waiting = [each for each in cib.before(resource) if cib.node not in each.started or not each.is_unchanged]
+        # Whether its server has a test of its configuration, or it is no server.
+        self.is_understood = False
+        # Whether some of its files have been read from the cluster's storage, or could not be.
+        self.shares = False
+        self.lacks_files = False
+        self.texts: Dict[str, str] = {}
+
+    def ask(self, weight: str, kind: str, *subject: str, share: bool = False) -> bool:
+        """Return whether the answer is yes. The first text of the subject is what a message calls it."""
+        answer = answer_to(self.cib, kind, *subject)
+        if kind == "port" and self.runs_here:
+            answer = Answer(OK)
+        elif answer.state == BAD and any(may_provide(each, kind) for each in self.waiting):
+            answer = Answer(ELSEWHERE, subject[0])
+        self.keep(Item(kind, list(subject), weight, share or self.shares, answer))
+        return answer.state == OK
+
+    def note(self, weight: str, kind: str, subject: str, answer: Answer) -> None:
+        """Add an answer that each node has to find by itself."""
+        self.keep(Item(kind, [subject], weight, False, answer))
+
+    def keep(self, item: Item) -> None:
+        self.items.setdefault(key_of(item), item)
+
+    def text(self, path: str) -> Optional[str]:
+        """Read a file of the resource. None if it is on storage that is not here, or has been read already."""
+        if is_pending(self.cib, path):
+            self.lacks_files = True
+            return None
+        if path in self.texts or len(self.texts) >= MOST_FILES:
+            return None
+        self.shares |= self.is_on_storage(path)
+        self.texts[path] = on_path(path, lambda: read(path))
+        return self.texts[path]
+
+    def is_on_storage(self, path: str) -> bool:
+        return bool(self.cib.maker(path) or self.cib.maker(resolved(path)))
+
+    def lines(self, pattern: str) -> List[str]:
+        """Of the configuration files that match, without comments."""
+        found: List[str] = []
+        for path in sorted(on_path(pattern, lambda: glob.glob(pattern))) or [pattern]:
+            lines = [line.strip() for line in (self.text(path) or "").replace("\\\n", " ").splitlines()]
+            found += [line for line in lines if line and line[0] not in "#;"]
+        learn_secrets("\n".join(found))
+        return found
+
+    def has_changed(self, path: str) -> bool:
+        """Whether a file has been written since the resource was started."""
+        since = min(self.resource.started.values(), default=0)
+        return on_path(path, lambda: os.path.exists(path) and os.stat(path).st_mtime >= since)
+
+
+def may_provide(earlier: Resource, kind: str) -> bool:
+    purposes = earlier.facts("is")
+    if kind in ("device", "volume-group"):
+        return not purposes or "volume" in purposes or "drbd" in purposes
+    return kind in ("nic", "subnet") and (not purposes or earlier.type.startswith("iface-") or earlier.type == "Route"
+                                          or kind == "subnet" and "address" in purposes and "nic" in earlier.parameters)
+
+
+def key_of(item: Item) -> str:
+    return "\0".join([item.kind] + item.subject)

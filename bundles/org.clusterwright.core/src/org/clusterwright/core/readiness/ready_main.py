@@ -1,0 +1,249 @@
+"""The two rounds of the check: each node answers for itself, and is then judged with the others' answers."""
+import json
+import os
+import select
+import signal
+import sys
+import threading
+import time
+from typing import Any, Callable, Dict, List, Sequence, Tuple
+from xml.etree import ElementTree
+from ready_agents import need_agent
+from ready_base import BAD, OK, PATH, UNKNOWN, Answer, NotChecked, Session, end_groups, limited, mount_of
+from ready_base import protect_node, query, shown
+from ready_boot import BOOT_QUESTIONS, running_corosync
+from ready_cib import Cib, Element
+from ready_fencing import need_fence_device
+from ready_inquiry import HINT, LIKELY, SURE, Inquiry, Item, attempted, key_of, resolved
+from ready_units import need_unit, unit_name
+from ready_unknown import need_contents
+from ready_verdict import Active, ask_what_active_has, boot_verdict, weighed
+
+USAGE = """usage: sh ready.sh [--cib FILE] [--node NAME] [--peer FILE]... [--describe]
+Asks whether this node could start the cluster's resources, and would come back from a reboot. It changes nothing.
+  --cib FILE    judge this configuration, and not the running one
+  --node NAME   the cluster's name for this node, if Pacemaker does not run
+  --describe    print what the resources that run here use
+  --peer FILE   compare with that description from another node
+The exit code is 1 if a resource is not ready."""
+ROUND_SECONDS = 25
+WORKERS = 4
+
+Json = Dict[str, Any]
+
+
+def load_cib(request: Json) -> Cib:
+    def told(*command: str) -> str:
+        code, said = query(command)
+        if code and not request.get("cib"):
+            raise NotChecked(f"{command[0]}: {said}")
+        return "" if code else said.strip()
+
+    def part(root: Element, tag: str) -> Element:
+        return next(root.iter(tag), Element(tag))
+
+    text = told("cibadmin", "--query")
+    root = ElementTree.fromstring(text[text.find("<cib"):] or "<cib/>")
+    names = [each.get("uname") for each in root.iter("node")]
+    host = os.uname().nodename
+    node = request.get("node") or (host if host in names else told("crm_node", "--name")) or host
+    cib = live = Cib(part(root, "configuration"), part(root, "status"), node)
+    if request.get("cib"):
+        cib = Cib(part(ElementTree.fromstring(request["cib"]), "configuration"), part(root, "status"), node)
+        for each in cib.resources.values():
+            old = live.resources.get(each.id)
+            each.is_unchanged = bool(old and (old.type, old.parameters) == (each.type, each.parameters))
+    return cib
+
+
+def inquire(inquiry: Inquiry, may_log_in: bool) -> Answer:
+    resource = inquiry.resource
+    script = "/etc/init.d/" + resource.type
+    if resource.has_unread_rule:
+        raise NotChecked("its parameters depend on a rule that only the scheduler can judge")
+    if resource.standard == "stonith":
+        need_fence_device(inquiry, may_log_in)
+        return Answer(OK)
+    if resource.standard == "ocf":
+        need_agent(inquiry)
+    elif resource.standard == "lsb" or resource.standard == "service" and os.path.exists(script):
+        if inquiry.ask(SURE, "program", os.path.join("/etc/init.d", resource.type)):
+            need_contents(inquiry, script, "")
+    elif resource.standard in ("systemd", "service"):
+        need_unit(inquiry, unit_name(resource.type))
+    else:
+        raise NotChecked(f"resources of the class {resource.standard} are not known")
+    for folder in ("/run", "/var/lib/pacemaker", "/var/log"):
+        inquiry.ask(LIKELY, "room", mount_of(resolved(folder)).point)
+    return Answer(OK)
+
+
+def side_by_side(work: Callable[[str], Answer], names: Sequence[str]) -> Dict[str, Answer]:
+    answers: Dict[str, Answer] = {}
+    waiting = iter(names)
+
+    def take() -> None:
+        for name in waiting:
+            answers[name] = attempted(lambda: limited(lambda: work(name), ROUND_SECONDS - 5, "the check of " + name))
+
+    workers = [threading.Thread(target=take) for _ in range(WORKERS)]
+    for worker in workers:
+        worker.start()
+    for worker in workers:
+        worker.join()
+    return answers
+
+
+def masked(answer: Answer) -> Answer:
+    return answer._replace(words=shown(answer.words))
+
+
+def look(cib: Cib, request: Json) -> Tuple[Json, Json]:
+    """Return all answers, and the part of them that the other nodes need."""
+    def work(name: str) -> Answer:
+        return inquire(inquiries[name], "login" in request) if name in inquiries else BOOT_QUESTIONS[name[1:]](cib)
+
+    only = request.get("only")
+    inquiries = {each.id: Inquiry(cib, each) for each in cib.resources.values()
+                 if cib.may_get(each) and (only is None or each.id in only)}
+    answers = side_by_side(work, list(inquiries) + [" " + kind for kind in BOOT_QUESTIONS])
+    resources = {}
+    for name, inquiry in inquiries.items():
+        items = list(inquiry.items.values()) + [Item("check", [], SURE, False, answers[name])]
+        resources[name] = {"items": [item._replace(answer=masked(item.answer)) for item in items],
+                           "understood": inquiry.is_understood}
+    boot = {kind: masked(answers[" " + kind]) for kind in BOOT_QUESTIONS}
+    own = {"node": cib.node, "resources": resources, "boot": boot}
+    return own, {**own, "resources": {name: each for name, each in resources.items() if inquiries[name].is_proof}}
+
+
+def items_in(report: Json, name: str) -> Dict[str, Item]:
+    items = [Item(kind, subject, weight, is_shared, Answer(*answer))
+             for kind, subject, weight, is_shared, answer in report["resources"][name]["items"]]
+    return {key_of(item): item for item in items}
+
+
+def judge_resource(inquiry: Inquiry, own: Json, peers: List[Json], is_planned: bool) -> List[List[str]]:
+    name = inquiry.resource.id
+    inquiry.items = items_in(own, name)
+    running = [peer for peer in peers if name in peer["resources"]]
+    # Where it runs, no other node can show what it needs.
+    running.sort(key=lambda peer: bool(peer["node"] != own["node"]))
+    active = Active(running[0]["node"], items_in(running[0], name)) if running else Active("", {})
+    ask_what_active_has(inquiry, active)
+    findings: Dict[str, List[str]] = {}
+    for key, item in inquiry.items.items():
+        if is_planned and item.kind == "port" and not active.node:
+            # The change may stop the port's holder, or take that server over.
+            item = item._replace(weight=HINT)
+        answer = weighed(inquiry, item, active.items.get(key), active.node)
+        if answer.state != OK:
+            findings.setdefault(answer.words, ["finding", name, answer.state, item.kind, shown(answer.words)])
+    is_understood = own["resources"][name]["understood"]
+    if not findings and not active.node and not is_understood:
+        findings[""] = ["finding", name, UNKNOWN, "check", "no running copy shows what it needs"]
+    ending = active.items.get("check")
+    if not findings and ending and ending.answer.state != OK:
+        findings[""] = ["finding", name, UNKNOWN, "check", f"{ending.answer.words} (on {active.node})"]
+    kinds = sorted({item.kind for item in inquiry.items.values() if item.answer.state != UNKNOWN} - {"check"})
+    role = "fence" if inquiry.resource.standard == "stonith" else "known" if is_understood else "untested"
+    monitor = str(inquiry.resource.monitored.get(own["node"], ""))
+    return [["resource", name, inquiry.resource.top, role, monitor, " ".join(kinds)]] + list(findings.values())
+
+
+def judge(cib: Cib, own: Json, peers: List[Json], is_planned: bool) -> List[List[str]]:
+    rows = [["node", cib.node]]
+    for name in own["resources"]:
+        if name in cib.resources:
+            rows += judge_resource(Inquiry(cib, cib.resources[name]), own, peers, is_planned)
+    for kind in BOOT_QUESTIONS:
+        others = {peer["node"]: Answer(*peer["boot"][kind]) for peer in peers}
+        answer = boot_verdict(kind, Answer(*own["boot"][kind]), others)
+        if answer.state != OK:
+            rows.append(["finding", "", answer.state, kind, answer.words])
+    return rows
+
+
+def rows_for(request: Json) -> List[List[str]]:
+    cib = load_cib(request)
+    if "own" not in request:
+        attempted(lambda: Answer(OK, "", running_corosync()))
+    protect_node()
+    for point in list(cib.made):
+        # A mount point may lie behind a link.
+        cib.made.setdefault(attempted(lambda: Answer(OK, resolved(point))).words, cib.made[point])
+    if "own" in request:
+        return judge(cib, json.loads(request["own"]), list(map(json.loads, request["peers"])), "cib" in request)
+    own, shared = look(cib, request)
+    if "peers" in request:
+        return judge(cib, own, request["peers"] + [shared], "cib" in request)
+    return [["own", json.dumps(own)], ["shared", json.dumps(shared)]]
+
+
+def apart(request: Json) -> List[List[str]]:
+    """Work in a child. One that is stuck in the kernel cannot end, and must not hold the connection open."""
+    reader, writer = os.pipe()
+    child = os.fork()
+    if child == 0:
+        try:
+            for stream in range(3):
+                os.dup2(os.open(os.devnull, os.O_RDWR), stream)
+            os.chdir("/")
+            os.environ["PATH"] = os.environ.get("PATH", PATH) + ":" + PATH
+            Session.deadline = time.monotonic() + ROUND_SECONDS
+            answer = attempted(lambda: Answer(OK, json.dumps(rows_for(request))))
+            end_groups(list(Session.children))
+            with os.fdopen(writer, "w") as pipe:
+                print(answer.words if answer.state == OK else json.dumps([["problem", shown(answer.words)]]), file=pipe)
+        finally:
+            os._exit(0)
+    os.close(writer)
+    line = os.fdopen(reader).readline() if select.select([reader], [], [], ROUND_SECONDS + 3)[0] else ""
+    os.kill(child, signal.SIGKILL)
+    Session.deadline = time.monotonic() + 1
+    attempted(lambda: Answer(OK, str(limited(os.wait, 1, "its end"))))
+    return list(json.loads(line)) if line else [["problem", "the check has not come to an end"]]
+
+
+def write(line: str) -> None:
+    sys.stdout.buffer.write(line.encode("utf-8", "replace") + b"\n")
+
+
+def by_hand(words: List[str]) -> int:
+    request: Json = {} if "--describe" in words else {"peers": []}
+    words = [word for word in words if word != "--describe"]
+    for name, value in zip(words[::2], words[1::2] + [""]):
+        if name not in ("--cib", "--node", "--peer") or not value:
+            write(USAGE)
+            return 0 if name == "--help" else 2
+        try:
+            if name == "--node":
+                request["node"] = value
+                continue
+            with open(value, encoding="utf-8-sig") as file:
+                if name == "--cib":
+                    request["cib"] = file.read()
+                else:
+                    request.get("peers", []).append(json.load(file))
+        except (OSError, ValueError) as failure:
+            write(f"{value} cannot be read: {failure}")
+            return 2
+    rows = apart(request)
+    found = {row[1] for row in rows if row[0] == "finding"}
+    for row in rows:
+        if row[0] in ("shared", "problem"):
+            write(("not checked: " if row[0] == "problem" else "") + row[1])
+        elif row[0] == "resource" and row[1] not in found:
+            write(f"{row[1]}: ready")
+        elif row[0] == "finding":
+            write(f"{row[1] or 'a reboot'}: {row[2].replace('-', ' ')}: {row[4]}")
+    return int(any(row[0] == "finding" and row[1] and row[2] == BAD for row in rows))
+
+
+def serve() -> None:
+    """Clusterwright gives each request as a line of JSON, and reads rows with tabs."""
+    for request in iter(sys.stdin.buffer.readline, b""):
+        rows = apart(json.loads(request.decode())) + [["end"]]
+        # A login may have printed something without a line break.
+        write("".join("\n" + "\t".join(["readiness"] + row) for row in rows))
+        sys.stdout.flush()

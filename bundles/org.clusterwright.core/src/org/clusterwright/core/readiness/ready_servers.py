@@ -1,0 +1,222 @@
+"""Has web and file servers test their own configuration, and asks for what those tests leave out."""
+import os
+import re
+from typing import Callable, Dict, List, NamedTuple, Tuple
+from ready_base import BAD, ELSEWHERE, OK, SCRATCH, UNKNOWN, Answer, NotChecked, digest, run
+from ready_files import is_binary, located, need_account
+from ready_inquiry import GUESS, HINT, LIKELY, SURE, Inquiry, attempted, is_pending, option, words_of
+from ready_network import need_endpoint, need_port
+
+ANY_PATH = re.compile(r"(?<![\w/.$})*-])/[\w.+@-][\w./+@-]*")
+
+
+class Launch(NamedTuple):
+    """How an agent or unit starts a server."""
+    program: str
+    arguments: List[str]
+    variables: Dict[str, str]
+    account: str
+
+    def only(self, *names: str) -> List[str]:
+        """These options with their values. Any other could make the test do something else."""
+        kept = []
+        for word, following in zip(self.arguments, self.arguments[1:] + [""]):
+            if word[:2] in names:
+                kept += [word[:2], word[2:] or following]
+        return kept
+
+
+Server = Callable[[Inquiry, Launch], None]
+SERVERS: Dict[str, Server] = {}
+
+
+def server(*programs: str) -> Callable[[Server], Server]:
+    """Register what to ask when an agent or unit starts a program with one of these names."""
+    def register(function: Server) -> Server:
+        SERVERS.update({name: function for name in programs})
+        return function
+    return register
+
+
+def test_configuration(inquiry: Inquiry, program: str, test: Callable[[], str]) -> None:
+    """The test returns the server's complaint, or nothing. Read the server's files before this."""
+    def judged() -> Answer:
+        if not is_binary(program):
+            raise NotChecked(f"{program} is a script, which could start the server")
+        said = test()
+        hidden = [path for path in ANY_PATH.findall(said) if is_pending(inquiry.cib, path.rstrip("."))]
+        if hidden or said and inquiry.lacks_files:
+            return Answer(ELSEWHERE, hidden[0] if hidden else "a part of its configuration")
+        return Answer(OK if not said else UNKNOWN if "Read-only file system" in said else BAD, said)
+
+    inquiry.is_understood = True
+    if not inquiry.ask(LIKELY, "program", program):
+        return
+    answer = attempted(judged)
+    own_files = sorted(path for path, text in inquiry.texts.items() if text and not inquiry.is_on_storage(path))
+    ports = sorted({item.subject[0] for item in inquiry.items.values() if item.kind == "firewall"})
+    facts = {"file " + path: digest(re.sub(r"(?m)^\s*#.*|\s+", "", inquiry.texts[path])) for path in own_files}
+    facts.update({} if inquiry.lacks_files else {"ports": " ".join(ports)})
+    # Otherwise a server that runs in spite of the complaint shows that the test is not like its start.
+    is_news = answer.state == BAD and (any(map(inquiry.has_changed, inquiry.texts)) or bool(
+        re.search("No such file|does not exist|annot open|nable to stat", answer.words)))
+    inquiry.note(SURE if is_news else LIKELY, "configuration", "its configuration", answer._replace(facts=facts))
+
+
+def complaint(result: Tuple[int, str], wanted: str = ".", unwanted: str = "^$") -> str:
+    code, said = result
+    lines = [line for line in said.splitlines() if re.search(wanted, line) and not re.search(unwanted, line)]
+    return (" ".join(lines[:3] or said.splitlines()[-2:]) or f"its test ends with the code {code}") if code else ""
+
+
+def is_plain_path(word: str) -> bool:
+    return word.startswith("/") and not re.search(r"[$%*?]|^/(dev|proc|run|var/run)/", word)
+
+
+def sourced(inquiry: Inquiry, files: List[str], variables: Dict[str, str]) -> Dict[str, str]:
+    """The variables after a shell has read these files."""
+    there = [path for path in files if inquiry.lines(path)]
+    script = 'for file; do . "$file" > /dev/null 2>&1; done; exec env -0'
+    said = run(["sh", "-c", script, "sh"] + there, variables)[1] if there else ""
+    return {**variables, **dict(pair.split("=", 1) for pair in said.split("\0") if "=" in pair)}
+
+
+@server("apache2", "httpd", "httpd2", "apachectl", "apache2ctl")
+def apache(inquiry: Inquiry, launch: Launch) -> None:
+    program, variables, options = launch.program, dict(launch.variables), launch.only("-f", "-d", "-D", "-C", "-c")
+    if program.endswith("ctl"):
+        program = located(*(os.path.join(os.path.dirname(program), name) for name in ("apache2", "httpd")))
+        if program.endswith("apache2"):
+            folder = variables.get("APACHE_CONFDIR", "/etc/apache2")
+            variables = sourced(inquiry, [folder + "/envvars"], variables)
+            options += ["-d", folder] + launch._replace(
+                arguments=words_of(variables.get("APACHE_ARGUMENTS", ""))).only("-f", "-D")
+    # Debian creates these at each start.
+    variables.update(APACHE_RUN_DIR=SCRATCH, APACHE_LOCK_DIR=SCRATCH)
+    is_debian = program.endswith("apache2")
+    root = option(options, "-d", "/etc/apache2" if is_debian else "/etc/httpd")
+    main = option(options, "-f", "apache2.conf" if is_debian else "conf/httpd.conf")
+    read_apache(inquiry, os.path.join(root, main), {**variables, " root": root}, [])
+    test_configuration(inquiry, program, lambda: complaint(
+        run([program, "-t"] + (["-T"] if inquiry.waiting else []) + options, variables),
+        unwanted="AH0055[78]|AH00112|:warn]"))
+
+
+def read_apache(inquiry: Inquiry, pattern: str, names: Dict[str, str], sections: List[bool]) -> None:
+    """sections tells for each open <If...> whether it is known to apply."""
+    for line in inquiry.lines(pattern + "*" if pattern.endswith("/") else pattern):
+        line = re.sub(r"\${(\w+)}", lambda name: names.get(name.group(1), "$"), line)
+        key, value, more = (words_of(line) + ["", ""])[:3]
+        key, path = key.lower(), os.path.join(names[" root"], value)
+        if key.startswith(("<if", "<macro")):
+            sections.append(key == "<ifmodule" and re.sub(r"mod_(\w+)\.c", r"\1_module", value[:-1]) in names)
+        elif key.startswith(("</if", "</macro")):
+            del sections[-1:]
+        elif not all(sections):
+            continue
+        elif key in ("define", "loadmodule"):
+            names[value] = more
+        elif key == "serverroot":
+            names[" root"] = value
+        elif key in ("include", "includeoptional"):
+            read_apache(inquiry, path, names, sections)
+        elif key == "listen":
+            need_endpoint(inquiry, value, "*")
+        elif key == "user" and value[:1].isalpha():
+            names[" user"] = value
+            need_account(inquiry, value)
+        elif key in ("errorlog", "customlog") and is_plain_path(path) and not re.match(r"\||syslog|journald", value):
+            inquiry.ask(LIKELY, "output", path)
+        elif key == "documentroot" and is_plain_path(path):
+            inquiry.ask(GUESS, "path", path, names.get(" user", ""), "x")
+        elif key in ("sslcertificatefile", "sslcertificatekeyfile", "authuserfile") and is_plain_path(value):
+            inquiry.ask(GUESS, "path", path)
+        if key == "loadmodule" and inquiry.shares and is_plain_path(more):
+            inquiry.ask(GUESS, "path", more)
+
+
+@server("nginx", "openresty")
+def nginx(inquiry: Inquiry, launch: Launch) -> None:
+    def test() -> str:
+        result = run([launch.program, "-t"] + launch.only("-c", "-p"), launch.variables)
+        # After those words it creates its files, which it cannot do here.
+        if "syntax is ok" in result[1] and re.search(r"\[emerg].*\(30: ", result[1]):
+            return ""
+        return re.sub(r"[\d/]+ [\d:]+ (\[emerg]) \d+#\d+:", r"nginx: \1", complaint(result, r"\[emerg]"))
+
+    main = os.path.join(option(launch.arguments, "-p", "/"), option(launch.arguments, "-c", "/etc/nginx/nginx.conf"))
+    read_nginx(inquiry, main, os.path.dirname(main), [launch.account] * 2)
+    test_configuration(inquiry, launch.program, test)
+
+
+def read_nginx(inquiry: Inquiry, pattern: str, folder: str, accounts: List[str]) -> None:
+    """accounts has that of the master, and that of the workers."""
+    text = re.sub(r"""("[^"]*"|'[^']*')|(?<![^\s;{}])#.*""",
+                  lambda part: re.sub("[;{}]", "$", part.group(1) or ""), "\n".join(inquiry.lines(pattern)))
+    for words in map(words_of, re.split("[;{}]", text)):
+        key, value = (words + ["", ""])[:2]
+        if key == "include":
+            read_nginx(inquiry, os.path.join(folder, value), folder, accounts)
+        elif key == "listen" and not {"udp", "quic"} & set(words):
+            need_endpoint(inquiry, value if re.search(r"(^|:)\d+$", value) else value + ":80", "0.0.0.0")
+        elif key == "user" and not accounts[0]:
+            accounts[1] = ":".join(words[1:3])
+            need_account(inquiry, accounts[1], GUESS)
+        elif not is_plain_path(value):
+            continue
+        elif key in ("access_log", "error_log", "pid"):
+            inquiry.ask(LIKELY, "output", value, accounts[0])
+        elif key.endswith(("_temp_path", "_cache_path")):
+            inquiry.ask(LIKELY, "output", value.rstrip("/"), accounts[0])
+        elif key in ("root", "alias", "auth_basic_user_file"):
+            inquiry.ask(GUESS, "path", value, accounts[1], "x" if key == "root" else "")
+        elif key.startswith("ssl_") and inquiry.shares:
+            inquiry.ask(LIKELY, "path", value, accounts[0], "r")
+
+
+@server("haproxy")
+def haproxy(inquiry: Inquiry, launch: Launch) -> None:
+    section = ""
+    for path in launch.only("-f")[1::2]:
+        for words in map(words_of, inquiry.lines(path) + inquiry.lines(path + "/*.cfg")):
+            key, value = (words + ["", ""])[:2]
+            if key in ("global", "frontend", "listen", "peers", "userlist", ".if"):
+                section = key
+            elif key == "bind" and section in ("frontend", "listen") and not {"transparent", "namespace"} & set(words):
+                for endpoint in value.split(","):
+                    need_endpoint(inquiry, endpoint, "0.0.0.0")
+            elif key == "chroot" and is_plain_path(value):
+                inquiry.ask(LIKELY, "path", value)
+            elif words[:2] == ["stats", "socket"] and "".join(words[2:3]).startswith("/"):
+                inquiry.ask(GUESS, "path", os.path.dirname(words[2]))
+            for name, file in zip(words, words[1:]):
+                if name in ("crt", "ca-file") and inquiry.shares and is_plain_path(file):
+                    inquiry.ask(GUESS, "path", file)
+    test_configuration(inquiry, launch.program, lambda: re.sub(r"\[ALERT] +[\d/ ]*\(\d+\) :", "haproxy:", complaint(
+        run([launch.program, "-c"] + launch.only("-f", "-L", "-C"), launch.variables), "ALERT", "rror.*found in")))
+
+
+@server("smbd")
+def samba(inquiry: Inquiry, launch: Launch) -> None:
+    def test() -> str:
+        result = run([program, "-s", main], launch.variables)
+        settings = re.findall(r"(?m)^\s+([^=\n]+) = (.*)", result[1])
+        for key, value in settings:
+            if key == "include" and is_plain_path(value):
+                inquiry.lines(value)
+            if key in ("path", "private dir", "include") and is_plain_path(value):
+                inquiry.ask(GUESS, "path", value)
+            elif key in ("force user", "guest account", "valid users"):
+                for name in re.findall(r"(?<![^ ,])[@+]?[a-z_][\w.-]*(?![^ ,])", value):
+                    need_account(inquiry, re.sub("^[@+]", ":", name), HINT if key == "valid users" else GUESS)
+        for port in dict(settings).get("smb ports", "445").replace(",", " ").split():
+            need_port(inquiry, port, "some" if dict(settings).get("bind interfaces only") == "Yes" else "*")
+        # smbd creates its directories in /run.
+        errors = [line for line in result[1].splitlines() if re.search("(?i)^error|invalid", line)]
+        left = [line for line in errors if not re.search("directory /(var/)?run/.* does not exist", line)]
+        return "" if errors and not left else complaint((result[0], "\n".join(left) or result[1]))
+
+    program = located("testparm")
+    main = option(launch.arguments, "--configfile", option(launch.arguments, "-s", "/etc/samba/smb.conf"))
+    inquiry.lines(main)
+    test_configuration(inquiry, program, test)

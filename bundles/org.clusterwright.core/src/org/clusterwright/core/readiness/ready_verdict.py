@@ -1,0 +1,82 @@
+"""Weighs a node's answers against those of the node that runs the resource."""
+from typing import Dict, List, NamedTuple, Optional
+from ready_base import BAD, ELSEWHERE, OK, UNKNOWN, Answer, mounts
+from ready_inquiry import GUESS, HINT, LIKELY, SURE, Inquiry, Item
+
+
+class Active(NamedTuple):
+    """The node that runs a resource. Without one, it has no name and no items."""
+    node: str
+    items: Dict[str, Item]
+
+
+def ask_what_active_has(inquiry: Inquiry, active: Active) -> None:
+    # A node with other scripts or settings may rightly need other things.
+    differs = any(item.kind == "contents" and key in active.items and item.answer != active.items[key].answer
+                  for key, item in inquiry.items.items())
+    for item in active.items.values():
+        if item.is_shared and item.answer.state == OK:
+            inquiry.ask(HINT if differs and item.weight == GUESS and item.kind in ("path", "program") else item.weight,
+                        item.kind, *item.subject)
+
+
+def weighed(inquiry: Inquiry, item: Item, there: Optional[Item], node: str) -> Answer:
+    """there is the same question on the active node."""
+    own = item.answer
+    if own.state == ELSEWHERE:
+        if there is None or there.answer.state == ELSEWHERE:
+            return Answer(UNKNOWN, f"{own.words} is there only once the cluster has brought it up")
+        other = [key[5:] for key, value in own.facts.items() if key.startswith("file ")
+                 and there.answer.facts.get(key) != value]
+        if other:
+            return Answer(UNKNOWN, f"{other[0]} is not as on {node}, and cannot be tested without {own.words}")
+        seen = weighed(inquiry, there, there, node)
+        return seen._replace(words=f"{seen.words} (seen on {node})")
+    if own.state == OK:
+        return compared(item, there, node) if there else own
+    if own.state == UNKNOWN or item.weight == SURE and there is None:
+        return own
+    if there is None or there.answer.state in (UNKNOWN, ELSEWHERE):
+        # An earlier resource of unknown purpose may provide it, and no running one shows otherwise.
+        is_open = not node and item.kind in ("path", "output") and any(not one.facts("is") for one in inquiry.waiting)
+        return own if item.weight in (SURE, LIKELY) and not is_open else own._replace(state=UNKNOWN)
+    if there.answer.state == BAD:
+        if SURE in (item.weight, there.weight):
+            return own
+        return Answer(UNKNOWN, f"{own.words}; yet it runs like that on {node}") if item.weight == LIKELY else Answer(OK)
+    point = there.answer.facts.get("mount", "/")
+    may_be_mounted = point not in mounts() and any(
+        not {"address", "server", "drbd"} & set(each.facts("is")) and each.type != "Filesystem"
+        for each in inquiry.waiting)
+    may_get_in = set(own.facts.get("loopholes", "").split()) - set(there.answer.facts.get("loopholes", "").split())
+    if item.weight == HINT or may_be_mounted or may_get_in:
+        return Answer(UNKNOWN, f"{own.words}, unlike on {node}")
+    return own
+
+
+def compared(item: Item, there: Item, node: str) -> Answer:
+    """Differences between two good answers."""
+    own, other = item.answer.facts, there.answer.facts
+    if item.kind == "contents" and own != other:
+        keys = sorted(key for key in {*own, *other} - {"digest"} if own.get(key) != other.get(key))
+        return Answer(UNKNOWN, f"{item.subject[0]} is not as on {node}" + (", in " + ", ".join(keys) if keys else ""))
+    if item.kind == "data" and other["storage"] and not own["storage"]:
+        return Answer(BAD, f"it would use {own['directory']}, and not the cluster's data in {other['directory']}")
+    if set(own.get("hurdles", "").split()) - set(other.get("hurdles", "").split()):
+        return Answer(UNKNOWN, f"the firewall closes port {item.subject[0]} to some clients, unlike on {node}")
+    missing = sorted(set(other.get("ports", "").split()) - set(own["ports"].split())) if "ports" in own else []
+    if missing:
+        return Answer(UNKNOWN, f"it would not offer port {missing[0]} to clients, as it does on {node}")
+    return item.answer
+
+
+def boot_verdict(kind: str, own: Answer, others: Dict[str, Answer]) -> Answer:
+    if kind == "key" and own.facts:
+        odd = {node: each for node, each in others.items() if each.facts and each.facts["digest"] != own.facts["digest"]}
+        # The running nodes agree, so a key that is older than its corosync is the right one.
+        if odd and (own.facts["new"] or not any(each.facts["new"] for each in odd.values())):
+            return Answer(BAD, f"{own.facts['path']} differs from that of {', '.join(sorted(odd))}")
+    enabled: List[str] = sorted(node for node, each in others.items() if each.facts.get("enabled") == "enabled")
+    if own.facts.get("enabled") == "disabled" and enabled:
+        return Answer(BAD, f"pacemaker.service does not start at boot, as it does on {enabled[0]}")
+    return own
