@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+
 import org.clusterwright.apply.ClusterChanges;
 import org.clusterwright.apply.cib.CibElement;
 import org.clusterwright.apply.drift.Drift;
@@ -26,6 +27,7 @@ import org.clusterwright.core.live.DesignNode;
 import org.clusterwright.core.live.NodeLogs;
 import org.clusterwright.core.live.Place;
 import org.clusterwright.core.logs.LogMoment;
+import org.clusterwright.core.readiness.ClusterReadiness;
 import org.clusterwright.core.status.ClusterStatus;
 import org.clusterwright.core.status.NodeWatches;
 import org.clusterwright.core.status.PlannedCluster;
@@ -94,9 +96,9 @@ final class NodeEvidence {
 			}
 			if (!reached.isEmpty()) {
 				PlannedCluster planned = PlannedCluster.of(cluster);
-				evidence.status = Optional.of(access.hasDesign()
-						? new ClusterStatus(planned, watches.states(), Instant.now(), access.place() == Place.PRACTICE)
-						: ClusterStatus.withoutDesign(planned, watches.states(), Instant.now()));
+				ClusterReadiness readiness = watches.awaitReadiness();
+				evidence.status = Optional.of(ClusterStatus.of(planned, watches.states(), Instant.now(),
+						access.place() == Place.PRACTICE, access.hasDesign(), readiness));
 			}
 		} finally {
 			links.values().stream().filter(link -> !reached.containsValue(link)).forEach(HostLink::close);

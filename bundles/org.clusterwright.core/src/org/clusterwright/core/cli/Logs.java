@@ -179,7 +179,7 @@ final class Logs implements Verb {
 					save(Path.of(arguments.value("--save").get()), files, filter, streams);
 				} else {
 					if (reading.isPresent()) {
-						inquiry.addStatus(reading.get().first());
+						inquiry.addStatus(reading.get().withoutReadiness());
 					}
 					print(files, printing, streams);
 				}

@@ -30,7 +30,7 @@ final class Status implements Verb {
 
 	@Override
 	public String purpose() {
-		return "check the running cluster and report where it differs from the design";
+		return "tell whether the services would fail over, and what is wrong; needs no design";
 	}
 
 	@Override
@@ -38,6 +38,7 @@ final class Status implements Verb {
 		return """
 				Queries all nodes of a design over SSH: membership and quorum, services and guests, DRBD, bonds. The answers are compared with each other and with the design. The report says what is wrong: each cause once, with its effects and what to do. Nothing is installed or changed on the nodes.
 				It begins with the services that are down. Then it says whether services would fail over if a node died now: yes, no or unknown.
+				For that, each node is asked whether it could start the resources that it may get. That changes nothing there.
 				It also summarizes what "drift" would find. It needs root or sudo, and reports whatever it may not read as unknown.
 				With ssh://[user@]host[:port] in place of a design, it finds the other nodes from that one, and has no design to compare with.
 				If you name several clusters, each gets one line, the worst first, and drift is not checked.

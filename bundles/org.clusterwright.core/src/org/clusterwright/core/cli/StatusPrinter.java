@@ -145,6 +145,7 @@ final class StatusPrinter {
 	void json(ClusterStatus status, DriftVerdict drift, JsonWriter json) throws IOException {
 		json.name("cluster").value(status.design().name()).name("place").value(status.isPractice() ? "practice" : "site").name("time").value(status.time().toString()).name("summary").value(status.summary());
 		FailoverPrinter.json(status, json);
+		ReadinessJson.print(status, json);
 		json.name("nodes").beginArray();
 		for (NodeState node : status.nodes()) {
 			json.beginObject().name("name").value(node.name()).name("health").value(status.health(node).name().toLowerCase(Locale.ROOT)).name("answers").value(node.answers());

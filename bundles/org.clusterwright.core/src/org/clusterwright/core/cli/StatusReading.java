@@ -7,6 +7,7 @@ import java.util.function.Supplier;
 
 import org.clusterwright.core.imports.ConnectedCluster;
 import org.clusterwright.core.imports.FoundMember;
+import org.clusterwright.core.readiness.ClusterReadiness;
 import org.clusterwright.core.status.ClusterStatus;
 import org.clusterwright.core.status.NodeState;
 import org.clusterwright.core.status.NodeWatches;
@@ -33,8 +34,12 @@ final class StatusReading implements AutoCloseable {
 					@Override
 					public void found(FoundMember member) {
 						watches.begin(member.link());
+						watches.beginReadiness(member.link());
 					}
 				});
+		if (running.hasDesign()) {
+			running.nodes().values().forEach(node -> watches.beginReadiness(node.link()));
+		}
 		return new StatusReading(running, watches, arguments, terminal);
 	}
 
@@ -51,8 +56,11 @@ final class StatusReading implements AutoCloseable {
 	}
 
 	ClusterStatus now() {
-		return running.hasDesign() ? new ClusterStatus(design, watches.states(), Instant.now(), isPractice)
-				: ClusterStatus.withoutDesign(design, watches.states(), Instant.now());
+		return with(watches.readiness());
+	}
+
+	private ClusterStatus with(ClusterReadiness readiness) {
+		return ClusterStatus.of(design, watches.states(), Instant.now(), isPractice, running.hasDesign(), readiness);
 	}
 
 	ClusterStatus next() throws InterruptedException {
@@ -62,6 +70,16 @@ final class StatusReading implements AutoCloseable {
 
 	/** As soon as each node has said all or cannot be reached. */
 	ClusterStatus first() throws InterruptedException {
+		awaitProbes();
+		return with(watches.awaitReadiness());
+	}
+
+	ClusterStatus withoutReadiness() throws InterruptedException {
+		awaitProbes();
+		return with(ClusterReadiness.NONE);
+	}
+
+	private void awaitProbes() throws InterruptedException {
 		long end = System.nanoTime() + PATIENCE_NANOS;
 		while (System.nanoTime() < end && !watches.states().stream()
 				.allMatch(node -> node.hasSaidAll() || node.contact() == NodeState.Contact.LOST)) {
@@ -69,7 +87,6 @@ final class StatusReading implements AutoCloseable {
 			// The user's time is not the nodes'.
 			end = terminal.isAsking() ? System.nanoTime() + PATIENCE_NANOS : end;
 		}
-		return now();
 	}
 
 	/** A busy node may take longer than {@link #first} waits. */

@@ -75,7 +75,7 @@ final class Why implements Verb {
 		Optional<String> node = operands.stream().skip(2).findFirst();
 		if (!source.endsWith(".cluster") && !SshSource.isRemote(source)) {
 			Explainer cib = saved(source, streams);
-			return print(cib.why(name, node).orElseThrow(() -> unknown(cib, name, node)), cause -> Optional
+			return print(cib.why(name, node).orElseThrow(() -> unknown(cib, name, node)), List.of(), cause -> Optional
 					.of(cause.action().stream().map(ShellWords::quote).collect(Collectors.joining(" ")))
 					.filter(action -> !action.isEmpty()).map("clusterwright operate ssh://HOST "::concat),
 					arguments, streams);
@@ -86,7 +86,8 @@ final class Why implements Verb {
 			Explainer cib = status.explainer().orElseThrow(() -> new IOException(WhyText.unanswered(status)));
 			status.judgements().stream().filter(found -> found.concern().isAboutApply())
 					.forEach(work -> streams.warn(work.says() + ". " + work.look()));
-			return print(status.why(name, node).orElseThrow(() -> unknown(cib, name, node)),
+			Explanation why = status.why(name, node).orElseThrow(() -> unknown(cib, name, node));
+			return print(why, WhyText.notReady(status, why.resource()),
 					cause -> new ActionAdvice(status).of(cause).stream().findFirst().map(AdvisedAction::command)
 							.map(new PastedCommands(source, arguments)::line), arguments, streams);
 		} catch (InterruptedException e) {
@@ -112,10 +113,11 @@ final class Why implements Verb {
 						+ WordList.of(cib.resources().stream().limit(12).toList())));
 	}
 
-	private static int print(Explanation why, Function<Blocker, Optional<String>> commands, Arguments arguments,
-			Streams streams) {
+	private static int print(Explanation why, List<String> notReady, Function<Blocker, Optional<String>> commands,
+			Arguments arguments, Streams streams) {
 		if (!arguments.has("--json")) {
 			WhyText.lines(why, commands).forEach(streams.out()::line);
+			notReady.forEach(sentence -> List.of("", sentence).forEach(streams.out()::line));
 			return OK;
 		}
 		new FindingReport().printJson(streams, json -> {
@@ -132,6 +134,7 @@ final class Why implements Verb {
 				begin(later, json).endObject();
 			}
 			json.endArray().name("doubt").value(why.doubt());
+			FindingReport.texts(json, "notReady", notReady);
 		});
 		return OK;
 	}

@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 import org.clusterwright.core.logs.VisibleText;
 import org.clusterwright.core.practice.PracticePlan;
 import org.clusterwright.core.readers.CrmMon;
+import org.clusterwright.core.readiness.ClusterReadiness;
 import org.clusterwright.core.state.ShownState;
 import org.clusterwright.core.status.NodeState.Contact;
 import org.clusterwright.core.status.PlannedCluster.Node;
@@ -72,6 +73,7 @@ public final class ClusterStatus {
 	private final Instant time;
 	private final boolean practice;
 	private final boolean hasDesign;
+	private final Optional<ClusterReadiness> readiness;
 	private final Map<String, Set<String>> sight = new LinkedHashMap<>();
 	private final Map<String, String> unames = new LinkedHashMap<>();
 	private final List<Placed> services;
@@ -83,15 +85,23 @@ public final class ClusterStatus {
 
 	/** @param practice the cluster is one without real disks, so none are missed */
 	public ClusterStatus(PlannedCluster design, List<NodeState> nodes, Instant time, boolean practice) {
-		this(design, nodes, time, practice, true);
+		this(design, nodes, time, practice, true, Optional.empty());
 	}
 
 	/** For a cluster that was only read from its nodes, so that nothing can differ from a design. */
 	public static ClusterStatus withoutDesign(PlannedCluster read, List<NodeState> nodes, Instant time) {
-		return new ClusterStatus(read, nodes, time, false, false);
+		return new ClusterStatus(read, nodes, time, false, false, Optional.empty());
 	}
 
-	private ClusterStatus(PlannedCluster design, List<NodeState> nodes, Instant time, boolean practice, boolean hasDesign) {
+	/** With the nodes' answers on whether they could start the resources. */
+	public static ClusterStatus of(PlannedCluster design, List<NodeState> nodes, Instant time, boolean practice,
+			boolean hasDesign, ClusterReadiness readiness) {
+		return new ClusterStatus(design, nodes, time, practice && hasDesign, hasDesign, Optional.of(readiness));
+	}
+
+	private ClusterStatus(PlannedCluster design, List<NodeState> nodes, Instant time, boolean practice, boolean hasDesign,
+			Optional<ClusterReadiness> readiness) {
+		this.readiness = readiness;
 		this.hasDesign = hasDesign;
 		this.design = design;
 		this.nodes = List.copyOf(nodes);
@@ -111,6 +121,7 @@ public final class ClusterStatus {
 		new NetworkJudge(this, found).judge();
 		new ServiceJudge(this, found).judge();
 		new PacemakerJudge(this, found).judge();
+		new ReadinessJudge(this).judge(found);
 		report().stream().filter(any -> practice).flatMap(report -> report.resources().stream()).flatMap(top -> top.instances().stream())
 				.filter(one -> one.isFenceDevice() && !PracticePlan.simulates(one.agent().substring("stonith:".length())))
 				.forEach(device -> found.leaveUnchecked(device.id()));
@@ -239,6 +250,15 @@ public final class ClusterStatus {
 		return failover;
 	}
 
+	/** Whether each node could start each resource, as of the last check. */
+	public ClusterReadiness readiness() {
+		return readiness.orElse(ClusterReadiness.NONE);
+	}
+
+	boolean asksReadiness() {
+		return readiness.isPresent();
+	}
+
 	/** What Pacemaker's fencer remembers, with the design's names for the nodes. */
 	public List<FenceEvent> fenceHistory() {
 		return managers().stream().findFirst().flatMap(this::fenceHistory).orElse(List.of());
@@ -350,7 +370,7 @@ public final class ClusterStatus {
 	/** Nobody would see a difference, but for the time. */
 	boolean isSame(ClusterStatus other) {
 		return judgements.equals(other.judgements) && causes.equals(other.causes) && failover.equals(other.failover) && fenceHistory().equals(other.fenceHistory())
-				&& services.equals(other.services) && design.equals(other.design)
+				&& services.equals(other.services) && design.equals(other.design) && readiness.equals(other.readiness)
 				&& (tableSources().equals(other.tableSources()) || StatusTable.of(this).equals(StatusTable.of(other)));
 	}
 

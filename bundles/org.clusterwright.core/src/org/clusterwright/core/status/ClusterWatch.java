@@ -10,9 +10,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
+
 import org.clusterwright.core.live.LiveCluster;
 import org.clusterwright.core.live.LiveNode;
 import org.clusterwright.core.live.Place;
+import org.clusterwright.core.readiness.ReadinessWatch;
 import org.clusterwright.remote.LinkState;
 
 /** Keeps the state of a live cluster: as long as nodes are connected it knows how they are, and tells when that changes. It connects none by itself. For any thread. */
@@ -31,6 +33,7 @@ public final class ClusterWatch implements Closeable {
 	private final Map<LiveNode, NodeWatch> watches = new HashMap<>();
 	private final Runnable changes = this::news;
 	private final Runnable clusterChanges = this::clusterChanged;
+	private final ReadinessWatch readiness = new ReadinessWatch(clock, changes);
 	private volatile ClusterStatus status;
 	private PlannedCluster design = NOTHING;
 	/** What the design says now; null once that is read. */
@@ -54,6 +57,12 @@ public final class ClusterWatch implements Closeable {
 	/** What is known now. */
 	public ClusterStatus status() {
 		return status;
+	}
+
+	/** Asks the nodes now whether they could start the resources, which is otherwise done every five minutes. */
+	public void checkReadiness() {
+		readiness.askAgain();
+		news();
 	}
 
 	/** What the cluster is compared with from now on. @param now asked on the watch's own thread, and not before nodes are connected */
@@ -153,13 +162,15 @@ public final class ClusterWatch implements Closeable {
 			}
 		}
 		List<NodeState> states = planned.nodes().stream().map(n -> Optional.ofNullable(named.get(n.name())).map(NodeWatch::state).orElseGet(() -> NodeState.off(n.name()))).toList();
-		return new ClusterStatus(planned, states, clock.instant(), cluster.place() == Place.PRACTICE);
+		readiness.refresh(NodeWatch.answering(named.values()));
+		return ClusterStatus.of(planned, states, clock.instant(), cluster.place() == Place.PRACTICE, true, readiness.latest());
 	}
 
 	/** Ends the questions on the nodes; connections stay. */
 	@Override
 	public void close() {
 		cluster.removeListener(clusterChanges);
+		readiness.close();
 		synchronized (this) {
 			closed = true;
 			watches.values().forEach(NodeWatch::close);

@@ -15,11 +15,13 @@ final class FailoverFencing {
 	private final ClusterStatus status;
 	private final FailoverReasons reasons;
 	private final List<String> members;
+	private final ReadinessJudge readiness;
 
 	FailoverFencing(ClusterStatus status, FailoverReasons reasons, List<String> members) {
 		this.status = status;
 		this.reasons = reasons;
 		this.members = members;
+		readiness = new ReadinessJudge(status);
 	}
 
 	void judge(String dead) {
@@ -71,6 +73,9 @@ final class FailoverFencing {
 			reasons.ifDead(dead, FailoverObstacle.NO_FENCE_DEVICE);
 		} else if (working.isEmpty()) {
 			reasons.ifDead(dead, FailoverObstacle.FENCE_DEVICE_DOWN, "devices", named, "device", broken.getFirst());
+		} else if (working.stream().allMatch(way -> way.stream().anyMatch(readiness::isSilent))) {
+			reasons.ifDead(dead, FailoverObstacle.FENCE_DEVICE_SILENT, "device",
+					working.getFirst().stream().filter(readiness::isSilent).findFirst().orElseThrow());
 		} else if (working.stream().allMatch(way -> way.stream().anyMatch(device -> isBmc(monitor, device)))) {
 			reasons.note("Not if a node loses all power and only its BMC can fence it: then recovery waits for you.");
 		}
@@ -93,7 +98,8 @@ final class FailoverFencing {
 	 */
 	private boolean isBroken(MonitorReport monitor, String id, String dead) {
 		Optional<ResourceState> device = monitor.member(id);
-		if (device.isEmpty() || !device.get().isMeantToRun() || device.get().is(Trait.FAILED)) {
+		if (device.isEmpty() || !device.get().isMeantToRun() || device.get().is(Trait.FAILED)
+				|| readiness.isUnusable(id, members.stream().filter(node -> !node.equals(dead)).toList())) {
 			return true;
 		}
 		boolean hasFailed = monitor.failCounts().stream().anyMatch(count -> count.resource().equals(id));
@@ -106,8 +112,9 @@ final class FailoverFencing {
 				|| monitor.member(id).filter(device -> device.barred().contains(uname)).isPresent();
 	}
 
-	private static String state(MonitorReport monitor, String id) {
-		boolean hasFailed = monitor.failCounts().stream().anyMatch(count -> count.resource().equals(id));
+	private String state(MonitorReport monitor, String id) {
+		boolean hasFailed = monitor.failCounts().stream().anyMatch(count -> count.resource().equals(id))
+				|| members.stream().anyMatch(node -> readiness.isUnusable(id, List.of(node)));
 		return monitor.member(id).map(d -> !d.isMeantToRun() ? "disabled" : d.is(Trait.FAILED) || hasFailed
 				? "failed" : "banned")
 				.orElse("missing");

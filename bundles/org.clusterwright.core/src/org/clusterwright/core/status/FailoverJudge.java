@@ -197,6 +197,11 @@ final class FailoverJudge {
 	}
 
 	private void notes() {
+		if (status.asksReadiness()) {
+			FailoverEvidence evidence = new FailoverEvidence(status, members);
+			reasons.note(evidence.starts());
+			status.monitor().map(evidence::fencing).ifPresent(reasons::note);
+		}
 		judgements.stream().filter(j -> j.concern() == Concern.FENCE_LOOP).forEach(j -> reasons
 				.note("Do not count on " + j.name() + ": it may be fenced again soon."));
 		List<String> pinned = status.services().stream()

@@ -137,6 +137,7 @@ final class FailoverPlacement {
 		}
 		Replicas replicas = new Replicas(status, live.source());
 		death.ifPresent(known -> replicas.judgeTakeover(dead, known, reasons));
+		death.ifPresent(known -> new ReadinessJudge(status).judgeTakeover(dead, known, members, reasons));
 		// A service also stays down when something that it needs does: another lost resource, or a clone.
 		List<Cause> shared = Stream.concat(lost.stream(), live.resources().stream().filter(Resource::isCloned))
 				.flatMap(resource -> causes(live, resource, dead).stream()).distinct().toList();

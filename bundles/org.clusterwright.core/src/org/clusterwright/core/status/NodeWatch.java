@@ -8,7 +8,10 @@ import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -140,6 +143,20 @@ public final class NodeWatch implements Closeable {
 				yield silence.isEmpty() ? said : reader.lost(name.get(), Obstacle.SILENT, "no response");
 			}
 		};
+	}
+
+	/** The links of the nodes that answer, by their names. None while one is still connecting for the first time. */
+	static Map<String, HostLink> answering(Collection<NodeWatch> watches) {
+		Map<String, HostLink> links = new LinkedHashMap<>();
+		for (NodeWatch watch : watches) {
+			NodeState state = watch.state();
+			if (state.contact() == Contact.CONNECTING) {
+				return Map.of();
+			} else if (state.answers()) {
+				links.put(state.name(), watch.link);
+			}
+		}
+		return links;
 	}
 
 	private NodeState lost(Lost how) {

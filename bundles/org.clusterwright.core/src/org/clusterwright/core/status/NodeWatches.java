@@ -9,6 +9,9 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+
+import org.clusterwright.core.readiness.ClusterReadiness;
+import org.clusterwright.core.readiness.ReadinessWatch;
 import org.clusterwright.remote.HostLink;
 
 /** Asks several nodes how they are, over connections that somebody else keeps. For any thread. */
@@ -20,6 +23,7 @@ public final class NodeWatches implements Closeable {
 	private final Map<HostLink, NodeWatch> watches = new HashMap<>();
 	private final Map<HostLink, String> names = new ConcurrentHashMap<>();
 	private final List<NodeWatch> named = new ArrayList<>();
+	private final ReadinessWatch readiness = new ReadinessWatch(Clock.systemUTC(), news::release);
 
 	/** Begins to ask a node whose name is not known yet. */
 	public synchronized void begin(HostLink link) {
@@ -38,6 +42,27 @@ public final class NodeWatches implements Closeable {
 		return named.stream().map(NodeWatch::state).toList();
 	}
 
+	/** Lets a node begin with its part of {@link #readiness} already. */
+	public void beginReadiness(HostLink link) {
+		readiness.begin(link);
+	}
+
+	/** The last answers. It starts a check in the background when one is due. */
+	public synchronized ClusterReadiness readiness() {
+		readiness.refresh(NodeWatch.answering(named));
+		return readiness.latest();
+	}
+
+	/** Waits for that check, but not for a node that is lost meanwhile. */
+	public ClusterReadiness awaitReadiness() throws InterruptedException {
+		long answering = states().stream().filter(NodeState::answers).count();
+		readiness();
+		while (readiness.isBusy() && states().stream().filter(NodeState::answers).count() >= answering) {
+			awaitNews();
+		}
+		return readiness.latest();
+	}
+
 	/** Waits until a node says something new, but at most half a second. */
 	public void awaitNews() throws InterruptedException {
 		news.tryAcquire(STEP_MILLIS, TimeUnit.MILLISECONDS);
@@ -48,5 +73,6 @@ public final class NodeWatches implements Closeable {
 	@Override
 	public synchronized void close() {
 		watches.values().forEach(NodeWatch::close);
+		readiness.close();
 	}
 }

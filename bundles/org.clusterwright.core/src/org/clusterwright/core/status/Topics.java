@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
+import org.clusterwright.core.readiness.Readiness;
 import org.clusterwright.model.design.NetworkRole;
 import org.clusterwright.model.why.Blocker;
 
@@ -37,13 +38,20 @@ record Topics(ClusterStatus status) {
 						.filter(network -> network.link().equals(name)).flatMap(network -> network.roles().stream())
 						.map(Topics::network));
 		case FENCE_STOPPED -> Stream.of(itself, "device " + name, DEVICES);
-		case UNCHECKED -> Stream.of(itself, "device " + name);
+		case CANNOT_START -> Stream.of(itself, start(node, name));
+		case BOOT_UNSAFE -> Stream.of(itself + found.means());
+		case UNCHECKED, DEVICE_UNUSABLE, START_UNCHECKED -> Stream.of(itself, "device " + name);
 		case ALERT_MISSING, ALERT_FAILED -> Stream.of("alerts");
 		// Those that mean the same and need the same are one.
 		default -> Stream.of(found.concern() + found.means() + found.look()
 				+ (causes(found).isEmpty() && found.thing() != Judgement.Thing.SERVICE ? "" : itself));
 		};
 		return Stream.concat(own, Stream.of(found.concern().id() + " " + name, found.concern().id())).toList();
+	}
+
+	/** Resources that a node could not start for the same reason share a topic. */
+	private String start(String node, String resource) {
+		return "start " + node + " " + status.readiness().on(node).of(resource).map(Readiness::words).orElse("");
 	}
 
 	private static String network(NetworkRole role) {
@@ -89,7 +97,8 @@ record Topics(ClusterStatus status) {
 		case SPLIT -> List.of(SPLIT);
 		case NOT_FENCED_YET, OFFLINE, NO_MANAGER, NO_ANSWER, NOT_READABLE, PARTLY_KNOWN ->
 			List.of("node " + node, "login " + node, LOOP + node);
-		case FENCE_DEVICE_DOWN -> List.of("device " + words.get("device"));
+		case NOT_READY, FIRST_CHOICE_NOT_READY -> List.of(start(node, words.get("resource")));
+		case FENCE_DEVICE_DOWN, FENCE_DEVICE_SILENT -> List.of("device " + words.get("device"));
 		case NO_FENCE_DOMAIN -> List.of("outside-fence-domain " + node);
 		case NO_CURRENT_COPY, DRBD_QUORUM_AT_RISK, DRBD_QUORUM_UNKNOWN, DRBD_UNKNOWN -> copies(words.get("replica"));
 		case LOCKED_OUT -> List.of("locked " + node);

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.function.Function;
 
 import org.clusterwright.core.logs.VisibleText;
+import org.clusterwright.core.readiness.Readiness;
 import org.clusterwright.model.why.Blocker;
 import org.clusterwright.model.why.Explanation;
 
@@ -50,6 +51,14 @@ public final class WhyText {
 			lines.addAll(List.of("", why.doubt()));
 		}
 		return lines.stream().map(VisibleText::of).toList();
+	}
+
+	/** A sentence for each node that says that it could not start a resource. */
+	public static List<String> notReady(ClusterStatus status, String id) {
+		List<String> sentences = new ArrayList<>();
+		status.readiness().nodes().forEach((node, answers) -> answers.of(id).filter(Readiness::isNotReady)
+				.ifPresent(answer -> sentences.add(node + " could not start it: " + answer.words() + ".")));
+		return sentences;
 	}
 
 	/** Why a cluster cannot be asked, as a clause. */

@@ -134,7 +134,8 @@ final class ClusterVisit implements AutoCloseable {
 		try (NodeWatches watches = new NodeWatches()) {
 			nodes.forEach((name, member) -> watches.add(name, member.link()));
 			while (!isClosed) {
-				ClusterStatus status = ClusterStatus.withoutDesign(planned, watches.states(), Instant.now());
+				ClusterStatus status = ClusterStatus.of(planned, watches.states(), Instant.now(), false, false,
+						watches.readiness());
 				tell(() -> listener.status(status));
 				Thread.sleep(STATUS_PAUSE_MILLIS);
 				watches.awaitNews();
