@@ -121,7 +121,8 @@ final class ClusterFinder implements Closeable {
 		if (wrong.isPresent()) {
 			link.close();
 			return refused(listed, host, "the machine at " + host + " " + wrong.get() + ". Give " + listed.name()
-					+ " the right HostName in your SSH configuration");
+					+ " the right HostName in your SSH configuration"
+					+ (is.filter(listed::equals).isPresent() ? ", or correct the cluster's name in its files" : ""));
 		}
 		return new Visit(listed, new FoundMember(listed.name(), host, link, Optional.empty()),
 				Optional.of(machine).filter(read -> hasCluster));

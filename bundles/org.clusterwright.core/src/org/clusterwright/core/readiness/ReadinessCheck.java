@@ -8,6 +8,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -24,8 +25,11 @@ import com.google.gson.JsonObject;
  * use, and gives its verdict. A node that fails in any way is "not checked".
  */
 public final class ReadinessCheck implements AutoCloseable {
+	/** The factor for all time limits, for slow nodes and BMCs. */
+	private static final int PATIENCE = Optional.ofNullable(System.getenv("CLUSTERWRIGHT_READINESS_PATIENCE"))
+			.filter(text -> text.matches("[1-9]\\d?")).map(Integer::valueOf).orElse(1);
 	/** The script ends a round by itself before this. */
-	public static final Duration ROUND = Duration.ofSeconds(35);
+	public static final Duration ROUND = Duration.ofSeconds(35L * PATIENCE);
 
 	/** The way to one node's script. */
 	@FunctionalInterface
@@ -38,6 +42,14 @@ public final class ReadinessCheck implements AutoCloseable {
 	private final Map<Exchange, Future<String>> looks = new ConcurrentHashMap<>();
 	private final ExecutorService threads = Executors
 			.newCachedThreadPool(Thread.ofPlatform().daemon().name("readiness").factory());
+
+	public ReadinessCheck() {
+		this(PATIENCE);
+	}
+
+	public ReadinessCheck(int patience) {
+		request.addProperty("patience", patience);
+	}
 
 	/** Also logs in at the fence devices that Pacemaker has not asked lately. */
 	public ReadinessCheck withFenceDevices() {

@@ -1,7 +1,7 @@
 """What an OCF agent needs, by its metadata, its source and the table of agents."""
 import os
 import re
-from typing import Callable, Dict
+from typing import Callable, Dict, List
 from xml.etree import ElementTree
 from ready_base import BAD, OK, Answer, Session, once, read, run
 from ready_cib import Cib
@@ -38,16 +38,13 @@ def agent_source(path: str) -> str:
 
 
 @once
-def agent_programs(path: str) -> Dict[str, str]:
-    """Those that it passes to check_binary, with their weights. Deep inside a function, that has conditions."""
+def agent_programs(path: str) -> List[str]:
+    """Those that it passes to check_binary. A call that is indented further has conditions."""
     source = agent_source(path)
     names = dict(re.findall(r'(?m)^(?:: "?\${)?(\w+):?="?([\w/.-]+)"?}?"?$',
                             agent_source(OCF_ROOT + "/lib/heartbeat/ocf-binaries") + source))
-    found = {}
-    for sign, word in re.findall(r'(?m)^(?:\t| {0,4})check_binary "?(\$?){?([\w/.-]+)}?"?$', source):
-        if not sign or word in names:
-            found[names[word] if sign else word] = GUESS
-    return found
+    calls = re.findall(r'(?m)^(?:\t| {0,4})check_binary "?(\$?){?([\w/.-]+)}?"?$', source)
+    return [names[word] if sign else word for sign, word in calls if not sign or word in names]
 
 
 def need_agent(inquiry: Inquiry) -> None:
@@ -56,13 +53,14 @@ def need_agent(inquiry: Inquiry) -> None:
     if not inquiry.ask(SURE, "program", path):
         return
     inquiry.ask(GUESS, "agent", path)
+    inquiry.scripts.append(agent_source(path))
     values = {name: value for name, value in {**DEFAULTS.get(path, {}), **resource.parameters}.items()
               if value != "lrm://"}
     # Anybody can give a script the name of a known agent.
     is_known = resource.provider in ("heartbeat", "pacemaker", "linbit") and bool(resource.facts("is")) and bool(
         re.search("ocf-shellfuncs|OCF_FUNCTIONS", agent_source(path)))
-    for name, weight in agent_programs(path).items():
-        inquiry.ask(weight, "program", name)
+    for name in agent_programs(path):
+        inquiry.ask(GUESS, "program", name)
     if is_known and resource.type in AGENTS:
         inquiry.is_understood = resource.type not in ("podman", "docker")
         AGENTS[resource.type](inquiry)
@@ -121,12 +119,8 @@ def apache_agent(inquiry: Inquiry, values: Values) -> None:
     main = given.get("configfile", usual)
     inquiry.ask(LIKELY, "program", "|".join(filter(None, [given.get("client"), "wget", "curl"])))
     arguments = ["-DSTATUS"] + words_of(given.get("options", "")) + ["-f", main]
-    apache(inquiry, Launch(program, arguments, sourced(inquiry, values.get("envfiles", "").split(), {}), ""))
-    # The start ends with a request for the status page.
-    if "server-status" in given.get("statusurl", "server-status") and not inquiry.lacks_files:
-        has_page = any(re.search(r"(?im)^\s*SetHandler\s+\"?server-status", text) for text in inquiry.texts.values())
-        lack = Answer(BAD, 'Apache has no "SetHandler server-status", whose page the agent asks for')
-        inquiry.note(GUESS if "statusurl" in given else HINT, "agent", "status page", Answer(OK) if has_page else lack)
+    launch = Launch(program, arguments, {}, "")
+    apache(inquiry, launch._replace(variables=sourced(inquiry, values.get("envfiles", "").split(), launch)))
 
 
 def nginx_agent(inquiry: Inquiry, values: Values) -> None:

@@ -1,5 +1,6 @@
 """Answers, time limits, and the read-only view of the node. All modules keep to Python 3.6, which EL8 has."""
 import ctypes
+import grp
 import os
 import pwd
 import re
@@ -18,7 +19,8 @@ FILE_SECONDS = 3
 PROGRAM_SECONDS = 10
 SCRATCH = "/dev/shm"
 PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
-SECRET_NAME = re.compile(r"(?i)pass|pwd|secret|token|community|auth\b|api.?key|credential")
+SECRET_NAME = re.compile(r"(?i)pass|pwd|secret|token|community|auth\b|authoriz|bearer|api.?key|credential")
+RANDOM_WORD = re.compile(r"(?<![^\s=:'\"])(?=[\w!@#%+-]{0,99}\d)(?:(?=\w{0,99}[A-Z])[\w!@#%+-]{7,}|[a-z0-9]{14,})")
 MOST_BYTES = 1 << 20
 
 Result = TypeVar("Result")
@@ -45,6 +47,8 @@ class NotChecked(Exception):
 class Session:
     """The state of this one run."""
     deadline = 0.0
+    # The factor for all time limits.
+    patience = 1
     # Why no server or agent may be run; empty once the node's files are out of their reach.
     unprotected = "that needs root"
     secrets: Set[str] = set()
@@ -80,6 +84,7 @@ def limited(work: Callable[[], Result], seconds: float, subject: str) -> Result:
         except Exception as failure:
             failures.append(failure)
 
+    seconds *= Session.patience
     left = Session.deadline - time.monotonic()
     if left > 0:
         thread = threading.Thread(target=attempt, daemon=True)
@@ -114,14 +119,25 @@ def query(command: Sequence[str], variables: Optional[Dict[str, str]] = None, gi
         end_groups(started)
 
 
-def becoming(user: str) -> Callable[[], None]:
-    account = pwd.getpwnam(user)
-    groups = os.getgrouplist(user, account.pw_gid)
+def ids_of(account: str) -> Tuple[int, List[int]]:
+    """The user's ID and the groups' of USER or USER:GROUP:GROUP. A name that does not exist is a KeyError."""
+    user, *groups = account.split(":")
+    entry = pwd.getpwuid(int(user)) if user.isdigit() else pwd.getpwnam(user or "root")
+    more = [int(name) if name.isdigit() else grp.getgrnam(name).gr_gid for name in groups]
+    return entry.pw_uid, more + [entry.pw_gid] + os.getgrouplist(entry.pw_name, entry.pw_gid)
+
+
+def becoming(account: str) -> Callable[[], None]:
+    """Whoever may edit a service's files must not get root's rights through its test."""
+    try:
+        uid, groups = ids_of(account)
+    except KeyError:
+        raise NotChecked(f"nothing can be run as {account}")
 
     def become() -> None:
         os.setgroups(groups)
-        os.setgid(account.pw_gid)
-        os.setuid(account.pw_uid)
+        os.setgid(groups[0])
+        os.setuid(uid)
     return become
 
 
@@ -200,7 +216,8 @@ def digest(text: str) -> str:
 
 
 def learn_secrets(text: str) -> None:
-    """Remember what follows a name such as "password" in a file or command line."""
+    """Remember what follows a name such as "password" in a file or command line, and any word that looks like one."""
+    Session.secrets.update(RANDOM_WORD.findall(text))
     for line in text.splitlines():
         name = SECRET_NAME.search(line)
         if name and not re.match(r"(?i)\s*(#|ProxyPass|(proxy|fastcgi|uwsgi|grpc)_pass\b|server_?tokens)", line):

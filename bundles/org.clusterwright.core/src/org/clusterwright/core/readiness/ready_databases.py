@@ -1,14 +1,16 @@
-"""Has database servers test their own configuration. None of the tests opens the data."""
+"""Has database servers test their own configuration. None of the tests opens the cluster's data."""
 import glob
 import os
 import re
 from typing import Dict, List
 from ready_base import BAD, ELSEWHERE, OK, SCRATCH, Answer, NotChecked, run
 from ready_cib import Cib
-from ready_files import is_binary, located, need_account
+from ready_files import ask_leftover, is_binary, located, need_account
 from ready_inquiry import GUESS, LIKELY, Inquiry, is_pending, option, question, resolved, words_of
 from ready_network import need_port
-from ready_servers import Launch, complaint, is_plain_path, server, test_configuration
+from ready_servers import Launch, complaint, is_plain_path, need_runtime_file, server, test_configuration
+
+LARGEST_DUMP = 64 << 20
 
 
 def note_data(inquiry: Inquiry, directory: str) -> None:
@@ -37,7 +39,7 @@ def ask_postgres_settings(cib: Cib, program: str, user: str, version: str, *sett
     """Whether this node's PostgreSQL suits the data, and has its locales and time zones."""
     if is_pending(cib, program) or not is_binary(program):
         return Answer(ELSEWHERE, program)
-    own = "".join(re.findall(r"\) (\S+)", run([program, "--version"])[1])[:1])
+    own = "".join(re.findall(r"\) (\S+)", run([program, "--version"], user=user)[1])[:1])
     if own and version and not re.match(re.escape(version) + r"\D", own + "."):
         return Answer(BAD, f"{program} has version {own}, but the data is of version {version}")
     said = postgres_complaint(program, user, ["-D", "/", "--config_file=/dev/null"] + ["--" + one for one in settings])
@@ -100,12 +102,17 @@ def need_postgres_settings(inquiry: Inquiry, program: str, user: str, settings: 
     for name in ["hba_file"] + (["ssl_cert_file", "ssl_key_file", "ssl_ca_file"] if has_ssl else []):
         if is_plain_path(settings.get(name, "")):
             inquiry.ask(LIKELY, "path", settings[name], user, "r")
+    if has_ssl and all(is_plain_path(settings.get(name, "")) for name in ("ssl_cert_file", "ssl_key_file")):
+        inquiry.ask(GUESS, "certificate", settings["ssl_cert_file"], settings["ssl_key_file"])
+    inquiry.ask(GUESS, "path", SCRATCH, user, "wx")
+    inquiry.ask(GUESS, "room", SCRATCH)
     if settings.get("logging_collector") in ("on", "true") and is_plain_path(settings.get("log_directory", "")):
         inquiry.ask(LIKELY, "output", settings["log_directory"].rstrip("/"), user)
     # The agent creates its socketdir, and Debian's wrapper the usual one.
     if "socketdir" not in inquiry.resource.parameters and not inquiry.resource.type.startswith("postgresql@"):
         for path in listed("unix_socket_directories", "/var/run/postgresql" if program.startswith("/usr/") else "/tmp"):
             inquiry.ask(GUESS, "path", path, user, "wx")
+            inquiry.ask(GUESS, "leftover", f"{path}/.s.PGSQL.{settings['port']}.lock", user, "r")
     folder = "/usr/lib64/pgsql" if program == "/usr/bin/postgres" else os.path.normpath(program + "/../../lib")
     for name in listed("shared_preload_libraries"):
         weight = GUESS if "dynamic_library_path" in settings or not os.path.exists(folder + "/plpgsql.so") else LIKELY
@@ -123,11 +130,11 @@ def mariadb(inquiry: Inquiry, launch: Launch) -> None:
     def test() -> str:
         if is_pending(inquiry.cib, main):
             return main
-        defaults = run([program] + files + ["--print-defaults"], launch.variables, user=user)[1]
+        defaults = launch.run(program, *files, "--print-defaults")[1]
         words = defaults.split() + launch.arguments
         need_mysql_settings(inquiry, launch.account or option(words, "--user"), {
             name.replace("_", "-"): value for name, _, value in (word.partition("=") for word in words)})
-        result = run([program] + files + ["--help", "--verbose", "--datadir=" + SCRATCH], launch.variables, user=user)
+        result = launch.run(program, *files, "--help", "--verbose", "--datadir=" + SCRATCH)
         said = complaint(result, r"\[ERROR]|^error: |^Could not open req|^\S+: ", "Aborting|^Usage")
         # The server knows a plugin's variables only with the data, which lists its plugins.
         for folder in re.findall(r"(?m)^plugin-dir +(\S+)", result[1]):
@@ -142,7 +149,6 @@ def mariadb(inquiry: Inquiry, launch: Launch) -> None:
         base = os.path.dirname(os.path.dirname(program))
         program = located(*(f"{base}/{folder}/{name}" for folder in ("sbin", "libexec", "bin")
                             for name in ("mariadbd", "mysqld")))
-    user = launch.account.split(":")[0]
     files = [word for word in launch.arguments if word.startswith(("--defaults-", "--no-defaults"))]
     main = option(files, "--defaults-file")
     for path in [main] if main else ["/etc/my.cnf", "/etc/mysql/my.cnf"]:
@@ -162,7 +168,9 @@ def need_mysql_settings(inquiry: Inquiry, account: str, settings: Dict[str, str]
     for name, path in settings.items():
         if name in ("--ssl-cert", "--ssl-key", "--ssl-ca", "--init-file", "--wsrep-provider") and is_plain_path(path):
             inquiry.ask(LIKELY, "path", path, account, "r")
-        elif name in ("--log-bin", "--socket", "--pid-file", "--innodb-log-group-home-dir") and is_plain_path(path):
+        elif name in ("--socket", "--pid-file"):
+            need_runtime_file(inquiry, path, account)
+        elif name in ("--log-bin", "--innodb-log-group-home-dir") and is_plain_path(path):
             inquiry.ask(LIKELY, "output", path, account)
         elif name == "--log-error" and is_plain_path(path):
             inquiry.ask(GUESS, "output", path, account)
@@ -171,6 +179,19 @@ def need_mysql_settings(inquiry: Inquiry, account: str, settings: Dict[str, str]
     if settings.get("--skip-networking", "0").lower() in ("0", "off", "false"):
         for host in settings.get("--bind-address", "*").split(","):
             need_port(inquiry, settings.get("--port", "3306"), host)
+
+
+@question("dump")
+def ask_redis_dump(cib: Cib, path: str, checker: str, account: str) -> Answer:
+    """A standby with a directory of its own loads what it has left there."""
+    readable = ask_leftover(cib, path, account, "r")
+    if readable.state != OK or is_pending(cib, path) or not os.path.exists(path):
+        return readable
+    if os.path.getsize(path) > LARGEST_DUMP:
+        raise NotChecked(f"{path} is too large to be read for this check")
+    result = run([checker, path], user=account)
+    reason = result[1].partition("ERROR DETECTED ---")[2].strip().partition("\n")[0]
+    return Answer(BAD, f"{path} is damaged: {reason}") if result[0] else Answer(OK)
 
 
 def read_redis(inquiry: Inquiry, pattern: str, account: str) -> List[str]:
@@ -185,7 +206,7 @@ def redis(inquiry: Inquiry, launch: Launch) -> None:
     def test() -> str:
         # It has no test, but stops at the first bad line. It would open its log and directory while it reads.
         given = [line for line in lines if line.split()[0].lower() not in ("dir", "logfile")] + ["port end-of-test"]
-        result = run([launch.program, "-", "--port", "end-of-test"], given="\n".join(given) + "\n")
+        result = launch.run(launch.program, "-", "--port", "end-of-test", given="\n".join(given) + "\n")
         said = complaint(result, unwanted="FATAL CONFIG|^Reading|config from stdin")
         return "" if "end-of-test" in result[1] else main + ": " + re.sub(r">>> '(\S+).*'", r"\1:", said)
 
@@ -201,6 +222,10 @@ def redis(inquiry: Inquiry, launch: Launch) -> None:
             inquiry.ask(LIKELY, "path", values[0], launch.account, "wx" if name == "dir" else "r")
     if "dir" in settings and not inquiry.lacks_files:
         note_data(inquiry, settings["dir"][0])
+        dump = os.path.join(settings["dir"][0], settings.get("dbfilename", ["dump.rdb"])[0])
+        if not inquiry.runs_here and settings.get("appendonly") != ["yes"] and dump.startswith("/"):
+            inquiry.ask(LIKELY, "dump", dump, launch.program.replace("-server", "-check-rdb"), launch.account)
+    need_runtime_file(inquiry, settings.get("unixsocket", [""])[0], launch.account)
     for host in [] if inquiry.lacks_files else settings.get("bind", ["*"]):
         if not host.startswith("-"):
             need_port(inquiry, settings.get("port", ["6379"])[0], host)

@@ -5,8 +5,8 @@ import os
 import pwd
 import re
 import stat
-from typing import List, Set, Tuple
-from ready_base import BAD, ELSEWHERE, OK, Answer, ancestors, mount_of, once, query, run
+from typing import Set, Tuple
+from ready_base import BAD, ELSEWHERE, OK, Answer, ancestors, ids_of, mount_of, once, read, run
 from ready_cib import Cib
 from ready_inquiry import GUESS, LIKELY, Inquiry, answer_to, is_pending, on_path, question, resolved
 
@@ -17,19 +17,22 @@ VERBS = {"r": "read", "w": "write to", "x": "run or enter"}
 @once
 def identity(account: str) -> Tuple[int, Set[int]]:
     """Root's for an account that does not exist, since that has a question of its own."""
-    user, *groups = account.split(":")
     try:
-        entry = pwd.getpwuid(int(user)) if user.isdigit() else pwd.getpwnam(user or "root")
-        more = {int(name) if name.isdigit() else grp.getgrnam(name).gr_gid for name in groups}
-        return entry.pw_uid, set(os.getgrouplist(entry.pw_name, entry.pw_gid)) | more
+        uid, groups = ids_of(account)
+        return uid, set(groups)
     except KeyError:
         return 0, set()
 
 
 @once
+def status_of(path: str) -> os.stat_result:
+    return os.stat(path)
+
+
+@once
 def own_rights(path: str, account: str) -> str:
     uid, groups = identity(account)
-    found = os.stat(path)
+    found = status_of(path)
     if uid == 0 or uid != found.st_uid and has_acl(path):
         return "rwx" if found.st_mode & 0o111 or stat.S_ISDIR(found.st_mode) else "rw"
     bits = found.st_mode >> (6 if uid == found.st_uid else 3 if found.st_gid in groups else 0)
@@ -51,16 +54,20 @@ def look_at(path: str, account: str, wanted: str) -> Answer:
         return Answer(BAD, f"{path}{' -> ' + real if os.path.islink(path) else ''}: {failure.strerror}")
     for place, rights in [(each, "x") for each in ancestors(real)[:0:-1]] + [(real, wanted)]:
         for right in sorted(set(rights) - set(own_rights(place, account))):
-            found = os.stat(place)
+            found = status_of(place)
+            owner = "root" if found.st_uid == 0 else f"the user {found.st_uid}"
             return Answer(BAD, f"{account.split(':')[0] or 'root'} may not {VERBS[right]} {place}, which has the mode "
-                          f"{found.st_mode & 0o7777:o} and the owner {found.st_uid}:{found.st_gid}")
+                          f"{found.st_mode & 0o7777:o} and belongs to {owner}")
     return Answer(OK, "", {"mount": mount_of(real).point})
 
 
 @question("path")
 def ask_path(cib: Cib, path: str, account: str = "", rights: str = "") -> Answer:
     if is_pending(cib, path):
-        return Answer(ELSEWHERE, path)
+        # The directories above the mount point are this node's own.
+        above = next(each for each in ancestors(resolved(path)) if not cib.is_pending(each) and os.path.isdir(each))
+        way = on_path(above, lambda: look_at(above, account, "x"))
+        return way if way.state == BAD else Answer(ELSEWHERE, path)
     answer = on_path(resolved(path), lambda: look_at(path, account, rights))
     if answer.state == OK and "w" in rights and not path.startswith("/dev/"):
         room = answer_to(cib, "room", answer.facts["mount"])
@@ -71,9 +78,19 @@ def ask_path(cib: Cib, path: str, account: str = "", rights: str = "") -> Answer
 @question("output")
 def ask_output(cib: Cib, path: str, account: str = "") -> Answer:
     """A file that is created if need be, but not its directory."""
+    if re.search(r"[._](log|pid|sock|rdb)$", path) and on_path(path, lambda: os.path.isdir(path)):
+        return Answer(BAD, f"{path}: Is a directory")
     if is_pending(cib, path) or on_path(path, lambda: os.path.exists(path)):
         return ask_path(cib, path, account, "w")
     return ask_path(cib, os.path.dirname(path), account, "wx")
+
+
+@question("leftover")
+def ask_leftover(cib: Cib, path: str, account: str, rights: str) -> Answer:
+    """A file that need not exist, but is in the way if it is somebody else's."""
+    if is_pending(cib, path) or not on_path(path, lambda: os.path.exists(path)):
+        return Answer(OK)
+    return Answer(BAD, f"{path}: Is a directory") if os.path.isdir(path) else ask_path(cib, path, account, rights)
 
 
 @question("room")
@@ -112,9 +129,9 @@ def is_binary(path: str) -> bool:
 
 
 def interpreter(path: str) -> str:
-    """Empty unless it is a script. A carriage return is part of the name, as it is for the kernel."""
+    """Empty unless it is a script."""
     line = os.fsdecode(first_line(path))
-    words: List[str] = re.findall(r"[^ \t\n]+", line[2:]) if line.startswith("#!") else []
+    words = line[2:].split() if line.startswith("#!") else []
     if len(words) > 1 and words[0].endswith("/env") and re.match(r"\w[^=]*$", words[1]):
         return words[1]
     return words[0] if words else ""
@@ -134,15 +151,46 @@ def ask_program(cib: Cib, names: str, account: str = "") -> Answer:
     if not first_line(path):
         return Answer(BAD, f"{path} is empty, or no file")
     shell = interpreter(path)
-    if shell.startswith("/") and ask_path(cib, shell, account, "x").state == BAD or shell.endswith("\r"):
-        return Answer(BAD, f"{path}: bad interpreter {shell!r}")
+    if shell and first_line(path).endswith(b"\r\n"):
+        return Answer(BAD, f"{path} has Windows line ends")
+    if shell.startswith("/") and ask_path(cib, shell, account, "x").state == BAD:
+        return Answer(BAD, f"{path}: bad interpreter {shell}")
     return answer
 
 
 @question("libraries")
-def ask_libraries(cib: Cib, path: str) -> Answer:
-    missing = [line for line in run(["ldd", path])[1].splitlines() if "not found" in line]
-    return Answer(BAD, f"{path}: {missing[0]}") if missing else Answer(OK)
+def ask_libraries(cib: Cib, names: str) -> Answer:
+    """The system's loader lists them without running the program, as it does for ldd."""
+    path = located(*names.split("|"))
+    loaders = re.findall(r"(?m)/\S*/ld(?:-|64)\S*$", read("/proc/self/maps"))
+    if is_pending(cib, path) or not loaders or not is_binary(path):
+        return Answer(OK)
+    for line in run([loaders[0], "--list", resolved(path)], user="nobody")[1].splitlines():
+        if re.search(r"not found|libraries: \S*\.so", line):
+            return Answer(BAD, line)
+    return Answer(OK)
+
+
+@question("certificate")
+def ask_certificate(cib: Cib, certificate: str, key: str) -> Answer:
+    if is_pending(cib, certificate) or is_pending(cib, key):
+        return Answer(ELSEWHERE, certificate)
+    if read(certificate) and "PRIVATE" in read(key) and "ENCRYPTED" not in read(key):
+        # Loading it takes longer than most questions do.
+        import ssl
+        try:
+            ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER).load_cert_chain(certificate, key, "")
+        except ssl.SSLError as failure:
+            return Answer(BAD, f"{certificate} cannot be used with {key}: {failure.reason or 'it is no PEM file'}")
+    return Answer(OK)
+
+
+@question("shell")
+def ask_shell(cib: Cib, user: str) -> Answer:
+    shell = pwd.getpwnam(user).pw_shell or "/bin/sh"
+    if shell.endswith(("/nologin", "/false")):
+        return Answer(BAD, f"its agent runs commands as {user}, whose shell is {shell}")
+    return ask_program(cib, shell, user)
 
 
 @question("account")
@@ -180,6 +228,12 @@ def owners(point: str) -> Set[Tuple[int, int, bool]]:
     return on_path(point, sample)
 
 
+@once
+def uses_login_shell(script: str) -> bool:
+    return any(re.match(r"[^#]*(\$SU|\bsu|\brunuser) (?!.*(-s|-u|--shell)\b)", line)
+               for line in script.splitlines() if " -c " in line)
+
+
 def need_account(inquiry: Inquiry, account: str, weight: str = LIKELY, share: bool = False) -> bool:
     """It must exist, with the IDs that its files on the cluster's storage have."""
     user, *groups = account.split(":")
@@ -187,6 +241,8 @@ def need_account(inquiry: Inquiry, account: str, weight: str = LIKELY, share: bo
         inquiry.ask(weight, "account", group, "group", share=share)
     if user in ("", "root") or not inquiry.ask(weight, "account", user, "user", share=share):
         return user in ("", "root")
+    if any(map(uses_login_shell, inquiry.scripts)):
+        inquiry.ask(GUESS, "shell", user, share=share)
     uid, gids = identity(account)
     for storage in inquiry.cib.before(inquiry.resource) if inquiry.runs_here and uid else []:
         for point in storage.makes():
@@ -202,5 +258,5 @@ def need_account(inquiry: Inquiry, account: str, weight: str = LIKELY, share: bo
 def ask_module(cib: Cib, name: str) -> Answer:
     if os.path.exists("/sys/module/" + name):
         return Answer(OK)
-    code, said = query(["modprobe", "--dry-run", "--", name])
-    return Answer(BAD if code else OK, said if code else "")
+    code, said = run(["modprobe", "--dry-run", "--", name])
+    return Answer(BAD, said) if code else Answer(OK)

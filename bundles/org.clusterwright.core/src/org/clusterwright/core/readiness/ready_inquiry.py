@@ -107,6 +107,10 @@ class Inquiry:
         self.shares = False
         self.lacks_files = False
         self.texts: Dict[str, str] = {}
+        # The sources of its agent and of its own scripts.
+        self.scripts: List[str] = []
+        # Those on which clients of the cluster reach it.
+        self.offered_ports: Set[str] = set()
 
     def ask(self, weight: str, kind: str, *subject: str, share: bool = False) -> bool:
         """Return whether the answer is yes. The first text of the subject is what a message calls it."""
@@ -116,6 +120,8 @@ class Inquiry:
         elif answer.state == BAD and any(may_provide(each, kind) for each in self.waiting):
             answer = Answer(ELSEWHERE, subject[0])
         self.keep(Item(kind, list(subject), weight, share or self.shares, answer))
+        if kind == "program" and answer.state == OK:
+            self.ask(HINT if weight == HINT else GUESS, "libraries", subject[0], share=share)
         return answer.state == OK
 
     def note(self, weight: str, kind: str, subject: str, answer: Answer) -> None:

@@ -9,15 +9,15 @@ import time
 from typing import Any, Callable, Dict, List, Sequence, Tuple
 from xml.etree import ElementTree
 from ready_agents import need_agent
-from ready_base import BAD, OK, PATH, UNKNOWN, Answer, NotChecked, Session, end_groups, limited, mount_of
+from ready_base import BAD, OK, PATH, SCRATCH, UNKNOWN, Answer, NotChecked, Session, end_groups, limited, mount_of
 from ready_base import protect_node, query, shown
 from ready_boot import BOOT_QUESTIONS, running_corosync
 from ready_cib import Cib, Element
 from ready_fencing import need_fence_device
-from ready_inquiry import HINT, LIKELY, SURE, Inquiry, Item, attempted, key_of, resolved
+from ready_inquiry import HINT, LIKELY, SURE, Inquiry, Item, answer_to, attempted, key_of, resolved
 from ready_units import need_unit, unit_name
 from ready_unknown import need_contents
-from ready_verdict import Active, ask_what_active_has, boot_verdict, weighed
+from ready_verdict import Active, ask_what_active_has, boot_verdict, port_rivals, weighed
 
 USAGE = """usage: sh ready.sh [--cib FILE] [--node NAME] [--peer FILE]... [--describe]
 Asks whether this node could start the cluster's resources, and would come back from a reboot. It changes nothing.
@@ -156,6 +156,10 @@ def judge(cib: Cib, own: Json, peers: List[Json], is_planned: bool) -> List[List
     for name in own["resources"]:
         if name in cib.resources:
             rows += judge_resource(Inquiry(cib, cib.resources[name]), own, peers, is_planned)
+    for peer in peers:
+        names = [name for name in peer["resources"] if name in own["resources"]]
+        here, there = (port_rivals({name: items_in(report, name) for name in names}) for report in (own, peer))
+        rows += [["finding", name, BAD, "port", words] for name, words in here.items() if name not in there]
     for kind in BOOT_QUESTIONS:
         others = {peer["node"]: Answer(*peer["boot"][kind]) for peer in peers}
         answer = boot_verdict(kind, Answer(*own["boot"][kind]), others)
@@ -168,6 +172,9 @@ def rows_for(request: Json) -> List[List[str]]:
     cib = load_cib(request)
     if "own" not in request:
         attempted(lambda: Answer(OK, "", running_corosync()))
+    # These answers are kept, and the node's own /dev/shm is about to be covered.
+    answer_to(cib, "path", SCRATCH, "", "w")
+    answer_to(cib, "room", SCRATCH)
     protect_node()
     for point in list(cib.made):
         # A mount point may lie behind a link.
@@ -182,6 +189,8 @@ def rows_for(request: Json) -> List[List[str]]:
 
 def apart(request: Json) -> List[List[str]]:
     """Work in a child. One that is stuck in the kernel cannot end, and must not hold the connection open."""
+    Session.patience = request.get("patience", 1)
+    seconds = ROUND_SECONDS * Session.patience
     reader, writer = os.pipe()
     child = os.fork()
     if child == 0:
@@ -190,7 +199,7 @@ def apart(request: Json) -> List[List[str]]:
                 os.dup2(os.open(os.devnull, os.O_RDWR), stream)
             os.chdir("/")
             os.environ["PATH"] = os.environ.get("PATH", PATH) + ":" + PATH
-            Session.deadline = time.monotonic() + ROUND_SECONDS
+            Session.deadline = time.monotonic() + seconds
             answer = attempted(lambda: Answer(OK, json.dumps(rows_for(request))))
             end_groups(list(Session.children))
             with os.fdopen(writer, "w") as pipe:
@@ -198,7 +207,7 @@ def apart(request: Json) -> List[List[str]]:
         finally:
             os._exit(0)
     os.close(writer)
-    line = os.fdopen(reader).readline() if select.select([reader], [], [], ROUND_SECONDS + 3)[0] else ""
+    line = os.fdopen(reader).readline() if select.select([reader], [], [], seconds + 3)[0] else ""
     os.kill(child, signal.SIGKILL)
     Session.deadline = time.monotonic() + 1
     attempted(lambda: Answer(OK, str(limited(os.wait, 1, "its end"))))

@@ -4,7 +4,7 @@ import re
 from typing import Dict, List, NamedTuple, Set
 from ready_base import BAD, OK, UNKNOWN, Answer, NotChecked, once, query, read
 from ready_cib import Cib
-from ready_inquiry import GUESS, LIKELY, SURE, Inquiry, answer_to, question
+from ready_inquiry import GUESS, HINT, LIKELY, SURE, Inquiry, answer_to, question
 
 
 class Listener(NamedTuple):
@@ -69,14 +69,15 @@ def ask_port(cib: Cib, port: str, protocol: str, address: str) -> Answer:
 
 
 @once
-def bindable(cib: Cib) -> Set[str]:
-    own = {line.split()[3].split("/")[0] for line in output_of("ip", "-o", "address")}
-    return own | set(map(plain_address, cib.addresses)) | {"*", "0.0.0.0", "::"}
+def own_addresses(cib: Cib) -> Set[str]:
+    found = {line.split()[3].split("/")[0] for line in output_of("ip", "-o", "address")}
+    return found - set(map(plain_address, cib.addresses)) - {"127.0.0.1", "::1"}
 
 
 @question("address")
 def ask_address(cib: Cib, address: str) -> Answer:
-    if address in bindable(cib) or read(f"/proc/sys/net/ipv{6 if ':' in address else 4}/ip_nonlocal_bind") == "1\n":
+    binds_any = read(f"/proc/sys/net/ipv{6 if ':' in address else 4}/ip_nonlocal_bind") == "1\n"
+    if binds_any or address in own_addresses(cib) or address in map(plain_address, cib.addresses):
         return Answer(OK)
     return Answer(BAD, f"it is to listen on {address}, which is neither this node's address nor the cluster's")
 
@@ -90,8 +91,11 @@ def need_port(inquiry: Inquiry, port: str, host: str = "*", protocol: str = "tcp
         inquiry.ask(GUESS if is_seen else LIKELY, "port", port, protocol, address, share=is_seen)
     if is_loopback(address):
         return
-    if address not in ("", "*", "0.0.0.0", "::") and not is_seen:
-        inquiry.ask(LIKELY, "address", address)
+    if address in ("", "*", "0.0.0.0", "::") or address in inquiry.cib.addresses:
+        inquiry.offered_ports.add(port)
+    elif not is_seen:
+        # An agent of unknown purpose may add it.
+        inquiry.ask(LIKELY if all(each.facts("is") for each in inquiry.waiting) else GUESS, "address", address)
     # That agent closes the port on purpose, until the service has started.
     if not has_portblock(inquiry.cib):
         floating = [each.parameters.get("ip", "") for each in inquiry.cib.members[inquiry.resource.top]
@@ -117,7 +121,7 @@ def ask_nic(cib: Cib, name: str) -> Answer:
         if re.split("[:@]", line)[1].strip() == name or f" altname {name} " in line.replace("\\", " ") + " ":
             # A bridge gets its carrier from the first guest.
             is_bridge = bool(read(f"/sys/class/net/{name}/bridge/stp_state"))
-            if "NO-CARRIER" in line and not is_bridge or not re.search("[<,]UP[,>]", line):
+            if "LOWER_UP" not in line and not is_bridge or not re.search("[<,]UP[,>]", line):
                 return Answer(BAD, f"{name} has no link")
             return Answer(OK)
     return Answer(BAD, f"there is no NIC {name}")
@@ -151,6 +155,9 @@ def need_floating_address(inquiry: Inquiry) -> None:
         subject = (address + "/" + mask if mask else address, nic)
         inquiry.ask(LIKELY, "subnet", *subject)
         nic = answer_to(inquiry.cib, "subnet", *subject).facts.get("nic", "")
+    if inquiry.resource.started:
+        has_gateway = any(line.startswith("default") for line in output_of("ip", "-o", "-4", "route"))
+        inquiry.note(HINT, "route", "default", Answer(OK) if has_gateway else Answer(BAD, "there is no default route"))
     if "iflabel" in values and len(nic + ":" + values["iflabel"]) > 15:
         inquiry.note(SURE, "nic", "label", Answer(BAD, f"the label {nic}:{values['iflabel']} exceeds 15 characters"))
     if ":" in address and read(f"/proc/sys/net/ipv6/conf/{nic}/disable_ipv6") == "1\n":

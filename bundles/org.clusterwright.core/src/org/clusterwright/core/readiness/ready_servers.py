@@ -3,9 +3,10 @@ import os
 import re
 from typing import Callable, Dict, List, NamedTuple, Tuple
 from ready_base import BAD, ELSEWHERE, OK, SCRATCH, UNKNOWN, Answer, NotChecked, digest, run
+from ready_cib import Cib
 from ready_files import is_binary, located, need_account
 from ready_inquiry import GUESS, HINT, LIKELY, SURE, Inquiry, attempted, is_pending, option, words_of
-from ready_network import need_endpoint, need_port
+from ready_network import need_endpoint, need_port, own_addresses
 
 ANY_PATH = re.compile(r"(?<![\w/.$})*-])/[\w.+@-][\w./+@-]*")
 
@@ -24,6 +25,10 @@ class Launch(NamedTuple):
             if word[:2] in names:
                 kept += [word[:2], word[2:] or following]
         return kept
+
+    def run(self, *command: str, given: str = "") -> Tuple[int, str]:
+        """With the server's account and variables."""
+        return run(command, self.variables, given, self.account)
 
 
 Server = Callable[[Inquiry, Launch], None]
@@ -54,13 +59,22 @@ def test_configuration(inquiry: Inquiry, program: str, test: Callable[[], str]) 
         return
     answer = attempted(judged)
     own_files = sorted(path for path, text in inquiry.texts.items() if text and not inquiry.is_on_storage(path))
-    ports = sorted({item.subject[0] for item in inquiry.items.values() if item.kind == "firewall"})
-    facts = {"file " + path: digest(re.sub(r"(?m)^\s*#.*|\s+", "", inquiry.texts[path])) for path in own_files}
-    facts.update({} if inquiry.lacks_files else {"ports": " ".join(ports)})
+    facts = {path: settings_digest(inquiry.cib, inquiry.texts[path]) for path in own_files}
+    facts.update({} if inquiry.lacks_files else {"ports": " ".join(sorted(inquiry.offered_ports))})
     # Otherwise a server that runs in spite of the complaint shows that the test is not like its start.
     is_news = answer.state == BAD and (any(map(inquiry.has_changed, inquiry.texts)) or bool(
         re.search("No such file|does not exist|annot open|nable to stat", answer.words)))
     inquiry.note(SURE if is_news else LIKELY, "configuration", "its configuration", answer._replace(facts=facts))
+
+
+def settings_digest(cib: Cib, text: str) -> str:
+    """Two digests: one without comments and the lines that name a node, and one of all. Either may show a match."""
+    own = "|".join(map(re.escape, sorted(own_addresses(cib) | {cib.node.split(".")[0]})))
+    names = "|".join(re.escape(node.split(".")[0]) for node in cib.online)
+    is_local = re.compile(rf"\b({own}|{names or own})\b").search
+    lines = ["".join(line.split(" #")[0].split()) for line in map(str.strip, text.splitlines())
+             if line[:1] not in "#;" and not is_local(line)]
+    return digest("".join(lines)) + " " + digest("".join(text.split())) if lines else ""
 
 
 def complaint(result: Tuple[int, str], wanted: str = ".", unwanted: str = "^$") -> str:
@@ -73,12 +87,19 @@ def is_plain_path(word: str) -> bool:
     return word.startswith("/") and not re.search(r"[$%*?]|^/(dev|proc|run|var/run)/", word)
 
 
-def sourced(inquiry: Inquiry, files: List[str], variables: Dict[str, str]) -> Dict[str, str]:
+def need_runtime_file(inquiry: Inquiry, path: str, account: str) -> None:
+    """A socket or PID file. Agents create their directories in /run, and a unit says if it does."""
+    if is_plain_path(path) or path.startswith(("/run/", "/var/run/")) and inquiry.resource.standard != "ocf":
+        inquiry.ask(LIKELY, "path", os.path.dirname(path), account, "wx")
+        inquiry.ask(GUESS, "leftover", path, account, "")
+
+
+def sourced(inquiry: Inquiry, files: List[str], launch: Launch) -> Dict[str, str]:
     """The variables after a shell has read these files."""
     there = [path for path in files if inquiry.lines(path)]
     script = 'for file; do . "$file" > /dev/null 2>&1; done; exec env -0'
-    said = run(["sh", "-c", script, "sh"] + there, variables)[1] if there else ""
-    return {**variables, **dict(pair.split("=", 1) for pair in said.split("\0") if "=" in pair)}
+    said = launch.run("sh", "-c", script, "sh", *there)[1] if there else ""
+    return {**launch.variables, **dict(pair.split("=", 1) for pair in said.split("\0") if "=" in pair)}
 
 
 @server("apache2", "httpd", "httpd2", "apachectl", "apache2ctl")
@@ -88,7 +109,7 @@ def apache(inquiry: Inquiry, launch: Launch) -> None:
         program = located(*(os.path.join(os.path.dirname(program), name) for name in ("apache2", "httpd")))
         if program.endswith("apache2"):
             folder = variables.get("APACHE_CONFDIR", "/etc/apache2")
-            variables = sourced(inquiry, [folder + "/envvars"], variables)
+            variables = sourced(inquiry, [folder + "/envvars"], launch)
             options += ["-d", folder] + launch._replace(
                 arguments=words_of(variables.get("APACHE_ARGUMENTS", ""))).only("-f", "-D")
     # Debian creates these at each start.
@@ -98,7 +119,7 @@ def apache(inquiry: Inquiry, launch: Launch) -> None:
     main = option(options, "-f", "apache2.conf" if is_debian else "conf/httpd.conf")
     read_apache(inquiry, os.path.join(root, main), {**variables, " root": root}, [])
     test_configuration(inquiry, program, lambda: complaint(
-        run([program, "-t"] + (["-T"] if inquiry.waiting else []) + options, variables),
+        run([program, "-t"] + (["-T"] if inquiry.waiting else []) + options, variables, user=launch.account),
         unwanted="AH0055[78]|AH00112|:warn]"))
 
 
@@ -131,6 +152,12 @@ def read_apache(inquiry: Inquiry, pattern: str, names: Dict[str, str], sections:
             inquiry.ask(GUESS, "path", path, names.get(" user", ""), "x")
         elif key in ("sslcertificatefile", "sslcertificatekeyfile", "authuserfile") and is_plain_path(value):
             inquiry.ask(GUESS, "path", path)
+            names[key] = path
+        elif key == "</virtualhost>" and "sslcertificatefile" in names:
+            certificate = names.pop("sslcertificatefile")
+            inquiry.ask(GUESS, "certificate", certificate, names.pop("sslcertificatekeyfile", certificate))
+        elif key == "pidfile" and is_plain_path(value) and not value.startswith(SCRATCH):
+            inquiry.ask(GUESS, "output", value)
         if key == "loadmodule" and inquiry.shares and is_plain_path(more):
             inquiry.ask(GUESS, "path", more)
 
@@ -138,14 +165,18 @@ def read_apache(inquiry: Inquiry, pattern: str, names: Dict[str, str], sections:
 @server("nginx", "openresty")
 def nginx(inquiry: Inquiry, launch: Launch) -> None:
     def test() -> str:
-        result = run([launch.program, "-t"] + launch.only("-c", "-p"), launch.variables)
+        result = launch.run(launch.program, "-t", *launch.only("-c", "-p"))
         # After those words it creates its files, which it cannot do here.
         if "syntax is ok" in result[1] and re.search(r"\[emerg].*\(30: ", result[1]):
             return ""
         return re.sub(r"[\d/]+ [\d:]+ (\[emerg]) \d+#\d+:", r"nginx: \1", complaint(result, r"\[emerg]"))
 
-    main = os.path.join(option(launch.arguments, "-p", "/"), option(launch.arguments, "-c", "/etc/nginx/nginx.conf"))
+    is_there = inquiry.ask(LIKELY, "program", launch.program) and is_binary(launch.program)
+    built = launch.run(launch.program, "-V")[1].split() if is_there else []
+    main = os.path.join(option(launch.arguments, "-p", option(built, "--prefix", "/usr/local/nginx")),
+                        option(launch.arguments, "-c", option(built, "--conf-path", "conf/nginx.conf")))
     read_nginx(inquiry, main, os.path.dirname(main), [launch.account] * 2)
+    inquiry.ask(GUESS, "output", option(built, "--http-client-body-temp-path", "/tmp"), launch.account)
     test_configuration(inquiry, launch.program, test)
 
 
@@ -162,9 +193,11 @@ def read_nginx(inquiry: Inquiry, pattern: str, folder: str, accounts: List[str])
         elif key == "user" and not accounts[0]:
             accounts[1] = ":".join(words[1:3])
             need_account(inquiry, accounts[1], GUESS)
+        elif key == "pid":
+            need_runtime_file(inquiry, value, accounts[0])
         elif not is_plain_path(value):
             continue
-        elif key in ("access_log", "error_log", "pid"):
+        elif key in ("access_log", "error_log"):
             inquiry.ask(LIKELY, "output", value, accounts[0])
         elif key.endswith(("_temp_path", "_cache_path")):
             inquiry.ask(LIKELY, "output", value.rstrip("/"), accounts[0])
@@ -188,18 +221,18 @@ def haproxy(inquiry: Inquiry, launch: Launch) -> None:
             elif key == "chroot" and is_plain_path(value):
                 inquiry.ask(LIKELY, "path", value)
             elif words[:2] == ["stats", "socket"] and "".join(words[2:3]).startswith("/"):
-                inquiry.ask(GUESS, "path", os.path.dirname(words[2]))
+                need_runtime_file(inquiry, words[2], launch.account)
             for name, file in zip(words, words[1:]):
                 if name in ("crt", "ca-file") and inquiry.shares and is_plain_path(file):
                     inquiry.ask(GUESS, "path", file)
     test_configuration(inquiry, launch.program, lambda: re.sub(r"\[ALERT] +[\d/ ]*\(\d+\) :", "haproxy:", complaint(
-        run([launch.program, "-c"] + launch.only("-f", "-L", "-C"), launch.variables), "ALERT", "rror.*found in")))
+        launch.run(launch.program, "-c", *launch.only("-f", "-L", "-C")), "ALERT", "rror.*found in")))
 
 
 @server("smbd")
 def samba(inquiry: Inquiry, launch: Launch) -> None:
     def test() -> str:
-        result = run([program, "-s", main], launch.variables)
+        result = launch.run(program, "-s", main)
         settings = re.findall(r"(?m)^\s+([^=\n]+) = (.*)", result[1])
         for key, value in settings:
             if key == "include" and is_plain_path(value):

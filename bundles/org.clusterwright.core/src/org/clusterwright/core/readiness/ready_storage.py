@@ -1,10 +1,10 @@
 """What file systems, volume groups and DRBD need before the cluster brings them up."""
 import os
 import re
-from ready_base import BAD, OK, UNKNOWN, Answer, read, run
+from ready_base import BAD, OK, UNKNOWN, Answer, mounts, read, run
 from ready_cib import Cib
 from ready_files import ask_module, ask_path, located
-from ready_inquiry import GUESS, LIKELY, Inquiry, on_path, question
+from ready_inquiry import GUESS, HINT, LIKELY, Inquiry, on_path, question
 from ready_servers import complaint
 
 
@@ -47,6 +47,8 @@ def need_file_system(inquiry: Inquiry) -> None:
         inquiry.ask(GUESS, "file-system", kind)
     if kind.startswith(("nfs", "cifs", "gluster", "ext")):
         inquiry.ask(GUESS, "program", ("fsck." if kind.startswith("ext") else "mount.") + kind)
+    if os.path.normpath(point) in mounts() and inquiry.resource.started and not inquiry.runs_here:
+        inquiry.note(HINT, "path", "mounted", Answer(BAD, f"something is mounted at {point} already"))
     # The agent creates a missing mount point.
     if on_path(point, lambda: os.path.lexists(point) and not os.path.isdir(point)):
         if not inquiry.cib.is_pending(os.path.dirname(point)):

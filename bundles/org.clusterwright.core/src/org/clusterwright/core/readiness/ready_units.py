@@ -125,6 +125,10 @@ def need_service(inquiry: Inquiry, name: str, unit: Unit, depth: int) -> None:
         for value in variables.values():
             if ANY_PATH.fullmatch(value):
                 need_mentioned(inquiry, value, account)
+        for used in set(re.findall(r"\$\{?([A-Z][A-Z0-9_]*)\b(?![:=-])", unit["ExecStart"] + "".join(inquiry.scripts))):
+            if not re.search("OPT|ARG|FLAG|DEBUG|EXTRA|VERBOSE", used):
+                lack = Answer(BAD, f"{name} uses ${used}, which is not set")
+                inquiry.note(GUESS, "variable", used, Answer(OK) if variables.get(used) else lack)
         need_as_running(inquiry, unit["Id"], account)
         inquiry.note(HINT, "contents", name + "'s environment", Answer(
             OK, "", {key: digest(value) for key, value in variables.items()}))

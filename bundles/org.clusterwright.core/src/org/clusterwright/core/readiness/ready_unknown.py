@@ -3,12 +3,12 @@ import os
 import pwd
 import re
 from typing import Dict, List, Set
-from ready_base import BAD, FILE_SECONDS, OK, Answer, digest, learn_secrets, limited, once, read, run
+from ready_base import BAD, FILE_SECONDS, OK, Answer, learn_secrets, limited, once, read, run
 from ready_cib import Cib
 from ready_files import first_line, interpreter, is_binary, located, need_account, own_rights
-from ready_inquiry import GUESS, HINT, LIKELY, Inquiry, is_pending, on_path, question, resolved
+from ready_inquiry import GUESS, HINT, Inquiry, is_pending, on_path, question, resolved
 from ready_network import listeners, need_port
-from ready_servers import ANY_PATH, complaint
+from ready_servers import ANY_PATH, complaint, settings_digest
 
 VOLATILE = re.compile(r"/(proc|sys|dev|run|tmp|var/(run|tmp|lock))(/|$)|.*\.(pid|lock|sock|socket|state)$")
 CREATES = re.compile(r"\b(mkdir|makedirs|install|chown|mount|ln|cp|rsync|systemd-tmpfiles)\b")
@@ -18,6 +18,10 @@ FIRST_EPHEMERAL_PORT = 32768
 
 def need_mentioned(inquiry: Inquiry, path: str, account: str, weight: str = GUESS, depth: int = 0) -> None:
     """For a path of unknown purpose. The other nodes must have what the active one has there."""
+    for folder in re.findall(r"^(?:/var)?/run/[^/]+", path) if inquiry.is_proof and account else []:
+        # Only root can create it, and has to after each boot.
+        if os.path.isdir(folder) and "w" in own_rights(resolved(folder), account):
+            need_folder(inquiry, folder, account, weight)
     if VOLATILE.match(path) or is_pending(inquiry.cib, path) or len(inquiry.items) > 4 * MOST_MENTIONS:
         return
     is_file, is_folder = on_path(path, lambda: (os.path.isfile(path), os.path.isdir(path)))
@@ -26,6 +30,8 @@ def need_mentioned(inquiry: Inquiry, path: str, account: str, weight: str = GUES
         inquiry.has_changed(path) or not first_line(path)))
     if inquiry.is_proof and (is_folder or is_file and is_output):
         need_folder(inquiry, path if is_folder else os.path.dirname(path), account, weight)
+        if is_file:
+            inquiry.ask(weight, "leftover", path, account, "w", share=True)
     elif inquiry.is_proof and is_file:
         is_program = "x" in rights and (is_binary(path) or interpreter(path))
         inquiry.ask(HINT if inquiry.has_changed(path) and may_create(inquiry) else weight, "path", path, account,
@@ -42,8 +48,8 @@ def need_folder(inquiry: Inquiry, path: str, account: str, weight: str) -> None:
     is_root = account.split(":")[0] in ("", "root")
     is_written = "w" in own_rights(resolved(path), account)
     can_create = "w" in own_rights(os.path.dirname(resolved(path)), account)
-    has_script = any(text.startswith("#!") for text in inquiry.texts.values())
-    if can_create and (may_create(inquiry) or not has_script):
+    # Scripts that prepare a start may have root's rights.
+    if may_create(inquiry) and (can_create or len(inquiry.scripts) > 1) or can_create and not inquiry.scripts:
         weight = HINT
     inquiry.ask(weight, "path", path, account, "wx" if is_written and not is_root else "x", share=True)
 
@@ -51,25 +57,27 @@ def need_folder(inquiry: Inquiry, path: str, account: str, weight: str) -> None:
 def need_contents(inquiry: Inquiry, path: str, account: str, depth: int = 0) -> None:
     """Look into a program or a file of settings."""
     if is_binary(path):
-        if depth < 2:
-            inquiry.ask(GUESS, "libraries", path)
+        inquiry.ask(GUESS, "libraries", path)
         return
     # The system's own scripts and tables provide for many kinds of machine.
-    if re.match(r"/(usr/)?(s?bin|lib(?!/ocf/resource.d/)|share)|/etc/(hosts|hostname|passwd|fstab|practice)", path):
+    if re.match(r"/(usr/)?(s?bin|lib(?!/ocf/resource.d/)|share)|/etc/(hosts|hostname|passwd|fstab)", path):
         return
     text = inquiry.text(path)
     if text is None or "\0" in text:
         return
     learn_secrets(text)
     lines = [line.strip() for line in text.splitlines() if line.strip() and not line.lstrip().startswith("#")]
-    inquiry.note(HINT, "contents", path, Answer(OK, "", {"digest": digest("\n".join(lines))}))
+    inquiry.note(HINT, "contents", path, Answer(OK, "", {"digest": settings_digest(inquiry.cib, text)}))
     shell = interpreter(path)
+    inquiry.scripts += [text] if shell else []
     if shell and not shell.startswith("/"):
         inquiry.ask(GUESS, "program", shell)
+    # The first line of somebody else's file may name any program.
+    runner = account if account.split(":")[0] else str(os.stat(path).st_uid)
     if re.search(r"\b(ba|da)?sh$", shell):
-        inquiry.ask(LIKELY, "syntax", path, located(shell))
+        inquiry.ask(GUESS, "syntax", path, located(shell), runner)
     if re.search(r"\bpython3[\d.]*$", shell) or path.endswith(".py"):
-        inquiry.ask(GUESS, "imports", path, located(shell if "python" in shell else "python3"))
+        inquiry.ask(GUESS, "imports", path, located(shell if "python" in shell else "python3"), runner)
     # What a script tests for without giving up, it can do without.
     optional = " ".join(line for line in lines if re.search(r"(\[|test) +(! +)?-[a-z] |command -v|which |have_binary|"
                         r"exists\(|^for ", line) and not re.search(r"\b(exit|return|die)\b", line))
@@ -82,14 +90,16 @@ def need_contents(inquiry: Inquiry, path: str, account: str, depth: int = 0) -> 
 
 
 @question("syntax")
-def ask_syntax(cib: Cib, path: str, shell: str) -> Answer:
+def ask_syntax(cib: Cib, path: str, shell: str, account: str) -> Answer:
+    if is_pending(cib, path):
+        return Answer(OK)
     # The later lines quote the script.
-    said = "" if is_pending(cib, path) else complaint(run([shell, "-n", path]), "(?i)syntax error|unexpected")
+    said = complaint(run([shell, "-n", path], user=account), "(?i)syntax error|unexpected")
     return Answer(BAD if said else OK, said)
 
 
 @question("imports")
-def ask_imports(cib: Cib, path: str, python: str) -> Answer:
+def ask_imports(cib: Cib, path: str, python: str, account: str) -> Answer:
     """It finds the modules that a script imports first, and runs neither."""
     finder = """
 import ast, importlib.util, os, sys
@@ -100,7 +110,7 @@ for part in ast.parse(open(sys.argv[1], "rb").read()).body:
         if not importlib.util.find_spec(name.split(".")[0]):
             sys.exit("No module named " + name)
 """
-    code, said = (0, "") if is_pending(cib, path) else run([python, "-c", finder, path])
+    code, said = (0, "") if is_pending(cib, path) else run([python, "-c", finder, path], user=account)
     return Answer(BAD, path + ": " + said.splitlines()[-1]) if code else Answer(OK)
 
 

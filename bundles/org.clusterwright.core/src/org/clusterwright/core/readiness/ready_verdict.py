@@ -1,7 +1,8 @@
 """Weighs a node's answers against those of the node that runs the resource."""
-from typing import Dict, List, NamedTuple, Optional
+from typing import Dict, List, NamedTuple, Optional, Set
 from ready_base import BAD, ELSEWHERE, OK, UNKNOWN, Answer, mounts
 from ready_inquiry import GUESS, HINT, LIKELY, SURE, Inquiry, Item
+from ready_network import overlap
 
 
 class Active(NamedTuple):
@@ -10,9 +11,16 @@ class Active(NamedTuple):
     items: Dict[str, Item]
 
 
+def unlike(own: Answer, other: Answer) -> List[str]:
+    """The names of the facts that have no digest in common."""
+    def digests(answer: Answer, key: str) -> Set[str]:
+        return set(answer.facts.get(key, "").split(" "))
+    return sorted(key for key in {*own.facts, *other.facts} - {"ports"} if not digests(own, key) & digests(other, key))
+
+
 def ask_what_active_has(inquiry: Inquiry, active: Active) -> None:
     # A node with other scripts or settings may rightly need other things.
-    differs = any(item.kind == "contents" and key in active.items and item.answer != active.items[key].answer
+    differs = any(item.kind == "contents" and key in active.items and unlike(item.answer, active.items[key].answer)
                   for key, item in inquiry.items.items())
     for item in active.items.values():
         if item.is_shared and item.answer.state == OK:
@@ -26,8 +34,7 @@ def weighed(inquiry: Inquiry, item: Item, there: Optional[Item], node: str) -> A
     if own.state == ELSEWHERE:
         if there is None or there.answer.state == ELSEWHERE:
             return Answer(UNKNOWN, f"{own.words} is there only once the cluster has brought it up")
-        other = [key[5:] for key, value in own.facts.items() if key.startswith("file ")
-                 and there.answer.facts.get(key) != value]
+        other = [path for path in unlike(own, there.answer) if path in own.facts]
         if other:
             return Answer(UNKNOWN, f"{other[0]} is not as on {node}, and cannot be tested without {own.words}")
         seen = weighed(inquiry, there, there, node)
@@ -57,22 +64,40 @@ def weighed(inquiry: Inquiry, item: Item, there: Optional[Item], node: str) -> A
 def compared(item: Item, there: Item, node: str) -> Answer:
     """Differences between two good answers."""
     own, other = item.answer.facts, there.answer.facts
-    if item.kind == "contents" and own != other:
-        keys = sorted(key for key in {*own, *other} - {"digest"} if own.get(key) != other.get(key))
-        return Answer(UNKNOWN, f"{item.subject[0]} is not as on {node}" + (", in " + ", ".join(keys) if keys else ""))
+    keys = unlike(item.answer, there.answer)
+    if item.kind == "contents" and keys:
+        where = "" if "digest" in keys else ", in " + ", ".join(keys)
+        return Answer(UNKNOWN, f"{item.subject[0]} is not as on {node}{where}")
     if item.kind == "data" and other["storage"] and not own["storage"]:
         return Answer(BAD, f"it would use {own['directory']}, and not the cluster's data in {other['directory']}")
     if set(own.get("hurdles", "").split()) - set(other.get("hurdles", "").split()):
         return Answer(UNKNOWN, f"the firewall closes port {item.subject[0]} to some clients, unlike on {node}")
     missing = sorted(set(other.get("ports", "").split()) - set(own["ports"].split())) if "ports" in own else []
     if missing:
-        return Answer(UNKNOWN, f"it would not offer port {missing[0]} to clients, as it does on {node}")
+        return Answer(BAD, f"it would not offer port {missing[0]} to clients, as it does on {node}")
+    # Without the files on the cluster's storage, a node does not know which others those include.
+    files = [path for path in keys if "ports" in own or path in own]
+    if item.kind == "configuration" and files:
+        return Answer(UNKNOWN, f"its own test passes, but its settings are not as on {node}: " + ", ".join(files[:3]))
     return item.answer
+
+
+def port_rivals(resources: Dict[str, Dict[str, Item]]) -> Dict[str, str]:
+    """For resources that run on one node: which of them would ask for the same port here, with the words for that."""
+    rivals: Dict[str, str] = {}
+    taken: Dict[str, Dict[str, str]] = {}
+    for name, items in resources.items():
+        for port, protocol, address in (item.subject for item in items.values() if item.kind == "port"):
+            users = taken.setdefault(f"{protocol} port {port}", {})
+            for other in (users[each] for each in users if users[each] != name and overlap(each, address)):
+                rivals[name] = rivals[other] = f"{other} and {name} would both listen on {protocol} port {port}"
+            users[address] = name
+    return rivals
 
 
 def boot_verdict(kind: str, own: Answer, others: Dict[str, Answer]) -> Answer:
     if kind == "key" and own.facts:
-        odd = {node: each for node, each in others.items() if each.facts and each.facts["digest"] != own.facts["digest"]}
+        odd = {node: each for node, each in others.items() if each.facts and "digest" in unlike(own, each)}
         # The running nodes agree, so a key that is older than its corosync is the right one.
         if odd and (own.facts["new"] or not any(each.facts["new"] for each in odd.values())):
             return Answer(BAD, f"{own.facts['path']} differs from that of {', '.join(sorted(odd))}")

@@ -289,16 +289,16 @@ public enum Concern {
 	FENCE_LOOP(Severity.WARNING, "{node} may be in a fence loop",
 			"It was fenced at least three times within an hour. Unless those were tests, it may be fenced again soon.",
 			"First keep {node} out: leave it off, or keep the cluster from starting at boot there. Then find the cause in the logs."),
-	CANNOT_START(Severity.WARNING, "{node} could not start {resources}",
-			"The node says: {words}.", "Repair that on {node}."),
-	DEVICE_UNUSABLE(Severity.WARNING, "{node} could not use the fence device {resources}",
-			"The node says: {words}.",
+	CANNOT_START(Severity.WARNING, "{node} is not ready to start {resources}",
+			"Found there: {words}.", "Repair that on {node}."),
+	DEVICE_UNUSABLE(Severity.WARNING, "{node} cannot use the fence device {resources}",
+			"Found there: {words}.",
 			"Check the device's agent, address and password."),
 	BOOT_UNSAFE(Severity.WARNING, "{node} is not ready for a reboot",
-			"The node says: {words}.",
+			"Found there: {words}.",
 			"Repair that now, since fencing can reboot {node} at any time."),
 	START_UNCHECKED(Severity.INFO, "Not fully checked: whether {node} could start {resources}",
-			"The node says: {words}.",
+			"Found there: {words}.",
 			"Look at that on {node}, or try a start there.");
 
 	private final Severity severity;

@@ -103,10 +103,10 @@ public enum FailoverObstacle {
 	STALE_PROMOTED(Reply.NO,
 			"If {dead} dies, {resource} would lose writes: its stale copy on {node} would be promoted.",
 			"Repair that replica, or put {node} in standby."),
-	NOT_READY(Reply.NO, "If {dead} dies, {services} would stay down: {node} could not start {resource}.",
+	NOT_READY(Reply.NO, "If {dead} dies, {services} would stay down: {node} is not ready to start {resource}.",
 			"See the problem about that node."),
 	FIRST_CHOICE_NOT_READY(Reply.UNKNOWN,
-			"If {dead} dies, {services} may stay down: {node} would get it first, and could not start {resource}.",
+			"If {dead} dies, {services} may stay down: {node} would get it first, and is not ready to start {resource}.",
 			"See the problem about that node."),
 	FENCE_DEVICE_SILENT(Reply.UNKNOWN, "If {dead} dies, recovery may hang: {device} has not answered in time.",
 			"Check that the device answers and accepts the login.");

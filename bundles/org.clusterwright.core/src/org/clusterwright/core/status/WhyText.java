@@ -57,7 +57,8 @@ public final class WhyText {
 	public static List<String> notReady(ClusterStatus status, String id) {
 		List<String> sentences = new ArrayList<>();
 		status.readiness().nodes().forEach((node, answers) -> answers.of(id).filter(Readiness::isNotReady)
-				.ifPresent(answer -> sentences.add(node + " could not start it: " + answer.words() + ".")));
+				.ifPresent(answer -> sentences
+						.add("But " + node + " is not ready to start it: " + answer.words() + ".")));
 		return sentences;
 	}
 

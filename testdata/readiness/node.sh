@@ -1,0 +1,53 @@
+# shellcheck shell=sh disable=SC2154 # NamespaceNodes sets $node, $repository and $work.
+# Makes a node out of new namespaces, with this machine's real agents and servers. Only the daemons are missing, so
+# cibadmin prints a file, and systemctl repeats what a real node has said.
+set -e
+hostname "$node"
+oracles=$repository/.build/oracles
+cd "$oracles"
+exec 8< "$repository/testdata/readiness/systemctl-show.txt"
+for folder in /run /usr/local; do mount -t tmpfs -o mode=755 tmpfs $folder; done
+mkdir -p /run/oracles /run/postgresql /run/etc /run/work /usr/local/bin
+chown postgres /run/postgresql
+mount --bind . /run/oracles
+cat <&8 > /run/units
+cp "$work/cib.xml" /run/cib.xml
+cd /
+for folder in /srv /opt /var/lib /var/log; do mount -t tmpfs -o mode=755 tmpfs $folder; done
+mkdir -p /var/lib/corosync /var/lib/samba
+mount -t overlay -o lowerdir=/etc,upperdir=/run/etc,workdir=/run/work overlay /etc
+echo /run/oracles/usr/lib/*-linux-gnu > /etc/ld.so.conf.d/oracles.conf
+ldconfig -X -i -C /etc/ld.so.cache
+: > /etc/fstab
+PATH=/usr/local/bin:/usr/sbin:/usr/bin:/run/oracles/usr/sbin
+ip link set lo up
+ip link add lan up type veth peer name switch
+ip link set switch up
+ip address add 192.0.2.1/24 dev lan
+
+put() { file=$1; shift; mkdir -p "${file%/*}"; printf '%s\n' "$@" >> "$file"; }
+script() { file=$1; shift; put "$file" '#!/bin/sh' "$@"; chmod 755 "$file"; }
+listen() {
+  socat "TCP4-LISTEN:$1" /dev/null > /dev/null 2>&1 &
+  until ss -ltn | grep -q ":${1%,*} "; do sleep 0.01; done
+}
+# Nobody answers for this file system.
+hang() { exec 9<> /dev/fuse; mount -i -t fuse -o fd=9,rootmode=40000,user_id=0,group_id=0 hung "$1"; }
+script /usr/local/bin/cibadmin 'cat /run/cib.xml'
+# shellcheck disable=SC2016 # that script expands them
+script /usr/local/bin/systemctl 'shift 4' 'for unit; do grep -qx "Id=$unit" /run/units || unit=absent.service' \
+  'awk -v RS= -v id="Id=$unit" "index(\$0, id)" /run/units; echo; done'
+cp -a /usr/lib/ocf /usr/local/ocf
+mount --bind /usr/local/ocf /usr/lib/ocf
+agent() { script "/usr/lib/ocf/resource.d/site/$1" "[ \$1 != meta-data ] || exec echo '<resource-agent></resource-agent>'" "$2"; }
+rule() { nft "add table inet t; add chain inet t in { type filter hook input priority 0; }; add rule inet t in $*"; }
+apache() {
+  put "$PWD/conf" 'LoadModule mpm_event_module /usr/lib/apache2/modules/mod_mpm_event.so' 'ServerName a' \
+    "ErrorLog $PWD/log" "$@"
+}
+nginx() { put "$PWD/conf" "pid $PWD/pid; error_log $PWD/log; events {} http { server { $* } }"; }
+guest() {
+  put "$PWD/conf" "<domain type='qemu'><name>g</name><memory>1024</memory><os><type>hvm</type></os>" \
+    "<devices>$*</devices></domain>"
+}
+database() { put "$PWD/data/PG_VERSION" 15; put "$PWD/data/postgresql.conf" "$@"; chown -R postgres "$PWD/data"; }
