@@ -100,7 +100,7 @@ class Applier:
 
     def run(self, verb: str, file: Path, folder: Path, *options: str, exit_code: int = 0, kill_after: str = "") -> str:
         """Returns what it has printed. It is killed once that matches the pattern kill_after."""
-        secrets = [] if verb == "operate" else ["--secrets", str(self.secrets)]
+        secrets = [] if verb in ("operate", "status") else ["--secrets", str(self.secrets)]
         words = [verb, str(file), *options, *self.stack, *secrets, *self.login]
         log = folder / f"{verb}.log"
         self.rack.note(f"{verb} {file.name} {shlex.join(options)}; see {log}")

@@ -137,3 +137,6 @@ for minor in $(seq 0 15); do mknod -m 660 /dev/drbd$minor b 147 $minor; done
 cd /usr/sbin && chgrp haclient drbdsetup drbdmeta && chmod 4754 drbdsetup drbdmeta || :
 """),
 }
+# Debian's kernel has this version, so a design with it needs no --drbd-module.
+PACKAGES["kmod-drbd84"] = Package("elrepo")
+PACKAGES["drbd84-utils"] = Package("elrepo", requires="drbd9x-utils")

@@ -7,6 +7,7 @@ import disk_failures
 import jobs
 import life
 import predictions
+import readiness
 from design import Nic
 from runbook import find_section
 from trial import Trial
@@ -211,7 +212,7 @@ SCENARIOS: dict[str, Callable[[Trial], None]] = {
     "update-killed": jobs.update_killed, "stop-start": jobs.stop_start, "dead-node": jobs.dead_node,
     "new-disk": jobs.new_disk, "survivor": jobs.survivor, "split-brain": jobs.split_brain, "hang-second": hang_second,
     "raid-member": disk_failures.raid_member, "path": disk_failures.path, "new-volume": new_volume,
-    "larger-disk": larger_disk, "life": life.life,
+    "larger-disk": larger_disk, "life": life.life, "ready": readiness.ready,
 }
 
 
@@ -222,6 +223,8 @@ def obstacle(name: str, trial: Trial) -> str:
         return "there is no client for this kind of service"
     if len(design.nodes) < 2:
         return "the design has only one node"
+    if name == "ready" and not (design.of_type("drbd") and re.search("NFS|MariaDB|PostgreSQL", trial.workload.title)):
+        return "it needs NFS, MariaDB or PostgreSQL on DRBD"
     if name in ("change", "new-volume", "larger-disk", "life") and not trial.changes:
         return "no changed design was given with --change"
     if name == "life" and (design.stack != "debian12" or not design.of_type("pgsql") or trial.applier.site):

@@ -1,0 +1,40 @@
+"""The scenario in which "status" asks the nodes whether they could take over."""
+import json
+
+from jobs import KERNEL_WITHOUT_MODULES, expect
+from trial import Trial
+
+# The ports of NFS, MariaDB and PostgreSQL.
+CLOSE_PORTS = """if command -v firewall-cmd; then
+    for zone in $(firewall-cmd --get-active-zones | grep -o '^[^ ]*'); do
+        firewall-cmd --zone $zone --add-rich-rule 'rule port port=2049-5432 protocol=tcp reject'
+    done
+else
+    nft 'add table inet fault; add chain inet fault in { type filter hook input priority 0; }'
+    nft 'add rule inet fault in tcp dport { 2049, 3306, 5432 } drop'
+fi"""
+OPEN_PORTS = "firewall-cmd --reload || nft delete table inet fault"
+
+
+def ask(trial: Trial) -> str:
+    applier = trial.applier
+    said = applier.run("status", applier.file, trial.folder, "--json")
+    return json.dumps(json.JSONDecoder().raw_decode(said[said.index("{"):])[0]["readiness"])
+
+
+def ready(trial: Trial) -> None:
+    """All nodes are ready. Then the idle one closes the service's port, and gets a kernel without DRBD."""
+    def all_are_ready() -> None:
+        answers = ask(trial)
+        expect('"not-' not in answers, f"not all is ready: {answers}")
+
+    def faults_are_named() -> None:
+        answers = ask(trial)
+        expect("the firewall closes" in answers and "no module for DRBD" in answers, f"a fault is missed: {answers}")
+
+    trial.applier.write_login()
+    trial.applier.repeat(all_are_ready, trial.folder)
+    idle = trial.rack.consoles[trial.other]
+    idle.run(f"touch {KERNEL_WITHOUT_MODULES}; {CLOSE_PORTS}", 300)
+    trial.applier.repeat(faults_are_named, trial.folder)
+    idle.run(f"rm {KERNEL_WITHOUT_MODULES}; {OPEN_PORTS}", 300)
