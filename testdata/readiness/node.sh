@@ -14,7 +14,7 @@ cat <&8 > /run/units
 cp "$work/cib.xml" /run/cib.xml
 cd /
 for folder in /srv /opt /var/lib /var/log; do mount -t tmpfs -o mode=755 tmpfs $folder; done
-mkdir -p /var/lib/corosync /var/lib/samba
+mkdir -p /var/log/corosync /var/lib/corosync /var/lib/samba
 mount -t overlay -o lowerdir=/etc,upperdir=/run/etc,workdir=/run/work overlay /etc
 echo /run/oracles/usr/lib/*-linux-gnu > /etc/ld.so.conf.d/oracles.conf
 ldconfig -X -i -C /etc/ld.so.cache

@@ -13,6 +13,7 @@ import org.clusterwright.core.status.NodeState;
 import org.clusterwright.core.status.NodeWatches;
 import org.clusterwright.core.status.PlannedCluster;
 import org.clusterwright.dsl.ide.ClusterLanguage;
+import org.clusterwright.remote.HostLink;
 
 /** Asks the nodes of one design or address how they are, until it is closed. */
 final class StatusReading implements AutoCloseable {
@@ -34,7 +35,11 @@ final class StatusReading implements AutoCloseable {
 					@Override
 					public void found(FoundMember member) {
 						watches.begin(member.link());
-						watches.beginReadiness(member.link());
+					}
+
+					@Override
+					public void reached(HostLink link) {
+						watches.beginReadiness(link);
 					}
 				});
 		if (running.hasDesign()) {

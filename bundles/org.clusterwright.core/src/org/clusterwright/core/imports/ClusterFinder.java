@@ -9,10 +9,12 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
+
 import org.clusterwright.core.imports.ReadMachine.Listed;
 import org.clusterwright.model.text.WordList;
 import org.clusterwright.remote.HostLink;
 import org.clusterwright.remote.LinkState;
+import org.clusterwright.remote.SshConnection;
 import org.clusterwright.remote.SshHost;
 import org.clusterwright.remote.SshQuestions;
 
@@ -142,7 +144,9 @@ final class ClusterFinder implements Closeable {
 	}
 
 	private ReadMachine read(String source, HostLink link) throws IOException {
-		return SshSource.machine(source, link.connection(), isWhole);
+		SshConnection connection = link.connection();
+		listener.reached(link);
+		return SshSource.machine(source, connection, isWhole);
 	}
 
 	private synchronized HostLink kept(HostLink link) throws IOException {

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.concurrent.FutureTask;
 import java.util.stream.Stream;
+
 import org.clusterwright.core.imports.ClusterFinder.Visit;
 import org.clusterwright.dsl.ide.ClusterLanguage;
 import org.clusterwright.dsl.ide.ParsedDesign;
@@ -18,6 +19,7 @@ import org.clusterwright.model.catalog.SshHop;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.stack.Stacks;
+import org.clusterwright.remote.HostLink;
 import org.clusterwright.remote.SshHost;
 
 /**
@@ -41,6 +43,11 @@ public final class ConnectedCluster implements Closeable {
 		/** What is being waited for. */
 		default void step(String text) {
 			// Only a window has a place for it.
+		}
+
+		/** A machine has accepted the login. It may yet turn out to be none of the cluster's. */
+		default void reached(HostLink link) {
+			// Only slow questions are worth asking that early.
 		}
 
 		/** A node has been read, or cannot be; its link can be used from now on. */

@@ -1,5 +1,6 @@
 """Answers, time limits, and the read-only view of the node. All modules keep to Python 3.6, which EL8 has."""
 import ctypes
+import functools
 import grp
 import os
 import pwd
@@ -234,6 +235,7 @@ def shown(words: str) -> str:
     return " ".join(words.split())[:400].rstrip(".")
 
 
+@functools.lru_cache(maxsize=None)
 def ancestors(path: str) -> List[str]:
     """The path itself, and each directory above it."""
     found = [os.path.normpath("/" + path.lstrip("/"))]
@@ -242,5 +244,6 @@ def ancestors(path: str) -> List[str]:
     return found
 
 
+@functools.lru_cache(maxsize=None)
 def mount_of(path: str) -> Mount:
     return next((mounts()[each] for each in ancestors(path) if each in mounts()), Mount("/", [], ""))

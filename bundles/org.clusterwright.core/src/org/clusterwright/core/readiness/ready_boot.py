@@ -44,7 +44,10 @@ def corosync_file(cib: Cib) -> Answer:
     there = answer_to(cib, "path", COROSYNC_CONF)
     if there.state != OK:
         return there
-    # Its test would open the log file.
+    log = written_corosync().get("logging.logfile", "")
+    if written_corosync().get("logging.to_logfile") == "yes" and not os.path.isdir(os.path.dirname(log) or "/"):
+        return Answer(BAD, f"corosync cannot create its log file {log}")
+    # Its test would open that file.
     text = re.sub(r"(?m)^\s*?(logfile|to_logfile|to_stderr)\s*:.*", "", read(COROSYNC_CONF))
     learn_secrets(text.replace("key:", "secret:").replace("token", ""))
     said = complaint(run(["sh", "-c", 'cat > "$1" && exec corosync -t -f -c "$1"', "sh", SCRATCH + "/corosync.conf"],

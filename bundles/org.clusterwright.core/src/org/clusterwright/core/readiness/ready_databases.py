@@ -13,10 +13,11 @@ from ready_servers import Launch, complaint, is_plain_path, need_runtime_file, s
 LARGEST_DUMP = 64 << 20
 
 
-def note_data(inquiry: Inquiry, directory: str) -> None:
+def note_data(inquiry: Inquiry, directory: str, format_setting: str = "") -> None:
     """A node that names a directory of its own would start on other data."""
     storage = "yes" if inquiry.is_on_storage(directory) else ""
-    inquiry.note(GUESS, "data", "its data", Answer(OK, "", {"directory": directory, "storage": storage}))
+    facts = {"directory": directory, "storage": storage, "format": format_setting}
+    inquiry.note(GUESS, "data", "its data", Answer(OK, "", facts))
 
 
 def read_postgres(inquiry: Inquiry, pattern: str, settings: Dict[str, str]) -> None:
@@ -157,11 +158,16 @@ def mariadb(inquiry: Inquiry, launch: Launch) -> None:
         test_configuration(inquiry, program, test)
 
 
+def mysql_bytes(size: str) -> int:
+    found = re.match(r"(\d+)([KMGT]?)", size.upper())
+    return int(found[1]) << 10 * " KMGT".index(found[2] or " ") if found else 0
+
+
 def need_mysql_settings(inquiry: Inquiry, account: str, settings: Dict[str, str]) -> None:
     need_account(inquiry, account)
     data = settings.get("--datadir", "/var/lib/mysql").rstrip("/")
     inquiry.ask(LIKELY, "path", data, account, "rwx")
-    note_data(inquiry, data)
+    note_data(inquiry, data, f"innodb_page_size {mysql_bytes(settings.get('--innodb-page-size', '16k'))}")
     for path in settings.get("--tmpdir", "/tmp").split(":") + [settings.get("--secure-file-priv", "")]:
         if is_plain_path(path):
             inquiry.ask(LIKELY, "path", path, account, "" if path == settings.get("--secure-file-priv") else "wx")
@@ -174,8 +180,7 @@ def need_mysql_settings(inquiry: Inquiry, account: str, settings: Dict[str, str]
             inquiry.ask(LIKELY, "output", path, account)
         elif name == "--log-error" and is_plain_path(path):
             inquiry.ask(GUESS, "output", path, account)
-    for number, unit in re.findall(r"^(\d+)([KMGT]?)$", settings.get("--innodb-buffer-pool-size", "").upper()):
-        inquiry.ask(LIKELY, "memory", str(int(number) << 10 * " KMGT".index(unit or " ")))
+    inquiry.ask(LIKELY, "memory", str(mysql_bytes(settings.get("--innodb-buffer-pool-size", "0"))))
     if settings.get("--skip-networking", "0").lower() in ("0", "off", "false"):
         for host in settings.get("--bind-address", "*").split(","):
             need_port(inquiry, settings.get("--port", "3306"), host)

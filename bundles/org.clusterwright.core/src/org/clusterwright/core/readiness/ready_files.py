@@ -165,7 +165,7 @@ def ask_libraries(cib: Cib, names: str) -> Answer:
     loaders = re.findall(r"(?m)/\S*/ld(?:-|64)\S*$", read("/proc/self/maps"))
     if is_pending(cib, path) or not loaders or not is_binary(path):
         return Answer(OK)
-    for line in run([loaders[0], "--list", resolved(path)], user="nobody")[1].splitlines():
+    for line in run([loaders[0], "--list", resolved(path)], user="nobody" if status_of(path).st_uid else "")[1].splitlines():
         if re.search(r"not found|libraries: \S*\.so", line):
             return Answer(BAD, line)
     return Answer(OK)

@@ -38,7 +38,7 @@ def question(kind: str) -> Callable[[Question], Question]:
     return register
 
 
-def on_path(path: str, work: Callable[[], Result]) -> Result:
+def on_mount(path: str, work: Callable[[], Result]) -> Result:
     """Wait only once for a mount that hangs."""
     point = mount_of(path).point
     if point in HUNG_MOUNTS:
@@ -52,7 +52,12 @@ def on_path(path: str, work: Callable[[], Result]) -> Result:
 
 @once
 def resolved(path: str) -> str:
-    return on_path(path, lambda: os.path.realpath(path))
+    return on_mount(path, lambda: os.path.realpath(path))
+
+
+def on_path(path: str, work: Callable[[], Result]) -> Result:
+    """For the root file system, the limit of the whole question is enough."""
+    return work() if mount_of(resolved(path)).point == "/" else on_mount(resolved(path), work)
 
 
 def is_pending(cib: Cib, path: str) -> bool:
@@ -114,10 +119,10 @@ class Inquiry:
 
     def ask(self, weight: str, kind: str, *subject: str, share: bool = False) -> bool:
         """Return whether the answer is yes. The first text of the subject is what a message calls it."""
-        answer = answer_to(self.cib, kind, *subject)
-        if kind == "port" and self.runs_here:
-            answer = Answer(OK)
-        elif answer.state == BAD and any(may_provide(each, kind) for each in self.waiting):
+        # A running resource holds its own ports, and the system's programs need no library path of its own.
+        is_shown = kind == "port" or kind == "libraries" and re.match(r"[^/]+$|/(usr/)?s?bin/", subject[0])
+        answer = Answer(OK) if is_shown and self.runs_here else answer_to(self.cib, kind, *subject)
+        if answer.state == BAD and any(may_provide(each, kind) for each in self.waiting):
             answer = Answer(ELSEWHERE, subject[0])
         self.keep(Item(kind, list(subject), weight, share or self.shares, answer))
         if kind == "program" and answer.state == OK:

@@ -1,4 +1,5 @@
 """The two rounds of the check: each node answers for itself, and is then judged with the others' answers."""
+import contextlib
 import json
 import os
 import select
@@ -171,14 +172,16 @@ def judge(cib: Cib, own: Json, peers: List[Json], is_planned: bool) -> List[List
 def rows_for(request: Json) -> List[List[str]]:
     cib = load_cib(request)
     if "own" not in request:
-        attempted(lambda: Answer(OK, "", running_corosync()))
+        with contextlib.suppress(NotChecked):
+            running_corosync()
     # These answers are kept, and the node's own /dev/shm is about to be covered.
     answer_to(cib, "path", SCRATCH, "", "w")
     answer_to(cib, "room", SCRATCH)
     protect_node()
     for point in list(cib.made):
         # A mount point may lie behind a link.
-        cib.made.setdefault(attempted(lambda: Answer(OK, resolved(point))).words, cib.made[point])
+        with contextlib.suppress(NotChecked, OSError):
+            cib.made.setdefault(resolved(point), cib.made[point])
     if "own" in request:
         return judge(cib, json.loads(request["own"]), list(map(json.loads, request["peers"])), "cib" in request)
     own, shared = look(cib, request)
@@ -209,9 +212,14 @@ def apart(request: Json) -> List[List[str]]:
     os.close(writer)
     line = os.fdopen(reader).readline() if select.select([reader], [], [], seconds + 3)[0] else ""
     os.kill(child, signal.SIGKILL)
-    Session.deadline = time.monotonic() + 1
-    attempted(lambda: Answer(OK, str(limited(os.wait, 1, "its end"))))
     return list(json.loads(line)) if line else [["problem", "the check has not come to an end"]]
+
+
+def await_child() -> None:
+    """After the answer has gone out, because its namespace takes a while to end."""
+    Session.deadline = time.monotonic() + Session.patience
+    with contextlib.suppress(NotChecked):
+        limited(os.wait, 1, "its end")
 
 
 def write(line: str) -> None:
@@ -238,6 +246,7 @@ def by_hand(words: List[str]) -> int:
             write(f"{value} cannot be read: {failure}")
             return 2
     rows = apart(request)
+    await_child()
     found = {row[1] for row in rows if row[0] == "finding"}
     for row in rows:
         if row[0] in ("shared", "problem"):
@@ -256,3 +265,4 @@ def serve() -> None:
         # A login may have printed something without a line break.
         write("".join("\n" + "\t".join(["readiness"] + row) for row in rows))
         sys.stdout.flush()
+        await_child()

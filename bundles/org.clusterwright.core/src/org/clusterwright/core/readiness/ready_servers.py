@@ -2,7 +2,7 @@
 import os
 import re
 from typing import Callable, Dict, List, NamedTuple, Tuple
-from ready_base import BAD, ELSEWHERE, OK, SCRATCH, UNKNOWN, Answer, NotChecked, digest, run
+from ready_base import BAD, ELSEWHERE, OK, SCRATCH, UNKNOWN, Answer, NotChecked, digest, once, run, shown
 from ready_cib import Cib
 from ready_files import is_binary, located, need_account
 from ready_inquiry import GUESS, HINT, LIKELY, SURE, Inquiry, attempted, is_pending, option, words_of
@@ -60,6 +60,15 @@ def test_configuration(inquiry: Inquiry, program: str, test: Callable[[], str]) 
     answer = attempted(judged)
     own_files = sorted(path for path, text in inquiry.texts.items() if text and not inquiry.is_on_storage(path))
     facts = {path: settings_digest(inquiry.cib, inquiry.texts[path]) for path in own_files}
+    settings: Dict[str, str] = {}
+    for line in (line.strip() for path in own_files for line in inquiry.texts[path].splitlines()):
+        for name in re.findall(r"^([A-Za-z_-]+)[\s=]", line):
+            settings[name] = settings.get(name, "") + line + "\n"
+            # A test does not open every file that a start does.
+            for path in filter(is_plain_path, ANY_PATH.findall(line) if inquiry.is_proof else []):
+                if path.startswith(("/etc/", "/usr/", "/opt/")) and path not in inquiry.texts and os.path.isfile(path):
+                    inquiry.ask(HINT, "path", path, share=True)
+    facts.update({" " + shown(name): settings_digest(inquiry.cib, lines) for name, lines in settings.items()})
     facts.update({} if inquiry.lacks_files else {"ports": " ".join(sorted(inquiry.offered_ports))})
     # Otherwise a server that runs in spite of the complaint shows that the test is not like its start.
     is_news = answer.state == BAD and (any(map(inquiry.has_changed, inquiry.texts)) or bool(
@@ -67,11 +76,15 @@ def test_configuration(inquiry: Inquiry, program: str, test: Callable[[], str]) 
     inquiry.note(SURE if is_news else LIKELY, "configuration", "its configuration", answer._replace(facts=facts))
 
 
+@once
+def node_pattern(cib: Cib) -> str:
+    names = {node.split(".")[0] for node in cib.online + [cib.node]}
+    return r"\b(" + "|".join(map(re.escape, sorted(own_addresses(cib) | names))) + r")\b"
+
+
 def settings_digest(cib: Cib, text: str) -> str:
     """Two digests: one without comments and the lines that name a node, and one of all. Either may show a match."""
-    own = "|".join(map(re.escape, sorted(own_addresses(cib) | {cib.node.split(".")[0]})))
-    names = "|".join(re.escape(node.split(".")[0]) for node in cib.online)
-    is_local = re.compile(rf"\b({own}|{names or own})\b").search
+    is_local = re.compile(node_pattern(cib)).search
     lines = ["".join(line.split(" #")[0].split()) for line in map(str.strip, text.splitlines())
              if line[:1] not in "#;" and not is_local(line)]
     return digest("".join(lines)) + " " + digest("".join(text.split())) if lines else ""
@@ -79,8 +92,10 @@ def settings_digest(cib: Cib, text: str) -> str:
 
 def complaint(result: Tuple[int, str], wanted: str = ".", unwanted: str = "^$") -> str:
     code, said = result
+    if code == 0:
+        return ""
     lines = [line for line in said.splitlines() if re.search(wanted, line) and not re.search(unwanted, line)]
-    return (" ".join(lines[:3] or said.splitlines()[-2:]) or f"its test ends with the code {code}") if code else ""
+    return " ".join(lines[:3] or said.splitlines()[-2:]) or f"its test ends with the code {code}"
 
 
 def is_plain_path(word: str) -> bool:
@@ -150,7 +165,7 @@ def read_apache(inquiry: Inquiry, pattern: str, names: Dict[str, str], sections:
             inquiry.ask(LIKELY, "output", path)
         elif key == "documentroot" and is_plain_path(path):
             inquiry.ask(GUESS, "path", path, names.get(" user", ""), "x")
-        elif key in ("sslcertificatefile", "sslcertificatekeyfile", "authuserfile") and is_plain_path(value):
+        elif re.fullmatch("sslcertificate.*file|auth.*file|typesconfig|mimemagicfile", key) and is_plain_path(value):
             inquiry.ask(GUESS, "path", path)
             names[key] = path
         elif key == "</virtualhost>" and "sslcertificatefile" in names:

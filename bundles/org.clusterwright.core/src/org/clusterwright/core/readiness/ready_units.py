@@ -6,14 +6,14 @@ from ready_base import BAD, ELSEWHERE, OK, UNKNOWN, Answer, NotChecked, ancestor
 from ready_base import read
 from ready_cib import Cib, Resource
 from ready_files import located, need_account
-from ready_inquiry import GUESS, HINT, LIKELY, SURE, Inquiry, is_pending, question, words_of
+from ready_inquiry import GUESS, HINT, LIKELY, SURE, Inquiry, Item, is_pending, question, resolved, words_of
 from ready_servers import ANY_PATH, SERVERS, Launch
 from ready_unknown import CREATES, need_as_running, need_contents, need_mentioned
 
 PROPERTIES = """Id LoadState LoadError ActiveState UnitFileState FragmentPath DropInPaths NeedDaemonReload Requires
 Requisite BindsTo RefuseManualStart User Group SupplementaryGroups DynamicUser Environment EnvironmentFiles ExecStart
 ExecStartPre ExecStartPost ExecCondition WorkingDirectory RootDirectory RootImage ReadWritePaths ReadOnlyPaths BindPaths
-BindReadOnlyPaths RuntimeDirectory StateDirectory LogsDirectory CacheDirectory ConfigurationDirectory"""
+BindReadOnlyPaths RuntimeDirectory StateDirectory LogsDirectory CacheDirectory ProtectSystem"""
 OWN_DIRECTORIES = {"RuntimeDirectory": ("/run/", "/var/run/"), "StateDirectory": ("/var/lib/", "/var/lib/private/"),
                    "LogsDirectory": ("/var/log/", "/var/log/private/"), "CacheDirectory": ("/var/cache/",)}
 # Those of a server that its agent starts without systemd, where the table of agents has none.
@@ -97,8 +97,19 @@ def need_unit(inquiry: Inquiry, name: str, depth: int = 0) -> None:
         item = inquiry.items[key]
         if item.kind in ("path", "output", "program") and (own | prepared) & set(ancestors(item.subject[0])):
             del inquiry.items[key]
+        elif is_outside_sandbox(unit, item):
+            words = f"{name} has ProtectSystem=strict, and {item.subject[0]} is not in its ReadWritePaths"
+            inquiry.items[key] = item._replace(answer=Answer(BAD, words))
         elif unit["NeedDaemonReload"] == "yes" and item.kind == "program":
             inquiry.items[key] = item._replace(weight=GUESS)
+
+
+def is_outside_sandbox(unit: Unit, item: Item) -> bool:
+    is_written = item.kind == "path" and "w" in "".join(item.subject[2:])
+    if unit["ProtectSystem"] != "strict" or not is_written or item.weight != LIKELY or item.answer.state != OK:
+        return False
+    allowed = {resolved(path.lstrip("-+")) for path in unit["ReadWritePaths"].split() + ["/tmp", "/var/tmp", "/dev"]}
+    return not allowed & set(ancestors(resolved(item.subject[0])))
 
 
 def need_service(inquiry: Inquiry, name: str, unit: Unit, depth: int) -> None:

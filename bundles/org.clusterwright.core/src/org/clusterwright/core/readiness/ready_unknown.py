@@ -12,6 +12,8 @@ from ready_servers import ANY_PATH, complaint, settings_digest
 
 VOLATILE = re.compile(r"/(proc|sys|dev|run|tmp|var/(run|tmp|lock))(/|$)|.*\.(pid|lock|sock|socket|state)$")
 CREATES = re.compile(r"\b(mkdir|makedirs|install|chown|mount|ln|cp|rsync|systemd-tmpfiles)\b")
+COMMAND = re.compile(r"(?m)(?:^|[;|&`(){])\s*(?:(?:exec|if|then|else|do|while|nohup|setsid|env|check_binary|ocf_run|!|"
+                     r"\w+=[\w/.:-]*) +)*([a-z][\w.+-]+)(?=[\s;`]|$)")
 MOST_MENTIONS = 60
 FIRST_EPHEMERAL_PORT = 32768
 
@@ -83,8 +85,7 @@ def need_contents(inquiry: Inquiry, path: str, account: str, depth: int = 0) -> 
                         r"exists\(|^for ", line) and not re.search(r"\b(exit|return|die)\b", line))
     for each in sorted(set(ANY_PATH.findall("\n".join(lines))))[:MOST_MENTIONS]:
         need_mentioned(inquiry, each, account, HINT if each in optional else GUESS, depth)
-    commands = re.findall(r"(?m)(?:^|[;|&`)]|\$\(|\b(?:exec|then|do|check_binary) )\s*([a-z][\w.+-]+)(?=[\s;]|$)",
-                          "\n".join(lines)) if shell.endswith("sh") and inquiry.is_proof else []
+    commands = COMMAND.findall("\n".join(lines)) if shell.endswith("sh") and inquiry.is_proof else []
     for name in sorted(name for name in set(commands) if "/" in located(name))[:MOST_MENTIONS]:
         inquiry.ask(HINT if name in optional else GUESS, "program", name, share=True)
 

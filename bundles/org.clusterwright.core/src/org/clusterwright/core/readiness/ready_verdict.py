@@ -34,7 +34,7 @@ def weighed(inquiry: Inquiry, item: Item, there: Optional[Item], node: str) -> A
     if own.state == ELSEWHERE:
         if there is None or there.answer.state == ELSEWHERE:
             return Answer(UNKNOWN, f"{own.words} is there only once the cluster has brought it up")
-        other = [path for path in unlike(own, there.answer) if path in own.facts]
+        other = [path for path in unlike(own, there.answer) if path in own.facts and path.startswith("/")]
         if other:
             return Answer(UNKNOWN, f"{other[0]} is not as on {node}, and cannot be tested without {own.words}")
         seen = weighed(inquiry, there, there, node)
@@ -70,15 +70,19 @@ def compared(item: Item, there: Item, node: str) -> Answer:
         return Answer(UNKNOWN, f"{item.subject[0]} is not as on {node}{where}")
     if item.kind == "data" and other["storage"] and not own["storage"]:
         return Answer(BAD, f"it would use {own['directory']}, and not the cluster's data in {other['directory']}")
+    if item.kind == "data" and other["storage"] and own["format"] != other["format"]:
+        return Answer(BAD, f"it has {own['format']}, but the data was written with {other['format']}")
     if set(own.get("hurdles", "").split()) - set(other.get("hurdles", "").split()):
         return Answer(UNKNOWN, f"the firewall closes port {item.subject[0]} to some clients, unlike on {node}")
     missing = sorted(set(other.get("ports", "").split()) - set(own["ports"].split())) if "ports" in own else []
     if missing:
         return Answer(BAD, f"it would not offer port {missing[0]} to clients, as it does on {node}")
     # Without the files on the cluster's storage, a node does not know which others those include.
-    files = [path for path in keys if "ports" in own or path in own]
+    files = [path for path in keys if path.startswith("/") and ("ports" in own or path in own)]
     if item.kind == "configuration" and files:
-        return Answer(UNKNOWN, f"its own test passes, but its settings are not as on {node}: " + ", ".join(files[:3]))
+        names = ",".join([name for name in keys if name.startswith(" ")][:5])
+        where = ", ".join(files[:3]) + (f" ({names[1:]})" if names else "")
+        return Answer(UNKNOWN, f"its own test passes, but its settings are not as on {node}: {where}")
     return item.answer
 
 

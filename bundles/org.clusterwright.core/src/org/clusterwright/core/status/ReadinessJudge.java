@@ -14,8 +14,6 @@ import org.clusterwright.core.state.ResourceState;
 
 /** Tells what the nodes' own answers mean for the cluster as it is now, which may be minutes later. */
 record ReadinessJudge(ClusterStatus status) {
-	private static final int MOST_DOUBTS = 4;
-
 	private record Group(Concern concern, String words) {
 	}
 
@@ -41,14 +39,8 @@ record ReadinessJudge(ClusterStatus status) {
 						.add(entry.id());
 			}
 		}
-		int doubts = 0;
-		for (Map.Entry<Group, List<String>> group : groups.entrySet()) {
-			if (group.getKey().concern() != Concern.START_UNCHECKED || doubts++ < MOST_DOUBTS) {
-				found.add(group.getKey().concern(), Judgement.Thing.CLUSTER, group.getValue().getFirst(),
-						Optional.of(node), "resources", FailoverReasons.some(group.getValue()), "words",
-						group.getKey().words());
-			}
-		}
+		groups.forEach((group, ids) -> found.add(group.concern(), Judgement.Thing.CLUSTER, ids.getFirst(),
+				Optional.of(node), "resources", FailoverReasons.some(ids), "words", group.words()));
 		answer.reboot().remarks().stream().filter(remark -> remark.state() == Readiness.State.NOT_READY)
 				.forEach(remark -> found.add(Concern.BOOT_UNSAFE, Judgement.Thing.CLUSTER, node, Optional.of(node),
 						"words", remark.words()));

@@ -1,0 +1,114 @@
+package org.clusterwright.tests.status;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.time.Instant;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+import org.clusterwright.apply.desk.GridRow;
+import org.clusterwright.apply.desk.StandbyCells;
+import org.clusterwright.apply.operate.PlacedRow;
+import org.clusterwright.apply.operate.ResourceList;
+import org.clusterwright.core.readers.NodeMask;
+import org.clusterwright.core.readiness.ClusterReadiness;
+import org.clusterwright.core.readiness.NodeReadiness;
+import org.clusterwright.core.readiness.Readiness;
+import org.clusterwright.core.status.Answer;
+import org.clusterwright.core.status.ClusterStatus;
+import org.clusterwright.core.status.FailoverObstacle;
+import org.clusterwright.core.status.FailoverOutlook;
+import org.clusterwright.core.status.NodeState;
+import org.clusterwright.core.status.PlannedCluster;
+import org.clusterwright.core.status.Probe;
+import org.clusterwright.core.status.StatusBrief;
+import org.clusterwright.core.status.WhyText;
+import org.clusterwright.tests.Designs;
+import org.junit.jupiter.api.Test;
+
+/** What status makes of the recorded answers of real nodes. */
+class ReadinessStatusTest {
+	private static final String FAULTY = recorded("faulty-shop2.txt");
+	private static final PlannedCluster SHOP = PlannedCluster.of(Designs.effective(recorded("shop.cluster")));
+
+	private static String recorded(String name) {
+		return Designs.read("testdata/readiness/recorded/" + name);
+	}
+
+	private static NodeState node(String name) {
+		Map<Probe, Answer> said = new EnumMap<>(Probe.class);
+		Stream.of(Probe.values()).forEach(probe -> said.put(probe, new Answer(0, "")));
+		said.put(Probe.MEMBERS, new Answer(0, recorded("members-" + name + ".txt")));
+		said.put(Probe.SERVICES, new Answer(0, recorded("services-shop1.txt")));
+		said.put(Probe.FAILOVER, new Answer(0, recorded("failover-" + name + ".txt")));
+		return Recorded.node(name, said);
+	}
+
+	private static ClusterStatus status(String standby) {
+		List<NodeState> nodes = List.of(node("shop1"), node("shop2"));
+		Instant now = nodes.getFirst().begun().orElseThrow();
+		return ClusterStatus.of(SHOP, nodes, now, false, false, new ClusterReadiness(now, Map.of("shop1",
+				NodeReadiness.read(recorded("healthy-shop1.txt"), new NodeMask()), "shop2",
+				NodeReadiness.read(standby, new NodeMask()))));
+	}
+
+	private static String notes(ClusterStatus status) {
+		assertEquals(FailoverOutlook.Reply.YES, status.failover().reply(), status.failover().toString());
+		return String.join("\n", status.failover().notes()).replaceAll("\\d\\d:\\d\\d", "TIME");
+	}
+
+	@Test
+	void aYesStatesItsEvidence() {
+		assertEquals(List.of("Checked on shop1 and shop2 at TIME: programs, files, servers' own tests, ports and disk "
+				+ "space. Not checked: the settings of queue and orders; a real start.",
+				"Fence devices: bmc1 and bmc2 answered at TIME. No fencing is on record for shop1 and shop2."),
+				notes(status(recorded("healthy-shop2.txt"))).lines().skip(1).toList());
+	}
+
+	@Test
+	void aNodeThatIsNotReadyChangesTheAnswerButNotTheExitCode() {
+		ClusterStatus status = status(FAULTY);
+		assertEquals(Map.of("shop1", FailoverOutlook.Reply.NO, "shop2", FailoverOutlook.Reply.YES),
+				status.failover().nodes());
+		assertEquals(List.of("shop2 is not ready to start haproxy [If shop1 dies, proxy would stay down]",
+				"shop2 cannot use the fence device bmc1 [If shop1 dies, recovery hangs]"),
+				status.causes().stream().map(cause -> cause.says() + " " + cause.effects()).toList());
+		assertEquals(StatusBrief.Grade.WARNING, StatusBrief.of(status).grade());
+		assertTrue(WhyText.notReady(status, "proxy").getFirst().contains("/etc/haproxy/shop.pem"));
+	}
+
+	@Test
+	void aSilentFenceDeviceGivesNoYes() {
+		ClusterStatus status = status(FAULTY.replace("not-ready", "not-checked"));
+		assertEquals(List.of(FailoverObstacle.FENCE_DEVICE_SILENT),
+				status.failover().reasons().stream().map(FailoverOutlook.Reason::obstacle).toList());
+		assertFalse(status.isPartlyUnread());
+	}
+
+	@Test
+	void anAnswerThatIsCutShortIsNeverReady() {
+		for (int end = 0; end < FAULTY.strip().length(); end++) {
+			assertEquals(Readiness.State.NOT_CHECKED,
+					NodeReadiness.read(FAULTY.substring(0, end), new NodeMask()).of("proxy").orElseThrow().state());
+		}
+		assertTrue(notes(status("")).contains("Not checked: whether shop2 could start the services"));
+	}
+
+	@Test
+	void theStandbysEmptyCellsShowTheAnswerWithItsAge() {
+		ClusterStatus status = status(FAULTY);
+		ResourceList list = ResourceList.of(Map.of("monitor", recorded("services-shop1.txt")), SHOP).orElseThrow();
+		List<GridRow> rows = StandbyCells.at(status.time().plusSeconds(130), status)
+				.fill(GridRow.of(PlacedRow.of(list, SHOP)));
+		Map<String, Map<String, GridRow.Cell>> cells = new HashMap<>();
+		rows.forEach(row -> cells.put(row.placed().name(), row.cells()));
+		assertEquals("\u25b2 not ready, 2 min ago", cells.get("proxy").get("shop2").text());
+		assertEquals("ready, 2 min ago", cells.get("web").get("shop2").text());
+		assertEquals("\u2714 running", cells.get("web").get("shop1").text());
+	}
+}
