@@ -25,8 +25,10 @@ import org.clusterwright.core.document.Document;
 import org.clusterwright.core.plan.ManagedFiles;
 import org.clusterwright.core.plan.NodeTree;
 import org.clusterwright.core.plan.ParallelTask;
+import org.clusterwright.core.readiness.ReadinessScript;
 import org.clusterwright.formats.NativeFile;
 import org.clusterwright.model.catalog.ManagedPart;
+import org.clusterwright.model.catalog.StackFamily;
 import org.clusterwright.model.cib.ParameterDigests;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNode;
@@ -81,6 +83,9 @@ final class BundleContents {
 		documents.add(BundleEntry.of("packages.txt", FILE, packageList()));
 		for (String script : BundleScripts.NAMES) {
 			scripts.add(BundleEntry.of(script, SCRIPT, BundleScripts.text(cluster.stack().name(), script)));
+		}
+		if (withDocuments && cluster.stack().name().family() == StackFamily.PACEMAKER) {
+			scripts.add(BundleEntry.of(ReadinessScript.NAME, SCRIPT, ReadinessScript.standalone()));
 		}
 	}
 

@@ -11,6 +11,7 @@ import java.util.stream.Collectors;
 
 import org.clusterwright.core.document.DocumentBuilder;
 import org.clusterwright.core.document.RichText;
+import org.clusterwright.core.readiness.ReadinessScript;
 import org.clusterwright.core.runbook.Headings;
 import org.clusterwright.core.runbook.Placement;
 import org.clusterwright.core.runbook.RunbookCluster;
@@ -32,6 +33,9 @@ record ResourcesChapter(RunbookCluster site, DocumentBuilder out, Resources reso
 		}
 		out.section("Load the resources");
 		out.table(List.of("Resource", "Agents, in start order", "Starts after"), resources.top().map(this::row).toList());
+		out.run("First, on " + site.all() + ":",
+				"sh " + ReadinessScript.NAME + " --cib " + site.cluster().stack().configuration().path());
+		out.check(site.boxes(), "no resource is `not ready`; what lies on the cluster's storage is `not checked` so far");
 		out.text("The script loads " + RichText.value(site.cluster().stack().configuration().path()) + " in one step, so that nothing starts before its constraints exist. "
 				+ link(CibCommands.title(new PcsSyntax())) + " shows the same configuration as commands.");
 		out.run("Once, on " + code(site.first()) + ":", "sh steps/" + Procedure.LOAD_CIB + " && crm_resource --wait && pcs status");
