@@ -47,6 +47,7 @@ public record CopyFiles(Forecast forecast, String node, Optional<CibMount> holde
 		Draft draft = forecast.draft();
 		StopCluster.refuseIfFrozen(forecast, "stop a service to copy its files");
 		step.requires(new NodesAreOnline(draft.unames(draft.members()), List.of()));
+		ReadyToStart.addBeforeRestart(forecast, step, node, users);
 		step.add(new Attempt(List.of(run(placeCheck(), checks)), List.of(run(release, List.of())),
 				"No file was moved."));
 		Map<String, CibElement> ids = forecast.cib().configuration().byId();

@@ -109,6 +109,11 @@ public final class EditCib {
 				"On a copy of the CIB, the command fails: " + result.lastWords()));
 	}
 
+	/** Refuses if a node says that it could not start what the edit would stop first. */
+	public void requireReadiness() throws IOException {
+		ReadyToStart.require(impacts.getFirst());
+	}
+
 	/** @param meant the primitives that the user wants to stop */
 	public void add(StepBuilder step, String node, Collection<String> meant) {
 		impacts.forEach(impact -> impact.guardPromotions(step));

@@ -75,6 +75,7 @@ public record Standby(Forecast forecast, String name, String uname) {
 		Impact impact = new EditCib(forecast, speaker).suppose(CibEdits.withStandby(forecast.cib(), uname, true));
 		EditCib.warnOfLoss(draft, impact.askConsent(step, id -> false));
 		impact.guardPromotions(step);
+		ReadyToStart.require(impact);
 		impact.askConsentForCopies(step, name);
 		disown(step);
 		step.add(Attempt.toMove(impact, List.of(speaker), command(Term.LASTING, "--update on"),
@@ -97,6 +98,7 @@ public record Standby(Forecast forecast, String name, String uname) {
 		Optional<Impact> impact = Impact.of(forecast, cib -> CibEdits.withStandby(cib, uname, true));
 		if (impact.isPresent()) {
 			announce(step, impact.get());
+			ReadyToStart.addBeforeMoves(step, impact.get());
 			impact.get().guardPromotions(step);
 			step.requires(new ServicesRemain(forecast.shells(), uname, impact.get().lost().keySet()));
 			draft.state().quorateMonitor().ifPresent(now -> afterward

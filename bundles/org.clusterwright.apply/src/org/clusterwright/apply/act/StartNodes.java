@@ -69,9 +69,10 @@ public record StartNodes(Forecast forecast) {
 	/**
 	 * Lets a node that was taken out join, ends its standby, and waits for its copies.
 	 *
-	 * @param checks adds what else the caller asks of the node
+	 * @param isUpdated whether it has other programs than before
+	 * @param checks    adds what else the caller asks of the node
 	 */
-	public void addReturn(StepBuilder step, String name, Runnable checks) throws IOException {
+	public void addReturn(StepBuilder step, String name, boolean isUpdated, Runnable checks) throws IOException {
 		Draft draft = forecast.draft();
 		List<String> node = List.of(name);
 		List<String> others = draft.members().stream()
@@ -82,6 +83,9 @@ public record StartNodes(Forecast forecast) {
 		if (standby.isOperators()) {
 			step.note("It stays in the standby that an operator has set.");
 			return;
+		}
+		if (isUpdated) {
+			ReadyToStart.addBeforeReturn(forecast, step, name);
 		}
 		standby.addEnd(step);
 		step.run(Risk.NONE, node, CibPush.SETTLE);

@@ -83,7 +83,8 @@ final class OperateCommand implements Command {
 				  --without LIST  run a job although these nodes or fence devices are down; separate them by commas
 				  --discard NODE  resolve a split brain by discarding the changes on this node
 				  --break-lock ID  first remove the lock that a crashed apply or job has left
-				  --skip macs    do not check the nodes' MAC addresses
+				  --skip LIST    do not check macs (the nodes' MAC addresses), or readiness (that a node could start
+				                 what it gets)
 				  --json         print one JSON object; the log goes to standard error
 				Exit codes: 0 done, or nothing to do; 1 refused or failed; 2 usage or I/O error.
 				""" + Session.SUDO_HELP;

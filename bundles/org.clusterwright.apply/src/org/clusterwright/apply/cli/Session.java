@@ -44,7 +44,8 @@ final class Session {
 	static final String WITHOUT = "--without";
 	static final String PLANNING_HELP = """
 			  --without LIST  go on without these nodes or fence devices, if the change is safe without them
-			  --skip LIST    neither check nor change these, separated by commas: macs, packages, storage, system, dns
+			  --skip LIST    neither check nor change these, separated by commas: macs, packages, storage, system, dns,
+			                 readiness
 			  --leave-files LIST  let services go on without the files at these paths, when their storage changes
 			  --secrets F    new values for secrets, as NAME=VALUE lines (mode 0600); also CLUSTERWRIGHT_SECRET_NAME.
 			                 The others stay as the cluster has them.
@@ -95,7 +96,8 @@ final class Session {
 		Set<Skip> skipped = EnumSet.noneOf(Skip.class);
 		for (String word : call.value(SKIP).map(list -> list.split(",")).orElse(new String[0])) {
 			skipped.add(Stream.of(Skip.values()).filter(skip -> skip.word().equals(word.strip())).findFirst()
-					.orElseThrow(() -> call.usageError(SKIP + " takes macs, packages, storage, system and dns, not "
+					.orElseThrow(() -> call.usageError(SKIP + " takes macs, packages, storage, system, dns and "
+							+ "readiness, not "
 							+ word)));
 		}
 		return skipped;

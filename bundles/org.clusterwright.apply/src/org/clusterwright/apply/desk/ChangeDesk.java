@@ -27,6 +27,7 @@ import org.clusterwright.apply.run.Progress;
 import org.clusterwright.apply.run.Proposal;
 import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.state.JournalEntry;
+import org.clusterwright.apply.state.Skip;
 import org.clusterwright.core.extension.Baseline;
 import org.clusterwright.core.live.Place;
 import org.clusterwright.core.write.SecretSource;
@@ -56,13 +57,14 @@ public record ChangeDesk(Supplier<ClusterLanguage> language, Shells.Login login,
 	/** @param without nodes and fence devices that are down */
 	public PlanReport plan(String text, Map<String, String> secrets, int rollback, List<String> without)
 			throws IOException {
-		return plan(text, secrets, rollback, without, List.of());
+		return plan(text, secrets, rollback, without, List.of(), Set.of());
 	}
 
 	/** @param leftFiles the paths whose files the services may go on without */
 	public PlanReport plan(String text, Map<String, String> secrets, int rollback, List<String> without,
-			List<String> leftFiles) throws IOException {
+			List<String> leftFiles, Set<Skip> skipped) throws IOException {
 		try (ClusterChanges changes = open()) {
+			changes.skip(skipped);
 			changes.planUpgrades();
 			changes.leaveOut(without);
 			changes.leaveFiles(leftFiles);
@@ -107,6 +109,7 @@ public record ChangeDesk(Supplier<ClusterLanguage> language, Shells.Login login,
 			changes.planUpgrades();
 			changes.leaveOut(report.without());
 			changes.leaveFiles(report.leftFiles());
+			changes.skip(report.skipped());
 			// This connects to every node of the plan, including those that leave the cluster.
 			changes.survey(proposal.design(), proposal.inputs().secrets(), proposal.rollback() > 0);
 			return changes.apply(proposal, consents, progress);
@@ -141,16 +144,26 @@ public record ChangeDesk(Supplier<ClusterLanguage> language, Shells.Login login,
 	}
 
 	public ActionPlan planAction(String text, Request request) throws IOException {
+		return planAction(text, request, Set.of());
+	}
+
+	public ActionPlan planAction(String text, Request request, Set<Skip> skipped) throws IOException {
 		try (Shells shells = new Shells(login)) {
-			return actions(shells, text).plan(request);
+			return actions(shells, text, skipped).plan(request);
 		}
 	}
 
 	/** @throws Refusal if it does not start. Once it has, a failure is in the result. */
 	public ActionResult runAction(String text, ActionPlan plan, Consumer<String> log, BooleanSupplier stopsAfterStep)
 			throws IOException {
+		return runAction(text, plan, Set.of(), log, stopsAfterStep);
+	}
+
+	/** @param skipped as for its plan */
+	public ActionResult runAction(String text, ActionPlan plan, Set<Skip> skipped, Consumer<String> log,
+			BooleanSupplier stopsAfterStep) throws IOException {
 		try (Shells shells = new Shells(login)) {
-			return actions(shells, text).run(plan, log, stopsAfterStep);
+			return actions(shells, text, skipped).run(plan, log, stopsAfterStep);
 		}
 	}
 
@@ -160,9 +173,9 @@ public record ChangeDesk(Supplier<ClusterLanguage> language, Shells.Login login,
 		return readable.isPresent() ? readable.get() : design(text);
 	}
 
-	private ClusterActions actions(Shells shells, String text) throws Refusal {
+	private ClusterActions actions(Shells shells, String text, Set<Skip> skipped) throws Refusal {
 		Design design = readable(text);
-		return new ClusterActions(shells, design, mark(design), Set.of());
+		return new ClusterActions(shells, design, mark(design), skipped);
 	}
 
 	private ReadOnlyMark mark(Design design) {

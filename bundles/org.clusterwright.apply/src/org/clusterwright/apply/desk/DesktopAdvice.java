@@ -4,6 +4,7 @@ import java.util.List;
 
 import org.clusterwright.apply.nodes.AdvisedOption;
 import org.clusterwright.apply.operate.Request;
+import org.clusterwright.apply.state.Skip;
 import org.clusterwright.model.text.AdvisedCommand;
 
 /** Turns the commands and options that messages advise into the desktop's buttons and views. */
@@ -16,6 +17,8 @@ public final class DesktopAdvice {
 		String text = AdvisedCommand.replaced(message, DesktopAdvice::name);
 		text = AdvisedOption.WITHOUT.replaced(text, parts -> "\"Go Without\" for " + parts);
 		text = AdvisedOption.LEAVE_FILES.replaced(text, path -> "\"Leave Files\" for " + path);
+		text = AdvisedOption.SKIP.replaced(text,
+				check -> check.equals(Skip.READINESS.word()) ? "\"Skip Readiness\"" : AdvisedOption.SKIP.with(check));
 		return AdvisedOption.BREAK_LOCK.replaced(text, id -> "\"Break Lock\"");
 	}
 
@@ -25,6 +28,12 @@ public final class DesktopAdvice {
 				.flatMap(command -> Request.of(command.verb(), command.words()).stream()).distinct().toList();
 		return all.stream().filter(request -> request.kind() != Request.Kind.CONFIRM_FENCED
 				|| !all.contains(new Request(Request.Kind.FENCE, "", request.node()))).toList();
+	}
+
+	/** Whether a message says that a node is not ready, and how to go on anyway. */
+	public static boolean offersSkip(List<String> messages) {
+		return messages.stream()
+				.anyMatch(message -> AdvisedOption.SKIP.valuesIn(message).contains(Skip.READINESS.word()));
 	}
 
 	private static String name(AdvisedCommand command) {

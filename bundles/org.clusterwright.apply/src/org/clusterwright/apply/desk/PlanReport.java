@@ -2,7 +2,9 @@ package org.clusterwright.apply.desk;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import org.clusterwright.apply.ClusterChanges;
@@ -15,6 +17,7 @@ import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.state.JournalEntry;
 import org.clusterwright.apply.state.Lock;
 import org.clusterwright.apply.state.NodeState;
+import org.clusterwright.apply.state.Skip;
 import org.clusterwright.apply.step.ChangePlan;
 import org.clusterwright.apply.step.Step;
 import org.clusterwright.core.live.Place;
@@ -52,6 +55,10 @@ public record PlanReport(Place place, Proposal proposal, String text, Optional<S
 	/** The number of the journal entry that it goes back to, or 0. */
 	public int rollback() {
 		return proposal.rollback();
+	}
+
+	public Set<Skip> skipped() {
+		return Stream.of(Skip.values()).filter(proposal.state()::skips).collect(Collectors.toSet());
 	}
 
 	/** The paths whose files it leaves. */

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
+import org.clusterwright.apply.act.ReadyToStart;
 import org.clusterwright.apply.act.Reboot;
 import org.clusterwright.apply.act.Standby;
 import org.clusterwright.apply.act.StartNodes;
@@ -47,6 +48,9 @@ final class RollingUpdate {
 		check();
 		if (draft.isRefused()) {
 			return;
+		}
+		if (job.job.kind() == Job.Kind.UPDATE && unfinished.isEmpty() && !draft.hasNodeOut()) {
+			ReadyToStart.requireForUpdate(job.forecast, job.targets());
 		}
 		FenceSteps fencing = new FenceSteps(draft, job.cib);
 		addDownloads();
@@ -164,6 +168,7 @@ final class RollingUpdate {
 		if (job.job.kind() == Job.Kind.UPDATE) {
 			KeptBuildSteps.of(draft, name).addAfterReboot(step);
 		}
-		new StartNodes(job.forecast).addReturn(step, name, () -> fencing.addCheck(step, name));
+		new StartNodes(job.forecast).addReturn(step, name, job.job.kind() == Job.Kind.UPDATE,
+				() -> fencing.addCheck(step, name));
 	}
 }

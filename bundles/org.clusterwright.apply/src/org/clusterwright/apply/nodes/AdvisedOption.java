@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 
 /** An option that gets the user past a refusal. Like a command, it travels inside its message. */
 public enum AdvisedOption {
-	WITHOUT("--without"), BREAK_LOCK("--break-lock"), LEAVE_FILES("--leave-files");
+	WITHOUT("--without"), BREAK_LOCK("--break-lock"), LEAVE_FILES("--leave-files"), SKIP("--skip");
 
 	private final String flag;
 	private final Pattern written;

@@ -77,6 +77,9 @@ final class PacemakerActions {
 		}
 		EditCib edit = draft.edit();
 		Impact impact = edit.run(commands);
+		if (draft.request.kind() == Request.Kind.BAN) {
+			edit.requireReadiness();
+		}
 		edit.add(draft.step(), draft.speaker(), meantToStop);
 		return Optional.of(show(impact));
 	}

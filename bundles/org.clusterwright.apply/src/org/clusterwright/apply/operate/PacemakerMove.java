@@ -113,6 +113,7 @@ final class PacemakerMove {
 		}
 		// If the stop fails, the old node is fenced. The new one is still there to delete the constraint.
 		String node = draft.speakers().contains(target.name()) ? target.name() : draft.speaker();
+		edit.requireReadiness();
 		edit.add(draft.step(), node, List.of());
 		return true;
 	}

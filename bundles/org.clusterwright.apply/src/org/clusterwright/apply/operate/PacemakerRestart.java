@@ -28,6 +28,7 @@ record PacemakerRestart(ActionDraft draft) {
 		stopped.then(draft, stages.getLast()).addTo(draft, "Then ");
 		draft.goal(resource.name() + " runs again", resource.id(), now -> now.state() == ResourceList.State.RUNNING
 				|| now.state() == resource.state());
+		edit.requireReadiness();
 		edit.add(draft.step(), draft.speaker(), List.of());
 	}
 }

@@ -81,7 +81,7 @@ public record NodeOutages(Draft draft, Forecast forecast) {
 			new StopNode(forecast, name, draft.uname(name)).add(step, StopNode.Sequel.RESTART);
 			change(step, files);
 		}
-		new StartNodes(forecast).addReturn(step, name, () -> { });
+		new StartNodes(forecast).addReturn(step, name, false, () -> { });
 	}
 
 	private void change(StepBuilder step, List<FileChange> files) {

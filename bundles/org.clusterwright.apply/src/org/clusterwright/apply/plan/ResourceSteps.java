@@ -15,6 +15,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 import org.clusterwright.apply.act.CibPush;
+import org.clusterwright.apply.act.ReadyToStart;
 import org.clusterwright.apply.act.StopCluster;
 import org.clusterwright.apply.cib.CibDifference;
 import org.clusterwright.apply.cib.CibEdits;
@@ -126,6 +127,7 @@ final class ResourceSteps {
 		// The copy on the nodes is the base of the next merge, so it stays pending until the cluster has it.
 		List<FileChange> copies = draft.take(file -> file.kind() == FileKind.CIB);
 		step.install(copies);
+		ReadyToStart.addBeforeLoad(forecast, step, load);
 		List<ResourceChange> changes = new ArrayList<>(stopRemoved(step));
 		String manual = (draft.isBuild() ? LOAD : LOAD + " --replace") + own.keySet().stream()
 				.map(name -> "\n" + CibPush.endByHand(name)).collect(Collectors.joining());

@@ -100,7 +100,7 @@ public final class StackUpgrade {
 			addNode(node, forecast, commands, agents, old);
 			upgraded.add(node);
 			StepBuilder back = draft.step(StepKind.RESTART_NODE, "Bring " + node + " back").about(List.of(node));
-			new StartNodes(forecast).addReturn(back, node, () -> fencing.addCheck(back, node));
+			new StartNodes(forecast).addReturn(back, node, true, () -> fencing.addCheck(back, node));
 		}
 		draft.note("The point of no return is when the cluster stops on " + order.getLast() + ". After that, no node "
 				+ "with Debian 12 can join. Until then, do not restart the cluster on such a node, because an "

@@ -16,7 +16,9 @@ public enum Skip {
 	/** The build steps that follow the packages and files: kernel modules, SELinux, mail and so on. */
 	SYSTEM,
 	/** That a new node keeps its name servers. */
-	DNS;
+	DNS,
+	/** That a node could start what it is about to get. */
+	READINESS;
 
 	/** The heading under which a survey notes them. */
 	static final String SECTION = "skipped";

@@ -52,7 +52,8 @@ record FileTransfer(String point, Optional<CibMount> source, String device, Copy
 
 	/** From here on, a resumed apply may load the design without looking at the old files again. */
 	void addUse(StepBuilder step) {
-		step.run(Risk.DATA, List.of(stop.node()), recordCall("use")).add(sharing());
+		step.run(Risk.DATA, List.of(stop.node()), recordCall("use")).add(sharing())
+				.note("Checks that the files at " + point + " are still those that were copied.");
 	}
 
 	private String recordCall(String mode) {

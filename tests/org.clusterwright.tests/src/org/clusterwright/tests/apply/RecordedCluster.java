@@ -227,6 +227,10 @@ final class RecordedCluster implements Shells.Login, Site, Shells.Clock {
 					: new NodeShell.Result(0, (script.contains("ask drbd-state") ? jobAnswers(node, mark.group()) : "")
 							+ output(node, mark.group()), "");
 		}
+		if (script.contains("; serve()'")) {
+			// The readiness check only reads, and the recordings have no answer to it.
+			return OK;
+		}
 		scripts.add(script);
 		if (script.contains("systemctl stop corosync")) {
 			answer(node, "processes", "");

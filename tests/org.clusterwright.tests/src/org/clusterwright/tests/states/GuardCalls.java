@@ -21,6 +21,7 @@ import org.clusterwright.apply.act.EditCib;
 import org.clusterwright.apply.act.Fencing;
 import org.clusterwright.apply.act.NetworkGuard;
 import org.clusterwright.apply.act.OverrideQuorum;
+import org.clusterwright.apply.act.ReadyToStart;
 import org.clusterwright.apply.act.Reboot;
 import org.clusterwright.apply.act.ReloadCorosync;
 import org.clusterwright.apply.act.ReloadFirewall;
@@ -79,7 +80,7 @@ import org.clusterwright.model.sbd.SbdHeader;
 
 /** Calls a judge or an act by its word in a case of {@link GuardsTest}. A word is followed by a node and an option. */
 final class GuardCalls {
-	private static final String PREFIX = "^(?:offline |applying |)"
+	private static final String PREFIX = "^(?:offline |applying |rolling-back |)"
 			+ "(external |tiebreaker |pair |foreign |ping |quorum |no-volume |flush |)";
 
 	final List<String> answers = new ArrayList<>();
@@ -93,7 +94,7 @@ final class GuardCalls {
 	private String option;
 	private Optional<ChangePlan> job = Optional.empty();
 
-	/** The calls can begin with "offline" or "applying", and then with a variant of {@link Layout#design}. */
+	/** The calls can begin with "offline", "applying" or "rolling-back", and a variant of {@link Layout#design}. */
 	GuardCalls(ModelSite site, String calls) throws IOException {
 		this.site = site;
 		Layout layout = site.cluster.hasOldDesign ? Layout.TWO : site.cluster.layout;
@@ -102,7 +103,7 @@ final class GuardCalls {
 		boolean isOffline = calls.startsWith("offline");
 		ClusterState state = isOffline ? OfflineState.of(design, design) : site.survey();
 		draft = new Draft(new Draft.Inputs(design, Optional.of(design), state.leavingOut(state.unreachable().keySet()),
-				SecretSource.NONE, isOffline, false));
+				SecretSource.NONE, isOffline, calls.startsWith("rolling-back")));
 		forecast = new Forecast(draft, calls.startsWith("applying") ? new LiveCib(draft) : LiveCib.asFound(draft),
 				Optional.of(site.shells()).filter(shells -> !isOffline));
 		step = draft.step(StepKind.CHECK, "The act");
@@ -212,7 +213,11 @@ final class GuardCalls {
 		case "standby" -> new Standby(forecast, node, uname).addForOperator(step, "node1");
 		case "end-standby" -> new Standby(forecast, node, uname).addEnd(step);
 		case "start" -> new StartNodes(forecast).add(step, here, draft.members().size());
-		case "return" -> new StartNodes(forecast).addReturn(step, node, () -> draft.note("The caller's checks."));
+		case "return" -> new StartNodes(forecast).addReturn(step, node, option.equals("updated"),
+				() -> draft.note("The caller's checks."));
+		case "ready" -> edit(option).requireReadiness();
+		case "before-update" -> ReadyToStart.requireForUpdate(forecast, here);
+		case "before-load" -> ReadyToStart.addBeforeLoad(forecast, step, this::edited);
 		case "await-copies" -> new StartNodes(forecast).awaitCopies(step, node);
 		case "await-sync" -> step.add(AwaitSync.of(here, replica()));
 		case "start-alone" -> new OverrideQuorum(forecast, here, draft.absentNodes()).add(step);

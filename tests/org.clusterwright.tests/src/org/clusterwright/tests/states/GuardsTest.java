@@ -13,6 +13,7 @@ import java.util.regex.Matcher;
 import java.util.stream.Stream;
 
 import org.clusterwright.apply.act.CibPush;
+import org.clusterwright.apply.act.ReadyToStart;
 import org.clusterwright.apply.act.TemporaryConstraint;
 import org.clusterwright.apply.act.Vouch;
 import org.clusterwright.apply.guard.AwaitCopies;
@@ -151,6 +152,7 @@ public class GuardsTest {
 		case NodeScript script -> Stream.of(where + script.script().lines().findFirst().orElseThrow() + ", " + script);
 		case TemporaryConstraint move -> Stream.concat(move.commandLines().stream().map(line -> where + brief(line)),
 				Stream.of("or else on " + move.others()));
+		case ReadyToStart ready -> Stream.of("asks for the readiness of " + ready.survey().targets());
 		case AwaitCopies copies -> Stream.of(copies.toString());
 		case AwaitSync sync -> Stream.of("waits until " + sync.byHand());
 		default -> action.commandLines().isEmpty() ? Stream.of(where + action.getClass().getSimpleName())

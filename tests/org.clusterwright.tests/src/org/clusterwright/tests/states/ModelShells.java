@@ -168,7 +168,9 @@ final class ModelShells implements Shells.Login, Shells.Clock {
 	}
 
 	private NodeShell.Result answer(Machine node, String script) {
-		if (script.equals("cibadmin --query")) {
+		if (script.contains("; serve()'")) {
+			return result(true, readiness(node, script));
+		} else if (script.equals("cibadmin --query")) {
 			return result(node.runsPacemaker, node.runsPacemaker ? CibText.live(cluster, node) : "");
 		} else if (script.equals(CrmMon.COMMAND)) {
 			return result(node.runsPacemaker,
@@ -209,6 +211,18 @@ final class ModelShells implements Shells.Login, Shells.Clock {
 		String answer = node.edited((script.contains("downloaded()") ? "downloaded" : installed)
 				+ (script.contains("$sshd -t") ? "-sshd" : "-scheduler"), "ok");
 		return result(answer.equals("ok") || answer.startsWith("Not checked"), answer);
+	}
+
+	/** Both rounds get the same answer. The answer "readiness" has a line "ID STATE" for each finding. */
+	private static String readiness(Machine node, String script) {
+		StringBuilder rows = new StringBuilder("own\t{}\nnode\t" + node.uname + "\n");
+		String request = script.substring(script.lastIndexOf("\"only\":"));
+		for (String id : Texts.first("\\[\"(.*?)\"]", request).split("\",\"")) {
+			rows.append("resource\t" + id + "\t" + id + "\tknown\t\tprogram\n");
+		}
+		node.edited("readiness", "").lines()
+				.forEach(line -> rows.append("finding\t" + line.replace(' ', '\t') + "\tprogram\tits words\n"));
+		return (rows + "end").replaceAll("(?m)^", "readiness\t");
 	}
 
 	private static NodeShell.Result lock(Machine node, String script) {

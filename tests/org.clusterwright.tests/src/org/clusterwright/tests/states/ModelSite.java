@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 import org.clusterwright.apply.guard.DrbdCopy;
 import org.clusterwright.apply.nodes.CommandFailure;
@@ -18,6 +19,7 @@ import org.clusterwright.apply.run.Preconditions;
 import org.clusterwright.apply.state.ClusterState;
 import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.state.NodeState;
+import org.clusterwright.apply.state.Skip;
 import org.clusterwright.apply.state.Survey;
 import org.clusterwright.apply.step.FileChange;
 import org.clusterwright.apply.step.Precondition;
@@ -50,7 +52,8 @@ final class ModelSite implements Site {
 	ClusterState survey() throws IOException {
 		Design design = cluster.layout.design();
 		ClusterState state = new Survey(shells, Place.SITE, node -> "ask storage\nask drbd-disks\n" + DrbdCopy.SCRIPT
-				+ Journal.JOB_QUESTIONS).of(design, DesignNode.of(design.cluster()), List.of());
+				+ Journal.JOB_QUESTIONS + Skip.asSection(Set.of()))
+				.of(design, DesignNode.of(design.cluster()), List.of());
 		if (answering == null) {
 			answering = state.nodes().stream().map(NodeState::name).toList();
 		}

@@ -1,0 +1,170 @@
+package org.clusterwright.apply.act;
+
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+import org.clusterwright.apply.cib.CibEdits;
+import org.clusterwright.apply.cib.CibElement;
+import org.clusterwright.apply.cib.ResourceChange;
+import org.clusterwright.apply.nodes.AdvisedOption;
+import org.clusterwright.apply.nodes.Refusal;
+import org.clusterwright.apply.nodes.RefusalCode;
+import org.clusterwright.apply.state.Skip;
+import org.clusterwright.apply.state.StartSurvey;
+import org.clusterwright.apply.step.Action;
+import org.clusterwright.apply.step.Check;
+import org.clusterwright.apply.step.Draft;
+import org.clusterwright.apply.step.Forecast;
+import org.clusterwright.apply.step.LiveCib;
+import org.clusterwright.apply.step.Risk;
+import org.clusterwright.apply.step.Site;
+import org.clusterwright.apply.step.StepBuilder;
+import org.clusterwright.core.document.DocumentBuilder;
+import org.clusterwright.core.readiness.ClusterReadiness;
+import org.clusterwright.core.readiness.Readiness;
+import org.clusterwright.core.readiness.ReadinessScript;
+
+/**
+ * Stops the work if a node says that it could not start what it is about to get. "Not checked" only warns.
+ *
+ * @param needsAll otherwise, Pacemaker's choice is not known, and one ready node is enough
+ */
+public record ReadyToStart(StartSurvey survey, boolean needsAll) implements Action {
+	private static final String ADVICE = " Repair that first. To go on anyway, use "
+			+ AdvisedOption.SKIP.with(Skip.READINESS.word()) + ".";
+
+	/** For an operator's action, which is planned again just before it runs. What is down has nothing to lose. */
+	static void require(Impact impact) throws IOException {
+		Optional<ReadyToStart> check = ofMoves(impact);
+		if (check.isPresent()) {
+			check.get().judgeNow(impact.forecast());
+		}
+	}
+
+	/** Before a node is emptied. Earlier steps may install what is missing, so the plan does not ask. */
+	static void addBeforeMoves(StepBuilder step, Impact impact) {
+		ofMoves(impact).ifPresent(step::add);
+	}
+
+	private static Optional<ReadyToStart> ofMoves(Impact impact) {
+		Map<String, List<String>> targets = arrivals(impact.forecast(), impact.outcome().changes());
+		targets.keySet().retainAll(impact.before().running().keySet());
+		return of(impact.forecast(), targets, Optional.empty(), true);
+	}
+
+	/** Before an update stops anything: each node must be fit to get the services. */
+	public static void requireForUpdate(Forecast forecast, List<String> rebooting) throws IOException {
+		Draft draft = forecast.draft();
+		Optional<ReadyToStart> check = ofRunning(forecast, draft.members());
+		if (check.isEmpty()) {
+			return;
+		}
+		ClusterReadiness answers = check.get().judgeNow(forecast);
+		for (String node : rebooting) {
+			Readiness reboot = answers.on(node).reboot();
+			if (reboot.isNotReady()) {
+				draft.warn(node + " is not ready for a reboot: " + reboot.words() + ".");
+			}
+		}
+	}
+
+	/** While a node that has other programs now is still in standby. */
+	static void addBeforeReturn(Forecast forecast, StepBuilder step, String node) {
+		ofRunning(forecast, List.of(node)).ifPresent(step::add);
+	}
+
+	private static Optional<ReadyToStart> ofRunning(Forecast forecast, List<String> nodes) {
+		return of(forecast, everywhere(forecast.cib(), nodes), Optional.empty(), true);
+	}
+
+	/** Before the design's CIB is loaded, when the nodes have its packages and files. */
+	public static void addBeforeLoad(Forecast forecast, StepBuilder step, UnaryOperator<CibElement> load)
+			throws IOException {
+		CibElement next = load.apply(forecast.cib());
+		Draft draft = forecast.draft();
+		// Services that this apply has stopped must not stay down for the sake of one.
+		if (forecast.isStopped() && !draft.isBuild()
+				|| forecast.cib().configuration().all("primitive").anyMatch(CibEdits::isStoppedByApply)) {
+			return;
+		}
+		of(forecast, forecast.isPossible() ? arrivals(forecast, forecast.supposing(load))
+				: everywhere(next, draft.nodes()), Optional.of(next), forecast.isPossible()).ifPresent(step::add);
+	}
+
+	/** Before services stop that are to start on the same node again. */
+	static void addBeforeRestart(Forecast forecast, StepBuilder step, String node, List<String> ids) {
+		Map<String, List<String>> targets = everywhere(forecast.cib(), List.of(node));
+		targets.keySet().retainAll(ids);
+		of(forecast, targets, Optional.empty(), true).ifPresent(step::add);
+	}
+
+	private static Map<String, List<String>> everywhere(CibElement cib, List<String> nodes) {
+		Map<String, List<String>> targets = new LinkedHashMap<>();
+		cib.configuration().all("primitive").filter(one -> !one.isFenceDevice() && !CibPush.isDisabled(one))
+				.forEach(one -> targets.put(one.id(), nodes));
+		return targets;
+	}
+
+	private static Map<String, List<String>> arrivals(Forecast forecast, List<ResourceChange> changes) {
+		Map<String, String> names = new HashMap<>();
+		forecast.draft().state().nodes().forEach(node -> names.put(forecast.draft().uname(node), node.name()));
+		return StartSurvey.arrivals(changes, uname -> names.getOrDefault(uname, uname));
+	}
+
+	/** A rollback is somebody's way out, and is not held up. */
+	private static Optional<ReadyToStart> of(Forecast forecast, Map<String, List<String>> targets,
+			Optional<CibElement> planned, boolean needsAll) {
+		Draft draft = forecast.draft();
+		if (targets.isEmpty() || draft.isRollback()) {
+			return Optional.empty();
+		} else if (draft.state().skips(Skip.READINESS)) {
+			draft.warn("Not checked: whether the nodes could start the resources.");
+			return Optional.empty();
+		}
+		return Optional.of(new ReadyToStart(new StartSurvey(draft.nodes(), targets, planned), needsAll));
+	}
+
+	private ClusterReadiness judgeNow(Forecast forecast) throws IOException {
+		ClusterReadiness answers = survey.ask(forecast.shells());
+		obstacle(answers, forecast.draft()::warn).ifPresent(why -> forecast.draft().refuse(RefusalCode.NOT_READY, why));
+		return answers;
+	}
+
+	private Optional<String> obstacle(ClusterReadiness answers, Consumer<String> warn) {
+		String obstacles = survey.obstacles(answers);
+		if (needsAll ? !obstacles.isEmpty() : survey.strandsAny(answers)) {
+			return Optional.of(obstacles + ADVICE);
+		}
+		Stream.of(obstacles, survey.doubts(answers)).filter(text -> !text.isEmpty()).forEach(warn);
+		return Optional.empty();
+	}
+
+	@Override
+	public Risk risk() {
+		return Risk.NONE;
+	}
+
+	/** The start that follows settles any doubt, so that is only logged. */
+	@Override
+	public void perform(Site site) throws IOException {
+		site.log("Asking the nodes whether they could start the resources");
+		Optional<String> obstacle = obstacle(survey.ask(site.shells()), site::log);
+		if (obstacle.isPresent()) {
+			throw new Refusal(RefusalCode.NOT_READY, Check.UNSAFE + obstacle.get());
+		}
+	}
+
+	@Override
+	public void describe(DocumentBuilder out) {
+		out.run(Action.on(survey.targets().values().stream().flatMap(List::stream).distinct().toList()),
+				"sh " + ReadinessScript.NAME + survey.planned().map(cib -> " --cib " + LiveCib.PATH).orElse(""));
+		out.check(List.of(), "no resource is `not ready`");
+	}
+}

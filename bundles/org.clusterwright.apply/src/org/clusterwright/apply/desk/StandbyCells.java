@@ -1,0 +1,68 @@
+package org.clusterwright.apply.desk;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+import org.clusterwright.apply.operate.PlacedRow;
+import org.clusterwright.apply.operate.ResourceRow.Tone;
+import org.clusterwright.core.readiness.ClusterReadiness;
+import org.clusterwright.core.readiness.NodeReadiness;
+import org.clusterwright.core.readiness.Readiness;
+import org.clusterwright.core.status.ClusterStatus;
+
+/** Fills the grid's empty cells with whether that node could start the resource. */
+public record StandbyCells(ClusterReadiness readiness, long minutes) {
+	public static final StandbyCells NONE = new StandbyCells(ClusterReadiness.NONE, 0);
+
+	/** What a node has said before it was lost does not count. */
+	public static StandbyCells at(Instant now, ClusterStatus status) {
+		Map<String, NodeReadiness> nodes = new HashMap<>(status.readiness().nodes());
+		status.nodes().stream().filter(node -> !node.answers()).forEach(node -> nodes.remove(node.name()));
+		Instant time = status.readiness().time();
+		return nodes.isEmpty() || status.report().isEmpty() ? NONE
+				: new StandbyCells(new ClusterReadiness(time, nodes), Duration.between(time, now).toMinutes());
+	}
+
+	public List<GridRow> fill(List<GridRow> rows) {
+		return readiness.nodes().isEmpty() ? rows : rows.stream().map(this::fill).toList();
+	}
+
+	private GridRow fill(GridRow row) {
+		Map<String, GridRow.Cell> cells = new HashMap<>(row.cells());
+		answers(row.placed()).forEach((node, answer) -> cells.putIfAbsent(node, cell(answer)));
+		return new GridRow(row.placed(), cells, fill(row.children()));
+	}
+
+	/** Green is for what runs. */
+	private GridRow.Cell cell(Readiness answer) {
+		String text = word(answer) + (minutes < 1 ? ", just now" : ", " + minutes + " min ago");
+		return answer.isNotReady() ? GridRow.Cell.of(text, Tone.CAUTION) : new GridRow.Cell(text, Tone.IDLE);
+	}
+
+	private static String word(Readiness answer) {
+		return answer.state().id().replace('-', ' ');
+	}
+
+	/** The nodes' own words about a row, as sentences. */
+	public List<String> notes(PlacedRow row) {
+		List<String> notes = new ArrayList<>();
+		answers(row).forEach((node, answer) -> {
+			if (answer.state() != Readiness.State.READY) {
+				notes.add("On " + node + " it is " + word(answer) + ": " + answer.words() + ".");
+			}
+		});
+		return notes;
+	}
+
+	private Map<String, Readiness> answers(PlacedRow row) {
+		Map<String, Readiness> answers = new TreeMap<>();
+		row.resource().filter(any -> row.type() != PlacedRow.Type.FENCE_DEVICE).ifPresent(resource -> readiness.nodes()
+				.forEach((node, all) -> all.of(resource.id()).ifPresent(answer -> answers.put(node, answer))));
+		return answers;
+	}
+}

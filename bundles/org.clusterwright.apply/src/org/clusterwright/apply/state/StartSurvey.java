@@ -1,0 +1,82 @@
+package org.clusterwright.apply.state;
+
+import java.io.InterruptedIOException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+
+import org.clusterwright.apply.cib.CibElement;
+import org.clusterwright.apply.cib.ResourceChange;
+import org.clusterwright.apply.nodes.Shells;
+import org.clusterwright.core.readiness.ClusterReadiness;
+import org.clusterwright.core.readiness.Readiness;
+import org.clusterwright.core.readiness.ReadinessCheck;
+import org.clusterwright.core.readiness.ReadinessScript;
+import org.clusterwright.model.text.WordList;
+
+/**
+ * Asks nodes whether they could start resources.
+ *
+ * @param asked   all that answer, since those which run a resource tell what it needs
+ * @param targets for each primitive, the nodes that are to start it
+ * @param planned the configuration to judge, if that is not the live one
+ */
+public record StartSurvey(List<String> asked, Map<String, List<String>> targets, Optional<CibElement> planned) {
+	private static final int MOST_SENTENCES = 4;
+
+	public ClusterReadiness ask(Shells shells) throws InterruptedIOException {
+		Map<String, ReadinessCheck.Exchange> nodes = new LinkedHashMap<>();
+		for (String node : asked) {
+			nodes.put(node, request -> shells.query(node, ReadinessScript.answering(request)).output());
+		}
+		try (ReadinessCheck check = new ReadinessCheck()) {
+			planned.ifPresent(cib -> check.planned(cib.configuration().xml()));
+			return check.only(targets.keySet()).finish(nodes, shells.mask());
+		}
+	}
+
+	/** In sentences; empty if no target is known to be not ready. */
+	public String obstacles(ClusterReadiness answers) {
+		return sentences(answers, Readiness.State.NOT_READY, "%s is not ready to start %s: %s.");
+	}
+
+	public String doubts(ClusterReadiness answers) {
+		return sentences(answers, Readiness.State.NOT_CHECKED, "Not checked: whether %s could start %s (%s).");
+	}
+
+	/** Whether there is a resource for which all targets that may get it are not ready. */
+	public boolean strandsAny(ClusterReadiness answers) {
+		return targets.keySet().stream().map(id -> targets.get(id).stream()
+				.flatMap(node -> answers.on(node).of(id).stream()).map(Readiness::isNotReady).distinct().toList())
+				.anyMatch(List.of(true)::equals);
+	}
+
+	private String sentences(ClusterReadiness answers, Readiness.State state, String form) {
+		Map<List<String>, List<String>> causes = new LinkedHashMap<>();
+		targets.forEach((id, nodes) -> {
+			for (String node : nodes) {
+				answers.on(node).of(id).filter(answer -> answer.state() == state).ifPresent(answer -> causes
+						.computeIfAbsent(List.of(node, answer.words()), same -> new ArrayList<>()).add(id));
+			}
+		});
+		return causes.keySet().stream().limit(MOST_SENTENCES)
+				.map(cause -> form.formatted(cause.getFirst(), WordList.of(causes.get(cause)), cause.getLast()))
+				.collect(Collectors.joining(" "))
+				+ (causes.size() > MOST_SENTENCES ? " There are " + (causes.size() - MOST_SENTENCES) + " more." : "");
+	}
+
+	/** The nodes on which each primitive starts, by the design's names. Fence devices work without a start. */
+	public static Map<String, List<String>> arrivals(List<ResourceChange> changes, UnaryOperator<String> called) {
+		Map<String, List<String>> targets = new LinkedHashMap<>();
+		for (ResourceChange change : changes) {
+			if (!change.isFenceDevice() && !change.to().isEmpty() && change.kind() != ResourceChange.Kind.PROMOTE) {
+				targets.put(change.resource(), change.to().stream().map(called).toList());
+			}
+		}
+		return targets;
+	}
+}
