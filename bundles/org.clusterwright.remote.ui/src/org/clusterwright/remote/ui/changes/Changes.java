@@ -18,6 +18,7 @@ import org.clusterwright.apply.drift.Drift;
 import org.clusterwright.apply.nodes.NodeShell;
 import org.clusterwright.apply.nodes.Shells;
 import org.clusterwright.apply.state.JournalEntry;
+import org.clusterwright.apply.state.Skip;
 import org.clusterwright.core.diagram.LiveState;
 import org.clusterwright.core.files.IoMessages;
 import org.clusterwright.core.live.LiveCluster;
@@ -225,14 +226,20 @@ public final class Changes {
 	void planAgain(PlanReport report, Map<String, String> values, List<String> without, Runnable then) {
 		Map<String, String> given = Map.copyOf(values);
 		secrets = given;
-		plan(report.text(), desk -> desk.plan(report.text(), given, report.rollback(), without, report.leftFiles()),
-				then);
+		plan(report.text(), desk -> desk.plan(report.text(), given, report.rollback(), without, report.leftFiles(),
+				report.skipped()), then);
 	}
 
 	void planLeavingFiles(PlanReport report, List<String> paths) {
 		Map<String, String> given = Map.copyOf(secrets());
-		plan(report.text(), desk -> desk.plan(report.text(), given, report.rollback(), report.without(), paths),
-				() -> { });
+		plan(report.text(), desk -> desk.plan(report.text(), given, report.rollback(), report.without(), paths,
+				report.skipped()), () -> { });
+	}
+
+	void planSkippingReadiness(PlanReport report) {
+		Map<String, String> given = Map.copyOf(secrets());
+		plan(report.text(), desk -> desk.plan(report.text(), given, report.rollback(), report.without(),
+				report.leftFiles(), Set.of(Skip.READINESS)), () -> { });
 	}
 
 	void planRollback(String text, int entry) {
@@ -246,7 +253,8 @@ public final class Changes {
 		Map<String, String> given = secrets;
 		plan(report.text(), desk -> {
 			desk.breakLock(report.text(), id);
-			return desk.plan(report.text(), given, report.rollback(), report.without(), report.leftFiles());
+			return desk.plan(report.text(), given, report.rollback(), report.without(), report.leftFiles(),
+					report.skipped());
 		}, () -> { });
 	}
 

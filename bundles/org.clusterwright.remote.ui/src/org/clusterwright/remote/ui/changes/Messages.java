@@ -35,6 +35,7 @@ public final class Messages extends NLS {
 	public static String buttonShowSite;
 	public static String buttonWithout;
 	public static String buttonLeaveFiles;
+	public static String buttonSkipReadiness;
 	public static String canceled;
 	public static String causeBoth;
 	public static String causeCluster;

@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
+import org.clusterwright.apply.desk.DesktopAdvice;
 import org.clusterwright.apply.desk.PlanReport;
 import org.clusterwright.apply.nodes.AdvisedOption;
 import org.clusterwright.apply.run.ChangeSummary;
@@ -34,6 +35,7 @@ final class PlanPage extends ChangesPage {
 	private final Button breakLock;
 	private final Button without;
 	private final Button leaveFiles;
+	private final Button skipReadiness;
 	private final Button rehearse;
 	private final Button apply;
 	private final Table steps;
@@ -48,6 +50,8 @@ final class PlanPage extends ChangesPage {
 		breakLock = Widgets.button(buttons, "changes.breakLock", Messages.buttonBreakLock, this::breakLock);
 		without = Widgets.button(buttons, "changes.without", Messages.buttonWithout, this::goWithout);
 		leaveFiles = Widgets.button(buttons, "changes.leaveFiles", Messages.buttonLeaveFiles, this::leaveFiles);
+		skipReadiness = Widgets.button(buttons, "changes.skipReadiness", Messages.buttonSkipReadiness,
+				() -> view.changes().planSkippingReadiness(shown));
 		rehearse = Widgets.button(buttons, "changes.rehearse", Messages.buttonRehearse, () -> Rehearsal
 				.begin(view.getSite().getWorkbenchWindow(), view.changes(), shown, view::showProgress));
 		apply = Widgets.button(buttons, "changes.apply", Messages.buttonApply, this::apply);
@@ -82,6 +86,9 @@ final class PlanPage extends ChangesPage {
 		without.setEnabled(isCurrent);
 		Widgets.setShown(leaveFiles, shown != null && !shown.leavableFiles().isEmpty());
 		leaveFiles.setEnabled(isCurrent);
+		Widgets.setShown(skipReadiness, shown != null && shown.skipped().isEmpty()
+				&& DesktopAdvice.offersSkip(changes.run().flatMap(ApplyRun::failure).stream().toList()));
+		skipReadiness.setEnabled(isCurrent);
 		Widgets.setShown(apply, !isLocked);
 		apply.setEnabled(isCurrent && shown.canApply());
 		Widgets.setShown(rehearse, changes.cluster().place() == Place.SITE);

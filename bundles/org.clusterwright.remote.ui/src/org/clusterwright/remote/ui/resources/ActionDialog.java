@@ -3,6 +3,7 @@ package org.clusterwright.remote.ui.resources;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 
 import org.clusterwright.apply.desk.ChangeDesk;
@@ -11,6 +12,7 @@ import org.clusterwright.apply.operate.ActionPlan;
 import org.clusterwright.apply.operate.ActionResult;
 import org.clusterwright.apply.operate.Request;
 import org.clusterwright.apply.state.Lock;
+import org.clusterwright.apply.state.Skip;
 import org.clusterwright.core.logs.VisibleText;
 import org.clusterwright.remote.ui.changes.Changes;
 import org.clusterwright.remote.ui.changes.Obstacles;
@@ -75,6 +77,8 @@ final class ActionDialog extends Dialog {
 	/** Null while nothing is under way. */
 	private Thread worker;
 	private boolean isRunning;
+	private boolean offersSkip;
+	private volatile Set<Skip> skipped = Set.of();
 	private volatile boolean stopsAfterStep;
 
 	ActionDialog(Shell parent, Changes changes, String designText, Reading reading, Request request, Runnable ended) {
@@ -228,6 +232,12 @@ final class ActionDialog extends Dialog {
 			Widgets.button(cures, "action.cure", VisibleText.of(cure.title()).replace("&", "&&") + "...",
 					() -> new ActionDialog(getParentShell(), changes, designText, reading, cure, ended).open());
 		}
+		if (offersSkip) {
+			Widgets.button(cures, "action.skip", Messages.skipReadiness, () -> {
+				skipped = Set.of(Skip.READINESS);
+				predict();
+			});
+		}
 		Widgets.setShown(cures, cures.getChildren().length > 0);
 		cures.getParent().layout(true, true);
 	}
@@ -243,12 +253,13 @@ final class ActionDialog extends Dialog {
 		}
 		worker = null;
 		plan = null;
+		offersSkip = false;
 		show(new StyledLines(), Messages.commandChanged);
 	}
 
 	private void predict() {
 		Request asked = choices.request();
-		predict(() -> desk.planAction(designText, asked));
+		predict(() -> desk.planAction(designText, asked, skipped));
 	}
 
 	private void breakLock(Lock lock) {
@@ -256,7 +267,7 @@ final class ActionDialog extends Dialog {
 		if (Obstacles.confirmsBreaking(getShell(), desk.place(), reading.design().name(), lock)) {
 			predict(() -> {
 				desk.breakLock(designText, lock.id());
-				return desk.planAction(designText, asked);
+				return desk.planAction(designText, asked, skipped);
 			});
 		}
 	}
@@ -272,6 +283,7 @@ final class ActionDialog extends Dialog {
 
 	private void showPlan(ActionPlan next) {
 		plan = next;
+		offersSkip = DesktopAdvice.offersSkip(next.obstacles());
 		showTitle(next.request());
 		StyledLines lines = new StyledLines();
 		next.obstacles().forEach(lines::error);
@@ -305,7 +317,7 @@ final class ActionDialog extends Dialog {
 		Runnable endAction = changes.beginAction();
 		start(() -> {
 			try {
-				return desk.runAction(designText, shown, line -> later(() -> showLine(log, line)),
+				return desk.runAction(designText, shown, skipped, line -> later(() -> showLine(log, line)),
 						() -> stopsAfterStep);
 			} finally {
 				if (!display.isDisposed()) {
@@ -327,6 +339,7 @@ final class ActionDialog extends Dialog {
 	}
 
 	private void showResult(StyledLines log, ActionResult result) {
+		offersSkip = DesktopAdvice.offersSkip(result.problems());
 		section(log, Messages.headingFound, result.found(), log::plain);
 		result.problems().stream().map(StyledLines::asSentence).forEach(log::error);
 		show(log, result.isOk() ? Messages.done : request.kind().isJob() ? Messages.resume : Messages.failed);

@@ -66,6 +66,9 @@ public final class Messages extends NLS {
 	public static String openTerminal;
 	public static String planChanges;
 	public static String predicting;
+	public static String skipReadiness;
+	public static String checkReadiness;
+	public static String checkReadinessTip;
 	public static String readOnly;
 	public static String readOnlyFailed;
 	public static String readOnlyTip;

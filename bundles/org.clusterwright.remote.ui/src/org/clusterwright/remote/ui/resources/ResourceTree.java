@@ -7,9 +7,11 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-import org.clusterwright.apply.desk.GridRow.Cell;
 import org.clusterwright.apply.desk.GridRow;
+import org.clusterwright.apply.desk.GridRow.Cell;
+import org.clusterwright.apply.desk.StandbyCells;
 import org.clusterwright.apply.operate.PlacedRow;
+import org.clusterwright.apply.operate.ResourceList;
 import org.clusterwright.apply.operate.ResourceRow.Tone;
 import org.clusterwright.core.diagram.Palette;
 import org.clusterwright.core.logs.VisibleText;
@@ -52,6 +54,7 @@ public final class ResourceTree {
 	private final TreeViewer viewer;
 	private final LocalResourceManager images;
 	private List<PlacedRow> source;
+	private StandbyCells standby = StandbyCells.NONE;
 	private List<GridRow> rows = List.of();
 	private List<String> nodes = List.of();
 	private boolean isCurrent = true;
@@ -79,14 +82,17 @@ public final class ResourceTree {
 		control().setLinesVisible(true);
 		column(Messages.columnName, row -> new Cell(row.placed().name(), Tone.IDLE));
 		column(Messages.columnState, row -> !isCurrent ? new Cell(Messages.unknown, Tone.IDLE)
-				: nodes.size() <= FEW_NODES || row.cells().size() != 1 ? row.state()
-				: new Cell(row.state().text() + " (" + String.join("", row.cells().keySet()) + ")", row.state()
-				.tone()));
+				: nodes.size() <= FEW_NODES || hosts(row).size() != 1 ? row.state()
+				: new Cell(row.state().text() + " (" + hosts(row).getFirst() + ")", row.state().tone()));
 		viewer.setInput(this);
 		viewer.addSelectionChangedListener(e -> selected.run());
 		// The children are not there yet when the tree tells of it.
 		control().addListener(SWT.Expand, e -> e.display.asyncExec(this::fitColumns));
 		control().addListener(SWT.MenuDetect, this::placeMenu);
+	}
+
+	private static List<String> hosts(GridRow row) {
+		return row.placed().resource().map(ResourceList.Resource::nodes).orElse(List.of());
 	}
 
 	/** A key opens the menu at the selected row, and not at the pointer. */
@@ -207,8 +213,13 @@ public final class ResourceTree {
 	}
 
 	public void show(List<PlacedRow> tree, boolean isNextCurrent) {
+		show(tree, isNextCurrent, StandbyCells.NONE);
+	}
+
+	void show(List<PlacedRow> tree, boolean isNextCurrent, StandbyCells nextStandby) {
 		List<GridRow> before = rows;
-		rows = tree == source ? rows : GridRow.of(tree);
+		rows = tree == source && standby.equals(nextStandby) ? rows : nextStandby.fill(GridRow.of(tree));
+		standby = nextStandby;
 		source = tree;
 		if (rows.equals(before) && isCurrent == isNextCurrent) {
 			return;

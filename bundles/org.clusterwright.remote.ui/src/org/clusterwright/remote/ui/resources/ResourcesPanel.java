@@ -1,19 +1,23 @@
 package org.clusterwright.remote.ui.resources;
 
 import java.io.IOException;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
+import org.clusterwright.apply.desk.StandbyCells;
 import org.clusterwright.apply.operate.PlacedRow;
 import org.clusterwright.apply.operate.ReadOnlyMark;
 import org.clusterwright.apply.operate.Request;
 import org.clusterwright.core.live.LiveCluster;
 import org.clusterwright.core.logs.VisibleText;
+import org.clusterwright.core.status.ClusterWatch;
 import org.clusterwright.remote.ui.changes.Widgets;
 import org.clusterwright.remote.ui.cluster.LiveClusters;
 import org.clusterwright.remote.ui.cluster.ReadOnlyClusters;
 import org.clusterwright.remote.ui.resources.FollowedResources.Reading;
+import org.clusterwright.ui.design.ActiveDesign;
 import org.eclipse.jface.action.MenuManager;
 import org.eclipse.jface.dialogs.MessageDialog;
 import org.eclipse.jface.layout.GridDataFactory;
@@ -21,6 +25,7 @@ import org.eclipse.jface.layout.GridLayoutFactory;
 import org.eclipse.jface.layout.RowLayoutFactory;
 import org.eclipse.osgi.util.NLS;
 import org.eclipse.swt.SWT;
+import org.eclipse.swt.layout.GridData;
 import org.eclipse.swt.widgets.Button;
 import org.eclipse.swt.widgets.Composite;
 import org.eclipse.swt.widgets.Control;
@@ -80,10 +85,14 @@ public final class ResourcesPanel {
 		line.copy().indent(SPACING, SPACING).applyTo(notes);
 		Composite footer = new Composite(area, SWT.NONE);
 		line.applyTo(footer);
-		GridLayoutFactory.fillDefaults().numColumns(2).margins(SPACING, SPACING).applyTo(footer);
+		GridLayoutFactory.fillDefaults().numColumns(3).margins(SPACING, SPACING).applyTo(footer);
 		buttons = new Composite(footer, SWT.NONE);
 		line.applyTo(buttons);
 		RowLayoutFactory.fillDefaults().spacing(SPACING).wrap(true).applyTo(buttons);
+		Button check = Widgets.button(footer, "resources.checkReadiness", Messages.checkReadiness,
+				() -> ActiveDesign.in(page).flatMap(FollowedStatus::watch).ifPresent(ClusterWatch::checkReadiness));
+		check.setLayoutData(new GridData());
+		check.setToolTipText(Messages.checkReadinessTip);
 		readOnly = new Button(footer, SWT.CHECK);
 		readOnly.setText(Messages.readOnly);
 		readOnly.setToolTipText(Messages.readOnlyTip);
@@ -163,8 +172,14 @@ public final class ResourcesPanel {
 			summary.setText(text);
 			summary.requestLayout();
 		}
-		tree.show(reading.map(Reading::rows).orElse(List.of()), reading.isEmpty() || resources.doubt().isEmpty());
+		tree.show(reading.map(Reading::rows).orElse(List.of()), reading.isEmpty() || resources.doubt().isEmpty(),
+				standby());
 		showSelection();
+	}
+
+	private StandbyCells standby() {
+		return Optional.ofNullable(resources).map(FollowedResources::cluster).flatMap(FollowedStatus::known)
+				.map(status -> StandbyCells.at(Instant.now(), status)).orElse(StandbyCells.NONE);
 	}
 
 	private static String literal(String text) {
@@ -173,7 +188,8 @@ public final class ResourcesPanel {
 
 	private void showSelection() {
 		List<String> lines = tree.selected().filter(placed -> placed.resource().isPresent())
-				.map(placed -> placed.row().notes()).orElse(List.of());
+				.map(placed -> Stream.concat(placed.row().notes().stream(), standby().notes(placed).stream()).toList())
+				.orElse(List.of());
 		String text = String.join("\n", lines.stream().limit(MOST_NOTES).map(ResourcesPanel::literal).toList())
 				+ (lines.size() > MOST_NOTES ? " ..." : "");
 		if (!notes.getText().equals(text)) {
