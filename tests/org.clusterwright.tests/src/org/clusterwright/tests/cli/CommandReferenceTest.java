@@ -41,7 +41,7 @@ class CommandReferenceTest {
 			Map.entry("JSON of import", List.of("cli/ImportPrinter")),
 			Map.entry("JSON of migrate", List.of("cli/Migrate")),
 			Map.entry("JSON of status", List.of("cli/StatusPrinter", "cli/FailoverPrinter", "status/AliasJson",
-					"cli/StatusOverview")),
+					"cli/StatusOverview", "cli/ReadinessJson")),
 			Map.entry("JSON of why", List.of("cli/Why")),
 			Map.entry("JSON of console", List.of("cli/Console")),
 			Map.entry("JSON of practice status", List.of("cli/PracticePrinter")),
