@@ -18,6 +18,9 @@ for unit in systemd-networkd.service systemd-modules-load.service timers.target 
   ln -sf /dev/null "$units/$unit"
 done
 
+# Debian's packages enable their servers, which only the cluster may start.
+rm -f $units/multi-user.target.wants/{apache2,haproxy,mariadb,postgresql,redis-server}.service
+
 cat > /etc/practice/sshd_config <<'END'
 HostKey /etc/practice/host_key
 AuthorizedKeysFile /etc/practice/authorized_keys
