@@ -79,7 +79,9 @@ primitive() { # ID, agent, parameters
     NF == 3 ? " provider=\"" $2 "\"" : "" }'
   id=$1
   shift 2
-  echo "<operations><op id='$id-monitor' name='monitor' interval='1h'/></operations><instance_attributes id='$id-set'>"
+  # Without its agent a stop fails too, and the survivor would fence itself before the comparison.
+  echo "<operations><op id='$id-stop' name='stop' interval='0' on-fail='block'/>"
+  echo "<op id='$id-monitor' name='monitor' interval='1h'/></operations><instance_attributes id='$id-set'>"
   for pair; do echo "<nvpair id='$id-set-${pair%%=*}' name='${pair%%=*}' value='${pair#*=}'/>"; done
   echo '</instance_attributes></primitive>'
 }
