@@ -3,7 +3,7 @@ import os
 import re
 from typing import Callable, Dict, List
 from xml.etree import ElementTree
-from ready_base import BAD, OK, Answer, Session, once, read, run
+from ready_base import BAD, OK, Answer, NotChecked, Session, once, read, run
 from ready_cib import Cib
 from ready_databases import mariadb, postgres, redis
 from ready_files import located, need_account
@@ -117,6 +117,8 @@ def apache_agent(inquiry: Inquiry, values: Values) -> None:
     program = located(*filter(None, [given.get("httpd"), "/usr/sbin/apache2", "/usr/sbin/httpd2", "/usr/sbin/httpd"]))
     usual = located("/etc/apache2/httpd.conf", "/etc/apache2/apache2.conf", "/etc/httpd/conf/httpd.conf")
     main = given.get("configfile", usual)
+    if main == "/etc/apache2/httpd.conf":
+        raise NotChecked("on SUSE, the agent generates a part of Apache's configuration at the start")
     inquiry.ask(LIKELY, "program", "|".join(filter(None, [given.get("client"), "wget", "curl"])))
     arguments = ["-DSTATUS"] + words_of(given.get("options", "")) + ["-f", main]
     launch = Launch(program, arguments, {}, "")

@@ -165,7 +165,8 @@ def ask_libraries(cib: Cib, names: str) -> Answer:
     loaders = re.findall(r"(?m)/\S*/ld(?:-|64)\S*$", read("/proc/self/maps"))
     if is_pending(cib, path) or not loaders or not is_binary(path):
         return Answer(OK)
-    for line in run([loaders[0], "--list", resolved(path)], user="nobody" if status_of(path).st_uid else "")[1].splitlines():
+    said = run([loaders[0], "--list", resolved(path)], user="nobody" if status_of(path).st_uid else "")[1]
+    for line in said.splitlines():
         if re.search(r"not found|libraries: \S*\.so", line):
             return Answer(BAD, line)
     return Answer(OK)

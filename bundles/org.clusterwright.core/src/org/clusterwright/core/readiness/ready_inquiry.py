@@ -122,12 +122,22 @@ class Inquiry:
         # A running resource holds its own ports, and the system's programs need no library path of its own.
         is_shown = kind == "port" or kind == "libraries" and re.match(r"[^/]+$|/(usr/)?s?bin/", subject[0])
         answer = Answer(OK) if is_shown and self.runs_here else answer_to(self.cib, kind, *subject)
-        if answer.state == BAD and any(may_provide(each, kind) for each in self.waiting):
+        if answer.state == BAD and self.may_appear(kind, subject[0]):
             answer = Answer(ELSEWHERE, subject[0])
         self.keep(Item(kind, list(subject), weight, share or self.shares, answer))
         if kind == "program" and answer.state == OK:
             self.ask(HINT if weight == HINT else GUESS, "libraries", subject[0], share=share)
         return answer.state == OK
+
+    def may_appear(self, kind: str, name: str) -> bool:
+        """Whether a resource that starts earlier may bring what is missing."""
+        # A secondary shows neither its labels nor its volumes.
+        if kind == "device" and not self.runs_here and not re.match(r"/dev/drbd(\d|/)", name):
+            if any("drbd" in each.facts("is") for each in self.cib.before(self.resource)):
+                return True
+        if name.startswith(("/run/", "/var/run/", "/tmp/")):
+            return any(not each.facts("is") for each in self.waiting)
+        return any(may_provide(each, kind) for each in self.waiting)
 
     def note(self, weight: str, kind: str, subject: str, answer: Answer) -> None:
         """Add an answer that each node has to find by itself."""
@@ -160,8 +170,8 @@ class Inquiry:
         return found
 
     def has_changed(self, path: str) -> bool:
-        """Whether a file has been written since the resource was started."""
-        since = min(self.resource.started.values(), default=0)
+        """Whether a file has been written since the resource, or the one before it, was started."""
+        since = min((self.resource.earlier or self.resource).started.values(), default=0)
         return on_path(path, lambda: os.path.exists(path) and os.stat(path).st_mtime >= since)
 
 

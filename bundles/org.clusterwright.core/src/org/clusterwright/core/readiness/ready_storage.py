@@ -57,7 +57,7 @@ def need_file_system(inquiry: Inquiry) -> None:
 
 @question("volume-group")
 def ask_volume_group(cib: Cib, name: str) -> Answer:
-    code, said = run(["lvm", "vgs", "--readonly", "--foreign", "--shared", "--config",
+    code, said = run(["lvm", "vgs", "--readonly", "--nolocking", "--foreign", "--shared", "--config",
                       'devices/filter=["r|^/dev/drbd|"] global/use_lvmlockd=0', "--", name])
     return Answer(OK) if code == 0 else Answer(BAD if "not found" in said else UNKNOWN, complaint((code, said), name))
 

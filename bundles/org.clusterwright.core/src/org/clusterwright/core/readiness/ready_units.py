@@ -1,7 +1,7 @@
 """What a systemd unit needs, by what systemd has loaded."""
 import os
 import re
-from typing import Dict, List
+from typing import Dict, Iterable, List
 from ready_base import BAD, ELSEWHERE, OK, UNKNOWN, Answer, NotChecked, ancestors, digest, learn_secrets, once, query
 from ready_base import read
 from ready_cib import Cib, Resource
@@ -13,7 +13,7 @@ from ready_unknown import CREATES, need_as_running, need_contents, need_mentione
 PROPERTIES = """Id LoadState LoadError ActiveState UnitFileState FragmentPath DropInPaths NeedDaemonReload Requires
 Requisite BindsTo RefuseManualStart User Group SupplementaryGroups DynamicUser Environment EnvironmentFiles ExecStart
 ExecStartPre ExecStartPost ExecCondition WorkingDirectory RootDirectory RootImage ReadWritePaths ReadOnlyPaths BindPaths
-BindReadOnlyPaths RuntimeDirectory StateDirectory LogsDirectory CacheDirectory ProtectSystem"""
+BindReadOnlyPaths RuntimeDirectory StateDirectory LogsDirectory CacheDirectory ProtectSystem Wants"""
 OWN_DIRECTORIES = {"RuntimeDirectory": ("/run/", "/var/run/"), "StateDirectory": ("/var/lib/", "/var/lib/private/"),
                    "LogsDirectory": ("/var/log/", "/var/log/private/"), "CacheDirectory": ("/var/cache/",)}
 # Those of a server that its agent starts without systemd, where the table of agents has none.
@@ -89,19 +89,39 @@ def need_unit(inquiry: Inquiry, name: str, depth: int = 0) -> None:
         return
     known = set(inquiry.items)
     need_service(inquiry, name, unit, depth)
-    own = {base + each for key, bases in OWN_DIRECTORIES.items() for base in bases for each in unit[key].split()}
-    prepared = set(ANY_PATH.findall(" ".join(filter(CREATES.search, unit["ExecStartPre"].splitlines()))))
-    bound = set(re.findall(r"(\S+?):(/[^:\s]*)", unit["BindPaths"] + " " + unit["BindReadOnlyPaths"]))
-    own.update(inside for outside, inside in bound if inside != outside)
     for key in set(inquiry.items) - known:
-        item = inquiry.items[key]
-        if item.kind in ("path", "output", "program") and (own | prepared) & set(ancestors(item.subject[0])):
-            del inquiry.items[key]
-        elif is_outside_sandbox(unit, item):
-            words = f"{name} has ProtectSystem=strict, and {item.subject[0]} is not in its ReadWritePaths"
-            inquiry.items[key] = item._replace(answer=Answer(BAD, words))
-        elif unit["NeedDaemonReload"] == "yes" and item.kind == "program":
-            inquiry.items[key] = item._replace(weight=GUESS)
+        inquiry.items[key] = as_started(inquiry.cib, unit, inquiry.items[key])
+
+
+def as_started(cib: Cib, unit: Unit, item: Item) -> Item:
+    """Allow for what systemd and the unit's own commands do before the server starts."""
+    def is_below(paths: Iterable[str], folders: Iterable[str]) -> bool:
+        return bool({each for path in paths for each in ancestors(resolved(path))} & set(map(resolved, folders)))
+
+    own = {base + each for key, bases in OWN_DIRECTORIES.items() for base in bases for each in unit[key].split()}
+    bound = re.findall(r"(\S+?):(/[^:\s]*)", unit["BindPaths"] + " " + unit["BindReadOnlyPaths"])
+    own.update(inside for outside, inside in bound if inside != outside)
+    own.update(ANY_PATH.findall(" ".join(filter(CREATES.search, unit["ExecStartPre"].splitlines()))))
+    if item.kind in ("path", "output", "program") and is_below(item.subject[:1], own):
+        return item._replace(is_shared=False, answer=Answer(OK))
+    if is_outside_sandbox(unit, item):
+        words = f"{unit['Id']} has ProtectSystem=strict, and {item.subject[0]} is not in its ReadWritePaths"
+        return item._replace(answer=Answer(BAD, words))
+    if item.answer.state != BAD or item.kind not in ("path", "output", "configuration"):
+        return item
+    named = ANY_PATH.findall(item.answer.words)
+    if is_below(named, own) or set(map(resolved, named)) & set(map(resolved, prepared_paths(cib, unit))):
+        return item._replace(weight=HINT)
+    return item
+
+
+def prepared_paths(cib: Cib, unit: Unit) -> List[str]:
+    """Those that a script or another unit may create first, as for a first certificate."""
+    scripts = [read(path) for path in re.findall(r"path=(\S+)", unit["ExecStartPre"])]
+    others = [unit_of(cib, name) for name in (unit["Wants"] + " " + unit["Requires"]).split() if ".service" in name]
+    texts = [text for text in scripts if text.startswith("#!") and CREATES.search(text)]
+    texts += [read(other["FragmentPath"]) for other in others if other["ActiveState"] == "inactive"]
+    return ANY_PATH.findall("\n".join(texts))
 
 
 def is_outside_sandbox(unit: Unit, item: Item) -> bool:

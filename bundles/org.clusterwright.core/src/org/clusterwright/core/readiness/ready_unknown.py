@@ -36,7 +36,9 @@ def need_mentioned(inquiry: Inquiry, path: str, account: str, weight: str = GUES
             inquiry.ask(weight, "leftover", path, account, "w", share=True)
     elif inquiry.is_proof and is_file:
         is_program = "x" in rights and (is_binary(path) or interpreter(path))
-        inquiry.ask(HINT if inquiry.has_changed(path) and may_create(inquiry) else weight, "path", path, account,
+        # A start may have written it, also that of an earlier resource.
+        has_writer = may_create(inquiry) or not all(each.facts("is") for each in inquiry.cib.before(inquiry.resource))
+        inquiry.ask(HINT if has_writer and inquiry.has_changed(path) else weight, "path", path, account,
                     "x" if is_program and depth else "r" * ("r" in rights), share=True)
     if is_file and depth < 2 and not path.startswith("/var/") and not (is_output and inquiry.is_proof):
         need_contents(inquiry, path, account, depth + 1)

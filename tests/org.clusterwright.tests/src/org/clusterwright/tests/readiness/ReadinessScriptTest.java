@@ -94,6 +94,20 @@ class ReadinessScriptTest {
 	}
 
 	@Test
+	void aLabelOnASecondaryIsNotMissing() throws IOException {
+		NamespaceNodes nodes = new NamespaceNodes(work, """
+				mirror ocf:linbit:drbd => any
+				files Filesystem device=/dev/pts/label directory=@ => ready
+				  active mount -t tmpfs tmpfs /dev/pts; touch /dev/pts/label
+				<rsc_order first="mirror" then="files"/>
+				""");
+		Path cib = work.resolve("cib.xml");
+		Files.writeString(cib, Files.readString(cib).replace("</status>", "<node_state uname='standby' join='member'>"
+				+ "<lrm_resource id='mirror'><lrm_rsc_op rc-code='0'/></lrm_resource></node_state></status>"));
+		assertAnswer("ready", nodes.standby(new ReadinessCheck(PATIENCE), script -> script).of("files").orElseThrow());
+	}
+
+	@Test
 	void onlyAnOperatorsBanLeavesANodeToBeAsked() throws IOException {
 		NodeReadiness standby = new NamespaceNodes(work, """
 				pinned Dummy => none
