@@ -137,6 +137,6 @@ for minor in $(seq 0 15); do mknod -m 660 /dev/drbd$minor b 147 $minor; done
 cd /usr/sbin && chgrp haclient drbdsetup drbdmeta && chmod 4754 drbdsetup drbdmeta || :
 """),
 }
-# Debian's kernel has this version, so a design with it needs no --drbd-module.
-PACKAGES["kmod-drbd84"] = Package("elrepo")
+# For this version, --drbd-module can be the one of Debian's own kernel package.
+PACKAGES["kmod-drbd84"] = Package("elrepo", requires=KMOD)
 PACKAGES["drbd84-utils"] = Package("elrepo", requires="drbd9x-utils")

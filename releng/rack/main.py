@@ -203,6 +203,8 @@ def refuse_unsupported(design: designs.Design, arguments: argparse.Namespace) ->
         raise Failure(f"these machines install guests from a CD image onto a disk, and {others[0]} lacks one of them")
     if {images.DRBD9, el_packages.KMOD} & set(design.packages) and not arguments.drbd_module:
         raise Failure("Debian has no DRBD 9; give its module with --drbd-module")
+    if "kmod-drbd84" in design.packages and not arguments.drbd_module:
+        raise Failure("the stand-in for EL has no DRBD; give that of Debian's kernel with --drbd-module")
     if arguments.stock and (images.DRBD9 in design.packages or design.arbiters):
         raise Failure("stock machines have no DRBD 9 and no qnetd host; use --by-apply")
     if images.is_el(design.stack) and (lacking := set(design.packages) - el_packages.PACKAGES.keys()):
