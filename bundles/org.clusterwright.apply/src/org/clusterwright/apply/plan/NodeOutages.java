@@ -5,12 +5,15 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+
 import org.clusterwright.apply.act.NetworkGuard;
 import org.clusterwright.apply.act.Reboot;
 import org.clusterwright.apply.act.Standby;
 import org.clusterwright.apply.act.StartNodes;
 import org.clusterwright.apply.act.StopCluster;
 import org.clusterwright.apply.act.StopNode;
+import org.clusterwright.apply.guard.DrbdCopies;
+import org.clusterwright.apply.guard.Guards;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.FileChange;
 import org.clusterwright.apply.step.FileKind;
@@ -64,11 +67,15 @@ public record NodeOutages(Draft draft, Forecast forecast) {
 	 */
 	void addRolling(List<FileChange> files, List<String> also) throws IOException {
 		Predicate<String> isOut = name -> draft.isOut(name) || draft.node(name).hasMark(Marks.STANDBY);
-		for (String node : draft.members().stream().sorted(Comparator.comparing(isOut.negate()::test)).toList()) {
+		for (String node : leastBusyFirst(draft)) {
 			List<FileChange> own = files.stream().filter(file -> file.node().equals(node)).toList();
 			boolean restarts = !own.isEmpty() || also.contains(node);
 			if ((restarts || isOut.test(node)) && !draft.needsUpgrade(node)) {
 				StopCluster.refuseIfFrozen(forecast, "take a node out");
+				if (draft.members().stream().noneMatch(isOut) && new DrbdCopies(draft).isUsed()) {
+					// Each node is asked again when its turn comes, but the change should not stop halfway.
+					draft.check(Guards.copiesRemain(draft, node));
+				}
 				addRolling(node, own, restarts);
 			}
 		}

@@ -73,6 +73,7 @@ class EveryStateTest {
 			mirror("spare, on node1" + (order.contains("--without") ? ", crashed node2" : "") + " / " + order
 					+ (isPlain ? " => done" : ""));
 		}
+		mirror("spare, on node1 / apply nodes");
 		List<Fault> faults = Stream.of(Fault.values()).filter(fault -> fault.fits(Layout.SPARE)).toList();
 		for (long seed = SEED; seed < SEED + MIRRORS; seed++) {
 			Random random = new Random(new Random(seed).nextLong());
