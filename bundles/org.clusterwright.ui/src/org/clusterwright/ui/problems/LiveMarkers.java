@@ -7,6 +7,7 @@ import org.clusterwright.core.session.ClusterSession;
 import org.clusterwright.model.findings.Finding;
 import org.clusterwright.ui.Messages;
 import org.eclipse.core.resources.IFile;
+import org.eclipse.core.resources.IResourceStatus;
 import org.eclipse.core.runtime.CoreException;
 import org.eclipse.core.runtime.ICoreRunnable;
 import org.eclipse.core.runtime.ILog;
@@ -51,8 +52,8 @@ public final class LiveMarkers implements AutoCloseable {
 				DesignBuilder.check(file, monitor);
 			}
 		} catch (CoreException e) {
-			// The job takes no lock, so that saving never waits for it; the file may be gone by now.
-			if (file.exists()) {
+			// The job takes no lock, so that saving never waits for it; the file may be gone by now, or be made anew.
+			if (file.exists() && e.getStatus().getCode() != IResourceStatus.RESOURCE_NOT_FOUND) {
 				ILog.of(getClass()).log(e.getStatus());
 			}
 		}
