@@ -137,6 +137,7 @@ final class GuardCalls {
 	private Object judge(String word) throws IOException {
 		return switch (word) {
 		case "faults?" -> new DrbdCopies(draft).faults();
+		case "opens?" -> ReloadFirewall.opens(edited(option.split("~")));
 		case "drbd-used?" -> new DrbdCopies(draft).isUsed();
 		case "has-copies?" -> new StartNodes(forecast).hasCopies();
 		case "stale-marks?" -> draft.node(node).staleMarks();
