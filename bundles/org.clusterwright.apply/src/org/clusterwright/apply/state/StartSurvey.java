@@ -34,8 +34,9 @@ public record StartSurvey(List<String> asked, Map<String, List<String>> targets,
 			nodes.put(node, request -> shells.query(node, ReadinessScript.answering(request)).output());
 		}
 		try (ReadinessCheck check = new ReadinessCheck()) {
-			planned.ifPresent(cib -> check.planned(cib.configuration().xml()));
-			return check.only(targets.keySet()).finish(nodes, shells.mask());
+			planned.ifPresent(cib -> check.judgePlanned(cib.configuration().xml()));
+			check.askOnly(targets.keySet());
+			return check.finish(nodes, shells.mask());
 		}
 	}
 

@@ -52,21 +52,18 @@ public final class ReadinessCheck implements AutoCloseable {
 	}
 
 	/** Also logs in at the fence devices that Pacemaker has not asked lately. */
-	public ReadinessCheck withFenceDevices() {
+	public void includeFenceDevices() {
 		request.addProperty("login", true);
-		return this;
 	}
 
 	/** Asks only about these primitives. */
-	public ReadinessCheck only(Collection<String> ids) {
+	public void askOnly(Collection<String> ids) {
 		request.add("only", ReadinessScript.array(ids));
-		return this;
 	}
 
 	/** Judges a configuration that is not loaded yet. */
-	public ReadinessCheck planned(String cib) {
+	public void judgePlanned(String cib) {
 		request.addProperty("cib", cib);
-		return this;
 	}
 
 	/** Starts a node's first round in the background, if it has not begun. */

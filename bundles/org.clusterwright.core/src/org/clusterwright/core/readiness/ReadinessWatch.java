@@ -24,7 +24,7 @@ public final class ReadinessWatch implements AutoCloseable {
 	private final Runnable changed;
 	private final Map<HostLink, LinkExchange> exchanges = new HashMap<>();
 	private final Set<String> known = new HashSet<>();
-	private ReadinessCheck check = new ReadinessCheck().withFenceDevices();
+	private ReadinessCheck check = newCheck();
 	private ClusterReadiness latest = ClusterReadiness.NONE;
 	private Instant due = Instant.MIN;
 	private boolean isBusy;
@@ -34,6 +34,12 @@ public final class ReadinessWatch implements AutoCloseable {
 	public ReadinessWatch(InstantSource clock, Runnable changed) {
 		this.clock = clock;
 		this.changed = changed;
+	}
+
+	private static ReadinessCheck newCheck() {
+		ReadinessCheck next = new ReadinessCheck();
+		next.includeFenceDevices();
+		return next;
 	}
 
 	/** Lets a node begin with the next check while the others are still being found. */
@@ -81,7 +87,7 @@ public final class ReadinessWatch implements AutoCloseable {
 			open = List.copyOf(exchanges.values());
 			exchanges.clear();
 			check.close();
-			check = new ReadinessCheck().withFenceDevices();
+			check = newCheck();
 		}
 		open.forEach(LinkExchange::close);
 	}

@@ -106,7 +106,7 @@ public enum FailoverObstacle {
 	NOT_READY(Reply.NO, "If {dead} dies, {services} would stay down: {node} is not ready to start {resource}.",
 			"See the problem about that node."),
 	FIRST_CHOICE_NOT_READY(Reply.UNKNOWN,
-			"If {dead} dies, {services} may stay down: {node} would get it first, and is not ready to start {resource}.",
+			"If {dead} dies, {services} may stay down: {node} comes first, and is not ready to start {resource}.",
 			"See the problem about that node."),
 	FENCE_DEVICE_SILENT(Reply.UNKNOWN, "If {dead} dies, recovery may hang: {device} has not answered in time.",
 			"Check that the device answers and accepts the login.");

@@ -89,8 +89,10 @@ class ReadinessScriptTest {
 	void aRunningResourceDoesNotVouchForItsNewParameters() throws IOException {
 		NamespaceNodes nodes = new NamespaceNodes(work, "ip IPaddr2 ip=192.0.2.9 => ready");
 		String next = Files.readString(work.resolve("cib.xml")).replace("192.0.2.9", "198.51.100.9");
-		assertAnswer("not-ready no NIC",
-				nodes.standby(new ReadinessCheck(PATIENCE).planned(next), script -> script).of("ip").orElseThrow());
+		try (ReadinessCheck check = new ReadinessCheck(PATIENCE)) {
+			check.judgePlanned(next);
+			assertAnswer("not-ready no NIC", nodes.standby(check, script -> script).of("ip").orElseThrow());
+		}
 	}
 
 	@Test
