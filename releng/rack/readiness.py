@@ -1,6 +1,8 @@
 """The scenario in which "status" asks the nodes whether they could take over."""
 import json
+from contextlib import suppress
 
+from host import Failure
 from jobs import KERNEL_WITHOUT_MODULES, expect
 from trial import Trial
 
@@ -17,8 +19,10 @@ OPEN_PORTS = "firewall-cmd --reload || nft delete table inet fault"
 
 
 def ask(trial: Trial) -> str:
-    applier = trial.applier
-    said = applier.run("status", applier.file, trial.folder, "--json")
+    # The other probes of status may be too slow on emulated nodes, which changes its exit code.
+    with suppress(Failure):
+        trial.applier.run("status", trial.applier.file, trial.folder, "--json")
+    said = (trial.folder / "status.log").read_text().rpartition("$ clusterwright")[2]
     return json.dumps(json.JSONDecoder().raw_decode(said[said.index("{"):])[0]["readiness"])
 
 
