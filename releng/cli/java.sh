@@ -22,11 +22,13 @@ cli_tune() {
 # cli_run VERB ARG...   replaces the shell with the command line.
 cli_run() {
   cli_use_archive "$1"
+  cli_record=
+  [ "$1" != status ] || [ -z "$cli_archive" ] || cli_use_status_archive
   cli_tune "$1"
   cli_progress=false; if [ -t 2 ]; then cli_progress=true; fi
   if [ -t 1 ]; then cli_flags="$cli_flags -Dclusterwright.screen=true"; fi
   export LC_ALL=C.UTF-8
-  exec "$JAVA_HOME/bin/java" $cli_flags ${cli_archive:+"$cli_archive"} -Dclusterwright.progress=$cli_progress -cp "$cli_path" org.clusterwright.core.cli.Main "$@"
+  exec "$JAVA_HOME/bin/java" $cli_flags ${cli_archive:+"$cli_archive"} ${cli_record:+"$cli_record"} -Dclusterwright.progress=$cli_progress -cp "$cli_path" org.clusterwright.core.cli.Main "$@"
 }
 
 # cli_use_archive VERB   sets cli_archive to the option that names the archive. The JVM loads all of an archive at start, so the everyday verbs have smaller ones.
@@ -40,10 +42,30 @@ cli_use_archive() {
   [ ! -s "$cli_file" ] || cli_archive="-XX:SharedArchiveFile=$cli_file"
 }
 
+# No training can log in to a cluster. So status lists the classes of a real run, and the next run has them archived.
+cli_use_status_archive() {
+  cli_kind=status
+  cli_file=$cli_dir/archive-status-${cli_file##*/archive-full-}
+  if [ -s "$cli_file" ]; then
+    cli_archive="-XX:SharedArchiveFile=$cli_file"
+  elif [ -w "$cli_dir" ] && [ -z "$(find "$cli_dir" -name failed -mmin -1440)" ]; then
+    # Only a run that has reached Pacemaker loads this class.
+    if grep -qs core/readers/CrmMonReader "$cli_file.classes"; then
+      cli_start_archive status
+    else
+      cli_record="-XX:DumpLoadedClassList=$cli_file.classes"
+    fi
+  fi
+}
+
+cli_list_classes() { # file
+  if [ $cli_kind = status ]; then mv "$cli_file.classes" "$1"; else cli_main_job "-XX:DumpLoadedClassList=$1"; fi
+}
+
 # cli_start_archive VERB   Making an archive takes far longer than a run without one. So an installed release and the language server do not wait for it, unless
 # CLUSTERWRIGHT_ARCHIVE=now says so. A checkout has just been built, and waits. The job has none of the caller's streams, or a pipe would stay open until it ends.
 cli_start_archive() {
-  if [ "${CLUSTERWRIGHT_ARCHIVE-}" != now ] && { [ -n "${cli_build-}" ] || [ "$1" = lsp ]; }; then
+  if [ "${CLUSTERWRIGHT_ARCHIVE-}" != now ] && { [ -n "${cli_build-}" ] || [ "$1" = lsp ] || [ $cli_kind = status ]; }; then
     ( (cli_nice="nice -n 19"; cli_make_archive -n) < /dev/null > /dev/null 2>&1 3>&- 4>&- 5>&- 6>&- 7>&- 8>&- & )
   else
     [ ! -t 2 ] || echo "clusterwright: building the start-up cache (once)" >&2
@@ -61,7 +83,7 @@ cli_make_archive() {
   rm -rf "$cli_dir/work.$cli_kind".*
   cli_work=$(mktemp -d "$cli_dir/work.$cli_kind.XXXXXX") || return 0
   trap 'rm -rf "$cli_work"; exit 1' HUP INT TERM
-  if cli_main_job "-XX:DumpLoadedClassList=$cli_work/classes" \
+  if cli_list_classes "$cli_work/classes" \
     && cli_java -Xshare:dump -XX:+IgnoreUnrecognizedVMOptions -XX:+AOTClassLinking "-XX:SharedClassListFile=$cli_work/classes" "-XX:SharedArchiveFile=$cli_work/archive" > /dev/null 2>&1 < /dev/null \
     && cli_main_job -Xshare:on "-XX:SharedArchiveFile=$cli_work/archive"; then
     rm -f "$cli_dir/archive-$cli_kind"-* "$cli_dir/failed"; mv "$cli_work/archive" "$cli_file"

@@ -27,13 +27,13 @@ final class LinkExchange implements ReadinessCheck.Exchange, AutoCloseable {
 
 	@Override
 	public String answer(String request) throws IOException {
-		String text = (process == null ? ReadinessScript.program() : "") + request + "\n";
+		byte[] program = process == null ? ReadinessScript.program() : new byte[0];
 		if (process == null) {
 			process = link.connection().runAsRoot(ReadinessScript.launcher(), List.of("readiness"), new Collector());
 			Thread.ofPlatform().daemon().name("readiness").start(this::awaitExit);
 		}
 		// Writing to a frozen node blocks.
-		Thread.ofPlatform().daemon().name("readiness").start(() -> send(text));
+		Thread.ofPlatform().daemon().name("readiness").start(() -> send(program, request + "\n"));
 		try {
 			String answer = answers.poll(ReadinessCheck.ROUND.toSeconds(), TimeUnit.SECONDS);
 			if (answer == null) {
@@ -46,8 +46,9 @@ final class LinkExchange implements ReadinessCheck.Exchange, AutoCloseable {
 		}
 	}
 
-	private void send(String text) {
+	private void send(byte[] program, String text) {
 		try {
+			process.input().write(program);
 			process.input().write(text.getBytes(StandardCharsets.UTF_8));
 			process.input().flush();
 		} catch (IOException e) {

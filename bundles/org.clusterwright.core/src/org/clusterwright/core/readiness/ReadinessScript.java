@@ -1,5 +1,6 @@
 package org.clusterwright.core.readiness;
 
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -7,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
+import java.util.zip.DeflaterInputStream;
 
 import org.clusterwright.model.effective.AgentNeeds;
 import org.clusterwright.model.text.ShellQuote;
@@ -58,18 +60,36 @@ public final class ReadinessScript {
 
 	/** Shell commands that read {@link #program} from standard input, and then answer one request for each line. */
 	static String launcher() {
-		return FIND_PYTHON + "{ printf 'readiness\\tproblem\\t%s\\nreadiness\\tend\\n' '" + NO_PYTHON + "'; exit; }\n"
-				+ "exec \"$python\" -I -S -B -c 'import sys; exec(sys.stdin.buffer.read("
-				+ SOURCE.getBytes(StandardCharsets.UTF_8).length + ")); serve()'";
+		return launcher("zlib.decompress(sys.stdin.buffer.read(" + Compressed.PROGRAM.length + "))");
 	}
 
-	static String program() {
-		return SOURCE;
+	private static String launcher(String source) {
+		return FIND_PYTHON + "{ printf 'readiness\\tproblem\\t%s\\nreadiness\\tend\\n' '" + NO_PYTHON + "'; exit; }\n"
+				+ "exec \"$python\" -I -S -B -c 'import sys, zlib; exec(" + source + "); serve()'";
+	}
+
+	static byte[] program() {
+		return Compressed.PROGRAM;
+	}
+
+	/** A JVM that has just started encrypts far more slowly than it compresses. */
+	private static final class Compressed {
+		private static final byte[] PROGRAM = compress();
+
+		private static byte[] compress() {
+			byte[] source = SOURCE.getBytes(StandardCharsets.UTF_8);
+			try (InputStream in = new DeflaterInputStream(new ByteArrayInputStream(source))) {
+				return in.readAllBytes();
+			} catch (IOException e) {
+				throw new UncheckedIOException(e);
+			}
+		}
 	}
 
 	/** Shell commands that answer one request. A here-document could put its passwords into a temporary file. */
 	public static String answering(String request) {
-		return "printf '%s\\n' " + ShellQuote.single(SOURCE + request) + " | {\n" + launcher() + "\n}";
+		return "printf '%s\\n' " + ShellQuote.single(SOURCE + request) + " | {\n"
+				+ launcher("sys.stdin.buffer.read(" + SOURCE.getBytes(StandardCharsets.UTF_8).length + ")") + "\n}";
 	}
 
 	/** The whole file for a person to run. Python reads its part from that file, which works on a full disk too. */
