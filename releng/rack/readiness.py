@@ -8,8 +8,8 @@ from trial import Trial
 
 # The ports of NFS, MariaDB and PostgreSQL.
 CLOSE_PORTS = """if command -v firewall-cmd; then
-    for zone in $(firewall-cmd --get-active-zones | grep -o '^[^ ]*'); do
-        firewall-cmd --zone $zone --add-rich-rule 'rule port port=2049-5432 protocol=tcp reject'
+    firewall-cmd --policy cluster-services --list-rich-rules | while read -r rule; do
+        firewall-cmd --policy cluster-services --remove-rich-rule "$rule"
     done
 else
     nft 'add table inet fault; add chain inet fault in { type filter hook input priority 0; }'

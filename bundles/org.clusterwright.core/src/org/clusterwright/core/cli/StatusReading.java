@@ -8,6 +8,7 @@ import java.util.function.Supplier;
 import org.clusterwright.core.imports.ConnectedCluster;
 import org.clusterwright.core.imports.FoundMember;
 import org.clusterwright.core.readiness.ClusterReadiness;
+import org.clusterwright.core.readiness.ReadinessCheck;
 import org.clusterwright.core.status.ClusterStatus;
 import org.clusterwright.core.status.NodeState;
 import org.clusterwright.core.status.NodeWatches;
@@ -17,7 +18,7 @@ import org.clusterwright.remote.HostLink;
 
 /** Asks the nodes of one design or address how they are, until it is closed. */
 final class StatusReading implements AutoCloseable {
-	private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(15);
+	private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(15L * ReadinessCheck.PATIENCE);
 
 	final RunningNodes running;
 	private final NodeWatches watches;

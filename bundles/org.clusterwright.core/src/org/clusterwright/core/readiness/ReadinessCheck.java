@@ -26,7 +26,7 @@ import com.google.gson.JsonObject;
  */
 public final class ReadinessCheck implements AutoCloseable {
 	/** The factor for all time limits, for slow nodes and BMCs. */
-	private static final int PATIENCE = Optional.ofNullable(System.getenv("CLUSTERWRIGHT_READINESS_PATIENCE"))
+	public static final int PATIENCE = Optional.ofNullable(System.getenv("CLUSTERWRIGHT_READINESS_PATIENCE"))
 			.filter(text -> text.matches("[1-9]\\d?")).map(Integer::valueOf).orElse(1);
 	/** The script ends a round by itself before this. */
 	public static final Duration ROUND = Duration.ofSeconds(35L * PATIENCE);
