@@ -35,7 +35,8 @@ final class BashCompletion {
 
 			_clusterwright() {
 			  local current=$2 options='' operands=(text) pending='' count=0 ended='' word i offer
-			  local -A values=()
+			  local -A values=() sequels=()
+			  local sequel=''
 			  COMPREPLY=()
 			  if ((COMP_CWORD == 1)); then
 			    _clusterwright_offer words %s
@@ -51,11 +52,12 @@ final class BashCompletion {
 			    elif [[ $pending ]]; then pending=
 			    elif [[ $word == -- ]]; then ended=1
 			    elif [[ ! $ended && $word == -?* ]]; then pending=${values[$word]-}
-			    else count=$((count + 1))
+			    else count=$((count + 1)); sequel=${sequels[${word:--}]-}
 			    fi
 			  done
 			  if [[ $pending ]]; then offer=$pending
 			  elif [[ ! $ended && $current == -* ]]; then offer="words $options"
+			  elif [[ $sequel ]]; then offer="words $sequel"
 			  else offer=${operands[count < ${#operands[@]} ? count : ${#operands[@]} - 1]}
 			  fi
 			  _clusterwright_offer "${offer%%%% *}" "${offer#* }"
@@ -77,8 +79,10 @@ final class BashCompletion {
 		String values = command.options().stream().filter(option -> option.value().kind() != Kind.NONE)
 				.map(option -> "[" + option.name() + "]=" + value(option.value())).collect(Collectors.joining(" "));
 		String operands = command.operands().stream().map(BashCompletion::value).collect(Collectors.joining(" "));
-		return "    %s)\n      options=%s\n      values=(%s)\n      operands=(%s) ;;\n".formatted(command.name(),
-				ShellQuote.single(options), values, operands);
+		String sequels = command.sequels().entrySet().stream().map(words -> "\n      sequels[" + words.getKey() + "]="
+				+ ShellQuote.single(words.getValue())).collect(Collectors.joining());
+		return "    %s)\n      options=%s\n      values=(%s)\n      operands=(%s)%s ;;\n".formatted(command.name(),
+				ShellQuote.single(options), values, operands, sequels);
 	}
 
 	private static String value(Value value) {

@@ -13,8 +13,10 @@ import org.clusterwright.model.findings.Code;
  * What can be typed after a command, as far as its help tells.
  *
  * @param operands what each operand is; the last entry stands for all further ones
+ * @param sequels  for an action such as "maintenance", the words that may follow, with spaces between them
  */
-record CommandSyntax(String name, String purpose, List<Offer> options, List<Value> operands) {
+record CommandSyntax(String name, String purpose, List<Offer> options, List<Value> operands,
+		Map<String, String> sequels) {
 	private static final Pattern OPTION = Pattern.compile("(?<![\\w-])(--?[a-zA-Z][\\w-]*)(?: (\\w[^\\s\\]]*))?");
 	private static final String LITERAL = "[a-z][a-z0-9.-]*";
 	private static final String FILES = "F|FILE|CONFIG|KEY|OLD|OTHER|PLAN|PAGE|ARCHIVE|[A-Z]+\\.[a-z]+";
@@ -48,7 +50,7 @@ record CommandSyntax(String name, String purpose, List<Offer> options, List<Valu
 		return verbs.stream().map(verb -> {
 			List<HelpText.Entry> entries = HelpText.read(verb.details());
 			return new CommandSyntax(verb.name(), verb.purpose(), options(verb),
-					operands(verb, entries, verbs));
+					operands(verb, entries, verbs), sequels(entries));
 		}).toList();
 	}
 
@@ -123,6 +125,17 @@ record CommandSyntax(String name, String purpose, List<Offer> options, List<Valu
 			}
 		}
 		return words;
+	}
+
+	private static Map<String, String> sequels(List<HelpText.Entry> entries) {
+		Map<String, String> sequels = new LinkedHashMap<>();
+		for (HelpText.Entry entry : entries) {
+			String[] words = entry.term().split("[ \\[\\]]+");
+			if (words.length > 1 && words[0].matches(LITERAL) && isWords(words[1])) {
+				sequels.merge(words[0], words[1].replace('|', ' '), (one, other) -> one + " " + other);
+			}
+		}
+		return sequels;
 	}
 
 	private static Value commands(List<Verb> verbs) {

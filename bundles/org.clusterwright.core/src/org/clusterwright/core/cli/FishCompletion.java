@@ -57,6 +57,8 @@ final class FishCompletion {
 						+ (option.value().kind() == Kind.NONE ? "" : " -r") + offer(option.value()), option.summary()));
 			}
 			operands(command, script);
+			command.sequels().forEach((word, next) -> script.append(line("__clusterwright_in " + command.name()
+					+ "; and contains -- " + word + " (commandline -opc)[-1]", " -f -a " + quoted(next), "")));
 		}
 		return script.toString();
 	}

@@ -48,7 +48,10 @@ final class ZshCompletion {
 		for (int i = 0; i < command.operands().size(); i++) {
 			specifications.add((i == command.operands().size() - 1 ? "*" : "") + value(command.operands().get(i)));
 		}
-		return "    " + command.name() + ")\n      _arguments -S" + specifications.stream()
+		StringBuilder sequels = new StringBuilder();
+		command.sequels().forEach((word, next) -> sequels
+				.append("      [[ $words[CURRENT-1] == " + word + " ]] && compadd " + next + " && return\n"));
+		return "    " + command.name() + ")\n" + sequels + "      _arguments -S" + specifications.stream()
 				.map(one -> " \\\n        " + ShellQuote.single(one)).collect(Collectors.joining()) + " ;;\n";
 	}
 

@@ -54,6 +54,7 @@ class ShellFilesTest {
 		cases.put("prove --junit m", "my.cluster my.txt more");
 		cases.put("new -o x postg", "postgresql");
 		cases.put("practice --stack=el9 my.cluster ", "up status crash unplug cut fail heal wait down");
+		cases.put("operate my.cluster maintenance of", "off");
 		cases.put("operate --user root my.cluster uns", "unstandby");
 		cases.put("explain syntax two-node-vot", "two-node-votes");
 		cases.put("completion ", "bash zsh fish");
