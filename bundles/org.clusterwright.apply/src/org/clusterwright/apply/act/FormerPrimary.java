@@ -4,6 +4,7 @@ import java.util.Optional;
 
 import org.clusterwright.apply.cib.CibElement;
 import org.clusterwright.apply.cib.ClusterMonitor;
+import org.clusterwright.model.constraints.PrimaryChange;
 
 /** What a database needs from a person once it has been demoted. The simulator knows nothing of that. */
 final class FormerPrimary {
@@ -11,14 +12,8 @@ final class FormerPrimary {
 	}
 
 	static Optional<String> afterTakeover(CibElement primitive, String uname) {
-		Optional<String> work = switch (primitive.get("type")) {
-			case "pgsql" -> Optional.of("it does not start there until you have copied the database from the new "
-					+ "primary, and removed PGSQL.lock");
-			case "SAPHana", "SAPHanaController" -> Optional.of("you have to register it as a secondary, because "
-					+ "AUTOMATED_REGISTER is off").filter(words -> primitive.pair("instance_attributes",
-							"AUTOMATED_REGISTER").filter(pair -> CibElement.isTrue(pair.get("value"))).isEmpty());
-			default -> Optional.empty();
-		};
+		Optional<String> work = PrimaryChange.workAfter(primitive.get("type"),
+				name -> primitive.pair("instance_attributes", name).map(pair -> pair.get("value")));
 		return work.map(words -> "Once " + primitive.id() + " is demoted on " + uname + ", " + words
 				+ ". Until then, it has one replica less.");
 	}

@@ -68,8 +68,13 @@ final class ServiceTests implements TestChapter {
 		out.chapter("A planned move");
 		out.section("M1: " + service.name().value() + " moves to " + target(service).name().value());
 		out.text(isLive(service) ? "Log in to the guest and stay logged in. The session must survive, and the guest's uptime must not reset." : "Keep a client using the service, and time the interruption.");
-		out.run(site.onAny(), site.manual().move(site, service, target(service)) + "\n" + site.commands().status());
-		out.run("To move it back, on any node:", site.manual().move(site, service, Placement.nodes(site, service).getFirst()));
+		Optional<SwitchoverSteps> switchover = SwitchoverSteps.of(site, service);
+		if (switchover.isPresent()) {
+			switchover.get().write(out);
+		} else {
+			out.run(site.onAny(), site.manual().move(site, service, target(service)) + "\n" + site.commands().status());
+			out.run("To move it back, on any node:", site.manual().move(site, service, Placement.nodes(site, service).getFirst()));
+		}
 		TestChapter.result(out, "M1: " + moveAim(service));
 	}
 
@@ -84,7 +89,8 @@ final class ServiceTests implements TestChapter {
 		out.expect("The log on " + RunbookCluster.code(watcher) + " after " + RichText.value(site.manual().fenceLog(site).success(node)) + ", for each service:",
 				site.manual().takeover(services.get(0), node, watcher));
 		out.run(RunbookCluster.on(watcher), site.commands().status());
-		out.text("Check each service from a client. Then bring " + RunbookCluster.code(node) + " back and move the services back, as in the runbook.");
+		out.text("Check each service from a client. Then bring " + RunbookCluster.code(node) + " back and move the services back, as in the runbook."
+				+ (services.stream().anyMatch(s -> SwitchoverSteps.of(site, s).isPresent()) ? " A former primary must first be a current replica again." : ""));
 		out.check(List.of("pass", "fail"), number + ": every service runs elsewhere and works");
 		out.fields("Downtime in seconds", "Date", "Who");
 	}

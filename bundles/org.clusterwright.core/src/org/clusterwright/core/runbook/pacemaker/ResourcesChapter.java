@@ -16,6 +16,7 @@ import org.clusterwright.core.runbook.Headings;
 import org.clusterwright.core.runbook.Placement;
 import org.clusterwright.core.runbook.RunbookCluster;
 import org.clusterwright.core.runbook.ServiceData;
+import org.clusterwright.core.runbook.SwitchoverSteps;
 import org.clusterwright.formats.Procedure;
 import org.clusterwright.model.config.ConfigElement;
 import org.clusterwright.model.effective.EffectiveNode;
@@ -55,6 +56,12 @@ record ResourcesChapter(RunbookCluster site, DocumentBuilder out, Resources reso
 		EffectiveNode home = Placement.nodes(site, service).getFirst();
 		String where = resources.id(service) + " " + quote(home.uname().value()) + " --wait\n";
 		out.section(service.isVm() ? "Move a running guest" : "Move a service");
+		Optional<SwitchoverSteps> switchover = SwitchoverSteps.of(site, service);
+		if (switchover.isPresent()) {
+			switchover.get().write(out);
+			out.check(List.of(), "it runs with the new primary, and the former one is its replica");
+			return;
+		}
 		out.text("Move it away from " + code(home) + " and back while you ping it. If it has started on another "
 				+ "node, do this twice. Do not skip the last command: it removes the constraints of the other two.");
 		// It starts on whichever node is ready first, and pcs refuses a move to the node where it runs.
