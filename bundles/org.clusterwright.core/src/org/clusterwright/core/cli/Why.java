@@ -117,7 +117,9 @@ final class Why implements Verb {
 			Arguments arguments, Streams streams) {
 		if (!arguments.has("--json")) {
 			WhyText.lines(why, commands).forEach(streams.out()::line);
-			notReady.forEach(sentence -> List.of("", sentence).forEach(streams.out()::line));
+			if (why.chains().stream().allMatch(chain -> chain.cause().finding().isEmpty()) || notReady.size() > 1) {
+				notReady.forEach(sentence -> List.of("", sentence).forEach(streams.out()::line));
+			}
 			return OK;
 		}
 		new FindingReport().printJson(streams, json -> {

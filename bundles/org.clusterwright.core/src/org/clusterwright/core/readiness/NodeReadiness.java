@@ -28,7 +28,11 @@ public record NodeReadiness(String problem, Map<String, Entry> resources, Readin
 	 * @param questions those that were answered
 	 */
 	public record Entry(String id, String top, boolean isFenceDevice, boolean isUntested, Optional<Duration> monitor,
-			List<String> questions, Readiness readiness) {
+			List<String> questions, Readiness readiness, Optional<FailureLog> failureLog) {
+		/** Whether a failure on this node, or the ban for one, is still in the CIB. */
+		public boolean hasFailed() {
+			return failureLog.isPresent();
+		}
 	}
 
 	public static NodeReadiness notChecked(String why) {
@@ -50,15 +54,30 @@ public record NodeReadiness(String problem, Map<String, Entry> resources, Readin
 			remarks.computeIfAbsent(row[0], id -> new ArrayList<>())
 					.add(new Readiness.Remark(state, row[2], VisibleText.of(mask.hide(row[3]))));
 		}
+		Map<String, FailureLog> logs = logs(output, mask);
 		Map<String, Entry> resources = new LinkedHashMap<>();
 		for (String[] row : rows(output, "resource", 5)) {
 			Optional<Duration> monitor = Optional.of(row[3]).filter(seconds -> seconds.matches("[1-9]\\d{0,8}"))
 					.map(seconds -> Duration.ofSeconds(Long.parseLong(seconds)));
 			resources.put(row[0], new Entry(row[0], row[1], row[2].equals("fence"), row[2].equals("untested"), monitor,
 					row[4].isEmpty() ? List.of() : List.of(row[4].split(" ")),
-					new Readiness(remarks.getOrDefault(row[0], List.of()))));
+					new Readiness(remarks.getOrDefault(row[0], List.of())), Optional.ofNullable(logs.get(row[0]))));
 		}
 		return new NodeReadiness("", resources, new Readiness(remarks.getOrDefault("", List.of())));
+	}
+
+	private static Map<String, FailureLog> logs(String output, NodeMask mask) {
+		Map<String, FailureLog> logs = new HashMap<>();
+		for (String[] row : rows(output, "failed", 1)) {
+			logs.put(row[0], new FailureLog(new ArrayList<>(), new ArrayList<>()));
+		}
+		for (String[] row : rows(output, "log", 3)) {
+			FailureLog log = logs.get(row[0]);
+			if (log != null) {
+				(row[1].equals("own") ? log.own() : log.manager()).add(VisibleText.of(mask.hide(row[2])));
+			}
+		}
+		return logs;
 	}
 
 	static List<String[]> rows(String output, String kind, int fields) {

@@ -23,8 +23,8 @@ public final class ReadinessScript {
 	public static final String NAME = "ready.sh";
 	/** Each comes after those that it imports. */
 	private static final List<String> MODULES = List.of("base", "cib", "inquiry", "files", "firewall", "network",
-			"servers", "databases", "guests", "storage", "unknown", "units", "agents", "fencing", "boot", "verdict",
-			"main");
+			"servers", "databases", "guests", "storage", "unknown", "units", "agents", "fencing", "boot", "failure",
+			"verdict", "main");
 	private static final Set<String> FACTS = Set.of("is", "makes", "uses", "clients", "program", "bring", "unit");
 	/** EL8 has Python only for its own tools. */
 	private static final String FIND_PYTHON = "python=$(command -v /usr/bin/python3 || "

@@ -24,6 +24,7 @@ public final class ReadinessWatch implements AutoCloseable {
 	private final Runnable changed;
 	private final Map<HostLink, LinkExchange> exchanges = new HashMap<>();
 	private final Set<String> known = new HashSet<>();
+	private Set<String> failures = Set.of();
 	private ReadinessCheck check = newCheck();
 	private ClusterReadiness latest = ClusterReadiness.NONE;
 	private Instant due = Instant.MIN;
@@ -90,6 +91,14 @@ public final class ReadinessWatch implements AutoCloseable {
 			check = newCheck();
 		}
 		open.forEach(LinkExchange::close);
+	}
+
+	/** A new failure is a reason to ask again, since only its node knows the cause. */
+	public synchronized void noteFailures(Set<String> present) {
+		if (!failures.containsAll(present)) {
+			askAgain();
+		}
+		failures = present;
 	}
 
 	/** Has the next {@link #refresh} start a check. */

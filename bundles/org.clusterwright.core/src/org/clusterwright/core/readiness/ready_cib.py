@@ -1,7 +1,7 @@
 """The resources of a CIB, as one node would be given them."""
 import os
 import re
-from typing import Dict, List, Optional, Set
+from typing import Dict, List, Optional, Set, Tuple
 from xml.etree import ElementTree
 from ready_base import SECRET_NAME, Session, ancestors, mounts
 
@@ -29,6 +29,8 @@ class Resource:
         # For each node that runs it: since when, and the seconds between its monitors there.
         self.started: Dict[str, int] = {}
         self.monitored: Dict[str, int] = {}
+        # For each node where it has failed: the seconds between which that happened.
+        self.failed: Dict[str, Tuple[int, int]] = {}
         # Whether it runs with these very parameters, so that the active node shows what is enough.
         self.is_unchanged = True
 
@@ -75,6 +77,7 @@ class Cib:
         self.leaders: Dict[str, Set[str]] = {}
         self.firsts: Dict[str, Set[str]] = {}
         self.closed: Set[str] = set()
+        self.banned_after_failure: Set[str] = set()
         self.read_ties()
         self.read_locations()
         self.made = {path: each for each in self.resources.values() for path in each.makes()}
@@ -137,6 +140,12 @@ class Cib:
         for history in state.iter("lrm_resource"):
             resource = self.resources.get(history.get("id", "").split(":")[0])
             done = sorted(history.findall("lrm_rsc_op"), key=lambda operation: int(operation.get("call-id", "0")))
+            for each in done:
+                # A probe that finds it running is filed as a failure too.
+                if resource and each.get("id", "").endswith("_last_failure_0") and each.get("rc-code") != "0":
+                    at, took, interval = (int(each.get(key, 0)) for key in ("last-rc-change", "exec-time", "interval"))
+                    # For an agent that time is the start of the operation, and for a unit its end.
+                    resource.failed[state.get("uname", "")] = (at - (took + interval) // 1000 - 1, at + took // 1000)
             # 8 is promoted, and 190 and 191 are degraded.
             if not resource or not done or done[-1].get("rc-code") not in ("0", "8", "190", "191") \
                     or done[-1].get("operation") in ("stop", "migrate_to"):
@@ -164,6 +173,8 @@ class Cib:
         for location in self.configuration.iterfind("constraints/rsc_location"):
             # An operator's ban is gone tomorrow.
             if location.get("id", "").startswith("cli-ban-"):
+                if location.get("node") == self.node and location.get("resource-discovery") == "never":
+                    self.banned_after_failure.add(location.get("rsc", ""))
                 continue
             tops = self.tops(location, "rsc")
             for part in location.findall("rule") or [location]:

@@ -14,6 +14,7 @@ from ready_base import BAD, OK, PATH, SCRATCH, UNKNOWN, Answer, NotChecked, Sess
 from ready_base import protect_node, query, shown
 from ready_boot import BOOT_QUESTIONS, running_corosync
 from ready_cib import Cib, Element
+from ready_failure import failure_log
 from ready_fencing import need_fence_device
 from ready_inquiry import HINT, LIKELY, SURE, Inquiry, Item, answer_to, attempted, key_of, resolved
 from ready_units import need_unit, unit_name
@@ -112,7 +113,7 @@ def look(cib: Cib, request: Json) -> Tuple[Json, Json]:
     for name, inquiry in inquiries.items():
         items = list(inquiry.items.values()) + [Item("check", [], SURE, False, answers[name])]
         resources[name] = {"items": [item._replace(answer=masked(item.answer)) for item in items],
-                           "understood": inquiry.is_understood}
+                           "understood": inquiry.is_understood, "log": failure_log(cib, inquiry.resource)}
     boot = {kind: masked(answers[" " + kind]) for kind in BOOT_QUESTIONS}
     own = {"node": cib.node, "resources": resources, "boot": boot}
     return own, {**own, "resources": {name: each for name, each in resources.items() if inquiries[name].is_proof}}
@@ -157,6 +158,9 @@ def judge(cib: Cib, own: Json, peers: List[Json], is_planned: bool) -> List[List
     for name in own["resources"]:
         if name in cib.resources:
             rows += judge_resource(Inquiry(cib, cib.resources[name]), own, peers, is_planned)
+            log = own["resources"][name]["log"]
+            if log is not None:
+                rows += [["failed", name]] + [["log", name, *line] for line in log]
     for peer in peers:
         names = [name for name in peer["resources"] if name in own["resources"]]
         here, there = (port_rivals({name: items_in(report, name) for name in names}) for report in (own, peer))
@@ -201,6 +205,8 @@ def apart(request: Json) -> List[List[str]]:
             for stream in range(3):
                 os.dup2(os.open(os.devnull, os.O_RDWR), stream)
             os.chdir("/")
+            # The cluster's own monitors come first.
+            os.nice(5)
             os.environ["PATH"] = os.environ.get("PATH", PATH) + ":" + PATH
             Session.deadline = time.monotonic() + seconds
             answer = attempted(lambda: Answer(OK, json.dumps(rows_for(request))))

@@ -59,7 +59,8 @@ public final class ActionAdvice {
 			case NOT_MEMBER, NOT_RUNNING, TOO_OLD -> start(node);
 			case NO_QUORUM -> hasQuorum() ? startAll() : regainQuorum();
 			case FENCING -> hasQuorum() ? confirmFenced(node) : regainQuorum();
-			case FENCING_STUCK -> both(operate("Once a device works, run", "fence", node), confirmFenced(node));
+			case FENCING_STUCK -> isLastMember(node) ? confirmFenced(node)
+					: both(operate("Once a device works, run", "fence", node), confirmFenced(node));
 			case FENCING_OFF, FENCING_PENDING -> operate(TEST, "check-fencing");
 			case FENCING_FAILED -> both(operate(TEST, "check-fencing"),
 					operate("Or, once it is a member, run", "cleanup", node));
@@ -129,7 +130,15 @@ public final class ActionAdvice {
 		};
 	}
 
+	private boolean isLastMember(String node) {
+		return status.report().filter(report -> report.onlineNodes().equals(List.of(status.uname(node)))).isPresent();
+	}
+
 	private List<AdvisedAction> confirmFenced(String node) {
+		if (isLastMember(node)) {
+			return operate("No other node could fence it. Once what has failed to stop there is repaired, run",
+					"cleanup", node);
+		}
 		List<FenceEvent> own = status.fenceHistory().stream().filter(event -> event.target().equals(node)).toList();
 		if (own.stream().anyMatch(FenceEvent::isPending) && own.stream().noneMatch(one -> one.isOpenFailure(own))) {
 			// The first attempt may still work.

@@ -19,6 +19,7 @@ import org.clusterwright.core.logs.VisibleText;
 import org.clusterwright.core.practice.PracticePlan;
 import org.clusterwright.core.readers.CrmMon;
 import org.clusterwright.core.readiness.ClusterReadiness;
+import org.clusterwright.core.readiness.FailureCause;
 import org.clusterwright.core.state.ShownState;
 import org.clusterwright.core.status.NodeState.Contact;
 import org.clusterwright.core.status.PlannedCluster.Node;
@@ -242,7 +243,8 @@ public final class ClusterStatus {
 		Stream<String> aliases = design.aliases().stream().filter(alias -> alias.name().equals(name))
 				.map(ServiceAlias::id);
 		return explainer().flatMap(cib -> Stream.of(Stream.of(name), parts, aliases).flatMap(ids -> ids).distinct()
-				.flatMap(id -> cib.why(id, node).stream()).min(Comparator.comparing(Explanation::isInService)));
+				.flatMap(id -> cib.why(id, node).stream()).min(Comparator.comparing(Explanation::isInService)))
+				.map(why -> why.with(cause -> FailureCause.of(readiness().on(cause.node()), cause.resource())));
 	}
 
 	/** Whether services would come back if a node died now. */

@@ -271,8 +271,7 @@ public enum Concern {
 			"Do not undo it by hand."),
 	REPLICA_STALE(Severity.WARNING, "{service} has no current replica on {node}",
 			"That copy lacks the latest writes: {why}.",
-			"See the database's log there. If it is a former primary of PostgreSQL, copy the database from the present "
-					+ "one before you remove PGSQL.lock."),
+			"See the database's log there.{advice}"),
 	NO_PRIMARY(Severity.ERROR, "{service} has no primary",
 			"It runs on {nodes}, but is promoted nowhere, so it serves no client.",
 			"Its agent promotes only a copy that it knows to be current, and says in the log why it does not. Bring "

@@ -1,6 +1,7 @@
 package org.clusterwright.core.status;
 
 import java.time.ZoneOffset;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -71,6 +72,18 @@ public final class FailoverFacts {
 		replicas = services.lines().filter(line -> line.startsWith("replica ")).toList();
 		apply = ApplyReport.of(answers.getOrDefault(Probe.APPLY, nothing).text());
 		featureSet = FeatureSet.read(answers.getOrDefault(Probe.SYSTEM, nothing).text());
+	}
+
+	/** Names the failures and an operator's bans, which may stand in for one. A repeated failure keeps its name. */
+	static Set<String> failures(List<NodeState> nodes) {
+		Set<String> names = new HashSet<>();
+		for (NodeState node : nodes) {
+			node.facts().failover().monitor.map(MonitorReport::source).ifPresent(report -> {
+				report.failures().forEach(one -> names.add(one.task() + " " + one.resource() + " " + one.node()));
+				report.bans().stream().map(CrmMon.Ban::id).filter(id -> id.startsWith("cli-ban-")).forEach(names::add);
+			});
+		}
+		return names;
 	}
 
 	/** The CIB is read only when somebody asks why. */

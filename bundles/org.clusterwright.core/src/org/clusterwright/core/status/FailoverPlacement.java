@@ -17,6 +17,9 @@ import org.clusterwright.core.status.MonitorReport.Resource;
 import org.clusterwright.core.status.PlannedCluster.Service;
 import org.clusterwright.model.cib.CibOwnership;
 import org.clusterwright.model.cib.ValueOwner;
+import org.clusterwright.model.why.BlockKind;
+import org.clusterwright.model.why.Blocker;
+import org.clusterwright.model.why.Explanation;
 
 /**
  * Decides whether another node would take over a dead node's services. On Pacemaker, the dead node's own crm_simulate
@@ -138,9 +141,6 @@ final class FailoverPlacement {
 		Replicas replicas = new Replicas(status, live.source());
 		death.ifPresent(known -> replicas.judgeTakeover(dead, known, reasons));
 		death.ifPresent(known -> new ReadinessJudge(status).judgeTakeover(dead, known, members, reasons));
-		// A service also stays down when something that it needs does: another lost resource, or a clone.
-		List<Cause> shared = Stream.concat(lost.stream(), live.resources().stream().filter(Resource::isCloned))
-				.flatMap(resource -> causes(live, resource, dead).stream()).distinct().toList();
 		Optional<Resource> unpromoted = lost.stream().filter(resource -> lacksOnlyScore(resource, uname)).findFirst();
 		Cause unexplained = unpromoted.map(r -> new Cause(r.active().flatMap(member -> member.active().stream())
 				.allMatch(host -> host.equals(uname) || replicas.stale(r).containsKey(host))
@@ -148,13 +148,40 @@ final class FailoverPlacement {
 				.orElse(new Cause(FailoverObstacle.NO_PLACE, "uname", uname));
 		for (Resource resource : lost) {
 			List<Cause> own = causes(live, resource, dead);
-			List<Cause> causes = !own.isEmpty() ? own : !shared.isEmpty() ? shared : List.of(unexplained);
+			List<Cause> causes = !own.isEmpty() ? own : fromWhy(live, resource, lost, dead, unexplained);
 			causes.forEach(cause -> add(down, cause, service(resource).map(Service::name).orElse(resource.id)));
 		}
 		status.services().stream().filter(s -> s.nodes().contains(dead) && s.planned().isPresent())
 				.filter(s -> s.state().filter(state -> state.nodes().isEmpty()).isPresent())
 				.forEach(s -> add(down, new Cause(FailoverObstacle.BY_HAND, "advice",
 						"Shut it down, then start it through the cluster.", "resource", s.name()), s.name()));
+	}
+
+	/** A service also stays down when something that it needs does: another lost resource, or a clone. */
+	private List<Cause> fromWhy(MonitorReport live, Resource resource, List<Resource> lost, String dead,
+			Cause unexplained) {
+		List<Blocker> blockers = candidates(resource, dead).stream()
+				.flatMap(node -> status.why(resource.id, Optional.of(node)).stream())
+				.flatMap(why -> why.chains().stream()).map(Explanation.Chain::cause)
+				.filter(blocker -> blocker.kind().compareTo(BlockKind.TOGETHER) < 0).toList();
+		List<Cause> causes = new ArrayList<>();
+		for (Resource other : live.resources()) {
+			if (blockers.stream().anyMatch(blocker -> other.ids().contains(blocker.resource()))) {
+				causes.addAll(causes(live, other, dead));
+			} else if (blockers.isEmpty() && (lost.contains(other) || other.isCloned())) {
+				// What is not managed blocks nothing until its node is dead.
+				causes.addAll(status.explainer().isEmpty() ? causes(live, other, dead)
+						: unmanaged(live, other, dead).stream().toList());
+			}
+		}
+		if (!causes.isEmpty()) {
+			return causes;
+		} else if (blockers.isEmpty() || blockers.getFirst().kind() == BlockKind.PROMOTION_SCORE) {
+			return List.of(unexplained);
+		}
+		// Services are only named together if they have the same cause.
+		return List.of(new Cause(FailoverObstacle.NO_PLACE, "uname", status.uname(dead), "cause",
+				blockers.getFirst().says()));
 	}
 
 	/** A pin that only the running cluster can work out: rules on permanent attributes close all other nodes. */

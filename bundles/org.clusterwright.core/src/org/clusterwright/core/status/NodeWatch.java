@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 
+import org.clusterwright.core.readers.QueryLimits;
 import org.clusterwright.core.readers.Replica;
 import org.clusterwright.core.readiness.ReadinessCheck;
 import org.clusterwright.core.status.NodeState.Contact;
@@ -31,7 +32,7 @@ import org.clusterwright.remote.SshProcess;
 public final class NodeWatch implements Closeable {
 	/** A node says something every two seconds; SSH itself notices much later that it is dead. */
 	private static final Duration SILENCE = Duration.ofSeconds(8L * ReadinessCheck.PATIENCE);
-	private static final String SCRIPT = script();
+	private static final String SCRIPT = QueryLimits.prelude(QueryLimits.SECONDS * ReadinessCheck.PATIENCE) + script();
 
 	private record Lost(Obstacle obstacle, String why) {
 	}

@@ -49,6 +49,7 @@ public final class NodeWatches implements Closeable {
 
 	/** The last answers. It starts a check in the background when one is due. */
 	public synchronized ClusterReadiness readiness() {
+		readiness.noteFailures(FailoverFacts.failures(states()));
 		readiness.refresh(NodeWatch.answering(named));
 		return readiness.latest();
 	}

@@ -11,6 +11,7 @@ import org.clusterwright.core.readers.CrmMon;
 import org.clusterwright.core.readers.CrmMon.Ban;
 import org.clusterwright.core.readers.CrmMon.FailCount;
 import org.clusterwright.core.readers.FeatureSet;
+import org.clusterwright.core.readiness.FailureCause;
 import org.clusterwright.core.state.ResourceState.Trait;
 import org.clusterwright.core.status.Judgement.Thing;
 import org.clusterwright.core.status.PlannedCluster.Replica;
@@ -44,7 +45,8 @@ final class PacemakerJudge {
 			monitor.resources().stream().filter(resource -> !resource.promoted.isEmpty()).forEach(resource ->
 					new Replicas(status, monitor.source()).stale(resource).forEach((uname, why) -> found.add(
 							Concern.REPLICA_STALE, Thing.SERVICE, resource.id,
-							Optional.of(status.design().called(uname)), "service", resource.id, "why", why)));
+							Optional.of(status.design().called(uname)), "service", resource.id, "why", why, "advice",
+							lockAdvice(resource))));
 			status.nodes().forEach(node -> newerThan(status, node.name()).ifPresent(theirs -> found.add(Concern.TOO_OLD,
 					Thing.NODE, node.name(), Optional.of(node.name()), "theirs", theirs.toString(),
 					"own", node.facts().failover().featureSet.orElseThrow().toString())));
@@ -54,6 +56,11 @@ final class PacemakerJudge {
 		});
 		status.nodes().stream().filter(NodeState::answers).forEach(this::alerts);
 		FenceSetup.of(status).ifPresent(this::sbd);
+	}
+
+	private static String lockAdvice(MonitorReport.Resource resource) {
+		return resource.members.values().stream().noneMatch(member -> member.agent().endsWith(":pgsql")) ? ""
+				: " If it is a former primary, copy the database from the present one before you remove PGSQL.lock.";
 	}
 
 	private void sbd(FenceSetup setup) {
@@ -111,6 +118,8 @@ final class PacemakerJudge {
 		long left = count.threshold() - count.count();
 		String limit = count.threshold() <= 0 || count.threshold() >= CrmMon.INFINITY ? ""
 				: " After " + left + " more, it can no longer run there.";
+		limit += FailureCause.of(status.readiness().on(status.design().called(count.node())), count.resource())
+				.map(cause -> " " + cause + ".").orElse("");
 		found.add(Concern.FAIL_COUNT, Thing.SERVICE, count.resource(),
 				Optional.of(status.design().called(count.node())), "service", count.resource(), "limit", limit,
 				"times", count.count() == 1 ? "once" : count.count() + " times");

@@ -98,14 +98,16 @@ final class Symptoms {
 	private Symptom of(Blocker cause, boolean isLatent) {
 		boolean isOfWork = OF_WORK.contains(cause.kind())
 				&& status.judgements().stream().anyMatch(found -> found.concern().isAboutApply());
-		String says = Pattern.compile("^(the|a|no) ").matcher(VisibleText.of(cause.says()))
+		String says = Pattern.compile("^(the|a|no) ").matcher(VisibleText.of(cause.found("").says()))
 				.replaceFirst(word -> Character.toUpperCase(word.group().charAt(0)) + word.group().substring(1));
 		boolean isJudged = topics.of(cause).matches("locked .*|node .*|quorum");
 		return new Symptom(StatusCause.alone(Severity.WARNING, cause.kind().id(),
-				cause.resource().isEmpty() ? cause.node() : cause.resource(), says, "",
+				cause.resource().isEmpty() ? cause.node() : cause.resource(), says,
+				cause.finding().isEmpty() ? "" : cause.finding() + ".",
 				isOfWork ? "The apply or job that has not ended may have done that. Do not undo it by hand."
 						: cause.advice(), isOfWork ? List.of() : new ActionAdvice(status).of(cause)),
-				Effect.of(isJudged ? "" : says), List.of(topics.of(cause)), topics.causes(cause), isLatent);
+				Effect.of(isJudged ? "" : says + (cause.finding().isEmpty() ? "" : ". " + cause.finding())),
+				List.of(topics.of(cause)), topics.causes(cause), isLatent);
 	}
 
 	private Symptom of(FailoverOutlook.Reason reason) {
@@ -114,7 +116,7 @@ final class Symptoms {
 		List<String> causes = new ArrayList<>(switch (reason.obstacle()) {
 		case STANDBY, NODE_MAINTENANCE, UNMANAGED ->
 			List.of(add(new Blocker(HOLDS.get(reason.obstacle()), resource, node.orElse(""), "", "", "")));
-		case BAN -> blame(resource, node, BlockKind.BAN);
+		case BAN -> blame(resource, node, BlockKind.BAN, BlockKind.BAN_AFTER_FAILURE);
 		case FAIL_COUNT -> blame(resource, node, BlockKind.FAILED);
 		case CONSTRAINT -> blame(resource, node, BlockKind.ATTRIBUTE, BlockKind.LOCATION, BlockKind.DATE);
 		case NO_PLACE -> blame(reason.words().get("services").split("[, ]")[0], node, BlockKind.FULL,

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
+import org.clusterwright.core.readiness.NodeReadiness;
 import org.clusterwright.core.readiness.Readiness;
 import org.clusterwright.model.design.NetworkRole;
 import org.clusterwright.model.why.Blocker;
@@ -62,7 +63,9 @@ record Topics(ClusterStatus status) {
 		String name = found.name();
 		String node = found.node().orElse("");
 		return switch (found.concern()) {
-		case NODE_DOWN, NODE_SILENT, NODE_LEFT, NODE_QUIET, NOT_MEMBER, NOT_RUNNING, FENCING -> List.of(LOOP + name);
+		case NODE_DOWN, NODE_SILENT, NODE_LEFT, NODE_QUIET, NOT_MEMBER, NOT_RUNNING -> List.of(LOOP + name);
+		case FENCING -> Stream.concat(failedStops(name), Stream.of(LOOP + name)).toList();
+		case FENCING_STUCK -> failedStops(name).toList();
 		// A node that has just booted is alone for a moment.
 		case PARTITION -> status.nodes().stream()
 				.filter(one -> one.facts().membership().filter(view -> !view.quorate()).isPresent())
@@ -75,9 +78,19 @@ record Topics(ClusterStatus status) {
 		case LOST -> List.of("node " + node);
 		case FENCING_FAILED, FENCING_PENDING -> List.of(DEVICES);
 		case RESOURCE_STOPPED, STOPPED, NO_PRIMARY -> List.of("left-stopped", QUORUM, "fencing");
+		case CANNOT_START, START_UNCHECKED -> Stream.ofNullable(status.readiness().on(node).resources().get(name))
+				.filter(NodeReadiness.Entry::hasFailed)
+				.flatMap(entry -> Stream.of("cleanup " + entry.id(), "cleanup " + entry.top())).toList();
 		case FAIL_COUNT -> List.of("cleanup " + name, "resource-failed " + name);
 		default -> List.of();
 		};
+	}
+
+	/** The last node waits for its own fencing only because of those. */
+	private Stream<String> failedStops(String node) {
+		return status.report().filter(report -> report.onlineNodes().equals(List.of(status.uname(node)))).stream()
+				.flatMap(report -> report.failures().stream()).filter(failure -> failure.task().equals("stop"))
+				.map(failure -> "cleanup " + failure.resource());
 	}
 
 	private List<String> copies(String replica) {
@@ -118,6 +131,7 @@ record Topics(ClusterStatus status) {
 		return switch (cause.kind()) {
 		case OFFLINE, UNFENCED, CHANGING, SHUTDOWN_LOCK -> "node " + cause.node();
 		case NO_QUORUM -> QUORUM;
+		case FAILED -> "cleanup " + cause.resource();
 		case LOCKED_OUT, LEFTOVER_BAN -> "locked " + cause.node();
 		default -> cause.action().isEmpty() ? cause.kind() + " " + cause.element() : String.join(" ", cause.action());
 		};

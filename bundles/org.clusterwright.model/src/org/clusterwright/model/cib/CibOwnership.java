@@ -154,6 +154,16 @@ public final class CibOwnership {
 				: id.startsWith("cli-ban-") || id.startsWith("cli-prefer-") ? ValueOwner.OPERATOR : ValueOwner.DESIGN;
 	}
 
+	/**
+	 * Whether a location is the ban that stands in for a failure which a way back has cleared. It allows no probe,
+	 * since one that fails like the start could stop the resource on every node.
+	 *
+	 * @param discovery its resource-discovery
+	 */
+	public static boolean isBanAfterFailure(String id, String discovery) {
+		return id.startsWith("cli-ban-") && discovery.equals("never");
+	}
+
 	/** Of the operator's values, an import keeps only the one that says whether a new cluster starts a resource. */
 	public static boolean isStartingValue(PairPlace place) {
 		return place.name().equals("target-role");

@@ -18,6 +18,8 @@ public enum BlockKind {
 	UNMANAGED("%1$s is not managed by the cluster", "maintenance off %1$s", "End that when the work is done."),
 	TICKET("%1$s needs the ticket %3$s", "", "Grant or activate it, but only if no other site has it."),
 	FAILED("%1$s %3$s", "cleanup %1$s", "Find the cause in the logs and fix it. Then clean up the failure."),
+	BAN_AFTER_FAILURE("a ban that a failed start has left keeps %1$s %3$s", "cleanup %1$s",
+			"Repair that node. Then clean up, which ends the ban."),
 	STANDBY("%2$s is in standby", "unstandby %2$s", "Take the node out of standby when it is ready."),
 	NODE_MAINTENANCE("%2$s is in maintenance mode", "maintenance off %2$s", "End that when the work is done."),
 	BAN("a ban or move keeps %1$s %3$s", "clear %1$s", "Clear the constraint if you no longer need it."),
@@ -28,6 +30,8 @@ public enum BlockKind {
 					+ "\"crm configure delete %1$s\"."),
 	ATTRIBUTE("a rule keeps %1$s %3$s", "", "Fix what the node attribute reports, or change the rule."),
 	UNHEALTHY("%2$s counts as unhealthy: %3$s", "", "Repair what that attribute measures."),
+	AWAITS_COMMITS("the agent of %1$s bootstraps Galera only when every node has reported its last commit, and none is "
+			+ "known of %3$s", "", "Let it start on those nodes. A bootstrap without them can lose the last commits."),
 	PROMOTION_SCORE("the agent of %1$s does not offer %2$s for promotion: %3$s", "",
 			"Its log says why. Bring back the last primary, or let this copy catch up; forcing it can lose data."),
 	FULL("%2$s has no capacity for %1$s, which needs %3$s", "",
@@ -56,7 +60,13 @@ public enum BlockKind {
 	}
 
 	public String id() {
-		// Scripts know both of DRBD's bans by one name.
-		return (this == LEFTOVER_BAN ? LOCKED_OUT : this).name().toLowerCase(Locale.ROOT).replace('_', '-');
+		// Scripts know these by the name of their wider kind.
+		BlockKind known = switch (this) {
+		case LEFTOVER_BAN -> LOCKED_OUT;
+		case BAN_AFTER_FAILURE -> BAN;
+		case AWAITS_COMMITS -> PROMOTION_SCORE;
+		default -> this;
+		};
+		return known.name().toLowerCase(Locale.ROOT).replace('_', '-');
 	}
 }

@@ -2,7 +2,10 @@ package org.clusterwright.model.why;
 
 import static org.clusterwright.model.text.AdvisedCommand.operate;
 
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
@@ -23,6 +26,16 @@ public record Explanation(String resource, String state, boolean isInService, Li
 		public String text() {
 			return links.stream().map(link -> link + "; ").collect(Collectors.joining()) + cause.says();
 		}
+	}
+
+	/** @param findings gives what the node of a failure says about it */
+	public Explanation with(Function<Blocker, Optional<String>> findings) {
+		List<Chain> told = new ArrayList<>();
+		for (Chain chain : chains) {
+			Optional<String> finding = chain.cause().isFailure() ? findings.apply(chain.cause()) : Optional.empty();
+			told.add(new Chain(chain.nodes(), chain.links(), chain.cause().found(finding.orElse(""))));
+		}
+		return new Explanation(resource, state, isInService, List.copyOf(told), afterward, doubt);
 	}
 
 	/** The causes and what to do about the first, for a refusal or a failure. */

@@ -101,6 +101,24 @@ final class Failures {
 			Optional<OperationResult> failure) {
 		closed.computeIfAbsent(key, same -> new ArrayList<>()).add(new Blocker(BlockKind.FAILED, primitive.id(),
 				status.called.apply(node), "", what + failure.map(last -> " (" + last.text() + ")").orElse(""),
-				failure.flatMap(last -> last.element().value("exit-reason")).orElse("")));
+				failure.flatMap(last -> last.element().value("exit-reason")).orElse(""),
+				failure.flatMap(last -> formerNode(primitive, node, last)).map(status.called).orElse("")));
+	}
+
+	/** Where it ran before a start closed all nodes. */
+	private Optional<String> formerNode(CibResource primitive, String node, OperationResult failure) {
+		if (failure.number("rc-code") != 6 || !failure.task().equals("start") || primitive.top().hasInstances()) {
+			return Optional.empty();
+		}
+		for (String other : status.nodes) {
+			List<OperationResult> results = status.history(primitive, other).stream()
+					.flatMap(history -> CibStatus.results(history).stream()).toList();
+			if (!other.equals(node) && status.isHeard(other) && !status.has(other, "standby")
+					&& results.stream().noneMatch(OperationResult::hasFailed)
+					&& results.stream().anyMatch(result -> result.task().equals("stop"))) {
+				return Optional.of(other);
+			}
+		}
+		return Optional.empty();
 	}
 }

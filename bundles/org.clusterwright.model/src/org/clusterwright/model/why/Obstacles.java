@@ -17,6 +17,7 @@ import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.Span;
 import org.clusterwright.model.placement.Scheduler;
 import org.clusterwright.model.placement.Traits;
+import org.clusterwright.model.text.WordList;
 
 /** What keeps one primitive off one node, whatever the other resources do. */
 final class Obstacles {
@@ -196,6 +197,11 @@ final class Obstacles {
 							+ (own.isEmpty() ? "" : ", and " + locations.values(own, node))
 							+ lastPrimary(id).filter(last -> !last.equals(node)).map(status.called)
 									.map(last -> "; the last primary was " + last).orElse("")));
+			List<String> awaited = withoutLastCommit(primitive, node);
+			if (!awaited.isEmpty()) {
+				found.set(found.size() - 1, Blocker.of(BlockKind.AWAITS_COMMITS, id, status.called.apply(node))
+						.with("master-" + instance, WordList.of(awaited)));
+			}
 			if (status.role(primitive, node).isEmpty()) {
 				provisional.add(found.getLast());
 			}
@@ -222,5 +228,15 @@ final class Obstacles {
 
 	static String text(int score) {
 		return Math.abs(score) < Scores.INFINITY ? String.valueOf(score) : score < 0 ? "-INFINITY" : "INFINITY";
+	}
+
+	/** The nodes that detect_first_master in the galera agent waits for, once this one has reported. */
+	private List<String> withoutLastCommit(CibResource primitive, String node) {
+		String name = primitive.id() + "-last-committed";
+		if (!status.attributes(node).containsKey(name) || !status.nodesOf(primitive, Role.PROMOTED).isEmpty()) {
+			return List.of();
+		}
+		return status.nodes.stream().filter(other -> !status.attributes(other).containsKey(name)
+				&& LocationScores.sum(locations.of(primitive, other, false)) >= 0).map(status.called).toList();
 	}
 }
