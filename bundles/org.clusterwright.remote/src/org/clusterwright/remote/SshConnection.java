@@ -114,6 +114,15 @@ public final class SshConnection implements Closeable {
 		}
 	}
 
+	/** Changes how long the host may say nothing, although asked, from its next answer on. */
+	public synchronized void giveUpAfter(Duration silence) throws IOException {
+		try {
+			session.setServerAliveInterval((int) Math.min(silence.toMillis() / (QUESTIONS + 1), Integer.MAX_VALUE));
+		} catch (JSchException e) {
+			throw new IOException("the connection to " + host.name() + " was lost", e);
+		}
+	}
+
 	private Session session() throws JSchException {
 		Session made = new JSch().getSession(host.user(), host.address(), host.port());
 		made.setHostKeyRepository(keys);

@@ -3,12 +3,9 @@ package org.clusterwright.apply.act;
 import java.io.IOException;
 import java.util.List;
 
-import org.clusterwright.apply.guard.Guards;
 import org.clusterwright.apply.nodes.Refusal;
 import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.step.Action;
-import org.clusterwright.apply.step.Check;
-import org.clusterwright.apply.step.Commands;
 import org.clusterwright.apply.step.Risk;
 import org.clusterwright.apply.step.Site;
 import org.clusterwright.core.document.DocumentBuilder;
@@ -19,13 +16,6 @@ import org.clusterwright.core.document.DocumentBuilder;
  * @param result completes the failure once the way back has been taken
  */
 record Attempt(List<Action> parts, List<Action> wayBack, String result) implements Action {
-	/** Commands that send services away, and are undone if those do not arrive. */
-	static Attempt toMove(Impact impact, List<String> node, String commands, String undo, String result) {
-		return new Attempt(List.of(new Commands.Run(Risk.SERVICES, node, commands + "\n" + CibPush.SETTLE),
-				new Check(List.of(Guards.servicesHaveArrived(impact.before(), impact.lost().keySet())))),
-				List.of(new Commands.Run(Risk.SERVICES, node, undo + "\n" + CibPush.SETTLE)), result);
-	}
-
 	@Override
 	public Risk risk() {
 		return parts.stream().map(Action::risk).reduce(Risk.NONE, Risk::and);

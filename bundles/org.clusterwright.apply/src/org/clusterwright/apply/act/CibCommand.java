@@ -39,6 +39,13 @@ public final class CibCommand {
 				Optional.of(deleteConstraint(banId(id, uname)).line));
 	}
 
+	/** See {@link CibOwnership#isBanAfterFailure}. */
+	static CibCommand banAfterFailure(String id, String uname) {
+		CibElement ban = new CibElement("rsc_location").set("id", banId(id, uname)).set("rsc", id).set("node", uname)
+				.set("score", "-INFINITY").set("resource-discovery", "never");
+		return new CibCommand("cibadmin --create --scope constraints --xml-text " + quote(ban.xml().strip()));
+	}
+
 	public static CibCommand move(EffectiveCluster cluster, String id, String uname, boolean isPromotable) {
 		return placing("--move", cluster, id, uname, isPromotable);
 	}

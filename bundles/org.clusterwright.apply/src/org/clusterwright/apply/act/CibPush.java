@@ -19,11 +19,10 @@ import org.clusterwright.apply.cib.MonitorAgents;
 import org.clusterwright.apply.cib.ResourceChange;
 import org.clusterwright.apply.cib.Simulation;
 import org.clusterwright.apply.nodes.CommandFailure;
-import org.clusterwright.apply.nodes.NodeShell;
 import org.clusterwright.apply.nodes.Refusal;
 import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.nodes.Scripts;
-import org.clusterwright.apply.nodes.Sections;
+import org.clusterwright.apply.state.FailureSurvey;
 import org.clusterwright.apply.step.Action;
 import org.clusterwright.apply.step.Forecast;
 import org.clusterwright.apply.step.LiveCib;
@@ -32,6 +31,8 @@ import org.clusterwright.apply.step.ServiceFailure;
 import org.clusterwright.apply.step.Site;
 import org.clusterwright.apply.step.StepBuilder;
 import org.clusterwright.core.document.DocumentBuilder;
+import org.clusterwright.core.readers.CrmMon;
+import org.clusterwright.core.status.PlannedCluster;
 import org.clusterwright.model.text.ShellQuote;
 import org.clusterwright.model.text.WordList;
 
@@ -41,8 +42,8 @@ import org.clusterwright.model.text.WordList;
  *
  * @param manual the commands that do the same from a bundle
  */
-public record CibPush(String node, LiveCib cib, UnaryOperator<CibElement> edit, Expected expected, String manual)
-		implements Action {
+public record CibPush(String node, Forecast forecast, UnaryOperator<CibElement> edit, Expected expected,
+		String manual) implements Action {
 
 	public static final String SETTLE = "crm_resource --quiet --wait --timeout=1800";
 	private static final int ATTEMPTS = 3;
@@ -54,9 +55,6 @@ public record CibPush(String node, LiveCib cib, UnaryOperator<CibElement> edit, 
 	/** @param changes empty if nothing runs that could be interrupted */
 	record Expected(List<CibDifference> differences, Optional<List<ResourceChange>> changes, List<String> mustStop,
 			Set<String> lost) {
-	}
-
-	private record Snapshot(CibElement cib, ClusterMonitor monitor) {
 	}
 
 	/**
@@ -80,7 +78,7 @@ public record CibPush(String node, LiveCib cib, UnaryOperator<CibElement> edit, 
 			askConsent(step, new Impact(forecast, forecast.draft().state().quorateMonitor()
 					.orElse(impact.get().before()), impact.get().outcome()));
 		}
-		step.add(new CibPush(node, cib, edit, new Expected(differences, changes, mustStop,
+		step.add(new CibPush(node, forecast, edit, new Expected(differences, changes, mustStop,
 				impact.map(known -> known.lost().keySet()).orElse(Set.of())), manual));
 		return changes.orElse(List.of());
 	}
@@ -114,40 +112,28 @@ public record CibPush(String node, LiveCib cib, UnaryOperator<CibElement> edit, 
 		if (expected.changes().isPresent()) {
 			site.run(node, SETTLE);
 		}
-		Snapshot before = read(site);
+		Sighting before = Sighting.on(site, node);
 		for (int attempt = 1; !push(site, before); attempt++) {
 			if (attempt == ATTEMPTS) {
 				throw new Refusal(RefusalCode.CHANGED, "somebody keeps changing the CIB, so it was left as it is");
 			}
-			before = read(site);
+			before = Sighting.on(site, node);
 		}
 		site.log("Waiting until the cluster has settled");
+		WayBack wayBack = new WayBack(site, forecast, new Witnesses(site, node, forecast.draft().nodes()), before,
+				expected.lost());
 		site.run(node, SETTLE);
-		verify(site, before);
+		verify(site, before, wayBack);
 		if (expected.mustStop().isEmpty()) {
-			cib.unrestored().ifPresent(site::warn);
+			forecast.live().unrestored().ifPresent(site::warn);
 		}
-	}
-
-	private Snapshot read(Site site) throws IOException {
-		Sections sections = new Sections();
-		NodeShell.Result result = site.query(node, sections.function()
-				+ "section cib; cibadmin --query && section monitor && " + ClusterMonitor.COMMAND);
-		Map<String, String> answers = sections.read(result.output());
-		Optional<CibElement> live = CibElement.parse(answers.getOrDefault("cib", ""));
-		Optional<ClusterMonitor> monitor = ClusterMonitor.parse(answers.getOrDefault("monitor", ""));
-		if (live.isEmpty() || monitor.isEmpty()) {
-			throw new Refusal(RefusalCode.UNSEEN,
-					"Pacemaker does not answer on " + node + ": " + result.errors().strip());
-		}
-		return new Snapshot(live.get(), monitor.get());
 	}
 
 	/** False if the CIB has changed since it was read. */
-	private boolean push(Site site, Snapshot now) throws IOException {
+	private boolean push(Site site, Sighting now) throws IOException {
 		CibElement live = now.cib();
 		CibElement next = edit.apply(live);
-		List<CibDifference> differences = CibDifference.between(live, next, cib.secrets());
+		List<CibDifference> differences = CibDifference.between(live, next, forecast.live().secrets());
 		if (differences.isEmpty()) {
 			return true;
 		}
@@ -188,7 +174,7 @@ public record CibPush(String node, LiveCib cib, UnaryOperator<CibElement> edit, 
 		}
 		Set<String> planned = expected.changes().get().stream().filter(ResourceChange::interrupts)
 				.map(ResourceChange::resource).collect(Collectors.toCollection(HashSet::new));
-		Simulation.Outcome outcome = new Simulation(site.shells(), node, cib::serviceName).of(next);
+		Simulation.Outcome outcome = new Simulation(site.shells(), node, forecast.live()::serviceName).of(next);
 		// A planned move is no consent to a stop.
 		now.lostBy(outcome.monitor()).keySet().stream().filter(id -> !expected.lost().contains(id))
 				.forEach(planned::remove);
@@ -202,22 +188,23 @@ public record CibPush(String node, LiveCib cib, UnaryOperator<CibElement> edit, 
 		}
 	}
 
-	private void verify(Site site, Snapshot before) throws IOException {
-		Optional<Duration> dampening = MonitorAgents.dampening(cib.design(), expected.changes().orElse(List.of()));
+	private void verify(Site site, Sighting before, WayBack wayBack) throws IOException {
+		Optional<Duration> dampening = MonitorAgents.dampening(forecast.live().design(),
+				expected.changes().orElse(List.of()));
 		if (dampening.isPresent()) {
 			site.pause(dampening.get());
 			site.run(node, SETTLE);
 		}
 		long deadline = site.nanoTime() + PROMOTION.toNanos();
 		while (true) {
-			Snapshot now = read(site);
+			Sighting now = Sighting.on(site, node);
 			List<String> failures = now.monitor().failures().entrySet().stream()
 					.filter(failure -> !before.monitor().failures().containsKey(failure.getKey()))
 					.map(Map.Entry::getValue).toList();
 			List<String> idle = idle(before, now);
 			if (!failures.isEmpty() && !idle.isEmpty()) {
-				throw new ServiceFailure("the cluster has the new configuration, but " + String.join("; ", failures)
-						+ ". Correct the design or roll back.");
+				throw failure(site, before, now, wayBack, "the cluster has the new configuration, but "
+						+ String.join("; ", failures) + ". Correct the design or roll back.");
 			}
 			List<String> active = expected.mustStop().stream().filter(now.monitor().running()::containsKey).toList();
 			if (!active.isEmpty()) {
@@ -234,19 +221,33 @@ public record CibPush(String node, LiveCib cib, UnaryOperator<CibElement> edit, 
 		}
 	}
 
+	/** A resource with new settings would fail on its old node too, so only one that has merely moved goes back. */
+	private ServiceFailure failure(Site site, Sighting before, Sighting now, WayBack wayBack, String message)
+			throws IOException {
+		List<FailedArrival> arrivals = FailedArrival.between(before, now);
+		if (!arrivals.isEmpty() && arrivals.stream()
+				.allMatch(one -> before.primitive(one.id()).xml().equals(now.primitive(one.id()).xml()))) {
+			return new ServiceFailure(wayBack.after(new ServiceFailure(message), Takeover.Undo.NOTHING).getMessage());
+		}
+		List<CrmMon.Failure> failures = now.monitor().report().failures().stream()
+				.filter(failure -> !before.monitor().failures().containsKey(failure.key())).toList();
+		return new ServiceFailure(message + "\n" + String.join("\n", FailureSurvey.sentences(site.shells(),
+				forecast.draft().nodes(), failures, PlannedCluster.of(forecast.draft().cluster())::called)));
+	}
+
 	/** The resources that ought to have started, or to have come back, and have not. */
-	private List<String> idle(Snapshot before, Snapshot now) {
+	private List<String> idle(Sighting before, Sighting now) {
 		Set<String> old = before.cib().configuration().byId().keySet();
 		Set<String> starting = expected.changes().orElse(List.of()).stream().filter(change -> !change.to().isEmpty())
 				.map(ResourceChange::resource).collect(Collectors.toSet());
-		boolean isHeld = cib.holdsInForce().stream().anyMatch(hold -> hold.subject().equals("cluster"));
+		boolean isHeld = forecast.live().holdsInForce().stream().anyMatch(hold -> hold.subject().equals("cluster"));
 		return now.cib().configuration().all("primitive")
 				.filter(r -> starting.contains(r.id()) || !isHeld && !isDisabled(r)
 						&& (expected.changes().isEmpty() || !old.contains(r.id())))
 				.map(CibElement::id).filter(id -> !now.monitor().running().containsKey(id)).toList();
 	}
 
-	private static boolean awaitsPromotion(Snapshot before, Snapshot now) {
+	private static boolean awaitsPromotion(Sighting before, Sighting now) {
 		return now.cib().configuration().all("primitive").anyMatch(r -> !before.monitor().running().containsKey(r.id())
 				&& now.monitor().running().containsKey(r.id())
 				&& (r.topResource().tag().equals("master")

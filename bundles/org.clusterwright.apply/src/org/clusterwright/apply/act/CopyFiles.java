@@ -59,7 +59,7 @@ public record CopyFiles(Forecast forecast, String node, Optional<CibMount> holde
 			draft.refuse(RefusalCode.HELD, "Pacemaker would not stop " + WordList.of(users) + " while it keeps their "
 					+ "storage on " + node + ", so no copy can be made. Check their constraints and failures.");
 		}
-		CibPush start = new CibPush(node, forecast.live(), CibEdits::withoutStops,
+		CibPush start = new CibPush(node, forecast, CibEdits::withoutStops,
 				new CibPush.Expected(List.of(), Optional.empty(), List.of(), Set.of()), "");
 		step.add(new Attempt(List.of(run(placeCheck(), List.of(copy))), List.of(start, run(release, List.of())),
 				"The service has been started again, on its old storage."));

@@ -21,7 +21,6 @@ import org.clusterwright.apply.nodes.Refusal;
 import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.nodes.Scripts;
 import org.clusterwright.apply.state.NodeState;
-import org.clusterwright.apply.step.Action;
 import org.clusterwright.apply.step.Commands;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.Forecast;
@@ -42,18 +41,28 @@ public final class EditCib {
 	private final List<String> wayBack = new ArrayList<>();
 	/** The states that the cluster passes through, each compared with the one before the edit. */
 	private final List<Impact> impacts = new ArrayList<>();
+	private CibElement cib;
 	private Optional<String> constraint = Optional.empty();
 
 	/** @param speaker a node where Pacemaker answers */
 	public EditCib(Forecast forecast, String speaker) {
 		this.forecast = forecast;
 		this.speaker = speaker;
+		cib = forecast.cib();
 	}
 
 	public Impact run(List<CibCommand> commands) throws IOException {
+		runAtOnce(commands);
+		return suppose(cib);
+	}
+
+	/** Runs commands that are predicted together with what follows. */
+	public void runAtOnce(List<CibCommand> commands) throws IOException {
 		commands.forEach(command -> lines.add(command.line));
 		commands.forEach(command -> command.wayBack.ifPresent(wayBack::add));
-		return suppose(onCopy(commands));
+		if (!commands.isEmpty()) {
+			cib = onCopy(commands);
+		}
 	}
 
 	/** Runs a move or ban whose constraint lasts only until the cluster has settled. */
@@ -78,6 +87,11 @@ public final class EditCib {
 		return suppose(cleaned);
 	}
 
+	/** The CIB as the commands so far would leave it. */
+	public CibElement cib() {
+		return cib;
+	}
+
 	/** Deletes the fencer's finished attempts on a node, the successful ones too. The CIB stays as it is. */
 	public void forgetFencing(String uname) {
 		lines.add("stonith_admin --cleanup --history " + quote(uname));
@@ -96,11 +110,11 @@ public final class EditCib {
 	Impact suppose(CibElement edited) throws IOException {
 		impacts.add(new Impact(forecast, forecast.monitor().orElseThrow(),
 				new Simulation(forecast.shells(), speaker, UnaryOperator.identity()).of(edited)));
+		cib = impacts.getLast().outcome().after();
 		return impacts.getLast();
 	}
 
 	private CibElement onCopy(List<CibCommand> commands) throws IOException {
-		CibElement cib = impacts.isEmpty() ? forecast.cib() : impacts.getLast().outcome().after();
 		NodeShell.Result result = forecast.shells().query(speaker, Scripts.WORK_DIRECTORY + Scripts.print(cib.xml())
 				+ " > \"$work/cib\" || exit 1\nCIB_file=$work/cib; export CIB_file\n" + commands.stream()
 						.map(command -> command.line + " > /dev/null &&\n").collect(Collectors.joining())
@@ -130,14 +144,20 @@ public final class EditCib {
 		List<String> all = Stream.concat(lines.stream(), more.stream()).toList();
 		List<String> others = draft.state().witnesses().filter(other -> other.monitor().isPresent())
 				.map(NodeState::name).filter(other -> !other.equals(node)).toList();
-		step.add(constraint.<Action>map(id -> new TemporaryConstraint(node, all, id, others))
-				.orElseGet(() -> lasting(List.of(node), String.join("\n", all))));
+		if (constraint.isPresent()) {
+			step.add(takeover(new TemporaryConstraint(node, all, constraint.get(), others)));
+		} else if (!wayBack.isEmpty()) {
+			step.add(Takeover.closing(impacts.getLast(), node, all,
+					new Takeover.Undo(wayBack, List.of(), "The ban that you asked for has been cleared.")));
+		} else if (impacts.getLast().movesAny()) {
+			step.add(takeover(new SettleWait(node, all)));
+		} else {
+			step.add(new Commands.Run(Risk.SERVICES, List.of(node), String.join("\n", all)));
+		}
 	}
 
-	private Action lasting(List<String> node, String commands) {
-		return wayBack.isEmpty() ? new Commands.Run(Risk.SERVICES, node, commands)
-				: Attempt.toMove(impacts.getLast(), node, commands, String.join("\n", wayBack),
-						"The ban has been cleared.");
+	private Takeover takeover(WaitingAction action) {
+		return new Takeover(forecast, List.of(action), impacts.getLast().lost().keySet(), Takeover.Undo.NOTHING);
 	}
 
 	static void warnOfLoss(Draft draft, List<String> services) {

@@ -44,6 +44,12 @@ public record Impact(Forecast forecast, ClusterMonitor before, Simulation.Outcom
 		return before.lostBy(outcome.monitor());
 	}
 
+	/** Whether a service leaves a node for another. */
+	boolean movesAny() {
+		return outcome.changes().stream().anyMatch(change -> !change.isFenceDevice() && !change.from().isEmpty()
+				&& !change.from().containsAll(change.to()));
+	}
+
 	/**
 	 * Makes the step an outage if a service is lost or a node is fenced.
 	 *

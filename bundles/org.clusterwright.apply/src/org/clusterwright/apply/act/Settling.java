@@ -1,6 +1,9 @@
 package org.clusterwright.apply.act;
 
+import java.util.Collection;
+
 import org.clusterwright.apply.nodes.Scripts;
+import org.clusterwright.model.text.ShellQuote;
 
 /**
  * Lets {@link CibPush#SETTLE} end when a change takes a second transition. That command waits until the scheduler
@@ -17,6 +20,17 @@ public final class Settling {
 	/** What goes before a script. It is empty unless the script waits for the cluster. */
 	public static String prelude(String script) {
 		return script.contains(CibPush.SETTLE) ? DEFINITION : "";
+	}
+
+	/** A line before a script. Its wait then ends once one of these primitives has failed for good. */
+	public static String watching(Collection<String> ids) {
+		if (ids.isEmpty()) {
+			return "";
+		}
+		String resource = "substring-before(substring-after(@name, \"fail-count-\"), \"#\")";
+		return "until_found=" + ShellQuote.single("/cib/status/*/transient_attributes/*/nvpair[@value=\"INFINITY\" or "
+				+ "@value >= " + FailedArrival.TRIES + "][contains(\" " + String.join(" ", ids) + " \", concat(\" \", "
+				+ resource + ", \" \"))]") + "\n";
 	}
 
 	/** The script with its prelude. */

@@ -78,8 +78,8 @@ public record Standby(Forecast forecast, String name, String uname) {
 		ReadyToStart.require(impact);
 		impact.askConsentForCopies(step, name);
 		disown(step);
-		step.add(Attempt.toMove(impact, List.of(speaker), command(Term.LASTING, "--update on"),
-				command(Term.LASTING, "--delete"), ended()));
+		step.add(Takeover.closing(impact, speaker, List.of(command(Term.LASTING, "--update on")),
+				undo(Term.LASTING, List.of())));
 		return impact;
 	}
 
@@ -108,7 +108,7 @@ public record Standby(Forecast forecast, String name, String uname) {
 			step.mayRestart();
 		}
 		List<Action> actions = new ArrayList<>(begin(term));
-		actions.addAll(List.of(new Commands.Run(Risk.NONE, node, CibPush.SETTLE), new Check(afterward)));
+		actions.addAll(List.of(new SettleWait(name), new Check(afterward)));
 		if (draft.isOffline() && draft.members().size() > 1) {
 			actions.add(new ArrivalByHand(node, command(term, "--delete")));
 		}
@@ -116,7 +116,8 @@ public record Standby(Forecast forecast, String name, String uname) {
 			// It may be half changed, and is no place to go back to.
 			actions.forEach(step::add);
 		} else {
-			step.add(new Attempt(actions, List.of(ending(node, term), Marks.clear(node, Marks.STANDBY)), ended()));
+			step.add(new Takeover(forecast, actions, impact.map(known -> known.lost().keySet()).orElse(Set.of()),
+					undo(term, List.of(Marks.clear(node, Marks.STANDBY)))));
 		}
 	}
 
@@ -165,12 +166,9 @@ public record Standby(Forecast forecast, String name, String uname) {
 		}
 	}
 
-	private Action ending(List<String> where, Term term) {
-		return new Commands.Run(Risk.SERVICES, where, command(term, "--delete") + "\n" + CibPush.SETTLE);
-	}
-
-	private String ended() {
-		return "The standby of " + name + " has been ended.";
+	private Takeover.Undo undo(Term term, List<Action> then) {
+		return new Takeover.Undo(List.of(command(term, "--delete")), then,
+				"The standby of " + name + " has been ended.");
 	}
 
 	/** Deletes the lasting standby that interrupted work may have left, once something else keeps the node empty. */

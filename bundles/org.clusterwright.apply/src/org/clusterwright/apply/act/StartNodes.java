@@ -87,8 +87,9 @@ public record StartNodes(Forecast forecast) {
 		if (isUpdated) {
 			ReadyToStart.addBeforeReturn(forecast, step, name);
 		}
+		int first = step.actionCount();
 		standby.addEnd(step);
-		step.run(Risk.NONE, node, CibPush.SETTLE);
+		step.add(new SettleWait(name));
 		forecastReturn(step, name);
 		awaitCopies(step, name);
 		checks.run();
@@ -97,6 +98,8 @@ public record StartNodes(Forecast forecast) {
 				step.requires(ServicesRemain.asForecast(forecast, other));
 			}
 		}
+		// A service may fail back at once, or when its copy has caught up.
+		step.join(first, actions -> new Takeover(forecast, actions, Set.of(), Takeover.Undo.NOTHING));
 		step.add(Marks.clear(node, Marks.STANDBY));
 	}
 
@@ -126,7 +129,7 @@ public record StartNodes(Forecast forecast) {
 		if (hasReplicas()) {
 			step.requires(new ReplicasAreReady(draft.uname(name)));
 		}
-		step.run(Risk.NONE, List.of(name), CibPush.SETTLE);
+		step.add(new SettleWait(name));
 	}
 
 	private Set<String> expectedCopies(String uname) {

@@ -41,6 +41,11 @@ public interface NodeShell extends AutoCloseable {
 		return run(script, patience, line -> { });
 	}
 
+	/** Whether a node that says nothing counts as lost within seconds. Otherwise, that takes minutes. */
+	default void expectPromptAnswers(boolean isExpected) {
+		// Only a shell with a connection of its own has that choice.
+	}
+
 	/** Ends the connection. The next script makes a new one. */
 	@Override
 	void close();

@@ -52,6 +52,7 @@ public final class Shells implements AutoCloseable {
 	}
 
 	private volatile Clock clock = new Clock() { };
+	private boolean isPrompt;
 	private final Login login;
 	private final NodeMask mask = new NodeMask();
 	private final Map<String, NodeShell> shells = new ConcurrentHashMap<>();
@@ -83,7 +84,14 @@ public final class Shells implements AutoCloseable {
 		if (!shells.containsKey(node.name())) {
 			added.put(node.name(), node);
 			shells.put(node.name(), login.open(node));
+			expectPromptAnswers(isPrompt);
 		}
+	}
+
+	/** See {@link NodeShell#expectPromptAnswers}. */
+	public synchronized void expectPromptAnswers(boolean isExpected) {
+		isPrompt = isExpected;
+		shells.values().forEach(shell -> shell.expectPromptAnswers(isExpected));
 	}
 
 	public NodeShell of(String node) {

@@ -15,6 +15,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
+import org.clusterwright.core.readers.QueryLimits;
+import org.clusterwright.core.readiness.ReadinessCheck;
 import org.clusterwright.model.text.ShellQuote;
 import org.clusterwright.remote.HostLink;
 import org.clusterwright.remote.Obstacle;
@@ -48,6 +50,7 @@ public final class SshShell implements NodeShell {
 	private final Supplier<Optional<String>> sudoPassword;
 	private HostLink link;
 	private volatile SshConnection connection;
+	private volatile boolean isPrompt;
 	private volatile String password;
 	private volatile IOException refusal;
 
@@ -93,7 +96,8 @@ public final class SshShell implements NodeShell {
 	private Result asRoot(String script, Channel channel) throws IOException {
 		// The shell reads the whole function before it runs any of it. The first line sets the script's output apart
 		// from what a login prints.
-		String input = "main() {\nPATH=$PATH:/usr/sbin:/sbin; LC_ALL=C; export PATH LC_ALL; umask 022\n"
+		String input = QueryLimits.prelude(QueryLimits.SECONDS * ReadinessCheck.PATIENCE)
+				+ "main() {\nPATH=$PATH:/usr/sbin:/sbin; LC_ALL=C; export PATH LC_ALL; umask 022\n"
 				+ "printf '\\n%s\\n' " + STARTED + "\n" + script + "\n}\nmain < /dev/null\n";
 		Result result = password == null ? channel.execute(AS_ROOT, input)
 				: channel.execute(WITH_PASSWORD + "sh -s", password + "\n" + input);
@@ -185,10 +189,19 @@ public final class SshShell implements NodeShell {
 				connection = open;
 				open.connect();
 			}
+			if (link == null) {
+				Duration brief = SshHost.SHORT_SILENCE.multipliedBy(ReadinessCheck.PATIENCE);
+				open.giveUpAfter((isPrompt ? host.givenUpAfter(brief) : host).silence());
+			}
 			return open;
 		} catch (IOException e) {
 			throw e instanceof InterruptedIOException || Obstacle.showsLife(e) ? e : new NoAnswer(e.getMessage());
 		}
+	}
+
+	@Override
+	public void expectPromptAnswers(boolean isExpected) {
+		isPrompt = isExpected;
 	}
 
 	@Override

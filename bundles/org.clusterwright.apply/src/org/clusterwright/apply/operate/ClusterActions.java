@@ -109,11 +109,12 @@ public final class ClusterActions {
 		Request request = plan.request();
 		StepRun run = new StepRun(shells, now.draft().proposal.orElseThrow(), new JobAction.Lines(log, 0, () -> false),
 				new Preconditions(List.of(), () -> survey(request, plan.nodes()).state));
-		ReadBack readBack = new ReadBack(now.draft(), now.splitBrain(), run.site()::log);
+		ReadBack readBack = new ReadBack(now.draft(), now.splitBrain(), run.site());
 		return readBack.result(run.runAction(request.words(), request.title(), readBack));
 	}
 
 	private ActionDraft survey(Request request, List<String> nodes) throws IOException {
+		shells.expectPromptAnswers(true);
 		// No question about storage: LVM's commands hang on a suspended DRBD device.
 		String more = Skip.asSection(skipped) + DrbdCopy.SCRIPT
 				+ (design.software().hasCib() ? "" : ResourceList.SCRIPT)

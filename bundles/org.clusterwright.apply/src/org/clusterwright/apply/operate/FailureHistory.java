@@ -30,6 +30,13 @@ final class FailureHistory {
 		return hasCounts;
 	}
 
+	/** Whether its agent has answered a start on this node with "not configured". */
+	static boolean hasFatalStart(CibElement cib, String primitive, String uname) {
+		return cib.all("node_state").filter(node -> node.get("uname").equals(uname))
+				.flatMap(node -> node.all("lrm_rsc_op")).anyMatch(result -> result.get("rc-code").equals("6")
+						&& result.get("operation_key").equals(primitive + "_start_0"));
+	}
+
 	/** A resource that has recovered keeps its history, or the simulator would take it for stopped and start it. */
 	private static void forget(CibElement resource) {
 		List<CibElement> operations = resource.children();

@@ -71,17 +71,38 @@ final class PacemakerActions {
 	}
 
 	private Optional<Prediction> finish(String unchanged, List<String> meantToStop) throws IOException {
-		if (commands.isEmpty()) {
+		EditCib edit = draft.edit();
+		edit.runAtOnce(commands);
+		boolean isBan = draft.request.kind() == Request.Kind.BAN;
+		Optional<Impact> cleaned = isBan ? clearFatalStart(edit) : Optional.empty();
+		if (commands.isEmpty() && cleaned.isEmpty()) {
 			draft.effects.add(unchanged);
 			return Optional.empty();
 		}
-		EditCib edit = draft.edit();
-		Impact impact = edit.run(commands);
-		if (draft.request.kind() == Request.Kind.BAN) {
+		Impact impact = cleaned.isPresent() ? cleaned.get() : edit.run(List.of());
+		if (isBan) {
 			edit.requireReadiness();
 		}
 		edit.add(draft.step(), draft.speaker(), meantToStop);
 		return Optional.of(show(impact));
+	}
+
+	/** "Not configured" on one node closes all nodes, so a ban alone would leave the service down. */
+	private Optional<Impact> clearFatalStart(EditCib edit) throws IOException {
+		Resource resource = list.top(draft.subjects().getFirst());
+		Node node = draft.node(draft.request.node());
+		for (Resource member : resource.withMembers().toList()) {
+			if (member.state() == State.STOPPED && !resource.is(Mark.CLONED)
+					&& FailureHistory.hasFatalStart(cib, member.id(), node.uname())) {
+				CibElement cleaned = edit.cib().copy();
+				FailureHistory.forget(cleaned, Set.of(member.id()), Optional.of(node.uname()));
+				draft.facts.add("The failed start of " + member.id() + " on " + node.name() + " keeps it from all "
+						+ "nodes, so that failure is cleared too.");
+				return Optional.of(edit.cleanUp(List.of(" --resource " + quote(member.id()) + " --node "
+						+ quote(node.uname()) + " --force"), cleaned));
+			}
+		}
+		return Optional.empty();
 	}
 
 	private Prediction show(Impact impact) {
@@ -372,14 +393,16 @@ final class PacemakerActions {
 		Predicate<ResourceList.Failure> isMeant = failure -> primitives.contains(failure.resource())
 				&& node.filter(n -> !n.name().equals(failure.node())).isEmpty();
 		list.failures().stream().filter(isMeant).forEach(failure -> draft.facts.add(failure.text()));
-		CibElement cleaned = cib.copy();
+		EditCib edit = draft.edit();
+		endBansAfterFailure(edit, primitives, node);
+		CibElement cleaned = edit.cib().copy();
 		boolean hasFailures = FailureHistory.forget(cleaned, primitives, node.map(Node::uname))
 				|| list.failures().stream().anyMatch(isMeant);
 		// The history of a node that is still away tells whether it was fenced.
 		Predicate<Node> isBackAfterFailedFencing = other -> request.subject().isEmpty() && other.isOnline()
 				&& other.hasFailedFencing() && node.orElse(other).name().equals(other.name());
 		List<Node> targets = fenceable(list.nodes().stream().filter(isBackAfterFailedFencing).toList());
-		if (!hasFailures && targets.isEmpty()) {
+		if (!hasFailures && targets.isEmpty() && commands.isEmpty()) {
 			draft.effects.add("There are no " + (draft.facts.isEmpty() ? "" : "other ") + "failures to clean up.");
 			return;
 		}
@@ -389,13 +412,25 @@ final class PacemakerActions {
 		draft.goals.put("The failures are cleared", now -> now.failures().stream().noneMatch(isMeant)
 				&& targets.stream().flatMap(target -> now.node(target.name()).stream())
 						.noneMatch(Node::hasFailedFencing));
-		EditCib edit = draft.edit();
 		targets.forEach(target -> edit.forgetFencing(target.uname()));
 		show(edit.cleanUp(hasFailures ? options : List.of(), cleaned));
 		edit.add(draft.step(), draft.speaker(), List.of());
 		draft.warnings.add("The prediction assumes that the cause has been fixed. If not, it fails again.");
 		targets.forEach(target -> draft.warnings.add("The cluster forgets every attempt to fence " + target.name()
 				+ ". Only a fence test shows that the next one will work."));
+	}
+
+	/** They stand in for failures, so the cleanup after a repair ends them. */
+	private void endBansAfterFailure(EditCib edit, Set<String> resources, Optional<Node> node) throws IOException {
+		for (CibElement ban : cib.configuration().all("rsc_location").toList()) {
+			if (CibOwnership.isBanAfterFailure(ban.id(), ban.get("resource-discovery"))
+					&& resources.contains(ban.get("rsc"))
+					&& node.filter(other -> !other.uname().equals(ban.get("node"))).isEmpty()) {
+				draft.facts.add(ban.get("rsc") + " is banned from " + ban.get("node") + " since it failed there");
+				commands.add(CibCommand.deleteConstraint(ban.id()));
+			}
+		}
+		edit.runAtOnce(commands);
 	}
 
 	/** Status trusts fencing again once its failure is forgotten, so the devices are asked first. */

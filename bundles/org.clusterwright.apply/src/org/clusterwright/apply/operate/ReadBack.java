@@ -6,10 +6,10 @@ import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 import org.clusterwright.apply.act.CibPush;
@@ -26,26 +26,32 @@ import org.clusterwright.apply.operate.ResourceList.Resource;
 import org.clusterwright.apply.operate.ResourceList.State;
 import org.clusterwright.apply.run.Outcome;
 import org.clusterwright.apply.run.StepRun;
+import org.clusterwright.apply.state.FailureSurvey;
 import org.clusterwright.apply.state.JournalEntry;
+import org.clusterwright.apply.step.Site;
+import org.clusterwright.core.readiness.ClusterReadiness;
+import org.clusterwright.core.readiness.FailureCause;
 
 /** Waits for the cluster after an action, and compares what it has become with what was asked. */
 final class ReadBack implements StepRun.Verification {
 	private static final Duration LONG = TemporaryConstraint.LIFETIME;
 	private static final Duration SHORT = Duration.ofSeconds(40);
 
+	private static final Set<Request.Kind> MOVES = Set.of(Request.Kind.MOVE, Request.Kind.BAN, Request.Kind.STANDBY);
+
 	private final ActionDraft draft;
 	private final Optional<SplitBrain> splitBrain;
-	private final Consumer<String> log;
+	private final Site site;
 	private final List<String> found = new ArrayList<>();
 	private final List<String> problems = new ArrayList<>();
 	private final Optional<String> constraint;
 	private Optional<ResourceList> last = Optional.empty();
 	private boolean hasLooked;
 
-	ReadBack(ActionDraft draft, Optional<SplitBrain> splitBrain, Consumer<String> log) {
+	ReadBack(ActionDraft draft, Optional<SplitBrain> splitBrain, Site site) {
 		this.draft = draft;
 		this.splitBrain = splitBrain;
-		this.log = log;
+		this.site = site;
 		constraint = draft.actions().stream().filter(TemporaryConstraint.class::isInstance)
 				.map(action -> ((TemporaryConstraint) action).id()).findFirst();
 	}
@@ -68,6 +74,8 @@ final class ReadBack implements StepRun.Verification {
 			} else if (!hasLooked) {
 				problems.add(outcome.failure().orElseThrow());
 				if (outcome.code().orElseThrow() != RefusalCode.LOCKED) {
+					// The prediction was for commands that succeed.
+					draft.predicted = Optional.empty();
 					look();
 				}
 			}
@@ -93,7 +101,7 @@ final class ReadBack implements StepRun.Verification {
 	}
 
 	private Optional<ResourceList> settle() throws IOException {
-		log.accept("Waiting until the cluster has settled");
+		site.log("Waiting until the cluster has settled");
 		boolean hasCib = draft.list().hasCib();
 		if (hasCib) {
 			await();
@@ -114,6 +122,11 @@ final class ReadBack implements StepRun.Verification {
 		}
 		checkConstraint(after);
 		return after;
+	}
+
+	/** Each attempt on a lost node takes many seconds. */
+	private List<String> speakers() {
+		return draft.speakers().stream().sorted(Comparator.comparing(site.lostNodes()::contains)).toList();
 	}
 
 	private boolean goalsHold(ResourceList list) {
@@ -143,7 +156,7 @@ final class ReadBack implements StepRun.Verification {
 		String unawaited = "unawaited=$(printf '%s\\n' " + Scripts.words(draft.before().resources().stream()
 				.filter(resource -> resource.is(ResourceList.Mark.FENCE_DEVICE) && !isConcerned(resource))
 				.map(Resource::id).toList()) + ")\n";
-		if (draft.shells.onAny(draft.speakers(), Settling.prepared(unawaited + CibPush.SETTLE), LONG, log)
+		if (draft.shells.onAny(speakers(), Settling.prepared(unawaited + CibPush.SETTLE), LONG, site::log)
 				.filter(NodeShell.Result::isOk).isEmpty()) {
 			problems.add("The cluster was not seen to settle.");
 		}
@@ -162,14 +175,15 @@ final class ReadBack implements StepRun.Verification {
 		(isOwn ? problems : found).add(isOwn ? trouble : "Apart from this action: " + trouble);
 	}
 
-	private boolean hasConstraint(ResourceList list) {
+	private static List<String> constraints(ResourceList list) {
 		return list.resources().stream().flatMap(resource -> resource.constraints().stream())
-				.anyMatch(other -> constraint.equals(Optional.of(other.id())));
+				.map(ResourceList.Constraint::id).toList();
 	}
 
 	private void checkConstraint(Optional<ResourceList> after) {
-		if (constraint.isPresent() && after.filter(list -> !hasConstraint(list)).isPresent()) {
-			found.add("No constraint is left behind.");
+		if (constraint.isPresent() && after.filter(list -> !constraints(list).contains(constraint.get())).isPresent()) {
+			boolean hasNoOther = constraints(draft.before()).containsAll(constraints(after.get()));
+			found.add(hasNoOther ? "No constraint is left behind." : "The constraint of the move is gone.");
 		} else if (constraint.isPresent()) {
 			problems.add("The constraint " + constraint.get() + " may still be there. Its node deletes it when the "
 					+ "cluster has settled, and it expires within " + LONG.toMinutes() + " minutes. If the list of "
@@ -179,7 +193,7 @@ final class ReadBack implements StepRun.Verification {
 
 	private Optional<ResourceList> read() throws InterruptedIOException {
 		Sections sections = new Sections();
-		return draft.shells.onAny(draft.speakers(), sections.function() + ResourceList.SCRIPT, SHORT)
+		return draft.shells.onAny(speakers(), sections.function() + ResourceList.SCRIPT, SHORT)
 				.flatMap(result -> ResourceList.of(sections.read(result.output()), draft.planned));
 	}
 
@@ -194,9 +208,15 @@ final class ReadBack implements StepRun.Verification {
 		ResourceList before = draft.before();
 		String seeLogs = ". To find out why, see " + command("logs", "--events") + ".";
 		Set<String> known = before.failures().stream().map(Failure::key).collect(Collectors.toSet());
-		after.failures().stream().filter(failure -> !known.contains(failure.key()))
-				.forEach(failure -> report(after.resource(failure.resource()).map(after::top).map(this::isConcerned)
-						.orElse(true), "The " + failure.text() + seeLogs));
+		List<Failure> failures = after.failures().stream().filter(failure -> !known.contains(failure.key())).toList();
+		ClusterReadiness causes = FailureSurvey.ask(draft.shells, draft.answering().stream()
+				.filter(node -> after.hasCib() && after.node(node).filter(ResourceList.Node::isOnline).isPresent())
+				.toList(), failures.stream().map(Failure::resource).toList());
+		for (Failure failure : failures) {
+			report(after.resource(failure.resource()).map(after::top).map(this::isConcerned).orElse(true),
+					"The " + failure.text() + FailureCause.of(causes.on(failure.node()), failure.resource())
+							.map(cause -> ". " + cause + ".").orElse(seeLogs));
+		}
 		// A fencing clears the failure that led to it.
 		before.nodes().stream().filter(node -> node.isOnline()
 				&& after.node(node.name()).filter(now -> !now.isOnline()).isPresent())
@@ -216,6 +236,8 @@ final class ReadBack implements StepRun.Verification {
 				} else {
 					report(isConcerned(now), surprise + why(now));
 				}
+			} else if (isLeftDown(now, after)) {
+				problems.add(now.name() + " is down: it is " + now.placement() + "." + why(now));
 			} else if (before.resource(now.id()).filter(r -> r.placement().equals(now.placement())).isEmpty()
 					|| draft.changes.stream().anyMatch(change -> change.service().equals(now.name()))) {
 				found.add(sentence + ".");
@@ -223,8 +245,19 @@ final class ReadBack implements StepRun.Verification {
 		}
 	}
 
+	/** Moving the address of a service whose server has failed is no success, even if that was predicted. */
+	private boolean isLeftDown(Resource now, ResourceList after) {
+		if (!MOVES.contains(draft.request.kind()) || draft.predicted.isEmpty() || !isConcerned(now)
+				|| draft.proposal.orElseThrow().plan().isOutage()) {
+			return false;
+		}
+		return now.withMembers().anyMatch(member -> member.state() == State.STOPPED
+				&& !member.is(ResourceList.Mark.DISABLED)
+				&& after.failures().stream().anyMatch(failure -> failure.resource().equals(member.id())));
+	}
+
 	private String why(Resource resource) throws InterruptedIOException {
-		return draft.shells.onAny(draft.speakers(), "cibadmin --query", SHORT)
+		return draft.shells.onAny(speakers(), "cibadmin --query", SHORT)
 				.flatMap(result -> CibElement.parse(result.output()))
 				.map(cib -> " " + draft.why(cib, resource, Optional.empty())).orElse("");
 	}

@@ -26,12 +26,14 @@ import org.clusterwright.apply.step.FileChange;
 import org.clusterwright.apply.step.Precondition;
 import org.clusterwright.apply.step.Site;
 import org.clusterwright.core.practice.PracticePlan;
+import org.clusterwright.core.readiness.ReadinessCheck;
 import org.clusterwright.core.write.SecretSource;
 import org.clusterwright.model.effective.DrbdDialect;
 
 /** Runs a plan's commands under the lock, and keeps secrets out of what they print. */
 final class LockedSite implements Site {
 	private static final Duration PATIENCE = Duration.ofHours(2);
+	private static final Duration QUERY = Shells.QUERY.multipliedBy(ReadinessCheck.PATIENCE);
 	/** What "corosync -t" says of a good file. In a log it reads as if the running daemon had stopped. */
 	private static final String PASSED_CHECK = "Corosync Cluster Engine exiting normally";
 	private static final String ENTER_BUNDLE = "cd " + Scripts.STATE + "/bundle 2> /dev/null || cd /\n";
@@ -78,7 +80,7 @@ final class LockedSite implements Site {
 	public void run(String node, String script) throws IOException {
 		long start = nanoTime();
 		NodeShell.Result result = execute(node, lock.guard() + environment + UNATTENDED + ENTER_BUNDLE
-				+ Settling.prelude(script) + "task() {\n:\n" + script + "\n}\n" + TO_THE_END,
+				+ Settling.prelude(script) + "task() {\n:\n" + script + "\n}\n" + TO_THE_END, PATIENCE,
 				line -> {
 					if (!line.isBlank() && !line.endsWith(PASSED_CHECK) && !line.startsWith(CommandFailure.COUNT)) {
 						log(node + ": " + line);
@@ -97,24 +99,27 @@ final class LockedSite implements Site {
 
 	@Override
 	public NodeShell.Result query(String node, String script) throws IOException {
-		return execute(node, lock.signOfLife() + ENTER_BUNDLE + script, line -> { });
+		return execute(node, lock.signOfLife() + ENTER_BUNDLE + script, QUERY, line -> { });
 	}
 
-	private NodeShell.Result execute(String node, String script, Consumer<String> lines) throws IOException {
+	private NodeShell.Result execute(String node, String script, Duration patience, Consumer<String> lines)
+			throws IOException {
 		try {
-			NodeShell.Result result = shells.of(node).run(script, PATIENCE, lines);
+			NodeShell.Result result = shells.of(node).run(script, patience, lines);
 			lost.remove(node);
 			return result;
 		} catch (InterruptedIOException e) {
 			throw e;
 		} catch (IOException e) {
-			lost.add(node);
+			if (lost.add(node)) {
+				log("No answer from " + node + ": " + e.getMessage());
+			}
 			throw e;
 		}
 	}
 
-	/** The nodes whose last command ended with the connection. */
-	Set<String> lostNodes() {
+	@Override
+	public Set<String> lostNodes() {
 		return Set.copyOf(lost);
 	}
 

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
+import org.clusterwright.apply.act.CibPush;
 import org.clusterwright.apply.nodes.NodeShell;
 import org.clusterwright.apply.nodes.Refusal;
 import org.clusterwright.apply.nodes.RefusalCode;
@@ -24,6 +25,7 @@ import org.clusterwright.apply.step.Review;
 import org.clusterwright.apply.step.ServiceFailure;
 import org.clusterwright.apply.step.Site;
 import org.clusterwright.apply.step.Step;
+import org.clusterwright.apply.step.StepKind;
 import org.clusterwright.model.text.ShellQuote;
 import org.clusterwright.model.text.WordList;
 
@@ -169,6 +171,10 @@ public final class StepRun {
 		progress.stepStarted(index, step);
 		site.heartbeat().start(step.title());
 		for (Action action : step.actions()) {
+			// New packages or settings may take a node's network away for a while.
+			site.shells().expectPromptAnswers(entry.job().isEmpty() ? step.kind() == StepKind.RESOURCES
+					|| action.parts().stream().anyMatch(part -> part.commandLines().contains(CibPush.SETTLE))
+					: step.kind() != StepKind.PACKAGES);
 			action.perform(site);
 		}
 		entry = entry.withStepDone(index);

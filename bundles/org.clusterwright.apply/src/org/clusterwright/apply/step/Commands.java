@@ -33,6 +33,11 @@ public final class Commands {
 
 		@Override
 		public void perform(Site site) throws IOException {
+			perform(site, "");
+		}
+
+		/** @param settings lines that set variables first, and are not shown */
+		public void perform(Site site, String settings) throws IOException {
 			List<String> lines = commandLines();
 			// The shell's own -e ignores a failure before "&&".
 			String script = IntStream.range(0, lines.size())
@@ -41,7 +46,7 @@ public final class Commands {
 			Shells.inParallel(nodes, node -> {
 				lines.forEach(line -> site.log(node + "# " + line));
 				try {
-					site.run(node, script);
+					site.run(node, settings + script);
 				} catch (CommandFailure failure) {
 					throw failure.naming(lines);
 				}

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 
 import org.clusterwright.apply.nodes.CommandFailure;
 import org.clusterwright.apply.nodes.NodeShell;
@@ -27,6 +28,11 @@ public interface Site {
 	void require(List<Precondition> preconditions) throws IOException;
 
 	Shells shells();
+
+	/** The nodes whose last command ended with the connection. */
+	default Set<String> lostNodes() {
+		return Set.of();
+	}
 
 	/** Secrets are removed from the line. */
 	void log(String line);

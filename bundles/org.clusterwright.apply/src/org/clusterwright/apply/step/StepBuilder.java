@@ -70,6 +70,18 @@ public final class StepBuilder {
 		actions.addFirst(action);
 	}
 
+	public int actionCount() {
+		return actions.size();
+	}
+
+	/** Makes the actions from this index on the parts of one. */
+	public void join(int first, Function<List<Action>, Action> whole) {
+		List<Action> parts = actions.subList(first, actions.size());
+		Action joined = whole.apply(List.copyOf(parts));
+		parts.clear();
+		actions.add(joined);
+	}
+
 	public List<String> nodes() {
 		return build().nodes();
 	}

@@ -116,6 +116,28 @@ class SettlingTest {
 	}
 
 	@Test
+	void aQuestionForADeadControllerIsGivenUpAndTheLossIsTold() throws IOException {
+		cluster.program("crmadmin", "exec sleep 9999");
+		cluster.program("crm_node", "if [ -e died ]; then echo 'node1 '; else echo 'node1 node2 '; fi");
+		cluster.onWait("[ ! -e died ] || exit 0; : > died; " + TIME_OUT);
+		assertEquals(new NodeShell.Result(0, "node2 has left the cluster\n", ""), settle());
+	}
+
+	@Test
+	void onlyAWatchedResourceThatHasFailedForGoodEndsTheWait() throws IOException {
+		for (String failure : List.of("db_fs INFINITY 0", "db_fs 3 0", "db_fs 2 9", "db INFINITY 9")) {
+			String[] words = failure.split(" ");
+			String count = "crm_attribute -t status -N node2.example.com -n 'fail-count-" + words[0] + "#start_0' ";
+			cluster.program("cibadmin", "/usr/sbin/cibadmin \"$@\" || { : > looked; exit 1; }");
+			cluster.onWait("until [ -e looked ]; do sleep 0.1; done; rm looked; exit 9");
+			cluster.shell("rm -f looked; " + count + "-v " + words[1]);
+			assertEquals(Integer.parseInt(words[2]), cluster.shell(Settling
+					.prepared(Settling.watching(List.of("db_fs", "db_ip")) + CibPush.SETTLE)).exit(), failure);
+			cluster.shell(count + "-D");
+		}
+	}
+
+	@Test
 	void aSilenceIsBrokenWithWhatIsUnderWay() {
 		List<String> log = new CopyOnWriteArrayList<>();
 		Heartbeat heartbeat = new Heartbeat(log::add, Duration.ofMillis(5));

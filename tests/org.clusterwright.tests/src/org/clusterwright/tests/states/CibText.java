@@ -51,7 +51,8 @@ final class CibText {
 		cluster.dataOf(ModelCluster.REPLICA).filter(data -> cluster.nodes.size() > 2 && data.isUp(node))
 				.ifPresent(data -> attributes.put(data.id + "-data-status", node.isPromoted(data.id) ? "LATEST"
 						: data.on(node).isCurrent ? "STREAMING|SYNC" : "DISCONNECT"));
-		node.failed.forEach(id -> attributes.put("fail-count-" + id + "#start_0", "INFINITY"));
+		node.failed.forEach(id -> attributes.put("fail-count-" + id + "#start_0",
+				node.edited("fail-count", "INFINITY")));
 		// For the scheduler, a node that shuts down is as good as in standby.
 		if (node.isInStandbyUntilRestart || node.isLeaving) {
 			attributes.put("standby", "on");
@@ -70,7 +71,8 @@ final class CibText {
 			Machine.Instance instance = running.get(id);
 			text.append("<lrm_resource " + head + ">");
 			if (node.failed.contains(id)) {
-				text.append(operation(id, "start", 1) + "/>");
+				text.append(operation(id, "start", Integer.parseInt(node.edited("start-exit", "1")))
+						+ " last-rc-change=\"1798454334\"/>");
 			}
 			text.append(instance == null ? operation(id, "stop", 0)
 					: operation(id, instance.isPromoted() ? "promote" : "start", 0) + " op-digest=\""
@@ -83,7 +85,7 @@ final class CibText {
 		String key = "1:1:0:6d6047e6-fcdb-4081-bd67-d652b16fadf5";
 		return "<lrm_rsc_op id=\"" + id + (exit == 0 ? "_last_0" : "_last_failure_0") + "\" operation_key=\"" + id + "_"
 				+ name + "_0\" operation=\"" + name + "\" crm_feature_set=\"3.16.1\" transition-key=\"" + key
-				+ "\" transition-magic=\"0:" + exit + ";" + key + "\" call-id=\"" + (2 - exit) + "\" rc-code=\"" + exit
-				+ "\" op-status=\"0\" interval=\"0\"";
+				+ "\" transition-magic=\"0:" + exit + ";" + key + "\" call-id=\"" + (exit == 0 ? 2 : 1)
+				+ "\" rc-code=\"" + exit + "\" op-status=\"0\" interval=\"0\"";
 	}
 }

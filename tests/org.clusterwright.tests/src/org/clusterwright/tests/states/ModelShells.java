@@ -97,7 +97,10 @@ final class ModelShells implements Shells.Login, Shells.Clock {
 
 	private synchronized NodeShell.Result receive(Machine node, String sent) throws IOException {
 		// The model's controller never idles while there is work.
-		String script = sent.replace(Settling.prelude(sent), "");
+		String script = Texts.match("(?m)^until_found=.*\n", sent.replace(Settling.prelude(sent), "")).replaceAll("");
+		if (script.startsWith("work() {")) {
+			script = "task() {\n" + script + "\n}\n";
+		}
 		if (wasInterrupted && interruption == Interruption.KILL) {
 			throw new InterruptedIOException("killed");
 		} else if (!node.isOn || node.login == Machine.Login.SILENT) {

@@ -207,7 +207,8 @@ final class NodeCommands {
 			}
 			return node.runsPacemaker;
 		});
-		on("crm_resource --cleanup(?: --resource (\\S+))?(?: --node (\\S+))?", match -> cluster.partition(node).stream()
+		on("crm_resource --cleanup(?: --resource (\\S+))?(?: --node (\\S+))?(?: --force)?", match -> cluster
+				.partition(node).stream()
 				.filter(other -> match.group(2) == null || other.uname.equals(match.group(2)))
 				.forEach(other -> other.failed.removeIf(id -> match.group(1) == null || match.group(1).contains(id))));
 		test("crm_resource --restart --resource (\\S+)", match -> {
@@ -218,7 +219,7 @@ final class NodeCommands {
 			cluster.configure(node, before);
 			return !cluster.waitsForFencing(node);
 		});
-		test("((?:crm_attribute|crm_resource --(?:ban|move|resource)|cibadmin --delete) [^;|&$`\n]*?)",
+		test("((?:crm_attribute|crm_resource --(?:ban|move|resource)|cibadmin --(?:delete|create)) [^;|&$`\n]*?)",
 				match -> cluster.edit(node, match.group(1)));
 		test("work=(?s:.*)TEXT(\\d+) > \"\\$work/after\"(?s:.*)cibadmin --replace .*\nfi", match -> {
 			cluster.configure(node, CibText.configurationOf(text(match.group(1))));

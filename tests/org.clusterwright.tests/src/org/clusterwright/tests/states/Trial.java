@@ -14,6 +14,11 @@ import org.clusterwright.tests.Designs;
  * update / kill 7". After "meanwhile" comes a fault that strikes between the plan and its run.
  */
 final class Trial {
+	private static final Map<String, String> CONSTRAINTS = Map.of(
+			"fails-back", "<rsc_location id=\"b\" rsc=\"app\" node=\"node1.example.com\" score=\"INFINITY\"/>",
+			"tied", "<rsc_colocation id=\"t\" rsc=\"files\" with-rsc=\"ledger-clone\" with-rsc-role=\"Promoted\" "
+					+ "score=\"INFINITY\"/>");
+
 	final String text;
 	final Order order;
 	final ModelCluster cluster;
@@ -96,6 +101,13 @@ final class Trial {
 		if (words[0].equals("sbd-disk")) {
 			cluster.nodes.forEach(node -> node.edits.put("sbd", none -> Texts.first("(?s)===== sbd\n(.*?)=====",
 					Designs.read("testdata/machines/recorded/survey/sbd/node1.txt"))));
+			return;
+		}
+		if (CONSTRAINTS.containsKey(words[0])) {
+			Machine node = cluster.node(words[1]);
+			cluster.configure(node, node.configuration.replace("</constraints>", CONSTRAINTS.get(words[0])
+					+ "\n</constraints>"));
+			cluster.settle();
 			return;
 		}
 		if (words[0].equals("on")) {

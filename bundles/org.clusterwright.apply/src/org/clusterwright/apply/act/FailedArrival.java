@@ -1,0 +1,72 @@
+package org.clusterwright.apply.act;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+
+import org.clusterwright.core.readers.CrmMon;
+import org.clusterwright.core.readers.InService;
+
+/** A resource that was in service, and has failed for good on the node that was to take it over. */
+record FailedArrival(CrmMon.Failure failure, CrmMon.Resource top) {
+	/** With start-failure-is-fatal=false, and for a promotion, Pacemaker itself may never give up. */
+	static final int TRIES = 3;
+
+	static List<FailedArrival> between(Sighting before, Sighting now) {
+		List<FailedArrival> found = new ArrayList<>();
+		for (CrmMon.Failure failure : now.monitor().report().failures()) {
+			String id = failure.resource();
+			CrmMon.Resource top = before.monitor().report().resources().stream()
+					.filter(resource -> resource.ids().contains(id)).findFirst().orElse(null);
+			if (!movable(before).contains(id) || before.monitor().failures().containsKey(failure.key())) {
+				continue;
+			}
+			// One more copy of a clone takes nothing over.
+			boolean isArrival = failure.task().equals("promote") || !before.isActive(id, failure.node())
+					&& (top.kind() != CrmMon.Kind.CLONE || !now.monitor().running().containsKey(id));
+			if (isArrival && isFinal(failure, now)) {
+				found.add(new FailedArrival(failure, top));
+			}
+		}
+		return found;
+	}
+
+	private static boolean isFinal(CrmMon.Failure failure, Sighting now) {
+		// These exit codes close the node whatever the count is.
+		return failure.attributes().getOrDefault("exitcode", "").matches("[2-6]") || now.monitor().report().failCounts()
+				.stream().anyMatch(count -> count.resource().equals(failure.resource())
+						&& count.node().equals(failure.node()) && (count.isAtThreshold() || count.count() >= TRIES));
+	}
+
+	/** The primitives that have clients to lose. */
+	static Set<String> movable(Sighting before) {
+		return InService.lost(before.monitor().report().resources(), List.of(), Set.of()).keySet();
+	}
+
+	/** Those of them whose next failure would be news. */
+	static Set<String> watched(Sighting before, Sighting now) {
+		Set<String> ids = new TreeSet<>(movable(before));
+		now.monitor().report().failCounts().stream().filter(count -> count.count() >= TRIES)
+				.forEach(count -> ids.remove(count.resource()));
+		return ids;
+	}
+
+	String id() {
+		return failure.resource();
+	}
+
+	String uname() {
+		return failure.node();
+	}
+
+	/** Pacemaker then also fails the stop, although nothing has run. */
+	boolean lacksAgent() {
+		return "Not installed".equals(failure.attributes().get("status"));
+	}
+
+	/** Its ban would also take a replica or a container away. */
+	boolean keepsItsFailure() {
+		return top.isPromotable() || top.kind() == CrmMon.Kind.BUNDLE;
+	}
+}

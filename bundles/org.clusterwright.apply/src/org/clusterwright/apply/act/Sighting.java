@@ -1,0 +1,49 @@
+package org.clusterwright.apply.act;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+import org.clusterwright.apply.cib.CibElement;
+import org.clusterwright.apply.cib.ClusterMonitor;
+import org.clusterwright.apply.nodes.NodeShell;
+import org.clusterwright.apply.nodes.Refusal;
+import org.clusterwright.apply.nodes.RefusalCode;
+import org.clusterwright.apply.nodes.Sections;
+import org.clusterwright.apply.step.Site;
+
+/**
+ * The cluster at one moment, in one quick question. A whole survey takes too long while a service is down.
+ *
+ * @param node has answered
+ */
+record Sighting(String node, CibElement cib, ClusterMonitor monitor) {
+	static Sighting on(Site site, String node) throws IOException {
+		Sections sections = new Sections();
+		NodeShell.Result result = site.query(node, sections.function()
+				+ "section cib; cibadmin --query && section monitor && " + ClusterMonitor.COMMAND);
+		Map<String, String> answers = sections.read(result.output());
+		Optional<CibElement> live = CibElement.parse(answers.getOrDefault("cib", ""));
+		Optional<ClusterMonitor> monitor = ClusterMonitor.parse(answers.getOrDefault("monitor", ""));
+		if (live.isEmpty() || monitor.isEmpty()) {
+			throw new Refusal(RefusalCode.UNSEEN,
+					"Pacemaker does not answer on " + node + ": " + result.errors().strip());
+		}
+		return new Sighting(node, live.get(), monitor.get());
+	}
+
+	/** The members of an earlier sighting that are gone, or about to be fenced. */
+	List<String> lostSince(Sighting before) {
+		return before.monitor.online().stream().filter(uname -> monitor.report().node(uname)
+				.filter(now -> now.isUnclean() || !now.isOnline() && !now.isRemote()).isPresent()).toList();
+	}
+
+	boolean isActive(String id, String uname) {
+		return monitor.activeOn(List.of(uname)).contains(id);
+	}
+
+	CibElement primitive(String id) {
+		return cib.configuration().byId().get(id);
+	}
+}

@@ -1,0 +1,203 @@
+package org.clusterwright.apply.act;
+
+import static org.clusterwright.formats.ShellWords.quote;
+
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+import org.clusterwright.apply.cib.ClusterMonitor;
+import org.clusterwright.apply.nodes.Refusal;
+import org.clusterwright.apply.nodes.RefusalCode;
+import org.clusterwright.apply.step.Action;
+import org.clusterwright.apply.step.Commands;
+import org.clusterwright.apply.step.Forecast;
+import org.clusterwright.apply.step.Risk;
+import org.clusterwright.apply.step.Site;
+import org.clusterwright.core.readers.InService;
+import org.clusterwright.core.readers.Replica;
+
+/**
+ * Brings services back that have not arrived on their new node: it keeps each off the node where it has failed, opens
+ * the old node, clears the failure and waits. For one move, from just before its first command.
+ */
+final class WayBack {
+	/** An agent may need a few monitors to choose a primary, and Pacemaker is idle meanwhile. */
+	private static final Duration PROMOTION = Duration.ofSeconds(90);
+	private static final Duration PAUSE = Duration.ofMillis(300);
+	private static final int QUICK_LOOKS = 15;
+
+	private final Site site;
+	private final Forecast forecast;
+	private final Witnesses witnesses;
+	private final Sighting before;
+	private final Set<String> excused;
+	private final WayBackReport report;
+	/** By resource and node. They are kept, since a fencing erases them from the CIB. */
+	private final Map<List<String>, FailedArrival> failed = new LinkedHashMap<>();
+	private final Set<String> older = new HashSet<>();
+	private final Set<String> bans = new HashSet<>();
+	private final Set<List<String>> cleared = new HashSet<>();
+	private Sighting now;
+
+	WayBack(Site site, Forecast forecast, Witnesses witnesses, Sighting before, Set<String> excused) {
+		this.site = site;
+		this.forecast = forecast;
+		this.witnesses = witnesses;
+		this.before = before;
+		this.excused = excused;
+		report = new WayBackReport(site, forecast, before);
+	}
+
+	void note(Sighting seen) {
+		now = seen;
+		report.note(seen, missing(seen.monitor()));
+		FailedArrival.between(before, seen).forEach(one -> failed.putIfAbsent(List.of(one.id(), one.uname()), one));
+	}
+
+	/** The resources at the top of which a part was in service, and is not. */
+	Set<String> missing(ClusterMonitor monitor) {
+		Map<String, String> lost = InService.lost(before.monitor().report().resources(), monitor.report().resources(),
+				Set.copyOf(monitor.troubled()));
+		lost.keySet().removeAll(excused);
+		return new LinkedHashSet<>(lost.values());
+	}
+
+	/** The node that ran the commands is gone, but they may have worked. */
+	IOException afterCut(IOException cut, Takeover.Undo undo) throws InterruptedIOException {
+		try {
+			note(witnesses.look());
+			note(witnesses.settle(List.of()));
+		} catch (InterruptedIOException e) {
+			throw e;
+		} catch (IOException e) {
+			return cut;
+		}
+		return missing(now.monitor()).isEmpty() && failed.isEmpty() ? cut
+				: after(new Refusal(RefusalCode.FAILED, cut.getMessage()), undo);
+	}
+
+	/** Returns the refusal with all that has been done about it. */
+	Refusal after(Refusal refusal, Takeover.Undo undo) throws InterruptedIOException {
+		String first = refusal.getMessage().replaceFirst("\\.?$", ".");
+		try {
+			note(witnesses.look());
+			if (failed.isEmpty() && undo == Takeover.Undo.NOTHING) {
+				return refusal;
+			}
+			site.log("Going back");
+			reopen(undo);
+			await();
+			for (Action action : undo.then()) {
+				if (now.lostSince(before).stream().map(report::called).noneMatch(action.nodes()::contains)) {
+					action.perform(site);
+				}
+			}
+			return new Refusal(refusal.code(), first + report.text(failed.values(), witnesses.nodes()));
+		} catch (InterruptedIOException e) {
+			throw e;
+		} catch (IOException second) {
+			return new Refusal(refusal.code(), first + " Going back has failed too: " + second.getMessage()
+					+ report.changes());
+		}
+	}
+
+	private void reopen(Takeover.Undo undo) throws IOException {
+		if (!Replica.ids(before.monitor().report()).stream()
+				.allMatch(id -> before.monitor().promoted(id).equals(now.monitor().promoted(id)))
+				&& failed.values().stream().noneMatch(FailedArrival::keepsItsFailure)) {
+			// A promotion that is under way decides which copy has the newest data.
+			note(witnesses.settle(List.of()));
+		}
+		List<String> commands = new ArrayList<>(undo.commands());
+		for (OlderCopy copy : OlderCopy.between(before, now)) {
+			String id = CibCommand.banId(copy.top(), copy.uname());
+			String delete = CibCommand.deleteConstraint(id).line;
+			if (!commands.remove(delete)) {
+				run(List.of(delete, CibCommand.ban(forecast.draft().cluster(), copy.top(), copy.uname(), true).line));
+			}
+			older.add(copy.primitive().id());
+			report.changed(copy.sentences(report.called(copy.uname())));
+		}
+		// The failures still close their nodes, so the bans can wait.
+		if (!commands.isEmpty()) {
+			run(commands);
+			report.changed(undo.result());
+		}
+	}
+
+	private void keepOff() throws IOException {
+		for (FailedArrival one : failed.values()) {
+			String top = one.top().id();
+			String id = CibCommand.banId(top, one.uname());
+			if (!one.keepsItsFailure() && bans.add(id)) {
+				// An expired ban may have that ID.
+				run(List.of(CibCommand.deleteConstraint(id).line, CibCommand.banAfterFailure(top, one.uname()).line));
+				report.banned(one);
+			}
+		}
+	}
+
+	/** Other services may still be on their way, and fail in turn. */
+	private void await() throws IOException {
+		long deadline = site.nanoTime() + PROMOTION.toNanos();
+		while (true) {
+			for (int look = 0; look < QUICK_LOOKS && !clearStopped(); look++) {
+				site.pause(PAUSE);
+				note(witnesses.look());
+			}
+			int done = cleared.size();
+			Set<String> watched = FailedArrival.watched(before, now);
+			failed.values().forEach(one -> watched.remove(one.id()));
+			note(witnesses.settle(watched));
+			clearStopped();
+			if (cleared.size() > done || !FailedArrival.watched(before, now).containsAll(watched)) {
+				continue;
+			} else if (!awaitsPromotion() || site.nanoTime() - deadline > 0) {
+				return;
+			}
+			site.pause(Duration.ofSeconds(1));
+		}
+	}
+
+	/** A copy that was stopped has to catch up before it is promoted, and its services wait for that. */
+	private boolean awaitsPromotion() {
+		return !missing(now.monitor()).isEmpty() && before.monitor().running().keySet().stream().anyMatch(
+				id -> !older.contains(id) && !before.monitor().promoted(id).equals(now.monitor().promoted(id)));
+	}
+
+	/**
+	 * Without its history, Pacemaker would neither stop a resource that has half started, nor fence for it.
+	 *
+	 * @return whether no failure is left that may still be cleared
+	 */
+	private boolean clearStopped() throws IOException {
+		keepOff();
+		boolean isDone = true;
+		for (FailedArrival one : FailedArrival.between(before, now)) {
+			if (one.keepsItsFailure() || now.lostSince(before).contains(one.uname())) {
+				continue;
+			}
+			boolean hasNeverRun = one.lacksAgent() && one.failure().task().equals("stop");
+			if (now.isActive(one.id(), one.uname()) && !hasNeverRun) {
+				isDone = false;
+			} else if (cleared.add(List.of(one.id(), one.uname()))) {
+				// Without --force, it would clear the failures of the whole group.
+				run(List.of("crm_resource --cleanup --resource " + quote(one.id()) + " --node " + quote(one.uname())
+						+ " --force"));
+			}
+		}
+		return isDone;
+	}
+
+	private void run(List<String> commands) throws IOException {
+		new Commands.Run(Risk.SERVICES, List.of(now.node()), String.join("\n", commands)).perform(site);
+	}
+}

@@ -1,0 +1,114 @@
+package org.clusterwright.apply.act;
+
+import static org.clusterwright.model.text.AdvisedCommand.command;
+import static org.clusterwright.model.text.AdvisedCommand.operate;
+
+import java.io.InterruptedIOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+import org.clusterwright.apply.state.FailureSurvey;
+import org.clusterwright.apply.step.Forecast;
+import org.clusterwright.apply.step.Site;
+import org.clusterwright.core.readers.CrmMon;
+import org.clusterwright.core.status.PlannedCluster;
+import org.clusterwright.model.text.WordList;
+
+/** Tells why services have not arrived, how long they were down, and what has been left in place. */
+final class WayBackReport {
+	private final Site site;
+	private final Forecast forecast;
+	private final Sighting before;
+	private final long start;
+	private final Set<String> lostNodes = new LinkedHashSet<>();
+	private final Set<String> interrupted = new LinkedHashSet<>();
+	private final List<String> changes = new ArrayList<>();
+	private final Map<String, List<String>> bans = new LinkedHashMap<>();
+	/** Since when each resource at the top has been seen in service. */
+	private final Map<String, Long> returns = new HashMap<>();
+	private Set<String> missing;
+	private Sighting now;
+
+	WayBackReport(Site site, Forecast forecast, Sighting before) {
+		this.site = site;
+		this.forecast = forecast;
+		this.before = before;
+		start = site.nanoTime();
+	}
+
+	void note(Sighting seen, Set<String> down) {
+		now = seen;
+		missing = down;
+		interrupted.addAll(down);
+		for (CrmMon.Resource top : seen.monitor().report().resources()) {
+			if (down.contains(top.id()) || top.instances().stream().anyMatch(CrmMon.Instance::isChanging)) {
+				returns.remove(top.id());
+			} else {
+				returns.putIfAbsent(top.id(), site.nanoTime());
+			}
+		}
+		lostNodes.addAll(seen.lostSince(before));
+	}
+
+	void changed(String sentences) {
+		changes.add(sentences);
+	}
+
+	void banned(FailedArrival one) {
+		interrupted.add(one.top().id());
+		bans.computeIfAbsent(called(one.uname()), node -> new ArrayList<>()).add(service(one.top().id()));
+	}
+
+	String called(String uname) {
+		return PlannedCluster.of(forecast.draft().cluster()).called(uname);
+	}
+
+	private String service(String top) {
+		return forecast.live().serviceName(top);
+	}
+
+	/** Each line comes after a line break. */
+	String text(Collection<FailedArrival> failed, List<String> nodes) throws InterruptedIOException {
+		List<String> lines = new ArrayList<>();
+		lostNodes.forEach(uname -> lines.add(called(uname) + " was lost or fenced meanwhile."));
+		List<String> asked = new ArrayList<>(nodes);
+		now.lostSince(before).forEach(uname -> asked.remove(called(uname)));
+		lines.addAll(FailureSurvey.sentences(site.shells(), asked,
+				failed.stream().map(FailedArrival::failure).toList(), this::called));
+		interrupted.forEach(top -> lines.add(outcome(top)));
+		return lines.stream().map("\n"::concat).collect(Collectors.joining()) + changes();
+	}
+
+	String changes() {
+		List<String> lines = new ArrayList<>(changes);
+		bans.forEach((node, services) -> lines.add("A ban now keeps " + WordList.of(services) + " off " + node
+				+ ", also in a failover. Repair that node, and then use " + operate("cleanup", node) + "."));
+		return lines.stream().map("\n"::concat).collect(Collectors.joining());
+	}
+
+	private String outcome(String top) {
+		if (missing.contains(top)) {
+			return service(top) + " is still down. See " + command("why", top) + ".";
+		}
+		long end = returns.getOrDefault(top, site.nanoTime());
+		List<String> hosts = hosts(now, top);
+		return service(top) + (hosts.equals(hosts(before, top)) ? " is back on " : " now runs on ")
+				+ WordList.of(hosts) + ". It was down for at most " + (Duration.ofNanos(end - start).toSeconds() + 1)
+				+ " s.";
+	}
+
+	private List<String> hosts(Sighting seen, String top) {
+		return seen.monitor().report().resources().stream().filter(resource -> resource.id().equals(top))
+				.flatMap(resource -> resource.instances().stream()
+						.filter(one -> one.isPromoted() || !resource.isPromotable()))
+				.flatMap(one -> one.nodes().stream()).distinct().sorted().map(this::called).toList();
+	}
+}

@@ -1,0 +1,53 @@
+package org.clusterwright.apply.act;
+
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.stream.Stream;
+
+import org.clusterwright.apply.nodes.Shells;
+import org.clusterwright.apply.step.Site;
+
+/** The nodes that are asked during a move. One that fails to answer is passed over from then on. */
+final class Witnesses {
+	private final Site site;
+	private final List<String> nodes;
+
+	Witnesses(Site site, String first, List<String> others) {
+		this.site = site;
+		nodes = new ArrayList<>(Stream.concat(Stream.of(first), others.stream()).distinct().toList());
+	}
+
+	List<String> nodes() {
+		return nodes.stream().filter(node -> !site.lostNodes().contains(node)).toList();
+	}
+
+	Sighting look() throws IOException {
+		return onAny(node -> Sighting.on(site, node));
+	}
+
+	/** Returns the cluster once it is at rest, or as soon as one of these primitives has failed for good. */
+	Sighting settle(Collection<String> watched) throws IOException {
+		return onAny(node -> {
+			new SettleWait(node).perform(site, watched);
+			return Sighting.on(site, node);
+		});
+	}
+
+	private Sighting onAny(Shells.Work<String, Sighting> work) throws IOException {
+		IOException last = new IOException("no node answers");
+		for (String node : nodes()) {
+			try {
+				return work.on(node);
+			} catch (InterruptedIOException e) {
+				throw e;
+			} catch (IOException e) {
+				nodes.remove(node);
+				last = e;
+			}
+		}
+		throw last;
+	}
+}
