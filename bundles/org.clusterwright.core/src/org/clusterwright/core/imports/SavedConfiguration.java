@@ -13,6 +13,7 @@ import org.clusterwright.core.logs.VisibleText;
 import org.clusterwright.dsl.ide.ClusterLanguage;
 import org.clusterwright.formats.cibtext.CibText;
 import org.clusterwright.formats.imports.FoundFile;
+import org.clusterwright.formats.stacks.NativeFormats;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.findings.Finding;
 import org.clusterwright.model.stack.Stacks;
@@ -45,12 +46,9 @@ public final class SavedConfiguration {
 	private static final Pattern ON_MACHINE = Pattern.compile("/(?:etc|var/lib|var/log|sos_commands)/");
 	private static final Pattern IN_USE = Pattern.compile(
 			"/(?:corosync\\.conf|cluster\\.conf|cib\\.xml|pcs_config|crm_configure_show)$");
-	/** The first line that says anything. A log may quote configuration, but does not begin with it. */
-	private static final Pattern OPENING = Pattern.compile("<(?:cib|cluster)(?:\\s|>|$)|compatibility:"
-			+ "|SBD_[A-Z_]++=|==Dumping header|Resource: \\S++ \\(class="
-			+ "|(?:totem|nodelist|quorum|logging|system|aisexec|service|global|common|resource\\s++[^\\s{]++)\\s*+\\{");
-	private static final Pattern LISTING = Pattern.compile("(?:Cluster Name|Resources|Stonith "
-			+ "Devices|Group|Clone|Master|\\w+ Constraints):|(?:node|primitive|property|pcs) ");
+	/** A log may quote configuration, but its first line has a time. */
+	private static final Pattern LOGGED = Pattern
+			.compile("[^<]{0,80}?(?<![0-9a-f]{2}:)\\d\\d:\\d\\d:\\d\\d|\\[ *\\d+\\.\\d+]|-- |\\{|__CURSOR=");
 	private static final Pattern COMMENT_OR_PROMPT = Pattern.compile("$|[#$]|\\S++(?: \\S*)?(?<=[#$]) |\\S++ [#$] ");
 	private static final Pattern XML_PREAMBLE = Pattern.compile("(?s)\\uFEFF|<\\?xml[^>]*+>?|<!--.*?(?:-->|\\z)");
 
@@ -65,7 +63,7 @@ public final class SavedConfiguration {
 	}
 
 	/**
-	 * Whether a file belongs in {@link #read}. It loads no language.
+	 * Whether a file belongs in {@link #read}. Import decides that by its content. It loads no language.
 	 *
 	 * @param name its path, which may lead through an archive
 	 * @param head its first 8 KiB
@@ -81,8 +79,13 @@ public final class SavedConfiguration {
 		}
 		String first = XML_PREAMBLE.matcher(head).replaceAll("").lines().map(String::strip)
 				.filter(line -> !COMMENT_OR_PROMPT.matcher(line).lookingAt()).findFirst().orElse("");
-		return IN_USE.matcher(path).find() || OPENING.matcher(first).lookingAt()
-				|| LISTING.matcher(first).lookingAt() && CibText.typicalLines(head, false) > 1;
+		if (IN_USE.matcher(path).find()) {
+			return true;
+		} else if (LOGGED.matcher(first).lookingAt() && CibText.typicalLines(first, false) == 0) {
+			return false;
+		}
+		return found(Map.of(name, head)).stream().anyMatch(file -> TextSources.isText(file)
+				|| NativeFormats.importable().stream().anyMatch(format -> format.recognises(file)));
 	}
 
 	/** Imports the files in memory. Absent if no cluster can be made of them. */
