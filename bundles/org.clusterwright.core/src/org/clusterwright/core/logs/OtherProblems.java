@@ -23,7 +23,8 @@ public final class OtherProblems {
 			"pengine", "stonith-ng", "stonithd", "lrmd", "attrd", "cib", "dlm_controld", "gfs_controld", "fenced",
 			"qdiskd", "rgmanager", "clurgmgrd", "clvmd", "lvmlockd", "multipathd", "crm-fence-peer.sh",
 			"crm-fence-peer.9.sh", "crm-unfence-peer.sh", "crm-unfence-peer.9.sh");
-	private static final Pattern IN_KERNEL = Pattern.compile("drbd|block drbd|dlm|gfs2|GFS2|device-mapper: multipath");
+	private static final Pattern IN_KERNEL = Pattern
+			.compile("drbd|d-con |block drbd|dlm|gfs2|GFS2|device-mapper: multipath");
 	private static final Pattern NUMBER = Pattern.compile("\\b[0-9a-f-]*[0-9][0-9a-f-]*");
 
 	private final Map<String, Group> groups = new LinkedHashMap<>();

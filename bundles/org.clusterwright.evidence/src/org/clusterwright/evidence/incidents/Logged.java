@@ -28,7 +28,8 @@ record Logged(int place, long time, String host, String node, String program, Se
 	static final EventRule NO_RULE = new EventRule("", "", "", "", EventRule.Tone.PLAIN, "", Optional.empty(),
 			Optional.empty());
 	private static final Pattern STORAGE = Pattern.compile("(?i)iscsi|multipath|lvm|dmeventd|mdadm|md/|drbd|block drbd"
-			+ "|dlm|gfs2|ocfs2|o2(?:cb|net)|booth|sanlock|device-mapper|connection[0-9]|sd [0-9]|nvme|EXT4-fs|XFS");
+			+ "|d-con |dlm|gfs2|ocfs2|o2(?:cb|net)|booth|sanlock|device-mapper|connection[0-9]|sd [0-9]"
+			+ "|nvme|EXT4-fs|XFS");
 	static final Comparator<Logged> ORDER = Comparator.comparingLong(Logged::time).thenComparingInt(Logged::place);
 
 	static List<Verdict.Quote> quotes(Stream<Logged> lines) {
