@@ -11,6 +11,7 @@ final class AnswerText {
 	private static final int LAST_WHOLE = 22;
 	private static final int LAST_BRIEF = 40;
 	private static final int BRIEF_CAUSE = 85;
+	private static final int MOST_UNSTARTED = 12;
 
 	private final List<String> lines = new ArrayList<>();
 	private final boolean isWhole;
@@ -53,7 +54,7 @@ final class AnswerText {
 				lines.add(title);
 			}
 			hasShortened |= isBrief;
-			if (isBrief && lines.size() > LAST_BRIEF) {
+			if (isBrief && lines.size() > LAST_BRIEF && (!isUnstarted(verdicts.get(i)) || i >= MOST_UNSTARTED)) {
 				lines.add("  " + (verdicts.size() - i) + " more");
 				return;
 			}
@@ -64,7 +65,8 @@ final class AnswerText {
 	private void verdict(Verdict verdict, boolean isBrief) {
 		lines.add(verdict.heading());
 		String cause = verdict.cause();
-		paragraph("Cause:", isBrief && cause.length() > BRIEF_CAUSE ? cause.substring(0, BRIEF_CAUSE) + "…" : cause);
+		boolean isCut = isBrief && cause.length() > BRIEF_CAUSE && !isUnstarted(verdict);
+		paragraph("Cause:", isCut ? cause.substring(0, BRIEF_CAUSE) + "…" : cause);
 		if (!isBrief) {
 			verdict.lines().forEach(line -> lines.add("    | " + line));
 			verdict.settings().forEach(setting -> paragraph("Setting:", setting));
@@ -77,5 +79,10 @@ final class AnswerText {
 		if (!text.isEmpty()) {
 			lines.addAll(Paragraph.titled(title, text));
 		}
+	}
+
+	/** The cause of each service that still cannot start matters more than the one screen. */
+	private static boolean isUnstarted(Verdict verdict) {
+		return !verdict.isOver() && verdict.kind().equals("start-failed");
 	}
 }

@@ -130,6 +130,8 @@ final class VerdictPrinter {
 		JsonObject nodes = new JsonObject();
 		diagnosis.nodes().forEach((node, state) -> nodes.addProperty(node, state.name().toLowerCase(Locale.ROOT)));
 		object.add("nodes", nodes);
+		object.addProperty("unreadStatusLines", diagnosis.gaps().unreadLines());
+		object.addProperty("unlistedInstances", diagnosis.gaps().unlistedInstances());
 		object.add("unusual", array(diagnosis.unusual().stream().map(Verdict.Quote::text).toList()));
 		return object;
 	}

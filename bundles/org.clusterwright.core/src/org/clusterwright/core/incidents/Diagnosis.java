@@ -23,28 +23,37 @@ import org.clusterwright.core.state.NodeCondition;
  * @param starts   what started elsewhere after each loss of a node
  * @param down     the resources that run nowhere, or are promoted nowhere
  * @param stopped  more of them, of which the evidence does not show whether that is meant
+ * @param gaps     what the saved statuses leave open
  */
 public record Diagnosis(List<String> standing, List<Verdict> verdicts, List<Verdict.Quote> unusual,
 		String unusualAdvice, List<ResourceStart> starts, List<String> down, List<String> stopped,
-		Map<String, NodeCondition> nodes) {
+		Map<String, NodeCondition> nodes, Gaps gaps) {
 	public static final Diagnosis NONE = new Diagnosis(List.of(), List.of(), List.of());
 	/** A log without dates counts from 1970. */
 	private static final long UNDATED_MILLIS = 10 * 365 * 86_400_000L;
 	private static final long FOLLOWS_MILLIS = 600_000;
 
+	/**
+	 * @param unreadLines       the lines that were not understood
+	 * @param unlistedInstances the instances of resources that are configured and enabled, but not listed
+	 */
+	public record Gaps(int unreadLines, int unlistedInstances) {
+		public static final Gaps NONE = new Gaps(0, 0);
+	}
+
 	public Diagnosis(List<String> standing, List<Verdict> verdicts, List<Verdict.Quote> unusual) {
-		this(standing, verdicts, unusual, "", List.of(), List.of(), List.of(), Map.of());
+		this(standing, verdicts, unusual, "", List.of(), List.of(), List.of(), Map.of(), Gaps.NONE);
 	}
 
 	/** With another sentence about how things stand, such as on what could not be read. */
 	public Diagnosis with(String sentence) {
 		return new Diagnosis(Stream.concat(standing.stream(), Stream.of(sentence)).toList(), verdicts, unusual,
-				unusualAdvice, starts, down, stopped, nodes);
+				unusualAdvice, starts, down, stopped, nodes, gaps);
 	}
 
 	public Diagnosis withAdvice(UnaryOperator<String> change) {
 		return new Diagnosis(standing, verdicts.stream().map(each -> each.withAdvice(change.apply(each.advice())))
-				.toList(), unusual, unusualAdvice, starts, down, stopped, nodes);
+				.toList(), unusual, unusualAdvice, starts, down, stopped, nodes, gaps);
 	}
 
 	/** The story with the verdicts' answer to what came back, and when. */
@@ -54,9 +63,9 @@ public record Diagnosis(List<String> standing, List<Verdict> verdicts, List<Verd
 						.map(start -> start.revise(step).stream()).orElseGet(() -> Stream.of(step))).toList());
 	}
 
-	/** Whether nothing is known to be wrong or out of service. */
+	/** Whether nothing is known to be wrong or out of service, and no status leaves that open. */
 	public boolean isCalm() {
-		return down.isEmpty() && stopped.isEmpty() && stillWrong().isEmpty();
+		return down.isEmpty() && stopped.isEmpty() && stillWrong().isEmpty() && gaps.equals(Gaps.NONE);
 	}
 
 	/** What is down comes before the trouble of other resources, and what no rule knows comes last. */

@@ -58,7 +58,7 @@ public final class EventWatch {
 			words.put("resource", VisibleText.of(line.program()).replaceFirst(".*\\((.*?)(?::[0-9]+)?\\)", "$1"));
 		}
 		if (words.containsKey("result") && words.containsKey("service")) {
-			units.behind(line, words.get("service")).ifPresent(said -> words.put("unit", said));
+			units.before(line).forEach((unit, said) -> words.put(unit + ".service", said));
 		}
 		String host = VisibleText.of(line.host());
 		words.put("host", host);

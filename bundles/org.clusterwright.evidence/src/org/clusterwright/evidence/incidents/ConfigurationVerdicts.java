@@ -1,12 +1,14 @@
 package org.clusterwright.evidence.incidents;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import org.clusterwright.core.incidents.Verdict;
 import org.clusterwright.core.logs.VisibleText;
+import org.clusterwright.evidence.saved.SavedStatus;
 import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.findings.Finding;
 import org.clusterwright.model.findings.Severity;
@@ -16,7 +18,7 @@ record ConfigurationVerdicts(Dossier dossier) {
 	/** A cluster runs with these, until a node is lost. */
 	private static final Set<String> LATENT = Set.of("fencing-off", "not-fenced", "two-node-lost");
 	/** The agent controld refuses to start without fencing. */
-	private static final Pattern NEEDS_FENCING = Pattern.compile("(?i)dlm|stonith-enabled|fencing-enabled");
+	private static final Pattern NEEDS_FENCING = Pattern.compile("(?i)dlm|:controld|stonith-enabled|fencing-enabled");
 	private static final int MOST_PROBLEMS = 2;
 
 	/** A fault that keeps the cluster from working comes first, since the rest may follow from it. */
@@ -28,15 +30,23 @@ record ConfigurationVerdicts(Dossier dossier) {
 			List<Finding> problems = dossier.problems.get();
 			verdicts.replaceAll(each -> withProblems(each, problems));
 		}
-		boolean needsFencing = verdicts.stream().anyMatch(each -> each.kind().matches("start-failed|agent-error")
-				&& NEEDS_FENCING.matcher(each.subject().resource() + " " + each.cause()).find());
+		Map<String, String> agents = dossier.agents();
+		List<Verdict> locks = verdicts.stream().filter(each -> each.kind().matches("start-failed|agent-error")
+				&& NEEDS_FENCING.matcher(each.subject().resource() + " " + each.cause() + " "
+						+ agents.getOrDefault(each.subject().resource(), "")).find()).toList();
 		dossier.saved.stream().flatMap(saved -> saved.faults().stream()).forEach(fault -> {
-			boolean stopsLocks = needsFencing && fault.code().equals("fencing-off");
+			boolean stopsLocks = !locks.isEmpty() && fault.code().equals("fencing-off");
 			boolean isLatent = LATENT.contains(fault.code()) && !stopsLocks;
 			verdicts.add(isLatent ? verdicts.size() : 0, Verdict.ofConfiguration(VisibleText.of(fault.file())
 					+ (isLatent ? " is not ready for the loss of a node." : " keeps the cluster from working."),
 					(stopsLocks ? "The lock manager does not start without fencing. " : "") + fault.message(),
 					!isLatent));
+			if (stopsLocks) {
+				String advice = "Give every node a fence device, and set stonith-enabled to true. "
+						+ SavedStatus.cleanup(locks.getFirst().subject().resource());
+				verdicts.set(0, verdicts.getFirst().withAdvice(advice));
+				verdicts.replaceAll(each -> locks.contains(each) ? each.withAdvice(advice) : each);
+			}
 		});
 	}
 

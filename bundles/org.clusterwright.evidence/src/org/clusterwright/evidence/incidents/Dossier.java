@@ -2,6 +2,7 @@ package org.clusterwright.evidence.incidents;
 
 import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -9,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import org.clusterwright.core.imports.SavedConfiguration;
 import org.clusterwright.core.incidents.Diagnosis;
@@ -22,8 +24,10 @@ import org.clusterwright.core.readers.ExplainedCib;
 import org.clusterwright.core.status.ClusterStatus;
 import org.clusterwright.dsl.ide.ClusterLanguage;
 import org.clusterwright.evidence.saved.SavedStatus;
+import org.clusterwright.model.constraints.ResourceGraph;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.findings.Finding;
+import org.clusterwright.model.stack.Stacks;
 import org.clusterwright.model.why.Explainer;
 
 /** One body of evidence: logs, saved and live status, and the configuration with its problems. */
@@ -136,5 +140,27 @@ public final class Dossier implements Inquiry {
 		return count == 0 ? all : all.with(count + (count == 1 ? " line" : " lines") + " could not be read as a "
 				+ "program's message, " + (counts.size() == 1 ? "in " : "most of them in ")
 				+ VisibleText.of(counts.getLast().getKey()) + ".");
+	}
+
+	/** The CIB of the design, or else of the files. */
+	Optional<ResourceGraph> resources() {
+		return configuration.map(Configuration::cib).or(() -> saved.flatMap(read -> Stacks.resources(read.cluster())));
+	}
+
+	/** Such as "systemd:nginx", for each resource whose agent a status or the configuration names. */
+	Map<String, String> agents() {
+		Map<String, String> agents = new HashMap<>();
+		resources().ifPresent(cib -> cib.resources().forEach(one -> agents.put(one.id(), one.agent())));
+		Stream.concat(statuses.stream().map(SavedStatus::state), live.map(ClusterStatus::state).stream())
+				.flatMap(state -> state.resources().values().stream()).filter(one -> !one.agent().isEmpty())
+				.forEach(one -> agents.put(one.id(), one.agent()));
+		return agents;
+	}
+
+	/** The nodes that a plain constraint closes to a resource, or to the group or clone around it. */
+	List<String> bans(String id) {
+		String top = resources().flatMap(cib -> cib.resource(id)).map(one -> one.top().id()).orElse(id);
+		return saved.stream().flatMap(read -> Stream.concat(read.bans(id).stream(), read.bans(top).stream())).distinct()
+				.toList();
 	}
 }

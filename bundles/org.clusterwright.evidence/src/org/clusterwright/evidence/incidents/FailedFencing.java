@@ -3,12 +3,14 @@ package org.clusterwright.evidence.incidents;
 import static org.clusterwright.model.text.AdvisedCommand.operate;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import org.clusterwright.core.incidents.Verdict;
+import org.clusterwright.evidence.saved.SavedStatus;
 import org.clusterwright.formats.ShellWords;
 
 /** What went wrong with the fencing of a node: it failed, worked only later, or was confirmed while the node ran. */
@@ -91,6 +93,26 @@ record FailedFencing(NodeIncident incident) {
 		return new Cause("fencing-failed", Verdict.Certainty.UNKNOWN, device.map(line -> "The device "
 				+ line.word("agent") + " failed. ").orElse("") + (reason.isEmpty() ? "" : "The result is \"" + reason
 						+ "\". ") + Clues.notShown(clues), advice, device.stream().toList(), List.of()).with(clues);
+	}
+
+	/** No peer is left to fence it, and doing so would only stop what still runs. */
+	boolean isOfLastNode(NodeHistory nodes) {
+		Outage outage = incident.outage();
+		if (outage.isFenced() || incident.wasMissed() || !outage.observers().isEmpty()) {
+			return false;
+		}
+		Map<String, LoggedNode> others = nodes.statesAt(outage.lastSign());
+		others.remove(outage.node);
+		return !others.isEmpty() && !others.containsValue(LoggedNode.MEMBER);
+	}
+
+	/** @param reason why it was to be fenced */
+	Verdict ofLastNode(Verdict failure, LossCause.Finding reason) {
+		String repair = reason.subject().resource().isEmpty()
+				? "Repair what failed there, and run " + operate("cleanup") + "." : reason.cause().advice();
+		return new Verdict(failure.kind(), failure.what(), Verdict.Certainty.SHOWN, incident.node()
+				+ " is the last node, so no peer can fence it. " + reason.what() + ".",
+				SavedStatus.LAST_NODE + " " + repair, failure.subject(), failure.course(), failure.quotes(), List.of());
 	}
 
 	/** Its history tells the two causes apart: it has rebooted since, or it has not. */

@@ -103,7 +103,7 @@ final class FaultHistory {
 			Logged first = stretch.first();
 			boolean isTold = stretch.lines.stream().anyMatch(told::contains) || isPartOfOutage(stretch);
 			if (isTold && !Fault.has(first, Trait.LASTS) && !outlivesOutage(stretch) || isRoutine(stretch)
-					|| isExplained(first)) {
+					|| isExplained(first) || isWaitOfFailedStart(first)) {
 				continue;
 			}
 			// Both ends of a link tell of one fault, and a switch takes several links along.
@@ -171,6 +171,14 @@ final class FaultHistory {
 				known.cib().resources().stream().anyMatch(resource -> known.terms(resource.id()).contains(disk)));
 	}
 
+	/** Corosync waits for quorum as it starts. If it then exits, that is the trouble. */
+	private boolean isWaitOfFailedStart(Logged line) {
+		boolean isWait = line.is("waits-for-all") || line.is("quorum-lost", "no-quorum") && timeline
+				.by(line.host(), line.time() - NEAR_MILLIS, line.time(), "corosync-started").findAny().isPresent();
+		return isWait && timeline.by(line.host(), line.time(), line.time() + NEAR_MILLIS)
+				.anyMatch(later -> DaemonExit.endsCluster(later) && !nodes.isStopping(later.host(), later.time()));
+	}
+
 	/** A worse fault of the same thing, or the cause of this symptom, has a verdict. */
 	private boolean isExplained(Logged line) {
 		String[] worse = switch (line.kind()) {
@@ -228,6 +236,10 @@ final class FaultHistory {
 		if (split.isPresent()) {
 			return Cause.suggested(kind, "Just before, on " + split.get().host() + ": " + Fault.explain(split.get()),
 					split.get().advice(), List.of(split.get()));
+		}
+		Optional<Cause> lower = new LowerFaults(timeline, line.host(), line.time()).below(line, kind);
+		if (lower.isPresent()) {
+			return lower.get();
 		}
 		Optional<Logged> same = timeline.by(line.host(), line.time(), line.time() + NEAR_MILLIS, "members-same")
 				.filter(other -> line.is("peer-silent")).findFirst();

@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import org.clusterwright.core.incidents.Verdict;
 import org.clusterwright.core.state.Condition;
 import org.clusterwright.core.state.NodeCondition;
+import org.clusterwright.core.state.ResourceState;
 import org.clusterwright.core.status.Concern;
 import org.clusterwright.core.status.Judgement;
 import org.clusterwright.evidence.saved.SavedStatus;
@@ -119,6 +120,32 @@ final class LastState {
 				? verdict.withAdvice(verdict.advice().replace(SavedStatus.cleanup(id), "").strip()) : verdict;
 	}
 
+	/** Says so if the failure bars every node, and puts the quickest way back before the repair. */
+	Verdict withFatalFailure(Verdict verdict) {
+		String id = verdict.subject().resource();
+		LoggedResources.Resource one = logged.get(id);
+		Logged fatal = one.fatal.get(verdict.subject().node());
+		if (fatal == null || verdict.isOver() || !verdict.kind().equals(ResourceFailure.action(fatal) + "-failed")) {
+			return verdict;
+		}
+		Verdict told = ended(verdict, Timeline.NEVER, SavedStatus.FATAL);
+		Map<String, NodeCondition> others = nodes();
+		others.remove(fatal.node());
+		boolean mayRunElsewhere = others.isEmpty() || others.keySet().stream()
+				.anyMatch(node -> others.get(node) == NodeCondition.MEMBER && !one.barred.containsKey(node));
+		if (!mayRunElsewhere || one.fatal.size() > 1 || !verdict.kind().equals("start-failed")
+				|| timeline.isFenceDevice(id)) {
+			return told;
+		}
+		return told.withAdvice(SavedStatus.wayBack(id, fatal.word("node")) + " "
+				+ verdict.advice().replace(SavedStatus.cleanup(id), SavedStatus.liftBan(id)));
+	}
+
+	/** Whether a status from after the logs lists all resources. */
+	boolean hasFullStatus() {
+		return snapshots.stream().anyMatch(one -> one.follows(end) && one.state().listsStopped() && one.isSettled());
+	}
+
 	Verdict revised(Verdict verdict) {
 		Verdict ofLogs = verdict.subject().resource().isEmpty() || verdict.subject().isMembership() ? verdict
 				: byLogs(verdict, verdict.subject().resource());
@@ -152,6 +179,13 @@ final class LastState {
 		if (verdict.kind().equals(Verdicts.FENCE_LOOP)) {
 			// All looks well between two fencings.
 			return false;
+		} else if (!status.isUnderstood()) {
+			return false;
+		} else if (verdict.kind().equals(FailedProbes.KIND)) {
+			// Pacemaker 2.1.5 does not list such a probe as a failure.
+			ResourceState shown = status.state().resources().get(verdict.subject().resource());
+			return shown == null ? status.state().condition(verdict.subject().resource()).isPresent()
+					: shown.running().stream().map(timeline.names()::of).anyMatch(verdict.subject().node()::equals);
 		} else if (!verdict.subject().resource().isEmpty()) {
 			return status.state().condition(verdict.subject().resource())
 					.filter(EnumSet.of(Condition.RUNNING, Condition.DELETED)::contains).isPresent();

@@ -50,8 +50,7 @@ record LastingComplaints(Timeline timeline) {
 		List<Logged> lines = all.stream().sorted(Comparator.comparing(Logged::isOfCluster)).limit(MOST_QUOTED).toList();
 		Logged lowest = lines.getFirst();
 		Logged main = lines.stream().filter(Logged::isOfCluster).findFirst().orElse(lowest);
-		String advice = Remedy.of(lines).or(() -> Remedy.general(main.line()))
-				.orElse("Read what " + main.program() + " logged when this began.");
+		String advice = Remedy.of(lines).orElse("Read what " + main.program() + " logged when this began.");
 		Cause cause = lowest == main ? Cause.unknown(Verdict.COMPLAINT, "It says: " + main.message(), advice)
 				: Cause.suggested(Verdict.COMPLAINT, "It says: " + Cause.sentence(main.message()) + " Meanwhile, "
 						+ lowest.program() + " keeps saying: " + lowest.message(), advice, List.of());

@@ -22,6 +22,7 @@ import org.clusterwright.core.state.ResourceState;
 final class LoggedResources {
 	/** Longer than a burst, in which repeated lines are not kept. */
 	private static final long REPEAT_MILLIS = 15_000;
+	private static final Pattern FATAL = Pattern.compile("(?i)(?:6 \\()?not configured");
 	private static final Pattern REPLICA = Pattern.compile(".*-(?:podman|docker|bundle)-(?:[0-9]+|ip-.*)");
 
 	/** Its lines are null if the logs have none. */
@@ -29,6 +30,8 @@ final class LoggedResources {
 		final Set<String> running = new TreeSet<>();
 		final Set<String> promoted = new TreeSet<>();
 		final Map<String, Logged> barred = new TreeMap<>();
+		/** By node, the results "not configured". While one stands, Pacemaker starts the resource nowhere. */
+		final Map<String, Logged> fatal = new TreeMap<>();
 		/** Since when each node has had a fail count for it. */
 		final Map<String, Long> counted = new HashMap<>();
 		private final Set<String> stoppedOn = new HashSet<>();
@@ -82,6 +85,12 @@ final class LoggedResources {
 	}
 
 	private void add(Logged line) {
+		if (FATAL.matcher(line.word("result")).lookingAt() && !line.resource().isEmpty()) {
+			of(line).fatal.putIfAbsent(line.node(), line);
+			of(line).changed = Math.max(of(line).changed, of(line).fatal.get(line.node()).time());
+		} else if (line.is("shutdown", "manager-stopping", "fenced", "fence-confirmed", "booted")) {
+			resources.values().forEach(one -> one.fatal.remove(line.node()));
+		}
 		switch (line.kind()) {
 			case "service-started", "service-watched", "service-promoted" -> runs(of(line), line);
 			case "service-stopped", "service-demoted" -> of(line).leave(line.node(), line);
@@ -138,6 +147,7 @@ final class LoggedResources {
 
 	private static void runs(Resource one, Logged line) {
 		one.running.add(line.node());
+		one.fatal.clear();
 		one.stoppedOn.remove(line.node());
 		one.deleted = null;
 		one.changed = line.time();
@@ -155,6 +165,7 @@ final class LoggedResources {
 			one.barred.put(line.node(), line);
 		} else if (line.word("count").matches("\\((?:unset|null)\\)")) {
 			one.cleaned = line;
+			one.fatal.remove(line.node());
 			one.counted.remove(line.node());
 			one.barred.remove(line.node());
 		}
@@ -172,6 +183,9 @@ final class LoggedResources {
 	Optional<Condition> condition(String id) {
 		Resource one = get(id);
 		boolean isDeleted = one.deleted != null && one.running.isEmpty();
+		if (!isDeleted && !one.fatal.isEmpty() && one.running.isEmpty() && isService(id)) {
+			return Optional.of(Condition.DOWN);
+		}
 		boolean isSeenServing = one.serving().stream()
 				.anyMatch(node -> nodes.getOrDefault(node, LoggedNode.MEMBER).condition != NodeCondition.LOST);
 		// The system log has the same lines for a ban, a standby and a resource that is disabled.

@@ -80,7 +80,12 @@ final class LossCause {
 	Finding find() {
 		return halves().or(this::collapse).or(this::race)
 				.or(() -> incident.wasMissed() ? Optional.empty() : decision()).or(this::fault)
-				.or(this::split).or(this::blackout).orElseGet(this::silence);
+				.or(this::hungCard).or(this::split).or(this::blackout).orElseGet(this::silence);
+	}
+
+	private Optional<Finding> hungCard() {
+		return new LowerFaults(timeline, node, begin).hungCard("network").filter(cause -> incident.wasMissed())
+				.map(cause -> finding(plainly(), cause));
 	}
 
 	private Optional<Finding> blackout() {

@@ -22,10 +22,10 @@ record NodeIncident(Timeline timeline, Outage outage, List<Outage> mirrors) {
 	private static final int MOST_TOGETHER = 64;
 
 	/** Nodes that lose each other are one incident. It is about the one that was fenced, or else the suspect. */
-	static List<NodeIncident> of(Timeline timeline, NodeHistory history) {
+	static List<NodeIncident> of(Timeline timeline, List<Outage> outages) {
 		List<NodeIncident> incidents = new ArrayList<>();
 		List<Outage> together = new ArrayList<>();
-		for (Outage outage : history.outages().stream().filter(Outage::isIncident).toList()) {
+		for (Outage outage : outages.stream().filter(Outage::isIncident).toList()) {
 			if (together.size() == MOST_TOGETHER || together.stream().noneMatch(other -> outage.begin()
 					<= Math.min(other.begin() + TOGETHER_MILLIS, other.endOfRun()))) {
 				incidents.addAll(ofOneTime(timeline, together));

@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -12,42 +14,50 @@ import java.util.stream.Stream;
 /**
  * The next step for an error that no rule knows, from {@code remedies.txt}.
  *
- * @param isGeneral whether its words only name a part of the cluster, and not what went wrong
+ * @param actions      those that it fits; empty for all
+ * @param protectsData whether the error is a refusal that must not simply be overridden
  */
-record Remedy(Pattern words, String advice, boolean isGeneral) {
+record Remedy(Pattern phrases, List<String> actions, String advice, boolean protectsData) {
+	private static final String NO_ACTION = "none";
+	private static final String ON = "  on: ";
 	private static final List<Remedy> ALL = read();
 
-	/** By what went wrong, in the first text that says so. */
+	/** For a refusal that protects data, or else for the first text that says what went wrong. */
+	static Optional<String> of(List<String> texts, String action) {
+		return texts.stream().flatMap(text -> ALL.stream().filter(remedy -> remedy.fits(text, action)))
+				.min(Comparator.comparing(remedy -> !remedy.protectsData)).map(Remedy::advice);
+	}
+
 	static Optional<String> of(Stream<String> texts) {
-		return texts.flatMap(text -> find(text, false).stream()).findFirst();
+		return of(texts.toList(), NO_ACTION);
 	}
 
 	static Optional<String> of(List<Logged> lines) {
 		return of(lines.stream().map(Logged::message));
 	}
 
-	/** By the part of the cluster that a line names. */
-	static Optional<String> general(String line) {
-		return find(line, true);
-	}
-
-	private static Optional<String> find(String text, boolean isGeneral) {
-		return ALL.stream().filter(remedy -> remedy.isGeneral == isGeneral && remedy.words.matcher(text).find())
-				.map(Remedy::advice).findFirst();
+	private boolean fits(String text, String action) {
+		return (actions.isEmpty() || actions.stream().anyMatch(action::startsWith)) && phrases.matcher(text).find();
 	}
 
 	private static List<Remedy> read() {
 		try (InputStream in = Remedy.class.getResourceAsStream("remedies.txt")) {
-			// The comment, the specific ones and the general ones.
-			String[] parts = new String(in.readAllBytes(), StandardCharsets.UTF_8).split("\n\n");
-			return Stream.concat(parse(parts[1], false), parse(parts[2], true)).toList();
+			String[] blocks = new String(in.readAllBytes(), StandardCharsets.UTF_8).split("\n\n");
+			return Stream.concat(parse(blocks[1], true).stream(), parse(blocks[2], false).stream()).toList();
 		} catch (IOException e) {
 			throw new UncheckedIOException(e);
 		}
 	}
 
-	private static Stream<Remedy> parse(String entries, boolean isGeneral) {
-		return Stream.of(entries.split("\n(?=\\S)")).map(entry -> entry.split("\n"))
-				.map(entry -> new Remedy(Pattern.compile("(?i)" + entry[0]), entry[1].strip(), isGeneral));
+	private static List<Remedy> parse(String block, boolean protectsData) {
+		List<Remedy> remedies = new ArrayList<>();
+		for (String entry : block.replaceAll("(?m)^#.*\n", "").split("\n(?=\\S)")) {
+			List<String> lines = entry.lines().toList();
+			List<String> actions = lines.get(1).startsWith(ON) ? List.of(lines.get(1).substring(ON.length()).split(" "))
+					: List.of();
+			remedies.add(new Remedy(Pattern.compile("(?i)" + lines.getFirst()), actions, lines.getLast().strip(),
+					protectsData));
+		}
+		return remedies;
 	}
 }

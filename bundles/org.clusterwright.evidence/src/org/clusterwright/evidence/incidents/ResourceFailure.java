@@ -1,5 +1,6 @@
 package org.clusterwright.evidence.incidents;
 
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -12,8 +13,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import org.clusterwright.core.incidents.Verdict;
+import org.clusterwright.core.logs.ErrorLines;
+import org.clusterwright.core.logs.VisibleText;
 import org.clusterwright.evidence.incidents.Fault.Trait;
 import org.clusterwright.evidence.saved.SavedStatus;
+import org.clusterwright.formats.ShellWords;
 
 /**
  * An operation of a resource that failed, and why.
@@ -115,11 +119,32 @@ record ResourceFailure(Timeline timeline, Logged line, String resource, Optional
 		// What a program that the agent ran has printed often says more than the agent.
 		Stream<Logged> printed = here(begin(), time() + OUTPUT_MILLIS).filter(other -> other.is("agent-printed")
 				&& other.word("operation").matches(operation) && !other.word("reason").matches("[] ]*|\\++ .*")
-				&& errors.stream().noneMatch(error -> other.word("reason").contains(error.word("reason"))));
+				&& !news(other, errors).isEmpty());
 		List<Logged> all = Cause.firstAndLast(Stream.concat(errors.stream(), printed.limit(2)));
 		// A fence device is a resource too, but its agent's lines do not name it.
-		return !all.isEmpty() || action().equals("stop") ? all : Cause.firstAndLast(here(time() - OUTPUT_MILLIS, time())
+		boolean mayBeDevice = timeline.agent(resource).matches("|stonith:.*") && !isUnitState()
+				&& !action().equals("stop");
+		return !all.isEmpty() || !mayBeDevice ? all : Cause.firstAndLast(here(time() - OUTPUT_MILLIS, time())
 				.filter(other -> other.is("fence-agent-said", "fence-agent-no-login")));
+	}
+
+	/** Pacemaker logs all output as one line. These are its errors, without what the agent has logged itself. */
+	private static List<String> news(Logged output, List<Logged> said) {
+		List<String> lines = new ArrayList<>();
+		for (String printed : output.word("reason").split("\\\\n|#012")) {
+			String text = printed.replace("ocf-exit-reason:", "").strip();
+			if (!text.isEmpty() && said.stream().noneMatch(error -> error.is("agent-said")
+					&& text.contains(error.word("reason")))) {
+				lines.add(text);
+			}
+		}
+		List<String> errors = ErrorLines.of(lines);
+		return lines.size() <= 2 || errors.isEmpty() ? lines : errors;
+	}
+
+	private static List<String> reasons(List<Logged> said) {
+		return said.stream().flatMap(line -> line.is("agent-printed") ? news(line, said).stream()
+				: Stream.of(line.event().words().getOrDefault("reason", line.text()))).distinct().toList();
 	}
 
 	/** Its agents log under its name, with their type in brackets, and syslog drops their severity. */
@@ -155,7 +180,7 @@ record ResourceFailure(Timeline timeline, Logged line, String resource, Optional
 				});
 		// That is how Pacemaker has systemd describe the units that it runs.
 		here(time() - 2 * OUTPUT_MILLIS, time()).map(Logged::message).filter(text -> text.startsWith("Failed")
-				&& text.contains(CONTROLLED))
+				&& text.contains(CONTROLLED) && new FailedUnits(timeline, line).neighbors().isEmpty())
 				.forEach(text -> terms.add(text.replaceAll(".*" + CONTROLLED + "|\\.$", "")));
 		return terms.stream().map(term -> term.toLowerCase(Locale.ROOT).strip())
 				.filter(term -> term.length() > 1 && !COMMON.contains(term)).collect(Collectors.toSet());
@@ -183,28 +208,73 @@ record ResourceFailure(Timeline timeline, Logged line, String resource, Optional
 					advice("Stop and restart it only through the cluster, or in maintenance."), List.of(outside.get()));
 		}
 		List<Logged> said = said();
+		Optional<Cause> ofUnit = said.isEmpty() ? refusal(kind, nodes).or(() -> ofUnit(kind, nodes, beside))
+				: Optional.empty();
+		if (ofUnit.isPresent()) {
+			return ofUnit.get();
+		}
 		Optional<String> stated = stated(said);
 		if (stated.isPresent()) {
-			String step = Remedy.of(said).or(() -> Remedy.of(Stream.of(result()).filter(text -> !timedOut())))
-					.or(() -> beside.map(Logged::advice)).map(text -> "On " + nodes + ": " + text)
-					.orElse(timedOut() ? waiting()
-							: "Fix that on " + nodes + "; the application's log may say more.");
+			String step = repair(Stream.concat(reasons(said).stream(), Stream.of(result())).toList(), nodes, beside);
 			return Cause.shown(kind, beside.isEmpty() ? stated.get() : Cause.sentence(stated.get()) + besideText,
 					advice(step), said).alsoFrom(Stream.concat(beside.stream(), Stream.of(line))).with(clues);
 		}
 		Optional<Logged> named = clues.stream().filter(other -> other.host().equals(node()) && other.isError()
 				&& (ranking.names(other) || isOfOldAgent(other)) && !Clues.isOfManager(other)
-				&& other.time() >= begin() && !other.isRoutine()).findFirst();
+				&& other.time() >= begin() && !other.isRoutine() && !isOfOtherAgent(other)).findFirst()
+				.or(() -> new LowerFaults(timeline, node(), time()).fullDisk());
 		if (beside.isPresent() || named.isPresent()) {
 			return Cause.suggested(kind, symptom() + besideText + named.filter(other -> !named.equals(beside))
 					.map(other -> " Just before, " + other.program() + " said: " + other.message()).orElse(""),
-					advice(Remedy.of(named.stream().toList()).or(() -> beside.map(Logged::advice))
+					advice(Remedy.of(named.map(Logged::message).stream().toList(), action())
+							.or(() -> beside.map(Logged::advice))
 							.orElse("Look into that on " + nodes + ".") + (timedOut() ? " " + waiting() : "")),
 					Stream.concat(beside.stream(), named.stream()).toList()).with(clues);
 		}
 		return Cause.unknown(kind, (symptom() + " " + (isUnitState() ? "Its own lines in the system log of " + node()
 				+ ", just before, would show why." : Clues.notShown(clues))).strip(),
 				advice((timedOut() ? waiting() + " " : "") + search(nodes))).with(clues);
+	}
+
+	private boolean isOfOtherAgent(Logged other) {
+		return other.is("agent-said") && !other.word("resource").equals(resource);
+	}
+
+	private String repair(List<String> errors, String nodes, Optional<Logged> beside) {
+		return Remedy.of(errors, action()).or(() -> beside.map(Logged::advice)).map(text -> "On " + nodes + ": " + text)
+				.orElse(timedOut() ? waiting()
+						: "Find the reason for that on " + nodes + "; the application's log may say more.");
+	}
+
+	/** The application never ran, so it has logged nothing. */
+	private Optional<Cause> refusal(String kind, String nodes) {
+		if (!result().contains("Unable to invoke systemd DBus method")) {
+			return Optional.empty();
+		}
+		String advice = advice(repair(List.of(result()), nodes, Optional.empty()));
+		String refused = "systemd refused the " + action();
+		return Optional.of(here(time() - OUTPUT_MILLIS, time()).filter(other -> other.message()
+				.contains("DBus request for") && other.message().contains(" " + resource + " failed: ")).findFirst()
+				.map(why -> Cause.shown(kind, refused + ": " + why.message(), advice, List.of(why)))
+				.orElse(Cause.suggested(kind, refused + ", as it does for a masked unit.", advice, List.of(line))));
+	}
+
+	private Optional<Cause> ofUnit(String kind, String nodes, Optional<Logged> beside) {
+		FailedUnits units = new FailedUnits(timeline, line);
+		Optional<String> own = isUnitState() ? units.of(resource).or(units::remaining)
+				: units.of(resource).filter(unit -> !timedOut() && timeline.agent(resource).startsWith("systemd:"));
+		if (own.isPresent()) {
+			String told = units.told(own.get());
+			String text = beside.map(other -> Cause.sentence(told) + " At that time, on that node: " + other.text()
+					+ ".").orElse(told);
+			return Optional.of(Cause.shown(kind, text, advice(repair(List.of(told), nodes, beside)),
+					units.lines(own.get())).alsoFrom(Stream.concat(beside.stream(), Stream.of(line))));
+		} else if (!isUnitState() || units.unclaimed().isEmpty()) {
+			return Optional.empty();
+		}
+		return Optional.of(Cause.unknown(kind, "Several failed at once, and the logs do not show which unit is whose. "
+				+ units.unclaimed().stream().map(units::told).map(Cause::sentence).collect(Collectors.joining(" ")),
+				advice("Add the output of \"crm_mon -1rf\", which names the units. " + search(nodes))));
 	}
 
 	/** A stop that Pacemaker has asked for ends with a result, which would be the previous one. */
@@ -235,14 +305,10 @@ record ResourceFailure(Timeline timeline, Logged line, String resource, Optional
 	private Optional<String> stated(List<Logged> said) {
 		String result = result();
 		if (!said.isEmpty()) {
-			String reasons = said.stream().map(error -> error.event().words().getOrDefault("reason", error.text()))
-					.distinct().collect(Collectors.joining(" / "));
+			String reasons = String.join(" / ", reasons(said));
 			return Optional.of("The agent says: " + reasons + FailedFencing.hint(reasons)
 					+ (timedOut() ? " Then its time ran out." : ""));
-		} else if (isUnitState()) {
-			return Optional.of(symptom() + " Just before, " + line.word("unit"))
-					.filter(text -> !line.word("unit").isEmpty() && line.host().equals(node()));
-		} else if (!timedOut() && result.matches("[^0-9].*(?:\\(.*[^0-9-].*\\)|: .+)")) {
+		} else if (!isUnitState() && !timedOut() && result.matches("[^0-9].*(?:\\(.*[^0-9-].*\\)|: .+)")) {
 			return Optional.of((result.startsWith("Internal") ? "Pacemaker" : "The agent") + " says: " + result);
 		}
 		return Optional.empty();
@@ -250,7 +316,12 @@ record ResourceFailure(Timeline timeline, Logged line, String resource, Optional
 
 	/** For a unit, the reason is only its state. */
 	private boolean isUnitState() {
-		return result().matches(".*(?:\\((?:failed|inactive)\\)|: (?:failed|inactive))");
+		return isUnitState(result());
+	}
+
+	static boolean isUnitState(String result) {
+		return result.matches(".*(?:\\((?:failed|inactive)\\)|: (?:failed|inactive))")
+				|| FailedUnits.JOB.matcher(result).find();
 	}
 
 	/** What the result alone says. */
@@ -293,7 +364,10 @@ record ResourceFailure(Timeline timeline, Logged line, String resource, Optional
 					+ "\" and \"clusvcadm -e " + service + "\"." : "");
 		}
 		boolean isDevice = result().contains("Fence agent") || timeline.isFenceDevice(resource);
-		return (isDevice ? SavedStatus.checkDevice(resource) : first)
+		String agent = timeline.agent(resource);
+		String repair = !agent.startsWith("systemd:") ? first
+				: first.replace(" UNIT", " " + ShellWords.quote(VisibleText.of(agent.replace("systemd:", ""))));
+		return (isDevice ? SavedStatus.checkDevice(resource) : repair)
 				+ (action().equals("stop") ? " With fencing, a failed stop gets the node fenced." : "")
 				+ " " + SavedStatus.cleanup(resource);
 	}

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 import org.clusterwright.core.incidents.Verdict;
+import org.clusterwright.model.text.WordList;
 
 /** Tells what happens to several things at once in one verdict. */
 final class Simultaneous {
@@ -38,7 +39,10 @@ final class Simultaneous {
 		String also = others.isEmpty() ? "" : " At the same time: " + others.stream().limit(MOST_NAMED)
 				.collect(Collectors.joining(" "))
 				+ (others.size() > MOST_NAMED ? " And " + (others.size() - MOST_NAMED) + " more." : "");
-		return group.getFirst().with(new Verdict.Course(course.begin(), course.end(), course.over(),
-				course.outcome() + also, course.times()));
+		Verdict first = group.getFirst();
+		List<String> resources = group.stream().map(each -> each.subject().resource()).distinct().skip(1).toList();
+		String more = resources.isEmpty() || first.isOver() ? "" : " Do the same for " + WordList.of(resources) + ".";
+		return first.withAdvice(first.advice() + more).with(new Verdict.Course(course.begin(), course.end(),
+				course.over(), course.outcome() + also, course.times()));
 	}
 }

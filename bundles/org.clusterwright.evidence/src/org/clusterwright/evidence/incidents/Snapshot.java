@@ -17,14 +17,16 @@ import org.clusterwright.model.findings.Severity;
  * @param time      0 if it has none
  * @param isSettled none of its outputs shows a split, or a wait for quorum or fencing
  */
-record Snapshot(String title, long time, ShownState state, boolean isSettled, boolean hasSoundReplicas) {
+record Snapshot(String title, long time, ShownState state, boolean isSettled, boolean hasSoundReplicas,
+		boolean isUnderstood) {
 	private static final Set<String> UNSETTLED = Set.of("quorum-lost", "no-controller", "not-running", "network",
 			"partition", "fencing", "fencing-failed", "fencing-pending");
 
 	static Snapshot of(SavedStatus status) {
 		long time = status.time().orElse(0);
 		return new Snapshot("The status of " + LogMoment.text(time), time, status.state(),
-				status.problems().stream().noneMatch(each -> !each.isOver() && UNSETTLED.contains(each.kind())), false);
+				status.problems().stream().noneMatch(each -> !each.isOver() && UNSETTLED.contains(each.kind())), false,
+				status.unread().isEmpty());
 	}
 
 	static Snapshot of(ClusterStatus status) {
@@ -33,7 +35,7 @@ record Snapshot(String title, long time, ShownState state, boolean isSettled, bo
 				&& status.nodes().stream().noneMatch(status::isStale)
 				&& wrong.stream().noneMatch(each -> UNSETTLED.contains(each.concern().id())),
 				status.isCertain() && !status.isPractice() && !status.design().replicas().isEmpty() && wrong.stream()
-						.noneMatch(each -> each.thing() == Thing.NODE || each.thing() == Thing.REPLICA));
+						.noneMatch(each -> each.thing() == Thing.NODE || each.thing() == Thing.REPLICA), true);
 	}
 
 	/** Whether it was made afterward. A line without a date is older than a live status only. */

@@ -10,13 +10,18 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import org.clusterwright.core.incidents.Diagnosis;
 import org.clusterwright.core.incidents.Verdict;
 import org.clusterwright.core.incidents.Verdict.Certainty;
 import org.clusterwright.core.logs.LogMoment;
+import org.clusterwright.core.logs.LogSecrets;
 import org.clusterwright.core.logs.VisibleText;
 import org.clusterwright.core.state.Condition;
 import org.clusterwright.core.status.ClusterStatus;
 import org.clusterwright.evidence.saved.SavedStatus;
+import org.clusterwright.evidence.saved.SeveralStatuses;
+import org.clusterwright.model.constraints.CibResource;
+import org.clusterwright.model.constraints.ResourceGraph;
 import org.clusterwright.model.findings.Severity;
 import org.clusterwright.model.text.WordList;
 import org.clusterwright.model.why.BlockKind;
@@ -35,7 +40,7 @@ final class StatusVerdicts {
 
 	StatusVerdicts(Dossier dossier, Timeline timeline) {
 		this.timeline = timeline;
-		statuses = dossier.statuses;
+		statuses = SeveralStatuses.together(dossier.statuses);
 		this.dossier = dossier;
 	}
 
@@ -83,7 +88,7 @@ final class StatusVerdicts {
 								: VisibleText.of(WordList.of(live.down())) + " cannot run.",
 						(cause.says() + ". " + cause.means()).strip(), true,
 						cause.look() + cause.command().map(line -> " \"" + line + "\".").orElse(""), "", List.of(),
-						OptionalLong.empty(), false, List.of())));
+						OptionalLong.empty(), false, List.of(), "")));
 	}
 
 	Stream<String> summaries() {
@@ -93,6 +98,31 @@ final class StatusVerdicts {
 						: ", " + LogMoment.text(status.time().getAsLong())) + ": " + status.summary() + ".");
 	}
 
+	Diagnosis.Gaps gaps() {
+		return new Diagnosis.Gaps(statuses.stream().mapToInt(status -> status.unread().size()).sum(),
+				statuses.stream().filter(this::lacksInstances).mapToInt(SavedStatus::unlisted).max().orElse(0));
+	}
+
+	/** A report often has a full status beside the short one. */
+	private boolean lacksInstances(SavedStatus status) {
+		return status.unlisted() > 0 && statuses.stream().noneMatch(other -> other.state().listsStopped()
+				&& other.time().orElse(0) >= status.time().orElse(0) - Clues.WINDOW);
+	}
+
+	Stream<String> notChecked() {
+		List<String> sentences = new ArrayList<>();
+		Diagnosis.Gaps gaps = gaps();
+		statuses.stream().filter(status -> !status.unread().isEmpty()).findFirst().ifPresent(first -> sentences.add(
+				"Not checked: " + gaps.unreadLines() + (gaps.unreadLines() == 1 ? " line of status was"
+						: " lines of status were") + " not understood, and may show more trouble. The first is in "
+						+ first.name() + ": " + new LogSecrets().hide(first.unread().getFirst())));
+		if (gaps.unlistedInstances() > 0) {
+			sentences.add("Not checked: the status does not list " + gaps.unlistedInstances() + " of the configured "
+					+ "resource instances, which may be down. Add the whole output of \"crm_mon -1rfAL\".");
+		}
+		return sentences.stream();
+	}
+
 	/** The CIB may show that what is stopped beside a failed resource has a cause of its own. */
 	private Optional<Verdict> apartFrom(SavedStatus.Problem failure) {
 		List<String> apart = failure.stopped().stream().filter(id -> !failure.isOver() && !failure.resource().isEmpty()
@@ -100,7 +130,7 @@ final class StatusVerdicts {
 						&& chains(id).stream().map(chain -> chain.cause().kind())
 								.noneMatch(Set.of(BlockKind.FAILED, BlockKind.PROMOTION_SCORE)::contains)).toList();
 		return apart.stream().findFirst().map(first -> new SavedStatus.Problem("stopped", first, "", WordList.of(apart)
-				+ " cannot run anywhere.", "", false, "", "", List.of(), OptionalLong.empty(), false, apart))
+				+ " cannot run anywhere.", "", false, "", "", List.of(), OptionalLong.empty(), false, apart, ""))
 				.map(problem -> explained(verdict(problem), problem));
 	}
 
@@ -112,7 +142,9 @@ final class StatusVerdicts {
 	/** What a status does not show of a resource, the CIB or the logs may. */
 	private Verdict explained(Verdict bare, SavedStatus.Problem problem) {
 		String resource = bare.subject().resource();
-		if (bare.certainty() != Certainty.UNKNOWN || resource.isEmpty()) {
+		// A status names a ban, but only the CIB has its rule.
+		boolean hasRule = problem.quotesBan() && !chains(resource).isEmpty();
+		if (bare.certainty() != Certainty.UNKNOWN && !hasRule || resource.isEmpty()) {
 			return bare;
 		}
 		List<String> stopped = bare.kind().equals("not-promoted") ? List.of(resource) : problem.stopped().stream()
@@ -120,8 +152,8 @@ final class StatusVerdicts {
 		Set<Blocker> seen = new HashSet<>();
 		List<Explanation.Chain> chains = stopped.stream().flatMap(id -> chains(id).stream())
 				.filter(chain -> seen.add(chain.cause())).toList();
-		List<String> bans = dossier.saved.stream().flatMap(saved -> stopped.stream().filter(id -> !saved.bans(id)
-				.isEmpty()).map(id -> id + " is banned from " + WordList.of(saved.bans(id)) + ".")).toList();
+		List<String> bans = stopped.stream().filter(id -> !dossier.bans(id).isEmpty())
+				.map(id -> id + " is banned from " + WordList.of(dossier.bans(id)) + ".").toList();
 		if (chains.isEmpty() && !bans.isEmpty()) {
 			return revised(bare, Certainty.SUGGESTED, VisibleText.of(String.join(" ", bans)),
 					"Remove the bans that are no longer needed.", List.of());
@@ -130,6 +162,12 @@ final class StatusVerdicts {
 			return revised(bare, Certainty.SHOWN, VisibleText.of(chains.stream().limit(MOST_QUOTED)
 					.map(Explanation.Chain::text).collect(Collectors.joining(". Also, ", "By the CIB, ", "."))),
 					chains.getFirst().cause().advice(), List.of());
+		}
+		if (bare.kind().equals("stopped") && dossier.resources().filter(cib -> lacksLocation(cib, resource))
+				.isPresent()) {
+			return revised(bare, Certainty.SUGGESTED, "With symmetric-cluster=false, it runs only where a location "
+					+ "constraint allows it, and these files have none for it.",
+					"Add a location constraint for each node that may run it.", List.of());
 		}
 		Clues ranking = new Clues(timeline, timeline.names().of(bare.subject().node()), bare.time(),
 				Set.of(resource.toLowerCase(Locale.ROOT)));
@@ -140,7 +178,14 @@ final class StatusVerdicts {
 						&& ranking.names(line)));
 		return named.isEmpty() ? bare : revised(bare, Certainty.SUGGESTED, "The log says of it: "
 				+ named.stream().map(Logged::message).collect(Collectors.joining(" / ")),
-				problem.advice(Remedy.of(named)), named);
+				problem.advice(Remedy.of(named.stream().map(Logged::message).toList(), problem.action())), named);
+	}
+
+	private static boolean lacksLocation(ResourceGraph cib, String id) {
+		List<String> names = List.of(id, cib.resource(id).map(one -> one.top().id()).orElse(id));
+		return cib.property("symmetric-cluster").filter(value -> !CibResource.isTrue(value.value())).isPresent()
+				&& cib.cib().section("constraints").stream().noneMatch(constraint -> constraint.tag()
+						.equals("rsc_location") && names.contains(constraint.value("rsc").orElse(id)));
 	}
 
 	private static Verdict revised(Verdict bare, Certainty certainty, String cause, String advice, List<Logged> lines) {
@@ -171,7 +216,8 @@ final class StatusVerdicts {
 				|| status.time().orElse(Timeline.NEVER) <= verdict.course().over();
 		if (!problem.resource().isEmpty()) {
 			return fitsInTime && problem.resource().equals(subject.resource())
-					&& (problem.kind().equals(verdict.kind()) || !problem.isCauseShown());
+					&& (problem.kind().equals(verdict.kind()) || (verdict.kind().equals(FailedProbes.KIND)
+							? problem.kind().equals("monitor-failed") : !problem.isCauseShown()));
 		}
 		boolean isSameNode = problem.node().split("\\.", 2)[0].equalsIgnoreCase(subject.node().split("\\.", 2)[0]);
 		return fitsInTime && (problem.kind().equals(verdict.kind()) && (isSameNode || problem.node().isEmpty())
@@ -182,7 +228,7 @@ final class StatusVerdicts {
 		long time = problem.time().orElse(0);
 		return new Verdict(problem.kind(), problem.what(), problem.isCauseShown() ? Certainty.SHOWN : Certainty.UNKNOWN,
 				problem.cause(),
-				problem.advice(Remedy.of(Stream.of(problem.cause()).filter(cause -> problem.isCauseShown()))),
+				problem.advice(Remedy.of(List.of(problem.cause()), problem.action())),
 				new Verdict.Subject(problem.node(), problem.resource(), "", false),
 				new Verdict.Course(time, time, problem.isOver() ? time : Timeline.NEVER, "", 1),
 				problem.lines().stream().map(line -> new Verdict.Quote(line, -1)).toList(), List.of());

@@ -50,7 +50,6 @@ record StrayErrors(Timeline timeline, NodeHistory nodes) {
 
 	static String advice(List<Verdict.Quote> unusual) {
 		return Remedy.of(unusual.stream().limit(2).map(Verdict.Quote::text))
-				.or(() -> unusual.stream().findFirst().flatMap(first -> Remedy.general(first.text())))
 				.orElse("If something is wrong, begin with the first of them.") + " Whole logs of all nodes, and the "
 				+ "output of \"crm_mon -1rf\" or \"clustat\", would show what came of it.";
 	}

@@ -17,7 +17,6 @@ import org.clusterwright.core.incidents.Verdict;
 import org.clusterwright.core.logs.LogClocks;
 import org.clusterwright.core.logs.LogMoment;
 import org.clusterwright.core.logs.VisibleText;
-import org.clusterwright.model.constraints.CibResource;
 
 /** The evidence of all nodes in the order of time, with one clock and one name for each node. */
 final class Timeline {
@@ -36,9 +35,11 @@ final class Timeline {
 	private final Map<String, List<Log>> logs = new HashMap<>();
 	private final NodeNames names;
 	private final Optional<Configuration> configuration;
+	private final Map<String, String> agents;
 	private Set<String> fenceDevices;
 
-	Timeline(LogEvidence evidence, Optional<Configuration> configuration) {
+	Timeline(LogEvidence evidence, Optional<Configuration> configuration, Map<String, String> agents) {
+		this.agents = agents;
 		this.configuration = configuration;
 		List<Logged> read = evidence.lines().sorted(Logged.ORDER).toList();
 		names = new NodeNames(read, evidence.hosts());
@@ -65,6 +66,11 @@ final class Timeline {
 
 	Optional<Configuration> configuration() {
 		return configuration;
+	}
+
+	/** Empty if it is not known. */
+	String agent(String resource) {
+		return agents.getOrDefault(resource, "");
 	}
 
 	NodeNames names() {
@@ -147,8 +153,6 @@ final class Timeline {
 			fenceDevices = between(-NEVER, NEVER, "fence-device-added", "fence-device-used").map(Logged::resource)
 					.collect(Collectors.toSet());
 		}
-		return fenceDevices.contains(id)
-				|| configuration().flatMap(known -> known.cib().resource(id)).filter(CibResource::isFenceDevice)
-				.isPresent();
+		return fenceDevices.contains(id) || agent(id).startsWith("stonith:");
 	}
 }

@@ -43,13 +43,22 @@ public final class Verdicts {
 	private final Set<Logged> told = new HashSet<>();
 	private final Map<String, List<Logged>> fencings = new HashMap<>();
 
-	private Verdicts(LogEvidence evidence, Optional<Configuration> configuration) {
-		timeline = new Timeline(evidence, configuration);
+	private Verdicts(Dossier dossier) {
+		timeline = new Timeline(dossier.logs, dossier.configuration, dossier.agents());
 		nodes = new NodeHistory(timeline);
 		resources = new ResourceHistory(timeline);
-		incidents = NodeIncident.of(timeline, nodes);
+		List<Outage> outages = new ArrayList<>(nodes.outages());
+		for (Outage outage : nodes.outages()) {
+			SelfFencing.of(timeline, nodes, outage).ifPresent(own -> {
+				outages.removeIf(own::explains);
+				verdicts.add(own.verdict());
+				blocking.put(verdicts.getLast(), outage.begin() - LEAD_MILLIS);
+			});
+		}
+		incidents = NodeIncident.of(timeline, outages);
 		incidents.forEach(this::judge);
 		verdicts.addAll(resources.verdicts(told));
+		verdicts.addAll(new FailedProbes(timeline, dossier).verdicts());
 		verdicts.addAll(new FaultHistory(timeline, nodes).verdicts(told));
 		nodes.outages().forEach(outage -> alone(outage).ifPresent(verdicts::add));
 		if (verdicts.isEmpty()) {
@@ -71,7 +80,7 @@ public final class Verdicts {
 	}
 
 	static Diagnosis of(Dossier dossier) {
-		Verdicts all = new Verdicts(dossier.logs, dossier.configuration);
+		Verdicts all = new Verdicts(dossier);
 		long to = Math.min(dossier.until, Timeline.NEVER);
 		LastState last = new LastState(dossier, all.timeline, all.nodesAt(to), to);
 		List<Verdict> ofLogs = all.verdicts.stream().filter(each -> each.end() >= dossier.since && each.time() <= to)
@@ -79,19 +88,19 @@ public final class Verdicts {
 		StatusVerdicts statuses = new StatusVerdicts(dossier, all.timeline);
 		List<Verdict> verdicts = statuses.joinedWith(ofLogs.stream()
 				.filter(each -> !last.isUnsimulated(each.subject().resource())).map(last::revised)
-				.map(last::withoutDoneCleanup).toList());
+				.map(last::withoutDoneCleanup).map(last::withFatalFailure).toList());
 		List<Verdict.Quote> unusual = new StrayErrors(all.timeline, all.nodes).beside(ofLogs, dossier.since, to)
 				.stream()
 				.filter(quote -> verdicts.stream().noneMatch(each -> each.quotes().contains(quote))).toList();
 		new ConfigurationVerdicts(dossier).addTo(verdicts);
 		List<String> standing = Stream.of(outOfService(last), all.standing(to, last).stream(), all.timeline.skews(),
-				statuses.summaries(), dossier.live.map(Verdicts::now).stream()).flatMap(sentences -> sentences)
-				.toList();
+				statuses.summaries(), statuses.notChecked(), dossier.live.map(Verdicts::now).stream())
+				.flatMap(sentences -> sentences).toList();
 		Diagnosis diagnosis = new Diagnosis(standing.isEmpty() && dossier.saved.isPresent()
 				? List.of("Only configuration was given, so how the cluster runs is unknown.") : standing, verdicts,
 				unusual, StrayErrors.advice(unusual),
 				all.incidents.stream().map(Recovery::new).flatMap(Recovery::starts).toList(),
-				last.in(Condition.DOWN), last.in(Condition.STOPPED), last.nodes());
+				last.in(Condition.DOWN), last.in(Condition.STOPPED), last.nodes(), statuses.gaps());
 		return !dossier.logs.hasDropped() ? diagnosis : diagnosis.with("Only the last " + LogEvidence.MOST_EVENTS
 				+ " events were judged; choose an earlier end to see the ones before.");
 	}
@@ -102,7 +111,8 @@ public final class Verdicts {
 		return Stream.of(since(last.in(Condition.DOWN), last).map(named -> "Down: " + named + "."),
 				since(byLoss.get(true), last).map(named -> "Lost with a node that is not fenced yet: " + named + "."),
 				since(byLoss.get(false), last).map(named -> "Stopped: " + named
-						+ ". The logs do not show whether that is meant; add the output of \"crm_mon -1rf\"."),
+						+ (last.hasFullStatus() ? ". Deleted, or part of a clone: the status has no such name."
+								: ". The logs do not show whether that is meant; add the output of \"crm_mon -1rf\".")),
 				Optional.of("Services may be down: nothing here shows what runs on the nodes that are out of contact.")
 						.filter(sentence -> last.in(Condition.DOWN).isEmpty() && last.seesOnlyMinority()))
 				.flatMap(Optional::stream);
@@ -131,13 +141,16 @@ public final class Verdicts {
 		resources.failures(incident.begin() - LEAD_MILLIS, outage.lastSign()).filter(each -> each.action()
 				.equals("monitor") && timeline.names().of(each.resource()).equals(incident.node()))
 				.forEach(each -> told.add(each.line()));
-		Optional<Verdict> failure = fencing.failure();
+		Optional<Verdict> failure = fencing.failure()
+				.map(verdict -> fencing.isOfLastNode(nodes) ? fencing.ofLastNode(verdict, finding) : verdict);
 		List<Verdict> urgent = Stream.concat(fencing.toldOfOwnFencing().stream(),
 				failure.filter(verdict -> !outage.isFenced()).stream()).toList();
 		verdicts.addAll(urgent);
 		urgent.forEach(verdict -> blocking.put(verdict, incident.begin() - LEAD_MILLIS));
 		if (urgent.isEmpty() || incident.wasMissed() || !finding.cause().kind().matches("unknown|requested")) {
-			verdicts.add(incident.verdict(finding.what(), finding.cause(), finding.subject()));
+			Verdict loss = incident.verdict(finding.what(), finding.cause(), finding.subject());
+			verdicts.add(incident.mirrors().isEmpty()
+					? loss.withAdvice(loss.advice() + SelfFencing.doubt(timeline, outage)) : loss);
 		}
 		failure.filter(verdict -> outage.isFenced()).ifPresent(verdicts::add);
 		outage.first("fenced").ifPresent(fenced -> loop(incident, fenced, finding));

@@ -54,7 +54,25 @@ record FailedAction(String resource, String task, String node, boolean isComplet
 
 	/** Pacemaker's own reason for a timeout only repeats that it is one, and that for a unit is its state. */
 	boolean showsCause() {
-		return !reason.matches("|failed|inactive") && !result.equalsIgnoreCase("Timed Out");
+		return !reason.matches("|failed|inactive|systemd .* failed with result 'failed'?")
+				&& !result.equalsIgnoreCase("Timed Out");
+	}
+
+	boolean isNotInstalled() {
+		return result.equalsIgnoreCase("not installed");
+	}
+
+	/** Pacemaker then keeps the resource off that node, whatever its fail count. */
+	boolean barsNode() {
+		return isNotInstalled() || result.matches("(?i)invalid parameter|insufficient privileges");
+	}
+
+	boolean barsAllNodes() {
+		return result.equalsIgnoreCase("not configured");
+	}
+
+	boolean isProbe() {
+		return line.matches("\\S+(?:_monitor_0| probe) .*|Stopped .*");
 	}
 
 	String told() {

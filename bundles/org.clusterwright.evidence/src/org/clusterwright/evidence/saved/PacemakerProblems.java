@@ -20,6 +20,7 @@ import org.clusterwright.core.readers.CrmMon.Fencing;
 import org.clusterwright.core.readers.CrmMon.Node;
 import org.clusterwright.core.state.NodeCondition;
 import org.clusterwright.core.state.ResourceState.Trait;
+import org.clusterwright.core.state.ShownState;
 import org.clusterwright.core.status.Concern;
 import org.clusterwright.core.status.FenceEvent;
 import org.clusterwright.core.status.FenceLoop;
@@ -41,10 +42,20 @@ final class PacemakerProblems {
 			int first = report.drafts.size();
 			boolean hasResources = !status.state.resources().isEmpty();
 			report.madeAt(status.updated);
-			report.summaries.merge("cluster", summary(status), (old, last) -> hasResources ? last : old);
-			new ResourceProblems(status, report).find(nodes(status, report));
+			PlacementProblems placement = new PlacementProblems(status, report);
+			String summary = parts(summary(status), part(placement.held(), "kept from failing over by a ban"));
+			report.summaries.merge("cluster", summary, (old, last) -> hasResources ? last : old);
+			Optional<Draft> blocking = nodes(status, report);
+			new ResourceProblems(status, report).find(blocking, placement.connectivity());
+			placement.takeovers();
+			placement.counts();
+			placement.unlistedNodes();
+			report.unread.addAll(status.listing.unread);
 			long time = Line.time(status.updated).orElse(Long.MIN_VALUE);
-			report.state = time >= newest && hasResources ? status.state : report.state;
+			if (time >= newest && hasResources || report.state == ShownState.NOTHING) {
+				report.state = status.state;
+				report.unlisted = status.unlisted;
+			}
 			if (time > newest && hasResources && report.drafts.subList(first, report.drafts.size())
 					.stream().allMatch(draft -> draft.rank == Rank.OVER)) {
 				for (; newest != Long.MIN_VALUE && open < first; open++) {
@@ -77,9 +88,14 @@ final class PacemakerProblems {
 						: status.controllerLine().contains("with quorum") ? "with quorum" : "quorum not shown");
 		int all = status.state.resources().size();
 		int running = status.ids(one -> !one.running().isEmpty()).size();
-		return nodes + "; " + parts(all == 0 ? "no resources listed" : running + " of " + all
+		String counted = all == 0 ? "no resources listed" : running + " of " + all
 				+ (all == 1 ? " resource" : " resources") + " running"
-				+ (status.state.listsStopped() || running < all ? "" : " (stopped ones may not be listed)"),
+				+ (status.state.listsStopped() || running < all ? "" : " (stopped ones may not be listed)");
+		if (status.unlisted > 0 || !status.listing.brief.isEmpty()) {
+			counted = status.listing.active(status.monitor) + (status.listing.configured == 0 ? ""
+					: " of " + status.listing.configured) + " resource instances listed as running";
+		}
+		return nodes + "; " + parts(counted,
 				part(status.ids(one -> one.is(Trait.DISABLED)), "disabled"), status.monitor.isInMaintenance()
 						? "maintenance mode"
 						: part(status.ids(one -> one.is(Trait.UNMANAGED) && !one.is(Trait.BLOCKED)), "unmanaged"));
@@ -145,6 +161,12 @@ final class PacemakerProblems {
 		List<String> lines = Stream.concat(status.nodeLines(List.of(name)).stream(),
 				events.stream().map(status::line)).toList();
 		boolean hasFailed = failed.isPresent() && !isMadeUp;
+		if (isOpen && status.monitor.onlineNodes().equals(List.of(name))) {
+			return Optional.of(report.add(Rank.FENCING, hasFailed ? "fencing-failed" : "fencing-pending",
+					name + " is to be fenced, and recovery waits for that.", SavedStatus.LAST_NODE
+							+ " Repair what failed there, and run " + operate("cleanup") + ".", lines).about("", name)
+					.cause(name + " is the last node, so no peer can fence it."));
+		}
 		String advice = "Check the fence devices with " + operate("check-fencing") + ", and read the fencer's log."
 				+ (isOpen && (hasFailed || !isPending) ? " Once one works, run " + operate("fence", name) + "." : "")
 				+ (!isOpen || !hasFailed ? "" : " Only if you have made sure that the node is off, run "
@@ -173,8 +195,9 @@ final class PacemakerProblems {
 	}
 
 	/** With the code and the words that a live status has for it. */
-	private static void live(Rank rank, Concern concern, String node, List<String> lines, Report report) {
-		Judgement same = Judgement.ofCluster(concern, "", "node", node);
+	static void live(Rank rank, Concern concern, String node, List<String> lines, Report report, String... words) {
+		Judgement same = Judgement.ofCluster(concern, "",
+				Stream.concat(Stream.of("node", node), Stream.of(words)).toArray(String[]::new));
 		report.add(rank, concern.id(), same.says() + ".", same.look(), lines).about("", node).cause(same.means());
 	}
 }

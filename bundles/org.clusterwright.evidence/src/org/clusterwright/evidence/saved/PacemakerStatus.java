@@ -20,32 +20,39 @@ import org.clusterwright.core.state.ShownState;
 final class PacemakerStatus {
 	final CrmMon monitor;
 	final ShownState state;
+	final Listing listing;
+	final int unlisted;
 	/** Of text; XML has none. */
 	final List<Line> lines;
 	final Map<String, List<FailedAction>> failures = new LinkedHashMap<>();
 	final Map<String, CrmMon.Node> nodes = new LinkedHashMap<>();
 	private final Map<String, List<Instance>> instances = new HashMap<>();
 	private final Map<Object, String> quotes;
+	private final Map<String, String> tops = new HashMap<>();
 	String updated;
 
-	PacemakerStatus(CrmMon monitor, List<FailedAction> failed, List<Line> lines, Map<Object, String> quotes) {
+	PacemakerStatus(CrmMon monitor, List<FailedAction> failed, List<Line> lines, Map<Object, String> quotes,
+			Listing listing) {
+		this.listing = listing;
 		this.monitor = monitor;
 		this.lines = lines;
 		this.quotes = quotes;
 		ReportedState reported = new ReportedState(monitor);
-		state = reported.shown(lines.isEmpty()
-				|| !Line.quote(lines, "(?i)(full list of|inactive) resources:").isEmpty());
+		boolean isFull = lines.isEmpty() || !Line.quote(lines, "(?i)(full list of|inactive) resources:").isEmpty();
+		unlisted = listing.unlisted(monitor, isFull);
+		state = reported.shown(isFull && unlisted == 0 && listing.unread.isEmpty() && listing.brief.isEmpty());
 		updated = Line.value(lines, "Last updated: (.{0,25}).*");
 		monitor.nodes().stream().filter(node -> state.nodes().containsKey(node.name()))
 				.forEach(node -> nodes.put(node.name(), node));
 		monitor.instances().forEach(one -> instances.computeIfAbsent(reported.bundleOf(one.top()).orElse(one.id()),
 				id -> new ArrayList<>()).add(one));
+		monitor.resources().forEach(top -> top.ids().forEach(id -> tops.put(id, top.id())));
 		failed.forEach(one -> failures.computeIfAbsent(reported.bundleOf(one.resource())
 				.or(() -> reported.bundleOf(one.node())).orElse(one.resource()), id -> new ArrayList<>()).add(one));
 	}
 
-	PacemakerStatus(CrmMon xml, String updated) {
-		this(xml, xml.failures().stream().map(FailedAction::of).toList(), List.of(), Map.of());
+	PacemakerStatus(CrmMon xml, String updated, Listing listing) {
+		this(xml, xml.failures().stream().map(FailedAction::of).toList(), List.of(), Map.of(), listing);
 		this.updated = updated;
 	}
 
@@ -95,5 +102,16 @@ final class PacemakerStatus {
 	String line(CrmMon.Fencing event) {
 		return quotes.getOrDefault(event,
 				event.action() + " of " + event.target() + " " + event.status() + ": completed=" + event.completed());
+	}
+
+	/** Those that close a node to the resource, or to the group or clone around it. */
+	List<CrmMon.Ban> bans(ResourceState one) {
+		return monitor.bans().stream().filter(ban -> ban.score() <= -CrmMon.INFINITY && !ban.promotedOnly()
+				&& one.top().equals(tops.get(ban.resource()))).toList();
+	}
+
+	static String line(CrmMon.Ban ban) {
+		return ban.id() + " prevents " + ban.resource() + " from running " + (ban.promotedOnly() ? "as Promoted " : "")
+				+ "on " + ban.node();
 	}
 }

@@ -1,6 +1,7 @@
 package org.clusterwright.evidence.saved;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
@@ -15,15 +16,15 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import org.clusterwright.core.readers.CrmMon;
 import org.clusterwright.core.readers.CrmMon.FailCount;
 import org.clusterwright.core.readers.CrmMon.Fencing;
 import org.clusterwright.core.readers.CrmMon.Instance;
 import org.clusterwright.core.readers.CrmMon.Kind;
 import org.clusterwright.core.readers.CrmMon.Node;
 import org.clusterwright.core.readers.CrmMon.Resource;
-import org.clusterwright.core.readers.CrmMon;
 
-/** Reads one output of crm_mon, which "pcs status" and "crm status" pass on. Unknown lines are skipped. */
+/** Reads one output of crm_mon, which "pcs status" and "crm status" pass on. Unknown lines are counted. */
 final class PacemakerText {
 	private static final int MOST_NODES = 64;
 	private static final String NODES = "(?:Remote)?(Online|OFFLINE): \\[([^\\]]*)\\]?";
@@ -37,6 +38,12 @@ final class PacemakerText {
 			+ "(?: set)?: (\\S+?):?(?: \\[(\\S+)\\]:?)?( .*|)";
 	private static final String FENCING = "(?:reboot|off|turning off|fencing) of (\\S+) (?:by \\S+ )?(?:for \\S+ )?"
 			+ "(?:last )?(failed|pending|success)(?:ful)?(?: \\((?!a later)(.*?)\\))?(?:: \\w+=.*| at .*|)";
+	private static final String INSTANCES = "(" + ROLE + ")s?( \\(.*\\)|): \\[([^\\]]*).*";
+	private static final String BRIEF = "(\\d{1,6})(?:/(\\d{1,6}))? \\(([a-z]+:[^)]+)\\): ?Active(?: \\S+)?";
+	private static final String OWNER = "Node:? ([^ :]+)(?: \\(\\S+\\))?:";
+	private static final String COUNT = "(\\S+): migration-threshold=(\\d{1,9}) fail-count=(\\d{1,9}|INFINITY)\\b.*";
+	private static final String ATTRIBUTE = "(?:\\+ )?(\\S+) : ?(.*?)( : Connectivity is .*)?";
+	static final String BAN = "(\\S+) prevents (\\S+) from running (as \\w+ )?on (\\S+).*";
 	static final Pattern ONCE = Pattern.compile("Last updated:|Current DC:|Online: \\[|(?i)Full list of resources");
 	static final Pattern SIGN = Pattern.compile(String.join("|", "Current DC: \\w", NODES, NODE + "$", PRIMITIVE,
 			"(?:Clone|Master/Slave) Set: \\S+ \\[", "Failed Fencing Actions:$", FailedAction.SIGN.pattern()));
@@ -48,6 +55,8 @@ final class PacemakerText {
 	private final List<FailCount> counts = new ArrayList<>();
 	private final List<Fencing> fencings = new ArrayList<>();
 	private final Map<Object, String> quotes = new IdentityHashMap<>();
+	private final Listing listing = new Listing();
+	private final List<FailedAction> probes = new ArrayList<>();
 	private String countedNode = "";
 	private Resource parent;
 	private String parentFlags = "";
@@ -65,27 +74,55 @@ final class PacemakerText {
 					.ifPresent(match -> nodeAbove = Objects.toString(match.group(1), ""));
 			line.match(PARENT).ifPresent(match -> parent(line, match));
 			line.match(PRIMITIVE).ifPresent(match -> primitive(line, match));
-			line.match("(" + ROLE + ")s?( \\(.*\\)|): \\[([^\\]]*).*").filter(match -> parent != null)
-					.ifPresent(match -> words(match.group(3)).forEach(node -> instance(parent, parent.id(), "",
-							match.group(1) + " " + node + match.group(2), line)));
+			line.match(INSTANCES).filter(match -> parent != null).ifPresent(match -> instances(line, match));
+			line.match(BRIEF).ifPresent(match -> listing.count(parent == null ? "" : parent.id(), match));
+			line.match(ATTRIBUTE).ifPresent(match -> attribute(line, match));
 			line.match(FENCING).ifPresent(match -> fencings.add(quoted(new Fencing(match.group(1), "",
 					match.group(2), line.find("(a human)"),
 					line.find("(\\d{4}-[\\d-]{5} [\\d:.]+(?:Z| [+-][\\d:]+))"), Objects.toString(match.group(3), "")),
 					line)));
-			line.match("Node:? ([^ :]+)(?: \\(\\S+\\))?:").ifPresent(match -> countedNode = match.group(1));
-			line.match("(\\S+): migration-threshold=(\\d{1,9}) fail-count=(\\d{1,9})\\b.*")
-					.ifPresent(match -> counts.add(new FailCount(CrmMon.withoutNumber(match.group(1)), countedNode,
-							Long.parseLong(match.group(3)), Long.parseLong(match.group(2)))));
+			line.match(OWNER).ifPresent(match -> countedNode = match.group(1));
+			line.match(COUNT).ifPresent(match -> counts.add(new FailCount(CrmMon.withoutNumber(match.group(1)),
+					countedNode, match.group(3).equals("INFINITY") ? CrmMon.INFINITY : Long.parseLong(match.group(3)),
+					Long.parseLong(match.group(2)))));
+		}
+		listing.configured = Listing.number(Line.value(lines,
+				"(?i)(?:\\d+ nodes? and )?(\\d{1,6}) resource(?: instance)?s? configured.*"));
+		listing.disabled = Listing.number(Line.value(lines, "\\d.* configured\\W+(\\d{1,6}) (?:\\w+ )?DISABLED.*"));
+		listing.unread = UnreadLines.in(lines, line -> line.starts(FailedAction.SIGN) || Stream.of(NODES, NODE, PARENT,
+				PRIMITIVE, INSTANCES, BRIEF, FENCING, OWNER, COUNT, ATTRIBUTE, BAN)
+				.anyMatch(form -> line.match(form).isPresent()));
+	}
+
+	private void instances(Line line, MatchResult match) {
+		String probe = line.find("^Stopped \\(((?i)not installed|invalid parameter)\\)");
+		for (String node : words(match.group(3))) {
+			instance(parent, parent.id(), "", match.group(1) + " " + node + match.group(2), line);
+			if (!probe.isEmpty()) {
+				probes.add(new FailedAction(parent.id(), "monitor", node, true, probe, "", line.text()));
+			}
+		}
+	}
+
+	private void attribute(Line line, MatchResult match) {
+		if (nodes.containsKey(countedNode)) {
+			nodes.get(countedNode).attributes().put(match.group(1), match.group(2));
+		}
+		if (match.group(3) != null) {
+			int expected = Math.max(1, Listing.number(line.find("Expected=(\\d{1,9})")));
+			listing.pings.merge(match.group(1), expected, Math::max);
 		}
 	}
 
 	PacemakerStatus status() {
 		tops.values().forEach(this::spreadOverMembers);
-		List<FailedAction> failures = lines.stream().flatMap(line -> FailedAction.read(line).stream()).toList();
+		List<FailedAction> failures = Stream.concat(lines.stream().flatMap(line -> FailedAction.read(line).stream()),
+				probes.stream()).toList();
+		boolean hasCounts = !counts.isEmpty();
 		Set<Object> running = tops.values().stream().flatMap(top -> top.instances().stream())
 				.filter(one -> !one.isFailed()).map(one -> List.of(one.id(), one.nodes())).collect(Collectors.toSet());
 		// One failed start bars a node, unless start-failure-is-fatal is off, which only the fail counts would show.
-		failures.stream().filter(one -> countedNode.isEmpty() && one.task().equals("start")
+		failures.stream().filter(one -> !hasCounts && one.task().equals("start")
 				&& !running.contains(List.of(one.resource(), List.of(one.node()))))
 				.forEach(one -> counts.add(new FailCount(one.resource(), one.node(), 1, 1)));
 		String controller = Line.value(lines, "(Current DC: .*)");
@@ -95,9 +132,8 @@ final class PacemakerText {
 						"stonith-enabled", "" + !says("stonith-enabled=false")),
 				List.copyOf(nodes.values()), List.copyOf(tops.values()), failures.stream()
 						.map(one -> new CrmMon.Failure("", one.resource(), one.task(), one.node(), "")).toList(),
-				counts, Line.all(lines, "(\\S+) prevents (\\S+) from running on (\\S+).*").map(ban -> new CrmMon.Ban(
-						ban.group(1), ban.group(2), ban.group(3), -CrmMon.INFINITY, false)).toList(), fencings),
-				failures, lines, quotes);
+				counts, Line.all(lines, BAN).map(ban -> new CrmMon.Ban(ban.group(1), ban.group(2), ban.group(4),
+						-CrmMon.INFINITY, ban.group(3) != null)).toList(), fencings), failures, lines, quotes, listing);
 	}
 
 	/** Older versions break long entries, and so do mail programs. */
@@ -121,7 +157,7 @@ final class PacemakerText {
 		if (!flags.contains("offline") && !flags.contains("pending")) {
 			flags.add("online");
 		}
-		nodes.put(name, quoted(new Node(name, "", flags, false, Optional.empty(), Map.of()), line));
+		nodes.put(name, quoted(new Node(name, "", flags, false, Optional.empty(), new HashMap<>()), line));
 	}
 
 	private void parent(Line line, MatchResult match) {

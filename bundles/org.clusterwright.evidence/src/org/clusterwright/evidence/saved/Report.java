@@ -38,6 +38,7 @@ final class Report {
 		boolean isCauseShown;
 		String advice;
 		String afterRepair = "";
+		String wayBack = "";
 		List<String> lines;
 		final List<String> stopped = new ArrayList<>();
 		OptionalLong time = OptionalLong.empty();
@@ -65,6 +66,8 @@ final class Report {
 	/** By subject. */
 	final Map<String, String> summaries = new LinkedHashMap<>();
 	ShownState state = ShownState.NOTHING;
+	final List<String> unread = new ArrayList<>();
+	int unlisted;
 	private final LongStream.Builder times = LongStream.builder();
 
 	Draft add(Rank rank, String kind, String what, String advice, List<String> lines) {
@@ -119,9 +122,10 @@ final class Report {
 				draft.node, VisibleText.of(draft.what), VisibleText.of(draft.cause), draft.isCauseShown,
 				VisibleText.of(draft.advice), VisibleText.of(draft.afterRepair),
 				draft.lines.stream().distinct().limit(4).map(VisibleText::of).toList(), draft.time,
-				draft.rank == Rank.OVER, draft.stopped)).toList();
+				draft.rank == Rank.OVER && unread.isEmpty(), draft.stopped, VisibleText.of(draft.wayBack))).toList();
 		return summaries.isEmpty() ? Optional.empty() : Optional.of(new SavedStatus(name,
-				VisibleText.of(String.join("; ", summaries.values())), problems, times.build().max(), state));
+				VisibleText.of(String.join("; ", summaries.values())), problems, times.build().max(), state, unread,
+				unlisted));
 	}
 
 	static String names(Collection<String> names) {

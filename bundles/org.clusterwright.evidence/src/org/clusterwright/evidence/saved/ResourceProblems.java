@@ -12,16 +12,18 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+
 import org.clusterwright.core.readers.CrmMon;
 import org.clusterwright.core.state.NodeCondition;
-import org.clusterwright.core.state.ResourceState.Trait;
 import org.clusterwright.core.state.ResourceState;
+import org.clusterwright.core.state.ResourceState.Trait;
 import org.clusterwright.evidence.saved.Report.Draft;
 import org.clusterwright.evidence.saved.Report.Rank;
 
@@ -47,9 +49,13 @@ final class ResourceProblems {
 		standby = status.members(CrmMon.Node::isInStandby);
 	}
 
-	/** @param blocking the problem that can keep every resource from starting */
-	void find(Optional<Draft> blocking) {
+	/**
+	 * @param blocking    the problem that can keep every resource from starting
+	 * @param unreachable that of a network which no node reaches
+	 */
+	void find(Optional<Draft> blocking, Optional<Draft> unreachable) {
 		blocking.ifPresent(outages::add);
+		unreachable.ifPresent(outages::add);
 		status.failures.forEach(this::failed);
 		List<String> failed = status.ids(one -> one.is(Trait.FAILED) && !byResource.containsKey(one.id()));
 		if (!failed.isEmpty()) {
@@ -79,7 +85,9 @@ final class ResourceProblems {
 						"Run " + operate("enable", first) + ".", status.lines(one.id())).about(one.id(), "")
 						.cause(first + " is disabled, and comes before it in its group."));
 			} else if (one.isMissing()) {
-				stopped.add(one.id());
+				Optional<Draft> own = blocking.isPresent() || unreachable.isPresent() ? Optional.empty()
+						: new PlacementProblems(status, report).bannedEverywhere(one).or(() -> notInstalled(one));
+				own.ifPresentOrElse(draft -> groups.put(one.top(), draft), () -> stopped.add(one.id()));
 			}
 		}
 		behind.forEach((draft, ids) -> draft.what += " " + subject(ids, "waits", "wait") + " behind it in its group.");
@@ -94,7 +102,8 @@ final class ResourceProblems {
 		String task = all.stream().map(FailedAction::task).max(Comparator.comparing(TASKS::indexOf)).orElseThrow();
 		List<FailedAction> worst = all.stream().filter(failure -> failure.task().equals(task)).toList();
 		List<String> nodes = worst.stream().map(FailedAction::node).distinct().toList();
-		String deed = (task.equals("monitor") ? "failed its monitor" : task.endsWith("mote")
+		String deed = (worst.stream().allMatch(FailedAction::isProbe) ? "failed its probe"
+				: task.equals("monitor") ? "failed its monitor" : task.endsWith("mote")
 				? "could not be " + task + "d" : "could not " + task) + " on " + names(nodes);
 		ResourceState one = status.state.resources().get(id);
 		Draft draft = report.add(Rank.FAILED, task + "-failed", id + " " + deed + ".", "",
@@ -103,7 +112,8 @@ final class ResourceProblems {
 		draft.time = worst.stream().flatMapToLong(failure -> Line.time(failure.line()).stream()).min();
 		explain(draft, worst);
 		draft.advice = one != null && one.isFenceDevice() ? SavedStatus.checkDevice(id)
-				: draft.isCauseShown ? "Fix that."
+				: worst.stream().allMatch(FailedAction::isNotInstalled) ? SavedStatus.install(names(nodes))
+				: draft.isCauseShown ? "Find the reason for that on " + names(nodes) + "."
 				: "Read the agent's lines in the system log of " + names(nodes) + ", and fix what they name.";
 		draft.afterRepair = SavedStatus.cleanup(id);
 		if (one == null) {
@@ -127,11 +137,14 @@ final class ResourceProblems {
 		} else {
 			draft.what += one.running().contains("") ? " It runs now." : " It runs on " + names(one.running())
 					+ " now.";
-			List<String> barred = List.copyOf(one.barred());
+			Set<String> barred = barred(one, all);
 			draft.what += barred.isEmpty() ? "" : " It cannot run on " + names(barred) + " until it is cleaned up.";
 			draft.rank = !barred.isEmpty() || one.is(Trait.CLONED) && !one.running().containsAll(nodes) ? Rank.DEGRADED
 					: Rank.OVER;
 			return;
+		}
+		if (worst.stream().anyMatch(FailedAction::barsAllNodes) && !task.equals("stop")) {
+			fatal(draft, all, task.equals("start") && (one == null || !one.isFenceDevice()));
 		}
 		byResource.put(id, draft);
 		if (one != null && !one.isFenceDevice()) {
@@ -139,12 +152,43 @@ final class ResourceProblems {
 		}
 	}
 
+	/** An agent may rightly be missing where a constraint keeps its resource away. */
+	private Set<String> barred(ResourceState one, List<FailedAction> failures) {
+		Set<String> barred = new LinkedHashSet<>(one.barred());
+		List<String> banned = status.bans(one).stream().map(CrmMon.Ban::node).toList();
+		for (FailedAction failure : failures) {
+			if (failure.barsNode() && !one.running().contains(failure.node()) && !banned.contains(failure.node())) {
+				barred.add(failure.node());
+			}
+		}
+		return barred;
+	}
+
+	/** @param mayBan a ban does not help against a probe, which also runs on a banned node */
+	private void fatal(Draft draft, List<FailedAction> failures, boolean mayBan) {
+		draft.what += " " + SavedStatus.FATAL;
+		List<String> unfit = failures.stream().filter(one -> one.task().equals("start") || one.barsNode()
+				|| one.barsAllNodes()).map(FailedAction::node).distinct().toList();
+		if (mayBan && unfit.size() == 1 && !unfit.containsAll(status.members(node -> !node.isInStandby()))) {
+			draft.wayBack = SavedStatus.wayBack(draft.resource, draft.node);
+			draft.afterRepair = SavedStatus.liftBan(draft.resource);
+		}
+	}
+
+	/** Newer versions note such a probe beside the resource, and not among the failed actions. */
+	private Optional<Draft> notInstalled(ResourceState one) {
+		return status.lines(one.id()).stream().filter(line -> line.matches("(?i).*\\(not installed\\).*")).findFirst()
+				.map(line -> report.add(Rank.STOPPED, "stopped", one.id() + " runs nowhere.",
+						SavedStatus.install("each node") + " " + SavedStatus.cleanup(one.id()), List.of(line))
+						.about(one.id(), "").cause("A probe has found its agent, or what that needs, not installed."));
+	}
+
 	private static void explain(Draft draft, List<FailedAction> failures) {
 		String told = failures.stream().map(FailedAction::told).distinct().count() == 1 ? failures.getFirst().told()
 				: failures.stream().sorted(Comparator.comparing(failure -> !failure.showsCause())).limit(3)
 						.map(failure -> "On " + failure.node() + ", " + sentence(failure.told())
 								.replaceFirst("^The", "the")).collect(Collectors.joining(" "));
-		if (failures.stream().anyMatch(FailedAction::showsCause)) {
+		if (failures.stream().anyMatch(one -> one.showsCause() || one.isNotInstalled() && one.isProbe())) {
 			draft.cause(told);
 		} else {
 			draft.hint(sentence(told));
@@ -215,17 +259,11 @@ final class ResourceProblems {
 			draft.cause(ids.getFirst() + " is still starting on " + names(resources.getFirst().active()) + ".")
 					.advice = "Look again in a moment. If that lasts, read its log there.";
 		} else {
-			Set<String> tops = resources.stream().map(ResourceState::top).collect(Collectors.toSet());
-			Set<String> affected = status.monitor.resources().stream().filter(top -> tops.contains(top.id()))
-					.flatMap(top -> top.ids().stream()).collect(Collectors.toSet());
 			String facts = parts(part(ids.stream().filter(status.failures::containsKey).toList(), "failed earlier"),
 					part(standby, "in standby"), part(status.nodes(NodeCondition.STOPPED), "offline"),
 					part(status.ids(one -> one.is(Trait.DISABLED)), "disabled"),
-					names(status.monitor.bans().stream()
-							.filter(ban -> affected.contains(ban.resource()) && ban.score() <= -CrmMon.INFINITY
-									&& !ban.promotedOnly())
-							.map(ban -> ban.id() + " prevents " + ban.resource() + " from running on " + ban.node())
-							.toList()),
+					names(resources.stream().flatMap(one -> status.bans(one).stream()).map(PacemakerStatus::line)
+							.distinct().toList()),
 					Line.value(status.lines, "(?i)(?:WARNING: )?(no stonith devices and stonith-enabled.*)"));
 			draft.cause += facts.isEmpty() ? "" : " It may matter: " + facts + ".";
 		}

@@ -19,9 +19,15 @@ import org.clusterwright.formats.ShellWords;
  * @param problems the worst and most causal first, those that are over last
  * @param time     when the newest output was made
  * @param state    as the newest output shows it
+ * @param unread   the lines within Pacemaker's status that were not understood
+ * @param unlisted how many enabled instances of resources the newest output counts, but does not list
  */
 public record SavedStatus(String name, String summary, List<Problem> problems, OptionalLong time,
-		ShownState state) {
+		ShownState state, List<String> unread, int unlisted) {
+	public static final String FATAL = "After the result \"not configured\", Pacemaker starts it on no node, not even "
+			+ "a healthy one, until it is cleaned up.";
+	public static final String LAST_NODE = "Do not fence it or cut its power: a repair and a cleanup bring the "
+			+ "services back.";
 	private static final int MOST_LINES_BEFORE = 60;
 	/** Status output has one of these, and most other files can be refused without splitting them. */
 	private static final List<String> WORDS = List.of("DC:", "Online", "OFFLINE", "Node", "(ocf:", "(stonith:", "(lsb:",
@@ -29,7 +35,7 @@ public record SavedStatus(String name, String summary, List<Problem> problems, O
 			"LINK ID", "victim", "cluster", "CIB", "CMAN", "cman", "not initialize", "cs:", "role:", "crm_mon");
 	private static final Pattern DOCUMENT = Pattern.compile("\\A#!|\\x00|<(?:html|para|screen|pre)\\b|\"\"\""
 			+ "|(?m)^(?:\\.(?:TH|SH) |\\.\\. \\w|SYNOPSIS$|\\[source|Transition Summary:)");
-	private static final Pattern LOG_LINE = Pattern.compile("\\[?(?:\\w{3} \\d+ |[\\d/-]{10}[T _])\\d\\d:\\d\\d:");
+	static final Pattern LOG_LINE = Pattern.compile("\\[?(?:\\w{3} \\d+ |[\\d/-]{10}[T _])\\d\\d:\\d\\d:");
 
 	/**
 	 * @param kind     the word that a verdict on logs would have, such as {@code start-failed}
@@ -39,13 +45,23 @@ public record SavedStatus(String name, String summary, List<Problem> problems, O
 	 * @param time     of the failure, if the output has it
 	 * @param isOver   the output also shows that the cluster has recovered from it
 	 * @param stopped  the resources that run nowhere, and have no problem but this one
+	 * @param wayBack  what brings the service back before the repair; may be empty
 	 */
 	public record Problem(String kind, String resource, String node, String what, String cause, boolean isCauseShown,
 			String advice, String afterRepair, List<String> lines, OptionalLong time, boolean isOver,
-			List<String> stopped) {
+			List<String> stopped, String wayBack) {
 		/** With a better first step, if the advice begins with a repair. */
 		public String advice(Optional<String> repair) {
-			return afterRepair.isEmpty() ? advice : repair.orElse(advice) + " " + afterRepair;
+			return afterRepair.isEmpty() ? advice : (wayBack + " " + repair.orElse(advice) + " " + afterRepair).strip();
+		}
+
+		/** The one that failed, if the problem is a failed action. */
+		public String action() {
+			return kind.replace("-failed", "");
+		}
+
+		public boolean quotesBan() {
+			return lines.stream().anyMatch(line -> line.matches(PacemakerText.BAN));
 		}
 	}
 
@@ -88,5 +104,23 @@ public record SavedStatus(String name, String summary, List<Problem> problems, O
 	/** The repair of a failed fence device. crm_resource cannot run its agent. */
 	public static String checkDevice(String id) {
 		return "Check the device's power, network and login, and test it with " + operate("check-fencing", id) + ".";
+	}
+
+	/** After a fatal start. A cleanup alone would try the same node again. */
+	public static String wayBack(String id, String node) {
+		String resource = " -r " + ShellWords.quote(id);
+		return "To get it back at once, if only " + node + " has the fault, run " + operate("ban", id, node)
+				+ " and then " + operate("cleanup", id) + "; or on a node \"crm_resource --ban" + resource + " -N "
+				+ ShellWords.quote(node) + "\" and \"crm_resource --cleanup" + resource + "\".";
+	}
+
+	/** The advice that follows {@link #wayBack} and the repair. */
+	public static String liftBan(String id) {
+		return "After the repair, lift the ban with " + operate("clear", id) + ".";
+	}
+
+	/** The repair after the result "not installed". */
+	public static String install(String nodes) {
+		return "Install what is missing on " + nodes + ", unless it is never meant to run there.";
 	}
 }

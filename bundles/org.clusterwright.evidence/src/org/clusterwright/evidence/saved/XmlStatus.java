@@ -15,6 +15,9 @@ final class XmlStatus {
 	static final Pattern SIGN = Pattern.compile("(?:<\\?xml[^>]{0,80}> ?)?"
 			+ "<(crm_mon|clustat|pacemaker-result(?=[^>]{0,200}crm_mon)) (?:api-)?version=");
 
+	private static final Pattern PING = Pattern
+			.compile("<attribute name=\"([^\"]*)\" value=\"[^\"]*\" expected=\"(\\d{1,9})\"");
+
 	final List<PacemakerStatus> statuses = new ArrayList<>();
 	/** Errors, and the rows of clustat. */
 	final List<String> lines = new ArrayList<>();
@@ -27,7 +30,7 @@ final class XmlStatus {
 			Optional<CrmMon> monitor = CrmMon.read(xml.text());
 			Optional<Clustat> clustat = Clustat.readEvenWithoutServices(xml.text());
 			monitor.ifPresent(read -> statuses.add(new PacemakerStatus(read,
-					xml.find("<last_update time=\"([^\"]*)"))));
+					xml.find("<last_update time=\"([^\"]*)"), listing(xml))));
 			clustat.ifPresent(this::rows);
 			lines.add(xml.find("<error>([^<]*)"));
 			if (monitor.isEmpty() && clustat.isEmpty() && !Membership.SIGN.matcher(lines.getLast()).lookingAt()) {
@@ -45,5 +48,13 @@ final class XmlStatus {
 				+ (node.hasRgmanager() ? ", rgmanager" : "")));
 		clustat.groups().forEach(group -> lines.add(group.id() + " " + group.owner().orElse("(none)") + " "
 				+ group.word() + (group.isFrozen() ? " [Z]" : "")));
+	}
+
+	private static Listing listing(Line xml) {
+		Listing listing = new Listing();
+		listing.configured = Listing.number(xml.find("<resources_configured number=\"(\\d{1,6})\""));
+		PING.matcher(xml.text()).results()
+				.forEach(ping -> listing.pings.put(ping.group(1), Math.max(1, Listing.number(ping.group(2)))));
+		return listing;
 	}
 }

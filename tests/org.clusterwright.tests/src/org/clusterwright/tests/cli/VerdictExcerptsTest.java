@@ -102,4 +102,12 @@ class VerdictExcerptsTest {
 			assertTrue(answer.contains(passage), passage + " in " + answer);
 		}
 	}
+
+	@Test
+	void jsonCountsWhatAStatusLeavesOpen() throws IOException {
+		Path status = Files.writeString(directory.resolve("status"), "3 resource instances configured\n"
+				+ "Online: [ a b ]\nip (ocf:heartbeat:IPaddr2): Started a\nmq (systemd:mq): Dozing\n");
+		String json = CommandLine.run("logs", "--events", "--json", status.toString()).out();
+		assertTrue(json.contains("\"unreadStatusLines\":1,\"unlistedInstances\":2"), json);
+	}
 }
