@@ -47,9 +47,11 @@ class Trials:
         return done.stderr, json.loads(client.communicate()[0] or "{}")
 
     def failed_start(self, service: str, since: float) -> float:
+        """With the stop that Pacemaker has to run after it."""
         log = self.lab.on(STANDBY, f"journalctl -o short-unix -t pacemaker-controld --since @{since:.0f}")
-        times = re.findall(rf"(?m)^(\S+) .* of start operation for (?:{PRIMITIVES[service]}) on", log)
-        return float(times[-1]) - float(times[-2]) if len(times) > 1 else 0
+        failed = re.findall(rf"Result of start operation for ({PRIMITIVES[service]}) on \S+ (?!ok)", log)
+        times = re.findall(rf"(?m)^(\S+) .* of (?:start|stop) operation for {failed[0]} on", log) if failed else [0]
+        return float(times[-1]) - float(times[0])
 
     def fail(self, command: str, fault: Fault) -> None:
         services = tuple(PRIMITIVES) if command in ("standby", "update") else (fault.service,)

@@ -60,6 +60,11 @@ record FailedArrival(CrmMon.Failure failure, CrmMon.Resource top) {
 		return failure.node();
 	}
 
+	/** Exit code 6 is "not configured". */
+	boolean closesAllNodes() {
+		return "6".equals(failure.attributes().get("exitcode")) || lacksAgent();
+	}
+
 	/** Pacemaker then also fails the stop, although nothing has run. */
 	boolean lacksAgent() {
 		return "Not installed".equals(failure.attributes().get("status"));

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+
 import org.clusterwright.apply.cib.CibElement;
 import org.clusterwright.apply.guard.DrbdCopies;
 import org.clusterwright.apply.nodes.Scripts;
@@ -11,6 +12,7 @@ import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.Forecast;
 import org.clusterwright.apply.step.Risk;
 import org.clusterwright.apply.step.StepBuilder;
+import org.clusterwright.model.text.CibValues;
 import org.clusterwright.model.text.WordList;
 
 /** Starts the cluster without some of its nodes. Those may be running behind a broken link, with newer data. */
@@ -52,7 +54,7 @@ public record OverrideQuorum(Forecast forecast, List<String> nodes, List<String>
 				.anyMatch(value -> !CibElement.isTrue(value))) {
 			return Optional.of("Pacemaker does not fence first");
 		}
-		return Fencing.property(cib, "stonith-watchdog-timeout").filter(value -> value.matches(".*[1-9].*"))
+		return Fencing.property(cib, "stonith-watchdog-timeout").filter(CibValues::mayWaitForWatchdog)
 				.map(value -> "Fencing by watchdog only waits, and nodes that have quorum do not reset");
 	}
 

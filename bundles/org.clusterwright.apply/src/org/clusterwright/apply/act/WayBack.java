@@ -12,6 +12,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 
 import org.clusterwright.apply.cib.ClusterMonitor;
 import org.clusterwright.apply.nodes.Refusal;
@@ -149,7 +150,8 @@ final class WayBack {
 	private void await() throws IOException {
 		long deadline = site.nanoTime() + PROMOTION.toNanos();
 		while (true) {
-			for (int look = 0; look < QUICK_LOOKS && !clearStopped(); look++) {
+			// A cleanup interrupts the transition, so one that the service does not wait for comes last.
+			for (int look = 0; look < QUICK_LOOKS && !clearStopped(FailedArrival::closesAllNodes); look++) {
 				site.pause(PAUSE);
 				note(witnesses.look());
 			}
@@ -157,7 +159,7 @@ final class WayBack {
 			Set<String> watched = FailedArrival.watched(before, now);
 			failed.values().forEach(one -> watched.remove(one.id()));
 			note(witnesses.settle(watched));
-			clearStopped();
+			clearStopped(one -> true);
 			if (cleared.size() > done || !FailedArrival.watched(before, now).containsAll(watched)) {
 				continue;
 			} else if (!awaitsPromotion() || site.nanoTime() - deadline > 0) {
@@ -178,11 +180,11 @@ final class WayBack {
 	 *
 	 * @return whether no failure is left that may still be cleared
 	 */
-	private boolean clearStopped() throws IOException {
+	private boolean clearStopped(Predicate<FailedArrival> isDue) throws IOException {
 		keepOff();
 		boolean isDone = true;
 		for (FailedArrival one : FailedArrival.between(before, now)) {
-			if (one.keepsItsFailure() || now.lostSince(before).contains(one.uname())) {
+			if (!isDue.test(one) || one.keepsItsFailure() || now.lostSince(before).contains(one.uname())) {
 				continue;
 			}
 			boolean hasNeverRun = one.lacksAgent() && one.failure().task().equals("stop");

@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 
 import org.clusterwright.model.cib.CibOwnership;
 import org.clusterwright.model.cib.ValueOwner;
+import org.clusterwright.model.constraints.Scores;
 
 /** Changes to a whole CIB. Each returns a new one. */
 public final class CibEdits {
@@ -116,7 +117,7 @@ public final class CibEdits {
 	public static boolean isBanned(CibElement cib, String resource, String uname) {
 		return cib.configuration().section("constraints").children("rsc_location").anyMatch(location -> location
 				.get("rsc").equals(resource) && location.get("node").equals(uname) && location.get("role").isEmpty()
-				&& location.get("score").equals("-INFINITY")
+				&& Scores.parse(location.get("score")) == -Scores.INFINITY
 				&& CibOwnership.ofConstraint(location.id()) == ValueOwner.DESIGN);
 	}
 

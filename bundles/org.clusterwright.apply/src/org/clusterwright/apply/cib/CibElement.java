@@ -14,11 +14,14 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 import org.clusterwright.formats.ReadResult;
+import org.clusterwright.formats.cib.StoredCib;
 import org.clusterwright.formats.xml.XmlParser;
 import org.clusterwright.formats.xml.XmlTree;
 import org.clusterwright.model.cib.CibOwnership;
 import org.clusterwright.model.cib.PairPlace;
 import org.clusterwright.model.cib.ValueOwner;
+import org.clusterwright.model.constraints.ResourceGraph;
+import org.clusterwright.model.text.CibValues;
 import org.clusterwright.model.text.XmlEscape;
 
 /** An element of a CIB, to be edited in place. */
@@ -203,6 +206,11 @@ public final class CibElement {
 		return copy;
 	}
 
+	/** The meaning of a whole CIB's configuration. */
+	public ResourceGraph graph() {
+		return StoredCib.read("<cib>" + configuration().xml() + "</cib>").orElseThrow();
+	}
+
 	public boolean isResource() {
 		return RESOURCES.contains(tag);
 	}
@@ -252,7 +260,7 @@ public final class CibElement {
 
 	/** Whether Pacemaker reads a value as true. */
 	public static boolean isTrue(String value) {
-		return value.matches("(?i)true|on|yes|y|1");
+		return CibValues.isTrue(value);
 	}
 
 	/** The start tag alone. */

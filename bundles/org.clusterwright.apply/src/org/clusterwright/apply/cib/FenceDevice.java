@@ -5,27 +5,21 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
-/** A fence device of a CIB, read as Pacemaker's fencer reads it. Nodes have the cluster's names. */
+import org.clusterwright.model.fencing.StonithDevice;
+
+/** How the fencer would call a device's agent. Nodes have the cluster's names. */
 public final class FenceDevice {
-	/** An entry of pcmk_host_map. A backslash protects the next character. */
-	private static final Pattern MAPPING = Pattern.compile("([^\\s;:=]+)[:=]((?:\\\\.|[^\\s;])++)");
-
+	private final StonithDevice device;
 	private final String id;
 	private final String agent;
-	private final Map<String, String> parameters = new TreeMap<>();
-	private final Map<String, String> hostMap = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+	private final Map<String, String> parameters;
 
-	/** @param ids the elements of its CIB, among which is its template if it has one */
-	public FenceDevice(CibElement primitive, Map<String, CibElement> ids) {
-		CibElement template = ids.getOrDefault(primitive.get("template"), primitive);
-		id = primitive.id();
-		agent = template.get("type");
-		Stream.of(primitive, template).flatMap(owner -> owner.pairs("instance_attributes"))
-				.forEach(pair -> parameters.putIfAbsent(pair.get("name"), pair.get("value")));
-		MAPPING.matcher(parameters.getOrDefault("pcmk_host_map", "")).results()
-				.forEach(entry -> hostMap.put(entry.group(1), entry.group(2).replace("\\", "")));
+	public FenceDevice(StonithDevice device) {
+		this.device = device;
+		id = device.id();
+		agent = device.agent();
+		parameters = device.parameters();
 	}
 
 	public String id() {
@@ -56,7 +50,7 @@ public final class FenceDevice {
 
 	/** If it does not, the fencer asks the device whom it can fence. */
 	boolean namesTargets() {
-		return !hostMap.isEmpty() || !parameters.getOrDefault("pcmk_host_list", "").isBlank();
+		return !device.listed().isEmpty();
 	}
 
 	/** The option that tells the agent which machine is meant. Empty if there is none. */
@@ -71,12 +65,11 @@ public final class FenceDevice {
 	 * are kept apart.
 	 */
 	public List<String> plugs(String node) {
-		String[] listed = parameters.getOrDefault("pcmk_host_list", "").split("[\\s,;]+");
-		if (namesTargets() && !hostMap.containsKey(node) && Stream.of(listed).noneMatch(node::equalsIgnoreCase)) {
+		if (!device.isFor(node) || device.isAsked() && namesTargets() && !device.lists(node)) {
 			return List.of();
 		}
 		return List.of(plugOption().map(parameters::get).filter(fixed -> !fixed.equalsIgnoreCase("dynamic"))
-				.orElse(hostMap.getOrDefault(node, node))
+				.orElse(device.plug(node).orElse(node))
 				.split(Pattern.quote(parameters.getOrDefault("plug_separator", ","))));
 	}
 

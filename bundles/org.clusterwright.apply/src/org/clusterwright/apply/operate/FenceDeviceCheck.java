@@ -6,12 +6,10 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
-import org.clusterwright.apply.cib.CibElement;
 import org.clusterwright.apply.cib.FenceDevice;
 import org.clusterwright.apply.cib.FenceQuery;
 import org.clusterwright.apply.nodes.Refusal;
@@ -20,6 +18,9 @@ import org.clusterwright.apply.nodes.Scripts;
 import org.clusterwright.apply.operate.ResourceList.Mark;
 import org.clusterwright.apply.operate.ResourceList.Node;
 import org.clusterwright.apply.operate.ResourceList.Resource;
+import org.clusterwright.model.constraints.ResourceGraph;
+import org.clusterwright.model.fencing.FenceEffect;
+import org.clusterwright.model.placement.FenceUsers;
 
 /** Asks each fence device from each node that may use it. Nothing is switched. */
 final class FenceDeviceCheck {
@@ -48,6 +49,9 @@ final class FenceDeviceCheck {
 			unchecked.add("Fencing is turned off (stonith-enabled=false), so no device is ever used.");
 		}
 		addAll(found, device -> true, draft.speakers());
+		if (draft.request.subject().isEmpty()) {
+			addUnfencedNodes();
+		}
 		questions.forEach(question -> draft.questions
 				.add(new ActionPlan.Step(question.node(), question.query().commands(question.isFirst()))));
 		unchecked.forEach(questions.isEmpty() ? why -> draft.refusals.put(why, RefusalCode.FENCING)
@@ -71,18 +75,35 @@ final class FenceDeviceCheck {
 	}
 
 	private void addAll(List<Resource> found, Predicate<FenceDevice> isWanted, List<String> askers) throws Refusal {
-		CibElement configuration = draft.cib().configuration();
-		List<CibElement> bans = configuration.all("rsc_location")
-				.filter(constraint -> constraint.get("score").equals("-INFINITY")).toList();
-		Map<String, CibElement> ids = configuration.byId();
-		for (Resource device : found) {
-			List<String> users = askers.stream().filter(node -> bans.stream()
-					.noneMatch(ban -> ban.get("rsc").equals(device.id())
-							&& draft.planned.called(ban.get("node")).equals(node))).toList();
-			if (device.is(Mark.DISABLED) || !ids.containsKey(device.id())) {
-				unchecked.add(device.id() + " is disabled, so it is never used.");
-			} else if (isWanted.test(new FenceDevice(ids.get(device.id()), ids))) {
-				add(new FenceDevice(ids.get(device.id()), ids), users, draft.list());
+		ResourceGraph cib = draft.cib().graph();
+		FenceUsers allowed = new FenceUsers(cib);
+		ResourceList list = draft.list();
+		for (Resource resource : found) {
+			List<String> users = askers.stream()
+					.filter(node -> allowed.mayUse(list.node(node).map(Node::uname).orElse(node), resource.id()))
+					.toList();
+			Optional<FenceDevice> device = cib.fencing().device(resource.id()).map(FenceDevice::new);
+			if (resource.is(Mark.DISABLED) || device.isEmpty()) {
+				unchecked.add(resource.id() + " is disabled, so it is never used.");
+			} else if (isWanted.test(device.get())) {
+				add(device.get(), users, list);
+			}
+		}
+	}
+
+	/** Devices that all answer are no good news if none of them is for a node. */
+	private void addUnfencedNodes() throws Refusal {
+		ResourceGraph cib = draft.cib().graph();
+		FenceUsers allowed = new FenceUsers(cib);
+		List<Node> members = draft.design.nodeNames().stream().flatMap(name -> draft.before().node(name).stream())
+				.toList();
+		for (Node node : members.size() > 1 ? members : List.<Node>of()) {
+			FenceEffect effect = cib.fencing().effect(node.uname(), allowed.ways(node.uname()));
+			if (effect == FenceEffect.UNKNOWN) {
+				draft.warnings.add("Not checked: whether the devices of " + node.name() + " really fence it.");
+			} else if (effect == FenceEffect.PRETENDED
+					|| effect == FenceEffect.NONE && !cib.fencing().waitsForWatchdog(node.uname())) {
+				unchecked.add("No device would really fence " + node.name() + ".");
 			}
 		}
 	}

@@ -14,7 +14,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import org.clusterwright.apply.act.CibPush;
-import org.clusterwright.apply.cib.CibElement;
 import org.clusterwright.apply.cib.FenceDevice;
 import org.clusterwright.apply.cib.FenceQuery;
 import org.clusterwright.apply.nodes.Scripts;
@@ -27,6 +26,10 @@ import org.clusterwright.apply.step.StepBuilder;
 import org.clusterwright.apply.step.StepKind;
 import org.clusterwright.core.readers.CrmMon;
 import org.clusterwright.formats.ShellWords;
+import org.clusterwright.model.constraints.ResourceGraph;
+import org.clusterwright.model.fencing.FenceWays;
+import org.clusterwright.model.fencing.StonithDevice;
+import org.clusterwright.model.placement.FenceUsers;
 import org.clusterwright.model.text.WordList;
 
 /** Checks the fence devices, as the design has them. A device that the change removes need not answer. */
@@ -45,26 +48,26 @@ public final class FenceSteps {
 	public FenceSteps(Draft draft, LiveCib cib) {
 		this.draft = draft;
 		keepsHosts = cib.isAsFound();
-		Map<String, CibElement> live = cib.live().configuration().byId();
-		Map<String, CibElement> designed = cib.design().configuration().byId();
+		FenceWays live = cib.live().graph().fencing();
+		ResourceGraph designed = cib.design().graph();
+		FenceUsers allowed = new FenceUsers(designed);
 		// A new device may need a package, a network or a node that is not there yet.
 		boolean isReady = draft.newNodes().isEmpty() && !draft.state().hasMark(Marks.STOPPED)
 				&& draft.files(FileSteps::isReadAtBoot).isEmpty()
 				&& draft.members().stream().allMatch(node -> NodeSetup.missingPackages(draft, node).isEmpty());
-		for (CibElement primitive : cib.design().configuration().all("primitive").filter(CibElement::isFenceDevice)
-				.filter(this::canAnswer).toList()) {
-			FenceDevice device = new FenceDevice(primitive, designed);
+		for (StonithDevice registered : designed.fencing().devices().stream().filter(this::canAnswer).toList()) {
+			FenceDevice device = new FenceDevice(registered);
 			if (isLeftOut(device)) {
 				continue;
 			}
-			List<String> users = users(primitive, cib.design());
+			List<String> users = users(device, allowed);
 			if (users.isEmpty() && !draft.absentNodes().isEmpty()) {
 				// Only a node that is away would use it.
 				continue;
 			}
 			users.forEach(user -> usable.computeIfAbsent(user, key -> new ArrayList<>()).add(device));
 			Optional<String> asker = users.stream().filter(this::hasJoined).findFirst();
-			Optional<FenceDevice> old = Optional.ofNullable(live.get(device.id())).map(e -> new FenceDevice(e, live));
+			Optional<FenceDevice> old = live.device(device.id()).map(FenceDevice::new);
 			if (asker.isPresent() && old.isPresent() && old.get().agent().equals(device.agent()) && options(device,
 					hosts(asker.get(), true)).equals(options(old.get(), hosts(asker.get(), false)))) {
 				early.add(query(device, old, List.of(asker.get())));
@@ -87,17 +90,12 @@ public final class FenceSteps {
 				&& !draft.state().hasMark(Marks.STOPPED);
 	}
 
-	private boolean canAnswer(CibElement device) {
-		return !CibPush.isDisabled(device) && (!draft.isSimulated() || device.get("type")
-				.matches("fence_(ipmilan|apc)"));
+	private boolean canAnswer(StonithDevice device) {
+		return !device.isDisabled() && (!draft.isSimulated() || device.agent().matches("fence_(ipmilan|apc)"));
 	}
 
-	/** The nodes that are not banned from running it. */
-	private List<String> users(CibElement device, CibElement cib) {
-		Set<String> banned = cib.configuration().all("rsc_location")
-				.filter(c -> c.get("rsc").equals(device.id()) && c.get("score").equals("-INFINITY"))
-				.map(c -> c.get("node")).collect(Collectors.toSet());
-		return draft.cluster().nodes().stream().filter(node -> !banned.contains(node.uname().value()))
+	private List<String> users(FenceDevice device, FenceUsers allowed) {
+		return draft.cluster().nodes().stream().filter(node -> allowed.mayUse(node.uname().value(), device.id()))
 				.map(node -> node.name().value()).filter(draft.nodes()::contains).toList();
 	}
 

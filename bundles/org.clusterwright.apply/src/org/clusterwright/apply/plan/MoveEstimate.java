@@ -7,6 +7,7 @@ import java.util.stream.Stream;
 
 import org.clusterwright.apply.cib.CibDifference;
 import org.clusterwright.apply.cib.CibElement;
+import org.clusterwright.model.constraints.Scores;
 
 /** Whether loading a CIB may move what runs, for a plan that has no cluster to simulate it on. In doubt it may. */
 final class MoveEstimate {
@@ -90,7 +91,7 @@ final class MoveEstimate {
 	}
 
 	private static boolean isPositive(String score) {
-		return score.matches("\\+?([1-9]\\d*|INFINITY)");
+		return Scores.parse(score) > 0;
 	}
 
 	private Stream<CibElement> locations(CibElement resource) {

@@ -9,6 +9,7 @@ import java.util.Optional;
 import org.clusterwright.apply.cib.CibElement;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.Forecast;
+import org.clusterwright.model.constraints.Scores;
 
 /** Where resources are, after the steps so far. A procedure cannot ask, and has its reader use the first node. */
 record ServiceNodes(Forecast forecast) {
@@ -30,7 +31,7 @@ record ServiceNodes(Forecast forecast) {
 		Map<String, CibElement> ids = configuration.byId();
 		List<String> nodes = new ArrayList<>(running(primitives(ids.get(id))));
 		for (CibElement tie : configuration.all("rsc_colocation").toList()) {
-			if (tie.get("rsc").equals(id) && tie.get("score").matches("\\+?INFINITY")) {
+			if (tie.get("rsc").equals(id) && Scores.parse(tie.get("score")) == Scores.INFINITY) {
 				List<String> primaries = primitives(ids.get(tie.get("with-rsc")));
 				nodes.addAll(isWithPromoted(tie) ? promoted(primaries) : running(primaries));
 			}

@@ -64,9 +64,7 @@ public final class FenceEdits {
 	/** Whether each node has its own device of this agent. */
 	public static boolean isOfBmc(Cluster cluster, String agent) {
 		return MANAGEMENT.stream().anyMatch(agent.replaceFirst("^fence_", "")::startsWith)
-				|| AgentNeeds.facts(agent, "through").isEmpty()
-						&& Stacks.catalog(cluster).fenceAgents().of(agent).filter(FenceAgent::isOfOneMachine)
-						.isPresent();
+				|| AgentNeeds.fencesThrough(agent, "bmc");
 	}
 
 	private static boolean isPdu(String agent) {

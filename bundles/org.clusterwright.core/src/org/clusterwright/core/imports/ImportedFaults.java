@@ -10,7 +10,6 @@ import java.util.stream.Stream;
 import org.clusterwright.core.imports.SavedConfiguration.Fault;
 import org.clusterwright.formats.imports.FoundFile;
 import org.clusterwright.formats.imports.ImportNote;
-import org.clusterwright.model.config.CibView;
 import org.clusterwright.model.effective.AddressOwners;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
@@ -21,6 +20,7 @@ import org.clusterwright.model.findings.FindingTexts;
 import org.clusterwright.model.findings.Place;
 import org.clusterwright.model.findings.Severity;
 import org.clusterwright.model.stack.pacemaker.CibTree;
+import org.clusterwright.model.text.CibValues;
 import org.clusterwright.model.text.WordList;
 
 /**
@@ -28,7 +28,6 @@ import org.clusterwright.model.text.WordList;
  * defaults, and has a node for every machine, so each problem needs a whole file that shows it.
  */
 final class ImportedFaults {
-	private static final String FALSE = "(?i)false|no?|off|0";
 	private static final Pattern KEEPS_QUORUM = Pattern.compile("(?m)^[^#\\n]*?(?:(?:two_node|auto_tie_breaker"
 			+ "|expected_votes)\\W++1\\b|\\bdevice\\s*+\\{|<quorumd)");
 
@@ -122,28 +121,23 @@ final class ImportedFaults {
 
 	private Optional<String> fencingSwitch() {
 		return Stream.of("fencing-enabled", "stonith-enabled").filter(key -> !property(key).isEmpty()).findFirst()
-				.filter(key -> property(key).matches(FALSE) && listed.size() != 1);
+				.filter(key -> CibValues.isFalse(property(key)) && listed.size() != 1);
 	}
 
 	private Optional<Fault> unfenced() {
+		// Whether the watchdog is enough depends on the votes, which these files may not show.
+		if (cman.isEmpty() && cib.isPresent() && cluster.nodes().stream()
+				.allMatch(node -> CibTree.graph(cluster).fencing().waitsForWatchdog(node.uname().value()))) {
+			return Optional.empty();
+		}
 		return cman.or(() -> cib).flatMap(file -> {
 			List<String> nodes = imported.findings().stream().filter(finding -> finding.code() == Code.NOT_FENCED)
 					.map(finding -> finding.args().getFirst())
-					.filter(node -> mentions(file, node) && (cman.isPresent() || !mayBeFenced(node))).toList();
+					.filter(node -> mentions(file, node)).toList();
 			return nodes.isEmpty() ? Optional.empty() : Optional.of(new Fault(Code.NOT_FENCED.id(),
 					"No fence device is set up to fence " + WordList.of(nodes)
 							+ ". When such a node is lost, recovery waits for an administrator.", file.name()));
 		});
-	}
-
-	/** Pacemaker ignores the case of names, may ask a device for its nodes, and may rely on the watchdog. */
-	private boolean mayBeFenced(String name) {
-		String uname = cluster.nodes().stream().filter(node -> node.name().value().equals(name)).findFirst()
-				.map(node -> node.uname().value()).orElse(name);
-		return !(property("stonith-watchdog-timeout") + property("fencing-watchdog-timeout")).matches("0*s?")
-				|| CibTree.view(cluster).fenceDevices().stream().anyMatch(device -> CibView.targets(device).keySet()
-						.stream().anyMatch(target -> target.equalsIgnoreCase(uname) && !target.equals(uname))
-						|| !CibView.parameter(device, "pcmk_host_check").orElse("static-list").equals("static-list"));
 	}
 
 	private String property(String key) {

@@ -14,6 +14,7 @@ import org.clusterwright.dsl.ide.ClusterLanguage;
 import org.clusterwright.formats.cibtext.CibText;
 import org.clusterwright.formats.imports.FoundFile;
 import org.clusterwright.formats.stacks.NativeFormats;
+import org.clusterwright.model.constraints.Scores;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.findings.Finding;
 import org.clusterwright.model.stack.Stacks;
@@ -113,7 +114,7 @@ public final class SavedConfiguration {
 	public List<String> bans(String resource) {
 		return Stacks.resources(cluster).stream().flatMap(graph -> graph.cib().section("constraints").stream())
 				.filter(ban -> ban.value("rsc").equals(Optional.of(resource))
-						&& ban.value("score").equals(Optional.of("-INFINITY"))
+						&& Scores.parse(ban.value("score").orElse("")) == -Scores.INFINITY
 						&& ban.value("role").orElse("Started").equals("Started"))
 				.flatMap(ban -> ban.value("node").stream()).toList();
 	}

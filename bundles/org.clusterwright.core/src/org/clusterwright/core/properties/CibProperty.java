@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
-import java.util.regex.Pattern;
+
 import org.clusterwright.core.edits.CibResourceEdits;
 import org.clusterwright.core.edits.CibSlot;
 import org.clusterwright.core.edits.OperationSlot;
@@ -25,6 +25,7 @@ import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.Origin;
 import org.clusterwright.model.findings.Code;
+import org.clusterwright.model.text.CibValues;
 import org.eclipse.emf.ecore.EObject;
 import org.eclipse.emf.ecore.util.EcoreUtil;
 
@@ -37,8 +38,6 @@ import org.eclipse.emf.ecore.util.EcoreUtil;
  */
 public record CibProperty(CibSlot slot, String scope, Parameter parameter, Optional<Effective<String>> value)
 		implements Property {
-	private static final Pattern TIME = Pattern
-			.compile("(?i)-?[0-9]+ ?(ms|msec|us|usec|s|sec|m|min|h|hr)?|P[0-9T]\\w+");
 
 	@Override
 	public Optional<String> written(EObject owner) {
@@ -83,7 +82,7 @@ public record CibProperty(CibSlot slot, String scope, Parameter parameter, Optio
 
 	static Optional<String> complaint(Parameter parameter, String text) {
 		if (parameter.type().equals("time") && !parameter.name().equals("pcmk_delay_base")
-				&& !TIME.matcher(text).matches()) {
+				&& CibValues.millis(text.replaceFirst("^-", "")).isEmpty()) {
 			return Optional.of("'" + text + "' is not a time. Type one like 90s or 2min.");
 		}
 		if (parameter.type().equals("score") && !text.matches("[+-]?([0-9]+|INFINITY)")) {

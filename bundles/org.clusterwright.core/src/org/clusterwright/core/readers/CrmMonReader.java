@@ -11,6 +11,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+
 import org.clusterwright.core.readers.CrmMon.Ban;
 import org.clusterwright.core.readers.CrmMon.FailCount;
 import org.clusterwright.core.readers.CrmMon.Failure;
@@ -22,6 +23,7 @@ import org.clusterwright.core.readers.CrmMon.Resource;
 import org.clusterwright.formats.ReadResult;
 import org.clusterwright.formats.xml.XmlParser;
 import org.clusterwright.formats.xml.XmlTree;
+import org.clusterwright.model.constraints.Scores;
 
 /** Reads the output of {@code crm_mon --output-as=xml}, and of the older {@code --as-xml}. */
 final class CrmMonReader {
@@ -106,7 +108,7 @@ final class CrmMonReader {
 				root.children("failures", "failure").map(CrmMonReader::failure).toList(),
 				root.children("node_history", "node").flatMap(CrmMonReader::failCounts).toList(),
 				root.children("bans", "ban").map(ban -> new Ban(ban.get("id"), ban.get("resource"), ban.get("node"),
-						score(ban.get("weight")), ban.is("promoted-only") || ban.is("master_only"))).toList(),
+						Scores.parse(ban.get("weight")), ban.is("promoted-only") || ban.is("master_only"))).toList(),
 				Element.in(root.body()).flatMap(section -> section.children("fence_event"))
 						.map(event -> new Fencing(event.get("target"), event.get("action"),
 								event.attributes().getOrDefault("status", event.get("state")),
@@ -151,15 +153,8 @@ final class CrmMonReader {
 
 	private static Stream<FailCount> failCounts(Element node) {
 		return node.children("resource_history").map(history -> new FailCount(history.id(), node.get("name"),
-				score(history.get("fail-count")), score(history.get("migration-threshold"))))
+				Scores.parse(history.get("fail-count")), Scores.parse(history.get("migration-threshold"))))
 				.filter(count -> count.count() > 0);
-	}
-
-	private static long score(String text) {
-		if (text.endsWith("INFINITY")) {
-			return text.startsWith("-") ? -CrmMon.INFINITY : CrmMon.INFINITY;
-		}
-		return text.matches("-?[0-9]{1,18}") ? Long.parseLong(text) : 0;
 	}
 
 	private static Map<String, String> attributes(Element root, String node) {

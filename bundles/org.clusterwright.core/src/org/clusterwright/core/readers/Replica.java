@@ -53,6 +53,15 @@ public record Replica(State state, String reason) {
 		return Collections.disjoint(primaries(id, before), primaries(id, after)) ? primaries(id, after) : List.of();
 	}
 
+	/** A sentence after a blank, if the copy is under the pgsql agent. crm_mon's text does not name a clone's agent. */
+	public static String lockAdvice(CrmMon report, String id, String uname) {
+		boolean isPgsql = report.instances().stream().anyMatch(one -> one.id().equals(id)
+				&& one.agent().endsWith(":pgsql"))
+				|| report.node(uname).filter(node -> node.attributes().containsKey(id + "-data-status")).isPresent();
+		return !isPgsql ? ""
+				: " If it is a former primary, copy the database from the present one before you remove PGSQL.lock.";
+	}
+
 	/** Whether its agent is known not to wait for a copy that has just started. */
 	public static boolean isPromotedAtOnce(CrmMon report, String id) {
 		return report.instances().stream().anyMatch(one -> one.id().equals(id) && ASKED.contains(one.agent()));

@@ -46,6 +46,7 @@ public final class FailoverFacts {
 	final Optional<FeatureSet> featureSet;
 
 	private final List<Answer> source;
+	private Optional<FenceSetup> fencing = Optional.empty();
 	private Optional<Explainer> explainer = Optional.empty();
 
 	FailoverFacts(Map<Probe, Answer> answers, Optional<CrmMon> report) {
@@ -84,6 +85,12 @@ public final class FailoverFacts {
 			});
 		}
 		return names;
+	}
+
+	synchronized Optional<FenceSetup> fencing() {
+		fencing = fencing.or(() -> death.map(SimulatedDeath::cib)
+				.flatMap(cib -> FenceSetup.of(cib.substring(cib.indexOf('\n') + 1))));
+		return fencing;
 	}
 
 	/** The CIB is read only when somebody asks why. */

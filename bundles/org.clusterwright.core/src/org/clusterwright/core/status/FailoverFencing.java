@@ -3,12 +3,14 @@ package org.clusterwright.core.status;
 import java.util.List;
 import java.util.Optional;
 
-import org.clusterwright.core.state.ResourceState.Trait;
 import org.clusterwright.core.state.ResourceState;
-import org.clusterwright.model.catalog.FenceAgent;
-import org.clusterwright.model.catalog.StackName;
+import org.clusterwright.core.state.ResourceState.Trait;
+import org.clusterwright.model.effective.AgentNeeds;
+import org.clusterwright.model.fencing.FenceEffect;
+import org.clusterwright.model.fencing.FenceWays;
+import org.clusterwright.model.fencing.StonithDevice;
+import org.clusterwright.model.sbd.SbdReliance;
 import org.clusterwright.model.sbd.SbdState;
-import org.clusterwright.model.stack.Stacks;
 
 /** Decides whether a dead node could be fenced. Nothing is recovered before that. */
 final class FailoverFencing {
@@ -46,38 +48,60 @@ final class FailoverFencing {
 		if (history.stream().anyMatch(e -> e.target().equals(dead) && !e.isUnfencing() && e.isOpenFailure(history))) {
 			reasons.ifDead(dead, FailoverObstacle.FENCING_FAILED, "uname", uname);
 		}
-		// Without a simulation the answer is unknown already.
 		Optional<FenceSetup> setup = FenceSetup.of(status);
-		if (setup.isEmpty()) {
-			return;
+		if (setup.isPresent()) {
+			devices(monitor, setup.get(), dead);
+		} else if (status.node(dead).flatMap(node -> node.facts().failover().death).isPresent()) {
+			// Without a simulation the answer is unknown already.
+			reasons.ifDead(dead, FailoverObstacle.NOT_SIMULATED, "why", " (its CIB is incomplete)");
 		}
-		Optional<List<List<String>>> ways = setup.get().ways(uname);
-		List<String> broken = ways.map(all -> all.stream().flatMap(List::stream))
-				.orElseGet(() -> monitor.fenceDevices().stream().map(ResourceState::id)).distinct()
-				.filter(device -> isBroken(monitor, device, dead)).toList();
+	}
+
+	private void devices(MonitorReport monitor, FenceSetup setup, String dead) {
+		String uname = status.uname(dead);
+		FenceWays fencing = setup.cib().fencing();
+		List<List<StonithDevice>> ways = fencing.configured(uname);
+		List<String> broken = ways.stream().flatMap(List::stream).map(StonithDevice::id).distinct()
+				.filter(id -> isBroken(monitor, setup, id, dead)).toList();
 		String named = FailoverReasons.some(broken.stream().map(d -> d + " (" + state(monitor, d) + ")").toList());
-		List<List<String>> working = ways.orElse(List.of()).stream()
-				.filter(way -> way.stream().noneMatch(broken::contains)).toList();
+		List<List<StonithDevice>> working = ways.stream()
+				.filter(way -> way.stream().noneMatch(device -> broken.contains(device.id()))).toList();
+		List<List<StonithDevice>> real = working.stream().filter(way -> FenceEffect.of(way) != FenceEffect.NONE)
+				.toList();
 		// Behind another way, a broken SBD is only a problem of its own.
-		if (working.stream().limit(1).allMatch(way -> way.stream().anyMatch(setup.get()::isSbd))) {
-			sbd(setup.get(), dead);
+		if (real.isEmpty() || real.getFirst().stream().anyMatch(device -> SbdReliance.isAgent(device.agent()))) {
+			sbd(setup, dead);
 		}
-		if (setup.get().hasWatchdog()) {
+		FenceEffect effect = fencing.effect(uname, working);
+		if (effect == FenceEffect.UNKNOWN && fencing.isAmbiguous(uname)) {
+			reasons.ifDead(dead, FailoverObstacle.FENCE_LEVELS_UNKNOWN, "devices",
+					broken.isEmpty() ? "which of several targets' levels Pacemaker takes" : named);
+		} else if (effect == FenceEffect.UNKNOWN) {
+			reasons.ifDead(dead, FailoverObstacle.FENCE_AGENT_UNKNOWN, "agents", FenceWays.doubtful(real));
+		} else if (effect != FenceEffect.PRETENDED && setup.hasWatchdog(uname)) {
 			return;
-		}
-		if (ways.isEmpty()) {
-			if (!broken.isEmpty()) {
-				reasons.ifDead(dead, FailoverObstacle.FENCE_LEVELS_UNKNOWN, "devices", named);
-			}
-		} else if (ways.get().isEmpty()) {
+		} else if (ways.isEmpty()) {
 			reasons.ifDead(dead, FailoverObstacle.NO_FENCE_DEVICE);
-		} else if (working.isEmpty()) {
+		} else if (effect == FenceEffect.NONE && !broken.isEmpty()) {
 			reasons.ifDead(dead, FailoverObstacle.FENCE_DEVICE_DOWN, "devices", named, "device", broken.getFirst());
-		} else if (working.stream().allMatch(way -> way.stream().anyMatch(readiness::isSilent))) {
-			reasons.ifDead(dead, FailoverObstacle.FENCE_DEVICE_SILENT, "device",
-					working.getFirst().stream().filter(readiness::isSilent).findFirst().orElseThrow());
-		} else if (working.stream().allMatch(way -> way.stream().anyMatch(device -> isBmc(monitor, device)))) {
+		} else if (effect != FenceEffect.FENCED) {
+			reasons.ifDead(dead, FailoverObstacle.NO_REAL_FENCING, "agents", FenceWays.doubtful(working));
+		} else {
+			doubts(real, dead);
+		}
+	}
+
+	private void doubts(List<List<StonithDevice>> ways, String dead) {
+		if (ways.stream().allMatch(way -> way.stream().map(StonithDevice::id).anyMatch(readiness::isSilent))) {
+			reasons.ifDead(dead, FailoverObstacle.FENCE_DEVICE_SILENT, "device", ways.getFirst().stream()
+					.map(StonithDevice::id).filter(readiness::isSilent).findFirst().orElseThrow());
+		} else if (ways.stream().allMatch(way -> way.stream().map(StonithDevice::agent)
+				.anyMatch(agent -> AgentNeeds.fencesThrough(agent, "bmc")))) {
 			reasons.note("Not if a node loses all power and only its BMC can fence it: then recovery waits for you.");
+		}
+		if (ways.stream().allMatch(way -> way.stream()
+				.anyMatch(device -> device.isAsked() && !SbdReliance.isAgent(device.agent())))) {
+			reasons.note("Not checked: whether a fence device without a host list knows the nodes.");
 		}
 	}
 
@@ -96,7 +120,7 @@ final class FailoverFencing {
 	 * The fencer also uses a device that is merely stopped, as on a node in standby. It cannot use one that is
 	 * disabled, or banned from all survivors, and one that has failed is not going to work.
 	 */
-	private boolean isBroken(MonitorReport monitor, String id, String dead) {
+	private boolean isBroken(MonitorReport monitor, FenceSetup setup, String id, String dead) {
 		Optional<ResourceState> device = monitor.member(id);
 		if (device.isEmpty() || !device.get().isMeantToRun() || device.get().is(Trait.FAILED)
 				|| readiness.isUnusable(id, members.stream().filter(node -> !node.equals(dead)).toList())) {
@@ -104,7 +128,7 @@ final class FailoverFencing {
 		}
 		boolean hasFailed = monitor.failCounts().stream().anyMatch(count -> count.resource().equals(id));
 		return hasFailed && device.get().active().isEmpty() || members.stream().filter(node -> !node.equals(dead))
-				.map(status::uname).allMatch(node -> isBarred(monitor, id, node));
+				.map(status::uname).allMatch(node -> isBarred(monitor, id, node) || !setup.users().mayUse(node, id));
 	}
 
 	private static boolean isBarred(MonitorReport monitor, String id, String uname) {
@@ -118,12 +142,5 @@ final class FailoverFencing {
 		return monitor.member(id).map(d -> !d.isMeantToRun() ? "disabled" : d.is(Trait.FAILED) || hasFailed
 				? "failed" : "banned")
 				.orElse("missing");
-	}
-
-	private boolean isBmc(MonitorReport monitor, String id) {
-		return monitor.member(id).map(device -> device.agent().substring(device.agent().indexOf(':') + 1))
-				.flatMap(agent -> StackName.of(status.design().stack())
-						.flatMap(stack -> Stacks.named(stack).catalog().fenceAgents().of(agent)))
-				.filter(FenceAgent::isOfOneMachine).isPresent();
 	}
 }

@@ -109,7 +109,11 @@ public enum FailoverObstacle {
 			"If {dead} dies, {services} may stay down: {node} comes first, and is not ready to start {resource}.",
 			"See the problem about that node."),
 	FENCE_DEVICE_SILENT(Reply.UNKNOWN, "If {dead} dies, recovery may hang: {device} has not answered in time.",
-			"Check that the device answers and accepts the login.");
+			"Check that the device answers and accepts the login."),
+	NO_REAL_FENCING(Reply.NO, "If {dead} dies, it is not really fenced: {agents} cannot switch off a node that hangs.",
+			"Use a device that cuts its power, such as a BMC or PDU."),
+	FENCE_AGENT_UNKNOWN(Reply.UNKNOWN, "Fencing {dead} depends on {agents}, of which nothing is known.",
+			"Only a fence test shows whether it works.");
 
 	private final Reply reply;
 	private final String says;

@@ -46,7 +46,7 @@ final class PacemakerJudge {
 					new Replicas(status, monitor.source()).stale(resource).forEach((uname, why) -> found.add(
 							Concern.REPLICA_STALE, Thing.SERVICE, resource.id,
 							Optional.of(status.design().called(uname)), "service", resource.id, "why", why, "advice",
-							lockAdvice(resource))));
+							Replicas.lockAdvice(resource, monitor.source(), uname))));
 			status.nodes().forEach(node -> newerThan(status, node.name()).ifPresent(theirs -> found.add(Concern.TOO_OLD,
 					Thing.NODE, node.name(), Optional.of(node.name()), "theirs", theirs.toString(),
 					"own", node.facts().failover().featureSet.orElseThrow().toString())));
@@ -56,11 +56,6 @@ final class PacemakerJudge {
 		});
 		status.nodes().stream().filter(NodeState::answers).forEach(this::alerts);
 		FenceSetup.of(status).ifPresent(this::sbd);
-	}
-
-	private static String lockAdvice(MonitorReport.Resource resource) {
-		return resource.members.values().stream().noneMatch(member -> member.agent().endsWith(":pgsql")) ? ""
-				: " If it is a former primary, copy the database from the present one before you remove PGSQL.lock.";
 	}
 
 	private void sbd(FenceSetup setup) {

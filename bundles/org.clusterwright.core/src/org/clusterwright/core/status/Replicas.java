@@ -43,4 +43,9 @@ record Replicas(ClusterStatus status, CrmMon report) {
 			}
 		}
 	}
+
+	static String lockAdvice(MonitorReport.Resource resource, CrmMon report, String uname) {
+		return resource.members.keySet().stream().map(id -> Replica.lockAdvice(report, id, uname)).distinct()
+				.collect(Collectors.joining());
+	}
 }

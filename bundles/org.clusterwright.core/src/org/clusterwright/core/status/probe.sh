@@ -88,17 +88,18 @@ failover() {
     grep -Eq '<rsc_op .*operation="(start|promote)"' "$work/graph" || break
   done
   corosync-cmapctl -g quorum.auto_tie_breaker_node 2> /dev/null; echo ==
-  grep -E '<(primitive|fencing-level) |<nvpair .*name="(pcmk_host_(list|map|check)|pcmk_reboot_timeout|(stonith|fencing)-timeout|have-watchdog|[a-z]*-watchdog-timeout)"' "$work/now"; echo ==
   placed "$work/now"; placed "$work/in"
   date +%z; without_parameters "$work/now"
 }
-# What "why" needs of a CIB, in few lines.
+# What "why" and fencing need of a CIB, in few lines. An address with "@" may have a password.
 without_parameters() {
   { cat "$1"; printf '\n==\n'; cat "$1"; } | without_passwords | awk '
-    /<(resources|alerts|op_defaults)>/ { private = 1 }
-    /<\/(resources|alerts|op_defaults)>/ { private = 0 }
-    private && /<(instance_attributes|alerts)[ >]/ && !/\/>$/ { depth++ }
-    depth { if (/<\/(instance_attributes|alerts)>/) depth--; next }
+    /<alerts>/, /<\/alerts>/ { next }
+    /<(resources|op_defaults)>/ { private = 1 }
+    /<\/(resources|op_defaults)>/ { private = 0 }
+    private && /<instance_attributes[ >]/ && !/\/>$/ { depth++ }
+    depth && /<\/instance_attributes>/ { depth-- }
+    depth && /<nvpair / && / value=/ && (/@/ || !/ name="(pcmk_(host_(list|map|check)|reboot_timeout)|host(name|list)?|HOSTLIST|nodename)"/) { next }
     {
       gsub(/^ +| (op-(digest|secure|restart|force)[a-z-]*|transition-magic|crm[a-z_-]*(origin|set)|options|run-command|description)="[^"]*"/, "")
       if (!/name="#digests-/) line = line $0

@@ -133,7 +133,7 @@ public class FenceMethodChecks extends DslChecks {
 		EffectiveCluster effective = effective(cluster);
 		List<EffectiveNode> nodes = effective.nodes().stream().filter(n -> {
 			List<EffectiveFenceCall> calls = effective.fencing().allMethods(n).stream().flatMap(m -> m.calls().stream()).toList();
-			return !calls.isEmpty() && calls.stream().allMatch(c -> c.metadata().filter(FenceAgent::isOfOneMachine).isPresent());
+			return !calls.isEmpty() && calls.stream().allMatch(EffectiveFenceCall::isForBmc);
 		}).toList();
 		if (!nodes.isEmpty() && effective.nodes().size() > 1) {
 			report(Code.FENCED_BY_BMC_ALONE, nodes.get(0).design(), DesignPackage.Literals.NAMED__NAME, Wording.nodes(nodes));

@@ -3,19 +3,18 @@ package org.clusterwright.evidence.incidents;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import org.clusterwright.core.incidents.Verdict;
 import org.clusterwright.core.logs.VisibleText;
-import org.clusterwright.model.config.CibView;
 import org.clusterwright.model.config.ConfigElement;
 import org.clusterwright.model.constraints.CibResource;
 import org.clusterwright.model.constraints.ResourceGraph;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.Origin;
+import org.clusterwright.model.fencing.StonithDevice;
 import org.clusterwright.model.secrets.PasswordFinder;
 import org.clusterwright.model.text.WordList;
 
@@ -100,8 +99,7 @@ final class SettingsAtFault {
 	}
 
 	private boolean mayFenceTarget(CibResource device) {
-		Set<String> listed = CibView.targets(device.element()).keySet();
-		return listed.isEmpty() || listed.stream().anyMatch(target()::equalsIgnoreCase);
+		return cib.fencing().device(device.id()).orElseThrow().isFor(target());
 	}
 
 	private void hostLists() {
@@ -111,14 +109,15 @@ final class SettingsAtFault {
 		}
 		boolean isListed = devices().stream().anyMatch(this::mayFenceTarget);
 		for (CibResource device : target().isEmpty() ? List.<CibResource>of() : devices()) {
-			Set<String> listed = CibView.targets(device.element()).keySet();
+			StonithDevice registered = cib.fencing().device(device.id()).orElseThrow();
+			List<String> listed = List.copyOf(registered.listed().keySet());
 			if (!isListed) {
-				add(device + " lists " + WordList.of(List.copyOf(listed)) + ", but not " + target(),
-						device.element().origin());
+				add(device + (listed.isEmpty() ? " does not list " : " lists " + WordList.of(listed) + ", but not ")
+						+ target(), device.element().origin());
 			} else if (mayFenceTarget(device)
 					&& device.meta("target-role").filter("Stopped"::equalsIgnoreCase).isPresent()) {
 				add(device + " is disabled", device.meta().get("target-role").origin());
-			} else if (listed.isEmpty()) {
+			} else if (listed.isEmpty() && registered.isAsked()) {
 				add(device + " has neither pcmk_host_list nor pcmk_host_map, so the device must know the name "
 						+ target(), device.element().origin());
 			}

@@ -68,7 +68,7 @@ record PlacementProblems(PacemakerStatus status, Report report) {
 				Replica copy = Replica.of(status.monitor, id, node, "");
 				if (copy.isStale()) {
 					PacemakerProblems.live(Rank.DEGRADED, Concern.REPLICA_STALE, node, List.of(), report, "service", id,
-							"why", copy.reason());
+							"why", copy.reason(), "advice", Replica.lockAdvice(status.monitor, id, node));
 				}
 			}
 		}

@@ -8,7 +8,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -43,6 +42,7 @@ import org.clusterwright.model.findings.Place;
 import org.clusterwright.model.stack.Stacks;
 import org.clusterwright.model.stack.pacemaker.CibTree;
 import org.clusterwright.model.stack.pacemaker.OcfAgents;
+import org.clusterwright.model.text.CibValues;
 import org.eclipse.emf.ecore.EObject;
 import org.eclipse.emf.ecore.util.EcoreUtil;
 
@@ -52,7 +52,6 @@ import org.eclipse.emf.ecore.util.EcoreUtil;
  */
 public final class CibParameterEdits {
 	private static final Pattern INTERVAL_ID = Pattern.compile("-interval-[0-9]{1,9}[a-z]{0,4}\"");
-	private static final Pattern TIME = Pattern.compile("([0-9]{1,9}) *(s|sec|m|min|h|hr)?");
 
 	private final EffectiveCluster cluster;
 	private final List<DesignChange> changes = new ArrayList<>();
@@ -118,12 +117,8 @@ public final class CibParameterEdits {
 	}
 
 	private static String inSeconds(String time) {
-		Matcher parts = TIME.matcher(time);
-		if (!parts.matches()) {
-			return time;
-		}
-		char unit = parts.group(2) == null ? 's' : parts.group(2).charAt(0);
-		return Long.parseLong(parts.group(1)) * (unit == 'h' ? 3600 : unit == 'm' ? 60 : 1) + "s";
+		return CibValues.millis(time).filter(millis -> millis % 1000 == 0).map(millis -> millis / 1000 + "s")
+				.orElse(time);
 	}
 
 	private void compare(Block block, CibResource old, CibResource now) {

@@ -17,6 +17,7 @@ import org.clusterwright.model.config.CibView;
 import org.clusterwright.model.config.ConfigElement;
 import org.clusterwright.model.edit.Parameters;
 import org.clusterwright.model.effective.Settings;
+import org.clusterwright.model.text.CibValues;
 import org.clusterwright.model.text.WordList;
 
 /** What a CIB that is imported has from the cluster and its operators, and so is no part of the design. */
@@ -73,7 +74,7 @@ final class FoundState {
 			} else if (owner == ValueOwner.OPERATOR && hasRun && !CibOwnership.isStartingValue(place)) {
 				elements.add(pair);
 				String value = pair.value("value").orElse("");
-				if (value.matches("(?i)true|on|yes|y|1") != place.name().equals("is-managed")) {
+				if (CibValues.isTrue(value) != place.name().equals("is-managed")) {
 					holds.add(place.name() + "=" + value
 							+ (place.id().isEmpty() ? "" : " on " + place.holder() + " " + place.id()));
 				}

@@ -54,7 +54,8 @@ final class StonithImport {
 	void read() {
 		List<ConfigElement> plain = cib.section("resources").stream().filter(this::isPlainDevice).limit(MOST_DEVICES).toList();
 		Map<EffectiveNode, List<List<ConfigElement>>> methods = new LinkedHashMap<>();
-		cluster.nodes().forEach(n -> methods.put(n, cib.fencing(n.uname().value()).stream().filter(level -> !level.isEmpty() && plain.containsAll(level)).toList()));
+		cluster.nodes().forEach(n -> methods.put(n, cib.fencing(n.uname().value()).stream().filter(level -> !level.isEmpty() && plain.containsAll(level)
+				&& level.stream().allMatch(device -> CibView.targets(device).containsKey(n.uname().value()))).toList()));
 		Set<ConfigElement> called = methods.values().stream().flatMap(List::stream).flatMap(List::stream).collect(Collectors.toSet());
 		Runnable back = lifting.tentatively(() -> {
 			plain.stream().filter(called::contains).forEach(this::device);

@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 
 import org.clusterwright.formats.imports.FoundFile;
 import org.clusterwright.formats.imports.ImportNote.Kind;
+import org.clusterwright.model.fencing.HostLists;
 
 /** The name and the nodes of the cluster, which Pacemaker gets from corosync rather than from a command. */
 final class ClusterNodes {
@@ -110,9 +111,8 @@ final class ClusterNodes {
 			case "fencing-level" -> Stream.of(element.get("target"));
 			case "expression" -> Stream.of(element.get("value")).filter(v -> element.get("attribute").equals("#uname"));
 			case "nvpair" -> switch (element.get("name")) {
-				case "pcmk_host_list", "hostlist", "node_list" -> Stream.of(element.get("value").split("[\\s,;]++"));
-				case "pcmk_host_map" -> Stream.of(element.get("value").split("[\\s;]++"))
-						.filter(entry -> entry.matches(".+[:=].*+")).map(entry -> entry.split("[:=]", 2)[0]);
+				case "pcmk_host_list", "hostlist", "node_list" -> HostLists.names(element.get("value")).stream();
+				case "pcmk_host_map" -> HostLists.plugs(element.get("value")).keySet().stream();
 				default -> Stream.empty();
 			};
 			default -> Stream.empty();

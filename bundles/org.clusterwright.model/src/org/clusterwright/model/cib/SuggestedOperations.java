@@ -10,12 +10,11 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+
+import org.clusterwright.model.text.CibValues;
 
 /**
  * The operations that pcs gives a new resource, which {@code op defaults} stands for. Designs depend on the lines of
@@ -26,7 +25,6 @@ public final class SuggestedOperations {
 	public static final String WORD = "defaults";
 
 	private static final Map<String, String> LINES = load();
-	private static final Pattern DURATION = Pattern.compile("([0-9]{1,9})(s|sec|m|min|h|hr)?");
 
 	private SuggestedOperations() {
 	}
@@ -78,13 +76,9 @@ public final class SuggestedOperations {
 		return operations;
 	}
 
-	/** An interval as pcs reads it, or -1. */
+	/** An interval in whole seconds, or -1. */
 	public static long seconds(String duration) {
-		Matcher parts = DURATION.matcher(duration);
-		if (!parts.matches()) {
-			return -1;
-		}
-		String unit = Objects.toString(parts.group(2), "s");
-		return Long.parseLong(parts.group(1)) * (unit.startsWith("h") ? 3600 : unit.startsWith("m") ? 60 : 1);
+		return CibValues.timeout(duration).filter(millis -> millis % 1000 == 0).map(millis -> millis / 1000)
+				.orElse(-1L);
 	}
 }

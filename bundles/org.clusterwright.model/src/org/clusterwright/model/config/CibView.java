@@ -1,6 +1,7 @@
 package org.clusterwright.model.config;
 
-import java.util.Comparator;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -8,9 +9,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.StringJoiner;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 import org.clusterwright.model.effective.Effective;
+import org.clusterwright.model.fencing.FenceWays;
+import org.clusterwright.model.fencing.FencingLevel;
+import org.clusterwright.model.fencing.StonithDevice;
 
 /** Answers questions about any CIB, whether it was generated or read. */
 public record CibView(ConfigElement root) {
@@ -66,27 +69,31 @@ public record CibView(ConfigElement root) {
 
 	/** The nodes that a fence device lists, each with its plug or an empty text. If it lists none, Pacemaker asks the device. */
 	public static Map<String, String> targets(ConfigElement device) {
-		Map<String, String> targets = new LinkedHashMap<>();
-		Stream.of(parameter(device, "pcmk_host_list").orElse("").split("[\\s,;]+")).forEach(host -> targets.put(host, ""));
-		Stream.of(parameter(device, "pcmk_host_map").orElse("").split("[\\s;]+")).map(entry -> entry.split("[:=]", 2))
-				.forEach(entry -> targets.put(entry[0], entry.length > 1 ? entry[1] : ""));
-		targets.remove("");
-		return targets;
+		return new LinkedHashMap<>(new StonithDevice(device.id(), agent(device), parameters(device), false).listed());
 	}
 
-	/** The devices of each fencing level that names a node, in the order in which they are tried. */
+	/** The devices of each fencing level of a node, in the order in which they are tried. */
 	public List<List<String>> levels(String node) {
-		return section("fencing-topology").stream().filter(level -> level.value("target").equals(Optional.of(node)))
-				.sorted(Comparator.comparing(level -> level.value("index").orElse(""))).map(level -> List.of(level.value("devices").orElse("").split(","))).toList();
+		return ways(List.of()).levels(node);
 	}
 
 	/** The sets of devices that can fence a node: its levels or, without levels, each device on its own. */
 	public List<List<ConfigElement>> fencing(String node) {
-		Map<String, ConfigElement> able = new LinkedHashMap<>();
-		fenceDevices().stream().filter(d -> (targets(d).isEmpty() || targets(d).containsKey(node)) && !isStopped(d)).forEach(d -> able.put(d.id(), d));
-		List<List<String>> levels = levels(node);
-		return levels.isEmpty() ? able.values().stream().map(List::of).toList()
-				: levels.stream().filter(able.keySet()::containsAll).map(ids -> ids.stream().map(able::get).toList()).toList();
+		Map<String, ConfigElement> byId = new HashMap<>();
+		resources().forEach(resource -> byId.put(resource.id(), resource));
+		List<StonithDevice> devices = new ArrayList<>();
+		for (ConfigElement device : fenceDevices()) {
+			ConfigElement template = byId.get(device.value("template").orElse(device.id()));
+			Map<String, Effective<String>> parameters = parameters(template);
+			parameters.putAll(parameters(device));
+			devices.add(new StonithDevice(device.id(), agent(template), parameters, isStopped(device)));
+		}
+		return ways(devices).of(node).stream().map(way -> way.stream().map(device -> byId.get(device.id())).toList()).toList();
+	}
+
+	private FenceWays ways(List<StonithDevice> devices) {
+		return new FenceWays(devices, section("fencing-topology").stream().map(level -> new FencingLevel(level.attributes())).toList(),
+				name -> section("nodes").stream().filter(node -> node.value("uname").equals(Optional.of(name))).findFirst().map(CibView::parameters).orElse(Map.of()), "");
 	}
 
 	private static boolean isStopped(ConfigElement resource) {

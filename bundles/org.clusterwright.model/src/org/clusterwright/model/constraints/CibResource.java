@@ -3,23 +3,20 @@ package org.clusterwright.model.constraints;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 
 import org.clusterwright.model.config.ConfigElement;
 import org.clusterwright.model.effective.AgentNeeds;
 import org.clusterwright.model.effective.Effective;
+import org.clusterwright.model.text.CibValues;
 
 /**
  * A primitive, group, clone or bundle, with what it takes from its template, its parents and the defaults. Sets of
  * values under a rule are left out, unless the rule only asks for the type of the resource.
  */
 public final class CibResource {
-	private static final Set<String> TRUE = Set.of("true", "yes", "y", "on", "1");
-
 	private final ConfigElement element;
 	private final Optional<CibResource> parent;
 	private final List<CibResource> children = new ArrayList<>();
@@ -42,7 +39,7 @@ public final class CibResource {
 
 	/** Whether Pacemaker reads a text as true. */
 	public static boolean isTrue(String value) {
-		return TRUE.contains(value.toLowerCase(Locale.ROOT));
+		return CibValues.isTrue(value);
 	}
 
 	public ConfigElement element() {

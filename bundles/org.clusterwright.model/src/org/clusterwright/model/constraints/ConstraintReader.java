@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 import org.clusterwright.model.config.ConfigElement;
+import org.clusterwright.model.text.PosixPattern;
 
 /** Turns constraints into pairs of resources, as Pacemaker's scheduler does with sets, tags and templates. */
 final class ConstraintReader {

@@ -13,11 +13,15 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
-import org.clusterwright.model.cib.SuggestedOperations;
+
 import org.clusterwright.model.config.CibView;
 import org.clusterwright.model.config.ConfigElement;
 import org.clusterwright.model.config.Vocabulary;
 import org.clusterwright.model.effective.Effective;
+import org.clusterwright.model.fencing.FenceWays;
+import org.clusterwright.model.fencing.FencingLevel;
+import org.clusterwright.model.fencing.StonithDevice;
+import org.clusterwright.model.text.CibValues;
 
 /** The resources of a CIB and the constraints between them. References that lead nowhere are left out. */
 public final class ResourceGraph {
@@ -31,6 +35,7 @@ public final class ResourceGraph {
 	private final Map<String, List<CibResource>> byTemplate = new HashMap<>();
 	private final ImpliedResources implied;
 	private final ConstraintReader constraints;
+	private final FenceWays fencing;
 
 	public ResourceGraph(CibView cib) {
 		this(cib, Optional.empty());
@@ -47,6 +52,24 @@ public final class ResourceGraph {
 		implied = new ImpliedResources(this);
 		constraints = new ConstraintReader(this);
 		cib.section("constraints").forEach(constraints::read);
+		fencing = new FenceWays(resources.values().stream().filter(CibResource::isFenceDevice)
+				.map(ResourceGraph::device).toList(),
+				cib.section("fencing-topology").stream().map(level -> new FencingLevel(level.attributes())).toList(),
+				this::nodeAttributes, property("stonith-watchdog-timeout").map(Effective::value).orElse(""));
+	}
+
+	private static StonithDevice device(CibResource resource) {
+		return new StonithDevice(resource.id(), resource.agent(), resource.parameters(),
+				resource.meta("target-role").filter("Stopped"::equalsIgnoreCase).isPresent());
+	}
+
+	private Map<String, Effective<String>> nodeAttributes(String uname) {
+		return cib.section("nodes").stream().filter(node -> node.value("uname").equals(Optional.of(uname))).findFirst()
+				.map(node -> values(node, "instance_attributes")).orElse(Map.of());
+	}
+
+	public FenceWays fencing() {
+		return fencing;
 	}
 
 	/** The same CIB while a rule holds, so that the set of values under that rule counts. */
@@ -72,7 +95,7 @@ public final class ResourceGraph {
 
 	/** What {@code op_defaults} gives an operation of a resource with this agent. */
 	public Map<String, Effective<String>> operationDefaults(String agent, ConfigElement operation) {
-		ToLongFunction<ConfigElement> interval = op -> SuggestedOperations.seconds(op.value("interval").orElse("0"));
+		ToLongFunction<ConfigElement> interval = op -> CibValues.millis(op.value("interval").orElse("0")).orElse(-1L);
 		return values(cib.section("op_defaults"), rule -> holds(rule, agent,
 				asked -> asked.value("name").equals(operation.value("name")) && (asked.value("interval").isEmpty()
 						|| interval.applyAsLong(asked) == interval.applyAsLong(operation))));

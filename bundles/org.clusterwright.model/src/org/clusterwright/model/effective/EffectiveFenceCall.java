@@ -29,7 +29,7 @@ public record EffectiveFenceCall(FenceCall design, EffectiveNode victim, Optiona
 
 	/** Whether the agent talks to a BMC, or to something else that stands for one machine. */
 	public boolean isForBmc() {
-		return metadata().filter(FenceAgent::isOfOneMachine).isPresent();
+		return metadata().map(FenceAgent::isOfOneMachine).orElseGet(() -> goesThrough("bmc"));
 	}
 
 	/** Whether the call writes to the node's slot on an SBD disk. The slot has the node's name, so the call needs no plug. */

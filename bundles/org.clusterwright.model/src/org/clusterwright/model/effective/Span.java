@@ -2,16 +2,13 @@ package org.clusterwright.model.effective;
 
 import java.util.Optional;
 
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.clusterwright.model.catalog.FenceAgent;
-import org.clusterwright.model.values.Duration;
+import org.clusterwright.model.text.CibValues;
 import org.eclipse.emf.ecore.EObject;
 
 /** A length of time and where it comes from. {@code source} names the parameter or the constant; {@code element} is where the design sets it. */
 public record Span(long millis, String source, Optional<EObject> element) {
 
-	private static final Pattern TIME = Pattern.compile("0*([0-9]{1,9})(ms|s|min|m|h)?");
 	public static final Span NONE = typical(0, "");
 
 	/** A time that no parameter sets. */
@@ -35,12 +32,7 @@ public record Span(long millis, String source, Optional<EObject> element) {
 
 	/** Of a time as agents and Pacemaker take it: seconds, unless it has a unit. */
 	public static Optional<Long> millis(String text) {
-		Matcher time = TIME.matcher(text.strip());
-		if (!time.matches()) {
-			return Optional.empty();
-		}
-		String unit = time.group(2) == null ? "s" : time.group(2);
-		return Optional.of(Duration.parse(time.group(1) + (unit.equals("m") ? "min" : unit)).millis());
+		return CibValues.millis(text);
 	}
 
 	public Span lasting(long length, String newSource) {

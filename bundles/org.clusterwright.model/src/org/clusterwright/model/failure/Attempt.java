@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 
 import org.clusterwright.model.design.Psu;
 import org.clusterwright.model.effective.EffectiveCluster;
+import org.clusterwright.model.effective.EffectiveFenceCall;
 import org.clusterwright.model.effective.EffectiveFenceMethod;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.Failover;
@@ -20,6 +21,8 @@ import org.clusterwright.model.effective.Failover.Run;
 import org.clusterwright.model.effective.Hypervisors;
 import org.clusterwright.model.effective.Span;
 import org.clusterwright.model.failure.Step.Topic;
+import org.clusterwright.model.fencing.FenceEffect;
+import org.clusterwright.model.stack.Stacks;
 
 /** One partition's try at fencing one node: its methods in order, played through as if nobody else were fencing. */
 final class Attempt {
@@ -69,7 +72,12 @@ final class Attempt {
 	private List<EffectiveFenceMethod> worstOrder() {
 		List<EffectiveFenceMethod> methods = methods(cluster, victim);
 		return failover.triesMethodsInOrder(victim) ? methods : methods.stream().sorted(Comparator.comparing(
-				method -> method.calls().stream().noneMatch(cluster.fenceTargets()::isMisdirected))).toList();
+				method -> method.calls().stream().noneMatch(call -> cluster.fenceTargets().isMisdirected(call) || effect(call) == FenceEffect.PRETENDED
+						|| effect(call) == FenceEffect.UNKNOWN))).toList();
+	}
+
+	static FenceEffect effect(EffectiveFenceCall call) {
+		return call.device().map(device -> FenceEffect.of(device.agent().value())).orElse(FenceEffect.NONE);
 	}
 
 	/** With {@code configure} applied. */
@@ -210,7 +218,8 @@ final class Attempt {
 
 	private void giveUp() {
 		String name = victim.name().value();
-		Optional<Span> watchdog = failover.watchdog().filter(wait -> failed.isEmpty());
+		Optional<Span> watchdog = failover.watchdog().filter(wait -> failed.isEmpty()
+				&& Stacks.resources(cluster).orElseThrow().fencing().waitsForWatchdog(victim.uname().value()));
 		if (watchdog.isPresent()) {
 			assumptions.add("SBD runs on " + name + ", and its watchdog resets it.");
 			succeeded = Optional.of("watchdog");

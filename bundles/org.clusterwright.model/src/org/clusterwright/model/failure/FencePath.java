@@ -27,8 +27,6 @@ import org.clusterwright.model.values.Address;
  */
 public record FencePath(EffectiveFenceCall call, String name, Optional<Plugged> device, Optional<Address> address, Optional<EffectiveNode> node, List<Psu> supplies,
 		boolean assumed, boolean useless) {
-	/** It succeeds and does nothing. */
-	private static final String PRETENDS = "fence_dummy";
 
 	private record Known(Map<EffectiveFenceCall, FencePath> paths) {
 	}
@@ -49,7 +47,7 @@ public record FencePath(EffectiveFenceCall call, String name, Optional<Plugged> 
 				|| cluster.hypervisors().wronglyAsked(call).isPresent()) {
 			return new FencePath(call, name, device, address, Optional.empty(), List.of(), false, true);
 		}
-		if (call.device().orElseThrow().agent().value().equals(PRETENDS)) {
+		if (call.goesThrough("pretense")) {
 			return new FencePath(call, name, device, address, Optional.empty(), List.of(), false, false);
 		}
 		return switch (cluster.fenceTargets().of(call)) {
@@ -82,6 +80,9 @@ public record FencePath(EffectiveFenceCall call, String name, Optional<Plugged> 
 				|| rack.lacksSbdDisks(from, call)) {
 			return false;
 		}
+		if (call.goesThrough("target") && !rack.isRunning(call.victim())) {
+			return false;
+		}
 		if (device.isPresent()) {
 			return rack.reaches(from, device.get());
 		}
@@ -98,6 +99,9 @@ public record FencePath(EffectiveFenceCall call, String name, Optional<Plugged> 
 	String obstacle(Rack rack, EffectiveNode from) {
 		if (useless) {
 			return name + " cannot stop a node";
+		}
+		if (call.goesThrough("target")) {
+			return name + " needs the node itself to answer";
 		}
 		if (rack.failedHypervisor(call).isPresent()) {
 			return "the hypervisor " + rack.failedHypervisor(call).get().name() + " does not answer";

@@ -4,9 +4,15 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 import org.clusterwright.model.catalog.Unimported;
+import org.clusterwright.model.constraints.ResourceGraph;
 import org.clusterwright.model.effective.EffectiveCluster;
+import org.clusterwright.model.effective.EffectiveFenceCall;
+import org.clusterwright.model.effective.EffectiveFenceMethod;
+import org.clusterwright.model.fencing.FenceEffect;
+import org.clusterwright.model.fencing.FenceWays;
+import org.clusterwright.model.stack.Stacks;
 
-/** Where fencing was not imported or is raw text, nothing tells what follows the loss of a node. */
+/** Where fencing was not imported, is raw text or is not understood, nothing tells what follows a node's loss. */
 record UnknownFencing(Optional<String> missing) {
 	/** Once the design fences a node, the file was merged in or its content written by hand. */
 	static UnknownFencing of(EffectiveCluster cluster) {
@@ -20,10 +26,38 @@ record UnknownFencing(Optional<String> missing) {
 
 	/** Ends a prediction at the new membership. What nodes do without quorum is in the missing file, too. */
 	Prediction limit(Prediction played) {
-		if (missing.isEmpty() || played.rack().partitions().isEmpty()
-				|| played.lostAt().isEmpty() && played.fences().isEmpty()) {
+		if (played.rack().partitions().isEmpty() || played.lostAt().isEmpty() && played.fences().isEmpty()) {
 			return played;
 		}
-		return played.unknownFrom(Step.Topic.FENCING, missing.get() + ".");
+		return missing.or(() -> played.fences().stream()
+				.flatMap(fence -> doubt(played.rack().cluster(), fence).stream()).findFirst())
+				.map(why -> played.unknownFrom(Step.Topic.FENCING, why + ".")).orElse(played);
+	}
+
+	private static Optional<String> doubt(EffectiveCluster cluster, Fence fence) {
+		String name = fence.victim().name().value();
+		String uname = fence.victim().uname().value();
+		FenceWays ways = Stacks.resources(cluster).map(ResourceGraph::fencing).orElse(null);
+		if (ways != null && ways.isAmbiguous(uname)
+				&& (!fence.failedMethods().isEmpty() || ways.effect(uname, ways.of(uname)) == FenceEffect.UNKNOWN)) {
+			return Optional.of("The fencing levels of several targets match " + name + ", and Pacemaker takes those of "
+					+ "one by chance");
+		} else if (ways != null && !ways.unreadTimes(uname).isEmpty()) {
+			return Optional.of("The setting " + ways.unreadTimes(uname).getFirst());
+		}
+		for (EffectiveFenceMethod method : Attempt.methods(cluster, fence.victim())) {
+			if (!fence.method().equals(Optional.of(method.name().value()))) {
+				continue;
+			}
+			for (EffectiveFenceCall call : method.calls()) {
+				String agent = call.device().map(device -> device.agent().value()).orElse("");
+				if (Attempt.effect(call) == FenceEffect.UNKNOWN) {
+					return Optional.of("It is not known whether and how the agent " + agent + " fences " + name);
+				} else if (call.goesThrough("target")) {
+					return Optional.of("The agent " + agent + " fences " + name + " only if it still reaches it");
+				}
+			}
+		}
+		return Optional.empty();
 	}
 }

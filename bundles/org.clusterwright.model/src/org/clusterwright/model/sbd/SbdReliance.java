@@ -7,7 +7,7 @@ import java.util.OptionalLong;
 
 import org.clusterwright.model.constraints.FencingProperties;
 import org.clusterwright.model.effective.AgentNeeds;
-import org.clusterwright.model.effective.Span;
+import org.clusterwright.model.text.CibValues;
 
 /**
  * What a CIB expects of SBD, in seconds.
@@ -34,8 +34,9 @@ public record SbdReliance(OptionalLong fenceTimeout, long watchdogWait) {
 	}
 
 	public static Optional<Long> seconds(Map<String, String> values, String name) {
-		return FencingProperties.value(values, name).flatMap(
-				time -> time.startsWith("-") ? Optional.of(-1L) : Span.millis(time).map(millis -> millis / 1000));
+		return FencingProperties.value(values, name)
+				.flatMap(name.equals(WATCHDOG_WAIT) ? CibValues::watchdogWait : CibValues::millis)
+				.map(millis -> Math.floorDiv(millis, 1000));
 	}
 
 	public boolean isAny() {

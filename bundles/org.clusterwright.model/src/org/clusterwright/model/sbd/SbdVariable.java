@@ -7,6 +7,8 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
+import org.clusterwright.model.text.CibValues;
+
 /** The variables of sbd's file that the section {@code sbd} has a parameter for, with sbd's own defaults. */
 public enum SbdVariable {
 	SBD_DEVICE("devices", ""),
@@ -64,8 +66,8 @@ public enum SbdVariable {
 	/** One spelling for all that mean the same. The patch of the file has these rules in awk. */
 	public String plain(String value) {
 		String text = value.replaceAll("\\h|;$", "");
-		if ((this == SBD_DELAY_START || this == SBD_PACEMAKER) && text.matches("(?i)yes|y|true|on|1|no?|false|off|0")) {
-			return text.matches("(?i)no?|false|off|0") ? "no" : "yes";
+		if ((this == SBD_DELAY_START || this == SBD_PACEMAKER) && CibValues.isFlag(text)) {
+			return CibValues.isFalse(text) ? "no" : "yes";
 		}
 		return text.isEmpty() ? byDefault : text.replaceFirst("^([0-9]++)s$", "$1");
 	}

@@ -9,7 +9,6 @@ import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -45,10 +44,12 @@ class FenceQueryTest {
 	Path directory;
 
 	private static FenceDevice device(String agent, String... parameters) {
-		CibElement primitive = new CibElement("primitive").set("id", "d").set("type", agent);
+		CibElement cib = new CibElement("cib");
+		CibElement primitive = new CibElement("primitive").set("id", "d").set("class", "stonith").set("type", agent);
+		cib.section("configuration").section("resources").add(primitive);
 		Stream.of(parameters).map(pair -> pair.split("=", 2))
 				.forEach(pair -> primitive.setPair("instance_attributes", pair[0], pair[1]));
-		return new FenceDevice(primitive, Map.of());
+		return new FenceDevice(cib.graph().fencing().devices().getFirst());
 	}
 
 	private Verdict ask(String agent, String... parameters) throws IOException {

@@ -72,7 +72,8 @@ class DamagedAnswersTest {
 			String before = said.get(Probe.SERVICES).text().replaceFirst("(?s).*(<resources>.*</resources>).*", "$1");
 			String after = before.replace("name=\"" + node, node.equals("node1") ? "name=\"node2" : "name=\"node1");
 			said.put(Probe.FAILOVER, new Answer(0,
-					String.join("\n==\n", "", "<primitive id=\"pdu1\" class=\"stonith\">", before, after, "")));
+					String.join("\n==\n", "", before, after, "\n<cib><configuration><resources><primitive "
+							+ "id=\"pdu1\" class=\"stonith\" type=\"fence_apc\"/></resources></configuration></cib>")));
 		});
 		return machines;
 	}

@@ -9,7 +9,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -31,12 +30,6 @@ import org.junit.jupiter.api.io.TempDir;
 class SimulatedDeathTest {
 	private static final PlannedCluster DESIGN = PlannedCluster
 			.of(Designs.effective(Designs.read("examples/qnetd.cluster")));
-	private static final String FUNCTIONS = Designs
-			.read("bundles/org.clusterwright.core/src/org/clusterwright/core/status/probe.sh")
-			.replaceAll("(?m)^(every \\d.*|drbd_events \\|.*|.*kill 0.*|wait)$", "");
-	/** For the programs that would ask a running cluster. The others read CIB_file. */
-	private static final Map<String, String> STAND_INS = Map.of("crm_node", "echo node1.example.com",
-			"corosync-cmapctl", "exit 1", "journalctl", "");
 	private static final String STOPPED = "$0<meta_attributes id='m$1'>"
 			+ "<nvpair id='t$1' name='target-role' value='Stopped'/></meta_attributes>";
 
@@ -47,13 +40,7 @@ class SimulatedDeathTest {
 	private final RecordedMachines machines = new RecordedMachines("switch", "end", "node1", "node2");
 
 	private Answer probe(String function) throws IOException {
-		for (Map.Entry<String, String> program : STAND_INS.entrySet()) {
-			Path file = Files.writeString(directory.resolve(program.getKey()), "#!/bin/sh\n" + program.getValue());
-			assertTrue(file.toFile().setExecutable(true));
-		}
-		Tool.Result result = Tool.run(directory, Map.of("CIB_file", directory.resolve("cib.xml").toString(), "TMPDIR",
-				directory.toString()), "", "sh", "-c", "PATH=$PWD:$PATH\n" + FUNCTIONS + function);
-		return new Answer(result.exit(), result.output());
+		return ProbedCib.probe(directory, function);
 	}
 
 	/** {@code edits} are pairs of a pattern and its replacement. Only node1's death is simulated. */
@@ -65,13 +52,7 @@ class SimulatedDeathTest {
 			assertNotEquals(cib, edited, edits[i]);
 			cib = edited;
 		}
-		Files.writeString(directory.resolve("cib.xml"), cib);
-		Answer services = probe("services");
-		for (Map<Probe, Answer> said : machines.answers.values()) {
-			said.put(Probe.SERVICES, services);
-			said.put(Probe.MEMBERS, new Answer(0, Designs.read("testdata/status/practice-quorum.txt")));
-		}
-		machines.answers.get("node1").put(Probe.FAILOVER, probe("failover"));
+		ProbedCib.answer(directory, cib, machines);
 		return machines.status(design).failover();
 	}
 
@@ -147,6 +128,8 @@ class SimulatedDeathTest {
 				+ "pdu2 (disabled)."), reasons("<primitive id=\"(bmc_node1|pdu2)\"[^>]*>", STOPPED));
 		assertEquals(List.of("If node1 dies, recovery hangs: no device is set up to fence it."),
 				reasons("<fencing-level [^>]*>", "", "(name=\"pcmk_host_\\w+\" value=\")node1", "$1other"));
+		assertEquals(List.of("If node1 dies, recovery hangs: no device is set up to fence it."),
+				reasons("(name=\"pcmk_host_\\w+\" value=\")node1", "$1other"));
 	}
 
 	@Test

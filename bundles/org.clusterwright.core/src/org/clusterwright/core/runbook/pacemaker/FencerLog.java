@@ -2,12 +2,12 @@ package org.clusterwright.core.runbook.pacemaker;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 import org.clusterwright.core.document.DocumentBuilder;
 import org.clusterwright.core.runbook.FenceLog;
 import org.clusterwright.core.runbook.RunbookCluster;
 import org.clusterwright.core.runbook.Timings;
-import org.clusterwright.model.config.CibView;
 import org.clusterwright.model.effective.EffectiveFenceMethod;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.stack.pacemaker.CibTree;
@@ -60,8 +60,8 @@ record FencerLog(RunbookCluster site) implements FenceLog {
 					+ "in place of `" + failure() + "`. Either line passes.");
 		}
 		// The fencer logs the error for every delay that is not a list of nodes, and then applies the delay.
-		if (CibTree.view(site.cluster()).fencing(victim.uname().value()).stream().flatMap(List::stream)
-				.flatMap(device -> CibView.parameter(device, "pcmk_delay_base").stream())
+		if (CibTree.graph(site.cluster()).fencing().of(victim.uname().value()).stream().flatMap(List::stream)
+				.flatMap(device -> Stream.ofNullable(device.parameters().get("pcmk_delay_base")))
 				.anyMatch(delay -> !delay.contains(":"))) {
 			sentences.add("The error `pcmk_delay_base: empty value in mapping` is harmless; the delay still applies.");
 		}

@@ -8,12 +8,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+
 import org.clusterwright.model.config.ConfigElement;
 import org.clusterwright.model.constraints.CibResource;
 import org.clusterwright.model.constraints.Location;
 import org.clusterwright.model.constraints.ResourceGraph;
 import org.clusterwright.model.constraints.Role;
 import org.clusterwright.model.constraints.Scores;
+import org.clusterwright.model.text.CibValues;
 
 /**
  * Where location constraints let each resource run. A rule about anything but a node's name depends on the running
@@ -28,7 +30,7 @@ final class AllowedNodes {
 		nodes = Stream.concat(graph.cib().section("nodes").stream().flatMap(node -> node.value("uname").stream()),
 				graph.resources().stream().flatMap(AllowedNodes::remoteNode)).distinct().toList();
 		optIn = Optional.ofNullable(graph.cib().settings("crm_config").get("symmetric-cluster"))
-				.filter(symmetric -> symmetric.value().matches("(?i)false|no?|off|0")).isPresent();
+				.filter(symmetric -> CibValues.isFalse(symmetric.value())).isPresent();
 		locations = graph.locations().stream().collect(Collectors.groupingBy(location -> location.resource().top()));
 	}
 

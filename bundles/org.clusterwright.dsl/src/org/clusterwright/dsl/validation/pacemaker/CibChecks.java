@@ -28,6 +28,7 @@ import org.clusterwright.model.findings.Severity;
 import org.clusterwright.model.stack.pacemaker.CibTree;
 import org.clusterwright.model.stack.pacemaker.Locking;
 import org.clusterwright.model.stack.pacemaker.OcfAgents;
+import org.clusterwright.model.text.CibValues;
 import org.clusterwright.model.values.Spelling;
 import org.eclipse.xtext.validation.Check;
 
@@ -48,7 +49,7 @@ public class CibChecks extends DslChecks {
 			return;
 		}
 		for (String key : List.of("stonith-enabled", "fencing-enabled", "startup-fencing")) {
-			effective.daemons().value("pacemaker", key).filter(on -> on.value().matches("(?i)false|no?|off|0")).ifPresent(off -> reportValue(
+			effective.daemons().value("pacemaker", key).filter(on -> CibValues.isFalse(on.value())).ifPresent(off -> reportValue(
 					Code.UNSAFE_PROPERTY, Severity.ERROR, off, cluster, key + (CibStatements.isStated(off.origin()) ? "=" + off.value() : " no"),
 					"resources start while a lost node may still run them"));
 		}

@@ -3,13 +3,13 @@ package org.clusterwright.dsl.validation.pacemaker;
 import org.clusterwright.dsl.validation.ForStack;
 import org.clusterwright.model.catalog.StackFamily;
 import org.clusterwright.model.config.ConfigElement;
-import org.clusterwright.model.constraints.PosixPattern;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveService;
 import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.stack.pacemaker.CibTree;
 import org.eclipse.xtext.validation.Check;
+import org.clusterwright.model.text.PosixPattern;
 
 /** What is too much to follow in the finished CIB. */
 @ForStack(family = StackFamily.PACEMAKER)

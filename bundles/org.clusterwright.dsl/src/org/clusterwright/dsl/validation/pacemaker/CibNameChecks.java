@@ -36,6 +36,7 @@ import org.clusterwright.model.findings.Severity;
 import org.clusterwright.model.stack.pacemaker.Distribution;
 import org.clusterwright.model.stack.pacemaker.StatedVersions;
 import org.clusterwright.model.stack.pacemaker.Trait;
+import org.clusterwright.model.text.CibValues;
 import org.clusterwright.model.text.WordList;
 import org.eclipse.xtext.validation.Check;
 
@@ -94,7 +95,7 @@ public class CibNameChecks extends ResultChecks {
 		String text = value.value();
 		boolean fits = switch (parameter.type()) {
 			case "integer" -> text.matches("[+-]?[0-9]+");
-			case "boolean" -> text.matches("(?i)true|false|yes|no|on|off|y|n|1|0");
+			case "boolean" -> CibValues.isFlag(text);
 			default -> parameter.choices().isEmpty() || parameter.choices().contains(text);
 		};
 		if (!fits && !text.isEmpty() && !text.contains("@")) {
@@ -226,7 +227,7 @@ public class CibNameChecks extends ResultChecks {
 			return;
 		}
 		String known = FencingProperties.oldName(name);
-		if (FLAGS.contains(known) && !CibResource.isTrue(text) && !text.matches("(?i)false|no?|off|0")) {
+		if (FLAGS.contains(known) && !CibValues.isFlag(text)) {
 			at(Code.VALUE_IGNORED, value.origin(), name, text, "true or false");
 		} else if (SCORES.contains(name) && !text.matches("(?i)[+-]?(?:[0-9].*|INFINITY)")) {
 			at(Code.VALUE_IGNORED, value.origin(), name, text, "a number or INFINITY");

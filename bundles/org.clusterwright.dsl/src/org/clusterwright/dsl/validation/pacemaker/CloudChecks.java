@@ -27,6 +27,7 @@ import org.clusterwright.model.failure.Phrases;
 import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.findings.Severity;
 import org.clusterwright.model.stack.pacemaker.CibTree;
+import org.clusterwright.model.text.CibValues;
 import org.clusterwright.model.values.PortRange;
 import org.eclipse.xtext.validation.Check;
 
@@ -65,8 +66,8 @@ public class CloudChecks extends ResultChecks {
 				.orElse("reboot") + "_timeout";
 		Optional<Effective<String>> written = Optional.ofNullable(device.parameters().get(own))
 				.or(() -> graph.property("stonith-timeout"));
-		long limit = written.flatMap(time -> OperationChecks.millis(time.value())).orElse(60_000L) / 1000;
-		long power = device.parameter("power_timeout").flatMap(OperationChecks::millis).orElse(0L) / 1000;
+		long limit = written.flatMap(time -> CibValues.millis(time.value())).orElse(60_000L) / 1000;
+		long power = device.parameter("power_timeout").flatMap(CibValues::millis).orElse(0L) / 1000;
 		if (limit < Math.max(cloud.fenceTimeout, power)) {
 			at(Code.CLOUD_FENCE_TIMEOUT, limit < Math.max(LEAST_FENCE_TIMEOUT, power) ? Severity.WARNING
 					: Severity.INFO,

@@ -41,6 +41,7 @@ import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.secrets.PasswordFinder;
 import org.clusterwright.model.stack.pacemaker.CibTree;
 import org.clusterwright.model.stack.pacemaker.CorosyncTree;
+import org.clusterwright.model.text.CibValues;
 import org.clusterwright.model.values.Spelling;
 import org.eclipse.emf.ecore.util.EcoreUtil;
 import org.eclipse.xtext.EcoreUtil2;
@@ -56,7 +57,6 @@ public class ConfigureChecks extends DslChecks {
 	private static final Pattern XML_NAME = Pattern.compile("[\\p{L}_][\\p{L}\\p{N}_.:-]*");
 	private static final Pattern COROSYNC_KEY = Pattern.compile("[\\w./-]+(?::[0-9]+)?");
 	private static final Pattern SCORE = Pattern.compile("[+-]?(?:INFINITY|[0-9]+)");
-	private static final Pattern TIME = Pattern.compile("(?i)[0-9.]+ *(?:ms|msec|us|usec|s|sec|m|min|h|hr)?|P[0-9TYMWDHS]+");
 	private static final Pattern NOT_IN_XML = Pattern.compile("[\\x00-\\x08\\x0b\\x0c\\x0e-\\x1f]");
 	private static final Pattern NOT_IN_COROSYNC = Pattern.compile("[\\x00-\\x08\\x0a-\\x1f{]");
 	private static final Pattern ALERT_SAMPLE = Pattern.compile("/usr/share/pacemaker/alerts/[\\w.-]+");
@@ -254,7 +254,7 @@ public class ConfigureChecks extends DslChecks {
 			case "provider" -> unless(PROVIDER.matcher(value).matches(), value.isEmpty()
 					? "write ocf:PROVIDER:TYPE with single colons" : "a provider is a name, not a path");
 			case "score" -> unless(SCORE.matcher(value).matches(), "score must be a number, INFINITY or \"-INFINITY\"");
-			case "interval", "timeout" -> unless(!isWritten(found.origin()) || TIME.matcher(value).matches(), name + " must be a time such as 30s");
+			case "interval", "timeout" -> unless(!isWritten(found.origin()) || CibValues.millis(value).isPresent(), name + " must be a time such as 30s");
 			default -> unless(choices.isEmpty() || choices.contains(value), name + " must be one of " + String.join(", ", choices));
 		};
 	}

@@ -3,13 +3,9 @@ package org.clusterwright.dsl.validation.pacemaker;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import org.clusterwright.dsl.validation.ForStack;
@@ -27,33 +23,18 @@ import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.findings.FixArg;
 import org.clusterwright.model.findings.Severity;
 import org.clusterwright.model.stack.pacemaker.CorosyncTree;
+import org.clusterwright.model.text.CibValues;
 import org.clusterwright.model.values.Spelling;
 import org.eclipse.xtext.validation.Check;
 
 /** Operations of the finished CIB that Pacemaker ignores, and resources that it does not watch. */
 @ForStack(family = StackFamily.PACEMAKER)
 public class OperationChecks extends ResultChecks {
-	private static final Pattern TIME = Pattern.compile("(?i)([0-9]{1,9}) *(ms|msec|s|sec|m|min|h|hr)?");
 	private static final Set<String> ONE_TIME = Set.of("start", "stop", "promote", "demote", "migrate_to",
 			"migrate_from");
 	/** By its manual, SAPStartSrv must have no monitor, because SAPInstance restarts the process. */
 	private static final Set<String> UNMONITORED = Set.of("SAPStartSrv");
 	private static final long SECOND = 1000;
-
-	/** A time as the CIB has it, where a plain number means seconds. */
-	static Optional<Long> millis(String time) {
-		Matcher parts = TIME.matcher(time.strip());
-		if (!parts.matches()) {
-			return Optional.empty();
-		}
-		return Optional.of(Long.parseLong(parts.group(1))
-				* switch (Objects.toString(parts.group(2), "s").toLowerCase(Locale.ROOT)) {
-					case "ms", "msec" -> 1;
-					case "m", "min" -> 60 * SECOND;
-					case "h", "hr" -> 3600 * SECOND;
-					default -> SECOND;
-				});
-	}
 
 	@Check
 	public void operationsTakeEffect(Cluster design) {
@@ -147,6 +128,6 @@ public class OperationChecks extends ResultChecks {
 	}
 
 	private static Optional<Long> interval(ConfigElement operation) {
-		return operation.value("interval").flatMap(OperationChecks::millis);
+		return operation.value("interval").flatMap(CibValues::millis);
 	}
 }

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -20,6 +21,7 @@ import org.clusterwright.model.config.CibView;
 import org.clusterwright.model.config.ConfigElement;
 import org.clusterwright.model.config.ConfigFile;
 import org.clusterwright.model.constraints.FencingProperties;
+import org.clusterwright.model.constraints.ResourceGraph;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.ConfigEntry;
 import org.clusterwright.model.design.Configure;
@@ -36,10 +38,12 @@ import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.FenceTarget;
 import org.clusterwright.model.effective.Origin;
 import org.clusterwright.model.effective.Parameter;
+import org.clusterwright.model.fencing.StonithDevice;
 import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.findings.Severity;
 import org.clusterwright.model.stack.pacemaker.CibTree;
 import org.clusterwright.model.stack.pacemaker.CorosyncTree;
+import org.clusterwright.model.text.CibValues;
 import org.clusterwright.model.values.Address;
 import org.clusterwright.model.values.IpVersion;
 import org.eclipse.xtext.validation.Check;
@@ -50,8 +54,7 @@ import org.eclipse.xtext.validation.Check;
  */
 @ForStack(family = StackFamily.PACEMAKER)
 public class OverrideSafetyChecks extends DslChecks {
-	private static final String FALSE = "(?i)false|no?|off|0";
-	private static final Map<String, String> UNSAFE_PROPERTIES = Map.of("stonith-enabled", FALSE, "startup-fencing", FALSE, "no-quorum-policy", "ignore");
+	private static final Map<String, Predicate<String>> UNSAFE_PROPERTIES = Map.of("stonith-enabled", CibValues::isFalse, "startup-fencing", CibValues::isFalse, "no-quorum-policy", "ignore"::equals);
 	private static final List<String> QUORUM = List.of("two_node", "expected_votes", "wait_for_all", "last_man_standing", "auto_tie_breaker");
 
 	@Check
@@ -76,7 +79,7 @@ public class OverrideSafetyChecks extends DslChecks {
 	public void statedDevicesHitTheirNodes(Cluster design) {
 		EffectiveCluster cluster = effective(design);
 		CibTree.view(cluster).fenceDevices().stream().filter(device -> CibStatements.isStated(device.origin())).forEach(device -> cluster.nodes().stream()
-				.filter(node -> CibView.targets(device).containsKey(node.uname().value())).flatMap(node -> wrongHit(cluster, device, node).stream()).findFirst()
+				.filter(node -> registered(cluster, device).lists(node.uname().value())).flatMap(node -> wrongHit(cluster, device, node).stream()).findFirst()
 				.ifPresent(why -> reportOrigin(Code.FENCE_OPTION_UNSAFE, device.origin(), why)));
 	}
 
@@ -112,15 +115,15 @@ public class OverrideSafetyChecks extends DslChecks {
 		}
 		return cluster.nodes().stream().filter(n -> name.matches("pcmk_host_(?:list|map)") && !CibStatements.isStated(device.origin()))
 				.filter(n -> CibTree.view(cluster).levels(n.uname().value()).stream().anyMatch(level -> level.contains(device.id())))
-				.flatMap(n -> CibView.targets(device).containsKey(n.uname().value()) ? wrongHit(cluster, device, n).stream()
+				.flatMap(n -> registered(cluster, device).lists(n.uname().value()) ? wrongHit(cluster, device, n).stream()
 						: Stream.of("a method of " + n.name().value() + " calls the device, but it does not list " + n.uname().value())).findFirst();
 	}
 
 	private void property(ConfigElement pair) {
 		String name = pair.value("name").orElse("");
-		String unsafe = UNSAFE_PROPERTIES.get(FencingProperties.oldName(name));
+		Predicate<String> unsafe = UNSAFE_PROPERTIES.get(FencingProperties.oldName(name));
 		Effective<String> value = pair.attributes().get("value");
-		if (value != null && value.origin().element() instanceof ConfigEntry && unsafe != null && value.value().matches(unsafe)) {
+		if (value != null && value.origin().element() instanceof ConfigEntry && unsafe != null && unsafe.test(value.value())) {
 			unsafe(Stream.of(value), "it sets " + name + " to " + value.value());
 		}
 	}
@@ -138,16 +141,23 @@ public class OverrideSafetyChecks extends DslChecks {
 				.forEach(level -> unsafe(Stream.empty(), "a fencing level of " + node.name().value() + " has only some of the devices of its method"));
 	}
 
+	/** A device that is only derived has no template. */
+	private static StonithDevice registered(EffectiveCluster cluster, ConfigElement device) {
+		ResourceGraph graph = CibTree.graph(cluster);
+		return graph.resource(device.id()).filter(resource -> resource.element() == device).flatMap(same -> graph.fencing().device(device.id()))
+				.orElseGet(() -> new StonithDevice(device.id(), CibView.agent(device), CibView.parameters(device), false));
+	}
+
 	/** What decides which machine a device switches off. */
 	private static Map<String, String> aim(EffectiveCluster cluster, ConfigElement device, EffectiveNode victim) {
 		FenceWords words = cluster.catalog().fenceAgents().words();
 		Map<String, String> aim = new HashMap<>();
-		Optional.ofNullable(CibView.targets(device).get(victim.uname().value())).filter(plug -> !plug.isEmpty()).ifPresent(plug -> aim.put(words.plug(), plug));
-		CibView.parameters(device).forEach((name, value) -> aim.put(words.current(name), value.value()));
+		registered(cluster, device).plug(victim.uname().value()).ifPresent(plug -> aim.put(words.plug(), plug));
+		registered(cluster, device).parameters().forEach((name, value) -> aim.put(words.current(name), value));
 		aim.keySet().retainAll(List.of(words.address(), words.plug(), "ipport", "switch", "nodename", "pcmk_host_argument"));
 		Stream.of("pcmk_reboot_action", "pcmk_off_action")
 				.forEach(key -> CibView.parameter(device, key).filter(action -> !action.matches("off|reboot")).ifPresent(action -> aim.put(key, action)));
-		aim.put("agent", device.value("type").orElse(""));
+		aim.put("agent", registered(cluster, device).agent());
 		return aim;
 	}
 
@@ -158,7 +168,7 @@ public class OverrideSafetyChecks extends DslChecks {
 	}
 
 	private static Optional<String> wrongHit(EffectiveCluster cluster, ConfigElement device, EffectiveNode victim) {
-		Optional<String> hit = CibView.targets(device).isEmpty() ? Optional.empty() : switch (cluster.fenceTargets().of(asCall(cluster, device, victim))) {
+		Optional<String> hit = registered(cluster, device).listed().isEmpty() ? Optional.empty() : switch (cluster.fenceTargets().of(asCall(cluster, device, victim))) {
 			case FenceTarget.OfNode target when target.node() != victim -> Optional.of(target.node().name().value());
 			case FenceTarget.Outlet outlet when !outlet.fed().isEmpty() && !outlet.fed().contains(victim) ->
 				Optional.of(outlet + ", which feeds " + Wording.list(outlet.fed().stream().map(n -> n.name().value()).sorted().toList()));
@@ -173,7 +183,7 @@ public class OverrideSafetyChecks extends DslChecks {
 		call.setDevice(DesignFactory.eINSTANCE.createFenceDevice());
 		Function<String, Effective<String>> value = text -> new Effective<>(text, device.origin());
 		List<Parameter> parameters = aim(cluster, device, victim).entrySet().stream().map(p -> new Parameter(p.getKey(), Optional.empty(), value.apply(p.getValue()))).toList();
-		String agent = device.value("type").orElse("");
+		String agent = registered(cluster, device).agent();
 		EffectiveFenceDevice called = new EffectiveFenceDevice(call.getDevice(), Optional.empty(), value.apply(device.id()), value.apply(agent), agents.of(agent), parameters);
 		return new EffectiveFenceCall(call, victim, Optional.of(called), List.of(), agents.words());
 	}

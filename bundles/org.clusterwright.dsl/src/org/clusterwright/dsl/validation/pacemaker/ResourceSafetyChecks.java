@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -37,6 +38,7 @@ import org.clusterwright.model.findings.Arg;
 import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.findings.Severity;
 import org.clusterwright.model.stack.pacemaker.CibTree;
+import org.clusterwright.model.text.CibValues;
 import org.clusterwright.model.text.WordList;
 import org.clusterwright.model.values.Address;
 import org.eclipse.xtext.validation.Check;
@@ -44,8 +46,6 @@ import org.eclipse.xtext.validation.Check;
 /** Resources that would lose or corrupt data. Most rules read the finished CIB, so it does not matter whether a statement, an option or an override is to blame. */
 @ForStack(family = StackFamily.PACEMAKER)
 public class ResourceSafetyChecks extends DslChecks {
-	private static final String TRUE = "(?i)true|y(es)?|on|1";
-	private static final String FALSE = "(?i)false|no?|off|0";
 	private static final String DRBD = "ocf:linbit:drbd";
 	private static final Set<String> WITH_DATA = Set.of("ocf:heartbeat:VirtualDomain", "ocf:heartbeat:Filesystem", "ocf:heartbeat:LVM-activate", DRBD);
 
@@ -59,14 +59,18 @@ public class ResourceSafetyChecks extends DslChecks {
 		refuse(cib.settings("op_defaults"), "on-fail", "ignore", ignored);
 		cib.resources().stream().flatMap(r -> r.children("operations").stream()).flatMap(o -> o.children().stream()).filter(op -> op.value("name").equals(Optional.of("stop")))
 				.forEach(op -> refuse(op.attributes(), "on-fail", "ignore", ignored));
-		refuse(cib.settings("crm_config"), "maintenance-mode", TRUE, "nothing starts or fails over");
+		refuse(cib.settings("crm_config"), "maintenance-mode", CibValues::isTrue, "nothing starts or fails over");
 		if (!CibStatements.isWritten(cluster)) {
-			refuse(cib.settings("crm_config"), "symmetric-cluster", FALSE, "storage and fence devices have nowhere to run");
+			refuse(cib.settings("crm_config"), "symmetric-cluster", CibValues::isFalse, "storage and fence devices have nowhere to run");
 		}
 	}
 
 	private void refuse(Map<String, Effective<String>> values, String name, String unsafe, String consequence) {
-		Optional.ofNullable(values.get(name)).filter(v -> v.value().matches(unsafe))
+		refuse(values, name, (String value) -> value.matches(unsafe), consequence);
+	}
+
+	private void refuse(Map<String, Effective<String>> values, String name, Predicate<String> isUnsafe, String consequence) {
+		Optional.ofNullable(values.get(name)).filter(v -> isUnsafe.test(v.value()))
 				.ifPresent(v -> reportOrigin(Code.UNSAFE_PROPERTY, v.origin(), name + " " + v.value(), consequence));
 	}
 
@@ -75,7 +79,7 @@ public class ResourceSafetyChecks extends DslChecks {
 		EffectiveCluster effective = effective(cluster);
 		for (ConfigElement clone : CibTree.view(effective).section("resources")) {
 			clone.children("primitive").stream().filter(p -> CibView.agent(p).equals(DRBD)).forEach(drbd -> {
-				refuse(CibView.meta(clone), "notify", FALSE, "DRBD's agent refuses to start");
+				refuse(CibView.meta(clone), "notify", CibValues::isFalse, "DRBD's agent refuses to start");
 				if (effective.replication().resources().stream()
 						.anyMatch(r -> CibView.parameter(drbd, "drbd_resource").equals(Optional.of(r.name().value())) && !effective.replication().isDualPrimary(r))) {
 					Stream.of("promoted-max", "master-max")
@@ -88,7 +92,7 @@ public class ResourceSafetyChecks extends DslChecks {
 	@Check
 	public void primariesAreWatched(Cluster cluster) {
 		for (ConfigElement resource : CibTree.view(effective(cluster)).section("resources")) {
-			boolean promotable = resource.tag().equals("master") || Optional.ofNullable(CibView.meta(resource).get("promotable")).filter(p -> p.value().matches(TRUE)).isPresent();
+			boolean promotable = resource.tag().equals("master") || Optional.ofNullable(CibView.meta(resource).get("promotable")).filter(p -> CibValues.isTrue(p.value())).isPresent();
 			if (promotable && resource.all().noneMatch(e -> e.tag().equals("op") && e.value("role").filter(r -> r.matches("Promoted|Master")).isPresent())) {
 				Severity severity = CibStyle.of(cluster) == CibStyle.PCS && resource.all().anyMatch(ResourceSafetyChecks::mayHaveUnseenMonitors) ? Severity.INFO : Severity.WARNING;
 				reportValue(Code.PRIMARY_UNWATCHED, severity, new Effective<>("", resource.origin()), resource.origin().element(), resource.id());

@@ -7,7 +7,6 @@ import java.util.Set;
 import org.clusterwright.dsl.validation.ForStack;
 import org.clusterwright.model.catalog.ManagedPart;
 import org.clusterwright.model.catalog.StackFamily;
-import org.clusterwright.model.constraints.FencingProperties;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.DesignPackage.Literals;
 import org.clusterwright.model.design.Section;
@@ -16,7 +15,6 @@ import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.Parameter;
 import org.clusterwright.model.effective.Settings;
-import org.clusterwright.model.effective.Span;
 import org.clusterwright.model.findings.Arg;
 import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.findings.Severity;
@@ -25,6 +23,7 @@ import org.clusterwright.model.stack.pacemaker.CibTree;
 import org.clusterwright.model.stack.pacemaker.CorosyncTree;
 import org.clusterwright.model.stack.pacemaker.Sbd;
 import org.clusterwright.model.stack.pacemaker.SbdSettings;
+import org.clusterwright.model.text.CibValues;
 import org.clusterwright.model.text.WordList;
 import org.eclipse.xtext.validation.Check;
 
@@ -138,7 +137,7 @@ public class SbdChecks extends ResultChecks {
 	public void survivorsWaitForTheWatchdog(Cluster design) {
 		EffectiveCluster cluster = effective(design);
 		Optional<Effective<String>> timeout = timeout(cluster);
-		Optional<Long> millis = timeout.map(Effective::value).flatMap(Span::millis);
+		Optional<Long> millis = timeout.map(Effective::value).flatMap(CibValues::timeout);
 		if (millis.orElse(0L) == 0) {
 			return;
 		}
@@ -166,6 +165,6 @@ public class SbdChecks extends ResultChecks {
 	}
 
 	private static Optional<Effective<String>> timeout(EffectiveCluster cluster) {
-		return FencingProperties.value(CibTree.view(cluster).settings("crm_config"), "stonith-watchdog-timeout");
+		return CibTree.graph(cluster).property("stonith-watchdog-timeout");
 	}
 }

@@ -1,14 +1,13 @@
 package org.clusterwright.dsl.validation.pacemaker;
 
+import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import org.clusterwright.dsl.validation.FenceSwitches;
@@ -17,19 +16,27 @@ import org.clusterwright.dsl.validation.Wording;
 import org.clusterwright.model.catalog.FenceAgent;
 import org.clusterwright.model.catalog.StackFamily;
 import org.clusterwright.model.cib.CibStatements;
-import org.clusterwright.model.config.CibView;
 import org.clusterwright.model.config.ConfigElement;
 import org.clusterwright.model.constraints.CibResource;
 import org.clusterwright.model.constraints.ResourceGraph;
+import org.clusterwright.model.constraints.Scores;
 import org.clusterwright.model.design.Cluster;
+import org.clusterwright.model.effective.AgentNeeds;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.FenceTargets;
 import org.clusterwright.model.effective.Origin;
+import org.clusterwright.model.fencing.FenceEffect;
+import org.clusterwright.model.fencing.FenceWays;
+import org.clusterwright.model.fencing.HostLists;
+import org.clusterwright.model.fencing.StonithDevice;
 import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.findings.FixArg;
+import org.clusterwright.model.findings.Severity;
+import org.clusterwright.model.placement.FenceUsers;
 import org.clusterwright.model.stack.pacemaker.CibTree;
+import org.clusterwright.model.text.CibValues;
 import org.clusterwright.model.values.Spelling;
 import org.eclipse.emf.ecore.EObject;
 import org.eclipse.xtext.validation.Check;
@@ -39,7 +46,6 @@ import org.eclipse.xtext.validation.Check;
 public class StonithChecks extends ResultChecks {
 	/** With these, the disks or a test of the network let only one node win. */
 	private static final Set<String> DECIDING = Set.of("fence_scsi", "fence_mpath", "fence_heuristics_ping");
-	private static final Set<String> OF_BMCS = Set.of("external/ipmi", "external/riloe", "external/drac5");
 
 	@Check
 	public void devicesReachTheirNodes(Cluster design) {
@@ -49,15 +55,51 @@ public class StonithChecks extends ResultChecks {
 			if (!device.isFenceDevice()) {
 				continue;
 			}
-			Set<String> listed = targets(device).stream().map(name -> name.toLowerCase(Locale.ROOT))
-					.collect(Collectors.toSet());
-			Predicate<String> isListed = node -> listed.contains(node.toLowerCase(Locale.ROOT));
-			hostNames(device, allowed.all(), isListed);
+			StonithDevice registered = graph.fencing().device(device.id()).orElseThrow();
+			Predicate<String> isListed = registered::lists;
+			hostNames(device, allowed.all(), registered);
 			if (CibStatements.isWritten(design) && allowed.all().size() > 1) {
-				usable(device, allowed, allowed.all().stream().filter(isListed).toList());
+				usable(graph, device, allowed, allowed.all().stream().filter(registered::isFor).toList());
 			}
 			effective(design).nodes().stream().filter(node -> isListed.test(node.uname().value()))
 					.forEach(node -> address(effective(design), device, node));
+		}
+	}
+
+	/** These are warnings, so that a design for a test bed still generates. */
+	@Check
+	public void devicesReallyFence(Cluster design) {
+		ResourceGraph graph = graph(design);
+		FenceWays fencing = graph.fencing();
+		Set<String> told = new HashSet<>();
+		for (EffectiveNode node : effective(design).nodes()) {
+			String uname = node.uname().value();
+			fencing.unreadTimes(uname).stream().filter(told::add).forEach(why -> at(Code.NOT_CHECKED,
+					Severity.WARNING, node.name().origin(), "how long fencing waits", why));
+			List<List<StonithDevice>> ways = fencing.of(uname);
+			FenceEffect effect = fencing.effect(uname, ways);
+			String agents = FenceWays.doubtful(ways);
+			if (effect == FenceEffect.UNKNOWN && fencing.isAmbiguous(uname)) {
+				at(Code.NOT_CHECKED, Severity.WARNING, node.name().origin(), "the fencing of " + node.name().value(),
+						"the levels of several targets match it, and Pacemaker takes those of one by chance");
+			} else if (effect != FenceEffect.FENCED && !ways.isEmpty() && told.add(agents)
+					&& !(effect == FenceEffect.NONE && fencing.waitsForWatchdog(uname))) {
+				doubt(graph.resource(ways.getFirst().getFirst().id()).orElseThrow().element().origin(), effect, agents);
+			}
+		}
+	}
+
+	private void doubt(Origin origin, FenceEffect effect, String agents) {
+		// FenceMethodChecks has errors for these two.
+		if (agents.equals("fence_kdump") || agents.equals("fence_dummy") && !isConfigured(origin)) {
+			return;
+		}
+		if (effect != FenceEffect.UNKNOWN) {
+			at(Code.NO_POWER_OFF, Severity.WARNING, origin, agents, (effect == FenceEffect.PRETENDED
+					? "the cluster would consider it fenced while it is still running"
+					: "recovery from a node that hangs would wait for a person") + ". Use a BMC or PDU");
+		} else if (isConfigured(origin)) {
+			at(Code.NOT_CHECKED, origin, "whether " + agents + " fences", "that agent is not known");
 		}
 	}
 
@@ -71,19 +113,20 @@ public class StonithChecks extends ResultChecks {
 			if (!isConfigured(origin) || node.isEmpty()) {
 				continue;
 			}
-			Stream.of(level.value("devices").orElse("").split(",")).flatMap(id -> graph.resource(id).stream())
-					.filter(device -> !targets(device).isEmpty() && device.parameter("pcmk_host_check").isEmpty()
-							&& targets(device).stream().noneMatch(name -> host(name).equalsIgnoreCase(host(node))))
+			Stream.of(level.value("devices").orElse("").split(",")).flatMap(id -> graph.fencing().device(id).stream())
+					.filter(device -> !device.isFor(node)
+							&& device.listed().keySet().stream().map(StonithChecks::host)
+									.noneMatch(host(node)::equalsIgnoreCase))
 					.forEach(device -> at(Code.FENCE_HOST_UNKNOWN, origin, device.id(),
 							"is in a fencing level of " + node + ", but does not list that node"));
 		}
 	}
 
 	/** A device can list machines outside the cluster too, so an unknown name alone is not a problem. */
-	private void hostNames(CibResource device, List<String> nodes, Predicate<String> isListed) {
+	private void hostNames(CibResource device, List<String> nodes, StonithDevice registered) {
 		Optional<Effective<String>> list = Stream.of("pcmk_host_map", "pcmk_host_list").map(device.parameters()::get)
 				.filter(value -> value != null && isConfigured(value.origin())).findFirst();
-		List<String> missed = nodes.stream().filter(isListed.negate()).toList();
+		List<String> missed = nodes.stream().filter(node -> !registered.lists(node)).toList();
 		if (list.isEmpty() || missed.isEmpty()) {
 			return;
 		}
@@ -94,7 +137,7 @@ public class StonithChecks extends ResultChecks {
 					FixArg.of("meant", List.of(text.replaceAll(", *(?=[^,;: ]+:)", ";"))));
 			return;
 		}
-		for (String name : targets(device)) {
+		for (String name : registered.listed().keySet()) {
 			List<String> near = nodes.stream().anyMatch(name::equalsIgnoreCase) ? List.of() : similar(name, missed);
 			if (!near.isEmpty()) {
 				// Another host name may be another machine, and the device would then switch off the wrong one.
@@ -107,7 +150,7 @@ public class StonithChecks extends ResultChecks {
 				return;
 			}
 		}
-		if (missed.size() == nodes.size() && !targets(device).isEmpty()) {
+		if (missed.size() == nodes.size() && !registered.isAsked() && nodes.stream().noneMatch(registered::isFor)) {
 			at(Code.FENCE_HOST_UNKNOWN, list.get().origin(), device.id(),
 					"lists none of the nodes, which are " + Wording.list(nodes), FixArg.of("meant", List.of()));
 		}
@@ -125,9 +168,15 @@ public class StonithChecks extends ResultChecks {
 	}
 
 	/** A node can use a device only if the device is allowed to run there. */
-	private void usable(CibResource device, AllowedNodes allowed, List<String> victims) {
+	private void usable(ResourceGraph graph, CibResource device, AllowedNodes allowed, List<String> victims) {
 		Ties.Unit unit = Ties.Unit.of(device, false);
 		List<String> users = allowed.of(unit);
+		// Only a finite score needs the scheduler, which is slow to load.
+		if (graph.locations().stream().anyMatch(location -> location.resource().top() == device.top()
+				&& location.score() < 0 && location.score() > -Scores.INFINITY)) {
+			FenceUsers scored = new FenceUsers(graph);
+			users = users.stream().filter(node -> scored.mayUse(node, device.id())).toList();
+		}
 		if (users.isEmpty() || users.size() == 1 && victims.equals(users)) {
 			Origin origin = blame(Stream.concat(allowed.bans(unit).reversed().stream(), Stream.of(device.element()))
 					.map(ConfigElement::origin).toList());
@@ -149,7 +198,7 @@ public class StonithChecks extends ResultChecks {
 		if (agent.filter(FenceTargets::isOfPdus).isPresent()) {
 			feeding = List.copyOf(cluster.hardware().pdus(node));
 		} else if (configured && (agent.filter(FenceAgent::isOfOneMachine).isPresent()
-				|| OF_BMCS.contains(Purpose.type(device)))) {
+				|| agent.isEmpty() && AgentNeeds.fencesThrough(device.agent(), "bmc"))) {
 			feeding = List.copyOf(cluster.hardware().bmc(node).stream().toList());
 		} else {
 			return;
@@ -188,12 +237,12 @@ public class StonithChecks extends ResultChecks {
 	public void theBusyNodeWins(Cluster design) {
 		EffectiveCluster cluster = effective(design);
 		long head = graph(design).property("priority-fencing-delay")
-				.flatMap(delay -> OperationChecks.millis(delay.value())).orElse(0L);
+				.flatMap(delay -> CibValues.millis(delay.value())).orElse(0L);
 		if (cluster.quorum().twoNode().value() && graph(design).tops().stream()
 				.anyMatch(top -> !top.isFenceDevice() && (!top.hasInstances() || top.isPromotable()))) {
 			graph(design).resources().stream().filter(device -> device.isFenceDevice() && hasRandomDelay(device))
 					.map(device -> device.parameters().get("pcmk_delay_max")).limit(1)
-					.forEach(most -> OperationChecks.millis(most.value()).filter(millis -> head < millis)
+					.forEach(most -> CibValues.millis(most.value()).filter(millis -> head < millis)
 							.ifPresent(millis -> at(Code.FENCE_BY_CHANCE, most.origin(), millis / 1000)));
 		}
 	}
@@ -212,35 +261,23 @@ public class StonithChecks extends ResultChecks {
 
 	/** Those of the first level that switches the node off or, without levels, all that can. */
 	private static List<CibResource> firstDevices(ResourceGraph graph, String node) {
-		Stream<List<CibResource>> choices = graph.cib().fencing(node).stream()
-				.map(level -> level.stream().flatMap(device -> graph.resource(device.id()).stream())
-						.filter(device -> !Purpose.type(device).equals("fence_kdump") && mayFence(device, node))
-						.toList())
-				.filter(level -> !level.isEmpty());
-		return choices.limit(graph.cib().levels(node).isEmpty() ? Long.MAX_VALUE : 1).flatMap(List::stream).toList();
-	}
-
-	/** The agents of cluster-glue name their nodes in parameters of their own. */
-	private static boolean mayFence(CibResource device, String node) {
-		return !targets(device).isEmpty() || device.parameter("hostname").or(() -> device.parameter("hostlist"))
-				.map(hosts -> Stream.of(hosts.split("[\\s,]+"))
-						.anyMatch(host -> host.split(":")[0].equalsIgnoreCase(node))).orElse(true);
+		return graph.fencing().of(node).stream().filter(way -> FenceEffect.of(way) != FenceEffect.NONE)
+				.limit(graph.fencing().levels(node).isEmpty() ? Long.MAX_VALUE : 1).flatMap(List::stream)
+				.flatMap(device -> graph.resource(device.id()).stream()).toList();
 	}
 
 	private static boolean hasRandomDelay(CibResource device) {
-		long most = device.parameter("pcmk_delay_max").flatMap(OperationChecks::millis).orElse(0L);
-		return most > device.parameter("pcmk_delay_base").flatMap(OperationChecks::millis).orElse(0L);
+		long most = device.parameter("pcmk_delay_max").flatMap(CibValues::millis).orElse(0L);
+		return most > device.parameter("pcmk_delay_base").flatMap(CibValues::millis).orElse(0L);
 	}
 
 	/** In milliseconds. pcmk_delay_base can give each node a delay of its own. */
 	private static long delay(List<CibResource> devices, String node) {
-		return devices.stream().flatMap(device -> Stream.concat(device.parameter("delay").stream(),
-				Stream.of(device.parameter("pcmk_delay_base").orElse("").split("[\\s;]+"))))
-				.map(entry -> entry.startsWith(node + ":") ? entry.substring(node.length() + 1) : entry)
-				.flatMap(entry -> OperationChecks.millis(entry).stream()).mapToLong(Long::longValue).sum();
-	}
-
-	private static Set<String> targets(CibResource device) {
-		return CibView.targets(device.element()).keySet();
+		long sum = 0;
+		for (CibResource device : devices) {
+			sum += device.parameter("delay").flatMap(CibValues::millis).orElse(0L);
+			sum += device.parameter("pcmk_delay_base").flatMap(base -> HostLists.delay(base, node)).orElse(0L);
+		}
+		return sum;
 	}
 }

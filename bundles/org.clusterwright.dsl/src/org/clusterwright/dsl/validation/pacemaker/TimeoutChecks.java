@@ -21,6 +21,7 @@ import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.Origin;
 import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.findings.Severity;
+import org.clusterwright.model.text.CibValues;
 import org.eclipse.xtext.validation.Check;
 
 /** Operations of the finished CIB that have less time than their agent advises. A late stop gets the node fenced. */
@@ -47,7 +48,7 @@ public class TimeoutChecks extends ResultChecks {
 		List<Map<String, String>> described = KnownAgents.of(cluster).operations(agent);
 		for (Map<String, String> op : described.isEmpty() && agent.startsWith("ocf:")
 				? SuggestedOperations.of(agent).orElse(List.of()) : described) {
-			OperationChecks.millis(op.getOrDefault("timeout", "")).filter(millis -> millis <= 86_400_000)
+			CibValues.millis(op.getOrDefault("timeout", "")).filter(millis -> millis <= 86_400_000)
 					.ifPresent(millis -> advised.merge(op.get("name"), millis, Math::min));
 		}
 		return advised;
@@ -82,6 +83,6 @@ public class TimeoutChecks extends ResultChecks {
 	private static Optional<Long> given(ResourceGraph graph, CibResource primitive, ConfigElement operation) {
 		return operation.value("timeout").or(() -> Optional
 				.ofNullable(graph.operationDefaults(primitive.agent(), operation).get("timeout")).map(Effective::value))
-				.map(OperationChecks::millis).orElse(Optional.of(DEFAULT_MILLIS));
+				.map(CibValues::millis).orElse(Optional.of(DEFAULT_MILLIS));
 	}
 }

@@ -1,24 +1,18 @@
 package org.clusterwright.model.stack.pacemaker;
 
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 
 import org.clusterwright.model.catalog.FenceWords;
 import org.clusterwright.model.cib.CibStatements;
 import org.clusterwright.model.config.CibView;
-import org.clusterwright.model.config.ConfigElement;
 import org.clusterwright.model.constraints.CibResource;
-import org.clusterwright.model.constraints.PosixPattern;
 import org.clusterwright.model.constraints.ResourceGraph;
-import org.clusterwright.model.constraints.Scores;
 import org.clusterwright.model.design.DesignFactory;
 import org.clusterwright.model.design.FenceCall;
 import org.clusterwright.model.effective.Effective;
@@ -30,8 +24,7 @@ import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.Failover.Action;
 import org.clusterwright.model.effective.Parameter;
 import org.clusterwright.model.effective.StandIn;
-import org.clusterwright.model.placement.Scheduler;
-import org.clusterwright.model.placement.Situation;
+import org.clusterwright.model.placement.FenceUsers;
 import org.eclipse.emf.ecore.EObject;
 
 /**
@@ -48,8 +41,7 @@ final class FenceLevels {
 	private final ResourceGraph graph;
 	private final CibView derived;
 	private final FenceWords words;
-	private final Scheduler scheduler;
-	private final BiPredicate<CibResource, String> admission;
+	private final FenceUsers users;
 	private final Map<EffectiveNode, List<EffectiveFenceMethod>> methods = new IdentityHashMap<>();
 	private final Map<EffectiveFenceCall, CibResource> devices = new IdentityHashMap<>();
 
@@ -58,8 +50,7 @@ final class FenceLevels {
 		graph = CibTree.graph(cluster);
 		words = cluster.catalog().fenceAgents().words();
 		derived = new CibView(CibTree.unstated(cluster));
-		scheduler = new Scheduler(graph);
-		admission = scheduler.admission(new Situation(Set.copyOf(scheduler.nodes()), Map.of(), Map.of(), Set.of()));
+		users = new FenceUsers(graph);
 	}
 
 	/** Absent where the levels are exactly the design's methods. */
@@ -76,11 +67,11 @@ final class FenceLevels {
 
 	/** The fencer of a node does not register a device that is banned from it. */
 	boolean mayCall(EffectiveNode node, EffectiveFenceCall call) {
-		return !devices.containsKey(call) || admission.test(devices.get(call), node.uname().value());
+		return !devices.containsKey(call) || users.mayUse(node.uname().value(), devices.get(call).id());
 	}
 
 	boolean hasLevels(EffectiveNode node) {
-		return graph.cib().section("fencing-topology").stream().anyMatch(level -> isFor(level, node.uname().value()));
+		return !graph.fencing().levels(node.uname().value()).isEmpty();
 	}
 
 	private List<EffectiveFenceMethod> findMethods(EffectiveNode node) {
@@ -114,45 +105,9 @@ final class FenceLevels {
 				.toList();
 	}
 
-	/** Without levels, each device that can fence the node is tried by itself. */
 	private List<List<CibResource>> levels(String node) {
-		List<CibResource> able = graph.resources().stream()
-				.filter(device -> device.isFenceDevice() && plug(device, node).isPresent()
-						&& device.meta("target-role").filter("Stopped"::equalsIgnoreCase).isEmpty()).toList();
-		List<ConfigElement> levels = graph.cib().section("fencing-topology").stream()
-				.filter(level -> isFor(level, node))
-				.sorted(Comparator.comparingInt(level -> Scores.parse(level.value("index").orElse("")))).toList();
-		if (levels.isEmpty()) {
-			return able.stream().map(List::of).toList();
-		}
-		return levels.stream().map(level -> Stream.of(level.value("devices").orElse("").split("[,\\s]+"))
-				.map(graph::resource).toList())
-				.filter(named -> !named.isEmpty() && named.stream().allMatch(d -> d.filter(able::contains).isPresent()))
-				.map(named -> named.stream().flatMap(Optional::stream).toList()).toList();
-	}
-
-	private boolean isFor(ConfigElement level, String node) {
-		return level.value("target").filter(node::equalsIgnoreCase).isPresent()
-				|| level.value("target-pattern").flatMap(PosixPattern::of).filter(p -> p.test(node)).isPresent()
-				|| level.value("target-attribute").flatMap(name -> scheduler.attribute(node, name))
-						.filter(value -> level.value("target-value").equals(Optional.of(value))).isPresent();
-	}
-
-	/** Absent if the device does not fence the node, and empty if it needs no plug for that. */
-	private static Optional<String> plug(CibResource device, String node) {
-		List<String[]> entries = Stream.concat(
-				device.parameter("pcmk_host_map").stream().flatMap(map -> Stream.of(map.split("[\\s;]+"))),
-				device.parameter("pcmk_host_list").stream().flatMap(list -> Stream.of(list.split("[\\s,;]+"))))
-				.filter(entry -> !entry.isEmpty()).map(entry -> entry.split("[:=]", 2)).toList();
-		if (entries.isEmpty()) {
-			// The agents of cluster-glue name their nodes in parameters of their own.
-			return device.parameter("hostname").or(() -> device.parameter("hostlist"))
-					.filter(names -> !device.agent().contains("fence_")
-							&& !List.of(names.split("[\\s,;]+")).contains(node)).isPresent()
-					? Optional.empty() : Optional.of("");
-		}
-		return entries.stream().filter(entry -> entry[0].equalsIgnoreCase(node)).findFirst()
-				.map(entry -> entry.length > 1 ? entry[1] : "");
+		return graph.fencing().of(node).stream()
+				.map(way -> way.stream().flatMap(device -> graph.resource(device.id()).stream()).toList()).toList();
 	}
 
 	private EffectiveFenceCall call(CibResource device, EffectiveNode victim, Optional<EffectiveFenceCall> stated) {
@@ -188,7 +143,7 @@ final class FenceLevels {
 		EffectiveFenceDevice effective = new EffectiveFenceDevice(design.getDevice(), Optional.empty(),
 				new Effective<>(device.id(), device.element().origin()),
 				new Effective<>(agent, device.element().origin()), cluster.catalog().fenceAgents().of(agent), ofDevice);
-		List<Parameter> ofCall = plug(device, victim.uname().value()).filter(plug -> !plug.isEmpty())
+		List<Parameter> ofCall = graph.fencing().device(device.id()).orElseThrow().plug(victim.uname().value())
 				.map(plug -> parameter(words.plug(), plug, device)).stream().toList();
 		return new EffectiveFenceCall(design, victim, Optional.of(effective), ofCall, words);
 	}
@@ -197,3 +152,4 @@ final class FenceLevels {
 		return new Parameter(name, Optional.empty(), new Effective<>(value, device.element().origin()));
 	}
 }
+

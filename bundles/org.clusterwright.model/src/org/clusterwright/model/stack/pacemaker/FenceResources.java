@@ -30,6 +30,7 @@ import org.clusterwright.model.effective.Fencing;
 import org.clusterwright.model.effective.Origin;
 import org.clusterwright.model.effective.Parameter;
 import org.clusterwright.model.effective.Statements;
+import org.clusterwright.model.fencing.StonithDevice;
 import org.clusterwright.model.findings.Code;
 
 /**
@@ -219,9 +220,9 @@ final class FenceResources {
 
 	/** An import writes the hosts as an option to keep their spelling. A later change of the calls must not be lost. */
 	private void checkHosts(Instance instance, ConfigElement primitive) {
-		Map<String, String> listed = CibView.targets(primitive);
+		StonithDevice listed = new StonithDevice(primitive.id(), CibView.agent(primitive), CibView.parameters(primitive), false);
 		instance.targets().forEach((node, plug) -> {
-			if (!plug.map(Effective::value).orElse("").equals(listed.get(node.uname().value()))) {
+			if (!listed.lists(node.uname().value()) || !plug.map(Effective::value).orElse("").replace("\\", "").equals(listed.plug(node.uname().value()).orElse(""))) {
 				cib.report(Code.CIB_IMPOSSIBLE, primitive.origin(), "The hosts of " + primitive.id() + " do not agree with the fence methods of "
 						+ node.name().value() + "; correct its option pcmk_host_list or pcmk_host_map, or remove that to have it derived");
 			}

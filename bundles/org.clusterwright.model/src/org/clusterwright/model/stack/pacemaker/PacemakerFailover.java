@@ -27,6 +27,7 @@ import org.clusterwright.model.effective.ReplicatedResource;
 import org.clusterwright.model.effective.Settings;
 import org.clusterwright.model.effective.Span;
 import org.clusterwright.model.effective.Votes;
+import org.clusterwright.model.fencing.HostLists;
 
 /** How corosync and Pacemaker react to a failure. Times that the design does not set were measured on the practice cluster, with real agents and simulated devices. */
 final class PacemakerFailover implements Failover {
@@ -209,9 +210,7 @@ final class PacemakerFailover implements Failover {
 		if (base.isEmpty()) {
 			return time(call, "delay", 0);
 		}
-		String prefix = call.victim().uname().value() + ":";
-		long millis = Stream.of(base.get().value().split("[;\\s]+")).map(d -> d.startsWith(prefix) ? d.substring(prefix.length()) : d).flatMap(d -> Span.millis(d).stream())
-				.findFirst().orElse(0L);
+		long millis = HostLists.delay(base.get().value(), call.victim().uname().value()).orElse(0L);
 		return new Span(millis, "pcmk_delay_base", Optional.of(base.get().origin().element()));
 	}
 

@@ -14,6 +14,7 @@ import org.clusterwright.model.cib.CibStatements;
 import org.clusterwright.model.config.CibView;
 import org.clusterwright.model.config.ConfigFile;
 import org.clusterwright.model.constraints.CibResource;
+import org.clusterwright.model.constraints.ResourceGraph;
 import org.clusterwright.model.design.LogicalVolume;
 import org.clusterwright.model.effective.AddressOwners;
 import org.clusterwright.model.effective.AgentNeeds;
@@ -269,9 +270,11 @@ public final class PacemakerStack implements Stack {
 
 	@Override
 	public boolean hasConfiguredFencing(EffectiveCluster cluster, EffectiveNode node) {
-		return Sbd.fencesWithoutDevice(cluster) || CibStatements.isWritten(cluster.design())
-				&& CibTree.view(cluster).fencing(node.uname().value()).stream().flatMap(List::stream)
-						.anyMatch(device -> CibStatements.isWritten(device.origin()) && !CibView.agent(device).endsWith("fence_kdump"));
+		ResourceGraph graph = CibTree.graph(cluster);
+		return Sbd.fencesWithoutDevice(cluster) && graph.fencing().waitsForWatchdog(node.uname().value())
+				|| CibStatements.isWritten(cluster.design()) && graph.fencing().of(node.uname().value()).stream().flatMap(List::stream)
+						.filter(device -> !device.agent().equals("fence_kdump")).flatMap(device -> graph.resource(device.id()).stream())
+						.anyMatch(device -> CibStatements.isWritten(device.element().origin()));
 	}
 
 	@Override

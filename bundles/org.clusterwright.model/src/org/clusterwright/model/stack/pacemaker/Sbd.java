@@ -9,6 +9,7 @@ import org.clusterwright.model.constraints.FencingProperties;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.sbd.SbdVariable;
+import org.clusterwright.model.text.CibValues;
 
 /** Fencing by SBD: a node resets itself through its watchdog, when told to on a shared disk or when it loses quorum. */
 public final class Sbd {
@@ -81,6 +82,6 @@ public final class Sbd {
 	}
 
 	private static Optional<String> watchdogTimeout(EffectiveCluster cluster) {
-		return FencingProperties.value(CibTree.view(cluster).settings("crm_config"), "stonith-watchdog-timeout").map(t -> t.value()).filter(t -> t.matches("-?[1-9].*"));
+		return FencingProperties.value(CibTree.view(cluster).settings("crm_config"), "stonith-watchdog-timeout").map(t -> t.value()).filter(CibValues::mayWaitForWatchdog);
 	}
 }

@@ -1,4 +1,4 @@
-package org.clusterwright.model.constraints;
+package org.clusterwright.model.text;
 
 import java.util.Optional;
 import java.util.function.Predicate;
