@@ -22,13 +22,14 @@ def compare(trials: Trials, faults: list[Fault], folder: Path) -> None:
     for node in (ACTIVE, STANDBY):
         (folder / f"{node}.log").write_text(lab.on(node, f"journalctl -q -o short-iso-precise --since @{began}"))
     files = [str(folder / name) for name in ("status.txt", f"{ACTIVE}.log", f"{STANDBY}.log")]
-    for verdict in json.loads(clusterwright("logs", *files, "--events", "--json").stdout.splitlines()[-1])["verdicts"]:
-        print("  saved:", verdict["what"], verdict["cause"], "To do:", verdict["advice"])
+    saved = clusterwright("logs", *files, "--events").stdout
+    (folder / "answer.txt").write_text(saved)
     causes = live_causes(lab)
     said = "\n".join(f"  live: {cause['says']}. {cause['means']}" for cause in causes)
     print(said)
     for fault in faults:
         trials.judge(fault.name, ["NOT NAMED"] * (fault.words not in said))
+    print("  saved: see", folder / "answer.txt")
     lab.on(STANDBY, "\n".join(fault.mend for fault in reversed(faults)))
     for cause in causes:
         if cause["command"]:

@@ -63,7 +63,8 @@ public final class GuardFilter implements MutationInterceptorFactory, MutationIn
 
 	private static boolean isLeftOut(String owner, String method) {
 		String qualified = owner.replaceFirst(".*/", "") + "." + method;
-		return WORDS.contains(method) || WORDS.contains(qualified) || BOOKKEEPING.contains(qualified);
+		return WORDS.contains(method) || WORDS.contains(qualified) || BOOKKEEPING.contains(qualified)
+				|| owner.endsWith("/WayBackReport");
 	}
 
 	/** A lambda has mutants of its own, unlike a method reference. */

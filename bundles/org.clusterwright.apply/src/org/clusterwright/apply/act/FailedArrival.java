@@ -25,7 +25,7 @@ record FailedArrival(CrmMon.Failure failure, CrmMon.Resource top) {
 			// One more copy of a clone takes nothing over.
 			boolean isArrival = failure.task().equals("promote") || !before.isActive(id, failure.node())
 					&& (top.kind() != CrmMon.Kind.CLONE || !now.monitor().running().containsKey(id));
-			if (isArrival && isFinal(failure, now)) {
+			if (isArrival && isFinal(failure, now) && !hasRecovered(failure, now)) {
 				found.add(new FailedArrival(failure, top));
 			}
 		}
@@ -37,6 +37,14 @@ record FailedArrival(CrmMon.Failure failure, CrmMon.Resource top) {
 		return failure.attributes().getOrDefault("exitcode", "").matches("[2-6]") || now.monitor().report().failCounts()
 				.stream().anyMatch(count -> count.resource().equals(failure.resource())
 						&& count.node().equals(failure.node()) && (count.isAtThreshold() || count.count() >= TRIES));
+	}
+
+	/** A later try has worked, and going back would be another outage. */
+	private static boolean hasRecovered(CrmMon.Failure failure, Sighting now) {
+		return now.monitor().inService().contains(failure.resource())
+				&& now.isActive(failure.resource(), failure.node()) && now.monitor().report().instances().stream()
+						.filter(CrmMon.Instance::isChanging).map(CrmMon.Instance::id)
+						.noneMatch(failure.resource()::equals);
 	}
 
 	/** The primitives that have clients to lose. */

@@ -17,6 +17,7 @@ import org.clusterwright.apply.step.Forecast;
 import org.clusterwright.apply.step.Risk;
 import org.clusterwright.apply.step.Site;
 import org.clusterwright.core.document.DocumentBuilder;
+import org.clusterwright.model.text.WordList;
 
 /**
  * Actions that send services to other nodes. If those do not arrive, it takes the {@link WayBack}. What the user
@@ -57,6 +58,9 @@ record Takeover(Forecast forecast, List<Action> parts, Set<String> excused, Undo
 				} else {
 					part.perform(site);
 				}
+			}
+			if (!site.lostNodes().isEmpty()) {
+				throw new IOException(WordList.of(site.lostNodes()) + " has stopped answering");
 			}
 		} catch (InterruptedIOException canceled) {
 			throw canceled;

@@ -74,7 +74,7 @@ final class WayBack {
 	/** The node that ran the commands is gone, but they may have worked. */
 	IOException afterCut(IOException cut, Takeover.Undo undo) throws InterruptedIOException {
 		try {
-			note(witnesses.look());
+			note(witnesses.lookAfterLoss(report::called));
 			note(witnesses.settle(List.of()));
 		} catch (InterruptedIOException e) {
 			throw e;

@@ -2,9 +2,11 @@ package org.clusterwright.apply.act;
 
 import java.io.IOException;
 import java.io.InterruptedIOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 import org.clusterwright.apply.nodes.Shells;
@@ -12,6 +14,8 @@ import org.clusterwright.apply.step.Site;
 
 /** The nodes that are asked during a move. One that fails to answer is passed over from then on. */
 final class Witnesses {
+	private static final int LOSS_SECONDS = 30;
+
 	private final Site site;
 	private final List<String> nodes;
 
@@ -34,6 +38,17 @@ final class Witnesses {
 			new SettleWait(node).perform(site, watched);
 			return Sighting.on(site, node);
 		});
+	}
+
+	/** Until corosync notices that a node is dead, all seems to run there. */
+	Sighting lookAfterLoss(UnaryOperator<String> called) throws IOException {
+		Sighting now = look();
+		for (int look = 0; look < LOSS_SECONDS
+				&& now.monitor().online().stream().map(called).anyMatch(site.lostNodes()::contains); look++) {
+			site.pause(Duration.ofSeconds(1));
+			now = look();
+		}
+		return now;
 	}
 
 	private Sighting onAny(Shells.Work<String, Sighting> work) throws IOException {

@@ -50,15 +50,9 @@ public final class Guards {
 				FEW_LOOKS, state -> new DrbdCopies(draft, state).whyStale(resource, uname));
 	}
 
-	/**
-	 * A database's agent may need a few monitors to choose the next primary, and Pacemaker is idle meanwhile.
-	 *
-	 * @param excused what the plan has said will not
-	 */
+	/** @param excused what the plan has said will not */
 	public static Precondition servicesHaveArrived(ClusterMonitor before, Set<String> excused) {
-		return onMonitor("its services run elsewhere", RefusalCode.NO_TAKEOVER, 25,
-				now -> any(before.lostBy(now).keySet().stream().filter(id -> !excused.contains(id)))
-						.map(ids -> "No other node has taken over " + ids + "." + NodesAreOnline.SEE_STATUS));
+		return new ServicesHaveArrived(before, excused);
 	}
 
 	public static Precondition nodesAreEmpty(List<String> unames) {

@@ -135,6 +135,11 @@ final class ReadBack implements StepRun.Verification {
 
 	/** How long a cluster in this state is given to become what was asked. */
 	private Duration grace(ResourceList list) {
+		if (site.lostNodes().stream().flatMap(node -> list.node(node).stream())
+				.anyMatch(node -> !node.state().equals("offline"))) {
+			// Until corosync notices, all seems to run on the dead node.
+			return SHORT;
+		}
 		if (problems.isEmpty() && draft.predicted.stream().flatMap(predicted -> predicted.services().stream())
 				.filter(service -> !service.promoted().isEmpty())
 				.flatMap(service -> list.resource(service.id()).stream())

@@ -21,6 +21,7 @@ import org.clusterwright.apply.nodes.Refusal;
 import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.nodes.Scripts;
 import org.clusterwright.apply.nodes.Shells;
+import org.clusterwright.apply.state.ClusterState;
 import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.step.FileChange;
 import org.clusterwright.apply.step.Precondition;
@@ -57,12 +58,15 @@ final class LockedSite implements Site {
 	private final String environment;
 	private final Map<String, Set<String>> secretsInFiles;
 	private final List<String> warnings = new CopyOnWriteArrayList<>();
+	/** They did not answer when the work was planned. */
+	private final Set<String> absent;
 	private final Set<String> lost = ConcurrentHashMap.newKeySet();
 
 	LockedSite(Shells shells, ClusterLock lock, Proposal proposal, Progress progress, Preconditions checks) {
 		this.checks = checks;
 		this.shells = shells;
 		this.lock = lock;
+		absent = proposal.state().unreachable().keySet();
 		heartbeat = new Heartbeat(progress::log, SILENCE);
 		Design design = proposal.design();
 		given = proposal.inputs().secrets();
@@ -111,11 +115,22 @@ final class LockedSite implements Site {
 		} catch (InterruptedIOException e) {
 			throw e;
 		} catch (IOException e) {
-			if (lost.add(node)) {
-				log("No answer from " + node + ": " + e.getMessage());
-			}
+			noteLost(node, e.getMessage());
 			throw e;
 		}
+	}
+
+	@Override
+	public void noteLost(String node, String why) {
+		if (!absent.contains(node) && lost.add(node)) {
+			log("No answer from " + node + ": " + why);
+		}
+	}
+
+	@Override
+	public void noteAnswers(ClusterState state) {
+		state.nodes().forEach(node -> lost.remove(node.name()));
+		state.unreachable().forEach(this::noteLost);
 	}
 
 	@Override

@@ -42,10 +42,11 @@ public final class Preconditions {
 		LongWait wait = new LongWait(site, "the cluster");
 		for (int look = 1;; site.pause(PAUSE)) {
 			ClusterState state = surveying.again();
+			site.noteAnswers(state);
 			Map<String, RefusalCode> violations = violations(state, preconditions);
 			if (!violations.isEmpty()) {
 				String sentences = String.join(" ", violations.keySet());
-				if (look++ == looks) {
+				if (look++ == looks || preconditions.stream().anyMatch(one -> one.isHopeless(state))) {
 					throw new Refusal(violations.values().iterator().next(), Check.UNSAFE + sentences);
 				}
 				wait.goesOn(sentences);

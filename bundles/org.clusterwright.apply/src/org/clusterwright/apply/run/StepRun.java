@@ -192,13 +192,21 @@ public final class StepRun {
 		Shells.inParallel(nodes.stream().filter(node -> !lost.contains(node)).toList(), node -> {
 			if (!entry.isAction()) {
 				site.run(node, scripts.apply(node));
-			} else if (site.shells().onAny(List.of(node), "set -e; umask 077\n" + scripts.apply(node),
-					Duration.ofSeconds(20)).filter(NodeShell.Result::isOk).isEmpty()) {
+			} else if (!isWritten(node, scripts.apply(node))) {
 				// A full disk is a reason to move a service away, and must not prevent that.
 				site.log("The history on " + node + " could not be written.");
 			}
 			return node;
 		});
+	}
+
+	private boolean isWritten(String node, String script) throws InterruptedIOException {
+		Optional<NodeShell.Result> result = site.shells().onAny(List.of(node), "set -e; umask 077\n" + script,
+				Duration.ofSeconds(20));
+		if (result.isEmpty() && entry.stepsDone() > 0) {
+			site.noteLost(node, "the connection was lost");
+		}
+		return result.filter(NodeShell.Result::isOk).isPresent();
 	}
 
 	/** For whoever reads the node's log later, and for the verdicts: see [operator-began] in history.txt. */

@@ -28,6 +28,11 @@ public interface Precondition {
 		return 4;
 	}
 
+	/** Whether further looks would only prolong an outage. */
+	default boolean isHopeless(ClusterState state) {
+		return false;
+	}
+
 	/** What the cluster is still working on, as a sentence. That is waited for much longer, and is no violation. */
 	default Optional<String> awaited(ClusterState state) {
 		return Optional.empty();

@@ -10,6 +10,7 @@ import org.clusterwright.apply.nodes.CommandFailure;
 import org.clusterwright.apply.nodes.NodeShell;
 import org.clusterwright.apply.nodes.Refusal;
 import org.clusterwright.apply.nodes.Shells;
+import org.clusterwright.apply.state.ClusterState;
 
 /** The cluster, while an apply holds its lock. For any thread. */
 public interface Site {
@@ -28,6 +29,16 @@ public interface Site {
 	void require(List<Precondition> preconditions) throws IOException;
 
 	Shells shells();
+
+	/** For a loss that was not seen by {@link #run} or {@link #query}. */
+	default void noteLost(String node, String why) {
+		// Only a run keeps track of them.
+	}
+
+	/** Takes note of who has answered a survey. */
+	default void noteAnswers(ClusterState state) {
+		state.unreachable().forEach(this::noteLost);
+	}
 
 	/** The nodes whose last command ended with the connection. */
 	default Set<String> lostNodes() {

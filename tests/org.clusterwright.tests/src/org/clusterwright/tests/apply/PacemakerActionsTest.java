@@ -163,6 +163,39 @@ class PacemakerActionsTest {
 		assertEquals(List.of("Nothing starts, stops or moves."), plan.effects());
 	}
 
+	/** As after a failover in which the database could not start there. */
+	private void failOnNode2(String exit) throws IOException {
+		assertTrue(cluster.shell("set -e; crm_resource --ban -r db -N node1.example.com\n"
+				+ OperatedCluster.SIMULATE.replace("--simulate", "-S -F db_fs_start_0@node2.example.com=" + exit)
+				+ "\ncrm_resource --wait; crm_resource --wait").isOk());
+	}
+
+	@Test
+	void aBanClearsAStartThatClosesAllNodes() throws IOException {
+		failOnNode2("6");
+		cluster.shell("crm_resource --clear -r db");
+		ActionPlan plan = cluster.plan(Kind.BAN, "db_fs", "node2");
+		assertSays("--cleanup --resource db_fs --node node2", plan.commandLines());
+		assertSays("starts on node1", plan.effects());
+	}
+
+	@Test
+	void aBanThatLeavesAFailedServiceDownIsNotDone() throws IOException {
+		failOnNode2("5");
+		assertSays("db is down", cluster.run(cluster.plan(Kind.BAN, "db", "node2")).problems());
+	}
+
+	@Test
+	void aCleanupEndsOnlyTheBanThatStandsInForAFailure() throws IOException {
+		cluster.shell("crm_resource --ban -r db -N node2.example.com");
+		assertEquals(List.of(), cluster.plan(Kind.CLEANUP, "", "").commandLines());
+		Files.writeString(cluster.cib, Files.readString(cluster.cib).replace("id=\"cli-ban",
+				"resource-discovery=\"never\" id=\"cli-ban"));
+		assertEquals(List.of(), cluster.plan(Kind.CLEANUP, "node1", "").commandLines());
+		done(Kind.CLEANUP, "node2", "");
+		assertNoConstraint();
+	}
+
 	@Test
 	void standbyOfTheLastNodeIsAnOutage() throws IOException {
 		assertSays("db is running on node2", done(Kind.STANDBY, "", "node1").found());

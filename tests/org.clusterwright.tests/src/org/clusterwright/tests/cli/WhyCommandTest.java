@@ -34,6 +34,14 @@ class WhyCommandTest {
 	}
 
 	@Test
+	void galeraWaitsForTheNodeThatHasNotReported() {
+		String cib = CIB.replaceFirst("<nvpair id=\"status-2-",
+				"<nvpair id=\"c\" name=\"ledger-last-committed\" value=\"7\"/>$0");
+		String text = CommandLine.with(Map.of(), cib, "why", "-", "ms_ledger", "node2").out();
+		assertTrue(text.contains("last commit, and none is known of node1"), text);
+	}
+
+	@Test
 	void whatCannotBeAskedIsNamed() {
 		assertTrue(CommandLine.with(Map.of(), CIB, "why", "-", "ms_leger").err().contains("did you mean ms_ledger"));
 		assertTrue(CommandLine.with(Map.of(), CIB, "why", "-", "ms_ledger", "x").err().contains("there is no node x"));

@@ -57,6 +57,16 @@ class ReplicatedDatabaseTest {
 	}
 
 	@Test
+	void theAddressOfThePrimaryIsNotMovedAwayAndStraightBack() {
+		Books.Case book = Books.of("office", DESIGN.replaceFirst("(?s)(service files .*)(service primary .*?})",
+				"$2\n$1"));
+		for (String text : List.of(book.runbook().markdown(), book.testPlan().markdown())) {
+			assertHas(text, "pcs resource ban db-clone --promoted", "Do not move it straight back");
+			assertFalse(text.contains("move-with-constraint"));
+		}
+	}
+
+	@Test
 	void aFormerPrimaryKeepsItsDataUntilTheCopyIsComplete() {
 		String rejoin = BOOK.runbook().markdown().lines().filter(line -> line.contains("PGSQL.lock &&")).findFirst()
 				.orElseThrow();

@@ -3,6 +3,7 @@ package org.clusterwright.tests.states;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +36,7 @@ final class ModelSite implements Site {
 	private final Shells shells;
 	/** For words in a script, what happens just before it. */
 	private final Map<String, String> events = new LinkedHashMap<>();
+	private final Set<String> lost = new HashSet<>();
 	private List<String> answering;
 
 	ModelSite(ModelCluster cluster) {
@@ -44,7 +46,7 @@ final class ModelSite implements Site {
 		shells.useClock(connections);
 	}
 
-	/** @param event a fault; or "fail", "conflict", "locked", "cancel" or "cut" for the script */
+	/** @param event a fault; or "fail", "conflict", "locked", "cancel" or "cut" for the script; "unheard" for node2 */
 	void before(String words, String event) {
 		events.put(words, event);
 	}
@@ -94,6 +96,7 @@ final class ModelSite implements Site {
 				throw new InterruptedIOException("canceled");
 			}
 			case "cut" -> throw new IOException("the connection is lost");
+			case "unheard" -> lost.add("node2");
 			default -> Trial.strike(cluster, events.remove(words));
 			}
 		}
@@ -111,6 +114,18 @@ final class ModelSite implements Site {
 	@Override
 	public void require(List<Precondition> preconditions) throws IOException {
 		new Preconditions(answering, this::survey).require(this, preconditions);
+	}
+
+	@Override
+	public void noteLost(String node, String why) {
+		if (answering.contains(node)) {
+			lost.add(node);
+		}
+	}
+
+	@Override
+	public Set<String> lostNodes() {
+		return lost;
 	}
 
 	@Override

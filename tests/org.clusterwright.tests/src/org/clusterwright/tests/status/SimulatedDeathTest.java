@@ -8,7 +8,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -79,6 +81,24 @@ class SimulatedDeathTest {
 				+ "from node2."), reasons("<constraints>",
 						"$0<rsc_location id='cli-ban-x' rsc='drbd-files-clone' node='node2.example.com' "
 								+ "score='-INFINITY'/>"));
+	}
+
+	@Test
+	void noServiceIsGivenTheCauseOfAnother() throws IOException {
+		outlook("</cluster_property_set>", "<nvpair id='u' name='placement-strategy' value='utilization'/>$0",
+				"(<node id=.1. .*)/>",
+				"$1><utilization id='n'><nvpair id='o' name='ram' value='8'/></utilization></node>",
+				"<resources>", "$0<primitive id='cache' class='ocf' provider='heartbeat' type='Dummy'>"
+						+ "<utilization id='c'><nvpair id='d' name='ram' value='4'/></utilization></primitive>",
+				"<lrm id=.1.>\\s*<lrm_resources>", "$0<lrm_resource id='cache' class='ocf' provider='heartbeat' "
+						+ "type='Dummy'><lrm_rsc_op id='x' operation='start' interval='0' call-id='9' rc-code='0' "
+						+ "op-status='0' transition-key='1:1:0:6d6047e6-fcdb-4081-bd67-d652b16fadf5'/></lrm_resource>",
+				"<constraints>",
+				"$0<rsc_location id='cli-ban-x' rsc='files' node='node2.example.com' score='-INFINITY'/>");
+		Map<String, List<String>> effects = new HashMap<>();
+		machines.status(design).causes().forEach(cause -> effects.put(cause.code(), cause.effects()));
+		assertEquals(List.of("If node1 dies, cache would stay down"), effects.get("full"), effects::toString);
+		assertEquals(List.of("If node1 dies, files would stay down"), effects.get("ban"));
 	}
 
 	@Test
