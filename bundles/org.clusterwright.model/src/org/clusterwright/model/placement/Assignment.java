@@ -97,8 +97,8 @@ final class Assignment {
 	}
 
 	private void placePrimitive(Item primitive, int preferred) {
-		// Pacemaker 3 applies the mandatory colocations first.
-		Predicate<Tie> first = tie -> !nodes.isThree() || Math.abs(tie.score()) == Scores.INFINITY;
+		// Since 2.1.6, pcmk__primitive_assign() applies the mandatory colocations first.
+		Predicate<Tie> first = tie -> !nodes.seesThroughGroups() || Math.abs(tie.score()) == Scores.INFINITY;
 		weigh(primitive, first);
 		weigh(primitive, first.negate());
 		for (int node = 0; primitive.disabled && node < nodes.count; node++) {

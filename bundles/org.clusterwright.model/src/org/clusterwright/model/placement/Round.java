@@ -10,10 +10,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
+
 import org.clusterwright.model.config.ConfigElement;
+import org.clusterwright.model.constraints.ActionOrder;
 import org.clusterwright.model.constraints.CibResource;
 import org.clusterwright.model.constraints.Colocation;
 import org.clusterwright.model.constraints.Location;
+import org.clusterwright.model.constraints.Ordering;
 import org.clusterwright.model.constraints.RemoteNode;
 import org.clusterwright.model.constraints.ResourceGraph;
 import org.clusterwright.model.constraints.Role;
@@ -79,6 +82,9 @@ final class Round {
 		roots.stream().flatMap(root -> root.primitives.stream()).forEach(item -> contain(item, order));
 		new Assignment(nodes, !scheduler.strategy().equals("default")).placeAll(tops);
 		order.apply(roots);
+		if (scheduler.mayHaveOrderLoop) {
+			stopLoops(order);
+		}
 		Map<String, List<String>> running = new LinkedHashMap<>();
 		Map<String, List<String>> promoted = new HashMap<>();
 		for (Item root : roots) {
@@ -97,6 +103,31 @@ final class Round {
 			}
 		}
 		return new Layout(running, promoted, order.restarted, order.waiting);
+	}
+
+	private void stopLoops(StartOrder order) {
+		Map<ActionOrder.Action, List<Ordering>> stuck = OrderLoops.stuck(graph, action -> item(action.resource())
+				.primitives.stream().anyMatch(primitive -> isDue(primitive, action.promotion())));
+		for (Item root : roots) {
+			for (Item primitive : root.primitives) {
+				CibResource resource = root.resource.top().isBundle() ? root.resource.top() : primitive.resource;
+				for (boolean promotion : List.of(false, true)) {
+					List<Ordering> loop = stuck.get(new ActionOrder.Action(resource, promotion));
+					if (loop != null && isDue(primitive, promotion)) {
+						primitive.role = Role.UNPROMOTED;
+						primitive.node = promotion ? primitive.node : Item.NOWHERE;
+						order.waiting.put(primitive.resource.id(), loop.stream()
+								.filter(own -> own.then().top() == resource.top()).findFirst()
+								.orElse(loop.getFirst()).first());
+					}
+				}
+			}
+		}
+	}
+
+	private static boolean isDue(Item primitive, boolean promotion) {
+		return primitive.node != Item.NOWHERE && (promotion ? primitive.role == Role.PROMOTED && !primitive.wasPromoted
+				: primitive.node != primitive.previous);
 	}
 
 	/** Connections, fence devices and guest nodes run on cluster nodes. A bundle's nodes are for its primitive. */

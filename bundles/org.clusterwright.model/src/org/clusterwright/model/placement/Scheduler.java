@@ -24,10 +24,12 @@ import org.clusterwright.model.effective.Effective;
 public final class Scheduler {
 	/** The promotion score that every instance is assumed to have: what DRBD's agent gives an up-to-date copy. */
 	public static final int PROMOTION_SCORE = 10_000;
+	private static final int MOST_TRANSITIONS = 8;
 
 	final boolean seesThroughGroups;
 	/** Whether it schedules as Pacemaker 3.0.0 does. */
 	final boolean isThree;
+	final boolean mayHaveOrderLoop;
 	private final ClusterVersions versions;
 	private final ResourceGraph graph;
 	private final Optional<Guess> guess;
@@ -58,6 +60,7 @@ public final class Scheduler {
 		seesThroughGroups = seesThroughGroups(versions);
 		isThree = !versions.pacemakerIsBefore("3");
 		this.graph = graph;
+		mayHaveOrderLoop = OrderLoops.arePossible(graph);
 		this.guess = guess;
 		this.lapses = lapses;
 		List<ConfigElement> listed = graph.cib().section("nodes");
@@ -78,6 +81,12 @@ public final class Scheduler {
 		strategy = property("placement-strategy").orElse("default").toLowerCase(Locale.ROOT);
 		symmetric = property("symmetric-cluster").map(CibResource::isTrue).orElse(true);
 		stopsAll = property("stop-all-resources").filter(CibResource::isTrue).isPresent();
+	}
+
+	/** One that leaves out the constraints that this version of Pacemaker does not follow. */
+	public static Scheduler withLapsesOf(ResourceGraph graph, ClusterVersions versions) {
+		return new Scheduler(graph, versions, Optional.empty(), seesThroughGroups(versions) ? Set.of(Lapse.INSIDE_CLONE)
+				: Set.of(Lapse.INSIDE_CLONE, Lapse.WITH_BLOCKED_GROUP));
 	}
 
 	/** Whether a group's followers count for what the group follows: pcmk__with_group_colocations(), since 2.1.6. */
@@ -119,6 +128,25 @@ public final class Scheduler {
 	/** Where everything runs after a first start, before anything was taken out of the cluster's management. */
 	public Layout first(Situation situation) {
 		return run(situation, Layout.EMPTY, true);
+	}
+
+	/**
+	 * Where everything runs once the transitions after a first start have ended. There are several layouts if they do
+	 * not end. Call it on a scheduler from {@link #withLapsesOf} to get what one version of Pacemaker does.
+	 */
+	public List<Layout> atRest(Situation situation) {
+		List<Layout> layouts = new ArrayList<>(List.of(first(situation)));
+		while (layouts.size() < MOST_TRANSITIONS) {
+			Layout next = run(situation, layouts.getLast(), true);
+			for (int i = 0; i < layouts.size(); i++) {
+				Layout earlier = layouts.get(i);
+				if (earlier.running().equals(next.running()) && earlier.promoted().equals(next.promoted())) {
+					return layouts.subList(i, layouts.size());
+				}
+			}
+			layouts.add(next);
+		}
+		return layouts;
 	}
 
 	/** Where everything runs after one transition. The nodes that are not online have been fenced. */

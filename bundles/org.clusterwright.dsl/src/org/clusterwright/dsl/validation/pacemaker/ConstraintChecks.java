@@ -12,6 +12,7 @@ import org.clusterwright.dsl.validation.Wording;
 import org.clusterwright.model.catalog.StackFamily;
 import org.clusterwright.model.cib.CibStatements;
 import org.clusterwright.model.config.ConfigElement;
+import org.clusterwright.model.constraints.ActionOrder;
 import org.clusterwright.model.constraints.CibResource;
 import org.clusterwright.model.constraints.Colocation;
 import org.clusterwright.model.constraints.Location;
@@ -37,7 +38,7 @@ public class ConstraintChecks extends ResultChecks {
 	public void constraintsFitTogether(Cluster design) {
 		ResourceGraph graph = graph(design);
 		Ties ties = new Ties(graph, Scores.INFINITY);
-		StartOrder order = new StartOrder(graph);
+		ActionOrder order = new ActionOrder(graph);
 		AllowedNodes allowed = new AllowedNodes(graph);
 		new MissingConstraints(effective(design), ties, order, allowed).find()
 				.forEach(gap -> at(gap.code(), gap.severity(), gap.origin(), gap.args().toArray()));

@@ -16,6 +16,7 @@ import org.clusterwright.model.cib.CibStatements;
 import org.clusterwright.model.config.CibView;
 import org.clusterwright.model.config.ConfigElement;
 import org.clusterwright.model.config.ConfigFile;
+import org.clusterwright.model.constraints.ActionOrder;
 import org.clusterwright.model.constraints.CibResource;
 import org.clusterwright.model.constraints.Colocation;
 import org.clusterwright.model.constraints.Location;
@@ -42,7 +43,7 @@ final class MissingConstraints {
 	private final ResourceGraph graph;
 	private final Ties preferred;
 	private final Ties mandatory;
-	private final StartOrder order;
+	private final ActionOrder order;
 	private final AllowedNodes allowed;
 	private final Map<List<CibResource>, Colocation> colocations = new HashMap<>();
 	private final Map<List<CibResource>, Ordering> orderings = new HashMap<>();
@@ -51,7 +52,7 @@ final class MissingConstraints {
 	private final List<Gap> gaps = new ArrayList<>();
 	private ResourceGraph derived;
 
-	MissingConstraints(EffectiveCluster cluster, Ties mandatory, StartOrder order, AllowedNodes allowed) {
+	MissingConstraints(EffectiveCluster cluster, Ties mandatory, ActionOrder order, AllowedNodes allowed) {
 		this.cluster = cluster;
 		this.mandatory = mandatory;
 		this.order = order;
@@ -59,7 +60,7 @@ final class MissingConstraints {
 		graph = CibTree.graph(cluster);
 		preferred = new Ties(graph, 1);
 		graph.colocations().forEach(c -> colocations.putIfAbsent(pair(c.dependent(), c.primary()), c));
-		graph.orderings().stream().filter(o -> StartOrder.isUp(o.firstAction()))
+		graph.orderings().stream().filter(o -> ActionOrder.isUp(o.firstAction()))
 				.forEach(o -> orderings.putIfAbsent(pair(o.then(), o.first()), o));
 		Set<String> guests = graph.resources().stream().flatMap(resource -> resource.meta("remote-node").stream())
 				.collect(Collectors.toSet());
@@ -159,7 +160,7 @@ final class MissingConstraints {
 		Colocation existing = colocations.get(pair(then, first));
 		boolean deliberate = existing != null && (existing.score() < 0 || existing.primaryRole() == Role.UNPROMOTED)
 				|| colocations.containsKey(pair(first, then)) || placedOtherwise.contains(then.top());
-		if (!StartOrder.isUp(ordering.firstAction()) || !StartOrder.isUp(ordering.thenAction()) || deliberate
+		if (!ActionOrder.isUp(ordering.firstAction()) || !ActionOrder.isUp(ordering.thenAction()) || deliberate
 				|| ordering.oneOfSeveral() || !ordering.mandatory() && !promoted || Instances.areSeveral(then)
 				|| isTied(preferred, then, unit) || !needsSameNode(first, unit, then) || !told.add(pair(then, first))) {
 			return;

@@ -3,8 +3,10 @@ package org.clusterwright.dsl.validation.pacemaker;
 import java.util.List;
 import java.util.function.BiPredicate;
 import java.util.stream.Stream;
+
 import org.clusterwright.model.config.CibView;
 import org.clusterwright.model.config.ConfigElement;
+import org.clusterwright.model.constraints.ActionOrder;
 import org.clusterwright.model.constraints.CibResource;
 import org.clusterwright.model.constraints.Colocation;
 import org.clusterwright.model.constraints.Ordering;
@@ -17,7 +19,7 @@ import org.clusterwright.model.design.ServiceResource;
 record RemovedTies(ResourceGraph result, CibView derived) {
 	List<ConfigElement> constraints() {
 		ResourceGraph generated = new ResourceGraph(derived);
-		StartOrder order = new StartOrder(result);
+		ActionOrder order = new ActionOrder(result);
 		Ties ties = new Ties(result, Scores.INFINITY);
 		Stream<ConfigElement> orders = generated.orderings().stream()
 				.filter(o -> isLost(o.then(), o.first(), (then, first) -> order.waits(then, first,
