@@ -16,6 +16,7 @@ public enum BlockKind {
 	DISABLED("%1$s is disabled", "enable %1$s", "Enable it, unless that was done on purpose."),
 	KEPT_UNPROMOTED("%1$s has target-role=%3$s", "enable %1$s", "Enable it, unless that was done on purpose."),
 	UNMANAGED("%1$s is not managed by the cluster", "maintenance off %1$s", "End that when the work is done."),
+	ORDER_LOOP("%3$s", "", "Remove or reverse an order of that loop."),
 	TICKET("%1$s needs the ticket %3$s", "", "Grant or activate it, but only if no other site has it."),
 	FAILED("%1$s %3$s", "cleanup %1$s", "Find the cause in the logs and fix it. Then clean up the failure."),
 	BAN_AFTER_FAILURE("a ban that a failed start has left keeps %1$s %3$s", "cleanup %1$s",

@@ -29,6 +29,7 @@ public final class Explainer {
 	private final Obstacles obstacles;
 	private final Rivals present;
 	private final Dependencies now;
+	private final Loops loops;
 	private Dependencies next;
 
 	/**
@@ -39,9 +40,10 @@ public final class Explainer {
 	public Explainer(ResourceGraph cib, OffsetDateTime time, UnaryOperator<String> called) {
 		this.time = time;
 		status = new CibStatus(cib, time, called);
-		obstacles = new Obstacles(status);
+		obstacles = new Obstacles(status, false);
 		present = new Rivals(status, new Layout(hosts(Role.STARTED), hosts(Role.PROMOTED), Map.of(), Map.of()));
 		now = new Dependencies(status, obstacles, present.layout());
+		loops = new Loops(status, now, present.layout());
 	}
 
 	private Map<String, List<String>> hosts(Role role) {
@@ -119,10 +121,12 @@ public final class Explainer {
 				doubt(resource, open, staying.isEmpty(), asked.isEmpty()));
 	}
 
-	private static Map<String, Dependencies.Found> closed(Dependencies judge, CibResource resource, List<String> nodes,
+	private Map<String, Dependencies.Found> closed(Dependencies judge, CibResource resource, List<String> nodes,
 			Role role) {
 		Map<String, Dependencies.Found> closed = new LinkedHashMap<>();
 		nodes.forEach(node -> closed.put(node, judge.of(resource, node, role)));
+		Dependencies.Found loop = loops.of(resource, role);
+		closed.values().forEach(found -> found.add(loop));
 		return closed;
 	}
 

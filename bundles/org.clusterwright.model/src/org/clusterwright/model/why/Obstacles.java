@@ -29,8 +29,11 @@ final class Obstacles {
 	private final Failures failures;
 	private final List<ConfigElement> tickets;
 	private final boolean lacksFenceDevice;
+	private final boolean isPredicted;
 
-	Obstacles(CibStatus status) {
+	/** @param isPredicted whether to assume, as the scheduler does, that all is managed and has a promotion score */
+	Obstacles(CibStatus status, boolean isPredicted) {
+		this.isPredicted = isPredicted;
 		this.status = status;
 		scheduler = status.scheduler;
 		locations = new LocationScores(status);
@@ -43,6 +46,9 @@ final class Obstacles {
 
 	/** While there is one of these, Pacemaker neither starts it nor stops it. */
 	List<Blocker> freezes(CibResource primitive, String node) {
+		if (isPredicted) {
+			return List.of();
+		}
 		List<Blocker> found = new ArrayList<>();
 		if (CibResource.isTrue(status.property("maintenance-mode", ""))) {
 			found.add(Blocker.of(BlockKind.MAINTENANCE, "", ""));
@@ -181,7 +187,8 @@ final class Obstacles {
 		setters(primitive, "target-role", role -> Role.of(role) == Role.UNPROMOTED).forEach(id -> found.add(
 				Blocker.of(BlockKind.KEPT_UNPROMOTED, id, "").with("", primitive.meta("target-role").orElseThrow())));
 		addTickets(primitive, true, isThere, found);
-		OptionalInt score = promotionScore(primitive.top(), node);
+		OptionalInt score = isPredicted ? OptionalInt.of(Scheduler.PROMOTION_SCORE)
+				: promotionScore(primitive.top(), node);
 		addBans(primitive, node, true, Math.max(0, score.orElse(0)), found);
 		int bonus = Math.max(0, LocationScores.sum(locations.of(primitive, node, true)));
 		if (Scores.add(score.orElse(-1), bonus) < 0) {
