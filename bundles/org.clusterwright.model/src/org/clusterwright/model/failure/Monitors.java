@@ -44,6 +44,15 @@ final class Monitors {
 		return all.stream().anyMatch(monitor -> monitor.attribute().equals(attribute));
 	}
 
+	/** The value of each attribute on a node that reaches everything. */
+	Map<String, String> healthyValues() {
+		Map<String, String> values = new HashMap<>();
+		for (Monitor monitor : all) {
+			values.put(monitor.attribute(), String.valueOf(monitor.multiplier() * monitor.targets().size()));
+		}
+		return values;
+	}
+
 	/** For each attribute, its value on each node. */
 	Map<String, Map<String, String>> values(Rack rack) {
 		Map<String, Map<String, String>> values = new HashMap<>();

@@ -116,6 +116,18 @@ final class OpenStatements {
 				.map(rule -> rule.doubt().what());
 	}
 
+	/** The first start with each rule decided in each way. */
+	List<Layout> otherStarts() {
+		return rules.stream().flatMap(rule -> rule.variants().stream()).map(Variant::before).toList();
+	}
+
+	/** Whether the CIB does not tell the value of a node attribute. A third party's agent may set any. */
+	boolean mayBeSetLater(String attribute) {
+		return attribute.startsWith("master-") || attribute.contains("%") || !isKnown(attribute)
+				&& (isKeptByAnAgent(attribute) || graph.resources().stream()
+						.anyMatch(resource -> resource.agent().matches("ocf:(?!heartbeat:|pacemaker:|linbit:).*")));
+	}
+
 	/** What any lost node may affect. */
 	List<Doubt> unsupported() {
 		return unsupported;

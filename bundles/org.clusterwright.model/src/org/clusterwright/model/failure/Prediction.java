@@ -61,6 +61,12 @@ public record Prediction(List<Part> failed, Verdict verdict, String summary, Rac
 				assumptions, resources);
 	}
 
+	/** @param why a sentence to follow the summary */
+	Prediction asOutage(String why) {
+		return new Prediction(failed, Verdict.OUTAGE, summary + " " + why, rack, quorate, lostAt, fences, race,
+				unfenceable, replicas, services, timeline, unknowns, assumptions, resources);
+	}
+
 	/** Ends it before a topic, from which on not even a bad outcome is certain. */
 	Prediction unknownFrom(Step.Topic topic, String why) {
 		List<Step> known = timeline.stream().filter(step -> step.topic().compareTo(topic) < 0).toList();

@@ -45,7 +45,7 @@ final class Schedule {
 
 	private final EffectiveCluster cluster;
 	private final Map<String, EffectiveNode> byUname = new HashMap<>();
-	private final Map<CibResource, String> names = new HashMap<>();
+	private final ServiceNames names;
 	private final Situation start;
 	private final LinkedHashMap<Situation, Result> results = new LinkedHashMap<>(REMEMBERED, 0.75f, true);
 	private OpenStatements open;
@@ -60,6 +60,7 @@ final class Schedule {
 		graph = Stacks.resources(cluster).orElseThrow();
 		scheduler = new Scheduler(graph, cluster.stack().versions(cluster).orElseThrow());
 		monitors = new Monitors(cluster, graph);
+		names = new ServiceNames(cluster, graph);
 		healthy = Rack.of(cluster, List.of());
 		cluster.nodes().forEach(node -> byUname.put(node.uname().value(), node));
 		graph.implied().nodes().forEach(remote -> byUname.putIfAbsent(remote.name(), standIn(remote)));
@@ -68,7 +69,6 @@ final class Schedule {
 		for (EffectiveService service : cluster.services().all()) {
 			Optional<EffectiveNode> known = Optional.ofNullable(placed.get(service.name().value()));
 			for (CibResource top : resources(service)) {
-				names.putIfAbsent(top, service.name().value());
 				known.filter(node -> !top.isClone()).ifPresent(node -> pins.put(top.id(),
 						unames(cluster.nodes().stream().filter(other -> other != node).toList())));
 				if ((allStarted || known.isPresent()) && !cluster.failover().startsByItself(service)) {
@@ -83,13 +83,12 @@ final class Schedule {
 
 	/** The outermost resources of a service that the final CIB has. */
 	List<CibResource> resources(EffectiveService service) {
-		return cluster.stack().resourceIds(cluster, service).stream().flatMap(id -> graph.resource(id).stream())
-				.map(CibResource::top).distinct().toList();
+		return ServiceNames.tops(cluster, graph, service);
 	}
 
 	/** The name of the service that a resource is part of, or else the ID of its outermost resource. */
 	String name(CibResource resource) {
-		return resource.top().isClone() ? resource.top().id() : names.getOrDefault(resource.top(), resource.top().id());
+		return names.of(resource);
 	}
 
 	/** Stands for a remote node where a prediction names a node. It has no vote and no hardware. */

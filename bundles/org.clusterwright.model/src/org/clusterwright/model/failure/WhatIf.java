@@ -46,6 +46,7 @@ public final class WhatIf {
 	private final Recoveries recoveries;
 	private final Map<Part, Gist> alone = new HashMap<>();
 	private Workloads workloads;
+	private StoppedServices stopped;
 
 	private WhatIf(EffectiveCluster cluster, Map<String, EffectiveNode> placed, boolean realStorage,
 			boolean allStarted, Function<EObject, OptionalInt> lines) {
@@ -96,7 +97,7 @@ public final class WhatIf {
 
 	/** The parts fail at the same moment. */
 	public Prediction failure(Collection<Part> parts) {
-		return predict(parts, rack -> play(rack, false));
+		return predict(parts, rack -> play(rack, false, stopped()));
 	}
 
 	/**
@@ -119,7 +120,9 @@ public final class WhatIf {
 		Rack rack = Rack.of(cluster, parts);
 		if (open(rack).isPresent() || Damage.mayDoubt(cluster, rack)
 				|| UnknownFencing.of(cluster).missing().isPresent() || !UnknownPaths.of(cluster).isEmpty()) {
-			return new Gist(failure(parts).verdict(), Set.copyOf(cluster.nodes()));
+			// A service that never starts would hide what a pair does to the others.
+			StoppedServices none = new StoppedServices(cluster, workloads(), List.of());
+			return new Gist(predict(parts, broken -> play(broken, false, none)).verdict(), Set.copyOf(cluster.nodes()));
 		}
 		Timeline timeline = new Timeline(lines);
 		Membership membership = new Membership(cluster, rack, workloads(), timeline);
@@ -135,7 +138,7 @@ public final class WhatIf {
 
 	/** After a full stop, the cluster software starts on all nodes at once, while some parts are broken. */
 	public Prediction coldStart(Collection<Part> missing) {
-		return predict(missing, rack -> play(rack, true));
+		return predict(missing, rack -> play(rack, true, stopped()));
 	}
 
 	/** An administrator moves a service or guest to a node. */
@@ -151,6 +154,10 @@ public final class WhatIf {
 				.filter(ids -> ids.contains(service.name().value())).flatMap(Collection::stream).toList();
 		List<Fate> fates = workloads.all().stream().map(load -> {
 			Optional<EffectiveNode> home = workloads.home(load);
+			Optional<String> neverStarts = stopped().obstacle(load.service());
+			if (neverStarts.isPresent()) {
+				return new Fate(load.service(), Fate.Kind.DOWN, Optional.empty(), List.of(), 0, neverStarts.get());
+			}
 			boolean stays = load.service() != service && !together.contains(load.name()) || home.orElse(null) == to;
 			Optional<String> obstacle = stays ? Optional.of("") : service.nodes().contains(to) ? recovery.obstacle(load, to) : Optional.of("it may not run on " + to.name().value());
 			Fate.Kind kind = cluster.failover().migratesLive(service) ? Fate.Kind.MIGRATED : Fate.Kind.MOVED;
@@ -197,7 +204,7 @@ public final class WhatIf {
 		return open.flatMap(Optional::stream).findFirst();
 	}
 
-	private Prediction play(Rack rack, boolean cold) {
+	private Prediction play(Rack rack, boolean cold, StoppedServices neverStarted) {
 		Timeline timeline = new Timeline(lines);
 		Damage damage = new Damage(cluster, healthy, timeline);
 		damage.atOnce(rack);
@@ -209,9 +216,20 @@ public final class WhatIf {
 		if (result.transition().filter(Transition::hasRun).isPresent() && !cold) {
 			workloads().schedule().orElseThrow().assumptions().forEach(timeline::assume);
 		}
-		return new Outcome(cluster, workloads(), membership, timeline, result.fates(), replicas, unfenceable).prediction(
-				List.copyOf(rack.failed()), fate -> result.spans().getOrDefault(fate, List.of()),
-				result.transition().map(Transition::resources).orElse(List.of()));
+		List<PlacedResource> resources = result.transition().map(Transition::resources).orElse(List.of());
+		Outcome outcome = new Outcome(cluster, workloads(), membership, timeline,
+				neverStarted.correct(result.fates(), resources), replicas, unfenceable);
+		return neverStarted.limit(outcome.prediction(List.copyOf(rack.failed()),
+				fate -> result.spans().getOrDefault(fate, List.of()), resources));
+	}
+
+	/** Once an administrator has started or moved services, the first start no longer tells what runs. */
+	private StoppedServices stopped() {
+		if (stopped == null) {
+			stopped = new StoppedServices(cluster, workloads(),
+					allStarted || !placed.isEmpty() ? List.of() : NeverStarts.stopped(cluster));
+		}
+		return stopped;
 	}
 
 	private Recovery.Result start(Membership membership, Mirrors mirrors, Timeline timeline) {
