@@ -30,7 +30,11 @@ final class FindingReport {
 	private final List<Entry> entries = new ArrayList<>();
 
 	void add(String file, List<Finding> findings) {
-		findings.forEach(f -> entries.add(new Entry(file, f)));
+		// That a service never starts must not get lost among the other problems of its file.
+		int front = entries.size();
+		for (Finding finding : findings) {
+			entries.add(finding.code() == Code.NEVER_STARTS ? front++ : entries.size(), new Entry(file, finding));
+		}
 	}
 
 	boolean hasErrors() {

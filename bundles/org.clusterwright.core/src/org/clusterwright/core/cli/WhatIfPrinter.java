@@ -1,15 +1,14 @@
 package org.clusterwright.core.cli;
 
-import com.google.gson.GsonBuilder;
-import com.google.gson.JsonArray;
-import com.google.gson.JsonElement;
-import com.google.gson.JsonObject;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+
 import org.clusterwright.core.logs.VisibleText;
 import org.clusterwright.core.whatif.Cells;
 import org.clusterwright.core.whatif.Matrix;
@@ -17,11 +16,20 @@ import org.clusterwright.core.whatif.PredictionJson;
 import org.clusterwright.core.whatif.Predictions;
 import org.clusterwright.formats.ShellWords;
 import org.clusterwright.model.effective.EffectiveCluster;
+import org.clusterwright.model.failure.NeverStarts;
 import org.clusterwright.model.failure.Part;
 import org.clusterwright.model.failure.Phrases;
 import org.clusterwright.model.failure.Prediction;
 import org.clusterwright.model.failure.Step;
 import org.clusterwright.model.failure.Wiring;
+import org.clusterwright.model.findings.Code;
+import org.clusterwright.model.findings.FindingTexts;
+import org.clusterwright.model.text.WordList;
+
+import com.google.gson.GsonBuilder;
+import com.google.gson.JsonArray;
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
 
 /** Prints predictions, within 100 columns or as JSON. */
 record WhatIfPrinter(Output out, boolean json, Matrix.Progress progress) {
@@ -34,7 +42,7 @@ record WhatIfPrinter(Output out, boolean json, Matrix.Progress progress) {
 		if (json) {
 			JsonObject names = new JsonObject();
 			parts.forEach(p -> names.addProperty(p.name(), Phrases.capital(p.failure())));
-			print("parts", names, List.of());
+			print("parts", names, List.of(), new JsonObject());
 			return;
 		}
 		int width = parts.stream().mapToInt(p -> p.name().length()).max().orElse(1);
@@ -52,6 +60,7 @@ record WhatIfPrinter(Output out, boolean json, Matrix.Progress progress) {
 			print(cluster, all);
 			return;
 		}
+		neverStarting(cluster);
 		Matrix matrix = pairs ? Matrix.pairs(cluster, () -> false, progress) : Matrix.singles(cluster, () -> false);
 		if (matrix.rows().isEmpty()) {
 			line("No pair of failures is worse than either failure alone.");
@@ -71,6 +80,7 @@ record WhatIfPrinter(Output out, boolean json, Matrix.Progress progress) {
 			print(cluster, List.of(prediction));
 			return;
 		}
+		neverStarting(cluster);
 		int indent = STEP.formatted("", "", "").length();
 		for (Step step : prediction.timeline()) {
 			List<String> lines = new ArrayList<>(wrap(step.text(), WIDTH - indent));
@@ -84,6 +94,36 @@ record WhatIfPrinter(Output out, boolean json, Matrix.Progress progress) {
 		paragraph("Outcome: ", prediction.verdict().label() + ". " + prediction.summary());
 		notes("Unknown:", prediction.unknowns().stream().filter(u -> !u.equals(prediction.summary())).toList());
 		notes("Assumed:", prediction.assumptions());
+	}
+
+	private void neverStarting(EffectiveCluster cluster) {
+		List<NeverStarts.Stopped> all = NeverStarts.stopped(cluster);
+		Map<String, List<NeverStarts.Stopped>> byReason = new LinkedHashMap<>();
+		all.forEach(stopped -> byReason.computeIfAbsent(stopped.reason(), same -> new ArrayList<>()).add(stopped));
+		for (List<NeverStarts.Stopped> alike : byReason.values()) {
+			String subjects = WordList.of(alike.stream().map(NeverStarts.Stopped::subject).toList());
+			paragraph("Warning: ", FindingTexts.message(Code.NEVER_STARTS,
+					List.of(subjects, alike.getFirst().reason(), alike.getFirst().advice())));
+		}
+		if (all.stream().anyMatch(NeverStarts.Stopped::isService)) {
+			line("Until that is fixed, no failure counts as survived.");
+		}
+		if (!all.isEmpty()) {
+			line("");
+		}
+	}
+
+	private static JsonArray neverStartingJson(EffectiveCluster cluster) {
+		JsonArray array = new JsonArray();
+		for (NeverStarts.Stopped stopped : NeverStarts.stopped(cluster)) {
+			JsonObject object = new JsonObject();
+			object.addProperty("name", stopped.name());
+			object.add("resources", PredictionJson.texts(stopped.resources()));
+			object.addProperty("reason", stopped.reason());
+			object.addProperty("advice", stopped.advice());
+			array.add(object);
+		}
+		return array;
 	}
 
 	private void table(List<Matrix.Row> rows) {
@@ -132,11 +172,12 @@ record WhatIfPrinter(Output out, boolean json, Matrix.Progress progress) {
 	private void print(EffectiveCluster cluster, List<Prediction> predictions) {
 		JsonArray array = new JsonArray();
 		predictions.stream().sorted(Comparator.comparing(Prediction::verdict).reversed()).map(PredictionJson::of).forEach(array::add);
-		print("predictions", array, Wiring.of(cluster).gaps());
+		JsonObject root = new JsonObject();
+		root.add("neverStarts", neverStartingJson(cluster));
+		print("predictions", array, Wiring.of(cluster).gaps(), root);
 	}
 
-	private void print(String key, JsonElement value, List<String> gaps) {
-		JsonObject root = new JsonObject();
+	private void print(String key, JsonElement value, List<String> gaps, JsonObject root) {
 		root.add(key, value);
 		root.add("gaps", PredictionJson.texts(gaps));
 		new GsonBuilder().setPrettyPrinting().serializeNulls().disableHtmlEscaping().create().toJson(root).lines().forEach(out::line);

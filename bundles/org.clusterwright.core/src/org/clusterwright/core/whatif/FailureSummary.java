@@ -1,25 +1,33 @@
 package org.clusterwright.core.whatif;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+
 import org.clusterwright.dsl.ide.ClusterLanguage;
 import org.clusterwright.dsl.ide.EditResult;
 import org.clusterwright.dsl.ide.ElementPath;
 import org.clusterwright.dsl.ide.ParsedDesign;
 import org.clusterwright.model.design.Named;
 import org.clusterwright.model.effective.EffectiveCluster;
+import org.clusterwright.model.failure.Fate;
+import org.clusterwright.model.failure.NeverStarts;
 import org.clusterwright.model.failure.Part;
+import org.clusterwright.model.failure.Prediction;
 import org.clusterwright.model.failure.Verdict;
 import org.clusterwright.model.findings.Severity;
 import org.clusterwright.model.stack.Stacks;
+import org.eclipse.emf.ecore.EObject;
+import org.eclipse.emf.ecore.util.EcoreUtil;
 
 /**
  * How many single failures a design survives, and what to do about the others.
  *
- * @param weaknesses one for each row of the matrix that is not survived or uncertain, worst first
+ * @param weaknesses one for each service that never starts; then one for each row of the matrix that is not survived
+ *                   or uncertain for another reason, worst first
  */
 public record FailureSummary(int survived, int notSurvived, int uncertain, List<Weakness> weaknesses) {
 	/**
@@ -56,13 +64,40 @@ public record FailureSummary(int survived, int notSurvived, int uncertain, List<
 		EffectiveCluster cluster = Stacks.effective(design.root().orElseThrow());
 		Matrix matrix = Matrix.singles(cluster, canceled);
 		FailureFixes fixes = new FailureFixes(language, design, matrix, canceled);
-		List<Weakness> weaknesses = matrix.rows().stream().filter(row -> severity(row) != Severity.INFO).map(row -> {
+		List<Weakness> weaknesses = new ArrayList<>(NeverStarts.stopped(cluster).stream()
+				.filter(NeverStarts.Stopped::isService).map(stopped -> neverStarting(cluster, stopped)).toList());
+		boolean allStart = weaknesses.isEmpty();
+		for (Matrix.Row row : matrix.rows()) {
+			if (severity(row) == Severity.INFO || !allStart && !doesHarm(cluster, row)) {
+				continue;
+			}
 			FailureAdvice advice = FailureAdvice.of(cluster, row);
-			return new Weakness(row.cells().verdict(), words(row), row.summary(), advice.text(),
-					ElementPath.of(advice.element()), fixes.find(cluster, row), row.cases().size());
-		}).toList();
+			weaknesses.add(new Weakness(row.cells().verdict(), words(row), row.summary(), advice.text(),
+					ElementPath.of(advice.element()), fixes.find(cluster, row), row.cases().size()));
+		}
 		return new FailureSummary(count(matrix, Severity.INFO), count(matrix, Severity.ERROR),
-				count(matrix, Severity.WARNING), weaknesses);
+				count(matrix, Severity.WARNING), List.copyOf(weaknesses));
+	}
+
+	private static Weakness neverStarting(EffectiveCluster cluster, NeverStarts.Stopped stopped) {
+		EObject element = stopped.origin().element();
+		String cause = "Cause: " + stopped.reason() + ".";
+		return new Weakness(Verdict.OUTAGE,
+				List.of(new Word(stopped.subject(), true), new Word("would never start", false)), cause,
+				cause + " " + stopped.advice(),
+				ElementPath.of(EcoreUtil.isAncestor(cluster.design(), element) ? element : cluster.design()),
+				Optional.empty());
+	}
+
+	/** False if it is an outage only because a service never starts, so that advice on the part would mislead. */
+	private static boolean doesHarm(EffectiveCluster cluster, Matrix.Row row) {
+		if (row.cells().verdict() != Verdict.OUTAGE) {
+			return true;
+		}
+		List<String> stopped = NeverStarts.stopped(cluster).stream().map(NeverStarts.Stopped::name).toList();
+		Prediction prediction = Predictions.of(cluster).failure(row.cases().getFirst());
+		return prediction.quorate().isEmpty() || prediction.services().stream().anyMatch(fate -> fate.from().isPresent()
+				&& fate.kind().compareTo(Fate.Kind.MOVED) > 0 && !stopped.contains(fate.name()));
 	}
 
 	static Severity severity(Matrix.Row row) {

@@ -20,7 +20,7 @@ import org.clusterwright.tests.Tool;
 
 /** Asks Pacemaker's own scheduler. A place is {@code resource@node}, with a {@code *} if it is promoted there. */
 final class CrmSimulate {
-	private static final String UNMANAGING = "name=\"(is-managed|maintenance|maintenance-mode)\"";
+	static final String UNMANAGING = "name=\"(is-managed|maintenance|maintenance-mode)\"";
 
 	private final Path folder;
 	private final SortedSet<String> started;

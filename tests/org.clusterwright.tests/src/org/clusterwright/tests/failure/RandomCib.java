@@ -19,6 +19,7 @@ final class RandomCib {
 	private final StringBuilder constraints = new StringBuilder();
 	private final StringBuilder tags = new StringBuilder();
 	private int ids;
+	private boolean loops;
 
 	private RandomCib(long seed) {
 		random = new Random(new Random(seed).nextLong());
@@ -29,6 +30,13 @@ final class RandomCib {
 
 	static String of(long seed) {
 		return new RandomCib(seed).text();
+	}
+
+	/** The same with more orders, which can form loops and name the members of groups. */
+	static String withLoops(long seed) {
+		RandomCib cib = new RandomCib(seed);
+		cib.loops = true;
+		return cib.text();
 	}
 
 	private String text() {
@@ -51,6 +59,9 @@ final class RandomCib {
 			}
 		}
 		sets();
+		if (loops && chance(50)) {
+			orderAtRandom(resources);
+		}
 		Collections.shuffle(resources, random);
 		String properties = (symmetric ? "" : pair("symmetric-cluster", "false"))
 				+ (utilization ? pair("placement-strategy", pick("utilization", "balanced", "minimal")) : "")
@@ -60,6 +71,33 @@ final class RandomCib {
 				String.join("", resources), constraints.toString(),
 				(defaults.isEmpty() ? "" : "<rsc_defaults>" + defaults + "</rsc_defaults>")
 						+ (tags.isEmpty() ? "" : "<tags>" + tags + "</tags>"));
+	}
+
+	private void orderAtRandom(List<String> resources) {
+		List<String> names = new ArrayList<>(tops);
+		for (String resource : resources) {
+			if (resource.startsWith("<group") && chance(40)) {
+				Cibs.tree(resource).children("primitive").forEach(member -> names.add(member.id()));
+				names.remove(Cibs.tree(resource).id());
+			}
+		}
+		Collections.shuffle(names, random);
+		List<String> chain = new ArrayList<>(names.subList(0, Math.min(names.size(), 2 + random.nextInt(2))));
+		if (chance(60)) {
+			chain.add(chain.getFirst());
+		}
+		for (int i = 1; i < chain.size(); i++) {
+			String pair = "first=\"%s\" then=\"%s\"".formatted(chain.get(i - 1), chain.get(i));
+			if (constraints.indexOf(pair) >= 0) {
+				continue;
+			}
+			if (chance(25)) {
+				constraint("rsc_order", "", members("", "<resource_ref id=\"%s\"/><resource_ref id=\"%s\"/>"
+						.formatted(chain.get(i - 1), chain.get(i))));
+			} else {
+				constraint("rsc_order", pair + " kind=\"" + pick("Mandatory", "Mandatory", "Optional") + "\"", "");
+			}
+		}
 	}
 
 	private void without(boolean dropped, Runnable writer) {

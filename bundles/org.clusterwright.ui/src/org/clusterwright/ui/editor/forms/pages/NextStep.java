@@ -13,6 +13,7 @@ import org.clusterwright.core.facts.MissingMacs;
 import org.clusterwright.core.practice.PracticeHost;
 import org.clusterwright.core.session.ClusterSnapshot;
 import org.clusterwright.model.effective.EffectiveCluster;
+import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.findings.Finding;
 import org.clusterwright.model.stack.Stacks;
 import org.clusterwright.ui.design.LastWritten;
@@ -40,6 +41,12 @@ record NextStep(String sentence, String label, String command, Optional<Finding>
 		if (snapshot.plan().isEmpty()) {
 			return new NextStep(OverviewMessages.overview_nextError, OverviewMessages.overview_showError, EXPORT,
 					error);
+		}
+		for (Finding finding : snapshot.findings()) {
+			if (finding.code() == Code.NEVER_STARTS) {
+				return new NextStep(NLS.bind(OverviewMessages.overview_nextNeverStarts, finding.args().getFirst()),
+						OverviewMessages.overview_showProblem, EXPORT, Optional.of(finding));
+			}
 		}
 		EffectiveCluster cluster = Stacks.effective(snapshot.root().orElseThrow());
 		if (!cluster.unmanaged().isEmpty() || cluster.networks().all().isEmpty()) {

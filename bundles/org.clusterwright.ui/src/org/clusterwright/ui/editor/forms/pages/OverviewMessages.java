@@ -93,6 +93,8 @@ public final class OverviewMessages extends NLS {
 	public static String overview_fix;
 	public static String overview_show;
 	public static String overview_showError;
+	public static String overview_showProblem;
+	public static String overview_nextNeverStarts;
 	public static String overview_nextPlan;
 	public static String overview_plan;
 	public static String overview_enterMacs;

@@ -1,0 +1,32 @@
+package org.clusterwright.dsl.validation;
+
+import java.util.List;
+
+import org.clusterwright.model.design.Cluster;
+import org.clusterwright.model.design.DesignPackage.Literals;
+import org.clusterwright.model.effective.Effective;
+import org.clusterwright.model.failure.NeverStarts;
+import org.clusterwright.model.findings.Code;
+import org.clusterwright.model.findings.Severity;
+import org.eclipse.xtext.validation.Check;
+
+/** What is enabled must start while nothing has failed. */
+public class FirstStartChecks extends DslChecks {
+	@Check
+	public void servicesStart(Cluster design) {
+		List<NeverStarts.Stopped> all;
+		try {
+			all = NeverStarts.stopped(effective(design));
+		} catch (StackOverflowError e) {
+			// The scheduler follows colocations by recursion. A chain of thousands must not fail the design.
+			reportValue(Code.CHECK_FAILED, Severity.WARNING, Effective.set("", design, Literals.NAMED__NAME), design,
+					"a chain of colocations is too long to tell whether all resources start");
+			return;
+		}
+		for (NeverStarts.Stopped stopped : all) {
+			// A message ends without a period.
+			reportOrigin(Code.NEVER_STARTS, stopped.origin(), stopped.subject(), stopped.reason(),
+					stopped.advice().replaceFirst("\\.$", ""));
+		}
+	}
+}
