@@ -32,6 +32,7 @@ import org.clusterwright.model.effective.Settings;
 import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.findings.Finding;
 import org.clusterwright.model.findings.Severity;
+import org.clusterwright.model.guesses.ImportGuess;
 import org.clusterwright.model.stack.Stacks;
 import org.eclipse.emf.ecore.EObject;
 
@@ -71,6 +72,7 @@ public record Migration(String cluster, StackName from, StackName to, List<Migra
 			renameFenceParameters(root, Stacks.named(to).catalog().fenceAgents().words(), notes);
 			notes.add(Kind.EDIT, Settings.find(root, "stack").map(EObject.class::cast).orElse(root), "stack", "Becomes " + to + ".");
 			Parameters.set(root, "stack", to.toString());
+			ImportGuess.removeVersions(root);
 			Settings.find(root, ManagedPart.KEY).ifPresent(setting -> notes.add(Kind.EDIT, setting, ManagedPart.KEY,
 					"Is removed, because the new cluster is built from blank machines."));
 			Parameters.unset(root, ManagedPart.KEY);

@@ -151,7 +151,9 @@ public final class ClusterLanguage {
 			issues = List.of();
 		}
 		List<Finding> credible = ConfigureConsequences.drop(CredibleFindings.filter(findings(parsed.text(), issues), parsed.resource().get()), parsed);
-		return new Silencing(new ParsedDesign(parsed.text(), parsed.root(), UnimportedFindings.replace(parsed, credible), parsed.resource())).apply();
+		List<Finding> marked = UncertainFindings.mark(parsed, UnimportedFindings.replace(parsed, credible),
+				stack.isPresent());
+		return new Silencing(new ParsedDesign(parsed.text(), parsed.root(), marked, parsed.resource())).apply();
 	}
 
 	/** EMF makes a list when it is first asked for, which two readers must not do at once: after this any thread may read the model. */

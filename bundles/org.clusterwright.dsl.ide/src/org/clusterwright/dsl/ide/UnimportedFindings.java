@@ -69,7 +69,11 @@ final class UnimportedFindings {
 	private void replace(Unimported part, Place place) {
 		Optional<Finding> finding = switch (part) {
 			case CIB, CLUSTER_CONF -> resources(part, place);
-			case COROSYNC_CONF -> Optional.of(membership(place));
+			case COROSYNC_CONF, TOTEM -> Optional.of(membership(part, place));
+			// The problems that rest on it say so themselves.
+			case SBD -> Optional.empty();
+			case LINES -> Optional.of(new Finding(Code.NOT_CHECKED, Severity.INFO, place,
+					List.of("some lines of the sources", "they were cut off, or import did not understand them")));
 			case NICS -> nics(place);
 			case DRBD_COMMON -> drbdCommon(place);
 		};
@@ -87,11 +91,11 @@ final class UnimportedFindings {
 		return Optional.of(new Finding(Code.RESOURCES_NOT_IMPORTED, Severity.ERROR, place, List.of(part.advice())));
 	}
 
-	private Finding membership(Place place) {
+	private Finding membership(Unimported part, Place place) {
 		boolean noNodes = findings.stream().anyMatch(finding -> finding.code() == Code.NO_NODES);
 		findings.removeIf(finding -> OF_MEMBERSHIP.contains(finding.code()));
 		return new Finding(Code.COROSYNC_NOT_IMPORTED, noNodes ? Severity.ERROR : Severity.INFO, place,
-				List.of((noNodes ? "The nodes are unknown. " : "") + Unimported.COROSYNC_CONF.advice()));
+				List.of((noNodes ? "The nodes are unknown. " : "") + part.advice()));
 	}
 
 	/** Once the design manages storage, its own common options are what the nodes get. */

@@ -10,7 +10,14 @@ public enum Unimported {
 			"cp /etc/corosync/corosync.conf ."),
 	NICS("nics", "", ""),
 	DRBD_COMMON("global_common.conf", "DRBD's fencing and other common options are unknown",
-			"cp /etc/drbd.d/global_common.conf .");
+			"cp /etc/drbd.d/global_common.conf ."),
+	/** All of corosync.conf but the nodes' names and quorum, which pcs config shows. */
+	TOTEM("totem", "the design has defaults for links and timeouts, not the cluster's settings",
+			"cp /etc/corosync/corosync.conf ."),
+	/** The timeouts in sbd's file, or on its disks. */
+	SBD("sbd", "", ""),
+	/** Lines that were cut off or not understood. */
+	LINES("lines", "", "");
 
 	public static final String KEY = "not-imported";
 
@@ -37,7 +44,7 @@ public enum Unimported {
 
 	/** For a file: what its absence means, and how to get it. */
 	public String advice() {
-		return word + " was not imported, so " + consequence + ". Run '" + command
-				+ "' on a node, and import that file together with the others";
+		return (this == TOTEM ? COROSYNC_CONF.word : word) + " was not imported, so " + consequence
+				+ ". Run '" + command + "' on a node, and import that file together with the others";
 	}
 }

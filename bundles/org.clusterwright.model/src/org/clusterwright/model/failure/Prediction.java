@@ -67,6 +67,11 @@ public record Prediction(List<Part> failed, Verdict verdict, String summary, Rac
 				unfenceable, replicas, services, timeline, unknowns, assumptions, resources);
 	}
 
+	Prediction assuming(List<String> more) {
+		return new Prediction(failed, verdict, summary, rack, quorate, lostAt, fences, race, unfenceable, replicas,
+				services, timeline, unknowns, Stream.concat(assumptions.stream(), more.stream()).toList(), resources);
+	}
+
 	/** Ends it before a topic, from which on not even a bad outcome is certain. */
 	Prediction unknownFrom(Step.Topic topic, String why) {
 		List<Step> known = timeline.stream().filter(step -> step.topic().compareTo(topic) < 0).toList();

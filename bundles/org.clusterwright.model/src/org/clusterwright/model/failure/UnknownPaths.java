@@ -34,6 +34,9 @@ record UnknownPaths(EffectiveCluster cluster, Optional<String> links, Optional<S
 		if (isRaw(cluster)) {
 			return Optional.of("corosync.conf is raw text, so its links and votes are not checked.");
 		}
+		if (cluster.lacks(Unimported.TOTEM)) {
+			return Optional.of(Unimported.TOTEM.advice() + ".");
+		}
 		return cluster.lacks(Unimported.COROSYNC_CONF) ? Optional.of(Unimported.COROSYNC_CONF.advice() + ".")
 				: Wiring.of(cluster).corosync.unplaced().stream().findFirst().map(host -> "Corosync has a link at "
 						+ host + ", which may keep the nodes together. Add its network to the design.");
@@ -44,13 +47,18 @@ record UnknownPaths(EffectiveCluster cluster, Optional<String> links, Optional<S
 	}
 
 	private static Optional<String> replication(EffectiveCluster cluster) {
+		return cluster.lacks(Unimported.DRBD_COMMON) ? Optional.of(Unimported.DRBD_COMMON.advice() + ".")
+				: undescribedDrbd(cluster).map(name -> "DRBD resource " + name
+						+ " may replicate over this network. Its addresses are raw text, or were not read.");
+	}
+
+	/** The first DRBD resource that the CIB runs and the design does not describe. */
+	static Optional<String> undescribedDrbd(EffectiveCluster cluster) {
 		List<String> described = cluster.replication().resources().stream()
 				.filter(one -> DrbdRaw.hiddenAddresses(one).isEmpty()).map(one -> one.name().value()).toList();
-		return cluster.lacks(Unimported.DRBD_COMMON) ? Optional.of(Unimported.DRBD_COMMON.advice() + ".")
-				: Stacks.resources(cluster).stream().flatMap(graph -> graph.resources().stream())
-						.flatMap(resource -> resource.parameter("drbd_resource").stream())
-						.filter(name -> !described.contains(name)).findFirst().map(name -> "DRBD resource " + name
-								+ " may replicate over this network. Its addresses are raw text, or were not read.");
+		return Stacks.resources(cluster).stream().flatMap(graph -> graph.resources().stream())
+				.flatMap(resource -> resource.parameter("drbd_resource").stream())
+				.filter(name -> !described.contains(name)).findFirst();
 	}
 
 	boolean isEmpty() {
@@ -60,7 +68,7 @@ record UnknownPaths(EffectiveCluster cluster, Optional<String> links, Optional<S
 	Prediction limit(Rack rack, Prediction played) {
 		boolean isCut = !isEmpty() && isCut(rack);
 		if (links.isPresent() && (isRaw(cluster) ? isCut || played.lostAt().isPresent()
-				: isCut && rack.partitions().size() > 1)) {
+				: (isCut || cluster.lacks(Unimported.COROSYNC_CONF)) && rack.partitions().size() > 1)) {
 			return played.unknownFrom(Step.Topic.QUORUM, links.get());
 		} else if (replication.isPresent() && isCut && played.lostAt().isEmpty()) {
 			return played.verdict() == Verdict.OUTAGE ? played.doubted(replication.get())

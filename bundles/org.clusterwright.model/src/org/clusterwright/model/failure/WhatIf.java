@@ -179,7 +179,8 @@ public final class WhatIf {
 	/** Plays the failure a second time with everything that the design leaves open turning out badly. If that ends differently, the outcome is unknown. */
 	private Prediction predict(Collection<Part> parts, Function<Rack, Prediction> play) {
 		Rack rack = Rack.of(cluster, parts);
-		Prediction expected = UnknownPaths.of(cluster).limit(rack, UnknownFencing.of(cluster).limit(play.apply(rack)));
+		Prediction played = ImportAssumptions.of(cluster).addTo(play.apply(rack));
+		Prediction expected = UnknownPaths.of(cluster).limit(rack, UnknownFencing.of(cluster).limit(played));
 		if (rack.has(Part.Kind.PDU, cluster.design()) && !Wiring.of(cluster).pdus().isEmpty()) {
 			return expected.doubted("It depends on which PDU fails. The fence devices switch "
 					+ WordList.of(Wiring.of(cluster).pdus().stream().map(Pdu::getName).toList()) + ".");

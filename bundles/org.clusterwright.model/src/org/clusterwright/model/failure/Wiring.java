@@ -167,9 +167,9 @@ public final class Wiring {
 		}).orElse(OptionalLong.empty());
 	}
 
-	/** What the design does not say about the hardware, as sentences. */
+	/** What the design does not say about the hardware, and what its import lacked, as sentences. */
 	public List<String> gaps() {
-		List<String> gaps = new ArrayList<>();
+		List<String> gaps = new ArrayList<>(ImportAssumptions.of(cluster).all());
 		if (!isAllVirtual()) {
 			switchGap().ifPresent(gaps::add);
 			powerGap().ifPresent(gaps::add);

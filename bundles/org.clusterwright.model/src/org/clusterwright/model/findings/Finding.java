@@ -52,7 +52,9 @@ public record Finding(Code code, Severity severity, Place place, List<String> ar
 		return !isError() && code.canBeSilenced();
 	}
 
+	/** The named argument {@code caveat} says which guessed or unread fact the problem rests on. */
 	public String message() {
-		return FindingTexts.message(code, args);
+		String text = FindingTexts.message(code, args);
+		return named.containsKey("caveat") ? text + " (" + named.get("caveat") + ")" : text;
 	}
 }

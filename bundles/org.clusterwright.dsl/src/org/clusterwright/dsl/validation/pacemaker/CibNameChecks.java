@@ -19,12 +19,14 @@ import org.clusterwright.model.cib.AgentCatalog.Parameter;
 import org.clusterwright.model.cib.CibStatements;
 import org.clusterwright.model.cib.KnownAgents;
 import org.clusterwright.model.config.CibView;
+import org.clusterwright.model.config.ConfigElement;
 import org.clusterwright.model.constraints.CibResource;
 import org.clusterwright.model.constraints.FencingProperties;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.DesignPackage.Literals;
 import org.clusterwright.model.design.Option;
 import org.clusterwright.model.design.Setting;
+import org.clusterwright.model.effective.ClusterVersions;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNode;
@@ -76,7 +78,7 @@ public class CibNameChecks extends ResultChecks {
 			Set<String> inherited = resource.parent().map(owner -> owner.parameters().keySet()).orElse(Set.of());
 			parameters.forEach((name, value) -> {
 				if (!inherited.contains(name)) {
-					parameter(resource, name, value, known).ifPresent(explained::add);
+					parameter(design, resource, name, value, known).ifPresent(explained::add);
 				}
 			});
 			KnownAgents.of(effective(design)).ownParameters(resource.agent()).values().stream()
@@ -106,16 +108,14 @@ public class CibNameChecks extends ResultChecks {
 	}
 
 	/** Returns the parameter that was meant. */
-	private Optional<String> parameter(CibResource resource, String name, Effective<String> value,
+	private Optional<String> parameter(Cluster design, CibResource resource, String name, Effective<String> value,
 			Optional<Set<String>> known) {
 		boolean unread = known.map(names -> !names.contains(name))
 				.orElse(!resource.isPrimitive() || resource.agent().matches("(?:systemd|service|lsb):.*"));
 		// Older fence agents had a timeout, and Pacemaker 1 read a device's priority from its parameters.
 		if (unread && AgentCatalog.metaAttributes().contains(name)
 				&& (!resource.isFenceDevice() || name.contains("-"))) {
-			at(Code.NAME_MISPLACED, key(value), name, "it belongs to "
-					+ (name.matches("interval|timeout|on-fail|start-delay") ? "an operation" : "the meta attributes")
-					+ ", not to the parameters");
+			amongParameters(StatedVersions.of(effective(design)), name, value);
 			return Optional.empty();
 		}
 		Optional<String> meant = known.flatMap(names -> AgentCatalog.meant(name, names))
@@ -131,6 +131,19 @@ public class CibNameChecks extends ResultChecks {
 			at(Code.PARAMETER_UNCHECKED, key(value), name, resource.agent());
 		}
 		return meant;
+	}
+
+	/**
+	 * Up to 1.1.12, get_meta_attributes in complex.c also reads the parameters. Later releases of 1.1 do so only below
+	 * feature set 3.0.9, and their DC raises the CIB's to its own, which is higher.
+	 */
+	private void amongParameters(ClusterVersions versions, String name, Effective<String> value) {
+		if (name.matches("interval|timeout|on-fail|start-delay")) {
+			at(Code.NAME_MISPLACED, key(value), name, "it belongs to an operation, not to the parameters");
+		} else if (!versions.pacemakerIsBefore("1.1.13")) {
+			at(Code.NAME_MISPLACED, key(value), name, "it belongs to the meta attributes, not to the parameters"
+					+ (versions.pacemakerIsBefore("2") ? ", since Pacemaker 1.1.13" : ""), VersionChecks.OF_PACEMAKER);
+		}
 	}
 
 	private Optional<String> meta(CibResource resource, String name, Effective<String> value,
@@ -185,7 +198,7 @@ public class CibNameChecks extends ResultChecks {
 			value(name, value);
 			if (DROPPED.containsKey(name)) {
 				if (!StatedVersions.of(effective(design)).pacemakerIsBefore("2")) {
-					at(Code.NAME_MISPLACED, key(value), name, DROPPED.get(name));
+					at(Code.NAME_MISPLACED, key(value), name, DROPPED.get(name), VersionChecks.OF_PACEMAKER);
 				}
 			} else if (!FencingProperties.oldName(name).equals(name)
 					&& !Distribution.of(effective(design).stack().name()).has(Trait.NEW_FENCING_NAMES)
@@ -195,7 +208,7 @@ public class CibNameChecks extends ResultChecks {
 						.map(Effective::value).or(() -> Optional.ofNullable(AgentCatalog
 								.parameters(AgentCatalog.PROPERTY).get(old)).flatMap(known -> known.byDefault()));
 				at(Code.NAME_MISPLACED, inForce.equals(Optional.of(value.value())) ? Severity.INFO : Severity.WARNING,
-						key(value), name, "it needs Pacemaker 3.0.2; use " + old);
+						key(value), name, "it needs Pacemaker 3.0.2; use " + old, VersionChecks.OF_PACEMAKER);
 			} else if (AgentCatalog.metaAttributes().contains(name) && !AgentCatalog.properties().contains(name)) {
 				at(Code.NAME_MISPLACED, key(value), name, "it belongs to the resource or operation defaults, "
 						+ "not to the cluster properties");
@@ -218,6 +231,11 @@ public class CibNameChecks extends ResultChecks {
 			at(Code.NODES_UNPAIRED, CibStatements.addsDefaults(design) ? Severity.WARNING : Severity.ERROR,
 					absent.getFirst().name().origin(), WordList.of(others),
 					WordList.of(absent.stream().map(node -> node.uname().value()).toList()));
+		} else if (!others.isEmpty() && !effective(design).nodes().isEmpty()) {
+			for (ConfigElement node : graph(design).cib().section("nodes")) {
+				node.value("uname").filter(others::contains)
+						.ifPresent(name -> at(Code.NODE_NOT_MEMBER, origin(node, "uname"), name));
+			}
 		}
 	}
 

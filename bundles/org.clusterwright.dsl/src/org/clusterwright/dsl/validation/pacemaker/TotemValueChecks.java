@@ -27,7 +27,8 @@ public class TotemValueChecks extends ResultChecks {
 	/** False for an import without corosync.conf. */
 	static boolean isKnown(Cluster design) {
 		return Settings.list(design, Unimported.KEY).stream()
-				.noneMatch(part -> part.value().equals(Unimported.COROSYNC_CONF.word()));
+				.noneMatch(part -> part.value().equals(Unimported.COROSYNC_CONF.word())
+						|| part.value().equals(Unimported.TOTEM.word()));
 	}
 
 	@Check

@@ -13,6 +13,7 @@ import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.Settings;
 import org.clusterwright.model.findings.Code;
+import org.clusterwright.model.findings.FixArg;
 import org.clusterwright.model.stack.pacemaker.CibTree;
 import org.clusterwright.model.stack.pacemaker.CorosyncTree;
 import org.clusterwright.model.stack.pacemaker.StatedVersions;
@@ -29,6 +30,10 @@ public class VersionChecks extends ResultChecks {
 	 */
 	private record Feature(String word, String since, String instead) {
 	}
+
+	/** They mark a problem that another version would not have, so that it can say when the version is a guess. */
+	static final FixArg OF_PACEMAKER = FixArg.of("version-of", List.of("pacemaker"));
+	private static final FixArg OF_COROSYNC = FixArg.of("version-of", List.of("corosync"));
 
 	private static final List<Feature> FEATURES = List.of(
 			new Feature("promotable=true", "2", "write the resource inside 'master' instead of a clone"),
@@ -67,12 +72,12 @@ public class VersionChecks extends ResultChecks {
 		CibTree.view(cluster).root().children("configuration").stream().flatMap(ConfigElement::all).forEach(element -> {
 			lacking.stream().filter(feature -> words(element).anyMatch(feature.word()::equals)).forEach(feature -> at(
 					Code.VERSION_LACKS, origin(element, element.tag().equals("nvpair") ? "value"
-							: feature.word().split("=")[0]), program, feature.word(), feature.instead()));
+							: feature.word().split("=")[0]), program, feature.word(), feature.instead(), OF_PACEMAKER));
 			// Statements get the old names by themselves, but a configure block is taken as it is.
 			element.attributes().forEach((name, value) -> {
 				if (StatedVersions.isRole(element, name) && StatedVersions.OLD_ROLES.containsKey(value.value())) {
 					at(Code.VERSION_LACKS, value.origin(), program, "the role " + value.value(),
-							"use " + StatedVersions.OLD_ROLES.get(value.value()));
+							"use " + StatedVersions.OLD_ROLES.get(value.value()), OF_PACEMAKER);
 				}
 			});
 		});
@@ -97,10 +102,10 @@ public class VersionChecks extends ResultChecks {
 		String program = "corosync " + versions.corosync();
 		CorosyncTree.of(effective(design)).all().forEach(section -> section.attributes().forEach((key, value) -> {
 			if (key.equals("transport") && value.value().equals("knet")) {
-				at(Code.VERSION_LACKS, value.origin(), program, "knet", "use udpu");
+				at(Code.VERSION_LACKS, value.origin(), program, "knet", "use udpu", OF_COROSYNC);
 			} else if (key.matches("knet_.*|link_mode|linknumber|ring[2-7]_addr")) {
 				at(Code.VERSION_LACKS, value.origin(), program, key,
-						"in place of knet's links it has two rings, with ringnumber and rrp_mode");
+						"in place of knet's links it has two rings, with ringnumber and rrp_mode", OF_COROSYNC);
 			}
 		}));
 	}

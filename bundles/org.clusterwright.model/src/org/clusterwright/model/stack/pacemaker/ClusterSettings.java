@@ -22,6 +22,7 @@ import org.clusterwright.model.catalog.StackName;
 import org.clusterwright.model.catalog.Unimported;
 import org.clusterwright.model.catalog.ValueType;
 import org.clusterwright.model.cib.CibOwnership;
+import org.clusterwright.model.guesses.ImportGuess;
 
 /** Parameters of corosync, dlm and Pacemaker as a whole. A key is the native name, with hyphens. */
 final class ClusterSettings {
@@ -71,7 +72,9 @@ final class ClusterSettings {
 								+ " of a resource. Apply never writes them, and they are no drift", "Clusterwright").many(),
 				ManagedPart.setting(),
 				Protection.setting(),
-				Unimported.setting(Unimported.CIB, Unimported.COROSYNC_CONF, Unimported.NICS, Unimported.DRBD_COMMON),
+				Unimported.setting(Unimported.CIB, Unimported.COROSYNC_CONF, Unimported.NICS, Unimported.DRBD_COMMON,
+						Unimported.TOTEM, Unimported.SBD, Unimported.LINES),
+				ImportGuess.setting(),
 				of("imported-from", PATH, "The files that the design was imported from", source).many());
 	}
 

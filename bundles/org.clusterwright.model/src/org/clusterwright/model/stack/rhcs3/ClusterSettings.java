@@ -13,12 +13,14 @@ import static org.clusterwright.model.catalog.ValueType.word;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+
 import org.clusterwright.model.catalog.ManagedPart;
 import org.clusterwright.model.catalog.Protection;
 import org.clusterwright.model.catalog.SettingSpec;
 import org.clusterwright.model.catalog.StackName;
 import org.clusterwright.model.catalog.Unimported;
 import org.clusterwright.model.catalog.ValueType;
+import org.clusterwright.model.guesses.ImportGuess;
 
 /**
  * Parameters of the cluster as a whole and its daemons (cman, totem, fenced, qdiskd, logging, dlm, gfs). A key is the attribute of cluster.conf
@@ -52,7 +54,8 @@ final class ClusterSettings {
 						"cman(5); derived from the number of nodes"),
 				ManagedPart.setting(),
 				Protection.setting(),
-				Unimported.setting(Unimported.CLUSTER_CONF, Unimported.NICS, Unimported.DRBD_COMMON),
+				Unimported.setting(Unimported.CLUSTER_CONF, Unimported.NICS, Unimported.DRBD_COMMON, Unimported.LINES),
+				ImportGuess.setting(),
 				SettingSpec.of("imported-from", PATH, "The files that the design was imported from. generate --for-comparison reads secret values from them", "clusterwright import").many());
 	}
 

@@ -1,0 +1,2 @@
+/** What an import had to guess. */
+package org.clusterwright.model.guesses;
