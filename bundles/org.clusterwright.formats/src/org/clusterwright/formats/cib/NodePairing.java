@@ -14,6 +14,7 @@ import org.clusterwright.formats.imports.ImportNote;
 import org.clusterwright.model.config.ConfigElement;
 import org.clusterwright.model.design.Node;
 import org.clusterwright.model.effective.Statements;
+import org.clusterwright.model.guesses.ImportGuess;
 import org.clusterwright.model.text.WordList;
 
 /** Gives the nodes that corosync.conf knows only by address the names that they have in the CIB. */
@@ -46,6 +47,7 @@ final class NodePairing {
 		if (nameless.isEmpty() || nameless.size() != members.size()) {
 			return;
 		}
+		ImportGuess.NODE_NAMES.addTo(draft.design());
 		List<String> guesses = new ArrayList<>();
 		for (Node node : nameless) {
 			String name = name(members.removeFirst());

@@ -1,16 +1,24 @@
 package org.clusterwright.formats.drbd;
 
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
+
 import org.clusterwright.formats.imports.DesignDraft;
+import org.clusterwright.formats.imports.FoundFile;
+import org.clusterwright.formats.imports.ImportNote;
+import org.clusterwright.formats.nodenames.MachineNames;
 import org.clusterwright.model.design.DesignFactory;
 import org.clusterwright.model.design.Node;
 import org.clusterwright.model.edit.Insertions;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNode;
+import org.clusterwright.model.guesses.ImportGuess;
 
 /** Finds the node behind a host of DRBD. DRBD goes by uname -n, and cluster.conf often by another name of the same machine. */
 final class DrbdHosts {
@@ -28,15 +36,67 @@ final class DrbdHosts {
 		return found.computeIfAbsent(name, n -> existing(name, address).orElseGet(() -> add(name)));
 	}
 
-	/** One of these hosts, by name with its address, that the cluster's own list of nodes lacks. With fewer than two matches, the names may only differ. */
+	/** Finds the nodes of one resource's hosts, each by name with its address, and says which are guesses. */
+	void assign(Map<String, String> hosts, FoundFile file) {
+		for (String name : match(hosts)) {
+			ImportGuess.NODE_NAMES.addTo(draft.design());
+			draft.note(file, 0, 0, ImportNote.Kind.MISSING, "the cluster has no node " + name + ", so it was taken "
+					+ "for another name of " + found.get(name).getName() + "; check that");
+		}
+	}
+
+	/** One of these hosts, by name with its address, that the cluster's own list of nodes lacks. */
 	Optional<String> outsider(Map<String, String> hosts) {
-		List<String> others = hosts.keySet().stream().filter(name -> existing(name, hosts.get(name)).isEmpty()).toList();
-		return others.stream().findFirst().filter(name -> hosts.size() - others.size() > 1 && known.nodes().stream().allMatch(node -> node.id().isSet()));
+		match(hosts);
+		return hosts.keySet().stream().filter(name -> !found.containsKey(name) && areNodesListed()).findFirst();
+	}
+
+	/** As opposed to nodes that only the files of single machines have named. */
+	private boolean hasMembers() {
+		return known.nodes().stream()
+				.allMatch(node -> node.id().isSet() || !draft.linkAddresses(node.design()).isEmpty());
+	}
+
+	private boolean areNodesListed() {
+		return known.nodes().size() > 1 && hasMembers() && !ImportGuess.in(draft.design()).contains(ImportGuess.NODES);
+	}
+
+	/** Returns the hosts whose nodes are guesses. */
+	private List<String> match(Map<String, String> hosts) {
+		hosts.forEach((name, address) -> found.computeIfAbsent(name, n -> existing(name, address).orElse(null)));
+		List<String> open = hosts.keySet().stream().filter(name -> !found.containsKey(name)).sorted().toList();
+		for (String name : open) {
+			List<Node> alike = free().stream().filter(node -> MachineNames.areAlike(node.getName(), name)).toList();
+			if (alike.size() == 1) {
+				found.put(name, alike.getFirst());
+			}
+		}
+		// Where DRBD uses the cluster's own names, another name is another machine.
+		List<String> rest = open.stream().filter(name -> !found.containsKey(name)).toList();
+		if (!rest.isEmpty() && rest.size() <= free().size() && hasMembers()
+				&& hosts.keySet().stream().allMatch(name -> draft.node(name).isEmpty())) {
+			rest.forEach(name -> found.put(name, free().getFirst()));
+		}
+		return open.stream().filter(found::containsKey).toList();
+	}
+
+	private List<Node> free() {
+		return known.nodes().stream().map(EffectiveNode::design).filter(node -> !found.containsValue(node))
+				.sorted(Comparator.comparing(Node::getName)).toList();
+	}
+
+	/** By the addresses of corosync's links, and by the hosts files. */
+	private Optional<Node> byAlias(String name, String address) {
+		Set<String> aliases = MachineNames.withAliases(List.of(name, address),
+				draft.hostsFiles().stream().map(FoundFile::text).toList());
+		return first(node -> aliases.contains(node.hostName().value())
+				|| !Collections.disjoint(aliases, draft.linkAddresses(node.design())));
 	}
 
 	private Optional<Node> existing(String name, String address) {
 		return draft.node(name).or(() -> first(node -> node.systemName().value().equals(name))).or(() -> first(node -> hasAddress(node, address)))
-				.or(() -> first(node -> shortName(node.name().value()).equals(shortName(name))));
+				.or(() -> first(node -> shortName(node.name().value()).equalsIgnoreCase(shortName(name))))
+				.or(() -> byAlias(name, address));
 	}
 
 	private Optional<Node> first(Predicate<EffectiveNode> test) {

@@ -85,9 +85,7 @@ final class ResourceToDesign {
 		} else if (volumes.size() > MOST_VOLUMES || !volumes.stream().allMatch(v -> VOLUME.matcher(v).matches() && firstDisk(v).isPresent())) {
 			return Optional.of("a volume has no number or no disk, or there are too many");
 		}
-		Map<String, String> addresses = new LinkedHashMap<>();
-		hosts.forEach(host -> addresses.put(name(host), ADDRESS.matcher(addressOf(host)).replaceFirst("$2")));
-		Optional<String> outsider = hosts.size() > 2 ? new DrbdHosts(draft).outsider(addresses) : Optional.empty();
+		Optional<String> outsider = new DrbdHosts(draft).outsider(addresses());
 		if (outsider.isPresent()) {
 			return Optional.of(outsider.get() + " is no member of the cluster");
 		}
@@ -95,6 +93,12 @@ final class ResourceToDesign {
 				&& Stream.concat(Stream.of(section), hosts.stream()).flatMap(s -> Stream.concat(Stream.of(s), s.sections().stream().filter(this::isVolume)))
 						.flatMap(s -> s.entries().stream()).allMatch(OptionsToDesign::isPlain);
 		return plain ? Optional.empty() : Optional.of("a name or value has characters that a design cannot hold");
+	}
+
+	private Map<String, String> addresses() {
+		Map<String, String> addresses = new LinkedHashMap<>();
+		hosts.forEach(host -> addresses.put(name(host), ADDRESS.matcher(addressOf(host)).replaceFirst("$2")));
+		return addresses;
 	}
 
 	private static String name(Section section) {
@@ -150,6 +154,7 @@ final class ResourceToDesign {
 				options.raw(resource, Optional.empty(), inner);
 			}
 		}
+		nodes.assign(addresses(), source.file());
 		hosts.forEach(host -> host(host, nodes));
 		OptionsToDesign.shorten(draft, resource);
 		dialect.layout().forEach(usual -> note(usual.opposite(), !layout.remove(usual)));

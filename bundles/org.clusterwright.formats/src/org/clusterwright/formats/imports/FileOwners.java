@@ -1,5 +1,7 @@
 package org.clusterwright.formats.imports;
 
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -10,6 +12,8 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+
+import org.clusterwright.formats.nodenames.MachineNames;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.netplan.NetplanText;
 
@@ -43,7 +47,12 @@ public final class FileOwners {
 	public static List<FoundFile> assign(List<FoundFile> files, DesignDraft draft) {
 		List<EffectiveNode> nodes = draft.effective().nodes();
 		List<List<String>> listed = files.stream().map(FoundFile::text).filter(text -> text.contains("nodelist")).distinct().flatMap(text -> COROSYNC_NODE.matcher(text).results())
-				.map(node -> COROSYNC_VALUE.matcher(node.group(1)).results().map(value -> value.group(1)).toList()).toList();
+				.map(node -> COROSYNC_VALUE.matcher(node.group(1)).results().map(value -> value.group(1)).toList())
+				.collect(Collectors.toCollection(ArrayList::new));
+		for (EffectiveNode node : nodes) {
+			listed.add(Stream.concat(Stream.of(node.hostName().value()), draft.linkAddresses(node.design()).stream())
+					.toList());
+		}
 		Map<String, List<FoundFile>> machines = files.stream().collect(Collectors.groupingBy(FileOwners::machine));
 		boolean several = machines.values().stream().filter(m -> !new FileOwners(nodes, listed, m).addresses().isEmpty()).count() > 1;
 		Map<String, Optional<String>> owners = new HashMap<>();
@@ -58,10 +67,11 @@ public final class FileOwners {
 	private Optional<String> owner(boolean oneOfSeveral) {
 		Optional<String> given = files.getFirst().node();
 		if (given.isPresent()) {
-			return given.flatMap(this::called).or(this::byAddress).or(() -> given);
+			return given.flatMap(this::called).or(this::byAddress).or(() -> given.flatMap(this::byAlias)).or(() -> given);
 		}
 		Optional<String> hostName = hostName();
-		return hostName.flatMap(this::called).or(this::byAddress).or(this::byFolder).or(() -> hostName.flatMap(this::byPrefix))
+		return hostName.flatMap(this::called).or(this::byAddress).or(this::byFolder)
+				.or(() -> hostName.flatMap(this::byAlias)).or(() -> hostName.flatMap(this::byPrefix))
 				.or(() -> hostName.map(FileOwners::firstLabel)).or(() -> oneOfSeveral && !addresses().isEmpty() ? folderName() : Optional.empty());
 	}
 
@@ -102,7 +112,15 @@ public final class FileOwners {
 
 	/** The node {@code db1-priv} for the host {@code db1}. */
 	private Optional<String> byPrefix(String hostName) {
-		return only(n -> n.startsWith(firstLabel(hostName) + "-"));
+		return only(n -> n.startsWith(firstLabel(hostName) + "-"))
+				.or(() -> only(n -> MachineNames.areAlike(n, hostName) && n.length() > firstLabel(hostName).length()));
+	}
+
+	private Optional<String> byAlias(String hostName) {
+		Set<String> names = MachineNames.withAliases(List.of(hostName),
+				files.stream().filter(f -> f.fileName().equals("hosts")).map(FoundFile::text).toList());
+		listed.stream().filter(words -> !Collections.disjoint(words, names)).toList().forEach(names::addAll);
+		return only(names::contains);
 	}
 
 	private Optional<String> folderName() {
