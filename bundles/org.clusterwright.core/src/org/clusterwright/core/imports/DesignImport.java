@@ -42,7 +42,9 @@ import org.clusterwright.model.effective.ClusterVersions;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.Secrets;
 import org.clusterwright.model.effective.Stack;
+import org.clusterwright.model.findings.Finding;
 import org.clusterwright.model.findings.Place;
+import org.clusterwright.model.guesses.ImportGuess;
 import org.clusterwright.model.stack.Stacks;
 
 /** Makes one design from the files of one cluster. */
@@ -87,7 +89,21 @@ public final class DesignImport {
 	 * @throws ImportRefused if no design can be made from the files
 	 */
 	public ImportedDesign read(List<FoundFile> files, List<String> sources) {
-		Filled filled = fill(files);
+		Filled filled = fill(files, true);
+		ImportedDesign whole = report(filled, sources);
+		Optional<Finding> error = whole.findings().stream().filter(Finding::isError).findFirst();
+		if (error.isEmpty() || filled.texts().settings().isEmpty() && filled.texts().versionSigns().isEmpty()) {
+			return whole;
+		}
+		// Earlier releases read only the CIB from a text, and what generated then must still do so.
+		Filled onlyCib = fill(files, false);
+		onlyCib.draft().note(new ImportNote(files.getFirst().name(), Place.START, Kind.LEFT_OUT,
+				"what the text says about corosync, SBD and versions gives an error: " + error.get().message()));
+		ImportedDesign reduced = report(onlyCib, sources);
+		return reduced.findings().stream().anyMatch(Finding::isError) ? whole : reduced;
+	}
+
+	private ImportedDesign report(Filled filled, List<String> sources) {
 		DesignDraft draft = filled.draft();
 		TextSources texts = filled.texts();
 		Map<ImportableFormat, List<FoundFile>> read = filled.read();
@@ -123,13 +139,13 @@ public final class DesignImport {
 
 	/** The design that {@link #read} would make, unchecked, and without the cost of the report. */
 	ParsedDesign design(List<FoundFile> files) {
-		return written(fill(files), new LinkedHashMap<>(), List.of());
+		return written(fill(files, true), new LinkedHashMap<>(), List.of());
 	}
 
 	/** @param secrets gets the values of the design's secrets */
 	private ParsedDesign written(Filled filled, Map<String, String> secrets, List<String> sources) {
 		DesignDraft draft = filled.draft();
-		MissingParts.mark(draft, filled.read(), filled.texts().isPartial(), protection);
+		MissingParts.mark(draft, filled.read(), filled.texts(), protection);
 		ImportedScope.mark(draft, filled.read().keySet());
 		secrets.putAll(draft.secrets());
 		secrets.keySet().retainAll(Secrets.usedIn(draft.design()).keySet());
@@ -141,7 +157,7 @@ public final class DesignImport {
 
 	/** The secrets that {@link #read} would find, without the cost of the design's text and the report. */
 	Map<String, String> secrets(List<FoundFile> files) {
-		return fill(files).draft().secrets();
+		return fill(files, true).draft().secrets();
 	}
 
 	/** Raw text has no control characters, so a file that needs them does not come back as it was. */
@@ -176,14 +192,14 @@ public final class DesignImport {
 		return design;
 	}
 
-	private Filled fill(List<FoundFile> sources) {
-		Filled first = fill(sources, LeasedNetworks.NONE);
-		return LeasedNetworks.in(first.draft(), first.read()).map(leased -> fill(sources, leased)).orElse(first);
+	private Filled fill(List<FoundFile> sources, boolean takesSettings) {
+		Filled first = fill(sources, LeasedNetworks.NONE, takesSettings);
+		return LeasedNetworks.in(first.draft(), first.read()).map(leased -> fill(sources, leased, takesSettings)).orElse(first);
 	}
 
-	private Filled fill(List<FoundFile> sources, LeasedNetworks leased) {
+	private Filled fill(List<FoundFile> sources, LeasedNetworks leased, boolean takesSettings) {
 		DesignDraft draft = new DesignDraft(editor::isParameterName);
-		TextSources texts = new TextSources();
+		TextSources texts = new TextSources(takesSettings);
 		List<PastedFile.Cleaned> cleaned = sources.stream().map(PastedFile::clean).toList();
 		List<FoundFile> pasted = cleaned.stream().flatMap(c -> c.files().stream()).toList();
 		cleaned.stream().filter(c -> !c.notes().isEmpty()).forEach(c -> c.files().forEach(draft::pasted));
@@ -191,7 +207,8 @@ public final class DesignImport {
 		List<FoundFile> given = texts.translate(pasted);
 		given.stream().flatMap(file -> Truncation.of(file).stream()).forEach(draft::note);
 		texts.notes().forEach(draft::note);
-		StackChoice choice = language.stack().map(name -> StackDetection.chosen(name, given)).orElseGet(() -> StackDetection.choose(given));
+		List<FoundFile> signs = Stream.concat(given.stream(), texts.versionSigns().stream()).toList();
+		StackChoice choice = language.stack().map(name -> StackDetection.chosen(name, signs)).orElseGet(() -> StackDetection.choose(signs));
 		Stack stack = Stacks.named(choice.name());
 		if (stack != Stacks.of(draft.design()) || language.stack().isPresent()) {
 			Stacks.choose(draft.design(), stack.name());
@@ -208,6 +225,10 @@ public final class DesignImport {
 		found.forEach(file -> formatOf(file, formats, draft).ifPresent(format -> kinds.put(file.name(), format)));
 		found.stream().filter(file -> kinds.get(file.name()) instanceof Hosts).forEach(draft.hostsFiles()::add);
 		formats.stream().filter(ImportableFormat::listsNodes).forEach(format -> read(format, found.stream().filter(f -> kinds.get(f.name()) == format).toList(), draft));
+		if (texts.guessesNodes() && draft.links().isEmpty()) {
+			ImportGuess.NODES.addTo(draft.design());
+		}
+		texts.settings().ifPresent(settings -> settings.addLinks(draft));
 		Set<List<Object>> seen = new HashSet<>();
 		List<FoundFile> files = FileOwners.assign(found, draft).stream().filter(f -> seen.add(List.of(f.node(), f.path(), f.text()))).toList();
 		SequencedMap<ImportableFormat, List<FoundFile>> read = new LinkedHashMap<>();
@@ -223,6 +244,10 @@ public final class DesignImport {
 		read.reversed().forEach((format, own) -> format.finish(leased.modeled(format, own), draft));
 		formats.stream().filter(format -> !read.containsKey(format)).forEach(format -> format.missing(draft));
 		read.forEach((format, own) -> format.complete(leased.modeled(format, own), draft));
+		texts.settings().ifPresent(settings -> settings.complete(draft, files));
+		if (read.keySet().stream().anyMatch(ImportableFormat::listsNodes)) {
+			StackDetection.markGuesses(choice, signs, draft);
+		}
 		stopIfRefused(draft);
 		if (read.isEmpty()) {
 			throw new ImportRefused(draft.notes().stream().findFirst().map(n -> n.file() + ": " + n.text())

@@ -7,7 +7,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
+import org.clusterwright.formats.cibtext.TextSettings;
 import org.clusterwright.formats.corosync.CorosyncConf;
+import org.clusterwright.formats.corosync.CorosyncParser;
+import org.clusterwright.formats.corosync.SbdFile;
 import org.clusterwright.formats.drbd.DrbdConf;
 import org.clusterwright.formats.imports.DesignDraft;
 import org.clusterwright.formats.imports.FoundFile;
@@ -39,8 +42,7 @@ final class MissingParts {
 	private MissingParts() {
 	}
 
-	/** @param isPartial whether what stands for the CIB shows only a part of it */
-	static void mark(DesignDraft draft, Map<ImportableFormat, List<FoundFile>> files, boolean isPartial,
+	static void mark(DesignDraft draft, Map<ImportableFormat, List<FoundFile>> files, TextSources texts,
 			Optional<Boolean> protection) {
 		Set<ImportableFormat> read = files.keySet();
 		List<Node> nodes = Statements.all(draft.design(), Node.class);
@@ -51,11 +53,18 @@ final class MissingParts {
 		// A file of one machine, such as lvm.conf, says nothing about a cluster.
 		boolean isCut = draft.notes().stream().anyMatch(note -> note.kind() == ImportNote.Kind.TRUNCATED)
 				&& Statements.first(draft.design(), FenceDevice.class).isEmpty() && pacemaker && resources;
-		if (isPartial || isCut || !resources && (corosync || nodes.size() > 1)) {
+		if (texts.isPartial() || isCut || !resources && (corosync || nodes.size() > 1)) {
 			missing.add(pacemaker ? Unimported.CIB : Unimported.CLUSTER_CONF);
 		}
 		if (pacemaker && !corosync && (resources || nodes.size() > 1)) {
-			missing.add(Unimported.COROSYNC_CONF);
+			texts.settings().map(TextSettings::unreadCorosync).orElse(Optional.of(Unimported.COROSYNC_CONF))
+					.ifPresent(missing::add);
+		}
+		if (pacemaker && resources && SbdFile.lacksTimeout(draft.effective())) {
+			missing.add(Unimported.SBD);
+		}
+		if (resources && (texts.hasGaps() || hasDamagedFile(draft, files))) {
+			missing.add(Unimported.LINES);
 		}
 		if (Statements.first(draft.design(), Network.class).isPresent()
 				&& nodes.stream().map(node -> Statements.first(node, Nic.class).isEmpty()).distinct().count() > 1) {
@@ -72,6 +81,18 @@ final class MissingParts {
 		if (!missing.isEmpty()) {
 			addAtTop(draft, Unimported.KEY, missing.stream().map(Unimported::word).toList());
 		}
+	}
+
+	private static boolean hasDamagedFile(DesignDraft draft, Map<ImportableFormat, List<FoundFile>> files) {
+		for (ImportableFormat format : files.keySet()) {
+			if (format instanceof CorosyncConf && files.get(format).stream()
+					.anyMatch(file -> !CorosyncParser.parse(file.text()).errors().isEmpty())) {
+				return true;
+			}
+		}
+		List<String> names = files.values().stream().flatMap(List::stream).map(FoundFile::name).toList();
+		return draft.notes().stream()
+				.anyMatch(note -> note.kind() == ImportNote.Kind.TRUNCATED && names.contains(note.file()));
 	}
 
 	/** It matters only if a resource does not set its fencing itself. */

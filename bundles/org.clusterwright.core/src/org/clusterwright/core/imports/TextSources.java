@@ -8,16 +8,20 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+
 import org.clusterwright.core.imports.ImportedLine.Outcome;
 import org.clusterwright.formats.cib.Cib;
 import org.clusterwright.formats.cibtext.CibText;
 import org.clusterwright.formats.cibtext.PastedBlocks;
+import org.clusterwright.formats.cibtext.TextSettings;
 import org.clusterwright.formats.imports.FoundFile;
 import org.clusterwright.formats.imports.ImportNote;
 import org.clusterwright.formats.imports.ImportNote.Kind;
 import org.clusterwright.formats.stacks.NativeFormats;
 import org.clusterwright.formats.stacks.StackChoice;
+import org.clusterwright.model.catalog.StackFamily;
 import org.clusterwright.model.findings.Place;
 
 /**
@@ -29,13 +33,23 @@ final class TextSources {
 	private static final int LINES_THAT_OUTWEIGH_A_FORMAT = 3;
 
 	private static final Pattern WHOLE = Pattern
-			.compile("(?m)^\\h*+(?:Cluster Name:|Stonith Devices:|property\\b)|\\b(?:pcs|crm)\\h");
+			.compile("(?m)^\\h*+(?:Cluster Name:(?!.*+\\s++(?:Cluster UUID|Transport):)|Stonith Devices:|property\\b)"
+					+ "|\\b(?:pcs|crm)\\h");
+	private static final Pattern SHOWS_VERSION = Pattern.compile("Current DC:|Version: |[Pp]acemaker[- ][1-3]|--name");
 
 	private final List<FoundFile> texts = new ArrayList<>();
 	private final List<FoundFile> files = new ArrayList<>();
 	private final List<ImportNote> notes = new ArrayList<>();
+	private final boolean takesSettings;
 	private CibText translation;
 	private FoundFile cib;
+	/** Whether the other files show that the texts are about another cluster. */
+	private boolean isForeign;
+
+	/** @param takesSettings false to read only the CIB, and nothing about corosync, SBD or versions */
+	TextSources(boolean takesSettings) {
+		this.takesSettings = takesSettings;
+	}
 
 	/** Returns the files with a CIB in place of the texts. */
 	List<FoundFile> translate(List<FoundFile> found) {
@@ -53,10 +67,14 @@ final class TextSources {
 		Optional<FoundFile> xml = files.stream()
 				.filter(file -> (file.alone() || format.wants(file.path())) && format.recognises(file)).findFirst();
 		if (xml.isPresent()) {
-			texts.stream().filter(FoundFile::alone).forEach(text -> notes.add(new ImportNote(text.name(), Place.START,
-					Kind.LEFT_OUT, "not read: the CIB in " + xml.get().name() + " was used instead")));
+			List<FoundFile> named = texts.stream().filter(FoundFile::alone).toList();
+			translation = named.isEmpty() ? null : new CibText(named, files, takesSettings);
+			isForeign = translation != null && !translation.mayDescribe(xml.get().text());
+			String what = settings().isPresent() ? "only read for corosync and SBD" : "not read";
+			named.forEach(text -> notes.add(new ImportNote(text.name(), Place.START, Kind.LEFT_OUT,
+					what + ": the CIB in " + xml.get().name() + " was used instead")));
 		} else if (!texts.isEmpty()) {
-			translation = new CibText(texts, files);
+			translation = new CibText(texts, files, takesSettings);
 			addCib();
 		}
 		return files;
@@ -98,6 +116,7 @@ final class TextSources {
 
 	/** Rewrites the CIB among the files that {@link #translate} has returned, once the stack is known. */
 	void adaptTo(StackChoice stack) {
+		isForeign |= stack.name().family() != StackFamily.PACEMAKER;
 		if (cib != null) {
 			int place = files.indexOf(cib);
 			cib = new FoundFile(cib.name(), cib.path(), Optional.empty(), stack.adapt(cib.text()), false, cib.root(),
@@ -110,6 +129,32 @@ final class TextSources {
 	boolean isPartial() {
 		return cib != null && !cib.text().contains("stonith") && texts.stream().noneMatch(text -> WHOLE.matcher(text
 				.text()).find());
+	}
+
+	/** What the texts add about corosync and SBD. */
+	Optional<TextSettings> settings() {
+		return Optional.ofNullable(translation).map(CibText::settings)
+				.filter(settings -> !isForeign && !settings.isEmpty());
+	}
+
+	/** The lines that may show a version, as files that no format reads. */
+	List<FoundFile> versionSigns() {
+		List<FoundFile> signs = new ArrayList<>();
+		for (FoundFile text : texts) {
+			String lines = text.text().lines().filter(SHOWS_VERSION.asPredicate()).collect(Collectors.joining("\n"));
+			if (takesSettings && cib != null && !lines.isEmpty()) {
+				signs.add(new FoundFile(text.name(), "/versions", Optional.empty(), lines, false));
+			}
+		}
+		return signs;
+	}
+
+	boolean hasGaps() {
+		return cib != null && !isForeign && translation.hasGaps();
+	}
+
+	boolean guessesNodes() {
+		return cib != null && !isForeign && translation.guessesNodes();
 	}
 
 	/** What was found while reading the texts. */
@@ -154,6 +199,9 @@ final class TextSources {
 		}
 		if (verdict != null) {
 			return new ImportedLine(line.place(), verdict.outcome(), verdict.explanation(), verdict.design());
+		}
+		if (line.reading() == CibText.Reading.READ && !line.why().isEmpty()) {
+			return new ImportedLine(line.place(), Outcome.UNDERSTOOD, line.why(), Optional.empty());
 		}
 		return line.reading() == CibText.Reading.LEFT_ALONE
 				? new ImportedLine(line.place(), Outcome.LEFT_ALONE, line.why(), Optional.empty())

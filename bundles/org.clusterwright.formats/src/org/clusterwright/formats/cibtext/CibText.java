@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 import org.clusterwright.formats.imports.FoundFile;
 import org.clusterwright.formats.imports.ImportNote;
@@ -34,12 +35,16 @@ public final class CibText {
 		LEFT_OUT
 	}
 
-	/** {@code why} is empty for a line that was read. */
+	/** {@code why} is empty for a line that was read for the CIB. */
 	public record Line(Place place, Reading reading, String why) {
 	}
 
 	private static final Pattern PATH = Pattern.compile("(?i)/etc/[^/]*\\.(?:txt|crm|pcs)|/etc/(?:pcs|crm)[^/]*+"
 			+ "|/sos_commands/pacemaker/(?:pcs_config|crm_configure_show)");
+	private static final Pattern OF_COROSYNC = Pattern.compile("corosync\\.conf|(?<![\\w-])(?:quorum |totem |addr="
+			+ "|sbd enable|cluster (?:setup|config|link|node (?:add|remove|delete) ))");
+	private static final Pattern QUORUM_LISTING = Pattern
+			.compile("Options:\\s++(?:Device|wait_for_all|auto_tie_breaker|last_man_standing\\w*+):");
 
 	private final NavigableMap<Integer, FoundFile> byFirstLine = new TreeMap<>();
 	private final Map<FoundFile, Lines> places = new IdentityHashMap<>();
@@ -47,6 +52,8 @@ public final class CibText {
 	private final Set<String> clusterNames = new TreeSet<>();
 	private final StringBuilder xml = new StringBuilder();
 	private final List<Integer> origins = new ArrayList<>();
+	private final ClusterNodes nodes;
+	private final TextSettings settings;
 
 	/**
 	 * Reads the texts in order, as if they were one.
@@ -54,8 +61,14 @@ public final class CibText {
 	 * @param others the other files of the import; a corosync.conf among them gives the nodes their IDs
 	 */
 	public CibText(List<FoundFile> texts, List<FoundFile> others) {
-		TextCib cib = new TextCib(remarks);
-		Script script = new Script(cib, new ClusterNodes(cib, others));
+		this(texts, others, true);
+	}
+
+	/** @param takesSettings false to leave out what the texts say about corosync and SBD */
+	public CibText(List<FoundFile> texts, List<FoundFile> others, boolean takesSettings) {
+		TextCib cib = new TextCib(remarks, takesSettings);
+		nodes = new ClusterNodes(cib, others);
+		Script script = new Script(cib, nodes);
 		int firstLine = 0;
 		for (FoundFile file : texts) {
 			byFirstLine.put(firstLine, file);
@@ -63,6 +76,7 @@ public final class CibText {
 			String text = file.text().replace("\r", "");
 			script.read(text, firstLine);
 			noteCrmListing(text, firstLine);
+			markGaps(cib, text.split("\n"), firstLine);
 			cib.section("crm_config").all().stream().filter(pair -> pair.get("name").equals("cluster-name"))
 					.forEach(pair -> clusterNames.add(pair.get("value")));
 			firstLine += text.split("\n", -1).length;
@@ -70,6 +84,40 @@ public final class CibText {
 		script.finish();
 		noteUndefined(cib);
 		print(cib.root());
+		settings = new TextSettings(cib, texts.getFirst(), others, takesSettings);
+	}
+
+	private void markGaps(TextCib cib, String[] lines, int firstLine) {
+		for (int i = 0; i < lines.length; i++) {
+			Optional<String> why = remarks.whyLeftOut(firstLine + i);
+			if (why.isPresent() && Script.mayConfigure(lines[i], why.get())) {
+				remarks.markGap();
+				if (OF_COROSYNC.matcher(lines[i]).find()) {
+					cib.corosync().markGap();
+				}
+			}
+		}
+	}
+
+	/** What the texts say apart from the CIB. */
+	public TextSettings settings() {
+		return settings;
+	}
+
+	/** Whether a CIB has the names that the texts give their cluster and corosync's nodes. */
+	public boolean mayDescribe(String otherCib) {
+		return Stream.concat(clusterNames.stream(), settings.nodeNames().stream())
+				.allMatch(name -> otherCib.contains("=\"" + name + "\""));
+	}
+
+	/** Whether something that may configure the cluster was not understood. */
+	public boolean hasGaps() {
+		return remarks.hasGaps();
+	}
+
+	/** Whether the nodes are only those that the texts happen to mention. */
+	public boolean guessesNodes() {
+		return nodes.areGuessed();
 	}
 
 	/** Whether a file in a folder or archive is worth a look, judging by its path. */
@@ -83,6 +131,9 @@ public final class CibText {
 	 * @param evenInComments whether {@code # pcs ...} counts, which in a file of another kind is a comment
 	 */
 	public static long typicalLines(String text, boolean evenInComments) {
+		if (QUORUM_LISTING.matcher(text).lookingAt()) {
+			return 1;
+		}
 		return text.stripLeading().startsWith("<") || text.contains("</cib>") ? 0
 				: text.lines().filter(line -> LineKinds.isTypical(line, evenInComments)).count();
 	}
@@ -187,8 +238,9 @@ public final class CibText {
 			int line = first + i;
 			Place place = places.get(file).line(i + 1);
 			if (!text.get(i).isBlank()) {
+				String use = settings.comeFrom(line) ? "it sets up corosync or SBD" : "";
 				remarks.whyLeftOut(line).map(why -> new Line(place, Reading.LEFT_OUT, why))
-						.or(() -> Optional.of(new Line(place, Reading.READ, "")).filter(read -> remarks.wasRead(line)))
+						.or(() -> Optional.of(new Line(place, Reading.READ, use)).filter(read -> remarks.wasRead(line)))
 						.or(() -> remarks.whyLeftAlone(line).map(why -> new Line(place, Reading.LEFT_ALONE, why)))
 						.ifPresent(lines::add);
 			}

@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 import org.clusterwright.formats.imports.FoundFile;
 import org.clusterwright.formats.imports.ImportNote.Kind;
 import org.clusterwright.model.fencing.HostLists;
+import org.clusterwright.formats.nodenames.MachineNames;
 
 /** The name and the nodes of the cluster, which Pacemaker gets from corosync rather than from a command. */
 final class ClusterNodes {
@@ -23,11 +24,12 @@ final class ClusterNodes {
 	private static final Pattern HOST = Pattern.compile("\\w[\\w.-]*+");
 
 	private final TextCib cib;
-	/** The IDs of the nodes in a corosync.conf among the sources, by name. */
+	/** The IDs of the nodes in a corosync.conf among the sources, by name; null for a node without one. */
 	private final Map<String, String> ofCorosync = new LinkedHashMap<>();
 	private final Map<String, Integer> numbers = new HashMap<>();
 	private final List<Word> mentioned = new ArrayList<>();
 	private boolean declared;
+	private boolean guessed;
 
 	ClusterNodes(TextCib cib, List<FoundFile> others) {
 		this.cib = cib;
@@ -35,7 +37,7 @@ final class ClusterNodes {
 			Map<String, String> values = new HashMap<>();
 			SETTING.matcher(node.group(1)).results().forEach(setting -> values.put(setting.group(1), setting.group(2)));
 			String name = values.getOrDefault("name", values.getOrDefault("ring0_addr", "0"));
-			if (values.containsKey("nodeid") && !name.matches("[0-9.]++|.*:.*+")) {
+			if (!name.matches("[0-9.]++|.*:.*+")) {
 				ofCorosync.putIfAbsent(name, values.get("nodeid"));
 			}
 		});
@@ -63,6 +65,10 @@ final class ClusterNodes {
 		mentioned.add(name);
 	}
 
+	boolean areGuessed() {
+		return guessed;
+	}
+
 	/** Adds the nodes that are only mentioned, and gives each node its ID. */
 	void finish() {
 		List<Element> nodes = cib.section("nodes").children();
@@ -88,7 +94,14 @@ final class ClusterNodes {
 
 	private void addMentioned() {
 		Set<String> remote = new HashSet<>();
+		// A fence device may list several names of a machine, but a constraint has the one that the cluster uses.
+		Map<String, String> usedNames = new HashMap<>();
+		cib.section("nodes").children().stream().map(node -> node.get("uname"))
+				.forEach(name -> usedNames.put(MachineNames.shortName(name), name));
 		for (Element element : cib.root().all()) {
+			if (!element.is("nvpair")) {
+				names(element).forEach(name -> usedNames.putIfAbsent(MachineNames.shortName(name), name));
+			}
 			names(element).forEach(name -> mention(new Word(name, element.line())));
 			if (element.is("primitive") && element.get("type").equals("remote")) {
 				remote.add(element.id());
@@ -97,9 +110,11 @@ final class ClusterNodes {
 			}
 		}
 		mentioned.stream().filter(name -> HOST.matcher(name.text()).matches() && !remote.contains(name.text()))
-				.forEach(name -> cib.node(name.text(), name.line()));
+				.forEach(name -> cib.node(usedNames.computeIfAbsent(MachineNames.shortName(name.text()),
+						any -> name.text()), name.line()));
 		List<Element> nodes = cib.section("nodes").children();
 		if (!nodes.isEmpty()) {
+			guessed = true;
 			cib.remarks().note(nodes.getFirst().line(), Kind.MISSING, "the text has no list of the nodes, so the design"
 					+ " has those that it mentions; if there are more, import corosync.conf too");
 		}

@@ -19,7 +19,7 @@ final class LineKinds {
 	private static final Pattern COMMAND = Pattern.compile("(?:[^#]{0,200}?(?:&&|\\|\\||;) *+(?:do |then )?)?"
 			+ "(?:sudo (?:-\\w++ )*+)?(?:(?:/usr)?/s?bin/)?(?:(?:pcs|\\$\\{?(?i:pcs)\\w*+\\}?)\\h++(?:-|\\\\"
 			+ "|(?:resource|stonith"
-			+ "|constraint|property|cluster|host|node|tag|alert|acl)\\b)|crm\\h++(?:-|<|(?:conf\\w*+|resource"
+			+ "|constraint|property|cluster|host|node|tag|alert|acl|quorum)\\b)|crm\\h++(?:-|<|(?:conf\\w*+|resource"
 			+ "|node)\\b)).*+");
 	private static final String ID = " ++[\\w.-]++ ++";
 	private static final Pattern STATEMENT = Pattern.compile("(?:configure )?(?:"

@@ -8,7 +8,8 @@ import org.clusterwright.formats.imports.ImportNote.Kind;
 
 /** One pcs command. Commands on a file, with {@code -f}, change the same CIB as those on the cluster. */
 final class PcsCommands {
-	private static final Pattern LEAVE_ALONE = Pattern.compile("|(?:status|help|pcsd|client|host|dr)(?: .*+)?"
+	private static final Pattern LEAVE_ALONE = Pattern.compile("|(?:status|help|pcsd|client|host|dr|qdevice)(?: .*+)?"
+			+ "|cluster config(?: show.*+)?|quorum device status.*+|stonith sbd (?:watchdog .*+|device message)"
 			+ "|config(?: (?:show|backup|export|checkpoint(?: view| diff|$)).*+| checkpoint)?"
 			+ "|cluster (?:auth|start|stop|enable|disable|status|sync|verify|report|kill|corosync|reload|pcsd-status"
 			+ "|cib-upgrade)(?: .*+)?"
@@ -20,12 +21,20 @@ final class PcsCommands {
 
 	private final TextCib cib;
 	private final ClusterNodes nodes;
+	private final PcsCorosync corosync;
 	/** The files that were changed and not pushed, each with the line of its first change. */
 	private final Map<String, Integer> unpushed = new LinkedHashMap<>();
+	private String last = "";
 
 	PcsCommands(TextCib cib, ClusterNodes nodes) {
 		this.cib = cib;
 		this.nodes = nodes;
+		corosync = new PcsCorosync(cib.corosync(), nodes);
+	}
+
+	/** The first words of the latest command, which tell what its output is. */
+	String last() {
+		return last;
 	}
 
 	/** Returns whether the command changes the configuration. */
@@ -34,13 +43,17 @@ final class PcsCommands {
 		Words words = options.words();
 		int line = words.line();
 		String start = String.join(" ", words.peek(), words.peek(1), words.peek(2), words.peek(3)).strip();
+		last = start;
 		if (start.matches("(?:host|cluster) auth .*+")) {
 			words.next("");
 			words.next("");
-			words.rest().stream().filter(word -> !word.isPair()).forEach(nodes::mention);
+			corosync.auth(words);
 			return false;
 		}
 		if (options.has("--help") || options.has("-h") || LEAVE_ALONE.matcher(start).matches()) {
+			return false;
+		}
+		if (start.equals("cluster destroy") && cib.root().all().stream().allMatch(e -> e.line() == Element.NO_LINE)) {
 			return false;
 		}
 		if (start.matches("cluster cib(?:-push)?(?: .*+)?")) {
@@ -65,9 +78,8 @@ final class PcsCommands {
 					settings.defaults("op_defaults");
 				} else if (words.take("level")) {
 					settings.level();
-				} else if (words.at("sbd")) {
-					throw new NotUnderstood("this changes sbd's own file or disks; import that file, and the output "
-							+ "of sbd dump");
+				} else if (words.take("sbd")) {
+					cib.sbd().run(options);
 				} else {
 					new PcsResources(cib, options).run(command.equals("stonith"));
 				}
@@ -79,7 +91,7 @@ final class PcsCommands {
 			case "tag" -> settings.tag();
 			case "alert" -> settings.alert();
 			case "acl" -> settings.acl();
-			case "quorum" -> throw new NotUnderstood("this changes corosync.conf; import that file too");
+			case "quorum" -> corosync.quorum(words);
 			default -> throw new NotUnderstood("\"" + command + "\" is not a pcs command that import reads");
 		}
 	}
@@ -88,32 +100,19 @@ final class PcsCommands {
 		Words words = options.words();
 		if (words.take("setup")) {
 			nodes.name(options.value("--name").orElseGet(() -> words.next("the name of the cluster")), words.line());
-			addNodes(options);
+			corosync.setup(options);
+		} else if (words.peek(1).equals("update") && words.take("config") && words.take("update")) {
+			corosync.update(words);
+		} else if (words.take("link")) {
+			corosync.link(words);
 		} else if (words.at("standby", "unstandby")) {
 			settings.node();
 		} else if (words.peek(1).equals("add") && words.take("node") && words.take("add")) {
-			addNodes(options);
+			corosync.addNode(words);
 		} else if (words.peek(1).matches("remove|delete") && words.take("node") && words.take("remove", "delete")) {
 			words.names().forEach(cib::removeNode);
 		} else {
 			throw new NotUnderstood("import does not read this pcs cluster command");
-		}
-	}
-
-	private void addNodes(PcsOptions options) {
-		Words words = options.words();
-		boolean more = options.hasOther("--name", "--start", "--enable", "--force", "--wait", "--local", "-f");
-		while (words.hasMore() && !words.at("transport", "totem", "quorum")) {
-			int line = words.line();
-			String node = words.next("");
-			more |= node.contains("=") || node.contains(",");
-			if (!node.contains("=")) {
-				nodes.declare(new Word(node.split(",", 2)[0], line));
-			}
-		}
-		if (more || words.hasMore()) {
-			cib.remarks().note(words.line(), Kind.LEFT_OUT,
-					"only the names were read, not the addresses and options of corosync; import corosync.conf too");
 		}
 	}
 

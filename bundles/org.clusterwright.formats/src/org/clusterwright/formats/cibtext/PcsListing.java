@@ -38,6 +38,8 @@ final class PcsListing {
 	private final List<Word> members = new ArrayList<>();
 	private final Set<String> headings = new HashSet<>();
 	private boolean flat;
+	/** Whether the lines are from a listing of corosync alone, which has headings of its own. */
+	private boolean inCorosync;
 	private Consumer<ListedLine> section;
 	private String target = "";
 	private Element current;
@@ -57,6 +59,9 @@ final class PcsListing {
 		String first = lines.getFirst().label();
 		section = first.equals("Target") ? this::level : !first.equals("Meta Attrs") ? resources()
 				: settings(lines.getFirst().value().startsWith("op") ? "op_defaults" : "rsc_defaults", "");
+		if (first.equals("Options")) {
+			startCorosync();
+		}
 		for (ListedLine line : unwrapped(lines)) {
 			try {
 				read(line);
@@ -88,8 +93,15 @@ final class PcsListing {
 		if (NOTHING.matcher(line.text()).matches()) {
 			return;
 		}
+		if (label.equals("Cluster UUID")) {
+			return;
+		}
+		if (label.equals("Transport") && line.indent() <= margin) {
+			headings.remove("Cluster Name");
+			startCorosync();
+		}
 		if (!HEADING.matcher(label).matches() || label.equals("Resources") && !line.value().isEmpty()) {
-			if (!flat && line.indent() <= margin && !START.matcher(line.text()).matches()
+			if (!flat && !inCorosync && line.indent() <= margin && !START.matcher(line.text()).matches()
 					&& !label.equals("Meta Attrs")) {
 				throw new NotUnderstood("this is not indented like a part of the listing above");
 			}
@@ -97,6 +109,7 @@ final class PcsListing {
 			return;
 		}
 		headings.add(label);
+		inCorosync = false;
 		margin = line.indent();
 		current = null;
 		section = switch (label) {
@@ -117,7 +130,7 @@ final class PcsListing {
 			case "Node Attributes" -> next -> node(next, "instance_attributes");
 			case "Node Utilization" -> next -> node(next, "utilization");
 			case "Tags" -> this::tag;
-			case "Quorum" -> PcsListing::quorum;
+			case "Quorum" -> new ListedCorosync(cib, nodes)::read;
 			default -> new ListedConstraints("rsc_" + label.split("ing| ", 2)[0].toLowerCase(Locale.ROOT),
 					constraint -> found.add(new Found("constraints", constraint)))::read;
 		};
@@ -133,6 +146,7 @@ final class PcsListing {
 	private void corosyncNode(Word node) {
 		nodes.number(node.text());
 		members.add(node);
+		cib.corosync().node(node.text());
 	}
 
 	/** {@code pcs stonith config} prints the levels after the devices, without a heading. */
@@ -218,10 +232,9 @@ final class PcsListing {
 		}
 	}
 
-	private static void quorum(ListedLine line) {
-		if (!line.text().equals("Options:")) {
-			throw new NotUnderstood("this is from corosync.conf; import that file too");
-		}
+	private void startCorosync() {
+		inCorosync = true;
+		section = new ListedCorosync(cib, nodes)::read;
 	}
 
 	private void finish(int first, int last) {
@@ -262,6 +275,9 @@ final class PcsListing {
 		if (flat && found.stream().anyMatch(next -> next.element().is("group"))) {
 			cib.remarks().note(first, Kind.MISSING, "the text has lost its indentation, so each group was given all"
 					+ " the resources up to the next group or clone; check its members");
+		}
+		if (inCorosync && found.isEmpty()) {
+			return;
 		}
 		cib.remarks().noteOnce(first, Kind.MISSING, "pcs does not print everything, such as the order of the resources"
 				+ " and the attributes of nodes; for an exact copy, import the output of pcs cluster cib");

@@ -23,6 +23,7 @@ final class Remarks {
 	private final Map<Integer, String> leftAlone = new HashMap<>();
 	private final Set<Integer> read = new HashSet<>();
 	private final Set<String> said = new HashSet<>();
+	private boolean hasGaps;
 
 	void note(int line, Kind kind, String text) {
 		notes.add(new Note(line, kind, text));
@@ -45,6 +46,15 @@ final class Remarks {
 
 	void read(int first, int last) {
 		IntStream.rangeClosed(first, last).forEach(read::add);
+	}
+
+	/** Records that the texts configure more than was understood. */
+	void markGap() {
+		hasGaps = true;
+	}
+
+	boolean hasGaps() {
+		return hasGaps || notes.stream().anyMatch(note -> note.kind() == Kind.TRUNCATED);
 	}
 
 	List<Note> notes() {

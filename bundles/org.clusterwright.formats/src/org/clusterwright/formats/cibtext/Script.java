@@ -29,6 +29,10 @@ final class Script {
 			.compile(" ?(?![A-Za-z][\\w ()-]{0,40}:(?: |$)|(?:No|NO) |[-#`]{3}|# )\\S");
 	private static final int NARROWEST_TERMINAL = 60;
 	private static final String NO_COMMAND = "not a pcs or crm command";
+	private static final String FAILED = "the command failed, as the next line shows";
+	private static final Pattern CONFIGURES = Pattern
+			.compile("\\b(?:pcs|crm) (?:-|conf|cluster|quorum|stonith|resource|constraint|property)|\\bcibadmin "
+					+ "|\\bcrm_(?:attribute|resource) |(?:\\b(?:sed|vim?|nano|tee|cp) |>).{0,200}corosync\\.conf");
 	private static final String NO_BACKSLASH = "; if it continues the line above, end that with \\";
 	/** What these lines do has no effect on a cluster. */
 	private static final Set<String> HARMLESS = Set.of("set", "echo", "printf", "sleep", "cd", "exit", "true", "fi",
@@ -97,10 +101,16 @@ final class Script {
 		}
 	}
 
+	/** Whether a line that was left out for this reason may have changed the cluster. */
+	static boolean mayConfigure(String line, String why) {
+		return why.equals(NO_COMMAND) ? CONFIGURES.matcher(line).find() : !why.equals(FAILED);
+	}
+
 	/** Call this after the last text. */
 	void finish() {
 		crm.finishResources();
 		pcs.finish();
+		cib.corosync().finish();
 		nodes.finish();
 		crm.finishLevels();
 	}
@@ -145,8 +155,11 @@ final class Script {
 		if (here.isPresent() && hereIsCrm) {
 			lexer.moveTo(lexer.offset() + (line.startsWith("> ") ? 2 : 0), lexer.line());
 			statement("");
-		} else if (LineKinds.startsListing(line)) {
-			listing();
+		} else if (LineKinds.startsListing(line) || line.strip().equals("Options:")
+				&& (lexer.offset() == 0 || pcs.last().matches("quorum(?: config)?"))) {
+			new PcsListing(cib, nodes).read(listing());
+		} else if (afterPrompt && line.startsWith("SBD_") && pcs.last().equals("stonith sbd config")) {
+			cib.sbd().listed(listing());
 		} else if (LineKinds.isCommand(line)) {
 			shellCommand();
 		} else if (MESSAGE.matcher(line).matches()) {
@@ -168,7 +181,7 @@ final class Script {
 		lexer.skipLine();
 	}
 
-	private void listing() {
+	private List<ListedLine> listing() {
 		List<ListedLine> lines = new ArrayList<>();
 		while (lexer.hasMore() && LineKinds.prompt(lexer.restOfLine(), hashIsPrompt) == 0
 				&& !LineKinds.startsCommand(lexer.restOfLine())) {
@@ -183,7 +196,7 @@ final class Script {
 			lexer.skipLine();
 			throw new NotUnderstood(NO_COMMAND);
 		}
-		new PcsListing(cib, nodes).read(lines);
+		return lines;
 	}
 
 	/** A terminal breaks a line at its last column, even inside a word, and does not indent the rest. */
@@ -239,7 +252,7 @@ final class Script {
 	private void run(int first, Supplier<Boolean> command) {
 		if (afterPrompt && lexer.atLineStart() && FAILURE.matcher(lexer.restOfLine()).matches()
 				&& !lexer.restOfLine().matches(".*(?:unpack_resources|STONITH|crm_verify).*+")) {
-			throw new NotUnderstood("the command failed, as the next line shows");
+			throw new NotUnderstood(FAILED);
 		}
 		if (command.get()) {
 			remarks.read(first, lexer.lastLine());
@@ -376,6 +389,7 @@ final class Script {
 				if (!word.isPair() || word.pair().name().contains("$")) {
 					throw new NotUnderstood("the text does not give the value of " + what);
 				}
+				remarks.markGap();
 				remarks.note(word.line(), Kind.MISSING, "the text does not give the value of " + what + "; correct "
 						+ word.pair().name() + " in the design");
 			}

@@ -27,8 +27,11 @@ final class TextCib {
 	/** The elements that name each resource. Some may have been removed since. */
 	private final Map<String, Set<Element>> referrers = new HashMap<>();
 	private final Remarks remarks;
+	private final TextCorosync corosync = new TextCorosync();
+	private final PcsSbd sbd;
 
-	TextCib(Remarks remarks) {
+	TextCib(Remarks remarks, boolean takesSettings) {
+		sbd = new PcsSbd(this, takesSettings);
 		this.remarks = remarks;
 		// No text has a version, so these are the values that a design has by default.
 		root.set("validate-with", "pacemaker-3.7").set("crm_feature_set", "3.13.0").set("admin_epoch", "0")
@@ -38,6 +41,14 @@ final class TextCib {
 
 	Element root() {
 		return root;
+	}
+
+	TextCorosync corosync() {
+		return corosync;
+	}
+
+	PcsSbd sbd() {
+		return sbd;
 	}
 
 	Remarks remarks() {
@@ -78,6 +89,7 @@ final class TextCib {
 	}
 
 	void removeNode(String name) {
+		corosync.nodes().remove(name);
 		Optional.ofNullable(nodes.remove(name)).ifPresent(this::remove);
 	}
 

@@ -24,6 +24,7 @@ import org.clusterwright.model.effective.Parameter;
 import org.clusterwright.model.sbd.SbdHeader;
 import org.clusterwright.model.sbd.SbdState;
 import org.clusterwright.model.sbd.SbdVariable;
+import org.clusterwright.model.stack.pacemaker.Sbd;
 import org.clusterwright.model.stack.pacemaker.SbdSettings;
 
 /** sbd's file, as a patch that touches only what differs in meaning, and the output of "sbd dump". */
@@ -93,6 +94,11 @@ public final class SbdFile implements ImportableFormat {
 		return List.of(patch, whole(DROP_IN, new TracedWriter().line(
 				Origin.derived(fixed.element(), "systemd must wait longer than sbd does at its start"),
 				"[Service]\nTimeoutStartSec=" + (sbd.startDelay() + START_SECONDS))));
+	}
+
+	/** Whether the cluster relies on SBD, and the design does not say with which timeout. */
+	public static boolean lacksTimeout(EffectiveCluster cluster) {
+		return Sbd.isUsed(cluster) && !SbdSettings.of(cluster).timeout().isSet();
 	}
 
 	private static boolean isPatched(EffectiveCluster cluster) {

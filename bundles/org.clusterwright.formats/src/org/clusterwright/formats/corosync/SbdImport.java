@@ -32,7 +32,8 @@ final class SbdImport {
 	SbdImport(List<FoundFile> files, DesignDraft draft) {
 		this.files = files;
 		this.draft = draft;
-		nodes = files.stream().flatMap(file -> SbdState.read(file.text()).stream()).toList();
+		nodes = files.stream().flatMap(file -> ListedSbd.files(file.text()).stream())
+				.flatMap(text -> SbdState.read(text).stream()).toList();
 		headers = files.stream().flatMap(file -> SbdHeader.read(file.text()).keySet().stream()).toList();
 	}
 

@@ -9,7 +9,9 @@ import org.clusterwright.formats.corosync.CorosyncConf;
 import org.clusterwright.formats.imports.FoundFile;
 import org.clusterwright.formats.osrelease.OsRelease;
 import org.clusterwright.model.catalog.StackName;
+import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.effective.ClusterVersions;
+import org.clusterwright.model.guesses.ImportGuess;
 
 /** Whether a Pacemaker cluster runs on a system that has no stack, and with which versions. */
 final class OtherSystem {
@@ -28,6 +30,7 @@ final class OtherSystem {
 	private static final Pattern NEW_ROLE = Pattern.compile("role=\"(?:Promoted|Unpromoted)\"");
 	/** SUSE appends a date. The releases of EL that have a stack say so. */
 	private static final Pattern FOREIGN_BUILD = Pattern.compile("\\+20[0-9]{6}|\\.el[5-8](?![0-9])|\\.fc[0-9]");
+	private static final Pattern OLD_PCS = Pattern.compile("pcs cluster setup .{0,200}--name\\b");
 	private static final Pattern SUSE_AGENT = Pattern.compile("provider=[\"']suse[\"']");
 	private static final Pattern COROSYNC_1 = Pattern
 			.compile("\"cluster-infrastructure\"\\s++value=\"(?:cman|(?:classic )?openais)");
@@ -58,6 +61,16 @@ final class OtherSystem {
 				Optional.of(new ClusterVersions(pacemaker.version(), corosync.version())));
 	}
 
+	void markGuesses(Cluster design) {
+		Found pacemaker = pacemaker();
+		if (pacemaker.source().isEmpty()) {
+			ImportGuess.PACEMAKER_VERSION.addTo(design);
+		}
+		if (corosync(new ClusterVersions(pacemaker.version(), "")).source().isEmpty()) {
+			ImportGuess.COROSYNC_VERSION.addTo(design);
+		}
+	}
+
 	private Optional<String> title() {
 		return inFile("/etc/os-release", text -> Optional.of(OsRelease.read(text).title()))
 				.or(() -> inFile(StackDetection.SYSINFO, text -> text.lines()
@@ -75,6 +88,7 @@ final class OtherSystem {
 		return built.filter(version -> isOld || FOREIGN_BUILD.matcher(version).find())
 				.map(version -> "no stack has the CIB's dc-version, " + version)
 				.or(() -> Optional.of("the resources use SUSE's agents").filter(text -> has(SUSE_AGENT)))
+				.or(() -> Optional.of("the commands are those of pcs 0.9").filter(text -> has(OLD_PCS)))
 				.or(() -> Optional.of("corosync.conf is written for corosync 1").filter(text -> loadsPlugin()))
 				.or(() -> Optional.of("corosync.conf is written for corosync 2").filter(text -> isForCorosync2()));
 	}
@@ -91,7 +105,7 @@ final class OtherSystem {
 		if (title().filter(title -> WITH_PACEMAKER_1.matcher(title).find()).isPresent()) {
 			return "1.1";
 		}
-		if (has(FEATURES_OF_1) || loadsPlugin()) {
+		if (has(FEATURES_OF_1) || has(OLD_PCS) || loadsPlugin()) {
 			return "1.1";
 		}
 		return has(OLD_PROMOTION) || isForCorosync2() && !has(NEW_ROLE) ? "2.0" : "2.1";

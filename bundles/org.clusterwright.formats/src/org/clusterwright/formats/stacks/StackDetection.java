@@ -13,12 +13,14 @@ import org.clusterwright.formats.drbd.DrbdVersions;
 import org.clusterwright.formats.ifcfg.Ifcfg;
 import org.clusterwright.formats.ifcfg.IfcfgTranslations;
 import org.clusterwright.formats.ifupdown.InterfacesFile;
+import org.clusterwright.formats.imports.DesignDraft;
 import org.clusterwright.formats.imports.FoundFile;
 import org.clusterwright.formats.imports.ImportableFormat;
 import org.clusterwright.model.catalog.StackFamily;
 import org.clusterwright.model.catalog.StackName;
 import org.clusterwright.model.effective.DrbdDialect;
 import org.clusterwright.model.effective.Packaging;
+import org.clusterwright.model.guesses.ImportGuess;
 import org.clusterwright.model.stack.Stacks;
 import org.clusterwright.model.stack.pacemaker.Vendor;
 import org.clusterwright.model.text.WordList;
@@ -79,6 +81,15 @@ public final class StackDetection {
 		named.ifPresent(system -> detection.preferIf(system.nearest().stack()::equals, "it is the nearest stack to the distribution that the sources name"));
 		detection.weighSigns(files);
 		return detection.guess(files);
+	}
+
+	/** Writes into the draft which parts of a choice these files do not state. */
+	public static void markGuesses(StackChoice choice, List<FoundFile> files, DesignDraft draft) {
+		if (choice.versions().isPresent()) {
+			new OtherSystem(files).markGuesses(draft.design());
+		} else if (choice.guessed()) {
+			ImportGuess.STACK.addTo(draft.design());
+		}
 	}
 
 	private void weighSigns(List<FoundFile> files) {

@@ -18,6 +18,9 @@ final class StackSigns {
 	/** In XML, and as crm and pcs print it. */
 	private static final Pattern DC_VERSION = Pattern.compile(
 			"dc-version(?:[\"']\\s++value)?\\s*+[=:]\\s*+[\"']?([0-9][\\w.+~-]{2,80})");
+	/** As the status, the package and the programs show it. A schema's name has only two numbers. */
+	private static final Pattern SHOWN_VERSION = Pattern.compile("(?m)(?:Current DC: .{1,200}\\(version "
+			+ "|Current DC: .{1,200}\\nVersion: |^pacemaker-|^Pacemaker )([1-3]\\.[0-9]\\.[0-9][\\w.+~-]{0,80})");
 	private static final Pattern RPM_RELEASE = Pattern.compile("\\.(?:el([0-9]{1,2})|fc[0-9])");
 	private static final Pattern HANDLER = Pattern.compile("(?m)^[^#\\n]{0,200}/crm-(?:un)?fence-peer[.-]");
 	private static final Pattern HANDLER_8 = Pattern.compile("(?m)^[^#\\n]{0,200}/crm-(?:un)?fence-peer\\.sh");
@@ -31,7 +34,9 @@ final class StackSigns {
 
 	static Optional<String> pacemakerVersion(List<FoundFile> files) {
 		return files.stream().flatMap(file -> DC_VERSION.matcher(file.text()).results()).map(m -> m.group(1))
-				.findFirst();
+				.findFirst().or(() -> files.stream().filter(file -> !NamedSystem.FILES.contains(file.path()))
+						.flatMap(file -> SHOWN_VERSION.matcher(file.text()).results()).map(m -> m.group(1))
+						.findFirst());
 	}
 
 	/** RPM builds carry their release, as in 2.1.6-3.el9-6fdc9deea29. Debian 12's is 2.1.5-a3f44794f94. */
