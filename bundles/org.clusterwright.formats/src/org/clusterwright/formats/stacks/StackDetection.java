@@ -87,7 +87,7 @@ public final class StackDetection {
 	public static void markGuesses(StackChoice choice, List<FoundFile> files, DesignDraft draft) {
 		if (choice.versions().isPresent()) {
 			new OtherSystem(files).markGuesses(draft.design());
-		} else if (choice.guessed()) {
+		} else if (choice.guessed() && choice.name().family() == StackFamily.PACEMAKER) {
 			ImportGuess.STACK.addTo(draft.design());
 		}
 	}
