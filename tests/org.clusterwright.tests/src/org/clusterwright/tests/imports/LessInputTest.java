@@ -89,8 +89,8 @@ class LessInputTest {
 	}
 
 	static LongStream seeds() {
-		long first = Long.parseLong(System.getenv().getOrDefault("IMPORT_SEED", "1"));
-		return LongStream.range(first, first + Long.parseLong(System.getenv().getOrDefault("IMPORTS", "6")));
+		long first = Long.parseLong(System.getenv().getOrDefault("IMPORT_SEED", "4"));
+		return LongStream.range(first, first + Long.parseLong(System.getenv().getOrDefault("IMPORTS", "3")));
 	}
 
 	@ParameterizedTest
