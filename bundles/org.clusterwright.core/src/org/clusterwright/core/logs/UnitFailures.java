@@ -32,6 +32,8 @@ final class UnitFailures {
 	private static final int MARK_LENGTH = 16;
 	private static final Pattern MARK = Pattern
 			.compile("(?i)\\b(alert|emerg|crit|error|fatal|warn|notice|info)\\w*\\W*$");
+	/** Redis quotes the line that it rejects, and the name of the setting may be what is misspelled. */
+	private static final Pattern QUOTED_SECRET = Pattern.compile("^(>>> '\\S*(?:pas|auth|requi|user)\\S*) .*");
 	private static final Pattern UNIT = Pattern.compile("(\\S+)\\.service\\b");
 	private static final Pattern INTERPRETER = Pattern.compile("(?:ba|da)?sh|env|python[0-9.]*|perl|java|node");
 
@@ -45,7 +47,7 @@ final class UnitFailures {
 		private String program;
 
 		String text() {
-			return VisibleText.of(message, start, length).strip();
+			return QUOTED_SECRET.matcher(VisibleText.of(message, start, length).strip()).replaceFirst("$1 (hidden)'");
 		}
 
 		String marked() {

@@ -18,6 +18,7 @@ import java.util.regex.Pattern;
 record FailedUnits(Timeline timeline, Logged result) {
 	/** Pacemaker 3.0.2 names the unit in its result. */
 	static final Pattern JOB = Pattern.compile("systemd \\w+ job for (\\S+) failed with result 'failed'");
+	private static final Pattern EXIT_STATUS = Pattern.compile("\\w+ process exited, code=exited,? status=\\S+");
 	private static final String SUFFIX = ".service";
 	private static final long NEAR_MILLIS = 10_000;
 	private static final int COMPARED_LENGTH = 200;
@@ -72,6 +73,11 @@ record FailedUnits(Timeline timeline, Logged result) {
 
 	String told(String unit) {
 		return unit + " failed with: " + result.word(unit);
+	}
+
+	/** Whether all that is known is how its process ended. A program need not be named like its unit. */
+	boolean hasOnlyExitStatus(String unit) {
+		return EXIT_STATUS.matcher(result.word(unit)).matches();
 	}
 
 	/** The lines that have its errors. */

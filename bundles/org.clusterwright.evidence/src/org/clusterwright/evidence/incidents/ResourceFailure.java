@@ -217,7 +217,8 @@ record ResourceFailure(Timeline timeline, Logged line, String resource, Optional
 		if (stated.isPresent()) {
 			String step = repair(Stream.concat(reasons(said).stream(), Stream.of(result())).toList(), nodes, beside);
 			return Cause.shown(kind, beside.isEmpty() ? stated.get() : Cause.sentence(stated.get()) + besideText,
-					advice(step), said).alsoFrom(Stream.concat(beside.stream(), Stream.of(line))).with(clues);
+					advice(step), said).alsoFrom(Stream.concat(beside.stream(), Stream.of(line)))
+					.with(clues.stream().filter(clue -> isAboutIt(clue, ranking)).toList());
 		}
 		Optional<Logged> named = clues.stream().filter(other -> other.host().equals(node()) && other.isError()
 				&& (ranking.names(other) || isOfOldAgent(other)) && !Clues.isOfManager(other)
@@ -234,6 +235,12 @@ record ResourceFailure(Timeline timeline, Logged line, String resource, Optional
 		return Cause.unknown(kind, (symptom() + " " + (isUnitState() ? "Its own lines in the system log of " + node()
 				+ ", just before, would show why." : Clues.notShown(clues))).strip(),
 				advice((timedOut() ? waiting() + " " : "") + search(nodes))).with(clues);
+	}
+
+	/** In a failover, other services fail and stop in the same second. */
+	private boolean isAboutIt(Logged clue, Clues ranking) {
+		return ranking.names(clue) || !isOfOtherAgent(clue)
+				&& (clue.host().equals(node()) || clue.host().equals(NodeNames.UNNAMED));
 	}
 
 	private boolean isOfOtherAgent(Logged other) {
@@ -263,7 +270,12 @@ record ResourceFailure(Timeline timeline, Logged line, String resource, Optional
 		FailedUnits units = new FailedUnits(timeline, line);
 		Optional<String> own = isUnitState() ? units.of(resource).or(units::remaining)
 				: units.of(resource).filter(unit -> !timedOut() && timeline.agent(resource).startsWith("systemd:"));
-		if (own.isPresent()) {
+		if (own.filter(units::hasOnlyExitStatus).isPresent() && beside.isEmpty()) {
+			String step = "Run \"journalctl -u " + ShellWords.quote(own.get()) + "\" on " + nodes
+					+ ", and correct what it shows.";
+			return Optional.of(Cause.suggested(kind, "These logs do not say which lines are its own. "
+					+ units.told(own.get()), advice(step), units.lines(own.get())).alsoFrom(Stream.of(line)));
+		} else if (own.isPresent()) {
 			String told = units.told(own.get());
 			String text = beside.map(other -> Cause.sentence(told) + " At that time, on that node: " + other.text()
 					+ ".").orElse(told);
@@ -307,7 +319,9 @@ record ResourceFailure(Timeline timeline, Logged line, String resource, Optional
 		if (!said.isEmpty()) {
 			String reasons = String.join(" / ", reasons(said));
 			return Optional.of("The agent says: " + reasons + FailedFencing.hint(reasons)
-					+ (timedOut() ? " Then its time ran out." : ""));
+					+ (timedOut() ? " Then its time ran out." : "")
+					+ (timedOut() && Remedy.of(reasons(said), action()).isEmpty()
+							? " What it waited for may be only in the application's own log." : ""));
 		} else if (!isUnitState() && !timedOut() && result.matches("[^0-9].*(?:\\(.*[^0-9-].*\\)|: .+)")) {
 			return Optional.of((result.startsWith("Internal") ? "Pacemaker" : "The agent") + " says: " + result);
 		}
