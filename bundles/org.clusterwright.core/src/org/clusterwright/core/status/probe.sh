@@ -99,7 +99,7 @@ without_parameters() {
     /<\/(resources|op_defaults)>/ { private = 0 }
     private && /<instance_attributes[ >]/ && !/\/>$/ { depth++ }
     depth && /<\/instance_attributes>/ { depth-- }
-    depth && /<nvpair / && / value=/ && (/@/ || !/ name="(pcmk_(host_(list|map|check)|reboot_timeout)|host(name|list)?|HOSTLIST|nodename)"/) { next }
+    depth && /<nvpair / && / value=/ && (/@/ || !/ name="(pcmk_(host_(list|map|check)|reboot_timeout|(reboot|off)_action)|host(name|list)?|HOSTLIST|nodename)"/) { next }
     {
       gsub(/^ +| (op-(digest|secure|restart|force)[a-z-]*|transition-magic|crm[a-z_-]*(origin|set)|options|run-command|description)="[^"]*"/, "")
       if (!/name="#digests-/) line = line $0

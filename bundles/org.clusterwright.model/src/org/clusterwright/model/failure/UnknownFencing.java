@@ -1,5 +1,6 @@
 package org.clusterwright.model.failure;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -10,7 +11,9 @@ import org.clusterwright.model.effective.EffectiveFenceCall;
 import org.clusterwright.model.effective.EffectiveFenceMethod;
 import org.clusterwright.model.fencing.FenceEffect;
 import org.clusterwright.model.fencing.FenceWays;
+import org.clusterwright.model.fencing.StonithDevice;
 import org.clusterwright.model.stack.Stacks;
+import org.clusterwright.model.stack.pacemaker.SbdSettings;
 
 /** Where fencing was not imported, is raw text or is not understood, nothing tells what follows a node's loss. */
 record UnknownFencing(Optional<String> missing) {
@@ -34,6 +37,21 @@ record UnknownFencing(Optional<String> missing) {
 				.map(why -> played.unknownFrom(Step.Topic.FENCING, why + ".")).orElse(played);
 	}
 
+	private static Optional<String> doubtfulSetting(EffectiveCluster cluster, FenceWays ways, String node) {
+		List<StonithDevice> devices = ways.of(node).stream().flatMap(List::stream).toList();
+		for (StonithDevice device : devices) {
+			if (device.otherAction().isPresent()) {
+				return Optional.of("With " + device.otherAction().get() + ", " + device
+						+ " may report success and leave the node running");
+			}
+		}
+		if (devices.isEmpty() && ways.waitsForWatchdog(node) && !cluster.lacks(Unimported.SBD)
+				&& SbdSettings.of(cluster).distrustsQuorum()) {
+			return Optional.of("SBD's timeout is below the quorum device's sync timeout, so sbd never trusts quorum");
+		}
+		return Optional.empty();
+	}
+
 	private static Optional<String> doubt(EffectiveCluster cluster, Fence fence) {
 		String name = fence.victim().name().value();
 		String uname = fence.victim().uname().value();
@@ -44,6 +62,11 @@ record UnknownFencing(Optional<String> missing) {
 					+ "one by chance");
 		} else if (ways != null && !ways.unreadTimes(uname).isEmpty()) {
 			return Optional.of("The setting " + ways.unreadTimes(uname).getFirst());
+		}
+		Optional<String> ofSettings = Optional.ofNullable(ways).filter(any -> fence.method().isPresent())
+				.flatMap(known -> doubtfulSetting(cluster, known, uname));
+		if (ofSettings.isPresent()) {
+			return ofSettings;
 		}
 		for (EffectiveFenceMethod method : Attempt.methods(cluster, fence.victim())) {
 			if (!fence.method().equals(Optional.of(method.name().value()))) {

@@ -26,7 +26,7 @@ public enum FenceEffect {
 
 	/** Of a level: all of its devices have to succeed, and one that fences is enough. */
 	public static FenceEffect of(List<StonithDevice> level) {
-		List<FenceEffect> effects = level.stream().map(device -> of(device.agent())).toList();
+		List<FenceEffect> effects = level.stream().map(StonithDevice::effect).toList();
 		return effects.isEmpty() || effects.contains(NONE) ? NONE
 				: effects.contains(UNKNOWN) ? UNKNOWN : Collections.max(effects);
 	}

@@ -122,8 +122,9 @@ public final class FenceWays {
 
 	/** The agents among these ways that do not simply fence, for a message. */
 	public static String doubtful(List<List<StonithDevice>> ways) {
-		return WordList.of(ways.stream().flatMap(List::stream).map(StonithDevice::agent)
-				.filter(agent -> FenceEffect.of(agent) != FenceEffect.FENCED).distinct().toList());
+		return WordList.of(ways.stream().flatMap(List::stream).filter(device -> device.effect() != FenceEffect.FENCED)
+				.map(device -> device.agent() + device.otherAction().map(" with "::concat).orElse("")).distinct()
+				.toList());
 	}
 
 	/** A clause for each time that bears on the node's fencing, and that Pacemaker cannot read. */

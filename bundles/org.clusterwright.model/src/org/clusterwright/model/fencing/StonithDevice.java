@@ -66,6 +66,26 @@ public final class StonithDevice {
 		return Optional.ofNullable(plugs.get(node)).filter(plug -> !plug.isEmpty());
 	}
 
+	/** Whether a parameter makes the fencer ask the agent for something other than switching the node off. */
+	public static boolean isOtherAction(String name, String value) {
+		return name.matches("pcmk_(?:reboot|off)_action") && !value.matches("off|reboot");
+	}
+
+	/** Such a parameter, as NAME=VALUE. */
+	public Optional<String> otherAction() {
+		for (String name : List.of("pcmk_reboot_action", "pcmk_off_action")) {
+			if (parameters.containsKey(name) && isOtherAction(name, parameter(name))) {
+				return Optional.of(name + "=" + parameter(name));
+			}
+		}
+		return Optional.empty();
+	}
+
+	FenceEffect effect() {
+		FenceEffect ofAgent = FenceEffect.of(agent);
+		return ofAgent == FenceEffect.FENCED && otherAction().isPresent() ? FenceEffect.UNKNOWN : ofAgent;
+	}
+
 	private String check() {
 		boolean hasList = parameters.containsKey("pcmk_host_list") || parameters.containsKey("pcmk_host_map");
 		return parameters.getOrDefault("pcmk_host_check", hasList ? "static-list" : "dynamic-list")

@@ -83,6 +83,15 @@ class FencingAgreementTest {
 	}
 
 	@Test
+	void anActionThatDoesNotFenceGivesNoYes() throws Exception {
+		Answers answers = answers(new RespelledFencing(new Random(1), RespelledFencing.Fault.NONE).cib().replaceAll(
+				"<nvpair id=\"([^\"]*)\" name=\"(?:pcmk_host_list|pcmk_host_map|hostname)\"",
+				"<nvpair id=\"$1-action\" name=\"pcmk_reboot_action\" value=\"metadata\"/>$0"));
+		assertEquals(Verdict.UNKNOWN, answers.whatIf());
+		assertEquals(FailoverOutlook.Reply.UNKNOWN, answers.status());
+	}
+
+	@Test
 	void anAgentThatDoesNotFenceGivesNoYes() throws Exception {
 		assertEquals(new Answers(false, Verdict.DATA_AT_RISK, FailoverOutlook.Reply.NO, false), withAgent("null"));
 		assertEquals(new Answers(false, Verdict.BLOCKED, FailoverOutlook.Reply.NO, false), withAgent("external/ssh"));

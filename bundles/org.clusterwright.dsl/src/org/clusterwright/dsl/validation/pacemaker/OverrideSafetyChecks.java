@@ -110,8 +110,8 @@ public class OverrideSafetyChecks extends DslChecks {
 	}
 
 	private static Optional<String> flaw(EffectiveCluster cluster, ConfigElement device, String name, String value) {
-		if (name.matches("pcmk_(?:reboot|off)_action")) {
-			return Optional.of("'" + value + "' does not switch a node off").filter(why -> !value.matches("off|reboot"));
+		if (StonithDevice.isOtherAction(name, value)) {
+			return Optional.of("'" + value + "' does not switch a node off");
 		}
 		return cluster.nodes().stream().filter(n -> name.matches("pcmk_host_(?:list|map)") && !CibStatements.isStated(device.origin()))
 				.filter(n -> CibTree.view(cluster).levels(n.uname().value()).stream().anyMatch(level -> level.contains(device.id())))

@@ -43,7 +43,7 @@ public class SbdChecks extends ResultChecks {
 		if (sbd.hasDisks()) {
 			disks(sbd);
 			timeouts(cluster, sbd);
-		} else if (sbd.timeout().value() < Sbd.syncSeconds(cluster).orElse(0L)) {
+		} else if (sbd.distrustsQuorum()) {
 			setting(Severity.WARNING, "timeout", sbd.timeout().map(time -> time + " s"), "below the quorum device's "
 					+ "sync timeout of " + Sbd.syncSeconds(cluster).get() + " s, sbd never trusts quorum");
 		}

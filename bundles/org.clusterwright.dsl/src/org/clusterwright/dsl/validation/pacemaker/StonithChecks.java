@@ -79,6 +79,10 @@ public class StonithChecks extends ResultChecks {
 			List<List<StonithDevice>> ways = fencing.of(uname);
 			FenceEffect effect = fencing.effect(uname, ways);
 			String agents = FenceWays.doubtful(ways);
+			// OverrideSafetyChecks has an error for that.
+			if (ways.stream().flatMap(List::stream).anyMatch(device -> device.otherAction().isPresent())) {
+				continue;
+			}
 			if (effect == FenceEffect.UNKNOWN && fencing.isAmbiguous(uname)) {
 				at(Code.NOT_CHECKED, Severity.WARNING, node.name().origin(), "the fencing of " + node.name().value(),
 						"the levels of several targets match it, and Pacemaker takes those of one by chance");

@@ -17,6 +17,7 @@ import org.clusterwright.model.findings.FixArg;
 import org.clusterwright.model.stack.pacemaker.CibTree;
 import org.clusterwright.model.stack.pacemaker.CorosyncTree;
 import org.clusterwright.model.stack.pacemaker.StatedVersions;
+import org.clusterwright.model.text.CibValues;
 import org.eclipse.xtext.validation.Check;
 
 /** What a design that states its own versions cannot have. */
@@ -86,8 +87,9 @@ public class VersionChecks extends ResultChecks {
 	private static Stream<String> words(ConfigElement element) {
 		if (element.tag().equals("nvpair")) {
 			String name = element.value("name").orElse("");
-			return Stream.of(name + "=" + element.value("value").orElse("").replaceFirst("(?i)^(true|yes|y|on|1)$",
-					"true"), name.startsWith("promoted-") ? name : "");
+			String value = element.value("value").orElse("");
+			return Stream.of(name + "=" + (CibValues.isTrue(value) ? "true" : value),
+					name.startsWith("promoted-") ? name : "");
 		}
 		return Stream.concat(Stream.of(element.tag()), element.attributes().entrySet().stream()
 				.flatMap(entry -> Stream.of(entry.getKey(), entry.getKey() + "=" + entry.getValue().value())));

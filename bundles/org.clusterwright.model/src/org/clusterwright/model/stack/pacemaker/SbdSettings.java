@@ -275,4 +275,9 @@ public final class SbdSettings {
 	public boolean waitsTooBriefly() {
 		return msgwait().value() < 2 * timeout().value();
 	}
+
+	/** Whether it has no disks, and its watchdog would fire before the quorum device has answered. */
+	public boolean distrustsQuorum() {
+		return !hasDisks() && timeout().value() < Sbd.syncSeconds(cluster).orElse(0L);
+	}
 }
