@@ -66,6 +66,11 @@ public interface Failover {
 		return true;
 	}
 
+	/** Whether the watchdog's timeout is too short for SBD to rely on a quorum device. */
+	default boolean watchdogDistrustsQuorum() {
+		return false;
+	}
+
 	/** Until a lost node counts as reset by its watchdog; absent if the cluster does not rely on that. */
 	default Optional<Span> watchdog() {
 		return Optional.empty();

@@ -13,7 +13,6 @@ import org.clusterwright.model.fencing.FenceEffect;
 import org.clusterwright.model.fencing.FenceWays;
 import org.clusterwright.model.fencing.StonithDevice;
 import org.clusterwright.model.stack.Stacks;
-import org.clusterwright.model.stack.pacemaker.SbdSettings;
 
 /** Where fencing was not imported, is raw text or is not understood, nothing tells what follows a node's loss. */
 record UnknownFencing(Optional<String> missing) {
@@ -46,7 +45,7 @@ record UnknownFencing(Optional<String> missing) {
 			}
 		}
 		if (devices.isEmpty() && ways.waitsForWatchdog(node) && !cluster.lacks(Unimported.SBD)
-				&& SbdSettings.of(cluster).distrustsQuorum()) {
+				&& cluster.failover().watchdogDistrustsQuorum()) {
 			return Optional.of("SBD's timeout is below the quorum device's sync timeout, so sbd never trusts quorum");
 		}
 		return Optional.empty();

@@ -91,6 +91,11 @@ final class PacemakerFailover implements Failover {
 
 	/** A negative timeout stands for twice SBD's own. */
 	@Override
+	public boolean watchdogDistrustsQuorum() {
+		return SbdSettings.of(cluster).distrustsQuorum();
+	}
+
+	@Override
 	public Optional<Span> watchdog() {
 		if (!Sbd.fencesWithoutDevice(cluster)) {
 			return Optional.empty();
