@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 import org.clusterwright.apply.cib.CibElement;
 import org.clusterwright.apply.cib.ClusterMonitor;
@@ -37,6 +39,12 @@ record Sighting(String node, CibElement cib, ClusterMonitor monitor) {
 	List<String> lostSince(Sighting before) {
 		return before.monitor.online().stream().filter(uname -> monitor.report().node(uname)
 				.filter(now -> now.isUnclean() || !now.isOnline() && !now.isRemote()).isPresent()).toList();
+	}
+
+	/** The starts that are the last action of these resources on some node. A restart changes them. */
+	Set<String> starts(Set<String> ids) {
+		return cib.all("lrm_rsc_op").filter(op -> op.get("operation").equals("start") && ids.contains(op.parent().id()))
+				.map(op -> op.id() + " " + op.get("transition-magic")).collect(Collectors.toSet());
 	}
 
 	boolean isActive(String id, String uname) {

@@ -41,10 +41,12 @@ final class WayBackReport {
 		this.site = site;
 		this.forecast = forecast;
 		this.before = before;
+		now = before;
 		start = site.nanoTime();
 	}
 
 	void note(Sighting seen, Set<String> down) {
+		noteRestarts(seen);
 		now = seen;
 		missing = down;
 		interrupted.addAll(down);
@@ -56,6 +58,20 @@ final class WayBackReport {
 			}
 		}
 		lostNodes.addAll(seen.lostSince(before));
+	}
+
+	/** A service may stop and start again between two looks. */
+	private void noteRestarts(Sighting seen) {
+		for (CrmMon.Resource top : before.monitor().report().resources()) {
+			boolean isService = top.instances().stream().noneMatch(CrmMon.Instance::isFenceDevice);
+			if (isService && !top.isPromotable() && hosts(before, top.id()).size() == 1
+					&& !now.starts(top.ids()).containsAll(seen.starts(top.ids()))) {
+				returns.remove(top.id());
+				if (hosts(seen, top.id()).equals(hosts(before, top.id()))) {
+					interrupted.add(top.id());
+				}
+			}
+		}
 	}
 
 	void changed(String sentences) {

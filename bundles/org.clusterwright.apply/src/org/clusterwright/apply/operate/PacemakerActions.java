@@ -423,7 +423,7 @@ final class PacemakerActions {
 	/** They stand in for failures, so the cleanup after a repair ends them. */
 	private void endBansAfterFailure(EditCib edit, Set<String> resources, Optional<Node> node) throws IOException {
 		for (CibElement ban : cib.configuration().all("rsc_location").toList()) {
-			if (CibOwnership.isBanAfterFailure(ban.id(), ban.get("resource-discovery"))
+			if (CibOwnership.isBanAfterFailure(ban.id(), ban.get("resource-discovery"), ban.get("role"))
 					&& resources.contains(ban.get("rsc"))
 					&& node.filter(other -> !other.uname().equals(ban.get("node"))).isEmpty()) {
 				draft.facts.add(ban.get("rsc") + " is banned from " + ban.get("node") + " since it failed there");

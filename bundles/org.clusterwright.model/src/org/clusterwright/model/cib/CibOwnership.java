@@ -159,9 +159,10 @@ public final class CibOwnership {
 	 * since one that fails like the start could stop the resource on every node.
 	 *
 	 * @param discovery its resource-discovery
+	 * @param role      is added when an operator bans the resource there too, and the ban is then theirs
 	 */
-	public static boolean isBanAfterFailure(String id, String discovery) {
-		return id.startsWith("cli-ban-") && discovery.equals("never");
+	public static boolean isBanAfterFailure(String id, String discovery, String role) {
+		return id.startsWith("cli-ban-") && discovery.equals("never") && role.isEmpty();
 	}
 
 	/** Of the operator's values, an import keeps only the one that says whether a new cluster starts a resource. */

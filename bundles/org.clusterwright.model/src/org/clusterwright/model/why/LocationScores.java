@@ -92,8 +92,8 @@ final class LocationScores {
 
 	Blocker blocker(Entry entry, String node, boolean toPromote) {
 		BlockKind kind = entry.id().startsWith("drbd-fence-by-handler") ? drbdBan(entry, node)
-				: CibOwnership.isBanAfterFailure(entry.id(), entry.test().value("resource-discovery").orElse(""))
-						? BlockKind.BAN_AFTER_FAILURE
+				: CibOwnership.isBanAfterFailure(entry.id(), entry.test().value("resource-discovery").orElse(""),
+						entry.test().value("role").orElse("")) ? BlockKind.BAN_AFTER_FAILURE
 				: CibOwnership.ofConstraint(entry.id()) == ValueOwner.OPERATOR ? BlockKind.BAN
 				: entry.test().all().anyMatch(part -> status.dates.holds(part).orElse(false)) ? BlockKind.DATE
 				: entry.attributes().isEmpty() ? BlockKind.LOCATION : BlockKind.ATTRIBUTE;

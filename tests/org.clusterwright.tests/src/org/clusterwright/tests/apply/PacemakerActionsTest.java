@@ -163,6 +163,16 @@ class PacemakerActionsTest {
 		assertEquals(List.of("Nothing starts, stops or moves."), plan.effects());
 	}
 
+	@Test
+	void cleanupEndsTheBanOfAWayBackUnlessAnOperatorHasRepeatedIt() throws IOException {
+		String id = "cli-ban-db-on-node2.example.com";
+		cluster.shell("cibadmin --create --scope constraints --xml-text '<rsc_location id=\"" + id + "\" rsc=\"db\" "
+				+ "node=\"node2.example.com\" score=\"-INFINITY\" resource-discovery=\"never\"/>'");
+		assertTrue(cluster.plan(Kind.CLEANUP, "db", "").commandLines().toString().contains(id));
+		cluster.shell("crm_resource --ban -r db -N node2.example.com");
+		assertFalse(cluster.plan(Kind.CLEANUP, "db", "").commandLines().toString().contains(id));
+	}
+
 	/** As after a failover in which the database could not start there. */
 	private void failOnNode2(String exit) throws IOException {
 		assertTrue(cluster.shell("set -e; crm_resource --ban -r db -N node1.example.com\n"
@@ -189,8 +199,8 @@ class PacemakerActionsTest {
 	void aCleanupEndsOnlyTheBanThatStandsInForAFailure() throws IOException {
 		cluster.shell("crm_resource --ban -r db -N node2.example.com");
 		assertEquals(List.of(), cluster.plan(Kind.CLEANUP, "", "").commandLines());
-		Files.writeString(cluster.cib, Files.readString(cluster.cib).replace("id=\"cli-ban",
-				"resource-discovery=\"never\" id=\"cli-ban"));
+		Files.writeString(cluster.cib, Files.readString(cluster.cib).replaceFirst("(id=\"cli-ban.*)role=\"Started\"",
+				"$1resource-discovery=\"never\""));
 		assertEquals(List.of(), cluster.plan(Kind.CLEANUP, "node1", "").commandLines());
 		done(Kind.CLEANUP, "node2", "");
 		assertNoConstraint();
