@@ -396,12 +396,17 @@ public final class ClusterChanges implements AutoCloseable {
 		String text = designOf(design, number);
 		if (design.software().needsHigherVersion()) {
 			long next = history.stream().mapToLong(JournalEntry::designVersion).max().orElse(0) + 1;
-			text = text.replaceFirst("(?m)^(\\s*cluster\\s+\\S+)(\\s+version\\s+\\d+)?", "$1 version " + next);
+			text = withVersion(text, next);
 		}
 		return Design.of(language.validate(text)).orElseThrow(() -> new Refusal(RefusalCode.DESIGN,
 				"the design of entry " + number
 				+ " has errors in this version of Clusterwright. Print it with history --design, correct it and apply "
 				+ "it"));
+	}
+
+	/** The text of a design, with another version. */
+	public static String withVersion(String text, long version) {
+		return text.replaceFirst("(?m)^(\\s*cluster\\s+\\S+)(\\s+version\\s+\\d+)?", "$1 version " + version);
 	}
 
 	@Override

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
+import org.clusterwright.apply.ClusterChanges;
 import org.clusterwright.apply.plan.ChangePlanner;
 import org.clusterwright.apply.plan.OfflineState;
 import org.clusterwright.apply.plan.ProcedureDocument;
@@ -19,6 +20,8 @@ import org.clusterwright.core.extension.Command;
 import org.clusterwright.core.extension.DriftVerdict;
 import org.clusterwright.core.extension.Extension;
 import org.clusterwright.core.live.Place;
+import org.clusterwright.core.packing.BundledChange;
+import org.clusterwright.core.packing.EarlierVersion;
 import org.clusterwright.core.write.SecretSource;
 import org.clusterwright.dsl.ide.ClusterLanguage;
 import org.clusterwright.dsl.ide.ParsedDesign;
@@ -42,13 +45,19 @@ public final class ChangeCommands implements Extension {
 	}
 
 	@Override
-	public ChangeProcedure changeProcedure(ParsedDesign earlier, ParsedDesign later) throws IOException {
+	public ChangeProcedure changeProcedure(ClusterLanguage language, ParsedDesign earlier, ParsedDesign later)
+			throws IOException {
 		Design design = Design.of(later).orElseThrow();
 		Design old = Design.despiteErrors(earlier)
 				.orElseThrow(
 				() -> new IOException("the earlier design cannot be read; run \"clusterwright validate\" on it"));
-		ChangePlan plan = offline(old, design);
-		return new ChangeProcedure(ProcedureDocument.of(plan, old, design), plan.obstacles());
+		ChangePlan plan = offline(old, design, false);
+		Design back = !design.software().needsHigherVersion() ? old : Design.despiteErrors(language.validate(
+				ClusterChanges.withVersion(earlier.text(), design.cluster().version().value() + 1))).orElseThrow();
+		ChangePlan wayBack = plan.obstacles().isEmpty() ? offline(design, back, true) : plan;
+		return new ChangeProcedure(new BundledChange(new EarlierVersion(back.parsed(), back.plan()),
+				packing -> new ProcedureDocument(old, design, packing).write(plan, Optional.of(wayBack))),
+				plan.obstacles());
 	}
 
 	@Override
@@ -59,7 +68,7 @@ public final class ChangeCommands implements Extension {
 			return List.of();
 		}
 		try {
-			return sentences(offline(old.get(), design.get()), design.get().nodeNames());
+			return sentences(offline(old.get(), design.get(), false), design.get().nodeNames());
 		} catch (IOException e) {
 			throw new UncheckedIOException("a plan without nodes reads nothing", e);
 		}
@@ -79,8 +88,8 @@ public final class ChangeCommands implements Extension {
 		return sentences;
 	}
 
-	private static ChangePlan offline(Design old, Design design) throws IOException {
+	private static ChangePlan offline(Design old, Design design, boolean isRollback) throws IOException {
 		return ChangePlanner.plan(new Draft.Inputs(design, Optional.of(old), OfflineState.of(old, design),
-				SecretSource.NONE, true, false), Optional.empty()).plan();
+				SecretSource.NONE, true, isRollback), Optional.empty()).plan();
 	}
 }

@@ -45,7 +45,9 @@ final class UpdateCommands {
 	static List<String> rehearsal(List<String> commands) {
 		List<String> lines = new ArrayList<>(commands);
 		String last = lines.removeLast();
-		lines.add(last + (last.matches("(dnf|yum) .*") ? " --downloadonly" : " --download-only"));
+		// With --downloadonly, dnf would end before RPM tests for room and for conflicts of files.
+		lines.add(last + (last.matches("(dnf|yum) .*") ? " --setopt=tsflags=test --setopt=keepcache=1"
+				: " --download-only"));
 		return lines;
 	}
 

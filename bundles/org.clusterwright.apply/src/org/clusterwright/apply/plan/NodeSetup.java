@@ -22,12 +22,11 @@ import org.clusterwright.apply.step.StepKind;
 import org.clusterwright.formats.Procedure;
 import org.clusterwright.formats.setup.BuildStep;
 import org.clusterwright.formats.setup.BuildSteps;
-import org.clusterwright.formats.setup.SoftwareSteps;
+import org.clusterwright.formats.setup.PackageStep;
 import org.clusterwright.model.catalog.ManagedPart;
 import org.clusterwright.model.effective.KeyFile;
 import org.clusterwright.model.effective.Packaging;
 import org.clusterwright.model.sbd.SbdState;
-import org.clusterwright.model.stack.pacemaker.Distribution;
 import org.clusterwright.model.stack.pacemaker.Sbd;
 import org.clusterwright.model.text.WordList;
 
@@ -70,9 +69,7 @@ final class NodeSetup {
 		StepBuilder step = draft.step(StepKind.PACKAGES, "Install packages").outlastsRollback("the new packages");
 		nodes.forEach((packages, where) -> {
 			step.show("packages on " + WordList.of(where), "", String.join(" ", packages));
-			step.run(Risk.SERVICES.unchecked("installing packages"), where,
-					SoftwareSteps.installUnattended(Distribution.of(draft.cluster().stack().name()), packages)
-					.toArray(String[]::new));
+			step.run(Risk.SERVICES.unchecked("installing packages"), where, PackageStep.unattended(packages));
 		});
 		if (draft.cluster().stack().packaging().format() != Packaging.Format.DEB) {
 			step.note("If they bring an OpenSSL that sshd cannot run with, openssh-server is upgraded too.");
@@ -82,7 +79,8 @@ final class NodeSetup {
 					+ "runbook.");
 		}
 		if (draft.isOffline()) {
-			step.note("The nodes must reach their repositories. " + BuildObstacles.repositoryAdvice(draft.cluster()));
+			step.note("The script takes them from the bundle's packages/. Only for what is not there must the nodes "
+					+ "reach their repositories.");
 		}
 	}
 

@@ -24,7 +24,7 @@ final class EarlierDesign {
 		ParsedDesign earlier = DesignInput.read(name.get(), streams).validate(language);
 		ChangeProcedure procedure = Extension.find()
 				.orElseThrow(() -> new UsageException(OPTION + " is not available in this installation"))
-				.changeProcedure(earlier, design);
+				.changeProcedure(language, earlier, design);
 		procedure.obstacles().forEach(streams::complain);
 		return Optional.of(procedure);
 	}

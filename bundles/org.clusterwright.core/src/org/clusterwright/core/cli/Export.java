@@ -11,7 +11,6 @@ import java.util.function.Supplier;
 import org.clusterwright.core.bundle.BundleFormat;
 import org.clusterwright.core.bundle.BundleSigner;
 import org.clusterwright.core.compare.WrittenPlace;
-import org.clusterwright.core.document.Document;
 import org.clusterwright.core.export.BundleExport;
 import org.clusterwright.core.export.BundleRequest;
 import org.clusterwright.core.export.BundleTime;
@@ -19,6 +18,8 @@ import org.clusterwright.core.export.EarlierExport;
 import org.clusterwright.core.export.SecretSeal;
 import org.clusterwright.core.extension.ChangeProcedure;
 import org.clusterwright.core.files.IoMessages;
+import org.clusterwright.core.packing.BundledChange;
+import org.clusterwright.core.packing.Shipment;
 import org.clusterwright.core.plan.Plan;
 import org.clusterwright.core.write.SecretFile;
 import org.clusterwright.core.write.SecretInsertion;
@@ -74,13 +75,13 @@ final class Export implements Verb {
 				  -o DIR                 output directory; created if necessary
 				  --node N...            export only this node; can be repeated
 				  --format tar.gz|dir|rpm  tar.gz (default), dir for plain directories, rpm for packages that only unpack to /usr/share/clusterwright
-				  --packages DIR         add the .rpm files in DIR (.deb for Debian) to the bundles
+				  --packages DIR         add the packages, images and files in DIR, as collect leaves them; packing.txt lists what is missing
 				  --with-secrets         include secret values, encrypted for gpg -d; by default they are left out
 				  --secrets FILE         read the values from NAME=VALUE lines, as for generate
 				  --passphrase-file FILE  read the passphrase from the first line of FILE (owned by you, mode 0600) instead of prompting
 				  --sign KEY             sign the bundles with an RSA key from gpg --export-secret-keys --armor (owned by you, mode 0600)
 				  --sign-passphrase-file FILE  like --passphrase-file, for the signing key
-				  --since OLD            add change.html and change.md: the steps from the design OLD to this one
+				  --since OLD            add change.html and change.md: the steps from the design OLD to this one, and back
 				  --managed-only         leave out what the design only describes, as apply does
 				  --json                 print problems, written archives and warnings as one JSON object
 				""";
@@ -122,7 +123,6 @@ final class Export implements Verb {
 			print(report, Optional.empty(), arguments, streams);
 			return FINDINGS;
 		}
-		Map<String, Document> documents = change.map(c -> Map.of("change", c.document())).orElse(Map.of());
 		Optional<SecretSeal> seal = secrets.isEmpty() ? Optional.empty() : Optional.of(seal(secrets.get(), arguments, streams));
 		BundleRequest request = new BundleRequest(fileName(source), planned.design(), plan.get(), arguments.values(NODE), format, directory,
 				arguments.value(PACKAGES).map(Path::of), seal, time(planned, streams))
@@ -132,7 +132,7 @@ final class Export implements Verb {
 		if (stale.stream().noneMatch(f -> f.code() == Code.VERSION_NOT_RAISED)) {
 			earlier.version().ifPresent(version -> report.add(source.name(), planned.versionNotRaised(version)));
 		}
-		return switch (write(signer.map(request::signedBy).orElse(request), documents)) {
+		return switch (write(signer.map(request::signedBy).orElse(request), change.map(ChangeProcedure::change))) {
 			case BundleExport.Result.Written written -> {
 				written.warnings().forEach(streams::warn);
 				earlier.deleted().forEach(name -> streams.note("deleted " + name + " of the earlier export, which this one does not replace"));
@@ -152,9 +152,9 @@ final class Export implements Verb {
 	}
 
 	/** With the findings, so that they are told too when the disk does not play along. */
-	private static BundleExport.Result write(BundleRequest request, Map<String, Document> documents) {
+	private static BundleExport.Result write(BundleRequest request, Optional<BundledChange> change) {
 		try {
-			return BundleExport.write(request, documents, new NullProgressMonitor());
+			return BundleExport.writeChange(request, change, new NullProgressMonitor());
 		} catch (IOException e) {
 			return new BundleExport.Result.Refused(IoMessages.of(e));
 		}
@@ -175,6 +175,10 @@ final class Export implements Verb {
 					json.endObject();
 				}
 				json.endArray();
+				Optional<Shipment> shipment = written.flatMap(BundleExport.Result.Written::shipment);
+				if (shipment.isPresent()) {
+					Collect.writeList(json, shipment.get());
+				}
 			});
 		} else {
 			report.print(streams.err());

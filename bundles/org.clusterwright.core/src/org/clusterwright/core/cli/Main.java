@@ -26,7 +26,7 @@ public final class Main {
 	private Main(Once language, String command) {
 		this.language = language;
 		List<Verb> working = List.of(new New(language, () -> language.stack),
-				new Validate(language), new Generate(language), new Export(language), new Import(language), new Format(language), new Show(language), new Diagram(language),
+				new Validate(language), new Generate(language), new Collect(language), new Export(language), new Import(language), new Format(language), new Show(language), new Diagram(language),
 				new WhatIfVerb(language),
 				new RunbookVerb(language), new MonitoringVerb(language),
 				new Migrate(() -> language.stack, language::asWritten), new Logs(language), new Status(language), new Why(language), new Ssh(language),

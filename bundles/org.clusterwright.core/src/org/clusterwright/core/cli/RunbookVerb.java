@@ -79,7 +79,7 @@ final class RunbookVerb implements Verb {
 		if (change.filter(procedure -> !procedure.obstacles().isEmpty()).isPresent()) {
 			return FINDINGS;
 		}
-		Document document = change.map(ChangeProcedure::document).orElseGet(() -> arguments.has("--test-plan")
+		Document document = change.map(c -> c.document(cluster, plan.get())).orElseGet(() -> arguments.has("--test-plan")
 				? Manuals.testPlan(cluster, plan.get()) : Manuals.runbook(cluster, plan.get(), Optional.empty()));
 		byte[] text = (format.equals("html") ? document.html() : document.markdown()).getBytes(StandardCharsets.UTF_8);
 		source.deliver(text, file, streams);

@@ -3,11 +3,9 @@ package org.clusterwright.core.export;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Function;
 import java.util.stream.Stream;
 
 import org.clusterwright.core.bundle.Bundle;
@@ -22,6 +20,13 @@ import org.clusterwright.core.diagram.StorageScene;
 import org.clusterwright.core.diagram.SvgPicture;
 import org.clusterwright.core.diagram.TextFigure;
 import org.clusterwright.core.document.Document;
+import org.clusterwright.core.packing.BundledChange;
+import org.clusterwright.core.packing.Cargo;
+import org.clusterwright.core.packing.EarlierVersion;
+import org.clusterwright.core.packing.PackingFiles;
+import org.clusterwright.core.packing.PackingList;
+import org.clusterwright.core.packing.PackingText;
+import org.clusterwright.core.packing.Shipment;
 import org.clusterwright.core.plan.ManagedFiles;
 import org.clusterwright.core.plan.NodeTree;
 import org.clusterwright.core.plan.ParallelTask;
@@ -32,7 +37,6 @@ import org.clusterwright.model.catalog.StackFamily;
 import org.clusterwright.model.cib.ParameterDigests;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNode;
-import org.clusterwright.model.effective.Packaging;
 import org.clusterwright.model.effective.RequiredPackage;
 import org.clusterwright.model.effective.Secrets;
 import org.clusterwright.model.stack.Stacks;
@@ -50,43 +54,68 @@ final class BundleContents {
 	private final InstallGuards gates;
 	private final FileSources sources;
 	private final List<RequiredPackage> needed;
-	private final List<PackageFiles.Found> packages;
-	private final List<String> leftOut;
+	private final Shipment shipment;
+	private final List<BundleEntry> cargo;
+	/** The earlier files and scripts, for the way back from a change. */
+	private final Optional<BundleContents> back;
 	private final List<BundleEntry> documents = new ArrayList<>();
 	private final List<BundleEntry> scripts = new ArrayList<>();
 	private final Set<String> missingSecrets = new TreeSet<>();
 
 	/** The effective values are the export's own, since those of a session are for the UI thread alone; the plan is the one that was shown. */
-	BundleContents(BundleRequest request) throws IOException {
-		this(request, true);
-	}
-
-	BundleContents(BundleRequest request, boolean withDocuments) throws IOException {
+	BundleContents(BundleRequest request, Optional<BundledChange> change, boolean withDocuments) throws IOException {
 		this.request = request;
 		cluster = Stacks.effective(request.design().root().orElseThrow());
 		gates = new InstallGuards(cluster);
 		sources = new FileSources(request.design());
 		needed = !request.managedOnly() || cluster.manages(ManagedPart.PACKAGES) ? cluster.packages() : List.of();
-		Packaging packaging = cluster.stack().packaging();
-		List<PackageFiles.Found> found = request.packages().isPresent() ? PackageFiles.in(request.packages().get(), packaging.format()) : List.of();
-		packages = found.stream().filter(p -> p.facts().unfit(packaging.release()).isEmpty()).toList();
-		leftOut = found.stream().filter(p -> p.facts().unfit(packaging.release()).isPresent())
-				.map(p -> p.file() + " " + p.facts().unfit(packaging.release()).get()).toList();
+		PackingList list = PackingList.of(change.map(BundledChange::earlier), cluster, request.plan(), request.managedOnly());
+		shipment = shipment(request, cluster, list);
+		cargo = shipment.cargo().isPresent() ? shipment.cargo().get().entries() : List.of();
+		back = change.isPresent() ? Optional.of(earlier(change.get().earlier())) : Optional.empty();
+		PackingFiles packing = new PackingFiles(cluster, shipment);
 		if (withDocuments) {
 			ParallelTask<List<BundleEntry>> others = ParallelTask.of(() -> testPlanAndDiagrams(request));
 			others.start();
-			document("runbook", Manuals.runbook(cluster, request.plan(), Optional.of(request.format())));
+			// The runbook is for a whole build, also in the bundles of a change.
+			Shipment whole = change.isEmpty() ? shipment : shipment(request, cluster, PackingList.of(cluster, request.plan(), request.managedOnly()), shipment.cargo());
+			document("runbook", Manuals.runbook(request.plan(), new PackingText(cluster, whole, request.format())));
+			change.ifPresent(c -> document("change", c.procedure().apply(new PackingText(cluster, shipment, request.format()))));
+			documents.add(BundleEntry.of("packing.txt", FILE, packing.listText()));
 			documents.addAll(others.result());
 			int mode = request.holdsPasswords() ? PRIVATE : FILE;
 			documents.add(BundleEntry.of(designName(), mode, LineEnds.plain(ParameterDigests.blanked(cluster.design(), request.design().text()))));
 		}
-		documents.add(BundleEntry.of("packages.txt", FILE, packageList()));
-		for (String script : BundleScripts.NAMES) {
+		documents.add(BundleEntry.of("packages.txt", FILE, packing.packagesText(needed)));
+		for (String script : Stream.concat(BundleScripts.NAMES.stream(), BundleScripts.PACKING_NAMES.stream()).toList()) {
 			scripts.add(BundleEntry.of(script, SCRIPT, BundleScripts.text(cluster.stack().name(), script)));
 		}
 		if (withDocuments && cluster.stack().name().family() == StackFamily.PACEMAKER) {
 			scripts.add(BundleEntry.of(ReadinessScript.NAME, SCRIPT, ReadinessScript.standalone()));
 		}
+	}
+
+	private static Shipment shipment(BundleRequest request, EffectiveCluster cluster, PackingList list) throws IOException {
+		return shipment(request, cluster, list, request.packages().isEmpty() ? Optional.empty()
+				: Optional.of(CargoFolder.read(request.packages().get(), cluster.stack(), list)));
+	}
+
+	private static Shipment shipment(BundleRequest request, EffectiveCluster cluster, PackingList list,
+			Optional<Cargo> found) {
+		return new Shipment(cluster, list, found, request.seal().map(seal -> name -> !seal.lacks(name)),
+				request.signer().isPresent());
+	}
+
+	private BundleContents earlier(EarlierVersion earlier) throws IOException {
+		return new BundleContents(new BundleRequest("", earlier.design(), earlier.plan(), List.of(), request.format(),
+				request.directory(), Optional.empty(), request.seal(), request.time())
+				.withManagedOnly(request.managedOnly()), Optional.empty(), false);
+	}
+
+	/** Whether others must not read the bundles. */
+	boolean isPrivate() {
+		return request.seal().isPresent() || request.holdsPasswords() || back.filter(BundleContents::isPrivate).isPresent()
+				|| cargo.stream().anyMatch(entry -> (entry.mode() & 04) == 0);
 	}
 
 	/** The operating system of the nodes. */
@@ -99,7 +128,13 @@ final class BundleContents {
 		EffectiveNode node = cluster.node(tree.node().design()).orElseThrow();
 		List<BundleEntry> entries = new ArrayList<>(documents);
 		entries.addAll(scripts);
-		packages.forEach(p -> entries.add(p.entry()));
+		entries.addAll(cargo);
+		entries.add(BundleEntry.of(PackingFiles.NAME, FILE, new PackingFiles(cluster, shipment).forScripts(tree.name())));
+		Optional<NodeTree> earlier = back.flatMap(old -> old.request.plan().tree(tree.name()));
+		if (earlier.isPresent()) {
+			back.get().of(earlier.get()).entries().forEach(entry -> entries.add(entry.below(BundledChange.BACK)));
+			missingSecrets.addAll(back.get().missingSecrets);
+		}
 		Set<String> secrets = new TreeSet<>();
 		List<NativeFile> files = request.managedOnly() ? ManagedFiles.in(tree, cluster) : tree.files();
 		// Including those that a step fills in: they are piped to it from secrets.gpg.
@@ -171,35 +206,13 @@ final class BundleContents {
 		return name.endsWith(DESIGN_SUFFIX) && name.length() > DESIGN_SUFFIX.length() && BundlePath.complaintOfTop(name).isEmpty() ? name : cluster.name().value() + DESIGN_SUFFIX;
 	}
 
-	private int widest(Function<RequiredPackage, String> column) {
-		return needed.stream().map(column).mapToInt(String::length).max().orElse(1);
-	}
-
-	private String packageList() {
-		StringBuilder text = new StringBuilder("# The packages that cluster " + cluster.name().value() + " needs: name, where it comes from, what needs it, and whether this bundle includes it.\n");
-		String columns = "%-" + widest(RequiredPackage::name) + "s  %-" + widest(RequiredPackage::source) + "s  %-" + widest(RequiredPackage::why) + "s  %s\n";
-		for (RequiredPackage one : needed) {
-			List<String> files = packages.stream().filter(p -> p.provides(one.name())).map(PackageFiles.Found::file).toList();
-			String state = files.isEmpty() ? "not included" : "included: " + String.join(" ", files);
-			text.append(String.format(Locale.ROOT, columns, one.name(), one.source(), one.why(), state));
-		}
-		List<PackageFiles.Found> more = packages.stream().filter(p -> needed.stream().noneMatch(n -> p.provides(n.name()))).toList();
-		if (!more.isEmpty()) {
-			text.append("# Also in packages/:\n");
-			more.forEach(p -> text.append(String.format(Locale.ROOT, "%-16s  %s", p.facts().name(), p.file())).append('\n'));
-		}
-		return text.toString();
-	}
-
-	/** The needed packages that the user's folder lacks; none where no folder was named. */
-	List<String> missingPackages() {
-		return request.packages().isEmpty() ? List.of()
-				: needed.stream().map(RequiredPackage::name).filter(n -> packages.stream().noneMatch(p -> p.provides(n))).toList();
+	Shipment shipment() {
+		return shipment;
 	}
 
 	/** The user's packages that no node can take, each with the reason. */
 	List<String> packagesLeftOut() {
-		return leftOut;
+		return shipment.cargo().map(Cargo::leftOut).orElse(List.of());
 	}
 
 	EffectiveCluster cluster() {

@@ -27,6 +27,8 @@ import org.clusterwright.core.document.Document;
 import org.clusterwright.core.files.OpenDirectory;
 import org.clusterwright.core.files.OutputLock;
 import org.clusterwright.core.files.TreeScan;
+import org.clusterwright.core.packing.BundledChange;
+import org.clusterwright.core.packing.Shipment;
 import org.clusterwright.core.plan.ManagedFiles;
 import org.clusterwright.core.plan.NodeTree;
 import org.clusterwright.core.plan.Plan;
@@ -49,6 +51,7 @@ public final class BundleExport {
 	private final IProgressMonitor monitor;
 	private final DeflatedFiles deflated = new DeflatedFiles();
 	private Map<ManagedPart, List<String>> described;
+	private BundleContents contents;
 
 	private BundleExport(BundleRequest request, String cluster, IProgressMonitor monitor) {
 		this.request = request;
@@ -63,7 +66,12 @@ public final class BundleExport {
 	public sealed interface Result {
 		/** {@code warnings} are what the user should know of the bundles, in sentences without a full stop. */
 		record Written(Path directory, List<Archive> archives, List<String> warnings,
-				Map<ManagedPart, List<String>> unmanaged) implements Result {
+				Map<ManagedPart, List<String>> unmanaged, Optional<Shipment> shipment) implements Result {
+			public Written(Path directory, List<Archive> archives, List<String> warnings,
+					Map<ManagedPart, List<String>> unmanaged) {
+				this(directory, archives, warnings, unmanaged, Optional.empty());
+			}
+
 			public Written(Path directory, List<Archive> archives, List<String> warnings) {
 				this(directory, archives, warnings, Map.of());
 			}
@@ -93,6 +101,17 @@ public final class BundleExport {
 	/** @param documents further ones for every bundle, by their file names without the extension */
 	public static Result write(BundleRequest request, Map<String, Document> documents, IProgressMonitor monitor)
 			throws IOException {
+		return write(request, documents, Optional.empty(), monitor);
+	}
+
+	/** With the procedure for a change and the files for its way back, if there is one. */
+	public static Result writeChange(BundleRequest request, Optional<BundledChange> change, IProgressMonitor monitor)
+			throws IOException {
+		return write(request, Map.of(), change, monitor);
+	}
+
+	private static Result write(BundleRequest request, Map<String, Document> documents, Optional<BundledChange> change,
+			IProgressMonitor monitor) throws IOException {
 		if (request.design().hasErrors() || request.design().root().isEmpty()) {
 			return new Result.Refused("the design has errors; fix them first");
 		}
@@ -105,7 +124,7 @@ public final class BundleExport {
 			return new Result.Refused(stack.programs().system() + " does not use RPM packages; export tar.gz archives or directories instead");
 		}
 		String name = request.design().root().get().getName();
-		return new BundleExport(request, name == null ? "" : name, monitor).write(documents);
+		return new BundleExport(request, name == null ? "" : name, monitor).write(documents, change);
 	}
 
 	/** Why a design that already has generated files cannot be exported yet for these nodes; an empty list means all of them. */
@@ -117,7 +136,7 @@ public final class BundleExport {
 	/** The bundle of each node of the plan, with its managed files and scripts but no documents. Nothing is written. */
 	public static List<Bundle> installers(ParsedDesign design, Plan plan) throws IOException {
 		BundleContents contents = new BundleContents(new BundleRequest("", design, plan, List.of(), BundleFormat.TAR_GZ,
-				Path.of(""), Optional.empty(), Optional.empty(), 0).withManagedOnly(true), false);
+				Path.of(""), Optional.empty(), Optional.empty(), 0).withManagedOnly(true), Optional.empty(), false);
 		List<Bundle> bundles = new ArrayList<>();
 		for (NodeTree tree : plan.trees()) {
 			bundles.add(contents.of(tree));
@@ -125,7 +144,7 @@ public final class BundleExport {
 		return bundles;
 	}
 
-	private Result write(Map<String, Document> documents) throws IOException {
+	private Result write(Map<String, Document> documents, Optional<BundledChange> change) throws IOException {
 		Optional<String> complaint = complaintOfNames().or(this::complaintOfNodes);
 		if (complaint.isPresent()) {
 			return new Result.Refused(complaint.get());
@@ -137,7 +156,7 @@ public final class BundleExport {
 		List<NodeTree> trees = trees();
 		monitor.beginTask(request.directory().toString(), 2 * trees.size() + 2);
 		List<Bundle> bundles = new ArrayList<>();
-		BundleContents contents = new BundleContents(request);
+		contents = new BundleContents(request, change, true);
 		described = ManagedFiles.describedIn(trees, contents.cluster());
 		documents.forEach(contents::document);
 		List<BundleEntry> common = request.format() == BundleFormat.TAR_GZ ? contents.common() : List.of();
@@ -171,7 +190,7 @@ public final class BundleExport {
 			return new Result.Refused(unstorable.get() + "; nothing was written. Use another name"
 					+ (request.format() == BundleFormat.DIRECTORY ? ", or export archives instead" : ""));
 		}
-		return put(directory, bundles, warnings(contents, bundles));
+		return put(directory, bundles, warnings(bundles));
 	}
 
 	/** Names of a design become names of files here, so each is looked at whatever the rules have said of it. */
@@ -266,7 +285,7 @@ public final class BundleExport {
 		marker.remove(names);
 		marker.remove(stale);
 		List<Archive> archives = new ArrayList<>();
-		try (StagedExport staged = StagedExport.begin(directory, request.seal().isPresent() || request.holdsPasswords() ? BundleContents.PRIVATE : BundleContents.FILE)) {
+		try (StagedExport staged = StagedExport.begin(directory, contents.isPrivate() ? BundleContents.PRIVATE : BundleContents.FILE)) {
 			for (Bundle bundle : bundles) {
 				Archive archive = write(staged, bundle);
 				archives.add(archive);
@@ -277,7 +296,7 @@ public final class BundleExport {
 			FlushedDirectory.checkCancelled(monitor);
 			staged.commit(before);
 		}
-		return new Result.Written(directory, archives, warnings, described);
+		return new Result.Written(directory, archives, warnings, described, Optional.of(contents.shipment()));
 	}
 
 	/** Without the hidden directory that the user never sees. */
@@ -314,7 +333,7 @@ public final class BundleExport {
 		return version == null ? 1 : version;
 	}
 
-	private List<String> warnings(BundleContents contents, List<Bundle> bundles) {
+	private List<String> warnings(List<Bundle> bundles) {
 		List<String> warnings = new ArrayList<>();
 		List<String> absent = request.plan().trees().stream().map(NodeTree::name).filter(n -> request.design().exportBlocker(List.of(n)).isPresent()).toList();
 		if (!absent.isEmpty()) {
@@ -338,9 +357,7 @@ public final class BundleExport {
 					+ String.join(", ", contents.missingSecrets()) + ". Add them to the secrets file and export again");
 		}
 		contents.packagesLeftOut().forEach(p -> warnings.add(p + " and is left out; the nodes are " + contents.system() + " on x86_64"));
-		if (!contents.missingPackages().isEmpty()) {
-			warnings.add("packages missing from the bundles: " + String.join(", ", contents.missingPackages()));
-		}
+		warnings.addAll(contents.shipment().warnings());
 		for (Bundle bundle : bundles) {
 			BundlePath.twiceButForCase(bundle.entries().stream().map(BundleEntry::path).toList())
 					.ifPresent(p -> warnings.add("some file names in " + bundle.top() + " differ only by case (" + p + "); unpack it only on Linux"));

@@ -7,13 +7,19 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+
+import org.clusterwright.core.packing.Collector;
 import org.clusterwright.formats.SecretLines;
+import org.clusterwright.formats.setup.PackageStep;
 import org.clusterwright.model.catalog.StackName;
 import org.clusterwright.model.stack.Stacks;
+import org.clusterwright.model.stack.pacemaker.Distribution;
 
 /** The scripts of a bundle. Each stands alone on the node: shared code from {@code parts} and the stack's file from {@code platforms} are inlined. */
 public final class BundleScripts {
 	public static final List<String> NAMES = List.of("install.sh", "verify.sh", "rollback.sh");
+	/** Those that work from the packing list. */
+	static final List<String> PACKING_NAMES = List.of("check.sh", "supply.sh");
 	private static final Pattern INCLUDE = Pattern.compile("# include ([a-z]+)");
 
 	private BundleScripts() {
@@ -23,6 +29,9 @@ public final class BundleScripts {
 	public static String text(StackName stack, String name) {
 		if (name.equals("parts/secretlines.sh")) {
 			return SecretLines.shell(); // shared with the step that loads the CIB
+		}
+		if (name.equals("parts/packages.sh")) {
+			return Collector.supports(stack) ? PackageStep.dryRun(Distribution.of(stack)) : "";
 		}
 		String[] parts = resource(name).replace("@RELEASE@", Stacks.named(stack).packaging().release()).split("\n", -1);
 		for (int i = 0; i < parts.length; i++) {

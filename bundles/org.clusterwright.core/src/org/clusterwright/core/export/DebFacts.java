@@ -60,7 +60,8 @@ record DebFacts(String name, String version, String architecture) implements Pac
 		if (!isNative() && !architecture.equals("i386")) {
 			return Optional.of("is for " + architecture);
 		}
-		boolean foreign = SYSTEM.matcher(version).results().anyMatch(m -> m.group(1) == null || Integer.parseInt(m.group(1)) > Integer.parseInt(major));
+		// Ubuntu, whose releases have a dot, takes packages from several releases of Debian.
+		boolean foreign = !major.contains(".") && SYSTEM.matcher(version).results().anyMatch(m -> m.group(1) == null || Integer.parseInt(m.group(1)) > Integer.parseInt(major));
 		return foreign ? Optional.of("is for another system (" + version + ")") : Optional.empty();
 	}
 }

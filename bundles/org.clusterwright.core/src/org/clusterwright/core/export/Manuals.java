@@ -5,7 +5,9 @@ import java.util.Optional;
 
 import org.clusterwright.core.bundle.BundleFormat;
 import org.clusterwright.core.document.Document;
+import org.clusterwright.core.packing.PackingText;
 import org.clusterwright.core.plan.Plan;
+import org.clusterwright.core.runbook.Manual;
 import org.clusterwright.core.runbook.PlannedTest;
 import org.clusterwright.core.runbook.Runbook;
 import org.clusterwright.core.runbook.RunbookCluster;
@@ -22,6 +24,13 @@ public final class Manuals {
 	/** {@code format} is that of the bundle that the runbook goes with. */
 	public static Document runbook(EffectiveCluster cluster, Plan plan, Optional<BundleFormat> format) {
 		return Runbook.of(site(cluster, plan, format));
+	}
+
+	/** For what the bundles carry. */
+	static Document runbook(Plan plan, PackingText packing) {
+		Manual manual = site(packing.cluster(), plan).manual();
+		return packing.withSealedSecrets(Runbook.of(new RunbookCluster(packing.cluster(), plan, packing.format(), manual,
+				Optional.of(packing.shipment()))));
 	}
 
 	public static Document testPlan(EffectiveCluster cluster, Plan plan) {

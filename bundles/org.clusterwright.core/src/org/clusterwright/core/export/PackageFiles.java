@@ -7,36 +7,29 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-import org.clusterwright.core.bundle.BundleEntry;
 import org.clusterwright.core.bundle.BundlePath;
 import org.clusterwright.model.effective.Packaging;
 
 /** The user's own package files, which travel in {@code packages/} of each bundle. What they are is read from their headers, not from their names. */
 final class PackageFiles {
-	/** A package: the name of its file, what it says of itself, and the file as an entry of a bundle. */
-	record Found(String file, PackageFacts facts, BundleEntry entry) {
-		boolean provides(String name) {
-			return facts.isNative() && facts.name().equals(name);
-		}
+	/** A package: the name of its file, and what it says of itself. */
+	record Found(String file, PackageFacts facts) {
 	}
 
-	private static final String DIRECTORY = "packages";
 	private PackageFiles() {
 	}
 
 	/** The packages in a directory in the order of their names. @throws IOException with a message for the user when one of them is no binary package */
-	static List<Found> in(Path directory, Packaging.Format format) throws IOException {
+	static List<Found> in(Path directory, Packaging.Format format, Predicate<String> isWanted) throws IOException {
 		if (!Files.isDirectory(directory)) {
 			throw new IOException(directory + (Files.exists(directory) ? " is not a directory" : ": no such directory") + "; --packages takes the directory that contains your " + format + " files");
 		}
 		List<Path> files;
 		try (Stream<Path> all = Files.list(directory)) {
-			files = all.filter(f -> f.getFileName().toString().endsWith(format.extension())).sorted(Comparator.comparing(f -> f.getFileName().toString(), BundlePath.ORDER)).toList();
-		}
-		if (files.isEmpty()) {
-			throw new IOException(directory + " contains no files matching *" + format.extension());
+			files = all.filter(f -> f.getFileName().toString().endsWith(format.extension()) && isWanted.test(f.getFileName().toString())).sorted(Comparator.comparing(f -> f.getFileName().toString(), BundlePath.ORDER)).toList();
 		}
 		List<Found> found = new ArrayList<>();
 		for (Path file : files) {
@@ -68,6 +61,6 @@ final class PackageFiles {
 		if (complaint != null) {
 			throw new IOException("the name of " + file + " " + complaint);
 		}
-		return new Found(name, facts, BundleEntry.of(DIRECTORY + "/" + name, 0644, file));
+		return new Found(name, facts);
 	}
 }

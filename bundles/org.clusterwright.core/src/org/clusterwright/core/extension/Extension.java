@@ -30,7 +30,8 @@ public interface Extension {
 			Map<String, DriftVerdict.Node> nodes) throws IOException;
 
 	/** The steps that take a cluster built from one design to another. Neither design may have errors. */
-	ChangeProcedure changeProcedure(ParsedDesign earlier, ParsedDesign design) throws IOException;
+	ChangeProcedure changeProcedure(ClusterLanguage language, ParsedDesign earlier, ParsedDesign design)
+			throws IOException;
 
 	/**
 	 * What apply would do to a healthy cluster that runs the earlier design, in a few sentences. Empty if the designs

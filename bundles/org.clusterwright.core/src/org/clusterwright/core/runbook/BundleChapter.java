@@ -3,15 +3,15 @@ package org.clusterwright.core.runbook;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Optional;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+
 import org.clusterwright.core.document.DocumentBuilder;
 import org.clusterwright.core.document.RichText;
-import org.clusterwright.core.bundle.BundleFormat;
+import org.clusterwright.core.packing.PackingText;
 import org.clusterwright.formats.NativeFile;
-import org.clusterwright.formats.ShellWords;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.Secrets;
 
@@ -25,21 +25,27 @@ public final class BundleChapter {
 	public static void write(RunbookCluster site, DocumentBuilder out) {
 		out.chapter(TITLE);
 		out.text("The bundle contains all of a node's configuration files. Its `install.sh` only copies them into place: it does not restart, format or start anything.");
-		unpack(site, out);
+		if (!site.isOffline()) {
+			unpack(site, out);
+		}
+		site.shipment().filter(s -> s.isSealed() || site.isOffline()).flatMap(s -> site.packing().installPrograms()).ifPresent(command -> out.text("Install what the next steps need:").run(site.onAll(), command));
+		site.shipment().ifPresent(s -> site.packing().supply(out, site.onAll()));
 		secrets(site, out);
 		install(site, out);
 	}
 
-	private static void unpack(RunbookCluster site, DocumentBuilder out) {
+	public static void unpack(RunbookCluster site, DocumentBuilder out) {
 		out.section("Unpack and check");
-		boolean packed = site.format() == BundleFormat.RPM;
-		out.text("Copy each node's " + (packed ? "package" : "archive") + " to that node, over the network or on a USB stick. Then:");
+		out.text("Copy each node's " + switch (site.format()) {
+			case RPM -> "package to";
+			case TAR_GZ -> "archive to";
+			case DIRECTORY -> "directory into `/root` on";
+		} + " that node, over the network or on a USB stick. Then:");
 		boolean many = site.nodes().size() > 4;
-		site.runEach(out, n -> many && n != site.first() ? List.of() : List.of(String.join(" && ",
-				packed ? "rpm -Uvh --oldpackage " + ShellWords.quote(n.name().value() + ".rpm") : "tar -C /root -xzf " + ShellWords.quote(n.name().value() + ".tar.gz"),
-				"cd " + site.bundle(n), "sha256sum -c --quiet SHA256SUMS && sh verify.sh --bundle")));
-		out.text((many ? "Repeat on the other nodes, using their names. " : "") + "The last command checks that no file was damaged or added. If it lists any, copy the bundle again. If there is a `SHA256SUMS.asc`, "
-				+ "the bundle is signed: run `gpg --verify SHA256SUMS.asc SHA256SUMS` first to check the signature.");
+		PackingText packing = site.packing();
+		site.runEach(out, n -> many && n != site.first() ? List.of() : List.of(packing.unpack(n.name().value())));
+		out.text((many ? "Repeat on the other nodes, using their names. " : "") + "The last command checks that no file was damaged or added. If it lists any, copy the bundle again."
+				+ (packing.shipment().isSigned() ? "" : " If there is a `SHA256SUMS.asc`, the bundle is signed: run `gpg --verify SHA256SUMS.asc SHA256SUMS` first to check the signature."));
 	}
 
 	/** Names of the secrets that the files wait for. */
@@ -64,7 +70,7 @@ public final class BundleChapter {
 	private static void install(RunbookCluster site, DocumentBuilder out) {
 		out.section("Install");
 		out.text("Review the changes:");
-		out.run(site.onAll(), "sh install.sh --dry-run | less");
+		out.run(site.onAll(), site.isOffline() ? "sh install.sh --dry-run" : "sh install.sh --dry-run | less");
 		out.text("Then back up the current configuration, and install:");
 		out.run(site.onAll(), "tar -czf /root/etc-before-cluster.tar.gz /etc && sh install.sh && sh verify.sh");
 		List<String> notes = new ArrayList<>(List.of("It backs up every file it replaces; `sh rollback.sh` restores them.", "It is safe to interrupt and rerun."));

@@ -6,6 +6,7 @@ import java.util.Optional;
 
 import org.clusterwright.core.document.DocumentBuilder;
 import org.clusterwright.core.document.RichText;
+import org.clusterwright.core.packing.PackingText;
 import org.clusterwright.model.design.Bmc;
 import org.clusterwright.model.design.Pdu;
 import org.clusterwright.model.design.Plugged;
@@ -62,11 +63,11 @@ public final class HardwareSetup {
 		if (!volumes.isEmpty()) {
 			needs.add("Room in LVM for " + RunbookCluster.listed(volumes) + ", which the design uses but does not create.");
 		}
-		needs.add((site.nodes().size() == 1 ? "The bundle" : "Each node's bundle") + ", and the packages listed in [[" + Software.TITLE + "]].");
-		if (!BundleChapter.secretNames(site).isEmpty()) {
-			needs.add("The passwords of the fence devices.");
-		}
+		needs.add((site.nodes().size() == 1 ? "The bundle" : "Each node's bundle") + ", and what this packing list names:");
 		out.items(needs);
+		PackingText packing = site.packing();
+		packing.list(out);
+		packing.siteServices(out);
 		if (site.nodes().size() > 2) {
 			out.note("Build the cluster from the machines that you have. If one has not arrived, remove it from the design and export again: "
 					+ "the cluster would count its vote and try to fence it at startup. See [[" + Growth.ADD_NODE + "]] for later.");

@@ -96,6 +96,7 @@ public final class NetworkChapter {
 
 	private void load() {
 		out.section("Restart the network");
+		site.packing().nameServers(out);
 		site.system().restartNetwork(site, out);
 		out.text("If a node is unreachable afterwards, run `sh rollback.sh` at its console to restore the old files.");
 		out.check(site.boxes(), "`ip addr` shows every planned address on the right interface");

@@ -13,6 +13,10 @@ import org.clusterwright.core.bundle.BundleFormat;
 import org.clusterwright.core.bundle.RpmArchive;
 import org.clusterwright.core.document.DocumentBuilder;
 import org.clusterwright.core.document.RichText;
+import org.clusterwright.core.packing.Collector;
+import org.clusterwright.core.packing.PackingList;
+import org.clusterwright.core.packing.PackingText;
+import org.clusterwright.core.packing.Shipment;
 import org.clusterwright.core.plan.NodeTree;
 import org.clusterwright.core.plan.Plan;
 import org.clusterwright.formats.NativeFile;
@@ -32,8 +36,22 @@ import org.clusterwright.model.text.WordList;
 import org.clusterwright.model.values.Duration;
 
 /** The cluster that a runbook is for, in the words that its chapters share. Files are those of the plan; none is made here. */
-public record RunbookCluster(EffectiveCluster cluster, Plan plan, BundleFormat format, Manual manual) {
+public record RunbookCluster(EffectiveCluster cluster, Plan plan, BundleFormat format, Manual manual, Optional<Shipment> shipment) {
 	public static final String NOTHING = "\u2014";
+
+	/** For bundles that carry only the generated files. */
+	public RunbookCluster(EffectiveCluster cluster, Plan plan, BundleFormat format, Manual manual) {
+		this(cluster, plan, format, manual, Optional.empty());
+	}
+
+	public PackingText packing() {
+		return new PackingText(cluster, shipment.orElseGet(() -> Shipment.empty(cluster, PackingList.of(cluster, plan, false))), format);
+	}
+
+	/** Whether the build takes its packages from the bundles. */
+	public boolean isOffline() {
+		return shipment.filter(Shipment::hasPackages).isPresent() && Collector.supports(cluster.stack().name());
+	}
 
 	public String name() {
 		return cluster.name().value();

@@ -27,12 +27,16 @@ public final class BuildScripts implements NativeFormat {
 	public List<NativeFile> generate(EffectiveCluster cluster) {
 		Origin fixed = new Origin.Default(cluster.design(), "the build steps of the stack");
 		return BuildSteps.of(cluster).all().stream().filter(step -> !step.commands().isEmpty())
-				.map(step -> script(step, fixed)).toList();
+				.map(step -> script(cluster, step, fixed)).toList();
 	}
 
-	private static NativeFile script(BuildStep step, Origin fixed) {
+	private static NativeFile script(EffectiveCluster cluster, BuildStep step, Origin fixed) {
 		StepScript script = StepScript.beforeRenaming(step.nodes(), fixed, List.of("From \"" + step.section()
 				+ "\" in the runbook." + step.onlyWith().map(systems -> " Only with " + systems + ".").orElse("")));
+		if (step.id().equals(PackageStep.ID)) {
+			script.out().put(fixed, PackageStep.body(cluster, step));
+			return script.finish(step.script());
+		}
 		script.line("cd \"$(dirname \"$0\")/..\"");
 		boolean isTested = step.handling() == Handling.RUN && !step.test().isEmpty();
 		if (isTested) {
@@ -40,9 +44,6 @@ public final class BuildScripts implements NativeFormat {
 					+ step.test() + "\n)\n" + UNLESS_DONE);
 		}
 		String advice = ShellQuote.single("see \"" + step.section() + "\" in the runbook, and try again");
-		if (step.id().equals("packages")) {
-			script.line(SoftwareSteps.LOGIN_LOCALE);
-		}
 		// The shell's own -e ignores a failure before "&&".
 		step.commands().forEach(command -> script.line("{ " + command + "; } || die " + advice));
 		if (isTested) {

@@ -3,6 +3,7 @@ package org.clusterwright.formats.setup;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+
 import org.clusterwright.formats.Procedure;
 import org.clusterwright.formats.ShellWords;
 import org.clusterwright.formats.setup.BuildStep.Handling;
@@ -14,7 +15,6 @@ import org.clusterwright.model.stack.pacemaker.Distribution;
 import org.clusterwright.model.stack.pacemaker.KernelModules;
 import org.clusterwright.model.stack.pacemaker.Locking;
 import org.clusterwright.model.stack.pacemaker.PackageFamily;
-import org.clusterwright.model.stack.pacemaker.Trait;
 import org.clusterwright.model.stack.pacemaker.Vendor;
 import org.clusterwright.model.text.WordList;
 
@@ -33,9 +33,6 @@ public final class SoftwareSteps {
 	static final String APT_UPDATE = "(tries=0; until said=$(apt-get -qq update 2>&1); do echo \"$said\"; "
 			+ "tries=$((tries + 1)); [ $tries -lt 120 ] && echo \"$said\" | grep -q lists/lock || exit 1; sleep 5; "
 			+ "done)";
-	/** On older EL9, a package can pull in an OpenSSL with which the installed sshd refuses every login. */
-	private static final String KEEP_SSHD = "if sshd -t 2>&1 | grep 'OpenSSL version mismatch'; "
-			+ "then dnf -y upgrade openssh-server; fi";
 	static final String UNATTENDED_APT = "DEBIAN_FRONTEND=noninteractive NEEDRESTART_SUSPEND=1 apt-get -qy "
 			+ "-o DPkg::Lock::Timeout=600 -o Dpkg::Options::=--force-confold";
 
@@ -47,17 +44,6 @@ public final class SoftwareSteps {
 		this.cluster = cluster;
 		this.distribution = distribution;
 		this.steps = steps;
-	}
-
-	/** The step "packages" for a node that may be running: it takes only these, asks nothing and starts nothing. */
-	public static List<String> installUnattended(Distribution distribution, List<String> packages) {
-		return switch (distribution.family()) {
-			case EL -> List.of(LOGIN_LOCALE, "dnf -y install " + words(packages), KEEP_SSHD);
-			case DEBIAN -> List.of(APT_UPDATE, LOGIN_LOCALE,
-					"([ -e " + POLICY + " ] || { trap 'rm -f " + POLICY + "' EXIT; "
-					+ "printf '#!/bin/sh\\nexit 101\\n' > " + POLICY + "; chmod 755 " + POLICY + "; }; "
-					+ aptInstall(UNATTENDED_APT, distribution, packages) + ")");
-		};
 	}
 
 	/**
@@ -78,15 +64,10 @@ public final class SoftwareSteps {
 		};
 	}
 
-	/** Servers and libvirt need what they recommend, so only the cluster's own packages go without. */
-	private static String aptInstall(String apt, Distribution distribution, List<String> packages) {
-		String all = apt + " install " + words(packages);
-		if (!distribution.has(Trait.RECOMMENDS_ALL_FENCE_AGENTS) || !packages.contains("pacemaker")) {
-			return all;
-		}
-		List<String> first = packages.stream().filter(List.of("pacemaker", "pcs", "crmsh")::contains).toList();
-		// Some resource agents run xmllint or netstat, which their package only recommends.
-		return apt + " install --no-install-recommends " + words(first) + " libxml2-utils net-tools && " + all;
+	private String aptInstall(List<String> packages) {
+		List<String> first = PackageStep.withoutRecommended(distribution);
+		return (first.isEmpty() ? "" : "apt install --no-install-recommends " + words(first) + " && ") + "apt install "
+				+ words(packages);
 	}
 
 	/** The command that enables add-ons of RHEL. */
@@ -96,21 +77,21 @@ public final class SoftwareSteps {
 				.collect(Collectors.joining());
 	}
 
-	private static String words(List<String> names) {
+	static String words(List<String> names) {
 		return names.stream().map(ShellWords::quote).collect(Collectors.joining(" "));
 	}
 
 	void add() {
 		List<String> required = cluster.packages().stream().map(RequiredPackage::name).toList();
 		String names = words(required);
-		BuildStep packages = new BuildStep("packages", Phase.PACKAGES, Handling.RUN, cluster.nodes(), SECTION);
+		BuildStep packages = new BuildStep(PackageStep.ID, Phase.PACKAGES, Handling.RUN, cluster.nodes(), SECTION);
 		if (distribution.family() == PackageFamily.EL) {
 			addElRepositories();
 			steps.add(packages.withCommands("dnf install " + names)
 					.withTest("rpm --quiet -q --whatprovides " + names + " || exit 1"));
 		} else {
 			addDebianRepositories();
-			steps.add(packages.withCommands("apt update && " + aptInstall("apt", distribution, required))
+			steps.add(packages.withCommands("apt update && " + aptInstall(required))
 					.withTest("! dpkg-query -W -f '${db:Status-Status}\\n' " + names + " 2>&1 | grep -vx installed"));
 		}
 		addModules();

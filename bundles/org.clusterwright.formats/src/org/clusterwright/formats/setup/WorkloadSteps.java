@@ -27,6 +27,8 @@ import org.clusterwright.model.stack.pacemaker.Trait;
 public final class WorkloadSteps {
 	// The IDs of the steps that the runbook prints among other text.
 	public static final String HAPROXY_PORTS = "selinux-haproxy";
+	/** With a number after it. */
+	public static final String IMAGE = "image-";
 	public static final String PGSQL_AGENT = "pgsql-agent";
 
 	public static final String HAPROXY_CFG = "/etc/haproxy/haproxy.cfg";
@@ -122,7 +124,7 @@ public final class WorkloadSteps {
 			boolean pulls = pulled.contains(key.getLast());
 			String image = " -- " + ShellWords.quote(key.getLast());
 			String test = key.getFirst() + " image inspect --format '{{.Id}}'" + image;
-			steps.add(new BuildStep("image-" + ++number, Phase.SYSTEM, pulls ? Handling.RUN : Handling.CHECK,
+			steps.add(new BuildStep(IMAGE + ++number, Phase.SYSTEM, pulls ? Handling.RUN : Handling.CHECK,
 					List.copyOf(images.get(key)), "Container images")
 					.withText((key.getFirst().equals("podman") ? "Unless the resource has a `monitor_cmd`, the image "
 							+ "must contain `/bin/true`; the agent can neither watch nor stop it otherwise. " : "")

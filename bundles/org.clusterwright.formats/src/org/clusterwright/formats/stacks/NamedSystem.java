@@ -2,12 +2,13 @@ package org.clusterwright.formats.stacks;
 
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
+
 import org.clusterwright.formats.imports.FoundFile;
 import org.clusterwright.formats.osrelease.OsRelease;
+import org.clusterwright.formats.setup.DebianSuites;
 import org.clusterwright.model.stack.pacemaker.Distribution;
 import org.clusterwright.model.stack.pacemaker.Vendor;
 
@@ -23,7 +24,6 @@ record NamedSystem(FoundFile file, Vendor vendor, Optional<String> release) {
 	private static final Pattern RED_HAT = Pattern.compile("rhel|red ?hat|fedora|centos|alma|rocky");
 	private static final Pattern RELEASE = Pattern.compile("\\A\\D{0,80}([0-9]{1,2})(?![0-9])(\\.[0-9]{1,2})?");
 	/** lsb_release prints no number for a release that is still being tested. */
-	private static final Map<String, String> CODE_NAMES = Map.of("bookworm", "12", "trixie", "13", "noble", "24.04");
 
 	static Optional<NamedSystem> in(List<FoundFile> files) {
 		return FILES.stream().flatMap(path -> files.stream().filter(file -> file.path().equals(path)))
@@ -62,7 +62,8 @@ record NamedSystem(FoundFile file, Vendor vendor, Optional<String> release) {
 		return RELEASE.matcher(version).results()
 				.map(match -> match.group(1) + (vendor == Vendor.UBUNTU ? Objects.toString(match.group(2), "") : ""))
 				.findFirst()
-				.or(() -> CODE_NAMES.keySet().stream().filter(version::contains).map(CODE_NAMES::get).findFirst());
+				.or(() -> DebianSuites.RELEASES.keySet().stream().filter(version::contains)
+						.map(DebianSuites.RELEASES::get).findFirst());
 	}
 
 	/** The vendor's newest release that is not newer than the named one, or else its oldest. */

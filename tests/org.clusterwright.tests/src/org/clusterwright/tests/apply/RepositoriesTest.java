@@ -17,7 +17,7 @@ import org.clusterwright.apply.step.ChangePlan;
 import org.clusterwright.apply.step.Commands;
 import org.clusterwright.apply.step.Step;
 import org.clusterwright.apply.step.StepKind;
-import org.clusterwright.formats.setup.SoftwareSteps;
+import org.clusterwright.formats.setup.PackageStep;
 import org.clusterwright.model.effective.RequiredPackage;
 import org.clusterwright.model.stack.pacemaker.Distribution;
 import org.clusterwright.tests.StartsPrograms;
@@ -110,7 +110,7 @@ class RepositoriesTest {
 		offer(node, names(node.design()).stream());
 		assertEquals(List.of(), node.plan(Skip.SYSTEM).obstacles());
 
-		node.run(SoftwareSteps.installUnattended(Distribution.DEBIAN13, List.of("pcs")).getFirst()).assertOk();
+		node.run(PackageStep.functions(Distribution.DEBIAN13) + "refresh_lists").assertOk();
 		offer(node, names(node.design()).stream().filter(name -> !name.equals("pcs")));
 		String refusal = String.join("\n", obstacles(() -> node.plan(Skip.SYSTEM)));
 		assertTrue(refusal.startsWith("On node1 and node2, no enabled repository has pcs."), refusal);

@@ -16,6 +16,7 @@ import org.clusterwright.apply.nodes.Scripts;
 import org.clusterwright.apply.state.NodeStorage;
 import org.clusterwright.apply.storage.StorageSteps;
 import org.clusterwright.formats.setup.CopyFilesStep;
+import org.clusterwright.formats.setup.PackageStep;
 import org.clusterwright.formats.setup.SoftwareSteps;
 import org.clusterwright.model.stack.pacemaker.Distribution;
 import org.clusterwright.tests.StagedNode;
@@ -72,7 +73,7 @@ class StorageCommandsTest {
 	void packagesAreInstalledInTheLocaleOfTheLogin() {
 		node.with("LC_ALL", "C").with("LANG", "").program("dnf", "locale charmap");
 		for (List<String> commands : List.of(SoftwareSteps.updateUnattended(Distribution.EL9),
-				SoftwareSteps.installUnattended(Distribution.EL9, List.of("any")))) {
+				List.of(PackageStep.functions(Distribution.EL9), "install_packages any"))) {
 			assertEquals("UTF-8\n", run(String.join("\n", commands)).output());
 		}
 	}
@@ -153,7 +154,7 @@ class StorageCommandsTest {
 	@Test
 	void sshdIsUpgradedIfAPackageHasBrokenIt() {
 		node.program("dnf", "echo \"$@\"").program("sshd", "echo OpenSSL version mismatch. >&2; exit 255");
-		assertHas(run(String.join("\n", SoftwareSteps.installUnattended(Distribution.EL9, List.of("any")))).output(),
+		assertHas(run(PackageStep.functions(Distribution.EL9) + "install_packages any").output(),
 				"upgrade openssh-server");
 	}
 

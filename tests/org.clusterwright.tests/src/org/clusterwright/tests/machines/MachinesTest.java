@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
-import org.clusterwright.formats.setup.SoftwareSteps;
+import org.clusterwright.formats.setup.PackageStep;
 import org.clusterwright.formats.stacks.NativeFormats;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.stack.pacemaker.Distribution;
@@ -85,8 +85,10 @@ class MachinesTest {
 	@ParameterizedTest
 	@CsvSource({ "DEBIAN13, pacemaker, true", "DEBIAN13, chrony, false", "DEBIAN12, pacemaker, false" })
 	void pacemakerDoesNotBringEveryFenceAgent(Distribution distribution, String missing, boolean isFirst) {
-		String command = SoftwareSteps.installUnattended(distribution, List.of(missing, "virtinst")).getLast();
-		assertEquals(isFirst, command.contains("--no-install-recommends " + missing + " libxml2-utils"), command);
+		String functions = PackageStep.functions(distribution).replace("/usr/sbin/", directory + "/");
+		String command = Tool.run(directory, "sh", "-c", functions + "apt_install() { echo apt install \"$@\"; }\n"
+				+ "install_packages " + missing + " virtinst").assertOk().output();
+		assertEquals(isFirst, command.contains("--no-install-recommends pacemaker pcs crmsh libxml2-utils"), command);
 		assertTrue(command.contains(" install " + missing + " virtinst"), command);
 	}
 

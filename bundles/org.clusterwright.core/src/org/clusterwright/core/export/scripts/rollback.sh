@@ -40,6 +40,7 @@ while [ $# -gt 0 ]; do
 	esac
 	shift
 done
+[ -n "$list" ] || [ ! -f "$here/back/MANIFEST" ] || warn "this restores only files. To undo the whole change, follow \"Going back\" in change.md"
 
 work=
 trap unlock EXIT

@@ -1,13 +1,16 @@
 package org.clusterwright.core.runbook.pacemaker;
 
 import java.util.List;
+
 import org.clusterwright.core.document.DocumentBuilder;
 import org.clusterwright.core.document.RichText;
+import org.clusterwright.core.packing.Shipment;
 import org.clusterwright.core.runbook.RunbookCluster;
 import org.clusterwright.formats.setup.BuildStep;
 import org.clusterwright.formats.setup.BuildStep.Handling;
 import org.clusterwright.formats.setup.BuildStep.Phase;
 import org.clusterwright.formats.setup.BuildSteps;
+import org.clusterwright.formats.setup.WorkloadSteps;
 
 /** Prints build steps in the runbook. */
 record BuildStepText(RunbookCluster site, DocumentBuilder out) {
@@ -33,6 +36,11 @@ record BuildStepText(RunbookCluster site, DocumentBuilder out) {
 	}
 
 	void write(BuildStep step) {
+		if (step.id().startsWith(WorkloadSteps.IMAGE) && site.shipment().filter(Shipment::hasSupplies).isPresent()) {
+			out.text("`supply.sh` has loaded the bundle's images. This makes sure that the node has this one:");
+			out.run(site.on(step.nodes()), step.call() + " && echo ok");
+			return;
+		}
 		if (!step.text().isEmpty()) {
 			out.text(step.text());
 		}

@@ -19,6 +19,7 @@ import org.clusterwright.core.runbook.SharedDisks;
 import org.clusterwright.core.runbook.Software;
 import org.clusterwright.formats.Procedure;
 import org.clusterwright.formats.setup.BuildStep;
+import org.clusterwright.formats.setup.PackageStep;
 import org.clusterwright.model.config.CibView;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.Quorum;
@@ -39,6 +40,10 @@ record ClusterBuild(RunbookCluster site, DocumentBuilder out, SystemdLinux syste
 	void software() {
 		out.chapter(Software.TITLE);
 		Software.system(site, out);
+		if (site.isOffline()) {
+			BundleChapter.unpack(site, out);
+			site.packing().check(out, site.onAll());
+		}
 		Software.packages(site, out);
 		if (site.cluster().packages().stream().anyMatch(p -> p.name().matches("kmod-drbd.*|drbd-dkms"))) {
 			out.text("The DRBD module is built for the current kernel, so update and reboot first. "
@@ -47,9 +52,13 @@ record ClusterBuild(RunbookCluster site, DocumentBuilder out, SystemdLinux syste
 					system.update().replace("\n", " && ") + " && reboot");
 		}
 		BuildStepText steps = new BuildStepText(site, out);
-		steps.write(BuildStep.Phase.REPOSITORIES);
-		steps.write(BuildStep.Phase.PACKAGES);
-		system.installOffline(site, out);
+		if (site.isOffline()) {
+			out.text("This takes them from the bundle, and needs no repository:").run(site.onAll(), PackageStep.CALL);
+		} else {
+			steps.write(BuildStep.Phase.REPOSITORIES);
+			steps.write(BuildStep.Phase.PACKAGES);
+			out.text("**Without Internet:** export the bundles with the packages. Their runbook then installs those.");
+		}
 		unpackagedAgents();
 		if (KernelModules.optional(site.cluster()).isEmpty()) {
 			drbdVersion();
@@ -192,7 +201,7 @@ record ClusterBuild(RunbookCluster site, DocumentBuilder out, SystemdLinux syste
 				+ (BundleChapter.secretNames(site).isEmpty() ? "" : " The script asks for the passwords and never puts them on a command line."));
 		out.run("Once, on " + code(site.first()) + ":",
 				"sh steps/" + Procedure.LOAD_CIB + " fencing && crm_resource --wait && pcs stonith status");
-		if (!BundleChapter.secretNames(site).isEmpty()) {
+		if (!BundleChapter.secretNames(site).isEmpty() && !site.packing().pipesSecrets()) {
 			out.text("If the bundle has sealed secrets, pipe them in instead: `gpg -d secrets.gpg | sh steps/" + Procedure.LOAD_CIB + " fencing`.");
 		}
 		out.check(List.of(), "every fence device is `Started`");

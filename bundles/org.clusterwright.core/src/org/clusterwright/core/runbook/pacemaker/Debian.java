@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.Optional;
 
 import org.clusterwright.core.document.DocumentBuilder;
-import org.clusterwright.core.runbook.BundleChapter;
 import org.clusterwright.core.runbook.RunbookCluster;
 import org.clusterwright.formats.setup.BuildSteps;
 import org.clusterwright.formats.setup.WorkloadSteps;
@@ -34,12 +33,6 @@ final class Debian implements SystemdLinux {
 	@Override
 	public String enableMultipath() {
 		return WorkloadSteps.enableMultipath(release);
-	}
-
-	@Override
-	public void installOffline(RunbookCluster site, DocumentBuilder out) {
-		out.text("**Without Internet:** if you exported the bundle with your .deb files, unpack and check it as in [[" + BundleChapter.TITLE + "]], then:");
-		out.run("Only without Internet, on " + site.all() + ":", "sh verify.sh --bundle && apt install ./packages/*.deb");
 	}
 
 	@Override

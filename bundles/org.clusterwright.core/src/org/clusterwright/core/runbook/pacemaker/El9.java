@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.Optional;
 
 import org.clusterwright.core.document.DocumentBuilder;
-import org.clusterwright.core.runbook.BundleChapter;
 import org.clusterwright.core.runbook.RunbookCluster;
 import org.clusterwright.formats.ShellWords;
 import org.clusterwright.formats.setup.SoftwareSteps;
@@ -34,13 +33,6 @@ final class El9 implements SystemdLinux {
 	@Override
 	public String enableMultipath() {
 		return WorkloadSteps.enableMultipath(release);
-	}
-
-	@Override
-	public void installOffline(RunbookCluster site, DocumentBuilder out) {
-		out.text("**Without Internet:** if you exported the bundle with your RPM files, unpack and check it as in [[" + BundleChapter.TITLE + "]], then:");
-		out.run("Only without Internet, on " + site.all() + ":",
-				"sh verify.sh --bundle && dnf --disablerepo='*' install ./packages/*.rpm");
 	}
 
 	@Override

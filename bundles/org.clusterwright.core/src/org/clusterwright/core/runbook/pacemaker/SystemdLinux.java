@@ -13,9 +13,6 @@ interface SystemdLinux extends OperatingSystem {
 	/** initdb would take both from the caller's locale. Every node must have the locale, and has this one. */
 	String INITDB = "initdb --encoding=UTF8 --locale=C.UTF-8 --auth-local=peer --auth-host=scram-sha-256 -D ";
 
-	/** Writes how to install the packages that a bundle brings. */
-	void installOffline(RunbookCluster site, DocumentBuilder out);
-
 	/** Writes what else the distribution needs before the cluster starts. */
 	void prepare(RunbookCluster site, DocumentBuilder out);
 

@@ -126,8 +126,10 @@ examine_bundle() (
 		&& awk "$manifest_program" pass=1 SHA256SUMS pass=2 MANIFEST \
 		&& say whole
 )
+# include leftovers
 require_bundle() {
 	problems=$(examine_bundle | sort)
+	if set_leftovers_aside "$problems" && [ "$problems" != whole ]; then problems=$(examine_bundle | sort); fi
 	[ "$problems" != whole ] || return 0
 	say "${problems:-the check itself failed}" >&2
 	die "the bundle is damaged or incomplete; copy it again. Nothing was changed"

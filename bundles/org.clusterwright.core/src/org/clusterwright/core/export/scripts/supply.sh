@@ -1,0 +1,60 @@
+#!/bin/sh
+# Loads the bundle's container images, and copies its installation media and your own files to their paths.
+# shellcheck disable=SC2015,SC2154,SC2317 # A && B || die is intended; the rest is in the included part
+set -u
+# include common
+
+help() {
+	cat <<END
+usage: $program [--from DIR]
+
+Loads the images in images/, and copies the files in supplied/ to their paths. Run it after the packages are installed.
+It replaces no image and no file. A file for a file system that is not mounted is left for a later run.
+  --from DIR   take them from this directory instead of the bundle
+Exit codes: 0 done or nothing to do; 1 failed; 2 usage error.
+END
+}
+from=$here
+case ${1-} in
+'') ;;
+-h | --help) help; exit 0 ;;
+--from) [ $# = 2 ] || usage "--from needs a directory"; from=$2 ;;
+*) usage "unknown argument $1" ;;
+esac
+sh "$here/verify.sh" --bundle > /dev/null || exit
+[ "$user" = 0 ] || die "run this as root"
+umask 022
+
+has_image() { "$2" image inspect -- "$1" > /dev/null 2>&1; }
+load_image() { # name, engine, file
+	! has_image "$1" "$2" || { say "The image $1 is there already, and stays."; return; }
+	command -v "$2" > /dev/null || die "$2 is not installed; install the packages first"
+	"$2" load -i "$3" || die "$2 cannot load $3. Is the disk full, or its daemon stopped?"
+	# podman saves an image that has no registry as localhost/NAME, which docker takes literally.
+	has_image "$1" "$2" || "$2" tag "localhost/$1" "$1" || die "$3 does not hold the image $1"
+}
+
+copy_file() { # path, its mount point or -, file
+	if [ "$2" != - ] && ! mounted "$2"; then
+		say "Left for later: $1. Run this again on a node where $2 is mounted."
+	elif [ -e "$1" ] || [ -h "$1" ]; then
+		say "$1 is there already, and stays."
+	else
+		mkdir -p "${1%/*}/" && part=$(mktemp -d "${1%/*}/.supply.XXXXXX") || die "cannot write to ${1%/*}/"
+		cp -R --preserve=mode "$3" "$part/new" && sync && mv -nT "$part/new" "$1" || die "cannot write $1"
+		rm -rf "$part"
+		! command -v restorecon > /dev/null || restorecon -R "$1"
+		say "Copied $1"
+	fi
+}
+
+part=
+trap '[ -z "$part" ] || rm -rf "$part"' EXIT
+trap 'exit 1' HUP INT TERM
+while IFS=$tab read -r kind name detail file _ <&3; do
+	[ -e "$from/$file" ] || continue
+	case $kind in
+	image) load_image "$name" "$detail" "$from/$file" ;;
+	medium | file) copy_file "$name" "$detail" "$from/$file" ;;
+	esac
+done 3< "$here/PACKING"

@@ -1,0 +1,16 @@
+package org.clusterwright.core.packing;
+
+import java.util.function.Function;
+
+import org.clusterwright.core.document.Document;
+
+/**
+ * A change that bundles carry.
+ *
+ * @param earlier   what its way back installs
+ * @param procedure writes its document for what the bundles carry
+ */
+public record BundledChange(EarlierVersion earlier, Function<PackingText, Document> procedure) {
+	/** The directory of a bundle that has the earlier files and scripts. */
+	public static final String BACK = "back";
+}

@@ -1,0 +1,79 @@
+package org.clusterwright.core.packing;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+
+import org.clusterwright.core.bundle.BundleEntry;
+import org.clusterwright.remote.local.LocalFiles;
+
+/**
+ * What a folder of packages, images and files holds for a packing list. All paths are those in a bundle.
+ *
+ * @param packages the files of each package, by its name
+ * @param resolved the packages that were collected with their dependencies
+ * @param sums     the SHA-256 of each file as it was collected
+ * @param leftOut  the packages that no node can take, each with the reason
+ */
+public record Cargo(SortedMap<String, Path> files, Map<String, List<String>> packages, Set<String> resolved,
+		Map<String, String> sums, List<String> leftOut) {
+	public static final String PACKAGES = "packages/";
+	/** After the name of a 32-bit package, which travels along but meets no need. */
+	public static final String FOREIGN = ":i386";
+
+	/** The files that were collected, and are gone. */
+	public List<String> lost() {
+		return sums.keySet().stream().filter(path -> path.startsWith(PACKAGES) && !files.containsKey(path)).sorted()
+				.toList();
+	}
+
+	public boolean hasPackages() {
+		return !packages.isEmpty();
+	}
+
+	public boolean has(PackingItem item) {
+		if (!item.isPackage()) {
+			return !pathsOf(item).isEmpty();
+		}
+		// Another package may provide the name.
+		return packages.containsKey(item.name()) || resolved.contains(item.name()) && lost().isEmpty();
+	}
+
+	/** An image or a file has one. A directory has those below it. */
+	public List<String> pathsOf(PackingItem item) {
+		return item.file().stream().flatMap(file -> files.subMap(file, file + Character.MAX_VALUE).keySet().stream()
+				.filter(path -> path.equals(file) || path.startsWith(file + "/"))).toList();
+	}
+
+	/**
+	 * Reads every file.
+	 *
+	 * @throws IOException if one is not as it was collected
+	 */
+	public List<BundleEntry> entries() throws IOException {
+		try {
+			return List.copyOf(files.keySet()).parallelStream().map(this::entry).toList();
+		} catch (UncheckedIOException e) {
+			throw e.getCause();
+		}
+	}
+
+	private BundleEntry entry(String path) {
+		Path file = files.get(path);
+		try {
+			// The user's own file may be a program, or a private key.
+			int mode = path.startsWith("supplied/") ? LocalFiles.of(file).facts(file.toRealPath()).mode() & 0755 : 0644;
+			BundleEntry entry = BundleEntry.of(path, mode, file);
+			if (!sums.getOrDefault(path, entry.sha256()).equals(entry.sha256())) {
+				throw new IOException(file + " has changed since it was collected; collect again");
+			}
+			return entry;
+		} catch (IOException e) {
+			throw new UncheckedIOException(e);
+		}
+	}
+}

@@ -1,0 +1,87 @@
+# shellcheck shell=sh disable=SC2154
+# Downloads go to $work, which an interruption leaves for the next run. The folder itself changes only at the end.
+usage="usage: sh ${0##*/} DIRECTORY [FILE WITH REPOSITORIES...]"
+say() { printf '%s\n' "$*"; }
+die() { say "collect: $*" >&2; exit 1; }
+require() { command -v "$1" > /dev/null || die "$1 is not installed on this machine; $2"; }
+write_file() { mkdir -p "$work${1%/*}" && cat > "$work$1"; } # its path on a node
+
+collect_image() { # name, where it is pulled from, file
+	require podman "it fetches the container images"
+	say "Collecting the image $1"
+	rm -f "$work/image.tar"
+	case $2 in
+	*@*) say "An archive cannot keep a digest. Name the image by a tag." >&2; return 1 ;;
+	localhost/*) save_own_image "$2" || return ;;
+	*)
+		# A store of its own keeps this machine's images out of the bundle, and as they are.
+		if own_podman pull --arch amd64 -- "$2"; then
+			own_podman save -o "$work/image.tar" -- "$2" || return
+		else
+			say "Looking for an image that was built on this machine."
+			save_own_image "localhost/$1" || return
+		fi
+		;;
+	esac
+	mkdir -p "$work/new/images" && mv "$work/image.tar" "$work/new/$3"
+}
+own_podman() { podman --root "$work/store" --runroot "$run" --storage-driver vfs "$@"; }
+save_own_image() {
+	architecture=$(podman image inspect --format '{{.Architecture}}' -- "$1") || return
+	[ "$architecture" = amd64 ] || { say "$1 is for $architecture, and the nodes are amd64." >&2; return 1; }
+	podman save -o "$work/image.tar" -- "$1"
+}
+image() { # as collect_image
+	if [ -f "$folder/$3" ] && ! grep -qxF "$3" "$work/before"; then
+		say "Keeping your own $3"
+	elif ! (collect_image "$@"); then
+		failed="$failed $1"
+		# The copy of the last run may be the only one left.
+		awk -F '\t' -v file="$3" '$3 == file' "$folder/COLLECTED" >> "$work/kept" 2> /dev/null || :
+	fi
+}
+
+# Only files of an earlier collection are removed. The record comes first, so that export misses what has not arrived.
+publish() {
+	{
+		printf 'clusterwright-collected\t1\nstack\t%s\n' "$stack"
+		for name in $packages; do printf 'resolved\t%s\n' "$name"; done
+		(cd "$work/new" && find . -type f -exec sha256sum {} +) | sort -k 2 | sed 's/^/file\t/; s,  \./,\t,'
+		cat "$work/kept"
+	} > "$work/COLLECTED"
+	cut -f 3 "$work/COLLECTED" > "$work/now"
+	grep -vxFf "$work/now" "$work/before" | while IFS= read -r file; do rm -f "$folder/$file"; done
+	mv "$work/COLLECTED" "$folder/COLLECTED"
+	(cd "$work/new" && find . -type f) | while IFS= read -r file; do
+		mkdir -p "$folder/${file%/*}"
+		rm -f "$folder/$file"
+		mv "$work/new/$file" "$folder/$file"
+	done
+}
+
+[ $# -gt 0 ] || { say "$usage" >&2; exit 2; }
+mkdir -p -- "$1"
+folder=$(cd -- "$1" && pwd)
+shift
+run=$(mktemp -d /tmp/collect.XXXXXX)
+trap 'rm -rf "$run"' EXIT
+trap 'die "interrupted; run it again to go on"' HUP INT TERM
+exec 9< "$folder"
+flock -n 9 || die "another collection into $folder is running"
+work=$folder/.collecting
+rm -rf "$work/new" "$work/etc"
+mkdir -p "$work/new" "$work/etc"
+: > "$work/kept"
+awk -F '\t' '$1 == "file" && $3 !~ /(^|\/)\.\.\// { print $3 }' "$folder/COLLECTED" > "$work/before" 2> /dev/null || :
+if [ -n "$packages" ]; then
+	# The package managers' settings cannot hold every path, so they get a plain one.
+	chmod 755 "$run"
+	ln -s "$work" "$run/work"
+	(work=$run/work; write_repositories; collect_packages "$@")
+fi
+failed=
+collect_images
+publish
+[ -z "$failed" ] || die "could not collect:$failed. Everything else is in $folder"
+[ ! -d "$work/store" ] || own_podman rmi --all --force > /dev/null
+rm -rf "$work"
