@@ -25,6 +25,8 @@ cli_run() {
   cli_record=
   [ "$1" != status ] || [ -z "$cli_archive" ] || cli_use_status_archive
   cli_tune "$1"
+  # Only the optimizing compiler computes SHA-256 with the processor's own instructions.
+  case " $* " in *' --packages '* | *' --packages='*) cli_flags="$cli_flags -XX:TieredStopAtLevel=4 -Xmn32m" ;; esac
   cli_progress=false; if [ -t 2 ]; then cli_progress=true; fi
   if [ -t 1 ]; then cli_flags="$cli_flags -Dclusterwright.screen=true"; fi
   export LC_ALL=C.UTF-8

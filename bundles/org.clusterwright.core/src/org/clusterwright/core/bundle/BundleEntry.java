@@ -7,20 +7,24 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.DigestInputStream;
+import java.security.DigestOutputStream;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.Objects;
+import java.util.zip.CRC32C;
 
 /** A file of a bundle: its path below the top, its POSIX mode, its size in bytes and its SHA-256 in lower case. Owner is root:root always. */
 public record BundleEntry(String path, int mode, long size, String sha256, Content content) {
+	private static final int BUFFER = 60 * 1024;
+
 	/** Where the bytes are: generated ones in memory, the user's packages where the user has them. */
 	public sealed interface Content {
 		record Bytes(byte[] bytes) implements Content {
 		}
 
-		record OnDisk(Path file) implements Content {
+		/** @param crc its CRC32C, which shows a later change at a fraction of the cost of another SHA-256 */
+		record OnDisk(Path file, long crc) implements Content {
 		}
 	}
 
@@ -41,8 +45,23 @@ public record BundleEntry(String path, int mode, long size, String sha256, Conte
 	}
 
 	public static BundleEntry of(String path, int mode, Path file) throws IOException {
+		MessageDigest digest = digest();
 		long size = Files.size(file);
-		return new BundleEntry(path, mode, size, sum(file), new Content.OnDisk(file));
+		long crc = copy(file, new DigestOutputStream(OutputStream.nullOutputStream(), digest));
+		return new BundleEntry(path, mode, size, HexFormat.of().formatHex(digest.digest()), new Content.OnDisk(file, crc));
+	}
+
+	/** Returns the CRC32C of what it has read. */
+	private static long copy(Path file, OutputStream out) throws IOException {
+		CRC32C crc = new CRC32C();
+		byte[] buffer = new byte[BUFFER];
+		try (InputStream in = Files.newInputStream(file)) {
+			for (int count = in.readNBytes(buffer, 0, BUFFER); count > 0; count = in.readNBytes(buffer, 0, BUFFER)) {
+				crc.update(buffer, 0, count);
+				out.write(buffer, 0, count);
+			}
+		}
+		return crc.getValue();
 	}
 
 	/** The same file further down. */
@@ -62,11 +81,7 @@ public record BundleEntry(String path, int mode, long size, String sha256, Conte
 		switch (content) {
 			case Content.Bytes b -> out.write(b.bytes());
 			case Content.OnDisk d -> {
-				MessageDigest digest = digest();
-				try (InputStream in = new DigestInputStream(Files.newInputStream(d.file()), digest)) {
-					in.transferTo(out);
-				}
-				if (!HexFormat.of().formatHex(digest.digest()).equals(sha256)) {
+				if (copy(d.file(), out) != d.crc() || Files.size(d.file()) != size) {
 					throw new IOException(d.file() + " changed while it was being read");
 				}
 			}
@@ -76,9 +91,7 @@ public record BundleEntry(String path, int mode, long size, String sha256, Conte
 	/** The SHA-256 of a file, in lower case. */
 	public static String sum(Path file) throws IOException {
 		MessageDigest digest = digest();
-		try (InputStream in = new DigestInputStream(Files.newInputStream(file), digest)) {
-			in.transferTo(OutputStream.nullOutputStream());
-		}
+		copy(file, new DigestOutputStream(OutputStream.nullOutputStream(), digest));
 		return HexFormat.of().formatHex(digest.digest());
 	}
 

@@ -53,6 +53,29 @@ final class GzipStream extends FilterOutputStream {
 		inserted = length;
 	}
 
+	/** A stream for bytes that are not worth compressing. It must be done with before anything else is written. */
+	OutputStream stored() throws IOException {
+		deflate(buffer, 0, 0, JZlib.Z_FULL_FLUSH);
+		return new OutputStream() {
+			@Override
+			public void write(int b) throws IOException {
+				write(new byte[] {(byte) b}, 0, 1);
+			}
+
+			@Override
+			public void write(byte[] bytes, int offset, int length) throws IOException {
+				sum.update(bytes, offset, length);
+				size += length;
+				// RFC 1951 3.2.4: a block has at most 65,535 bytes, after its length and the complement of that.
+				for (int done = 0; done < length; done += 0xffff) {
+					int count = Math.min(0xffff, length - done);
+					out.write(new byte[] {0, (byte) count, (byte) (count >> 8), (byte) ~count, (byte) (~count >> 8)});
+					out.write(bytes, offset + done, count);
+				}
+			}
+		};
+	}
+
 	@Override
 	public void write(int b) throws IOException {
 		write(new byte[] {(byte) b}, 0, 1);

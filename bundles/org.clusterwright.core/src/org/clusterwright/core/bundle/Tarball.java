@@ -57,7 +57,8 @@ public final class Tarball {
 		if (blocks.isPresent()) {
 			gzip.insert(blocks.get(), entry.size());
 		}
-		entry.writeTo(gzip);
+		// Packages are compressed already, and gigabytes of images would take minutes.
+		entry.writeTo(entry.content() instanceof BundleEntry.Content.OnDisk ? gzip.stored() : gzip);
 		pad(entry.size());
 	}
 
