@@ -130,6 +130,12 @@ public final class Messages extends NLS {
 	public static String export_packages;
 	public static String export_packagesHint;
 	public static String export_packagesTip;
+	public static String export_packingByHand;
+	public static String export_packingCollect;
+	public static String export_packingComplete;
+	public static String export_packingDescription;
+	public static String export_packingReading;
+	public static String export_packingTitle;
 	public static String export_passphrase;
 	public static String export_passphraseAgain;
 	public static String export_passphraseEmpty;

@@ -68,6 +68,7 @@ public final class ExportWizard extends Wizard implements IExportWizard {
 		secrets = new SecretsPage(design.get());
 		addPage(target);
 		addPage(secrets);
+		addPage(new PackingPage(design.get(), target, secrets));
 	}
 
 	@Override

@@ -133,6 +133,10 @@ final class SecretsPage extends WizardPage {
 		return seal.getSelection() ? file.path() : Optional.empty();
 	}
 
+	boolean isSealing() {
+		return seal.getSelection();
+	}
+
 	/**
 	 * What seals the values; absent where they stay out.
 	 *

@@ -35,6 +35,10 @@ final class SignatureFields {
 		passphrase.setEnabled(false);
 	}
 
+	boolean hasKey() {
+		return key.path().isPresent();
+	}
+
 	Optional<String> complaint() {
 		passphrase.setEnabled(!key.text().getText().isBlank());
 		return key.complaintOfFile();

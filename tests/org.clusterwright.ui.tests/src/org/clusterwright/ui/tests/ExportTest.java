@@ -10,8 +10,10 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import org.clusterwright.ui.editor.DesignEditor;
+import java.util.stream.Stream;
+
 import org.clusterwright.ui.design.LastWritten;
+import org.clusterwright.ui.editor.DesignEditor;
 import org.eclipse.core.resources.IFile;
 import org.eclipse.jface.wizard.IWizardPage;
 import org.eclipse.jface.wizard.WizardDialog;
@@ -154,6 +156,12 @@ class ExportTest {
 		Workbench.find(Text.class, "export.passphraseAgain").setText("open sesame");
 		Workbench.settle();
 		Workbench.picture("export-secrets");
+		dialog().showPage(page.getNextPage().getNextPage());
+		Table packing = Workbench.find(Table.class, "export.packing");
+		Workbench.await(() -> packing.getItemCount() > 0, "no packing list");
+		List<String> rows = Stream.of(packing.getItems()).map(row -> row.getText(1) + ": " + row.getText(3)).toList();
+		assertTrue(rows.containsAll(List.of("cman: not included", "gnupg2: not included", "ipmi: included")), rows.toString());
+		Workbench.picture("export-packing");
 		press(button("Finish"));
 		exported();
 		Path home = Files.createDirectory(temp.resolve("gnupg"), PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
