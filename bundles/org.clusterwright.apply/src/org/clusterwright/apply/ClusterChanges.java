@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +21,7 @@ import org.clusterwright.apply.nodes.Refusal;
 import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.nodes.Shells;
 import org.clusterwright.apply.plan.BuildProbe;
+import org.clusterwright.apply.plan.CargoSteps;
 import org.clusterwright.apply.plan.ChangePlanner;
 import org.clusterwright.apply.plan.Membership;
 import org.clusterwright.apply.plan.StackUpgrade;
@@ -45,13 +47,18 @@ import org.clusterwright.apply.step.Review;
 import org.clusterwright.apply.step.StepKind;
 import org.clusterwright.apply.storage.PafPlanner;
 import org.clusterwright.apply.storage.StorageSteps;
+import org.clusterwright.core.export.CargoFolder;
 import org.clusterwright.core.live.DesignNode;
 import org.clusterwright.core.live.Place;
+import org.clusterwright.core.packing.Cargo;
+import org.clusterwright.core.packing.Collector;
+import org.clusterwright.core.packing.PackingList;
 import org.clusterwright.core.practice.PracticeCluster;
 import org.clusterwright.core.write.SecretSource;
 import org.clusterwright.dsl.ide.ClusterLanguage;
 import org.clusterwright.formats.setup.DebianUpgrade;
 import org.clusterwright.model.effective.Secrets;
+import org.clusterwright.model.effective.Stack;
 import org.clusterwright.model.text.WordList;
 
 /** Plans and applies changes to one cluster, over one connection for each node. For one thread at a time. */
@@ -103,6 +110,7 @@ public final class ClusterChanges implements AutoCloseable {
 	private Set<Skip> skipped = Set.of();
 	private List<String> without = List.of();
 	private List<String> leftFiles = List.of();
+	private Optional<Cargo> cargo = Optional.empty();
 	private String copy = "";
 	private boolean plansUpgrade;
 
@@ -134,6 +142,25 @@ public final class ClusterChanges implements AutoCloseable {
 		leftFiles = List.copyOf(paths);
 	}
 
+	/** From now on, the nodes get packages, images and files from this folder. */
+	public void useFolder(Path folder, Design design) throws IOException {
+		Stack stack = design.cluster().stack();
+		if (!Collector.supports(stack.name())) {
+			throw new IOException("apply installs no packages with the stack " + stack.name());
+		}
+		cargo = Optional.of(CargoFolder.read(folder, stack, PackingList.of(design.cluster(), design.plan(), true)));
+	}
+
+	private String buildQuestions(Design design, String node) {
+		Set<Skip> unasked = new HashSet<>(skipped);
+		if (cargo.filter(Cargo::hasPackages).isPresent()) {
+			// The repositories may be out of reach.
+			unasked.add(Skip.PACKAGES);
+		}
+		return BuildProbe.questions(design, node, unasked)
+				+ cargo.map(folder -> CargoSteps.question(design, node, folder)).orElse("");
+	}
+
 	private List<DesignNode> asked(Design design) {
 		return DesignNode.of(design.cluster()).stream().filter(node -> !without.contains(node.name())).toList();
 	}
@@ -160,7 +187,7 @@ public final class ClusterChanges implements AutoCloseable {
 	private Draft.Inputs survey(Design given, SecretSource secrets, boolean isRollback, Optional<Design> known)
 			throws IOException {
 		return survey(given, secrets, isRollback, known, new Survey(shells, place,
-				node -> Survey.onRealNodes(BuildProbe.questions(given, node, skipped) + (plansUpgrade
+				node -> Survey.onRealNodes(buildQuestions(given, node) + (plansUpgrade
 						&& DebianUpgrade.endsAt(given.cluster().stack().name().toString())
 								? StackUpgrade.question() : ""))
 						+ storageQuestions(given, node)).alsoInTerminal());
@@ -253,7 +280,7 @@ public final class ClusterChanges implements AutoCloseable {
 	}
 
 	private Proposal plan(Draft.Inputs surveyed, int rollback) throws IOException {
-		Draft.Inputs inputs = surveyed.leavingFiles(leftFiles);
+		Draft.Inputs inputs = surveyed.leavingFiles(leftFiles).with(cargo);
 		return new Proposal(UUID.randomUUID().toString(), inputs, ChangePlanner.plan(inputs, Optional.of(shells)),
 				rollback, copy);
 	}

@@ -47,6 +47,7 @@ final class Session {
 			  --skip LIST    neither check nor change these, separated by commas: macs, packages, storage, system, dns,
 			                 readiness
 			  --leave-files LIST  let services go on without the files at these paths, when their storage changes
+			  --packages DIR  take packages, images and files from this folder, which collect has filled
 			  --secrets F    new values for secrets, as NAME=VALUE lines (mode 0600); also CLUSTERWRIGHT_SECRET_NAME.
 			                 The others stay as the cluster has them.
 			""";
@@ -84,6 +85,9 @@ final class Session {
 		changes.skip(skipped(call));
 		changes.leaveOut(without(call));
 		call.value("--leave-files").ifPresent(list -> changes.leaveFiles(List.of(list.split(",(?=/)"))));
+		if (call.value("--packages").isPresent()) {
+			changes.useFolder(Path.of(call.value("--packages").get()), design);
+		}
 		if (call.has(UPGRADE)) {
 			changes.planUpgrades();
 		}

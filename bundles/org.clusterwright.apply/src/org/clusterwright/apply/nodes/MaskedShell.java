@@ -1,6 +1,7 @@
 package org.clusterwright.apply.nodes;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.function.Consumer;
 
@@ -16,6 +17,11 @@ record MaskedShell(NodeShell shell, NodeMask mask) implements NodeShell {
 	@Override
 	public Result readInTerminal(String script, Duration patience) throws IOException {
 		return masked(shell.readInTerminal(script, patience));
+	}
+
+	@Override
+	public void put(Path file, String target) throws IOException {
+		shell.put(file, target);
 	}
 
 	private Result masked(Result result) {

@@ -1,6 +1,7 @@
 package org.clusterwright.apply.nodes;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
@@ -39,6 +40,11 @@ public interface NodeShell extends AutoCloseable {
 	/** For a script that only reads, after {@link TerminalRequired}. Its standard error is lost. */
 	default Result readInTerminal(String script, Duration patience) throws IOException {
 		return run(script, patience, line -> { });
+	}
+
+	/** Writes a file on the node, and creates its directory. The caller checks what has arrived. */
+	default void put(Path file, String target) throws IOException {
+		throw new IOException("this connection cannot copy files");
 	}
 
 	/** Whether a node that says nothing counts as lost within seconds. Otherwise, that takes minutes. */

@@ -2,9 +2,12 @@ package org.clusterwright.apply.nodes;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.InterruptedIOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -91,6 +94,30 @@ public final class SshShell implements NodeShell {
 			String[] parts = result.output().split(ENDED + "\n", 2);
 			return new Result(result.exit(), parts.length > 1 ? parts[1] : "", "");
 		});
+	}
+
+	/** After a script has run, which finds out what sudo wants. A shell would read the file byte by byte. */
+	@Override
+	public void put(Path file, String target) throws IOException {
+		String write = "sh -c 'umask 022; mkdir -p \"${0%/*}\" && exec cat > \"$0\"' " + ShellQuote.single(target);
+		String command = password != null ? WITH_PASSWORD + write
+				: "sh -c " + ShellQuote.single("[ \"$(id -u)\" = 0 ] && exec " + write + "; exec sudo -n " + write);
+		Capture said = new Capture(line -> { });
+		try (InputStream content = Files.newInputStream(file);
+				SshProcess process = connected().run(command, said, said)) {
+			try (OutputStream in = process.input()) {
+				in.write((password == null ? "" : password + "\n").getBytes(StandardCharsets.UTF_8));
+				content.transferTo(in);
+			}
+			if (process.waitFor().orElse(1) != 0) {
+				throw new IOException("the copy did not end");
+			}
+		} catch (InterruptedIOException | InterruptedException e) {
+			throw new InterruptedIOException("cancelled");
+		} catch (IOException e) {
+			throw new IOException(file + " cannot be copied to " + host.name() + ": "
+					+ (said.text().isBlank() ? e.getMessage() : said.text().strip()), e);
+		}
 	}
 
 	private Result asRoot(String script, Channel channel) throws IOException {

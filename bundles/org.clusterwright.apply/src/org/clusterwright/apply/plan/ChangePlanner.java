@@ -116,9 +116,12 @@ public final class ChangePlanner {
 		FileSteps files = new FileSteps(draft);
 		FenceSteps fencing = new FenceSteps(draft, cib);
 		CorosyncSteps corosyncSteps = new CorosyncSteps(draft, corosync);
+		CargoSteps cargo = new CargoSteps(draft);
+		cargo.addUpload();
 		membership.addLeave(forecast);
 		new NodeNaming(draft).addSteps();
 		setup.addPackages();
+		cargo.addSupplies();
 		setup.addNewNodes();
 		setup.addKeys();
 		files.addPlainFiles();

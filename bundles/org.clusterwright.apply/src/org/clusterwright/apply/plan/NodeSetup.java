@@ -22,7 +22,6 @@ import org.clusterwright.apply.step.StepKind;
 import org.clusterwright.formats.Procedure;
 import org.clusterwright.formats.setup.BuildStep;
 import org.clusterwright.formats.setup.BuildSteps;
-import org.clusterwright.formats.setup.PackageStep;
 import org.clusterwright.model.catalog.ManagedPart;
 import org.clusterwright.model.effective.KeyFile;
 import org.clusterwright.model.effective.Packaging;
@@ -69,7 +68,7 @@ final class NodeSetup {
 		StepBuilder step = draft.step(StepKind.PACKAGES, "Install packages").outlastsRollback("the new packages");
 		nodes.forEach((packages, where) -> {
 			step.show("packages on " + WordList.of(where), "", String.join(" ", packages));
-			step.run(Risk.SERVICES.unchecked("installing packages"), where, PackageStep.unattended(packages));
+			step.run(Risk.SERVICES.unchecked("installing packages"), where, CargoSteps.install(draft, packages));
 		});
 		if (draft.cluster().stack().packaging().format() != Packaging.Format.DEB) {
 			step.note("If they bring an OpenSSL that sshd cannot run with, openssh-server is upgraded too.");

@@ -21,6 +21,7 @@ import org.clusterwright.apply.state.ClusterState;
 import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.state.NodeState;
 import org.clusterwright.apply.state.Skip;
+import org.clusterwright.core.packing.Cargo;
 import org.clusterwright.core.write.SecretSource;
 import org.clusterwright.formats.setup.DebianUpgrade;
 import org.clusterwright.model.effective.EffectiveCluster;
@@ -33,12 +34,13 @@ public final class Draft {
 	 * @param isRollback whether the design may be older than the nodes'
 	 * @param isReadBack whether all steps of this change have just run
 	 * @param leftFiles  the paths whose files the services may go on without
+	 * @param cargo      the folder from which the nodes get packages, images and files
 	 */
 	public record Inputs(Design design, Optional<Design> previous, ClusterState state, SecretSource secrets,
-			boolean isOffline, boolean isRollback, boolean isReadBack, List<String> leftFiles) {
+			boolean isOffline, boolean isRollback, boolean isReadBack, List<String> leftFiles, Optional<Cargo> cargo) {
 		public Inputs(Design design, Optional<Design> previous, ClusterState state, SecretSource secrets,
 				boolean isOffline, boolean isRollback) {
-			this(design, previous, state, secrets, isOffline, isRollback, false, List.of());
+			this(design, previous, state, secrets, isOffline, isRollback, false, List.of(), Optional.empty());
 		}
 
 		/** For work that goes by the cluster as it runs, and applies nothing of the design. */
@@ -47,11 +49,15 @@ public final class Draft {
 		}
 
 		public Inputs asReadBack() {
-			return new Inputs(design, previous, state, secrets, isOffline, isRollback, true, leftFiles);
+			return new Inputs(design, previous, state, secrets, isOffline, isRollback, true, leftFiles, cargo);
 		}
 
 		public Inputs leavingFiles(List<String> paths) {
-			return new Inputs(design, previous, state, secrets, isOffline, isRollback, isReadBack, paths);
+			return new Inputs(design, previous, state, secrets, isOffline, isRollback, isReadBack, paths, cargo);
+		}
+
+		public Inputs with(Optional<Cargo> folder) {
+			return new Inputs(design, previous, state, secrets, isOffline, isRollback, isReadBack, leftFiles, folder);
 		}
 	}
 
@@ -101,6 +107,10 @@ public final class Draft {
 	 */
 	public boolean isNewWork(Predicate<Design> lacksIt) {
 		return !inputs.isReadBack() && previous().filter(lacksIt).isPresent();
+	}
+
+	public Optional<Cargo> cargo() {
+		return inputs.cargo();
 	}
 
 	public ClusterState state() {

@@ -36,11 +36,12 @@ public record Cargo(SortedMap<String, Path> files, Map<String, List<String>> pac
 	}
 
 	public boolean has(PackingItem item) {
-		if (!item.isPackage()) {
-			return !pathsOf(item).isEmpty();
-		}
-		// Another package may provide the name.
-		return packages.containsKey(item.name()) || resolved.contains(item.name()) && lost().isEmpty();
+		return item.isPackage() ? hasPackage(item.name()) : !pathsOf(item).isEmpty();
+	}
+
+	/** Another package may provide the name. */
+	public boolean hasPackage(String name) {
+		return packages.containsKey(name) || resolved.contains(name) && lost().isEmpty();
 	}
 
 	/** An image or a file has one. A directory has those below it. */
