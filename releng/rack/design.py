@@ -124,6 +124,8 @@ class Design:
     guests: list[Guest]
     arbiters: list[Device] = field(default_factory=list)
     watchdog_seconds: int = 0
+    # For a site without a repository: the files that each node gets in place of its plain bundle.
+    carried: dict[str, list[Path]] = field(default_factory=dict)
 
     def of_type(self, pattern: str) -> list[Resource]:
         return [resource for resource in self.resources if re.fullmatch(pattern, resource.type)]

@@ -18,6 +18,7 @@ import el_repository
 import first_steps
 import image as images
 import life
+import offline_site
 import repository as repositories
 import verdict
 import workloads
@@ -26,7 +27,7 @@ from changes import Change
 from clock import EMULATED_STRETCH, Clock, has_kvm
 from cluster import Cluster
 from host import Failure, run, say, wait_until
-from rack import Rack
+from rack import CLIENT, Rack
 from report import Report, Result
 from runbook import Administrator, build_sections, is_optional, targets
 from scenarios import SCENARIOS, obstacle
@@ -71,6 +72,9 @@ def parse_arguments() -> argparse.Namespace:
         parser.error(f"there is no scenario {unknown[0]}; there are {', '.join(SCENARIOS)}")
     if "change" in arguments.scenarios and not arguments.change:
         parser.error("the scenario change needs --change FILE")
+    if "offline" in arguments.scenarios and (len(arguments.change) != 1 or len(arguments.scenarios) > 1
+                                             or arguments.by_apply or arguments.stock or arguments.stack):
+        parser.error("the scenario offline runs alone, with one --change FILE, and has its own way to build")
     if missing := [file for file in arguments.drbd_module if not file.is_file()]:
         parser.error(f"{missing[0]} is not a file")
     if arguments.record_answers and arguments.stack:
@@ -95,10 +99,12 @@ def build(rack: Rack, workload: workloads.Workload, snapshots: Snapshots, applie
         rack.install(snapshots.blank)
         if applier.site:
             applier.site.finish_installation(workload.packages())
+        elif rack.design.carried:
+            offline_site.finish_installation(rack)
         rack.save(snapshots.blank)
     snapshots.clear(snapshots.built)
     rack.restore(snapshots.blank)
-    administrator = Administrator(rack, arguments.output / "build")
+    administrator = Administrator(rack, arguments.output / "build", applier.repeat)
     cluster = Cluster(rack)
     try:
         applier.repeat(lambda: workload.provide(cluster), arguments.output / "build")
@@ -234,6 +240,13 @@ def start(arguments: argparse.Namespace, work: Path) -> int:
     if images.is_el(design.stack):
         image = images.build(design.stack, images.EL_PACKAGES)
         repository = el_repository.build(image, arguments.drbd_module)
+    elif "offline" in arguments.scenarios:
+        image = images.build(design.stack, images.STOCK_PACKAGES)
+        repositories.download(image, design.stack, ["--no-install-recommends", *workload.packages()], work / CLIENT)
+        office = offline_site.Office(work / "office")
+        design = office.pack(arguments.design.resolve(), design)
+        changes = [Change(change.file, office.pack(change.file.resolve(), change.design, arguments.design.resolve()))
+                   for change in changes]
     elif arguments.stock:
         image = images.build(design.stack, images.STOCK_PACKAGES)
         repository = repositories.build(image, design.stack, packages + added)

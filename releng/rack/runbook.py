@@ -38,14 +38,22 @@ def targets(step: Step, preferred: str) -> list[str]:
 
 
 class Administrator:
-    def __init__(self, rack: Rack, folder: Path) -> None:
+    def __init__(self, rack: Rack, folder: Path,
+                 repeat: Callable[[Callable[[], None], Path], None] = lambda work, _: work()) -> None:
         self.rack = rack
+        self.folder = folder
+        self.repeat = repeat
         self.terminals: dict[str, Terminal] = {}
         self.transcripts = {name: (folder / f"{name}.terminal").open("w") for name in rack.nodes}
 
+    def carry(self, design: Design) -> None:
+        def copy(name: str) -> None:
+            for file in design.carried.get(name, [design.bundles[name]]):
+                self.rack.consoles[name].run(f"cat > /root/{file.name}", COMMAND_SECONDS, file.read_bytes())
+        in_parallel(copy, design.bundles)
+
     def build(self) -> None:
-        for name, bundle in self.rack.design.bundles.items():
-            self.rack.consoles[name].run(f"cat > /root/{bundle.name}", stdin=bundle.read_bytes())
+        self.carry(self.rack.design)
         for section in build_sections(self.rack.design):
             if section.title == GUESTS_SECTION:
                 guests.put_cdrom_in_place(self.rack)
@@ -62,7 +70,7 @@ class Administrator:
 
             def work(name: str) -> None:
                 for line in step.lines:
-                    self.type(name, line)
+                    self.repeat(lambda: self.type(name, line), self.folder)
                     after_each_line()
             in_parallel(work, targets(step, node))
 

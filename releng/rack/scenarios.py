@@ -6,6 +6,7 @@ from collections.abc import Callable
 import disk_failures
 import jobs
 import life
+import offline
 import predictions
 import readiness
 from design import Nic
@@ -212,7 +213,7 @@ SCENARIOS: dict[str, Callable[[Trial], None]] = {
     "update-killed": jobs.update_killed, "stop-start": jobs.stop_start, "dead-node": jobs.dead_node,
     "new-disk": jobs.new_disk, "survivor": jobs.survivor, "split-brain": jobs.split_brain, "hang-second": hang_second,
     "raid-member": disk_failures.raid_member, "path": disk_failures.path, "new-volume": new_volume,
-    "larger-disk": larger_disk, "life": life.life, "ready": readiness.ready,
+    "larger-disk": larger_disk, "life": life.life, "ready": readiness.ready, "offline": offline.offline,
 }
 
 
@@ -227,6 +228,8 @@ def obstacle(name: str, trial: Trial) -> str:
         return "it needs NFS, MariaDB or PostgreSQL on DRBD"
     if name in ("change", "new-volume", "larger-disk", "life") and not trial.changes:
         return "no changed design was given with --change"
+    if name == "offline" and not design.carried:
+        return "it has a build of its own, and runs only if it is named"
     if name == "life" and (design.stack != "debian12" or not design.of_type("pgsql") or trial.applier.site):
         return "it takes PostgreSQL on Debian 12, and no stock machines"
     if name == "hang-second" and len(design.of_type("IPaddr2")) < 2:

@@ -47,7 +47,7 @@ class Trial:
 
     def run(self, scenario: Callable[["Trial"], None]) -> None:
         self.folder.mkdir(parents=True)
-        self.administrator = Administrator(self.rack, self.folder)
+        self.administrator = Administrator(self.rack, self.folder, self.applier.repeat)
         self.began = self.rack.clock.now()
         try:
             self.attempt(lambda: self.play(scenario))

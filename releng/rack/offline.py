@@ -1,0 +1,57 @@
+"""The second visit to a site without a repository."""
+import shlex
+
+from design import Design
+from jobs import expect
+from rack import CLIENT
+from trial import Trial
+
+GOING_BACK = "Going back"
+# Pacemaker keeps the order of neither resources nor constraints.
+CONFIGURATION = ("(cibadmin --query --scope resources; cibadmin --query --scope constraints) | sort; "
+                 "sha256sum /etc/nftables.conf /etc/hosts /etc/pacemaker/cib.xml; nft --stateless list ruleset")
+FETCH = "import sys, urllib.request; print(urllib.request.urlopen(sys.argv[1], timeout=20).read().decode())"
+
+
+def offline(trial: Trial) -> None:
+    """With bundles alone: the design of --change is carried in, a node hangs, and the change is undone."""
+    rack = trial.rack
+    change = trial.changes[0].design
+    before = [rack.consoles[node].run(CONFIGURATION) for node in rack.nodes]
+    trial.administrator.carry(change)
+    follow(trial, change, is_going_back=False)
+    trial.cluster.await_health()
+    ask_containers(trial, change)
+
+    trial.expect_fencing(trial.active)
+    rack.hang(trial.active)
+    trial.await_fencing(trial.active)
+    trial.await_writes()
+    ask_containers(trial, change)
+    trial.bring_back(trial.active)
+    trial.cluster.await_health()
+
+    follow(trial, change, is_going_back=True)
+    trial.cluster.await_health()
+    for node, earlier in zip(rack.nodes, before):
+        now = rack.consoles[node].run(CONFIGURATION)
+        expect(now == earlier, f"{node} is not as it was: {set(now.splitlines()) ^ set(earlier.splitlines())}")
+        expect(not rack.consoles[node].run("podman ps --quiet").strip(), f"a container still runs on {node}")
+
+
+def follow(trial: Trial, change: Design, is_going_back: bool) -> None:
+    for section in change.runbook:
+        if (section.chapter == GOING_BACK) == is_going_back:
+            trial.administrator.follow(section, trial.other)
+    trial.await_writes()
+
+
+def ask_containers(trial: Trial, change: Design) -> None:
+    """Each serves the name of its image."""
+    for container in change.of_type("podman"):
+        address = next(ip.parameters["ip"] for ip in change.of_type("IPaddr2") if ip.group == container.group)
+        fetch = shlex.join(["python3", "-c", FETCH, f"http://{address}:8080/"])
+        image = container.parameters["image"]
+        trial.rack.clock.wait_until(lambda: image in trial.rack.consoles[CLIENT].attempt(fetch)[1], 300,
+                                    f"{image} answers")
+        trial.rack.note(f"{image} answers the client")
