@@ -140,7 +140,7 @@ final class Export implements Verb {
 				if (seal.isPresent()) {
 					streams.note("the bundles contain secrets, sealed with your passphrase (secrets.gpg; decrypt with gpg -d)");
 				}
-				signer.ifPresent(s -> streams.note("the bundles are signed with the key " + s.fingerprint() + "; check them on the node: gpg --verify SHA256SUMS.asc SHA256SUMS && sha256sum -c --quiet SHA256SUMS && sh verify.sh --bundle"));
+				signer.ifPresent(s -> streams.note("the bundles are signed with the key " + s.fingerprint() + "; check them on the node: gpg --verify SHA256SUMS.asc SHA256SUMS && sha256sum -c --quiet SHA256SUMS && sh verify.sh --bundle (the runbook has the command for a node without gpg)"));
 				yield OK;
 			}
 			case BundleExport.Result.Refused refused -> {

@@ -69,7 +69,7 @@ trap 'die "interrupted; run it again to go on"' HUP INT TERM
 exec 9< "$folder"
 flock -n 9 || die "another collection into $folder is running"
 work=$folder/.collecting
-rm -rf "$work/new" "$work/etc"
+rm -rf "$work/new" "${work:?}/etc"
 mkdir -p "$work/new" "$work/etc"
 : > "$work/kept"
 awk -F '\t' '$1 == "file" && $3 !~ /(^|\/)\.\.\// { print $3 }' "$folder/COLLECTED" > "$work/before" 2> /dev/null || :
@@ -77,7 +77,10 @@ if [ -n "$packages" ]; then
 	# The package managers' settings cannot hold every path, so they get a plain one.
 	chmod 755 "$run"
 	ln -s "$work" "$run/work"
-	(work=$run/work; write_repositories; collect_packages "$@")
+	work=$run/work
+	write_repositories
+	collect_packages "$@"
+	work=$folder/.collecting
 fi
 failed=
 collect_images

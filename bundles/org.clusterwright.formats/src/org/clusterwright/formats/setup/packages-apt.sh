@@ -80,7 +80,7 @@ explain_failure() {
 		! simulate || break
 	done
 	{ grep -vE 'not going to be installed|Recommends: ' "$scratch/reasons" || grep . "$scratch/reasons" ||
-		grep '^E: ' "$scratch/tried" || echo "nothing, but fails"; } | sort -u | sed 's/^/missing: apt says: /'
+		grep '^E: ' "$scratch/tried" || echo "Error"; } | sort -u | sed 's/^/missing: apt says: /'
 }
 
 judge_simulation() {

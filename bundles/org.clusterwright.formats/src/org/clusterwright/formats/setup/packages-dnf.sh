@@ -62,7 +62,7 @@ try_packages() ( # names
 			grep -qxF "$name" "$scratch/unknown" || set -- "$@" "$name"
 		done
 		[ $# = "$count" ] || continue
-		{ grep 'nothing provides' "$scratch/said" || grep '[a-z]' "$scratch/said" || echo "nothing, but fails"; } |
+		{ grep 'nothing provides' "$scratch/said" || grep -vE 'disable plugin|^-*$' "$scratch/said" || echo "Error"; } |
 			sed "s,$pool/,packages/,g; s/^[- ]*/missing: dnf says: /" | awk '!seen[$0]++' >> "$scratch/verdict"
 		break
 	done

@@ -1,11 +1,12 @@
 #!/bin/sh
 # Says whether this bundle has all that this node needs. Changes nothing on the node.
-# shellcheck disable=SC2015,SC2016,SC2154,SC2317 # A && B || die is intended; the rest is in the included parts
+# shellcheck disable=SC2013,SC2015,SC2016,SC2034,SC2154,SC2317 # A && B || die is intended; it uses included parts
 set -u
 # include common
 # include platform
 # include bundle
 # include packages
+# include space
 
 help() {
 	cat <<END
@@ -53,10 +54,11 @@ check_packages() {
 }
 
 check_image() { # name, engine, file
-	if [ -f "$here/$3" ]; then
-		say "ok: the image $1 is in the bundle"
-	elif timeout 60 "$2" image inspect -- "$1" > /dev/null 2>&1; then
+	if timeout 60 "$2" image inspect -- "$1" > /dev/null 2>&1; then
 		say "ok: the image $1 is on this node"
+	elif [ -f "$here/$3" ]; then
+		say "ok: the image $1 is in the bundle"
+		lacks_room "$here/$3" "$(image_store "$2")" | sed 's/^/missing: /'
 	else
 		say "missing: the container image $1 ($why)"
 	fi
@@ -83,6 +85,7 @@ is_packaged() {
 check_file() { # path, its mount point or -, file
 	if [ -f "$here/$3" ] || [ -d "$here/$3" ]; then
 		say "ok: $1 is in the bundle"
+		[ "$2" != - ] || [ -e "$1" ] || lacks_room "$here/$3" "$1" | sed 's/^/missing: /'
 	elif [ "$2" != - ] && ! mounted "$2" && cluster_runs; then
 		say "not checked: $1 ($why); run this check where $2 is mounted"
 	elif is_on_node "$1"; then

@@ -1,8 +1,9 @@
 #!/bin/sh
 # Loads the bundle's container images, and copies its installation media and your own files to their paths.
-# shellcheck disable=SC2015,SC2154,SC2317 # A && B || die is intended; the rest is in the included part
+# shellcheck disable=SC2015,SC2034,SC2154,SC2317 # A && B || die is intended; the rest is in the included part
 set -u
 # include common
+# include space
 
 help() {
 	cat <<END
@@ -29,6 +30,7 @@ has_image() { "$2" image inspect -- "$1" > /dev/null 2>&1; }
 load_image() { # name, engine, file
 	! has_image "$1" "$2" || { say "The image $1 is there already, and stays."; return; }
 	command -v "$2" > /dev/null || die "$2 is not installed; install the packages first"
+	! lack=$(lacks_room "$3" "$(image_store "$2")") || die "the image $1 needs another $lack"
 	"$2" load -i "$3" || die "$2 cannot load $3. Is the disk full, or its daemon stopped?"
 	# podman saves an image that has no registry as localhost/NAME, which docker takes literally.
 	has_image "$1" "$2" || "$2" tag "localhost/$1" "$1" || die "$3 does not hold the image $1"
@@ -40,6 +42,7 @@ copy_file() { # path, its mount point or -, file
 	elif [ -e "$1" ] || [ -h "$1" ]; then
 		say "$1 is there already, and stays."
 	else
+		! lack=$(lacks_room "$3" "$1") || die "$1 needs another $lack"
 		mkdir -p "${1%/*}/" && part=$(mktemp -d "${1%/*}/.supply.XXXXXX") || die "cannot write to ${1%/*}/"
 		cp -R --preserve=mode "$3" "$part/new" && sync && mv -nT "$part/new" "$1" || die "cannot write $1"
 		rm -rf "$part"
