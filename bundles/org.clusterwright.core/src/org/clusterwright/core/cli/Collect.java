@@ -151,7 +151,7 @@ final class Collect implements Verb {
 		if (arguments.has("--json")) {
 			new FindingReport().printJson(streams, json -> writeList(json, shipment));
 		} else {
-			new PackingFiles(cluster, shipment).listText().lines().forEach(streams.out()::line);
+			PackingFiles.listText(shipment).lines().forEach(streams.out()::line);
 		}
 	}
 

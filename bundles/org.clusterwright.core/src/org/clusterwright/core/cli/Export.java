@@ -19,6 +19,7 @@ import org.clusterwright.core.export.SecretSeal;
 import org.clusterwright.core.extension.ChangeProcedure;
 import org.clusterwright.core.files.IoMessages;
 import org.clusterwright.core.packing.BundledChange;
+import org.clusterwright.core.packing.PackingFiles;
 import org.clusterwright.core.packing.Shipment;
 import org.clusterwright.core.plan.Plan;
 import org.clusterwright.core.write.SecretFile;
@@ -75,7 +76,7 @@ final class Export implements Verb {
 				  -o DIR                 output directory; created if necessary
 				  --node N...            export only this node; can be repeated
 				  --format tar.gz|dir|rpm  tar.gz (default), dir for plain directories, rpm for packages that only unpack to /usr/share/clusterwright
-				  --packages DIR         add the packages, images and files in DIR, as collect leaves them; packing.txt lists what is missing
+				  --packages DIR         add the packages, images and files in DIR, as collect leaves them, and show the packing list
 				  --with-secrets         include secret values, encrypted for gpg -d; by default they are left out
 				  --secrets FILE         read the values from NAME=VALUE lines, as for generate
 				  --passphrase-file FILE  read the passphrase from the first line of FILE (owned by you, mode 0600) instead of prompting
@@ -134,6 +135,7 @@ final class Export implements Verb {
 		}
 		return switch (write(signer.map(request::signedBy).orElse(request), change.map(ChangeProcedure::change))) {
 			case BundleExport.Result.Written written -> {
+				written.shipment().filter(s -> s.cargo().isPresent() && !arguments.has(JSON)).ifPresent(s -> PackingFiles.listText(s).lines().forEach(streams.err()::line));
 				written.warnings().forEach(streams::warn);
 				earlier.deleted().forEach(name -> streams.note("deleted " + name + " of the earlier export, which this one does not replace"));
 				print(report, Optional.of(written), arguments, streams);

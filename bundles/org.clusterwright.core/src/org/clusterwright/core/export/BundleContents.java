@@ -81,7 +81,7 @@ final class BundleContents {
 			Shipment whole = change.isEmpty() ? shipment : shipment(request, cluster, PackingList.of(cluster, request.plan(), request.managedOnly()), shipment.cargo());
 			document("runbook", Manuals.runbook(request.plan(), new PackingText(cluster, whole, request.format())));
 			change.ifPresent(c -> document("change", c.procedure().apply(new PackingText(cluster, shipment, request.format()))));
-			documents.add(BundleEntry.of("packing.txt", FILE, packing.listText()));
+			documents.add(BundleEntry.of("packing.txt", FILE, PackingFiles.listText(shipment)));
 			documents.addAll(others.result());
 			int mode = request.holdsPasswords() ? PRIVATE : FILE;
 			documents.add(BundleEntry.of(designName(), mode, LineEnds.plain(ParameterDigests.blanked(cluster.design(), request.design().text()))));

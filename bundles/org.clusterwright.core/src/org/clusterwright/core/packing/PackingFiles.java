@@ -67,7 +67,7 @@ public record PackingFiles(EffectiveCluster cluster, Shipment shipment) {
 	}
 
 	/** The text of packing.txt. */
-	public String listText() {
+	public static String listText(Shipment shipment) {
 		List<List<String>> rows = new ArrayList<>(List.of(PackingText.HEAD));
 		shipment.list().items().forEach(item -> rows.add(shipment.row(item)));
 		return rows.size() == 1 ? "Nothing must be carried but the bundles.\n"

@@ -49,10 +49,9 @@ public record PackingText(EffectiveCluster cluster, Shipment shipment, BundleFor
 		out.items(notes);
 	}
 
-	/** For a build. */
-	public void siteServices(DocumentBuilder out) {
-		SiteServices site = new SiteServices(cluster);
-		site.timeAdvice().ifPresent(advice -> out.note("Without Internet: " + RichText.plain(advice)));
+	public void timeServers(DocumentBuilder out) {
+		new SiteServices(cluster).timeAdvice()
+				.ifPresent(advice -> out.note("Without Internet: " + RichText.plain(advice)));
 	}
 
 	/** Before the installer's network settings are set aside. */
@@ -97,7 +96,8 @@ public record PackingText(EffectiveCluster cluster, Shipment shipment, BundleFor
 	/** @param where the caption of commands for all nodes */
 	public void check(DocumentBuilder out, String where) {
 		out.text("Before anything changes, ask each node whether the bundle has all that it needs. Go on only if "
-				+ "nothing is missing on any of them.");
+				+ "nothing is missing on any of them" + (shipment.lacksPackages()
+						? ", except for packages that they can get from a repository." : "."));
 		out.run(where, "sh check.sh");
 	}
 

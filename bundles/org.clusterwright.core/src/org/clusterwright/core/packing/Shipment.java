@@ -52,6 +52,11 @@ public final class Shipment {
 		return cargo.filter(Cargo::hasPackages).isPresent();
 	}
 
+	/** Whether the nodes must have some packages already, or take them from a repository. */
+	public boolean lacksPackages() {
+		return !list.of(Kind.PACKAGE).stream().allMatch(this::hasDependencies);
+	}
+
 	/** Whether there is work for supply.sh. */
 	public boolean hasSupplies() {
 		return list.items().stream().anyMatch(item -> item.file().isPresent() && includes(item));

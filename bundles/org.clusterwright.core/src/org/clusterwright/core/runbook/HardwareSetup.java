@@ -67,7 +67,7 @@ public final class HardwareSetup {
 		out.items(needs);
 		PackingText packing = site.packing();
 		packing.list(out);
-		packing.siteServices(out);
+		packing.timeServers(out);
 		if (site.nodes().size() > 2) {
 			out.note("Build the cluster from the machines that you have. If one has not arrived, remove it from the design and export again: "
 					+ "the cluster would count its vote and try to fence it at startup. See [[" + Growth.ADD_NODE + "]] for later.");

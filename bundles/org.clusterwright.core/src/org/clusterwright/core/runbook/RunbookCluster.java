@@ -10,7 +10,6 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 import org.clusterwright.core.bundle.BundleFormat;
-import org.clusterwright.core.bundle.RpmArchive;
 import org.clusterwright.core.document.DocumentBuilder;
 import org.clusterwright.core.document.RichText;
 import org.clusterwright.core.packing.Collector;
@@ -21,7 +20,6 @@ import org.clusterwright.core.plan.NodeTree;
 import org.clusterwright.core.plan.Plan;
 import org.clusterwright.formats.NativeFile;
 import org.clusterwright.formats.Passwords;
-import org.clusterwright.formats.ShellWords;
 import org.clusterwright.model.effective.DrbdDialect;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
@@ -59,7 +57,7 @@ public record RunbookCluster(EffectiveCluster cluster, Plan plan, BundleFormat f
 
 	/** Where the node's bundle lies on it, as a shell's word. */
 	public String bundle(EffectiveNode node) {
-		return ShellWords.quote(format == BundleFormat.RPM ? RpmArchive.directory(name(), node.name().value()) : "/root/" + node.name().value());
+		return packing().directory(node.name().value());
 	}
 
 	public String edition() {

@@ -1,5 +1,6 @@
 # shellcheck shell=sh disable=SC2154
-# Installs with apt, from a directory of packages or from the node's repositories. $scratch is a private directory.
+# Installs with apt, from a directory of packages or from the node's repositories. $scratch is a private directory,
+# and $required names the design's packages.
 apt_conf=
 apt_get() { apt-get ${apt_conf:+-c "$apt_conf"} "$@"; }
 is_installed() { [ "$(dpkg-query -W -f '${db:Status-Status}' "$1" 2> /dev/null)" = installed ]; }
@@ -92,6 +93,8 @@ judge_simulation() {
 		if grep -qxF "$(dpkg-query -W -f '${source:Package}' "$name")" "$scratch/families" &&
 			! apt-cache -c "$apt_conf" madison "$name" | grep -q .; then
 			echo "missing: a newer $name, without which apt would remove it; collect again with --also $name"
+		elif echo " $required " | grep -qF " $name "; then
+			echo "missing: a way to keep $name, which the design needs and apt would remove"
 		else
 			echo "note: apt will remove $name"
 		fi

@@ -102,5 +102,9 @@ class OfflinePackagesTest {
 				"Package: libdeep" + old + "Package: tool\nDepends: libdeep (= 0)" + old);
 		site.carry("./a.cluster --packages ./mirror");
 		site.assertOnlySays(1, INSTALL, "missing: a newer tool", "--also tool");
+
+		site.shell("sed -i 's/tool/pcs/; /Source/d' var/lib/dpkg/status; rm mirror/pcs*");
+		site.carry("./a.cluster --packages ./mirror");
+		site.assertOnlySays(1, INSTALL, "missing: a way to keep pcs");
 	}
 }

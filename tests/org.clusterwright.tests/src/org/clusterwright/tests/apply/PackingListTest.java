@@ -118,7 +118,7 @@ class PackingListTest {
 		site.assertOnlySays(1, "sh verify.sh --bundle", "steps/added.sh is not part of the bundle");
 		site.shell("rm n1/steps/added.sh; ! ls n1.earlier");
 		site.assertOnlySays(0, "sh verify.sh --bundle", "of an earlier bundle");
-		site.shell("ls n1/mine.cluster; cd n1.earlier; ls secrets.gpg change.md b.cluster " + IMAGE);
+		site.shell("ls n1/mine.cluster; [ ! -e n1/supplied ]; cd n1.earlier; ls secrets.gpg change.md b.cluster");
 	}
 
 	@ParameterizedTest

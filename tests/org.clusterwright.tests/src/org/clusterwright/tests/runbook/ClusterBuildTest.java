@@ -10,6 +10,9 @@ import java.util.Optional;
 
 import org.clusterwright.formats.stacks.NativeFormats;
 import org.clusterwright.model.effective.EffectiveCluster;
+import org.clusterwright.model.failure.Parts;
+import org.clusterwright.model.failure.Verdict;
+import org.clusterwright.model.failure.WhatIf;
 import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.findings.Finding;
 import org.clusterwright.model.stack.pacemaker.CorosyncTree;
@@ -38,6 +41,15 @@ class ClusterBuildTest {
 		List<Finding> findings = Designs.LANGUAGE.validate(withWatchdog(timeout, qdevice)).findings();
 		assertEquals(severity, findings.stream().filter(f -> f.code() == Code.SBD_TIMEOUT)
 				.map(f -> f.severity().name()).findFirst().orElse(""));
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "'', false", "sync-timeout 60s, true" })
+	void noFailoverIsPromisedIfSbdNeverTrustsQuorum(String qdevice, boolean isUnknown) {
+		EffectiveCluster cluster = Designs.effective(withWatchdog("70", qdevice)
+				.replaceAll("(?m)^\\s*(method|fence-device) .*}$", ""));
+		Verdict verdict = WhatIf.of(cluster).failure(List.of(Parts.of(cluster).named("node1").orElseThrow())).verdict();
+		assertEquals(isUnknown ? Verdict.UNKNOWN : Verdict.FAILOVER, verdict);
 	}
 
 	@Test

@@ -1,6 +1,6 @@
 #!/bin/sh
 # Says whether this bundle has all that this node needs. Changes nothing on the node.
-# shellcheck disable=SC2013,SC2015,SC2016,SC2034,SC2154,SC2317 # A && B || die is intended; it uses included parts
+# shellcheck disable=SC2015,SC2016,SC2034,SC2154,SC2317 # A && B || die is intended; it uses included parts
 set -u
 # include common
 # include platform
@@ -35,8 +35,9 @@ trap 'exit 1' HUP INT TERM
 
 check_packages() {
 	set --
-	for name in $(awk -F '\t' '$1 == "package" || $1 == "program" { print $2 }' "$here/MANIFEST" "$here/PACKING" |
-		sort -u); do
+	required=$(awk -F '\t' '($1 == "package" || $1 == "program") && !seen[$2]++ { printf "%s ", $2 }' \
+		"$here/MANIFEST" "$here/PACKING")
+	for name in $required; do
 		has_package "$name" || set -- "$@" "$name"
 	done
 	pending=$*

@@ -19,6 +19,7 @@ import org.clusterwright.core.runbook.SharedDisks;
 import org.clusterwright.core.runbook.Software;
 import org.clusterwright.formats.Procedure;
 import org.clusterwright.formats.setup.BuildStep;
+import org.clusterwright.formats.setup.BuildSteps;
 import org.clusterwright.formats.setup.PackageStep;
 import org.clusterwright.model.config.CibView;
 import org.clusterwright.model.effective.Effective;
@@ -53,7 +54,11 @@ record ClusterBuild(RunbookCluster site, DocumentBuilder out, SystemdLinux syste
 		}
 		BuildStepText steps = new BuildStepText(site, out);
 		if (site.isOffline()) {
-			out.text("This takes them from the bundle, and needs no repository:").run(site.onAll(), PackageStep.CALL);
+			if (site.packing().shipment().lacksPackages() && !BuildSteps.of(site.cluster()).in(BuildStep.Phase.REPOSITORIES).isEmpty()) {
+				out.text("If `check.sh` has found no package missing, skip the commands that add repositories.");
+				steps.write(BuildStep.Phase.REPOSITORIES);
+			}
+			out.text("This takes the packages from the bundle, and needs a repository only for what is not there:").run(site.onAll(), PackageStep.CALL);
 		} else {
 			steps.write(BuildStep.Phase.REPOSITORIES);
 			steps.write(BuildStep.Phase.PACKAGES);
