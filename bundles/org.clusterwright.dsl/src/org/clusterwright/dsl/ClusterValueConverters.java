@@ -102,6 +102,7 @@ public class ClusterValueConverters extends AbstractDeclarativeValueConverterSer
 			case "DevicePath" -> devicePath();
 			case "Quoted" -> quoted();
 			case "Verbatim" -> verbatim();
+			case "MultilineText" -> multilineText();
 			case "Count" -> count();
 			case "Size" -> size();
 			case "Mac" -> mac();
@@ -179,6 +180,13 @@ public class ClusterValueConverters extends AbstractDeclarativeValueConverterSer
 	public IValueConverter<String> verbatim() {
 		return converter(t -> t.startsWith("'''") ? LineEnds.plain(t.substring(3, t.length() - 3)) : unquote(t),
 				t -> t.contains("'''") || t.endsWith("'") || t.contains("\r") ? quote(t) : "'''" + t + "'''");
+	}
+
+	private IValueConverter<String> multilineText() {
+		IValueConverter<String> block = verbatim();
+		IValueConverter<String> word = plainText();
+		return converter(text -> block.toValue(text, null),
+				text -> (text.contains("\n") ? block : word).toString(text));
 	}
 
 	public IValueConverter<Long> count() {

@@ -34,6 +34,7 @@ import org.clusterwright.model.design.Partition;
 import org.clusterwright.model.design.Pdu;
 import org.clusterwright.model.design.Psu;
 import org.clusterwright.model.design.RaidArray;
+import org.clusterwright.model.design.Repository;
 import org.clusterwright.model.design.Section;
 import org.clusterwright.model.design.ServiceResource;
 import org.clusterwright.model.design.Statement;
@@ -56,7 +57,7 @@ final class WorkingCopy {
 	/** Hardware, storage, and elements with files of their own. That the sources do not mention one proves nothing. */
 	private static final List<Class<?>> PERMANENT = List.of(Switch.class, SwitchPort.class, Pdu.class, Psu.class, Bmc.class, HardwareRaid.class, Nic.class,
 			Network.class, Disk.class, RaidArray.class, Drbd.class, DrbdResource.class, VolumeGroup.class, LogicalVolume.class,
-			Partition.class, Gfs2.class, Guest.class);
+			Partition.class, Gfs2.class, Guest.class, Repository.class);
 	/** A switch keeps its address even if /etc/hosts does not list it. */
 	private static final List<EStructuralFeature> HARDWARE = List.of(Literals.SWITCH__ADDRESS, Literals.PDU__ADDRESS, Literals.NIC__MAC,
 			Literals.PLUGGED__SWITCH, Literals.PSU__PDU);

@@ -26,6 +26,7 @@ import org.clusterwright.model.design.Network;
 import org.clusterwright.model.design.Section;
 import org.clusterwright.model.design.Setting;
 import org.clusterwright.model.effective.Statements;
+import org.clusterwright.model.repository.VendorRepository;
 import org.clusterwright.model.stack.Stacks;
 import org.clusterwright.model.values.TimeZones;
 import org.eclipse.emf.ecore.EObject;
@@ -46,7 +47,8 @@ import org.eclipse.xtext.nodemodel.util.NodeModelUtils;
 /** What is proposed beside the grammar's keywords and the names in scope: parameters and sections of the block, with the catalogue's help, and their values. */
 class DesignProposals extends IdeContentProposalProvider {
 	private static final Set<String> WORD_RULES = Set.of("Name", "LooseKey", "DiskKey", "AgentKey", "ResourceType", "ConfigKey");
-	private static final Set<String> PARAMETER_RULES = Set.of("Setting", "LooseSetting", "DiskSetting", "AgentSetting");
+	private static final Set<String> PARAMETER_RULES = Set.of("Setting", "LooseSetting", "DiskSetting", "AgentSetting",
+			"RepositorySetting");
 	/** {@link StatedProposals} has their words. */
 	private static final Pattern STATED_RULES = Pattern.compile("Cib.*|.*Clause.*|(Agent|Resource|Constraint)Kind|Operation|Unreserved|ResourceWord");
 	private static final int PARAMETER = 600;
@@ -61,6 +63,10 @@ class DesignProposals extends IdeContentProposalProvider {
 	protected boolean filterKeyword(Keyword keyword, ContentAssistContext context) {
 		if (ConfigFile.of(context.getCurrentModel()).isPresent() && ConfigFile.of(block(context)).isPresent()
 				|| keyword.getValue().equals("configure") && cluster(context).filter(c -> Stacks.of(c).configurable().isEmpty()).isPresent()) {
+			return false;
+		}
+		if (keyword.getValue().equals("repository")
+				&& cluster(context).filter(c -> VendorRepository.isSupported(Stacks.catalog(c))).isEmpty()) {
 			return false;
 		}
 		return Character.isLetter(keyword.getValue().charAt(0)) && !WORD_RULES.contains(GrammarUtil.containingRule(keyword).getName())

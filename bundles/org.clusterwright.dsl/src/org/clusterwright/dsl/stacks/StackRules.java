@@ -27,6 +27,7 @@ import org.clusterwright.dsl.validation.pacemaker.NetplanChecks;
 import org.clusterwright.dsl.validation.pacemaker.OperationChecks;
 import org.clusterwright.dsl.validation.pacemaker.OverrideSafetyChecks;
 import org.clusterwright.dsl.validation.pacemaker.RawDeviceChecks;
+import org.clusterwright.dsl.validation.pacemaker.RepositoryChecks;
 import org.clusterwright.dsl.validation.pacemaker.ResourceSafetyChecks;
 import org.clusterwright.dsl.validation.pacemaker.RetiredChecks;
 import org.clusterwright.dsl.validation.pacemaker.RuleChecks;
@@ -66,6 +67,7 @@ import org.eclipse.xtext.validation.ComposedChecks;
 
 		// the system
 		BootChecks.class, NetworkScriptChecks.class, DeviceFileChecks.class, NetplanChecks.class, DebianChecks.class,
+		RepositoryChecks.class,
 
 		// storage and guests
 		DrbdHandlerChecks.class, VirtInstallChecks.class, DrbdVersionChecks.class, StorageToolChecks.class,

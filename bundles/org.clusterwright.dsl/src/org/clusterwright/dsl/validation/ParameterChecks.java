@@ -12,6 +12,7 @@ import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.Configure;
 import org.clusterwright.model.design.DesignPackage;
 import org.clusterwright.model.design.Raw;
+import org.clusterwright.model.design.Repository;
 import org.clusterwright.model.design.SecretValue;
 import org.clusterwright.model.design.Section;
 import org.clusterwright.model.design.Setting;
@@ -22,6 +23,7 @@ import org.clusterwright.model.findings.Arg;
 import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.netplan.NetplanDevice;
 import org.clusterwright.model.netplan.NetplanText;
+import org.clusterwright.model.repository.VendorRepository;
 import org.clusterwright.model.secrets.StandIns;
 import org.clusterwright.model.stack.linux.OwnFiles;
 import org.eclipse.emf.ecore.EAttribute;
@@ -51,6 +53,14 @@ public class ParameterChecks extends DslChecks {
 		if (effective(design).stack().configurable().isEmpty()) {
 			CibStatements.all(design).forEach(statement -> report(Code.CONFIG_INVALID, statement, DesignPackage.Literals.CIB_STATEMENT__KIND, statement.getKind(),
 					"it is a statement for Pacemaker; choose a stack that has Pacemaker, or use 'service'"));
+		}
+	}
+
+	@Check
+	public void stackHasRepositories(Repository repository) {
+		if (repository.getName() != null && !VendorRepository.isSupported(catalog(repository))) {
+			report(Code.REPOSITORY_UNSUPPORTED, repository, DesignPackage.Literals.NAMED__NAME, repository.getName(),
+					effective(repository).stack().name().toString());
 		}
 	}
 

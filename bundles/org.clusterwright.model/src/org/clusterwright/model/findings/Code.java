@@ -449,10 +449,14 @@ public enum Code {
 	GFS2_MOUNT_LOCKS(Severity.ERROR),
 	MOUNT_INSIDE_OTHER(Severity.ERROR),
 	BOOT_WITHOUT_CMAN(Severity.WARNING),
+	REPOSITORY_INCOMPLETE(Severity.ERROR),
+	REPOSITORY_INVALID(Severity.ERROR),
+	REPOSITORY_UNSUPPORTED(Severity.ERROR),
 	;
 
 	/** With these the model may lack what the author wrote, or a file would not say it. */
 	private static final Set<Code> OF_THE_TEXT = EnumSet.of(SYNTAX, UNREADABLE_VALUE, TOO_MANY_SYNTAX_ERRORS, TEXT_TOO_LARGE, TEXT_NUL, TEXT_NOT_UTF8, NESTED_TOO_DEEP, TOO_MANY_WORDS, EMPTY_DESIGN,
+			REPOSITORY_INCOMPLETE, REPOSITORY_INVALID,
 			UNRESOLVED_REFERENCE, CHECK_FAILED, EMPTY_NAME, UNKNOWN_SECTION, UNKNOWN_PARAMETER, CONFIG_UNKNOWN_WORD, SECRET_NAME, TEXT_NOT_XML, RAW_NOT_XML, RAW_ANCHOR);
 	private static final Map<String, Code> BY_ID = Stream.of(values()).collect(Collectors.toMap(Code::id, Function.identity()));
 

@@ -18,6 +18,7 @@ import org.clusterwright.model.effective.EffectiveGuest;
 import org.clusterwright.model.effective.RequiredPackage;
 import org.clusterwright.model.effective.ServiceFileSystem;
 import org.clusterwright.model.effective.Settings;
+import org.clusterwright.model.repository.VendorRepository;
 
 /** The packages that a design needs, and their repositories. */
 final class Packages {
@@ -25,6 +26,7 @@ final class Packages {
 	private static final String HIGH_AVAILABILITY = "High Availability add-on";
 	private static final String RESILIENT_STORAGE = "Resilient Storage add-on";
 	private static final String EPEL = "EPEL";
+	private static final String NOT_KNOWN = "not known";
 
 	private final EffectiveCluster cluster;
 	private final Distribution distribution;
@@ -45,6 +47,7 @@ final class Packages {
 		packages.system();
 		packages.storage();
 		packages.workload();
+		packages.repositories();
 		return List.copyOf(packages.needed.values());
 	}
 
@@ -172,7 +175,17 @@ final class Packages {
 			resource.child("podman").ifPresent(container -> add("container bundles", BASE, "podman", "podman"));
 		}
 		cluster.services().all().forEach(s -> s.setup("packages").stream().map(Effective::value).filter(ValueType.PACKAGE::accepts)
-				.forEach(p -> add("the service " + s.name().value(), BASE, p, p)));
+				.forEach(p -> add("the service " + s.name().value(), NOT_KNOWN, p, p)));
+	}
+
+	/** Last, because a vendor may also supply a package that the distribution has. */
+	private void repositories() {
+		for (VendorRepository repository : VendorRepository.all(cluster)) {
+			for (String name : repository.packages()) {
+				String why = needed.containsKey(name) ? needed.get(name).why() : "listed in the design";
+				needed.put(name, new RequiredPackage(name, repository.name(), why));
+			}
+		}
 	}
 
 	/** {@code repository} is that of EL; Debian has everything in main. */
@@ -183,7 +196,12 @@ final class Packages {
 	}
 
 	private String source(String name, String repository) {
-		return distribution.choose(name.equals("openldap-servers") ? EPEL : repository,
-				distribution.vendor() == Vendor.UBUNTU ? "main or universe" : "main");
+		if (name.equals("openldap-servers") && distribution.family() == PackageFamily.EL) {
+			return EPEL;
+		}
+		if (repository.equals(NOT_KNOWN)) {
+			return NOT_KNOWN;
+		}
+		return distribution.choose(repository, distribution.vendor() == Vendor.UBUNTU ? "main or universe" : "main");
 	}
 }
