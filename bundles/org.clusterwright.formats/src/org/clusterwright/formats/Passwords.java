@@ -2,6 +2,7 @@ package org.clusterwright.formats;
 
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.clusterwright.model.design.Repository;
 import org.clusterwright.model.effective.Origin;
 import org.clusterwright.model.effective.Secrets;
 import org.clusterwright.model.secrets.StandIns;
@@ -37,7 +38,7 @@ public final class Passwords {
 		String text = content.text();
 		int seen = 0;
 		for (TracedSpan span : content.spans()) {
-			if (span.end() > seen && span.origin() instanceof Origin.Set) {
+			if (span.end() > seen && span.origin() instanceof Origin.Set && !isOfRepository(span.origin())) {
 				// The whole lines that the span lies in: the word may be the format's and the value the author's.
 				int start = Math.max(seen, text.lastIndexOf('\n', span.start() - 1) + 1);
 				int feed = text.indexOf('\n', span.end() - 1);
@@ -48,6 +49,11 @@ public final class Passwords {
 			}
 		}
 		return false;
+	}
+
+	/** "PUBLIC KEY BLOCK" names no password, and apt reads the key as an unprivileged user. */
+	private static boolean isOfRepository(Origin origin) {
+		return origin.element() != null && origin.element().eContainer() instanceof Repository;
 	}
 
 	private static boolean hasNamingLine(String text) {

@@ -22,6 +22,7 @@ import org.clusterwright.formats.setup.BuildStep;
 import org.clusterwright.formats.setup.BuildStep.Handling;
 import org.clusterwright.formats.setup.BuildStep.Phase;
 import org.clusterwright.formats.setup.BuildSteps;
+import org.clusterwright.formats.setup.RepositoryFiles;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.Packaging;
 import org.clusterwright.model.stack.pacemaker.KernelModules;
@@ -72,7 +73,9 @@ public final class BuildObstacles {
 	private List<String> packages(String node) {
 		List<String> missing = NodeSetup.missingPackages(draft, node);
 		List<String> found = new ArrayList<>();
-		state.repositories(node).filter(answer -> !missing.isEmpty()).ifPresent(answer -> {
+		boolean getsRepository = RepositoryFiles.of(draft.cluster()).stream().anyMatch(
+				file -> !file.content().text().equals(draft.node(node).file(file.path().text()).orElse("")));
+		state.repositories(node).filter(answer -> !missing.isEmpty() || getsRepository).ifPresent(answer -> {
 			if (!answer.errors().isEmpty()) {
 				found.add("the package manager fails. Correct its repositories, or install the packages yourself. It "
 						+ "says: " + new NodeMask().hide(String.join(" ", answer.errors())));
@@ -89,6 +92,9 @@ public final class BuildObstacles {
 	static String repositoryAdvice(EffectiveCluster cluster) {
 		List<String> sentences = new ArrayList<>();
 		for (BuildStep step : BuildSteps.of(cluster).in(Phase.REPOSITORIES)) {
+			if (step.handling() == BuildStep.Handling.RUN) {
+				continue; // Apply adds the design's own repositories.
+			}
 			sentences.add(step.text().replace('`', '"'));
 			if (!step.commands().isEmpty()) {
 				sentences.add(step.onlyWith().map(systems -> "With " + systems + ", run").orElse("Run") + " \""

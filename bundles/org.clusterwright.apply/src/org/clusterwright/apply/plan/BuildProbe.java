@@ -11,9 +11,11 @@ import java.util.stream.Stream;
 import org.clusterwright.apply.nodes.Scripts;
 import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.state.Skip;
+import org.clusterwright.formats.NativeFile;
 import org.clusterwright.formats.setup.BuildStep;
 import org.clusterwright.formats.setup.BuildStep.Phase;
 import org.clusterwright.formats.setup.BuildSteps;
+import org.clusterwright.formats.setup.RepositoryFiles;
 import org.clusterwright.model.catalog.ManagedPart;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.Packaging;
@@ -65,10 +67,21 @@ public final class BuildProbe {
 		if (design.manages(ManagedPart.PACKAGES) && !skipped.contains(Skip.PACKAGES)) {
 			String tool = cluster.stack().packaging().format() == Packaging.Format.DEB ? "apt" : "dnf";
 			String test = BuildSteps.of(cluster).in(Phase.PACKAGES).getFirst().test();
+			script.append(repositoryWriter(cluster));
 			script.append(ask(REPOSITORIES, Stream.concat(Stream.of("show_repositories", tool, test),
 					cluster.packages().stream().map(RequiredPackage::name)).toArray(String[]::new)));
 		}
 		return script.toString();
+	}
+
+	/** Replaces the function of build.sh that writes the design's repositories into a directory. */
+	private static String repositoryWriter(EffectiveCluster cluster) {
+		StringBuilder commands = new StringBuilder();
+		for (NativeFile.Whole file : RepositoryFiles.of(cluster)) {
+			commands.append("write_repository_file " + ShellQuote.single(file.path().text()) + " "
+					+ ShellQuote.single(file.content().text()) + " || return\n");
+		}
+		return commands.isEmpty() ? "" : "has_repositories=1\nwrite_repositories() {\n" + commands + "}\n";
 	}
 
 	private static String systemQuestions(Design design, String node, Set<Skip> skipped) {

@@ -120,6 +120,7 @@ public final class ChangePlanner {
 		cargo.addUpload();
 		membership.addLeave(forecast);
 		new NodeNaming(draft).addSteps();
+		files.addRepositories();
 		setup.addPackages();
 		cargo.addSupplies();
 		setup.addNewNodes();

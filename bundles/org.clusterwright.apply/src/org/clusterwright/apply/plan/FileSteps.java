@@ -17,6 +17,7 @@ import org.clusterwright.apply.step.Risk;
 import org.clusterwright.apply.step.StepBuilder;
 import org.clusterwright.apply.step.StepKind;
 import org.clusterwright.formats.Procedure;
+import org.clusterwright.formats.setup.RepositoryFiles;
 import org.clusterwright.model.cib.CibOwnership;
 import org.clusterwright.model.effective.BootServices;
 import org.clusterwright.model.text.WordList;
@@ -38,6 +39,21 @@ final class FileSteps {
 
 	List<FileChange> takeFilesReadAtBoot() {
 		return draft.take(file -> isReadAtBoot(file) || file.kind() == FileKind.SBD);
+	}
+
+	/** Old files go in the same step: apt refuses a repository that is listed twice with different key files. */
+	void addRepositories() {
+		List<FileChange> files = draft.take(file -> RepositoryFiles.isRepositoryFile(file.path()));
+		if (files.isEmpty()) {
+			return;
+		}
+		StepBuilder step = draft.step(StepKind.FILES,
+				files.stream().allMatch(FileChange::isRemoved) ? "Remove repositories" : "Set up repositories");
+		List<String> added = draft.newNodes();
+		step.install(files.stream().filter(file -> !added.contains(file.node())).toList());
+		// A new node may still have the files of an earlier cluster, with a higher version.
+		step.install(files.stream().filter(file -> added.contains(file.node())).toList(), "--older");
+		step.activated(files);
 	}
 
 	void addPlainFiles() {

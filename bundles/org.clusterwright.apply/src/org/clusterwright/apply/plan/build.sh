@@ -136,8 +136,34 @@ show_errors() {
 	{ grep . "$scratch/said" || echo "it did not end in time"; } | tail -n 3 | sed 's/^/error /'
 }
 
+# BuildProbe replaces these two if the design names repositories.
+has_repositories=
+write_repositories() { :; }
+
+write_repository_file() { # its path on the node, its text
+	case $1 in
+	*.asc) copy=$scratch/${1##*/} ;;
+	*) copy=$scratch/sources/${1##*/} ;;
+	esac
+	# apt reads keys as the user _apt.
+	printf %s "$2" | sed "s,^Signed-By: .*/,Signed-By: $scratch/," > "$copy" && chmod 644 "$copy"
+}
+
+# Makes $scratch/sources with the repositories that the node will have: its own, and the design's in place of an earlier
+# design's. If no design has any, the directory is not made, and the package manager's own setting holds.
+stage_repositories() { # the node's files
+	case "$has_repositories $*" in 1* | */clusterwright-*) ;; *) return 0 ;; esac
+	mkdir "$scratch/sources" || return
+	for file; do
+		case $file in */clusterwright-*) continue ;; esac
+		# A link, because the file may hold a login.
+		[ ! -f "$file" ] || ln -sf "$file" "$scratch/sources/" || return
+	done
+	write_repositories
+}
+
 # The node's own lists may be empty or old, so fresh ones go into the scratch directory.
-search_apt() {
+configure_apt() {
 	mkdir -p "$scratch/lists/partial" "$scratch/cache/archives/partial" && chmod 755 "$scratch" || return
 	cat > "$scratch/apt.conf" <<- END || return
 		Dir::State::Lists "$scratch/lists"; Dir::Cache "$scratch/cache"; Dir::Log "$scratch";
@@ -146,6 +172,12 @@ search_apt() {
 		#clear APT::Update::Post-Invoke;
 		#clear APT::Update::Post-Invoke-Success;
 	END
+	stage_repositories /etc/apt/sources.list.d/* || return
+	[ ! -d "$scratch/sources" ] || echo "Dir::Etc::SourceParts \"$scratch/sources\";" >> "$scratch/apt.conf"
+}
+
+search_apt() {
+	configure_apt || return
 	timeout 180 apt-get -c "$scratch/apt.conf" -qq update > "$scratch/said" 2>&1 || { show_errors; return; }
 	# A repository that cannot be reached is only a warning, and matters only if a package is not found.
 	apt-get -c "$scratch/apt.conf" -qq --simulate --no-upgrade install "$@" > "$scratch/tried" 2>&1 && return
@@ -159,8 +191,11 @@ search_apt() {
 search_dnf() {
 	# With a copy of its cache, dnf fetches only what has changed. The two plugins would rewrite files in /etc.
 	cp -a /var/cache/dnf "$scratch/cache" 2> /dev/null
+	stage_repositories /etc/distro.repos.d/*.repo /etc/yum/repos.d/*.repo /etc/yum.repos.d/*.repo || return
+	sources=
+	[ ! -d "$scratch/sources" ] || sources=--setopt=reposdir=$scratch/sources
 	timeout 240 dnf -qy --refresh --disableplugin=subscription-manager,product-id --setopt=cachedir="$scratch/cache" \
-		--setopt=logdir="$scratch" --setopt=persistdir="$scratch" repoquery --provides \
+		--setopt=logdir="$scratch" --setopt=persistdir="$scratch" ${sources:+"$sources"} repoquery --provides \
 		--whatprovides "$(echo "$*" | tr ' ' ,)" > "$scratch/provides" 2> "$scratch/said" || { show_errors; return; }
 	cut -d ' ' -f 1 "$scratch/provides" > "$scratch/offered"
 	show_lacking "$@" || :
@@ -170,15 +205,22 @@ show_lacking() { # Fails if none is.
 	printf '%s\n' "$@" | grep -vxFf "$scratch/offered" | sed 's/^/lacks /' | grep .
 }
 
+make_scratch() {
+	scratch=$(mktemp -d /var/tmp/clusterwright.XXXXXX) || return
+	trap 'rm -rf "$scratch"' EXIT
+	trap 'exit 1' HUP INT TERM PIPE
+}
+
 # Slow, so the repositories are searched only if a package is missing.
 show_repositories() { # apt or dnf, the test of whether all packages are installed, their names
 	tool=$1
 	if ! sh -c "$2" > /dev/null 2>&1; then
 		shift 2
-		scratch=$(mktemp -d /var/tmp/clusterwright.XXXXXX) || return
-		trap 'rm -rf "$scratch"' EXIT
-		trap 'exit 1' HUP INT TERM PIPE
-		"search_$tool" "$@" || return
+		make_scratch && "search_$tool" "$@" || return
+	elif [ "$tool" = apt ] && [ -n "$has_repositories" ]; then
+		# apt stops working if the node lists the same repository with another key file. This fetches nothing.
+		make_scratch && configure_apt || return
+		apt-get -c "$scratch/apt.conf" --print-uris update > /dev/null 2> "$scratch/said" || show_errors
 	fi
 	echo end
 }

@@ -18,6 +18,7 @@ import org.clusterwright.model.design.Heuristic;
 import org.clusterwright.model.design.Named;
 import org.clusterwright.model.design.Option;
 import org.clusterwright.model.design.Raw;
+import org.clusterwright.model.design.Repository;
 import org.clusterwright.model.design.Setting;
 import org.clusterwright.model.design.TextValue;
 import org.clusterwright.model.effective.Secrets;
@@ -68,6 +69,9 @@ public final class WrittenPasswords {
 		// A design that is read for another stack has lost the value that names its own.
 		if (element instanceof TextValue && element.eContainer() != null) {
 			String key = parameter(element.eContainer());
+			if (key.equals("key") && element.eContainer().eContainer() instanceof Repository) {
+				return token; // It is public, and its Base64 may look like NAME=VALUE.
+			}
 			if (!word.text.isEmpty() && (Secrets.isPassword(key, word.text) || isCorosyncKey(element.eContainer()))) {
 				values.add(word.text);
 				return "secret " + name(StandIns.PREFIX, path(element)) + token.replaceAll("[^\r\n]", "");

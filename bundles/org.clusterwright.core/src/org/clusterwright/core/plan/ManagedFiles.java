@@ -23,7 +23,8 @@ public final class ManagedFiles {
 			paths(ManagedPart.HOSTS, "/etc/hosts"),
 			paths(ManagedPart.FIREWALL, "/etc/(nftables\\.conf|firewalld/.*|sysconfig/ip6?tables"
 					+ "|systemd/system/nftables\\.service\\.d/own-rules\\.conf)"),
-			paths(ManagedPart.PACKAGES, "/etc/(apt|needrestart)/.*|" + STEPS + "0[12]-.*"),
+			paths(ManagedPart.PACKAGES, "/etc/(apt|needrestart)/.*|/etc/(yum\\.repos\\.d|pki/rpm-gpg)/clusterwright-.*|"
+					+ STEPS + "0[12]-.*"),
 			paths(ManagedPart.CLOCK, "/etc/(chrony|ntp).*|" + STEPS + "14-.*"),
 			paths(ManagedPart.BOOT, STEPS + "10-.*"));
 

@@ -29,6 +29,7 @@ public record BuildSteps(List<BuildStep> all) {
 	private static List<BuildStep> collect(EffectiveCluster cluster, Distribution distribution) {
 		List<BuildStep> steps = new ArrayList<>();
 		new SoftwareSteps(cluster, distribution, steps).add();
+		steps.addAll(RepositorySteps.of(cluster));
 		new NewNodeSteps(cluster, distribution, steps).add();
 		if (distribution.family() == PackageFamily.EL) {
 			new ElSteps(cluster, distribution, steps).add();

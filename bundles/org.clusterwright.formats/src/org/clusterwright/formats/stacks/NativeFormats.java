@@ -63,6 +63,7 @@ import org.clusterwright.formats.services.TimeZoneStep;
 import org.clusterwright.formats.setup.BuildScripts;
 import org.clusterwright.formats.setup.CopyFilesStep;
 import org.clusterwright.formats.setup.PafSteps;
+import org.clusterwright.formats.setup.RepositoryFiles;
 import org.clusterwright.formats.sysctl.RawSysctl;
 import org.clusterwright.formats.sysctl.SysctlPatch;
 import org.clusterwright.formats.systemd.EnabledUnits;
@@ -189,6 +190,7 @@ public final class NativeFormats {
 		formats.add(new PafSteps());
 		formats.add(new FencePeerWrapper());
 		formats.add(TimeZoneStep.SYSTEMD);
+		formats.add(new RepositoryFiles());
 		formats.add(new BuildScripts());
 		return withoutLinkFilesForNetplan(formats);
 	}
