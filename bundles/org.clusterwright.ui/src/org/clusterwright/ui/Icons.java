@@ -20,7 +20,8 @@ public final class Icons {
 			Map.entry("DrbdPeer", "drbd"), Map.entry("DrbdVolume", "drbd"), Map.entry("VolumeGroup", "volume"), Map.entry("LogicalVolume", "volume"), Map.entry("PhysicalVolume", "disk"), Map.entry("Guest", "guest"),
 			Map.entry("VmService", "guest"), Map.entry("GuestDisk", "volume"), Map.entry("GuestNic", "nic"), Map.entry("Service", "service"), Map.entry("ServiceResource", "service"),
 			Map.entry("ResourceStatement", "service"), Map.entry("Bond", "network"),
-			Map.entry("ResourceDefinition", "service"), Map.entry("FailoverDomain", "service"), Map.entry("DomainMember", "node"), Map.entry("Section", "section"), Map.entry("File", "file"));
+			Map.entry("ResourceDefinition", "service"), Map.entry("FailoverDomain", "service"), Map.entry("DomainMember", "node"), Map.entry("Section", "section"), Map.entry("File", "file"),
+			Map.entry("Repository", "file"));
 
 	/** Finding a file of the bundle takes longer than drawing a row of a tree. */
 	private static final Map<String, ImageDescriptor> NAMED = new ConcurrentHashMap<>();

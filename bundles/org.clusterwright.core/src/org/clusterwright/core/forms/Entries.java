@@ -89,6 +89,14 @@ public final class Entries {
 		pending.add(() -> Entered.write(label, element, property, value));
 	}
 
+	/** The same for a property that may stay unset. */
+	void optionalField(String label, EObject element, Property property, String hint) {
+		String value = optional(label, "", hint);
+		if (!value.isEmpty()) {
+			pending.add(() -> Entered.write(label, element, property, value));
+		}
+	}
+
 	/** @throws RefusedEdit with the label of the first value that is missing or wrong */
 	void complete() {
 		pending.forEach(Runnable::run);

@@ -30,17 +30,21 @@ import org.clusterwright.model.cib.CibStatements;
 import org.clusterwright.model.cib.KnownAgents;
 import org.clusterwright.model.design.Block;
 import org.clusterwright.model.design.Cluster;
+import org.clusterwright.model.design.DesignFactory;
 import org.clusterwright.model.design.DesignPackage.Literals;
 import org.clusterwright.model.design.FailoverDomain;
 import org.clusterwright.model.design.Guest;
 import org.clusterwright.model.design.GuestDisk;
+import org.clusterwright.model.design.Repository;
 import org.clusterwright.model.design.Service;
 import org.clusterwright.model.design.ServiceResource;
 import org.clusterwright.model.design.TextValue;
 import org.clusterwright.model.edit.GuestServices;
+import org.clusterwright.model.edit.Insertions;
 import org.clusterwright.model.edit.NextFree;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.Statements;
+import org.clusterwright.model.repository.VendorRepository;
 import org.clusterwright.model.stack.Stacks;
 import org.eclipse.emf.ecore.EObject;
 import org.eclipse.xtext.EcoreUtil2;
@@ -72,7 +76,26 @@ final class ServicePageEdits {
 								.vm(around(row, Guest.class)).isEmpty() && !CibStatements.isWritten(design)),
 				adding(Literals.FAILOVER_DOMAIN, "Failover Domain", ServiceEdits::addDomain),
 				addingIn(FailoverDomain.class, Literals.DOMAIN_MEMBER, "Domain Member", ServiceEdits::addMember),
-				adding(Literals.RESOURCE_DEFINITION, "Shared Resource", ServiceEdits::addDefinition));
+				adding(Literals.RESOURCE_DEFINITION, "Shared Resource", ServiceEdits::addDefinition),
+				FormEdit.of(idOf(Literals.REPOSITORY), "Package Repository", Dialog.VALUES,
+						ServicePageEdits::addRepository)
+						.when((design, row) -> VendorRepository.isSupported(Stacks.catalog(design))));
+	}
+
+	private static EObject addRepository(Cluster design, Optional<EObject> row, Entries entries) {
+		entries.explain("Adds a vendor's repository to every node. Paste its public key, or enter the full path of "
+				+ "the key's file.");
+		Repository repository = DesignFactory.eINSTANCE.createRepository();
+		repository.setName(NextFree.first("vendor", NextFree.names(design, Literals.REPOSITORY)));
+		Insertions.put(design, repository);
+		entries.field("Name", repository, FeatureProperty.name(), "");
+		entries.field("URL", repository, RepositoryProperty.URL, "");
+		if (SettingProperty.of("suite").isOffered(repository)) {
+			entries.optionalField("Suite", repository, SettingProperty.of("suite"), "None for a flat repository");
+		}
+		entries.optionalField("Packages", repository, SettingProperty.of("packages"), "Separated by commas");
+		entries.field("Key", repository, RepositoryProperty.KEY, "");
+		return repository;
 	}
 
 	private static boolean hasCib(Cluster design) {

@@ -15,6 +15,7 @@ import org.clusterwright.model.design.Network;
 import org.clusterwright.model.design.Node;
 import org.clusterwright.model.design.Pdu;
 import org.clusterwright.model.design.RaidArray;
+import org.clusterwright.model.design.Repository;
 import org.clusterwright.model.design.ResourceDefinition;
 import org.clusterwright.model.design.ResourceStatement;
 import org.clusterwright.model.design.Section;
@@ -46,6 +47,7 @@ public enum FormArea {
 				case FailoverDomain d -> SERVICES;
 				case ResourceDefinition d -> SERVICES;
 				case Service s -> SERVICES;
+				case Repository r -> SERVICES;
 				case VmService v -> SERVICES;
 				case ResourceStatement s -> isFenceDevice(s) && s.eContainer() instanceof Cluster ? FENCING : SERVICES;
 				case ConstraintStatement s -> SERVICES;

@@ -166,6 +166,12 @@ record RandomEdit(String kind, String title, BiFunction<Cluster, Decisions, EObj
 		if (!entry.choices().isEmpty() || label.contains("size")) {
 			return Optional.of(any(entry.choices().isEmpty() ? SIZES : entry.choices(), random));
 		}
+		if (entry.label().equals("URL")) {
+			return Optional.of("https://packages.example.com/stable");
+		}
+		if (entry.label().equals("Key")) {
+			return Optional.of(Designs.read("testdata/repositories/vendor.asc"));
+		}
 		int number = random.nextInt(3, 24);
 		return Optional.of(label.matches(".*address.*|ip") ? "10.20.0." + (210 + number)
 				: label.matches(".*(dir|path|file|config|mount|device).*") ? "/srv/x" + number

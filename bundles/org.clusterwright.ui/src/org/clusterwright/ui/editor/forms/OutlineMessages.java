@@ -34,6 +34,13 @@ public final class OutlineMessages extends NLS {
 	public static String switchPort;
 	public static String pdu;
 	public static String host;
+	public static String repositories;
+	public static String repository;
+	public static String repositoryUrl;
+	public static String repositorySuite;
+	public static String repositoryComponents;
+	public static String repositoryPackages;
+	public static String repositoryKey;
 	public static String equipment;
 	public static String equipmentNote;
 	public static String fenceDevice;

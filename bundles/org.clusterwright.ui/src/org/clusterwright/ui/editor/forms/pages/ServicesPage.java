@@ -18,6 +18,7 @@ import org.clusterwright.core.constraints.ConstraintRow;
 import org.clusterwright.core.edits.ServiceEdits;
 import org.clusterwright.core.edits.ServiceList;
 import org.clusterwright.core.forms.FormFields;
+import org.clusterwright.core.forms.RepositoryProperty;
 import org.clusterwright.core.forms.Things;
 import org.clusterwright.core.properties.FeatureProperty;
 import org.clusterwright.core.properties.FormArea;
@@ -32,6 +33,7 @@ import org.clusterwright.model.design.Guest;
 import org.clusterwright.model.design.GuestDisk;
 import org.clusterwright.model.design.GuestNic;
 import org.clusterwright.model.design.Named;
+import org.clusterwright.model.design.Repository;
 import org.clusterwright.model.design.ResourceStatement;
 import org.clusterwright.model.design.Service;
 import org.clusterwright.model.design.ServiceResource;
@@ -78,6 +80,18 @@ public final class ServicesPage extends DesignFormPage {
 				.isPresent(), constraints::add);
 		domains(outline);
 		services.definitions();
+		repositories(outline);
+	}
+
+	private static void repositories(Outline outline) {
+		ElementColumn url = ElementColumn.of(OutlineMessages.repositoryUrl, 26, RepositoryProperty.URL);
+		outline.heading(OutlineMessages.repositories, Repository.class).unlessEmpty().table("repositories",
+				Additions.NAME, url);
+		outline.form(OutlineMessages.repository, Repository.class).fields("repository", Additions.NAME, url,
+				ElementColumn.of(OutlineMessages.repositorySuite, 14, SettingProperty.of("suite")),
+				ElementColumn.of(OutlineMessages.repositoryComponents, 14, SettingProperty.of("components")),
+				ElementColumn.of(OutlineMessages.repositoryPackages, 26, SettingProperty.of("packages")),
+				ElementColumn.of(OutlineMessages.repositoryKey, 26, RepositoryProperty.KEY));
 	}
 
 	private List<? extends EObject> children(EObject row) {
