@@ -19,8 +19,8 @@ ANSWERS = [
     (re.compile(r"Type 'yes' or 'y' to proceed, anything else to cancel: *$"), "yes"),
     (re.compile(r"\[y/n\]:? *$|\(y,N\) *$", re.I), "y"),
     (re.compile(r"([Pp]assword|Secret \S+|Enter (it again|password for new role)): *$"), PASSWORD),
-    # The dialog of pinentry.
-    (re.compile(r"<OK>.*<Cancel>", re.S), PASSWORD),
+    # The dialog of pinentry, which takes no line feed for the Enter key.
+    (re.compile(r"<OK>.*<Cancel>", re.S), PASSWORD + "\r"),
 ]
 
 
@@ -112,7 +112,7 @@ class Terminal:
     def send(self, line: str) -> None:
         assert self.process.stdin
         print(line, file=self.transcript, flush=True)
-        self.process.stdin.write(line.encode() + b"\r")
+        self.process.stdin.write(line.encode() + (b"" if line.endswith("\r") else b"\n"))
 
     def read(self, seconds: float) -> int | None:
         assert self.process.stdout

@@ -3,6 +3,7 @@ import shlex
 
 from design import Design
 from jobs import expect
+from offline_site import collected_folder
 from rack import CLIENT
 from trial import Trial
 
@@ -37,6 +38,16 @@ def offline(trial: Trial) -> None:
         now = rack.consoles[node].run(CONFIGURATION)
         expect(now == earlier, f"{node} is not as it was: {set(now.splitlines()) ^ set(earlier.splitlines())}")
         expect(not rack.consoles[node].run("podman ps --quiet").strip(), f"a container still runs on {node}")
+    apply_from_folder(trial)
+
+
+def apply_from_folder(trial: Trial) -> None:
+    """The same change once more, from a laptop at the site."""
+    change = trial.changes[0]
+    trial.rack.consoles[trial.other].run("podman rmi --all --force && dpkg --purge podman", 600)
+    trial.applier.write_secrets(change.design)
+    trial.applier.insist("apply", change.file, trial.folder, "--yes", "--packages", str(collected_folder(change.file)))
+    ask_containers(trial, change.design)
 
 
 def follow(trial: Trial, change: Design, is_going_back: bool) -> None:

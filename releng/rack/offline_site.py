@@ -21,6 +21,10 @@ tar -c . | podman import --change 'CMD ["/bin/httpd", "-f", "-p", "8080"]' --cha
 """
 
 
+def collected_folder(file: Path) -> Path:
+    return images.cache() / f"collected-{file.stem}"
+
+
 class Office:
     """It needs the mirror, so it works before the rack has its own network."""
 
@@ -48,7 +52,7 @@ class Office:
         for container in design.of_type("podman"):
             run("sh", "-ec", MAKE_IMAGE, "-", self.folder / "tree", container.parameters["image"])
         earlier = ["--since", since] if since else []
-        collected = images.cache() / f"collected-{file.stem}"
+        collected = collected_folder(file)
         listed = run(*java_command(MAIN, "collect", file, *earlier, "-o", collected))
         self.secrets |= {line.split()[1] for line in listed.splitlines() if line.startswith("secret ")}
         self.write("values", "".join(f"{name}={PASSWORD}\n" for name in self.secrets))

@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import org.clusterwright.apply.nodes.Scripts;
 import org.clusterwright.apply.nodes.Shells;
 import org.clusterwright.core.document.DocumentBuilder;
+import org.clusterwright.formats.setup.RepositoryFiles;
 
 /**
  * Places files with the bundle's install.sh. First it keeps a copy of each on the node, so that a later plan knows
@@ -101,7 +102,7 @@ public record Install(List<FileChange> files, List<String> options) implements A
 	/** The other files take effect through a later action, or when a guest starts. A new host name harms nobody. */
 	private static boolean hasUnknownReader(FileChange file) {
 		return !file.isCosmetic() && switch (file.kind()) {
-			case OTHER -> Stream.of("</domain>", "virt-install ")
+			case OTHER -> !RepositoryFiles.isRepositoryFile(file.path()) && Stream.of("</domain>", "virt-install ")
 					.noneMatch(file.after().or(file::before).orElse("")::contains);
 			case HOSTS -> !FileChange.statements(file.after().orElse("").replaceAll("[ \t]+", " "))
 					.containsAll(FileChange.statements(file.before().orElse("").replaceAll("[ \t]+", " ")));

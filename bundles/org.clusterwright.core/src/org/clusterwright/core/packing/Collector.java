@@ -67,7 +67,7 @@ public record Collector(EffectiveCluster cluster, Plan plan, PackingList list) {
 		return script + repositories() + images() + resource("collect.sh");
 	}
 
-	/** The design's own, as the nodes get them, but below the work directory. */
+	/** The design's own, also those in raw files, below the work directory. */
 	private String repositories() {
 		Map<String, String> files = new TreeMap<>();
 		for (NodeTree tree : plan.trees()) {

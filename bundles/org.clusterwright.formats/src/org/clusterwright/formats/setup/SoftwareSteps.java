@@ -102,6 +102,10 @@ public final class SoftwareSteps {
 		return new BuildStep(id, Phase.REPOSITORIES, Handling.CHECK, cluster.nodes(), SECTION);
 	}
 
+	private boolean usesSource(String source) {
+		return cluster.packages().stream().anyMatch(required -> required.source().equals(source));
+	}
+
 	private void addElRepositories() {
 		boolean locks = Locking.isNeeded(cluster);
 		List<String> addOns = locks ? List.of("highavailability", "resilientstorage") : List.of("highavailability");
@@ -110,7 +114,7 @@ public final class SoftwareSteps {
 						: "a repository that is") + " disabled by default.")
 				.withCommands("dnf install dnf-plugins-core", "dnf config-manager --set-enabled " + words(addOns)));
 		steps.add(repository("add-ons-rhel").onlyWith("RHEL").withCommands(subscribe(distribution, addOns)));
-		if (cluster.replication().design().isPresent()) {
+		if (usesSource("ELRepo")) {
 			steps.add(repository("elrepo").withCommands("dnf install elrepo-release").withText(distribution.title()
 					+ " does not ship DRBD; it comes from ELRepo. On RHEL, download `elrepo-release` from the ELRepo "
 					+ "site, and give dnf that file instead."));
@@ -125,7 +129,7 @@ public final class SoftwareSteps {
 	}
 
 	private void addDebianRepositories() {
-		if (BuildSteps.hasPackage(cluster, "drbd-dkms")) {
+		if (usesSource("LINBIT")) {
 			steps.add(repository("linbit").withText(distribution.vendor().label() + "'s kernel only has DRBD 8.4. Add "
 					+ "LINBIT's repository for `drbd-dkms` first."));
 		}

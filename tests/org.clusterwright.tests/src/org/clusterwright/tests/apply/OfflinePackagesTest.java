@@ -29,9 +29,10 @@ class OfflinePackagesTest {
 	@ValueSource(strings = {"debian12", "el9"})
 	void aBuildAndAChangeNeedOnlyTheirBundles(String stack) throws IOException {
 		OfflineSite site = new OfflineSite(root, stack).withMirror();
-		site.node.write("/b.cluster", OfflineSite.changed(stack, OfflineSite.CACHE));
+		site.node.write("/b.cluster", OfflineSite.changed(stack, OfflineSite.CACHE + "\nrepository vendor { url "
+				+ "\"file://" + root + "/mirror\" key '''\n" + site.shell("touch none; cat vendor.asc") + "''' }"));
 		site.cli(COLLECT).assertExit(0).assertSays("included, with dependencies");
-		site.cli("collect ./b.cluster --since ./a.cluster --sources ./sources -o ./more").assertExit(0);
+		site.cli("collect ./b.cluster --since ./a.cluster --sources ./none -o ./more").assertExit(0);
 		site.shell("rm -r mirror; ls more/libevent*; ! ls more/corosync* && ! ls kit/unwanted*");
 
 		assertFalse(site.carry(EXPORT).err().contains("clusterwright: warning"));
@@ -41,7 +42,7 @@ class OfflinePackagesTest {
 
 		assertFalse(site.carry("./b.cluster --since ./a.cluster --packages ./more").err().contains("packages missing"));
 		site.assertOnlySays(0, "sh check.sh", "of an earlier bundle", "cache.service is in a package");
-		site.run("grep '^" + PackageStep.CALL + "' change.md | sh -e");
+		site.run("sh steps/01-repository-vendor.sh; grep '^" + PackageStep.CALL + "' change.md | sh -e");
 		assertTrue(site.installed().containsAll(List.of("memcached", "libevent")));
 	}
 
