@@ -73,7 +73,8 @@ show_lock() {
 # Before the first apply, the design may be in the bundle that the node was built from.
 show_design() {
 	for file in $designs; do [ ! -f "$file" ] || exec cat "$file"; done
-	for file in /root/"$node"/*.cluster /usr/share/clusterwright/*/"$node"/*.cluster; do
+	for file in /root/"$node"/*.cluster /usr/share/clusterwright/*/"$node"/*.cluster \
+		/root/"$node"/back/*.cluster /usr/share/clusterwright/*/"$node"/back/*.cluster; do
 		[ ! -f "$file" ] || ! cmp -s "${file%/*}/files$cluster_file" "$cluster_file" || exec cat "$file"
 	done
 	absent

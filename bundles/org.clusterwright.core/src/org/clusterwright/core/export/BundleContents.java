@@ -83,8 +83,7 @@ final class BundleContents {
 			change.ifPresent(c -> document("change", c.procedure().apply(new PackingText(cluster, shipment, request.format()))));
 			documents.add(BundleEntry.of("packing.txt", FILE, PackingFiles.listText(shipment)));
 			documents.addAll(others.result());
-			int mode = request.holdsPasswords() ? PRIVATE : FILE;
-			documents.add(BundleEntry.of(designName(), mode, LineEnds.plain(ParameterDigests.blanked(cluster.design(), request.design().text()))));
+			addDesign();
 		}
 		documents.add(BundleEntry.of("packages.txt", FILE, packing.packagesText(needed)));
 		for (String script : Stream.concat(BundleScripts.NAMES.stream(), BundleScripts.PACKING_NAMES.stream()).toList()) {
@@ -107,9 +106,17 @@ final class BundleContents {
 	}
 
 	private BundleContents earlier(EarlierVersion earlier) throws IOException {
-		return new BundleContents(new BundleRequest("", earlier.design(), earlier.plan(), List.of(), request.format(),
+		BundleContents contents = new BundleContents(new BundleRequest("", earlier.design(), earlier.plan(), List.of(), request.format(),
 				request.directory(), Optional.empty(), request.seal(), request.time())
 				.withManagedOnly(request.managedOnly()), Optional.empty(), false);
+		// After going back, a first apply looks for the design that the node has.
+		contents.addDesign();
+		return contents;
+	}
+
+	private void addDesign() {
+		int mode = request.holdsPasswords() ? PRIVATE : FILE;
+		documents.add(BundleEntry.of(designName(), mode, LineEnds.plain(ParameterDigests.blanked(cluster.design(), request.design().text()))));
 	}
 
 	/** Whether others must not read the bundles. */

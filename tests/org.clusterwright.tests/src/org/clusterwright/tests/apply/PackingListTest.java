@@ -102,7 +102,7 @@ class PackingListTest {
 		site.shell("cp -r n1 first");
 		site.carry(CHANGE + SEALED);
 		site.shell("diff -r first/files n1/back/files; diff -r first/steps n1/back/steps; ls n1/back/secrets.gpg");
-		site.run("sh back/verify.sh --bundle");
+		site.run("sh back/verify.sh --bundle && cmp back/c.cluster ../a.cluster");
 		String back = site.shell("sed -n '/^## .* Going back/,$p' n1/change.md");
 		for (String command : List.of("cd /root/n1/back", "mv --backup=numbered /etc/token",
 				"--older --only /etc/pacemaker/cib.xml", "gpg -d secrets.gpg | sh steps/60-load-cib.sh --replace")) {
