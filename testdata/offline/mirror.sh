@@ -1,11 +1,12 @@
 #!/bin/sh
 # Makes a signed repository of nearly empty packages in ./mirror, and its file for --sources in ./sources.
 # corosync needs libknet, which needs libdeep. memcached needs libevent, and has the unit cache.service.
+# byhand needs libevent too, and is left outside.
 #   mirror.sh deb|rpm NAME...
 set -eu
 format=$1
 shift
-set -- "$@" libknet libdeep memcached libevent unwanted gpg gpg-agent gnupg2
+set -- "$@" libknet libdeep memcached libevent unwanted byhand gpg gpg-agent gnupg2
 export HOME="$PWD" GNUPGHOME="$PWD/g"
 umask 022
 mkdir -m 700 g
@@ -15,7 +16,7 @@ for owner in vendor stranger; do
   gpg -q --batch --passphrase '' --quick-generate-key $owner rsa2048 sign never
   gpg --armor --export $owner > $owner.asc
 done
-needs() { case $1 in corosync) echo libknet ;; libknet) echo libdeep ;; memcached) echo libevent ;; esac; }
+needs() { case $1 in corosync) echo libknet ;; libknet) echo libdeep ;; memcached | byhand) echo libevent ;; esac; }
 unit=/etc/systemd/system/cache.service
 
 if [ "$format" = deb ]; then
@@ -26,6 +27,7 @@ if [ "$format" = deb ]; then
     [ "$name" != memcached ] || install -D /dev/null "trees/$name$unit"
     dpkg-deb -Zgzip --root-owner-group --build "trees/$name" mirror > /dev/null
   done
+  mv mirror/byhand* .
   (cd mirror && apt-ftparchive packages . > Packages && apt-ftparchive release . > ../Release)
   gpg -u vendor --clearsign < Release > mirror/InRelease
   echo "deb [signed-by=$PWD/vendor.asc] file:$PWD/mirror ./" > sources
@@ -39,6 +41,7 @@ else
   done >> all.spec
   rpmbuild --quiet -bb all.spec
   mv rpmbuild/RPMS/noarch/* mirror
+  mv mirror/byhand* .
   rpmsign --define '_gpg_name vendor' --define "__gpg $(command -v gpg)" --addsign mirror/*.rpm < /dev/null > /dev/null
   createrepo_c -q --no-database mirror
   # The collector must turn on both.

@@ -124,7 +124,8 @@ public final class ProcedureDocument {
 		out.text("This procedure assumes that the cluster is as the earlier design has it. In the earlier bundle's "
 				+ "directory, `sh verify.sh` shows whether its files are.");
 		out.text("Copy the new bundle to `/root` on each node. It may take the place of the earlier one. Run every "
-				+ "later command in its directory, and stop at the first that fails.");
+				+ "later command in its directory, and stop at the first that fails. If the bundle is a directory "
+				+ "already, leave out the part that unpacks it.");
 		design.nodeNames().forEach(node -> out.run(Action.on(List.of(node)), "cd /root && " + packing.unpack(node)));
 		if (packing.shipment().cargo().isPresent()) {
 			packing.check(out, onAll);

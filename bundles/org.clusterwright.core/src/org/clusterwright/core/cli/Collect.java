@@ -59,7 +59,7 @@ final class Collect implements Verb {
 				Fills DIR with the design's packages, all their dependencies and its container images, for
 				export --packages or apply --packages. Then it prints the packing list, and what DIR still lacks.
 				It runs apt or dnf, and podman, and installs nothing. After an interruption, run it again.
-				See docs/run/offline.md.
+				See docs/run/packing.md.
 				  -o DIR             the folder; created if necessary
 				  --since OLD        only what a cluster that runs the design OLD does not have
 				  --sources FILE...  use this sources.list, .sources or .repo file in place of this machine's

@@ -34,6 +34,8 @@ public final class CargoFolder {
 	private final SortedMap<String, Path> files = new TreeMap<>();
 	private final Map<String, List<String>> packages = new TreeMap<>();
 	private final Set<String> resolved = new HashSet<>();
+	/** The user's packages on which the collection has counted. */
+	private final Set<String> own = new HashSet<>();
 	private final Map<String, String> sums = new HashMap<>();
 	private final List<String> leftOut = new ArrayList<>();
 
@@ -51,6 +53,9 @@ public final class CargoFolder {
 		CargoFolder reader = new CargoFolder(folder, stack);
 		reader.readRecord();
 		reader.readPackages();
+		if (!reader.packages.keySet().containsAll(reader.own)) {
+			reader.resolved.clear();
+		}
 		for (PackingItem item : list.items()) {
 			if (item.file().isPresent()) {
 				reader.addAll(item.file().get());
@@ -81,6 +86,8 @@ public final class CargoFolder {
 			String[] fields = line.split("\t");
 			if (fields.length == 2 && fields[0].equals("resolved")) {
 				resolved.add(fields[1]);
+			} else if (fields.length == 2 && fields[0].equals("own")) {
+				own.add(fields[1]);
 			} else if (fields.length == 3 && fields[0].equals("file") && BundlePath.complaint(fields[2]).isEmpty()) {
 				addCollected(fields[2], fields[1]);
 			} else if (!line.isBlank()) {

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -58,7 +59,9 @@ public record Collector(EffectiveCluster cluster, Plan plan, PackingList list) {
 		if (distribution.family() == PackageFamily.EL) {
 			script.append(variable("release", distribution.release())).append(resource("collect-dnf.sh"));
 		} else {
-			List<String> lean = hasBlankNode ? PackageStep.withoutRecommended(distribution) : List.of();
+			List<String> lean = new ArrayList<>(PackingList.gpg(cluster));
+			lean.retainAll(packages);
+			lean.addAll(hasBlankNode ? PackageStep.withoutRecommended(distribution) : List.of());
 			script.append(variable("origin", distribution.vendor().label()))
 					.append(variable("suite", DebianSuites.of(distribution.release())))
 					.append(variable("components", distribution.vendor() == Vendor.UBUNTU ? "main universe" : "main"))

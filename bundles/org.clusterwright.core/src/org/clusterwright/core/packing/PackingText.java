@@ -65,11 +65,11 @@ public record PackingText(EffectiveCluster cluster, Shipment shipment, BundleFor
 
 	/** The command that unpacks a node's bundle, enters it, and checks that it is whole and who has signed it. */
 	public String unpack(String node) {
-		String archive = ShellWords.quote(node + format.suffix());
+		String archive = ShellWords.quote(node + (format == BundleFormat.RPM ? ".rpm" : ".tar.gz"));
 		List<String> commands = new ArrayList<>();
 		if (format == BundleFormat.RPM) {
 			commands.add("rpm -Uvh --oldpackage " + archive);
-		} else if (format == BundleFormat.TAR_GZ) {
+		} else {
 			// A minimal EL has no tar, but dnf needs Python.
 			boolean lacksTar = shipment.hasPackages()
 					&& shipment.list().of(Kind.PACKAGE).stream().anyMatch(item -> item.name().equals("tar"));

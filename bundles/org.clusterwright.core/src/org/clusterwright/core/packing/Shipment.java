@@ -119,7 +119,7 @@ public final class Shipment {
 		}
 		if (!absent.isEmpty()) {
 			warnings.add("packages missing from the bundles: " + String.join(", ", absent)
-					+ ". That does no harm where the nodes have them already");
+					+ ". Each node must have them already; \"sh check.sh\" there tells");
 		}
 		if (!cargo.get().lost().isEmpty()) {
 			warnings.add("collected files are gone from the folder: " + String.join(", ", cargo.get().lost())

@@ -49,6 +49,17 @@ prepare_apt() { # files with repositories
 	own_apt update || die "apt cannot read or verify a repository; see above"
 }
 
+# For a package that no repository has, apt takes the user's file, and fetches what that needs.
+offer_own_packages() {
+	own_packages .deb | while IFS= read -r file; do
+		name=$(dpkg-deb --field "$file" Package)
+		! apt-cache -c "$work/etc/apt.conf" madison "$name" | grep -q . || continue
+		put "$file" "$work/own/$name.deb"
+		echo "APT::Sources::With { \"$work/own/$name.deb\"; };" >> "$work/etc/apt.conf"
+		note_own "$name"
+	done
+}
+
 has_sum() { [ -f "$1" ] && [ "SHA256:$(sha256sum < "$1" | cut -c 1-64)" = "$2" ]; }
 put() { ln -f "$1" "$2" 2> /dev/null || cp "$1" "$2"; }
 
@@ -56,8 +67,9 @@ put() { ln -f "$1" "$2" 2> /dev/null || cp "$1" "$2"; }
 download() { # options and names
 	own_apt -qy --print-uris -o Acquire::ForceHash=SHA256 -o Dir::Cache::archives="$work/empty" install "$@" \
 		> "$work/said" || { cat "$work/said" >&2; die "apt cannot resolve the packages. If one is a vendor's," \
-		"name its repository in the design"; }
-	awk '/^\047/ { name = $2; sub(/_[0-9]+%3a/, "_", name); print $2, name, $4 }' "$work/said" > "$work/wanted"
+		"name its repository in the design, or put its file into $folder"; }
+	grep -vE '/(work|\.collecting)/own/' "$work/said" |
+		awk '/^\047/ { name = $2; sub(/_[0-9]+%3a/, "_", name); print $2, name, $4 }' > "$work/wanted"
 	# apt would trust a file in its cache by its size.
 	while read -r cached name sum; do
 		! has_sum "$work/archives/$cached" "$sum" || continue
@@ -82,6 +94,7 @@ collect_packages() { # files with repositories
 	require apt-get "collect on Debian or Ubuntu, with the script from --script if need be"
 	say "Reading the repositories"
 	prepare_apt "$@"
+	offer_own_packages
 	if [ -n "$with_base" ]; then
 		# The nodes may be older than the mirror, and then need some of these too.
 		say "Collecting the base system"

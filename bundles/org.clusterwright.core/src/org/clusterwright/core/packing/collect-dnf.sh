@@ -29,16 +29,26 @@ collect_packages() { # files with repositories
 	done
 	add_ons=$(sed -nE 's/^\[((rhel-[0-9]+-for-x86_64-)?(highavailability|resilientstorage)(-rpms)?)\].*/\1/p' \
 		"$sources"/*.repo | paste -sd ,)
+	own_packages .rpm | while IFS= read -r file; do
+		name=$(as_root rpm --root "$work/root" -qp --nosignature --qf '%{NAME}' "$file")
+		ln -s "$file" "$work/own/own+$name.rpm"
+		note_own "$name"
+	done
+	set -- "$work"/own/*.rpm
+	[ -f "$1" ] || set --
 	say "Collecting the design's packages"
 	# shellcheck disable=SC2086 # The names are single words.
-	download $packages || die "dnf has failed; see above. It needs every repository that \"Packages\" in the runbook" \
-		"names. After a failed download, run it again to go on"
+	download "$@" $packages || die "dnf has failed; see above. It needs every repository that \"Packages\" in the" \
+		"runbook names. After a failed download, run it again to go on"
+	rm -f "$rpms"/own+*
 	if [ -n "$with_base" ]; then
 		# The nodes may be older than the mirror, and then need some of these too.
 		say "Collecting the base system"
 		download @core 2> "$work/said" || grep 'is not available' "$work/said" || die "$(cat "$work/said")"
 	fi
-	for file in "$rpms"/*.rpm; do ln "$file" "$work/new/" 2> /dev/null || cp "$file" "$work/new/"; done
+	set -- "$rpms"/*.rpm
+	[ -f "$1" ] || return 0
+	for file; do ln "$file" "$work/new/" 2> /dev/null || cp "$file" "$work/new/"; done
 	! as_root rpmkeys --root "$work/root" --checksig "$work/new"/*.rpm | grep -v 'signatures OK$' ||
 		die "no key of their repositories has signed these packages. Delete $folder/.collecting, and try again"
 	createrepo_c --quiet --no-database --simple-md-filenames --general-compress-type gz "$work/new"

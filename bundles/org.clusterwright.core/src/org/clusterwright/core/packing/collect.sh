@@ -5,6 +5,13 @@ say() { printf '%s\n' "$*"; }
 die() { say "collect: $*" >&2; exit 1; }
 require() { command -v "$1" > /dev/null || die "$1 is not installed on this machine; $2"; }
 write_file() { mkdir -p "$work${1%/*}" && cat > "$work$1"; } # its path on a node
+# The package files that the user has put into the folder.
+own_packages() { # extension
+	for file in "$folder"/*"$1"; do
+		[ ! -f "$file" ] || grep -qxF "${file##*/}" "$work/before" || say "$file"
+	done
+}
+note_own() { say "Using your own package $1, whose signature is not checked"; printf 'own\t%s\n' "$1" >> "$work/kept"; }
 
 collect_image() { # name, where it is pulled from, file
 	require podman "it fetches the container images"
@@ -69,8 +76,8 @@ trap 'die "interrupted; run it again to go on"' HUP INT TERM
 exec 9< "$folder"
 flock -n 9 || die "another collection into $folder is running"
 work=$folder/.collecting
-rm -rf "$work/new" "${work:?}/etc"
-mkdir -p "$work/new" "$work/etc"
+rm -rf "$work/new" "$work/own" "${work:?}/etc"
+mkdir -p "$work/new" "$work/own" "$work/etc"
 : > "$work/kept"
 awk -F '\t' '$1 == "file" && $3 !~ /(^|\/)\.\.\// { print $3 }' "$folder/COLLECTED" > "$work/before" 2> /dev/null || :
 if [ -n "$packages" ]; then

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
+import org.clusterwright.core.bundle.BundleFormat;
 import org.clusterwright.core.document.DocumentBuilder;
 import org.clusterwright.core.document.RichText;
 import org.clusterwright.core.packing.PackingText;
@@ -36,11 +37,7 @@ public final class BundleChapter {
 
 	public static void unpack(RunbookCluster site, DocumentBuilder out) {
 		out.section("Unpack and check");
-		out.text("Copy each node's " + switch (site.format()) {
-			case RPM -> "package to";
-			case TAR_GZ -> "archive to";
-			case DIRECTORY -> "directory into `/root` on";
-		} + " that node, over the network or on a USB stick. Then:");
+		out.text("Copy each node's " + (site.format() == BundleFormat.RPM ? "package" : "archive") + " to that node, over the network or on a USB stick. Then:");
 		boolean many = site.nodes().size() > 4;
 		PackingText packing = site.packing();
 		site.runEach(out, n -> many && n != site.first() ? List.of() : List.of(packing.unpack(n.name().value())));

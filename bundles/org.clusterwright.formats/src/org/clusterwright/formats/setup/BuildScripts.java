@@ -38,6 +38,9 @@ public final class BuildScripts implements NativeFormat {
 			return script.finish(step.script());
 		}
 		script.line("cd \"$(dirname \"$0\")/..\"");
+		if (step.phase() == BuildStep.Phase.REPOSITORIES && step.handling() == Handling.RUN) {
+			script.line("[ ! -f SHA256SUMS ] || sh verify.sh --bundle > /dev/null || die 'nothing was changed'");
+		}
 		boolean isTested = step.handling() == Handling.RUN && !step.test().isEmpty();
 		if (isTested) {
 			script.out().put(fixed, "# shellcheck disable=SC2234,SC2235 # A test may exit.\nis_done() (\n"

@@ -37,6 +37,9 @@ public final class PackageStep {
 					trap 'exit 1' HUP INT TERM
 					printf '#!/bin/sh\\nexit 101\\n' > %3$s && chmod 755 %3$s || exit
 				fi
+				# After an interruption, apt insists on this. It then judges whatever is still left.
+				[ -z "$(ls /var/lib/dpkg/updates 2> /dev/null)" ] ||
+					DEBIAN_FRONTEND=noninteractive dpkg --force-confold --configure -a || :
 			%4$s	apt_install "$@"
 			)
 			""";

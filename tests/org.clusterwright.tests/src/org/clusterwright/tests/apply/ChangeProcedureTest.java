@@ -203,9 +203,7 @@ class ChangeProcedureTest {
 		assertTrue(places.getFirst() > 0 && places.equals(places.stream().sorted().toList()), runbook.out());
 		Path site = directory.resolve("site");
 		assertEquals(0, Cli.run("export", next, "--since", old, "--format", "dir", "-o", site.toString()).exit());
-		// A directory is not unpacked.
-		assertEquals(runbook.out().replaceAll("tar -C /root -xzf \\S+ && ", ""),
-				Files.readString(site.resolve("two/change.md")));
+		assertEquals(runbook.out(), Files.readString(site.resolve("two/change.md")));
 
 		Files.writeString(Path.of(next), edited(DESIGN, "debian12", "debian13"));
 		assertTrue(Cli.run("runbook", next, "--since", old).out().contains("apt-mark showhold"));

@@ -1,7 +1,6 @@
 package org.clusterwright.tests.apply;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -70,7 +69,8 @@ class FirewallChangeTest {
 		String procedure = Cli.run("runbook", next.toString(), "--since", old.toString()).assertExit(0).out()
 				.replaceAll("[>\\s]+", " ");
 		assertTrue(procedure.contains("lose access to TCP port 6379 on 192.168.10.50. To keep it"), procedure);
-		assertFalse(procedure.contains("port 5432 on"), procedure);
+		// Only the way back narrows the clients of that port.
+		assertTrue(procedure.indexOf("port 5432 on") > procedure.indexOf("## 5 Going back"), procedure);
 	}
 
 	@ParameterizedTest

@@ -93,6 +93,23 @@ class OfflinePackagesTest {
 		site.cli("export " + EXPORT + " -o ./out --stack debian13").assertExit(2).assertSays("was collected for");
 	}
 
+	@ParameterizedTest
+	@ValueSource(strings = {"debian12", "el9"})
+	void aPackageWithoutARepositoryGetsItsDependencies(String stack) throws IOException {
+		OfflineSite site = new OfflineSite(root, stack).withMirror();
+		site.node.write("/b.cluster", OfflineSite.changed(stack, "service s { packages byhand }"));
+		site.shell("mkdir kit; mv byhand* kit");
+		String change = "./b.cluster --since ./a.cluster";
+		site.cli("collect " + change + " --sources ./sources -o ./kit").assertExit(0).assertSays("with dependencies");
+		site.carry(change + " --packages ./kit");
+		// What an interrupted dpkg leaves.
+		site.node.write("/var/lib/dpkg/updates/0000", "");
+		site.run(INSTALL + " byhand");
+		assertTrue(site.installed().containsAll(List.of("byhand", "libevent")));
+		site.shell("rm kit/byhand*");
+		site.cli("collect " + change + " --list -o ./kit").assertSays("missing from the bundles: byhand");
+	}
+
 	@Test
 	void aptMayNotRemoveAPackageForLackOfItsUpdate() throws IOException {
 		OfflineSite site = new OfflineSite(root, "debian12").withMirror();

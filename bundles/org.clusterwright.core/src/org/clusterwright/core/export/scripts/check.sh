@@ -24,8 +24,8 @@ case ${1-} in
 *) usage "unknown argument $1" ;;
 esac
 
+[ "$user" = 0 ] || die "nothing was checked; run this as root"
 require_bundle
-[ "$user" = 0 ] || die "run this as root"
 right_system || die "$(wrong_system)"
 node=$(manifest_value node)
 host=$(manifest_value host)
@@ -138,7 +138,7 @@ check_all() {
 
 check_all | tee "$scratch/report" && [ -f "$scratch/ended" ] || die "the check did not come to its end"
 if grep -q '^missing: ' "$scratch/report"; then
-	say "The bundle is NOT complete for $node. Collect what is missing, and export again. Nothing was changed."
+	say "The bundle is NOT complete for $node. Collect what is missing, and export again. The node is unchanged."
 	exit 1
 elif grep -qE '^(not checked|to set): ' "$scratch/report"; then
 	say "Nothing was found missing for $node. See to the lines above that say \"not checked\" or \"to set\"."

@@ -414,7 +414,8 @@ next_steps() {
 	[ -z "$missing" ] || say "  - install the missing packages:$missing (see packages.txt)"
 	activation | sed 's/^/  - /'
 	say "  - check the installation: $(call verify.sh)"
-	say "  - continue with $here/runbook.html (or runbook.md). It uses these scripts, none of which has been run:"
+	[ ! -f "$here/change.md" ] || { say "  - continue with $here/change.html (or change.md)"; return; }
+	say "  - continue with $here/runbook.html (or runbook.md). It uses these scripts, which install.sh does not run:"
 	awk -F '\t' '$1 == "step" && $5 ~ /\.sh$/ && ++n <= 3 { print "      steps/" $5 } END { if (n > 3) print "      and " n - 3 " more" }' "$here/MANIFEST"
 }
 tell_later() {

@@ -55,7 +55,11 @@ part=
 trap '[ -z "$part" ] || rm -rf "$part"' EXIT
 trap 'exit 1' HUP INT TERM
 while IFS=$tab read -r kind name detail file _ <&3; do
-	[ -e "$from/$file" ] || continue
+	[ "$file" != - ] || continue
+	if [ ! -e "$from/$file" ]; then
+		[ "$from" != "$here" ] || say "Not in the bundle: $name. check.sh tells whether this node has it."
+		continue
+	fi
 	case $kind in
 	image) load_image "$name" "$detail" "$from/$file" ;;
 	medium | file) copy_file "$name" "$detail" "$from/$file" ;;

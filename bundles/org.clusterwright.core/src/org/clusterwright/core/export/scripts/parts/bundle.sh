@@ -132,6 +132,7 @@ require_bundle() {
 	if set_leftovers_aside "$problems" && [ "$problems" != whole ]; then problems=$(examine_bundle | sort); fi
 	[ "$problems" != whole ] || return 0
 	say "${problems:-the check itself failed}" >&2
+	case $problems in *"is not part of the bundle"*) warn "if such files are from an earlier bundle, unpack this one into an empty directory" ;; esac
 	die "the bundle is damaged or incomplete; copy it again. Nothing was changed"
 }
 

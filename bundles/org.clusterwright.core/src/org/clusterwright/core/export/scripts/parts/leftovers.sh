@@ -28,4 +28,5 @@ set_leftovers_aside() ( # what examine_bundle has said
 	done || exit
 	say "$leftovers" | sed -n 's,/[^/]*$,,p' | sort -u | while IFS= read -r path; do rmdir -p "$path" 2> /dev/null; done
 	warn "moved $(files "$(say "$leftovers" | wc -l)") of an earlier bundle to $here.earlier"
+	case $leftovers in *secrets.gpg*) warn "its secrets.gpg is among them; keep that if you still need it" ;; esac
 )
