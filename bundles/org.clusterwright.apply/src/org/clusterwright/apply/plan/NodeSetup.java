@@ -79,7 +79,7 @@ final class NodeSetup {
 		}
 		if (draft.isOffline()) {
 			step.note("The script takes them from the bundle's packages/. Only for what is not there must the nodes "
-					+ "reach their repositories.");
+					+ "reach their repositories. " + BuildObstacles.repositoryAdvice(draft.cluster()));
 		}
 	}
 

@@ -12,6 +12,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.zip.CRC32C;
 
 /** A file of a bundle: its path below the top, its POSIX mode, its size in bytes and its SHA-256 in lower case. Owner is root:root always. */
@@ -24,7 +25,10 @@ public record BundleEntry(String path, int mode, long size, String sha256, Conte
 		}
 
 		/** @param crc its CRC32C, which shows a later change at a fraction of the cost of another SHA-256 */
-		record OnDisk(Path file, long crc) implements Content {
+		record OnDisk(Path file, OptionalLong crc) implements Content {
+			public OnDisk(Path file) {
+				this(file, OptionalLong.empty());
+			}
 		}
 	}
 
@@ -48,7 +52,7 @@ public record BundleEntry(String path, int mode, long size, String sha256, Conte
 		MessageDigest digest = digest();
 		long size = Files.size(file);
 		long crc = copy(file, new DigestOutputStream(OutputStream.nullOutputStream(), digest));
-		return new BundleEntry(path, mode, size, HexFormat.of().formatHex(digest.digest()), new Content.OnDisk(file, crc));
+		return new BundleEntry(path, mode, size, HexFormat.of().formatHex(digest.digest()), new Content.OnDisk(file, OptionalLong.of(crc)));
 	}
 
 	/** Returns the CRC32C of what it has read. */
@@ -81,7 +85,9 @@ public record BundleEntry(String path, int mode, long size, String sha256, Conte
 		switch (content) {
 			case Content.Bytes b -> out.write(b.bytes());
 			case Content.OnDisk d -> {
-				if (copy(d.file(), out) != d.crc() || Files.size(d.file()) != size) {
+				long crc = copy(d.file(), out);
+				boolean isSame = d.crc().isPresent() ? crc == d.crc().getAsLong() : sum(d.file()).equals(sha256);
+				if (!isSame || Files.size(d.file()) != size) {
 					throw new IOException(d.file() + " changed while it was being read");
 				}
 			}

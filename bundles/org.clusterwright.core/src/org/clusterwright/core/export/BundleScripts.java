@@ -13,7 +13,6 @@ import org.clusterwright.formats.SecretLines;
 import org.clusterwright.formats.setup.PackageStep;
 import org.clusterwright.model.catalog.StackName;
 import org.clusterwright.model.stack.Stacks;
-import org.clusterwright.model.stack.pacemaker.Distribution;
 
 /** The scripts of a bundle. Each stands alone on the node: shared code from {@code parts} and the stack's file from {@code platforms} are inlined. */
 public final class BundleScripts {
@@ -31,7 +30,7 @@ public final class BundleScripts {
 			return SecretLines.shell(); // shared with the step that loads the CIB
 		}
 		if (name.equals("parts/packages.sh")) {
-			return Collector.supports(stack) ? PackageStep.dryRun(Distribution.of(stack)) : "";
+			return Collector.supports(stack) ? PackageStep.dryRun(stack) : "";
 		}
 		String[] parts = resource(name).replace("@RELEASE@", Stacks.named(stack).packaging().release()).split("\n", -1);
 		for (int i = 0; i < parts.length; i++) {

@@ -21,8 +21,6 @@ import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.Packaging;
 import org.clusterwright.model.effective.RequiredPackage;
 import org.clusterwright.model.effective.Secrets;
-import org.clusterwright.model.stack.pacemaker.KernelModules;
-import org.clusterwright.model.stack.pacemaker.QuorumDevice;
 
 /** All that must be carried to build a design, or to change a cluster to it, besides the generated files. */
 public record PackingList(List<PackingItem> items) {
@@ -81,14 +79,7 @@ public record PackingList(List<PackingItem> items) {
 		for (RequiredPackage required : cluster.packages()) {
 			items.add(new PackingItem(Kind.PACKAGE, required.name(), required.source(), required.why(), all));
 		}
-		if (Collector.supports(cluster.stack().name())) {
-			if (!KernelModules.optional(cluster).isEmpty()) {
-				items.add(new PackingItem(Kind.PROGRAM, "linux-image-generic", "", "kernel modules", all));
-			}
-			if (QuorumDevice.of(cluster).isPresent()) {
-				items.add(new PackingItem(Kind.PROGRAM, "corosync-qnetd", "", "the quorum device's host", List.of()));
-			}
-		}
+		PacemakerNeeds.of(cluster).ifPresent(needs -> items.addAll(needs.programs()));
 		return items;
 	}
 

@@ -15,7 +15,6 @@ import org.clusterwright.formats.Procedure;
 import org.clusterwright.formats.ShellWords;
 import org.clusterwright.formats.setup.PackageStep;
 import org.clusterwright.model.catalog.ManagedPart;
-import org.clusterwright.model.catalog.StackName;
 import org.clusterwright.model.effective.EffectiveCluster;
 
 /** What the runbook and a change procedure say of the packing list, and their first commands at the site. */
@@ -79,7 +78,7 @@ public record PackingText(EffectiveCluster cluster, Shipment shipment, BundleFor
 		if (shipment.isSigned()) {
 			// Debian has no gpg before its packages are installed, but the program with which apt checks signatures.
 			// sqv would refuse a new signature on a node whose clock is behind.
-			String verify = cluster.stack().name() == StackName.DEBIAN13
+			String verify = PacemakerNeeds.of(cluster).filter(PacemakerNeeds::hasSqv).isPresent()
 					? "sqv --not-after 2100-01-01 --keyring %s --signature-file" : "gpgv --keyring %s";
 			commands.add(verify.formatted("/root/" + Shipment.PUBLIC_KEY) + " SHA256SUMS.asc SHA256SUMS");
 		}

@@ -6,16 +6,11 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 import org.clusterwright.model.catalog.ManagedPart;
-import org.clusterwright.model.catalog.StackFamily;
-import org.clusterwright.model.config.CibView;
-import org.clusterwright.model.config.ConfigElement;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveGuest;
 import org.clusterwright.model.effective.NetworkMount;
 import org.clusterwright.model.effective.NetworkOwner;
 import org.clusterwright.model.effective.Settings;
-import org.clusterwright.model.stack.pacemaker.CibTree;
-import org.clusterwright.model.stack.pacemaker.MailAlerts;
 
 /** What a design expects of a site's name servers and time servers. */
 record SiteServices(EffectiveCluster cluster) {
@@ -33,14 +28,7 @@ record SiteServices(EffectiveCluster cluster) {
 				names.put(source.replaceFirst(".*://([^/]*@)?([^/:]*).*", "$2"), "a guest's installation source");
 			}
 		}
-		if (cluster.stack().name().family() == StackFamily.PACEMAKER) {
-			MailAlerts.of(cluster).flatMap(MailAlerts::relay)
-					.ifPresent(relay -> names.put(relay.value().replaceFirst(":\\d+$", ""), "the mail relay"));
-			for (ConfigElement device : CibTree.view(cluster).fenceDevices()) {
-				CibView.parameter(device, "ip").or(() -> CibView.parameter(device, "ipaddr"))
-						.ifPresent(host -> names.put(host, "the fence device " + device.id()));
-			}
-		}
+		PacemakerNeeds.of(cluster).ifPresent(needs -> names.putAll(needs.hosts()));
 		names.keySet().removeIf(HOST_NAME.asMatchPredicate().negate());
 		return names;
 	}

@@ -7,15 +7,12 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 
 import org.clusterwright.core.bundle.BundlePath;
 import org.clusterwright.core.packing.PackingItem.Kind;
-import org.clusterwright.model.catalog.ServiceProgram;
-import org.clusterwright.model.catalog.StackFamily;
 import org.clusterwright.model.constraints.CibResource;
 import org.clusterwright.model.design.Raw;
 import org.clusterwright.model.effective.AgentNeeds;
@@ -27,9 +24,6 @@ import org.clusterwright.model.effective.EffectiveGuest;
 import org.clusterwright.model.effective.EffectiveService;
 import org.clusterwright.model.effective.NetworkMount;
 import org.clusterwright.model.effective.ServerFiles;
-import org.clusterwright.model.stack.pacemaker.CibTree;
-import org.clusterwright.model.stack.pacemaker.Distribution;
-import org.clusterwright.model.stack.pacemaker.PackagedAgents;
 
 /** Finds the images, media and files that a design names, and that neither it nor a known package provides. */
 final class Supplies {
@@ -55,9 +49,7 @@ final class Supplies {
 
 	static List<PackingItem> of(EffectiveCluster cluster) {
 		Supplies supplies = new Supplies(cluster);
-		if (cluster.stack().name().family() == StackFamily.PACEMAKER) {
-			supplies.addResources();
-		}
+		PacemakerNeeds.of(cluster).ifPresent(supplies::addResources);
 		cluster.guests().described().forEach(supplies::addMedia);
 		return supplies.items;
 	}
@@ -68,8 +60,8 @@ final class Supplies {
 		}
 	}
 
-	private void addResources() {
-		Collection<CibResource> resources = CibTree.graph(cluster).resources();
+	private void addResources(PacemakerNeeds cib) {
+		Collection<CibResource> resources = cib.resources();
 		for (CibResource resource : resources) {
 			if (resource.isPrimitive() && resource.agent().equals("ocf:heartbeat:Filesystem")) {
 				resource.parameter("directory").ifPresent(this::addMountPoint);
@@ -77,8 +69,7 @@ final class Supplies {
 		}
 		Map<String, List<String>> nodesOfTop = new HashMap<>();
 		for (EffectiveService service : cluster.services().all()) {
-			CibTree.resourceId(cluster, service)
-					.ifPresent(id -> nodesOfTop.put(id, PackingList.names(service.nodes())));
+			cib.resourceId(service).ifPresent(id -> nodesOfTop.put(id, PackingList.names(service.nodes())));
 		}
 		for (CibResource resource : resources) {
 			List<String> nodes = nodesOfTop.getOrDefault(resource.top().id(), allNodes);
@@ -87,6 +78,7 @@ final class Supplies {
 						.ifPresent(name -> items.add(new PackingItem(Kind.IMAGE, name, engine, why(resource), nodes)));
 			}
 			if (resource.isPrimitive()) {
+				cib.unpackagedAgent(resource.needs()).ifPresent(path -> addPath(Kind.FILE, path, why(resource), nodes));
 				addPrimitive(resource, nodes);
 			}
 		}
@@ -95,7 +87,6 @@ final class Supplies {
 	private void addPrimitive(CibResource resource, List<String> nodes) {
 		AgentNeeds agent = resource.needs();
 		List<String> paths = new ArrayList<>();
-		unpackagedAgent(agent).ifPresent(paths::add);
 		if (ContainerOptions.of(agent).isPresent()) {
 			agent.parameter("image").ifPresent(
 					name -> items.add(new PackingItem(Kind.IMAGE, name, agent.type(), why(resource), nodes)));
@@ -111,32 +102,6 @@ final class Supplies {
 					.filter(CERTIFICATE.asMatchPredicate()).forEach(paths::add);
 		}
 		paths.forEach(path -> addPath(Kind.FILE, path, why(resource), nodes));
-	}
-
-	private Optional<String> unpackagedAgent(AgentNeeds agent) {
-		Distribution distribution = Distribution.of(cluster.stack().name());
-		if (!distribution.stack().hasSystem() || PackagedAgents.packageOf(distribution, agent.agent()).isPresent()) {
-			return Optional.empty();
-		}
-		String[] parts = agent.agent().split(":");
-		String type = parts[parts.length - 1];
-		return Optional.ofNullable(switch (parts[0]) {
-			case "ocf" -> parts[1].equals("linbit") ? null : "/usr/lib/ocf/resource.d/" + parts[1] + "/" + type;
-			case "stonith" -> type.startsWith("fence_") ? "/usr/sbin/" + type : null;
-			case "systemd" -> isUnknownUnit(type) && distribution.packagesFor(agent.agent()).isEmpty()
-					? "/etc/systemd/system/" + unitFile(type) : null;
-			default -> null;
-		});
-	}
-
-	private boolean isUnknownUnit(String unit) {
-		ServiceProgram unknown = ServiceProgram.unknown(unit.replaceFirst("\\.service$", ""));
-		return cluster.servicePrograms().all().stream().anyMatch(used -> used.program().equals(unknown));
-	}
-
-	private static String unitFile(String unit) {
-		String name = unit.matches(".*\\.(service|socket|mount|timer|path|target)") ? unit : unit + ".service";
-		return name.replaceFirst("@.*\\.", "@.");
 	}
 
 	private void addMedia(EffectiveGuest guest) {

@@ -3,6 +3,7 @@ package org.clusterwright.formats.setup;
 import java.util.List;
 import java.util.stream.Collectors;
 
+import org.clusterwright.model.catalog.StackName;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.RequiredPackage;
 import org.clusterwright.model.stack.pacemaker.Distribution;
@@ -59,18 +60,20 @@ public final class PackageStep {
 	}
 
 	/** Shell functions for the package manager's dry run: {@code use_packages} and {@code try_packages}. */
-	public static String dryRun(Distribution distribution) {
-		return CopyFilesStep.body(distribution.family() == PackageFamily.EL ? "packages-dnf.sh" : "packages-apt.sh");
+	public static String dryRun(StackName stack) {
+		boolean hasDnf = Distribution.of(stack).family() == PackageFamily.EL;
+		return CopyFilesStep.body(hasDnf ? "packages-dnf.sh" : "packages-apt.sh");
 	}
 
 	/** Those, with {@code refresh_lists} and {@code install_packages}. */
 	public static String functions(Distribution distribution) {
 		if (distribution.family() == PackageFamily.EL) {
-			return dryRun(distribution) + WITH_DNF;
+			return dryRun(distribution.stack()) + WITH_DNF;
 		}
 		List<String> lean = withoutRecommended(distribution);
-		return dryRun(distribution) + WITH_APT.formatted(SoftwareSteps.APT_UPDATE, SoftwareSteps.LOGIN_LOCALE,
-				SoftwareSteps.POLICY, lean.isEmpty() ? "" : LEAN_FIRST.formatted(SoftwareSteps.words(lean)));
+		return dryRun(distribution.stack()) + WITH_APT.formatted(SoftwareSteps.APT_UPDATE,
+				SoftwareSteps.LOGIN_LOCALE, SoftwareSteps.POLICY,
+				lean.isEmpty() ? "" : LEAN_FIRST.formatted(SoftwareSteps.words(lean)));
 	}
 
 	/**

@@ -37,7 +37,7 @@ class CommandReferenceTest {
 	/** For each heading of the JSON section, the classes that write its fields. */
 	private static final Map<String, List<String>> WRITERS = Map.ofEntries(
 			Map.entry("The common object", List.of("cli/FindingReport")),
-			Map.entry("JSON of export", List.of("cli/Export")),
+			Map.entry("JSON of export", List.of("cli/Export", "cli/Collect")),
 			Map.entry("JSON of import", List.of("cli/ImportPrinter")),
 			Map.entry("JSON of migrate", List.of("cli/Migrate")),
 			Map.entry("JSON of status", List.of("cli/StatusPrinter", "cli/FailoverPrinter", "status/AliasJson",

@@ -62,6 +62,8 @@ class StackRoomsTest {
 			"core.imports.ImportedFaults",
 			// The exporter reads only Pacemaker.
 			"core.monitoring",
+			// Only those stacks have a CIB, and apt or dnf.
+			"core.packing.Collector", "core.packing.PacemakerNeeds",
 			// The steps and the drift of a Pacemaker cluster.
 			"apply.plan.CorosyncSteps", "apply.step.LiveCib", "apply.plan.Membership", "apply.act.StartNodes", "apply.plan.NodeSetup", "apply.plan.ResourceSteps",
 			"formats.setup", "apply.plan.BuildObstacles", "apply.plan.BuildProbe", "apply.plan.NeededUnits",

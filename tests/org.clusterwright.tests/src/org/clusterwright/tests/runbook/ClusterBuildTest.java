@@ -47,7 +47,7 @@ class ClusterBuildTest {
 	@CsvSource({ "'', false", "sync-timeout 60s, true" })
 	void noFailoverIsPromisedIfSbdNeverTrustsQuorum(String qdevice, boolean isUnknown) {
 		EffectiveCluster cluster = Designs.effective(withWatchdog("70", qdevice)
-				.replaceAll("(?m)^\\s*(method|fence-device) .*}$", ""));
+				.replaceAll("(?m)^\\s*(method|fence-device) [^}]*}", ""));
 		Verdict verdict = WhatIf.of(cluster).failure(List.of(Parts.of(cluster).named("node1").orElseThrow())).verdict();
 		assertEquals(isUnknown ? Verdict.UNKNOWN : Verdict.FAILOVER, verdict);
 	}

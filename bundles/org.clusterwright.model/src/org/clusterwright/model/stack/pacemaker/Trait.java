@@ -26,5 +26,7 @@ public enum Trait {
 	/** Its SELinux policy confines kernel_t, and has no rule that lets the kernel start drbdadm. */
 	CONFINED_KERNEL,
 	/** Pacemaker recommends every fence agent, and with their cloud libraries come over 2 GB of other packages. */
-	RECOMMENDS_ALL_FENCE_AGENTS
+	RECOMMENDS_ALL_FENCE_AGENTS,
+	/** apt checks signatures with sqv, so a minimal system has no gpgv. */
+	APT_USES_SQV
 }
