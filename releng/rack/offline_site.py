@@ -39,7 +39,8 @@ class Office:
         self.write("key", run(*gpg, "--armor", "--export-secret-keys"))
         self.write("passphrase", PASSWORD + "\n")
         os.environ["CONTAINERS_STORAGE_CONF"] = str(self.write(
-            "storage.conf", f'[storage]\ndriver="vfs"\ngraphroot="{folder}/images"\nrunroot="{folder.parents[1]}/run"\n'))
+            "storage.conf",
+            f'[storage]\ndriver="vfs"\ngraphroot="{folder}/images"\nrunroot="{folder.parents[1]}/run"\n'))
 
     def write(self, name: str, text: str) -> Path:
         (self.folder / name).touch(0o600)

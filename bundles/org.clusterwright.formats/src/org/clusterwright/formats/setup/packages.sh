@@ -11,7 +11,7 @@ while [ $# -gt 0 ]; do
 	esac
 	shift
 done
-cd "$(dirname "$0")/.."
+cd "$(dirname "$0")/.." || exit
 given=$#
 # shellcheck disable=SC2086 # The names are single words.
 [ $# -gt 0 ] || set -- $required
