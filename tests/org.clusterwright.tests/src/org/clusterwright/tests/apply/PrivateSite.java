@@ -32,6 +32,11 @@ final class PrivateSite implements Site {
 		}
 
 		@Override
+		public void put(Path file, String target) throws IOException {
+			node(host.name()).run("install -D -m 644 " + file + " " + target).assertOk();
+		}
+
+		@Override
 		public void close() {
 			// There is no connection.
 		}
