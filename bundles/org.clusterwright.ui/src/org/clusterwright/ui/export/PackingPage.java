@@ -125,6 +125,8 @@ final class PackingPage extends WizardPage {
 		shipment.list().items().stream().sorted(Comparator.comparing(shipment::includes))
 				.forEach(item -> new TableItem(table, SWT.NONE).setText(shipment.row(item).toArray(String[]::new)));
 		Stream.of(table.getColumns()).forEach(TableColumn::pack);
+		// The state must be seen without scrolling, so the long reasons come last.
+		table.setColumnOrder(new int[] {0, 1, 3, 2});
 		advice.setText(sentences.isEmpty() ? Messages.export_packingComplete : sentences.stream()
 				.map(text -> Character.toUpperCase(text.charAt(0)) + text.substring(1) + ".")
 				.collect(Collectors.joining("\n")));

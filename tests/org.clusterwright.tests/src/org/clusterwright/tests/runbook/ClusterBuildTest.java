@@ -44,9 +44,10 @@ class ClusterBuildTest {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "'', false", "sync-timeout 60s, true" })
-	void noFailoverIsPromisedIfSbdNeverTrustsQuorum(String qdevice, boolean isUnknown) {
-		EffectiveCluster cluster = Designs.effective(withWatchdog("70", qdevice)
+	@CsvSource({ "35s, false", "10s, true" })
+	void noFailoverIsPromisedIfSbdNeverTrustsQuorum(String timeout, boolean isUnknown) {
+		EffectiveCluster cluster = Designs.effective(withWatchdog("70", "")
+				.replace("qdevice {", "sbd { timeout " + timeout + " }\nqdevice {")
 				.replaceAll("(?m)^\\s*(method|fence-device) [^}]*}", ""));
 		Verdict verdict = WhatIf.of(cluster).failure(List.of(Parts.of(cluster).named("node1").orElseThrow())).verdict();
 		assertEquals(isUnknown ? Verdict.UNKNOWN : Verdict.FAILOVER, verdict);

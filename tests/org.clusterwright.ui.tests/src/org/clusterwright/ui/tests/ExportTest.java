@@ -161,6 +161,7 @@ class ExportTest {
 		Workbench.await(() -> packing.getItemCount() > 0, "no packing list");
 		List<String> rows = Stream.of(packing.getItems()).map(row -> row.getText(1) + ": " + row.getText(3)).toList();
 		assertTrue(rows.containsAll(List.of("cman: not included", "gnupg2: not included", "ipmi: included")), rows.toString());
+		Workbench.settle();
 		Workbench.picture("export-packing");
 		press(button("Finish"));
 		exported();
