@@ -72,9 +72,9 @@ def parse_arguments() -> argparse.Namespace:
         parser.error(f"there is no scenario {unknown[0]}; there are {', '.join(SCENARIOS)}")
     if "change" in arguments.scenarios and not arguments.change:
         parser.error("the scenario change needs --change FILE")
-    if "offline" in arguments.scenarios and (len(arguments.change) != 1 or len(arguments.scenarios) > 1
+    if "offline" in arguments.scenarios and (not arguments.change or len(arguments.scenarios) > 1
                                              or arguments.by_apply or arguments.stock or arguments.stack):
-        parser.error("the scenario offline runs alone, with one --change FILE, and has its own way to build")
+        parser.error("the scenario offline runs alone, with --change FILE, and has its own way to build")
     if missing := [file for file in arguments.drbd_module if not file.is_file()]:
         parser.error(f"{missing[0]} is not a file")
     if arguments.record_answers and arguments.stack:

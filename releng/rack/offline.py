@@ -1,6 +1,7 @@
 """The second visit to a site without a repository."""
 import shlex
 
+from changes import Change
 from design import Design
 from jobs import expect
 from offline_site import collected_folder
@@ -39,6 +40,9 @@ def offline(trial: Trial) -> None:
         expect(now == earlier, f"{node} is not as it was: {set(now.splitlines()) ^ set(earlier.splitlines())}")
         expect(not rack.consoles[node].run("podman ps --quiet").strip(), f"a container still runs on {node}")
     apply_from_folder(trial)
+    for later in trial.changes[1:]:
+        change_image(trial, change, later)
+        change = later.design
 
 
 def apply_from_folder(trial: Trial) -> None:
@@ -48,6 +52,29 @@ def apply_from_folder(trial: Trial) -> None:
     trial.applier.write_secrets(change.design)
     trial.applier.insist("apply", change.file, trial.folder, "--yes", "--packages", str(collected_folder(change.file)))
     ask_containers(trial, change.design)
+
+
+def change_image(trial: Trial, earlier: Design, change: Change) -> None:
+    # Both nodes then keep a container of the old image.
+    fail_over(trial, earlier)
+    trial.applier.insist("apply", change.file, trial.folder, "--yes", "--allow-outage",
+                         "--packages", str(collected_folder(change.file)))
+    ask_containers(trial, change.design)
+    fail_over(trial, change.design)
+
+
+def fail_over(trial: Trial, design: Design) -> None:
+    """Kills the container, whose service has "recovery relocate"."""
+    rack = trial.rack
+
+    def hosts() -> list[str]:
+        return [node for node in rack.nodes if rack.consoles[node].run("podman ps --quiet").strip()]
+
+    failed = hosts()[0]
+    rack.consoles[failed].run("podman kill --all")
+    rack.clock.wait_until(lambda: bool(set(hosts()) - {failed}), 300, f"the container has left {failed}")
+    ask_containers(trial, design)
+    rack.consoles[failed].run("crm_resource --cleanup && crm_resource --wait", 300)
 
 
 def follow(trial: Trial, change: Design, is_going_back: bool) -> None:
