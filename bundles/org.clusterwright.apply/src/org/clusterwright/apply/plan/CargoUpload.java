@@ -13,6 +13,7 @@ import org.clusterwright.apply.step.Action;
 import org.clusterwright.apply.step.Risk;
 import org.clusterwright.apply.step.Site;
 import org.clusterwright.core.bundle.BundleEntry;
+import org.clusterwright.core.bundle.ReadFiles;
 import org.clusterwright.core.document.DocumentBuilder;
 import org.clusterwright.core.packing.Cargo;
 import org.clusterwright.model.text.ShellQuote;
@@ -41,7 +42,7 @@ record CargoUpload(Cargo cargo, Map<String, List<String>> files) implements Acti
 
 	@Override
 	public void perform(Site site) throws IOException {
-		List<BundleEntry> entries = cargo.entries();
+		List<BundleEntry> entries = cargo.entries(new ReadFiles());
 		Shells.inParallel(nodes(), node -> {
 			Set<String> wanted = Set.copyOf(files.get(node));
 			copy(site, node, entries.stream().filter(entry -> wanted.contains(entry.path())).toList());

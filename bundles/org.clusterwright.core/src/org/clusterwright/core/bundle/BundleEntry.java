@@ -12,7 +12,6 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.Objects;
-import java.util.OptionalLong;
 import java.util.zip.CRC32C;
 
 /** A file of a bundle: its path below the top, its POSIX mode, its size in bytes and its SHA-256 in lower case. Owner is root:root always. */
@@ -24,11 +23,7 @@ public record BundleEntry(String path, int mode, long size, String sha256, Conte
 		record Bytes(byte[] bytes) implements Content {
 		}
 
-		/** @param crc its CRC32C, which shows a later change at a fraction of the cost of another SHA-256 */
-		record OnDisk(Path file, OptionalLong crc) implements Content {
-			public OnDisk(Path file) {
-				this(file, OptionalLong.empty());
-			}
+		record OnDisk(Path file) implements Content {
 		}
 	}
 
@@ -49,14 +44,11 @@ public record BundleEntry(String path, int mode, long size, String sha256, Conte
 	}
 
 	public static BundleEntry of(String path, int mode, Path file) throws IOException {
-		MessageDigest digest = digest();
-		long size = Files.size(file);
-		long crc = copy(file, new DigestOutputStream(OutputStream.nullOutputStream(), digest));
-		return new BundleEntry(path, mode, size, HexFormat.of().formatHex(digest.digest()), new Content.OnDisk(file, OptionalLong.of(crc)));
+		return new ReadFiles().read(path, mode, file);
 	}
 
 	/** Returns the CRC32C of what it has read. */
-	private static long copy(Path file, OutputStream out) throws IOException {
+	static long copy(Path file, OutputStream out) throws IOException {
 		CRC32C crc = new CRC32C();
 		byte[] buffer = new byte[BUFFER];
 		try (InputStream in = Files.newInputStream(file)) {
@@ -81,16 +73,10 @@ public record BundleEntry(String path, int mode, long size, String sha256, Conte
 	}
 
 	/** @throws IOException also when a file of the user's is not what it was when its sum was taken */
-	void writeTo(OutputStream out) throws IOException {
+	void writeTo(OutputStream out, ReadFiles read) throws IOException {
 		switch (content) {
 			case Content.Bytes b -> out.write(b.bytes());
-			case Content.OnDisk d -> {
-				long crc = copy(d.file(), out);
-				boolean isSame = d.crc().isPresent() ? crc == d.crc().getAsLong() : sum(d.file()).equals(sha256);
-				if (!isSame || Files.size(d.file()) != size) {
-					throw new IOException(d.file() + " changed while it was being read");
-				}
-			}
+			case Content.OnDisk d -> read.copy(this, d.file(), out);
 		}
 	}
 
@@ -101,7 +87,7 @@ public record BundleEntry(String path, int mode, long size, String sha256, Conte
 		return HexFormat.of().formatHex(digest.digest());
 	}
 
-	private static MessageDigest digest() {
+	static MessageDigest digest() {
 		try {
 			return MessageDigest.getInstance("SHA-256");
 		} catch (NoSuchAlgorithmException e) {

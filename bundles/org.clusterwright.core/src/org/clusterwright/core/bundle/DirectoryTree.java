@@ -36,7 +36,7 @@ public final class DirectoryTree {
 			try (FileChannel channel = LocalFiles.of(path).create(path, entry.mode())) {
 				setMode(path, entry.mode());
 				OutputStream out = Channels.newOutputStream(channel);
-				entry.writeTo(out);
+				entry.writeTo(out, new ReadFiles());
 			}
 			Files.setLastModifiedTime(path, stamp);
 			written.add(path);

@@ -18,11 +18,13 @@ public final class Tarball {
 
 	private final GzipStream gzip;
 	private final DeflatedFiles deflated;
+	private final ReadFiles read;
 	private final long time;
 
-	private Tarball(GzipStream gzip, DeflatedFiles deflated, long time) {
+	private Tarball(GzipStream gzip, DeflatedFiles deflated, ReadFiles read, long time) {
 		this.gzip = gzip;
 		this.deflated = deflated;
+		this.read = read;
 		this.time = time;
 	}
 
@@ -33,8 +35,14 @@ public final class Tarball {
 
 	/** The same bytes, sooner if other archives were written with the same {@code deflated}. */
 	public static void write(OutputStream out, Bundle bundle, long time, DeflatedFiles deflated, IProgressMonitor monitor) throws IOException {
+		write(out, bundle, time, deflated, new ReadFiles(), monitor);
+	}
+
+	/** Sooner still for the entries that {@code read} has made. */
+	public static void write(OutputStream out, Bundle bundle, long time, DeflatedFiles deflated, ReadFiles read,
+			IProgressMonitor monitor) throws IOException {
 		GzipStream gzip = new GzipStream(out);
-		Tarball tarball = new Tarball(gzip, deflated, time);
+		Tarball tarball = new Tarball(gzip, deflated, read, time);
 		tarball.directory(bundle.top());
 		for (String directory : bundle.directories()) {
 			tarball.directory(bundle.top() + "/" + directory);
@@ -58,7 +66,7 @@ public final class Tarball {
 			gzip.insert(blocks.get(), entry.size());
 		}
 		// Packages are compressed already, and gigabytes of images would take minutes.
-		entry.writeTo(entry.content() instanceof BundleEntry.Content.OnDisk ? gzip.stored() : gzip);
+		entry.writeTo(entry.content() instanceof BundleEntry.Content.OnDisk ? gzip.stored() : gzip, read);
 		pad(entry.size());
 	}
 

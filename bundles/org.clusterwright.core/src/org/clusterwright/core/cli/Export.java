@@ -133,12 +133,13 @@ final class Export implements Verb {
 		if (stale.stream().noneMatch(f -> f.code() == Code.VERSION_NOT_RAISED)) {
 			earlier.version().ifPresent(version -> report.add(source.name(), planned.versionNotRaised(version)));
 		}
-		return switch (write(signer.map(request::signedBy).orElse(request), change.map(ChangeProcedure::change))) {
+		BundleExport.Outcome outcome = write(signer.map(request::signedBy).orElse(request), change.map(ChangeProcedure::change));
+		return switch (outcome.result()) {
 			case BundleExport.Result.Written written -> {
-				written.shipment().filter(s -> s.cargo().isPresent() && !arguments.has(JSON)).ifPresent(s -> PackingFiles.listText(s).lines().forEach(streams.err()::line));
+				outcome.shipment().filter(s -> s.cargo().isPresent() && !arguments.has(JSON)).ifPresent(s -> PackingFiles.listText(s).lines().forEach(streams.err()::line));
 				written.warnings().forEach(streams::warn);
 				earlier.deleted().forEach(name -> streams.note("deleted " + name + " of the earlier export, which this one does not replace"));
-				print(report, Optional.of(written), arguments, streams);
+				print(report, Optional.of(outcome), arguments, streams);
 				if (seal.isPresent()) {
 					streams.note("the bundles contain secrets, sealed with your passphrase (secrets.gpg; decrypt with gpg -d)");
 				}
@@ -154,15 +155,16 @@ final class Export implements Verb {
 	}
 
 	/** With the findings, so that they are told too when the disk does not play along. */
-	private static BundleExport.Result write(BundleRequest request, Optional<BundledChange> change) {
+	private static BundleExport.Outcome write(BundleRequest request, Optional<BundledChange> change) {
 		try {
 			return BundleExport.writeChange(request, change, new NullProgressMonitor());
 		} catch (IOException e) {
-			return new BundleExport.Result.Refused(IoMessages.of(e));
+			return BundleExport.Outcome.refused(IoMessages.of(e));
 		}
 	}
 
-	private static void print(FindingReport report, Optional<BundleExport.Result.Written> written, Arguments arguments, Streams streams) {
+	private static void print(FindingReport report, Optional<BundleExport.Outcome> success, Arguments arguments, Streams streams) {
+		Optional<BundleExport.Result.Written> written = success.map(outcome -> (BundleExport.Result.Written) outcome.result());
 		List<BundleExport.Archive> archives = written.map(BundleExport.Result.Written::archives).orElse(List.of());
 		if (arguments.has(JSON)) {
 			report.printJson(streams, json -> {
@@ -177,7 +179,7 @@ final class Export implements Verb {
 					json.endObject();
 				}
 				json.endArray();
-				Optional<Shipment> shipment = written.flatMap(BundleExport.Result.Written::shipment);
+				Optional<Shipment> shipment = success.flatMap(BundleExport.Outcome::shipment);
 				if (shipment.isPresent()) {
 					Collect.writeList(json, shipment.get());
 				}

@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import org.clusterwright.core.bundle.Bundle;
 import org.clusterwright.core.bundle.BundleEntry;
 import org.clusterwright.core.bundle.BundlePath;
+import org.clusterwright.core.bundle.ReadFiles;
 import org.clusterwright.core.diagram.DiagramOptions;
 import org.clusterwright.core.diagram.NetworkScene;
 import org.clusterwright.core.diagram.Palette;
@@ -49,6 +50,7 @@ final class BundleContents {
 	static final int PRIVATE = 0600;
 	private static final String DESIGN_SUFFIX = ".cluster";
 
+	final ReadFiles read = new ReadFiles();
 	private final BundleRequest request;
 	private final EffectiveCluster cluster;
 	private final InstallGuards gates;
@@ -71,7 +73,7 @@ final class BundleContents {
 		needed = !request.managedOnly() || cluster.manages(ManagedPart.PACKAGES) ? cluster.packages() : List.of();
 		PackingList list = PackingList.of(change.map(BundledChange::earlier), cluster, request.plan(), request.managedOnly());
 		shipment = shipment(request, cluster, list);
-		cargo = shipment.cargo().isPresent() ? shipment.cargo().get().entries() : List.of();
+		cargo = shipment.cargo().isPresent() ? shipment.cargo().get().entries(read) : List.of();
 		back = change.isPresent() ? Optional.of(earlier(change.get().earlier())) : Optional.empty();
 		PackingFiles packing = new PackingFiles(cluster, shipment);
 		if (withDocuments) {

@@ -66,12 +66,7 @@ public final class BundleExport {
 	public sealed interface Result {
 		/** {@code warnings} are what the user should know of the bundles, in sentences without a full stop. */
 		record Written(Path directory, List<Archive> archives, List<String> warnings,
-				Map<ManagedPart, List<String>> unmanaged, Optional<Shipment> shipment) implements Result {
-			public Written(Path directory, List<Archive> archives, List<String> warnings,
-					Map<ManagedPart, List<String>> unmanaged) {
-				this(directory, archives, warnings, unmanaged, Optional.empty());
-			}
-
+				Map<ManagedPart, List<String>> unmanaged) implements Result {
 			public Written(Path directory, List<Archive> archives, List<String> warnings) {
 				this(directory, archives, warnings, Map.of());
 			}
@@ -101,30 +96,39 @@ public final class BundleExport {
 	/** @param documents further ones for every bundle, by their file names without the extension */
 	public static Result write(BundleRequest request, Map<String, Document> documents, IProgressMonitor monitor)
 			throws IOException {
-		return write(request, documents, Optional.empty(), monitor);
+		return write(request, documents, Optional.empty(), monitor).result();
+	}
+
+	/** @param shipment what the bundles carry, if they were written */
+	public record Outcome(Result result, Optional<Shipment> shipment) {
+		public static Outcome refused(String reason) {
+			return new Outcome(new Result.Refused(reason), Optional.empty());
+		}
 	}
 
 	/** With the procedure for a change and the files for its way back, if there is one. */
-	public static Result writeChange(BundleRequest request, Optional<BundledChange> change, IProgressMonitor monitor)
+	public static Outcome writeChange(BundleRequest request, Optional<BundledChange> change, IProgressMonitor monitor)
 			throws IOException {
 		return write(request, Map.of(), change, monitor);
 	}
 
-	private static Result write(BundleRequest request, Map<String, Document> documents, Optional<BundledChange> change,
+	private static Outcome write(BundleRequest request, Map<String, Document> documents, Optional<BundledChange> change,
 			IProgressMonitor monitor) throws IOException {
 		if (request.design().hasErrors() || request.design().root().isEmpty()) {
-			return new Result.Refused("the design has errors; fix them first");
+			return Outcome.refused("the design has errors; fix them first");
 		}
 		Optional<String> incomplete = whyIncomplete(request.design(), request.plan().names(request.nodes()));
 		if (incomplete.isPresent()) {
-			return new Result.Refused(incomplete.get());
+			return Outcome.refused(incomplete.get());
 		}
 		Stack stack = Stacks.of(request.design().root().get());
 		if (request.format() == BundleFormat.RPM && stack.packaging().format() != Packaging.Format.RPM) {
-			return new Result.Refused(stack.programs().system() + " does not use RPM packages; export tar.gz archives or directories instead");
+			return Outcome.refused(stack.programs().system() + " does not use RPM packages; export tar.gz archives or directories instead");
 		}
 		String name = request.design().root().get().getName();
-		return new BundleExport(request, name == null ? "" : name, monitor).write(documents, change);
+		BundleExport export = new BundleExport(request, name == null ? "" : name, monitor);
+		Result result = export.write(documents, change);
+		return new Outcome(result, result instanceof Result.Written ? Optional.of(export.contents.shipment()) : Optional.empty());
 	}
 
 	/** Why a design that already has generated files cannot be exported yet for these nodes; an empty list means all of them. */
@@ -296,7 +300,7 @@ public final class BundleExport {
 			FlushedDirectory.checkCancelled(monitor);
 			staged.commit(before);
 		}
-		return new Result.Written(directory, archives, warnings, described, Optional.of(contents.shipment()));
+		return new Result.Written(directory, archives, warnings, described);
 	}
 
 	/** Without the hidden directory that the user never sees. */
@@ -312,7 +316,7 @@ public final class BundleExport {
 		String name = fileName(bundle);
 		Path path = staged.path(name);
 		switch (request.format()) {
-			case TAR_GZ -> staged.file(name, out -> Tarball.write(out, bundle, request.time(), deflated, monitor));
+			case TAR_GZ -> staged.file(name, out -> Tarball.write(out, bundle, request.time(), deflated, contents.read, monitor));
 			case RPM -> {
 				boolean node = request.plan().tree(bundle.top()).isPresent();
 				Path built = staged.scratch(name);

@@ -28,9 +28,8 @@ public final class Manuals {
 
 	/** For what the bundles carry. */
 	static Document runbook(Plan plan, PackingText packing) {
-		Manual manual = site(packing.cluster(), plan).manual();
-		return packing.withSealedSecrets(Runbook.of(new RunbookCluster(packing.cluster(), plan, packing.format(), manual,
-				Optional.of(packing.shipment()))));
+		Manual manual = new ShippedManual(site(packing.cluster(), plan).manual(), Optional.of(packing.shipment()));
+		return packing.withSealedSecrets(Runbook.of(new RunbookCluster(packing.cluster(), plan, packing.format(), manual)));
 	}
 
 	public static Document testPlan(EffectiveCluster cluster, Plan plan) {

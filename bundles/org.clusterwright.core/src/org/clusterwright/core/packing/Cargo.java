@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.SortedMap;
 
 import org.clusterwright.core.bundle.BundleEntry;
+import org.clusterwright.core.bundle.ReadFiles;
 import org.clusterwright.remote.local.LocalFiles;
 
 /**
@@ -55,20 +56,20 @@ public record Cargo(SortedMap<String, Path> files, Map<String, List<String>> pac
 	 *
 	 * @throws IOException if one is not as it was collected
 	 */
-	public List<BundleEntry> entries() throws IOException {
+	public List<BundleEntry> entries(ReadFiles read) throws IOException {
 		try {
-			return List.copyOf(files.keySet()).parallelStream().map(this::entry).toList();
+			return List.copyOf(files.keySet()).parallelStream().map(path -> entry(path, read)).toList();
 		} catch (UncheckedIOException e) {
 			throw e.getCause();
 		}
 	}
 
-	private BundleEntry entry(String path) {
+	private BundleEntry entry(String path, ReadFiles read) {
 		Path file = files.get(path);
 		try {
 			// The user's own file may be a program, or a private key.
 			int mode = path.startsWith("supplied/") ? LocalFiles.of(file).facts(file.toRealPath()).mode() & 0755 : 0644;
-			BundleEntry entry = BundleEntry.of(path, mode, file);
+			BundleEntry entry = read.read(path, mode, file);
 			if (!sums.getOrDefault(path, entry.sha256()).equals(entry.sha256())) {
 				throw new IOException(file + " has changed since it was collected; collect again");
 			}

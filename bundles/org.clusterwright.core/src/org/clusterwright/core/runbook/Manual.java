@@ -1,12 +1,20 @@
 package org.clusterwright.core.runbook;
 
+import java.util.Optional;
+
 import org.clusterwright.core.document.DocumentBuilder;
+import org.clusterwright.core.packing.Shipment;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.EffectiveService;
 
 /** A stack's part of the runbook and the test plan: the chapters and their order, and the commands and log lines that shared chapters ask for. */
 public interface Manual {
 	OperatingSystem system();
+
+	/** What the bundles carry besides the generated files. */
+	default Optional<Shipment> shipment() {
+		return Optional.empty();
+	}
 
 	ClusterCommands commands();
 

@@ -34,21 +34,20 @@ import org.clusterwright.model.text.WordList;
 import org.clusterwright.model.values.Duration;
 
 /** The cluster that a runbook is for, in the words that its chapters share. Files are those of the plan; none is made here. */
-public record RunbookCluster(EffectiveCluster cluster, Plan plan, BundleFormat format, Manual manual, Optional<Shipment> shipment) {
+public record RunbookCluster(EffectiveCluster cluster, Plan plan, BundleFormat format, Manual manual) {
 	public static final String NOTHING = "\u2014";
 
-	/** For bundles that carry only the generated files. */
-	public RunbookCluster(EffectiveCluster cluster, Plan plan, BundleFormat format, Manual manual) {
-		this(cluster, plan, format, manual, Optional.empty());
+	public Optional<Shipment> shipment() {
+		return manual.shipment();
 	}
 
 	public PackingText packing() {
-		return new PackingText(cluster, shipment.orElseGet(() -> Shipment.empty(cluster, PackingList.of(cluster, plan, false))), format);
+		return new PackingText(cluster, shipment().orElseGet(() -> Shipment.empty(cluster, PackingList.of(cluster, plan, false))), format);
 	}
 
 	/** Whether the build takes its packages from the bundles. */
 	public boolean isOffline() {
-		return shipment.filter(Shipment::hasPackages).isPresent() && Collector.supports(cluster.stack().name());
+		return shipment().filter(Shipment::hasPackages).isPresent() && Collector.supports(cluster.stack().name());
 	}
 
 	public String name() {
