@@ -43,7 +43,9 @@ public record PackingText(EffectiveCluster cluster, Shipment shipment, BundleFor
 		}
 		if (shipment.isSigned()) {
 			notes.add("Save the signer's public key with `gpg --export NAME > " + Shipment.PUBLIC_KEY + "`, and take "
-					+ "it to `/root` on each node, apart from the bundles.");
+					+ "it to `/root` on each node, apart from the bundles."
+					+ (hasSqv() ? " If the check of the signature says \"Not live until\", the node's clock is behind; "
+							+ "set it first." : ""));
 		}
 		out.items(notes);
 	}
@@ -77,10 +79,11 @@ public record PackingText(EffectiveCluster cluster, Shipment shipment, BundleFor
 		commands.add("cd " + directory(node));
 		if (shipment.isSigned()) {
 			// Debian has no gpg before its packages are installed, but the program with which apt checks signatures.
-			// sqv would refuse a new signature on a node whose clock is behind.
-			String verify = PacemakerNeeds.of(cluster).filter(PacemakerNeeds::hasSqv).isPresent()
-					? "sqv --not-after 2100-01-01 --keyring %s --signature-file" : "gpgv --keyring %s";
-			commands.add(verify.formatted("/root/" + Shipment.PUBLIC_KEY) + " SHA256SUMS.asc SHA256SUMS");
+			// Only gpgv takes a signature on a node whose clock is behind.
+			String key = " --keyring /root/" + Shipment.PUBLIC_KEY;
+			String gpgv = "gpgv --ignore-time-conflict" + key + " SHA256SUMS.asc SHA256SUMS";
+			commands.add(!hasSqv() ? gpgv : "if command -v gpgv > /dev/null; then " + gpgv + "; else sqv" + key
+					+ " --signature-file SHA256SUMS.asc SHA256SUMS; fi");
 		}
 		commands.add("sha256sum -c --quiet SHA256SUMS && sh verify.sh --bundle");
 		return String.join(" && ", commands);
@@ -132,6 +135,10 @@ public record PackingText(EffectiveCluster cluster, Shipment shipment, BundleFor
 					commands.lines().replace(LOAD, "gpg -d secrets.gpg | " + LOAD)) : block);
 		}
 		return new Document(document.title(), document.edition(), blocks);
+	}
+
+	private boolean hasSqv() {
+		return PacemakerNeeds.of(cluster).filter(PacemakerNeeds::hasSqv).isPresent();
 	}
 
 	private boolean isCollectable() {
