@@ -42,6 +42,9 @@ class OfflinePackagesTest {
 
 		assertFalse(site.carry("./b.cluster --since ./a.cluster --packages ./more").err().contains("packages missing"));
 		site.assertOnlySays(0, "sh check.sh", "of an earlier bundle", "cache.service is in a package");
+		site.shell("mv n1/PACKING away");
+		site.assertOnlySays(1, "sh steps/01-repository-vendor.sh", "PACKING is missing");
+		site.shell("mv away n1/PACKING");
 		site.run("sh steps/01-repository-vendor.sh; grep '^" + PackageStep.CALL + "' change.md | sh -e");
 		assertTrue(site.installed().containsAll(List.of("memcached", "libevent")));
 	}

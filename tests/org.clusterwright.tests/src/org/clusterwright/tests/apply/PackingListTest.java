@@ -97,6 +97,17 @@ class PackingListTest {
 	}
 
 	@Test
+	void imagesNeedRoomTogetherAndAnotherUnderTheSameTagIsNamed() throws IOException {
+		site.node.write("/b.cluster",
+				OfflineSite.changed("debian12", SHOP + "service more { start podman back { image b } }"));
+		site.shell("head -c 3M /dev/zero > abc.json; tar -cf kit/images/b.tar abc.json; cp abc.json kit/" + IMAGE);
+		site.carry(CHANGE + " --packages ./kit");
+		site.assertOnlySays(1, "mount -t tmpfs -o size=260m none /var; mkdir /var/tmp; sh check.sh", "3 MiB of room");
+		site.node.standIn("podman", "echo sha256:abc");
+		site.assertOnlySays(0, "sh check.sh", "ok: the image b is on", "keeps its own image localhost/shop:1");
+	}
+
+	@Test
 	void theWayBackHasTheEarlierFilesAndLoadsTheirCib() throws IOException {
 		site.carry("./a.cluster");
 		site.shell("cp -r n1 first");

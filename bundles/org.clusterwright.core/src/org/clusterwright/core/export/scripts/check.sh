@@ -54,12 +54,23 @@ check_packages() {
 	fi
 }
 
+# An archive has a member that is named after the image's ID.
+holds_image() { # file, name, engine
+	id=$("$3" image inspect --format '{{.Id}}' -- "$2") && tar -tf "$1" 2> /dev/null | grep -qF "${id#sha256:}"
+}
+
+images_kib=0
 check_image() { # name, engine, file
 	if timeout 60 "$2" image inspect -- "$1" > /dev/null 2>&1; then
-		say "ok: the image $1 is on this node"
+		if [ -f "$here/$3" ] && ! holds_image "$here/$3" "$1" "$2"; then
+			say "not checked: this node keeps its own image $1, whose ID is not the bundle's. Give a new image a new tag."
+		else
+			say "ok: the image $1 is on this node"
+		fi
 	elif [ -f "$here/$3" ]; then
 		say "ok: the image $1 is in the bundle"
-		lacks_room "$here/$3" "$(image_store "$2")" | sed 's/^/missing: /'
+		lacks_room "$here/$3" "$(image_store "$2")" "$images_kib" | sed 's/^/missing: /'
+		images_kib=$((images_kib + $(kib_of "$here/$3")))
 	else
 		say "missing: the container image $1 ($why)"
 	fi
