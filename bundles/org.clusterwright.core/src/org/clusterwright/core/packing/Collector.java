@@ -1,9 +1,5 @@
 package org.clusterwright.core.packing;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -20,6 +16,7 @@ import org.clusterwright.core.plan.Plan;
 import org.clusterwright.formats.NativeFile;
 import org.clusterwright.formats.setup.DebianSuites;
 import org.clusterwright.formats.setup.PackageStep;
+import org.clusterwright.model.catalog.DataLines;
 import org.clusterwright.model.catalog.StackFamily;
 import org.clusterwright.model.catalog.StackName;
 import org.clusterwright.model.effective.EffectiveCluster;
@@ -109,10 +106,6 @@ public record Collector(EffectiveCluster cluster, Plan plan, PackingList list) {
 	}
 
 	private static String resource(String name) {
-		try (InputStream in = Collector.class.getResourceAsStream(name)) {
-			return new String(in.readAllBytes(), StandardCharsets.UTF_8).replaceFirst("# shellcheck.*\n", "");
-		} catch (IOException e) {
-			throw new UncheckedIOException(e);
-		}
+		return DataLines.script(Collector.class, name);
 	}
 }

@@ -1,17 +1,15 @@
 package org.clusterwright.formats.setup;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+
 import org.clusterwright.formats.NativeFile;
 import org.clusterwright.formats.NativeFormat;
 import org.clusterwright.formats.ShellWords;
 import org.clusterwright.formats.StepScript;
+import org.clusterwright.model.catalog.DataLines;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.Origin;
 import org.clusterwright.model.stack.pacemaker.CibTree;
@@ -51,10 +49,6 @@ public final class CopyFilesStep implements NativeFormat {
 	}
 
 	static String body(String script) {
-		try (InputStream in = CopyFilesStep.class.getResourceAsStream(script)) {
-			return new String(in.readAllBytes(), StandardCharsets.UTF_8).replaceFirst("# shellcheck.*\n", "");
-		} catch (IOException e) {
-			throw new UncheckedIOException(e);
-		}
+		return DataLines.script(CopyFilesStep.class, script);
 	}
 }

@@ -12,6 +12,15 @@ public final class DataLines {
 	private DataLines() {
 	}
 
+	/** A part of a shell script, without its line for the linter. */
+	public static String script(Class<?> beside, String name) {
+		try (InputStream in = beside.getResourceAsStream(name)) {
+			return new String(in.readAllBytes(), StandardCharsets.UTF_8).replaceFirst("# shellcheck.*\n", "");
+		} catch (IOException e) {
+			throw new UncheckedIOException(e);
+		}
+	}
+
 	public static List<String> of(Class<?> beside, String name) {
 		try (InputStream in = beside.getResourceAsStream(name)) {
 			List<String> lines = new ArrayList<>();
