@@ -5,11 +5,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+
 import org.clusterwright.formats.NativeFile;
 import org.clusterwright.formats.NativeFormat;
 import org.clusterwright.formats.NativePath;
 import org.clusterwright.formats.NativeSyntax;
 import org.clusterwright.formats.TracedWriter;
+import org.clusterwright.model.agents.Listeners;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.Origin;
@@ -18,7 +20,7 @@ import org.clusterwright.model.effective.PostgresAccess;
 
 /** Tells Debian's database servers who their clients are and where their data is. Their configuration is under /etc, so every node needs the same. */
 public final class DatabaseFiles implements NativeFormat {
-	private static final String MARIADB = "/etc/mysql/mariadb.conf.d/90-clients.cnf";
+	private static final String MARIADB = Listeners.MARIADB_CLIENTS;
 	private static final String LOCAL_RULES = """
 			local all all peer
 			host all all 127.0.0.1/32 scram-sha-256

@@ -8,8 +8,8 @@ import java.util.stream.Stream;
 
 /** What the agents podman and docker pass to "run". */
 public record ContainerOptions(AgentNeeds agent) {
-	private static final Pattern OPTION = Pattern
-			.compile("(?:^|\\s)(?:-([pv])[=\\s]*+|--(publish|volume|mount|net|network)[=\\s]++)(\\S++)");
+	private static final Pattern OPTION = Pattern.compile(
+			"(?:^|\\s)(?:-([pv])[=\\s]*+|--(publish|volume|mount|net|network|env-file|restart)[=\\s]++)(\\S++)");
 	private static final Pattern SOURCE = Pattern.compile("(?:^|,)(?:src|source)=([^,]++)");
 
 	/**
@@ -46,6 +46,11 @@ public record ContainerOptions(AgentNeeds agent) {
 		return new Volume(agent.parameters().get("run_opts").map(all -> source),
 				words.stream().anyMatch(word -> word.matches("(ro|readonly)(=true)?")),
 				words.stream().anyMatch(word -> word.matches("[zZ]|relabel=.*")));
+	}
+
+	/** The values of an option about ports, volumes, networks, environment files or restarts, by its names. */
+	public List<Effective<String>> option(String... names) {
+		return values(names).map(value -> agent.parameters().get("run_opts").map(all -> value)).toList();
 	}
 
 	private Stream<String> values(String... options) {

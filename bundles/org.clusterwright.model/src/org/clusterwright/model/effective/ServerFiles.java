@@ -103,9 +103,20 @@ public final class ServerFiles {
 	}
 
 	private Stream<Effective<String>> settings(String key) {
-		return AgentNeeds.facts(server.agent(), key).stream().flatMap(name -> lines.stream().flatMap(line -> Pattern
-				.compile("(?i)(?:^|[{;]\\s*+)" + name + "[\\s=]++([^;]++)").matcher(line.value().replace("\"", ""))
-				.results().map(found -> line.map(text -> found.group(1)))));
+		return values(AgentNeeds.facts(server.agent(), key)).stream();
+	}
+
+	/** What follows the settings that these patterns match, without double quotes. The origin of each is its file. */
+	public List<Effective<String>> values(List<String> names) {
+		List<Effective<String>> found = new ArrayList<>();
+		for (String name : lines.isEmpty() ? List.<String>of() : names) {
+			Pattern setting = Pattern.compile("(?i)(?:^|[{;]\\s*+)" + name + "[\\s=]++([^;]++)");
+			for (Effective<String> line : lines) {
+				setting.matcher(line.value().replace("\"", "")).results()
+						.forEach(value -> found.add(line.map(text -> value.group(1))));
+			}
+		}
+		return found;
 	}
 
 	private static Stream<Effective<String>> paths(Effective<String> line) {

@@ -3,10 +3,12 @@ package org.clusterwright.model.stack;
 import java.util.List;
 import java.util.Optional;
 
+import org.clusterwright.model.agents.ParameterKind;
 import org.clusterwright.model.constraints.CibResource;
 import org.clusterwright.model.constraints.ResourceGraph;
 import org.clusterwright.model.constraints.Role;
 import org.clusterwright.model.effective.AddressOwners;
+import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNode;
 
@@ -30,7 +32,9 @@ public record PafDatabase(CibResource primitive, Optional<String> address, List<
 	private static Optional<String> address(ResourceGraph graph, CibResource clone) {
 		return graph.colocations().stream()
 				.filter(tie -> tie.isMandatory() && tie.primary().top() == clone && tie.primaryRole() == Role.PROMOTED)
-				.flatMap(tie -> tie.dependent().primitives().stream()).flatMap(one -> one.parameter("ip").stream())
+				.flatMap(tie -> tie.dependent().primitives().stream())
+				.flatMap(one -> ParameterKind.OWN_ADDRESS.of(one.needs()).values().stream().map(Effective::value)
+						.findFirst().or(() -> one.parameter("ip")).stream())
 				.filter(ip -> AddressOwners.address(ip).isPresent()).findFirst();
 	}
 

@@ -31,14 +31,16 @@ final class Packages {
 	private final EffectiveCluster cluster;
 	private final Distribution distribution;
 	private final Map<String, RequiredPackage> needed = new LinkedHashMap<>();
-	/** The agents of daemons whose service names packages. Ours could replace another build of the same daemon. */
+	/** The agents of daemons whose service names packages, or whose programs are elsewhere. Ours could replace another build of the same daemon. */
 	private final List<String> ownServers;
 
 	private Packages(EffectiveCluster cluster, Distribution distribution) {
 		this.cluster = cluster;
 		this.distribution = distribution;
-		ownServers = cluster.services().all().stream().filter(s -> !s.setup("packages").isEmpty()).flatMap(s -> cluster.services().agents(s).stream())
-				.filter(agent -> !agent.values("unit").isEmpty()).map(AgentNeeds::agent).toList();
+		ownServers = cluster.services().all().stream().flatMap(s -> cluster.services().agents(s).stream()
+				.filter(agent -> !s.setup("packages").isEmpty() && !agent.values("unit").isEmpty()
+						|| agent.parameter("bindir").filter(directory -> !directory.matches("(/usr)?/bin/?")).isPresent()))
+				.map(AgentNeeds::agent).toList();
 	}
 
 	static List<RequiredPackage> of(EffectiveCluster cluster, Distribution distribution) {

@@ -7,6 +7,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import org.clusterwright.model.design.Service;
+import org.clusterwright.model.effective.AddressOwners;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveResource;
@@ -53,7 +54,8 @@ record ReplicatedPostgres(EffectiveCluster cluster, EffectiveResource defined) {
 	/** The service that has the primary's address. */
 	Optional<EffectiveService> addressService() {
 		return value("master_ip").flatMap(address -> cluster.services().all().stream().filter(s -> !(s.design() instanceof Service design && design.isPerNode()))
-				.filter(s -> s.all().stream().anyMatch(r -> r.type().equals("ip") && r.name().value().replaceFirst("/.*", "").equals(address.value()))).findFirst());
+				.filter(s -> s.all().stream().anyMatch(r -> r.type().equals("ip") && AddressOwners.address(r.name().value().replaceFirst("/.*", ""))
+						.filter(own -> AddressOwners.address(address.value()).equals(Optional.of(own))).isPresent())).findFirst());
 	}
 
 	/** The address goes only after the demotion, so that the standbys get the last of the log. */
