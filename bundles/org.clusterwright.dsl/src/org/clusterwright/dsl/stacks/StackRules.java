@@ -22,10 +22,14 @@ import org.clusterwright.dsl.validation.pacemaker.DrbdVersionChecks;
 import org.clusterwright.dsl.validation.pacemaker.ExternalNetworkChecks;
 import org.clusterwright.dsl.validation.pacemaker.HiddenParameterChecks;
 import org.clusterwright.dsl.validation.pacemaker.IscsiChecks;
+import org.clusterwright.dsl.validation.pacemaker.ListenerChecks;
 import org.clusterwright.dsl.validation.pacemaker.LockManagerChecks;
 import org.clusterwright.dsl.validation.pacemaker.NetplanChecks;
 import org.clusterwright.dsl.validation.pacemaker.OperationChecks;
+import org.clusterwright.dsl.validation.pacemaker.OtherStarterChecks;
 import org.clusterwright.dsl.validation.pacemaker.OverrideSafetyChecks;
+import org.clusterwright.dsl.validation.pacemaker.ParameterKindChecks;
+import org.clusterwright.dsl.validation.pacemaker.PathChecks;
 import org.clusterwright.dsl.validation.pacemaker.RawDeviceChecks;
 import org.clusterwright.dsl.validation.pacemaker.RepositoryChecks;
 import org.clusterwright.dsl.validation.pacemaker.ResourceSafetyChecks;
@@ -61,6 +65,7 @@ import org.eclipse.xtext.validation.ComposedChecks;
 
 		// the finished CIB and corosync.conf
 		ConstraintChecks.class, CloneChecks.class, AgentChecks.class, AgentNeedChecks.class, AgentFactChecks.class,
+		ParameterKindChecks.class, PathChecks.class, ListenerChecks.class, OtherStarterChecks.class,
 		CibLimitChecks.class, CibNameChecks.class, OperationChecks.class, StonithChecks.class,
 		CorosyncResultChecks.class, CorosyncNodeChecks.class, VersionChecks.class,
 		TotemValueChecks.class, CloudChecks.class, TimeoutChecks.class, RuleChecks.class,

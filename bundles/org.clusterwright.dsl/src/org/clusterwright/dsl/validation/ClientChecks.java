@@ -70,7 +70,7 @@ public class ClientChecks extends DslChecks {
 		List<Cidr> admitted = service.clients().stream().map(c -> ValueType.Subnet.read(c.value())).toList();
 		service.all().stream().map(cluster.services()::definition).filter(r -> r.type().equals("exportfs") || r.type().equals("nfsclient"))
 				.flatMap(r -> r.parameter("clientspec").or(() -> r.parameter("target")).stream()).map(Parameter::value)
-				.forEach(client -> Optional.of(client.value()).filter(ValueType.SUBNET::accepts).map(ValueType.Subnet::read)
+				.forEach(client -> Optional.of(client.value().replaceFirst("^\\[(.*)]", "$1")).filter(ValueType.SUBNET::accepts).map(ValueType.Subnet::read)
 						.filter(c -> admitted.stream().noneMatch(a -> a.prefix() <= c.prefix() && a.contains(c.network())))
 						.ifPresent(c -> reportOrigin(Code.CLIENT_SHUT_OUT, client.origin(), Arg.of("client", client.value()), service.name().value(), "it is not among the service's clients")));
 	}

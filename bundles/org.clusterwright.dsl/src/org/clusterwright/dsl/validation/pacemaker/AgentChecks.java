@@ -1,7 +1,6 @@
 package org.clusterwright.dsl.validation.pacemaker;
 
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -26,8 +25,6 @@ public class AgentChecks extends ResultChecks {
 	@Check
 	public void agentsHaveWhatTheyNeed(Cluster design) {
 		ResourceGraph graph = graph(design);
-		Set<String> nodes = effective(design).nodes().stream()
-				.map(node -> node.hostName().value().toLowerCase(Locale.ROOT)).collect(Collectors.toSet());
 		Set<String> targets = graph.resources().stream().filter(each -> Purpose.type(each).equals("iSCSITarget"))
 				.flatMap(target -> target.parameter("iqn").stream()).collect(Collectors.toSet());
 		boolean unfences = graph.resources().stream().anyMatch(each -> Stream.of("provides", "requires")
@@ -48,8 +45,7 @@ public class AgentChecks extends ResultChecks {
 						.filter(ip -> AddressOwners.address(ip.value()).isEmpty())
 						.ifPresent(ip -> at(Code.AGENT_MISUSED, ip.origin(), resource.agent(),
 						"needs an address in ip; a prefix length goes into cidr_netmask"));
-				case "galera" -> galera(resource, nodes.size());
-				case "pgsql", "mariadb" -> nodeList(resource, nodes);
+				case "galera" -> galera(resource, effective(design).nodes().size());
 				case "fence_scsi", "fence_mpath" -> {
 					// The scheduler looks for this pair before it unfences anything.
 					if (!unfences && mayBeConfigured(resource)) {
@@ -105,16 +101,6 @@ public class AgentChecks extends ResultChecks {
 				.isEmpty()) {
 			at(Code.AGENT_MISUSED, clone.element().origin(), galera.agent(),
 					"runs on one node only, unless its clone has promoted-max");
-		}
-	}
-
-	private void nodeList(CibResource database, Set<String> nodes) {
-		Effective<String> list = database.parameters().get("node_list");
-		if (list != null && !nodes.isEmpty()) {
-			Stream.of(list.value().strip().split("\\s+"))
-					.filter(name -> !name.isEmpty() && !nodes.contains(name.toLowerCase(Locale.ROOT))).findFirst()
-					.ifPresent(name -> at(Code.AGENT_MISUSED, list.origin(), database.agent(),
-							"has '" + name + "' in its node_list, which is no node of the cluster"));
 		}
 	}
 }

@@ -9,6 +9,10 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 import org.clusterwright.dsl.validation.ForStack;
+import org.clusterwright.model.agents.HostedResource;
+import org.clusterwright.model.agents.Listener;
+import org.clusterwright.model.agents.Listeners;
+import org.clusterwright.model.agents.NeededPaths;
 import org.clusterwright.model.catalog.ManagedPart;
 import org.clusterwright.model.catalog.ResourceAgents;
 import org.clusterwright.model.catalog.ServiceProgram;
@@ -32,8 +36,6 @@ import org.clusterwright.model.stack.PafDatabase;
 import org.clusterwright.model.stack.pacemaker.Distribution;
 import org.clusterwright.model.stack.pacemaker.PackagedAgents;
 import org.clusterwright.model.text.WordList;
-import org.clusterwright.model.values.IpVersion;
-import org.clusterwright.model.values.PortRange;
 import org.eclipse.xtext.validation.Check;
 
 /** What the agents of the finished CIB need, and the design does not give them. */
@@ -51,7 +53,7 @@ public class AgentNeedChecks extends ResultChecks {
 							unknown(cluster, service, primitive);
 						}
 						programs(cluster, service, primitive);
-						files(cluster, primitive);
+						files(cluster, service, primitive);
 						clients(cluster, service, primitive);
 					});
 		}
@@ -140,7 +142,7 @@ public class AgentNeedChecks extends ResultChecks {
 		}
 	}
 
-	private void files(EffectiveCluster cluster, CibResource primitive) {
+	private void files(EffectiveCluster cluster, EffectiveService service, CibResource primitive) {
 		AgentNeeds needs = primitive.needs();
 		ServerFiles files = new ServerFiles(cluster, needs);
 		// Databases start as their own user.
@@ -154,9 +156,15 @@ public class AgentNeedChecks extends ResultChecks {
 		// An agent's own parameter for the port wins over the file.
 		if (needs.clientPorts().isEmpty() && cluster.manages(ManagedPart.FIREWALL) && cluster.firewall().managed()
 				.value()) {
-			files.ports(false).stream().filter(port -> !cluster.firewall().isOpen(PortRange.parse(port).first(),
-					IpVersion.V4)).forEach(port -> at(Code.SERVICE_PORT_CLOSED, primitive.element().origin(),
-							primitive.id(), port + ", which its configuration names, to 'tcp-ports'"));
+			for (Listener listener : Listeners.of(cluster, new HostedResource(primitive, service, service.nodes()))
+					.keySet()) {
+				String port = listener.ports().toString();
+				if (files.ports(false).contains(port)
+						&& !ListenerChecks.isOpen(cluster, listener.protocol(), listener.ports().first())) {
+					at(Code.SERVICE_PORT_CLOSED, primitive.element().origin(), primitive.id(), port
+							+ ", which its configuration names, to " + ListenerChecks.setting(listener.protocol()));
+				}
+			}
 		}
 	}
 
@@ -179,12 +187,8 @@ public class AgentNeedChecks extends ResultChecks {
 
 	private void programs(EffectiveCluster cluster, EffectiveService service, CibResource primitive) {
 		Distribution distribution = Distribution.of(cluster.stack().name());
-		if (cluster.manages(ManagedPart.PACKAGES) && service.setup("packages").isEmpty()
+		if (cluster.manages(ManagedPart.PACKAGES) && !NeededPaths.namesPackages(cluster, service)
 				&& !PackagedAgents.isMissing(distribution, primitive.agent())) {
-			primitive.parameter("bindir").filter(directory -> primitive.agent().equals(PafDatabase.AGENT)
-					&& !AgentNeeds.isWithin(directory, distribution.postgresPrograms()) && !directory.equals("/bin"))
-					.ifPresent(directory -> at(Code.AGENT_PROGRAM_MISSING, primitive.element().origin(), primitive.id(),
-							directory + "/pg_ctl", setting(service, "packages", "NAME")));
 			boolean isPackaged = !distribution.packagesFor(primitive.agent()).isEmpty();
 			(isPackaged ? primitive.needs().values("bring") : primitive.needs().programs()).forEach(
 					program -> at(Code.AGENT_PROGRAM_MISSING, primitive.element().origin(), primitive.id(),
@@ -192,7 +196,7 @@ public class AgentNeedChecks extends ResultChecks {
 		}
 	}
 
-	private static String setting(EffectiveService service, String key, String value) {
+	static String setting(EffectiveService service, String key, String value) {
 		return service.isStated() ? "'setup " + key + "=" + value + "'" : "'" + key + " " + value + "' in its service";
 	}
 

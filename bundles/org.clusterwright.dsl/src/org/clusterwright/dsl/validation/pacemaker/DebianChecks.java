@@ -60,7 +60,8 @@ public class DebianChecks extends DslChecks {
 		VERSIONED.matcher(path).results().map(match -> match.group(1)).forEach(written -> {
 			Distribution debian = distribution(element);
 			String installed = String.valueOf(debian.postgresql());
-			if (debian.family() == PackageFamily.DEBIAN && !written.equals(installed)) {
+			if (debian.family() == PackageFamily.DEBIAN && !written.equals(installed)
+					&& effective(element).packages().stream().noneMatch(p -> p.name().equals("postgresql-" + written))) {
 				report(Code.POSTGRESQL_VERSION, element, feature, Arg.of("written", written), debian.title(), Arg.of("installed", installed));
 			}
 		});

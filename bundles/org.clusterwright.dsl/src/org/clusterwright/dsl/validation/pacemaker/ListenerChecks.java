@@ -1,0 +1,141 @@
+package org.clusterwright.dsl.validation.pacemaker;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Stream;
+
+import org.clusterwright.dsl.validation.ForStack;
+import org.clusterwright.model.agents.Endpoint;
+import org.clusterwright.model.agents.HostedResource;
+import org.clusterwright.model.agents.Listener;
+import org.clusterwright.model.agents.Listeners;
+import org.clusterwright.model.agents.ParameterKind;
+import org.clusterwright.model.catalog.ManagedPart;
+import org.clusterwright.model.catalog.StackFamily;
+import org.clusterwright.model.constraints.CibResource;
+import org.clusterwright.model.constraints.ResourceGraph;
+import org.clusterwright.model.constraints.Scores;
+import org.clusterwright.model.design.Cluster;
+import org.clusterwright.model.effective.ContainerOptions;
+import org.clusterwright.model.effective.EffectiveCluster;
+import org.clusterwright.model.effective.EffectiveNode;
+import org.clusterwright.model.effective.Firewall.Protocol;
+import org.clusterwright.model.effective.Origin;
+import org.clusterwright.model.failure.Companions;
+import org.clusterwright.model.findings.Code;
+import org.clusterwright.model.text.WordList;
+import org.clusterwright.model.values.Address;
+import org.clusterwright.model.values.IpVersion;
+import org.eclipse.xtext.validation.Check;
+
+/** Whether servers can listen where the design says, and whether their clients find them there. */
+@ForStack(family = StackFamily.PACEMAKER)
+public class ListenerChecks extends ResultChecks {
+	private record Socket(CibResource owner, Listener listener, List<EffectiveNode> nodes) {
+	}
+
+	@Check
+	public void serversCanListen(Cluster design) {
+		EffectiveCluster cluster = effective(design);
+		LocalAddresses addresses = new LocalAddresses(cluster, graph(design));
+		Map<Integer, List<Socket>> byPort = new HashMap<>();
+		for (HostedResource resource : HostedResource.all(cluster, graph(design))) {
+			Map<Listener, List<EffectiveNode>> listeners = Listeners.of(cluster, resource);
+			Map<Origin, String> faults = new LinkedHashMap<>();
+			listeners.forEach((listener, nodes) -> {
+				take(graph(design), new Socket(resource.primitive(), listener, nodes),
+						byPort.computeIfAbsent(listener.ports().first(), port -> new ArrayList<>()));
+				listener.address().flatMap(address -> addresses.whyNotBound(resource, address, nodes))
+						.ifPresent(why -> faults.putIfAbsent(listener.origin(),
+								"listens on " + listener.place() + ", but " + why));
+			});
+			ParameterKind.LOCAL_ADDRESS.of(resource.needs()).forEach((name, list) -> {
+				for (String word : list.value().strip().split("[\\s,]+")) {
+					Endpoint.read(word, false).address(cluster)
+							.flatMap(address -> addresses.whyNotLocal(resource, address, resource.nodes()))
+							.ifPresent(why -> faults.putIfAbsent(list.origin(),
+									"has " + word + " in " + name + ", but " + why));
+				}
+			});
+			faults.forEach((origin, fault) -> at(Code.ADDRESS_NOT_LOCAL, origin, resource.id(), fault));
+			if (faults.isEmpty() && !listeners.isEmpty()) {
+				reachable(cluster, resource, List.copyOf(listeners.keySet()));
+			}
+			usualPorts(cluster, resource);
+		}
+	}
+
+	private void take(ResourceGraph graph, Socket socket, List<Socket> taken) {
+		for (Socket other : taken) {
+			// Two resources with one file are two ways to start one server.
+			if (other.owner != socket.owner && other.listener.overlaps(socket.listener)
+					&& !Collections.disjoint(other.nodes, socket.nodes) && !areApart(graph, other.owner, socket.owner)
+					&& !other.listener.origin().equals(socket.listener.origin())) {
+				if (getContext().put(List.of(Code.PORT_TAKEN_TWICE, socket.owner), true) == null) {
+					at(Code.PORT_TAKEN_TWICE, socket.listener.origin(), socket.owner.id(), socket.listener.place(),
+							other.owner.id(), other.listener.place(), socket.listener.ports().toString());
+				}
+				return;
+			}
+		}
+		taken.add(socket);
+	}
+
+	private static boolean areApart(ResourceGraph graph, CibResource one, CibResource other) {
+		return graph.colocations().stream().anyMatch(tie -> tie.score() == -Scores.INFINITY
+				&& List.of(tie.dependent().top(), tie.primary().top()).containsAll(List.of(one.top(), other.top())));
+	}
+
+	private void reachable(EffectiveCluster cluster, HostedResource resource, List<Listener> listeners) {
+		List<CibResource> companions = Companions.in(cluster).of(resource.primitive());
+		// Beside another server, it may be a back end.
+		if (listeners.stream().anyMatch(listener -> listener.address().isEmpty()) || companions.stream()
+				.filter(one -> Purpose.of(one) == Purpose.SERVER).limit(2).count() > 1) {
+			return;
+		}
+		Listener first = listeners.getFirst();
+		boolean isLocal = listeners.stream().allMatch(one -> Endpoint.isLoopback(one.address().orElseThrow()));
+		List<Address> floating = companions.stream().flatMap(one -> HostedResource.heldAddress(one).stream()).toList();
+		if (first.origin() instanceof Origin.Default) {
+			// The runbook says what a single server needs, and sets up PostgreSQL's replication.
+			if (isLocal && resource.primitive().isPromotable() && !resource.needs().has("opened", "yes")) {
+				at(Code.SERVER_UNREACHABLE, first.origin(), resource.id(), first.place() + " as it is packaged",
+						"no other host reaches it");
+			}
+		} else if (!floating.isEmpty() && ContainerOptions.of(resource.needs()).isEmpty()
+				&& listeners.stream().noneMatch(one -> floating.stream().anyMatch(one::answersAt))) {
+			at(Code.SERVER_UNREACHABLE, first.origin(), resource.id(), first.place(),
+					"it does not answer at " + WordList.of(floating));
+		} else if (isLocal && resource.primitive().isPromotable() && resource.needs().has("replicates", "yes")) {
+			at(Code.SERVER_UNREACHABLE, first.origin(), resource.id(), first.place(), "no other host reaches it");
+		}
+	}
+
+	private void usualPorts(EffectiveCluster cluster, HostedResource resource) {
+		for (String fact : resource.facts("usual")) {
+			String[] parts = fact.split("/");
+			Protocol protocol = Protocol.valueOf(parts[0].toUpperCase(Locale.ROOT));
+			if (cluster.manages(ManagedPart.FIREWALL) && cluster.firewall().managed().value()
+					&& !isOpen(cluster, protocol, Integer.parseInt(parts[1]))) {
+				at(Code.USUAL_PORT_CLOSED, resource.needs().origin(), resource.id(), parts[1],
+						parts[2].replace('_', ' '), setting(protocol));
+			}
+		}
+	}
+
+	/** To any clients, of either IP version. */
+	static boolean isOpen(EffectiveCluster cluster, Protocol protocol, int port) {
+		return Stream.of(IpVersion.values()).flatMap(version -> cluster.firewall().forClients(version).stream())
+				.filter(opening -> opening.protocol() == protocol).flatMap(opening -> opening.ports().stream())
+				.anyMatch(range -> range.value().first() <= port && port <= range.value().last());
+	}
+
+	static String setting(Protocol protocol) {
+		return protocol == Protocol.UDP ? "'udp-ports'" : "'tcp-ports'";
+	}
+}
