@@ -93,6 +93,7 @@ public final class NodeEdits {
 		fresh.forget(like);
 		renew(cluster, made, addresses);
 		fresh.avoid(taken);
+		fresh.join(like);
 		return made;
 	}
 

@@ -11,14 +11,17 @@ import org.clusterwright.core.edits.OperationSlot;
 import org.clusterwright.core.facts.AgentFacts;
 import org.clusterwright.dsl.ide.Regions;
 import org.clusterwright.dsl.ide.Regions.Region;
+import org.clusterwright.model.agents.ParameterKind;
 import org.clusterwright.model.cib.AgentCatalog.Parameter;
 import org.clusterwright.model.cib.KnownAgents;
 import org.clusterwright.model.config.ConfigElement;
 import org.clusterwright.model.constraints.ResourceGraph;
 import org.clusterwright.model.design.CibPair;
+import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.DesignPackage;
 import org.clusterwright.model.design.FenceDevice;
 import org.clusterwright.model.design.ResourceStatement;
+import org.clusterwright.model.edit.AddressUses;
 import org.clusterwright.model.edit.Parameters;
 import org.clusterwright.model.edit.TypedText;
 import org.clusterwright.model.effective.Effective;
@@ -65,6 +68,10 @@ public record CibProperty(CibSlot slot, String scope, Parameter parameter, Optio
 		BiConsumer<ResourceGraph, ConfigElement> change = (graph, element) -> slot.set(graph, element, wanted);
 		if (owner instanceof FenceDevice device) {
 			CibResourceEdits.change(device, change);
+		} else if (owner instanceof ResourceStatement resource
+				&& ParameterKind.OWN_ADDRESS.includes(parameter.name())) {
+			AddressUses.followingParameters((Cluster) EcoreUtil.getRootContainer(owner), resource.getName(),
+					() -> CibResourceEdits.change(resource, change));
 		} else {
 			CibResourceEdits.change((ResourceStatement) owner, change);
 		}

@@ -9,6 +9,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
+import org.clusterwright.model.agents.ParameterKind;
 import org.clusterwright.model.catalog.ValueType;
 import org.clusterwright.model.design.Block;
 import org.clusterwright.model.design.Cluster;
@@ -66,7 +67,7 @@ record FileServerQuestions(Interview ask, Cluster cluster, Network lan, String s
 			for (String client : clients) {
 				ServiceResource export = Elements.start(server, "exportfs", numbered(name + "_export", count++));
 				ask.set(export, "directory", path, id("export"));
-				ask.set(export, "clientspec", host(client), id("clients"));
+				ask.set(export, "clientspec", ParameterKind.bracketed(host(client)), id("clients"));
 				Parameters.set(export, "fsid", String.valueOf(exported.indexOf(path) + 1));
 				Parameters.set(export, "options", access(client));
 			}

@@ -9,6 +9,7 @@ import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
+import org.clusterwright.model.agents.ParameterKind;
 import org.clusterwright.model.config.CibView;
 import org.clusterwright.model.config.ConfigElement;
 import org.clusterwright.model.design.CibClause;
@@ -19,7 +20,10 @@ import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.DesignPackage.Literals;
 import org.clusterwright.model.design.FenceDevice;
 import org.clusterwright.model.design.Option;
+import org.clusterwright.model.design.ResourceDefinition;
 import org.clusterwright.model.design.ResourceStatement;
+import org.clusterwright.model.design.ServiceResource;
+import org.clusterwright.model.design.Setting;
 import org.clusterwright.model.design.TextValue;
 import org.eclipse.emf.ecore.EAttribute;
 import org.eclipse.emf.ecore.EObject;
@@ -63,19 +67,50 @@ public record NameUse(EObject owner, EAttribute feature, int start, String name,
 				"level " + pair.getKey();
 			case CibPair pair -> String.valueOf(pair.getKey());
 			case Option option when option.eContainer() instanceof FenceDevice -> String.valueOf(option.getKey());
+			case Option option when isResource(option.eContainer()) -> String.valueOf(option.getKey());
+			case Setting setting when isResource(setting.eContainer()) -> String.valueOf(setting.getKey());
 			case null, default -> "";
 		};
+		if (ParameterKind.NODE_MAP.includes(role)) {
+			return find(element, Literals.TEXT_VALUE__TEXT, MAPPED, true);
+		} else if (isNodeList(element)) {
+			return find(element, Literals.TEXT_VALUE__TEXT, ParameterKind.LISTED_NODE, true);
+		}
 		return switch (role) {
 			case "link with", "link then", "id-ref",
 					"set-id-ref" -> find(element, Literals.TEXT_VALUE__TEXT, FIRST, false);
 			case "score-attribute" -> find(element, Literals.TEXT_VALUE__TEXT, SCORED, false);
 			case "level devices" -> find(element, Literals.TEXT_VALUE__TEXT, LISTED, false);
-			case "link prefers", "link avoids", "level target", "pcmk_host_list", "node_list",
-					StatedElements.NODE_ORDER ->
+			case "link prefers", "link avoids", "level target", "pcmk_host_list", StatedElements.NODE_ORDER ->
 				find(element, Literals.TEXT_VALUE__TEXT, LISTED, true);
 			case "pcmk_host_map" -> find(element, Literals.TEXT_VALUE__TEXT, MAPPED, true);
 			default -> List.of();
 		};
+	}
+
+	/** Whether a value lists the nodes of its resource by their own names, and not by aliases. */
+	public static boolean isNodeList(EObject value) {
+		EObject parameter = value.eContainer();
+		return ParameterKind.NODE_LIST.includes(key(parameter)) && parameter.eContainer().eContents().stream()
+				.noneMatch(other -> ParameterKind.ALIASES.includes(key(other)));
+	}
+
+	/** Whether it is in a resource of a service. */
+	public boolean isInService() {
+		return isResource(owner.eContainer().eContainer());
+	}
+
+	private static boolean isResource(EObject element) {
+		return element instanceof ServiceResource || element instanceof ResourceDefinition;
+	}
+
+	private static String key(EObject parameter) {
+		return String.valueOf(switch (parameter) {
+			case CibPair pair -> pair.getKey();
+			case Option option -> option.getKey();
+			case Setting setting -> setting.getKey();
+			case null, default -> "";
+		});
 	}
 
 	private static List<NameUse> find(EObject owner, EAttribute feature, Pattern names, boolean isNode) {

@@ -6,6 +6,7 @@ import java.util.function.BiFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
+import org.clusterwright.model.agents.HostedResource;
 import org.clusterwright.model.design.Block;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.ConfigEntry;
@@ -30,6 +31,8 @@ import org.eclipse.emf.ecore.util.EcoreUtil;
 
 /** Keeps the uses of a floating address in step with it. */
 public final class AddressUses {
+	private static final Pattern IPV6 = Pattern.compile("(?<![\\w:])\\p{XDigit}{0,4}+:[\\p{XDigit}:]{2,38}+(?!\\w)");
+
 	private AddressUses() {
 	}
 
@@ -66,7 +69,35 @@ public final class AddressUses {
 	public static void change(EObject scope, Address old, Address now) {
 		scope.eContents().stream().filter(each -> each instanceof Host host && old.equals(host.getAddress()))
 				.forEach(host -> ((Host) host).setAddress(now));
-		rewrite(scope, (place, text) -> replace(text, old.toString(), now.toString()));
+		rewrite(scope, (place, text) -> replace(text, old, now));
+	}
+
+	/** Runs an edit of a primitive's parameters. If it gets another floating address, the old one's uses follow. */
+	public static void followingParameters(Cluster design, String id, Runnable edit) {
+		Optional<Address> old = heldAddress(design, id);
+		edit.run();
+		Optional<Address> now = heldAddress(design, id);
+		if (old.isPresent() && now.isPresent() && isAbandoned(Stacks.effective(design), old.get())) {
+			change(design, old.get(), now.get());
+		}
+	}
+
+	private static Optional<Address> heldAddress(Cluster design, String id) {
+		return Stacks.resources(Stacks.effective(design)).flatMap(graph -> graph.resource(id))
+				.flatMap(HostedResource::heldAddress);
+	}
+
+	/** An IPv6 address has many spellings, and stands in brackets before a port. */
+	private static String replace(String text, Address old, Address now) {
+		String plain = text;
+		if (old.isIpv6()) {
+			plain = IPV6.matcher(text).replaceAll(
+					word -> AddressOwners.address(word.group()).equals(Optional.of(old)) ? old.toString() : "$0");
+			plain = now.isIpv6() ? plain : plain.replace("[" + old + "]", now.toString());
+		} else if (now.isIpv6()) {
+			plain = text.replaceAll("(?<![\\w.-])" + Pattern.quote(old.toString()) + "(?=:[0-9])", "[" + now + "]");
+		}
+		return replace(plain, old.toString(), now.toString());
 	}
 
 	/** Puts the placeholders of a raw text back into the edited file that it generated. */

@@ -55,7 +55,7 @@ public final class ConfigReferences {
 		design = Optional.of(EcoreUtil.getRootContainer(element))
 				.filter(Cluster.class::isInstance).map(Cluster.class::cast)
 				.filter(cluster -> !Statements.all(cluster, Configure.class).isEmpty()
-				|| CibStatements.isWritten(cluster));
+				|| CibStatements.isWritten(cluster) || NameUse.in(cluster).stream().anyMatch(NameUse::isInService));
 		before = generated();
 	}
 
@@ -73,11 +73,21 @@ public final class ConfigReferences {
 			Map<String, String> ids = renamed(element -> !element.tag().equals("node"));
 			NameUse.in(cluster).reversed()
 					.forEach(use -> Optional.ofNullable((use.isNode() ? nodes : ids).get(use.name()))
+					.or(() -> hostName(use, nodes.keySet()).map(nodes::get).map(ConfigReferences::withoutDomain))
 					.ifPresent(use::rename));
 			// The IDs of constraints have followed too.
 			Map<String, String> all = renamed(element -> true);
 			Statements.all(cluster, Configure.class).forEach(block -> rewrite(ConfigFile.of(block), block, all));
 		});
+	}
+
+	/** A service may name a node without its domain. */
+	private static Optional<String> hostName(NameUse use, Set<String> hostNames) {
+		return hostNames.stream().filter(name -> use.isInService() && withoutDomain(name).equals(use.name())).findAny();
+	}
+
+	private static String withoutDomain(String hostName) {
+		return hostName.split("\\.", 2)[0];
 	}
 
 	private static boolean isNode(ConfigElement element) {
@@ -114,7 +124,8 @@ public final class ConfigReferences {
 				known = removed.size();
 				Set<String> nodes = vanished(ConfigReferences::isNode);
 				Set<String> ids = vanished(element -> !element.tag().equals("node"));
-				NameUse.in(cluster).reversed().stream().filter(use -> (use.isNode() ? nodes : ids).contains(use.name()))
+				NameUse.in(cluster).reversed().stream().filter(use -> (use.isNode() ? nodes : ids).contains(use.name())
+						|| hostName(use, nodes).isPresent())
 						.forEach(use -> StatedOrphans.remove(use).ifPresent(removed::add));
 			} while (known < removed.size());
 		});
