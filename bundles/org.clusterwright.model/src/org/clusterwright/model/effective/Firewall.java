@@ -24,6 +24,7 @@ import org.clusterwright.model.design.Node;
 import org.clusterwright.model.design.Option;
 import org.clusterwright.model.design.Raw;
 import org.clusterwright.model.design.Section;
+import org.clusterwright.model.values.Address;
 import org.clusterwright.model.values.Cidr;
 import org.clusterwright.model.values.IpVersion;
 import org.clusterwright.model.values.PortRange;
@@ -248,7 +249,7 @@ public final class Firewall {
 	private void services(List<Opening> found) {
 		Set<List<Object>> open = new HashSet<>();
 		Map<String, Effective<String>> overridden = cluster.stack().overriddenAddresses(cluster);
-		for (ServicePrograms.Used used : cluster.services().all().stream().flatMap(s -> listeners(s).stream()).toList()) {
+		for (ServicePrograms.Used used : cluster.services().all().stream().flatMap(s -> listeners(s).stream().map(u -> withIpv6Standbys(s, u))).toList()) {
 			for (Optional<Effective<String>> address : orAny(used.addresses().stream().map(a -> Objects.requireNonNullElse(overridden.get(a.value()), a)).toList())) {
 				for (Optional<Effective<String>> client : orAny(sources(used))) {
 					if (open.add(List.of(used.program(), address.map(Effective::value), client.map(Effective::value)))) {
@@ -258,6 +259,22 @@ public final class Firewall {
 				}
 			}
 		}
+	}
+
+	/** A standby that streams from an IPv6 floating address connects from its node's IPv6 address. */
+	private ServicePrograms.Used withIpv6Standbys(EffectiveService service, ServicePrograms.Used used) {
+		if (!cluster.networks().usesIpv6() || used.clients().isEmpty() || !used.addresses().isEmpty()
+				|| cluster.services().agents(service).stream().noneMatch(agent -> agent.has("streams", "yes"))
+				|| cluster.stack().addressesOfPrimary(cluster, service).stream().noneMatch(Address::isIpv6)) {
+			return used;
+		}
+		List<Effective<String>> sources = new ArrayList<>(used.clients());
+		for (EffectiveNetwork network : cluster.networks().all()) {
+			cluster.nodes().stream().flatMap(node -> cluster.networks().addresses(node, network).stream())
+					.filter(own -> own.value().isIpv6() && used.clients().stream().noneMatch(c -> subnet(c.value()).contains(own.value())))
+					.forEach(own -> sources.add(own.map(String::valueOf)));
+		}
+		return new ServicePrograms.Used(used.program(), used.mustRun(), used.origin(), used.addresses(), sources);
 	}
 
 	private static List<Optional<Effective<String>>> orAny(List<Effective<String>> addresses) {

@@ -7,6 +7,7 @@ import java.util.stream.Collectors;
 
 import org.clusterwright.model.catalog.Catalog;
 import org.clusterwright.model.catalog.StackName;
+import org.clusterwright.model.values.Address;
 import org.eclipse.emf.ecore.EObject;
 
 /**
@@ -134,6 +135,11 @@ public interface Stack {
 
 	/** What can follow {@code configure}. */
 	default List<String> configurable() {
+		return List.of();
+	}
+
+	/** The floating addresses of other services that run with this one's promoted instance. */
+	default List<Address> addressesOfPrimary(EffectiveCluster cluster, EffectiveService service) {
 		return List.of();
 	}
 

@@ -8,6 +8,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import org.clusterwright.model.agents.HostedResource;
 import org.clusterwright.model.catalog.Catalog;
 import org.clusterwright.model.catalog.StackName;
 import org.clusterwright.model.cib.CibStatements;
@@ -15,6 +16,7 @@ import org.clusterwright.model.config.CibView;
 import org.clusterwright.model.config.ConfigFile;
 import org.clusterwright.model.constraints.CibResource;
 import org.clusterwright.model.constraints.ResourceGraph;
+import org.clusterwright.model.constraints.Role;
 import org.clusterwright.model.design.LogicalVolume;
 import org.clusterwright.model.effective.AddressOwners;
 import org.clusterwright.model.effective.AgentNeeds;
@@ -42,6 +44,7 @@ import org.clusterwright.model.effective.SbdSetup;
 import org.clusterwright.model.effective.ServiceAddresses;
 import org.clusterwright.model.effective.Stack;
 import org.clusterwright.model.effective.StorageTools;
+import org.clusterwright.model.values.Address;
 import org.eclipse.emf.ecore.EObject;
 
 /** Corosync and Pacemaker on one distribution. Each theme has a class of its own. */
@@ -182,6 +185,14 @@ public final class PacemakerStack implements Stack {
 	public List<AgentNeeds> agentNeeds(EffectiveCluster cluster) {
 		return CibTree.graph(cluster).resources().stream().filter(CibResource::isPrimitive).map(CibResource::needs)
 				.toList();
+	}
+
+	@Override
+	public List<Address> addressesOfPrimary(EffectiveCluster cluster, EffectiveService service) {
+		List<String> ids = resourceIds(cluster, service);
+		return CibTree.graph(cluster).colocations().stream()
+				.filter(tie -> tie.score() > 0 && tie.primaryRole() == Role.PROMOTED && ids.contains(tie.primary().top().id()))
+				.flatMap(tie -> tie.dependent().primitives().stream()).flatMap(one -> HostedResource.heldAddress(one).stream()).toList();
 	}
 
 	@Override
