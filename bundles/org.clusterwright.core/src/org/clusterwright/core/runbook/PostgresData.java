@@ -105,7 +105,7 @@ record PostgresData(RunbookCluster site, DocumentBuilder out, EffectiveResource 
 		List<String> lines = new ArrayList<>();
 		mount().ifPresent(m -> lines.add("mountpoint " + ShellWords.quote(m.point().value())));
 		lines.add("install -d -o postgres -g postgres -m 700 " + data);
-		lines.addAll(site.system().initPostgres(data, mount().map(m -> ShellWords.quote(m.point().value())).orElse(data)));
+		lines.addAll(DatabasePrograms.of(site, defined).initPostgres(data, mount().map(m -> ShellWords.quote(m.point().value())).orElse(data)));
 		lines.add("test -f " + data + "/PG_VERSION || " + lines.removeLast());
 		withClients().ifPresent(service -> lines.addAll(admitClients(site, service, data)));
 		return lines;
@@ -131,7 +131,7 @@ record PostgresData(RunbookCluster site, DocumentBuilder out, EffectiveResource 
 						+ "psql -c \"ALTER SYSTEM SET wal_keep_size = '1GB'\" -c 'SELECT pg_reload_conf()'");
 		out.run("Copy it to the standbys. Their existing data is moved aside. " + site.on(nodes.subList(1, nodes.size())), CommandChain.of(List.of(
 				"test ! -e " + data + " || mv -T " + data + " " + data + ".old", "install -d -o postgres -g postgres -m 700 " + data,
-				AS_POSTGRES + "pg_basebackup -h " + ShellWords.quote(first.hostName().value()) + " -U " + ShellWords.quote(user) + " -D " + data + " -X stream -P")));
+				AS_POSTGRES + DatabasePrograms.of(site, defined).postgres("pg_basebackup") + " -h " + ShellWords.quote(first.hostName().value()) + " -U " + ShellWords.quote(user) + " -D " + data + " -X stream -P")));
 		out.run("Stop it again. " + RunbookCluster.on(first), control + " -w stop");
 	}
 
@@ -147,7 +147,7 @@ record PostgresData(RunbookCluster site, DocumentBuilder out, EffectiveResource 
 		out.run("If a former primary refuses to start, on that node:", CommandChain.of(
 				"test -e " + lock, "! " + control() + " status",
 				"install -d -o postgres -g postgres -m 700 " + data + ".new",
-				AS_POSTGRES + "pg_basebackup -h " + ShellWords.quote(value("master-ip", "PRIMARY")) + " -U "
+				AS_POSTGRES + DatabasePrograms.of(site, defined).postgres("pg_basebackup") + " -h " + ShellWords.quote(value("master-ip", "PRIMARY")) + " -U "
 						+ ShellWords.quote(value("repuser", "postgres")) + " -D " + data + ".new -X stream -c fast -P",
 				"mv -T " + data + " " + data + ".$(date +%Y%m%d-%H%M%S)", "mv -T " + data + ".new " + data,
 				"rm " + lock, "pcs resource cleanup " + ShellWords.quote(serviceId()) + " node=\"$(crm_node -n)\""));

@@ -200,7 +200,7 @@ public final class ServiceData {
 					lines.add("rmdir " + ShellWords.quote(point + "/lost+found")); // initdb wants an empty directory
 				}
 				lines.add("install -d -o postgres -g postgres -m 700 " + data);
-				lines.addAll(site.system().initPostgres(data, ShellWords.quote(point)));
+				lines.addAll(DatabasePrograms.of(site, service).initPostgres(data, ShellWords.quote(point)));
 				lines.addAll(PostgresData.admitClients(site, service, data));
 			});
 		}
@@ -215,7 +215,7 @@ public final class ServiceData {
 		if (isWebsite(service, point)) {
 			lines.add("mkdir -p " + WEB + "/html");
 		}
-		mysqlData(service, programs, point).ifPresent(data -> lines.add("mysql_install_db --user=mysql" + (programs.contains("mariadb") ? " --skip-test-db" : "")
+		mysqlData(service, programs, point).ifPresent(data -> lines.add(DatabasePrograms.of(site, service).mysqlInstall() + " --user=mysql" + (programs.contains("mariadb") ? " --skip-test-db" : "")
 				+ " --datadir=" + ShellWords.quote(data)));
 		return lines;
 	}
@@ -254,7 +254,7 @@ public final class ServiceData {
 	/** PostgreSQL's data directory as a shell word, if it is below the mount point. It is where postgresql.conf is. */
 	private Optional<String> postgresData(EffectiveService service, String point) {
 		String data = service.all().stream().filter(r -> r.type().equals("postgres-8")).flatMap(r -> text(site.cluster().services().definition(r), "config-file").stream())
-				.findFirst().map(f -> f.replaceFirst("/[^/]*$", "")).or(() -> parameter(service, "pgdata")).orElse(site.system().postgresData());
+				.findFirst().map(f -> f.replaceFirst("/[^/]*$", "")).or(() -> parameter(service, "pgdata")).orElse(DatabasePrograms.of(site, service).postgresData());
 		return Optional.of(data.replaceFirst("(?<=.)/+$", "")).filter(d -> (d + "/").startsWith(point + "/")).map(ShellWords::quote);
 	}
 
