@@ -16,6 +16,7 @@ import java.util.stream.Collectors;
 
 import org.clusterwright.apply.act.CibPush;
 import org.clusterwright.apply.act.ReadyToStart;
+import org.clusterwright.apply.act.RenewContainers;
 import org.clusterwright.apply.act.StopCluster;
 import org.clusterwright.apply.cib.CibDifference;
 import org.clusterwright.apply.cib.CibEdits;
@@ -104,6 +105,8 @@ final class ResourceSteps {
 
 	void addLoad() throws IOException {
 		cib.reportMerge();
+		RenewContainers containers = new RenewContainers(forecast, speaker);
+		containers.warnOfUnreadFiles();
 		Map<String, String> own = forecast.ownProperties();
 		UnaryOperator<CibElement> load = live -> {
 			CibElement merged = cib.merge(live, cib.design()).result();
@@ -129,9 +132,11 @@ final class ResourceSteps {
 		step.install(copies);
 		ReadyToStart.addBeforeLoad(forecast, step, load);
 		List<ResourceChange> changes = new ArrayList<>(stopRemoved(step));
+		changes.addAll(containers.add(step));
 		String manual = (draft.isBuild() ? LOAD : LOAD + " --replace") + own.keySet().stream()
 				.map(name -> "\n" + CibPush.endByHand(name)).collect(Collectors.joining());
 		changes.addAll(push(step, load, manual, false));
+		containers.addStartByHand(step);
 		own.values().forEach(mark -> step.add(Marks.clear(nodes, mark)));
 		if (own.containsKey(LiveCib.MAINTENANCE_MODE)) {
 			step.note("This turns maintenance mode off again.");

@@ -3,6 +3,7 @@ import glob
 import json
 import os
 import re
+from typing import Any, Dict, List, Tuple
 from xml.etree import ElementTree
 from ready_base import BAD, OK, UNKNOWN, Answer, NotChecked, query, read, run
 from ready_cib import Cib, is_true
@@ -86,40 +87,73 @@ def guest_complaint(path: str) -> str:
     return said
 
 
-@question("image")
-def ask_image(cib: Cib, image: str, engine: str) -> Answer:
-    if engine == "docker":
-        # A connection to its socket would start it.
-        if not os.path.exists("/run/docker.pid"):
-            raise NotChecked("docker is not running")
-        code, said = query(["docker", "image", "inspect", "--format", "found", "--", image])
-        return Answer(OK) if code == 0 else Answer(BAD if "No such image" in said else UNKNOWN, said)
-    # Every command of podman writes to its store.
+def inspected(kind: str, name: str, form: str) -> Tuple[int, str]:
+    # A connection to its socket would start it.
+    if not os.path.exists("/run/docker.pid"):
+        raise NotChecked("docker is not running")
+    return query(["docker", kind, "inspect", "--format", form, "--", name])
+
+
+def stored(cib: Cib, kind: str) -> List[Dict[str, Any]]:
+    """The images or containers of podman, by its files, because each of its commands writes to its store."""
     settings = re.sub("#.*", "", read("/etc/containers/storage.conf") or read("/usr/share/containers/storage.conf"))
     stores = re.findall('"(/[^"]*)"', settings) + ["/var/lib/containers/storage"]
     if os.geteuid() != 0 or any(map(cib.is_pending, stores)):
-        raise NotChecked("podman's images cannot be read")
+        raise NotChecked(f"podman's {kind} cannot be read")
+    indexes = [path for store in stores for path in glob.glob(f"{store}/*-{kind}/{kind}.json")]
+    return [entry for index in indexes for entry in json.loads(read(index))]
+
+
+def image_ids(cib: Cib, image: str) -> List[str]:
     name = image if ":" in image.split("/")[-1] else image + ":latest"
-    for index in [path for store in stores for path in glob.glob(store + "/*-images/images.json")]:
-        for entry in json.loads(read(index)):
-            names = [form for each in entry.get("names", []) for form in (each, each.replace("/library/", "/"))]
-            if any(("/" + each).endswith("/" + name) for each in names) or entry["id"].startswith(image) \
-                    or "@" in image and image.split("@")[1] in json.dumps(entry):
-                return Answer(OK)
-    return Answer(BAD, f"podman has no image {image}")
+    found = []
+    for entry in stored(cib, "images"):
+        names = [form for each in entry.get("names", []) for form in (each, each.replace("/library/", "/"))]
+        if any(("/" + each).endswith("/" + name) for each in names) or entry["id"].startswith(image) \
+                or "@" in image and image.split("@")[1] in json.dumps(entry):
+            found.append(entry["id"])
+    return found
+
+
+@question("image")
+def ask_image(cib: Cib, image: str, engine: str) -> Answer:
+    if engine == "docker":
+        code, said = inspected("image", image, "found")
+        return Answer(OK) if code == 0 else Answer(BAD if "No such image" in said else UNKNOWN, said)
+    return Answer(OK) if image_ids(cib, image) else Answer(BAD, f"podman has no image {image}")
+
+
+@question("container")
+def ask_container(cib: Cib, name: str, image: str, engine: str) -> Answer:
+    """An old container starts all the same, so it is only a doubt."""
+    if engine == "docker":
+        code, said = inspected("container", name, "{{.Image}}")
+        is_old = code == 0 and said != inspected("image", image, "{{.Id}}")[1]
+    else:
+        is_old = any(name in entry.get("names", []) and entry["image"] not in image_ids(cib, image)
+                     for entry in stored(cib, "containers"))
+    if is_old:
+        return Answer(UNKNOWN, f"it reuses the container {name}, which was made from another image than {image}")
+    return Answer(OK)
 
 
 def need_container(inquiry: Inquiry) -> None:
     values = inquiry.resource.parameters
+    is_reused = is_true(values.get("reuse", ""))
     if inquiry.ask(LIKELY, "program", inquiry.resource.type):
         weight = HINT if is_true(values.get("allow_pull", "")) else LIKELY
         inquiry.ask(weight, "image", values.get("image", ""), inquiry.resource.type)
+        if is_reused and inquiry.resource.is_unchanged:
+            inquiry.ask(HINT, "container", values.get("name", inquiry.resource.id), values.get("image", ""),
+                        inquiry.resource.type)
     words = words_of(re.sub(r"(--volume|--publish|--env-file)=", r"\1 ", values.get("run_opts", "")))
     for name, value in zip(words, words[1:]):
         source = value.split(":")[0]
         if name in ("-v", "--volume", "--env-file") and source.startswith("/"):
             if source not in values.get("mount_points", "").split(","):
-                inquiry.ask(GUESS, "path", source)
+                # A container that is reused has read its options long ago, and docker makes a missing directory.
+                is_needed = not is_reused and (name == "--env-file" or inquiry.resource.type == "podman")
+                inquiry.ask(LIKELY if is_needed else GUESS, "path", source)
         elif name in ("-p", "--publish") and ":" in value:
             host, _, port = value.rpartition(":")[0].rpartition(":")
             # Its packets are forwarded, and pass none of the rules for input.
