@@ -2,71 +2,64 @@ package org.clusterwright.core.packing;
 
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
-import java.util.regex.Pattern;
 
 import org.clusterwright.core.bundle.BundlePath;
 import org.clusterwright.core.packing.PackingItem.Kind;
+import org.clusterwright.model.agents.NeededPath;
+import org.clusterwright.model.agents.NeededPath.Provider;
+import org.clusterwright.model.agents.NeededPath.Use;
+import org.clusterwright.model.agents.NeededPaths;
 import org.clusterwright.model.constraints.CibResource;
 import org.clusterwright.model.design.Raw;
 import org.clusterwright.model.effective.AgentNeeds;
 import org.clusterwright.model.effective.ContainerOptions;
 import org.clusterwright.model.effective.Contents;
-import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveGuest;
 import org.clusterwright.model.effective.EffectiveService;
-import org.clusterwright.model.effective.NetworkMount;
-import org.clusterwright.model.effective.ServerFiles;
+import org.clusterwright.model.stack.Stacks;
 
 /** Finds the images, media and files that a design names, and that neither it nor a known package provides. */
 final class Supplies {
-	private static final Pattern ENVIRONMENT_FILE = Pattern.compile("(?:^|\\s)--env-file[=\\s]+(/\\S+)");
-	/** Debian's package ssl-cert makes the "snakeoil" pair on each node. */
-	private static final Pattern CERTIFICATE = Pattern.compile("(?!.*snakeoil).*\\.(pem|crt|cer|key)");
 	private static final List<String> FENCE_FILES = List.of("identity_file", "password_script", "passwd_script",
 			"snmp_priv_passwd_script");
 
 	private final EffectiveCluster cluster;
 	private final List<String> allNodes;
 	private final List<PackingItem> items = new ArrayList<>();
-	private final Set<String> mountPoints = new TreeSet<>(Comparator.reverseOrder());
+	private final NeededPaths paths;
 	private final Set<String> designsFiles = new HashSet<>();
 
 	private Supplies(EffectiveCluster cluster) {
 		this.cluster = cluster;
 		allNodes = PackingList.names(cluster.nodes());
-		cluster.volumes().all().forEach(volume -> volume.mount().ifPresent(at -> addMountPoint(at.point().value())));
-		NetworkMount.all(cluster).forEach(mount -> addMountPoint(mount.point().value()));
+		paths = NeededPaths.of(cluster, Stacks.resources(cluster));
 		Contents.all(cluster, Raw.class).forEach(raw -> designsFiles.add(raw.getPath()));
 	}
 
 	static List<PackingItem> of(EffectiveCluster cluster) {
 		Supplies supplies = new Supplies(cluster);
 		PacemakerNeeds.of(cluster).ifPresent(supplies::addResources);
+		supplies.paths.all().forEach(supplies::addNeeded);
 		cluster.guests().described().forEach(supplies::addMedia);
 		return supplies.items;
 	}
 
-	private void addMountPoint(String path) {
-		if (path.length() > 1) {
-			mountPoints.add(path.replaceFirst("/+$", ""));
+	/** The build fills a new file system with directories and databases, but not with certificates. */
+	private void addNeeded(NeededPath needed) {
+		if (needed.provider() == Provider.USER || needed.provider() == Provider.MOUNT && needed.use() == Use.FILE) {
+			add(Kind.FILE, needed.path().value(), why(needed.resource().primitive()),
+					PackingList.names(needed.lacking()));
 		}
 	}
 
 	private void addResources(PacemakerNeeds cib) {
 		Collection<CibResource> resources = cib.resources();
-		for (CibResource resource : resources) {
-			if (resource.isPrimitive() && resource.agent().equals("ocf:heartbeat:Filesystem")) {
-				resource.parameter("directory").ifPresent(this::addMountPoint);
-			}
-		}
 		Map<String, List<String>> nodesOfTop = new HashMap<>();
 		for (EffectiveService service : cluster.services().all()) {
 			cib.resourceId(service).ifPresent(id -> nodesOfTop.put(id, PackingList.names(service.nodes())));
@@ -86,22 +79,15 @@ final class Supplies {
 
 	private void addPrimitive(CibResource resource, List<String> nodes) {
 		AgentNeeds agent = resource.needs();
-		List<String> paths = new ArrayList<>();
 		if (ContainerOptions.of(agent).isPresent()) {
 			agent.parameter("image").ifPresent(
 					name -> items.add(new PackingItem(Kind.IMAGE, name, agent.type(), why(resource), nodes)));
-			ENVIRONMENT_FILE.matcher(agent.parameter("run_opts").orElse("")).results()
-					.forEach(option -> paths.add(option.group(1)));
-		}
-		if (resource.isFenceDevice()) {
+		} else if (resource.isFenceDevice()) {
 			for (String key : FENCE_FILES) {
-				resource.parameter(key).ifPresent(command -> paths.add(command.strip().split("\\s+")[0]));
+				resource.parameter(key).ifPresent(
+						command -> addPath(Kind.FILE, command.strip().split("\\s+")[0], why(resource), nodes));
 			}
-		} else {
-			new ServerFiles(cluster, agent).filePaths().stream().map(Effective::value)
-					.filter(CERTIFICATE.asMatchPredicate()).forEach(paths::add);
 		}
-		paths.forEach(path -> addPath(Kind.FILE, path, why(resource), nodes));
 	}
 
 	private void addMedia(EffectiveGuest guest) {
@@ -116,10 +102,14 @@ final class Supplies {
 
 	private void addPath(Kind kind, String written, String why, List<String> nodes) {
 		String path = written.replaceAll("/+", "/").replaceFirst("/$", "");
-		if (path.startsWith("/") && !path.startsWith("/dev/") && !designsFiles.contains(path)
-				&& BundlePath.complaint("supplied" + path).isEmpty()) {
-			String mount = mountPoints.stream().filter(top -> AgentNeeds.isWithin(path, top)).findFirst().orElse("");
-			items.add(new PackingItem(kind, path, mount, why, nodes));
+		if (path.startsWith("/") && !path.startsWith("/dev/") && !designsFiles.contains(path)) {
+			add(kind, path, why, nodes);
+		}
+	}
+
+	private void add(Kind kind, String path, String why, List<String> nodes) {
+		if (BundlePath.complaint("supplied" + path).isEmpty()) {
+			items.add(new PackingItem(kind, path, paths.mountOf(path).orElse(""), why, nodes));
 		}
 	}
 

@@ -25,7 +25,8 @@ public final class ReadinessScript {
 	private static final List<String> MODULES = List.of("base", "cib", "inquiry", "files", "firewall", "network",
 			"servers", "databases", "guests", "storage", "unknown", "units", "agents", "fencing", "boot", "failure",
 			"verdict", "main");
-	private static final Set<String> FACTS = Set.of("is", "makes", "uses", "clients", "program", "bring", "unit");
+	private static final Set<String> FACTS = Set.of("is", "makes", "uses", "clients", "program", "bring", "unit",
+			"config", "reads");
 	/** EL8 has Python only for its own tools. */
 	private static final String FIND_PYTHON = "python=$(command -v /usr/bin/python3 || "
 			+ "command -v /usr/libexec/platform-python || command -v python3) || ";

@@ -81,6 +81,9 @@ def need_by_table(inquiry: Inquiry) -> None:
     resource = inquiry.resource
     for name in filter(None, map(resource.value, resource.facts("program") + resource.facts("bring"))):
         inquiry.ask(GUESS, "program", name.split()[0])
+    for fact in resource.facts("config") + resource.facts("reads"):
+        for path in filter(ANY_PATH.fullmatch, [resource.parameters.get(fact.split(":")[0], "")]):
+            inquiry.ask(LIKELY, "path", path)
     for device in re.findall(r"/[^\s,]+", " ".join(resource.parameters.get(key, "") for key in resource.facts("uses"))):
         inquiry.ask(LIKELY, "device", device)
     for protocol, _, port in (fact.partition("/") for fact in resource.facts("clients")):

@@ -8,9 +8,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
+
 import org.clusterwright.formats.ShellWords;
 import org.clusterwright.formats.setup.BuildStep.Handling;
 import org.clusterwright.formats.setup.BuildStep.Phase;
+import org.clusterwright.model.agents.NeededPath;
+import org.clusterwright.model.agents.NeededPaths;
 import org.clusterwright.model.constraints.CibResource;
 import org.clusterwright.model.effective.ContainerOptions;
 import org.clusterwright.model.effective.EffectiveCluster;
@@ -20,6 +24,7 @@ import org.clusterwright.model.effective.EffectiveService;
 import org.clusterwright.model.effective.EffectiveVolume;
 import org.clusterwright.model.effective.NetworkMount;
 import org.clusterwright.model.effective.ServicePrograms;
+import org.clusterwright.model.stack.Stacks;
 import org.clusterwright.model.stack.pacemaker.Distribution;
 import org.clusterwright.model.stack.pacemaker.Trait;
 
@@ -99,6 +104,7 @@ public final class WorkloadSteps {
 						service.isVm() ? "Move a running guest" : "Move a service")));
 		PafSteps.databases(cluster).forEach(database -> steps.add(PafSteps.update(cluster, database)));
 		addImages();
+		addOwnFiles();
 		addAccounts();
 		addReplication();
 	}
@@ -132,6 +138,22 @@ public final class WorkloadSteps {
 									: "The agent may not pull it. Load or build it; this must then print its ID:"))
 					.withCommands(pulls ? key.getFirst() + " pull" + image : test)
 					.withTest(test + " > /dev/null 2>&1 || exit 1"));
+		}
+	}
+
+	/** Apply only names them here. Each node's check of readiness decides, just before the resources start. */
+	private void addOwnFiles() {
+		Map<List<EffectiveNode>, Set<String>> paths = new LinkedHashMap<>();
+		for (NeededPath needed : NeededPaths.of(cluster, Stacks.resources(cluster)).ofUser()) {
+			paths.computeIfAbsent(needed.lacking(), nodes -> new TreeSet<>()).add(needed.path().value());
+		}
+		int number = 0;
+		for (List<EffectiveNode> nodes : paths.keySet()) {
+			steps.add(new BuildStep("own-files-" + ++number, Phase.SYSTEM, Handling.NAME, nodes, "Your own files")
+					.withText("The resources need these paths, and the design does not provide them. Put them in "
+							+ "place now, and on every node that you add. Each command must then list its path.")
+					.withCommands(paths.get(nodes).stream().map(path -> "ls -dlL " + ShellWords.quote(path))
+							.toArray(String[]::new)));
 		}
 	}
 
