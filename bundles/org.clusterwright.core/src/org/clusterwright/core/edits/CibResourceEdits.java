@@ -41,7 +41,8 @@ public final class CibResourceEdits {
 	}
 
 	/**
-	 * Adds a primitive with the operations that pcs would give it.
+	 * Adds a primitive with the operations that pcs would give it, but without the deeper monitors: those fail unless
+	 * they are set up.
 	 *
 	 * @param parent the name of a group or bundle, or empty
 	 * @param parameters as they are typed
@@ -67,6 +68,7 @@ public final class CibResourceEdits {
 					value(key, text)));
 			SuggestedOperations.of(CibView.agent(made), KnownAgents.of(design)).filter(found -> !found.isEmpty())
 					.orElse(agent.startsWith("@") ? List.of() : List.of(Map.of("name", "monitor")))
+					.stream().filter(op -> op.getOrDefault("OCF_CHECK_LEVEL", "0").equals("0"))
 					.forEach(op -> new OperationSlot(op.get("name"), 0, "").add(graph, made, op));
 		});
 		return find(design, name).orElseThrow();

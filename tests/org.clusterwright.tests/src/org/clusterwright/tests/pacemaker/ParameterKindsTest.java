@@ -29,6 +29,7 @@ import org.clusterwright.model.edit.AddressUses;
 import org.clusterwright.model.effective.AgentNeeds;
 import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.findings.Finding;
+import org.clusterwright.model.stack.pacemaker.CibTree;
 import org.clusterwright.tests.Designs;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -89,6 +90,14 @@ class ParameterKindsTest {
 
 	private static String edited(String text, BiConsumer<Cluster, Decisions> edit) {
 		return GuidedEdit.of(Designs.LANGUAGE, text, Map.of(), edit).text();
+	}
+
+	@Test
+	void anAddedResourceHasOnlyItsPlainMonitor() {
+		String text = edited(design("debian12", ""),
+				(cluster, decisions) -> CibResourceEdits.add(cluster, "", "web", "nginx", Map.of()));
+		assertEquals(1, CibTree.graph(Designs.effective(text)).resource("web").orElseThrow().element().all()
+				.filter(one -> one.value("name").equals(Optional.of("monitor"))).count(), text);
 	}
 
 	private static Node first(Cluster cluster) {

@@ -17,6 +17,7 @@ import org.clusterwright.model.config.ConfigFile;
 import org.clusterwright.model.constraints.CibResource;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.effective.AddressOwners;
+import org.clusterwright.model.effective.AgentNeeds;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.Origin;
 import org.clusterwright.model.findings.Code;
@@ -48,6 +49,7 @@ public class OperationChecks extends ResultChecks {
 			Map<List<Object>, ConfigElement> seen = new HashMap<>();
 			for (ConfigElement operation : operations) {
 				String name = operation.value("name").orElse("");
+				checkLevel(resource, operation);
 				long interval = interval(operation).orElse(0L);
 				ConfigElement other = interval == 0 ? null : seen.putIfAbsent(List.of(name, interval), operation);
 				if (!name.equals("monitor") && !ONE_TIME.contains(name)) {
@@ -70,6 +72,19 @@ public class OperationChecks extends ResultChecks {
 			}
 			if (!resource.agent().isEmpty() && configured && !UNMONITORED.contains(Purpose.type(resource))) {
 				monitor(resource, operations);
+			}
+		}
+	}
+
+	private void checkLevel(CibResource resource, ConfigElement operation) {
+		for (String fact : AgentNeeds.facts(resource.agent(), "level")) {
+			String[] parts = fact.split("[/|]");
+			boolean hasLevel = operation.all().anyMatch(pair -> pair.value("name").orElse("").equals("OCF_CHECK_LEVEL")
+					&& pair.value("value").orElse("").equals(parts[0]));
+			if (hasLevel && operation.value("enabled").filter(CibValues::isFalse).isEmpty()
+					&& Stream.of(parts).skip(1).noneMatch(resource.parameters()::containsKey)) {
+				at(Code.AGENT_MISUSED, operation.origin(), resource.agent(), "fails its monitor at level " + parts[0]
+						+ " without " + parts[1] + ", and then stays stopped; write only a plain monitor");
 			}
 		}
 	}
