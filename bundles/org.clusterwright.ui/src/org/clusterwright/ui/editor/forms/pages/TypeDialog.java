@@ -81,11 +81,12 @@ final class TypeDialog extends AreaDialog {
 		table.addListener(SWT.DefaultSelection, e -> okPressed());
 	}
 
-	/** The type of that very name comes first, then those that begin so, then any that mention it. */
+	/** The type of that very name comes first, then those that begin so, then any that have all its words. */
 	private void show(String typed) {
 		String part = typed.toLowerCase(Locale.ROOT);
 		table.removeAll();
-		types.keySet().stream().filter(type -> (type + " " + types.get(type)).toLowerCase(Locale.ROOT).contains(part))
+		types.keySet().stream().filter(type -> Stream.of(part.split("\\s+"))
+				.allMatch((type + " " + types.get(type)).toLowerCase(Locale.ROOT)::contains))
 				.sorted(Comparator.comparing(type -> type.equalsIgnoreCase(part) || bare(type).equals(part) ? 0
 						: bare(type).startsWith(part) ? 1 : 2))
 				.forEach(type -> new TableItem(table, SWT.NONE).setText(new String[] { type, types.get(type) }));
