@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 import org.clusterwright.dsl.ide.RefusedEdit;
@@ -113,10 +114,15 @@ public final class ConstraintDraft {
 
 	/** Writes it into a design, which may be a later parse of the one that it was read from. */
 	public void apply(Cluster design) {
+		asEdit().accept(design);
+	}
+
+	/** The same for one use on another thread. Later changes of the draft do not reach it. */
+	public Consumer<Cluster> asEdit() {
 		ConfigElement built = head.build();
 		built.children().removeIf(child -> child.tag().equals("resource_set") || child.tag().equals("rule"));
 		built.children().addAll(0, Stream.concat(sets.stream(), rules.stream()).map(DraftPart::build).toList());
-		replace(design, List.of(built));
+		return design -> replace(design, List.of(built));
 	}
 
 	/** Removes the constraint from a design. */

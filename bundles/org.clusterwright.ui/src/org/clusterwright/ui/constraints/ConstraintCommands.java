@@ -8,13 +8,18 @@ import java.util.function.Consumer;
 import org.clusterwright.core.constraints.ConstraintDraft;
 import org.clusterwright.core.constraints.ConstraintKind;
 import org.clusterwright.core.constraints.ConstraintRow;
+import org.clusterwright.core.edits.GuidedEdit;
 import org.clusterwright.core.session.ClusterSnapshot;
 import org.clusterwright.dsl.ide.ClusterEditor;
+import org.clusterwright.dsl.ide.ClusterLanguage;
 import org.clusterwright.dsl.ide.EditResult;
 import org.clusterwright.dsl.ide.ElementsInText;
+import org.clusterwright.dsl.ide.Replacement;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.effective.EffectiveCluster;
+import org.clusterwright.model.findings.Finding;
 import org.clusterwright.model.findings.Place;
+import org.clusterwright.model.findings.Severity;
 import org.clusterwright.ui.DecisionDialog;
 import org.clusterwright.ui.DesignServices;
 import org.clusterwright.ui.design.DesignHistory;
@@ -74,6 +79,18 @@ public record ConstraintCommands(Shell shell, EditedDesign design, ClusterSnapsh
 		dialog.setElements(rows.toArray());
 		dialog.open();
 		return Optional.ofNullable((ConstraintRow) dialog.getFirstResult());
+	}
+
+	/** {@code done} gets the first warning or error that only the change would bring. */
+	void judge(Consumer<Cluster> change, Consumer<Optional<Finding>> done) {
+		ClusterLanguage language = DesignServices.language();
+		design.session().ifPresent(session -> session.ask(text -> {
+			if (!(new ClusterEditor(language).edit(text, change) instanceof EditResult.Edited edited)) {
+				return Optional.<Finding>empty();
+			}
+			return GuidedEdit.newProblems(language, text, Replacement.apply(text, edited.replacements())).stream()
+					.filter(problem -> problem.severity() != Severity.INFO).findFirst();
+		}, done));
 	}
 
 	/** {@code done} gets the reason if the change was refused. */

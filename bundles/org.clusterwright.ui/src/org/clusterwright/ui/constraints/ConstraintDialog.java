@@ -29,6 +29,7 @@ import org.eclipse.swt.widgets.Text;
 /** Adds or edits a constraint of any kind, and says what it means while it is filled in. */
 final class ConstraintDialog extends AreaDialog {
 	private static final String ID = "org.clusterwright.id";
+	private static final int PAUSE_MILLIS = 300;
 
 	private final ConstraintCommands commands;
 	private final ConstraintForm form;
@@ -39,6 +40,7 @@ final class ConstraintDialog extends AreaDialog {
 	private Composite lines;
 	private Button addSet;
 	private Button addRule;
+	private int revision;
 
 	ConstraintDialog(ConstraintCommands commands, ConstraintDraft draft) {
 		super(commands.shell(), draft.isNew() ? ConstraintMessages.addTitle : ConstraintMessages.editTitle, 1);
@@ -214,7 +216,23 @@ final class ConstraintDialog extends AreaDialog {
 			setMessage(problem.orElseGet(draft::sentence),
 					problem.isPresent() ? IMessageProvider.INFORMATION : IMessageProvider.NONE);
 			getButton(OK).setEnabled(problem.isEmpty());
+			int asked = ++revision;
+			if (problem.isEmpty()) {
+				getShell().getDisplay().timerExec(PAUSE_MILLIS, () -> judge(asked));
+			}
 		}
+	}
+
+	/** What the constraint does to the whole design, such as closing a loop. */
+	private void judge(int asked) {
+		if (isCurrent(asked)) {
+			commands.judge(draft.asEdit(), found -> found.filter(any -> isCurrent(asked)).ifPresent(
+					problem -> setMessage(draft.sentence() + "\n" + problem.message(), IMessageProvider.WARNING)));
+		}
+	}
+
+	private boolean isCurrent(int asked) {
+		return asked == revision && !lines.isDisposed() && getContents().isEnabled();
 	}
 
 	/** Stays open if the edit is refused. The draft is read in the background, so it must not change meanwhile. */
