@@ -130,12 +130,19 @@ final class CibCards {
 				: order.then() + " " + verb(then) + " after " + order.first() + " " + verb(first)
 						+ (order.oneOfSeveral() ? ", or another of its set" : "")
 						+ (order.mandatory() ? "" : ", if both happen at once");
-		String text = serial ? "one at a time" : isForward(order.first(), order.then())
-				? (then.equals("start") ? "" : then + " ") + "after" + (first.equals("start") ? "" : " " + first)
-				: (first.equals("start") ? "" : first + " ") + "before" + (then.equals("start") ? "" : " " + then);
+		String text = serial ? "one at a time" : (first.equals("start") ? "" : first + ", ") + "then"
+				+ (then.equals("start") ? "" : " " + then);
+		if (!serial && (order.first().top() == order.then().top() || !isForward(order.first(), order.then()))) {
+			// Without an arrow, or against it, only the names tell which comes first.
+			text = named(first, order.first()) + ", then " + named(then, order.then());
+		}
 		boolean optional = !order.mandatory() || order.oneOfSeveral();
 		connect(order.first(), order.then(), text + (order.oneOfSeveral() ? " (any)" : optional && !serial
 				? " (optional)" : ""), tag(Kind.ORDER, optional, order.constraint(), sentence));
+	}
+
+	private static String named(String action, CibResource resource) {
+		return (action.equals("start") ? "" : action + " ") + resource;
 	}
 
 	private static String verb(String action) {
@@ -176,7 +183,8 @@ final class CibCards {
 	/** A constraint inside one card has no arrow, so its tag names both resources. */
 	private void connect(CibResource from, CibResource to, String text, Function<String, Label> tag) {
 		if (from.top() == to.top()) {
-			rows.get(to).card().locations.add(tag.apply(to + " " + text + " " + from));
+			rows.get(to).card().locations
+					.add(tag.apply(text.contains(", then ") ? text : to + " " + text + " " + from));
 			return;
 		}
 		arrows.computeIfAbsent(isForward(from, to) ? List.of(from, to) : List.of(to, from), ends -> {

@@ -39,7 +39,7 @@ final class ServiceCards {
 			ConstraintCard first) {
 		boolean soft = service.parameter("depend-mode").filter(mode -> mode.value().value().equals("soft")).isPresent();
 		card.arrows.add(new Arrow(first.rows.getFirst(), card.rows.getFirst(), List.of(ConstraintCard.tag(Kind.ORDER,
-				soft ? "after (soft)" : "after", soft, on.origin().element(),
+				soft ? "then (soft)" : "then", soft, on.origin().element(),
 				List.of(service.id() + " starts after " + on.value() + (soft ? "" : ", and stops with it"))))));
 	}
 

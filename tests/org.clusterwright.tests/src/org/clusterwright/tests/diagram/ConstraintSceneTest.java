@@ -69,7 +69,7 @@ class ConstraintSceneTest {
 		Scene scene = scene(WEB, DiagramOptions.ALL);
 		assertEquals(List.of(LinkKind.MANDATORY, LinkKind.OPTIONAL, LinkKind.OPTIONAL),
 				links(scene).stream().map(Link::kind).toList());
-		assertEquals(List.of("prefers b (100)", "after (optional)", "away from (-50)"),
+		assertEquals(List.of("prefers b (100)", "then (optional)", "away from (-50)"),
 				scene.boxes().stream().filter(Box::isDotted).map(Box::text).toList());
 		assertEquals(3, SvgPicture.of(scene, Palette.LIGHT).split("<polygon").length - 1);
 	}
@@ -172,7 +172,7 @@ class ConstraintSceneTest {
 				colocation web with vip
 				location web rule "disks eq fast" score=300 rule "floor eq basement" score=-INFINITY
 				"""), DiagramOptions.ALL).boxes().stream().filter(Box::isTag).map(Box::text).toList();
-		assertTrue(tags.containsAll(List.of("with promoted", "after promote", "is followed by web",
+		assertTrue(tags.containsAll(List.of("with promoted", "promote, then", "is followed by web",
 				"prefers if disks = fast (300)", "never if floor = basement")), tags::toString);
 	}
 }

@@ -93,7 +93,7 @@ class ConstraintFormsTest {
 		editor.setActivePage(PicturePage.ID);
 		Workbench.await(() -> Pictures.look().isPresent(), "no diagram");
 		Pictures.choose("CONSTRAINTS");
-		select("order in-turn", "after");
+		select("order in-turn", "then");
 		Clicks.dialogs(Clicks.button("Remove"));
 		Pictures.key(SWT.DEL);
 		awaitText(text -> !text.contains("order"));
