@@ -20,6 +20,8 @@ import org.clusterwright.apply.operate.ResourceRow.Tone;
  * @param cells  by the name of each node that it is on
  */
 public record GridRow(PlacedRow placed, Map<String, Cell> cells, List<GridRow> children) {
+	static final Cell NOT_KNOWN = Cell.of("not known", Tone.CAUTION);
+
 	/** The text has a sign for its tone, so that color is not the only one. */
 	public record Cell(String text, Tone tone) {
 		public static Cell of(String state, Tone tone) {
@@ -64,6 +66,13 @@ public record GridRow(PlacedRow placed, Map<String, Cell> cells, List<GridRow> c
 
 	/** Wherever it runs. */
 	public Cell state() {
-		return Cell.of(placed.row().state(), placed.row().tone());
+		return cells.containsValue(NOT_KNOWN) && placed.row().tone() != Tone.BAD ? NOT_KNOWN
+				: Cell.of(placed.row().state(), placed.row().tone());
+	}
+
+	/** Whether its members show what is wrong with it. */
+	public boolean hasFailedMember() {
+		return !children.isEmpty() && placed.resource().map(ResourceList.Resource::state)
+				.filter(Set.of(ResourceList.State.FAILED, ResourceList.State.PARTLY_RUNNING)::contains).isPresent();
 	}
 }

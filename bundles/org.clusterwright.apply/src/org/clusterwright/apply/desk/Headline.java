@@ -67,6 +67,8 @@ public final class Headline {
 			return new Line(Tone.BAD, "The cluster is waiting for fencing");
 		} else if (!stopped.isEmpty()) {
 			return new Line(Tone.CAUTION, subject(stopped, "is", "are") + " not running");
+		} else if (!status.notKnownToRun().isEmpty()) {
+			return new Line(Tone.CAUTION, "It is not known whether " + subject(status.notKnownToRun(), "runs", "run"));
 		} else if (status.services().stream().noneMatch(ClusterStatus.Placed::isRunning)) {
 			return new Line(Tone.CAUTION, "No service is running");
 		}

@@ -14,28 +14,41 @@ import org.clusterwright.core.readiness.ClusterReadiness;
 import org.clusterwright.core.readiness.NodeReadiness;
 import org.clusterwright.core.readiness.Readiness;
 import org.clusterwright.core.status.ClusterStatus;
+import org.clusterwright.core.status.RunDoubt;
 
-/** Fills the grid's empty cells with whether that node could start the resource. */
-public record StandbyCells(ClusterReadiness readiness, long minutes) {
-	public static final StandbyCells NONE = new StandbyCells(ClusterReadiness.NONE, 0);
+/** Tells the grid whether an idle node could start a resource, and where one may not run. */
+public record StandbyCells(ClusterReadiness readiness, long minutes, Map<String, List<RunDoubt>> doubtsById) {
+	public static final StandbyCells NONE = new StandbyCells(ClusterReadiness.NONE, 0, Map.of());
 
 	/** What a node has said before it was lost does not count. */
 	public static StandbyCells at(Instant now, ClusterStatus status) {
 		Map<String, NodeReadiness> nodes = new HashMap<>(status.readiness().nodes());
 		status.nodes().stream().filter(node -> !node.answers()).forEach(node -> nodes.remove(node.name()));
 		Instant time = status.readiness().time();
-		return nodes.isEmpty() || status.report().isEmpty() ? NONE
-				: new StandbyCells(new ClusterReadiness(time, nodes), Duration.between(time, now).toMinutes());
+		Map<String, List<RunDoubt>> doubts = new HashMap<>();
+		for (RunDoubt doubt : status.doubts()) {
+			doubt.ids().forEach(id -> doubts.computeIfAbsent(id, key -> new ArrayList<>()).add(doubt));
+		}
+		return nodes.isEmpty() || status.report().isEmpty() ? new StandbyCells(ClusterReadiness.NONE, 0, doubts)
+				: new StandbyCells(new ClusterReadiness(time, nodes), Duration.between(time, now).toMinutes(), doubts);
 	}
 
 	public List<GridRow> fill(List<GridRow> rows) {
-		return readiness.nodes().isEmpty() ? rows : rows.stream().map(this::fill).toList();
+		return readiness.nodes().isEmpty() && doubtsById.isEmpty() ? rows : rows.stream().map(this::fill).toList();
 	}
 
 	private GridRow fill(GridRow row) {
 		Map<String, GridRow.Cell> cells = new HashMap<>(row.cells());
 		answers(row.placed()).forEach((node, answer) -> cells.putIfAbsent(node, cell(answer)));
+		for (RunDoubt doubt : doubts(row.placed())) {
+			cells.compute(doubt.node(), (node, cell) -> !row.cells().containsKey(node) || cell.tone() == Tone.BAD ? cell
+					: GridRow.NOT_KNOWN);
+		}
 		return new GridRow(row.placed(), cells, fill(row.children()));
+	}
+
+	private List<RunDoubt> doubts(PlacedRow row) {
+		return row.resource().map(resource -> doubtsById.get(resource.id())).orElse(List.of());
 	}
 
 	/** Green is for what runs. */
@@ -50,7 +63,7 @@ public record StandbyCells(ClusterReadiness readiness, long minutes) {
 
 	/** The nodes' own words about a row, as sentences. */
 	public List<String> notes(PlacedRow row) {
-		List<String> notes = new ArrayList<>();
+		List<String> notes = new ArrayList<>(doubts(row).stream().map(RunDoubt::why).distinct().toList());
 		answers(row).forEach((node, answer) -> {
 			if (answer.state() != Readiness.State.READY) {
 				notes.add("On " + node + " it is " + word(answer) + ": " + answer.words() + ".");

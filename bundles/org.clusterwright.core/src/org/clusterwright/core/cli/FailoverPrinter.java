@@ -20,6 +20,7 @@ final class FailoverPrinter {
 	/** They end with an empty line. The reasons are told with their causes. */
 	static List<String> lines(ClusterStatus status) {
 		List<String> lines = new ArrayList<>(status.outage().stream().toList());
+		status.doubt().ifPresent(lines::add);
 		lines.add(status.failover().headline());
 		status.failover().notes().forEach(note -> lines.add("  " + note));
 		lines.add("");
@@ -37,6 +38,7 @@ final class FailoverPrinter {
 	static void json(ClusterStatus status, JsonWriter json) throws IOException {
 		FailoverOutlook outlook = status.failover();
 		FindingReport.texts(json, "down", status.down());
+		FindingReport.texts(json, "notKnownToRun", status.notKnownToRun());
 		json.name("failover").beginObject().name("answer").value(outlook.reply().id()).name("reasons").beginArray();
 		for (Reason reason : outlook.reasons()) {
 			json.beginObject().name("answer").value(reason.reply().id()).name("code").value(reason.obstacle().id());

@@ -83,6 +83,8 @@ public final class ClusterStatus {
 	private final FailoverOutlook failover;
 	private final List<StatusCause> causes;
 	private final Optional<OffsetDateTime> downSince;
+	private final List<RunDoubt> doubts;
+	private final List<String> notKnownToRun;
 
 	/** @param practice the cluster is one without real disks, so none are missed */
 	public ClusterStatus(PlannedCluster design, List<NodeState> nodes, Instant time, boolean practice) {
@@ -137,6 +139,8 @@ public final class ClusterStatus {
 		this.causes = StatusCause.of(new Symptoms(this).all(List.of(), Map.of()));
 		List<OffsetDateTime> stops = down().stream().flatMap(id -> explainer().flatMap(cib -> cib.downSince(id)).stream()).toList();
 		this.downSince = stops.stream().max(Comparator.naturalOrder()).filter(last -> stops.size() == down().size());
+		this.doubts = List.copyOf(new RunDoubts(this, all).all());
+		this.notKnownToRun = RunDoubts.unknown(this, doubts);
 	}
 
 	private Set<String> members(Membership membership) {
@@ -223,6 +227,23 @@ public final class ClusterStatus {
 	public Optional<String> outage() {
 		return Optional.of(down()).filter(ids -> !ids.isEmpty()).map(ids -> "Down: " + VisibleText.of(String.join(", ", ids))
 				+ downSince.map(DateTimeFormatter.ofPattern("', since at least' MMM d HH:mm:ss", Locale.US)::format).orElse("") + ".");
+	}
+
+	/** Wherever something is listed as running without evidence. */
+	public List<RunDoubt> doubts() {
+		return doubts;
+	}
+
+	/** The names of the services that are listed as running, and only where that is in doubt. */
+	public List<String> notKnownToRun() {
+		return notKnownToRun;
+	}
+
+	/** Sentences that name those, and say why. */
+	public Optional<String> doubt() {
+		return Optional.of(notKnownToRun).filter(names -> !names.isEmpty()).map(names -> VisibleText.of("Not known to run: "
+				+ String.join(", ", names) + ". " + String.join(" ", doubts.stream().filter(doubt -> names.contains(doubt.service()))
+						.map(RunDoubt::why).distinct().limit(2).toList())));
 	}
 
 	/** By the nodes' clocks, a time since which all of {@link #down} has been down. It may have begun earlier. */
@@ -372,7 +393,7 @@ public final class ClusterStatus {
 	/** Nobody would see a difference, but for the time. */
 	boolean isSame(ClusterStatus other) {
 		return judgements.equals(other.judgements) && causes.equals(other.causes) && failover.equals(other.failover) && fenceHistory().equals(other.fenceHistory())
-				&& services.equals(other.services) && design.equals(other.design) && readiness.equals(other.readiness)
+				&& services.equals(other.services) && doubts.equals(other.doubts) && design.equals(other.design) && readiness.equals(other.readiness)
 				&& (tableSources().equals(other.tableSources()) || StatusTable.of(this).equals(StatusTable.of(other)));
 	}
 
@@ -413,7 +434,7 @@ public final class ClusterStatus {
 		}
 		long members = nodes.stream().filter(n -> health(n) == Health.MEMBER).count();
 		long guests = services.stream().filter(s -> s.planned().filter(Service::guest).isPresent()).count();
-		long running = services.stream().filter(s -> s.planned().filter(Service::guest).isPresent() && s.isRunning() && s.state().filter(t -> t.phase() == Phase.FAILED).isEmpty()).count();
+		long running = services.stream().filter(s -> s.planned().filter(Service::guest).isPresent() && s.isRunning() && !notKnownToRun.contains(s.name()) && s.state().filter(t -> t.phase() == Phase.FAILED).isEmpty()).count();
 		List<String> unknown = nodes.stream().filter(n -> health(n) == Health.UNKNOWN && isSeen(n.name()).isEmpty()).map(NodeState::name).toList();
 		if (sight.isEmpty() && !unknown.isEmpty()) {
 			boolean unreadable = nodes.stream().anyMatch(n -> n.answers() && n.facts().unreadable().contains(Probe.MEMBERS));

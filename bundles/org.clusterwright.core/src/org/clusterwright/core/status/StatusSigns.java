@@ -51,7 +51,8 @@ public record StatusSigns(ClusterStatus status) implements LiveState {
 		boolean silent = !node.answers() || status.isStale(node);
 		return switch (box.kind()) {
 			case NODE -> new Look(switch (status.health(node)) {
-				case MEMBER -> silent || worst(node.name()).filter(w -> w == Severity.ERROR).isPresent() ? Tone.TROUBLED : Tone.ACTIVE;
+				case MEMBER -> silent || !status.down().isEmpty() || status.doubts().stream().anyMatch(d -> d.node().equals(node.name()))
+						|| worst(node.name()).filter(w -> w == Severity.ERROR).isPresent() ? Tone.TROUBLED : Tone.ACTIVE;
 				case OUTSIDE, DOWN -> Tone.DOWN;
 				case UNKNOWN -> Tone.FAINT;
 			});
@@ -75,7 +76,8 @@ public record StatusSigns(ClusterStatus status) implements LiveState {
 	private Look guest(String name, NodeState node) {
 		Optional<Placed> placed = status.services().stream().filter(s -> s.name().equals(name)).findFirst();
 		if (placed.filter(p -> p.nodes().contains(node.name())).isPresent()) {
-			return new Look(worst(Thing.SERVICE, name).filter(w -> w == Severity.ERROR).isPresent() ? Tone.DOWN : Tone.ACTIVE);
+			return new Look(worst(Thing.SERVICE, name).filter(w -> w == Severity.ERROR).isPresent() ? Tone.DOWN
+					: status.notKnownToRun().contains(name) ? Tone.TROUBLED : Tone.ACTIVE);
 		}
 		boolean missed = placed.filter(p -> p.lost().filter(node.name()::equals).isPresent() || !p.isRunning() && p.state().filter(s -> s.phase() == ServiceState.Phase.FAILED).isPresent() && isHome(p, node)).isPresent();
 		return new Look(missed ? Tone.DOWN : Tone.FAINT);
@@ -176,7 +178,7 @@ public record StatusSigns(ClusterStatus status) implements LiveState {
 	/** The boxes of the guests may be tiny or scrolled out of sight. */
 	private String guests(NodeState node) {
 		List<String> names = status.services().stream().filter(s -> s.nodes().contains(node.name()) && s.planned().filter(Service::guest).isPresent())
-				.map(Placed::name).toList();
+				.map(Placed::name).filter(name -> !status.notKnownToRun().contains(name)).toList();
 		if (names.isEmpty() || !node.answers() || status.isStale(node)) {
 			return "";
 		}

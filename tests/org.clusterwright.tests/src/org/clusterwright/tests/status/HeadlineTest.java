@@ -11,8 +11,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
+import org.clusterwright.apply.desk.GridRow;
 import org.clusterwright.apply.desk.Headline;
+import org.clusterwright.apply.desk.StandbyCells;
+import org.clusterwright.apply.operate.PlacedRow;
+import org.clusterwright.apply.operate.ResourceList;
 import org.clusterwright.core.readers.ExplainedCib;
+import org.clusterwright.core.status.ClusterStatus;
 import org.clusterwright.core.status.Concern;
 import org.clusterwright.core.status.Probe;
 import org.clusterwright.evidence.incidents.Dossier;
@@ -57,6 +62,46 @@ class HeadlineTest {
 	void whatIsNotSeenIsNotFine() {
 		machines.answers.clear();
 		assertEquals("The state of the services is unknown", at(0));
+	}
+
+	@Test
+	void maintenanceModeLeavesItOpenWhetherAServiceRuns() {
+		machines.change(Probe.SERVICES, "maintenance-mode=\"false", "maintenance-mode=\"true");
+		assertInDoubt("the cluster monitors nothing");
+	}
+
+	@Test
+	void soDoesASilentNodeThatIsStillAMember() {
+		machines.answers.remove(active());
+		assertInDoubt("There is no answer from");
+	}
+
+	@Test
+	void soDoesALostLink() {
+		machines.change(Probe.KERNEL, "MII Status: up", "MII Status: down");
+		assertInDoubt("has no link");
+	}
+
+	@Test
+	void aSilentIdleNodeDoesNot() {
+		machines.answers.keySet().retainAll(List.of(active()));
+		assertTrue(at(0).startsWith("Services run"), at(0));
+	}
+
+	private String active() {
+		return machines.status().services().getFirst().nodes().getFirst();
+	}
+
+	private void assertInDoubt(String why) {
+		ClusterStatus status = machines.status();
+		assertEquals("It is not known whether files runs", at(0));
+		assertTrue(status.doubt().orElseThrow().contains(why), status.doubt()::toString);
+		String report = machines.answers.values().iterator().next().get(Probe.SERVICES).text();
+		ResourceList list = ResourceList.of(Map.of("monitor", report), status.design()).orElseThrow();
+		GridRow row = StandbyCells.at(Instant.EPOCH, status).fill(GridRow.of(PlacedRow.of(list, status.design())))
+				.getFirst();
+		assertEquals("files \u25b2 not known", row.placed().name() + " " + row.state().text());
+		row.children().forEach(member -> assertEquals(row.state(), member.cells().get(active())));
 	}
 
 	@Test

@@ -9,6 +9,7 @@ import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 import org.clusterwright.apply.desk.GridRow;
@@ -41,11 +42,15 @@ class ReadinessStatusTest {
 	}
 
 	private static NodeState node(String name) {
+		return node(name, UnaryOperator.identity());
+	}
+
+	private static NodeState node(String name, UnaryOperator<String> editCib) {
 		Map<Probe, Answer> said = new EnumMap<>(Probe.class);
 		Stream.of(Probe.values()).forEach(probe -> said.put(probe, new Answer(0, "")));
 		said.put(Probe.MEMBERS, new Answer(0, recorded("members-" + name + ".txt")));
 		said.put(Probe.SERVICES, new Answer(0, recorded("services-shop1.txt")));
-		said.put(Probe.FAILOVER, new Answer(0, recorded("failover-" + name + ".txt")));
+		said.put(Probe.FAILOVER, new Answer(0, editCib.apply(recorded("failover-" + name + ".txt"))));
 		return Recorded.node(name, said);
 	}
 
@@ -60,6 +65,15 @@ class ReadinessStatusTest {
 	private static String notes(ClusterStatus status) {
 		assertEquals(FailoverOutlook.Reply.YES, status.failover().reply(), status.failover().toString());
 		return String.join("\n", status.failover().notes()).replaceAll("\\d\\d:\\d\\d", "TIME");
+	}
+
+	@Test
+	void aServiceWhoseMonitorIsOffIsNotKnownToRun() {
+		assertEquals(List.of(), status(FAULTY).notKnownToRun());
+		UnaryOperator<String> disable = cib -> cib.replaceAll("<op (?=[^>]*id=\"haproxy-)", "$0enabled=\"false\" ");
+		List<NodeState> nodes = List.of(node("shop1", disable), node("shop2", disable));
+		assertEquals("Not known to run: proxy. No monitor watches haproxy.",
+				new ClusterStatus(SHOP, nodes, nodes.getFirst().begun().orElseThrow(), false).doubt().orElseThrow());
 	}
 
 	@Test

@@ -107,7 +107,7 @@ final class ClusterPanel {
 	}
 
 	void show(ClusterStatus status) {
-		headline.show(status.outage().map(line -> line + "\n").orElse(""), status.failover());
+		headline.show(status.outage().or(status::doubt).map(line -> line + "\n").orElse(""), status.failover());
 		judgements.show(status);
 		nodes.show(StatusTable.withCommas(status));
 	}

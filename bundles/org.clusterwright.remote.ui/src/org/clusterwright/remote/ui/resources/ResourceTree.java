@@ -2,6 +2,7 @@ package org.clusterwright.remote.ui.resources;
 
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -47,6 +48,8 @@ public final class ResourceTree {
 	private static final int COLUMN_GAP = 14;
 	/** For an icon and the arrow that unfolds a row. */
 	private static final int NAME_INDENT = 44;
+	private static final String FITTED = "org.clusterwright.fittedWidth";
+	private static final int MOST_UNFOLDED = 5;
 	private static final int FIRST_NODE = 2;
 	/** With more, the columns of some are out of sight. */
 	private static final int FEW_NODES = 3;
@@ -57,6 +60,7 @@ public final class ResourceTree {
 	private StandbyCells standby = StandbyCells.NONE;
 	private List<GridRow> rows = List.of();
 	private List<String> nodes = List.of();
+	private List<String> failedKeys = List.of();
 	private boolean isCurrent = true;
 
 	public ResourceTree(Composite parent, Runnable selected) {
@@ -121,8 +125,11 @@ public final class ResourceTree {
 					.map(labels::getText)).distinct().sorted(Comparator.comparing(text -> -text.length())).limit(3)
 					.mapToInt(text -> gc.stringExtent(text).x).max().orElse(0) + COLUMN_GAP
 					+ (i > 0 ? 0 : members.isEmpty() ? NAME_INDENT : 3 * NAME_INDENT / 2);
-			if (width > column.getWidth()) {
+			// A long state must not keep the nodes out of view for good. A width that the user has chosen stays.
+			if (width > column.getWidth()
+					|| width < column.getWidth() && Objects.equals(column.getData(FITTED), column.getWidth())) {
 				column.setWidth(width);
+				column.setData(FITTED, width);
 			}
 		}
 		gc.dispose();
@@ -148,7 +155,7 @@ public final class ResourceTree {
 
 			@Override
 			public Image getImage(Object row) {
-				return isName ? images.get(Icons.named(icon(((GridRow) row).placed()))) : null;
+				return isName ? images.get(Icons.named(icon((GridRow) row))) : null;
 			}
 
 			@Override
@@ -180,14 +187,14 @@ public final class ResourceTree {
 		}
 	}
 
-	private static String icon(PlacedRow row) {
-		return switch (row.type()) {
+	private static String icon(GridRow row) {
+		return switch (row.placed().type()) {
 		case CLUSTER -> "cluster";
 		case NODE -> "node";
 		case HEADING -> "setting";
 		case GUEST -> "guest";
 		// The icon of a service is a green arrow, which would say that it runs.
-		case SERVICE -> row.tone() == Tone.GOOD ? "service" : "setting";
+		case SERVICE -> row.state().tone() == Tone.GOOD ? "service" : "setting";
 		case REPLICATED -> "drbd";
 		case FENCE_DEVICE -> "fence";
 		};
@@ -235,6 +242,7 @@ public final class ResourceTree {
 		} else if (hasSameRows) {
 			IntStream.range(0, rows.size()).filter(i -> !rows.get(i).equals(before.get(i))).mapToObj(rows::get)
 					.forEach(viewer::refresh);
+			unfoldFailures();
 			fitColumns();
 		} else {
 			fill();
@@ -246,12 +254,21 @@ public final class ResourceTree {
 			return;
 		}
 		viewer.refresh();
+		unfoldFailures();
 		rows.stream().filter(row -> selected().isEmpty() && row.placed().type() == PlacedRow.Type.CLUSTER)
 				.forEach(row -> {
 					viewer.setSelection(new StructuredSelection(row), false);
 					control().setTopItem(control().getItem(0));
 				});
 		control().getDisplay().asyncExec(this::fitColumns);
+	}
+
+	/** Only as they fail, so that the user can fold them again. Hundreds at once would only hide each other. */
+	private void unfoldFailures() {
+		List<GridRow> failed = rows.stream().filter(GridRow::hasFailedMember).toList();
+		failed.stream().filter(row -> !failedKeys.contains(row.key())).limit(MOST_UNFOLDED)
+				.forEach(row -> viewer.setExpandedState(row, true));
+		failedKeys = keys(failed);
 	}
 
 	private static List<String> keys(List<GridRow> rows) {

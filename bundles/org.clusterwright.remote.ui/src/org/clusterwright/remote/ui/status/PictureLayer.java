@@ -33,6 +33,7 @@ final class PictureLayer implements LiveLayer {
 	@Override
 	public Runnable follow(OpenDesign design, Composite line, Consumer<LiveState> show) {
 		StatusLine text = new StatusLine(line);
+		text.nameOutages();
 		GridDataFactory.fillDefaults().grab(true, false).applyTo(text);
 		Overlay overlay = new Overlay(design, text, show);
 		FollowedStatus status = new FollowedStatus(design, overlay::follow);

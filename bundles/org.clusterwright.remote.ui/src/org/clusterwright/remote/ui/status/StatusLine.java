@@ -25,6 +25,7 @@ final class StatusLine extends Composite {
 	private final Label age;
 	private final Runnable tick = this::tick;
 	private ClusterWatch watch;
+	private boolean namesOutage;
 	private Instant heard;
 
 	StatusLine(Composite parent) {
@@ -41,11 +42,17 @@ final class StatusLine extends Composite {
 		GridDataFactory.fillDefaults().align(SWT.END, SWT.CENTER).applyTo(age);
 	}
 
+	/** For a place that has no headline of its own. */
+	void nameOutages() {
+		namesOutage = true;
+	}
+
 	void show(ClusterWatch next) {
 		watch = next;
 		ClusterStatus status = next.status();
 		badge.show(next.cluster().place());
-		String text = (status.design().name().isEmpty() ? next.cluster().name() : status.design().name()).replace("&", "&&") + ": " + status.summary();
+		String text = (status.design().name().isEmpty() ? next.cluster().name() : status.design().name()).replace("&", "&&") + ": " + status.summary()
+				+ status.outage().or(status::doubt).filter(any -> namesOutage).map(line -> ". " + line.replace("&", "&&")).orElse("");
 		if (!summary.getText().equals(text)) {
 			summary.setText(text);
 			// In a narrow view it needs more lines, and so does whatever holds it.
