@@ -23,6 +23,7 @@ import org.clusterwright.model.values.PortRange;
 record ProxyQuestions(Interview ask, Cluster cluster, Network lan, String suffix) {
 	/** An IPv6 address in brackets, or a name or IPv4 address; then perhaps a port. */
 	private static final Pattern BACK_END = Pattern.compile("(?:\\[([^]]+)]|([A-Za-z0-9][\\w.-]{0,252}))(?::(.*))?");
+	private static final Pattern HTTP_PORTS = Pattern.compile("8[0-9]|3000|3128|800[0-8]|80[89][0-9]|8888");
 	private static final int HTTPS = 443;
 	private static final int BACK_END_DISTANCE = 101;
 
@@ -36,7 +37,11 @@ record ProxyQuestions(Interview ask, Cluster cluster, Network lan, String suffix
 		List<Integer> ports = ask.value(id("proxy-ports"), "80", ProxyQuestions::ports, List.of(80));
 		// The design has no certificate, so TLS has to pass through to the back ends.
 		boolean hasTls = ports.contains(HTTPS);
-		boolean isHttp = ask.choice(id("proxy-mode"), hasTls ? "tcp" : "http", List.of("http", "tcp")).equals("http");
+		// Mode tcp carries any protocol, so it is the safe proposal.
+		boolean looksLikeHttp = !ask.peek(id("health-path")).isEmpty()
+				|| ports.stream().allMatch(port -> HTTP_PORTS.matcher(port.toString()).matches());
+		String mode = looksLikeHttp && !hasTls ? "http" : "tcp";
+		boolean isHttp = ask.choice(id("proxy-mode"), mode, List.of("http", "tcp")).equals("http");
 		if (isHttp && hasTls) {
 			ask.reject(id("proxy-mode"), "Clients use TLS on port 443, and HAProxy has no certificate; choose tcp");
 		}

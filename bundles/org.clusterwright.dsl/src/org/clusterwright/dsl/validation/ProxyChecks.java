@@ -2,6 +2,7 @@ package org.clusterwright.dsl.validation;
 
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -26,6 +27,14 @@ public class ProxyChecks extends DslChecks {
 	/** An address or none, and one port. HAProxy's other forms are not judged. */
 	private static final Pattern ENDPOINT = Pattern
 			.compile("(?:ipv[46]@)?\\[?([0-9.]{7,15}|\\*?|\\p{XDigit}{0,4}:[\\p{XDigit}:]{1,38})]?:([0-9]{1,5})");
+	/** What does not speak HTTP, by its port in /etc/services. */
+	private static final Map<String, String> OTHER_PROTOCOLS = Map.ofEntries(Map.entry("21", "FTP"),
+			Map.entry("25", "SMTP"), Map.entry("53", "DNS"), Map.entry("110", "POP3"), Map.entry("143", "IMAP"),
+			Map.entry("389", "LDAP"), Map.entry("445", "SMB"), Map.entry("465", "SMTP"), Map.entry("587", "SMTP"),
+			Map.entry("636", "LDAP"), Map.entry("993", "IMAP"), Map.entry("995", "POP3"),
+			Map.entry("1433", "SQL Server"), Map.entry("2049", "NFS"), Map.entry("3260", "iSCSI"),
+			Map.entry("3306", "MariaDB and MySQL"), Map.entry("3389", "RDP"), Map.entry("5432", "PostgreSQL"),
+			Map.entry("5672", "AMQP"), Map.entry("6379", "Redis"));
 	private static final int HTTPS = 443;
 	private static final int MOST_REPORTS = 20;
 
@@ -36,6 +45,7 @@ public class ProxyChecks extends DslChecks {
 		}
 		ProxyText text = new ProxyText(ServiceAddresses.expand(raw, raw.getText()));
 		backends(raw, text);
+		modes(raw, text);
 		EffectiveCluster cluster = effective(raw);
 		List<?> own = cluster.servicePrograms().all().stream().filter(used -> used.program().script().equals("haproxy"))
 				.flatMap(used -> used.addresses().stream()).map(Effective::value).distinct().toList();
@@ -75,6 +85,22 @@ public class ProxyChecks extends DslChecks {
 			return Optional.of("it expects plain HTTP there; add 'ssl crt FILE', or use 'mode tcp'");
 		}
 		return Optional.empty();
+	}
+
+	private void modes(Raw raw, ProxyText text) {
+		Set<String> reported = new HashSet<>();
+		for (ProxyText.Line line : text.lines()) {
+			int place = line.keyword().equals("server") ? 2 : 1;
+			if (!line.mode().equals("http") || !line.keyword().matches("bind|server") || line.words().size() <= place) {
+				continue;
+			}
+			for (String endpoint : line.words().get(place).split(",")) {
+				String port = endpoint.substring(endpoint.lastIndexOf(':') + 1);
+				if (OTHER_PROTOCOLS.containsKey(port) && reported.add(port)) {
+					report(Code.PROXY_MODE, raw, Literals.RAW__PATH, port, OTHER_PROTOCOLS.get(port));
+				}
+			}
+		}
 	}
 
 	/** A name with a variable or a sample expression is only known when HAProxy runs. */

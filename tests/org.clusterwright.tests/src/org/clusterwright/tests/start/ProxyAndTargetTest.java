@@ -60,6 +60,10 @@ class ProxyAndTargetTest {
 			template=haproxy health-path=/up?a=1                     | option httpchk GET /up?a=1
 			template=haproxy back-ends=[2001:db8::5]:81,localhost    | server1 [2001:db8::5]:81 check
 			template=haproxy proxy-ports=443                         | mode tcp
+			template=haproxy proxy-ports=3306                        | mode tcp
+			template=haproxy proxy-ports=80,7000                     | mode tcp
+			template=haproxy proxy-ports=80,8080                     | mode http
+			template=haproxy proxy-ports=7000 health-path=/          | mode http
 			template=haproxy proxy-mode=tcp proxy-ports=80,443       | 192.168.10.102 check port 80
 			template=nfs also=haproxy balance2=source                | bind 192.168.10.51:80
 			""")
@@ -107,6 +111,9 @@ class ProxyAndTargetTest {
 			haproxy | 192.168.10.50:80          | *:22                          | proxy-bind
 			haproxy | 192.168.10.50:80          | :80,:81                       | proxy-bind
 			haproxy | 192.168.10.50:80          | *:80                          |
+			haproxy | '(?<=50:|ports )80'       | 3306                          | proxy-mode
+			haproxy | 101:80                    | 101:5432                      | proxy-mode
+			haproxy | (?s)mode http(.*101):80   | mode tcp$1:5432               |
 			haproxy | '(?<=50:|ports )80'       | 443                           | proxy-bind
 			""")
 	void whatMustAgreeIsCompared(String example, String pattern, String instead, String code) {
