@@ -1,13 +1,16 @@
 package org.clusterwright.core.start;
 
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+
 import org.clusterwright.model.design.Block;
 import org.clusterwright.model.design.Node;
 import org.clusterwright.model.design.Statement;
@@ -25,6 +28,8 @@ final class Interview {
 	final Map<String, String> mistakes = new LinkedHashMap<>();
 	final Map<EObject, List<String>> sources = new LinkedHashMap<>();
 	final Map<Statement, String> comments = new HashMap<>();
+	/** The questions that are rare with these answers, besides those that always are. */
+	final Set<String> rare = new HashSet<>();
 	private Question.Topic topic = Question.Topic.CLUSTER;
 	private String row = "";
 

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -30,6 +31,7 @@ import org.clusterwright.model.edit.Parameters;
 import org.clusterwright.model.effective.Bonding;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.NetworkOwner;
+import org.clusterwright.model.effective.Settings;
 import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.stack.Stacks;
 import org.clusterwright.model.values.Address;
@@ -47,6 +49,8 @@ final class NetworkQuestions {
 	private static final String NONE = "none";
 	private static final String BOTH = "both";
 	private static final int FIRST_NODE = 11;
+	private static final int FIRST_IPV6_NODE = 0x101;
+	private static final int IPV6_PREFIX = 64;
 
 	private final Interview ask;
 	private final Cluster cluster;
@@ -182,6 +186,59 @@ final class NetworkQuestions {
 		return address;
 	}
 
+	/** Asks for a LAN address of either version, and adds its prefix. For IPv6, the LAN gets a second subnet. */
+	String floatingAddress(String id, int distance) {
+		if (!ask.peek(id).contains(":")) {
+			return address(id, lan(), distance) + "/" + lan().getSubnet().prefix();
+		}
+		Address address = ask.value(id, "", Address::parseAny, Address.parseAny("2001:db8::50"));
+		Cidr usual = Cidr.around(address, IPV6_PREFIX);
+		Cidr subnet = ask.value("ipv6-subnet", usual.toString(), Cidr::parseAny, usual);
+		if (subnet.version() != address.version() || !subnet.contains(address)) {
+			ask.reject("ipv6-subnet", "Enter the subnet that contains " + address);
+			subnet = usual;
+		}
+		lan().setSecondSubnet(subnet);
+		ipv6NodeAddresses();
+		if (!NetworkOwner.isExternal(lan())) {
+			ask.optional("ipv6-gateway", "", NetworkQuestions::ipv6).ifPresent(this::addGateway);
+		}
+		if (!taken.add(address)) {
+			ask.reject(id, "A node has this address; choose a free one");
+		}
+		return address + "/" + subnet.prefix();
+	}
+
+	private void ipv6NodeAddresses() {
+		String id = "ipv6-first";
+		Address usual = lan().getSecondSubnet().network().plus(FIRST_IPV6_NODE);
+		List<Address> addresses = ask.value(id, usual.toString(), text -> nodeAddresses(text, NetworkQuestions::ipv6),
+				consecutive(usual));
+		if (!addresses.stream().allMatch(taken::add)) {
+			ask.reject(id, "Each node needs an address of its own");
+		}
+		for (Node node : nodes) {
+			NodeAddress address = ask.put(node, MAKE.createNodeAddress(), id);
+			address.setNetwork(lan());
+			address.setAddress(addresses.get(nodes.indexOf(node)));
+		}
+	}
+
+	private void addGateway(Address gateway) {
+		Settings.find(lan(), "gateway").ifPresentOrElse(setting -> {
+			setting.getValues().add(Parameters.text(gateway.toString()));
+			ask.sources.put(setting, List.of("gateway", "ipv6-gateway"));
+		}, () -> ask.set(lan(), "gateway", gateway.toString(), "ipv6-gateway"));
+	}
+
+	private static Address ipv6(String text) {
+		Address address = Address.parseAny(text);
+		if (!address.isIpv6()) {
+			throw new IllegalArgumentException("Enter an IPv6 address");
+		}
+		return address;
+	}
+
 	private Network network(String name, String proposal) {
 		String id = "net." + name;
 		ask.row(QuestionTexts.text("choice." + name));
@@ -190,7 +247,7 @@ final class NetworkQuestions {
 		network.setSubnet(subnet);
 		boolean roomy = subnet.isHost(subnet.network().plus(FIRST_NODE + nodes.size()));
 		Address usual = subnet.network().plus(roomy ? FIRST_NODE : name.equals(LAN) ? 2 : 1);
-		number(network, ask.value(id + ".first", usual.toString(), this::nodeAddresses, consecutive(usual)), id + ".first");
+		number(network, ask.value(id + ".first", usual.toString(), text -> nodeAddresses(text, Address::parse), consecutive(usual)), id + ".first");
 		if (ask.isVirtual()) {
 			attachVirtual(network, id);
 		} else {
@@ -234,8 +291,8 @@ final class NetworkQuestions {
 	}
 
 	/** Reads the first node's address, or one for each node. */
-	private List<Address> nodeAddresses(String text) {
-		List<Address> given = Interview.words(text).stream().map(Address::parse).toList();
+	private List<Address> nodeAddresses(String text, Function<String, Address> parser) {
+		List<Address> given = Interview.words(text).stream().map(parser).toList();
 		if (given.size() != 1 && given.size() != nodes.size()) {
 			throw new IllegalArgumentException("Enter the first node's address, or one address for each node");
 		}

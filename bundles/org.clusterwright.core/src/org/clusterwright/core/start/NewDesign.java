@@ -6,6 +6,8 @@ import static org.clusterwright.core.start.Elements.named;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -57,7 +59,7 @@ public final class NewDesign {
 		Parameters.set(cluster, Protection.KEY, "yes");
 		Template template = template("template", t -> true);
 		Template workload = template.isWorkload() ? template : template("workload", t -> t.isWorkload()
-				&& (t != Template.GFS2 && t != Template.HAPROXY || template == Template.QNETD));
+				&& (t != Template.GFS2 && t.hasStorage() || template == Template.QNETD));
 		templates = List.of(template, workload);
 		ask.set(cluster, "domain", ask.text("domain", "example.com"), "domain");
 		ask.set(cluster, "timezone", ask.text("timezone", ""), "timezone");
@@ -145,7 +147,10 @@ public final class NewDesign {
 	private Template template(String id, Predicate<Template> fits) {
 		List<Template> offered = Stream.of(Template.values()).filter(fits).filter(t -> t.isAvailable(Stacks.catalog(cluster))).toList();
 		List<String> ids = offered.stream().map(Template::id).toList();
-		return offered.get(ids.indexOf(ask.choice(id, ids.getFirst(), ids)));
+		// The simplest leads the list, but scripts rely on the proposal.
+		List<String> listed = offered.stream().sorted(Comparator.comparing(t -> t != Template.SERVICE))
+				.map(Template::id).toList();
+		return offered.get(ids.indexOf(ask.choice(id, ids.getFirst(), listed)));
 	}
 
 	private int nodeCount(Template template) {
@@ -173,7 +178,7 @@ public final class NewDesign {
 	}
 
 	private StorageQuestions.Kind storageKind(Template template, Template workload, int nodes) {
-		if (workload == Template.HAPROXY) {
+		if (!workload.hasStorage()) {
 			return StorageQuestions.Kind.NONE;
 		}
 		if (nodes == 1) {
@@ -183,7 +188,13 @@ public final class NewDesign {
 			return StorageQuestions.Kind.DRBD;
 		}
 		boolean nfs = workload == Template.GFS2 && Stacks.of(cluster).conventions().storageScripts().isEmpty();
-		return StorageQuestions.Kind.valueOf(ask.choice("storage", "drbd", nfs ? List.of("drbd", "san", "nfs") : List.of("drbd", "san")).toUpperCase(Locale.ROOT));
+		List<String> kinds = new ArrayList<>(List.of("drbd", "san"));
+		if (nfs) {
+			kinds.add("nfs");
+		} else if (workload == Template.CUSTOM) {
+			kinds.add("none");
+		}
+		return StorageQuestions.Kind.valueOf(ask.choice("storage", "drbd", kinds).toUpperCase(Locale.ROOT));
 	}
 
 	private void ping(NetworkQuestions networks, int nodes) {

@@ -24,7 +24,8 @@ public final class RareQuestions {
 				.flatMap(remark -> remark.question().stream()).map(Question::id);
 		Set<String> kept = Stream.concat(draft.answers().keySet().stream(), troubled).map(QuestionTexts::key)
 				.collect(Collectors.toSet());
-		return draft.questions().stream().filter(RareQuestions::isRare)
+		return draft.questions().stream()
+				.filter(question -> isRare(question) || draft.interview().rare.contains(question.id()))
 				.filter(question -> !kept.contains(QuestionTexts.key(question.id()))).toList();
 	}
 

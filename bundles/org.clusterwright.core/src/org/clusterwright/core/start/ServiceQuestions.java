@@ -11,6 +11,8 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 import org.clusterwright.core.edits.ServiceEdits;
+import org.clusterwright.model.catalog.ResourceAgents;
+import org.clusterwright.model.catalog.ServiceProgram;
 import org.clusterwright.model.design.Block;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.DesignPackage.Literals;
@@ -56,9 +58,13 @@ final class ServiceQuestions {
 			proxy();
 			return;
 		}
+		if (storage.isNone()) {
+			addressAndUnit();
+			return;
+		}
 		Map<String, Template> others = new LinkedHashMap<>();
 		Stream.of(Template.values()).filter(t -> t.isWorkload() && !t.hasGuests() && t.isAvailable(Stacks.catalog(cluster)) && (t != workload || t == Template.CUSTOM))
-				.filter(t -> t != Template.HAPROXY && (t != Template.ISCSI || !storage.isShared()))
+				.filter(t -> t.hasStorage() && (t != Template.ISCSI || !storage.isShared()))
 				.forEach(t -> others.put(t.id(), t));
 		List<String> choices = Stream.of(Stream.of(NONE), others.keySet().stream(), Stream.of(Template.HAPROXY.id(), STATELESS).filter(s -> others.containsValue(Template.CUSTOM))).flatMap(s -> s).toList();
 		service(workload, storage.isShared() || !others.containsKey(ask.peek("also")) || !ask.peek("other-disk").isEmpty());
@@ -100,6 +106,31 @@ final class ServiceQuestions {
 		service.setDomain(Elements.domain(cluster, Elements.from(home(), Statements.all(cluster, Node.class))));
 		admit(service, false);
 		unit(service, service, address);
+	}
+
+	/** A whole cluster's workload. A stack without systemd has no words for a service's ports and packages. */
+	private void addressAndUnit() {
+		ResourceAgents agents = Stacks.catalog(cluster).resourceAgents();
+		boolean hasSystemd = agents.types().contains("systemd");
+		String unit = ask.required("unit", hasSystemd ? "nginx" : "httpd").replaceFirst("(?<=.)\\.service$", "");
+		String address = networks.floatingAddress("address", FLOATING_DISTANCE);
+		Service service = newService("app");
+		ask.sources.put(Elements.start(floating(service, address), hasSystemd ? "systemd" : "script", unit),
+				List.of("unit"));
+		if (hasSystemd) {
+			ServiceProgram program = agents.program(unit);
+			for (String key : List.of("tcp-ports", "udp-ports", "packages")) {
+				ask.setAll(service, key, Interview.words(ask.text(key, "")), key);
+				if (!program.tcp().isEmpty() || !program.udp().isEmpty()) {
+					ask.rare.add(key);
+				}
+			}
+		} else {
+			ask.relabel("unit", QuestionTexts.text("unit.script"));
+		}
+		service.setDomain(Elements.domain(cluster, Elements.from(home(), Statements.all(cluster, Node.class))));
+		admit(service, false);
+		ask.rare.addAll(List.of("node", "allowed"));
 	}
 
 	private void proxy() {

@@ -215,11 +215,18 @@ public final class SimilarDesign {
 		Map<Template, String> signs = new TreeMap<>(Map.of(Template.NFS, "nfs", Template.POSTGRESQL, "postgres|pgsql", Template.MARIADB, "mysql|mariadb",
 				Template.APACHE, "apache|httpd", Template.HAPROXY, "haproxy", Template.ISCSI, "iSCSITarget"));
 		Template workload = signs.keySet().stream().filter(t -> Pattern.compile(signs.get(t)).matcher(started).find()).findFirst()
+				.or(() -> Optional.of(Template.SERVICE).filter(t -> isAddressAndUnit()))
 				.orElse(all(GuestDisk.class).stream().anyMatch(d -> d.getResource() != null) ? Template.GUESTS : Template.GFS2);
 		Optional<String> arbiter = Statements.section(design, "qdevice").flatMap(s -> Settings.text(s, "host")).map(Effective::value);
 		put("workload", workload.id());
 		put("template", (arbiter.isPresent() ? Template.QNETD : workload).id());
 		arbiter.ifPresent(name -> put("qnetd", all(Host.class).stream().filter(h -> name.equals(h.getName())).map(h -> h.getAddress().toString()).findFirst().orElse(name)));
 		cluster.services().floatingAddresses().values().stream().filter(a -> !a.isIpv6()).max(Address::compareTo).ifPresent(a -> put("address", NextFree.reserve(a, 1, taken)));
+	}
+
+	private boolean isAddressAndUnit() {
+		List<String> types = all(ServiceResource.class).stream().map(ServiceResource::getType).toList();
+		return all(GuestDisk.class).isEmpty() && all(Partition.class).isEmpty() && types.contains("ip")
+				&& Set.of("ip", "systemd", "script").containsAll(types);
 	}
 }

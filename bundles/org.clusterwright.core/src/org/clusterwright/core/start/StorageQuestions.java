@@ -86,6 +86,10 @@ final class StorageQuestions {
 		return kind == Kind.DRBD;
 	}
 
+	boolean isNone() {
+		return kind == Kind.NONE;
+	}
+
 	boolean isShared() {
 		return kind == Kind.SAN;
 	}

@@ -4,9 +4,9 @@ import java.util.Locale;
 
 import org.clusterwright.model.catalog.Catalog;
 
-/** The kinds of cluster that a new design can start as. The last two are about quorum, and run the workload of one of the others. */
+/** The kinds of cluster that a new design can start as. DRBD_QUORUM and QNETD are about quorum, and run the workload of one of the others. */
 public enum Template {
-	GUESTS, GFS2, NFS, POSTGRESQL, MARIADB, APACHE, CUSTOM, HAPROXY, ISCSI, DRBD_QUORUM, QNETD;
+	GUESTS, GFS2, NFS, POSTGRESQL, MARIADB, APACHE, CUSTOM, HAPROXY, ISCSI, DRBD_QUORUM, QNETD, SERVICE;
 
 	public String id() {
 		return name().toLowerCase(Locale.ROOT).replace('_', '-');
@@ -32,6 +32,10 @@ public enum Template {
 
 	boolean isWorkload() {
 		return this != DRBD_QUORUM && this != QNETD;
+	}
+
+	boolean hasStorage() {
+		return this != HAPROXY && this != SERVICE;
 	}
 
 	boolean hasGuests() {

@@ -12,7 +12,8 @@ public enum Example {
 	TUTORIAL("an-clusterA", Messages.example_tutorial, Messages.example_tutorialDescription),
 	THREE_NODES("three-nodes", Messages.example_threeNodes, Messages.example_threeNodesDescription),
 	GUESTS(Template.GUESTS), GFS2(Template.GFS2), NFS(Template.NFS), POSTGRESQL(Template.POSTGRESQL), MARIADB(Template.MARIADB), APACHE(Template.APACHE),
-	CUSTOM(Template.CUSTOM), HAPROXY(Template.HAPROXY), ISCSI(Template.ISCSI), DRBD_QUORUM(Template.DRBD_QUORUM), QNETD(Template.QNETD);
+	CUSTOM(Template.CUSTOM), HAPROXY(Template.HAPROXY), ISCSI(Template.ISCSI), DRBD_QUORUM(Template.DRBD_QUORUM), QNETD(Template.QNETD),
+	SERVICE(Template.SERVICE);
 
 	private final String id;
 	private final String label;

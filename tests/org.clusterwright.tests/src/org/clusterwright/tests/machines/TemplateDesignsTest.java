@@ -64,7 +64,7 @@ class TemplateDesignsTest {
 		List<String[]> rows = Designs.read("docs/reference/tested.md").lines()
 				.dropWhile(line -> !line.startsWith("| Template")).takeWhile(line -> line.startsWith("|"))
 				.map(line -> line.split("\\|")).filter(cells -> cells[1].contains("`" + template.id() + "`")).toList();
-		assertFalse(rows.isEmpty());
+		assertEquals(template == Template.SERVICE, rows.isEmpty(), "only this one has not run on machines");
 		for (StackName stack : StackName.withSystem()) {
 			List<String[]> runs = rows.stream().filter(cells -> cells[2].contains("`" + stack + "`")).toList();
 			boolean isShared = runs.stream().anyMatch(cells -> cells[3].contains("shared LUN"));

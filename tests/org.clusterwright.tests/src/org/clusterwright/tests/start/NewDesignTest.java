@@ -51,6 +51,7 @@ class NewDesignTest {
 			Map.entry(Template.APACHE, "stack=debian12 networks=2 net.lan.on=nic second-link=lan"),
 			Map.entry(Template.CUSTOM, "stack=debian13 networks=2 service=cache unit=redis-server mountpoint=/var/lib/redis allowed=192.168.10.0/24"),
 			Map.entry(Template.HAPROXY, "stack=debian12 networks=2 net.lan.on=nic second-link=lan timezone=Europe/Berlin"),
+			Map.entry(Template.SERVICE, "stack=debian12 net.lan.on=nic"),
 			Map.entry(Template.ISCSI, "networks=2 allowed=192.168.10.0/24"),
 			Map.entry(Template.DRBD_QUORUM, "guests=3 networks=2"),
 			Map.entry(Template.QNETD, "stack=debian12 workload=nfs networks=2"));
