@@ -46,6 +46,9 @@ final class Silencing {
 		List<Finding> problems = new ArrayList<>();
 		entries.forEach((code, entry) -> problem(code, entry).ifPresent(p -> problems.add(new Finding(p, p.severity(), place(entry), List.of(code.id())))));
 		Map<Boolean, List<Finding>> hidden = design.findings().stream().collect(Collectors.partitioningBy(this::hides));
+		// The author may accept what runs as root, but cannot hide it from whoever receives the design.
+		hidden.get(true).stream().filter(f -> f.code() == Code.RAW_RUN_BY_ROOT).forEach(
+				f -> problems.add(new Finding(Code.RUN_BY_ROOT, Code.RUN_BY_ROOT.severity(), f.place(), f.args())));
 		return new ParsedDesign(design.text(), design.root(), hidden.get(false), design.resource(), hidden.get(true)).with(problems);
 	}
 

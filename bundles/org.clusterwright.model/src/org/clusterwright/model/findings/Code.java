@@ -495,7 +495,7 @@ public enum Code {
 
 	/** For warnings and notes. What runs as root is reported for the sake of whoever receives a design, so its author cannot hide it. */
 	public boolean canBeSilenced() {
-		return !blocksExport() && !EnumSet.of(RAW_RUN_BY_ROOT, RUN_BY_ROOT, SILENCE_WITHOUT_REASON, SILENCE_UNUSED).contains(this);
+		return !blocksExport() && !EnumSet.of(RUN_BY_ROOT, SILENCE_WITHOUT_REASON, SILENCE_UNUSED).contains(this);
 	}
 
 	public static Optional<Code> of(String id) {

@@ -22,6 +22,8 @@ import org.clusterwright.dsl.ide.ParsedDesign;
 import org.clusterwright.dsl.ide.Replacement;
 import org.clusterwright.dsl.ide.fixes.QuickFix;
 import org.clusterwright.dsl.ide.fixes.QuickFixes;
+import org.clusterwright.model.findings.Code;
+import org.clusterwright.model.findings.Finding;
 import org.clusterwright.tests.Designs;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -88,5 +90,16 @@ class SilenceTest {
 		String[] words = { verb, "-", "-o", target.toString() };
 		assertEquals(exit, Main.run(words, new ByteArrayInputStream(design.getBytes(StandardCharsets.UTF_8)), said, said), said::toString);
 		return said.toString(StandardCharsets.UTF_8);
+	}
+
+	@Test
+	void whatRunsAsRootStaysVisibleAsANote() {
+		String design = Designs.read("examples/haproxy.cluster").replace("user haproxy", "lua-load /x.lua");
+		List<Finding> found = Designs.LANGUAGE.validate(design.replace("silence {", "silence { raw-run-by-root ours "))
+				.findings();
+		assertEquals(List.of(Code.RUN_BY_ROOT), found.stream().map(Finding::code).toList());
+		assertTrue(found.getFirst().message().contains("lua-load /x.lua"));
+		assertEquals(List.of("run-by-root", "silence-refused"),
+				Designs.codes(design.replace("silence {", "silence { raw-run-by-root ours run-by-root ours ")));
 	}
 }
