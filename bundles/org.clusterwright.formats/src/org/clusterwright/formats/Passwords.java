@@ -1,7 +1,9 @@
 package org.clusterwright.formats;
 
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+
 import org.clusterwright.model.design.Repository;
 import org.clusterwright.model.effective.Origin;
 import org.clusterwright.model.effective.Secrets;
@@ -77,7 +79,17 @@ public final class Passwords {
 	}
 
 	private static String masked(Pattern password, String text) {
-		return password.matcher(text).replaceAll(m -> Matcher.quoteReplacement(Secrets.namesIn(m.group(2)).isEmpty() ? m.group(1) + "\"\u2026\"" : m.group()));
+		return password.matcher(text).replaceAll(m -> Matcher.quoteReplacement(Secrets.namesIn(m.group(2)).isEmpty() && !isDestination(text, m) ? m.group(1) + "\"\u2026\"" : m.group()));
+	}
+
+	/** As after nginx's proxy_pass. The match has only the end of the name. */
+	private static boolean isDestination(String text, MatchResult match) {
+		int start = match.start();
+		while (start > 0 && Character.isJavaIdentifierPart(text.charAt(start - 1))) {
+			start--;
+		}
+		String name = text.substring(start, match.end(1)).strip();
+		return name.endsWith("_pass") && !Secrets.isPassword(name, match.group(2));
 	}
 
 	private static boolean names(String line) {

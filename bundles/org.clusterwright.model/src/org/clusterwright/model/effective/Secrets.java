@@ -49,6 +49,8 @@ public final class Secrets {
 	private static final Pattern HARMLESS_NAME = Pattern.compile(HARMLESS_NAMES, Pattern.CASE_INSENSITIVE);
 	/** As NAME=VALUE: corosync's token is a time, and keys can be files. A key in base64 may begin with a slash too. */
 	private static final Pattern HARMLESS_VALUE = Pattern.compile("(?i)[^=]*token=-?[0-9.]{1,9} ?(ms|s|sec|m|min|h)?\\W*"
+			// Where nginx passes requests to. Other programs have a proxy's password under that name.
+			+ "|(proxy|fastcgi|uwsgi|scgi|grpc)_pass=((https?|grpcs?|unix):/[\\w.:/$\\[\\]-]*|[\\w.-]+:[0-9]{1,5})(;\\s*[}#].*)?"
 			+ "|([^=]*credentials|pwd)=/.*|[^=]*(key|secret|token)=@?/(etc|home|mnt|opt|root|run|srv|usr|var)/.*");
 
 	private static final Pattern AS_PASSWORD = Pattern.compile("(?<![\\w-])([\\w-]{3,60}+)\\s*+=?\\s*+\"" + PLACEHOLDER + "\"");

@@ -1,6 +1,7 @@
 package org.clusterwright.tests.apply;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -20,8 +21,10 @@ import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.support.SecretMask;
 import org.clusterwright.core.logs.LogSecrets;
 import org.clusterwright.core.write.SecretSource;
+import org.clusterwright.formats.Passwords;
 import org.clusterwright.model.effective.Secrets;
 import org.clusterwright.model.findings.Code;
+import org.clusterwright.model.secrets.PasswordFinder;
 import org.clusterwright.tests.Designs;
 import org.clusterwright.tests.StartsPrograms;
 import org.junit.jupiter.api.Test;
@@ -137,5 +140,17 @@ class SecretExamplesTest {
 		assertTrue(names.contains("monpassword"), names::toString);
 		EXAMPLES.forEach(example -> names.remove(example.name));
 		assertEquals(Set.of(), names);
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "proxy_pass http://127.0.0.1:8080/;", "location / { proxy_pass https://app; }",
+			"fastcgi_pass unix:/run/php.sock; # PHP", "proxy_pass db:3306;", "proxy_pass Zq1x;", "proxy_pass=Zq2x",
+			"proxy_pass http://me:Zq3x@app;", "db_pass Zq4x:80;" })
+	void whereNginxPassesRequestsIsNoPassword(String line) {
+		for (String shown : List.of(Passwords.masked(line),
+				PasswordFinder.replaced(line, PasswordFinder.inFile("/etc/a", line), found -> ""))) {
+			assertFalse(shown.contains("Zq"), shown);
+			assertEquals(!line.contains("Zq"), shown.equals(line), shown);
+		}
 	}
 }

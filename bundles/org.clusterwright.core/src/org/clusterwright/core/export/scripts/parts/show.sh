@@ -4,6 +4,8 @@ mask_program='
 function secretive(word, text) {
 	# In corosync.conf and cluster.conf, a token is a time.
 	if (word ~ /token$/ && text !~ /^[=: \t"]*[0-9]+([^A-Za-z0-9_-]|$)/) return 1
+	# Where nginx passes requests to.
+	if (word ~ /^(proxy|fastcgi|uwsgi|scgi|grpc)_pass$/ && text ~ /^[ \t]+((https?|grpcs?|unix):\/[A-Za-z0-9_.:\/$-]*|[A-Za-z0-9_.-]+:[0-9]+);/) return 0
 	return word ~ /passw|passphrase|passcode|secret|community|identity|credential|psk|pwd|pw$|(^|[_.-])pass([0-9]*$|[_.-])/ || word ~ /(^|[_.-]|auth|api|enc|wep|private)key([0-9]*$|[_.-])/ \
 		|| word ~ /(^|[_.-])pin$|(auth|api|access)[_.-]?token|pasw|requirepass|masterauth|session_auth|erlang_cookie|hexadecimal_kg/
 }
