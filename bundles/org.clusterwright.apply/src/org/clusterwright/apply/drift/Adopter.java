@@ -18,6 +18,7 @@ import org.clusterwright.apply.nodes.Refusal;
 import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.FileChange;
+import org.clusterwright.apply.step.FileComparison;
 import org.clusterwright.apply.step.FileKind;
 import org.clusterwright.apply.step.LiveCib;
 import org.clusterwright.core.nativeedit.EditableDesign;
@@ -192,6 +193,9 @@ final class Adopter {
 			return Optional.of("The design only edits some settings in this file. Change them in the design by hand.");
 		}
 		Set<String> known = file.after().orElseThrow().lines().collect(Collectors.toSet());
+		if (known.stream().anyMatch(FileComparison::isSecretAlone)) {
+			return Optional.of("A password is alone on a line, so any line may be it. Change the design by hand.");
+		}
 		boolean hasPassword = file.before().get().lines().filter(line -> !known.contains(line))
 				.anyMatch(line -> !NativePasswords.masked(Passwords.masked(line)).equals(line));
 		// Where a line with a secret has changed, the node's text has the value in place of the placeholder.

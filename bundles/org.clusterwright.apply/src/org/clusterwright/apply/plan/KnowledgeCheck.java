@@ -1,5 +1,6 @@
 package org.clusterwright.apply.plan;
 
+import java.util.Optional;
 import java.util.Set;
 
 import org.clusterwright.apply.nodes.RefusalCode;
@@ -7,7 +8,10 @@ import org.clusterwright.apply.state.NodeState;
 import org.clusterwright.apply.state.Skip;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.FileChange;
+import org.clusterwright.apply.step.FileComparison;
 import org.clusterwright.model.catalog.ManagedPart;
+import org.clusterwright.model.effective.EffectiveCluster;
+import org.clusterwright.model.effective.WholeTexts;
 
 /** Refuses to plan from answers with gaps. A question counts unless it is named here, so a new one is covered. */
 record KnowledgeCheck(Draft draft) {
@@ -30,12 +34,19 @@ record KnowledgeCheck(Draft draft) {
 			});
 		}
 		// install.sh would find out only after earlier steps have run.
-		for (FileChange file : draft.files(change -> !change.isRemoved())) {
+		for (FileChange file : draft.files(change -> !change.isRemoved() && !replacesLink(change))) {
 			draft.node(file.node()).link(file.path()).ifPresent(link -> draft.refuse(RefusalCode.UNSUPPORTED,
 					file.path() + " has to change on "
 					+ file.node() + ", but " + (link.equals(file.path()) ? "it" : link) + " is a symbolic link, which "
 					+ "apply neither replaces nor writes through. Put what it points to in its place."));
 		}
+	}
+
+	private boolean replacesLink(FileChange file) {
+		EffectiveCluster cluster = draft.design().cluster();
+		return draft.node(file.node()).isRootsLink(file.path()) && FileComparison.isOwnPath(file.path())
+				&& cluster.nodes().stream().filter(node -> node.name().value().equals(file.node()))
+						.anyMatch(node -> WholeTexts.of(cluster, Optional.of(node.design())).containsKey(file.path()));
 	}
 
 	private boolean isNeeded(NodeState node, String heading) {

@@ -208,6 +208,11 @@ public final class NodeState {
 		return Optional.ofNullable(pairs("links").get(path));
 	}
 
+	/** Whether the path is a symbolic link that belongs to root, as a package's does, and lies below no other. */
+	public boolean isRootsLink(String path) {
+		return "0".equals(pairs("links").get("owner:" + path));
+	}
+
 	public List<String> paths() {
 		return sections().keySet().stream().filter(heading -> heading.startsWith(FILE))
 				.map(heading -> heading.substring(FILE.length())).sorted().toList();

@@ -49,12 +49,15 @@ show_installed() {
 	[ ! -f "$1" ] || awk -F '\t' '$1 == "file" { print $4, $6 }' "$@"
 }
 
-# Prints each path that is a symbolic link or lies below one, and that link.
+# Prints each path that is a symbolic link or lies below one, and that link. For the first kind, also its owner.
 show_links() {
-	for file in $paths; do
+	for file in $paths $(show_installed 2> /dev/null); do
+		case $file in [!/]*) continue ;; esac
 		link=$file
 		while [ -n "$link" ] && [ ! -h "$link" ]; do link=${link%/*}; done
 		[ -z "$link" ] || echo "$file $link"
+		[ "$link" != "$file" ] || [ "$(readlink -f "${file%/*}")" != "${file%/*}" ] ||
+			echo "owner:$file $(stat -c %u "$file")"
 	done
 }
 

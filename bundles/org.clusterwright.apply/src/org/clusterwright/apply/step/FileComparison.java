@@ -26,6 +26,7 @@ import org.clusterwright.formats.stacks.FileMeaning;
 import org.clusterwright.model.effective.Secrets;
 import org.clusterwright.model.secrets.PasswordFinder;
 import org.clusterwright.model.secrets.StandIns;
+import org.clusterwright.model.stack.linux.OwnFiles;
 
 /** Compares the files on the nodes with those of a design. */
 public final class FileComparison {
@@ -84,6 +85,10 @@ public final class FileComparison {
 		if (FileKind.of(path) == FileKind.SBD) {
 			return false;
 		}
+		// No design installs a link, so this one was there before, or has been put back.
+		if (isOwnPath(path) && node.link(path).filter(path::equals).isPresent()) {
+			return false;
+		}
 		String text = node.file(path).orElseThrow();
 		Optional<NativeFile> earlier = previous.flatMap(p -> p.file(node.name(), path));
 		return earlier.filter(f -> f instanceof NativeFile.Whole && withPlaceholders(text, f.content().text())
@@ -129,6 +134,15 @@ public final class FileComparison {
 		wanted.lines().filter(line -> node.file(path).stream().flatMap(String::lines)
 				.allMatch(own -> !line.contains(Secrets.MARK) || CibSecrets.valuesIn(line, own).isEmpty()))
 				.forEach(line -> missing.addAll(Secrets.namesIn(line)));
+		// Any line fits a secret that stands alone, so install.sh keeps it only in an unchanged file.
+		if (node.file(path).filter(text -> fitsLineByLine(wanted, text)).isEmpty()) {
+			wanted.lines().filter(FileComparison::isSecretAlone).forEach(line -> missing.addAll(Secrets.namesIn(line)));
+		}
+		if (node.isRootsLink(path) && isOwnPath(path)) {
+			diff += "@@ a file replaces the symbolic link\n";
+			// install.sh takes no value from behind a link.
+			missing.addAll(file.secrets());
+		}
 		if (isPatch || !current.equals(Optional.of(wanted))) {
 			missing.addAll(doubtfulStandIns(node, file, wanted));
 		}
@@ -175,6 +189,23 @@ public final class FileComparison {
 		return !CibSecrets.valuesIn(pattern, line).isEmpty();
 	}
 
+	private static boolean fitsLineByLine(String template, String text) {
+		List<String> patterns = template.lines().toList();
+		List<String> lines = text.lines().toList();
+		return patterns.size() == lines.size() && IntStream.range(0, lines.size())
+				.allMatch(i -> patterns.get(i).equals(lines.get(i)) || fits(patterns.get(i), lines.get(i)));
+	}
+
+	/** Whether a line has a placeholder and nothing else. Every unknown line of its file is then taken for a secret. */
+	public static boolean isSecretAlone(String line) {
+		return line.contains(Secrets.MARK) && Secrets.PLACEHOLDER.matcher(line.strip()).matches();
+	}
+
+	/** Whether a file at this path may be in place of a link. A network change's way back restores only files. */
+	public static boolean isOwnPath(String path) {
+		return OwnFiles.accepts(path) && FileKind.of(path) != FileKind.NETWORK;
+	}
+
 	private static List<String> secretLines(String template) {
 		return template.lines().filter(line -> line.contains(Secrets.MARK)).toList();
 	}
@@ -184,6 +215,11 @@ public final class FileComparison {
 		List<String> patterns = secretLines(template);
 		if (patterns.isEmpty()) {
 			return text;
+		}
+		// The value may equal another line, such as the user's name.
+		if (patterns.stream().anyMatch(FileComparison::isSecretAlone) && text.endsWith("\n")
+				&& fitsLineByLine(template, text)) {
+			return template;
 		}
 		// Lines that differ only in the secret's name are told apart by their order.
 		List<String> unused = new ArrayList<>(patterns);

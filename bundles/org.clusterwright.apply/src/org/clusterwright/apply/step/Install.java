@@ -43,6 +43,14 @@ public record Install(List<FileChange> files, List<String> options) implements A
 		}
 	}
 
+	/** Removes a file, and puts back the link that install.sh has replaced with it, if that still leads to a file. */
+	private static final String RESTORE_LINK = """
+			[ -h %1$s ] || %2$s
+			for link in /var/lib/clusterwright/*/*/links%1$s; do
+			  [ ! -h "$link" ] || { mv -T "$link" %1$s && { [ -f %1$s ] || rm %1$s; }; }
+			done
+			""";
+
 	private static final String KEEP = """
 			for file in %1$s; do
 				[ ! -e "%2$s/active$file" ] && [ ! -e "%2$s/absent$file" ] || continue
@@ -114,8 +122,9 @@ public record Install(List<FileChange> files, List<String> options) implements A
 	private static String removal(List<FileChange> own, String directory) {
 		return own.stream().filter(FileChange::isRemoved).map(FileChange::path).map(path -> {
 			String aside = quote(directory + path.substring(0, path.lastIndexOf('/')));
-			return "[ ! -e " + quote(path) + " ] || { mkdir -p " + aside + " && mv --backup=numbered " + quote(path)
-					+ " " + aside + "; }\n";
+			String move = "[ ! -e " + quote(path) + " ] || { mkdir -p " + aside + " && mv --backup=numbered "
+					+ quote(path) + " " + aside + "; }\n";
+			return FileComparison.isOwnPath(path) ? RESTORE_LINK.formatted(quote(path), move.strip()) : move;
 		}).collect(Collectors.joining());
 	}
 

@@ -19,7 +19,9 @@ import org.clusterwright.apply.nodes.Shells;
 import org.clusterwright.apply.nodes.SshShell;
 import org.clusterwright.apply.state.ClusterState;
 import org.clusterwright.apply.state.Design;
+import org.clusterwright.apply.state.NodeState;
 import org.clusterwright.apply.step.Draft;
+import org.clusterwright.apply.step.FileComparison;
 import org.clusterwright.apply.support.Evidence.ConfigFile;
 import org.clusterwright.apply.support.Evidence.Part;
 import org.clusterwright.core.files.IoMessages;
@@ -173,8 +175,16 @@ final class NodeEvidence {
 			Stream.of("cib", "stored-cib").flatMap(heading -> node.answer(heading).ifKnown().stream())
 					.map(CibText::withoutStatus).forEach(evidence.mask::learn);
 			node.unknowns().values().forEach(reason -> evidence.missing(reason, Part.LIVE));
-			node.paths().forEach(path -> evidence.live.add(new ConfigFile(path, node.name(), node.file(path).get())));
+			node.paths().forEach(
+					path -> evidence.live.add(new ConfigFile(path, node.name(), text(node, path, design))));
 		});
+	}
+
+	/** Only the design tells where an application's file has a password without a name before it. */
+	private static String text(NodeState node, String path, Design design) {
+		boolean isPrivate = node.mode(path).filter(mode -> (mode & 04) == 0).isPresent();
+		return isPrivate && FileComparison.isOwnPath(path) && design.file(node.name(), path).isEmpty()
+				? "(not shown: the file is private, and not in the design)\n" : node.file(path).orElseThrow();
 	}
 
 	private void logs(long since, long until) throws IOException, InterruptedException {

@@ -2,6 +2,7 @@ package org.clusterwright.core.export;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 
 import org.clusterwright.core.bundle.BundleEntry;
@@ -10,6 +11,8 @@ import org.clusterwright.formats.NativeFile;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.RequiredPackage;
+import org.clusterwright.model.effective.WholeTexts;
+import org.clusterwright.model.stack.linux.OwnFiles;
 
 /**
  * The text of MANIFEST, from which install.sh, verify.sh and rollback.sh know everything about a node. See
@@ -38,6 +41,8 @@ final class Manifest {
 		cluster.hardware().nics(node).stream().flatMap(n -> n.mac().stream()).map(m -> m.value().lowerCase()).distinct().forEach(m -> line("mac", m));
 		secrets.forEach(s -> line("secret", s));
 		packages.forEach(p -> line("package", p.name()));
+		WholeTexts.of(cluster, Optional.of(node.design())).keySet().stream().filter(OwnFiles::accepts)
+				.forEach(path -> line("own", path));
 	}
 
 	void file(NativeFile file, BundleEntry entry) {

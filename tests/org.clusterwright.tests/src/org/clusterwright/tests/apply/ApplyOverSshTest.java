@@ -175,6 +175,54 @@ class ApplyOverSshTest {
 		run("plan").assertExit(1).assertSays("the query \"modes\" failed on two (exit code 1)");
 	}
 
+	private void designWith(String path, String text) throws IOException {
+		Files.writeString(design, edited(DESIGN, "service mail",
+				"raw " + path + " at file '''\n" + text + "\n'''\nservice mail"));
+	}
+
+	@Test
+	void anOwnFileReplacesRootsLinkUntilItIsRolledBack() throws IOException {
+		run("apply", "--yes").assertExit(0);
+		hosts.run("one", "cd /etc; echo packaged > available; ln -s available site; chown -h nobody site");
+		designWith("/etc/site", "proxy_pass http://app;");
+		run("plan").assertExit(1).assertSays("it is a symbolic link");
+		hosts.run("one", "chown -h root /etc/site");
+		run("plan", "--diff").assertSays("a file replaces the symbolic link").assertSays("+proxy_pass http://app;");
+		run("drift").assertSays("/etc/site on one is not the design's");
+		run("apply", "--yes").assertExit(0);
+		assertEquals("proxy_pass http://app;\npackaged\n", hosts.run("one", "cat /etc/site /etc/available"));
+		// The link stays even if it leads to the same text.
+		hosts.run("one", "cp /etc/site /etc/available");
+		run("rollback", "--yes").assertExit(0);
+		assertEquals("available\n", hosts.run("one", "readlink /etc/site"));
+		assertEquals("", hosts.run("two", "find /etc -maxdepth 1 -name site"));
+	}
+
+	@Test
+	void aPasswordAloneOnItsLineIsNeededAgainWhenItsFileChanges() throws IOException {
+		String secrets = privateFile("secrets", "db=s3cond\n").toString();
+		designWith("/etc/db-login", "monitor\n@SECRET(db)@");
+		run("apply", "--yes", "--secrets", secrets).assertExit(0);
+		run("plan").assertExit(0);
+		Stream.of("one", "two").forEach(node -> hosts.run(node, "sed -i s/monitor/other/ /etc/db-login"));
+		String before = Files.readString(design);
+		run("drift", "--adopt", "file:/etc/db-login").assertSays("alone on a line");
+		assertEquals(before, Files.readString(design));
+		run("plan", "--diff").assertSays("needs a value for the secret db");
+		run("apply", "--yes", "--secrets", secrets).assertExit(0);
+		assertEquals("monitor\ns3cond\n", hosts.run("two", "cat /etc/db-login"));
+		for (String text : List.of(before, DESIGN)) {
+			Files.writeString(design, text);
+			Path page = directory.resolve(text.length() + ".html");
+			run("support", "-o", page.toString());
+			assertTrue(Files.readString(page).contains("/etc/db-login"));
+			assertFalse(Files.readString(page).contains("s3cond"));
+		}
+		// The old line stays hidden, although this design does not know it as a secret.
+		designWith("/etc/db-login", "monitor\nnone");
+		run("plan", "--diff").assertExit(3);
+	}
+
 	@Test
 	void anotherUserWorksThroughSudo() throws IOException {
 		Files.writeString(design, CHANGED);

@@ -126,7 +126,7 @@ absent_target() { # path
 	esac
 }
 
-later="" waiting="" directories=""
+later="" waiting="" directories="" links=""
 missing_directory() {
 	case "$newline$directories$newline" in *"$newline$1$newline"*) ;; *) directories="${directories:+$directories$newline}$1" ;; esac
 }
@@ -147,7 +147,9 @@ make_plan() {
 					continue
 				fi ;;
 		esac
-		reachable "$path" || die "$why. Nothing was changed"
+		link=
+		if replaces_link "$path"; then link=1; links="$links$newline  $path"; fi
+		reachable "$path" "$link" || die "$why. Nothing was changed"
 		new=$work/$number
 		origin=filled
 		if [ "$kind" = patch ]; then
@@ -170,7 +172,7 @@ make_plan() {
 		else
 			origin=bundle
 		fi
-		[ ! -f ".$path" ] || set -- "$@" ".$path"
+		! is_file ".$path" || set -- "$@" ".$path"
 		printf '%s\t%s\t%s\t%s\t%s\t%s\t%s\t%s\t%s\n' "$number" "$origin" "$sum" "${mode#0}" "$owner" "$path" "$gate" "$escape" "$source" >&4 || die "$work cannot be written; is the disk full? Nothing was changed"
 	done 3< "$here/MANIFEST" 4> "$work/plan"
 	if [ $# -gt 0 ]; then
@@ -260,6 +262,7 @@ check_gates() {
 
 # Files that somebody wrote or edited, and that are replaced as a whole. A patch leaves the rest of its file as it is.
 name_strangers() {
+	[ -z "$links" ] || say "These symbolic links will be replaced by files; what they point to stays, and rollback.sh restores them:$links"
 	installed_before | awk -F '\t' '
 		pass == 1 { known[$2]; as[$2, $1]; next }
 		$2 == "patched" || $8 == "-" || $8 == $9 { next }
@@ -304,6 +307,13 @@ no_backup() {
 	[ -n "$interrupted" ] || rm -rf "$set"
 	die "the backup in $set cannot be written: $(reason). Nothing was changed"
 }
+# The journal says that no file was there. rollback.sh restores old/NUMBER.link; a change that removes the file takes the one in "links".
+keep_link() { # path, number
+	stand_in "${1%/*}" && cp -a "./${1##*/}" "$set/old/$2.link" || return 1
+	go_home
+	is_roots_link "$set/old/$2.link" || { say "$1 is being changed by another process" >&2; return 1; }
+	mkdir -p "$set/links${1%/*}" && rm -f "$set/links$1" && cp -a "$set/old/$2.link" "$set/links$1"
+}
 back_up() {
 	if [ -z "$interrupted" ]; then
 		new_set 2> "$work/error" || no_backup
@@ -320,6 +330,8 @@ back_up() {
 		[ -z "$interrupted" ] || known_as=$(awk -F '\t' -v path="$path" '$6 == path && $1 != "directory" { print $2, $3, $4; exit }' "$work/journal")
 		if [ -n "$known_as" ]; then
 			# Backed up by the interrupted run. What somebody else wrote since is kept beside.
+			[ ! -h ".$path" ] || is_same_link ".$path" "$set/old/${known_as%% *}.link" \
+				|| die "$root$path has become a symbolic link since the interrupted run; remove it. Nothing was changed"
 			before=${known_as#* }
 			after=${before#* }
 			before=${before%% *}
@@ -331,9 +343,12 @@ back_up() {
 			continue
 		fi
 		number=$((number + 1))
+		[ ! -h "$set/old/$number.link" ] || rm -f "$set/old/$number.link"
 		if [ "$old" != - ]; then
 			take_copy "$path" "$set/old/$number" 2> "$work/error" || no_backup
 			sum_of "$set/old/$number" && [ "$sum" = "$old" ] || { say "$path is being changed by another process" > "$work/error"; no_backup; }
+		elif [ -h ".$path" ]; then
+			keep_link "$path" "$number" 2> "$work/error" || no_backup
 		fi
 		printf '%s\t%s\t%s\t%s\t%s\t%s\n' file "$number" "$old" "$wanted_sum" "$gate" "$path" >> "$work/journal" || no_backup
 	done 3< "$work/changes"

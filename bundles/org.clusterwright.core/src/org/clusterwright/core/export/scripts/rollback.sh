@@ -96,7 +96,7 @@ missing_directory() { :; }
 # Reads the set and writes $work/todo: the files that are not as they were. Their state is compared with the backup's, modes and times too. Those that
 # cannot be reached, since a link or something else is in the way, are named in $blocked and listed in $work/blocked.
 compare() {
-	blocked=
+	blocked='' unlinked=' '
 	printf '' > "$work/blocked"
 	kept=.${set#"$root"}/old
 	set --
@@ -106,6 +106,10 @@ compare() {
 			file) ;;
 			*) die "$set/journal is damaged at: $kind $path" ;;
 		esac
+		if is_same_link ".$path" "$kept/$number.link" && is_roots_link ".$path" && reachable "$path" link; then
+			continue
+		fi
+		[ ! -h "$kept/$number.link" ] || unlinked="$unlinked$number "
 		if ! reachable "$path"; then
 			blocked="$blocked$newline  $path: $why"
 			say "$path" >> "$work/blocked" || die "$work cannot be written; is the disk full?"
@@ -118,14 +122,15 @@ compare() {
 	if [ $# -gt 0 ]; then
 		{ sha256sum -- "$@" && stat -c 'is %a %u:%g %Y %n' -- "$@"; } > "$work/facts" || die "files cannot be read; is the disk full, or are you not root?"
 	fi
-	# kind of work, number, sum now, path: "restore", "remove"; with "+" when somebody changed the file since.
-	awk -F '\t' -v OFS='\t' -v old="$kept/" '
+	# kind of work, number, sum now, path: "restore", "remove", "link"; with "+" when somebody changed the file since.
+	awk -F '\t' -v OFS='\t' -v old="$kept/" -v unlinked="$unlinked" '
 		pass == 0 { blocked[$0]; next }
 		pass == 1 && /^is / { split($0, part, " "); facts[part[5]] = part[2] " " part[3] " " part[4]; next }
 		pass == 1 { sum[substr($0, 67)] = substr($0, 1, 64); next }
 		$1 != "file" || $6 in blocked { next }
 		{
 			now = ("." $6) in sum ? sum["." $6] : "-"
+			if (index(unlinked, " " $2 " ")) { print "link" (now != "-" && now != $4 ? "+" : ""), $2, now, $5, $6; next }
 			backup = old $2
 			if ($3 != "-" && sum[backup] != $3) { print "damaged", $2, now, $5, $6; next }
 			if ($3 == "-" ? now == "-" : now == $3 && facts["." $6] == facts[backup]) next
@@ -181,6 +186,8 @@ restore() {
 			restore*)
 				{ make_directory "${path%/*}" && enter_room "$path" && cp -a "$set/old/$number" "./${path##*/}" && flush "./${path##*/}" && mv -fT "./${path##*/}" "../${path##*/}"; } 2> "$work/error" || cannot "$path"
 				set -- "$@" ".$path" ;;
+			link*)
+				{ make_directory "${path%/*}" && enter_room "$path" && cp -a "$set/old/$number.link" "./${path##*/}" && mv -fT "./${path##*/}" "../${path##*/}"; } 2> "$work/error" || cannot "$path" ;;
 			remove*)
 				{ stand_in "${path%/*}" && rm -f "./${path##*/}"; } 2> "$work/error" || cannot "$path" ;;
 		esac

@@ -86,7 +86,9 @@ check_files() {
 				fi ;;
 		esac
 		checked=$((checked + 1))
-		if ! reachable "$path"; then
+		if replaces_link "$path"; then
+			problem "$root$path is a symbolic link instead of the bundle's file; run install.sh"
+		elif ! reachable "$path"; then
 			problem "$why"
 		elif [ ! -e ".$path" ]; then
 			if [ "$kind" = patch ] && [ -n "$root" ]; then note "$root$path does not exist, so it is not patched"; else problem "$root$path is missing"; fi

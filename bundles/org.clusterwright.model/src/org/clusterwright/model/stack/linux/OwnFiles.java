@@ -13,7 +13,7 @@ import org.clusterwright.model.effective.WholeTexts;
 
 /** Files of the author's own that a bundle installs, such as smb.conf: where they may go, and what root might run because of them. */
 public final class OwnFiles {
-	private static final Pattern PATH = Pattern.compile("(?:/etc|/opt|/usr/local)(?:/[A-Za-z0-9_][A-Za-z0-9_.+@-]{0,99}){1,10}");
+	private static final Pattern PATH = Pattern.compile("(?:/etc|/opt|/var/opt|/usr/local)(?:/[A-Za-z0-9_][A-Za-z0-9_.+@-]{0,99}){1,10}");
 	/** What is generated or patched on some stack, or would lock everybody out. Nothing above or below these is accepted either. */
 	private static final List<String> RESERVED = Stream.of(("cluster corosync pacemaker dlm lvm drbd.conf drbd.d multipath.conf multipath mdadm.conf mdadm fstab hostname hosts "
 			+ "passwd shadow group gshadow sysctl.conf nfs.conf.d nftables.conf firewalld/zones firewalld/policies network NetworkManager/system-connections systemd/network "
@@ -53,12 +53,12 @@ public final class OwnFiles {
 
 	/**
 	 * Whether its secrets need no quotes. In a script, a value would become code. The text before each tells its line from
-	 * the others on the node, so that the value can be kept and hidden.
+	 * the others on the node, so that the value can be kept and hidden. One that is alone on its line is told by its position.
 	 */
 	public static boolean takesBareSecrets(Raw raw) {
 		List<String> lines = raw.getText().strip().lines().map(String::strip).toList();
 		return isOwn(raw) && !lines.getFirst().startsWith("#!") && !raw.getPath().matches("/etc/(cron|profile).*|.*\\.sh")
-				&& (lines.size() == 1 || lines.stream().noneMatch(line -> line.startsWith(Secrets.MARK)))
+				&& (lines.size() == 1 || lines.stream().noneMatch(line -> line.startsWith(Secrets.MARK) && !Secrets.PLACEHOLDER.matcher(line).matches()))
 				&& !Secrets.PLACEHOLDER.matcher(raw.getText()).replaceAll("").contains(Secrets.MARK);
 	}
 

@@ -66,6 +66,10 @@ $1 in many {
 	if (NF != 2 || $2 !~ /^[A-Za-z0-9][A-Za-z0-9_.:+-]*$/) complain($1 " is damaged")
 	next
 }
+$1 == "own" {
+	if (NF != 2 || !clean($2)) complain($1 " is damaged")
+	next
+}
 $1 == "file" || $1 == "patch" || $1 == "step" {
 	if (NF != 8) { complain("it has " NF " fields instead of 8"); next }
 	if ($1 == "step" ? !clean("/" $5) || $5 ~ /\// : !clean($5)) { complain("not a path that may be written: " $5); next }
@@ -143,6 +147,7 @@ patch_program() { # target; sets $patch
 
 # What a template with placeholders becomes with the values that stand in the file beside it: equal to that file when only the values differ.
 kept_program='
+function alone(line) { return line ~ /^[ \t]*@SECRET\([^)]*\)@[ \t\r]*$/ }
 function fits(line, text,    at, end, name, rest, i, value, plain) {
 	while ((at = index(line, "@SECRET(")) > 0) {
 		rest = substr(line, at + 8)

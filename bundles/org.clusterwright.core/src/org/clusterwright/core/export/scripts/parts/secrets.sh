@@ -86,11 +86,19 @@ function replaced(text,    i) {
 	return 0
 }
 BEGIN { split(given, names, " ") }
+pass == 1 { old[++lines] = $0 }
 pass == 1 { if (!index($0, "@SECRET(") && !($0 in seen)) { seen[$0]; have[++count] = $0 }; next }
 { line[FNR] = $0 }
 END {
+	aligned = lines == FNR
+	for (i = 1; i <= FNR; i++) if (!fits(line[i], old[i])) aligned = 0
 	for (i = 1; i <= FNR; i++) {
 		if (!index(line[i], "@SECRET(") || replaced(line[i])) continue
+		# Any line would fit, so only the position in an unchanged file counts.
+		if (alone(line[i])) {
+			if (aligned && !index(old[i], "@SECRET(")) line[i] = old[i]
+			continue
+		}
 		for (k = 1; k <= count; k++) if (fits(line[i], have[k])) {
 			fitting[i]++
 			from[i] = k
@@ -103,7 +111,7 @@ END {
 # What a file with secrets becomes: $new. Without values given, those that are in the installed file stay.
 stage_secret() { # path, escape
 	template=$here/files$1
-	if [ -f ".$1" ]; then
+	if is_file ".$1"; then
 		awk -v escape="$2" "$kept_program$kept_lines" pass=1 ".$1" pass=2 "$template" > "$new" || die "$root$1 cannot be read"
 		sum_of "$new" && found=$sum && sum_of ".$1" || die "$root$1 cannot be read"
 		if [ -z "$secret_file" ] && [ "$found" = "$sum" ] && ! holds_placeholder "$new"; then return 0; fi
@@ -120,7 +128,7 @@ stage_secret() { # path, escape
 	printf '%s\n' "$secrets" | awk -v escape="$2" "$fill_program" pass=1 - pass=2 "$template" > "$new" || die "$root$1 was not written. Nothing was changed"
 	if holds_placeholder "$new"; then
 		[ -n "$root$dry" ] || die "$1 would still contain the text @SECRET(, which marks a missing value; no value may contain it. Nothing was changed"
-		if [ -n "$root" ] && [ -f ".$1" ] && has_passwords ".$1"; then
+		if [ -n "$root" ] && is_file ".$1" && { has_passwords ".$1" || loses_line ".$1"; }; then
 			refuse "$root$1 has passwords, and the new one would have placeholders instead. Use --secrets FILE, or move the old file aside first"
 		fi
 		waiting="$waiting$newline  $1"
@@ -128,6 +136,9 @@ stage_secret() { # path, escape
 }
 has_passwords() { # file; one that a dry run would not show as it is
 	[ "$(awk 1 "$1" | sha256sum)" != "$(awk -v escape=- "$kept_program$mask_program" pass=2 "$1" | sha256sum)" ]
+}
+loses_line() { # file; whether a placeholder alone on a line of $new would replace what may be its value
+	[ -s "$1" ] && ! holds_placeholder "$1" && awk "$kept_program"' alone($0) { found = 1 } END { exit !found }' "$new"
 }
 sealed=
 wanted() { # secret without a value

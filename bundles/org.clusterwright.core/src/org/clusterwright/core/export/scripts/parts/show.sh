@@ -101,9 +101,10 @@ function mask(    text, word, from, to) {
 		if (secretive(word, text)) text = hidden(text, word)
 	}
 }
+pass == 1 { designed[$0] }
 pass == 1 { if (index($0, "@SECRET(")) template[++templates] = $0; next }
 {
-	for (i = 1; i <= templates; i++) if (fits(template[i], $0)) { $0 = template[i]; break }
+	for (i = 1; i <= templates; i++) if (fits(template[i], $0) && !(alone(template[i]) && $0 in designed)) { $0 = template[i]; break }
 	all[++lines] = $0
 }
 END { mask() }'

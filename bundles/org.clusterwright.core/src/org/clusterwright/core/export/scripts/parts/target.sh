@@ -1,5 +1,5 @@
 # Whether a path below the root can be written: sets $why to the reason when not. No link on the way is followed, so nothing lands elsewhere.
-reachable() {
+reachable() { # path, and a word if it may be a link itself
 	why=
 	walked=.
 	left=${1#/}
@@ -17,12 +17,23 @@ reachable() {
 		fi
 	done
 	if [ -h ".$1" ]; then
+		[ -z "${2-}" ] || return 0
 		why="$root$1 is a symbolic link, and links are not followed; replace it with the file that it points to, or change the path in the design"
 		return 1
 	elif [ -e ".$1" ] && [ ! -f ".$1" ]; then
 		why="$root$1 is not a regular file"
 		return 1
 	fi
+}
+
+is_file() { [ -f "$1" ] && [ ! -h "$1" ]; }
+is_same_link() { [ -h "$1" ] && [ -h "$2" ] && [ "$(readlink "$1")" = "$(readlink "$2")" ]; }
+# In a tree, the user who runs this stands for root.
+is_roots_link() { [ -h "$1" ] && case $(stat -c %u "$1") in 0 | "$user") ;; *) false ;; esac; }
+
+# Whether one of the design's own files is to take the place of a link. A package's link belongs to root.
+replaces_link() { # path
+	is_roots_link ".$1" && awk -F '\t' -v path="$1" '$1 == "own" && $2 == path { own = 1 } END { exit !own }' "$here/MANIFEST"
 }
 
 sum_of() { # file; sets $sum
