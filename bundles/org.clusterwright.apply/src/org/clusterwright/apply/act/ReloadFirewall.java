@@ -2,6 +2,7 @@ package org.clusterwright.apply.act;
 
 import static org.clusterwright.formats.ShellWords.quote;
 
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -18,6 +19,7 @@ import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.FileChange;
 import org.clusterwright.apply.step.Risk;
 import org.clusterwright.apply.step.StepBuilder;
+import org.clusterwright.formats.setup.PublishedPorts;
 
 /** Changes the running firewall. That is harmless only if it adds permissions to the design's own chain. */
 public record ReloadFirewall(Draft draft) {
@@ -53,9 +55,11 @@ public record ReloadFirewall(Draft draft) {
 		addLoad(step, FileChange.nodes(rulesets));
 		rulesets.forEach(file -> step.risks(riskOf(file.before(), file.after())));
 		if (!draft.isSimulated()) {
+			List<String> commands = new ArrayList<>(List.of("firewall-cmd --reload"));
+			commands.addAll(new PublishedPorts(draft.cluster()).afterReload());
 			step.reload(Risk.CONNECTIONS.unchecked("dropping firewalld's runtime settings and closed ports"),
 					FileChange.nodes(files.stream().filter(file -> file.path().contains("firewalld")).toList()),
-					"firewall-cmd --reload");
+					commands.toArray(String[]::new));
 		}
 		step.activated(files);
 	}

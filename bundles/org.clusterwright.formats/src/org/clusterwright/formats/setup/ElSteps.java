@@ -9,7 +9,7 @@ import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.stack.pacemaker.Distribution;
 import org.clusterwright.model.stack.pacemaker.Trait;
 
-/** Where EL's defaults do not suit a cluster: SELinux, the journal and Apache. */
+/** Where EL's defaults do not suit a cluster: SELinux, firewalld, the journal and Apache. */
 record ElSteps(EffectiveCluster cluster, Distribution distribution, List<BuildStep> steps) {
 	static final String UNLESS_DISABLED = "[ \"$(getenforce 2> /dev/null)\" != Disabled ] || exit 0\n";
 	/** The tests read the policy store, since semanage takes a second to start. */
@@ -35,6 +35,7 @@ record ElSteps(EffectiveCluster cluster, Distribution distribution, List<BuildSt
 		}
 		addGuests();
 		new LabelSteps(cluster, steps).add();
+		new PublishedPorts(cluster).addStep(steps);
 		if (cluster.services().defined().stream().anyMatch(resource -> resource.type().equals("apache"))) {
 			steps.add(step("apache-status", "Apache's status page")
 					.withText("The resource agent checks Apache through `/server-status`, and reports a failure if "
