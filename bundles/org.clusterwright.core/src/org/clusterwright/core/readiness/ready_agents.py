@@ -162,6 +162,13 @@ def mysql_agent(inquiry: Inquiry, values: Values) -> None:
                             {}, values["user"] + ":" + values["group"]))
 
 
+def galera_agent(inquiry: Inquiry, values: Values) -> None:
+    """Its metadata lacks the defaults that it shares with the agent mysql."""
+    sibling = f"{OCF_ROOT}/resource.d/heartbeat/mysql"
+    answer_to(inquiry.cib, "agent", sibling)
+    mysql_agent(inquiry, {**DEFAULTS.get(sibling, {}), **values})
+
+
 def redis_agent(inquiry: Inquiry, values: Values) -> None:
     inquiry.ask(LIKELY, "program", values["client_bin"])
     redis(inquiry, Launch(values["bin"], [values["config"]], {}, values["user"]))
@@ -189,4 +196,4 @@ AGENTS: Dict[str, Callable[[Inquiry], None]] = {
     "exportfs": need_export}
 SERVER_AGENTS: Dict[str, Callable[[Inquiry, Values], None]] = {
     "apache": apache_agent, "nginx": nginx_agent, "pgsql": postgres_agent, "pgsqlms": postgres_agent,
-    "mysql": mysql_agent, "mariadb": mysql_agent, "galera": mysql_agent, "redis": redis_agent}
+    "mysql": mysql_agent, "mariadb": mysql_agent, "galera": galera_agent, "redis": redis_agent}
