@@ -44,10 +44,10 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Every command of the runbook's build chapters is run by apply, checked by it, or named in its plan. */
 class BuildCoverageTest {
 	/** These change nothing. */
-	private static final Pattern LOOKS = Pattern.compile("(watch )?(cat|ls|df|cd|uname|ping|getent|sha256sum|pvs|vgs"
+	private static final Pattern LOOKS = Pattern.compile("(watch )?(cat|ls|df|cd|uname|ping6?|getent|sha256sum|pvs|vgs"
 			+ "|lvs|id|date|networkctl|mountpoint|modinfo|lsblk|journalctl -f|chronyc sources|multipath -ll|nft list"
 			+ "|drbdadm (dump|status)|corosync -t|corosync-\\w+tool -s|pcs (stonith |quorum device )?status"
-			+ "|crm_resource --wait|firewall-cmd --get-active-zones|sh verify.sh)( [^>;]*)?|ip (link|addr)"
+			+ "|crm_resource --wait|firewall-cmd --get-active-zones|sh verify.sh)( [^>;]*)?|ip (-6 )?(link|addr)"
 			+ "|sh install.sh --dry-run \\| less|parted \\S+ unit s print");
 	/** What a person types, and what must then be in the plan, because it has the same result. */
 	private static final List<Map.Entry<String, String>> SAME_RESULT = List.of(
