@@ -67,6 +67,12 @@ public class ListenerChecks extends ResultChecks {
 				reachable(cluster, resource, List.copyOf(listeners.keySet()));
 			}
 			usualPorts(cluster, resource);
+			// The other checks know only the addresses in /etc/hosts.
+			HostedResource.heldAddress(resource.primitive())
+					.filter(address -> address.isIpv6() && cluster.addressOwners().of(address).isEmpty())
+					.ifPresent(address -> addresses.owner(address).ifPresent(node -> at(Code.ADDRESS_IN_USE,
+							resource.needs().origin(), resource.id(), address.toString(),
+							"it belongs to the node " + node.name().value())));
 		}
 	}
 

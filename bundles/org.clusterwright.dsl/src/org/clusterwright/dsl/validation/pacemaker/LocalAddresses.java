@@ -73,7 +73,8 @@ final class LocalAddresses {
 		return isDescribed ? Optional.of("no resource or node has that address") : Optional.empty();
 	}
 
-	private Optional<EffectiveNode> owner(Address address) {
+	/** Of either IP version. */
+	Optional<EffectiveNode> owner(Address address) {
 		for (EffectiveNode node : cluster.nodes()) {
 			for (EffectiveNetwork network : cluster.networks().all()) {
 				if (cluster.networks().addresses(node, network).stream().anyMatch(own -> own.value().equals(address))) {
