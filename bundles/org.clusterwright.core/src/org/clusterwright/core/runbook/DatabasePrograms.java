@@ -8,8 +8,10 @@ import java.util.regex.Pattern;
 
 import org.clusterwright.formats.ShellWords;
 import org.clusterwright.model.effective.AgentNeeds;
+import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveResource;
 import org.clusterwright.model.effective.EffectiveService;
+import org.clusterwright.model.effective.ServerFiles;
 
 /** A database is initialized and copied by the programs that will run it, which need not be the system's own. */
 record DatabasePrograms(RunbookCluster site, List<AgentNeeds> agents) {
@@ -51,6 +53,13 @@ record DatabasePrograms(RunbookCluster site, List<AgentNeeds> agents) {
 
 	private Optional<Matcher> unit() {
 		return agents.stream().map(agent -> UNIT.matcher(agent.type())).filter(Matcher::matches).findFirst();
+	}
+
+	/** The data directory that the design's files give MariaDB's unit. */
+	Optional<String> configuredMysqlData() {
+		return agents.stream().filter(agent -> agent.agent().equals("systemd:mariadb"))
+				.flatMap(agent -> new ServerFiles(site.cluster(), agent).directories().stream()).map(Effective::value)
+				.reduce((first, last) -> last);
 	}
 
 	/** With --basedir, the script runs that installation's server. MariaDB's archives have it in scripts/. */

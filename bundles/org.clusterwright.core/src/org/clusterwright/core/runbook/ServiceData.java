@@ -242,6 +242,10 @@ public final class ServiceData {
 	}
 
 	private Optional<String> mysqlData(EffectiveService service, List<String> programs, String point) {
+		Optional<String> configured = DatabasePrograms.of(site, service).configuredMysqlData();
+		if (configured.isPresent()) {
+			return configured.filter(d -> (d + "/").startsWith(point + "/"));
+		}
 		boolean script = (programs.contains("mysqld") || programs.contains("mariadb")) && point.equals("/var/lib/mysql");
 		return parameter(service, "datadir").or(() -> Optional.of(point)).filter(d -> (d + "/").startsWith(point + "/"))
 				.filter(d -> script || service.all().stream().anyMatch(r -> r.type().equals("mysql")));

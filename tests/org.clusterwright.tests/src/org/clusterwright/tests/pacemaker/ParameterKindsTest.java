@@ -173,6 +173,13 @@ class ParameterKindsTest {
 	}
 
 	@Test
+	void aUnitsDatabaseIsMadeWhereItsFileSays() {
+		assertTrue(runbook(design("debian12", "service s { start fs f { device /dev/sdx mountpoint /srv/a "
+				+ "start systemd mariadb } } raw /etc/mysql/conf.d/a.cnf at file \"datadir=/srv/a/db\""))
+				.contains("mysql_install_db --user=mysql --skip-test-db --datadir=/srv/a/db"));
+	}
+
+	@Test
 	void theRunbookAndThePackingListHaveTheUsersFiles() {
 		String text = runbook(design("debian12", "service s { start nginx n } raw /etc/nginx/conf.d/a.conf at file "
 				+ "\"ssl_certificate /etc/tls/a.cert; include /etc/nginx/mime.types; access_log /var/log/a/b;\""));
