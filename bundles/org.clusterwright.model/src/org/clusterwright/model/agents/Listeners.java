@@ -80,10 +80,7 @@ public final class Listeners {
 	private void addTo(Map<Listener, List<EffectiveNode>> found) {
 		List<Effective<String>> endpoints = settings("endpoint-key");
 		List<Effective<String>> addresses = settings("address-key");
-		if (needs.has("opened", "yes") && !resource.service().clients().isEmpty()) {
-			addresses.removeIf(line -> line.origin().element() instanceof Raw && ownFile.isEmpty()
-					&& path(line).startsWith("/etc/mysql/") && path(line).compareTo(MARIADB_CLIENTS) < 0);
-		}
+		addresses.removeIf(this::isOverridden);
 		addresses.addAll(ParameterKind.LISTEN_ADDRESS.of(needs).values());
 		List<Effective<String>> ports = settings("port-key");
 		for (EffectiveNode node : resource.nodes()) {
@@ -97,6 +94,21 @@ public final class Listeners {
 			listeners.stream().distinct()
 					.forEach(listener -> found.computeIfAbsent(listener, key -> new ArrayList<>()).add(node));
 		}
+	}
+
+	/** The addresses in the design's files that {@link #MARIADB_CLIENTS} sets aside. */
+	public static List<Effective<String>> overridden(EffectiveCluster cluster, HostedResource resource) {
+		if (!resource.needs().has("opened", "yes")) {
+			return List.of();
+		}
+		Listeners server = new Listeners(cluster, resource);
+		return server.settings("address-key").stream().filter(server::isOverridden).toList();
+	}
+
+	private boolean isOverridden(Effective<String> line) {
+		return needs.has("opened", "yes") && !resource.service().clients().isEmpty() && ownFile.isEmpty()
+				&& line.origin().element() instanceof Raw && path(line).startsWith("/etc/mysql/")
+				&& path(line).compareTo(MARIADB_CLIENTS) < 0;
 	}
 
 	/** In the order in which the server reads them. */

@@ -18,6 +18,7 @@ import org.clusterwright.model.agents.NeededPath.Use;
 import org.clusterwright.model.constraints.CibResource;
 import org.clusterwright.model.constraints.ResourceGraph;
 import org.clusterwright.model.design.Node;
+import org.clusterwright.model.design.Raw;
 import org.clusterwright.model.effective.AgentNeeds;
 import org.clusterwright.model.effective.ContainerOptions;
 import org.clusterwright.model.effective.Effective;
@@ -98,6 +99,9 @@ public final class NeededPaths {
 		add(resource, Use.FILE, needs.values("reads"));
 		ServerFiles files = new ServerFiles(cluster, needs);
 		add(resource, Use.FILE, files.values(resource.facts("reads-key")));
+		// Whatever the server's syntax, a file in these places is a certificate or a key.
+		add(resource, Use.FILE, files.paths().stream()
+				.filter(path -> path.value().matches("/etc/(ssl|letsencrypt)/.*\\.(pem|crt|cer|key)")).toList());
 		add(resource, Use.CONFIGURATION, files.values(resource.facts("include-key")));
 		add(resource, Use.DIRECTORY, files.values(resource.facts("content-key")));
 		if (!needs.agent().startsWith("ocf:")) {
@@ -125,12 +129,15 @@ public final class NeededPaths {
 
 	private void add(HostedResource resource, Use use, Collection<Effective<String>> values) {
 		for (Effective<String> value : values) {
-			Effective<String> path = value.map(text -> plain(text.replace("'", "").strip().split("\\s", 2)[0]));
+			Effective<String> word = value.map(text -> plain(text.replace("'", "").strip().split("\\s", 2)[0]));
+			boolean isRelative = !word.value().startsWith("/") && word.origin().element() instanceof Raw
+					&& (use == Use.FILE || use == Use.CONFIGURATION);
+			Effective<String> path = isRelative ? word.map(String.join("", resource.facts("base"))::concat) : word;
 			if (PLAIN.matcher(path.value()).matches() && (path.isSet() || use == Use.FILE)) {
 				List<EffectiveNode> lacking = resource.nodes().stream().filter(node -> !has(node, path.value())
 						&& (!(path.origin().element().eContainer() instanceof Node only) || only == node.design()))
 						.toList();
-				Provider provider = lacking.isEmpty() ? Provider.DESIGN : provider(resource, use, path.value());
+				Provider provider = lacking.isEmpty() ? Provider.DESIGN : provider(resource, use, path);
 				found.merge(List.of(resource.id(), path.value()),
 						new NeededPath(resource, path, use, provider, lacking), NeededPaths::joined);
 			}
@@ -151,30 +158,35 @@ public final class NeededPaths {
 		return files.contains(path) || Objects.toString(files.ceiling(path + "/"), "").startsWith(path + "/");
 	}
 
-	private Provider provider(HostedResource resource, Use use, String path) {
+	private Provider provider(HostedResource resource, Use use, Effective<String> at) {
+		String path = at.value();
 		if (mountOf(path).isPresent()) {
 			return Provider.MOUNT;
 		} else if (use == Use.CONFIGURATION && resource.needs().dataDirectories().stream()
 				.anyMatch(data -> AgentNeeds.isWithin(path, data.value()))) {
 			return Provider.DESIGN;
-		} else if (isOfOtherFamily(resource, path)) {
-			return Provider.USER;
 		}
-		boolean mayBePackaged = use != Use.FILE && (isPackaged(cluster, resource, path)
-				|| namesPackages(cluster, resource.service()) && !path.matches("/(usr/local|home|root|srv)/.*"));
+		boolean mayBePackaged = use != Use.FILE
+				&& (isPackaged(cluster, resource, path) || isOfNamedPackage(resource, at));
 		return mayBePackaged || OF_THE_SYSTEM.matcher(path).matches() ? Provider.PACKAGE : Provider.USER;
+	}
+
+	/** A service's packages are taken to have its agent's programs, and the directories that are named like them. */
+	private boolean isOfNamedPackage(HostedResource resource, Effective<String> path) {
+		if (path.value().matches("/(usr/local|home|root|srv)/.*")) {
+			return false;
+		} else if (ParameterKind.PROGRAM.of(resource.needs()).values().stream()
+				.anyMatch(program -> program.origin().equals(path.origin()))) {
+			return namesPackages(cluster, resource.service());
+		}
+		return resource.service().setup("packages").stream()
+				.anyMatch(name -> path.value().contains("/" + name.value().split("-", 2)[0]));
 	}
 
 	/** Whether the design installs packages for a service whose contents are not known. */
 	public static boolean namesPackages(EffectiveCluster cluster, EffectiveService service) {
 		return !service.setup("packages").isEmpty()
 				|| VendorRepository.all(cluster).stream().anyMatch(repository -> !repository.packages().isEmpty());
-	}
-
-	/** Whether it is a path of EL's package on Debian, or the reverse. */
-	public boolean isOfOtherFamily(HostedResource resource, String path) {
-		return !isPackaged(cluster, resource, path)
-				&& (isListed(resource, "el-path", path) || isListed(resource, "debian-path", path));
 	}
 
 	static boolean isPackaged(EffectiveCluster cluster, HostedResource resource, String path) {

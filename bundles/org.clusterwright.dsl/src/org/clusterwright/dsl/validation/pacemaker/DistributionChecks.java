@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 
 import org.clusterwright.dsl.validation.DslChecks;
 import org.clusterwright.dsl.validation.ForStack;
+import org.clusterwright.model.catalog.ManagedPart;
 import org.clusterwright.model.catalog.StackFamily;
 import org.clusterwright.model.cib.CibStatements;
 import org.clusterwright.model.cib.KnownAgents;
@@ -21,6 +22,7 @@ import org.clusterwright.model.design.ConfigEntry;
 import org.clusterwright.model.design.DesignPackage.Literals;
 import org.clusterwright.model.design.FenceDevice;
 import org.clusterwright.model.design.Raw;
+import org.clusterwright.model.effective.Contents;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.Origin;
@@ -28,6 +30,7 @@ import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.stack.pacemaker.CibTree;
 import org.clusterwright.model.stack.pacemaker.Distribution;
 import org.clusterwright.model.stack.pacemaker.DroppedConfig;
+import org.clusterwright.model.stack.pacemaker.PackageFamily;
 import org.clusterwright.model.stack.pacemaker.PackageNames;
 import org.clusterwright.model.stack.pacemaker.PackagedAgents;
 import org.clusterwright.model.stack.pacemaker.StatedVersions;
@@ -112,10 +115,17 @@ public class DistributionChecks extends DslChecks {
 	public void resourcesUseLocalPaths(Cluster design) {
 		Distribution distribution = distribution(design);
 		for (ConfigElement resource : CibTree.view(effective(design)).resources()) {
-			if (!CibView.agent(resource).matches("ocf:heartbeat:(?:pgsql|mysql|apache)")) {
+			if (!CibView.agent(resource).matches("ocf:heartbeat:(?:pgsql|pgsqlms|mysql|mariadb|galera|apache)")) {
 				continue;
 			}
 			for (Effective<String> path : CibView.parameters(resource).values()) {
+				// Debian's server would read this file, but no package has it.
+				if (path.value().equals("/etc/my.cnf") && distribution.family() == PackageFamily.DEBIAN
+						&& effective(design).manages(ManagedPart.PACKAGES) && Contents.all(effective(design), Raw.class)
+								.stream().noneMatch(raw -> path.value().equals(raw.getPath()))) {
+					reportSource(Code.FOREIGN_PATH, path.origin(), path.value(), distribution.title(),
+							"/etc/mysql/my.cnf");
+				}
 				instead(distribution, path.value()).ifPresent(local -> reportSource(Code.FOREIGN_PATH,
 						path.origin(), path.value(), distribution.title(), local));
 			}

@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 import org.clusterwright.dsl.validation.ForStack;
@@ -21,11 +22,16 @@ import org.clusterwright.model.constraints.CibResource;
 import org.clusterwright.model.constraints.ResourceGraph;
 import org.clusterwright.model.constraints.Scores;
 import org.clusterwright.model.design.Cluster;
+import org.clusterwright.model.design.Raw;
+import org.clusterwright.model.effective.AddressOwners;
 import org.clusterwright.model.effective.ContainerOptions;
+import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.Firewall.Protocol;
 import org.clusterwright.model.effective.Origin;
+import org.clusterwright.model.effective.ServerFiles;
+import org.clusterwright.model.effective.WholeTexts;
 import org.clusterwright.model.failure.Companions;
 import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.text.WordList;
@@ -36,6 +42,10 @@ import org.eclipse.xtext.validation.Check;
 /** Whether servers can listen where the design says, and whether their clients find them there. */
 @ForStack(family = StackFamily.PACEMAKER)
 public class ListenerChecks extends ResultChecks {
+	/** How servers that the table lacks tend to call the address on which they listen, in files and in options. */
+	private static final String ANY_ADDRESS_KEY = "(?:\\w{0,20}|[^#;]{0,200} --)"
+			+ "(?:listen|bind|interfaces|server\\.address)[\\w.-]{0,20}";
+
 	private record Socket(CibResource owner, Listener listener, List<EffectiveNode> nodes) {
 	}
 
@@ -62,17 +72,52 @@ public class ListenerChecks extends ResultChecks {
 									"has " + word + " in " + name + ", but " + why));
 				}
 			});
+			for (Effective<String> line : new ServerFiles(cluster, resource.needs())
+					.values(List.of(listeners.isEmpty() ? ANY_ADDRESS_KEY : "<VirtualHost"))) {
+				guessedAddress(cluster, addresses, resource, line)
+						.ifPresent(why -> faults.putIfAbsent(line.origin(), why));
+			}
 			faults.forEach((origin, fault) -> at(Code.ADDRESS_NOT_LOCAL, origin, resource.id(), fault));
 			if (faults.isEmpty() && !listeners.isEmpty()) {
 				reachable(cluster, resource, List.copyOf(listeners.keySet()));
 			}
 			usualPorts(cluster, resource);
+			overridden(cluster, resource);
+			listeners.keySet().forEach(listener -> daemonsPort(cluster, resource, listener));
 			// The other checks know only the addresses in /etc/hosts.
 			HostedResource.heldAddress(resource.primitive())
 					.filter(address -> address.isIpv6() && cluster.addressOwners().of(address).isEmpty())
 					.ifPresent(address -> addresses.owner(address).ifPresent(node -> at(Code.ADDRESS_IN_USE,
 							resource.needs().origin(), resource.id(), address.toString(),
 							"it belongs to the node " + node.name().value())));
+		}
+	}
+
+	private static Optional<String> guessedAddress(EffectiveCluster cluster, LocalAddresses addresses,
+			HostedResource resource, Effective<String> line) {
+		Raw file = (Raw) line.origin().element();
+		List<EffectiveNode> nodes = resource.nodes().stream()
+				.filter(node -> WholeTexts.of(cluster, Optional.of(node.design())).containsValue(file)).toList();
+		String host = Endpoint.read(line.value().replace("'", "").split("[\\s,>]", 2)[0], false).host();
+		return AddressOwners.address(host).flatMap(address -> addresses.whyNotLocal(resource, address, nodes))
+				.map(why -> "has " + host + " in " + file.getPath() + ", but " + why);
+	}
+
+	/** These two run on every node. ProxyChecks has the message for HAProxy. */
+	private void daemonsPort(EffectiveCluster cluster, HostedResource resource, Listener listener) {
+		cluster.stack().portOwner(listener.ports().first()).filter(daemon -> daemon.matches("sshd|pcsd")
+				&& listener.protocol() == Protocol.TCP && !resource.needs().type().equals("haproxy"))
+				.ifPresent(daemon -> at(Code.PORT_TAKEN_TWICE, listener.origin(), resource.id(), listener.place(),
+						daemon, "all addresses, as it is packaged", listener.ports().toString()));
+	}
+
+	private void overridden(EffectiveCluster cluster, HostedResource resource) {
+		for (Effective<String> address : Listeners.overridden(cluster, resource)) {
+			if (!address.value().matches("\\*|::|0\\.0\\.0\\.0")) {
+				at(Code.VALUES_DISAGREE, address.origin(), "This file has '" + resource.id() + "' listen on "
+						+ address.value(), "its service has 'clients', so " + Listeners.MARIADB_CLIENTS
+								+ " is read later and has it listen on all addresses");
+			}
 		}
 	}
 

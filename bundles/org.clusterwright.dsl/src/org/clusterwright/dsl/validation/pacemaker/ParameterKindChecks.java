@@ -22,6 +22,8 @@ import org.clusterwright.model.effective.AddressOwners;
 import org.clusterwright.model.effective.AgentNeeds;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
+import org.clusterwright.model.effective.RequiredPackage;
+import org.clusterwright.model.effective.ServerFiles;
 import org.clusterwright.model.fencing.HostLists;
 import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.text.WordList;
@@ -40,7 +42,8 @@ public class ParameterKindChecks extends ResultChecks {
 			if (resource.isPrimitive() && !resource.isFenceDevice()) {
 				nodes(cluster, resource, allowed);
 				forms(resource.needs());
-				versions(resource.needs());
+				versions(cluster, resource.needs());
+				replicationPort(cluster, resource);
 			}
 		}
 	}
@@ -101,7 +104,7 @@ public class ParameterKindChecks extends ResultChecks {
 		});
 	}
 
-	private void versions(AgentNeeds needs) {
+	private void versions(EffectiveCluster cluster, AgentNeeds needs) {
 		Map<String, String> parameterOfVersion = new LinkedHashMap<>();
 		ParameterKind.VERSIONED.of(needs).forEach((name, path) -> {
 			Matcher version = VERSION.matcher(path.value());
@@ -112,6 +115,28 @@ public class ParameterKindChecks extends ResultChecks {
 						first.getValue() + " one of version " + first.getKey());
 			}
 		});
+		if (parameterOfVersion.size() == 1) {
+			String version = parameterOfVersion.keySet().iterator().next();
+			List<String> servers = cluster.packages().stream().map(RequiredPackage::name)
+					.filter(name -> name.matches("postgresql[0-9]+-server|postgresql-[0-9]+")).toList();
+			if (!servers.isEmpty() && servers.stream().noneMatch(name -> name.contains(version))) {
+				at(Code.VALUES_DISAGREE, needs.origin(), parameterOfVersion.get(version) + " is a path of version "
+						+ version, "the design installs " + WordList.of(servers));
+			}
+		}
+	}
+
+	/** The agent only tells the replicas that port. The server takes its own from its file. */
+	private void replicationPort(EffectiveCluster cluster, CibResource resource) {
+		for (String fact : resource.isPromotable() ? AgentNeeds.facts(resource.agent(), "nodes") : List.<String>of()) {
+			String[] parts = fact.split("[/:]");
+			List<String> configured = new ServerFiles(cluster, resource.needs()).ports(true);
+			String port = resource.parameter(parts[1]).orElse(parts[parts.length - 1]);
+			if (parts.length == 3 && !configured.isEmpty() && !configured.contains(port)) {
+				at(Code.VALUES_DISAGREE, resource.element().origin(), "'" + resource.id() + "' has " + parts[1] + " "
+						+ port, "its configuration file has " + configured.getLast());
+			}
+		}
 	}
 
 	@Check

@@ -62,18 +62,15 @@ public class PathChecks extends ResultChecks {
 	private static Optional<String> mistake(EffectiveCluster cluster, NeededPaths paths, NeededPath needed,
 			Map<String, String> unused) {
 		String path = needed.path().value();
-		if (paths.isOfOtherFamily(needed.resource(), path)) {
-			return Optional.of("that is its place on other systems than " + cluster.stack().programs().system()
-					+ "; correct the path, or add the file to the design");
-		} else if (cluster.nodes().stream().anyMatch(node -> paths.has(node, path))) {
+		if (cluster.nodes().stream().anyMatch(node -> paths.has(node, path))) {
 			return Optional.of("the design does not give it to "
 					+ WordList.of(needed.lacking().stream().map(node -> node.name().value()).toList()));
 		}
-		return Optional.ofNullable(unused.get(shape(path)))
+		return Optional.ofNullable(unused.getOrDefault(name(path), unused.get(shape(path))))
 				.map(other -> "the design has no such file; did you mean " + other + "?");
 	}
 
-	/** The design's files that no resource names, and that name no path themselves, by their shape. */
+	/** The design's files that no resource names, and that name no path themselves, by name and by shape. */
 	private static Map<String, String> unusedFiles(EffectiveCluster cluster, NeededPaths paths) {
 		Set<String> files = new TreeSet<>(WholeTexts.of(cluster, Optional.empty()).keySet());
 		for (NeededPath needed : paths.all()) {
@@ -86,7 +83,12 @@ public class PathChecks extends ResultChecks {
 		// What lies directly in /etc has nothing in common.
 		files.stream().filter(file -> !file.matches("/etc/[^/]*"))
 				.forEach(file -> byShape.putIfAbsent(shape(file), file));
+		files.forEach(file -> byShape.putIfAbsent(name(file), file));
 		return byShape;
+	}
+
+	private static String name(String path) {
+		return path.substring(path.lastIndexOf('/') + 1);
 	}
 
 	/** The directory and the extension. */
