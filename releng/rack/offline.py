@@ -48,6 +48,8 @@ def offline(trial: Trial) -> None:
 def apply_from_folder(trial: Trial) -> None:
     """The same change once more, from a laptop at the site."""
     change = trial.changes[0]
+    # Its container was only seconds old when the power was cut, and podman may be unable to start it again.
+    trial.rack.consoles[trial.active].run("podman rm --all", 600)
     trial.rack.consoles[trial.other].run("podman rmi --all --force && dpkg --purge podman", 600)
     trial.applier.write_secrets(change.design)
     trial.applier.insist("apply", change.file, trial.folder, "--yes", "--packages", str(collected_folder(change.file)))
