@@ -57,9 +57,9 @@ class Commands:
     def command(*arguments: str | pathlib.Path) -> list[str]:
         return [os.environ["CLUSTERWRIGHT"], *map(str, arguments)]
 
-    def run(self, *arguments: str | pathlib.Path, exits: tuple[int, ...] = (0,)) -> Answer:
+    def run(self, *arguments: str | pathlib.Path, exits: tuple[int, ...] = (0,), seconds: int = PATIENCE) -> Answer:
         done = subprocess.run(self.command(*arguments), stdin=subprocess.DEVNULL, capture_output=True, text=True,
-                              timeout=PATIENCE)
+                              timeout=seconds)
         answer = Answer(done.returncode, done.stdout, done.stderr)
         words = " ".join(map(str, arguments))
         if arguments[-2:] != ("status", "--json"):
