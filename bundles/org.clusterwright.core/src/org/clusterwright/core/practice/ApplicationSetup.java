@@ -13,11 +13,13 @@ import org.clusterwright.core.practice.PracticeCluster.Result;
 import org.clusterwright.core.runbook.NodeDatabase;
 import org.clusterwright.core.runbook.RunbookStep;
 import org.clusterwright.core.runbook.ServiceDisk;
+import org.clusterwright.formats.setup.BuildStep;
+import org.clusterwright.formats.setup.LogDirectorySteps;
 
 /** Prepares the real applications on freshly booted nodes, before the cluster has any resources. */
 final class ApplicationSetup {
 	private static final Duration PATIENCE = Duration.ofMinutes(5);
-	/** The exit code of {@code applications.sh check} if something is missing. */
+	/** The exit code of {@code applications.sh} if something is missing. */
 	private static final int MISSING = 3;
 
 	private final PracticeCluster cluster;
@@ -45,6 +47,10 @@ final class ApplicationSetup {
 		for (Application application : candidates) {
 			check(application);
 		}
+		for (Application application : applications.real()) {
+			checkConfiguration(application);
+		}
+		createLogDirectories();
 		for (Application application : applications.real()) {
 			for (NodeDatabase database : application.databases()) {
 				create(database);
@@ -97,8 +103,32 @@ final class ApplicationSetup {
 		if (unit.isEmpty() && application.paths().isEmpty()) {
 			return;
 		}
+		replaceIfMissing(application, "check", Stream.concat(unit.stream(), application.paths().stream()).toList());
+	}
+
+	/** The site's nodes may have settings, modules or host names that are not in the design. */
+	private void checkConfiguration(Application application) throws IOException {
+		if (application.server().equals(Optional.of(Server.NGINX))) {
+			replaceIfMissing(application, "nginx", application.configurations("/etc/nginx/nginx.conf"));
+		} else if (application.agent().equals(Server.GALERA)) {
+			replaceIfMissing(application, "galera", application.configurations("/etc/mysql/my.cnf"));
+		}
+	}
+
+	private void createLogDirectories() throws IOException {
+		for (BuildStep step : LogDirectorySteps.of(cluster.plan().cluster(), applications::isReal)) {
+			for (String node : step.nodeNames()) {
+				Result result = script(node, "type", step.commands());
+				if (result.exit() != 0) {
+					troubles.add("The runbook's command for a log failed on " + node + ": " + lastLine(result));
+				}
+			}
+		}
+	}
+
+	private void replaceIfMissing(Application application, String action, List<String> arguments) throws IOException {
 		for (String node : cluster.plan().nodes()) {
-			Result result = script(node, "check", Stream.concat(unit.stream(), application.paths().stream()).toList());
+			Result result = script(node, action, arguments);
 			if (result.exit() == MISSING) {
 				applications.replace(application.agent(), node + " does not have " + lastLine(result));
 			} else {

@@ -13,15 +13,15 @@ import org.clusterwright.core.runbook.RunbookCluster;
 import org.clusterwright.core.runbook.ServiceData;
 import org.clusterwright.core.runbook.ServiceDisk;
 import org.clusterwright.model.effective.Effective;
+import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveService;
+import org.clusterwright.model.text.WordList;
 
 /**
  * Decides which of a design's applications run for real, and says why the others are stand-ins. Some reasons show only
  * when the cluster starts, so an application can still become a stand-in then; never the reverse. For any thread.
  */
 final class Applications {
-	/** The parameters of the servers' agents that name a program or a configuration file. */
-	private static final List<String> PATHS = List.of("pgctl", "psql", "config", "binary", "configfile", "httpd");
 	private static final List<String> SHARED_FILE_SYSTEMS = List.of("clusterfs", "netfs");
 	private static final String UNIT = "systemd:";
 
@@ -36,19 +36,23 @@ final class Applications {
 				continue;
 			}
 			String unit = server.map(Server::unit).orElseGet(() -> agent.substring(UNIT.length()));
-			List<EffectiveService> services = site.cluster().services().all().stream().filter(service -> site.cluster()
-					.servicePrograms().of(service).stream().anyMatch(u -> u.program().script().equals(unit))).toList();
+			List<EffectiveService> services = site.cluster().services().all().stream()
+					.filter(service -> starts(site.cluster(), service, agent, unit)).toList();
 			List<Primitive> own = resources.stream().filter(resource -> resource.agent().equals(agent)).toList();
 			Application application = new Application(agent, server,
 					services.stream().flatMap(service -> ServiceData.disks(site, service).stream()).toList(),
 					services.stream().filter(service -> server.equals(Optional.of(Server.POSTGRESQL)))
 							.flatMap(service -> NodeDatabase.of(site, service).stream()).distinct().toList(),
-					own.stream().flatMap(r -> PATHS.stream().flatMap(name -> r.parameter(name).stream()))
-							.filter(path -> path.startsWith("/")).toList());
+					own);
 			softwareObstacle(site, server, unit, services).or(() -> dataObstacle(site, application, services))
 					.or(() -> unmounted(application, resources))
 					.ifPresentOrElse(reason -> reasons.put(agent, reason), () -> real.put(agent, application));
 		}
+	}
+
+	private static boolean starts(EffectiveCluster cluster, EffectiveService service, String agent, String unit) {
+		return cluster.servicePrograms().of(service).stream().anyMatch(used -> used.program().script().equals(unit))
+				|| cluster.services().agents(service).stream().anyMatch(used -> used.agent().equals(agent));
 	}
 
 	private static Optional<String> softwareObstacle(RunbookCluster site, Optional<Server> server, String unit,
@@ -78,6 +82,13 @@ final class Applications {
 		if (services.stream().flatMap(service -> service.all().stream())
 				.anyMatch(resource -> SHARED_FILE_SYSTEMS.contains(resource.type()))) {
 			return Optional.of("its service mounts a file system that the nodes share");
+		}
+		if (application.agent().equals(Server.GALERA)) {
+			return Optional.empty();
+		}
+		if (application.agent().equals(Server.REDIS_AGENT)
+				&& !application.configurations("/etc/redis/redis.conf").stream().allMatch(site::allHave)) {
+			return Optional.of("the design does not have its configuration file");
 		}
 		boolean database = application.server().filter(s -> s == Server.POSTGRESQL || s == Server.MARIADB).isPresent();
 		if (database && !services.stream().allMatch(service -> !NodeDatabase.of(site, service).isEmpty()
@@ -125,11 +136,13 @@ final class Applications {
 	synchronized List<String> sentences() {
 		List<String> sentences = new ArrayList<>();
 		if (!real.isEmpty()) {
+			List<String> replicators = real.values().stream().flatMap(each -> each.replicator().stream())
+					.map(name -> name + "'s").toList();
 			sentences.add("Real applications: " + String.join(", ", real.keySet()) + ". Each node has its own data, "
 					+ "prepared with the runbook's commands. Nothing that is written on one node reaches another"
-					+ (real.values().stream().anyMatch(Application::replicates)
-							? ", except by PostgreSQL's own replication. Choosing its primary takes about two minutes."
-							: "."));
+					+ (replicators.isEmpty() ? "." : ", except by " + WordList.of(replicators) + " own replication.")
+					+ (real.values().stream().anyMatch(Application::streams)
+							? " Choosing its primary takes about two minutes." : ""));
 		}
 		reasons.forEach((agent, reason) -> sentences.add(agent + " is a stand-in: " + reason + "."));
 		return sentences;

@@ -67,10 +67,10 @@ final class PracticeFiles {
 			case COROSYNC -> corosync(file.content());
 			// The simulated BMCs offer cipher suite 3 only.
 			case PracticePlan.CIB -> monitorBridges(replace(file.content(), CIPHER, match -> "3"), bridges);
-			// Practice nodes lack the application's account.
-			default -> file.access().equals(FileAccess.of(null)) ? file.content() : new TracedWriter()
-					.put(Origin.derived(file.content().originAt(0).orElseThrow().element(), "owned by root"),
-							file.content().text()).finish();
+			// Practice nodes lack the accounts of other applications.
+			default -> file.access().equals(FileAccess.of(null)) || FileOwners.isKept(file) ? file.content()
+					: new TracedWriter().put(Origin.derived(file.content().originAt(0).orElseThrow().element(),
+							"owned by root"), file.content().text()).finish();
 		};
 		return content.equals(file.content()) ? file : new NativeFile.Whole(file.path(), file.mode(), file.syntax(),
 				content, file.node(), file.keepsPlaceholders());

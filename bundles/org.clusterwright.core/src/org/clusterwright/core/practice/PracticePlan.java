@@ -100,7 +100,8 @@ public final class PracticePlan {
 	public static PracticePlan unattended(ParsedDesign design) throws PracticeException {
 		PracticePlan plan = of(design);
 		plan.applications.real().stream().filter(Application::replicates).forEach(each -> plan.applications
-				.replace(each.agent(), "a replicated database needs an administrator after each failover"));
+				.replace(each.agent(), each.streams() ? "a replicated database needs an administrator after each failover"
+						: "the tests do not wait for a database's replicas"));
 		return plan;
 	}
 
@@ -151,7 +152,8 @@ public final class PracticePlan {
 		NodeTree tree = files.tree(node).orElseThrow(() -> new NoSuchElementException("there is no node " + node));
 		return Stream.concat(Stream.of(StorageNeeds.text(cluster, tree.node()), mounts(tree)), replaceable.stream())
 				.map(ShellQuote::single)
-				.collect(Collectors.joining(" ", "bash /etc/practice/prepare.sh ", " < /dev/null\n"));
+				.collect(Collectors.joining(" ", FileOwners.addAccounts(tree) + "bash /etc/practice/prepare.sh ",
+						" < /dev/null\n"));
 	}
 
 	public StackName stack() {
@@ -288,6 +290,7 @@ public final class PracticePlan {
 		List<RoomPlan.File> files = new ArrayList<>();
 		tree.files().stream().filter(NativeFile.Whole.class::isInstance).forEach(f -> files.add(new RoomPlan.File(f.path().text(), f.mode(), content(f))));
 		files.addAll(notes(tree, realApplications(), files.stream().map(RoomPlan.File::path).toList()));
+		files.add(note("owners.sh", FileOwners.setOwners(tree)));
 		files.add(new RoomPlan.File("/etc/practice/design.cluster", 0600, text));
 		return files;
 	}

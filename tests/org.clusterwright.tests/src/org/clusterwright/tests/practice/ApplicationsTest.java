@@ -70,6 +70,34 @@ class ApplicationsTest {
 	}
 
 	@Test
+	void nginxGaleraAndTheAgentOfRedisAreReal() throws IOException {
+		assertReal(Designs.read("examples/nginx-tls.cluster"), "ocf:heartbeat:nginx");
+		assertReal(Designs.read("examples/redis.cluster"), "ocf:heartbeat:redis");
+		String galera = Designs.read("examples/galera.cluster");
+		assertEquals(List.of("ocf:heartbeat:galera", "systemd:haproxy"), plan(galera).realApplications());
+		assertHas(plan(galera).aboutApplications().getFirst(), "except by Galera's own replication");
+		assertEquals(List.of("ocf:heartbeat:galera"),
+				PracticePlan.unattended(Designs.LANGUAGE.parse(galera)).standIns());
+	}
+
+	@Test
+	void redisWithThePackagesSettingsIsAStandIn() throws IOException {
+		assertStandIn(changed(Designs.read("examples/redis.cluster"), "redis/redis.conf", "redis/other.conf"),
+				"ocf:heartbeat:redis", "the design does not have its configuration file");
+	}
+
+	@Test
+	void onlyAServersAccountOwnsAFile() throws IOException {
+		for (String account : List.of("redis", "vendor")) {
+			PracticePlan plan = plan(changed(Designs.read("examples/redis.cluster"), "root:redis", "root:" + account));
+			boolean isKept = account.equals("redis");
+			assertEquals(isKept ? 0640 : 0600,
+					plan.files().trees().getFirst().file("/etc/redis/redis.conf").orElseThrow().installedMode());
+			assertEquals(isKept, plan.preparation("node1").contains("--user-group " + account));
+		}
+	}
+
+	@Test
 	void theServersOfOtherSystemsAreStandIns() throws IOException {
 		assertStandIn(Designs.read("examples/mariadb.cluster"), "systemd:mariadb", "the design is for ");
 		assertStandIn(Designs.read("examples/custom.cluster"), "systemd:redis-server", "the design is for Debian 13");

@@ -5,6 +5,8 @@
 #   pgpass USER                  stores the password with which PostgreSQL's standbys log in
 #   type COMMAND...              runs the runbook's commands, and answers their questions for a password
 #   check PATH|UNIT...           prints the first thing that is missing, and then exits with 3
+#   nginx FILE...                makes up the certificates that are missing, and checks the files likewise
+#   galera FILE...               checks likewise that the files turn Galera on
 #   finish [AGENT...]            unmounts the disks, and replaces these agents with stand-ins
 set -eu
 disks=/var/lib/practice/disks
@@ -82,6 +84,25 @@ check_path() {
   esac
 }
 
+# nginx names one missing file at a time. All get the same key, so that any certificate fits any key.
+check_nginx() {
+  local said file made=/etc/practice/self-signed.pem
+  local absent='cannot load certificate (key )?"([^"]+)".*No such file'
+  while said=$(nginx -t -c "$1" 2>&1) || :; [[ $said =~ $absent ]]; do
+    file=${BASH_REMATCH[2]}
+    [ ! -e "$file" ] || break
+    [ -e $made ] || openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=practice -keyout $made -out $made 2> /dev/null
+    install -D -m 600 $made "$file"
+  done
+  # After that, the test binds the addresses, and no node has a floating one yet.
+  [[ $said = *'syntax is ok'* ]] || missing "all that nginx needs ($(grep -m 1 -o '\[emerg\].*' <<< "$said"))"
+}
+
+check_galera() {
+  my_print_defaults --defaults-file="$1" mysqld server mariadb mariadbd galera | grep -q '^--wsrep.provider=' ||
+    missing "a wsrep_provider in its settings"
+}
+
 action=$1
 shift
 case $action in
@@ -97,6 +118,8 @@ case $action in
       if [[ $each = /* ]]; then check_path "$each"; else check_unit "$each"; fi
     done
     ;;
+  nginx) for each; do check_nginx "$each"; done ;;
+  galera) for each; do check_galera "$each"; done ;;
   finish)
     [ ! -e $mounted ] || tac $mounted | while read -r directory; do umount "$directory"; done
     if [ $# -gt 0 ]; then

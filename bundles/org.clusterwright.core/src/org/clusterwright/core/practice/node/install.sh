@@ -19,7 +19,7 @@ for unit in systemd-networkd.service systemd-modules-load.service timers.target 
 done
 
 # Debian's packages enable their servers, which only the cluster may start.
-rm -f $units/multi-user.target.wants/{apache2,haproxy,mariadb,postgresql,redis-server}.service
+rm -f $units/multi-user.target.wants/{apache2,haproxy,mariadb,nginx,postgresql,redis-server}.service
 
 cat > /etc/practice/sshd_config <<'END'
 HostKey /etc/practice/host_key
@@ -72,4 +72,5 @@ END
 # A node that is added to a running cluster comes without the design, and must not have Debian's sample either.
 [ -e /etc/practice/design.cluster ] || rm -f $conf /etc/corosync/authkey /var/lib/pacemaker/cib/cib.xml
 
+[ ! -e /etc/practice/owners.sh ] || sh -e /etc/practice/owners.sh
 bash /etc/practice/replace.sh < /etc/practice/stand-ins
