@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 import org.clusterwright.core.diagram.LiveState;
 import org.clusterwright.core.diagram.Look;
@@ -14,6 +15,7 @@ import org.clusterwright.core.diagram.Shape.Kind;
 import org.clusterwright.core.diagram.Sign;
 import org.clusterwright.core.status.ClusterStatus;
 import org.clusterwright.core.status.ClusterStatus.Placed;
+import org.clusterwright.core.status.RunDoubt;
 import org.clusterwright.core.status.ServiceState.Phase;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.findings.Severity;
@@ -54,9 +56,11 @@ public final class RunningServices implements LiveState {
 		if (status.nodes().stream().noneMatch(n -> n.name().equals(node) && n.answers() && !status.isStale(n))) {
 			return List.of();
 		}
+		Set<String> doubted = status.doubts().stream().filter(doubt -> doubt.node().equals(node))
+				.map(RunDoubt::service).collect(Collectors.toSet());
 		return status.services().stream().filter(s -> s.planned().filter(planned -> !planned.guest()).isPresent()
 				&& s.nodes().contains(node) && s.state().filter(state -> state.phase() == Phase.RUNNING).isPresent())
-				.map(Placed::name).toList();
+				.map(Placed::name).filter(name -> !doubted.contains(name)).toList();
 	}
 
 	/** A box has room for one sign, which may list the node's guests already. */

@@ -65,6 +65,7 @@ public final class ClusterStatus {
 
 	/** Nodes say something every two seconds. */
 	private static final Duration LATE = Duration.ofSeconds(4);
+	private static final int MOST_NAMES = 6;
 	private static final Duration STALE = Duration.ofSeconds(5);
 	private static final Set<FailoverObstacle> UNREAD = Set.of(FailoverObstacle.NO_ANSWER, FailoverObstacle.NOT_READABLE, FailoverObstacle.PARTLY_KNOWN,
 			FailoverObstacle.NOT_SIMULATED, FailoverObstacle.VOTES_UNKNOWN, FailoverObstacle.DRBD_UNKNOWN, FailoverObstacle.STRANGER);
@@ -242,7 +243,7 @@ public final class ClusterStatus {
 	/** Sentences that name those, and say why. */
 	public Optional<String> doubt() {
 		return Optional.of(notKnownToRun).filter(names -> !names.isEmpty()).map(names -> VisibleText.of("Not known to run: "
-				+ String.join(", ", names) + ". " + String.join(" ", doubts.stream().filter(doubt -> names.contains(doubt.service()))
+				+ (names.size() > MOST_NAMES ? names.size() + " services" : String.join(", ", names)) + ". " + String.join(" ", doubts.stream().filter(doubt -> names.contains(doubt.service()))
 						.map(RunDoubt::why).distinct().limit(2).toList())));
 	}
 
