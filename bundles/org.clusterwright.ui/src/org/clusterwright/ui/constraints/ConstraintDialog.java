@@ -227,7 +227,7 @@ final class ConstraintDialog extends AreaDialog {
 	private void judge(int asked) {
 		if (isCurrent(asked)) {
 			commands.judge(draft.asEdit(), found -> found.filter(any -> isCurrent(asked)).ifPresent(
-					problem -> setMessage(draft.sentence() + "\n" + problem.message(), IMessageProvider.WARNING)));
+					problem -> setMessage(problem.message(), IMessageProvider.WARNING)));
 		}
 	}
 
