@@ -108,6 +108,16 @@ class PackingListTest {
 	}
 
 	@Test
+	void theNewDirectoriesOfASupplyAreLabeled() throws IOException {
+		site.node.write("/b.cluster", OfflineSite.changed("debian12", SHOP.replace("shop.env", "shop/a/env")));
+		site.shell("cd kit/supplied/etc; mkdir -p shop/a; mv shop.env shop/a/env");
+		site.node.standIn("restorecon", "echo \"$*\" >> /var/labeled");
+		site.carry("./b.cluster --packages ./kit");
+		site.run("sh supply.sh");
+		assertEquals("-R /etc/shop\n", site.shell("cat var/labeled"));
+	}
+
+	@Test
 	void theWayBackHasTheEarlierFilesAndLoadsTheirCib() throws IOException {
 		site.carry("./a.cluster");
 		site.shell("cp -r n1 first");

@@ -159,6 +159,23 @@ class InstallOnNodeTest {
 	}
 
 	@Test
+	void newDirectoriesAreLabeled() throws IOException {
+		program("restorecon", "for path; do readlink -f \"$path\"; done >> /labeled");
+		Path cluster = root.resolve("etc/cluster");
+		install().assertOk();
+		List<String> labeled = Files.readAllLines(root.resolve("labeled"));
+		assertTrue(labeled.containsAll(List.of("/etc/cluster", "/etc/cluster/cluster.conf")), labeled::toString);
+		assertFalse(labeled.contains("/etc"));
+
+		fact(Installation.CLUSTER_CONF, Files.readString(root.resolve(Installation.CLUSTER_CONF)) + "\n");
+		install("--older").assertOk();
+		Installation.delete(cluster);
+		fact("labeled", "");
+		run("rollback.sh", "--yes").assertOk();
+		assertEquals("/etc/cluster\n/etc/cluster/cluster.conf\n", Files.readString(root.resolve("labeled")));
+	}
+
+	@Test
 	void theWrongMachineIsRefusedUnlessTold() throws IOException {
 		Map<String, String> before = etc();
 		program("uname", "echo localhost.localdomain");

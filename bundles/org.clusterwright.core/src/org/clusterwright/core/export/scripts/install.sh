@@ -372,8 +372,11 @@ put() { # file, name, mode, owner
 }
 write_files() {
 	installed=0
+	# What is to be labeled. A new directory starts with the SELinux type of its parent.
+	set --
 	while IFS= read -r path <&3; do
 		[ -z "$path" ] || { stand_in "${path%/*}" && mkdir -m 0755 "./${path##*/}"; } 2> "$work/error" || stop_here "$path"
+		[ -z "$path" ] || set -- "$@" ".$path"
 	done 3<<END
 $directories
 END
@@ -386,7 +389,6 @@ END
 		places | clear_rooms
 		die "nothing was replaced. These files changed right after they were written; either another process is writing to their directory, or the disk or memory is faulty:$newline$(say "$checked" | sed -n "/: OK\$/!s,^\.\(.*/\)$room/\(.*\): .*,  \1\2,p")"
 	}
-	set --
 	while IFS=$tab read -r number origin mode owner path rest <&3; do
 		{ enter_room "$path" && mv -fT "./${path##*/}" "../${path##*/}"; } 2> "$work/error" || stop_here "$path"
 		installed=$((installed + 1))

@@ -43,10 +43,13 @@ copy_file() { # path, its mount point or -, file
 		say "$1 is there already, and stays."
 	else
 		! lack=$(lacks_room "$3" "$1") || die "$1 needs another $lack"
+		# The directories that are made for it need their SELinux labels too.
+		outermost=$1
+		while [ ! -e "$(dirname "$outermost")" ]; do outermost=$(dirname "$outermost"); done
 		mkdir -p "${1%/*}/" && part=$(mktemp -d "${1%/*}/.supply.XXXXXX") || die "cannot write to ${1%/*}/"
 		cp -R --preserve=mode "$3" "$part/new" && sync && mv -nT "$part/new" "$1" || die "cannot write $1"
 		rm -rf "$part"
-		! command -v restorecon > /dev/null || restorecon -R "$1"
+		! command -v restorecon > /dev/null || restorecon -R "$outermost"
 		say "Copied $1"
 	fi
 }

@@ -27,7 +27,8 @@ take_copy() { # path, copy
 # Makes a directory below the root, and those above it, each from within the one that holds it.
 make_directory() { # path
 	[ -n "$1" ] && [ ! -d "$root$1" ] || return 0
-	make_directory "${1%/*}" && stand_in "${1%/*}" && (umask 022 && mkdir "./${1##*/}")
+	make_directory "${1%/*}" && stand_in "${1%/*}" && (umask 022 && mkdir "./${1##*/}") || return 1
+	[ -n "$root" ] || ! command -v restorecon >/dev/null || restorecon "./${1##*/}" || :
 }
 
 # Afterwards ./NAME is in the room beside that file, and ../NAME is the file's place.
