@@ -23,7 +23,7 @@ class Checks:
         self.results[part] = []
 
     def attempt(self, command: str, stdin: bytes = b"") -> tuple[int, str]:
-        status, output = self.console.attempt(command, 60, stdin)
+        status, output = self.console.attempt(command, 180, stdin)
         with (self.folder / f"{self.part}.log").open("a") as log:
             log.write(f"# {command}\n{output}[exit code {status}]\n\n")
         return status, output

@@ -35,6 +35,7 @@ class System:
     install: Callable[[Design, disks.Drive, Path], str]
     # The module and the function of each part. They are loaded by name, so that --hold can run a corrected one.
     parts: dict[str, tuple[str, str]]
+    kernel_options: tuple[str, ...] = ()
 
 
 def parse_arguments(system: System) -> argparse.Namespace:
@@ -98,7 +99,7 @@ def prepare(system: System, work: Path, output: Path) -> Checks:
     switches = Switches(design)
     for nic in node.nics:
         switches.plug_in(nic)
-    hardware = Hardware(node.name, 1024, node.nics, drives, node.host_name, 2201, [], work)
+    hardware = Hardware(node.name, 1024, node.nics, drives, node.host_name, 2201, list(system.kernel_options), work)
     machine = Machine(hardware, image, Clock(1 if has_kvm() else EMULATED_STRETCH), output, say)
     return Checks(Console(machine, work), switches, output)
 
