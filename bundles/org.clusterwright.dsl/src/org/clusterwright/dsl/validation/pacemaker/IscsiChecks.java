@@ -14,23 +14,19 @@ import org.clusterwright.dsl.validation.ForStack;
 import org.clusterwright.model.catalog.StackFamily;
 import org.clusterwright.model.constraints.CibResource;
 import org.clusterwright.model.design.Cluster;
-import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.Origin;
 import org.clusterwright.model.findings.Code;
-import org.clusterwright.model.findings.FixArg;
 import org.clusterwright.model.stack.pacemaker.Distribution;
 import org.clusterwright.model.stack.pacemaker.Trait;
-import org.clusterwright.model.values.Address;
 import org.clusterwright.model.values.IscsiNames;
 import org.eclipse.xtext.validation.Check;
 
-/** An iSCSI or NFS service can repeat its address and port in several resources. These checks keep the copies alike. */
+/** An iSCSI service can repeat its names and its port in several resources. These checks keep the copies alike. */
 @ForStack(family = StackFamily.PACEMAKER)
 public class IscsiChecks extends ResultChecks {
 	private static final String TARGET = "ocf:heartbeat:iSCSITarget";
 	private static final String UNIT = "ocf:heartbeat:iSCSILogicalUnit";
 	private static final String BLOCK = "ocf:heartbeat:portblock";
-	private static final String NOTIFY = "ocf:heartbeat:nfsnotify";
 	private static final String USUAL_PORT = "3260";
 	private static final Pattern PORTAL = Pattern.compile("\\[?([0-9.]+|(?<=\\[)[^]]+)]?(?::([0-9]{1,5}))?");
 
@@ -39,22 +35,11 @@ public class IscsiChecks extends ResultChecks {
 		List<CibResource> all = graph(design).resources().stream().filter(CibResource::isPrimitive).toList();
 		List<CibResource> blocks = all.stream().filter(resource -> resource.agent().equals(BLOCK)).toList();
 		List<CibResource> targets = all.stream().filter(resource -> resource.agent().equals(TARGET)).toList();
-		List<CibResource> notifiers = all.stream().filter(resource -> resource.agent().equals(NOTIFY)
-				&& resource.top().all().flatMap(IscsiChecks::floating).findAny().isPresent()).toList();
-		if (blocks.isEmpty() && targets.isEmpty() && notifiers.isEmpty()) {
+		if (blocks.isEmpty() && targets.isEmpty()) {
 			return;
 		}
-		Set<Address> known = all.stream().flatMap(IscsiChecks::floating).collect(Collectors.toSet());
-		EffectiveCluster cluster = effective(design);
-		cluster.networks().all().forEach(network -> cluster.nodes().forEach(
-				node -> cluster.networks().addresses(node, network).forEach(address -> known.add(address.value()))));
-		targets.forEach(target -> portals(target, known));
-		blocks.forEach(block -> blockedAddress(block, known));
-		notifiers.forEach(notifier -> Stream.of(notifier.parameter("source_host").orElse("").split(","))
-				.flatMap(IscsiChecks::address).filter(address -> !known.contains(address))
-				.forEach(address -> judge(notifier, "source_host", address, known)));
 		pairs(blocks);
-		Distribution system = Distribution.of(cluster.stack().name());
+		Distribution system = Distribution.of(effective(design).stack().name());
 		blocks.stream().filter(block -> system.has(Trait.PORTBLOCK_BUG))
 				.forEach(block -> at(Code.PORTBLOCK_BROKEN, place(block, "action"), system.title(), block.id()));
 		targets.stream().map(CibResource::top).distinct().forEach(this::blockedPorts);
@@ -62,46 +47,9 @@ public class IscsiChecks extends ResultChecks {
 				.forEach(this::names);
 	}
 
-	private static Stream<Address> floating(CibResource resource) {
-		return resource.agent().matches("ocf:heartbeat:IP(?:v6)?addr2?")
-				? resource.parameter("ip").or(() -> resource.parameter("ipv6addr")).stream()
-						.flatMap(IscsiChecks::address)
-				: Stream.empty();
-	}
-
-	/** Names, subnets and the wildcards are not judged. */
-	private static Stream<Address> address(String text) {
-		try {
-			return Stream.of(Address.parseAny(text)).filter(address -> !text.matches("0\\.0\\.0\\.0|::0?|127\\..*"));
-		} catch (IllegalArgumentException e) {
-			return Stream.empty();
-		}
-	}
-
 	private static Stream<Matcher> portals(CibResource target) {
 		return Stream.of(target.parameter("portals").orElse("0.0.0.0").strip().split("\\s+")).map(PORTAL::matcher)
 				.filter(Matcher::matches);
-	}
-
-	private void portals(CibResource target, Set<Address> known) {
-		portals(target).flatMap(portal -> address(portal.group(1)))
-				.forEach(address -> judge(target, "portals", address, known));
-	}
-
-	private void blockedAddress(CibResource block, Set<Address> known) {
-		block.parameter("ip").stream().flatMap(IscsiChecks::address)
-				.forEach(address -> judge(block, "ip", address, known));
-	}
-
-	/** A resource in a group with floating addresses is there for those. Elsewhere, constraints may tie it to any. */
-	private void judge(CibResource resource, String parameter, Address address, Set<Address> known) {
-		List<Address> own = resource.top().all().flatMap(IscsiChecks::floating).toList();
-		if (!(own.isEmpty() ? known : own).contains(address)) {
-			at(Code.SERVICE_ENDPOINT_DIFFERS, resource.parameters().get(parameter).origin(), resource.id(), address,
-					own.isEmpty() ? "no service or node has that address"
-							: "its service has " + own.stream().map(String::valueOf).collect(Collectors.joining(", ")),
-					FixArg.of("old", List.of(address)), FixArg.of("floating", own));
-		}
 	}
 
 	private void blockedPorts(CibResource group) {

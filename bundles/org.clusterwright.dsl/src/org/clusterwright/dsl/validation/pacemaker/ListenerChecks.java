@@ -34,6 +34,7 @@ import org.clusterwright.model.effective.ServerFiles;
 import org.clusterwright.model.effective.WholeTexts;
 import org.clusterwright.model.failure.Companions;
 import org.clusterwright.model.findings.Code;
+import org.clusterwright.model.findings.FixArg;
 import org.clusterwright.model.text.WordList;
 import org.clusterwright.model.values.Address;
 import org.clusterwright.model.values.IpVersion;
@@ -65,11 +66,8 @@ public class ListenerChecks extends ResultChecks {
 								"listens on " + listener.place() + ", but " + why));
 			});
 			ParameterKind.LOCAL_ADDRESS.of(resource.needs()).forEach((name, list) -> {
-				for (String word : list.value().strip().split("[\\s,]+")) {
-					Endpoint.read(word, false).address(cluster)
-							.flatMap(address -> addresses.whyNotLocal(resource, address, resource.nodes()))
-							.ifPresent(why -> faults.putIfAbsent(list.origin(),
-									"has " + word + " in " + name + ", but " + why));
+				if (!faults.containsKey(list.origin())) {
+					localAddresses(addresses, resource, name, list);
 				}
 			});
 			for (Effective<String> line : new ServerFiles(cluster, resource.needs())
@@ -90,6 +88,29 @@ public class ListenerChecks extends ResultChecks {
 					.ifPresent(address -> addresses.owner(address).ifPresent(node -> at(Code.ADDRESS_IN_USE,
 							resource.needs().origin(), resource.id(), address.toString(),
 							"it belongs to the node " + node.name().value())));
+		}
+	}
+
+	/** A resource in a group with floating addresses is there for those. Elsewhere, constraints may tie it to any. */
+	private void localAddresses(LocalAddresses addresses, HostedResource resource, String name,
+			Effective<String> list) {
+		List<Address> own = resource.primitive().top().primitives().stream()
+				.flatMap(member -> HostedResource.heldAddress(member).stream()).toList();
+		for (String word : list.value().strip().split("[\\s,]+")) {
+			Address address = AddressOwners.address(Endpoint.read(word, false).host()).orElse(null);
+			if (address == null || Endpoint.isWildcard(address) || Endpoint.isLoopback(address) || own.contains(address)
+					|| resource.needs().has("announces", name) && (own.isEmpty() || addresses.isKnown(address))) {
+				continue;
+			}
+			if (own.isEmpty() && addresses.isKnown(address)) {
+				addresses.whyNotLocal(resource, address, resource.nodes()).ifPresent(why -> at(Code.ADDRESS_NOT_LOCAL,
+						list.origin(), resource.id(), "has " + address + " in " + name + ", but " + why));
+			} else {
+				at(Code.SERVICE_ENDPOINT_DIFFERS, list.origin(), resource.id(), address,
+						own.isEmpty() ? "no service or node has that address"
+								: "its service has " + String.join(", ", own.stream().map(String::valueOf).toList()),
+						FixArg.of("old", List.of(address)), FixArg.of("floating", own));
+			}
 		}
 	}
 

@@ -73,6 +73,11 @@ final class LocalAddresses {
 		return isDescribed ? Optional.of("no resource or node has that address") : Optional.empty();
 	}
 
+	/** Whether a resource or a node has it. */
+	boolean isKnown(Address address) {
+		return holders.containsKey(address) || owner(address).isPresent();
+	}
+
 	/** Of either IP version. */
 	Optional<EffectiveNode> owner(Address address) {
 		for (EffectiveNode node : cluster.nodes()) {
