@@ -68,7 +68,7 @@ public final class CibResourceEdits {
 					value(key, text)));
 			SuggestedOperations.of(CibView.agent(made), KnownAgents.of(design)).filter(found -> !found.isEmpty())
 					.orElse(agent.startsWith("@") ? List.of() : List.of(Map.of("name", "monitor")))
-					.stream().filter(op -> op.getOrDefault("OCF_CHECK_LEVEL", "0").equals("0"))
+					.stream().filter(SuggestedOperations::isPlain)
 					.forEach(op -> new OperationSlot(op.get("name"), 0, "").add(graph, made, op));
 		});
 		return find(design, name).orElseThrow();

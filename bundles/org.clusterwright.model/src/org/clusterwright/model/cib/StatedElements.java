@@ -255,7 +255,8 @@ public final class StatedElements {
 		}
 		ConfigElement list = part(resource, "operations");
 		Set<String> written = list.children().stream().map(StatedElements::name).collect(Collectors.toSet());
-		suggested.get().stream().filter(operation -> !written.contains(operation.get("name"))).forEach(
+		suggested.get().stream().filter(SuggestedOperations::isPlain)
+				.filter(operation -> !written.contains(operation.get("name"))).forEach(
 				operation -> operation.forEach(list.add("op", new Origin.Default(clause, "the agent's metadata"))
 						.set("id", "")::set));
 		list.children().sort(Comparator.comparing(StatedElements::name));

@@ -76,6 +76,11 @@ public final class SuggestedOperations {
 		return operations;
 	}
 
+	/** False for a deeper monitor, which fails unless it is set up. */
+	public static boolean isPlain(Map<String, String> operation) {
+		return operation.getOrDefault(StatedElements.CHECK_LEVEL, "0").equals("0");
+	}
+
 	/** An interval in whole seconds, or -1. */
 	public static long seconds(String duration) {
 		return CibValues.timeout(duration).filter(millis -> millis % 1000 == 0).map(millis -> millis / 1000)

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import org.clusterwright.apply.state.Design;
@@ -23,6 +24,7 @@ import org.clusterwright.core.edits.Removal;
 import org.clusterwright.core.edits.Renames;
 import org.clusterwright.core.export.Manuals;
 import org.clusterwright.model.cib.AgentCatalog;
+import org.clusterwright.model.cib.SuggestedOperations;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.Node;
 import org.clusterwright.model.edit.AddressUses;
@@ -98,6 +100,17 @@ class ParameterKindsTest {
 				(cluster, decisions) -> CibResourceEdits.add(cluster, "", "web", "nginx", Map.of()));
 		assertEquals(1, CibTree.graph(Designs.effective(text)).resource("web").orElseThrow().element().all()
 				.filter(one -> one.value("name").equals(Optional.of("monitor"))).count(), text);
+	}
+
+	@Test
+	void noDefaultOperationHasAnAttributeThatPacemakerRejects() {
+		StringBuilder all = new StringBuilder();
+		SuggestedOperations.agents().stream().filter(agent -> agent.startsWith("ocf:"))
+				.forEach(agent -> all.append("primitive p" + all.length() + " " + agent + " { op defaults }\n"));
+		assertEquals(Set.of("id", "name", "interval", "timeout", "role", "start-delay"),
+				CibTree.view(Designs.effective(design("debian12", all.toString()))).root().all()
+						.filter(one -> one.tag().equals("op")).flatMap(one -> one.attributes().keySet().stream())
+						.collect(Collectors.toSet()));
 	}
 
 	private static Node first(Cluster cluster) {
