@@ -18,6 +18,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.StringTokenizer;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -58,6 +59,9 @@ class EditWalkTest {
 	private static final int FIRST = Integer.parseInt(System.getenv().getOrDefault("WALK_SEED", "0"));
 	/** These make a whole thing, so they have no excuse. */
 	private static final Set<String> WHOLE = Set.of("add-guest", "add-volume", "rename");
+	/** Negative seeds begin at these. Among the others, they would change where the chosen seeds lead. */
+	private static final List<String> SERVERS = List.of("galera.cluster", "nginx-tls.cluster",
+			"postgresql-streaming.cluster", "redis.cluster", "service.cluster");
 	private static final Map<Path, WalkedDesign> STARTS = new HashMap<>();
 
 	@TempDir
@@ -75,7 +79,8 @@ class EditWalkTest {
 
 	static IntStream seeds() {
 		// The last ones take paths that few walks do.
-		return IntStream.concat(IntStream.range(FIRST, FIRST + WALKS), IntStream.of(84, 729, 920, 972, 1670));
+		return IntStream.concat(IntStream.range(FIRST, FIRST + WALKS),
+				IntStream.of(-5, -4, -3, -2, -1, 84, 729, 920, 972, 1670));
 	}
 
 	@ParameterizedTest(name = "WALKS=1 WALK_SEED={0}")
@@ -131,15 +136,22 @@ class EditWalkTest {
 	private WalkedDesign start(int seed) throws IOException {
 		boolean imports = seed % 3 == 2;
 		try (Stream<Path> listed = Files.list(Designs.root().resolve(imports ? "testdata/ordinary" : "examples"))) {
-			List<Path> all = listed.filter(path -> Files.isDirectory(path) == imports).sorted().toList();
-			Path path = all.get((imports ? seed / 3 : seed - seed / 3) % all.size());
+			List<Path> all = listed.filter(path -> Files.isDirectory(path) == imports
+					&& SERVERS.contains(path.getFileName().toString()) == seed < 0).sorted().toList();
+			Path path = all.get((seed < 0 ? -seed : imports ? seed / 3 : seed - seed / 3) % all.size());
 			steps.add(path.getFileName().toString());
 			if (!STARTS.containsKey(path)) {
 				STARTS.put(path, new WalkedDesign(RealScheduler.onItsStack(imports ? imported(path)
-						: Files.readString(path))));
+						: withMacs(Files.readString(path)))));
 			}
 			return STARTS.get(path);
 		}
+	}
+
+	/** Only a NIC with a MAC address can be given another name. */
+	private static String withMacs(String text) {
+		return Pattern.compile("(?m)^ +nic eno[0-9]$").matcher(text).replaceAll(
+				nic -> "$0 mac 00:00:5E:00:%02X:%02X".formatted(nic.start() / 256, nic.start() % 256));
 	}
 
 	private static String imported(Path cluster) throws IOException {
