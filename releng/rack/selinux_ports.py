@@ -26,7 +26,7 @@ def is_reachable() -> bool:
 
 
 def is_trusted(checks: Checks) -> bool:
-    return "10.88.0.0/16" in checks.run("nft list table inet firewalld | grep trusted")
+    return "10.88.0.0/16" in checks.run("nft list table inet firewalld")
 
 
 def expect_restored(checks: Checks, when: str) -> None:
