@@ -45,6 +45,9 @@ record BuildDrift(Draft draft, List<NodeState> nodes, Findings findings) {
 		diffs.remove("");
 		boolean isNew = draft.previous().map(old -> BuildSteps.of(old.cluster()))
 				.filter(old -> undone.keySet().stream().noneMatch(node -> old.has(step, node))).isPresent();
+		if (step.isDueOnlyWhereNew() && !isNew) {
+			return;
+		}
 		findings.add(new Item(Kind.RUNNING, "build:" + step.id(), "The build step " + step.id() + " is not done on "
 				+ WordList.of(List.copyOf(undone.keySet())), RunningDrift.hunks(diffs), false,
 				isNew ? Cause.DESIGN : Cause.UNKNOWN,

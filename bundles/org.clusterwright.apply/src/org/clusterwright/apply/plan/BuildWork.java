@@ -125,7 +125,11 @@ final class BuildWork {
 	}
 
 	private boolean isToRun(BuildStep step) {
-		return step.handling() == Handling.RUN && !state.undone(step).isEmpty();
+		return step.handling() == Handling.RUN && !state.undone(step).isEmpty() && !isOnlyAdvised(step);
+	}
+
+	private boolean isOnlyAdvised(BuildStep step) {
+		return step.isDueOnlyWhereNew() && !draft.isBuild() && newlyNeeding(step).isEmpty();
 	}
 
 	/**
@@ -139,10 +143,10 @@ final class BuildWork {
 			List<String> undone = nodes(step).stream().filter(node -> state.undone(step).containsKey(node)
 					|| added.contains(node) && state.hasAnswered(step, node))
 					.filter(node -> !isOwn(step) || !added.contains(node)).toList();
-			if (step.handling() == Handling.RUN || undone.isEmpty()) {
+			if (undone.isEmpty() || step.handling() == Handling.RUN && !isOnlyAdvised(step)) {
 				continue;
 			}
-			if (undone.stream().noneMatch(node -> isTouched(step, node))) {
+			if (isOnlyAdvised(step) || undone.stream().noneMatch(node -> isTouched(step, node))) {
 				draft.warn((state.differs(step) ? SameOutput.complaint(state.undone(step))
 						: "A build step is not done on " + WordList.of(undone) + ".") + " " + advice(step));
 			} else if (step.handling() == Handling.COMPARE) {

@@ -78,6 +78,14 @@ public record BuildStep(String id, Phase phase, Handling handling, List<Effectiv
 		return new BuildStep(id, phase, handling, nodes, section, text, onlyWith, commands, script.strip());
 	}
 
+	/**
+	 * Whether a released version has built working clusters without it. Such a cluster must keep an empty plan and show
+	 * no drift, so there the step is only advised.
+	 */
+	public boolean isDueOnlyWhereNew() {
+		return id.equals(PublishedPorts.STEP);
+	}
+
 	public List<String> nodeNames() {
 		return nodes.stream().map(node -> node.name().value()).toList();
 	}

@@ -17,6 +17,7 @@ import org.clusterwright.model.stack.pacemaker.CibTree;
  * Since version 1.9.0, netavark has a unit that adds them again.
  */
 public record PublishedPorts(EffectiveCluster cluster) {
+	static final String STEP = "container-ports";
 	private static final String UNIT = "netavark-firewalld-reload";
 
 	/**
@@ -38,7 +39,7 @@ public record PublishedPorts(EffectiveCluster cluster) {
 				|| !cluster.manages(ManagedPart.FIREWALL)) {
 			return;
 		}
-		steps.add(new BuildStep("container-ports", BuildStep.Phase.SYSTEM, BuildStep.Handling.RUN, nodes(),
+		steps.add(new BuildStep(STEP, BuildStep.Phase.SYSTEM, BuildStep.Handling.RUN, nodes(),
 				"Containers and firewalld")
 				.withText("A reload of firewalld drops podman's rules, and Pacemaker does not notice. This unit adds "
 						+ "them again. With netavark before 1.9, or with CNI, run `podman network reload --all` after "

@@ -7,6 +7,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import org.clusterwright.apply.drift.Drift;
+import org.clusterwright.apply.step.ChangePlan;
 
 import org.clusterwright.formats.setup.BuildStep;
 import org.clusterwright.formats.setup.BuildSteps;
@@ -57,6 +59,23 @@ class PublishedPortsTest {
 	void aNodeThatHasYetToGetPodmanIsPlannedFor() {
 		StagedNode node = new StagedNode(folder, "node1").program("systemctl", "echo not-found; exit 4");
 		assertEquals(1, node.run("PATH=$STATE/bin\n" + step("el9", CONTAINER).orElseThrow().test(), "").exit());
+	}
+
+	@Test
+	void aClusterThatWasBuiltWithoutTheUnitOnlyGetsAWarning() throws IOException {
+		String without = LivePlanTest.DESIGN.replace("debian12", "el9");
+		String text = without.replace("start ip 192.168.10.60/24", "start podman c { image i }");
+		for (String built : List.of(without, text)) {
+			SimulatedCluster cluster = new SimulatedCluster(built, folder);
+			cluster.answer("two", "build-step container-ports", "undone\n");
+			ChangePlan plan = cluster.plan(text).plan();
+			boolean isNew = built.equals(without);
+			assertEquals(isNew, plan.steps().toString().contains("16-container-ports.sh"));
+			assertEquals(!isNew, plan.steps().isEmpty());
+			assertEquals(!isNew, plan.warnings().toString().contains("Containers and firewalld"));
+			assertEquals(isNew, Drift.of(cluster.survey(text), Optional.empty()).items().toString()
+					.contains("build:container-ports"));
+		}
 	}
 
 	@Test
