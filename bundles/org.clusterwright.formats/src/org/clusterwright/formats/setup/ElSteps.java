@@ -73,7 +73,8 @@ record ElSteps(EffectiveCluster cluster, Distribution distribution, List<BuildSt
 						+ "if it blocks the fence-peer handler, DRBD can freeze I/O at the first failure.")
 				.withTest(hasModule("permissive_drbd_t")));
 		if (distribution.has(Trait.CONFINED_KERNEL)) {
-			String file = "/run/" + HANDLER_MODULE + ".cil";
+			// A confined semodule may not read files in /run.
+			String file = "/var/lib/selinux/" + HANDLER_MODULE + ".cil";
 			steps.add(step("selinux-handlers", "SELinux").withTest(hasModule(HANDLER_MODULE))
 					.withText("It is the kernel that starts DRBD's handlers. Let it start them with that exemption:")
 					.withCommands("printf '%s\\n' '(typetransition kernel_t drbd_exec_t process drbd_t)' "
