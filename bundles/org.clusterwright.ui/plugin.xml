@@ -339,9 +339,6 @@
     <handler commandId="org.clusterwright.ui.compareFolder" class="org.clusterwright.ui.compare.CompareCommand:FOLDER">
       <enabledWhen><reference definitionId="org.clusterwright.ui.filesAreShown"/></enabledWhen>
     </handler>
-    <handler commandId="org.eclipse.ui.file.save" class="org.clusterwright.ui.preview.SaveFileHandler">
-      <activeWhen><with variable="activeFocusControlId"><equals value="org.clusterwright.ui.generatedText"/></with></activeWhen>
-    </handler>
     <handler commandId="org.eclipse.ui.edit.cut" class="org.clusterwright.ui.preview.FieldCommand:CUT">
       <activeWhen><reference definitionId="org.clusterwright.ui.anyFieldHasFocus"/></activeWhen>
     </handler>

@@ -428,6 +428,7 @@ public final class DesignEditor extends FormEditor implements FormHost, PaneHost
 	@Override
 	public void doSave(IProgressMonitor monitor) {
 		commitTyping();
+		new UnappliedDrafts(this).applyAll();
 		if (source != null && source.isDirty()) {
 			FormatHandler.beforeSave(source);
 			source.doSave(monitor);

@@ -5,7 +5,8 @@ import org.eclipse.core.commands.ExecutionEvent;
 import org.eclipse.swt.widgets.Control;
 import org.eclipse.swt.widgets.Display;
 
-/** "Save" while the focus is in a generated file: what was typed there is meant too, so it is led back to the design before that is saved. */
+/** @deprecated The editor applies edited files when it is saved. With a second handler, Save misses changes of state and stays gray. */
+@Deprecated
 public final class SaveFileHandler extends AbstractHandler {
 
 	@Override

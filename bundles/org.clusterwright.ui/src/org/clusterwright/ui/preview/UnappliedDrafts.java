@@ -34,7 +34,7 @@ public final class UnappliedDrafts {
 			return true;
 		}
 		return switch (decide()) {
-			case APPLY -> applyAll(drafts().files());
+			case APPLY -> applyAll();
 			case DISCARD -> {
 				drafts().discardAll();
 				pane().ifPresent(GeneratedPane::showAgain);
@@ -64,8 +64,9 @@ public final class UnappliedDrafts {
 				new DecisionDialog.Answer(CANCEL, Messages.drafts_cancel));
 	}
 
-	private boolean applyAll(List<FileRef> files) {
-		for (FileRef file : files) {
+	/** Previews and applies each draft; false if one is refused or canceled, which leaves it and the rest. */
+	public boolean applyAll() {
+		for (FileRef file : drafts().files()) {
 			if (!apply(file)) {
 				return false;
 			}

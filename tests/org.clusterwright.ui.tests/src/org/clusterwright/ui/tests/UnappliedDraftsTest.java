@@ -19,6 +19,8 @@ import org.eclipse.swt.custom.StyledText;
 import org.eclipse.swt.widgets.Button;
 import org.eclipse.swt.widgets.Display;
 import org.eclipse.swt.widgets.Label;
+import org.eclipse.swt.widgets.ToolBar;
+import org.eclipse.swt.widgets.ToolItem;
 import org.eclipse.swt.widgets.Tree;
 import org.eclipse.swt.widgets.TreeItem;
 import org.eclipse.ui.PlatformUI;
@@ -177,17 +179,30 @@ class UnappliedDraftsTest {
 	}
 
 	@Test
-	void savingKeepsThemUnlessTheFocusIsInOne() throws Exception {
+	void theSaveButtonFollowsEditsInAGeneratedFile() {
+		ToolItem save = Workbench.all(ToolBar.class, Workbench.window().getShell()).stream().flatMap(bar -> Stream.of(bar.getItems()))
+				.filter(item -> "Save (Ctrl+S)".equals(item.getToolTipText())).findFirst().orElseThrow();
+		editor.source().viewer().getTextWidget().setFocus();
+		editor.drafts().discardAll();
+		Workbench.await(() -> !save.isEnabled(), "there is nothing to save");
+		pane().viewer().getTextWidget().setFocus();
+		Workbench.await(() -> pane().viewer().getTextWidget().isFocusControl(), "no focus");
+		type(ETH0, "MASTER=\"bond0\"", "MASTER=\"bond1\"");
+		Workbench.await(save::isEnabled, "Save stays gray");
+	}
+
+	@Test
+	void savingAppliesThemWhereverTheFocusIsAndKeepsACanceledOne() throws Exception {
 		IHandlerService handlers = Workbench.window().getService(IHandlerService.class);
 		editor.source().document().replace(original.indexOf("version 8"), 9, "version 9");
 		editor.source().viewer().getTextWidget().setFocus();
 		assertTrue(Workbench.until(() -> editor.source().viewer().getTextWidget().isFocusControl()));
+		whenShown("native.ok", ok -> ok.getShell().close());
 		handlers.executeCommand("org.eclipse.ui.file.save", null);
 		assertTrue(Files.readString(file.getLocation().toPath()).contains("version 9"));
 		assertTrue(editor.isDirty() && !editor.source().isDirty());
 		assertTrue(pane().viewer().getDocument().get().contains("10.20.0.22"), "the edit is gone");
-		pane().viewer().getTextWidget().setFocus();
-		assertTrue(Workbench.until(() -> pane().viewer().getTextWidget().isFocusControl()));
+		editor.source().viewer().getTextWidget().setFocus();
 		whenShown("native.ok", ok -> press((Button) ok));
 		handlers.executeCommand("org.eclipse.ui.file.save", null);
 		assertFalse(editor.isDirty());
