@@ -89,6 +89,7 @@ class WindowAdvisor extends WorkbenchWindowAdvisor {
 			IdeFeatures.hideActionSets(window.getActivePage(), menuBar);
 		}
 		FileDrop.into(window).listenOn(window.getShell());
+		FocusKeeper.install(window);
 		ProblemColumns.keep(window);
 		ViewToolBars.keepInPlace(window.getShell());
 		window.getShell().getDisplay().asyncExec(() -> IdeFeatures.disableCommands(window));

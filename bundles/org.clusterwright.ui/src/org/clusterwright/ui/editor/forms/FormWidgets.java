@@ -130,6 +130,12 @@ public final class FormWidgets extends FormToolkit {
 				.anyMatch(control::equals);
 	}
 
+	/** Whether a control's window is active, but nothing in it has the focus. */
+	static boolean isFocusVacant(Control control) {
+		Control focus = control.getDisplay().getFocusControl();
+		return control.getDisplay().getActiveShell() == control.getShell() && (focus == null || focus == control.getShell());
+	}
+
 	static void forgetFocus(ScrolledComposite page) {
 		page.setData(LAST_FOCUS, null);
 	}
