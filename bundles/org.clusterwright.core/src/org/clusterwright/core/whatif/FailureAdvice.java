@@ -14,6 +14,16 @@ import org.eclipse.emf.ecore.util.EcoreUtil;
 
 /** What usually helps against a failure that is not survived, and the element of the design where that is done. */
 record FailureAdvice(String text, EObject element) {
+	/** False for hardware that the design only assumes, and for a whole network that only clients use. */
+	static boolean canHelp(EffectiveCluster cluster, Matrix.Row row) {
+		Part part = row.cases().getFirst().getFirst();
+		if (part.design() == cluster.design()) {
+			return false;
+		}
+		return part.kind() != Part.Kind.NETWORK || row.cells().verdict() != Verdict.OUTAGE
+				|| Predictions.of(cluster).failure(List.of(part)).lostAt().isPresent();
+	}
+
 	static FailureAdvice of(EffectiveCluster cluster, Matrix.Row row) {
 		Part part = row.cases().getFirst().getFirst();
 		EffectiveNode node = part.node().orElse(cluster.nodes().getFirst());

@@ -40,7 +40,21 @@ public record FailureSummary(int survived, int notSurvived, int uncertain, List<
 	 * @param cases   how many failures it stands for, such as one for each node
 	 */
 	public record Weakness(Verdict verdict, List<Word> words, String outcome, String advice, ElementPath element,
-			Optional<Fix> fix, int cases) {
+			Optional<Fix> fix, int cases, Kind kind) {
+		public enum Kind {
+			/** It takes no failure. */
+			NEVER_STARTS,
+			/** Another design would do better. */
+			AVOIDABLE,
+			/** The cluster's configuration cannot change the outcome. */
+			BEYOND_DESIGN
+		}
+
+		public Weakness(Verdict verdict, List<Word> words, String outcome, String advice, ElementPath element,
+				Optional<Fix> fix, int cases) {
+			this(verdict, words, outcome, advice, element, fix, cases, Kind.AVOIDABLE);
+		}
+
 		public Weakness(Verdict verdict, List<Word> words, String outcome, String advice, ElementPath element,
 				Optional<Fix> fix) {
 			this(verdict, words, outcome, advice, element, fix, 1);
@@ -72,8 +86,11 @@ public record FailureSummary(int survived, int notSurvived, int uncertain, List<
 				continue;
 			}
 			FailureAdvice advice = FailureAdvice.of(cluster, row);
+			Optional<Fix> fix = fixes.find(cluster, row);
+			Weakness.Kind kind = fix.isPresent() || FailureAdvice.canHelp(cluster, row) ? Weakness.Kind.AVOIDABLE
+					: Weakness.Kind.BEYOND_DESIGN;
 			weaknesses.add(new Weakness(row.cells().verdict(), words(row), row.summary(), advice.text(),
-					ElementPath.of(advice.element()), fixes.find(cluster, row), row.cases().size()));
+					ElementPath.of(advice.element()), fix, row.cases().size(), kind));
 		}
 		return new FailureSummary(count(matrix, Severity.INFO), count(matrix, Severity.ERROR),
 				count(matrix, Severity.WARNING), List.copyOf(weaknesses));
@@ -86,7 +103,7 @@ public record FailureSummary(int survived, int notSurvived, int uncertain, List<
 				List.of(new Word(stopped.subject(), true), new Word("would never start", false)), cause,
 				cause + " " + stopped.advice(),
 				ElementPath.of(EcoreUtil.isAncestor(cluster.design(), element) ? element : cluster.design()),
-				Optional.empty());
+				Optional.empty(), 1, Weakness.Kind.NEVER_STARTS);
 	}
 
 	/** False if it is an outage only because a service never starts, so that advice on the part would mislead. */

@@ -36,6 +36,16 @@ class FailureSummaryTest {
 	}
 
 	@Test
+	void whatNoConfigurationChangesIsToldApart() {
+		String text = Designs.read("examples/postgresql.cluster").replace(" ring1", "");
+		FailureSummary summary = summary(text);
+		assertEquals(Weakness.Kind.AVOIDABLE, weakness(summary, "the network cluster fails").kind());
+		for (String title : List.of("the network lan fails", "the switch that the design does not describe fails")) {
+			assertEquals(Weakness.Kind.BEYOND_DESIGN, weakness(summary, title).kind(), title);
+		}
+	}
+
+	@Test
 	void aSecondLinkCuresTheLossOfTheOnlyOne() {
 		String text = Designs.read("examples/postgresql.cluster").replace(" ring1", "");
 		FailureSummary summary = summary(text);

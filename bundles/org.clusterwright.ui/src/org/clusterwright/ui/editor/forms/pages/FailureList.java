@@ -77,11 +77,12 @@ final class FailureList {
 		notSurvived.show(summary.map(FailureSummary::notSurvived));
 		uncertain.show(summary.map(FailureSummary::uncertain));
 		List<String> before = texts();
-		weaknesses = summary.map(FailureSummary::weaknesses).orElse(List.of());
+		List<Weakness> found = summary.map(FailureSummary::weaknesses).orElse(List.of());
+		weaknesses = found.stream().filter(one -> one.kind() != Weakness.Kind.BEYOND_DESIGN).limit(MOST_LINES).toList();
+		int unlisted = cases(found) - cases(weaknesses);
 		all.setText(summary.isEmpty() ? OverviewMessages.overview_noPrediction
-				: weaknesses.size() <= MOST_LINES ? OverviewMessages.overview_allFailures
-						: NLS.bind(OverviewMessages.overview_moreFailures,
-								weaknesses.stream().skip(MOST_LINES).mapToInt(Weakness::cases).sum()));
+				: unlisted == 0 ? OverviewMessages.overview_allFailures
+						: NLS.bind(OverviewMessages.overview_moreFailures, unlisted));
 		if (before.equals(texts())) {
 			return false;
 		}
@@ -89,8 +90,12 @@ final class FailureList {
 			all.setFocus();
 		}
 		Stream.of(lines.getChildren()).forEach(Control::dispose);
-		IntStream.range(0, Math.min(MOST_LINES, weaknesses.size())).forEach(this::addLine);
+		IntStream.range(0, weaknesses.size()).forEach(this::addLine);
 		return true;
+	}
+
+	private static int cases(List<Weakness> weaknesses) {
+		return weaknesses.stream().mapToInt(Weakness::cases).sum();
 	}
 
 	private List<String> texts() {
@@ -118,15 +123,26 @@ final class FailureList {
 	private String markup(Weakness weakness) {
 		String title = weakness.words().stream()
 				.map(word -> (word.isName() ? "<b>%s</b>" : "%s").formatted(XmlEscape.TEXT.escape(word.text())))
-				.collect(Collectors.joining(" "))
-				+ (weakness.cases() > 1 ? " " + NLS.bind(OverviewMessages.overview_cases, weakness.cases()) : "");
+				.collect(Collectors.joining(" "));
 		int index = weaknesses.indexOf(weakness);
 		boolean isRepeated = index > 0 && weakness.fix().isPresent()
 				&& weaknesses.get(index - 1).fix().equals(weakness.fix());
 		String advice = isRepeated ? OverviewMessages.overview_sameFix
 				: weakness.fix().map(fix -> fix.title() + ".").orElse(weakness.advice());
-		return "<form><p>" + Character.toUpperCase(title.charAt(0)) + title.substring(1) + ": "
-				+ weakness.verdict().label() + ". " + XmlEscape.TEXT.escape(advice) + "</p></form>";
+		return "<form><p>" + NLS.bind(sentence(weakness), title) + " " + XmlEscape.TEXT.escape(advice) + "</p></form>";
+	}
+
+	private static String sentence(Weakness weakness) {
+		if (weakness.kind() == Weakness.Kind.NEVER_STARTS) {
+			return "{0}.";
+		}
+		return switch (weakness.verdict()) {
+			case RACE -> OverviewMessages.overview_ifRace;
+			case OUTAGE -> OverviewMessages.overview_ifOutage;
+			case BLOCKED -> OverviewMessages.overview_ifBlocked;
+			case DATA_AT_RISK -> OverviewMessages.overview_ifDataAtRisk;
+			default -> OverviewMessages.overview_ifUnknown;
+		};
 	}
 
 	private void follow(Weakness weakness) {

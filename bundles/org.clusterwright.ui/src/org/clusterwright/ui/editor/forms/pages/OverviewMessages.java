@@ -103,8 +103,14 @@ public final class OverviewMessages extends NLS {
 	public static String overview_nextInstall;
 	public static String overview_nextAgain;
 	public static String overview_nextPackages;
+	@Deprecated
 	public static String overview_cases;
 	public static String overview_sameFix;
+	public static String overview_ifRace;
+	public static String overview_ifOutage;
+	public static String overview_ifBlocked;
+	public static String overview_ifDataAtRisk;
+	public static String overview_ifUnknown;
 
 	static {
 		initializeMessages("org.clusterwright.ui.editor.forms.pages.messages", OverviewMessages.class);
