@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 
 import org.eclipse.swt.SWT;
 import org.eclipse.swt.widgets.Button;
+import org.eclipse.swt.widgets.Composite;
 import org.eclipse.swt.widgets.Control;
 import org.eclipse.swt.widgets.Display;
 import org.eclipse.swt.widgets.Event;
@@ -55,6 +56,16 @@ final class Clicks {
 		return Stream.of(list, list + ".add-menu").flatMap(owner -> Workbench.look(Control.class, owner).stream())
 				.flatMap(Clicks::menu)
 				.filter(item -> id.equals(item.getData("org.clusterwright.id"))).findFirst();
+	}
+
+	/** Checks each box that hides unset fields. */
+	static void showUnsetFields(Composite form) {
+		for (Button box : Workbench.all(Button.class, form)) {
+			if (String.valueOf(box.getData("org.clusterwright.id")).endsWith(".unset") && !box.getSelection()) {
+				box.setSelection(true);
+				box.notifyListeners(SWT.Selection, new Event());
+			}
+		}
 	}
 
 	static Stream<MenuItem> menu(Control owner) {

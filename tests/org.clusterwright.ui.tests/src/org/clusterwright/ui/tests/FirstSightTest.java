@@ -24,6 +24,7 @@ import org.eclipse.swt.widgets.Composite;
 import org.eclipse.swt.widgets.Control;
 import org.eclipse.swt.widgets.Event;
 import org.eclipse.swt.widgets.Link;
+import org.eclipse.swt.widgets.Shell;
 import org.eclipse.swt.widgets.Table;
 import org.eclipse.swt.widgets.Text;
 import org.eclipse.swt.widgets.Tree;
@@ -145,6 +146,48 @@ class FirstSightTest {
 		Workbench.await(() -> !editor.document().get().equals(text), "no edit");
 		editor.undo();
 		Workbench.await(() -> editor.document().get().equals(text), "not undone");
+	}
+
+	@Test
+	void aFormLeadsWithWhatIsSet() throws Exception {
+		DesignEditor editor = FormWalk.open(Files.readString(Path.of(Workbench.ROOT, "examples/service.cluster")));
+		FormWalk.show(editor, "services");
+		Text ports = Workbench.look(Text.class, "services.service-tcp-ports").orElseThrow();
+		Text ping = Workbench.look(Text.class, "services.service-ping").orElseThrow();
+		assertTrue(Workbench.look(Control.class, "services.service-domain").orElseThrow().isVisible());
+		assertEquals(List.of(false, false), List.of(ports.isVisible(), ping.isVisible()));
+
+		String text = editor.document().get();
+		editor.document().set(text.replace("start ip", "tcp-ports 8080  start ip"));
+		Workbench.await(ports::isVisible, "a field that is set is hidden");
+		editor.document().set(text);
+		Workbench.await(() -> ports.getText().isEmpty(), "not reset");
+		assertEquals(List.of(true, false), List.of(ports.isVisible(), ping.isVisible()));
+		Clicks.showUnsetFields(ping.getParent());
+		assertTrue(ping.isVisible());
+
+		FormWalk.show(editor, "network");
+		editor.document().set(text.replace(" mac 00:00:5E:00:53:01", ""));
+		Idle.await();
+		Clicks.select("network.outline", "Nodes", "node1", "eth0");
+		assertTrue(Workbench.look(Text.class, "network.nic-mac").orElseThrow().isVisible());
+	}
+
+	@Test
+	void theFocusComesBackWhenItsControlIsMovedOutOfTheWindow() throws Exception {
+		Composite form = FormWalk.show(FormWalk.open(Workbench.tutorialText()), "overview");
+		// This is how the workbench hides a perspective.
+		Shell limbo = new Shell(form.getDisplay());
+		try {
+			Text field = new Text(form.getParent(), SWT.NONE);
+			assertTrue(field.setFocus());
+			Idle.await();
+			field.setParent(limbo);
+			assertEquals(null, form.getDisplay().getFocusControl());
+			Workbench.await(Workbench.find(Text.class, "overview.name")::isFocusControl, "the keyboard is dead");
+		} finally {
+			limbo.dispose();
+		}
 	}
 
 	@Test

@@ -58,6 +58,7 @@ final class FormWalk {
 
 	/** Does something on a page as it is first shown, then with each form that its outline leads to. */
 	static void eachSelection(Composite form, Consumer<String> what) {
+		Clicks.showUnsetFields(form);
 		what.accept("first");
 		Tree tree = Workbench.all(Tree.class, form.getParent()).getFirst();
 		Set<List<Boolean>> seen = new HashSet<>(Set.of(visible(form)));
@@ -67,6 +68,7 @@ final class FormWalk {
 			// Rows that differ only in their numbers are alike.
 			if (tried.add(path(item).replaceAll("[0-9]", ""))) {
 				Clicks.select(item);
+				Clicks.showUnsetFields(form);
 				if (seen.add(visible(form))) {
 					what.accept(path(item));
 				}

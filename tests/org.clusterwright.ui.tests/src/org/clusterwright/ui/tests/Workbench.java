@@ -209,6 +209,9 @@ final class Workbench {
 		for (Control shell : Display.getCurrent().getShells()) {
 			Control found = find(shell, id);
 			if (found != null) {
+				if (!found.getVisible() && found.getData("org.clusterwright.decoration") != null) {
+					Clicks.showUnsetFields(found.getParent());
+				}
 				return type.cast(found);
 			}
 		}

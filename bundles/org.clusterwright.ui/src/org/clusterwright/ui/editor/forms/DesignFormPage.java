@@ -222,6 +222,7 @@ public abstract class DesignFormPage extends FormPage {
 		if (!filled || getManagedForm().getForm().isDisposed() || editor.formPage().filter(p -> p == this).isEmpty() && shown != null) {
 			return;
 		}
+		boolean wasEmpty = shown == null;
 		shown = editor.forms().state().orElse(null);
 		showProblem();
 		if (shown == null) {
@@ -231,6 +232,9 @@ public abstract class DesignFormPage extends FormPage {
 		writing.forEach(c -> c.setEnabled(shown.isWritable()));
 		List.copyOf(fields).forEach(f -> f.refresh(shown));
 		finishRefresh();
+		if (wasEmpty && getSite().getPage().getActivePart() == editor.part() && FormWidgets.isFocusVacant(whole)) {
+			setFocus();
+		}
 		tellPlace();
 	}
 
@@ -253,6 +257,7 @@ public abstract class DesignFormPage extends FormPage {
 	}
 
 	private void finishRefresh() {
+		UnsetFields.arrange(fields);
 		refreshed(shown);
 		outline.ifPresent(Outline::refresh);
 		if (rowsChanged) {
@@ -452,7 +457,7 @@ public abstract class DesignFormPage extends FormPage {
 	@Override
 	public void setFocus() {
 		if (filled && !FormWidgets.lastFocus(getManagedForm().getForm()).map(Control::setFocus).orElse(false)) {
-			fields.stream().filter(f -> !(f instanceof FactLine) && f.control().isEnabled()).findFirst().ifPresentOrElse(f -> FormWidgets.focusInPlace(f.control()), problem::setFocus);
+			fields.stream().filter(f -> !(f instanceof FactLine) && f.control().isEnabled() && f.control().getVisible()).findFirst().ifPresentOrElse(f -> FormWidgets.focusInPlace(f.control()), problem::setFocus);
 		}
 	}
 

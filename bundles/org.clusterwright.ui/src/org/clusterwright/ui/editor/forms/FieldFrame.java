@@ -16,6 +16,7 @@ import org.clusterwright.dsl.ide.ElementsInText;
 import org.clusterwright.dsl.ide.Regions;
 import org.clusterwright.model.design.ServiceResource;
 import org.clusterwright.model.effective.Effective;
+import org.clusterwright.model.effective.Origin;
 import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.findings.Finding;
 import org.clusterwright.model.findings.Place;
@@ -52,6 +53,9 @@ final class FieldFrame {
 	private Optional<String> complaint = Optional.empty();
 	private ElementPath path;
 	private boolean hushed;
+	private boolean offered;
+	private boolean unset;
+	private boolean keptShown;
 
 	FieldFrame(FormSection section, String id, String title, Property property) {
 		this.section = section;
@@ -97,7 +101,35 @@ final class FieldFrame {
 		control.addListener(SWT.KeyDown, e -> hush(true));
 		control.addListener(SWT.MouseDown, e -> hush(true));
 		control.addListener(SWT.MouseMove, e -> hush(false));
+		section.unsetFields().add(this);
 		section.page().add(field);
+	}
+
+	/** The control that ends the row. */
+	Control last() {
+		return reset;
+	}
+
+	/** Whether the element that is shown has this field. */
+	boolean isOffered() {
+		return offered;
+	}
+
+	boolean hasProblem() {
+		return findings.stream().anyMatch(finding -> finding.severity() != Severity.INFO);
+	}
+
+	boolean canBeHidden() {
+		return unset && !keptShown && findings.isEmpty() && typed().isEmpty();
+	}
+
+	/** Until another element is shown, so that no field disappears while the user works on the form. */
+	void keepShown() {
+		keptShown = true;
+	}
+
+	void setShown(boolean shown) {
+		section.showRow(shown, mark, label, control, reset);
 	}
 
 	/** Gives the control a height, with its label at the top. */
@@ -139,8 +171,12 @@ final class FieldFrame {
 
 	/** What the menu's "Undo" calls a change of the value. */
 	String step() {
+		return NLS.bind(FormMessages.step_set, name());
+	}
+
+	String name() {
 		String name = label.getText().isEmpty() && control instanceof Button button ? button.getText() : label.getText();
-		return NLS.bind(FormMessages.step_set, name.replaceAll(":$", ""));
+		return name.replaceAll(":$", "");
 	}
 
 	Property property() {
@@ -191,6 +227,7 @@ final class FieldFrame {
 			leave.run();
 		}
 		path = next;
+		keptShown = false;
 		return true;
 	}
 
@@ -218,9 +255,14 @@ final class FieldFrame {
 	/** Shows everything but the value itself; answers the effective value. */
 	Optional<Effective<String>> show(FormState state) {
 		Optional<EObject> owner = owner();
-		owner.ifPresent(o -> section.showRow(section.isFor(o) && property.isOffered(o), mark, label, control, reset));
+		offered = owner.filter(o -> section.isFor(o) && property.isOffered(o)).isPresent();
+		if (owner.isPresent() && !offered) {
+			setShown(false);
+		}
 		Optional<Effective<String>> effective = owner.flatMap(o -> property.effective(state.effective(), o));
 		boolean written = owner.flatMap(property::written).isPresent();
+		// A derived value, such as an address, is worth seeing.
+		unset = !written && property.isOptional() && effective.map(e -> e.origin() instanceof Origin.Default).orElse(true);
 		boolean resettable = written && property.isOptional();
 		image(mark, resettable ? "set" : null);
 		image(reset, resettable ? "reset" : null);

@@ -46,6 +46,7 @@ public final class FormSection {
 	private final Section section;
 	private final Composite grid;
 	private final Predicate<EObject> applies;
+	private final UnsetFields unsetFields;
 
 	FormSection(DesignFormPage page, Composite column, String title, Supplier<Optional<ElementPath>> target) {
 		this.page = page;
@@ -59,6 +60,7 @@ public final class FormSection {
 		GridLayoutFactory.fillDefaults().numColumns(COLUMNS).spacing(4, 5).extendedMargins(2, 2, 4, 8).applyTo(grid);
 		section.setClient(grid);
 		applies = element -> true;
+		unsetFields = new UnsetFields(this);
 	}
 
 	private FormSection(FormSection whole, Predicate<EObject> applies) {
@@ -68,6 +70,11 @@ public final class FormSection {
 		section = whole.section;
 		grid = whole.grid;
 		this.applies = applies;
+		unsetFields = whole.unsetFields;
+	}
+
+	UnsetFields unsetFields() {
+		return unsetFields;
 	}
 
 	/** The same section, for adding fields that only some elements have. */

@@ -10,6 +10,7 @@ public final class OutlineMessages extends NLS {
 	public static String estimating;
 	public static String newWarnings;
 	public static String volumeNote;
+	public static String showUnset;
 	public static String adds;
 	public static String anyway;
 	public static String storage;
