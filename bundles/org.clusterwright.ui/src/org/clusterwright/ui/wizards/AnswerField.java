@@ -73,7 +73,7 @@ final class AnswerField {
 
 	private void answer(String value) {
 		if (!updating) {
-			model.answer(Map.of(question.id(), value));
+			model.answer(AddressColumns.answer(model.draft(), question.id(), value));
 		}
 	}
 
@@ -103,7 +103,7 @@ final class AnswerField {
 			}
 		}
 		updating = false;
-		mark(model.remarks().stream().filter(r -> r.severity() != Severity.INFO && r.question().filter(q -> q.id().equals(asked.id())).isPresent()).findFirst());
+		mark(model.remarks().stream().filter(r -> r.severity() != Severity.INFO && r.question().filter(q -> q.id().equals(AddressColumns.questionId(asked.id()))).isPresent()).findFirst());
 	}
 
 	private void mark(Optional<NewDesignReview.Remark> remark) {

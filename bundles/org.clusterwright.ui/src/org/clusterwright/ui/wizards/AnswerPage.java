@@ -145,22 +145,19 @@ final class AnswerPage extends WizardPage {
 		steps.refresh();
 		List<Question> unfolded = unfolded();
 		more.setEnabled(more.getSelection() || unfolded.size() < questions().size());
-		if (form.show(unfolded)) {
+		if (form.show(AddressColumns.split(model.draft(), unfolded))) {
 			fit();
 		}
 		model.review().ifPresent(r -> preview.show(r.text()));
 		explain();
-		// An error on any page disables Finish here. Who finishes on the first page sees its notes nowhere else.
+		// An error on any page disables Finish here.
 		Optional<NewDesignReview.Remark> worst = remark(Severity.ERROR, t -> t == topic)
 				.or(() -> remark(Severity.ERROR, t -> true))
-				.or(() -> remark(Severity.WARNING, t -> t == topic))
-				.or(() -> model.draft().untested().filter(line -> topic == Question.Topic.CLUSTER).map(
-						line -> new NewDesignReview.Remark(Severity.INFO, line, Optional.empty(), Optional.empty())));
+				.or(() -> remark(Severity.WARNING, t -> t == topic));
 		String message = worst.map(r -> r.severity() == Severity.ERROR ? r.withPath() : r.message()).orElse(null);
 		// Each message makes the dialog lay out all its pages.
 		if (!Objects.equals(message, getMessage())) {
-			setMessage(message, worst.map(r -> r.severity() == Severity.ERROR ? ERROR
-					: r.severity() == Severity.WARNING ? WARNING : INFORMATION).orElse(NONE));
+			setMessage(message, worst.map(r -> r.severity() == Severity.ERROR ? ERROR : WARNING).orElse(NONE));
 		}
 	}
 

@@ -21,8 +21,11 @@ import org.eclipse.swt.widgets.Composite;
 import org.eclipse.swt.widgets.FileDialog;
 import org.eclipse.swt.widgets.Label;
 import org.eclipse.swt.widgets.Text;
+import org.eclipse.ui.IEditorPart;
 import org.eclipse.ui.IWorkbenchPage;
 import org.eclipse.ui.PlatformUI;
+import org.eclipse.ui.texteditor.ITextEditor;
+import org.eclipse.ui.texteditor.ITextEditorExtension6;
 
 /** The field for the file of a new design, anywhere on disk. It follows the design's name until the user changes it. */
 final class DesignLocation {
@@ -81,7 +84,12 @@ final class DesignLocation {
 		try {
 			NewDesign.save(design, file().toPath());
 			IWorkbenchPage page = PlatformUI.getWorkbench().getActiveWorkbenchWindow().getActivePage();
-			DesignFiles.showOverview(DesignFiles.open(file().toPath(), page));
+			IEditorPart editor = DesignFiles.open(file().toPath(), page);
+			// Its longest lines do not fit beside the generated files.
+			if (editor.getAdapter(ITextEditor.class) instanceof ITextEditorExtension6 source) {
+				source.setWordWrap(true);
+			}
+			DesignFiles.showOverview(editor);
 			return true;
 		} catch (IOException e) {
 			MessageDialog.openError(text.getShell(), Messages.file_failed, IoMessages.of(e));

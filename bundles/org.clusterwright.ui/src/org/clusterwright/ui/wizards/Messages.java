@@ -34,6 +34,7 @@ public final class Messages extends NLS {
 	public static String review_title;
 	public static String window;
 	public static String more;
+	public static String addressOf;
 
 	static {
 		initializeMessages("org.clusterwright.ui.wizards.messages", Messages.class);

@@ -94,6 +94,7 @@ final class ReviewPage extends WizardPage {
 		steps.refresh();
 		suggestFile();
 		model.review().ifPresent(r -> preview.show(r.text()));
+		setMessage(model.draft().untested().orElse(null), INFORMATION);
 		problems.removeAll();
 		for (NewDesignReview.Remark remark : model.remarks()) {
 			TableItem item = new TableItem(problems, SWT.NONE);

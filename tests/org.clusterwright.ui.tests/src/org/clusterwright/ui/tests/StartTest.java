@@ -254,7 +254,7 @@ class StartTest {
 		assertTrue(Workbench.until(wizard::canFinish));
 		assertTrue(dialog.getShell().getDefaultButton().getText().contains("Next"));
 		assertTrue(Workbench.find(Link.class, "newDesign.steps.cluster").getText().matches("1. Cluster.*7. Review.*"));
-		assertTrue(dialog.getCurrentPage().getMessage().contains("has not been tested on virtual machines with el9"));
+		assertEquals(null, dialog.getCurrentPage().getMessage());
 		type("newDesign.name", "hv-one");
 		assertFalse(wizard.canFinish(), "it would save the design of the earlier answers");
 		assertTrue(Workbench.until(wizard::canFinish));
@@ -263,6 +263,24 @@ class StartTest {
 		assertTrue(wizard.performFinish());
 		assertEquals(FormPagesTest.OVERVIEW,
 				((DesignEditor) Workbench.page().getActiveEditor()).getActivePageInstance().getId());
+	}
+
+	@Test
+	void eachNodeHasAColumnForItsAddress() throws Exception {
+		NewDesignWizard wizard = open(new NewDesignWizard());
+		dialog.showPage(wizard.getPage("networks"));
+		type("newDesign.net.lan.first", "192.168.10.37");
+		assertEquals("192.168.10.38", shown("newDesign.net.lan.2.first"));
+		type("newDesign.net.lan.2.first", "192.168.10.99");
+		type("newDesign.net.lan.first", "192.168.10.41");
+		assertEquals("192.168.10.99", shown("newDesign.net.lan.2.first"));
+		dialog.showPage(wizard.getPage("review"));
+		assertTrue(dialog.getCurrentPage().getMessage().contains("has not been tested on virtual machines with el9"));
+		Path file = folder.resolve("columns/columns.cluster");
+		type("newDesign.file", file.toString());
+		assertTrue(Workbench.until(wizard::canFinish));
+		assertTrue(wizard.performFinish());
+		assertTrue(Files.readString(file).matches("(?s).*node node1 .*192.168.10.41.*node node2 .*192.168.10.99.*"));
 	}
 
 	@Test
