@@ -36,6 +36,10 @@ final class ImportModel {
 		return DesignFolder.freeFile(NativePath.isSegment(reading.cluster()) ? reading.cluster() : "imported");
 	}
 
+	boolean hasNewDesign() {
+		return !merging && reading.design().isPresent();
+	}
+
 	/** Whether there is a new design without errors that has all that the files say, so that it needs no review. */
 	boolean isClean() {
 		return !merging && reading.design().filter(design -> design.findings().stream().noneMatch(Finding::isError)

@@ -81,7 +81,7 @@ public final class ImportWizard extends Wizard {
 	@Override
 	public boolean canFinish() {
 		IWizardPage current = getContainer().getCurrentPage();
-		return current != null && current.isPageComplete() && (current == last() || model.isClean());
+		return current != null && current.isPageComplete() && (current == last() || model.hasNewDesign());
 	}
 
 	@Override

@@ -95,6 +95,7 @@ public final class Messages extends NLS {
 	public static String sources_unreadable;
 	public static String window;
 	public static String sources_clean;
+	public static String sources_incomplete;
 
 	static {
 		initializeMessages("org.clusterwright.ui.imports.messages", Messages.class);

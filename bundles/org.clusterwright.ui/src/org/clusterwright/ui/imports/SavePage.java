@@ -109,7 +109,7 @@ final class SavePage extends ImportPage {
 			Files.delete(file);
 			throw e;
 		}
-		DesignFiles.open(file, page);
+		DesignFiles.showOverview(DesignFiles.open(file, page));
 		return true;
 	}
 

@@ -154,7 +154,13 @@ final class SourcesPage extends ImportPage {
 	}
 
 	private void offerFinish() {
-		setMessage(model.isClean() ? NLS.bind(Messages.sources_clean, model.suggestedFile()) : null);
+		if (!model.hasNewDesign()) {
+			setMessage(null);
+		} else if (model.isClean()) {
+			setMessage(NLS.bind(Messages.sources_clean, model.suggestedFile()));
+		} else {
+			setMessage(NLS.bind(Messages.sources_incomplete, model.suggestedFile()), WARNING);
+		}
 	}
 
 	@Override
