@@ -63,7 +63,15 @@ public final class CompareDesignHandler extends AbstractHandler {
 		for (IFileState state : file.getHistory(null)) {
 			saves.add(save(state.getModificationTime(), read(state.getContents(), file.getCharset())));
 		}
-		List<Baseline> others = saves.stream().filter(save -> !save.text().equals(shown)).toList();
+		List<Baseline> others = new ArrayList<>();
+		for (int i = 0; i < saves.size(); i++) {
+			Baseline save = saves.get(i);
+			if (!save.text().equals(shown)) {
+				String change = i + 1 < saves.size() ? ChangeLabel.of(saves.get(i + 1).text(), save.text())
+						: HistoryMessages.oldest;
+				others.add(new Baseline(save.name() + ": " + change, save.text()));
+			}
+		}
 		return others.isEmpty() ? saves.subList(0, 1) : others;
 	}
 

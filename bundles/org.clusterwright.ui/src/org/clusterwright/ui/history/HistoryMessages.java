@@ -9,6 +9,12 @@ public final class HistoryMessages extends NLS {
 	public static String version;
 	public static String restore;
 	public static String saved;
+	public static String oldest;
+	public static String layoutOnly;
+	public static String added;
+	public static String removed;
+	public static String replaced;
+	public static String andMore;
 	public static String tooLarge;
 	public static String encoding;
 

@@ -99,6 +99,12 @@ public final class VersionsInput extends CompareEditorInput {
 		return old instanceof TextMergeViewer ? old : new TextMergeViewer(parent, getCompareConfiguration());
 	}
 
+	/** The platform would describe each difference in the words of a merge, as in "incoming deletion". */
+	@Override
+	public void setStatusMessage(String message) {
+		super.setStatusMessage(null);
+	}
+
 	@Override
 	public Control createContents(Composite parent) {
 		Composite area = new Composite(parent, SWT.NONE);
@@ -108,6 +114,7 @@ public final class VersionsInput extends CompareEditorInput {
 		choice.setData("org.clusterwright.id", "history.version");
 		choice.setItems(versions.stream().map(Baseline::name).toArray(String[]::new));
 		choice.select(0);
+		GridDataFactory.fillDefaults().grab(true, false).hint(1, SWT.DEFAULT).applyTo(choice);
 		Button restore = new Button(area, SWT.PUSH);
 		restore.setData("org.clusterwright.id", "history.restore");
 		restore.setText(HistoryMessages.restore);

@@ -82,6 +82,7 @@ class AtAGlanceTest {
 		Workbench.await(() -> Workbench.look(Combo.class, "history.version").isPresent(), "no comparison");
 		Combo versions = Workbench.find(Combo.class, "history.version");
 		assertEquals(2, versions.getItemCount());
+		assertTrue(versions.getItem(0).endsWith(": added \"// two\""), versions.getItem(0));
 		versions.select(1);
 		versions.notifyListeners(SWT.Selection, new Event());
 		Workbench.await(() -> Workbench.all(StyledText.class, versions.getParent()).stream()
