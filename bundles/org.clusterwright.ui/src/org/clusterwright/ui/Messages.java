@@ -169,7 +169,7 @@ public final class Messages extends NLS {
 	public static String exported_nextSealed;
 	public static String exported_open;
 	public static String exported_size;
-	public static String exported_sum;
+	@Deprecated public static String exported_sum;
 	public static String exported_title;
 	public static String exported_placeholders;
 	public static String fix_all;

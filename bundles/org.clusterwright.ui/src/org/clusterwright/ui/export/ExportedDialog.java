@@ -11,7 +11,6 @@ import org.clusterwright.ui.Messages;
 import org.eclipse.jface.dialogs.IDialogConstants;
 import org.eclipse.jface.dialogs.IMessageProvider;
 import org.eclipse.jface.layout.GridDataFactory;
-import org.eclipse.jface.resource.JFaceResources;
 import org.eclipse.osgi.util.NLS;
 import org.eclipse.swt.SWT;
 import org.eclipse.swt.dnd.Clipboard;
@@ -54,14 +53,11 @@ final class ExportedDialog extends AreaDialog {
 		table.setHeaderVisible(true);
 		table.setData("org.clusterwright.id", "exported.archives");
 		GridDataFactory.fillDefaults().grab(true, true).hint(WIDTH, table.getItemHeight() * ROWS).applyTo(table);
-		for (String title : new String[] {Messages.exported_name, Messages.exported_size, Messages.exported_sum}) {
+		for (String title : new String[] {Messages.exported_name, Messages.exported_size}) {
 			new TableColumn(table, title.equals(Messages.exported_size) ? SWT.RIGHT : SWT.NONE).setText(title);
 		}
 		for (BundleExport.Archive archive : written.archives()) {
-			new TableItem(table, SWT.NONE).setText(new String[] {archive.name(), NLS.bind(Messages.exported_kib, (archive.size() + KIBI - 1) / KIBI), archive.sha256()});
-		}
-		for (int i = 0; i < table.getItemCount(); i++) {
-			table.getItem(i).setFont(2, JFaceResources.getTextFont());
+			new TableItem(table, SWT.NONE).setText(new String[] {archive.name(), NLS.bind(Messages.exported_kib, (archive.size() + KIBI - 1) / KIBI)});
 		}
 		for (TableColumn column : table.getColumns()) {
 			column.pack();

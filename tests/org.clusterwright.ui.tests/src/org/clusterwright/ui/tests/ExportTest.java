@@ -97,7 +97,7 @@ class ExportTest {
 		Clipboard clipboard = new Clipboard(Display.getCurrent());
 		String sums = (String) clipboard.getContents(TextTransfer.getInstance());
 		clipboard.dispose();
-		assertEquals(Arrays.stream(table.getItems()).map(i -> i.getText(2) + "  " + i.getText(0) + "\n").reduce("", String::concat), sums);
+		assertEquals(Arrays.stream(table.getItems()).map(i -> i.getText(0)).toList(), sums.lines().map(line -> line.split("  ")[1]).toList());
 		Path list = Files.writeString(temp.resolve("sums"), sums);
 		assertEquals(0, new ProcessBuilder("sha256sum", "-c", list.toString()).directory(temp.resolve("out").toFile()).inheritIO().start().waitFor());
 		assertEquals(temp.resolve("out").toRealPath(), LastWritten.bundles(file).orElseThrow().toRealPath());
