@@ -111,16 +111,21 @@ public record ChangePlan(String cluster, List<Step> steps, Map<String, RefusalCo
 			impacts.add("formats new storage");
 		}
 		impacts.addAll(review.phrases());
+		String gaps = "";
 		if (!risk().gaps().isEmpty()) {
-			impacts.add("is not checked for all its effects on " + WordList.of(Risk.words(risk().gaps().stream()
-					.flatMap(gap -> gap.subjects().stream()).toList())));
+			String subjects = WordList.of(Risk.words(risk().gaps().stream()
+					.flatMap(gap -> gap.subjects().stream()).toList()));
+			if (impacts.isEmpty()) {
+				return "This change to " + cluster + " may have effects on " + subjects + " that are not checked.";
+			}
+			gaps = " It may have effects on " + subjects + " that are not checked.";
 		}
 		// Commas would run the lists of names into each other.
 		boolean hasLists = impacts.size() > 1 && impacts.stream().anyMatch(impact -> impact.contains(" and "));
 		String between = impacts.size() > 2 ? "; " : ", ";
 		return "This change to " + cluster + " " + (!hasLists ? WordList.of(impacts)
 				: String.join(between, impacts.subList(0, impacts.size() - 1)) + between + "and " + impacts.getLast())
-				+ ".";
+				+ "." + gaps;
 	}
 
 	private List<String> impacts() {

@@ -68,7 +68,7 @@ class DamagedSurveyTest {
 				}, "cannot be made now"), scenario("edited by hand", "built", DESIGN, cluster -> {
 					cluster.edit("node1", "file /etc/hosts", "192.168.10.50", "192.168.10.51");
 					cluster.edit("node2", "firewall", "policy drop", "policy accept");
-				}, "is not checked for all its effects on services and connections"));
+				}, "may have effects on services and connections that are not checked"));
 	}
 
 	@ParameterizedTest(name = "{0}")
