@@ -23,8 +23,8 @@ public final class GuardFilter implements MutationInterceptorFactory, MutationIn
 	private static final Set<String> WORDS = Set.of("about", "aboutReplicas", "advice", "afterTakeover", "causes",
 			"currency", "describe", "endByHand", "estimate", "goesOn", "isSupport", "log", "nameClones",
 			"nameServices", "noticed",
-			"progress", "reboots", "share", "text", "warn", "warnOfData", "warnOfLoss", "StepBuilder.note",
-			"Draft.note");
+			"progress", "reboots", "share", "text", "warn", "warnOfData", "warnOfLoss", "warnOfUnreadFiles",
+			"StepBuilder.note", "Draft.note");
 	/** Likewise those that keep the forecast, write out a CIB, or find out after a push what has not started. */
 	private static final Set<String> BOOKKEEPING = Set.of("Forecast.note", "StartNodes.forecastReturn",
 			"Standby.withoutTransient", "CibPush.file", "CibPush.idle", "CibPush.awaitsPromotion");

@@ -25,6 +25,7 @@ import org.clusterwright.apply.act.ReadyToStart;
 import org.clusterwright.apply.act.Reboot;
 import org.clusterwright.apply.act.ReloadCorosync;
 import org.clusterwright.apply.act.ReloadFirewall;
+import org.clusterwright.apply.act.RenewContainers;
 import org.clusterwright.apply.act.RewriteSbd;
 import org.clusterwright.apply.act.Standby;
 import org.clusterwright.apply.act.StartNodes;
@@ -81,7 +82,8 @@ import org.clusterwright.model.sbd.SbdHeader;
 /** Calls a judge or an act by its word in a case of {@link GuardsTest}. A word is followed by a node and an option. */
 final class GuardCalls {
 	private static final String PREFIX = "^(?:offline |applying |rolling-back |)"
-			+ "(external |tiebreaker |pair |foreign |ping |quorum |no-volume |flush |)";
+			+ "(external |tiebreaker |pair |foreign |ping |quorum |no-volume |flush |"
+			+ "container |fresh-container |disabled-container |)";
 
 	final List<String> answers = new ArrayList<>();
 	private final Draft draft;
@@ -205,6 +207,7 @@ final class GuardCalls {
 		case "copy-back" -> copyFiles().add(step, List.of(), CopyFilesStep.call("back", "/srv/wal"),
 				List.of("true"));
 		case "start-by-hand" -> copyFiles().addStartByHand(step);
+		case "renew" -> renewContainers();
 		case "require" -> step.requires(condition(option));
 		case "check-services" -> step.add(new ServicesRun(forecast, Set.of()));
 		case "stop-node" -> new StopNode(forecast, node, uname).add(step, StopNode.Sequel.valueOf(option));
@@ -250,6 +253,14 @@ final class GuardCalls {
 				.forEach(answers::addAll);
 		default -> edit(word).add(step, "node1", List.of(option));
 		}
+	}
+
+	/** The option edits the cluster's CIB first, since no layout has a container. */
+	private void renewContainers() throws IOException {
+		forecast.note(this::edited);
+		RenewContainers containers = new RenewContainers(forecast, node);
+		containers.add(step);
+		containers.addStartByHand(step);
 	}
 
 	private RewriteSbd sbd() {

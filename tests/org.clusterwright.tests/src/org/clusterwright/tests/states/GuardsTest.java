@@ -162,6 +162,7 @@ public class GuardsTest {
 
 	private static String brief(String command) {
 		return command.replace(CibPush.SETTLE, "settle").replaceFirst("mkdir .*/marks/(\\S+); .*", "mark $1")
+				.replaceFirst("^\\( command -v (\\w+) .* -e (\\S+)\\); do .*", "$1 rename $2")
 				.replaceFirst("^work=.*", "the push")
 				.replaceFirst("(?s).*for address in (\\S*).*\nset -- ([^\n]*).*", "pings $1, would restore $2.")
 				.replaceFirst("(?s).*has undone the change.*", "keeps the change");

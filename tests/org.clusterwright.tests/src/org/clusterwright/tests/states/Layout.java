@@ -84,6 +84,10 @@ enum Layout {
 					.replace("protect yes", "protect yes\ndisk sdd size 1GiB { shared yes }");
 			case "drbd-volume" -> text().replace("start fs wal { id wal  device /dev/drbd1",
 					"start drbd spare  start fs wal { id wal  device /dev/drbd2");
+			case "container" -> withContainer("reuse yes");
+			case "fresh-container" -> withContainer("reuse no");
+			case "disabled-container" -> text().replace("protect yes",
+					"primitive box podman { params image=a reuse=true  meta target-role=Stopped }");
 			case "ping" -> text().replace("protect yes", "protect yes\nprimitive p ocf:pacemaker:ping");
 			default -> throw new IllegalArgumentException(change);
 			});
@@ -98,6 +102,10 @@ enum Layout {
 			return this == SPARE;
 		}
 		return change.contains("volume") ? hasVolumes() : !change.contains("sbd") || this == SBD;
+	}
+
+	private String withContainer(String options) {
+		return text().replaceFirst("start Dummy app \\{.*?}", "start podman app { id app  image a  " + options + " }");
 	}
 
 	private String withLongerWatchdog() {

@@ -161,6 +161,7 @@ final class NodeCommands {
 	}
 
 	private void addReloads() {
+		ignore("[{(] (! )?command -v podman .*");
 		on("nft -f .*", match -> node.hasLoadedFirewall = true);
 		on("corosync-cfgtool -R", match -> cluster.members(node).forEach(member -> {
 			member.loadedCorosyncConf = member.files.get(Machine.COROSYNC_CONF);
