@@ -170,7 +170,7 @@ class FirstSightTest {
 		editor.document().set(text.replace(" mac 00:00:5E:00:53:01", ""));
 		Idle.await();
 		Clicks.select("network.outline", "Nodes", "node1", "eth0");
-		assertTrue(Workbench.look(Text.class, "network.nic-mac").orElseThrow().isVisible());
+		assertTrue(Workbench.look(Text.class, "network.nic-mac-address").orElseThrow().isVisible());
 	}
 
 	@Test
