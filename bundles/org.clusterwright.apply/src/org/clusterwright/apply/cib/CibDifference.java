@@ -17,11 +17,13 @@ import org.clusterwright.model.cib.CibOwnership;
  * @param id     the element's ID, or that of the nearest one around it
  * @param before its start tag; empty if it is new
  * @param after  its start tag; empty if it goes away
+ * @param clause what crmsh writes before it, such as "meta "
  */
-public record CibDifference(String owner, String id, String before, String after) {
+public record CibDifference(String owner, String id, String before, String after, String clause) {
 	/** Stands for a password that gets another value. */
 	public static final String CHANGED = "(changed)";
-	private static final String HEADING = "--- the live CIB\n";
+	static final String MEMBERS = "members: ";
+	static final String HEADING = "--- the live CIB\n";
 	private static final Pattern SET = Pattern
 			.compile("instance_attributes|meta_attributes|utilization|cluster_property_set|operations");
 
@@ -67,7 +69,7 @@ public record CibDifference(String owner, String id, String before, String after
 		while (!named.hasOwnId() && named.parent() != null) {
 			named = named.parent();
 		}
-		return new CibDifference(owner(element), named.id(), before, after);
+		return new CibDifference(owner(element), named.id(), before, after, CrmDifference.clause(element));
 	}
 
 	private static String owner(CibElement element) {
@@ -110,7 +112,7 @@ public record CibDifference(String owner, String id, String before, String after
 					.filter(child -> child.isResource() || child.tag().matches("resource_ref|resource_set"))
 					.map(CibElement::id).toList();
 			if (!members.isEmpty()) {
-				String order = "members: " + String.join(", ", members);
+				String order = MEMBERS + String.join(", ", members);
 				facts.put(key + " members", new Fact(element, order, order));
 			}
 		}

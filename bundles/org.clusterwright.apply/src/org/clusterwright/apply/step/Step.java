@@ -19,6 +19,7 @@ import org.clusterwright.apply.cib.ResourceChange;
  * @param isUnpredicted whether it may interrupt services that could not be named
  * @param diff         in the form of a unified diff, without line numbers
  * @param shortDiff    the same, with one line for what is new as a whole
+ * @param crmDiff      the whole diff, with the CIB in crmsh's words
  * @param edits        a checksum for each thing that it changes, made of what is shown of it, with its name
  * @param lines        the lines of the design behind it
  * @param notes        sentences on what else to know
@@ -27,7 +28,7 @@ import org.clusterwright.apply.cib.ResourceChange;
 public record Step(StepKind kind, String title, List<String> nodes, List<String> replicas, Effect effect,
 		List<String> services, List<ResourceChange> changes, boolean isOutage, boolean isUnpredicted, String diff,
 		Map<String, String> edits, List<DesignLine> lines, List<String> notes, List<String> irreversible,
-		List<Action> actions, Consequences consequences, String shortDiff, Risk risk) {
+		List<Action> actions, Consequences consequences, String shortDiff, String crmDiff, Risk risk) {
 
 	/** @param number counts from 1 */
 	public record DesignLine(int number, String text) {

@@ -16,6 +16,7 @@ import java.util.function.Function;
 
 import org.clusterwright.apply.cib.CibDifference;
 import org.clusterwright.apply.cib.CibEdits;
+import org.clusterwright.apply.cib.CrmDifference;
 import org.clusterwright.apply.cib.ResourceChange;
 import org.clusterwright.core.files.Sha256;
 import org.clusterwright.model.text.WordList;
@@ -40,6 +41,7 @@ public final class StepBuilder {
 	private final List<ResourceChange> changes = new ArrayList<>();
 	private final StringBuilder diff = new StringBuilder();
 	private final StringBuilder shortDiff = new StringBuilder();
+	private final StringBuilder crmDiff = new StringBuilder();
 	private final Set<String> deletedServices = new LinkedHashSet<>();
 	private final Set<String> deletedParts = new LinkedHashSet<>();
 	private final Set<String> started = new LinkedHashSet<>();
@@ -152,7 +154,9 @@ public final class StepBuilder {
 
 	/** Adds the diffs of files, and the design's lines behind them. */
 	public StepBuilder show(List<FileChange> files) {
-		diff.append(text(files, file -> "\n" + file.diff()));
+		String text = text(files, file -> "\n" + file.diff());
+		diff.append(text);
+		crmDiff.append(text);
 		shortDiff.append(text(files, this::shortForm));
 		files.forEach(file -> lines.addAll(draft.trace().of(file)));
 		// A new node gets all of its files, whatever its packages have put there meanwhile.
@@ -183,6 +187,7 @@ public final class StepBuilder {
 
 	public StepBuilder show(List<CibDifference> differences, String path) {
 		diff.append(CibDifference.text(differences));
+		crmDiff.append(CrmDifference.text(differences));
 		shortDiff.append(CibDifference.shortText(differences, draft.isBuild()));
 		differences.stream().filter(difference -> !CibEdits.isTemporary(difference.id())).forEach(
 				difference -> edit(difference.owner() + " in the CIB",
@@ -199,6 +204,7 @@ public final class StepBuilder {
 		String text = "--- " + what + "\n" + (before.isEmpty() ? "" : "-" + before + "\n")
 				+ (after.isEmpty() ? "" : "+" + after + "\n");
 		diff.append(text);
+		crmDiff.append(text);
 		shortDiff.append(text);
 		return this;
 	}
@@ -313,6 +319,6 @@ public final class StepBuilder {
 				new Consequences(List.copyOf(deletedServices), List.copyOf(deletedParts), List.copyOf(started),
 						List.copyOf(promoted), List.copyOf(rebooted), List.copyOf(lasting), List.copyOf(redefined),
 						formatsBlankSpace),
-				shortDiff.toString(), total);
+				shortDiff.toString(), crmDiff.toString(), total);
 	}
 }

@@ -181,6 +181,24 @@ class ChangesViewTest {
 	}
 
 	@Test
+	void theCibsDifferenceIsCrmTextUnlessXmlIsAskedFor() throws Exception {
+		String text = Files.readString(Path.of(Workbench.ROOT, "examples/apache.cluster"))
+				.replace("stable-name data  ", "");
+		nodes.beBlank(text);
+		plan("changes-crm", text);
+		Table steps = Workbench.find(Table.class, "changes.steps");
+		for (int i = 0; i < steps.getItemCount() && !text("changes.diff").contains("IPaddr2"); i++) {
+			steps.setSelection(i);
+			steps.notifyListeners(SWT.Selection, new Event());
+		}
+		assertTrue(text("changes.diff").contains("\n+    params ip=192.168.10.50\n"), text("changes.diff"));
+		Workbench.picture("changes-crm");
+		button("changes.xml").setSelection(true);
+		press("changes.xml");
+		assertTrue(text("changes.diff").contains("\n+<primitive "), text("changes.diff"));
+	}
+
+	@Test
 	void theConfirmationListsEveryChange() throws Exception {
 		String before = Workbench.tutorialText();
 		nodes.have(before);

@@ -139,6 +139,8 @@ public final class Messages extends NLS {
 	public static String stepEffect;
 	public static String stepIrreversible;
 	public static String stepLine;
+	public static String stepXml;
+	public static String stepXmlTip;
 	public static String stepOutage;
 	public static String sudoPrompt;
 	public static String tabDrift;

@@ -5,11 +5,14 @@ import java.util.function.IntConsumer;
 import org.clusterwright.apply.step.Effect;
 import org.clusterwright.apply.step.Step;
 import org.clusterwright.ui.WrappedCells;
+import org.eclipse.jface.layout.GridDataFactory;
+import org.eclipse.jface.layout.GridLayoutFactory;
 import org.eclipse.jface.layout.PixelConverter;
 import org.eclipse.osgi.util.NLS;
 import org.eclipse.swt.SWT;
 import org.eclipse.swt.custom.SashForm;
 import org.eclipse.swt.custom.StyledText;
+import org.eclipse.swt.widgets.Button;
 import org.eclipse.swt.widgets.Composite;
 import org.eclipse.swt.widgets.Table;
 import org.eclipse.swt.widgets.TableItem;
@@ -22,12 +25,24 @@ final class StepDetail {
 	private final StyledText diff;
 	private final Table lines;
 	private final IntConsumer openLine;
+	private final Button asXml;
+	private Step shown;
 
 	/** @param openLine takes the number of a line of the design */
 	StepDetail(Composite parent, IntConsumer openLine) {
 		this.openLine = openLine;
 		parts = new SashForm(parent, SWT.HORIZONTAL);
-		diff = StyledLines.createText(parts, "changes.diff", Messages.nameDiff);
+		Composite area = new Composite(parts, SWT.NONE);
+		GridLayoutFactory.fillDefaults().numColumns(2).spacing(0, 0).applyTo(area);
+		diff = StyledLines.createText(area, "changes.diff", Messages.nameDiff);
+		GridDataFactory.fillDefaults().grab(true, true).hint(0, 0).applyTo(diff);
+		asXml = new Button(area, SWT.CHECK);
+		asXml.setText(Messages.stepXml);
+		asXml.setToolTipText(Messages.stepXmlTip);
+		Widgets.identify(asXml, "changes.xml", Messages.stepXmlTip);
+		GridDataFactory.swtDefaults().align(SWT.END, SWT.BEGINNING).applyTo(asXml);
+		asXml.addListener(SWT.Selection, e -> show(shown));
+		Widgets.setShown(asXml, false);
 		lines = Widgets.table(parts, SWT.SINGLE, new Widgets.Column(Messages.columnDesign, 10, 1));
 		lines.setHeaderVisible(false);
 		Widgets.identify(lines, "changes.lines", Messages.columnDesign);
@@ -52,6 +67,8 @@ final class StepDetail {
 	}
 
 	void show(Step step) {
+		shown = step;
+		Widgets.setShown(asXml, !step.crmDiff().equals(step.diff()));
 		StyledLines text = new StyledLines();
 		// The table may have cut the title off, but a diff needs the first lines more.
 		if (step.diff().isEmpty()) {
@@ -60,7 +77,7 @@ final class StepDetail {
 		step.irreversible().forEach(what -> text.warning(NLS.bind(Messages.stepIrreversible, what)));
 		step.notes().forEach(text::plain);
 		if (!step.diff().isEmpty()) {
-			text.diff(step.diff()).heading(step.title());
+			text.diff(asXml.getSelection() ? step.diff() : step.crmDiff()).heading(step.title());
 		}
 		text.plain(NLS.bind(Messages.stepEffect, effect(step)));
 		step.changes().forEach(change -> text.plain(NLS.bind(Messages.stepChange, change.text())));
@@ -71,7 +88,7 @@ final class StepDetail {
 			Widgets.row(lines, NLS.bind(Messages.stepLine, line.number(), line.text())).setData(line);
 		}
 		arrange();
-		parts.setMaximizedControl(step.lines().isEmpty() ? diff : null);
+		parts.setMaximizedControl(step.lines().isEmpty() ? diff.getParent() : null);
 	}
 
 	/** The first line, if none is selected. */
