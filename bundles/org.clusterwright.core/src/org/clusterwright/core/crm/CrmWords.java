@@ -44,7 +44,9 @@ final class CrmWords {
 		};
 		return isComplete && element.attributes().stream()
 				.allMatch(one -> known.contains(one.name()) && !UNQUOTABLE.matcher(one.value()).find())
-				&& element.elements().stream().allMatch(child -> known.contains(child.name()) && canSay(child));
+				&& element.elements().stream().allMatch(child -> known.contains(child.name())
+						// A member has a statement of its own, which may be XML.
+						&& (child.name().equals("primitive") || canSay(child)));
 	}
 
 	/** crmsh numbers the levels of each node from 1. */

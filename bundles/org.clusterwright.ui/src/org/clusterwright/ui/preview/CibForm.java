@@ -43,7 +43,7 @@ final class CibForm extends Action {
 	NativeFile shown(NativeFile file, Optional<NativeDrafts.Draft> draft) {
 		boolean isListed = file != null && CrmListing.canShow(file.path()) && draft
 				.map(begun -> CrmListing.isListing(file.path(), begun.base()))
-				.orElse(preferences.getBoolean(PREFERENCE, false));
+				.orElse(preferences.getBoolean(PREFERENCE, true));
 		listing = !isListed ? null : file == xml && listing != null ? listing : new CrmListing(file);
 		xml = file;
 		setChecked(isListed);

@@ -6,6 +6,7 @@ import java.util.stream.Stream;
 import org.clusterwright.core.plan.ManagedFiles;
 import org.clusterwright.core.trace.GeneratedLines;
 import org.clusterwright.formats.NativeFile;
+import org.clusterwright.formats.NativeSyntax;
 import org.clusterwright.model.catalog.ManagedPart;
 import org.clusterwright.model.design.Network;
 import org.eclipse.swt.SWT;
@@ -16,6 +17,9 @@ import org.eclipse.swt.widgets.Listener;
 
 /** Chooses the file that shows what is selected in the design, unless the user has chosen one since working there. */
 final class FileFollower {
+	/** About what the pane shows at once. */
+	private static final int MOST_SCRIPT_LINES = 40;
+
 	private boolean isFollowing;
 	/** Whether the user has picked the shown file, or worked in it. */
 	private boolean isChosen;
@@ -46,6 +50,7 @@ final class FileFollower {
 		GeneratedTree files = tree.contents();
 		tree.selected().filter(shown -> isFollowing && !made.isEmpty() && (!isChosen || files.made(shown) == 0))
 				.flatMap(shown -> tree.listed().stream().filter(file -> files.made(file) > 0)
+						.filter(file -> !isLongScript(files.file(file).orElseThrow()))
 						.max(Comparator.comparing((GeneratedEntry.File file) -> file.node().equals(shown.node()))
 								.thenComparing(file -> made.lines(files.file(file).orElseThrow()).stream()
 										.anyMatch(GeneratedLines.Line::direct))
@@ -57,6 +62,12 @@ final class FileFollower {
 					isChosen = false;
 					tree.select(best);
 				});
+	}
+
+	/** The few lines that come from the design would be lost in it. */
+	private static boolean isLongScript(NativeFile file) {
+		return file.syntax() == NativeSyntax.SHELL
+				&& file.content().text().lines().skip(MOST_SCRIPT_LINES).findAny().isPresent();
 	}
 
 	/** A network's addresses can fill more of the files that use it, such as DRBD's, than of its own. */

@@ -115,6 +115,17 @@ class CrmTextTest {
 	}
 
 	@Test
+	void aMemberWithoutWordsDoesNotTurnItsGroupIntoXml() {
+		EditableDesign design = new EditableDesign(Designs.LANGUAGE, Designs.read("examples/mariadb.cluster")
+				.replace("    silence {", "group g { primitive odd ocf:pacemaker:Dummy { op monitor interval=9s "
+						+ "record-pending=true } primitive plain ocf:pacemaker:Dummy } silence {"));
+		String text = listing(design);
+		assertTrue(text.contains("\nxml <primitive id=\"odd\"") && text.contains("\ngroup g odd plain"), text);
+		assertEquals(meaning(cib(design).content().text()), meaning(
+				new CibText(List.of(new FoundFile("a", "/a", Optional.empty(), text, true)), List.of()).xml()));
+	}
+
+	@Test
 	void aValueLeadsToTheSameStatementAsInTheXml() {
 		NativeFile xml = cib(design("postgresql"));
 		TracedText text = new CrmListing(xml).file().content();

@@ -103,6 +103,9 @@ class AtAGlanceTest {
 		pane.select(new FileRef("an-node01", "/etc/pacemaker/cib.xml"));
 		StyledText file = pane.viewer().getTextWidget();
 		Clicks.run("org.clusterwright.ui.crmSyntax");
+		String xml = file.getText();
+		toggleForm();
+		assertTrue(xml.startsWith("<cib"), xml);
 		try {
 			int at = file.getText().indexOf("username=apc");
 			assertTrue(at > 0, file.getText());
@@ -115,9 +118,7 @@ class AtAGlanceTest {
 			Workbench.await(() -> editor.document().get().contains("login power"), "the design has not changed");
 		} finally {
 			editor.drafts().discardAll();
-			toggleForm();
 		}
-		assertTrue(file.getText().startsWith("<cib"));
 	}
 
 	@Test

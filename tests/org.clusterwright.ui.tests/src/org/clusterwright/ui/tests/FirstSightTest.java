@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 import org.clusterwright.core.diagram.Scene;
@@ -106,6 +107,17 @@ class FirstSightTest {
 			Workbench.await(() -> pane.chosen().orElseThrow().path().contains(pair.getLast()),
 					() -> pair + " shows " + pane.chosen());
 		}
+	}
+
+	@Test
+	void thePaneDoesNotJumpIntoALongScript() throws Exception {
+		String text = Workbench.tutorialText();
+		DesignEditor editor = FormWalk.open(text);
+		GeneratedPane pane = Workbench.shownBeside(editor);
+		editor.source().viewer().getTextWidget().notifyListeners(SWT.KeyDown, new Event());
+		editor.selectedRegion().orElseThrow().set(new Region(text.indexOf("partition 5"), 0));
+		Idle.await();
+		assertEquals(Optional.empty(), pane.chosen().filter(file -> file.path().endsWith(".sh")));
 	}
 
 	@Test
