@@ -17,6 +17,7 @@ import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.Origin;
 import org.clusterwright.model.effective.WholeTexts;
+import org.clusterwright.model.lines.LineAnchor;
 
 /**
  * The design's {@code raw} texts for files of the network: those of the cluster and its networks are for every node, those of a node and its NICs for
@@ -87,7 +88,8 @@ public final class RawFragments {
 
 	private static void gather(Block block, Map<String, List<Raw>> found) {
 		for (Statement statement : block.getStatements()) {
-			if (statement instanceof Raw raw && raw.getPath() != null && raw.getText() != null && !raw.getText().isEmpty() && !WholeTexts.ANCHOR.equals(raw.getAnchor())) {
+			if (statement instanceof Raw raw && raw.getPath() != null && raw.getText() != null && !raw.getText().isEmpty() && !WholeTexts.ANCHOR.equals(raw.getAnchor())
+					&& !LineAnchor.isOn(raw)) {
 				found.computeIfAbsent(raw.getPath(), k -> new ArrayList<>()).add(raw);
 			} else if (statement instanceof Network || statement instanceof Nic || statement instanceof Section && block instanceof Network) {
 				gather((Block) statement, found);

@@ -6,6 +6,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.clusterwright.core.compare.RenumberingWatch;
 import org.clusterwright.core.compare.WrittenPlace;
+import org.clusterwright.core.plan.PlacedLineChecks;
 import org.clusterwright.core.plan.Planner;
 import org.clusterwright.core.session.ClusterSession;
 import org.clusterwright.dsl.ide.ClusterLanguage;
@@ -32,7 +33,7 @@ public final class DesignServices {
 		// Guice would spin a class for each constructor, which takes longer than calling them once each by reflection.
 		System.getProperties().putIfAbsent("guice_bytecode_gen_option", "DISABLED");
 		LanguageLog.to((message, thrown) -> ILog.of(DesignServices.class).error(message, thrown));
-		return new ClusterLanguage();
+		return new ClusterLanguage(PlacedLineChecks::in);
 	}
 
 	public static ClusterLanguage language() {

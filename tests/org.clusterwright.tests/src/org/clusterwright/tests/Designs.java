@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
+import org.clusterwright.core.plan.PlacedLineChecks;
 import org.clusterwright.dsl.ide.ClusterLanguage;
 import org.clusterwright.dsl.ide.ParsedDesign;
 import org.clusterwright.formats.NativeFormat;
@@ -18,7 +19,7 @@ import org.clusterwright.model.stack.Stacks;
 
 /** Designs for tests, and the repository's own files. One language for all tests. */
 public final class Designs {
-	public static final ClusterLanguage LANGUAGE = new ClusterLanguage();
+	public static final ClusterLanguage LANGUAGE = new ClusterLanguage(PlacedLineChecks::in);
 
 	/** The formats and steps of the tutorial's stack. */
 	public static final List<NativeFormat> FORMATS = NativeFormats.of(Stacks.named(StackName.RHCS3));

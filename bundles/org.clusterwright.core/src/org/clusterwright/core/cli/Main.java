@@ -13,6 +13,7 @@ import java.util.function.Supplier;
 
 import org.clusterwright.core.files.IoMessages;
 import org.clusterwright.core.files.Sha256;
+import org.clusterwright.core.plan.PlacedLineChecks;
 import org.clusterwright.dsl.ide.ClusterLanguage;
 import org.clusterwright.model.catalog.StackName;
 import org.clusterwright.remote.local.LocalConsole;
@@ -168,7 +169,7 @@ public final class Main {
 		/** Reads each design for the stack that it names. */
 		ClusterLanguage asWritten() {
 			if (language == null) {
-				language = new ClusterLanguage();
+				language = new ClusterLanguage(PlacedLineChecks::in);
 				Thread.ofPlatform().daemon().name("rules").start(language::prepareRules);
 			}
 			return language;

@@ -15,6 +15,7 @@ import org.clusterwright.formats.WholeFiles;
 import org.clusterwright.formats.imports.DesignDraft;
 import org.clusterwright.formats.imports.ImportableFormat;
 import org.clusterwright.formats.imports.NativeFact;
+import org.clusterwright.formats.lines.PlacedLines;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.Origin;
@@ -59,7 +60,7 @@ public final class GeneratedFacts {
 		this.format = format;
 		this.cluster = cluster;
 		this.secrets = secrets;
-		this.files = format.compared(cluster);
+		this.files = PlacedLines.into(format.compared(cluster), cluster);
 	}
 
 	/** What a node's files say under a key; what any node's files say if the node is not known. */

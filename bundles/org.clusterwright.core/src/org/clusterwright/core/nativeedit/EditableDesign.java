@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -30,8 +31,10 @@ import org.clusterwright.formats.NativeChange.Reach;
 import org.clusterwright.formats.NativeFile;
 import org.clusterwright.formats.NativePath;
 import org.clusterwright.formats.edits.FileEditors;
+import org.clusterwright.formats.lines.PlacedLines;
 import org.clusterwright.formats.stacks.NativeFormats;
 import org.clusterwright.model.effective.EffectiveCluster;
+import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.findings.Finding;
 import org.clusterwright.model.findings.Place;
 import org.clusterwright.model.stack.Stacks;
@@ -55,6 +58,9 @@ public final class EditableDesign {
 	private final Predicate<Finding> isObstacle;
 	private BooleanSupplier isCanceled = () -> false;
 	private boolean isExact;
+	private boolean keepsLines;
+	/** Whether the files are as their formats write them, without anchored raw text. */
+	private final boolean isUnplaced;
 
 	public EditableDesign(ClusterLanguage language, String text) {
 		this(language, text, Finding::isError);
@@ -66,10 +72,16 @@ public final class EditableDesign {
 	}
 
 	private EditableDesign(ClusterLanguage language, String text, Predicate<Finding> isObstacle) {
+		this(language, text, language.validate(text), isObstacle, false);
+	}
+
+	private EditableDesign(ClusterLanguage language, String text, ParsedDesign parsed, Predicate<Finding> isObstacle,
+			boolean isUnplaced) {
+		this.isUnplaced = isUnplaced;
 		this.isObstacle = isObstacle;
 		this.language = Objects.requireNonNull(language);
 		this.text = Objects.requireNonNull(text);
-		this.parsed = language.validate(text);
+		this.parsed = parsed;
 		this.effective = parsed.root().map(Stacks::effective);
 		this.plan = effective.flatMap(e -> plan(e, parsed));
 	}
@@ -109,6 +121,9 @@ public final class EditableDesign {
 		if (edited.length() > file.get().content().text().length() + LONGEST || edited.lines().count() > file.get().content().text().lines().count() + MOST_ADDED_LINES) {
 			return refused(Place.START, "The text is too long for this file.");
 		}
+		if (keepsLines && PlacedLines.fitInto(file.get()) || PlacedLines.without(file.get()) != file.get()) {
+			return new LineEdit(language, this, node, file.get(), edited).answer();
+		}
 		return isExact ? search(node, file.get(), edited, generated -> false) : new MeantEdit(language, this, node, file.get(), edited).answer();
 	}
 
@@ -116,6 +131,25 @@ public final class EditableDesign {
 	public EditableDesign exactly() {
 		isExact = true;
 		return this;
+	}
+
+	/** For what a person types: a line that no statement says stays where it is, on all nodes unless it is about one. */
+	public EditableDesign keepingLines() {
+		keepsLines = true;
+		return this;
+	}
+
+	/** The caller anchors the raw text anew, so a lost anchor is no obstacle. It is told of all others. */
+	EditableDesign withoutPlacedLines(Consumer<Finding> obstacles) {
+		EditableDesign unplaced = new EditableDesign(language, text, parsed, finding -> {
+			boolean counts = finding.code() != Code.RAW_ANCHOR && isObstacle.test(finding);
+			if (counts) {
+				obstacles.accept(finding);
+			}
+			return counts;
+		}, true);
+		unplaced.isExact = isExact;
+		return unplaced.canceledBy(isCanceled);
 	}
 
 	/** Once this is true, proposing ends with a {@link CancellationException}. */
@@ -131,7 +165,7 @@ public final class EditableDesign {
 	}
 
 	EditableDesign with(String other) {
-		return new EditableDesign(language, other, isObstacle).canceledBy(isCanceled);
+		return new EditableDesign(language, other, language.validate(other), isObstacle, isUnplaced).canceledBy(isCanceled);
 	}
 
 	List<NodeTree> trees() {
@@ -217,7 +251,13 @@ public final class EditableDesign {
 	}
 
 	private Optional<Plan> plan(EffectiveCluster cluster, ParsedDesign design) {
-		return new Planner().plan(cluster, design.findings().stream().filter(isObstacle).toList()) instanceof Plan p ? Optional.of(p) : Optional.empty();
+		return new Planner().plan(cluster, design.findings().stream().filter(isObstacle).toList()) instanceof Plan p
+				? Optional.of(isUnplaced ? unplaced(p) : p) : Optional.empty();
+	}
+
+	private static Plan unplaced(Plan plan) {
+		return new Plan(plan.cluster(), plan.trees().stream()
+				.map(tree -> new NodeTree(tree.node(), tree.files().stream().map(PlacedLines::without).toList())).toList());
 	}
 
 	/** The search for an edit that holds the law: the best ways first, then others, then those that are only offered. */

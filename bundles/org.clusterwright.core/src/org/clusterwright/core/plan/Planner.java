@@ -13,6 +13,7 @@ import java.util.function.Predicate;
 import org.clusterwright.formats.NativeFile;
 import org.clusterwright.formats.NativeFormat;
 import org.clusterwright.formats.WholeFiles;
+import org.clusterwright.formats.lines.PlacedLines;
 import org.clusterwright.formats.stacks.NativeFormats;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNode;
@@ -50,7 +51,7 @@ public final class Planner {
 			if (cancelled.getAsBoolean()) {
 				return new Planning.Refused(findings);
 			}
-			for (NativeFile file : format.generate(cluster)) {
+			for (NativeFile file : PlacedLines.into(format.generate(cluster), cluster)) {
 				file.node().map(n -> own.computeIfAbsent(n, k -> new ArrayList<>())).orElse(everywhere).add(file);
 			}
 		}

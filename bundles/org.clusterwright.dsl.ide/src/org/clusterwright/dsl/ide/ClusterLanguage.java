@@ -43,6 +43,7 @@ import org.eclipse.xtext.validation.IResourceValidator;
 import org.eclipse.xtext.validation.Issue;
 
 import com.google.inject.Injector;
+import java.util.function.Function;
 
 /** The language of .cluster files for one process: text to model and findings. Make one and share it; it is safe for several threads. */
 public final class ClusterLanguage {
@@ -51,19 +52,27 @@ public final class ClusterLanguage {
 
 	private final Injector injector;
 	private final Optional<StackName> stack;
+	private final Function<ParsedDesign, List<Finding>> lastCheck;
 
 	public ClusterLanguage() {
-		this(new ClusterDslIdeSetup().createInjectorAndDoEMFRegistration(), Optional.empty());
+		this(design -> List.of());
 	}
 
-	private ClusterLanguage(Injector injector, Optional<StackName> stack) {
+	/** @param lastCheck for what only the generated files can tell; it gets the designs that have no other error */
+	public ClusterLanguage(Function<ParsedDesign, List<Finding>> lastCheck) {
+		this(new ClusterDslIdeSetup().createInjectorAndDoEMFRegistration(), Optional.empty(), lastCheck);
+	}
+
+	private ClusterLanguage(Injector injector, Optional<StackName> stack,
+			Function<ParsedDesign, List<Finding>> lastCheck) {
+		this.lastCheck = lastCheck;
 		this.injector = injector;
 		this.stack = stack;
 	}
 
 	/** This language for reading designs as if each said {@code stack NAME}, whatever it says. */
 	public ClusterLanguage on(StackName name) {
-		return new ClusterLanguage(injector, Optional.of(name));
+		return new ClusterLanguage(injector, Optional.of(name), lastCheck);
 	}
 
 	/**
@@ -92,7 +101,7 @@ public final class ClusterLanguage {
 
 	/** This language without the choice of {@link #on}: each element of its models has its text. */
 	ClusterLanguage asWritten() {
-		return new ClusterLanguage(injector, Optional.empty());
+		return new ClusterLanguage(injector, Optional.empty(), lastCheck);
 	}
 
 	Injector injector() {
@@ -129,6 +138,9 @@ public final class ClusterLanguage {
 	/** Runs every rule on what {@link #parse} made. */
 	public ParsedDesign check(ParsedDesign parsed, BooleanSupplier cancelled) {
 		ParsedDesign checked = runRules(parsed, cancelled);
+		if (!checked.hasErrors() && checked.isWhole() && !cancelled.getAsBoolean()) {
+			return checked.with(lastCheck.apply(checked));
+		}
 		if (!checked.hasErrors() || checked.resource().isEmpty() || cancelled.getAsBoolean()) {
 			return checked;
 		}

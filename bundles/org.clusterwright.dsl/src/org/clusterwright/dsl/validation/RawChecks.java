@@ -27,6 +27,7 @@ import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.effective.WholeTexts;
 import org.clusterwright.model.findings.Arg;
 import org.clusterwright.model.findings.Code;
+import org.clusterwright.model.lines.LineAnchor;
 import org.clusterwright.model.stack.linux.OwnFiles;
 import org.clusterwright.model.values.Spelling;
 import org.eclipse.emf.ecore.EObject;
@@ -42,7 +43,7 @@ public class RawChecks extends DslChecks {
 
 	@Check
 	public void textGoesIntoAFile(Raw raw) {
-		if (raw.getPath() == null || raw.getPath().length() > 200 || WholeTexts.isWhole(effective(raw).files(), raw)) {
+		if (raw.getPath() == null || raw.getPath().length() > 200 || LineAnchor.isOn(raw) || WholeTexts.isWhole(effective(raw).files(), raw)) {
 			return;
 		}
 		Set<String> paths = effective(raw).files().rawPaths(raw.eContainer());

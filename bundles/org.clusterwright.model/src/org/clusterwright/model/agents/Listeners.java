@@ -22,8 +22,10 @@ import org.clusterwright.model.effective.Firewall.Protocol;
 import org.clusterwright.model.effective.ServerFiles;
 import org.clusterwright.model.effective.ServiceAddresses;
 import org.clusterwright.model.effective.WholeTexts;
+import org.clusterwright.model.lines.LineAnchor;
 import org.clusterwright.model.values.Address;
 import org.clusterwright.model.values.PortRange;
+import org.eclipse.emf.ecore.util.EcoreUtil;
 
 /** Finds where a resource listens: by its parameters, else by the design's files, else as it is packaged. */
 public final class Listeners {
@@ -135,7 +137,8 @@ public final class Listeners {
 	private List<Effective<String>> on(EffectiveNode node, List<Effective<String>> lines) {
 		Map<String, Raw> own = lines.isEmpty() ? Map.of() : WholeTexts.of(cluster, Optional.of(node.design()));
 		return lines.stream().filter(line -> !(line.origin().element() instanceof Raw raw)
-				|| own.get(raw.getPath()) == raw).toList();
+				|| own.get(raw.getPath()) == raw
+				|| LineAnchor.isOn(raw) && EcoreUtil.isAncestor(raw.eContainer(), node.design())).toList();
 	}
 
 	private List<Listener> ofEndpoints(Effective<String> line) {

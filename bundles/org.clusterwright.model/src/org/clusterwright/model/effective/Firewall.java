@@ -24,6 +24,7 @@ import org.clusterwright.model.design.Node;
 import org.clusterwright.model.design.Option;
 import org.clusterwright.model.design.Raw;
 import org.clusterwright.model.design.Section;
+import org.clusterwright.model.lines.LineAnchor;
 import org.clusterwright.model.values.Address;
 import org.clusterwright.model.values.Cidr;
 import org.clusterwright.model.values.IpVersion;
@@ -298,7 +299,8 @@ public final class Firewall {
 				.filter(n -> Stream.concat(Stream.of(n.design()), Statements.section(n.design(), "bridge").stream()).flatMap(b -> b.getStatements().stream())
 						.noneMatch(s -> s instanceof Option || s instanceof Raw))
 				.filter(n -> Stream.concat(Stream.of(cluster.design()), cluster.nodes().stream().map(EffectiveNode::design)).flatMap(b -> Statements.all(b, Raw.class).stream())
-						.noneMatch(r -> String.valueOf(r.getPath()).startsWith("/etc/network/")))
+						.noneMatch(r -> String.valueOf(r.getPath()).startsWith("/etc/network/")
+								&& (!LineAnchor.isOn(r) || (r.getAnchor() + r.getText()).contains(n.device().value()))))
 				.map(EffectiveNetwork::device).toList();
 	}
 

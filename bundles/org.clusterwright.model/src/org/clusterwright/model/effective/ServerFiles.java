@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import org.clusterwright.model.catalog.ValueType;
 import org.clusterwright.model.design.DesignPackage.Literals;
 import org.clusterwright.model.design.Raw;
+import org.clusterwright.model.lines.LineAnchor;
 
 /** The design's own files that configure a server, and the paths and ports that they name. */
 public final class ServerFiles {
@@ -24,7 +25,8 @@ public final class ServerFiles {
 	public ServerFiles(EffectiveCluster cluster, AgentNeeds server) {
 		this.server = server;
 		lines = cluster.theme(All.class, () -> new All(Contents.all(cluster, Raw.class).stream()
-				.filter(raw -> WholeTexts.ANCHOR.equals(raw.getAnchor()) && raw.getText() != null).toList())).files
+				.filter(raw -> WholeTexts.ANCHOR.equals(raw.getAnchor()) && raw.getText() != null
+						|| LineAnchor.isOn(raw)).toList())).files
 				.stream().filter(raw -> isItsFile(String.valueOf(raw.getPath())))
 				.flatMap(raw -> raw.getText().lines().map(String::strip)
 						.filter(line -> !line.startsWith("#") && !line.startsWith(";"))

@@ -50,15 +50,15 @@ record DraftAnswer(FileRef file, String design, String typed, NativeEdit edit) {
 	/** Works it out; that takes a while. */
 	static DraftAnswer of(String design, FileRef file, NativeDrafts.Draft draft, BooleanSupplier canceled) {
 		return new DraftAnswer(file, design, draft.text(),
-				CrmEdit.propose(new EditableDesign(DesignServices.language(), design).canceledBy(canceled), file.node(), new NativePath(file.path()), draft.base(), draft.text()));
+				CrmEdit.propose(new EditableDesign(DesignServices.language(), design).keepingLines().canceledBy(canceled), file.node(), new NativePath(file.path()), draft.base(), draft.text()));
 	}
 
 	/** Shows the design edit, or why there is none. */
 	Next ask(Shell shell) {
 		return switch (edit) {
 			case NativeEdit.Unchanged unchanged -> new Next.Nothing();
-			case NativeEdit.Proposal proposal -> preview(shell, proposal, typed);
-			case NativeEdit.Refused refused when onlyNeedsAdjusting(refused) -> preview(shell, refused.offers().getFirst());
+			case NativeEdit.Proposal proposal -> preview(shell, List.of(new NativeEdit.Offer(NativeEdit.OfferKind.RESPELLED, proposal, typed)));
+			case NativeEdit.Refused refused when !refused.offers().isEmpty() -> preview(shell, refused.offers());
 			case NativeEdit.Refused refused -> {
 				RefusalDialog dialog = new RefusalDialog(shell, file, refused);
 				dialog.open();
@@ -66,23 +66,14 @@ record DraftAnswer(FileRef file, String design, String typed, NativeEdit edit) {
 					case RefusalDialog.Next.Stay stay -> new Next.Stay();
 					case RefusalDialog.Next.InFile inFile -> new Next.InFile(refused.place());
 					case RefusalDialog.Next.InDesign inDesign -> new Next.InDesign(inDesign.place());
-					case RefusalDialog.Next.Take take -> preview(shell, take.offer());
 				};
 			}
 		};
 	}
 
-	/** There is nothing to choose from, and the preview shows the adjustments. */
-	private static boolean onlyNeedsAdjusting(NativeEdit.Refused refused) {
-		return refused.offers().size() == 1 && refused.offers().getFirst().kind() == NativeEdit.OfferKind.RESPELLED;
-	}
-
-	private Next preview(Shell shell, NativeEdit.Offer offer) {
-		return preview(shell, offer.proposal(), offer.text());
-	}
-
-	private Next preview(Shell shell, NativeEdit.Proposal proposal, String generated) {
-		return new ProposalDialog(shell, this, proposal, generated).open() == Window.OK ? new Next.Edit(proposal) : new Next.Stay();
+	private Next preview(Shell shell, List<NativeEdit.Offer> offers) {
+		ProposalDialog dialog = new ProposalDialog(shell, this, offers);
+		return dialog.open() == Window.OK ? new Next.Edit(dialog.proposal()) : new Next.Stay();
 	}
 
 	/** The edit as the session makes it: only on the text that it was worked out for. */

@@ -5,6 +5,8 @@ import java.util.concurrent.CancellationException;
 import org.clusterwright.core.plan.FileRef;
 import org.clusterwright.core.session.ClusterSession;
 import org.clusterwright.dsl.ide.EditResult;
+import org.clusterwright.formats.NativeFile;
+import org.clusterwright.formats.lines.Editability;
 import org.clusterwright.model.findings.Place;
 import org.clusterwright.ui.Messages;
 import org.clusterwright.ui.design.DesignHistory;
@@ -70,8 +72,16 @@ final class NativeEditing {
 		}
 		Optional<NativeDrafts.Draft> draft = current();
 		String generated = form.file().content().text();
-		String state = draft.map(d -> d.base().equals(generated) ? Messages.native_edited : Messages.native_editedOld).orElse(open ? Messages.native_hint : Messages.native_closed);
+		String state = draft.map(d -> d.base().equals(generated) ? Messages.native_edited : Messages.native_editedOld).orElse(open ? hint(shown.get().file()) : Messages.native_closed);
 		bar.show(working ? Messages.native_working : note != null && draft.isPresent() ? note : state, draft.isPresent(), !working);
+	}
+
+	private static String hint(NativeFile file) {
+		return switch (Editability.of(file)) {
+			case LINES -> Messages.native_hint;
+			case SETTINGS -> Messages.native_hintSettings;
+			case VALUES -> Messages.native_hintValues;
+		};
 	}
 
 	private void changed() {

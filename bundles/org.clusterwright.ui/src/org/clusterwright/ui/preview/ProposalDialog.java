@@ -1,5 +1,6 @@
 package org.clusterwright.ui.preview;
 
+import java.util.List;
 import java.util.stream.Collectors;
 import org.clusterwright.core.nativeedit.NativeEdit;
 import org.clusterwright.model.findings.Finding;
@@ -7,12 +8,16 @@ import org.clusterwright.ui.AreaDialog;
 import org.clusterwright.ui.Messages;
 import org.eclipse.jface.dialogs.IDialogConstants;
 import org.eclipse.jface.layout.GridDataFactory;
+import org.eclipse.jface.layout.GridLayoutFactory;
 import org.eclipse.jface.resource.JFaceResources;
 import org.eclipse.osgi.util.NLS;
 import org.eclipse.swt.SWT;
 import org.eclipse.swt.custom.StyledText;
+import org.eclipse.swt.graphics.Rectangle;
 import org.eclipse.swt.layout.GridData;
+import org.eclipse.swt.widgets.Button;
 import org.eclipse.swt.widgets.Composite;
+import org.eclipse.swt.widgets.Control;
 import org.eclipse.swt.widgets.Label;
 import org.eclipse.swt.widgets.Shell;
 
@@ -23,21 +28,57 @@ final class ProposalDialog extends AreaDialog {
 	private static final int MOST_FILES = 6;
 
 	private final DraftAnswer answer;
-	private final NativeEdit.Proposal proposal;
-	private final String generated;
+	private final List<NativeEdit.Offer> offers;
+	private NativeEdit.Offer chosen;
+	private Composite details;
 
-	ProposalDialog(Shell parent, DraftAnswer answer, NativeEdit.Proposal proposal, String generated) {
+	/** The first offer is shown at once. */
+	ProposalDialog(Shell parent, DraftAnswer answer, List<NativeEdit.Offer> offers) {
 		super(parent, Messages.native_proposalWindow, 1);
 		this.answer = answer;
-		this.proposal = proposal;
-		this.generated = generated;
+		this.offers = offers;
+		chosen = offers.getFirst();
+	}
+
+	NativeEdit.Proposal proposal() {
+		return chosen.proposal();
 	}
 
 	@Override
 	protected void fill(Composite area) {
 		setTitle(Messages.native_proposalTitle);
 		setMessage(NLS.bind(Messages.native_proposal, answer.file().path(), answer.file().node()));
-		label(area, proposal.changes().stream().map(c -> "\u2022 " + c).collect(Collectors.joining("\n")), "native.changes");
+		if (offers.size() == 1) {
+			label(area, proposal().changes().stream().map(c -> "\u2022 " + c).collect(Collectors.joining("\n")), "native.changes");
+		} else {
+			offers.forEach(offer -> choice(area, offer));
+		}
+		details = new Composite(area, SWT.NONE);
+		GridLayoutFactory.fillDefaults().applyTo(details);
+		GridDataFactory.fillDefaults().grab(true, true).applyTo(details);
+		describe(details, proposal(), chosen.text());
+	}
+
+	private void choice(Composite area, NativeEdit.Offer offer) {
+		Button button = new Button(area, SWT.RADIO | SWT.WRAP);
+		button.setText(String.join("\n", offer.proposal().changes()).replace("&", "&&"));
+		button.setData("org.clusterwright.id", "native.choice" + offers.indexOf(offer));
+		button.setSelection(offer == chosen);
+		GridDataFactory.fillDefaults().grab(true, false).hint(WIDTH, SWT.DEFAULT).applyTo(button);
+		button.addListener(SWT.Selection, e -> {
+			if (button.getSelection() && offer != chosen) {
+				chosen = offer;
+				List.of(details.getChildren()).forEach(Control::dispose);
+				describe(details, proposal(), offer.text());
+				Rectangle bounds = getShell().getBounds();
+				bounds.height = Math.max(bounds.height, getInitialSize().y);
+				getShell().setBounds(getConstrainedShellBounds(bounds));
+				area.layout(true, true);
+			}
+		});
+	}
+
+	private void describe(Composite area, NativeEdit.Proposal proposal, String generated) {
 		difference(area, answer.design(), proposal.design(), "native.difference");
 		if (!generated.equals(answer.typed())) {
 			label(area, Messages.native_afterwards, "native.afterwards");

@@ -2,6 +2,7 @@ package org.clusterwright.tests.nativeedit;
 
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -26,8 +27,12 @@ final class TypedDesign {
 	private final Planning planning;
 
 	TypedDesign(String text) {
-		this.text = text;
-		parsed = Designs.LANGUAGE.validate(text);
+		this(Designs.LANGUAGE.validate(text));
+	}
+
+	TypedDesign(ParsedDesign parsed) {
+		this.parsed = parsed;
+		text = parsed.text();
 		planning = new Planner().plan(Stacks.effective(parsed.root().orElseThrow()), parsed.findings());
 	}
 
@@ -37,6 +42,19 @@ final class TypedDesign {
 
 	NodeTree first() {
 		return ((Plan) planning).trees().getFirst();
+	}
+
+	List<NodeTree> trees() {
+		return ((Plan) planning).trees();
+	}
+
+	/** As the file pane asks. */
+	NativeEdit proposeInPane(NativeFile file, String typed) {
+		return new EditableDesign(Designs.LANGUAGE, text).keepingLines().propose(first().name(), file.path(), typed);
+	}
+
+	TypedDesign typingInPane(NativeFile file, String typed) {
+		return taking(file, proposeInPane(file, typed));
 	}
 
 	NativeFile file(String end) {
@@ -49,7 +67,11 @@ final class TypedDesign {
 
 	/** Takes the proposal or the first offer, and fails if there is none. */
 	TypedDesign typing(NativeFile file, String typed) {
-		NativeEdit answer = propose(file, typed);
+		return taking(file, propose(file, typed));
+	}
+
+	private TypedDesign taking(NativeFile file, NativeEdit edit) {
+		NativeEdit answer = edit;
 		if (answer instanceof NativeEdit.Refused refused) {
 			assertFalse(refused.offers().isEmpty(), file.path() + ": " + refused.reason());
 			answer = refused.offers().getFirst().proposal();

@@ -172,19 +172,34 @@ class NativeEditingTest {
 	}
 
 	@Test
-	void linesThatTheDesignHasNoWordForAreKeptAsARawBlock() {
+	void anAddedLineGoesStraightToThePreviewAndIsKeptOnAllNodes() {
+		addLine(false);
+		assertTrue(file().contains("DEVICE=\"vbr0\"\nUSERCTL=no\n"), this::file);
+	}
+
+	@Test
+	void thePreviewCanKeepALineOnOneNode() {
+		addLine(true);
+		assertFalse(file().contains("USERCTL"), this::file);
+	}
+
+	/** Types on the first node, and ends with the second node's file in view. */
+	private void addLine(boolean isForOneNode) {
 		select("an-node01", VBR0);
-		type("NETMASK=\"255.255.0.0\"\n", "NETMASK=\"255.255.0.0\"\nUSERCTL=\"no\"\n");
-		whenShown("native.raw", raw -> {
-			Workbench.picture("native-offers");
-			whenShown("native.ok", ok -> {
-				Workbench.picture("native-raw");
-				press((Button) ok);
-			});
-			press((Button) raw);
+		type("DEVICE=\"vbr0\"\n", "DEVICE=\"vbr0\"\nUSERCTL=no\n");
+		String typed = file();
+		whenShown("native.ok", ok -> {
+			if (isForOneNode) {
+				Button choice = (Button) find(ok.getShell(), "native.choice1");
+				choice.setSelection(true);
+				press(choice);
+			}
+			Workbench.picture("native-raw");
+			press((Button) ok);
 		});
 		press(button("native.apply"));
-		assertTrue(Workbench.until(() -> design.get().contains("raw " + VBR0 + " '''USERCTL=\"no\"\n'''")), () -> design.get());
+		Workbench.await(() -> pane.shown().orElseThrow().file().content().text().equals(typed), design::get);
+		select("an-node02", VBR0);
 	}
 
 	@Test
@@ -262,6 +277,7 @@ class NativeEditingTest {
 	@Test
 	void scriptsCanBeEditedToo() {
 		select("an-node01", "/shared/provision/vm1.sh");
+		assertTrue(state().startsWith("Only values"), state());
 		type("--ram 2048", "--ram 4096");
 		assertTrue(Workbench.until(() -> state().startsWith("Edited")), this::state);
 	}

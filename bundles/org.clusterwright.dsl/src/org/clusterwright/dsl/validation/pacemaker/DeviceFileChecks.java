@@ -36,6 +36,7 @@ import org.clusterwright.model.effective.WholeTexts;
 import org.clusterwright.model.findings.Arg;
 import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.findings.Severity;
+import org.clusterwright.model.lines.LineAnchor;
 import org.clusterwright.model.values.Duration;
 import org.clusterwright.model.values.IpVersion;
 import org.eclipse.emf.ecore.EObject;
@@ -122,7 +123,7 @@ public class DeviceFileChecks extends DslChecks {
 	@Check
 	public void rawTextHasAPlace(Raw raw) {
 		EffectiveCluster cluster = effective(raw);
-		if (raw.getPath() == null || WholeTexts.isWhole(cluster.files(), raw)) {
+		if (raw.getPath() == null || LineAnchor.isOn(raw) || WholeTexts.isWhole(cluster.files(), raw)) {
 			return;
 		}
 		Node owner = EcoreUtil2.getContainerOfType(raw, Node.class);

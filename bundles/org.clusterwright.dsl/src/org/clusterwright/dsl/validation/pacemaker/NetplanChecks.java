@@ -36,6 +36,7 @@ import org.clusterwright.model.effective.WholeTexts;
 import org.clusterwright.model.findings.Arg;
 import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.findings.Place;
+import org.clusterwright.model.lines.LineAnchor;
 import org.clusterwright.model.netplan.BondParameters;
 import org.clusterwright.model.netplan.NetplanDevice;
 import org.clusterwright.model.netplan.NetplanKeys;
@@ -178,8 +179,8 @@ public class NetplanChecks extends DslChecks {
 			return;
 		} else if (WholeTexts.isWhole(effective(raw).files(), raw)) {
 			check(raw, NetplanText.ofFile(StandIns.asWritten(raw.getText())));
-		} else if (raw.getAnchor() == null) {
-			check(raw, NetplanText.below(List.of(), raw.getText()));
+		} else if (raw.getAnchor() == null || LineAnchor.isOn(raw)) {
+			check(raw, NetplanText.below(List.of(), LineAnchor.withYamlParents(raw)));
 		} else {
 			Node owner = EcoreUtil2.getContainerOfType(raw, Node.class);
 			devices(effective(raw), owner).filter(device -> device.device().value().equals(raw.getAnchor())).findFirst()
@@ -205,8 +206,9 @@ public class NetplanChecks extends DslChecks {
 
 	/** The line break after the opening quotes is not counted. */
 	private static String line(Raw raw, int offset) {
+		int inText = Math.max(0, offset + raw.getText().length() - LineAnchor.withYamlParents(raw).length());
 		return String.valueOf(Math.max(1,
-				Place.in(raw.getText(), offset, 0).line() - (raw.getText().startsWith("\n") ? 1 : 0)));
+				Place.in(raw.getText(), inText, 0).line() - (raw.getText().startsWith("\n") ? 1 : 0)));
 	}
 
 	@Check

@@ -21,6 +21,8 @@ import org.clusterwright.model.effective.EffectiveNetwork;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.Networks;
 import org.clusterwright.model.effective.NodeFiles;
+import org.clusterwright.model.lines.LineAnchor;
+import org.clusterwright.model.stack.linux.AddedCommands;
 import org.clusterwright.model.stack.linux.CommandParameters;
 import org.clusterwright.model.stack.linux.OwnFiles;
 import org.clusterwright.model.stack.linux.RootCommands;
@@ -103,7 +105,10 @@ final class Files implements NodeFiles {
 		} else if (DrbdRaw.isForDrbd(raw)) {
 			return CommandParameters.inDrbd(raw.getText());
 		} else if ((raw.getPath() + "/").startsWith(network.directory())) {
-			return network.rootCommand(raw.getPath(), raw.getText());
+			return network.rootCommand(raw.getPath(),
+					network instanceof Netplan ? LineAnchor.withYamlParents(raw) : raw.getText());
+		} else if (LineAnchor.isOn(raw)) {
+			return AddedCommands.first(raw);
 		}
 		return RootCommands.first(String.valueOf(raw.getPath()), raw.getText());
 	}

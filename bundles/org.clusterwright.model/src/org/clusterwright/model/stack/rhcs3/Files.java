@@ -9,6 +9,8 @@ import org.clusterwright.model.design.Section;
 import org.clusterwright.model.effective.DrbdRaw;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.NodeFiles;
+import org.clusterwright.model.lines.LineAnchor;
+import org.clusterwright.model.stack.linux.AddedCommands;
 import org.clusterwright.model.stack.linux.CommandParameters;
 import org.clusterwright.model.stack.linux.InterfaceVariables;
 import org.clusterwright.model.stack.linux.OwnFiles;
@@ -53,6 +55,8 @@ final class Files implements NodeFiles {
 			return CommandParameters.inDrbd(raw.getText());
 		} else if (ClusterConfRaws.isOurs(raw)) {
 			return CommandParameters.inClusterConf(raw.getText());
+		} else if (LineAnchor.isOn(raw)) {
+			return AddedCommands.first(raw);
 		}
 		return raw.getPath() == null ? Optional.empty() : RootCommands.first(raw.getPath(), raw.getText());
 	}
