@@ -3,10 +3,12 @@ package org.clusterwright.formats;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.clusterwright.model.design.Raw;
 
 import org.clusterwright.model.design.Repository;
 import org.clusterwright.model.effective.Origin;
 import org.clusterwright.model.effective.Secrets;
+import org.clusterwright.model.lines.LineAnchor;
 import org.clusterwright.model.secrets.StandIns;
 
 /** Tells whether a generated text holds a password, so that it is for its owner's eyes only, and hides it in documents: a placeholder of one, or a literal one that the author wrote. */
@@ -45,7 +47,10 @@ public final class Passwords {
 				int start = Math.max(seen, text.lastIndexOf('\n', span.start() - 1) + 1);
 				int feed = text.indexOf('\n', span.end() - 1);
 				seen = feed < 0 ? text.length() : feed + 1;
-				if (hasNamingLine(StandIns.asWritten(text.substring(start, seen)))) {
+				String lines = StandIns.asWritten(text.substring(start, seen));
+				// NAMED takes the "=" of "ssl_key = /path" for a value. Other text must keep the mode that releases gave it.
+				boolean isPlaced = span.origin().element() instanceof Raw raw && LineAnchor.isOn(raw);
+				if (hasNamingLine(isPlaced ? lines.replaceAll("[ \\t]+=", "=") : lines)) {
 					return true;
 				}
 			}

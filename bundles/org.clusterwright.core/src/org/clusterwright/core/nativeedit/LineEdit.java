@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -36,6 +37,10 @@ import org.clusterwright.model.lines.LineTree;
  * new ones. All others become raw text that is anchored where they were typed.
  */
 final class LineEdit {
+	/** These say only that a format has chosen the wrong form for a line. */
+	private static final Set<Code> ABOUT_THE_FORM = Set.of(Code.UNKNOWN_PARAMETER, Code.RAW_NOT_RULES,
+			Code.RAW_NOT_XML);
+
 	private final ClusterLanguage language;
 	private final EditableDesign design;
 	private final EditableDesign unplaced;
@@ -61,18 +66,18 @@ final class LineEdit {
 		boolean isLocal = LineScope.isAbout(design.trees().get(design.position(node)).node(), design.cluster(),
 				file.path(), added);
 		Holder usual = isLocal ? Holder.NODE : Holder.CLUSTER;
-		List<TypedLine> stated = decided(Holder.FORMAT, usual);
+		boolean hasSettings = added.lines().anyMatch(LineTree::isSetting);
+		List<TypedLine> stated = decided(hasSettings ? Holder.FORMAT : usual, usual);
 		NativeEdit byFormat = askFormat(stated);
 		// Raw text must not get past a check that the same line has failed as a statement.
 		boolean isWrong = byFormat instanceof Refused refused && refused.offers().isEmpty()
-				&& errors.stream().anyMatch(error -> error.code() != Code.UNKNOWN_PARAMETER);
+				&& errors.stream().anyMatch(error -> !ABOUT_THE_FORM.contains(error.code()));
 		if (added.isEmpty()) {
 			return byFormat instanceof Refused refused && refused.offers().isEmpty() ? located(refused, stated)
 					: of(offers(byFormat, stated));
 		} else if (isWrong) {
 			return of(List.of());
 		}
-		boolean hasSettings = added.lines().anyMatch(LineTree::isSetting);
 		List<Offer> statements = hasSettings ? offers(byFormat, stated) : List.of();
 		List<Offer> kept = new ArrayList<>();
 		if (isReadable()) {
@@ -95,7 +100,8 @@ final class LineEdit {
 
 	private List<TypedLine> decided(Holder ofSettings, Holder ofComments) {
 		return lines.stream().map(line -> line.holder() != Holder.UNDECIDED ? line
-				: line.heldBy(LineTree.isSetting(line.text()) ? ofSettings : ofComments)).toList();
+				: line.heldBy(line.text().isBlank() || LineTree.isSetting(line.text()) ? ofSettings : ofComments))
+				.toList();
 	}
 
 	private boolean isReadable() {
@@ -164,7 +170,7 @@ final class LineEdit {
 		describe(decided, Holder.CLUSTER, "all nodes").ifPresent(said::add);
 		describe(decided, Holder.NODE, node + " only").ifPresent(said::add);
 		if (said.isEmpty()) {
-			said.add("Move your lines");
+			said.add("move your lines");
 		}
 		return design.offer(kind, new Attempt.Made(after, List.of(), said), node, file.path());
 	}
@@ -175,8 +181,8 @@ final class LineEdit {
 		if (before.equals(after)) {
 			return Optional.empty();
 		}
-		return Optional.of(after.size() < before.size() && before.containsAll(after) ? "Remove the lines on " + nodes
-				: "Keep the lines as typed, unchecked, on " + nodes);
+		return Optional.of(after.size() < before.size() && before.containsAll(after) ? "remove the lines on " + nodes
+				: "keep the lines, unchecked, on " + nodes);
 	}
 
 	private Map<Integer, NativeFile> versions(EditableDesign of) {

@@ -69,8 +69,10 @@ record TypedLine(String text, Holder holder) {
 		List<String> now = NativeLine.split(typed).stream().map(NativeLine::source).toList();
 		List<TypedLine> lines = new ArrayList<>(now.stream().map(text -> new TypedLine(text, Holder.FORMAT)).toList());
 		int taken = 0;
-		for (LineDiff.Change found : LineDiff.of(written, now, String::equals)) {
-			LineDiff.Change change = asBlock(found, now, taken);
+		List<LineDiff.Change> changes = LineDiff.of(written, now, String::equals);
+		for (int i = 0; i < changes.size(); i++) {
+			int next = i + 1 < changes.size() ? changes.get(i + 1).rightStart() : now.size();
+			LineDiff.Change change = asBlock(changes.get(i), now.subList(0, next), taken);
 			taken = change.rightEnd();
 			for (int line : added(change, written, now, placed)) {
 				lines.set(line, new TypedLine(now.get(line), holder(now.get(line), change, placed, now)));
@@ -82,7 +84,11 @@ record TypedLine(String text, Holder holder) {
 	/** A new block that begins or ends like its neighbor can be cut out in several ways. One leaves it whole. */
 	private static LineDiff.Change asBlock(LineDiff.Change change, List<String> now, int limit) {
 		int length = change.rightEnd() - change.rightStart();
-		for (int start = change.rightStart(); change.leftStart() == change.leftEnd(); start--) {
+		int lowest = change.rightStart();
+		while (lowest + length < now.size() && now.get(lowest).equals(now.get(lowest + length))) {
+			lowest++;
+		}
+		for (int start = lowest; change.leftStart() == change.leftEnd(); start--) {
 			String first = now.get(start);
 			if (!first.strip().matches("(</|}).*") && now.subList(start, start + length).stream()
 					.allMatch(line -> line.isBlank() || LineTree.indent(line) >= LineTree.indent(first))) {

@@ -61,7 +61,8 @@ final class ProposalDialog extends AreaDialog {
 
 	private void choice(Composite area, NativeEdit.Offer offer) {
 		Button button = new Button(area, SWT.RADIO | SWT.WRAP);
-		button.setText(String.join("\n", offer.proposal().changes()).replace("&", "&&"));
+		String changes = String.join("\n", offer.proposal().changes()).replace("&", "&&");
+		button.setText(offer.kind() == NativeEdit.OfferKind.RAW ? NLS.bind(Messages.native_raw, changes) : changes);
 		button.setData("org.clusterwright.id", "native.choice" + offers.indexOf(offer));
 		button.setSelection(offer == chosen);
 		GridDataFactory.fillDefaults().grab(true, false).hint(WIDTH, SWT.DEFAULT).applyTo(button);

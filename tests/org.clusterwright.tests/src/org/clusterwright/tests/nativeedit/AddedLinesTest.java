@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import java.util.OptionalInt;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import org.clusterwright.core.nativeedit.NativeEdit.Refused;
@@ -67,7 +68,7 @@ class AddedLinesTest {
 	void ordinarySettingsCauseNoProblem() {
 		TypedDesign added = type(DEBIAN, CNF, "\\z", "\n# tuning\nmax_connections = 500\nkey_buffer_size = 64M\n");
 		assertEquals(codes(DEBIAN), codes(added));
-		assertEquals(0644, added.file(CNF).mode());
+		assertEquals(0644, type(added, CNF, "\\z", "ssl_key = /etc/ssl/db.pem\n").file(CNF).mode());
 	}
 
 	@Test
@@ -98,6 +99,14 @@ class AddedLinesTest {
 		TypedDesign added = type(EL, "bond1.nmconnection", "10.20.0.11/24\n", "10.20.0.21/24\ndad-timeout=0\n");
 		assertTrue(text(added, 1, "/etc/hosts").contains("10.20.0.21"));
 		assertTrue(text(added, 1, "bond1.nmconnection").contains("10.20.0.12/24\ndad-timeout=0\n"));
+	}
+
+	@Test
+	void aBlockThatEndsLikeItsNeighborStaysWhole() {
+		String table = "table ip nat {\n\tchain post {\n\t\ttype nat hook postrouting priority 100;\n\t}\n}\n";
+		TypedDesign added = type(DEBIAN, NFT, "\\z", table);
+		assertTrue(added.text.contains(table), added.text);
+		assertEquals(DEBIAN.text, type(added, NFT, Pattern.quote(table), "").text);
 	}
 
 	@Test

@@ -186,12 +186,14 @@ class ChangesViewTest {
 				.replace("stable-name data  ", "");
 		nodes.beBlank(text);
 		plan("changes-crm", text);
+		await("changes.plan.summary", "Apply will ask for the secret");
 		Table steps = Workbench.find(Table.class, "changes.steps");
 		for (int i = 0; i < steps.getItemCount() && !text("changes.diff").contains("IPaddr2"); i++) {
 			steps.setSelection(i);
 			steps.notifyListeners(SWT.Selection, new Event());
 		}
 		assertTrue(text("changes.diff").contains("\n+    params ip=192.168.10.50\n"), text("changes.diff"));
+		Idle.await();
 		Workbench.picture("changes-crm");
 		button("changes.xml").setSelection(true);
 		press("changes.xml");
