@@ -3,6 +3,7 @@ package org.clusterwright.core.constraints;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import org.clusterwright.model.constraints.CibResource;
@@ -26,20 +27,19 @@ record ConstraintSentence(ConstraintDraft draft) {
 
 	private String order(List<String> subjects) {
 		String kind = draft.head.get("kind");
-		return kind.equals("Serialize") ? "one at a time: " + String.join(", ", subjects)
-				: String.join(", then ", subjects) + (kind.equals("Optional") ? " (optional)" : "");
+		return kind.equals("Serialize") ? ConstraintWords.serial(subjects)
+				: ConstraintWords.order(subjects) + (kind.equals("Optional") ? " (optional)" : "");
 	}
 
 	private String colocation(List<String> subjects) {
-		int score = Scores.parse(draft.head.get("score"));
-		String link = score < 0 ? "away from " : "with ";
-		String others = subjects.size() == 1 ? "each other"
-				: String.join(", and that " + link, subjects.subList(1, subjects.size()));
+		List<String> chain = subjects.size() == 1 ? List.of(subjects.getFirst(), "each other") : subjects;
 		if (!draft.head.has("score")) {
-			return subjects.getFirst() + " " + link + others;
+			return String.join(" with ", chain);
 		}
-		return subjects.getFirst() + (Math.abs(score) < Scores.INFINITY ? " should run " + link + others
-				+ " (" + score + ")" : " must run " + link + others);
+		int score = Scores.parse(draft.head.get("score"));
+		return IntStream.range(1, chain.size())
+				.mapToObj(i -> ConstraintWords.colocation(chain.get(i - 1), chain.get(i), score))
+				.collect(Collectors.joining("; "));
 	}
 
 	private String location() {

@@ -1,9 +1,12 @@
 package org.clusterwright.core.diagram;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
+import java.util.IntSummaryStatistics;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,11 +25,12 @@ import org.clusterwright.core.diagram.Shape.Mark;
 import org.clusterwright.core.diagram.Shape.Point;
 
 /**
- * Connected cards in columns, each to the right of what it depends on. An arrow only ever joins neighboring columns.
- * A resource that stands further away is repeated as a dotted box, so no line passes behind a card.
+ * Connected cards in columns, each to the right of what it depends on, and each drawn once. An arrow that does not lead
+ * to the next column crosses the columns on its way in a track of its own, so no line passes behind a card.
  */
 final class CardBlock {
-	private static final int MOST_COLUMNS = 5;
+	/** A longer chain continues below, like a line of text. */
+	private static final int USUAL_COLUMNS = 7;
 	private static final int CARD_GAP = 16;
 	private static final int ROW_GAP = 14;
 	private static final int PADDING = 6;
@@ -41,12 +45,12 @@ final class CardBlock {
 	private static final int BOLD_LETTER = 8;
 	private static final int TAG_LETTER = 6;
 
-	/** A card, or one row of it that is repeated. Heights are relative to the block. */
+	/** A card in its column. Heights are relative to the block. */
 	private static final class Placed {
 		final List<Row> rows;
-		final boolean repeated;
+		/** The column that it would have if long chains did not continue below. */
+		final int rank;
 		final int column;
-		final Map<Arrow, Placed> sources = new IdentityHashMap<>();
 		final Map<Arrow, Integer> entries = new IdentityHashMap<>();
 		final int[] tops;
 		final int[] heights;
@@ -54,9 +58,9 @@ final class CardBlock {
 		final int height;
 		int top;
 
-		Placed(List<Row> rows, boolean repeated, int column) {
+		Placed(List<Row> rows, int rank, int column) {
 			this.rows = rows;
-			this.repeated = repeated;
+			this.rank = rank;
 			this.column = column;
 			tops = new int[rows.size()];
 			heights = new int[rows.size()];
@@ -83,17 +87,16 @@ final class CardBlock {
 		}
 
 		List<Arrow> arrows() {
-			return repeated ? List.of() : rows.getFirst().card().arrows;
+			return rows.getFirst().card().arrows;
 		}
 
 		List<Label> locations() {
-			return repeated ? List.of() : rows.getFirst().card().locations;
+			return rows.getFirst().card().locations;
 		}
 
 		/** Where the arrows of a row leave. */
 		int exit(Row row) {
-			int index = repeated ? 0 : row.index();
-			return top + tops[index] + heights[index] / 2;
+			return top + tops[row.index()] + heights[row.index()] / 2;
 		}
 
 		int width() {
@@ -102,142 +105,231 @@ final class CardBlock {
 		}
 	}
 
-	/** The upright part that the arrows from one row share. */
-	private record Trunk(Placed source, Row row) {
+	/** The arrows from one row, in the gap before a column. They share their upright part, and their track to it. */
+	private record Trunk(Row row, int column) {
 	}
 
-	private final List<Placed> placed = new ArrayList<>();
-	private final Map<ConstraintCard, Placed> cards = new HashMap<>();
-	private final Map<List<Object>, Placed> repeats = new HashMap<>();
-	private final int[] bottoms = new int[MOST_COLUMNS];
+	private final Map<ConstraintCard, Placed> cards = new LinkedHashMap<>();
+	/** The cards that depend on nothing. Each is drawn beside the first card that needs it. */
+	private final Set<ConstraintCard> waiting = new HashSet<>();
+	private final Map<Trunk, Integer> tracks = new HashMap<>();
+	/** For each column, the heights at which lines leave its right side, and those of its tracks. */
+	private final List<TreeSet<Integer>> exitLevels = new ArrayList<>();
+	private final List<TreeSet<Integer>> trackLevels = new ArrayList<>();
+	private final int[] bottoms;
+	private final int columns;
+	private final int tallest;
 
-	/** Whether the card's column would still be in the block. */
-	boolean hasColumnFor(ConstraintCard card) {
-		return column(card) < MOST_COLUMNS;
+	/**
+	 * @param group   an arrow from a later card to an earlier one is drawn as leading back
+	 * @param tallest the height from which a column continues further right
+	 */
+	CardBlock(List<ConstraintCard> group, int tallest) {
+		this.tallest = tallest;
+		columns = Math.max(USUAL_COLUMNS, (int) Math.sqrt(group.size()));
+		bottoms = new int[columns];
+		for (int column = 0; column <= columns; column++) {
+			exitLevels.add(new TreeSet<>());
+			trackLevels.add(new TreeSet<>());
+		}
+		for (ConstraintCard card : group) {
+			if (card.arrows.stream().anyMatch(this::leadsForward)) {
+				add(card);
+			} else {
+				waiting.add(card);
+			}
+		}
+		group.stream().filter(waiting::contains).forEach(card -> put(new Placed(card.rows, 0, 0), 0));
+		for (Placed card : cards.values()) {
+			card.arrows().forEach(arrow -> reserveTrack(arrow.from(), card.column));
+		}
+		cards.values().forEach(this::avoidExits);
 	}
 
-	private int column(ConstraintCard card) {
-		return card.arrows.stream().map(arrow -> cards.get(arrow.from().card()))
-				.mapToInt(source -> source == null ? 1 : source.column + 1).max().orElse(0);
+	private boolean leadsForward(Arrow arrow) {
+		return isPlaced(arrow.from()) || waiting.contains(arrow.from().card());
 	}
 
-	/** {@code waiting} are the cards that depend on nothing; each is drawn beside the first card that needs it. */
-	void add(ConstraintCard card, Set<ConstraintCard> waiting) {
-		int column = column(card);
-		// From top to bottom as their sources stand, so that they do not cross. New sources go below the others.
-		card.arrows.sort(Comparator.comparingInt(arrow -> existing(arrow.from(), column - 1)
-				.map(source -> source.exit(arrow.from())).orElse(Integer.MAX_VALUE)));
-		Placed target = new Placed(card.rows, false, column);
+	private boolean isPlaced(Row row) {
+		return cards.containsKey(row.card());
+	}
+
+	private int rank(ConstraintCard card) {
+		int least = card.arrows.stream().map(arrow -> cards.get(arrow.from().card()))
+				.mapToInt(source -> source == null ? 1 : source.rank + 1).max().orElseThrow();
+		boolean bringsSources = card.arrows.stream().anyMatch(arrow -> waiting.contains(arrow.from().card()));
+		for (int column = least; column < columns; column++) {
+			if (bottoms[column] <= tallest && (!bringsSources || bottoms[column - 1] <= tallest)) {
+				return column;
+			}
+		}
+		return bringsSources && least % columns == 0 ? least + 1 : least;
+	}
+
+	private void add(ConstraintCard card) {
+		int rank = rank(card);
+		int column = rank % columns;
+		card.arrows.stream().map(Arrow::from).filter(this::isPlaced).forEach(row -> reserveTrack(row, column));
+		// From top to bottom as they arrive, so that they do not cross. New sources go below the others.
+		card.arrows.sort(Comparator.comparing((Arrow arrow) -> !leadsForward(arrow))
+				.thenComparingInt(arrow -> isPlaced(arrow.from()) ? level(arrow.from(), column) : Integer.MAX_VALUE));
+		Placed target = new Placed(card.rows, rank, column);
 		int top = bottoms[column];
 		for (Arrow arrow : card.arrows) {
+			Row row = arrow.from();
 			int entry = target.entries.get(arrow);
-			Placed source = source(arrow.from(), column - 1, top + entry, waiting);
-			target.sources.put(arrow, source);
+			if (waiting.remove(row.card())) {
+				Placed source = new Placed(row.card().rows, rank - 1, column - 1);
+				put(source, top + entry - source.exit(row));
+			}
 			// The first arrow is straight if there is room.
-			top = arrow == card.arrows.getFirst() ? Math.max(top, source.exit(arrow.from()) - entry) : top;
+			if (arrow == card.arrows.getFirst() && !tracks.containsKey(new Trunk(row, column))) {
+				top = Math.max(top, level(row, column) - entry);
+			}
 		}
 		put(target, top);
-		cards.put(card, target);
 	}
 
-	private Placed source(Row row, int column, int level, Set<ConstraintCard> waiting) {
-		return existing(row, column).orElseGet(() -> {
-			boolean whole = waiting.remove(row.card());
-			Placed source = new Placed(whole ? row.card().rows : List.of(row), !whole, column);
-			put(source, Math.max(bottoms[column], level - source.exit(row)));
-			if (whole) {
-				cards.put(row.card(), source);
-			} else {
-				repeats.put(List.of(row, column), source);
+	/** The height at which the arrows from a row reach the gap before a column. */
+	private int level(Row row, int column) {
+		return tracks.getOrDefault(new Trunk(row, column), cards.get(row.card()).exit(row));
+	}
+
+	/** Below what the columns on the way hold so far. */
+	private void reserveTrack(Row row, int column) {
+		Placed source = cards.get(row.card());
+		int first = Math.min(source.column + 1, column);
+		int end = Math.max(source.column + 1, column);
+		if (first == end || tracks.containsKey(new Trunk(row, column))) {
+			return;
+		}
+		int level = Math.max(source.exit(row), Arrays.stream(bottoms, first, end).max().orElseThrow());
+		while (first > 0 && level != source.exit(row) && isNear(exitLevels.get(first - 1), level)
+				|| isNear(trackLevels.get(end), level)) {
+			level += SLACK;
+		}
+		tracks.put(new Trunk(row, column), level);
+		for (int crossed = first; crossed < end; crossed++) {
+			bottoms[crossed] = level + CARD_GAP;
+			exitLevels.get(crossed).add(level);
+			trackLevels.get(crossed).add(level);
+		}
+	}
+
+	/** Two lines that enter a gap from both sides at one height would look like one. */
+	private static boolean isNear(TreeSet<Integer> levels, int level) {
+		return !levels.subSet(level - SLACK + 1, level + SLACK).isEmpty();
+	}
+
+	private void put(Placed card, int wantedTop) {
+		card.top = Math.max(bottoms[card.column], wantedTop);
+		while (card.rows.stream().anyMatch(row -> isNear(trackLevels.get(card.column + 1), card.exit(row)))) {
+			card.top += SLACK;
+		}
+		card.rows.forEach(row -> exitLevels.get(card.column).add(card.exit(row)));
+		bottoms[card.column] = card.top + card.height + CARD_GAP;
+		cards.put(card.rows.getFirst().card(), card);
+	}
+
+	private void avoidExits(Placed card) {
+		card.entries.replaceAll((arrow, entry) -> {
+			if (card.column == 0 || !isNear(exitLevels.get(card.column - 1), card.top + entry)) {
+				return entry;
 			}
-			return source;
+			int near = exitLevels.get(card.column - 1).higher(card.top + entry - SLACK);
+			boolean own = near == level(arrow.from(), card.column);
+			return near - card.top + (own ? 0 : near > card.top + entry ? -SLACK : SLACK);
 		});
 	}
 
-	private Optional<Placed> existing(Row row, int column) {
-		return Optional.ofNullable(cards.get(row.card())).filter(card -> card.column == column)
-				.or(() -> Optional.ofNullable(repeats.get(List.of(row, column))));
-	}
-
-	private void put(Placed card, int top) {
-		card.top = top;
-		bottoms[card.column] = top + card.height + CARD_GAP;
-		placed.add(card);
-	}
-
 	int height() {
-		return Math.max(0, IntStream.of(bottoms).max().orElseThrow() - CARD_GAP);
+		return IntStream.of(bottoms).max().orElseThrow() - CARD_GAP;
 	}
 
 	/** Adds the shapes with the block's upper left corner at a point, and returns the block's width. */
 	int draw(List<Shape> shapes, int left, int top) {
+		Map<Trunk, IntSummaryStatistics> spans = spans();
 		Map<Trunk, Integer> lanes = new HashMap<>();
-		int[] lefts = new int[MOST_COLUMNS];
-		int[] widths = new int[MOST_COLUMNS];
+		int[] lefts = new int[columns + 1];
+		int[] widths = new int[columns + 1];
 		int right = left;
-		for (int column = 0; column < MOST_COLUMNS; column++) {
+		for (int column = 0; column <= columns; column++) {
 			int at = column;
-			List<Placed> own = placed.stream().filter(card -> card.column == at).toList();
-			avoidExits(own);
+			List<Placed> own = cards.values().stream().filter(card -> card.column == at).toList();
 			int tags = own.stream().flatMap(card -> card.arrows().stream()).flatMap(arrow -> arrow.tags().stream())
 					.mapToInt(CardBlock::width).max().orElse(0);
-			lefts[column] = right + (tags == 0 ? 0 : lanes(own, right, lanes) + tags + TAG_TO_CARD + PADDING);
+			lefts[column] = right + lanes(spans, column, right, lanes) + (tags == 0 ? 0 : tags + TAG_TO_CARD);
 			widths[column] = own.stream().mapToInt(Placed::width).max().orElse(0);
 			right = lefts[column] + widths[column];
 		}
-		for (Placed card : placed) {
+		List<Link> loops = new ArrayList<>();
+		for (Placed card : cards.values()) {
 			int x = lefts[card.column];
 			card(shapes, card, x, top + card.top, widths[card.column]);
 			for (Arrow arrow : card.arrows()) {
-				Placed source = card.sources.get(arrow);
-				Point from = new Point(lefts[source.column] + widths[source.column] - source.padding(),
-						top + source.exit(arrow.from()));
-				Point to = new Point(x + card.padding(), top + card.top + card.entries.get(arrow));
-				arrow(shapes, arrow, from, lanes.getOrDefault(new Trunk(source, arrow.from()), 0), to, x);
+				Row row = arrow.from();
+				Placed source = cards.get(row.card());
+				List<Point> path = new ArrayList<>();
+				path.add(new Point(lefts[source.column] + widths[source.column] - source.padding(),
+						top + source.exit(row)));
+				turn(path, lanes.get(new Trunk(row, source.column + 1)), top + level(row, card.column));
+				turn(path, lanes.get(new Trunk(row, card.column)), top + card.top + card.entries.get(arrow));
+				path.add(new Point(x + card.padding(), path.getLast().y()));
+				arrow(shapes, arrow, path, x);
+				if (arrow.tags().stream().anyMatch(tag -> tag.kind() == Kind.LOOP)) {
+					loops.add(new Link(path, LinkKind.APART, Optional.empty(), List.of()));
+				}
 			}
 		}
+		// Last, because other arrows share stretches with a loop, and would hide its color.
+		shapes.addAll(loops);
 		return right - left;
 	}
 
-	/** An arrow that arrives at the height where another leaves would look like one line with it. */
-	private static void avoidExits(List<Placed> column) {
-		TreeSet<Integer> exits = new TreeSet<>();
-		column.forEach(card -> card.sources.forEach((arrow, source) -> exits.add(source.exit(arrow.from()))));
-		column.forEach(card -> card.entries.replaceAll((arrow, entry) -> {
-			Integer near = exits.higher(card.top + entry - SLACK);
-			if (near == null || near >= card.top + entry + SLACK) {
-				return entry;
-			}
-			boolean own = near == card.sources.get(arrow).exit(arrow.from());
-			return near - card.top + (own ? 0 : near > card.top + entry ? -SLACK : SLACK);
-		}));
+	private static void turn(List<Point> path, int lane, int level) {
+		if (path.getLast().y() != level) {
+			path.add(new Point(lane, path.getLast().y()));
+			path.add(new Point(lane, level));
+		}
 	}
 
-	/** Gives each trunk that leads into a column a place where it meets no other, and returns the width of all. */
-	private static int lanes(List<Placed> column, int left, Map<Trunk, Integer> lanes) {
-		Map<Trunk, int[]> spans = new LinkedHashMap<>();
-		column.forEach(card -> card.arrows().forEach(arrow -> {
-			Trunk trunk = new Trunk(card.sources.get(arrow), arrow.from());
-			int exit = trunk.source().exit(trunk.row());
-			int entry = card.top + card.entries.get(arrow);
-			int[] span = spans.computeIfAbsent(trunk, key -> new int[] {exit, exit});
-			span[0] = Math.min(span[0], entry);
-			span[1] = Math.max(span[1], entry);
-		}));
+	/** The heights that each trunk joins. */
+	private Map<Trunk, IntSummaryStatistics> spans() {
+		Map<Trunk, IntSummaryStatistics> spans = new LinkedHashMap<>();
+		for (Placed card : cards.values()) {
+			for (Arrow arrow : card.arrows()) {
+				Row row = arrow.from();
+				Placed source = cards.get(row.card());
+				int level = level(row, card.column);
+				spans.computeIfAbsent(new Trunk(row, source.column + 1), key -> new IntSummaryStatistics())
+						.combine(IntStream.of(source.exit(row), level).summaryStatistics());
+				spans.computeIfAbsent(new Trunk(row, card.column), key -> new IntSummaryStatistics())
+						.combine(IntStream.of(level, card.top + card.entries.get(arrow)).summaryStatistics());
+			}
+		}
+		return spans;
+	}
+
+	/** Gives each trunk before a column a place where it meets no other, and returns the width of all. */
+	private int lanes(Map<Trunk, IntSummaryStatistics> spans, int column, int left, Map<Trunk, Integer> lanes) {
 		// Most arrows lead downward. With the lower trunks on the left, they do not cross the upper ones.
+		List<Trunk> trunks = spans.keySet().stream().filter(trunk -> trunk.column() == column)
+				.sorted(Comparator.comparingInt(trunk -> -level(trunk.row(), column))).toList();
 		List<Integer> tops = new ArrayList<>();
-		spans.entrySet().stream().filter(span -> span.getValue()[0] != span.getValue()[1])
-				.sorted(Comparator.comparingInt(span -> -span.getKey().source().exit(span.getKey().row())))
-				.forEach(span -> {
-					int lane = IntStream.range(0, tops.size()).filter(i -> tops.get(i) > span.getValue()[1] + LANE)
-							.findFirst().orElse(tops.size());
-					if (lane == tops.size()) {
-						tops.add(0);
-					}
-					tops.set(lane, span.getValue()[0]);
-					lanes.put(span.getKey(), left + PADDING + LANE * (lane + 1));
-				});
-		return PADDING + LANE * tops.size();
+		for (Trunk trunk : trunks) {
+			IntSummaryStatistics span = spans.get(trunk);
+			int lane = IntStream.range(0, tops.size()).filter(i -> tops.get(i) > span.getMax() + LANE).findFirst()
+					.orElse(tops.size());
+			lanes.put(trunk, left + PADDING + LANE * (lane + 1));
+			if (span.getMin() == span.getMax()) {
+				continue;
+			}
+			if (lane == tops.size()) {
+				tops.add(0);
+			}
+			tops.set(lane, span.getMin());
+		}
+		return trunks.isEmpty() ? 0 : 2 * PADDING + LANE * tops.size();
 	}
 
 	private static void card(List<Shape> shapes, Placed card, int x, int y, int width) {
@@ -248,12 +340,11 @@ final class CardBlock {
 		for (int i = 0; i < card.rows.size(); i++) {
 			Row row = card.rows.get(i);
 			int top = y + card.tops[i];
-			if (row.followsPrevious() && !card.repeated) {
+			if (row.followsPrevious()) {
 				shapes.add(new Link(List.of(new Point(x + width / 2, top - ROW_GAP), new Point(x + width / 2, top)),
 						LinkKind.MANDATORY, Optional.empty(), List.of()));
 			}
-			shapes.add(box(row.label(), x + card.padding(), top, width - 2 * card.padding(), card.heights[i],
-					card.repeated));
+			shapes.add(box(row.label(), x + card.padding(), top, width - 2 * card.padding(), card.heights[i], false));
 		}
 		for (int i = 0; i < card.locations().size(); i++) {
 			Label tag = card.locations().get(i);
@@ -263,13 +354,13 @@ final class CardBlock {
 	}
 
 	/** The first tag stands above the line, the others below it. The tags follow their line in the scene. */
-	private static void arrow(List<Shape> shapes, Arrow arrow, Point from, int lane, Point to, int cardLeft) {
+	private static void arrow(List<Shape> shapes, Arrow arrow, List<Point> path, int cardLeft) {
+		Point to = path.getLast();
 		List<Label> binding = arrow.tags().stream().filter(tag -> !tag.optional()).toList();
 		LinkKind kind = binding.isEmpty() ? LinkKind.OPTIONAL
 				: binding.stream().allMatch(tag -> tag.kind() == Kind.SEPARATION) ? LinkKind.APART : LinkKind.MANDATORY;
-		shapes.add(new Link(from.y() == to.y() ? List.of(from, to)
-				: List.of(from, new Point(lane, from.y()), new Point(lane, to.y()), to), kind,
-				arrow.tags().getFirst().element(), arrow.tags().stream().flatMap(tag -> tag.tip().stream()).toList()));
+		shapes.add(new Link(path, kind, arrow.tags().getFirst().element(),
+				arrow.tags().stream().flatMap(tag -> tag.tip().stream()).toList()));
 		for (int i = 0; i < arrow.tags().size(); i++) {
 			Label tag = arrow.tags().get(i);
 			shapes.add(box(tag, cardLeft - TAG_TO_CARD - width(tag), to.y() + 2 + (i - 1) * TAG_STEP - (i == 0 ? 1 : 0),

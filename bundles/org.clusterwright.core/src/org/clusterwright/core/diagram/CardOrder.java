@@ -48,6 +48,20 @@ final class CardOrder {
 		return sorted;
 	}
 
+	/** Whether an item is another one or needs it, directly or not. */
+	static <T> boolean reaches(T item, T other, Function<T, List<T>> needs) {
+		Set<T> seen = new HashSet<>(List.of(item));
+		Deque<T> open = new ArrayDeque<>(seen);
+		while (!open.isEmpty() && !seen.contains(other)) {
+			for (T needed : needs.apply(open.remove())) {
+				if (seen.add(needed)) {
+					open.add(needed);
+				}
+			}
+		}
+		return seen.contains(other);
+	}
+
 	/** The items that are connected with each other, each group in the given order. */
 	static <T> Collection<List<T>> connected(List<T> items, Function<T, List<T>> needs) {
 		Map<T, List<T>> neighbors = new HashMap<>();

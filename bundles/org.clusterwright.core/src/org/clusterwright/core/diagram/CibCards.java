@@ -9,14 +9,17 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.clusterwright.core.constraints.ConstraintWords;
 import org.clusterwright.core.diagram.ConstraintCard.Arrow;
 import org.clusterwright.core.diagram.ConstraintCard.Label;
 import org.clusterwright.core.diagram.ConstraintCard.Row;
 import org.clusterwright.core.diagram.DiagramOptions.Layer;
 import org.clusterwright.core.diagram.Shape.Kind;
 import org.clusterwright.model.config.ConfigElement;
+import org.clusterwright.model.constraints.ActionOrder;
 import org.clusterwright.model.constraints.CibResource;
 import org.clusterwright.model.constraints.Colocation;
 import org.clusterwright.model.constraints.Location;
@@ -35,13 +38,15 @@ final class CibCards {
 	private final Map<CibResource, Row> rows = new HashMap<>();
 	private final Map<CibResource, Integer> ranks = new HashMap<>();
 	private final Map<List<CibResource>, Arrow> arrows = new HashMap<>();
+	private final Set<Ordering> looping = new HashSet<>();
 
-	private CibCards() {
+	private CibCards(ResourceGraph graph) {
+		new ActionOrder(graph).cycles().forEach(looping::addAll);
 	}
 
-	/** Each card comes after those that its arrows start from. */
+	/** Each card comes after those that its arrows start from, except where an arrow closes a loop. */
 	static List<ConstraintCard> of(ResourceGraph graph, DiagramOptions options, Set<String> hiddenNodes) {
-		CibCards cards = new CibCards();
+		CibCards cards = new CibCards(graph);
 		List<CibResource> tops = graph.tops().stream().filter(top -> isShown(top, options))
 				.sorted(Comparator.comparing(CibCards::isFencing)).toList();
 		tops.forEach(top -> cards.rows(new ConstraintCard(), top, false));
@@ -77,30 +82,32 @@ final class CibCards {
 		return rows.containsKey(one) && rows.containsKey(other);
 	}
 
-	/** By the order of starts. A colocation decides only between resources that this leaves open. */
+	/**
+	 * By the order of starts. Other constraints decide only what this leaves open. Of a loop, the constraint that was
+	 * written last leads back, so adding it moves nothing.
+	 */
 	private static List<CibResource> sorted(List<CibResource> tops, List<Ordering> orderings,
 			List<Colocation> colocations) {
 		Map<CibResource, List<CibResource>> needs = new HashMap<>();
 		tops.forEach(top -> needs.put(top, new ArrayList<>()));
-		Set<CibResource> ordered = new HashSet<>();
-		Set<List<CibResource>> starts = orderings.stream().filter(order -> !isDown(order))
-				.map(order -> List.of(order.first().top(), order.then().top())).collect(Collectors.toSet());
-		for (Ordering order : orderings) {
-			// A database is often both promoted and demoted ahead of its address.
-			boolean down = isDown(order) && !starts.contains(List.of(order.first().top(), order.then().top()));
-			needs.get((down ? order.first() : order.then()).top()).add((down ? order.then() : order.first()).top());
-			ordered.addAll(List.of(order.first().top(), order.then().top()));
-		}
-		Map<CibResource, Integer> byOrder = new HashMap<>();
-		CardOrder.of(tops, needs::get).forEach(top -> byOrder.put(top, byOrder.size()));
-		for (Colocation colocation : colocations) {
-			CibResource dependent = colocation.dependent().top();
-			CibResource primary = colocation.primary().top();
-			boolean against = ordered.contains(dependent) && ordered.contains(primary)
-					&& byOrder.get(dependent) < byOrder.get(primary);
-			needs.get(against ? primary : dependent).add(against ? dependent : primary);
-		}
+		BiConsumer<CibResource, CibResource> putBefore = (first, then) -> {
+			if (!CardOrder.reaches(first.top(), then.top(), needs::get)) {
+				needs.get(then.top()).add(first.top());
+			}
+		};
+		orderings.stream().filter(order -> !isDown(order)).sorted(Comparator.comparing(order -> !startsBoth(order)))
+				.forEach(order -> putBefore.accept(order.first(), order.then()));
+		orderings.stream().filter(CibCards::isDown).forEach(order -> putBefore.accept(order.then(), order.first()));
+		colocations.forEach(colocation -> putBefore.accept(colocation.primary(), colocation.dependent()));
 		return CardOrder.of(tops, needs::get);
+	}
+
+	private static boolean startsBoth(Ordering order) {
+		return ActionOrder.isUp(order.firstAction()) && ActionOrder.isUp(order.thenAction()) && !isSerial(order);
+	}
+
+	private static boolean isSerial(Ordering order) {
+		return order.constraint().value("kind").filter("Serialize"::equalsIgnoreCase).isPresent();
 	}
 
 	private static boolean isDown(Ordering order) {
@@ -123,48 +130,46 @@ final class CibCards {
 	}
 
 	private void order(Ordering order) {
-		boolean serial = order.constraint().value("kind").filter("Serialize"::equalsIgnoreCase).isPresent();
+		boolean serial = isSerial(order);
+		boolean loops = looping.contains(order);
 		String first = order.firstAction();
 		String then = order.thenAction();
-		String sentence = serial ? order.first() + " and " + order.then() + " never start or stop at the same time"
-				: order.then() + " " + verb(then) + " after " + order.first() + " " + verb(first)
-						+ (order.oneOfSeveral() ? ", or another of its set" : "")
-						+ (order.mandatory() ? "" : ", if both happen at once");
-		String text = serial ? "one at a time" : (first.equals("start") ? "" : first + ", ") + "then"
-				+ (then.equals("start") ? "" : " " + then);
-		if (!serial && (order.first().top() == order.then().top() || !isForward(order.first(), order.then()))) {
+		String named = ConstraintWords.order(List.of(first + " " + order.first(), then + " " + order.then()));
+		String sentence = named + (order.oneOfSeveral() ? " (any one of the first set is enough)" : "")
+				+ (order.mandatory() ? "" : " (optional)") + (loops ? " (part of a loop)" : "");
+		String text = (first.equals("start") ? "" : first + ", ") + "then" + (then.equals("start") ? "" : " " + then);
+		boolean against = !startsBoth(order) && !isForward(order.first(), order.then());
+		boolean inside = order.first().top() == order.then().top();
+		if (serial) {
+			sentence = ConstraintWords.serial(List.of(order.first().id(), order.then().id()));
+			text = inside ? sentence : "one at a time";
+		} else if (inside || against) {
 			// Without an arrow, or against it, only the names tell which comes first.
-			text = named(first, order.first()) + ", then " + named(then, order.then());
+			text = named;
 		}
 		boolean optional = !order.mandatory() || order.oneOfSeveral();
-		connect(order.first(), order.then(), text + (order.oneOfSeveral() ? " (any)" : optional && !serial
-				? " (optional)" : ""), tag(Kind.ORDER, optional, order.constraint(), sentence));
-	}
-
-	private static String named(String action, CibResource resource) {
-		return (action.equals("start") ? "" : action + " ") + resource;
-	}
-
-	private static String verb(String action) {
-		return action.equals("promote") || action.equals("demote") ? "is " + action + "d" : action + "s";
+		String remark = loops ? " (loop)" : order.oneOfSeveral() ? " (any)" : optional && !serial ? " (optional)" : "";
+		connect(against ? order.then() : order.first(), against ? order.first() : order.then(),
+				tag(loops ? Kind.LOOP : Kind.ORDER, optional, order.constraint(), sentence).apply(text + remark));
 	}
 
 	private void colocation(Colocation colocation) {
+		CibResource primary = colocation.primary();
+		CibResource dependent = colocation.dependent();
 		boolean apart = colocation.score() < 0;
 		boolean optional = Math.abs(colocation.score()) < Scores.INFINITY;
-		boolean forward = isForward(colocation.primary(), colocation.dependent());
-		String own = role(forward ? colocation.dependentRole() : colocation.primaryRole());
-		String other = role(forward ? colocation.primaryRole() : colocation.dependentRole());
-		String score = optional ? " (" + colocation.score() + ")" : "";
-		String sentence = role(colocation.dependentRole()) + colocation.dependent()
-				+ (optional ? " prefers to run " : " must run ") + (apart ? "away from " : "with ")
-				+ role(colocation.primaryRole()) + colocation.primary() + score
+		boolean forward = isForward(primary, dependent);
+		String own = role(colocation.dependentRole());
+		String other = role(colocation.primaryRole());
+		String sentence = ConstraintWords.colocation(own + dependent, other + primary, colocation.score())
 				+ colocation.constraint().value("node-attribute").map(name -> ", by " + name).orElse("");
-		// Against the arrow, "with" would say that the wrong one depends on the other.
-		String link = forward ? apart ? "away from " : "with " : apart ? "keeps away " : "is followed by ";
-		connect(colocation.primary(), colocation.dependent(),
-				(own + link + other + (forward ? "" : colocation.dependent())).strip() + score,
-				tag(apart ? Kind.SEPARATION : Kind.COLOCATION, optional, colocation.constraint(), sentence));
+		String link = apart ? "not with " : "with ";
+		// Each role stands on the side of its resource. Against the arrow, only the names tell which one depends.
+		String text = forward && primary.top() != dependent.top() ? (other.replace(" ", ", ") + link + own).strip()
+				: own + dependent + " " + link + other + primary;
+		connect(forward ? primary : dependent, forward ? dependent : primary,
+				tag(apart ? Kind.SEPARATION : Kind.COLOCATION, optional, colocation.constraint(), sentence)
+						.apply(text + (optional ? " (" + colocation.score() + ")" : "")));
 	}
 
 	private static String role(Role role) {
@@ -180,18 +185,17 @@ final class CibCards {
 				List.of(ConstraintBoxes.tip(sentence, constraint)));
 	}
 
-	/** A constraint inside one card has no arrow, so its tag names both resources. */
-	private void connect(CibResource from, CibResource to, String text, Function<String, Label> tag) {
+	/** A constraint inside one card has no arrow. */
+	private void connect(CibResource from, CibResource to, Label tag) {
 		if (from.top() == to.top()) {
-			rows.get(to).card().locations
-					.add(tag.apply(text.contains(", then ") ? text : to + " " + text + " " + from));
+			rows.get(to).card().locations.add(tag);
 			return;
 		}
-		arrows.computeIfAbsent(isForward(from, to) ? List.of(from, to) : List.of(to, from), ends -> {
+		arrows.computeIfAbsent(List.of(from, to), ends -> {
 			Arrow arrow = new Arrow(rows.get(ends.getFirst()), rows.get(ends.getLast()), new ArrayList<>());
 			arrow.to().card().arrows.add(arrow);
 			return arrow;
-		}).tags().add(tag.apply(text));
+		}).tags().add(tag);
 	}
 
 	private void locations(CibResource resource, List<Location> locations) {

@@ -2,7 +2,6 @@ package org.clusterwright.core.diagram;
 
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -35,7 +34,7 @@ public final class ConstraintScene {
 	private static final int LETTER = 7;
 	private static final List<String> KEY = List.of(
 			"The resource at an arrow's head starts after, or runs with, the one at its tail.",
-			"Dashed is optional. A dotted box repeats a resource. A group starts from top to bottom.");
+			"Dashed is optional. A group starts from top to bottom.");
 	private static final List<String> SERVICES_KEY = List.of(
 			"This stack has no constraints. A service's resources run on one node and start from top to bottom.",
 			"An arrow points at a service that depends on another.");
@@ -98,7 +97,7 @@ public final class ConstraintScene {
 		List<CardBlock> single = new ArrayList<>();
 		for (List<ConstraintCard> group : CardOrder.connected(cards,
 				card -> card.arrows.stream().map(arrow -> arrow.from().card()).toList())) {
-			(group.size() > 1 ? connected : single).addAll(blocks(group, tallest));
+			(group.size() > 1 ? connected : single).add(new CardBlock(group, tallest));
 		}
 		inColumns(connected, tallest);
 		if (!connected.isEmpty() && !single.isEmpty()) {
@@ -106,20 +105,6 @@ public final class ConstraintScene {
 			height -= GAP;
 		}
 		inRows(single, Math.max(Math.max(width, LEAST_WIDTH), connected.isEmpty() && rows > 20 ? tallest * 3 / 2 : 0));
-	}
-
-	/** Continues in a new block when one is too high or too wide. */
-	private static List<CardBlock> blocks(List<ConstraintCard> group, int tallest) {
-		Set<ConstraintCard> waiting = group.stream().filter(card -> card.arrows.isEmpty() && group.size() > 1)
-				.collect(Collectors.toCollection(HashSet::new));
-		List<CardBlock> blocks = new ArrayList<>(List.of(new CardBlock()));
-		for (ConstraintCard card : group.stream().filter(card -> !waiting.contains(card)).toList()) {
-			if (!blocks.getLast().hasColumnFor(card) || blocks.getLast().height() > tallest) {
-				blocks.add(new CardBlock());
-			}
-			blocks.getLast().add(card, waiting);
-		}
-		return blocks;
 	}
 
 	private void inColumns(List<CardBlock> blocks, int tallest) {

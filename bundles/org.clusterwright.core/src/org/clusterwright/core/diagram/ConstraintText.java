@@ -29,7 +29,7 @@ final class ConstraintText {
 				if (box.label().size() == 1) {
 					text.append(text.isEmpty() ? box.text() + "\n" : "\n" + box.text() + ":\n");
 				}
-			} else if (!box.isDotted()) {
+			} else {
 				boolean member = frame != null && frame.contains(box.x(), box.y()) && !first;
 				text.append(member ? "  " : "").append(box.tip().getFirst()).append('\n');
 				first = false;

@@ -90,7 +90,7 @@ public enum Palette {
 			case PROMOTABLE -> tone(0xC05621);
 			case ORDER -> tone(0x2B6CB0);
 			case COLOCATION -> tone(0x2F855A);
-			case SEPARATION -> tone(0xC53030);
+			case SEPARATION, LOOP -> tone(0xC53030);
 			case LOCATION -> tone(0xB7791F);
 			case SWITCH -> tone(0x4D7C0F);
 			case PLUG -> new Paint(ground, faint, text);

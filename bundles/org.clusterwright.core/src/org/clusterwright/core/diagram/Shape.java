@@ -22,7 +22,9 @@ public sealed interface Shape {
 		// A network as a bar, an address that moves on it, and the part of a physical volume that a volume takes.
 		SUBNET, FLOATING_ADDRESS, EXTENTS,
 		// The ground of one stack in the storage diagram, and the name above a line between nodes.
-		STACK, LINE_LABEL
+		STACK, LINE_LABEL,
+		// The tag of an order that is part of a loop.
+		LOOP
 	}
 
 	/** What is particular about a box: the thing normally is on another node (dotted), or it is a single point of failure. */
@@ -75,7 +77,8 @@ public sealed interface Shape {
 
 		/** Whether it is the small label of a constraint. */
 		public boolean isTag() {
-			return kind == Kind.ORDER || kind == Kind.COLOCATION || kind == Kind.SEPARATION || kind == Kind.LOCATION;
+			return kind == Kind.ORDER || kind == Kind.COLOCATION || kind == Kind.SEPARATION || kind == Kind.LOCATION
+					|| kind == Kind.LOOP;
 		}
 
 		/** The label in one line. */

@@ -42,7 +42,7 @@ public record ShapeStyle(int x, int y, int width, int height, int corner, double
 					? new ShapeStyle(box.x(), box.y(), box.width(), box.height(), CORNER, edge)
 					: new ShapeStyle(box.x(), box.y() + INSET, box.width(), PORT_HEIGHT, CORNER + 1, edge);
 			case PLUG -> plug(box, edge);
-			case ORDER, COLOCATION, SEPARATION, LOCATION ->
+			case ORDER, COLOCATION, SEPARATION, LOCATION, LOOP ->
 				new ShapeStyle(box.x(), box.y(), box.width(), box.height(), box.height() / 2, edge);
 			default -> new ShapeStyle(box.x(), box.y(), box.width(), box.height(), CORNER, edge);
 		};
@@ -75,7 +75,7 @@ public record ShapeStyle(int x, int y, int width, int height, int corner, double
 			case TITLE -> new Type(14, true, false);
 			case NOTE -> new Type(11, box.label().size() == 1 && box.element().isEmpty(), true);
 			case PLUG -> new Type(9, false, false);
-			case ORDER, COLOCATION, SEPARATION, LOCATION -> new Type(10, false, false);
+			case ORDER, COLOCATION, SEPARATION, LOCATION, LOOP -> new Type(10, false, false);
 			case GROUP, CLONE, PROMOTABLE -> new Type(11, box.mark() == Mark.NONE, false);
 			default -> new Type(11, false, box.isBar());
 		};

@@ -21,10 +21,10 @@ public final class ConstraintMessages extends NLS {
 	public static String help;
 	public static String location;
 	public static String locationHelp;
+	public static String loop;
 	public static String meaning;
 	public static String order;
 	public static String orderHelp;
-	public static String origin;
 	public static String pick;
 	public static String remove;
 	public static String removeLong;

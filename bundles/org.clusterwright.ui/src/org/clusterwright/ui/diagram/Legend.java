@@ -18,6 +18,7 @@ import org.clusterwright.core.diagram.Shape.Point;
 import org.clusterwright.core.diagram.Sign;
 import org.clusterwright.model.findings.Severity;
 import org.clusterwright.ui.Messages;
+import org.clusterwright.ui.constraints.ConstraintMessages;
 import org.eclipse.jface.resource.JFaceResources;
 import org.eclipse.jface.resource.LocalResourceManager;
 import org.eclipse.swt.SWT;
@@ -92,8 +93,8 @@ final class Legend extends Canvas {
 	private static List<Sample> constraints() {
 		return List.of(box(Kind.RESOURCE, Messages.legend_resource), box(Kind.GROUP, Messages.legend_group),
 				box(Kind.CLONE, Messages.legend_clone), box(Kind.PROMOTABLE, Messages.legend_promotable),
-				new Sample.OfBox(Kind.RESOURCE, Mark.ELSEWHERE, Messages.legend_repeated),
-				box(Kind.ORDER, Messages.legend_order), box(Kind.COLOCATION, Messages.legend_colocation),
+				box(Kind.ORDER, Messages.legend_order), box(Kind.LOOP, ConstraintMessages.loop),
+				box(Kind.COLOCATION, Messages.legend_colocation),
 				box(Kind.SEPARATION, Messages.legend_separation), box(Kind.LOCATION, Messages.legend_location),
 				new Sample.OfLine(LinkKind.MANDATORY, Messages.legend_mandatory),
 				new Sample.OfLine(LinkKind.OPTIONAL, Messages.legend_optional));

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
@@ -54,13 +55,13 @@ class ConstraintSceneTest {
 				data (promotable clone)
 				  r0 (ocf:linbit:drbd)
 				fs (ocf:heartbeat:Filesystem)
-				    - fs starts after data is promoted [o1]
+				    - promote data, then start fs [o1]
 				    - fs must run with promoted data [c1]
 				web (systemd:httpd)
 				    - web: prefers b (100) [l1]
-				    - web starts after fs starts, if both happen at once [o2]
+				    - fs, then web (optional) [o2]
 				vip (ocf:heartbeat:IPaddr2)
-				    - vip prefers to run away from web (-50) [c2]
+				    - vip prefers not to run with web (-50) [c2]
 				""", TextFigure.of(scene(WEB, new DiagramOptions(false, Set.of(), Set.of(Layer.POWER)))));
 	}
 
@@ -69,7 +70,7 @@ class ConstraintSceneTest {
 		Scene scene = scene(WEB, DiagramOptions.ALL);
 		assertEquals(List.of(LinkKind.MANDATORY, LinkKind.OPTIONAL, LinkKind.OPTIONAL),
 				links(scene).stream().map(Link::kind).toList());
-		assertEquals(List.of("prefers b (100)", "then (optional)", "away from (-50)"),
+		assertEquals(List.of("prefers b (100)", "then (optional)", "not with (-50)"),
 				scene.boxes().stream().filter(Box::isDotted).map(Box::text).toList());
 		assertEquals(3, SvgPicture.of(scene, Palette.LIGHT).split("<polygon").length - 1);
 	}
@@ -79,7 +80,7 @@ class ConstraintSceneTest {
 		Scene scene = scene(WEB, DiagramOptions.ALL);
 		TextPlaces places = new TextPlaces(scene, WEB);
 		Function<Box, String> written = box -> WEB.substring(places.of(box).orElseThrow().offset());
-		Box tag = scene.boxes().stream().filter(box -> box.text().equals("with promoted")).findFirst().orElseThrow();
+		Box tag = scene.boxes().stream().filter(box -> box.text().equals("promoted, with")).findFirst().orElseThrow();
 		assertTrue(written.apply(tag).startsWith("colocation c1"));
 		Point start = links(scene).get(1).points().getFirst();
 		assertTrue(written.apply(ConstraintScene.tagNear(scene, start.x() + 2, start.y() + 1, 4).orElseThrow())
@@ -125,12 +126,35 @@ class ConstraintSceneTest {
 		}
 	}
 
+	@Test
+	void theOrderThatClosesALoopLeadsBackAndReordersNothing() {
+		String chain = """
+				stack debian12
+				primitive front Dummy
+				primitive db Dummy
+				primitive app Dummy
+				order db then app
+				order app then front
+				""";
+		Scene scene = assertReadable(Designs.cluster(chain + "order front then db"));
+		List<Box> cards = scene.stops().stream().filter(box -> !box.isTag()).sorted(Comparator.comparing(Box::x))
+				.toList();
+		assertEquals(List.of("db Dummy", "app Dummy", "front Dummy"), cards.stream().map(Box::text).toList());
+		assertEquals(3, scene.boxes().stream().filter(box -> box.text().equals("then (loop)")).count());
+		List<Point> back = links(scene).stream().filter(link -> link.tip().getFirst().startsWith("front, then db"))
+				.findFirst().orElseThrow().points();
+		assertTrue(cards.getLast().contains(back.getFirst().x() - 1, back.getFirst().y()));
+		assertTrue(cards.getFirst().contains(back.getLast().x(), back.getLast().y()));
+		assertEquals(List.of("then", "then", "then"), assertReadable(Designs.cluster(chain + "order db then front"))
+				.boxes().stream().filter(Box::isTag).map(Box::text).toList());
+	}
+
 	private static Scene assertReadable(String design) {
 		EffectiveCluster cluster = Designs.effective(design);
 		ResourceGraph graph = CibTree.graph(cluster);
 		Scene scene = ConstraintScene.of(cluster, DiagramOptions.ALL);
 		List<Box> boxes = scene.stops();
-		assertEquals(graph.resources().size(), boxes.stream().filter(box -> !box.isTag() && !box.isDotted()).count());
+		assertEquals(graph.resources().size(), boxes.stream().filter(box -> !box.isTag()).count());
 		assertEquals(graph.orderings().size() + graph.colocations().size() + graph.locations().size(),
 				boxes.stream().filter(Box::isTag).mapToInt(tag -> tag.tip().size()).sum());
 		for (Box box : boxes) {
@@ -172,7 +196,7 @@ class ConstraintSceneTest {
 				colocation web with vip
 				location web rule "disks eq fast" score=300 rule "floor eq basement" score=-INFINITY
 				"""), DiagramOptions.ALL).boxes().stream().filter(Box::isTag).map(Box::text).toList();
-		assertTrue(tags.containsAll(List.of("with promoted", "promote, then", "is followed by web",
+		assertTrue(tags.containsAll(List.of("promoted, with", "promote, then", "web with vip",
 				"prefers if disks = fast (300)", "never if floor = basement")), tags::toString);
 	}
 }

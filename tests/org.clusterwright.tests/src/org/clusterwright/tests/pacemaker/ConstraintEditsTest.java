@@ -29,6 +29,7 @@ import org.clusterwright.core.diagram.DiagramOptions;
 import org.clusterwright.core.diagram.Scene;
 import org.clusterwright.core.diagram.Shape.Box;
 import org.clusterwright.core.diagram.TextPlaces;
+import org.clusterwright.core.edits.CibResourceEdits;
 import org.clusterwright.core.imports.DesignImport;
 import org.clusterwright.core.imports.ImportSources;
 import org.clusterwright.dsl.ide.ClusterEditor;
@@ -174,8 +175,8 @@ class ConstraintEditsTest {
 	@ParameterizedTest
 	@CsvSource(delimiter = '|', textBlock = """
 			order o: a then g | first-action | stop | order o: a:stop then g | stop a, then start g
-			order o: (a b) then c | members | b a | order o: (b a) then c | start (b, a), then start c
-			colocation o: a with g | score | -inf | colocation o: a with g score=-INFINITY | a must run away from g
+			order o: (a b) then c | members | b a | order o: (b a) then c | (b, a), then c
+			colocation o: a with g | score | -inf | colocation o: a with g score=-INFINITY | a must not run with g
 			location o: a prefers n1 | score | -5 | location o: a avoids n1 score=5 | a avoids n1 (-5)
 			location o: a avoids n1 | rsc | b | location o: b avoids n1 | b never runs on n1
 			ticket o: a needs t | ticket | u | ticket o: a needs u | a needs the ticket u
@@ -184,6 +185,23 @@ class ConstraintEditsTest {
 		ConstraintDraft draft = draft(line, name, value);
 		assertEquals(sentence, draft.sentence());
 		assertEquals(DESIGN.formatted(expected), edited(DESIGN.formatted(line), draft::apply));
+	}
+
+	@Test
+	void aResourceHasItsOwnConstraintsAndThoseOfItsGroup() {
+		EffectiveCluster cluster = effective(Designs.cluster("""
+				stack debian12
+				node n1 id 1
+				group g { primitive a Dummy  primitive b Dummy }
+				primitive c Dummy
+				primitive d Dummy
+				order set: (c d) then g
+				colocation sibling: d with b
+				location pattern: "/^c/" avoids n1
+				"""));
+		Map.of("a", "[set]", "g", "[set, sibling]", "c", "[set, pattern]").forEach((name, ids) -> assertEquals(ids,
+				ConstraintRow.about(cluster, CibResourceEdits.find(cluster.design(), name).stream().toList()).stream()
+						.map(ConstraintRow::id).toList().toString()));
 	}
 
 	private static ConstraintDraft draft(String line, String name, String value) {

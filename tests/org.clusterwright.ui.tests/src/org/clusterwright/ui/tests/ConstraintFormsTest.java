@@ -54,10 +54,10 @@ class ConstraintFormsTest {
 	void inTheTable() throws Exception {
 		editor = Workbench.open(Workbench.design("constraint-table", DESIGN));
 		editor.setActivePage("org.clusterwright.ui.page.services");
-		Clicks.select("services.outline", "Constraints");
+		Clicks.select("services.outline", "Constraints (1)");
 		Table table = Workbench.find(Table.class, "services.constraints");
 		Workbench.await(() -> table.getItemCount() == 1, "no row");
-		assertEquals("start db, then start web", WrappedCells.text(table.getItem(0), 1));
+		assertEquals("db, then web", WrappedCells.text(table.getItem(0), 1));
 		Clicks.dialogs(choose("kind", "Optional"), Clicks.button("OK"));
 		Clicks.press("services.constraints.edit");
 		String optional = DESIGN.replace("then web", "then web kind=Optional");
@@ -79,12 +79,29 @@ class ConstraintFormsTest {
 				"fence-device b agent fence_ipmilan { ip 192.0.2.9 }\n"
 						+ "node a id 1 { method m { call b } }\nnode c id 2")));
 		editor.setActivePage("org.clusterwright.ui.page.services");
-		Clicks.select("services.outline", "Constraints");
+		Clicks.select("services.outline", "Constraints (2)");
 		Table table = Workbench.find(Table.class, "services.constraints");
 		Workbench.await(() -> table.getItemCount() > 0, "no row");
-		assertEquals("from fence device b", WrappedCells.text(table.getItem(0), 2));
+		assertEquals("b never runs on a (from fence device b)", WrappedCells.text(table.getItem(0), 1));
 		Clicks.press("services.constraints.edit");
 		assertEquals("fencing", editor.formPage().orElseThrow().key());
+	}
+
+	@Test
+	void inTheFormOfAResource() throws Exception {
+		editor = Workbench.open(Workbench.design("constraint-own",
+				DESIGN.replace("then web\n", "then web\n    location web avoids a\n")));
+		editor.setActivePage("org.clusterwright.ui.page.services");
+		Table table = Workbench.find(Table.class, "services.own-constraints");
+		Workbench.await(() -> table.isVisible() && table.getItemCount() == 1, "db lacks its order");
+		Clicks.select(Clicks.item("services.outline", "Services").getItem(1));
+		Workbench.await(() -> table.getItemCount() == 2, "web lacks its location");
+		table.setSelection(1);
+		Clicks.dialogs(Clicks.button("Remove"));
+		Clicks.press("services.own-constraints.remove");
+		awaitText(DESIGN::equals);
+		Workbench.await(() -> table.getItemCount() == 1, "the row stays");
+		Clicks.select("services.outline", "Constraints (1)");
 	}
 
 	@Test

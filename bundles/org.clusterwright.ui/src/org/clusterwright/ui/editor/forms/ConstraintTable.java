@@ -35,14 +35,17 @@ import org.eclipse.swt.widgets.TableColumn;
 import org.eclipse.swt.widgets.TableItem;
 import org.eclipse.swt.widgets.Text;
 
-/** All constraints of the CIB, one line each. */
+/** All constraints of the CIB, or those of the selected resource, one line each. */
 public final class ConstraintTable implements Field {
 	private static final String ID = "org.clusterwright.id";
 	private static final int LINES = 10;
+	private static final int LINES_OF_RESOURCE = 7;
 
 	private final FormSection section;
 	private final DesignFormPage page;
 	private final Supplier<String> resource;
+	private final Optional<SelectedConstraints> scope;
+	private final String prefix;
 	private final Table table;
 	private final Text filter;
 	private final Button edit;
@@ -52,15 +55,22 @@ public final class ConstraintTable implements Field {
 
 	/** @param resource the ID to preset in a new constraint; may be empty */
 	public ConstraintTable(FormSection section, Supplier<String> resource) {
+		this(section, resource, Optional.empty());
+	}
+
+	private ConstraintTable(FormSection section, Supplier<String> resource, Optional<SelectedConstraints> scope) {
 		this.section = section;
+		this.scope = scope;
 		this.resource = resource;
 		page = section.page();
+		prefix = page.key() + (scope.isPresent() ? ".own-constraints" : ".constraints");
 		Composite bar = section.toolkit().createComposite(section.grid());
 		GridDataFactory.fillDefaults().span(FormSection.COLUMNS, 1).applyTo(bar);
 		GridLayoutFactory.fillDefaults().numColumns(3).applyTo(bar);
 		edit = button(bar, "edit", ConstraintMessages.edit, SWT.F2);
 		remove = button(bar, "remove", ConstraintMessages.remove, SWT.DEL);
 		filter = section.toolkit().createText(bar, "", SWT.SEARCH | SWT.ICON_CANCEL);
+		filter.setVisible(scope.isEmpty());
 		filter.setMessage(ConstraintMessages.filter);
 		GridDataFactory.fillDefaults().grab(true, false).hint(1, SWT.DEFAULT).applyTo(filter);
 		filter.addListener(SWT.Modify, e -> fill(selected().map(ConstraintRow::id)));
@@ -68,15 +78,15 @@ public final class ConstraintTable implements Field {
 		FormSection.wide(frame);
 		frame.setLayout(new TableColumnLayout());
 		table = section.toolkit().createTable(frame, SWT.SINGLE | SWT.FULL_SELECTION | SWT.BORDER);
-		((GridData) frame.getLayoutData()).heightHint = LINES * table.getItemHeight();
+		((GridData) frame.getLayoutData()).heightHint = (scope.isPresent() ? LINES_OF_RESOURCE : LINES)
+				* table.getItemHeight();
 		((GridData) frame.getLayoutData()).widthHint = FormSection.characters(table, 40);
-		table.setData(ID, page.key() + ".constraints");
+		table.setData(ID, prefix);
 		filter.setData(ID, id() + ".filter");
 		Stream.of(table, filter).forEach(each -> each.setData(HELP, (Supplier<String>) () -> ConstraintMessages.help));
 		table.setHeaderVisible(true);
 		column(ConstraintMessages.type, 0);
 		column(ConstraintMessages.meaning, 5);
-		column(ConstraintMessages.origin, 2);
 		WrappedCells.keep(table);
 		table.addListener(SWT.FocusIn, e -> page.focused(this));
 		table.addListener(SWT.Selection, e -> {
@@ -89,9 +99,16 @@ public final class ConstraintTable implements Field {
 		page.add(this);
 	}
 
+	/** Adds a section with the constraints of the outline's selected row. It is shown while there are any. */
+	public static ConstraintTable ofSelection(Outline outline, Supplier<String> resource) {
+		SelectedConstraints scope = new SelectedConstraints(outline.tree());
+		return new ConstraintTable(outline.form(ConstraintMessages.title,
+				row -> Optional.of(row).filter(any -> !scope.rows().isEmpty())), resource, Optional.of(scope));
+	}
+
 	private Button button(Composite bar, String id, String title, int key) {
 		Button button = section.toolkit().createButton(bar, title, SWT.PUSH);
-		button.setData(ID, page.key() + ".constraints." + id);
+		button.setData(ID, prefix + "." + id);
 		button.addListener(SWT.Selection, e -> run(key));
 		return button;
 	}
@@ -137,6 +154,9 @@ public final class ConstraintTable implements Field {
 
 	/** Selects the constraint that an element is, or is part of. False if there is none. */
 	boolean select(EObject element) {
+		if (scope.isPresent()) {
+			return false;
+		}
 		Optional<String> id = rows.stream()
 				.filter(row -> row.generator().isEmpty() && EcoreUtil.isAncestor(row.source(), element))
 				.map(ConstraintRow::id).findFirst();
@@ -149,12 +169,12 @@ public final class ConstraintTable implements Field {
 
 	@Override
 	public void refresh(FormState state) {
-		if (state == shown) {
+		if (state == shown && (scope.isEmpty() || scope.get().rows() == rows)) {
 			return;
 		}
 		shown = state;
 		Set<String> before = rows.stream().map(ConstraintRow::id).collect(Collectors.toSet());
-		rows = ConstraintRow.all(state.effective());
+		rows = scope.map(SelectedConstraints::rows).orElseGet(() -> ConstraintRow.all(state.effective()));
 		fill(rows.stream().map(ConstraintRow::id).filter(id -> !before.contains(id)).findFirst()
 				.or(() -> selected().map(ConstraintRow::id)));
 	}
@@ -165,8 +185,9 @@ public final class ConstraintTable implements Field {
 		table.removeAll();
 		for (ConstraintRow row : rows) {
 			ConstraintDraft draft = row.draft();
-			String[] cells = { draft.kind().word(), draft.sentence(),
-					row.generator().map(name -> NLS.bind(ConstraintMessages.generated, name)).orElse(row.id()) };
+			String[] cells = { draft.kind().word(), row.generator()
+					.map(name -> NLS.bind(ConstraintMessages.generated, draft.sentence(), name))
+					.orElseGet(draft::sentence) };
 			if ((String.join(" ", cells) + " " + row.id()).toLowerCase(Locale.ROOT)
 					.contains(filter.getText().strip().toLowerCase(Locale.ROOT))) {
 				index = wanted.equals(Optional.of(row.id())) ? table.getItemCount() : index;

@@ -10,6 +10,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 
 import org.clusterwright.core.edits.ElementNames;
@@ -44,6 +45,7 @@ public final class Outline {
 		private final List<FormSection> sections = new ArrayList<>();
 		private Predicate<FormState> isOffered = state -> true;
 		private Predicate<EObject> holds = element -> false;
+		private ToIntFunction<FormState> count = state -> 0;
 
 		private Heading(String title, Function<FormState, List<? extends EObject>> rows) {
 			this.rows = rows;
@@ -55,6 +57,17 @@ public final class Outline {
 		public Heading when(Predicate<FormState> condition) {
 			isOffered = condition;
 			return this;
+		}
+
+		/** Says how many things it stands for, where they have no rows. */
+		public Heading counting(ToIntFunction<FormState> things) {
+			count = things;
+			return this;
+		}
+
+		private String label() {
+			int things = page.state().map(count::applyAsInt).orElse(0);
+			return things == 0 ? "" : row.getName() + " (" + things + ")";
 		}
 
 		public Heading unlessEmpty() {
@@ -187,7 +200,12 @@ public final class Outline {
 	}
 
 	private String label(EObject row) {
-		String own = isHeading(row) ? "" : NativeSection.isNative(row) ? NativeStatements.what(row) : labels.apply(row);
+		for (Heading heading : headings) {
+			if (heading.row == row) {
+				return heading.label();
+			}
+		}
+		String own = NativeSection.isNative(row) ? NativeStatements.what(row) : labels.apply(row);
 		return own.isEmpty() && !(row instanceof Named) ? ElementNames.own(row) : own;
 	}
 

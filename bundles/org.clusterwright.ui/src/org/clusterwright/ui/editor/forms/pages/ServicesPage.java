@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import org.clusterwright.core.constraints.ConstraintRow;
@@ -72,10 +73,13 @@ public final class ServicesPage extends DesignFormPage {
 		guests(outline);
 		services.guests();
 		Predicate<FormState> hasConstraints = state -> ConstraintRow.areOffered(state.effective());
+		Supplier<String> resource = () -> outline.tree().selectedElement()
+				.filter(row -> row instanceof ResourceStatement || row instanceof Service)
+				.map(row -> ((Named) row).getName()).orElse("");
+		ConstraintTable.ofSelection(outline, resource);
 		ConstraintTable constraints = new ConstraintTable(outline.heading(ConstraintMessages.title).when(hasConstraints)
-				.holding(ConstraintStatement.class::isInstance).section().tall(),
-				() -> outline.tree().selectedElement().filter(row -> row instanceof ResourceStatement || row instanceof Service)
-						.map(row -> ((Named) row).getName()).orElse(""));
+				.counting(state -> ConstraintRow.all(state.effective()).size())
+				.holding(ConstraintStatement.class::isInstance).section().tall(), resource);
 		outline.actions().addition("add-constraint", OutlineMessages.constraint, row -> state().filter(hasConstraints)
 				.isPresent(), constraints::add);
 		domains(outline);
