@@ -6,6 +6,7 @@ import java.util.stream.Collectors;
 
 import org.clusterwright.core.facts.FenceFacts;
 import org.clusterwright.dsl.ide.RefusedEdit;
+import org.clusterwright.dsl.validation.StorageFenceChecks;
 import org.clusterwright.model.catalog.FenceAgent;
 import org.clusterwright.model.catalog.FenceWords;
 import org.clusterwright.model.design.Cluster;
@@ -55,7 +56,9 @@ public final class FenceEdits {
 		FenceWords words = Stacks.fenceWords(cluster);
 		boolean password = Stacks.catalog(cluster).fenceAgents().of(agent).filter(a -> a.needs().stream().anyMatch(n -> n.contains(a.words().password())) || a.parameters().containsKey(words.password()) && perNode).isPresent();
 		if (password) {
-			Parameters.set(device, words.user(), stem.startsWith("apc") ? "apc" : "root");
+			if (Stacks.catalog(cluster).fenceAgents().of(agent).orElseThrow().parameters().containsKey(words.user())) {
+				Parameters.set(device, words.user(), stem.startsWith("apc") ? "apc" : "root");
+			}
 			Parameters.set(device, words.password(), Parameters.secret(device.getName()));
 		}
 		return Insertions.put(cluster, beside, device);
@@ -64,6 +67,7 @@ public final class FenceEdits {
 	/** Whether each node has its own device of this agent. */
 	public static boolean isOfBmc(Cluster cluster, String agent) {
 		return MANAGEMENT.stream().anyMatch(agent.replaceFirst("^fence_", "")::startsWith)
+				&& !AgentNeeds.fencesThrough(agent, "device")
 				|| AgentNeeds.fencesThrough(agent, "bmc");
 	}
 
@@ -137,7 +141,8 @@ public final class FenceEdits {
 		if (agent.filter(FenceAgent::needsPort).isPresent() && Settings.find(device, Stacks.fenceWords(device).plug()).isEmpty()) {
 			outlet(node, device).ifPresent(p -> Parameters.set(call, Stacks.fenceWords(device).plug(), p));
 		}
-		if (agent.filter(a -> a.actions().contains("reboot")).isPresent()) {
+		// A switch port has to stay off until the node is unfenced.
+		if (agent.filter(a -> a.actions().contains("reboot") && !StorageFenceChecks.disablesPort(a.name())).isPresent()) {
 			Parameters.set(call, "action", "reboot");
 		}
 		return call;

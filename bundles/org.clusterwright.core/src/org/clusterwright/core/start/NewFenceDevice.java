@@ -24,11 +24,13 @@ import org.clusterwright.core.properties.Property;
 import org.clusterwright.core.properties.SettingProperty;
 import org.clusterwright.dsl.ide.RefusedEdit;
 import org.clusterwright.dsl.ide.fixes.FenceMethodFixes;
+import org.clusterwright.dsl.validation.StorageFenceChecks;
 import org.clusterwright.model.catalog.FenceAgent;
 import org.clusterwright.model.catalog.FenceWords;
 import org.clusterwright.model.cib.CibStatements;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.DesignPackage.Literals;
+import org.clusterwright.model.design.FenceCall;
 import org.clusterwright.model.design.FenceDevice;
 import org.clusterwright.model.design.FenceMethod;
 import org.clusterwright.model.design.Node;
@@ -52,6 +54,8 @@ public final class NewFenceDevice {
 
 	private static final String NAME = "Name";
 	private static final String ADDRESS = "Address";
+	/** A node's reservation key on shared disks. */
+	private static final String KEY = "key";
 	private static final String UNREACHED = "Empty if it cannot fence this node";
 	private static final Property BMC_ADDRESS = new ChildProperty(Literals.BMC,
 			FeatureProperty.required(Literals.BMC__ADDRESS), true);
@@ -91,17 +95,35 @@ public final class NewFenceDevice {
 					.map(Pdu::getAddress).map(String::valueOf) : SettingProperty.of(key).written(device);
 			inputs.add(new Input(label(key), known.orElse(""), ""));
 		}
+		alternatives().forEach(key -> inputs.add(new Input(key, "", "Empty if you log in another way")));
 		for (Node node : nodes) {
 			if (device.isPerNode()) {
 				if (BMC_ADDRESS.written(node).isEmpty()) {
 					inputs.add(new Input(label(node), "", ""));
 				}
-			} else if (agent.needsPort()) {
+			} else if (hasPlugs()) {
 				inputs.add(new Input(label(node), outlet(node), UNREACHED));
 			}
 		}
 		inputs.add(new Input(NAME, device.getName(), ""));
 		return inputs;
+	}
+
+	/** Whether each call says which node it means. Some agents read a plug although their metadata requires none. */
+	private boolean hasPlugs() {
+		return agent.needsPort() || plug().equals(KEY) || agent.parameters().containsKey(plug())
+				&& (AgentNeeds.fencesThrough(agent.name(), "device")
+						|| AgentNeeds.fencesThrough(agent.name(), "hypervisor") && agent.isOfOneMachine());
+	}
+
+	private String plug() {
+		return agent.needs().contains(List.of(KEY)) ? KEY : agent.words().plug();
+	}
+
+	/** The parameters of an agent's several ways to log in. The checks say which of them go together. */
+	private List<String> alternatives() {
+		return AgentNeeds.facts(agent.name(), "requires").stream().flatMap(any -> Stream.of(any.split("\\|")))
+				.map(agent.words()::current).distinct().filter(key -> !required().contains(key)).toList();
 	}
 
 	/** Only a cabled outlet is suggested: a guessed one would switch off another machine. */
@@ -115,7 +137,12 @@ public final class NewFenceDevice {
 	private List<String> required() {
 		FenceWords words = agent.words();
 		Stream<String> needed = agent.needs().stream().filter(any -> any.stream().noneMatch(words::isPlug))
-				.map(any -> any.contains(words.password()) ? words.password() : any.getFirst());
+				.map(any -> any.contains(words.password()) ? words.password() : any.getFirst())
+				.filter(key -> !key.equals(plug()));
+		if (AgentNeeds.fencesThrough(agent.name(), "device") && agent.parameters().containsKey(words.address())) {
+			// fence_lpar would otherwise ask localhost.
+			needed = Stream.concat(needed, Stream.of(words.address()));
+		}
 		return Stream.concat(needed, Statements.all(device, Setting.class).stream().map(Setting::getKey)).distinct()
 				.filter(key -> !device.isPerNode() || !words.isAddress(key))
 				.sorted(Comparator.comparing(key -> !words.isAddress(key))).toList();
@@ -127,7 +154,7 @@ public final class NewFenceDevice {
 
 	private String label(Node node) {
 		return (device.isPerNode() ? "BMC address of " : AgentNeeds.fencesThrough(agent.name(), "outlet")
-				? "Outlet of " : "Plug or machine of ") + node.getName();
+				? "Outlet of " : plug().equals(KEY) ? "Key of " : "Plug or machine of ") + node.getName();
 	}
 
 	/** @param values those that are not empty, by the labels of {@link #inputs} */
@@ -135,7 +162,9 @@ public final class NewFenceDevice {
 		Entered.write(NAME, device, FeatureProperty.name(), values.getOrDefault(NAME, ""));
 		device.setPdu(Statements.all(design, Pdu.class).stream().filter(pdu -> String.valueOf(pdu.getAddress())
 				.equals(values.get(ADDRESS))).findFirst().orElse(null));
-		for (String key : required()) {
+		List<String> keys = new ArrayList<>(required());
+		alternatives().stream().filter(values::containsKey).forEach(keys::add);
+		for (String key : keys) {
 			String text = values.getOrDefault(label(key), "");
 			CibResourceEdits.passwordComplaint(key, text).ifPresent(reason -> {
 				throw new RefusedEdit(reason);
@@ -144,7 +173,7 @@ public final class NewFenceDevice {
 				Entered.write(label(key), device, SettingProperty.of(key), text);
 			}
 		}
-		boolean hasPlugs = !device.isPerNode() && agent.needsPort();
+		boolean hasPlugs = !device.isPerNode() && hasPlugs();
 		List<Node> reached = nodes.stream().filter(node -> !hasPlugs || values.containsKey(label(node))).toList();
 		if (reached.isEmpty() && !nodes.isEmpty()) {
 			throw new RefusedEdit(label(nodes.getFirst()) + ": Enter one for at least one node.");
@@ -159,11 +188,13 @@ public final class NewFenceDevice {
 			if (own != null && !taken.add(own)) {
 				throw new RefusedEdit(label(node) + ": Another node has " + own + ". Fencing would hit the wrong one.");
 			} else if (hasPlugs) {
-				Entered.write(label(node), method.getStatements().getFirst(), CallParameterProperty.of(agent.words()
-						.plug()), own);
+				Entered.write(label(node), method.getStatements().getFirst(), CallParameterProperty.of(plug()), own);
 				plugIn(node, own);
 			} else if (device.isPerNode() && BMC_ADDRESS.written(node).isEmpty()) {
 				Entered.write(label(node), node, BMC_ADDRESS, Objects.toString(own, ""));
+			}
+			if (needsUnfenceCall()) {
+				FenceMethodFixes.unfence((FenceCall) method.getStatements().getFirst());
 			}
 			switching.get(node).ifPresent(other -> join(method, other));
 		}
@@ -173,6 +204,12 @@ public final class NewFenceDevice {
 					(graph, resource) -> new OperationSlot("monitor", 0, "interval").set(graph, resource, "60s"));
 		}
 		return device;
+	}
+
+	/** For Pacemaker, a device with keys is generated with its unfencing. */
+	private boolean needsUnfenceCall() {
+		return StorageFenceChecks.disablesPort(agent.name())
+				|| AgentNeeds.fencesThrough(agent.name(), "keys") && !Stacks.of(design).configurable().contains("cib");
 	}
 
 	/** The outlet that fences a node also feeds it. A node whose cords the design does not list stays so. */

@@ -36,7 +36,7 @@ public class StorageFenceChecks extends DslChecks {
 			for (EffectiveFenceMethod method : effective.fencing().methods(node)) {
 				for (EffectiveFenceCall call : method.calls()) {
 					String agent = FenceMethodChecks.agent(call);
-					if ((BY_SAN_SWITCH.contains(agent) || agent.equals(BY_NETWORK_SWITCH)) && back.add(call.design().getDevice())) {
+					if (disablesPort(agent) && back.add(call.design().getDevice())) {
 						report(Code.UNFENCE_MISSING, call.design(), Literals.FENCE_CALL__DEVICE, node.name().value(),
 								call.design().getDevice().getName());
 					}
@@ -95,6 +95,11 @@ public class StorageFenceChecks extends DslChecks {
 
 	private static String directory(String device) {
 		return device.substring(0, device.lastIndexOf('/') + 1);
+	}
+
+	/** Whether an agent fences by disabling a switch port, which only unfencing enables again. */
+	public static boolean disablesPort(String agent) {
+		return BY_SAN_SWITCH.contains(agent) || BY_NETWORK_SWITCH.equals(agent);
 	}
 
 	public static boolean isByKeys(EffectiveFenceCall call) {

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.clusterwright.model.design.Bmc;
 import org.clusterwright.model.design.Cluster;
@@ -17,6 +18,7 @@ import org.clusterwright.model.design.FenceMethod;
 import org.clusterwright.model.design.Node;
 import org.clusterwright.model.design.Psu;
 import org.clusterwright.model.design.Setting;
+import org.clusterwright.model.design.Unfence;
 import org.clusterwright.model.edit.Parameters;
 import org.clusterwright.model.effective.Settings;
 import org.clusterwright.model.effective.Statements;
@@ -210,6 +212,20 @@ public final class FenceMethodFixes {
 					});
 		}
 		switchTogether(method);
+	}
+
+	/** Makes the node undo one of its fence calls when it starts. */
+	public static void unfence(FenceCall call) {
+		Node node = EObjects.above(call, Node.class);
+		Unfence unfence = Statements.first(node, Unfence.class).orElseGet(() -> {
+			Unfence made = DesignFactory.eINSTANCE.createUnfence();
+			node.getStatements().add(made);
+			return made;
+		});
+		FenceCall on = EcoreUtil.copy(call);
+		on.getParameters().removeIf(parameter -> Set.of("delay", "option").contains(parameter.getKey()));
+		Parameters.set(on, "action", "on");
+		unfence.getStatements().add(on);
 	}
 
 	/** Makes a method switch all of its outlets off, and only then on. */

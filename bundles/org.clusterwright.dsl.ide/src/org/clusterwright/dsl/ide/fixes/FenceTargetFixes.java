@@ -10,10 +10,8 @@ import java.util.stream.Stream;
 
 import org.clusterwright.model.catalog.FenceAgent;
 import org.clusterwright.model.design.Cluster;
-import org.clusterwright.model.design.DesignFactory;
 import org.clusterwright.model.design.FenceCall;
 import org.clusterwright.model.design.FenceDevice;
-import org.clusterwright.model.design.Node;
 import org.clusterwright.model.design.Option;
 import org.clusterwright.model.design.Setting;
 import org.clusterwright.model.design.Statement;
@@ -82,17 +80,6 @@ final class FenceTargetFixes {
 	}
 
 	private static Stream<Cure> unfence(Problem problem) {
-		return problem.at(FenceCall.class).stream().flatMap(c -> problem.change(c, "Unfence the node when it starts", x -> {
-			Node node = EObjects.above(x, Node.class);
-			Unfence unfence = Statements.first(node, Unfence.class).orElseGet(() -> {
-				Unfence made = DesignFactory.eINSTANCE.createUnfence();
-				node.getStatements().add(made);
-				return made;
-			});
-			FenceCall on = org.eclipse.emf.ecore.util.EcoreUtil.copy(x);
-			on.getParameters().removeIf(s -> Set.of("delay", "option").contains(s.getKey()));
-			Parameters.set(on, "action", "on");
-			unfence.getStatements().add(on);
-		}));
+		return problem.at(FenceCall.class).stream().flatMap(c -> problem.change(c, "Unfence the node when it starts", FenceMethodFixes::unfence));
 	}
 }
