@@ -33,6 +33,7 @@ import org.eclipse.core.resources.IResource;
 import org.eclipse.core.resources.IncrementalProjectBuilder;
 import org.eclipse.core.runtime.CoreException;
 import org.eclipse.core.runtime.NullProgressMonitor;
+import org.eclipse.jface.dialogs.TitleAreaDialog;
 import org.eclipse.jface.layout.PixelConverter;
 import org.eclipse.swt.SWT;
 import org.eclipse.swt.custom.SashForm;
@@ -203,7 +204,10 @@ class DeskTest {
 		Event click = new Event();
 		click.item = table.getItem(2);
 		table.notifyListeners(SWT.Selection, click);
-		Clicks.dialogs(shells -> {
+		// The dialog complains before OK is pressed.
+		Clicks.dialogs(Clicks.fill("rows." + FormMessages.services_columnCpus, "many"),
+				shells -> shells.stream().anyMatch(shell -> shell.getData() instanceof TitleAreaDialog dialog
+						&& dialog.getErrorMessage() != null), shells -> {
 			Optional<Text> cpus = Workbench.look(Text.class, "rows." + FormMessages.services_columnCpus);
 			cpus.ifPresent(field -> field.setText("8"));
 			return cpus.isPresent();

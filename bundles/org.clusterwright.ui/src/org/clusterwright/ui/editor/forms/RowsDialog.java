@@ -4,16 +4,20 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.clusterwright.core.edits.GuidedEdit;
 import org.clusterwright.core.properties.Property;
 import org.clusterwright.dsl.ide.EditResult;
 import org.clusterwright.dsl.ide.ElementPath;
 import org.clusterwright.dsl.ide.ElementsInText;
 import org.clusterwright.dsl.ide.RefusedEdit;
+import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.ui.AreaDialog;
+import org.clusterwright.ui.DesignServices;
 import org.clusterwright.ui.DropDowns;
 import org.clusterwright.ui.Messages;
 import org.eclipse.emf.ecore.EObject;
@@ -28,6 +32,9 @@ import org.eclipse.swt.widgets.Text;
 
 /** Sets the same values in several rows of a table. All rows change in one undoable step, or none does. */
 final class RowsDialog extends AreaDialog {
+	private static final int PAUSE_MILLIS = 200;
+
+	private final Runnable check = this::check;
 	private final DesignFormPage page;
 	private final List<EObject> rows;
 	private final List<ElementColumn> columns;
@@ -54,7 +61,10 @@ final class RowsDialog extends AreaDialog {
 			new Label(area, SWT.NONE).setText(column.title() + ":");
 			Control field = field(area, column);
 			field.setData("org.clusterwright.id", "rows." + column.title());
-			field.addListener(SWT.Modify, e -> setErrorMessage(null));
+			field.addListener(SWT.Modify, e -> {
+				setErrorMessage(null);
+				field.getDisplay().timerExec(PAUSE_MILLIS, check);
+			});
 			GridDataFactory.fillDefaults().grab(true, false).applyTo(field);
 		}
 	}
@@ -95,16 +105,41 @@ final class RowsDialog extends AreaDialog {
 		return fields.values().stream().anyMatch(field -> field.get().isPresent());
 	}
 
+	/** Tries the edit out, and shows why it would be refused, or the first error that it would bring. */
+	private void check() {
+		if (getShell() == null || getShell().isDisposed()) {
+			return;
+		}
+		Map<ElementColumn, String> values = values();
+		Consumer<Cluster> change = change(values);
+		page.ask(text -> GuidedEdit.of(DesignServices.language(), text, Map.of(),
+				(cluster, decisions) -> change.accept(cluster)), trial -> {
+			if (getShell() != null && !getShell().isDisposed() && values.equals(values())) {
+				setErrorMessage(trial.result() instanceof EditResult.Rejected rejected ? rejected.reason()
+						: trial.errors().stream().findFirst().orElse(null));
+			}
+		});
+	}
+
 	@Override
 	protected void okPressed() {
+		getButton(OK).setEnabled(false);
+		getShell().getDisplay().timerExec(-1, check);
+		page.edit(Messages.rows_window, change(values()), this::finish);
+	}
+
+	private Map<ElementColumn, String> values() {
 		Map<ElementColumn, String> values = new LinkedHashMap<>();
 		fields.forEach((column, field) -> field.get().ifPresent(value -> values.put(column, value)));
+		return values;
+	}
+
+	private Consumer<Cluster> change(Map<ElementColumn, String> values) {
 		List<ElementPath> paths = rows.stream().map(ElementPath::of).toList();
-		getButton(OK).setEnabled(false);
-		page.edit(Messages.rows_window, cluster -> {
+		return cluster -> {
 			List<EObject> elements = paths.stream().map(path -> path.find(cluster).orElseThrow(() -> new RefusedEdit(FormMessages.forms_gone))).toList();
 			elements.forEach(element -> values.forEach((column, value) -> write(element, column, value)));
-		}, this::finish);
+		};
 	}
 
 	private static void write(EObject element, ElementColumn column, String value) {
