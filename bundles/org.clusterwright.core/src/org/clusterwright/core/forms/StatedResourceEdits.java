@@ -24,6 +24,7 @@ import org.clusterwright.model.design.Named;
 import org.clusterwright.model.design.ResourceStatement;
 import org.clusterwright.model.edit.NextFree;
 import org.clusterwright.model.effective.Secrets;
+import org.clusterwright.model.stack.Stacks;
 import org.eclipse.emf.ecore.EObject;
 import org.eclipse.emf.ecore.util.EcoreUtil;
 
@@ -71,6 +72,9 @@ final class StatedResourceEdits {
 		(isBundle ? Map.of("image", "") : AgentFacts.required(KnownAgents.of(design), agent)).forEach(
 				(key, help) -> values.put(key, entries.text(key, Secrets.isPassword(key) ? "secret " + name : "",
 				help)));
+		Stacks.catalog(design).resourceAgents().packagedPaths(agent)
+				.forEach((key, path) -> values.put(key, entries.optional(key, path, "The agent's default")));
+		values.values().removeIf(String::isEmpty);
 		List<String> groups = new ArrayList<>(CibResourceEdits.parents(design));
 		groups.addFirst("");
 		if (row.orElse(null) instanceof Named selected && groups.remove(selected.getName())) {

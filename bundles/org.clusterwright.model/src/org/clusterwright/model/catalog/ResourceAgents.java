@@ -21,6 +21,11 @@ public interface ResourceAgents {
 	/** What runs a resource of the type on a node; empty if that depends on the resource. */
 	Optional<String> agentName(String type);
 
+	/** The parameters that a new resource of a type, or of an agent, needs to find the server as the stack packages it. */
+	default Map<String, String> packagedPaths(String typeOrAgent) {
+		return Map.of();
+	}
+
 	/** The parameters that are understood on every resource, also on one that is defined elsewhere. */
 	boolean isEverywhere(String key);
 

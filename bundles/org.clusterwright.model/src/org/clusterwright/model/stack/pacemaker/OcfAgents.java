@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -45,8 +46,10 @@ public final class OcfAgents implements ResourceAgents {
 	private final Map<String, Supplier<ResourceType>> makers = new LinkedHashMap<>();
 	private final Map<String, ResourceType> types = new ConcurrentHashMap<>();
 	private final Map<String, ServiceProgram> programs = new LinkedHashMap<>();
+	private final StackName stack;
 
 	private OcfAgents(StackName stack) {
+		this.stack = stack;
 		Distribution distribution = Distribution.of(stack);
 		for (String line : DataLines.of(OcfAgents.class, "service-programs.txt")) {
 			String[] fields = line.split(" ", 3);
@@ -164,6 +167,21 @@ public final class OcfAgents implements ResourceAgents {
 		ResourceType.Timing timing = metadata.isEmpty() ? ResourceType.Timing.UNIT : new ResourceType.Timing(metadata.get(1), metadata.get(2), metadata.get(3), metadata.get(4));
 		return new ResourceType(agent, timing, nativeNames, distribution.choose(Map.of(), debianDefaults(distribution, line.get(1))),
 				new ResourceAgent(type, type.equals("ip") ? "address" : "name", List.copyOf(required), Collections.unmodifiableMap(specs)));
+	}
+
+	@Override
+	public Map<String, String> packagedPaths(String typeOrAgent) {
+		Optional<ResourceType> type = find(typeOrAgent);
+		String agent = type.flatMap(ResourceType::agent).orElse(typeOrAgent);
+		Distribution distribution = Distribution.of(stack);
+		// A resource type supplies its defaults itself.
+		Map<String, String> debian = new TreeMap<>(type.isPresent() ? Map.of() : debianDefaults(distribution, agent));
+		if (agent.equals("ocf:heartbeat:pgsql")) {
+			debian.put("pgdata", distribution.postgresData());
+			debian.put(type.isPresent() ? "config-file" : "config",
+					distribution.postgresConfiguration() + "/postgresql.conf");
+		}
+		return stack.hasSystem() ? distribution.choose(Map.of(), debian) : Map.of();
 	}
 
 	/** Where Debian's paths are not those that an agent assumes. pgsql refuses to start without socketdir, because Debian's postgresql.conf sets unix_socket_directories. */
