@@ -16,6 +16,7 @@ import org.clusterwright.model.design.DualPrimary;
 import org.clusterwright.model.design.FailoverDomain;
 import org.clusterwright.model.design.Guest;
 import org.clusterwright.model.design.GuestDisk;
+import org.clusterwright.model.design.LogicalVolume;
 import org.clusterwright.model.design.Partition;
 import org.clusterwright.model.design.ResourceStatement;
 import org.clusterwright.model.design.RestAmount;
@@ -100,8 +101,22 @@ final class Leftovers {
 				&& Statements.first(replica, DualPrimary.class).isEmpty() && CibStatements.addsDefaults(design);
 		if (element instanceof Partition partition) {
 			offerSpace(partition, decisions);
+		} else if (element instanceof LogicalVolume volume) {
+			offerSpace(volume);
 		}
 		Removal.removeAlone(element, decisions);
+	}
+
+	/** FreeSpace puts a volume ahead of the one that has the rest of their group. */
+	private void offerSpace(LogicalVolume going) {
+		if (going.getAmount() instanceof SizeAmount
+				&& Reordering.neighbour(going, 1).orElse(null) instanceof LogicalVolume next
+				&& next.getAmount() instanceof RestAmount && !unusedStorage().contains(next)
+				&& decisions.agrees("space of " + next.getName(),
+						"Volume " + next.getName() + " has the rest of the volume group.",
+						"Let that volume take the freed space", "Leave the space free", true)) {
+			next.setAmount(DesignFactory.eINSTANCE.createRestAmount());
+		}
 	}
 
 	/** StorageEdits leaves a partition a size in MiB when it gives the rest of the disk to a new one. */

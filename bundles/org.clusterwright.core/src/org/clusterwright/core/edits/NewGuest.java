@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.BiConsumer;
@@ -54,6 +55,7 @@ public final class NewGuest {
 	private final Cluster design;
 	private final EffectiveCluster cluster;
 	private final Optional<EffectiveGuest> like;
+	private Optional<Size> newDisk = Optional.empty();
 
 	/** @param row the guest whose settings and kind of storage the new one gets; otherwise the last one */
 	public NewGuest(Cluster design, Optional<EObject> row) {
@@ -74,9 +76,14 @@ public final class NewGuest {
 				.map(node -> node.name().value()).toList();
 	}
 
-	/** Where the disk of a guest that prefers this node can be. Whatever shrinks other storage is last. */
+	/** Where the disk of a guest that prefers this node can be. Free space is first, then room in its group. */
 	public List<String> places(String node) {
 		return List.copyOf(sources(node(node)).keySet());
+	}
+
+	/** Sets the size of the disk that each node gets, if the chosen place is a new one. */
+	public void setNewDisk(Size size) {
+		newDisk = Optional.of(size);
 	}
 
 	private EffectiveNode node(String name) {
@@ -85,20 +92,27 @@ public final class NewGuest {
 	}
 
 	private Map<String, BiConsumer<Guest, Size>> sources(EffectiveNode node) {
-		Map<String, BiConsumer<Guest, Size>> sources = new LinkedHashMap<>();
+		SequencedMap<String, BiConsumer<Guest, Size>> sources = new LinkedHashMap<>();
 		if (like.filter(other -> !other.images().isEmpty()).isPresent()) {
 			sources.put("An image file in " + cluster.guests().images(like.get().design()).value(),
 					(guest, size) -> Parameters.set(guest, "image", Stream.concat(Settings.list(guest, "image").stream()
 							.map(Effective::value), Stream.of(size.text())).map(Parameters::text).toList()));
 		}
-		FreeSpace space = new FreeSpace(cluster);
+		FreeSpace space = new FreeSpace(cluster, newDisk);
 		space.inGroups(group -> suits(group, node)).forEach((place, source) -> sources.put(place,
 				(guest, size) -> attach(guest, source.add(storageName(guest), size))));
 		GuestEdits.freeDisk(design).ifPresent(disk -> sources.put("The unused "
 				+ ElementNames.of(disk.eCrossReferences().getFirst()) + ", in its present size",
 				(guest, size) -> Insertions.put(guest, disk)));
+		space.inFullGroups(group -> suits(group, node)).forEach((place, source) -> sources.put(place,
+				(guest, size) -> attach(guest, source.add(storageName(guest), size))));
 		space.replicated().forEach((place, source) -> sources.put(place,
 				(guest, size) -> attach(guest, share((DrbdResource) source.add(storageName(guest), size), node))));
+		for (String place : List.copyOf(sources.keySet())) {
+			if (!FreeSpace.isFree(place)) {
+				sources.putLast(place, sources.get(place));
+			}
+		}
 		return sources;
 	}
 

@@ -3,6 +3,7 @@ package org.clusterwright.core.edits;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 import org.clusterwright.dsl.ide.RefusedEdit;
 import org.clusterwright.model.cib.CibStatements;
@@ -23,6 +24,7 @@ import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.EffectiveResource;
 import org.clusterwright.model.effective.EffectiveService;
+import org.clusterwright.model.effective.EffectiveVolumeGroup;
 import org.clusterwright.model.effective.Settings;
 import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.stack.Stacks;
@@ -37,6 +39,7 @@ public final class NewVolume {
 	private final Cluster design;
 	private final EffectiveCluster cluster;
 	private final List<EffectiveResource> started;
+	private Optional<Size> newDisk = Optional.empty();
 
 	public NewVolume(Service service) {
 		this.service = service;
@@ -51,12 +54,24 @@ public final class NewVolume {
 		return List.copyOf(sources().keySet());
 	}
 
+	/** Whether a place, of a volume or of a guest's disk, is hardware that the design does not have yet. */
+	public static boolean isNewDisk(String place) {
+		return place.startsWith(FreeSpace.NEW_DISK);
+	}
+
+	/** Sets the size of the disk that each node gets, if the chosen place is a new one. */
+	public void setNewDisk(Size size) {
+		newDisk = Optional.of(size);
+	}
+
 	private Map<String, FreeSpace.Source> sources() {
-		FreeSpace space = new FreeSpace(cluster);
+		FreeSpace space = new FreeSpace(cluster, newDisk);
 		// A resource that names a volume activates no other.
-		Map<String, FreeSpace.Source> sources = space.inGroups(
-				group -> values("lvm", "vg-name").contains(group.name().value()) && values("lvm", "lv-name").isEmpty());
+		Predicate<EffectiveVolumeGroup> activated = group -> values("lvm", "vg-name").contains(group.name().value())
+				&& values("lvm", "lv-name").isEmpty();
+		Map<String, FreeSpace.Source> sources = space.inGroups(activated);
 		sources.putAll(space.replicated());
+		sources.putAll(space.inFullGroups(activated));
 		return sources;
 	}
 

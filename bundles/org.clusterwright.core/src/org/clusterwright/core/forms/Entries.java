@@ -4,12 +4,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 import org.clusterwright.core.edits.Decisions;
 import org.clusterwright.core.properties.Entered;
 import org.clusterwright.core.properties.Property;
+import org.clusterwright.core.properties.SizeInput;
 import org.clusterwright.dsl.ide.RefusedEdit;
+import org.clusterwright.model.values.Size;
 import org.eclipse.emf.ecore.EObject;
 
 /**
@@ -71,6 +74,18 @@ public final class Entries {
 	/** Any text; the first of the usual ones is suggested. */
 	String text(String label, List<String> usual) {
 		return required(label, ask(label, usual.getFirst(), "", usual));
+	}
+
+	/** Asks for a size that nothing suggests. {@link #complete} hands it over. */
+	void size(String label, String hint, Consumer<Size> use) {
+		String value = text(label, "", hint);
+		pending.add(() -> {
+			try {
+				use.accept(SizeInput.ofStorage(value));
+			} catch (RefusedEdit wrong) {
+				throw new RefusedEdit(label + ": " + wrong.getMessage().replaceFirst("^Size: ", ""));
+			}
+		});
 	}
 
 	String choice(String label, List<String> choices) {

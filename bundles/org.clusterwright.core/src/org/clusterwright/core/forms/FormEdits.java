@@ -40,6 +40,7 @@ import org.eclipse.emf.ecore.EObject;
 /** The menus of the form pages, apart from what every row has: Rename, Remove, Move Up and Move Down. */
 public final class FormEdits {
 	static final String SIZE_HINT = "Such as 50GiB";
+	static final String DISK_HINT = "As on its label, such as 960GB";
 
 	private FormEdits() {
 	}
@@ -119,8 +120,15 @@ public final class FormEdits {
 		return List.of(
 				FormEdit.of(idOf(Literals.PARTITION), "Partition", Dialog.VALUES, FormEdits::addPartition)
 						.when((design, row) -> row.flatMap(FormEdits::diskOf).isPresent()),
-				adding(Literals.DISK, "Disk", StorageEdits::addDisk).named().asking("Size", new DiskSizeProperty()),
+				adding(Literals.DISK, "Disk", FormEdits::addDisk).named().asking("Size", new DiskSizeProperty()),
 				adding(Literals.RAID_ARRAY, "RAID Array", StorageEdits::addArray));
+	}
+
+	/** Only the user knows its size. */
+	private static Disk addDisk(Cluster design, Optional<EObject> row) {
+		Disk disk = StorageEdits.addDisk(design, row);
+		disk.setSize(null);
+		return disk;
 	}
 
 	/** The disk or array that a row is, or is a partition of. */

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -22,6 +23,7 @@ import org.clusterwright.core.facts.AgentFacts;
 import org.clusterwright.core.facts.ResourceTypes;
 import org.clusterwright.core.forms.FormEdit.Dialog;
 import org.clusterwright.core.properties.FeatureProperty;
+import org.clusterwright.core.properties.ParameterRow;
 import org.clusterwright.core.properties.ResourceRows;
 import org.clusterwright.core.properties.SettingProperty;
 import org.clusterwright.core.properties.SizeInput;
@@ -46,6 +48,7 @@ import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.repository.VendorRepository;
 import org.clusterwright.model.stack.Stacks;
+import org.clusterwright.model.values.Size;
 import org.eclipse.emf.ecore.EObject;
 import org.eclipse.xtext.EcoreUtil2;
 
@@ -123,6 +126,12 @@ final class ServicePageEdits {
 		entries.field(FormFields.nameLabel(made), made,
 				made.getType().equals("drbd") ? FormFields.DRBD_RESOURCE : FeatureProperty.name(), "");
 		ResourceRows.missing(made).forEach(needed -> entries.field(needed.key(), made, needed.property(), ""));
+		Map<String, String> paths = Stacks.catalog(design).resourceAgents().packagedPaths(entries.type());
+		for (ParameterRow parameter : ResourceRows.all(Stacks.effective(design), made)) {
+			if (paths.containsKey(parameter.key())) {
+				entries.field(parameter.key(), made, parameter.property(), paths.get(parameter.key()));
+			}
+		}
 		return made;
 	}
 
@@ -142,9 +151,18 @@ final class ServicePageEdits {
 		String point = entries.text("Mount point", NextFree.first("/srv/data", EcoreUtil2
 				.getAllContentsOfType(design, TextValue.class).stream().map(value -> String.valueOf(value.getText()))
 				.collect(Collectors.toSet())), "");
-		String place = entries.choice(PLACE, volume.places());
+		String place = place(entries, volume.places(), volume::setNewDisk);
 		entries.complete();
 		return volume.add(place, SizeInput.ofStorage(size), point);
+	}
+
+	/** A new disk has no suggested size, because the step script refuses a disk of another size than the design's. */
+	private static String place(Entries entries, List<String> places, Consumer<Size> newDisk) {
+		String place = entries.choice(PLACE, places);
+		if (NewVolume.isNewDisk(place)) {
+			entries.size("Size of the new disk", FormEdits.DISK_HINT, newDisk);
+		}
+		return place;
 	}
 
 	private static EObject addServiceWithDisk(Cluster design, Optional<EObject> row, Entries entries) {
@@ -152,7 +170,8 @@ final class ServicePageEdits {
 		DiskService usual = DiskService.suggested(design);
 		String name = entries.text("Name", usual.name(), "");
 		DiskService service = new DiskService(name, entries.text("Disk", usual.disk(), ""),
-				entries.text("Size", usual.size(), ""), entries.text("Mount point", DiskService.mountPointOf(name), ""),
+				entries.text("Size", "", FormEdits.DISK_HINT),
+				entries.text("Mount point", DiskService.mountPointOf(name), ""),
 				entries.text("File system", usual.fileSystem(), ""),
 				entries.optional("Address", usual.address(), "None"),
 				entries.optional("Server", "", "Its systemd unit or init script, if any"));
@@ -169,7 +188,7 @@ final class ServicePageEdits {
 		entries.field("CPUs", guest, SettingProperty.of("cpus"), "2");
 		String size = entries.text("Disk size", SIZE, FormEdits.SIZE_HINT);
 		String node = entries.choice("Preferred node", adding.nodes());
-		String place = entries.choice(PLACE, adding.places(node));
+		String place = place(entries, adding.places(node), adding::setNewDisk);
 		List<String> networks = adding.networksToBridge();
 		// A new bridge changes the nodes' network, so it is only offered.
 		String network = networks.isEmpty() ? NONE
@@ -188,7 +207,7 @@ final class ServicePageEdits {
 		String node = FormFields.PREFERRED_NODE.effective(Stacks.effective(design), guest).map(Effective::value)
 				.or(() -> adding.nodes().stream().findFirst()).orElse("");
 		String size = entries.text("Size", SIZE, FormEdits.SIZE_HINT);
-		String place = entries.choice(PLACE, adding.places(node));
+		String place = place(entries, adding.places(node), adding::setNewDisk);
 		entries.complete();
 		List<GuestDisk> before = Statements.all(guest, GuestDisk.class);
 		adding.addDisk(guest, node, place, SizeInput.ofStorage(size));

@@ -10,6 +10,7 @@ import org.clusterwright.model.design.DesignFactory;
 import org.clusterwright.model.design.LogicalVolume;
 import org.clusterwright.model.design.Partition;
 import org.clusterwright.model.design.PercentAmount;
+import org.clusterwright.model.design.RestAmount;
 import org.clusterwright.model.design.SectorAmount;
 import org.clusterwright.model.design.SizeAmount;
 import org.clusterwright.model.edit.PlacedValue.State;
@@ -86,8 +87,18 @@ final class DerivedSizes {
 		Map<Object, Object> follows = new HashMap<>();
 		follows.put(group.design(), group.extentSize().value().bytes());
 		group.physicalVolumes().forEach(p -> follows.put(p.design(), GroupSpace.bytes(cluster, p)));
-		group.volumes().forEach(v -> follows.put(v.design(), said(v.design().getAmount())));
+		// An edit that says "rest" anew means the rest as it is afterward.
+		group.volumes().forEach(v -> follows.put(v.design(),
+				v.design().getAmount() instanceof RestAmount rest ? rest : said(v.design().getAmount())));
 		return follows;
+	}
+
+	/** Whether a new volume takes from the one that has the rest of their group. Its old size would no longer fit. */
+	static boolean makesRoom(PlacedValue<?, ?> before, PlacedValue<?, ?> now) {
+		return now.element() instanceof LogicalVolume volume && volume.getAmount() instanceof RestAmount
+				&& now.value() instanceof Size size && size.bytes() < ((Size) before.value()).bytes()
+				&& now.follows().keySet().stream()
+						.anyMatch(other -> other instanceof LogicalVolume && !before.follows().containsKey(other));
 	}
 
 	/** Whether an amount is the same wherever it is taken from. */

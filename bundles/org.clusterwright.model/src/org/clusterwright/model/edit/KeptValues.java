@@ -49,7 +49,8 @@ public final class KeptValues {
 
 	private EffectiveCluster restore(PlacedKind<?, ?> kind, List<PlacedValue<?, ?>> values, EffectiveCluster edited) {
 		Map<EObject, PlacedValue<?, ?>> now = kind.byElement(edited);
-		List<PlacedValue<?, ?>> kept = values.stream().filter(v -> isThere(v.element()) && isThere(v.value()) && now.containsKey(v.element()) && now.get(v.element()).isMeantAs(v)).toList();
+		List<PlacedValue<?, ?>> kept = values.stream().filter(v -> isThere(v.element()) && isThere(v.value()) && now.containsKey(v.element()) && now.get(v.element()).isMeantAs(v))
+				.filter(v -> !DerivedSizes.makesRoom(v, now.get(v.element()))).toList();
 		EffectiveCluster effective = edited;
 		// What is written is taken, which may move others of the kind on.
 		for (List<PlacedValue<?, ?>> changed = changed(kept, now); !changed.isEmpty(); changed = changed(kept, now)) {

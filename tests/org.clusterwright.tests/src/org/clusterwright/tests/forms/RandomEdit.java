@@ -54,6 +54,8 @@ import org.eclipse.xtext.nodemodel.util.NodeModelUtils;
  */
 record RandomEdit(String kind, String title, BiFunction<Cluster, Decisions, EObject> change) {
 	private static final List<String> SIZES = List.of("5gb", "30 G", "100GiB", "1.5t");
+	/** Only some choices ask for it. */
+	private static final String NEW_DISK = "Size of the new disk";
 
 	static <T> T any(List<T> all, Random random) {
 		return all.get(random.nextInt(all.size()));
@@ -137,7 +139,7 @@ record RandomEdit(String kind, String title, BiFunction<Cluster, Decisions, EObj
 			return Optional.empty();
 		}
 		Optional<ElementPath> path = row.map(ElementPath::of);
-		Map<String, String> typed = new TreeMap<>();
+		Map<String, String> typed = new TreeMap<>(Map.of(NEW_DISK, "1.92TB"));
 		List<String> types = List.copyOf(new TreeSet<>(edit.types().apply(design).keySet()));
 		List<String> plain = types.stream().filter(type -> !type.contains(":")).toList();
 		if (!types.isEmpty()) {
@@ -158,7 +160,7 @@ record RandomEdit(String kind, String title, BiFunction<Cluster, Decisions, EObj
 			new ClusterEditor(Designs.LANGUAGE).edit(NodeModelUtils.getNode(design).getRootNode().getText(),
 					same -> edit.apply(same, row.flatMap(one -> one.find(same)), entries));
 		}
-		return entries.asked();
+		return entries.asked().stream().filter(entry -> !entry.label().equals(NEW_DISK)).toList();
 	}
 
 	private static Optional<String> answer(Entries.Entry entry, Random random) {

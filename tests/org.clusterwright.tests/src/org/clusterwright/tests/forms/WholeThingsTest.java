@@ -39,9 +39,10 @@ import org.junit.jupiter.api.Test;
 class WholeThingsTest {
 	private static final String POSTGRESQL = Designs.read("examples/postgresql.cluster");
 	private static final String GUESTS = Designs.read("examples/guests.cluster");
-	private static final Map<String, String> WAL = Map.of("Mount point", "/srv/wal", "Size", "100gb");
+	private static final String DISK = "Size of the new disk";
+	private static final Map<String, String> WAL = Map.of("Mount point", "/srv/wal", "Size", "100gb", DISK, "100gb");
 
-	private static FormEdit item(String id) {
+	static FormEdit item(String id) {
 		return Stream.of(FormArea.values()).flatMap(page -> FormEdits.of(page).stream())
 				.filter(edit -> edit.id().equals(id)).findFirst().orElseThrow();
 	}
@@ -87,6 +88,32 @@ class WholeThingsTest {
 		assertTrue(set(text, "guest vm3", FormFields.SIZE, "40G").contains("volume vm3 40GiB"));
 		assertTrue(set(text, "guest vm3", FormFields.PREFERRED_NODE, "node1").contains("vm vm3 in prefer_node1"));
 		assertEquals(GUESTS, remove(text, "guest vm3", Map.of()).text());
+	}
+
+	@Test
+	void aGuestOnTheTutorialGetsAVolumeInItsNodesGroupAndSaysAtWhoseCost() {
+		Map<String, String> typed = Map.of("Preferred node", "an-node02", "Disk size", "30G");
+		String text = add(Designs.tutorial(), "add-guest", typed);
+		assertTrue(text.contains("volume vm5 30GiB\n        volume vm0004_1 rest") && !text.contains("sdb"), text);
+		assertEquals(List.of("This shrinks volume an2-vg0/vm0004_1. On an installed cluster, that destroys its data."),
+				trial(Designs.tutorial(), "add-guest", typed).warnings());
+		assertEquals(Designs.tutorial(), remove(text, "guest vm5", Map.of()).text());
+		String freed = remove(text, "guest vm5", Map.of("space of vm0004_1", "Leave the space free")).text();
+		assertEquals(Designs.tutorial().replace("4_1 rest", "4_1 72064MiB"), freed);
+		assertEquals(List.of(), trial(freed, "add-guest", typed).warnings());
+		assertTrue(trial(Designs.tutorial(), "add-guest", Map.of("Disk size", "1T")).refusal().orElseThrow()
+				.startsWith("Volume vm0002_1 has only"));
+	}
+
+	@Test
+	void onlyTheUserSaysHowLargeANewDiskIs() {
+		for (String id : List.of("add-volume", "add-guest", "add-disk", "add-with-disk")) {
+			assertTrue(trial(POSTGRESQL, id, Map.of()).refusal().orElseThrow().startsWith("Size"), id);
+		}
+		assertTrue(trial(POSTGRESQL, "add-volume", Map.of(DISK, "big")).refusal().orElseThrow().startsWith(DISK));
+		assertTrue(trial(POSTGRESQL, "add-volume", Map.of(DISK, "5GB")).refusal().orElseThrow().contains("has only"));
+		String text = set(add(POSTGRESQL, "add-guest", Map.of(DISK, "960GB")), "guest vm", FormFields.SIZE, "40G");
+		assertTrue(text.contains("disk sdc size 960GB") && text.contains("partition 1 40GiB"), text);
 	}
 
 	@Test
@@ -166,7 +193,8 @@ class WholeThingsTest {
 		EditTrial clean = trial(faulty, "add-volume", WAL);
 		assertEquals(List.of(), clean.warnings());
 		assertEquals(List.of("disk sdy", "DRBD resource wal", "volume wal at /srv/wal"), clean.added());
-		assertFalse(trial(POSTGRESQL, "add-volume", Map.of("Mount point", "/var/log")).errors().isEmpty());
+		assertFalse(trial(POSTGRESQL, "add-volume", Map.of("Mount point", "/var/log", DISK, "1TB")).errors()
+				.isEmpty());
 		assertTrue(trial(POSTGRESQL, "add-guest", Map.of("Memory", "much")).refusal().orElseThrow()
 				.startsWith("Memory"));
 	}

@@ -46,14 +46,14 @@ class OutlineTest {
 	void aVolumeIsAddedMovedAndUndone() throws Exception {
 		DesignEditor editor = FormWalk.open(postgresql());
 		FormWalk.show(editor, "services");
-		awaitTitles("services", "Service: db");
+		awaitTitles("services", "Service: db", "Constraints: db");
 		Clicks.dialogs(Clicks.fill("values.Size", "50G"), Clicks.fill("values.Mount point", "/var/lib/postgresql/wal"),
-				Clicks.button("Add"));
+				Clicks.fill("values.Size of the new disk", "960GB"), Clicks.button("Add"));
 		Clicks.press("services.outline.add-volume");
 		String db = "volume db at /var/lib/postgresql";
 		String wal = "volume wal at /var/lib/postgresql/wal";
 		awaitService(db, wal, "ip 192.168.10.50/24", "pgsql postgresql");
-		awaitTitles("services", "Volume: wal", "Resource: wal_fs");
+		awaitTitles("services", "Volume: wal", "Resource: wal_fs", "Constraints: wal_fs");
 		Clicks.press("services.outline.down");
 		awaitService(db, "ip 192.168.10.50/24", wal, "pgsql postgresql");
 		editor.undo();
@@ -68,11 +68,11 @@ class OutlineTest {
 		FormWalk.show(editor, "services");
 		Clicks.dialogs(Clicks.fill("values.Disk size", "much"),
 				shells -> shells.stream().map(Shell::getDefaultButton).anyMatch(add -> add != null && !add.isEnabled()),
-				Clicks.fill("values.Disk size", "100gb"), Clicks.button("Add"));
+				Clicks.fill("values.Disk size", "30G"), Clicks.button("Add"), Clicks.button("Change Storage"));
 		Clicks.press("services.outline.add-guest");
 		awaitTitles("services", "Guest: vm5", "Cluster-managed guest: vm5");
 		String added = editor.document().get();
-		assertTrue(added.contains("vm vm5 in primary_n01") && added.contains("disk sdb size 100GB"), added);
+		assertTrue(added.contains("vm vm5 in primary_n01") && added.contains("volume vm5 30GiB"), added);
 		Clicks.dialogs(Clicks.button("Remove All"));
 		Clicks.press("services.outline.remove");
 		Workbench.await(() -> editor.document().get().equals(tutorial), editor.document()::get);

@@ -329,7 +329,9 @@ class StoragePagesTest {
 	void aDesignWithoutAnythingOffersToAddTheFirst() throws Exception {
 		DesignEditor editor = Workbench.open(Workbench.design("empty-pages", "cluster c version 1 {\n    node a id 1\n    node b id 2\n}\n"));
 		show(editor, "storage");
-		add("storage.outline.add-disk");
+		Idle.awaitJobs();
+		Clicks.dialogs(Clicks.fill("values.Size", "500GB"), Clicks.button("Add"));
+		Clicks.press("storage.outline.add-disk");
 		await(() -> text(editor).contains("    disk sda size 500GB label gpt\n"), editor);
 		add("storage.outline.add-partition");
 		await(() -> text(editor).contains("partition 1 rest"), editor);

@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 
 import org.clusterwright.core.edits.Decisions;
@@ -23,6 +24,7 @@ import org.eclipse.jface.dialogs.IMessageProvider;
 import org.eclipse.jface.layout.GridDataFactory;
 import org.eclipse.osgi.util.NLS;
 import org.eclipse.swt.SWT;
+import org.eclipse.swt.graphics.Point;
 import org.eclipse.swt.widgets.Button;
 import org.eclipse.swt.widgets.Combo;
 import org.eclipse.swt.widgets.Composite;
@@ -42,6 +44,7 @@ final class ValuesDialog extends AreaDialog {
 	/** Only what the user has changed. The other fields follow the suggestions. */
 	private final Map<String, String> typed = new HashMap<>();
 	private final Map<String, Control> fields = new HashMap<>();
+	private final Map<String, Label> labels = new HashMap<>();
 	private final Runnable check = () -> check(() -> { });
 	private EditTrial trial;
 	private Label effects;
@@ -96,28 +99,54 @@ final class ValuesDialog extends AreaDialog {
 	@Override
 	protected void fill(Composite area) {
 		setTitle(title(edit));
-		for (Entries.Entry entry : trial.entries().asked()) {
-			new Label(area, SWT.NONE).setText(entry.label().replace("&", "&&") + ":");
-			Control field = field(area, entry);
-			fields.put(entry.label(), field);
-			field.setData(ID, "values." + entry.label());
-			// Enter in a field is no consent to an error.
-			field.addListener(SWT.Traverse, e -> e.doit &= e.detail != SWT.TRAVERSE_RETURN || trial.errors().isEmpty());
-			field.addListener(SWT.Modify, e -> {
-				if (!isShowing) {
-					typed.put(entry.label(), field instanceof Text text ? text.getText() : ((Combo) field).getText());
-					// Enter must work before the check has caught up.
-					getButton(OK).setEnabled(true);
-					field.getDisplay().timerExec(PAUSE_MILLIS, check);
-				}
-			});
-			GridDataFactory.fillDefaults().grab(true, false).hint(convertWidthInCharsToPixels(CHARACTERS), SWT.DEFAULT)
-					.applyTo(field);
-		}
 		effects = new Label(area, SWT.WRAP);
 		effects.setData(ID, "values.effects");
 		GridDataFactory.fillDefaults().span(2, 1).grab(true, true).hint(1, convertHeightInCharsToPixels(3))
 				.applyTo(effects);
+		matchFields();
+	}
+
+	/** An answer can raise another question, such as the size of a new disk. Returns whether any came or went. */
+	private boolean matchFields() {
+		List<String> asked = trial.entries().asked().stream().map(Entries.Entry::label).toList();
+		if (asked.isEmpty() || fields.keySet().equals(Set.copyOf(asked))) {
+			return false;
+		}
+		for (String label : List.copyOf(fields.keySet())) {
+			if (!asked.contains(label)) {
+				labels.remove(label).dispose();
+				fields.remove(label).dispose();
+			}
+		}
+		for (Entries.Entry entry : trial.entries().asked()) {
+			if (!fields.containsKey(entry.label())) {
+				addField(effects.getParent(), entry);
+			}
+			labels.get(entry.label()).moveAbove(effects);
+			fields.get(entry.label()).moveAbove(effects);
+		}
+		return true;
+	}
+
+	private void addField(Composite area, Entries.Entry entry) {
+		Label label = new Label(area, SWT.NONE);
+		label.setText(entry.label().replace("&", "&&") + ":");
+		labels.put(entry.label(), label);
+		Control field = field(area, entry);
+		fields.put(entry.label(), field);
+		field.setData(ID, "values." + entry.label());
+		// Enter in a field is no consent to an error.
+		field.addListener(SWT.Traverse, e -> e.doit &= e.detail != SWT.TRAVERSE_RETURN || trial.errors().isEmpty());
+		field.addListener(SWT.Modify, e -> {
+			if (!isShowing) {
+				typed.put(entry.label(), field instanceof Text text ? text.getText() : ((Combo) field).getText());
+				// Enter must work before the check has caught up.
+				getButton(OK).setEnabled(true);
+				field.getDisplay().timerExec(PAUSE_MILLIS, check);
+			}
+		});
+		GridDataFactory.fillDefaults().grab(true, false).hint(convertWidthInCharsToPixels(CHARACTERS), SWT.DEFAULT)
+				.applyTo(field);
 	}
 
 	private static Control field(Composite area, Entries.Entry entry) {
@@ -143,6 +172,11 @@ final class ValuesDialog extends AreaDialog {
 	}
 
 	private void show() {
+		if (matchFields()) {
+			Point size = getShell().getSize();
+			getShell().setSize(size.x, Math.max(size.y, getInitialSize().y));
+			getShell().layout(true, true);
+		}
 		isShowing = true;
 		trial.entries().asked().stream().filter(entry -> !entry.isFree() || !typed.containsKey(entry.label()))
 				.forEach(this::suggest);
