@@ -183,6 +183,7 @@ class FormPagesTest {
 		open(NETWORK);
 		ScrolledForm form = Workbench.find(ScrolledForm.class, "network.form");
 		Clicks.select("network.outline", "Networks", "bcn");
+		Clicks.showUnsetFields(form);
 		Text name = field("network.network-name");
 		assertTrue(name.setFocus() && Workbench.until(name::isFocusControl), "no focus");
 		Workbench.settle();
