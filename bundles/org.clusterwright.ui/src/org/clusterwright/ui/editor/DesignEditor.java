@@ -7,7 +7,6 @@ import org.clusterwright.core.session.ClusterSession;
 import org.clusterwright.core.session.TypedValues;
 import org.clusterwright.model.findings.Finding;
 import org.clusterwright.model.findings.Place;
-import org.clusterwright.ui.Messages;
 import org.clusterwright.ui.design.ActiveDesign;
 import org.clusterwright.ui.design.LastWritten;
 import org.clusterwright.ui.design.NativeDrafts;
@@ -432,9 +431,6 @@ public final class DesignEditor extends FormEditor implements FormHost, PaneHost
 		if (source != null && source.isDirty()) {
 			FormatHandler.beforeSave(source);
 			source.doSave(monitor);
-		}
-		if (!drafts.isEmpty()) {
-			getEditorSite().getActionBars().getStatusLineManager().setMessage(Messages.drafts_kept);
 		}
 		if (forms != null && !monitor.isCanceled()) {
 			new RefusedValues(this).say();
