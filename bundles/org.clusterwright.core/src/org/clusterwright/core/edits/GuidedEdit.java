@@ -36,6 +36,7 @@ public record GuidedEdit(List<Question> questions, List<String> gone, List<Strin
 	/** The comment that a new design has above wait-for-all. */
 	public static final String BOTH_NODES = "After both nodes have been down, nothing starts until both are back.";
 	private static final int MOST_TRIES = 6;
+	private static final Pattern BETWEEN_WORDS = Pattern.compile("[ ,;]+");
 	private static final Pattern BOTH_NODES_LINE = Pattern.compile("\\R[ \\t]*// (" + Pattern.quote(BOTH_NODES)
 			+ ")(?=\\R[ \\t]*votequorum)");
 
@@ -74,8 +75,19 @@ public record GuidedEdit(List<Question> questions, List<String> gone, List<Strin
 		List<Finding> found = new ArrayList<>(language.validate(after).findings());
 		language.validate(before).findings().stream()
 				.filter(old -> !removeFirst(found, now -> now.message().equals(old.message()))).toList()
-				.forEach(old -> removeFirst(found, now -> now.code() == old.code()));
+				.forEach(old -> removeMostAlike(found, old));
 		return found;
+	}
+
+	private static void removeMostAlike(List<Finding> findings, Finding old) {
+		List<String> words = words(old);
+		findings.stream().filter(now -> now.code() == old.code())
+				.max(Comparator.comparingLong(now -> words(now).stream().distinct().filter(words::contains).count()))
+				.ifPresent(findings::remove);
+	}
+
+	private static List<String> words(Finding finding) {
+		return List.of(BETWEEN_WORDS.split(finding.message()));
 	}
 
 	private static boolean removeFirst(List<Finding> findings, Predicate<Finding> which) {

@@ -35,6 +35,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import com.google.gson.JsonParser;
+import org.clusterwright.core.edits.GuidedEdit;
 
 /** A service that would never start is the first thing that validate, what-if and Overview say. */
 class NeverStartsTest {
@@ -108,6 +109,15 @@ class NeverStartsTest {
 			"property stop-all-resources=true " + LOOP, "ticket mail needs site" })
 	void whatOnlyWaitsGetsNoWarning(String statements) {
 		assertEquals(List.of(), warnings(design(statements)));
+	}
+
+	@Test
+	void anEditIsNotBlamedForAnOldProblemThatItRewords() {
+		String resources = "primitive x Dummy {} primitive y Dummy {} primitive off Dummy { meta target-role=Stopped }";
+		String before = design(resources + " order first: off then y");
+		String after = design(resources + " order renamed: off then x  order x then y");
+		assertEquals(List.of("x"), GuidedEdit.newProblems(Designs.LANGUAGE, before, after).stream()
+				.map(problem -> problem.message().split(" ")[0]).toList());
 	}
 
 	@ParameterizedTest
