@@ -96,6 +96,7 @@ public final class Messages extends NLS {
 	public static String window;
 	public static String sources_clean;
 	public static String sources_incomplete;
+	public static String sources_errors;
 
 	static {
 		initializeMessages("org.clusterwright.ui.imports.messages", Messages.class);

@@ -85,7 +85,7 @@ final class SavePage extends ImportPage {
 	/** Fills in the page without showing it; returns whether it has nothing to ask or to tell. */
 	boolean canBeSkipped() {
 		enter();
-		return isPageComplete() && model.design().passwords().isEmpty()
+		return isPageComplete() && model.isClean() && model.design().passwords().isEmpty()
 				&& target.file().toPath().equals(model.suggestedFile());
 	}
 

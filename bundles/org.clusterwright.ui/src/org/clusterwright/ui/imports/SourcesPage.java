@@ -159,7 +159,8 @@ final class SourcesPage extends ImportPage {
 		} else if (model.isClean()) {
 			setMessage(NLS.bind(Messages.sources_clean, model.suggestedFile()));
 		} else {
-			setMessage(NLS.bind(Messages.sources_incomplete, model.suggestedFile()), WARNING);
+			setMessage(model.design().notes().stream().anyMatch(ImportModel::needsAttention) ? Messages.sources_incomplete
+					: Messages.sources_errors, WARNING);
 		}
 	}
 
