@@ -73,7 +73,7 @@ record ConstraintSentence(ConstraintDraft draft) {
 	private String set(DraftPart set) {
 		boolean inTurn = draft.kind() == ConstraintKind.ORDER && !isOff(set, "sequential");
 		String members = set.isOpaque() ? "the set " + set.get("id-ref")
-				: String.join(inTurn ? " then " : isOff(set, "require-all") ? " or " : ", ", set.members());
+				: String.join(inTurn ? ", then " : isOff(set, "require-all") ? " or " : ", ", set.members());
 		boolean loose = draft.kind() == ConstraintKind.COLOCATION && isOff(set, "sequential");
 		return qualified(set.get(draft.kind().qualifier()), set.members().size() < 2 ? members
 				: (loose ? "each of (" : "(") + members + ")") + others(set, "score", "kind", "ordering");
