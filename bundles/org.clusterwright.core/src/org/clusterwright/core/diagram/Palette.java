@@ -79,7 +79,7 @@ public enum Palette {
 			case PARTITION -> tone(0x8A7A5C);
 			case MOUNT, SWAP, FILE_SYSTEM -> tone(0x2F855A);
 			case FREE -> new Paint(ground, faint, faint);
-			case DRBD -> tone(0xC05621);
+			case DRBD -> tone(0x0F766E);
 			case BOND, PORT, NIC -> tone(0x2B6CB0);
 			case NETWORK, ADDRESS, SUBNET -> tone(0x0E7490);
 			case QUORUM_DEVICE, LVM, PHYSICAL_VOLUME, VOLUME_GROUP, VOLUME, EXTENTS -> tone(0x6B46C1);
@@ -87,7 +87,7 @@ public enum Palette {
 			case RESOURCE -> new Paint(ground, faint, text);
 			case GROUP -> tone(0x64748B);
 			case CLONE -> tone(0x6B46C1);
-			case PROMOTABLE -> tone(0xC05621);
+			case PROMOTABLE -> tone(0x0F766E);
 			case ORDER -> tone(0x2B6CB0);
 			case COLOCATION -> tone(0x2F855A);
 			case SEPARATION, LOOP -> tone(0xC53030);
@@ -107,7 +107,7 @@ public enum Palette {
 		return this == LIGHT ? 0x0B63D6 : 0xFFD166;
 	}
 
-	/** For the path from the selection to the disks. The dark selection color is too close to that of DRBD. */
+	/** For the path from the selection to the disks. The dark selection color is too close to that of a warning. */
 	public int path() {
 		return this == LIGHT ? selection() : 0x4DB8FF;
 	}
@@ -115,7 +115,7 @@ public enum Palette {
 	public int line(LinkKind kind) {
 		return switch (kind) {
 			case PART -> this == LIGHT ? 0x9AA5B1 : 0x616E7C;
-			case REPLICATION, BACKING -> this == LIGHT ? 0xC05621 : 0xF6AD55;
+			case REPLICATION, BACKING -> this == LIGHT ? 0x0F766E : 0x4FD1C5;
 			case CABLE -> this == LIGHT ? 0x2B6CB0 : 0x63B3ED;
 			case STANDBY_CABLE -> this == LIGHT ? 0x90B4D9 : 0x4A6F94;
 			case POWER -> this == LIGHT ? 0xB7791F : 0xECC94B;
