@@ -93,9 +93,9 @@ public final class ReadinessWatch implements AutoCloseable {
 		open.forEach(LinkExchange::close);
 	}
 
-	/** A new failure is a reason to ask again, since only its node knows the cause. */
+	/** A new failure is a reason to ask again, since only its node knows the cause. A cleanup suggests a repair. */
 	public synchronized void noteFailures(Set<String> present) {
-		if (!failures.containsAll(present)) {
+		if (!failures.equals(present)) {
 			askAgain();
 		}
 		failures = present;

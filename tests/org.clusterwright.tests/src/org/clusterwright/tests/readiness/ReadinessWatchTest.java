@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
@@ -43,6 +44,10 @@ class ReadinessWatchTest {
 			watch.askAgain();
 			assertTrue(asks(watch, nodes));
 			assertFalse(asks(watch, nodes));
+			watch.noteFailures(Set.of("web"));
+			assertTrue(asks(watch, nodes));
+			watch.noteFailures(Set.of());
+			assertTrue(asks(watch, nodes), "a repaired node stays not ready");
 		}
 	}
 }
