@@ -18,16 +18,14 @@ import org.eclipse.ui.IPerspectiveFactory;
 import org.eclipse.ui.IPlaceholderFolderLayout;
 
 /**
- * The running cluster: on the left how it is and what runs where, on the right its diagram, terminals, logs and
- * changes, above the connections. The design is not edited here; an editor that is opened comes up all the same.
+ * The running cluster: on the left how it is and what runs where, on the right its diagram, terminals, logs,
+ * changes and connections. The design is not edited here; an editor that is opened comes up all the same.
  */
 public final class OperatePerspective implements IPerspectiveFactory {
 	public static final String ID = "org.clusterwright.rcp.operate";
 	/** Views of the running cluster. */
 	static final String TERMINALS = "org.clusterwright.remote.ui.terminals";
 	static final String LOGS = "org.clusterwright.remote.ui.logs";
-	/** The screen's height, in lines of text, that the Cluster view needs for its bars and two nodes. */
-	private static final int NODES_LINES = 10;
 	private static final float STATUS_SHARE = 0.45f;
 	/** The screen's height, in lines of text, from which a terminal has room below the logs or the diagram. */
 	private static final int TERMINALS_BELOW_LINES = 55;
@@ -36,7 +34,6 @@ public final class OperatePerspective implements IPerspectiveFactory {
 	public void createInitialLayout(IPageLayout layout) {
 		layout.setEditorAreaVisible(false);
 		String editors = layout.getEditorArea();
-		// With a large font on a small screen, the usual shares show one node.
 		Rectangle screen = Display.getCurrent().getPrimaryMonitor().getClientArea();
 		float line = lineHeight();
 		IFolderLayout status = layout.createFolder("status", IPageLayout.LEFT, STATUS_SHARE, editors);
@@ -45,11 +42,10 @@ public final class OperatePerspective implements IPerspectiveFactory {
 		status.addView(RunbookView.ID);
 		status.addPlaceholder(WhatIfView.ID);
 		status.addPlaceholder(IPageLayout.ID_PROBLEM_VIEW);
-		layout.createFolder("nodes", IPageLayout.BOTTOM,
-				1 - Math.clamp(NODES_LINES * line / screen.height, 0.2f, 0.45f), editors).addView(ClusterView.ID);
 		// Tabs, since the diagram, a plan and a verdict each need the height.
 		IFolderLayout work = layout.createFolder("work", IPageLayout.TOP, 0.5f, editors);
 		work.addView(DiagramView.ID);
+		work.addView(ClusterView.ID);
 		work.addPlaceholder(LOGS);
 		work.addPlaceholder(LOGS + ":*");
 		work.addPlaceholder(ChangesView.ID);

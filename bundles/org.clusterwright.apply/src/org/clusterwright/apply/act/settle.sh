@@ -40,7 +40,14 @@ crm_resource() (
       status=0
       break
     fi
-    [ -z "$pending" ] || tell "Waiting for" || :
+    # An attempt to fence holds up all else, even after a confirmation by hand, and is not among those actions.
+    victim=$(timeout 5 crm_mon -1 --output-as=xml |
+      sed -n '/<fence_event .*status="pending"/{/action="on"/d;s/.* target="\([^"]*\)".*/\1/p;q;}') || victim=
+    if [ -n "$victim" ]; then
+      (echo "Waiting for the attempt to fence $victim to end" >&6) || :
+    elif [ -n "$pending" ]; then
+      tell "Waiting for" || :
+    fi
     # A question that is asked while there is no DC never gets an answer.
     controller=$(timeout 3 crmadmin --dc_lookup) || continue
     timeout 3 crmadmin --status "${controller##* }" 2>&1 | grep -q S_IDLE || continue

@@ -5,6 +5,7 @@ import java.util.List;
 import org.clusterwright.apply.nodes.AdvisedOption;
 import org.clusterwright.apply.operate.Request;
 import org.clusterwright.apply.state.Skip;
+import org.clusterwright.core.status.AdvisedAction;
 import org.clusterwright.model.text.AdvisedCommand;
 
 /** Turns the commands and options that messages advise into the desktop's buttons and views. */
@@ -20,6 +21,17 @@ public final class DesktopAdvice {
 		text = AdvisedOption.SKIP.replaced(text,
 				check -> check.equals(Skip.READINESS.word()) ? "\"Skip Readiness\"" : AdvisedOption.SKIP.with(check));
 		return AdvisedOption.BREAK_LOCK.replaced(text, id -> "\"Break Lock\"");
+	}
+
+	/** The same for a view that has no buttons for actions. */
+	public static String textOutsideStatus(String message) {
+		return AdvisedCommand.replaced(message, command -> name(command)
+				+ (Request.of(command.verb(), command.words()).isPresent() ? " in the Status view" : ""));
+	}
+
+	/** What must be true before its button is pressed. Nobody runs a button. */
+	public static String beforeButton(AdvisedAction action) {
+		return action.lead().replaceFirst(",?( and)? run$", "") + ":";
 	}
 
 	/** The actions that the messages advise, in their order. While a node can be fenced, it is not confirmed as off. */
@@ -40,6 +52,7 @@ public final class DesktopAdvice {
 		return switch (command.verb()) {
 		case "logs" -> "the Logs view";
 		case "status" -> "the Status view";
+		case "why" -> "\"Why?\" in the Status view";
 		case "apply" -> "Apply in the Changes view";
 		case "drift" -> "Drift in the Changes view";
 		case "history" -> "History in the Changes view";

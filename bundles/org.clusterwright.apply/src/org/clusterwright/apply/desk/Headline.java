@@ -60,8 +60,8 @@ public final class Headline {
 			return new Line(Tone.BAD, "The cluster has no quorum");
 		} else if (!status.knowsServices()) {
 			return new Line(Tone.CAUTION, "The state of the services is unknown");
-		} else if (!names(status, Set.of(Concern.TWICE, Concern.ACTIVE_TWICE, Concern.SPLIT_BRAIN, Concern.PARTITION))
-				.isEmpty()) {
+		} else if (!names(status, Set.of(Concern.TWICE, Concern.ACTIVE_TWICE, Concern.SPLIT_BRAIN)).isEmpty()
+				|| !names(status, Set.of(Concern.PARTITION)).isEmpty() && status.rejoining().isEmpty()) {
 			return new Line(Tone.BAD, "Data is at risk");
 		} else if (!names(status, Set.of(Concern.FENCING, Concern.FENCING_STUCK)).isEmpty()) {
 			return new Line(Tone.BAD, "The cluster is waiting for fencing");

@@ -9,16 +9,19 @@ import java.util.Map;
 import java.util.TreeMap;
 
 import org.clusterwright.apply.operate.PlacedRow;
+import org.clusterwright.apply.operate.ResourceList;
 import org.clusterwright.apply.operate.ResourceRow.Tone;
 import org.clusterwright.core.readiness.ClusterReadiness;
 import org.clusterwright.core.readiness.NodeReadiness;
 import org.clusterwright.core.readiness.Readiness;
 import org.clusterwright.core.status.ClusterStatus;
+import org.clusterwright.core.status.NodeState;
 import org.clusterwright.core.status.RunDoubt;
 
 /** Tells the grid whether an idle node could start a resource, and where one may not run. */
-public record StandbyCells(ClusterReadiness readiness, long minutes, Map<String, List<RunDoubt>> doubtsById) {
-	public static final StandbyCells NONE = new StandbyCells(ClusterReadiness.NONE, 0, Map.of());
+public record StandbyCells(ClusterReadiness readiness, long minutes, Map<String, List<RunDoubt>> doubtsById,
+		List<String> silent) {
+	public static final StandbyCells NONE = new StandbyCells(ClusterReadiness.NONE, 0, Map.of(), List.of());
 
 	/** What a node has said before it was lost does not count. */
 	public static StandbyCells at(Instant now, ClusterStatus status) {
@@ -29,20 +32,33 @@ public record StandbyCells(ClusterReadiness readiness, long minutes, Map<String,
 		for (RunDoubt doubt : status.doubts()) {
 			doubt.ids().forEach(id -> doubts.computeIfAbsent(id, key -> new ArrayList<>()).add(doubt));
 		}
-		return nodes.isEmpty() || status.report().isEmpty() ? new StandbyCells(ClusterReadiness.NONE, 0, doubts)
-				: new StandbyCells(new ClusterReadiness(time, nodes), Duration.between(time, now).toMinutes(), doubts);
+		List<String> silent = status.nodes().stream().filter(node -> !node.answers() || status.isStale(node))
+				.map(NodeState::name).toList();
+		if (nodes.isEmpty() || status.report().isEmpty()) {
+			return new StandbyCells(ClusterReadiness.NONE, 0, doubts, silent);
+		}
+		return new StandbyCells(new ClusterReadiness(time, nodes), Duration.between(time, now).toMinutes(), doubts,
+				silent);
 	}
 
 	public List<GridRow> fill(List<GridRow> rows) {
-		return readiness.nodes().isEmpty() && doubtsById.isEmpty() ? rows : rows.stream().map(this::fill).toList();
+		return equals(NONE) ? rows : rows.stream().map(this::fill).toList();
 	}
 
 	private GridRow fill(GridRow row) {
 		Map<String, GridRow.Cell> cells = new HashMap<>(row.cells());
 		answers(row.placed()).forEach((node, answer) -> cells.putIfAbsent(node, cell(answer)));
 		for (RunDoubt doubt : doubts(row.placed())) {
+			ResourceList.Resource resource = row.placed().resource().orElseThrow();
+			if (resource.state() == ResourceList.State.CHANGING && !resource.is(ResourceList.Mark.CLONED)) {
+				// That says more, and claims nothing.
+				continue;
+			}
 			cells.compute(doubt.node(), (node, cell) -> !row.cells().containsKey(node) || cell.tone() == Tone.BAD ? cell
 					: GridRow.NOT_KNOWN);
+		}
+		for (String node : silent) {
+			cells.computeIfPresent(node, (same, cell) -> cell.tone() == Tone.GOOD ? GridRow.NOT_KNOWN : cell);
 		}
 		return new GridRow(row.placed(), cells, fill(row.children()));
 	}

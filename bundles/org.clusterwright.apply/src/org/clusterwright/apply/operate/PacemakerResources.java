@@ -28,15 +28,12 @@ import org.clusterwright.model.cib.ValueOwner;
 /** Makes the list of resources from crm_mon's report. */
 final class PacemakerResources {
 	private final PlannedCluster design;
-	private final Map<String, List<CibElement>> constraints;
+	private final Map<String, List<Constraint>> constraints;
 	private final Set<String> unclean;
 
-	private PacemakerResources(CrmMon report, String cib, PlannedCluster design) {
+	private PacemakerResources(CrmMon report, Map<String, List<Constraint>> constraints, PlannedCluster design) {
 		this.design = design;
-		constraints = CibElement.parse(cib).stream().flatMap(parsed -> parsed.all("rsc_location"))
-				.filter(constraint -> CibOwnership.ofConstraint(constraint.id()) == ValueOwner.OPERATOR
-						&& !CibMerge.hasExpired(constraint))
-				.collect(Collectors.groupingBy(constraint -> constraint.get("rsc")));
+		this.constraints = constraints;
 		unclean = report.nodes().stream().filter(CrmMon.Node::isUnclean).map(node -> design.called(node.name()))
 				.collect(Collectors.toSet());
 	}
@@ -47,7 +44,17 @@ final class PacemakerResources {
 	}
 
 	static ResourceList of(CrmMon report, String cib, PlannedCluster design) {
-		return new PacemakerResources(report, cib, design).list(report);
+		Map<String, List<Constraint>> constraints = CibElement.parse(cib).stream()
+				.flatMap(parsed -> parsed.all("rsc_location"))
+				.filter(constraint -> CibOwnership.ofConstraint(constraint.id()) == ValueOwner.OPERATOR
+						&& !CibMerge.hasExpired(constraint))
+				.collect(Collectors.groupingBy(constraint -> constraint.get("rsc"),
+						Collectors.mapping(constraint -> constraint(constraint, design), Collectors.toList())));
+		return of(report, constraints, design);
+	}
+
+	static ResourceList of(CrmMon report, Map<String, List<Constraint>> constraints, PlannedCluster design) {
+		return new PacemakerResources(report, constraints, design).list(report);
 	}
 
 	private ResourceList list(CrmMon report) {
@@ -101,7 +108,7 @@ final class PacemakerResources {
 		return new Resource(id, name, members.isEmpty() && !instances.isEmpty() ? instances.getFirst().agent() : "",
 				state(instances, nodes, members), nodes, nodes(instances, Instance::isPromoted),
 				marks.keySet().stream().filter(marks::get).sorted().toList(),
-				constraints.getOrDefault(id, List.of()).stream().map(this::constraint).toList(), members,
+				List.copyOf(constraints.getOrDefault(id, List.of())), members,
 				marks.get(Mark.CLONED) ? byNode(instances, members) : Map.of());
 	}
 
@@ -135,7 +142,7 @@ final class PacemakerResources {
 	}
 
 	/** A constraint with a lifetime names its node in a rule. */
-	private Constraint constraint(CibElement constraint) {
+	private static Constraint constraint(CibElement constraint, PlannedCluster design) {
 		String node = constraint.all("expression").map(e -> e.get("value")).findFirst().orElse(constraint.get("node"));
 		return new Constraint(constraint.id(), (constraint.id().startsWith("cli-ban") ? "banned from " : "held on ")
 				+ design.called(node) + constraint.all("date_expression").map(date -> " until " + date.get("end"))

@@ -1,6 +1,7 @@
 package org.clusterwright.apply.operate;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -8,6 +9,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 import org.clusterwright.apply.cib.ClusterMonitor;
+import org.clusterwright.core.readers.CrmMon;
 import org.clusterwright.core.status.PlannedCluster;
 import org.clusterwright.model.text.WordList;
 
@@ -113,6 +115,13 @@ public record ResourceList(boolean hasCib, boolean hasQuorum, boolean isInMainte
 		return PacemakerResources.read(sections.getOrDefault("monitor", ""),
 				sections.getOrDefault("constraints", sections.getOrDefault("cib", "")), design)
 				.or(() -> ClustatReader.read(sections.getOrDefault("clustat", ""), design));
+	}
+
+	/** The states of another report, with the moves and bans of this list. */
+	public ResourceList withStates(CrmMon report, PlannedCluster design) {
+		Map<String, List<Constraint>> byId = new HashMap<>();
+		resources.stream().flatMap(Resource::withMembers).forEach(one -> byId.put(one.id(), one.constraints()));
+		return PacemakerResources.of(report, byId, design);
 	}
 
 	/** The name of the service or guest that a resource stands for. */

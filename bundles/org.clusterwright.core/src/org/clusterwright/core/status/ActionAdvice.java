@@ -59,8 +59,7 @@ public final class ActionAdvice {
 			case NOT_MEMBER, NOT_RUNNING, TOO_OLD -> start(node);
 			case NO_QUORUM -> hasQuorum() ? startAll() : regainQuorum();
 			case FENCING -> hasQuorum() ? confirmFenced(node) : regainQuorum();
-			case FENCING_STUCK -> isLastMember(node) ? confirmFenced(node)
-					: both(operate("Once a device works, run", "fence", node), confirmFenced(node));
+			case FENCING_STUCK -> stuckFencing(node);
 			case FENCING_OFF, FENCING_PENDING -> operate(TEST, "check-fencing");
 			case FENCING_FAILED -> both(operate(TEST, "check-fencing"),
 					operate("Or, once it is a member, run", "cleanup", node));
@@ -116,9 +115,13 @@ public final class ActionAdvice {
 	public List<AdvisedAction> of(Blocker cause) {
 		return switch (cause.kind()) {
 		case OFFLINE, SHUTDOWN_LOCK -> start(cause.node());
-		case PROMOTION_SCORE -> command("To read that log, run", "logs", "--events");
+		case PROMOTION_SCORE -> readLogs("To read that log, run");
 		default -> cause.action().isEmpty() ? List.of() : operate(THAT, cause.action().toArray(String[]::new));
 		};
+	}
+
+	List<AdvisedAction> readLogs(String lead) {
+		return command(lead, "logs", "--events");
 	}
 
 	private List<AdvisedAction> resume(String... job) {
@@ -134,6 +137,16 @@ public final class ActionAdvice {
 		return status.report().filter(report -> report.onlineNodes().equals(List.of(status.uname(node)))).isPresent();
 	}
 
+	/** Another attempt comes first only if there is reason to think that it would work. */
+	private List<AdvisedAction> stuckFencing(String node) {
+		if (isLastMember(node)) {
+			return confirmFenced(node);
+		}
+		List<AdvisedAction> again = operate("Once a device works, run", "fence", node);
+		return new LostNodeDevices(status).areOutOfReach(node) ? both(confirmFenced(node), again)
+				: both(again, confirmFenced(node));
+	}
+
 	private List<AdvisedAction> confirmFenced(String node) {
 		if (isLastMember(node)) {
 			return operate("No other node could fence it. Once what has failed to stop there is repaired, run",
@@ -145,7 +158,8 @@ public final class ActionAdvice {
 			return List.of();
 		}
 		return lastResort(operate("If no device can fence " + VisibleText.of(node)
-				+ ", cut its power first. Only then run", "confirm-fenced", node));
+				+ ", cut its power first: confirming a node that still runs destroys data. Once it is off, run",
+				"confirm-fenced", node));
 	}
 
 	/** One node can only be started into a cluster that runs. */

@@ -316,9 +316,12 @@ public final class ClusterStatus {
 		return sight;
 	}
 
-	/** Nodes that know of services, those with quorum first. */
+	/** Nodes that know of services, those with quorum first. One that is still joining has no controller, and lists all as stopped. */
 	List<NodeState> managers() {
-		return nodes.stream().filter(n -> n.answers() && n.facts().services().isPresent()).sorted(Comparator.comparing(n -> n.facts().membership().filter(Membership::quorate).isEmpty())).toList();
+		return nodes.stream().filter(n -> n.answers() && n.facts().services().isPresent())
+				.sorted(Comparator.comparing((NodeState n) -> n.facts().membership().filter(Membership::quorate).isEmpty())
+						.thenComparing(n -> n.facts().failover().monitor.filter(MonitorReport::isElected).isEmpty())
+						.thenComparing(n -> n.facts().failover().monitor.filter(m -> m.report.hasQuorum()).isEmpty())).toList();
 	}
 
 	/** Pacemaker, where it manages the cluster. */
@@ -381,7 +384,7 @@ public final class ClusterStatus {
 	 * The node that explains all partitions, because it is starting again after being fenced. corosync begins alone,
 	 * and without quorum or an elected Pacemaker the node can run nothing.
 	 */
-	Optional<String> rejoining() {
+	public Optional<String> rejoining() {
 		List<List<String>> pairs = partitions();
 		return nodes.stream().filter(n -> !pairs.isEmpty() && pairs.stream().allMatch(pair -> pair.contains(n.name())))
 				.filter(n -> n.facts().membership().filter(Membership::quorate).isEmpty()

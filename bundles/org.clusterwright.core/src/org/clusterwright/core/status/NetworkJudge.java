@@ -40,7 +40,7 @@ final class NetworkJudge {
 		List<String> things = new ArrayList<>();
 		if (status.isPractice() && !asked.isEmpty()) {
 			if (status.design().nodes().stream().anyMatch(n -> !n.bonds().isEmpty()) && asked.stream().anyMatch(n -> n.facts().bonds().isEmpty())) {
-				things.add("bonds");
+				things.add("failover within bonds");
 			}
 			if (!status.design().replicas().isEmpty() && asked.stream().anyMatch(n -> n.facts().replicas().isEmpty())) {
 				things.add("DRBD");

@@ -46,6 +46,10 @@ final class NodeJudge {
 
 	/** Without quorum, Pacemaker calls a missing node unclean, but fences it only if its policy lets it go on. */
 	private boolean mayFence(NodeState node) {
+		if (status.report().isPresent() && node.facts().failover().monitor.filter(own -> !own.isElected()).isPresent()) {
+			// Until it has joined, it calls every node unclean, itself too.
+			return false;
+		}
 		return node.facts().membership().filter(seen -> !seen.quorate()).isEmpty()
 				|| node.facts().failover().monitor.isEmpty()
 				|| status.fenceHistory().stream().anyMatch(FenceEvent::isPending);

@@ -1,6 +1,7 @@
 package org.clusterwright.core.status;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -20,7 +21,7 @@ import org.clusterwright.model.text.CibValues;
 final class RunDoubts {
 	/** With these, clients may not reach a node, or its services may hang. */
 	private static final Set<Concern> OF_NODE = EnumSet.of(Concern.NETWORK_DOWN, Concern.BOND_DOWN, Concern.BLOCKED,
-			Concern.DRBD_NO_QUORUM, Concern.NOT_RUNNING, Concern.NOT_MEMBER);
+			Concern.DRBD_NO_QUORUM, Concern.NOT_RUNNING, Concern.NOT_MEMBER, Concern.NO_QUORUM, Concern.FENCING);
 
 	private final ClusterStatus status;
 	private final Map<String, String> whyByNode = new HashMap<>();
@@ -50,18 +51,23 @@ final class RunDoubts {
 		Optional<ResourceGraph> cib = FenceSetup.of(status).map(FenceSetup::cib);
 		Map<String, String> names = new HashMap<>();
 		status.design().services().forEach(one -> one.resources().forEach(id -> names.putIfAbsent(id, one.name())));
-		Set<String> down = Set.copyOf(status.down());
 		List<RunDoubt> doubts = new ArrayList<>();
 		for (CrmMon.Instance one : report.instances()) {
-			for (String uname : one.isFenceDevice() || down.contains(one.top()) ? List.<String>of() : one.nodes()) {
+			for (String uname : one.isFenceDevice() ? List.<String>of() : one.nodes()) {
 				String node = status.design().called(uname);
-				Optional.ofNullable(whyByNode.get(node)).or(() -> maintenance(report, uname))
+				Optional.ofNullable(whyByNode.get(node)).or(() -> maintenance(report, uname)).or(() -> changing(one))
 						.or(() -> cib.flatMap(graph -> unmonitored(graph, one.id())))
 						.ifPresent(why -> doubts.add(new RunDoubt(names.getOrDefault(one.top(), one.top()),
 								Set.copyOf(List.of(one.top(), one.id())), node, why)));
 			}
 		}
 		return doubts;
+	}
+
+	/** A guest goes on running while it migrates. */
+	private static Optional<String> changing(CrmMon.Instance one) {
+		return one.isChanging() && !one.role().equals("Migrating")
+				? Optional.of("The cluster is changing the state of " + one.id() + ".") : Optional.empty();
 	}
 
 	private Optional<String> maintenance(CrmMon report, String uname) {
@@ -116,7 +122,9 @@ final class RunDoubts {
 	 */
 	static List<String> unknown(ClusterStatus status, List<RunDoubt> doubts) {
 		Map<String, List<RunDoubt>> byService = new LinkedHashMap<>();
-		doubts.forEach(doubt -> byService.computeIfAbsent(doubt.service(), name -> new ArrayList<>()).add(doubt));
+		Set<String> down = Set.copyOf(status.down());
+		doubts.stream().filter(doubt -> Collections.disjoint(down, doubt.ids()))
+				.forEach(doubt -> byService.computeIfAbsent(doubt.service(), name -> new ArrayList<>()).add(doubt));
 		for (CrmMon.Resource top : status.report().map(CrmMon::resources).orElse(List.of())) {
 			if (top.kind() == CrmMon.Kind.CLONE || top.kind() == CrmMon.Kind.BUNDLE) {
 				byService.values().forEach(own -> dropIfServedElsewhere(status, top, own));

@@ -45,7 +45,7 @@ public record StatusTable(List<String> nodes, List<Row> rows) {
 		return of(status, " ");
 	}
 
-	/** Commas separate the services of a node. */
+	/** Commas separate the services of a node, and those that are not known to run are marked. */
 	public static StatusTable withCommas(ClusterStatus status) {
 		return of(status, ", ");
 	}
@@ -123,7 +123,8 @@ public record StatusTable(List<String> nodes, List<Row> rows) {
 
 	private static String running(ClusterStatus status, NodeState node, boolean guests, String separator) {
 		List<Placed> here = status.services().stream().filter(s -> s.nodes().contains(node.name()) && s.planned().filter(PlannedCluster.Service::guest).isPresent() == guests).toList();
-		List<String> names = new ArrayList<>(here.stream().filter(s -> s.planned().isPresent()).map(Placed::name).toList());
+		List<String> names = new ArrayList<>(here.stream().filter(s -> s.planned().isPresent()).map(Placed::name)
+				.map(name -> !separator.isBlank() && status.notKnownToRun().contains(name) ? name + " (not known)" : name).toList());
 		// Pacemaker counts each part of a service.
 		long others = here.size() - names.size();
 		if (others > 0) {

@@ -1,5 +1,6 @@
 package org.clusterwright.core.status;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -21,6 +22,9 @@ import org.clusterwright.model.why.Explanation;
 
 /** Turns the judgements and the obstacles to failover into symptoms, and asks "why" for those of services. */
 final class Symptoms {
+	private static final String UNEXPLAINED = "unexplained stop";
+	/** For so long after a fencing, what has not started yet is put down to the lost node. */
+	private static final Duration RECOVERY = Duration.ofMinutes(2);
 	/** They say more about a node than that it is down. */
 	private static final Set<Concern> TELLING = Set.of(Concern.FENCING_STUCK, Concern.TOO_OLD);
 	private static final Set<Concern> IDLE = Set.of(Concern.RESOURCE_STOPPED, Concern.STOPPED, Concern.NO_PRIMARY,
@@ -52,8 +56,32 @@ final class Symptoms {
 				.map(found -> new Symptom(alone(found), Effect.of(""), List.of(), List.of(cures
 						.getOrDefault(other, List.of()).stream().map(status.design()::called)
 						.collect(Collectors.joining(" "))), false)));
-		return Stream.of(judged.stream(), blockers.values().stream(), reasons.stream(), drift)
+		return Stream
+				.of(judged.stream(), blockers.values().stream(), reasons.stream(), drift, Stream.of(unexplained()))
 				.flatMap(symptoms -> symptoms).toList();
+	}
+
+	/** During a move or a recovery, each resource that waits for its turn would otherwise be a problem of its own. */
+	private Symptom unexplained() {
+		return new Symptom(StatusCause.alone(Severity.WARNING, Concern.RESOURCE_STOPPED.id(), "",
+				"Resources are stopped, and no cause was found",
+				"The cluster may be about to start them, or waiting for another operation to end.",
+				"If that lasts, look for the cause in the logs.",
+				new ActionAdvice(status).readLogs("To read them, run")),
+				Effect.of(""), List.of(UNEXPLAINED), status.fenceHistory().stream().filter(this::isRecent)
+						.map(event -> "node " + event.target()).toList(), true);
+	}
+
+	private boolean isRecent(FenceEvent event) {
+		return event.isPending() || FenceLoop.time(event)
+				.anyMatch(time -> Duration.between(status.time(), time.toInstant()).abs().compareTo(RECOVERY) < 0);
+	}
+
+	private boolean mayBeWaiting(Judgement found) {
+		return IDLE.contains(found.concern()) && found.concern() != Concern.RESOURCE_FAILED
+				&& status.monitor().stream().flatMap(monitor -> monitor.failCounts().stream())
+						.noneMatch(count -> count.resource().equals(found.name()))
+				&& status.why(found.name(), Optional.empty()).isPresent();
 	}
 
 	private static StatusCause alone(Judgement found) {
@@ -70,7 +98,11 @@ final class Symptoms {
 			status.why(found.name(), found.node())
 					.ifPresent(why -> causes.addAll(blame(why, BlockKind.FAILED::equals)));
 		}
+		boolean isUnexplained = causes.isEmpty() && mayBeWaiting(found);
 		causes.addAll(topics.causes(found));
+		if (isUnexplained) {
+			causes.add(UNEXPLAINED);
+		}
 		String where = found.name() + found.node().map(node -> " on " + node).orElse("");
 		return new Symptom(alone(found), switch (found.concern()) {
 		case RESOURCE_STOPPED, STOPPED, LOST -> new Effect("Not running", VisibleText.of(found.name()));

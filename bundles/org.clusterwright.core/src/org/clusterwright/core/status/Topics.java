@@ -60,6 +60,11 @@ record Topics(ClusterStatus status) {
 	}
 
 	List<String> causes(Judgement found) {
+		return Stream.concat(new LostNodeDevices(status).topics(found.name()).stream(), byConcern(found).stream())
+				.toList();
+	}
+
+	private List<String> byConcern(Judgement found) {
 		String name = found.name();
 		String node = found.node().orElse("");
 		return switch (found.concern()) {
@@ -75,15 +80,22 @@ record Topics(ClusterStatus status) {
 		case NO_CONNECTION -> List.of(network(NetworkRole.REPLICATION), SPLIT);
 		case ALONE, FEWER_COPIES, BLOCKED, OUTDATED, LOCKED_OUT, DRBD_NO_QUORUM -> copies(name);
 		case REPLICA_MISSING, DRBD_DOWN, MOUNT_MISSING -> List.of("node " + node, "unstandby " + node, QUORUM);
+		case RESOURCE_FAILED -> Stream.concat(Stream.of("barred " + name), failedMembers(name)).toList();
 		case LOST -> List.of("node " + node);
-		case FENCING_FAILED, FENCING_PENDING -> List.of(DEVICES);
+		case FENCING_FAILED, FENCING_PENDING -> List.of("node " + name, DEVICES);
 		case RESOURCE_STOPPED, STOPPED, NO_PRIMARY -> List.of("left-stopped", QUORUM, "fencing");
 		case CANNOT_START, START_UNCHECKED -> Stream.ofNullable(status.readiness().on(node).resources().get(name))
 				.filter(NodeReadiness.Entry::hasFailed)
-				.flatMap(entry -> Stream.of("cleanup " + entry.id(), "cleanup " + entry.top())).toList();
+				.flatMap(entry -> Stream.of("cleanup " + entry.id(), "cleanup " + entry.top(),
+						"barred " + entry.id(), "resource-stopped " + entry.id())).toList();
 		case FAIL_COUNT -> List.of("cleanup " + name, "resource-failed " + name);
 		default -> List.of();
 		};
+	}
+
+	private Stream<String> failedMembers(String group) {
+		return status.report().stream().flatMap(report -> report.instances().stream())
+				.filter(one -> one.isFailed() && one.top().equals(group)).map(one -> "resource-failed " + one.id());
 	}
 
 	/** The last node waits for its own fencing only because of those. */
@@ -141,6 +153,7 @@ record Topics(ClusterStatus status) {
 		return switch (cause.kind()) {
 		case ALL_STOPPED -> List.of("left-stopped");
 		case OFFLINE, UNFENCED, CHANGING -> List.of(LOOP + cause.node());
+		case FAILED -> new LostNodeDevices(status).topics(cause.resource());
 		case ATTRIBUTE -> cause.detail().matches(".*\\b(ping|ethmonitor).*") ? List.of("network " + cause.node())
 				: List.of();
 		case PROMOTION_SCORE -> status.design().replicas().stream()

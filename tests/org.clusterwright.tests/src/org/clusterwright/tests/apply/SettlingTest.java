@@ -108,6 +108,14 @@ class SettlingTest {
 	}
 
 	@Test
+	void anAttemptToFenceIsNamedInsteadOfWhatWaitsForIt() throws IOException {
+		cluster.program("crm_mon",
+				"cat <<'END'\n" + Designs.read("testdata/status/troubles/confirmed/node1-services.txt") + "END");
+		cluster.onWait("[ ! -e calls ] || exit 0; " + PENDING + TIME_OUT);
+		assertEquals("Waiting for the attempt to fence node2.example.com to end\n", settle().output());
+	}
+
+	@Test
 	void onlyAnUnawaitedResourceEndsTheWaitEarly() throws IOException {
 		controllerIs("S_TRANSITION_ENGINE");
 		cluster.onWait(PENDING + TIME_OUT);

@@ -102,7 +102,7 @@ class ActionAdviceTest {
 		all(PACEMAKER, "files").forEach(action -> assertEquals(action.command().contains("confirm-fenced"),
 				action.says().contains("cut its power first"), action.says()));
 		assertTrue(CMAN.judgements().stream().anyMatch(judgement -> judgement.look().endsWith(
-				"cut its power first. Only then run \"clusterwright operate FILE confirm-fenced an-node02\".")));
+				"destroys data. Once it is off, run \"clusterwright operate FILE confirm-fenced an-node02\".")));
 	}
 
 	@Test

@@ -184,7 +184,7 @@ class ClusterStatusTest {
 		answers.get("an-node01").put(Probe.KERNEL, new Answer(0, cut.replace("bond1/carrier:0", "bond1/carrier:1").replace("operstate:down", "operstate:up")));
 		answers.get("an-node02").put(Probe.KERNEL, new Answer(0, cut));
 		ClusterStatus practice = new ClusterStatus(design, status(NOW).nodes(), NOW, true);
-		assertEquals(List.of("bond1 has no link on an-node02", "Not checked here: bonds, DRBD, GFS2 mounts"), practice.judgements().stream().map(Judgement::says).toList());
+		assertEquals(List.of("bond1 has no link on an-node02", "Not checked here: failover within bonds, DRBD, GFS2 mounts"), practice.judgements().stream().map(Judgement::says).toList());
 		assertEquals("an-node02 is cut off from the Storage Network.", practice.judgements().get(0).means());
 		answers.get("an-node02").put(Probe.KERNEL, new Answer(0, cut.replace("/sys/class/net/bond1/carrier:0\n", "")));
 		assertTrue(said().contains("bond1 has no link on an-node02"), "switched off");

@@ -17,6 +17,7 @@ import org.clusterwright.apply.desk.StandbyCells;
 import org.clusterwright.apply.operate.PlacedRow;
 import org.clusterwright.apply.operate.ResourceList;
 import org.clusterwright.core.readers.ExplainedCib;
+import org.clusterwright.core.status.Answer;
 import org.clusterwright.core.status.ClusterStatus;
 import org.clusterwright.core.status.Concern;
 import org.clusterwright.core.status.Probe;
@@ -80,6 +81,20 @@ class HeadlineTest {
 	void soDoesALostLink() {
 		machines.change(Probe.KERNEL, "MII Status: up", "MII Status: down");
 		assertInDoubt("has no link");
+	}
+
+	@Test
+	void soDoesAStopThatHasBegun() {
+		machines.change(Probe.SERVICES, "(IPaddr2\" role=\")Started", "$1Stopping");
+		assertEquals("It is not known whether files runs", at(0));
+	}
+
+	@Test
+	void aNodeThatIsStillJoiningDoesNotSpeakForTheCluster() {
+		machines.answers.get("node1").put(Probe.SERVICES, new Answer(0, machines.answers.get("node1")
+				.get(Probe.SERVICES).text().replaceFirst("<current_dc [^>]*>", "<current_dc present=\"false\"/>")
+				.replace("unclean=\"false", "unclean=\"true").replace("active=\"true", "active=\"false")));
+		assertTrue(at(0).startsWith("Services run"), at(0));
 	}
 
 	@Test

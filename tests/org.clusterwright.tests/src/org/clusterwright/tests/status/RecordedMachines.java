@@ -4,6 +4,8 @@ import java.time.Instant;
 import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import org.clusterwright.core.status.Answer;
@@ -39,6 +41,21 @@ public final class RecordedMachines {
 			}
 			answers.put(node, said);
 		}
+	}
+
+	/** A practice cluster at a moment of {@code testdata/status/troubles}. */
+	static RecordedMachines inTrouble(String moment, String... nodes) {
+		RecordedMachines machines = new RecordedMachines("", "");
+		for (String node : nodes) {
+			Map<Probe, Answer> said = new EnumMap<>(Probe.class);
+			Arrays.stream(Probe.values()).forEach(probe -> said.put(probe, new Answer(0, "")));
+			for (Probe probe : List.of(Probe.MEMBERS, Probe.SERVICES, Probe.KERNEL, Probe.FAILOVER)) {
+				said.put(probe, new Answer(0, Designs.read("testdata/status/troubles/" + moment + "/" + node + "-"
+						+ probe.name().toLowerCase(Locale.ROOT) + ".txt")));
+			}
+			machines.answers.put(node, said);
+		}
+		return machines;
 	}
 
 	/** On all nodes that say it. */

@@ -6,11 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 
 import org.clusterwright.core.live.LiveCluster;
 import org.clusterwright.core.live.LiveNode;
 import org.clusterwright.rcp.ClusterPerspective;
 import org.clusterwright.rcp.OperatePerspective;
+import org.clusterwright.remote.ui.cluster.ClusterView;
 import org.clusterwright.remote.ui.cluster.LiveClusters;
 import org.clusterwright.remote.ui.logs.LogsView;
 import org.clusterwright.remote.ui.status.StatusView;
@@ -26,6 +28,7 @@ import org.eclipse.swt.widgets.Event;
 import org.eclipse.swt.widgets.Link;
 import org.eclipse.swt.widgets.Table;
 import org.eclipse.swt.widgets.Tree;
+import org.eclipse.swt.widgets.TreeColumn;
 import org.eclipse.swt.widgets.TreeItem;
 import org.eclipse.ui.IPerspectiveDescriptor;
 import org.eclipse.ui.PlatformUI;
@@ -116,12 +119,13 @@ class StatusViewTest {
 					"the count of lines is cut off");
 			Workbench.await(() -> judged().contains("The cluster has fenced it."), "the fencing is not known");
 			screenshot("status-moved");
+			Workbench.page().showView(ClusterView.ID);
 			assertColumnsComeBack(Workbench.find(Table.class, "cluster.nodes"));
 		}
 	}
 
 	@Test
-	void eachClusterHasARowAndAdviceIsAButton() throws Exception {
+	void eachConnectedClusterHasARowAndAdviceIsAButton() throws Exception {
 		try (NodeServer server = NodeServer.start(directory)) {
 			ReplayedNodes nodes = new ReplayedNodes(server, directory);
 			nodes.add("an-node01", "an-node01");
@@ -137,15 +141,18 @@ class StatusViewTest {
 			screenshot("status-resync");
 
 			Table rows = Workbench.find(Table.class, "status.clusters");
-			Workbench.await(() -> rows.isVisible() && rows.getItem(1).getText(2).equals("no"), "no answer");
-			assertEquals("unknown", rows.getItem(0).getText(2));
+			assertFalse(rows.isVisible());
+			Workbench.page().activate(idle);
+			Workbench.page().setEditorAreaVisible(false);
+			Workbench.await(Workbench.find(Link.class, "status.empty")::isVisible, "the other cluster is not shown");
+			Workbench.await(() -> rows.isVisible() && rows.getItem(0).getText(2).equals("no"), "no answer");
 			rows.setSelection(0);
 			rows.notifyListeners(SWT.Selection, new Event());
-			Workbench.await(Workbench.find(Link.class, "status.empty")::isVisible, "the other cluster is not shown");
-			assertEquals(idle, ActiveDesign.meant(Workbench.page()).orElseThrow());
+			Workbench.await(Workbench.find(StyledText.class, "status.headline")::isVisible, "the row leads nowhere");
+			assertEquals(cluster, ActiveDesign.meant(Workbench.page()).flatMap(LiveClusters::of).orElseThrow());
 			assertFalse(LiveClusters.of(idle).orElseThrow().nodes().stream().anyMatch(LiveNode::isWanted));
 			assertFalse(Workbench.page().isEditorAreaVisible());
-			assertEquals(2, rows.getItemCount());
+			assertEquals(1, rows.getItemCount());
 		}
 	}
 
@@ -154,13 +161,17 @@ class StatusViewTest {
 		Workbench.await(() -> tree.getItemCount() > 0, "no resources are listed");
 		assertTrue(tree.isVisible());
 		TreeItem guest = Clicks.item("resources.tree", "vm3");
-		assertEquals("an-node02", tree.getColumn(3).getText());
-		assertEquals(List.of("", "\u2714 running"), List.of(guest.getText(2), guest.getText(3)));
+		assertEquals("an-node02", tree.getColumn(2).getText());
+		Workbench.await(() -> tree.getColumn(2).getWidth() > 0 && Stream.of(tree.getColumns())
+				.mapToInt(TreeColumn::getWidth).sum() <= tree.getSize().x, "a node is out of sight");
+		assertEquals(List.of("", "\u2714 running"), List.of(guest.getText(1), guest.getText(2)));
 		assertTrue(Workbench.look(Button.class, "resources.move").isEmpty());
 		tree.setSelection(guest);
 		tree.notifyListeners(SWT.Selection, new Event());
 		Workbench.await(() -> Workbench.look(Button.class, "resources.move").isPresent(), "vm3 cannot be moved");
 		JobDialogChecks.assertFencingNeedsTheNameAndStopsAfterItsStep(LiveClusters.of(editor).orElseThrow());
+		Workbench.page().showView(ClusterView.ID);
+		Workbench.page().showView(DiagramView.ID);
 		OperateChecks.assertEachThingHasOneMenu();
 	}
 

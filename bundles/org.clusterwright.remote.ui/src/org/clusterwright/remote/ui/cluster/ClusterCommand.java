@@ -40,6 +40,7 @@ public final class ClusterCommand extends AbstractHandler implements IExecutable
 	}
 
 	private static final String OPERATE = "org.clusterwright.rcp.operate";
+	private static final String STATUS = "org.clusterwright.remote.ui.status";
 
 	private What what;
 
@@ -86,7 +87,8 @@ public final class ClusterCommand extends AbstractHandler implements IExecutable
 		return null;
 	}
 
-	static void startPractice(IWorkbenchWindow window) {
+	/** Boots the practice cluster of the window's design, unless it runs, and shows it. */
+	public static void startPractice(IWorkbenchWindow window) {
 		ActiveDesign.meant(window.getActivePage()).ifPresentOrElse(design -> PracticeStart.begin(window, design, () -> showPractice(window, design.file().orElseThrow())),
 				() -> MessageDialog.openInformation(window.getShell(), Messages.practice_title, Messages.practice_noDesign));
 	}
@@ -95,7 +97,7 @@ public final class ClusterCommand extends AbstractHandler implements IExecutable
 		LiveClusters.choose(design, ClusterSettings.of(design).at(Place.PRACTICE));
 		markPlace(window);
 		try {
-			window.getWorkbench().showPerspective(OPERATE, window).showView(ClusterView.ID);
+			window.getWorkbench().showPerspective(OPERATE, window).showView(STATUS);
 		} catch (WorkbenchException e) {
 			ILog.of(ClusterCommand.class).error("the practice cluster cannot be shown", e);
 		}
@@ -141,7 +143,10 @@ public final class ClusterCommand extends AbstractHandler implements IExecutable
 	/** Where its result is to be seen. */
 	private static void show(ExecutionEvent event) throws ExecutionException {
 		try {
-			HandlerUtil.getActiveWorkbenchWindow(event).getActivePage().showView(ClusterView.ID, null, IWorkbenchPage.VIEW_VISIBLE);
+			IWorkbenchPage page = HandlerUtil.getActiveWorkbenchWindow(event).getActivePage();
+			if (Optional.ofNullable(page.findView(STATUS)).filter(page::isPartVisible).isEmpty()) {
+				page.showView(ClusterView.ID, null, IWorkbenchPage.VIEW_VISIBLE);
+			}
 		} catch (PartInitException e) {
 			throw new ExecutionException(e.getMessage(), e);
 		}

@@ -20,6 +20,7 @@ import org.clusterwright.core.live.LiveNode;
 import org.clusterwright.core.live.Place;
 import org.clusterwright.core.session.ClusterSnapshot;
 import org.clusterwright.core.status.ClusterStatus;
+import org.clusterwright.core.status.ClusterWatch;
 import org.clusterwright.core.status.PlannedCluster;
 import org.clusterwright.model.stack.Stacks;
 import org.clusterwright.remote.LinkState;
@@ -50,6 +51,7 @@ final class FollowedResources {
 	}
 
 	private final LiveCluster cluster;
+	private final ClusterWatch watch;
 	private final ListenerList<Runnable> listeners = new ListenerList<>();
 	private final Display display = Display.getCurrent();
 	private final ResourcePoll poll = new ResourcePoll();
@@ -62,9 +64,13 @@ final class FollowedResources {
 	/** These two belong to the thread that asks. */
 	private ClusterSnapshot plannedFrom;
 	private PlannedCluster planned;
+	/** The last that was published. Guarded by this. */
+	private Optional<Reading> published = Optional.empty();
 
 	private FollowedResources(LiveCluster cluster) {
 		this.cluster = cluster;
+		watch = FollowedStatus.watchOf(cluster);
+		watch.addListener(this::statusChanged);
 	}
 
 	static FollowedResources of(LiveCluster cluster) {
@@ -93,11 +99,18 @@ final class FollowedResources {
 
 	/** Whether the cluster's manager has answered on no node. */
 	boolean isSilent() {
-		return failure.isPresent() && reading().isPresent();
+		return failure.isPresent() && reading().isPresent() && !followsStatus();
+	}
+
+	private boolean followsStatus() {
+		return watch.status().report().isPresent() && reading.filter(last -> last.list.hasCib()).isPresent();
 	}
 
 	/** Why the reading may be wrong by now. */
 	Optional<String> doubt() {
+		if (followsStatus()) {
+			return Optional.empty();
+		}
 		return failure.or(() -> reading.map(last -> Duration.between(last.time(), Instant.now()))
 				.filter(age -> age.compareTo(STALE) > 0).map(age -> NLS.bind(Messages.staleAge, age.toSeconds())));
 	}
@@ -125,13 +138,41 @@ final class FollowedResources {
 		Changes changes = Changes.of(cluster);
 		Thread.ofPlatform().daemon().name("resources").start(() -> {
 			Runnable result = read(nodes, changes, () -> booted.orElseGet(() -> planned(snapshot)));
-			if (!display.isDisposed()) {
-				display.asyncExec(() -> {
-					isAsking = false;
-					result.run();
-					listeners.forEach(Runnable::run);
-				});
-			}
+			tell(() -> {
+				isAsking = false;
+				result.run();
+			});
+		});
+	}
+
+	private void tell(Runnable change) {
+		if (!display.isDisposed()) {
+			display.asyncExec(() -> {
+				change.run();
+				listeners.forEach(Runnable::run);
+			});
+		}
+	}
+
+	/** On the thread of the watch. */
+	private synchronized void statusChanged() {
+		if (published.isPresent() && watch.status().report().isPresent()) {
+			publish(published.get().design, published.get().list);
+		} else {
+			// The doubts about the rows may have changed.
+			tell(() -> { });
+		}
+	}
+
+	/** The states come from the same report as the headline, or the two would differ for seconds after each change. */
+	private synchronized void publish(PlannedCluster design, ResourceList own) {
+		ResourceList list = watch.status().report().map(report -> own.withStates(report, design)).orElse(own);
+		Reading next = new Reading(design, list, PlacedRow.of(list, design).stream()
+				.map(row -> cluster.place() == Place.PRACTICE ? row.inPractice() : row).toList(), Instant.now());
+		published = Optional.of(next);
+		tell(() -> {
+			changedAt = reading.filter(last -> last.list.equals(list)).isPresent() ? changedAt : next.time;
+			reading = Optional.of(next);
 		});
 	}
 
@@ -167,14 +208,8 @@ final class FollowedResources {
 	private Runnable read(List<String> nodes, Changes changes, Supplier<PlannedCluster> designs) {
 		try {
 			PlannedCluster design = designs.get();
-			ResourceList list = poll.read(nodes, node -> shell(node, changes), design);
-			Reading next = new Reading(design, list, PlacedRow.of(list, design).stream()
-					.map(row -> cluster().place() == Place.PRACTICE ? row.inPractice() : row).toList(), Instant.now());
-			return () -> {
-				changedAt = reading.filter(last -> last.list.equals(list)).isPresent() ? changedAt : next.time;
-				reading = Optional.of(next);
-				failure = Optional.empty();
-			};
+			publish(design, poll.read(nodes, node -> shell(node, changes), design));
+			return () -> failure = Optional.empty();
 		} catch (IOException e) {
 			// A cluster that was stopped all along has no list, and can still be started.
 			Reading empty = Reading.empty(designs.get());

@@ -46,7 +46,11 @@ public final class FollowedStatus {
 
 	/** The state of a design's running cluster; absent where it has none. */
 	public static Optional<ClusterWatch> watch(OpenDesign design) {
-		return LiveClusters.of(design).map(c -> ALL.computeIfAbsent(c, ClusterWatch::new));
+		return LiveClusters.of(design).map(FollowedStatus::watchOf);
+	}
+
+	static ClusterWatch watchOf(LiveCluster cluster) {
+		return ALL.computeIfAbsent(cluster, ClusterWatch::new);
 	}
 
 	/** Empty if no view has shown that cluster yet. */

@@ -50,8 +50,8 @@ public final class ResourceTree {
 	private static final int NAME_INDENT = 44;
 	private static final String FITTED = "org.clusterwright.fittedWidth";
 	private static final int MOST_UNFOLDED = 5;
-	private static final int FIRST_NODE = 2;
-	/** With more, the columns of some are out of sight. */
+	private static final int NARROWEST_NODE = 80;
+	/** With more, the columns of some are out of sight, so one more sums up each row. */
 	private static final int FEW_NODES = 3;
 
 	private final TreeViewer viewer;
@@ -85,13 +85,11 @@ public final class ResourceTree {
 		control().setHeaderVisible(true);
 		control().setLinesVisible(true);
 		column(Messages.columnName, row -> new Cell(row.placed().name(), Tone.IDLE));
-		column(Messages.columnState, row -> !isCurrent ? new Cell(Messages.unknown, Tone.IDLE)
-				: nodes.size() <= FEW_NODES || hosts(row).size() != 1 ? row.state()
-				: new Cell(row.state().text() + " (" + hosts(row).getFirst() + ")", row.state().tone()));
 		viewer.setInput(this);
 		viewer.addSelectionChangedListener(e -> selected.run());
 		// The children are not there yet when the tree tells of it.
 		control().addListener(SWT.Expand, e -> e.display.asyncExec(this::fitColumns));
+		holder.addListener(SWT.Resize, e -> e.display.asyncExec(this::fitColumns));
 		control().addListener(SWT.MenuDetect, this::placeMenu);
 	}
 
@@ -109,7 +107,7 @@ public final class ResourceTree {
 		}
 	}
 
-	/** As wide as their texts: names that differ at the end must be seen whole, even if the view has to scroll. */
+	/** Names may differ only at the end, so they are seen whole. A few nodes share the rest of the width. */
 	private void fitColumns() {
 		if (control().isDisposed()) {
 			return;
@@ -118,7 +116,7 @@ public final class ResourceTree {
 				.flatMap(row -> ((GridRow) row).children().stream()).toList();
 		// Packing a column would measure each of its rows.
 		GC gc = new GC(control());
-		for (int i = 0; i < control().getColumnCount(); i++) {
+		for (int i = 0; i < (hasFewNodes() ? 1 : control().getColumnCount()); i++) {
 			TreeColumn column = control().getColumn(i);
 			ColumnLabelProvider labels = (ColumnLabelProvider) viewer.getLabelProvider(i);
 			int width = Stream.concat(Stream.of(column.getText() + "  "), Stream.concat(rows.stream(), members.stream())
@@ -133,6 +131,19 @@ public final class ResourceTree {
 			}
 		}
 		gc.dispose();
+		int room = control().getSize().x - control().getVerticalBar().getSize().x - control().getColumn(0).getWidth();
+		for (int i = 1; hasFewNodes() && i <= nodes.size(); i++) {
+			TreeColumn column = control().getColumn(i);
+			int share = Math.max(NARROWEST_NODE, (room - COLUMN_GAP) / nodes.size());
+			if (!Objects.equals(column.getData(FITTED), share)) {
+				column.setWidth(share);
+				column.setData(FITTED, share);
+			}
+		}
+	}
+
+	private boolean hasFewNodes() {
+		return nodes.size() <= FEW_NODES;
 	}
 
 	private TreeColumn column(String heading, Function<GridRow, Cell> cell) {
@@ -161,7 +172,10 @@ public final class ResourceTree {
 			@Override
 			public String getToolTipText(Object row) {
 				PlacedRow placed = ((GridRow) row).placed();
-				return !isName || placed.role().isEmpty() || placed.type() == PlacedRow.Type.REPLICATED ? null
+				if (!isName) {
+					return getText(row).isEmpty() ? null : getText(row).replace("&", "&&");
+				}
+				return placed.role().isEmpty() || placed.type() == PlacedRow.Type.REPLICATED ? null
 						: VisibleText.of(placed.role()).replace("&", "&&");
 			}
 
@@ -177,24 +191,36 @@ public final class ResourceTree {
 	/** A click on the heading of a node selects its row, which has its actions. */
 	private void showNodes(List<String> next) {
 		nodes = next;
-		Stream.of(control().getColumns()).skip(FIRST_NODE).forEach(TreeColumn::dispose);
+		Stream.of(control().getColumns()).skip(1).forEach(TreeColumn::dispose);
 		Cell empty = new Cell("", Tone.IDLE);
+		if (!hasFewNodes()) {
+			column(Messages.columnState, row -> !isCurrent ? new Cell(Messages.unknown, Tone.IDLE)
+					: hosts(row).size() != 1 ? row.state()
+					: new Cell(row.state().text() + " (" + hosts(row).getFirst() + ")", row.state().tone()));
+		}
 		for (String node : nodes) {
-			column(node, row -> isCurrent ? row.cells().getOrDefault(node, empty) : empty).addListener(SWT.Selection,
+			column(node, row -> cell(row, node).orElse(empty)).addListener(SWT.Selection,
 					e -> rows.stream().filter(row -> row.placed().type() == PlacedRow.Type.NODE
 							&& row.placed().name().equals(node))
 							.forEach(row -> viewer.setSelection(new StructuredSelection(row), true)));
 		}
 	}
 
-	private static String icon(GridRow row) {
+	private Optional<Cell> cell(GridRow row, String node) {
+		if (!hasFewNodes()) {
+			return Optional.ofNullable(isCurrent ? row.cells().get(node) : null);
+		}
+		return isCurrent ? row.under(node) : Optional.of(new Cell(Messages.unknown, Tone.IDLE));
+	}
+
+	private String icon(GridRow row) {
 		return switch (row.placed().type()) {
 		case CLUSTER -> "cluster";
 		case NODE -> "node";
 		case HEADING -> "setting";
 		case GUEST -> "guest";
 		// The icon of a service is a green arrow, which would say that it runs.
-		case SERVICE -> row.state().tone() == Tone.GOOD ? "service" : "setting";
+		case SERVICE -> isCurrent && row.state().tone() == Tone.GOOD ? "service" : "setting";
 		case REPLICATED -> "drbd";
 		case FENCE_DEVICE -> "fence";
 		};

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.clusterwright.apply.desk.DesktopAdvice;
 
 import org.clusterwright.core.status.AdvisedAction;
 import org.clusterwright.remote.ui.changes.Widgets;
@@ -24,8 +25,12 @@ import org.eclipse.swt.widgets.MenuItem;
 final class CauseRow extends Composite {
 	private static final int INDENT = 16;
 
-	/** @param isOpen whether it is unfolded until the user decides */
-	record Content(String key, int color, String says, String details, List<AdvisedAction> actions, boolean isOpen) {
+	/**
+	 * @param isOpen      whether it is unfolded until the user decides
+	 * @param needsRepair whether no button can work before somebody has seen to the machine
+	 */
+	record Content(String key, int color, String says, String details, List<AdvisedAction> actions, boolean isOpen,
+			boolean needsRepair) {
 	}
 
 	private final Function<AdvisedAction, Optional<Cure>> cures;
@@ -36,15 +41,17 @@ final class CauseRow extends Composite {
 	private final StyledText details;
 
 	/** Its buttons stay for as long as it does, so that none changes its meaning under the pointer. */
-	CauseRow(Composite parent, List<AdvisedAction> actions, Function<AdvisedAction, Optional<Cure>> cures,
+	CauseRow(Composite parent, Content content, Function<AdvisedAction, Optional<Cure>> cures,
 			Consumer<Boolean> open, Runnable copyAll) {
 		super(parent, SWT.NONE);
 		this.cures = cures;
 		this.copyAll = copyAll;
 		setBackground(parent.getBackground());
 		setBackgroundMode(SWT.INHERIT_FORCE);
-		// A last resort is offered only beside its condition.
-		Optional<AdvisedAction> first = actions.stream().findFirst().filter(action -> !action.isLastResort());
+		List<AdvisedAction> actions = content.actions;
+		// A last resort, or what cannot work yet, is offered only beside its condition.
+		Optional<AdvisedAction> first = actions.stream().findFirst()
+				.filter(action -> !action.isLastResort() && !content.needsRepair);
 		GridDataFactory.fillDefaults().grab(true, false).applyTo(this);
 		says = text(this);
 		says.setWrapIndent(INDENT);
@@ -57,12 +64,27 @@ final class CauseRow extends Composite {
 		below = new Composite(this, SWT.NONE);
 		GridDataFactory.fillDefaults().grab(true, false).span(columns, 1).indent(INDENT, 0).applyTo(below);
 		GridLayoutFactory.fillDefaults().numColumns(2).spacing(8, 2).applyTo(below);
+		if (first.isEmpty() && !actions.isEmpty()) {
+			addWithCondition(actions.getFirst());
+		}
 		details = text(below);
 		((GridData) details.getLayoutData()).horizontalSpan = 2;
-		actions.stream().skip(first.isPresent() ? 1 : 0).forEach(action -> {
-			text(below).setText(action.lead() + ":");
-			addButton(below, action);
-		});
+		if (actions.size() > 1) {
+			Link others = new Link(below, SWT.NONE);
+			others.setText("<a>" + Messages.cause_others + "</a>");
+			GridDataFactory.swtDefaults().span(2, 1).applyTo(others);
+			others.addListener(SWT.Selection, e -> {
+				actions.stream().skip(1).forEach(this::addWithCondition);
+				details.setFocus();
+				Widgets.setShown(others, false);
+				open.accept(true);
+			});
+		}
+	}
+
+	private void addWithCondition(AdvisedAction action) {
+		text(below).setText(DesktopAdvice.beforeButton(action));
+		addButton(below, action);
 	}
 
 	private StyledText text(Composite parent) {

@@ -2,9 +2,7 @@ package org.clusterwright.remote.ui.status;
 
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 import org.clusterwright.core.live.LiveCluster;
 import org.clusterwright.core.live.LiveNode;
@@ -19,9 +17,7 @@ import org.clusterwright.remote.ui.cluster.Places;
 import org.clusterwright.remote.ui.resources.FollowedStatus;
 import org.clusterwright.remote.ui.resources.Operator;
 import org.clusterwright.ui.Icons;
-import org.clusterwright.ui.design.ActiveDesign;
 import org.clusterwright.ui.design.DesignFiles;
-import org.clusterwright.ui.design.OpenDesign;
 import org.eclipse.core.resources.IFile;
 import org.eclipse.jface.layout.GridDataFactory;
 import org.eclipse.osgi.util.NLS;
@@ -31,23 +27,20 @@ import org.eclipse.swt.widgets.Composite;
 import org.eclipse.swt.widgets.Table;
 import org.eclipse.swt.widgets.TableColumn;
 import org.eclipse.swt.widgets.TableItem;
-import org.eclipse.ui.IEditorReference;
 import org.eclipse.ui.IViewPart;
 import org.eclipse.ui.IWorkbenchPage;
-import org.eclipse.ui.PartInitException;
 import org.eclipse.ui.PlatformUI;
 
 /**
- * A row for each cluster that is connected or whose design is open, with its answer on failover. It is hidden while
- * there is only one, and connects to none.
+ * A row for each connected cluster, with its answer on failover. It is hidden unless one of them is not the cluster
+ * that the view shows.
  */
 final class ClusterRows {
 	private static final int MOST_IN_SIGHT = 5;
 	private static final int PAUSE_MILLIS = 1000;
 	private static final int GAP = 12;
 
-	/** @param cluster empty while none of the design is connected */
-	private record Row(IFile design, Optional<LiveCluster> cluster, StatusBrief brief) {
+	private record Row(IFile design, LiveCluster cluster, StatusBrief brief) {
 	}
 
 	private final IViewPart view;
@@ -83,8 +76,9 @@ final class ClusterRows {
 			rows = next;
 			fill();
 		}
-		Widgets.setShown(table, rows.size() > 1);
-		if (rows.size() > 1) {
+		boolean hasOthers = !rows.stream().allMatch(this::isShown);
+		Widgets.setShown(table, hasOthers);
+		if (hasOthers) {
 			int shown = IntStream.range(0, rows.size()).filter(i -> isShown(rows.get(i))).findFirst().orElse(-1);
 			if (shown != table.getSelectionIndex()) {
 				table.setSelection(shown);
@@ -95,38 +89,22 @@ final class ClusterRows {
 	}
 
 	private boolean isShown(Row row) {
-		return Operator.in(page).filter(shown -> row.cluster.map(shown.cluster()::equals)
-				.orElse(shown.design().file().equals(Optional.of(row.design)))).isPresent();
+		return Operator.in(page).filter(shown -> row.cluster.equals(shown.cluster())).isPresent();
 	}
 
 	/** By name, so that no row moves away under the pointer. */
 	private List<Row> read() {
-		List<Row> connected = LiveClusters.all().stream()
+		return LiveClusters.all().stream()
 				.filter(cluster -> cluster.nodes().stream().anyMatch(LiveNode::isWanted))
-				.map(cluster -> new Row(LiveClusters.design(cluster), Optional.of(cluster), FollowedStatus
+				.map(cluster -> new Row(LiveClusters.design(cluster), cluster, FollowedStatus
 						.known(cluster).filter(ClusterStatus::isWatched).map(StatusBrief::of)
 						.orElseGet(() -> StatusBrief.unread(Messages.clusters_unasked))))
+				.sorted(Comparator.comparing(row -> row.design.getName() + row.design.getFullPath() + place(row)))
 				.toList();
-		Stream<Row> others = Stream.concat(ActiveDesign.in(page).flatMap(OpenDesign::file).stream(),
-				Stream.of(page.getEditorReferences()).flatMap(ClusterRows::design)).distinct()
-				.filter(file -> connected.stream().noneMatch(row -> row.design.equals(file)))
-				.map(file -> new Row(file, Optional.empty(), StatusBrief.unread(Messages.clusters_off)));
-		return Stream.concat(connected.stream(), others).sorted(
-				Comparator.comparing(row -> row.design.getName() + row.design.getFullPath() + place(row))).toList();
-	}
-
-	private static Stream<IFile> design(IEditorReference editor) {
-		try {
-			return Stream.ofNullable(editor.getEditorInput().getAdapter(IFile.class))
-					.filter(file -> "cluster".equals(file.getFileExtension()));
-		} catch (PartInitException e) {
-			// Its editor says so when it is opened.
-			return Stream.empty();
-		}
 	}
 
 	private static String place(Row row) {
-		return row.cluster.map(cluster -> Places.name(cluster.place())).orElse("");
+		return Places.name(row.cluster.place());
 	}
 
 	private void fill() {
@@ -158,7 +136,7 @@ final class ClusterRows {
 			boolean hasEditors = page.isEditorAreaVisible();
 			DesignFiles.edit(row.design, page);
 			page.setEditorAreaVisible(hasEditors);
-			row.cluster.ifPresent(cluster -> LiveClusters.show(page.getWorkbenchWindow(), cluster));
+			LiveClusters.show(page.getWorkbenchWindow(), row.cluster);
 			page.activate(view);
 			table.setFocus();
 		}

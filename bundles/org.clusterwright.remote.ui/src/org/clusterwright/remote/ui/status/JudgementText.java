@@ -37,6 +37,8 @@ import org.eclipse.swt.widgets.Control;
 
 /** What is wrong with the cluster, the worst first, each cause in a line that unfolds. */
 public final class JudgementText {
+	private static final Set<String> UNCHECKED = Set.of(Concern.UNCHECKED.id(), Concern.START_UNCHECKED.id());
+
 	private record RowKey(String cause, List<AdvisedAction> actions) {
 	}
 
@@ -93,10 +95,13 @@ public final class JudgementText {
 		// An apply puts the rest in context. A node that has not answered yet is no news while connecting.
 		List<String> work = status.judgements().stream().filter(j -> j.concern().isAboutApply())
 				.map(j -> j.concern().id()).toList();
+		// Notes on what is not checked would read as part of the trouble.
+		boolean isCalm = status.causes().stream().allMatch(cause -> cause.severity() == Severity.INFO);
 		List<Content> next = new ArrayList<>();
 		Map<String, Integer> counts = new HashMap<>();
 		for (StatusCause cause : status.causes().stream()
 				.sorted(Comparator.comparing(each -> !work.contains(each.code())))
+				.filter(each -> isCalm || each.severity() != Severity.INFO || !UNCHECKED.contains(each.code()))
 				.filter(each -> !status.judgements().isEmpty() || !each.code().equals(FailoverObstacle.NO_ANSWER.id()))
 				.toList()) {
 			String topic = cause.code() + " " + cause.about();
@@ -107,16 +112,17 @@ public final class JudgementText {
 			next.add(new Content(topic + " " + counts.merge(topic, 1, Integer::sum), color(cause.severity()),
 					sign(cause.severity()) + cause.says(), ((cause.means() + " " + DesktopAdvice.text(advice)).strip() + "\n" + effects).strip(),
 					handled.isPresent() || operator.isEmpty() ? List.of() : cause.actions(),
-					operator.isEmpty() || next.isEmpty() && !cause.code().equals(Concern.UNCHECKED.id())));
+					operator.isEmpty() || next.isEmpty() && !cause.code().equals(Concern.UNCHECKED.id()),
+					cause.code().equals(Concern.NODE_DOWN.id())));
 		}
 		if (next.isEmpty()) {
 			boolean asked = status.isCertain();
 			next.add(new Content("", asked ? palette().good() : palette().faint(), asked ? Messages.judged_fine
 					: status.nodes().stream().anyMatch(status::isStale) ? Messages.judged_stale
-					: Messages.judged_connecting, "", List.of(), false));
+					: Messages.judged_connecting, "", List.of(), false, false));
 		}
-		if (operator.isPresent() && !status.failover().notes().isEmpty()) {
-			next.add(new Content("limits", palette().faint(), sign(Severity.INFO) + Messages.judged_limits, String.join(" ", status.failover().notes()), List.of(), false));
+		if (isCalm && operator.isPresent() && !status.failover().notes().isEmpty()) {
+			next.add(new Content("limits", palette().faint(), sign(Severity.INFO) + Messages.judged_limits, String.join(" ", status.failover().notes()), List.of(), false, false));
 		}
 		if (!next.equals(shown)) {
 			show(next);
@@ -145,7 +151,7 @@ public final class JudgementText {
 		for (Content content : next) {
 			RowKey key = new RowKey(content.key(), content.actions());
 			gone.remove(key);
-			CauseRow row = rows.computeIfAbsent(key, same -> new CauseRow(list, content.actions(),
+			CauseRow row = rows.computeIfAbsent(key, same -> new CauseRow(list, content,
 					action -> operator.flatMap(present -> present.cure(action)), open -> {
 						isOpen.put(content.key(), open);
 						show(shown);

@@ -10,8 +10,10 @@ public final class Messages extends NLS {
 	public static String cause_keep;
 	public static String cause_less;
 	public static String cause_more;
+	public static String cause_others;
 	public static String clusters_failover;
 	public static String clusters_list;
+	@Deprecated
 	public static String clusters_off;
 	public static String clusters_unasked;
 	public static String empty_connect;

@@ -2,8 +2,12 @@ package org.clusterwright.remote.ui.status;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
 import org.clusterwright.core.status.ClusterStatus;
 import org.clusterwright.core.status.ClusterWatch;
+import org.clusterwright.core.status.Concern;
+import org.clusterwright.core.status.Judgement;
 import org.clusterwright.remote.ui.cluster.PlaceBadge;
 import org.eclipse.jface.layout.GridDataFactory;
 import org.eclipse.jface.layout.GridLayoutFactory;
@@ -52,13 +56,21 @@ final class StatusLine extends Composite {
 		ClusterStatus status = next.status();
 		badge.show(next.cluster().place());
 		String text = (status.design().name().isEmpty() ? next.cluster().name() : status.design().name()).replace("&", "&&") + ": " + status.summary()
-				+ status.outage().or(status::doubt).filter(any -> namesOutage).map(line -> ". " + line.replace("&", "&&")).orElse("");
+				+ status.outage().or(() -> stopped(status)).or(status::doubt).filter(any -> namesOutage).map(line -> ". " + line.replace("&", "&&")).orElse("");
 		if (!summary.getText().equals(text)) {
 			summary.setText(text);
 			// In a narrow view it needs more lines, and so does whatever holds it.
 			summary.requestLayout();
 		}
 		tick();
+	}
+
+	/** What somebody has disabled does not count as down. */
+	private static Optional<String> stopped(ClusterStatus status) {
+		List<String> says = status.judgements().stream().filter(found -> found.concern() == Concern.STOPPED)
+				.map(Judgement::says).toList();
+		return says.stream().findFirst().map(first -> (says.size() == 1 ? first : says.size() + " services are stopped")
+				+ "." + status.doubt().map(doubt -> " " + doubt).orElse(""));
 	}
 
 	/** The picture stays when nothing changes; its age is that of the last answer. */

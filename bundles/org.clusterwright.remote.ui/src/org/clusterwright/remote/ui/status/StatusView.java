@@ -7,9 +7,12 @@ import org.clusterwright.core.session.ClusterSession;
 import org.clusterwright.core.status.ClusterStatus;
 import org.clusterwright.core.status.ClusterWatch;
 import org.clusterwright.core.status.StatusTable;
+import org.clusterwright.remote.ui.changes.Widgets;
+import org.clusterwright.remote.ui.cluster.ClusterCommand;
 import org.clusterwright.remote.ui.cluster.LiveClusters;
 import org.clusterwright.remote.ui.logs.LogsView;
 import org.clusterwright.remote.ui.practice.Practice;
+import org.clusterwright.remote.ui.practice.PracticeBar;
 import org.clusterwright.remote.ui.resources.FollowedStatus;
 import org.clusterwright.remote.ui.resources.Operator;
 import org.clusterwright.remote.ui.resources.ResourcesPanel;
@@ -99,6 +102,20 @@ public final class StatusView extends ViewPart {
 		tabs.setSelection(0);
 		parts.addListener(SWT.Resize, e -> arrange());
 		leave = ActiveDesign.follow(getSite().getPage(), this::follow);
+		addPracticeBar(parent);
+	}
+
+	private void addPracticeBar(Composite parent) {
+		Composite row = new Composite(parent, SWT.NONE);
+		GridDataFactory.fillDefaults().grab(true, false).applyTo(row);
+		GridLayoutFactory.fillDefaults().numColumns(2).extendedMargins(6, 0, 0, 4).applyTo(row);
+		PracticeBar bar = new PracticeBar(row, () -> ClusterCommand.startPractice(getSite().getWorkbenchWindow()));
+		Runnable end = LiveClusters.follow(getSite().getPage(), cluster -> {
+			Optional<Practice> shown = cluster.flatMap(LiveClusters::practice);
+			bar.show(shown);
+			Widgets.setShown(row, shown.isPresent());
+		}, snapshot -> bar.designIs(snapshot.design().text()));
+		row.addDisposeListener(e -> end.run());
 	}
 
 	private void addTab(String title, Control control) {

@@ -78,10 +78,11 @@ public final class TerminalCommand extends AbstractHandler implements IExecutabl
 		}
 	}
 
-	/** To the editor; where none is showing, to the Cluster view, so that the layout stays as it is. */
+	/** To the editor; where none is showing, to the Status or Cluster view, so that the layout stays as it is. */
 	private static void leave(TerminalsView view) {
 		IWorkbenchPage page = view.getSite().getPage();
-		IViewPart nodes = page.findView(ClusterView.ID);
+		IViewPart nodes = Optional.ofNullable(page.findView("org.clusterwright.remote.ui.status"))
+				.orElseGet(() -> page.findView(ClusterView.ID));
 		if (nodes != null && (page.getActiveEditor() == null || !page.isEditorAreaVisible())) {
 			page.activate(nodes);
 		} else if (page.getActiveEditor() != null) {
