@@ -200,6 +200,22 @@ class LogsViewTest {
 	}
 
 	@Test
+	void adviceNamesAButtonAndOtherErrorsAreFolded() throws Exception {
+		view.open(List.of(Files.writeString(directory.resolve("failed"), """
+				Jan  2 03:10:00 a corosync[9]:   [MAIN  ] Could not set priority -2147483648: Permission denied (13)
+				Jan  2 03:18:21 a pacemaker-controld[147]:  notice: Result of start operation for db on a: error
+				""")));
+		StyledText story = verdict("Other errors and warnings");
+		assertTrue(story.getText().contains("of db\" in the Status view"), story::getText);
+		assertTrue(story.getText().endsWith("of cluster programs"), story::getText);
+		view.setFocus();
+		Keys.pressIn(story, SWT.NONE, SWT.ARROW_DOWN);
+		story.setCaretOffset(story.getText().indexOf("Other errors"));
+		Keys.press(SWT.CR);
+		verdict("1 x on a");
+	}
+
+	@Test
 	void onlyLinesThatWereReadAreCalledQuiet() throws Exception {
 		view.open(List.of(Files.writeString(directory.resolve("other"), OTHER)));
 		StyledText story = Workbench.find(StyledText.class, "logs.story");

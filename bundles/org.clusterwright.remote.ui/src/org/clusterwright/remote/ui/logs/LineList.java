@@ -38,7 +38,7 @@ final class LineList extends Canvas {
 	private int anchor = -1;
 	private int caret = -1;
 	private boolean follows = true;
-	private boolean wraps;
+	private boolean wraps = true;
 	/** How many lines there were when following ended. */
 	private int known;
 

@@ -25,7 +25,7 @@ record LogsMemory(List<Path> files, String followed, List<Bookmarks.Saved> bookm
 		List<Bookmarks.Saved> bookmarks = Arrays.stream(memento.getChildren(BOOKMARK)).filter(b -> text(b.getString(TIME)).matches("-?\\d{1,18}"))
 				.map(b -> new Bookmarks.Saved(Long.parseLong(b.getString(TIME)), text(b.getString(HOST)), text(b.getTextData()), text(b.getString(NOTE)))).toList();
 		return new LogsMemory(Arrays.stream(memento.getChildren(FILE)).map(f -> Path.of(text(f.getTextData()))).toList(), text(memento.getString(FOLLOWED)), bookmarks,
-				Arrays.stream(memento.getChildren(HIGHLIGHT)).map(h -> text(h.getTextData())).toList(), Boolean.TRUE.equals(memento.getBoolean(WRAPS)));
+				Arrays.stream(memento.getChildren(HIGHLIGHT)).map(h -> text(h.getTextData())).toList(), !Boolean.FALSE.equals(memento.getBoolean(WRAPS)));
 	}
 
 	private static String text(String value) {

@@ -32,6 +32,7 @@ final class LogsToolBar {
 		IAction follow = toggle(Messages.tool_follow, "log-follow", () -> panel.list().setFollows(!panel.list().follows()));
 		IAction wrap = toggle(Messages.tool_wrap, "log-wrap", () -> panel.setWraps(!panel.list().wraps()));
 		follow.setChecked(true);
+		wrap.setChecked(panel.list().wraps());
 		panel.list().onFollow(() -> follow.setChecked(panel.list().follows()));
 		panel.list().onWrap(() -> wrap.setChecked(panel.list().wraps()));
 		tools.add(live);

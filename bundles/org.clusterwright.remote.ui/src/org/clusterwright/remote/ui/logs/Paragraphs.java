@@ -2,6 +2,7 @@ package org.clusterwright.remote.ui.logs;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.clusterwright.apply.desk.DesktopAdvice;
 import org.clusterwright.core.incidents.Diagnosis;
 import org.clusterwright.core.incidents.Verdict;
 import org.clusterwright.core.logs.LogEvent;
@@ -50,7 +51,7 @@ final class Paragraphs {
 			history.newest().stream().limit(MOST).map(diagnosis::revise).forEach(text::story);
 		}
 		if (!findings.others().isEmpty()) {
-			text.add(Style.SECTION, Messages.story_others);
+			text.add(Style.FOLD, Messages.story_others);
 			findings.others().stream().limit(MOST_OTHERS).forEach(text::other);
 		}
 		return text.all;
@@ -104,7 +105,8 @@ final class Paragraphs {
 
 	private void detail(String label, String text) {
 		if (!text.isEmpty()) {
-			all.add(List.of(new Passage(Style.ADVICE, label + " ", -1), new Passage(Style.STEP, text, -1)));
+			all.add(List.of(new Passage(Style.ADVICE, label + " ", -1),
+					new Passage(Style.STEP, DesktopAdvice.textOutsideStatus(text), -1)));
 		}
 	}
 

@@ -17,6 +17,8 @@ record Passage(Style style, String text, int line) {
 		ADVICE,
 		/** Heads a part of the answer. */
 		SECTION,
+		/** Heads the last part, which is folded until it is chosen. */
+		FOLD,
 		/** A line of a log. */
 		QUOTE,
 		/** Leads to the design. */

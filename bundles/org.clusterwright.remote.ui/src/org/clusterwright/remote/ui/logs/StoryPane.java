@@ -23,6 +23,8 @@ final class StoryPane {
 	private final StyledText text;
 	private final Consumer<Passage> chosen;
 	private List<List<Passage>> paragraphs = List.of();
+	private List<List<Passage>> unfolded = List.of();
+	private boolean isFolded = true;
 	/** By where they begin. */
 	private final NavigableMap<Integer, Passage> passages = new TreeMap<>();
 
@@ -49,7 +51,7 @@ final class StoryPane {
 	}
 
 	private static boolean isLink(Passage passage) {
-		return passage != null && (passage.line() >= 0 || passage.style() == Style.ELEMENT);
+		return passage != null && (passage.line() >= 0 || passage.style() == Style.ELEMENT || passage.style() == Style.FOLD);
 	}
 
 	/** Null where there is nothing. */
@@ -70,13 +72,26 @@ final class StoryPane {
 	}
 
 	private void choose(Passage passage) {
-		if (isLink(passage)) {
+		if (passage != null && passage.style() == Style.FOLD) {
+			isFolded = !isFolded;
+			show(unfolded);
+		} else if (isLink(passage)) {
 			chosen.accept(passage);
 		}
 	}
 
 	/** The reader keeps the place, since live logs change the text while it is being read. */
-	void show(List<List<Passage>> next) {
+	void show(List<List<Passage>> all) {
+		unfolded = all;
+		List<List<Passage>> next = new ArrayList<>();
+		for (List<Passage> paragraph : all) {
+			boolean isFold = paragraph.getFirst().style() == Style.FOLD;
+			String arrow = isFolded ? "\u25b8 " : "\u25be ";
+			next.add(isFold ? List.of(new Passage(Style.FOLD, arrow + paragraph.getFirst().text(), -1)) : paragraph);
+			if (isFold && isFolded) {
+				break;
+			}
+		}
 		if (next.equals(paragraphs)) {
 			return;
 		}
@@ -133,7 +148,7 @@ final class StoryPane {
 			case TITLE, STEP -> colours.text();
 			case TROUBLE -> colours.error();
 			case ADVICE, PLAIN, SECTION -> colours.faint();
-			case ELEMENT, QUOTE -> colours.accent();
+			case ELEMENT, QUOTE, FOLD -> colours.accent();
 		};
 	}
 }
