@@ -178,6 +178,7 @@ final class DiagramCanvas extends Canvas {
 		}
 		signs = Map.copyOf(found);
 		looks = Map.copyOf(how);
+		setData("org.clusterwright.signs", signs);
 		surface.forget();
 		redraw();
 	}
