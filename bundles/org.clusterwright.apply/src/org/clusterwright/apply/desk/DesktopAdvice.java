@@ -31,7 +31,7 @@ public final class DesktopAdvice {
 
 	/** What must be true before its button is pressed. Nobody runs a button. */
 	public static String beforeButton(AdvisedAction action) {
-		return action.lead().replaceFirst(",?( and)? run$", "") + ":";
+		return action.lead().replaceFirst(" run$", " use this button") + ".";
 	}
 
 	/** The actions that the messages advise, in their order. While a node can be fenced, it is not confirmed as off. */

@@ -69,6 +69,9 @@ public record StandbyCells(ClusterReadiness readiness, long minutes, Map<String,
 
 	/** Green is for what runs. */
 	private GridRow.Cell cell(Readiness answer) {
+		if (answer.state() == Readiness.State.NOT_CHECKED) {
+			return new GridRow.Cell(word(answer), Tone.IDLE);
+		}
 		String text = word(answer) + (minutes < 1 ? ", just now" : ", " + minutes + " min ago");
 		return answer.isNotReady() ? GridRow.Cell.of(text, Tone.CAUTION) : new GridRow.Cell(text, Tone.IDLE);
 	}

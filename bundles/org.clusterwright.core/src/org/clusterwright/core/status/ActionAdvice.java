@@ -53,6 +53,8 @@ public final class ActionAdvice {
 			case NODE_SILENT -> hasQuorum() ? List.of() : regainQuorum();
 			case NOT_INSTALLED -> refill("If it is a blank machine that replaces the node, run");
 			case DISK_LOST -> refill("Once a blank disk is in its place, run");
+			case NETWORK_DOWN -> leaveLostLink(node, words.get("link"));
+			case BOND_DOWN -> leaveLostLink(node, words.get("bond"));
 			case MIXED_VERSIONS -> upgrade();
 			case OLD_VERSION -> apply("Or run");
 			case SERVICE_MISSING -> apply("To add it, run");
@@ -135,6 +137,11 @@ public final class ActionAdvice {
 
 	private boolean isLastMember(String node) {
 		return status.report().filter(report -> report.onlineNodes().equals(List.of(status.uname(node)))).isPresent();
+	}
+
+	private List<AdvisedAction> leaveLostLink(String node, String device) {
+		return new LostLink(status, node, device).callsForStandby()
+				? operate("To move its services away meanwhile, run", "standby", node) : List.of();
 	}
 
 	/** Another attempt comes first only if there is reason to think that it would work. */

@@ -172,7 +172,8 @@ public record StatusSigns(ClusterStatus status) implements LiveState {
 		List<Judgement> all = status.judgements().stream().filter(j -> j.thing() == Thing.NODE && j.node().filter(node.name()::equals).isPresent()).toList();
 		String text = all.isEmpty() ? node.name() + ": " + word : String.join("\n", all.stream().map(j -> j.says() + "\n" + j.means() + "\n" + j.look()).toList());
 		boolean fenced = all.stream().anyMatch(j -> j.concern() == Concern.FENCING);
-		return new Sign(all.stream().map(Judgement::severity).findFirst().orElse(Severity.INFO), fenced ? word + ", being fenced" : word + guests(node), text);
+		Severity usual = StatusTable.holds(status, node).isEmpty() ? Severity.INFO : Severity.WARNING;
+		return new Sign(all.stream().map(Judgement::severity).findFirst().orElse(usual), fenced ? word + ", being fenced" : word + guests(node), text);
 	}
 
 	/** The boxes of the guests may be tiny or scrolled out of sight. */

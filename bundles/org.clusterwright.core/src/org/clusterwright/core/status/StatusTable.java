@@ -100,7 +100,7 @@ public record StatusTable(List<String> nodes, List<Row> rows) {
 		};
 	}
 
-	private static String holds(ClusterStatus status, NodeState node) {
+	static String holds(ClusterStatus status, NodeState node) {
 		return Stream.of("standby", "maintenance")
 				.filter(flag -> status.monitor().filter(live -> live.is(status.uname(node.name()), flag)).isPresent())
 				.map(flag -> ", in " + flag).collect(Collectors.joining());

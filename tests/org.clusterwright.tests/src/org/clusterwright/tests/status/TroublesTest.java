@@ -54,7 +54,7 @@ class TroublesTest {
 		AdvisedAction first = cause.actions().getFirst();
 		assertEquals(List.of("confirm-fenced", "node2"), first.words());
 		assertTrue(first.isLastResort());
-		assertTrue(DesktopAdvice.beforeButton(first).endsWith("destroys data. Once it is off:"));
+		assertTrue(DesktopAdvice.beforeButton(first).endsWith("destroys data. Once it is off, use this button."));
 	}
 
 	@Test
@@ -80,6 +80,21 @@ class TroublesTest {
 		assertEquals("It is not known whether web runs", new Headline().of(status, Instant.EPOCH).text());
 		assertEquals(List.of("web"), status.notKnownToRun());
 		assertEquals("\u25b2 not known", cell(status, "web", "node1"));
+	}
+
+	@Test
+	void aCutOffNodeIsLeftOnlyForOneThatHasTheLinkAndCurrentData() {
+		assertEquals(List.of(List.of("standby", "node1")), adviceOnLink(at("cut", "node1", "node2")));
+		assertEquals(List.of(), adviceOnLink(at("cut", "node1")));
+		String text = Designs.read("testdata/status/troubles/shop.cluster").replace(" replication", "")
+				.replace("on bond0", "on bond0 replication");
+		assertEquals(List.of(), adviceOnLink(RecordedMachines.inTrouble("cut", "node1", "node2")
+				.status(PlannedCluster.of(Designs.effective(text)))));
+	}
+
+	private static List<List<String>> adviceOnLink(ClusterStatus status) {
+		return status.judgements().stream().filter(found -> found.says().equals("bond0 has no link on node1"))
+				.findFirst().orElseThrow().actions().stream().map(AdvisedAction::words).toList();
 	}
 
 	@Test
