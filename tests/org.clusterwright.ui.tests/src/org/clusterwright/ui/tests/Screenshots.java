@@ -102,7 +102,7 @@ class Screenshots {
 		FormWalk.show(editor, "overview");
 		take("desktop");
 		FormWalk.show(editor, "services").notifyListeners(SWT.KeyDown, new Event());
-		Clicks.select(Clicks.item("services.outline", "Services").getItem(0).getItem(1));
+		Clicks.select(Clicks.item("services.outline", "Services").getItem(0).getItem(0));
 		take("forms");
 		open(Example.TUTORIAL);
 		PlatformUI.getWorkbench().showPerspective("org.clusterwright.rcp.whatIf", Workbench.window());
