@@ -38,6 +38,7 @@ class Example:
 
 
 EXAMPLES = {
+    "service": Example("curl", f"curl -fsS -m 5 http://{ADDRESS}/ | grep 'Welcome to nginx'"),
     "nginx-tls": Example(
         "curl", f"curl -fsS -m 5 --cacert {CERTIFICATE} --resolve 'www.example.com:443:[{ADDRESS6}]' "
         "https://www.example.com/ | grep 'Welcome to nginx'", address=ADDRESS6),

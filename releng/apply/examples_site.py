@@ -32,6 +32,8 @@ class ExampleSite(Commands):
         super().__init__()
         self.folder = folder
         text = (HERE.parents[1] / "examples" / f"{name}.cluster").read_text()
+        # A template's example names its NICs by made-up MAC addresses, which these machines lack.
+        text = re.sub(r" mac \S+", "", text).replace("nic eth0", "nic eno1").replace("nic eth1", "nic eno2")
         self.nodes: list[str] = re.findall(r"(?m)^    node (\w+)", text)
         self.design = folder / f"{name}.cluster"
         self.design.write_text(text.removesuffix("}\n") + UNPRIVILEGED + "}\n")
