@@ -131,7 +131,7 @@ class PictureTest {
 		Point at = Pictures.pixel(box.x() - 14, box.centerY());
 		ImageData data = shot();
 		RGB rgb = data.palette.getRGB(data.getPixel(at.x, at.y));
-		return rgb.blue > rgb.red + 50;
+		return rgb.blue > Math.max(rgb.red, rgb.green) + 50;
 	}
 
 	@Test
