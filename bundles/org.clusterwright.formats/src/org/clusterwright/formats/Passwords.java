@@ -9,6 +9,7 @@ import org.clusterwright.model.design.Repository;
 import org.clusterwright.model.effective.Origin;
 import org.clusterwright.model.effective.Secrets;
 import org.clusterwright.model.lines.LineAnchor;
+import org.clusterwright.model.secrets.PasswordFinder;
 import org.clusterwright.model.secrets.StandIns;
 
 /** Tells whether a generated text holds a password, so that it is for its owner's eyes only, and hides it in documents: a placeholder of one, or a literal one that the author wrote. */
@@ -79,22 +80,24 @@ public final class Passwords {
 			if (Secrets.passwordWord(lines[i], 0) >= 0) {
 				lines[i] = masked(STANZA, masked(VALUE, lines[i]));
 			}
+			lines[i] = PasswordFinder.replaced(lines[i], PasswordFinder.inLogins(lines[i]), found -> "\u2026");
 		}
 		return String.join("\n", lines);
 	}
 
 	private static String masked(Pattern password, String text) {
-		return password.matcher(text).replaceAll(m -> Matcher.quoteReplacement(Secrets.namesIn(m.group(2)).isEmpty() && !isDestination(text, m) ? m.group(1) + "\"\u2026\"" : m.group()));
+		return password.matcher(text).replaceAll(m -> Matcher.quoteReplacement(Secrets.namesIn(m.group(2)).isEmpty() && !isHarmless(text, m) ? m.group(1) + "\"\u2026\"" : m.group()));
 	}
 
-	/** As after nginx's proxy_pass. The match has only the end of the name. */
-	private static boolean isDestination(String text, MatchResult match) {
+	/** As after nginx's proxy_pass, or in a program that reads a variable. The match has only the end of the name. */
+	private static boolean isHarmless(String text, MatchResult match) {
 		int start = match.start();
 		while (start > 0 && Character.isJavaIdentifierPart(text.charAt(start - 1))) {
 			start--;
 		}
 		String name = text.substring(start, match.end(1)).strip();
-		return name.endsWith("_pass") && !Secrets.isPassword(name, match.group(2));
+		return name.endsWith("_pass") && !Secrets.isPassword(name, match.group(2))
+				|| !Secrets.isPassword("password", match.group(2));
 	}
 
 	private static boolean names(String line) {

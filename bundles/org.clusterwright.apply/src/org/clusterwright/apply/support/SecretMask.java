@@ -156,6 +156,7 @@ public final class SecretMask {
 		int done = 0;
 		while (name.find()) {
 			if (name.start() < done || !isSecret(name.group()) || isNameOnly(text, name)
+					|| LogSecrets.tellsOfVariable(text, name.end())
 					|| !value.region(name.end(), text.length()).lookingAt()) {
 				continue;
 			}

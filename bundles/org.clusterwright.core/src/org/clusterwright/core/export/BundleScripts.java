@@ -9,6 +9,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 import org.clusterwright.core.packing.Collector;
+import org.clusterwright.core.readers.PasswordScripts;
 import org.clusterwright.formats.SecretLines;
 import org.clusterwright.formats.setup.PackageStep;
 import org.clusterwright.model.catalog.StackName;
@@ -28,6 +29,9 @@ public final class BundleScripts {
 	public static String text(StackName stack, String name) {
 		if (name.equals("parts/secretlines.sh")) {
 			return SecretLines.shell(); // shared with the step that loads the CIB
+		}
+		if (name.equals("parts/passwordnames.sh")) {
+			return PasswordScripts.shell();
 		}
 		if (name.equals("parts/packages.sh")) {
 			return Collector.supports(stack) ? PackageStep.dryRun(stack) : "";

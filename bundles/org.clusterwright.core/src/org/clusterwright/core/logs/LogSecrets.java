@@ -38,9 +38,12 @@ public final class LogSecrets {
 			// As in /etc/shadow
 			Pattern.compile("(\\$[0-9a-z]{1,3}\\$)([./\\w=,$-]{8,})"));
 	private static final Pattern CHANCE = Pattern
-			.compile("(?i)identified by|://|%| -[AXu]|curl|fence_|ipmitool|snmp|authorization|mysql|\\bpcs|\\$");
+			.compile("(?i)identified by|:\\S{1,200}@|%| -[AXu]|curl|fence_|ipmitool|snmp|authorization|mysql|\\bpcs|\\$");
 	private static final Pattern KEY_BEGIN = Pattern.compile("-----BEGIN [A-Z ]*PRIVATE KEY");
 	private static final Pattern KEY_END = Pattern.compile("-----END [A-Z ]*PRIVATE KEY");
+	/** What follows a name in "DB_PASSWORD: unbound variable", and in "missing secret: DB_PASSWORD". */
+	private static final Pattern NO_VALUE = Pattern.compile(": (?:unbound variable|parameter (?:null or )?not set"
+			+ "|(?:is )?not (?:set|defined)\\b|[\"']?(?<variable>[A-Z]++(?:_[A-Z]++)++)[\"']?(?!\\S))");
 	private static final String OWN_OPTION = "--secrets ";
 	private static final int LONGEST_KEY = 200;
 
@@ -72,13 +75,20 @@ public final class LogSecrets {
 		return hidden;
 	}
 
+	/** Whether the words after a password's name, which ends at that index, only say that a variable is missing. */
+	public static boolean tellsOfVariable(String text, int nameEnd) {
+		Matcher words = NO_VALUE.matcher(text).region(nameEnd, text.length());
+		return words.lookingAt() && (words.group("variable") == null || Secrets.mayBePassword(words.group("variable")));
+	}
+
 	private static String hideNamed(Pattern pattern, String line) {
 		StringBuilder hidden = new StringBuilder();
 		int done = 0;
 		for (Matcher m = pattern.matcher(line); m.find();) {
 			// As in "/etc/corosync/authkey: No such file".
 			boolean isPath = line.startsWith("/", m.start("name") - 1) && line.startsWith(": ", m.end("name"));
-			if (m.start() >= done && !isPath && Secrets.isPassword(m.group("name"), m.group("value").replace("\"", ""))) {
+			if (m.start() >= done && !isPath && !tellsOfVariable(line, m.end("name"))
+					&& Secrets.isPassword(m.group("name"), m.group("value").replace("\"", ""))) {
 				hidden.append(line, done, m.start("value")).append(HIDDEN);
 				done = m.end("value");
 			}

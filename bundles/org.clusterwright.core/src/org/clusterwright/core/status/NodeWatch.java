@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 
+import org.clusterwright.core.readers.PasswordScripts;
 import org.clusterwright.core.readers.QueryLimits;
 import org.clusterwright.core.readers.Replica;
 import org.clusterwright.core.readiness.ReadinessCheck;
@@ -69,8 +70,8 @@ public final class NodeWatch implements Closeable {
 
 	private static String script() {
 		try (InputStream in = NodeWatch.class.getResourceAsStream("probe.sh")) {
-			return new String(in.readAllBytes(), StandardCharsets.UTF_8).replace("# NodeWatch defines sbd_state and replica_states.",
-					Replica.FUNCTIONS + "sbd_state() {\n" + SbdState.POLL_COMMAND + "}");
+			return new String(in.readAllBytes(), StandardCharsets.UTF_8).replace("# NodeWatch defines sbd_state, replica_states and password_names.",
+					PasswordScripts.shell() + Replica.FUNCTIONS + "sbd_state() {\n" + SbdState.POLL_COMMAND + "}");
 		} catch (IOException e) {
 			throw new UncheckedIOException(e);
 		}

@@ -21,15 +21,34 @@ every() { s=$1; shift; while :; do for p in "$@"; do tell "$p"; done; sleep "$s"
 has() { command -v "$1" > /dev/null; }
 
 members() { if has cman_tool; then cman_tool status && cman_tool nodes; else corosync-quorumtool -s; fi; }
-# NodeWatch defines sbd_state and replica_states.
+# NodeWatch defines sbd_state, replica_states and password_names.
 fencing() { if has fence_tool; then fence_tool ls; elif has sbd; then sbd_state; fi; }
 # Before 2.0.3, crm_mon has only --as-xml.
 xml=--output-as=xml
 ! crm_mon --version 2>&1 | grep -Eq '^Pacemaker (1[.]|2[.]0[.][0-2])' || xml=--as-xml
 # Reads a CIB, "==" and the XML to print. A password that an agent has quoted is hidden here, where it is known.
 without_passwords() {
-  awk '
-    !begun && tolower($0) ~ /name="[^"]*(pass|secret|token)/ && match($0, / value="[^"]+/) { secrets[substr($0, RSTART + 8, RLENGTH - 8)] }
+  awk "$password_names"'
+    function learn(name, value) {
+      if (value != "" && (tolower(name) ~ PASSWORD_NAMES || name ~ UPPERCASE_NAMES) && tolower(name) !~ HARMLESS_NAMES && tolower(name "=" value) !~ HARMLESS_VALUES) secrets[value]
+    }
+    # A part of a value may be one too: NAME=PASSWORD, --NAME PASSWORD, NAME:PASSWORD@HOST, or what a script echoes.
+    function learn_parts(name, value,    count, words, i, at) {
+      count = split(value, words, /[ ,?]|&amp;/)
+      for (i = 1; i <= count; i++) {
+        if (match(words[i], /=[^=]+=*$/)) { at = RSTART; learn(substr(words[i], 1, at - 1), substr(words[i], at + 1)) }
+        else if (words[i] ~ /^--/ && words[i + 1] !~ /^-/) learn(words[i], words[i + 1])
+        else if (name ~ /_script$/ && words[i] ~ /(echo|printf)$/ && i < count) secrets[words[count]]
+        if (match(words[i], /[A-Za-z0-9_.%+-]*:[^\/@].*@/) && tolower(substr(words[i], RSTART)) !~ HARMLESS_LOGINS) {
+          value = substr(words[i], RSTART, RLENGTH - 1)
+          secrets[substr(value, index(value, ":") + 1)]
+        }
+      }
+    }
+    !begun && match($0, / name="[^"]+/) {
+      name = substr($0, RSTART + 7, RLENGTH - 7)
+      if (match($0, / value="[^"]+/)) { value = substr($0, RSTART + 8, RLENGTH - 8); learn(name, value); learn_parts(name, value) }
+    }
     !begun { begun = $0 == "=="; next }
     match($0, /reason="[^"]+/) {
       said = substr($0, RSTART + 8, RLENGTH - 8)

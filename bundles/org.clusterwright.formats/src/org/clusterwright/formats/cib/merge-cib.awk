@@ -235,6 +235,7 @@ function isPassword(name) { return tolower(name) ~ PASSWORD_NAMES && tolower(nam
 # In mount options, a URL or a command line. Hiding too much does no harm here.
 function hasPassword(value) {
 	if (value ~ /:\/\/[^\/ ]*:[^\/ ]*@|user(name)?=[^ ,]*%|(^| )-([apPAXcu]|-user)|(echo|printf|Bearer|Basic) /) return 1
+	if (value ~ /[A-Za-z0-9_.%+-]:[^\/ @][^ ]*@/) return 1
 	while (match(value, /[A-Za-z0-9_.-]+[= ]/)) {
 		if (isPassword(substr(value, RSTART, RLENGTH - 1))) return 1
 		value = substr(value, RSTART + RLENGTH)

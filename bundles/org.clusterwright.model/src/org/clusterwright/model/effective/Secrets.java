@@ -27,12 +27,37 @@ public final class Secrets {
 	private static final String WORDS = "(db|sql|admin|adm|root|user|bind|repl|auth|api|ldap|smtp|ftp|store|app|login)?(pass|pw|psw)"
 			+ "|psk|requirepass|masterauth|session[_-]auth"
 			+ "|erlang[_-]cookie|hexadecimal[_-]kg";
-	/** Found in the name of a password, in lowercase. Both Java and awk read this regular expression. */
+	/** Found in the name of a password, in lowercase. Java, awk and Python read this and the next five patterns. */
 	public static final String PASSWORD_NAMES = PARTS + "|(^|[^a-z0-9])(" + WORDS + "|key[0-9])($|[_-])"
 			+ "|[_-]key($|[_-])|(pwd|token)$";
+	/** Found in the name of a password as it is written. In lowercase, that word may be a fence agent's. */
+	public static final String UPPERCASE_NAMES = "(^|[^A-Za-z0-9])KEY($|[_-])";
+	/** Found in a name that holds a password only in some files. For a mask that cannot tell which file it is. */
+	public static final String DOUBTFUL_NAMES = "identity|psk|pwd|pw$|(^|[_.-])pin$"
+			+ "|(^|[_.-])(pass|(enc|wep)?key)([0-9]*$|[_.-])";
 	/** Found in a name that only goes with a password, or only looks like one. Also for Java and awk. */
 	public static final String HARMLESS_NAMES = "(script|file|path|dir|mgmt|flags|type|use[_-]empty|passwords"
 			+ "|authentication|method|totem[.]token|(operation|transition|task|^op)[_-]key)$";
+	/**
+	 * Found in a NAME=VALUE, in lowercase, that has no password: corosync's token is a time, and keys can be files. A
+	 * key in base64 may begin with a slash too.
+	 */
+	public static final String HARMLESS_VALUES = "^([^=]*token=-?[0-9.]" + "[0-9.]?".repeat(8)
+			+ " ?(ms|s|sec|m|min|h)?[^a-z0-9_]*"
+			// Where nginx passes requests to. Other programs have a proxy's password under that name.
+			+ "|(proxy|fastcgi|uwsgi|scgi|grpc)_pass=((https?|grpcs?|unix):/[a-z0-9_.:/$-]*"
+			+ "(\\[[a-z0-9.:]*][a-z0-9_.:/$-]*)?"
+			+ "|[a-z0-9_.-]+:[0-9][0-9]?[0-9]?[0-9]?[0-9]?)(;[ \t]*[}#].*)?"
+			// A line of a program, which tells the name of the variable that has it.
+			+ "|[^=]*=(os[.]environ|(os[.]|system[.])?getenv[(]|process[.]env[.]|env\\[).*"
+			+ "|([^=]*credentials|pwd)=/.*|[^=]*(key|secret|token)=@?/(etc|home|mnt|opt|root|run|srv|usr|var)/.*)$";
+	/**
+	 * Found in what only looks like NAME:PASSWORD@HOST, in lowercase: an instance of a unit or clone, a mail address, an
+	 * image with its digest, a port with a path, or a placeholder.
+	 */
+	public static final String HARMLESS_LOGINS = "^(systemd|mailto|sips?):|^service:[a-z-]+@"
+			+ "|^[^:]*:([0-9][0-9]?@|[0-9]+[/,])"
+			+ "|@(sha256:|secret[(]|address[(]|[a-z0-9_.-]*[.](service|socket|timer|target)($|[^a-z0-9.-]))";
 	/**
 	 * What programs call their passwords, as a word or a part of one: {@code shared-secret}, {@code WPA_PSK}, {@code KEY_PASSPHRASE_work}; not what only goes with them. A fence agent's {@code key} is the
 	 * name under which a node has reserved a disk, and no secret. A regular expression.
@@ -45,13 +70,9 @@ public final class Secrets {
 			"pw ", "pw\t", "pw=", "pw\"", "pw'", "pw:", "pw_", "pw-", "rootpw", "bindpw", "masterauth", "key", "token", "pasw", "pwd", "credential", "erlang", "hexadecimal" };
 	private static final boolean[] WORD_STARTS = wordStarts();
 	private static final Pattern PASSWORD_NAME = Pattern
-			.compile("(?i:" + PASSWORD_NAMES + ")|(?<![A-Za-z0-9])KEY($|[_-])");
+			.compile("(?i:" + PASSWORD_NAMES + ")|" + UPPERCASE_NAMES);
 	private static final Pattern HARMLESS_NAME = Pattern.compile(HARMLESS_NAMES, Pattern.CASE_INSENSITIVE);
-	/** As NAME=VALUE: corosync's token is a time, and keys can be files. A key in base64 may begin with a slash too. */
-	private static final Pattern HARMLESS_VALUE = Pattern.compile("(?i)[^=]*token=-?[0-9.]{1,9} ?(ms|s|sec|m|min|h)?\\W*"
-			// Where nginx passes requests to. Other programs have a proxy's password under that name.
-			+ "|(proxy|fastcgi|uwsgi|scgi|grpc)_pass=((https?|grpcs?|unix):/[\\w.:/$\\[\\]-]*|[\\w.-]+:[0-9]{1,5})(;\\s*[}#].*)?"
-			+ "|([^=]*credentials|pwd)=/.*|[^=]*(key|secret|token)=@?/(etc|home|mnt|opt|root|run|srv|usr|var)/.*");
+	private static final Pattern HARMLESS_VALUE = Pattern.compile(HARMLESS_VALUES, Pattern.CASE_INSENSITIVE);
 
 	private static final Pattern AS_PASSWORD = Pattern.compile("(?<![\\w-])([\\w-]{3,60}+)\\s*+=?\\s*+\"" + PLACEHOLDER + "\"");
 

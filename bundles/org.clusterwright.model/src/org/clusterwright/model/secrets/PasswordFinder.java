@@ -24,8 +24,13 @@ public final class PasswordFinder {
 	private static final String ARGUMENTS = "\\b[^|;\"\\n]{0,200}? ";
 	private static final Pattern OPTION = Pattern.compile(",[a-z_]++=|,(?:r[ow]|soft|hard|no[a-z]++|_netdev)(?![^,])");
 
+	/** NAME:PASSWORD@HOST, with or without a scheme before it. */
+	private static final Pattern LOGIN = Pattern.compile(
+			"(?<![\\w.%+-])[\\w.%+-]{1,100}+:(?<value>[^\\s\"'<>/@][^\\s\"'<>]{0,200})@[^\\s\"'<>]*+");
+	private static final Pattern NO_LOGIN = Pattern.compile(Secrets.HARMLESS_LOGINS, Pattern.CASE_INSENSITIVE);
+
 	/** Mount options, command lines and URLs. A value is only looked ahead at, since it may hold the next name. */
-	private static final List<Pattern> IN_VALUES = patterns(List.of(),
+	private static final List<Pattern> IN_VALUES = patterns(List.of(LOGIN),
 			"passw(?:or)?d[_-]script\"?(?: value=|[ =])[\"']?[\\w/]{0,20}(?:echo|printf) ++(?:-n )?+" + VALUE,
 			NAME + "=(?=" + VALUE + ")",
 			"(?=--)" + NAME + " ++(?!-)" + VALUE,
@@ -98,7 +103,12 @@ public final class PasswordFinder {
 		return find(IN_VALUES, text, Secrets::isPassword, false);
 	}
 
-	/** Those, and the ones that a sentence spells out. */
+	/** Only those in {@code NAME:PASSWORD@HOST}. */
+	public static List<Found> inLogins(String text) {
+		return find(List.of(LOGIN), text, Secrets::isPassword, false);
+	}
+
+	/** Those in commands, and the ones that a sentence spells out. */
 	public static List<Found> inProse(String text) {
 		return find(IN_PROSE, text, Secrets::isPassword, false);
 	}
@@ -124,8 +134,14 @@ public final class PasswordFinder {
 		}
 		List<Found> all = new ArrayList<>();
 		for (Pattern pattern : patterns) {
+			if (pattern == LOGIN && !text.contains("@")) {
+				continue;
+			}
 			boolean isNamed = pattern.namedGroups().containsKey("name");
 			for (Matcher match = pattern.matcher(text); match.find();) {
+				if (pattern == LOGIN && NO_LOGIN.matcher(match.group()).find()) {
+					continue;
+				}
 				String name = isNamed ? match.group("name").replaceFirst("^-+", "") : "password";
 				int quote = "\"'".indexOf(text.charAt(match.start("value"))) < 0 ? 0 : 1;
 				int start = match.start("value") + quote;

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 
+import org.clusterwright.core.readers.PasswordScripts;
 import org.clusterwright.core.status.Answer;
 import org.clusterwright.core.status.FailoverOutlook;
 import org.clusterwright.core.status.PlannedCluster;
@@ -16,7 +17,7 @@ import org.clusterwright.tests.Tool;
 
 /** Runs the probe's own shell code on a CIB in a file. Only node1's death is simulated. */
 public final class ProbedCib {
-	private static final String FUNCTIONS = Designs
+	private static final String FUNCTIONS = PasswordScripts.shell() + Designs
 			.read("bundles/org.clusterwright.core/src/org/clusterwright/core/status/probe.sh")
 			.replaceAll("(?m)^(every \\d.*|drbd_events \\|.*|.*kill 0.*|wait)$", "");
 	/** For the programs that would ask a running cluster. The others read CIB_file. */
@@ -34,6 +35,12 @@ public final class ProbedCib {
 		Tool.Result result = Tool.run(directory, Map.of("CIB_file", directory.resolve("cib.xml").toString(), "TMPDIR",
 				directory.toString()), "", "sh", "-c", "PATH=$PWD:$PATH\n" + FUNCTIONS + function);
 		return new Answer(result.exit(), result.output());
+	}
+
+	/** What the probe sends of a report, given the CIB that has the passwords. */
+	public static String withoutPasswords(Path directory, String cib, String report) throws IOException {
+		Files.writeString(directory.resolve("input"), cib + "\n==\n" + report);
+		return probe(directory, "without_passwords < input").text();
 	}
 
 	static void answer(Path directory, String cib, RecordedMachines machines) throws IOException {

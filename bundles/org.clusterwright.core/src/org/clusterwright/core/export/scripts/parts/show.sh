@@ -1,13 +1,15 @@
 # What a dry run prints of a file. A line that differs from the new file's only in a secret's value looks like its placeholder; whatever else may be a password, in this file or in the
 # one that is there now, is blanked: after each name that speaks of one, with any quotes or none, on the same line or the next.
-mask_program='
+# include passwordnames
+mask_program=$password_names'
+# The names without what must stand around them, to find the next word that is worth a look.
+BEGIN { NAME_PARTS = PASSWORD_NAMES "|" DOUBTFUL_NAMES; gsub(/[(]\^[|][^)]*[)]|[(][^()]*[$][|][^)]*[)]|[$]/, "", NAME_PARTS) }
 function secretive(word, text) {
 	# In corosync.conf and cluster.conf, a token is a time.
-	if (word ~ /token$/ && text !~ /^[=: \t"]*[0-9]+([^A-Za-z0-9_-]|$)/) return 1
+	if (word ~ /token$/ && text ~ /^[=: \t"]*[0-9]+([^A-Za-z0-9_-]|$)/ && text !~ /^[=: \t"]*[0-9][0-9][0-9][0-9][0-9][0-9][0-9][0-9][0-9][0-9]/) return 0
 	# Where nginx passes requests to.
 	if (word ~ /^(proxy|fastcgi|uwsgi|scgi|grpc)_pass$/ && text ~ /^[ \t]+((https?|grpcs?|unix):\/[A-Za-z0-9_.:\/$-]*|[A-Za-z0-9_.-]+:[0-9]+);/) return 0
-	return word ~ /passw|passphrase|passcode|secret|community|identity|credential|psk|pwd|pw$|(^|[_.-])pass([0-9]*$|[_.-])/ || word ~ /(^|[_.-]|auth|api|enc|wep|private)key([0-9]*$|[_.-])/ \
-		|| word ~ /(^|[_.-])pin$|(auth|api|access)[_.-]?token|pasw|requirepass|masterauth|session_auth|erlang_cookie|hexadecimal_kg/
+	return word ~ PASSWORD_NAMES || word ~ DOUBTFUL_NAMES
 }
 function blanked(value,    quote) {
 	if (index(value, "@SECRET(")) return value
@@ -17,8 +19,9 @@ function blanked(value,    quote) {
 	return substr(value, 1, RLENGTH) quote "***" quote (value ~ /;$/ ? ";" : "")
 }
 # Passwords as options of the programs that take them: -p VALUE, -pVALUE.
-function unoptioned(text,    out, command, option, end, at) {
-	while (match(text, /fence_[a-z0-9_]+|ipmitool|sshpass|snmp[a-z]+|mysql|curl/)) {
+function unoptioned(text,    out, command, option, end, at, letters) {
+	while (match(text, /fence_[a-z0-9_]+|ipmitool|sshpass|snmp[a-z]+|-v ?3|mysql|curl|redis-cli/)) {
+		letters = substr(text, RSTART, RLENGTH) == "redis-cli" ? "a" : "pPkycuAX"
 		out = out substr(text, 1, RSTART + RLENGTH - 1)
 		text = substr(text, RSTART + RLENGTH)
 		# To the end of the line, and of those that continue it.
@@ -26,7 +29,7 @@ function unoptioned(text,    out, command, option, end, at) {
 		do { at = index(substr(text, end + 1), "\n"); end = at ? end + at : length(text) } while (at && substr(text, end - 1, 1) == "\\")
 		command = substr(text, 1, end)
 		text = substr(text, end + 1)
-		while (match(command, /[ \t\n]-[pPkycuAX][ \t]*("[^"]*"|\047[^\047]*\047)?[^ \t\n]*/)) {
+		while (match(command, "[ \t\n]-[" letters "][ \t]*(\"[^\"]*\"|\047[^\047]*\047)?[^ \t\n]*")) {
 			out = out substr(command, 1, RSTART + 2)
 			option = substr(command, RSTART + 3, RLENGTH - 3)
 			command = substr(command, RSTART + RLENGTH)
@@ -36,13 +39,29 @@ function unoptioned(text,    out, command, option, end, at) {
 	}
 	return out text
 }
+# NAME:PASSWORD@HOST, which needs no scheme before it.
+function without_logins(text,    out, login) {
+	while (match(text, /[A-Za-z0-9_.%+-]+:[^ \t\n"\047<>\/@][^ \t\n"\047<>]*@[^ \t\n"\047<>]*/)) {
+		out = out substr(text, 1, RSTART - 1)
+		login = substr(text, RSTART, RLENGTH)
+		text = substr(text, RSTART + RLENGTH)
+		if (tolower(login) !~ HARMLESS_LOGINS) sub(/:.*@/, ":***@", login)
+		out = out login
+	}
+	return out text
+}
 # Some lines more, so that what belongs to a name is in sight: a program with its options as far as its lines continue. No more than that, since the time grows with what is looked through.
-function more(text, least,    line) {
+function more(text, least,    line, login) {
 	while (shown < lines && length(text) < least) {
 		line = all[++shown] "\n"
 		while (shown < lines && substr(line, length(line) - 1, 1) == "\\") line = line all[++shown] "\n"
 		line = unoptioned(line)
 		gsub(/:\/\/[^\/@ \t\n"]*:[^\/@ \t\n"]*@/, "://***@", line)
+		if (match(line, /user(name)?=[^ \t\n,%"]+%[^ \t\n,"]+/)) {
+			login = substr(line, RSTART, RLENGTH)
+			if (!index(login, "@SECRET(")) line = substr(line, 1, RSTART + index(login, "%") - 1) "***" substr(line, RSTART + RLENGTH)
+		}
+		if (index(line, "@")) line = without_logins(line)
 		text = text line
 	}
 	return text
@@ -86,7 +105,7 @@ function hidden(text, word,    end, close_mark, apart, gap, rest, quote, value) 
 }
 function mask(    text, word, from, to) {
 	while ((text = more(text, 2000)) != "") {
-		if (!match(tolower(text), /pass|pw|psk|secret|community|identity|credential|key|pin|token|pasw|auth|cookie|_kg/)) {
+		if (!match(tolower(text), NAME_PARTS)) {
 			printf "%s", text
 			text = ""
 			continue
