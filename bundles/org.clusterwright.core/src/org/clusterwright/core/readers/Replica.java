@@ -10,6 +10,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
+import org.clusterwright.remote.sudo.RootOnly;
+
 /**
  * A copy of a database that replicates by itself. A promotion score does not say that it is current: Redis's agent
  * keeps the score of a replica whose link is down.
@@ -18,7 +20,7 @@ import java.util.Set;
  */
 public record Replica(State state, String reason) {
 	/** Defines the shell function {@code replica_states}, whose output {@link #of} reads. */
-	public static final String FUNCTIONS = functions();
+	public static final String FUNCTIONS = RootOnly.FUNCTIONS + functions();
 
 	private static final Replica CURRENT = new Replica(State.CURRENT, "");
 	private static final Replica UNASKED = notChecked("its node has not told of it");

@@ -9,6 +9,13 @@ replica_parameter() { # name, default
   crm_resource --resource "$id" --get-parameter "$1" 2> /dev/null | grep . || printf '%s\n' "$2"
 }
 
+# A parameter may name any program, and it would run as root.
+replica_client() { # parameter, default; sets $client
+  client=$(root_program "$(replica_parameter "$1" "$2")") && return
+  [ "$role" = primary ] || echo "unknown its $1 is missing, or another account than root can change it"
+  return 1
+}
+
 replica_field() { printf '%s\n' "$2" | tr -d '\r' | sed -n "s/^ *$1: *//p" | head -n 1; }
 
 replica_id() { # "is" or "follows", kind of ID, its value
@@ -33,7 +40,7 @@ replica_redis() {
   config=/etc/redis.conf
   [ -f $config ] || config=/etc/redis/redis.conf
   config=$(replica_parameter config $config)
-  client=$(replica_parameter client_bin /usr/bin/redis-cli)
+  replica_client client_bin /usr/bin/redis-cli || return 0
   socket=$(replica_parameter rundir /var/run/redis)/$(replica_parameter socket_name redis.sock)
   password=$(sed -n 's/^[[:space:]]*requirepass[[:space:]]*//p' "$config" | tail -n 1 | sed 's/^"\(.*\)"$/\1/')
   own=$(replica_redis_info -s "$socket")
@@ -75,7 +82,7 @@ replica_sql_server() { # options of mysql
 }
 
 replica_mysql() {
-  client=$(replica_parameter client_binary mysql)
+  replica_client client_binary mysql || return 0
   socket=/var/run/mysqld/mysqld.sock
   [ -S $socket ] || socket=/var/lib/mysql/mysql.sock
   socket=$(replica_parameter socket $socket)

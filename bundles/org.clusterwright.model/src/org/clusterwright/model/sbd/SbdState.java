@@ -24,9 +24,10 @@ public record SbdState(Map<String, SbdVariable.Assignment> file, List<SbdHeader>
 	private static final String DUMP = """
 			(for disk in $disks; do sbd -d "$disk" dump 2> /dev/null 3>&- 4>&- & done) | timeout 5 cat || :
 			""";
+	/** Any account can give a process sbd's name, and so would choose the devices that root opens. */
 	private static final String STATE = READ + """
 			grep '^[[:space:]]*SBD_' $sbd_file
-			processes=$(ps -ww --sort=start_time -C sbd,pacemakerd -o args=)
+			processes=$(ps -ww --sort=start_time -C sbd,pacemakerd -o ruid=,args= | sed -n 's/^ *0 //p')
 			echo "$processes"
 			(set +f; grep -Hs . /sys/class/watchdog/*/timeout)
 			""";
