@@ -51,3 +51,20 @@ guest() {
     "<devices>$*</devices></domain>"
 }
 database() { put "$PWD/data/PG_VERSION" 15; put "$PWD/data/postgresql.conf" "$@"; chown -R postgres "$PWD/data"; }
+unit() { # name, command, more of what systemctl shows
+  name=$1 command=$2
+  shift 2
+  put /run/units '' "Id=$name.service" LoadState=loaded ActiveState=inactive \
+    "ExecStart={ path=${command%% *} ; argv[]=$command ; ignore_errors=no ; }" "$@"
+}
+# Files of the account games. Its scripts run a program of its own, so that strace also shows one that is only sourced.
+theirs() { chown -h games "$@"; }
+their_program() { mkdir -p "${1%/*}"; cp "${2:-/bin/true}" "$1"; theirs "$1"; }
+their_script() { their_program "$1.tool"; script "$1" "$1.tool"; theirs "$1"; }
+their_module() { their_program "$1" /usr/lib/apache2/modules/mod_alias.so; }
+let_games_write() {
+  /usr/bin/python3 -c 'import os, pwd, struct, sys
+entries = [(1, 7, -1), (2, 7, pwd.getpwnam("games").pw_uid), (4, 5, -1), (16, 7, -1), (32, 5, -1)]
+acl = struct.pack("<I", 2) + b"".join(struct.pack("<HHi", *entry) for entry in entries)
+os.setxattr(sys.argv[1], "system.posix_acl_access", acl)' "$1"
+}

@@ -10,8 +10,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.zip.DeflaterInputStream;
 
+import org.clusterwright.core.readers.PasswordScripts;
 import org.clusterwright.model.effective.AgentNeeds;
 import org.clusterwright.model.text.ShellQuote;
+import org.clusterwright.remote.sudo.RootOnly;
 
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
@@ -22,15 +24,15 @@ public final class ReadinessScript {
 	/** In a bundle. */
 	public static final String NAME = "ready.sh";
 	/** Each comes after those that it imports. */
-	private static final List<String> MODULES = List.of("base", "cib", "inquiry", "files", "firewall", "network",
-			"servers", "databases", "guests", "storage", "unknown", "units", "agents", "fencing", "boot", "failure",
-			"verdict", "main");
+	private static final List<String> MODULES = List.of("base", "secrets", "trust", "run", "cib", "inquiry", "files",
+			"firewall", "network", "servers", "apache", "databases", "guests", "storage", "unknown", "units", "agents",
+			"fencing", "boot", "failure", "verdict", "main");
 	private static final Set<String> FACTS = Set.of("is", "makes", "uses", "clients", "program", "bring", "unit",
 			"config", "reads");
 	/** EL8 has Python only for its own tools. */
-	private static final String FIND_PYTHON = "python=$(command -v /usr/bin/python3 || "
-			+ "command -v /usr/libexec/platform-python || command -v python3) || ";
-	private static final String NO_PYTHON = "the node has no Python 3";
+	private static final String FIND_PYTHON = RootOnly.FUNCTIONS + "python=$(root_program /usr/bin/python3 || "
+			+ "root_program /usr/libexec/platform-python || root_program python3) || ";
+	private static final String NO_PYTHON = "the node has no Python 3 that only root can change";
 	private static final String END = "END-OF-READINESS";
 	private static final String SOURCE = source();
 
@@ -45,7 +47,10 @@ public final class ReadinessScript {
 		}
 		JsonObject facts = new JsonObject();
 		AgentNeeds.table(FACTS).forEach((key, values) -> facts.add(key, array(values)));
-		return text + "AGENT_FACTS = " + facts + "\nNEXT_KERNEL = " + new JsonPrimitive(nextKernel()) + "\n";
+		JsonObject patterns = new JsonObject();
+		PasswordScripts.patterns().forEach(patterns::addProperty);
+		return text + "AGENT_FACTS = " + facts + "\nSECRET_PATTERNS = " + patterns + "\nNEXT_KERNEL = "
+				+ new JsonPrimitive(nextKernel()) + "\n";
 	}
 
 	static JsonArray array(Collection<String> texts) {
@@ -97,7 +102,8 @@ public final class ReadinessScript {
 	public static String standalone() {
 		return "#!/bin/sh\n# Asks whether this node could start the cluster's resources; see --help.\n"
 				+ FIND_PYTHON + "{ echo 'not checked: " + NO_PYTHON + "'; exit; }\n"
-				+ "sed '1,/^: <</d; $d' \"$0\" | \"$python\" -I -S -B - \"$@\"\nexit\n# shellcheck disable=SC2317\n"
+				+ "PATH=/usr/bin:/bin sed '1,/^: <</d; $d' \"$0\" | \"$python\" -I -S -B - \"$@\"\nexit\n"
+				+ "# shellcheck disable=SC2317\n"
 				+ ": <<'" + END + "'\n" + SOURCE + "sys.exit(by_hand(sys.argv[1:]))\n" + END + "\n";
 	}
 

@@ -3,19 +3,20 @@ import os
 import re
 from typing import Callable, Dict, List
 from xml.etree import ElementTree
-from ready_base import BAD, OK, Answer, NotChecked, Session, once, read, run
+from ready_apache import apache, sourced
+from ready_base import BAD, OK, Answer, NotChecked, Session, once, read
 from ready_cib import Cib
 from ready_databases import mariadb, postgres, redis
 from ready_files import located, need_account
 from ready_guests import need_container, need_guest
 from ready_inquiry import GUESS, HINT, LIKELY, SURE, Inquiry, answer_to, question, words_of
 from ready_network import need_floating_address, need_port
-from ready_servers import ANY_PATH, SERVERS, Launch, apache, complaint, nginx, sourced
+from ready_run import OCF_ROOT, run
+from ready_servers import ANY_PATH, SERVERS, Launch, complaint, nginx
 from ready_storage import need_drbd, need_file_system, need_volume_group
 from ready_units import unit_of
 from ready_unknown import need_as_running, need_contents, need_mentioned
 
-OCF_ROOT = os.environ.get("OCF_ROOT", "/usr/lib/ocf")
 DEFAULTS: Dict[str, Dict[str, str]] = {}
 Values = Dict[str, str]
 
@@ -23,7 +24,8 @@ Values = Dict[str, str]
 @question("agent")
 def ask_agent(cib: Cib, path: str) -> Answer:
     """An agent that cannot describe itself has lost a library, or is broken."""
-    result = run([path, "meta-data"], {"OCF_ROOT": OCF_ROOT, "OCF_RESOURCE_INSTANCE": "RESOURCE_ID"})
+    result = run([path, "meta-data"], {"OCF_ROOT": OCF_ROOT, "OCF_RESOURCE_INSTANCE": "RESOURCE_ID"},
+                 loads=[OCF_ROOT + "/lib/heartbeat"])
     found = re.search(r"(?s)<resource-agent.*</resource-agent>", result[1])
     if not found:
         return Answer(BAD, complaint(result) or f"{path} prints no metadata")
@@ -35,6 +37,15 @@ def ask_agent(cib: Cib, path: str) -> Answer:
 @once
 def agent_source(path: str) -> str:
     return read(path)
+
+
+def written_defaults(path: str) -> Values:
+    """Those that an agent's source spells out, also by way of a variable."""
+    source = agent_source(path)
+    variables = dict(re.findall(r"""(?m)^(\w+)=["']?([^\s"'$`]+)["']?$""", source))
+    pairs = re.findall(r'(?s)<parameter name="(\w+)"(?:(?!</parameter>).)*?default="([^"]*)"', source)
+    values = {name: variables.get(value.strip("${}"), value) if "$" in value else value for name, value in pairs}
+    return {name: value for name, value in values.items() if value and not re.search("[$`]", value)}
 
 
 @once
@@ -52,13 +63,15 @@ def need_agent(inquiry: Inquiry) -> None:
     path = f"{OCF_ROOT}/resource.d/{resource.provider}/{resource.type}"
     if not inquiry.ask(SURE, "program", path):
         return
-    inquiry.ask(GUESS, "agent", path)
     inquiry.scripts.append(agent_source(path))
-    values = {name: value for name, value in {**DEFAULTS.get(path, {}), **resource.parameters}.items()
-              if value != "lrm://"}
     # Anybody can give a script the name of a known agent.
     is_known = resource.provider in ("heartbeat", "pacemaker", "linbit") and bool(resource.facts("is")) and bool(
         re.search("ocf-shellfuncs|OCF_FUNCTIONS", agent_source(path)))
+    # Nobody can tell whose programs a site's own agent calls, even for its metadata.
+    if is_known:
+        inquiry.ask(GUESS, "agent", path)
+    defaults = DEFAULTS.get(path, {}) if is_known else written_defaults(path)
+    values = {name: value for name, value in {**defaults, **resource.parameters}.items() if value != "lrm://"}
     for name in agent_programs(path):
         inquiry.ask(GUESS, "program", name)
     if is_known and resource.type in AGENTS:
@@ -124,8 +137,7 @@ def apache_agent(inquiry: Inquiry, values: Values) -> None:
         raise NotChecked("on SUSE, the agent generates a part of Apache's configuration at the start")
     inquiry.ask(LIKELY, "program", "|".join(filter(None, [given.get("client"), "wget", "curl"])))
     arguments = ["-DSTATUS"] + words_of(given.get("options", "")) + ["-f", main]
-    launch = Launch(program, arguments, {}, "")
-    apache(inquiry, launch._replace(variables=sourced(inquiry, values.get("envfiles", "").split(), launch)))
+    apache(inquiry, Launch(program, arguments, sourced(inquiry, values.get("envfiles", "").split(), {}), ""))
 
 
 def nginx_agent(inquiry: Inquiry, values: Values) -> None:

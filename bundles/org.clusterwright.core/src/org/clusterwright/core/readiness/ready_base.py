@@ -2,15 +2,15 @@
 import ctypes
 import functools
 import grp
+import io
 import os
 import pwd
 import re
-import signal
-import subprocess
+import stat
 import threading
 import time
 import zlib
-from typing import Any, Callable, Dict, List, NamedTuple, Optional, Sequence, Set, Tuple, TypeVar, cast
+from typing import Any, BinaryIO, Callable, Dict, List, NamedTuple, Optional, Set, Tuple, TypeVar, cast
 
 OK, BAD, UNKNOWN = "ready", "not-ready", "not-checked"
 # It lies on storage that the cluster has not brought up on this node.
@@ -20,8 +20,6 @@ FILE_SECONDS = 3
 PROGRAM_SECONDS = 10
 SCRATCH = "/dev/shm"
 PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
-SECRET_NAME = re.compile(r"(?i)pass|pwd|secret|token|community|auth\b|authoriz|bearer|api.?key|credential")
-RANDOM_WORD = re.compile(r"(?<![^\s=:'\"])(?=[\w!@#%+-]{0,99}\d)(?:(?=\w{0,99}[A-Z])[\w!@#%+-]{7,}|[a-z0-9]{14,})")
 MOST_BYTES = 1 << 20
 
 Result = TypeVar("Result")
@@ -98,28 +96,6 @@ def limited(work: Callable[[], Result], seconds: float, subject: str) -> Result:
     return results[0]
 
 
-def query(command: Sequence[str], variables: Optional[Dict[str, str]] = None, given: str = "", user: str = "",
-          seconds: int = PROGRAM_SECONDS) -> Tuple[int, str]:
-    """Run a program that only reads, without a shell. Return its exit code and all that it has printed."""
-    environment = {"PATH": os.environ["PATH"], **(variables or {}), "LC_ALL": "C", "TMPDIR": SCRATCH}
-    started: List[int] = []
-
-    def communicate() -> Tuple[int, str]:
-        process = subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=subprocess.STDOUT,
-                                   env=environment, start_new_session=True, preexec_fn=becoming(user) if user else None)
-        started.append(process.pid)
-        Session.children.add(process.pid)
-        output = process.communicate(given.encode("utf-8", "surrogateescape"))[0]
-        return process.returncode, output.decode("utf-8", "surrogateescape")
-
-    try:
-        return limited(communicate, seconds, os.path.basename(command[0]))
-    except OSError as failure:
-        raise NotChecked(f"{command[0]}: {failure.strerror}")
-    finally:
-        end_groups(started)
-
-
 def ids_of(account: str) -> Tuple[int, List[int]]:
     """The user's ID and the groups' of USER or USER:GROUP:GROUP. A name that does not exist is a KeyError."""
     user, *groups = account.split(":")
@@ -128,46 +104,25 @@ def ids_of(account: str) -> Tuple[int, List[int]]:
     return entry.pw_uid, more + [entry.pw_gid] + os.getgrouplist(entry.pw_name, entry.pw_gid)
 
 
-def becoming(account: str) -> Callable[[], None]:
-    """Whoever may edit a service's files must not get root's rights through its test."""
+def opened(path: str) -> BinaryIO:
+    """Only a regular file, even if it is being swapped. Opening a device, such as a watchdog, could change the node."""
+    handle = os.open(path, os.O_PATH)
     try:
-        uid, groups = ids_of(account)
-    except KeyError:
-        raise NotChecked(f"nothing can be run as {account}")
-
-    def become() -> None:
-        os.setgroups(groups)
-        os.setgid(groups[0])
-        os.setuid(uid)
-    return become
-
-
-def end_groups(leaders: Sequence[int]) -> None:
-    for leader in leaders:
-        Session.children.discard(leader)
-        try:
-            os.killpg(leader, signal.SIGKILL)
-        except OSError:
-            pass
-
-
-def run(command: Sequence[str], variables: Optional[Dict[str, str]] = None, given: str = "", user: str = "",
-        seconds: int = PROGRAM_SECONDS) -> Tuple[int, str]:
-    """Like query, for a program that would write if it could."""
-    if Session.unprotected:
-        raise NotChecked("no agent or server was asked, because " + Session.unprotected)
-    return query(command, variables, given, user, seconds)
+        is_regular = stat.S_ISREG(os.fstat(handle).st_mode)
+        return open(f"/proc/self/fd/{handle}", "rb") if is_regular else io.BytesIO()
+    except OSError as failure:
+        raise OSError(failure.errno, failure.strerror, path)
+    finally:
+        os.close(handle)
 
 
 def read(path: str) -> str:
-    """The start of a regular file, or nothing. Opening a device, such as a watchdog, could change the node."""
+    """The start of a regular file, or nothing."""
     try:
-        if os.path.isfile(path):
-            with open(path, "rb") as file:
-                return file.read(MOST_BYTES).decode("utf-8", "surrogateescape")
-    except OSError:
-        pass
-    return ""
+        with opened(path) as file:
+            return file.read(MOST_BYTES).decode("utf-8", "surrogateescape")
+    except (OSError, ValueError):
+        return ""
 
 
 def unescaped(field: str) -> str:
@@ -186,6 +141,7 @@ def mounts() -> Dict[str, Mount]:
 def protect_node() -> None:
     """Make every file system read-only for this process and its children. Servers' tests create logs and folders."""
     new_namespace, recursive_slave, bind, mount_setattr, at_recursive = 0x20000, 0x84000, 0x1000, 442, 0x8000
+    no_programs = 2 | 4 | 8
     mounts()
     if os.geteuid() != 0:
         return
@@ -207,32 +163,13 @@ def protect_node() -> None:
                 return
     # What a test says does not belong in the node's log.
     mount(b"/dev/null", "/dev/log", bind)
-    if mount(b"tmpfs", SCRATCH, 0):
+    if mount(b"tmpfs", SCRATCH, no_programs):
         Session.unprotected = ""
 
 
 def digest(text: str) -> str:
     """Short enough to give no secret away."""
     return str(zlib.crc32(text.encode("utf-8", "surrogateescape")) & 0xffff)
-
-
-def learn_secrets(text: str) -> None:
-    """Remember what follows a name such as "password" in a file or command line, and any word that looks like one."""
-    Session.secrets.update(RANDOM_WORD.findall(text))
-    for line in text.splitlines():
-        name = SECRET_NAME.search(line)
-        if name and not re.match(r"(?i)\s*(#|ProxyPass|(proxy|fastcgi|uwsgi|grpc)_pass\b|server_?tokens)", line):
-            rest = re.sub(r"^[\w-]*\W*?[\s=:]+", "", line[name.end():])
-            Session.secrets.update(word for word in re.split(r"[\s'\";:]+", rest) if len(word) > 3 and word[0] != "/")
-
-
-def shown(words: str) -> str:
-    """One line of limited length, without secrets."""
-    for secret in sorted(Session.secrets.copy(), key=len, reverse=True):
-        if secret and secret in words:
-            words = re.sub(r"(?<![A-Za-z0-9])" + re.escape(secret) + r"(?![A-Za-z0-9])", "(hidden)", words)
-    words = re.sub(r"(://[^/\s:]*:)[^@\s]+@", r"\1(hidden)@", words)
-    return " ".join(words.split())[:400].rstrip(".")
 
 
 @functools.lru_cache(maxsize=None)

@@ -3,10 +3,12 @@ import glob
 import os
 import re
 from typing import Callable, Dict, List
-from ready_base import BAD, OK, SCRATCH, UNKNOWN, Answer, NotChecked, ancestors, digest, mounts, once, query, read, run
-from ready_base import learn_secrets, unescaped
+from ready_base import BAD, OK, SCRATCH, UNKNOWN, Answer, NotChecked, ancestors, digest, mounts, once, read
+from ready_base import unescaped
 from ready_cib import Cib
 from ready_inquiry import answer_to
+from ready_run import approved, query, run
+from ready_secrets import learn_secrets
 from ready_servers import complaint
 from ready_units import unit_of, units_of
 
@@ -50,8 +52,8 @@ def corosync_file(cib: Cib) -> Answer:
     # Its test would open that file.
     text = re.sub(r"(?m)^\s*?(logfile|to_logfile|to_stderr)\s*:.*", "", read(COROSYNC_CONF))
     learn_secrets(text.replace("key:", "secret:").replace("token", ""))
-    said = complaint(run(["sh", "-c", 'cat > "$1" && exec corosync -t -f -c "$1"', "sh", SCRATCH + "/corosync.conf"],
-                         given=text), "(?i)error|invalid|can't|could not", "exiting")
+    test = ["/bin/sh", "-c", 'cat > "$1" && exec "$0" -t -f -c "$1"', approved("corosync"), SCRATCH + "/corosync.conf"]
+    said = complaint(run(test, given=text), "(?i)error|invalid|can't|could not", "exiting")
     if said and "invalid option" not in said:
         said = re.sub(r"\w+ \d+ [\d:.]+ \w+ +\[.*?] ", "", said)
         return Answer(BAD, "corosync: " + said.replace(SCRATCH, "/etc/corosync"))
@@ -137,7 +139,7 @@ def boot_mounts(cib: Cib) -> Answer:
 def next_kernel(cib: Cib) -> Answer:
     if not os.path.exists("/sys/module/drbd/version") or all(each.type != "drbd" for each in cib.resources.values()):
         return Answer(OK)
-    code, said = run(["sh", "-c", NEXT_KERNEL], {"major": "8"})
+    code, said = run(["/bin/sh", "-c", NEXT_KERNEL], {"major": "8"})
     return Answer(BAD if "has no module" in said else UNKNOWN, re.split(r"\.\s", said)[0]) if code else Answer(OK)
 
 

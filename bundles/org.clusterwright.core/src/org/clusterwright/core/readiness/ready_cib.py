@@ -3,7 +3,8 @@ import os
 import re
 from typing import Dict, List, Optional, Set, Tuple
 from xml.etree import ElementTree
-from ready_base import SECRET_NAME, Session, ancestors, mounts
+from ready_base import ancestors, mounts
+from ready_secrets import learn_parameter
 
 Element = ElementTree.Element
 
@@ -117,8 +118,7 @@ class Cib:
             holds = True if rule is None else self.holds(rule)
             resource.has_unread_rule |= holds is None
             for name, value in self.pairs(block.findall("nvpair")).items():
-                if SECRET_NAME.search(name) and not re.search("(?i)file|script|path", name):
-                    Session.secrets.add(value)
+                learn_parameter(name, value)
                 if holds and value:
                     resource.parameters.setdefault(name, value)
 

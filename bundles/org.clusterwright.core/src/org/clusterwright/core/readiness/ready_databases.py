@@ -3,11 +3,12 @@ import glob
 import os
 import re
 from typing import Dict, List
-from ready_base import BAD, ELSEWHERE, OK, SCRATCH, Answer, NotChecked, run
+from ready_base import BAD, ELSEWHERE, OK, SCRATCH, Answer, NotChecked
 from ready_cib import Cib
 from ready_files import ask_leftover, is_binary, located, need_account
-from ready_inquiry import GUESS, LIKELY, Inquiry, is_pending, option, question, resolved, words_of
+from ready_inquiry import GUESS, LIKELY, Inquiry, answer_to, is_pending, on_path, option, question, resolved, words_of
 from ready_network import need_port
+from ready_run import run
 from ready_servers import Launch, complaint, is_plain_path, need_runtime_file, server, test_configuration
 
 LARGEST_DUMP = 64 << 20
@@ -31,6 +32,7 @@ def read_postgres(inquiry: Inquiry, pattern: str, settings: Dict[str, str]) -> N
 
 
 def postgres_complaint(program: str, user: str, options: List[str]) -> str:
+    """With -C it loads no library, so the files may be those of its own account."""
     said = complaint(run([program, "-C", "port"] + options, user=user), unwanted="skipping missing")
     return re.sub(r"\d{4}-\S+ \S+ \S+ \[\d+] ", "", said)
 
@@ -133,9 +135,11 @@ def mariadb(inquiry: Inquiry, launch: Launch) -> None:
             return main
         defaults = launch.run(program, *files, "--print-defaults")[1]
         words = defaults.split() + launch.arguments
-        need_mysql_settings(inquiry, launch.account or option(words, "--user"), {
-            name.replace("_", "-"): value for name, _, value in (word.partition("=") for word in words)})
-        result = launch.run(program, *files, "--help", "--verbose", "--datadir=" + SCRATCH)
+        settings = {name.replace("_", "-"): value for name, _, value in (word.partition("=") for word in words)}
+        need_mysql_settings(inquiry, launch.account or option(words, "--user"), settings)
+        # Even this loads its plugins.
+        result = launch.test(inquiry, program, *files, "--help", "--verbose", "--datadir=" + SCRATCH,
+                             loads=mysql_code(program, settings))
         said = complaint(result, r"\[ERROR]|^error: |^Could not open req|^\S+: ", "Aborting|^Usage")
         # The server knows a plugin's variables only with the data, which lists its plugins.
         for folder in re.findall(r"(?m)^plugin-dir +(\S+)", result[1]):
@@ -152,10 +156,24 @@ def mariadb(inquiry: Inquiry, launch: Launch) -> None:
                             for name in ("mariadbd", "mysqld")))
     files = [word for word in launch.arguments if word.startswith(("--defaults-", "--no-defaults"))]
     main = option(files, "--defaults-file")
-    for path in [main] if main else ["/etc/my.cnf", "/etc/mysql/my.cnf"]:
+    usual = ["/etc/my.cnf", "/etc/mysql/my.cnf", os.path.dirname(os.path.dirname(program)) + "/etc/my.cnf"]
+    for path in filter(None, ([main] if main else usual) + [option(files, "--defaults-extra-file")]):
         read_mysql(inquiry, path)
     if need_account(inquiry, launch.account):
         test_configuration(inquiry, program, test)
+
+
+def mysql_code(program: str, settings: Dict[str, str]) -> List[str]:
+    """The directories and files that its plugins may come from."""
+    def values(pattern: str) -> List[str]:
+        return [value for name, value in settings.items() if re.fullmatch("--(loose-)?" + pattern, name)]
+
+    bases = values("basedir") + [os.path.dirname(os.path.dirname(resolved(program)))]
+    usual = [f"{glob.escape(base)}/{folder}/plugin" for base in bases
+             for folder in ("lib", "lib64", "lib/mysql", "lib64/mysql", "lib/mariadb", "lib64/mariadb")]
+    # The directory of PAM's helper belongs to the server's account, but has no plugin.
+    folders = [os.path.join(bases[0], folder) for folder in values("plugin-dir")] or usual
+    return [folder + "/*.so" for folder in folders] + list(filter(is_plain_path, values("wsrep-provider")))
 
 
 def mysql_bytes(size: str) -> int:
@@ -202,6 +220,10 @@ def ask_redis_dump(cib: Cib, path: str, checker: str, account: str) -> Answer:
 def read_redis(inquiry: Inquiry, pattern: str, account: str) -> List[str]:
     if "*" not in pattern:
         inquiry.ask(LIKELY, "path", pattern, account, "r")
+    # Its test runs with that account, and must not be handed what only root may read.
+    if any(answer_to(inquiry.cib, "path", path, account, "r").state == BAD for path in on_path(
+            pattern, lambda: glob.glob(pattern))):
+        return []
     return [each for line in inquiry.lines(pattern) for each in (
         read_redis(inquiry, words_of(line)[-1], account) if line.startswith("include ") else [line])]
 
@@ -210,7 +232,9 @@ def read_redis(inquiry: Inquiry, pattern: str, account: str) -> List[str]:
 def redis(inquiry: Inquiry, launch: Launch) -> None:
     def test() -> str:
         # It has no test, but stops at the first bad line. It would open its log and directory while it reads.
-        given = [line for line in lines if line.split()[0].lower() not in ("dir", "logfile")] + ["port end-of-test"]
+        # It gets the lines as they were read, so no other account can slip in a module.
+        given = [line for line in lines if not re.match(r"(?i)\W*(dir|logfile|loadmodule|include)\b(?!-)", line)]
+        given.append("port end-of-test")
         result = launch.run(launch.program, "-", "--port", "end-of-test", given="\n".join(given) + "\n")
         said = complaint(result, unwanted="FATAL CONFIG|^Reading|config from stdin")
         return "" if "end-of-test" in result[1] else main + ": " + re.sub(r">>> '(\S+).*'", r"\1:", said)

@@ -2,8 +2,10 @@
 import json
 import re
 from typing import Dict, List, Optional, Sequence, Tuple
-from ready_base import NotChecked, learn_secrets, once, query, shown
+from ready_base import NotChecked, once
 from ready_cib import Cib, Resource
+from ready_run import query
+from ready_secrets import learn_secrets, shown
 from ready_units import units_of
 
 MOST_LOG_LINES = 60

@@ -1,11 +1,13 @@
 """Whether a node could use a fence device. Nothing is switched."""
 import re
-from ready_base import BAD, OK, UNKNOWN, Answer, NotChecked, Session, run
-from ready_files import located
+from typing import Dict
+from ready_base import BAD, OK, UNKNOWN, Answer, NotChecked, Session
 from ready_inquiry import GUESS, SURE, Inquiry
+from ready_run import approved, run
 from ready_servers import complaint
 
 FENCE_SECONDS = 5
+FENCE_LIBRARY = "/usr/share/fence"
 # A monitor that runs this often makes a login of ours needless.
 FRESH_SECONDS = 60
 # These take several sessions at once. A PDU often takes one, and ours could keep the fencer out.
@@ -35,6 +37,17 @@ def need_fence_device(inquiry: Inquiry, may_log_in: bool) -> None:
         inquiry.note(SURE, "login", device.id, log_in(inquiry))
 
 
+def require_helpers(parameters: Dict[str, str]) -> None:
+    """An agent runs what these parameters name."""
+    for name, value in parameters.items():
+        if re.fullmatch(r"\w+_script|(?!api_)\w+_path", name):
+            if not re.fullmatch(r"/[\w./+@-]+", value):
+                raise NotChecked(f"no login was tried, because its {name} is not just the path of a program")
+            approved(value)
+        elif name == "ssh_options" and re.search(r"(?i:command|provider|include)|(^|\s)-\w*[FI]", value):
+            raise NotChecked("no login was tried, because its ssh_options can run a program")
+
+
 def log_in(inquiry: Inquiry) -> Answer:
     device = inquiry.resource
     options = [f"{name}={value}" for name, value in device.parameters.items()
@@ -42,8 +55,8 @@ def log_in(inquiry: Inquiry) -> Answer:
     # Without an action, an agent reboots. So it comes first, in case the input is cut short, and last, to win.
     given = "\n".join(["action=monitor"] + options + ["action=monitor", ""])
     try:
-        said = complaint(run([located(device.type)], {"PYTHONWARNINGS": "ignore", "HOME": "/root"}, given,
-                             seconds=FENCE_SECONDS))
+        require_helpers(device.parameters)
+        said = complaint(run([device.type], {"HOME": "/root"}, given, seconds=FENCE_SECONDS, loads=[FENCE_LIBRARY]))
     except NotChecked as failure:
         return Answer(UNKNOWN, str(failure))
     said = re.sub(r"[\d-]+ [\d:,]+ ERROR: ", "", said)

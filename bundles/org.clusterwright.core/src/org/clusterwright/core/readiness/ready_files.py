@@ -1,4 +1,5 @@
 """Questions about files, programs, accounts and room. An account is USER, or USER:GROUP:GROUP."""
+import glob
 import grp
 import itertools
 import os
@@ -6,9 +7,11 @@ import pwd
 import re
 import stat
 from typing import Set, Tuple
-from ready_base import BAD, ELSEWHERE, OK, Answer, ancestors, ids_of, mount_of, once, read, run
+from ready_base import BAD, ELSEWHERE, OK, Answer, NotChecked, ancestors, ids_of, mount_of, once, opened, read
 from ready_cib import Cib
 from ready_inquiry import GUESS, LIKELY, Inquiry, answer_to, is_pending, on_path, question, resolved
+from ready_run import Refused, run
+from ready_trust import linkage
 
 LEAST_FREE_BYTES = 1 << 20
 VERBS = {"r": "read", "w": "write to", "x": "run or enter"}
@@ -119,7 +122,7 @@ def first_line(path: str) -> bytes:
     def head() -> bytes:
         if not os.path.isfile(path):
             return b""
-        with open(path, "rb") as file:
+        with opened(path) as file:
             return file.readline(256)
     return on_path(path, head)
 
@@ -160,12 +163,15 @@ def ask_program(cib: Cib, names: str, account: str = "") -> Answer:
 
 @question("libraries")
 def ask_libraries(cib: Cib, names: str) -> Answer:
-    """The system's loader lists them without running the program, as it does for ldd."""
+    """The system's loader lists them, as it does for ldd. A file can make even that run code."""
     path = located(*names.split("|"))
     loaders = re.findall(r"(?m)/\S*/ld(?:-|64)\S*$", read("/proc/self/maps"))
-    if is_pending(cib, path) or not loaders or not is_binary(path):
+    if is_pending(cib, path) or not loaders or not is_binary(path) or not linkage(resolved(path)).is_dynamic:
         return Answer(OK)
-    said = run([loaders[0], "--list", resolved(path)], user="nobody" if status_of(path).st_uid else "")[1]
+    try:
+        said = run([loaders[0], "--list", resolved(path)], loads=[glob.escape(resolved(path))])[1]
+    except Refused as refusal:
+        raise NotChecked(f"the libraries of {path} were not listed, because {refusal.cause}")
     for line in said.splitlines():
         if re.search(r"not found|libraries: \S*\.so", line):
             return Answer(BAD, line)

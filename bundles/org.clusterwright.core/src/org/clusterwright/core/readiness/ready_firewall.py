@@ -5,10 +5,11 @@ import json
 import os
 import re
 from typing import Any, Dict, List, NamedTuple, Optional, Set, Tuple
-from ready_base import BAD, OK, Answer, NotChecked, digest, once, query, read
+from ready_base import BAD, OK, Answer, NotChecked, digest, once, read
 from ready_cib import Cib
 from ready_files import located
 from ready_inquiry import question, words_of
+from ready_run import query
 
 
 class Match(NamedTuple):

@@ -5,10 +5,11 @@ import os
 import re
 from typing import Any, Dict, List, Tuple
 from xml.etree import ElementTree
-from ready_base import BAD, OK, UNKNOWN, Answer, NotChecked, query, read, run
+from ready_base import BAD, OK, UNKNOWN, Answer, NotChecked, read
 from ready_cib import Cib, is_true
 from ready_files import located
 from ready_inquiry import GUESS, HINT, LIKELY, Inquiry, question, words_of
+from ready_run import query, run
 from ready_servers import complaint, test_configuration
 
 
@@ -33,7 +34,8 @@ def ask_libvirt(cib: Cib, network: str) -> Answer:
 
 @question("machine")
 def ask_machine(cib: Cib, machine: str, emulator: str) -> Answer:
-    if not re.match("(qemu|kvm)", os.path.basename(emulator)) or not emulator.startswith("/usr/"):
+    # A guest's definition may name any program.
+    if not re.fullmatch(r"/usr/(bin|libexec)/(qemu-system-\w+|qemu-kvm|kvm)", emulator):
         raise NotChecked(f"{emulator} is not the system's QEMU")
     code, said = run([emulator, "-machine", "help"])
     return Answer(OK) if machine in said.split() else Answer(BAD, said if code else f"{emulator} has no {machine}")

@@ -5,8 +5,9 @@ import re
 import shlex
 from typing import Callable, Dict, List, NamedTuple, Optional, Set
 from ready_base import BAD, ELSEWHERE, FILE_SECONDS, OK, PROGRAM_SECONDS, UNKNOWN, Answer, NotChecked, Result
-from ready_base import learn_secrets, limited, mount_of, once, read
+from ready_base import limited, mount_of, once, read
 from ready_cib import Cib, Resource
+from ready_secrets import learn_secrets
 
 # When a failed question means "not ready".
 SURE = "always"
@@ -112,6 +113,10 @@ class Inquiry:
         self.shares = False
         self.lacks_files = False
         self.texts: Dict[str, str] = {}
+        # Why its server's test might fail where a start would not.
+        self.unlike_start = ""
+        # Those by which its configuration files have been looked for.
+        self.patterns: List[str] = []
         # The sources of its agent and of its own scripts.
         self.scripts: List[str] = []
         # Those on which clients of the cluster reach it.
@@ -163,6 +168,7 @@ class Inquiry:
     def lines(self, pattern: str) -> List[str]:
         """Of the configuration files that match, without comments."""
         found: List[str] = []
+        self.patterns.append(pattern)
         for path in sorted(on_path(pattern, lambda: glob.glob(pattern))) or [pattern]:
             lines = [line.strip() for line in (self.text(path) or "").replace("\\\n", " ").splitlines()]
             found += [line for line in lines if line and line[0] not in "#;"]

@@ -10,13 +10,15 @@ import time
 from typing import Any, Callable, Dict, List, Sequence, Tuple
 from xml.etree import ElementTree
 from ready_agents import need_agent
-from ready_base import BAD, OK, PATH, SCRATCH, UNKNOWN, Answer, NotChecked, Session, end_groups, limited, mount_of
-from ready_base import protect_node, query, shown
+from ready_base import BAD, OK, PATH, SCRATCH, UNKNOWN, Answer, NotChecked, Session, limited, mount_of
+from ready_base import protect_node
 from ready_boot import BOOT_QUESTIONS, running_corosync
 from ready_cib import Cib, Element
 from ready_failure import failure_log
 from ready_fencing import need_fence_device
 from ready_inquiry import HINT, LIKELY, SURE, Inquiry, Item, answer_to, attempted, key_of, resolved
+from ready_run import end_groups, query
+from ready_secrets import shown
 from ready_units import need_unit, unit_name
 from ready_unknown import need_contents
 from ready_verdict import Active, ask_what_active_has, boot_verdict, port_rivals, weighed

@@ -2,9 +2,10 @@
 import ipaddress
 import re
 from typing import Dict, List, NamedTuple, Set
-from ready_base import BAD, OK, UNKNOWN, Answer, NotChecked, once, query, read
+from ready_base import BAD, OK, UNKNOWN, Answer, NotChecked, once, read
 from ready_cib import Cib
 from ready_inquiry import GUESS, HINT, LIKELY, SURE, Inquiry, answer_to, question
+from ready_run import query
 
 
 class Listener(NamedTuple):

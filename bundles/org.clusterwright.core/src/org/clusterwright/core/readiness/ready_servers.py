@@ -1,12 +1,15 @@
-"""Has web and file servers test their own configuration, and asks for what those tests leave out."""
+"""Has nginx, HAProxy and Samba test their own configuration, and asks for what those tests leave out."""
+import contextlib
 import os
 import re
-from typing import Callable, Dict, List, NamedTuple, Tuple
-from ready_base import BAD, ELSEWHERE, OK, SCRATCH, UNKNOWN, Answer, NotChecked, digest, once, run, shown
+from typing import Callable, Dict, List, NamedTuple, Sequence, Tuple
+from ready_base import BAD, ELSEWHERE, OK, UNKNOWN, Answer, NotChecked, digest, once
 from ready_cib import Cib
 from ready_files import is_binary, located, need_account
-from ready_inquiry import GUESS, HINT, LIKELY, SURE, Inquiry, attempted, is_pending, option, words_of
+from ready_inquiry import GUESS, HINT, LIKELY, SURE, Inquiry, attempted, is_pending, on_path, option, words_of
 from ready_network import need_endpoint, need_port, own_addresses
+from ready_run import LOADING_VARIABLE, Refused, run
+from ready_secrets import shown
 
 ANY_PATH = re.compile(r"(?<![\w/.$})*-])/[\w.+@-][\w./+@-]*")
 
@@ -27,8 +30,17 @@ class Launch(NamedTuple):
         return kept
 
     def run(self, *command: str, given: str = "") -> Tuple[int, str]:
-        """With the server's account and variables."""
-        return run(command, self.variables, given, self.account)
+        """With the server's account. It gets no variables, since another account may have chosen them."""
+        return run(command, given=given, user=self.account)
+
+    def test(self, inquiry: Inquiry, *command: str, loads: Sequence[str] = ()) -> Tuple[int, str]:
+        """For a server whose configuration can make it load code. Root alone must be able to change all of that."""
+        for name in filter(LOADING_VARIABLE.match, self.variables):
+            if name != "PATH":
+                inquiry.unlike_start = f"its test was run without {name}"
+        # MariaDB would read a file there.
+        variables = {name: value for name, value in self.variables.items() if name != "HOME"}
+        return run(command, variables, user=self.account, loads=[*inquiry.patterns, *loads])
 
 
 Server = Callable[[Inquiry, Launch], None]
@@ -48,10 +60,17 @@ def test_configuration(inquiry: Inquiry, program: str, test: Callable[[], str]) 
     def judged() -> Answer:
         if not is_binary(program):
             raise NotChecked(f"{program} is a script, which could start the server")
-        said = test()
+        try:
+            said = test()
+        except Refused as refusal:
+            if is_pending(inquiry.cib, refusal.cause.path):
+                return Answer(ELSEWHERE, refusal.cause.path)
+            raise
         hidden = [path for path in ANY_PATH.findall(said) if is_pending(inquiry.cib, path.rstrip("."))]
         if hidden or said and inquiry.lacks_files:
             return Answer(ELSEWHERE, hidden[0] if hidden else "a part of its configuration")
+        if said and inquiry.unlike_start:
+            return Answer(UNKNOWN, f"{said}; but {inquiry.unlike_start}")
         return Answer(OK if not said else UNKNOWN if "Read-only file system" in said else BAD, said)
 
     inquiry.is_understood = True
@@ -109,97 +128,46 @@ def need_runtime_file(inquiry: Inquiry, path: str, account: str) -> None:
         inquiry.ask(GUESS, "leftover", path, account, "")
 
 
-def sourced(inquiry: Inquiry, files: List[str], launch: Launch) -> Dict[str, str]:
-    """The variables after a shell has read these files."""
-    there = [path for path in files if inquiry.lines(path)]
-    script = 'for file; do . "$file" > /dev/null 2>&1; done; exec env -0'
-    said = launch.run("sh", "-c", script, "sh", *there)[1] if there else ""
-    return {**launch.variables, **dict(pair.split("=", 1) for pair in said.split("\0") if "=" in pair)}
-
-
-@server("apache2", "httpd", "httpd2", "apachectl", "apache2ctl")
-def apache(inquiry: Inquiry, launch: Launch) -> None:
-    program, variables, options = launch.program, dict(launch.variables), launch.only("-f", "-d", "-D", "-C", "-c")
-    if program.endswith("ctl"):
-        program = located(*(os.path.join(os.path.dirname(program), name) for name in ("apache2", "httpd")))
-        if program.endswith("apache2"):
-            folder = variables.get("APACHE_CONFDIR", "/etc/apache2")
-            variables = sourced(inquiry, [folder + "/envvars"], launch)
-            options += ["-d", folder] + launch._replace(
-                arguments=words_of(variables.get("APACHE_ARGUMENTS", ""))).only("-f", "-D")
-    # Debian creates these at each start.
-    variables.update(APACHE_RUN_DIR=SCRATCH, APACHE_LOCK_DIR=SCRATCH)
-    is_debian = program.endswith("apache2")
-    root = option(options, "-d", "/etc/apache2" if is_debian else "/etc/httpd")
-    main = option(options, "-f", "apache2.conf" if is_debian else "conf/httpd.conf")
-    read_apache(inquiry, os.path.join(root, main), {**variables, " root": root}, [])
-    test_configuration(inquiry, program, lambda: complaint(
-        run([program, "-t"] + (["-T"] if inquiry.waiting else []) + options, variables, user=launch.account),
-        unwanted="AH0055[78]|AH00112|:warn]"))
-
-
-def read_apache(inquiry: Inquiry, pattern: str, names: Dict[str, str], sections: List[bool]) -> None:
-    """sections tells for each open <If...> whether it is known to apply."""
-    for line in inquiry.lines(pattern + "*" if pattern.endswith("/") else pattern):
-        line = re.sub(r"\${(\w+)}", lambda name: names.get(name.group(1), "$"), line)
-        key, value, more = (words_of(line) + ["", ""])[:3]
-        key, path = key.lower(), os.path.join(names[" root"], value)
-        if key.startswith(("<if", "<macro")):
-            sections.append(key == "<ifmodule" and re.sub(r"mod_(\w+)\.c", r"\1_module", value[:-1]) in names)
-        elif key.startswith(("</if", "</macro")):
-            del sections[-1:]
-        elif not all(sections):
-            continue
-        elif key in ("define", "loadmodule"):
-            names[value] = more
-        elif key == "serverroot":
-            names[" root"] = value
-        elif key in ("include", "includeoptional"):
-            read_apache(inquiry, path, names, sections)
-        elif key == "listen":
-            need_endpoint(inquiry, value, "*")
-        elif key == "user" and value[:1].isalpha():
-            names[" user"] = value
-            need_account(inquiry, value)
-        elif key in ("errorlog", "customlog") and is_plain_path(path) and not re.match(r"\||syslog|journald", value):
-            inquiry.ask(LIKELY, "output", path)
-        elif key == "documentroot" and is_plain_path(path):
-            inquiry.ask(GUESS, "path", path, names.get(" user", ""), "x")
-        elif re.fullmatch("sslcertificate.*file|auth.*file|typesconfig|mimemagicfile", key) and is_plain_path(value):
-            inquiry.ask(GUESS, "path", path)
-            names[key] = path
-        elif key == "</virtualhost>" and "sslcertificatefile" in names:
-            certificate = names.pop("sslcertificatefile")
-            inquiry.ask(GUESS, "certificate", certificate, names.pop("sslcertificatekeyfile", certificate))
-        elif key == "pidfile" and is_plain_path(value) and not value.startswith(SCRATCH):
-            inquiry.ask(GUESS, "output", value)
-        if key == "loadmodule" and inquiry.shares and is_plain_path(more):
-            inquiry.ask(GUESS, "path", more)
+def refuse_interpreted(name: str, statements: List[List[str]], keywords: str) -> None:
+    """These load scripts or engines, and nobody can tell what those load in turn."""
+    for words in statements:
+        if words and re.fullmatch(keywords, words[0]):
+            raise NotChecked(f"{name}'s test was not run, because it would run the code of {words[0]}")
 
 
 @server("nginx", "openresty")
 def nginx(inquiry: Inquiry, launch: Launch) -> None:
     def test() -> str:
-        result = launch.run(launch.program, "-t", *launch.only("-c", "-p"))
+        statements = [words_of(line) for text in inquiry.texts.values() for line in nginx_statements(text)]
+        refuse_interpreted("nginx", statements, r"perl\w*|init_by_lua\w*|js_(import|include)|ssl_engine")
+        modules = [os.path.join(prefix, words[1]) for words in statements if words[:1] == ["load_module"] and words[1:]]
+        result = launch.test(inquiry, launch.program, "-t", *launch.only("-p"), "-c", main, loads=modules)
         # After those words it creates its files, which it cannot do here.
         if "syntax is ok" in result[1] and re.search(r"\[emerg].*\(30: ", result[1]):
             return ""
         return re.sub(r"[\d/]+ [\d:]+ (\[emerg]) \d+#\d+:", r"nginx: \1", complaint(result, r"\[emerg]"))
 
     is_there = inquiry.ask(LIKELY, "program", launch.program) and is_binary(launch.program)
-    built = launch.run(launch.program, "-V")[1].split() if is_there else []
-    main = os.path.join(option(launch.arguments, "-p", option(built, "--prefix", "/usr/local/nginx")),
-                        option(launch.arguments, "-c", option(built, "--conf-path", "conf/nginx.conf")))
+    built: List[str] = []
+    # The test tells of a refusal.
+    with contextlib.suppress(Refused):
+        built = launch.run(launch.program, "-V")[1].split() if is_there else []
+    prefix = option(launch.arguments, "-p", option(built, "--prefix", "/usr/local/nginx"))
+    main = os.path.join("/", prefix, option(launch.arguments, "-c", option(built, "--conf-path", "conf/nginx.conf")))
     read_nginx(inquiry, main, os.path.dirname(main), [launch.account] * 2)
     inquiry.ask(GUESS, "output", option(built, "--http-client-body-temp-path", "/tmp"), launch.account)
     test_configuration(inquiry, launch.program, test)
 
 
+def nginx_statements(text: str) -> List[str]:
+    text = re.sub(r"""("[^"]*"|'[^']*')|(?<![^\s;{}])#.*""",
+                  lambda part: re.sub("[;{}]", "$", part.group(1) or ""), text)
+    return re.split("[;{}]", text)
+
+
 def read_nginx(inquiry: Inquiry, pattern: str, folder: str, accounts: List[str]) -> None:
     """accounts has that of the master, and that of the workers."""
-    text = re.sub(r"""("[^"]*"|'[^']*')|(?<![^\s;{}])#.*""",
-                  lambda part: re.sub("[;{}]", "$", part.group(1) or ""), "\n".join(inquiry.lines(pattern)))
-    for words in map(words_of, re.split("[;{}]", text)):
+    for words in map(words_of, nginx_statements("\n".join(inquiry.lines(pattern)))):
         key, value = (words + ["", ""])[:2]
         if key == "include":
             read_nginx(inquiry, os.path.join(folder, value), folder, accounts)
@@ -224,9 +192,18 @@ def read_nginx(inquiry: Inquiry, pattern: str, folder: str, accounts: List[str])
 
 @server("haproxy")
 def haproxy(inquiry: Inquiry, launch: Launch) -> None:
+    def test() -> str:
+        refuse_interpreted("HAProxy", statements, r"lua-load.*|module-load|ssl-engine|ssl-provider-path")
+        said = complaint(launch.test(inquiry, launch.program, "-c", *launch.only("-f", "-L", "-C")),
+                         "ALERT", "rror.*found in")
+        return re.sub(r"\[ALERT] +[\d/ ]*\(\d+\) :", "haproxy:", said)
+
     section = ""
-    for path in launch.only("-f")[1::2]:
-        for words in map(words_of, inquiry.lines(path) + inquiry.lines(path + "/*.cfg")):
+    statements: List[List[str]] = []
+    for path in (os.path.join("/", option(launch.arguments, "-C"), each) for each in launch.only("-f")[1::2]):
+        is_folder = on_path(path, lambda: os.path.isdir(path))
+        for words in map(words_of, inquiry.lines(path + "/*.cfg" if is_folder else path)):
+            statements.append(words)
             key, value = (words + ["", ""])[:2]
             if key in ("global", "frontend", "listen", "peers", "userlist", ".if"):
                 section = key
@@ -240,8 +217,7 @@ def haproxy(inquiry: Inquiry, launch: Launch) -> None:
             for name, file in zip(words, words[1:]):
                 if name in ("crt", "ca-file") and inquiry.shares and is_plain_path(file):
                     inquiry.ask(GUESS, "path", file)
-    test_configuration(inquiry, launch.program, lambda: re.sub(r"\[ALERT] +[\d/ ]*\(\d+\) :", "haproxy:", complaint(
-        launch.run(launch.program, "-c", *launch.only("-f", "-L", "-C")), "ALERT", "rror.*found in")))
+    test_configuration(inquiry, launch.program, test)
 
 
 @server("smbd")

@@ -1,10 +1,11 @@
 """What file systems, volume groups and DRBD need before the cluster brings them up."""
 import os
 import re
-from ready_base import BAD, OK, UNKNOWN, Answer, mounts, read, run
+from ready_base import BAD, OK, UNKNOWN, Answer, mounts, read
 from ready_cib import Cib
-from ready_files import ask_module, ask_path, located
+from ready_files import ask_module, ask_path
 from ready_inquiry import GUESS, HINT, LIKELY, Inquiry, on_path, question
+from ready_run import run
 from ready_servers import complaint
 
 
@@ -88,7 +89,7 @@ def need_drbd(inquiry: Inquiry) -> None:
     if not inquiry.ask(LIKELY, "program", "drbdadm"):
         return
     # Without the module, drbdadm would load it to learn its version.
-    result = run([located("drbdadm"), "-c", values.get("drbdconf", "/etc/drbd.conf"), "sh-ll-dev",
+    result = run(["drbdadm", "-c", values.get("drbdconf", "/etc/drbd.conf"), "sh-ll-dev",
                   values.get("drbd_resource", "")]) if os.path.exists("/proc/drbd") else None
     if result is None:
         inquiry.note(LIKELY, "configuration", "DRBD", Answer(UNKNOWN, "DRBD's module is not loaded"))

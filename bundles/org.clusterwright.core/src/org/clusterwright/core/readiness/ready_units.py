@@ -1,12 +1,14 @@
 """What a systemd unit needs, by what systemd has loaded."""
+import glob
 import os
 import re
 from typing import Dict, Iterable, List
-from ready_base import BAD, ELSEWHERE, OK, UNKNOWN, Answer, NotChecked, ancestors, digest, learn_secrets, once, query
-from ready_base import read
+from ready_base import BAD, ELSEWHERE, OK, UNKNOWN, Answer, NotChecked, ancestors, digest, once, read
 from ready_cib import Cib, Resource
 from ready_files import located, need_account
 from ready_inquiry import GUESS, HINT, LIKELY, SURE, Inquiry, Item, is_pending, question, resolved, words_of
+from ready_run import query
+from ready_secrets import learn_secrets
 from ready_servers import ANY_PATH, SERVERS, Launch
 from ready_unknown import CREATES, need_as_running, need_contents, need_mentioned
 
@@ -199,6 +201,7 @@ def need_written_settings(inquiry: Inquiry, name: str, unit: Unit, depth: int) -
     """systemctl shows neither conditions nor the files for output."""
     settings: Dict[str, List[str]] = {}
     for path in [unit["FragmentPath"]] + unit["DropInPaths"].split():
+        inquiry.patterns += [glob.escape(path)] if path else []
         # Pacemaker adds a file of its own while the unit runs.
         text = "" if path.endswith("-pacemaker.conf") else read(path).replace("\\\n", " ")
         for key, value in re.findall(r"(?m)^[ \t]*(\w+)[ \t]*=[ \t]*(.*?)[ \t\r]*$", text):

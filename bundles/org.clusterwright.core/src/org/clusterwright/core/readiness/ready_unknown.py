@@ -1,19 +1,24 @@
 """For programs without a test of their own: learns from the active node what they use."""
+import glob
 import os
 import pwd
 import re
+import sys
 from typing import Dict, List, Set
-from ready_base import BAD, FILE_SECONDS, OK, Answer, learn_secrets, limited, once, read, run
+from ready_base import BAD, FILE_SECONDS, OK, Answer, limited, once, read
 from ready_cib import Cib
 from ready_files import first_line, interpreter, is_binary, located, need_account, own_rights
 from ready_inquiry import GUESS, HINT, Inquiry, is_pending, on_path, question, resolved
 from ready_network import listeners, need_port
+from ready_run import run, script_lines, sourced_files
+from ready_secrets import learn_secrets
 from ready_servers import ANY_PATH, complaint, settings_digest
 
 VOLATILE = re.compile(r"/(proc|sys|dev|run|tmp|var/(run|tmp|lock))(/|$)|.*\.(pid|lock|sock|socket|state)$")
 CREATES = re.compile(r"\b(mkdir|makedirs|install|chown|mount|ln|cp|rsync|systemd-tmpfiles)\b")
 COMMAND = re.compile(r"(?m)(?:^|[;|&`(){])\s*(?:(?:exec|if|then|else|do|while|nohup|setsid|env|check_binary|ocf_run|!|"
                      r"\w+=[\w/.:-]*) +)*([a-z][\w.+-]+)(?=[\s;`]|$)")
+SOURCE_SUFFIXES = (".py", ".sh", ".pl", ".rb", ".js", ".php", ".lua")
 MOST_MENTIONS = 60
 FIRST_EPHEMERAL_PORT = 32768
 
@@ -69,19 +74,21 @@ def need_contents(inquiry: Inquiry, path: str, account: str, depth: int = 0) -> 
     text = inquiry.text(path)
     if text is None or "\0" in text:
         return
-    learn_secrets(text)
+    shell = interpreter(path)
+    learn_secrets(text, is_source=bool(shell) or path.endswith(SOURCE_SUFFIXES))
     lines = [line.strip() for line in text.splitlines() if line.strip() and not line.lstrip().startswith("#")]
     inquiry.note(HINT, "contents", path, Answer(OK, "", {"digest": settings_digest(inquiry.cib, text)}))
-    shell = interpreter(path)
     inquiry.scripts += [text] if shell else []
     if shell and not shell.startswith("/"):
         inquiry.ask(GUESS, "program", shell)
-    # The first line of somebody else's file may name any program.
-    runner = account if account.split(":")[0] else str(os.stat(path).st_uid)
     if re.search(r"\b(ba|da)?sh$", shell):
-        inquiry.ask(GUESS, "syntax", path, located(shell), runner)
+        inquiry.ask(GUESS, "syntax", path, "bash" if shell.endswith("bash") else "sh")
+        for library in (each for line in script_lines(text) if line.startswith((". ", "source "))
+                        for each in sourced_files(line)):
+            if ANY_PATH.fullmatch(library):
+                inquiry.ask(GUESS, "path", library)
     if re.search(r"\bpython3[\d.]*$", shell) or path.endswith(".py"):
-        inquiry.ask(GUESS, "imports", path, located(shell if "python" in shell else "python3"), runner)
+        inquiry.ask(GUESS, "imports", path, located(shell if "python" in shell else "python3"), account)
     # What a script tests for without giving up, it can do without.
     optional = " ".join(line for line in lines if re.search(r"(\[|test) +(! +)?-[a-z] |command -v|which |have_binary|"
                         r"exists\(|^for ", line) and not re.search(r"\b(exit|return|die)\b", line))
@@ -93,28 +100,46 @@ def need_contents(inquiry: Inquiry, path: str, account: str, depth: int = 0) -> 
 
 
 @question("syntax")
-def ask_syntax(cib: Cib, path: str, shell: str, account: str) -> Answer:
+def ask_syntax(cib: Cib, path: str, dialect: str) -> Answer:
+    """The system's shell only parses it. The one that its first line names could be any program."""
     if is_pending(cib, path):
         return Answer(OK)
+    shell = "/bin/bash" if dialect == "bash" else "/bin/sh"
     # The later lines quote the script.
-    said = complaint(run([shell, "-n", path], user=account), "(?i)syntax error|unexpected")
-    return Answer(BAD if said else OK, said)
+    said = complaint(run([shell, "-n"], given=read(path), user="nobody"), "(?i)syntax error|unexpected")
+    return Answer(BAD if said else OK, said.replace(shell + ":", path + ":"))
+
+
+def module_folders(python: str, account: str) -> List[str]:
+    """Where a Python of the system, or of a virtual environment, may have modules."""
+    own = os.path.dirname(os.path.dirname(python))
+    version = "".join(re.findall(r"python3\.\d+", resolved(python))[-1:]) or "python3*"
+    base = os.path.dirname(os.path.dirname(resolved(python)))
+    prefixes = [own]
+    if not re.search(r"system-site-packages *= *false", read(own + "/pyvenv.cfg")):
+        prefixes += [base, base + "/local", os.path.expanduser(f"~{account.split(':')[0] or 'root'}/.local")]
+    patterns = [f"{glob.escape(base)}/lib*/{version}{below}" for below in ("", "/lib-dynload")]
+    patterns += [f"{glob.escape(prefix)}/lib*/{name}/*-packages" for prefix in prefixes
+                 for name in (version, "python3")]
+    folders = [folder for pattern in patterns for folder in glob.glob(pattern)]
+    return folders + [os.path.join(folder, line) for folder in folders
+                      for file in glob.glob(glob.escape(folder) + "/*.pth") for line in read(file).splitlines()]
 
 
 @question("imports")
 def ask_imports(cib: Cib, path: str, python: str, account: str) -> Answer:
-    """It finds the modules that a script imports first, and runs neither."""
-    finder = """
-import ast, importlib.util, os, sys
-sys.path[0] = os.path.dirname(os.path.realpath(sys.argv[1]))
-for part in ast.parse(open(sys.argv[1], "rb").read()).body:
-    names = [each.name for each in part.names] if isinstance(part, ast.Import) else [getattr(part, "module", None)]
-    for name in filter(None, names):
-        if not importlib.util.find_spec(name.split(".")[0]):
-            sys.exit("No module named " + name)
-"""
-    code, said = (0, "") if is_pending(cib, path) else run([python, "-c", finder, path], user=account)
-    return Answer(BAD, path + ": " + said.splitlines()[-1]) if code else Answer(OK)
+    """By the names of files, because a Python that starts runs whatever its .pth files say."""
+    if is_pending(cib, path) or is_pending(cib, python):
+        return Answer(OK)
+    text = re.sub(r"(?s)('{3}|\"{3}).*?\1", "", read(path))
+    lists = re.findall(r"(?m)^(?:import +([\w., ]+)|from +(\w[\w.]*) +import\b)", text)
+    names = {name for each in lists for name in re.findall(r"(?:^|,) *(\w+)", "".join(each))}
+    folders = [os.path.dirname(resolved(path))] + module_folders(python, account)
+    files = " ".join(file for folder in folders if os.path.isdir(folder) for file in os.listdir(folder))
+    for name in sorted(names - set(sys.builtin_module_names)):
+        if not re.search(rf"(?:^| ){name}(?:$| |\.)| __editable__\S*{name}", files):
+            return Answer(BAD, f"{path}: No module named {name}")
+    return Answer(OK)
 
 
 @once

@@ -19,14 +19,20 @@ import org.clusterwright.apply.cib.CibElement;
 import org.clusterwright.apply.cib.CibSecrets;
 import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.support.SecretMask;
+import org.clusterwright.core.export.BundleScripts;
 import org.clusterwright.core.logs.LogSecrets;
+import org.clusterwright.core.readers.NodeMask;
+import org.clusterwright.core.readiness.ReadinessScript;
 import org.clusterwright.core.write.SecretSource;
 import org.clusterwright.formats.Passwords;
+import org.clusterwright.model.catalog.StackName;
 import org.clusterwright.model.effective.Secrets;
 import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.secrets.PasswordFinder;
 import org.clusterwright.tests.Designs;
 import org.clusterwright.tests.StartsPrograms;
+import org.clusterwright.tests.Tool;
+import org.clusterwright.tests.status.ProbedCib;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -127,6 +133,98 @@ class SecretExamplesTest {
 		String written = Files.readString(directory.resolve("current"));
 		assertHidden(written);
 		assertTrue(written.contains("/usr/bin/ask"), written);
+	}
+
+	/** An agent quotes the whole value, and no name tells what that is. */
+	@Test
+	@StartsPrograms
+	void inTheProbeOfStatus() throws IOException {
+		String sent = ProbedCib.withoutPasswords(directory, cib(DESIGN).xml(),
+				each("<failure exitreason=\"%3$d cannot use %2$s\"/>"));
+		assertOnlyPasswordsHidden(new NodeMask().hideInExitReasons(sent));
+		// Only the options of programs are left to the mask in Java.
+		assertHidden(sent.replaceAll(".*( -[pPaAu]|username=).*", ""));
+	}
+
+	/** Runs Python commands after the modules of the readiness check. They find the text in "given". */
+	private String inReadiness(String given, String said, String commands) throws IOException {
+		String script = ReadinessScript.standalone();
+		Files.writeString(directory.resolve("given"), given);
+		Files.writeString(directory.resolve("said"), said);
+		Files.writeString(directory.resolve("check.py"),
+				script.substring(script.indexOf("\"\"\""), script.indexOf("sys.exit(by_hand"))
+						+ "given = read('given')\n" + commands
+						+ "\nfor line in read('said').splitlines(): print(shown(line))");
+		return Tool.run(directory, "/usr/bin/python3", "check.py").assertOk().output();
+	}
+
+	@Test
+	@StartsPrograms
+	void inTheReadinessCheck() throws IOException {
+		String said = each("cannot use %2$s");
+		assertOnlyPasswordsHidden(inReadiness(cib(DESIGN).xml(), said,
+				"Cib(ElementTree.fromstring(given).find('configuration'), Element('status'), 'node1')"));
+		// learn_secrets would hide some of them for their looks alone.
+		assertOnlyPasswordsHidden(inReadiness(each("%s=%s"), said, "Session.secrets.update(passwords_in(given))"));
+	}
+
+	private String inDryRun(String awk, String text) throws IOException {
+		Files.writeString(directory.resolve("file"), text);
+		Files.writeString(directory.resolve("show.sh"), BundleScripts.text(StackName.DEBIAN12, "parts/show.sh")
+				+ "\n" + awk + " \"function fits(a, b) {} function alone(a) {} $mask_program\" pass=2 file");
+		return Tool.run(directory, "sh", "show.sh").assertOk().output();
+	}
+
+	/** It cannot tell which file it is shown, so it also hides what only sounds like a password. */
+	@ParameterizedTest
+	@ValueSource(strings = { "gawk", "mawk", "busybox awk" })
+	@StartsPrograms
+	void inTheDryRunOfABundle(String awk) throws IOException {
+		Tool.require(awk.split(" ")[0]);
+		assertHidden(inDryRun(awk, each("%s=\"%s\"")));
+	}
+
+	@Test
+	@StartsPrograms
+	void everyMaskHidesALoginWithoutAScheme() throws IOException {
+		String logins = """
+				invalid port in upstream "shop:Zqwinter@stock.internal:9000"
+				ProxyPass /stock shop:p@Zq/x@stock.example
+				dsn app.rw:Zq:1@tcp(db:3306)/shop
+				""";
+		String others = """
+				db (systemd:postgresql@15-main): Started
+				pulling registry:5000/shop:v2@sha256:0a1b for mailto:root@example.com
+				unit:getty@tty1.service and db:0@node1 at http://example.com:8080/users/@me
+				""";
+		String text = logins + others;
+		for (String shown : List.of(new NodeMask().hide(text), new SecretMask().text(text), Passwords.masked(text),
+				text.lines().map(new LogSecrets()::hide).collect(Collectors.joining("\n")), inDryRun("awk", text),
+				inReadiness("", text, ""))) {
+			assertHidden(shown);
+			assertTrue(shown.contains("@stock.internal:9000") && shown.contains(others.strip()), shown);
+		}
+	}
+
+	@Test
+	@StartsPrograms
+	void namesOfVariablesAndWordsOfSourceCodeStay() throws IOException {
+		String said = """
+				KeyError: 'QUEUE_TOKEN'
+				KeyError: 'S3_SECRET_KEY'
+				token = os.environ["QUEUE_TOKEN"]
+				serve: line 3: DB_PASSWORD: unbound variable
+				missing secret: DB_PASSWORD
+				NameError: name 'connect' is not defined
+				""";
+		assertEquals(said, new NodeMask().hide(said));
+		assertEquals(said.strip(), new SecretMask().text(said));
+		assertEquals(said + "(hidden) (hidden)\n", inReadiness("""
+				token = os.environ["QUEUE_TOKEN"]
+				for name in ("DB_PASSWORD", "S3_SECRET_KEY"): pass
+				def login(password): return connect(password, "Tr0ub4dor")
+				fallback_password = "swordfish"
+				""", said + "swordfish Tr0ub4dor", "learn_secrets(given, is_source=True)"));
 	}
 
 	@Test

@@ -52,7 +52,7 @@ class ReadinessScriptTest {
 				""" + script + "\nstate | diff \"$work/$node.before\" -\n";
 	}
 
-	private static void assertAnswer(String expected, Readiness answer) {
+	static void assertAnswer(String expected, Readiness answer) {
 		String[] parts = (expected + " ").split(" ", 2);
 		assertEquals(parts[0], answer.state().id(), answer.toString());
 		assertTrue(answer.words().contains(parts[1].strip()), answer.toString());
@@ -147,7 +147,7 @@ class ReadinessScriptTest {
 		List<String> names = Pattern.compile("(?m)^(?:(?:def|class) (\\w+)|(\\w+)(?:: .*)? = )")
 				.matcher(ReadinessScript.standalone()).results()
 				.map(found -> Objects.requireNonNullElse(found.group(1), found.group(2))).toList();
-		assertEquals(List.of("AGENT_FACTS", "NEXT_KERNEL"),
+		assertEquals(List.of("SECRET_PATTERNS", "AGENT_FACTS", "NEXT_KERNEL"),
 				names.stream().filter(name -> Collections.frequency(names, name) > 1).distinct().toList());
 	}
 }
