@@ -63,7 +63,7 @@ class ReleasedPlanTest {
 
 	@ParameterizedTest
 	@CsvSource({"14ae6c67, shop.cluster", "14ae6c67, gone.cluster", "33ea0c2b, gone.cluster", "c6a8d753, gone.cluster",
-			"47131e58, gone.cluster"})
+			"47131e58, gone.cluster", "b2178f8e, gone.cluster"})
 	void thePlanAppliesWithOrWithoutItsDesignFile(String release, String name) throws Exception {
 		unpack(release);
 		Path saved = released.resolve("shop.plan");

@@ -59,6 +59,12 @@ class ReleasedWorkspaceTest {
 		assertComesBack(true);
 	}
 
+	@Test
+	void soTheyDoFromReleaseB2178f8e() throws IOException, InterruptedException {
+		unpackWorkspace("b2178f8e", "left");
+		assertComesBack(true);
+	}
+
 	private void assertComesBack(boolean hasOutline) throws IOException, InterruptedException {
 		Path design = directory.resolve("an-clusterA.cluster");
 		String text = Files.readString(design);
