@@ -20,7 +20,10 @@ python3 -c 'import os, sys; os.setxattr(sys.argv[1], "user.label", b"x")' "$poin
 
 copy() { mode=$1; shift; sh copy "$mode" "$point" "$PWD/inner.img" ext4 "$@"; }
 refuses() { words=$1; shift; if "$@" 2> said; then exit 1; fi; grep -v '^+' said | grep "$words"; }
-listing() { (cd "$point" && find . ! -type d -printf '%p %n %s %l\n' , -printf '%p %y %m %U %G\n' | sort); }
+listing() {
+  (cd "$point" && find . ! -type d -printf '%p %n %s %l\n' , -printf '%p %y %m %U %G\n' |
+    grep -v '^\./\.clusterwright-replaced' | sort)
+}
 # Puts a cp on the PATH that does this after its work.
 faulty_cp() { mkdir -p bin; printf '#!/bin/sh\n/bin/cp "$@"\n%s\n' "$1" > bin/cp; chmod +x bin/cp; }
 # Starts a process, and waits until it has come to $WAIT.
@@ -32,6 +35,23 @@ trap release EXIT
 hold() { "$@" & held="$held $!"; read -r _ < /run/ready; }
 before=$(listing)
 is_whole() { mount inner.img "$point"; [ "$(listing)" = "$before" ]; }
+incoming=/run/clusterwright-copy/device/.clusterwright-replaced.incoming
+with_faults() { env PATH="$PWD/bin:$PATH" sh copy "$@"; }
+# Leaves the service on larger.img, and its originals on inner.img.
+move_to_larger() {
+  mkdir old
+  mount inner.img old
+  cp -a "$point/." old
+  umount old
+  mount inner.img "$point"
+  head -c "$1" /dev/urandom > "$point/orders"
+  orders=$(cksum < "$point/orders")
+  mkfs.ext4 -qF -b 4096 larger.img 48M
+  sh copy move "$point" "$PWD/larger.img" ext4
+  sh copy use "$point" "$PWD/larger.img"
+  umount "$point"
+  mount larger.img "$point"
+}
 
 case $1 in
 whole)
@@ -41,14 +61,13 @@ whole)
   is_whole
   python3 -c 'import os, sys; os.getxattr(sys.argv[1], "user.label")' "$point/sub/row" ;;
 killed)
-  # shellcheck disable=SC2016 # the other shell expands it
-  faulty_cp 'echo half > /run/clusterwright-copy/device/sub/row; kill -9 $PPID'
+  faulty_cp "echo half > $incoming/sub/row; kill -9 \$PPID"
   if env PATH="$PWD/bin:$PATH" sh copy onto "$point" "$PWD/inner.img" ext4; then exit 1; fi
   [ "$(listing)" = "$before" ]
   copy onto
   is_whole ;;
 damaged)
-  faulty_cp 'echo frost > /run/clusterwright-copy/device/sub/row'
+  faulty_cp "echo frost > $incoming/sub/row"
   refuses 'differs from the original' env PATH="$PWD/bin:/usr/bin" sh copy onto "$point" "$PWD/inner.img" ext4 ;;
 too-large)
   head -c 8M /dev/urandom > "$point/large"
@@ -179,5 +198,133 @@ database)
   before=$(listing)
   copy first database
   is_whole ;;
+unreadable)
+  move_to_larger 1M
+  umount "$point"
+  debugfs -w -R 'sif /orders block[0] 0' larger.img
+  mount larger.img "$point"
+  image=$(cksum inner.img)
+  refuses 'cannot be read whole' copy check-move
+  [ "$(cksum inner.img)" = "$image" ]
+  refuses 'cannot be read whole' copy move
+  mount inner.img "$point"
+  [ "$(cksum < "$point/orders")" = "$orders" ] ;;
+bad-sector)
+  # Only reading the contents finds this.
+  head -c 6M /dev/urandom > "$point/large"
+  umount outer
+  last=$(debugfs -R 'blocks "/the data/large"' outer.img | tr ' ' '\n' | grep . | tail -n 1)
+  size=$(dumpe2fs -h outer.img | sed -n 's/^Block size: *//p')
+  mount -o ro outer.img outer
+  listing
+  truncate -s $((last * size)) outer.img
+  losetup --set-capacity "$(findmnt -no SOURCE outer)"
+  refuses 'large: Input/output error' copy check ;;
+deleted-since)
+  move_to_larger 1M
+  rm "$point/orders"
+  before=$(listing)
+  copy move | grep "rm -r '$point/.clusterwright-replaced.*'"
+  copy use
+  is_whole
+  [ "$(cat "$point"/.clusterwright-replaced.*/orders | cksum)" = "$orders" ]
+  grep -x first "$point"/.clusterwright-replaced.*/sub/row
+  # What was set aside stays on its device.
+  echo later > "$point/sub/row"
+  sh copy move "$point" "$PWD/larger.img" ext4
+  umount "$point"
+  [ -z "$(find "$point" -name orders)" ] ;;
+no-room-for-both)
+  move_to_larger 12M
+  echo later >> "$point/orders"
+  refuses 'which a copy never deletes' copy check-move
+  refuses 'which a copy never deletes' copy move
+  mount inner.img "$point"
+  [ "$(cksum < "$point/orders")" = "$orders" ] ;;
+room-for-changes)
+  move_to_larger 12M
+  echo later > "$point/sub/row"
+  python3 -c 'import os, sys; os.setxattr(sys.argv[1], "user.new", b"x")' "$point/orders"
+  before=$(listing)
+  copy check-move
+  copy move
+  is_whole
+  python3 -c 'import os, sys; os.getxattr(sys.argv[1], "user.new")' "$point/orders"
+  grep -x first "$point"/.clusterwright-replaced.*/sub/row ;;
+again-without-room)
+  # The part of a file that an interrupted copy has left makes way.
+  head -c 14M /dev/urandom > "$point/large"
+  before=$(listing)
+  faulty_cp "truncate -s 13M $incoming/large; exit 1"
+  if with_faults onto "$point" "$PWD/inner.img" ext4; then exit 1; fi
+  copy check
+  copy onto
+  is_whole
+  [ -z "$(find "$point" -name '.clusterwright-*')" ] ;;
+slow)
+  # It takes longer than the limit, but is never silent for that long.
+  faulty_cp 'for _ in 1 2 3 4 5 6 7 8 9 10; do cat /etc/passwd > /dev/null; sleep 0.4; done; rm /run/slow/cp'
+  ln -s "$PWD/bin" /run/slow
+  CLUSTERWRIGHT_COPY_SILENCE=3 with_faults onto "$point" "$PWD/inner.img" ext4 2> said
+  grep "^Copying $point: .* MiB ([0-9]*%)" said
+  is_whole ;;
+canceled)
+  faulty_cp "$WAIT"
+  hold with_faults onto "$point" "$PWD/inner.img" ext4 2> said
+  sh copy cancel /
+  if wait "$!"; then exit 1; fi
+  held=
+  grep 'was canceled' said
+  copy onto
+  is_whole ;;
+stays-busy)
+  # Otherwise the cluster would hand a device to another node while it is mounted here.
+  mount inner.img "$point"
+  touch "$point/row"
+  mkfs.ext4 -qF larger.img 48M
+  faulty_cp "$WAIT"
+  hold env PATH="$PWD/bin:$PATH" sh copy move "$point" "$PWD/larger.img" ext4
+  refuses busy umount "$point"
+  kill "$!"
+  if wait "$!"; then exit 1; fi
+  held=
+  umount "$point" ;;
+planted-link)
+  move_to_larger 1M
+  mount inner.img old
+  echo precious > victim
+  ln -s "$PWD/victim" old/.clusterwright-copying
+  umount old
+  refuses 'whose name the copy needs' copy move
+  grep precious victim ;;
+project)
+  truncate -s 300M xfs.img
+  mkfs.xfs -q xfs.img
+  mount xfs.img "$point"
+  mkdir "$point/plain" "$point/share"
+  [ "$(copy look | grep -c ^loses)" = 0 ]
+  chattr -p 7 +P "$point/share"
+  chattr +d "$point/plain"
+  copy look | grep "^loses $point/share has a project ID"
+  copy look | grep "^loses $point/plain has flags"
+  copy check-move | grep "^Warning: $point/share has a project ID" ;;
+format-1)
+  # The seal and the mark as release 1.5.0 has left them, after a move and after an interrupted copy.
+  move_to_larger 1M
+  mount inner.img old
+  seal=$({ blkid -p -o value -s UUID larger.img; cd old; find . -mindepth 1 -path ./lost+found -prune \
+    -o -type d -print -o -printf '%p %y %s %T@\n' | LC_ALL=C sort; } | sha256sum | cut -d ' ' -f 1)
+  umount old
+  printf 'in-use %s\noriginal %s\n' "$PWD/larger.img" "$seal" > "$(echo /var/lib/clusterwright/copies/*)"
+  echo later > "$point/sub/row"
+  before=$(listing)
+  copy move
+  mount inner.img old
+  : > old/.clusterwright-copying
+  truncate -s 1000 old/orders
+  umount old
+  copy move
+  is_whole
+  grep -x first "$point"/.clusterwright-replaced.*/sub/row ;;
 *) exit 2 ;;
 esac

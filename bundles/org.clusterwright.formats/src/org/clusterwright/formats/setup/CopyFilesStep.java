@@ -29,9 +29,8 @@ public final class CopyFilesStep implements NativeFormat {
 				&& !cluster.nodes().isEmpty()).limit(1).<NativeFile>map(mount -> {
 					Origin fixed = new Origin.Default(cluster.design(), "mount(8)");
 					StepScript script = StepScript.forNodes(Optional.empty(), cluster.nodes(), fixed,
-							List.of("Copies the files at a mount point to or from a service's file system."),
-							"at the target, only what its record shows to be an older state of the same files");
-					script.out().put(fixed, body("copy-obstacles.sh") + body("copy-files.sh"));
+							List.of("Copies the files at a mount point to or from a service's file system."), "");
+					script.out().put(fixed, program());
 					return script.finish(NAME);
 				}).toList();
 	}
@@ -45,7 +44,13 @@ public final class CopyFilesStep implements NativeFormat {
 	/** The script for a node that has no bundle. */
 	public static String standalone() {
 		return "set -eu\nexport LC_ALL=C\nsay() { printf '%s\\n' \"$*\"; }\ndie() { say \"$*\" >&2; exit 1; }\n"
-				+ body("copy-obstacles.sh") + body("copy-files.sh");
+				+ program();
+	}
+
+	/** The last part runs the functions of the others. */
+	private static String program() {
+		return Stream.of("watch", "read", "record", "obstacles", "target", "files")
+				.map(part -> body("copy-" + part + ".sh")).collect(Collectors.joining());
 	}
 
 	static String body(String script) {

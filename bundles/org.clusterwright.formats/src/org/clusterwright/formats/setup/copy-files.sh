@@ -1,52 +1,52 @@
-# shellcheck shell=sh
+# shellcheck shell=sh disable=SC2034,SC2154 # CopyFilesStep puts the other copy-*.sh before this, which share variables.
 # Copies the files at a mount point to the place that is to hold them. It never changes the source.
 # All its mounts are in a namespace of its own, so no server sees them, and they end with it.
 usage="usage: $0 MODE POINT [DEVICE TYPE] [--keeps INNER-POINT]... [--from DEVICE] [--has-helpers]
   onto, first    copy the directory to a device; first leaves a device alone that has files
   move           copy the file system at POINT to a device
   back           copy the file system at POINT to the directory that it covers
-  check, check-move, check-back   only look for obstacles, while the service runs
+  check, check-move, check-back   only read the files and look for obstacles, while the service runs
   begin, use     record that a copy has begun, or that the service may start on it if the source is unchanged
-  look, record   print what is at POINT, or its record"
+  look, record   print what is at POINT, or its record
+  cancel         end the copy that runs on this node"
 stage=/run/clusterwright-copy
 records=/var/lib/clusterwright/copies
 unfinished=.clusterwright-copying
 replaced=.clusterwright-replaced
+incoming=$replaced.incoming
+outgoing=$replaced.outgoing
 
-entries() { # directory, tests of find
-	[ -d "$1" ] || return 0
-	(cd "$1" && shift && find . -xdev -mindepth 1 \( -path ./lost+found -o -path "./$replaced.*" \) -prune \
-		-o -path "./$unfinished" -o "$@")
+# Reading through it changes no access time. Its callers first open the cluster's own mount, to keep that busy for as
+# long as ours exists. Otherwise its agent would unmount it, and hand another node a device that is still mounted here.
+bind() { # mount point, place
+	mount --bind "$1" "$2"
+	mount -o remount,bind,noatime "$2" 2> /dev/null || :
 }
-is_empty() {
-	first=$(entries "$1" -print -quit) || die "cannot read $1"
-	[ -z "$first" ]
-}
-used() { if [ -d "$1" ]; then du -sx "${2--k}" "$1" 2> /dev/null | cut -f 1; else echo 0; fi; }
-free() { df -Pk "$1" | awk 'END { print $4 }'; }
-has_selinux() { [ -e /sys/fs/selinux/enforce ]; }
-
 # Sets $below to the directory at $point itself, without what is mounted on or inside it.
 open_below() {
 	holder=$(dirname "$point")
 	while [ ! -d "$holder" ]; do holder=$(dirname "$holder"); done
 	holder=$(stat -c %m "$holder")
-	mkdir -p $stage/below $stage/above $stage/device
-	mount --bind "$holder" $stage/below
+	mkdir -p "$stage/below" "$stage/above" "$stage/device"
+	exec 5< "/proc/$PPID/root$holder"
+	bind "$holder" "$stage/below"
 	below=$stage/below${point#"${holder%/}"}
+	must_be_there_or_absent "$below"
 }
 open_above() {
 	if mountpoint -q "$point"; then
-		mount --bind "$point" $stage/above
+		exec 6< "/proc/$PPID/root$point"
+		bind "$point" "$stage/above"
 	else
 		[ -n "$from" ] || die "nothing is mounted at $point on this node"
-		mount -o ro "$from" $stage/above
+		mount -o ro "$from" "$stage/above" || die "$from cannot be mounted on this node. A DRBD resource must be" \
+			"primary here, and a volume active. To go on with whatever the new place holds, use --leave-files $point"
 	fi
 	source=$stage/above
 }
 open_device() {
 	! is_mounted_here "$device" || die "$device is what is mounted at $point"
-	mount -t "$type" -o "$access" "$device" $stage/device ||
+	mount -t "$type" -o "$access" "$device" "$stage/device" ||
 		die "$device cannot be mounted on this node. A DRBD resource must be primary here, and a volume active"
 	target=$stage/device
 }
@@ -55,166 +55,35 @@ is_mounted_here() { # device, as the Filesystem agent takes it
 	findmnt --source "$spec" --mountpoint "$point" > /dev/null 2>&1
 }
 
-# A package comes with an empty database. PostgreSQL numbers what users create from 16384.
-has_user_tables() {
-	entries "$1" -print | awk -F / '
-		/\/(base|pg_tblspc)\// && $NF ~ /^[0-9]+$/ && $NF >= 16384 { found = 1 }
-		/\.(frm|ibd|MYD)$/ && $(NF - 1) !~ /^(mysql|performance_schema|sys)$/ && $NF != "mysql.ibd" { found = 1 }
-		END { exit !found }'
-}
-
-# A checksum of all names, types, owners, modes, labels, links and contents.
-digest() {
-	format='%p %y %m %U %G %l'
-	! has_selinux || format="$format %Z"
-	{ entries "$1" -printf "$format\\n" && entries "$1" -type f -exec sha256sum {} + || echo "cannot read $1"; } |
-		sort | sha256sum
-}
-
-# The record of a point begins with the state of its last copy, and that copy's device. Each other line has a seal of
-# files that this script may replace: a "copy" that it has made, or an "original" whose copy has gone into use.
-# The line "read" has the state and the place of the last copy's source.
-recorded() { [ ! -e "$record" ] || cat "$record"; }
-keep_record() { # standard input
-	mkdir -p $records
-	cat > "$record.new"
-	sync "$record.new"
-	mv "$record.new" "$record"
-	sync $records
-}
-set_state() { # state, more lines
-	state=$1
-	shift
-	{ say "$state ${device:-below}"; recorded | sed '1d; /^read /d'; for line; do say "$line"; done; } |
-		awk '!seen[$0]++' | keep_record
-}
-listing() { entries "$1" -type d -print -o -printf '%p %y %s %T@\n' | sort; }
-source_line() {
-	if [ "$source" = "$below" ]; then place=below; else place=above$from; fi
-	say "read $(listing "$source" | sha256sum | cut -d ' ' -f 1) $place"
-}
-# It breaks when a file changes, and is valid only against one other file system.
-seal() { # directory, the other one
-	{
-		blkid -p -o value -s UUID "$(findmnt -nvo SOURCE --target "$2" | tail -n 1)" 2> /dev/null || :
-		listing "$1"
-	} | sha256sum | cut -d ' ' -f 1
-}
-# Somebody may have started the service since the copy, here or on another node.
-source_must_be_unchanged() {
-	place=$(recorded | sed -n 's/^read [^ ]* //p')
-	if [ "$place" = below ]; then
-		source=$below
-	else
-		from=${place#above}
-		open_above
-	fi
-	recorded | grep -Fqx "$(source_line)" || die "the files at $point have changed since their copy. Copy them again"
-	[ ! -d "$source" ] || must_be_unused
-}
-take_into_use() {
-	recorded | sed 1q | grep -Fqx -e "verified ${device:-below}" -e "in-use ${device:-below}" ||
-		die "this node has no verified copy of $point on record"
-	is_mounted_here "${device:-below}" || source_must_be_unchanged
-	recorded | grep -q '^verified ' || return 0
-	recorded | sed '1s/^verified/in-use/; s/^source /original /' | keep_record
-}
-
-# Prints empty, unfinished, copy, original or other.
-content_of_target() {
-	if [ -e "$target/$unfinished" ]; then
-		say unfinished
-	elif is_empty "$target"; then
-		say empty
-	else
-		sealed=$(seal "$target" "$source")
-		recorded | grep -Ex "(copy|original) $sealed" | sort | sed 's/ .*//; 1q' | grep . || say other
-	fi
-}
-# Prints what the target lacks, if anything.
-shortage() { # "reclaiming" if its files go
-	room=$(free "$target")
-	inodes=$(stat -f -c %d "$target")
-	if [ "$1" = reclaiming ]; then
-		room=$((room + $(used "$target")))
-		inodes=$((inodes + $(used "$target" --inodes)))
-	fi
-	needed=$(used "$source")
-	[ "$needed" -le "$room" ] || say "the files at $point take $needed KiB, but their new place has only $room KiB free"
-	needed=$(used "$source" --inodes)
-	[ "$(stat -f -c %c "$target")" = 0 ] || [ "$needed" -le "$inodes" ] ||
-		say "the files at $point need $needed inodes, but their new place has only $inodes free"
-}
-# Sets $clearing to what has to happen to the target's files.
-judge_target() {
-	content=$(content_of_target)
-	case $mode:$content in
-	*:empty) clearing=none ;;
-	*:unfinished) clearing=unfinished ;;
-	first:*) clearing=kept ;;
-	*:copy) clearing=delete ;;
-	*back:original) if [ -z "$(shortage keeping)" ]; then clearing=aside; else clearing=delete; fi ;;
-	*:original) clearing=delete ;;
-	*back:other) clearing=aside ;;
-	*) clearing=refused ;;
-	esac
-	case $clearing in
-	kept) return 0 ;;
-	delete | aside | refused)
-		if [ "$(seal "$target" /)" = "$(seal "$source" /)" ] || [ $clearing = refused ]; then
-			[ "$(digest "$source")" != "$(digest "$target")" ] || clearing=same
-		fi ;;
-	esac
-	case $clearing in
-	same) lack= ;;
-	refused) lack="both $device and $point hold files, and they differ. If those on $device are old, mount it elsewhere"
-		lack="$lack and empty it. To run the service on them instead, use --leave-files $point" ;;
-	delete | unfinished) lack=$(shortage reclaiming) ;;
-	*) lack=$(shortage keeping) ;;
-	esac
-	[ -z "$lack" ] || die "$lack"
-}
-set_aside() {
-	! is_empty "$target" || return 0
-	if [ "$mode" = back ]; then top=$stage/below shown=$holder; else top=$target shown=$point; fi
-	aside=$(mktemp -d "$top/$replaced.XXXXXX")
-	chown --reference="$source" "$aside"
-	entries "$target" -prune -exec mv -t "$aside" {} +
-	say "The old files that were in the way at $point are now in $shown/${aside##*/}"
-}
-clear_target() {
-	[ $clearing != aside ] || set_aside
-	: > "$target/$unfinished"
-	sync -f "$target"
-	case $clearing in
-	delete)
-		say "Removing an older state of the same files"
-		entries "$target" -prune -exec rm -rf --one-file-system {} + ;;
-	unfinished)
-		say "Removing an unfinished copy"
-		# What the source lacks may have been moved here by hand.
-		{ entries "$source" ! -type d -print0 && entries "$target" ! -type d -print0; } | sort -z | uniq -zd |
-			(cd "$target" && xargs -0r rm -f)
-		find "$target" -xdev -mindepth 1 -type d -empty -delete
-		set_aside ;;
-	esac
-}
-
-# This also gives the target the owner, mode, ACL and label of the source directory itself.
+# cp ignores a failure to keep these unless they are named.
+kept_attributes() { if has_selinux; then say xattr,context; else say xattr; fi; }
+# This also gives the second directory the owner, mode, ACL and label of the first.
 copy_tree() {
-	# cp ignores a failure to keep these unless they are named.
-	kept=xattr
-	! has_selinux || kept=xattr,context
-	# The new directories would inherit it. cp gives the target the source's mode last.
-	chmod g-s "$target"
-	cp -ax --preserve=$kept "$source/." "$target"
+	# The new directories would inherit it. cp gives this one the source's mode last.
+	chmod g-s "$2" && cp -ax ${reuses:+--update} --preserve="$(kept_attributes)" "$1/." "$2"
+}
+# What an earlier copy has set aside stays on its device. cp has no other way to leave a directory out.
+copy_source() { # directory
+	for aside in "$source/$replaced".*; do
+		[ ! -d "$aside" ] || mount -t tmpfs -o size=4k tmpfs "$aside"
+	done
+	copy_tree "$source" "$1" || die "$point could not be copied. No file was deleted"
+	for aside in "$source/$replaced".*; do
+		[ ! -d "$aside" ] || { umount "$aside"; rmdir "$1/${aside##*/}"; }
+	done
+	rm -f "$1/$unfinished"
+	[ ! -d "$1/lost+found" ] || rmdir --ignore-fail-on-non-empty "$1/lost+found"
 }
 copy() {
-	clear_target
-	say "Copying $(used "$source") KiB of $point"
-	copy_tree
-	# A database's backup fails on a directory that only root can read. fsck makes it again.
-	[ ! -d "$target/lost+found" ] || rmdir --ignore-fail-on-non-empty "$target/lost+found"
+	remove_earlier_copies
+	must_have_room
+	say "Copying $size KiB of $point"
+	phase Copying "$size"
+	mkdir -m 700 "$target/$incoming"
+	chmod g-s "$target/$incoming"
+	[ -z "$reuses" ] || link_unchanged_files
+	copy_source "$target/$incoming"
+	phase "Flushing the copy of"
 	sync -f "$target"
 	if [ "$mode" != back ]; then
 		# So that the copy is read from the disk.
@@ -222,31 +91,88 @@ copy() {
 		open_device
 	fi
 	say "Verifying the copy"
-	[ "$(digest "$source")" = "$(digest "$target")" ] ||
-		die "the copy of $point differs from the original, which is unchanged"
+	phase "Verifying the copy of" "$length"
+	copied=$(digest "$target/$incoming")
+	must_have_read_target
+	[ "$copied" = "$original" ] || die "the copy of $point differs from the original, which is unchanged"
+	phase "Finishing the copy of"
+	now=$(source_line)
+	must_have_read_source
+	[ "$now" = "$state_of_source" ] || die "the files at $point have changed during their copy. Copy them again"
 	must_be_unused
-	rm "$target/$unfinished"
-	sync -f "$target"
+	put_in_place
+}
+
+# Sets $original to the digest of the source. Nothing in the target is touched before that has succeeded.
+digest_source() {
+	[ -z "$original" ] || return 0
+	phase Reading "$length"
+	state_of_source=$(source_line)
+	original=$(digest "$source")
+	must_have_read_source
+}
+# Whether the target has the source's files already. It fails if they are somebody else's.
+judge_target() {
+	is_same=
+	case $mode:$content in
+	*:empty | *:unfinished | *:outgoing) return 0 ;;
+	*back:other | *:copy | *:original) [ "$(seal "$target" /)" = "$(seal "$source" /)" ] || return 0 ;;
+	esac
+	digest_source
+	phase "Comparing the new place with" "$length"
+	found=$(digest "$target")
+	must_have_read_target
+	[ "$found" != "$original" ] || is_same=1
+	case $mode:$content:$is_same in
+	*back:*) ;;
+	*:other:)
+		die "both $device and $point hold files, and they differ. If those on $device are old, mount it elsewhere," \
+			"and move them into a directory $replaced.old at its top. To run the service on them instead, use" \
+			"--leave-files $point" ;;
+	esac
+}
+check() {
+	[ -n "$is_same" ] || must_have_room
+	[ -z "$original" ] || return 0
+	phase Reading "$length"
+	entries "$source" -type f -exec cat {} + > /dev/null
+	must_have_read_source
 }
 transfer() {
 	must_hide_no_mount
-	judge_target
-	if [ $clearing = kept ]; then
+	must_have_no_false_marks
+	content=$(content_of_target)
+	must_have_read_target
+	case $mode:$content in
+	first:copy | first:original | first:other)
 		say "$device keeps its own files. Those at $point stay below it."
-		return 0
-	fi
+		return 0 ;;
+	esac
+	findmnt -nro MAJ:MIN --target "$target" | tail -n 1 > "$work/disk"
+	must_hide_no_subvolume
 	must_have_no_flags
 	must_be_unused
-	[ "$access" = rw ] || return 0
+	losses | sed 's/^/Warning: /'
+	size=$(used "$source") length=$(used "$source" --apparent-size) original=''
+	judge_target
+	if [ "$access" = ro ]; then
+		check
+		return
+	fi
+	digest_source
 	set_state begun
-	if [ $clearing = same ]; then
+	if [ -n "$is_same" ]; then
 		say "The new place of $point has the same files already"
-	elif [ $clearing = none ] && is_empty "$source"; then
-		copy_tree
+		content=same
+		remove_earlier_copies
+	elif [ "$content" = empty ] && is_empty "$source"; then
+		copy_source "$target"
 	else
 		copy
 	fi
-	set_state verified "copy $(seal "$target" "$source")" "source $(seal "$source" "$target")" "$(source_line)"
+	sealed_copy=$(seal "$target" "$source") sealed_source=$(seal "$source" "$target")
+	must_have_read_source
+	set_state verified "copy $sealed_copy" "source $sealed_source" "$state_of_source"
 }
 onto_device() {
 	! mountpoint -q "$point" || die "something is mounted at $point already"
@@ -258,7 +184,7 @@ onto_device() {
 	[ -z "$database" ] || has_user_tables "$source" || return 0
 	open_device
 	if [ "$mode" = first ] && is_empty "$source"; then
-		! is_empty "$target" || copy_tree
+		! is_empty "$target" || copy_tree "$source" "$target"
 	else
 		transfer
 	fi
@@ -269,37 +195,57 @@ onto_device() {
 look() {
 	any=$(entries "$below" -printf 1 -quit)
 	file=$(entries "$below" ! -type d -printf 1 -quit)
+	must_have_read_source
 	size=$(used "$below")
-	room=$(free $stage/below)
+	room=$(free "$stage/below")
+	source=$below
 	if mountpoint -q "$point"; then
 		open_above
-		target=$below
-		[ "$(content_of_target)" = other ] || room=$((room + size))
+		# Only the check can tell how much of this needs no second place.
+		room=$((room + size + $(used "$below/$incoming")))
 	fi
 	say "below ${any:-0} ${file:-0} $size $room $(used "$point")"
 	if mountpoint -q "$point"; then
-		above=$(entries "$source" ! -type d -print -quit)
-		[ -n "$above" ] || say volume-is-empty
+		is_empty_of_files "$source" && say volume-is-empty
 		[ -z "$device" ] || ! is_mounted_here "$device" || say same-device
 	elif [ -n "$file" ]; then
 		has_user_tables "$below" || say no-tables
 		# Enough to know a package's files again on another node.
 		[ "$size" -gt 65536 ] || say "digest $(digest "$below")"
+		must_have_read_source
 	fi
+	[ ! -d "$source" ] || losses | sed 's/^/loses /'
 	recorded | sed 's/^/record /; 1q'
+}
+# Damage elsewhere in it is for the check to name.
+is_empty_of_files() {
+	[ -z "$(entries "$1" ! -type d -print -quit)" ] && [ ! -s "$work/errors" ]
+}
+
+# An interrupted apply leaves its copy running.
+take_lock() {
+	exec 7> "$stage.lock"
+	flock -w $((silence > 10 ? silence - 10 : silence)) 7 ||
+		die "an earlier copy still runs on this node. Wait for its end, or end it with: sh $0 cancel '$point'"
 }
 
 [ $# -gt 0 ] || { say "$usage"; exit 0; }
 [ $# -ge 2 ] || die "$usage"
-if [ "$1" = first ] && { [ ! -d "$2" ] || mountpoint -q "$2"; }; then exit 0; fi
-# Unmounts still arrive from outside, so the namespace keeps no other device busy.
-[ -n "${copy_is_private-}" ] ||
-	copy_is_private=$(readlink /proc/self/ns/mnt) exec unshare --mount --propagation slave sh "$0" "$@"
 mode=$1
 point=$(readlink -m "$2")
 record=$records/$(say "$2" | sed 's,//*,/,g; s,/$,,' | sha256sum | cut -c 1-16)
+case $mode in
+cancel) cancel_copies; exit ;;
+record) recorded; exit ;;
+keep-record) take_lock; keep_record; exit ;;
+first)
+	must_be_there_or_absent "$point"
+	if [ ! -d "$point" ] || mountpoint -q "$point"; then exit 0; fi ;;
+esac
+work=${copy_work-}
+[ -n "$work" ] || run_watched "$@"
 shift 2
-device='' type='' from='' database='' keeps='' has_helpers=''
+device='' type='' from='' database='' keeps='' has_helpers='' reuses=''
 while [ $# -gt 0 ]; do
 	case $1 in
 	--keeps) keeps=$(say "$keeps"; readlink -m "$2"); shift ;;
@@ -311,17 +257,12 @@ while [ $# -gt 0 ]; do
 	shift
 done
 cd /
-case $mode in check*) access=ro ;; *) access=rw ;; esac
-if [ "$mode" != look ]; then
-	# An interrupted apply leaves its copy running.
-	exec 7> $stage.lock
-	flock 7
-fi
+case $mode in check* | look) access=ro ;; *) access=rw ;; esac
+[ "$mode" = look ] || take_lock
+must_be_there_or_absent "$point"
 open_below
 case $mode in
 look) look ;;
-record) recorded ;;
-keep-record) keep_record ;;
 begin) set_state begun ;;
 use) take_into_use ;;
 first | check | onto) onto_device ;;
@@ -329,6 +270,6 @@ move | check-move) open_above; open_device; transfer ;;
 back | check-back) open_above; target=$below; transfer ;;
 *) die "$usage" ;;
 esac
-for place in $stage/device $stage/above; do
+for place in "$stage/device" "$stage/above"; do
 	! mountpoint -q "$place" || umount "$place"
 done

@@ -9,9 +9,50 @@ must_hide_no_mount() {
 		"neither copied nor visible afterward. Unmount it, or make it a part of the service"
 }
 
+# cp and find take a subvolume of Btrfs for another file system.
+must_hide_no_subvolume() {
+	inner=$(entries "$source" -type d -printf '%D %P\0' | sed -z "/^$(stat -c %d "$source") /d; s/^[0-9]* //" |
+		tr '\0' '\n' | sed -n 1p | printable)
+	must_have_read_source
+	[ -z "$inner" ] || die "$point/$inner is a subvolume, whose files would not be copied. Make it a plain directory"
+}
+
+# Prints the project ID, the flags and the name of each file. Not every file system has project IDs.
+attributes() {
+	option=-p
+	lsattr -dp "$source" > /dev/null 2>&1 || option=
+	entries "$source" \( -type f -o -type d \) -print0 | (cd "$source" && xargs -0r lsattr -d $option . 2> /dev/null) |
+		awk '$2 ~ /^\./ { print 0, $0; next } $1 ~ /^[0-9]+$/ && $3 ~ /^\./ { sub(/^ */, ""); print }'
+}
+
+# Prints a sentence for each kind of thing that the source has, and that no copy gets.
+losses() {
+	options=$(findmnt -no OPTIONS --target "$source" | tail -n 1)
+	quotas=$(say "$options" | tr , '\n' | grep -E '^(usr|grp|prj|[ugp])?(j?quota|qnoenforce)' | paste -sd ,)
+	[ -z "$quotas" ] || say "The file system of $point is mounted with $quotas, and a copy has no quota limits." \
+		"Note them with repquota or xfs_quota, and set them again afterward."
+	if ! command -v lsattr > /dev/null; then
+		say "Not checked: whether files at $point have project IDs or flags, which a copy loses. Install e2fsprogs."
+		return 0
+	fi
+	attributes | point=$point awk '
+		function note(kind) {
+			name = $0
+			sub(/^[^ ]* +[^ ]* +\./, "", name)
+			if (!count[kind]++ || name < example[kind]) example[kind] = name
+		}
+		$1 != 0 { note("project") }
+		$2 ~ /[ACDSFmdcxEV]/ { note("flags") }
+		END {
+			if (count["project"]) print ENVIRON["point"] example["project"] " has a project ID. A copy loses all of" \
+				" those, so their quotas limit nothing. Note them with lsattr -Rp, and set them again afterward."
+			if (count["flags"]) print ENVIRON["point"] example["flags"] " has flags of chattr. A copy loses all of" \
+				" those. Note them with lsattr -R, and set them again afterward."
+		}' | printable
+}
+
 must_have_no_flags() {
-	flagged=$(entries "$source" \( -type f -o -type d \) -exec lsattr -d {} + 2> /dev/null |
-		sed -n 's,^[^ ]*[ia][^ ]* \./,,p' | sed 1q)
+	flagged=$(attributes | sed -n 's,^[0-9]* *[^ ]*[ia][^ ]* *\./,,p' | sed -n 1p | printable)
 	[ -z "$flagged" ] || die "$point/$flagged is immutable or append-only, and its copy would not be." \
 		"Clear that with chattr -ia, and set it again afterward"
 }
@@ -65,6 +106,7 @@ must_be_unused() {
 	for pid in $(holders | sort -u); do
 		[ "$pid" != hung ] || die "the open files of this node cannot be listed. A network mount may hang"
 		name=$(cat "/proc/$pid/comm" 2> /dev/null) || continue
+		[ "$(readlink "/proc/$pid/ns/mnt")" != "$(readlink /proc/self/ns/mnt)" ] || continue
 		if [ "$access" = rw ] || is_stranger "$pid"; then users="$users $pid ($name)"; fi
 	done
 	[ -z "$users" ] || die "the processes$users still use $point. End them, so that its files can be copied"

@@ -1,0 +1,139 @@
+# shellcheck shell=sh disable=SC2154 # copy-files.sh sets the variables.
+# Makes room for a copy in $target, and puts it in place. A copy is made in the directory $incoming, so what the target
+# holds stays where it is until the copy has been verified. It is then set aside. The only files that are ever deleted
+# are those of an earlier copy of ours, if the source has just been seen to hold the same bytes.
+
+# Prints empty, unfinished, outgoing, copy, original or other.
+content_of_target() {
+	if [ -d "$target/$outgoing" ]; then
+		say outgoing
+	elif [ -e "$target/$unfinished" ]; then
+		say unfinished
+	elif [ -z "$(entries "$target" -print -quit)" ]; then
+		say empty
+	else
+		sealed=$(seal "$target" "$source")
+		recorded | grep -Ex "(copy|original) $sealed" | sort -r | sed 's/ .*//; 1q' | grep . || say other
+	fi
+}
+# Root must not follow a link that the service's account has put there.
+must_have_no_false_marks() {
+	mark=$(find "$source" "$target" -mindepth 1 -maxdepth 1 \( -name "$replaced.*" ! -type d \
+		-o -name "$unfinished" ! -type f \) -printf '%f\n' 2> /dev/null | sed -n 1p | printable)
+	[ -z "$mark" ] || die "$point or its new place has an entry $mark, whose name the copy needs. Rename it"
+}
+
+# Runs a command for each directory that holds an earlier copy of ours.
+for_own_copies() { # command
+	[ ! -d "$target/$incoming" ] || "$1" "$target/$incoming"
+	case $content in copy | unfinished) "$1" "$target" ;; esac
+}
+# Adds what some files take to $room and $inodes.
+count_as_free() { # directory, command that prints their names
+	counts=$("$2" "$1" | (cd "$1" && xargs -r -d '\n' stat -c '%i %b' 2> /dev/null) | sort -u |
+		awk '{ blocks += $2 } END { printf "%.0f %d", blocks / 2, NR }')
+	must_have_read_source
+	room=$((room + ${counts% *})) inodes=$((inodes + ${counts#* }))
+}
+removable() { duplicates "$1"; entries "$1" -type d -print; }
+count_duplicates() { count_as_free "$1" removable; }
+remove_duplicates() { # directory
+	say "Removing what an earlier copy has in common with $point"
+	phase "Comparing an earlier copy with"
+	[ "$1" != "$target" ] || mark_unfinished
+	duplicates "$1" | (cd "$1" && xargs -r -d '\n' rm -f)
+	# What cannot be read is no duplicate, and is set aside.
+	: > "$work/errors"
+	(cd "$1" && find . -xdev -mindepth 1 -type d -empty ! -path "./$replaced.*/*" -delete) || :
+}
+
+is_short() { [ "$size" -gt "$room" ] || [ "$needed_inodes" -gt "$inodes" ]; }
+# Sets $reuses if there is no room for all older files beside the copy. Those that have not changed then stay in use.
+must_have_room() {
+	reuses=''
+	room=$(free "$target") inodes=$(stat -f -c %d "$target")
+	needed_inodes=$(used "$source" --inodes)
+	[ "$(stat -f -c %c "$target")" != 0 ] || needed_inodes=0
+	phase "Comparing the new place with"
+	if is_short && [ "$access" = ro ]; then for_own_copies count_duplicates; fi
+	if is_short && [ "$content" != copy ] && [ "$content" != unfinished ]; then
+		reuses=1
+		count_as_free "$target" unchanged_files
+	fi
+	if [ "$size" -gt "$room" ]; then
+		lack="the files at $point take $size KiB, but their new place has only $room KiB free"
+	elif [ "$needed_inodes" -gt "$inodes" ]; then
+		lack="the files at $point need $needed_inodes inodes, but their new place has only $inodes free"
+	else
+		return 0
+	fi
+	[ -n "$(find "$target" -mindepth 1 -maxdepth 1 ! -name lost+found -print -quit)" ] || die "$lack"
+	if [ "$mode" = back ] || [ "$mode" = check-back ]; then
+		opening="mount --bind $holder /mnt shows them in /mnt${point#"${holder%/}"}"
+	else
+		opening="mount $device /mnt shows them"
+	fi
+	die "$lack. It holds older files, which a copy never deletes. Make it larger, or save and remove those that you" \
+		"do not need: $opening. Remove either all or only the directories $replaced.*, and unmount it"
+}
+
+# They get a second name in the copy, where cp finds them up to date. Only their attributes may have changed.
+link_unchanged_files() {
+	unchanged_files | (cd "$target" && xargs -r -d '\n' cp -l --parents -t "$target/$incoming")
+	must_have_read_target
+	entries "$target/$incoming" -type f -print0 | (cd "$source" &&
+		xargs -0r cp --attributes-only --preserve="mode,$(kept_attributes)" --parents -t "$target/$incoming")
+}
+# The service must not write to what has been set aside. The files themselves stay, under their names in the copy.
+unlink_unchanged_files() {
+	for tree in "$target/$incoming" "$target/$outgoing"; do entries "$tree" -type f -links +1 -printf '%i %p\0'; done |
+		sort -z | uniq -zd | sed -z 's/^[0-9]* //' | (cd "$target/$outgoing" && xargs -0r rm)
+}
+
+mark_unfinished() {
+	[ -e "$target/$unfinished" ] || : > "$target/$unfinished"
+	sync -f "$target"
+}
+# Gives a directory of older files a name of its own at the top of its file system, unless it is empty.
+keep_aside() { # directory, what they are
+	[ -d "$1" ] && ! rmdir "$1" 2> /dev/null || return 0
+	if [ "$mode" = back ]; then top=$stage/below shown=${holder%/}; else top=$target shown=$point; fi
+	chmod 700 "$1"
+	# A database's backup fails on a directory that its account cannot read.
+	chown --reference="$source" "$1"
+	aside=$(mktemp -u "$top/$replaced.XXXXXX")
+	mv -T "$1" "$aside"
+	shown=$shown/${aside##*/}
+	say "$2 are kept in $shown. Once you are sure that you do not need them, remove them on the node that has" \
+		"that file system: rm -r '$(say "$shown" | sed "s/'/'\\\\''/g")'"
+}
+remove_earlier_copies() {
+	for_own_copies remove_duplicates
+	keep_aside "$target/$incoming" "The files of an unfinished copy that $point no longer has in that state"
+}
+
+# Only renames, so that it takes a moment. If it is interrupted, the marks tell the next copy how far it has come.
+put_in_place() {
+	if [ -n "$(entries "$target" -print -quit)" ]; then
+		[ -d "$target/$outgoing" ] || mkdir -m 700 "$target/$outgoing"
+		entries "$target" -prune -exec mv --backup=numbered -t "$target/$outgoing" {} +
+	fi
+	older="The older files that were in the way at $point"
+	if [ -n "$reuses" ] && [ -d "$target/$outgoing" ]; then
+		unlink_unchanged_files
+		older="There is no room for all older files of $point. Those that have changed or gone since"
+	fi
+	must_have_read_target
+	mark_unfinished
+	keep_aside "$target/$outgoing" "$older"
+	# A database's backup fails on a directory that only root can read. fsck makes it again.
+	[ ! -d "$target/lost+found" ] || rmdir "$target/lost+found"
+	entries "$target/$incoming" -prune -exec mv -t "$target" {} +
+	must_have_read_target
+	# Nothing is left in it, so this gives the target only the owner, mode, ACL and label of the source's directory.
+	copy_tree "$target/$incoming" "$target"
+	rmdir "$target/$incoming"
+	sync -f "$target"
+	rm "$target/$unfinished"
+	sync -f "$target"
+}
