@@ -1,17 +1,21 @@
 package org.clusterwright.apply.act;
 
 import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.util.ArrayList;
 import java.util.List;
 
 import org.clusterwright.apply.nodes.Refusal;
 import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.step.Action;
+import org.clusterwright.apply.step.Recovery;
 import org.clusterwright.apply.step.Risk;
 import org.clusterwright.apply.step.Site;
 import org.clusterwright.core.document.DocumentBuilder;
 
 /**
- * Actions with their way back, which is taken if one of them fails. What the user cancels stays, to be resumed.
+ * Actions with their way back, which is taken if one of them fails, also by a timeout or a lost connection. What the
+ * user cancels stays, to be resumed.
  *
  * @param result completes the failure once the way back has been taken
  */
@@ -24,25 +28,36 @@ record Attempt(List<Action> parts, List<Action> wayBack, String result) implemen
 	@Override
 	public void perform(Site site) throws IOException {
 		try {
-			perform(parts, site);
-		} catch (Refusal refusal) {
-			if (refusal.code() == RefusalCode.LOCKED) {
-				throw refusal;
+			for (Action part : parts) {
+				part.perform(site);
 			}
-			String failure = refusal.getMessage().replaceFirst("\\.?$", ". ");
-			try {
-				perform(wayBack, site);
-			} catch (Refusal second) {
-				throw new Refusal(refusal.code(), failure + "Going back has failed too: " + second.getMessage());
+		} catch (InterruptedIOException e) {
+			throw e;
+		} catch (IOException e) {
+			RefusalCode code = e instanceof Refusal refusal ? refusal.code() : RefusalCode.FAILED;
+			if (code == RefusalCode.LOCKED) {
+				throw e;
 			}
-			throw new Refusal(refusal.code(), failure + result);
+			throw new Refusal(code, e.getMessage().replaceFirst("\\.?$", ". ") + goBack(site));
 		}
 	}
 
-	private static void perform(List<Action> actions, Site site) throws IOException {
-		for (Action action : actions) {
-			action.perform(site);
+	private String goBack(Site site) throws InterruptedIOException {
+		List<String> sentences = new ArrayList<>();
+		try {
+			for (Action action : wayBack) {
+				if (action instanceof Recovery recovery) {
+					recovery.recover(site).ifPresent(sentences::add);
+				}
+				action.perform(site);
+			}
+			sentences.add(result);
+		} catch (InterruptedIOException e) {
+			throw e;
+		} catch (IOException e) {
+			sentences.add((sentences.isEmpty() ? "Going back" : "Cleaning up") + " has failed too: " + e.getMessage());
 		}
+		return String.join(" ", sentences).strip();
 	}
 
 	@Override

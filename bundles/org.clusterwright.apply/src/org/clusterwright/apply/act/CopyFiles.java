@@ -3,10 +3,10 @@ package org.clusterwright.apply.act;
 import static org.clusterwright.formats.ShellWords.quote;
 
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -50,19 +50,25 @@ public record CopyFiles(Forecast forecast, String node, Optional<CibMount> holde
 		ReadyToStart.addBeforeRestart(forecast, step, node, users);
 		step.add(new Attempt(List.of(run(placeCheck(), checks)), List.of(run(release, List.of())),
 				"No file was moved."));
+		RestartAfterCopy restart = new RestartAfterCopy(forecast, node, byHand(users, Optional.empty()));
+		if (draft.isOffline()) {
+			step.add(restart);
+		} else {
+			// An apply that was killed may have stopped the service already.
+			step.addFirst(restart);
+			// The check reads all files, which may take hours.
+			step.requires(new NodesAreOnline(draft.unames(draft.members()), List.of()));
+		}
 		Map<String, CibElement> ids = forecast.cib().configuration().byId();
 		step.interrupts(users.stream().map(id -> forecast.live().serviceName(ids.get(id).topResource().id())).toList());
 		// What depends on them stops too.
 		step.causes(CibPush.add(forecast, step, node, cib -> CibEdits.withStopped(cib, users),
-				byHand(Optional.of("Stopped")), users));
+				byHand(users, Optional.of("Stopped")), users));
 		if (forecast.isPossible() && (users.stream().anyMatch(forecast::runs) || !isHolderMounted())) {
 			draft.refuse(RefusalCode.HELD, "Pacemaker would not stop " + WordList.of(users) + " while it keeps their "
 					+ "storage on " + node + ", so no copy can be made. Check their constraints and failures.");
 		}
-		CibPush start = new CibPush(node, forecast, CibEdits::withoutStops,
-				new CibPush.Expected(List.of(), Optional.empty(), List.of(), Set.of()), "");
-		step.add(new Attempt(List.of(run(placeCheck(), List.of(copy))), List.of(start, run(release, List.of())),
-				"The service has been started again, on its old storage."));
+		step.add(new Attempt(List.of(run(placeCheck(), List.of(copy))), List.of(restart, run(release, List.of())), ""));
 	}
 
 	private boolean isHolderMounted() {
@@ -70,15 +76,37 @@ public record CopyFiles(Forecast forecast, String node, Optional<CibMount> holde
 				.activeOn(List.of(forecast.draft().uname(node))).contains(mount.primitive().id()));
 	}
 
-	/** A person's stop outlasts the loading of the design. */
-	public void addStartByHand(StepBuilder step) {
-		step.run(Risk.SERVICES, List.of(node), byHand(Optional.empty()), CibPush.SETTLE);
+	/** For a written way back. A file system that has failed to start is kept stopped, and is read from its device. */
+	public String holdUnlessMounted(CibMount mount) {
+		String id = mount.primitive().id();
+		String isNowhere = "[ -z \"$(" + CibCommand.LOCATE + quote(id) + " --quiet 2> /dev/null)\" ]";
+		return String.join("\n", ShellLines.onlyIf("! mountpoint -q " + quote(mount.point()), List.of(
+				ShellLines.require(isNowhere, mount.point() + " is mounted on another node. Move its service here"),
+				byHand(List.of(id), Optional.of("Stopped")), CibPush.SETTLE)));
 	}
 
-	private String byHand(Optional<String> role) {
-		Set<String> staying = forecast.live().design().byId().keySet();
-		return users.stream().filter(id -> role.isPresent() || staying.contains(id))
-				.map(id -> CibCommand.meta(id, "target-role", role, true).line).collect(Collectors.joining("\n"));
+	/**
+	 * A person's stop outlasts the loading of the design.
+	 *
+	 * @param held see {@link #holdUnlessMounted}
+	 */
+	public void addStartByHand(StepBuilder step, Optional<CibMount> held) {
+		Map<String, CibElement> staying = forecast.live().design().byId();
+		List<String> ids = Stream.concat(held.stream().map(mount -> mount.primitive().id()), users.stream())
+				.filter(staying::containsKey).toList();
+		List<String> lines = new ArrayList<>();
+		if (forecast.draft().isRollback()) {
+			// A start that has failed on the other storage would keep the service from its nodes.
+			ids.stream().map(id -> staying.get(id).topResource().id()).distinct()
+					.forEach(id -> lines.add("crm_resource --cleanup --resource " + quote(id)));
+		}
+		lines.addAll(List.of(byHand(ids, Optional.empty()), CibPush.SETTLE));
+		step.run(Risk.SERVICES, List.of(node), lines.toArray(String[]::new));
+	}
+
+	private static String byHand(List<String> ids, Optional<String> role) {
+		return ids.stream().map(id -> CibCommand.meta(id, "target-role", role, true).line)
+				.collect(Collectors.joining("\n"));
 	}
 
 	private Action run(List<String> first, List<String> then) {

@@ -15,6 +15,11 @@ record MaskedShell(NodeShell shell, NodeMask mask) implements NodeShell {
 	}
 
 	@Override
+	public Result runUntilSilent(String script, Duration silence, Consumer<String> lines) throws IOException {
+		return masked(shell.runUntilSilent(script, silence, lines));
+	}
+
+	@Override
 	public Result readInTerminal(String script, Duration patience) throws IOException {
 		return masked(shell.readInTerminal(script, patience));
 	}

@@ -37,6 +37,11 @@ public interface NodeShell extends AutoCloseable {
 	 */
 	Result run(String script, Duration patience, Consumer<String> lines) throws IOException;
 
+	/** As {@link #run}, but the time starts anew whenever the script prints anything. */
+	default Result runUntilSilent(String script, Duration silence, Consumer<String> lines) throws IOException {
+		return run(script, silence, lines);
+	}
+
 	/** For a script that only reads, after {@link TerminalRequired}. Its standard error is lost. */
 	default Result readInTerminal(String script, Duration patience) throws IOException {
 		return run(script, patience, line -> { });

@@ -16,6 +16,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 import org.clusterwright.core.readers.QueryLimits;
@@ -46,6 +47,10 @@ public final class SshShell implements NodeShell {
 	@FunctionalInterface
 	private interface Channel {
 		Result execute(String command, String input) throws IOException;
+	}
+
+	/** @param isOnSilence whether any output starts the time anew */
+	private record Limit(Duration time, boolean isOnSilence) {
 	}
 
 	private final SshHost host;
@@ -83,14 +88,20 @@ public final class SshShell implements NodeShell {
 
 	@Override
 	public Result run(String script, Duration patience, Consumer<String> lines) throws IOException {
-		return asRoot(script, (command, input) -> execute(command, input, patience, lines, false));
+		return asRoot(script, (command, input) -> execute(command, input, new Limit(patience, false), lines, false));
+	}
+
+	@Override
+	public Result runUntilSilent(String script, Duration silence, Consumer<String> lines) throws IOException {
+		return asRoot(script, (command, input) -> execute(command, input, new Limit(silence, true), lines, false));
 	}
 
 	@Override
 	public Result readInTerminal(String script, Duration patience) throws IOException {
 		return asRoot(script, (command, input) -> {
 			String wrapped = IN_TERMINAL.formatted(input.getBytes(StandardCharsets.UTF_8).length, command);
-			Result result = execute("sh -c " + ShellQuote.single(wrapped), input, patience, line -> { }, true);
+			Result result = execute("sh -c " + ShellQuote.single(wrapped), input, new Limit(patience, false),
+					line -> { }, true);
 			String[] parts = result.output().split(ENDED + "\n", 2);
 			return new Result(result.exit(), parts.length > 1 ? parts[1] : "", "");
 		});
@@ -159,7 +170,7 @@ public final class SshShell implements NodeShell {
 		return given;
 	}
 
-	private Result execute(String command, String input, Duration patience, Consumer<String> lines, boolean inTerminal)
+	private Result execute(String command, String input, Limit limit, Consumer<String> lines, boolean inTerminal)
 			throws IOException {
 		CountDownLatch echoIsOff = new CountDownLatch(inTerminal ? 1 : 0);
 		Capture output = new Capture(lines.andThen(line -> echoIsOff.countDown()));
@@ -168,12 +179,14 @@ public final class SshShell implements NodeShell {
 		CompletableFuture<Void> done = new CompletableFuture<>();
 		try (SshProcess process = inTerminal ? connected().terminal(command, "dumb", new TerminalSize(80, 24), output)
 				: connected().run(command, output, errors)) {
-			done.orTimeout(patience.toMillis(), TimeUnit.MILLISECONDS).exceptionallyAsync(timeout -> {
+			long start = System.nanoTime();
+			LongSupplier spent = () -> limit.isOnSilence() ? Math.min(output.silence(), errors.silence())
+					: System.nanoTime() - start;
+			whenSpent(limit.time(), spent, done, () -> {
 				isLate.set(true);
 				close();
 				// Somebody else's connection stays open.
 				process.close();
-				return null;
 			});
 			if (!echoIsOff.await(1, TimeUnit.MINUTES)) {
 				throw new TerminalRequired(host);
@@ -184,7 +197,7 @@ public final class SshShell implements NodeShell {
 			errors.checkSize();
 			if (exit.isEmpty()) {
 				throw new IOException(isLate.get()
-						? host.name() + " did not answer within " + patience.toSeconds() + " s"
+						? host.name() + " did not answer within " + limit.time().toSeconds() + " s"
 						: "the connection to " + host.name() + " was lost");
 			}
 			return new Result(exit.getAsInt(), output.text(), errors.text());
@@ -196,6 +209,18 @@ public final class SshShell implements NodeShell {
 		} finally {
 			done.complete(null);
 		}
+	}
+
+	/** @param spent in nanoseconds; it may fall again */
+	private static void whenSpent(Duration time, LongSupplier spent, CompletableFuture<Void> done, Runnable giveUp) {
+		done.copy().orTimeout(time.toNanos() - spent.getAsLong(), TimeUnit.NANOSECONDS).exceptionallyAsync(timeout -> {
+			if (spent.getAsLong() < time.toNanos()) {
+				whenSpent(time, spent, done, giveUp);
+			} else {
+				giveUp.run();
+			}
+			return null;
+		});
 	}
 
 	private static void send(String input, SshProcess process) throws InterruptedIOException {
@@ -246,6 +271,7 @@ public final class SshShell implements NodeShell {
 		private final ByteArrayOutputStream line = new ByteArrayOutputStream();
 		private final Consumer<String> lines;
 		private boolean hasStarted;
+		private volatile long lastWrite = System.nanoTime();
 
 		Capture(Consumer<String> lines) {
 			this.lines = lines;
@@ -260,6 +286,7 @@ public final class SshShell implements NodeShell {
 		public synchronized void write(byte[] data, int from, int length) throws IOException {
 			// This ends the command, whose output may be endless.
 			checkSize();
+			lastWrite = System.nanoTime();
 			all.write(data, from, length);
 			int start = from;
 			for (int i = from; i < from + length; i++) {
@@ -279,6 +306,11 @@ public final class SshShell implements NodeShell {
 				lines.accept(text);
 			}
 			hasStarted |= text.equals(STARTED);
+		}
+
+		/** In nanoseconds. */
+		long silence() {
+			return System.nanoTime() - lastWrite;
 		}
 
 		synchronized void checkSize() throws IOException {

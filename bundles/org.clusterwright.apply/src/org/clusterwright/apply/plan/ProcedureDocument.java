@@ -1,11 +1,14 @@
 package org.clusterwright.apply.plan;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
+import org.clusterwright.apply.act.CibPush;
 import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.step.Action;
 import org.clusterwright.apply.step.ChangePlan;
@@ -13,6 +16,7 @@ import org.clusterwright.apply.step.Effect;
 import org.clusterwright.apply.step.Step;
 import org.clusterwright.apply.step.StepKind;
 import org.clusterwright.core.bundle.BundleFormat;
+import org.clusterwright.core.document.Block;
 import org.clusterwright.core.document.Document;
 import org.clusterwright.core.document.DocumentBuilder;
 import org.clusterwright.core.document.RichText;
@@ -30,6 +34,8 @@ public final class ProcedureDocument {
 	private final PackingText packing;
 	private final String onAll;
 	private final DocumentBuilder out = new DocumentBuilder();
+	/** By their index, the blocks that take the place of those in {@link #out}. */
+	private final Map<Integer, Block> guarded = new HashMap<>();
 
 	public ProcedureDocument(Design earlier, Design design, PackingText packing) {
 		this.earlier = earlier;
@@ -64,10 +70,16 @@ public final class ProcedureDocument {
 			out.run(onAll, "sh verify.sh");
 			out.text("After any change to fencing, power or network, repeat that part of the test plan.");
 			out.fields("Changed by", "Date");
-			wayBack.ifPresent(this::goingBack);
+			wayBack.ifPresent(back -> goingBack(plan, back));
 		}
-		return packing.withSealedSecrets(out.build("Change procedure for " + design.name(), "From version "
-				+ earlier.cluster().version().value() + " to version " + design.cluster().version().value()));
+		List<Block> blocks = new ArrayList<>(blocks());
+		guarded.forEach(blocks::set);
+		return packing.withSealedSecrets(new Document("Change procedure for " + design.name(), "From version "
+				+ earlier.cluster().version().value() + " to version " + design.cluster().version().value(), blocks));
+	}
+
+	private List<Block> blocks() {
+		return out.build("", "").blocks();
 	}
 
 	private void summarize(ChangePlan plan) {
@@ -90,7 +102,7 @@ public final class ProcedureDocument {
 		steps.subList(first, steps.size()).forEach(step -> step(step.title(), step));
 	}
 
-	private void goingBack(ChangePlan plan) {
+	private void goingBack(ChangePlan change, ChangePlan plan) {
 		out.chapter(GOING_BACK);
 		if (!plan.obstacles().isEmpty()) {
 			out.text("The earlier design cannot be applied again as it is:");
@@ -100,6 +112,9 @@ public final class ProcedureDocument {
 		out.text("Follow this chapter only to undo the change. It restores the earlier files and the cluster's "
 				+ "configuration. Packages, images and your own files stay on the nodes. Do not use `rollback.sh`, "
 				+ "which undoes only one run of `install.sh`.");
+		Optional<AfterSwitch> afterSwitch = AfterSwitch.of(change, plan, earlier, design);
+		afterSwitch.ifPresent(known -> out.text("It works from any step at which the change has stopped. Files are "
+				+ "copied back only if the cluster has the new mounts, which each of those blocks tests first."));
 		summarize(plan);
 		out.text("A bundle that was exported with `--since` has the earlier files and scripts in its directory `"
 				+ BundledChange.BACK + "`. Run every command there.");
@@ -110,8 +125,20 @@ public final class ProcedureDocument {
 				out.text(RichText.value(node) + " has no new bundle. Work in the directory of its earlier one.");
 			}
 		}
-		plan.steps().forEach(step -> step("Back: " + step.title(), step));
+		List<Step> onStorage = AfterSwitch.storageSteps(plan);
+		for (Step step : plan.steps()) {
+			int first = blocks().size();
+			step("Back: " + step.title(), step);
+			if (afterSwitch.isPresent() && onStorage.contains(step)) {
+				List<Block> all = blocks();
+				IntStream.range(first, all.size()).forEach(i -> guarded.put(i, afterSwitch.get().guard(all.get(i))));
+			}
+		}
 		out.section("After going back");
+		List<String> starts = AfterSwitch.missingStarts(change, plan);
+		if (!starts.isEmpty()) {
+			out.run("On any node:", String.join("\n", starts) + "\n" + CibPush.SETTLE);
+		}
 		out.run(Action.on(earlier.nodeNames()), "sh verify.sh");
 		status();
 	}

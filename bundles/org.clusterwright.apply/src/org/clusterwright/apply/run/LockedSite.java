@@ -11,7 +11,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 import org.clusterwright.apply.act.Settling;
@@ -33,6 +32,7 @@ import org.clusterwright.model.effective.DrbdDialect;
 
 /** Runs a plan's commands under the lock, and keeps secrets out of what they print. */
 final class LockedSite implements Site {
+	/** How long a command may print nothing. One that shows its progress, such as a copy, may take any time. */
 	private static final Duration PATIENCE = Duration.ofHours(2);
 	private static final Duration QUERY = Shells.QUERY.multipliedBy(ReadinessCheck.PATIENCE);
 	/** What "corosync -t" says of a good file. In a log it reads as if the running daemon had stopped. */
@@ -83,13 +83,13 @@ final class LockedSite implements Site {
 	@Override
 	public void run(String node, String script) throws IOException {
 		long start = nanoTime();
-		NodeShell.Result result = execute(node, lock.guard() + environment + UNATTENDED + ENTER_BUNDLE
-				+ Settling.prelude(script) + "task() {\n:\n" + script + "\n}\n" + TO_THE_END, PATIENCE,
-				line -> {
-					if (!line.isBlank() && !line.endsWith(PASSED_CHECK) && !line.startsWith(CommandFailure.COUNT)) {
-						log(node + ": " + line);
-					}
-				});
+		String whole = lock.guard() + environment + UNATTENDED + ENTER_BUNDLE + Settling.prelude(script)
+				+ "task() {\n:\n" + script + "\n}\n" + TO_THE_END;
+		NodeShell.Result result = execute(node, shell -> shell.runUntilSilent(whole, PATIENCE, line -> {
+			if (!line.isBlank() && !line.endsWith(PASSED_CHECK) && !line.startsWith(CommandFailure.COUNT)) {
+				log(node + ": " + line);
+			}
+		}));
 		if (result.exit() == ClusterLock.GAVE_WAY) {
 			throw new Refusal(RefusalCode.LOCKED, "Nothing was run on " + node + ": " + result.lastWords() + ".");
 		}
@@ -103,13 +103,12 @@ final class LockedSite implements Site {
 
 	@Override
 	public NodeShell.Result query(String node, String script) throws IOException {
-		return execute(node, lock.signOfLife() + ENTER_BUNDLE + script, QUERY, line -> { });
+		return execute(node, shell -> shell.run(lock.signOfLife() + ENTER_BUNDLE + script, QUERY, line -> { }));
 	}
 
-	private NodeShell.Result execute(String node, String script, Duration patience, Consumer<String> lines)
-			throws IOException {
+	private NodeShell.Result execute(String node, Shells.Work<NodeShell, NodeShell.Result> work) throws IOException {
 		try {
-			NodeShell.Result result = shells.of(node).run(script, patience, lines);
+			NodeShell.Result result = work.on(shells.of(node));
 			lost.remove(node);
 			return result;
 		} catch (InterruptedIOException e) {

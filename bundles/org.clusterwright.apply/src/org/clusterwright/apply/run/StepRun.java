@@ -5,6 +5,7 @@ import java.io.InterruptedIOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -21,6 +22,7 @@ import org.clusterwright.apply.state.NodeState;
 import org.clusterwright.apply.step.Action;
 import org.clusterwright.apply.step.ChangePlan;
 import org.clusterwright.apply.step.Marks;
+import org.clusterwright.apply.step.Recovery;
 import org.clusterwright.apply.step.Review;
 import org.clusterwright.apply.step.ServiceFailure;
 import org.clusterwright.apply.step.Site;
@@ -46,6 +48,7 @@ public final class StepRun {
 	private final ClusterLock lock;
 	private final LockedSite site;
 	private final List<String> nodes;
+	private final List<Recovery> recoveries = new ArrayList<>();
 	private JournalEntry entry;
 
 	public StepRun(Shells shells, Proposal proposal, Progress progress, Preconditions checks) {
@@ -143,7 +146,7 @@ public final class StepRun {
 			return new Outcome(entry, Optional.empty(), site.warnings(), false, Optional.empty());
 		} catch (IOException e) {
 			boolean isCancelled = e instanceof InterruptedIOException;
-			String message = isCancelled ? "cancelled" : explained(e.getMessage());
+			String message = isCancelled ? "cancelled" : explained(recovered(e));
 			Thread.interrupted();
 			entry = entry.endedAs(isCancelled ? JournalEntry.CANCELLED : JournalEntry.FAILED, now());
 			try {
@@ -157,6 +160,27 @@ public final class StepRun {
 		} finally {
 			site.heartbeat().stop();
 		}
+	}
+
+	/** Ends what the steps so far have left for later ones, and adds to the failure's message what became of that. */
+	private String recovered(IOException failure) {
+		String message = failure.getMessage();
+		if (failure instanceof Refusal refusal && refusal.code() == RefusalCode.LOCKED) {
+			return message;
+		}
+		for (Recovery recovery : recoveries.reversed()) {
+			Optional<String> result;
+			try {
+				result = recovery.recover(site);
+			} catch (IOException second) {
+				return message.replaceFirst("\\.?$", ".") + " The service may still be stopped, so apply again or "
+						+ "roll back. It could not be started: " + second.getMessage();
+			}
+			if (result.isPresent()) {
+				message = message.replaceFirst("\\.?$", ". ") + result.get();
+			}
+		}
+		return message;
 	}
 
 	private String explained(String failure) {
@@ -175,6 +199,9 @@ public final class StepRun {
 			site.shells().expectPromptAnswers(entry.job().isEmpty() ? step.kind() == StepKind.RESOURCES
 					|| action.parts().stream().anyMatch(part -> part.commandLines().contains(CibPush.SETTLE))
 					: step.kind() != StepKind.PACKAGES);
+			if (action instanceof Recovery recovery) {
+				recoveries.add(recovery);
+			}
 			action.perform(site);
 		}
 		entry = entry.withStepDone(index);

@@ -15,7 +15,7 @@ import org.clusterwright.formats.setup.CopyFilesStep;
 
 /**
  * Hands a node's record of a copy to the others, because a resume or a rollback may find the service on any of them.
- * copy-files.sh writes and explains it.
+ * copy-record.sh writes and explains it.
  */
 record CopyRecord(String node, String point, List<String> others) implements Action {
 

@@ -122,7 +122,7 @@ final class DataSteps {
 			firstFiles.clearMarks(draft.lastStep());
 		}
 		if (draft.isOffline()) {
-			transfers.forEach(transfer -> transfer.stop().addStartByHand(draft.lastStep()));
+			transfers.forEach(transfer -> transfer.addStartByHand(draft.lastStep()));
 		}
 	}
 }

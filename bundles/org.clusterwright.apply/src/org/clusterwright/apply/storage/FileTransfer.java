@@ -1,5 +1,7 @@
 package org.clusterwright.apply.storage;
 
+import static org.clusterwright.formats.ShellWords.quote;
+
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -9,9 +11,12 @@ import java.util.Set;
 import org.clusterwright.apply.act.CopyFiles;
 import org.clusterwright.apply.cib.CibElement;
 import org.clusterwright.apply.cib.CibMount;
+import org.clusterwright.apply.nodes.AdvisedOption;
+import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.Risk;
 import org.clusterwright.apply.step.ShellLines;
 import org.clusterwright.apply.step.StepBuilder;
+import org.clusterwright.formats.Procedure;
 import org.clusterwright.formats.setup.CopyFilesStep;
 import org.clusterwright.model.effective.AgentNeeds;
 
@@ -27,6 +32,8 @@ record FileTransfer(String point, Optional<CibMount> source, String device, Copy
 	/** The servers of these agents stay in Pacemaker's control group, where the check knows them. */
 	private static final Set<String> DIRECT_AGENTS = Set.of("pgsql", "nginx", "exportfs", "Dummy");
 
+	private static final String SET_ASIDE = "a directory .clusterwright-replaced.* at the top of that file system";
+
 	long bytes() {
 		return source.isPresent() ? view.bytesAbove() : view.bytes();
 	}
@@ -39,15 +46,36 @@ record FileTransfer(String point, Optional<CibMount> source, String device, Copy
 	void addCopy(StepBuilder step, String type, List<String> take, List<String> release) throws IOException {
 		String mode = source.isEmpty() ? "onto" : device.isEmpty() ? "back" : "move";
 		String[] operands = operands(type);
-		List<String> checks = new ArrayList<>(take);
+		List<String> checks = new ArrayList<>();
+		doubtfulSource().map(stop::holdUnlessMounted).ifPresent(checks::add);
+		checks.addAll(take);
 		// Pacemaker may still mount a stopped file system elsewhere, until the stop holds it.
 		if (!isSourceStopped()) {
 			checks.add(CopyFilesStep.call(source.isEmpty() ? "check" : "check-" + mode, operands));
 		}
 		checks.add(recordCall("begin"));
 		describe(step);
-		stop.add(step, checks, CopyFilesStep.call(mode, operands), release);
+		view.warnOfLosses(stop.forecast().draft());
+		CopyFiles act = doubtfulSource().map(this::withoutMountOf).orElse(stop);
+		act.add(step, checks, CopyFilesStep.call(mode, operands), release);
 		step.add(sharing());
+	}
+
+	/** A written way back cannot know whether the change's new file system has started. */
+	private Optional<CibMount> doubtfulSource() {
+		Draft draft = stop.forecast().draft();
+		return source.filter(mount -> draft.isOffline() && draft.isRollback());
+	}
+
+	/** Only the file system around it has to be mounted then. */
+	private CopyFiles withoutMountOf(CibMount mount) {
+		Optional<CibMount> outer = CibMount.all(stop.forecast().live().live()).reversed().stream()
+				.filter(other -> other.contains(mount.point())).findFirst();
+		return new CopyFiles(stop.forecast(), stop.node(), outer, stop.users());
+	}
+
+	void addStartByHand(StepBuilder step) {
+		stop.addStartByHand(step, doubtfulSource());
 	}
 
 	/** From here on, a resumed apply may load the design without looking at the old files again. */
@@ -77,7 +105,7 @@ record FileTransfer(String point, Optional<CibMount> source, String device, Copy
 				words.addAll(List.of("--keeps", inner.point()));
 			}
 		}
-		if (isSourceStopped()) {
+		if (isSourceStopped() || doubtfulSource().isPresent()) {
 			words.addAll(List.of("--from", source.get().device()));
 		}
 		if (stop.users().stream().map(cib.configuration().byId()::get).anyMatch(FileTransfer::mayHaveHelpers)) {
@@ -102,14 +130,18 @@ record FileTransfer(String point, Optional<CibMount> source, String device, Copy
 		if (source.isEmpty()) {
 			step.note("The originals stay below the mount.");
 		} else if (device.isEmpty()) {
-			step.note("The current files take the place of any stale ones below this mount.");
+			step.note("Any stale files below this mount are set aside in " + SET_ASIDE + ", and none is deleted.");
 		} else {
 			step.note(source.get().device() + " stays as it is.");
-			if (view.hasRecord(CopyRecord.State.IN_USE, source.get().device())) {
-				step.note("If the service has come from " + device
-						+ ", the current files replace the older ones there.");
+			if (view.hasRecord(CopyRecord.State.IN_USE, source.get().device()) || doubtfulSource().isPresent()) {
+				step.note("If the service has come from " + device + ", its older files there are set aside in "
+						+ SET_ASIDE + ", and none is deleted.");
 			}
 		}
+		doubtfulSource().ifPresent(mount -> step.note("If " + mount.device() + " cannot be mounted or read, leave out "
+				+ "each block with " + CopyFilesStep.NAME + ", and give " + Procedure.LOAD_CIB + " the option "
+				+ AdvisedOption.LEAVE_FILES.with(quote(point)) + ". The service then gets its files as they were "
+				+ "before the change, without what it has written since."));
 		if (view.hasRecord(CopyRecord.State.BEGUN, device)) {
 			step.note("An earlier copy was begun, and is made again.");
 		} else if (view.hasRecord(CopyRecord.State.VERIFIED, device)) {

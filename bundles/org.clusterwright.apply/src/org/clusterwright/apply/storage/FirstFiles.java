@@ -68,6 +68,7 @@ final class FirstFiles {
 					+ "volume would hide. Move them away on all nodes but the one whose files count.");
 		}
 		holding.keySet().stream().findFirst().ifPresent(node -> nodes.put(point, node));
+		views.stream().findFirst().ifPresent(view -> view.warnOfLosses(draft));
 	}
 
 	/** Empty if no node has any. */

@@ -10,6 +10,8 @@ import java.util.regex.Pattern;
 import org.clusterwright.apply.nodes.Fact;
 import org.clusterwright.apply.nodes.NodeShell;
 import org.clusterwright.apply.nodes.Scripts;
+import org.clusterwright.apply.nodes.Shells;
+import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.Forecast;
 import org.clusterwright.formats.setup.CopyFilesStep;
 
@@ -24,6 +26,7 @@ import org.clusterwright.formats.setup.CopyFilesStep;
 record PathView(boolean hasEntries, boolean hasFiles, long bytes, long freeBytes, long bytesAbove, List<String> facts) {
 
 	private static final Pattern SIZES = Pattern.compile("below ([01]) ([01]) (\\d{1,15}) (\\d{1,15}) (\\d{1,15})");
+	private static final String LOSS = "loses ";
 	private static final PathView UNSEEN = new PathView(true, true, 0, 0, 0, List.of());
 
 	/**
@@ -35,9 +38,10 @@ record PathView(boolean hasEntries, boolean hasFiles, long bytes, long freeBytes
 		if (forecast.draft().isOffline()) {
 			return UNSEEN;
 		}
-		NodeShell.Result result = forecast.shells().query(node,
+		NodeShell.Result result = forecast.shells().of(node).runUntilSilent(
 				Scripts.WORK_DIRECTORY + Scripts.print(CopyFilesStep.standalone())
-						+ " > \"$work/copy\"\nsh \"$work/copy\" look " + quote(point) + " " + quote(device));
+						+ " > \"$work/copy\"\nsh \"$work/copy\" look " + quote(point) + " " + quote(device),
+				Shells.QUERY, line -> { });
 		List<String> lines = List.of(result.output().strip().split("\n"));
 		Matcher sizes = SIZES.matcher(lines.getFirst());
 		if (!result.isOk() || !sizes.matches()) {
@@ -48,6 +52,11 @@ record PathView(boolean hasEntries, boolean hasFiles, long bytes, long freeBytes
 		return new PathView(sizes.group(1).equals("1"), sizes.group(2).equals("1"),
 				1024 * Long.parseLong(sizes.group(3)), 1024 * Long.parseLong(sizes.group(4)),
 				1024 * Long.parseLong(sizes.group(5)), lines.subList(1, lines.size()));
+	}
+
+	/** Names what these files have, and what their copy will not. */
+	void warnOfLosses(Draft draft) {
+		facts.stream().filter(fact -> fact.startsWith(LOSS)).forEach(fact -> draft.warn(fact.substring(LOSS.length())));
 	}
 
 	boolean isVolumeEmpty() {

@@ -99,6 +99,12 @@ class MountChangeTest {
 	}
 
 	@Test
+	void whatTheCopyLosesIsNamedInThePlan() throws IOException {
+		String loss = "/srv/nfs/export/share has a project ID.";
+		assertTrue(addVolume("below 1 1 500 0 0\nloses " + loss).warnings().contains(loss));
+	}
+
+	@Test
 	void aRemovalCopiesTheFilesBack() throws IOException {
 		assertInOrder(titles(removeVolume("/srv/nfs/export", "below 1 1 9 500 400")), "off their volume");
 	}

@@ -87,6 +87,28 @@ class EveryStateTest {
 		assertNoFailure();
 	}
 
+	/**
+	 * The copy times out, and the switch after it fails. With several MIRRORS, so does each script from the copy's
+	 * check on. {@link Trial} requires that the service runs afterward.
+	 */
+	@Test
+	void aFailureLeavesNoServiceStoppedForACopy() {
+		assumeTrue(System.getenv("TRIAL") == null);
+		tools = new PacemakerTools(directory);
+		String text = "spare, on node2 / apply moved-volume";
+		List<String> scripts = run(text).orElseThrow().shells.changes;
+		boolean hasBegun = false;
+		for (int i = 0; i < scripts.size(); i++) {
+			boolean isCopy = scripts.get(i).contains("44-copy-files.sh move");
+			hasBegun |= scripts.get(i).contains("44-copy-files.sh");
+			if (isCopy || scripts.get(i).contains("/etc/pacemaker/cib.xml; do\n") || hasBegun && MIRRORS > 1) {
+				run(text + (isCopy || (i + SEED) % 2 == 0 ? " / timeout " : " / fail ") + (i + 1));
+			}
+		}
+		assertNoFailure();
+		assertTrue(interruptions >= 2, "too few were interrupted");
+	}
+
 	/** Exchanging the nodes' states changes nothing in a plan but names and order. */
 	private void mirror(String text) {
 		String mirrored = Texts.match("node(\\d)", text)

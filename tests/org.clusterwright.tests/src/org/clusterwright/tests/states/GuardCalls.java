@@ -206,7 +206,7 @@ final class GuardCalls {
 		case "open-port" -> new ReloadFirewall(draft).addRules(step, node, List.of(option));
 		case "copy-back" -> copyFiles().add(step, List.of(), CopyFilesStep.call("back", "/srv/wal"),
 				List.of("true"));
-		case "start-by-hand" -> copyFiles().addStartByHand(step);
+		case "start-by-hand" -> copyFiles().addStartByHand(step, Optional.empty());
 		case "renew" -> renewContainers();
 		case "require" -> step.requires(condition(option));
 		case "check-services" -> step.add(new ServicesRun(forecast, Set.of()));

@@ -34,7 +34,9 @@ final class ModelShells implements Shells.Login, Shells.Clock {
 		/** The product dies, and cleans up nothing. */
 		KILL,
 		/** The script fails: where it waits for Pacemaker, or else at its start. */
-		FAIL
+		FAIL,
+		/** The script does not end in time. */
+		TIMEOUT
 	}
 
 	/** The changing scripts so far. One that goes to several nodes at once counts once. */
@@ -146,7 +148,8 @@ final class ModelShells implements Shells.Login, Shells.Clock {
 	private boolean change(Machine node, String script) throws IOException {
 		NodeCommands commands = new NodeCommands(cluster, node, script);
 		String first = commands.outline.lines().findFirst().orElse("");
-		if (!first.equals(current) || receivers.contains(node)) {
+		// An edit of the CIB goes to one node, so the same on another is a second edit.
+		if (!first.equals(current) || receivers.contains(node) || script.contains("\nadmin_epoch=")) {
 			settle();
 			receivers.clear();
 			current = first;
@@ -164,7 +167,8 @@ final class ModelShells implements Shells.Login, Shells.Clock {
 				isUnsettled = wait.find() && new NodeCommands(cluster, node, script.substring(0, wait.start())).run();
 				return false;
 			}
-			throw new InterruptedIOException("cancelled");
+			throw interruption == Interruption.TIMEOUT ? new IOException("the node did not answer in time")
+					: new InterruptedIOException("cancelled");
 		}
 		isUnsettled = !first.contains(Machine.STATE);
 		return commands.run();
@@ -180,6 +184,8 @@ final class ModelShells implements Shells.Login, Shells.Clock {
 					node.runsPacemaker ? cluster.tools.monitor(CibText.live(cluster, node)) : "");
 		} else if (script.contains("copy\" look ")) {
 			return result(true, ModelFiles.look(node, Texts.first("copy\" look /srv/?(\\w*)", script)));
+		} else if (script.startsWith("sh steps/44-copy-files.sh cancel ")) {
+			return result(true, "");
 		} else if (script.startsWith("sh steps/44-copy-files.sh record ")) {
 			return result(true, node.files.getOrDefault(ModelFiles.RECORD + Texts.first("/srv/(\\w+)", script), ""));
 		} else if (script.contains("$sshd -t") || script.contains("--run --xml-file \"$work/cib\"")) {

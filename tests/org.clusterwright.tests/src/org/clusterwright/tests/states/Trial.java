@@ -63,6 +63,12 @@ final class Trial {
 				&& !shells.changes.toString().contains("systemctl")) {
 			outcomes.noStandbyIsLeft();
 		}
+		if (disturbance[0].matches("fail|timeout") && hasOnly("on .*")
+				&& shells.changes.toString().contains("44-copy-files.sh")) {
+			shells.settle();
+			cluster.checker.require(!cluster.checker.hosts(ModelCluster.APP).isEmpty(),
+					"the service stays stopped after a failure");
+		}
 		resume();
 	}
 
