@@ -20,6 +20,7 @@ import org.clusterwright.formats.Procedure;
 import org.clusterwright.formats.setup.RepositoryFiles;
 import org.clusterwright.model.cib.CibOwnership;
 import org.clusterwright.model.effective.BootServices;
+import org.clusterwright.model.repository.VendorRepository;
 import org.clusterwright.model.text.WordList;
 
 /** The steps for files that need no more than a reload. */
@@ -54,6 +55,16 @@ final class FileSteps {
 		// A new node may still have the files of an earlier cluster, with a higher version.
 		step.install(files.stream().filter(file -> added.contains(file.node())).toList(), "--older");
 		step.activated(files);
+		List<String> paths = files.stream().map(FileChange::path).toList();
+		for (VendorRepository repository : VendorRepository.all(draft.cluster())) {
+			if (RepositoryFiles.of(draft.cluster(), repository).stream()
+					.anyMatch(file -> paths.contains(file.path().text()))) {
+				String warning = "The nodes will trust the repository " + repository.name() + " at "
+						+ repository.url().value() + ". " + repository.rootWarning();
+				draft.warn(warning);
+				step.note(warning).outlastsRollback("whatever a repository's packages have done as root");
+			}
+		}
 	}
 
 	void addPlainFiles() {

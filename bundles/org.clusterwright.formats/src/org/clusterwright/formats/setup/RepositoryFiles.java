@@ -40,7 +40,8 @@ public final class RepositoryFiles implements NativeFormat {
 		return VendorRepository.all(cluster).stream().flatMap(repository -> of(cluster, repository).stream()).toList();
 	}
 
-	static List<NativeFile.Whole> of(EffectiveCluster cluster, VendorRepository repository) {
+	/** Its key, and its file for the package manager. */
+	public static List<NativeFile.Whole> of(EffectiveCluster cluster, VendorRepository repository) {
 		String id = PREFIX + repository.name();
 		Distribution distribution = Distribution.of(cluster.stack().name());
 		NativePath key = switch (distribution.family()) {

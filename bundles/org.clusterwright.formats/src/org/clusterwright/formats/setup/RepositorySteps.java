@@ -26,7 +26,8 @@ final class RepositorySteps {
 					.toArray(String[]::new);
 			steps.add(new BuildStep("repository-" + repository.name(), Phase.REPOSITORIES, Handling.RUN,
 					cluster.nodes(), "Packages").withCommands(commands)
-					.withText("Add the repository `" + repository.name() + "` and its key."));
+					.withText("Add the repository `" + repository.name() + "` and its key. "
+							+ repository.rootWarning()));
 		}
 		return steps;
 	}

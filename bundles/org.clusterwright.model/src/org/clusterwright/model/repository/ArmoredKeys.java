@@ -1,7 +1,14 @@
 package org.clusterwright.model.repository;
 
 import java.nio.ByteBuffer;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.ArrayList;
 import java.util.Base64;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -15,7 +22,13 @@ public final class ArmoredKeys {
 	private static final Pattern FIRST_LINE = Pattern.compile("(?<=\\s)[lmx][A-Za-z0-9+/]{40}");
 	private static final Pattern CHECKSUM = Pattern.compile("=[A-Za-z0-9+/]{4}$");
 	private static final int SECRET_KEY = 5;
+	private static final int PUBLIC_KEY = 6;
 	private static final int SECRET_SUBKEY = 7;
+	/** Signatures, markers, trust, user IDs, subkeys, attributes and padding. Other packets might hold further keys. */
+	private static final Set<Integer> PARTS_OF_A_KEY = Set.of(2, 10, 12, 13, 14, 17, 21);
+
+	private record Packet(int tag, ByteBuffer body) {
+	}
 
 	private ArmoredKeys() {
 	}
@@ -37,11 +50,54 @@ public final class ArmoredKeys {
 		String[] blocks = text.split(BEGIN, -1);
 		for (int i = 1; i < blocks.length; i++) {
 			byte[] data = decode(blocks[i]);
-			checkPackets(ByteBuffer.wrap(data));
+			packets(data);
 			String lines = Base64.getMimeEncoder(64, new byte[] { '\n' }).encodeToString(data);
 			keys.append(BEGIN + "\n\n" + lines + "\n" + checksum(data) + "\n" + END + "\n");
 		}
 		return keys.toString();
+	}
+
+	/**
+	 * The fingerprint of each primary key as gpg prints it, and an empty one for what cannot be read. There is at least
+	 * one element.
+	 *
+	 * @param keys from {@link #normalize}
+	 */
+	public static List<Optional<String>> fingerprints(String keys) {
+		List<Optional<String>> found = new ArrayList<>();
+		String[] blocks = keys.split(BEGIN, -1);
+		for (int i = 1; i < blocks.length; i++) {
+			for (Packet packet : packets(decode(blocks[i]))) {
+				if (!PARTS_OF_A_KEY.contains(packet.tag())) {
+					found.add(packet.tag() == PUBLIC_KEY ? fingerprint(packet.body()) : Optional.empty());
+				}
+			}
+		}
+		return found.isEmpty() ? List.of(Optional.empty()) : found.stream().distinct().toList();
+	}
+
+	/** Keys of version 4 and 6. The digest covers a header with the length, and the packet's body. */
+	private static Optional<String> fingerprint(ByteBuffer key) {
+		int length = key.remaining();
+		int version = length == 0 ? 0 : key.get(0);
+		if (version == 4 && length <= 0xffff) {
+			return Optional.of(digest("SHA-1", ByteBuffer.allocate(3).put((byte) 0x99).putShort((short) length), key));
+		}
+		if (version == 6) {
+			return Optional.of(digest("SHA-256", ByteBuffer.allocate(5).put((byte) 0x9b).putInt(length), key));
+		}
+		return Optional.empty();
+	}
+
+	private static String digest(String algorithm, ByteBuffer header, ByteBuffer body) {
+		try {
+			MessageDigest digest = MessageDigest.getInstance(algorithm);
+			digest.update(header.array());
+			digest.update(body);
+			return HexFormat.of().withUpperCase().formatHex(digest.digest());
+		} catch (NoSuchAlgorithmException e) {
+			throw new IllegalStateException("every Java has " + algorithm, e);
+		}
 	}
 
 	private static byte[] decode(String block) {
@@ -66,28 +122,41 @@ public final class ArmoredKeys {
 	}
 
 	/** The checksum is optional, and the first line may call a private key public. */
-	private static void checkPackets(ByteBuffer data) {
+	private static List<Packet> packets(byte[] bytes) {
+		ByteBuffer data = ByteBuffer.wrap(bytes);
+		List<Packet> packets = new ArrayList<>();
 		while (data.hasRemaining()) {
 			int head = (int) number(data, 1);
 			boolean isNewFormat = (head & 0x40) != 0;
 			int tag = isNewFormat ? head & 0x3f : (head >> 2) & 0x0f;
-			long length = isNewFormat ? newLength(data) : number(data, 1 << (head & 3));
+			long length = isNewFormat ? newLength(data) : oldLength(data, head & 3);
 			if (head < 0x80 || length < 0 || length > data.remaining()) {
 				throw new IllegalArgumentException(DAMAGED);
 			}
 			if (tag == SECRET_KEY || tag == SECRET_SUBKEY) {
 				throw new IllegalArgumentException(PRIVATE);
 			}
+			packets.add(new Packet(tag, data.slice(data.position(), (int) length)));
 			data.position(data.position() + (int) length);
 		}
+		return packets;
 	}
 
+	/** Negative for an indeterminate length, which no part of a key has. */
+	private static long oldLength(ByteBuffer data, int type) {
+		return type == 3 ? -1 : number(data, 1 << type);
+	}
+
+	/** Negative for a partial length, which no part of a key has. */
 	private static long newLength(ByteBuffer data) {
 		long first = number(data, 1);
 		if (first < 192) {
 			return first;
 		}
-		return first == 255 ? number(data, 4) : ((first - 192) << 8) + number(data, 1) + 192;
+		if (first < 224) {
+			return ((first - 192) << 8) + number(data, 1) + 192;
+		}
+		return first == 255 ? number(data, 4) : -1;
 	}
 
 	private static long number(ByteBuffer data, int bytes) {

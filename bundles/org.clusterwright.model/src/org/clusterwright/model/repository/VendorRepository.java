@@ -4,6 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 import org.clusterwright.model.catalog.Catalog;
 import org.clusterwright.model.catalog.ValueType;
@@ -61,6 +62,27 @@ public record VendorRepository(Repository design, Effective<String> url, Effecti
 					+ "remove it, or encode it as in %20");
 		}
 		return url;
+	}
+
+	/**
+	 * Whose packages the nodes will trust, as in "the key A6EF…", also for a repository with errors.
+	 *
+	 * @return empty if it has no key
+	 */
+	public static Optional<String> signers(Repository design) {
+		if (Settings.text(design, "key").isEmpty()) {
+			return Optional.empty();
+		}
+		List<Optional<String>> fingerprints = Settings.parsed(design, "key", ArmoredKeys::normalize)
+				.map(key -> ArmoredKeys.fingerprints(key.value())).orElse(List.of(Optional.empty()));
+		return Optional.of(fingerprints.stream()
+				.map(one -> one.map("the key "::concat).orElse("a key whose fingerprint cannot be read"))
+				.collect(Collectors.joining(" or ")));
+	}
+
+	/** A sentence for whoever is about to add it. */
+	public String rootWarning() {
+		return "The owner of " + signers(design).orElseThrow() + " can run anything as root on the nodes.";
 	}
 
 	public String name() {

@@ -4,7 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -13,6 +15,7 @@ import java.util.regex.Matcher;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import org.clusterwright.apply.plan.ProcedureDocument;
 import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.state.WrittenPasswords;
 import org.clusterwright.apply.step.ChangePlan;
@@ -27,11 +30,13 @@ import org.clusterwright.core.forms.FormFields;
 import org.clusterwright.core.forms.RepositoryProperty;
 import org.clusterwright.core.plan.ManagedFiles;
 import org.clusterwright.core.properties.FormArea;
+import org.clusterwright.formats.setup.BuildSteps;
 import org.clusterwright.model.catalog.ManagedPart;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.Repository;
 import org.clusterwright.model.effective.RequiredPackage;
 import org.clusterwright.model.effective.Statements;
+import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.findings.Finding;
 import org.clusterwright.model.repository.ArmoredKeys;
 import org.clusterwright.tests.Designs;
@@ -40,6 +45,11 @@ import org.junit.jupiter.api.Test;
 /** A design's own repositories: their problems, files, packages, steps and forms. */
 class VendorRepositoryTest {
 	static final String KEY = Designs.read("testdata/repositories/vendor.asc");
+	/** As gpg --show-keys prints it. */
+	private static final String FINGERPRINT = "A6EF3AD5EAC131063AEF690E9335C00BB6AED621";
+	/** The primary key of version 6 in appendix A.3 of RFC 9580. */
+	private static final String SECOND_KEY = "xioGY4d/4xsAAAAg+U2nu0jWCmHlZ3BqZYfQMxmZu52JGggkLq2EVD34laM=";
+	private static final String SECOND_FINGERPRINT = "CB186C4F0609A697E4D52DFA6C722B0C1F1E27C18A56708F6525EC27BAD9ACC9";
 	private static final String URL = "https://packages.example.com/stable";
 	private static final String VENDOR = repository(URL, "", KEY);
 
@@ -88,6 +98,56 @@ class VendorRepositoryTest {
 		assertTrue(Designs.codes(text("el9", repository(URL, "suite a", KEY))).contains("unknown-parameter"));
 		assertTrue(Designs.codes(text("rhcs3", VENDOR)).contains("repository-unsupported"));
 		assertTrue(Designs.codes(text("other", VENDOR)).contains("repository-unsupported"));
+	}
+
+	private static String runByRoot(String statements) {
+		return Designs.LANGUAGE.validate(text("debian12", statements)).findings().stream()
+				.filter(finding -> finding.code() == Code.RUN_BY_ROOT).map(finding -> finding.args().getFirst())
+				.collect(Collectors.joining("\n"));
+	}
+
+	@Test
+	void itIsPointedOutAsGivingRoot() {
+		String note = "any package from " + URL + ", so the owner of %s can run anything as root";
+		String known = "the key " + FINGERPRINT;
+		String unknown = "a key whose fingerprint cannot be read";
+		assertEquals(note.formatted(known), runByRoot(VENDOR));
+		assertEquals(note.formatted(known), runByRoot(VENDOR + "\nsilence { run-by-root ours }"));
+		assertEquals(note.formatted(unknown), runByRoot(repository(URL, "", "no key")));
+		assertEquals("any package from " + URL + ", which has no key",
+				runByRoot("repository vendor { url \"" + URL + "\" }"));
+		assertFalse(runByRoot(VENDOR.replace("://", "://me:hunter2@")).contains("hunter2"));
+
+		// A second key cannot hide behind the first, in a block of its own or in a compressed packet.
+		assertEquals(note.formatted(known + " or the key " + SECOND_FINGERPRINT),
+				runByRoot(repository(URL, "", KEY + armored(SECOND_KEY))));
+		String packets = KEY.replaceAll("(?m)^[-=].*|\n", "");
+		assertEquals(note.formatted(known + " or the key " + SECOND_FINGERPRINT),
+				runByRoot(repository(URL, "", armored(packets, SECOND_KEY))));
+		assertEquals(note.formatted(known + " or " + unknown),
+				runByRoot(repository(URL, "", armored(packets, "yAEA"))));
+	}
+
+	private static String armored(String... parts) {
+		ByteArrayOutputStream packets = new ByteArrayOutputStream();
+		Stream.of(parts).map(Base64.getDecoder()::decode).forEach(packets::writeBytes);
+		return "-----BEGIN PGP PUBLIC KEY BLOCK-----\n\n" + Base64.getEncoder().encodeToString(packets.toByteArray())
+				+ "\n-----END PGP PUBLIC KEY BLOCK-----\n";
+	}
+
+	@Test
+	void whoeverAddsItIsWarned() throws IOException {
+		Design without = design("debian12", "");
+		Design with = design("debian12", VENDOR.replace("packages shop", ""));
+		String root = "The owner of the key " + FINGERPRINT + " can run anything as root on the nodes.";
+		String warning = "The nodes will trust the repository vendor at " + URL + ". " + root;
+		ChangePlan plan = Answers.offline(without, with);
+		assertEquals(List.of(warning), plan.warnings());
+		assertTrue(plan.steps().getFirst().notes().contains(warning));
+		assertTrue(plan.undoSentence().contains("as root"), plan.undoSentence());
+		assertTrue(ProcedureDocument.of(plan, without, with).markdown().replaceAll("[\\s>]+", " ").contains(root));
+		assertTrue(BuildSteps.of(with.cluster()).find("repository-vendor").orElseThrow().text().contains(root));
+		assertEquals(List.of(), Answers.offline(with, without).warnings());
 	}
 
 	@Test

@@ -48,6 +48,20 @@ public class RepositoryChecks extends DslChecks {
 		}
 	}
 
+	/** An address that is not valid is not repeated, because it may hold a password. */
+	@Check
+	public void rootRunsItsPackages(Repository repository) {
+		if (repository.getName() == null || !VendorRepository.isSupported(catalog(repository))) {
+			return;
+		}
+		String address = Settings.parsed(repository, "url", VendorRepository::checkUrl).map(Effective::value)
+				.orElse("a repository without a valid address");
+		String trust = VendorRepository.signers(repository)
+				.map(signers -> ", so the owner of " + signers + " can run anything as root")
+				.orElse(", which has no key");
+		report(Code.RUN_BY_ROOT, repository, Literals.NAMED__NAME, "any package from " + address + trust);
+	}
+
 	@Check
 	public void packageHasOneRepository(Cluster design) {
 		Map<String, Repository> sources = new HashMap<>();
