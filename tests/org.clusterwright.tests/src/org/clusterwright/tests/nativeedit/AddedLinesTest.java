@@ -16,6 +16,7 @@ import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.findings.Finding;
 import org.clusterwright.model.lines.LineAnchor;
 import org.clusterwright.model.lines.LineTree;
+import org.clusterwright.tests.Designs;
 import org.junit.jupiter.api.Test;
 
 /** Lines typed into the file pane: their place, their nodes, and what later edits do to them. */
@@ -133,6 +134,15 @@ class AddedLinesTest {
 		refused(DEBIAN, CNF, "\\z", "[client]\npassword = abc\n", "only root could read");
 		refused(EL, "zones/cluster.xml", "</zone>", "<rule>\n$0", "rule");
 		assertTrue(codes(type(DEBIAN, CNF, "\\z", "user = root\n")).contains(Code.RAW_RUN_BY_ROOT));
+	}
+
+	@Test
+	void aLineInAFileThatNoCheckUnderstandsMayBeACommand() {
+		String nfs = Designs.read("examples/nfs.cluster").replaceFirst("stack \\w+",
+				"$0 raw /etc/nfs.conf.d/cluster-ports.conf at \"end of file\" \"LINE\"");
+		assertTrue(Designs.codes(nfs.replace("LINE", "ha-callout=/tmp/x")).contains("raw-run-by-root"));
+		assertEquals(List.of(), Designs.codes(nfs.replace("LINE", "threads=16")).stream()
+				.filter(code -> code.startsWith("raw-")).toList());
 	}
 
 	@Test

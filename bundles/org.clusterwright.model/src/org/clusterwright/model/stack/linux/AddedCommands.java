@@ -10,13 +10,16 @@ public final class AddedCommands {
 	/** The head of a section, or a setting whose value is a quantity, an address or a switch. */
 	private static final Pattern HARMLESS = Pattern.compile("(?i)\\[[\\w.-]+]"
 			+ "|(?!exec|user|group)[\\w.-]+ ?= ?(?:[0-9][0-9.]*[a-z]{0,3}|yes|no|on|off|true|false)");
+	/** The generated files that run nothing, or whose commands {@link RootCommands} knows. Any other may run some. */
+	private static final Pattern UNDERSTOOD = Pattern.compile("/etc/(?:hosts|nftables\\.conf|sysctl\\.conf"
+			+ "|(?:firewalld|sysconfig|modprobe\\.d|udev/rules\\.d)/.*)");
 
 	private AddedCommands() {
 	}
 
 	public static Optional<String> first(Raw raw) {
 		String path = raw.getPath();
-		if (!OwnFiles.accepts(path) && !path.startsWith("/etc/dlm/")) {
+		if (!OwnFiles.accepts(path) && UNDERSTOOD.matcher(path).matches()) {
 			return RootCommands.first(path, raw.getText());
 		}
 		boolean isHarmless = raw.getText().lines().map(String::strip)
