@@ -67,6 +67,7 @@ public final class CargoSteps {
 			return;
 		}
 		Cargo cargo = draft.cargo().get();
+		cargo.links().forEach(link -> draft.warn(Character.toUpperCase(link.charAt(0)) + link.substring(1) + "."));
 		draft.nodes().forEach(node -> choose(cargo, node));
 		supplies(draft.design(), cargo).stream().filter(CargoSteps::isOnClusterStorage).forEach(item -> draft
 				.note("Apply does not copy " + item.name() + ". Do that where " + item.detail() + " is mounted."));
@@ -74,7 +75,8 @@ public final class CargoSteps {
 			return;
 		}
 		StepBuilder step = draft.step(StepKind.PACKAGES, "Copy the collected files to the nodes")
-				.add(new CargoUpload(cargo, files));
+				.add(new CargoUpload(cargo, files))
+				.note("The nodes trust these files, so whoever has filled the folder can run anything as root there.");
 		for (String node : files.keySet()) {
 			List<String> packages = NodeSetup.missingPackages(draft, node);
 			if (cargo.hasPackages() && !packages.isEmpty()) {

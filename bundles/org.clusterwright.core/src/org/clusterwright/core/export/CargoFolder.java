@@ -3,7 +3,6 @@ package org.clusterwright.core.export;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -31,6 +30,7 @@ public final class CargoFolder {
 
 	private final Path folder;
 	private final Stack stack;
+	private final FolderLinks links;
 	private final SortedMap<String, Path> files = new TreeMap<>();
 	private final Map<String, List<String>> packages = new TreeMap<>();
 	private final Set<String> resolved = new HashSet<>();
@@ -39,42 +39,48 @@ public final class CargoFolder {
 	private final Map<String, String> sums = new HashMap<>();
 	private final List<String> leftOut = new ArrayList<>();
 
-	private CargoFolder(Path folder, Stack stack) {
+	private CargoFolder(Path folder, Stack stack) throws IOException {
 		this.folder = folder;
 		this.stack = stack;
+		links = new FolderLinks(folder);
 	}
 
 	/**
 	 * Takes all packages, and those images and files that are on the list. It reads only the packages' headers.
 	 *
-	 * @throws IOException with a message for the user
+	 * @throws IOException with a message for the user, also if a link leads out of the folder to a file that not
+	 *                     everybody may read
 	 */
 	public static Cargo read(Path folder, Stack stack, PackingList list) throws IOException {
+		List<String> packageFiles = PackageFiles.in(folder, stack.packaging().format());
 		CargoFolder reader = new CargoFolder(folder, stack);
 		reader.readRecord();
-		reader.readPackages();
+		reader.readPackages(packageFiles);
 		if (!reader.packages.keySet().containsAll(reader.own)) {
 			reader.resolved.clear();
 		}
 		for (PackingItem item : list.items()) {
 			if (item.file().isPresent()) {
-				reader.addAll(item.file().get());
+				reader.addAll(reader.relative(item.file().get()), List.of());
 			}
 		}
+		List<String> links = reader.links.warnings();
 		if (reader.files.isEmpty() && reader.leftOut.isEmpty()) {
-			throw new IOException(Files.exists(folder.resolve(".collecting"))
+			String problem = Files.exists(folder.resolve(".collecting"))
 					? "the collection into " + folder + " has not ended; run it again"
-					: folder + " contains no files matching *" + stack.packaging().format().extension());
+					: folder + " contains no files matching *" + stack.packaging().format().extension();
+			throw new IOException(links.isEmpty() ? problem : problem + "; " + String.join("; ", links));
 		}
-		return new Cargo(reader.files, reader.packages, reader.resolved, reader.sums, reader.leftOut);
+		return new Cargo(reader.files, reader.packages, reader.resolved, reader.sums, reader.leftOut, links);
 	}
 
 	private void readRecord() throws IOException {
 		Path record = folder.resolve(RECORD);
-		if (!Files.isRegularFile(record)) {
+		Optional<Path> real = file(RECORD);
+		if (real.isEmpty()) {
 			return;
 		}
-		List<String> lines = Files.readAllLines(record, StandardCharsets.ISO_8859_1);
+		List<String> lines = Files.readAllLines(real.get(), StandardCharsets.ISO_8859_1);
 		if (lines.size() < 2 || !lines.getFirst().equals("clusterwright-collected\t1")) {
 			throw new IOException(record + " is damaged, or from a later release; collect again");
 		}
@@ -94,55 +100,90 @@ public final class CargoFolder {
 				throw new IOException(record + " is damaged; collect again");
 			}
 		}
-		files.put(Cargo.PACKAGES + RECORD, record);
+		files.put(Cargo.PACKAGES + RECORD, real.get());
 	}
 
 	/** The package manager has chosen and named these files, so their names can be trusted. */
-	private void addCollected(String file, String sum) {
+	private void addCollected(String file, String sum) throws IOException {
 		if (file.startsWith("images/")) {
 			sums.put(file, sum);
 			return;
 		}
 		sums.put(Cargo.PACKAGES + file, sum);
-		if (!Files.isRegularFile(folder.resolve(file))) {
+		Optional<Path> real = file(file);
+		if (real.isEmpty()) {
 			return;
 		}
-		files.put(Cargo.PACKAGES + file, folder.resolve(file));
+		files.put(Cargo.PACKAGES + file, real.get());
 		if (file.endsWith(stack.packaging().format().extension())) {
 			addPackage(file.replaceFirst("_.*\\.deb$|-[^-]+-[^-]+\\.rpm$", ""), file);
 		}
 	}
 
-	private void readPackages() throws IOException {
+	private void readPackages(List<String> names) throws IOException {
 		Packaging packaging = stack.packaging();
-		for (PackageFiles.Found found : PackageFiles.in(folder, packaging.format(),
-				file -> !sums.containsKey(Cargo.PACKAGES + file))) {
+		for (String name : names) {
+			if (sums.containsKey(Cargo.PACKAGES + name)) {
+				continue;
+			}
+			Path real = packageFile(name);
+			PackageFiles.Found found = PackageFiles.read(folder.resolve(name), packaging.format());
 			Optional<String> unfit = found.facts().unfit(packaging.release());
 			if (unfit.isPresent()) {
 				leftOut.add(found.file() + " " + unfit.get());
 			} else {
-				files.put(Cargo.PACKAGES + found.file(), folder.resolve(found.file()));
+				files.put(Cargo.PACKAGES + found.file(), real);
 				addPackage(found.facts().name() + (found.facts().isNative() ? "" : Cargo.FOREIGN), found.file());
 			}
 		}
+	}
+
+	private Path packageFile(String name) throws IOException {
+		Path written = folder.resolve(name);
+		Optional<Path> real = file(name);
+		if (real.isEmpty()) {
+			throw new IOException(Files.isSymbolicLink(written)
+					? FolderLinks.describe(written, Files.readSymbolicLink(written)) + ", which is not a regular file"
+					: written + " is not a regular file");
+		}
+		return real.get();
 	}
 
 	private void addPackage(String name, String file) {
 		packages.computeIfAbsent(name, key -> new ArrayList<>()).add(file);
 	}
 
-	private void addAll(String path) throws IOException {
-		if (!Files.exists(folder.resolve(path))) {
+	private Optional<Path> file(String path) throws IOException {
+		return links.follow(relative(path)).filter(Files::isRegularFile);
+	}
+
+	private Path relative(String path) {
+		return folder.getFileSystem().getPath(path);
+	}
+
+	/** @param above the real paths of the directories that it is in */
+	private void addAll(Path path, List<Path> above) throws IOException {
+		Optional<Path> real = links.follow(path);
+		if (real.isEmpty()) {
 			return;
 		}
-		try (Stream<Path> all = Files.walk(folder.resolve(path), FileVisitOption.FOLLOW_LINKS)) {
-			for (Path file : all.filter(Files::isRegularFile).toList()) {
-				String name = LocalFiles.withSlashes(folder.relativize(file));
-				Optional<String> complaint = BundlePath.complaint(name);
-				if (complaint.isPresent()) {
-					throw new IOException("the name of " + file + " " + complaint.get());
-				}
-				files.put(name, file);
+		if (!Files.isDirectory(real.get())) {
+			String name = LocalFiles.withSlashes(path);
+			Optional<String> complaint = BundlePath.complaint(name);
+			if (complaint.isPresent()) {
+				throw new IOException("the name of " + folder.resolve(path) + " " + complaint.get());
+			}
+			files.put(name, real.get());
+			return;
+		}
+		if (above.stream().anyMatch(directory -> directory.startsWith(real.get()))) {
+			throw new IOException(FolderLinks.describe(folder.resolve(path), real.get())
+					+ ", which contains it. Remove the link");
+		}
+		List<Path> way = Stream.concat(above.stream(), real.stream()).toList();
+		try (Stream<Path> all = Files.list(real.get())) {
+			for (Path entry : all.sorted().toList()) {
+				addAll(path.resolve(entry.getFileName()), way);
 			}
 		} catch (UncheckedIOException e) {
 			throw e.getCause();

@@ -4,10 +4,7 @@ import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 import org.clusterwright.core.bundle.BundlePath;
@@ -22,26 +19,18 @@ final class PackageFiles {
 	private PackageFiles() {
 	}
 
-	/** The packages in a directory in the order of their names. @throws IOException with a message for the user when one of them is no binary package */
-	static List<Found> in(Path directory, Packaging.Format format, Predicate<String> isWanted) throws IOException {
+	/** The sorted names of the package files in a directory. */
+	static List<String> in(Path directory, Packaging.Format format) throws IOException {
 		if (!Files.isDirectory(directory)) {
 			throw new IOException(directory + (Files.exists(directory) ? " is not a directory" : ": no such directory") + "; --packages takes the directory that contains your " + format + " files");
 		}
-		List<Path> files;
 		try (Stream<Path> all = Files.list(directory)) {
-			files = all.filter(f -> f.getFileName().toString().endsWith(format.extension()) && isWanted.test(f.getFileName().toString())).sorted(Comparator.comparing(f -> f.getFileName().toString(), BundlePath.ORDER)).toList();
+			return all.map(f -> f.getFileName().toString()).filter(name -> name.endsWith(format.extension())).sorted(BundlePath.ORDER).toList();
 		}
-		List<Found> found = new ArrayList<>();
-		for (Path file : files) {
-			found.add(read(file, format));
-		}
-		return List.copyOf(found);
 	}
 
-	private static Found read(Path file, Packaging.Format format) throws IOException {
-		if (!Files.isRegularFile(file)) {
-			throw new IOException(file + " is not a regular file");
-		}
+	/** @throws IOException with a message for the user when it is no binary package */
+	static Found read(Path file, Packaging.Format format) throws IOException {
 		PackageFacts facts;
 		try {
 			facts = switch (format) {

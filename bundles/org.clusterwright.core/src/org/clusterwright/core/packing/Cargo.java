@@ -15,13 +15,15 @@ import org.clusterwright.remote.local.LocalFiles;
 /**
  * What a folder of packages, images and files holds for a packing list. All paths are those in a bundle.
  *
+ * @param files    the real path of each on this machine
  * @param packages the files of each package, by its name
  * @param resolved the packages that were collected with their dependencies
  * @param sums     the SHA-256 of each file as it was collected
  * @param leftOut  the packages that no node can take, each with the reason
+ * @param links    the links that leave the folder or lead nowhere, in sentences without a full stop
  */
 public record Cargo(SortedMap<String, Path> files, Map<String, List<String>> packages, Set<String> resolved,
-		Map<String, String> sums, List<String> leftOut) {
+		Map<String, String> sums, List<String> leftOut, List<String> links) {
 	public static final String PACKAGES = "packages/";
 	/** After the name of a 32-bit package, which travels along but meets no need. */
 	public static final String FOREIGN = ":i386";
@@ -67,8 +69,12 @@ public record Cargo(SortedMap<String, Path> files, Map<String, List<String>> pac
 	private BundleEntry entry(String path, ReadFiles read) {
 		Path file = files.get(path);
 		try {
+			// Apply reads the files long after their links were checked.
+			if (!file.toRealPath().equals(file)) {
+				throw new IOException(file + " has become a link to " + file.toRealPath() + "; check the folder");
+			}
 			// The user's own file may be a program, or a private key.
-			int mode = path.startsWith("supplied/") ? LocalFiles.of(file).facts(file.toRealPath()).mode() & 0755 : 0644;
+			int mode = path.startsWith("supplied/") ? LocalFiles.of(file).facts(file).mode() & 0755 : 0644;
 			BundleEntry entry = read.read(path, mode, file);
 			if (!sums.getOrDefault(path, entry.sha256()).equals(entry.sha256())) {
 				throw new IOException(file + " has changed since it was collected; collect again");

@@ -98,12 +98,16 @@ public final class Shipment {
 		return List.of(item.kind().label(), VisibleText.of(item.name()), VisibleText.of(item.why()), state(item));
 	}
 
-	/** What the folder lacks, in sentences without a full stop. Without a folder, nobody expects anything. */
+	/**
+	 * The folder's doubtful links and what it lacks, in sentences without a full stop. Without a folder, nobody expects
+	 * anything.
+	 */
 	public List<String> warnings() {
 		List<String> warnings = new ArrayList<>();
 		if (cargo.isEmpty()) {
 			return warnings;
 		}
+		warnings.addAll(cargo.get().links());
 		List<String> absent = new ArrayList<>();
 		List<String> unchecked = new ArrayList<>();
 		for (PackingItem item : list.items()) {

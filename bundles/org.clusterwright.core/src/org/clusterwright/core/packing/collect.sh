@@ -48,6 +48,15 @@ image() { # as collect_image
 	fi
 }
 
+# The folder may come from somebody else, whose record and links could name any file on this machine.
+remove_collected() { # file
+	real=$(readlink -m "$(dirname "$folder/$1")")
+	case $real/ in
+	"$(readlink -m "$folder")"/*) rm -f "$folder/$1" ;;
+	*) say "Keeping $1, which a link puts in $real, outside the folder" ;;
+	esac
+}
+
 # Only files of an earlier collection are removed. The record comes first, so that export misses what has not arrived.
 publish() {
 	{
@@ -57,8 +66,8 @@ publish() {
 		cat "$work/kept"
 	} > "$work/COLLECTED"
 	cut -f 3 "$work/COLLECTED" > "$work/now"
-	grep -vxFf "$work/now" "$work/before" | while IFS= read -r file; do rm -f "$folder/$file"; done
-	mv "$work/COLLECTED" "$folder/COLLECTED"
+	grep -vxFf "$work/now" "$work/before" | while IFS= read -r file; do remove_collected "$file"; done
+	mv -T "$work/COLLECTED" "$folder/COLLECTED"
 	(cd "$work/new" && find . -type f) | while IFS= read -r file; do
 		mkdir -p "$folder/${file%/*}"
 		rm -f "$folder/$file"
@@ -76,8 +85,11 @@ trap 'die "interrupted; run it again to go on"' HUP INT TERM
 exec 9< "$folder"
 flock -n 9 || die "another collection into $folder is running"
 work=$folder/.collecting
+[ ! -L "$work" ] || die "the link $work leads to $(readlink "$work"). Remove it"
 rm -rf "$work/new" "$work/own" "${work:?}/etc"
 mkdir -p "$work/new" "$work/own" "$work/etc"
+# Nothing may be written through a link that came with the folder. Those of container images lie deeper.
+find "$work" -maxdepth 3 -type l -delete
 : > "$work/kept"
 awk -F '\t' '$1 == "file" && $3 !~ /(^|\/)\.\.\// { print $3 }' "$folder/COLLECTED" > "$work/before" 2> /dev/null || :
 if [ -n "$packages" ]; then

@@ -71,6 +71,13 @@ public interface LocalFiles {
 	/** @throws IOException with advice, unless a secrets file is this user's alone */
 	void requirePrivate(Path file) throws IOException;
 
+	/**
+	 * Empty only if every user of this machine is known to be able to read a file, or to list a directory.
+	 *
+	 * @param real an absolute path without links
+	 */
+	Optional<String> whyNotPublic(Path real) throws IOException;
+
 	/** Whether a name is that of a pipe from the user's shell. */
 	boolean isShellPipe(String name);
 

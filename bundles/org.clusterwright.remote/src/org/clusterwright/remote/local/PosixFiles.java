@@ -129,6 +129,20 @@ final class PosixFiles implements LocalFiles {
 	}
 
 	@Override
+	public Optional<String> whyNotPublic(Path real) throws IOException {
+		int needed = Files.isDirectory(real) ? 0555 : 0444;
+		if ((facts(real).mode() & needed) != needed) {
+			return Optional.of("not everybody may read " + real);
+		}
+		for (Path directory = real.getParent(); directory != null; directory = directory.getParent()) {
+			if ((facts(directory).mode() & 0111) != 0111) {
+				return Optional.of("not everybody may enter " + directory);
+			}
+		}
+		return Optional.empty();
+	}
+
+	@Override
 	public boolean isShellPipe(String name) {
 		return name.matches("/dev/stdin|/(dev|proc/self)/fd/[0-9]+") && !Files.isRegularFile(Path.of(name));
 	}

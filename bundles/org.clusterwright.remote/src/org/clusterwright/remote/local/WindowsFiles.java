@@ -152,6 +152,11 @@ final class WindowsFiles implements LocalFiles {
 	}
 
 	@Override
+	public Optional<String> whyNotPublic(Path real) {
+		return Optional.of("on Windows it is not checked whether everybody may read " + real);
+	}
+
+	@Override
 	public boolean isShellPipe(String name) {
 		return false;
 	}
