@@ -51,12 +51,14 @@ public final class StepScript {
 			""";
 	/** A partition that is blank may still be described by the table it is in, so what counts is a TYPE or a partition table of its own. */
 	private static final String BLANK = """
-			# Refuses a device that is missing or holds anything that blkid(8) recognizes.
+			# Refuses a device that is missing, cannot be read, or holds anything that blkid(8) recognizes.
 			must_be_blank() {
 				[ -b "$1" ] || die "$1 does not exist"
 				found=0
 				what=$(blkid -p -s TYPE -s PTTYPE "$1" 2>&1) || found=$?
 				[ "$found" = 2 ] || [ "$found$what" = 0 ] || die "$1 already contains data; nothing was changed: ${what:-several signatures}. If you no longer need the data: dd if=/dev/zero of=$1 bs=1M count=10"
+				is_readable "$1" ||
+					die "$1 cannot be read, so it may contain data; nothing was changed. Look for the cause with dmesg"
 			}
 			""";
 
@@ -120,7 +122,7 @@ public final class StepScript {
 		out.line(fixed, ", as root.");
 		out.put(fixed, FUNCTIONS);
 		if (!destroys.isEmpty()) {
-			out.put(fixed, CONFIRM).put(fixed, BLANK);
+			out.put(fixed, CONFIRM).put(fixed, TargetChecks.READABLE + BLANK);
 		}
 		out.put(fixed, "hosts='");
 		hosts(nodes, " ", host -> host.replace("'", ""));

@@ -23,6 +23,15 @@ public final class TargetChecks {
 				fi
 			}
 			""";
+	/** Defines {@code is_readable DEVICE}. Ask it before taking blkid's silence for a blank device. */
+	public static final String READABLE = """
+			# After a read error, blkid answers as it does for a blank device. It reads near the start and the end.
+			is_readable() (
+				if [ -f "$1" ]; then length=$(stat -Lc %s "$1"); else length=$(blockdev --getsize64 "$1"); fi &&
+					dd if="$1" of=/dev/null bs=1M count=8 &&
+					dd if="$1" of=/dev/null bs=1M skip=$((length > 8388608 ? length / 1048576 - 8 : 0))
+			) 2>/dev/null
+			""";
 	private static final String NOT_SYSTEM = """
 			must_not_be_on_system_disk() { # device
 				for below in $(lsblk -snpro NAME "$1" 2>/dev/null); do

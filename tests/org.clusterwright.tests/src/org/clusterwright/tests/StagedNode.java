@@ -8,6 +8,8 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.HashMap;
 import java.util.Map;
 
+import org.clusterwright.formats.TargetChecks;
+
 /** A machine that a step script takes for its node: programs that only write down how they were called, or do what a test tells them. */
 public final class StagedNode {
 	private final Path directory;
@@ -48,11 +50,15 @@ public final class StagedNode {
 		return this;
 	}
 
-	/** Runs the script as steps/step.sh of a bundle; the calls are those of this run. Devices count as there: none is on this machine. */
+	/**
+	 * Runs the script as steps/step.sh of a bundle; the calls are those of this run. Devices count as there, and as
+	 * readable unless $UNREADABLE names them: none is on this machine.
+	 */
 	public Tool.Result run(String script, String answer) {
 		try {
 			Path steps = Files.createDirectories(directory.resolve("tree/.clusterwright/steps"));
-			Files.writeString(steps.resolve("step.sh"), script.replaceAll("\\[ -b (\"\\$[a-z0-9]+\"|\\S+) \\]", "[ -n $1 ]"));
+			Files.writeString(steps.resolve("step.sh"), script.replaceAll("\\[ -b (\"\\$[a-z0-9]+\"|\\S+) \\]", "[ -n $1 ]")
+					.replace(TargetChecks.READABLE, "is_readable() { [ \"$1\" != \"${UNREADABLE:-}\" ]; }\n"));
 			Files.deleteIfExists(directory.resolve("calls"));
 			return Tool.run(directory, environment, answer, "dash", steps.resolve("step.sh").toString());
 		} catch (IOException e) {

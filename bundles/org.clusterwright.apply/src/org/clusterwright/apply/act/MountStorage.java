@@ -25,8 +25,9 @@ public final class MountStorage {
 	public static List<String> onEmptyPoint(EffectiveVolume volume) {
 		String path = volume.mount().orElseThrow().point().value();
 		String isMounted = "mountpoint -q " + quote(path);
-		return List.of(ShellLines.require(isMounted + " || [ -z \"$(find " + quote(path + "/")
-				+ " -xdev ! -type d -print -quit)\" ]", path + " holds files, which the new volume would hide. "
+		return List.of(ShellLines.require(isMounted + " || ! LC_ALL=C find " + quote(path + "/")
+				+ " -xdev ! -type d -print -quit 2>&1 | grep -qv ': No such file or directory$'",
+				path + " cannot be read, or holds files, which the new volume would hide. "
 						+ "Move them away, apply again, and move them onto the volume"),
 				isMounted + " || " + Storage.mountCommand(volume));
 	}

@@ -16,6 +16,7 @@ import org.clusterwright.apply.step.Effect;
 import org.clusterwright.apply.step.Forecast;
 import org.clusterwright.apply.step.Risk;
 import org.clusterwright.apply.step.StepBuilder;
+import org.clusterwright.formats.TargetChecks;
 import org.clusterwright.model.sbd.SbdHeader;
 
 /**
@@ -32,14 +33,19 @@ public record RewriteSbd(Draft draft, List<SbdHeader> headers) {
 		String names = Stream.concat(draft.unames(draft.design().nodeNames()).stream(), draft.state().nodes().stream()
 				.map(node -> node.fact("uname"))).filter(name -> !name.isEmpty()).distinct()
 				.map(name -> " -e " + quote(name)).collect(Collectors.joining());
+		// A plan shows each test on one line.
+		String readable = TargetChecks.READABLE.lines().filter(line -> !line.startsWith("#")).map(String::strip)
+				.collect(Collectors.joining(" "));
 		for (String disk : headers.stream().map(SbdHeader::disk).toList()) {
 			// On a partition, blkid succeeds for its entry in the table alone.
-			String isBlank = "[ -z \"$(blkid -p -o value -s TYPE -s PTTYPE " + quote(disk) + " 2>&1)\" ]";
+			String isBlank = "[ -z \"$(blkid -p -o value -s TYPE -s PTTYPE " + quote(disk) + " 2>&1)\" ]"
+					+ " && is_readable " + quote(disk);
 			step.require(nodes, "test -b " + quote(disk), "Attach the SBD disk " + disk + ", then apply again.")
-					.require(nodes.subList(0, 1), "if " + hasHeader(disk) + "; then ! " + sbd(disk)
-							+ " list | cut -f 2 | grep -vxF" + names + "; else " + isBlank + "; fi",
-							disk + " holds data, or the SBD slots of other nodes. If nobody needs them, run \""
-									+ sbd(disk) + " create\" while no sbd uses it. Then apply again.");
+					.require(nodes.subList(0, 1), readable + "; if " + hasHeader(disk) + "; then slots=$("
+							+ sbd(disk) + " list) && ! printf %s \"$slots\" | cut -f 2 | grep -vxF" + names
+							+ "; else " + isBlank + "; fi",
+							disk + " cannot be read, or holds data or the SBD slots of other nodes. If nobody needs "
+									+ "them, run \"" + sbd(disk) + " create\" while no sbd uses it. Then apply again.");
 		}
 	}
 

@@ -17,10 +17,21 @@ import org.clusterwright.apply.step.Precondition;
  * describes data. Unlike {@link CopyDisk}, this needs no design.
  */
 public record NoBlankCopy(String node) implements Precondition {
+	private static final String UNREADABLE = "unreadable";
+
 	/** A line of backing_disks in disk-content.sh. */
 	private record Backing(String resource, String position, String path, String content, String metadata) {
 		boolean isSameVolume(Backing other) {
 			return resource.equals(other.resource) && position.equals(other.position);
+		}
+
+		boolean mayBeBlank() {
+			return content.equals(NodeStorage.NONE) || content.equals(UNREADABLE);
+		}
+
+		String fault(String node) {
+			return path + " on " + node + (content.equals(UNREADABLE) ? " cannot be read, and may be" : " is")
+					+ " blank";
 		}
 	}
 
@@ -37,11 +48,11 @@ public record NoBlankCopy(String node) implements Precondition {
 	@Override
 	public Optional<String> violation(ClusterState state) {
 		List<Backing> blank = state.node(node).stream().flatMap(NoBlankCopy::disks)
-				.filter(disk -> disk.content.equals(NodeStorage.NONE) && !disk.metadata.equals("new")).toList();
+				.filter(disk -> disk.mayBeBlank() && !disk.metadata.equals("new")).toList();
 		// Raw data looks blank too, but then on every node.
 		return blank.stream().filter(disk -> state.nodes().stream().flatMap(NoBlankCopy::disks)
 				.anyMatch(other -> other.isSameVolume(disk) && !other.content.equals(NodeStorage.NONE))).findFirst()
-				.map(disk -> disk.path + " on " + node + " is blank, but DRBD would take it for the copy of "
+				.map(disk -> disk.fault(node) + ", but DRBD would take it for the copy of "
 						+ disk.resource + " that its metadata describes. While another node runs " + disk.resource
 						+ ", fill it with " + command("apply") + ", or as in the runbook's \"Replace a disk\".")
 				.or(() -> state.nodes().stream().filter(other -> other.name().equals(node) || !blank.isEmpty())

@@ -15,6 +15,7 @@ import java.util.TreeMap;
 import org.clusterwright.apply.cib.CibMount;
 import org.clusterwright.apply.nodes.Fact;
 import org.clusterwright.apply.nodes.Scripts;
+import org.clusterwright.formats.TargetChecks;
 import org.clusterwright.model.text.WordList;
 
 /** What one node has of disks, volumes and file systems, read from the lines of probe.sh. Sizes are in bytes. */
@@ -23,7 +24,8 @@ public final class NodeStorage {
 	/** The section that every survey has of a node whose DRBD has external metadata. */
 	public static final String BACKING = "drbd-backing";
 	/** The shell functions that tell what a disk holds. */
-	public static final String FUNCTIONS = Scripts.resource(NodeStorage.class, "disk-content.sh");
+	public static final String FUNCTIONS = TargetChecks.READABLE
+			+ Scripts.resource(NodeStorage.class, "disk-content.sh");
 	/** In place of a value that blkid does not find. */
 	public static final String NONE = "-";
 	public static final String UNKNOWN = "unknown";

@@ -1,5 +1,5 @@
 # shellcheck shell=sh
-# Functions that tell what a disk holds. They change nothing.
+# Functions that tell what a disk holds. They change nothing, and need TargetChecks.READABLE.
 
 # Prints a tag that blkid finds, "-" if there is none, and "unknown" if it cannot read the device or finds several.
 tag() { # device, options of blkid
@@ -8,7 +8,8 @@ tag() { # device, options of blkid
 	tag_status=0
 	tag_value=$(blkid -p -o value "$@" "$tag_device" 2>&1) || tag_status=$?
 	case $tag_status:$tag_value in
-	[02]:) echo - ;;
+	0:) echo - ;;
+	2:) if is_readable "$tag_device"; then echo -; else echo unknown; fi ;;
 	0:*) echo "${tag_value%%[[:space:]]*}" ;;
 	*) echo unknown ;;
 	esac
@@ -48,7 +49,9 @@ backing_disks() {
 			if [ "$index" = "${index%internal}" ] && [ -b "$1" ]; then
 				drop_cache "$1"
 				found=$(metadata - "$meta_disk" "$index")
-				echo "$resource $position $1 $(tag "$1" -s TYPE -s PTTYPE) ${found##* }"
+				content=$(tag "$1" -s TYPE -s PTTYPE)
+				[ "$content" != unknown ] || is_readable "$1" || content=unreadable
+				echo "$resource $position $1 $content ${found##* }"
 			fi
 			position=$((position + 1))
 			shift

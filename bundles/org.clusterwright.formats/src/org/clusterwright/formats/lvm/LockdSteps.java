@@ -29,7 +29,9 @@ public final class LockdSteps implements EditableFormat {
 			# Without a devices file LVM scans everything, including disks that it must leave alone. A new one must list what the system uses.
 			if [ ! -e /etc/lvm/devices/system.devices ]; then
 				mkdir -p /etc/lvm/devices
-				if [ -n "$(vgs --nolocking --noheadings -o vg_name)" ]; then
+				found=$(vgs --nolocking --noheadings -o vg_name) || [ -n "$found" ] ||
+					die "vgs has failed, so the system's volume groups are not known; nothing was changed"
+				if [ -n "$found" ]; then
 					lvm vgimportdevices --config global/use_lvmlockd=0 -a
 				else
 					touch /etc/lvm/devices/system.devices

@@ -19,14 +19,14 @@ chosen() { # group
 	esac
 }
 service cman status >/dev/null || die "start cman on all nodes first: service cman start"
+# Fails only for a blank device, because mkfs follows.
 has_file_system() { # device, type, lock table of a GFS2 that several nodes share
 	group=${1#/dev/}
 	chosen "${group%/*}" || return 0
-	[ "$(blkid -p -o value -s TYPE "$1" 2>/dev/null)" = "$2" ] || return 1
+	[ "$(blkid -p -o value -s TYPE "$1" 2>/dev/null)" = "$2" ] || { must_be_blank "$1"; return 1; }
 	[ "$#" = 2 ] || [ "$(blkid -p -o value -s LABEL "$1")" = "$3" ] || die "$1 has the lock table $(blkid -p -o value -s LABEL "$1") instead of $3; nothing was changed"
 }
 want() { # device
-	must_be_blank "$1"
 	todo="$todo $1"
 }
 todo=

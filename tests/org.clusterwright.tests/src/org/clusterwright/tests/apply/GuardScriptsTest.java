@@ -121,6 +121,8 @@ class GuardScriptsTest {
 		String sbd = slot.isEmpty() ? "false" : "printf '0\\t" + slot + "\\tclear\\t\\n'";
 		Tool.Result result = shell("sbd() { " + sbd + "; }\n" + check.test());
 		assertEquals(isAccepted, result.exit() == 0, result.output());
+		String readError = slot.isEmpty() ? "sbd() { false; }; dd() { false; }" : "sbd() { [ $3 = dump ]; }";
+		assertEquals(1, shell(readError + "\n" + check.test()).exit(), "a disk that cannot be read is refused");
 	}
 
 	@Test

@@ -141,6 +141,19 @@ class PacemakerStorageTest {
 
 	@Test
 	@StartsPrograms
+	void anEmptyDevicesFileIsMadeOnlyIfLvmSaysThatThereIsNoGroup() {
+		String script = Sample.of(MESH.replace("stack el9", "stack el9\nlvm { use-devicesfile yes }"))
+				.file(Procedure.LVM_RESCAN).replace("/etc/lvm/devices", "devices");
+		StagedNode node = new StagedNode(directory, "n1").program("sed", "").program("grep", "").silent("touch")
+				.program("dmsetup", "").program("vgs", "exit 5");
+		assertHas(node.run(script, "").output(), "vgs has failed");
+		assertEquals("", node.calls());
+		node.program("vgs", "").run(script, "").assertOk();
+		assertEquals("touch [devices/system.devices]\n", node.calls());
+	}
+
+	@Test
+	@StartsPrograms
 	void aNodeCreatesOnlyTheVolumesThatItNeeds() {
 		StagedNode node = new StagedNode(directory, "n1").silent("vgcreate", "lvcreate", "pvs").program("vgs", "exit 5").program("lvs", "[ $# = 0 ]").program("blkid", "exit 2");
 		node.run(Sample.of(MESH).file(Procedure.LVM_BACKING), "yes\n").assertOk();

@@ -101,6 +101,18 @@ class StepsTest {
 
 	@Test
 	@StartsPrograms
+	void aFileSystemThatBecomesUnreadableDuringTheRunIsNotMadeAgain() {
+		StagedNode node = stage("an-node01.alteeve.com").with("UNREADABLE", "/dev/shared-vg0/lv_shared")
+				.program("blkid", """
+						[ ! -e "$STATE/seen" ] || exit 2
+						case $* in *TYPE*) echo gfs2 ;; *) echo an-clusterA:shared; touch "$STATE/seen" ;; esac""");
+		Tool.Result result = node.run(step(Designs.tutorial(), "an-node01", Procedure.FILE_SYSTEMS), "");
+		assertFalse(node.calls().contains("mkfs"), node.calls());
+		assertTrue(result.output().contains("lv_shared cannot be read"), result.output());
+	}
+
+	@Test
+	@StartsPrograms
 	void aHalfDoneRunGoesOn() {
 		String script = step(Designs.tutorial(), "an-node01", Procedure.LVM_CREATE);
 		StagedNode node = stage("an-node01.alteeve.com").with("FULL", "yes");
