@@ -15,7 +15,10 @@ import org.clusterwright.apply.step.Site;
 import org.clusterwright.core.document.DocumentBuilder;
 import org.clusterwright.model.text.WordList;
 
-/** Copies a secret file or directory between nodes, through the workstation's memory. */
+/**
+ * Copies a secret file or directory between nodes, through the workstation's memory. A file that it replaces stays as a
+ * numbered backup.
+ */
 record NodeCopy(String path, String from, List<String> to) implements Action {
 	@Override
 	public Risk risk() {
@@ -28,13 +31,14 @@ record NodeCopy(String path, String from, List<String> to) implements Action {
 			return;
 		}
 		site.log("Copying " + path + " from " + from + " to " + WordList.of(to));
+		// tar writes zeros for what it cannot read, so its exit status must count.
 		NodeShell.Result packed = site.query(from,
-				"test -e " + quote(path) + " && tar -C / -cf - " + quote(path.substring(1)) + " | base64");
+				"bash -o pipefail -c 'tar -C / -cf - \"$0\" | base64' " + quote(path.substring(1)));
 		if (!packed.isOk()) {
 			throw new Refusal(RefusalCode.UNSEEN, path + " cannot be read on " + from + ": " + packed.errors().strip());
 		}
 		Shells.inParallel(to, node -> {
-			site.run(node, Scripts.print(packed.output()) + " | base64 -d | tar -C / -xpmf -; sync");
+			site.run(node, Scripts.print(packed.output()) + " | base64 -d | tar -C / --backup=numbered -xpmf -; sync");
 			return node;
 		});
 	}

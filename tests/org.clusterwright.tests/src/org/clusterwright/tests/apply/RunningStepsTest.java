@@ -143,6 +143,7 @@ class RunningStepsTest {
 	@Test
 	void aKeyThatCannotBeReadAndWorkThatIsNotDoneStopABuild() throws IOException {
 		cluster.become("blank");
+		cluster.reply("tar -C / -cf", 1, "");
 		cluster.reply("test -e", 1, "");
 		assertStops(step(DESIGN, "Create /etc/corosync/authkey"), "cannot be read on node1");
 		assertEquals("node1 is not ready. Do it.", assertThrows(Refusal.class,
