@@ -12,10 +12,10 @@ find_config() {
 
 replace() { # file, text
 	real=$(readlink -m "$1")
-	[ ! -e "$real" ] || as_owner cp -p "$real" "$real.new"
-	(umask 077 && printf '%s\n' "$2" | as_owner tee "$real.new" > /dev/null)
-	as_owner sync "$real.new"
-	as_owner mv "$real.new" "$real"
+	[ ! -e "$real" ] || as_owner cp -p "$real" "$real.paf-new"
+	(umask 077 && printf '%s\n' "$2" | as_owner tee "$real.paf-new" > /dev/null)
+	as_owner sync "$real.paf-new"
+	as_owner mv "$real.paf-new" "$real"
 }
 
 saved_password() {

@@ -35,6 +35,12 @@ has_tables() { # data directory
 		awk -F / '$NF + 0 >= 16384 { found = 1; exit } END { exit !found }'
 }
 
+# The first error in reading the directories that has_tables reads. They may be absent, and a server deletes files.
+read_error() {
+	find "$datadir/PG_VERSION" "$datadir/pg_tblspc/" "$datadir/base/" "$datadir/global/" 2>&1 > /dev/null |
+		grep -v -m 1 ': No such file or directory$'
+}
+
 # Roles and functions have no files. A package's database has nothing at all.
 content() {
 	if has_tables "$datadir"; then
@@ -65,7 +71,9 @@ position() {
 
 # Each of the next three prints its reasons, one a line.
 why_unknown() {
-	if elsewhere=$(setting data_directory) && [ -s "$elsewhere/PG_VERSION" ] &&
+	if error=$(read_error); then
+		echo "$datadir cannot be read (${error#find: }); repair it, or move it aside"
+	elif elsewhere=$(setting data_directory) && [ -s "$elsewhere/PG_VERSION" ] &&
 		[ "$(readlink -m "$elsewhere")" != "$(readlink -m "$datadir")" ]; then
 		echo "the database of $pgdata is in $elsewhere, not in $datadir; set the agent's datadir"
 	elif has_database; then

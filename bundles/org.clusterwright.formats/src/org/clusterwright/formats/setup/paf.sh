@@ -9,7 +9,9 @@ refuse_if() { [ -z "$1" ] || die "$1"; }
 sql() { as_owner "$bindir/psql" -Xqw -v ON_ERROR_STOP=1 -h "$pghost" -p "$pgport" postgres; }
 
 start() { # more options
-	control -l "$started" -o "$start_opts $1" -w start < /dev/null && return
+	# With EL's settings, the cause of a failure would be in another log than the one that is quoted.
+	control -l "$started" -o "$start_opts -c logging_collector=off -c log_destination=stderr $1" -w start \
+		< /dev/null && return
 	as_owner tail -n 5 "$started" >&2
 	stop
 	die "PostgreSQL does not start on this node; correct that, and try again"
@@ -136,7 +138,8 @@ place_tablespaces() {
 }
 
 place_wal() { # directory
-	if ! as_owner test -w "$1" || find "$1/" -mindepth 1 -maxdepth 1 ! -name 'paf-old-*' ! -name lost+found | grep -q .; then
+	if ! as_owner test -w "$1" ||
+		find "$1/" -mindepth 1 -maxdepth 1 ! -name 'paf-old-*' ! -name lost+found 2>&1 | grep -q .; then
 		say "The WAL is in $datadir, because $1 is not an empty directory of $system_user on this node."
 		return
 	fi

@@ -162,7 +162,10 @@ class PafTest {
 		assertRefused(nodes.plan(state.leavingOut(Set.of(TWO))), "without node2");
 		assertRefused(nodes.plan(new ClusterState(List.of(state.nodes().getFirst(), new NodeState(TWO, Map.of())),
 				Map.of())), "failed on node2");
-		nodes.run(ONE, "paf primary");
+		nodes.run(TWO, "mv $data/base base; ln -s base $data/base");
+		assertPlanRefuses("on node2", "cannot be read");
+		nodes.run(TWO, "rm $data/base; mv base $data/base");
+		nodes.run(ONE, "echo draft | pg tee $etc/pg_hba.conf.new; paf primary; grep -x draft $etc/pg_hba.conf.new");
 		assertScriptRefuses(TWO, "rebuild", "another database, which is empty");
 
 		nodes.run(ONE, "paf stop; mount --bind $data $data");
@@ -189,6 +192,9 @@ class PafTest {
 		assertScriptRefuses(ONE, "standby", "/srv/only-here");
 		nodes.run(ONE, "echo shared_preload_libraries=missing > only-here");
 		assertScriptRefuses(ONE, "standby", "does not start on this node");
+		nodes.run(ONE, "printf '%s\\n' logging_collector=on \"hba_file='/srv/no-rules'\" > only-here\n"
+				+ "echo paf_replication > no-rules");
+		assertScriptRefuses(ONE, "standby", "could not load");
 		nodes.run(ONE, ": > only-here; paf standby; ctl start");
 		assertEquals(nodes.output(TWO, "cat $etc/pg_hba.conf"), nodes.output(ONE, "cat $etc/pg_hba.conf"));
 	}
