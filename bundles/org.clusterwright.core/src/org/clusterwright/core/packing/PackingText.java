@@ -16,6 +16,7 @@ import org.clusterwright.formats.ShellWords;
 import org.clusterwright.formats.setup.PackageStep;
 import org.clusterwright.model.catalog.ManagedPart;
 import org.clusterwright.model.effective.EffectiveCluster;
+import org.clusterwright.model.effective.Packaging;
 
 /** What the runbook and a change procedure say of the packing list, and their first commands at the site. */
 public record PackingText(EffectiveCluster cluster, Shipment shipment, BundleFormat format) {
@@ -45,7 +46,9 @@ public record PackingText(EffectiveCluster cluster, Shipment shipment, BundleFor
 			notes.add("Save the signer's public key with `gpg --export NAME > " + Shipment.PUBLIC_KEY + "`, and take "
 					+ "it to `/root` on each node, apart from the bundles."
 					+ (hasSqv() ? " If the check of the signature says \"Not live until\", the node's clock is behind; "
-							+ "set it first." : ""));
+							+ "set it first." : "")
+					+ (cluster.stack().packaging().format() != Packaging.Format.RPM ? ""
+							: " A node without `gpgv` needs the package `gnupg2` from its installation medium first."));
 		}
 		out.items(notes);
 	}

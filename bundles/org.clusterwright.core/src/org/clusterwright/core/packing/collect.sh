@@ -44,7 +44,7 @@ image() { # as collect_image
 	elif ! (collect_image "$@"); then
 		failed="$failed $1"
 		# The copy of the last run may be the only one left.
-		awk -F '\t' -v file="$3" '$3 == file' "$folder/COLLECTED" >> "$work/kept" 2> /dev/null || :
+		awk -F '\t' -v file="$3" '$3 == file' "$work/record" >> "$work/kept"
 	fi
 }
 
@@ -52,12 +52,26 @@ image() { # as collect_image
 remove_collected() { # file
 	real=$(readlink -m "$(dirname "$folder/$1")")
 	case $real/ in
-	"$(readlink -m "$folder")"/*) rm -f "$folder/$1" ;;
+	"$(readlink -m "$folder")"/*) make_way "$1" ;;
 	*) say "Keeping $1, which a link puts in $real, outside the folder" ;;
 	esac
 }
 
-# Only files of an earlier collection are removed. The record comes first, so that export misses what has not arrived.
+# Only what is as an earlier collection left it, or the same as its successor, is deleted.
+make_way() { # file in the folder
+	[ -e "$folder/$1" ] || return 0
+	if cmp -s "$folder/$1" "$work/new/$1" ||
+		grep -qxF "$(printf 'file\t%s\t%s' "$(sha256sum < "$folder/$1" | cut -c 1-64)" "$1")" "$work/record"; then
+		rm -f "$folder/$1"
+	else
+		mkdir -p "$(dirname "$folder/.replaced/$1")"
+		mv -T --backup=numbered "$folder/$1" "$folder/.replaced/$1"
+		say "$1 was added or changed by hand, or is damaged. It is now in $folder/.replaced; delete that when you" \
+			"no longer need it."
+	fi
+}
+
+# The record comes first, so that export misses what has not arrived.
 publish() {
 	{
 		printf 'clusterwright-collected\t1\nstack\t%s\n' "$stack"
@@ -70,7 +84,7 @@ publish() {
 	mv -T "$work/COLLECTED" "$folder/COLLECTED"
 	(cd "$work/new" && find . -type f) | while IFS= read -r file; do
 		mkdir -p "$folder/${file%/*}"
-		rm -f "$folder/$file"
+		make_way "$file"
 		mv "$work/new/$file" "$folder/$file"
 	done
 }
@@ -86,12 +100,15 @@ exec 9< "$folder"
 flock -n 9 || die "another collection into $folder is running"
 work=$folder/.collecting
 [ ! -L "$work" ] || die "the link $work leads to $(readlink "$work"). Remove it"
+[ ! -d "$folder/.replaced" ] || [ ! -L "$folder/.replaced" ] || die "$folder/.replaced is a link. Remove it"
 rm -rf "$work/new" "$work/own" "${work:?}/etc"
 mkdir -p "$work/new" "$work/own" "$work/etc"
 # Nothing may be written through a link that came with the folder. Those of container images lie deeper.
 find "$work" -maxdepth 3 -type l -delete
 : > "$work/kept"
-awk -F '\t' '$1 == "file" && $3 !~ /(^|\/)\.\.\// { print $3 }' "$folder/COLLECTED" > "$work/before" 2> /dev/null || :
+: > "$work/record"
+[ ! -e "$folder/COLLECTED" ] || cat "$folder/COLLECTED" > "$work/record"
+awk -F '\t' '$1 == "file" && $3 !~ /(^|\/)\.\.\// { print $3 }' "$work/record" > "$work/before"
 if [ -n "$packages" ]; then
 	# The package managers' settings cannot hold every path, so they get a plain one.
 	chmod 755 "$run"

@@ -90,9 +90,11 @@ class OfflinePackagesTest {
 		site.shell("ls kit/unwanted*; printf x | dd of=$(ls kit/pcs*) bs=1 seek=300 conv=notrunc");
 		site.cli("export " + EXPORT + " -o ./out").assertExit(2).assertSays("has changed since it was collected");
 
+		site.shell("cp kit/pcs* changed");
 		site.shell("printf '\\357\\273\\277' > other; sed 's/$/\\r/' sources >> other");
 		site.cli(COLLECT.replace("./sources", "./other")).assertExit(0);
 		site.shell("cmp kit/pcs* mirror/pcs*; ls kit/notes; ! ls kit/unwanted* && ! ls kit/.collecting");
+		site.shell("cmp changed kit/.replaced/pcs*; ! ls kit/.replaced/unwanted*");
 		site.cli("export " + EXPORT + " -o ./out --stack debian13").assertExit(2).assertSays("was collected for");
 	}
 

@@ -6,9 +6,16 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
+import org.clusterwright.core.bundle.BundleFormat;
+import org.clusterwright.core.document.DocumentBuilder;
+import org.clusterwright.core.packing.PackingList;
+import org.clusterwright.core.packing.PackingText;
+import org.clusterwright.core.packing.Shipment;
+import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.tests.Designs;
 import org.clusterwright.tests.StartsPrograms;
 import org.clusterwright.tests.Tool;
@@ -131,6 +138,16 @@ class PackingListTest {
 		}
 	}
 
+	@ParameterizedTest
+	@ValueSource(strings = {"debian13", "el10"})
+	void onlyElIsToldWhereToGetGpgv(String stack) {
+		EffectiveCluster cluster = Designs.effective(OfflineSite.changed(stack, ""));
+		Shipment signed = new Shipment(cluster, new PackingList(List.of()), Optional.empty(), Optional.empty(), true);
+		DocumentBuilder out = new DocumentBuilder().chapter("Packing list");
+		new PackingText(cluster, signed, BundleFormat.TAR_GZ).list(out);
+		assertEquals(stack.equals("el10"), out.build("", "").toString().contains("gnupg2"));
+	}
+
 	@Test
 	void onlyAnEarlierBundlesFilesAreSetAside() throws IOException {
 		site.carry(CHANGE + " --packages ./kit" + SEALED);
@@ -138,8 +155,10 @@ class PackingListTest {
 		site.shell("touch n1/steps/added.sh; touch -d 2005-01-01 n1/mine.cluster");
 		site.assertOnlySays(1, "sh verify.sh --bundle", "steps/added.sh is not part of the bundle");
 		site.shell("rm n1/steps/added.sh; ! ls n1.earlier");
+		site.shell("mkdir n1.earlier; echo older > n1.earlier/secrets.gpg");
 		site.assertOnlySays(0, "sh verify.sh --bundle", "of an earlier bundle");
 		site.shell("ls n1/mine.cluster; [ ! -e n1/supplied ]; cd n1.earlier; ls secrets.gpg change.md b.cluster");
+		assertEquals("older\n", site.shell("cat n1.earlier/secrets.gpg.~1~"));
 	}
 
 	@ParameterizedTest

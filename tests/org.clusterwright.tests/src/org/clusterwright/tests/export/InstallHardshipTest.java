@@ -70,6 +70,32 @@ class InstallHardshipTest extends Unpacked {
 		Installation.assertClean(node.root);
 	}
 
+	@Test
+	@StartsPrograms
+	void aBackupWhoseJournalCannotBeReadIsNotDeleted() throws IOException {
+		node.install("dash").assertOk();
+		Tool.run(node.root, "sh", "-ec", "cd var/lib/clusterwright/*/2*; rm journal; ln -s journal journal").assertOk();
+		for (Tool.Result result : List.of(node.install("dash"), node.rollback("dash"))) {
+			assertEquals(1, result.exit(), result.output());
+			assertTrue(result.output().contains("/journal cannot be read"), result.output());
+		}
+		Tool.run(node.root, "sh", "-c", "ls var/lib/clusterwright/*/2*/old/*").assertOk();
+	}
+
+	@Test
+	@StartsPrograms
+	void eachEditBetweenInterruptedRunsIsKept() throws IOException {
+		node.install("dash").assertOk();
+		for (String edit : List.of("first", "second")) {
+			Tool.run(node.root, "sh", "-ec", "rm var/lib/clusterwright/*/2*/done; echo " + edit + " > " + BONDING)
+					.assertOk();
+			node.install("dash").assertOk();
+		}
+		node.rollback("dash").assertOk();
+		assertEquals("second\nfirst\n",
+				Tool.run(node.root, "sh", "-c", "cat var/lib/clusterwright/*/saved/*/interrupted/etc/*/*").output());
+	}
+
 	private static List<String> withoutTimes(Map<String, String> tree) {
 		return tree.entrySet().stream().map(e -> e.getKey() + " " + e.getValue().replaceFirst(" [0-9]+\n", "\n")).toList();
 	}

@@ -281,7 +281,7 @@ interrupted=
 find_interrupted() {
 	find_sets
 	for name in $sets; do
-		if [ ! -f "$state/$name/journal" ]; then
+		if is_untouched "$name"; then
 			rm -rf "${state:?}/$name"
 		elif [ ! -f "$state/$name/done" ]; then
 			interrupted=$name

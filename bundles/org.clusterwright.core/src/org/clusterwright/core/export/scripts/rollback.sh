@@ -76,8 +76,7 @@ places | clear_rooms
 find_sets
 chosen=
 for name in $sets; do
-	if [ ! -f "$state/$name/journal" ]; then
-		# It was interrupted before it touched anything.
+	if is_untouched "$name"; then
 		rm -rf "${state:?}/$name"
 	elif [ -z "$to" ]; then
 		chosen=$name
@@ -168,7 +167,11 @@ keep_aside() { # path
 	mkdir -p "$aside${1%/*}" && take_copy "$1" "$aside$1"
 }
 keep_found() { # number, path
-	mkdir -p "$aside/interrupted${2%/*}" && cp -a "$set/old/$1.found" "$aside/interrupted$2" && flush "$aside/interrupted$2"
+	mkdir -p "$aside/interrupted${2%/*}" || return 1
+	for found in "$set/old/$1".found*; do
+		copy=$aside/interrupted$2${found##*.found}
+		cp -a "$found" "$copy" && flush "$copy" || return 1
+	done
 }
 
 restore() {

@@ -114,6 +114,16 @@ find_sets() {
 	done
 }
 
+# Whether a run was interrupted before it touched anything. To "test", a journal that cannot be read looks absent too.
+is_untouched() { # name of a set
+	[ ! -f "$state/$1/journal" ] || return 1
+	entries=$(ls "$state/$1") || entries=journal
+	case $newline$entries$newline in
+		*"${newline}journal$newline"* | *"${newline}done$newline"*)
+			die "$state/$1/journal cannot be read. The old files are in $state/$1/old; repair that backup, or move it out of $state. Nothing was changed" ;;
+	esac
+}
+
 # Wherever a run may have left a room: paths, for clear_rooms.
 places() {
 	say /
