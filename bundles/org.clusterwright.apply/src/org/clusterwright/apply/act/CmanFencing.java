@@ -7,6 +7,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.clusterwright.apply.nodes.Refusal;
 import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.nodes.Shells;
@@ -42,7 +43,7 @@ public final class CmanFencing {
 		this.name = name;
 		uname = draft.uname(name);
 		// Only the fenced that does the fencing has a current victim, and listens for a confirmation.
-		speaker = draft.state().nodes().stream().filter(CmanFencing::canFence)
+		speaker = others().filter(CmanFencing::canFence)
 				.max(Comparator.comparing(node -> !victim(node).equals("0")))
 				.orElseThrow(() -> new Refusal(RefusalCode.NOT_RUNNING,
 						"No other node is known to have quorum and to be in the fence domain, "
@@ -51,6 +52,11 @@ public final class CmanFencing {
 		id = find(speaker, "cman-nodes", "(\\d+) .* " + Pattern.quote(uname))
 				.orElseThrow(() -> new Refusal(RefusalCode.UNKNOWN_NAME,
 						"cman on " + speaker.name() + " does not list " + uname + "."));
+	}
+
+	/** A node that is about to crash has answered too. */
+	private Stream<NodeState> others() {
+		return draft.state().nodes().stream().filter(node -> !node.name().equals(name));
 	}
 
 	/** The first group of a pattern for a whole line. */
@@ -104,7 +110,7 @@ public final class CmanFencing {
 	}
 
 	/** fence_ack_manual says "Done" whether or not fenced has accepted the name. */
-	private void addFinalCheck() {
+	void addFinalCheck() {
 		StepBuilder step = draft.step(StepKind.CHECK, "Check that recovery goes on");
 		String lacks = "now=$(fence_tool ls) && echo \"$now\" | grep '^victim now' && ! echo \"$now\" | grep -E ";
 		String what = "fenced is done with " + name;
@@ -115,7 +121,7 @@ public final class CmanFencing {
 		}
 		// A node stays among the members until its loss has been noticed and dealt with.
 		step.await(here, lacks + "'^victim count +[1-9]|^members.* " + id + "( |$)'", what, PATIENCE);
-		List<String> withDrbd = draft.state().nodes().stream()
+		List<String> withDrbd = others()
 				.filter(node -> node.answer("drbd").isUnknown() || !node.section("drbd").isBlank())
 				.map(NodeState::name).toList();
 		if (!withDrbd.isEmpty()) {

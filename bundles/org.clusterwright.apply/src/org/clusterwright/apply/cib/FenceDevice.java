@@ -5,8 +5,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
-
+import org.clusterwright.apply.nodes.Scripts;
+import org.clusterwright.formats.ShellWords;
 import org.clusterwright.model.fencing.StonithDevice;
+
 
 /** How the fencer would call a device's agent. Nodes have the cluster's names. */
 public final class FenceDevice {
@@ -35,6 +37,12 @@ public final class FenceDevice {
 		Map<String, String> options = new TreeMap<>(parameters);
 		options.keySet().removeIf(name -> !name.matches("(?!pcmk_|(action|option|provides)$)[\\w-]+"));
 		return options;
+	}
+
+	/** A command that prints them from the live CIB, so that no password is shown or is an argument. */
+	public String printLiveOptions() {
+		return "for p in " + Scripts.words(List.copyOf(options().keySet())) + "; do printf '%s=%s\\n' $p "
+				+ "\"$(crm_resource -r " + ShellWords.quote(id) + " -g $p)\"; done";
 	}
 
 	/** Whether only Pacemaker can run its agent, or has its secret. */

@@ -72,6 +72,7 @@ final class OperateCommand implements Command {
 				  start [NODE]               start the cluster on one node, or on all nodes
 				  fence NODE                 have the cluster fence a node
 				  confirm-fenced NODE        tell the cluster that you have powered off a node yourself
+				  crash NODE                 crash a healthy node's kernel, to test fencing and failover
 				A SERVICE is a service or guest of the design, or the ID of any resource.
 				  --dry-run      only show the commands and the prediction
 				  --yes          do not ask for confirmation. The next four options must still be given where needed.
@@ -169,7 +170,7 @@ final class OperateCommand implements Command {
 	private static int act(Session session, Request request) throws IOException {
 		Invocation call = session.call();
 		OperatePrinter printer = new OperatePrinter(session);
-		if (request.kind() == Kind.UPDATE || request.kind() == Kind.REBOOT) {
+		if (Set.of(Kind.UPDATE, Kind.REBOOT, Kind.CRASH).contains(request.kind())) {
 			session.expectReboots();
 		}
 		// Looking at the copies of a split brain changes nothing.

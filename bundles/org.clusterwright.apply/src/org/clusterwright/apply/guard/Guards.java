@@ -30,6 +30,11 @@ public final class Guards {
 	private Guards() {
 	}
 
+	/** @param judge gives the violation */
+	public static Precondition of(String text, RefusalCode code, Function<ClusterState, Optional<String>> judge) {
+		return new Guard(text, code, FEW_LOOKS, judge);
+	}
+
 	private static Precondition onMonitor(String text, RefusalCode code, int looks,
 			Function<ClusterMonitor, Optional<String>> judge) {
 		return new Guard(text, code, looks, state -> state.quorateMonitor().map(judge)

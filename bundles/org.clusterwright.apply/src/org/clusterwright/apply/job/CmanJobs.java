@@ -1,10 +1,12 @@
 package org.clusterwright.apply.job;
 
 import java.io.IOException;
+import org.clusterwright.apply.act.CmanCrash;
 import org.clusterwright.apply.act.CmanFencing;
 import org.clusterwright.apply.nodes.Refusal;
 import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.nodes.Shells;
+import org.clusterwright.apply.plan.CmanHealth;
 import org.clusterwright.apply.step.Draft;
 
 /** Plans jobs on rhcs3, where most are left to the runbook. */
@@ -17,6 +19,7 @@ record CmanJobs(Job job, Draft draft, Shells shells) {
 			case START -> throw refusal(job.node().isEmpty() ? "All power was lost" : "Bring a node back");
 			case FENCE -> new CmanFencing(draft, job.node()).fence();
 			case CONFIRM_FENCED -> new CmanFencing(draft, job.node()).confirm(shells);
+			case CRASH -> new CmanCrash(draft, shells, job.node()).add(CmanHealth.asFound(draft));
 		}
 	}
 

@@ -12,7 +12,7 @@ import java.util.Locale;
  */
 public record Job(Kind kind, String node, String command, List<String> without) {
 	public enum Kind {
-		UPDATE, REBOOT, STOP, START, FENCE, CONFIRM_FENCED
+		UPDATE, REBOOT, STOP, START, FENCE, CONFIRM_FENCED, CRASH
 	}
 
 	/** As they are typed, and as the journal has them. */

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.clusterwright.apply.act.Crash;
 import org.clusterwright.apply.act.Fencing;
 import org.clusterwright.apply.act.OverrideQuorum;
 import org.clusterwright.apply.nodes.AdvisedOption;
@@ -38,6 +39,7 @@ public final class JobPlanner {
 		return Journal.JOB_QUESTIONS + Survey.onRealNodes(switch (job.kind()) {
 			case START -> OverrideQuorum.QUESTION;
 			case UPDATE -> UpdateCommands.QUESTION;
+			case CRASH -> Crash.QUESTIONS;
 			default -> "";
 		});
 	}
@@ -77,6 +79,7 @@ public final class JobPlanner {
 			case STOP -> new Shutdown(planned).plan();
 			case START -> new Startup(planned).plan();
 			case FENCE, CONFIRM_FENCED -> fence(planned);
+			case CRASH -> new Crash(planned.forecast, job.node()).add();
 		}
 		return Proposal.asFound(draft, Optional.of(planned.cib));
 	}

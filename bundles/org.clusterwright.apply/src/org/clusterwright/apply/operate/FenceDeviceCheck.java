@@ -1,7 +1,5 @@
 package org.clusterwright.apply.operate;
 
-import static org.clusterwright.formats.ShellWords.quote;
-
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -9,18 +7,17 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-
 import org.clusterwright.apply.cib.FenceDevice;
 import org.clusterwright.apply.cib.FenceQuery;
 import org.clusterwright.apply.nodes.Refusal;
 import org.clusterwright.apply.nodes.RefusalCode;
-import org.clusterwright.apply.nodes.Scripts;
 import org.clusterwright.apply.operate.ResourceList.Mark;
 import org.clusterwright.apply.operate.ResourceList.Node;
 import org.clusterwright.apply.operate.ResourceList.Resource;
 import org.clusterwright.model.constraints.ResourceGraph;
 import org.clusterwright.model.fencing.FenceEffect;
 import org.clusterwright.model.placement.FenceUsers;
+
 
 /** Asks each fence device from each node that may use it. Nothing is switched. */
 final class FenceDeviceCheck {
@@ -114,7 +111,7 @@ final class FenceDeviceCheck {
 		} else if (device.needsFencer()) {
 			unchecked.add(device.id() + " cannot be checked: only Pacemaker can run its agent, or has its secret.");
 		} else {
-			FenceQuery query = new FenceQuery(device, printOptions(device),
+			FenceQuery query = new FenceQuery(device, device.printLiveOptions(),
 					list.nodes().stream().filter(node -> node.isOnline() || draft.state.node(node.name()).isPresent())
 							.map(Node::uname).toList(),
 					list.nodes().stream().filter(Node::isOnline).map(Node::uname).toList());
@@ -123,12 +120,6 @@ final class FenceDeviceCheck {
 				questions.add(new Question(query, node, isFirst));
 			}
 		}
-	}
-
-	/** The options go from the CIB to the agent's standard input, so no password is shown or is an argument. */
-	private static String printOptions(FenceDevice device) {
-		return "for p in " + Scripts.words(List.copyOf(device.options().keySet())) + "; do printf '%s=%s\\n' $p "
-				+ "\"$(crm_resource -r " + quote(device.id()) + " -g $p)\"; done";
 	}
 
 	/** One at a time, since many PDUs take only one login. */

@@ -101,6 +101,7 @@ record JobAction(ActionDraft draft) {
 					+ "as they are.";
 			case START, CONFIRM_FENCED -> "Run the same job again to do the rest.";
 			case FENCE -> "If no fence device works, cut the node's power and use confirm-fenced.";
+			case CRASH -> "There is nothing to resume: the same job would crash the node again.";
 		};
 	}
 

@@ -20,7 +20,7 @@ import org.clusterwright.core.status.AdvisedAction;
 public record Request(Kind kind, String subject, String node, String command, List<String> without) {
 	public enum Kind {
 		MOVE, STANDBY, UNSTANDBY, MAINTENANCE_ON, MAINTENANCE_OFF, ENABLE, DISABLE, CLEANUP, CLEAR, CHECK_FENCING,
-		SPLIT_BRAIN, RESTART, BAN, UPDATE, REBOOT, STOP, START, FENCE, CONFIRM_FENCED;
+		SPLIT_BRAIN, RESTART, BAN, UPDATE, REBOOT, STOP, START, FENCE, CONFIRM_FENCED, CRASH;
 
 		/** Whether it takes apply's lock and steps, and goes into the journal. */
 		public boolean isJob() {
@@ -87,6 +87,7 @@ public record Request(Kind kind, String subject, String node, String command, Li
 			case START -> "Start the cluster" + (node.isEmpty() ? "" : " on " + node);
 			case FENCE -> "Fence " + what;
 			case CONFIRM_FENCED -> "Confirm that " + what + " is off";
+			case CRASH -> "Crash " + what + " to test fencing and failover";
 			case ENABLE -> "Enable " + what;
 		case DISABLE -> "Disable " + what;
 		case CLEANUP -> "Clean up the failures of " + what;

@@ -17,7 +17,10 @@ import org.clusterwright.core.readers.DrbdState;
 import org.clusterwright.model.text.WordList;
 
 /** What {@link HealthCheck} is for Pacemaker: asks cman, fenced, rgmanager and DRBD. */
-record CmanHealth(Draft draft, RgmanagerConfiguration design) {
+public final class CmanHealth {
+	private final Draft draft;
+	private final RgmanagerConfiguration design;
+
 	/** The daemons run, and the services are where the prediction took them to be. */
 	private record AsPlanned(boolean needsRgmanager, Optional<RgmanagerState> planned) implements Precondition {
 		@Override
@@ -36,6 +39,16 @@ record CmanHealth(Draft draft, RgmanagerConfiguration design) {
 					.or(() -> RgmanagerState.of(state).equals(planned) ? Optional.empty()
 							: Optional.of("The services are no longer as they were for the plan. Plan again."));
 		}
+	}
+
+	CmanHealth(Draft draft, RgmanagerConfiguration design) {
+		this.draft = draft;
+		this.design = design;
+	}
+
+	/** For work that applies nothing of the design. */
+	public static Precondition asFound(Draft draft) {
+		return new AsPlanned(!draft.cluster().services().all().isEmpty(), RgmanagerState.of(draft.state()));
 	}
 
 	Precondition asPlanned() {

@@ -180,6 +180,11 @@ public final class TestRecording {
 		return last.services().stream().filter(s -> s.name().equals(service)).anyMatch(s -> s.isRunning() && test.hangs().filter(s.nodes()::contains).isEmpty());
 	}
 
+	/** Whether the node that the test hangs has been seen to leave the cluster. */
+	public synchronized boolean hasLostNode() {
+		return lost;
+	}
+
 	/** The test is about fencing, and fencing is disabled: hanging a node would only put data at risk. */
 	public synchronized boolean isHopeless() {
 		return evidence.isHopeless();

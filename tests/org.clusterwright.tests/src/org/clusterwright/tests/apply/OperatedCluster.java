@@ -1,6 +1,7 @@
 package org.clusterwright.tests.apply;
 
 import static org.clusterwright.tests.apply.Refusals.accepted;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -178,6 +179,7 @@ final class OperatedCluster {
 		}
 
 		Result execute(String script) throws IOException {
+			assertFalse(script.contains("sysrq"), "this would run on the machine of the tests");
 			Path file = Files.writeString(Files.createTempFile(directory, "script", ".sh"), script);
 			Tool.Result result = Tool.run(directory, Map.of("CIB_file", cib.toString(), "NODE", node), "", "sh", "-c",
 					"PATH=$PWD/bin:$PATH:/usr/sbin sh \"$0\" 2> \"$0.errors\"", file.toString());

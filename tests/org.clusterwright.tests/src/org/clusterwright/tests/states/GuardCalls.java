@@ -9,12 +9,12 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
-
 import org.clusterwright.apply.act.AttachCopy;
 import org.clusterwright.apply.act.CibCommand;
 import org.clusterwright.apply.act.CibPush;
 import org.clusterwright.apply.act.CmanFencing;
 import org.clusterwright.apply.act.CopyFiles;
+import org.clusterwright.apply.act.Crash;
 import org.clusterwright.apply.act.DiscardChanges;
 import org.clusterwright.apply.act.DiscardCopy;
 import org.clusterwright.apply.act.EditCib;
@@ -35,12 +35,16 @@ import org.clusterwright.apply.cib.CibElement;
 import org.clusterwright.apply.cib.CibMount;
 import org.clusterwright.apply.cib.ClusterMonitor;
 import org.clusterwright.apply.guard.AwaitSync;
+import org.clusterwright.apply.guard.ClusterIsWhole;
 import org.clusterwright.apply.guard.CopyDisk;
 import org.clusterwright.apply.guard.DrbdCopies;
 import org.clusterwright.apply.guard.DrbdCopy;
+import org.clusterwright.apply.guard.DrbdOutlivesCrash;
 import org.clusterwright.apply.guard.Guards;
 import org.clusterwright.apply.guard.IdleServices;
+import org.clusterwright.apply.guard.LoginsRemain;
 import org.clusterwright.apply.guard.NoBlankCopy;
+import org.clusterwright.apply.guard.NodeCanBeFenced;
 import org.clusterwright.apply.guard.NodeIsBlank;
 import org.clusterwright.apply.guard.NodeIsGone;
 import org.clusterwright.apply.guard.NodeIsSilent;
@@ -49,6 +53,7 @@ import org.clusterwright.apply.guard.QuorumRemains;
 import org.clusterwright.apply.guard.QuorumReturns;
 import org.clusterwright.apply.guard.ReplicaIsCurrent;
 import org.clusterwright.apply.guard.ReplicasAreReady;
+import org.clusterwright.apply.guard.ReplicasOutliveCrash;
 import org.clusterwright.apply.guard.SbdTrustsQuorum;
 import org.clusterwright.apply.guard.ServicesRemain;
 import org.clusterwright.apply.guard.ServicesRun;
@@ -78,6 +83,7 @@ import org.clusterwright.formats.setup.CopyFilesStep;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.ReplicatedResource;
 import org.clusterwright.model.sbd.SbdHeader;
+
 
 /** Calls a judge or an act by its word in a case of {@link GuardsTest}. A word is followed by a node and an option. */
 final class GuardCalls {
@@ -190,6 +196,11 @@ final class GuardCalls {
 		case "canceled?" -> new ServicesRemain(site.canceledShells(), uname, Set.of());
 		case "services-run?" -> new ServicesRun(forecast, Set.of(option));
 		case "no-blank-copy?" -> new NoBlankCopy(node);
+		case "whole?" -> new ClusterIsWhole(draft.design().nodeNames());
+		case "logins-remain?" -> new LoginsRemain(node);
+		case "drbd-outlives?" -> new DrbdOutlivesCrash(draft, node);
+		case "replicas-outlive?" -> new ReplicasOutliveCrash(uname);
+		case "fenceable?" -> new NodeCanBeFenced(draft, site.shells(), node);
 		case "can-join?" -> new VersionCanJoin(draft, node);
 		case "storage?" -> new StorageCondition("", List.of(node), (state, storage) -> Optional.of("its own fault"));
 		default -> throw new IllegalArgumentException(word);
@@ -232,6 +243,7 @@ final class GuardCalls {
 		case "fence" -> new Fencing(forecast, node).addFence();
 		case "confirm" -> new Fencing(forecast, node).addConfirmation();
 		case "cman-fence" -> new CmanFencing(draft, node).fence();
+		case "crash" -> new Crash(forecast, node).add();
 		case "cman-confirm" -> new CmanFencing(draft, node).confirm(site.shells());
 		case "maintenance" -> EditCib.addMaintenance(forecast, step);
 		case "forget" -> EditCib.addForget(forecast, step, uname);

@@ -119,6 +119,9 @@ final class ModelShells implements Shells.Login, Shells.Clock {
 					.replaceFirst("^:\n", "")
 					.split("(?s)^work\\(\\) \\{\n|\n}\nfinish\\(\\) \\{\n|\n}\n# shellcheck.*");
 			boolean isOk = change(node, parts[parts.length / 2]);
+			if (!node.isOn && script.contains("sysrq-trigger")) {
+				throw new IOException("the connection was lost");
+			}
 			if (parts.length > 1) {
 				settle();
 				isUnsettled = new NodeCommands(cluster, node, parts[2]).run();

@@ -8,7 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-
+import org.clusterwright.apply.act.Crash;
 import org.clusterwright.apply.guard.DrbdCopy;
 import org.clusterwright.apply.nodes.CommandFailure;
 import org.clusterwright.apply.nodes.NodeShell;
@@ -27,6 +27,7 @@ import org.clusterwright.apply.step.Precondition;
 import org.clusterwright.apply.step.Site;
 import org.clusterwright.core.live.DesignNode;
 import org.clusterwright.core.live.Place;
+
 
 /** Lets a single act run in the model, without a lock or a journal. */
 final class ModelSite implements Site {
@@ -54,7 +55,7 @@ final class ModelSite implements Site {
 	ClusterState survey() throws IOException {
 		Design design = cluster.layout.design();
 		ClusterState state = new Survey(shells, Place.SITE, node -> "ask storage\nask drbd-disks\n" + DrbdCopy.SCRIPT
-				+ Journal.JOB_QUESTIONS + Skip.asSection(Set.of()))
+				+ Journal.JOB_QUESTIONS + Crash.QUESTIONS + Skip.asSection(Set.of()))
 				.of(design, DesignNode.of(design.cluster()), List.of());
 		if (answering == null) {
 			answering = state.nodes().stream().map(NodeState::name).toList();

@@ -119,6 +119,10 @@ record NodeAnswers(ModelCluster cluster, Machine node) {
 		case "drbd-state", "drbd-events" -> drbd.events();
 		case "drbd-disks" -> drbd.disks();
 		case "drbd-proc" -> cluster.drbd().isPresent() ? drbd.proc() : null;
+		case "drbd-settings" -> cluster.drbd().isEmpty() ? null : cluster.layout.isPair() ? drbd.proc()
+				: "resource \"db\" {\n    options {\n        quorum          \tmajority;\n    }\n}\n";
+		case "login-path" -> "client 192.168.10.200\nserver 192.168.10.1" + node.id + "\naddress 127.0.0.1\n"
+				+ "address 192.168.10.1" + node.id + "\n";
 		case "drbd-users", "drbd-log", "redhat-release" -> null;
 		case "sbd" -> cluster.layout != Layout.SBD ? null : node.sbdFile() + "UnitFileState=enabled\n"
 				+ (node.runsCorosync ? "sbd: inquisitor\nsbd: watcher: Pacemaker\nsbd: watcher: Cluster\n" : "");

@@ -140,6 +140,13 @@ final class NodeCommands {
 				node.isOn &= !node.edits.containsKey("power");
 			}
 		});
+		on("\\[ \"\\$\\(uname -n\\)\" = " + node.uname + " ] && echo c > /proc/sysrq-trigger", match -> {
+			if (!node.edits.containsKey("sysrq")) {
+				cluster.checker.losesPower(node);
+				cluster.reset(node);
+				node.isOn = false;
+			}
+		});
 		test("\\[ ! -e " + OWN_FILE + " ] .*\nsystemctl is-system-running.*",
 				match -> !node.files.containsKey(match.group(1)));
 		test("\\[ \"\\$\\(corosync-cmapctl runtime.* -ge (\\d) ]",
@@ -226,6 +233,7 @@ final class NodeCommands {
 			cluster.configure(node, CibText.configurationOf(text(match.group(1))));
 			return node.runsPacemaker;
 		});
+		test("query\\(\\) \\{ stonith_admin --query .*\n.*", match -> cluster.fenceDevicesWork);
 		test("stonith_admin --reboot (\\S+)", match -> cluster.fence(node, cluster.node(match.group(1))));
 		on("stonith_admin --confirm (\\S+)", match -> {
 			cluster.checker.fencingIsConfirmed(node, cluster.node(match.group(1)));

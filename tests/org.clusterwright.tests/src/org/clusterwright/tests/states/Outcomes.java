@@ -78,7 +78,7 @@ final class Outcomes {
 			areBack(targets, true);
 		}
 		case "apply", "rollback" -> isApplied(targets, operator.warnings.contains("Not checked: the disks"));
-		case "fence" -> done(first.running.isEmpty(), "the node runs on");
+		case "fence", "crash" -> done(first.running.isEmpty(), "the node runs on");
 		case "confirm-fenced" -> done(anyMember(node -> node != first && !node.unclean.containsKey(first)),
 				"the node is unclean");
 		case "standby" -> done(cluster.isInStandby(first), "the node is not in standby");

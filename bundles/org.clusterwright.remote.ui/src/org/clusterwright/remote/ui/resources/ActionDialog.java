@@ -65,6 +65,8 @@ final class ActionDialog extends Dialog {
 	private final Runnable ended;
 	private final Display display = Display.getCurrent();
 	private final Request request;
+	private Runnable started = () -> { };
+	private Runnable failed = () -> { };
 	private Label title;
 	private ActionChoices choices;
 	private StyledText details;
@@ -91,6 +93,13 @@ final class ActionDialog extends Dialog {
 		desk = changes.desk();
 		setShellStyle(SWT.DIALOG_TRIM | SWT.RESIZE | SWT.MODELESS);
 		setBlockOnOpen(false);
+	}
+
+	/** The first is called when the user lets the action run, and the second if it is then refused or fails. */
+	ActionDialog telling(Runnable whenStarted, Runnable whenFailed) {
+		started = whenStarted;
+		failed = whenFailed;
+		return this;
 	}
 
 	@Override
@@ -315,13 +324,20 @@ final class ActionDialog extends Dialog {
 		log.heading(Messages.headingCommands);
 		stopsAfterStep = false;
 		Runnable endAction = changes.beginAction();
+		started.run();
 		start(() -> {
+			boolean isOk = false;
 			try {
-				return desk.runAction(designText, shown, skipped, line -> later(() -> showLine(log, line)),
-						() -> stopsAfterStep);
+				ActionResult result = desk.runAction(designText, shown, skipped,
+						line -> later(() -> showLine(log, line)), () -> stopsAfterStep);
+				isOk = result.isOk();
+				return result;
 			} finally {
 				if (!display.isDisposed()) {
 					display.asyncExec(endAction);
+					if (!isOk) {
+						display.asyncExec(failed);
+					}
 				}
 			}
 		}, result -> showResult(log, result));
@@ -342,7 +358,8 @@ final class ActionDialog extends Dialog {
 		offersSkip = DesktopAdvice.offersSkip(result.problems());
 		section(log, Messages.headingFound, result.found(), log::plain);
 		result.problems().stream().map(StyledLines::asSentence).forEach(log::error);
-		show(log, result.isOk() ? Messages.done : request.kind().isJob() ? Messages.resume : Messages.failed);
+		boolean canResume = request.kind().isJob() && request.kind() != Request.Kind.CRASH;
+		show(log, result.isOk() ? Messages.done : canResume ? Messages.resume : Messages.failed);
 		details.setTopIndex(details.getLineCount());
 		Button close = getButton(IDialogConstants.CANCEL_ID);
 		close.setText(IDialogConstants.CLOSE_LABEL);

@@ -35,6 +35,7 @@ final class ActionLabels {
 			case START -> Messages.actionStart;
 			case FENCE -> Messages.actionFence;
 			case CONFIRM_FENCED -> Messages.actionConfirmFenced;
+			case CRASH -> Messages.actionCrash;
 		};
 	}
 }

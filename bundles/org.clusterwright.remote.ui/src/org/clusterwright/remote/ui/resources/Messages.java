@@ -9,6 +9,7 @@ public final class Messages extends NLS {
 	public static String actionCleanup;
 	public static String actionClear;
 	public static String actionConfirmFenced;
+	public static String actionCrash;
 	public static String actionDisable;
 	public static String actionEnable;
 	public static String actionFence;

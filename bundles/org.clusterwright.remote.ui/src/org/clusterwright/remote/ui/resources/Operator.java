@@ -75,11 +75,24 @@ public record Operator(IWorkbenchPage page, OpenDesign design, LiveCluster clust
 	}
 
 	void open(Request request) {
+		open(request, () -> { }, () -> { });
+	}
+
+	/**
+	 * Shows an action's plan, and runs it with the user's consent.
+	 *
+	 * @param started is called when the user has given that
+	 * @param failed  is called if the action is then refused, or fails
+	 * @return false if nothing is known of the cluster yet, so that nothing opens
+	 */
+	public boolean open(Request request, Runnable started, Runnable failed) {
 		// Advice can come before the first list. The prediction asks the nodes anew in any case.
-		reading().or(() -> FollowedStatus.known(cluster).map(status -> Reading.empty(status.design())))
+		Optional<ActionDialog> dialog = reading()
+				.or(() -> FollowedStatus.known(cluster).map(status -> Reading.empty(status.design())))
 				.flatMap(reading -> snapshot(design).map(snapshot -> new ActionDialog(shell(), Changes.of(cluster),
-						snapshot.design().text(), reading, request, () -> refresh(design, cluster))))
-				.ifPresent(this::openLater);
+						snapshot.design().text(), reading, request, () -> refresh(design, cluster))));
+		dialog.ifPresent(made -> openLater(made.telling(started, failed)));
+		return dialog.isPresent();
 	}
 
 	/** Only Pacemaker can be asked why. */

@@ -1,11 +1,6 @@
 package org.clusterwright.remote.ui.status;
 
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.OutputStream;
-import java.net.InetAddress;
-import java.net.NetworkInterface;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
@@ -13,10 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
-import org.clusterwright.core.live.LiveNode;
 import org.clusterwright.core.logs.VisibleText;
-import org.clusterwright.core.practice.PracticeCluster;
 import org.clusterwright.core.runbook.PlannedTest;
 import org.clusterwright.core.status.ClusterWatch;
 import org.clusterwright.core.trial.TestLog;
@@ -25,10 +17,6 @@ import org.clusterwright.core.trial.TestReport;
 import org.clusterwright.core.trial.TestRun;
 import org.clusterwright.core.trial.TestRun.Moment;
 import org.clusterwright.core.trial.TestRun.Verdict;
-import org.clusterwright.model.failure.Part;
-import org.clusterwright.remote.SshHost;
-import org.clusterwright.remote.ui.cluster.LiveClusters;
-import org.clusterwright.remote.ui.practice.Practice;
 import org.eclipse.core.runtime.ILog;
 import org.eclipse.core.runtime.Status;
 import org.eclipse.core.runtime.jobs.Job;
@@ -38,8 +26,6 @@ import org.eclipse.osgi.util.NLS;
 final class RunningTest {
 	/** At most one on each cluster: two would not know whose doing it was. */
 	private static final Map<ClusterWatch, RunningTest> ALL = new HashMap<>();
-	/** As the test plan has it. */
-	private static final String HANG = "echo c > /proc/sysrq-trigger";
 
 	private final ClusterWatch watch;
 	private final List<PlannedTest> plan;
@@ -58,12 +44,8 @@ final class RunningTest {
 		this.recording = new TestRecording(test, watch.status(), Clock.systemUTC());
 	}
 
-	/**
-	 * Call it on the UI thread.
-	 *
-	 * @param hang whether the node of the test is to be hung; else somebody does what the test says
-	 */
-	static RunningTest start(ClusterWatch watch, PlannedTest test, List<PlannedTest> plan, Path design, boolean hang) {
+	/** Only records. Call it on the UI thread. */
+	static RunningTest start(ClusterWatch watch, PlannedTest test, List<PlannedTest> plan, Path design) {
 		RunningTest started = new RunningTest(watch, test, plan, design);
 		synchronized (ALL) {
 			ALL.put(watch, started);
@@ -74,12 +56,8 @@ final class RunningTest {
 			return started;
 		}
 		watch.addListener(started.changes);
-		Optional<PracticeCluster> practice = LiveClusters.practice(watch.cluster()).flatMap(Practice::running).map(Practice.Phase.Running::cluster);
 		Job.createSystem(Messages.test_job, monitor -> {
 			started.log = new TestLog(watch.cluster());
-			if (hang) {
-				test.hangs().flatMap(watch.cluster()::node).ifPresent(node -> practice.ifPresentOrElse(p -> started.crash(p, node), () -> started.hang(node)));
-			}
 		}).schedule();
 		return started;
 	}
@@ -104,37 +82,11 @@ final class RunningTest {
 		forget();
 	}
 
-	/** A practice node shares this machine's kernel, and cannot crash itself. */
-	private void crash(PracticeCluster practice, LiveNode node) {
-		try {
-			practice.fail(practice.parts().named(node.name()).stream().toArray(Part[]::new));
-		} catch (IOException e) {
-			problem = NLS.bind(Messages.test_notHung, node.name(), VisibleText.of(String.valueOf(e.getMessage())));
+	/** After a crash that was refused or has failed, there may be nothing to report. */
+	void discardUnlessLost() {
+		if (!recording.hasLostNode()) {
+			discard();
 		}
-	}
-
-	private void hang(LiveNode node) {
-		ByteArrayOutputStream said = new ByteArrayOutputStream();
-		try {
-			if (isThisMachine(node.host())) {
-				problem = NLS.bind(Messages.test_notHung, node.name(), Messages.test_here);
-				return;
-			}
-			OptionalInt code = node.shells().connection().run("exec sh -c '" + HANG + "'", OutputStream.nullOutputStream(), said).waitFor();
-			// A node that hangs does not say so.
-			if (code.isPresent()) {
-				problem = NLS.bind(Messages.test_notHung, node.name(), VisibleText.of(said.toString(StandardCharsets.UTF_8).strip()));
-			}
-		} catch (IOException e) {
-			problem = recording.moments().isEmpty() ? NLS.bind(Messages.test_notHung, node.name(), VisibleText.of(String.valueOf(e.getMessage()))) : "";
-		} catch (InterruptedException e) {
-			Thread.currentThread().interrupt();
-		}
-	}
-
-	/** Whoever tries things out with nodes on his own machine must not lose that. */
-	private static boolean isThisMachine(SshHost host) throws IOException {
-		return host.via().isEmpty() && NetworkInterface.getByInetAddress(InetAddress.getByName(host.address())) != null || InetAddress.getByName(host.address()).isLoopbackAddress();
 	}
 
 	private void changed() {

@@ -8,7 +8,6 @@ import org.clusterwright.core.status.ClusterWatch;
 import org.clusterwright.remote.ui.cluster.Places;
 import org.clusterwright.ui.CellText;
 import org.eclipse.jface.dialogs.IDialogConstants;
-import org.eclipse.jface.dialogs.MessageDialog;
 import org.eclipse.jface.dialogs.TitleAreaDialog;
 import org.eclipse.jface.layout.GridDataFactory;
 import org.eclipse.jface.layout.GridLayoutFactory;
@@ -121,17 +120,11 @@ final class TestDialog extends TitleAreaDialog {
 
 	@Override
 	protected void okPressed() {
-		if (selected().isPresent() && (!hang.getSelection() || isSure(selected().get().hangs().orElseThrow()))) {
+		if (selected().isPresent()) {
 			chosen = selected().get();
 			hangs = hang.getSelection();
 			super.okPressed();
 		}
-	}
-
-	/** The second look before something that cannot be taken back; Enter does nothing. */
-	private boolean isSure(String node) {
-		String place = Places.name(watch.cluster().place());
-		return MessageDialog.open(MessageDialog.WARNING, getShell(), NLS.bind(Messages.test_hangAsk, node, place), NLS.bind(Messages.test_hangText, node), SWT.NONE, Messages.test_cancel, NLS.bind(Messages.test_hang, node)) == 1;
 	}
 
 	PlannedTest chosen() {

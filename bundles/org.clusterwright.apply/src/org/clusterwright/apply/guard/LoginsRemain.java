@@ -1,0 +1,80 @@
+package org.clusterwright.apply.guard;
+
+import java.util.List;
+import java.util.Optional;
+import org.clusterwright.apply.nodes.RefusalCode;
+import org.clusterwright.apply.nodes.Scripts;
+import org.clusterwright.apply.state.ClusterState;
+import org.clusterwright.apply.state.NodeState;
+import org.clusterwright.apply.step.Precondition;
+
+/**
+ * The crash of a node takes neither this machine with it, nor our logins to the other nodes. It goes by where the nodes
+ * see each login come from, since an SSH configuration does not show tunnels, NAT or routers.
+ */
+public record LoginsRemain(String name) implements Precondition {
+	private static final String HEADING = "login-path";
+	/** For the survey. */
+	public static final String QUESTION = Scripts.resource(LoginsRemain.class, "login-path.sh") + "ask " + HEADING
+			+ " show_login_path\n";
+	private static final String ELSEWHERE = " Run the test from a machine outside the cluster, with a direct login.";
+
+	@Override
+	public RefusalCode code() {
+		return RefusalCode.UNREACHABLE;
+	}
+
+	@Override
+	public String text() {
+		return "this machine and its logins to the other nodes do not depend on " + name;
+	}
+
+	@Override
+	public Optional<String> violation(ClusterState state) {
+		if (state.node(name).isEmpty()) {
+			return Optional.of(name + " does not answer." + NodesAreOnline.SEE_STATUS);
+		}
+		for (NodeState node : state.nodes()) {
+			if (values(node, "client").isEmpty() || values(node, "address").isEmpty()) {
+				return Optional.of("It is not known how our login reaches " + node.name()
+						+ node.answer(HEADING).whyUnknown().map(": "::concat).orElse("") + "." + ELSEWHERE);
+			}
+		}
+		NodeState victim = state.node(name).get();
+		if (!values(victim, "container").isEmpty()) {
+			return Optional.of(name + " is a container, so its host would crash. Stop the container instead.");
+		}
+		if (isOwnClient(victim) || !values(victim, "guest").isEmpty()) {
+			return Optional.of("Our login to " + name + " comes from that node, or from one of its guests, so this "
+					+ "machine may go down with it." + ELSEWHERE);
+		}
+		return state.nodes().stream().filter(node -> node != victim)
+				.flatMap(survivor -> dependence(survivor, victim, state).stream()).findFirst();
+	}
+
+	private Optional<String> dependence(NodeState survivor, NodeState victim, ClusterState state) {
+		// All nodes have some addresses in common, such as those of loopback and of libvirt's default network.
+		List<String> lost = values(victim, "address").stream()
+				.filter(address -> !values(survivor, "address").contains(address)).toList();
+		if (lost.containsAll(values(survivor, "client"))
+				|| values(survivor, "router").stream().anyMatch(lost::contains)) {
+			return Optional.of("Our login to " + survivor.name() + " goes through " + name + ", so nobody could watch "
+					+ "the recovery. Log in to " + survivor.name() + " directly, or through another jump host.");
+		}
+		boolean floats = state.cib().stream().flatMap(cib -> cib.configuration().all("primitive"))
+				.filter(primitive -> !primitive.isFenceDevice())
+				.flatMap(primitive -> primitive.pair("instance_attributes", "ip").stream())
+				.anyMatch(pair -> values(survivor, "server").contains(pair.get("value")));
+		return !floats ? Optional.empty() : Optional.of("Our login to " + survivor.name() + " uses a floating address, "
+				+ "which may move. Log in at the node's own address.");
+	}
+
+	private static boolean isOwnClient(NodeState node) {
+		return values(node, "address").containsAll(values(node, "client"));
+	}
+
+	private static List<String> values(NodeState node, String key) {
+		return node.answer(HEADING).ifKnown().orElse("").lines().filter(line -> line.startsWith(key + " "))
+				.map(line -> line.substring(key.length() + 1)).toList();
+	}
+}
