@@ -61,15 +61,33 @@ class RunbookViewTest {
 			Terminals.focus(1);
 			Terminals.shows("did create-md\n$");
 
+			assertAStopIsOnlyTyped();
+			choose("runbook.chapter", "DRBD");
+			select("Create the metadata", "sh steps/30-drbd-create-md.sh");
+
 			Terminals.focus(0);
 			Keys.type("half");
 			Terminals.shows("$ half");
+			// The broadcast adds to the line that nobody has entered.
+			Terminals.focus(1);
+			Terminals.shows("$ /etc/init.d/cman stophalf");
 			List<String> dialogs = Clicks.dialogs(Clicks.button("Run on an-node01"), Clicks.button("OK"));
 			press(0);
 			assertEquals(List.of("Run This Command?", "Command Not Sent"), dialogs);
 			assertEquals("dump\n", Files.readString(directory.resolve("home/an-node01")));
 			assertEquals("dump\ncreate-md\n", Files.readString(directory.resolve("home/an-node02")));
 		}
+	}
+
+	/** The nodes of this test are this machine, which has no such init script. */
+	private static void assertAStopIsOnlyTyped() {
+		choose("runbook.chapter", "Planned work");
+		List<String> buttons = select("Take a node out", "/etc/init.d/cman stop");
+		assertTrue(buttons.contains("an-node02..."), buttons::toString);
+		Clicks.dialogs(Clicks.button("Type on an-node02"));
+		press(buttons.indexOf("an-node02..."));
+		Terminals.focus(1);
+		Terminals.shows("$ /etc/init.d/cman stop");
 	}
 
 	private static void choose(String id, String item) {

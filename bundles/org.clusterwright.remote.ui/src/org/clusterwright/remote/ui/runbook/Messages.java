@@ -5,7 +5,10 @@ import org.eclipse.osgi.util.NLS;
 /** The texts of this package. */
 public final class Messages extends NLS {
 	public static String confirm_ask;
+	public static String confirm_askToType;
 	public static String confirm_do;
+	public static String confirm_type;
+	public static String send_notConnected;
 	public static String confirm_title;
 	public static String empty;
 	public static String send_all;

@@ -4,9 +4,12 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.clusterwright.apply.desk.StoppingCommands;
+import org.clusterwright.apply.operate.Request;
 import org.clusterwright.core.live.LiveCluster;
 import org.clusterwright.remote.ui.cluster.Places;
 import org.clusterwright.remote.ui.cluster.ReadOnlyClusters;
+import org.clusterwright.remote.ui.resources.Operator;
 import org.clusterwright.remote.ui.terminal.RunbookShells;
 import org.eclipse.jface.dialogs.IDialogConstants;
 import org.eclipse.jface.dialogs.MessageDialog;
@@ -60,34 +63,63 @@ final class SendBar extends Composite {
 			if (ReadOnlyClusters.refuses(page, cluster)) {
 				return;
 			}
-			if (!line.needsConfirmation() || confirm(cluster, line, nodes.get(0))) {
+			Optional<Request> job = StoppingCommands.job(line.text(), nodes.get(0));
+			if (job.isPresent()) {
+				open(cluster, job.get(), () -> markSent(line, nodes));
+			} else if (!line.needsConfirmation() || confirm(cluster, line, nodes.get(0))) {
 				send(cluster, line, nodes);
 			}
 		});
 	}
 
+	private void open(LiveCluster cluster, Request job, Runnable started) {
+		Optional<Operator> operator = Operator.in(page).filter(shown -> shown.cluster() == cluster);
+		if (operator.isEmpty() || !operator.get().open(job, started, () -> { })) {
+			MessageDialog.openInformation(getShell(), Messages.send_title, Messages.send_notConnected);
+		}
+	}
+
+	private void markSent(CommandLine line, List<String> nodes) {
+		if (!isDisposed()) {
+			line.sentTo().addAll(nodes);
+			sent.accept(line);
+		}
+	}
+
+	/** No guard has looked at such a line, so only the user runs it. */
+	private static boolean isOnlyTyped(CommandLine line) {
+		return !line.isForProgram() && StoppingCommands.stopsNode(line.text());
+	}
+
 	/** Enter cancels. */
 	private boolean confirm(LiveCluster cluster, CommandLine line, String node) {
-		String question = NLS.bind(Messages.confirm_ask, new Object[] { node, Places.name(cluster.place()), line.text() });
+		String question = NLS.bind(isOnlyTyped(line) ? Messages.confirm_askToType : Messages.confirm_ask,
+				new Object[] { node, Places.name(cluster.place()), line.text() });
+		String verb = NLS.bind(isOnlyTyped(line) ? Messages.confirm_type : Messages.confirm_do, literal(node));
 		return new MessageDialog(getShell(), Messages.confirm_title, null, literal(question), MessageDialog.WARNING, 1,
-				NLS.bind(Messages.confirm_do, literal(node)), IDialogConstants.CANCEL_LABEL).open() == 0;
+				verb, IDialogConstants.CANCEL_LABEL).open() == 0;
 	}
 
 	private void send(LiveCluster cluster, CommandLine line, List<String> nodes) {
 		setEnabled(false);
-		new RunbookShells(page, cluster, nodes).send(line.text(), line.isForProgram(), notReady -> {
+		Consumer<List<String>> done = notReady -> {
 			if (isDisposed()) {
 				return;
 			}
 			setEnabled(true);
 			if (notReady.isEmpty()) {
-				line.sentTo().addAll(nodes);
-				sent.accept(line);
+				markSent(line, nodes);
 			} else {
 				String why = NLS.bind(line.isForProgram() ? Messages.send_noProgram : Messages.send_notReady, String.join(", ", notReady));
 				MessageDialog.openInformation(getShell(), Messages.send_title, literal(why));
 			}
-		});
+		};
+		RunbookShells shells = new RunbookShells(page, cluster, nodes);
+		if (isOnlyTyped(line)) {
+			shells.type(line.text(), done);
+		} else {
+			shells.send(line.text(), line.isForProgram(), done);
+		}
 	}
 
 	private static String literal(String text) {

@@ -56,6 +56,15 @@ public final class RunbookShells {
 	 * @param done gets the nodes that were not at a prompt; none if the line was sent
 	 */
 	public void send(String line, boolean forProgram, Consumer<List<String>> done) {
+		enter(line + "\r", forProgram, done);
+	}
+
+	/** As {@link #send} for a shell, but the user has to press Enter. */
+	public void type(String line, Consumer<List<String>> done) {
+		enter(line, false, done);
+	}
+
+	private void enter(String line, boolean forProgram, Consumer<List<String>> done) {
 		boolean loggingIn = shells.values().stream().anyMatch(p -> !p.session().isBusy());
 		shells.values().stream().filter(p -> !(p.session().state() instanceof SessionState.Running)).forEach(TerminalPane::start);
 		attempt(line, forProgram ? PROGRAM_PROMPT : SHELL_PROMPT, loggingIn && !forProgram ? LOGIN_MILLIS : 0, done);
@@ -70,7 +79,7 @@ public final class RunbookShells {
 		if (notReady.isEmpty()) {
 			for (TerminalPane pane : shells.values()) {
 				pane.canvas().scrollTo(0);
-				pane.session().type((line + "\r").getBytes(StandardCharsets.UTF_8));
+				pane.session().type(line.getBytes(StandardCharsets.UTF_8));
 			}
 			// The command may ask a question.
 			shells.get(nodes.get(0)).canvas().control().forceFocus();
