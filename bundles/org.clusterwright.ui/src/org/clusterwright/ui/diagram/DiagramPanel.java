@@ -52,7 +52,7 @@ public final class DiagramPanel extends Composite {
 		STORAGE, NETWORK, CONSTRAINTS
 	}
 
-	private final DiagramCanvas canvas;
+	final DiagramCanvas canvas;
 	private final Label empty;
 	private final StackLayout stack = new StackLayout();
 	private final Composite body;

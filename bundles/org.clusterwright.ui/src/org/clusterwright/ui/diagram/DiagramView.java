@@ -32,6 +32,7 @@ public final class DiagramView extends ViewPart {
 	public void createPartControl(Composite parent) {
 		DesignBar bar = new DesignBar(parent);
 		panel = new DiagramPanel(parent, CABLING.equals(getViewSite().getSecondaryId()) ? CABLING : "view");
+		PictureSelection.publish(this, panel.canvas);
 		GridDataFactory.fillDefaults().grab(true, true).applyTo(panel);
 		leave = ActiveDesign.follow(getSite().getPage(), design -> {
 			bar.show(design);

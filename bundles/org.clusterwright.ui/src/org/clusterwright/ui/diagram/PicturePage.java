@@ -24,6 +24,7 @@ public final class PicturePage extends FormPage {
 	protected void createFormContent(IManagedForm form) {
 		GridLayoutFactory.fillDefaults().applyTo(form.getForm().getBody());
 		panel = new DiagramPanel(form.getForm().getBody(), "page");
+		PictureSelection.publish(getEditor(), panel.canvas);
 		// Otherwise the form scrolls where it is narrower than the toolbar, and cuts off the diagram.
 		GridDataFactory.fillDefaults().grab(true, true).hint(1, 1).applyTo(panel);
 		panel.follow(design);

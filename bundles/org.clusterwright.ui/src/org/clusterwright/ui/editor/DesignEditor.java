@@ -2,7 +2,7 @@ package org.clusterwright.ui.editor;
 
 import java.util.Optional;
 import java.util.function.Consumer;
-
+import org.clusterwright.core.live.DesignNode;
 import org.clusterwright.core.session.ClusterSession;
 import org.clusterwright.core.session.TypedValues;
 import org.clusterwright.model.findings.Finding;
@@ -22,6 +22,7 @@ import org.clusterwright.ui.editor.source.SourcePage;
 import org.clusterwright.ui.preview.GeneratedPane;
 import org.clusterwright.ui.preview.PaneHost;
 import org.clusterwright.ui.preview.UnappliedDrafts;
+import org.clusterwright.ui.selection.SelectedNodes;
 import org.eclipse.core.resources.IFile;
 import org.eclipse.core.runtime.ILog;
 import org.eclipse.core.runtime.IProgressMonitor;
@@ -49,6 +50,7 @@ import org.eclipse.ui.forms.widgets.FormToolkit;
 import org.eclipse.ui.ide.IGotoMarker;
 import org.eclipse.ui.ide.ResourceUtil;
 import org.eclipse.ui.views.contentoutline.IContentOutlinePage;
+
 
 /** The editor of one design. Its pages all show the document of the source page; the list of them is {@link DesignEditorPages}. */
 public final class DesignEditor extends FormEditor implements FormHost, PaneHost, ISaveablePart2, IPersistableEditor, INavigationLocationProvider {
@@ -111,6 +113,10 @@ public final class DesignEditor extends FormEditor implements FormHost, PaneHost
 		setActivePage(EditorMemory.PAGE.of(getEditorInput()).map(this::indexOf).filter(i -> i >= 0).orElseGet(() -> indexOf(SourcePage.ID)));
 		EditorMemory.CARET.of(getEditorInput()).ifPresent(source::recallCaret);
 		selectedRegion = new SelectedRegion(source.viewer(), source::document);
+		// The cursor is seen only in a text that has the focus.
+		SelectedNodes.publish(this, source.viewer().getTextWidget(), () -> session()
+				.filter(any -> selectedRegion.isInText()).flatMap(ClusterSession::lastReadable)
+				.flatMap(state -> DesignNode.nameAt(state, selectedRegion.caret())).stream().toList());
 		// The text first: the files beside it come when it is on the screen.
 		getContainer().getDisplay().asyncExec(() -> {
 			if (!getContainer().isDisposed()) {

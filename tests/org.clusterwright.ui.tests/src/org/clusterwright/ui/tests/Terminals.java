@@ -32,6 +32,11 @@ final class Terminals {
 		LiveClusters.all().forEach(c -> c.disconnect());
 		CTabFolder tabs = Workbench.find(CTabFolder.class, "terminals.tabs");
 		assertTrue(Workbench.until(() -> Workbench.all(Link.class, tabs).stream().filter(l -> "terminal.state".equals(l.getData("org.clusterwright.id"))).allMatch(l -> l.getText().startsWith("Not connected"))));
+		closeTabs();
+	}
+
+	static void closeTabs() throws Exception {
+		CTabFolder tabs = Workbench.find(CTabFolder.class, "terminals.tabs");
 		Display display = tabs.getDisplay();
 		// A session that is still reading a flood learns late that it was disconnected, and closing it asks first.
 		Listener confirm = e -> {

@@ -3,11 +3,13 @@ package org.clusterwright.remote.ui.cluster;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
 import org.clusterwright.core.live.LiveCluster;
 import org.clusterwright.core.live.LiveNode;
 import org.clusterwright.remote.LinkState;
 import org.clusterwright.remote.ui.practice.Practice;
 import org.clusterwright.remote.ui.practice.PracticeBar;
+import org.clusterwright.ui.selection.SelectedNodes;
 import org.eclipse.core.commands.common.CommandException;
 import org.eclipse.core.runtime.ILog;
 import org.eclipse.jface.action.MenuManager;
@@ -86,6 +88,8 @@ public final class ClusterView extends ViewPart {
 		table.viewer().addOpenListener(e -> open());
 		menu();
 		getSite().setSelectionProvider(table.viewer());
+		SelectedNodes.publish(this, table.viewer().getControl(), () -> Stream
+				.of(table.viewer().getStructuredSelection().toArray()).map(node -> ((LiveNode) node).name()).toList());
 		leave = LiveClusters.follow(getSite().getPage(), this::show, snapshot -> bar.designIs(snapshot.design().text()));
 	}
 

@@ -3,17 +3,12 @@ package org.clusterwright.remote.ui.cluster;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import org.clusterwright.core.live.DesignNode;
 import org.clusterwright.core.live.LiveCluster;
 import org.clusterwright.core.live.LiveNode;
-import org.clusterwright.core.session.ClusterSession;
 import org.clusterwright.ui.design.ActiveDesign;
-import org.clusterwright.ui.design.EditedDesign;
 import org.clusterwright.ui.design.OpenDesign;
-import org.clusterwright.ui.design.SelectedRegion;
-import org.clusterwright.ui.diagram.PictureSelection;
+import org.clusterwright.ui.selection.SelectedNodes;
 import org.eclipse.core.commands.ExecutionEvent;
-import org.eclipse.jface.viewers.IStructuredSelection;
 import org.eclipse.jface.viewers.LabelProvider;
 import org.eclipse.jface.window.Window;
 import org.eclipse.osgi.util.NLS;
@@ -25,9 +20,7 @@ public final class LiveNodes {
 	private LiveNodes() {
 	}
 
-	/**
-	 * Those selected in the Cluster view; else the one that the text, a form, the outline or the picture is at; else the user is asked. Empty when he names none, or there is no design.
-	 */
+	/** Those that the user sees selected; otherwise the user is asked. Empty if none is named, or there is no design. */
 	public static List<LiveNode> of(ExecutionEvent event) {
 		List<LiveNode> named = named(event);
 		return named.isEmpty() ? cluster(event).map(c -> asked(event, c)).orElse(List.of()) : named;
@@ -35,14 +28,8 @@ public final class LiveNodes {
 
 	/** As {@link #of}, but nobody is asked. */
 	public static List<LiveNode> named(ExecutionEvent event) {
-		if (HandlerUtil.getCurrentSelection(event) instanceof IStructuredSelection selection) {
-			List<LiveNode> selected = Arrays.stream(selection.toArray()).filter(LiveNode.class::isInstance).map(LiveNode.class::cast).toList();
-			if (!selected.isEmpty()) {
-				return selected;
-			}
-		}
-		Optional<String> name = PictureSelection.node().or(() -> design(event).flatMap(OpenDesign::edited).flatMap(LiveNodes::nameAt));
-		return cluster(event).flatMap(c -> name.flatMap(c::node)).map(List::of).orElse(List.of());
+		List<String> names = SelectedNodes.in(HandlerUtil.getActiveWorkbenchWindow(event).getActivePage());
+		return cluster(event).stream().flatMap(c -> names.stream().flatMap(name -> c.node(name).stream())).toList();
 	}
 
 	/** The cluster of the design that the command is about; absent where it has no nodes. */
@@ -52,11 +39,6 @@ public final class LiveNodes {
 
 	private static Optional<OpenDesign> design(ExecutionEvent event) {
 		return ActiveDesign.meant(HandlerUtil.getActiveWorkbenchWindow(event).getActivePage());
-	}
-
-	private static Optional<String> nameAt(EditedDesign design) {
-		Optional<Integer> caret = design.selectedRegion().map(SelectedRegion::caret);
-		return caret.flatMap(at -> design.session().flatMap(ClusterSession::lastReadable).flatMap(s -> DesignNode.nameAt(s, at)));
 	}
 
 	private static List<LiveNode> asked(ExecutionEvent event, LiveCluster cluster) {

@@ -3,20 +3,19 @@ package org.clusterwright.remote.ui.cluster;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-
-import org.clusterwright.core.live.LiveNode;
 import org.clusterwright.core.session.ClusterSession;
 import org.clusterwright.model.failure.Part;
 import org.clusterwright.remote.ui.practice.FaultMenu;
 import org.clusterwright.ui.design.ActiveDesign;
 import org.clusterwright.ui.design.OpenDesign;
 import org.clusterwright.ui.diagram.PictureSelection;
+import org.clusterwright.ui.selection.SelectedNodes;
 import org.eclipse.jface.action.IContributionItem;
 import org.eclipse.jface.action.Separator;
-import org.eclipse.jface.viewers.IStructuredSelection;
 import org.eclipse.ui.IWorkbenchPage;
 import org.eclipse.ui.PlatformUI;
 import org.eclipse.ui.actions.CompoundContributionItem;
+
 
 /**
  * Breaks and heals what is selected in the Cluster view or a diagram. It is empty while the window shows the site.
@@ -39,7 +38,7 @@ public final class PracticeMenu extends CompoundContributionItem {
 	}
 
 	private static Optional<String> node(IWorkbenchPage page) {
-		return page.getSelection() instanceof IStructuredSelection selection && selection.getFirstElement() instanceof LiveNode node ? Optional.of(node.name()) : PictureSelection.node();
+		return SelectedNodes.in(page).stream().findFirst();
 	}
 
 	private static List<String> selectedParts(OpenDesign design) {

@@ -1,7 +1,5 @@
 package org.clusterwright.remote.ui.logs;
 
-import org.clusterwright.core.live.LiveNode;
-import org.clusterwright.remote.ui.cluster.LiveNodes;
 import org.eclipse.core.commands.AbstractHandler;
 import org.eclipse.core.commands.ExecutionEvent;
 import org.eclipse.core.commands.ExecutionException;
@@ -14,7 +12,7 @@ public final class OpenLogHandler extends AbstractHandler {
 	public Object execute(ExecutionEvent event) throws ExecutionException {
 		try {
 			LogsView view = (LogsView) HandlerUtil.getActiveWorkbenchWindow(event).getActivePage().showView(LogsView.ID);
-			LiveNodes.named(event).stream().findFirst().map(LiveNode::cluster).ifPresentOrElse(c -> view.follow(c.nodes()), view::followNodes);
+			view.followNodes();
 		} catch (PartInitException e) {
 			throw new ExecutionException("the logs cannot be shown", e);
 		}

@@ -5,7 +5,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-
 import org.clusterwright.apply.desk.StandbyCells;
 import org.clusterwright.apply.operate.PlacedRow;
 import org.clusterwright.apply.operate.ReadOnlyMark;
@@ -18,6 +17,7 @@ import org.clusterwright.remote.ui.cluster.LiveClusters;
 import org.clusterwright.remote.ui.cluster.ReadOnlyClusters;
 import org.clusterwright.remote.ui.resources.FollowedResources.Reading;
 import org.clusterwright.ui.design.ActiveDesign;
+import org.clusterwright.ui.selection.SelectedNodes;
 import org.eclipse.jface.action.MenuManager;
 import org.eclipse.jface.dialogs.MessageDialog;
 import org.eclipse.jface.layout.GridDataFactory;
@@ -35,6 +35,7 @@ import org.eclipse.ui.IPartListener2;
 import org.eclipse.ui.IViewPart;
 import org.eclipse.ui.IWorkbenchPage;
 import org.eclipse.ui.IWorkbenchPartReference;
+
 
 /** What runs where on the cluster of the window's design, and the actions on it. It asks only while it is visible. */
 public final class ResourcesPanel {
@@ -75,6 +76,8 @@ public final class ResourcesPanel {
 		line.copy().indent(SPACING, SPACING).applyTo(summary);
 		summary.addListener(SWT.Selection, e -> resources.cluster().connect());
 		tree = new ResourceTree(area, this::showSelection);
+		SelectedNodes.publish(view, tree.control(), () -> tree.selected()
+				.filter(row -> row.type() == PlacedRow.Type.NODE).map(PlacedRow::name).stream().toList());
 		MenuManager menu = new MenuManager();
 		menu.setRemoveAllWhenShown(true);
 		menu.addMenuListener(same -> Operator.in(page).ifPresent(operator -> tree.selected()

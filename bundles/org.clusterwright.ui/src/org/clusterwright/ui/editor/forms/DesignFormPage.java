@@ -12,7 +12,6 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-
 import org.clusterwright.core.extension.Baseline;
 import org.clusterwright.core.extension.Outlook;
 import org.clusterwright.core.properties.FormArea;
@@ -27,6 +26,7 @@ import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.findings.Place;
 import org.clusterwright.ui.DesignServices;
 import org.clusterwright.ui.design.DesignHistory;
+import org.clusterwright.ui.selection.SelectedNodes;
 import org.eclipse.emf.ecore.EObject;
 import org.eclipse.jface.dialogs.MessageDialog;
 import org.eclipse.jface.layout.GridDataFactory;
@@ -45,6 +45,7 @@ import org.eclipse.ui.forms.editor.FormPage;
 import org.eclipse.ui.forms.widgets.FormToolkit;
 import org.eclipse.ui.forms.widgets.ScrolledForm;
 import org.eclipse.ui.keys.IBindingService;
+
 
 /**
  * A page of forms on the document of the source page. It shows the last state that could be read and asks the session for each change; a hidden
@@ -118,6 +119,7 @@ public abstract class DesignFormPage extends FormPage {
 		toolkit().setBorderStyle(SWT.BORDER);
 		toolkit().decorateFormHeading(form.getForm());
 		form.setData("org.clusterwright.id", key() + ".form");
+		SelectedNodes.publish(getEditor(), form, () -> SelectedNodes.around(lastSelected()));
 		images = new LocalResourceManager(JFaceResources.getResources(), form);
 		problem = new ProblemBar(form.getForm().getHead(), key());
 		form.getBody().setLayout(new Columns());
