@@ -50,6 +50,7 @@ class StackRoomsTest {
 			"apply.plan.CmanHealth", "apply.plan.RgmanagerResource", "apply.plan.RgmanagerState", "apply.plan.RgmanagerSteps", "apply.plan.RgmanagerWatch",
 			"apply.plan.CmanSteps", "apply.drift.CmanDrift", "apply.state.ClusterSoftware",
 			"apply.operate.ClustatReader", "apply.operate.RgmanagerActions", "apply.act.CmanFencing",
+			"apply.act.CmanCrash", "apply.desk.StoppingCommands",
 			// They offer the old algorithms of EL6's sshd.
 			"remote.Algorithms", "remote.ConnectFailure", "remote.ui.cluster", "remote.ui.connect.ClusterVisit", "core.live.ClusterLogin", "core.live.LoginChoices", "core.cli.NodeLogin", "core.cli.Ssh");
 	private static final Pattern PROGRAMS = Pattern.compile("(?i)(?<![a-z_])(cman|rgmanager|clvmd|ricci|modclusterd|chkconfig|el6)(?![a-z])|/etc/(rc\\.d/)?init\\.d|cluster\\.conf|obliterate-peer");
