@@ -72,7 +72,8 @@ class ReadinessProgramsTest {
 			}
 		}
 		assertEquals(List.of(), changeable);
-		for (String name : List.of("python3", "apache2", "nginx", "postgres", "redis-server", "mariadbd", "libc.so.6")) {
+		for (String name : List.of("python3", "apache2", "nginx", "postgres", "redis-server", "mariadbd",
+				"libc.so.6")) {
 			assertTrue(listing.contains("/" + name + "\n"), name + " is not in the trace");
 		}
 	}

@@ -64,7 +64,8 @@ class RootOnlyTest {
 
 	@Test
 	void rootsPathLosesTheDirectoriesOfOthers() throws IOException {
-		String theirs = PROGRAM + "mkdir own; for name in id sh stat; do cp bin/tool bin/$name; done; chown games bin\n";
+		String theirs = PROGRAM + "mkdir own; for name in id sh stat; do cp bin/tool bin/$name; done\n"
+				+ "chown games bin\n";
 		assertEquals(directory + "/own:/usr/bin:/bin", run(theirs + "PATH=$PWD/bin:.::$PWD/own:/usr/bin:/bin\n"
 				+ RootCommand.of("echo \"$PATH\"; test ! -e ran")));
 	}
