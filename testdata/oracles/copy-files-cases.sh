@@ -262,7 +262,9 @@ again-without-room)
   is_whole
   [ -z "$(find "$point" -name '.clusterwright-*')" ] ;;
 slow)
-  # It takes longer than the limit, but is never silent for that long.
+  # It takes longer than the limit, but is never silent for that long. A busy disk of this machine could be.
+  mv inner.img /run
+  ln -s /run/inner.img .
   faulty_cp 'for _ in 1 2 3 4 5 6 7 8 9 10; do cat /etc/passwd > /dev/null; sleep 0.4; done; rm /run/slow/cp'
   ln -s "$PWD/bin" /run/slow
   CLUSTERWRIGHT_COPY_SILENCE=3 with_faults onto "$point" "$PWD/inner.img" ext4 2> said

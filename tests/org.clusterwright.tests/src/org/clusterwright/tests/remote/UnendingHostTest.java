@@ -82,14 +82,14 @@ class UnendingHostTest {
 	@Test
 	void aScriptThatPrintsOutlastsItsLimitOfSilence() throws Exception {
 		Assumptions.assumeTrue(System.getProperty("user.name").equals("root"), "scripts run as root");
-		Duration limit = Duration.ofSeconds(3);
+		Duration limit = Duration.ofSeconds(6);
 		try (Sshd sshd = Sshd.start(directory);
 				SshShell shell = new SshShell(sshd.host("node", TRUSTING), SshQuestions.NOBODY, Optional::empty)) {
-			assertTrue(shell.runUntilSilent("for i in $(seq 20); do echo $i >&2; sleep 0.2; done", limit, line -> { })
+			assertTrue(shell.runUntilSilent("for i in $(seq 35); do echo $i >&2; sleep 0.2; done", limit, line -> { })
 					.isOk());
 			String failure = assertThrows(IOException.class,
-					() -> shell.runUntilSilent("echo once; sleep 20", limit, line -> { })).getMessage();
-			assertTrue(failure.endsWith("did not answer within 3 s"), failure);
+					() -> shell.runUntilSilent("echo once; exec sleep 15", limit, line -> { })).getMessage();
+			assertTrue(failure.endsWith("did not answer within 6 s"), failure);
 		}
 	}
 
