@@ -25,8 +25,7 @@ public final class MountStorage {
 	public static List<String> onEmptyPoint(EffectiveVolume volume) {
 		String path = volume.mount().orElseThrow().point().value();
 		String isMounted = "mountpoint -q " + quote(path);
-		return List.of(ShellLines.require(isMounted + " || ! LC_ALL=C find " + quote(path + "/")
-				+ " -xdev ! -type d -print -quit 2>&1 | grep -qv ': No such file or directory$'",
+		return List.of(ShellLines.require(isMounted + " || " + ShellLines.hasNoFiles(path, false),
 				path + " cannot be read, or holds files, which the new volume would hide. "
 						+ "Move them away, apply again, and move them onto the volume"),
 				isMounted + " || " + Storage.mountCommand(volume));

@@ -15,8 +15,8 @@ import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.Effect;
 import org.clusterwright.apply.step.Forecast;
 import org.clusterwright.apply.step.Risk;
+import org.clusterwright.apply.step.ShellLines;
 import org.clusterwright.apply.step.StepBuilder;
-import org.clusterwright.formats.TargetChecks;
 import org.clusterwright.model.sbd.SbdHeader;
 
 /**
@@ -33,9 +33,7 @@ public record RewriteSbd(Draft draft, List<SbdHeader> headers) {
 		String names = Stream.concat(draft.unames(draft.design().nodeNames()).stream(), draft.state().nodes().stream()
 				.map(node -> node.fact("uname"))).filter(name -> !name.isEmpty()).distinct()
 				.map(name -> " -e " + quote(name)).collect(Collectors.joining());
-		// A plan shows each test on one line.
-		String readable = TargetChecks.READABLE.lines().filter(line -> !line.startsWith("#")).map(String::strip)
-				.collect(Collectors.joining(" "));
+		String readable = ShellLines.defineIsReadable();
 		for (String disk : headers.stream().map(SbdHeader::disk).toList()) {
 			// On a partition, blkid succeeds for its entry in the table alone.
 			String isBlank = "[ -z \"$(blkid -p -o value -s TYPE -s PTTYPE " + quote(disk) + " 2>&1)\" ]"

@@ -9,6 +9,7 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 
 import org.clusterwright.formats.ShellWords;
+import org.clusterwright.formats.TargetChecks;
 import org.clusterwright.model.values.Size;
 
 /** Shell commands and wording that the layers of storage share. */
@@ -24,6 +25,18 @@ public final class ShellLines {
 	/** A step script that asks once before it writes. It has checked by then that its devices are blank. */
 	public static String confirmed(String step, String... operands) {
 		return "echo yes | " + script(step, List.of(operands));
+	}
+
+	/** Defines {@code is_readable DEVICE} in one line, since a plan shows and runs each line by itself. */
+	public static String defineIsReadable() {
+		return TargetChecks.READABLE.lines().filter(line -> !line.startsWith("#")).map(String::strip)
+				.collect(Collectors.joining(" "));
+	}
+
+	/** A test that there is nothing but directories at the path. It fails if they cannot be read. */
+	public static String hasNoFiles(String path, boolean looksIntoMounts) {
+		return "! LC_ALL=C find " + ShellWords.quote(path + "/") + (looksIntoMounts ? "" : " -xdev")
+				+ " ! -type d -print -quit 2>&1 | grep -qv ': No such file or directory$'";
 	}
 
 	/** Fails with the message unless the test succeeds. */

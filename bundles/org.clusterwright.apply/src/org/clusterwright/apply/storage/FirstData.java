@@ -155,14 +155,15 @@ record FirstData(StorageSite site, Optional<DataSteps> data) {
 		String hasIt = "[ \"$(blkid -p -o value -s TYPE " + device + ")\" = " + quote(disk.type()) + " ]";
 		// A copy may go back to a device that has its file system, and so asks for no consent to destroy data.
 		String isBlank = getsCopy(disk) ? "cmp -s -n 16777216 " + device + " /dev/zero"
-				: "{ blkid -p " + device + " >/dev/null; [ $? = 2 ]; }";
+				: "{ " + ShellLines.defineIsReadable() + "; blkid -p " + device
+						+ " >/dev/null; [ $? = 2 ] && is_readable " + device + "; }";
 		return List.of(
 				ShellLines.require("drbdadm role " + quote(resource) + " | grep -q ^Primary",
 						"the DRBD resource " + resource + " is not primary on this node. Move it here"),
-				ShellLines.require(hasIt + " || " + isBlank,
-						disk.device() + " is neither blank nor " + disk.type() + ". If you no longer need its data, "
-								+ "make the file system yourself"),
-				hasIt + " || " + quote("mkfs." + disk.type()) + " " + device);
+				// The device is asked only once, because a read error in between would make it look blank.
+				hasIt + " || { " + ShellLines.require(isBlank, disk.device() + " cannot be read, or is neither blank "
+						+ "nor " + disk.type() + ". If you no longer need its data, make the file system yourself")
+						+ "; " + quote("mkfs." + disk.type()) + " " + device + "; }");
 	}
 
 	/** @param disks one, and those that are mounted inside it */
@@ -221,9 +222,8 @@ record FirstData(StorageSite site, Optional<DataSteps> data) {
 		Access access = access(disk, node, isLate);
 		List<String> commands = new ArrayList<>();
 		if (path.filling() == MountChanges.Filling.FIRST_DATA) {
-			commands.add(ShellLines.require("! find " + quote(disk.mountPoint() + "/")
-					+ " ! -type d 2>/dev/null | grep -q .",
-					disk.mountPoint() + " holds files now. Plan again, so that they are copied"));
+			commands.add(ShellLines.require(ShellLines.hasNoFiles(disk.mountPoint(), true),
+					disk.mountPoint() + " cannot be read, or holds files now. Plan again, so that they are copied"));
 		}
 		List<String> filling = contents(service, disk, true, path.filling() == MountChanges.Filling.FIRST_DATA);
 		if (path.transfer().isEmpty()) {
@@ -288,7 +288,7 @@ record FirstData(StorageSite site, Optional<DataSteps> data) {
 			filling.addAll(runbook.fill());
 			filling.addAll(List.of("sync", "rm " + mark));
 			// A node's own files lack what the cluster adds for a server, but a database among them is complete.
-			commands.addAll(ShellLines.onlyIf("! ls -A " + point + " | grep -qvx lost+found"
+			commands.addAll(ShellLines.onlyIf("! ls -A " + point + " 2>&1 | grep -qvx lost+found"
 					+ (isNested || !copies || disk.hasDatabase() ? "" : " || " + MountStorage.HAS_COPIED), filling));
 			commands.add(ShellLines.require("[ ! -e " + mark + " ]", "an interrupted run has left incomplete data in "
 					+ disk.device() + ". Empty that file system, and apply again. If you have completed "

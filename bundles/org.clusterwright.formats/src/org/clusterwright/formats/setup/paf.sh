@@ -97,7 +97,8 @@ fetch() {
 	done
 	as_owner rm -rf "$staged" 2> /dev/null || true
 	new_directory "$staged"
-	as_owner "$bindir/pg_basebackup" -w -h "$source" -p "$pgport" -U "$role" -D "$staged" -X stream -c fast "$@"
+	# Without its progress, apply would take a long copy for a command that hangs.
+	as_owner "$bindir/pg_basebackup" -w -h "$source" -p "$pgport" -U "$role" -D "$staged" -X stream -c fast -P "$@"
 	as_owner touch "$staged/standby.signal" "$staged/${untried##*/}"
 	# If it is in the data directory and the rest of the configuration is not, it must not pass for this node's.
 	if [ -e "$staged/paf-shared/directory" ] && [ -e "$staged/paf.conf" ]; then
