@@ -30,6 +30,9 @@ enum Correction {
 	}
 
 	static Optional<Correction> of(Harm harm, RandomSite site, String release) {
+		if (!List.of("1.3", "1.4").contains(release)) {
+			return Optional.empty();
+		}
 		boolean isFrom13 = release.equals("1.3");
 		return Optional.ofNullable(switch (harm) {
 			case Port port -> ofPort(port, isFrom13);

@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @StartsPrograms
 class ReleasedClustersTest {
 
-	private static final List<String> RELEASES = List.of("1.3", "1.4");
+	private static final List<String> RELEASES = List.of("1.3", "1.4", "1.5");
 	private static final String SAMPLE = "2,78,136";
 	private static final Map<String, Set<Long>> CORRECTED = new TreeMap<>();
 
