@@ -251,6 +251,27 @@ room-for-changes)
   is_whole
   python3 -c 'import os, sys; os.getxattr(sys.argv[1], "user.new")' "$point/orders"
   grep -x first "$point"/.clusterwright-replaced.*/sub/row ;;
+second-rollback)
+  # The originals are a part of the first rollback's copy, which never went into use.
+  move_to_larger 12M
+  echo later > "$point/sub/row"
+  copy move
+  echo latest > "$point/sub/row"
+  mkdir bin
+  printf '#!/bin/sh\nexit 1\n' > bin/cp
+  chmod +x bin/cp
+  if with_faults move "$point" "$PWD/inner.img" ext4; then exit 1; fi
+  mount inner.img "$point"
+  [ "$(cksum < "$point/orders")" = "$orders" ] ;;
+hangs-beside-a-writer)
+  # The target of "back" is a file system that others write to.
+  copy onto
+  mount inner.img "$point"
+  echo later > "$point/sub/row"
+  hold sh -c 'echo > /run/ready; while date > outer/log; do sync outer/log; sleep 0.2; done'
+  faulty_cp 'exec sleep 600'
+  export CLUSTERWRIGHT_COPY_SILENCE=3
+  refuses 'nothing was read or written' with_faults back "$point" ;;
 again-without-room)
   # The part of a file that an interrupted copy has left makes way.
   head -c 14M /dev/urandom > "$point/large"

@@ -5,6 +5,7 @@ import static org.clusterwright.formats.ShellWords.quote;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -13,7 +14,9 @@ import org.clusterwright.apply.cib.CibElement;
 import org.clusterwright.apply.cib.CibMount;
 import org.clusterwright.apply.nodes.AdvisedOption;
 import org.clusterwright.apply.step.Draft;
+import org.clusterwright.apply.step.Effect;
 import org.clusterwright.apply.step.Risk;
+import org.clusterwright.apply.step.RunTogether;
 import org.clusterwright.apply.step.ShellLines;
 import org.clusterwright.apply.step.StepBuilder;
 import org.clusterwright.formats.Procedure;
@@ -56,9 +59,25 @@ record FileTransfer(String point, Optional<CibMount> source, String device, Copy
 		checks.add(recordCall("begin"));
 		describe(step);
 		view.warnOfLosses(stop.forecast().draft());
+		stop.holder().ifPresent(this::warnUnlessForced);
 		CopyFiles act = doubtfulSource().map(this::withoutMountOf).orElse(stop);
-		act.add(step, checks, CopyFilesStep.call(mode, operands), release);
+		act.add(step, checks, afterHold(CopyFilesStep.call(mode, operands)), release);
 		step.add(sharing());
+	}
+
+	/** The check keeps the file system busy, perhaps for hours. These are the values for which the agent ends it. */
+	private void warnUnlessForced(CibMount mount) {
+		if (mount.primitive().pair("instance_attributes", "force_unmount")
+				.filter(pair -> !pair.get("value").matches("safe|yes|true|1|YES|TRUE|True|ja|on|ON")).isPresent()) {
+			stop.forecast().draft().warn(mount.primitive().id() + " has force_unmount off. If it has to stop while "
+					+ "the files at " + point + " are read, that fails, and " + stop.node() + " is fenced. Turn it on "
+					+ "first, in a change of its own.");
+		}
+	}
+
+	/** Each command that may mount the source itself has to see that no other node has it. */
+	private String afterHold(String command) {
+		return doubtfulSource().map(mount -> stop.holdUnlessMounted(mount) + "\n").orElse("") + command;
 	}
 
 	/** A written way back cannot know whether the change's new file system has started. */
@@ -80,8 +99,8 @@ record FileTransfer(String point, Optional<CibMount> source, String device, Copy
 
 	/** From here on, a resumed apply may load the design without looking at the old files again. */
 	void addUse(StepBuilder step) {
-		step.run(Risk.DATA, List.of(stop.node()), recordCall("use")).add(sharing())
-				.note("Checks that the files at " + point + " are still those that were copied.");
+		step.add(new RunTogether(Risk.DATA, Map.of(stop.node(), afterHold(recordCall("use"))), Effect.NONE))
+				.add(sharing()).note("Checks that the files at " + point + " are still those that were copied.");
 	}
 
 	private String recordCall(String mode) {

@@ -14,6 +14,7 @@ records=/var/lib/clusterwright/copies
 unfinished=.clusterwright-copying
 replaced=.clusterwright-replaced
 incoming=$replaced.incoming
+verified=$replaced.verified
 outgoing=$replaced.outgoing
 
 # Reading through it changes no access time. Its callers first open the cluster's own mount, to keep that busy for as
@@ -75,7 +76,8 @@ copy_source() { # directory
 	[ ! -d "$1/lost+found" ] || rmdir --ignore-fail-on-non-empty "$1/lost+found"
 }
 copy() {
-	remove_earlier_copies
+	[ ! -d "$target/$verified" ] || finish_placing
+	remove_interrupted_copy
 	must_have_room
 	say "Copying $size KiB of $point"
 	phase Copying "$size"
@@ -84,7 +86,7 @@ copy() {
 	[ -z "$reuses" ] || link_unchanged_files
 	copy_source "$target/$incoming"
 	phase "Flushing the copy of"
-	sync -f "$target"
+	flush
 	if [ "$mode" != back ]; then
 		# So that the copy is read from the disk.
 		umount "$target"
@@ -100,7 +102,10 @@ copy() {
 	must_have_read_source
 	[ "$now" = "$state_of_source" ] || die "the files at $point have changed during their copy. Copy them again"
 	must_be_unused
-	put_in_place
+	begin_placing
+	finish_placing
+	rm "$target/$unfinished"
+	flush
 }
 
 # Sets $original to the digest of the source. Nothing in the target is touched before that has succeeded.
@@ -115,7 +120,7 @@ digest_source() {
 judge_target() {
 	is_same=
 	case $mode:$content in
-	*:empty | *:unfinished | *:outgoing) return 0 ;;
+	*:empty | *:unfinished) return 0 ;;
 	*back:other | *:copy | *:original) [ "$(seal "$target" /)" = "$(seal "$source" /)" ] || return 0 ;;
 	esac
 	digest_source
@@ -132,7 +137,8 @@ judge_target() {
 	esac
 }
 check() {
-	[ -n "$is_same" ] || must_have_room
+	# What an interrupted run has half put in place cannot be counted.
+	[ -n "$is_same" ] || [ -d "$target/$verified" ] || must_have_room
 	[ -z "$original" ] || return 0
 	phase Reading "$length"
 	entries "$source" -type f -exec cat {} + > /dev/null
@@ -148,7 +154,6 @@ transfer() {
 		say "$device keeps its own files. Those at $point stay below it."
 		return 0 ;;
 	esac
-	findmnt -nro MAJ:MIN --target "$target" | tail -n 1 > "$work/disk"
 	must_hide_no_subvolume
 	must_have_no_flags
 	must_be_unused
@@ -163,8 +168,7 @@ transfer() {
 	set_state begun
 	if [ -n "$is_same" ]; then
 		say "The new place of $point has the same files already"
-		content=same
-		remove_earlier_copies
+		remove_interrupted_copy
 	elif [ "$content" = empty ] && is_empty "$source"; then
 		copy_source "$target"
 	else
@@ -202,7 +206,7 @@ look() {
 	if mountpoint -q "$point"; then
 		open_above
 		# Only the check can tell how much of this needs no second place.
-		room=$((room + size + $(used "$below/$incoming")))
+		room=$((room + size + $(used "$below/$incoming") + $(used "$below/$verified")))
 	fi
 	say "below ${any:-0} ${file:-0} $size $room $(used "$point")"
 	if mountpoint -q "$point"; then

@@ -71,7 +71,7 @@ digest() {
 	{ entries "$1" -printf "$format\\n" -type f -exec sha256sum {} + | sort || note_failure 2; } | sha256sum
 }
 
-# Prints the files in a copy of ours whose every byte the source has under the same name. Names with a line feed or a
+# Prints the files in an interrupted copy whose every byte the source has under the same name. Names with a line feed or a
 # backslash are left out, so those files are kept.
 duplicates() { # directory
 	for tree in "$source" "$1"; do

@@ -1,19 +1,17 @@
 # shellcheck shell=sh disable=SC2154 # copy-files.sh sets the variables.
 # Makes room for a copy in $target, and puts it in place. A copy is made in the directory $incoming, so what the target
 # holds stays where it is until the copy has been verified. It is then set aside. The only files that are ever deleted
-# are those of an earlier copy of ours, if the source has just been seen to hold the same bytes.
+# are those of an interrupted copy in $incoming, if the source has just been seen to hold the same bytes.
 
-# Prints empty, unfinished, outgoing, copy, original or other.
+# Prints empty, unfinished, copy, original or other.
 content_of_target() {
-	if [ -d "$target/$outgoing" ]; then
-		say outgoing
-	elif [ -e "$target/$unfinished" ]; then
+	if [ -e "$target/$unfinished" ]; then
 		say unfinished
 	elif [ -z "$(entries "$target" -print -quit)" ]; then
 		say empty
 	else
 		sealed=$(seal "$target" "$source")
-		recorded | grep -Ex "(copy|original) $sealed" | sort -r | sed 's/ .*//; 1q' | grep . || say other
+		recorded | grep -Ex "(copy|original) $sealed" | sed 's/ .*//; 1q' | grep . || say other
 	fi
 }
 # Root must not follow a link that the service's account has put there.
@@ -23,11 +21,6 @@ must_have_no_false_marks() {
 	[ -z "$mark" ] || die "$point or its new place has an entry $mark, whose name the copy needs. Rename it"
 }
 
-# Runs a command for each directory that holds an earlier copy of ours.
-for_own_copies() { # command
-	[ ! -d "$target/$incoming" ] || "$1" "$target/$incoming"
-	case $content in copy | unfinished) "$1" "$target" ;; esac
-}
 # Adds what some files take to $room and $inodes.
 count_as_free() { # directory, command that prints their names
 	counts=$("$2" "$1" | (cd "$1" && xargs -r -d '\n' stat -c '%i %b' 2> /dev/null) | sort -u |
@@ -36,15 +29,15 @@ count_as_free() { # directory, command that prints their names
 	room=$((room + ${counts% *})) inodes=$((inodes + ${counts#* }))
 }
 removable() { duplicates "$1"; entries "$1" -type d -print; }
-count_duplicates() { count_as_free "$1" removable; }
-remove_duplicates() { # directory
-	say "Removing what an earlier copy has in common with $point"
-	phase "Comparing an earlier copy with"
-	[ "$1" != "$target" ] || mark_unfinished
-	duplicates "$1" | (cd "$1" && xargs -r -d '\n' rm -f)
+remove_interrupted_copy() {
+	[ -d "$target/$incoming" ] || return 0
+	say "Removing what an interrupted copy has in common with $point"
+	phase "Comparing an interrupted copy with"
+	duplicates "$target/$incoming" | (cd "$target/$incoming" && xargs -r -d '\n' rm -f)
 	# What cannot be read is no duplicate, and is set aside.
 	: > "$work/errors"
-	(cd "$1" && find . -xdev -mindepth 1 -type d -empty ! -path "./$replaced.*/*" -delete) || :
+	find "$target/$incoming" -xdev -mindepth 1 -type d -empty -delete || :
+	keep_aside "$target/$incoming" "The files of an interrupted copy that $point no longer has in that state"
 }
 
 is_short() { [ "$size" -gt "$room" ] || [ "$needed_inodes" -gt "$inodes" ]; }
@@ -55,8 +48,8 @@ must_have_room() {
 	needed_inodes=$(used "$source" --inodes)
 	[ "$(stat -f -c %c "$target")" != 0 ] || needed_inodes=0
 	phase "Comparing the new place with"
-	if is_short && [ "$access" = ro ]; then for_own_copies count_duplicates; fi
-	if is_short && [ "$content" != copy ] && [ "$content" != unfinished ]; then
+	if is_short && [ -d "$target/$incoming" ]; then count_as_free "$target/$incoming" removable; fi
+	if is_short; then
 		reuses=1
 		count_as_free "$target" unchanged_files
 	fi
@@ -86,13 +79,15 @@ link_unchanged_files() {
 }
 # The service must not write to what has been set aside. The files themselves stay, under their names in the copy.
 unlink_unchanged_files() {
-	for tree in "$target/$incoming" "$target/$outgoing"; do entries "$tree" -type f -links +1 -printf '%i %p\0'; done |
+	for tree in "$target/$verified" "$target/$outgoing"; do entries "$tree" -type f -links +1 -printf '%i %p\0'; done |
 		sort -z | uniq -zd | sed -z 's/^[0-9]* //' | (cd "$target/$outgoing" && xargs -0r rm)
 }
 
-mark_unfinished() {
-	[ -e "$target/$unfinished" ] || : > "$target/$unfinished"
+# Only the disk's own counters show that this goes on. At other times, they may show somebody else's work.
+flush() {
+	findmnt -nro MAJ:MIN --target "$target" | tail -n 1 > "$work/disk"
 	sync -f "$target"
+	: > "$work/disk"
 }
 # Gives a directory of older files a name of its own at the top of its file system, unless it is empty.
 keep_aside() { # directory, what they are
@@ -107,33 +102,30 @@ keep_aside() { # directory, what they are
 	say "$2 are kept in $shown. Once you are sure that you do not need them, remove them on the node that has" \
 		"that file system: rm -r '$(say "$shown" | sed "s/'/'\\\\''/g")'"
 }
-remove_earlier_copies() {
-	for_own_copies remove_duplicates
-	keep_aside "$target/$incoming" "The files of an unfinished copy that $point no longer has in that state"
-}
 
-# Only renames, so that it takes a moment. If it is interrupted, the marks tell the next copy how far it has come.
-put_in_place() {
-	if [ -n "$(entries "$target" -print -quit)" ]; then
-		[ -d "$target/$outgoing" ] || mkdir -m 700 "$target/$outgoing"
-		entries "$target" -prune -exec mv --backup=numbered -t "$target/$outgoing" {} +
-	fi
-	older="The older files that were in the way at $point"
-	if [ -n "$reuses" ] && [ -d "$target/$outgoing" ]; then
+# From here on, the older files are taken apart. If that is interrupted, the next run finishes it.
+begin_placing() {
+	[ -e "$target/$unfinished" ] || : > "$target/$unfinished"
+	[ -d "$target/$outgoing" ] || mkdir -m 700 "$target/$outgoing"
+	mv -T "$target/$incoming" "$target/$verified"
+	flush
+}
+# It only renames, so it takes a moment.
+finish_placing() {
+	if [ -d "$target/$outgoing" ]; then
+		entries "$target" -prune -exec mv -t "$target/$outgoing" {} +
 		unlink_unchanged_files
-		older="There is no room for all older files of $point. Those that have changed or gone since"
+		must_have_read_target
+		older="The older files that were in the way at $point"
+		[ -z "$reuses" ] || older="There is no room for all older files of $point. Those that have changed or gone"
+		keep_aside "$target/$outgoing" "$older"
 	fi
-	must_have_read_target
-	mark_unfinished
-	keep_aside "$target/$outgoing" "$older"
 	# A database's backup fails on a directory that only root can read. fsck makes it again.
-	[ ! -d "$target/lost+found" ] || rmdir "$target/lost+found"
-	entries "$target/$incoming" -prune -exec mv -t "$target" {} +
+	[ ! -d "$target/lost+found" ] || rmdir --ignore-fail-on-non-empty "$target/lost+found"
+	entries "$target/$verified" -prune -exec mv -t "$target" {} +
 	must_have_read_target
 	# Nothing is left in it, so this gives the target only the owner, mode, ACL and label of the source's directory.
-	copy_tree "$target/$incoming" "$target"
-	rmdir "$target/$incoming"
-	sync -f "$target"
-	rm "$target/$unfinished"
-	sync -f "$target"
+	copy_tree "$target/$verified" "$target"
+	rmdir "$target/$verified"
+	flush
 }

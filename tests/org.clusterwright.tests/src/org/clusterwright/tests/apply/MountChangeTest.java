@@ -105,6 +105,13 @@ class MountChangeTest {
 	}
 
 	@Test
+	void aMountThatMayNotEndTheCheckGetsAWarning() throws IOException {
+		cluster.editAll("cib", "<nvpair [^>]*name=\"directory\"[^>]*>",
+				"$0<nvpair id=\"force\" name=\"force_unmount\" value=\"false\"/>");
+		assertInOrder(addVolume("below 1 1 500 0 0").warnings().toString(), "has force_unmount off");
+	}
+
+	@Test
 	void aRemovalCopiesTheFilesBack() throws IOException {
 		assertInOrder(titles(removeVolume("/srv/nfs/export", "below 1 1 9 500 400")), "off their volume");
 	}
