@@ -7,12 +7,17 @@ logger -t clusterwright "the new ones are kept in $state/reverted; remove that w
 keep() { [ ! -e "$1" ] || { mkdir -p "$state/reverted${1%/*}" && cp -p --backup=numbered "$1" "$state/reverted$1"; }; }
 for file; do
 	[ -e "$state/absent$file" ] || [ -e "$state/active$file" ] || continue
+	# On a full disk, the node must become reachable all the same. A hidden name takes no room, and is not read.
 	if ! keep "$file"; then
-		logger -t clusterwright "$file stays, because no copy of it can be kept"
-	elif [ -e "$state/absent$file" ]; then
+		hidden=${file%/*}/.${file##*/}.reverted
+		logger -t clusterwright "$file is kept as $hidden instead"
+		mv --backup=numbered "$file" "$hidden"
+	fi
+	if [ -e "$state/absent$file" ]; then
 		rm -f "$file" "$state/absent$file"
 	else
-		cp -p "$state/active$file" "$file" && rm -f "$state/active$file"
+		cp -p "$state/active$file" "$file" || mv "$state/active$file" "$file" || continue
+		rm -f "$state/active$file"
 	fi
 done
 # shellcheck disable=SC2086 # two paths

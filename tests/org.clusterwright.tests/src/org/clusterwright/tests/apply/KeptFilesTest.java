@@ -46,9 +46,9 @@ class KeptFilesTest {
 	}
 
 	@Test
-	void aNetworkFileStaysIfNoCopyCanBeKept() {
-		assertHas(revertAfter("touch state/reverted"), "etc/added stays");
-		assertEquals("mine\nmine\n", shell("cat etc/*").output());
+	void theNetworkComesBackAlsoIfNoCopyCanBeMade() {
+		assertHas(revertAfter("touch state/reverted"), "etc/.added.reverted");
+		assertEquals("old\nmine\nmine\n", shell("cat etc/* etc/.*.reverted").output());
 	}
 
 	@Test
