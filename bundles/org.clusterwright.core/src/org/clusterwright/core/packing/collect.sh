@@ -100,6 +100,7 @@ exec 9< "$folder"
 flock -n 9 || die "another collection into $folder is running"
 work=$folder/.collecting
 [ ! -L "$work" ] || die "the link $work leads to $(readlink "$work"). Remove it"
+[ ! -L "$folder/COLLECTED" ] || die "$folder/COLLECTED is a link. Remove it"
 [ ! -d "$folder/.replaced" ] || [ ! -L "$folder/.replaced" ] || die "$folder/.replaced is a link. Remove it"
 rm -rf "$work/new" "$work/own" "${work:?}/etc"
 mkdir -p "$work/new" "$work/own" "$work/etc"

@@ -180,5 +180,7 @@ class FolderLinksTest {
 				""");
 		cli(collect).assertExit(0).assertSays(expand("Keeping x/file, which a link puts in @/open"));
 		shell("[ -d open/etc ]; [ -s open/key ]; [ -s open/file ]; [ ! -e kit/mine ]");
+		shell("ln -sf @/open/key kit/COLLECTED");
+		cli(collect).assertExit(2).assertSays("COLLECTED is a link");
 	}
 }
