@@ -15,7 +15,7 @@ public final class PasswordScripts {
 		return new TreeMap<>(Map.of("PASSWORD_NAMES", Secrets.PASSWORD_NAMES, "UPPERCASE_NAMES",
 				Secrets.UPPERCASE_NAMES, "DOUBTFUL_NAMES", Secrets.DOUBTFUL_NAMES, "HARMLESS_NAMES",
 				Secrets.HARMLESS_NAMES, "HARMLESS_VALUES", Secrets.HARMLESS_VALUES, "HARMLESS_LOGINS",
-				Secrets.HARMLESS_LOGINS));
+				Secrets.HARMLESS_LOGINS, "LIKELY_NAMES", Secrets.LIKELY_NAMES));
 	}
 
 	/** A shell command that sets {@code password_names} to a part of an awk program, which defines those names. */

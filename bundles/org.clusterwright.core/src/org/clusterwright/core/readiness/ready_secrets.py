@@ -32,8 +32,9 @@ def has_pattern(pattern: str, text: str) -> bool:
 
 @functools.lru_cache(maxsize=None)
 def may_be_password(name: str) -> bool:
-    return (has_pattern("PASSWORD_NAMES", name.lower()) or has_pattern("UPPERCASE_NAMES", name)) \
-        and not has_pattern("HARMLESS_NAMES", name.lower())
+    lower = name.lower()
+    is_named = has_pattern("PASSWORD_NAMES", lower) or has_pattern("LIKELY_NAMES", lower)
+    return (is_named or has_pattern("UPPERCASE_NAMES", name)) and not has_pattern("HARMLESS_NAMES", lower)
 
 
 def is_password(name: str, value: str) -> bool:

@@ -30,7 +30,7 @@ xml=--output-as=xml
 without_passwords() {
   awk "$password_names"'
     function learn(name, value) {
-      if (value != "" && (tolower(name) ~ PASSWORD_NAMES || name ~ UPPERCASE_NAMES) && tolower(name) !~ HARMLESS_NAMES && tolower(name "=" value) !~ HARMLESS_VALUES) secrets[value]
+      if (value != "" && (tolower(name) ~ PASSWORD_NAMES || tolower(name) ~ LIKELY_NAMES || name ~ UPPERCASE_NAMES) && tolower(name) !~ HARMLESS_NAMES && tolower(name "=" value) !~ HARMLESS_VALUES) secrets[value]
     }
     # A part of a value may be one too: NAME=PASSWORD, --NAME PASSWORD, NAME:PASSWORD@HOST, or what a script echoes.
     function learn_parts(name, value,    count, words, i, at) {

@@ -27,14 +27,16 @@ public final class Secrets {
 	private static final String WORDS = "(db|sql|admin|adm|root|user|bind|repl|auth|api|ldap|smtp|ftp|store|app|login)?(pass|pw|psw)"
 			+ "|psk|requirepass|masterauth|session[_-]auth"
 			+ "|erlang[_-]cookie|hexadecimal[_-]kg";
-	/** Found in the name of a password, in lowercase. Java, awk and Python read this and the next five patterns. */
+	/** Found in the name of a password, in lowercase. Java, awk and Python read this and the next six patterns. */
 	public static final String PASSWORD_NAMES = PARTS + "|(^|[^a-z0-9])(" + WORDS + "|key[0-9])($|[_-])"
 			+ "|[_-]key($|[_-])|(pwd|token)$";
 	/** Found in the name of a password as it is written. In lowercase, that word may be a fence agent's. */
 	public static final String UPPERCASE_NAMES = "(^|[^A-Za-z0-9])KEY($|[_-])";
+	/** Found in a name that is reason enough to mask what a node says, but not to report it or to leave it out of a design. */
+	public static final String LIKELY_NAMES = "(^|[^y])pass[0-9]*$|token([0-9]|[_.-]value)|masterauth";
 	/** Found in a name that holds a password only in some files. For a mask that cannot tell which file it is. */
-	public static final String DOUBTFUL_NAMES = "identity|psk|pwd|pw$|(^|[_.-])pin$"
-			+ "|(^|[_.-])(pass|(enc|wep)?key)([0-9]*$|[_.-])";
+	public static final String DOUBTFUL_NAMES = LIKELY_NAMES + "|identity|psk|pwd|pw$|(^|[_.-])pin$|(enc|wep)key"
+			+ "|(^|[_.-])(pass|key)([0-9]*$|[_.-])";
 	/** Found in a name that only goes with a password, or only looks like one. Also for Java and awk. */
 	public static final String HARMLESS_NAMES = "(script|file|path|dir|mgmt|flags|type|use[_-]empty|passwords"
 			+ "|authentication|method|totem[.]token|(operation|transition|task|^op)[_-]key)$";
@@ -48,8 +50,8 @@ public final class Secrets {
 			+ "|(proxy|fastcgi|uwsgi|scgi|grpc)_pass=((https?|grpcs?|unix):/[a-z0-9_.:/$-]*"
 			+ "(\\[[a-z0-9.:]*][a-z0-9_.:/$-]*)?"
 			+ "|[a-z0-9_.-]+:[0-9][0-9]?[0-9]?[0-9]?[0-9]?)(;[ \t]*[}#].*)?"
-			// A line of a program, which tells the name of the variable that has it.
-			+ "|[^=]*=(os[.]environ|(os[.]|system[.])?getenv[(]|process[.]env[.]|env\\[).*"
+			// A line of a program, which tells the name of the variable that has it, and no default.
+			+ "|[^=]*=(os[.]environ|(os[.]|system[.])?getenv[(]|process[.]env[.]|env\\[)[^,|? ]*"
 			+ "|([^=]*credentials|pwd)=/.*|[^=]*(key|secret|token)=@?/(etc|home|mnt|opt|root|run|srv|usr|var)/.*)$";
 	/**
 	 * Found in what only looks like NAME:PASSWORD@HOST, in lowercase: an instance of a unit or clone, a mail address, an

@@ -184,6 +184,22 @@ class SecretExamplesTest {
 		assertHidden(inDryRun(awk, each("%s=\"%s\"")));
 	}
 
+	@ParameterizedTest
+	@ValueSource(strings = { "ipmipass", "pass2", "token_value" })
+	@StartsPrograms
+	void theScriptsAlsoHideWhatIsLikelyAPassword(String name) throws IOException {
+		String cib = cib(PLAIN.formatted("configure cib { primitive r { agent ocf:site:own  params { \"" + name
+				+ "\" \"Zqa\" } } }")).xml();
+		assertHidden(ProbedCib.withoutPasswords(directory, cib, "<failure exitreason=\"cannot use Zqa\"/>\n"));
+		assertHidden(inReadiness(name + "=Zqa", "cannot use Zqa", "learn_secrets(given)"));
+		assertHidden(inDryRun("awk", name + "=Zqa\n"));
+	}
+
+	@Test
+	void aDefaultInAProgramIsHidden() {
+		assertHidden(new SecretMask().text("PASSWORD=os.environ.get(\"X\", \"Zqhunter\")"));
+	}
+
 	@Test
 	@StartsPrograms
 	void everyMaskHidesALoginWithoutAScheme() throws IOException {
