@@ -61,7 +61,8 @@ kept_attributes() { if has_selinux; then say xattr,context; else say xattr; fi; 
 # This also gives the second directory the owner, mode, ACL and label of the first.
 copy_tree() {
 	# The new directories would inherit it. cp gives this one the source's mode last.
-	chmod g-s "$2" && cp -ax ${reuses:+--update} --preserve="$(kept_attributes)" "$1/." "$2"
+	chmod g-s "$2" &&
+		cp -ax ${reuses:+--update --remove-destination} --preserve="$(kept_attributes)" "$1/." "$2"
 }
 # What an earlier copy has set aside stays on its device. cp has no other way to leave a directory out.
 copy_source() { # directory

@@ -90,10 +90,9 @@ duplicates() { # directory
 	)
 }
 
-# Prints the files that the source and the target both have, with the same bytes, owner, mode and time.
+# Prints the files that the source and the target both have, with the same bytes and no other name.
 unchanged_files() {
 	for tree in "$source" "$target"; do
-		entries "$tree" -path '*[[:cntrl:]\\]*' -prune -o -type f -links 1 -printf '%p\\%m %U %G %T@\n' \
-			-exec sha256sum {} + | sed 's/^\([0-9a-f]\{64\}\)  \(.*\)/\2\\\1/'
-	done | sort | uniq -d | sed 's/\\.*//' | uniq -d
+		entries "$tree" -path '*[[:cntrl:]\\]*' -prune -o -type f -links 1 -exec sha256sum {} +
+	done | sort | uniq -d | cut -c 67-
 }

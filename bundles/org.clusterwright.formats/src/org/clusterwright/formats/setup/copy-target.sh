@@ -14,6 +14,7 @@ content_of_target() {
 		recorded | grep -Ex "(copy|original) $sealed" | sed 's/ .*//; 1q' | grep . || say other
 	fi
 }
+mark_unfinished() { [ -e "$target/$unfinished" ] || : > "$target/$unfinished"; }
 # Root must not follow a link that the service's account has put there.
 must_have_no_false_marks() {
 	mark=$(find "$source" "$target" -mindepth 1 -maxdepth 1 \( -name "$replaced.*" ! -type d \
@@ -70,12 +71,14 @@ must_have_room() {
 		"do not need: $opening. Remove either all or only the directories $replaced.*, and unmount it"
 }
 
-# They get a second name in the copy, where cp finds them up to date. Only their attributes may have changed.
+# They get a second name in the copy, where cp finds them up to date. Their attributes may have changed, and
+# setting those breaks the target's seal.
 link_unchanged_files() {
+	mark_unfinished
 	unchanged_files | (cd "$target" && xargs -r -d '\n' cp -l --parents -t "$target/$incoming")
 	must_have_read_target
 	entries "$target/$incoming" -type f -print0 | (cd "$source" &&
-		xargs -0r cp --attributes-only --preserve="mode,$(kept_attributes)" --parents -t "$target/$incoming")
+		xargs -0r cp --attributes-only -p --preserve="$(kept_attributes)" --parents -t "$target/$incoming")
 }
 # The service must not write to what has been set aside. The files themselves stay, under their names in the copy.
 unlink_unchanged_files() {
@@ -105,7 +108,7 @@ keep_aside() { # directory, what they are
 
 # From here on, the older files are taken apart. If that is interrupted, the next run finishes it.
 begin_placing() {
-	[ -e "$target/$unfinished" ] || : > "$target/$unfinished"
+	mark_unfinished
 	[ -d "$target/$outgoing" ] || mkdir -m 700 "$target/$outgoing"
 	mv -T "$target/$incoming" "$target/$verified"
 	flush

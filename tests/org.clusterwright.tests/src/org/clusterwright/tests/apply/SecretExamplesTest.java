@@ -189,10 +189,10 @@ class SecretExamplesTest {
 	@StartsPrograms
 	void theScriptsAlsoHideWhatIsLikelyAPassword(String name) throws IOException {
 		String cib = cib(PLAIN.formatted("configure cib { primitive r { agent ocf:site:own  params { \"" + name
-				+ "\" \"Zqa\" } } }")).xml();
-		assertHidden(ProbedCib.withoutPasswords(directory, cib, "<failure exitreason=\"cannot use Zqa\"/>\n"));
-		assertHidden(inReadiness(name + "=Zqa", "cannot use Zqa", "learn_secrets(given)"));
-		assertHidden(inDryRun("awk", name + "=Zqa\n"));
+				+ "\" \"Zqabc\" } } }")).xml();
+		assertHidden(ProbedCib.withoutPasswords(directory, cib, "<failure exitreason=\"cannot use Zqabc\"/>\n"));
+		assertHidden(inReadiness(name + "=Zqabc", "cannot use Zqabc", "learn_secrets(given)"));
+		assertHidden(inDryRun("awk", name + "=Zqabc\n"));
 	}
 
 	@Test
