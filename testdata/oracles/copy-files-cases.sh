@@ -332,6 +332,12 @@ project)
   copy look | grep "^loses $point/plain has flags"
   copy check-move | grep "^Warning: $point/share has a project ID" ;;
 format-1)
+  mkdir /var/lib/clusterwright
+  for stored in "$(dirname "$0")"/../released/b2178f8e/copies/*; do
+    ln -sfn "$stored" /var/lib/clusterwright/copies
+    sh copy record /srv/data | sed 1q | grep -x "${stored##*/} /dev/loop1"
+  done
+  rm /var/lib/clusterwright/copies
   # The seal and the mark as release 1.5.0 has left them, after a move and after an interrupted copy.
   move_to_larger 1M
   mount inner.img old

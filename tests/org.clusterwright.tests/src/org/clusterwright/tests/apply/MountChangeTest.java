@@ -108,6 +108,7 @@ class MountChangeTest {
 	void aMountThatMayNotEndTheCheckGetsAWarning() throws IOException {
 		cluster.editAll("cib", "<nvpair [^>]*name=\"directory\"[^>]*>",
 				"$0<nvpair id=\"force\" name=\"force_unmount\" value=\"false\"/>");
+		cluster.settle();
 		assertInOrder(addVolume("below 1 1 500 0 0").warnings().toString(), "has force_unmount off");
 	}
 
