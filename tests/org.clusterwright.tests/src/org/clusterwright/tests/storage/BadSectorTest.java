@@ -49,7 +49,9 @@ class BadSectorTest {
 		Files.writeString(directory.resolve("survey.sh"), NodeStorage.FUNCTIONS
 				+ Scripts.resource(StorageSteps.class, "probe.sh") + """
 				device "$disk"
-				drbdadm() { case $1 in sh-resources) echo r ;; sh-ll-dev) echo "$disk" ;; *) echo - - - none 0 ;; esac; }
+				drbdadm() {
+					case $1 in sh-resources) echo r ;; sh-ll-dev) echo "$disk" ;; *) echo - - - none 0 ;; esac
+				}
 				backing_disks
 				""");
 		return Tool.run(directory, "unshare", "--mount", "python3",
