@@ -231,6 +231,7 @@ deleted-since)
   grep -x first "$point"/.clusterwright-replaced.*/sub/row
   # What was set aside stays on its device.
   echo later > "$point/sub/row"
+  copy look | grep "^loses $point/.clusterwright-replaced.* were set aside"
   sh copy move "$point" "$PWD/larger.img" ext4
   umount "$point"
   [ -z "$(find "$point" -name orders)" ] ;;
@@ -238,9 +239,16 @@ no-room-for-both)
   move_to_larger 12M
   echo later >> "$point/orders"
   refuses 'which a copy never deletes' copy check-move
-  refuses 'which a copy never deletes' copy move
-  mount inner.img "$point"
-  [ "$(cksum < "$point/orders")" = "$orders" ] ;;
+  refuses 'touch .clusterwright-copying' copy move
+  mount inner.img old
+  [ "$(cksum < old/orders)" = "$orders" ]
+  # As the message advises.
+  touch old/.clusterwright-copying
+  rm old/orders
+  umount old
+  before=$(listing)
+  copy move
+  is_whole ;;
 room-for-changes)
   move_to_larger 12M
   echo later > "$point/sub/row"
@@ -286,6 +294,8 @@ slow)
   # It takes longer than the limit, but is never silent for that long. A busy disk of this machine could be.
   mv inner.img /run
   ln -s /run/inner.img .
+  head -c 2M /dev/urandom > "$point/large"
+  before=$(listing)
   faulty_cp 'for _ in 1 2 3 4 5 6 7 8 9 10; do cat /etc/passwd > /dev/null; sleep 0.4; done; rm /run/slow/cp'
   ln -s "$PWD/bin" /run/slow
   CLUSTERWRIGHT_COPY_SILENCE=3 with_faults onto "$point" "$PWD/inner.img" ext4 2> said

@@ -48,7 +48,8 @@ open_above() {
 open_device() {
 	! is_mounted_here "$device" || die "$device is what is mounted at $point"
 	mount -t "$type" -o "$access" "$device" "$stage/device" ||
-		die "$device cannot be mounted on this node. A DRBD resource must be primary here, and a volume active"
+		die "$device cannot be mounted on this node. It must not be mounted already, a DRBD resource must be primary" \
+			"here, and a volume active"
 	target=$stage/device
 }
 is_mounted_here() { # device, as the Filesystem agent takes it
@@ -69,7 +70,8 @@ copy_source() { # directory
 	for aside in "$source/$replaced".*; do
 		[ ! -d "$aside" ] || mount -t tmpfs -o size=4k tmpfs "$aside"
 	done
-	copy_tree "$source" "$1" || die "$point could not be copied. No file was deleted"
+	copy_tree "$source" "$1" || die "$point could not be copied. No file was deleted. If the error is about an" \
+		"attribute, the new file system cannot hold that: give it the type of the old one"
 	for aside in "$source/$replaced".*; do
 		[ ! -d "$aside" ] || { umount "$aside"; rmdir "$1/${aside##*/}"; }
 	done
@@ -132,9 +134,9 @@ judge_target() {
 	case $mode:$content:$is_same in
 	*back:*) ;;
 	*:other:)
-		die "both $device and $point hold files, and they differ. If those on $device are old, mount it elsewhere," \
-			"and move them into a directory $replaced.old at its top. To run the service on them instead, use" \
-			"--leave-files $point" ;;
+		die "both $device and $point hold files, and they differ. If those on $device are old, have them set" \
+			"aside with \"mount $device /mnt; touch /mnt/$unfinished; umount /mnt\". To run the service on them" \
+			"instead, use --leave-files $point" ;;
 	esac
 }
 check() {
@@ -159,6 +161,9 @@ transfer() {
 	must_have_no_flags
 	must_be_unused
 	losses | sed 's/^/Warning: /'
+	case $(stat -f -c %T "$source"):$type in
+	xfs:ext? | btrfs:ext?) say "Warning: $type holds only 4 KiB of a file's attributes. More fail the copy." ;;
+	esac
 	size=$(used "$source") length=$(used "$source" --apparent-size) original=''
 	judge_target
 	if [ "$access" = ro ]; then

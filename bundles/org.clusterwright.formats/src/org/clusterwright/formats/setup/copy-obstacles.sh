@@ -27,6 +27,10 @@ attributes() {
 
 # Prints a sentence for each kind of thing that the source has, and that no copy gets.
 losses() {
+	for aside in "$source/$replaced".*; do
+		[ ! -d "$aside" ] || say "$point/${aside##*/} holds $(used "$aside") KiB that were set aside earlier." \
+			"They are not copied, and stay on their device. Rename that directory to have them copied." | printable
+	done | grep -F "$point/$replaced." || :
 	options=$(findmnt -no OPTIONS --target "$source" | tail -n 1)
 	quotas=$(say "$options" | tr , '\n' | grep -E '^(usr|grp|prj|[ugp])?(j?quota|qnoenforce)' | paste -sd ,)
 	[ -z "$quotas" ] || say "The file system of $point is mounted with $quotas, and a copy has no quota limits." \

@@ -82,8 +82,8 @@ duplicates() { # directory
 	entries "$1" -path '*[[:cntrl:]\\]*' -prune -o -type f -uid 0 -printf '%s %p\n' | (
 		cd "$1" && while IFS= read -r line; do
 			size=${line%% *} name=${line#* }
-			if [ -f "$source/$name" ] && [ ! -L "$source/$name" ] && [ "$size" -lt "$(stat -c %s "$source/$name")" ] &&
-				cmp -s -n "$size" "$name" "$source/$name"; then
+			if [ -f "$source/$name" ] && [ ! -L "$source/$name" ] &&
+				[ "$size" -lt "$(stat -c %s "$source/$name")" ] && cmp -s -n "$size" "$name" "$source/$name"; then
 				say "$name"
 			fi
 		done

@@ -63,12 +63,13 @@ must_have_room() {
 	fi
 	[ -n "$(find "$target" -mindepth 1 -maxdepth 1 ! -name lost+found -print -quit)" ] || die "$lack"
 	if [ "$mode" = back ] || [ "$mode" = check-back ]; then
-		opening="mount --bind $holder /mnt shows them in /mnt${point#"${holder%/}"}"
+		before="mount --bind $holder /mnt; cd /mnt${point#"${holder%/}"}"
 	else
-		opening="mount $device /mnt shows them"
+		before="mount $device /mnt; cd /mnt; touch $unfinished"
 	fi
-	die "$lack. It holds older files, which a copy never deletes. Make it larger, or save and remove those that you" \
-		"do not need: $opening. Remove either all or only the directories $replaced.*, and unmount it"
+	die "$lack, counting the files that it can use again. It holds older files, which a copy never deletes." \
+		"Make it larger, or make room yourself. Run \"$before\", move away what you can spare, such as the" \
+		"directories $replaced.*, and end with \"cd; umount /mnt\""
 }
 
 # They get a second name in the copy, where cp finds them up to date. Their attributes may have changed, and

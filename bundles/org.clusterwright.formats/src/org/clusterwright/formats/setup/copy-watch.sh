@@ -36,7 +36,7 @@ show_progress() { # activity
 	amount=$(say "$1" | awk -v total="$total" -v start="$start" '
 		$1 == "rchar:" { bytes += $2 }
 		END {
-			if (total == 0 || bytes <= start) exit
+			if (total < 1024 || bytes <= start) exit
 			kib = (bytes - start) / 1024
 			if (kib > total) kib = total
 			printf ": %d of %d MiB (%d%%)", kib / 1024, total / 1024, 100 * kib / total
