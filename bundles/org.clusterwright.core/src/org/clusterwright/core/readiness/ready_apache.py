@@ -44,7 +44,7 @@ def apache(inquiry: Inquiry, launch: Launch) -> None:
         lines += [value for name, value in pairs if name == "-c"]
         loads = apache_code(inquiry, lines, {**variables, " root": root}, [])
         return complaint(launch._replace(variables=variables).test(inquiry, *command, loads=loads),
-                         unwanted="AH0055[78]|AH00112|:warn]")
+                         unwanted="AH0055[78]|AH00112|:warn](?!.*AH00111)")
 
     program, variables, options = launch.program, dict(launch.variables), launch.only("-f", "-d", "-D", "-C", "-c")
     if program.endswith("ctl"):
@@ -67,8 +67,8 @@ def apache(inquiry: Inquiry, launch: Launch) -> None:
 
 def apache_code(inquiry: Inquiry, lines: List[str], names: Dict[str, str], found: List[str]) -> List[str]:
     """The patterns of all files and modules that it may load, whichever of its <If...> sections apply."""
-    for line in lines:
-        line = re.sub(r"\${(\w+)}", lambda name: names.get(name.group(1), "$"), line)
+    for written in lines:
+        line = re.sub(r"\${(\w+)}", lambda name: names.get(name.group(1), "$"), written)
         key, *values = words_of(line) or [""]
         key = key.lower()
         if key == "define" and len(values) > 1:
@@ -82,7 +82,8 @@ def apache_code(inquiry: Inquiry, lines: List[str], names: Dict[str, str], found
             for value in values[1:] if key == "loadmodule" else values:
                 pattern = os.path.join("/", names[" root"], value)
                 if "$" in pattern:
-                    raise NotChecked(f"Apache's test was not run, because a variable decides what its {key} loads")
+                    raise NotChecked(f"Apache's test was not run, because a variable decides what its {key} loads, "
+                                     f"and is not set or has several values: {written.strip()}")
                 if pattern not in found:
                     found.append(pattern)
                     if key.startswith("include") and not is_pending(inquiry.cib, pattern):
