@@ -266,11 +266,25 @@ second-rollback)
   copy move
   echo latest > "$point/sub/row"
   mkdir bin
-  printf '#!/bin/sh\nexit 1\n' > bin/cp
+  # shellcheck disable=SC2016 # The other shell expands it.
+  printf '#!/bin/sh\ncase $1 in -ax) exit 1 ;; esac\nexec /bin/cp "$@"\n' > bin/cp
   chmod +x bin/cp
   if with_faults move "$point" "$PWD/inner.img" ext4; then exit 1; fi
   mount inner.img "$point"
+  [ ! -e "$point/.clusterwright-copying" ]
   [ "$(cksum < "$point/orders")" = "$orders" ] ;;
+written-while-half-placed)
+  # A kill has left a verified copy, and somebody has put a file beside it since.
+  mkdir old
+  mount inner.img old
+  mkdir old/.clusterwright-replaced.verified
+  echo stale > old/.clusterwright-replaced.verified/note
+  echo mine > old/note
+  touch old/.clusterwright-copying
+  umount old
+  copy onto
+  is_whole
+  grep -rx mine "$point" ;;
 hangs-beside-a-writer)
   # The target of "back" is a file system that others write to.
   copy onto

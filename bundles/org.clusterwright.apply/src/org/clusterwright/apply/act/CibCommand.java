@@ -85,6 +85,12 @@ public final class CibCommand {
 				+ value.map(v -> " --update " + v).orElse(" --delete"));
 	}
 
+	/** A test that only reads. An empty value stands for a parameter or a resource that is not there. */
+	public static String hasParameter(String id, String name, String value) {
+		return "[ \"$(crm_resource --resource " + quote(id) + " --get-parameter " + name + " 2> /dev/null)\" = "
+				+ quote(value) + " ]";
+	}
+
 	/** Advice for a person. */
 	public static String endByHand(Hold hold, CibElement cib) {
 		String subject = quote(hold.subject());

@@ -7,6 +7,7 @@ logger -t clusterwright "the new ones are kept in $state/reverted; remove that w
 keep() { [ ! -e "$1" ] || { mkdir -p "$state/reverted${1%/*}" && cp -p --backup=numbered "$1" "$state/reverted$1"; }; }
 for file; do
 	[ -e "$state/absent$file" ] || [ -e "$state/active$file" ] || continue
+	hidden=
 	# On a full disk, the node must become reachable all the same. A hidden name takes no room, and is not read.
 	if ! keep "$file"; then
 		hidden=${file%/*}/.${file##*/}.reverted
@@ -16,8 +17,12 @@ for file; do
 	if [ -e "$state/absent$file" ]; then
 		rm -f "$file" "$state/absent$file"
 	else
-		cp -p "$state/active$file" "$file" || mv "$state/active$file" "$file" || continue
-		rm -f "$state/active$file"
+		if cp -p "$state/active$file" "$file" || mv "$state/active$file" "$file"; then
+			rm -f "$state/active$file"
+			! command -v restorecon > /dev/null || restorecon "$file"
+		elif [ -n "$hidden" ]; then
+			mv "$hidden" "$file"
+		fi
 	fi
 done
 # shellcheck disable=SC2086 # two paths

@@ -1,7 +1,5 @@
 package org.clusterwright.apply.plan;
 
-import static org.clusterwright.formats.ShellWords.quote;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -9,6 +7,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
+import org.clusterwright.apply.act.CibCommand;
 import org.clusterwright.apply.act.RestartAfterCopy;
 import org.clusterwright.apply.cib.CibElement;
 import org.clusterwright.apply.cib.CibMount;
@@ -40,8 +39,7 @@ record AfterSwitch(String test) {
 			for (String id : ids) {
 				String value = after.getOrDefault(id, "");
 				if (!value.equals(before.getOrDefault(id, ""))) {
-					return Optional.of(new AfterSwitch("[ \"$(crm_resource --resource " + quote(id)
-							+ " --get-parameter " + parameter + " 2> /dev/null)\" = " + quote(value) + " ]"));
+					return Optional.of(new AfterSwitch(CibCommand.hasParameter(id, parameter, value)));
 				}
 			}
 		}

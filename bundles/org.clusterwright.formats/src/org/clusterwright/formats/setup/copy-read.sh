@@ -2,13 +2,16 @@
 # Reads trees of files. A pipeline hides the failure of its first command, so errors are collected in a file, and
 # whoever decides anything from an answer calls must_have_read first.
 
-entries() { # directory, tests of find
+walk() { # directory, tests of find
 	[ -d "$1" ] || return 0
 	(
 		cd "$1" && shift && find . -xdev -mindepth 1 \( -path ./lost+found -empty -o -path "./$replaced.*" \) -prune \
 			-o -path "./$unfinished" -o "$@"
-	) 2>> "$work/errors" || note_failure $?
+	)
 }
+entries() { walk "$@" 2>> "$work/errors" || note_failure $?; }
+# For a list from which a file may be missing. One that cannot be read is then kept, and set aside.
+readable_entries() { walk "$@" 2> /dev/null || :; }
 note_failure() { # exit status
 	if [ "$1" != 1 ] || [ ! -s "$work/errors" ]; then say "a reader ended with the status $1" >> "$work/errors"; fi
 }
@@ -71,19 +74,19 @@ digest() {
 	{ entries "$1" -printf "$format\\n" -type f -exec sha256sum {} + | sort || note_failure 2; } | sha256sum
 }
 
-# Prints the files in an interrupted copy whose every byte the source has under the same name. Names with a line feed or a
-# backslash are left out, so those files are kept.
+# Prints the files in an interrupted copy whose every byte the source has under the same name. Names with a line feed
+# or a backslash are left out, so those files are kept.
 duplicates() { # directory
 	for tree in "$source" "$1"; do
-		entries "$tree" -path '*[[:cntrl:]\\]*' -prune -o -type f -exec sha256sum {} + \
+		readable_entries "$tree" -path '*[[:cntrl:]\\]*' -prune -o -type f -exec sha256sum {} + \
 			-o ! -type d ! -lname '*[[:cntrl:]\\]*' -printf '%y%l\\  %p\n'
 	done | sort | uniq -d | sed 's/^[0-9a-f]\{64\}  //; s/^[^\\]*\\  //'
 	# cp gives a file its owner last, so one that it has not finished belongs to root.
-	entries "$1" -path '*[[:cntrl:]\\]*' -prune -o -type f -uid 0 -printf '%s %p\n' | (
+	readable_entries "$1" -path '*[[:cntrl:]\\]*' -prune -o -type f -uid 0 -printf '%s %p\n' | (
 		cd "$1" && while IFS= read -r line; do
-			size=${line%% *} name=${line#* }
+			bytes=${line%% *} name=${line#* }
 			if [ -f "$source/$name" ] && [ ! -L "$source/$name" ] &&
-				[ "$size" -lt "$(stat -c %s "$source/$name")" ] && cmp -s -n "$size" "$name" "$source/$name"; then
+				[ "$bytes" -lt "$(stat -c %s "$source/$name")" ] && cmp -s -n "$bytes" "$name" "$source/$name"; then
 				say "$name"
 			fi
 		done
@@ -93,6 +96,6 @@ duplicates() { # directory
 # Prints the files that the source and the target both have, with the same bytes and no other name.
 unchanged_files() {
 	for tree in "$source" "$target"; do
-		entries "$tree" -path '*[[:cntrl:]\\]*' -prune -o -type f -links 1 -exec sha256sum {} +
+		readable_entries "$tree" -path '*[[:cntrl:]\\]*' -prune -o -type f -links 1 -exec sha256sum {} +
 	done | sort | uniq -d | cut -c 67-
 }

@@ -26,17 +26,14 @@ must_have_no_false_marks() {
 count_as_free() { # directory, command that prints their names
 	counts=$("$2" "$1" | (cd "$1" && xargs -r -d '\n' stat -c '%i %b' 2> /dev/null) | sort -u |
 		awk '{ blocks += $2 } END { printf "%.0f %d", blocks / 2, NR }')
-	must_have_read_source
 	room=$((room + ${counts% *})) inodes=$((inodes + ${counts#* }))
 }
-removable() { duplicates "$1"; entries "$1" -type d -print; }
+removable() { duplicates "$1"; readable_entries "$1" -type d -print; }
 remove_interrupted_copy() {
 	[ -d "$target/$incoming" ] || return 0
 	say "Removing what an interrupted copy has in common with $point"
 	phase "Comparing an interrupted copy with"
 	duplicates "$target/$incoming" | (cd "$target/$incoming" && xargs -r -d '\n' rm -f)
-	# What cannot be read is no duplicate, and is set aside.
-	: > "$work/errors"
 	find "$target/$incoming" -xdev -mindepth 1 -type d -empty -delete || :
 	keep_aside "$target/$incoming" "The files of an interrupted copy that $point no longer has in that state"
 }
@@ -73,13 +70,17 @@ must_have_room() {
 }
 
 # They get a second name in the copy, where cp finds them up to date. Their attributes may have changed, and
-# setting those breaks the target's seal.
+# setting those breaks the target's seal until it is renewed.
 link_unchanged_files() {
 	mark_unfinished
 	unchanged_files | (cd "$target" && xargs -r -d '\n' cp -l --parents -t "$target/$incoming")
 	must_have_read_target
 	entries "$target/$incoming" -type f -print0 | (cd "$source" &&
 		xargs -0r cp --attributes-only -p --preserve="$(kept_attributes)" --parents -t "$target/$incoming")
+	[ "$content" != unfinished ] || return 0
+	sealed=$(seal "$target" "$source")
+	set_state begun "original $sealed"
+	rm "$target/$unfinished"
 }
 # The service must not write to what has been set aside. The files themselves stay, under their names in the copy.
 unlink_unchanged_files() {
@@ -117,7 +118,7 @@ begin_placing() {
 # It only renames, so it takes a moment.
 finish_placing() {
 	if [ -d "$target/$outgoing" ]; then
-		entries "$target" -prune -exec mv -t "$target/$outgoing" {} +
+		entries "$target" -prune -exec mv --backup=numbered -t "$target/$outgoing" {} +
 		unlink_unchanged_files
 		must_have_read_target
 		older="The older files that were in the way at $point"
@@ -126,7 +127,7 @@ finish_placing() {
 	fi
 	# A database's backup fails on a directory that only root can read. fsck makes it again.
 	[ ! -d "$target/lost+found" ] || rmdir --ignore-fail-on-non-empty "$target/lost+found"
-	entries "$target/$verified" -prune -exec mv -t "$target" {} +
+	entries "$target/$verified" -prune -exec mv --backup=numbered -t "$target" {} +
 	must_have_read_target
 	# Nothing is left in it, so this gives the target only the owner, mode, ACL and label of the source's directory.
 	copy_tree "$target/$verified" "$target"

@@ -91,9 +91,10 @@ run_watched() { # the script's arguments
 	trap 'rm -rf "$work"' EXIT
 	touch "$work/out" "$work/err"
 	say "0 0 Looking at" > "$work/phase"
+	copy_is_private=$(readlink /proc/self/ns/mnt)
+	export copy_is_private
 	# Unmounts still arrive from outside, so the namespace keeps no other device busy.
-	copy_work=$work copy_is_private=$(readlink /proc/self/ns/mnt) \
-		unshare --mount --propagation slave sh "$0" "$@" >> "$work/out" 2>> "$work/err" &
+	copy_work=$work unshare --mount --propagation slave sh "$0" "$@" >> "$work/out" 2>> "$work/err" &
 	worker=$!
 	tail -n +1 -s 0.02 -f --pid=$worker "$work/out" &
 	relays=$!

@@ -24,7 +24,7 @@ class CopyFilesTest {
 			"database", "container", "inodes", "mount-inside", "immutable", "empty", "moved-by-hand", "abandoned",
 			"written-since", "there-and-back", "unreadable", "bad-sector", "deleted-since", "no-room-for-both",
 			"room-for-changes", "again-without-room", "slow", "canceled", "stays-busy", "planted-link", "project",
-			"format-1", "second-rollback", "hangs-beside-a-writer" })
+			"format-1", "second-rollback", "hangs-beside-a-writer", "written-while-half-placed" })
 	void noFileIsLostOrHidden(String trial, @TempDir Path directory) throws IOException {
 		requireLoopDevices(directory);
 		if (trial.equals("project")) {
