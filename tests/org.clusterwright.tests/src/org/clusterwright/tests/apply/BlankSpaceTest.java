@@ -103,10 +103,18 @@ class BlankSpaceTest {
 	@ParameterizedTest
 	@ValueSource(strings = { "mkfs.ext4 -q image; wipefs -qa image", "printf x | dd of=image conv=notrunc status=none",
 			"printf x | dd of=image bs=1 seek=536870911 conv=notrunc status=none",
-			"yes | head -c 20M | dd of=image bs=1M seek=200 conv=notrunc status=none", "dd() { return 1; }" })
+			"yes | head -c 20M | dd of=image bs=1M seek=200 conv=notrunc status=none",
+			"dd() { [ \"$2\" = of=/dev/null ]; }" })
 	void oneDiskWithoutASignatureThatIsNotSeenBlankCountsForAllAboveIt(String preparation) throws IOException {
 		cluster.answer("node2", "storage", probe(preparation));
 		assertEquals(ALL, destroying(plan().plan()));
+	}
+
+	/** If not even its ends can be read, blkid has not seen it either. */
+	@Test
+	void aDiskThatCannotBeReadIsRefused() {
+		cluster.answer("node2", "storage", probe("dd() { return 1; }"));
+		Refusals.assertRefused(this::plan, "image cannot be read");
 	}
 
 	@Test
