@@ -45,6 +45,14 @@ call() { say "sh $(typed "$here/$1")${root:+ --root $(typed "$root")}"; }
 files() { if [ "$1" = 1 ]; then say "1 file"; else say "$1 files"; fi; }
 manifest_value() { awk -F '\t' -v word="$1" '$1 == word { print $2; exit }' "$here/MANIFEST"; }
 
+# Gives a file that is in the way a number, as --backup=numbered does. BusyBox has no such option.
+make_way() { # path
+	[ -e "$1" ] || [ -h "$1" ] || return 0
+	spare=1
+	while [ -e "$1.~$spare~" ] || [ -h "$1.~$spare~" ]; do spare=$((spare + 1)); done
+	mv "$1" "$1.~$spare~"
+}
+
 # Whether a file system is mounted there.
 mounted() { awk -v point="$1" '$2 == point { found = 1 } END { exit !found }' /proc/mounts 2>/dev/null; }
 

@@ -24,7 +24,7 @@ set_leftovers_aside() ( # what examine_bundle has said
 	[ -n "$leftovers" ] || exit 0
 	say "$leftovers" | while IFS= read -r path; do
 		aside=$here.earlier/$path
-		{ [ -d "${aside%/*}" ] || mkdir -p "${aside%/*}"; } && mv -f --backup=numbered "./$path" "$aside" || exit
+		{ [ -d "${aside%/*}" ] || mkdir -p "${aside%/*}"; } && make_way "$aside" && mv -f "./$path" "$aside" || exit
 	done || exit
 	say "$leftovers" | sed -n 's,/[^/]*$,,p' | sort -u | while IFS= read -r path; do rmdir -p "$path" 2> /dev/null; done
 	warn "moved $(files "$(say "$leftovers" | wc -l)") of an earlier bundle to $here.earlier"

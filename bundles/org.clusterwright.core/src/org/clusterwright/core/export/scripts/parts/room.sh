@@ -19,7 +19,7 @@ stand_in() { # directory below the root; nothing for the root itself
 # Copies a file from below the root as it is. One that is there only by way of a link is somebody else's.
 # An earlier copy stays, because it may hold another edit.
 take_copy() { # path, copy
-	stand_in "${1%/*}" && cp -a --backup=numbered "./${1##*/}" "$2" && [ -f "$2" ] && [ ! -h "$2" ] && flush "$2"
+	stand_in "${1%/*}" && make_way "$2" && cp -a "./${1##*/}" "$2" && [ -f "$2" ] && [ ! -h "$2" ] && flush "$2"
 	set -- $?
 	go_home
 	return "$1"
