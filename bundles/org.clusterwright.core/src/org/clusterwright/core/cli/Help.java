@@ -1,5 +1,6 @@
 package org.clusterwright.core.cli;
 
+import java.util.ArrayList;
 import java.util.List;
 import org.clusterwright.model.catalog.StackName;
 
@@ -49,10 +50,17 @@ final class Help implements Verb {
 
 	private void overview(Output out) {
 		out.line("usage: clusterwright                       start the desktop");
-		out.line("       clusterwright COMMAND ARGUMENTS...  run a command:");
-		out.line("");
-		others.forEach(v -> out.line("  %-10s %s".formatted(v.name(), v.purpose())));
-		out.line("  %-10s %s".formatted(name(), purpose()));
+		out.line("       clusterwright COMMAND ARGUMENTS...  run a command");
+		List<Verb> all = new ArrayList<>(others);
+		all.add(this);
+		for (CommandGroup group : CommandGroup.values()) {
+			List<Verb> members = group.select(all);
+			if (!members.isEmpty()) {
+				out.line("");
+				out.line(group.title() + ":");
+				members.forEach(v -> out.line("  %-10s %s".formatted(v.name(), v.purpose())));
+			}
+		}
 		out.line("");
 		forEveryCommand().forEach(out::line);
 	}

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
  */
 class CommandReferenceTest {
 	private static final String CORE = "bundles/org.clusterwright.core/src/org/clusterwright/core/";
-	private static final Pattern COMMAND = Pattern.compile("(?m)^  ([a-z-]+) +(.*)$");
+	private static final Pattern COMMAND_OR_GROUP = Pattern.compile("(?m)^(?:  ([a-z-]+) +(.*)|([A-Z].*):)$");
 	private static final Pattern FLAG = Pattern.compile("\"(--[a-z][a-z0-9-]*|-[a-zA-Z])\"");
 	private static final Pattern FIELD = Pattern.compile(
 			"(?:(?<!Platform\\(\\)|daemon\\(\\))\\.name|addProperty|(?:json|to|root|object)\\.add|texts|seconds|print)"
@@ -95,7 +95,11 @@ class CommandReferenceTest {
 	private static String page() {
 		StringBuilder list = new StringBuilder("| Command | Purpose |\n| --- | --- |\n");
 		StringBuilder details = new StringBuilder();
-		COMMAND.matcher(run("help")).results().forEach(command -> {
+		COMMAND_OR_GROUP.matcher(run("help")).results().forEach(command -> {
+			if (command.group(3) != null) {
+				list.append("| **" + command.group(3) + "** | |\n");
+				return;
+			}
 			String name = command.group(1);
 			list.append("| [`" + name + "`](#" + name + ") | " + Pages.cell(command.group(2)) + " |\n");
 			String help = run("help", name).replace("\n\n" + command.group(2) + "\n", "\n");
