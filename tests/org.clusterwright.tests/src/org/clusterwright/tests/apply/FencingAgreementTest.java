@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Validate, what-if, status and check-fencing agree on whether node1 can be fenced, however the CIB spells that. CIBS
- * and CIBS_SEED choose others, and CIBS_FOLDER keeps them for releng/live-fencer.
+ * and CIBS_SEED choose others, and CIBS_FOLDER keeps them for releng/bed fencer.
  */
 @StartsPrograms
 class FencingAgreementTest {

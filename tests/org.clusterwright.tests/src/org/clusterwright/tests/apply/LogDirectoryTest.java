@@ -8,7 +8,7 @@ import org.clusterwright.formats.setup.BuildSteps;
 import org.clusterwright.tests.Designs;
 import org.junit.jupiter.api.Test;
 
-/** The directories that the build makes for servers' logs. {@code releng/live-examples galera} runs the step. */
+/** The directories that the build makes for servers' logs. {@code releng/bed examples galera} runs the step. */
 class LogDirectoryTest {
 	private static final String GALERA = Designs.read("examples/galera.cluster");
 

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A reload of firewalld keeps a container's ports. releng/selinux-machine tries that with the real programs. */
+/** A reload of firewalld keeps a container's ports. releng/bed selinux-machine tries that with the real programs. */
 @StartsPrograms
 class PublishedPortsTest {
 	private static final String CONTAINER = "service web { start podman c { image i  run-opts \"-p 8080:80\" } }";

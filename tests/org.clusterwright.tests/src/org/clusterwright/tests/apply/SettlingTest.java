@@ -22,7 +22,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The wait for a controller that idles although the scheduler has work. releng/live-operate meets the real one. */
+/** The wait for a controller that idles although the scheduler has work. releng/bed operate meets the real one. */
 @StartsPrograms
 class SettlingTest {
 	private static final String TIME_OUT = "echo $(($(cat clock) + 300)) > clock; echo Timeout occurred >&2; exit 124";

@@ -33,7 +33,7 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 
 /**
- * After each step of "releng/live-apply mishaps", the whole logs, the saved status and the live status must agree with
+ * After each step of "releng/bed apply-mishaps", the whole logs, the saved status and the live status must agree with
  * Pacemaker's own XML. MISHAPS names another recording.
  */
 class AgreementTest {

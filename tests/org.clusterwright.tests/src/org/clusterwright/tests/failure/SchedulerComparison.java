@@ -27,7 +27,7 @@ import org.clusterwright.model.failure.WhatIf;
 import org.clusterwright.model.stack.Stacks;
 import org.clusterwright.tests.Designs;
 
-/** Imports CIBs and compares what-if with crm_simulate. See releng/compare-what-if. */
+/** Imports CIBs and compares what-if with crm_simulate. See releng/bed compare-what-if. */
 public final class SchedulerComparison {
 	private static final String START = "#start";
 	private static final int FAILURES = 2;

@@ -20,7 +20,7 @@ import org.clusterwright.model.why.Explainer;
 import org.clusterwright.model.why.Explanation;
 import org.clusterwright.tests.Tool;
 
-/** Asks "why" of what crm_simulate leaves stopped or unpromoted, and checks the answers. See releng/compare-why. */
+/** Asks "why" of what crm_simulate leaves stopped or unpromoted, and checks the answers. See releng/bed compare-why. */
 public record WhyComparison(Path folder) {
 	enum Grade {
 		CURED, UNTOLD, NOT_CURED

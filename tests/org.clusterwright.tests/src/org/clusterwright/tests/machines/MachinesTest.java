@@ -24,10 +24,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The parts of releng/machines that need no machine, and what it has found in the first steps of a build. */
+/** The parts of releng/bed machines that need no machine, and what it has found in the first steps of a build. */
 @StartsPrograms
 class MachinesTest {
-	private static final Path RACK = Designs.root().resolve("releng/rack");
+	private static final Path RACK = Designs.root().resolve("releng/beds/machines/rack");
 	private static final String NFS = "testdata/machines/nfs.cluster";
 
 	@TempDir
@@ -60,19 +60,20 @@ class MachinesTest {
 	@Test
 	void matrixRepeatsOnlyWhatHasNotPassed() {
 		Tool.run(directory, "sh", "-ec", """
-				mkdir -p releng testdata/machines; cp "$0/../machines-matrix" releng
+				mkdir -p releng/beds/machines testdata/machines; cp "$0/../machines-matrix" releng/beds/machines
 				printf 'one move hang --stock\\ntwo move\\n' > testdata/machines/matrix.txt
-				cat > releng/machines << 'END'
+				cat > releng/beds/machines/machines << 'END'
 				#!/bin/sh
 				design=${1##*/} out=$4; shift 4; echo "ran $design $*"
 				mkdir -p "$out/$1"; echo '"verdict": "passed"' > "$out/$1/result.json"; exit 1
 				END
-				chmod +x releng/machines
+				chmod +x releng/beds/machines/machines
 				""", RACK.toString()).assertOk();
-		Tool.Result first = Tool.run(directory, "sh", "releng/machines-matrix");
+		String matrix = "releng/beds/machines/machines-matrix";
+		Tool.Result first = Tool.run(directory, "sh", matrix);
 		assertEquals(1, first.exit());
 		assertTrue(first.output().contains("one hang: NOT PASSED\ntwo move: passed"), first.output());
-		assertEquals(List.of("ran one.cluster hang --stock"), Tool.run(directory, "sh", "releng/machines-matrix")
+		assertEquals(List.of("ran one.cluster hang --stock"), Tool.run(directory, "sh", matrix)
 				.assertOk().output().lines().filter(line -> line.startsWith("ran ")).toList());
 	}
 

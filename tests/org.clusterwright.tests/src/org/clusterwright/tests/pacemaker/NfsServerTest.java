@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What an NFS server needs to be stopped, and to keep its clients' locks. releng/machines shows both at work. */
+/** What an NFS server needs to be stopped, and to keep its clients' locks. releng/bed machines shows both at work. */
 class NfsServerTest {
 	private static final String DESIGN = Designs.read("testdata/machines/nfs.cluster");
 	private static final String DROP_IN = "all/etc/systemd/system/nfs-server.service.d/cluster-stop.conf";

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * The patches of apply and of the load step yield to a change of the configuration, and not to one of the status: with
- * the installed Pacemaker, and by the recorded answers of a newer one. "releng/live-apply kinds races" meets daemons.
+ * the installed Pacemaker, and by the recorded answers of a newer one. "releng/bed apply-kinds races" meets daemons.
  */
 @StartsPrograms
 class PatchVersionTest {

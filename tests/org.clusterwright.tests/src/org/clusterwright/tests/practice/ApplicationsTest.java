@@ -17,7 +17,7 @@ import org.clusterwright.core.prove.Subject;
 import org.clusterwright.tests.Designs;
 import org.junit.jupiter.api.Test;
 
-/** Which applications a practice cluster runs for real. {@code releng/live-services} runs them. */
+/** Which applications a practice cluster runs for real. {@code releng/bed services} runs them. */
 class ApplicationsTest {
 	private static final String PGSQL = "ocf:heartbeat:pgsql";
 	private static final String POSTGRESQL = Designs.read("examples/postgresql.cluster");

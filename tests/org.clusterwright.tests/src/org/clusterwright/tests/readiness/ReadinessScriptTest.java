@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The script, with real agents and servers. releng/live-readiness also crashes the active node. */
+/** The script, with real agents and servers. releng/bed readiness also crashes the active node. */
 @StartsPrograms
 class ReadinessScriptTest {
 	/** For a loaded test machine. */

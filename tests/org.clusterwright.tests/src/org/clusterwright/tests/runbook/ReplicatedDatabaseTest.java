@@ -19,7 +19,7 @@ import org.clusterwright.tests.Tool;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The runbook for PostgreSQL's streaming replication. {@code releng/live-services replicated} runs it. */
+/** The runbook for PostgreSQL's streaming replication. {@code releng/bed services replicated} runs it. */
 class ReplicatedDatabaseTest {
 	private static final String DESIGN = Designs.read("testdata/workloads/replicated-postgresql.cluster");
 	private static final Books.Case BOOK = Books.of("office", DESIGN);

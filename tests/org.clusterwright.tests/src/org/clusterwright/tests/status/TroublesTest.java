@@ -21,7 +21,7 @@ import org.clusterwright.model.findings.Severity;
 import org.clusterwright.tests.Designs;
 import org.junit.jupiter.api.Test;
 
-/** What the nodes of a practice cluster answered during releng/live-troubles. */
+/** What the nodes of a practice cluster answered during releng/bed troubles. */
 class TroublesTest {
 	private static final PlannedCluster SHOP = PlannedCluster
 			.of(Designs.effective(Designs.read("testdata/status/troubles/shop.cluster")));

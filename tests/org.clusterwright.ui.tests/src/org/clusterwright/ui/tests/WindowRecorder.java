@@ -23,7 +23,7 @@ import org.eclipse.swt.widgets.TreeItem;
 import org.junit.jupiter.api.Test;
 
 /**
- * Writes down what the window shows of a practice cluster, for releng/live-troubles to judge. Each change is a line
+ * Writes down what the window shows of a practice cluster, for releng/bed troubles to judge. Each change is a line
  * of PART=TEXT, separated by tabs. Its name keeps it out of the test runs.
  */
 class WindowRecorder {

@@ -1,0 +1,74 @@
+"""Plant faults on a standby, ask "status", crash the active node, and compare.
+
+    releng/bed readiness [--ask-only] [--keep] [ROUND...]
+    releng/bed readiness-designs [FILE...]     boots each, or the example of every template, and fails
+                                               if anything is "not ready"
+
+The rounds are in testdata/readiness/faults.txt. --keep leaves the practice cluster running, and the next run uses it.
+"""
+import json
+import sys
+from pathlib import Path
+
+from cluster import ANY_EXIT, ROOT, Commands, PracticeCluster, expect
+from shop import ACTIVE, STANDBY, Fault, Lab, rounds, running_lab
+
+
+def ask(lab: Lab, faults: list[Fault]) -> list[str]:
+    """Return what is wrong with the answer."""
+    done = lab.run("status", "ssh://" + ACTIVE, "-F", lab.ssh_config, "--json", exits=ANY_EXIT)
+    status = json.loads(done.output)
+    said = "\n".join(f"    {cause['severity']}: {cause['says']}. {cause['means']}" for cause in status["causes"])
+    print(f"  failover: {status['failover']['answer']}\n{said}", flush=True)
+    wrong = [f"{fault.name} is not named" for fault in faults if fault.words not in said]
+    if not any(fault.words for fault in faults) and "not-ready" in json.dumps(status["readiness"]):
+        wrong.append("a false alarm")
+    if any(fault.service != "-" for fault in faults) and status["failover"]["answer"] == "yes":
+        wrong.append("a wrong yes")
+    return wrong + ([f"the exit code is {done.exit}"] if done.exit else [])
+
+
+def crash(lab: Lab, faults: list[Fault]) -> list[str]:
+    lab.practice("crash", ACTIVE)
+    lab.on(STANDBY, f"timeout 120 sh -c 'until crm_mon -1 | grep \"OFFLINE.*{ACTIVE}\"; do sleep 2; done'")
+    down = set(lab.on(STANDBY, "crm_resource --wait --timeout 150s >&2 || :; sh build.sh down").split())
+    print("  down after the crash:", *sorted(down), flush=True)
+    return [f"{service} is not as expected" for service in down ^ ({fault.service for fault in faults} - {"-"})]
+
+
+def is_ready(design: str) -> bool:
+    cluster = PracticeCluster(Path(design))
+    with cluster.running():
+        status = json.loads(cluster.run("status", "--practice", design, "--json", exits=ANY_EXIT).output)
+    answers = [each for node in status["readiness"] for each in node["resources"] + [node["reboot"]]]
+    reasons = {f"  {reason['answer']}: {reason['says']}" for each in answers for reason in each["reasons"]}
+    print(f"{design}: {len(answers)} answers", *sorted(reasons), sep="\n", flush=True)
+    return all(each["answer"] != "not-ready" for each in answers)
+
+
+def template_examples() -> list[str]:
+    listed = Commands().run("new", "--help").output.partition("Templates:\n")[2].splitlines()
+    expect(listed, "the help of new lists no templates")
+    return [str(ROOT / "examples" / f"{line.split()[0]}.cluster") for line in listed]
+
+
+def main() -> int:
+    words = sys.argv[1:]
+    if words[:1] == ["--designs"]:
+        return 0 if all([is_ready(design) for design in words[1:] or template_examples()]) else 1
+    names = [word for word in words if word not in ("--ask-only", "--keep")]
+    if set(names) - set(rounds()):
+        sys.exit(__doc__)
+    wrong = []
+    with running_lab(keep="--keep" in words) as lab:
+        for name in names or rounds():
+            print(name, flush=True)
+            faults = rounds()[name]
+            crashes = "--ask-only" not in words and any(fault.service != "-" or not fault.words for fault in faults)
+            lab.on(STANDBY, "\n".join(fault.plant for fault in faults))
+            wrong += ask(lab, faults) + (crash(lab, faults) if crashes else [])
+            lab.on(STANDBY, "\n".join(fault.mend for fault in reversed(faults)))
+            if crashes:
+                lab.revive()
+    print("\n".join(wrong) or "All answers were right.")
+    return 1 if wrong else 0
