@@ -82,7 +82,7 @@ class ManualTest {
 	@Test
 	void commandsAndFlagsExist() throws IOException {
 		List<String> flags = all(FLAG, Designs.read("docs/reference/commands.md").replace('`', ' ')
-				+ Designs.read("releng/beds/machines/rack/main.py")
+				+ Designs.read("releng/bed") + Designs.read("releng/beds/machines/rack/main.py")
 				+ textBelow("bundles/org.clusterwright.core/src/org/clusterwright/core/export/scripts", ".*"))
 				.distinct().toList();
 		List<String> unknown = new ArrayList<>();
