@@ -118,7 +118,11 @@ public final class CibElement {
 
 	private void collect(List<CibElement> all) {
 		all.add(this);
-		children().forEach(child -> child.collect(all));
+		for (CibElement child : children) {
+			if (!child.tag.equals(COMMENT)) {
+				child.collect(all);
+			}
+		}
 	}
 
 	public Stream<CibElement> all(String wantedTag) {

@@ -115,6 +115,10 @@ public final class CibSecrets {
 
 	/** What a text has where the pattern has placeholders, by the secrets' names; empty if they do not match. */
 	public static Map<String, String> valuesIn(String pattern, String text) {
+		// Whole files are tried line by line, and most lines already differ before the first placeholder.
+		if (!text.regionMatches(0, pattern, 0, pattern.indexOf(Secrets.MARK))) {
+			return Map.of();
+		}
 		List<String> names = Secrets.PLACEHOLDER.matcher(pattern).results().map(m -> m.group(1)).toList();
 		Matcher match = Pattern.compile(Arrays.stream(Secrets.PLACEHOLDER.split(pattern, -1)).map(Pattern::quote)
 				.collect(Collectors.joining("(.+)"))).matcher(text);

@@ -2,8 +2,10 @@ package org.clusterwright.apply.state;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -41,6 +43,7 @@ public final class Design {
 	private final Plan generated;
 	private final Optional<PracticePlan> practice;
 	private final Plan plan;
+	private final Map<String, List<NativeFile>> managedFiles = new ConcurrentHashMap<>();
 	private String masked;
 
 	private Design(ParsedDesign parsed, EffectiveCluster cluster, Plan generated, Optional<PracticePlan> practice) {
@@ -184,8 +187,9 @@ public final class Design {
 
 	/** The whole files and patches that it manages on a node; none for a node that the design lacks. */
 	public List<NativeFile> files(String node) {
-		return tree(node).flatMap(tree -> ManagedFiles.in(tree, cluster).stream())
-				.filter(file -> !(file instanceof NativeFile.Step)).toList();
+		return managedFiles.computeIfAbsent(node, name -> tree(name)
+				.flatMap(tree -> ManagedFiles.in(tree, cluster).stream())
+				.filter(file -> !(file instanceof NativeFile.Step)).toList());
 	}
 
 	/** The same with those that it only describes. */

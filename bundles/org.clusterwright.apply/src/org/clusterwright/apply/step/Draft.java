@@ -28,6 +28,11 @@ import org.clusterwright.model.effective.EffectiveCluster;
 
 /** A plan in the making, and all that it is made from. For one thread. */
 public final class Draft {
+	private static final Pattern DEBIANS_SAMPLE = Pattern
+			.compile("(?s)cluster_name:\\s*debian\\s.*ring0_addr:\\s*127\\.0\\.0\\.1\\s");
+	private static final Pattern NAME = Pattern
+			.compile("(?m)^\\s*cluster_name\\s*:\\s*(\\S+)|<cluster\\s[^>]*\\bname=\"([^\"]*)\"");
+
 	/**
 	 * @param previous   the design that the nodes had last, if they know it
 	 * @param isOffline  whether {@code state} is only what {@code previous} generates, and no node was asked
@@ -233,14 +238,12 @@ public final class Draft {
 	/** The cluster that a node's files put it in. Debian's package brings a sample file, which counts as none. */
 	public Optional<String> clusterName(NodeState node) {
 		Optional<String> file = design().software().namingFiles().stream().flatMap(path -> node.file(path).stream())
-				.filter(text -> !text.matches("(?s).*cluster_name:\\s*debian\\s.*ring0_addr:\\s*127\\.0\\.0\\.1\\s.*"))
-				.findFirst();
-		Pattern name = Pattern.compile("(?m)^\\s*cluster_name\\s*:\\s*(\\S+)|<cluster\\s[^>]*\\bname=\"([^\"]*)\"");
+				.filter(text -> !DEBIANS_SAMPLE.matcher(text).find()).findFirst();
 		// A corosync.conf needs no cluster_name. If the design's has none either, only the nodes' names tell.
-		Supplier<String> nameless = () -> design().software().hasCib() && !name.matcher(design().text(node.name(),
+		Supplier<String> nameless = () -> design().software().hasCib() && !NAME.matcher(design().text(node.name(),
 				design().software().namingFiles().getFirst())).find() ? design().name() : "without a name";
 		return file.filter(text -> !text.isBlank())
-				.map(text -> name.matcher(text).results().map(m -> m.group(m.group(1) == null ? 2 : 1)).findFirst()
+				.map(text -> NAME.matcher(text).results().map(m -> m.group(m.group(1) == null ? 2 : 1)).findFirst()
 						.orElseGet(nameless));
 	}
 

@@ -131,9 +131,11 @@ public final class FileComparison {
 			diff += "@@ also, in the version on the disk\n" + diff(node, path, current.orElse(""), wanted);
 		}
 		Set<String> missing = new TreeSet<>();
-		wanted.lines().filter(line -> node.file(path).stream().flatMap(String::lines)
-				.allMatch(own -> !line.contains(Secrets.MARK) || CibSecrets.valuesIn(line, own).isEmpty()))
-				.forEach(line -> missing.addAll(Secrets.namesIn(line)));
+		for (String line : secretLines(wanted)) {
+			if (node.file(path).stream().flatMap(String::lines).noneMatch(own -> fits(line, own))) {
+				missing.addAll(Secrets.namesIn(line));
+			}
+		}
 		// Any line fits a secret that stands alone, so install.sh keeps it only in an unchanged file.
 		if (node.file(path).filter(text -> fitsLineByLine(wanted, text)).isEmpty()) {
 			wanted.lines().filter(FileComparison::isSecretAlone).forEach(line -> missing.addAll(Secrets.namesIn(line)));
