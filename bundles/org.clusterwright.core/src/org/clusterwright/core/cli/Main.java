@@ -153,7 +153,8 @@ public final class Main {
 
 	/** Makes the language when a verb first needs it: half of the time of a run. */
 	private static final class Once implements Supplier<ClusterLanguage> {
-		private ClusterLanguage language;
+		/** A program that runs several command lines sets the language up only for the first. */
+		private static ClusterLanguage language;
 		private Optional<StackName> stack = Optional.empty();
 
 		/** Reads designs for this stack, whatever they say. */
@@ -168,11 +169,13 @@ public final class Main {
 
 		/** Reads each design for the stack that it names. */
 		ClusterLanguage asWritten() {
-			if (language == null) {
-				language = new ClusterLanguage(PlacedLineChecks::in);
-				Thread.ofPlatform().daemon().name("rules").start(language::prepareRules);
+			synchronized (Once.class) {
+				if (language == null) {
+					language = new ClusterLanguage(PlacedLineChecks::in);
+					Thread.ofPlatform().daemon().name("rules").start(language::prepareRules);
+				}
+				return language;
 			}
-			return language;
 		}
 	}
 }
