@@ -13,7 +13,9 @@ mkdir -p "$point/sub"
 echo first > "$point/sub/row"
 ln "$point/sub/row" "$point/.hard"
 ln -s nowhere "$point/link"
-truncate -s 30M "$point/sparse"
+# A file that is larger than the disk fits only with its holes. Each checksum of it takes long, so few trials have it.
+case $1 in whole | room-for-changes) apparent=30M ;; *) apparent=300K ;; esac
+truncate -s $apparent "$point/sparse"
 chown -hR 26:27 "$point"
 chmod 2750 "$point"
 python3 -c 'import os, sys; os.setxattr(sys.argv[1], "user.label", b"x")' "$point/sub/row"

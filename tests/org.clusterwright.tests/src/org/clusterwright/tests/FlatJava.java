@@ -33,7 +33,12 @@ public final class FlatJava {
 
 	public static String classPath() {
 		String flat = System.getProperty("java.class.path");
-		return System.getProperty("osgi.framework") == null && flat.contains("org.clusterwright.core") ? flat : ofTheBuild();
+		return !isUnderOsgi() && flat.contains("org.clusterwright.core") ? flat : ofTheBuild();
+	}
+
+	/** Whether Tycho runs this test. */
+	public static boolean isUnderOsgi() {
+		return System.getProperty("osgi.framework") != null;
 	}
 
 	/** Under Tycho's OSGi the JVM's own class path holds only a launcher. */

@@ -27,6 +27,7 @@ import org.clusterwright.core.live.Place;
 import org.clusterwright.formats.NativeFile;
 import org.clusterwright.formats.setup.BuildScripts;
 import org.clusterwright.tests.Designs;
+import org.clusterwright.tests.Shellcheck;
 import org.clusterwright.tests.StartsPrograms;
 import org.clusterwright.tests.Tool;
 import org.junit.jupiter.api.Test;
@@ -173,12 +174,11 @@ class BuildStepsTest {
 	@ParameterizedTest
 	@CsvSource({"gfs2, el9", "haproxy, el10", "apache, el10", "postgresql, debian12", "iscsi, ubuntu2404"})
 	void theScriptsPassShellcheck(String name, String stack) throws IOException {
-		Tool.require("shellcheck");
 		Design design = example(name, stack);
 		for (NativeFile script : new BuildScripts().generate(design.cluster())) {
-			Files.writeString(root.resolve(Path.of(script.path().text()).getFileName()), script.content().text());
+			Shellcheck.assertClean(Files.writeString(root.resolve(Path.of(script.path().text()).getFileName()),
+					script.content().text()));
 		}
-		Tool.run(root, "sh", "-c", "shellcheck ./*.sh").assertOk();
 	}
 
 	@Test

@@ -13,8 +13,8 @@ import org.clusterwright.tests.remote.Sshd;
 import org.junit.jupiter.api.Assumptions;
 
 /**
- * Plain SSH hosts that look like EL6 nodes. Each has a host name and an /etc, /var/lib and /usr/local of its own, and a
- * cman_tool that prints recorded output. Each service runs, unless /etc/cluster/NAME holds another state.
+ * Plain SSH hosts that look like EL6 nodes. Each has a host name, processes and an /etc, /var/lib and /usr/local of its
+ * own, and a cman_tool that prints recorded output. Each service runs, unless /etc/cluster/NAME holds another state.
  */
 public final class CmanHosts implements AutoCloseable {
 	static final String SUDO_PASSWORD = "sudo's pass word";
@@ -28,6 +28,8 @@ public final class CmanHosts implements AutoCloseable {
 				mount -t overlay -o "lowerdir=/$directory,upperdir=$top/upper,workdir=$top/work" overlay "/$directory"
 			done
 			rm -rf /etc/os-release /etc/drbd.conf /etc/drbd.d /etc/corosync /var/lib/clusterwright*
+			# Each survey reads the whole list of packages.
+			only=$(sed -n '/^Package: dpkg$/,/^$/p' /var/lib/dpkg/status); echo "$only" > /var/lib/dpkg/status
 			mkdir -p /etc/cluster /etc/sysconfig/network-scripts
 			echo 'CentOS release 6.10 (Final)' > /etc/redhat-release
 			for tool in cman_tool clustat clusvcadm sleep; do install -m 755 "$own/../$tool" /usr/local/bin; done
@@ -98,10 +100,11 @@ public final class CmanHosts implements AutoCloseable {
 		StringBuilder config = new StringBuilder();
 		StringBuilder known = new StringBuilder();
 		for (String name : names) {
-			Sshd server = Sshd.start(directory, List.of("unshare", "--mount", "--uts", "--propagation", "private", "sh",
-					"-c",
-					SET_UP, "-", name + ".example.com", Files.createDirectory(directory.resolve(name)).toString()),
-					"AuthorizedKeysFile /etc/cluster/id_ed25519.pub");
+			Sshd server = Sshd.start(directory, List.of("unshare", "--pid", "--kill-child", "--mount-proc", "--uts",
+					"--propagation", "private", "sh", "-c", SET_UP, "-", name + ".example.com",
+					Files.createDirectory(directory.resolve(name)).toString()),
+					// The default key exchange, which EL6 lacks, would take a third of these tests' time.
+					"AuthorizedKeysFile /etc/cluster/id_ed25519.pub", "KexAlgorithms curve25519-sha256");
 			servers.put(name, server);
 			config.append("Host " + name + " " + name + ".example.com\n Port " + server.port + "\n");
 			known.append(Tool.run(directory, "sh", "-c", "ssh-keyscan -T 120 -t ed25519 -p " + server.port
@@ -130,6 +133,6 @@ public final class CmanHosts implements AutoCloseable {
 
 	@Override
 	public void close() {
-		servers.values().forEach(Sshd::close);
+		servers.values().forEach(Sshd::closeNamespace);
 	}
 }

@@ -32,8 +32,9 @@ class CopyFilesTest {
 			assumeTrue(Files.readString(Path.of("/proc/filesystems")).contains("xfs"), "needs a kernel with XFS");
 		}
 		Files.writeString(directory.resolve("copy"), CopyFilesStep.standalone());
-		Tool.run(directory, "unshare", "--mount", "sh", Tool.ownOracle("copy-files-cases.sh").toString(), trial)
-				.assertOk();
+		// The script reads the open files of every process that it sees, so it is not shown those of other tests.
+		Tool.run(directory, "unshare", "--pid", "--fork", "--mount-proc", "sh",
+				Tool.ownOracle("copy-files-cases.sh").toString(), trial).assertOk();
 	}
 
 	/** A sample of the trials; releng/bench/copy-faults runs all. */

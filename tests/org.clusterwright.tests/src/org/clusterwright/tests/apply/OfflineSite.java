@@ -4,8 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 import org.clusterwright.tests.Designs;
@@ -27,6 +30,8 @@ final class OfflineSite {
 	static final String CACHE = "service cache { packages memcached  start ip 192.0.2.51/24 { start systemd cache } }";
 	/** The package step writes to /usr/sbin. */
 	private static final String ENTER = "mount -t tmpfs none /usr/sbin && cd ~/n1 || exit\n";
+	/** An archive for each stack, because making the keys and signing the packages takes seconds. */
+	private static final Map<String, byte[]> MIRRORS = new HashMap<>();
 
 	final PrivateNode node;
 	private final Path root;
@@ -57,9 +62,15 @@ final class OfflineSite {
 		return stack.startsWith("el");
 	}
 
-	OfflineSite withMirror() {
-		shell("sh " + Designs.root().resolve("testdata/offline/mirror.sh") + (isEl() ? " rpm " : " deb ")
-				+ String.join(" ", node.design().packages()));
+	OfflineSite withMirror() throws IOException {
+		if (!MIRRORS.containsKey(stack)) {
+			shell("mkdir made; cd made; sh " + Designs.root().resolve("testdata/offline/mirror.sh")
+					+ (isEl() ? " rpm " : " deb ") + String.join(" ", node.design().packages())
+					+ "; sed -i \"s,$PWD,@ROOT@,g\" sources; tar -cf ../mirror.tar ./*; cd ..; rm -r made");
+			MIRRORS.put(stack, Files.readAllBytes(root.resolve("mirror.tar")));
+		}
+		Files.write(root.resolve("mirror.tar"), MIRRORS.get(stack));
+		shell("tar -xf mirror.tar; rm mirror.tar; sed -i \"s,@ROOT@,$PWD,g\" sources");
 		return this;
 	}
 

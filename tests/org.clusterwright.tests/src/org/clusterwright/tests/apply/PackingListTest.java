@@ -17,8 +17,8 @@ import org.clusterwright.core.packing.PackingText;
 import org.clusterwright.core.packing.Shipment;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.tests.Designs;
+import org.clusterwright.tests.Shellcheck;
 import org.clusterwright.tests.StartsPrograms;
-import org.clusterwright.tests.Tool;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -164,9 +164,10 @@ class PackingListTest {
 	@ParameterizedTest
 	@ValueSource(strings = {"debian13", "el9"})
 	void shellcheckFindsNothingInTheWholeScripts(String stack) throws IOException {
-		Tool.require("shellcheck");
 		site.node.write("/collect.sh", site.cli("collect ./b.cluster --script --stack " + stack).assertExit(0).out());
 		site.carry("./b.cluster --stack " + stack);
-		site.shell("shellcheck -s sh collect.sh n1/check.sh n1/supply.sh n1/steps/02-packages.sh");
+		for (String script : List.of("collect.sh", "n1/check.sh", "n1/supply.sh", "n1/steps/02-packages.sh")) {
+			Shellcheck.assertClean(root.resolve(script), "-s", "sh");
+		}
 	}
 }

@@ -3,6 +3,7 @@ package org.clusterwright.tests.apply;
 import static org.clusterwright.tests.apply.SimulatedCluster.edited;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -13,12 +14,14 @@ import java.util.stream.Stream;
 import org.clusterwright.apply.SavedPlan;
 import org.clusterwright.model.text.ShellQuote;
 import org.clusterwright.tests.Designs;
+import org.clusterwright.tests.FlatJava;
 import org.clusterwright.tests.StartsPrograms;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** The plan files and journals that the releases wrote still apply, and leave each password where it is. */
 @StartsPrograms
@@ -61,9 +64,16 @@ class ReleasedPlanTest {
 		}
 	}
 
+	/** Under OSGi only the bundles' wiring is in question, and one plan shows that. */
+	static Stream<Arguments> plans() {
+		Stream<Arguments> first = Stream.of(Arguments.of("14ae6c67", "shop.cluster"));
+		return FlatJava.isUnderOsgi() ? first : Stream.concat(first,
+				Stream.of("14ae6c67", "33ea0c2b", "c6a8d753", "47131e58", "b2178f8e")
+						.map(release -> Arguments.of(release, "gone.cluster")));
+	}
+
 	@ParameterizedTest
-	@CsvSource({"14ae6c67, shop.cluster", "14ae6c67, gone.cluster", "33ea0c2b, gone.cluster", "c6a8d753, gone.cluster",
-			"47131e58, gone.cluster", "b2178f8e, gone.cluster"})
+	@MethodSource("plans")
 	void thePlanAppliesWithOrWithoutItsDesignFile(String release, String name) throws Exception {
 		unpack(release);
 		Path saved = released.resolve("shop.plan");
@@ -75,6 +85,7 @@ class ReleasedPlanTest {
 
 	@Test
 	void oldAndNewEntriesAreRolledBackTo() throws IOException, InterruptedException {
+		assumeFalse(FlatJava.isUnderOsgi(), "it also runs on the flat class path");
 		unpack("14ae6c67");
 		run("history", design, "--design", "1").assertSays("secret literal-password-2");
 		run("rollback", design, "--to", "1", "--yes");

@@ -16,6 +16,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javax.xml.parsers.DocumentBuilderFactory;
 import org.clusterwright.tests.Designs;
+import org.clusterwright.tests.Shellcheck;
 import org.clusterwright.tests.StartsPrograms;
 import org.clusterwright.tests.Tool;
 import org.junit.jupiter.api.BeforeAll;
@@ -146,18 +147,15 @@ class InstalledTreeTest {
 	}
 
 	private static void scripts(Installation node, String name) throws IOException {
-		Tool.require("shellcheck");
 		List<Path> scripts = new ArrayList<>(files(node.root, ".sh"));
 		scripts.addAll(files(node.bundle.resolve("steps"), ".sh"));
 		assertTrue(scripts.stream().anyMatch(s -> s.endsWith("sbin/obliterate-peer.sh")) && scripts.size() > 8, scripts::toString);
-		List<String> words = new ArrayList<>(List.of("shellcheck"));
 		for (Path script : scripts) {
 			String first = Files.readAllLines(script).get(0);
 			assertTrue(first.startsWith("#!/bin/"), () -> script + ": " + first);
 			Tool.run(node.root, first.contains("bash") ? "bash" : "dash", "-n", script.toString()).assertOk();
-			words.add(script.toString());
+			Shellcheck.assertClean(script);
 		}
-		Tool.run(node.root, words.toArray(String[]::new)).assertOk();
 		for (Path ifcfg : files(node.root.resolve("etc/sysconfig/network-scripts"), "")) {
 			Tool.run(node.root, "bash", "-n", ifcfg.toString()).assertOk();
 		}

@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.clusterwright.core.export.BundleScripts;
 import org.clusterwright.model.catalog.StackName;
+import org.clusterwright.tests.Shellcheck;
 import org.clusterwright.tests.StartsPrograms;
-import org.clusterwright.tests.Tool;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -20,6 +20,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class ScriptTextsTest {
 	/** What EL6 has without further packages; of the rest the scripts ask with command -v first. */
 	private static final List<String> NOT_THERE = List.of("grep", "find", "xargs", "cmp", "perl", "python", "realpath", "local", "declare", "pgrep", "pidof", "hostname", "tac");
+	private static final Pattern CALL = Pattern.compile("(^|[|;&(]|\\b(?:then|do|else|if|!))\\s*(" + String.join("|", NOT_THERE) + ") ");
 
 	@ParameterizedTest
 	@EnumSource(StackName.class)
@@ -35,10 +36,8 @@ class ScriptTextsTest {
 	@EnumSource(StackName.class)
 	@StartsPrograms
 	void shellcheckFindsNothing(StackName stack, @TempDir Path folder) throws IOException {
-		Tool.require("shellcheck");
 		for (String script : BundleScripts.NAMES) {
-			Files.writeString(folder.resolve(script), BundleScripts.text(stack, script));
-			Tool.run(folder, "shellcheck", "-s", "sh", script).assertOk();
+			Shellcheck.assertClean(Files.writeString(folder.resolve(script), BundleScripts.text(stack, script)), "-s", "sh");
 		}
 	}
 
@@ -47,9 +46,7 @@ class ScriptTextsTest {
 	void nothingIsCalledThatTheNodeLacks(StackName stack) {
 		for (String script : BundleScripts.NAMES) {
 			for (String line : BundleScripts.text(stack, script).split("\n")) {
-				for (String program : NOT_THERE) {
-					assertTrue(!Pattern.compile("(^|[|;&(]|\\b(?:then|do|else|if|!))\\s*" + program + " ").matcher(line).find(), script + ": " + line);
-				}
+				assertFalse(CALL.matcher(line).find(), script + ": " + line);
 			}
 		}
 	}

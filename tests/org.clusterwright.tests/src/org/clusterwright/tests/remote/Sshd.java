@@ -132,6 +132,12 @@ public final class Sshd implements AutoCloseable {
 		Tool.run(directory, command.toArray(String[]::new));
 	}
 
+	/** For a server that unshare has started as the first process of a namespace. Its processes end with it. */
+	public void closeNamespace() {
+		process.children().forEach(ProcessHandle::destroyForcibly);
+		process.onExit().join();
+	}
+
 	@Override
 	public void close() {
 		// Until the server has ended, its port still accepts connections.

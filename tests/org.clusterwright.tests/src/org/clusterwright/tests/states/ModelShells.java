@@ -99,7 +99,11 @@ final class ModelShells implements Shells.Login, Shells.Clock {
 
 	private synchronized NodeShell.Result receive(Machine node, String sent) throws IOException {
 		// The model's controller never idles while there is work.
-		String script = Texts.match("(?m)^until_found=.*\n", sent.replace(Settling.prelude(sent), "")).replaceAll("");
+		String prelude = Settling.prelude(sent);
+		String script = prelude.isEmpty() ? sent : sent.replace(prelude, "");
+		if (script.contains("until_found=")) {
+			script = Texts.match("(?m)^until_found=.*\n", script).replaceAll("");
+		}
 		if (script.startsWith("work() {")) {
 			script = "task() {\n" + script + "\n}\n";
 		}
