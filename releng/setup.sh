@@ -35,18 +35,15 @@ apt_get() {
 }
 
 # The packages' own services must not start here, hence policy-rc.d while it installs.
-install_packages() {
+install_packages() (
   mkdir -p "$root/.build"
-  install_policy=
   if [ ! -e /usr/sbin/policy-rc.d ]; then
-    printf '#!/bin/sh\nexit 101\n' > /usr/sbin/policy-rc.d; chmod +x /usr/sbin/policy-rc.d; install_policy=1
+    trap 'rm -f /usr/sbin/policy-rc.d' EXIT
+    trap 'exit 130' HUP INT TERM
+    printf '#!/bin/sh\nexit 101\n' > /usr/sbin/policy-rc.d; chmod +x /usr/sbin/policy-rc.d
   fi
-  install_status=0
-  { apt_get update -qq && apt_get install -y --no-install-recommends "$@"; } \
-    > "$root/.build/apt.log" 2>&1 < /dev/null || install_status=$?
-  [ -z "$install_policy" ] || rm -f /usr/sbin/policy-rc.d
-  return $install_status
-}
+  { apt_get update -qq && apt_get install -y --no-install-recommends "$@"; } > "$root/.build/apt.log" 2>&1 < /dev/null
+)
 
 # unpack PACKAGE ...   unpacks Debian packages into .build/oracles without installing them: their daemons must never manage this machine's network.
 unpack() {

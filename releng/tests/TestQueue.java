@@ -18,10 +18,12 @@ import org.junit.platform.launcher.core.LauncherFactory;
 /**
  * One of the JVMs that run the headless tests. Each takes the next test class that no other has taken, by creating a
  * file of the class's name in the results folder. The file gets one line for each test: {@code passed},
- * {@code skipped REASON} or {@code failed MESSAGE}. Its last line is {@code took MILLISECONDS}.
+ * {@code skipped REASON} or {@code failed MESSAGE}. Its last line is {@code took WALL PROCESSOR}, in
+ * milliseconds.
  */
 public final class TestQueue implements TestExecutionListener {
 	private static final boolean QUICK = Boolean.getBoolean("clusterwright.quick");
+	private static final int MILLIS_PER_TICK = 10;
 
 	private final ProgramGuard guard;
 	private final String className;
@@ -71,15 +73,23 @@ public final class TestQueue implements TestExecutionListener {
 		}
 	}
 
-	private void run(Launcher launcher) {
+	private void run(Launcher launcher) throws IOException {
 		LauncherDiscoveryRequestBuilder request = LauncherDiscoveryRequestBuilder.request()
 				.selectors(DiscoverySelectors.selectClass(className));
 		if (QUICK) {
 			request.filters(TagFilter.excludeTags("starts-programs"));
 		}
 		long start = System.nanoTime();
+		long used = processorMillis();
 		launcher.execute(request.build(), this);
-		results.println("took " + (System.nanoTime() - start) / 1_000_000);
+		results.println("took " + (System.nanoTime() - start) / 1_000_000 + " " + (processorMillis() - used));
+	}
+
+	/** That of this JVM and of the programs that it has waited for: utime, stime, cutime and cstime in proc(5). */
+	private static long processorMillis() throws IOException {
+		String stat = Files.readString(Path.of("/proc/self/stat"));
+		return Stream.of(stat.substring(stat.lastIndexOf(')') + 2).split(" ")).skip(11).limit(4)
+				.mapToLong(Long::parseLong).sum() * MILLIS_PER_TICK;
 	}
 
 	@Override

@@ -1,21 +1,12 @@
 # shellcheck shell=sh
 # Sourced by ./test: runs its phases, one after the other or side by side, and reports on them.
+# releng/beds/supervise ends what they leave running, and releng/tests/progress reads .build/running.
 begin=$(date +%s)
 phases=$PWD/.build/phases
 mkdir -p .build; : > "$phases"
 rm -rf .build/tests tests/*/target/surefire-reports
-started=; background=
-
-# end_tree PID   ends a process and all that it has started.
-end_tree() {
-  set -- "$1" "$(pgrep -P "$1" || :)"
-  kill "$1" 2> /dev/null || :
-  for child in $2; do end_tree "$child"; done
-}
-finish() { for process in $background $started; do end_tree "$process"; done; }
-trap finish EXIT
-trap 'exit 130' INT
-trap 'exit 143' TERM
+rm -rf .build/running; mkdir .build/running
+background=
 
 # note_phase NAME START
 note_phase() { printf '%6d s %6d s  %s\n' $(($2 - begin)) $(($(date +%s) - $2)) "$1" >> "$phases"; }
@@ -23,8 +14,21 @@ note_phase() { printf '%6d s %6d s  %s\n' $(($2 - begin)) $(($(date +%s) - $2)) 
 # phase NAME COMMAND...   A failure is noted, and the other phases still run.
 phase() {
   phase_name=$1; phase_start=$(date +%s); shift
+  phase_mark=$PWD/.build/running/$(echo "$phase_name" | tr / '|')
+  : > "$phase_mark"
   "$@" || phase_name="$phase_name: FAILED"
+  rm -f "$phase_mark"
   note_phase "$phase_name" "$phase_start"
+}
+
+# logged FILE PATTERN COMMAND...   keeps the output in the file. A terminal shows only the lines that match.
+logged() {
+  logged_file=$1; logged_pattern=$2; shift 2
+  [ "$TEST_OUTPUT" = terminal ] || logged_pattern=.
+  rm -f "$logged_file.passed"
+  { if "$@" 2>&1 < /dev/null; then : > "$logged_file.passed"; fi; } | tee "$logged_file" \
+    | grep --text --line-buffered -E "$logged_pattern" || :
+  rm "$logged_file.passed" 2> /dev/null
 }
 
 beside() { "$@" & background="$background $!"; }
@@ -40,6 +44,8 @@ report() {
   join
   echo "   start     took  phase"
   sort -n "$phases"
+  times > .build/times
+  awk -F '[ms ]+' '{ sum += 60 * ($1 + $3) + $2 + $4 } END { printf "Processor time: %d s\n", sum }' .build/times
   verdict=passed
   releng/tests/report > .build/report && ! grep FAILED "$phases" > /dev/null || verdict=FAILED
   cat .build/report
