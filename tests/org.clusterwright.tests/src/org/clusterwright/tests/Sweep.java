@@ -30,6 +30,12 @@ public final class Sweep {
 		return WHOLE ? ofWhole : ofSample;
 	}
 
+	/** Returns the number in that environment variable, or else as {@link #size(int, int)}. */
+	public static int size(String variable, int ofSample, int ofWhole) {
+		String given = System.getenv(variable);
+		return given == null ? size(ofSample, ofWhole) : Integer.parseInt(given);
+	}
+
 	/** Returns that many of the cases, in their order. */
 	public static <T> List<T> sample(List<T> cases, int count) {
 		return sample(cases, count, any -> "");

@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +27,7 @@ import org.clusterwright.apply.step.ChangePlan;
 import org.clusterwright.apply.step.Marks;
 import org.clusterwright.core.write.SecretSource;
 import org.clusterwright.tests.StartsPrograms;
+import org.clusterwright.tests.Sweep;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -44,6 +46,9 @@ class DamagedSurveyTest {
 
 	private enum Damage {
 		DROPPED, CUT_OFF, FAILED, CUT_OFF_UNNOTICED
+	}
+
+	private record Loss(String node, String heading, Damage damage) {
 	}
 
 	@TempDir
@@ -80,21 +85,27 @@ class DamagedSurveyTest {
 		ChangePlan whole = cluster.planOrRefusal(design, SecretSource.NONE).plan();
 		assertTrue(whole.summary().contains(summary), () -> PlanJson.of(whole).toString());
 		Random random = new Random(SEED + name.hashCode());
+		List<Loss> losses = new ArrayList<>();
 		for (String heading : cluster.sections("node1").keySet().stream().filter(key -> !key.startsWith(STATUS))
 				.toList()) {
 			// The kinds of damage alternate between the nodes, so that each section of each node gets one.
 			int first = random.nextInt(NODES.size());
 			for (Damage damage : Damage.values()) {
-				String node = NODES.get((first + damage.ordinal()) % NODES.size());
-				Map<String, String> sections = cluster.sections(node);
-				Map<String, String> intact = new LinkedHashMap<>(sections);
-				if (damage(sections, heading, damage, random)) {
-					check(whole, cluster.planOrRefusal(design, SecretSource.NONE).plan(),
-							damage + " " + heading + " on " + node + ", seed " + SEED);
+				if (damage != Damage.CUT_OFF_UNNOTICED || WITH_AN_END.matcher(heading).matches()) {
+					losses.add(new Loss(NODES.get((first + damage.ordinal()) % NODES.size()), heading, damage));
 				}
-				sections.clear();
-				sections.putAll(intact);
 			}
+		}
+		// Any loss that goes unnoticed shows in an unchanged cluster, so there the sample has every section.
+		for (Loss loss : name.equals("unchanged") ? Sweep.sample(losses, 1, Loss::heading)
+				: Sweep.sample(losses, 2, Loss::damage)) {
+			Map<String, String> sections = cluster.sections(loss.node());
+			Map<String, String> intact = new LinkedHashMap<>(sections);
+			if (damage(sections, loss.heading(), loss.damage(), random)) {
+				check(whole, cluster.planOrRefusal(design, SecretSource.NONE).plan(), loss + ", seed " + SEED);
+			}
+			sections.clear();
+			sections.putAll(intact);
 		}
 	}
 
@@ -120,7 +131,7 @@ class DamagedSurveyTest {
 			case DROPPED -> sections.keySet().removeAll(Set.of(heading, STATUS + heading));
 			case CUT_OFF -> sections.remove(STATUS + heading) != null;
 			case FAILED -> sections.replace(STATUS + heading, 1 + random.nextInt(143) + "\n") != null;
-			case CUT_OFF_UNNOTICED -> WITH_AN_END.matcher(heading).matches() && !text.isEmpty();
+			case CUT_OFF_UNNOTICED -> !text.isEmpty();
 		};
 	}
 

@@ -7,7 +7,9 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -23,6 +25,7 @@ import javax.xml.xpath.XPathFactory;
 import org.clusterwright.core.readers.CrmMon;
 import org.clusterwright.core.state.ReportedState;
 import org.clusterwright.tests.Designs;
+import org.clusterwright.tests.Sweep;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.w3c.dom.NodeList;
@@ -38,6 +41,14 @@ import com.google.gson.JsonParser;
  */
 class AgreementTest {
 	private static final List<String> LOGS = List.of("node1.log", "node2.log");
+	private static final String SERVICE =
+			"//resource[not(starts-with(@resource_agent, 'stonith')) and @orphaned='false']";
+	private static final String BARRED = "//resource_history[@fail-count='INFINITY' or @fail-count=1000000]/@id";
+	private static final String LOST = "/*/nodes/node[@online='false']/@name";
+
+	private interface StepVisitor {
+		void visit(String step) throws Exception;
+	}
 
 	private record Answer(Set<String> down, Set<String> stopped, List<String> wrong, Set<String> members) {
 	}
@@ -45,10 +56,27 @@ class AgreementTest {
 	@TempDir
 	Path directory;
 	private final List<String> faults = new ArrayList<>();
-	private final Set<String> seen = new TreeSet<>();
 
 	@Test
 	void allSourcesAgreeOrCannotTell() throws Exception {
+		Map<String, String> states = new LinkedHashMap<>();
+		replay(step -> states.put(step, state()));
+		assertEquals(Set.of("barred", "down", "lost", "well"), Set.copyOf(states.values()));
+		List<String> steps = List.copyOf(states.keySet());
+		List<String> sample = System.getenv("MISHAPS") == null ? Sweep.sample(steps, 3, states::get) : steps;
+		replay(step -> {
+			if (sample.contains(step)) {
+				compare(step);
+			}
+		});
+		assertEquals("", String.join("; ", faults));
+	}
+
+	/** Puts the files of each step into the directory, with the logs up to there. */
+	private void replay(StepVisitor visitor) throws Exception {
+		for (String log : LOGS) {
+			Files.deleteIfExists(directory.resolve(log));
+		}
 		Path recording = Designs.root().resolve(System.getenv().getOrDefault("MISHAPS", "testdata/logs/mishaps.zip"));
 		try (ZipFile steps = new ZipFile(recording.toFile())) {
 			for (ZipEntry entry : Collections.list(steps.entries())) {
@@ -57,25 +85,41 @@ class AgreementTest {
 						StandardOpenOption.CREATE,
 						LOGS.contains(name) ? StandardOpenOption.APPEND : StandardOpenOption.TRUNCATE_EXISTING);
 				if (name.equals("live.json")) {
-					compare(entry.getName().split("/")[0]);
+					visitor.visit(entry.getName().split("/")[0]);
 				}
 			}
 		}
-		assertEquals("", String.join("; ", faults));
-		assertEquals(Set.of("barred", "down", "lost", "well"), seen);
+	}
+
+	private Set<String> idle() throws XPathExpressionException {
+		Set<String> idle = select(SERVICE + "/@id");
+		idle.removeAll(select(SERVICE + "[@role='Started' or @role='Promoted']/@id"));
+		return idle;
+	}
+
+	private Set<String> down() throws XPathExpressionException {
+		Set<String> down = idle();
+		down.removeAll(select(SERVICE + "[@target_role='Stopped']/@id"));
+		return down;
+	}
+
+	private String state() throws XPathExpressionException {
+		if (!select(LOST).isEmpty()) {
+			return "lost";
+		}
+		if (!down().isEmpty()) {
+			return "down";
+		}
+		return select(BARRED).isEmpty() ? "well" : "barred";
 	}
 
 	private void compare(String step) throws Exception {
-		String service = "//resource[not(starts-with(@resource_agent, 'stonith')) and @orphaned='false']";
-		Set<String> idle = select(service + "/@id");
-		idle.removeAll(select(service + "[@role='Started' or @role='Promoted']/@id"));
-		Set<String> down = new TreeSet<>(idle);
-		down.removeAll(select(service + "[@target_role='Stopped']/@id"));
-		boolean isBarred = !select("//resource_history[@fail-count='INFINITY' or @fail-count=1000000]/@id").isEmpty();
-		boolean isLost = !select("/*/nodes/node[@online='false']/@name").isEmpty();
+		Set<String> idle = idle();
+		Set<String> down = down();
+		boolean isBarred = !select(BARRED).isEmpty();
+		boolean isLost = !select(LOST).isEmpty();
 		Set<String> members = select("/*/nodes/node[@online='true']/@name");
 		boolean isWrong = isBarred || isLost || !down.isEmpty();
-		seen.add(isLost ? "lost" : !down.isEmpty() ? "down" : isBarred ? "barred" : "well");
 		String live = Files.readString(directory.resolve("live.json"));
 		for (String files : List.of("crm_mon.txt", "crm_mon.xml", "crm_mon.txt node1.log node2.log")) {
 			Answer saved = answer(files.split(" "));

@@ -16,6 +16,7 @@ import org.clusterwright.dsl.ide.TextLimits;
 import org.clusterwright.tests.Designs;
 import org.clusterwright.tests.FlatJava;
 import org.clusterwright.tests.StartsPrograms;
+import org.clusterwright.tests.Sweep;
 import org.clusterwright.tests.TimeLimits;
 import org.clusterwright.tests.Tool;
 import org.junit.jupiter.api.Test;
@@ -95,10 +96,8 @@ class BadInputTest {
 
 	@Test
 	void rubbishUpToTheLimitComesToAnEnd() throws IOException {
-		validate(file("marks", "!?*\n".repeat(500_000)));
-		validate(file("string", "cluster a { label \"" + "x".repeat(2_000_000)));
-		validate(file("comments", "/*".repeat(1_000_000)));
-		validate(file("braces", "{".repeat(2_000_000)));
+		assertEachHasAnError(file("marks", "!?*\n".repeat(500_000)), file("string", "cluster a { label \"" + "x".repeat(2_000_000)),
+				file("comments", "/*".repeat(1_000_000)), file("braces", "{".repeat(2_000_000)));
 	}
 
 	@Test
@@ -108,7 +107,11 @@ class BadInputTest {
 		for (int end = 50; end < tutorial.stripTrailing().length(); end += 50) {
 			files.add(file("cut" + end, tutorial.substring(0, end)));
 		}
-		List<String> lines = validate(files.toArray(String[]::new));
+		assertEachHasAnError(Sweep.sample(files, 30).toArray(String[]::new));
+	}
+
+	private void assertEachHasAnError(String... files) {
+		List<String> lines = validate(files);
 		for (String name : files) {
 			assertTrue(lines.stream().anyMatch(l -> l.startsWith(name + ":") && l.contains(" error ")), name);
 		}
@@ -119,8 +122,10 @@ class BadInputTest {
 		String tutorial = Designs.tutorial();
 		int open = tutorial.indexOf('{') + 1;
 		String body = tutorial.substring(open, tutorial.lastIndexOf('}'));
-		assertTrue(validate(file("body", tutorial.substring(0, open) + body + body + "}\n")).stream().anyMatch(l -> l.contains(" error duplicate-name ")));
-		assertTrue(validate(file("whole", tutorial + tutorial)).stream().anyMatch(l -> l.contains(" error syntax ")));
-		assertTrue(validate(file("often", tutorial.substring(0, open) + body.repeat(20) + "}\n")).size() > 100);
+		List<String> lines = validate("--apart", file("body", tutorial.substring(0, open) + body + body + "}\n"), file("whole", tutorial + tutorial),
+				file("often", tutorial.substring(0, open) + body.repeat(20) + "}\n"));
+		assertTrue(lines.stream().anyMatch(l -> l.startsWith("body:") && l.contains(" error duplicate-name ")));
+		assertTrue(lines.stream().anyMatch(l -> l.startsWith("whole:") && l.contains(" error syntax ")));
+		assertTrue(lines.stream().filter(l -> l.startsWith("often:")).count() > 100);
 	}
 }

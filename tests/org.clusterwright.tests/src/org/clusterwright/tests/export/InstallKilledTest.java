@@ -21,6 +21,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.clusterwright.tests.Designs;
 import org.clusterwright.tests.StartsPrograms;
+import org.clusterwright.tests.Sweep;
 import org.clusterwright.tests.Tool;
 import org.clusterwright.tests.Wait;
 import org.junit.jupiter.api.AfterEach;
@@ -31,8 +32,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** install.sh and rollback.sh killed with kill -9: run again it completes, or rollback brings back every byte. */
 @StartsPrograms
 class InstallKilledTest {
-	private static final int POINTS = 200;
-	private static final int TIMES = 12;
+	private static final int POINTS = Sweep.size(32, 200);
+	private static final int TIMES = Sweep.size(2, 12);
 	/** One of each kind: replaced and new, with a secret, in new directories, patched. Most points are in a bundle of these alone, which takes a third of the time. */
 	private static final List<String> FEW = List.of("/etc/hosts", "/etc/sysconfig/network", "/etc/cluster/cluster.conf", "/etc/drbd.d/r0.res", "/sbin/obliterate-peer.sh",
 			"/etc/sysconfig/network-scripts/ifcfg-bond0", "/shared/definitions/vm1.xml", "/etc/lvm/lvm.conf", "/etc/sysconfig/iptables");

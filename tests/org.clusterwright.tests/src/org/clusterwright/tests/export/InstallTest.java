@@ -30,6 +30,7 @@ import org.clusterwright.formats.NativeSyntax;
 import org.clusterwright.model.stack.Stacks;
 import org.clusterwright.tests.Designs;
 import org.clusterwright.tests.StartsPrograms;
+import org.clusterwright.tests.Sweep;
 import org.clusterwright.tests.Tool;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
@@ -243,7 +244,7 @@ class InstallTest extends Unpacked {
 			String text = Files.readString(file);
 			int head = text.indexOf("sums_program=");
 			int end = text.indexOf("require_bundle()");
-			for (int at = head; at < end; at += 97) {
+			for (int at : Sweep.sample(Stream.iterate(head, any -> any < end, any -> any + 97).toList(), 8)) {
 				byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
 				bytes[at] ^= 2;
 				Files.write(file, bytes);

@@ -28,6 +28,7 @@ import org.clusterwright.model.placement.Situation;
 import org.clusterwright.model.stack.pacemaker.CibTree;
 import org.clusterwright.tests.Designs;
 import org.clusterwright.tests.StartsPrograms;
+import org.clusterwright.tests.Sweep;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -38,7 +39,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 @StartsPrograms
 class PlacementOracleTest {
-	private static final int SEEDS = Integer.parseInt(System.getenv().getOrDefault("PLACEMENT_SEEDS", "40"));
+	private static final int SEEDS = Sweep.size("PLACEMENT_SEEDS", 12, 40);
 
 	@TempDir
 	Path folder;
@@ -47,12 +48,17 @@ class PlacementOracleTest {
 		return names("examples", ".*\\.cluster");
 	}
 
-	static List<String> ordinary() throws IOException {
-		return names("testdata/ordinary", "[^.]*");
+	static List<String> someExamples() throws IOException {
+		return Sweep.sample(examples(), 5);
 	}
 
-	static Stream<String> withNodeFiles() throws IOException {
-		return ordinary().stream().filter(name -> Files.exists(Designs.root().resolve(name).resolve("nodes")));
+	static List<String> ordinary() throws IOException {
+		return Sweep.sample(names("testdata/ordinary", "[^.]*"), 3);
+	}
+
+	static List<String> withNodeFiles() throws IOException {
+		return Sweep.sample(names("testdata/ordinary", "[^.]*").stream()
+				.filter(name -> Files.exists(Designs.root().resolve(name).resolve("nodes"))).toList(), 1);
 	}
 
 	static List<String> mechanisms() throws IOException {
@@ -64,11 +70,11 @@ class PlacementOracleTest {
 	}
 
 	static LongStream fewSeeds() {
-		return LongStream.range(100, 112);
+		return LongStream.range(100, 100 + Sweep.size(3, 12));
 	}
 
 	@ParameterizedTest
-	@MethodSource({ "examples", "mechanisms" })
+	@MethodSource({ "someExamples", "mechanisms" })
 	void anExample(String name) throws IOException {
 		EffectiveCluster cluster = Designs.effective(RealScheduler.onItsStack(Designs.read(name)
 				.replace("stack rhcs3", "stack el9")));

@@ -38,6 +38,7 @@ import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.findings.Finding;
 import org.clusterwright.tests.Designs;
 import org.clusterwright.tests.StartsPrograms;
+import org.clusterwright.tests.Sweep;
 import org.clusterwright.tests.failure.RealScheduler;
 import org.eclipse.emf.ecore.EObject;
 import org.eclipse.emf.ecore.util.EcoreUtil;
@@ -55,7 +56,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 @StartsPrograms
 class EditWalkTest {
-	private static final int WALKS = Integer.parseInt(System.getenv().getOrDefault("WALKS", "40"));
+	private static final int WALKS = Sweep.size("WALKS", 4, 40);
 	private static final int FIRST = Integer.parseInt(System.getenv().getOrDefault("WALK_SEED", "0"));
 	/** These make a whole thing, so they have no excuse. */
 	private static final Set<String> WHOLE = Set.of("add-guest", "add-volume", "rename");
@@ -77,10 +78,12 @@ class EditWalkTest {
 		programs = new RealPrograms(folder);
 	}
 
-	static IntStream seeds() {
-		// The last ones take paths that few walks do.
-		return IntStream.concat(IntStream.range(FIRST, FIRST + WALKS),
-				IntStream.of(-5, -4, -3, -2, -1, 84, 729, 920, 972, 1670));
+	static List<Integer> seeds() {
+		List<Integer> seeds = new ArrayList<>(IntStream.range(FIRST, FIRST + WALKS).boxed().toList());
+		seeds.addAll(Sweep.sample(List.of(-5, -4, -3, -2, -1), 1));
+		// These take paths that few walks do.
+		seeds.addAll(List.of(84, 729, 920, 972, 1670));
+		return seeds;
 	}
 
 	@ParameterizedTest(name = "WALKS=1 WALK_SEED={0}")

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -51,6 +50,7 @@ import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.stack.Stacks;
 import org.clusterwright.model.stack.pacemaker.CibTree;
 import org.clusterwright.tests.Designs;
+import org.clusterwright.tests.Sweep;
 import org.eclipse.emf.ecore.EObject;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -59,14 +59,17 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Each edit that the forms offer changes its value in the CIB, and nothing else. */
 class ResourceFormsTest {
 	private static final long SEED = Long.getLong("seed", 1);
+	private static final Map<String, String> IMPORTS = new HashMap<>();
 
 	private String text;
 	private EffectiveCluster cluster;
 
-	static Stream<String> clusters() {
-		return Stream.of("testdata/ordinary/", "testdata/cib-text/").flatMap(folder -> Stream
+	static List<String> clusters() {
+		List<String> all = Stream.of("testdata/ordinary/", "testdata/cib-text/").flatMap(folder -> Stream
 				.of(Designs.root().resolve(folder).toFile().list()).map(name -> folder + name + "/cib.xml"))
-				.filter(file -> Files.exists(Designs.root().resolve(file))).sorted();
+				.filter(file -> Files.exists(Designs.root().resolve(file))).sorted().toList();
+		// Some were made to have every kind of resource.
+		return Sweep.sample(all, 3, file -> file.contains("everything") ? file : "");
 	}
 
 	private void open(String design) {
@@ -81,8 +84,11 @@ class ResourceFormsTest {
 	}
 
 	private Random imported(String file) throws IOException {
-		Path path = Designs.root().resolve(file);
-		open(new DesignImport(Designs.LANGUAGE).read(ImportSources.read(path.toString()), List.of()).text());
+		if (!IMPORTS.containsKey(file)) {
+			IMPORTS.put(file, new DesignImport(Designs.LANGUAGE)
+					.read(ImportSources.read(Designs.root().resolve(file).toString()), List.of()).text());
+		}
+		open(IMPORTS.get(file));
 		return new Random(SEED + file.hashCode());
 	}
 
@@ -161,7 +167,7 @@ class ResourceFormsTest {
 		String start = text;
 		List<String> ids = Stream.concat(Stream.of(""),
 				CibResourceEdits.all(cluster.design()).map(ResourceStatement::getName)).toList();
-		for (String id : ids) {
+		for (String id : Sweep.sample(ids, 1, one -> one.isEmpty() ? "" : resource(one).getKind())) {
 			// For each kind of row, one that is set and one that is not.
 			Map<String, List<ParameterRow>> kinds = rows(id).stream().collect(Collectors.groupingBy(
 					row -> row.section().split(" ")[0] + row.property().written(owner(id)).isPresent(), TreeMap::new,

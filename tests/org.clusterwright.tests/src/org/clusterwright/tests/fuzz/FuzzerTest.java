@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.clusterwright.tests.Samples;
+import org.clusterwright.tests.Sweep;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -50,12 +51,12 @@ class FuzzerTest {
 
 	@Test
 	void mutatedNativeFilesAreReadAndImported() throws IOException {
-		assertEquals(Set.of(), new ImportFuzzer(1, List.of()).run(1_000).keySet());
+		assertEquals(Set.of(), new ImportFuzzer(1, List.of()).run(Sweep.size(400, 1_000)).keySet());
 	}
 
 	@Test
 	void mutatedThirdPartyFilesAreReadAndImported() throws IOException {
 		List<Path> folders = ImportFuzzer.SAMPLE_FOLDERS.stream().map(Samples::require).toList();
-		assertEquals(Set.of(), new ImportFuzzer(1, folders).run(3_000).keySet());
+		assertEquals(Set.of(), new ImportFuzzer(1, folders).run(Sweep.size(400, 3_000)).keySet());
 	}
 }

@@ -25,6 +25,7 @@ class BedTableTest {
 	private static final Path PRACTICE = ROOT.resolve("releng/beds/practice");
 	private static final String PRACTICE_RUN = "releng/beds/practice/run";
 	private static final Pattern CALL = Pattern.compile("releng/bed ([a-z][a-z0-9-]*)");
+	private static final Pattern SAMPLE = Pattern.compile("\\bSweep\\.\\w+\\(");
 
 	/** @param command without the variables before it */
 	private record Row(String name, List<String> needs, List<String> command) {
@@ -67,9 +68,8 @@ class BedTableTest {
 
 	@Test
 	void everyRowsCommandAndNeedsExist() throws IOException {
-		Set<String> tests = Stream.concat(files("tests/org.clusterwright.tests/src", 9).stream(),
-				files("tests/org.clusterwright.ui.tests/src", 9).stream())
-				.map(file -> file.getFileName().toString()).collect(Collectors.toSet());
+		Set<String> tests = testSources().stream().map(file -> file.getFileName().toString())
+				.collect(Collectors.toSet());
 		String provide = Designs.read("releng/beds/provide");
 		List<String> missing = new ArrayList<>();
 		for (Row row : rows) {
@@ -84,6 +84,26 @@ class BedTableTest {
 					.filter(need -> !provide.contains("\n    " + need + ")")).forEach(missing::add);
 		}
 		assertEquals(List.of(), missing);
+	}
+
+	@Test
+	void everySampledSweepRunsWholeInABed() throws IOException {
+		String table = Designs.read("releng/beds/beds.txt");
+		List<String> sampled = new ArrayList<>();
+		for (Path file : testSources()) {
+			if (SAMPLE.matcher(Files.readString(file)).find()) {
+				sampled.add(file.getFileName().toString().replace(".java", ""));
+			}
+		}
+		assertTrue(sampled.contains("EveryStateTest"), sampled.toString());
+		sampled.removeIf(name -> Pattern.compile("\\| SWEEP=whole .* " + name + "\\b").matcher(table).find());
+		assertEquals(List.of(), sampled);
+	}
+
+	private static List<Path> testSources() throws IOException {
+		return Stream.concat(files("tests/org.clusterwright.tests/src", 9).stream(),
+				files("tests/org.clusterwright.ui.tests/src", 9).stream())
+				.filter(file -> file.toString().endsWith("Test.java")).toList();
 	}
 
 	@Test

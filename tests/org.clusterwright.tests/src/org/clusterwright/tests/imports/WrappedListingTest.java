@@ -7,7 +7,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 import org.clusterwright.core.diff.TextLines;
@@ -15,6 +17,7 @@ import org.clusterwright.core.imports.DesignImport;
 import org.clusterwright.core.imports.ImportSources;
 import org.clusterwright.tests.Designs;
 import org.clusterwright.tests.StartsPrograms;
+import org.clusterwright.tests.Sweep;
 import org.clusterwright.tests.Tool;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,6 +26,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The listings that crmsh and pcs printed, as fold(1) breaks them for a terminal and for a mail. */
 @StartsPrograms
 class WrappedListingTest {
+	private static final Map<Path, String> CLEAN = new HashMap<>();
+
 	@TempDir
 	Path folder;
 
@@ -43,13 +48,16 @@ class WrappedListingTest {
 		}
 		assertFalse(listings.isEmpty());
 		List<String> different = new ArrayList<>();
-		for (Path listing : listings) {
+		for (Path listing : Sweep.sample(listings, 2, file -> file.getFileName().toString().startsWith("crm"))) {
 			Path wrapped = folder.resolve(listing.getFileName());
 			Tool.run(folder, "sh", "-c", "fold \"$0\" \"$1\" | sed \"$3\" > \"$2\"", option, listing.toString(),
 					wrapped.toString(), trim).assertOk();
-			String clean = imported(listing);
-			TextLines.compare(clean, imported(wrapped)).stream().filter(line -> line.kind() != TextLines.Kind.SAME)
-					.limit(2).forEach(line -> different.add(listing.getFileName() + ": " + line.text().strip()));
+			if (!CLEAN.containsKey(listing)) {
+				CLEAN.put(listing, imported(listing));
+			}
+			TextLines.compare(CLEAN.get(listing), imported(wrapped)).stream()
+					.filter(line -> line.kind() != TextLines.Kind.SAME).limit(2)
+					.forEach(line -> different.add(listing.getFileName() + ": " + line.text().strip()));
 		}
 		assertEquals(List.of(), different);
 	}

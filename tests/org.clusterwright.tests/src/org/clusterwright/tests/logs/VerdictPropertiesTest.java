@@ -33,6 +33,7 @@ import org.clusterwright.evidence.incidents.IndexedEvidence;
 import org.clusterwright.evidence.incidents.LogEvidence;
 import org.clusterwright.evidence.incidents.Verdicts;
 import org.clusterwright.tests.Designs;
+import org.clusterwright.tests.Sweep;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -51,7 +52,12 @@ class VerdictPropertiesTest {
 			Set.of("fencing-failed", "start-failed", "monitor-failed"), "fencing-failed", Set.of("monitor-failed"),
 			"agent-error", Set.of("start-failed", "stop-failed", "promote-failed", "migrate-failed", "monitor-failed"));
 
-	static Stream<String> incidents() {
+	/** A sample has two of each folder, since each was recorded in another way. */
+	static List<String> incidents() {
+		return Sweep.sample(allIncidents().toList(), 2, folder -> folder.split("/")[0]);
+	}
+
+	private static Stream<String> allIncidents() {
 		return Stream.of(Stream.of("start-failed", "monitor-failed", "promote-failed", "migrate-failed", "stop-failed",
 				"stop-timeout", "stall", "wrong-password", "wrong-host-list", "one-night", "four-faults")
 				.map("incidents/"::concat),

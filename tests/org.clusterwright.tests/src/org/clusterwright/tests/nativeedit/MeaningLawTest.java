@@ -26,6 +26,7 @@ import org.clusterwright.formats.NativeSyntax;
 import org.clusterwright.formats.imports.FoundFile;
 import org.clusterwright.formats.stacks.FileMeaning;
 import org.clusterwright.tests.Designs;
+import org.clusterwright.tests.Sweep;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -44,7 +45,7 @@ class MeaningLawTest {
 
 	static IntStream seeds() {
 		int first = Integer.parseInt(System.getenv().getOrDefault("EDIT_SEED", "0"));
-		return IntStream.range(first, first + Integer.parseInt(System.getenv().getOrDefault("EDITS", "36")));
+		return IntStream.range(first, first + Sweep.size("EDITS", 12, 36));
 	}
 
 	@ParameterizedTest(name = "EDITS=1 EDIT_SEED={0}")

@@ -35,6 +35,7 @@ import org.clusterwright.formats.ifcfg.Ifcfg;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.stack.Stacks;
 import org.clusterwright.tests.Designs;
+import org.clusterwright.tests.Sweep;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -62,6 +63,12 @@ class NativeEditLawTest {
 		}
 	}
 
+	private record Edit(String node, NativeFile file, String text, String kind) {
+		boolean isOfValue() {
+			return kind.endsWith("value");
+		}
+	}
+
 	@ParameterizedTest
 	@ValueSource(strings = { "examples/an-clusterA.cluster", "examples/three-nodes.cluster" })
 	void everyMutationOfEveryLine(String example) {
@@ -69,6 +76,7 @@ class NativeEditLawTest {
 		EditableDesign editable = new EditableDesign(Designs.LANGUAGE, design);
 		Map<String, Tally> tallies = new TreeMap<>();
 		Set<String> wide = new LinkedHashSet<>();
+		List<Edit> edits = new ArrayList<>();
 		Plan plan = plan(design);
 		String first = plan.trees().get(0).name();
 		for (NodeTree tree : plan.trees()) {
@@ -83,11 +91,18 @@ class NativeEditLawTest {
 						return; // tried on the first node: its files differ from the others' in nothing but some values
 					}
 					String format = file.path().text().replaceAll(".*/(ifcfg|hosts).*", "$1").replaceAll(".*\\.res", "res");
-					check(design, editable.propose(tree.name(), file.path(), edited), tree.name(), file.path().text(), edited, tallies.computeIfAbsent(format + " " + kind, k -> new Tally()));
+					edits.add(new Edit(tree.name(), file, edited, format + " " + kind));
 				});
 			}
 		}
-		System.out.println(example + ": edits of native files");
+		List<Edit> sample = new ArrayList<>(Sweep.sample(edits.stream().filter(Edit::isOfValue).toList(), 8, Edit::kind));
+		sample.addAll(Sweep.sample(edits.stream().filter(edit -> !edit.isOfValue()).toList(), 2, Edit::kind));
+		for (Edit edit : sample) {
+			// A sample is too small to tell the share that each format accepts, so it counts them together.
+			check(design, editable.propose(edit.node(), edit.file().path(), edit.text()), edit.node(), edit.file().path().text(), edit.text(),
+					tallies.computeIfAbsent(Sweep.isWhole() ? edit.kind() : edit.kind().replaceFirst(".* ", ""), k -> new Tally()));
+		}
+		System.out.println(example + ": " + sample.size() + " of " + edits.size() + " edits of native files");
 		tallies.forEach((k, t) -> System.out.println("  " + k + ": " + t));
 		assertTrue(tallies.entrySet().stream().filter(e -> e.getKey().endsWith("value")).allMatch(e -> e.getValue().proposed > e.getValue().refused / (e.getKey().contains("cluster.conf") ? 5 : 3)),
 				tallies.toString()); // the numbers of cluster.conf are flags, ids and outlets, of which few others are right

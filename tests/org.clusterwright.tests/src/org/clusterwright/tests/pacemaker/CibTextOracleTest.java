@@ -15,6 +15,7 @@ import org.clusterwright.formats.cibtext.CibText;
 import org.clusterwright.formats.imports.FoundFile;
 import org.clusterwright.tests.Designs;
 import org.clusterwright.tests.StartsPrograms;
+import org.clusterwright.tests.Sweep;
 import org.clusterwright.tests.Tool;
 import org.clusterwright.tests.pacemaker.CibOutline.Detail;
 import org.junit.jupiter.api.Test;
@@ -32,6 +33,10 @@ class CibTextOracleTest {
 
 	static List<String> ordinary() throws IOException {
 		return folders("testdata/ordinary");
+	}
+
+	static List<String> someOrdinary() throws IOException {
+		return Sweep.sample(ordinary(), 3);
 	}
 
 	static List<String> built() throws IOException {
@@ -79,7 +84,7 @@ class CibTextOracleTest {
 	}
 
 	@ParameterizedTest
-	@MethodSource("ordinary")
+	@MethodSource("someOrdinary")
 	@StartsPrograms
 	void whatTheInstalledToolsPrintGivesItsCib(String folder) throws IOException {
 		Tool.require("crm");
@@ -105,7 +110,8 @@ class CibTextOracleTest {
 		Tool.require("crm");
 		int compared = 0;
 		try (Stream<Path> samples = Files.list(Tool.oracle("corpus/ClusterLabs+pacemaker/cib.xml"))) {
-			for (Path sample : samples.filter(path -> path.toString().contains("cts_scheduler")).sorted().toList()) {
+			for (Path sample : Sweep.sample(samples.filter(path -> path.toString().contains("cts_scheduler")).sorted()
+					.toList(), 5)) {
 				String xml = Files.readString(sample);
 				String text = crmShow(Files.writeString(directory.resolve("cib.xml"), xml));
 				// crmsh refuses the schemas of later versions of Pacemaker.
@@ -115,6 +121,6 @@ class CibTextOracleTest {
 				}
 			}
 		}
-		assertTrue(compared >= 10, compared + " samples");
+		assertTrue(compared >= Sweep.size(1, 10), compared + " samples");
 	}
 }

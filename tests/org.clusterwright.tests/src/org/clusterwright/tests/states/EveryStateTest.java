@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 
 import org.clusterwright.tests.Designs;
 import org.clusterwright.tests.StartsPrograms;
+import org.clusterwright.tests.Sweep;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -26,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @StartsPrograms
 class EveryStateTest {
-	private static final int STATES = Integer.parseInt(System.getenv().getOrDefault("STATES", "11"));
+	private static final int STATES = Sweep.size("STATES", 2, 11);
 	private static final int MIRRORS = Integer.parseInt(System.getenv().getOrDefault("MIRRORS", "1"));
 	private static final long SEED = Long.parseLong(System.getenv().getOrDefault("STATES_SEED", "1"));
 
@@ -47,7 +48,10 @@ class EveryStateTest {
 			assertNoFailure();
 			return;
 		}
-		Designs.read("testdata/states/trials.txt").lines().filter(line -> line.matches("\\w.*")).forEach(this::run);
+		List<String> written = Designs.read("testdata/states/trials.txt").lines().filter(line -> line.matches("\\w.*"))
+				.toList();
+		// Trials that differ only in the point of their interruption are a sweep of their own.
+		Sweep.sample(written, 3, line -> line.replaceFirst(" \\d+$", "")).forEach(this::run);
 		Random random = new Random(SEED);
 		List<Fault> deck = new ArrayList<>();
 		for (int i = 0; i < STATES; i++) {
