@@ -11,10 +11,20 @@ public final class Messages extends NLS {
 	public static String affected_smaller;
 	public static String affected_title;
 	public static String affected_up;
+
 	public static String assist_nothing;
+
+	public static String badge_draft;
+	public static String badge_edited;
+	public static String badge_export;
+	public static String badge_made;
+	public static String badge_unexpected;
+
 	public static String command_failed;
+
 	public static String comment_cannot;
 	public static String comment_none;
+
 	public static String compare_choose;
 	public static String compare_design;
 	public static String compare_designSide;
@@ -29,18 +39,21 @@ public final class Messages extends NLS {
 	public static String compare_folderNode;
 	public static String compare_folderTitle;
 	public static String compare_folderUnreadable;
-	public static String compare_noExport;
-	public static String compare_noFile;
 	public static String compare_nodesExpected;
 	public static String compare_nodesTitle;
 	public static String compare_nodesTitleOdd;
 	public static String compare_nodesUnexpected;
+	public static String compare_noExport;
+	public static String compare_noFile;
 	public static String compare_nothing;
 	public static String compare_onlyHere;
 	public static String compare_same;
 	public static String compare_window;
+
 	public static String design_closed;
+	public static String design_none;
 	public static String design_watching;
+
 	public static String diagram_constraints;
 	public static String diagram_copy;
 	public static String diagram_copyPng;
@@ -55,30 +68,30 @@ public final class Messages extends NLS {
 	public static String diagram_exportFolder;
 	public static String diagram_exportFormat;
 	public static String diagram_exportGround;
+	public static String diagram_exportMenu;
 	public static String diagram_exportMessage;
 	public static String diagram_exportNoFolder;
 	public static String diagram_exportReplace;
 	public static String diagram_exportTitle;
 	public static String diagram_exportWhere;
 	public static String diagram_figureSyntaxErrors;
+	public static String diagram_filtered;
 	public static String diagram_fit;
 	public static String diagram_full;
 	public static String diagram_legend;
-	public static String diagram_noResources;
-	public static String diagram_view;
 	public static String diagram_light;
 	public static String diagram_live;
 	public static String diagram_network;
 	public static String diagram_noPrinter;
+	public static String diagram_noResources;
+	public static String diagram_nothing;
 	public static String diagram_notPrinted;
 	public static String diagram_notWritten;
-	public static String diagram_nothing;
 	public static String diagram_open;
 	public static String diagram_page;
 	public static String diagram_png;
 	public static String diagram_print;
 	public static String diagram_printTitle;
-	public static String diagram_filtered;
 	public static String diagram_show;
 	public static String diagram_showGuests;
 	public static String diagram_showNodes;
@@ -93,13 +106,17 @@ public final class Messages extends NLS {
 	public static String diagram_svg;
 	public static String diagram_text;
 	public static String diagram_unreadable;
+	public static String diagram_view;
+	public static String diagram_whatIfMenu;
 	public static String diagram_writing;
 	public static String diagram_zoomIn;
 	public static String diagram_zoomOut;
+
 	public static String discard_ask;
 	public static String discard_no;
 	public static String discard_title;
 	public static String discard_yes;
+
 	public static String drafts_apply;
 	public static String drafts_cancel;
 	public static String drafts_discard;
@@ -108,25 +125,26 @@ public final class Messages extends NLS {
 	public static String drafts_several;
 	public static String drafts_title;
 	public static String drafts_what;
+
 	public static String editor_source;
+
+	public static String export_andDelete;
+	public static String export_comparing;
+	public static String export_deletes;
 	public static String export_directory;
+	public static String export_enterMacs;
 	public static String export_format;
 	public static String export_formatDirectory;
 	public static String export_formatRpm;
 	public static String export_formatTar;
-	public static String export_noDesign;
-	public static String export_comparing;
-	public static String export_deletes;
-	public static String export_andDelete;
-	public static String export_sameVersion;
-	public static String export_lowerVersion;
-	public static String export_raise;
 	public static String export_keep;
-	public static String export_noNodes;
+	public static String export_lowerVersion;
+	public static String export_managedOnly;
 	public static String export_node;
 	public static String export_nodeIncomplete;
-	public static String export_managedOnly;
 	public static String export_nodes;
+	public static String export_noDesign;
+	public static String export_noNodes;
 	public static String export_packages;
 	public static String export_packagesHint;
 	public static String export_packagesTip;
@@ -140,8 +158,10 @@ public final class Messages extends NLS {
 	public static String export_passphraseAgain;
 	public static String export_passphraseEmpty;
 	public static String export_passphrasesDiffer;
-	public static String export_secretsDescription;
+	public static String export_raise;
+	public static String export_sameVersion;
 	public static String export_secretsAsWritten;
+	public static String export_secretsDescription;
 	public static String export_secretsFileHint;
 	public static String export_secretsMissing;
 	public static String export_secretsNone;
@@ -150,6 +170,7 @@ public final class Messages extends NLS {
 	public static String export_secretsSeal;
 	public static String export_secretsSealNote;
 	public static String export_secretsTitle;
+	public static String export_showProblem;
 	public static String export_signKey;
 	public static String export_signKeyHint;
 	public static String export_signKeyTip;
@@ -160,18 +181,21 @@ public final class Messages extends NLS {
 	public static String export_titleOf;
 	public static String export_window;
 	public static String export_writing;
+
 	public static String exported_copy;
 	public static String exported_kib;
 	public static String exported_message;
-	public static String exported_unsaved;
 	public static String exported_name;
 	public static String exported_next;
 	public static String exported_nextSealed;
 	public static String exported_open;
-	public static String exported_size;
-	@Deprecated public static String exported_sum;
-	public static String exported_title;
 	public static String exported_placeholders;
+	public static String exported_size;
+	@Deprecated
+	public static String exported_sum;
+	public static String exported_title;
+	public static String exported_unsaved;
+
 	public static String fix_all;
 	public static String fix_gone;
 	public static String fix_looking;
@@ -180,6 +204,7 @@ public final class Messages extends NLS {
 	public static String fix_none;
 	public static String fix_removes;
 	public static String fix_stale;
+
 	public static String generate_browse;
 	public static String generate_cancel;
 	public static String generate_comparing;
@@ -206,8 +231,12 @@ public final class Messages extends NLS {
 	public static String generate_window;
 	public static String generate_writing;
 	public static String generate_written;
+
 	public static String generated_changed;
 	public static String generated_comparing;
+	public static String generated_crm;
+	public static String generated_crmTip;
+	public static String generated_edited;
 	public static String generated_errors;
 	public static String generated_filter;
 	public static String generated_filterTip;
@@ -219,38 +248,34 @@ public final class Messages extends NLS {
 	public static String generated_found;
 	public static String generated_foundAt;
 	public static String generated_foundNone;
-	public static String generated_title;
-	public static String generated_titleNone;
-	public static String generated_titlePatch;
-	public static String generated_widen;
-	public static String generated_wrap;
 	public static String generated_fromSelection;
 	public static String generated_madeLine;
 	public static String generated_madeLines;
 	public static String generated_new;
+	public static String generated_noMatch;
 	public static String generated_oldFiles;
 	public static String generated_oldUnreadable;
 	public static String generated_open;
 	public static String generated_patch;
 	public static String generated_reading;
 	public static String generated_same;
+	public static String generated_selected;
 	public static String generated_step;
+	public static String generated_title;
+	public static String generated_titleNone;
+	public static String generated_titlePatch;
 	public static String generated_tracing;
 	public static String generated_unexpected;
 	public static String generated_unreadable;
 	public static String generated_unreadableDesign;
 	public static String generated_whyInputs;
 	public static String generated_whyNothing;
+	public static String generated_widen;
+	public static String generated_wrap;
+
 	public static String guide_progress;
 	public static String guide_tick;
-	public static String migrate_apply;
-	public static String migrate_changed;
-	public static String migrate_copy;
-	public static String migrate_hint;
-	public static String migrate_noDesign;
-	public static String migrate_stack;
-	public static String migrate_title;
-	public static String migrate_working;
+
 	public static String help_back;
 	public static String help_contents;
 	public static String help_forward;
@@ -260,7 +285,9 @@ public final class Messages extends NLS {
 	public static String help_search;
 	public static String help_searchTip;
 	public static String help_title;
+
 	public static String legend_address;
+	public static String legend_backing;
 	public static String legend_bond;
 	public static String legend_cable;
 	public static String legend_clone;
@@ -269,41 +296,59 @@ public final class Messages extends NLS {
 	public static String legend_drbd;
 	public static String legend_elsewhere;
 	public static String legend_error;
-	public static String legend_group;
-	public static String legend_location;
-	public static String legend_mandatory;
-	public static String legend_optional;
-	public static String legend_order;
-	public static String legend_promotable;
-	public static String legend_repeated;
-	public static String legend_resource;
-	public static String legend_separation;
-	public static String legend_warning;
 	public static String legend_fence;
 	public static String legend_fileSystem;
+	public static String legend_floating;
 	public static String legend_free;
+	public static String legend_group;
 	public static String legend_guest;
+	public static String legend_location;
 	public static String legend_lvm;
+	public static String legend_mandatory;
 	public static String legend_network;
+	public static String legend_optional;
+	public static String legend_order;
 	public static String legend_partition;
 	public static String legend_power;
 	public static String legend_powerLine;
+	public static String legend_promotable;
+	public static String legend_repeated;
 	public static String legend_replication;
+	public static String legend_resource;
+	public static String legend_separation;
 	public static String legend_singlePoint;
 	public static String legend_standby;
 	public static String legend_switch;
-	public static String legend_floating;
+	public static String legend_warning;
+
+	public static String manual_message;
+	public static String manual_open;
+	public static String manual_runbook;
+	public static String manual_saved;
+	public static String manual_testPlan;
+
 	public static String merge_base;
 	public static String merge_mine;
 	public static String merge_ok;
 	public static String merge_theirs;
 	public static String merge_title;
+
+	public static String migrate_apply;
+	public static String migrate_changed;
+	public static String migrate_copy;
+	public static String migrate_hint;
+	public static String migrate_noDesign;
+	public static String migrate_stack;
+	public static String migrate_title;
+	public static String migrate_working;
+
 	public static String native_afterwards;
 	public static String native_alone;
 	public static String native_also;
 	public static String native_apply;
 	public static String native_applyTip;
 	public static String native_changedMeanwhile;
+	public static String native_closed;
 	public static String native_discard;
 	public static String native_discardTip;
 	public static String native_edited;
@@ -312,6 +357,8 @@ public final class Messages extends NLS {
 	public static String native_fileGone;
 	public static String native_fileNew;
 	public static String native_hint;
+	public static String native_hintSettings;
+	public static String native_hintValues;
 	public static String native_keepRaw;
 	public static String native_ok;
 	public static String native_place;
@@ -320,7 +367,6 @@ public final class Messages extends NLS {
 	public static String native_proposalTitle;
 	public static String native_proposalWindow;
 	public static String native_raw;
-	public static String native_closed;
 	public static String native_refusedJust;
 	public static String native_refusedTitle;
 	public static String native_respell;
@@ -330,10 +376,12 @@ public final class Messages extends NLS {
 	public static String native_widen;
 	public static String native_wider;
 	public static String native_working;
+
 	public static String outline_collapseAll;
 	public static String outline_filter;
 	public static String outline_hideParameters;
 	public static String outline_sort;
+
 	public static String outside_apart;
 	public static String outside_cancel;
 	public static String outside_compare;
@@ -346,12 +394,25 @@ public final class Messages extends NLS {
 	public static String outside_title;
 	public static String outside_unreadable;
 	public static String outside_what;
+
+	public static String passwords_control;
+	public static String passwords_enter;
+	public static String passwords_entered;
+	public static String passwords_message;
+	public static String passwords_show;
+	public static String passwords_title;
+
 	public static String problems_checking;
 	public static String problems_unreadable;
+
 	public static String quickOutline_help;
+
 	public static String references_of;
 	public static String references_one;
 	public static String references_several;
+
+	public static String refusal_show;
+
 	public static String rename_button;
 	public static String rename_device;
 	public static String rename_duplicate;
@@ -371,65 +432,16 @@ public final class Messages extends NLS {
 	public static String rename_text;
 	public static String rename_title;
 	public static String rename_window;
+
+	public static String rows_button;
+	public static String rows_message;
+	public static String rows_tip;
+	public static String rows_title;
+	public static String rows_window;
+
 	public static String save_failed;
-	public static String session_asking;
-	public static String session_checking;
-	public static String session_colouring;
-	public static String session_folding;
-	public static String session_marking;
-	public static String session_outlining;
-	public static String source_noDefinition;
-	public static String source_noSymbol;
-	public static String source_openDefinition;
-	public static String unopened_advice;
-	public static String unopened_again;
-	public static String unopened_longLine;
-	public static String unopened_tooLarge;
-	public static String unsaved_back;
-	public static String unsaved_forget;
-	public static String unsaved_gone;
-	public static String unsaved_goneTitle;
-	public static String unsaved_keeping;
-	public static String unsaved_title;
-	public static String unsaved_write;
-	public static String welcome_again;
-	public static String welcome_close;
-	public static String welcome_connect;
-	public static String welcome_connectText;
-	public static String welcome_import;
-	public static String welcome_importText;
-	@Deprecated
-	public static String welcome_learn;
-	public static String welcome_newDesign;
-	public static String welcome_newDesignText;
-	public static String welcome_openFile;
-	@Deprecated
-	public static String welcome_sheetServers;
-	@Deprecated
-	public static String welcome_sheetStages;
-	public static String welcome_start;
-	public static String welcome_subtitle;
-	public static String welcome_tab;
-	public static String welcome_title;
-	public static String badge_draft;
-	public static String badge_edited;
-	public static String badge_export;
-	public static String badge_made;
-	public static String badge_unexpected;
-	public static String design_none;
-	public static String generated_noMatch;
-	public static String manual_message;
-	public static String manual_open;
-	public static String manual_runbook;
-	public static String manual_saved;
-	public static String manual_testPlan;
-	public static String passwords_control;
-	public static String passwords_enter;
-	public static String passwords_entered;
-	public static String passwords_message;
-	public static String passwords_show;
-	public static String passwords_title;
 	public static String save_formatting;
+
 	public static String saveAs_exists;
 	public static String saveAs_file;
 	public static String saveAs_folder;
@@ -438,11 +450,67 @@ public final class Messages extends NLS {
 	public static String saveAs_replace;
 	public static String saveAs_save;
 	public static String saveAs_title;
+
+	public static String session_asking;
+	public static String session_checking;
+	public static String session_colouring;
+	public static String session_folding;
+	public static String session_marking;
+	public static String session_outlining;
+
+	public static String source_noDefinition;
+	public static String source_noSymbol;
+	public static String source_openDefinition;
+
 	public static String tour_back;
 	public static String tour_done;
 	public static String tour_next;
-	public static String whatIf_banner;
+
+	public static String unopened_advice;
+	public static String unopened_again;
+	public static String unopened_longLine;
+	public static String unopened_tooLarge;
+
+	public static String unsaved_back;
+	public static String unsaved_forget;
+	public static String unsaved_gone;
+	public static String unsaved_goneTitle;
+	public static String unsaved_keeping;
+	public static String unsaved_title;
+	public static String unsaved_write;
+
+	public static String welcome_again;
+	public static String welcome_close;
+	public static String welcome_connect;
+	public static String welcome_connectText;
+	public static String welcome_examples;
+	public static String welcome_import;
+	public static String welcome_importText;
+	@Deprecated
+	public static String welcome_learn;
+	public static String welcome_newDesign;
+	public static String welcome_newDesignText;
+	public static String welcome_openFile;
+	public static String welcome_practice;
+	public static String welcome_practiceText;
+	public static String welcome_recent;
+	@Deprecated
+	public static String welcome_sheetServers;
+	@Deprecated
+	public static String welcome_sheetStages;
+	public static String welcome_start;
+	@Deprecated
+	public static String welcome_steps;
+	public static String welcome_subtitle;
+	public static String welcome_tab;
+	public static String welcome_title;
+	public static String welcome_tour;
+	public static String welcome_tourText;
+	public static String welcome_whatIf;
+	public static String welcome_whatIfText;
+
 	public static String whatIf_assumed;
+	public static String whatIf_banner;
 	public static String whatIf_canceled;
 	public static String whatIf_choose;
 	public static String whatIf_cold;
@@ -468,28 +536,6 @@ public final class Messages extends NLS {
 	public static String whatIf_unknown;
 	public static String whatIf_unreadable;
 	public static String whatIf_working;
-	public static String welcome_examples;
-	public static String welcome_recent;
-	public static String welcome_tour;
-	public static String welcome_tourText;
-	@Deprecated
-	public static String welcome_steps;
-	public static String welcome_practice;
-	public static String welcome_practiceText;
-	public static String welcome_whatIf;
-	public static String welcome_whatIfText;
-	public static String refusal_show;
-	public static String rows_button;
-	public static String rows_message;
-	public static String rows_tip;
-	public static String rows_title;
-	public static String rows_window;
-	public static String generated_selected;
-	public static String generated_edited;
-	public static String export_enterMacs;
-	public static String export_showProblem;
-	public static String generated_crm;
-	public static String generated_crmTip;
 
 	static {
 		initializeMessages("org.clusterwright.ui.messages", Messages.class);

@@ -78,7 +78,7 @@ final class Legend extends Canvas {
 	private static List<Sample> storage() {
 		return List.of(box(Kind.DEVICE, Messages.legend_disk), box(Kind.PARTITION, Messages.legend_partition), box(Kind.MOUNT, Messages.legend_fileSystem), box(Kind.DRBD, Messages.legend_drbd),
 				box(Kind.BOND, Messages.legend_bond), box(Kind.VOLUME, Messages.legend_lvm), box(Kind.GUEST, Messages.legend_guest), new Sample.OfBox(Kind.GUEST, Mark.ELSEWHERE, Messages.legend_elsewhere),
-				box(Kind.FREE, Messages.legend_free), new Sample.OfLine(LinkKind.BACKING, DiagramMessages.backing),
+				box(Kind.FREE, Messages.legend_free), new Sample.OfLine(LinkKind.BACKING, Messages.legend_backing),
 				new Sample.OfLine(LinkKind.REPLICATION, Messages.legend_replication));
 	}
 

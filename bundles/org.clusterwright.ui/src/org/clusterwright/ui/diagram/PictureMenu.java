@@ -31,7 +31,7 @@ final class PictureMenu {
 			List<IContributionItem> live = canvas.scene().flatMap(scene -> LiveLayers.present()
 					.map(layer -> layer.menu(scene, canvas.selected().stream().findFirst()))).orElse(List.of());
 			fillWithin(parent, MOST_OF_BOX - live.stream().filter(item -> !item.isSeparator()).count(),
-					constraints.getVisible() ? Messages.diagram_constraints : MenuMessages.whatIf, target -> {
+					constraints.getVisible() ? Messages.diagram_constraints : Messages.diagram_whatIfMenu, target -> {
 						failures.fill(target);
 						constraints.fill(target);
 					});
@@ -40,7 +40,7 @@ final class PictureMenu {
 		menu.add(new Separator(IWorkbenchActionConstants.MB_ADDITIONS));
 		menu.add(new Separator());
 		menu.add(view);
-		menu.add(dynamic(parent -> export.fill(submenu(parent, MenuMessages.export, parent.getItemCount()))));
+		menu.add(dynamic(parent -> export.fill(submenu(parent, Messages.diagram_exportMenu, parent.getItemCount()))));
 		menu.addMenuListener(m -> {
 			// It would cover the first items.
 			canvas.setToolTipText(null);

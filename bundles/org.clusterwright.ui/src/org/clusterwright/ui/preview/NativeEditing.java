@@ -79,8 +79,8 @@ final class NativeEditing {
 	private static String hint(NativeFile file) {
 		return switch (Editability.of(file)) {
 			case LINES -> Messages.native_hint;
-			case SETTINGS -> HintMessages.settings;
-			case VALUES -> HintMessages.values;
+			case SETTINGS -> Messages.native_hintSettings;
+			case VALUES -> Messages.native_hintValues;
 		};
 	}
 
