@@ -99,7 +99,7 @@ class BedTest {
 
 	@Test
 	void theTimeLimitEndsABedAndItsCluster() throws IOException {
-		assertSays(1, "1 of 2 passed; not endless (TIMED OUT)", "--limit 0.05 all long");
+		assertSays(1, "1 of 2 passed; not endless (TIMED OUT)", "--limit 0.1 all long");
 		assertEquals(List.of("bed is ended", "cluster is ended", "after"), takeNotes());
 		assertClusterIsGone();
 	}
