@@ -5,6 +5,7 @@ Each step must give its reason, and the command that `status` advises must bring
 import json
 import pathlib
 import re
+import shlex
 import sys
 import time
 from collections.abc import Callable
@@ -20,17 +21,17 @@ LOCK_OUT = f"""cibadmin --create --scope constraints --xml-text '
 <rule role="Master" score="-INFINITY" id="drbd-fence-by-handler-files-rule-drbd-files-clone">
 <expression attribute="#uname" operation="ne" value="{NODE1}" id="drbd-fence-by-handler-files-expr-drbd-files-clone"/>
 </rule></rsc_location>'"""
-# The reason's code, what causes it, and what ends it: a command, or the tool whose advised command does.
+ADVICE = ""
+# The reason's code, what causes it, and what ends it: a command on a node, or the action that status advises.
 STEPS = [
-    ("standby", f"pcs node standby {NODE2}", "pcs"),
-    ("standby", f"pcs node standby {NODE2}", "crm"),
-    ("node-maintenance", f"pcs node maintenance {NODE2}", "pcs"),
-    ("node-maintenance", f"pcs node maintenance {NODE1}", "crm"),
-    ("ban", f"pcs resource ban files {NODE2}", "pcs"),
-    ("ban", f"pcs resource ban drbd-files-clone {NODE2}", "crm"),
-    ("unmanaged", "pcs resource unmanage files", "pcs"),
-    ("unmanaged", "pcs resource unmanage files_fs", "crm"),
-    ("fail-count", f"attrd_updater -N {NODE2} -n 'fail-count-files_fs#start_0' -U INFINITY", "pcs"),
+    ("standby", f"pcs node standby {NODE2}", ADVICE),
+    ("node-maintenance", f"pcs node maintenance {NODE2}", ADVICE),
+    ("node-maintenance", f"pcs node maintenance {NODE1}", ADVICE),
+    ("ban", f"pcs resource ban files {NODE2}", ADVICE),
+    ("ban", f"pcs resource ban drbd-files-clone {NODE2}", ADVICE),
+    ("unmanaged", "pcs resource unmanage files", ADVICE),
+    ("unmanaged", "pcs resource unmanage files_fs", ADVICE),
+    ("fail-count", f"attrd_updater -N {NODE2} -n 'fail-count-files_fs#start_0' -U INFINITY", ADVICE),
     ("locked-out", LOCK_OUT, "pcs constraint remove drbd-fence-by-handler-files-drbd-files-clone"),
     ("fencing-off", "pcs property set stonith-enabled=false", "pcs property set stonith-enabled=true"),
     ("maintenance", "pcs property set maintenance-mode=true", "pcs property set maintenance-mode=false"),
@@ -45,7 +46,12 @@ class Cluster(PracticeCluster):
         self.is_wordy = False
 
     def status(self, *options: str) -> str:
-        return self.run("status", "--practice", self.file, *options, exits=(0, 1)).output
+        """While a node is slow to answer, the exit code is 2, and the advice is to wait."""
+        end = time.monotonic() + WAIT_SECONDS
+        while (answer := self.run("status", "--practice", self.file, *options, exits=(0, 1, 2))).exit == 2:
+            expect("could not be read" in answer.errors and time.monotonic() < end, answer.text)
+            time.sleep(2)
+        return answer.output
 
     def until(self, what: str, holds: Callable[[Any], bool]) -> Any:
         end = time.monotonic() + WAIT_SECONDS
@@ -75,7 +81,14 @@ class Cluster(PracticeCluster):
             self.is_wordy = True
 
     def follow(self, reason: Any, tool: str) -> None:
-        self.on("node1", next(c for c in re.findall(r'"([^"]+)"', reason["look"]) if c.startswith(tool + " ")))
+        advised = [command for command in re.findall(r'"([^"]+)"', reason["look"]) if command.startswith(tool + " ")]
+        expect(advised, f"the advice has no {tool}: {reason}")
+        self.on("node1", advised[0])
+
+    def take_action(self, reason: Any) -> None:
+        expect(reason["actions"], f"the advice has no action: {reason}")
+        _, *words = shlex.split(reason["actions"][0]["command"])
+        self.run(*(self.file if word == "FILE" else word for word in words), "--yes")
 
 
 def holds(cluster: Cluster) -> None:
@@ -83,10 +96,10 @@ def holds(cluster: Cluster) -> None:
         cluster.on("node1", cause)
         cluster.faults = 2 if code == "fence-device-down" else 1
         reason = cluster.reason(code)
-        if " " in cure:
-            cluster.on("node1", cure)
+        if cure == ADVICE:
+            cluster.take_action(reason)
         else:
-            cluster.follow(reason, cure)
+            cluster.on("node1", cure)
         cluster.yes()
 
 
