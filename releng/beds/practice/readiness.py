@@ -67,6 +67,9 @@ def main() -> int:
             crashes = "--ask-only" not in words and any(fault.service != "-" or not fault.words for fault in faults)
             lab.on(STANDBY, "\n".join(fault.plant for fault in faults))
             wrong += ask(lab, faults) + (crash(lab, faults) if crashes else [])
+            if crashes and all(fault.service == "-" for fault in faults):
+                # Every service has come to the standby, and usermod refuses an account that runs a process.
+                lab.on(STANDBY, f"crm_standby --node {STANDBY} --update on; crm_resource --wait")
             lab.on(STANDBY, "\n".join(fault.mend for fault in reversed(faults)))
             if crashes:
                 lab.revive()
