@@ -19,7 +19,13 @@ import org.clusterwright.model.stack.Stacks;
 
 /** A design without errors, and what a user gets from it on its first node. */
 public record Sample(String text, Plan plan) {
+	private static final RecentDesigns<Sample> RECENT = new RecentDesigns<>(Sample::make);
+
 	public static Sample of(String text) {
+		return RECENT.of(text);
+	}
+
+	private static Sample make(String text) {
 		ParsedDesign parsed = Designs.LANGUAGE.validate(text);
 		assertEquals(List.of(), parsed.findings().stream().filter(Finding::isError).toList(), text);
 		return new Sample(text, assertInstanceOf(Plan.class, new Planner().plan(Stacks.effective(parsed.root().orElseThrow()), parsed.findings())));

@@ -35,6 +35,7 @@ import org.clusterwright.core.write.SecretSource;
 import org.clusterwright.dsl.ide.ParsedDesign;
 import org.clusterwright.model.findings.Finding;
 import org.clusterwright.tests.Designs;
+import org.clusterwright.tests.RecentDesigns;
 import org.clusterwright.tests.Tool;
 
 /**
@@ -44,6 +45,7 @@ import org.clusterwright.tests.Tool;
 final class SimulatedCluster {
 	static final String PASSWORD = "s3cr3t&<\"'pw";
 	static final String CIB = "/etc/pacemaker/cib.xml";
+	private static final RecentDesigns<Design> RECENT = new RecentDesigns<>(SimulatedCluster::make);
 
 	private final Design design;
 	private final Path directory;
@@ -79,6 +81,10 @@ final class SimulatedCluster {
 	}
 
 	static Design design(String text) {
+		return RECENT.of(text);
+	}
+
+	private static Design make(String text) {
 		ParsedDesign parsed = Designs.LANGUAGE.validate(text);
 		return Design.of(parsed).orElseThrow(() -> new AssertionError(parsed.findings().stream()
 				.filter(Finding::isError).map(Finding::message).toList()));

@@ -14,6 +14,7 @@ import org.clusterwright.core.plan.Plan;
 import org.clusterwright.core.plan.Planner;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.tests.Designs;
+import org.clusterwright.tests.RecentDesigns;
 
 /** Runbooks and test plans of whole designs, for the tests that read them. */
 final class Books {
@@ -32,6 +33,7 @@ final class Books {
 			}
 			""";
 
+	private static final RecentDesigns<Case> RECENT = new RecentDesigns<>(Books::make);
 	private static List<Case> pacemaker;
 
 	private Books() {
@@ -44,9 +46,14 @@ final class Books {
 	}
 
 	static Case of(String name, String design) {
+		Case made = RECENT.of(design);
+		return new Case(name, made.cluster(), made.plan(), made.runbook(), made.testPlan());
+	}
+
+	private static Case make(String design) {
 		EffectiveCluster cluster = Designs.effective(design);
 		Plan plan = (Plan) new Planner().plan(cluster, List.of());
-		return new Case(name, cluster, plan, Manuals.runbook(cluster, plan, Optional.empty()), Manuals.testPlan(cluster, plan));
+		return new Case("", cluster, plan, Manuals.runbook(cluster, plan, Optional.empty()), Manuals.testPlan(cluster, plan));
 	}
 
 	static Case tutorial() {
