@@ -1,10 +1,8 @@
 package org.clusterwright.tests;
 
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -23,29 +21,9 @@ public final class FlatJava {
 		command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
 		command.addAll(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Dguice_bytecode_gen_option=DISABLED", "-Dclusterwright.root=" + Designs.root()));
 		command.addAll(options);
-		Optional<Path> archive = builtArchive();
-		if (archive.isPresent()) {
-			Path lib = archive.get().resolveSibling("lib");
-			command.addAll(List.of("-Xlog:disable", "--enable-native-access=ALL-UNNAMED", "-XX:SharedArchiveFile=" + archive.get(), "-cp",
-					lib.resolve("clusterwright.jar") + ":" + lib.resolve("openpgp.jar") + ":" + classPath(), main));
-		} else {
-			command.addAll(List.of("-cp", classPath(), main));
-		}
+		command.addAll(List.of("-cp", classPath(), main));
 		command.addAll(List.of(args));
 		return command;
-	}
-
-	/**
-	 * The command line's class archive, which halves a start. ./test links to it once it has built the command line, whose classes are
-	 * byte for byte those under test.
-	 */
-	private static Optional<Path> builtArchive() {
-		String link = System.getenv("TEST_CLI_ARCHIVE");
-		try {
-			return link == null ? Optional.empty() : Optional.of(Path.of(link).toRealPath());
-		} catch (IOException notBuilt) {
-			return Optional.empty();
-		}
 	}
 
 	/** Runs the command line in a process of its own. Fails if it hangs. */
