@@ -4,6 +4,7 @@ import contextlib
 import dataclasses
 import difflib
 import io
+import json
 import pathlib
 import re
 import socket
@@ -12,7 +13,7 @@ import tarfile
 import xml.etree.ElementTree as ElementTree
 from collections.abc import Iterator
 
-from cluster import Answer, Failure, expect
+from cluster import CHANGES_FOUND, Answer, Failure, expect
 from takeover.hand_built import Edit, Site, Style
 
 COROSYNC_CONF = "/etc/corosync/corosync.conf"
@@ -130,8 +131,17 @@ class Takeover:
             expect("Nothing to change" in said, f"it says:\n{said}")
         empty = len(self.faults) == earlier
         with self.check(f"drift finds none {when}"):
-            self.run("drift", design)
+            self.expect_no_drift(design)
         return empty
+
+    def expect_no_drift(self, design: pathlib.Path) -> None:
+        harmful = sorted(self.style.harmful_holds)
+        answer = self.site.run("drift", "-F", self.ssh_config, design, "--json",
+                               exits=(CHANGES_FOUND if harmful else 0,))
+        report = json.loads(answer.output)
+        problems = sorted(item["id"].partition(":")[0] for item in report["items"] if item["problem"])
+        expect(all(item["kind"] == "hold" for item in report["items"]) and problems == harmful
+               and not report["unchecked"], f"expected only holds, with the problems {harmful}:\n{answer.text}")
 
     def edit_and_roll_back(self, edit: Edit, edited: pathlib.Path) -> bool:
         """Whether the imported design has an empty plan again."""

@@ -40,6 +40,8 @@ class Style:
     # Whether import is given only the first node.
     one_address: bool = False
     virtual: bool = False
+    # The kinds of the holds that leave a service nowhere to go. Drift reports each as a problem.
+    harmful_holds: tuple[str, ...] = ()
 
 
 STYLES = {style.name: style for style in (
@@ -47,7 +49,7 @@ STYLES = {style.name: style for style in (
     Style("crmsh", [Edit("token 20s", "token 25s", corosync=("totem.token", "20000", "25000")),
                     Edit("inbound", "outbound", ("p_queue",))], one_address=True),
     Style("fqdn", [Edit("250", "400", ("erp.spooler",))], nodes=3),
-    Style("lab", [Edit("first-try", "second-try", ("test",))], user="ops"),
+    Style("lab", [Edit("first-try", "second-try", ("test",))], user="ops", harmful_holds=("standby", "unmanaged")),
     Style("drbd", [Edit("192.168.10.40", "192.168.10.41", ("ip_share",))], virtual=True))}
 
 
