@@ -27,9 +27,14 @@ final class Columns extends Layout implements ILayoutExtension {
 	/** What a section and a table's border take from the width of a column. */
 	private static final int TABLE_TRIM = 20;
 	private static final int LEAST_PERCENT = 76;
+	/** The key under which the content of a section keeps the width that it preferred when it was last measured. */
+	private static final String WIDTH = "org.clusterwright.preferredWidth";
 
 	@Override
 	protected Point computeSize(Composite composite, int widthHint, int heightHint, boolean flush) {
+		if (FirstLayout.isPostponed(composite)) {
+			return new Point(0, 0);
+		}
 		int width = widthHint == SWT.DEFAULT ? computeMaximumWidth(composite, flush) : widthHint;
 		int height = arrange(composite, width, flush).values().stream().mapToInt(bounds -> bounds.y + bounds.height).max().orElse(0);
 		return new Point(width, heightHint == SWT.DEFAULT ? height + MARGIN : heightHint);
@@ -40,16 +45,33 @@ final class Columns extends Layout implements ILayoutExtension {
 		Rectangle area = composite.getClientArea();
 		Map<Control, Rectangle> places = arrange(composite, area.width, flush);
 		places.forEach((child, bounds) -> {
+			sections(child).filter(section -> !section.getVisible() && !section.getLayoutDeferred())
+					.forEach(section -> section.setLayoutDeferred(true));
 			boolean lowest = places.values().stream().noneMatch(other -> other.x == bounds.x && other.y > bounds.y);
 			child.setBounds(area.x + bounds.x, area.y + bounds.y, bounds.width, lowest ? Math.max(bounds.height, area.height - MARGIN - bounds.y) : bounds.height);
+			resumeShownSections((Composite) child);
 		});
 		composite.setTabList(places.keySet().toArray(Control[]::new));
+	}
+
+	/** Most sections of a page are hidden. Their layout is deferred until they are shown and have their size. */
+	private static void resumeShownSections(Composite column) {
+		List<Section> shown = sections(column).filter(Section::getVisible).filter(Section::getLayoutDeferred).toList();
+		if (!shown.isEmpty()) {
+			column.layout(false);
+			shown.forEach(section -> section.setLayoutDeferred(false));
+		}
+	}
+
+	private static Stream<Section> sections(Control column) {
+		return Stream.of(((Composite) column).getChildren()).filter(Section.class::isInstance).map(Section.class::cast);
 	}
 
 	/** The bounds of the children, in reading order. */
 	private static Map<Control, Rectangle> arrange(Composite composite, int width, boolean flush) {
 		List<List<Control>> columns = columns(composite);
-		int spare = width - 2 * MARGIN - total(columns, flush);
+		// A single column gets the whole width, whatever it wants.
+		int spare = columns.size() == 1 ? -1 : width - 2 * MARGIN - total(columns, flush);
 		Map<Control, Rectangle> places = new LinkedHashMap<>();
 		if (spare < 0) {
 			stack(List.of(composite.getChildren()), MARGIN, width - 2 * MARGIN, flush, places);
@@ -98,8 +120,17 @@ final class Columns extends Layout implements ILayoutExtension {
 
 	/** Hidden sections count too, and titles, which may name the selected row, do not: selecting a row must not rearrange the page. */
 	private static int preferred(List<Control> column, boolean flush) {
-		return column.stream().flatMap(part -> Stream.of(((Composite) part).getChildren())).map(child -> child instanceof Section section ? section.getClient() : child)
-				.mapToInt(content -> content.computeSize(SWT.DEFAULT, SWT.DEFAULT, flush).x).max().orElse(0);
+		return column.stream().flatMap(part -> Stream.of(((Composite) part).getChildren()))
+				.mapToInt(child -> preferredWidth(child, flush)).max().orElse(0);
+	}
+
+	/** Measuring is slow on GTK, so a hidden section keeps the width that it had. */
+	private static int preferredWidth(Control child, boolean flush) {
+		Control content = child instanceof Section section ? section.getClient() : child;
+		if (child.getVisible() || content.getData(WIDTH) == null) {
+			content.setData(WIDTH, content.computeSize(SWT.DEFAULT, SWT.DEFAULT, flush).x);
+		}
+		return (Integer) content.getData(WIDTH);
 	}
 
 	private static int weight(Control child) {
@@ -108,6 +139,9 @@ final class Columns extends Layout implements ILayoutExtension {
 
 	@Override
 	public int computeMinimumWidth(Composite parent, boolean changed) {
+		if (FirstLayout.isPostponed(parent)) {
+			return 0;
+		}
 		int width = preferred(List.of(parent.getChildren()), changed);
 		// Fields and tables are comfortable at what they prefer and usable at less; labels and buttons do not shrink.
 		return width * LEAST_PERCENT / 100 + 2 * MARGIN;
@@ -115,6 +149,6 @@ final class Columns extends Layout implements ILayoutExtension {
 
 	@Override
 	public int computeMaximumWidth(Composite parent, boolean changed) {
-		return total(columns(parent), changed) + 2 * MARGIN;
+		return FirstLayout.isPostponed(parent) ? 0 : total(columns(parent), changed) + 2 * MARGIN;
 	}
 }

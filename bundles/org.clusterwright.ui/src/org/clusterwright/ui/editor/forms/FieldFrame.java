@@ -95,7 +95,12 @@ final class FieldFrame {
 				field.reset();
 			}
 		});
-		label.setMenu(menu(field));
+		// On GTK a menu is a window, and a page has a hundred fields.
+		label.addListener(SWT.MenuDetect, e -> {
+			if (label.getMenu() == null) {
+				label.setMenu(menu(field));
+			}
+		});
 		control.addListener(SWT.FocusIn, e -> section.page().focused(field));
 		// The pointer rests on the field that is clicked or typed into; its tooltip would cover what comes next.
 		control.addListener(SWT.KeyDown, e -> hush(true));

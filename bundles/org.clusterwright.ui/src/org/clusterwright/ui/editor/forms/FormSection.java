@@ -102,7 +102,6 @@ public final class FormSection {
 		String text = title + subject.map(name -> ": " + name.replace("&", "&&")).orElse("");
 		if (!text.equals(section.getText())) {
 			section.setText(text);
-			section.layout();
 		}
 	}
 
@@ -255,7 +254,6 @@ public final class FormSection {
 	public void setTitle(String title) {
 		if (!section.getText().equals(title)) {
 			section.setText(title);
-			section.layout();
 		}
 	}
 

@@ -41,6 +41,13 @@ public final class FormWidgets extends FormToolkit {
 		}
 	}
 
+	@Override
+	public ScrolledForm createScrolledForm(Composite parent) {
+		ScrolledForm form = super.createScrolledForm(parent);
+		FirstLayout.postpone(form);
+		return form;
+	}
+
 	/** Push buttons are not adapted: once one has been given a color, even the default, it looks enabled when it is not. */
 	@Override
 	public Button createButton(Composite parent, String text, int style) {
