@@ -22,7 +22,7 @@
         <trimStackTrace>false</trimStackTrace>
         <runOrder>${test.order}</runOrder>
         <!-- Headless tests run beside these: the quick compiler and the simplest collector leave them most of the processor. -->
-        <argLine>-Xms1g -Xmx1g -XX:+UseSerialGC -XX:+UseTransparentHugePages -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=200m --enable-native-access=ALL-UNNAMED</argLine>
+        <argLine>-Xms1g -Xmx1g -XX:+UseSerialGC -XX:+UseTransparentHugePages -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=200m -XX:MetaspaceSize=256m --enable-native-access=ALL-UNNAMED</argLine>
         <bundleStartLevel>
           <bundle><id>org.apache.felix.scr</id><level>2</level><autoStart>true</autoStart></bundle>
           <bundle><id>org.apache.aries.spifly.dynamic.bundle</id><level>2</level><autoStart>true</autoStart></bundle>

@@ -41,7 +41,7 @@ final class ProductProcess implements AutoCloseable {
 		Path result = directory.resolve(script + ".result");
 		Path output = directory.resolve(script + ".output");
 		List<String> command = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-Xmx700m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-XX:+UseTransparentHugePages",
-				"-XX:+AutoCreateSharedArchive", "-XX:SharedArchiveFile=" + CLASSES.toAbsolutePath(), "-Xlog:disable", "--enable-native-access=ALL-UNNAMED",
+				"-XX:MetaspaceSize=256m", "-XX:+AutoCreateSharedArchive", "-XX:SharedArchiveFile=" + CLASSES.toAbsolutePath(), "-Xlog:disable", "--enable-native-access=ALL-UNNAMED",
 				// The workspace as a user has it who names none.
 				"-Dosgi.instance.area.default=" + directory.resolve("workspace"), "-D" + SCRIPT + "=" + script, "-D" + RESULT + "=" + result, "-jar", launcher(), "-install",
 				System.getProperty("osgi.install.area"), "-configuration", configuration.toString(), "-product", "org.clusterwright.rcp.product", "-nosplash"));

@@ -1,7 +1,6 @@
 package org.clusterwright.ui.tests;
 
 import java.io.File;
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -139,12 +138,8 @@ final class Workbench {
 		return file;
 	}
 
-	static String tutorialText() throws CoreException {
-		try (var in = tutorial("text").getContents()) {
-			return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-		} catch (IOException e) {
-			throw new AssertionError(e);
-		}
+	static String tutorialText() {
+		return Example.TUTORIAL.text();
 	}
 
 	static IFile design(String project, String text) throws CoreException {
@@ -258,8 +253,11 @@ final class Workbench {
 		return found;
 	}
 
-	/** A picture of the display, for people. */
+	/** With {@code -Dclusterwright.pictures=true}, writes a picture of the display into {@code target}, for people. */
 	static void picture(String name) {
+		if (!Boolean.getBoolean("clusterwright.pictures")) {
+			return;
+		}
 		Display display = Display.getCurrent();
 		Rectangle bounds = display.getBounds();
 		Image image = new Image(display, bounds.width, bounds.height);
