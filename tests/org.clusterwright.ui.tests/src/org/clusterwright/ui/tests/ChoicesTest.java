@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 import org.clusterwright.core.session.ClusterSession;
 import org.clusterwright.ui.editor.DesignEditor;
@@ -18,6 +19,9 @@ import org.junit.jupiter.api.Test;
 /** The drop-down lists of the form pages. */
 class ChoicesTest {
 	private static final String DEFAULT = "(default)";
+	private static final String NOT_SET = "(not set)";
+	/** How many lists are tried whose first entry names a default, and how many whose first entry is "(not set)". */
+	private static final int OF_EACH_KIND = Sweep.size(2, Integer.MAX_VALUE);
 
 	private DesignEditor editor;
 
@@ -30,12 +34,16 @@ class ChoicesTest {
 	void theDefaultEntryYieldsTheValueThatItNames() throws Exception {
 		editor = FormWalk.open(FormWalk.trio());
 		List<String> tried = new ArrayList<>();
-		for (String page : FormWalk.PAGES) {
+		for (String page : Sweep.shuffled(FormWalk.PAGES)) {
+			if (!wantsMore(tried, DEFAULT) && !wantsMore(tried, NOT_SET)) {
+				break;
+			}
 			Composite form = FormWalk.show(editor, page);
 			FormWalk.eachSelection(form, row -> Workbench.all(Combo.class, form).stream().filter(Combo::isVisible)
 					.forEach(combo -> {
 				assertTrue(Workbench.until(() -> combo.indexOf(DEFAULT) < 0), "the default is never named");
-				if (combo.isVisible() && combo.getSelectionIndex() > 0 && (combo.getItem(0).endsWith(DEFAULT) || combo.getItem(0).equals("(not set)"))) {
+				if (combo.isVisible() && combo.getSelectionIndex() > 0 && Stream.of(DEFAULT, NOT_SET)
+						.anyMatch(kind -> combo.getItem(0).endsWith(kind) && wantsMore(tried, kind))) {
 					String promised = combo.getItem(0);
 					tried.add(combo.getData("org.clusterwright.id") + ": " + combo.getText() + " -> " + promised);
 					choose(combo, 0);
@@ -43,7 +51,11 @@ class ChoicesTest {
 				}
 			}));
 		}
-		assertTrue(tried.size() >= 8, tried::toString);
+		assertTrue(tried.size() >= Sweep.size(4, 8), tried::toString);
+	}
+
+	private static boolean wantsMore(List<String> tried, String kind) {
+		return tried.stream().filter(choice -> choice.endsWith(kind)).count() < OF_EACH_KIND;
 	}
 
 	@Test

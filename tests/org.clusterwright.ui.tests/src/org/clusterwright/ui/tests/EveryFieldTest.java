@@ -65,7 +65,7 @@ class EveryFieldTest {
 			} catch (Exception e) {
 				throw new AssertionError(e);
 			}
-			for (String page : FormWalk.PAGES) {
+			for (String page : factor == 1 ? FormWalk.PAGES : FormWalk.sampleOfPages()) {
 				Composite form = FormWalk.show(editor, page);
 				List<Control> reached = new ArrayList<>();
 				List<String> columns = columns(form);
@@ -82,9 +82,7 @@ class EveryFieldTest {
 					}
 				});
 				assertTrue(Set.copyOf(reached).size() > 10, page);
-				if (Boolean.getBoolean("clusterwright.pictures")) {
-					Workbench.picture("fit-" + factor + "-" + page);
-				}
+				Workbench.picture("fit-" + factor + "-" + page);
 			}
 		}
 

@@ -27,6 +27,13 @@ final class FormWalk {
 	private FormWalk() {
 	}
 
+	/** The overview, which alone has two columns, and a sample of the pages that have an outline. */
+	static List<String> sampleOfPages() {
+		List<String> pages = new ArrayList<>(PAGES.subList(0, 1));
+		pages.addAll(Sweep.sample(PAGES.subList(1, PAGES.size()), 1));
+		return pages;
+	}
+
 	/** Three nodes, bonds, bridges, quorum disk, RAID, GPT disk, DRBD, services. */
 	static String trio() {
 		try (var in = FormWalk.class.getResourceAsStream("trio.cluster")) {

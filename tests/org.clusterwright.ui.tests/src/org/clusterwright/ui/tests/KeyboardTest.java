@@ -39,7 +39,7 @@ class KeyboardTest {
 	void tabReachesEveryControlOfEveryForm() throws Exception {
 		DesignEditor editor = FormWalk.open(Workbench.tutorialText());
 		List<String> missed = new ArrayList<>();
-		for (String page : List.of("overview", "network", "fencing", "storage", "drbd", "volumes", "services")) {
+		for (String page : FormWalk.sampleOfPages()) {
 			Composite form = FormWalk.show(editor, page);
 			FormWalk.eachSelection(form, row -> missed.addAll(missed(form.getParent(), editor)));
 		}
