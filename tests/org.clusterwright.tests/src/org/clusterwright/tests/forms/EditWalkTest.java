@@ -80,9 +80,8 @@ class EditWalkTest {
 
 	static List<Integer> seeds() {
 		List<Integer> seeds = new ArrayList<>(IntStream.range(FIRST, FIRST + WALKS).boxed().toList());
-		seeds.addAll(Sweep.sample(List.of(-5, -4, -3, -2, -1), 1));
 		// These take paths that few walks do.
-		seeds.addAll(List.of(84, 729, 920, 972, 1670));
+		seeds.addAll(List.of(-5, -4, -3, -2, -1, 84, 729, 920, 972, 1670));
 		return seeds;
 	}
 

@@ -57,7 +57,7 @@ class VerdictPropertiesTest {
 		return Sweep.sample(allIncidents().toList(), 2, folder -> folder.split("/")[0]);
 	}
 
-	private static Stream<String> allIncidents() {
+	static Stream<String> allIncidents() {
 		return Stream.of(Stream.of("start-failed", "monitor-failed", "promote-failed", "migrate-failed", "stop-failed",
 				"stop-timeout", "stall", "wrong-password", "wrong-host-list", "one-night", "four-faults")
 				.map("incidents/"::concat),
@@ -130,7 +130,7 @@ class VerdictPropertiesTest {
 	}
 
 	@ParameterizedTest
-	@MethodSource("incidents")
+	@MethodSource("allIncidents")
 	void aHealthyDayBeforeChangesNothing(String folder) throws IOException {
 		List<List<String>> healthy = logs("incidents/healthy-restart");
 		LocalDateTime dayBefore = time(logs(folder).getFirst().getFirst()).minusDays(1);

@@ -102,6 +102,10 @@ class NativeEditLawTest {
 			check(design, editable.propose(edit.node(), edit.file().path(), edit.text()), edit.node(), edit.file().path().text(), edit.text(),
 					tallies.computeIfAbsent(Sweep.isWhole() ? edit.kind() : edit.kind().replaceFirst(".* ", ""), k -> new Tally()));
 		}
+		for (String kind : edits.stream().filter(Edit::isOfValue).map(Edit::kind).distinct().toList()) {
+			assertTrue(edits.stream().filter(edit -> edit.kind().equals(kind))
+					.anyMatch(edit -> editable.propose(edit.node(), edit.file().path(), edit.text()) instanceof Proposal), kind);
+		}
 		System.out.println(example + ": " + sample.size() + " of " + edits.size() + " edits of native files");
 		tallies.forEach((k, t) -> System.out.println("  " + k + ": " + t));
 		assertTrue(tallies.entrySet().stream().filter(e -> e.getKey().endsWith("value")).allMatch(e -> e.getValue().proposed > e.getValue().refused / (e.getKey().contains("cluster.conf") ? 5 : 3)),

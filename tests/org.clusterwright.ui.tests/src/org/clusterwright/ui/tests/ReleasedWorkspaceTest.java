@@ -7,12 +7,8 @@ import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A workspace that a release left opens as it was left. */
@@ -27,13 +23,11 @@ class ReleasedWorkspaceTest {
 			"folded", "5032 ",
 			"wrap", "true",
 			"welcome", "false");
-	private static final List<String> LATER_RELEASES = List.of("33ea0c2b", "c6a8d753", "47131e58", "b2178f8e");
 
 	@TempDir
 	Path directory;
 
-	private static void unpackWorkspace(String release, String projectName, Path directory)
-			throws IOException, InterruptedException {
+	private void unpackWorkspace(String release, String projectName) throws IOException, InterruptedException {
 		Path archive = Path.of("../../testdata/released", release, "workspace.tar.gz").toRealPath();
 		ProcessBuilder tar = new ProcessBuilder("tar", "--no-same-owner", "-xzf", archive.toString());
 		assertEquals(0, tar.directory(directory.toFile()).redirectError(Redirect.INHERIT).start().waitFor());
@@ -43,20 +37,35 @@ class ReleasedWorkspaceTest {
 
 	@Test
 	void editorAndLayoutComeBackAndTheDesignCanBeSaved() throws IOException, InterruptedException {
-		unpackWorkspace("", "home", directory);
-		assertComesBack(directory, false);
+		unpackWorkspace("", "home");
+		assertComesBack(false);
 	}
 
-	@TestFactory
-	Stream<DynamicTest> soTheyDoFromLaterReleases() {
-		return Sweep.sample(LATER_RELEASES, 1).stream().map(release -> DynamicTest.dynamicTest(release, () -> {
-			Path folder = Files.createDirectory(directory.resolve(release));
-			unpackWorkspace(release, "left", folder);
-			assertComesBack(folder, true);
-		}));
+	@Test
+	void soTheyDoFromRelease33ea0c2b() throws IOException, InterruptedException {
+		unpackWorkspace("33ea0c2b", "left");
+		assertComesBack(true);
 	}
 
-	private static void assertComesBack(Path directory, boolean hasOutline) throws IOException, InterruptedException {
+	@Test
+	void soTheyDoFromReleaseC6a8d753() throws IOException, InterruptedException {
+		unpackWorkspace("c6a8d753", "left");
+		assertComesBack(true);
+	}
+
+	@Test
+	void soTheyDoFromRelease47131e58() throws IOException, InterruptedException {
+		unpackWorkspace("47131e58", "left");
+		assertComesBack(true);
+	}
+
+	@Test
+	void soTheyDoFromReleaseB2178f8e() throws IOException, InterruptedException {
+		unpackWorkspace("b2178f8e", "left");
+		assertComesBack(true);
+	}
+
+	private void assertComesBack(boolean hasOutline) throws IOException, InterruptedException {
 		Path design = directory.resolve("an-clusterA.cluster");
 		String text = Files.readString(design);
 		Map<String, String> found;
