@@ -29,10 +29,10 @@ def prctl(option: int, value: int) -> None:
 def descendants() -> dict[int, int]:
     """The session of each process below this one."""
     children: dict[int, list[tuple[int, int]]] = {}
-    for stat in pathlib.Path("/proc").glob("[0-9]*/stat"):
+    for name in filter(str.isdecimal, os.listdir("/proc")):
         with contextlib.suppress(OSError, ValueError):
-            _, parent, _, session = stat.read_bytes().rpartition(b")")[2].split()[:4]
-            children.setdefault(int(parent), []).append((int(stat.parent.name), int(session)))
+            _, parent, _, session = pathlib.Path("/proc", name, "stat").read_bytes().rpartition(b")")[2].split()[:4]
+            children.setdefault(int(parent), []).append((int(name), int(session)))
     found: dict[int, int] = {}
     parents = [os.getpid()]
     while parents:

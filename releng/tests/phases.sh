@@ -25,10 +25,12 @@ phase() {
 logged() {
   logged_file=$1; logged_pattern=$2; shift 2
   [ "$TEST_OUTPUT" = terminal ] || logged_pattern=.
-  rm -f "$logged_file.passed"
-  { if "$@" 2>&1 < /dev/null; then : > "$logged_file.passed"; fi; } | tee "$logged_file" \
-    | grep --text --line-buffered -E "$logged_pattern" || :
-  rm "$logged_file.passed" 2> /dev/null
+  : > "$logged_file"
+  # A pipe would not end while a daemon of the command holds it open.
+  "$@" >> "$logged_file" 2>&1 < /dev/null &
+  logged_process=$!
+  tail -n +1 -f --pid=$logged_process "$logged_file" | grep --text --line-buffered -E "$logged_pattern" || :
+  wait $logged_process
 }
 
 beside() { "$@" & background="$background $!"; }

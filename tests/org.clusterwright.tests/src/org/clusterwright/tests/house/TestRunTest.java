@@ -24,7 +24,7 @@ class TestRunTest {
 	/** Like a test's sshd, its daemon has no parent, a session of its own, and none of the environment. */
 	private static final String QUEUE = """
 			#!/bin/sh
-			(setsid env -i sh -c 'echo $$ > daemon.new; mv daemon.new daemon; exec sleep 600' > /dev/null 2>&1 &)
+			(setsid env -i sh -c 'echo $$ > daemon.new; mv daemon.new daemon; exec sleep 600' &)
 			until [ -f daemon ]; do sleep 0.05; done
 			mkdir -p .build/tests/results; echo chatter
 			printf 'passed\\ntook 1 1\\n' > .build/tests/results/a.OneTest
