@@ -14,7 +14,7 @@ echo first > "$point/sub/row"
 ln "$point/sub/row" "$point/.hard"
 ln -s nowhere "$point/link"
 # A file that is larger than the disk fits only with its holes. Each checksum of it takes long, so few trials have it.
-case $1 in whole | room-for-changes) apparent=30M ;; *) apparent=300K ;; esac
+case $1 in whole | room-for-changes | no-room-for-both) apparent=30M ;; *) apparent=300K ;; esac
 truncate -s $apparent "$point/sparse"
 chown -hR 26:27 "$point"
 chmod 2750 "$point"

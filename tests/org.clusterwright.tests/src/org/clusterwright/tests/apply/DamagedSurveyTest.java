@@ -49,6 +49,10 @@ class DamagedSurveyTest {
 	}
 
 	private record Loss(String node, String heading, Damage damage) {
+		/** Each reader has its own way to notice a missing end. The other kinds of damage are noticed in one place. */
+		String detector() {
+			return damage == Damage.CUT_OFF_UNNOTICED ? "reader of " + heading : STATUS + heading;
+		}
 	}
 
 	@TempDir
@@ -97,7 +101,7 @@ class DamagedSurveyTest {
 			}
 		}
 		// Any loss that goes unnoticed shows in an unchanged cluster, so there the sample has every section.
-		for (Loss loss : name.equals("unchanged") ? Sweep.sample(losses, 1, Loss::heading)
+		for (Loss loss : name.equals("unchanged") ? Sweep.sample(losses, 1, Loss::detector)
 				: Sweep.sample(losses, 2, Loss::damage)) {
 			Map<String, String> sections = cluster.sections(loss.node());
 			Map<String, String> intact = new LinkedHashMap<>(sections);

@@ -244,7 +244,9 @@ class InstallTest extends Unpacked {
 			String text = Files.readString(file);
 			int head = text.indexOf("sums_program=");
 			int end = text.indexOf("require_bundle()");
-			for (int at : Sweep.sample(Stream.iterate(head, any -> any < end, any -> any + 97).toList(), 8)) {
+			List<Integer> places = Stream.iterate(head, any -> any < end, any -> any + 97).toList();
+			// A sample has places in each awk program and in each function, however short it is.
+			for (int at : Sweep.sample(places, 2, any -> text.substring(head, any).split("\n\\w+(='|\\(\\))").length)) {
 				byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
 				bytes[at] ^= 2;
 				Files.write(file, bytes);

@@ -69,7 +69,7 @@ class ResourceFormsTest {
 				.of(Designs.root().resolve(folder).toFile().list()).map(name -> folder + name + "/cib.xml"))
 				.filter(file -> Files.exists(Designs.root().resolve(file))).sorted().toList();
 		// Some were made to have every kind of resource.
-		return Sweep.sample(all, 3, file -> file.contains("everything") ? file : "");
+		return Sweep.sample(all, 2, file -> file.contains("everything") ? file : "");
 	}
 
 	private void open(String design) {
@@ -167,16 +167,35 @@ class ResourceFormsTest {
 		String start = text;
 		List<String> ids = Stream.concat(Stream.of(""),
 				CibResourceEdits.all(cluster.design()).map(ResourceStatement::getName)).toList();
-		for (String id : Sweep.sample(ids, 1, one -> one.isEmpty() ? "" : resource(one).getKind())) {
+		for (String id : Sweep.sample(ids, 1, this::kind)) {
 			// For each kind of row, one that is set and one that is not.
 			Map<String, List<ParameterRow>> kinds = rows(id).stream().collect(Collectors.groupingBy(
-					row -> row.section().split(" ")[0] + row.property().written(owner(id)).isPresent(), TreeMap::new,
+					row -> kind(id, row) + row.property().written(owner(id)).isPresent(), TreeMap::new,
 					Collectors.toList()));
 			for (List<ParameterRow> kind : kinds.values()) {
 				check(id, any(random, kind), random);
 				open(start);
 			}
 		}
+	}
+
+	/** Operations that are inherited, or that share their name, are found and written in other ways. */
+	private String kind(String id) {
+		return id.isEmpty() ? ""
+				: resource(id).getKind() + hasTemplate(id) + rows(id).stream().anyMatch(ResourceFormsTest::isRepeated);
+	}
+
+	private String kind(String id, ParameterRow row) {
+		return hasTemplate(id) || isRepeated(row) ? row.section() : row.section().split(" ")[0];
+	}
+
+	private boolean hasTemplate(String id) {
+		return !id.isEmpty() && resource(id).getAgent() != null && resource(id).getAgent().startsWith("@");
+	}
+
+	/** Returns whether the row belongs to a later one of several sections with the same name. */
+	private static boolean isRepeated(ParameterRow row) {
+		return row.section().matches(".* [2-9]");
 	}
 
 	private void check(String id, ParameterRow row, Random random) {

@@ -51,12 +51,14 @@ class FuzzerTest {
 
 	@Test
 	void mutatedNativeFilesAreReadAndImported() throws IOException {
-		assertEquals(Set.of(), new ImportFuzzer(1, List.of()).run(Sweep.size(400, 1_000)).keySet());
+		ImportFuzzer fuzzer = new ImportFuzzer(1, List.of()).withDenserOddWords(Sweep.size(5, 1));
+		assertEquals(Set.of(), fuzzer.run(Sweep.size(400, 1_000)).keySet());
 	}
 
 	@Test
 	void mutatedThirdPartyFilesAreReadAndImported() throws IOException {
 		List<Path> folders = ImportFuzzer.SAMPLE_FOLDERS.stream().map(Samples::require).toList();
-		assertEquals(Set.of(), new ImportFuzzer(1, folders).run(Sweep.size(400, 3_000)).keySet());
+		ImportFuzzer fuzzer = new ImportFuzzer(1, folders).withDenserOddWords(Sweep.size(5, 1));
+		assertEquals(Set.of(), fuzzer.run(Sweep.size(400, 3_000)).keySet());
 	}
 }

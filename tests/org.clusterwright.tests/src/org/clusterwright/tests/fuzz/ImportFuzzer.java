@@ -51,6 +51,7 @@ public final class ImportFuzzer {
 	private final List<FoundFile> tutorial = new ArrayList<>();
 	private final Map<String, FoundFile> failures = new LinkedHashMap<>();
 	private final Random random;
+	private int wordsPerOddWord = 25;
 
 	/** Mutates the repository's own files, and those in the folders of third-party samples. */
 	ImportFuzzer(long seed, List<Path> sampleFolders) throws IOException {
@@ -91,6 +92,12 @@ public final class ImportFuzzer {
 		System.exit(failures.isEmpty() ? 0 : 1);
 	}
 
+	/** Makes up for fewer readings, which would otherwise seldom put an odd word where it matters. */
+	ImportFuzzer withDenserOddWords(int factor) {
+		wordsPerOddWord /= factor;
+		return this;
+	}
+
 	/** Returns one input for each kind of failure. */
 	Map<String, FoundFile> run(int readings) {
 		List<ImportableFormat> sampled = List.copyOf(samples.keySet());
@@ -116,7 +123,7 @@ public final class ImportFuzzer {
 	}
 
 	private String mutated(String text) {
-		return random.nextBoolean() ? TextDamage.random(text, random) : WORD.matcher(text).replaceAll(m -> random.nextInt(25) == 0 ? pick(ODD_WORDS) : "$0");
+		return random.nextBoolean() ? TextDamage.random(text, random) : WORD.matcher(text).replaceAll(m -> random.nextInt(wordsPerOddWord) == 0 ? pick(ODD_WORDS) : "$0");
 	}
 
 	private static <T> void read(ImportableFormat format, FoundFile file, NativeReader<T> reader) {

@@ -48,8 +48,16 @@ class MeaningLawTest {
 		return IntStream.range(first, first + Sweep.size("EDITS", 12, 36));
 	}
 
+	/** The first seeds miss the rarer kinds of file, so a sample takes seeds that reach each kind. */
+	static IntStream seedsOfFiles() {
+		if (Sweep.isWhole() || System.getenv("EDITS") != null || System.getenv("EDIT_SEED") != null) {
+			return seeds();
+		}
+		return IntStream.of(0, 1, 2, 3, 4, 5, 6, 8, 9, 10, 14, 27);
+	}
+
 	@ParameterizedTest(name = "EDITS=1 EDIT_SEED={0}")
-	@MethodSource("seeds")
+	@MethodSource("seedsOfFiles")
 	void theFileLeadsBackToTheDesignInAnyLayout(int seed) {
 		Random random = new Random(new SplittableRandom(seed).nextLong());
 		TypedDesign design = example(EXAMPLES.get(seed % EXAMPLES.size()).split(" "));
