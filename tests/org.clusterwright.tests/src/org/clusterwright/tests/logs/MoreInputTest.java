@@ -106,7 +106,7 @@ class MoreInputTest {
 	}
 
 	@ParameterizedTest
-	@MethodSource("org.clusterwright.tests.logs.VerdictPropertiesTest#incidents")
+	@MethodSource("org.clusterwright.tests.logs.VerdictPropertiesTest#allIncidents")
 	void theCauseStaysFirst(String folder) throws IOException {
 		List<List<String>> logs = VerdictPropertiesTest.logs(folder);
 		for (int seed = 0; seed < SEEDS; seed++) {

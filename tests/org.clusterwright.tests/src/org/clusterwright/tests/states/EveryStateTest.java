@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,13 +25,18 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Gives every command in seeded states, and interrupts and repeats those that run. STATES sets the number of states,
- * and STATES_SEED chooses others. TRIAL runs a single {@link Trial}, and prints what happens in it.
+ * and STATES_SEED chooses others. A sample has every state, but only one command of each kind in it. TRIAL runs a
+ * single {@link Trial}, and prints what happens in it.
  */
 @StartsPrograms
 class EveryStateTest {
-	private static final int STATES = Sweep.size("STATES", 2, 11);
+	private static final int STATES = Integer.parseInt(System.getenv().getOrDefault("STATES", "11"));
 	private static final int MIRRORS = Integer.parseInt(System.getenv().getOrDefault("MIRRORS", "1"));
 	private static final long SEED = Long.parseLong(System.getenv().getOrDefault("STATES_SEED", "1"));
+	private static final String UPGRADE = "two, old-system node1, old-system node2 / apply upgrade";
+	/** Patterns for the orders that take a node out, that bring one back, that move a service, and for the others. */
+	private static final List<String> KINDS = List.of("(stop|standby|reboot|fence) NODE",
+			"start.*|unstandby.*|confirm-fenced.*", "(move|ban|clear|restart|split-brain) .*", ".*");
 
 	@TempDir
 	Path directory;
@@ -48,10 +55,7 @@ class EveryStateTest {
 			assertNoFailure();
 			return;
 		}
-		List<String> written = Designs.read("testdata/states/trials.txt").lines().filter(line -> line.matches("\\w.*"))
-				.toList();
-		// Trials that differ only in the point of their interruption are a sweep of their own.
-		Sweep.sample(written, 3, line -> line.replaceFirst(" \\d+$", "")).forEach(this::run);
+		runWrittenTrials();
 		Random random = new Random(SEED);
 		List<Fault> deck = new ArrayList<>();
 		for (int i = 0; i < STATES; i++) {
@@ -64,7 +68,40 @@ class EveryStateTest {
 		assertEquals(List.of(), Order.ALL.stream().filter(form -> !endings.getOrDefault(form, Map.of())
 				.containsKey(Operator.Ending.DONE) && !form.matches("(apply nodes|update|reboot NODE) --without"))
 				.toList(), "these have never run to their end");
-		assertTrue(interruptions >= STATES, "too few were interrupted");
+		assertTrue(interruptions >= Sweep.size(2, STATES), "too few were interrupted");
+	}
+
+	/** The points at which an upgrade is killed are a sweep of their own. */
+	private void runWrittenTrials() {
+		List<String> scripts = new ArrayList<>();
+		List<String> kills = new ArrayList<>();
+		for (String line : Designs.read("testdata/states/trials.txt").lines().toList()) {
+			if (line.startsWith(UPGRADE + " / kill ")) {
+				kills.add(line);
+			} else if (line.equals(UPGRADE + " => done")) {
+				run(line).ifPresent(trial -> scripts.addAll(trial.shells.changes));
+			} else if (line.matches("\\w.*")) {
+				run(line);
+			}
+		}
+		// A point after the last script interrupts nothing.
+		kills.removeIf(line -> !Sweep.isWhole() && point(line) > scripts.size());
+		Sweep.sample(kills, 1, line -> marksLeft(scripts.stream().limit(point(line) - 1).toList())).forEach(this::run);
+	}
+
+	private static int point(String trial) {
+		return Integer.parseInt(Texts.first("(\\d+)$", trial));
+	}
+
+	/** Returns the marks that are set after these scripts. They tell the next run where to go on. */
+	private static Set<String> marksLeft(List<String> scripts) {
+		Set<String> marks = new HashSet<>();
+		for (String script : scripts) {
+			marks.add(Texts.first(": > \\S+/marks/(\\w+)", script));
+			marks.remove(Texts.first("rm -f \\S+/marks/(\\w+)", script));
+		}
+		marks.remove("");
+		return marks;
 	}
 
 	/** After all changes of storage come MIRRORS seeds, each with a fault, another order and an interruption. */
@@ -145,11 +182,13 @@ class EveryStateTest {
 		// These take longest, and have most of their steps in common.
 		List<String> slow = List.of("apply nodes", "apply nodes --skip", "apply cluster", "apply resource");
 		String chosen = any(slow, random);
-		for (String form : Order.ALL.stream().filter(layout::takes)
-				.filter(one -> !slow.contains(one) || one.equals(chosen)).toList()) {
+		List<String> forms = Order.ALL.stream().filter(layout::takes)
+				.filter(one -> !slow.contains(one) || one.equals(chosen)).toList();
+		List<String> sample = sample(forms, state);
+		for (String form : forms) {
 			// So that a change to the product does not change the later states.
 			Random own = new Random(random.nextLong());
-			if (lacksNode || !form.contains("--without")) {
+			if (sample.contains(form) && (lacksNode || !form.contains("--without"))) {
 				Optional<Trial> trial = run(state + " / " + form.replace("NODE", any(layout.nodes(), own)));
 				lacksNode |= trial.filter(one -> one.lacksNode).isPresent();
 				trial.filter(one -> one.ending == Operator.Ending.DONE && one.cluster.checker.violations.isEmpty()
@@ -157,6 +196,13 @@ class EveryStateTest {
 						.ifPresent(one -> run(one.text + " / " + disturbance(one, own)));
 			}
 		}
+	}
+
+	/** The orders are shuffled, because every state would otherwise get the same ones. */
+	private static List<String> sample(List<String> forms, String state) {
+		List<String> shuffled = new ArrayList<>(forms);
+		Collections.shuffle(shuffled, new Random(state.hashCode()));
+		return Sweep.sample(shuffled, 1, form -> KINDS.stream().filter(form::matches).findFirst().orElseThrow());
 	}
 
 	private static String disturbance(Trial trial, Random random) {

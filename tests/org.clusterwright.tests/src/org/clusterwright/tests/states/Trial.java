@@ -157,7 +157,8 @@ final class Trial {
 		}
 		judge(again);
 		cluster.checker.require(again == Operator.Ending.DONE || again == Operator.Ending.NOTHING_TO_DO
-				|| !hasOnly("replica.*|on .*"), "the same command does not finish the work on a healthy cluster");
+				|| !hasOnly(order.text().equals("apply upgrade") ? "old-system .*" : "replica.*|on .*"),
+				"the same command does not finish the work on a healthy cluster");
 	}
 
 	private void judge(Operator.Ending end) {
