@@ -21,6 +21,8 @@ LOCK_OUT = f"""cibadmin --create --scope constraints --xml-text '
 <rule role="Master" score="-INFINITY" id="drbd-fence-by-handler-files-rule-drbd-files-clone">
 <expression attribute="#uname" operation="ne" value="{NODE1}" id="drbd-fence-by-handler-files-expr-drbd-files-clone"/>
 </rule></rsc_location>'"""
+# Any program that succeeds, and that nothing else needs.
+ALERT_AGENT = "/usr/bin/hostid"
 ADVICE = ""
 # The reason's code, what causes it, and what ends it: a command on a node, or the action that status advises.
 STEPS = [
@@ -104,11 +106,11 @@ def holds(cluster: Cluster) -> None:
 
 
 def alerts(cluster: Cluster) -> None:
-    cluster.on("node1", "pcs alert create id=test path=/usr/local/bin/alert")
+    for node in "node1", "node2":
+        cluster.on(node, f"rm {ALERT_AGENT}")
     cluster.judgement("alert-missing")
-    cluster.on("node1", "ln -s /bin/false /usr/local/bin/alert && crm_resource --restart --resource files")
+    cluster.on("node1", f"ln -s /bin/false {ALERT_AGENT} && crm_resource --restart --resource files")
     cluster.judgement("alert-failed")
-    cluster.on("node1", "pcs alert remove test")
 
 
 def fencing(cluster: Cluster) -> None:
@@ -156,16 +158,29 @@ def crash(cluster: Cluster) -> None:
 CASES = {"holds": holds, "alerts": alerts, "fencing": fencing, "quorum": quorum, "crash": crash}
 
 
-def main() -> int:
-    names = sys.argv[1:] or list(CASES)
-    if not set(names) <= set(CASES):
-        sys.exit(f"{__doc__}\nCases: {' '.join(CASES)}")
+def is_wordy(design: str, names: list[str]) -> bool:
+    """Runs the cases in turn on one cluster."""
     with scratch_folder() as folder:
         cluster = Cluster(folder / "status.cluster")
-        cluster.file.write_text((ROOT / "examples/qnetd.cluster").read_text())
+        cluster.file.write_text(design)
         with cluster.running():
             cluster.yes()
             for name in names:
                 cluster.faults = 1
                 CASES[name](cluster)
-    return int(cluster.is_wordy)
+    return cluster.is_wordy
+
+
+def main() -> int:
+    names = sys.argv[1:] or list(CASES)
+    if not set(names) <= set(CASES):
+        sys.exit(f"{__doc__}\nCases: {' '.join(CASES)}")
+    design = (ROOT / "examples/qnetd.cluster").read_text()
+    results = []
+    # An alert that is added by hand would be drift too, and one that has failed is told for an hour.
+    if "alerts" in names:
+        alert = f"    alert test: path={ALERT_AGENT}\n"
+        results.append(is_wordy(design.removesuffix("}\n") + alert + "}\n", ["alerts"]))
+    if others := [name for name in names if name != "alerts"]:
+        results.append(is_wordy(design, others))
+    return int(any(results))
