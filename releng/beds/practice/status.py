@@ -90,7 +90,7 @@ class Cluster(PracticeCluster):
     def take_action(self, reason: Any) -> None:
         expect(reason["actions"], f"the advice has no action: {reason}")
         _, *words = shlex.split(reason["actions"][0]["command"])
-        self.run(*(self.file if word == "FILE" else word for word in words), "--yes")
+        self.run(*(str(self.file) if word == "FILE" else word for word in words), "--yes")
 
 
 def holds(cluster: Cluster) -> None:
