@@ -28,7 +28,9 @@ public final class Growth {
 		work.accept(part);
 		for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
 			long inParts = cpuNanos(work, part, PARTS);
-			if (cpuNanos(work, whole, 1) <= HIGHEST_LINEAR_RATIO * inParts) {
+			long atOnce = cpuNanos(work, whole, 1);
+			// The JVM compiles the work meanwhile. Parts that ran only before that could hide quadratic work.
+			if (atOnce <= HIGHEST_LINEAR_RATIO * Math.min(inParts, cpuNanos(work, part, PARTS))) {
 				return true;
 			}
 		}

@@ -17,7 +17,7 @@ class GrowthTest {
 
 	@Test
 	void aPassForEachCharacterIsNotLinear() {
-		assertFalse(Growth.isLinear("ab", 8_000, text -> {
+		assertFalse(Growth.isLinear("ab", 16_000, text -> {
 			for (int start = 0; start < text.length(); start++) {
 				addFrom(text, start);
 			}
