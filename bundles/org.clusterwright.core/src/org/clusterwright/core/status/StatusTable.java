@@ -34,6 +34,7 @@ public record StatusTable(List<String> nodes, List<Row> rows) {
 	public static final String MACHINE = "machine";
 
 	private static final String NOTHING = "-";
+	private static final String GUESTS = "Guests";
 
 	public StatusTable {
 		nodes = List.copyOf(nodes);
@@ -55,7 +56,7 @@ public record StatusTable(List<String> nodes, List<Row> rows) {
 		PlannedCluster design = status.design();
 		rows.add(row(status, "Cluster", Thing.NODE, "", n -> member(status, n)));
 		if (status.services().stream().anyMatch(s -> s.planned().filter(PlannedCluster.Service::guest).isPresent())) {
-			rows.add(row(status, "Guests", Thing.SERVICE, "", n -> running(status, n, true, separator)));
+			rows.add(row(status, GUESTS, Thing.SERVICE, "", n -> running(status, n, true, separator)));
 		}
 		if (status.services().stream().anyMatch(s -> s.planned().filter(p -> !p.guest()).isPresent() || s.planned().isEmpty())) {
 			rows.add(row(status, "Services", Thing.SERVICE, "", n -> running(status, n, false, separator)));
@@ -79,14 +80,20 @@ public record StatusTable(List<String> nodes, List<Row> rows) {
 		List<Cell> cells = new ArrayList<>();
 		for (NodeState node : status.nodes()) {
 			boolean known = node.answers() || label.equals("Cluster") || thing == Thing.SERVICE;
-			cells.add(new Cell(known ? VisibleText.of(text.apply(node)) : "", known ? worst(status, thing, name, node.name()) : Optional.empty()));
+			cells.add(new Cell(known ? VisibleText.of(text.apply(node)) : "", known ? worst(status, label, thing, name, node.name()) : Optional.empty()));
 		}
 		return new Row(label, thing, name, cells);
 	}
 
-	private static Optional<Severity> worst(ClusterStatus status, Thing thing, String name, String node) {
-		return status.judgements().stream().filter(j -> j.node().isEmpty() ? j.thing() != Thing.SERVICE || name.isEmpty() : j.node().get().equals(node)).filter(j -> concerns(status, j, thing, name, node)).map(Judgement::severity)
+	private static Optional<Severity> worst(ClusterStatus status, String label, Thing thing, String name, String node) {
+		return status.judgements().stream().filter(j -> thing != Thing.SERVICE || isOfGuest(status, j.name()) == label.equals(GUESTS))
+				.filter(j -> j.node().isEmpty() ? j.thing() != Thing.SERVICE || name.isEmpty() : j.node().get().equals(node)).filter(j -> concerns(status, j, thing, name, node)).map(Judgement::severity)
 				.min(Comparator.naturalOrder());
+	}
+
+	private static boolean isOfGuest(ClusterStatus status, String name) {
+		return status.design().services().stream().filter(PlannedCluster.Service::guest)
+				.anyMatch(guest -> guest.name().equals(name) || guest.resources().contains(name));
 	}
 
 	private static boolean concerns(ClusterStatus status, Judgement judgement, Thing thing, String name, String node) {

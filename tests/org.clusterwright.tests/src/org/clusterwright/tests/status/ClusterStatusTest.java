@@ -130,6 +130,14 @@ class ClusterStatusTest {
 		assertEquals(List.of("an-node02 is being fenced"), said());
 	}
 
+	/** Two guests are away from their preferred node, which is only a note. */
+	@Test
+	void aDeadFenceDeviceIsNoErrorOfTheGuests() {
+		answers.values().forEach(a -> a.put(Probe.SERVICES, new Answer(0, Designs.read("testdata/status/crm_mon-dead-bmc.xml"))));
+		assertEquals(List.of("Guests INFO", "Services ERROR"), StatusTable.of(status(NOW)).rows().stream()
+				.flatMap(row -> row.cells().get(0).worst().map(worst -> row.label() + " " + worst).stream()).toList());
+	}
+
 	/** Its BMC was dead when the cluster tried to start it; both nodes are members, and all guests run. */
 	@Test
 	void aDeadFenceDeviceIsAnErrorForAsLongAsItIsStopped() {
