@@ -43,6 +43,7 @@ import org.clusterwright.model.stack.Stacks;
 import org.clusterwright.model.stack.pacemaker.CibTree;
 import org.clusterwright.model.values.Size;
 import org.clusterwright.tests.Designs;
+import org.clusterwright.tests.StartsPrograms;
 import org.clusterwright.tests.Tool;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -108,6 +109,7 @@ class AddingTest {
 	}
 
 	@Test
+	@StartsPrograms
 	void bothVolumesArePromotedOnOneNodeButNotOnAStaleCopy(@TempDir Path directory) {
 		Tool.require("crm_simulate");
 		String cib = new Cib().generate(Designs.effective(edited(POSTGRESQL, volume("", "5GiB", WAL)))).getFirst()

@@ -21,9 +21,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The real {@code ./test --quick}, in a folder where the compiler, the checks and the tests are stand-ins. */
 @StartsPrograms
 class TestRunTest {
+	private static final int CONTROL_C = 3;
 	/** Like a test's sshd, its daemon has no parent, a session of its own, and none of the environment. */
 	private static final String QUEUE = """
 			#!/bin/sh
+			if (: < /dev/tty) 2> /dev/null; then touch has-terminal; fi
 			(setsid env -i sh -c 'echo $$ > daemon.new; mv daemon.new daemon; exec sleep 600' &)
 			until [ -f daemon ]; do sleep 0.05; done
 			mkdir -p .build/tests/results; echo chatter
@@ -108,5 +110,16 @@ class TestRunTest {
 		}
 		assertEquals(0, Wait.forExit(test), this::output);
 		assertTrue(output().contains("passed: Tests run: 1,") && !output().contains("chatter"), output());
+		assertFalse(Files.exists(root.resolve("has-terminal")), "a test could ask on the user's terminal");
+	}
+
+	@Test
+	void controlCOnATerminalEndsEverything() throws Exception {
+		Tool.require("script");
+		Process test = start("script", "--quiet", "--return", "--command", "./test --quick", "/dev/null");
+		test.getOutputStream().write(CONTROL_C);
+		test.getOutputStream().flush();
+		assertEquals(130, Wait.forExit(test), this::output);
+		Wait.until("the daemon has ended", () -> !daemonRuns());
 	}
 }

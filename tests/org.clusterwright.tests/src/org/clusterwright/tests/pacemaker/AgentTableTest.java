@@ -21,6 +21,7 @@ import org.clusterwright.model.findings.Finding;
 import org.clusterwright.model.findings.Severity;
 import org.clusterwright.model.stack.pacemaker.CibTree;
 import org.clusterwright.tests.Designs;
+import org.clusterwright.tests.StartsPrograms;
 import org.clusterwright.tests.Tool;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -43,6 +44,7 @@ class AgentTableTest {
 	}
 
 	@Test
+	@StartsPrograms
 	void everyPackagedOrInstalledAgentHasOneKind() throws IOException {
 		List<String> agents = new ArrayList<>(packaged());
 		for (String provider : List.of("heartbeat", "pacemaker", "linbit")) {
