@@ -13,6 +13,9 @@ SIGNAL = "press Ctrl+C"
 WAYS = [kills.COMMAND] * 3 + [kills.CONNECTION] * 2 + [SIGNAL]
 UPDATE = ["update", "--command", "sleep 1; echo updated >> /root/updates"]
 CONSENTS = ["--yes", "--allow-outage", "--node-is-off"]
+CHANGED = "The cluster has changed since the prediction, so nothing was done. Try again."
+# The node goes off, is seen to be off, and joins again.
+CHANGES_OF_A_FENCING = 3
 
 
 def operate(cluster: Cluster, *words: str, exits: tuple[int, ...] = (0,)) -> str:
@@ -43,7 +46,17 @@ class Interrupter:
                                       exits=(0, 1))
             lock = json.loads(answer.output).get("lock")
             options = ["--break-lock", lock["id"]] if lock else []
+        for _ in range(CHANGES_OF_A_FENCING):
+            answer = self.cluster.run("operate", "--practice", self.cluster.file, *job, *CONSENTS, *options,
+                                      exits=(0, 1))
+            if answer.exit == 0:
+                return
+            expect(self.is_overtaken(job, answer.text), f"{job[0]} does not resume:\n{answer.text}")
         operate(self.cluster, *job, *CONSENTS, *options)
+
+    def is_overtaken(self, words: list[str], output: str) -> bool:
+        """A fencing goes on when its command is ended, so the consent to a second one may rightly go out of date."""
+        return words[0] == "fence" and self.count > 0 and CHANGED in output
 
     def disturb(self, words: list[str], victim: str) -> bool:
         """False if the job has ended before."""
@@ -55,8 +68,12 @@ class Interrupter:
             line = running.await_line(lines, "Step 1 of")
             time.sleep(dice.uniform(0, kills.LONGEST_DELAY))
             if not line or running.process.poll() is not None:
-                expect(running.process.wait(PATIENCE) == 0, "the job has failed by itself:\n" + "".join(running.log))
-                return False
+                if running.process.wait(PATIENCE) == 0:
+                    return False
+                running.end()
+                output = "".join(running.log)
+                expect(self.is_overtaken(words, output), "the job has failed by itself:\n" + output)
+                return True
             running.log.append(f"[{way}]\n")
             if way == SIGNAL:
                 running.process.terminate()
