@@ -5,12 +5,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.clusterwright.core.cli.Main;
 
 /** The headless class path for tests that need a process of their own: the libraries of releng/cli/libraries and our classes as they are being tested. */
 public final class FlatJava {
 	private static final Pattern ARTIFACT = Pattern
 			.compile("<groupId>([^<]*)</groupId>\\s*<artifactId>([^<]*)</artifactId>\\s*<version>([^<]*)</version>");
 	private static final Pattern BUNDLE = Pattern.compile("<module>(bundles/[^<]*)</module>");
+	/** ./test names the class archive of the command line, which it has just built from the classes under test. With it, a JVM starts four times as fast. */
+	private static final String ARCHIVE = System.getenv("TEST_CLASS_ARCHIVE");
 
 	private FlatJava() {
 	}
@@ -21,9 +24,22 @@ public final class FlatJava {
 		command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
 		command.addAll(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Dguice_bytecode_gen_option=DISABLED", "-Dclusterwright.root=" + Designs.root()));
 		command.addAll(options);
+		if (ARCHIVE != null && main.equals(Main.class.getName())) {
+			// The archive needs the native access that the command line has. Other tests choose whether they have it.
+			command.addAll(List.of("-XX:SharedArchiveFile=" + ARCHIVE, "-Xlog:disable", "--enable-native-access=ALL-UNNAMED"));
+		}
 		command.addAll(List.of("-cp", classPath(), main));
 		command.addAll(List.of(args));
 		return command;
+	}
+
+	/** They open faster than the signed libraries, and the archive fits only a class path that begins with them. */
+	private static String commandLineJars() {
+		if (ARCHIVE == null) {
+			return "";
+		}
+		Path lib = Path.of(ARCHIVE).resolveSibling("lib");
+		return lib.resolve("clusterwright.jar") + ":" + lib.resolve("openpgp.jar") + ":";
 	}
 
 	/** Runs the command line in a process of its own. Fails if it hangs. */
@@ -33,7 +49,7 @@ public final class FlatJava {
 
 	public static String classPath() {
 		String flat = System.getProperty("java.class.path");
-		return !isUnderOsgi() && flat.contains("org.clusterwright.core") ? flat : ofTheBuild();
+		return commandLineJars() + (!isUnderOsgi() && flat.contains("org.clusterwright.core") ? flat : ofTheBuild());
 	}
 
 	/** Whether Tycho runs this test. */
