@@ -35,11 +35,13 @@ public final class TestQueue implements TestExecutionListener {
 		this.results = results;
 	}
 
-	/** Takes the folder of the tests' sources and the results folder. */
+	/** Takes the folder of the tests' sources, the results folder, and the number of this JVM. */
 	public static void main(String[] args) throws IOException {
 		ProgramGuard guard = QUICK ? ProgramGuard.install() : new ProgramGuard();
 		Launcher launcher = LauncherFactory.create();
-		for (String className : testClasses(Path.of(args[0]))) {
+		List<String> classes = testClasses(Path.of(args[0]));
+		// JVMs that begin at opposite ends run different code, so less of it is compiled twice.
+		for (String className : Integer.parseInt(args[2]) % 2 == 1 ? classes : classes.reversed()) {
 			Path file = Path.of(args[1], className);
 			if (claim(file)) {
 				try (PrintStream results = new PrintStream(file.toFile())) {
@@ -51,17 +53,25 @@ public final class TestQueue implements TestExecutionListener {
 		System.exit(0);
 	}
 
-	/** Those that start programs take longest. They come first, so that the JVMs end at about the same time. */
+	/** First those that start programs in all their tests, then those that do in some, then the others. */
 	private static List<String> testClasses(Path sources) throws IOException {
-		List<String> slow = new ArrayList<>();
-		List<String> others = new ArrayList<>();
+		List<String> always = new ArrayList<>();
+		List<String> sometimes = new ArrayList<>();
+		List<String> never = new ArrayList<>();
 		try (Stream<Path> files = Files.walk(sources)) {
 			for (Path file : files.filter(any -> any.toString().endsWith("Test.java")).sorted().toList()) {
-				(Files.readString(file).contains("@StartsPrograms") ? slow : others)
-						.add(sources.relativize(file).toString().replaceFirst("\\.java$", "").replace('/', '.'));
+				String source = Files.readString(file);
+				String name = sources.relativize(file).toString().replaceFirst("\\.java$", "").replace('/', '.');
+				if (source.contains("\n@StartsPrograms")) {
+					always.add(name);
+				} else if (source.contains("@StartsPrograms")) {
+					sometimes.add(name);
+				} else {
+					never.add(name);
+				}
 			}
 		}
-		return Stream.concat(slow.stream(), others.stream()).toList();
+		return Stream.of(always, sometimes, never).flatMap(List::stream).toList();
 	}
 
 	private static boolean claim(Path file) throws IOException {
