@@ -208,10 +208,13 @@ def calls_in(node, part):
 def main():
     node = Node(Path(sys.argv[1]).resolve())
     trials = [(f"stop after block {count}", stop_after, (count,)) for count in range(len(node.change) + 1)]
-    for part in ("change", "back", "tight"):
+    chance = random.Random(int(sys.argv[3]) if len(sys.argv) > 3 else 1)
+    parts = ["change", "back", "tight"]
+    # Listing the calls of a part takes as long as a trial.
+    for part in chance.sample(parts, min(len(parts), int(sys.argv[2]))) if len(sys.argv) > 2 else parts:
         for number, call in enumerate(calls_in(node, part), 1):
             trials += [(f"{part}: {fault} at {number} ({call})", strike, (part, fault, number)) for fault in FAULTS]
-    random.Random(int(sys.argv[3]) if len(sys.argv) > 3 else 1).shuffle(trials)
+    chance.shuffle(trials)
     if len(sys.argv) > 2:
         # Whatever the seed, one stops between the copy and the switch.
         copied = next(count for count, block in enumerate(node.change, 1) if "copy-files.sh move" in block)

@@ -1,7 +1,8 @@
 #!/bin/sh
 # Two nodes with this machine's PostgreSQL, each with the empty database that Debian's package makes. All their files are
 # in memory, and they last until standard input ends. /run/NODE.pid names a process in each one's namespaces.
-# usage: unshare --mount --net --pid --fork --mount-proc sh paf-nodes.sh VERSION
+# The directory KEPT gets the new databases, and saves later runs the time to make them.
+# usage: KEPT=DIR unshare --mount --net --pid --fork --mount-proc sh paf-nodes.sh VERSION
 set -eu
 PATH=$PATH:/usr/sbin:/sbin
 version=$1
@@ -18,7 +19,9 @@ if [ $# = 2 ]; then
 	ip address add "192.168.10.1$2/24" dev "eth$2"
 	# Nobody has the floating address yet, and ARP would take three seconds to tell.
 	ip route add unreachable 192.168.10.60
-	exec pg_createcluster --locale C -o ssl=off -o shared_buffers=1MB "$version" main -- --no-sync --wal-segsize=1
+	[ ! -f "${KEPT:?}/node$2.tar" ] || exec tar -C / -xf "$KEPT/node$2.tar"
+	pg_createcluster --locale C -o ssl=off -o shared_buffers=1MB "$version" main -- --no-sync --wal-segsize=1
+	exec tar -C / -cf "$KEPT/node$2.tar" etc/postgresql var/lib/postgresql var/log/postgresql
 fi
 
 mount -t tmpfs tmpfs /run

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Assumptions;
 
@@ -62,8 +63,9 @@ public final class Tool {
 	}
 
 	/** Jing is a short run of a JVM, which is over before its second compiler pays. */
-	public static Result jing(String schema, Path file) {
-		return run(file.getParent(), Map.of("JAVA_TOOL_OPTIONS", "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC"), "", "jing", schema, file.toString());
+	public static Result jing(String schema, Path... files) {
+		String[] command = Stream.concat(Stream.of("jing", schema), Stream.of(files).map(Path::toString)).toArray(String[]::new);
+		return run(files[0].getParent(), Map.of("JAVA_TOOL_OPTIONS", "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC"), "", command);
 	}
 
 	/** Fails if the program hangs. */

@@ -55,16 +55,20 @@ public final class CmanHosts implements AutoCloseable {
 			*) exit 2 ;;
 			esac
 			""";
+	/** It is one process, since a wait for the cluster calls it hundreds of times. */
 	private static final String CLUSTAT = """
 			#!/bin/sh
 			cd /etc/cluster && [ -r cman_tool-status ] || exit 1
-			echo '<clustat><quorum quorate="1" groupmember="1"/><nodes>'
-			printf '<node name="%s" state="1" local="1" rgmanager="1"/></nodes><groups>' "$(hostname)"
-			for name in $(sed -n 's/.*<service name="\\([^"]*\\)".*/\\1/p' cluster.conf); do
-				state=$(head -n 1 "$name" 2> /dev/null || echo started)
-				printf '<group name="service:%s" state_str="%s" owner="one.example.com"/>' "$name" "$state"
-			done
-			echo '</groups></clustat>'
+			exec mawk -F '"' 'BEGIN {
+				getline host < "/proc/sys/kernel/hostname"
+				print "<clustat><quorum quorate=\\"1\\" groupmember=\\"1\\"/><nodes>"
+				printf "<node name=\\"%s\\" state=\\"1\\" local=\\"1\\" rgmanager=\\"1\\"/></nodes><groups>", host
+				while ((getline < "cluster.conf") > 0) if ($1 ~ /<service name=$/) {
+					if ((getline state < $2) < 0) state = "started"
+					printf "<group name=\\"service:%s\\" state_str=\\"%s\\" owner=\\"one.example.com\\"/>", $2, state
+				}
+				print "</groups></clustat>"
+			}'
 			""";
 	private static final String CLUSVCADM = """
 			#!/bin/sh
@@ -75,7 +79,7 @@ public final class CmanHosts implements AutoCloseable {
 	private static final String SLEEP = """
 			#!/bin/sh
 			[ "$1" = 5s ] || exec /bin/sleep "$@"
-			[ ! -e /etc/cluster/web ] || sed -i '1{$!d}' /etc/cluster/web
+			[ ! -e /etc/cluster/web ] || exec sed -i '1{$!d}' /etc/cluster/web
 			""";
 
 	private final Path directory;
@@ -84,6 +88,7 @@ public final class CmanHosts implements AutoCloseable {
 	public CmanHosts(Path directory, String... names) throws IOException, InterruptedException {
 		this.directory = directory;
 		Tool.require("sudo");
+		Tool.require("mawk");
 		Assumptions.assumeTrue(Tool.run(directory, "unshare", "--mount", "--uts", "true").exit() == 0,
 				"this needs root");
 		Files.writeString(directory.resolve("cman_tool"), CMAN_TOOL.formatted(version()));

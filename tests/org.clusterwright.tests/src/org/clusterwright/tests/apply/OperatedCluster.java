@@ -13,9 +13,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
-import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -43,9 +41,6 @@ final class OperatedCluster {
 	static final String SIMULATE = "crm_simulate --live-check --simulate --save-output \"$CIB_file.next\" > /dev/null "
 			+ "&& mv \"$CIB_file.next\" \"$CIB_file\"";
 	private static final Pattern MARK = Pattern.compile("section-[0-9a-f-]{36}");
-	private static final String NO_MARK = "any-section";
-	/** Pacemaker's tools are slow to start, and give the same answer for the same CIB. */
-	private static final Map<String, NodeShell.Result> REMEMBERED = new ConcurrentHashMap<>();
 
 	final Design design;
 	final Path cib;
@@ -136,10 +131,7 @@ final class OperatedCluster {
 				return replay(script);
 			}
 			if (script.contains(Scripts.WORK_DIRECTORY)) {
-				String own = MARK.matcher(script).results().map(MatchResult::group).findFirst().orElse(NO_MARK);
-				String neutral = script.replace(own, NO_MARK);
-				Result known = remembered(neutral, neutral);
-				return new Result(known.exit(), known.output().replace(NO_MARK, own), known.errors());
+				return RememberedAnswers.of(script, "", this::execute);
 			}
 			// The nodes share one directory here, so only one keeps the history.
 			if (script.contains("/actions/") && !node.equals(design.nodeNames().getFirst())) {
@@ -160,7 +152,8 @@ final class OperatedCluster {
 			}
 			if (Files.size(cib) > 0) {
 				sections.put("cib", Files.readString(cib));
-				sections.put("monitor", remembered(Files.readString(cib), ClusterMonitor.COMMAND).output());
+				sections.put("monitor",
+						RememberedAnswers.of(ClusterMonitor.COMMAND, Files.readString(cib), this::execute).output());
 			}
 			sections.putAll(Map.of("skipped", "macs\n", "asked", ".", "end", ""));
 			sections.putAll(SimulatedCluster.system(design));
@@ -169,13 +162,6 @@ final class OperatedCluster {
 			StringBuilder output = new StringBuilder();
 			sections.forEach((heading, text) -> output.append("\n" + mark.group() + " " + heading + "\n" + text));
 			return new Result(0, output.toString(), "");
-		}
-
-		private Result remembered(String key, String script) throws IOException {
-			if (!REMEMBERED.containsKey(key)) {
-				REMEMBERED.put(key, execute(script));
-			}
-			return REMEMBERED.get(key);
 		}
 
 		Result execute(String script) throws IOException {

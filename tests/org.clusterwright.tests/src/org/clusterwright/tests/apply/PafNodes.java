@@ -57,13 +57,15 @@ final class PafNodes implements Site, AutoCloseable {
 	private final StringBuffer log = new StringBuffer();
 	private Design design;
 
-	PafNodes() throws IOException {
+	/** @param kept a folder for the new databases, which later instances take from there */
+	PafNodes(Path kept) throws IOException {
 		Tool.require("pg_createcluster");
 		Tool.require("corosync");
 		assumeTrue(Tool.run(ROOT, "unshare", "--mount", "--net", "true").exit() == 0, "needs root");
 		version = Tool.run(ROOT, "ls", "-v", "/usr/lib/postgresql").assertOk().output().lines().toList().getLast();
-		namespaces = new ProcessBuilder("unshare", "--mount", "--net", "--pid", "--fork", "--mount-proc", "sh",
-				Tool.ownOracle("paf-nodes.sh").toAbsolutePath().toString(), version).redirectErrorStream(true).start();
+		namespaces = new ProcessBuilder("env", "KEPT=" + kept, "unshare", "--mount", "--net", "--pid", "--fork",
+				"--mount-proc", "sh", Tool.ownOracle("paf-nodes.sh").toAbsolutePath().toString(), version)
+				.redirectErrorStream(true).start();
 		assertEquals("ready", namespaces.inputReader().readLine());
 		install("192.168.10.0/24");
 	}

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -22,6 +23,7 @@ import org.clusterwright.tests.Wait;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Databases are put under PAF, with real PostgreSQL. The tests start and promote them in the agent's place. */
 @StartsPrograms
@@ -32,12 +34,15 @@ class PafTest {
 	private static final String NO_RULE = "no pg_hba.conf entry";
 	private static final String ADMITTED = "admitted";
 
+	@TempDir
+	static Path databases;
+
 	@AutoClose
 	private PafNodes nodes;
 
 	@BeforeEach
 	void start() throws IOException {
-		nodes = new PafNodes();
+		nodes = new PafNodes(databases);
 	}
 
 	private void assertPlanRefuses(String... words) throws IOException {

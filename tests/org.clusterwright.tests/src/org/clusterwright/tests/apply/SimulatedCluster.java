@@ -22,6 +22,7 @@ import org.clusterwright.apply.cib.CibSecrets;
 import org.clusterwright.apply.cib.ClusterMonitor;
 import org.clusterwright.apply.cib.Simulation;
 import org.clusterwright.apply.nodes.NodeShell;
+import org.clusterwright.apply.nodes.Scripts;
 import org.clusterwright.apply.nodes.Shells;
 import org.clusterwright.apply.plan.ChangePlanner;
 import org.clusterwright.apply.plan.OfflineState;
@@ -45,13 +46,14 @@ import org.clusterwright.tests.Tool;
 final class SimulatedCluster {
 	static final String PASSWORD = "s3cr3t&<\"'pw";
 	static final String CIB = "/etc/pacemaker/cib.xml";
+	private static final String USUAL_PATH = "$PATH:/usr/sbin";
 	private static final RecentDesigns<Design> RECENT = new RecentDesigns<>(SimulatedCluster::make);
 
 	private final Design design;
 	private final Path directory;
 	private final Shells shells;
 	private final Map<String, Map<String, String>> more = new HashMap<>();
-	private String path = "$PATH:/usr/sbin";
+	private String path = USUAL_PATH;
 	private CibElement cib;
 
 	SimulatedCluster(String text, Path directory) throws IOException {
@@ -162,8 +164,9 @@ final class SimulatedCluster {
 
 	private Draft.Inputs survey(Design next, SecretSource secrets) throws IOException {
 		Path file = Files.writeString(directory.resolve("cib.xml"), cib.xml());
-		String monitor = Tool.run(directory, Map.of("CIB_file", file.toString()), "", "sh", "-c",
-				ClusterMonitor.COMMAND).output();
+		String monitor = RememberedAnswers.of(ClusterMonitor.COMMAND, cib.xml(), script -> new NodeShell.Result(0,
+				Tool.run(directory, Map.of("CIB_file", file.toString()), "", "sh", "-c", script).output(), ""))
+				.output();
 		List<NodeState> nodes = new ArrayList<>();
 		for (NodeState node : OfflineState.of(design, next).nodes()) {
 			Map<String, String> sections = new HashMap<>(node.sections());
@@ -188,6 +191,13 @@ final class SimulatedCluster {
 	private final class LocalShell implements NodeShell {
 		@Override
 		public Result run(String script, Duration patience, Consumer<String> lines) throws IOException {
+			if (path.equals(USUAL_PATH) && script.contains("crm_simulate --live-check")) {
+				return RememberedAnswers.of(script, "", this::execute);
+			}
+			return execute(script);
+		}
+
+		private Result execute(String script) throws IOException {
 			Path file = Files.writeString(Files.createTempFile(directory, "script", ".sh"), script);
 			Tool.Result result = Tool.run(directory, "sh", "-c", "PATH=" + path + " sh \"$0\" 2> \"$0.errors\"",
 					file.toString());

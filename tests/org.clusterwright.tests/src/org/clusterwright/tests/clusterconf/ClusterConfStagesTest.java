@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
+import java.util.stream.Stream;
 import org.clusterwright.formats.clusterconf.ClusterConfStages;
 import org.clusterwright.formats.clusterconf.ClusterConfStages.Stage;
 import org.clusterwright.tests.Designs;
@@ -51,8 +52,7 @@ class ClusterConfStagesTest {
 	@Test
 	@StartsPrograms
 	void fromTheNodesOnEachFitsTheSchema() throws Exception {
-		for (int number : new int[] {3, 4, 5, 7, 8, 9}) {
-			ClusterConfTest.validate(stage(number).text(), List.of("schema/cluster-stable3-2011.rng", "schema/cluster-el6-assembled.rng"));
-		}
+		List<String> texts = Stream.of(3, 4, 5, 7, 8, 9).map(number -> stage(number).text()).toList();
+		ClusterConfTest.validate(texts, List.of("schema/cluster-stable3-2011.rng", "schema/cluster-el6-assembled.rng"));
 	}
 }

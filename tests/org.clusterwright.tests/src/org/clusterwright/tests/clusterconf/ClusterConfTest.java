@@ -54,7 +54,7 @@ class ClusterConfTest {
 			// DRBD, networks and guests are other themes' business.
 			assertEquals(List.of(), Designs.LANGUAGE.validate(design).findings().stream().filter(Finding::isError).filter(f -> !f.code().name().equals("UNKNOWN_SECTION"))
 					.map(Finding::message).toList());
-			validate(text(design), SCHEMAS);
+			validate(List.of(text(design)), SCHEMAS);
 		}));
 	}
 
@@ -86,9 +86,7 @@ class ClusterConfTest {
 	@Test
 	@StartsPrograms
 	void oneTwoThreeAndSixteenNodesFitTheSchema() throws Exception {
-		for (int n : new int[] { 1, 2, 3, 16 }) {
-			validate(text(nodes(n)), SCHEMAS);
-		}
+		validate(Stream.of(1, 2, 3, 16).map(n -> text(nodes(n))).toList(), SCHEMAS);
 	}
 
 	@Test
@@ -154,17 +152,23 @@ class ClusterConfTest {
 		assertEquals("0", cman.getAttribute("two_node"));
 	}
 
-	static void validate(String xml, List<String> schemas) throws IOException {
-		Path file = Files.createTempFile("cluster", ".conf");
-		Files.writeString(file, xml);
-		for (String name : schemas) {
-			String schema = Tool.oracle(name).toString();
-			Tool.require("xmllint");
-			Tool.require("jing");
-			Tool.run(file.getParent(), "xmllint", "--noout", "--relaxng", schema, file.toString()).assertOk();
-			Tool.jing(schema, file).assertOk();
+	static void validate(List<String> texts, List<String> schemas) throws IOException {
+		List<String> found = schemas.stream().map(name -> Tool.oracle(name).toString()).toList();
+		Tool.require("xmllint");
+		Tool.require("jing");
+		List<Path> files = new ArrayList<>();
+		for (String xml : texts) {
+			files.add(Files.writeString(Files.createTempFile("cluster", ".conf"), xml));
 		}
-		Files.delete(file);
+		for (String schema : found) {
+			for (Path file : files) {
+				Tool.run(file.getParent(), "xmllint", "--noout", "--relaxng", schema, file.toString()).assertOk();
+			}
+			Tool.jing(schema, files.toArray(Path[]::new)).assertOk();
+		}
+		for (Path file : files) {
+			Files.delete(file);
+		}
 	}
 
 	private static Element root(String xml) throws Exception {

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.clusterwright.tests.StartsPrograms;
 import org.clusterwright.tests.Tool;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -19,6 +20,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** What install.sh does not do without a word: go back, take another cluster's node, show a password, write where somebody else has put a link. */
 @StartsPrograms
 class InstallCautionTest extends Unpacked {
+	/** The files that these tests are about. The others would only take time. */
+	@BeforeEach
+	void shorten() throws IOException {
+		node.keepOnly(List.of("/etc/hosts", "/etc/cluster/cluster.conf", "/etc/drbd.d/global_common.conf", "/etc/sysconfig/network-scripts/ifcfg-eth0", "/etc/sysconfig/iptables",
+				"/shared/definitions/vm1.xml"));
+	}
+
 	private static void refused(Tool.Result result, String why) {
 		assertEquals(1, result.exit(), result.output());
 		assertTrue(result.output().contains(why), () -> why + " is not said in: " + result.output());

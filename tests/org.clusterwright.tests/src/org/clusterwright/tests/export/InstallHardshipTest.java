@@ -27,6 +27,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 class InstallHardshipTest extends Unpacked {
 	private static final String BONDING = "etc/modprobe.d/bonding.conf";
 
+	/** The files that these tests are about. The others would only take time. */
+	private void shorten() throws IOException {
+		node.keepOnly(List.of("/etc/hosts", "/etc/cluster/cluster.conf", "/etc/drbd.conf", "/" + BONDING, "/sbin/obliterate-peer.sh", "/etc/lvm/lvm.conf"));
+	}
+
 	/** The next version of the bundle, which has another hosts file and no bonding.conf. */
 	private void next() throws IOException {
 		Path hosts = node.bundle.resolve("files/etc/hosts");
@@ -45,6 +50,7 @@ class InstallHardshipTest extends Unpacked {
 	@ValueSource(strings = { "dash", "bash", "busybox ash" })
 	@StartsPrograms
 	void whatANewVersionHasNoMoreIsNamedAndBothVersionsComeBackInOrder(String shell) throws IOException {
+		shorten();
 		Map<String, String> before = node.tree();
 		node.install(shell).assertOk();
 		assertFalse(node.verify(shell).assertOk().output().contains("earlier bundle"));
@@ -73,6 +79,7 @@ class InstallHardshipTest extends Unpacked {
 	@Test
 	@StartsPrograms
 	void aBackupWhoseJournalCannotBeReadIsNotDeleted() throws IOException {
+		shorten();
 		node.install("dash").assertOk();
 		Tool.run(node.root, "sh", "-ec", "cd var/lib/clusterwright/*/2*; rm journal; ln -s journal journal").assertOk();
 		for (Tool.Result result : List.of(node.install("dash"), node.rollback("dash"))) {
@@ -85,6 +92,7 @@ class InstallHardshipTest extends Unpacked {
 	@Test
 	@StartsPrograms
 	void eachEditBetweenInterruptedRunsIsKept() throws IOException {
+		shorten();
 		node.install("dash").assertOk();
 		for (String edit : List.of("first", "second")) {
 			Tool.run(node.root, "sh", "-ec", "rm var/lib/clusterwright/*/2*/done; echo " + edit + " > " + BONDING)
@@ -118,6 +126,7 @@ class InstallHardshipTest extends Unpacked {
 	@ValueSource(strings = { "dash", "busybox ash" })
 	@StartsPrograms
 	void aStickWithoutModesAndWithBlanksInItsPathWorks(String shell) throws IOException {
+		shorten();
 		Path stick = Files.createDirectory(directory.resolve("it's a \"stick\" $x; ü"));
 		Tool.run(directory, "sh", "-c", "mv an-node01 \"$1\" && find \"$1\" -type f -exec chmod 0644 {} +", "sh", stick.toString()).assertOk();
 		Path script = stick.resolve("an-node01/install.sh");
@@ -136,6 +145,7 @@ class InstallHardshipTest extends Unpacked {
 	@Test
 	@StartsPrograms
 	void aDirectoryThatWasRemovedComesBackAsOthersMayReadIt() throws IOException {
+		shorten();
 		Map<String, String> before = node.tree();
 		node.install("dash").assertOk();
 		Installation.delete(node.root.resolve("etc/lvm"));
@@ -148,6 +158,7 @@ class InstallHardshipTest extends Unpacked {
 	@Test
 	@StartsPrograms
 	void ownersWithBlanksInTheirNamesAreBorne() throws IOException {
+		shorten();
 		Path bin = Files.createDirectory(directory.resolve("bin"));
 		Installation.put(bin.resolve("stat"), "#!/bin/sh\n/usr/bin/stat \"$@\" | sed 's/root:root/root:domain users/'\n", "rwxr-xr-x");
 		node.environment = Map.of("PATH", bin + ":" + System.getenv("PATH"));

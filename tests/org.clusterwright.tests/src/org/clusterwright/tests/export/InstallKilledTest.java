@@ -34,9 +34,6 @@ import org.junit.jupiter.api.io.TempDir;
 class InstallKilledTest {
 	private static final int POINTS = Sweep.size(32, 200);
 	private static final int TIMES = Sweep.size(2, 12);
-	/** One of each kind: replaced and new, with a secret, in new directories, patched. Most points are in a bundle of these alone, which takes a third of the time. */
-	private static final List<String> FEW = List.of("/etc/hosts", "/etc/sysconfig/network", "/etc/cluster/cluster.conf", "/etc/drbd.d/r0.res", "/sbin/obliterate-peer.sh",
-			"/etc/sysconfig/network-scripts/ifcfg-bond0", "/shared/definitions/vm1.xml", "/etc/lvm/lvm.conf", "/etc/sysconfig/iptables");
 	/** Defines each program that changes the disk as a function, which kills the whole run at the chosen call: before it, after it, or with half of a file written. */
 	private static final String KILLER = """
 			set +u
@@ -134,7 +131,7 @@ class InstallKilledTest {
 			done = directory.resolve(name + "-done");
 			node = Installation.of(exported, of, Files.createDirectory(directory.resolve(name + "-work")));
 			if (few) {
-				node.keepOnly(FEW);
+				node.keepOnly(Installation.FEW);
 			}
 			node.environment = quickAwk();
 			Installation.copy(node.root, fresh);

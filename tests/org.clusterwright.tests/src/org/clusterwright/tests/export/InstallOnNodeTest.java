@@ -83,6 +83,13 @@ class InstallOnNodeTest {
 		Installation.put(root.resolve("root/secrets"), SECRETS, "rw-------");
 	}
 
+	/** For a test to which the number of files makes no difference. */
+	private void shorten() throws IOException {
+		node.keepOnly(Installation.FEW);
+		Installation.delete(root.resolve("media/an-node01"));
+		Installation.copy(node.bundle, root.resolve("media/an-node01"));
+	}
+
 	private void program(String name, String body) throws IOException {
 		Path file = root.resolve("bin").resolve(name);
 		Files.deleteIfExists(file);
@@ -160,6 +167,7 @@ class InstallOnNodeTest {
 
 	@Test
 	void newDirectoriesAreLabeled() throws IOException {
+		shorten();
 		program("restorecon", "for path; do readlink -f \"$path\"; done >> /labeled");
 		Path cluster = root.resolve("etc/cluster");
 		install().assertOk();
@@ -177,6 +185,7 @@ class InstallOnNodeTest {
 
 	@Test
 	void theWrongMachineIsRefusedUnlessTold() throws IOException {
+		shorten();
 		Map<String, String> before = etc();
 		program("uname", "echo localhost.localdomain");
 		refuses("this bundle is for an-node01.alteeve.com, but this machine is localhost.localdomain", install());
@@ -189,6 +198,7 @@ class InstallOnNodeTest {
 
 	@Test
 	void aNicInABondIsKnownByItsOwnAddress() throws IOException {
+		shorten();
 		// As with systemd's MACAddressPolicy=persistent, where no interface shows the address of a card.
 		fact("sys/class/net/eth0/address", "de:46:93:1e:b9:92\n");
 		fact("sys/class/net/eth0/bonding_slave/perm_hwaddr", "00:e0:81:c7:ec:49\n");
@@ -202,6 +212,7 @@ class InstallOnNodeTest {
 
 	@Test
 	void aPlaceholderIsNotInstalledOnTheMachine() throws IOException {
+		shorten();
 		Map<String, String> before = etc();
 		refuses("there is no value for the secret ipmi, and no terminal to prompt on", run("install.sh", "--yes"));
 		Installation.put(root.resolve("root/secrets"), "ipmi=one\n", "rw-------");
@@ -219,6 +230,7 @@ class InstallOnNodeTest {
 
 	@Test
 	void aValueThatLooksLikeAPlaceholderIsNotInstalled() throws IOException {
+		shorten();
 		Map<String, String> before = etc();
 		Installation.put(root.resolve("root/secrets"), "ipmi=x@SECRET(ipmi)@\npdu=two\n", "rw-------");
 		refuses("would still contain the text @SECRET(", install());
@@ -227,6 +239,7 @@ class InstallOnNodeTest {
 
 	@Test
 	void asksForSecretsAtTheTerminalWithoutShowingThem() throws Exception {
+		shorten();
 		Tool.require("script");
 		// Sealed values are no dead end where there is no gpg.
 		addSealedSecrets(root.resolve("media/an-node01"));
@@ -311,6 +324,7 @@ class InstallOnNodeTest {
 	/** LVM's answers on a node whose system lies on a volume that the new filter rejects. */
 	@Test
 	void aFilterThatHidesTheSystemsOwnVolumesIsRefused() throws IOException {
+		shorten();
 		String lvm = Files.readString(root.resolve("etc/lvm/lvm.conf"));
 		program("lvs", "echo '  vg_root -wi-ao---'; echo '  vg_old -wi-----'");
 		program("pvs", "case $LVM_SYSTEM_DIR in '') printf '  aaa /dev/sda2 vg_root\\n  bbb /dev/sdb1 vg_old\\n  ccc /dev/sdc1 \\n' ;; *) sed -n 's/^ *filter = .*/  ccc/p' \"$LVM_SYSTEM_DIR/lvm.conf\" ;; esac");
@@ -326,6 +340,7 @@ class InstallOnNodeTest {
 
 	@Test
 	void whatIsNotFromABundleIsNamedInTheQuestion() throws IOException {
+		shorten();
 		String output = install().assertOk().output();
 		assertTrue(output.startsWith("Not from a bundle:\n  /etc/hosts\n  /etc/sysconfig/network\nThese files will be overwritten."), output);
 		Files.writeString(root.resolve("etc/hosts"), "10.0.0.9 printer\n");
@@ -339,6 +354,7 @@ class InstallOnNodeTest {
 
 	@Test
 	void aRefusalOfTheNodesOwnCheckSaysHowToRollBack() throws IOException {
+		shorten();
 		program("ccs_config_validate", "echo 'Relax-NG validity error'; exit 1");
 		Tool.Result result = install();
 		refuses("they fail validation: ccs_config_validate", result);

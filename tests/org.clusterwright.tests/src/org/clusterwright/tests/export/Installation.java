@@ -37,6 +37,9 @@ import org.junit.jupiter.api.io.TempDirFactory;
 final class Installation {
 	static final String STATE = "var/lib/clusterwright";
 	static final String CLUSTER_CONF = "etc/cluster/cluster.conf";
+	/** One of each kind: replaced and new, with a secret, in new directories, patched. A bundle of these alone takes a third of the time. */
+	static final List<String> FEW = List.of("/etc/hosts", "/etc/sysconfig/network", "/etc/cluster/cluster.conf", "/etc/drbd.d/r0.res", "/sbin/obliterate-peer.sh",
+			"/etc/sysconfig/network-scripts/ifcfg-bond0", "/shared/definitions/vm1.xml", "/etc/lvm/lvm.conf", "/etc/sysconfig/iptables");
 	private static final long EPOCH = 1_262_304_000L;
 
 	/** In memory where there is such a directory: the scripts flush each file, and many runs of them must not wait for a disk. */

@@ -38,7 +38,7 @@ class FuzzerTest {
 
 	/** {@code from} is a seed that is not long before one that finds the fault, to save time. */
 	@ParameterizedTest
-	@CsvSource({ "end-of-text, 130, a design without its end is wrong", "long-port, 1, ArrayIndexOutOfBoundsException", "second-pass, 1, formatting twice is formatting once" })
+	@CsvSource({ "end-of-text, 134, a design without its end is wrong", "long-port, 179, ArrayIndexOutOfBoundsException", "second-pass, 1, formatting twice is formatting once" })
 	void aPlantedFaultIsFound(String fault, int from, String law) {
 		Fuzzer fuzzer = new Fuzzer(Product.planted(fault), SMALL);
 		boolean found = false;

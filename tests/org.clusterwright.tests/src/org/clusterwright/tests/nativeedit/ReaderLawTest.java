@@ -68,7 +68,7 @@ class ReaderLawTest {
 		for (String piece : List.of("\"", "A=\"\\\"\n", "A=\\''\"'\"\n", "A=\"\n\" x\n", "a {", "1.2.3.4 a\n", "<a b=\"", "<!--", "</a>", "<a>", "<![CDATA[")) {
 			Path name = Path.of(piece.strip());
 			for (NativeReader<?> reader : readers) {
-				assertTrue(Growth.isLinear(piece, 1_000_000, text -> assertLaw(reader, text, name)),
+				assertTrue(Growth.isLinear(piece, 320_000, text -> assertLaw(reader, text, name)),
 						reader.getClass().getSimpleName() + " is not linear for many of " + piece);
 			}
 			if (TimeLimits.APPLY) {

@@ -28,6 +28,8 @@ class ReplaceCibTest {
 	private static final String NODE1 = "node1.example.com";
 	private static final String NODE2 = "node2.example.com";
 	private static final String SETTLE = "crm_simulate --live-check --simulate --save-output settled.xml";
+	/** The CIB of the running cluster, with which each test begins. */
+	private static String started;
 
 	@TempDir
 	Path folder;
@@ -43,11 +45,19 @@ class ReplaceCibTest {
 		Files.createDirectories(folder.resolve("tmp"));
 		before("crm_resource", "if [ \"$1\" = --wait ]; then [ -e stuck ] || { " + SETTLE
 				+ " > waited && mv settled.xml live.xml; }; exit; fi");
+		if (started == null) {
+			started = loadAndStart();
+		}
+		Files.writeString(folder.resolve("live.xml"), started);
+	}
+
+	private String loadAndStart() throws IOException {
 		shell("cibadmin --empty > live.xml");
 		load(SECRETS, "").assertOk();
 		shell("for node in " + NODE1 + " " + NODE2 + "; do crm_attribute -N $node -n master-drbd-files -v 10000; done");
 		shell(SETTLE + " --quorum true --node-up " + NODE1 + " --node-up " + NODE2 + " && mv settled.xml live.xml");
 		settle();
+		return live();
 	}
 
 	/** Runs these commands whenever the script calls the program, and then the real program. */
