@@ -37,6 +37,7 @@ import org.clusterwright.formats.setup.BuildSteps;
 import org.clusterwright.model.stack.pacemaker.Distribution;
 import org.clusterwright.model.stack.pacemaker.Trait;
 import org.clusterwright.tests.Designs;
+import org.clusterwright.tests.Sweep;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -70,13 +71,15 @@ class BuildCoverageTest {
 			Map.entry("sh steps/49-release-storage.sh", "drbdadm down"),
 			Map.entry("sh steps/49-release-storage.sh", "vgchange -an"));
 
-	static Stream<Arguments> designs() throws IOException {
-		return Stream.concat(NewerStacksTest.examples().stream().map(name -> "examples/" + name),
+	/** The sample has each design on one system, and the one with guests on all. */
+	static List<Arguments> designs() throws IOException {
+		List<Arguments> all = Stream.concat(NewerStacksTest.examples().stream().map(name -> "examples/" + name),
 				Stream.of("workloads/file-server", "workloads/images", "workloads/replicated-postgresql",
 						"virtual/sbd").map(name -> "testdata/" + name))
 				.filter(name -> !name.matches(".*(an-clusterA|three-nodes)"))
 				.flatMap(name -> Stream.of(Distribution.values()).filter(system -> system.stack().hasSystem())
-						.map(system -> Arguments.of(name, system)));
+						.map(system -> Arguments.of(name, system))).toList();
+		return Sweep.sample(all, 1, one -> one.get()[0].equals("examples/guests") ? one.get()[1] : one.get()[0]);
 	}
 
 	/** The plan for freshly installed machines, which give these answers besides. */

@@ -61,7 +61,7 @@ class InstallTest extends Unpacked {
 	@ValueSource(strings = {"dash", "bash", "busybox ash"})
 	void installsThePlanAndASecondRunChangesNothing(String shell) throws IOException {
 		Map<String, String> before = node.tree();
-		for (String name : List.of("an-node01", "an-node02")) {
+		for (String name : shell.equals("dash") || Sweep.isWhole() ? List.of("an-node01", "an-node02") : List.of("an-node01")) {
 			Installation one = name.equals("an-node01") ? node : Installation.of(exported, name, Files.createDirectory(directory.resolve("two")));
 			Map<String, TreeFile> planned = planned(name, one.root, SecretSource.NONE);
 			assertTrue(one.install(shell).assertOk().output().contains("have @SECRET(NAME)@ placeholders"));
@@ -102,6 +102,7 @@ class InstallTest extends Unpacked {
 	@ParameterizedTest
 	@ValueSource(strings = {"dash", "bash", "busybox ash"})
 	void secretsAreWrittenAsTheSyntaxWantsThem(String shell) throws IOException {
+		node.keepOnly(Installation.FEW);
 		String ipmi = "a<b&\"c\"";
 		String pdu = " $x \\y`z ";
 		Map<String, TreeFile> planned = planned("an-node01", node.root, name -> Optional.of(name.equals("ipmi") ? ipmi : pdu));
@@ -128,6 +129,7 @@ class InstallTest extends Unpacked {
 		for (NativeSyntax syntax : NativeSyntax.values()) {
 			Path work = Files.createDirectory(directory.resolve(syntax.name()));
 			Installation one = Installation.of(exported, "an-node01", work);
+			one.keepOnly(List.of("/" + Installation.CLUSTER_CONF));
 			Path manifest = one.bundle.resolve("MANIFEST");
 			Files.writeString(manifest, Files.readString(manifest).replace("\tcluster\txml\t", "\tcluster\t" + syntax.name().toLowerCase(Locale.ROOT) + "\t"));
 			resum(one.bundle, "MANIFEST");
@@ -372,6 +374,7 @@ class InstallTest extends Unpacked {
 
 	@Test
 	void rollsBackSeveralRunsToADate() throws IOException {
+		node.keepOnly(Installation.FEW);
 		Map<String, String> before = node.tree();
 		node.install("dash").assertOk();
 		Map<String, String> first = node.tree();
@@ -397,7 +400,7 @@ class InstallTest extends Unpacked {
 		Map<String, String> before = node.tree();
 		int refused = 0;
 		int stopped = 0;
-		for (int kilobytes = 104; kilobytes <= 420; kilobytes += 28) {
+		for (int kilobytes = 104; kilobytes <= 420; kilobytes += Sweep.size(84, 28)) {
 			Path out = Files.createDirectory(directory.resolve("out" + kilobytes));
 			Tool.Result result = Tool.run(directory, Map.of("SIZE", kilobytes + "k", "OUT", out.toString(), "ROOT", node.root.toString(), "BUNDLE", node.bundle.toString()), "", "unshare", "-m", "dash",
 					"-c", """

@@ -18,11 +18,13 @@ import javax.xml.parsers.DocumentBuilderFactory;
 import org.clusterwright.tests.Designs;
 import org.clusterwright.tests.Shellcheck;
 import org.clusterwright.tests.StartsPrograms;
+import org.clusterwright.tests.Sweep;
 import org.clusterwright.tests.Tool;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.w3c.dom.Document;
 import org.w3c.dom.Element;
 import org.w3c.dom.NodeList;
@@ -50,8 +52,13 @@ class InstalledTreeTest {
 		return IntStream.rangeClosed(' ', '~').collect(StringBuilder::new, StringBuilder::appendCodePoint, StringBuilder::append).toString();
 	}
 
+	static List<Arguments> installations() {
+		List<Arguments> all = List.of(Arguments.of("an-node01", false), Arguments.of("an-node02", true), Arguments.of("an-node02", false), Arguments.of("an-node01", true));
+		return all.subList(0, Sweep.size(2, all.size()));
+	}
+
 	@ParameterizedTest
-	@CsvSource({ "an-node01, false", "an-node02, false", "an-node01, true", "an-node02, true" })
+	@MethodSource("installations")
 	void theProgramsReadWhatIsInstalled(String name, boolean secrets) throws Exception {
 		Installation node = Installation.of(exported, name, directory);
 		Map<String, String> before = node.tree();

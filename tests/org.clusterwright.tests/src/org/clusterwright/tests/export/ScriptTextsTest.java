@@ -6,12 +6,19 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.clusterwright.core.export.BundleScripts;
 import org.clusterwright.model.catalog.StackName;
 import org.clusterwright.tests.Shellcheck;
 import org.clusterwright.tests.StartsPrograms;
+import org.clusterwright.tests.Sweep;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -32,12 +39,19 @@ class ScriptTextsTest {
 		}
 	}
 
-	@ParameterizedTest
-	@EnumSource(StackName.class)
+	/** The scripts share most of their lines. The sample has each line once, in the shortest script that has it. */
+	@Test
 	@StartsPrograms
-	void shellcheckFindsNothing(StackName stack, @TempDir Path folder) throws IOException {
-		for (String script : BundleScripts.NAMES) {
-			Shellcheck.assertClean(Files.writeString(folder.resolve(script), BundleScripts.text(stack, script)), "-s", "sh");
+	void shellcheckFindsNothing(@TempDir Path folder) throws IOException {
+		Map<String, String> titles = new TreeMap<>(Comparator.comparing(String::length).thenComparing(Comparator.naturalOrder()));
+		for (StackName stack : StackName.values()) {
+			BundleScripts.NAMES.forEach(script -> titles.putIfAbsent(BundleScripts.text(stack, script), stack + "-" + script));
+		}
+		Set<String> seen = new HashSet<>();
+		for (Map.Entry<String, String> script : titles.entrySet()) {
+			if (seen.addAll(script.getKey().lines().toList()) || Sweep.isWhole()) {
+				Shellcheck.assertClean(Files.writeString(folder.resolve(script.getValue()), script.getKey()), "-s", "sh");
+			}
 		}
 	}
 

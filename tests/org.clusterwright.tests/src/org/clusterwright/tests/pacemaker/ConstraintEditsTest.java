@@ -43,6 +43,7 @@ import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.stack.Stacks;
 import org.clusterwright.model.stack.pacemaker.CibTree;
 import org.clusterwright.tests.Designs;
+import org.clusterwright.tests.Sweep;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -50,7 +51,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** What the constraint dialog offers takes effect in the CIB, and changes nothing else. */
 class ConstraintEditsTest {
-	private static final int EDITS = 12;
+	private static final int EDITS = Sweep.size(5, 12);
 	private static final String DESIGN = """
 			cluster shop {
 			    stack debian12

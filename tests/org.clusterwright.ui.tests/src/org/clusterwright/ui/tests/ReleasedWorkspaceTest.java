@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,9 +26,11 @@ class ReleasedWorkspaceTest {
 			"welcome", "false");
 
 	@TempDir
-	Path directory;
+	Path top;
+	private Path directory;
 
 	private void unpackWorkspace(String release, String projectName) throws IOException, InterruptedException {
+		directory = Files.createDirectory(top.resolve("release-" + release));
 		Path archive = Path.of("../../testdata/released", release, "workspace.tar.gz").toRealPath();
 		ProcessBuilder tar = new ProcessBuilder("tar", "--no-same-owner", "-xzf", archive.toString());
 		assertEquals(0, tar.directory(directory.toFile()).redirectError(Redirect.INHERIT).start().waitFor());
@@ -42,27 +45,11 @@ class ReleasedWorkspaceTest {
 	}
 
 	@Test
-	void soTheyDoFromRelease33ea0c2b() throws IOException, InterruptedException {
-		unpackWorkspace("33ea0c2b", "left");
-		assertComesBack(true);
-	}
-
-	@Test
-	void soTheyDoFromReleaseC6a8d753() throws IOException, InterruptedException {
-		unpackWorkspace("c6a8d753", "left");
-		assertComesBack(true);
-	}
-
-	@Test
-	void soTheyDoFromRelease47131e58() throws IOException, InterruptedException {
-		unpackWorkspace("47131e58", "left");
-		assertComesBack(true);
-	}
-
-	@Test
-	void soTheyDoFromReleaseB2178f8e() throws IOException, InterruptedException {
-		unpackWorkspace("b2178f8e", "left");
-		assertComesBack(true);
+	void soTheyDoFromLaterReleases() throws IOException, InterruptedException {
+		for (String release : Sweep.sample(List.of("33ea0c2b", "c6a8d753", "47131e58", "b2178f8e"), 1)) {
+			unpackWorkspace(release, "left");
+			assertComesBack(true);
+		}
 	}
 
 	private void assertComesBack(boolean hasOutline) throws IOException, InterruptedException {
@@ -73,7 +60,7 @@ class ReleasedWorkspaceTest {
 			found = product.end();
 		}
 		assertFalse(found.containsKey("failure"), found::toString);
-		LEFT.forEach((key, value) -> assertEquals(value, found.get(key), key));
+		LEFT.forEach((key, value) -> assertEquals(value, found.get(key), directory.getFileName() + ": " + key));
 		assertEquals(String.valueOf(hasOutline), found.get("outline"));
 		assertEquals("// more\n" + text, Files.readString(design));
 	}
