@@ -28,7 +28,6 @@ import org.clusterwright.core.logs.EventRules;
 import org.clusterwright.core.logs.LogFiles;
 import org.clusterwright.evidence.incidents.Dossier;
 import org.clusterwright.tests.Designs;
-import org.clusterwright.tests.Sweep;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -36,7 +35,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** More input never makes the answer worse. SEEDS says how often each incident is tried. */
 class MoreInputTest {
-	private static final int SEEDS = Sweep.size("SEEDS", 1, 2);
+	private static final int SEEDS = Integer.parseInt(System.getenv().getOrDefault("SEEDS", "2"));
 	private static final List<String> BUILDS = List.of("shop", "gfs2");
 	private static final List<String> RECHECK = List.of(
 			"pacemaker-controld[915]:  notice: State transition S_IDLE -> S_POLICY_ENGINE",
