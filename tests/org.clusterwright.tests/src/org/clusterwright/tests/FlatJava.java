@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.clusterwright.core.cli.Main;
 
 /** The headless class path for tests that need a process of their own: the libraries of releng/cli/libraries and our classes as they are being tested. */
@@ -33,13 +34,15 @@ public final class FlatJava {
 		return command;
 	}
 
-	/** They open faster than the signed libraries, and the archive fits only a class path that begins with them. */
-	private static String commandLineJars() {
-		if (ARCHIVE == null) {
-			return "";
-		}
+	/**
+	 * They open faster than the libraries, and the archive fits only a class path that begins with them. Eclipse's own jars are left out, because they are signed: the JVM refuses
+	 * a package that has both signed and unsigned classes.
+	 */
+	private static String withCommandLineJars(String path) {
 		Path lib = Path.of(ARCHIVE).resolveSibling("lib");
-		return lib.resolve("clusterwright.jar") + ":" + lib.resolve("openpgp.jar") + ":";
+		List<String> entries = new ArrayList<>(List.of(lib.resolve("clusterwright.jar").toString(), lib.resolve("openpgp.jar").toString()));
+		Stream.of(path.split(":")).filter(entry -> !entry.contains("/org/eclipse/")).forEach(entries::add);
+		return String.join(":", entries);
 	}
 
 	/** Runs the command line in a process of its own. Fails if it hangs. */
@@ -49,7 +52,8 @@ public final class FlatJava {
 
 	public static String classPath() {
 		String flat = System.getProperty("java.class.path");
-		return commandLineJars() + (!isUnderOsgi() && flat.contains("org.clusterwright.core") ? flat : ofTheBuild());
+		String path = !isUnderOsgi() && flat.contains("org.clusterwright.core") ? flat : ofTheBuild();
+		return ARCHIVE == null ? path : withCommandLineJars(path);
 	}
 
 	/** Whether Tycho runs this test. */
