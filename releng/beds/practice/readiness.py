@@ -4,13 +4,14 @@
     releng/bed readiness-designs [FILE...]     boots each, or the example of every template, and fails
                                                if anything is "not ready"
 
-The rounds are in testdata/readiness/faults.txt. --keep leaves the practice cluster running, and the next run uses it.
+The rounds are in testdata/readiness/faults.txt. --keep leaves the practice cluster running, for the next run with it.
 """
 import json
+import shutil
 import sys
 from pathlib import Path
 
-from cluster import ANY_EXIT, ROOT, Commands, PracticeCluster, expect
+from cluster import ANY_EXIT, ROOT, Commands, PracticeCluster, expect, scratch_folder
 from shop import ACTIVE, STANDBY, Fault, Lab, rounds, running_lab
 
 
@@ -37,9 +38,11 @@ def crash(lab: Lab, faults: list[Fault]) -> list[str]:
 
 
 def is_ready(design: str) -> bool:
-    cluster = PracticeCluster(Path(design))
-    with cluster.running():
-        status = json.loads(cluster.run("status", "--practice", design, "--json", exits=ANY_EXIT).output)
+    # A practice cluster goes by its design's path, and somebody may be practicing with the original.
+    with scratch_folder() as folder:
+        cluster = PracticeCluster(Path(shutil.copy(design, folder)))
+        with cluster.running():
+            status = json.loads(cluster.run("status", "--practice", cluster.file, "--json", exits=ANY_EXIT).output)
     answers = [each for node in status["readiness"] for each in node["resources"] + [node["reboot"]]]
     reasons = {f"  {reason['answer']}: {reason['says']}" for each in answers for reason in each["reasons"]}
     print(f"{design}: {len(answers)} answers", *sorted(reasons), sep="\n", flush=True)

@@ -3,7 +3,7 @@ import contextlib
 from collections.abc import Iterator
 from typing import NamedTuple
 
-from cluster import ROOT, PracticeCluster, on_host, scratch_folder
+from cluster import ROOT, PracticeCluster, Unfit, on_host, scratch_folder
 
 LAB = ROOT / "testdata/readiness"
 ACTIVE, STANDBY = "shop1", "shop2"
@@ -61,10 +61,13 @@ class Lab(PracticeCluster):
 
 @contextlib.contextmanager
 def running_lab(keep: bool) -> Iterator[Lab]:
-    """With `keep`, it goes on running afterward, and the next run uses it."""
+    """With `keep`, it goes on running afterward, and the next run with `keep` uses it."""
     lab = Lab()
+    is_running = lab.attach()
+    if is_running and not keep:
+        raise Unfit(f"Another bed uses this cluster, or has kept it. Wait, or run: practice {lab.file} down")
     try:
-        if not lab.attach():
+        if not is_running:
             lab.up()
             lab.build()
         yield lab
