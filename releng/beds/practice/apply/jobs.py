@@ -32,10 +32,12 @@ class Interrupter:
         self.cluster = cluster
         self.dice = dice
         self.count = 0
+        self.count_before_job = 0
 
     def finish(self, job: list[str], victim: str = "") -> None:
         """The victim is down, or is being fenced. A run that resumes can be ended too."""
         options: list[str] = []
+        self.count_before_job = self.count
         for _ in range(self.dice.randint(1, 3)):
             if not self.disturb([*job, *options], victim):
                 return
@@ -56,7 +58,7 @@ class Interrupter:
 
     def is_overtaken(self, words: list[str], output: str) -> bool:
         """A fencing goes on when its command is ended, so the consent to a second one may rightly go out of date."""
-        return words[0] == "fence" and self.count > 0 and CHANGED in output
+        return words[0] == "fence" and self.count > self.count_before_job and CHANGED in output
 
     def disturb(self, words: list[str], victim: str) -> bool:
         """False if the job has ended before."""
@@ -152,7 +154,7 @@ def run(count: int, seed: int) -> None:
         interrupter = Interrupter(cluster, dice)
         while interrupter.count < count:
             kinds = ["update", "reboot", "stop", "stop a node", "fence", "confirm-fenced"]
+            # However small the count, each kind has its turn.
             for kind in dice.sample(kinds, len(kinds)):
-                if interrupter.count < count:
-                    play(interrupter, kind, dice.choice(cluster.members()))
+                play(interrupter, kind, dice.choice(cluster.members()))
         change_without_node(cluster)
