@@ -218,7 +218,8 @@ def main():
     if len(sys.argv) > 2:
         # Whatever the seed, one stops between the copy and the switch.
         copied = next(count for count, block in enumerate(node.change, 1) if "copy-files.sh move" in block)
-        trials = [("stop after the copy", stop_after, (copied,))] + trials[:int(sys.argv[2])]
+        trials = [("stop after the copy", stop_after, (copied,)), ("the old disk is tight", calls_in, ("tight",)),
+                  *trials[:int(sys.argv[2])]]
     trials = [("the new mount fails", new_mount_fails, ()), ("the new disk is damaged", new_disk_is_damaged, ()),
               *trials]
     failed = 0

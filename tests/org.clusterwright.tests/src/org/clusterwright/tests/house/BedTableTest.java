@@ -25,7 +25,7 @@ class BedTableTest {
 	private static final Path PRACTICE = ROOT.resolve("releng/beds/practice");
 	private static final String PRACTICE_RUN = "releng/beds/practice/run";
 	private static final Pattern CALL = Pattern.compile("releng/bed ([a-z][a-z0-9-]*)");
-	private static final Pattern SAMPLE = Pattern.compile("\\b(Sweep\\.\\w+|sampleOfPages)\\(");
+	private static final Pattern SAMPLE = Pattern.compile("\\b(Sweep\\.\\w+|sampleOfSelections)\\(");
 
 	/** @param command without the variables before it */
 	private record Row(String name, List<String> needs, List<String> command) {

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.clusterwright.core.help.FieldHelp;
 import org.clusterwright.model.stack.Stacks;
@@ -65,11 +66,11 @@ class EveryFieldTest {
 			} catch (Exception e) {
 				throw new AssertionError(e);
 			}
-			for (String page : factor == 1 ? FormWalk.PAGES : FormWalk.sampleOfPages()) {
+			for (String page : FormWalk.PAGES) {
 				Composite form = FormWalk.show(editor, page);
 				List<Control> reached = new ArrayList<>();
 				List<String> columns = columns(form);
-				FormWalk.eachSelection(form, s -> {
+				Consumer<String> look = s -> {
 					reached.addAll(order(page, form.getParent()));
 					if (!columns(form).equals(columns)) {
 						moved.add(s + ": " + columns + " became " + columns(form));
@@ -80,7 +81,12 @@ class EveryFieldTest {
 						Workbench.all(Control.class, Workbench.window().getShell()).stream().filter(c -> said(c).replace("&&", "").contains("&"))
 								.forEach(c -> letters.add(page + ": " + c.getClass().getSimpleName() + " " + said(c)));
 					}
-				});
+				};
+				if (factor == 1) {
+					FormWalk.eachSelection(form, look);
+				} else {
+					FormWalk.sampleOfSelections(page, form, look);
+				}
 				assertTrue(Set.copyOf(reached).size() > 10, page);
 				Workbench.picture("fit-" + factor + "-" + page);
 			}

@@ -27,11 +27,14 @@ final class FormWalk {
 	private FormWalk() {
 	}
 
-	/** The overview, which alone has two columns, and a sample of the pages that have an outline. */
-	static List<String> sampleOfPages() {
-		List<String> pages = new ArrayList<>(PAGES.subList(0, 1));
-		pages.addAll(Sweep.sample(PAGES.subList(1, PAGES.size()), 1));
-		return pages;
+	/** Like {@link #eachSelection} on the overview and a sample of the other pages. The rest are taken as first shown. */
+	static void sampleOfSelections(String page, Composite form, Consumer<String> what) {
+		if (page.equals(PAGES.getFirst()) || Sweep.sample(PAGES.subList(1, PAGES.size()), 1).contains(page)) {
+			eachSelection(form, what);
+		} else {
+			Clicks.showUnsetFields(form);
+			what.accept("first");
+		}
 	}
 
 	/** Three nodes, bonds, bridges, quorum disk, RAID, GPT disk, DRBD, services. */

@@ -39,9 +39,9 @@ class KeyboardTest {
 	void tabReachesEveryControlOfEveryForm() throws Exception {
 		DesignEditor editor = FormWalk.open(Workbench.tutorialText());
 		List<String> missed = new ArrayList<>();
-		for (String page : FormWalk.sampleOfPages()) {
+		for (String page : FormWalk.PAGES) {
 			Composite form = FormWalk.show(editor, page);
-			FormWalk.eachSelection(form, row -> missed.addAll(missed(form.getParent(), editor)));
+			FormWalk.sampleOfSelections(page, form, row -> missed.addAll(missed(form.getParent(), editor)));
 		}
 		assertEquals(List.of(), missed);
 	}

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -46,7 +47,10 @@ class ReleasedWorkspaceTest {
 
 	@Test
 	void soTheyDoFromLaterReleases() throws IOException, InterruptedException {
-		for (String release : Sweep.sample(List.of("33ea0c2b", "c6a8d753", "47131e58", "b2178f8e"), 1)) {
+		List<String> releases = new ArrayList<>(Sweep.sample(List.of("33ea0c2b", "c6a8d753", "47131e58"), 0));
+		// Most users come from the last one.
+		releases.add("b2178f8e");
+		for (String release : releases) {
 			unpackWorkspace(release, "left");
 			assertComesBack(true);
 		}
