@@ -124,6 +124,7 @@ WantedBy=multi-user.target
     printf 'defaults {\n\tuser_friendly_names yes\n\tfind_multipaths yes\n}\n' > /etc/multipath.conf
 systemctl reload-or-restart multipathd
 """, "755"), scriptlets="%post\nsystemctl --no-reload enable multipathd.service\n"),
+    "selinux-policy-targeted-extra": Package("crb"),
     "elrepo-release": Package("extras", edit=write("etc/yum.repos.d/elrepo.repo", repository_section("elrepo", True))),
     # kmod-drbd9x.spec. It gets the files of --drbd-module.
     KMOD: Package("elrepo", scriptlets="%post\ndepmod\n"),

@@ -37,7 +37,8 @@ dnf -qy install {" ".join(INSTALLED)} {PATCH}
 """
 EL_VERSIONS = {"el9": "9.6", "el10": "10.1"}
 # Whether each is enabled.
-EL_REPOSITORIES = {"baseos": True, "appstream": True, "extras": True, "highavailability": False, "updates": False}
+EL_REPOSITORIES = {"baseos": True, "appstream": True, "extras": True, "highavailability": False, "crb": False,
+                   "updates": False}
 # Only the console still lets root in.
 LOCK_ROOT = """
 mv /root/.ssh/authorized_keys /etc/ssh/rack-console-keys

@@ -16,6 +16,7 @@ import org.clusterwright.core.plan.Plan;
 import org.clusterwright.formats.NativeFile;
 import org.clusterwright.formats.setup.DebianSuites;
 import org.clusterwright.formats.setup.PackageStep;
+import org.clusterwright.formats.setup.SoftwareSteps;
 import org.clusterwright.model.catalog.DataLines;
 import org.clusterwright.model.catalog.StackFamily;
 import org.clusterwright.model.catalog.StackName;
@@ -54,7 +55,9 @@ public record Collector(EffectiveCluster cluster, Plan plan, PackingList list) {
 				.append(variable("packages", String.join(" ", packages)))
 				.append(variable("with_base", hasBlankNode ? "yes" : ""));
 		if (distribution.family() == PackageFamily.EL) {
-			script.append(variable("release", distribution.release())).append(resource("collect-dnf.sh"));
+			script.append(variable("release", distribution.release()))
+					.append(variable("needed_add_ons", String.join("|", SoftwareSteps.addOnIds(cluster))))
+					.append(resource("collect-dnf.sh"));
 		} else {
 			List<String> lean = new ArrayList<>(PackingList.gpg(cluster));
 			lean.retainAll(packages);

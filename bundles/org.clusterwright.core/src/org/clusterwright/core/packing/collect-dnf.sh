@@ -27,8 +27,9 @@ collect_packages() { # files with repositories
 		number=$((number + 1))
 		sed '1s/^\xef\xbb\xbf//; s/\r$//' "$file" > "$sources/given-$number.repo"
 	done
-	add_ons=$(sed -nE 's/^\[((rhel-[0-9]+-for-x86_64-)?(highavailability|resilientstorage)(-rpms)?)\].*/\1/p' \
-		"$sources"/*.repo | paste -sd ,)
+	# A package that the design names itself may be in either add-on.
+	usual_add_ons='(rhel-[0-9]+-for-x86_64-)?(highavailability|resilientstorage)(-rpms)?'
+	add_ons=$(sed -nE "s/^\\[($usual_add_ons|$needed_add_ons)\\].*/\\1/p" "$sources"/*.repo | paste -sd ,)
 	own_packages .rpm | while IFS= read -r file; do
 		name=$(as_root rpm --root "$work/root" -qp --nosignature --qf '%{NAME}' "$file")
 		ln -s "$file" "$work/own/own+$name.rpm"

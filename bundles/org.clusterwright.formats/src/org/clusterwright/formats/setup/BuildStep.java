@@ -83,7 +83,7 @@ public record BuildStep(String id, Phase phase, Handling handling, List<Effectiv
 	 * no drift, so there the step is only advised.
 	 */
 	public boolean isDueOnlyWhereNew() {
-		return id.equals(PublishedPorts.STEP);
+		return id.equals(PublishedPorts.STEP) || id.equals(ElSteps.LIBVIRT);
 	}
 
 	public List<String> nodeNames() {

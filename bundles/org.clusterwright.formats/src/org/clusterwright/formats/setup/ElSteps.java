@@ -3,18 +3,26 @@ package org.clusterwright.formats.setup;
 import static org.clusterwright.formats.ShellWords.quote;
 
 import java.util.List;
+import java.util.stream.Collectors;
 import org.clusterwright.formats.setup.BuildStep.Handling;
 import org.clusterwright.formats.setup.BuildStep.Phase;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.stack.pacemaker.Distribution;
 import org.clusterwright.model.stack.pacemaker.Trait;
 
-/** Where EL's defaults do not suit a cluster: SELinux, firewalld, the journal and Apache. */
+/** Where EL's defaults do not suit a cluster: SELinux, firewalld, the journal, libvirt and Apache. */
 record ElSteps(EffectiveCluster cluster, Distribution distribution, List<BuildStep> steps) {
 	static final String UNLESS_DISABLED = "[ \"$(getenforce 2> /dev/null)\" != Disabled ] || exit 0\n";
+	static final String LIBVIRT = "libvirt-sockets";
 	/** The tests read the policy store, since semanage takes a second to start. */
 	static final String STORE = "/var/lib/selinux/*/active";
 	private static final String HANDLER_MODULE = "clusterwright_drbd";
+	/** RPM labels files by the policy from before its transaction, and the package with DRBD's rules relabels none. */
+	private static final String RELABEL_DRBD = "restorecon -Ri /usr/sbin/drbdadm /usr/sbin/drbdsetup "
+			+ "/usr/lib/ocf/resource.d/linbit /var/lib/drbd";
+	/** Each of libvirt's drivers has a daemon of its own, which its socket starts. */
+	private static final List<String> LIBVIRT_DRIVERS = List.of("qemu", "storage", "network", "nodedev", "nwfilter",
+			"secret", "interface");
 
 	void add() {
 		steps.add(step("journal", "Keep the journal").withCommands("mkdir -p /var/log/journal", "journalctl --flush")
@@ -32,6 +40,9 @@ record ElSteps(EffectiveCluster cluster, Distribution distribution, List<BuildSt
 		if (WorkloadSteps.configuresHaproxy(cluster)) {
 			steps.add(withBoolean(new BuildStep(WorkloadSteps.HAPROXY_PORTS, Phase.SERVICES, Handling.RUN,
 					cluster.nodes(), "HAProxy"), "haproxy_connect_any"));
+		}
+		if (BuildSteps.hasPackage(cluster, "libvirt")) {
+			addLibvirt();
 		}
 		addGuests();
 		new LabelSteps(cluster, steps).add();
@@ -77,11 +88,26 @@ record ElSteps(EffectiveCluster cluster, Distribution distribution, List<BuildSt
 			String file = "/var/lib/selinux/" + HANDLER_MODULE + ".cil";
 			steps.add(step("selinux-handlers", "SELinux").withTest(hasModule(HANDLER_MODULE))
 					.withText("It is the kernel that starts DRBD's handlers. Let it start them with that exemption:")
-					.withCommands("printf '%s\\n' '(typetransition kernel_t drbd_exec_t process drbd_t)' "
+					.withCommands(RELABEL_DRBD, "printf '%s\\n' '(typetransition kernel_t drbd_exec_t process drbd_t)' "
 							+ "'(allow kernel_t drbd_exec_t (file (getattr open read map execute)))' "
 							+ "'(allow kernel_t drbd_t (process (transition noatsecure rlimitinh siginh)))' > "
 							+ file, "semodule -i " + file));
 		}
+	}
+
+	/** A node that still runs the single libvirtd has all drivers, and these sockets would displace it. */
+	private void addLibvirt() {
+		String sockets = LIBVIRT_DRIVERS.stream().map(driver -> "virt" + driver + "d.socket")
+				.collect(Collectors.joining(" "));
+		steps.add(step(LIBVIRT, "libvirt's daemons").withCommands("systemctl start " + sockets)
+				.withText("The packages enable libvirt's sockets, but leave their start to the next boot. No guest "
+						+ "can be installed without them:")
+				.withTest("""
+						! systemctl --quiet is-active libvirtd.socket libvirtd.service || exit 0
+						for unit in %s; do
+							systemctl --quiet is-active "$unit" || exit 1
+						done
+						""".formatted(sockets)));
 	}
 
 	private void addGuests() {

@@ -3,6 +3,7 @@ package org.clusterwright.formats.setup;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import org.clusterwright.formats.Procedure;
 import org.clusterwright.formats.ShellWords;
@@ -27,6 +28,7 @@ public final class SoftwareSteps {
 	public static final String LOGIN_LOCALE = "unset LC_ALL; export LANG=\"${LANG:-C.UTF-8}\"";
 
 	private static final String SECTION = "Packages";
+	private static final String CRB = "crb";
 	/** Debian would start a package's services at once, beside Pacemaker. */
 	static final String POLICY = "/usr/sbin/policy-rc.d";
 	/** DPkg::Lock::Timeout does not cover the lock on the lists, which the daily update takes. */
@@ -73,8 +75,30 @@ public final class SoftwareSteps {
 	/** The command that enables add-ons of RHEL. */
 	public static String subscribe(Distribution distribution, List<String> repositories) {
 		return "subscription-manager repos" + repositories.stream()
-				.map(name -> " --enable=rhel-" + distribution.release() + "-for-x86_64-" + name + "-rpms")
-				.collect(Collectors.joining());
+				.map(name -> " --enable=" + onRhel(distribution, name)).collect(Collectors.joining());
+	}
+
+	private static String onRhel(Distribution distribution, String repository) {
+		return repository.equals(CRB) ? "codeready-builder-for-rhel-" + distribution.release() + "-x86_64-rpms"
+				: "rhel-" + distribution.release() + "-for-x86_64-" + repository + "-rpms";
+	}
+
+	/** The repositories that a design needs and that are off by default, with their IDs on the rebuilds of RHEL. */
+	private static List<String> addOns(EffectiveCluster cluster) {
+		List<String> addOns = new ArrayList<>(List.of("highavailability"));
+		if (Locking.isNeeded(cluster)) {
+			addOns.add("resilientstorage");
+		}
+		if (usesSource(cluster, "CRB")) {
+			addOns.add(CRB);
+		}
+		return addOns;
+	}
+
+	/** The same, with their IDs on RHEL too. */
+	public static List<String> addOnIds(EffectiveCluster cluster) {
+		Distribution distribution = Distribution.of(cluster.stack().name());
+		return addOns(cluster).stream().flatMap(name -> Stream.of(name, onRhel(distribution, name))).toList();
 	}
 
 	static String words(List<String> names) {
@@ -102,19 +126,21 @@ public final class SoftwareSteps {
 		return new BuildStep(id, Phase.REPOSITORIES, Handling.CHECK, cluster.nodes(), SECTION);
 	}
 
-	private boolean usesSource(String source) {
+	private static boolean usesSource(EffectiveCluster cluster, String source) {
 		return cluster.packages().stream().anyMatch(required -> required.source().equals(source));
 	}
 
 	private void addElRepositories() {
-		boolean locks = Locking.isNeeded(cluster);
-		List<String> addOns = locks ? List.of("highavailability", "resilientstorage") : List.of("highavailability");
-		steps.add(repository("add-ons").onlyWith("AlmaLinux or Rocky Linux")
-				.withText("The cluster packages are in " + (locks ? "two repositories that are"
-						: "a repository that is") + " disabled by default.")
+		List<String> addOns = addOns(cluster);
+		String text = "The cluster packages are in " + (Locking.isNeeded(cluster) ? "two repositories that are"
+				: "a repository that is") + " disabled by default.";
+		if (addOns.contains(CRB)) {
+			text += " SELinux's rules for DRBD are in CRB, from " + distribution.title() + ".1 on.";
+		}
+		steps.add(repository("add-ons").onlyWith("AlmaLinux or Rocky Linux").withText(text)
 				.withCommands("dnf install dnf-plugins-core", "dnf config-manager --set-enabled " + words(addOns)));
 		steps.add(repository("add-ons-rhel").onlyWith("RHEL").withCommands(subscribe(distribution, addOns)));
-		if (usesSource("ELRepo")) {
+		if (usesSource(cluster, "ELRepo")) {
 			steps.add(repository("elrepo").withCommands("dnf install elrepo-release").withText(distribution.title()
 					+ " does not ship DRBD; it comes from ELRepo. On RHEL, download `elrepo-release` from the ELRepo "
 					+ "site, and give dnf that file instead."));
@@ -129,7 +155,7 @@ public final class SoftwareSteps {
 	}
 
 	private void addDebianRepositories() {
-		if (usesSource("LINBIT")) {
+		if (usesSource(cluster, "LINBIT")) {
 			steps.add(repository("linbit").withText(distribution.vendor().label() + "'s kernel only has DRBD 8.4. Add "
 					+ "LINBIT's repository for `drbd-dkms` first."));
 		}

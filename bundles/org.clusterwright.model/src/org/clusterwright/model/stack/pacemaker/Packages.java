@@ -153,6 +153,9 @@ final class Packages {
 
 	private void drbd(boolean version9) {
 		add("DRBD", "ELRepo", version9 ? "kmod-drbd9x drbd9x-utils" : "kmod-drbd84 drbd84-utils", "drbd-utils");
+		if (distribution.has(Trait.EXTRA_DRBD_POLICY) && !cluster.replication().resources().isEmpty()) {
+			add("SELinux's rules for DRBD", "CRB", "selinux-policy-targeted-extra", "");
+		}
 		if (version9 && distribution.family() == PackageFamily.DEBIAN) {
 			add("building the DRBD 9 module", BASE, "", "linux-headers-amd64");
 			needed.put("drbd-dkms", new RequiredPackage("drbd-dkms", "LINBIT", "DRBD 9; " + distribution.vendor().label() + "'s kernel has 8.4"));

@@ -25,6 +25,8 @@ public enum Trait {
 	PORTBLOCK_BUG,
 	/** Its SELinux policy confines kernel_t, and has no rule that lets the kernel start drbdadm. */
 	CONFINED_KERNEL,
+	/** Its SELinux policy knows DRBD only with selinux-policy-targeted-extra, which is in CRB since 10.1. */
+	EXTRA_DRBD_POLICY,
 	/** Pacemaker recommends every fence agent, and with their cloud libraries come over 2 GB of other packages. */
 	RECOMMENDS_ALL_FENCE_AGENTS,
 	/** apt checks signatures with sqv, so a minimal system has no gpgv. */
