@@ -185,6 +185,12 @@ public final class DataPlaces {
 		return guest.diskPaths().stream().filter(path -> path.value().startsWith("/")).map(this::disk).toList();
 	}
 
+	/** The file systems with its image files that are mounted on one node at a time, so that it must follow them. */
+	public List<DataMount> storesOf(EffectiveGuest guest) {
+		return of(guest).stream().flatMap(disk -> disk.mount().stream())
+				.filter(mount -> mounts.get(mount.point()).stream().noneMatch(DataMount::isShared)).distinct().toList();
+	}
+
 	/** Only for a design. On EL6, only guests and NFS exports have any. */
 	public List<DataPlace> of(EffectiveService service) {
 		EffectiveCluster cluster = design.orElseThrow();
