@@ -1,6 +1,7 @@
 package org.clusterwright.core.edits;
 
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -14,6 +15,7 @@ import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
 import org.clusterwright.dsl.ide.RefusedEdit;
+import org.clusterwright.model.agents.DataPlaces;
 import org.clusterwright.model.cib.CibStatements;
 import org.clusterwright.model.design.Block;
 import org.clusterwright.model.design.Bridge;
@@ -56,6 +58,7 @@ public final class NewGuest {
 	private final EffectiveCluster cluster;
 	private final Optional<EffectiveGuest> like;
 	private Optional<Size> newDisk = Optional.empty();
+	private boolean isNew;
 
 	/** @param row the guest whose settings and kind of storage the new one gets; otherwise the last one */
 	public NewGuest(Cluster design, Optional<EObject> row) {
@@ -93,11 +96,9 @@ public final class NewGuest {
 
 	private Map<String, BiConsumer<Guest, Size>> sources(EffectiveNode node) {
 		SequencedMap<String, BiConsumer<Guest, Size>> sources = new LinkedHashMap<>();
-		if (like.filter(other -> !other.images().isEmpty()).isPresent()) {
-			sources.put("An image file in " + cluster.guests().images(like.get().design()).value(),
-					(guest, size) -> Parameters.set(guest, "image", Stream.concat(Settings.list(guest, "image").stream()
-							.map(Effective::value), Stream.of(size.text())).map(Parameters::text).toList()));
-		}
+		imageHolders(node).forEach(other -> sources.putIfAbsent(
+				"An image file in " + cluster.guests().images(other.design()).value(),
+				(guest, size) -> addImage(guest, size, other)));
 		FreeSpace space = new FreeSpace(cluster, newDisk);
 		space.inGroups(group -> suits(group, node)).forEach((place, source) -> sources.put(place,
 				(guest, size) -> attach(guest, source.add(storageName(guest), size))));
@@ -114,6 +115,28 @@ public final class NewGuest {
 			}
 		}
 		return sources;
+	}
+
+	/** The guests beside whose images a disk can be. A file system that normally is on this node comes first. */
+	private List<EffectiveGuest> imageHolders(EffectiveNode node) {
+		DataPlaces places = DataPlaces.of(cluster);
+		List<EffectiveGuest> holders = new ArrayList<>(like.stream().toList());
+		// All images of a guest are in one directory, so only a new one has a choice.
+		cluster.guests().described().stream().filter(other -> isNew && !places.storesOf(other).isEmpty())
+				.forEach(holders::add);
+		holders.removeIf(other -> other.images().isEmpty());
+		holders.sort(Comparator.comparing(other -> places.storesOf(other).stream()
+				.flatMap(store -> places.servicesOf(store).stream())
+				.noneMatch(service -> service.preferred().filter(node::equals).isPresent())));
+		return holders;
+	}
+
+	private static void addImage(Guest guest, Size size, EffectiveGuest beside) {
+		Parameters.set(guest, "image", Stream.concat(Settings.list(guest, "image").stream().map(Effective::value),
+				Stream.of(size.text())).map(Parameters::text).toList());
+		Settings.text(beside.design(), "images-in").ifPresentOrElse(
+				directory -> Parameters.set(guest, "images-in", directory.value()),
+				() -> Parameters.unset(guest, "images-in"));
 	}
 
 	private static String storageName(Guest guest) {
@@ -152,6 +175,7 @@ public final class NewGuest {
 
 	/** Adds the guest alone, so that its name and size can be set before {@link #complete}. */
 	public Guest begin() {
+		isNew = true;
 		Guest guest = DesignFactory.eINSTANCE.createGuest();
 		Set<String> names = NextFree.names(design, Literals.GUEST);
 		// A renamed guest's storage keeps its name.

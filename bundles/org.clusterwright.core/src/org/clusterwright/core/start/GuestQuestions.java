@@ -34,6 +34,7 @@ import org.clusterwright.model.design.SizeAmount;
 import org.clusterwright.model.design.VmService;
 import org.clusterwright.model.design.VolumeGroup;
 import org.clusterwright.model.edit.DrbdDefaults;
+import org.clusterwright.model.edit.GuestServices;
 import org.clusterwright.model.edit.Insertions;
 import org.clusterwright.model.edit.Names;
 import org.clusterwright.model.edit.Parameters;
@@ -46,6 +47,9 @@ import org.clusterwright.model.values.Counts;
 
 /** Guests and the storage under them. */
 final class GuestQuestions {
+	static final String STORAGE = "guest-storage";
+	static final String IMAGES = "images";
+	private static final String LIBVIRT_IMAGES = "/var/lib/libvirt/images";
 	private static final int MOST_GUESTS = 16;
 	private static final int FILER_DISTANCE = 39;
 	private static final String SHARED = "shared";
@@ -73,8 +77,55 @@ final class GuestQuestions {
 		nodes = Statements.all(cluster, Node.class);
 	}
 
+	void onLocalDisks() {
+		if (storage.isReplicated() && ask.choice(STORAGE, "resources", List.of("resources", IMAGES)).equals(IMAGES)) {
+			inStores();
+		} else {
+			onOwnResources();
+		}
+	}
+
+	/** The guests of each node are files on one file system, and fail over with it. */
+	private void inStores() {
+		List<Row> rows = new ArrayList<>();
+		guests(1, LIBVIRT_IMAGES, rows::add);
+		List<Node> homes = nodes.stream().filter(node -> rows.stream().anyMatch(row -> row.home() == node)).toList();
+		List<String> partitions = homes.size() == 1 ? List.of(storage.allocate(MAKE.createRestAmount(), "size")) : storage.divide(homes.size());
+		String type = ask.choice("fstype", Stacks.of(cluster).conventions().fileSystem(), List.of("xfs", "ext4"));
+		Map<Node, Service> stores = new HashMap<>();
+		homes.forEach(home -> stores.put(home, store(home, partitions.get(homes.indexOf(home)), type)));
+		for (Row row : rows) {
+			Service store = stores.get(row.home());
+			image(row);
+			Parameters.set(row.guest(), "images-in", mountPoint(store));
+			VmService vm = ask.put(cluster, MAKE.createVmService(), row.id() + ".name");
+			vm.setGuest(row.guest());
+			vm.setDomain(store.getDomain());
+			GuestServices.follow(vm, "service:" + store.getName());
+		}
+	}
+
+	private Service store(Node home, String partition, String type) {
+		String name = "store" + home.getNodeId();
+		ask.row("Guests of " + home.getName());
+		List<Node> hosts = storage.hosts("node." + home.getNodeId() + ".peers", home);
+		storage.resource(name, partition, hosts, "size");
+		Service service = ask.put(cluster, named(MAKE.createService(), name), STORAGE);
+		service.setDomain(Elements.domain(cluster, hosts));
+		ServiceResource fs = Elements.start(Elements.start(service, "drbd", name), "fs", name + "_fs");
+		Parameters.set(fs, "mountpoint", mountPoint(service));
+		ask.set(fs, "fstype", type, "fstype");
+		Parameters.set(fs, "force-unmount", "yes");
+		return service;
+	}
+
+	/** SELinux and AppArmor expect images below libvirt's own directory. */
+	private static String mountPoint(Service store) {
+		return LIBVIRT_IMAGES + "/" + store.getName();
+	}
+
 	/** Each guest has a DRBD resource on a local logical volume; on a single node, just the volume. */
-	void onOwnResources() {
+	private void onOwnResources() {
 		VolumeGroup group = group(ask.required("volume-group", "vg_guests"), "size", pv -> pv.setDevice("/dev/" + storage.allocate(MAKE.createRestAmount(), "size")));
 		if (!Names.isSafe(group, group.getName())) {
 			ask.reject("volume-group", "Use only letters, digits, '_', '-' and '.'");
@@ -82,7 +133,7 @@ final class GuestQuestions {
 		group.setLocal(true);
 		List<DrbdResource> resources = new ArrayList<>();
 		List<Node> homes = new ArrayList<>();
-		guests(1, "/var/lib/libvirt/images", row -> {
+		guests(1, LIBVIRT_IMAGES, row -> {
 			String name = row.guest().getName();
 			List<Node> hosts = storage.hosts(row.id() + ".peers", row.home());
 			ask.put(group, row.volume(), row.id() + ".disk", row.id() + ".name");
@@ -123,7 +174,7 @@ final class GuestQuestions {
 		ServiceResource mount = Elements.start(service, "netfs", "images");
 		ask.set(mount, "host", networks.address("nfs-server", networks.storage(), FILER_DISTANCE).toString(), "nfs-server");
 		ask.set(mount, "export", ask.required("nfs-export", "/vmstore"), "nfs-export");
-		String directory = ask.required("nfs-mountpoint", "/var/lib/libvirt/images").replaceFirst("(?<=.)/$", "");
+		String directory = ask.required("nfs-mountpoint", LIBVIRT_IMAGES).replaceFirst("(?<=.)/$", "");
 		ask.set(mount, "mountpoint", directory, "nfs-mountpoint");
 		ask.set(mount, "options", ask.text("nfs-options", "vers=4.1,hard"), "nfs-options");
 		guests(0, directory, row -> {
@@ -146,7 +197,7 @@ final class GuestQuestions {
 		if (!scripts.isEmpty()) {
 			storageService(scripts, gfs2);
 		}
-		guests(0, gfs2 ? "/shared/files" : "/var/lib/libvirt/images", row -> {
+		guests(0, gfs2 ? "/shared/files" : LIBVIRT_IMAGES, row -> {
 			Pool pool = pools.get(row.home());
 			if (images) {
 				image(row);

@@ -82,7 +82,7 @@ public final class NewDesign {
 		new FenceQuestions(ask, cluster, networks).build(nodes == 2 && !arbitrated, kind == StorageQuestions.Kind.SAN);
 		StorageQuestions storage = new StorageQuestions(ask, cluster, kind, template == Template.DRBD_QUORUM, !workload.hasGuests());
 		switch (workload) {
-			case GUESTS -> new GuestQuestions(ask, cluster, networks, storage).onOwnResources();
+			case GUESTS -> new GuestQuestions(ask, cluster, networks, storage).onLocalDisks();
 			case GFS2 -> new GuestQuestions(ask, cluster, networks, storage).onSharedStorage();
 			default -> new ServiceQuestions(ask, cluster, networks, storage).build(workload);
 		}
@@ -110,8 +110,9 @@ public final class NewDesign {
 
 	/** One line, if the template or its workload has not been tested on virtual machines with the chosen stack and storage. */
 	public Optional<String> untested() {
+		boolean hasImages = question(GuestQuestions.STORAGE).filter(q -> q.value().equals(GuestQuestions.IMAGES)).isPresent();
 		return MachineRun.warning(templates, Stacks.of(cluster).name(),
-				question("drbd-version").map(version -> "DRBD " + version.value())
+				question("drbd-version").map(version -> (hasImages ? "image files on DRBD " : "DRBD ") + version.value())
 						.or(() -> question("storage").map(storage -> "the storage " + storage.value())));
 	}
 

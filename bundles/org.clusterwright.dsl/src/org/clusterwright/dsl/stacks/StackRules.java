@@ -20,6 +20,7 @@ import org.clusterwright.dsl.validation.pacemaker.DistributionChecks;
 import org.clusterwright.dsl.validation.pacemaker.DrbdRaceChecks;
 import org.clusterwright.dsl.validation.pacemaker.DrbdVersionChecks;
 import org.clusterwright.dsl.validation.pacemaker.ExternalNetworkChecks;
+import org.clusterwright.dsl.validation.pacemaker.GuestImageChecks;
 import org.clusterwright.dsl.validation.pacemaker.HiddenParameterChecks;
 import org.clusterwright.dsl.validation.pacemaker.IscsiChecks;
 import org.clusterwright.dsl.validation.pacemaker.ListenerChecks;
@@ -77,6 +78,6 @@ import org.eclipse.xtext.validation.ComposedChecks;
 		// storage and guests
 		DrbdHandlerChecks.class, VirtInstallChecks.class, DrbdVersionChecks.class, StorageToolChecks.class,
 		DrbdRaceChecks.class, LockManagerChecks.class, RawDeviceChecks.class,
-		IscsiChecks.class })
+		IscsiChecks.class, GuestImageChecks.class })
 public class StackRules extends ClusterDslValidator {
 }

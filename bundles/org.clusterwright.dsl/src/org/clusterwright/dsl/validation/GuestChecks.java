@@ -15,9 +15,11 @@ import java.util.stream.Stream;
 import javax.xml.parsers.ParserConfigurationException;
 import javax.xml.parsers.SAXParserFactory;
 
+import org.clusterwright.model.agents.DataMount;
+import org.clusterwright.model.agents.DataPlace;
+import org.clusterwright.model.agents.DataPlaces;
 import org.clusterwright.model.catalog.StackFamily;
 import org.clusterwright.model.catalog.ValueType;
-import org.clusterwright.model.cib.CibStatements;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.DesignPackage;
 import org.clusterwright.model.design.Guest;
@@ -33,7 +35,6 @@ import org.clusterwright.model.effective.EffectiveService;
 import org.clusterwright.model.effective.EffectiveVolume;
 import org.clusterwright.model.effective.EffectiveVolumeGroup;
 import org.clusterwright.model.effective.Guests;
-import org.clusterwright.model.effective.NetworkMount;
 import org.clusterwright.model.effective.Parameter;
 import org.clusterwright.model.effective.Settings;
 import org.clusterwright.model.effective.Statements;
@@ -138,14 +139,15 @@ public class GuestChecks extends DslChecks {
 		effective(vm).services().instances(vm).forEach(service -> imagesFollow(effective(vm), service));
 	}
 
+	/** Pacemaker can keep a guest with a file system that fails over; the checks of its CIB see to that. */
 	private void imagesFollow(EffectiveCluster cluster, EffectiveService vm) {
-		cluster.guests().runBy(vm).stream().flatMap(g -> g.diskPaths().stream())
-				.filter(p -> p.value().startsWith("/") && !p.value().startsWith("/dev/") && cluster.volumes().sharedAt(p.value()).isEmpty())
-				.filter(p -> NetworkMount.at(cluster, p.value()).isEmpty()).findFirst()
-				.filter(p -> vm.nodes().size() > 1 && Stacks.resources(cluster).stream().flatMap(cib -> cib.resources().stream())
-						.filter(r -> r.agent().endsWith(":Filesystem") && CibStatements.isStated(r.element().origin()))
-						.flatMap(r -> r.parameter("directory").stream()).noneMatch(d -> p.value().startsWith(d.replaceFirst("/*$", "/"))))
-				.ifPresent(p -> report(Code.GUEST_IMAGE_UNSHARED, p.origin().element(), null, InterfaceChecks.printable(p.value()), vm.name().value()));
+		cluster.guests().runBy(vm).filter(guest -> vm.nodes().size() > 1).ifPresent(guest -> {
+			DataPlaces places = DataPlaces.of(cluster);
+			List<DataMount> leftBehind = Stacks.resources(cluster).isPresent() ? List.of() : places.storesOf(guest);
+			places.of(guest).stream().filter(disk -> disk.kind() == DataPlace.Kind.IMAGE)
+					.filter(disk -> disk.mount().map(leftBehind::contains).orElse(true)).map(DataPlace::path).findFirst()
+					.ifPresent(p -> report(Code.GUEST_IMAGE_UNSHARED, p.origin().element(), null, InterfaceChecks.printable(p.value()), vm.name().value()));
+		});
 	}
 
 	/** That no two cards have one address is said with the nodes' NICs, in {@link BondChecks}. */

@@ -1,7 +1,9 @@
 package org.clusterwright.model.edit;
 
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -10,7 +12,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
+import org.clusterwright.model.agents.DataMount;
+import org.clusterwright.model.agents.DataPlaces;
 import org.clusterwright.model.catalog.Unimported;
+import org.clusterwright.model.constraints.CibResource;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.DesignFactory;
 import org.clusterwright.model.design.DesignPackage.Literals;
@@ -18,10 +23,12 @@ import org.clusterwright.model.design.DomainMember;
 import org.clusterwright.model.design.FailoverDomain;
 import org.clusterwright.model.design.Guest;
 import org.clusterwright.model.design.Node;
+import org.clusterwright.model.design.Service;
 import org.clusterwright.model.design.Setting;
 import org.clusterwright.model.design.VmService;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
+import org.clusterwright.model.effective.EffectiveService;
 import org.clusterwright.model.effective.Settings;
 import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.stack.Stacks;
@@ -30,6 +37,8 @@ import org.eclipse.emf.ecore.util.EcoreUtil;
 
 /** The statement that has the cluster run a guest. */
 public final class GuestServices {
+	private static final String RUNS_WITH = "runs-with";
+
 	private record Runners(Map<String, EObject> byGuest) {
 	}
 
@@ -67,7 +76,10 @@ public final class GuestServices {
 				.filter(vm -> vm.getGuest() == guest).findFirst();
 	}
 
-	/** Adds a {@code vm} with the recovery settings of the design's last one, on the node that the guest prefers. */
+	/**
+	 * Adds a {@code vm} with the recovery settings of the design's last one. It runs with the file system of its images
+	 * if that fails over, and otherwise on the node that the guest prefers.
+	 */
 	public static VmService add(Guest guest) {
 		Cluster design = (Cluster) guest.eContainer();
 		VmService vm = DesignFactory.eINSTANCE.createVmService();
@@ -83,9 +95,51 @@ public final class GuestServices {
 		if (Stacks.resources(cluster).isPresent()) {
 			Parameters.unset(vm, "autostart");
 		}
-		cluster.guests().of(guest).flatMap(known -> known.preferred().map(Effective::value)
-				.or(() -> known.nodes().stream().findFirst())).ifPresent(node -> prefer(vm, node.design()));
+		Collection<String> stores = stores(cluster, guest).values();
+		if (stores.isEmpty()) {
+			cluster.guests().of(guest).flatMap(known -> known.preferred().map(Effective::value)
+					.or(() -> known.nodes().stream().findFirst())).ifPresent(node -> prefer(vm, node.design()));
+			return vm;
+		}
+		stores.forEach(store -> follow(vm, store));
+		// Another preference would pull the file system along, with all its guests.
+		Statements.all(design, Service.class).stream().filter(store -> stores.contains("service:" + store.getName()))
+				.findFirst().ifPresent(store -> vm.setDomain(store.getDomain()));
 		return vm;
+	}
+
+	/**
+	 * What {@code runs-with} calls the file systems that fail over with a guest's images, by the IDs of their mounts.
+	 * Empty without Pacemaker. A mount in a later branch of its service has no such name.
+	 */
+	public static Map<String, String> stores(EffectiveCluster cluster, Guest guest) {
+		Map<String, String> references = new LinkedHashMap<>();
+		DataPlaces places = DataPlaces.of(cluster);
+		for (DataMount store : cluster.guests().of(guest).map(places::storesOf).orElse(List.of())) {
+			Optional<CibResource> mount = Stacks.resources(cluster).flatMap(graph -> graph.resource(store.id()));
+			if (mount.isEmpty()) {
+				continue;
+			}
+			for (EffectiveService service : places.servicesOf(store)) {
+				if (service.isStated()) {
+					references.put(store.id(), "service:" + store.id());
+				} else if (cluster.stack().resourceIds(cluster, service).indexOf(mount.get().top().id()) == 0) {
+					references.put(store.id(), service.reference());
+				}
+			}
+		}
+		return references;
+	}
+
+	/** @param store the service that mounts the guest's images on one node at a time, as {@code service:NAME} */
+	public static void follow(VmService vm, String store) {
+		Parameters.set(vm, RUNS_WITH, Stream.concat(Settings.list(vm, RUNS_WITH).stream().map(Effective::value),
+				Stream.of(store)).distinct().map(Parameters::text).toList());
+		restartOnMove(vm);
+	}
+
+	public static void restartOnMove(VmService vm) {
+		Parameters.set(vm, "migrate", "restart");
 	}
 
 	/** Puts a guest into a failover domain that has this node first, and all others that have its disks. */

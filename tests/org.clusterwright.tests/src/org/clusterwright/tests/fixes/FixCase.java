@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 import org.clusterwright.tests.Designs;
+import org.clusterwright.tests.guests.ImageDesigns;
 import org.clusterwright.tests.start.FloatingAddressTest;
 
 /** For each rule of the quick fixes a design that is wrong in the way it cures: an example with something changed, and what must be in the mended text. */
@@ -410,6 +411,7 @@ record FixCase(String rule, String text, String expected) {
 		all.add(two("guest-topology", "cpus 4", "memory 2GiB  cpus 2", "memory 2GiB  cpus 2  sockets 2  cores 2"));
 		all.add(two("guest-preference", "guest vm1 prefers an-node01", "guest vm1 {", "guest vm1 prefers an-node02 {"));
 		all.add(two("guest-autostart", "memory 2GiB  cpus 2  install", "memory 2GiB", "autostart yes  memory 2GiB"));
+		all.add(new FixCase("guest-image-migration", changed(ImageDesigns.ONE, "  migrate restart", ""), "migrate restart"));
 		all.add(two("guest-cache", "cache none", "memory 2GiB", "cache writeback  memory 2GiB"));
 		all.add(two("guest-uuid", "memory 2GiB  cpus 2  install", "memory 2GiB", "uuid 123  memory 2GiB"));
 		String uuid = "uuid 00000000-0000-0000-0000-000000000001  memory 2GiB";

@@ -1,5 +1,6 @@
 package org.clusterwright.tests.forms;
 
+import static org.clusterwright.tests.Sample.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -31,6 +32,7 @@ import org.clusterwright.model.design.DesignPackage.Literals;
 import org.clusterwright.model.design.Statement;
 import org.clusterwright.model.stack.pacemaker.CibTree;
 import org.clusterwright.tests.Designs;
+import org.clusterwright.tests.guests.ImageDesigns;
 import org.eclipse.emf.ecore.EObject;
 import org.eclipse.xtext.EcoreUtil2;
 import org.junit.jupiter.api.Test;
@@ -88,6 +90,15 @@ class WholeThingsTest {
 		assertTrue(set(text, "guest vm3", FormFields.SIZE, "40G").contains("volume vm3 40GiB"));
 		assertTrue(set(text, "guest vm3", FormFields.PREFERRED_NODE, "node1").contains("vm vm3 in prefer_node1"));
 		assertEquals(GUESTS, remove(text, "guest vm3", Map.of()).text());
+	}
+
+	@Test
+	void aNewGuestInAnImageRunsWithTheFileSystemOfItsNode() {
+		String text = add(ImageDesigns.SEVERAL, "add-guest", Map.of("Preferred node", "n2", "Disk size", "5G"));
+		assertHas(text.replaceAll("\\s+", " "), "images-in /srv/b",
+				"vm vm1 in second { runs-with service:b migrate restart }");
+		assertEquals(List.of(), ImageDesigns.problems(text));
+		assertEquals(ImageDesigns.SEVERAL, remove(text, "guest vm1", Map.of()).text());
 	}
 
 	@Test

@@ -17,6 +17,7 @@ import org.clusterwright.core.start.Question;
 import org.clusterwright.core.start.Template;
 import org.clusterwright.model.catalog.StackName;
 import org.clusterwright.tests.Designs;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -87,6 +88,12 @@ class TemplateDesignsTest {
 	void otherStorageHasNotRun(String template, String storage, String words) {
 		assertTrue(new NewDesign(Map.of("template", template, "stack", "debian13", "storage", storage)).untested()
 				.orElseThrow().contains("with debian13 and " + words + ", only with"));
+	}
+
+	@Test
+	void guestsInImageFilesHaveNotRun() {
+		assertTrue(new NewDesign(Map.of("stack", "debian12", "guest-storage", "images")).untested().orElseThrow()
+				.contains("image files on DRBD 8.4, only with"));
 	}
 
 	@ParameterizedTest

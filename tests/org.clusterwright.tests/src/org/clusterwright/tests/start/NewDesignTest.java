@@ -115,6 +115,7 @@ class NewDesignTest {
 			"node.1.2.outlet=none node.2.1.outlet=none bmc-passwords=own", "bond-mode=802.3ad bond-scope=lan", "stack=rhcs3 bmc-passwords=own",
 			"template=postgresql also=custom other-disk=/dev/sdc other-size=200GB tcp-ports2=6661,8443 packages2=mirth allowed2=10.1.0.0/16 mount-options=noatime",
 			"template=custom also=custom", "template=nfs storage=san lun-use=lvm also=postgresql ping=yes", "template=mariadb storage=san also=stateless", "ping=yes", "template=qnetd delay=yes survivor=2 workload=nfs also=stateless after=yes", "template=nfs also=mariadb after=yes stack=rhcs3", "template=gfs2 storage=nfs stack=debian13 networks=2", "template=nfs protocols=both export=/srv/files/home,/srv/files/groups clients=10.1.0.0/16,10.2.0.0/16(ro)",
+			"guest-storage=images guests=3 ping=yes", "guest-storage=images nodes=4 stack=debian12 disk=bios", "template=drbd-quorum guest-storage=images stack=el10 guests=1",
 			"pdus=0 bmc-only=accept", "template=mariadb disk=volume also=nfs volume2=vg0/home export2=/srv/nfs/home", "template=gfs2 storage=san qnetd=192.168.10.5 migration=lan guest.1.os=win2k22 guest-disks=images", "nodes=1 pdus=0", "nodes=1 pdus=0 template=postgresql stack=debian12", "nodes=1 pdus=0 stack=rhcs3 template=nfs disk=bios",
 			"template=postgresql also=nfs stack=debian12 nodes=3 clients2=10.1.0.0/16,10.2.0.0/16", "template=nfs also=mariadb stack=rhcs3 clients=10.1.0.0/16,10.2.0.0/16" })
 	void otherHardwareIsCleanToo(String words) {

@@ -152,6 +152,7 @@ class VolumeRulesTest {
 				Arguments.of("on sda6", "on sda6  resource own on sdb { net { option allow-two-primaries no } } } guest g3 { resource own  bridge br0  memory 1GiB  cpus 1", "guest-not-promoted"),
 				Arguments.of("mount /shared", "mount /moved", "guest-install-unshared"),
 				Arguments.of("guest g1 { volume v1", "guest g1 { images-in /srv  image 8GiB", "guest-image-unshared"),
+				Arguments.of("guest g1 { volume v1", "stack el9  service s { start fs f { device /dev/sdx  mountpoint /srv } }  guest g1 { images-in /srv  image 8GiB", "guest-image-migration"),
 				Arguments.of("guest g2 { volume v2", "guest g2 { raw libvirt at devices \"<disk type='file'><source file='/shared/a.img'/></disk>\"", "guest-raw-disk"),
 				Arguments.of("vm g1\n", "failover-domain d ordered { member a priority 2  member b priority 1 }  vm g3 in d\n"
 						+ "guest g3 prefers a { volume v3  bridge br0  memory 1GiB  cpus 1 }\n", "guest-prefers-elsewhere"),

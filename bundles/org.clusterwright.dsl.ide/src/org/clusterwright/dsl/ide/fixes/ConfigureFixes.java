@@ -30,6 +30,8 @@ import org.clusterwright.model.design.DesignFactory;
 import org.clusterwright.model.design.Option;
 import org.clusterwright.model.design.Setting;
 import org.clusterwright.model.design.TextValue;
+import org.clusterwright.model.design.VmService;
+import org.clusterwright.model.edit.GuestServices;
 import org.clusterwright.model.edit.Insertions;
 import org.clusterwright.model.edit.Parameters;
 import org.clusterwright.model.effective.Settings;
@@ -42,7 +44,9 @@ import org.eclipse.emf.ecore.util.EcoreUtil;
 /** Fixes for what the checks find in the finished CIB and corosync.conf. */
 final class ConfigureFixes {
 	static final List<FixRule> RULES = Stream.of(
-			Stream.of(Code.STORAGE_UNTIED, Code.COLOCATION_MISSING, Code.ORDER_MISSING, Code.COLOCATION_ANY_ROLE,
+			Stream.of(of(Code.STORAGE_UNTIED, ConfigureFixes::tie),
+					of(Code.GUEST_IMAGE_MIGRATION, ConfigureFixes::restart)),
+			Stream.of(Code.COLOCATION_MISSING, Code.ORDER_MISSING, Code.COLOCATION_ANY_ROLE,
 					Code.ROLE_NEVER_TAKEN, Code.NOT_PROMOTABLE, Code.NOTIFY_MISSING, Code.INTERLEAVE_MISSING,
 					Code.STONITH_RACE).map(code -> of(code, ConfigureFixes::edit)),
 			Stream.of(Code.ATTRIBUTE_NEVER_SET, Code.OPERATION_IGNORED, Code.FENCE_HOST_UNKNOWN,
@@ -62,6 +66,23 @@ final class ConfigureFixes {
 			ConfigFile.STATUS.block(design).ifPresent(EcoreUtil::remove);
 			ParameterDigests.in(design).forEach(EcoreUtil::remove);
 		});
+	}
+
+	private static Stream<Cure> tie(Problem problem) {
+		List<String> words = problem.values("runs-with");
+		if (words.isEmpty()) {
+			return edit(problem);
+		}
+		return Statements.all(problem.cluster(), VmService.class).stream()
+				.filter(vm -> vm.getGuest() != null && words.getFirst().equals(vm.getGuest().getName())).limit(1)
+				.flatMap(vm -> problem.change(vm, "Add 'runs-with " + words.getLast() + "' and 'migrate restart'",
+						changed -> GuestServices.follow(changed, words.getLast())));
+	}
+
+	private static Stream<Cure> restart(Problem problem) {
+		return problem.values("set").isEmpty()
+				? problem.change(VmService.class, "Set 'migrate restart'", GuestServices::restartOnMove)
+				: edit(problem);
 	}
 
 	/** Sets values and adds constraints, all in one step. */

@@ -23,6 +23,8 @@ import org.clusterwright.model.constraints.Location;
 import org.clusterwright.model.constraints.Ordering;
 import org.clusterwright.model.constraints.ResourceGraph;
 import org.clusterwright.model.constraints.Role;
+import org.clusterwright.model.design.VmService;
+import org.clusterwright.model.edit.GuestServices;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.Origin;
 import org.clusterwright.model.findings.Code;
@@ -71,6 +73,7 @@ final class MissingConstraints {
 	}
 
 	List<Gap> find() {
+		GuestImageChecks.uses(cluster).forEach(this::storage);
 		new StorageUses(cluster, graph).all().forEach(this::storage);
 		graph.orderings().forEach(this::ordered);
 		graph.colocations().forEach(this::colocated);
@@ -112,6 +115,9 @@ final class MissingConstraints {
 		// An order the other way around would make a cycle of the new one.
 		if (likely.size() == 1 && canShareANode && !order.waits(provider, user, false)) {
 			args.addAll(repairs(dependent, primary, promoted, near.isEmpty(), !waits, places));
+			if (near.isEmpty() && !waits && removed(user, provider).isEmpty()) {
+				runsWith(user, provider).ifPresent(args::add);
+			}
 		}
 		removed(user, provider).ifPresent(places::add);
 		places.addAll(List.of(use.what().origin(), user.element().origin()));
@@ -120,6 +126,15 @@ final class MissingConstraints {
 				&& !Purpose.isClusterFileSystem(provider);
 		gaps.add(new Gap(Code.STORAGE_UNTIED, usual ? Severity.INFO : Severity.WARNING, ResultChecks.blame(places),
 				args));
+	}
+
+	/** A {@code vm} can say both constraints in its own block. */
+	private Optional<FixArg> runsWith(CibResource user, CibResource mount) {
+		if (!(user.element().origin().element() instanceof VmService vm) || vm.getGuest() == null) {
+			return Optional.empty();
+		}
+		return Optional.ofNullable(GuestServices.stores(cluster, vm.getGuest()).get(mount.id()))
+				.map(service -> FixArg.of("runs-with", List.of(vm.getGuest().getName(), service)));
 	}
 
 	/** Of several providers, those that some constraint already connects with the user. */
