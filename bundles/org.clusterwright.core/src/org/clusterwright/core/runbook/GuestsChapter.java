@@ -8,6 +8,8 @@ import java.util.stream.Stream;
 import org.clusterwright.core.document.DocumentBuilder;
 import org.clusterwright.core.document.RichText;
 import org.clusterwright.formats.ShellWords;
+import org.clusterwright.model.agents.DataMount;
+import org.clusterwright.model.agents.DataPlaces;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveGuest;
 import org.clusterwright.model.effective.EffectiveNode;
@@ -24,13 +26,20 @@ public final class GuestsChapter {
 			return;
 		}
 		boolean clustered = !Placement.guests(site).isEmpty();
+		GuestStores stores = new GuestStores(site);
+		if (!stores.isEmpty()) {
+			out.chapter("Create the services' file systems");
+			ServiceData.writeNow(site, out);
+		}
 		out.chapter("Install the guests");
 		out.table(List.of("Guest", "Memory", "CPUs", "Disks", "Network", "Normally on"), guests.stream().map(g -> List.of(RunbookCluster.code(g.name()),
 				RichText.plain(g.memory().value().text()), String.valueOf(g.cpus().value()),
 				g.disks().isEmpty() ? RunbookCluster.NOTHING : g.disks().stream().map(d -> RunbookCluster.code(d.device())).collect(Collectors.joining(", ")),
 				g.nics().isEmpty() ? RunbookCluster.NOTHING : g.nics().stream().map(n -> RunbookCluster.code(n.bridge()) + ", " + RichText.value(n.mac().value().lowerCase()))
 						.collect(Collectors.joining("; ")), home(site, g).map(RunbookCluster::code).orElse("any node"))).toList());
-		NetworkMount.all(site.cluster()).stream().filter(m -> guests.stream().flatMap(g -> g.diskPaths().stream()).anyMatch(p -> m.holds(p.value()))).forEach(m -> mount(site, out, m));
+		List<String> points = guests.stream().flatMap(g -> DataPlaces.of(site.cluster()).of(g).stream()).flatMap(d -> d.mount().stream()).map(DataMount::point).toList();
+		NetworkMount.all(site.cluster()).stream().filter(m -> points.contains(DataPlaces.plain(m.point().value()))).forEach(m -> mount(site, out, m));
+		stores.mount(out);
 		List<String> images = guests.stream().flatMap(GuestsChapter::sources).distinct().toList();
 		if (!images.isEmpty()) {
 			out.text("First put " + RunbookCluster.listed(images.stream().map(RichText::value).toList()) + " in place.");
@@ -55,8 +64,9 @@ public final class GuestsChapter {
 						: "When it finishes, the script shuts the guest down and undefines it in libvirt")
 				+ (clustered ? ": from then on only " + site.manager() + " starts it, from its definition in " + directories + "." : "."));
 		firmware(site, out, guests);
-		site.runEach(out, n -> guests.stream().filter(g -> installedOn(site, g) == n).map(g -> "sh " + ShellWords.quote(site.cluster().guests().provision().value() + "/" + g.name().value() + ".sh")).toList());
+		site.runEach(out, n -> guests.stream().filter(g -> stores.nodeOf(g).orElseGet(() -> installedOn(site, g)) == n).map(g -> "sh " + ShellWords.quote(site.cluster().guests().provision().value() + "/" + g.name().value() + ".sh")).toList());
 		guests.forEach(g -> out.check(List.of(RichText.plain(g.name().value())), "installed, shut off, and gone from `virsh list --all`"));
+		stores.release(out);
 		if (clustered) {
 			out.note("To install a guest that the cluster already manages, disable it first: " + RichText.value(site.commands().disable()) + ".");
 			out.warn("Never start a cluster-managed guest with `virsh`. A guest that runs on two nodes destroys its disk.");
@@ -88,9 +98,10 @@ public final class GuestsChapter {
 		}
 	}
 
-	/** A failover domain outranks the guest's own preference. */
+	/** The file system of its images outranks its failover domain, and that the guest's own preference. */
 	private static Optional<EffectiveNode> home(RunbookCluster site, EffectiveGuest guest) {
-		return Placement.guests(site).stream().filter(s -> s.name().value().equals(guest.name().value())).flatMap(s -> s.preferred().stream()).filter(guest.nodes()::contains)
+		return Stream.concat(Placement.store(site, guest).stream(), Placement.guests(site).stream().filter(s -> s.name().value().equals(guest.name().value())))
+				.flatMap(s -> s.preferred().stream()).filter(guest.nodes()::contains)
 				.findFirst().or(() -> guest.preferred().map(Effective::value));
 	}
 

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
+import org.clusterwright.model.agents.DataPlaces;
 import org.clusterwright.model.effective.EffectiveGuest;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.EffectiveService;
@@ -20,7 +21,8 @@ public final class Placement {
 		Map<EffectiveNode, Long> priorities = new HashMap<>();
 		service.domain().ifPresent(name -> site.cluster().services().domains().stream().filter(d -> d.name().value().equals(name.value())).flatMap(d -> d.members().stream())
 				.forEach(m -> priorities.put(m.node(), m.priority().map(p -> p.value()).orElse(1L))));
-		Optional<EffectiveNode> preferred = service.preferred().or(() -> guest(site, service).flatMap(EffectiveGuest::preferred).map(p -> p.value()));
+		Optional<EffectiveService> store = guest(site, service).flatMap(guest -> store(site, guest));
+		Optional<EffectiveNode> preferred = store.flatMap(EffectiveService::preferred).or(service::preferred).or(() -> guest(site, service).flatMap(EffectiveGuest::preferred).map(p -> p.value()));
 		List<EffectiveNode> reached = site.cluster().storageStart().reachedFrom(service);
 		return service.nodes().stream().filter(reached::contains).sorted(Comparator.comparingLong(n -> preferred.filter(n::equals).isPresent() ? 0
 				: site.cluster().services().isRivalsHome(service, n) ? Long.MAX_VALUE : priorities.getOrDefault(n, Long.MAX_VALUE - 1)))
@@ -29,6 +31,17 @@ public final class Placement {
 
 	public static Optional<EffectiveGuest> guest(RunbookCluster site, EffectiveService service) {
 		return site.cluster().guests().all().stream().filter(g -> service.isVm() && g.name().value().equals(service.name().value())).findFirst();
+	}
+
+	/** The service that mounts a guest's images on one node at a time. */
+	static Optional<EffectiveService> store(RunbookCluster site, EffectiveGuest guest) {
+		DataPlaces places = DataPlaces.of(site.cluster());
+		return places.storesOf(guest).stream().flatMap(mount -> places.servicesOf(mount).stream()).findFirst();
+	}
+
+	/** Whether it is a guest that goes wherever the file system of its images goes. Moved by itself, it may only stop. */
+	public static boolean followsStore(RunbookCluster site, EffectiveService service) {
+		return guest(site, service).flatMap(guest -> store(site, guest)).isPresent();
 	}
 
 	public static List<EffectiveService> guests(RunbookCluster site) {

@@ -14,17 +14,14 @@ import org.clusterwright.core.document.RichText;
 import org.clusterwright.formats.NativeFile;
 import org.clusterwright.formats.Procedure;
 import org.clusterwright.formats.ShellWords;
-import org.clusterwright.formats.lvm.SoleUse;
 import org.clusterwright.formats.setup.CopyFilesStep;
 import org.clusterwright.formats.setup.PafSteps;
 import org.clusterwright.formats.setup.WorkloadSteps;
 import org.clusterwright.model.effective.ContainerOptions;
 import org.clusterwright.model.effective.Effective;
-import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.EffectiveResource;
 import org.clusterwright.model.effective.EffectiveService;
 import org.clusterwright.model.effective.EffectiveVolume;
-import org.clusterwright.model.effective.ReplicatedResource;
 import org.clusterwright.model.effective.ServiceFileSystem;
 import org.clusterwright.model.stack.linux.OwnFiles;
 
@@ -46,7 +43,14 @@ public final class ServiceData {
 		this.direct = ServiceFileSystem.all(site.cluster());
 	}
 
+	/** Writes nothing if guests have their images on these file systems, because their chapter comes earlier. */
 	public static void write(RunbookCluster site, DocumentBuilder out) {
+		if (new GuestStores(site).isEmpty()) {
+			writeNow(site, out);
+		}
+	}
+
+	static void writeNow(RunbookCluster site, DocumentBuilder out) {
 		ServiceData data = new ServiceData(site, out);
 		data.create();
 		site.cluster().services().all().stream().filter(s -> !s.isVm()).forEach(data::write);
@@ -131,13 +135,8 @@ public final class ServiceData {
 
 	/** {@code outer} are the commands that later release the file systems around this one. They stay mounted meanwhile. */
 	private void fill(EffectiveService service, String device, String point, String type, List<String> outer) {
-		Optional<ReplicatedResource> drbd = site.cluster().replication().at(device).filter(r -> !site.cluster().replication().isDualPrimary(r));
-		List<String> lines = new ArrayList<>();
-		Optional<SoleUse> group = site.cluster().volumes().at(device).flatMap(site.cluster().volumes()::groupOf).map(g -> new SoleUse(site.cluster(), g));
-		drbd.ifPresent(r -> lines.add("drbdadm primary " + ShellWords.quote(r.name().value())));
-		group.ifPresent(g -> lines.addAll(g.take()));
-		Optional<String> exclusive = exclusiveVolume(service, device);
-		exclusive.ifPresent(v -> lines.addAll(List.of("lvchange -an " + v, "lvchange -aey " + v)));
+		DiskAccess access = DiskAccess.of(site, service, device);
+		List<String> lines = new ArrayList<>(access.take());
 		if (site.cluster().volumes().at(device).flatMap(v -> v.fileSystem()).isEmpty() && direct.stream().noneMatch(f -> f.device().value().equals(device))) {
 			lines.add("sh steps/" + Procedure.OTHER_FILE_SYSTEM + " " + ShellWords.quote(device));
 		}
@@ -147,22 +146,16 @@ public final class ServiceData {
 			lines.add(CopyFilesStep.call("first", point, device, type) + (outer.isEmpty() && hasDatabase(service, point) ? " database" : ""));
 		}
 		lines.addAll(List.of(commands.makeMountPoint(), commands.mount()));
-		// A group with a system ID belongs to the node that created it until the service takes it over.
-		EffectiveNode node = site.cluster().volumes().at(device).flatMap(site.cluster().volumes()::groupOf)
-				.filter(g -> site.cluster().lvmConfiguration().failsOver(g) && !site.cluster().lvmConfiguration().isTagged(g)).map(g -> g.nodes().getFirst())
-				.or(() -> Placement.nodes(site, service).stream().findFirst()).orElse(site.first());
 		if (site.hasStep(CopyFilesStep.NAME) && outer.isEmpty() && site.nodes().size() > 1) {
 			out.text("These commands copy only the files that their node has at " + RichText.value(point) + ". Look there on every node first. If another one has the service's data, "
-					+ (group.isEmpty() ? "run them on that node instead." : "move it to this one."));
+					+ (access.isOnGroup() ? "move it to this one." : "run them on that node instead."));
 		}
-		out.run("For " + RichText.value(site.manual().id(site, service)) + ", on " + RunbookCluster.code(node) + ":",
+		out.run("For " + RichText.value(site.manual().id(site, service)) + ", on " + RunbookCluster.code(access.node()) + ":",
 				CommandChain.of(lines) + "\n" + (isCopied ? commands.checkMounted() : CommandChain.of(commands.checkAndFill())));
 		new FileShares(site, service).ownership(out, point);
 		List<String> after = new ArrayList<>(site.system().relabel(ShellWords.quote(point)));
 		after.add("umount " + ShellWords.quote(point));
-		exclusive.ifPresent(v -> after.add("lvchange -an " + v));
-		drbd.ifPresent(r -> after.add("drbdadm secondary " + ShellWords.quote(r.name().value())));
-		group.ifPresent(g -> after.addAll(g.giveBack()));
+		after.addAll(access.giveBack());
 		after.removeAll(outer);
 		for (ServiceDisk inner : disks(service)) {
 			if (site.hasStep(CopyFilesStep.NAME) && inner.mountPoint().startsWith(point + "/") && done.add(inner.device())) {
@@ -171,7 +164,8 @@ public final class ServiceData {
 		}
 		boolean database = hasDatabase(service, point);
 		boolean website = isWebsite(service, point);
-		out.run(database ? "The database is empty; restore a dump once the cluster runs it. Now release the file system:" : "Copy the service's files to " + RichText.value(website ? WEB + "/html" : point) + ", then:", CommandChain.of(after));
+		out.run(database ? "The database is empty; restore a dump once the cluster runs it. Now release the file system:"
+				: programs(service).isEmpty() && new GuestStores(site).has(point) ? "The guests get their images later. Now release the file system:" : "Copy the service's files to " + RichText.value(website ? WEB + "/html" : point) + ", then:", CommandChain.of(after));
 	}
 
 	private DiskCommands commands(EffectiveService service, String device, String point, String type) {
@@ -232,13 +226,6 @@ public final class ServiceData {
 		List<String> programs = programs(service);
 		return programs.stream().anyMatch(p -> p.startsWith("postgresql")) && postgresData(service, point).isPresent()
 				|| mysqlData(service, programs, point).isPresent();
-	}
-
-	/** A clustered volume that the service activates on one node, as a shell word. It was created active on all nodes, so any of them could mount it meanwhile. */
-	private Optional<String> exclusiveVolume(EffectiveService service, String device) {
-		List<String> started = service.all().stream().filter(r -> r.type().equals("lvm")).flatMap(r -> text(site.cluster().services().definition(r), "vg-name").stream()).toList();
-		return site.cluster().volumes().at(device).filter(v -> site.cluster().volumes().groupOf(v).filter(site.cluster().lvmConfiguration()::activatesEverywhere)
-				.filter(g -> started.contains(g.name().value())).isPresent()).map(v -> ShellWords.quote(v.device().value()));
 	}
 
 	private Optional<String> mysqlData(EffectiveService service, List<String> programs, String point) {

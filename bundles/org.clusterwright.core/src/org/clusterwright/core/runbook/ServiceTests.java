@@ -37,7 +37,7 @@ final class ServiceTests implements TestChapter {
 
 	/** A guest if there is one, since live migration has the most that can go wrong. */
 	private Optional<EffectiveService> moved() {
-		List<EffectiveService> movable = owners.stream().flatMap(n -> Placement.movable(site, n).stream()).toList();
+		List<EffectiveService> movable = owners.stream().flatMap(n -> Placement.movable(site, n).stream()).filter(s -> !Placement.followsStore(site, s)).toList();
 		return movable.stream().filter(EffectiveService::isVm).findFirst().or(() -> movable.stream().findFirst());
 	}
 

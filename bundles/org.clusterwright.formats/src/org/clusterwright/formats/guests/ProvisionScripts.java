@@ -14,16 +14,14 @@ import org.clusterwright.formats.ShellWords;
 import org.clusterwright.formats.StepScript;
 import org.clusterwright.formats.TracedText;
 import org.clusterwright.formats.TracedWriter;
+import org.clusterwright.model.agents.DataPlaces;
 import org.clusterwright.model.catalog.SettingSpec;
 import org.clusterwright.model.design.DesignPackage;
 import org.clusterwright.model.design.Option;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveGuest;
-import org.clusterwright.model.effective.EffectiveMount;
 import org.clusterwright.model.effective.EffectiveService;
-import org.clusterwright.model.effective.EffectiveVolume;
-import org.clusterwright.model.effective.NetworkMount;
 import org.clusterwright.model.effective.Origin;
 import org.clusterwright.model.effective.Settings;
 import org.clusterwright.model.effective.Statements;
@@ -98,16 +96,20 @@ public final class ProvisionScripts implements NativeFormat {
 		} else {
 			createImages(out, cluster, guest);
 		}
+		if (!guest.images().isEmpty() && !DataPlaces.of(cluster).storesOf(guest).isEmpty()) {
+			// A directory that is added to a file system in use has its parent's label. libvirt labels the images.
+			Effective<String> directory = cluster.guests().images(guest.design());
+			out.line(directory.origin(), "! selinuxenabled 2>/dev/null || restorecon " + word(directory));
+		}
 		command(out, guest, fixed);
 		handOver(out, cluster, guest, fixed, managed);
 		return out.finish();
 	}
 
-	/** An image that was created below an empty mount point would be on one node only, and hidden later. */
 	private static void checkImage(TracedWriter out, EffectiveCluster cluster, EffectiveGuest.Disk image, boolean imports) {
-		cluster.volumes().sharedAt(image.device().value()).flatMap(EffectiveVolume::mount).map(EffectiveMount::point)
-				.or(() -> NetworkMount.at(cluster, image.device().value()).map(NetworkMount::point)).ifPresent(
-				point -> out.line(point.origin(), "mountpoint -q " + word(point) + " || die " + word(point) + " 'is not mounted here; nothing was changed'"));
+		// An image that was created below an empty mount point would be on one node only, and hidden later.
+		DataPlaces.of(cluster).mountOf(image.device().value()).map(mount -> ShellWords.quote(mount.point())).ifPresent(
+				point -> out.line(image.device().origin(), "mountpoint -q " + point + " || die " + point + " 'is not mounted here; nothing was changed'"));
 		String path = word(image.device());
 		out.line(image.device().origin(), imports ? "[ -f " + path + " ] || die " + path + " 'does not exist; copy the image there first'"
 				: "[ ! -e " + path + " ] || die " + path + " 'already exists; nothing was changed. If you no longer need it, remove it'");

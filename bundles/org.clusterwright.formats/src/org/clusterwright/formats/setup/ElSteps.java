@@ -4,6 +4,7 @@ import static org.clusterwright.formats.ShellWords.quote;
 
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.clusterwright.formats.setup.BuildStep.Handling;
 import org.clusterwright.formats.setup.BuildStep.Phase;
 import org.clusterwright.model.effective.EffectiveCluster;
@@ -117,10 +118,11 @@ record ElSteps(EffectiveCluster cluster, Distribution distribution, List<BuildSt
 					.withText("Let the guests use disk images on NFS:"));
 		}
 		// The policy already has a rule for libvirt's own directory.
-		List<String> rules = WorkloadSteps.guestMounts(cluster).stream()
-				.map(mount -> mount.point().value().replaceFirst("/+$", ""))
+		List<String> rules = Stream.concat(WorkloadSteps.guestMounts(cluster).stream()
+				.map(mount -> mount.point().value().replaceFirst("/+$", "")),
+				WorkloadSteps.imageDirectories(cluster).stream().map(directory -> directory.replace("+", "[+]")))
 				.filter(point -> !(point + "/").startsWith("/var/lib/libvirt/images/")).map(point -> point + "(/.*)?")
-				.toList();
+				.distinct().toList();
 		for (int i = 0; i < rules.size(); i++) {
 			// A rule that the site has for the same path stays, whatever its type.
 			steps.add(step("selinux-guests-" + (i + 1), section)

@@ -3,6 +3,7 @@ package org.clusterwright.formats.setup;
 import java.util.List;
 
 import org.clusterwright.formats.ShellWords;
+import org.clusterwright.model.effective.AgentNeeds;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.stack.pacemaker.SelinuxLabels;
 
@@ -24,9 +25,7 @@ record LabelSteps(EffectiveCluster cluster, List<BuildStep> steps) {
 		SelinuxLabels labels = SelinuxLabels.of(cluster);
 		int first = steps.size();
 		labels.directories().forEach((directory, type) -> {
-			// The guests' own file systems have a label that virsh reads.
-			if (!type.equals("virt_etc_t") || cluster.volumes().all().stream().filter(one -> one.gfs2().isPresent())
-					.flatMap(one -> one.mount().stream()).noneMatch(mount -> mount.holds(directory + "/"))) {
+			if (!type.equals("virt_etc_t") || !hasLabelOfImages(directory)) {
 				addDirectory("selinux-files-" + (steps.size() - first + 1), directory, type);
 			}
 		});
@@ -35,6 +34,14 @@ record LabelSteps(EffectiveCluster cluster, List<BuildStep> steps) {
 				.withCommands(addOrModify("port", "-t " + type + " -p tcp " + port))
 				.withTest(ElSteps.UNLESS_DISABLED + "grep -qs '^portcon tcp " + port + " ' " + ElSteps.STORE
 						+ "/ports.local || exit 1")));
+	}
+
+	/** The guests' own file systems and directories have a label that virsh reads. */
+	private boolean hasLabelOfImages(String directory) {
+		return cluster.volumes().all().stream().filter(one -> one.gfs2().isPresent())
+				.flatMap(one -> one.mount().stream()).anyMatch(mount -> mount.holds(directory + "/"))
+				|| WorkloadSteps.imageDirectories(cluster).stream()
+						.anyMatch(images -> AgentNeeds.isWithin(directory, images));
 	}
 
 	private void addDirectory(String id, String directory, String type) {

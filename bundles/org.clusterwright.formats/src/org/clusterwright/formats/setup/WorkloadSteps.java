@@ -9,10 +9,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 import org.clusterwright.formats.ShellWords;
 import org.clusterwright.formats.setup.BuildStep.Handling;
 import org.clusterwright.formats.setup.BuildStep.Phase;
+import org.clusterwright.model.agents.DataMount;
+import org.clusterwright.model.agents.DataPlace;
+import org.clusterwright.model.agents.DataPlaces;
 import org.clusterwright.model.agents.NeededPath;
 import org.clusterwright.model.agents.NeededPaths;
 import org.clusterwright.model.constraints.CibResource;
@@ -22,7 +26,7 @@ import org.clusterwright.model.effective.EffectiveMount;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.EffectiveService;
 import org.clusterwright.model.effective.EffectiveVolume;
-import org.clusterwright.model.effective.NetworkMount;
+import org.clusterwright.model.effective.Guests;
 import org.clusterwright.model.effective.ServicePrograms;
 import org.clusterwright.model.stack.Stacks;
 import org.clusterwright.model.stack.pacemaker.Distribution;
@@ -67,16 +71,34 @@ public final class WorkloadSteps {
 	/** The file systems with guests' files that get no SELinux label from their mount options. */
 	public static List<EffectiveMount> guestMounts(EffectiveCluster cluster) {
 		Optional<EffectiveVolume> shared = cluster.volumes().shared();
-		return cluster.volumes().all().stream().filter(volume -> shared.isPresent() && cluster.guests().all().stream()
-				.anyMatch(guest -> volume == shared.get()
-						|| volume.gfs2().isPresent() && cluster.guests().volumesOf(guest).contains(volume)))
-				.flatMap(volume -> volume.mount().stream())
+		if (shared.isEmpty() || cluster.guests().all().isEmpty()) {
+			return List.of();
+		}
+		List<String> points = guestDisks(cluster).flatMap(disk -> disk.mount().stream()).map(DataMount::point).toList();
+		return cluster.volumes().all().stream().filter(volume -> volume.gfs2().isPresent() || volume == shared.get())
+				.flatMap(volume -> volume.mount().stream().filter(mount -> volume == shared.get()
+						|| points.contains(DataPlaces.plain(mount.point().value()))))
 				.filter(mount -> !mount.options().value().contains("context=") && !mount.nodes().isEmpty()).toList();
 	}
 
+	/** The directories of guests' images on the disks that fail over. A server may have the rest of such a disk. */
+	static List<String> imageDirectories(EffectiveCluster cluster) {
+		return guestDisks(cluster)
+				.filter(disk -> disk.mount().filter(mount -> !mount.isShared() && !isOnServer(mount)).isPresent())
+				.map(image -> DataPlaces.of(cluster).resolved(image.path().value()).replaceFirst("/[^/]*$", ""))
+				.filter(Guests::isDirectory).distinct().toList();
+	}
+
 	static boolean hasGuestsOnNfs(EffectiveCluster cluster) {
-		return cluster.guests().all().stream().flatMap(guest -> guest.diskPaths().stream())
-				.anyMatch(path -> NetworkMount.at(cluster, path.value()).isPresent());
+		return guestDisks(cluster).flatMap(disk -> disk.mount().stream()).anyMatch(WorkloadSteps::isOnServer);
+	}
+
+	private static Stream<DataPlace> guestDisks(EffectiveCluster cluster) {
+		return cluster.guests().all().stream().flatMap(guest -> DataPlaces.of(cluster).of(guest).stream());
+	}
+
+	private static boolean isOnServer(DataMount mount) {
+		return mount.device().matches("[^/]+:.*|//.*");
 	}
 
 	static boolean configuresHaproxy(EffectiveCluster cluster) {
@@ -99,7 +121,9 @@ public final class WorkloadSteps {
 		if (!cluster.guests().described().isEmpty()) {
 			steps.add(new BuildStep("guests", Phase.HAND_OVER, Handling.NAME, cluster.nodes(), "Install the guests"));
 		}
-		cluster.services().all().stream().filter(service -> service.nodes().size() > 1).findFirst()
+		cluster.services().all().stream().filter(service -> service.nodes().size() > 1)
+				.filter(service -> cluster.guests().runBy(service).stream()
+						.allMatch(guest -> DataPlaces.of(cluster).storesOf(guest).isEmpty())).findFirst()
 				.ifPresent(service -> steps.add(new BuildStep("move", Phase.HAND_OVER, Handling.NAME, cluster.nodes(),
 						service.isVm() ? "Move a running guest" : "Move a service")));
 		PafSteps.databases(cluster).forEach(database -> steps.add(PafSteps.update(cluster, database)));

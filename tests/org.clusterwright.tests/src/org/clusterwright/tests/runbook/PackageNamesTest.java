@@ -88,6 +88,10 @@ class PackageNamesTest {
 		List<String> primitives = new ArrayList<>();
 		agentLines(stack).forEach(words -> words.subList(3, words.size()).forEach(agent -> primitives
 				.add("primitive p%d { agent %s:%s }".formatted(primitives.size(), words.get(2), agent))));
+		if (stack.equals("el10")) {
+			// No package has this agent there, but its users need its programs all the same.
+			primitives.add("primitive paf { agent ocf:heartbeat:pgsqlms }");
+		}
 		return primitives.isEmpty() ? "" : "configure cib {\n" + String.join("\n", primitives) + "\n}";
 	}
 

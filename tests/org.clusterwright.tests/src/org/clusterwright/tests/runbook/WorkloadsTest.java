@@ -13,6 +13,7 @@ import org.clusterwright.core.plan.NodeTree;
 import org.clusterwright.formats.Procedure;
 import org.clusterwright.model.findings.Finding;
 import org.clusterwright.tests.Designs;
+import org.clusterwright.tests.guests.ImageDesigns;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -56,6 +57,17 @@ class WorkloadsTest {
 		assertInOrder(file(VIRT, CIB), "order-shared-clone-dc1", "colocation-dc1-shared-clone", "order-shared-clone-dc2", "colocation-dc2-shared-clone",
 				"rsc=\"dc2\" with-rsc=\"dc1\" score=\"-500\"");
 		assertInOrder(VIRT.runbook().markdown(), "virt_image_t '/store(/.*)?'", "restorecon -R /store", "sh /store/provision/dc1.sh");
+	}
+
+	@Test
+	void aFileSystemIsMadeAndMountedBeforeItsGuestsAreInstalledOnItsNode() {
+		String runbook = Books.of("stores", ImageDesigns.SEVERAL).runbook().markdown();
+		assertInOrder(runbook, "sh steps/" + Procedure.SERVICE_FILE_SYSTEMS, "restorecon -R /srv/b", " Install the guests\n",
+				"On `n1`", "drbdadm primary a && mkdir -p /a && mount /dev/drbd0 /a", "vgchange -ay san && ",
+				"On `n2`", "mount /dev/drbd1 /srv/b", "On `n1`", "/web.sh", "/dns.sh", "On `n2`", "/mail.sh", "/wiki.sh",
+				"On `n1`", "umount /a", "drbdadm secondary a", "On `n2`", "umount /srv/b", "sh steps/" + Procedure.STORAGE_RELEASE);
+		assertEquals(1, Books.count(runbook, "sh steps/" + Procedure.SERVICE_FILE_SYSTEMS));
+		Books.of("stores", ImageDesigns.SEVERAL).both().forEach(book -> assertEquals(0, Books.count(book.markdown(), "ban web|M1: web")));
 	}
 
 	@Test

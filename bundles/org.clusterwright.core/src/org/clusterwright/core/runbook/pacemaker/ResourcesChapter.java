@@ -42,7 +42,7 @@ record ResourcesChapter(RunbookCluster site, DocumentBuilder out, Resources reso
 		out.run("Once, on " + code(site.first()) + ":", "sh steps/" + Procedure.LOAD_CIB + " && crm_resource --wait && pcs status");
 		out.run("These have `autostart no` in the design. To start them, on any node:", resources.command("enable", resources.disabled()));
 		out.check(List.of(), "everything is running, and there are no `Failed Resource Actions`");
-		resources.services().stream().filter(s -> Placement.nodes(site, s).size() > 1).findFirst().ifPresent(this::move);
+		resources.services().stream().filter(s -> Placement.nodes(site, s).size() > 1 && !Placement.followsStore(site, s)).findFirst().ifPresent(this::move);
 	}
 
 	private List<String> row(ConfigElement resource) {
@@ -67,7 +67,7 @@ record ResourcesChapter(RunbookCluster site, DocumentBuilder out, Resources reso
 		// It starts on whichever node is ready first, and pcs refuses a move to the node where it runs.
 		out.run(site.onAny(), "pcs resource ban " + where + "pcs resource move-with-constraint " + where
 				+ "pcs resource clear " + resources.id(service));
-		if (service.isVm()) {
+		if (resources.migratesLive(service)) {
 			out.text("If a live migration fails, Pacemaker restarts the guest instead, so check its uptime. The usual cause is " + link(Headings.SSH) + ".");
 		}
 		out.check(List.of(), "moved and moved back");
