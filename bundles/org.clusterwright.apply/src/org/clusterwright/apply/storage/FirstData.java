@@ -27,25 +27,23 @@ import org.clusterwright.core.runbook.ServiceDisk;
 import org.clusterwright.formats.Procedure;
 import org.clusterwright.formats.lvm.SoleUse;
 import org.clusterwright.model.effective.EffectiveCluster;
-import org.clusterwright.model.effective.EffectiveGuest;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.EffectiveService;
 import org.clusterwright.model.effective.EffectiveVolume;
 import org.clusterwright.model.effective.EffectiveVolumeGroup;
-import org.clusterwright.model.effective.ReplicaDisk;
 import org.clusterwright.model.effective.ReplicatedResource;
 import org.clusterwright.model.effective.ServiceFileSystem;
 import org.clusterwright.model.text.WordList;
 
 /**
- * What a new service or guest needs on its storage before Pacemaker starts it for the first time.
+ * What a new service needs on its storage before Pacemaker starts it for the first time.
  *
  * @param data empty if no node is asked about its files
  */
 record FirstData(StorageSite site, Optional<DataSteps> data) {
 
 	/** How a node gets a device for itself, and gives it back. */
-	private record Access(List<String> take, List<String> giveBack) {
+	record Access(List<String> take, List<String> giveBack) {
 	}
 
 	private EffectiveCluster cluster() {
@@ -59,7 +57,6 @@ record FirstData(StorageSite site, Optional<DataSteps> data) {
 			if (nodes.isEmpty()) {
 				continue;
 			}
-			Placement.guest(site.runbook(), service).ifPresent(guest -> guest(service, guest, nodes.getFirst()));
 			List<ServiceDisk> disks = new ArrayList<>(newDisks(site, service)
 					.filter(disk -> done.add(disk.device())).toList());
 			while (!disks.isEmpty()) {
@@ -76,6 +73,7 @@ record FirstData(StorageSite site, Optional<DataSteps> data) {
 			}
 			NodeDatabase.of(site.runbook(), service).forEach(database -> database(service, database, nodes));
 		}
+		new FirstGuests(this).plan();
 	}
 
 	/** The file systems that {@link #plan} fills. */
@@ -119,7 +117,7 @@ record FirstData(StorageSite site, Optional<DataSteps> data) {
 	}
 
 	/** @param isLate whether Pacemaker has promoted the disk's DRBD resource on that node by then */
-	private Access access(ServiceDisk disk, EffectiveNode node, boolean isLate) {
+	Access borrow(ServiceDisk disk, EffectiveNode node, boolean isLate) {
 		Access access = new Access(new ArrayList<>(), new ArrayList<>());
 		Optional<ReplicatedResource> replica = direct(disk).flatMap(ServiceFileSystem::replica);
 		String name = replica.map(resource -> resource.name().value()).orElse("");
@@ -128,7 +126,6 @@ record FirstData(StorageSite site, Optional<DataSteps> data) {
 				site.refuse("A file system can only be added on the DRBD resource " + name + " while it is primary on "
 						+ StorageSite.name(node) + ". Move it there, and plan again.");
 			}
-			access.take.addAll(makeIfBlank(disk, name));
 		} else if (replica.isPresent() && !isLate && !cluster().replication().isDualPrimary(replica.get())) {
 			access.take.add("drbdadm primary " + quote(name));
 			access.giveBack.addAll(List.of("udevadm settle || true", "drbdadm secondary " + quote(name)));
@@ -142,6 +139,13 @@ record FirstData(StorageSite site, Optional<DataSteps> data) {
 						+ " at first. Move the service that gets " + disk.mountPoint() + " there, and plan again.");
 			}
 		});
+		return access;
+	}
+
+	/** Borrows the device, and makes the file system if no other layer does. */
+	private Access access(ServiceDisk disk, EffectiveNode node, boolean isLate) {
+		Access access = borrow(disk, node, isLate);
+		managedDrbd(disk).ifPresent(resource -> access.take.addAll(0, makeIfBlank(disk, resource.name().value())));
 		if (isFormattedHere(disk)) {
 			site.requireBlank(node, disk.device(), disk.type(), "a file system of the type " + disk.type());
 			access.take.add(ShellLines.confirmed(Procedure.OTHER_FILE_SYSTEM, disk.device()));
@@ -170,9 +174,13 @@ record FirstData(StorageSite site, Optional<DataSteps> data) {
 	private void fill(EffectiveService service, List<ServiceDisk> disks, EffectiveNode home) {
 		ServiceDisk outer = disks.getFirst();
 		Optional<FirstFiles> files = data.map(DataSteps::firstFiles);
-		Optional<String> holder = files.flatMap(found -> found.nodeOf(point(outer)));
+		// An earlier run may have left it mounted, for a guest's installation. No other node can get it then.
+		Optional<String> mounting = site.users(outer.device()).stream()
+				.filter(name -> site.named(name).isMounted(outer.mountPoint())).findFirst();
+		Optional<String> holder = files.filter(found -> mounting.isEmpty())
+				.flatMap(found -> found.nodeOf(point(outer)));
 		boolean copies = files.filter(found -> found.isLeft(point(outer))).isEmpty();
-		EffectiveNode node = holder.map(site::node).orElseGet(() -> usualNode(outer, home));
+		EffectiveNode node = mounting.or(() -> holder).map(site::node).orElseGet(() -> usualNode(outer, home));
 		holder.ifPresent(name -> site.note("The files that " + name + " has at " + outer.mountPoint()
 				+ " are copied to " + outer.device() + ", unless that has files of its own."));
 		disks.forEach(this::refuseOtherMount);
@@ -185,16 +193,16 @@ record FirstData(StorageSite site, Optional<DataSteps> data) {
 		String title = title(service, disks);
 		StorageChanges.Work work = site.changes().add(title, kind(title, node, disks), service.name().origin(),
 				List.of(node), here -> commands);
-		List<String> mounting = List.of(StorageSite.name(node));
+		List<String> marked = List.of(StorageSite.name(node));
 		for (ServiceDisk disk : disks) {
 			String mark = NodeStorage.mountMark(disk.device());
-			work.requires(site.deviceIsUnused(disk.device())).first(Marks.set(mounting, mark))
-					.last(Marks.clear(mounting, mark));
+			work.requires(site.deviceIsUnused(disk.device())).first(Marks.set(marked, mark))
+					.last(Marks.clear(marked, mark));
 		}
 	}
 
 	/** The node that has created it, so that a run after a crash finds nothing left active on another one. */
-	private EffectiveNode usualNode(ServiceDisk disk, EffectiveNode home) {
+	EffectiveNode usualNode(ServiceDisk disk, EffectiveNode home) {
 		List<EffectiveNode> nodes = direct(disk).map(ServiceFileSystem::nodes)
 				.or(() -> group(disk).map(EffectiveVolumeGroup::nodes)).orElse(List.of(home));
 		return managedDrbd(disk).flatMap(resource -> nodes.stream()
@@ -319,24 +327,5 @@ record FirstData(StorageSite site, Optional<DataSteps> data) {
 		site.changes().add("Have PostgreSQL's replication for " + name + " set up", service.name().origin(),
 				new Commands.Require(nodes.stream().skip(1).map(StorageSite::name).toList(),
 						"[ -s ~postgres/.pgpass ] && ls " + quote(pgdata) + "/backup_label* >/dev/null", advice));
-	}
-
-	/** Pacemaker would boot a guest from its empty disk, unless the design keeps it stopped. */
-	private void guest(EffectiveService service, EffectiveGuest guest, EffectiveNode home) {
-		String name = guest.name().value();
-		if (site.managed().hasGuest(name) || guest.disks().isEmpty()
-				|| !service.autostarts()) {
-			return;
-		}
-		EffectiveGuest.Disk disk = guest.disks().getFirst();
-		// A DRBD secondary cannot be read, but its backing disk can.
-		String path = quote(disk.replica().flatMap(resource -> resource.volumeAt(disk.device().value()))
-				.flatMap(volume -> volume.on(home)).flatMap(ReplicaDisk::disk).orElse(disk.device()).value());
-		String advice = "Install the guest " + name + " there with sh " + cluster().guests().provision().value() + "/"
-				+ name + ".sh, as in the runbook's chapter \"Install the guests\". When that has ended, apply again.";
-		site.changes().add("Have the system of the guest " + name + " installed", guest.name().origin(),
-				new Commands.Require(List.of(StorageSite.name(home)), "[ \"$(dd if=" + path
-						+ " bs=1M count=1 iflag=direct 2>/dev/null | tr -d '\\0' | wc -c)\" -gt 0 ] "
-						+ "&& ! virsh --connect qemu:///system domstate " + quote(name) + " >/dev/null 2>&1", advice));
 	}
 }
