@@ -18,21 +18,23 @@ import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.EffectiveService;
 import org.clusterwright.model.effective.Statements;
 
-/** Where guests normally run: on their preferred node, else the best of their failover domain, else the first that has their disks. */
+/** Where guests normally run: with the file system of their images, else on their preferred node, else the best of their failover domain, else the first that has their disks. */
 final class GuestHomes {
 	private final Map<Guest, FailoverDomain> domains = new HashMap<>();
 	private final Map<Guest, EffectiveNode> stated = new HashMap<>();
 	private final EffectiveCluster cluster;
+	private final MountHomes mounts;
 
 	GuestHomes(EffectiveCluster cluster) {
 		this.cluster = cluster;
+		mounts = new MountHomes(cluster);
 		Statements.all(cluster.design(), VmService.class).forEach(vm -> domains.put(vm.getGuest(), vm.getDomain()));
 		cluster.services().all().stream().filter(EffectiveService::isStated)
 				.forEach(s -> s.guest().ifPresent(guest -> s.preferred().ifPresent(node -> stated.put(guest, node))));
 	}
 
 	Optional<EffectiveNode> of(EffectiveGuest guest) {
-		return guest.preferred().map(Effective::value).or(() -> bestMember(guest))
+		return mounts.of(guest).or(() -> guest.preferred().map(Effective::value)).or(() -> bestMember(guest))
 				.or(() -> Optional.ofNullable(stated.get(guest.design())).filter(guest.nodes()::contains)).or(() -> guest.nodes().stream().findFirst());
 	}
 

@@ -7,7 +7,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
+import org.clusterwright.model.agents.DataMount;
+import org.clusterwright.model.agents.DataPlaces;
 import org.clusterwright.model.effective.EffectiveCluster;
+import org.clusterwright.model.effective.EffectiveGuest;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.EffectiveResource;
 import org.clusterwright.model.effective.EffectiveService;
@@ -15,13 +18,14 @@ import org.eclipse.emf.ecore.EObject;
 
 /** Where the file systems that fail over are normally mounted. */
 final class MountHomes {
-	private final Map<String, List<EffectiveService>> services = new HashMap<>();
+	private final EffectiveCluster cluster;
+	private final Map<String, List<EffectiveGuest>> guests = new HashMap<>();
 
 	MountHomes(EffectiveCluster cluster) {
-		for (EffectiveService service : cluster.services().all()) {
-			service.inStartOrder().stream().filter(resource -> resource.type().equals("fs"))
-					.flatMap(resource -> point(cluster.services().definition(resource)).stream())
-					.forEach(point -> services.computeIfAbsent(point, absent -> new ArrayList<>()).add(service));
+		this.cluster = cluster;
+		for (EffectiveGuest guest : cluster.guests().all()) {
+			DataPlaces.of(cluster).storesOf(guest)
+					.forEach(store -> guests.computeIfAbsent(store.point(), point -> new ArrayList<>()).add(guest));
 		}
 	}
 
@@ -46,9 +50,32 @@ final class MountHomes {
 	 * mounted on several nodes at once.
 	 */
 	Optional<EffectiveNode> of(String point, List<EffectiveNode> reaching) {
-		return Optional.ofNullable(services.get(point)).filter(all -> all.size() == 1).map(List::getFirst)
-				.filter(service -> !service.isPerNode())
-				.flatMap(service -> Stream.concat(service.preferred().stream(), service.nodes().stream())
-						.filter(reaching::contains).findFirst());
+		return service(point).flatMap(service -> home(service, reaching));
+	}
+
+	/** Where the file system with a guest's images normally is, if that fails over. */
+	Optional<EffectiveNode> of(EffectiveGuest guest) {
+		return DataPlaces.of(cluster).storesOf(guest).stream().flatMap(store -> service(store.point()).stream())
+				.findFirst().flatMap(service -> home(service, cluster.storageStart().reachedFrom(service)));
+	}
+
+	/** The guests that have an image on a file system that fails over. */
+	List<EffectiveGuest> guestsOn(String point) {
+		return guests.getOrDefault(DataPlaces.plain(point), List.of());
+	}
+
+	private Optional<EffectiveService> service(String point) {
+		DataPlaces places = DataPlaces.of(cluster);
+		List<DataMount> mounts = places.mountsOf(point).stream()
+				.filter(mount -> mount.point().equals(DataPlaces.plain(point))).toList();
+		if (mounts.size() != 1 || mounts.getFirst().isShared()) {
+			return Optional.empty();
+		}
+		return Optional.of(places.servicesOf(mounts.getFirst())).filter(all -> all.size() == 1).map(List::getFirst);
+	}
+
+	private static Optional<EffectiveNode> home(EffectiveService service, List<EffectiveNode> reaching) {
+		return Stream.concat(service.preferred().stream(), service.nodes().stream()).filter(reaching::contains)
+				.findFirst();
 	}
 }

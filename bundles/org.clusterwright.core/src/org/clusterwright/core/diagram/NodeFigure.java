@@ -164,7 +164,7 @@ final class NodeFigure {
 			Item use = slice.use().get();
 			put(use, end + USE, row);
 			link(use.element(), end - 1, row, end + USE, row);
-			end += USE + use.width();
+			end = users(use.guests(), end + USE + use.width(), row);
 		}
 		usesEnd = Math.max(usesEnd, end);
 		if (!slice.path().isEmpty()) {
@@ -207,7 +207,7 @@ final class NodeFigure {
 		if (chain.lvm().isPresent()) {
 			most = Math.max(most, BRANCH + chain.lvm().get().width() + 2 + chain.replica().map(r -> r.width() + 2).orElse(0));
 		}
-		most = Math.max(most, chain.mount().map(m -> m.width() + USE + headWidth(chain) - INSIDE).orElse(0));
+		most = Math.max(most, chain.mount().map(m -> widthWithGuests(m) + USE + headWidth(chain) - INSIDE).orElse(0));
 		most = Math.max(most, chain.group().map(g -> g.width() - INSIDE).orElse(0));
 		for (Volume volume : chain.volumes()) {
 			int line = chain.isStraight() ? Math.max(volume.item().width() - INSIDE, BRANCH + volume.usersWidth() - USE) : reach(volume);
@@ -238,10 +238,9 @@ final class NodeFigure {
 			shapes.subList(before, shapes.size()).forEach(s -> hanging.put(s, new int[] { column, first.width() }));
 			last = row + 2;
 		}
-		chain.mount().ifPresent(mount -> {
-			put(mount, column - USE - mount.width(), row);
-			link(mount.element(), column - USE - 1, row, column, row);
-		});
+		if (chain.mount().isPresent()) {
+			last = Math.max(last, mount(chain.mount().get(), column, row));
+		}
 		if (chain.lvm().isEmpty()) {
 			return last;
 		}
@@ -260,6 +259,24 @@ final class NodeFigure {
 		put(group, box, row + 4);
 		link(group.element(), trunk, row + 2, trunk, row + 4);
 		return volumes(chain, trunk, row + 4);
+	}
+
+	/** Draws what is directly on a replica to the left of that, and its guests below it; returns the last row. */
+	private int mount(Item mount, int replica, int row) {
+		int column = replica - USE - widthWithGuests(mount);
+		put(mount, column, row);
+		link(mount.element(), column + mount.width() - 1, row, replica, row);
+		int last = row;
+		for (Item guest : mount.guests()) {
+			last += 2;
+			put(guest, column + INSIDE + BRANCH, last);
+			link(guest.element(), column + INSIDE, row, column + INSIDE, last, column + INSIDE + BRANCH, last);
+		}
+		return last;
+	}
+
+	private static int widthWithGuests(Item mount) {
+		return mount.guests().stream().mapToInt(guest -> INSIDE + BRANCH + guest.width()).reduce(mount.width(), Math::max);
 	}
 
 	private int volumes(Chain chain, int trunk, int group) {
@@ -303,14 +320,16 @@ final class NodeFigure {
 		return volume.inner().stream().mapToInt(inner -> innerTrunk(volume) + reach(inner)).reduce(BRANCH + volume.width(), Math::max);
 	}
 
-	private void users(List<Item> users, int from, int row) {
+	/** Returns the column after the last. */
+	private int users(List<Item> users, int from, int row) {
 		int end = from;
 		for (Item user : users) {
 			int column = end + Volume.lead(user);
 			put(user, column, row);
 			link(user.element(), end - 1, row, column, row);
-			end = column + user.width();
+			end = users(user.guests(), column + user.width(), row);
 		}
+		return end;
 	}
 
 	private void put(Item item, int column, int row) {

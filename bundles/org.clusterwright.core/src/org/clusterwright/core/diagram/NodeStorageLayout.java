@@ -104,7 +104,8 @@ final class NodeStorageLayout {
 
 	/** Free space, or a partition with at most a mount point. Several of these share a row. */
 	private static boolean isPlain(StoragePart part) {
-		return part.kind() == Kind.FREE || part.kind() == Kind.PARTITION && !isReplicated(part) && !isOutline(part);
+		return part.kind() == Kind.FREE
+				|| part.kind() == Kind.PARTITION && !isReplicated(part) && !isOutline(part) && !part.holds(Kind.GUEST);
 	}
 
 	private static int plainWidth(StoragePart part) {

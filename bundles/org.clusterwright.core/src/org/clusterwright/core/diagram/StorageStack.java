@@ -2,6 +2,7 @@ package org.clusterwright.core.diagram;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.clusterwright.core.diagram.Shape.Kind;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.eclipse.emf.ecore.EObject;
@@ -13,8 +14,12 @@ record StorageStack(EffectiveNode node, List<Group> groups, List<Chain> chains) 
 		chains = List.copyOf(chains);
 	}
 
-	/** A thing with a label of one line. */
-	record Item(Kind kind, String label, boolean elsewhere, EObject element, List<String> tip) {
+	/** A thing with a label of one line. A mount point may hold the images of {@code guests}. */
+	record Item(Kind kind, String label, boolean elsewhere, EObject element, List<String> tip, List<Item> guests) {
+		Item(Kind kind, String label, boolean elsewhere, EObject element, List<String> tip) {
+			this(kind, label, elsewhere, element, tip, List.of());
+		}
+
 		static Item of(Kind kind, String label, EObject element, String... tip) {
 			return new Item(kind, label, false, element, List.of(tip));
 		}
@@ -65,7 +70,7 @@ record StorageStack(EffectiveNode node, List<Group> groups, List<Chain> chains) 
 		}
 
 		int usersWidth() {
-			return users.stream().mapToInt(u -> lead(u) + u.width()).sum();
+			return users.stream().flatMap(u -> Stream.concat(Stream.of(u), u.guests().stream())).mapToInt(u -> lead(u) + u.width()).sum();
 		}
 
 		static int lead(Item user) {

@@ -152,9 +152,9 @@ final class StorageStacks {
 	}
 
 	private Item mount(EffectiveNode node, String point, List<EffectiveNode> reaching, EObject element, String tip) {
-		return mountHomes.of(point, reaching)
-				.map(home -> new Item(Kind.MOUNT, point, home != node, element, List.of(tip, "on one node at a time")))
-				.orElseGet(() -> Item.of(Kind.MOUNT, point, element, tip));
+		Optional<EffectiveNode> home = mountHomes.of(point, reaching);
+		List<Item> guests = mountHomes.guestsOn(point).stream().filter(g -> options.shows(Layer.GUESTS) && homes.isShownOn(g, node)).map(g -> guest(node, g)).toList();
+		return new Item(Kind.MOUNT, point, home.filter(h -> h != node).isPresent(), element, home.isPresent() ? List.of(tip, "on one node at a time") : List.of(tip), guests);
 	}
 
 	/** Bytes outside all partitions, as far as everything is placed. */

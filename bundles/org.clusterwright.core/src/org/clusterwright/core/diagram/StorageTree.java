@@ -86,7 +86,9 @@ final class StorageTree {
 			tip.addAll(lvm.tip());
 		}
 		Mark mark = item.elsewhere() ? Mark.ELSEWHERE : Mark.NONE;
-		return new StoragePart(new Labeled(item.kind(), label, mark, Optional.of(item.element()), tip), name,
-				item.kind() == Kind.DEVICE && cluster.partitions().isShared(name));
+		StoragePart part = new StoragePart(new Labeled(item.kind(), label, mark, Optional.of(item.element()), tip),
+				name, item.kind() == Kind.DEVICE && cluster.partitions().isShared(name));
+		item.guests().forEach(guest -> part.add(part(guest)));
+		return part;
 	}
 }

@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 
 import org.clusterwright.core.diagram.DiagramOptions.Layer;
 import org.clusterwright.core.diagram.Shape.Kind;
@@ -48,12 +47,13 @@ final class UnplacedStorage {
 
 	static List<Labeled> of(EffectiveCluster cluster, DiagramOptions options) {
 		UnplacedStorage storage = new UnplacedStorage(cluster);
+		Set<EffectiveGuest> placed = new HashSet<>();
+		cluster.replication().resources().forEach(resource -> cluster.guests().on(resource).ifPresent(placed::add));
+		storage.mounts.stream().map(new MountHomes(cluster)::guestsOn).forEach(placed::addAll);
 		cluster.services().defined().forEach(storage::add);
 		nativeResources(cluster).stream().filter(resource -> !(resource.element().origin().element() instanceof Block at
 				&& cluster.services().instances(at).stream().anyMatch(EffectiveService::isVm))).forEach(storage::add);
-		Set<EffectiveGuest> onDrbd = cluster.replication().resources().stream()
-				.flatMap(resource -> cluster.guests().on(resource).stream()).collect(Collectors.toSet());
-		cluster.guests().all().stream().filter(guest -> !onDrbd.contains(guest))
+		cluster.guests().all().stream().filter(guest -> !placed.contains(guest))
 				.filter(guest -> guest.disks().stream().allMatch(disk -> disk.volume().isEmpty()))
 				.forEach(guest -> storage.put(Kind.GUEST, guest.name().value(), guest.design(), "guest"));
 		return storage.found.values().stream().filter(box -> box.kind() != Kind.GUEST || options.shows(Layer.GUESTS))

@@ -91,6 +91,16 @@ class StorageDiagramTest {
 		}
 	}
 
+	@Test
+	void aGuestStandsOnTheFileSystemOfItsImageAndOnItsNode() {
+		EffectiveCluster cluster = cluster(Designs.read("testdata/diagram/guest-images.cluster"));
+		Scene scene = StorageScene.of(cluster, new DiagramOptions(false, Set.of("n1"), Set.of()));
+		assertEquals(List.of("accounting ELSEWHERE", "dns ELSEWHERE", "mail NONE", "web ELSEWHERE", "wiki NONE"),
+				scene.boxes().stream().filter(box -> box.kind() == Kind.GUEST)
+						.map(box -> box.label().getFirst() + " " + box.mark()).sorted().toList());
+		assertEquals(List.of(), FigureCheck.of(StorageScene.of(cluster, SIZES)));
+	}
+
 	/** Checks every arrangement, and so what any room shows. */
 	private static void assertClean(EffectiveCluster cluster, DiagramOptions options) {
 		List<String> expected = contents(StorageScene.of(cluster, options));
