@@ -99,6 +99,7 @@ class Resource:
     parameters: dict[str, str]
     # The ID of its group, or nothing.
     group: str
+    migrates_live: bool = False
 
 
 @dataclass(frozen=True)
@@ -199,5 +200,6 @@ def read_resources(files: dict[str, bytes]) -> list[Resource]:
     groups = {member: group.attrib["id"] for group in cib.iter("group") for member in group}
     return [Resource(primitive.attrib["id"], primitive.get("type", ""),
                      {pair.attrib["name"]: pair.get("value", "")
-                      for pair in primitive.findall("instance_attributes/nvpair")}, groups.get(primitive, ""))
+                      for pair in primitive.findall("instance_attributes/nvpair")}, groups.get(primitive, ""),
+                     primitive.find("meta_attributes/nvpair[@name='allow-migrate'][@value='true']") is not None)
             for primitive in cib.iter("primitive")]

@@ -1,4 +1,5 @@
 """Guests as clients. One that writes the number n to its disk has been told that n - 1 is stored."""
+import re
 import shlex
 import struct
 import threading
@@ -6,8 +7,10 @@ from pathlib import PurePath
 
 from clock import Clock
 from cluster import Cluster
+from console import Console
 from copies import Extent, find_volumes
-from design import Network
+from design import Guest, Network
+from guests import first_block
 from host import Failure
 from verdict import Writes
 from workloads import Workload
@@ -30,6 +33,31 @@ def read_records(guest: str, copy: Extent) -> list[str]:
     with copy.drive.file.open("rb") as disk:
         disk.seek((copy.start + 1) * 512)
         return records(guest, disk.read(512))
+
+
+def find_start(console: Console, guest: Guest) -> tuple[str, int]:
+    """The device that holds the guest's disk or its image, and the sector in it at which that disk begins."""
+    disk = shlex.quote(guest.disk)
+    if guest.disk.startswith("/dev/"):
+        return PurePath(console.run(f"readlink -f {disk}").strip()).name, 0
+    device = console.run(f'readlink -f "$(findmnt -nvo SOURCE --target {disk})"').strip()
+    return PurePath(device).name, map_sector(console.run(f"filefrag -e -b512 {disk}"), first_block(console, guest) * 8)
+
+
+def extent_at(extents: list[Extent], sector: int) -> Extent:
+    for extent in extents:
+        if sector < extent.sectors:
+            return Extent(extent.drive, extent.start + sector, extent.sectors - sector)
+        sector -= extent.sectors
+    raise Failure("the guest's disk begins beyond its device")
+
+
+def map_sector(extents: str, sector: int) -> int:
+    """Where a sector of a file is on its device, by the table of filefrag."""
+    for first, last, start in re.findall(r"(?m)^ *\d+: *(\d+)\.\. *(\d+): *(\d+)\.\.", extents):
+        if int(first) <= sector <= int(last):
+            return int(start) + sector - int(first)
+    raise Failure(f"the image has nothing at its sector {sector}: {extents}")
 
 
 class Watcher:
@@ -76,11 +104,10 @@ class Guests(Workload):
         volumes = [find_volumes(consoles[node]) for node in cluster.holders]
         self.copies: dict[str, list[Extent]] = {}
         for guest in self.design.guests:
-            path = consoles[cluster.node_of(guest.resource)].run(f"readlink -f {shlex.quote(guest.disk)}")
-            device = PurePath(path.strip()).name
-            copies = [found[device][0] for found in volumes if device in found]
+            device, start = find_start(consoles[cluster.node_of(guest.resource)], guest)
+            copies = [extent_at(found[device], start) for found in volumes if device in found]
             if not copies or any(copy.drive.is_system for copy in copies):
-                raise Failure(f"to be watched, {guest.resource} needs a DRBD resource of its own, on a data disk")
+                raise Failure(f"to be watched, {guest.resource} needs a DRBD resource on a data disk")
             self.copies[guest.resource] = copies
             self.writers[guest.resource] = Watcher(guest.resource, copies, self.writes, cluster.rack.clock)
 

@@ -1,9 +1,11 @@
 """The design's guests. Their operating system is tiny-guest.s, which counts its boots and its seconds on its disk."""
+import json
 import shlex
 import tempfile
 from pathlib import Path
 
 from cluster import Cluster
+from console import Console
 from design import Guest
 from host import run
 from rack import Rack
@@ -34,6 +36,14 @@ def install(rack: Rack, guest: Guest, node: str) -> None:
     rack.consoles[node].run(f"sh {shlex.quote(guest.script)}", 600, b"yes\n")
 
 
+def first_block(console: Console, guest: Guest) -> int:
+    """Which block of 4 KiB in its device or file has the guest's first sectors. It stays there once it is written."""
+    if not guest.disk.endswith(".qcow2"):
+        return 0
+    extents = json.loads(console.run(f"qemu-img map --force-share --output=json {shlex.quote(guest.disk)}"))
+    return int(extents[0]["offset"]) // 4096
+
+
 def count_boots(cluster: Cluster) -> dict[str, int]:
     """How often each guest has booted. A live migration leaves that as it is."""
     return {guest.resource: await_life(cluster, guest) for guest in cluster.rack.design.guests}
@@ -42,10 +52,11 @@ def count_boots(cluster: Cluster) -> dict[str, int]:
 def await_life(cluster: Cluster, guest: Guest) -> int:
     """Waits until the guest writes to its disk, and returns the number of its boots."""
     node = cluster.node_of(guest.resource)
+    console = cluster.rack.consoles[node]
+    read = f"dd if={shlex.quote(guest.disk)} bs=4096 skip={first_block(console, guest)} count=1 iflag=direct"
 
     def counters() -> tuple[int, int]:
-        boots, seconds = cluster.rack.consoles[node].run(
-            f"dd if={shlex.quote(guest.disk)} bs=4096 count=1 iflag=direct status=none | od -An -tu4 -j512 -N8").split()
+        boots, seconds = console.run(f"{read} status=none | od -An -tu4 -j512 -N8").split()
         return int(boots), int(seconds)
 
     first = counters()

@@ -88,8 +88,9 @@ class Trial:
         self.cluster.await_health()
         self.workload.start(self.cluster)
         self.await_writes(everywhere=True)
+        migrating = [resource.id for resource in self.rack.design.resources if resource.migrates_live]
         self.evidence.restarted_guests = [guest for guest, count in guests.count_boots(self.cluster).items()
-                                          if count != boots[guest]]
+                                          if count != boots[guest] and guest in migrating]
 
     def count_resets(self) -> None:
         """That is how SBD fences. For a scenario that reboots no node."""
