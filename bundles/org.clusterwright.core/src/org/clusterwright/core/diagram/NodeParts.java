@@ -10,6 +10,7 @@ import org.clusterwright.core.diagram.DiagramOptions.Layer;
 import org.clusterwright.core.diagram.Shape.Kind;
 import org.clusterwright.core.diagram.Shape.LinkKind;
 import org.clusterwright.core.diagram.Shape.Mark;
+import org.clusterwright.model.connections.ReplicationNetworks;
 import org.clusterwright.model.design.Bmc;
 import org.clusterwright.model.design.Plugged;
 import org.clusterwright.model.design.Psu;
@@ -187,8 +188,7 @@ final class NodeParts {
 	static List<String> tip(EffectiveCluster cluster, EffectiveNetwork network) {
 		List<String> tip = new ArrayList<>(List.of(network.label().value()));
 		cluster.subnets().all(network).forEach(subnet -> tip.add(subnet.value().toString()));
-		network.design().getRoles().stream().filter(role -> cluster.networks().hasRole(network, role))
-				.forEach(role -> tip.add("carries " + role.getLiteral()));
+		new ReplicationNetworks(cluster).roles(network).forEach(role -> tip.add("carries " + role.getLiteral()));
 		return tip;
 	}
 

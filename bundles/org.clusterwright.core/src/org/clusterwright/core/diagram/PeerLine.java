@@ -42,11 +42,17 @@ record PeerLine(List<End> ends) {
 		return new PeerLine(ends.stream().filter(end -> end.node() >= from && end.node() < to).toList());
 	}
 
-	/** @param unreached the nodes that have a copy to which the line is not drawn */
-	Labeled label(List<String> unreached) {
+	/**
+	 * @param networks  those that the label is to name
+	 * @param unreached the nodes that have a copy to which the line is not drawn
+	 */
+	Labeled label(List<String> networks, List<String> unreached) {
 		StoragePart part = ends.getFirst().part();
 		EObject element = part.box().element().orElseThrow();
 		String name = part.isShared() ? "shared disk" : "DRBD " + ((Named) element).getName();
+		if (!networks.isEmpty()) {
+			name += " over " + String.join(", ", networks);
+		}
 		String to = unreached.size() > MOST_NAMED ? unreached.size() + " more nodes" : String.join(", ", unreached);
 		return Labeled.of(Kind.LINE_LABEL, element, Mark.NONE, List.of(part.name()),
 				unreached.isEmpty() ? name : name + " to " + to);

@@ -52,7 +52,7 @@ final class StorageArrangement {
 					StorageFrame.TITLE_HEIGHT);
 			shapes.add(box);
 			for (StorageFrame frame : frames) {
-				List<Point> cable = List.of(frame.exit(frame.port(contents.port().orElseThrow())),
+				List<Point> cable = List.of(frame.exit(frame.port(contents.port(frame.node()).orElseThrow())),
 						(frame == left ? right : left).exit(box));
 				shapes.add(new Link(cable, LinkKind.CABLE, box.element(), List.of()));
 			}
@@ -157,7 +157,8 @@ final class StorageArrangement {
 		StorageFrame frame = new StorageFrame(node, contents.layout(frames.size()),
 				StorageFrame.name(node, Kind.NODE).at(x, y, contents.width(), height), isMirrored);
 		frame.draw(shapes, paths);
-		contents.port().filter(port -> frame.layout().boxes().keySet().stream().anyMatch(p -> p.kind() == Kind.DRBD))
+		contents.port(node)
+				.filter(port -> frame.layout().boxes().keySet().stream().anyMatch(p -> p.kind() == Kind.DRBD))
 				.ifPresent(port -> shapes.add(frame.port(port)));
 		frames.add(frame);
 		return frame;

@@ -3,6 +3,7 @@ package org.clusterwright.core.diagram;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import org.clusterwright.core.diagram.Shape.Box;
@@ -11,6 +12,7 @@ import org.clusterwright.core.diagram.Shape.Link;
 import org.clusterwright.core.diagram.Shape.LinkKind;
 import org.clusterwright.core.diagram.Shape.Mark;
 import org.clusterwright.core.diagram.Shape.Point;
+import org.clusterwright.model.connections.ReplicationNetworks;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNetwork;
 import org.clusterwright.model.effective.EffectiveNode;
@@ -75,7 +77,8 @@ public final class StorageScene {
 
 	private Scene build(DiagramOptions options, boolean isUpright) {
 		List<StorageStack> stacks = options.nodes(cluster).stream().map(new StorageStacks(cluster, options)::of).toList();
-		int rows = cluster.networks().replicationNetwork().filter(n -> !cluster.replication().resources().isEmpty() && stacks.size() == 2 && cluster.nodes().size() == 2)
+		List<EffectiveNetwork> networks = new ReplicationNetworks(cluster).all();
+		int rows = networks.stream().findFirst().filter(n -> networks.size() == 1 && stacks.size() == 2 && cluster.nodes().size() == 2)
 				.map(network -> isUpright ? uprightPair(stacks, network) : pair(stacks, network))
 				.orElseGet(() -> rows(stacks, isUpright));
 		int width = shapes.stream().mapToInt(s -> s instanceof Box b ? b.x() + b.width() : 0).max().orElse(0);
@@ -153,7 +156,7 @@ public final class StorageScene {
 
 	private String label(ReplicatedResource resource, List<EffectiveNode> row) {
 		List<String> others = resource.hosts().stream().map(ReplicaHost::node).filter(n -> !row.contains(n)).map(n -> n.name().value()).toList();
-		return resource.name().value() + cluster.networks().replicationNetwork().map(n -> " " + n.linkTitle()).orElse("")
+		return resource.name().value() + new ReplicationNetworks(cluster).of(resource).stream().map(n -> " " + n.linkTitle()).collect(Collectors.joining(","))
 				+ (others.isEmpty() ? "" : " to " + (others.size() > MOST_NAMED ? others.size() + " more nodes" : String.join(", ", others)));
 	}
 

@@ -14,6 +14,7 @@ import org.clusterwright.core.diagram.StorageStack.Group;
 import org.clusterwright.core.diagram.StorageStack.Item;
 import org.clusterwright.core.diagram.StorageStack.Slice;
 import org.clusterwright.core.diagram.StorageStack.Volume;
+import org.clusterwright.model.connections.ReplicationNetworks;
 import org.clusterwright.model.design.Disk;
 import org.clusterwright.model.design.HardwareRaid;
 import org.clusterwright.model.design.Partition;
@@ -205,7 +206,7 @@ final class StorageStacks {
 
 	/** A replica on a logical volume is drawn beside that volume instead. */
 	private Optional<Chain> chain(EffectiveNode node, ReplicatedResource resource, ReplicaVolume volume, ReplicaDisk disk) {
-		Optional<Item> bond = cluster.networks().replicationNetwork().map(n -> Item.of(Kind.BOND, n.linkTitle(), n.design(), "replicates over " + n.label().value()));
+		Optional<Item> bond = new ReplicationNetworks(cluster).of(disk.host()).map(n -> Item.of(Kind.BOND, n.linkTitle(), n.design(), "replicates over " + n.label().value()));
 		Optional<EffectivePhysicalVolume> physical = physicalOn(node, resource, volume);
 		Optional<EffectiveVolumeGroup> group = physical.map(this::groupOf);
 		return disk.disk().filter(d -> backingVolume(disk).isEmpty()).map(d -> new Chain(d.value(), Optional.of(replica(resource, volume, disk)), bond,

@@ -17,6 +17,7 @@ import org.clusterwright.dsl.ide.ClusterLanguage;
 import org.clusterwright.dsl.ide.EditResult;
 import org.clusterwright.dsl.ide.ElementPath;
 import org.clusterwright.dsl.ide.RefusedEdit;
+import org.clusterwright.model.connections.ReplicationNetworks;
 import org.clusterwright.model.design.Block;
 import org.clusterwright.model.design.Bonds;
 import org.clusterwright.model.design.Cluster;
@@ -47,6 +48,7 @@ import org.clusterwright.model.edit.GuestServices;
 import org.clusterwright.model.edit.Parameters;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNetwork;
+import org.clusterwright.model.effective.ReplicatedResource;
 import org.clusterwright.model.effective.Settings;
 import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.stack.Stacks;
@@ -226,6 +228,11 @@ public final class Removal {
 		}
 		if (!cluster.replication().resources().isEmpty() && cluster.networks().replicationNetwork().map(EffectiveNetwork::design).filter(n -> n == network).isPresent()) {
 			throw new RefusedEdit("DRBD replicates over " + network.getName() + ". Give another network the replication role first.");
+		}
+		for (ReplicatedResource resource : cluster.replication().resources()) {
+			if (new ReplicationNetworks(cluster).of(resource).stream().anyMatch(n -> n.design() == network)) {
+				throw new RefusedEdit("DRBD resource " + resource.name().value() + " replicates over " + network.getName() + ". Change the addresses of its hosts first.");
+			}
 		}
 	}
 

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 import org.clusterwright.core.facts.FenceTexts;
+import org.clusterwright.model.connections.ReplicationNetworks;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveBond;
 import org.clusterwright.model.effective.EffectiveCluster;
@@ -130,7 +131,8 @@ public final class HelpValues {
 	private void networks() {
 		Optional<EffectiveNetwork> own = cluster.networks().clusterNetwork();
 		network("bcn", own);
-		network("sn", cluster.networks().replicationNetwork());
+		Optional<EffectiveNetwork> storage = new ReplicationNetworks(cluster).all().stream().findFirst().or(cluster.networks()::replicationNetwork);
+		network("sn", storage);
 		Optional<EffectiveNetwork> out = cluster.networks().all().stream().filter(n -> cluster.networks().gateway(n).isPresent()).findFirst()
 				.or(() -> cluster.networks().bridged().stream().filter(n -> own.isEmpty() || n.design() != own.get().design()).findFirst());
 		network("ifn", out);
@@ -139,7 +141,7 @@ public final class HelpValues {
 			row.put("node.name", node.name().value());
 			row.put("node.host", node.hostName().value());
 			row.put("node.bcn", address(node, own));
-			row.put("node.sn", address(node, cluster.networks().replicationNetwork()));
+			row.put("node.sn", address(node, storage));
 			row.put("node.ifn", address(node, out));
 			if (node != cluster.nodes().get(0)) {
 				row("others").put("node.name", node.name().value());

@@ -18,6 +18,7 @@ import org.clusterwright.core.plan.Planner;
 import org.clusterwright.dsl.ide.ParsedDesign;
 import org.clusterwright.formats.NativeFile;
 import org.clusterwright.model.catalog.StackName;
+import org.clusterwright.model.connections.ReplicationNetworks;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveFenceCall;
 import org.clusterwright.model.effective.EffectiveNetwork;
@@ -206,14 +207,14 @@ public final class PracticePlan {
 		return devices.obstacle(call);
 	}
 
-	/** The network that DRBD would replicate over. */
+	/** The first of the networks that DRBD would replicate over. */
 	public Optional<EffectiveNetwork> replication() {
-		return cluster.networks().replicationNetwork().filter(n -> !cluster.replication().resources().isEmpty());
+		return new ReplicationNetworks(cluster).all().stream().findFirst();
 	}
 
-	/** Whether it is that network, or a node's connection to it. Breaking it does less here than on the real cluster. */
+	/** Whether it is one of those networks, or a node's connection to it. Breaking it does less here than on the real cluster. */
 	public boolean isReplication(Part part) {
-		return replication().filter(n -> n.design() == part.design()).isPresent();
+		return new ReplicationNetworks(cluster).all().stream().anyMatch(n -> n.design() == part.design());
 	}
 
 	/** Whether a real corosync-qnetd runs beside the nodes. */

@@ -7,6 +7,7 @@ import java.util.stream.Stream;
 import org.clusterwright.core.practice.PracticePlan;
 import org.clusterwright.core.runbook.Exercise;
 import org.clusterwright.core.runbook.RunbookCluster;
+import org.clusterwright.model.connections.ReplicationNetworks;
 import org.clusterwright.model.design.Nic;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveFenceCall;
@@ -114,8 +115,8 @@ public record Basis(Kind kind, String why) {
 
 	private static boolean carriesReplication(Part part, PracticePlan plan) {
 		EffectiveCluster cluster = plan.cluster();
-		return plan.replication().filter(network -> network.design() == part.design()
-				|| cluster.nodes().stream().flatMap(n -> Wiring.of(cluster).links(n, network).stream()).map(Nic::getSwitch).anyMatch(s -> s == part.design())).isPresent();
+		return new ReplicationNetworks(cluster).all().stream().anyMatch(network -> network.design() == part.design()
+				|| cluster.nodes().stream().flatMap(n -> Wiring.of(cluster).links(n, network).stream()).map(Nic::getSwitch).anyMatch(s -> s == part.design()));
 	}
 
 	/** Why none of a node's fence methods can work here. A node that has none is a fault of the design, not an obstacle. */

@@ -9,6 +9,7 @@ import org.clusterwright.core.document.DocumentBuilder;
 import org.clusterwright.core.document.RichText;
 import org.clusterwright.formats.Procedure;
 import org.clusterwright.formats.ShellWords;
+import org.clusterwright.model.connections.ReplicationNetworks;
 import org.clusterwright.model.effective.DrbdSums;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveNode;
@@ -87,7 +88,10 @@ public final class DrbdChapter {
 							? RichText.plain(r.label().value()) : ""));
 		}
 		out.table(List.of("Resource", "Device", "Backing devices", "Port", "Purpose"), rows);
-		site.cluster().networks().replicationNetwork().ifPresent(n -> out.text("They replicate over the " + RichText.plain(n.title()) + "."));
+		List<String> networks = new ReplicationNetworks(site.cluster()).all().stream().map(n -> "the " + RichText.plain(n.title())).toList();
+		if (!networks.isEmpty()) {
+			out.text("They replicate over " + RunbookCluster.listed(networks) + ".");
+		}
 		out.run(site.on(nodes()), "drbdadm dump");
 		out.check(RunbookCluster.boxes(nodes()), "no errors; disks and ports match the table");
 	}

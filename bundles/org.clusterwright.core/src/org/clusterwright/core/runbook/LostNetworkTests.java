@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import org.clusterwright.core.document.DocumentBuilder;
 import org.clusterwright.core.document.RichText;
+import org.clusterwright.model.connections.ReplicationNetworks;
 import org.clusterwright.model.design.Nic;
 import org.clusterwright.model.design.Switch;
 import org.clusterwright.model.effective.EffectiveNetwork;
@@ -46,7 +47,7 @@ final class LostNetworkTests implements TestChapter {
 	}
 
 	private boolean replicates(EffectiveNetwork network) {
-		return site.hasDrbd() && site.cluster().networks().replicationNetwork().equals(Optional.of(network));
+		return site.hasDrbd() && new ReplicationNetworks(site.cluster()).includes(network);
 	}
 
 	private void network(EffectiveNode node, EffectiveNetwork network) {

@@ -20,6 +20,7 @@ import org.clusterwright.core.plan.NodeTree;
 import org.clusterwright.core.plan.Plan;
 import org.clusterwright.formats.NativeFile;
 import org.clusterwright.formats.Passwords;
+import org.clusterwright.model.connections.ReplicationNetworks;
 import org.clusterwright.model.effective.DrbdDialect;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
@@ -77,9 +78,23 @@ public record RunbookCluster(EffectiveCluster cluster, Plan plan, BundleFormat f
 		return parts().of(kind, node.design()).orElseThrow();
 	}
 
-	/** What to cut to interrupt a node's replication; nothing if that would take corosync's traffic too. */
+	/**
+	 * What to cut to interrupt all replication of a node.
+	 *
+	 * @deprecated use {@link #replicationLink(ReplicatedResource)}
+	 */
+	@Deprecated
 	public List<Part> replicationLink(EffectiveNode node) {
-		return cluster.networks().replicationNetwork().filter(n -> !n.equals(cluster.networks().clusterNetwork().orElse(null))).flatMap(n -> parts().network(node, n)).stream().toList();
+		return apartFromCorosync(node, new ReplicationNetworks(cluster).on(node));
+	}
+
+	/** What to cut at its last host to interrupt a resource's replication; nothing if that would take corosync's traffic too. */
+	public List<Part> replicationLink(ReplicatedResource resource) {
+		return apartFromCorosync(resource.hosts().getLast().node(), new ReplicationNetworks(cluster).of(resource));
+	}
+
+	private List<Part> apartFromCorosync(EffectiveNode node, List<EffectiveNetwork> networks) {
+		return networks.stream().filter(n -> !n.equals(cluster.networks().clusterNetwork().orElse(null))).flatMap(n -> parts().network(node, n).stream()).toList();
 	}
 
 	/** Boxes to tick, one for each node. */

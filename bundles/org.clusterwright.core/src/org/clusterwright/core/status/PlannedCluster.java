@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 
 import org.clusterwright.model.catalog.ManagedPart;
 import org.clusterwright.model.cib.CibOwnership;
+import org.clusterwright.model.connections.ReplicationNetworks;
 import org.clusterwright.model.constraints.CibResource;
 import org.clusterwright.model.design.NetworkRole;
 import org.clusterwright.model.effective.Effective;
@@ -154,7 +155,7 @@ public record PlannedCluster(String name, String stack, String manager, long ver
 
 	private static Network network(EffectiveCluster cluster, EffectiveNetwork network) {
 		return new Network(network.label().value(), network.link().value(), Stream.of(network.link(), network.carrier(), network.device()).map(Effective::value).distinct().toList(),
-				Set.copyOf(network.design().getRoles().stream().filter(role -> cluster.networks().hasRole(network, role)).toList()));
+				Set.copyOf(new ReplicationNetworks(cluster).roles(network)));
 	}
 
 	private static Link link(EffectiveNic nic) {

@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
+import org.clusterwright.model.connections.HostsLookup;
 import org.clusterwright.model.design.Bond;
 import org.clusterwright.model.design.Network;
 import org.clusterwright.model.design.Nic;

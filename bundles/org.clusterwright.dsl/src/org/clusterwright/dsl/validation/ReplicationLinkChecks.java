@@ -8,6 +8,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.clusterwright.model.connections.ReplicationNetworks;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.DesignPackage.Literals;
 import org.clusterwright.model.design.DrbdResource;
@@ -39,7 +40,7 @@ public class ReplicationLinkChecks extends DslChecks {
 	@Check
 	public void replicationIsApartFromTheUsers(Cluster cluster) {
 		EffectiveCluster effective = effective(cluster);
-		effective.networks().withRole(NetworkRole.REPLICATION).filter(n -> isForUsers(effective, n))
+		effective.networks().withRole(NetworkRole.REPLICATION).filter(n -> isForUsers(effective, n) && new ReplicationNetworks(effective).roles(n).contains(NetworkRole.REPLICATION))
 				.ifPresent(n -> effective.networks().all().stream().filter(o -> o != n && o.subnet().isPresent() && !isForUsers(effective, o))
 						.min(Comparator.comparing(effective.networks()::isRing))
 						.ifPresent(better -> report(Code.REPLICATION_ON_USERS_NETWORK, n.design(), Literals.NETWORK__ROLES, n.name().value(), Arg.of("other", better.name().value()))));
@@ -75,11 +76,11 @@ public class ReplicationLinkChecks extends DslChecks {
 	@Check
 	public void resyncFitsTheLink(Cluster cluster) {
 		EffectiveCluster effective = effective(cluster);
-		Optional<EffectiveNetwork> network = effective.networks().replicationNetwork();
-		Set<EObject> reported = new HashSet<>();
+		Set<List<EObject>> reported = new HashSet<>();
 		for (ReplicatedResource resource : effective.replication().resources()) {
+			Optional<EffectiveNetwork> network = new ReplicationNetworks(effective).of(resource).stream().findFirst();
 			Optional<DrbdOption> rate = resource.options().rate().or(() -> effective.replication().common().rate());
-			if (network.isEmpty() || rate.isEmpty() || !reported.add(rate.get().origin().element())) {
+			if (network.isEmpty() || rate.isEmpty() || !reported.add(List.of(rate.get().origin().element(), network.get().design()))) {
 				continue;
 			}
 			OptionalLong known = resource.hosts().stream().mapToLong(h -> speed(effective, h.node(), network.get())).filter(s -> s > 0).min();

@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import org.clusterwright.model.connections.HostsLookup;
 import org.clusterwright.model.effective.AddressOwners;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
@@ -38,12 +39,13 @@ public class RingChecks extends DslChecks {
 
 	/** Reports the first place where the way breaks. A node that is alone needs no network. */
 	protected void follow(EffectiveCluster cluster, Ring ring) {
-		List<Effective<Address>> own = hosts(cluster).on(ring.node(), ring.name());
+		List<Effective<Address>> own = HostsLookup.of(cluster).on(ring.node(), ring.name());
 		if (cluster.nodes().size() < 2 || isDesigned(cluster, ring.node(), own) && isNumeric(ring)) {
 			return;
 		}
 		// With "multi on" in host.conf, getaddrinfo sorts a loopback address first, whatever the order of the lines.
-		Optional<Effective<Address>> loopback = own.stream().filter(address -> isLoopback(address.value())).findFirst();
+		Optional<Effective<Address>> loopback = own.stream()
+				.filter(address -> HostsLookup.isLoopback(address.value())).findFirst();
 		if (loopback.isPresent() && !isDesigned(cluster, ring.node(), own)) {
 			tell(Code.RING_ON_LOOPBACK, ring, loopback.get(), true, isNumeric(ring) ? "Write the node's real address"
 					: "Remove the name from that line of /etc/hosts");
@@ -55,7 +57,8 @@ public class RingChecks extends DslChecks {
 
 	/** For a machine that the list of nodes does not name. It still finds itself by a listed address on its NICs. */
 	protected void findByAddress(EffectiveCluster cluster, EffectiveNode node, List<Effective<String>> listed) {
-		List<List<Effective<Address>>> found = listed.stream().map(name -> hosts(cluster).on(node, name)).toList();
+		List<List<Effective<Address>>> found = listed.stream()
+				.map(name -> HostsLookup.of(cluster).on(node, name)).toList();
 		if (!found.isEmpty() && found.stream().noneMatch(List::isEmpty)) {
 			lacking(cluster, node, found.stream().flatMap(List::stream).toList(), false)
 					.ifPresent(nics -> reportOrigin(Code.HOST_IS_NO_NODE, node.systemName().origin(),
@@ -66,7 +69,7 @@ public class RingChecks extends DslChecks {
 	private boolean differs(EffectiveCluster cluster, Ring ring) {
 		Map<EffectiveNode, List<Effective<Address>>> views = new LinkedHashMap<>();
 		Stream.concat(Stream.of(ring.node()), cluster.nodes().stream())
-				.forEach(node -> views.put(node, hosts(cluster).on(node, ring.name())));
+				.forEach(node -> views.put(node, HostsLookup.of(cluster).on(node, ring.name())));
 		views.values().removeIf(List::isEmpty);
 		for (EffectiveNode other : views.keySet()) {
 			EffectiveNode first = views.keySet().iterator().next();
@@ -107,15 +110,7 @@ public class RingChecks extends DslChecks {
 		return FixArg.of(name, List.of(value.toString()));
 	}
 
-	private static HostsLookup hosts(EffectiveCluster cluster) {
-		return cluster.theme(HostsLookup.class, () -> new HostsLookup(cluster));
-	}
-
 	private static boolean isNumeric(Ring ring) {
 		return AddressOwners.address(ring.name().value()).isPresent();
-	}
-
-	private static boolean isLoopback(Address address) {
-		return address.isIpv6() ? address.high() == 0 && address.bits() == 1 : address.bits() >>> 24 == 127;
 	}
 }

@@ -2,6 +2,7 @@ package org.clusterwright.dsl.validation;
 
 import java.util.List;
 
+import org.clusterwright.model.connections.ReplicationNetworks;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.DesignPackage.Literals;
 import org.clusterwright.model.design.Switch;
@@ -45,7 +46,7 @@ public class TimingChecks extends DslChecks {
 	@Check
 	public void aLostReplicationLinkIsSettledQuickly(Cluster design) {
 		EffectiveCluster cluster = effective(design);
-		cluster.networks().replicationNetwork().ifPresent(network -> Hazards.freezesOnOneCable(cluster, network)
+		new ReplicationNetworks(cluster).all().forEach(network -> Hazards.freezesOnOneCable(cluster, network)
 				.ifPresent(resource -> report(Code.PRIMARIES_FREEZE, resource.design(), Literals.NAMED__NAME, network.name().value())));
 	}
 

@@ -66,14 +66,18 @@ final class ZonePrinter {
 		networks.withRole(NetworkRole.RING1).ifPresent(n -> subnetZone("Ring1", n, "run their second corosync link"));
 		networks.migrationNetwork().ifPresent(n -> subnetZone("Migration", n, "migrate guests"));
 		networks.replicationNetwork().ifPresent(n -> zone("Replication", label(n).map(l -> "DRBD of the other nodes of " + cluster.name().value() + " on the " + l + "."),
-				remaining.stream().flatMap(o -> o.source().stream()).distinct().toList(), remaining));
+				distinct(remaining.stream().flatMap(o -> o.source().stream())), remaining));
 		return files;
 	}
 
 	/** Any other network stays in the node's own zone, with whatever that opens. */
 	private boolean hasZone(Opening opening) {
 		Networks networks = cluster.networks();
-		return opening.purpose().equals(Firewall.DRBD) || Stream.of(networks.clusterNetwork(), networks.withRole(NetworkRole.RING1), networks.migrationNetwork())
+		if (opening.purpose().equals(Firewall.DRBD)) {
+			return networks.replicationNetwork().stream().flatMap(network -> Firewall.nodeAddresses(cluster, network).stream())
+					.anyMatch(address -> address.value().equals(opening.source().orElseThrow().value()));
+		}
+		return Stream.of(networks.clusterNetwork(), networks.withRole(NetworkRole.RING1), networks.migrationNetwork())
 				.flatMap(Optional::stream).anyMatch(network -> comesFrom(opening, network));
 	}
 
@@ -97,7 +101,9 @@ final class ZonePrinter {
 			List<Opening> openings = new ArrayList<>(take(o -> comesFrom(o, network)));
 			Effective<String> whole = subnet.map(String::valueOf);
 			boolean onlyNodes = openings.stream().noneMatch(o -> o.source().orElseThrow().value().equals(whole.value())) && cluster.networks().gateway(network).isPresent();
-			List<Effective<String>> sources = onlyNodes ? Firewall.nodeAddresses(cluster, network)
+			// A link of corosync may use an address of a node that the network does not list.
+			List<Effective<String>> sources = onlyNodes
+					? distinct(Stream.concat(Firewall.nodeAddresses(cluster, network).stream(), openings.stream().flatMap(o -> o.source().stream())))
 					: cluster.subnets().all(network, IpVersion.V4).stream().map(s -> s.<String>map(String::valueOf)).toList();
 			if (!openings.isEmpty()) {
 				// The zone takes its sources out of the default zone, where SSH was open.
@@ -106,6 +112,11 @@ final class ZonePrinter {
 			}
 			zone(title, label(network).map(l -> "The " + l + ", where the nodes of " + cluster.name().value() + " " + purpose + "."), sources, openings);
 		});
+	}
+
+	private static List<Effective<String>> distinct(Stream<Effective<String>> sources) {
+		Set<String> seen = new HashSet<>();
+		return sources.filter(source -> seen.add(source.value())).toList();
 	}
 
 	private void zone(String title, Effective<String> description, List<Effective<String>> sources, List<Opening> openings) {

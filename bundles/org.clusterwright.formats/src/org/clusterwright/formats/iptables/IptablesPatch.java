@@ -130,9 +130,9 @@ public final class IptablesPatch implements EditableFormat, ImportableFormat {
 		RawFragments raw = new RawFragments(cluster);
 		List<NativeFile> files = new ArrayList<>();
 		for (EffectiveNode node : cluster.nodes()) {
-			files.add(new NativeFile.Patch(TARGET, patch(cluster, TARGET, cluster.firewall().openings(node), raw.of(TARGET, Optional.of(node))), Optional.of(node)));
+			files.add(new NativeFile.Patch(TARGET, patch(cluster, TARGET, openings(cluster, Optional.of(node)), raw.of(TARGET, Optional.of(node))), Optional.of(node)));
 		}
-		if (cluster.networks().usesIpv6()) {
+		if (cluster.networks().usesIpv6() || !cluster.firewall().ipv6Openings().isEmpty()) {
 			files.add(new NativeFile.Patch(IPV6_TARGET, patch(cluster, IPV6_TARGET, cluster.firewall().ipv6Openings(), List.of()), Optional.empty()));
 		}
 		return files;
@@ -172,7 +172,7 @@ public final class IptablesPatch implements EditableFormat, ImportableFormat {
 	}
 
 	static List<Opening> openings(EffectiveCluster cluster, Optional<EffectiveNode> node) {
-		return node.map(cluster.firewall()::openings).orElseGet(() -> cluster.firewall().forClients(IpVersion.V4));
+		return node.map(cluster.firewall()::openings).orElseGet(() -> cluster.firewall().forClients(IpVersion.V4)).stream().filter(o -> !o.isFromIpv6()).toList();
 	}
 
 	/** The rules of the patch, without the node's own around them. */

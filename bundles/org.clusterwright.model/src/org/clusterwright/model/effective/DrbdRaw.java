@@ -1,10 +1,14 @@
 package org.clusterwright.model.effective;
 
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.clusterwright.model.catalog.ValueType;
 import org.clusterwright.model.design.Cluster;
+import org.clusterwright.model.design.DesignPackage.Literals;
 import org.clusterwright.model.design.Drbd;
 import org.clusterwright.model.design.DrbdResource;
 import org.clusterwright.model.design.Raw;
@@ -17,7 +21,9 @@ import org.clusterwright.model.values.Address;
  */
 public final class DrbdRaw {
 	public static final String GLOBAL_COMMON = "/etc/drbd.d/global_common.conf";
-	private static final Pattern RAW_END = Pattern.compile("\\bhost\\s+\"?([\\w.-]+)\"?\\s+address\\s+(?:ipv[46]\\s+)?\\[?([0-9a-fA-F.:]+)]?:([0-9]+)");
+	private static final Pattern PATH_START = Pattern.compile("\\b(?:connection|path)\\b[^;{}]*+\\{");
+	private static final Pattern PATH_END = Pattern.compile(
+			"\\bhost\\s+\"?([\\w.-]+)\"?(?:\\s+address\\s+(?:ipv[46]\\s+)?\\[?([0-9a-fA-F.:]+)]?:|\\s+port\\s+)?([0-9]{1,5})?\\s*;");
 
 	private DrbdRaw() {
 	}
@@ -76,12 +82,30 @@ public final class DrbdRaw {
 		return depth == 0 && !open;
 	}
 
+	/** The two ends of each connection, or each of its paths, in a resource's raw text. What an end leaves out is its host's. */
+	static List<List<ReplicaHost>> paths(ReplicatedResource resource) {
+		List<List<ReplicaHost>> paths = new ArrayList<>();
+		for (Raw raw : Statements.all(resource.design(), Raw.class)) {
+			for (String path : PATH_START.split(String.valueOf(raw.getText()).replaceAll("#.*", ""))) {
+				paths.add(PATH_END.matcher(path).results().flatMap(end -> end(resource, raw, end).stream()).toList());
+			}
+		}
+		return paths;
+	}
+
+	private static Optional<ReplicaHost> end(ReplicatedResource resource, Raw raw, MatchResult end) {
+		Optional<Effective<Address>> address = Optional.ofNullable(end.group(2)).flatMap(AddressOwners::address).map(a -> Effective.set(a, raw, Literals.RAW__TEXT));
+		Optional<Effective<Long>> port = Optional.ofNullable(end.group(3)).filter(ValueType.PORTS::accepts).map(p -> Effective.set(Long.valueOf(p), raw, Literals.RAW__TEXT));
+		return resource.hosts().stream().filter(host -> host.name().value().equals(end.group(1))).findFirst()
+				.map(host -> new ReplicaHost(host.node(), host.peer(), address.or(host::address), port.orElse(host.port())));
+	}
+
 	/** The addresses and ports of a resource's hosts, in whose place raw connections have others. */
 	public static List<Effective<String>> hiddenAddresses(ReplicatedResource resource) {
-		String raw = Statements.all(resource.design(), Raw.class).stream().map(r -> String.valueOf(r.getText())).collect(Collectors.joining("\n"));
-		return raw.isEmpty() ? List.of() : resource.hosts().stream().flatMap(host -> {
-			List<String> ends = RAW_END.matcher(raw).results().filter(end -> end.group(1).equals(host.name().value()))
-					.map(end -> AddressOwners.address(end.group(2)).map(Address::toString).orElse(end.group(2)) + ":" + end.group(3)).toList();
+		List<ReplicaHost> raw = paths(resource).stream().flatMap(List::stream).toList();
+		return resource.hosts().stream().flatMap(host -> {
+			List<String> ends = raw.stream().filter(end -> end.node() == host.node())
+					.flatMap(end -> end.address().map(a -> a.value() + ":" + end.port().value()).stream()).toList();
 			return host.address().map(a -> a.map(ip -> ip + ":" + host.port().value())).filter(own -> !ends.isEmpty() && !ends.contains(own.value())).stream();
 		}).toList();
 	}

@@ -2,25 +2,20 @@ package org.clusterwright.model.effective;
 
 import java.util.ArrayList;
 import java.util.EnumMap;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.stream.Stream;
 
 import org.clusterwright.model.catalog.ManagedPart;
 import org.clusterwright.model.catalog.ServiceProgram;
 import org.clusterwright.model.catalog.ValueType;
 import org.clusterwright.model.design.Named;
-import org.clusterwright.model.design.Node;
 import org.clusterwright.model.design.Option;
 import org.clusterwright.model.design.Raw;
 import org.clusterwright.model.design.Section;
@@ -46,6 +41,11 @@ public final class Firewall {
 		public Opening(String purpose, Protocol protocol, Optional<Effective<PortRange>> ports, Optional<Effective<String>> source, Origin origin) {
 			this(purpose, protocol, ports, source, Optional.empty(), origin);
 		}
+
+		/** Whether its source is an IPv6 address or subnet. */
+		public boolean isFromIpv6() {
+			return source.filter(s -> IpVersion.of(s.value()) == IpVersion.V6).isPresent();
+		}
 	}
 
 	/** The parameters that pin the ports of NFS 3's helper daemons. */
@@ -60,9 +60,7 @@ public final class Firewall {
 	public static final String LISTED = "custom";
 
 	private final EffectiveCluster cluster;
-	private final Map<Node, Map<EffectiveNode, Set<Integer>>> replication = new HashMap<>();
-	private final Map<Integer, Origin> portOrigins = new HashMap<>();
-
+	private final ReplicationOpenings replication;
 	private final Map<IpVersion, List<Opening>> forClients = new EnumMap<>(IpVersion.class);
 	private final Optional<Section> section;
 	private List<Opening> ofEveryNode;
@@ -71,7 +69,7 @@ public final class Firewall {
 	Firewall(EffectiveCluster cluster) {
 		this.cluster = cluster;
 		section = Statements.section(cluster.design(), "firewall");
-		gatherReplication();
+		replication = new ReplicationOpenings(cluster);
 	}
 
 	/** Whether the design configures the firewall. */
@@ -141,10 +139,10 @@ public final class Firewall {
 		return service.design() instanceof Named named ? String.valueOf(named.getName()).replaceAll("[^\\w.-]", "_") : "";
 	}
 
-	/** What a node lets in over IPv4, in a stable order. */
+	/** What a node lets in, in a stable order, but for clients that use IPv6. */
 	public List<Opening> openings(EffectiveNode node) {
 		List<Opening> found = new ArrayList<>(ofEveryNode());
-		replication(node, found);
+		found.addAll(replication.of(node));
 		cluster.networks().clusterNetwork().ifPresent(n -> tcp("ssh", 22, 22, n, found));
 		if (!sshClients().isEmpty()) {
 			List<Opening> ssh = found.stream().filter(o -> o.purpose().equals("ssh")).toList();
@@ -173,14 +171,21 @@ public final class Firewall {
 		return Cidr.around(text.contains("/") ? text : text + (text.contains(":") ? "/128" : "/32"));
 	}
 
-	/** What every node lets in over IPv6. The cluster's own traffic never uses it. */
+	/** What any node lets in over IPv6. */
 	public List<Opening> ipv6Openings() {
+		Map<List<Object>, Opening> ofPeers = new LinkedHashMap<>();
+		cluster.nodes().stream().flatMap(node -> openings(node).stream()).filter(Opening::isFromIpv6)
+				.forEach(o -> ofPeers.putIfAbsent(List.of(o.protocol(), o.ports().map(Effective::value), o.source().map(Effective::value)), o));
+		return Stream.concat(ofPeers.values().stream(), forIpv6Clients().stream()).toList();
+	}
+
+	private List<Opening> forIpv6Clients() {
 		return cluster.networks().usesIpv6() ? forClients(IpVersion.V6) : List.of();
 	}
 
 	/** For a firewall that has one set of rules for both IP versions. */
 	public List<Opening> dualStackOpenings(EffectiveNode node) {
-		return Stream.concat(openings(node).stream(), ipv6Openings().stream().filter(o -> o.destination().isPresent() || o.source().isPresent())).toList();
+		return Stream.concat(openings(node).stream(), forIpv6Clients().stream().filter(o -> o.destination().isPresent() || o.source().isPresent())).toList();
 	}
 
 	/** The ports of services, and those that the design lists. */
@@ -199,23 +204,11 @@ public final class Firewall {
 		return List.copyOf(found);
 	}
 
-	/** Live migration goes by SSH and a port of its own, both to the address that cluster.conf maps the node to. */
 	private List<Opening> ofEveryNode() {
 		if (ofEveryNode == null) {
-			List<Opening> found = new ArrayList<>(cluster.stack().openings(cluster));
-			migration(found);
-			ofEveryNode = found;
+			ofEveryNode = cluster.stack().openings(cluster);
 		}
 		return ofEveryNode;
-	}
-
-	private void migration(List<Opening> found) {
-		if (cluster.guests().all().isEmpty() || cluster.nodes().size() < 2) {
-			return;
-		}
-		Optional<EffectiveNetwork> own = cluster.networks().migrationNetwork();
-		own.map(List::of).orElseGet(cluster.hostNames()::hostNetworks).forEach(n -> tcp("live migration", 49_152, 49_215, n, found));
-		own.ifPresent(n -> tcp("ssh", 22, 22, n, found));
 	}
 
 	/** A renewal that is broadcast gets its reply from an address that connection tracking does not expect. */
@@ -316,40 +309,6 @@ public final class Firewall {
 
 	private Opening offered(ServicePrograms.Used used, Protocol protocol, PortRange ports, Optional<Effective<String>> client, Optional<Effective<String>> address) {
 		return new Opening(used.program().script(), protocol, Optional.of(configured(used, ports)), client, address, used.origin());
-	}
-
-	/** Each host of a resource listens on its own port for the other hosts. */
-	private void gatherReplication() {
-		for (ReplicatedResource resource : cluster.replication().resources()) {
-			for (ReplicaHost host : resource.hosts()) {
-				int port = host.port().value().intValue();
-				portOrigins.putIfAbsent(port, host.port().origin());
-				Map<EffectiveNode, Set<Integer>> peers = replication.computeIfAbsent(host.node().design(), k -> new LinkedHashMap<>());
-				resource.hosts().stream().map(ReplicaHost::node).filter(n -> n != host.node()).forEach(p -> peers.computeIfAbsent(p, k -> new LinkedHashSet<>()).add(port));
-			}
-		}
-	}
-
-	private void replication(EffectiveNode node, List<Opening> found) {
-		Optional<EffectiveNetwork> network = cluster.networks().replicationNetwork();
-		if (network.isEmpty()) {
-			return;
-		}
-		Map<Integer, EffectiveNode> inOrder = new TreeMap<>();
-		Map<EffectiveNode, Set<Integer>> peers = replication.getOrDefault(node.design(), Map.of());
-		for (int i = 0; i < cluster.nodes().size(); i++) {
-			if (peers.containsKey(cluster.nodes().get(i))) {
-				inOrder.put(i, cluster.nodes().get(i));
-			}
-		}
-		for (EffectiveNode peer : inOrder.values()) {
-			cluster.networks().address(peer, network.get()).ifPresent(address -> {
-				for (PortRange range : PortRange.of(new TreeSet<>(peers.get(peer)))) {
-					Effective<PortRange> ports = new Effective<>(range, portOrigins.get(range.first()));
-					found.add(new Opening(DRBD, Protocol.TCP, Optional.of(ports), Optional.of(address.map(String::valueOf)), network.get().name().origin()));
-				}
-			});
-		}
 	}
 
 	private void tcp(String purpose, int first, int last, EffectiveNetwork network, List<Opening> found) {

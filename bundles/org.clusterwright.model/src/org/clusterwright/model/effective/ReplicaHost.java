@@ -23,6 +23,11 @@ public record ReplicaHost(EffectiveNode node, Optional<DrbdPeer> peer, Optional<
 				.orElseGet(() -> Effective.derived(node.id().value() % NODE_IDS, node.design(), "the node's id, modulo " + NODE_IDS, node.id().origin()));
 	}
 
+	/** Whether the design sets its address, which otherwise is the node's on the replication network. */
+	public boolean hasOwnAddress() {
+		return peer.flatMap(p -> Settings.parsed(p, "address", Address::parseAny)).isPresent();
+	}
+
 	/** Whether it keeps no copy, like a quorum tiebreaker. */
 	public boolean isDiskless() {
 		return peer.filter(p -> NO_DISK.equals(p.getDisk())).isPresent();

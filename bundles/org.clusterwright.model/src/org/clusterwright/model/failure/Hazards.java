@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 
+import org.clusterwright.model.connections.ReplicationNetworks;
 import org.clusterwright.model.design.Nic;
 import org.clusterwright.model.design.Switch;
 import org.clusterwright.model.effective.EffectiveBond;
@@ -82,7 +83,7 @@ public final class Hazards {
 				|| wiring.rings().stream().allMatch(ring -> ring.link().value().equals(replication.link().value()))) {
 			return Optional.empty();
 		}
-		return cluster.replication().resources().stream().filter(r -> cluster.replication().isDualPrimary(r)
+		return cluster.replication().resources().stream().filter(r -> cluster.replication().isDualPrimary(r) && new ReplicationNetworks(cluster).of(r).contains(replication)
 				&& cluster.replication().option(r, "disk", "fencing").filter(policy -> policy.value().equals("resource-and-stonith")).isPresent()).findFirst();
 	}
 

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
+import org.clusterwright.model.connections.ReplicationNetworks;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNetwork;
@@ -36,7 +37,9 @@ final class Mirror {
 		this.membership = membership;
 		this.primaries = new ArrayList<>(primaries);
 		hosts = resource.hosts().stream().map(ReplicaHost::node).distinct().toList();
-		network = resource.hosts().stream().flatMap(h -> h.address().stream()).findFirst().flatMap(a -> Wiring.of(cluster).network(a.value()))
+		// An address in none of the design's subnets is reached through a router.
+		network = new ReplicationNetworks(cluster).of(resource).stream().findFirst()
+				.or(() -> resource.hosts().stream().flatMap(h -> h.address().stream()).findFirst().flatMap(a -> Wiring.of(cluster).network(a.value())))
 				.or(cluster.networks()::replicationNetwork);
 		policy = option("disk", "fencing");
 	}

@@ -11,6 +11,7 @@ import org.clusterwright.dsl.ide.ElementPath;
 import org.clusterwright.dsl.ide.Replacement;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.Disk;
+import org.clusterwright.model.design.Network;
 import org.clusterwright.model.design.Partition;
 import org.clusterwright.model.effective.Statements;
 import org.clusterwright.tests.Designs;
@@ -46,6 +47,21 @@ class RemovalTest {
 		assertRefused("network bcn ", "bcn carries the cluster traffic. Give another network the cluster role first.");
 		assertRefused("network sn ", "DRBD replicates over sn. Give another network the replication role first.");
 		assertRefused("node an-node01 ", "This would break the design: two-node requires exactly two nodes; the cluster has 1.");
+	}
+
+	@Test
+	void aNetworkWithTheAddressOfADrbdHostStays() {
+		String text = Designs.cluster("""
+				network lan 10.0.0.0/24 on nic eth0 cluster
+				network sn 10.1.0.0/24 on nic eth1
+				node a id 1
+				node b id 2
+				drbd { resource r on sdb1 { peer a { address 10.1.0.1 }  peer b { address 10.1.0.2 } } }
+				""");
+		Network network = Designs.effective(text).networks().all().getLast().design();
+		EditResult result = Removal.preview(Designs.LANGUAGE, text, ElementPath.of(network)).result();
+		assertEquals("DRBD resource r replicates over sn. Change the addresses of its hosts first.",
+				assertInstanceOf(EditResult.Rejected.class, result).reason());
 	}
 
 	@Test

@@ -27,7 +27,7 @@ record ReplicationTests(RunbookCluster site, DocumentBuilder out) implements Tes
 	@Override
 	public List<Title> titles() {
 		return resource().stream().map(r -> new Title("D1", "block the replication of " + code(r.name()), AIM,
-				new Exercise.ByHand(site.replicationLink(r.hosts().getLast().node()), "DRBD's kernel module"))).toList();
+				new Exercise.ByHand(site.replicationLink(r), "DRBD's kernel module"))).toList();
 	}
 
 	@Override

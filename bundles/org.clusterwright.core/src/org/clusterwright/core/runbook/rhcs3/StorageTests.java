@@ -12,6 +12,7 @@ import org.clusterwright.core.runbook.RunbookCluster;
 import org.clusterwright.core.runbook.TestChapter;
 import org.clusterwright.core.runbook.Timings;
 import org.clusterwright.formats.ShellWords;
+import org.clusterwright.model.connections.ReplicationNetworks;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveNetwork;
 import org.clusterwright.model.effective.EffectiveNode;
@@ -33,7 +34,7 @@ final class StorageTests implements TestChapter {
 	@Override
 	public List<Title> titles() {
 		return resource.isEmpty() ? List.of() : List.of(new Title("D1", "cut the replication network", Emergency.handler() + " fences one node, and the other keeps writing",
-				new Exercise.ByHand(site.replicationLink(resource.get().hosts().getLast().node()), "DRBD's kernel module")));
+				new Exercise.ByHand(site.replicationLink(resource.get()), "DRBD's kernel module")));
 	}
 
 	@Override
@@ -46,7 +47,7 @@ final class StorageTests implements TestChapter {
 		Optional<EffectiveNode> delayed = delayed(hosts);
 		EffectiveNode survivor = delayed.orElse(hosts.get(0));
 		EffectiveNode victim = hosts.stream().filter(n -> n != survivor).findFirst().orElseThrow();
-		Optional<EffectiveNetwork> network = site.cluster().networks().replicationNetwork();
+		Optional<EffectiveNetwork> network = new ReplicationNetworks(site.cluster()).of(r).stream().findFirst();
 		boolean own = network.isPresent() && !network.equals(site.cluster().networks().clusterNetwork());
 		out.chapter("Replication");
 		out.text("DRBD calls " + Emergency.handler() + " when it loses its peer, and suspends writes until the peer is fenced.");

@@ -78,8 +78,8 @@ record GuestResource(CibDraft cib, EffectiveService service) {
 		return Effective.derived("-" + network.name().value().replaceAll("[^A-Za-z0-9-]", "-"), network.design(), "live migration uses the network with that role");
 	}
 
-	/** The name under which the agent looks for a node on the migration network: the suffix goes after the first label. */
+	/** The name under which the agent looks for a node on the migration network. */
 	static Effective<String> migrationName(EffectiveNode node, EffectiveNetwork network) {
-		return suffix(network).map(suffix -> node.uname().value().replaceFirst("^[^.]*", "$0" + suffix));
+		return suffix(network).map(suffix -> MigrationTargets.withSuffix(node.uname().value(), suffix));
 	}
 }

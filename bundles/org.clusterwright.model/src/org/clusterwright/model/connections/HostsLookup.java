@@ -1,12 +1,14 @@
-package org.clusterwright.dsl.validation;
+package org.clusterwright.model.connections;
 
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 import org.clusterwright.model.design.DesignPackage.Literals;
@@ -20,18 +22,18 @@ import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.Settings;
 import org.clusterwright.model.effective.WholeTexts;
 import org.clusterwright.model.values.Address;
+import org.clusterwright.model.values.IpVersion;
 import org.eclipse.emf.ecore.EObject;
-import org.eclipse.xtext.EcoreUtil2;
 
 /** Looks names up in the finished /etc/hosts of each node, raw text included. */
-final class HostsLookup {
+public final class HostsLookup {
 	private static final String PATH = "/etc/hosts";
 
 	private final EffectiveCluster cluster;
 	private final Map<String, List<Effective<Address>>> generated = new HashMap<>();
 	private final Map<Raw, Map<String, List<Effective<Address>>>> raw = new LinkedHashMap<>();
 
-	HostsLookup(EffectiveCluster cluster) {
+	private HostsLookup(EffectiveCluster cluster) {
 		this.cluster = cluster;
 		loopback("localhost-names", "127.0.0.1");
 		loopback("localhost6-names", "::1");
@@ -41,8 +43,31 @@ final class HostsLookup {
 				.forEach(text -> raw.put(text, read(text)));
 	}
 
+	public static HostsLookup of(EffectiveCluster cluster) {
+		return cluster.theme(HostsLookup.class, () -> new HostsLookup(cluster));
+	}
+
+	/** What any node takes a name for: the first address of each IP version that other nodes can reach. */
+	public List<Effective<Address>> onAny(Effective<String> name) {
+		Map<Address, Effective<Address>> found = new LinkedHashMap<>();
+		// Only raw text makes the nodes' files differ.
+		for (EffectiveNode node : cluster.nodes().stream().limit(raw.isEmpty() ? 1 : Long.MAX_VALUE).toList()) {
+			Set<IpVersion> versions = EnumSet.noneOf(IpVersion.class);
+			for (Effective<Address> address : on(node, name)) {
+				if (!isLoopback(address.value()) && versions.add(address.value().version())) {
+					found.putIfAbsent(address.value(), name.map(text -> address.value()));
+				}
+			}
+		}
+		return List.copyOf(found.values());
+	}
+
+	public static boolean isLoopback(Address address) {
+		return address.isIpv6() ? address.high() == 0 && address.bits() == 1 : address.bits() >>> 24 == 127;
+	}
+
 	/** An address stands for itself. Empty if the file lacks the name, which DNS may have. */
-	List<Effective<Address>> on(EffectiveNode node, Effective<String> name) {
+	public List<Effective<Address>> on(EffectiveNode node, Effective<String> name) {
 		Optional<Address> numeric = AddressOwners.address(name.value());
 		if (numeric.isPresent()) {
 			return List.of(name.map(text -> numeric.get()));
@@ -55,8 +80,11 @@ final class HostsLookup {
 	}
 
 	/** Whether a statement is the node's own, or for all nodes. */
-	static boolean isFor(EffectiveNode node, EObject statement) {
-		Node owner = EcoreUtil2.getContainerOfType(statement, Node.class);
+	public static boolean isFor(EffectiveNode node, EObject statement) {
+		EObject owner = statement;
+		while (owner != null && !(owner instanceof Node)) {
+			owner = owner.eContainer();
+		}
 		return owner == null || owner == node.design();
 	}
 
