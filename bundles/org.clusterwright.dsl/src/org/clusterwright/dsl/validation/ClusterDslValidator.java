@@ -13,7 +13,7 @@ import org.eclipse.xtext.validation.ComposedChecks;
 @ComposedChecks(validators = { NameChecks.class, ParameterChecks.class, NetworkChecks.class, InterfaceChecks.class, BondChecks.class, HardwareChecks.class,
 		QuorumChecks.class, HeuristicChecks.class, FenceDeviceChecks.class, FenceMethodChecks.class, FenceTargetChecks.class, StorageFenceChecks.class, StorageChecks.class, DeviceChecks.class,
 		StableNameChecks.class, LetterCaseChecks.class, ServiceDataChecks.class, ProxyChecks.class, AddressPlaceholderChecks.class,
-		BackingVolumeChecks.class, FirstStartChecks.class,
+		BackingVolumeChecks.class, DrbdLinkChecks.class, FirstStartChecks.class,
 		DrbdChecks.class, DrbdOptionChecks.class, DrbdSafetyChecks.class, ReplicationLinkChecks.class, VolumeChecks.class, GroupLockChecks.class, FileSystemChecks.class, GuestChecks.class, UnfinishedChecks.class, ServiceChecks.class, PlacementChecks.class, ResourceOrderChecks.class,
 		ResourceChecks.class, ResourceValueChecks.class, MountChecks.class, FloatingAddressChecks.class, RawChecks.class, ShellSafetyChecks.class,
 		RoutedNetworkChecks.class, HypervisorChecks.class, IpVersionChecks.class, TimingChecks.class, SharedDiskChecks.class, ClientChecks.class })

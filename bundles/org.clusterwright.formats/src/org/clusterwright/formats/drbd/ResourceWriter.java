@@ -58,13 +58,9 @@ record ResourceWriter(ReplicatedResource resource, DrbdDialect dialect, Origin f
 		return body;
 	}
 
-	private boolean numbersVolumes() {
-		return resource.volumes().getLast().design() != resource.design();
-	}
-
 	/** {@code host} is how the anchors of raw text begin here. */
 	private List<DrbdTree> inVolume(ReplicaVolume volume, String host, List<DrbdTree> statements) {
-		if (!numbersVolumes()) {
+		if (!resource.numbersVolumes()) {
 			return statements;
 		}
 		List<DrbdTree> body = Stream.concat(statements.stream().filter(DrbdTree.Entry.class::isInstance), raw(host + "volume " + volume.number())).toList();
@@ -80,7 +76,7 @@ record ResourceWriter(ReplicatedResource resource, DrbdDialect dialect, Origin f
 		String anchor = "on " + host.name().value();
 		List<DrbdTree> body = new ArrayList<>();
 		resource.volumes().forEach(v -> body.addAll(inVolume(v, anchor + " ", own(v, v.on(host.node()).orElseThrow()))));
-		int afterDevice = has(DrbdLayout.DEVICE_PER_HOST) && !numbersVolumes() ? 1 : 0;
+		int afterDevice = has(DrbdLayout.DEVICE_PER_HOST) && !resource.numbersVolumes() ? 1 : 0;
 		host.address().filter(a -> !connectsPairs()).ifPresent(a -> body.add(afterDevice, new DrbdTree.Entry(a.origin(), "address", address(host))));
 		if (hasNodeIds()) {
 			body.addFirst(value("node-id", host.nodeId().map(String::valueOf)));
@@ -101,7 +97,7 @@ record ResourceWriter(ReplicatedResource resource, DrbdDialect dialect, Origin f
 			body.add(value("disk", Effective.set(ReplicaHost.NO_DISK, peer.orElseThrow(), Literals.DRBD_PEER__DISK)));
 		}
 		// volume-disks lists a disk for every volume, including those that do not differ.
-		disk.disk().filter(d -> commonDisk(volume).filter(c -> c.equals(d) || numbersVolumes() && c.value().equals(d.value())).isEmpty())
+		disk.disk().filter(d -> commonDisk(volume).filter(c -> c.equals(d) || resource.numbersVolumes() && c.value().equals(d.value())).isEmpty())
 				.ifPresent(d -> body.add(value("disk", d)));
 		if (!hasCommonMetaDisk(volume) && peer.filter(ResourceWriter::passesMetaDisk).isEmpty() && (!disk.host().isDiskless() || disk.metaDisk().isSet())) {
 			body.add(metaDisk(disk));

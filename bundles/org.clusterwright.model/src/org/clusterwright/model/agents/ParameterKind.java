@@ -27,6 +27,8 @@ public enum ParameterKind {
 	LOCAL_ADDRESS("local", "listens"),
 	/** Local addresses on which it listens. */
 	LISTEN_ADDRESS("listens"),
+	/** Network interfaces that its node must have. */
+	INTERFACE("nic"),
 	/** An IPv6 address stands in brackets there. */
 	BRACKETED("bracketed"),
 	PORT("clients", "nodes", "anybody"),

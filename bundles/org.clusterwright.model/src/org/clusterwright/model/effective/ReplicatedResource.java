@@ -27,11 +27,17 @@ public record ReplicatedResource(DrbdResource design, Effective<String> name, Ef
 		return new DrbdFiles((Drbd) design.eContainer()).of(design);
 	}
 
+	/** Whether its file has volume sections. Otherwise its only volume is implicit. */
+	public boolean numbersVolumes() {
+		return volumes.getLast().design() != design;
+	}
+
 	/** The volume that a device path stands for. */
 	public Optional<ReplicaVolume> volumeAt(String device) {
 		return volumes.stream().filter(v -> deviceNames(v).contains(device)).findFirst();
 	}
 
+	/** udev makes only one of the two links. The other counts too, so that a design that has it keeps its constraints. */
 	List<String> deviceNames(ReplicaVolume volume) {
 		String link = "/dev/drbd/by-res/" + name.value();
 		return List.of(volume.device().value(), "/dev/drbd" + volume.minor().value(), link, link + "/" + volume.number());

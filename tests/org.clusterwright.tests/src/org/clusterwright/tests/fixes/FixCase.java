@@ -465,6 +465,8 @@ record FixCase(String rule, String text, String expected) {
 		all.add(two("resource-unused", END + "}", END, END + "    define script x\n"));
 		all.add(two("resource-device", "device /dev/shared-vg0/www", "volume lv_shared 10GiB gfs2 shared mount /shared", volume, END,
 				END + "    service y { start fs www { device /dev/shared-vg0/ww  mountpoint /srv/www  fstype ext4 } }\n"));
+		all.add(two("drbd-link-missing", "on /dev/drbd/by-res/r0 {", "on r0 {", "on /dev/drbd/by-res/r0/0 {"));
+		all.add(new FixCase("interface-not-in-design", changed(Designs.read("examples/nfs.cluster"), "monitor-link yes", "monitor-link yes  option \"nic\" bond7"), "\"nic\" bond0"));
 		all.add(two("resource-file-system", "fstype ext4", "volume lv_shared 10GiB gfs2 shared mount /shared", volume, END,
 				END + "    service y { start fs www { device /dev/shared-vg0/www  mountpoint /srv/www  fstype xfs } }\n"));
 		all.add(more("floating-address-taken", "start ip 10.255.0.3 ", "service y { start ip 10.255.0.2 }"));

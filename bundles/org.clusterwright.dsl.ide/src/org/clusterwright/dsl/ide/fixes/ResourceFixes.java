@@ -4,6 +4,8 @@ import static org.clusterwright.dsl.ide.fixes.FixRule.of;
 
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -38,10 +40,19 @@ final class ResourceFixes {
 			of(Code.RESOURCE_UNUSED, p -> p.change(ResourceDefinition.class, "Remove the definition", EcoreUtil::remove)),
 			of(Code.RESOURCE_DEVICE, p -> Spelling.nearestOrAny(p.arg("device"), devices(p.effective()), MOST).stream()
 					.flatMap(d -> p.change(Setting.class, "Change to " + d, s -> Parameters.set(s, d)))),
+			of(Code.DRBD_LINK_MISSING, ResourceFixes::otherName),
+			of(Code.INTERFACE_NOT_IN_DESIGN, ResourceFixes::otherName),
 			of(Code.RESOURCE_FILE_SYSTEM, p -> p.change(Setting.class, "Change to " + p.arg("type"), s -> Parameters.set(s, p.arg("type")))),
 			of(Code.FLOATING_ADDRESS_TAKEN, ResourceFixes::nextAddress));
 
 	private ResourceFixes() {
+	}
+
+	/** The name may stand in quotes, or in a list. */
+	private static Stream<Cure> otherName(Problem problem) {
+		Matcher name = Pattern.compile("(?<![\\w./-])" + Pattern.quote(problem.arg("name")) + "(?![\\w./-])").matcher(problem.written());
+		return !name.find() ? Stream.empty()
+				: problem.values("instead").stream().flatMap(other -> problem.replace("Change to " + other, name.replaceFirst(Matcher.quoteReplacement(other))));
 	}
 
 	private static Stream<Cure> reorder(Problem problem) {

@@ -60,7 +60,9 @@ public class RawDeviceChecks extends DslChecks {
 	}
 
 	private static Optional<String> fault(EffectiveCluster cluster, String path) {
-		if (path.startsWith("/dev/drbd") && cluster.replication().at(path).isEmpty()) {
+		// DrbdLinkChecks knows the links below /dev/drbd.
+		if (path.startsWith("/dev/drbd") && !path.startsWith("/dev/drbd/")
+				&& cluster.replication().at(path).isEmpty()) {
 			return Optional.of("is no DRBD device of this design; use that of the service's resource");
 		}
 		return Stream.concat(backingDisks(cluster), localDevices(cluster)).filter(path::equals).findFirst()
