@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
@@ -141,6 +142,18 @@ public final class DataPlaces {
 		return path.startsWith("/dev/");
 	}
 
+	/** AGENT:PARAMETER for each parameter that names the device or file of a LUN. */
+	public static List<String> lunParameters() {
+		List<String> found = new ArrayList<>();
+		AgentNeeds.table(Set.of("uses")).forEach((fact, parameters) -> {
+			String agent = fact.split(" ")[0];
+			if (AgentNeeds.facts(agent, "is").contains("server")) {
+				parameters.forEach(parameter -> found.add(agent + ":" + parameter));
+			}
+		});
+		return found;
+	}
+
 	public List<DataMount> mounts() {
 		return mounts.values().stream().flatMap(List::stream).toList();
 	}
@@ -191,7 +204,7 @@ public final class DataPlaces {
 				.filter(mount -> mounts.get(mount.point()).stream().noneMatch(DataMount::isShared)).distinct().toList();
 	}
 
-	/** Only for a design. On EL6, only guests and NFS exports have any. */
+	/** Only for a design. Of a database's default directories, it has the one of this stack. */
 	public List<DataPlace> of(EffectiveService service) {
 		EffectiveCluster cluster = design.orElseThrow();
 		List<DataPlace> places = new ArrayList<>();
@@ -205,9 +218,11 @@ public final class DataPlaces {
 			if (resource.type().equals("nfsexport")) {
 				resource.parameter("path").ifPresent(path -> places.add(place(Kind.FILES, path.value())));
 			} else {
-				cluster.stack().agentNeeds(cluster, resource).ifPresent(agent -> places.addAll(of(agent)));
+				cluster.stack().agentNeeds(cluster, resource).stream().flatMap(agent -> of(agent).stream())
+						.filter(place -> place.kind() != Kind.DATABASE || place.path().isSet()).forEach(places::add);
 			}
 		}
+		PackagedDatabases.of(cluster, service).forEach(path -> places.add(place(Kind.DATABASE, path)));
 		return places;
 	}
 
@@ -239,6 +254,9 @@ public final class DataPlaces {
 		List<Effective<String>> set = new ArrayList<>(usual.stream().filter(Effective::isSet).toList());
 		if (design.isPresent() && !usual.isEmpty()) {
 			set.addAll(0, new ServerFiles(design.get(), resource).directories());
+		}
+		if (!resource.paths("tables").isEmpty()) {
+			return resource.paths("tables");
 		}
 		return set.isEmpty() ? usual : set;
 	}

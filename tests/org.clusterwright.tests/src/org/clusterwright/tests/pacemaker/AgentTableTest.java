@@ -92,6 +92,12 @@ class AgentTableTest {
 					start Dummy d }
 			data-stays-behind      | /b/c:/c  | /a/c:/c  | service s { start fs a { device /dev/sdx mountpoint /a \
 					start podman c { image i run-opts "-v %s" } } }
+			data-stays-behind      | /b/x     | /a/x     | service s { start fs a { device /dev/sdx mountpoint /a \
+					start systemd smbd } } raw /etc/samba/smb.conf at file "path = %s"
+			data-stays-behind      | /b/x     | /a/x     | service m per node { start netfs a { host h export /e \
+					mountpoint /a } } service s { start exportfs e { directory %s clientspec "*" fsid 1 } }
+			data-stays-behind      | /b/x     | /a/x     | service s { start fs a { device /dev/sdx mountpoint /a \
+					start iSCSILogicalUnit l { target-iqn iqn.2026-01.a:b lun 0 path %s } } }
 			service-port-closed    | ''       | tcp-ports 81 | service s { %s start nginx n } \
 					raw /etc/nginx/nginx.conf at file "listen 81;"
 			not-checked            | ''       | owner redis | primitive p redis \

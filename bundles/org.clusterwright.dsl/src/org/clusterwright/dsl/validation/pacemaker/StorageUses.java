@@ -11,6 +11,8 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.clusterwright.model.agents.DataMount;
+import org.clusterwright.model.agents.DataPlaces;
 import org.clusterwright.model.constraints.CibResource;
 import org.clusterwright.model.constraints.ResourceGraph;
 import org.clusterwright.model.design.DrbdResource;
@@ -34,6 +36,7 @@ final class StorageUses {
 	private static final Pattern VOLUME = Pattern.compile("/dev/([^/]+)/([^/]+)");
 
 	private final EffectiveCluster cluster;
+	private final DataPlaces places;
 	private final Map<String, List<CibResource>> providers = new HashMap<>();
 	private final Map<String, List<String>> drbdOfGroups = new HashMap<>();
 	private final Map<String, String> drbdOfDevices = new HashMap<>();
@@ -43,6 +46,7 @@ final class StorageUses {
 
 	StorageUses(EffectiveCluster cluster, ResourceGraph graph) {
 		this.cluster = cluster;
+		places = DataPlaces.of(cluster);
 		List<CibResource> primitives = graph.resources().stream().filter(CibResource::isPrimitive).toList();
 		primitives.forEach(this::offer);
 		otherVolumes = new MadePaths(primitives.stream()
@@ -67,8 +71,7 @@ final class StorageUses {
 					offer("undescribed drbd", primitive);
 				}
 			}
-			case MOUNT -> primitive.parameter("directory").map(StorageUses::withoutSlash)
-					.ifPresent(directory -> offer("mount " + directory, primitive));
+			case MOUNT -> offer("mount " + primitive.id(), primitive);
 			case VOLUME -> group(primitive).ifPresent(group -> offer(
 					"lvm " + group.value() + primitive.parameter("lvname").map(name -> "/" + name).orElse(""),
 					primitive));
@@ -138,7 +141,7 @@ final class StorageUses {
 			boolean isBeside = mount.top() == user.top();
 			if (isBeside && isLastServer || data.stream().anyMatch(directory -> (path + "/").startsWith(directory)
 					|| isBeside && directory.startsWith(path + "/"))) {
-				use(user, new Effective<>(path, user.element().origin()), named("mount " + path));
+				use(user, new Effective<>(path, user.element().origin()), providersOf(places.mountsOf(path)));
 			}
 		}
 	}
@@ -174,14 +177,17 @@ final class StorageUses {
 
 	/** The innermost. A mount is not inside another of the same directory. */
 	private List<CibResource> mountAbove(CibResource user, String path) {
+		List<DataMount> found = places.mountsOf(path);
 		Optional<String> own = user.parameter("directory").filter(directory -> Purpose.of(user) == Purpose.MOUNT)
-				.map(StorageUses::withoutSlash);
-		for (String at = withoutSlash(path); !at.isEmpty(); at = at.substring(0, at.lastIndexOf('/'))) {
-			if (providers.containsKey("mount " + at) && !own.equals(Optional.of(at))) {
-				return named("mount " + at);
-			}
+				.map(DataPlaces::plain);
+		if (!found.isEmpty() && own.equals(Optional.of(found.getFirst().point()))) {
+			found = places.mountsOf(own.get().substring(0, own.get().lastIndexOf('/')));
 		}
-		return List.of();
+		return providersOf(found);
+	}
+
+	private List<CibResource> providersOf(List<DataMount> found) {
+		return found.stream().flatMap(mount -> named("mount " + mount.id()).stream()).toList();
 	}
 
 	private List<CibResource> named(String key) {
