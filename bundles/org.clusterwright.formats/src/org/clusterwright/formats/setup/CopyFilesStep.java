@@ -17,6 +17,9 @@ import org.clusterwright.model.stack.pacemaker.CibTree;
 /** The step that keeps a new file system from hiding files, and a removed one from uncovering stale ones. */
 public final class CopyFilesStep implements NativeFormat {
 	public static final String NAME = "44-copy-files.sh";
+	/** What every step script begins with, as far as a copy needs it. */
+	static final String PRELUDE = "set -eu\nexport LC_ALL=C\nsay() { printf '%s\\n' \"$*\"; }\n"
+			+ "die() { say \"$*\" >&2; exit 1; }\n";
 
 	@Override
 	public String id() {
@@ -37,19 +40,22 @@ public final class CopyFilesStep implements NativeFormat {
 
 	/** @param mode as in the script's usage */
 	public static String call(String mode, String... operands) {
-		return "sh steps/" + NAME + " " + mode + Stream.of(operands).map(word -> " " + ShellWords.quote(word))
+		return command(NAME, mode, operands);
+	}
+
+	static String command(String script, String mode, String... operands) {
+		return "sh steps/" + script + " " + mode + Stream.of(operands).map(word -> " " + ShellWords.quote(word))
 				.collect(Collectors.joining());
 	}
 
 	/** The script for a node that has no bundle. */
 	public static String standalone() {
-		return "set -eu\nexport LC_ALL=C\nsay() { printf '%s\\n' \"$*\"; }\ndie() { say \"$*\" >&2; exit 1; }\n"
-				+ program();
+		return PRELUDE + program();
 	}
 
 	/** The last part runs the functions of the others. */
 	private static String program() {
-		return Stream.of("watch", "read", "record", "obstacles", "target", "files")
+		return Stream.of("watch", "read", "record", "seals", "obstacles", "target", "files")
 				.map(part -> body("copy-" + part + ".sh")).collect(Collectors.joining());
 	}
 

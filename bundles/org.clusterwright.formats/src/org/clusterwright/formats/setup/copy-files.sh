@@ -232,13 +232,6 @@ is_empty_of_files() {
 	[ -z "$(entries "$1" ! -type d -print -quit)" ] && [ ! -s "$work/errors" ]
 }
 
-# An interrupted apply leaves its copy running.
-take_lock() {
-	exec 7> "$stage.lock"
-	flock -w $((silence > 10 ? silence - 10 : silence)) 7 ||
-		die "an earlier copy still runs on this node. Wait for its end, or end it with: sh $0 cancel '$point'"
-}
-
 [ $# -gt 0 ] || { say "$usage"; exit 0; }
 [ $# -ge 2 ] || die "$usage"
 mode=$1

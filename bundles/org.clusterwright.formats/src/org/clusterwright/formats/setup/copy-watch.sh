@@ -1,4 +1,4 @@
-# shellcheck shell=sh disable=SC2154 # copy-files.sh sets the variables.
+# shellcheck shell=sh disable=SC2154 # copy-files.sh or copy-disk.sh sets the variables.
 # Runs the work in a child process, shows its progress, and ends it if it has done nothing for this many seconds.
 # A copy may take any time, but a disk that hangs must not keep its service stopped.
 silence=${CLUSTERWRIGHT_COPY_SILENCE:-600}
