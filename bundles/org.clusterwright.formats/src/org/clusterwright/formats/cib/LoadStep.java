@@ -12,6 +12,7 @@ import org.clusterwright.formats.Procedure;
 import org.clusterwright.formats.SecretLines;
 import org.clusterwright.formats.ShellWords;
 import org.clusterwright.formats.StepScript;
+import org.clusterwright.model.agents.DataPlaces;
 import org.clusterwright.model.cib.CibOwnership;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.Origin;
@@ -35,6 +36,7 @@ final class LoadStep {
 				"It prompts for the secrets, or reads lines of name=value from standard input."), "");
 		script.line("cib=" + ShellWords.quote(Cib.PATH.text()));
 		script.line("locking=" + ShellWords.quote(String.join(" ", Locking.resourceIds(cluster))));
+		script.line("luns=" + ShellWords.quote(String.join(" ", DataPlaces.lunParameters())));
 		script.out().put(fixed, SecretLines.shell());
 		script.line("# shellcheck disable=SC2016 # an awk program");
 		CibOwnership ownership = CibTree.ownership(cluster);

@@ -37,8 +37,30 @@ moved_paths() {
 		}'
 }
 
+# Prints OLD|NEW for each LUN that gets another device or file.
+moved_disks() {
+	printf '%s\n' "$before" "$after" | awk '
+		function get(name) {
+			return match($0, " " name "=\"[^\"]*") ? substr($0, RSTART + length(name) + 3, RLENGTH - length(name) - 3) : ""
+		}
+		$1 == "<cib" { cib++ }
+		$1 == "<primitive" { id = get("id"); type = get("type") }
+		$1 == "<nvpair" && index(" " luns " ", " " type ":" get("name") " ") {
+			if (cib == 1) old[id] = get("value")
+			else if (id in old && old[id] != get("value")) print old[id] "|" get("value")
+		}' luns="$luns" -
+}
+unfollowed_disks() {
+	moved_disks | while IFS='|' read -r old new; do
+		case ,$leave, in *",$old,"*) continue ;; esac
+		[ "$(readlink -m "$old")" != "$(readlink -m "$new")" ] || continue
+		sh "$(dirname "$0")/44-copy-disk.sh" use "$new" "$old" >&2 < /dev/null || say "$old"
+	done
+}
+
 # Prints those whose files are neither copied, nor seen to be absent, nor left on purpose.
-unfollowed_paths() {
+unfollowed_paths() { { unfollowed_mounts; unfollowed_disks; } | sort | paste -sd ,; }
+unfollowed_mounts() {
 	moved_paths | while IFS='|' read -r point device outer; do
 		case ,$leave, in *",$point,"* | *",$point/,"*) continue ;; esac
 		seen=$(sh "$(dirname "$0")/44-copy-files.sh" look "$point" "$device" 2> /dev/null < /dev/null) || seen=
@@ -52,6 +74,6 @@ unfollowed_paths() {
 			say "$seen" | grep -q '^below . 0 ' && continue
 		fi
 		say "$point"
-	done | sort | paste -sd ,
+	done
 }
 

@@ -84,6 +84,23 @@ class InstallChangesTest {
 	}
 
 	@Test
+	void aGuestGetsAnotherDiskOnlyOnPurpose(@TempDir Path guests) throws IOException {
+		Installation.export(Designs.read("testdata/machines/guests.cluster"), guests);
+		node = Installation.of(guests, "node1", Files.createDirectory(directory.resolve("host")));
+		String definition = "var/lib/libvirt/cluster/definitions/vm1.xml";
+		nodeHas(definition, text -> text.replace("'/dev/drbd0'", "\"/dev/vg/old\""));
+		assertSays(refusal(), "would start on /dev/drbd0 instead of /dev/vg/old", "--leave-files /dev/vg/old");
+		assertSays(node.install("busybox ash", "--dry-run").assertOk().output(), "--leave-files /dev/vg/old");
+		node.install("dash", "--leave-files", "/dev/vg/old").assertOk();
+		assertEquals(bundled(definition), node.read(definition));
+		// Neither a CD nor a disk that is only removed needs that.
+		nodeHas(definition, text -> text
+				.replace("<devices>", "<devices><disk device='cdrom'><source file='/a'/></disk>")
+				.replace("</devices>", "<disk type='block'><source dev='/dev/vg/more'/></disk></devices>"));
+		node.install("dash").assertOk();
+	}
+
+	@Test
 	void noResourceGetsWhatAnotherHas() throws IOException {
 		Installation.put(node.root.resolve("etc/drbd.conf"), "include \"/etc/mine/*.conf\";\n", "rw-r--r--");
 		Installation.put(node.root.resolve("etc/mine/old.conf"), """

@@ -131,6 +131,22 @@ class ReplaceCibTest {
 		load(SECRETS, "--replace --yes --leave-files /srv/nfs").assertOk();
 	}
 
+	@Test
+	void soDoesAnotherDeviceForALun() throws IOException {
+		changeDesign(cib -> cib.replace("</resources>", """
+				<primitive id="lun" class="ocf" provider="heartbeat" type="iSCSILogicalUnit">
+				<instance_attributes id="lun-set">
+				<nvpair id="lun-path" name="path" value="/dev/old"/>
+				</instance_attributes>
+				</primitive>
+				</resources>"""));
+		load(SECRETS, "--replace --yes").assertOk();
+		changeDesign(cib -> cib.replace("/dev/old", "/dev/new"));
+		assertSays(refused(SECRETS, "--replace --yes"), "--leave-files /dev/old.");
+		Files.writeString(folder.resolve("44-copy-disk.sh"), "[ \"$*\" = 'use /dev/new /dev/old' ]");
+		load(SECRETS, "--replace --yes").assertOk();
+	}
+
 	private Tool.Result onTerminal(String answer, String options) throws IOException {
 		Tool.require("script");
 		Files.writeString(folder.resolve("secrets"), SECRETS);

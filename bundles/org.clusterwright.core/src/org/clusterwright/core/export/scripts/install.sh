@@ -15,11 +15,12 @@ set -u
 # include room
 # include restart
 # include numbers
+# include disks
 
 help() {
 	cat <<END
 usage: $program [--dry-run] [--yes] [--live] [--keep-going] [--older] [--replace-cluster] [--force-host] [--force-os] [--secrets FILE] [--root DIR]
-       [--reassign-drbd] [--live-drbd] [--only PATH]...
+       [--reassign-drbd] [--live-drbd] [--leave-files PATHS] [--only PATH]...
 
 Installs this bundle on the node it was exported for. Running it again changes nothing.
   --dry-run          show a diff for each file and change nothing; secrets are hidden
@@ -31,6 +32,7 @@ Installs this bundle on the node it was exported for. Running it again changes n
   --older            install even though the node has a newer ${version_file##*/}
   --replace-cluster  install even though the node belongs to another cluster
   --reassign-drbd    install even though a DRBD resource gets another minor, port or backing disk, or those of another
+  --leave-files PATHS  install even though a guest gets other disks in the place of these
   --force-host       install even though the host name or MAC addresses do not match
   --force-os         install even though this machine does not run $system
   --secrets FILE     read secrets from NAME=VALUE lines; you must own FILE and its mode must be 0600; FILE.gpg is decrypted with gpg -d
@@ -44,7 +46,7 @@ END
 }
 
 dry='' yes='' live='' going='' older='' replacing='' forced='' any_os='' secret_file='' reassigning=''
-live_drbd='' only=''
+live_drbd='' only='' left_disks=''
 while [ $# -gt 0 ]; do
 	case $1 in
 		-h | --help) help; exit 0 ;;
@@ -59,6 +61,10 @@ while [ $# -gt 0 ]; do
 		--only)
 			[ $# -ge 2 ] && [ -n "$2" ] || usage "$1 needs a value"
 			only=$only$newline$2
+			shift ;;
+		--leave-files)
+			[ $# -ge 2 ] && [ -n "$2" ] || usage "$1 needs a value"
+			left_disks=$left_disks,$2
 			shift ;;
 		--force-host) forced=1 ;;
 		--force-os) any_os=1 ;;
@@ -460,6 +466,7 @@ fi
 make_plan
 check_cluster
 check_drbd
+check_disks
 check_gates
 strangers=$(name_strangers; filter_notice; drbd_notice; restart_notice)
 if [ -n "$dry" ]; then

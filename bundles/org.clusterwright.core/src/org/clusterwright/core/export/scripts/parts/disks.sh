@@ -1,0 +1,39 @@
+# shellcheck shell=sh disable=SC2016,SC2154 # awk programs are in single quotes; the including script sets the rest
+# ---------------------------------------------------------------- the disks of guests
+# Prints each hard disk of a definition that another one takes the place of, and that other one.
+replaced_disks() { # the node's definition, the bundle's
+	awk -v quotes="[\"']" 'BEGIN { RS = "<" }
+		FNR == 1 { file++ }
+		/^disk[ \t\n]/ { isHard = $0 !~ "device=" quotes "(cdrom|floppy)" }
+		/^\/disk/ { isHard = 0 }
+		isHard && /^source[ \t\n]/ && match($0, "(dev|file)=" quotes "/") {
+			split(substr($0, RSTART + RLENGTH - 1), part, quotes)
+			disk[file, ++count[file]] = part[1]
+			has[file, part[1]] = 1
+			isHard = 0
+		}
+		END {
+			for (i = 1; i <= count[1] && i <= count[2]; i++) {
+				isNew = !((1, disk[2, i]) in has)
+				if (disk[1, i] != disk[2, i] && (i == 1 || isNew && !((2, disk[1, i]) in has)))
+					print disk[1, i] "\t" disk[2, i]
+			}
+		}' "$1" "$2"
+}
+
+# A change's procedure names the files that it installs, and has copied the disks by then.
+check_disks() {
+	[ -z "$only" ] || return 0
+	while IFS=$tab read -r number origin _ _ path _ <&3; do
+		case $path in *.xml) ;; *) continue ;; esac
+		[ -f ".$path" ] || continue
+		content "$origin" "$path" "$number"
+		replaced_disks ".$path" "$new" > "$work/disks" || die "$path cannot be read. Nothing was changed"
+		while IFS=$tab read -r from to; do
+			case ,$left_disks, in *",$from,"*) continue ;; esac
+			[ "$(readlink -f "$from" || say old)" != "$(readlink -f "$to" || say new)" ] || continue
+			refuse "with this $path, the guest would start on $to instead of $from, which has its data.
+  Follow \"runbook --since\". If you have copied that disk, or do not need its data, use --leave-files $from"
+		done < "$work/disks"
+	done 3< "$work/changes"
+}
