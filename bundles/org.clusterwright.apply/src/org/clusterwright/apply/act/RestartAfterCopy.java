@@ -11,10 +11,12 @@ import org.clusterwright.apply.cib.CibEdits;
 import org.clusterwright.apply.cib.CibElement;
 import org.clusterwright.apply.nodes.Refusal;
 import org.clusterwright.apply.nodes.RefusalCode;
+import org.clusterwright.apply.step.Action;
 import org.clusterwright.apply.step.Forecast;
 import org.clusterwright.apply.step.Recovery;
 import org.clusterwright.apply.step.Site;
 import org.clusterwright.core.document.DocumentBuilder;
+import org.clusterwright.formats.setup.CopyDiskStep;
 import org.clusterwright.formats.setup.CopyFilesStep;
 
 /**
@@ -35,6 +37,9 @@ public record RestartAfterCopy(Forecast forecast, String node, String manual) im
 				.noneMatch(CibEdits::isStoppedByApply)) {
 			return Optional.empty();
 		}
+		for (Action undo : forecast.beforeRestart()) {
+			undo.perform(site);
+		}
 		new CibPush(now.node(), forecast, CibEdits::withoutStops,
 				new CibPush.Expected(List.of(), Optional.empty(), List.of(), Set.of()), "").perform(site);
 		return Optional.of("The service has been started again, on its old storage.");
@@ -43,12 +48,18 @@ public record RestartAfterCopy(Forecast forecast, String node, String manual) im
 	/** A command outlives its connection, and keeps all others from running on its node. */
 	private void cancelCopy(Site site) throws InterruptedIOException {
 		try {
-			site.query(node, CopyFilesStep.call("cancel", "/"));
+			site.query(node, cancelCommand());
 		} catch (InterruptedIOException e) {
 			throw e;
 		} catch (IOException e) {
 			site.log("The copy on " + node + " could not be ended: " + e.getMessage());
 		}
+	}
+
+	/** Either script ends the copies of both. */
+	private String cancelCommand() {
+		return forecast.draft().design().step(node, CopyFilesStep.NAME).map(step -> CopyFilesStep.call("cancel", "/"))
+				.orElse(CopyDiskStep.call("cancel", "/"));
 	}
 
 	/** The node that copies is asked last, because it may be the one that hangs. */

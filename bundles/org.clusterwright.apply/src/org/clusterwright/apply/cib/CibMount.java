@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import org.clusterwright.model.agents.DataPlaces;
 import org.clusterwright.model.effective.AgentNeeds;
 
 /** A file system that Pacemaker mounts, in one version of the CIB. */
@@ -24,7 +25,7 @@ public record CibMount(CibElement primitive, String point, String device) {
 
 	/** A path without needless slashes. */
 	public static String plain(String path) {
-		return path.replaceAll("/+", "/").replaceFirst("(?<=.)/$", "");
+		return DataPlaces.plain(path);
 	}
 
 	private static String value(CibElement primitive, String name) {

@@ -35,7 +35,7 @@ final class Application implements Progress {
 	static final String HELP = """
 			  --yes          do not ask, even if services restart. The next four options are still needed.
 			  --allow-outage  allow stopping the whole cluster, or leaving a service with no node to run on
-			  --destroy-data  allow partitioning and formatting space that was not seen to be blank
+			  --destroy-data  allow formatting space that was not seen to be blank, or copying over a disk's older state
 			  --allow-delete  allow deleting services, if the design says "protect yes"
 			  --allow-undo   allow undoing somebody else's change, if the design says "protect yes"
 			  --diff         show new files and resources in full, not as one line each

@@ -46,7 +46,7 @@ final class Session {
 			  --without LIST  go on without these nodes or fence devices, if the change is safe without them
 			  --skip LIST    neither check nor change these, separated by commas: macs, packages, storage, system, dns,
 			                 readiness
-			  --leave-files LIST  let services go on without the files at these paths, when their storage changes
+			  --leave-files LIST  let services go on without the data at these paths or devices, if it is not copied
 			  --packages DIR  take packages, images and files from this folder, which collect has filled
 			  --secrets F    new values for secrets, as NAME=VALUE lines (mode 0600); also CLUSTERWRIGHT_SECRET_NAME.
 			                 The others stay as the cluster has them.

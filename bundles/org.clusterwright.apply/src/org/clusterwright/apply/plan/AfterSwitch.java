@@ -1,16 +1,18 @@
 package org.clusterwright.apply.plan;
 
+import static org.clusterwright.formats.ShellWords.quote;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
 import org.clusterwright.apply.act.CibCommand;
 import org.clusterwright.apply.act.RestartAfterCopy;
 import org.clusterwright.apply.cib.CibElement;
-import org.clusterwright.apply.cib.CibMount;
 import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.step.Action;
 import org.clusterwright.apply.step.ChangePlan;
@@ -18,12 +20,14 @@ import org.clusterwright.apply.step.LiveCib;
 import org.clusterwright.apply.step.Step;
 import org.clusterwright.apply.step.StepKind;
 import org.clusterwright.core.document.Block;
+import org.clusterwright.model.effective.AgentNeeds;
+import org.clusterwright.model.effective.EffectiveGuest;
 
 /**
  * A change that copies files may stop before it has switched their mount. The earlier storage is then still in use and
  * current, so the way back has to leave out its work on that storage.
  *
- * @param test a command that succeeds if the cluster has the later design's mounts
+ * @param test a command that succeeds if the cluster has the later design's mounts and disks
  */
 record AfterSwitch(String test) {
 	/** Empty if neither plan copies files. */
@@ -31,7 +35,7 @@ record AfterSwitch(String test) {
 		if (restarts(there).isEmpty() && restarts(back).isEmpty()) {
 			return Optional.empty();
 		}
-		for (String parameter : List.of("device", "directory")) {
+		for (String parameter : List.of("device", "directory", "path", "backing_path")) {
 			Map<String, String> before = values(earlier, parameter);
 			Map<String, String> after = values(later, parameter);
 			TreeSet<String> ids = new TreeSet<>(before.keySet());
@@ -43,17 +47,45 @@ record AfterSwitch(String test) {
 				}
 			}
 		}
-		return Optional.empty();
+		return ofGuest(earlier, later).map(AfterSwitch::new);
 	}
 
+	/** Of the file systems and the LUNs. */
 	private static Map<String, String> values(Design design, String parameter) {
 		Map<String, String> values = new TreeMap<>();
-		CibElement cib = CibElement.parse(design.text(design.nodeNames().getFirst(), LiveCib.PATH)).orElseThrow();
-		for (CibMount mount : CibMount.all(cib)) {
-			mount.primitive().pair("instance_attributes", parameter)
-					.ifPresent(pair -> values.put(mount.primitive().id(), pair.get("value")));
+		for (CibElement primitive : cib(design).all("primitive").toList()) {
+			List<String> devices = AgentNeeds.facts(primitive.get("type"), "uses");
+			if (primitive.get("type").equals("Filesystem") || devices.contains(parameter)) {
+				primitive.pair("instance_attributes", parameter)
+						.ifPresent(pair -> values.put(primitive.id(), pair.get("value")));
+			}
 		}
 		return values;
+	}
+
+	private static CibElement cib(Design design) {
+		return CibElement.parse(design.text(design.nodeNames().getFirst(), LiveCib.PATH)).orElseThrow().configuration();
+	}
+
+	/** A guest has its new disk once its definition does, unless the CIB has yet to bring up that disk. */
+	private static Optional<String> ofGuest(Design earlier, Design later) {
+		Set<String> known = cib(earlier).byId().keySet();
+		String node = later.nodeNames().getFirst();
+		for (EffectiveGuest guest : later.cluster().guests().described()) {
+			String name = guest.name().value();
+			String file = later.cluster().guests().definitions(guest.design()).value() + "/" + name + ".xml";
+			List<String> old = EffectiveGuest.diskPathsIn(earlier.text(node, file));
+			List<String> wanted = EffectiveGuest.diskPathsIn(later.text(node, file));
+			Optional<String> disk = wanted.stream().filter(path -> !old.contains(path)).findFirst();
+			if (disk.isPresent() && !wanted.containsAll(old)) {
+				String isDefined = "grep -Fq " + quote("'" + disk.get() + "'") + " " + quote(file);
+				Optional<String> tie = cib(later).all("rsc_colocation").filter(one -> !known.contains(one.id()))
+						.map(one -> quote("//rsc_colocation[@id=\"" + one.id() + "\"]")).findFirst();
+				return Optional.of(isDefined
+						+ tie.map(path -> " && cibadmin --query --xpath " + path + " > /dev/null 2>&1").orElse(""));
+			}
+		}
+		return Optional.empty();
 	}
 
 	private static List<RestartAfterCopy> restarts(ChangePlan plan) {

@@ -19,6 +19,7 @@ import org.clusterwright.apply.step.FileKind;
 import org.clusterwright.apply.step.Risk;
 import org.clusterwright.apply.step.StepBuilder;
 import org.clusterwright.apply.step.StepKind;
+import org.clusterwright.apply.storage.RgmanagerDisks;
 import org.clusterwright.core.runbook.Headings;
 import org.clusterwright.model.text.WordList;
 
@@ -60,6 +61,7 @@ final class CmanSteps {
 		draft.files(file -> !file.isCosmetic() && (file.kind() == FileKind.DRBD || file.kind() == FileKind.LVM))
 				.forEach(file -> draft.refuse(RefusalCode.UNSUPPORTED,
 						file.path() + " changes, and storage is in use." + BY_HAND));
+		RgmanagerDisks.check(draft);
 		List<FileChange> configuration = draft.take(file -> file.kind() == FileKind.CLUSTER_CONF);
 		List<FileChange> files = draft.take(file -> file.kind() != FileKind.LVM);
 		if (!files.isEmpty()) {

@@ -113,8 +113,8 @@ public final class ProcedureDocument {
 				+ "configuration. Packages, images and your own files stay on the nodes. Do not use `rollback.sh`, "
 				+ "which undoes only one run of `install.sh`.");
 		Optional<AfterSwitch> afterSwitch = AfterSwitch.of(change, plan, earlier, design);
-		afterSwitch.ifPresent(known -> out.text("It works from any step at which the change has stopped. Files are "
-				+ "copied back only if the cluster has the new mounts, which each of those blocks tests first."));
+		afterSwitch.ifPresent(known -> out.text("It works from any step at which the change has stopped. Data is "
+				+ "copied back only if the cluster has the new storage, which each of those blocks tests first."));
 		summarize(plan);
 		out.text("A bundle that was exported with `--since` has the earlier files and scripts in its directory `"
 				+ BundledChange.BACK + "`. Run every command there.");

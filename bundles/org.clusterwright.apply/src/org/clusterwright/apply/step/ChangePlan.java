@@ -107,7 +107,7 @@ public record ChangePlan(String cluster, List<Step> steps, Map<String, RefusalCo
 		}
 		List<String> impacts = new ArrayList<>(impacts());
 		impacts.addAll(consequences().phrases(services()));
-		if (destroysData() || consequences().formatsBlankSpace()) {
+		if (steps.stream().anyMatch(Step::formatsStorage)) {
 			impacts.add("formats new storage");
 		}
 		impacts.addAll(review.phrases());

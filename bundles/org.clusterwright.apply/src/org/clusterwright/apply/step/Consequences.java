@@ -14,20 +14,21 @@ import org.clusterwright.model.text.WordList;
  * @param deletedParts    fence devices, and resources of services that stay
  * @param lasting         what a rollback leaves as it is, although that could be undone by hand
  * @param redefined       guests that keep their old definition for as long as they run
+ * @param overwritten     disks whose older state gives way to a copy of the current one
  * @param formatsBlankSpace whether it creates storage where nothing can be lost
  */
 public record Consequences(List<String> deletedServices, List<String> deletedParts, List<String> started,
 		List<String> promoted, List<String> rebooted, List<String> lasting, List<String> redefined,
-		boolean formatsBlankSpace) {
+		List<String> overwritten, boolean formatsBlankSpace) {
 
 	public static final Consequences NONE = new Consequences(List.of(), List.of(), List.of(), List.of(), List.of(),
-			List.of(), List.of(), false);
+			List.of(), List.of(), List.of(), false);
 
 	static Consequences of(List<Step> steps) {
 		return new Consequences(all(steps, Consequences::deletedServices), all(steps, Consequences::deletedParts),
 				all(steps, Consequences::started), all(steps, Consequences::promoted),
 				all(steps, Consequences::rebooted), all(steps, Consequences::lasting),
-				all(steps, Consequences::redefined),
+				all(steps, Consequences::redefined), all(steps, Consequences::overwritten),
 				steps.stream().anyMatch(step -> step.consequences().formatsBlankSpace()));
 	}
 
@@ -48,6 +49,7 @@ public record Consequences(List<String> deletedServices, List<String> deletedPar
 		add(phrases, "promotes", promoted);
 		add(phrases, "leaves a restart pending for",
 				redefined.stream().filter(guest -> !interrupted.contains(guest) && !started.contains(guest)).toList());
+		add(phrases, "overwrites the older state on", overwritten);
 		return phrases;
 	}
 

@@ -1,6 +1,7 @@
 package org.clusterwright.apply.step;
 
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -28,6 +29,7 @@ public final class Forecast {
 	private final Optional<Simulation> simulation;
 	/** The properties that apply has set, and that loading the design's CIB ends; with their marks. */
 	private final Map<String, String> ownProperties = new TreeMap<>();
+	private final List<Action> beforeRestart = new ArrayList<>();
 	private CibElement cib;
 	private Optional<ClusterMonitor> monitor;
 	private List<ResourceChange> pending;
@@ -158,6 +160,11 @@ public final class Forecast {
 
 	public Map<String, String> ownProperties() {
 		return Map.copyOf(ownProperties);
+	}
+
+	/** What has to be undone before the services that were stopped for a copy may start on their old storage. */
+	public List<Action> beforeRestart() {
+		return beforeRestart;
 	}
 
 	public void stopCluster() throws IOException {

@@ -66,6 +66,14 @@ public record Install(List<FileChange> files, List<String> options) implements A
 			done
 			""";
 
+	/** Puts back the versions that are still in effect, where a node has kept one. */
+	public static void undo(Site site, String node, List<FileChange> files) throws IOException {
+		List<FileChange> own = byNode(files).get(node);
+		site.run(node, "for file in " + paths(own) + "; do [ ! -f \"" + Scripts.STATE + "/active$file\" ] || cp \""
+				+ Scripts.STATE + "/active$file\" \"$file\"; done; sync");
+		new Activated(own).perform(site);
+	}
+
 	@Override
 	public List<String> nodes() {
 		return FileChange.nodes(files);

@@ -68,4 +68,9 @@ public record Step(StepKind kind, String title, List<String> nodes, List<String>
 				.map(ResourceChange::kind).collect(Collectors.toSet());
 		return kinds.equals(Set.of(ResourceChange.Kind.STOP));
 	}
+
+	public boolean formatsStorage() {
+		return effect == Effect.DESTROYS_DATA && consequences.overwritten().isEmpty()
+				|| consequences.formatsBlankSpace();
+	}
 }

@@ -49,6 +49,7 @@ public final class StepBuilder {
 	private final Set<String> rebooted = new LinkedHashSet<>();
 	private final Set<String> lasting = new LinkedHashSet<>();
 	private final Set<String> redefined = new LinkedHashSet<>();
+	private final Set<String> overwritten = new LinkedHashSet<>();
 	private final Set<Step.DesignLine> lines = new TreeSet<>(Comparator.comparing(Step.DesignLine::number));
 	private final Set<String> notes = new LinkedHashSet<>();
 	private final List<String> irreversible = new ArrayList<>();
@@ -280,6 +281,12 @@ public final class StepBuilder {
 		return atLeast(Effect.DESTROYS_DATA);
 	}
 
+	/** For a disk that has an older state of the data which is copied to it. */
+	public StepBuilder overwrites(String disk) {
+		overwritten.add(disk);
+		return destroysData().irreversible("writing over the older state on " + disk);
+	}
+
 	public StepBuilder outage() {
 		isOutage = true;
 		return this;
@@ -318,7 +325,7 @@ public final class StepBuilder {
 				List.copyOf(irreversible), List.copyOf(actions),
 				new Consequences(List.copyOf(deletedServices), List.copyOf(deletedParts), List.copyOf(started),
 						List.copyOf(promoted), List.copyOf(rebooted), List.copyOf(lasting), List.copyOf(redefined),
-						formatsBlankSpace),
+						List.copyOf(overwritten), formatsBlankSpace),
 				shortDiff.toString(), crmDiff.toString(), total);
 	}
 }

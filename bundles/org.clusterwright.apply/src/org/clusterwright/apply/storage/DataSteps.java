@@ -19,7 +19,7 @@ import org.clusterwright.apply.step.StepKind;
 import org.clusterwright.model.effective.ReplicatedResource;
 import org.clusterwright.model.text.WordList;
 
-/** Takes the services' files along when their storage changes. */
+/** Takes the services' files and disks along when their storage changes. */
 final class DataSteps {
 
 	private final Forecast forecast;
@@ -29,6 +29,7 @@ final class DataSteps {
 	private final DrbdHandover handover;
 	private Map<String, MountChanges.LivePath> livePaths = Map.of();
 	private List<FileTransfer> transfers = List.of();
+	private Optional<DiskChanges> disks = Optional.empty();
 
 	/**
 	 * Asks the nodes about the paths that change. A practice cluster mounts nothing.
@@ -40,10 +41,15 @@ final class DataSteps {
 		draft = forecast.draft();
 		left = new LeftFiles(draft);
 		if (!draft.isBuild() && !draft.isSimulated()) {
-			MountChanges changes = new MountChanges(forecast, site, left);
+			ServicePaths before = new ServicePaths(forecast.cib(), draft.previous().orElse(draft.design()));
+			ServicePaths after = new ServicePaths(forecast.live().design(), draft.design());
+			MountChanges changes = new MountChanges(forecast, site, left, before, after);
 			changes.find();
 			livePaths = changes.livePaths();
 			transfers = changes.transfers();
+			new DirectoryChanges(forecast, left, before, after).check();
+			disks = Optional.of(new DiskChanges(forecast, site.isPresent(), left, before, after));
+			disks.get().find();
 		}
 		firstFiles = new FirstFiles(forecast, left);
 		if (site.isPresent()) {
@@ -53,7 +59,20 @@ final class DataSteps {
 		for (CibMount mount : CibMount.all(forecast.live().design())) {
 			livePath(mount.point()).ifPresent(path -> copyNodes.put(mount.primitive().topResource().id(), path.node()));
 		}
+		diskTransfers().forEach(disk -> copyNodes.put(disks.orElseThrow().topResourceOf(disk), disk.user().node()));
 		handover = new DrbdHandover(forecast, copyNodes);
+	}
+
+	private List<DiskTransfer> diskTransfers() {
+		return disks.map(DiskChanges::transfers).orElse(List.of());
+	}
+
+	/** While the plan still has new storage started by hand. */
+	void planDiskCopies(StorageSite site) {
+		for (DiskTransfer disk : diskTransfers()) {
+			disk.plan(site, draft, site.cluster().replication().at(disk.target()).flatMap(this::promotedOn)
+					.filter(disk.user().node()::equals).isPresent());
+		}
 	}
 
 	/** Empty for a path of a new service. */
@@ -82,7 +101,11 @@ final class DataSteps {
 		transfers.forEach(transfer -> points.add(transfer.point()));
 		boolean areNested = transfers.stream().anyMatch(outer -> outer.source().isPresent()
 				&& points.stream().anyMatch(inner -> inner.startsWith(outer.point() + "/")));
-		if (areNested || (hasLateWork || !transfers.isEmpty()) && isDisturbed()) {
+		if (!diskTransfers().isEmpty() && isDisturbed()) {
+			draft.refuse(RefusalCode.UNSUPPORTED, "The data on " + WordList.of(diskTransfers().stream()
+					.map(DiskTransfer::source).toList()) + " has to be copied. Move each disk in a change of its own, "
+					+ "which restarts no node.");
+		} else if (areNested || (hasLateWork || !transfers.isEmpty()) && isDisturbed()) {
 			draft.refuse(RefusalCode.UNSUPPORTED, "The files at " + WordList.of(points) + " have to be copied. Add, "
 					+ "move or remove each of these mounts in a change of its own, which restarts no node.");
 		}
@@ -106,12 +129,16 @@ final class DataSteps {
 
 	/** Once all copies are verified. An old file system stops while its constraints still exist. */
 	void addSwitch() throws IOException {
+		diskTransfers().forEach(disk -> disk.addUse(draft.lastStep(), draft));
 		transfers.forEach(transfer -> transfer.addUse(draft.lastStep()));
 		List<String> replaced = transfers.stream().filter(transfer -> !transfer.device().isEmpty())
 				.flatMap(transfer -> transfer.source().stream()).map(source -> source.primitive().id()).toList();
 		if (!replaced.isEmpty() && forecast.isPossible()) {
 			draft.lastStep().causes(CibPush.add(forecast, draft.lastStep(), transfers.getLast().stop().node(),
 					cib -> CibEdits.withStopped(cib, replaced), "", replaced));
+		}
+		if (disks.isPresent()) {
+			disks.get().addSwitch();
 		}
 	}
 
@@ -120,6 +147,7 @@ final class DataSteps {
 		if (draft.stepCount() > 0) {
 			draft.lastStep().risks(left.risk());
 			firstFiles.clearMarks(draft.lastStep());
+			disks.ifPresent(changes -> changes.finishLoad(draft.lastStep()));
 		}
 		if (draft.isOffline()) {
 			transfers.forEach(transfer -> transfer.addStartByHand(draft.lastStep()));

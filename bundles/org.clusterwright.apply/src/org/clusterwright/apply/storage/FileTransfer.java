@@ -108,7 +108,7 @@ record FileTransfer(String point, Optional<CibMount> source, String device, Copy
 	}
 
 	private CopyRecord sharing() {
-		return new CopyRecord(stop.node(), point,
+		return new CopyRecord(stop.node(), point, false,
 				stop.forecast().draft().members().stream().filter(other -> !other.equals(stop.node())).toList());
 	}
 

@@ -6,7 +6,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 import org.clusterwright.apply.step.ChangePlan;
-import org.clusterwright.apply.step.Effect;
+import org.clusterwright.apply.step.Step;
 import org.clusterwright.model.text.WordList;
 
 /** Says on which nodes a plan formats storage. */
@@ -21,7 +21,7 @@ public final class FormattedNodes {
 	 */
 	public static Optional<String> sentence(ChangePlan plan, List<String> nodes) {
 		Set<String> formatted = plan.steps().stream()
-				.filter(step -> step.effect() == Effect.DESTROYS_DATA || step.consequences().formatsBlankSpace())
+				.filter(Step::formatsStorage)
 				.flatMap(step -> step.nodes().stream()).collect(Collectors.toSet());
 		List<String> others = nodes.stream().filter(node -> !formatted.contains(node)).toList();
 		return formatted.isEmpty() || others.isEmpty() ? Optional.empty()

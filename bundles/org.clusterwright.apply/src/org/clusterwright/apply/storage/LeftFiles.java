@@ -8,9 +8,11 @@ import java.util.Set;
 import org.clusterwright.apply.cib.CibMount;
 import org.clusterwright.apply.nodes.AdvisedOption;
 import org.clusterwright.apply.nodes.RefusalCode;
+import org.clusterwright.apply.state.Skip;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.Risk;
 import org.clusterwright.formats.Procedure;
+import org.clusterwright.model.text.WordList;
 
 /** The user's consent that a service goes on without the files that a path holds now. No other option gives it. */
 final class LeftFiles {
@@ -28,7 +30,8 @@ final class LeftFiles {
 			return false;
 		}
 		if (points.add(point)) {
-			draft.warn("The files at " + point + " are not copied. The service goes on without them.");
+			draft.warn(isDevice(point) ? "The data on " + point + " is not copied. The service goes on without it."
+					: "The files at " + point + " are not copied. The service goes on without them.");
 		}
 		return true;
 	}
@@ -45,8 +48,34 @@ final class LeftFiles {
 		}
 	}
 
+	/** For a guest's disk or a LUN. */
+	void refuseDisk(String path, String obstacle) {
+		if (draft.isOffline()) {
+			points.add(path);
+			draft.warn(obstacle + " This procedure does not copy " + path + ". Stop the service and do that yourself "
+					+ "first, or it starts on a blank disk or on other data.");
+		} else {
+			draft.refuse(RefusalCode.FILES_LEFT, obstacle + " To go on without that data, or if you have copied it "
+					+ "yourself, use " + AdvisedOption.LEAVE_FILES.with(quote(path)) + ".");
+		}
+	}
+
+	/** A sentence for a plan that leaves out the storage. */
+	String whyNothingIsCopied() {
+		if (!draft.absentNodes().isEmpty()) {
+			return "Apply copies files only with all nodes, so wait for " + WordList.of(draft.absentNodes()) + ".";
+		} else if (draft.state().skips(Skip.STORAGE)) {
+			return "Apply copies no files while it skips the storage.";
+		}
+		return "Apply copies no files, because the design does not manage the storage.";
+	}
+
+	private static boolean isDevice(String path) {
+		return path.startsWith("/dev/");
+	}
+
 	Risk risk() {
-		return points.stream().map(point -> Risk.DATA.unchecked("going on without the files at " + point))
-				.reduce(Risk.NONE, Risk::and);
+		return points.stream().map(point -> Risk.DATA.unchecked("going on without the "
+				+ (isDevice(point) ? "data on " : "files at ") + point)).reduce(Risk.NONE, Risk::and);
 	}
 }

@@ -15,11 +15,9 @@ import org.clusterwright.apply.act.CopyFiles;
 import org.clusterwright.apply.cib.CibEdits;
 import org.clusterwright.apply.cib.CibElement;
 import org.clusterwright.apply.cib.CibMount;
-import org.clusterwright.apply.state.Skip;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.Forecast;
 import org.clusterwright.apply.step.ShellLines;
-import org.clusterwright.model.effective.Origin;
 import org.clusterwright.model.text.WordList;
 
 /**
@@ -56,7 +54,8 @@ final class MountChanges {
 	private final ServicePaths after;
 
 	/** @param site empty where the storage is not planned */
-	MountChanges(Forecast forecast, Optional<StorageSite> site, LeftFiles left) {
+	MountChanges(Forecast forecast, Optional<StorageSite> site, LeftFiles left, ServicePaths before,
+			ServicePaths after) {
 		this.forecast = forecast;
 		this.left = left;
 		draft = forecast.draft();
@@ -65,9 +64,8 @@ final class MountChanges {
 		staying = forecast.live().design().byId();
 		plansStorage = site.isPresent();
 		fillable = site.stream().flatMap(FirstData::newDisks).map(FirstData::point).collect(Collectors.toSet());
-		Origin origin = new Origin.Default(draft.cluster().design(), "the CIB");
-		before = new ServicePaths(forecast.cib(), draft.previous().or(() -> Optional.of(draft.design())), origin);
-		after = new ServicePaths(forecast.live().design(), Optional.of(draft.design()), origin);
+		this.before = before;
+		this.after = after;
 	}
 
 	void find() throws IOException {
@@ -83,9 +81,6 @@ final class MountChanges {
 		}
 		for (CibMount mount : going) {
 			remove(mount);
-		}
-		for (Map.Entry<String, String> database : before.databases().entrySet()) {
-			followDatabase(database.getKey(), database.getValue());
 		}
 	}
 
@@ -104,12 +99,17 @@ final class MountChanges {
 				&& wanted.stream().anyMatch(kept -> kept.point().equals(outer.point()))).findFirst();
 	}
 
+	/** What is ordered after a file system, and the guests that have an image there although they are not. */
+	private List<String> usersOf(CibMount mount) {
+		return Stream.concat(mount.users().stream(), before.keepersIn(mount.point()).stream()).distinct().toList();
+	}
+
 	private void add(CibMount mount) throws IOException {
 		String point = mount.point();
 		Optional<CibMount> parent = parent(mount);
 		Set<String> live = forecast.cib().configuration().byId().keySet();
-		List<String> users = Stream.concat(mount.users().stream().filter(live::contains),
-				parent.stream().flatMap(outer -> outer.users().stream())).distinct().toList();
+		List<String> users = Stream.concat(usersOf(mount).stream().filter(live::contains),
+				parent.stream().flatMap(outer -> usersOf(outer).stream())).distinct().toList();
 		if (parent.isEmpty() && users.isEmpty()) {
 			return;
 		}
@@ -222,23 +222,6 @@ final class MountChanges {
 		}
 	}
 
-	/** A database that is given another directory finds its tables only if they are there already. */
-	private void followDatabase(String id, String from) throws IOException {
-		String to = after.databases().getOrDefault(id, from);
-		if (to.equals(from) || after.placeOf(to).equals(before.placeOf(from)) || left.isAgreed(from)) {
-			return;
-		}
-		boolean isThere = !draft.isOffline() && after.placeOf(to).equals(before.placeOf(to));
-		if (isThere) {
-			List<String> nodes = before.holderOf(to).map(this::nodesOf).orElse(draft.members());
-			isThere = !holding(nodes, to, false).isEmpty();
-		}
-		if (!isThere) {
-			left.refuse(from, id + " has its data in " + from + ", and none is seen in " + to + ". Copy it there, or "
-					+ "keep the directory and change only the device that is mounted there.");
-		}
-	}
-
 	private void addTransfer(FileTransfer transfer) {
 		transfers.add(transfer);
 		livePaths.put(transfer.point(), new LivePath(transfer.stop().node(), Filling.COPY, Optional.of(transfer)));
@@ -246,7 +229,7 @@ final class MountChanges {
 
 	/** A file system that is not mounted is held stopped too, and read from its device. */
 	private CopyFiles stop(CibMount source, String node) {
-		List<String> users = new ArrayList<>(source.users());
+		List<String> users = new ArrayList<>(usersOf(source));
 		if (!nodesOf(source).isEmpty()) {
 			return new CopyFiles(forecast, node, Optional.of(source), users);
 		}
@@ -268,13 +251,8 @@ final class MountChanges {
 	}
 
 	private String whyNoCopy(CibMount mount) {
-		if (!draft.absentNodes().isEmpty()) {
-			return "Apply copies files only with all nodes, so wait for " + WordList.of(draft.absentNodes()) + ".";
-		} else if (draft.state().skips(Skip.STORAGE)) {
-			return "Apply copies no files while it skips the storage.";
-		}
 		return plansStorage ? "Apply copies only to a disk that is free, and that one node mounts. " + mount.device()
-				+ " is none." : "Apply copies no files, because the design does not manage the storage.";
+				+ " is none." : left.whyNothingIsCopied();
 	}
 
 	private List<String> nodesOf(CibMount mount) {

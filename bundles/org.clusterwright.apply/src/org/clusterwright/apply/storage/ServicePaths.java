@@ -11,42 +11,53 @@ import java.util.Optional;
 import org.clusterwright.apply.cib.CibElement;
 import org.clusterwright.apply.cib.CibMount;
 import org.clusterwright.apply.state.Design;
+import org.clusterwright.model.agents.DataPlace;
+import org.clusterwright.model.agents.DataPlaces;
 import org.clusterwright.model.effective.AgentNeeds;
 import org.clusterwright.model.effective.Effective;
+import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.Origin;
 import org.clusterwright.model.effective.ServerFiles;
 
-/** The paths that the servers of one version of the CIB are known to use. */
+/** The paths that the servers and guests of one version of the CIB are known to use. */
 final class ServicePaths {
 
+	private final EffectiveCluster cluster;
+	private final Origin origin;
+	private final Map<String, CibElement> primitives = new LinkedHashMap<>();
+	private final Map<String, AgentNeeds> agents = new LinkedHashMap<>();
+	private final Map<String, List<DataPlace>> data = new LinkedHashMap<>();
 	private final List<String> named = new ArrayList<>();
-	private final Map<String, String> databases = new LinkedHashMap<>();
 	private final List<CibMount> mounts;
+	private final DataPlaces places;
 
-	/** @param design the one with the servers' configuration files, if it is known */
-	ServicePaths(CibElement cib, Optional<Design> design, Origin origin) {
+	/** @param design the one with the guests and the servers' configuration files */
+	ServicePaths(CibElement cib, Design design) {
+		cluster = design.cluster();
+		origin = new Origin.Default(cluster.design(), "the CIB");
 		mounts = CibMount.all(cib);
-		for (CibElement primitive : cib.configuration().all("primitive").filter(ServicePaths::mayUseFiles).toList()) {
-			Map<String, Effective<String>> parameters = new HashMap<>();
-			primitive.pairs("instance_attributes")
-					.forEach(pair -> parameters.put(pair.get("name"), new Effective<>(pair.get("value"), origin)));
-			AgentNeeds agent = new AgentNeeds((primitive.get("class") + ":" + primitive.get("provider") + ":")
-					.replace("::", ":") + primitive.get("type"), parameters, origin);
-			List<Effective<String>> data = new ArrayList<>();
-			if (design.isPresent()) {
-				ServerFiles files = new ServerFiles(design.get().cluster(), agent);
-				files.filePaths().forEach(path -> named.add(path.value()));
-				data.addAll(agent.dataDirectories().isEmpty() ? List.of() : files.directories());
-			}
-			parameters.values().forEach(value -> named.add(value.value()));
-			if (data.isEmpty()) {
-				data.addAll(agent.dataDirectories());
-			}
-			data.forEach(path -> named.add(path.value()));
-			data.stream().map(path -> CibMount.plain(path.value())).filter(path -> holderOf(path).isPresent())
-					.findFirst().or(() -> data.stream().map(Effective::value).findFirst())
-					.ifPresent(path -> databases.put(primitive.id(), path));
+		for (CibElement primitive : cib.configuration().all("primitive").toList()) {
+			primitives.put(primitive.id(), primitive);
+			agents.put(primitive.id(), agent(primitive));
 		}
+		places = DataPlaces.of(agents, id -> primitives.get(id).topResource().tag().matches("clone|master"),
+				Optional.of(cluster));
+		agents.forEach((id, agent) -> {
+			if (mayUseFiles(primitives.get(id))) {
+				data.put(id, places.of(agent));
+				data.get(id).forEach(place -> named.add(place.path().value()));
+				new ServerFiles(cluster, agent).filePaths().forEach(path -> named.add(path.value()));
+				agent.parameters().values().forEach(value -> named.add(value.value()));
+			}
+		});
+	}
+
+	private AgentNeeds agent(CibElement primitive) {
+		Map<String, Effective<String>> parameters = new HashMap<>();
+		primitive.pairs("instance_attributes")
+				.forEach(pair -> parameters.put(pair.get("name"), new Effective<>(pair.get("value"), origin)));
+		String prefix = (primitive.get("class") + ":" + primitive.get("provider") + ":").replace("::", ":");
+		return new AgentNeeds(prefix + primitive.get("type"), parameters, origin);
 	}
 
 	static boolean mayUseFiles(CibElement primitive) {
@@ -54,22 +65,68 @@ final class ServicePaths {
 				List.of("address", "mount", "volume", "drbd", "locking"));
 	}
 
+	EffectiveCluster cluster() {
+		return cluster;
+	}
+
+	/** Its primitives, by their IDs. */
+	Map<String, AgentNeeds> agents() {
+		return agents;
+	}
+
+	CibElement primitive(String id) {
+		return primitives.get(id);
+	}
+
 	boolean namesWithin(String directory) {
 		return named.stream().anyMatch(path -> AgentNeeds.isWithin(path, directory));
 	}
 
-	/** The data directory of each, by the ID of its primitive. */
-	Map<String, String> databases() {
-		return databases;
+	List<DataPlace> dataOf(String id) {
+		return data.getOrDefault(id, List.of());
+	}
+
+	/** The guests and LUNs that have an image file in a directory, whatever their constraints say. */
+	List<String> keepersIn(String directory) {
+		return data.keySet().stream().filter(id -> data.get(id).stream().anyMatch(place -> place.isDisk()
+				&& AgentNeeds.isWithin(places.resolved(place.path().value()), directory))).toList();
+	}
+
+	/** The same resource in another version: by its ID, or else by what no two of its kind may have in common. */
+	Optional<String> successorIn(ServicePaths later, String id) {
+		AgentNeeds agent = agents.get(id);
+		if (later.agents.containsKey(id)) {
+			return Optional.of(id);
+		}
+		for (String fact : AgentNeeds.facts(agent.agent(), "unique")) {
+			List<String> names = List.of(fact.split("\\+"));
+			for (Map.Entry<String, AgentNeeds> other : later.agents.entrySet()) {
+				if (!agents.containsKey(other.getKey()) && other.getValue().agent().equals(agent.agent())
+						&& names.stream().allMatch(name -> agent.parameter(name).isPresent()
+								&& agent.parameter(name).equals(other.getValue().parameter(name)))) {
+					return Optional.of(other.getKey());
+				}
+			}
+		}
+		return Optional.empty();
+	}
+
+	/** @param path of a device or an image file */
+	DataPlace disk(String path) {
+		return places.disk(new Effective<>(path, origin));
 	}
 
 	/** The innermost of the cluster's file systems. */
 	Optional<CibMount> holderOf(String path) {
-		return mounts.reversed().stream().filter(mount -> AgentNeeds.isWithin(path, mount.point())).findFirst();
+		return places.mountOf(path).flatMap(holder -> mounts.stream()
+				.filter(mount -> mount.primitive().id().equals(holder.id())).findFirst());
 	}
 
 	/** The device, and the path on it. */
 	String placeOf(String path) {
-		return holderOf(path).map(mount -> mount.device() + ":" + path.substring(mount.point().length())).orElse(path);
+		String resolved = places.resolved(path);
+		return places.mountOf(path).filter(mount -> !mount.device().isEmpty())
+				.map(mount -> ManagedStorage.usualPath(cluster, mount.device()) + ":"
+						+ resolved.substring(mount.point().length())).orElse(resolved);
 	}
 }

@@ -106,6 +106,11 @@ final class StorageChanges {
 		return add(new Work(title, kind, origin, StepKind.DRBD_COPIES, act));
 	}
 
+	/** Adds work that makes all of its step itself. */
+	Work addOwnStep(String title, Kind kind, Origin origin, Part part) {
+		return add(new Work(title, kind, origin, StepKind.STORAGE, part));
+	}
+
 	/** Adds an act that discards DRBD copies, ahead of the work that makes their new disks. */
 	void addFirst(String title, Origin origin, Part act) {
 		work.addFirst(new Work(title, Kind.CREATE, origin, StepKind.DRBD_COPIES, act));

@@ -192,6 +192,7 @@ public final class StorageSteps {
 		fileSystems.plan();
 		noteGrownGuests(known);
 		new FirstData(known, data).plan();
+		data.ifPresent(steps -> steps.planDiskCopies(known));
 		fileSystems.release();
 		lvm.release();
 		drbd.release();

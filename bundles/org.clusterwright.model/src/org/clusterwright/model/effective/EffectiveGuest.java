@@ -76,6 +76,11 @@ public record EffectiveGuest(Catalog catalog, LibvirtDialect libvirt, Guest desi
 		return Stream.concat(disks.stream().map(Disk::device), RawDisks.paths(design).stream()).toList();
 	}
 
+	/** The same for any definition, such as one that a node has. */
+	public static List<String> diskPathsIn(String xml) {
+		return RawDisks.paths(xml).toList();
+	}
+
 	/** The firmware, if it is UEFI. */
 	public Optional<Effective<String>> uefi() {
 		return setting("firmware").filter(f -> f.value().equals("uefi"));

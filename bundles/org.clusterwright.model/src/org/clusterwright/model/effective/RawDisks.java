@@ -23,7 +23,7 @@ final class RawDisks {
 				.flatMap(raw -> paths(raw.getText()).map(path -> Effective.set(path, raw, DesignPackage.Literals.RAW__TEXT))).toList();
 	}
 
-	private static Stream<String> paths(String xml) {
+	static Stream<String> paths(String xml) {
 		return Stream.of(COMMENT.matcher(xml).replaceAll("").split("<disk(?=[\\s>])")).skip(1).map(disk -> disk.split("</disk", 2)[0])
 				.filter(disk -> !REMOVABLE.matcher(disk).find()).flatMap(disk -> SOURCE.matcher(disk).results()).map(source -> source.group(1));
 	}

@@ -124,6 +124,21 @@ class FollowedFilesTest {
 	}
 
 	@Test
+	void anExportMayChangeToADirectoryThatHasFiles() throws IOException {
+		String design = RecordedCluster.TEXT.replace("/srv/nfs/export", "/srv/nfs/other");
+		String files = "below 1 1 2048 900000 2048";
+		String none = "below 0 0 4 900000 4";
+		for (List<String> answers : List.of(List.of(files, none), List.of(files, files), List.of(none, none))) {
+			RecordedCluster cluster = new RecordedCluster("built", directory);
+			cluster.reply(LOOK + "/srv/nfs/export", 0, answers.getFirst());
+			cluster.reply(LOOK + "/srv/nfs/other", 0, answers.getLast());
+			assertEquals(answers.getFirst().equals(answers.getLast()) ? List.of() : List.of("/srv/nfs/export"),
+					plan(cluster, design).obstacles().stream()
+							.flatMap(obstacle -> AdvisedOption.LEAVE_FILES.valuesIn(obstacle).stream()).toList());
+		}
+	}
+
+	@Test
 	void aDatabaseInAnotherDirectoryLeavesItsFiles() throws IOException {
 		String design = Designs.read("examples/postgresql.cluster");
 		Path old = Files.writeString(directory.resolve("old.cluster"), design);

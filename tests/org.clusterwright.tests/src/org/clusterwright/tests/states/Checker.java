@@ -98,6 +98,7 @@ final class Checker {
 			return;
 		}
 		atAnyMoment();
+		cluster.disks.atRest();
 		require(!hadQuorum || hasQuorum() || agreed.outage(), "quorum is lost without consent");
 		Set<String> now = inService();
 		for (String service : served) {
@@ -114,6 +115,10 @@ final class Checker {
 	/** Then the service cannot help being down for a while. {@link Outcomes} requires that it comes back. */
 	void failedUnforeseeably(boolean isSo) {
 		wasSurprised |= isSo;
+	}
+
+	void destroys(boolean isData) {
+		require(!isData || agreed.destroyedData(), "a disk is overwritten without consent");
 	}
 
 	void losesPower(Machine node) {

@@ -102,8 +102,9 @@ record DrbdAnswers(ModelCluster cluster, Machine node) {
 		if (cluster.drbd().isEmpty()) {
 			return END + "end\n";
 		}
-		return Texts.lines(Texts.all("(<nvpair .*name=\"device\".*)", node.configuration).stream().map("cib "::concat))
-				+ events() + each(this::storage) + (cluster.layout.hasVolumes() ? LUN : "");
+		List<String> parameters = Texts.all("(<nvpair .*name=\"(?:device|config|pgdata)\".*)", node.configuration);
+		return Texts.lines(parameters.stream().map("cib "::concat)) + events() + each(this::storage)
+				+ (cluster.layout.hasVolumes() ? LUN : "");
 	}
 
 	private String storage(ReplicatedData data) {

@@ -51,7 +51,9 @@ class EveryStateTest {
 		tools = new PacemakerTools(directory);
 		String single = System.getenv("TRIAL");
 		if (single != null) {
-			run(single).ifPresent(trial -> trial.cluster.trace.forEach(System.out::println));
+			Optional<Trial> trial = run(single);
+			trial.filter(one -> single.endsWith(" => left")).ifPresent(this::goBack);
+			trial.ifPresent(one -> one.cluster.trace.forEach(System.out::println));
 			assertNoFailure();
 			return;
 		}
@@ -150,6 +152,74 @@ class EveryStateTest {
 		assertTrue(interruptions >= 2, "too few were interrupted");
 	}
 
+	/** A disk is copied, and goes back with what was written since. Any other change of its place needs consent. */
+	@Test
+	void noGuestLunOrDatabaseStartsOnOtherData() {
+		assumeTrue(System.getenv("TRIAL") == null);
+		tools = new PacemakerTools(directory);
+		for (String layout : List.of("guest", "lun")) {
+			String text = layout + ", on node2 / apply moved-disk";
+			run(text + " => done").ifPresent(this::goBack);
+			for (String option : Sweep.sample(List.of(" --skip", " --leave-files", " --skip --leave-files"), 1)) {
+				mirrorInWhole(text + option + (option.contains("--leave") ? " => done" : ""));
+			}
+			mirrorInWhole(layout + ", on node1, crashed node2 / apply moved-disk --without");
+		}
+		run("guest, on node1 / apply moved-disk --leave-files => done");
+		for (String layout : List.of("image", "directory")) {
+			run(layout + " / apply moved-directory").filter(trial -> !trial.outline().contains("refused: FILES_LEFT"))
+					.ifPresent(trial -> fail("it is not refused for its files", trial.text));
+		}
+		run("image / apply moved-volume => done");
+		if (Sweep.isWhole()) {
+			run("image / apply moved-directory --leave-files => done");
+			run("directory / apply moved-directory --leave-files => done");
+			run("image / apply no-volume => done");
+		}
+		assertNoFailure();
+	}
+
+	/** From the copy's check on, each script fails or is killed. The user then applies again, or goes back. */
+	@Test
+	void anInterruptedMoveOfADiskLosesNoWrite() {
+		assumeTrue(System.getenv("TRIAL") == null);
+		tools = new PacemakerTools(directory);
+		for (String layout : Sweep.isWhole() ? List.of("guest", "lun") : List.of("guest")) {
+			String text = layout + ", on node2 / apply moved-disk";
+			List<String> scripts = run(text).orElseThrow().shells.changes;
+			boolean hasBegun = false;
+			for (int point = 1; point <= scripts.size(); point++) {
+				hasBegun |= scripts.get(point - 1).contains("44-copy-disk.sh check");
+				// A guest has its new definition here, and its old constraints.
+				boolean isHalfSwitched = scripts.get(point - 1).contains("/etc/pacemaker/cib.xml; do\n");
+				if (isHalfSwitched || hasBegun && Sweep.isWhole()) {
+					run(text + " / fail " + point);
+					run(text + " / kill " + point);
+				}
+				if (hasBegun && Sweep.isWhole()) {
+					run(text + " / kill " + point + " => left").ifPresent(this::goBack);
+				}
+			}
+		}
+		assertNoFailure();
+		assertTrue(interruptions >= 2, "too few were interrupted");
+	}
+
+	private void goBack(Trial trial) {
+		Operator.Ending ending = trial.then("apply unchanged", directory);
+		trial.cluster.checker.require(ending == Operator.Ending.DONE, "going back ends as " + ending);
+		trial.cluster.checker.require(trial.cluster.disks.inUse().equals("/dev/drbd0"), "it is not back");
+		trial.cluster.checker.violations.forEach(violation -> fail(violation + ", on the way back", trial.text));
+	}
+
+	private void mirrorInWhole(String text) {
+		if (Sweep.isWhole()) {
+			mirror(text);
+		} else {
+			run(text);
+		}
+	}
+
 	/** Exchanging the nodes' states changes nothing in a plan but names and order. */
 	private void mirror(String text) {
 		String mirrored = Texts.match("node(\\d)", text)
@@ -173,7 +243,7 @@ class EveryStateTest {
 
 	private void giveAllOrders(List<Fault> faults, Random random) {
 		Layout layout = any(Stream.of(Layout.values())
-				.filter(one -> one != Layout.SPARE && faults.stream().allMatch(fault -> fault.fits(one))).toList(),
+				.filter(one -> !one.isForStorage() && faults.stream().allMatch(fault -> fault.fits(one))).toList(),
 				random);
 		String state = Trial.word(layout) + faults.stream()
 				.map(fault -> ", " + Trial.word(fault) + " " + any(layout.nodes(), random))

@@ -25,10 +25,19 @@ enum Layout {
 	/** Two nodes with two DRBD resources, one mounted inside the other. */
 	VOLUMES,
 	/** The same with a third that is unused, and with no preferred node. */
-	SPARE;
+	SPARE,
+	/** A guest on one of two DRBD resources, with no preferred node. */
+	GUEST,
+	/** The same with a LUN. */
+	LUN,
+	/** A guest with an image file on the inner of two mounts. */
+	IMAGE,
+	/** A database with its directory there. */
+	DIRECTORY;
 
 	private static final String RECORDED = "testdata/machines/recorded/";
 	private static final String INNER = "start fs wal { id wal  device /dev/drbd1  mountpoint /srv/wal  fstype ext4 }";
+	private static final String IQN = "iqn.2026-01.com.example:a";
 	private static final String QUORUM_DEVICE = "qdevice { host 192.168.10.9 }";
 	private final Map<String, Design> designs = new HashMap<>();
 	private final Map<String, Map<String, String>> recordings = new HashMap<>();
@@ -43,7 +52,27 @@ enum Layout {
 	}
 
 	boolean hasVolumes() {
-		return this == VOLUMES || this == SPARE;
+		return this == VOLUMES || this == SPARE || this == IMAGE || this == DIRECTORY;
+	}
+
+	/** Whether its service is directly on a device, and a second DRBD resource is unused. */
+	boolean hasDisk() {
+		return this == GUEST || this == LUN;
+	}
+
+	/** Whether it is there for changes of storage, and not for random orders. */
+	boolean isForStorage() {
+		return compareTo(SPARE) >= 0;
+	}
+
+	/** The DRBD resource that nothing uses, if there is one. */
+	String spare() {
+		return this == SPARE ? "spare" : hasDisk() ? "more" : "";
+	}
+
+	/** What a plan calls the service or guest that has the data. */
+	String user() {
+		return this == GUEST || this == IMAGE ? ModelCluster.APP : service();
 	}
 
 	List<String> nodes() {
@@ -84,6 +113,9 @@ enum Layout {
 					.replace("protect yes", "protect yes\ndisk sdd size 1GiB { shared yes }");
 			case "drbd-volume" -> text().replace("start fs wal { id wal  device /dev/drbd1",
 					"start drbd spare  start fs wal { id wal  device /dev/drbd2");
+			case "moved-disk" -> withMovedDisk();
+			case "replaced-disk" -> withMovedDisk().replaceFirst("resource files on .*", "");
+			case "moved-directory" -> text().replace("/srv/wal/15", "/srv/wal/17");
 			case "container" -> withContainer("reuse yes");
 			case "fresh-container" -> withContainer("reuse no");
 			case "disabled-container" -> text().replace("protect yes",
@@ -102,6 +134,11 @@ enum Layout {
 			return this == SPARE;
 		}
 		return change.contains("volume") ? hasVolumes() : !change.contains("sbd") || this == SBD;
+	}
+
+	private String withMovedDisk() {
+		return text().replace("resource files  bridge", "resource more  bridge")
+				.replace("start drbd files", "start drbd more").replace("path /dev/drbd0", "path /dev/drbd1");
 	}
 
 	private String withContainer(String options) {
@@ -135,11 +172,29 @@ enum Layout {
 		case SPARE -> VOLUMES.text().replaceFirst("disk sdb(.*)data(.*)", "$0\ndisk sde$1spare$2")
 				.replaceFirst("resource more .*", "$0\nresource spare on sde1 { minor 2  port 7791 }")
 				.replaceAll("failover-domain .*| in prefer_node1", "");
-		case VOLUMES -> text.replaceFirst("disk sdb(.*)data(.*)", "$0\ndisk sdc$1more$2")
-				.replaceFirst("resource files .*", "$0\nresource more on sdc1 { minor 1  port 7790 }")
-				.replace(app, "start fs outer { id outer  mountpoint /srv  fstype ext4  start drbd more { "
-						+ INNER + app + " } }");
+		case VOLUMES -> withSecondResource(text).replace(app,
+				"start fs outer { id outer  mountpoint /srv  fstype ext4  start drbd more { " + INNER + app + " } }");
+		case GUEST -> withGuest(withSpareDisk(text).replaceFirst("(?s)service files .*", "}"), "resource files", "");
+		case LUN -> withSpareDisk(text).replace(app, "start iSCSITarget target { id target  iqn " + IQN
+				+ "  start iSCSILogicalUnit app { id app  target-iqn " + IQN + "  lun 0  path /dev/drbd0 } }");
+		case IMAGE -> withGuest(VOLUMES.text().replace(app, ""), "image 1GiB  images-in /srv/wal/15",
+				" { runs-with service:files  migrate restart }");
+		case DIRECTORY -> VOLUMES.text().replace(app, "start pgsql app { id app  pgdata /srv/wal/15 }");
 		};
+	}
+
+	private static String withSpareDisk(String text) {
+		return withSecondResource(text).replaceAll("failover-domain .*| in prefer_node1", "");
+	}
+
+	private static String withSecondResource(String text) {
+		return text.replaceFirst("disk sdb(.*)data(.*)", "$0\ndisk sdc$1more$2")
+				.replaceFirst("resource files .*", "$0\nresource more on sdc1 { minor 1  port 7790 }");
+	}
+
+	private static String withGuest(String text, String disk, String ties) {
+		return text.replace("on bond0 {", "on bond0 bridge vbr0 {").replace("protect yes", "protect yes\n"
+				+ "guest app { memory 1GiB  cpus 1  install import  " + disk + "  bridge vbr0 }\nvm app" + ties);
 	}
 
 	/** What two applies have left on a node. */

@@ -23,6 +23,7 @@ final class ModelCluster {
 	final List<String> trace = new ArrayList<>();
 	final Checker checker = new Checker(this);
 	final ModelFiles files = new ModelFiles(this);
+	final ModelDisks disks = new ModelDisks(this);
 	boolean fenceDevicesWork = true;
 	boolean quorumDeviceWorks = true;
 	/** The user's design is from before the quorum device was added. */
@@ -37,7 +38,7 @@ final class ModelCluster {
 		if (layout != Layout.SBD) {
 			data.add(new ReplicatedData(this, layout.hasDrbd() ? "drbd-" + layout.service() : REPLICA));
 		}
-		if (layout.hasVolumes()) {
+		if (layout.hasVolumes() || layout.hasDisk()) {
 			data.add(new ReplicatedData(this, "drbd-more"));
 		}
 		if (layout == Layout.SPARE) {
@@ -160,9 +161,9 @@ final class ModelCluster {
 	void gatherOn(Machine target) {
 		String before = target.configuration;
 		for (Machine node : nodes) {
-			if (node != target || layout == Layout.SPARE) {
+			if (node != target || !layout.spare().isEmpty()) {
 				edit(target, "crm_resource --ban --node " + node.uname + " --resource "
-						+ (node == target ? "drbd-spare-clone --promoted" : layout.service()));
+						+ (node == target ? "drbd-" + layout.spare() + "-clone --promoted" : layout.user()));
 			}
 		}
 		settle();
@@ -300,6 +301,9 @@ final class ModelCluster {
 		} else {
 			node.running.put(id, new Machine.Instance(false, operation.digest()));
 			files.started(id, node);
+			if (id.equals(APP)) {
+				disks.started(node);
+			}
 			copies.ifPresent(one -> one.on(node).isStandAlone = one.on(node).hasDiverged);
 		}
 		copies.ifPresent(ReplicatedData::update);

@@ -190,8 +190,15 @@ final class ModelShells implements Shells.Login, Shells.Clock {
 			return result(node.runsPacemaker,
 					node.runsPacemaker ? cluster.tools.monitor(CibText.live(cluster, node)) : "");
 		} else if (script.contains("copy\" look ")) {
-			return result(true, ModelFiles.look(node, Texts.first("copy\" look /srv/?(\\w*)", script)));
-		} else if (script.startsWith("sh steps/44-copy-files.sh cancel ")) {
+			// The newer PostgreSQL has only its package's database.
+			return result(true, ModelFiles.look(node, Texts.first("copy\" look /srv/?(\\w*)", script))
+					+ (script.contains("look /srv/wal/17 ") ? "\nno-tables" : ""));
+		} else if (script.contains("disk\" look ")) {
+			String[] devices = Texts.first("disk\" look (.*)", script).split(" ");
+			return result(true, ModelDisks.look(node, devices[0], devices[1]));
+		} else if (script.startsWith("sh steps/44-copy-disk.sh record ")) {
+			return result(true, ModelDisks.record(node, Texts.first("(/dev/\\w+)", script)));
+		} else if (script.matches("sh steps/44-copy-(files|disk).sh cancel /")) {
 			return result(true, "");
 		} else if (script.startsWith("sh steps/44-copy-files.sh record ")) {
 			return result(true, node.files.getOrDefault(ModelFiles.RECORD + Texts.first("/srv/(\\w+)", script), ""));

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Answers the questions of a script: from the model what it has, and the rest from the recording. */
@@ -39,7 +40,7 @@ record NodeAnswers(ModelCluster cluster, Machine node) {
 			}
 		}
 		if (asked.contains("pending")) {
-			node.below("/etc/").keySet().forEach(path -> asked.add("file " + path));
+			configurationFiles().keySet().forEach(path -> asked.add("file " + path));
 			node.edits.keySet().stream().filter(UNASKED::contains).forEach(asked::add);
 			pending().forEach(path -> asked.add("before " + path.substring(STATE.length() + 1)));
 		}
@@ -87,7 +88,7 @@ record NodeAnswers(ModelCluster cluster, Machine node) {
 				+ (node.runsPacemaker ? "pacemakerd\n" : "");
 		case "file", "patched" -> node.files.get(words[1]);
 		case "before" -> node.files.get(STATE + "/" + words[1]);
-		case "installed" -> Texts.lines(node.below("/etc/").entrySet().stream()
+		case "installed" -> Texts.lines(configurationFiles().entrySet().stream()
 				.map(file -> Texts.sha256(file.getValue()) + " " + file.getKey()));
 		case "marks" -> Texts.lines(node.below(STATE + "/marks/").keySet().stream()).replace(STATE + "/marks/", "");
 		case "pending" -> Texts.lines(pending());
@@ -97,9 +98,10 @@ record NodeAnswers(ModelCluster cluster, Machine node) {
 		case "job" -> last("/jobs/", "entry.json");
 		case "job-command" -> last("/jobs/", "command");
 		case "design" -> node.files.get(STATE + "/applied.cluster");
-		case "packages" -> recorded(heading) + "corosync-qdevice 3.0.3-2\nsbd 1.5.2-1\npostgresql 17\n";
+		case "packages" -> recorded(heading) + "corosync-qdevice 3.0.3-2\nsbd 1.5.2-1\npostgresql 17\n"
+				+ Texts.lines(ownPackages().map(name -> name + " 1"));
 		case "units" -> recorded(heading) + "\nNames=sbd.service\nUnitFileState=enabled\n"
-				+ "\nNames=corosync-qdevice.service\nUnitFileState=disabled\n";
+				+ "\nNames=corosync-qdevice.service\nUnitFileState=disabled\n" + Texts.lines(ownUnits());
 		case "skipped" -> Texts.first("ask skipped printf \\S+ (.*)", script).replace(' ', '\n') + "\n";
 		case "cmap" -> node.runsCorosync ? cmap() : null;
 		case "quorum" -> node.runsCorosync ? quorum() : null;
@@ -109,6 +111,7 @@ record NodeAnswers(ModelCluster cluster, Machine node) {
 		case "constraints" -> Texts.first("(?s)(<constraints>.*</constraints>)", node.configuration);
 		case "build-step" -> "done\n";
 		case "masked-units", "forbidden-modules", "missing-devices", "other-firewalls", "root-login" -> "end\n";
+		case "module" -> recorded("module drbd");
 		case "package-manager" -> "apt-get\n";
 		case "os-release" -> node.isOld ? Layout.THREE.recorded(node.name).get(heading) : recorded(heading);
 		case "upgrade" -> "end -\n";
@@ -128,6 +131,26 @@ record NodeAnswers(ModelCluster cluster, Machine node) {
 				+ (node.runsCorosync ? "sbd: inquisitor\nsbd: watcher: Pacemaker\nsbd: watcher: Cluster\n" : "");
 		default -> recorded(heading);
 		};
+	}
+
+	private Map<String, String> configurationFiles() {
+		Map<String, String> files = new TreeMap<>(node.below("/etc/"));
+		files.putAll(node.below(ModelDisks.DEFINITIONS));
+		return files;
+	}
+
+	/** The recorded machine had no guests, LUNs or database. */
+	private Stream<String> ownPackages() {
+		List<String> usual = Layout.TWO.design().packages();
+		return cluster.layout.compareTo(Layout.GUEST) < 0 ? Stream.empty()
+				: cluster.layout.design().packages().stream().filter(name -> !usual.contains(name));
+	}
+
+	private Stream<String> ownUnits() {
+		return cluster.layout.compareTo(Layout.GUEST) < 0 ? Stream.empty()
+				: cluster.layout.design().bootServices(node.name).stream().map(unit -> "\nNames=" + unit.name()
+						+ (unit.name().contains(".") ? "" : ".service") + "\nUnitFileState="
+						+ (unit.on().value() ? "enabled" : "disabled"));
 	}
 
 	private String recorded(String heading) {

@@ -96,6 +96,8 @@ final class NodeCommands {
 						.decode(text(file.group(1))), StandardCharsets.UTF_8))));
 		on("for file in (.*); do\n.*/active(?s:.*?)\ndone", match -> Stream.of(match.group(1).split(" "))
 				.forEach(path -> node.files.putIfAbsent(STATE + "/active" + path, node.files.get(path))));
+		on("for file in (.*); do \\[ ! -f .*/active.* cp .*", match -> Stream.of(match.group(1).split(" ")).forEach(
+				path -> node.files.put(path, node.files.getOrDefault(STATE + "/active" + path, node.files.get(path)))));
 		on("for file in (.*); do rm -f .*/active.*", match -> Stream.of(match.group(1).split(" "))
 				.forEach(path -> node.files.remove(STATE + "/active" + path)));
 		on("TEXT\\d+ \\| sh install.sh .*", match -> Texts.all("--only (\\S+)", match.group()).forEach(path -> node
@@ -187,6 +189,10 @@ final class NodeCommands {
 				match -> cluster.files.run(node, match.group(1), match.group(2), match.group(3)));
 		on("TEXT(\\d+) \\| sh steps/44-copy-files.sh keep-record /srv/(\\w+)",
 				match -> node.files.put(ModelFiles.RECORD + match.group(2), text(match.group(1))));
+		test("sh steps/44-copy-disk.sh (check|begin|copy|use) (\\S+) (\\S+)( --overwrite)?", match -> cluster.disks
+				.run(node, match.group(1), match.group(2), match.group(3), match.group(4) != null));
+		test("TEXT(\\d+) \\| sh steps/44-copy-disk.sh keep-record (\\S+)",
+				match -> ModelDisks.keep(node, match.group(2), text(match.group(1))));
 		test("(?:drbdadm role |crm_resource --locate --resource drbd-)(\\w+).*",
 				match -> node.isPromoted("drbd-" + match.group(1)));
 		ignore("sh steps/44-copy-files.sh check.*", "echo yes \\| sh steps/42-.*", "unshare --mount .*", "sync",

@@ -45,12 +45,14 @@ final class Operator {
 	private final ModelCluster cluster;
 	private final Order order;
 	private final Path home;
+	private final String leftPlace;
 
 	Operator(ModelCluster cluster, Order order, Path home) {
 		this.cluster = cluster;
 		this.order = order;
 		this.home = home;
 		without = order.without(cluster);
+		leftPlace = cluster.disks.inUse();
 	}
 
 	/** @param meanwhile happens while the user reads the plan */
@@ -112,6 +114,8 @@ final class Operator {
 	private Ending apply(ClusterChanges changes, Runnable meanwhile) throws IOException {
 		changes.leaveOut(without);
 		changes.skip(order.text().contains("--skip") ? EnumSet.allOf(Skip.class) : Set.of());
+		cluster.disks.mayBeLeft = order.text().contains("--leave-files");
+		changes.leaveFiles(cluster.disks.mayBeLeft ? List.of(leftPlace) : List.of());
 		cluster.isUpgrading = order.change().equals("upgrade");
 		if (cluster.isUpgrading) {
 			changes.planUpgrades();
@@ -136,7 +140,8 @@ final class Operator {
 						&& plan.consequences().deletedServices().toString().contains(service))
 				.collect(Collectors.toCollection(HashSet::new));
 		// Moving a service's files takes a restart with a pause. The plan must name it, and the service must come back.
-		if (order.change().contains("volume") && plan.services().contains(cluster.layout.service())) {
+		if ((order.change().contains("volume") || cluster.layout.compareTo(Layout.GUEST) >= 0)
+				&& plan.services().contains(cluster.layout.user())) {
 			stops.add(ModelCluster.APP);
 		}
 		warnings = plan.warnings().toString();

@@ -11,7 +11,8 @@ import org.clusterwright.tests.Designs;
 
 /**
  * One order in one state. Its text has the state, the order and perhaps a disturbance, as in "two, standby node2 /
- * update / kill 7". After "meanwhile" comes a fault that strikes between the plan and its run.
+ * update / kill 7". After "meanwhile" comes a fault that strikes between the plan and its run. With "=> done"
+ * at its end, the order must be carried out, and with "=> left" it is not given again after an interruption.
  */
 final class Trial {
 	private static final Map<String, String> CONSTRAINTS = Map.of(
@@ -31,7 +32,7 @@ final class Trial {
 
 	Trial(String text, PacemakerTools tools, Path home) {
 		this.text = text;
-		String[] parts = (text.replace(" => done", "") + " / none 0").split(" / ");
+		String[] parts = (text.replaceFirst(" => \\w+$", "") + " / none 0").split(" / ");
 		state = parts[0].split(", ");
 		cluster = build(parts[0], tools);
 		cluster.trace.clear();
@@ -64,12 +65,14 @@ final class Trial {
 			outcomes.noStandbyIsLeft();
 		}
 		if (disturbance[0].matches("fail|timeout") && hasOnly("on .*")
-				&& shells.changes.toString().contains("44-copy-files.sh")) {
+				&& shells.changes.toString().contains("44-copy-")) {
 			shells.settle();
 			cluster.checker.require(!cluster.checker.hosts(ModelCluster.APP).isEmpty(),
 					"the service stays stopped after a failure");
 		}
-		resume();
+		if (!text.endsWith(" => left")) {
+			resume();
+		}
 	}
 
 	static String word(Enum<?> constant) {
@@ -146,6 +149,20 @@ final class Trial {
 	/** What the plan has said, or why there was none. */
 	List<String> outline() {
 		return operator.outline;
+	}
+
+	/** Gives another order in the cluster as this one has left it. */
+	Operator.Ending then(String next, Path home) {
+		Order second = new Order(next);
+		Operator other = new Operator(cluster, second, home);
+		Outcomes expected = new Outcomes(cluster, second);
+		cluster.nodes.forEach(node -> node.files.remove(Machine.STATE + "/lock"));
+		Operator.Ending end = other.give(undisturbed(), () -> { });
+		if (end == Operator.Ending.DONE) {
+			expected.successIsTrue(other, true);
+			expected.servicesAreBack(other.agreement);
+		}
+		return end;
 	}
 
 	private void resume() {

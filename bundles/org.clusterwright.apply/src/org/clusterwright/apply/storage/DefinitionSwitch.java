@@ -1,0 +1,113 @@
+package org.clusterwright.apply.storage;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+
+import org.clusterwright.apply.act.CibPush;
+import org.clusterwright.apply.step.Action;
+import org.clusterwright.apply.step.Draft;
+import org.clusterwright.apply.step.FileChange;
+import org.clusterwright.apply.step.Forecast;
+import org.clusterwright.apply.step.Install;
+import org.clusterwright.apply.step.Risk;
+import org.clusterwright.apply.step.Site;
+import org.clusterwright.apply.step.StepBuilder;
+import org.clusterwright.apply.step.StepKind;
+import org.clusterwright.core.document.DocumentBuilder;
+import org.clusterwright.model.text.WordList;
+
+/**
+ * A guest's disks are in its definition, but their constraints are in the CIB, and it must never start with only one of
+ * the two. So a definition with another disk is installed while the guest is stopped, just before the design is loaded.
+ */
+final class DefinitionSwitch {
+
+	private final Forecast forecast;
+	private final Draft draft;
+	private final List<DiskUser> guests = new ArrayList<>();
+	private final List<FileChange> files = new ArrayList<>();
+	/** Until then, a failure has nothing to undo, and needs no node for that. */
+	private volatile boolean mayBeInstalled;
+
+	DefinitionSwitch(Forecast forecast) {
+		this.forecast = forecast;
+		draft = forecast.draft();
+	}
+
+	/** Keeps a guest's new definition out of all other steps. */
+	void hold(DiskUser guest, String path) {
+		if (guests.isEmpty()) {
+			forecast.beforeRestart().add(new Silent(this::undo));
+		}
+		guests.add(guest);
+		files.addAll(draft.take(file -> file.path().equals(path)));
+		mayBeInstalled |= !draft.isOffline() && draft.members().stream().anyMatch(
+				node -> draft.node(node).isPending(path));
+	}
+
+	List<DiskUser> guests() {
+		return guests;
+	}
+
+	/** After all copies. */
+	void addStep() throws IOException {
+		if (guests.isEmpty()) {
+			return;
+		}
+		StepBuilder step = draft.step(StepKind.FILES, "Switch the disks of "
+				+ WordList.of(guests.stream().map(guest -> guest.primitive().id()).toList()));
+		for (DiskUser guest : guests) {
+			if (!forecast.isStopped() && !isStopped(guest)) {
+				guest.stop().add(step, List.of(), "", List.of());
+			}
+		}
+		step.add(new Silent(site -> mayBeInstalled = true)).install(files);
+		if (draft.isOffline()) {
+			step.note("From here on, do not start a guest by hand until the new configuration is loaded.");
+		}
+	}
+
+	private boolean isStopped(DiskUser guest) {
+		return CibPush.isDisabled(forecast.cib().configuration().byId().get(guest.primitive().id()))
+				&& !forecast.runs(guest.primitive().id());
+	}
+
+	/** Right after the step that loads the design. */
+	void finishLoad(StepBuilder load) {
+		load.activated(files);
+	}
+
+	/** The first node comes last: on shared storage, only its copy is certainly from before the change. */
+	private void undo(Site site) throws IOException {
+		if (mayBeInstalled) {
+			for (String node : FileChange.nodes(files).reversed()) {
+				Install.undo(site, node, files);
+			}
+			mayBeInstalled = false;
+		}
+	}
+
+	@FunctionalInterface
+	private interface Work {
+		void doOn(Site site) throws IOException;
+	}
+
+	/** Work that only apply does, so that a procedure has no line for it. */
+	private record Silent(Work work) implements Action {
+		@Override
+		public void perform(Site site) throws IOException {
+			work.doOn(site);
+		}
+
+		@Override
+		public Risk risk() {
+			return Risk.NONE;
+		}
+
+		@Override
+		public void describe(DocumentBuilder out) {
+			// Whoever follows a procedure goes back by its last chapter.
+		}
+	}
+}
