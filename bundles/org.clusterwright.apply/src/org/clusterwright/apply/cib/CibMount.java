@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import org.clusterwright.model.agents.DataPlaces;
+import org.clusterwright.model.data.DataPlaces;
 import org.clusterwright.model.effective.AgentNeeds;
 
 /** A file system that Pacemaker mounts, in one version of the CIB. */

@@ -7,8 +7,8 @@ import java.util.Optional;
 import org.clusterwright.apply.cib.CibMount;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.Forecast;
-import org.clusterwright.model.agents.DataPlace;
-import org.clusterwright.model.agents.DataPlace.Kind;
+import org.clusterwright.model.data.DataPlace;
+import org.clusterwright.model.data.DataPlace.Kind;
 
 /** Refuses to give a server another directory for its data, unless that is there already or there is none to lose. */
 record DirectoryChanges(Forecast forecast, LeftFiles left, ServicePaths before, ServicePaths after) {

@@ -15,7 +15,7 @@ import org.clusterwright.apply.step.FileChange;
 import org.clusterwright.apply.step.Forecast;
 import org.clusterwright.apply.step.StepBuilder;
 import org.clusterwright.apply.storage.DiskComparison.Replacement;
-import org.clusterwright.model.agents.DataPlace;
+import org.clusterwright.model.data.DataPlace;
 import org.clusterwright.model.effective.AgentNeeds;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveGuest;

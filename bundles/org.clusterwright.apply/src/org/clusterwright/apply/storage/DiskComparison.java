@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-import org.clusterwright.model.agents.DataPlace;
+import org.clusterwright.model.data.DataPlace;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.ReplicaVolume;
 

@@ -6,7 +6,7 @@ import org.clusterwright.apply.cib.CibElement;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.FileChange;
 import org.clusterwright.apply.storage.DiskComparison.Replacement;
-import org.clusterwright.model.agents.DataPlace;
+import org.clusterwright.model.data.DataPlace;
 import org.clusterwright.model.effective.EffectiveGuest;
 
 /** With rgmanager, apply copies no disk. So it refuses to give a guest another one, unless the user names the old. */

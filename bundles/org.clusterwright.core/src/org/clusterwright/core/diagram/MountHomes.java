@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-import org.clusterwright.model.agents.DataMount;
-import org.clusterwright.model.agents.DataPlaces;
+import org.clusterwright.model.data.DataMount;
+import org.clusterwright.model.data.DataPlaces;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveGuest;
 import org.clusterwright.model.effective.EffectiveNode;

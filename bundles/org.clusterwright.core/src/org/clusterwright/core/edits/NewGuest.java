@@ -15,8 +15,8 @@ import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
 import org.clusterwright.dsl.ide.RefusedEdit;
-import org.clusterwright.model.agents.DataPlaces;
 import org.clusterwright.model.cib.CibStatements;
+import org.clusterwright.model.data.DataPlaces;
 import org.clusterwright.model.design.Block;
 import org.clusterwright.model.design.Bridge;
 import org.clusterwright.model.design.Cluster;

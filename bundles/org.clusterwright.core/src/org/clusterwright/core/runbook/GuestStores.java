@@ -13,8 +13,8 @@ import java.util.TreeMap;
 import java.util.function.Function;
 
 import org.clusterwright.core.document.DocumentBuilder;
-import org.clusterwright.model.agents.DataMount;
-import org.clusterwright.model.agents.DataPlaces;
+import org.clusterwright.model.data.DataMount;
+import org.clusterwright.model.data.DataPlaces;
 import org.clusterwright.model.effective.EffectiveGuest;
 import org.clusterwright.model.effective.EffectiveNode;
 

@@ -15,11 +15,11 @@ import java.util.stream.Stream;
 import javax.xml.parsers.ParserConfigurationException;
 import javax.xml.parsers.SAXParserFactory;
 
-import org.clusterwright.model.agents.DataMount;
-import org.clusterwright.model.agents.DataPlace;
-import org.clusterwright.model.agents.DataPlaces;
 import org.clusterwright.model.catalog.StackFamily;
 import org.clusterwright.model.catalog.ValueType;
+import org.clusterwright.model.data.DataMount;
+import org.clusterwright.model.data.DataPlace;
+import org.clusterwright.model.data.DataPlaces;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.DesignPackage;
 import org.clusterwright.model.design.Guest;

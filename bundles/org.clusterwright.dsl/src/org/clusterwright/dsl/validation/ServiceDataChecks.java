@@ -3,9 +3,9 @@ package org.clusterwright.dsl.validation;
 import java.util.List;
 import java.util.Optional;
 
-import org.clusterwright.model.agents.DataMount;
-import org.clusterwright.model.agents.DataPlace;
-import org.clusterwright.model.agents.DataPlaces;
+import org.clusterwright.model.data.DataMount;
+import org.clusterwright.model.data.DataPlace;
+import org.clusterwright.model.data.DataPlaces;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveService;

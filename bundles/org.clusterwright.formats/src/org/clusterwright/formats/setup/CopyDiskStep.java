@@ -8,8 +8,8 @@ import java.util.stream.Stream;
 import org.clusterwright.formats.NativeFile;
 import org.clusterwright.formats.NativeFormat;
 import org.clusterwright.formats.StepScript;
-import org.clusterwright.model.agents.DataPlace;
-import org.clusterwright.model.agents.DataPlaces;
+import org.clusterwright.model.data.DataPlace;
+import org.clusterwright.model.data.DataPlaces;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.Origin;
 

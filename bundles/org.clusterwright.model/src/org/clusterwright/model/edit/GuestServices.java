@@ -12,10 +12,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-import org.clusterwright.model.agents.DataMount;
-import org.clusterwright.model.agents.DataPlaces;
 import org.clusterwright.model.catalog.Unimported;
 import org.clusterwright.model.constraints.CibResource;
+import org.clusterwright.model.data.DataMount;
+import org.clusterwright.model.data.DataPlaces;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.DesignFactory;
 import org.clusterwright.model.design.DesignPackage.Literals;

@@ -4,12 +4,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 import org.clusterwright.dsl.validation.ForStack;
-import org.clusterwright.model.agents.DataMount;
-import org.clusterwright.model.agents.DataPlace;
-import org.clusterwright.model.agents.DataPlaces;
 import org.clusterwright.model.catalog.StackFamily;
 import org.clusterwright.model.constraints.CibResource;
 import org.clusterwright.model.constraints.ResourceGraph;
+import org.clusterwright.model.data.DataMount;
+import org.clusterwright.model.data.DataPlace;
+import org.clusterwright.model.data.DataPlaces;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.VmService;
 import org.clusterwright.model.effective.EffectiveCluster;

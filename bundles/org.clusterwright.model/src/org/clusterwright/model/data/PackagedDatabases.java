@@ -1,4 +1,4 @@
-package org.clusterwright.model.agents;
+package org.clusterwright.model.data;
 
 import java.util.List;
 import java.util.Map;

@@ -1,4 +1,4 @@
-package org.clusterwright.model.agents;
+package org.clusterwright.model.data;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -10,9 +10,9 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
-import org.clusterwright.model.agents.DataPlace.Kind;
 import org.clusterwright.model.constraints.CibResource;
 import org.clusterwright.model.constraints.ResourceGraph;
+import org.clusterwright.model.data.DataPlace.Kind;
 import org.clusterwright.model.effective.AgentNeeds;
 import org.clusterwright.model.effective.ContainerOptions;
 import org.clusterwright.model.effective.Effective;
