@@ -120,6 +120,11 @@ in-use)
   there check
   refuses 'in use on this node, by the process' there copy
   kill $! ;;
+resumed)
+  move
+  there copy > said
+  if grep Copying said; then exit 1; fi
+  there use ;;
 by-hand)
   dd if="$old" of="$new" bs=1M conv=fsync status=none
   move ;;

@@ -113,6 +113,7 @@ final class DataSteps {
 
 	/** Before new file systems are filled, which may take these files along. */
 	void addCopiesBack() throws IOException {
+		disks.ifPresent(DiskChanges::addPreparation);
 		for (FileTransfer transfer : transfers) {
 			if (transfer.device().isEmpty()) {
 				transfer.addCopy(draft.step(StepKind.STORAGE, "Copy the files of " + transfer.point()

@@ -27,6 +27,8 @@ final class DefinitionSwitch {
 	private final Draft draft;
 	private final List<DiskUser> guests = new ArrayList<>();
 	private final List<FileChange> files = new ArrayList<>();
+	/** An apply has ended between the loading of the design and its note that these are in effect. */
+	private final List<FileChange> inEffect = new ArrayList<>();
 	/** Until then, a failure has nothing to undo, and needs no node for that. */
 	private volatile boolean mayBeInstalled;
 
@@ -41,13 +43,25 @@ final class DefinitionSwitch {
 			forecast.beforeRestart().add(new Silent(this::undo));
 		}
 		guests.add(guest);
-		files.addAll(draft.take(file -> file.path().equals(path)));
-		mayBeInstalled |= !draft.isOffline() && draft.members().stream().anyMatch(
-				node -> draft.node(node).isPending(path));
+		List<FileChange> own = draft.take(file -> file.path().equals(path));
+		files.addAll(own);
+		List<FileChange> pending = own.stream().filter(file -> draft.node(file.node()).isPending(path)).toList();
+		if (guest.isHeldByApply()) {
+			mayBeInstalled |= !pending.isEmpty();
+		} else {
+			inEffect.addAll(pending);
+		}
 	}
 
 	List<DiskUser> guests() {
 		return guests;
+	}
+
+	/** Otherwise a failure would bring back the definition of a disk that the guest has left. */
+	void addActivation() {
+		if (!inEffect.isEmpty()) {
+			draft.step(StepKind.CHECK, "Note that the guests' definitions are in effect").activated(inEffect);
+		}
 	}
 
 	/** After all copies. */

@@ -57,7 +57,10 @@ record DirectoryChanges(Forecast forecast, LeftFiles left, ServicePaths before, 
 			return;
 		}
 		boolean isThere = after.placeOf(to).equals(before.placeOf(to)) && content(id, to, hasTables) == Content.DATA;
-		if (!isThere && content(id, from, hasTables) != Content.NOTHING) {
+		if (isThere) {
+			forecast.draft().note(id + " goes on with the data that is in " + to + ". Not checked: whether that is as "
+					+ "current as the data in " + from + ".");
+		} else if (content(id, from, hasTables) != Content.NOTHING) {
 			left.refuse(from, id + " has its data in " + from + ", and none is seen in " + to + "."
 					+ (hasTables ? " A package's empty database does not count." : "") + " Copy it there, or keep the "
 					+ "directory and change only the device that is mounted there.");
@@ -73,17 +76,19 @@ record DirectoryChanges(Forecast forecast, LeftFiles left, ServicePaths before, 
 		if (nodes.isEmpty() && holder.isEmpty() && draft.absentNodes().isEmpty()) {
 			nodes = draft.members();
 		}
-		boolean isMountPoint = holder.filter(mount -> mount.point().equals(path)).isPresent();
-		// A node looks for tables only in a plain directory.
-		if (draft.isOffline() || nodes.isEmpty() || isMountPoint && hasTables) {
+		if (draft.isOffline() || nodes.isEmpty()) {
 			return Content.UNSEEN;
 		}
 		int holding = 0;
 		for (String node : nodes) {
 			PathView view = PathView.ask(forecast, node, path, "");
-			if (isMountPoint ? !view.isVolumeEmpty() : view.hasFiles() && (!hasTables || view.mayHaveTables())) {
-				holding++;
+			boolean hasData = view.isMounted() ? !view.isVolumeEmpty()
+					: view.hasFiles() && (!hasTables || view.mayHaveTables());
+			// A node looks for tables only in a plain directory.
+			if (hasData && hasTables && view.isMounted()) {
+				return Content.UNSEEN;
 			}
+			holding += hasData ? 1 : 0;
 		}
 		return holding == nodes.size() ? Content.DATA : holding == 0 ? Content.NOTHING : Content.UNSEEN;
 	}

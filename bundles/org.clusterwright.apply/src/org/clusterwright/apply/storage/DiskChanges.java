@@ -11,7 +11,6 @@ import org.clusterwright.apply.act.CibPush;
 import org.clusterwright.apply.cib.CibElement;
 import org.clusterwright.apply.cib.CibMount;
 import org.clusterwright.apply.step.Draft;
-import org.clusterwright.apply.step.FileChange;
 import org.clusterwright.apply.step.Forecast;
 import org.clusterwright.apply.step.StepBuilder;
 import org.clusterwright.apply.storage.DiskComparison.Replacement;
@@ -25,14 +24,6 @@ import org.clusterwright.model.effective.EffectiveGuest;
  * has agreed to leave it. Anything else is refused.
  */
 final class DiskChanges {
-
-	/** What becomes of one disk. */
-	private enum Outcome {
-		/** Nothing is left to do: it is the same device, or the switch has been made. */
-		STAYS,
-		/** The user gets the new disk when the design is loaded. */
-		SWITCHES
-	}
 
 	private final Forecast forecast;
 	private final Draft draft;
@@ -84,20 +75,21 @@ final class DiskChanges {
 		DiskUser guest = new DiskUser(forecast, before.primitive(id.get()), "The guest " + definition.name());
 		String node = guest.node();
 		String inUse = CibMount.plain(before.agents().get(id.get()).parameter("config").orElseThrow());
-		Optional<FileChange> change = definition.changeOn(node).filter(file -> file.path().equals(inUse));
-		if (change.isEmpty() && !inUse.equals(definition.path())) {
+		boolean changes = definition.changeOn(node).filter(file -> file.path().equals(inUse)).isPresent();
+		if (!changes && !inUse.equals(definition.path())) {
 			draft.warn("Not checked: whether " + definition.name() + " keeps its disks, because no design has written "
 					+ inUse + ".");
 			return;
 		}
-		List<String> paths = definition.wantedDisks(node);
-		List<DataPlace> old = change.flatMap(FileChange::before).map(EffectiveGuest::diskPathsIn).orElse(paths).stream()
-				.map(before::disk).toList();
-		boolean isInstalled = !draft.isOffline() && draft.node(node).isPending(inUse)
-				&& draft.node(node).file(inUse).map(EffectiveGuest::diskPathsIn).equals(Optional.of(paths));
+		List<String> wanted = definition.wantedDisks(node);
+		List<String> installed = draft.node(node).file(inUse).map(EffectiveGuest::diskPathsIn).orElse(wanted);
+		// A new definition is installed only while its guest is held, and is in effect as soon as that has ended.
+		List<String> old = !guest.isHeldByApply() ? installed
+				: draft.node(node).activeFile(inUse).map(EffectiveGuest::diskPathsIn).orElse(installed);
 		boolean switches = false;
-		for (Replacement replacement : comparison.replacements(old, paths.stream().map(after::disk).toList())) {
-			switches |= follow(guest, replacement, isInstalled) == Outcome.SWITCHES;
+		for (Replacement replacement : comparison.replacements(old.stream().map(before::disk).toList(),
+				wanted.stream().map(after::disk).toList())) {
+			switches |= follow(guest, replacement, installed.equals(wanted));
 		}
 		if (switches && inUse.equals(definition.path())) {
 			definitions.hold(guest, inUse);
@@ -109,16 +101,20 @@ final class DiskChanges {
 				&& resource.parameter("config").filter(definition::isNamedLike).isPresent();
 	}
 
-	/** @param isInstalled whether an interrupted apply has given a guest its new definition */
-	private Outcome follow(DiskUser user, Replacement replacement, boolean isInstalled) throws IOException {
+	/**
+	 * Returns false if the two are one device after all.
+	 *
+	 * @param isInstalled whether an interrupted apply has given a guest its new definition, and has held it since
+	 */
+	private boolean follow(DiskUser user, Replacement replacement, boolean isInstalled) throws IOException {
 		String source = replacement.old().path().value();
 		if (left.isAgreed(source)) {
-			return Outcome.SWITCHES;
+			return true;
 		}
 		if (replacement.successor().isEmpty()) {
 			left.refuseDisk(source, user.title() + " would find another disk in the place of " + source + ". Keep its "
 					+ "disks in their order, and add, replace or remove them in separate changes.");
-			return Outcome.SWITCHES;
+			return true;
 		}
 		DataPlace successor = replacement.successor().get();
 		String target = successor.path().value();
@@ -130,14 +126,11 @@ final class DiskChanges {
 			views.add(DiskView.ask(forecast, node, source, target));
 		}
 		if (areDevices && views.getFirst().isSameDevice()) {
-			return Outcome.STAYS;
+			return false;
 		}
-		if (areDevices && views.stream().allMatch(view -> view.hasRecord(CopyRecord.State.IN_USE))) {
-			if (user.isHeldByApply()) {
-				return Outcome.SWITCHES;
-			} else if (isInstalled) {
-				return Outcome.STAYS;
-			}
+		// The record alone may be that of an earlier move, which was rolled back.
+		if (isInstalled && areDevices && views.stream().allMatch(view -> view.hasRecord(CopyRecord.State.IN_USE))) {
+			return true;
 		}
 		if (obstacle.isPresent()) {
 			left.refuseDisk(source, user.title() + " has its data " + (areDevices ? "on " : "in ") + source
@@ -146,7 +139,7 @@ final class DiskChanges {
 			transfers.add(new DiskTransfer(user, source, target, views.getFirst(),
 					views.stream().anyMatch(DiskView::goesBack)));
 		}
-		return Outcome.SWITCHES;
+		return true;
 	}
 
 	private Optional<String> obstacle(DiskUser user, DataPlace old, DataPlace successor) {
@@ -182,6 +175,11 @@ final class DiskChanges {
 
 	List<DiskTransfer> transfers() {
 		return transfers;
+	}
+
+	/** Before any guest is stopped. */
+	void addPreparation() {
+		definitions.addActivation();
 	}
 
 	/** After all copies, and after their sources have been checked once more. */

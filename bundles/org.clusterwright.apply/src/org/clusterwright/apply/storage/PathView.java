@@ -59,6 +59,11 @@ record PathView(boolean hasEntries, boolean hasFiles, long bytes, long freeBytes
 		facts.stream().filter(fact -> fact.startsWith(LOSS)).forEach(fact -> draft.warn(fact.substring(LOSS.length())));
 	}
 
+	/** Whether anybody has mounted a file system there. Then {@link #hasFiles} is about what that covers. */
+	boolean isMounted() {
+		return facts.contains("mounted");
+	}
+
 	boolean isVolumeEmpty() {
 		return facts.contains("volume-is-empty");
 	}

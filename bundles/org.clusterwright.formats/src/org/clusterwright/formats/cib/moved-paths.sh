@@ -37,7 +37,7 @@ moved_paths() {
 		}'
 }
 
-# Prints OLD|NEW for each LUN that gets another device or file.
+# Prints OLD|NEW for each LUN that gets another device. One whose file is missing does not start.
 moved_disks() {
 	printf '%s\n' "$before" "$after" | awk '
 		function get(name) {
@@ -47,14 +47,22 @@ moved_disks() {
 		$1 == "<primitive" { id = get("id"); type = get("type") }
 		$1 == "<nvpair" && index(" " luns " ", " " type ":" get("name") " ") {
 			if (cib == 1) old[id] = get("value")
-			else if (id in old && old[id] != get("value")) print old[id] "|" get("value")
+			else if (id in old && old[id] != get("value") && index(get("value"), "/dev/") == 1)
+				print old[id] "|" get("value")
 		}' luns="$luns" -
 }
 unfollowed_disks() {
 	moved_disks | while IFS='|' read -r old new; do
 		case ,$leave, in *",$old,"*) continue ;; esac
 		[ "$(readlink -m "$old")" != "$(readlink -m "$new")" ] || continue
-		sh "$(dirname "$0")/44-copy-disk.sh" use "$new" "$old" >&2 < /dev/null || say "$old"
+		# DRBD has its devices on all nodes, so this resource has got another minor.
+		case $old$new in /dev/drbd*/dev/drbd*) [ -e "$old" ] || continue ;; esac
+		if [ -n "$dry" ]; then
+			sh "$(dirname "$0")/44-copy-disk.sh" look "$new" "$old" 2> /dev/null < /dev/null |
+				grep -Fqx -e "record verified $old" -e "record in-use $old" || say "$old"
+		else
+			sh "$(dirname "$0")/44-copy-disk.sh" use "$new" "$old" >&2 < /dev/null || say "$old"
+		fi
 	done
 }
 

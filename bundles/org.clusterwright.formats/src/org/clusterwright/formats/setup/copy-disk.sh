@@ -107,7 +107,7 @@ find_obstacles() {
 }
 read_source() {
 	phase "Reading the source of" $((length / 1024))
-	bytes_of "$device" 0 "$length" > /dev/null
+	current=$(digest "$device" "$length")
 	must_have_read
 }
 
@@ -123,7 +123,10 @@ copy() {
 	must_be_unused "$device"
 	find_obstacles
 	# An older state goes only after the current one has been read.
-	[ "$content" != older ] || read_source
+	if [ "$content" = older ]; then
+		read_source
+		[ "$current" != "$found" ] || content=same
+	fi
 	set_state begun
 	failure="$device could not be copied to $point, and is unchanged"
 	[ "$content" = same ] || write_target || die "$failure"

@@ -216,6 +216,7 @@ look() {
 	fi
 	say "below ${any:-0} ${file:-0} $size $room $(used "$point")"
 	if mountpoint -q "$point"; then
+		say mounted
 		is_empty_of_files "$source" && say volume-is-empty
 		[ -z "$device" ] || ! is_mounted_here "$device" || say same-device
 	elif [ -n "$file" ]; then

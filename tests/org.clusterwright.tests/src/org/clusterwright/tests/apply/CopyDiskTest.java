@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class CopyDiskTest {
 	@ParameterizedTest
 	@ValueSource(strings = { "there-and-back", "other-data", "used-since", "killed", "damaged", "written-since",
-			"unreadable", "too-small", "partitioned", "in-use", "by-hand" })
+			"unreadable", "too-small", "partitioned", "in-use", "resumed", "by-hand" })
 	void noDataIsLost(String trial, @TempDir Path directory) throws IOException {
 		Tool.require("sfdisk");
 		assumeTrue(Tool.run(directory, "unshare", "--mount", "losetup", "--find").exit() == 0, "needs a loop device");

@@ -128,7 +128,9 @@ class FollowedFilesTest {
 		String design = RecordedCluster.TEXT.replace("/srv/nfs/export", "/srv/nfs/other");
 		String files = "below 1 1 2048 900000 2048";
 		String none = "below 0 0 4 900000 4";
-		for (List<String> answers : List.of(List.of(files, none), List.of(files, files), List.of(none, none))) {
+		// The last has its files on a mount of its own, which covers an empty directory.
+		for (List<String> answers : List.of(List.of(files, none), List.of(files, files), List.of(none, none),
+				List.of(none + "\nmounted", none))) {
 			RecordedCluster cluster = new RecordedCluster("built", directory);
 			cluster.reply(LOOK + "/srv/nfs/export", 0, answers.getFirst());
 			cluster.reply(LOOK + "/srv/nfs/other", 0, answers.getLast());

@@ -93,6 +93,9 @@ class InstallChangesTest {
 		assertSays(node.install("busybox ash", "--dry-run").assertOk().output(), "--leave-files /dev/vg/old");
 		node.install("dash", "--leave-files", "/dev/vg/old").assertOk();
 		assertEquals(bundled(definition), node.read(definition));
+		nodeHas(definition, text -> text.replace("/dev/drbd0", "/dev/drbd5"));
+		nodeHas("etc/drbd.d/vm1.res", text -> text.replace("drbd0 minor 0", "drbd5 minor 5"));
+		node.install("dash", "--reassign-drbd").assertOk();
 		// Neither a CD nor a disk that is only removed needs that.
 		nodeHas(definition, text -> text
 				.replace("<devices>", "<devices><disk device='cdrom'><source file='/a'/></disk>")

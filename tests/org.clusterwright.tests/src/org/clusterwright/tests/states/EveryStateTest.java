@@ -205,6 +205,26 @@ class EveryStateTest {
 		assertTrue(interruptions >= 2, "too few were interrupted");
 	}
 
+	/** What an earlier move has left on the nodes says nothing about where the data is now. */
+	@Test
+	void aMoveOfADiskTrustsNoOldRecord() {
+		assumeTrue(System.getenv("TRIAL") == null);
+		tools = new PacemakerTools(directory);
+		Trial trial = run("guest, on node2 / apply unchanged").orElseThrow();
+		String copy = "44-copy-disk.sh copy";
+		trial.then("apply moved-disk", directory, ModelShells.Interruption.KILL, copy);
+		// So it is for a guest's second disk after a rollback, since only the first one's copy has begun.
+		trial.cluster.nodes.forEach(node -> ModelDisks.keep(node, "/dev/drbd1", "in-use /dev/drbd0"));
+		// This leaves the old definitions among the kept copies, while the guest runs on its new disk.
+		trial.then("apply moved-disk", directory, ModelShells.Interruption.KILL, "app.xml; do rm -f");
+		assertEquals("/dev/drbd1", trial.cluster.disks.inUse());
+		assertEquals(Operator.Ending.FAILED,
+				trial.then("apply unchanged", directory, ModelShells.Interruption.FAIL, copy));
+		assertEquals("/dev/drbd1", trial.cluster.disks.inUse());
+		goBack(trial);
+		assertNoFailure();
+	}
+
 	private void goBack(Trial trial) {
 		Operator.Ending ending = trial.then("apply unchanged", directory);
 		trial.cluster.checker.require(ending == Operator.Ending.DONE, "going back ends as " + ending);

@@ -12,6 +12,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 
 import org.clusterwright.apply.act.Settling;
@@ -45,7 +46,7 @@ final class ModelShells implements Shells.Login, Shells.Clock {
 	boolean wasInterrupted;
 	private final ModelCluster cluster;
 	private final Interruption interruption;
-	private final int at;
+	private final Predicate<List<String>> isDue;
 	private final Set<Machine> receivers = new HashSet<>();
 	private String current = "";
 	private boolean isUnsettled;
@@ -55,9 +56,14 @@ final class ModelShells implements Shells.Login, Shells.Clock {
 
 	/** @param at the changing script that is not run, counted from 1 */
 	ModelShells(ModelCluster cluster, Interruption interruption, int at) {
+		this(cluster, interruption, scripts -> scripts.size() == at);
+	}
+
+	/** @param isDue tells of the changing scripts so far whether the last is not run */
+	ModelShells(ModelCluster cluster, Interruption interruption, Predicate<List<String>> isDue) {
 		this.cluster = cluster;
 		this.interruption = interruption;
-		this.at = at;
+		this.isDue = isDue;
 	}
 
 	@Override
@@ -166,8 +172,8 @@ final class ModelShells implements Shells.Login, Shells.Clock {
 		idlePauses = 0;
 		cluster.trace.add(node + "# " + (commands.outline.length() < 250 ? commands.outline.strip() : first + " ...")
 				.replace(Machine.STATE + "/", "").replace("\n", "; "));
-		if (interruption != Interruption.NONE && changes.size() == at) {
-			cluster.trace.add(interruption + " at " + at);
+		if (interruption != Interruption.NONE && isDue.test(changes)) {
+			cluster.trace.add(interruption + " at " + changes.size());
 			wasInterrupted = true;
 			if (interruption == Interruption.FAIL) {
 				Matcher wait = Texts.match("(?m)^crm_resource .*--wait", script);

@@ -153,11 +153,17 @@ final class Trial {
 
 	/** Gives another order in the cluster as this one has left it. */
 	Operator.Ending then(String next, Path home) {
+		return then(next, home, ModelShells.Interruption.NONE, "");
+	}
+
+	/** @param words those of the script at which it is interrupted */
+	Operator.Ending then(String next, Path home, ModelShells.Interruption interruption, String words) {
 		Order second = new Order(next);
 		Operator other = new Operator(cluster, second, home);
 		Outcomes expected = new Outcomes(cluster, second);
 		cluster.nodes.forEach(node -> node.files.remove(Machine.STATE + "/lock"));
-		Operator.Ending end = other.give(undisturbed(), () -> { });
+		Operator.Ending end = other.give(new ModelShells(cluster, interruption,
+				scripts -> scripts.getLast().contains(words)), () -> { });
 		if (end == Operator.Ending.DONE) {
 			expected.successIsTrue(other, true);
 			expected.servicesAreBack(other.agreement);

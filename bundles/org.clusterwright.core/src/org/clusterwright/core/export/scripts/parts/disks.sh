@@ -31,6 +31,9 @@ check_disks() {
 		replaced_disks ".$path" "$new" > "$work/disks" || die "$path cannot be read. Nothing was changed"
 		while IFS=$tab read -r from to; do
 			case ,$left_disks, in *",$from,"*) continue ;; esac
+			# A guest whose image file is missing does not start, and a resource that gets another minor keeps its data.
+			case $to in /dev/*) ;; *) continue ;; esac
+			case $reassigned$newline in *": minor ${from#/dev/drbd} -> ${to#/dev/drbd}$newline"*) continue ;; esac
 			[ "$(readlink -f "$from" || say old)" != "$(readlink -f "$to" || say new)" ] || continue
 			refuse "with this $path, the guest would start on $to instead of $from, which has its data.
   Follow \"runbook --since\". If you have copied that disk, or do not need its data, use --leave-files $from"
