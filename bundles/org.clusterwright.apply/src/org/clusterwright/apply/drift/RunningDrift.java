@@ -13,9 +13,11 @@ import org.clusterwright.apply.cib.CibSecrets;
 import org.clusterwright.apply.drift.Drift.Cause;
 import org.clusterwright.apply.drift.Drift.Item;
 import org.clusterwright.apply.drift.Drift.Kind;
+import org.clusterwright.apply.plan.NeededPackages;
 import org.clusterwright.apply.plan.SbdComparison;
 import org.clusterwright.apply.plan.TimeZoneChange;
 import org.clusterwright.apply.state.NodeState;
+import org.clusterwright.apply.state.Skip;
 import org.clusterwright.apply.step.CorosyncSettings;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.storage.StorageSteps;
@@ -160,6 +162,8 @@ final class RunningDrift {
 	private void findPackage(String name) {
 		List<String> lacking = nodes.stream()
 				.filter(node -> node.packages().ifKnown().filter(installed -> !installed.containsKey(name)).isPresent())
+				.filter(node -> NeededPackages.lacking(draft.design(), node, draft.state().skips(Skip.SYSTEM))
+						.contains(name))
 				.map(NodeState::name).toList();
 		if (!lacking.isEmpty()) {
 			boolean isNew = draft.previous()

@@ -51,11 +51,10 @@ final class NodeSetup {
 	}
 
 	static List<String> missingPackages(Draft draft, String node) {
-		Set<String> installed = draft.node(node).packages().ifKnown().orElse(Map.of()).keySet();
-		return draft.design().packages().stream()
-				.filter(name -> !draft.isSimulated() && !draft.state().skips(Skip.PACKAGES)
-				&& !draft.needsUpgrade(node))
-				.filter(name -> !installed.contains(name)).toList();
+		if (draft.isSimulated() || draft.state().skips(Skip.PACKAGES) || draft.needsUpgrade(node)) {
+			return List.of();
+		}
+		return NeededPackages.lacking(draft.design(), draft.node(node), draft.state().skips(Skip.SYSTEM));
 	}
 
 	void addPackages() {

@@ -66,8 +66,19 @@ final class ZonePrinter {
 		networks.withRole(NetworkRole.RING1).ifPresent(n -> subnetZone("Ring1", n, "run their second corosync link"));
 		networks.migrationNetwork().ifPresent(n -> subnetZone("Migration", n, "migrate guests"));
 		networks.replicationNetwork().ifPresent(n -> zone("Replication", label(n).map(l -> "DRBD of the other nodes of " + cluster.name().value() + " on the " + l + "."),
-				distinct(remaining.stream().flatMap(o -> o.source().stream())), remaining));
+				distinct(Stream.concat(remaining.stream().flatMap(o -> o.source().stream()), peersForRawText(n))), remaining));
 		return files;
+	}
+
+	/** What the user has added to the zone stays open to the peers on its network, wherever DRBD replicates. */
+	private Stream<Effective<String>> peersForRawText(EffectiveNetwork network) {
+		Networks networks = cluster.networks();
+		boolean hasOtherZone = Stream.of(networks.clusterNetwork(), networks.withRole(NetworkRole.RING1), networks.migrationNetwork()).anyMatch(Optional.of(network)::equals);
+		if (hasOtherZone || raw.of(NativePath.of(ZONES, "replication.xml"), Optional.of(node)).isEmpty()) {
+			return Stream.empty();
+		}
+		return cluster.replication().resources().stream().filter(r -> r.isOn(node)).flatMap(r -> r.hosts().stream()).filter(host -> host.node() != node)
+				.flatMap(host -> networks.address(host.node(), network).stream()).map(address -> address.map(String::valueOf));
 	}
 
 	/** Any other network stays in the node's own zone, with whatever that opens. */
@@ -126,7 +137,7 @@ final class ZonePrinter {
 		}
 		TracedWriter out = new TracedWriter().put(fixed, DECLARATION + "<zone>\n  <short>" + title + "</short>\n  <description>");
 		out.put(description.map(ZonePrinter::escape)).line(fixed, "</description>");
-		sources.stream().filter(s -> !openings.isEmpty()).forEach(s -> out.line(s.origin(), "  <source address=\"" + s.value() + "\"/>"));
+		sources.stream().filter(s -> !openings.isEmpty() || title.equals("Replication")).forEach(s -> out.line(s.origin(), "  <source address=\"" + s.value() + "\"/>"));
 		Set<String> written = new HashSet<>();
 		for (Opening opening : openings) {
 			List<String> allowed = openings.stream().filter(o -> ports(o).equals(ports(opening))).map(o -> o.source().orElseThrow().value()).toList();

@@ -30,6 +30,7 @@ import org.clusterwright.model.effective.Guests;
 import org.clusterwright.model.effective.ServicePrograms;
 import org.clusterwright.model.stack.Stacks;
 import org.clusterwright.model.stack.pacemaker.Distribution;
+import org.clusterwright.model.stack.pacemaker.SelinuxLabels;
 import org.clusterwright.model.stack.pacemaker.Trait;
 
 /** What servers, guests and shared disks need on every distribution. */
@@ -86,7 +87,8 @@ public final class WorkloadSteps {
 		return guestDisks(cluster)
 				.filter(disk -> disk.mount().filter(mount -> !mount.isShared() && !isOnServer(mount)).isPresent())
 				.map(image -> DataPlaces.of(cluster).resolved(image.path().value()).replaceFirst("/[^/]*$", ""))
-				.filter(Guests::isDirectory).distinct().toList();
+				.filter(Guests::isDirectory).distinct()
+				.filter(directory -> !SelinuxLabels.of(cluster).isTaken(directory)).toList();
 	}
 
 	static boolean hasGuestsOnNfs(EffectiveCluster cluster) {

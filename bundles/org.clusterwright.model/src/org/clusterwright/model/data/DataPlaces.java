@@ -114,11 +114,16 @@ public final class DataPlaces {
 		for (EffectiveService service : cluster.services().all()) {
 			for (EffectiveResource used : service.all()) {
 				EffectiveResource resource = cluster.services().definition(used);
-				String device = resource.parameter("device").map(given -> given.value().value()).orElse("");
+				String device = resource.type().equals("netfs")
+						? value(resource, "host") + ":" + value(resource, "export") : value(resource, "device");
 				resource.parameter("mountpoint").ifPresent(point -> addOwner(add(new DataMount(resource.name().value(),
 						plain(point.value().value()), device, service.isPerNode())), service));
 			}
 		}
+	}
+
+	private static String value(EffectiveResource resource, String key) {
+		return resource.parameter(key).map(given -> given.value().value()).orElse("");
 	}
 
 	private void addSharedVolumes(EffectiveCluster cluster) {

@@ -15,8 +15,10 @@ import java.util.stream.Stream;
 
 import org.clusterwright.apply.drift.Drift;
 import org.clusterwright.apply.nodes.Fact;
+import org.clusterwright.apply.plan.NeededPackages;
 import org.clusterwright.apply.state.ClusterState;
 import org.clusterwright.apply.state.Design;
+import org.clusterwright.apply.state.NodeState;
 import org.clusterwright.apply.state.Skip;
 import org.clusterwright.apply.state.Survey;
 import org.clusterwright.apply.step.ChangePlan;
@@ -239,6 +241,16 @@ class BuildStepsTest {
 		plan = refusedPlan(() -> node.plan(Skip.PACKAGES, Skip.STORAGE));
 		assertEquals(3, plan.obstacles().size());
 		assertSays(plan.warnings(), "watchdog /dev/none");
+	}
+
+	@ParameterizedTest
+	@CsvSource({"done, false", "undone, true"})
+	void el10NeedsThePolicyForDrbdOnlyForStepsThatAreLeft(String answer, boolean isNeeded) throws IOException {
+		NodeState node = new NodeState("node1", Map.of("packages", "corosync 3\n", "build-step selinux-drbd",
+				answer + "\n", "build-step selinux-handlers", "done\n"));
+		List<String> lacking = NeededPackages.lacking(example("nfs", "el10"), node, false);
+		assertTrue(lacking.contains("pacemaker"), lacking::toString);
+		assertEquals(isNeeded, lacking.contains("selinux-policy-targeted-extra"));
 	}
 
 	@Test

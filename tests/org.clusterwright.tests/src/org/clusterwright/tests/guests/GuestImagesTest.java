@@ -75,6 +75,15 @@ class GuestImagesTest {
 		assertEquals(List.of("/a", "/a/office", "/srv/b", "/srv/c", "/srv/d"), labeled);
 	}
 
+	/** The last rule that matches wins. */
+	@Test
+	void noLabelOfImagesCoversADatabase() {
+		String design = SEVERAL.replaceFirst("mountpoint /srv/b .*?xfs", "$0  start pgsql db { pgdata /srv/b/db }");
+		assertEquals(List.of(), BuildSteps.of(Designs.effective(design)).all().stream()
+				.flatMap(step -> step.commands().stream()).filter(command -> command.contains("virt_image_t '/srv/b"))
+				.toList());
+	}
+
 	@Test
 	@StartsPrograms
 	void noImageIsWrittenBelowAnEmptyMountPoint(@TempDir Path folder) {

@@ -72,6 +72,21 @@ class RealEndsTest {
 	}
 
 	@Test
+	void aZoneKeepsItsPeersForWhatTheUserHasAdded() {
+		Map<String, String> files = firewall(Designs.effective(design("el9", ON_SPARE, ON_SPARE).replace("drbd {",
+				"raw /etc/firewalld/zones/replication.xml \"<service name='nfs'/>\"  drbd {")));
+		assertTrue(files.get("replication.xml").contains("<source address=\"10.10.0."), files::toString);
+	}
+
+	@Test
+	void aLinkStaysOpenForANameThatOnlyTheDesignAndDnsKnow() {
+		String nodes = "node 1 { ring1_addr \"a.spare.\" }  node 2 { ring1_addr \"b.spare.\" }";
+		Map<String, String> files = firewall(Designs.effective(design("debian12", "", "").replace("drbd {",
+				"configure corosync { nodelist { " + nodes + " } }  drbd {")));
+		assertTrue(files.get("nftables.conf").matches("(?s).*10\\.44\\.0\\.[^\\n]*5406.*"), files::toString);
+	}
+
+	@Test
 	void el6HasIpv6PeersInIp6tablesOnly() {
 		Map<String, String> files = firewall(Designs.effective(
 				design("rhcs3", "", "").replaceAll("id (\\d) \\{", "$0 ring1-name \"fd00:44::10$1\" ")));

@@ -75,7 +75,13 @@ final class DaemonPorts {
 		String key = "ring" + link + "_addr";
 		return corosync.children("nodelist").stream().flatMap(list -> list.children("node").stream())
 				.map(node -> node.attributes().get(key)).filter(Objects::nonNull)
-				.flatMap(name -> HostsLookup.of(cluster).onAny(name).stream()).toList();
+				.flatMap(name -> addresses(cluster, name).stream()).toList();
+	}
+
+	/** DNS may have a name that /etc/hosts lacks, and then the design says what it stands for. */
+	private static List<Effective<Address>> addresses(EffectiveCluster cluster, Effective<String> name) {
+		List<Effective<Address>> found = HostsLookup.of(cluster).onAny(name);
+		return found.isEmpty() ? cluster.addressOwners().of(name.value()).map(owner -> name.map(text -> owner.address())).stream().toList() : found;
 	}
 
 	/** A link without a port of its own counts up from 5405, whatever link 0 has. The old transports also send from the port below. */

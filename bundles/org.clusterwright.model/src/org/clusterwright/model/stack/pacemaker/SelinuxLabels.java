@@ -49,6 +49,12 @@ public final class SelinuxLabels {
 		return Collections.unmodifiableMap(directories);
 	}
 
+	/** Whether a rule for a directory would relabel the system's files, or override that of a server's directory. */
+	public boolean isTaken(String directory) {
+		return directory.matches(OF_THE_SYSTEM) || directories.entrySet().stream().anyMatch(
+				rule -> !rule.getValue().equals("virt_etc_t") && AgentNeeds.isWithin(rule.getKey(), directory));
+	}
+
 	/** The type for each TCP port. */
 	public Map<Integer, String> ports() {
 		return Collections.unmodifiableMap(ports);
