@@ -20,6 +20,7 @@ import org.clusterwright.core.runbook.SharedDisks;
 import org.clusterwright.core.runbook.VirtualMachines;
 import org.clusterwright.formats.NativeFile;
 import org.clusterwright.formats.Procedure;
+import org.clusterwright.formats.setup.CopyDiskStep;
 import org.clusterwright.model.catalog.StackName;
 import org.clusterwright.model.effective.EffectiveGuest;
 import org.clusterwright.model.effective.EffectiveNode;
@@ -143,6 +144,10 @@ record Maintenance(RunbookCluster site, DocumentBuilder out, Resources resources
 				+ "rest, and install those while the node is out of the cluster."
 				+ (site.hasDrbd() ? " If `install.sh` refuses because a DRBD minor, port or backing disk would "
 						+ "change, put the node's values into the design and export again." : ""));
+		if (site.hasStep(CopyDiskStep.NAME)) {
+			out.warn("This way gives no guest or LUN another disk. For that, follow `runbook --since`, which copies its "
+					+ "data with `steps/" + CopyDiskStep.NAME + "`.");
+		}
 		load();
 		out.text("After any change to fencing, power or network, repeat that part of the test plan.");
 	}
