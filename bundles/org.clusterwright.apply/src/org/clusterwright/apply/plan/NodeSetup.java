@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 import org.clusterwright.apply.act.Reboot;
 import org.clusterwright.apply.act.ReloadFirewall;

@@ -16,13 +16,9 @@ import org.clusterwright.apply.step.RunTogether;
 import org.clusterwright.apply.step.ShellLines;
 import org.clusterwright.apply.step.StepBuilder;
 import org.clusterwright.apply.storage.StorageChanges.Kind;
-import org.clusterwright.formats.lvm.SoleUse;
 import org.clusterwright.formats.setup.CopyDiskStep;
-import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNode;
-import org.clusterwright.model.effective.EffectiveVolumeGroup;
 import org.clusterwright.model.effective.Origin;
-import org.clusterwright.model.effective.ReplicatedResource;
 
 /**
  * The data of a guest's disk or of a LUN, on its way to the device that takes its place.
@@ -31,14 +27,10 @@ import org.clusterwright.model.effective.ReplicatedResource;
  */
 record DiskTransfer(DiskUser user, String source, String target, DiskView view, boolean goesBack) {
 
-	/** The commands that make the target writable on the node, and those that give it back. */
-	private record Access(List<String> take, List<String> giveBack) {
-	}
-
 	/** @param isLate whether Pacemaker has promoted the target's DRBD resource on the node by then */
 	void plan(StorageSite site, Draft draft, boolean isLate) {
 		EffectiveNode node = site.node(user.node());
-		Access access = access(site, draft, node, isLate);
+		DeviceAccess access = access(site, node, isLate);
 		boolean isNew = site.isCreated(node, target);
 		// A procedure cannot ask where the data has come from. Its script does, and writes over nothing else.
 		boolean overwrites = !isNew && (goesBack || draft.isOffline());
@@ -70,47 +62,26 @@ record DiskTransfer(DiskUser user, String source, String target, DiskView view, 
 		}
 	}
 
-	private Access access(StorageSite site, Draft draft, EffectiveNode node, boolean isLate) {
-		EffectiveCluster cluster = site.cluster();
-		Access access = new Access(new ArrayList<>(), new ArrayList<>());
-		Optional<ReplicatedResource> replica = cluster.replication().at(target);
-		if (replica.isPresent()) {
-			String name = replica.get().name().value();
-			if (!isLate && !site.managed().hasDrbd(name) && !cluster.replication().isDualPrimary(replica.get())) {
-				access.take.add("drbdadm primary " + quote(name));
-				access.giveBack.addAll(List.of("udevadm settle || true", "drbdadm secondary " + quote(name)));
-			} else if (!isLate && site.managed().hasDrbd(name) && !draft.isOffline()
-					&& !site.on(node).drbd().isPrimary(name)) {
-				site.refuse("A disk can only be copied to the DRBD resource " + name + " while it is primary on "
-						+ user.node() + ". Move it there, and plan again.");
-			}
-			access.take.add(ShellLines.require("drbdadm role " + quote(name) + " | grep -q ^Primary",
-					"the DRBD resource " + name + " is not primary on this node. Move it here"));
-		}
-		Optional<EffectiveVolumeGroup> group = cluster.volumes().at(target).flatMap(cluster.volumes()::groupOf)
-				.filter(found -> !found.local() && !site.managed().hasGroup(found.name().value()));
-		if (group.isPresent()) {
-			access.take.addAll(new SoleUse(cluster, group.get()).take());
-			access.giveBack.addAll(new SoleUse(cluster, group.get()).giveBack());
-			if (group.get().nodes().getFirst() != node && !group.get().clustered().value()) {
-				site.refuse("The new group " + group.get().name().value() + " belongs to "
-						+ StorageSite.name(group.get().nodes().getFirst()) + " at first. Move the service that gets "
-						+ target + " there, and plan again.");
-			}
-		}
+	private DeviceAccess access(StorageSite site, EffectiveNode node, boolean isLate) {
+		DeviceAccess access = DeviceAccess.of(site, target, node, isLate, "A disk can only be copied to", target);
+		// DRBD 9 lets a secondary be read, so the check would pass, and the copy fail only after the stop.
+		site.cluster().replication().at(target).map(resource -> resource.name().value()).ifPresent(
+				name -> access.take().add(ShellLines.require("drbdadm role " + quote(name) + " | grep -q ^Primary",
+						"the DRBD resource " + name + " is not primary on this node. Move it here")));
 		return access;
 	}
 
-	private void addCopy(StepBuilder step, Draft draft, String[] operands, Access access, boolean overwrites)
+	private void addCopy(StepBuilder step, Draft draft, String[] operands, DeviceAccess access, boolean overwrites)
 			throws IOException {
 		describe(step, draft, overwrites);
 		draft.note(user.title() + " is stopped while " + source + " is copied to " + target + ".");
-		List<String> checks = new ArrayList<>(access.take);
+		List<String> checks = new ArrayList<>(access.take());
 		checks.add(CopyDiskStep.call("check", operands));
 		checks.add(CopyDiskStep.call("begin", target, source));
-		user.addCopy(step, checks, CopyDiskStep.call("copy", operands), access.giveBack);
-		if (!access.giveBack.isEmpty()) {
-			step.add(new RunTogether(Risk.DATA, Map.of(user.node(), String.join("\n", access.giveBack)), Effect.NONE));
+		user.addCopy(step, checks, CopyDiskStep.call("copy", operands), access.giveBack());
+		if (!access.giveBack().isEmpty()) {
+			String giveBack = String.join("\n", access.giveBack());
+			step.add(new RunTogether(Risk.DATA, Map.of(user.node(), giveBack), Effect.NONE));
 		}
 		step.add(sharing());
 	}

@@ -25,7 +25,6 @@ import org.clusterwright.core.runbook.RunbookStep;
 import org.clusterwright.core.runbook.ServiceData;
 import org.clusterwright.core.runbook.ServiceDisk;
 import org.clusterwright.formats.Procedure;
-import org.clusterwright.formats.lvm.SoleUse;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.EffectiveService;
@@ -41,10 +40,6 @@ import org.clusterwright.model.text.WordList;
  * @param data empty if no node is asked about its files
  */
 record FirstData(StorageSite site, Optional<DataSteps> data) {
-
-	/** How a node gets a device for itself, and gives it back. */
-	record Access(List<String> take, List<String> giveBack) {
-	}
 
 	private EffectiveCluster cluster() {
 		return site.cluster();
@@ -117,38 +112,18 @@ record FirstData(StorageSite site, Optional<DataSteps> data) {
 	}
 
 	/** @param isLate whether Pacemaker has promoted the disk's DRBD resource on that node by then */
-	Access borrow(ServiceDisk disk, EffectiveNode node, boolean isLate) {
-		Access access = new Access(new ArrayList<>(), new ArrayList<>());
-		Optional<ReplicatedResource> replica = direct(disk).flatMap(ServiceFileSystem::replica);
-		String name = replica.map(resource -> resource.name().value()).orElse("");
-		if (managedDrbd(disk).isPresent()) {
-			if (!isLate && !site.on(node).drbd().isPrimary(name)) {
-				site.refuse("A file system can only be added on the DRBD resource " + name + " while it is primary on "
-						+ StorageSite.name(node) + ". Move it there, and plan again.");
-			}
-		} else if (replica.isPresent() && !isLate && !cluster().replication().isDualPrimary(replica.get())) {
-			access.take.add("drbdadm primary " + quote(name));
-			access.giveBack.addAll(List.of("udevadm settle || true", "drbdadm secondary " + quote(name)));
-		}
-		group(disk).filter(g -> !site.managed().hasGroup(g.name().value())).ifPresent(group -> {
-			access.take.addAll(new SoleUse(cluster(), group).take());
-			access.giveBack.addAll(new SoleUse(cluster(), group).giveBack());
-			if (group.nodes().getFirst() != node && !group.clustered().value()) {
-				site.refuse("The new group " + group.name().value() + " belongs to "
-						+ StorageSite.name(group.nodes().getFirst())
-						+ " at first. Move the service that gets " + disk.mountPoint() + " there, and plan again.");
-			}
-		});
-		return access;
+	DeviceAccess borrow(ServiceDisk disk, EffectiveNode node, boolean isLate) {
+		return DeviceAccess.of(site, disk.device(), node, isLate, "A file system can only be added on",
+				disk.mountPoint());
 	}
 
 	/** Borrows the device, and makes the file system if no other layer does. */
-	private Access access(ServiceDisk disk, EffectiveNode node, boolean isLate) {
-		Access access = borrow(disk, node, isLate);
-		managedDrbd(disk).ifPresent(resource -> access.take.addAll(0, makeIfBlank(disk, resource.name().value())));
+	private DeviceAccess access(ServiceDisk disk, EffectiveNode node, boolean isLate) {
+		DeviceAccess access = borrow(disk, node, isLate);
+		managedDrbd(disk).ifPresent(resource -> access.take().addAll(0, makeIfBlank(disk, resource.name().value())));
 		if (isFormattedHere(disk)) {
 			site.requireBlank(node, disk.device(), disk.type(), "a file system of the type " + disk.type());
-			access.take.add(ShellLines.confirmed(Procedure.OTHER_FILE_SYSTEM, disk.device()));
+			access.take().add(ShellLines.confirmed(Procedure.OTHER_FILE_SYSTEM, disk.device()));
 		}
 		return access;
 	}
@@ -184,12 +159,12 @@ record FirstData(StorageSite site, Optional<DataSteps> data) {
 		holder.ifPresent(name -> site.note("The files that " + name + " has at " + outer.mountPoint()
 				+ " are copied to " + outer.device() + ", unless that has files of its own."));
 		disks.forEach(this::refuseOtherMount);
-		List<Access> accesses = disks.stream().map(disk -> access(disk, node, false)).toList();
+		List<DeviceAccess> accesses = disks.stream().map(disk -> access(disk, node, false)).toList();
 		List<String> commands = new ArrayList<>();
-		accesses.stream().flatMap(access -> access.take.stream()).distinct().forEach(commands::add);
+		accesses.stream().flatMap(access -> access.take().stream()).distinct().forEach(commands::add);
 		disks.forEach(disk -> commands.addAll(contents(service, disk, disk != outer, copies || disk != outer)));
 		disks.reversed().forEach(disk -> commands.addAll(unmount(disk)));
-		accesses.stream().flatMap(access -> access.giveBack.stream()).distinct().forEach(commands::add);
+		accesses.stream().flatMap(access -> access.giveBack().stream()).distinct().forEach(commands::add);
 		String title = title(service, disks);
 		StorageChanges.Work work = site.changes().add(title, kind(title, node, disks), service.name().origin(),
 				List.of(node), here -> commands);
@@ -227,7 +202,7 @@ record FirstData(StorageSite site, Optional<DataSteps> data) {
 		if (!isMove && path.filling() != MountChanges.Filling.WITHOUT_FILES) {
 			refuseOtherMount(disk);
 		}
-		Access access = access(disk, node, isLate);
+		DeviceAccess access = access(disk, node, isLate);
 		List<String> commands = new ArrayList<>();
 		if (path.filling() == MountChanges.Filling.FIRST_DATA) {
 			commands.add(ShellLines.require(ShellLines.hasNoFiles(disk.mountPoint(), true),
@@ -235,13 +210,13 @@ record FirstData(StorageSite site, Optional<DataSteps> data) {
 		}
 		List<String> filling = contents(service, disk, true, path.filling() == MountChanges.Filling.FIRST_DATA);
 		if (path.transfer().isEmpty()) {
-			commands.addAll(access.take);
+			commands.addAll(access.take());
 			filling.addAll(unmount(disk));
 		} else {
 			filling.add("umount " + quote(disk.mountPoint()));
 		}
 		commands.add(isMove ? "sync" : MountStorage.privately(filling));
-		commands.addAll(access.giveBack);
+		commands.addAll(access.giveBack());
 		String title = getsCopy(disk) ? "Copy the files at " + disk.mountPoint() + " to " + disk.device()
 				: title(service, List.of(disk));
 		Kind kind = kind(title, node, List.of(disk));
@@ -258,7 +233,7 @@ record FirstData(StorageSite site, Optional<DataSteps> data) {
 					.ifPresent(size -> site.refuse("The files at " + disk.mountPoint() + " take "
 							+ ShellLines.size(transfer.bytes()) + ", but " + disk.device() + " has only "
 							+ ShellLines.size(size) + ". Make it larger."));
-			work.parts().addFirst(step -> transfer.addCopy(step, disk.type(), access.take, access.giveBack));
+			work.parts().addFirst(step -> transfer.addCopy(step, disk.type(), access.take(), access.giveBack()));
 		});
 	}
 

@@ -31,7 +31,7 @@ import org.clusterwright.model.effective.ReplicaDisk;
  */
 final class FirstGuests {
 	/** A file system that Pacemaker does not manage yet, and the node on which apply mounts it. */
-	private record NewStore(EffectiveService service, ServiceDisk disk, EffectiveNode node, FirstData.Access access) {
+	private record NewStore(EffectiveService service, ServiceDisk disk, EffectiveNode node, DeviceAccess access) {
 	}
 
 	private final StorageSite site;
