@@ -89,7 +89,8 @@ def password(cluster: Cluster) -> None:
 
 def dead_bmc(cluster: Cluster) -> None:
     design = draft(cluster)
-    design.totem["token"] = "13s"
+    # No other kind sets this value, so there is a change whatever has run before.
+    design.totem["token"] = "17s"
     cluster.write(design)
     cluster.run("practice", cluster.file, "fail", "node2/bmc")
     refusal = trial.apply(cluster, exits=(1,)).errors
