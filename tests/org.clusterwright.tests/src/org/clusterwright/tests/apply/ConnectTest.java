@@ -28,7 +28,8 @@ class ConnectTest {
 			sed -i 's/an-node01.alteeve/one.example/; s/an-node02.alteeve/two.example/' /etc/cluster/cman_tool-*
 			sed -i 's/^Cluster Name: .*/Cluster Name: an-clusterA/' /etc/cluster/cman_tool-status
 			[ "$(hostname)" = two.example.com ] ||
-			sed -i 's,</nodes>,<node name="two.example.com" state="1" rgmanager="1"/>&,' /usr/local/bin/clustat
+			sed -i /usr/local/bin/clustat \\
+				-e '/<nodes>/a print "<node name=\\\\"two.example.com\\\\" state=\\\\"1\\\\" rgmanager=\\\\"1\\\\"/>"'
 			chmod 600 /etc/cluster/cman_tool-* /etc/cluster/cluster.conf
 			echo "$(LC_ALL=C date '+%b %e %T') $(hostname) fenced[1]: for root only" > /var/lib/messages
 			mount -t tmpfs -o mode=700 tmpfs /var/log
