@@ -22,7 +22,6 @@ import org.clusterwright.apply.cib.CibSecrets;
 import org.clusterwright.apply.cib.ClusterMonitor;
 import org.clusterwright.apply.cib.Simulation;
 import org.clusterwright.apply.nodes.NodeShell;
-import org.clusterwright.apply.nodes.Scripts;
 import org.clusterwright.apply.nodes.Shells;
 import org.clusterwright.apply.plan.ChangePlanner;
 import org.clusterwright.apply.plan.OfflineState;
