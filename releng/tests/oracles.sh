@@ -16,12 +16,13 @@ need_oracles() {
     unzip:unzip redis-server:redis-server mariadbd:mariadb-server-core mariadb:mariadb-client-core \
     mkfs.ext4:e2fsprogs mkfs.xfs:xfsprogs /usr/sbin/apache2:apache2-bin testparm:samba-common-bin curl:curl \
     ping:iputils-ping pg_createcluster:postgresql nvim:neovim zsh:zsh fish:fish groff:groff-base \
-    certutil:libnss3-tools /usr/share/xml/w3c-sgml-lib/schema/dtd/REC-SVG11-20110816/svg11.dtd:w3c-sgml-lib
+    certutil:libnss3-tools openssl:openssl systemd-analyze:systemd \
+    /usr/share/xml/w3c-sgml-lib/schema/dtd/REC-SVG11-20110816/svg11.dtd:w3c-sgml-lib
   command -v apt-get > /dev/null || return 0
   need libnm.so.0:libnm0 libreadline.so.8:libreadline8 libnftables.so.1:libnftables1 libedit.so.2:libedit2 \
     libyaml-0.so.2:libyaml-0-2 /etc/protocols:netbase /usr/lib/python3/dist-packages/gi:python3-gi \
     /usr/lib/python3/dist-packages/dbus:python3-dbus
   unpack nginx nginx-common apache2 mariadb-server iputils-arping bc haproxy libopentracing-c-wrapper0 \
     libopentracing1 liblua5.3-0 prometheus corosync-qdevice corosync-qnetd network-manager ifupdown netplan.io \
-    libnetplan0 firewalld nftables python3-firewall python3-nftables
+    libnetplan0 firewalld nftables python3-firewall python3-nftables resource-agents-paf
 }

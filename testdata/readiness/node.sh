@@ -7,10 +7,12 @@ oracles=$repository/.build/oracles
 cd "$oracles"
 exec 8< "$repository/testdata/readiness/systemctl-show.txt"
 for folder in /run /usr/local; do mount -t tmpfs -o mode=755 tmpfs $folder; done
-mkdir -p /run/oracles /run/postgresql /run/etc /run/work /usr/local/bin
+mkdir -p /run/oracles /run/postgresql /run/systemd /run/etc /run/work /usr/local/bin
 chown postgres /run/postgresql
 mount --bind . /run/oracles
-cat <&8 > /run/units
+# The CIB has all resources running on the active node.
+state=inactive; [ "$node" != active ] || state=active
+sed -E "s/^ActiveState=(failed|inactive)/ActiveState=$state/" <&8 > /run/units
 cp "$work/cib.xml" /run/cib.xml
 cd /
 for folder in /srv /opt /var/lib /var/log; do mount -t tmpfs -o mode=755 tmpfs $folder; done
@@ -39,6 +41,7 @@ script /usr/local/bin/systemctl 'shift 4' 'for unit; do grep -qx "Id=$unit" /run
   'awk -v RS= -v id="Id=$unit" "index(\$0, id)" /run/units; echo; done'
 cp -a /usr/lib/ocf /usr/local/ocf
 mount --bind /usr/local/ocf /usr/lib/ocf
+cp -a /run/oracles/usr/lib/ocf/. /usr/lib/ocf
 agent() { script "/usr/lib/ocf/resource.d/site/$1" "[ \$1 != meta-data ] || exec echo '<resource-agent></resource-agent>'" "$2"; }
 rule() { nft "add table inet t; add chain inet t in { type filter hook input priority 0; }; add rule inet t in $*"; }
 apache() {
@@ -54,8 +57,36 @@ database() { put "$PWD/data/PG_VERSION" 15; put "$PWD/data/postgresql.conf" "$@"
 unit() { # name, command, more of what systemctl shows
   name=$1 command=$2
   shift 2
-  put /run/units '' "Id=$name.service" LoadState=loaded ActiveState=inactive \
+  put /run/units '' "Id=$name.service" LoadState=loaded "ActiveState=$state" \
     "ExecStart={ path=${command%% *} ; argv[]=$command ; ignore_errors=no ; }" "$@"
+}
+more() { sed -i "/^Id=$1.service/a$2" /run/units; } # name, a line of what systemctl shows
+dead() { sed -i "/^Id=$1.service/,/^ActiveState/s/^ActiveState=.*/ActiveState=${2:-failed}/" /run/units; }
+certificate() { # file, the days from now when it begins and ends, name, file of its issuer. It has its key too.
+  pem=$1 issuer=${5:-$1}
+  put ./ca.cnf '[ca]' default_ca=c '[c]' database=index new_certs_dir=/run rand_serial=yes default_md=sha256 policy=p \
+    unique_subject=no copy_extensions=copy '[p]' commonName=supplied
+  : > index
+  openssl req -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -keyout "$pem" -out csr \
+    -subj "/CN=${4:-shop.example}" -addext "subjectAltName=DNS:${4:-shop.example}" 2> /dev/null
+  signer=-selfsign; [ "$issuer" = "$pem" ] || signer="-cert $issuer"
+  # shellcheck disable=SC2086 # it may be two words
+  openssl ca -batch -notext -config ca.cnf $signer -keyfile "$issuer" -in csr -out crt \
+    -startdate "$(date -ud "$2 days" +%Y%m%d%H%M%SZ)" -enddate "$(date -ud "$3 days" +%Y%m%d%H%M%SZ)" 2> /dev/null
+  cat crt >> "$pem"
+}
+# The real dpkg or rpm, with a database that has only these packages.
+deb() { # name, version, file
+  put /var/lib/dpkg/status "Package: $1" 'Status: install ok installed' 'Architecture: all' "Version: $2" \
+    'Maintainer: a' 'Description: a' ''
+  put "/var/lib/dpkg/info/$1.list" "$3"
+}
+rpm_of() { # name, version, file
+  put "/run/$1.spec" "Name: $1" "Version: $2" 'Release: 1' 'Summary: a' 'License: a' 'AutoReqProv: no' %description \
+    %install "install -D $3 %{buildroot}$3" %files "$3"
+  put /etc/rpm/macros '%_dbpath /var/lib/rpm' '%_topdir /run/rpm'
+  rpmbuild --quiet -bb "/run/$1.spec" > /dev/null 2>&1
+  rpm --install --justdb --nodeps /run/rpm/RPMS/*/"$1"-*.rpm 2> /dev/null
 }
 # Files of the account games. Its scripts run a program of its own, so that strace also shows one that is only sourced.
 theirs() { chown -h games "$@"; }

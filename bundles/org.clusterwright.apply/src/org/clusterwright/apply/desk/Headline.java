@@ -18,6 +18,7 @@ import org.clusterwright.core.status.Judgement;
 import org.clusterwright.core.status.Membership;
 import org.clusterwright.core.status.NodeState;
 import org.clusterwright.core.status.PlannedCluster;
+import org.clusterwright.core.status.StatusCause;
 import org.clusterwright.model.findings.Severity;
 import org.clusterwright.model.text.WordList;
 
@@ -26,6 +27,8 @@ public final class Headline {
 	private static final int MOST_NAMES = 2;
 	private static final Set<Concern> DOWN = Set.of(Concern.RESOURCE_STOPPED, Concern.LOST, Concern.FAILED,
 			Concern.NO_PRIMARY);
+	private static final Set<String> EXCEPTIONS = Set.of(Concern.START_LACKS.id(), Concern.MACHINE_LACKS.id(),
+			Concern.CERTIFICATE_EXPIRES.id(), Concern.BOOT_UNSAFE.id());
 
 	public record Line(Tone tone, String text) {
 	}
@@ -75,10 +78,20 @@ public final class Headline {
 		return switch (status.failover().reply()) {
 		case NO -> new Line(Tone.CAUTION, "Services run, but would not fail over");
 		case UNKNOWN -> new Line(Tone.CAUTION, "Services run, but failover is uncertain");
-		case YES -> status.worst().filter(worst -> worst != Severity.INFO).isPresent()
-				? new Line(Tone.CAUTION, "Services run, but something needs attention")
-				: new Line(Tone.GOOD, "Services run, and would fail over");
+		case YES -> yes(status);
 		};
+	}
+
+	/** It has the same exception as the answer of status. */
+	private static Line yes(ClusterStatus status) {
+		String text = "Services run, and would fail over"
+				+ status.failover().exception().map(clause -> ", but " + clause).orElse("");
+		List<StatusCause> warnings = status.causes().stream().filter(one -> one.severity() != Severity.INFO).toList();
+		if (status.worst().filter(worst -> worst != Severity.INFO).isEmpty()) {
+			return new Line(Tone.GOOD, text);
+		}
+		return new Line(Tone.CAUTION, warnings.stream().allMatch(one -> EXCEPTIONS.contains(one.code())) ? text
+				: "Services run, but something needs attention");
 	}
 
 	private static boolean lacksQuorum(ClusterStatus status) {

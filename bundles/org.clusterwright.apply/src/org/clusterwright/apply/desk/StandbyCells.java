@@ -14,6 +14,7 @@ import org.clusterwright.apply.operate.ResourceRow.Tone;
 import org.clusterwright.core.readiness.ClusterReadiness;
 import org.clusterwright.core.readiness.NodeReadiness;
 import org.clusterwright.core.readiness.Readiness;
+import org.clusterwright.core.readiness.Readiness.Gap;
 import org.clusterwright.core.status.ClusterStatus;
 import org.clusterwright.core.status.NodeState;
 import org.clusterwright.core.status.RunDoubt;
@@ -69,15 +70,24 @@ public record StandbyCells(ClusterReadiness readiness, long minutes, Map<String,
 
 	/** Green is for what runs. */
 	private GridRow.Cell cell(Readiness answer) {
-		if (answer.state() == Readiness.State.NOT_CHECKED) {
-			return new GridRow.Cell(word(answer), Tone.IDLE);
-		}
 		String text = word(answer) + (minutes < 1 ? ", just now" : ", " + minutes + " min ago");
-		return answer.isNotReady() ? GridRow.Cell.of(text, Tone.CAUTION) : new GridRow.Cell(text, Tone.IDLE);
+		if (answer.isNotReady() || answer.worstGap().filter(gap -> gap.compareTo(Gap.UNASKED) < 0).isPresent()) {
+			return GridRow.Cell.of(text, Tone.CAUTION);
+		}
+		return new GridRow.Cell(answer.remarks().isEmpty() ? text : word(answer), Tone.IDLE);
 	}
 
 	private static String word(Readiness answer) {
-		return answer.state().id().replace('-', ' ');
+		if (answer.state() != Readiness.State.NOT_CHECKED) {
+			return answer.state().id().replace('-', ' ');
+		}
+		return switch (answer.worstGap().orElseThrow()) {
+		case SILENT -> "no answer";
+		case LACKS -> "incomplete";
+		case EXPIRES -> "certificate";
+		case UNASKED -> "not checked";
+		case DIFFERS -> "differs";
+		};
 	}
 
 	/** The nodes' own words about a row, as sentences. */
@@ -85,7 +95,7 @@ public record StandbyCells(ClusterReadiness readiness, long minutes, Map<String,
 		List<String> notes = new ArrayList<>(doubts(row).stream().map(RunDoubt::why).distinct().toList());
 		answers(row).forEach((node, answer) -> {
 			if (answer.state() != Readiness.State.READY) {
-				notes.add("On " + node + " it is " + word(answer) + ": " + answer.words() + ".");
+				notes.add("On " + node + " it is " + answer.state().id().replace('-', ' ') + ": " + answer.words() + ".");
 			}
 		});
 		return notes;

@@ -46,7 +46,15 @@ public record StartSurvey(List<String> asked, Map<String, List<String>> targets,
 	}
 
 	public String doubts(ClusterReadiness answers) {
-		return sentences(answers, Readiness.State.NOT_CHECKED, "Not checked: whether %s could start %s (%s).");
+		StringBuilder text = new StringBuilder(
+				sentences(answers, Readiness.State.NOT_CHECKED, "Not checked: whether %s could start %s (%s)."));
+		for (String node : targets.values().stream().flatMap(List::stream).distinct().toList()) {
+			Readiness lacking = answers.on(node).machine().only(Readiness.Gap.LACKS);
+			if (!lacking.remarks().isEmpty()) {
+				text.append(" " + node + " lacks something that the active node has: " + lacking.words() + ".");
+			}
+		}
+		return text.toString().strip();
 	}
 
 	/** Whether there is a resource for which all targets that may get it are not ready. */

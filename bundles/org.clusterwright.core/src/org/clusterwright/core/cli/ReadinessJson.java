@@ -26,12 +26,14 @@ final class ReadinessJson {
 			for (NodeReadiness.Entry entry : answer.resources().values()) {
 				json.beginObject().name("resource").value(entry.id()).name("partOf").value(entry.top());
 				FindingReport.texts(json, "checked", entry.questions());
+				json.name("dead").value(entry.death().isPresent());
 				end(entry.readiness(), json);
 			}
 			if (!answer.problem().isEmpty()) {
 				unasked(status, Readiness.notChecked(answer.problem()), json);
 			}
 			end(answer.reboot(), json.endArray().name("reboot").beginObject());
+			end(answer.machine(), json.name("machine").beginObject());
 			json.endObject();
 		}
 		json.endArray();
@@ -43,7 +45,7 @@ final class ReadinessJson {
 		for (Map.Entry<String, String> resource : tops.entrySet()) {
 			json.beginObject().name("resource").value(resource.getKey()).name("partOf").value(resource.getValue());
 			FindingReport.texts(json, "checked", List.of());
-			end(why, json);
+			end(why, json.name("dead").value(false));
 		}
 	}
 
@@ -51,7 +53,8 @@ final class ReadinessJson {
 		json.name("answer").value(readiness.state().id()).name("reasons").beginArray();
 		for (Readiness.Remark remark : readiness.remarks()) {
 			json.beginObject().name("answer").value(remark.state().id()).name("code").value(remark.question())
-					.name("says").value(remark.words()).endObject();
+					.name("says").value(remark.words()).name("gap")
+					.value(remark.gap().map(Readiness.Gap::id).orElse(null)).endObject();
 		}
 		json.endArray().endObject();
 	}

@@ -86,7 +86,11 @@ final class StatusPrinter {
 			lines.add("");
 			lines.add("%-8s %s".formatted(cause.severity() == Severity.ERROR ? "ERROR" : cause.severity().label(),
 					cause.says()));
-			cause.firstEffects().forEach(effect -> lines.add(INDENT + "- " + effect));
+			for (String effect : cause.firstEffects()) {
+				List<String> wrapped = Paragraph.lines(effect, INDENT + "  ");
+				lines.add(INDENT + "- " + wrapped.getFirst().strip());
+				lines.addAll(wrapped.subList(1, wrapped.size()));
+			}
 			lines.addAll(Paragraph.lines(pasted.in(cause.means() + " " + cause.advice() + " " + cause.actions().stream().findFirst().map(first -> first.lead() + ":").orElse("")).strip(), INDENT));
 			for (AdvisedAction action : cause.actions()) {
 				lines.addAll(action == cause.actions().getFirst() ? List.of() : Paragraph.lines(action.lead() + ":", INDENT));

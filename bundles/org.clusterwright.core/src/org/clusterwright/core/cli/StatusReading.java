@@ -82,7 +82,8 @@ final class StatusReading implements AutoCloseable {
 
 	ClusterStatus withoutReadiness() throws InterruptedException {
 		awaitProbes();
-		return with(ClusterReadiness.NONE);
+		return running.hasDesign() ? new ClusterStatus(design, watches.states(), Instant.now(), isPractice)
+				: ClusterStatus.withoutDesign(design, watches.states(), Instant.now());
 	}
 
 	private void awaitProbes() throws InterruptedException {

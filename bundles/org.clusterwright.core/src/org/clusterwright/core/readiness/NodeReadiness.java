@@ -10,14 +10,16 @@ import java.util.Optional;
 
 import org.clusterwright.core.logs.VisibleText;
 import org.clusterwright.core.readers.NodeMask;
+import org.clusterwright.core.readiness.Readiness.Gap;
 
 /**
  * One node's answer.
  *
  * @param problem   why it could check nothing; or empty
  * @param resources the primitives that it may get, by their IDs
+ * @param machine   how its inventory differs from that of the nodes whose resources it may get
  */
-public record NodeReadiness(String problem, Map<String, Entry> resources, Readiness reboot) {
+public record NodeReadiness(String problem, Map<String, Entry> resources, Readiness reboot, Readiness machine) {
 	static final String ROW = "readiness\t";
 	static final String LAST_ROW = ROW + "end";
 
@@ -26,9 +28,10 @@ public record NodeReadiness(String problem, Map<String, Entry> resources, Readin
 	 * @param isUntested whether it is a server for whose settings no test is known
 	 * @param monitor   the time between its monitors, if it runs on this node and has any
 	 * @param questions those that were answered
+	 * @param death     how its unit is, if that is dead although the CIB has it running on this node
 	 */
 	public record Entry(String id, String top, boolean isFenceDevice, boolean isUntested, Optional<Duration> monitor,
-			List<String> questions, Readiness readiness, Optional<FailureLog> failureLog) {
+			List<String> questions, Readiness readiness, Optional<FailureLog> failureLog, Optional<String> death) {
 		/** Whether a failure on this node, or the ban for one, is still in the CIB. */
 		public boolean hasFailed() {
 			return failureLog.isPresent();
@@ -36,7 +39,7 @@ public record NodeReadiness(String problem, Map<String, Entry> resources, Readin
 	}
 
 	public static NodeReadiness notChecked(String why) {
-		return new NodeReadiness(why, Map.of(), Readiness.notChecked(why));
+		return new NodeReadiness(why, Map.of(), Readiness.notChecked(why), Readiness.notChecked(why));
 	}
 
 	/** Reads the rows of the script's second round. */
@@ -49,11 +52,11 @@ public record NodeReadiness(String problem, Map<String, Entry> resources, Readin
 		}
 		Map<String, List<Readiness.Remark>> remarks = new HashMap<>();
 		for (String[] row : rows(output, "finding", 4)) {
-			Readiness.State state = row[1].equals(Readiness.State.NOT_READY.id()) ? Readiness.State.NOT_READY
-					: Readiness.State.NOT_CHECKED;
 			remarks.computeIfAbsent(row[0], id -> new ArrayList<>())
-					.add(new Readiness.Remark(state, row[2], VisibleText.of(mask.hide(row[3]))));
+					.add(Readiness.Remark.read(row[1], row[2], VisibleText.of(mask.hide(row[3]))));
 		}
+		Map<String, String> deaths = new HashMap<>();
+		rows(output, "dead", 2).forEach(row -> deaths.put(row[0], VisibleText.of(mask.hide(row[1]))));
 		Map<String, FailureLog> logs = logs(output, mask);
 		Map<String, Entry> resources = new LinkedHashMap<>();
 		for (String[] row : rows(output, "resource", 5)) {
@@ -61,9 +64,19 @@ public record NodeReadiness(String problem, Map<String, Entry> resources, Readin
 					.map(seconds -> Duration.ofSeconds(Long.parseLong(seconds)));
 			resources.put(row[0], new Entry(row[0], row[1], row[2].equals("fence"), row[2].equals("untested"), monitor,
 					row[4].isEmpty() ? List.of() : List.of(row[4].split(" ")),
-					new Readiness(remarks.getOrDefault(row[0], List.of())), Optional.ofNullable(logs.get(row[0]))));
+					new Readiness(remarks.getOrDefault(row[0], List.of())), Optional.ofNullable(logs.get(row[0])),
+					Optional.ofNullable(deaths.get(row[0]))));
 		}
-		return new NodeReadiness("", resources, new Readiness(remarks.getOrDefault("", List.of())));
+		List<Readiness.Remark> machine = rows(output, "machine", 3).stream()
+				.map(row -> Readiness.Remark.read(row[0], row[1], VisibleText.of(mask.hide(row[2])))).toList();
+		return new NodeReadiness("", resources, new Readiness(remarks.getOrDefault("", List.of())),
+				new Readiness(machine));
+	}
+
+	/** Whether it has told of something that may be over soon: a question without an answer, or a dead unit. */
+	boolean isUnsettled() {
+		return resources.values().stream().anyMatch(
+				entry -> entry.death().isPresent() || !entry.isFenceDevice() && entry.readiness().has(Gap.SILENT));
 	}
 
 	private static Map<String, FailureLog> logs(String output, NodeMask mask) {

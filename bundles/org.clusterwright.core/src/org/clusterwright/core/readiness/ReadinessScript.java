@@ -26,7 +26,8 @@ public final class ReadinessScript {
 	/** Each comes after those that it imports. */
 	private static final List<String> MODULES = List.of("base", "secrets", "trust", "run", "cib", "inquiry", "files",
 			"firewall", "network", "servers", "apache", "databases", "guests", "storage", "unknown", "units", "agents",
-			"fencing", "boot", "failure", "verdict", "main");
+			"certificates", "surroundings", "packages", "kernel", "routes", "machine", "fencing", "boot", "saved",
+			"failure", "verdict", "main");
 	private static final Set<String> FACTS = Set.of("is", "makes", "uses", "clients", "program", "bring", "unit",
 			"config", "reads");
 	/** EL8 has Python only for its own tools. */

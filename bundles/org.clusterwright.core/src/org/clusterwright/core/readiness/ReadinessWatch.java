@@ -19,6 +19,7 @@ import org.clusterwright.remote.HostLink;
 public final class ReadinessWatch implements AutoCloseable {
 	/** The check runs servers' tests and logs in at BMCs, which is too much for every refresh. */
 	private static final Duration INTERVAL = Duration.ofMinutes(5);
+	private static final Duration UNSETTLED_INTERVAL = Duration.ofMinutes(1);
 
 	private final InstantSource clock;
 	private final Runnable changed;
@@ -50,7 +51,7 @@ public final class ReadinessWatch implements AutoCloseable {
 		}
 	}
 
-	/** Starts a check in the background if one is due, or if one of these nodes has never been asked. */
+	/** Starts a check in the background if one is due, or if one of these nodes missed the last. */
 	public synchronized void refresh(Map<String, HostLink> nodes) {
 		boolean isDue = !clock.instant().isBefore(due) || !known.containsAll(nodes.keySet());
 		if (isBusy || isClosed || nodes.isEmpty() || !isDue) {
@@ -58,6 +59,7 @@ public final class ReadinessWatch implements AutoCloseable {
 		}
 		isBusy = true;
 		due = clock.instant().plus(INTERVAL);
+		known.clear();
 		known.addAll(nodes.keySet());
 		nodes.values().forEach(this::begin);
 		Map<String, LinkExchange> named = new LinkedHashMap<>();
@@ -76,6 +78,10 @@ public final class ReadinessWatch implements AutoCloseable {
 			endCheck();
 			synchronized (this) {
 				latest = answers;
+				Instant soon = clock.instant().plus(UNSETTLED_INTERVAL);
+				if (soon.isBefore(due) && answers.nodes().values().stream().anyMatch(NodeReadiness::isUnsettled)) {
+					due = soon;
+				}
 				isBusy = false;
 			}
 			changed.run();

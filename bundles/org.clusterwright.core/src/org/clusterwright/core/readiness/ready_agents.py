@@ -4,12 +4,12 @@ import re
 from typing import Callable, Dict, List
 from xml.etree import ElementTree
 from ready_apache import apache, sourced
-from ready_base import BAD, OK, Answer, NotChecked, Session, once, read
+from ready_base import BAD, OK, Answer, Unasked, Session, once, read
 from ready_cib import Cib
 from ready_databases import mariadb, postgres, redis
 from ready_files import located, need_account
 from ready_guests import need_container, need_guest
-from ready_inquiry import GUESS, HINT, LIKELY, SURE, Inquiry, answer_to, question, words_of
+from ready_inquiry import GUESS, LIKELY, NOTE, SURE, Inquiry, answer_to, question, words_of
 from ready_network import need_floating_address, need_port
 from ready_run import OCF_ROOT, run
 from ready_servers import ANY_PATH, SERVERS, Launch, complaint, nginx
@@ -64,9 +64,7 @@ def need_agent(inquiry: Inquiry) -> None:
     if not inquiry.ask(SURE, "program", path):
         return
     inquiry.scripts.append(agent_source(path))
-    # Anybody can give a script the name of a known agent.
-    is_known = resource.provider in ("heartbeat", "pacemaker", "linbit") and bool(resource.facts("is")) and bool(
-        re.search("ocf-shellfuncs|OCF_FUNCTIONS", agent_source(path)))
+    is_known = resource.provider in ("heartbeat", "pacemaker", "linbit") and bool(resource.facts("is"))
     # Nobody can tell whose programs a site's own agent calls, even for its metadata.
     if is_known:
         inquiry.ask(GUESS, "agent", path)
@@ -112,7 +110,7 @@ def need_by_parameters(inquiry: Inquiry, values: Values) -> None:
         if re.fullmatch(r"((run|os|service|daemon)_?(as_?)?)?user|owner|runas", name):
             need_account(inquiry, value, GUESS)
         elif re.fullmatch(r"(vlan_)?interface|nic|iface", name):
-            inquiry.ask(HINT if inquiry.runs_here else GUESS, "nic", value)
+            inquiry.ask(NOTE if inquiry.runs_here else GUESS, "nic", value)
         elif re.fullmatch(r"/dev/\S+", value):
             if not inquiry.resource.facts("makes"):
                 inquiry.ask(GUESS, "device", value)
@@ -134,7 +132,7 @@ def apache_agent(inquiry: Inquiry, values: Values) -> None:
     usual = located("/etc/apache2/httpd.conf", "/etc/apache2/apache2.conf", "/etc/httpd/conf/httpd.conf")
     main = given.get("configfile", usual)
     if main == "/etc/apache2/httpd.conf":
-        raise NotChecked("on SUSE, the agent generates a part of Apache's configuration at the start")
+        raise Unasked("on SUSE, the agent generates a part of Apache's configuration at the start")
     inquiry.ask(LIKELY, "program", "|".join(filter(None, [given.get("client"), "wget", "curl"])))
     arguments = ["-DSTATUS"] + words_of(given.get("options", "")) + ["-f", main]
     apache(inquiry, Launch(program, arguments, sourced(inquiry, values.get("envfiles", "").split(), {}), ""))

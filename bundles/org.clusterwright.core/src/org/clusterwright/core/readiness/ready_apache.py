@@ -3,7 +3,7 @@ import glob
 import os
 import re
 from typing import Dict, List
-from ready_base import SCRATCH, NotChecked, read
+from ready_base import SCRATCH, Unasked, read
 from ready_files import located, need_account
 from ready_inquiry import GUESS, LIKELY, Inquiry, is_pending, on_path, option, words_of
 from ready_network import need_endpoint
@@ -77,13 +77,13 @@ def apache_code(inquiry: Inquiry, lines: List[str], names: Dict[str, str], found
         elif key == "serverroot" and values:
             names[" root"] = values[0]
         elif key.startswith(("perl", "<perl")) and any("mod_perl" in each for each in found):
-            raise NotChecked("Apache's test was not run, because it would run Perl code")
+            raise Unasked("Apache's test was not run, because it would run Perl code")
         elif key in ("include", "includeoptional", "loadmodule", "loadfile"):
             for value in values[1:] if key == "loadmodule" else values:
                 pattern = os.path.join("/", names[" root"], value)
                 if "$" in pattern:
-                    raise NotChecked(f"Apache's test was not run, because a variable decides what its {key} loads, "
-                                     f"and is not set or has several values: {written.strip()}")
+                    raise Unasked(f"Apache's test was not run, because a variable decides what its {key} loads, "
+                                  f"and is not set or has several values: {written.strip()}")
                 if pattern not in found:
                     found.append(pattern)
                     if key.startswith("include") and not is_pending(inquiry.cib, pattern):
@@ -126,12 +126,9 @@ def read_apache(inquiry: Inquiry, pattern: str, names: Dict[str, str], sections:
             inquiry.ask(LIKELY, "output", path)
         elif key == "documentroot" and is_plain_path(path):
             inquiry.ask(GUESS, "path", path, names.get(" user", ""), "x")
+            inquiry.served_folders.append((path, names.get(" user", "")))
         elif re.fullmatch("sslcertificate.*file|auth.*file|typesconfig|mimemagicfile", key) and is_plain_path(value):
             inquiry.ask(GUESS, "path", path)
-            names[key] = path
-        elif key == "</virtualhost>" and "sslcertificatefile" in names:
-            certificate = names.pop("sslcertificatefile")
-            inquiry.ask(GUESS, "certificate", certificate, names.pop("sslcertificatekeyfile", certificate))
         elif key == "pidfile" and is_plain_path(value) and not value.startswith(SCRATCH):
             inquiry.ask(GUESS, "output", value)
         if key == "loadmodule" and inquiry.shares and is_plain_path(more):

@@ -15,6 +15,8 @@ from typing import Any, BinaryIO, Callable, Dict, List, NamedTuple, Optional, Se
 OK, BAD, UNKNOWN = "ready", "not-ready", "not-checked"
 # It lies on storage that the cluster has not brought up on this node.
 ELSEWHERE = "elsewhere"
+# Why an answer is "not checked". Readiness.Gap says what each means.
+SILENT, LACKS, EXPIRES, UNASKED, DIFFERS = "silent", "lacks", "expires", "unasked", "differs"
 
 FILE_SECONDS = 3
 PROGRAM_SECONDS = 10
@@ -22,6 +24,8 @@ SCRATCH = "/dev/shm"
 PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
 MOST_BYTES = 1 << 20
 
+# What a node reports of itself, by names that are the same on each node.
+Inventory = Dict[str, str]
 Result = TypeVar("Result")
 Function = TypeVar("Function", bound=Callable[..., Any])
 
@@ -31,6 +35,19 @@ class Answer(NamedTuple):
     words: str = ""
     # For the comparison with the active node.
     facts: Dict[str, str] = {}
+    gap: str = UNASKED
+
+
+def lacks(words: str) -> Answer:
+    return Answer(UNKNOWN, words, gap=LACKS)
+
+
+def differs(words: str) -> Answer:
+    return Answer(UNKNOWN, words, gap=DIFFERS)
+
+
+def some_of(names: List[str]) -> str:
+    return ", ".join(names[:4]) + (f" and {len(names) - 4} more" if len(names) > 4 else "")
 
 
 class Mount(NamedTuple):
@@ -41,6 +58,10 @@ class Mount(NamedTuple):
 
 class NotChecked(Exception):
     """A question has got no answer. Its text says why."""
+
+
+class Unasked(NotChecked):
+    """A question cannot be asked here, or not safely. That says nothing about the node's health."""
 
 
 class Session:

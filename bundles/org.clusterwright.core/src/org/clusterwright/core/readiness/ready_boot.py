@@ -97,6 +97,15 @@ def cluster_start(cib: Cib) -> Answer:
     for name in ("corosync.service", "pacemaker.service"):
         if answer_to(cib, "unit", name).state != OK:
             return answer_to(cib, "unit", name)
+        unit = unit_of(cib, name)
+        # A site may have added units and commands of its own, which have not run since the last boot.
+        required = [each for each in unit["Requires"].split() if each.endswith(".service")]
+        answers = [answer_to(cib, "unit", each) for each in required]
+        for each in [unit] + [unit_of(cib, each) for each in required]:
+            commands = re.findall(r"path=(.*?) ; argv.*? ; ignore_errors=no", each["ExecStartPre"] + each["ExecStart"])
+            answers += [answer_to(cib, "program", program) for program in commands]
+        for answer in (each for each in answers if each.state == BAD):
+            return Answer(BAD, f"{name} would not start: {answer.words}")
     return Answer(OK, "", {"enabled": unit_of(cib, "pacemaker.service")["UnitFileState"]})
 
 

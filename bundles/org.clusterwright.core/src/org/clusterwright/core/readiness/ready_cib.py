@@ -21,6 +21,12 @@ def is_on_for_agent(value: str) -> bool:
     return value in ("yes", "true", "1", "YES", "TRUE", "True", "ja", "on", "ON")
 
 
+def path_of_unit(name: str) -> str:
+    """For the unit of a mount or device; see systemd-escape(1)."""
+    path = "/" + name.rpartition(".")[0].replace("-", "/")
+    return re.sub(r"\\+x(..)", lambda code: chr(int(code.group(1), 16)), path)
+
+
 class Resource:
     def __init__(self, name: str, definition: Element, top: Element) -> None:
         self.id = name
@@ -35,6 +41,8 @@ class Resource:
         # For each node that runs it: since when, and the seconds between its monitors there.
         self.started: Dict[str, int] = {}
         self.monitored: Dict[str, int] = {}
+        # The nodes on which an operation is under way.
+        self.changing: Set[str] = set()
         # For each node where it has failed: the seconds between which that happened.
         self.failed: Dict[str, Tuple[int, int]] = {}
         # Whether it runs with these very parameters, so that the active node shows what is enough.
@@ -52,8 +60,7 @@ class Resource:
     def makes(self) -> List[str]:
         """The directories and links that exist only where it runs."""
         if self.type.endswith(".mount"):
-            path = "/" + self.type[:-len(".mount")].replace("-", "/")
-            return [re.sub(r"\\x(..)", lambda code: chr(int(code.group(1), 16)), path)]
+            return [path_of_unit(self.type)]
         facts = ["{link}"] if self.type == "symlink" else self.facts("makes")
         paths = [re.sub(r"{(\w+)}", lambda name: self.parameters.get(str(name[1]), "?"), fact) for fact in facts]
         return [ancestors(path)[0] for path in paths if path.startswith("/") and path != "/"]
@@ -146,6 +153,8 @@ class Cib:
             resource = self.resources.get(history.get("id", "").split(":")[0])
             done = sorted(history.findall("lrm_rsc_op"), key=lambda operation: int(operation.get("call-id", "0")))
             for each in done:
+                if resource and each.get("op-status") == "-1":
+                    resource.changing.add(state.get("uname", ""))
                 # A probe that finds it running is filed as a failure too.
                 if resource and each.get("id", "").endswith("_last_failure_0") and each.get("rc-code") != "0":
                     at, took, interval = (int(each.get(key, 0)) for key in ("last-rc-change", "exec-time", "interval"))

@@ -3,7 +3,7 @@ import glob
 import os
 import re
 from typing import Dict, List
-from ready_base import BAD, ELSEWHERE, OK, SCRATCH, Answer, NotChecked
+from ready_base import BAD, ELSEWHERE, OK, SCRATCH, Answer, Unasked
 from ready_cib import Cib
 from ready_files import ask_leftover, is_binary, located, need_account
 from ready_inquiry import GUESS, LIKELY, Inquiry, answer_to, is_pending, on_path, option, question, resolved, words_of
@@ -105,8 +105,6 @@ def need_postgres_settings(inquiry: Inquiry, program: str, user: str, settings: 
     for name in ["hba_file"] + (["ssl_cert_file", "ssl_key_file", "ssl_ca_file"] if has_ssl else []):
         if is_plain_path(settings.get(name, "")):
             inquiry.ask(LIKELY, "path", settings[name], user, "r")
-    if has_ssl and all(is_plain_path(settings.get(name, "")) for name in ("ssl_cert_file", "ssl_key_file")):
-        inquiry.ask(GUESS, "certificate", settings["ssl_cert_file"], settings["ssl_key_file"])
     inquiry.ask(GUESS, "path", SCRATCH, user, "wx")
     inquiry.ask(GUESS, "room", SCRATCH)
     if settings.get("logging_collector") in ("on", "true") and is_plain_path(settings.get("log_directory", "")):
@@ -146,7 +144,7 @@ def mariadb(inquiry: Inquiry, launch: Launch) -> None:
             plugins = {re.sub(r"^ha_|\.so$", "", os.path.basename(path)) for path in glob.glob(folder + "/*.so")}
             for name in re.findall(r"unknown \w+ '-*([\w-]+)", said)[:1]:
                 if name.replace("-", "_").startswith(tuple(plugins)):
-                    raise NotChecked(f"{name} belongs to a plugin, which only the running server loads")
+                    raise Unasked(f"{name} belongs to a plugin, which only the running server loads")
         return re.sub(r"[\d-]+ +[\d:]+ \d+ \[ERROR] ", "", re.sub(r"(unknown variable '[^=']*)=\S*", r"\1'", said))
 
     program = launch.program
@@ -211,7 +209,7 @@ def ask_redis_dump(cib: Cib, path: str, checker: str, account: str) -> Answer:
     if readable.state != OK or is_pending(cib, path) or not os.path.exists(path):
         return readable
     if os.path.getsize(path) > LARGEST_DUMP:
-        raise NotChecked(f"{path} is too large to be read for this check")
+        raise Unasked(f"{path} is too large to be read for this check")
     result = run([checker, path], user=account)
     reason = result[1].partition("ERROR DETECTED ---")[2].strip().partition("\n")[0]
     return Answer(BAD, f"{path} is damaged: {reason}") if result[0] else Answer(OK)

@@ -1,8 +1,8 @@
 """Whether a node could use a fence device. Nothing is switched."""
 import re
 from typing import Dict
-from ready_base import BAD, OK, UNKNOWN, Answer, NotChecked, Session
-from ready_inquiry import GUESS, SURE, Inquiry
+from ready_base import BAD, OK, UNKNOWN, Answer, Session, Unasked
+from ready_inquiry import GUESS, SURE, Inquiry, attempted
 from ready_run import approved, run
 from ready_servers import complaint
 
@@ -18,7 +18,7 @@ def need_fence_device(inquiry: Inquiry, may_log_in: bool) -> None:
     device = inquiry.resource
     inquiry.is_understood = True
     if not device.type.startswith("fence_"):
-        raise NotChecked(f"only Pacemaker can run {device.type}")
+        raise Unasked(f"only Pacemaker can run {device.type}")
     if not inquiry.ask(SURE, "program", device.type):
         return
     if re.fullmatch("fence_(ipmilan(plus)?|idrac|ilo[345]|imm)", device.type):
@@ -34,7 +34,7 @@ def need_fence_device(inquiry: Inquiry, may_log_in: bool) -> None:
     is_text = all(value != "lrm://" and value.isprintable() for value in device.parameters.values())
     if may_log_in and device.started and askers[:1] == [inquiry.cib.node] and not is_fresh and is_text \
             and ASKED_AGENTS.fullmatch(device.type) and not Session.unprotected:
-        inquiry.note(SURE, "login", device.id, log_in(inquiry))
+        inquiry.note(SURE, "login", device.id, attempted(lambda: log_in(inquiry)))
 
 
 def require_helpers(parameters: Dict[str, str]) -> None:
@@ -42,10 +42,10 @@ def require_helpers(parameters: Dict[str, str]) -> None:
     for name, value in parameters.items():
         if re.fullmatch(r"\w+_script|(?!api_)\w+_path", name):
             if not re.fullmatch(r"/[\w./+@-]+", value):
-                raise NotChecked(f"no login was tried, because its {name} is not just the path of a program")
+                raise Unasked(f"no login was tried, because its {name} is not just the path of a program")
             approved(value)
         elif name == "ssh_options" and re.search(r"(?i:command|provider|include)|(^|\s)-\w*[FI]", value):
-            raise NotChecked("no login was tried, because its ssh_options can run a program")
+            raise Unasked("no login was tried, because its ssh_options can run a program")
 
 
 def log_in(inquiry: Inquiry) -> Answer:
@@ -54,10 +54,7 @@ def log_in(inquiry: Inquiry) -> Answer:
                if re.fullmatch(r"\w+", name) and not re.match("pcmk_|(action|option|delay|debug|verbose)", name)]
     # Without an action, an agent reboots. So it comes first, in case the input is cut short, and last, to win.
     given = "\n".join(["action=monitor"] + options + ["action=monitor", ""])
-    try:
-        require_helpers(device.parameters)
-        said = complaint(run([device.type], {"HOME": "/root"}, given, seconds=FENCE_SECONDS, loads=[FENCE_LIBRARY]))
-    except NotChecked as failure:
-        return Answer(UNKNOWN, str(failure))
+    require_helpers(device.parameters)
+    said = complaint(run([device.type], {"HOME": "/root"}, given, seconds=FENCE_SECONDS, loads=[FENCE_LIBRARY]))
     said = re.sub(r"[\d-]+ [\d:,]+ ERROR: ", "", said)
     return Answer(UNKNOWN if "Read-only" in said else BAD, f"{device.type}: {said}") if said else Answer(OK)

@@ -6,10 +6,12 @@ import os
 import pwd
 import re
 import stat
-from typing import Set, Tuple
-from ready_base import BAD, ELSEWHERE, OK, Answer, NotChecked, ancestors, ids_of, mount_of, once, opened, read
+import time
+from typing import Dict, List, Set, Tuple
+from ready_base import BAD, ELSEWHERE, OK, Answer, Unasked, ancestors, differs, digest, ids_of, lacks, mount_of, once
+from ready_base import opened, read
 from ready_cib import Cib
-from ready_inquiry import GUESS, LIKELY, Inquiry, answer_to, is_pending, on_path, question, resolved
+from ready_inquiry import GUESS, LIKELY, Inquiry, answer_to, comparison, is_pending, on_path, question, resolved
 from ready_run import Refused, run
 from ready_trust import linkage
 
@@ -42,11 +44,15 @@ def own_rights(path: str, account: str) -> str:
     return "".join(right for right, bit in (("r", 4), ("w", 2), ("x", 1)) if bits & bit)
 
 
-def has_acl(path: str) -> bool:
+def attributes_of(path: str) -> List[str]:
     try:
-        return any("acl" in name for name in os.listxattr(path))
+        return os.listxattr(path)
     except OSError:
-        return False
+        return []
+
+
+def has_acl(path: str) -> bool:
+    return any("acl" in name for name in attributes_of(path))
 
 
 def look_at(path: str, account: str, wanted: str) -> Answer:
@@ -61,7 +67,8 @@ def look_at(path: str, account: str, wanted: str) -> Answer:
             owner = "root" if found.st_uid == 0 else f"the user {found.st_uid}"
             return Answer(BAD, f"{account.split(':')[0] or 'root'} may not {VERBS[right]} {place}, which has the mode "
                           f"{found.st_mode & 0o7777:o} and belongs to {owner}")
-    return Answer(OK, "", {"mount": mount_of(real).point})
+    return Answer(OK, "", {"mount": mount_of(real).point, "type": mount_of(real).type,
+                           "target": "" if real == os.path.normpath(path) else real})
 
 
 @question("path")
@@ -158,7 +165,32 @@ def ask_program(cib: Cib, names: str, account: str = "") -> Answer:
         return Answer(BAD, f"{path} has Windows line ends")
     if shell.startswith("/") and ask_path(cib, shell, account, "x").state == BAD:
         return Answer(BAD, f"{path}: bad interpreter {shell}")
-    return answer
+    return answer._replace(facts={**answer.facts, **on_path(path, lambda: program_facts(resolved(path)))})
+
+
+def program_facts(path: str) -> Dict[str, str]:
+    """The version of its package stands for the content of a packaged program."""
+    rights = ["the set-user-ID bit"] if status_of(path).st_mode & stat.S_ISUID else []
+    rights += ["file capabilities"] if "security.capability" in attributes_of(path) else []
+    is_own = not re.match(r"/(usr/)?(s?bin|lib\w*)/", path) and is_binary(path)
+    content = digest(f"{status_of(path).st_size}{read(path)}") if is_own else ""
+    return {"rights": " and ".join(rights), "digest": content}
+
+
+@comparison("path")
+@comparison("program")
+def compare_files(subject: List[str], own: Dict[str, str], other: Dict[str, str], node: str) -> Answer:
+    if other.get("rights") and not own.get("rights"):
+        return lacks(f"{subject[0]} does not have {other['rights']}, as it does on {node}")
+    is_shared = re.match("nfs|cifs|smb|ceph|fuse", other.get("type", ""))
+    if is_shared and own.get("mount", "") in ancestors(other["mount"])[1:]:
+        return lacks(f"nothing is mounted at {other['mount']}, where {node} has a file system of the type "
+                     + other["type"])
+    if own.get("target") and other.get("target", own["target"]) not in ("", own["target"]):
+        return differs(f"{subject[0]} leads to {own['target']}, and to {other['target']} on {node}")
+    if other.get("digest", "") not in ("", own.get("digest")):
+        return differs(f"the program {subject[0]} is not as on {node}")
+    return Answer(OK)
 
 
 @question("libraries")
@@ -171,24 +203,10 @@ def ask_libraries(cib: Cib, names: str) -> Answer:
     try:
         said = run([loaders[0], "--list", resolved(path)], loads=[glob.escape(resolved(path))])[1]
     except Refused as refusal:
-        raise NotChecked(f"the libraries of {path} were not listed, because {refusal.cause}")
+        raise Unasked(f"the libraries of {path} were not listed, because {refusal.cause}")
     for line in said.splitlines():
         if re.search(r"not found|libraries: \S*\.so", line):
             return Answer(BAD, line)
-    return Answer(OK)
-
-
-@question("certificate")
-def ask_certificate(cib: Cib, certificate: str, key: str) -> Answer:
-    if is_pending(cib, certificate) or is_pending(cib, key):
-        return Answer(ELSEWHERE, certificate)
-    if read(certificate) and "PRIVATE" in read(key) and "ENCRYPTED" not in read(key):
-        # Loading it takes longer than most questions do.
-        import ssl
-        try:
-            ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER).load_cert_chain(certificate, key, "")
-        except ssl.SSLError as failure:
-            return Answer(BAD, f"{certificate} cannot be used with {key}: {failure.reason or 'it is no PEM file'}")
     return Answer(OK)
 
 
@@ -206,7 +224,30 @@ def ask_account(cib: Cib, name: str, table: str) -> Answer:
         number = name if name.isdigit() else pwd.getpwnam(name).pw_uid if table == "user" else grp.getgrnam(name).gr_gid
     except KeyError:
         return Answer(BAD, f"there is no {table} {name}")
-    return Answer(OK, "", {"id": str(number)})
+    is_user = table == "user" and not name.isdigit()
+    groups = sorted(filter(None, map(group_name, identity(name)[1]))) if is_user else []
+    return Answer(OK, "", {"id": str(number), "groups": " ".join(groups), "expired": "yes" * has_expired(name)})
+
+
+def has_expired(user: str) -> bool:
+    """Its last day is the eighth field; see shadow(5)."""
+    days = re.findall(f"(?m)^{re.escape(user)}:(?:[^:\n]*:){{6}}(\\d+):", read("/etc/shadow"))
+    return any(int(day) * 86400 < time.time() for day in days)
+
+
+def group_name(gid: int) -> str:
+    try:
+        return grp.getgrgid(gid).gr_name
+    except KeyError:
+        return ""
+
+
+@comparison("account")
+def compare_accounts(subject: List[str], own: Dict[str, str], other: Dict[str, str], node: str) -> Answer:
+    if own["expired"] and not other.get("expired"):
+        return lacks(f"the account {subject[0]} has expired, unlike on {node}")
+    missing = sorted(set(other.get("groups", "").split()) - set(own["groups"].split()))
+    return lacks(f"{subject[0]} is not in the group {missing[0]}, as it is on {node}") if missing else Answer(OK)
 
 
 @question("owner")

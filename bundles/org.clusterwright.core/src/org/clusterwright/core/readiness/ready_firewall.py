@@ -5,10 +5,10 @@ import json
 import os
 import re
 from typing import Any, Dict, List, NamedTuple, Optional, Set, Tuple
-from ready_base import BAD, OK, Answer, NotChecked, digest, once, read
+from ready_base import BAD, OK, Answer, Unasked, digest, lacks, once, read
 from ready_cib import Cib
 from ready_files import located
-from ready_inquiry import question, words_of
+from ready_inquiry import comparison, question, words_of
 from ready_run import query
 
 
@@ -31,6 +31,9 @@ class Table(NamedTuple):
     chains: Dict[str, List[Rule]]
     # The policy of each chain that incoming packets enter.
     inputs: Dict[str, str]
+    outputs: Dict[str, str]
+    # The ports that its first chains of address translation send elsewhere.
+    redirected: Set[str]
 
 
 def nft_values(value: Any, sets: Dict[str, Any]) -> List[str]:
@@ -72,17 +75,29 @@ def nft_rules(statements: List[Any], sets: Dict[str, Any], matches: List[Match])
     return []
 
 
+def is_redirection(rule: Dict[str, Any]) -> bool:
+    """A container engine has chains of its own, and fills them when it starts a container."""
+    is_engines = re.search("(?i)docker|cni|netavark|kube|libvirt", rule["table"] + rule["chain"])
+    return not is_engines and bool(re.search(r'(?i){"(dnat|redirect)":|"name": "(dnat|redirect)"', json.dumps(rule)))
+
+
 def nft_tables(listing: str) -> List[Table]:
     tables: Dict[str, Table] = {}
     sets: Dict[str, Dict[str, Any]] = {}
     for entry in json.JSONDecoder().raw_decode(listing[listing.index("{"):])[0]["nftables"]:
         kind, item = next(iter(entry.items()))
         name = "{} {}".format(item.get("family"), item.get("table"))
-        table = tables.setdefault(name, Table(name, item.get("family"), {}, {}))
+        table = tables.setdefault(name, Table(name, item.get("family"), {}, {}, {}, set()))
         if kind in ("set", "map"):
             sets.setdefault(name, {})["@" + item["name"]] = item.get("elem", [])
         elif kind == "chain" and item.get("hook") in ("input", "prerouting") and item.get("type") == "filter":
             table.inputs[item["name"]] = item.get("policy", "accept")
+        elif kind == "chain" and item.get("hook") == "output" and item.get("type") == "filter":
+            table.outputs[item["name"]] = item.get("policy", "accept")
+        elif kind == "rule" and is_redirection(item):
+            matches = nft_rules([each for each in item["expr"] if "match" in each] + [{"accept": None}],
+                                sets.get(name, {}), [])[0].matches
+            table.redirected.update(port for match in matches if match.field == "dport" for port in match.values)
         elif kind == "rule":
             table.chains.setdefault(item["chain"], []).extend(nft_rules(item["expr"], sets.get(name, {}), []))
     return list(tables.values())
@@ -91,10 +106,12 @@ def nft_tables(listing: str) -> List[Table]:
 def iptables_table(listing: str, family: str) -> Table:
     fields = {"-p": "protocol", "--dport": "dport", "--dports": "dport", "-d": "daddr", "-s": "saddr", "-i": "iif",
               "--state": "state", "--ctstate": "state"}
-    table = Table(family + " filter", family, {}, {})
+    table = Table(family + " filter", family, {}, {}, {}, set())
     for words in map(words_of, listing.splitlines()):
         if words[:1] == [":INPUT"]:
             table.inputs["INPUT"] = words[1].lower()
+        elif words[:1] == [":OUTPUT"]:
+            table.outputs["OUTPUT"] = words[1].lower()
         matches: List[Match] = []
         for before, name, value in zip(words[1:], words[2:], words[3:]) if words[:1] == ["-A"] else ():
             if name in ("-j", "-g"):
@@ -111,7 +128,7 @@ def iptables_table(listing: str, family: str) -> Table:
 def listed(*command: str) -> str:
     code, said = query(command)
     if code:
-        raise NotChecked("the firewall's rules cannot be read: " + said)
+        raise Unasked("the firewall's rules cannot be read: " + said)
     return said
 
 
@@ -124,7 +141,8 @@ def firewall_tables() -> List[Table]:
     if has_nft and "/" in located("nft"):
         tables = nft_tables(listed("nft", "--json", "list", "ruleset"))
     for family in ("ip", "ip6"):
-        own = [table for table in tables if table.name == family + " filter" and "INPUT" in table.inputs]
+        own = [table for table in tables if table.name == family + " filter" and (
+            "INPUT" in table.inputs or "OUTPUT" in table.outputs)]
         save = located(family + "tables-nft-save", family + "tables-save")
         # nft does not show what the rules of iptables match.
         if has_nft and "/" in save and (own or "/" not in located("nft")):
@@ -148,7 +166,7 @@ class Packet:
 
     def meets(self, match: Match) -> Optional[bool]:
         own = self.fields.get(match.field, "")
-        if match.field == "iif" and match.values == ["lo"]:
+        if match.field in ("iif", "oif", "oifname") and match.values == ["lo"]:
             return match.is_negated
         if not own:
             return None
@@ -192,16 +210,44 @@ class Packet:
         return ""
 
 
-@question("firewall")
-def ask_firewall(cib: Cib, port: str, protocol: str, address: str) -> Answer:
+def judge_port(tables: List[Table], port: str, protocol: str, address: str) -> Answer:
     packet = Packet(protocol, port, address)
-    for table in firewall_tables():
+    for table in tables:
         for chain, policy in table.inputs.items() if table.family in ("inet", packet.fields["family"]) else ():
             packet.loopholes.clear()
             if (packet.follow(table, chain) or policy) == "drop":
                 return Answer(BAD, f"the firewall closes {protocol} port {port}, in the chain {chain} of the table "
                               + table.name, {"loopholes": " ".join(packet.loopholes)})
-    return Answer(OK, "", {"hurdles": " ".join(sorted(packet.hurdles)), "loopholes": all_loopholes(protocol, address)})
+    return Answer(OK, "", {"hurdles": " ".join(sorted(packet.hurdles))})
+
+
+@question("firewall")
+def ask_firewall(cib: Cib, port: str, protocol: str, address: str) -> Answer:
+    answer = judge_port(firewall_tables(), port, protocol, address)
+    if answer.state == OK:
+        answer.facts["loopholes"] = all_loopholes(protocol, address)
+    return answer
+
+
+@comparison("firewall")
+def compare_firewalls(subject: List[str], own: Dict[str, str], other: Dict[str, str], node: str) -> Answer:
+    if set(own["hurdles"].split()) - set(other.get("hurdles", "").split()):
+        return lacks(f"the firewall closes port {subject[0]} to some clients, unlike on {node}")
+    return Answer(OK)
+
+
+def outgoing_obstacle(address: str, port: str) -> str:
+    """The chain that may stop a connection from this node, or nothing."""
+    packet = Packet("tcp", port, address)
+    for table in firewall_tables():
+        for chain, policy in table.outputs.items() if table.family in ("inet", packet.fields["family"]) else ():
+            if (packet.follow(table, chain) or policy) == "drop" or packet.hurdles:
+                return f"the chain {chain} of the table {table.name}"
+    return ""
+
+
+def redirected_ports() -> List[str]:
+    return sorted({port for table in firewall_tables() for port in table.redirected})
 
 
 @once

@@ -5,7 +5,7 @@ import os
 import re
 from typing import Any, Dict, List, Tuple
 from xml.etree import ElementTree
-from ready_base import BAD, OK, UNKNOWN, Answer, NotChecked, read
+from ready_base import BAD, OK, UNKNOWN, Answer, Unasked, read
 from ready_cib import Cib, is_on_for_agent
 from ready_files import located
 from ready_inquiry import GUESS, HINT, LIKELY, Inquiry, question, words_of
@@ -36,7 +36,7 @@ def ask_libvirt(cib: Cib, network: str) -> Answer:
 def ask_machine(cib: Cib, machine: str, emulator: str) -> Answer:
     # A guest's definition may name any program.
     if not re.fullmatch(r"/usr/(bin|libexec)/(qemu-system-\w+|qemu-kvm|kvm)", emulator):
-        raise NotChecked(f"{emulator} is not the system's QEMU")
+        raise Unasked(f"{emulator} is not the system's QEMU")
     code, said = run([emulator, "-machine", "help"])
     return Answer(OK) if machine in said.split() else Answer(BAD, said if code else f"{emulator} has no {machine}")
 
@@ -85,14 +85,14 @@ def guest_complaint(path: str) -> str:
     said = complaint(run(["virsh", "-c", "test:///default", "define", "--file", path]), "^error", "Failed to def")
     # That driver lacks features which QEMU's has.
     if re.search("(?i)unsupported conf|not supported|capabilities|hypervisor", said) and "unknown" not in said:
-        raise NotChecked("only QEMU's driver could judge its definition: " + said)
+        raise Unasked("only QEMU's driver could judge its definition: " + said)
     return said
 
 
 def inspected(kind: str, name: str, form: str) -> Tuple[int, str]:
     # A connection to its socket would start it.
     if not os.path.exists("/run/docker.pid"):
-        raise NotChecked("docker is not running")
+        raise Unasked("docker is not running")
     return query(["docker", kind, "inspect", "--format", form, "--", name])
 
 
@@ -101,7 +101,7 @@ def stored(cib: Cib, kind: str) -> List[Dict[str, Any]]:
     settings = re.sub("#.*", "", read("/etc/containers/storage.conf") or read("/usr/share/containers/storage.conf"))
     stores = re.findall('"(/[^"]*)"', settings) + ["/var/lib/containers/storage"]
     if os.geteuid() != 0 or any(map(cib.is_pending, stores)):
-        raise NotChecked(f"podman's {kind} cannot be read")
+        raise Unasked(f"podman's {kind} cannot be read")
     indexes = [path for store in stores for path in glob.glob(f"{store}/*-{kind}/{kind}.json")]
     return [entry for index in indexes for entry in json.loads(read(index))]
 

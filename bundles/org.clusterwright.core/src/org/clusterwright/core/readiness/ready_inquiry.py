@@ -3,9 +3,9 @@ import glob
 import os
 import re
 import shlex
-from typing import Callable, Dict, List, NamedTuple, Optional, Set
-from ready_base import BAD, ELSEWHERE, FILE_SECONDS, OK, PROGRAM_SECONDS, UNKNOWN, Answer, NotChecked, Result
-from ready_base import limited, mount_of, once, read
+from typing import Callable, Dict, List, NamedTuple, Optional, Set, Tuple
+from ready_base import BAD, ELSEWHERE, FILE_SECONDS, OK, PROGRAM_SECONDS, SILENT, UNASKED, UNKNOWN, Answer, NotChecked
+from ready_base import Result, Unasked, limited, mount_of, once, read
 from ready_cib import Cib, Resource
 from ready_secrets import learn_secrets
 
@@ -13,10 +13,14 @@ from ready_secrets import learn_secrets
 SURE = "always"
 LIKELY = "unless the active node fails it too"
 GUESS = "if the active node passes it"
-HINT = "never"
+HINT = "never, but it is worth a warning"
+NOTE = "never, because a start may well put that right"
 
 Question = Callable[..., Answer]
 QUESTIONS: Dict[str, Question] = {}
+# Gets the subject, this node's facts, those of the active node, and that node's name.
+Comparison = Callable[[List[str], Dict[str, str], Dict[str, str], str], Answer]
+COMPARISONS: Dict[str, Comparison] = {}
 HUNG_MOUNTS: Set[str] = set()
 MOST_FILES = 2000
 
@@ -35,6 +39,14 @@ def question(kind: str) -> Callable[[Question], Question]:
     """Register a function of the CIB and some texts. It runs once for the same texts, and within a time limit."""
     def register(function: Question) -> Question:
         QUESTIONS[kind] = function
+        return function
+    return register
+
+
+def comparison(kind: str) -> Callable[[Comparison], Comparison]:
+    """Register what it means if two nodes have good answers to a question, with different facts."""
+    def register(function: Comparison) -> Comparison:
+        COMPARISONS[kind] = function
         return function
     return register
 
@@ -69,12 +81,12 @@ def attempted(work: Callable[[], Answer]) -> Answer:
     try:
         return work()
     except NotChecked as failure:
-        return Answer(UNKNOWN, str(failure))
+        return Answer(UNKNOWN, str(failure), gap=UNASKED if isinstance(failure, Unasked) else SILENT)
     except OSError as failure:
-        return Answer(UNKNOWN, f"{failure.filename}: {failure.strerror}")
+        return Answer(UNKNOWN, f"{failure.filename}: {failure.strerror}", gap=SILENT)
     except Exception as failure:
         # The text of the exception could quote a secret.
-        return Answer(UNKNOWN, f"something could not be read ({type(failure).__name__})")
+        return Answer(UNKNOWN, f"something could not be read ({type(failure).__name__})", gap=SILENT)
 
 
 @once
@@ -121,6 +133,11 @@ class Inquiry:
         self.scripts: List[str] = []
         # Those on which clients of the cluster reach it.
         self.offered_ports: Set[str] = set()
+        # The directories whose files it offers to clients, each with the account that reads them.
+        self.served_folders: List[Tuple[str, str]] = []
+        self.pids: Set[str] = set()
+        # How its unit is, if that is dead where the CIB has it running.
+        self.death = ""
 
     def ask(self, weight: str, kind: str, *subject: str, share: bool = False) -> bool:
         """Return whether the answer is yes. The first text of the subject is what a message calls it."""
@@ -131,7 +148,7 @@ class Inquiry:
             answer = Answer(ELSEWHERE, subject[0])
         self.keep(Item(kind, list(subject), weight, share or self.shares, answer))
         if kind == "program" and answer.state == OK:
-            self.ask(HINT if weight == HINT else GUESS, "libraries", subject[0], share=share)
+            self.ask(weight if weight in (HINT, NOTE) else GUESS, "libraries", subject[0], share=share)
         return answer.state == OK
 
     def may_appear(self, kind: str, name: str) -> bool:
@@ -173,6 +190,15 @@ class Inquiry:
             lines = [line.strip() for line in (self.text(path) or "").replace("\\\n", " ").splitlines()]
             found += [line for line in lines if line and line[0] not in "#;"]
         learn_secrets("\n".join(found))
+        return found
+
+    def settings(self) -> Dict[str, List[str]]:
+        """The lines of its parameters and files, without comments and without the source of a packaged agent."""
+        found = {" parameters": [f"{name}={value}" for name, value in self.resource.parameters.items()]}
+        for path, text in self.texts.items():
+            if not re.search("/resource.d/(heartbeat|pacemaker|linbit)/|^ parameters|/mime.types$", path):
+                lines = (line.split(" #")[0].strip() for line in text.splitlines())
+                found[path] = [line for line in lines if line and line[0] not in "#;"]
         return found
 
     def has_changed(self, path: str) -> bool:

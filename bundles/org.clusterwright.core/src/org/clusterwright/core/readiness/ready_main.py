@@ -7,18 +7,23 @@ import signal
 import sys
 import threading
 import time
-from typing import Any, Callable, Dict, List, Sequence, Tuple
+from typing import Any, Callable, Dict, List, Sequence, Set, Tuple
 from xml.etree import ElementTree
 from ready_agents import need_agent
-from ready_base import BAD, OK, PATH, SCRATCH, UNKNOWN, Answer, NotChecked, Session, limited, mount_of
-from ready_base import protect_node
+from ready_base import BAD, LACKS, OK, PATH, SCRATCH, SILENT, UNASKED, UNKNOWN, Answer, NotChecked, Session, Unasked
+from ready_base import limited, mount_of, protect_node
 from ready_boot import BOOT_QUESTIONS, running_corosync
+from ready_certificates import need_certificates
 from ready_cib import Cib, Element
 from ready_failure import failure_log
 from ready_fencing import need_fence_device
-from ready_inquiry import HINT, LIKELY, SURE, Inquiry, Item, answer_to, attempted, key_of, resolved
+from ready_inquiry import HINT, LIKELY, NOTE, SURE, Inquiry, Item, answer_to, attempted, key_of, resolved
+from ready_machine import SECTIONS, compare_section, take_section
 from ready_run import end_groups, query
+from ready_saved import SAVED_QUESTIONS
 from ready_secrets import shown
+from ready_servers import ANY_PATH
+from ready_surroundings import note_surroundings
 from ready_units import need_unit, unit_name
 from ready_unknown import need_contents
 from ready_verdict import Active, ask_what_active_has, boot_verdict, port_rivals, weighed
@@ -64,7 +69,7 @@ def inquire(inquiry: Inquiry, may_log_in: bool) -> Answer:
     resource = inquiry.resource
     script = "/etc/init.d/" + resource.type
     if resource.has_unread_rule:
-        raise NotChecked("its parameters depend on a rule that only the scheduler can judge")
+        raise Unasked("its parameters depend on a rule that only the scheduler can judge")
     if resource.standard == "stonith":
         need_fence_device(inquiry, may_log_in)
         return Answer(OK)
@@ -76,9 +81,16 @@ def inquire(inquiry: Inquiry, may_log_in: bool) -> Answer:
     elif resource.standard in ("systemd", "service"):
         need_unit(inquiry, unit_name(resource.type))
     else:
-        raise NotChecked(f"resources of the class {resource.standard} are not known")
+        raise Unasked(f"resources of the class {resource.standard} are not known")
     for folder in ("/run", "/var/lib/pacemaker", "/var/log"):
         inquiry.ask(LIKELY, "room", mount_of(resolved(folder)).point)
+    # The service's own questions have been answered, so a failure here leaves only a gap in the comparison.
+    return attempted(lambda: take_inventory(inquiry))._replace(gap=UNASKED)
+
+
+def take_inventory(inquiry: Inquiry) -> Answer:
+    need_certificates(inquiry)
+    note_surroundings(inquiry)
     return Answer(OK)
 
 
@@ -107,17 +119,25 @@ def look(cib: Cib, request: Json) -> Tuple[Json, Json]:
     def work(name: str) -> Answer:
         return inquire(inquiries[name], "login" in request) if name in inquiries else BOOT_QUESTIONS[name[1:]](cib)
 
+    def work_after(name: str) -> Answer:
+        if name in SECTIONS:
+            return take_section(name, cib, [each for each in inquiries.values() if each.is_proof])
+        return SAVED_QUESTIONS[name[1:]](cib, list(inquiries.values()))
+
     only = request.get("only")
     inquiries = {each.id: Inquiry(cib, each) for each in cib.resources.values()
                  if cib.may_get(each) and (only is None or each.id in only)}
     answers = side_by_side(work, list(inquiries) + [" " + kind for kind in BOOT_QUESTIONS])
+    later = side_by_side(work_after, list(SECTIONS) + [" " + kind for kind in SAVED_QUESTIONS])
     resources = {}
     for name, inquiry in inquiries.items():
         items = list(inquiry.items.values()) + [Item("check", [], SURE, False, answers[name])]
         resources[name] = {"items": [item._replace(answer=masked(item.answer)) for item in items],
-                           "understood": inquiry.is_understood, "log": failure_log(cib, inquiry.resource)}
-    boot = {kind: masked(answers[" " + kind]) for kind in BOOT_QUESTIONS}
-    own = {"node": cib.node, "resources": resources, "boot": boot}
+                           "understood": inquiry.is_understood, "log": failure_log(cib, inquiry.resource),
+                           "death": inquiry.death}
+    boot = {name[1:]: masked(answer) for name, answer in {**answers, **later}.items() if name.startswith(" ")}
+    own = {"node": cib.node, "resources": resources, "boot": boot,
+           "machine": {name: masked(later[name]) for name in SECTIONS}}
     return own, {**own, "resources": {name: each for name, each in resources.items() if inquiries[name].is_proof}}
 
 
@@ -125,6 +145,10 @@ def items_in(report: Json, name: str) -> Dict[str, Item]:
     items = [Item(kind, subject, weight, is_shared, Answer(*answer))
              for kind, subject, weight, is_shared, answer in report["resources"][name]["items"]]
     return {key_of(item): item for item in items}
+
+
+def code_for(answer: Answer) -> str:
+    return BAD if answer.state == BAD else answer.gap
 
 
 def judge_resource(inquiry: Inquiry, own: Json, peers: List[Json], is_planned: bool) -> List[List[str]]:
@@ -139,20 +163,40 @@ def judge_resource(inquiry: Inquiry, own: Json, peers: List[Json], is_planned: b
     for key, item in inquiry.items.items():
         if is_planned and item.kind == "port" and not active.node:
             # The change may stop the port's holder, or take that server over.
-            item = item._replace(weight=HINT)
+            item = item._replace(weight=NOTE)
         answer = weighed(inquiry, item, active.items.get(key), active.node)
         if answer.state != OK:
-            findings.setdefault(answer.words, ["finding", name, answer.state, item.kind, shown(answer.words)])
+            findings.setdefault(answer.words, ["finding", name, code_for(answer), item.kind, shown(answer.words)])
     is_understood = own["resources"][name]["understood"]
     if not findings and not active.node and not is_understood:
-        findings[""] = ["finding", name, UNKNOWN, "check", "no running copy shows what it needs"]
-    ending = active.items.get("check")
-    if not findings and ending and ending.answer.state != OK:
-        findings[""] = ["finding", name, UNKNOWN, "check", f"{ending.answer.words} (on {active.node})"]
+        findings[""] = ["finding", name, UNASKED, "check", "no running copy shows what it needs"]
+    for item in active.items.values() if active.node != own["node"] else ():
+        if item.answer.state == UNKNOWN and (item.kind == "check" or item.answer.gap == SILENT) \
+                and item.answer.words not in findings:
+            # A server with a test of its own can be judged without the active node.
+            gap = UNASKED if is_understood or item.weight in (HINT, NOTE) else item.answer.gap
+            findings.setdefault("", ["finding", name, gap, "check", f"{item.answer.words} (on {active.node})"])
     kinds = sorted({item.kind for item in inquiry.items.values() if item.answer.state != UNKNOWN} - {"check"})
     role = "fence" if inquiry.resource.standard == "stonith" else "known" if is_understood else "untested"
     monitor = str(inquiry.resource.monitored.get(own["node"], ""))
     return [["resource", name, inquiry.resource.top, role, monitor, " ".join(kinds)]] + list(findings.values())
+
+
+def judge_machine(cib: Cib, own: Json, peers: List[Json], told: Set[str]) -> List[List[str]]:
+    """A node is compared with each that runs something which could come to it. told has the paths named already."""
+    rows: Dict[str, List[str]] = {}
+    for peer in peers:
+        coming = [cib.resources[name] for name in peer["resources"] if name in own["resources"]]
+        if all(each.standard == "stonith" or cib.node in each.started and not each.is_cloned for each in coming):
+            continue
+        for name in (name for name in SECTIONS if name in peer.get("machine", {}) and peer["node"] != cib.node):
+            here, there = (Answer(*report["machine"][name]) for report in (own, peer))
+            for answer in compare_section(name, here, there, peer["node"]):
+                # What many nodes have is said once.
+                same = answer.words.replace(peer["node"], "")
+                if name not in ("plug-ins", "room") or not told & set(ANY_PATH.findall(same)):
+                    rows.setdefault(same, ["machine", answer.gap, name, shown(answer.words)])
+    return list(rows.values())
 
 
 def judge(cib: Cib, own: Json, peers: List[Json], is_planned: bool) -> List[List[str]]:
@@ -161,18 +205,21 @@ def judge(cib: Cib, own: Json, peers: List[Json], is_planned: bool) -> List[List
         if name in cib.resources:
             rows += judge_resource(Inquiry(cib, cib.resources[name]), own, peers, is_planned)
             log = own["resources"][name]["log"]
+            if own["resources"][name]["death"]:
+                rows.append(["dead", name, own["resources"][name]["death"]])
             if log is not None:
                 rows += [["failed", name]] + [["log", name, *line] for line in log]
     for peer in peers:
         names = [name for name in peer["resources"] if name in own["resources"]]
         here, there = (port_rivals({name: items_in(report, name) for name in names}) for report in (own, peer))
         rows += [["finding", name, BAD, "port", words] for name, words in here.items() if name not in there]
-    for kind in BOOT_QUESTIONS:
-        others = {peer["node"]: Answer(*peer["boot"][kind]) for peer in peers}
+    for kind in own["boot"]:
+        others = {peer["node"]: Answer(*peer["boot"][kind]) for peer in peers if kind in peer["boot"]}
         answer = boot_verdict(kind, Answer(*own["boot"][kind]), others)
         if answer.state != OK:
-            rows.append(["finding", "", answer.state, kind, answer.words])
-    return rows
+            rows.append(["finding", "", code_for(answer), kind, answer.words])
+    told = {path for row in rows if row[0] == "finding" for path in ANY_PATH.findall(row[4])}
+    return rows + judge_machine(cib, own, peers, told)
 
 
 def rows_for(request: Json) -> List[List[str]]:
@@ -262,7 +309,11 @@ def by_hand(words: List[str]) -> int:
         elif row[0] == "resource" and row[1] not in found:
             write(f"{row[1]}: ready")
         elif row[0] == "finding":
-            write(f"{row[1] or 'a reboot'}: {row[2].replace('-', ' ')}: {row[4]}")
+            write(f"{row[1] or 'a reboot'}: {'not ready' if row[2] == BAD else 'not checked'}: {row[4]}")
+        elif row[0] == "machine":
+            write(f"the machine: {'warning' if row[1] == LACKS else 'note'}: {row[3]}")
+        elif row[0] == "dead":
+            write(f"{row[1]}: dead: {row[2]}, although the cluster lists it as running")
     return int(any(row[0] == "finding" and row[1] and row[2] == BAD for row in rows))
 
 

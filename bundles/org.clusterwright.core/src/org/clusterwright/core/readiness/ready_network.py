@@ -2,9 +2,9 @@
 import ipaddress
 import re
 from typing import Dict, List, NamedTuple, Set
-from ready_base import BAD, OK, UNKNOWN, Answer, NotChecked, once, read
+from ready_base import BAD, OK, UNKNOWN, Answer, NotChecked, Unasked, once, read
 from ready_cib import Cib
-from ready_inquiry import GUESS, HINT, LIKELY, SURE, Inquiry, answer_to, question
+from ready_inquiry import GUESS, LIKELY, SURE, Inquiry, answer_to, question
 from ready_run import query
 
 
@@ -149,16 +149,13 @@ def need_floating_address(inquiry: Inquiry) -> None:
     address, mask = values.get("ip", values.get("ipv6addr", "")), values.get("cidr_netmask", "")
     nic = values.get("nic", "").split(":")[0]
     if "network_namespace" in values or plain_address(address) in ("", "*"):
-        raise NotChecked(f"the address {address} is a name, or in another network namespace")
+        raise Unasked(f"the address {address} is a name, or in another network namespace")
     if nic and not inquiry.ask(LIKELY, "nic", nic):
         return
     if not (nic and mask) and not is_loopback(address):
         subject = (address + "/" + mask if mask else address, nic)
         inquiry.ask(LIKELY, "subnet", *subject)
         nic = answer_to(inquiry.cib, "subnet", *subject).facts.get("nic", "")
-    if inquiry.resource.started:
-        has_gateway = any(line.startswith("default") for line in output_of("ip", "-o", "-4", "route"))
-        inquiry.note(HINT, "route", "default", Answer(OK) if has_gateway else Answer(BAD, "there is no default route"))
     if "iflabel" in values and len(nic + ":" + values["iflabel"]) > 15:
         inquiry.note(SURE, "nic", "label", Answer(BAD, f"the label {nic}:{values['iflabel']} exceeds 15 characters"))
     if ":" in address and read(f"/proc/sys/net/ipv6/conf/{nic}/disable_ipv6") == "1\n":

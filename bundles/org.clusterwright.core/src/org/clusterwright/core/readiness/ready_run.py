@@ -4,7 +4,7 @@ import re
 import signal
 import subprocess
 from typing import Callable, Dict, List, Optional, Sequence, Tuple
-from ready_base import PROGRAM_SECONDS, SCRATCH, NotChecked, Session, ids_of, limited, once, read
+from ready_base import PROGRAM_SECONDS, SCRATCH, NotChecked, Session, Unasked, ids_of, limited, once, read
 from ready_trust import Untrusted, is_root_only, real_root_path, require_libraries, require_root_only
 
 # Where the programs that we start find theirs. Other accounts often have files in /usr/local.
@@ -17,7 +17,7 @@ SOURCED = re.compile(r"(?m)(?:^|[;&|{]|\b(?:then|else|do))[ \t]*(?:\.|source)[ \
 PLAIN_ASSIGNMENT = re.compile(r"""\s*(?:export |: "?\${)?(\w+):?=["']?([\w./+@-]{1,300})["'}]*(?:;|$)""")
 
 
-class Refused(NotChecked):
+class Refused(Unasked):
     """A program was not started, because another account could choose what it does."""
 
     def __init__(self, program: str, cause: Untrusted) -> None:
@@ -31,7 +31,7 @@ def root_program(name: str, folders: Sequence[str]) -> str:
         return os.path.join("/", name)
     found = list(filter(os.path.isfile, (folder + "/" + name for folder in folders if folder.startswith("/"))))
     if not found:
-        raise NotChecked(f"{name}: No such file or directory")
+        raise Unasked(f"{name}: No such file or directory")
     return next(filter(is_root_only, found), found[0])
 
 
@@ -79,7 +79,7 @@ def require_named(script: str) -> List[str]:
 def require_program(path: str, depth: int = 0) -> None:
     real = real_root_path(path)
     if not os.path.isfile(real):
-        raise NotChecked(f"{path}: No such file or directory")
+        raise Unasked(f"{path}: No such file or directory")
     with open(real, "rb") as file:
         line = os.fsdecode(file.readline(256))
     if line.startswith("\x7fELF"):
@@ -149,7 +149,7 @@ def becoming(account: str) -> Callable[[], None]:
     try:
         uid, groups = ids_of(account)
     except KeyError:
-        raise NotChecked(f"nothing can be run as {account}")
+        raise Unasked(f"nothing can be run as {account}")
 
     def become() -> None:
         os.setgroups(groups)

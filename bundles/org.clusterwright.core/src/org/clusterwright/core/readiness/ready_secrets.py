@@ -53,7 +53,7 @@ def passwords_in(text: str, is_source: bool = False, is_message: bool = False) -
                 found.update([value, re.split(r",[a-z_]+=|&\w+=", value)[0], *value.split()])
     for pattern in UNNAMED:
         found.update(each["value"].strip("\"'") for each in re.finditer(pattern + VALUE, text))
-    return {value for value in found if not re.match(r"\$[{(A-Z_]|`|\(hidden\)", value)}
+    return {value for value in found if not re.match(r"\$[{(A-Z_]|`|\(hidden\)|[\w-]+\.(pem|key)$", value)}
 
 
 def learn_secrets(text: str, is_source: bool = False) -> None:

@@ -3,15 +3,19 @@ import contextlib
 import os
 import re
 from typing import Callable, Dict, List, NamedTuple, Sequence, Tuple
-from ready_base import BAD, ELSEWHERE, OK, UNKNOWN, Answer, NotChecked, digest, once
+from ready_base import BAD, ELSEWHERE, OK, UNKNOWN, Answer, Unasked, differs, digest, lacks, once, read
 from ready_cib import Cib
 from ready_files import is_binary, located, need_account
-from ready_inquiry import GUESS, HINT, LIKELY, SURE, Inquiry, attempted, is_pending, on_path, option, words_of
+from ready_inquiry import GUESS, HINT, LIKELY, SURE, Inquiry, attempted, comparison, is_pending, on_path, option
+from ready_inquiry import question, words_of
 from ready_network import need_endpoint, need_port, own_addresses
 from ready_run import LOADING_VARIABLE, Refused, run
 from ready_secrets import shown
 
 ANY_PATH = re.compile(r"(?<![\w/.$})*-])/[\w.+@-][\w./+@-]*")
+SETTING = re.compile(r"^(?:export +)?\"?([A-Za-z_][\w.-]*)\"?(?:[\s=:]|$)")
+# The files of MariaDB also have the options of its clients.
+CLIENT_GROUP = re.compile(r"\[(client(?!-server)|mysql(?!d\b|d_)|mariadb-[a-z]|\w+backup|\w+chk)")
 
 
 class Launch(NamedTuple):
@@ -59,7 +63,7 @@ def test_configuration(inquiry: Inquiry, program: str, test: Callable[[], str]) 
     """The test returns the server's complaint, or nothing. Read the server's files before this."""
     def judged() -> Answer:
         if not is_binary(program):
-            raise NotChecked(f"{program} is a script, which could start the server")
+            raise Unasked(f"{program} is a script, which could start the server")
         try:
             said = test()
         except Refused as refusal:
@@ -79,15 +83,15 @@ def test_configuration(inquiry: Inquiry, program: str, test: Callable[[], str]) 
     answer = attempted(judged)
     own_files = sorted(path for path, text in inquiry.texts.items() if text and not inquiry.is_on_storage(path))
     facts = {path: settings_digest(inquiry.cib, inquiry.texts[path]) for path in own_files}
-    settings: Dict[str, str] = {}
-    for line in (line.strip() for path in own_files for line in inquiry.texts[path].splitlines()):
-        for name in re.findall(r"^([A-Za-z_-]+)[\s=]", line):
-            settings[name] = settings.get(name, "") + line + "\n"
-            # A test does not open every file that a start does.
-            for path in filter(is_plain_path, ANY_PATH.findall(line) if inquiry.is_proof else []):
-                if path.startswith(("/etc/", "/usr/", "/opt/")) and path not in inquiry.texts and os.path.isfile(path):
-                    inquiry.ask(HINT, "path", path, share=True)
-    facts.update({" " + shown(name): settings_digest(inquiry.cib, lines) for name, lines in settings.items()})
+    lines = [line.strip() for path in own_files for line in inquiry.texts[path].splitlines()]
+    for line in filter(SETTING.match, lines) if inquiry.is_proof else ():
+        # A test does not open every file that a start does.
+        for path in filter(is_plain_path, ANY_PATH.findall(line)):
+            if path.startswith(("/etc/", "/usr/", "/opt/")) and path not in inquiry.texts and os.path.isfile(path):
+                inquiry.ask(HINT, "path", path, share=True)
+                if not re.match("/usr/(?!local)", path) and not inquiry.is_on_storage(path):
+                    inquiry.ask(HINT, "copy", path, share=True)
+    facts.update(settings_by_name(inquiry.cib, lines))
     facts.update({} if inquiry.lacks_files else {"ports": " ".join(sorted(inquiry.offered_ports))})
     # Otherwise a server that runs in spite of the complaint shows that the test is not like its start.
     is_news = answer.state == BAD and (any(map(inquiry.has_changed, inquiry.texts)) or bool(
@@ -107,6 +111,35 @@ def settings_digest(cib: Cib, text: str) -> str:
     lines = ["".join(line.split(" #")[0].split()) for line in map(str.strip, text.splitlines())
              if line[:1] not in "#;" and not is_local(line)]
     return digest("".join(lines)) + " " + digest("".join(text.split())) if lines else ""
+
+
+@question("copy")
+def ask_copy(cib: Cib, path: str) -> Answer:
+    """For a file that a server's settings name, such as a map or a list of users. A key is each node's own."""
+    text = on_path(path, lambda: read(path))
+    is_compared = os.path.isfile(path) and "-----BEGIN " not in text
+    return Answer(OK, "", {"digests": settings_digest(cib, text)} if is_compared else {})
+
+
+@comparison("copy")
+def compare_copies(subject: List[str], own: Dict[str, str], other: Dict[str, str], node: str) -> Answer:
+    if not own or not other or set(own["digests"].split(" ")) & set(other["digests"].split(" ")):
+        return Answer(OK)
+    if not own["digests"]:
+        return lacks(f"{subject[0]} is empty, unlike on {node}")
+    return differs(f"{subject[0]} is not as on {node}")
+
+
+def settings_by_name(cib: Cib, lines: List[str]) -> Dict[str, str]:
+    """The digests of each setting's lines. Its name follows a space."""
+    settings: Dict[str, str] = {}
+    is_for_clients = False
+    for line in lines:
+        if line.startswith("["):
+            is_for_clients = bool(CLIENT_GROUP.match(line))
+        for name in [] if is_for_clients else SETTING.findall(line):
+            settings[name] = settings.get(name, "") + line + "\n"
+    return {" " + shown(name): settings_digest(cib, text) for name, text in settings.items()}
 
 
 def complaint(result: Tuple[int, str], wanted: str = ".", unwanted: str = "^$") -> str:
@@ -132,7 +165,7 @@ def refuse_interpreted(name: str, statements: List[List[str]], keywords: str) ->
     """These load scripts or engines, and nobody can tell what those load in turn."""
     for words in statements:
         if words and re.fullmatch(keywords, words[0]):
-            raise NotChecked(f"{name}'s test was not run, because it would run the code of {words[0]}")
+            raise Unasked(f"{name}'s test was not run, because it would run the code of {words[0]}")
 
 
 @server("nginx", "openresty")
@@ -186,6 +219,7 @@ def read_nginx(inquiry: Inquiry, pattern: str, folder: str, accounts: List[str])
             inquiry.ask(LIKELY, "output", value.rstrip("/"), accounts[0])
         elif key in ("root", "alias", "auth_basic_user_file"):
             inquiry.ask(GUESS, "path", value, accounts[1], "x" if key == "root" else "")
+            inquiry.served_folders += [(value, accounts[1])] if key != "auth_basic_user_file" else []
         elif key.startswith("ssl_") and inquiry.shares:
             inquiry.ask(LIKELY, "path", value, accounts[0], "r")
 

@@ -5,7 +5,7 @@ import re
 import stat
 import struct
 from typing import List, NamedTuple
-from ready_base import NotChecked, ancestors, mount_of, once, opened
+from ready_base import Unasked, ancestors, mount_of, once, opened
 
 MOST_LINKS = 40
 MOST_ENTRIES_BELOW = 3000
@@ -14,7 +14,7 @@ FOREIGN_FILE_SYSTEMS = re.compile(r"nfs|cifs|smb|9p|afs|proc|fuse")
 SYSTEM_LIBRARIES = re.compile(r"(/usr)?/lib(64)?(/\w+-linux-\w+)?")
 
 
-class Untrusted(NotChecked):
+class Untrusted(Unasked):
     """Another account could change the file at this path, or what the path leads to."""
 
     def __init__(self, path: str, why: str) -> None:

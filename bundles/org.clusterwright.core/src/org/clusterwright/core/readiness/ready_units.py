@@ -2,24 +2,30 @@
 import glob
 import os
 import re
-from typing import Dict, Iterable, List
-from ready_base import BAD, ELSEWHERE, OK, UNKNOWN, Answer, NotChecked, ancestors, digest, once, read
-from ready_cib import Cib, Resource
+from typing import Dict, Iterable, List, Tuple
+from ready_base import BAD, ELSEWHERE, OK, UNKNOWN, Answer, NotChecked, Unasked, ancestors, digest, once, read
+from ready_cib import Cib, Resource, path_of_unit
 from ready_files import located, need_account
-from ready_inquiry import GUESS, HINT, LIKELY, SURE, Inquiry, Item, is_pending, question, resolved, words_of
-from ready_run import query
+from ready_inquiry import GUESS, HINT, LIKELY, NOTE, SURE, Inquiry, Item, is_pending, question, resolved, words_of
+from ready_run import approved, query, run
 from ready_secrets import learn_secrets
-from ready_servers import ANY_PATH, SERVERS, Launch
-from ready_unknown import CREATES, need_as_running, need_contents, need_mentioned
+from ready_servers import ANY_PATH, SERVERS, Launch, settings_digest
+from ready_unknown import CREATES, need_as_running, need_contents, need_mentioned, need_own_folder
 
+LIMITS = ("LimitNOFILESoft", "LimitNPROC", "LimitAS", "LimitFSIZE", "LimitMEMLOCK", "TasksMax", "MemoryMax",
+          "MemoryHigh")
 PROPERTIES = """Id LoadState LoadError ActiveState UnitFileState FragmentPath DropInPaths NeedDaemonReload Requires
 Requisite BindsTo RefuseManualStart User Group SupplementaryGroups DynamicUser Environment EnvironmentFiles ExecStart
 ExecStartPre ExecStartPost ExecCondition WorkingDirectory RootDirectory RootImage ReadWritePaths ReadOnlyPaths BindPaths
-BindReadOnlyPaths RuntimeDirectory StateDirectory LogsDirectory CacheDirectory ProtectSystem Wants"""
+BindReadOnlyPaths RuntimeDirectory StateDirectory LogsDirectory CacheDirectory ProtectSystem Wants SubState
+""" + " ".join(LIMITS)
 OWN_DIRECTORIES = {"RuntimeDirectory": ("/run/", "/var/run/"), "StateDirectory": ("/var/lib/", "/var/lib/private/"),
                    "LogsDirectory": ("/var/log/", "/var/log/private/"), "CacheDirectory": ("/var/cache/",)}
 # Those of a server that its agent starts without systemd, where the table of agents has none.
 RIVAL_UNITS = {"apache": ["apache2", "httpd"], "nginx": ["nginx"], "nfsserver": ["nfs-server"], "drbd": ["drbd"]}
+# These do not decide whether it starts. The environment and the limits are compared as they apply.
+UNCOMPARED = re.compile(r"Description|Documentation|WantedBy|After|Before|Environment(File)?|Nice|OOMScoreAdjust|"
+                        r"SyslogIdentifier|(CPU|IO)Weight|\w+Accounting|Limit(NOFILE|NPROC|CORE)|TasksMax|Memory\w+")
 
 Unit = Dict[str, str]
 
@@ -34,8 +40,13 @@ def units_of(resource: Resource) -> List[str]:
 
 
 @once
+def asked_systemd(*names: str) -> Tuple[int, str]:
+    return query(["systemctl", "show", "--property", ",".join(PROPERTIES.split()), "--", *names])
+
+
+@once
 def shown_units(*names: str) -> Dict[str, Unit]:
-    code, said = query(["systemctl", "show", "--property", ",".join(PROPERTIES.split()), "--", *names])
+    code, said = asked_systemd(*names)
     blocks = said.strip().split("\n\n")
     if code or len(blocks) != len(names) or "LoadState=" not in said:
         raise NotChecked("systemctl: " + "".join(line for line in said.splitlines() if "=" not in line))
@@ -49,9 +60,12 @@ def shown_units(*names: str) -> Dict[str, Unit]:
 @once
 def cluster_units(cib: Cib) -> Dict[str, Unit]:
     """One call for all is much faster. It fails if a single name is invalid."""
+    names = ["corosync.service", "pacemaker.service"]
+    names += sorted({name for each in cib.resources.values() for name in units_of(each)})
+    # If systemd is silent, nobody waits for it a second time.
+    asked_systemd(*names)
     try:
-        names = {name for each in cib.resources.values() for name in units_of(each)}
-        return shown_units("corosync.service", "pacemaker.service", *sorted(names))
+        return shown_units(*names)
     except NotChecked:
         return {}
 
@@ -75,6 +89,8 @@ def need_unit(inquiry: Inquiry, name: str, depth: int = 0) -> None:
     if not inquiry.ask(SURE, "unit", name):
         return
     unit = unit_of(inquiry.cib, name)
+    if not depth:
+        note_death(inquiry, unit)
     if depth and unit["ActiveState"] == "active" and not inquiry.runs_here:
         return
     if unit["RefuseManualStart"] == "yes" and not depth:
@@ -83,8 +99,7 @@ def need_unit(inquiry: Inquiry, name: str, depth: int = 0) -> None:
         if other.endswith((".service", ".socket")) and not other.startswith(("systemd-", "dbus")) and depth < 2:
             need_unit(inquiry, other, depth + 1)
     for other in unit["Requisite"].split():
-        if unit_of(inquiry.cib, other)["ActiveState"] != "active" and not any(
-                other in units_of(each) for each in inquiry.waiting):
+        if unit_of(inquiry.cib, other)["ActiveState"] != "active" and not comes_first(inquiry, other):
             inquiry.note(LIKELY, "unit", "active " + other, Answer(BAD, f"{name} needs {other} to be running"))
     if unit["RootDirectory"] or unit["RootImage"]:
         inquiry.note(SURE, "unit", "root", Answer(UNKNOWN, f"{name} has its own root directory"))
@@ -93,6 +108,28 @@ def need_unit(inquiry: Inquiry, name: str, depth: int = 0) -> None:
     need_service(inquiry, name, unit, depth)
     for key in set(inquiry.items) - known:
         inquiry.items[key] = as_started(inquiry.cib, unit, inquiry.items[key])
+
+
+def note_death(inquiry: Inquiry, unit: Unit) -> None:
+    """Pacemaker finds out only at its next monitor. Until then, this node shows nothing about what the unit needs."""
+    is_dead = unit["ActiveState"] in ("inactive", "failed") or unit["SubState"] == "auto-restart"
+    if is_dead and inquiry.is_proof and inquiry.cib.node not in inquiry.resource.changing:
+        state = "about to be restarted" if unit["SubState"] == "auto-restart" else unit["ActiveState"]
+        inquiry.death = f"{unit['Id']} is {state}"
+        inquiry.is_proof = inquiry.runs_here = False
+
+
+def comes_first(inquiry: Inquiry, name: str) -> bool:
+    """Whether the cluster itself may bring up that unit before it starts this resource."""
+    if name.endswith((".mount", ".automount")) and is_pending(inquiry.cib, path_of_unit(name)):
+        return True
+    if name.endswith(".device") and inquiry.may_appear("device", path_of_unit(name)):
+        return True
+    for each in inquiry.waiting:
+        for unit in (unit_of(inquiry.cib, own) for own in units_of(each)):
+            if name in " ".join(unit[key] for key in ("Id", "Requires", "Wants", "BindsTo")).split():
+                return True
+    return False
 
 
 def as_started(cib: Cib, unit: Unit, item: Item) -> Item:
@@ -113,7 +150,7 @@ def as_started(cib: Cib, unit: Unit, item: Item) -> Item:
         return item
     named = ANY_PATH.findall(item.answer.words)
     if is_below(named, own) or set(map(resolved, named)) & set(map(resolved, prepared_paths(cib, unit))):
-        return item._replace(weight=HINT)
+        return item._replace(weight=NOTE)
     return item
 
 
@@ -142,6 +179,7 @@ def need_service(inquiry: Inquiry, name: str, unit: Unit, depth: int) -> None:
     for path in [unit["WorkingDirectory"]] + (unit["ReadWritePaths"] + " " + unit["ReadOnlyPaths"]).split():
         if path.startswith("/"):
             inquiry.ask(LIKELY, "path", path, *((account, "x") if path == unit["WorkingDirectory"] else ()))
+    need_own_folder(inquiry, unit["WorkingDirectory"], account)
     variables = unit_variables(inquiry, unit)
     for key in ("ExecCondition", "ExecStartPre", "ExecStart", "ExecStartPost"):
         for program, line, ignores in re.findall(r"path=(.*?) ; argv\[]=(.*?) ; ignore_errors=(\w+)", unit[key]):
@@ -153,28 +191,26 @@ def need_service(inquiry: Inquiry, name: str, unit: Unit, depth: int) -> None:
                 is_there = inquiry.ask(HINT if depth else SURE if key == "ExecStart" and not unit["ExecStartPre"]
                                        else LIKELY, "program", program, launch.account)
                 if is_there and not depth:
-                    need_command(inquiry, launch, key == "ExecStart")
+                    need_command(inquiry, launch, key == "ExecStart", account)
     if not inquiry.is_understood and not depth:
         for value in variables.values():
             if ANY_PATH.fullmatch(value):
                 need_mentioned(inquiry, value, account)
-        for used in set(re.findall(r"\$\{?([A-Z][A-Z0-9_]*)\b(?![:=-])", unit["ExecStart"] + "".join(inquiry.scripts))):
-            if not re.search("OPT|ARG|FLAG|DEBUG|EXTRA|VERBOSE", used):
-                lack = Answer(BAD, f"{name} uses ${used}, which is not set")
-                inquiry.note(GUESS, "variable", used, Answer(OK) if variables.get(used) else lack)
         need_as_running(inquiry, unit["Id"], account)
+    if not depth:
+        inquiry.texts[" environment"] = "\n".join(f"{key}={value}" for key, value in variables.items())
         inquiry.note(HINT, "contents", name + "'s environment", Answer(
-            OK, "", {key: digest(value) for key, value in variables.items()}))
+            OK, "", {" " + key: settings_digest(inquiry.cib, value) for key, value in variables.items() if value}))
 
 
-def need_command(inquiry: Inquiry, launch: Launch, is_main: bool) -> None:
+def need_command(inquiry: Inquiry, launch: Launch, is_main: bool, account: str) -> None:
     name = os.path.basename(launch.program)
     if name == "false":
         inquiry.note(LIKELY, "unit", name, Answer(BAD, f"its unit runs {launch.program}"))
     elif name in ("sh", "bash") and is_main and "exec" in launch.arguments[:-1]:
         program, *rest = launch.arguments[launch.arguments.index("exec") + 1:]
         if ANY_PATH.fullmatch(program) and inquiry.ask(GUESS, "program", program, launch.account):
-            need_command(inquiry, launch._replace(program=program, arguments=rest), is_main)
+            need_command(inquiry, launch._replace(program=program, arguments=rest), is_main, account)
     elif name in SERVERS and is_main:
         SERVERS[name](inquiry, launch)
     if name in SERVERS or inquiry.is_understood:
@@ -182,9 +218,11 @@ def need_command(inquiry: Inquiry, launch: Launch, is_main: bool) -> None:
     inquiry.texts[" " + launch.program] = " ".join(launch.arguments)
     if is_main or not launch.program.startswith(("/usr/bin/", "/bin/")):
         need_contents(inquiry, launch.program, launch.account)
-    if is_main or name == "test":
-        for path in ANY_PATH.findall(" ".join(launch.arguments)):
+    for path in ANY_PATH.findall(" ".join(launch.arguments)):
+        if is_main or name == "test":
             need_mentioned(inquiry, path, launch.account)
+        elif name != "rm":
+            need_mentioned(inquiry, path, account, HINT, depth=2)
 
 
 def unit_variables(inquiry: Inquiry, unit: Unit) -> Dict[str, str]:
@@ -217,15 +255,20 @@ def need_written_settings(inquiry: Inquiry, name: str, unit: Unit, depth: int) -
                 inquiry.ask(LIKELY, "path" if key == "LoadCredential" else "output", path)
     if not depth:
         inquiry.note(HINT, "contents", name, Answer(OK, "", {
-            key: digest(str(values)) for key, values in settings.items()
-            if key not in ("Description", "Documentation", "WantedBy", "After", "Before")}))
+            " " + key: digest(str(values)) for key, values in settings.items()
+            if values and not UNCOMPARED.fullmatch(key)}))
 
 
 @question("condition")
 def ask_condition(cib: Cib, subject: str, line: str) -> Answer:
     if is_pending(cib, subject):
         return Answer(ELSEWHERE, subject)
-    code, said = query(["systemd-analyze", "condition", line])
+    if "PathIsReadWrite=" in line or subject.startswith("/tmp/"):
+        raise Unasked(f"its unit's {line} cannot be judged without a start")
+    # That program needs a /tmp that it can write to.
+    with_tmp = '"$0" -t tmpfs tmpfs /tmp && exec "$1" condition "$2"'
+    code, said = run(["unshare", "--mount", approved("/bin/sh"), "-c", with_tmp, approved("mount"),
+                      approved("systemd-analyze"), line])
     if code == 0:
         return Answer(OK)
     return Answer(BAD, f"its unit's {line} is not met") if " failed." in said else Answer(UNKNOWN, said)

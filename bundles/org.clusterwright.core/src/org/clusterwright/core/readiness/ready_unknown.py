@@ -5,20 +5,21 @@ import pwd
 import re
 import sys
 from typing import Dict, List, Set
-from ready_base import BAD, FILE_SECONDS, OK, Answer, limited, once, read
+from ready_base import BAD, FILE_SECONDS, OK, Answer, ancestors, differs, digest, limited, once, read, some_of
 from ready_cib import Cib
-from ready_files import first_line, interpreter, is_binary, located, need_account, own_rights
-from ready_inquiry import GUESS, HINT, Inquiry, is_pending, on_path, question, resolved
+from ready_files import first_line, interpreter, is_binary, located, look_at, need_account, own_rights
+from ready_inquiry import GUESS, HINT, NOTE, Inquiry, comparison, is_pending, on_path, question, resolved
 from ready_network import listeners, need_port
 from ready_run import run, script_lines, sourced_files
 from ready_secrets import learn_secrets
-from ready_servers import ANY_PATH, complaint, settings_digest
+from ready_servers import ANY_PATH, complaint, settings_by_name, settings_digest
 
 VOLATILE = re.compile(r"/(proc|sys|dev|run|tmp|var/(run|tmp|lock))(/|$)|.*\.(pid|lock|sock|socket|state)$")
 CREATES = re.compile(r"\b(mkdir|makedirs|install|chown|mount|ln|cp|rsync|systemd-tmpfiles)\b")
 COMMAND = re.compile(r"(?m)(?:^|[;|&`(){])\s*(?:(?:exec|if|then|else|do|while|nohup|setsid|env|check_binary|ocf_run|!|"
                      r"\w+=[\w/.:-]*) +)*([a-z][\w.+-]+)(?=[\s;`]|$)")
 SOURCE_SUFFIXES = (".py", ".sh", ".pl", ".rb", ".js", ".php", ".lua")
+ASSIGNED = r"""(export +)?"?[\w.-]+"? *(=|: ) *[^\s=]"""
 MOST_MENTIONS = 60
 FIRST_EPHEMERAL_PORT = 32768
 
@@ -35,7 +36,12 @@ def need_mentioned(inquiry: Inquiry, path: str, account: str, weight: str = GUES
     rights = own_rights(resolved(path), account) if is_file or is_folder else ""
     is_output = "w" in rights and "x" not in rights and (path.startswith("/var/") or not path.startswith("/etc/") and (
         inquiry.has_changed(path) or not first_line(path)))
-    if inquiry.is_proof and (is_folder or is_file and is_output):
+    parent = os.path.dirname(path)
+    if inquiry.is_proof and not is_file and not is_folder and len(ancestors(parent)) > 2 and os.path.isdir(parent):
+        # The service may create it there.
+        if account and "w" in own_rights(resolved(parent), account):
+            need_folder(inquiry, parent, account, HINT)
+    elif inquiry.is_proof and (is_folder or is_file and is_output):
         need_folder(inquiry, path if is_folder else os.path.dirname(path), account, weight)
         if is_file:
             inquiry.ask(weight, "leftover", path, account, "w", share=True)
@@ -43,7 +49,7 @@ def need_mentioned(inquiry: Inquiry, path: str, account: str, weight: str = GUES
         is_program = "x" in rights and (is_binary(path) or interpreter(path))
         # A start may have written it, also that of an earlier resource.
         has_writer = may_create(inquiry) or not all(each.facts("is") for each in inquiry.cib.before(inquiry.resource))
-        inquiry.ask(HINT if has_writer and inquiry.has_changed(path) else weight, "path", path, account,
+        inquiry.ask(NOTE if has_writer and inquiry.has_changed(path) else weight, "path", path, account,
                     "x" if is_program and depth else "r" * ("r" in rights), share=True)
     if is_file and depth < 2 and not path.startswith("/var/") and not (is_output and inquiry.is_proof):
         need_contents(inquiry, path, account, depth + 1)
@@ -59,8 +65,14 @@ def need_folder(inquiry: Inquiry, path: str, account: str, weight: str) -> None:
     can_create = "w" in own_rights(os.path.dirname(resolved(path)), account)
     # Scripts that prepare a start may have root's rights.
     if may_create(inquiry) and (can_create or len(inquiry.scripts) > 1) or can_create and not inquiry.scripts:
-        weight = HINT
+        weight = NOTE
     inquiry.ask(weight, "path", path, account, "wx" if is_written and not is_root else "x", share=True)
+
+
+def need_own_folder(inquiry: Inquiry, folder: str, account: str) -> None:
+    """An application keeps its modules and templates beside its program."""
+    if re.match(r"/(opt|srv|home|var/www|usr/local/(share|lib|src))/.", folder):
+        inquiry.served_folders.append((folder, account))
 
 
 def need_contents(inquiry: Inquiry, path: str, account: str, depth: int = 0) -> None:
@@ -77,8 +89,14 @@ def need_contents(inquiry: Inquiry, path: str, account: str, depth: int = 0) -> 
     shell = interpreter(path)
     learn_secrets(text, is_source=bool(shell) or path.endswith(SOURCE_SUFFIXES))
     lines = [line.strip() for line in text.splitlines() if line.strip() and not line.lstrip().startswith("#")]
-    inquiry.note(HINT, "contents", path, Answer(OK, "", {"digest": settings_digest(inquiry.cib, text)}))
+    is_settings = not shell and not path.endswith(SOURCE_SUFFIXES) and "-----BEGIN " not in text
+    # Certificates are judged by what they say.
+    facts = {} if "-----BEGIN " in text else {"digest": settings_digest(inquiry.cib, text)}
+    facts.update(settings_by_name(inquiry.cib, [line for line in lines if is_settings and re.match(ASSIGNED, line)]))
+    inquiry.note(HINT, "contents", path, Answer(OK, "", facts))
     inquiry.scripts += [text] if shell else []
+    if depth < 2 and (shell or path.endswith(SOURCE_SUFFIXES)):
+        need_own_folder(inquiry, os.path.dirname(path), account)
     if shell and not shell.startswith("/"):
         inquiry.ask(GUESS, "program", shell)
     if re.search(r"\b(ba|da)?sh$", shell):
@@ -115,9 +133,10 @@ def module_folders(python: str, account: str) -> List[str]:
     own = os.path.dirname(os.path.dirname(python))
     version = "".join(re.findall(r"python3\.\d+", resolved(python))[-1:]) or "python3*"
     base = os.path.dirname(os.path.dirname(resolved(python)))
-    prefixes = [own]
+    # In the order in which Python looks.
+    prefixes = [own] if own not in (base, "/") else []
     if not re.search(r"system-site-packages *= *false", read(own + "/pyvenv.cfg")):
-        prefixes += [base, base + "/local", os.path.expanduser(f"~{account.split(':')[0] or 'root'}/.local")]
+        prefixes += [os.path.expanduser(f"~{account.split(':')[0] or 'root'}/.local"), base + "/local", base]
     patterns = [f"{glob.escape(base)}/lib*/{version}{below}" for below in ("", "/lib-dynload")]
     patterns += [f"{glob.escape(prefix)}/lib*/{name}/*-packages" for prefix in prefixes
                  for name in (version, "python3")]
@@ -135,11 +154,26 @@ def ask_imports(cib: Cib, path: str, python: str, account: str) -> Answer:
     lists = re.findall(r"(?m)^(?:import +([\w., ]+)|from +(\w[\w.]*) +import\b)", text)
     names = {name for each in lists for name in re.findall(r"(?:^|,) *(\w+)", "".join(each))}
     folders = [os.path.dirname(resolved(path))] + module_folders(python, account)
-    files = " ".join(file for folder in folders if os.path.isdir(folder) for file in os.listdir(folder))
+    files = [(file, folder) for folder in folders if os.path.isdir(folder) for file in os.listdir(folder)]
+    found = {}
     for name in sorted(names - set(sys.builtin_module_names)):
-        if not re.search(rf"(?:^| ){name}(?:$| |\.)| __editable__\S*{name}", files):
+        module = next((os.path.join(folder, file) for file, folder in files if file.partition(".")[0] == name
+                       or file.startswith("__editable__") and name in file), "")
+        if not module:
             return Answer(BAD, f"{path}: No module named {name}")
-    return Answer(OK)
+        module += "/__init__.py" if os.path.isfile(module + "/__init__.py") else ""
+        readable = look_at(module, account, "r")
+        if readable.state != OK:
+            return readable
+        # The standard library changes with Python's package.
+        found[module] = digest(read(module)) if "-packages/" in module or module.startswith(folders[0]) else ""
+    return Answer(OK, "", found)
+
+
+@comparison("imports")
+def compare_imports(subject: List[str], own: Dict[str, str], other: Dict[str, str], node: str) -> Answer:
+    odd = [path for path in own if own[path] and own[path] not in other.values()] if other else []
+    return differs(f"the module {some_of(odd)} is not as on {node}") if odd else Answer(OK)
 
 
 @once

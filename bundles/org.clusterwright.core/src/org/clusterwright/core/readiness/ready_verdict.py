@@ -1,8 +1,13 @@
 """Weighs a node's answers against those of the node that runs the resource."""
+import re
 from typing import Dict, List, NamedTuple, Optional, Set
-from ready_base import BAD, ELSEWHERE, OK, UNKNOWN, Answer, mounts
-from ready_inquiry import GUESS, HINT, LIKELY, SURE, Inquiry, Item
+from ready_base import BAD, ELSEWHERE, EXPIRES, OK, UNKNOWN, Answer, differs, lacks, mounts, some_of
+from ready_inquiry import COMPARISONS, GUESS, HINT, LIKELY, NOTE, SURE, Inquiry, Item, attempted
 from ready_network import overlap
+
+# A service works without these settings and variables.
+ONLY_TUNING = re.compile(r"(?i)log[_-]?level|slow[_-]?(query[_-])?log|verbos|debug|unbuffered|bytecode|keepalive|"
+                         r"(threads?|_processes|timeout|[_-]size|admin|description)$")
 
 
 class Active(NamedTuple):
@@ -20,12 +25,12 @@ def unlike(own: Answer, other: Answer) -> List[str]:
 
 def ask_what_active_has(inquiry: Inquiry, active: Active) -> None:
     # A node with other scripts or settings may rightly need other things.
-    differs = any(item.kind == "contents" and key in active.items and unlike(item.answer, active.items[key].answer)
-                  for key, item in inquiry.items.items())
-    for item in active.items.values():
-        if item.is_shared and item.answer.state == OK:
-            inquiry.ask(HINT if differs and item.weight == GUESS and item.kind in ("path", "program") else item.weight,
-                        item.kind, *item.subject)
+    is_other = any(item.kind == "contents" and key in active.items and unlike(item.answer, active.items[key].answer)
+                   for key, item in inquiry.items.items())
+    for key, item in active.items.items():
+        if item.is_shared and key not in inquiry.items and (item.answer.state == OK or item.answer.gap == EXPIRES):
+            is_doubtful = is_other and item.weight == GUESS and item.kind in ("path", "program")
+            inquiry.ask(HINT if is_doubtful else item.weight, item.kind, *item.subject)
 
 
 def weighed(inquiry: Inquiry, item: Item, there: Optional[Item], node: str) -> Answer:
@@ -38,9 +43,10 @@ def weighed(inquiry: Inquiry, item: Item, there: Optional[Item], node: str) -> A
         if other:
             return Answer(UNKNOWN, f"{other[0]} is not as on {node}, and cannot be tested without {own.words}")
         seen = weighed(inquiry, there, there, node)
-        return seen._replace(words=f"{seen.words} (seen on {node})")
+        # The active node warns of its own certificates.
+        return Answer(OK) if seen.gap == EXPIRES else seen._replace(words=f"{seen.words} (seen on {node})")
     if own.state == OK:
-        return compared(item, there, node) if there else own
+        return own if there is None else compared_safely(item, there, node)
     if own.state == UNKNOWN or item.weight == SURE and there is None:
         return own
     if there is None or there.answer.state in (UNKNOWN, ELSEWHERE):
@@ -56,33 +62,44 @@ def weighed(inquiry: Inquiry, item: Item, there: Optional[Item], node: str) -> A
         not {"address", "server", "drbd"} & set(each.facts("is")) and each.type != "Filesystem"
         for each in inquiry.waiting)
     may_get_in = set(own.facts.get("loopholes", "").split()) - set(there.answer.facts.get("loopholes", "").split())
-    if item.weight == HINT or may_be_mounted or may_get_in:
-        return Answer(UNKNOWN, f"{own.words}, unlike on {node}")
-    return own
+    if item.weight == NOTE or may_be_mounted:
+        return differs(f"{own.words}, unlike on {node}")
+    return lacks(f"{own.words}, unlike on {node}") if item.weight == HINT or may_get_in else own
+
+
+def compared_safely(item: Item, there: Item, node: str) -> Answer:
+    """One comparison that fails must not take the node's other answers with it."""
+    if there.answer.state != OK and not there.answer.facts:
+        return item.answer
+    return attempted(lambda: compared(item, there, node))
 
 
 def compared(item: Item, there: Item, node: str) -> Answer:
     """Differences between two good answers."""
     own, other = item.answer.facts, there.answer.facts
+    if item.kind in COMPARISONS:
+        return COMPARISONS[item.kind](item.subject, own, other, node) if own != other else item.answer
     keys = unlike(item.answer, there.answer)
+    names = [key for key in keys if key.startswith(" ")]
+    lacking = [name[1:] for name in names if name not in own and other[name] and not ONLY_TUNING.search(name)]
+    if item.kind == "contents" and lacking:
+        return lacks(f"{item.subject[0]} has no {some_of(lacking)}, unlike on {node}")
     if item.kind == "contents" and keys:
-        where = "" if "digest" in keys else ", in " + ", ".join(keys)
-        return Answer(UNKNOWN, f"{item.subject[0]} is not as on {node}{where}")
+        return differs(f"{item.subject[0]} is not as on {node}" + (", in" + ",".join(names[:5]) if names else ""))
     if item.kind == "data" and other["storage"] and not own["storage"]:
         return Answer(BAD, f"it would use {own['directory']}, and not the cluster's data in {other['directory']}")
     if item.kind == "data" and other["storage"] and own["format"] != other["format"]:
         return Answer(BAD, f"it has {own['format']}, but the data was written with {other['format']}")
-    if set(own.get("hurdles", "").split()) - set(other.get("hurdles", "").split()):
-        return Answer(UNKNOWN, f"the firewall closes port {item.subject[0]} to some clients, unlike on {node}")
     missing = sorted(set(other.get("ports", "").split()) - set(own["ports"].split())) if "ports" in own else []
     if missing:
         return Answer(BAD, f"it would not offer port {missing[0]} to clients, as it does on {node}")
     # Without the files on the cluster's storage, a node does not know which others those include.
     files = [path for path in keys if path.startswith("/") and ("ports" in own or path in own)]
     if item.kind == "configuration" and files:
-        names = ",".join([name for name in keys if name.startswith(" ")][:5])
-        where = ", ".join(files[:3]) + (f" ({names[1:]})" if names else "")
-        return Answer(UNKNOWN, f"its own test passes, but its settings are not as on {node}: {where}")
+        if lacking and "ports" in own:
+            return lacks(f"its settings have no {some_of(lacking)}, unlike on {node}: see {', '.join(files[:3])}")
+        where = ", ".join(files[:3]) + (f" ({','.join(names[:5])[1:]})" if names else "")
+        return differs(f"its own test passes, but its settings are not as on {node}: {where}")
     return item.answer
 
 

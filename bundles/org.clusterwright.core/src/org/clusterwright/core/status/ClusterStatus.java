@@ -84,6 +84,7 @@ public final class ClusterStatus {
 	private final FailoverOutlook failover;
 	private final List<StatusCause> causes;
 	private final Optional<OffsetDateTime> downSince;
+	private final List<String> deadServices;
 	private final List<RunDoubt> doubts;
 	private final List<String> notKnownToRun;
 
@@ -118,6 +119,7 @@ public final class ClusterStatus {
 		}
 		monitor().ifPresent(m -> m.nodes().forEach(uname -> unames.putIfAbsent(design.called(uname), uname)));
 		this.services = new Placement(this).all();
+		this.deadServices = new ReadinessJudge(this).deadUnits().stream().filter(dead -> !dead.isCloned()).map(ReadinessJudge.DeadUnit::top).toList();
 		Judgements found = new Judgements(new ActionAdvice(this)::of);
 		new NodeJudge(this, found).judge();
 		new ReplicaJudge(this, found).judge();
@@ -219,9 +221,9 @@ public final class ClusterStatus {
 		return monitor().map(known -> known.state).orElseGet(() -> new Placement(this).ofRgmanager());
 	}
 
-	/** What is meant to run, and runs or is promoted nowhere. A part without quorum cannot know that. */
+	/** What is meant to run, and runs or is promoted nowhere, or whose unit is dead. A part without quorum cannot know that. */
 	public List<String> down() {
-		return state().down();
+		return Stream.concat(state().down().stream(), deadServices.stream()).distinct().toList();
 	}
 
 	/** A sentence that names what is {@link #down}. */

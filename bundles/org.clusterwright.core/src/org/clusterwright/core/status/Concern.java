@@ -298,7 +298,19 @@ public enum Concern {
 			"Repair that now, since fencing can reboot {node} at any time."),
 	START_UNCHECKED(Severity.INFO, "Not fully checked: whether {node} could start {resources}",
 			"Found there: {words}.",
-			"Look at that on {node}, or try a start there.");
+			"Look at that on {node}, or try a start there."),
+	UNIT_DEAD(Severity.ERROR, "{service} is dead on {node}, although the cluster lists it as running",
+			"Found there: {words}.",
+			"Pacemaker recovers it after its next monitor. For the cause, read the unit's journal on {node}."),
+	START_LACKS(Severity.WARNING, "{node} lacks something for {resources}",
+			"Found there: {words}.", "Unless that is meant to be so, repair it on {node}."),
+	MACHINE_LACKS(Severity.WARNING, "{node} lacks something that the active node has",
+			"Found there: {words}.", "Unless that is meant to be so, repair it on {node}."),
+	CERTIFICATE_EXPIRES(Severity.WARNING, "A certificate of {resources} needs renewal on {node}",
+			"Found there: {words}.", "Renew it on every node, since a renewal job may work only on the active one."),
+	NODE_DIFFERS(Severity.INFO, "{node} differs from the active node, perhaps harmlessly", "",
+			"Only a start on {node} shows whether that matters."),
+	DIFFERENCE(Severity.INFO, "{words}", "", "Only a start on {node} shows whether that matters.");
 
 	private final Severity severity;
 	private final String says;
@@ -340,7 +352,7 @@ public enum Concern {
 			case WRONG_LINK -> "wrong link";
 			case CROSSED -> "other switch";
 			case TWICE, ACTIVE_TWICE -> "runs twice";
-			case FAILED, RESOURCE_FAILED -> "failed";
+			case FAILED, RESOURCE_FAILED, UNIT_DEAD -> "failed";
 			case RESOURCE_STOPPED -> "stopped";
 			case WRONG_NODE -> "wrong node";
 			case BY_HAND -> "by hand";
@@ -353,6 +365,15 @@ public enum Concern {
 	public boolean isAboutApply() {
 		return this == APPLYING || this == APPLY_SILENT || this == APPLY_UNFINISHED
 				|| this == JOB_RUNNING || this == JOB_SILENT || this == JOB_UNFINISHED;
+	}
+
+	/** Whether what it means is the node's own account of the cause. */
+	boolean quotesNode() {
+		return switch (this) {
+			case CANNOT_START, DEVICE_UNUSABLE, BOOT_UNSAFE, UNIT_DEAD, START_UNCHECKED, START_LACKS, MACHINE_LACKS,
+					CERTIFICATE_EXPIRES -> true;
+			default -> false;
+		};
 	}
 
 	public Severity severity() {

@@ -11,9 +11,11 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import org.clusterwright.core.readiness.NodeReadiness;
 import org.clusterwright.core.readiness.Readiness;
+import org.clusterwright.core.readiness.Readiness.Gap;
 import org.clusterwright.core.state.ResourceState;
 import org.clusterwright.model.text.WordList;
 
@@ -23,14 +25,14 @@ record FailoverEvidence(ClusterStatus status, List<String> members) {
 	/** The main questions of the script, with their words. */
 	private static final List<Map.Entry<String, String>> QUESTIONS = List.of(Map.entry("program", "programs"),
 			Map.entry("path", "files"), Map.entry("configuration", "servers' own tests"), Map.entry("port", "ports"),
-			Map.entry("room", "disk space"));
+			Map.entry("room", "disk space"), Map.entry("limits", "the machines' inventories"));
 
-	String starts() {
-		Set<String> answered = new LinkedHashSet<>();
+	/** The gaps come first, each on a line of its own. What is true of every yes follows. */
+	void addStarts(FailoverReasons reasons) {
+		List<String> answered = new ArrayList<>();
 		Set<String> questions = new HashSet<>();
 		Set<String> untested = new LinkedHashSet<>();
 		Map<String, List<String>> problems = new LinkedHashMap<>();
-		List<String> gaps = new ArrayList<>();
 		for (String node : members) {
 			NodeReadiness answer = status.readiness().on(node);
 			if (!answer.problem().isEmpty()) {
@@ -38,33 +40,57 @@ record FailoverEvidence(ClusterStatus status, List<String> members) {
 				continue;
 			}
 			answered.add(node);
-			List<String> open = new ArrayList<>();
+			addGaps(node, answer, reasons);
 			for (NodeReadiness.Entry entry : answer.resources().values()) {
 				questions.addAll(entry.questions());
-				if (entry.readiness().state() == Readiness.State.NOT_CHECKED) {
-					open.add(entry.id());
-				} else if (entry.isUntested()) {
+				if (entry.isUntested()) {
 					untested.add(entry.id());
 				}
 			}
-			if (answer.reboot().state() == Readiness.State.NOT_CHECKED) {
-				open.add("a reboot");
-			}
-			if (!open.isEmpty()) {
-				gaps.add(FailoverReasons.some(open) + " on " + node);
-			}
 		}
-		problems.forEach((why, nodes) -> gaps
-				.add("whether " + FailoverReasons.some(nodes) + " could start the services (" + why + ")"));
-		if (!untested.isEmpty()) {
-			gaps.add("the settings of " + FailoverReasons.some(List.copyOf(untested)));
-		}
-		gaps.add("a real start");
+		problems.forEach((why, nodes) -> reasons.exception("", "Not checked: whether " + FailoverReasons.some(nodes)
+				+ " could start the services (" + why + ")."));
 		List<String> checked = QUESTIONS.stream().filter(one -> questions.contains(one.getKey()))
 				.map(Map.Entry::getValue).toList();
-		return (checked.isEmpty() ? "" : "Checked on " + FailoverReasons.some(List.copyOf(answered)) + " at "
-				+ TIME.format(status.readiness().time()) + ": " + WordList.of(checked) + ". ") + "Not checked: "
-				+ String.join("; ", gaps) + ".";
+		if (!checked.isEmpty()) {
+			reasons.note("Checked on " + FailoverReasons.some(answered) + " at "
+					+ TIME.format(status.readiness().time()) + ": " + WordList.of(checked) + ".");
+		}
+		reasons.note("Not checked: " + (untested.isEmpty() ? ""
+				: "the settings of " + FailoverReasons.some(List.copyOf(untested)) + "; ") + "a real start.");
+	}
+
+	private void addGaps(String node, NodeReadiness answer, FailoverReasons reasons) {
+		List<NodeReadiness.Entry> entries = new ReadinessJudge(status).meantToRun(answer);
+		List<String> lacking = withGap(entries, Gap.LACKS);
+		if (!lacking.isEmpty()) {
+			reasons.warn(node + " lacks something for " + FailoverReasons.some(lacking));
+		} else if (answer.machine().has(Gap.LACKS)) {
+			reasons.warn(node + " lacks something that the active node has");
+		}
+		List<String> expiring = withGap(entries, Gap.EXPIRES);
+		if (!expiring.isEmpty()) {
+			reasons.warn("a certificate of " + FailoverReasons.some(expiring) + " on " + node
+					+ " has expired, or soon will");
+		}
+		if (answer.reboot().isNotReady()) {
+			reasons.warn(node + " is not ready for a reboot");
+		}
+		List<String> open = new ArrayList<>(withGap(entries, Gap.SILENT, Gap.UNASKED));
+		if (answer.reboot().state() == Readiness.State.NOT_CHECKED) {
+			open.add("a reboot");
+		}
+		if (answer.machine().has(Gap.UNASKED)) {
+			open.add("a part of the inventory");
+		}
+		if (!open.isEmpty()) {
+			reasons.exception("", "Not fully checked on " + node + ": " + FailoverReasons.some(open) + ".");
+		}
+	}
+
+	private static List<String> withGap(List<NodeReadiness.Entry> entries, Gap... gaps) {
+		return entries.stream().filter(entry -> Stream.of(gaps).anyMatch(entry.readiness()::has))
+				.map(NodeReadiness.Entry::id).toList();
 	}
 
 	String fencing(MonitorReport monitor) {
@@ -87,7 +113,7 @@ record FailoverEvidence(ClusterStatus status, List<String> members) {
 		List<NodeReadiness.Entry> entries = status.readiness().nodes().values().stream()
 				.map(node -> node.resources().get(device.id())).filter(Objects::nonNull).toList();
 		if (entries.stream().flatMap(entry -> entry.readiness().remarks().stream())
-				.anyMatch(remark -> remark.question().equals("login"))) {
+				.anyMatch(remark -> remark.question().equals("login") && !remark.is(Gap.UNASKED))) {
 			return "did not answer";
 		} else if (entries.stream().anyMatch(entry -> entry.questions().contains("login"))) {
 			return "answered at " + TIME.format(status.readiness().time());

@@ -97,7 +97,8 @@ final class FailoverFencing {
 					.map(StonithDevice::id).filter(readiness::isSilent).findFirst().orElseThrow());
 		} else if (ways.stream().allMatch(way -> way.stream().map(StonithDevice::agent)
 				.anyMatch(agent -> AgentNeeds.fencesThrough(agent, "bmc")))) {
-			reasons.note("Not if a node loses all power and only its BMC can fence it: then recovery waits for you.");
+			reasons.lastingException("not if a node loses all power",
+					"Not if a node loses all power and only its BMC can fence it: then recovery waits for you.");
 		}
 		if (ways.stream().allMatch(way -> way.stream()
 				.anyMatch(device -> device.isAsked() && !SbdReliance.isAgent(device.agent())))) {

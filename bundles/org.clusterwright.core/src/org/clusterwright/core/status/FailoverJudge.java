@@ -199,7 +199,7 @@ final class FailoverJudge {
 	private void notes() {
 		if (status.asksReadiness()) {
 			FailoverEvidence evidence = new FailoverEvidence(status, members);
-			reasons.note(evidence.starts());
+			evidence.addStarts(reasons);
 			status.monitor().map(evidence::fencing).ifPresent(reasons::note);
 			status.monitor().map(MonitorReport::source).flatMap(new ClientEvidence(status, members)::sentence)
 					.ifPresent(reasons::note);

@@ -113,7 +113,10 @@ public enum FailoverObstacle {
 	NO_REAL_FENCING(Reply.NO, "If {dead} dies, it is not really fenced: {agents} cannot switch off a node that hangs.",
 			"Use a device that cuts its power, such as a BMC or PDU."),
 	FENCE_AGENT_UNKNOWN(Reply.UNKNOWN, "Fencing {dead} depends on {agents}, of which nothing is known.",
-			"Only a fence test shows whether it works.");
+			"Only a fence test shows whether it works."),
+	START_SILENT(Reply.UNKNOWN, "If {dead} dies, {services} may stay down: {node} has not told whether it could start "
+			+ "them{why}.", "Look at that on {node}."),
+	NOT_ASKED_YET(Reply.UNKNOWN, "The readiness check of {node} has not ended yet.", "Wait a few seconds.");
 
 	private final Reply reply;
 	private final String says;

@@ -4,6 +4,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * The answer to one question: if a node died now, would its services come back?
@@ -11,8 +12,10 @@ import java.util.Map;
  * @param reasons why the answer is not yes, those for no first
  * @param notes   the limits of a yes, as sentences
  * @param nodes   the answer for the death of each node that is in the cluster, in the design's order
+ * @param exception the most important limit of a yes, as a clause that follows "but"
  */
-public record FailoverOutlook(List<Reason> reasons, List<String> notes, Map<String, Reply> nodes) {
+public record FailoverOutlook(List<Reason> reasons, List<String> notes, Map<String, Reply> nodes,
+		Optional<String> exception) {
 	public static final String QUESTION = "If a node died now, would its services come back?";
 
 	/** The worst comes first. */
@@ -54,7 +57,12 @@ public record FailoverOutlook(List<Reason> reasons, List<String> notes, Map<Stri
 
 	public FailoverOutlook {
 		reasons = reasons.stream().sorted(Comparator.comparing(Reason::reply)).toList();
-		notes = List.copyOf(notes);
+		notes = reasons.isEmpty() ? List.copyOf(notes) : List.of();
+		exception = reasons.isEmpty() ? exception : Optional.empty();
+	}
+
+	public FailoverOutlook(List<Reason> reasons, List<String> notes, Map<String, Reply> nodes) {
+		this(reasons, notes, nodes, Optional.empty());
 	}
 
 	public Reply reply() {

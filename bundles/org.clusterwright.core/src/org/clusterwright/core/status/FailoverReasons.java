@@ -21,6 +21,9 @@ final class FailoverReasons {
 
 	private final Map<Key, Set<String>> found = new LinkedHashMap<>();
 	private final Set<String> notes = new LinkedHashSet<>();
+	/** The sentences that stand above the notes. Each has a clause for a headline, which may be empty. */
+	private final Map<String, String> exceptions = new LinkedHashMap<>();
+	private final Map<String, String> lastingExceptions = new LinkedHashMap<>();
 
 	/** One that holds whichever node dies. {@code words} are pairs of a name and what stands for it. */
 	void always(FailoverObstacle obstacle, String... words) {
@@ -33,6 +36,20 @@ final class FailoverReasons {
 
 	void note(String sentence) {
 		notes.add(VisibleText.of(sentence));
+	}
+
+	/** A gap in a yes that a warning explains. */
+	void warn(String clause) {
+		exception(clause, "But " + clause + ".");
+	}
+
+	void exception(String clause, String sentence) {
+		exceptions.put(VisibleText.of(sentence), VisibleText.of(clause));
+	}
+
+	/** One that follows from how the cluster is built, and so comes after those that are news. */
+	void lastingException(String clause, String sentence) {
+		lastingExceptions.put(sentence, clause);
 	}
 
 	boolean isEmpty() {
@@ -57,6 +74,10 @@ final class FailoverReasons {
 			replies.put(node, reasons.stream().filter(r -> r.nodes().isEmpty() || r.nodes().contains(node))
 					.map(Reason::reply).min(Comparator.naturalOrder()).orElse(Reply.YES));
 		}
-		return new FailoverOutlook(reasons, reasons.isEmpty() ? List.copyOf(notes) : List.of(), replies);
+		Map<String, String> lines = new LinkedHashMap<>(exceptions);
+		lines.putAll(lastingExceptions);
+		notes.forEach(note -> lines.put(note, ""));
+		return new FailoverOutlook(reasons, List.copyOf(lines.keySet()), replies,
+				lines.values().stream().filter(clause -> !clause.isEmpty()).findFirst());
 	}
 }

@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 import org.clusterwright.core.readers.CrmMon;
+import org.clusterwright.core.readiness.NodeReadiness;
 import org.clusterwright.model.config.ConfigElement;
 import org.clusterwright.model.constraints.CibResource;
 import org.clusterwright.model.constraints.ResourceGraph;
@@ -56,12 +57,17 @@ final class RunDoubts {
 			for (String uname : one.isFenceDevice() ? List.<String>of() : one.nodes()) {
 				String node = status.design().called(uname);
 				Optional.ofNullable(whyByNode.get(node)).or(() -> maintenance(report, uname)).or(() -> changing(one))
-						.or(() -> cib.flatMap(graph -> unmonitored(graph, one.id())))
+						.or(() -> dead(one, node)).or(() -> cib.flatMap(graph -> unmonitored(graph, one.id())))
 						.ifPresent(why -> doubts.add(new RunDoubt(names.getOrDefault(one.top(), one.top()),
 								Set.copyOf(List.of(one.top(), one.id())), node, why)));
 			}
 		}
 		return doubts;
+	}
+
+	private Optional<String> dead(CrmMon.Instance one, String node) {
+		return Optional.ofNullable(status.readiness().on(node).resources().get(one.id()))
+				.flatMap(NodeReadiness.Entry::death).map(words -> "On " + node + ", " + words + ".");
 	}
 
 	/** A guest goes on running while it migrates. */

@@ -20,10 +20,17 @@ import org.clusterwright.model.findings.Severity;
  * @param look    what to do, in sentences that lead up to the command
  * @param command as {@link AdvisedAction#command}
  * @param advice  what to do, without the sentences of the actions, for where those are buttons
+ * @param quotesNode whether {@code means} is the node's own account of the cause
  */
 public record StatusCause(Severity severity, String code, String about, String says, String means,
-		List<String> effects, String look, Optional<String> command, String advice, List<AdvisedAction> actions) {
+		List<String> effects, String look, Optional<String> command, String advice, List<AdvisedAction> actions,
+		boolean quotesNode) {
 	private static final int MOST_EFFECTS = 6;
+
+	public StatusCause(Severity severity, String code, String about, String says, String means, List<String> effects,
+			String look, Optional<String> command, String advice, List<AdvisedAction> actions) {
+		this(severity, code, about, says, means, effects, look, command, advice, actions, false);
+	}
 
 	/** @param look may end with the sentences of the actions */
 	static StatusCause alone(Severity severity, String code, String about, String says, String means, String look,
@@ -36,6 +43,15 @@ public record StatusCause(Severity severity, String code, String about, String s
 				+ first.lead() + ":").strip()).orElse(look);
 		return new StatusCause(severity, code, about, says, means, List.of(), text, own.map(AdvisedAction::command),
 				advice, actions);
+	}
+
+	StatusCause quotingNode(boolean quotes) {
+		return new StatusCause(severity, code, about, says, means, effects, look, command, advice, actions, quotes);
+	}
+
+	/** What is wrong, with the cause if the node has told that. */
+	public String summary() {
+		return quotesNode ? says + ". " + means : says;
 	}
 
 	static List<StatusCause> of(List<Symptom> symptoms) {
@@ -70,7 +86,7 @@ public record StatusCause(Severity severity, String code, String about, String s
 						label.isEmpty() ? texts : List.of(label + ": " + FailoverReasons.some(texts))));
 		return new StatusCause(group.stream().map(symptom -> symptom.alone().severity).min(Severity::compareTo)
 				.orElseThrow(), own.code, own.about, own.says, own.means, List.copyOf(effects), own.look, own.command,
-				own.advice, own.actions);
+				own.advice, own.actions, own.quotesNode);
 	}
 
 	/** As many as are worth reading. */

@@ -86,7 +86,7 @@ final class Symptoms {
 
 	private static StatusCause alone(Judgement found) {
 		return StatusCause.alone(found.severity(), found.concern().id(), found.name(), found.says(), found.means(),
-				found.look(), found.actions());
+				found.look(), found.actions()).quotingNode(found.concern().quotesNode());
 	}
 
 	private Symptom of(Judgement found) {
@@ -130,14 +130,15 @@ final class Symptoms {
 	private Symptom of(Blocker cause, boolean isLatent) {
 		boolean isOfWork = OF_WORK.contains(cause.kind())
 				&& status.judgements().stream().anyMatch(found -> found.concern().isAboutApply());
-		String says = Pattern.compile("^(the|a|no) ").matcher(VisibleText.of(cause.found("").says()))
+		String says = Pattern.compile("^(the|a|no) ").matcher(VisibleText.of(cause.withoutFinding()))
 				.replaceFirst(word -> Character.toUpperCase(word.group().charAt(0)) + word.group().substring(1));
 		boolean isJudged = topics.of(cause).matches("locked .*|node .*|quorum");
 		return new Symptom(StatusCause.alone(Severity.WARNING, cause.kind().id(),
 				cause.resource().isEmpty() ? cause.node() : cause.resource(), says,
 				cause.finding().isEmpty() ? "" : cause.finding() + ".",
 				isOfWork ? "The apply or job that has not ended may have done that. Do not undo it by hand."
-						: cause.advice(), isOfWork ? List.of() : new ActionAdvice(status).of(cause)),
+						: cause.advice(), isOfWork ? List.of() : new ActionAdvice(status).of(cause))
+				.quotingNode(!cause.finding().isEmpty()),
 				Effect.of(isJudged ? "" : says + (cause.finding().isEmpty() ? "" : ". " + cause.finding())),
 				List.of(topics.of(cause)), topics.causes(cause), isLatent);
 	}

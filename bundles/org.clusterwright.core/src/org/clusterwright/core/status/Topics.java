@@ -40,14 +40,24 @@ record Topics(ClusterStatus status) {
 						.map(Topics::network));
 		case FENCE_STOPPED -> Stream.of(itself, "device " + name, DEVICES);
 		case CANNOT_START -> Stream.of(itself, start(node, name));
-		case BOOT_UNSAFE -> Stream.of(itself + found.means());
-		case UNCHECKED, DEVICE_UNUSABLE, START_UNCHECKED -> Stream.of(itself, "device " + name);
+		case BOOT_UNSAFE, MACHINE_LACKS -> Stream.of(itself + found.means());
+		case START_UNCHECKED -> isSilent(node, name) ? Stream.of("silent " + node)
+				: Stream.of(itself, "device " + name);
+		case START_LACKS, CERTIFICATE_EXPIRES, UNIT_DEAD -> Stream.of(itself);
+		case NODE_DIFFERS -> Stream.of("differs " + node);
+		case DIFFERENCE -> Stream.of(itself + found.says());
+		case UNCHECKED, DEVICE_UNUSABLE -> Stream.of(itself, "device " + name);
 		case ALERT_MISSING, ALERT_FAILED -> Stream.of("alerts");
 		// Those that mean the same and need the same are one.
 		default -> Stream.of(found.concern() + found.means() + found.look()
 				+ (causes(found).isEmpty() && found.thing() != Judgement.Thing.SERVICE ? "" : itself));
 		};
 		return Stream.concat(own, Stream.of(found.concern().id() + " " + name, found.concern().id())).toList();
+	}
+
+	private boolean isSilent(String node, String resource) {
+		NodeReadiness.Entry entry = status.readiness().on(node).resources().get(resource);
+		return entry != null && !entry.isFenceDevice() && entry.readiness().has(Readiness.Gap.SILENT);
 	}
 
 	/** Resources that a node could not start for the same reason share a topic. */
@@ -84,6 +94,7 @@ record Topics(ClusterStatus status) {
 		case LOST -> List.of("node " + node);
 		case FENCING_FAILED, FENCING_PENDING -> List.of("node " + name, DEVICES);
 		case RESOURCE_STOPPED, STOPPED, NO_PRIMARY -> List.of("left-stopped", QUORUM, "fencing");
+		case DIFFERENCE -> List.of("differs " + node);
 		case CANNOT_START, START_UNCHECKED -> Stream.ofNullable(status.readiness().on(node).resources().get(name))
 				.filter(NodeReadiness.Entry::hasFailed)
 				.flatMap(entry -> Stream.of("cleanup " + entry.id(), "cleanup " + entry.top(),
@@ -123,6 +134,7 @@ record Topics(ClusterStatus status) {
 		case NOT_FENCED_YET, OFFLINE, NO_MANAGER, NO_ANSWER, NOT_READABLE, PARTLY_KNOWN ->
 			List.of("node " + node, "login " + node, LOOP + node);
 		case NOT_READY, FIRST_CHOICE_NOT_READY -> List.of(start(node, words.get("resource")));
+		case START_SILENT, NOT_ASKED_YET -> List.of("silent " + node, "node " + node, "login " + node);
 		case FENCE_DEVICE_DOWN, FENCE_DEVICE_SILENT -> List.of("device " + words.get("device"));
 		case NO_FENCE_DOMAIN -> List.of("outside-fence-domain " + node);
 		case NO_CURRENT_COPY, DRBD_QUORUM_AT_RISK, DRBD_QUORUM_UNKNOWN, DRBD_UNKNOWN -> copies(words.get("replica"));

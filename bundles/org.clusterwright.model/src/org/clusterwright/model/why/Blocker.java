@@ -47,10 +47,14 @@ public record Blocker(BlockKind kind, String resource, String node, String eleme
 
 	/** A clause. */
 	public String says() {
+		return withoutFinding() + (finding.isEmpty() ? "" : ". " + finding);
+	}
+
+	/** The part of {@link #says} that comes from the cluster. */
+	public String withoutFinding() {
 		// For a unit, the reason is only its state.
 		boolean isNews = !finding.contains(quote) && (finding.isEmpty() || !quote.matches("failed|inactive"));
-		return kind.says.formatted(resource, node, detail) + (isNews ? ": \"" + quote + "\"" : "")
-				+ (finding.isEmpty() ? "" : ". " + finding);
+		return kind.says.formatted(resource, node, detail) + (isNews ? ": \"" + quote + "\"" : "");
 	}
 
 	/** The words after {@code operate FILE} that cure it; empty if no action does. */

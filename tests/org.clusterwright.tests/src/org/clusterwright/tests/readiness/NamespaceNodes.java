@@ -15,6 +15,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 import org.clusterwright.core.readers.NodeMask;
+import org.clusterwright.core.readiness.ClusterReadiness;
 import org.clusterwright.core.readiness.NodeReadiness;
 import org.clusterwright.core.readiness.ReadinessCheck;
 import org.clusterwright.core.readiness.ReadinessScript;
@@ -102,6 +103,10 @@ final class NamespaceNodes {
 
 	/** @param around gives the commands to run in place of the script's */
 	NodeReadiness standby(ReadinessCheck check, UnaryOperator<String> around) throws IOException {
+		return both(check, around).on("standby");
+	}
+
+	ClusterReadiness both(ReadinessCheck check, UnaryOperator<String> around) throws IOException {
 		Map<String, ReadinessCheck.Exchange> nodes = new HashMap<>();
 		for (String node : setup.keySet()) {
 			nodes.put(node, request -> {
@@ -111,7 +116,7 @@ final class NamespaceNodes {
 			});
 		}
 		try (check) {
-			return check.finish(nodes, new NodeMask()).on("standby");
+			return check.finish(nodes, new NodeMask());
 		}
 	}
 }

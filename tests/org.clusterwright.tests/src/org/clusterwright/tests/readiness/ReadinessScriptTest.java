@@ -52,9 +52,12 @@ class ReadinessScriptTest {
 				""" + script + "\nstate | diff \"$work/$node.before\" -\n";
 	}
 
+	/** @param expected a state or the gap of "not checked", and then some of the answer's words */
 	static void assertAnswer(String expected, Readiness answer) {
 		String[] parts = (expected + " ").split(" ", 2);
-		assertEquals(parts[0], answer.state().id(), answer.toString());
+		boolean namesGap = Stream.of(Readiness.Gap.values()).anyMatch(gap -> gap.id().equals(parts[0]));
+		assertEquals(parts[0], namesGap && !answer.isNotReady()
+				? answer.worstGap().map(Readiness.Gap::id).orElse("ready") : answer.state().id(), answer.toString());
 		assertTrue(answer.words().contains(parts[1].strip()), answer.toString());
 	}
 
@@ -66,6 +69,14 @@ class ReadinessScriptTest {
 				() -> assertAnswer(nodes.expected.get(id), standby.of(id + "-group").orElseThrow())));
 	}
 
+	@TestFactory
+	Stream<DynamicTest> whatAServiceUsesIsCompared() throws IOException {
+		NamespaceNodes nodes = new NamespaceNodes(work, Designs.read("testdata/readiness/inventory.txt"));
+		NodeReadiness standby = nodes.standby(new ReadinessCheck(PATIENCE), ReadinessScriptTest::leavingNoTrace);
+		return nodes.expected.keySet().stream().map(id -> DynamicTest.dynamicTest(id,
+				() -> assertAnswer(nodes.expected.get(id), standby.of(id).orElseThrow())));
+	}
+
 	@Test
 	void aHungMountHoldsUpNoOtherAnswer() throws IOException {
 		assumeTrue(Files.exists(Path.of("/dev/fuse")), "needs FUSE");
@@ -74,7 +85,7 @@ class ReadinessScriptTest {
 				  both put @/far/conf
 				  standby hang @/far
 				""").standby(new ReadinessCheck(2), script -> script);
-		assertAnswer("not-checked gave no answer", standby.of("hung").orElseThrow());
+		assertAnswer("silent gave no answer", standby.of("hung").orElseThrow());
 		assertAnswer("ready", standby.of("web").orElseThrow());
 	}
 

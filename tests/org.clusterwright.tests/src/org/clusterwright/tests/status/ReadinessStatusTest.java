@@ -14,6 +14,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import org.clusterwright.apply.desk.GridRow;
+import org.clusterwright.apply.desk.Headline;
 import org.clusterwright.apply.desk.StandbyCells;
 import org.clusterwright.apply.operate.PlacedRow;
 import org.clusterwright.apply.operate.ResourceList;
@@ -29,7 +30,9 @@ import org.clusterwright.core.status.NodeState;
 import org.clusterwright.core.status.PlannedCluster;
 import org.clusterwright.core.status.Probe;
 import org.clusterwright.core.status.StatusBrief;
+import org.clusterwright.core.status.StatusCause;
 import org.clusterwright.core.status.WhyText;
+import org.clusterwright.model.findings.Severity;
 import org.clusterwright.tests.Designs;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -104,7 +107,7 @@ class ReadinessStatusTest {
 	@Test
 	void aYesStatesItsEvidence() {
 		assertEquals(List.of("Checked on shop1 and shop2 at TIME: programs, files, servers' own tests, ports and disk "
-				+ "space. Not checked: the settings of queue and orders; a real start.",
+				+ "space.", "Not checked: the settings of queue and orders; a real start.",
 				"Fence devices: bmc1 and bmc2 answered at TIME. No fencing is on record for shop1 and shop2.",
 				"Clients: web, proxy, pg, app, cache, static and 1 more never tried on shop2. To try that now, run "
 						+ "a drill."),
@@ -125,7 +128,8 @@ class ReadinessStatusTest {
 
 	@Test
 	void aSilentFenceDeviceGivesNoYes() {
-		ClusterStatus status = status(FAULTY.replace("not-ready", "not-checked"));
+		ClusterStatus status = status(FAULTY.replace("not-ready\tlogin", "silent\tlogin")
+				.replaceAll("not-(ready|checked)", "differs"));
 		assertEquals(List.of(FailoverObstacle.FENCE_DEVICE_SILENT),
 				status.failover().reasons().stream().map(FailoverOutlook.Reason::obstacle).toList());
 		assertFalse(status.isPartlyUnread());
@@ -137,7 +141,62 @@ class ReadinessStatusTest {
 			assertEquals(Readiness.State.NOT_CHECKED,
 					NodeReadiness.read(FAULTY.substring(0, end), new NodeMask()).of("proxy").orElseThrow().state());
 		}
-		assertTrue(notes(status("")).contains("Not checked: whether shop2 could start the services"));
+		assertEquals(FailoverOutlook.Reply.UNKNOWN, status("").failover().reply());
+	}
+
+	private static String with(String rows) {
+		return recorded("healthy-shop2.txt").replace("readiness\tend",
+				rows.replace("|", "\t").replaceAll("(?m)^", "readiness\t") + "\nreadiness\tend");
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = ';', textBlock = """
+			finding|orders|silent|unit|W    ; UNKNOWN ; WARNING ; Services run, but failover is uncertain
+			finding|orders|lacks|contents|W ; YES     ; WARNING ; but shop2 lacks something for orders
+			machine|lacks|settings|W        ; YES     ; WARNING ; but shop2 lacks something that the active node has
+			finding|haproxy|expires|a|W ; YES ; WARNING ; but a certificate of haproxy on shop2 has expired, or soon will
+			finding||not-ready|firewall|W   ; YES     ; WARNING ; but shop2 is not ready for a reboot
+			finding|orders|unasked|check|W  ; YES     ; INFO    ; would fail over, but not if a node loses all power
+			finding|orders|differs|a|W      ; YES     ; INFO    ; would fail over, but not if a node loses all power
+			""")
+	void eachGapHasItsWeight(String row, FailoverOutlook.Reply reply, Severity severity, String headline) {
+		ClusterStatus status = status(with(row.replace("W", "its own words")));
+		assertEquals(reply, status.failover().reply());
+		assertEquals(List.of(severity), status.causes().stream().map(StatusCause::severity).toList());
+		StatusCause cause = status.causes().getFirst();
+		assertTrue((severity == Severity.INFO ? cause.toString() : cause.summary()).contains("its own words"));
+		assertTrue(new Headline().of(status, status.time()).text().endsWith(headline));
+		assertFalse(status.isPartlyUnread());
+		if (reply == FailoverOutlook.Reply.YES && severity == Severity.WARNING) {
+			assertEquals("B" + headline.substring(1) + ".", status.failover().notes().getFirst());
+		}
+	}
+
+	@Test
+	void theDifferencesOfANodeAreOneNote() {
+		List<StatusCause> causes = status(with("finding|orders|differs|a|one\nmachine|differs|b|two")).causes();
+		assertEquals(List.of(List.of("orders: one", "two")), causes.stream().map(StatusCause::effects).toList());
+	}
+
+	@Test
+	void beforeTheFirstCheckHasEndedTheAnswerIsUnknown() {
+		List<NodeState> nodes = List.of(node("shop1"), node("shop2"));
+		assertEquals(FailoverOutlook.Reply.UNKNOWN, ClusterStatus.of(SHOP, nodes,
+				nodes.getFirst().begun().orElseThrow(), false, false, ClusterReadiness.NONE).failover().reply());
+	}
+
+	@Test
+	void aDeadUnitIsDownWhereTheClusterListsItAsRunning() {
+		String dead = "readiness\tdead\torders\torders.service is failed\n";
+		assertEquals(List.of(), status(dead + recorded("healthy-shop2.txt")).down());
+		List<NodeState> nodes = List.of(node("shop1"), node("shop2"));
+		Instant now = nodes.getFirst().begun().orElseThrow();
+		ClusterStatus status = ClusterStatus.of(SHOP, nodes, now, false, false, new ClusterReadiness(now,
+				Map.of("shop1", NodeReadiness.read(dead + recorded("healthy-shop1.txt"), new NodeMask()))));
+		assertEquals("app is down", new Headline().of(status, now).text());
+		assertEquals("orders is dead on shop1, although the cluster lists it as running. Found there: orders.service "
+				+ "is failed.", status.causes().getFirst().summary());
+		assertEquals(Severity.ERROR, status.causes().getFirst().severity());
 	}
 
 	@Test

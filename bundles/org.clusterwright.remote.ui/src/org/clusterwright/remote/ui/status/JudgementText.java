@@ -37,7 +37,8 @@ import org.eclipse.swt.widgets.Control;
 
 /** What is wrong with the cluster, the worst first, each cause in a line that unfolds. */
 public final class JudgementText {
-	private static final Set<String> UNCHECKED = Set.of(Concern.UNCHECKED.id(), Concern.START_UNCHECKED.id());
+	private static final Set<String> UNCHECKED = Set.of(Concern.UNCHECKED.id(), Concern.START_UNCHECKED.id(),
+			Concern.NODE_DIFFERS.id());
 
 	private record RowKey(String cause, List<AdvisedAction> actions) {
 	}
@@ -103,14 +104,14 @@ public final class JudgementText {
 				.sorted(Comparator.comparing(each -> !work.contains(each.code())))
 				.filter(each -> isCalm || each.severity() != Severity.INFO || !UNCHECKED.contains(each.code()))
 				.filter(each -> !status.judgements().isEmpty() || !each.code().equals(FailoverObstacle.NO_ANSWER.id()))
-				.toList()) {
+				.filter(each -> !each.code().equals(FailoverObstacle.NOT_ASKED_YET.id())).toList()) {
 			String topic = cause.code() + " " + cause.about();
 			Optional<String> handled = handled(cause, status, isFenced);
 			String advice = handled.orElse(operator.isPresent() ? cause.advice() : withoutButtons(cause));
 			String effects = cause.effects().stream().map(effect -> "\u2022 " + effect + "\n")
 					.collect(Collectors.joining());
 			next.add(new Content(topic + " " + counts.merge(topic, 1, Integer::sum), color(cause.severity()),
-					sign(cause.severity()) + cause.says(), ((cause.means() + " " + DesktopAdvice.text(advice)).strip() + "\n" + effects).strip(),
+					sign(cause.severity()) + cause.summary(), (((cause.quotesNode() ? "" : cause.means()) + " " + DesktopAdvice.text(advice)).strip() + "\n" + effects).strip(),
 					handled.isPresent() || operator.isEmpty() ? List.of() : cause.actions(),
 					operator.isEmpty() || next.isEmpty() && !cause.code().equals(Concern.UNCHECKED.id()),
 					cause.code().equals(Concern.NODE_DOWN.id())));
