@@ -174,7 +174,7 @@ public final class EventRules {
 			String message = wording.substring(colon + 2);
 			// A web page or a mail turns two blanks into one, and openais pads its subsystems to five characters.
 			List<String> spellings = Stream.of(message, message.replace("  ", " "), message.replace("[TOTEM ]", "[TOTEM]"),
-					message.replace("block {device}:", "drbd {volume} {device}:"),
+					message.replace("block {device}:", "drbd {volume}/{number} {device}:"),
 					message.startsWith("drbd {device}:") || message.startsWith("drbd ...") ? "d-con" + message.substring("drbd".length()) : message).distinct().toList();
 			for (String program : withUnits(wording.substring(wording.indexOf(' ') + 1, colon).split("\\|"))) {
 				spellings.forEach(spelling -> byProgram.computeIfAbsent(program, p -> new ArrayList<>()).add(new Wording(rule, new MessagePattern(spelling), wording.startsWith("in "))));

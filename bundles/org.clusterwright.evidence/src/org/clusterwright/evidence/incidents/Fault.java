@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** The part that a kind of event plays in verdicts. {@code faults.txt} lists them, and explains the traits. */
@@ -20,6 +21,7 @@ record Fault(String kind, Set<Trait> traits, List<String> ends) {
 
 	private static final String ENDS = "ends:";
 	private static final List<String> NAMING = List.of("bond", "link", "ring", "source", "service", "command");
+	private static final Pattern DRBD_CHANGE = Pattern.compile("([a-z-]+)\\( \\S+ -> (\\w+) ?\\)");
 	private static final Map<String, Fault> ALL = read();
 
 	static Optional<Fault> of(Logged line) {
@@ -32,13 +34,34 @@ record Fault(String kind, Set<Trait> traits, List<String> ends) {
 
 	/** Whether the later line is of a kind that ends this fault, and names the same thing. */
 	static boolean ends(Logged fault, Logged later) {
-		return of(fault).filter(known -> known.ends.contains(later.kind())).isPresent() && fault.isBefore(later)
+		return of(fault).filter(known -> known.isEndedBy(later)).isPresent() && fault.isBefore(later)
 				&& (fault.word("node").isEmpty() || fault.node().equals(later.node()))
 				&& NAMING.stream().allMatch(name -> isSame(fault.word(name), later.word(name)))
-				&& isSame(fault.word("resource"), later.resource())
-				// DRBD names a connection by its resource, and a disk by its device.
-				&& (isSame(fault.word("device"), later.word("device"))
-						|| fault.word("device").startsWith("drbd") != later.word("device").startsWith("drbd"));
+				&& isSame(fault.word("resource"), later.resource()) && isSameDevice(fault, later)
+				&& (!fault.host().equals(later.host()) || isSame(fault.word("peer"), later.word("peer")));
+	}
+
+	private boolean isEndedBy(Logged line) {
+		return ends.contains(line.kind()) || line.kind().startsWith("drbd-") && DRBD_CHANGE.matcher(line.message())
+				.results().anyMatch(change -> ends.contains(change.group(1) + "=" + change.group(2)));
+	}
+
+	/** DRBD names a connection by its resource, and a disk by its device. Only newer versions add the resource. */
+	private static boolean isSameDevice(Logged one, Logged other) {
+		if (isSame(one.word("device"), other.word("device"))) {
+			return true;
+		} else if (one.word("volume").isEmpty() != other.word("volume").isEmpty()) {
+			return drbdResource(one).equals(drbdResource(other));
+		}
+		return isMinor(one) != isMinor(other);
+	}
+
+	private static String drbdResource(Logged line) {
+		return line.word("volume").isEmpty() ? line.word("device") : line.word("volume").replaceFirst("/.*", "");
+	}
+
+	private static boolean isMinor(Logged line) {
+		return line.word("device").matches("drbd[0-9]+");
 	}
 
 	private static boolean isSame(String one, String other) {

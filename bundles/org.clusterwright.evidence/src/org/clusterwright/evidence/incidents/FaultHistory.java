@@ -57,7 +57,8 @@ final class FaultHistory {
 	private void add(Logged line) {
 		String key = Fault.of(line).map(fault -> fault.kind() + " " + line.word("bond") + line.word("ring")
 				+ line.word("service") + line.word("resource") + line.word("device")
-				+ (line.is("knet-link-down") ? line.word("link") : ""))
+				+ (line.is("knet-link-down") ? line.word("link") : "")
+				+ (line.is("drbd-lost") ? " " + line.word("peer") : ""))
 				.orElse("daemon") + " " + (line.is("connectivity-lost") ? line.node() : line.host());
 		Stretch stretch = open.get(key);
 		long pause = Fault.has(line, Trait.FOLLOWS) || DaemonExit.isOne(line) && !DaemonExit.endsCluster(line)
@@ -78,10 +79,10 @@ final class FaultHistory {
 				.isPresent();
 	}
 
-	private static boolean close(Stretch stretch, Logged line) {
+	private boolean close(Stretch stretch, Logged line) {
 		Logged first = stretch.first();
 		boolean isHere = line.host().equals(first.host());
-		boolean ends = Fault.ends(first, line) && (isHere
+		boolean ends = Fault.ends(first, line) && (isHere || isOtherEnd(first, line)
 				|| first.is("no-fencing", "active-twice", "dlm-blocked", "connectivity-lost", "stale-replica",
 						"primary-awaited"));
 		boolean isRestart = isHere && !Fault.has(first, Trait.LASTS)
@@ -94,6 +95,17 @@ final class FaultHistory {
 						&& line.time() - stretch.last().time() > Timeline.MOMENT;
 		stretch.end = ends || isRestart || isHealed ? line : null;
 		return stretch.end != null;
+	}
+
+	/** Either end of a connection can tell that it is back. DRBD 8 has only one peer, and does not name it. */
+	private boolean isOtherEnd(Logged lost, Logged line) {
+		if (!lost.is("drbd-lost")) {
+			return false;
+		} else if (lost.word("peer").isEmpty()) {
+			return line.word("peer").isEmpty();
+		}
+		return timeline.names().of(lost.word("peer")).equals(line.host())
+				&& timeline.names().of(line.word("peer")).equals(lost.host());
 	}
 
 	/** @param told the lines on which other verdicts rest */
@@ -213,7 +225,8 @@ final class FaultHistory {
 						line.time(), line.time() + NEAR_MILLIS, "quorum-lost").findAny().isEmpty() ? ""
 								: ", and with it its quorum")
 				: line.is("fence-agent-said") ? "A fence agent reported an error on " + line.host()
-				: (line.text().contains(line.host()) ? "" : "On " + line.host() + ": ") + line.text();
+				: (line.text().contains(line.host()) ? "" : "On " + line.host() + ": ") + line.text()
+						+ (line.is("drbd-lost") ? (" " + line.word("peer")).stripTrailing() : "");
 		Cause cause = isExit ? new DaemonExit(timeline, line).cause() : cause(line, clues);
 		Verdict.Subject subject = new Verdict.Subject(line.host(), "", "",
 				DaemonExit.endsCluster(line) || cause.kind().equals("quorum-lost"));
