@@ -113,7 +113,11 @@ final class FaultHistory {
 		Simultaneous verdicts = new Simultaneous();
 		for (Stretch stretch : stretches) {
 			Logged first = stretch.first();
-			boolean isTold = stretch.lines.stream().anyMatch(told::contains) || isPartOfOutage(stretch);
+			// A symptom that explains another failure still needs its own repair.
+			boolean needsRepair = Fault.has(first, Trait.SYMPTOM) && Fault.has(first, Trait.HAMPERS)
+					&& !Fault.has(first, Trait.FOLLOWS);
+			boolean isTold = !needsRepair && stretch.lines.stream().anyMatch(told::contains)
+					|| isPartOfOutage(stretch);
 			if (isTold && !Fault.has(first, Trait.LASTS) && !outlivesOutage(stretch) || isRoutine(stretch)
 					|| isExplained(first) || isWaitOfFailedStart(first)) {
 				continue;
@@ -246,13 +250,17 @@ final class FaultHistory {
 				.filter(other -> Fault.has(other, Trait.SPLITS) && Fault.has(line, Trait.FOLLOWS))
 				// The link may be another network's, or lead straight to a node that has died.
 				.filter(other -> !line.is("peer-silent") || !other.is("nic-down", "bond-dead")).findFirst();
-		if (split.isPresent()) {
-			return Cause.suggested(kind, "Just before, on " + split.get().host() + ": " + Fault.explain(split.get()),
-					split.get().advice(), List.of(split.get()));
-		}
-		Optional<Cause> lower = new LowerFaults(timeline, line.host(), line.time()).below(line, kind);
+		String meaning = line.is("peer-silent") ? "That node died or paused, or the network to it failed."
+				: rule.meaning();
+		String advice = line.is("peer-silent")
+				? "Read the other nodes' logs together with this one. \"corosync-cfgtool -s\" shows the links."
+				: line.advice();
+		Optional<Cause> lower = split.map(fault -> LowerFaults.justBefore(fault, kind))
+				.or(() -> new LowerFaults(timeline, line.host(), line.time()).below(line, kind));
 		if (lower.isPresent()) {
-			return lower.get();
+			// Repairing the cause does not bring back what it has broken.
+			return Cause.suggested(kind, Cause.sentence(lower.get().text()) + " " + meaning,
+					lower.get().advice() + " " + advice, lower.get().lines());
 		}
 		Optional<Logged> same = timeline.by(line.host(), line.time(), line.time() + NEAR_MILLIS, "members-same")
 				.filter(other -> line.is("peer-silent")).findFirst();
@@ -266,15 +274,14 @@ final class FaultHistory {
 				.filter(outage -> kind.equals("quorum-lost") && line.time() - outage.begin() < NEAR_MILLIS
 						&& !outage.node.equals(line.host())).findFirst();
 		if (left.isPresent()) {
-			return Cause.shown(kind, left.get().node + " left, and the rest has too few votes.", "See the votes "
-					+ "with \"corosync-quorumtool\". Two nodes need two_node, or a quorum device that answers.",
-					List.of(left.get().first()));
+			return Cause.shown(kind, left.get().node + " left, and the rest has too few votes. " + meaning,
+					"See the votes with \"corosync-quorumtool\". Two nodes need two_node, or a quorum device that "
+							+ "answers.", List.of(left.get().first()));
 		}
-		return Cause.unknown(kind, Clues.notShown(clues) + " " + (line.is("peer-silent")
-				? "That node died or paused, or the network to it failed." : rule.meaning()),
-				line.is("peer-silent") ? "Read the other nodes' logs together with this one. \"corosync-cfgtool -s\" "
-						+ "shows the links." : Remedy.of(clues.stream().filter(clue -> line.is("drbd-lost")
-								&& clue.message().contains("_drbd_send")).toList()).orElse(line.advice()));
+		Optional<String> remedy = Remedy.of(clues.stream()
+				.filter(clue -> line.is("drbd-lost") && clue.message().contains("_drbd_send")).toList());
+		return Cause.unknown(kind, Clues.notShown(clues) + " " + meaning,
+				remedy.map(step -> step + " " + advice).orElse(advice));
 	}
 
 	private Verdict.Course course(Stretch stretch) {

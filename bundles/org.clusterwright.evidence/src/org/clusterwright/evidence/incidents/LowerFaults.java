@@ -35,8 +35,14 @@ record LowerFaults(Timeline timeline, String node, long time) {
 	}
 
 	private Optional<Cause> known(String kind, String... faults) {
-		return before(faults).findFirst().map(line -> Cause.suggested(kind, "Just before, on " + node + ": "
-				+ Fault.explain(line), line.advice(), List.of(line)));
+		return before(faults).findFirst().map(line -> justBefore(line, kind));
+	}
+
+	/** A fault of a disk has a verdict of its own, with its advice. */
+	static Cause justBefore(Logged fault, String kind) {
+		return Cause.suggested(kind, "Just before, on " + fault.host() + ": " + Fault.explain(fault),
+				fault.is("io-error", "paths-lost") ? "First repair " + fault.word("disk") + "." : fault.advice(),
+				List.of(fault));
 	}
 
 	/** A program that cannot write often cannot log that either, but another one does. */
