@@ -11,6 +11,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import org.clusterwright.core.logs.LogFilter;
 import org.clusterwright.core.logs.LogStory;
 import org.clusterwright.core.state.NodeCondition;
 
@@ -58,7 +59,10 @@ public record Diagnosis(List<String> standing, List<Verdict> verdicts, List<Verd
 
 	/** The story with the verdicts' answer to what came back, and when. */
 	public LogStory revise(LogStory story) {
-		return new LogStory(story.about(), story.isOver(), story.steps().stream()
+		// A story may have only the view of a node that was cut off.
+		boolean isMember = story.about().kind().equals("node") && nodes.keySet().stream().anyMatch(node -> nodes
+				.get(node) == NodeCondition.MEMBER && LogFilter.isWanted(story.about().name(), List.of(node)));
+		return new LogStory(story.about(), story.isOver() || isMember, story.steps().stream()
 				.flatMap(step -> starts.stream().filter(start -> start.isToldBy(story, step)).findFirst()
 						.map(start -> start.revise(step).stream()).orElseGet(() -> Stream.of(step))).toList());
 	}

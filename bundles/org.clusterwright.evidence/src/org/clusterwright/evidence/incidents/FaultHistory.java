@@ -93,7 +93,8 @@ final class FaultHistory {
 				// The scheduler repeats this at each decision, for as long as it is true.
 				|| line.is("scheduled") && first.is("no-fencing")
 						&& line.time() - stretch.last().time() > Timeline.MOMENT;
-		stretch.end = ends || isRestart || isHealed ? line : null;
+		boolean isMember = first.is("quorum-lost", "no-quorum", "waits-for-all") && nodes.isListedBy(line, first.host());
+		stretch.end = ends || isRestart || isHealed || isMember ? line : null;
 		return stretch.end != null;
 	}
 
@@ -155,7 +156,7 @@ final class FaultHistory {
 	private boolean isLastingLossOfQuorum(Stretch stretch) {
 		Logged line = stretch.first();
 		return (stretch.end == null ? line.is("quorum-lost", "no-quorum", "waits-for-all")
-				: line.is("quorum-lost") && stretch.end.is("quorum-regained"))
+				: line.is("quorum-lost") && stretch.end.is("quorum-regained", "members"))
 				&& !nodes.isStopping(line.host(), line.time())
 				&& !nodes.isStopping(line.host(), line.time() + SETTLE_MILLIS);
 	}

@@ -36,10 +36,10 @@ final class LastState {
 	private final Dossier dossier;
 	private final Map<String, Optional<Condition>> conditions = new HashMap<>();
 
-	LastState(Dossier dossier, Timeline timeline, Map<String, LoggedNode> loggedNodes, long until) {
+	LastState(Dossier dossier, Timeline timeline, NodeHistory history, long until) {
 		this.dossier = dossier;
 		this.timeline = timeline;
-		this.loggedNodes = loggedNodes;
+		loggedNodes = history.statesAt(until);
 		end = timeline.end(until).orElse(0);
 		logged = new LoggedResources(timeline, loggedNodes, until);
 		snapshots = Stream.concat(dossier.live.map(Snapshot::of).stream(), dossier.statuses.stream()
@@ -98,11 +98,15 @@ final class LastState {
 				.map(stopped -> logged.get(id).stopped);
 	}
 
-	/** Whether all evidence is from nodes that have lost the rest of the cluster. */
-	boolean seesOnlyMinority() {
+	/**
+	 * Whether all evidence is from nodes that have lost the rest of the cluster.
+	 *
+	 * @param isCutOff whether the logs end with nodes that have lost each other
+	 */
+	boolean seesOnlyMinority(boolean isCutOff) {
 		return snapshots.stream().findFirst().filter(last -> end == 0 || last.follows(end))
 				.map(last -> !last.state().hasQuorum() && last.state().nodes().containsValue(NodeCondition.LOST))
-				.orElse(loggedNodes.containsValue(LoggedNode.CUT_OFF) && !loggedNodes.containsValue(LoggedNode.MEMBER));
+				.orElse(isCutOff && !loggedNodes.containsValue(LoggedNode.MEMBER));
 	}
 
 	boolean waitsForFencing(String id) {

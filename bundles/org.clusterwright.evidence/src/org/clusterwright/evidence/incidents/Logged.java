@@ -57,7 +57,8 @@ record Logged(int place, long time, String host, String node, String program, Se
 
 	/** Without the number of a clone's instance. */
 	String resource() {
-		return word("service").replaceFirst(":[0-9]+$", "");
+		String service = word("service");
+		return service.indexOf(':') < 0 ? service : service.replaceFirst(":[0-9]+$", "");
 	}
 
 	String line() {

@@ -1,6 +1,5 @@
 package org.clusterwright.evidence.incidents;
 
-import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -137,7 +136,7 @@ final class LoggedResources {
 		boolean isKnown = one.planned != null && (!one.isClone || one.planned.word("change").equals("Promote"));
 		for (String node : List.copyOf(one.serving())) {
 			if (isKnown && !members.isEmpty() && losses.containsKey(node) && losses.get(node).isBefore(one.planned)
-					&& EnumSet.of(LoggedNode.TO_FENCE, LoggedNode.UNFENCED).contains(nodes.get(node))) {
+					&& nodes.get(node) == LoggedNode.TO_FENCE) {
 				one.leave(node, losses.get(node));
 				one.waitsForFencing = true;
 				one.isStranded = !one.planned.word("change").equals("Stop");

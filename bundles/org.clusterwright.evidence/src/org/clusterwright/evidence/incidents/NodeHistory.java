@@ -17,13 +17,19 @@ import java.util.stream.Stream;
 /** The states of each node over time: booted, member, stopping, lost, to be fenced, fenced, back. */
 final class NodeHistory {
 	/** Longer than corosync takes from a lost token to the new membership. */
-	private static final long CONSENSUS_MILLIS = 90_000;
+	static final long CONSENSUS_MILLIS = 90_000;
 	/** A few lines of a boot come before the kernel's first. */
 	private static final long BOOT_MILLIS = 5000;
 	private static final long STOP_MILLIS = 600_000;
 	/** A machine has its own name within this time of its boot. */
 	private static final long NAMING_MILLIS = 60_000;
+
+	/** What a line says of a node. */
+	private record Statement(Logged line, LoggedNode state) {
+	}
+
 	private final Timeline timeline;
+	private final Memberships memberships;
 	private final List<Outage> outages = new ArrayList<>();
 	private final Map<String, NavigableMap<Long, Outage>> byNode = new HashMap<>();
 	private final Map<String, Outage> latest = new HashMap<>();
@@ -31,12 +37,13 @@ final class NodeHistory {
 	private final Map<Logged, Long> answered = new HashMap<>();
 	private final Map<String, List<String>> members = new HashMap<>();
 	private final Map<String, NavigableMap<Long, Boolean>> stopping = new HashMap<>();
-	private final Map<String, NavigableMap<Long, LoggedNode>> states = new TreeMap<>();
+	private final Map<String, List<Statement>> states = new TreeMap<>();
 	private final Set<String> running = new HashSet<>();
-	private final Set<String> inquorate = new HashSet<>();
+	private final Map<String, NavigableMap<Long, Boolean>> quorums = new HashMap<>();
 
 	NodeHistory(Timeline timeline) {
 		this.timeline = timeline;
+		memberships = new Memberships(timeline);
 		timeline.all().forEach(this::add);
 		latest.values().forEach(this::waive);
 		outages.sort(Comparator.comparingLong(Outage::begin));
@@ -52,20 +59,20 @@ final class NodeHistory {
 			case "left-silently", "members-left" -> line.ids().forEach(id -> lost(timeline.names().ofId(id), line));
 			case "node-lost", "evicted" -> lost(line.node(), line);
 			case "node-back" -> joined(isFormerOwnName(line) ? line.host() : line.node(), line);
-			case "no-quorum", "quorum-lost", "waits-for-all" -> inquorate.add(line.host());
-			case "quorum-regained" -> inquorate.remove(line.host());
+			case "no-quorum", "quorum-lost", "waits-for-all" -> setQuorum(line, false);
+			case "quorum-regained" -> setQuorum(line, true);
 			case "fencing", "fencing-decided", "fencing-requested", "drbd-fences", "fence-delayed", "fenced",
 					"fence-confirmed", "fence-failed", "fence-device-failed", "no-fence-device", "cannot-fence",
 					"fenced-but-alive", "sbd-reset", "expelled" -> fencing(line);
 			case "service-started", "service-promoted" -> states.putIfAbsent(line.node(),
-					new TreeMap<>(Map.of(line.time(), LoggedNode.MEMBER)));
+					new ArrayList<>(List.of(new Statement(line, LoggedNode.MEMBER))));
 			default -> { }
 		}
 		if (DaemonExit.endsCluster(line)) {
 			running.remove(line.host());
 			boolean isCorosync = DaemonExit.daemon(line).equals("corosync");
 			if (isCorosync ? !new DaemonExit(timeline, line).findsAnother()
-					: !LoggedNode.NO_COROSYNC.equals(statesAt(line.time()).get(line.host()))) {
+					: !isLastState(line.host(), LoggedNode.NO_COROSYNC)) {
 				set(line.host(), line, isCorosync ? LoggedNode.NO_COROSYNC : LoggedNode.NO_PACEMAKER);
 			}
 		} else if (line.isOfCluster() && !DaemonExit.isOne(line)) {
@@ -77,16 +84,29 @@ final class NodeHistory {
 	private void waive(Outage outage) {
 		if (outage.back().isEmpty() && !outage.isFenced() && outage.has(Outage.UNFENCED)) {
 			timeline.between(outage.lastSign() + STOP_MILLIS, Timeline.NEVER, "scheduled", "service-started")
-					.filter(line -> !line.host().equals(outage.node) && !inquorate.contains(line.host())).findFirst()
-					.ifPresent(line -> {
+					.filter(line -> !line.host().equals(outage.node) && !lacksQuorum(line.host(), Timeline.NEVER))
+					.findFirst().ifPresent(line -> {
 						outage.setWaived(line);
-						set(outage.node, line, LoggedNode.AWAY);
+						set(outage.node, line, LoggedNode.LEFT);
 					});
 		}
 	}
 
 	private void set(String node, Logged line, LoggedNode state) {
-		states.computeIfAbsent(node, key -> new TreeMap<>()).put(line.time(), state);
+		states.computeIfAbsent(node, key -> new ArrayList<>()).add(new Statement(line, state));
+	}
+
+	private boolean isLastState(String node, LoggedNode state) {
+		return states.containsKey(node) && states.get(node).getLast().state() == state;
+	}
+
+	private void setQuorum(Logged line, boolean hasQuorum) {
+		quorums.computeIfAbsent(line.host(), key -> new TreeMap<>()).put(line.time(), hasQuorum);
+	}
+
+	private boolean lacksQuorum(String host, long time) {
+		Map.Entry<Long, Boolean> last = quorums.containsKey(host) ? quorums.get(host).floorEntry(time) : null;
+		return last != null && !last.getValue();
 	}
 
 	private void started(Logged line) {
@@ -100,7 +120,7 @@ final class NodeHistory {
 		Optional.ofNullable(latest.get(host)).ifPresent(outage -> outage.setRestarted(line));
 		// Checking a configuration logs a start too, so only a boot changes the state.
 		if (line.is("booted") && !isPassingName(line)) {
-			set(host, line, LoggedNode.BOOTED);
+			set(host, line, LoggedNode.JOINING);
 		}
 		latest.values().forEach(outage -> outage.dropRequestsOf(host));
 		members.remove(host);
@@ -139,19 +159,31 @@ final class NodeHistory {
 		List<String> now = line.ids();
 		List<String> before = Objects.requireNonNullElse(members.put(line.host(), now), List.of());
 		before.stream().filter(id -> !now.contains(id)).forEach(id -> lost(timeline.names().ofId(id), line));
-		for (String id : now) {
-			String node = timeline.names().ofId(id);
+		Set<String> stayed = new HashSet<>();
+		before.forEach(id -> stayed.add(timeline.names().ofId(id)));
+		if (before.containsAll(now)) {
+			stayed.addAll(memberships.of(line));
+		}
+		for (String node : memberships.of(line)) {
+			Outage outage = latest.get(node);
 			// The first list of a log, after a silence, has those who stayed. The other side may have lost them.
-			if (before.isEmpty() && now.size() > 1 && latest.containsKey(node) && silence(line).isPresent()
-					&& !latest.get(node).observers().contains(line.host())) {
-				continue;
-			}
+			boolean hasStayed = before.isEmpty() && now.size() > 1 && outage != null && silence(line).isPresent()
+					&& !outage.observers().contains(line.host());
 			// A node may leave and join in one change, so that the list stays the same.
-			if (!before.contains(id) || latest.containsKey(node) && latest.get(node).has("left-silently")
-					&& latest.get(node).observers().contains(line.host())) {
+			boolean hasLeft = outage != null && outage.has("left-silently") && outage.observers().contains(line.host());
+			if (!hasStayed && (!stayed.contains(node) || hasLeft || isAwayForLong(outage, line))) {
 				joined(node, line);
+			} else if (!isLastState(node, LoggedNode.STOPPED) && !isLastState(node, LoggedNode.NO_PACEMAKER)
+					&& (outage == null || outage.back().isPresent() || !outage.isFenced())) {
+				// Corosync goes on listing a node whose Pacemaker has ended.
+				set(node, line, LoggedNode.MEMBER);
 			}
 		}
+	}
+
+	/** Right after a loss, a list may still be that of a node which has not noticed it. */
+	private static boolean isAwayForLong(Outage outage, Logged list) {
+		return outage != null && outage.back().isEmpty() && list.time() - outage.lastSign() > LogEvidence.AFTER_MILLIS;
 	}
 
 	private Optional<Logged> silence(Logged line) {
@@ -174,7 +206,7 @@ final class NodeHistory {
 
 	private void fencing(Logged line) {
 		// Without quorum, Pacemaker says that it cannot fence the nodes that it does not see.
-		if (line.is("cannot-fence") && inquorate.contains(line.host())) {
+		if (line.is("cannot-fence") && lacksQuorum(line.host(), line.time())) {
 			return;
 		}
 		Outage outage = outage(line.node(), line);
@@ -182,8 +214,7 @@ final class NodeHistory {
 			latest.values().forEach(other -> other.dropRequestsOf(line.node()));
 		}
 		if (outage.back().isEmpty()) {
-			set(line.node(), line, outage.isFenced() ? LoggedNode.FENCED : line.is(Outage.UNFENCED)
-					? LoggedNode.UNFENCED
+			set(line.node(), line, outage.isFenced() ? LoggedNode.FENCED
 					: line.is("sbd-reset", "expelled", "fenced-but-alive") ? LoggedNode.LEFT : LoggedNode.TO_FENCE);
 		}
 	}
@@ -221,7 +252,7 @@ final class NodeHistory {
 				isAway = outage.back().isEmpty();
 			}
 			if (!isAway || outage.restart().isPresent()) {
-				set(each, line, isAway ? LoggedNode.STARTED : LoggedNode.MEMBER);
+				set(each, line, isAway ? LoggedNode.JOINING : LoggedNode.MEMBER);
 			}
 		}
 		if (line.is("node-back")) {
@@ -262,10 +293,62 @@ final class NodeHistory {
 				.reduce(Math.max(from, back), Math::max);
 	}
 
+	/** The newest statement on each node. A node of which there is none is left out. */
 	Map<String, LoggedNode> statesAt(long time) {
 		Map<String, LoggedNode> found = new TreeMap<>();
-		states.forEach((node, own) -> Optional.ofNullable(own.floorEntry(time))
-				.ifPresent(state -> found.put(node, state.getValue())));
+		for (String node : states.keySet()) {
+			newest(node, time).ifPresent(statement -> found.put(node, statement.state()));
+		}
+		found.keySet().removeIf(node -> NodeNames.isOnlyId(node) && (found.get(node) == LoggedNode.MEMBER
+				|| !latest.containsKey(node) || !latest.get(node).isIncident()));
 		return found;
+	}
+
+	/** The newest statement on the node up to this time, if it says that the node is a member. */
+	Optional<Logged> seenAsMember(String node, long time) {
+		return newest(node, time).filter(statement -> statement.state() == LoggedNode.MEMBER).map(Statement::line);
+	}
+
+	private Optional<Statement> newest(String node, long time) {
+		Set<String> outside = new HashSet<>();
+		for (Statement statement : states.getOrDefault(node, List.of()).reversed()) {
+			Logged line = statement.line();
+			if (line.time() > time) {
+				continue;
+			}
+			boolean isView = switch (statement.state()) {
+				case MEMBER, LOST, LEFT, TO_FENCE -> !line.is("sbd-reset", "expelled", "fenced-but-alive");
+				default -> false;
+			};
+			if (isView && isOutside(line.host(), line.time())) {
+				// What it said before is out of date, since it has seen a change.
+				outside.add(line.host());
+			} else if (!outside.contains(line.host())) {
+				return Optional.of(statement);
+			}
+		}
+		return Optional.empty();
+	}
+
+	/** A node without quorum, or one that the cluster has lost, cannot tell who is in the cluster. */
+	private boolean isOutside(String host, long time) {
+		return isOverruled(host, time) || outageOf(host, time).filter(outage -> outage.has(Outage.LOSS)
+				&& outage.observers().stream().anyMatch(other -> !isOverruled(other, outage.lastSign()))).isPresent();
+	}
+
+	private boolean isOverruled(String host, long time) {
+		// The loss of quorum is logged a moment after that of the nodes.
+		return lacksQuorum(host, time + Timeline.MOMENT) || outageOf(host, time).filter(Outage::isFenced).isPresent();
+	}
+
+	private Optional<Outage> outageOf(String node, long time) {
+		return outagesIn(time, time + LogEvidence.AFTER_MILLIS).filter(outage -> outage.node.equals(node)
+				&& outage.isIncident() && time < outage.end()).findFirst();
+	}
+
+	/** Whether the line is a list from a node of the cluster, and has this node. */
+	boolean isListedBy(Logged line, String node) {
+		return line.is("members") && line.ids().size() > 1 && memberships.of(line).contains(node)
+				&& !isOutside(line.host(), line.time());
 	}
 }

@@ -130,14 +130,6 @@ final class ResourceHistory {
 		return byTime.subMap(from, true, to, true).values().stream().flatMap(List::stream);
 	}
 
-	/** Those whose last failure is followed by no success. A guest that rgmanager could not move may still run. */
-	List<String> failedAt(long time) {
-		return stretches.stream().filter(stretch -> stretch.failures.getFirst().time() <= time
-				&& (stretch.end == null || stretch.end.time() > time)
-				&& !stretch.failures.getLast().action().equals("migrate"))
-				.map(stretch -> stretch.failures.getFirst().resource()).toList();
-	}
-
 	/** One for each operation and cause in a stretch. The lines that they rest on are added to those told. */
 	List<Verdict> verdicts(Set<Logged> told) {
 		Simultaneous verdicts = new Simultaneous();

@@ -7,9 +7,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -82,7 +80,7 @@ public final class Verdicts {
 	static Diagnosis of(Dossier dossier) {
 		Verdicts all = new Verdicts(dossier);
 		long to = Math.min(dossier.until, Timeline.NEVER);
-		LastState last = new LastState(dossier, all.timeline, all.nodesAt(to), to);
+		LastState last = new LastState(dossier, all.timeline, all.nodes, to);
 		List<Verdict> ofLogs = all.verdicts.stream().filter(each -> each.end() >= dossier.since && each.time() <= to)
 				.map(new OwnWork(all.timeline)::notedIn).toList();
 		StatusVerdicts statuses = new StatusVerdicts(dossier, all.timeline);
@@ -93,7 +91,7 @@ public final class Verdicts {
 				.stream()
 				.filter(quote -> verdicts.stream().noneMatch(each -> each.quotes().contains(quote))).toList();
 		new ConfigurationVerdicts(dossier).addTo(verdicts);
-		List<String> standing = Stream.of(outOfService(last), all.standing(to, last).stream(), all.timeline.skews(),
+		List<String> standing = Stream.of(all.outOfService(last, to), all.endOfLogs(to), all.timeline.skews(),
 				statuses.summaries(), statuses.notChecked(), dossier.live.map(Verdicts::now).stream())
 				.flatMap(sentences -> sentences).toList();
 		Diagnosis diagnosis = new Diagnosis(standing.isEmpty() && dossier.saved.isPresent()
@@ -105,7 +103,7 @@ public final class Verdicts {
 				+ " events were judged; choose an earlier end to see the ones before.");
 	}
 
-	private static Stream<String> outOfService(LastState last) {
+	private Stream<String> outOfService(LastState last, long until) {
 		Map<Boolean, List<String>> byLoss = last.in(Condition.STOPPED).stream()
 				.collect(Collectors.partitioningBy(last::waitsForFencing));
 		return Stream.of(since(last.in(Condition.DOWN), last).map(named -> "Down: " + named + "."),
@@ -114,7 +112,8 @@ public final class Verdicts {
 						+ (last.hasFullStatus() ? ". Deleted, or part of a clone: the status has no such name."
 								: ". The logs do not show whether that is meant; add the output of \"crm_mon -1rf\".")),
 				Optional.of("Services may be down: nothing here shows what runs on the nodes that are out of contact.")
-						.filter(sentence -> last.in(Condition.DOWN).isEmpty() && last.seesOnlyMinority()))
+						.filter(sentence -> last.in(Condition.DOWN).isEmpty()
+								&& last.seesOnlyMinority(isCutOffAt(until))))
 				.flatMap(Optional::stream);
 	}
 
@@ -225,59 +224,21 @@ public final class Verdicts {
 				});
 	}
 
-	private Map<String, LoggedNode> nodesAt(long until) {
-		Map<String, LoggedNode> states = nodes.statesAt(until);
-		// That the others are gone is only the view of the node that was cut off.
-		for (NodeIncident incident : incidents) {
-			boolean isOpen = incident.begin() <= until && incident.outage().end() >= until;
-			Optional<Split> split = Split.of(incident.outages());
-			if (isOpen && split.isPresent()) {
-				incident.outages().stream().filter(each -> !each.isFenced()).forEach(each -> states.put(each.node,
-						split.get().one().contains(each.node) ? LoggedNode.ONE_SIDE : LoggedNode.OTHER_SIDE));
-			} else if (isOpen && !incident.mirrors().isEmpty()) {
-				incident.mirrors().stream().filter(other -> !other.isFenced() && other.end() >= until)
-						.forEach(other -> states.compute(other.node, (node, known) -> !incident.outage().observers()
-								.contains(node) ? null : incident.outage().isFenced() ? LoggedNode.MEMBER : known));
-				states.merge(incident.node(), LoggedNode.CUT_OFF, (known, cut) -> known.equals(LoggedNode.MEMBER) ? cut
-						: known);
-			}
-		}
-		states.keySet().removeIf(node -> NodeNames.isOnlyId(node)
-				&& incidents.stream().noneMatch(incident -> incident.node().equals(node)));
-		return states;
+	/** Whether a node and its peers have lost each other, and have not met again. */
+	private boolean isCutOffAt(long time) {
+		return incidents.stream().anyMatch(incident -> !incident.mirrors().isEmpty() && incident.begin() <= time
+				&& incident.outage().end() >= time && !incident.outage().isFenced());
 	}
 
-	private Optional<String> standing(long until, LastState last) {
-		OptionalLong end = timeline.end(until);
-		if (end.isEmpty()) {
-			return Optional.empty();
-		}
-		Map<String, List<String>> byState = new TreeMap<>();
-		nodesAt(until).forEach((node, state) -> byState.computeIfAbsent(state.text, key -> new ArrayList<>())
-				.add(node));
-		List<String> failed = resources.failedAt(until).stream()
-				.filter(id -> !last.isUnsimulated(id) && last.condition(id)
-				.filter(known -> known != Condition.RUNNING && known != Condition.BARRED).isEmpty()).toList();
-		if (!failed.isEmpty()) {
-			byState.put("has failed", failed);
-		}
-		String parts = byState.entrySet().stream().map(state -> describe(state.getValue(), state.getKey()))
-				.collect(Collectors.joining("; "));
-		return Optional.of("At the end" + (end.getAsLong() == 0 ? "" : ", " + LogMoment.text(end.getAsLong())) + ": "
-				+ (!parts.isEmpty() && timeline.all().stream().noneMatch(line -> line.isOfCluster()
-						|| DaemonExit.isOne(line))
-						? "no cluster program logs here"
-						: parts.isEmpty() ? "these logs do not show which nodes are members" : parts) + ".");
+	/** What is still wrong is so at this time, which may be long ago. */
+	private Stream<String> endOfLogs(long until) {
+		return timeline.end(until).stream()
+				.mapToObj(end -> end == 0 ? "The logs have no times." : "The logs end at " + LogMoment.text(end) + ".");
 	}
 
 	private static String few(List<String> names) {
 		return names.size() <= MOST_NAMED ? WordList.of(names)
 				: String.join(", ", names.subList(0, MOST_NAMED - 1)) + " and " + (names.size() - MOST_NAMED + 1)
 						+ " more";
-	}
-
-	private static String describe(List<String> names, String state) {
-		return few(names) + " " + (names.size() == 1 ? state : state.replace("a member", "members")
-				.replace("is ", "are ").replace("was ", "were ").replace("has ", "have ").replace("its ", "their "));
 	}
 }

@@ -127,7 +127,7 @@ class LogVerdictsTest {
 				Mar  3 10:15:01 n2 pacemaker-controld[7]:  notice: Result of stop operation for db on n2: error | rc=1
 				Mar  3 10:15:02 n1 pacemaker-schedulerd[6]:  warning: Cluster node n2 will be fenced: db failed there
 				""" + LOSS.substring(LOSS.indexOf("Mar  3 10:15:12")), StandardCharsets.UTF_8)).out();
-		assertTrue(out.startsWith("At the end, Mar 3 10:15:19: db has failed; n2 is fenced.\nStill wrong\n"
+		assertTrue(out.startsWith("The logs end at Mar 3 10:15:19.\nStill wrong\n"
 				+ "Mar 3 10:15:01  db could not stop on n2, so n2 was fenced. [cause shown]\n"
 				+ "  Cause:     The agent says: Couldn't unmount /srv/db, giving up!\n    | Mar  3 10:15:01 n2 File"),
 				out);

@@ -41,7 +41,7 @@ class VerdictExcerptsTest {
 	@MethodSource("excerpts")
 	void theAnswerSaysWhatItMust(String excerpt) throws IOException {
 		List<String> files = new ArrayList<>();
-		for (String file : ("messages\n" + excerpt.replaceAll("(?m)^[-+] .*\n", "")).split("(?m)^@ ")) {
+		for (String file : ("messages\n" + excerpt.replaceAll("(?m)^(?:[-+] |\\?).*\n", "")).split("(?m)^@ ")) {
 			String[] parts = file.replaceAll("(?m)^[0-9]{2}:[0-9]{2} ", "Mar  3 10:$0").split("\n", 2);
 			files.add(Files.writeString(directory.resolve(parts[0]), parts[1]).toString());
 		}
@@ -50,7 +50,17 @@ class VerdictExcerptsTest {
 		for (String line : excerpt.lines().toList()) {
 			at = line.startsWith("+ ") ? answer.indexOf(line.substring(2), at) : at;
 			assertFalse(at < 0 || line.startsWith("- ") && answer.contains(line.substring(2)), line + " in " + answer);
+			if (line.startsWith("?")) {
+				assertEquals(line.substring(1).strip(), nodes(files), answer);
+			}
 		}
+	}
+
+	private static String nodes(List<String> files) {
+		String json = CommandLine.run(Stream.concat(Stream.of("logs", "--events", "--json"), files.stream())
+				.toArray(String[]::new)).out();
+		return json.replaceFirst("(?s).*\"nodes\":\\{(.*?)}.*", "$1").replace("\"", "").replace(':', '=')
+				.replace(',', ' ');
 	}
 
 	@Test

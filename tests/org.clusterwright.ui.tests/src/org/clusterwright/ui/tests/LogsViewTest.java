@@ -132,7 +132,7 @@ class LogsViewTest {
 		assertTrue(Workbench.until(() -> Workbench.find(StyledText.class, "logs.story").getText().contains("\nan-node01 lost Sep 15 16:18:06 → fencing took 23 s, 25 s after the loss")),
 				() -> Workbench.find(StyledText.class, "logs.story").getText());
 		String[] answer = verdict("was fenced.").getText().split("\n");
-		assertTrue(answer[0].startsWith("At the end"), answer[0]);
+		assertTrue(answer[0].startsWith("The logs end"), answer[0]);
 		assertEquals("Still wrong", answer[1]);
 		assertTrue(answer[2].startsWith("Sep 15 16:18:06  an-node01 stopped answering and was fenced."), answer[2]);
 		Workbench.find(Text.class, "logs.filter").setText("fence");
@@ -183,7 +183,7 @@ class LogsViewTest {
 		view.open(List.of(Path.of("../../testdata/incidents/healthy-restart")));
 		key('v');
 		String[] answer = verdict("No incident was recognized").getText().split("\n");
-		assertTrue(answer[0].startsWith("At the end"), answer[0]);
+		assertTrue(answer[0].startsWith("The logs end"), answer[0]);
 		assertEquals("No incident was recognized in the lines read:", answer[1]);
 	}
 
@@ -219,7 +219,7 @@ class LogsViewTest {
 	void onlyLinesThatWereReadAreCalledQuiet() throws Exception {
 		view.open(List.of(Files.writeString(directory.resolve("other"), OTHER)));
 		StyledText story = Workbench.find(StyledText.class, "logs.story");
-		assertTrue(Workbench.until(() -> story.getText().matches("At the end.*\nNo cluster events in the lines read:\nan-node01  Sep 15 16:18:00 – Sep 15 16:18:07")), story::getText);
+		assertTrue(Workbench.until(() -> story.getText().matches("The logs end.*\nNo cluster events in the lines read:\nan-node01  Sep 15 16:18:00 – Sep 15 16:18:07")), story::getText);
 	}
 
 	@Test
