@@ -107,7 +107,7 @@ class StatusViewTest {
 			nodes.log("an-node01", "16:08:33", "fenced[12403]: fence an-node02.alteeve.com success");
 			nodes.log("an-node01", "16:08:36", "rgmanager[2280]: Service vm:vm3 started");
 			StyledText story = Workbench.find(StyledText.class, "logs.story");
-			assertTrue(Workbench.until(() -> story.getText().matches("(?s)At the end.*\\nStill wrong\\nSep 15 16:08:17  an-node02 stopped answering and was fenced.*\\nan-node02 lost.*fencing took 14 s.*vm3 on an-node01.*")), story::getText);
+			assertTrue(Workbench.until(() -> story.getText().matches("(?s)The logs end.*\\nStill wrong\\nSep 15 16:08:17  an-node02 stopped answering and was fenced.*\\nan-node02 lost.*fencing took 14 s.*vm3 on an-node01.*")), story::getText);
 			Table table = Workbench.find(Table.class, "status.table");
 			assertTrue(Workbench.until(() -> table.getItem(1).getText(1).equals("vm1, vm2, vm3, vm4")), () -> table.getItem(1).getText(1));
 			Workbench.page().showView(DiagramView.ID);
