@@ -92,11 +92,12 @@ public record Diagnosis(List<String> standing, List<Verdict> verdicts, List<Verd
 
 	/**
 	 * The latest first, but a cause above what followed from it. Repeats are folded into the first one, except for the
-	 * loss of a node that is still away.
+	 * loss of a node that is still away, and for an old failure that was over before the scheduler repeated it.
 	 */
 	private List<Verdict> arranged(boolean isOver) {
 		Map<String, Verdict> folded = new LinkedHashMap<>();
 		withoutEchoes().forEach(verdict -> folded.merge((verdict.subject().isMembership() && !verdict.isOver())
+				+ " " + (verdict.course().times() == 1 && verdict.course().over() < verdict.end() - FOLLOWS_MILLIS)
 				+ verdict.what().replaceAll(" [0-9.]+ m?s\\b", "")
 				+ (verdict.certainty() == Verdict.Certainty.UNKNOWN ? "" : verdict.cause().replaceAll("[0-9]+", "")),
 				verdict, Diagnosis::fold));

@@ -6,7 +6,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import org.clusterwright.core.incidents.Verdict;
@@ -26,12 +28,15 @@ import org.clusterwright.model.why.Explanation;
  */
 final class LastState {
 	private static final long COUNTING_MILLIS = 30_000;
+	private static final String OF_REPLICAS = "replication|split-brain|drbd-(?:unrelated|secret|quorum)";
 
 	private final LoggedResources logged;
 	/** The newest first. */
 	private final List<Snapshot> snapshots;
 	private final Timeline timeline;
+	private final NodeHistory history;
 	private final Map<String, LoggedNode> loggedNodes;
+	private final long until;
 	private final long end;
 	private final Dossier dossier;
 	private final Map<String, Optional<Condition>> conditions = new HashMap<>();
@@ -39,11 +44,13 @@ final class LastState {
 	LastState(Dossier dossier, Timeline timeline, NodeHistory history, long until) {
 		this.dossier = dossier;
 		this.timeline = timeline;
+		this.history = history;
+		this.until = until;
 		loggedNodes = history.statesAt(until);
 		end = timeline.end(until).orElse(0);
 		logged = new LoggedResources(timeline, loggedNodes, until);
 		snapshots = Stream.concat(dossier.live.map(Snapshot::of).stream(), dossier.statuses.stream()
-				.filter(status -> !status.state().resources().isEmpty()).map(Snapshot::of))
+				.filter(status -> !status.state().resources().isEmpty()).map(status -> Snapshot.of(status, timeline)))
 				.sorted(Comparator.comparingLong(Snapshot::time).reversed()).toList();
 	}
 
@@ -153,10 +160,82 @@ final class LastState {
 	Verdict revised(Verdict verdict) {
 		Verdict ofLogs = verdict.subject().resource().isEmpty() || verdict.subject().isMembership() ? verdict
 				: byLogs(verdict, verdict.subject().resource());
+		if (!ofLogs.isOver()) {
+			Optional<Verdict> ended = bySoundStatus(verdict).or(() -> asOldFailure(verdict, ofLogs));
+			if (ended.isPresent()) {
+				return ended.get();
+			}
+		}
 		return snapshots.stream().limit(1).filter(last -> !ofLogs.isOver() && last.follows(verdict.end())
 				&& refutes(last, verdict)).findFirst().map(last -> verdict.isOver() ? verdict : ended(verdict,
 						last.time() == Timeline.NEVER ? verdict.end() : last.time(),
 						last.title() + " shows that it is over.")).orElse(ofLogs);
+	}
+
+	/** The quorum tools and DRBD list no resources of the cluster, so their outputs are no snapshots. */
+	private Optional<Verdict> bySoundStatus(Verdict verdict) {
+		for (SavedStatus status : dossier.statuses) {
+			Snapshot saved = Snapshot.of(status, timeline);
+			if (verdict.kind().matches(OF_REPLICAS) && isSound(verdict, status)
+					&& (saved.time() == 0 || saved.follows(verdict.end()))) {
+				// DRBD's status has no date. It is saved to show the present, and its problems count as that too.
+				return Optional.of(ended(verdict, Math.max(saved.time(), verdict.end()), "DRBD's status shows it "
+						+ "connected and up to date" + (saved.time() == 0 ? "; that output has no date." : ".")));
+			} else if (status.sound().hasAllVotes() && saved.follows(verdict.end()) && saved.isSettled()
+					&& verdict.subject().isMembership() && !verdict.kind().equals(Verdicts.FENCE_LOOP)
+					&& loggedNodes.get(verdict.subject().node()) != LoggedNode.NO_PACEMAKER) {
+				return Optional.of(ended(verdict, saved.time(), saved.title() + " has the votes of all nodes."));
+			}
+		}
+		return Optional.empty();
+	}
+
+	private boolean isSound(Verdict verdict, SavedStatus status) {
+		Set<String> sound = status.sound().replicas();
+		if (dossier.statuses.stream().flatMap(any -> any.problems().stream()).anyMatch(problem -> problem.kind()
+				.matches("replication|drbd-quorum|disk") && (problem.resource().isEmpty()
+						|| namesReplica(verdict, problem.resource())))) {
+			return false;
+		}
+		// /proc/drbd has every resource, but not its name.
+		return sound.stream().anyMatch(name -> name.startsWith("minor ") || namesReplica(verdict, name));
+	}
+
+	private static boolean namesReplica(Verdict verdict, String name) {
+		Pattern named = Pattern.compile("(?:drbd|d-con) " + Pattern.quote(name) + "[ :/]");
+		return verdict.lines().stream().anyMatch(line -> named.matcher(line).find());
+	}
+
+	/**
+	 * The scheduler's repeat of an old failure says nothing of the present. But the record of a failed start keeps
+	 * the resource from that node, and that of a failed stop blocks it, unless it is seen running.
+	 */
+	private Optional<Verdict> asOldFailure(Verdict verdict, Verdict ofLogs) {
+		String id = verdict.subject().resource();
+		boolean isRepeat = verdict.end() - verdict.time() > ResourceHistory.OLD_MILLIS && verdict.course().times() == 1
+				&& timeline.between(verdict.end(), verdict.end(), "failure-recorded")
+						.anyMatch(line -> line.resource().equals(id));
+		if (!isRepeat || !ofLogs.equals(verdict) || !condition(id).map(Condition.RUNNING::equals)
+				.orElse(!verdict.kind().matches("start-failed|stop-failed"))) {
+			return Optional.empty();
+		}
+		return Optional.of(ended(verdict, verdict.time(), verdict.course().outcome()));
+	}
+
+	/** Whether a line from after a status states that what it had found wrong is well. */
+	boolean hasEnded(SavedStatus.Problem problem, SavedStatus status) {
+		long time = timeline.inYearOfLogs(status.time().orElse(Timeline.NEVER));
+		if (problem.kind().matches("node-lost|quorum-lost|fencing-pending")) {
+			List<String> absent = status.state().nodes().keySet().stream()
+					.filter(node -> status.state().nodes().get(node) != NodeCondition.MEMBER).toList();
+			return !absent.isEmpty() && absent.stream().allMatch(node -> history
+					.seenAsMember(timeline.names().of(node), until).filter(line -> line.time() > time).isPresent());
+		}
+		return problem.kind().matches("stopped|not-promoted|(?:monitor|promote)-failed")
+				&& Stream.concat(Stream.of(problem.resource()), problem.stopped().stream())
+						.allMatch(id -> logged.get(id).changed > time
+								&& (!problem.kind().contains("promote") || !logged.get(id).promoted.isEmpty())
+								&& condition(id).equals(Optional.of(Condition.RUNNING)));
 	}
 
 	private Verdict byLogs(Verdict verdict, String id) {
@@ -194,16 +273,25 @@ final class LastState {
 			return status.state().condition(verdict.subject().resource())
 					.filter(EnumSet.of(Condition.RUNNING, Condition.DELETED)::contains).isPresent();
 		} else if (verdict.subject().isMembership()) {
-			// Another node that somebody has stopped keeps no incident open.
-			return status.isSettled() && (verdict.kind().matches("fencing-failed|no-fence-device")
-					|| status.state().nodes().entrySet().stream()
-					.filter(node -> node.getValue() != NodeCondition.MEMBER)
-							.map(node -> timeline.names().of(node.getKey()))
-							.allMatch(node -> loggedNodes.get(node) == LoggedNode.STOPPED
-									&& !node.equals(timeline.names().of(verdict.subject().node()))));
+			return endsAbsence(status, verdict);
 		}
-		return verdict.kind().matches("replication|split-brain|drbd-(?:unrelated|secret|quorum)")
-				&& status.hasSoundReplicas();
+		return verdict.kind().matches(OF_REPLICAS) && status.hasSoundReplicas();
+	}
+
+	private boolean endsAbsence(Snapshot status, Verdict verdict) {
+		Map<String, NodeCondition> shown = new HashMap<>();
+		status.state().nodes().forEach((uname, condition) -> shown.put(timeline.names().of(uname), condition));
+		String subject = timeline.names().of(verdict.subject().node());
+		boolean isMember = shown.get(subject) == NodeCondition.MEMBER;
+		if (verdict.kind().equals("quorum-lost") && isMember && status.state().hasQuorum()) {
+			return true;
+		}
+		// Another node that somebody has stopped, or that has no part in the incident, does not keep it open.
+		List<String> words = List.of((verdict.what() + " " + verdict.cause()).split("[ ,.:]+"));
+		return status.isSettled() && (verdict.kind().matches("fencing-failed|no-fence-device")
+				|| shown.keySet().stream().filter(node -> shown.get(node) != NodeCondition.MEMBER)
+						.allMatch(node -> !node.equals(subject) && (loggedNodes.get(node) == LoggedNode.STOPPED
+								|| isMember && !words.contains(node))));
 	}
 
 	private static Verdict ended(Verdict verdict, long time, String outcome) {

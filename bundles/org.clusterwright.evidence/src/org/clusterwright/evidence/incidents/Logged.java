@@ -86,6 +86,11 @@ record Logged(int place, long time, String host, String node, String program, Se
 				+ (look.matches("[A-Z][a-z].*") ? Character.toLowerCase(look.charAt(0)) + look.substring(1) : look);
 	}
 
+	/** The same line, as if it had been logged at another time. */
+	Logged at(long other) {
+		return new Logged(place, other, host, node, program, severity, prefix, event, frequency);
+	}
+
 	boolean isBefore(Logged other) {
 		return ORDER.compare(this, other) < 0;
 	}

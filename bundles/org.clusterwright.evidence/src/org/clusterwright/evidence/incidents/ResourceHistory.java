@@ -2,16 +2,21 @@ package org.clusterwright.evidence.incidents;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 import org.clusterwright.core.incidents.Verdict;
+import org.clusterwright.core.logs.LogMoment;
+import org.clusterwright.evidence.saved.SavedStatus;
 import org.clusterwright.model.text.WordList;
 
 /** The states of each resource over time. An incident runs from a first failure until the resource works again. */
@@ -23,6 +28,8 @@ final class ResourceHistory {
 	private static final String[] WORKS = { "service-started", "service-watched", "service-promoted", "service-moved",
 		"service-migrated" };
 	private static final long ECHO_MILLIS = 30_000;
+	/** A failure that the scheduler names later than this is only repeated. */
+	static final long OLD_MILLIS = 300_000;
 	/** In a loop of failures, later ones are only counted. */
 	private static final int MOST_READ = 20;
 
@@ -30,9 +37,13 @@ final class ResourceHistory {
 	private static final class Stretch {
 		private final List<ResourceFailure> failures = new ArrayList<>();
 		private Logged end;
+		/** The line that repeats an old failure, if only that tells of it. */
+		private Logged repeat;
 	}
 
 	private final Timeline timeline;
+	private final List<SavedStatus> statuses;
+	private final Set<String> recorded = new HashSet<>();
 	private final List<Stretch> stretches = new ArrayList<>();
 	private final Map<String, Stretch> open = new HashMap<>();
 	/** By rgmanager's resource. */
@@ -43,7 +54,8 @@ final class ResourceHistory {
 	private final Map<String, Long> lastStart = new HashMap<>();
 	private final NavigableMap<Long, List<ResourceFailure>> byTime = new TreeMap<>();
 
-	ResourceHistory(Timeline timeline) {
+	ResourceHistory(Timeline timeline, List<SavedStatus> statuses) {
+		this.statuses = statuses;
 		this.timeline = timeline;
 		timeline.all().stream().filter(line -> line.is("resource-failed")).forEach(line -> serviceOf(line)
 				.ifPresent(service -> services.putIfAbsent(ResourceFailure.part(line), service)));
@@ -66,8 +78,18 @@ final class ResourceHistory {
 		String key = failure.action().equals("failure") ? place : place + " " + failure.action();
 		boolean isEcho = line.is(ECHOES) || line.is("service-failed") && failure.isOfRgmanager();
 		long since = line.time() - lastFailure.getOrDefault(key, -Timeline.NEVER);
-		if (since <= (isEcho ? ECHO_MILLIS : Timeline.MOMENT) || line.is("failure-recorded")
-				&& lastFailure.containsKey(key) || line.is(ECHOES) && hasResultSoon(failure)) {
+		if (line.is("failure-recorded")) {
+			OptionalLong date = dateOf(failure);
+			if (!recorded.add(key + line.word("date"))
+					|| lastFailure.containsKey(key) && date.orElse(0) <= lastFailure.get(key) + ECHO_MILLIS) {
+				return;
+			} else if (date.isPresent() && line.time() - date.getAsLong() > OLD_MILLIS) {
+				lastFailure.put(key, date.getAsLong());
+				addOld(line, resource, date.getAsLong());
+				return;
+			}
+		}
+		if (since <= (isEcho ? ECHO_MILLIS : Timeline.MOMENT) || line.is(ECHOES) && hasResultSoon(failure)) {
 			return;
 		}
 		lastFailure.put(key, line.time());
@@ -78,6 +100,27 @@ final class ResourceHistory {
 			stretches.add(new Stretch());
 			return stretches.getLast();
 		}).failures.add(failure);
+	}
+
+	/** Before 2.0.3, only a status has the date. One in the future is of another time zone. */
+	private OptionalLong dateOf(ResourceFailure record) {
+		LongStream ofStatus = statuses.stream().flatMap(status -> status.problems().stream())
+				.filter(problem -> problem.resource().equals(record.resource())
+						&& problem.action().equals(record.action())
+						&& timeline.names().of(problem.node()).equals(record.node()))
+				.flatMapToLong(problem -> problem.time().stream());
+		return LongStream.concat(SavedStatus.time(record.line().word("date")).stream(), ofStatus).limit(1)
+				.map(timeline::inYearOfLogs).filter(date -> date <= record.time() + ECHO_MILLIS).findFirst();
+	}
+
+	/** It is a stretch of its own, since what fails now has nothing to do with it. */
+	private void addOld(Logged repeat, String resource, long date) {
+		Stretch stretch = new Stretch();
+		stretch.failures.add(new ResourceFailure(timeline, repeat.at(date), resource, Optional.empty()));
+		stretch.repeat = repeat;
+		stretch.end = timeline.between(date + Timeline.MOMENT, Timeline.NEVER, WORKS)
+				.filter(line -> line.resource().equals(resource)).findFirst().orElse(null);
+		stretches.add(stretch);
 	}
 
 	private boolean hasResultSoon(ResourceFailure echo) {
@@ -169,14 +212,18 @@ final class ResourceHistory {
 					+ ": it could not stop there, so that node may still hold it.", cause.lines(), cause.clues());
 		}
 		return cause.verdict(failure.what(nodes) + ".", failure.subject(), new Verdict.Course(failure.time(),
-				same.getLast().time(), stretch.end == null ? Timeline.NEVER : stretch.end.time(),
+				stretch.repeat == null ? same.getLast().time() : stretch.repeat.time(),
+				stretch.end == null ? Timeline.NEVER : stretch.end.time(),
 				outcome(stretch, failure), same.size()), Stream.of(failure.line()));
 	}
 
 	private String outcome(Stretch stretch, ResourceFailure failure) {
 		Logged end = stretch.end;
-		if (end == null) {
-			return failure.line().is("failure-recorded")
+		if (stretch.repeat != null) {
+			return "The line of " + LogMoment.text(stretch.repeat.time()) + " is no new failure: Pacemaker repeats it "
+					+ "until it is cleaned up.";
+		} else if (end == null) {
+			return failure.line().is("failure-recorded") && dateOf(failure).isEmpty()
 					? "Pacemaker repeats this until it is cleaned up, so it may be older than these logs."
 					: "These logs do not show that it " + (failure.action().equals("promote") ? "was promoted"
 							: failure.action().startsWith("migrate") ? "moved" : "worked") + " later.";

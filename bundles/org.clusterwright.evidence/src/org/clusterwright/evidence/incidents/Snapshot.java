@@ -22,8 +22,8 @@ record Snapshot(String title, long time, ShownState state, boolean isSettled, bo
 	private static final Set<String> UNSETTLED = Set.of("quorum-lost", "no-controller", "not-running", "network",
 			"partition", "fencing", "fencing-failed", "fencing-pending");
 
-	static Snapshot of(SavedStatus status) {
-		long time = status.time().orElse(0);
+	static Snapshot of(SavedStatus status, Timeline timeline) {
+		long time = timeline.inYearOfLogs(status.time().orElse(0));
 		return new Snapshot("The status of " + LogMoment.text(time), time, status.state(),
 				status.problems().stream().noneMatch(each -> !each.isOver() && UNSETTLED.contains(each.kind())), false,
 				status.unread().isEmpty());

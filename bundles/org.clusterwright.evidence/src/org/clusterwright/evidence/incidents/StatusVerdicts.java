@@ -33,12 +33,17 @@ final class StatusVerdicts {
 	private static final int MOST_SUMMARIES = 4;
 	private static final int MOST_QUOTED = 3;
 	private static final int MOST_ASKED = 20;
+	/** What a status shows of any node that is away. */
+	private static final String OF_ABSENCE = "node-lost|node-pending|quorum-lost|network|link|no-controller"
+			+ "|fencing-pending|fencing-failed";
 
 	private final List<SavedStatus> statuses;
 	private final Timeline timeline;
 	private final Dossier dossier;
+	private final LastState last;
 
-	StatusVerdicts(Dossier dossier, Timeline timeline) {
+	StatusVerdicts(Dossier dossier, Timeline timeline, LastState last) {
+		this.last = last;
 		this.timeline = timeline;
 		statuses = SeveralStatuses.together(dossier.statuses);
 		this.dossier = dossier;
@@ -54,17 +59,16 @@ final class StatusVerdicts {
 						.findFirst();
 				Optional<Verdict> cause = verdicts.reversed().stream().filter(each -> causes(each, problem))
 						.findFirst();
+				boolean hasEnded = !problem.isOver() && last.hasEnded(problem, status);
 				if (same.isPresent() && problem.isCauseShown() && same.get().certainty() == Certainty.UNKNOWN) {
 					verdicts.set(verdicts.indexOf(same.get()), verdict(problem).with(same.get().course()));
-				} else if (same.isEmpty() && cause.isPresent() || same.isPresent() && !problem.stopped().isEmpty()) {
+				} else if (same.isPresent() || cause.isPresent() && !hasEnded) {
 					Verdict told = same.orElseGet(cause::get);
-					Verdict.Course course = told.course();
-					verdicts.set(verdicts.indexOf(told), told.with(new Verdict.Course(course.begin(), course.end(),
-							course.over(), told.isOver() ? course.outcome() : "The status shows: " + problem.what(),
-							course.times())));
-				} else if (same.isEmpty() && ofLogs.stream().noneMatch(each -> outdates(each, status, problem))
+					verdicts.set(verdicts.indexOf(told), hasEnded ? told : withStatus(told, problem));
+				} else if (ofLogs.stream().noneMatch(each -> outdates(each, status, problem))
 						&& said.add(problem.what())) {
-					own.add(explained(verdict(problem), problem));
+					own.add(hasEnded ? verdict(problem.over("a later line of the logs"))
+							: explained(verdict(problem), problem));
 				}
 				apartFrom(problem).filter(apart -> said.add(apart.what())).ifPresent(own::add);
 			}
@@ -73,6 +77,23 @@ final class StatusVerdicts {
 		dossier.live.filter(live -> verdicts.stream().noneMatch(each -> !each.isOver() && explains(each, live)))
 				.flatMap(StatusVerdicts::worst).ifPresent(verdicts::add);
 		return verdicts;
+	}
+
+	/** The logs tell how it began, and the status how it stands. Neither replaces the other. */
+	private static Verdict withStatus(Verdict told, SavedStatus.Problem problem) {
+		Verdict.Course course = told.course();
+		if (told.isOver() || problem.isOver() || (told.what() + course.outcome()).contains(problem.what())) {
+			return told;
+		}
+		boolean isOfDrbd = problem.kind().matches("replication|drbd-quorum|disk");
+		String advice = isOfDrbd && told.certainty() != Certainty.SHOWN && !told.advice().contains(problem.advice())
+				? told.advice() + " " + problem.advice() : told.advice();
+		// That the logs show no end is no news beside a status.
+		String outcome = course.outcome().replaceFirst("These logs do not show that it [a-z ]+\\.", "")
+				+ " The status shows: " + problem.what()
+				+ (problem.isCauseShown() && told.certainty() != Certainty.SHOWN ? " " + problem.cause() : "");
+		return told.withAdvice(advice).with(new Verdict.Course(course.begin(), course.end(), course.over(),
+				outcome.strip(), course.times()));
 	}
 
 	private static boolean explains(Verdict verdict, ClusterStatus live) {
@@ -193,7 +214,7 @@ final class StatusVerdicts {
 				Stream.concat(Logged.quotes(lines.stream()).stream(), bare.quotes().stream()).toList(), List.of());
 	}
 
-	/** A status shows only effects. */
+	/** Whether the problem is an effect of the incident, and so is told with it. */
 	private static boolean causes(Verdict verdict, SavedStatus.Problem problem) {
 		return !verdict.isOver() && switch (problem.kind()) {
 			case "replication" -> verdict.kind().matches("split-brain|drbd-.*|disk") && !problem.isCauseShown();
@@ -204,16 +225,17 @@ final class StatusVerdicts {
 	}
 
 	/** A status from the middle of a node's incident shows only what the logs then tell to its end. */
-	private static boolean outdates(Verdict verdict, SavedStatus status, SavedStatus.Problem problem) {
-		long time = status.time().orElse(Timeline.NEVER);
-		return verdict.subject().isMembership() && problem.time().orElse(time) >= verdict.time()
-				&& time <= (verdict.isOver() ? verdict.course().over() : verdict.end());
+	private boolean outdates(Verdict verdict, SavedStatus status, SavedStatus.Problem problem) {
+		long time = timeline.inYearOfLogs(status.time().orElse(Timeline.NEVER));
+		boolean isOfIncident = problem.kind().matches(OF_ABSENCE) || last.hasEnded(problem, status);
+		return verdict.subject().isMembership() && isOfIncident && time >= verdict.time()
+				&& time < (verdict.isOver() ? verdict.course().over() : verdict.end());
 	}
 
-	private static boolean isSame(Verdict verdict, SavedStatus.Problem problem, SavedStatus status) {
+	private boolean isSame(Verdict verdict, SavedStatus.Problem problem, SavedStatus status) {
 		Verdict.Subject subject = verdict.subject();
 		boolean fitsInTime = problem.isOver() || !verdict.isOver()
-				|| status.time().orElse(Timeline.NEVER) <= verdict.course().over();
+				|| timeline.inYearOfLogs(status.time().orElse(Timeline.NEVER)) <= verdict.course().over();
 		if (!problem.resource().isEmpty()) {
 			return fitsInTime && problem.resource().equals(subject.resource())
 					&& (problem.kind().equals(verdict.kind()) || (verdict.kind().equals(FailedProbes.KIND)

@@ -1,5 +1,8 @@
 package org.clusterwright.evidence.incidents;
 
+import java.time.Instant;
+import java.time.LocalDateTime;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -25,6 +28,7 @@ final class Timeline {
 	static final long SKEW = 10_000;
 	static final long NEVER = Verdict.NEVER;
 	private static final long START_MILLIS = 5000;
+	private static final long SAME_YEAR_MILLIS = 60 * 86_400_000L;
 	private static final Pattern ID = Pattern.compile("[0-9]+");
 
 	private record Log(HostLog times, long ahead) {
@@ -135,6 +139,29 @@ final class Timeline {
 	/** Empty if no line was read. */
 	OptionalLong end(long until) {
 		return logs.keySet().stream().flatMapToLong(host -> lastLogged(host, until).stream()).max();
+	}
+
+	/**
+	 * The time of another source, such as a status, for comparing it with lines. Syslog has no years, so that of old
+	 * logs is guessed wrongly. A day near their end is then taken to be of the same year.
+	 */
+	long inYearOfLogs(long time) {
+		if (lines.isEmpty() || time == 0 || time >= NEVER) {
+			return time;
+		}
+		Logged last = lines.getLast();
+		LocalDateTime end = LocalDateTime.ofInstant(Instant.ofEpochMilli(last.time()), ZoneOffset.UTC);
+		String prefix = last.line().substring(0, Math.min(last.prefix(), last.line().length()));
+		if (!Pattern.compile("(?<![0-9\\[.])" + end.getYear() + "(?![0-9])").matcher(prefix).find()) {
+			LocalDateTime stated = LocalDateTime.ofInstant(Instant.ofEpochMilli(time), ZoneOffset.UTC);
+			for (int year = end.getYear() - 1; year <= end.getYear() + 1; year++) {
+				long moved = stated.withYear(year).toInstant(ZoneOffset.UTC).toEpochMilli();
+				if (Math.abs(moved - last.time()) <= SAME_YEAR_MILLIS) {
+					return moved;
+				}
+			}
+		}
+		return time;
 	}
 
 	static String clock(long time) {

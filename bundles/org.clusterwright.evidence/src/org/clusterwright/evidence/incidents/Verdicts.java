@@ -44,7 +44,7 @@ public final class Verdicts {
 	private Verdicts(Dossier dossier) {
 		timeline = new Timeline(dossier.logs, dossier.configuration, dossier.agents());
 		nodes = new NodeHistory(timeline);
-		resources = new ResourceHistory(timeline);
+		resources = new ResourceHistory(timeline, dossier.statuses);
 		List<Outage> outages = new ArrayList<>(nodes.outages());
 		for (Outage outage : nodes.outages()) {
 			SelfFencing.of(timeline, nodes, outage).ifPresent(own -> {
@@ -83,7 +83,7 @@ public final class Verdicts {
 		LastState last = new LastState(dossier, all.timeline, all.nodes, to);
 		List<Verdict> ofLogs = all.verdicts.stream().filter(each -> each.end() >= dossier.since && each.time() <= to)
 				.map(new OwnWork(all.timeline)::notedIn).toList();
-		StatusVerdicts statuses = new StatusVerdicts(dossier, all.timeline);
+		StatusVerdicts statuses = new StatusVerdicts(dossier, all.timeline, last);
 		List<Verdict> verdicts = statuses.joinedWith(ofLogs.stream()
 				.filter(each -> !last.isUnsimulated(each.subject().resource())).map(last::revised)
 				.map(last::withoutDoneCleanup).map(last::withFatalFailure).toList());

@@ -61,6 +61,7 @@ final class Drbd {
 			report.summaries.put("drbd", "DRBD: " + Collections.frequency(drbd.isWell.values(), true) + " of "
 					+ drbd.isWell.size() + " connected and up to date");
 		}
+		drbd.isWell.keySet().stream().filter(drbd.isWell::get).forEach(report.soundReplicas::add);
 		drbd.faults.forEach((fault, resources) -> report.add(fault.rank, fault.kind,
 				"DRBD " + names(resources.keySet()) + ": " + fault.what, fault.advice,
 				resources.values().stream().flatMap(List::stream).toList())

@@ -61,6 +61,7 @@ final class Membership {
 		if (!report.summaries.containsKey("cluster")) {
 			report.summaries.put("votes", parts(isCounted ? votes : "", isBlocked ? "without quorum" : "with quorum"));
 		}
+		report.hasAllVotes = isCounted && !isShort && !isBlocked;
 		if (flags.contains(" Error")) {
 			report.add(Rank.ROOT, "config-differs", "cman could not load the cluster's current configuration.",
 					"Compare cluster.conf and its config_version on all nodes.", List.of(flags));

@@ -68,6 +68,8 @@ final class Report {
 	ShownState state = ShownState.NOTHING;
 	final List<String> unread = new ArrayList<>();
 	int unlisted;
+	final Set<String> soundReplicas = new HashSet<>();
+	boolean hasAllVotes;
 	private final LongStream.Builder times = LongStream.builder();
 
 	Draft add(Rank rank, String kind, String what, String advice, List<String> lines) {
@@ -125,7 +127,7 @@ final class Report {
 				draft.rank == Rank.OVER && unread.isEmpty(), draft.stopped, VisibleText.of(draft.wayBack))).toList();
 		return summaries.isEmpty() ? Optional.empty() : Optional.of(new SavedStatus(name,
 				VisibleText.of(String.join("; ", summaries.values())), problems, times.build().max(), state, unread,
-				unlisted));
+				unlisted, new SavedStatus.Sound(soundReplicas, hasAllVotes)));
 	}
 
 	static String names(Collection<String> names) {

@@ -5,6 +5,7 @@ import static org.clusterwright.model.text.AdvisedCommand.operate;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.clusterwright.core.logs.VisibleText;
@@ -21,9 +22,10 @@ import org.clusterwright.formats.ShellWords;
  * @param state    as the newest output shows it
  * @param unread   the lines within Pacemaker's status that were not understood
  * @param unlisted how many enabled instances of resources the newest output counts, but does not list
+ * @param sound    what the outputs of DRBD and of the quorum tools show to be well
  */
 public record SavedStatus(String name, String summary, List<Problem> problems, OptionalLong time,
-		ShownState state, List<String> unread, int unlisted) {
+		ShownState state, List<String> unread, int unlisted, Sound sound) {
 	public static final String FATAL = "After the result \"not configured\", Pacemaker starts it on no node, not even "
 			+ "a healthy one, until it is cleaned up.";
 	public static final String LAST_NODE = "Do not fence it or cut its power: a repair and a cleanup bring the "
@@ -36,6 +38,13 @@ public record SavedStatus(String name, String summary, List<Problem> problems, O
 	private static final Pattern DOCUMENT = Pattern.compile("\\A#!|\\x00|<(?:html|para|screen|pre)\\b|\"\"\""
 			+ "|(?m)^(?:\\.(?:TH|SH) |\\.\\. \\w|SYNOPSIS$|\\[source|Transition Summary:)");
 	static final Pattern LOG_LINE = Pattern.compile("\\[?(?:\\w{3} \\d+ |[\\d/-]{10}[T _])\\d\\d:\\d\\d:");
+
+	/**
+	 * @param replicas    the DRBD resources that are connected and up to date; those of /proc/drbd are "minor N"
+	 * @param hasAllVotes whether a quorum tool counts every expected vote
+	 */
+	public record Sound(Set<String> replicas, boolean hasAllVotes) {
+	}
 
 	/**
 	 * @param kind     the word that a verdict on logs would have, such as {@code start-failed}
@@ -58,6 +67,12 @@ public record SavedStatus(String name, String summary, List<Problem> problems, O
 		/** The one that failed, if the problem is a failed action. */
 		public String action() {
 			return kind.replace("-failed", "");
+		}
+
+		/** @param proof what shows that, such as "a later status" */
+		public Problem over(String proof) {
+			return new Problem(kind, resource, node, "In an earlier output: " + what, cause, isCauseShown,
+					"Nothing: " + proof + " shows that it is over.", "", lines, time, true, stopped, "");
 		}
 
 		public boolean quotesBan() {
@@ -93,6 +108,11 @@ public record SavedStatus(String name, String summary, List<Problem> problems, O
 		Membership.find(lines, report);
 		Drbd.find(lines, report);
 		return report.status(VisibleText.of(name));
+	}
+
+	/** A date as Pacemaker writes it, in a status or a message. */
+	public static OptionalLong time(String text) {
+		return Line.time(text);
 	}
 
 	/** The advice that follows the repair of a failed resource. */

@@ -37,10 +37,10 @@ public final class SeveralStatuses {
 						|| problem.kind().equals("stopped") && sidesRunning(problem.resource(), sides) > 0);
 				problems.addFirst(split(sides));
 			}
-			problems.replaceAll(problem -> all.stream().anyMatch(later -> ends(later, status, problem)) ? over(problem)
-					: problem);
+			problems.replaceAll(problem -> all.stream().anyMatch(later -> ends(later, status, problem))
+					? problem.over("a later status") : problem);
 			revised.add(new SavedStatus(status.name(), status.summary(), problems, status.time(), status.state(),
-					status.unread(), status.unlisted()));
+					status.unread(), status.unlisted(), status.sound()));
 		}
 		return revised;
 	}
@@ -110,11 +110,5 @@ public final class SeveralStatuses {
 				&& later.problems().stream().noneMatch(other -> other.resource().equals(problem.resource()))
 				&& later.state().resources().containsKey(problem.resource())
 				&& later.state().condition(problem.resource()).equals(Optional.of(Condition.RUNNING));
-	}
-
-	private static Problem over(Problem open) {
-		return new Problem(open.kind(), open.resource(), open.node(), "In an earlier output: " + open.what(),
-				open.cause(), open.isCauseShown(), "Nothing: a later status shows that it is over.", "", open.lines(),
-				open.time(), true, open.stopped(), "");
 	}
 }
