@@ -103,6 +103,10 @@ public record Verdict(String kind, String what, Certainty certainty, String caus
 		return new Verdict(kind, what, certainty, cause, other, subject, course, quotes, settings);
 	}
 
+	public Verdict withQuotes(List<Quote> others) {
+		return new Verdict(kind, what, certainty, cause, advice, subject, course, others, settings);
+	}
+
 	public long time() {
 		return course.begin();
 	}

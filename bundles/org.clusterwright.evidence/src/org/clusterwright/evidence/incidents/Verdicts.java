@@ -81,7 +81,8 @@ public final class Verdicts {
 		Verdicts all = new Verdicts(dossier);
 		long to = Math.min(dossier.until, Timeline.NEVER);
 		LastState last = new LastState(dossier, all.timeline, all.nodes, to);
-		List<Verdict> ofLogs = all.verdicts.stream().filter(each -> each.end() >= dossier.since && each.time() <= to)
+		List<Verdict> ofLogs = new FirstErrors(all.timeline, all.nodes).addTo(all.verdicts).stream()
+				.filter(each -> each.end() >= dossier.since && each.time() <= to)
 				.map(new OwnWork(all.timeline)::notedIn).toList();
 		StatusVerdicts statuses = new StatusVerdicts(dossier, all.timeline, last);
 		List<Verdict> verdicts = statuses.joinedWith(ofLogs.stream()
