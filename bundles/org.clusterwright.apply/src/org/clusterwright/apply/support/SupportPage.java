@@ -111,6 +111,10 @@ final class SupportPage {
 			out.labeled(verdict.isOver() ? "Over:" : "Not over:", verdict.outcome());
 			out.labeled("To do:", verdict.advice());
 		}
+		if (!evidence.diagnosis.moves().isEmpty()) {
+			out.section("Moves");
+			last(evidence.diagnosis.moves(), MOST_VERDICTS, "moves").forEach(move -> out.text(move.title()));
+		}
 		if (!logs.others().isEmpty()) {
 			out.section("Other errors and warnings of cluster programs");
 			out.table(List.of("Count", "First", "Hosts", "Program", "Message"), logs.others().stream()

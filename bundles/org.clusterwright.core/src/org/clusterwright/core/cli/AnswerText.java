@@ -3,9 +3,11 @@ package org.clusterwright.core.cli;
 import java.util.ArrayList;
 import java.util.List;
 import org.clusterwright.core.incidents.Diagnosis;
+import org.clusterwright.core.incidents.Move;
 import org.clusterwright.core.incidents.Verdict;
+import org.clusterwright.core.logs.LogMoment;
 
-/** A diagnosis as text that fits one screen: how things stand, what is still wrong, and earlier incidents. */
+/** A diagnosis as text that fits one screen: how things stand, what is still wrong, earlier incidents, and moves. */
 final class AnswerText {
 	/** A verdict that would begin below this line is given in brief. */
 	private static final int LAST_WHOLE = 22;
@@ -28,8 +30,9 @@ final class AnswerText {
 		text.section("Still wrong", diagnosis.stillWrong());
 		text.section(diagnosis.isCalm() ? "Incidents, all of them over" : "Earlier incidents, now over",
 				diagnosis.over());
+		text.moves(diagnosis.moves());
 		if (text.hasShortened) {
-			text.lines.add("--all gives every verdict in full; --around TIME picks one.");
+			text.lines.add("--all gives every verdict in full, and every move; --around TIME picks one.");
 		}
 		boolean isQuiet = diagnosis.verdicts().isEmpty() && diagnosis.isCalm();
 		if (!diagnosis.unusual().isEmpty()) {
@@ -59,6 +62,28 @@ final class AnswerText {
 				return;
 			}
 			verdict(verdicts.get(i), isBrief);
+		}
+	}
+
+	/** The latest first, like the incidents. */
+	private void moves(List<Move> moves) {
+		if (moves.isEmpty() || !isWhole && lines.size() > LAST_BRIEF) {
+			hasShortened |= !moves.isEmpty();
+			return;
+		}
+		if (!lines.isEmpty() && lines.getLast().startsWith(" ")) {
+			lines.add("");
+		}
+		lines.add("Moves");
+		for (int i = 0; i < moves.size(); i++) {
+			if (!isWhole && i > 0 && lines.size() > LAST_BRIEF) {
+				lines.add("  " + (moves.size() - i) + " more");
+				hasShortened = true;
+				return;
+			}
+			Move move = moves.reversed().get(i);
+			lines.addAll(move.time() == 0 ? Paragraph.lines(move.what(), "  ")
+					: Paragraph.after(LogMoment.text(move.time()), move.what()));
 		}
 	}
 

@@ -23,6 +23,11 @@ final class Paragraph {
 		return lines("  %-10s".formatted(title), " ".repeat(12), text);
 	}
 
+	/** The lines of a paragraph that hangs behind its label. */
+	static List<String> after(String label, String text) {
+		return lines(label + " ", " ".repeat(label.length() + 1), text);
+	}
+
 	/** The lines of a paragraph, all indented alike. */
 	static List<String> lines(String text, String indent) {
 		return lines(indent.substring(1), indent.substring(1), text);

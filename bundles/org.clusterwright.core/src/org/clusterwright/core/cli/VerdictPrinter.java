@@ -7,6 +7,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import org.clusterwright.core.incidents.Diagnosis;
+import org.clusterwright.core.incidents.Move;
 import org.clusterwright.core.incidents.Verdict;
 import org.clusterwright.core.logs.LogEvent;
 import org.clusterwright.core.logs.LogMoment;
@@ -133,6 +134,20 @@ final class VerdictPrinter {
 		object.addProperty("unreadStatusLines", diagnosis.gaps().unreadLines());
 		object.addProperty("unlistedInstances", diagnosis.gaps().unlistedInstances());
 		object.add("unusual", array(diagnosis.unusual().stream().map(Verdict.Quote::text).toList()));
+		JsonArray moves = new JsonArray();
+		diagnosis.moves().forEach(move -> moves.add(json(move)));
+		object.add("moves", moves);
+		return object;
+	}
+
+	private static JsonObject json(Move move) {
+		JsonObject object = new JsonObject();
+		object.addProperty("time", LogMoment.iso(move.time()));
+		object.add("resources", array(move.resources()));
+		object.addProperty("from", move.from());
+		object.addProperty("to", move.to());
+		move.seconds().ifPresent(seconds -> object.addProperty("seconds", seconds));
+		object.addProperty("says", move.what());
 		return object;
 	}
 

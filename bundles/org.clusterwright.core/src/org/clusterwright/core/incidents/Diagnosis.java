@@ -25,10 +25,11 @@ import org.clusterwright.core.state.NodeCondition;
  * @param down     the resources that run nowhere, or are promoted nowhere
  * @param stopped  more of them, of which the evidence does not show whether that is meant
  * @param gaps     what the saved statuses leave open
+ * @param moves    in the order of time
  */
 public record Diagnosis(List<String> standing, List<Verdict> verdicts, List<Verdict.Quote> unusual,
 		String unusualAdvice, List<ResourceStart> starts, List<String> down, List<String> stopped,
-		Map<String, NodeCondition> nodes, Gaps gaps) {
+		Map<String, NodeCondition> nodes, Gaps gaps, List<Move> moves) {
 	public static final Diagnosis NONE = new Diagnosis(List.of(), List.of(), List.of());
 	/** A log without dates counts from 1970. */
 	private static final long UNDATED_MILLIS = 10 * 365 * 86_400_000L;
@@ -43,18 +44,25 @@ public record Diagnosis(List<String> standing, List<Verdict> verdicts, List<Verd
 	}
 
 	public Diagnosis(List<String> standing, List<Verdict> verdicts, List<Verdict.Quote> unusual) {
-		this(standing, verdicts, unusual, "", List.of(), List.of(), List.of(), Map.of(), Gaps.NONE);
+		this(standing, verdicts, unusual, "", List.of(), List.of(), List.of(), Map.of(), Gaps.NONE, List.of());
+	}
+
+	/** Without moves. */
+	public Diagnosis(List<String> standing, List<Verdict> verdicts, List<Verdict.Quote> unusual, String unusualAdvice,
+			List<ResourceStart> starts, List<String> down, List<String> stopped, Map<String, NodeCondition> nodes,
+			Gaps gaps) {
+		this(standing, verdicts, unusual, unusualAdvice, starts, down, stopped, nodes, gaps, List.of());
 	}
 
 	/** With another sentence about how things stand, such as on what could not be read. */
 	public Diagnosis with(String sentence) {
 		return new Diagnosis(Stream.concat(standing.stream(), Stream.of(sentence)).toList(), verdicts, unusual,
-				unusualAdvice, starts, down, stopped, nodes, gaps);
+				unusualAdvice, starts, down, stopped, nodes, gaps, moves);
 	}
 
 	public Diagnosis withAdvice(UnaryOperator<String> change) {
 		return new Diagnosis(standing, verdicts.stream().map(each -> each.withAdvice(change.apply(each.advice())))
-				.toList(), unusual, unusualAdvice, starts, down, stopped, nodes, gaps);
+				.toList(), unusual, unusualAdvice, starts, down, stopped, nodes, gaps, moves);
 	}
 
 	/** The story with the verdicts' answer to what came back, and when. */

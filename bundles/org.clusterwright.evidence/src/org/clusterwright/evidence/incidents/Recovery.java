@@ -59,6 +59,11 @@ final class Recovery {
 				.filter(line -> !line.node().equals(outage.node));
 	}
 
+	/** Since when the node's services were away. */
+	long begin() {
+		return delayAsMember().map(Recovery::end).orElse(incident.begin());
+	}
+
 	private String when(long time) {
 		return delayAsMember().map(delay -> Timeline.duration(time - end(delay)) + " after the fence delay of "
 				+ Timeline.duration(end(delay) - delay.time()))

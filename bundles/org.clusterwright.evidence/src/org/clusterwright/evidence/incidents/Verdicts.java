@@ -99,7 +99,8 @@ public final class Verdicts {
 				? List.of("Only configuration was given, so how the cluster runs is unknown.") : standing, verdicts,
 				unusual, StrayErrors.advice(unusual),
 				all.incidents.stream().map(Recovery::new).flatMap(Recovery::starts).toList(),
-				last.in(Condition.DOWN), last.in(Condition.STOPPED), last.nodes(), statuses.gaps());
+				last.in(Condition.DOWN), last.in(Condition.STOPPED), last.nodes(), statuses.gaps(),
+				new Moves(all.timeline, all.incidents, to).since(dossier.since));
 		return !dossier.logs.hasDropped() ? diagnosis : diagnosis.with("Only the last " + LogEvidence.MOST_EVENTS
 				+ " events were judged; choose an earlier end to see the ones before.");
 	}

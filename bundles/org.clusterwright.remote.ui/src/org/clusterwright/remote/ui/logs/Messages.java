@@ -92,6 +92,7 @@ public final class Messages extends NLS {
 	public static String story_searching;
 	public static String story_earlier;
 	public static String story_more;
+	public static String story_moves;
 	public static String story_outcome;
 	public static String story_over;
 	public static String story_setting;

@@ -41,6 +41,10 @@ final class Paragraphs {
 			text.add(Style.TITLE, history.marks().isEmpty() ? Messages.story_nothing : Messages.story_fine);
 			history.read().forEach(extent -> text.add(Style.ADVICE, extent.text()));
 		}
+		if (!diagnosis.moves().isEmpty()) {
+			text.add(Style.SECTION, Messages.story_moves);
+			diagnosis.moves().reversed().stream().limit(MOST).forEach(move -> text.add(Style.STEP, move.title()));
+		}
 		if (!diagnosis.unusual().isEmpty()) {
 			text.add(Style.SECTION, Messages.story_unusual);
 			diagnosis.unusual().forEach(text::quote);
