@@ -61,6 +61,10 @@ final class LastState {
 		snapshots.stream().limit(1).forEach(last -> last.state().nodes().forEach((uname, shown) -> nodes.merge(
 				timeline.names().of(uname), shown, (known, same) -> !last.follows(end)
 						|| known == NodeCondition.FENCED && shown == NodeCondition.STOPPED ? known : shown)));
+		if (snapshots.stream().anyMatch(status -> status.follows(end))) {
+			// The status has that node under its name.
+			nodes.keySet().removeIf(NodeNames::isOnlyId);
+		}
 		return nodes;
 	}
 

@@ -171,7 +171,8 @@ final class NodeHistory {
 					&& !outage.observers().contains(line.host());
 			// A node may leave and join in one change, so that the list stays the same.
 			boolean hasLeft = outage != null && outage.has("left-silently") && outage.observers().contains(line.host());
-			if (!hasStayed && (!stayed.contains(node) || hasLeft || isAwayForLong(outage, line))) {
+			if (!hasStayed && (!stayed.contains(node) || hasLeft || isAwayForLong(outage, line)
+					|| isAwayForLong(latest.get(line.host()), line))) {
 				joined(node, line);
 			} else if (!isLastState(node, LoggedNode.STOPPED) && !isLastState(node, LoggedNode.NO_PACEMAKER)
 					&& (outage == null || outage.back().isPresent() || !outage.isFenced())) {
