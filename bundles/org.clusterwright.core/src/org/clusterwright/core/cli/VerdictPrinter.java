@@ -66,7 +66,7 @@ final class VerdictPrinter {
 
 	void print(Diagnosis diagnosis, List<OtherProblems.Group> unexplained) {
 		others = unexplained;
-		hasVerdicts = !diagnosis.verdicts().isEmpty();
+		hasVerdicts = !diagnosis.verdicts().isEmpty() || !diagnosis.moves().isEmpty();
 		if (isLive) {
 			out.line("");
 		}

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -34,6 +35,7 @@ public record Diagnosis(List<String> standing, List<Verdict> verdicts, List<Verd
 	/** A log without dates counts from 1970. */
 	private static final long UNDATED_MILLIS = 10 * 365 * 86_400_000L;
 	private static final long FOLLOWS_MILLIS = 600_000;
+	private static final long SAME_LOSS_MILLIS = 60_000;
 
 	/**
 	 * @param unreadLines       the lines that were not understood
@@ -67,12 +69,30 @@ public record Diagnosis(List<String> standing, List<Verdict> verdicts, List<Verd
 
 	/** The story with the verdicts' answer to what came back, and when. */
 	public LogStory revise(LogStory story) {
-		// A story may have only the view of a node that was cut off.
-		boolean isMember = story.about().kind().equals("node") && nodes.keySet().stream().anyMatch(node -> nodes
-				.get(node) == NodeCondition.MEMBER && LogFilter.isWanted(story.about().name(), List.of(node)));
-		return new LogStory(story.about(), story.isOver() || isMember, story.steps().stream()
+		List<LogStory.Step> steps = new ArrayList<>(story.steps().stream()
 				.flatMap(step -> starts.stream().filter(start -> start.isToldBy(story, step)).findFirst()
 						.map(start -> start.revise(step).stream()).orElseGet(() -> Stream.of(step))).toList());
+		if (!story.about().kind().equals("node")) {
+			return new LogStory(story.about(), story.isOver(), steps);
+		}
+		String node = story.about().name();
+		LogStory.Step first = steps.getFirst();
+		if (isOnlyMissedByLostNode(story)) {
+			steps.set(0, new LogStory.Step(first.text() + ", as " + first.event().host() + " saw it", first.event(),
+					first.seconds()));
+		}
+		boolean isMember = nodes.keySet().stream()
+				.anyMatch(name -> nodes.get(name) == NodeCondition.MEMBER && LogFilter.isWanted(node, List.of(name)));
+		return new LogStory(story.about(), story.isOver() || isMember, steps);
+	}
+
+	/** A node that is cut off logs the loss of all others, although they are well. */
+	private boolean isOnlyMissedByLostNode(LogStory story) {
+		List<Verdict> losses = verdicts.stream().filter(each -> each.subject().isMembership()
+				&& Math.abs(each.time() - story.begin()) <= SAME_LOSS_MILLIS).toList();
+		Predicate<String> wasLost = node -> losses.stream()
+				.anyMatch(loss -> LogFilter.isWanted(node, List.of(loss.subject().node())));
+		return wasLost.test(story.steps().getFirst().event().host()) && !wasLost.test(story.about().name());
 	}
 
 	/** Whether nothing is known to be wrong or out of service, and no status leaves that open. */

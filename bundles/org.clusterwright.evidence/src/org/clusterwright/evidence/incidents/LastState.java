@@ -219,11 +219,16 @@ final class LastState {
 		boolean isRepeat = verdict.end() - verdict.time() > ResourceHistory.OLD_MILLIS && verdict.course().times() == 1
 				&& timeline.between(verdict.end(), verdict.end(), "failure-recorded")
 						.anyMatch(line -> line.resource().equals(id));
-		if (!isRepeat || !ofLogs.equals(verdict) || !condition(id).map(Condition.RUNNING::equals)
-				.orElse(!verdict.kind().matches("start-failed|stop-failed"))) {
+		if (!isRepeat || !ofLogs.equals(verdict)) {
 			return Optional.empty();
 		}
-		return Optional.of(ended(verdict, verdict.time(), verdict.course().outcome()));
+		String outcome = verdict.course().outcome();
+		if (condition(id).isEmpty()) {
+			boolean isOver = !verdict.kind().matches("start-failed|stop-failed");
+			return Optional.of(ended(verdict, isOver ? verdict.time() : Timeline.NEVER,
+					outcome + " These logs do not show whether it runs now."));
+		}
+		return condition(id).filter(Condition.RUNNING::equals).map(runs -> ended(verdict, verdict.time(), outcome));
 	}
 
 	/** Whether a line from after a status states that what it had found wrong is well. */

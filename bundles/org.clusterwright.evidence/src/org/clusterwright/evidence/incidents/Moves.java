@@ -77,8 +77,9 @@ final class Moves {
 	private void abandon(String id) {
 		Plan plan = plans.remove(id);
 		Departure left = departures.remove(id);
-		if (plan != null && left != null && left.node().equals(plan.from())) {
-			legs.add(new Leg(id, plan.from(), plan.to(), left.time(), Timeline.NEVER, false));
+		if (plan != null && !plan.from().equals(plan.to())) {
+			long begin = left != null && left.node().equals(plan.from()) ? left.time() : plan.time();
+			legs.add(new Leg(id, plan.from(), plan.to(), begin, Timeline.NEVER, false));
 		}
 	}
 
@@ -174,7 +175,7 @@ final class Moves {
 		long away = first.isLive() ? 0 : longest.end() - longest.begin();
 		String what = WordList.of(ids);
 		if (first.end() == Timeline.NEVER) {
-			what += " began to move" + way + " These logs do not show a start there.";
+			what += (ids.size() == 1 ? " was" : " were") + " to move" + way + " These logs do not show a start there.";
 		} else if (first.isLive()) {
 			what += " migrated live" + way;
 		} else {

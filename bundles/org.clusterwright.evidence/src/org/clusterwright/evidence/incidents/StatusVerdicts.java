@@ -33,6 +33,7 @@ final class StatusVerdicts {
 	private static final int MOST_SUMMARIES = 4;
 	private static final int MOST_QUOTED = 3;
 	private static final int MOST_ASKED = 20;
+	private static final String SHOWS = "The status shows: ";
 	/** What a status shows of any node that is away. */
 	private static final String OF_ABSENCE = "node-lost|node-pending|quorum-lost|network|link|no-controller"
 			+ "|fencing-pending|fencing-failed";
@@ -90,7 +91,7 @@ final class StatusVerdicts {
 				? told.advice() + " " + problem.advice() : told.advice();
 		// That the logs show no end is no news beside a status.
 		String outcome = course.outcome().replaceFirst("These logs do not show that it [a-z ]+\\.", "")
-				+ " The status shows: " + problem.what()
+				+ (course.outcome().contains(SHOWS) ? " " : " " + SHOWS) + problem.what()
 				+ (problem.isCauseShown() && told.certainty() != Certainty.SHOWN ? " " + problem.cause() : "");
 		return told.withAdvice(advice).with(new Verdict.Course(course.begin(), course.end(), course.over(),
 				outcome.strip(), course.times()));
@@ -235,7 +236,7 @@ final class StatusVerdicts {
 	private boolean isSame(Verdict verdict, SavedStatus.Problem problem, SavedStatus status) {
 		Verdict.Subject subject = verdict.subject();
 		boolean fitsInTime = problem.isOver() || !verdict.isOver()
-				|| timeline.inYearOfLogs(status.time().orElse(Timeline.NEVER)) <= verdict.course().over();
+				|| timeline.inYearOfLogs(status.time().orElse(Timeline.NEVER)) < verdict.course().over();
 		if (!problem.resource().isEmpty()) {
 			return fitsInTime && problem.resource().equals(subject.resource())
 					&& (problem.kind().equals(verdict.kind()) || (verdict.kind().equals(FailedProbes.KIND)

@@ -114,6 +114,24 @@ class VerdictExcerptsTest {
 	}
 
 	@Test
+	void theSummarySaysWhoMissedANodeThatWasWell() throws IOException {
+		Path log = Files.writeString(directory.resolve("messages"), """
+				Mar  3 10:01:03 a corosync[9]:   [TOTEM ] A processor failed, forming new configuration.
+				Mar  3 10:01:07 a pacemaker-controld[7]:  notice: Node b state is now lost
+				Mar  3 10:01:07 a pacemaker-controld[7]:  notice: Node c state is now lost
+				""");
+		String out = CommandLine.run("logs", "--events", log.toString()).out();
+		assertTrue(out.contains("c lost Mar 3 10:01:03, as a saw it"), out);
+	}
+
+	@Test
+	void jsonHasEachMove() {
+		String json = CommandLine.run("logs", "--events", "--json",
+				Designs.root().resolve("testdata/incidents/healthy-restart").toString()).out();
+		assertTrue(json.contains("\"resources\":[\"db\"],\"from\":\"node1\",\"to\":\"node2\",\"seconds\":32"), json);
+	}
+
+	@Test
 	void jsonCountsWhatAStatusLeavesOpen() throws IOException {
 		Path status = Files.writeString(directory.resolve("status"), "3 resource instances configured\n"
 				+ "Online: [ a b ]\nip (ocf:heartbeat:IPaddr2): Started a\nmq (systemd:mq): Dozing\n");
