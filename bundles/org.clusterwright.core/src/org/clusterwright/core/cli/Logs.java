@@ -86,7 +86,7 @@ final class Logs implements Verb {
 		return """
 				SOURCE is a log file, a folder or an archive, as made by logrotate, sosreport or crm_report (tar, zip, gzip, bzip2, xz), or - for standard input. In folders and archives,
 				all files whose lines begin with a timestamp are read. A design (FILE.cluster) stands for its running nodes, and ssh://[user@]host[:port] for all nodes of that cluster: their system logs are read over SSH, for the last day or from --since.
-				  --events       summarize the logs: the final state, what is still wrong, and earlier incidents. Each incident has its cause, how certain that is, its log lines, and what to do. Saved status
+				  --events       summarize the logs: what is still wrong, earlier incidents, and moves. Each incident has the lines to read first, and its cause if the logs show one. Saved status
 				                 output and configuration files among the sources are judged too. Unless the output is a terminal, the cluster's events and the errors that no
 				                 rule explains follow. From standard input, the events come first
 				  --all          with --events: every incident in full, every event, and what the events mean
