@@ -93,7 +93,8 @@ final class FaultHistory {
 				// The scheduler repeats this at each decision, for as long as it is true.
 				|| line.is("scheduled") && first.is("no-fencing")
 						&& line.time() - stretch.last().time() > Timeline.MOMENT;
-		boolean isMember = first.is("quorum-lost", "no-quorum", "waits-for-all") && nodes.isListedBy(line, first.host());
+		boolean isMember = first.is("quorum-lost", "no-quorum", "waits-for-all")
+				&& nodes.isListedBy(line, first.host());
 		stretch.end = ends || isRestart || isHealed || isMember ? line : null;
 		return stretch.end != null;
 	}

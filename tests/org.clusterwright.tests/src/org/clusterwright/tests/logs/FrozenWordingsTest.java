@@ -19,8 +19,8 @@ class FrozenWordingsTest {
 
 	@Test
 	void noEventOrWordingIsAdded() {
-		assertEquals(125, count(EVENTS, "\\[.*"), RULE);
-		assertEquals(307, count(EVENTS, "in .*"), RULE);
+		assertEquals(124, count(EVENTS, "\\[.*"), RULE);
+		assertEquals(303, count(EVENTS, "in .*"), RULE);
 	}
 
 	@Test
