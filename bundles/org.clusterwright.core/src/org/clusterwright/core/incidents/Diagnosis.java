@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -78,7 +77,7 @@ public record Diagnosis(List<String> standing, List<Verdict> verdicts, List<Verd
 		String node = story.about().name();
 		LogStory.Step first = steps.getFirst();
 		if (isOnlyMissedByLostNode(story)) {
-			steps.set(0, new LogStory.Step(first.text() + ", as " + first.event().host() + " saw it", first.event(),
+			steps.set(0, new LogStory.Step(first.text() + ", but only to a node that was cut off", first.event(),
 					first.seconds()));
 		}
 		boolean isMember = nodes.keySet().stream()
@@ -90,9 +89,11 @@ public record Diagnosis(List<String> standing, List<Verdict> verdicts, List<Verd
 	private boolean isOnlyMissedByLostNode(LogStory story) {
 		List<Verdict> losses = verdicts.stream().filter(each -> each.subject().isMembership()
 				&& Math.abs(each.time() - story.begin()) <= SAME_LOSS_MILLIS).toList();
-		Predicate<String> wasLost = node -> losses.stream()
-				.anyMatch(loss -> LogFilter.isWanted(node, List.of(loss.subject().node())));
-		return wasLost.test(story.steps().getFirst().event().host()) && !wasLost.test(story.about().name());
+		// A loss that the cluster itself has seen has a verdict of its own, or a fencing.
+		return !losses.isEmpty() && story.steps().getFirst().event().rule().id().equals("peer-silent")
+				&& story.steps().stream().noneMatch(step -> step.event().rule().id().contains("fenc"))
+				&& losses.stream().noneMatch(loss -> LogFilter.isWanted(story.about().name(),
+						List.of(loss.subject().node())));
 	}
 
 	/** Whether nothing is known to be wrong or out of service, and no status leaves that open. */

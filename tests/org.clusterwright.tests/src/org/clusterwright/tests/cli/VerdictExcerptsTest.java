@@ -121,7 +121,7 @@ class VerdictExcerptsTest {
 				Mar  3 10:01:07 a pacemaker-controld[7]:  notice: Node c state is now lost
 				""");
 		String out = CommandLine.run("logs", "--events", log.toString()).out();
-		assertTrue(out.contains("c lost Mar 3 10:01:03, as a saw it"), out);
+		assertTrue(out.contains("c lost Mar 3 10:01:03, but only to a node that was cut off"), out);
 	}
 
 	@Test
