@@ -66,7 +66,10 @@ def need_agent(inquiry: Inquiry) -> None:
     inquiry.scripts.append(agent_source(path))
     is_known = resource.provider in ("heartbeat", "pacemaker", "linbit") and bool(resource.facts("is"))
     # Nobody can tell whose programs a site's own agent calls, even for its metadata.
-    if is_known:
+    if is_known and resource.type in AGENTS and inquiry.is_proof:
+        # Its monitor has shown that the agent works here, and nobody needs its defaults.
+        inquiry.note(GUESS, "agent", path, Answer(OK))
+    elif is_known:
         inquiry.ask(GUESS, "agent", path)
     defaults = DEFAULTS.get(path, {}) if is_known else written_defaults(path)
     values = {name: value for name, value in {**defaults, **resource.parameters}.items() if value != "lrm://"}

@@ -208,7 +208,7 @@ def need_certificates(inquiry: Inquiry) -> None:
             continue
         near = [each for each in paths[at + 1:at + 3] + paths[max(0, at - 2):at] if each in keys
                 and ("key" in named[each].lower() or not certificates_in(each))]
-        own = [path] if path in keys else near
+        own = [] if inquiry.tests_keys else [path] if path in keys else near
         if ABOUT_AUTHORITIES.search(named[path] or os.path.basename(path)) and path not in keys:
             inquiry.ask(HINT, "authorities", path, share=True)
         else:

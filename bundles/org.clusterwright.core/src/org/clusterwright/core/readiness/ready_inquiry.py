@@ -121,6 +121,8 @@ class Inquiry:
         self.waiting = [each for each in cib.before(resource) if cib.node not in each.started or not each.is_unchanged]
         # Whether its server has a test of its configuration, or it is no server.
         self.is_understood = False
+        # Whether that test loads its certificates with their keys.
+        self.tests_keys = False
         # Whether some of its files have been read from the cluster's storage, or could not be.
         self.shares = False
         self.lacks_files = False

@@ -1,5 +1,6 @@
 """The two rounds of the check: each node answers for itself, and is then judged with the others' answers."""
 import contextlib
+import gc
 import json
 import os
 import select
@@ -111,7 +112,7 @@ def side_by_side(work: Callable[[str], Answer], names: Sequence[str]) -> Dict[st
 
 
 def masked(answer: Answer) -> Answer:
-    return answer._replace(words=shown(answer.words))
+    return answer._replace(words=shown(answer.words)) if answer.words else answer
 
 
 def look(cib: Cib, request: Json) -> Tuple[Json, Json]:
@@ -256,6 +257,8 @@ def apart(request: Json) -> List[List[str]]:
             os.chdir("/")
             # The cluster's own monitors come first.
             os.nice(5)
+            # This process ends soon, and a collection would copy all pages of its parent.
+            gc.disable()
             os.environ["PATH"] = os.environ.get("PATH", PATH) + ":" + PATH
             Session.deadline = time.monotonic() + seconds
             answer = attempted(lambda: Answer(OK, json.dumps(rows_for(request))))

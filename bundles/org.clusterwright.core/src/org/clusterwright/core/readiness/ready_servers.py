@@ -180,6 +180,7 @@ def nginx(inquiry: Inquiry, launch: Launch) -> None:
             return ""
         return re.sub(r"[\d/]+ [\d:]+ (\[emerg]) \d+#\d+:", r"nginx: \1", complaint(result, r"\[emerg]"))
 
+    inquiry.tests_keys = True
     is_there = inquiry.ask(LIKELY, "program", launch.program) and is_binary(launch.program)
     built: List[str] = []
     # The test tells of a refusal.
@@ -232,6 +233,7 @@ def haproxy(inquiry: Inquiry, launch: Launch) -> None:
                          "ALERT", "rror.*found in")
         return re.sub(r"\[ALERT] +[\d/ ]*\(\d+\) :", "haproxy:", said)
 
+    inquiry.tests_keys = True
     section = ""
     statements: List[List[str]] = []
     for path in (os.path.join("/", option(launch.arguments, "-C"), each) for each in launch.only("-f")[1::2]):
