@@ -1,4 +1,5 @@
 """The two rounds of the check: each node answers for itself, and is then judged with the others' answers."""
+import binascii
 import contextlib
 import gc
 import json
@@ -8,6 +9,7 @@ import signal
 import sys
 import threading
 import time
+import zlib
 from typing import Any, Callable, Dict, List, Sequence, Set, Tuple
 from xml.etree import ElementTree
 from ready_agents import need_agent
@@ -38,6 +40,7 @@ Asks whether this node could start the cluster's resources, and would come back 
 The exit code is 1 if a resource is not ready."""
 ROUND_SECONDS = 25
 WORKERS = 4
+LARGEST_REPORT = 64 << 20
 
 Json = Dict[str, Any]
 
@@ -223,6 +226,15 @@ def judge(cib: Cib, own: Json, peers: List[Json], is_planned: bool) -> List[List
     return rows + judge_machine(cib, own, peers, told)
 
 
+def packed(report: Json) -> str:
+    """Each report crosses SSH several times, and a JVM that has just started encrypts slowly."""
+    return binascii.b2a_base64(zlib.compress(json.dumps(report).encode(), 3), newline=False).decode()
+
+
+def unpacked(text: str) -> Json:
+    return dict(json.loads(zlib.decompressobj().decompress(binascii.a2b_base64(text), LARGEST_REPORT).decode()))
+
+
 def rows_for(request: Json) -> List[List[str]]:
     cib = load_cib(request)
     if "own" not in request:
@@ -237,11 +249,13 @@ def rows_for(request: Json) -> List[List[str]]:
         with contextlib.suppress(NotChecked, OSError):
             cib.made.setdefault(resolved(point), cib.made[point])
     if "own" in request:
-        return judge(cib, json.loads(request["own"]), list(map(json.loads, request["peers"])), "cib" in request)
+        return judge(cib, unpacked(request["own"]), list(map(unpacked, request["peers"])), "cib" in request)
     own, shared = look(cib, request)
     if "peers" in request:
         return judge(cib, own, request["peers"] + [shared], "cib" in request)
-    return [["own", json.dumps(own)], ["shared", json.dumps(shared)]]
+    if "describe" in request:
+        return [["shared", json.dumps(shared)]]
+    return [["own", packed(own)], ["shared", packed(shared)]]
 
 
 def apart(request: Json) -> List[List[str]]:
@@ -285,7 +299,7 @@ def write(line: str) -> None:
 
 
 def by_hand(words: List[str]) -> int:
-    request: Json = {} if "--describe" in words else {"peers": []}
+    request: Json = {"describe": True} if "--describe" in words else {"peers": []}
     words = [word for word in words if word != "--describe"]
     for name, value in zip(words[::2], words[1::2] + [""]):
         if name not in ("--cib", "--node", "--peer") or not value:

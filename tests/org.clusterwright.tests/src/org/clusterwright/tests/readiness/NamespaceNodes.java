@@ -3,16 +3,22 @@ package org.clusterwright.tests.readiness;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import java.util.zip.InflaterInputStream;
 
 import org.clusterwright.core.readers.NodeMask;
 import org.clusterwright.core.readiness.ClusterReadiness;
@@ -101,6 +107,18 @@ final class NamespaceNodes {
 				"", "unshare", "--mount", "--net", "--uts", "--pid", "--fork", "--mount-proc", "sh", file.toString());
 	}
 
+	/** With the reports of the first round, which the nodes send compressed. */
+	private static String unpacked(String output) throws IOException {
+		StringBuilder text = new StringBuilder(output);
+		for (String line : output.lines().filter(one -> one.matches("readiness\t(own|shared)\t.*")).toList()) {
+			byte[] packed = Base64.getDecoder().decode(line.split("\t")[2]);
+			try (InputStream in = new InflaterInputStream(new ByteArrayInputStream(packed))) {
+				text.append(new String(in.readAllBytes(), StandardCharsets.UTF_8));
+			}
+		}
+		return text.toString();
+	}
+
 	/** @param around gives the commands to run in place of the script's */
 	NodeReadiness standby(ReadinessCheck check, UnaryOperator<String> around) throws IOException {
 		return both(check, around).on("standby");
@@ -111,7 +129,8 @@ final class NamespaceNodes {
 		for (String node : setup.keySet()) {
 			nodes.put(node, request -> {
 				String output = run(node, around.apply(ReadinessScript.answering(request))).assertOk().output();
-				assertFalse(output.contains("swordfish"), output);
+				String plain = unpacked(output);
+				assertFalse(plain.toLowerCase(Locale.ROOT).contains("swordfish"), plain);
 				return output;
 			});
 		}
