@@ -2,11 +2,12 @@
 
     releng/bed readiness [--ask-only] [--keep] [ROUND...]
     releng/bed readiness-designs [FILE...]     boots each, or the example of every template, and fails
-                                               if anything is "not ready"
+                                               if anything gets a warning
 
 The rounds are in testdata/readiness/faults.txt. --keep leaves the practice cluster running, for the next run with it.
 """
 import json
+import re
 import shutil
 import sys
 from pathlib import Path
@@ -19,12 +20,14 @@ def ask(lab: Lab, faults: list[Fault]) -> list[str]:
     """Return what is wrong with the answer."""
     done = lab.run("status", "ssh://" + ACTIVE, "-F", lab.ssh_config, "--json", exits=ANY_EXIT)
     status = json.loads(done.output)
-    said = "\n".join(f"    {cause['severity']}: {cause['says']}. {cause['means']}" for cause in status["causes"])
+    said = "\n".join(f"    {cause['severity']}: {cause['says']}. {cause['means']} {' '.join(cause['effects'])}"
+                     for cause in status["causes"])
     print(f"  failover: {status['failover']['answer']}\n{said}", flush=True)
     wrong = [f"{fault.name} is not named" for fault in faults if fault.words not in said]
-    if not any(fault.words for fault in faults) and "not-ready" in json.dumps(status["readiness"]):
+    if not any(fault.words for fault in faults) and re.search('not-ready|"lacks"', json.dumps(status["readiness"])):
         wrong.append("a false alarm")
-    if any(fault.service != "-" for fault in faults) and status["failover"]["answer"] == "yes":
+    has_exception = any(note.startswith("But ") for note in status["failover"]["notes"])
+    if any(fault.service != "-" for fault in faults) and status["failover"]["answer"] == "yes" and not has_exception:
         wrong.append("a wrong yes")
     return wrong + ([f"the exit code is {done.exit}"] if done.exit else [])
 
@@ -43,10 +46,12 @@ def is_ready(design: str) -> bool:
         cluster = PracticeCluster(Path(shutil.copy(design, folder)))
         with cluster.running():
             status = json.loads(cluster.run("status", "--practice", cluster.file, "--json", exits=ANY_EXIT).output)
-    answers = [each for node in status["readiness"] for each in node["resources"] + [node["reboot"]]]
-    reasons = {f"  {reason['answer']}: {reason['says']}" for each in answers for reason in each["reasons"]}
-    print(f"{design}: {len(answers)} answers", *sorted(reasons), sep="\n", flush=True)
-    return all(each["answer"] != "not-ready" for each in answers)
+    answers = [each for node in status["readiness"]
+               for each in node["resources"] + [node["reboot"], node["machine"]]]
+    reasons = [reason for each in answers for reason in each["reasons"]]
+    said = {f"  {reason['gap'] or reason['answer']}: {reason['says']}" for reason in reasons}
+    print(f"{design}: {len(answers)} answers", *sorted(said), sep="\n", flush=True)
+    return all(reason["gap"] in ("unasked", "differs") for reason in reasons)
 
 
 def template_examples() -> list[str]:

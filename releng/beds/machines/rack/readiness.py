@@ -1,5 +1,6 @@
 """The scenario in which "status" asks the nodes whether they could take over."""
 import json
+import re
 from contextlib import suppress
 
 from host import Failure
@@ -30,7 +31,9 @@ def ready(trial: Trial) -> None:
     """All nodes are ready. Then the idle one closes the service's port, and gets a kernel without DRBD."""
     def all_are_ready() -> None:
         answers = ask(trial)
-        expect('"not-' not in answers, f"not all is ready: {answers}")
+        # Two machines may have other values, such as the versions of their packages.
+        is_ready = '"not-ready' not in answers and not re.search('"gap": "(?!differs)', answers)
+        expect(is_ready, f"not all is ready: {answers}")
 
     def faults_are_named() -> None:
         answers = ask(trial)
