@@ -76,12 +76,13 @@ public record Diagnosis(List<String> standing, List<Verdict> verdicts, List<Verd
 		}
 		String node = story.about().name();
 		LogStory.Step first = steps.getFirst();
-		if (isOnlyMissedByLostNode(story)) {
+		boolean isMember = nodes.keySet().stream()
+				.anyMatch(name -> nodes.get(name) == NodeCondition.MEMBER && LogFilter.isWanted(node, List.of(name)));
+		// Nodes that die together look the same to the last one, so it takes a later sign of life.
+		if (isMember && isOnlyMissedByLostNode(story)) {
 			steps.set(0, new LogStory.Step(first.text() + ", but only to a node that was cut off", first.event(),
 					first.seconds()));
 		}
-		boolean isMember = nodes.keySet().stream()
-				.anyMatch(name -> nodes.get(name) == NodeCondition.MEMBER && LogFilter.isWanted(node, List.of(name)));
 		return new LogStory(story.about(), story.isOver() || isMember, steps);
 	}
 
@@ -89,9 +90,10 @@ public record Diagnosis(List<String> standing, List<Verdict> verdicts, List<Verd
 	private boolean isOnlyMissedByLostNode(LogStory story) {
 		List<Verdict> losses = verdicts.stream().filter(each -> each.subject().isMembership()
 				&& Math.abs(each.time() - story.begin()) <= SAME_LOSS_MILLIS).toList();
-		// A loss that the cluster itself has seen has a verdict of its own, or a fencing.
+		// A loss that the cluster itself has seen has a verdict of its own, or a fencing. A node that is
+		// seen to join again may have been dead meanwhile.
 		return !losses.isEmpty() && story.steps().getFirst().event().rule().id().equals("peer-silent")
-				&& story.steps().stream().noneMatch(step -> step.event().rule().id().contains("fenc"))
+				&& story.steps().stream().noneMatch(step -> step.event().rule().id().matches(".*fenc.*|node-back"))
 				&& losses.stream().noneMatch(loss -> LogFilter.isWanted(story.about().name(),
 						List.of(loss.subject().node())));
 	}

@@ -1,7 +1,9 @@
 package org.clusterwright.evidence.incidents;
 
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -12,6 +14,10 @@ final class Memberships {
 
 	private final Timeline timeline;
 	private final Set<String> names = new TreeSet<>();
+	/** The lists that are longer than their host's previous one. */
+	private final Set<Logged> grown = new HashSet<>();
+	/** For each list, the nodes that its host saw join, if no list has lacked anybody since. */
+	private final Map<Logged, Set<String>> kept = new HashMap<>();
 	/** The cluster has at least this many nodes. */
 	private int size;
 
@@ -35,9 +41,32 @@ final class Memberships {
 		}
 		names.removeIf(name -> NodeNames.isOnlyId(name) || remote.contains(name));
 		size = Math.max(size, Math.max(ids.size(), names.size()));
+		compareLists();
 	}
 
-	private int lostAround(Logged list) {
+	private void compareLists() {
+		Map<String, Logged> lists = new HashMap<>();
+		Map<String, Set<String>> joined = new HashMap<>();
+		timeline.between(-Timeline.NEVER, Timeline.NEVER, "members", "node-back", "node-lost").forEach(line -> {
+			Set<String> seen = joined.computeIfAbsent(line.host(), host -> new HashSet<>());
+			if (line.is("node-back")) {
+				seen.add(line.node());
+			} else if (line.is("node-lost")) {
+				seen.remove(line.node());
+			} else {
+				Logged before = lists.put(line.host(), line);
+				if (before == null || !line.ids().containsAll(before.ids())) {
+					seen.clear();
+				} else if (line.ids().size() > before.ids().size()) {
+					grown.add(line);
+				}
+				kept.put(line, Set.copyOf(seen));
+			}
+		});
+	}
+
+	/** How many nodes Pacemaker names as lost beside this line of corosync. */
+	int lostAround(Logged list) {
 		return (int) timeline.by(list.host(), list.time() - Timeline.MOMENT, list.time() + NAMING_MILLIS, "node-lost")
 				.map(Logged::node).distinct().count();
 	}
@@ -50,6 +79,17 @@ final class Memberships {
 			listed.addAll(names);
 		}
 		return listed;
+	}
+
+	/**
+	 * Whether the list has a node that was away. The logs may not know every node, so the count alone shows that only
+	 * if the list grew, and no other node is named as the one that joined.
+	 */
+	boolean showsReturn(Logged list, String node) {
+		return list.host().equals(node) || list.ids().stream().map(timeline.names()::ofId).anyMatch(node::equals)
+				|| kept.get(list).contains(node) || grown.contains(list) && of(list).contains(node) && timeline
+						.between(list.time() - Timeline.MOMENT, list.time() + NAMING_MILLIS, "node-back")
+						.noneMatch(line -> line.host().equals(list.host()) && !line.node().equals(node));
 	}
 
 	/** Such a list lacks the silent node, even if an excerpt has no other line on that. */

@@ -40,6 +40,8 @@ final class NodeHistory {
 	private final Map<String, List<Statement>> states = new TreeMap<>();
 	private final Set<String> running = new HashSet<>();
 	private final Map<String, NavigableMap<Long, Boolean>> quorums = new HashMap<>();
+	/** By host, the beginnings of the times without quorum in which it fenced all the same. */
+	private final Map<String, Set<Long>> ignoredQuorums = new HashMap<>();
 
 	NodeHistory(Timeline timeline) {
 		this.timeline = timeline;
@@ -101,7 +103,9 @@ final class NodeHistory {
 	}
 
 	private void setQuorum(Logged line, boolean hasQuorum) {
-		quorums.computeIfAbsent(line.host(), key -> new TreeMap<>()).put(line.time(), hasQuorum);
+		if (hasQuorum == lacksQuorum(line.host(), line.time())) {
+			quorums.computeIfAbsent(line.host(), key -> new TreeMap<>()).put(line.time(), hasQuorum);
+		}
 	}
 
 	private boolean lacksQuorum(String host, long time) {
@@ -166,6 +170,18 @@ final class NodeHistory {
 		}
 		for (String node : memberships.of(line)) {
 			Outage outage = latest.get(node);
+			boolean isAway = outage != null && outage.back().isEmpty();
+			if (isAway && isOnlyMissedByOutsiders(outage, line)) {
+				// Its own list is its sign of life, whichever side has logged the change first.
+				if (node.equals(line.host()) && now.size() > 1 && isLastState(node, LoggedNode.LOST)) {
+					set(node, line, LoggedNode.MEMBER);
+				}
+			} else if (isAway && !memberships.showsReturn(line, node)) {
+				if (hasNeverLeft(outage)) {
+					set(node, line, LoggedNode.MEMBER);
+				}
+				continue;
+			}
 			// The first list of a log, after a silence, has those who stayed. The other side may have lost them.
 			boolean hasStayed = before.isEmpty() && now.size() > 1 && outage != null && silence(line).isPresent()
 					&& !outage.observers().contains(line.host());
@@ -180,6 +196,19 @@ final class NodeHistory {
 				set(node, line, LoggedNode.MEMBER);
 			}
 		}
+	}
+
+	/** What only nodes that are cut off have missed has never left the side that wrote this list. */
+	private boolean isOnlyMissedByOutsiders(Outage outage, Logged list) {
+		return outage.has(Outage.LOSS) && !outage.has(Outage.REQUEST) && !outage.isFenced()
+				&& !outage.observers().contains(list.host()) && outage.observers().stream()
+						.allMatch(other -> lacksQuorum(other, outage.lastSign() + Timeline.MOMENT));
+	}
+
+	/** A node that is to be fenced for a failed resource stays in corosync's lists until that is done. */
+	private static boolean hasNeverLeft(Outage outage) {
+		return !outage.has(Outage.LOSS) && !outage.isFenced() && !outage.has(Outage.UNFENCED)
+				&& outage.lines().stream().anyMatch(line -> line.message().endsWith(" failed there"));
 	}
 
 	/** Right after a loss, a list may still be that of a node which has not noticed it. */
@@ -209,6 +238,10 @@ final class NodeHistory {
 		// Without quorum, Pacemaker says that it cannot fence the nodes that it does not see.
 		if (line.is("cannot-fence") && lacksQuorum(line.host(), line.time())) {
 			return;
+		}
+		if (line.is("fencing", "fencing-decided") && lacksQuorum(line.host(), line.time())) {
+			ignoredQuorums.computeIfAbsent(line.host(), key -> new HashSet<>())
+					.add(quorums.get(line.host()).floorKey(line.time()));
 		}
 		Outage outage = outage(line.node(), line);
 		if (line.is(Outage.FENCED)) {
@@ -301,8 +334,14 @@ final class NodeHistory {
 			newest(node, time).ifPresent(statement -> found.put(node, statement.state()));
 		}
 		found.keySet().removeIf(node -> NodeNames.isOnlyId(node) && (found.get(node) == LoggedNode.MEMBER
-				|| !latest.containsKey(node) || !latest.get(node).isIncident()));
+				|| !latest.containsKey(node) || !latest.get(node).isIncident() || isAlsoNamed(latest.get(node))));
 		return found;
+	}
+
+	/** If several nodes go at once, nothing ties their IDs to the names that Pacemaker then logs. */
+	private boolean isAlsoNamed(Outage ofId) {
+		return ofId.first(Outage.LOSS).filter(loss -> memberships.lostAround(loss) >= (loss.is("members") ? 1
+				: loss.ids().size())).isPresent();
 	}
 
 	/** The newest statement on the node up to this time, if it says that the node is a member. */
@@ -312,6 +351,7 @@ final class NodeHistory {
 
 	private Optional<Statement> newest(String node, long time) {
 		Set<String> outside = new HashSet<>();
+		long doubted = -Timeline.NEVER;
 		for (Statement statement : states.getOrDefault(node, List.of()).reversed()) {
 			Logged line = statement.line();
 			if (line.time() > time) {
@@ -324,17 +364,32 @@ final class NodeHistory {
 			if (isView && isOutside(line.host(), line.time())) {
 				// What it said before is out of date, since it has seen a change.
 				outside.add(line.host());
+				doubted = Math.max(doubted, beginOfChange(node, line));
 			} else if (!outside.contains(line.host())) {
-				return Optional.of(statement);
+				// The node may as well have died, so its membership from before that change no longer counts.
+				return statement.state() == LoggedNode.MEMBER && line.time() < doubted ? Optional.empty()
+						: Optional.of(statement);
 			}
 		}
 		return Optional.empty();
 	}
 
+	/** Both sides log one change, and the side that was cut off may do so much later. */
+	private long beginOfChange(String node, Logged view) {
+		return Stream.of(node, view.host()).flatMap(each -> outageOf(each, view.time()).stream())
+				.mapToLong(Outage::begin).reduce(view.time() - Timeline.MOMENT, Math::min);
+	}
+
 	/** A node without quorum, or one that the cluster has lost, cannot tell who is in the cluster. */
 	private boolean isOutside(String host, long time) {
-		return isOverruled(host, time) || outageOf(host, time).filter(outage -> outage.has(Outage.LOSS)
-				&& outage.observers().stream().anyMatch(other -> !isOverruled(other, outage.lastSign()))).isPresent();
+		return lacksQuorum(host, time + Timeline.MOMENT) && !ignoresQuorum(host, time + Timeline.MOMENT)
+				|| outageOf(host, time).filter(outage -> outage.isFenced() || outage.has(Outage.LOSS) && outage
+						.observers().stream().anyMatch(other -> !isOverruled(other, outage.lastSign()))).isPresent();
+	}
+
+	/** With no-quorum-policy=ignore, a node without quorum goes on to fence, and so acts as the cluster. */
+	private boolean ignoresQuorum(String host, long time) {
+		return ignoredQuorums.containsKey(host) && ignoredQuorums.get(host).contains(quorums.get(host).floorKey(time));
 	}
 
 	private boolean isOverruled(String host, long time) {
@@ -349,7 +404,7 @@ final class NodeHistory {
 
 	/** Whether the line is a list from a node of the cluster, and has this node. */
 	boolean isListedBy(Logged line, String node) {
-		return line.is("members") && line.ids().size() > 1 && memberships.of(line).contains(node)
+		return line.is("members") && line.ids().size() > 1 && memberships.showsReturn(line, node)
 				&& !isOutside(line.host(), line.time());
 	}
 }

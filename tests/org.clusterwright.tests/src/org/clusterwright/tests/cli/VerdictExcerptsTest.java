@@ -119,8 +119,14 @@ class VerdictExcerptsTest {
 				Mar  3 10:01:03 a corosync[9]:   [TOTEM ] A processor failed, forming new configuration.
 				Mar  3 10:01:07 a pacemaker-controld[7]:  notice: Node b state is now lost
 				Mar  3 10:01:07 a pacemaker-controld[7]:  notice: Node c state is now lost
+				Mar  3 10:01:07 a corosync[9]:   [QUORUM] This node is within the non-primary component and will NOT \
+				provide any services.
 				""");
 		String out = CommandLine.run("logs", "--events", log.toString()).out();
+		assertTrue(out.contains("c lost Mar 3 10:01:03\n"), "it may have died: " + out);
+		Path ofC = Files.writeString(directory.resolve("c.log"),
+				"Mar  3 10:01:07 c corosync[9]:   [QUORUM] Members[2]: 2 3\n");
+		out = CommandLine.run("logs", "--events", log.toString(), ofC.toString()).out();
 		assertTrue(out.contains("c lost Mar 3 10:01:03, but only to a node that was cut off"), out);
 	}
 
