@@ -23,7 +23,7 @@ record Snapshot(String title, long time, ShownState state, boolean isSettled, bo
 			"partition", "fencing", "fencing-failed", "fencing-pending");
 
 	static Snapshot of(SavedStatus status, Timeline timeline) {
-		long time = timeline.inYearOfLogs(status.time().orElse(0));
+		long time = timeline.earliestInYearOfLogs(status.time().orElse(0));
 		return new Snapshot("The status of " + LogMoment.text(time), time, status.state(),
 				status.problems().stream().noneMatch(each -> !each.isOver() && UNSETTLED.contains(each.kind())), false,
 				status.unread().isEmpty());

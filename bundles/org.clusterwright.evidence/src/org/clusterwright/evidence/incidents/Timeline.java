@@ -29,6 +29,7 @@ final class Timeline {
 	static final long NEVER = Verdict.NEVER;
 	private static final long START_MILLIS = 5000;
 	private static final long SAME_YEAR_MILLIS = 60 * 86_400_000L;
+	private static final long SAME_DAY_MILLIS = 86_400_000L;
 	private static final Pattern ID = Pattern.compile("[0-9]+");
 
 	private record Log(HostLog times, long ahead) {
@@ -154,14 +155,25 @@ final class Timeline {
 		String prefix = last.line().substring(0, Math.min(last.prefix(), last.line().length()));
 		if (!Pattern.compile("(?<![0-9\\[.])" + end.getYear() + "(?![0-9])").matcher(prefix).find()) {
 			LocalDateTime stated = LocalDateTime.ofInstant(Instant.ofEpochMilli(time), ZoneOffset.UTC);
+			long now = LocalDateTime.now().toInstant(ZoneOffset.UTC).toEpochMilli();
 			for (int year = end.getYear() - 1; year <= end.getYear() + 1; year++) {
 				long moved = stated.withYear(year).toInstant(ZoneOffset.UTC).toEpochMilli();
 				if (Math.abs(moved - last.time()) <= SAME_YEAR_MILLIS) {
-					return moved;
+					// Logs that end in the future are of another time zone, so the present is no limit for them.
+					return moved > time && moved > now && last.time() <= now ? time : moved;
 				}
 			}
 		}
 		return time;
+	}
+
+	/**
+	 * The time of a status, for deciding which faults it may end. One of an earlier year may really be that old, so it
+	 * is taken to be of the year of the logs only if it was made within a day of their end.
+	 */
+	long earliestInYearOfLogs(long time) {
+		long moved = inYearOfLogs(time);
+		return moved > time && Math.abs(moved - lines.getLast().time()) > SAME_DAY_MILLIS ? time : moved;
 	}
 
 	static String clock(long time) {

@@ -7,8 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.LocalDateTime;
+import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -128,6 +131,20 @@ class VerdictExcerptsTest {
 				"Mar  3 10:01:07 c corosync[9]:   [QUORUM] Members[2]: 2 3\n");
 		out = CommandLine.run("logs", "--events", log.toString(), ofC.toString()).out();
 		assertTrue(out.contains("c lost Mar 3 10:01:03, but only to a node that was cut off"), out);
+	}
+
+	@Test
+	void aStatusOfLastYearIsNotMovedPastThePresent() throws IOException {
+		LocalDateTime now = LocalDateTime.now();
+		Path log = Files.writeString(directory.resolve("messages"), DateTimeFormatter
+				.ofPattern("MMM ppd HH:mm:ss", Locale.US).format(now.minusHours(1))
+				+ " a pacemaker-controld[7]:  notice: Result of start operation for ip on a: error\n");
+		Path status = Files.writeString(directory.resolve("status"), "Current DC: a (version 2.1.7) - partition with "
+				+ "quorum\nLast updated: " + DateTimeFormatter.ofPattern("EEE MMM d HH:mm:ss uuuu", Locale.US)
+						.format(now.plusHours(3).minusYears(1))
+				+ "\nOnline: [ a b ]\nip (ocf:heartbeat:IPaddr2): Started a\n");
+		String answer = answer(List.of(log.toString(), status.toString()));
+		assertTrue(answer.contains("Still wrong"), answer);
 	}
 
 	@Test
