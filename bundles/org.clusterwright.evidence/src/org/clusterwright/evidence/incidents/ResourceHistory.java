@@ -53,12 +53,17 @@ final class ResourceHistory {
 	private final Map<String, Logged> lastResult = new HashMap<>();
 	private final Map<String, Long> lastStart = new HashMap<>();
 	private final NavigableMap<Long, List<ResourceFailure>> byTime = new TreeMap<>();
+	/** By resource and time, the first line that shows it working, and the first that shows it promoted. */
+	private final Map<String, NavigableMap<Long, Logged>> works = new HashMap<>();
+	private final Map<String, NavigableMap<Long, Logged>> promotions = new HashMap<>();
 
 	ResourceHistory(Timeline timeline, List<SavedStatus> statuses) {
 		this.statuses = statuses;
 		this.timeline = timeline;
 		timeline.all().stream().filter(line -> line.is("resource-failed")).forEach(line -> serviceOf(line)
 				.ifPresent(service -> services.putIfAbsent(ResourceFailure.part(line), service)));
+		index(works, WORKS);
+		index(promotions, "service-promoted");
 		for (Logged line : timeline.all()) {
 			if (line.is(RESULTS) || line.is(ECHOES)) {
 				failed(line);
@@ -66,6 +71,11 @@ final class ResourceHistory {
 				worked(line);
 			}
 		}
+	}
+
+	private void index(Map<String, NavigableMap<Long, Logged>> byResource, String... kinds) {
+		timeline.between(-Timeline.NEVER, Timeline.NEVER, kinds).forEach(line -> byResource
+				.computeIfAbsent(line.resource(), id -> new TreeMap<>()).putIfAbsent(line.time(), line));
 	}
 
 	private void failed(Logged line) {
@@ -118,8 +128,9 @@ final class ResourceHistory {
 		Stretch stretch = new Stretch();
 		stretch.failures.add(new ResourceFailure(timeline, repeat.at(date), resource, Optional.empty()));
 		stretch.repeat = repeat;
-		stretch.end = timeline.between(date + Timeline.MOMENT, Timeline.NEVER, WORKS)
-				.filter(line -> line.resource().equals(resource)).findFirst().orElse(null);
+		stretch.end = Optional.ofNullable((ResourceFailure.action(repeat).equals("promote") ? promotions : works)
+				.get(resource)).map(lines -> lines.ceilingEntry(date + Timeline.MOMENT)).map(Map.Entry::getValue)
+				.orElse(null);
 		stretches.add(stretch);
 	}
 
