@@ -39,12 +39,14 @@ final class FaultHistory {
 
 	private final Timeline timeline;
 	private final NodeHistory nodes;
+	private final Replicas replicas;
 	private final List<Stretch> stretches = new ArrayList<>();
 	private final LinkedHashMap<String, Stretch> open = new LinkedHashMap<>();
 
 	FaultHistory(Timeline timeline, NodeHistory nodes) {
 		this.timeline = timeline;
 		this.nodes = nodes;
+		replicas = new Replicas(timeline);
 		for (Logged line : timeline.all()) {
 			if (DaemonExit.isOne(line) || Fault.of(line).isPresent() && !Fault.has(line, Trait.MINOR)) {
 				add(line);
@@ -82,9 +84,9 @@ final class FaultHistory {
 	private boolean close(Stretch stretch, Logged line) {
 		Logged first = stretch.first();
 		boolean isHere = line.host().equals(first.host());
-		boolean ends = Fault.ends(first, line) && (isHere || isOtherEnd(first, line)
-				|| first.is("no-fencing", "active-twice", "dlm-blocked", "connectivity-lost", "stale-replica",
-						"primary-awaited"));
+		boolean ends = Fault.ends(first, line) && !replicas.mayDiffer(first, line) && !isOfOtherPeer(stretch, line)
+				&& (isHere || isOtherEnd(first, line) || first.is("no-fencing", "active-twice", "dlm-blocked",
+						"connectivity-lost", "stale-replica", "primary-awaited"));
 		boolean isRestart = isHere && !Fault.has(first, Trait.LASTS)
 				&& (line.is("booted") || line.is("corosync-started")
 						&& (first.isOfCluster() || DaemonExit.isOne(first)));
@@ -97,6 +99,13 @@ final class FaultHistory {
 				&& nodes.isListedBy(line, first.host());
 		stretch.end = ends || isRestart || isHealed || isMember ? line : null;
 		return stretch.end != null;
+	}
+
+	/** DRBD 9 may name the peer of a split brain only in a later line. */
+	private static boolean isOfOtherPeer(Stretch stretch, Logged line) {
+		String peer = Replicas.peer(line);
+		return stretch.first().is("split-brain") && !peer.isEmpty() && stretch.lines.stream().map(Replicas::peer)
+				.filter(named -> !named.isEmpty()).findFirst().filter(named -> !named.equals(peer)).isPresent();
 	}
 
 	/** Either end of a connection can tell that it is back. DRBD 8 has only one peer, and does not name it. */

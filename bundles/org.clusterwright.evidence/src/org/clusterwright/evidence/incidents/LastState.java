@@ -8,7 +8,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import org.clusterwright.core.incidents.Verdict;
@@ -28,6 +27,8 @@ import org.clusterwright.model.why.Explanation;
  */
 final class LastState {
 	private static final long COUNTING_MILLIS = 30_000;
+	private static final String SPLIT_BRAIN = "split-brain";
+	private static final String SOUND_REPLICA = "DRBD's status shows it connected and up to date";
 	private static final String OF_REPLICAS = "replication|split-brain|drbd-(?:unrelated|secret|quorum)";
 
 	private final LoggedResources logged;
@@ -173,20 +174,21 @@ final class LastState {
 		return snapshots.stream().limit(1).filter(last -> !ofLogs.isOver() && last.follows(verdict.end())
 				&& refutes(last, verdict)).findFirst().map(last -> verdict.isOver() ? verdict : ended(verdict,
 						last.time() == Timeline.NEVER ? verdict.end() : last.time(),
-						last.title() + " shows that it is over.")).orElse(ofLogs);
+						last.title() + " shows that it is over.")).orElseGet(() -> withUndatedStatus(ofLogs));
 	}
 
 	/** The quorum tools and DRBD list no resources of the cluster, so their outputs are no snapshots. */
 	private Optional<Verdict> bySoundStatus(Verdict verdict) {
 		for (SavedStatus status : dossier.statuses) {
 			Snapshot saved = Snapshot.of(status, timeline);
-			if (verdict.kind().matches(OF_REPLICAS) && isSound(verdict, status)
-					&& (saved.time() == 0 || saved.follows(verdict.end()))) {
+			if ((saved.time() == 0 ? !verdict.kind().equals(SPLIT_BRAIN) : saved.follows(verdict.end()))
+					&& isSound(verdict, status)) {
 				// DRBD's status has no date. It is saved to show the present, and its problems count as that too.
-				return Optional.of(ended(verdict, Math.max(saved.time(), verdict.end()), "DRBD's status shows it "
-						+ "connected and up to date" + (saved.time() == 0 ? "; that output has no date." : ".")));
+				return Optional.of(ended(verdict, Math.max(saved.time(), verdict.end()), SOUND_REPLICA
+						+ (saved.time() == 0 ? "; that output has no date." : ".")));
 			} else if (status.sound().hasAllVotes() && saved.follows(verdict.end()) && saved.isSettled()
 					&& verdict.subject().isMembership() && !verdict.kind().equals(Verdicts.FENCE_LOOP)
+					&& (verdict.kind().equals("quorum-lost") || listsAsMember(status, verdict))
 					&& loggedNodes.get(verdict.subject().node()) != LoggedNode.NO_PACEMAKER) {
 				return Optional.of(ended(verdict, saved.time(), saved.title() + " has the votes of all nodes."));
 			}
@@ -194,25 +196,55 @@ final class LastState {
 		return Optional.empty();
 	}
 
-	private boolean isSound(Verdict verdict, SavedStatus status) {
-		Set<String> sound = status.sound().replicas();
-		if (dossier.statuses.stream().flatMap(any -> any.problems().stream()).anyMatch(problem -> problem.kind()
-				.matches("replication|drbd-quorum|disk") && (problem.resource().isEmpty()
-						|| namesReplica(verdict, problem.resource())))) {
-			return false;
-		}
-		// /proc/drbd has every resource, but not its name.
-		return sound.stream().anyMatch(name -> name.startsWith("minor ") || namesReplica(verdict, name));
+	/** The expected votes can be lowered, so their count shows only that there is quorum. */
+	private boolean listsAsMember(SavedStatus status, Verdict verdict) {
+		String node = verdict.subject().node();
+		return status.sound().members().entrySet().stream().anyMatch(member -> node
+				.equals(timeline.names().of(member.getValue())) || node.equals(timeline.names().ofId(member.getKey())));
 	}
 
-	private static boolean namesReplica(Verdict verdict, String name) {
-		Pattern named = Pattern.compile("(?:drbd|d-con) " + Pattern.quote(name) + "[ :/]");
-		return verdict.lines().stream().anyMatch(line -> named.matcher(line).find());
+	/** One verdict tells of all replicas that fail together, so the status must show each of them. */
+	private boolean isSound(Verdict verdict, SavedStatus status) {
+		if (!verdict.kind().matches(OF_REPLICAS) || status.sound().replicas().isEmpty()) {
+			return false;
+		}
+		List<Logged> faults = timeline.between(verdict.time(), verdict.time() + Simultaneous.NEAR_MILLIS)
+				.filter(line -> Fault.of(line).filter(fault -> fault.kind().equals(verdict.kind())).isPresent()
+						&& !Fault.has(line, Fault.Trait.MINOR)).toList();
+		return !faults.isEmpty() && faults.stream().allMatch(fault -> isSound(fault, faults, status.sound()))
+				&& dossier.statuses.stream().flatMap(any -> any.problems().stream()).noneMatch(problem -> problem.kind()
+						.matches("replication|drbd-quorum|disk") && (problem.resource().isEmpty() || faults.stream()
+								.map(Replicas::resource).anyMatch(problem.resource()::equals)));
+	}
+
+	private boolean isSound(Logged fault, List<Logged> faults, SavedStatus.Sound sound) {
+		String resource = Replicas.resource(fault);
+		String peer = Replicas.peer(fault);
+		if (Replicas.isMinor(resource)) {
+			return sound.replicas().containsKey(resource.replace("drbd", "minor "));
+		} else if (peer.isEmpty()) {
+			// /proc/drbd has every resource, but not its name.
+			return sound.replicas().containsKey(resource) || sound.hasAllMinors();
+		}
+		NodeNames names = timeline.names();
+		List<String> peers = sound.replicas().getOrDefault(resource, Set.of()).stream().map(names::of).toList();
+		// A status does not say whose it is. That of the other end names this host, and that of a third node both.
+		return peers.contains(names.of(peer)) ? !peers.contains(fault.host()) : peers.contains(fault.host())
+				&& faults.stream().anyMatch(other -> other.host().equals(names.of(peer))
+						&& names.of(Replicas.peer(other)).equals(fault.host()));
+	}
+
+	/** An output without a date may be from before the split brain, and to miss one costs data. */
+	private Verdict withUndatedStatus(Verdict verdict) {
+		boolean isShown = !verdict.isOver() && verdict.kind().equals(SPLIT_BRAIN) && dossier.statuses.stream()
+				.anyMatch(status -> status.time().isEmpty() && isSound(verdict, status));
+		return !isShown ? verdict : ended(verdict, Timeline.NEVER, verdict.course().outcome() + " " + SOUND_REPLICA
+				+ ", but that output has no date, and may be older.");
 	}
 
 	/**
-	 * The scheduler's repeat of an old failure says nothing of the present. But the record of a failed start keeps
-	 * the resource from that node, and that of a failed stop blocks it, unless it is seen running.
+	 * The scheduler's repeat of an old failure says nothing of the present. A failed check was the event of a moment,
+	 * but a failed action left the resource in the wrong state, so only a statement on that state ends it.
 	 */
 	private Optional<Verdict> asOldFailure(Verdict verdict, Verdict ofLogs) {
 		String id = verdict.subject().resource();
@@ -224,9 +256,12 @@ final class LastState {
 		}
 		String outcome = verdict.course().outcome();
 		if (condition(id).isEmpty()) {
-			boolean isOver = !verdict.kind().matches("start-failed|stop-failed");
-			return Optional.of(ended(verdict, isOver ? verdict.time() : Timeline.NEVER,
+			return Optional.of(ended(verdict, verdict.kind().equals("monitor-failed") ? verdict.time() : Timeline.NEVER,
 					outcome + " These logs do not show whether it runs now."));
+		} else if (verdict.kind().equals("promote-failed") && logged.get(id).promoted.isEmpty()
+				&& snapshots.stream().allMatch(one -> one.state().condition(id).isEmpty())) {
+			return Optional.of(ended(verdict, Timeline.NEVER,
+					outcome + " These logs do not show whether it is promoted now."));
 		}
 		return condition(id).filter(Condition.RUNNING::equals).map(runs -> ended(verdict, verdict.time(), outcome));
 	}

@@ -11,7 +11,7 @@ import org.clusterwright.model.text.WordList;
 
 /** Tells what happens to several things at once in one verdict. */
 final class Simultaneous {
-	private static final long NEAR_MILLIS = 60_000;
+	static final long NEAR_MILLIS = 60_000;
 	private static final int MOST_NAMED = 3;
 
 	private final List<List<Verdict>> groups = new ArrayList<>();

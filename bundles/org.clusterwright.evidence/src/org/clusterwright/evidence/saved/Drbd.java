@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -46,6 +47,7 @@ final class Drbd {
 
 	private final Map<Fault, Map<String, List<String>>> faults = new LinkedHashMap<>();
 	private final Map<String, Boolean> isWell = new HashMap<>();
+	private final Map<String, Set<String>> peerNames = new HashMap<>();
 
 	static void find(List<Line> lines, Report report) {
 		Drbd drbd = new Drbd();
@@ -61,7 +63,10 @@ final class Drbd {
 			report.summaries.put("drbd", "DRBD: " + Collections.frequency(drbd.isWell.values(), true) + " of "
 					+ drbd.isWell.size() + " connected and up to date");
 		}
-		drbd.isWell.keySet().stream().filter(drbd.isWell::get).forEach(report.soundReplicas::add);
+		drbd.isWell.keySet().stream().filter(drbd.isWell::get)
+				.forEach(name -> report.soundReplicas.put(name, drbd.peerNames.get(name)));
+		List<String> minors = Line.all(lines, "(\\d+): cs:\\w+.*").map(minor -> "minor " + minor.group(1)).toList();
+		report.hasAllMinors = !minors.isEmpty() && report.soundReplicas.keySet().containsAll(minors);
 		drbd.faults.forEach((fault, resources) -> report.add(fault.rank, fault.kind,
 				"DRBD " + names(resources.keySet()) + ": " + fault.what, fault.advice,
 				resources.values().stream().flatMap(List::stream).toList())
@@ -118,8 +123,12 @@ final class Drbd {
 	}
 
 	private void judge(String name, String answer, List<String> lines) {
-		Optional<Fault> fault = DrbdState.read(answer).flatMap(state -> state.resources().stream().findFirst())
-				.filter(resource -> !resource.volumes().isEmpty()).map(resource -> fault(resource, answer))
+		Optional<DrbdState.Resource> read = DrbdState.read(answer)
+				.flatMap(state -> state.resources().stream().findFirst());
+		peerNames.put(name, read.stream().flatMap(resource -> resource.connections().stream())
+				.flatMap(peer -> peer.name().stream()).collect(Collectors.toSet()));
+		Optional<Fault> fault = read.filter(resource -> !resource.volumes().isEmpty())
+				.map(resource -> fault(resource, answer))
 				.orElse(Optional.of(new Fault(Rank.DEGRADED, "unknown", "the state cannot be read.",
 						"Save the whole output again.")));
 		isWell.merge(name, fault.isEmpty(), Boolean::logicalAnd);

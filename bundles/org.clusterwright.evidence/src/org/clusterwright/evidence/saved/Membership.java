@@ -24,6 +24,8 @@ final class Membership {
 	private static final Pattern LOCAL_NODE = Pattern.compile("Local node ID");
 	private static final Pattern LINK = Pattern.compile("(?:RING|LINK) ID (?=\\d)");
 	private static final String CMAN_NODE = "([1-9]\\d*) ([MXd]) \\d+ (?:[\\d-]{10} [\\d:]{8} )?(\\S+)";
+	private static final String VOTER = "(0x\\p{XDigit}{1,8}|\\d{1,10}) \\d+ (?:(?:NR|N?A,N?V,N?MW) )?(\\S+)"
+			+ "(?: \\(local\\))?";
 	static final Pattern SIGN = Pattern.compile(String.join("|", VOTES.pattern(), LINK.pattern(),
 			"Node Sts Inc Joined Name$", "victim count \\d", NOT_RUNNING));
 
@@ -33,6 +35,8 @@ final class Membership {
 	static void find(List<Line> lines, Report report) {
 		cmanNodes(lines, report);
 		Line.outputs(lines, VOTES_ONCE, VOTES).forEach(output -> votes(output, report));
+		Line.all(lines, CMAN_NODE).filter(node -> node.group(2).equals("M"))
+				.forEach(node -> report.members.put(node.group(1), node.group(3)));
 		for (List<Line> ofNode : Line.outputs(lines, LOCAL_NODE, LINK)) {
 			String local = Line.value(ofNode, "Local node ID (\\d+).*");
 			Line.outputs(ofNode, LINK, LINK).forEach(output -> link(output, local, report));
@@ -62,6 +66,8 @@ final class Membership {
 			report.summaries.put("votes", parts(isCounted ? votes : "", isBlocked ? "without quorum" : "with quorum"));
 		}
 		report.hasAllVotes = isCounted && !isShort && !isBlocked;
+		report.members.clear();
+		Line.all(lines, VOTER).forEach(node -> report.members.put(node.group(1), node.group(2)));
 		if (flags.contains(" Error")) {
 			report.add(Rank.ROOT, "config-differs", "cman could not load the cluster's current configuration.",
 					"Compare cluster.conf and its config_version on all nodes.", List.of(flags));

@@ -3,6 +3,7 @@ package org.clusterwright.evidence.saved;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -68,7 +69,9 @@ final class Report {
 	ShownState state = ShownState.NOTHING;
 	final List<String> unread = new ArrayList<>();
 	int unlisted;
-	final Set<String> soundReplicas = new HashSet<>();
+	final Map<String, Set<String>> soundReplicas = new HashMap<>();
+	boolean hasAllMinors;
+	final Map<String, String> members = new HashMap<>();
 	boolean hasAllVotes;
 	private final LongStream.Builder times = LongStream.builder();
 
@@ -127,7 +130,7 @@ final class Report {
 				draft.rank == Rank.OVER && unread.isEmpty(), draft.stopped, VisibleText.of(draft.wayBack))).toList();
 		return summaries.isEmpty() ? Optional.empty() : Optional.of(new SavedStatus(name,
 				VisibleText.of(String.join("; ", summaries.values())), problems, times.build().max(), state, unread,
-				unlisted, new SavedStatus.Sound(soundReplicas, hasAllVotes)));
+				unlisted, new SavedStatus.Sound(soundReplicas, hasAllMinors, hasAllVotes, members)));
 	}
 
 	static String names(Collection<String> names) {

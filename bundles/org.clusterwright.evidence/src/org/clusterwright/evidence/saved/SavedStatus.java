@@ -3,6 +3,7 @@ package org.clusterwright.evidence.saved;
 import static org.clusterwright.model.text.AdvisedCommand.operate;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -40,10 +41,14 @@ public record SavedStatus(String name, String summary, List<Problem> problems, O
 	static final Pattern LOG_LINE = Pattern.compile("\\[?(?:\\w{3} \\d+ |[\\d/-]{10}[T _])\\d\\d:\\d\\d:");
 
 	/**
-	 * @param replicas    the DRBD resources that are connected and up to date; those of /proc/drbd are "minor N"
-	 * @param hasAllVotes whether a quorum tool counts every expected vote
+	 * @param replicas     the DRBD resources that are connected and up to date, each with the peers that it names;
+	 *                     those of /proc/drbd are "minor N"
+	 * @param hasAllMinors whether /proc/drbd is given, and every minor in it is connected and up to date
+	 * @param hasAllVotes  whether a quorum tool counts every expected vote
+	 * @param members      by ID, the names or addresses of the nodes that a quorum tool lists as members
 	 */
-	public record Sound(Set<String> replicas, boolean hasAllVotes) {
+	public record Sound(Map<String, Set<String>> replicas, boolean hasAllMinors, boolean hasAllVotes,
+			Map<String, String> members) {
 	}
 
 	/**
