@@ -148,6 +148,26 @@ class VerdictExcerptsTest {
 	}
 
 	@Test
+	void theLinesOfFirstErrorsAndMovesHaveNoPasswords() throws IOException {
+		String log = Files.writeString(directory.resolve("messages"), """
+				00:05 a pacemaker-schedulerd[6]:  notice: Actions: Move  ip  ( a -> b )  due to password=Hunter2v
+				00:06 a pacemaker-controld[7]:  notice: Result of stop operation for ip on a: ok (password=Hunter2w)
+				00:09 b pacemaker-controld[7]:  notice: Result of start operation for ip on b: ok (password=Hunter2w)
+				03:35 a iscsid[3]: error: login failed with password=Hunter2x
+				03:36 a kernel: CIFS: VFS: error mount options user=x,password=Hunter2y failed
+				03:37 a multipathd[3]: error: failed fence_ipmilan -a h -p Hunter2z
+				05:35 a kernel: blk_update_request: I/O error, dev sdb, sector 8 op 0x1:(WRITE) flags 0x0
+				""".replaceAll("(?m)^(?=.)", "Mar  3 10:")).toString();
+		Path page = directory.resolve("case.html");
+		CommandLine.run("support", log, "-o", page.toString());
+		for (String out : List.of(CommandLine.run("logs", "--events", "--all", log).out(),
+				CommandLine.run("logs", "--events", "--json", log).out(), Files.readString(page))) {
+			assertTrue(out.contains("login failed with password=*****") && out.contains("from a to b"), out);
+			assertFalse(out.contains("Hunter2"), out);
+		}
+	}
+
+	@Test
 	void jsonHasEachMove() {
 		String json = CommandLine.run("logs", "--events", "--json",
 				Designs.root().resolve("testdata/incidents/healthy-restart").toString()).out();
