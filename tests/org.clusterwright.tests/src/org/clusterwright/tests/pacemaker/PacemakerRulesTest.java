@@ -47,6 +47,7 @@ class PacemakerRulesTest {
 			qdevice-host-unknown | services | host arbiter  tie | host other tie
 			priority-delay-unused | services | stack debian12  | $0 pacemaker { priority-fencing-delay 15s }
 			postgresql-version | services | pgdata /srv/db/main | $0 pgctl /usr/lib/postgresql/17/bin/pg_ctl
+			unit-runs-nothing  | services | stack debian12     | $0 service mail { start systemd postfix }
 			no-equivalent      | services | stack debian12     | stack debian13  raw /etc/sysctl.conf "vm.swappiness = 10"
 			fence-race         | services | 'qdevice.*| delay 15s' | ''
 			waits-for-all      | services | qdevice.*          | ''

@@ -1,11 +1,13 @@
 package org.clusterwright.dsl.validation.pacemaker;
 
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
 import org.clusterwright.dsl.validation.DslChecks;
 import org.clusterwright.dsl.validation.ForStack;
 import org.clusterwright.model.catalog.StackFamily;
+import org.clusterwright.model.config.ConfigElement;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.DesignPackage.Literals;
 import org.clusterwright.model.design.Raw;
@@ -45,6 +47,24 @@ public class DebianChecks extends DslChecks {
 					.forEach(value -> checkVersion(value.value(), value.origin().element(), null));
 			CibTree.view(effective(design)).root().all().filter(element -> element.tag().equals("primitive"))
 					.forEach(unit -> checkVersion(unit.value("type").orElse(""), unit.origin().element(), null));
+		}
+	}
+
+	/** These have ExecStart=/bin/true in Debian's packages. Debian 13 has a real postfix.service. */
+	@Check
+	public void unitRunsAServer(Cluster design) {
+		Distribution debian = distribution(design);
+		if (debian.family() != PackageFamily.DEBIAN) {
+			return;
+		}
+		Map<String, String> real = Map.of("postgresql", "postgresql@" + debian.postgresql() + "-main", "openvpn",
+				"openvpn@NAME", "tor", "tor@default", "postfix", debian == Distribution.DEBIAN13 ? "" : "postfix@-");
+		for (ConfigElement resource : CibTree.view(effective(design)).resources()) {
+			String unit = resource.value("type").orElse("").replaceFirst("\\.service$", "");
+			if (resource.value("class").filter(name -> name.matches("systemd|service")).isPresent()
+					&& !real.getOrDefault(unit, "").isEmpty()) {
+				report(Code.UNIT_RUNS_NOTHING, resource.origin().element(), null, debian.title(), unit, real.get(unit));
+			}
 		}
 	}
 
