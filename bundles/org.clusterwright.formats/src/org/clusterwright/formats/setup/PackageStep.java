@@ -32,11 +32,11 @@ public final class PackageStep {
 			}
 			install_packages() ( # names
 				%s
-				# Debian would start a package's services at once, beside Pacemaker.
 				if [ ! -e %3$s ]; then
+					policy=$(policy_for "$@")
 					trap 'rm -f %3$s' EXIT
 					trap 'exit 1' HUP INT TERM
-					printf '#!/bin/sh\\nexit 101\\n' > %3$s && chmod 755 %3$s || exit
+					printf '%%s\\n' "$policy" > %3$s && chmod 755 %3$s || exit
 				fi
 				# After an interruption, apt insists on this. It then judges whatever is still left.
 				[ -z "$(ls /var/lib/dpkg/updates 2> /dev/null)" ] ||

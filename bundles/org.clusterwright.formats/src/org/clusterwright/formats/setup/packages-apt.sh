@@ -82,6 +82,29 @@ explain_failure() {
 	done
 	{ grep -vE 'not going to be installed|Recommends: ' "$scratch/reasons" || grep . "$scratch/reasons" ||
 		grep '^E: ' "$scratch/tried" || echo "Error"; } | sort -u | sed 's/^/missing: apt says: /'
+	name_newer_packages
+}
+
+# Packages of one source need each other's exact version, and apt blames the one that it cannot install.
+name_newer_packages() {
+	# shellcheck disable=SC2016 # The fields are for dpkg-query.
+	dpkg-query -W -f '${db:Status-Status} ${Package} ${Version}\n' > "$scratch/installed"
+	awk 'pass == 1 { if ($1 == "installed") own[$2] = $3; next }
+		$1 == "Package:" { name = $2 }
+		$1 == "Version:" && name in own && own[name] != $2 { print name, own[name], $2 }
+		' pass=1 "$scratch/installed" pass=2 "$scratch/index" | while read -r name own collected; do
+		! dpkg --compare-versions "$own" gt "$collected" || echo "$name $own (collected: $collected)"
+	done | head -n 3 | sed 's/^/note: this node is newer than the packages, so collect them again. It has /'
+}
+
+# Debian would start a package's services at once, beside Pacemaker. An upgrade must not stop one either. But the
+# server of a package that apt removes has to stop, or it would keep its port.
+# shellcheck disable=SC2016 # The policy expands these.
+policy_for() { # names
+	printf '#!/bin/sh\n[ "$1" != --quiet ] || shift\n'
+	LC_ALL=C apt_get --simulate install "$@" 2> /dev/null | awk '$1 == "Remv" { print $2 }' | xargs -r dpkg-query -L |
+		sed -nE 's,^(/etc/init\.d|.*/systemd/system)/([A-Za-z0-9@._-]+)$,[ "$1 $2" != "\2 stop" ] || exit 0,p'
+	echo 'exit 101'
 }
 
 judge_simulation() {

@@ -9,10 +9,12 @@ import java.nio.file.Path;
 import java.util.List;
 
 import org.clusterwright.formats.setup.PackageStep;
+import org.clusterwright.tests.Designs;
 import org.clusterwright.tests.StartsPrograms;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Packages from the mirror to a node without a network, judged by the real apt and dnf. */
@@ -113,6 +115,45 @@ class OfflinePackagesTest {
 		assertTrue(site.installed().containsAll(List.of("byhand", "libevent")));
 		site.shell("rm kit/byhand*");
 		site.cli("collect " + change + " --list -o ./kit").assertSays("missing from the bundles: byhand");
+	}
+
+	@Test
+	void aNodeThatIsNewerThanThePackagesIsToldSo() throws IOException {
+		OfflineSite site = new OfflineSite(root, "debian12").withMirror();
+		site.shell("sed -i 's/libdeep/& (= 1:1)/' trees/libknet/DEBIAN/control; dpkg-deb -b trees/libknet mirror");
+		site.node.write("/var/lib/dpkg/status", "Package: libdeep\nStatus: install ok installed\nVersion: 9:9\n"
+				+ "Architecture: all\nMaintainer: x\nDescription: x\n\n");
+		site.carry("./a.cluster --packages ./mirror");
+		site.assertOnlySays(1, INSTALL, "this node is newer than the packages", "It has libdeep 9:9");
+	}
+
+	@Test
+	void onlyTheServerOfARemovedPackageMayStop() throws IOException {
+		OfflineSite site = new OfflineSite(root, "debian12").withMirror();
+		site.shell("echo 'Conflicts: exim' >> trees/rsync/DEBIAN/control; dpkg-deb -b trees/rsync mirror");
+		site.node.write("/var/lib/dpkg/status", "Package: exim\nStatus: install ok installed\nVersion: 1\n"
+				+ "Architecture: all\nMaintainer: x\nDescription: x\n\n");
+		site.node.write("/var/lib/dpkg/info/exim.list", "/etc/init.d/exim\n");
+		site.node.write("/var/lib/dpkg/info/exim.prerm", """
+				#!/bin/sh
+				for call in 'exim stop' '--quiet exim stop' 'exim start' 'apache2 stop'; do
+					/usr/sbin/policy-rc.d $call; echo "$call: $?"
+				done > /var/asked
+				""");
+		site.shell("chmod 755 var/lib/dpkg/info/exim.prerm");
+		site.carry("./a.cluster --packages ./mirror");
+		site.run(INSTALL);
+		assertEquals("exim stop: 0\n--quiet exim stop: 0\nexim start: 101\napache2 stop: 101\n",
+				site.shell("cat var/asked"));
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "debian12, cifs, cifs-utils", "el9, cifs, cifs-utils",
+			"debian12, glusterfs, glusterfs-client" })
+	void aMountBringsItsHelper(String stack, String type, String helper) {
+		String mount = "service s { start netfs m { host 192.0.2.9  export /b  mountpoint /b  fstype " + type + " } }";
+		assertTrue(Designs.effective(OfflineSite.changed(stack, mount)).packages().stream()
+				.anyMatch(needed -> needed.name().equals(helper)));
 	}
 
 	@Test

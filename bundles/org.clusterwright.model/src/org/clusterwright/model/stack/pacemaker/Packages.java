@@ -49,6 +49,7 @@ final class Packages {
 		packages.system();
 		packages.storage();
 		packages.workload();
+		packages.mountHelpers();
 		packages.repositories();
 		return List.copyOf(packages.needed.values());
 	}
@@ -143,6 +144,22 @@ final class Packages {
 		if (Stream.concat(cluster.volumes().all().stream().flatMap(v -> v.fileSystem().stream()), ServiceFileSystem.all(cluster).stream().map(ServiceFileSystem::type))
 				.anyMatch(t -> t.value().equals("xfs")) || mounts("xfs")) {
 			add("XFS", BASE, "xfsprogs", "xfsprogs");
+		}
+	}
+
+	/** The programs that mount(8) runs for a type. EL has those of GlusterFS and Ceph in other repositories, if at all. */
+	private void mountHelpers() {
+		if (mounts("nfs") || mounts("nfs4")) {
+			add("NFS mounts", BASE, "nfs-utils", "nfs-common");
+		}
+		if (mounts("cifs") || mounts("smb3")) {
+			add("SMB mounts", BASE, "cifs-utils", "cifs-utils");
+		}
+		if (mounts("glusterfs")) {
+			add("GlusterFS mounts", BASE, "", "glusterfs-client");
+		}
+		if (mounts("ceph")) {
+			add("CephFS mounts", BASE, "", "ceph-common");
 		}
 	}
 
