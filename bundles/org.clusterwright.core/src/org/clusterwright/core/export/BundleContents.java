@@ -138,7 +138,7 @@ final class BundleContents {
 		List<BundleEntry> entries = new ArrayList<>(documents);
 		entries.addAll(scripts);
 		entries.addAll(cargo);
-		entries.add(BundleEntry.of(PackingFiles.NAME, FILE, new PackingFiles(cluster, shipment).forScripts(tree.name())));
+		entries.add(BundleEntry.of(PackingFiles.NAME, FILE, new PackingFiles(cluster, shipment).forScripts(tree.name()) + PackingFiles.modes(cargo)));
 		Optional<NodeTree> earlier = back.flatMap(old -> old.request.plan().tree(tree.name()));
 		if (earlier.isPresent()) {
 			back.get().of(earlier.get()).entries().forEach(entry -> entries.add(entry.below(BundledChange.BACK)));

@@ -8,6 +8,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import org.clusterwright.core.bundle.BundleEntry;
 import org.clusterwright.core.packing.PackingItem.Kind;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.RequiredPackage;
@@ -31,6 +32,13 @@ public record PackingFiles(EffectiveCluster cluster, Shipment shipment) {
 				why)));
 		site.timeAdvice().ifPresent(advice -> text.append(line("advice", "time", "", "", advice)));
 		return text.toString();
+	}
+
+	/** More lines for {@link #NAME}, with the modes of the user's files. */
+	public static String modes(List<BundleEntry> cargo) {
+		return cargo.stream().filter(entry -> entry.path().startsWith("supplied/"))
+				.map(entry -> line("mode", "", Integer.toOctalString(entry.mode()), entry.path(), ""))
+				.sorted().collect(Collectors.joining());
 	}
 
 	private String detail(PackingItem item) {

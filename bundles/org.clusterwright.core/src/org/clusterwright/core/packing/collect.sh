@@ -106,6 +106,8 @@ rm -rf "$work/new" "$work/own" "${work:?}/etc"
 mkdir -p "$work/new" "$work/own" "$work/etc"
 # Nothing may be written through a link that came with the folder. Those of container images lie deeper.
 find "$work" -maxdepth 3 -type l -delete
+# podman refuses a store that was used with another --runroot. Without root, some of its files have other owners.
+rm -rf "$work/store" 2> /dev/null || podman unshare rm -rf "$work/store"
 : > "$work/kept"
 : > "$work/record"
 [ ! -e "$folder/COLLECTED" ] || cat "$folder/COLLECTED" > "$work/record"

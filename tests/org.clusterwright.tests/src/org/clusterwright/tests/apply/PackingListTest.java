@@ -1,6 +1,7 @@
 package org.clusterwright.tests.apply;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -98,9 +99,13 @@ class PackingListTest {
 		assertEquals("600\n", site.shell("stat -c %a all/n1.tar.gz"));
 		site.carry(CHANGE + " --packages ./kit");
 		site.assertOnlySays(1, "mount -t tmpfs -o size=9m none /var; sh supply.sh", "MiB of room in /var");
+		// As on a FAT stick.
+		site.shell("chmod -R 755 n1");
 		site.run("sh supply.sh");
 		assertEquals("600\n", site.shell("cmp var/image kit/" + IMAGE + "; stat -c %a etc/shop.env"));
-		site.assertOnlySays(0, "sh supply.sh", "/etc/shop.env is there already");
+		assertFalse(site.assertOnlySays(0, "sh supply.sh", "/etc/shop.env is there already").contains("differs"));
+		site.shell("echo old > etc/shop.env");
+		site.assertOnlySays(0, "sh supply.sh", "/etc/shop.env is there already, and stays. It differs");
 	}
 
 	@Test
@@ -112,6 +117,22 @@ class PackingListTest {
 		site.assertOnlySays(1, "mount -t tmpfs -o size=260m none /var; mkdir /var/tmp; sh check.sh", "3 MiB of room");
 		site.node.standIn("podman", "echo sha256:abc");
 		site.assertOnlySays(0, "sh check.sh", "ok: the image b is on", "keeps its own image localhost/shop:1");
+	}
+
+	@Test
+	void anImageIsCollectedAfterAFailedRun() throws IOException {
+		String script = site.cli("collect ./b.cluster --script").assertExit(0).out();
+		site.node.write("/collect.sh", script.replaceFirst("(?m)^packages=.*", "packages="));
+		// podman 4.3 keeps the runroot in its store, and refuses any other.
+		site.node.write("/stand-in/podman", """
+				#!/bin/sh
+				[ "$1" = --root ] || { [ -e up ] || exit 125; [ "$1" = image ] && echo amd64 || touch "$3"; exit; }
+				mkdir -p "$2"; [ -e "$2/runroot" ] || echo "$4" > "$2/runroot"
+				[ "$(cat "$2/runroot")" = "$4" ] && [ -e up ] && { [ "$7" != save ] || touch "$9"; }
+				""");
+		site.shell("sed -i 's,localhost/shop,registry.example/shop,g' collect.sh; chmod 755 stand-in/podman;"
+				+ " PATH=$PWD/stand-in:$PATH; sh collect.sh fresh && exit 1; touch up; sh collect.sh fresh");
+		assertEquals("1\n", site.shell("ls fresh/images | wc -l"));
 	}
 
 	@Test

@@ -36,18 +36,34 @@ load_image() { # name, engine, file
 	has_image "$1" "$2" || "$2" tag "localhost/$1" "$1" || die "$3 does not hold the image $1"
 }
 
+# A FAT stick shows the same mode for all files, so PACKING has those of the export.
+set_modes() { # the copy, its path in the bundle
+	[ "$from" = "$here" ] || return 0
+	while IFS=$tab read -r entry _ mode place _; do
+		case "$entry $place" in
+		"mode $2" | "mode $2"/*) [ ! -f "$1${place#"$2"}" ] || chmod "$mode" "$1${place#"$2"}" || return ;;
+		esac
+	done < "$here/PACKING"
+}
+
 copy_file() { # path, its mount point or -, file
 	if [ "$2" != - ] && ! mounted "$2"; then
 		say "Left for later: $1. Run this again on a node where $2 is mounted."
 	elif [ -e "$1" ] || [ -h "$1" ]; then
-		say "$1 is there already, and stays."
+		if diff -rq "$3" "$1" > /dev/null 2>&1; then
+			say "$1 is there already, and stays."
+		else
+			say "$1 is there already, and stays. It differs from the bundle's." \
+				"To replace it, move it away and run this again."
+		fi
 	else
 		! lack=$(lacks_room "$3" "$1") || die "$1 needs another $lack"
 		# The directories that are made for it need their SELinux labels too.
 		outermost=$1
 		while [ ! -e "$(dirname "$outermost")" ]; do outermost=$(dirname "$outermost"); done
 		mkdir -p "${1%/*}/" && part=$(mktemp -d "${1%/*}/.supply.XXXXXX") || die "cannot write to ${1%/*}/"
-		cp -R --preserve=mode "$3" "$part/new" && sync && mv -nT "$part/new" "$1" || die "cannot write $1"
+		cp -R --preserve=mode "$3" "$part/new" && set_modes "$part/new" "${3#"$from"/}" && sync &&
+			mv -nT "$part/new" "$1" || die "cannot write $1"
 		rm -rf "$part"
 		! command -v restorecon > /dev/null || restorecon -R "$outermost"
 		say "Copied $1"
