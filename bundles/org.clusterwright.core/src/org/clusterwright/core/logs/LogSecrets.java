@@ -35,10 +35,13 @@ public final class LogSecrets {
 			// fence_ipmilan -a 10.0.0.1 -l admin -p x, ipmitool -P x
 			Pattern.compile("((?:fence_\\w+|ipmitool|snmp\\w+)\\b[^|]*?\\s-[pPAX] ?)" + VALUE),
 			Pattern.compile("((?:\\bpcs|\\bsshpass|\\bmysql\\w*)\\b[^|]*?\\s-p ?)" + VALUE),
+			// systemd quotes a value that has lost its name.
+			Pattern.compile("(environment assignment, ignoring: )(.+)"),
 			// As in /etc/shadow
 			Pattern.compile("(\\$[0-9a-z]{1,3}\\$)([./\\w=,$-]{8,})"));
 	private static final Pattern CHANCE = Pattern
-			.compile("(?i)identified by|:\\S{1,200}@|%| -[AXu]|curl|fence_|ipmitool|snmp|authorization|mysql|\\bpcs|\\$");
+			.compile("(?i)identified by|assignment, ignoring"
+					+ "|:\\S{1,200}@|%| -[AXu]|curl|fence_|ipmitool|snmp|authorization|mysql|\\bpcs|\\$");
 	private static final Pattern KEY_BEGIN = Pattern.compile("-----BEGIN [A-Z ]*PRIVATE KEY");
 	private static final Pattern KEY_END = Pattern.compile("-----END [A-Z ]*PRIVATE KEY");
 	/** What follows a name in "DB_PASSWORD: unbound variable", and in "missing secret: DB_PASSWORD". */

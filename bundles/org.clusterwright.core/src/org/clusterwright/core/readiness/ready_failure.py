@@ -79,4 +79,6 @@ def failure_log(cib: Cib, resource: Resource) -> Optional[List[List[str]]]:
     except (NotChecked, ValueError):
         return [] if times else None
     learn_secrets("\n".join(re.findall(r"\S+=\S+", "\n".join(text for _, text in lines))))
+    # That is often the second half of a password with a space in it.
+    lines = [[who, re.sub(r"(environment assignment, ignoring:).*", r"\1 (hidden)", text)] for who, text in lines]
     return [[who, shown(text)] for who, text in lines if text.strip()]

@@ -21,6 +21,7 @@ class LogSecretsTest {
 				"pcs cluster auth an-node02 -u hacluster -p S3cr3t",
 				"ALTER USER app IDENTIFIED BY 'S3cr3t'",
 				"mysql -uroot -pS3cr3t db",
+				"a.conf:2: Invalid environment assignment, ignoring: S3cr3t",
 				"iSCSITarget(target)[13664]: INFO: Parameter password is now 'S3cr3t'.",
 				"iSCSITarget(target)[13664]: INFO: Parameter mutual_password is now 'it's S3cr3t'.",
 				"{\"password\": \"S3cr3t\", \"token\":\"S3cr3t\"}",
