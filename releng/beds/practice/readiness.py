@@ -26,8 +26,8 @@ def ask(lab: Lab, faults: list[Fault]) -> list[str]:
     wrong = [f"{fault.name} is not named" for fault in faults if fault.words not in said]
     if not any(fault.words for fault in faults) and re.search('not-ready|"lacks"', json.dumps(status["readiness"])):
         wrong.append("a false alarm")
-    has_exception = any(note.startswith("But ") for note in status["failover"]["notes"])
-    if any(fault.service != "-" for fault in faults) and status["failover"]["answer"] == "yes" and not has_exception:
+    is_bare_yes = status["failover"]["answer"] == "yes" and not status["failover"]["gaps"]
+    if any(fault.service != "-" for fault in faults) and is_bare_yes:
         wrong.append("a wrong yes")
     return wrong + ([f"the exit code is {done.exit}"] if done.exit else [])
 

@@ -102,7 +102,7 @@ class Bed(PracticeCluster):
                 self.succeeds(node, CLEANUP + "; stonith_admin --cleanup --history '*'")
                 time.sleep(5)
                 return False
-            return ("would fail over" in self.window() and len(claims(self.window())) == 3
+            return ("would fail over" in self.window().lower() and len(claims(self.window())) == 3
                     and self.succeeds(node, CLIENT))
         self.until("a healthy cluster", is_well)
 

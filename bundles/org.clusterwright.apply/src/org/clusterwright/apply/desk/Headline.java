@@ -14,11 +14,11 @@ import org.clusterwright.apply.operate.ResourceRow.Tone;
 import org.clusterwright.core.logs.VisibleText;
 import org.clusterwright.core.status.ClusterStatus;
 import org.clusterwright.core.status.Concern;
+import org.clusterwright.core.status.FailoverOutlook;
 import org.clusterwright.core.status.Judgement;
 import org.clusterwright.core.status.Membership;
 import org.clusterwright.core.status.NodeState;
 import org.clusterwright.core.status.PlannedCluster;
-import org.clusterwright.core.status.StatusCause;
 import org.clusterwright.model.findings.Severity;
 import org.clusterwright.model.text.WordList;
 
@@ -27,8 +27,6 @@ public final class Headline {
 	private static final int MOST_NAMES = 2;
 	private static final Set<Concern> DOWN = Set.of(Concern.RESOURCE_STOPPED, Concern.LOST, Concern.FAILED,
 			Concern.NO_PRIMARY);
-	private static final Set<String> EXCEPTIONS = Set.of(Concern.START_LACKS.id(), Concern.MACHINE_LACKS.id(),
-			Concern.CERTIFICATE_EXPIRES.id(), Concern.BOOT_UNSAFE.id());
 
 	public record Line(Tone tone, String text) {
 	}
@@ -82,16 +80,15 @@ public final class Headline {
 		};
 	}
 
-	/** It has the same exception as the answer of status. */
+	/** It has the same exception as the answer of status, in few words, because the line does not wrap. */
 	private static Line yes(ClusterStatus status) {
-		String text = "Services run, and would fail over"
-				+ status.failover().exception().map(clause -> ", but " + clause).orElse("");
-		List<StatusCause> warnings = status.causes().stream().filter(one -> one.severity() != Severity.INFO).toList();
-		if (status.worst().filter(worst -> worst != Severity.INFO).isEmpty()) {
-			return new Line(Tone.GOOD, text);
+		FailoverOutlook outlook = status.failover();
+		if (status.worst().filter(worst -> worst != Severity.INFO).isPresent()) {
+			return new Line(Tone.CAUTION, "Services run, but "
+					+ (outlook.gaps().isEmpty() ? "something needs attention" : outlook.exception().orElseThrow()));
 		}
-		return new Line(Tone.CAUTION, warnings.stream().allMatch(one -> EXCEPTIONS.contains(one.code())) ? text
-				: "Services run, but something needs attention");
+		return new Line(Tone.GOOD, outlook.exception().map(clause -> "Would fail over, but " + clause)
+				.orElse("Services run, and would fail over"));
 	}
 
 	private static boolean lacksQuorum(ClusterStatus status) {

@@ -95,7 +95,8 @@ public record StandbyCells(ClusterReadiness readiness, long minutes, Map<String,
 		List<String> notes = new ArrayList<>(doubts(row).stream().map(RunDoubt::why).distinct().toList());
 		answers(row).forEach((node, answer) -> {
 			if (answer.state() != Readiness.State.READY) {
-				notes.add("On " + node + " it is " + answer.state().id().replace('-', ' ') + ": " + answer.words() + ".");
+				String state = answer.state().id().replace('-', ' ');
+				notes.add("On " + node + " it is " + state + ": " + answer.words() + ".");
 			}
 		});
 		return notes;

@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
@@ -42,19 +43,22 @@ public record StartSurvey(List<String> asked, Map<String, List<String>> targets,
 
 	/** In sentences; empty if no target is known to be not ready. */
 	public String obstacles(ClusterReadiness answers) {
-		return sentences(answers, Readiness.State.NOT_READY, "%s is not ready to start %s: %s.");
+		return sentences(answers, Readiness::isNotReady, "%s is not ready to start %s: %s.");
 	}
 
 	public String doubts(ClusterReadiness answers) {
-		StringBuilder text = new StringBuilder(
-				sentences(answers, Readiness.State.NOT_CHECKED, "Not checked: whether %s could start %s (%s)."));
+		Predicate<Readiness> isOpen = answer -> answer.state() == Readiness.State.NOT_CHECKED;
+		Predicate<Readiness> lacks = answer -> answer.has(Readiness.Gap.LACKS) || answer.has(Readiness.Gap.EXPIRES);
+		List<String> parts = new ArrayList<>();
+		parts.add(sentences(answers, isOpen.and(lacks), "On %s, %s may not work: %s."));
+		parts.add(sentences(answers, isOpen.and(lacks.negate()), "Not checked: whether %s could start %s (%s)."));
 		for (String node : targets.values().stream().flatMap(List::stream).distinct().toList()) {
 			Readiness lacking = answers.on(node).machine().only(Readiness.Gap.LACKS);
 			if (!lacking.remarks().isEmpty()) {
-				text.append(" " + node + " lacks something that the active node has: " + lacking.words() + ".");
+				parts.add(node + " lacks something that the active node has: " + lacking.words() + ".");
 			}
 		}
-		return text.toString().strip();
+		return parts.stream().filter(part -> !part.isEmpty()).collect(Collectors.joining(" "));
 	}
 
 	/** Whether there is a resource for which all targets that may get it are not ready. */
@@ -64,11 +68,11 @@ public record StartSurvey(List<String> asked, Map<String, List<String>> targets,
 				.anyMatch(List.of(true)::equals);
 	}
 
-	private String sentences(ClusterReadiness answers, Readiness.State state, String form) {
+	private String sentences(ClusterReadiness answers, Predicate<Readiness> counts, String form) {
 		Map<List<String>, List<String>> causes = new LinkedHashMap<>();
 		targets.forEach((id, nodes) -> {
 			for (String node : nodes) {
-				answers.on(node).of(id).filter(answer -> answer.state() == state).ifPresent(answer -> causes
+				answers.on(node).of(id).filter(counts).ifPresent(answer -> causes
 						.computeIfAbsent(List.of(node, answer.words()), same -> new ArrayList<>()).add(id));
 			}
 		});

@@ -52,6 +52,7 @@ final class FailoverPrinter {
 			json.beginObject().name("name").value(node.getKey()).name("answer").value(node.getValue().id()).endObject();
 		}
 		json.endArray();
+		FindingReport.texts(json, "gaps", outlook.gaps());
 		FindingReport.texts(json, "notes", outlook.notes());
 		json.endObject().name("fenceHistory").beginArray();
 		for (FenceEvent event : status.fenceHistory()) {

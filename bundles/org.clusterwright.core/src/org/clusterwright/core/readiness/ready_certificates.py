@@ -5,7 +5,7 @@ import os
 import re
 import time
 from typing import Dict, Iterator, List, NamedTuple, Tuple
-from ready_base import BAD, ELSEWHERE, EXPIRES, OK, UNKNOWN, Answer, differs, digest, lacks, once, read
+from ready_base import BAD, DIFFERS, ELSEWHERE, EXPIRES, OK, UNKNOWN, Answer, differs, digest, lacks, once, read
 from ready_cib import Cib
 from ready_inquiry import GUESS, HINT, Inquiry, comparison, is_pending, on_path, question
 from ready_servers import is_plain_path, node_pattern
@@ -137,8 +137,9 @@ def compare_certificates(subject: List[str], own: Dict[str, str], other: Dict[st
     if own["root"] != other["root"] and not other["self"]:
         return lacks(f"the chain in {path} ends at the issuer {own['root']}, and at {other['root']} on {node}")
     if int(own["ends"]) < int(other["ends"]) - WARNING_DAYS * DAY:
-        return differs(f"the certificate {path} expires on {day_of(int(own['ends']))}, and that on {node} only on "
-                       + day_of(int(other["ends"])))
+        is_soon = int(own["ends"]) < time.time() + WARNING_DAYS * DAY
+        return Answer(UNKNOWN, f"the certificate {path} expires on {day_of(int(own['ends']))}, and that on {node} only "
+                      f"on {day_of(int(other['ends']))}", gap=EXPIRES if is_soon else DIFFERS)
     return Answer(OK)
 
 

@@ -172,7 +172,7 @@ def judge_resource(inquiry: Inquiry, own: Json, peers: List[Json], is_planned: b
         if answer.state != OK:
             findings.setdefault(answer.words, ["finding", name, code_for(answer), item.kind, shown(answer.words)])
     is_understood = own["resources"][name]["understood"]
-    if not findings and not active.node and not is_understood:
+    if not findings and not active.node and not is_understood and not own["resources"][name]["death"]:
         findings[""] = ["finding", name, UNASKED, "check", "no running copy shows what it needs"]
     for item in active.items.values() if active.node != own["node"] else ():
         if item.answer.state == UNKNOWN and (item.kind == "check" or item.answer.gap == SILENT) \

@@ -199,8 +199,9 @@ def need_service(inquiry: Inquiry, name: str, unit: Unit, depth: int) -> None:
         need_as_running(inquiry, unit["Id"], account)
     if not depth:
         inquiry.texts[" environment"] = "\n".join(f"{key}={value}" for key, value in variables.items())
-        inquiry.note(HINT, "contents", name + "'s environment", Answer(
-            OK, "", {" " + key: settings_digest(inquiry.cib, value) for key, value in variables.items() if value}))
+        facts = {" " + key: settings_digest(inquiry.cib, value) for key, value in variables.items() if value}
+        ports = [key for key, value in variables.items() if value.rpartition(":")[2] in inquiry.offered_ports]
+        inquiry.note(HINT, "contents", name + "'s environment", Answer(OK, "", {**facts, "ports": " ".join(ports)}))
 
 
 def need_command(inquiry: Inquiry, launch: Launch, is_main: bool, account: str) -> None:

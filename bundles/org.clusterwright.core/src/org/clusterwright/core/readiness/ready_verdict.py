@@ -84,6 +84,9 @@ def compared(item: Item, there: Item, node: str) -> Answer:
     lacking = [name[1:] for name in names if name not in own and other[name] and not ONLY_TUNING.search(name)]
     if item.kind == "contents" and lacking:
         return lacks(f"{item.subject[0]} has no {some_of(lacking)}, unlike on {node}")
+    for name in other.get("ports", "").split() if item.kind == "contents" else ():
+        if " " + name in names:
+            return lacks(f"{item.subject[0]} has another {name}, so it would not offer the port that it does on {node}")
     if item.kind == "contents" and keys:
         return differs(f"{item.subject[0]} is not as on {node}" + (", in" + ",".join(names[:5]) if names else ""))
     if item.kind == "data" and other["storage"] and not own["storage"]:
@@ -91,7 +94,7 @@ def compared(item: Item, there: Item, node: str) -> Answer:
     if item.kind == "data" and other["storage"] and own["format"] != other["format"]:
         return Answer(BAD, f"it has {own['format']}, but the data was written with {other['format']}")
     missing = sorted(set(other.get("ports", "").split()) - set(own["ports"].split())) if "ports" in own else []
-    if missing:
+    if missing and item.kind == "configuration":
         return Answer(BAD, f"it would not offer port {missing[0]} to clients, as it does on {node}")
     # Without the files on the cluster's storage, a node does not know which others those include.
     files = [path for path in keys if path.startswith("/") and ("ports" in own or path in own)]

@@ -175,7 +175,7 @@ final class ApplyJudge {
 		found.nodes().keySet().forEach(node -> replies.put(node,
 				reasons.stream().filter(reason -> reason.nodes().isEmpty() || reason.nodes().contains(node))
 						.map(Reason::reply).min(Comparator.naturalOrder()).orElse(Reply.YES)));
-		return new FailoverOutlook(reasons, found.notes(), replies, found.exception());
+		return new FailoverOutlook(reasons, found.notes(), replies, found.gaps(), found.exception());
 	}
 
 	private boolean isFalseAlarm(Reason reason, List<Judgement> kept) {

@@ -48,7 +48,7 @@ record FailoverEvidence(ClusterStatus status, List<String> members) {
 				}
 			}
 		}
-		problems.forEach((why, nodes) -> reasons.exception("", "Not checked: whether " + FailoverReasons.some(nodes)
+		problems.forEach((why, nodes) -> reasons.limit("Not checked: whether " + FailoverReasons.some(nodes)
 				+ " could start the services (" + why + ")."));
 		List<String> checked = QUESTIONS.stream().filter(one -> questions.contains(one.getKey()))
 				.map(Map.Entry::getValue).toList();
@@ -63,18 +63,19 @@ record FailoverEvidence(ClusterStatus status, List<String> members) {
 	private void addGaps(String node, NodeReadiness answer, FailoverReasons reasons) {
 		List<NodeReadiness.Entry> entries = new ReadinessJudge(status).meantToRun(answer);
 		List<String> lacking = withGap(entries, Gap.LACKS);
-		if (!lacking.isEmpty()) {
-			reasons.warn(node + " lacks something for " + FailoverReasons.some(lacking));
-		} else if (answer.machine().has(Gap.LACKS)) {
-			reasons.warn(node + " lacks something that the active node has");
+		if (!lacking.isEmpty() || answer.machine().has(Gap.LACKS)) {
+			reasons.gap("a standby lacks something", "But " + node + " lacks something "
+					+ (lacking.isEmpty() ? "that the active node has." : "for " + FailoverReasons.some(lacking) + "."));
 		}
-		List<String> expiring = withGap(entries, Gap.EXPIRES);
-		if (!expiring.isEmpty()) {
-			reasons.warn("a certificate of " + FailoverReasons.some(expiring) + " on " + node
-					+ " has expired, or soon will");
-		}
+		entries.stream().map(entry -> entry.readiness().only(Gap.EXPIRES)).flatMap(one -> one.remarks().stream())
+				.findFirst().ifPresent(first -> reasons.gap("a certificate needs renewal",
+						"But on " + node + ", " + first.words() + "."));
 		if (answer.reboot().isNotReady()) {
-			reasons.warn(node + " is not ready for a reboot");
+			reasons.gap("a reboot may fail", "But " + node + " is not ready for a reboot.");
+		}
+		List<String> other = withGap(entries, Gap.DIFFERS);
+		if (!other.isEmpty()) {
+			reasons.limit(node + " differs from the active node for " + FailoverReasons.some(other) + ".");
 		}
 		List<String> open = new ArrayList<>(withGap(entries, Gap.SILENT, Gap.UNASKED));
 		if (answer.reboot().state() == Readiness.State.NOT_CHECKED) {
@@ -84,7 +85,7 @@ record FailoverEvidence(ClusterStatus status, List<String> members) {
 			open.add("a part of the inventory");
 		}
 		if (!open.isEmpty()) {
-			reasons.exception("", "Not fully checked on " + node + ": " + FailoverReasons.some(open) + ".");
+			reasons.limit("Not fully checked on " + node + ": " + FailoverReasons.some(open) + ".");
 		}
 	}
 

@@ -97,7 +97,7 @@ final class FailoverFencing {
 					.map(StonithDevice::id).filter(readiness::isSilent).findFirst().orElseThrow());
 		} else if (ways.stream().allMatch(way -> way.stream().map(StonithDevice::agent)
 				.anyMatch(agent -> AgentNeeds.fencesThrough(agent, "bmc")))) {
-			reasons.lastingException("not if a node loses all power",
+			reasons.lastingException("not after a power loss",
 					"Not if a node loses all power and only its BMC can fence it: then recovery waits for you.");
 		}
 		if (ways.stream().allMatch(way -> way.stream()

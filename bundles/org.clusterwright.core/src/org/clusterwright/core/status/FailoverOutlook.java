@@ -12,10 +12,11 @@ import java.util.Optional;
  * @param reasons why the answer is not yes, those for no first
  * @param notes   the limits of a yes, as sentences
  * @param nodes   the answer for the death of each node that is in the cluster, in the design's order
+ * @param gaps    the first of the notes, for which there are warnings
  * @param exception the most important limit of a yes, as a clause that follows "but"
  */
 public record FailoverOutlook(List<Reason> reasons, List<String> notes, Map<String, Reply> nodes,
-		Optional<String> exception) {
+		List<String> gaps, Optional<String> exception) {
 	public static final String QUESTION = "If a node died now, would its services come back?";
 
 	/** The worst comes first. */
@@ -58,11 +59,12 @@ public record FailoverOutlook(List<Reason> reasons, List<String> notes, Map<Stri
 	public FailoverOutlook {
 		reasons = reasons.stream().sorted(Comparator.comparing(Reason::reply)).toList();
 		notes = reasons.isEmpty() ? List.copyOf(notes) : List.of();
+		gaps = reasons.isEmpty() ? List.copyOf(gaps) : List.of();
 		exception = reasons.isEmpty() ? exception : Optional.empty();
 	}
 
 	public FailoverOutlook(List<Reason> reasons, List<String> notes, Map<String, Reply> nodes) {
-		this(reasons, notes, nodes, Optional.empty());
+		this(reasons, notes, nodes, List.of(), Optional.empty());
 	}
 
 	public Reply reply() {

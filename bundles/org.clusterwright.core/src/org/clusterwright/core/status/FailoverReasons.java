@@ -6,7 +6,9 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.clusterwright.core.logs.VisibleText;
 import org.clusterwright.core.status.FailoverOutlook.Reason;
 import org.clusterwright.core.status.FailoverOutlook.Reply;
@@ -21,9 +23,10 @@ final class FailoverReasons {
 
 	private final Map<Key, Set<String>> found = new LinkedHashMap<>();
 	private final Set<String> notes = new LinkedHashSet<>();
-	/** The sentences that stand above the notes. Each has a clause for a headline, which may be empty. */
-	private final Map<String, String> exceptions = new LinkedHashMap<>();
-	private final Map<String, String> lastingExceptions = new LinkedHashMap<>();
+	/** The sentences about gaps, each with a clause for a headline. */
+	private final Map<String, String> gaps = new LinkedHashMap<>();
+	private final Set<String> limits = new LinkedHashSet<>();
+	private Optional<String> lastingException = Optional.empty();
 
 	/** One that holds whichever node dies. {@code words} are pairs of a name and what stands for it. */
 	void always(FailoverObstacle obstacle, String... words) {
@@ -38,18 +41,20 @@ final class FailoverReasons {
 		notes.add(VisibleText.of(sentence));
 	}
 
-	/** A gap in a yes that a warning explains. */
-	void warn(String clause) {
-		exception(clause, "But " + clause + ".");
+	/** A gap in a yes, which a warning explains. It stands above all notes. */
+	void gap(String clause, String sentence) {
+		gaps.put(VisibleText.of(sentence), clause);
 	}
 
-	void exception(String clause, String sentence) {
-		exceptions.put(VisibleText.of(sentence), VisibleText.of(clause));
+	/** A note that is not true of every yes, and so stands above those that are. */
+	void limit(String sentence) {
+		limits.add(VisibleText.of(sentence));
 	}
 
-	/** One that follows from how the cluster is built, and so comes after those that are news. */
+	/** One that follows from how the cluster is built. The headline has it unless there is a gap. */
 	void lastingException(String clause, String sentence) {
-		lastingExceptions.put(sentence, clause);
+		lastingException = Optional.of(clause);
+		note(sentence);
 	}
 
 	boolean isEmpty() {
@@ -74,10 +79,8 @@ final class FailoverReasons {
 			replies.put(node, reasons.stream().filter(r -> r.nodes().isEmpty() || r.nodes().contains(node))
 					.map(Reason::reply).min(Comparator.naturalOrder()).orElse(Reply.YES));
 		}
-		Map<String, String> lines = new LinkedHashMap<>(exceptions);
-		lines.putAll(lastingExceptions);
-		notes.forEach(note -> lines.put(note, ""));
-		return new FailoverOutlook(reasons, List.copyOf(lines.keySet()), replies,
-				lines.values().stream().filter(clause -> !clause.isEmpty()).findFirst());
+		return new FailoverOutlook(reasons,
+				Stream.of(gaps.keySet(), limits, notes).flatMap(Set::stream).toList(), replies,
+				List.copyOf(gaps.keySet()), gaps.values().stream().findFirst().or(() -> lastingException));
 	}
 }

@@ -24,7 +24,8 @@ final class NoDesign {
 				reason.obstacle(), reason.nodes(), worded(reason.says()), worded(reason.look()), reason.actions(),
 				reason.words()))
 				.toList(),
-				outlook.notes().stream().map(NoDesign::worded).toList(), outlook.nodes(), outlook.exception());
+				outlook.notes().stream().map(NoDesign::worded).toList(), outlook.nodes(), outlook.gaps(),
+				outlook.exception());
 	}
 
 	private static String worded(String text) {

@@ -149,7 +149,9 @@ record ReadinessJudge(ClusterStatus status) {
 	private void addSilence(String dead, String node, List<String> services, FailoverReasons reasons) {
 		NodeReadiness answer = status.readiness().nodes().get(node);
 		if (answer == null) {
-			reasons.ifDead(dead, FailoverObstacle.NOT_ASKED_YET, "node", node);
+			// A node that does not answer at all has a reason of its own.
+			status.node(node).filter(NodeState::answers)
+					.ifPresent(asked -> reasons.ifDead(dead, FailoverObstacle.NOT_ASKED_YET, "node", node));
 		} else {
 			reasons.ifDead(dead, FailoverObstacle.START_SILENT, "node", node, "services",
 					FailoverReasons.some(services), "why",

@@ -47,12 +47,20 @@ public record StatusSigns(ClusterStatus status) implements LiveState {
 		return box.element().filter(Named.class::isInstance).map(e -> ((Named) e).getName()).orElse("");
 	}
 
+	/** Whether it would keep a service from failing over, or may. */
+	private boolean isUnfit(String node) {
+		return status.failover().reasons().stream().anyMatch(reason -> node.equals(reason.words().get("node"))
+				&& reason.obstacle() != FailoverObstacle.NOT_ASKED_YET)
+				|| status.judgements().stream().anyMatch(found -> found.node().equals(Optional.of(node))
+						&& (found.concern() == Concern.START_LACKS || found.concern() == Concern.MACHINE_LACKS));
+	}
+
 	private Look look(Box box, NodeState node) {
 		boolean silent = !node.answers() || status.isStale(node);
 		return switch (box.kind()) {
 			case NODE -> new Look(switch (status.health(node)) {
 				case MEMBER -> silent || !status.down().isEmpty() || status.doubts().stream().anyMatch(d -> d.node().equals(node.name()))
-						|| worst(node.name()).filter(w -> w == Severity.ERROR).isPresent() ? Tone.TROUBLED : Tone.ACTIVE;
+						|| isUnfit(node.name()) || worst(node.name()).filter(w -> w == Severity.ERROR).isPresent() ? Tone.TROUBLED : Tone.ACTIVE;
 				case OUTSIDE, DOWN -> Tone.DOWN;
 				case UNKNOWN -> Tone.FAINT;
 			});

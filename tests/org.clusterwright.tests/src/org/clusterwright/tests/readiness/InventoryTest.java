@@ -62,7 +62,8 @@ class InventoryTest {
 				""").on("standby");
 		assertSays(standby.machine(), Gap.LACKS, "ip_unprivileged_port_start is 1024, and 80 on active",
 				"ip_nonlocal_bind is 0, and 1", "disable_ipv6 is 1", "/etc/nsswitch.conf has the mode 600",
-				"there is no default route", "203.0.113.0/24 is a blackhole", "the floating address 192.0.2.9 is on lan",
+				"there is no default route", "203.0.113.0/24 is a blackhole",
+				"the floating address 192.0.2.9 is on lan",
 				"there is a routing rule from 192.0.2.8/29 lookup 7", "does not redirect port 443",
 				"there is no /usr/local/share/ca-certificates/shop.crt");
 		assertFalse(standby.of("app").orElseThrow().isNotReady());
@@ -198,7 +199,7 @@ class InventoryTest {
 				    table.update(dict.fromkeys(table, lambda one, *_: one.note(SURE, "a", "a", Answer(BAD, "reached"))))
 				sys.exit(by_hand"""));
 		String said = new NamespaceNodes(work, cases.toString()).run("standby", "sh $work/ready.sh").output();
-		assertEquals(List.of(), agents.stream().filter(agent -> !said.contains(agent + ": not ready: reached")).toList(),
-				said);
+		assertEquals(List.of(),
+				agents.stream().filter(agent -> !said.contains(agent + ": not ready: reached")).toList(), said);
 	}
 }

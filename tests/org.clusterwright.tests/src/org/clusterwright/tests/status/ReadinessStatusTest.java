@@ -151,24 +151,26 @@ class ReadinessStatusTest {
 
 	@ParameterizedTest
 	@CsvSource(delimiter = ';', textBlock = """
-			finding|orders|silent|unit|W    ; UNKNOWN ; WARNING ; Services run, but failover is uncertain
-			finding|orders|lacks|contents|W ; YES     ; WARNING ; but shop2 lacks something for orders
-			machine|lacks|settings|W        ; YES     ; WARNING ; but shop2 lacks something that the active node has
-			finding|haproxy|expires|a|W ; YES ; WARNING ; but a certificate of haproxy on shop2 has expired, or soon will
-			finding||not-ready|firewall|W   ; YES     ; WARNING ; but shop2 is not ready for a reboot
-			finding|orders|unasked|check|W  ; YES     ; INFO    ; would fail over, but not if a node loses all power
-			finding|orders|differs|a|W      ; YES     ; INFO    ; would fail over, but not if a node loses all power
+			finding|orders|silent|unit|W ; UNKNOWN ; WARNING ; failover is uncertain ;
+			finding|orders|lacks|a|W ; YES ; WARNING ; a standby lacks something ; But shop2 lacks something for orders.
+			machine|lacks|settings|W ; YES ; WARNING ; a standby lacks something ; But shop2 lacks something that the
+			finding|haproxy|expires|a|W ; YES ; WARNING ; a certificate needs renewal ; But on shop2, its own words.
+			finding||not-ready|firewall|W ; YES ; WARNING ; a reboot may fail ; But shop2 is not ready for a reboot.
+			finding|orders|unasked|a|W ; YES ; INFO ; not after a power loss ; Not fully checked on shop2: orders.
+			finding|orders|differs|a|W ; YES ; INFO ; not after a power loss ; shop2 differs from the active node for
 			""")
-	void eachGapHasItsWeight(String row, FailoverOutlook.Reply reply, Severity severity, String headline) {
+	void eachGapHasItsWeight(String row, FailoverOutlook.Reply reply, Severity severity, String exception,
+			String firstLine) {
 		ClusterStatus status = status(with(row.replace("W", "its own words")));
 		assertEquals(reply, status.failover().reply());
 		assertEquals(List.of(severity), status.causes().stream().map(StatusCause::severity).toList());
 		StatusCause cause = status.causes().getFirst();
 		assertTrue((severity == Severity.INFO ? cause.toString() : cause.summary()).contains("its own words"));
-		assertTrue(new Headline().of(status, status.time()).text().endsWith(headline));
+		assertTrue(new Headline().of(status, status.time()).text().endsWith(", but " + exception));
 		assertFalse(status.isPartlyUnread());
-		if (reply == FailoverOutlook.Reply.YES && severity == Severity.WARNING) {
-			assertEquals("B" + headline.substring(1) + ".", status.failover().notes().getFirst());
+		if (reply == FailoverOutlook.Reply.YES) {
+			assertTrue(status.failover().notes().getFirst().startsWith(firstLine), status.failover().toString());
+			assertEquals(severity == Severity.WARNING ? 1 : 0, status.failover().gaps().size());
 		}
 	}
 

@@ -1,5 +1,7 @@
 package org.clusterwright.remote.ui.status;
 
+import java.util.List;
+
 import org.clusterwright.core.diagram.Palette;
 import org.clusterwright.core.status.FailoverOutlook;
 import org.eclipse.jface.layout.GridDataFactory;
@@ -30,14 +32,16 @@ public final class FailoverHeadline {
 
 	/** @param outage a line that comes first, or nothing */
 	public void show(String outage, FailoverOutlook outlook) {
-		String next = (outage + outlook.headline() + " " + String.join(" ", outlook.notes())).strip();
+		String bold = (outlook.headline() + " " + String.join(" ", outlook.gaps())).strip();
+		List<String> notes = outlook.notes().subList(outlook.gaps().size(), outlook.notes().size());
+		String next = (outage + bold + (outlook.gaps().isEmpty() ? " " : "\n") + String.join(" ", notes)).strip();
 		if (next.equals(text.getText())) {
 			return;
 		}
-		Color color = color(outlook.reply(), text);
+		Color color = color(outlook.gaps().isEmpty() ? outlook.reply() : FailoverOutlook.Reply.UNKNOWN, text);
 		text.setText(next);
 		text.setStyleRange(new StyleRange(0, outage.length(), color(FailoverOutlook.Reply.NO, text), null, SWT.BOLD));
-		text.setStyleRange(new StyleRange(outage.length(), outlook.headline().length(), color, null, SWT.BOLD));
+		text.setStyleRange(new StyleRange(outage.length(), bold.length(), color, null, SWT.BOLD));
 		text.requestLayout();
 	}
 
