@@ -4,6 +4,7 @@ from typing import Dict, List, NamedTuple, Optional, Set
 from ready_base import BAD, ELSEWHERE, EXPIRES, OK, UNKNOWN, Answer, differs, lacks, mounts, some_of
 from ready_inquiry import COMPARISONS, GUESS, HINT, LIKELY, NOTE, SURE, Inquiry, Item, attempted
 from ready_network import overlap
+from ready_servers import ANY_PATH
 
 # A service works without these settings and variables.
 ONLY_TUNING = re.compile(r"(?i)log[_-]?level|slow[_-]?(query[_-])?log|verbos|debug|unbuffered|bytecode|keepalive|"
@@ -27,10 +28,14 @@ def ask_what_active_has(inquiry: Inquiry, active: Active) -> None:
     # A node with other scripts or settings may rightly need other things.
     is_other = any(item.kind == "contents" and key in active.items and unlike(item.answer, active.items[key].answer)
                    for key, item in inquiry.items.items())
+    # This node's own unit may create these before the start.
+    prepared = {path for item in inquiry.items.values() if item.weight == NOTE
+                for path in ANY_PATH.findall(item.answer.words)}
     for key, item in active.items.items():
         if item.is_shared and key not in inquiry.items and (item.answer.state == OK or item.answer.gap == EXPIRES):
             is_doubtful = is_other and item.weight == GUESS and item.kind in ("path", "program")
-            inquiry.ask(HINT if is_doubtful else item.weight, item.kind, *item.subject)
+            weight = NOTE if item.subject[0] in prepared else HINT if is_doubtful else item.weight
+            inquiry.ask(weight, item.kind, *item.subject)
 
 
 def weighed(inquiry: Inquiry, item: Item, there: Optional[Item], node: str) -> Answer:
