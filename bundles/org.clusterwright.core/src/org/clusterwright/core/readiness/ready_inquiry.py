@@ -5,7 +5,7 @@ import re
 import shlex
 from typing import Callable, Dict, List, NamedTuple, Optional, Set, Tuple
 from ready_base import BAD, ELSEWHERE, FILE_SECONDS, OK, PROGRAM_SECONDS, SILENT, UNASKED, UNKNOWN, Answer, NotChecked
-from ready_base import Result, Unasked, limited, mount_of, once, read
+from ready_base import Result, Unasked, ancestors, limited, mount_of, once, read
 from ready_cib import Cib, Resource
 from ready_secrets import learn_secrets
 
@@ -65,7 +65,10 @@ def on_mount(path: str, work: Callable[[], Result]) -> Result:
 
 @once
 def resolved(path: str) -> str:
-    return on_mount(path, lambda: os.path.realpath(path))
+    # Most paths stay on the root file system, for which the limit of the whole question is enough.
+    is_plain = path.startswith("/") and ".." not in path and "\0" not in path and all(
+        mount_of(each).point == "/" and not os.path.islink(each) for each in reversed(ancestors(path)))
+    return ancestors(path)[0] if is_plain else on_mount(path, lambda: os.path.realpath(path))
 
 
 def on_path(path: str, work: Callable[[], Result]) -> Result:

@@ -273,6 +273,8 @@ def apart(request: Json) -> List[List[str]]:
             os.nice(5)
             # This process ends soon, and a collection would copy all pages of its parent.
             gc.disable()
+            # The C library reuses stacks of this size, and each question has a thread.
+            threading.stack_size(1 << 20)
             os.environ["PATH"] = os.environ.get("PATH", PATH) + ":" + PATH
             Session.deadline = time.monotonic() + seconds
             answer = attempted(lambda: Answer(OK, json.dumps(rows_for(request))))

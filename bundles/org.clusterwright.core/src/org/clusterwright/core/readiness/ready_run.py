@@ -14,6 +14,7 @@ LOADING_VARIABLE = re.compile(r"(LD|GCONV|GLIBC|MALLOC|OPENSSL|GNUTLS|KRB5|GSS|S
                               r"PERL|PYTHON|RUBY|((LOC|NLS|CLASS)?PATH|ENV|IFS|SHELLOPTS|(MYSQL|MARIADB)_HOME)$")
 OCF_ROOT = os.environ.get("OCF_ROOT", "/usr/lib/ocf")
 SOURCED = re.compile(r"(?m)(?:^|[;&|{]|\b(?:then|else|do))[ \t]*(?:\.|source)[ \t]+([\"']?[$/][^\s;&|]*)")
+VARIABLE_USE = re.compile(r"\$(?:{(\w+)}|(\w+))")
 PLAIN_ASSIGNMENT = re.compile(r"""\s*(?:export |: "?\${)?(\w+):?=["']?([\w./+@-]{1,300})["'}]*(?:;|$)""")
 
 
@@ -37,19 +38,19 @@ def root_program(name: str, folders: Sequence[str]) -> str:
 
 def expanded(line: str, values: Dict[str, str], unset: Optional[str] = None) -> str:
     """With values for $NAME and ${NAME}. A variable without one becomes unset, or else stays as it is."""
-    return re.sub(r"\$(?:{(\w+)}|(\w+))", lambda use: values.get(
+    return VARIABLE_USE.sub(lambda use: values.get(
         str(use[1] or use[2]), use[0] if unset is None else unset), line) if "$" in line else line
 
 
 def script_lines(text: str) -> List[str]:
-    """Without comments, and with their values in place of the variables that have plainly been set."""
+    """Those that may name a file, with their values in place of the variables that have plainly been set."""
     given = {"OCF_ROOT": OCF_ROOT, "OCF_FUNCTIONS_DIR": OCF_ROOT + "/lib/heartbeat"}
     values = dict(given)
     lines = []
     for line in text.splitlines():
-        if not line.lstrip().startswith("#"):
+        if ("$" in line or "/" in line or "=" in line) and not line.lstrip().startswith("#"):
             lines.append(expanded(line, values))
-            plain = PLAIN_ASSIGNMENT.match(lines[-1])
+            plain = PLAIN_ASSIGNMENT.match(lines[-1]) if "=" in line else None
             if plain and plain[1] not in given:
                 values[plain[1]] = plain[2]
     return lines
