@@ -7,7 +7,7 @@ import time
 from typing import Dict, Iterator, List, NamedTuple, Tuple
 from ready_base import BAD, DIFFERS, ELSEWHERE, EXPIRES, OK, UNKNOWN, Answer, differs, digest, lacks, once, read
 from ready_cib import Cib
-from ready_inquiry import GUESS, HINT, Inquiry, comparison, is_pending, on_path, question
+from ready_inquiry import GUESS, HINT, NOTE, Inquiry, Item, comparison, is_pending, on_path, question
 from ready_servers import is_plain_path, node_pattern
 
 DAY = 86400
@@ -18,6 +18,8 @@ MOST_OWN_AUTHORITIES = 20
 ABOUT_TLS = re.compile(r"(?i)ssl|tls|pki|cert|crt|\.(pem|cer|key)$")
 ABOUT_AUTHORITIES = re.compile(r"(?i)(^|[^a-z])ca([^a-z]|$)|ca_?(cert|file|path|bundle|info)|trusted|client_cert|chain|"
                                r"rootcert")
+# The kind of the item for a file that the settings name for TLS, and that has no certificate.
+OTHER_FILE = "other-tls-file"
 ALTERNATIVE_NAMES, COMMON_NAME = b"\x55\x1d\x11", b"\x55\x04\x03"
 
 
@@ -77,6 +79,10 @@ def certificates_in(path: str) -> List[str]:
     return ["".join(pem.split()) for pem in re.findall(r"-BEGIN CERTIFICATE-----([^-]+)-----END", text)]
 
 
+def has_key(path: str) -> bool:
+    return "PRIVATE KEY" in on_path(path, lambda: read(path))
+
+
 def day_of(seconds: int) -> str:
     return time.strftime("%Y-%m-%d", time.gmtime(seconds))
 
@@ -97,8 +103,10 @@ def judged_dates(path: str, certificate: Certificate) -> Answer:
 @once
 def key_complaint(path: str, key: str) -> str:
     text = on_path(key, lambda: read(key))
-    if "PRIVATE" not in text or "ENCRYPTED" in text:
+    if "ENCRYPTED" in text:
         return ""
+    if "PRIVATE KEY" not in text:
+        return f"{key} has no key that can be read"
     # Loading it takes longer than most questions do.
     import ssl
     try:
@@ -203,9 +211,12 @@ def files_for_tls(inquiry: Inquiry) -> Dict[str, str]:
 def need_certificates(inquiry: Inquiry) -> None:
     named = files_for_tls(inquiry)
     paths = list(named)[:MOST_CERTIFICATES]
-    keys = [path for path in paths if "PRIVATE KEY" in on_path(path, lambda: read(path))]
+    keys = list(filter(has_key, paths))
     for at, path in enumerate(paths):
         if not certificates_in(path):
+            # Only the active node can tell whether this is meant to be a certificate, a key or something else.
+            if on_path(path, lambda: os.path.isfile(path)):
+                inquiry.note(NOTE, OTHER_FILE, path, Answer(OK))
             continue
         near = [each for each in paths[at + 1:at + 3] + paths[max(0, at - 2):at] if each in keys
                 and ("key" in named[each].lower() or not certificates_in(each))]
@@ -216,3 +227,11 @@ def need_certificates(inquiry: Inquiry) -> None:
             # Only a known server is certain to load it.
             weight = GUESS if inquiry.is_understood else HINT
             inquiry.ask(weight, "certificate", path, *own, share=inquiry.is_on_storage(path))
+
+
+def is_damaged_here(inquiry: Inquiry, there: Item) -> bool:
+    """Whether this node names a certificate or key of the active node's question, and has something else in it."""
+    if there.kind not in ("certificate", "authorities"):
+        return False
+    others = {item.subject[0] for item in inquiry.items.values() if item.kind == OTHER_FILE}
+    return there.subject[0] in others or any(key in others and not has_key(key) for key in there.subject[1:])

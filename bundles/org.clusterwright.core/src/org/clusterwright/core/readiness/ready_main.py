@@ -16,7 +16,7 @@ from ready_agents import need_agent
 from ready_base import BAD, LACKS, OK, PATH, SCRATCH, SILENT, UNASKED, UNKNOWN, Answer, NotChecked, Session, Unasked
 from ready_base import limited, mount_of, protect_node
 from ready_boot import BOOT_QUESTIONS, running_corosync
-from ready_certificates import need_certificates
+from ready_certificates import OTHER_FILE, need_certificates
 from ready_cib import Cib, Element
 from ready_failure import failure_log
 from ready_fencing import need_fence_device
@@ -180,7 +180,8 @@ def judge_resource(inquiry: Inquiry, own: Json, peers: List[Json], is_planned: b
             # A server with a test of its own can be judged without the active node.
             gap = UNASKED if is_understood or item.weight in (HINT, NOTE) else item.answer.gap
             findings.setdefault("", ["finding", name, gap, "check", f"{item.answer.words} (on {active.node})"])
-    kinds = sorted({item.kind for item in inquiry.items.values() if item.answer.state != UNKNOWN} - {"check"})
+    answered = {item.kind for item in inquiry.items.values() if item.answer.state != UNKNOWN}
+    kinds = sorted(answered - {"check", OTHER_FILE})
     role = "fence" if inquiry.resource.standard == "stonith" else "known" if is_understood else "untested"
     monitor = str(inquiry.resource.monitored.get(own["node"], ""))
     return [["resource", name, inquiry.resource.top, role, monitor, " ".join(kinds)]] + list(findings.values())

@@ -2,6 +2,7 @@
 import re
 from typing import Dict, List, NamedTuple, Optional, Set
 from ready_base import BAD, ELSEWHERE, EXPIRES, OK, UNKNOWN, Answer, differs, lacks, mounts, some_of
+from ready_certificates import is_damaged_here
 from ready_inquiry import COMPARISONS, GUESS, HINT, LIKELY, NOTE, SURE, Inquiry, Item, attempted
 from ready_network import overlap
 from ready_servers import ANY_PATH
@@ -32,7 +33,8 @@ def ask_what_active_has(inquiry: Inquiry, active: Active) -> None:
     prepared = {path for item in inquiry.items.values() if item.weight == NOTE
                 for path in ANY_PATH.findall(item.answer.words)}
     for key, item in active.items.items():
-        if item.is_shared and key not in inquiry.items and (item.answer.state == OK or item.answer.gap == EXPIRES):
+        is_good = item.answer.state == OK or item.answer.gap == EXPIRES
+        if is_good and key not in inquiry.items and (item.is_shared or is_damaged_here(inquiry, item)):
             is_doubtful = is_other and item.weight == GUESS and item.kind in ("path", "program")
             weight = NOTE if item.subject[0] in prepared else HINT if is_doubtful else item.weight
             inquiry.ask(weight, item.kind, *item.subject)
