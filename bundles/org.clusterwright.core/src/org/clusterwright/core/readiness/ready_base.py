@@ -71,6 +71,8 @@ class Session:
     patience = 1
     # Why no server or agent may be run; empty once the node's files are out of their reach.
     unprotected = "that needs root"
+    # The live CIB as the first round has read it. The second round judges the same one.
+    cib = ""
     secrets: Set[str] = set()
     children: Set[int] = set()
 

@@ -55,8 +55,9 @@ def load_cib(request: Json) -> Cib:
     def part(root: Element, tag: str) -> Element:
         return next(root.iter(tag), Element(tag))
 
-    text = told("cibadmin", "--query")
-    root = ElementTree.fromstring(text[text.find("<cib"):] or "<cib/>")
+    if "own" not in request or not Session.cib:
+        Session.cib = told("cibadmin", "--query")
+    root = ElementTree.fromstring(Session.cib[Session.cib.find("<cib"):] or "<cib/>")
     names = [each.get("uname") for each in root.iter("node")]
     host = os.uname().nodename
     node = request.get("node") or (host if host in names else told("crm_node", "--name")) or host
@@ -281,13 +282,15 @@ def apart(request: Json) -> List[List[str]]:
             answer = attempted(lambda: Answer(OK, json.dumps(rows_for(request))))
             end_groups(list(Session.children))
             with os.fdopen(writer, "w") as pipe:
-                print(answer.words if answer.state == OK else json.dumps([["problem", shown(answer.words)]]), file=pipe)
+                rows = answer.words if answer.state == OK else json.dumps([["problem", shown(answer.words)]])
+                print(f"[{rows}, {json.dumps(Session.cib)}]", file=pipe)
         finally:
             os._exit(0)
     os.close(writer)
     line = os.fdopen(reader).readline() if select.select([reader], [], [], seconds + 3)[0] else ""
     os.kill(child, signal.SIGKILL)
-    return list(json.loads(line)) if line else [["problem", "the check has not come to an end"]]
+    found, Session.cib = json.loads(line) if line else ([["problem", "the check has not come to an end"]], "")
+    return list(found)
 
 
 def await_child() -> None:
