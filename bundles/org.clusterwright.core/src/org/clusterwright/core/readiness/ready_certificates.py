@@ -1,6 +1,5 @@
 """Judges every certificate that a service's files name, whichever program the service is."""
 import binascii
-import calendar
 import os
 import re
 import time
@@ -45,6 +44,8 @@ def der_parts(data: bytes) -> List[Tuple[int, bytes]]:
 
 
 def der_seconds(written: bytes) -> int:
+    # Few nodes need it, and it loads two other modules.
+    import calendar
     text = written.decode()
     if len(text) == len("YYMMDDHHMMSSZ"):
         text = ("19" if text >= "50" else "20") + text

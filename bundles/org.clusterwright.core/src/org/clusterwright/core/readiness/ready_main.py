@@ -39,7 +39,9 @@ Asks whether this node could start the cluster's resources, and would come back 
   --peer FILE   compare with that description from another node
 The exit code is 1 if a resource is not ready."""
 ROUND_SECONDS = 25
-WORKERS = 4
+# More threads than a node has cores cost time, so the others start only while the first ones are held up.
+FIRST_WORKERS, MOST_WORKERS = 2, 4
+HELD_UP_SECONDS = 0.25
 LARGEST_REPORT = 64 << 20
 
 Json = Dict[str, Any]
@@ -107,11 +109,20 @@ def side_by_side(work: Callable[[str], Answer], names: Sequence[str]) -> Dict[st
         for name in waiting:
             answers[name] = attempted(lambda: limited(lambda: work(name), ROUND_SECONDS - 5, "the check of " + name))
 
-    workers = [threading.Thread(target=take) for _ in range(WORKERS)]
+    workers: List[threading.Thread] = []
+
+    def add_worker() -> None:
+        workers.append(threading.Thread(target=take))
+        workers[-1].start()
+
+    for _ in range(FIRST_WORKERS):
+        add_worker()
     for worker in workers:
-        worker.start()
-    for worker in workers:
-        worker.join()
+        while worker.is_alive():
+            count = len(answers)
+            worker.join(HELD_UP_SECONDS)
+            if worker.is_alive() and len(answers) - count < len(workers) < MOST_WORKERS:
+                add_worker()
     return answers
 
 
