@@ -18,6 +18,8 @@ public final class PackageStep {
 	/** On older EL9, a package can pull in an OpenSSL with which the installed sshd refuses every login. */
 	private static final String WITH_DNF = """
 			refresh_lists() { :; }
+			is_interrupted() { false; }
+			finish_interrupted() { :; }
 			install_packages() { # names
 				%s
 				dnf_install ${yes:+-y} "$@" || return
@@ -30,17 +32,30 @@ public final class PackageStep {
 				DEBIAN_FRONTEND=noninteractive NEEDRESTART_SUSPEND=1 apt-get ${apt_conf:+-c "$apt_conf"} ${yes:+-qy} \\
 					-o DPkg::Lock::Timeout=600 -o Dpkg::Options::=--force-confold install "$@"
 			}
+			has_own_policy() { grep -qs '^# Only until the packages of the cluster are installed.$' %3$s; }
+			# For a subshell. A policy that a killed run has left is replaced; an administrator's stays.
+			set_policy() { # names
+				%2$s
+				[ ! -e %3$s ] || has_own_policy || return 0
+				policy=$(policy_for "$@")
+				trap 'rm -f %3$s' EXIT
+				trap 'exit 1' HUP INT TERM
+				printf '%%s\\n' "$policy" > %3$s && chmod 755 %3$s
+			}
+			is_interrupted() {
+				[ -n "$(ls /var/lib/dpkg/updates 2> /dev/null)" ] ||
+					dpkg-query -W -f '${db:Status-Status}\\n' | grep -qvxE 'installed|not-installed|config-files' ||
+					has_own_policy
+			}
+			# apt installs nothing else before this is done. It then judges whatever is still left.
+			finish_interrupted() (
+				is_interrupted || exit 0
+				set_policy || exit
+				DEBIAN_FRONTEND=noninteractive dpkg --force-confold --configure -a || :
+				apt_install --fix-broken --no-remove || :
+			)
 			install_packages() ( # names
-				%s
-				if [ ! -e %3$s ]; then
-					policy=$(policy_for "$@")
-					trap 'rm -f %3$s' EXIT
-					trap 'exit 1' HUP INT TERM
-					printf '%%s\\n' "$policy" > %3$s && chmod 755 %3$s || exit
-				fi
-				# After an interruption, apt insists on this. It then judges whatever is still left.
-				[ -z "$(ls /var/lib/dpkg/updates 2> /dev/null)" ] ||
-					DEBIAN_FRONTEND=noninteractive dpkg --force-confold --configure -a || :
+				set_policy "$@" || exit
 			%4$s	apt_install "$@"
 			)
 			""";

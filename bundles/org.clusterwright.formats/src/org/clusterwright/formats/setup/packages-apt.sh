@@ -101,7 +101,7 @@ name_newer_packages() {
 # server of a package that apt removes has to stop, or it would keep its port.
 # shellcheck disable=SC2016 # The policy expands these.
 policy_for() { # names
-	printf '#!/bin/sh\n[ "$1" != --quiet ] || shift\n'
+	printf '#!/bin/sh\n# Only until the packages of the cluster are installed.\n[ "$1" != --quiet ] || shift\n'
 	LC_ALL=C apt_get --simulate install "$@" 2> /dev/null | awk '$1 == "Remv" { print $2 }' | xargs -r dpkg-query -L |
 		sed -nE 's,^(/etc/init\.d|.*/systemd/system)/([A-Za-z0-9@._-]+)$,[ "$1 $2" != "\2 stop" ] || exit 0,p'
 	echo 'exit 101'

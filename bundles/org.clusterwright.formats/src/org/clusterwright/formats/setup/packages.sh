@@ -19,7 +19,7 @@ for package; do
 	shift
 	is_installed "$package" || set -- "$@" "$package"
 done
-[ $# -gt 0 ] || { say "This is done already."; exit 0; }
+[ $# -gt 0 ] || { [ -z "$dry" ] && is_interrupted; } || { say "This is done already."; exit 0; }
 
 if [ -z "$from" ] && grep -qs '  packages/' SHA256SUMS; then
 	sh verify.sh --bundle > /dev/null || die "no package was installed"
@@ -32,6 +32,8 @@ if [ -n "$from" ]; then
 		trap 'rm -rf "$scratch"' EXIT
 		trap 'exit 1' HUP INT TERM
 		use_packages "$from" || exit
+		[ -n "$dry" ] || finish_interrupted || exit
+		[ $# -gt 0 ] || exit 0
 		if ! try_packages "$@" > "$scratch/alone"; then
 			say "The packages in $from are not enough. Asking the node's repositories too."
 			{ use_repositories_too && try_packages "$@"; } > "$scratch/together" 2>&1 || {
@@ -47,7 +49,7 @@ elif [ -n "$dry" ]; then
 elif [ "$given$yes" = 0 ]; then
 	(install_as_in_runbook) || die "$advice"
 else
-	(refresh_lists && install_packages "$@") || die "$advice"
+	(refresh_lists && finish_interrupted && install_packages "$@") || die "$advice"
 fi
 for package; do
 	[ -n "$dry" ] || is_installed "$package" || die "$package is still not installed; $advice"
