@@ -20,6 +20,7 @@ import org.clusterwright.apply.step.Risk;
 import org.clusterwright.apply.step.Site;
 import org.clusterwright.apply.step.StepBuilder;
 import org.clusterwright.core.document.DocumentBuilder;
+import org.clusterwright.core.document.SiteStep;
 import org.clusterwright.core.readiness.ReadinessScript;
 import org.clusterwright.model.effective.Packaging;
 
@@ -134,7 +135,9 @@ public final class Reboot implements Action {
 	@Override
 	public void describe(DocumentBuilder out) {
 		new NewLogin(nodes).describe(out);
-		out.run(Action.on(nodes), "reboot");
-		out.text("Log in again, and return to the bundle's directory.");
+		out.script().instead(() -> {
+			out.run(Action.on(nodes), "reboot");
+			out.text("Log in again, and return to the bundle's directory.");
+		}, SiteStep.of(SiteStep.Kind.REBOOT, SiteStep.Order.ORDERED, nodes, "").withText("The node reboots."));
 	}
 }

@@ -55,8 +55,8 @@ public final class ChangeCommands implements Extension {
 		Design back = !design.software().needsHigherVersion() ? old : Design.despiteErrors(language.validate(
 				ClusterChanges.withVersion(earlier.text(), design.cluster().version().value() + 1))).orElseThrow();
 		ChangePlan wayBack = plan.obstacles().isEmpty() ? offline(design, back, true) : plan;
-		return new ChangeProcedure(new BundledChange(new EarlierVersion(back.parsed(), back.plan()),
-				packing -> new ProcedureDocument(old, design, packing).write(plan, Optional.of(wayBack))),
+		return new ChangeProcedure(BundledChange.scripted(new EarlierVersion(back.parsed(), back.plan()),
+				packing -> new ProcedureDocument(old, design, packing).scripted(plan, Optional.of(wayBack))),
 				plan.obstacles());
 	}
 

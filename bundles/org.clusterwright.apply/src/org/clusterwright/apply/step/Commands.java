@@ -14,6 +14,8 @@ import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.nodes.Shells;
 import org.clusterwright.core.document.DocumentBuilder;
 import org.clusterwright.core.document.RichText;
+import org.clusterwright.core.document.SiteStep;
+import org.clusterwright.model.text.ShellQuote;
 
 /** The actions that are plain shell commands. All run on their nodes at the same time. */
 public final class Commands {
@@ -113,8 +115,11 @@ public final class Commands {
 
 		@Override
 		public void describe(DocumentBuilder out) {
-			out.text("Wait until " + RichText.plain(what) + ". Then this prints `ok`.");
-			out.run(Action.on(nodes), test + " && echo ok");
+			out.script().instead(() -> {
+				out.text("Wait until " + RichText.plain(what) + ". Then this prints `ok`.");
+				out.run(Action.on(nodes), test + " && echo ok");
+			}, SiteStep.run(SiteStep.Order.ORDERED, nodes, "await " + patience.toSeconds() + " "
+					+ ShellQuote.single(test)).withText("Waiting until " + what + "."));
 		}
 	}
 
@@ -141,8 +146,11 @@ public final class Commands {
 
 		@Override
 		public void describe(DocumentBuilder out) {
-			out.text("This must print `ok`. Otherwise: " + RichText.plain(advice));
-			out.run(Action.on(nodes), test + " && echo ok");
+			out.script().instead(() -> {
+				out.text("This must print `ok`. Otherwise: " + RichText.plain(advice));
+				out.run(Action.on(nodes), test + " && echo ok");
+			}, SiteStep.run(SiteStep.Order.LOCAL, nodes, "insist " + ShellQuote.single(test) + " "
+					+ ShellQuote.single(advice)));
 		}
 	}
 }

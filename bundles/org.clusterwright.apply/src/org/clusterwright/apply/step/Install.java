@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import org.clusterwright.apply.nodes.Scripts;
 import org.clusterwright.apply.nodes.Shells;
 import org.clusterwright.core.document.DocumentBuilder;
+import org.clusterwright.core.document.SiteScript;
 import org.clusterwright.formats.setup.RepositoryFiles;
 
 /**
@@ -112,7 +113,8 @@ public record Install(List<FileChange> files, List<String> options) implements A
 		Map<String, List<String>> nodes = new LinkedHashMap<>();
 		byNode(files).forEach((node, own) -> nodes
 				.computeIfAbsent(removal(own, "/root/removed") + command(own, ""), k -> new ArrayList<>()).add(node));
-		nodes.forEach((commands, where) -> out.run(Action.on(where), commands));
+		out.script().as(SiteScript.Role.LOCAL,
+				() -> nodes.forEach((commands, where) -> out.run(Action.on(where), commands)));
 	}
 
 	/** The other files take effect through a later action, or when a guest starts. A new host name harms nobody. */

@@ -2,6 +2,8 @@ package org.clusterwright.core.export;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -21,17 +23,22 @@ import org.clusterwright.core.diagram.StorageScene;
 import org.clusterwright.core.diagram.SvgPicture;
 import org.clusterwright.core.diagram.TextFigure;
 import org.clusterwright.core.document.Document;
+import org.clusterwright.core.document.ScriptedDocument;
 import org.clusterwright.core.packing.BundledChange;
 import org.clusterwright.core.packing.Cargo;
 import org.clusterwright.core.packing.EarlierVersion;
 import org.clusterwright.core.packing.PackingFiles;
+import org.clusterwright.core.packing.PackingItem;
+import org.clusterwright.core.packing.PackingItem.Kind;
 import org.clusterwright.core.packing.PackingList;
 import org.clusterwright.core.packing.PackingText;
 import org.clusterwright.core.packing.Shipment;
+import org.clusterwright.core.packing.SuppliedFile;
 import org.clusterwright.core.plan.ManagedFiles;
 import org.clusterwright.core.plan.NodeTree;
 import org.clusterwright.core.plan.ParallelTask;
 import org.clusterwright.core.readiness.ReadinessScript;
+import org.clusterwright.core.runbook.RunbookCluster;
 import org.clusterwright.formats.NativeFile;
 import org.clusterwright.model.catalog.ManagedPart;
 import org.clusterwright.model.catalog.StackFamily;
@@ -56,12 +63,15 @@ final class BundleContents {
 	private final InstallGuards gates;
 	private final FileSources sources;
 	private final List<RequiredPackage> needed;
+	/** Those that the design needs, whether or not these bundles carry them. */
+	private final List<PackingItem> usersFiles;
 	private final Shipment shipment;
 	private final List<BundleEntry> cargo;
 	/** The earlier files and scripts, for the way back from a change. */
 	private final Optional<BundleContents> back;
 	private final List<BundleEntry> documents = new ArrayList<>();
 	private final List<BundleEntry> scripts = new ArrayList<>();
+	private final NextScript next = new NextScript();
 	private final Set<String> missingSecrets = new TreeSet<>();
 
 	/** The effective values are the export's own, since those of a session are for the UI thread alone; the plan is the one that was shown. */
@@ -72,6 +82,7 @@ final class BundleContents {
 		sources = new FileSources(request.design());
 		needed = !request.managedOnly() || cluster.manages(ManagedPart.PACKAGES) ? cluster.packages() : List.of();
 		PackingList list = PackingList.of(change.map(BundledChange::earlier), cluster, request.plan(), request.managedOnly());
+		usersFiles = Stream.concat(list.of(Kind.FILE).stream(), list.of(Kind.RENEWAL).stream()).toList();
 		shipment = shipment(request, cluster, list);
 		cargo = shipment.cargo().isPresent() ? shipment.cargo().get().entries(read) : List.of();
 		back = change.isPresent() ? Optional.of(earlier(change.get().earlier())) : Optional.empty();
@@ -81,8 +92,8 @@ final class BundleContents {
 			others.start();
 			// The runbook is for a whole build, also in the bundles of a change.
 			Shipment whole = change.isEmpty() ? shipment : shipment(request, cluster, PackingList.of(cluster, request.plan(), request.managedOnly()), shipment.cargo());
-			document("runbook", Manuals.runbook(request.plan(), new PackingText(cluster, whole, request.format())));
-			change.ifPresent(c -> document("change", c.procedure().apply(new PackingText(cluster, shipment, request.format()))));
+			addBuild(new PackingText(cluster, whole, request.format()));
+			change.ifPresent(this::addChange);
 			documents.add(BundleEntry.of("packing.txt", FILE, PackingFiles.listText(shipment)));
 			documents.addAll(others.result());
 			addDesign();
@@ -93,7 +104,33 @@ final class BundleContents {
 		}
 		if (withDocuments && cluster.stack().name().family() == StackFamily.PACEMAKER) {
 			scripts.add(BundleEntry.of(ReadinessScript.NAME, SCRIPT, ReadinessScript.standalone()));
+			if (cluster.stack().name().hasSystem()) {
+				scripts.add(BundleEntry.of(NextScript.NAME, SCRIPT,
+						BundleScripts.text(cluster.stack().name(), NextScript.NAME)));
+			}
 		}
+	}
+
+	private void addBuild(PackingText packing) {
+		ScriptedDocument runbook = Manuals.runbook(request.plan(), packing);
+		document("runbook", packing.withSealedSecrets(runbook.document()));
+		next.dependOn(request.plan());
+		next.dependOn(cargo.stream().filter(entry -> entry.path().startsWith("supplied/")).toList());
+		if (!request.managedOnly()) {
+			next.add("build", runbook.steps(), RunbookCluster.nodeNames(cluster.nodes()), packing);
+		}
+	}
+
+	/** A node that both designs have begins, because only such a node can tell whether it is as expected. */
+	private void addChange(BundledChange change) {
+		PackingText packing = new PackingText(cluster, shipment, request.format());
+		ScriptedDocument procedure = change.scripted().apply(packing);
+		document("change", procedure.document());
+		List<String> nodes = new ArrayList<>(RunbookCluster.nodeNames(cluster.nodes()));
+		nodes.sort(Comparator.comparing(name -> change.earlier().plan().tree(name).isEmpty()));
+		next.dependOn(change.earlier().plan());
+		next.add("change", procedure.steps(), nodes, packing);
+		next.add("back", procedure.back(), nodes, packing);
 	}
 
 	private static Shipment shipment(BundleRequest request, EffectiveCluster cluster, PackingList list) throws IOException {
@@ -137,6 +174,7 @@ final class BundleContents {
 		EffectiveNode node = cluster.node(tree.node().design()).orElseThrow();
 		List<BundleEntry> entries = new ArrayList<>(documents);
 		entries.addAll(scripts);
+		entries.addAll(next.entries(tree.name()));
 		entries.addAll(cargo);
 		entries.add(BundleEntry.of(PackingFiles.NAME, FILE, new PackingFiles(cluster, shipment).forScripts(tree.name()) + PackingFiles.modes(cargo)));
 		Optional<NodeTree> earlier = back.flatMap(old -> old.request.plan().tree(tree.name()));
@@ -155,12 +193,26 @@ final class BundleContents {
 			entries.add(entry);
 			manifest.file(file, entry);
 		}
+		addSupplied(manifest, tree);
 		entries.add(BundleEntry.of(Manifest.NAME, FILE, manifest.text()));
 		if (request.seal().isPresent()) {
 			secrets.stream().filter(request.seal().get()::lacks).forEach(missingSecrets::add);
 			request.seal().get().seal(secrets, request.time()).ifPresent(s -> entries.add(BundleEntry.of(SecretSeal.FILE, PRIVATE, s)));
 		}
 		return Bundle.of(tree.name(), entries, request.signer());
+	}
+
+	private void addSupplied(Manifest manifest, NodeTree tree) {
+		usersFiles.stream().filter(item -> item.nodes().contains(tree.name())).map(PackingItem::name)
+				.filter(SuppliedFile::isInstallable).distinct().forEach(manifest::own);
+		Set<String> listed = new HashSet<>();
+		for (SuppliedFile file : SuppliedFile.in(shipment)) {
+			if (file.item().nodes().contains(tree.name()) && tree.file(file.path()).isEmpty()
+					&& listed.add(file.path())) {
+				String carried = SuppliedFile.DIRECTORY + file.path();
+				manifest.supplied(file, cargo.stream().filter(one -> one.path().equals(carried)).findAny().get());
+			}
+		}
 	}
 
 	/** The secrets that the bundles made so far need, and that were to be sealed but have no value. */

@@ -7,6 +7,7 @@ import java.util.Set;
 
 import org.clusterwright.core.bundle.BundleEntry;
 import org.clusterwright.core.bundle.BundlePath;
+import org.clusterwright.core.packing.SuppliedFile;
 import org.clusterwright.formats.NativeFile;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNode;
@@ -51,6 +52,18 @@ final class Manifest {
 			case NativeFile.Patch patch -> line("patch", entry.sha256(), NOTHING, NOTHING, patch.target().text(), gates.of(file), NOTHING, sources.of(file));
 			case NativeFile.Step step -> step(file, entry);
 		}
+	}
+
+	/** A path that the user provides. No script calls the file there a leftover of an earlier bundle. */
+	void own(String path) {
+		line("own", path);
+	}
+
+	void supplied(SuppliedFile file, BundleEntry entry) {
+		String mount = file.item().detail();
+		line("supplied", entry.sha256(), mode(entry.mode()), OWNER, file.path(),
+				mount.isEmpty() ? InstallGuards.NONE : "mount:" + mount, NOTHING,
+				"your file for " + file.item().why().replaceAll("\\p{Cntrl}", " "));
 	}
 
 	private void step(NativeFile file, BundleEntry entry) {

@@ -5,6 +5,7 @@ import java.util.Optional;
 
 import org.clusterwright.core.bundle.BundleFormat;
 import org.clusterwright.core.document.Document;
+import org.clusterwright.core.document.ScriptedDocument;
 import org.clusterwright.core.packing.PackingText;
 import org.clusterwright.core.plan.Plan;
 import org.clusterwright.core.runbook.Manual;
@@ -27,9 +28,9 @@ public final class Manuals {
 	}
 
 	/** For what the bundles carry. */
-	static Document runbook(Plan plan, PackingText packing) {
+	static ScriptedDocument runbook(Plan plan, PackingText packing) {
 		Manual manual = new ShippedManual(site(packing.cluster(), plan).manual(), Optional.of(packing.shipment()));
-		return packing.withSealedSecrets(Runbook.of(new RunbookCluster(packing.cluster(), plan, packing.format(), manual)));
+		return Runbook.scripted(new RunbookCluster(packing.cluster(), plan, packing.format(), manual));
 	}
 
 	public static Document testPlan(EffectiveCluster cluster, Plan plan) {

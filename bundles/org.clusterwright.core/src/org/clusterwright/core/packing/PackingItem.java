@@ -20,7 +20,9 @@ public record PackingItem(Kind kind, String name, String detail, String why, Lis
 		MEDIUM("installation medium"),
 		FILE("your file"),
 		SECRET("secret"),
-		PUBLIC_KEY("public key");
+		PUBLIC_KEY("public key"),
+		/** A file of the user's that the nodes have from an earlier design. A change carries it if the folder has it. */
+		RENEWAL("renewed file");
 
 		private final String label;
 
@@ -50,13 +52,17 @@ public record PackingItem(Kind kind, String name, String detail, String why, Lis
 	public Optional<String> file() {
 		return switch (kind) {
 			case IMAGE -> Optional.of("images/" + name.replace('/', '+').replaceAll("[^\\w.+-]", "=") + ".tar");
-			case MEDIUM, FILE -> Optional.of("supplied" + name);
+			case MEDIUM, FILE, RENEWAL -> Optional.of("supplied" + name);
 			default -> Optional.empty();
 		};
 	}
 
 	PackingItem on(List<String> others) {
 		return new PackingItem(kind, name, detail, why, others);
+	}
+
+	PackingItem as(Kind other) {
+		return new PackingItem(other, name, detail, why, nodes);
 	}
 
 	/** Equal for items that are the same thing. */

@@ -67,6 +67,9 @@ public record PackingList(List<PackingItem> items) {
 			if (!lacking.isEmpty() || !had.containsKey(item.key())) {
 				items.add(item.on(lacking));
 			}
+			if (item.kind() == Kind.FILE && had.containsKey(item.key())) {
+				items.add(item.as(Kind.RENEWAL));
+			}
 		}
 		items.addAll(secretsOfChangedFiles(cluster, plan, earlier.plan(), ""));
 		items.addAll(secretsOfChangedFiles(old, earlier.plan(), plan, "going back: "));

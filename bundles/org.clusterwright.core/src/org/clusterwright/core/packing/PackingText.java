@@ -135,9 +135,14 @@ public record PackingText(EffectiveCluster cluster, Shipment shipment, BundleFor
 		List<Block> blocks = new ArrayList<>();
 		for (Block block : document.blocks()) {
 			blocks.add(block instanceof Block.Commands commands ? new Block.Commands(commands.where(),
-					commands.lines().replace(LOAD, "gpg -d secrets.gpg | " + LOAD)) : block);
+					withSealedSecrets(commands.lines())) : block);
 		}
 		return new Document(document.title(), document.edition(), blocks);
+	}
+
+	/** The same for commands alone. */
+	public String withSealedSecrets(String lines) {
+		return lines.contains(LOAD) && pipesSecrets() ? lines.replace(LOAD, "gpg -d secrets.gpg | " + LOAD) : lines;
 	}
 
 	private boolean hasSqv() {

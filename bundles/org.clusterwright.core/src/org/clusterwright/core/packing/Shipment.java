@@ -22,8 +22,15 @@ public final class Shipment {
 	public Shipment(EffectiveCluster cluster, PackingList needed, Optional<Cargo> cargo,
 			Optional<Predicate<String>> seal, boolean isSigned) {
 		List<String> nodes = PackingList.names(cluster.nodes());
-		List<PackingItem> items = new ArrayList<>(needed.items());
-		if (seal.isPresent()) {
+		List<PackingItem> items = new ArrayList<>();
+		for (PackingItem item : needed.items()) {
+			if (item.kind() != Kind.RENEWAL) {
+				items.add(item);
+			} else if (cargo.filter(found -> found.has(item)).isPresent()) {
+				items.add(item.as(Kind.FILE));
+			}
+		}
+		if (seal.isPresent() && !needed.of(Kind.SECRET).isEmpty()) {
 			PackingList.gpg(cluster)
 					.forEach(name -> items.add(new PackingItem(Kind.PROGRAM, name, "", "sealed secrets", nodes)));
 		}

@@ -7,6 +7,8 @@ import java.util.stream.Collectors;
 
 import org.clusterwright.core.document.DocumentBuilder;
 import org.clusterwright.core.document.RichText;
+import org.clusterwright.core.document.SiteStep;
+import org.clusterwright.core.document.SiteStep.Order;
 import org.clusterwright.formats.Procedure;
 import org.clusterwright.formats.ShellWords;
 import org.clusterwright.model.connections.ReplicationNetworks;
@@ -38,8 +40,9 @@ public final class DrbdChapter {
 		DrbdChapter chapter = new DrbdChapter(site, out);
 		out.chapter("DRBD");
 		chapter.undeclaredVolumes();
-		chapter.configuration();
-		chapter.metadata();
+		out.script().skip(chapter::configuration);
+		out.script().instead(chapter::metadata,
+				SiteStep.run(Order.LOCAL, RunbookCluster.nodeNames(chapter.nodes()), CREATE_METADATA));
 	}
 
 	private List<ReplicatedResource> on(EffectiveNode node) {

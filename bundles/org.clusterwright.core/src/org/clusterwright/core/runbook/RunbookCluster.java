@@ -68,6 +68,14 @@ public record RunbookCluster(EffectiveCluster cluster, Plan plan, BundleFormat f
 		return cluster.nodes();
 	}
 
+	public List<String> nodeNames() {
+		return nodeNames(nodes());
+	}
+
+	public static List<String> nodeNames(List<EffectiveNode> nodes) {
+		return nodes.stream().map(node -> node.name().value()).toList();
+	}
+
 	/** What can fail. */
 	public Parts parts() {
 		return Parts.of(cluster);

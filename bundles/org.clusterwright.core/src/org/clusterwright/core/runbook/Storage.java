@@ -10,6 +10,8 @@ import java.util.stream.Stream;
 
 import org.clusterwright.core.document.DocumentBuilder;
 import org.clusterwright.core.document.RichText;
+import org.clusterwright.core.document.SiteStep;
+import org.clusterwright.core.document.SiteStep.Order;
 import org.clusterwright.formats.Procedure;
 import org.clusterwright.formats.ShellWords;
 import org.clusterwright.formats.lvm.SoleUse;
@@ -150,8 +152,22 @@ public final class Storage {
 		for (EffectiveNode node : site.withStep(Procedure.FILE_SYSTEMS)) {
 			checkedStep(node, Procedure.FILE_SYSTEMS, "mkfs.");
 		}
-		mount();
+		out.script().skip(this::mount);
+		addScriptedMounts();
 		directories();
+	}
+
+	private void addScriptedMounts() {
+		List<EffectiveVolume> mounted = volumes.stream().filter(v -> v.mount().isPresent()).toList();
+		if (!mounted.isEmpty()) {
+			out.script().add(SiteStep.run(Order.LOCAL, RunbookCluster.nodeNames(site.withStep(Procedure.MOUNT_POINTS)),
+					"sh steps/" + Procedure.MOUNT_POINTS));
+		}
+		for (EffectiveVolume volume : mounted) {
+			EffectiveMount mount = volume.mount().orElseThrow();
+			new ScriptedMounts(site, out.script()).mountOver(mount.nodes(), volume.device().value(),
+					mount.point().value(), CommandChain.of("mkdir -p " + point(volume), mountCommand(volume)));
+		}
 	}
 
 	private void describe(EffectiveVolume volume, EffectiveGfs2 gfs2) {
@@ -204,9 +220,12 @@ public final class Storage {
 				+ "installation scripts are stored on the shared file system, so that every node sees the same ones. `install.sh` skipped them earlier. Install them now:");
 		String paths = Stream.concat(definitions.stream(), Stream.of(site.cluster().guests().provision().value())).map(ShellWords::quote).collect(Collectors.joining(" "));
 		EffectiveNode node = shared.get().mount().map(EffectiveMount::nodes).filter(n -> !n.isEmpty()).map(n -> n.get(0)).orElse(site.first());
-		out.run(RunbookCluster.on(node), CommandChain.of("mountpoint " + point(shared.get()),
-				makeGuestDirectories(site, shared.get()),
-				"cd " + site.bundle(node), "sh install.sh --live") + "\nls -l " + paths);
+		String prepare = CommandChain.of("mountpoint " + point(shared.get()), makeGuestDirectories(site, shared.get()));
+		String install = "sh install.sh --live";
+		out.script().instead(() -> out.run(RunbookCluster.on(node),
+				CommandChain.of(prepare, "cd " + site.bundle(node), install) + "\nls -l " + paths),
+				SiteStep.run(Order.ORDERED, RunbookCluster.nodeNames(List.of(node)),
+						CommandChain.of(prepare, install + " --yes", "sh supply.sh")));
 		out.text("Copy installation images to " + RunbookCluster.code(site.cluster().guests().files()) + ".");
 	}
 

@@ -9,15 +9,15 @@ import java.nio.charset.StandardCharsets;
 import org.clusterwright.core.cli.Main;
 
 /** One run of the command line in this process. */
-record Cli(int exit, String out, String err) {
-	static Cli run(String... arguments) {
+public record Cli(int exit, String out, String err) {
+	public static Cli run(String... arguments) {
 		ByteArrayOutputStream out = new ByteArrayOutputStream();
 		ByteArrayOutputStream err = new ByteArrayOutputStream();
 		int exit = Main.run(arguments, InputStream.nullInputStream(), out, err);
 		return new Cli(exit, out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8));
 	}
 
-	Cli assertExit(int expected) {
+	public Cli assertExit(int expected) {
 		assertEquals(expected, exit, out + err);
 		return this;
 	}

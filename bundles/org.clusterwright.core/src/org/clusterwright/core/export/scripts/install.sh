@@ -20,7 +20,7 @@ set -u
 help() {
 	cat <<END
 usage: $program [--dry-run] [--yes] [--live] [--keep-going] [--older] [--replace-cluster] [--force-host] [--force-os] [--secrets FILE] [--root DIR]
-       [--reassign-drbd] [--live-drbd] [--leave-files PATHS] [--uncopied PATHS] [--only PATH]...
+       [--reassign-drbd] [--live-drbd] [--leave-files PATHS] [--uncopied PATHS] [--previous] [--only PATH]...
 
 Installs this bundle on the node it was exported for. Running it again changes nothing.
   --dry-run          show a diff for each file and change nothing; secrets are hidden
@@ -29,6 +29,7 @@ Installs this bundle on the node it was exported for. Running it again changes n
   --keep-going       skip files that are in use by DRBD or LVM, or that would hide active volumes, and install the rest
   --live-drbd        replace DRBD's files even though its devices are up; they take effect with drbdadm adjust
   --only PATH        install only the file with this path on the node; can be repeated
+  --previous         with --only: put back the version of a supplied file that this bundle has replaced
   --older            install even though the node has a newer ${version_file##*/}
   --replace-cluster  install even though the node belongs to another cluster
   --reassign-drbd    install even though a DRBD resource gets another minor, port or backing disk, or those of another
@@ -47,7 +48,7 @@ END
 }
 
 dry='' yes='' live='' going='' older='' replacing='' forced='' any_os='' secret_file='' reassigning=''
-live_drbd='' only='' left_disks='' uncopied=''
+live_drbd='' previous='' only='' left_disks='' uncopied=''
 while [ $# -gt 0 ]; do
 	case $1 in
 		-h | --help) help; exit 0 ;;
@@ -56,6 +57,7 @@ while [ $# -gt 0 ]; do
 		--live) live=1 ;;
 		--keep-going) going=1 ;;
 		--older) older=1 ;;
+		--previous) previous=1 ;;
 		--replace-cluster) replacing=1 ;;
 		--reassign-drbd) reassigning=1 ;;
 		--live-drbd) live_drbd=1 ;;
@@ -83,6 +85,7 @@ while [ $# -gt 0 ]; do
 	esac
 	shift
 done
+[ -z "$previous" ] || [ -n "$only" ] || usage "--previous needs --only"
 case $secret_file in '' | - | /*) ;; *) secret_file=$PWD/$secret_file ;; esac
 
 work=
@@ -99,30 +102,14 @@ trap 'trap - EXIT; exec 2>&9; [ -z "$locked" ] || places | clear_rooms; leave; [
 require_bundle
 cluster=$(manifest_value cluster)
 node=$(manifest_value node)
-unknown=$(say "$only" | awk -F '\t' 'pass == 1 { if ($1 == "file" || $1 == "patch") known[$5]; next }
+unknown=$(say "$only" | awk -F '\t' 'pass == 1 { if ($1 == "file" || $1 == "supplied" || $1 == "patch") known[$5]; next }
 	$0 != "" && !($0 in known)' pass=1 "$here/MANIFEST" pass=2 -)
 [ -z "$unknown" ] || usage "--only: this bundle has no file $unknown"
 host=$(manifest_value host)
 enter_root
 state_directory "$cluster"
 
-# The machine: its name, and one of the node's network cards.
-check_host() {
-	name=$(uname -n)
-	case $name in
-		"$host" | "${host%%.*}" | "$node") ;;
-		*) die "this bundle is for $host, but this machine is $name. Use the bundle for this machine. If this is $node and it does not have its name yet, use --force-host. Nothing was changed" ;;
-	esac
-	macs=$(awk -F '\t' '$1 == "mac" { print $2 }' "$here/MANIFEST")
-	[ -n "$macs" ] || return 0
-	# A NIC in a bond shows the address of the bond, which udev may have made up.
-	for card in /sys/class/net/*/address /sys/class/net/*/bonding_slave/perm_hwaddr; do
-		read -r address 2>/dev/null < "$card" || continue
-		address=$(say "$address" | tr ABCDEF abcdef)
-		case "$newline$macs$newline" in *"$newline$address$newline"*) return 0 ;; esac
-	done
-	die "this machine has none of the NICs that the design lists for $node:$(say "$macs" | tr '\n' ' ' | sed 's/^/ /; s/ *$//'). If it is $node with new NICs, correct the design or use --force-host. Nothing was changed"
-}
+# include host
 [ -n "$root$forced" ] || check_host
 [ -n "$root$any_os" ] || right_system || die "$(wrong_system). Change 'stack' in the design and export again, or use --force-os. Nothing was changed"
 
@@ -142,12 +129,14 @@ missing_directory() {
 	case "$newline$directories$newline" in *"$newline$1$newline"*) ;; *) directories="${directories:+$directories$newline}$1" ;; esac
 }
 
+# include supplied
+
 # Writes $work/plan: all files with the sums that they should have; those that are to be patched or hold secrets are made in $work/NUMBER.
 make_plan() {
 	number=0
 	set --
 	while IFS=$tab read -r kind sum mode owner path gate escape source <&3; do
-		case $kind in file | patch) ;; *) continue ;; esac
+		case $previous$kind in file | patch | *supplied) ;; *) continue ;; esac
 		case ${only:+$only$newline} in '' | *"$newline$path$newline"*) ;; *) continue ;; esac
 		number=$((number + 1))
 		case $gate in
@@ -160,10 +149,13 @@ make_plan() {
 		esac
 		link=
 		if replaces_link "$path"; then link=1; links="$links$newline  $path"; fi
-		reachable "$path" "$link" || die "$why. Nothing was changed"
 		new=$work/$number
 		origin=filled
-		if [ "$kind" = patch ]; then
+		if [ "$kind" = supplied ]; then
+			stage_supplied || continue
+		elif ! reachable "$path" "$link"; then
+			die "$why. Nothing was changed"
+		elif [ "$kind" = patch ]; then
 			origin=patched
 			patch_program "$path"
 			from=.$path
@@ -206,7 +198,13 @@ make_plan() {
 	count=$(awk 'END { print NR }' "$work/changes")
 }
 
-content() { if [ "$1" = bundle ]; then new=$here/files$2; else new=$work/$3; fi; } # origin, path, number; sets $new
+content() { # origin, path, number; sets $new
+	case $1 in
+		bundle) new=$here/files$2 ;;
+		supplied) new=$here/supplied$2 ;;
+		*) new=$work/$3 ;;
+	esac
+}
 
 # include show
 
@@ -329,6 +327,7 @@ back_up() {
 	if [ -z "$interrupted" ]; then
 		new_set 2> "$work/error" || no_backup
 		printf '' > "$work/journal"
+		[ -n "$previous" ] || bundle_mark > "$set/bundle" 2> "$work/error" || no_backup
 	else
 		cp "$set/journal" "$work/journal" 2> "$work/error" || no_backup
 	fi
@@ -477,7 +476,10 @@ strangers=$(name_strangers; filter_notice; drbd_notice; restart_notice)
 if [ -n "$dry" ]; then
 	while IFS=$tab read -r number origin mode owner path gate escape old sum old_mode old_owner source <&3; do
 		content "$origin" "$path" "$number"
-		show_change
+		case $origin in
+			supplied | previous) say "$root$path would be written; it is $source, and is not shown." ;;
+			*) show_change ;;
+		esac
 	done 3< "$work/changes"
 	[ -z "$strangers" ] || say "$strangers"
 	[ -z "$refused" ] || say "install.sh would refuse this now:$refused"
@@ -510,4 +512,4 @@ progress="all files are installed; check them with verify.sh"
 say "Installed $(files "$count") of $node${root:+ in $root}. The old files are in $set"
 tell_later
 validate
-[ -n "$only" ] || next_steps
+[ -n "$only${CLUSTERWRIGHT_NEXT-}" ] || next_steps

@@ -53,8 +53,10 @@ copy_file() { # path, its mount point or -, file
 		if diff -rq "$3" "$1" > /dev/null 2>&1; then
 			say "$1 is there already, and stays."
 		else
-			say "$1 is there already, and stays. It differs from the bundle's." \
-				"To replace it, move it away and run this again."
+			advice="To replace it, move it away and run this again."
+			[ "$from" != "$here" ] || ! cut -f 1,5 "$here/MANIFEST" | grep -qxF "supplied$tab$1" ||
+				advice="install.sh replaces it, and keeps a backup."
+			say "$1 is there already, and stays. It differs from the bundle's. $advice"
 		fi
 	else
 		! lack=$(lacks_room "$3" "$1") || die "$1 needs another $lack"

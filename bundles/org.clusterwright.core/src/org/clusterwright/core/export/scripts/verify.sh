@@ -77,7 +77,7 @@ check_state() {
 check_files() {
 	set --
 	while IFS=$tab read -r kind sum _ _ path gate escape _ <&3; do
-		case $kind in file | patch) ;; *) continue ;; esac
+		case $kind in file | supplied | patch) ;; *) continue ;; esac
 		case $gate in
 			mount:*)
 				if [ -z "$root" ] && ! mounted "${gate#mount:}"; then
@@ -89,7 +89,7 @@ check_files() {
 		if replaces_link "$path"; then
 			problem "$root$path is a symbolic link instead of the bundle's file; run install.sh"
 		elif ! reachable "$path"; then
-			problem "$why"
+			if [ "$kind" = supplied ]; then note "$path is not checked: $why"; else problem "$why"; fi
 		elif [ ! -e ".$path" ]; then
 			if [ "$kind" = patch ] && [ -n "$root" ]; then note "$root$path does not exist, so it is not patched"; else problem "$root$path is missing"; fi
 		elif [ ! -r ".$path" ]; then
@@ -117,12 +117,13 @@ check_files() {
 		BEGIN { root = ENVIRON["shown"] }
 		pass == 1 && /^is / { split($0, part, " "); path = part[4]; mode[path] = part[2]; ids[path] = part[3]; names[path] = substr($0, length(part[2] part[3] path) + 7); next }
 		pass == 1 { sum[substr($0, 67)] = substr($0, 1, 64); next }
-		$1 == "file" {
+		$1 == "file" || $1 == "supplied" {
 			path = "." $5
 			if (!(path in sum)) next
 			wanted = $3
 			sub(/^0/, "", wanted)
 			if ($7 == "-" && sum[path] != $2) print root $5 " differs from the bundle (" $8 ")"
+			if ($1 == "supplied" && ids[path] != "0:0") next
 			if (mode[path] != wanted) print root $5 " has mode " mode[path] " instead of " wanted
 			if ((root == "" || user == 0) && $4 != names[path] && !($4 == "root:root" && ids[path] == "0:0")) print root $5 " belongs to " names[path] " instead of " $4
 		}' pass=1 - pass=2 "$here/MANIFEST")

@@ -4,6 +4,7 @@ import java.util.List;
 
 import org.clusterwright.core.document.DocumentBuilder;
 import org.clusterwright.core.document.RichText;
+import org.clusterwright.core.document.TerminalText;
 import org.clusterwright.core.packing.Shipment;
 import org.clusterwright.core.runbook.RunbookCluster;
 import org.clusterwright.formats.setup.BuildStep;
@@ -48,6 +49,14 @@ record BuildStepText(RunbookCluster site, DocumentBuilder out) {
 		out.run(step.onlyWith().map(systems -> "Only with " + systems + ", on " + site.all() + ":")
 				.orElse(isAtConsole ? "At the console of each node in turn:" : site.on(step.nodes())),
 				RunbookCluster.lines(step.commands()));
+	}
+
+	/** What a person has to do for a step, for a bundle's next.sh to show. */
+	static String forTerminal(RunbookCluster site, BuildStep step) {
+		DocumentBuilder own = new DocumentBuilder();
+		new BuildStepText(site, own).write(step);
+		own.text("See [[" + RichText.plain(step.section()) + "]] in the runbook.");
+		return TerminalText.of(own.build("", "").blocks());
 	}
 
 	/** For the reference. */

@@ -10,11 +10,16 @@ import java.util.stream.Collectors;
 
 import org.clusterwright.core.document.DocumentBuilder;
 import org.clusterwright.core.document.RichText;
+import org.clusterwright.core.document.SiteScript.Role;
+import org.clusterwright.core.document.SiteStep;
+import org.clusterwright.core.document.SiteStep.Kind;
+import org.clusterwright.core.document.SiteStep.Order;
 import org.clusterwright.core.runbook.BundleChapter;
 import org.clusterwright.core.runbook.Headings;
 import org.clusterwright.core.runbook.NodeSections;
 import org.clusterwright.core.runbook.Placement;
 import org.clusterwright.core.runbook.RunbookCluster;
+import org.clusterwright.core.runbook.ScriptedMounts;
 import org.clusterwright.core.runbook.SharedDisks;
 import org.clusterwright.core.runbook.Software;
 import org.clusterwright.formats.Procedure;
@@ -23,6 +28,7 @@ import org.clusterwright.formats.setup.BuildSteps;
 import org.clusterwright.formats.setup.PackageStep;
 import org.clusterwright.model.config.CibView;
 import org.clusterwright.model.effective.Effective;
+import org.clusterwright.model.effective.KeyFile;
 import org.clusterwright.model.effective.Quorum;
 import org.clusterwright.model.sbd.SbdVariable;
 import org.clusterwright.model.stack.pacemaker.CibTree;
@@ -37,6 +43,8 @@ import org.clusterwright.model.stack.pacemaker.SbdSettings;
 /** From an installed operating system to a cluster that has quorum and fencing, but no services yet. */
 record ClusterBuild(RunbookCluster site, DocumentBuilder out, SystemdLinux system) {
 	static final String COROSYNC = "/etc/corosync/corosync.conf";
+	static final String START_ALL = "pcs cluster start --all --wait";
+	private static final String START = START_ALL + " && corosync-cfgtool -s && corosync-quorumtool -s";
 
 	void software() {
 		out.chapter(Software.TITLE);
@@ -94,22 +102,18 @@ record ClusterBuild(RunbookCluster site, DocumentBuilder out, SystemdLinux syste
 	void nodes() {
 		NodeSections sections = new NodeSections(site, out);
 		out.chapter(Headings.NODE_SETUP);
-		system.prepare(site, out);
-		sections.bootServices();
-		out.text(RunbookCluster.script(Procedure.BOOT_SERVICES) + " sets these.");
-		sections.verifySteps();
-		BuildStepText steps = new BuildStepText(site, out);
-		steps.sections(BuildStep.Phase.MODULES);
-		if (!KernelModules.optional(site.cluster()).isEmpty()) {
-			UbuntuText.kernelModules(site, out);
-			drbdVersion();
-		}
-		steps.sections(BuildStep.Phase.SYSTEM);
-		out.section("Authenticate pcs");
-		out.text("`pcs` controls the nodes through `pcsd`, as the user `hacluster`. Give that user the same password everywhere. Both commands prompt for it.");
-		out.run(site.onAll(), "systemctl start pcsd\npasswd hacluster");
-		out.run("Then, on " + site.all() + ":", "pcs host auth " + hosts() + " -u hacluster");
-		out.expect("", lines(site.nodes().stream().map(n -> n.uname().value() + ": Authorized").toList()));
+		out.script().as(Role.LOCAL, () -> {
+			system.prepare(site, out);
+			sections.bootServices();
+			out.text(RunbookCluster.script(Procedure.BOOT_SERVICES) + " sets these.");
+			sections.verifySteps();
+		});
+		ScriptedBuildSteps scripted = new ScriptedBuildSteps(site, out.script());
+		out.script().skip(this::buildSteps);
+		scripted.add(BuildStep.Phase.MODULES, Order.LOCAL);
+		scripted.add(BuildStep.Phase.SYSTEM, Order.LOCAL);
+		new ScriptedMounts(site, out.script()).askAboutHiddenFiles();
+		authentication();
 		if (site.nodes().size() > 1) {
 			out.note("The next steps log in to the other nodes as root, and sshd refuses root's password by default. "
 					+ "Either forward your SSH agent, or set `PermitRootLogin yes` until the end of this chapter.");
@@ -117,7 +121,7 @@ record ClusterBuild(RunbookCluster site, DocumentBuilder out, SystemdLinux syste
 		if (Placement.migrates(site)) {
 			sections.ssh();
 		}
-		sections.keys();
+		keys(sections);
 		QuorumDevice.of(site.cluster()).flatMap(QuorumDevice::host).ifPresent(this::qnetd);
 		SharedDisks.write(site, out);
 		if (Sbd.isUsed(site.cluster())) {
@@ -126,6 +130,44 @@ record ClusterBuild(RunbookCluster site, DocumentBuilder out, SystemdLinux syste
 		if (site.cluster().fencing().uses("fence_kdump")) {
 			kdump();
 		}
+		scripted.addForServices();
+	}
+
+	private void buildSteps() {
+		BuildStepText steps = new BuildStepText(site, out);
+		steps.sections(BuildStep.Phase.MODULES);
+		if (!KernelModules.optional(site.cluster()).isEmpty()) {
+			UbuntuText.kernelModules(site, out);
+			drbdVersion();
+		}
+		steps.sections(BuildStep.Phase.SYSTEM);
+	}
+
+	private void authentication() {
+		List<String> all = site.nodeNames();
+		String logIn = "pcs host auth " + hosts() + " -u hacluster";
+		out.section("Authenticate pcs");
+		out.script().instead(() -> {
+			out.text("`pcs` controls the nodes through `pcsd`, as the user `hacluster`. Give that user the same "
+					+ "password everywhere. Both commands prompt for it.");
+			out.run(site.onAll(), "systemctl start pcsd\npasswd hacluster");
+			out.run("Then, on " + site.all() + ":", logIn);
+			out.expect("", lines(site.nodes().stream().map(n -> n.uname().value() + ": Authorized").toList()));
+		}, SiteStep.of(Kind.PAIR, Order.LOCAL, all, "").withTitle("Pair the nodes"),
+				SiteStep.run(Order.LOCAL, all, "systemctl start pcsd\nset_pcs_password"),
+				SiteStep.keep("pcsd", all, "systemctl start pcsd"),
+				SiteStep.run(Order.ORDERED, all, "pcs_password | " + logIn));
+	}
+
+	/** A key that a machine outside the cluster reads too may exist already, so a person has to see to it. */
+	private void keys(NodeSections sections) {
+		List<KeyFile> keys = site.cluster().keyFiles();
+		if (keys.isEmpty() || keys.stream().anyMatch(KeyFile::outside)) {
+			sections.keys();
+			return;
+		}
+		out.script().instead(sections::keys, SiteStep.run(Order.LOCAL, site.nodeNames(), lines(keys.stream()
+				.map(key -> "write_key " + quote(key.path().value()) + " " + key.bytes()).toList())));
 	}
 
 	private void sbd() {
@@ -171,6 +213,7 @@ record ClusterBuild(RunbookCluster site, DocumentBuilder out, SystemdLinux syste
 		out.section("Crash dumps");
 		out.text("`fence_kdump` never powers a node off; it only detects a crash dump in progress. It succeeds if the lost node's crash kernel runs `fence_kdump_send`. Otherwise it times out after a minute, and the next method is tried.");
 		out.text("Enable kdump on " + site.all() + ", and have it notify the other nodes. With kexec-tools, list them after `fence_kdump_nodes` in `/etc/kdump.conf`, then restart `kdump`.");
+		out.check(site.boxes(), "kdump is enabled, and notifies the other nodes");
 	}
 
 	private String hosts() {
@@ -189,17 +232,41 @@ record ClusterBuild(RunbookCluster site, DocumentBuilder out, SystemdLinux syste
 
 	void start() {
 		out.chapter("Start the cluster for the first time");
+		List<String> all = site.nodeNames();
+		List<String> first = all.subList(0, 1);
+		out.script().instead(this::checkCorosync, SiteStep.of(Kind.COMPARE, Order.LOCAL, all, "sha256sum " + shared())
+				.withText("These files must be the same on all nodes. Copy the right ones."),
+				SiteStep.run(Order.LOCAL, all, "corosync -t"));
+		out.script().instead(this::startCluster, SiteStep.run(Order.ORDERED, first, START),
+				SiteStep.keep("cluster", all, site.commands().start()));
+		out.script().instead(this::loadFencing,
+				SiteStep.run(Order.ORDERED, first, "sh steps/" + Procedure.LOAD_CIB + " fencing"),
+				SiteStep.of(Kind.ASK, Order.ORDERED, first, "crm_resource --wait && cluster_is_well")
+						.withText("Every node must be online, and every fence device started; see above. If the "
+								+ "design is wrong, stop here, correct it, and run next.sh from its new bundles."));
+	}
+
+	private String shared() {
+		return COROSYNC + site.cluster().keyFiles().stream().map(k -> " " + quote(k.path().value()))
+				.collect(Collectors.joining());
+	}
+
+	private void checkCorosync() {
 		out.section("Check corosync.conf");
 		out.text("The bundle has installed `corosync.conf`, so do not run `pcs cluster setup`.");
-		String keys = site.cluster().keyFiles().stream().map(k -> " " + quote(k.path().value())).collect(Collectors.joining());
-		out.run(site.onAll(), "corosync -t && sha256sum " + COROSYNC + keys);
+		out.run(site.onAll(), "corosync -t && sha256sum " + shared());
 		out.check(site.boxes(), "no errors" + (site.nodes().size() > 1 ? ", and the same checksums on " + site.all() : ""));
+	}
+
+	private void startCluster() {
 		out.section("Start corosync and Pacemaker");
 		out.run("Watch the log in a second terminal on " + site.all() + ":", system.followLog());
-		out.run(RunbookCluster.on(site.first()),
-				"pcs cluster start --all --wait && corosync-cfgtool -s && corosync-quorumtool -s");
+		out.run(RunbookCluster.on(site.first()), START);
 		votes();
 		out.text("Pacemaker complains that no fence devices are defined. That is the next step; do not turn `stonith-enabled` off.");
+	}
+
+	private void loadFencing() {
 		out.section("Load the fencing configuration");
 		out.text("Load only fencing" + (Locking.isNeeded(site.cluster()) ? " and the lock manager" : "")
 				+ " for now. The other resources would fail, because nothing is set up for them yet."

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.clusterwright.core.document.DocumentBuilder;
 import org.clusterwright.core.document.RichText;
+import org.clusterwright.core.document.SiteScript.Role;
 import org.clusterwright.core.runbook.BundleChapter;
 import org.clusterwright.core.runbook.ClusterCommands;
 import org.clusterwright.core.runbook.Disks;
@@ -26,9 +27,11 @@ import org.clusterwright.formats.ShellWords;
 import org.clusterwright.model.catalog.StackName;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.EffectiveService;
+import org.clusterwright.model.effective.NetworkOwner;
 import org.clusterwright.model.stack.pacemaker.CibTree;
 import org.clusterwright.model.stack.pacemaker.Distribution;
 import org.clusterwright.model.stack.pacemaker.Locking;
+import org.clusterwright.model.stack.pacemaker.PackageFamily;
 import org.clusterwright.model.stack.pacemaker.QuorumDevice;
 import org.clusterwright.model.stack.pacemaker.Sbd;
 import org.clusterwright.model.stack.pacemaker.Totem;
@@ -76,14 +79,31 @@ public final class PacemakerManual implements Manual {
 			return;
 		}
 		Resources resources = new Resources(site);
+		new FirstPage(site, out).write();
 		new Troubleshooting(site, out, resources).write();
 		new Maintenance(site, out, resources, system).write();
 		Replacement.write(site, out, beforeRejoining(site));
 		Overview.write(site, out, facts(site), dependencies(site));
 		HardwareSetup.write(site, out);
+		out.script().as(Role.BY_HAND, () -> build(site, out, resources));
+		HandOver.secondRound(out);
+		if (site.nodes().size() > 1) {
+			drill(out);
+		}
+		HandOver.signOff(site, out);
+		system.shells().forEach(shell -> new CibCommands(shell).write(resources.cib(), out));
+		files(site, out);
+	}
+
+	private void build(RunbookCluster site, DocumentBuilder out, Resources resources) {
 		ClusterBuild build = new ClusterBuild(site, out, system);
-		build.software();
-		BundleChapter.write(site, out);
+		out.script().skip(() -> {
+			build.software();
+			BundleChapter.write(site, out);
+		});
+		boolean renamesInInitramfs = Distribution.of(site.cluster().stack().name()).family() == PackageFamily.DEBIAN
+				&& !NetworkOwner.isAllExternal(site.cluster().design());
+		new ScriptedBuildSteps(site, out.script()).addUntilReboot(renamesInInitramfs);
 		NetworkChapter.write(site, out);
 		build.nodes();
 		build.start();
@@ -92,13 +112,6 @@ public final class PacemakerManual implements Manual {
 		new StorageBuild(site, out).write();
 		GuestsChapter.write(site, out);
 		new ResourcesChapter(site, out, resources).write();
-		HandOver.secondRound(out);
-		if (site.nodes().size() > 1) {
-			drill(out);
-		}
-		HandOver.signOff(site, out);
-		system.shells().forEach(shell -> new CibCommands(shell).write(resources.cib(), out));
-		files(site, out);
 	}
 
 	private static void drill(DocumentBuilder out) {

@@ -11,10 +11,14 @@ import java.util.stream.Collectors;
 
 import org.clusterwright.core.document.DocumentBuilder;
 import org.clusterwright.core.document.RichText;
+import org.clusterwright.core.document.SiteStep;
+import org.clusterwright.core.document.SiteStep.Kind;
+import org.clusterwright.core.document.SiteStep.Order;
 import org.clusterwright.core.readiness.ReadinessScript;
 import org.clusterwright.core.runbook.Headings;
 import org.clusterwright.core.runbook.Placement;
 import org.clusterwright.core.runbook.RunbookCluster;
+import org.clusterwright.core.runbook.ScriptedMounts;
 import org.clusterwright.core.runbook.ServiceData;
 import org.clusterwright.core.runbook.SwitchoverSteps;
 import org.clusterwright.formats.Procedure;
@@ -30,19 +34,37 @@ record ResourcesChapter(RunbookCluster site, DocumentBuilder out, Resources reso
 		if (site.hasStep(Procedure.STORAGE_RELEASE)) {
 			out.section("Stop what was started by hand");
 			out.text("From now on Pacemaker starts the storage. Do not add its file systems to `/etc/fstab`.");
-			out.run(site.on(site.withStep(Procedure.STORAGE_RELEASE)), "sh steps/" + Procedure.STORAGE_RELEASE);
+			List<EffectiveNode> nodes = site.withStep(Procedure.STORAGE_RELEASE);
+			String release = "sh steps/" + Procedure.STORAGE_RELEASE;
+			out.script().instead(() -> out.run(site.on(nodes), release), SiteStep
+					.run(Order.ORDERED, RunbookCluster.nodeNames(nodes), release).withState(ScriptedMounts.STORAGE));
 		}
+		List<String> first = site.nodeNames().subList(0, 1);
+		out.script().instead(this::load,
+				SiteStep.of(Kind.ASK, Order.LOCAL, site.nodeNames(), ready())
+						.withText("A resource is not ready on this node; see above. It would fail to start here."),
+				SiteStep.run(Order.ORDERED, first, ClusterBuild.START_ALL + "\nbegin_loading\nhas_services || sh steps/"
+						+ Procedure.LOAD_CIB),
+				SiteStep.of(Kind.ASK, Order.ORDERED, first, "crm_resource --wait && cluster_is_well")
+						.withText("Not everything runs; see above, and \"" + Headings.SERVICE + "\" in the runbook."));
+		resources.services().stream().filter(s -> Placement.nodes(site, s).size() > 1 && !Placement.followsStore(site, s))
+				.findFirst().ifPresent(service -> out.script().skip(() -> move(service)));
+	}
+
+	private String ready() {
+		return "sh " + ReadinessScript.NAME + " --cib " + site.cluster().stack().configuration().path();
+	}
+
+	private void load() {
 		out.section("Load the resources");
 		out.table(List.of("Resource", "Agents, in start order", "Starts after"), resources.top().map(this::row).toList());
-		out.run("First, on " + site.all() + ":",
-				"sh " + ReadinessScript.NAME + " --cib " + site.cluster().stack().configuration().path());
+		out.run("First, on " + site.all() + ":", ready());
 		out.check(site.boxes(), "no resource is `not ready`; what lies on the cluster's storage is `not checked` so far");
 		out.text("The script loads " + RichText.value(site.cluster().stack().configuration().path()) + " in one step, so that nothing starts before its constraints exist. "
 				+ link(CibCommands.title(new PcsSyntax())) + " shows the same configuration as commands.");
 		out.run("Once, on " + code(site.first()) + ":", "sh steps/" + Procedure.LOAD_CIB + " && crm_resource --wait && pcs status");
 		out.run("These have `autostart no` in the design. To start them, on any node:", resources.command("enable", resources.disabled()));
 		out.check(List.of(), "everything is running, and there are no `Failed Resource Actions`");
-		resources.services().stream().filter(s -> Placement.nodes(site, s).size() > 1 && !Placement.followsStore(site, s)).findFirst().ifPresent(this::move);
 	}
 
 	private List<String> row(ConfigElement resource) {

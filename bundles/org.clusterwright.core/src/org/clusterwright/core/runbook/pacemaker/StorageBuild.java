@@ -3,8 +3,11 @@ package org.clusterwright.core.runbook.pacemaker;
 import java.util.List;
 
 import org.clusterwright.core.document.DocumentBuilder;
+import org.clusterwright.core.document.SiteScript.Role;
+import org.clusterwright.core.document.SiteStep;
 import org.clusterwright.core.runbook.DrbdChapter;
 import org.clusterwright.core.runbook.RunbookCluster;
+import org.clusterwright.core.runbook.ScriptedMounts;
 import org.clusterwright.core.runbook.Software;
 import org.clusterwright.core.runbook.Storage;
 import org.clusterwright.formats.Procedure;
@@ -17,12 +20,18 @@ record StorageBuild(RunbookCluster site, DocumentBuilder out) {
 		if (site.hasStep(Procedure.LVM_BACKING)) {
 			out.chapter("Backing volumes for DRBD");
 			out.text("Each node has its own copy of these logical volumes.");
-			script(Procedure.LVM_BACKING);
+			out.script().as(Role.LOCAL, () -> script(Procedure.LVM_BACKING));
 		}
 		if (site.hasDrbd()) {
 			DrbdChapter.begin(site, out);
-			firstStart();
+			out.script().as(Role.TOGETHER, this::firstStart);
+			out.script().add(SiteStep.keep(ScriptedMounts.STORAGE, RunbookCluster.nodeNames(Software.drbdNodes(site)),
+					site.commands().startDrbd()));
 		}
+		out.script().as(Role.ORDERED, this::volumes);
+	}
+
+	private void volumes() {
 		Storage storage = new Storage(site, out);
 		if (!site.cluster().volumes().groups().isEmpty()) {
 			storage.lvm();
@@ -37,7 +46,7 @@ record StorageBuild(RunbookCluster site, DocumentBuilder out) {
 			storage.plan();
 			script(Procedure.LVM_CREATE);
 			script(Procedure.LVM_ACTIVATE);
-			storage.check();
+			out.script().skip(storage::check);
 		}
 		if (storage.hasFileSystems()) {
 			storage.fileSystems();

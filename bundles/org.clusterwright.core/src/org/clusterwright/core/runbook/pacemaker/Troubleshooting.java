@@ -86,7 +86,7 @@ record Troubleshooting(RunbookCluster site, DocumentBuilder out, Resources resou
 		rows.add(List.of("A resource is `Stopped` or `FAILED`", link(Headings.SERVICE)));
 		rows.add(List.of("A disk or a machine needs replacing", link(Replacement.DISK) + ", " + link(Replacement.NODE)));
 		out.table(List.of("Symptom", "See"), rows);
-		out.text("**Planned work:** " + link(Headings.PLANNED) + ". **Building the cluster:** begin at " + link(Overview.TITLE) + " and work down.");
+		out.text("**Planned work:** " + link(Headings.PLANNED) + ". **Building by hand:** begin at " + link(Overview.TITLE) + " and work down.");
 	}
 
 	private void look() {

@@ -70,7 +70,7 @@ $1 == "own" {
 	if (NF != 2 || !clean($2)) complain($1 " is damaged")
 	next
 }
-$1 == "file" || $1 == "patch" || $1 == "step" {
+$1 == "file" || $1 == "supplied" || $1 == "patch" || $1 == "step" {
 	if (NF != 8) { complain("it has " NF " fields instead of 8"); next }
 	if ($1 == "step" ? !clean("/" $5) || $5 ~ /\// : !clean($5)) { complain("not a path that may be written: " $5); next }
 	if (($1, $5) in paths) complain($5 " appears twice")
@@ -79,7 +79,7 @@ $1 == "file" || $1 == "patch" || $1 == "step" {
 		name = substr($5, 2)
 		gsub("/", "-", name)
 		listed("patches/" name ".awk")
-	} else listed($1 == "file" ? "files" $5 : "steps/" $5)
+	} else listed($1 == "file" ? "files" $5 : $1 == "step" ? "steps/" $5 : "supplied" $5)
 	if ($1 == "patch" ? $3 != "-" : $3 !~ /^0[0-7][0-7][0-7]$/) complain("not a mode: " $3)
 	if ($1 == "patch" ? $4 != "-" : $4 !~ /^[A-Za-z0-9_][A-Za-z0-9_.-]*:[A-Za-z0-9_][A-Za-z0-9_.-]*$/) complain("not an owner: " $4)
 	if ($6 !~ /^(-|cluster|lvm|drbd|drbd:[A-Za-z0-9_.-]+)$/ && !($6 ~ /^mount:/ && clean(substr($6, 7)))) complain("unknown gate: " $6)

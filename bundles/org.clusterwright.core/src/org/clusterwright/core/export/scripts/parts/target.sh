@@ -40,3 +40,6 @@ sum_of() { # file; sets $sum
 	sum=$(sha256sum < "$1") || return 1
 	sum=${sum%% *}
 }
+
+# A supplied file that somebody has given to a server's user or group keeps that owner, and its mode.
+is_given_away() { [ "$(stat -c %u:%g "$1")" != "$user:$(id -g)" ]; }

@@ -1,0 +1,157 @@
+# shellcheck shell=sh disable=SC2015,SC2034,SC2154
+# ---------------------------------------------------------------- how far this node has come, and the kinds of steps
+state=/var/lib/clusterwright-next/$(manifest_value cluster 2> /dev/null)
+boot=$(cat /proc/sys/kernel/random/boot_id)
+locked=
+
+run_directory() { say "$state/$id-$mode-$run"; }
+read_current() {
+	current_id='' current_mode=- current_run=0
+	[ ! -f "$state/current" ] || read -r current_id current_mode current_run < "$state/current" ||
+		die "$state/current is damaged. Move it away, and begin again; finished steps do no harm"
+}
+lock() {
+	[ -z "$locked" ] || return 0
+	mkdir -p "$state" && exec 8> "$state/lock" || die "cannot write to $state"
+	flock -n 8 || die "it is running already, or a step of an earlier run still is. Wait for that to end"
+	locked=1
+}
+# A crash leaves the old content or the new one.
+record() { # file, text
+	say "$2" > "$1.new" && sync "$1.new" && mv -f "$1.new" "$1" && sync "${1%/*}" ||
+		die "cannot write $1; is the disk full?"
+}
+begin_run() {
+	lock
+	make_way "$(run_directory)" && mkdir "$(run_directory)" || die "cannot write to $state"
+	record "$state/current" "$id $mode $run"
+}
+mark() { record "$progress/$1" "$boot"; }
+has() { [ -e "$progress/$1" ]; }
+is_of_this_boot() { has "$1" && [ "$(cat "$progress/$1")" = "$boot" ]; }
+
+# Lines to type are indented, and stay whole.
+show() {
+	[ -z "$1" ] || say "$1" | awk '/^ / { print; next } {
+		line = $1
+		for (i = 2; i <= NF; i++) if (length(line " " $i) > 79) { print line; line = $i } else line = line " " $i
+		print line
+	}'
+}
+stop() {
+	say ""
+	for line; do show "$line"; done
+	exit 3
+}
+stop_here() { stop "Stopped. To go on from here, run:" "    $(command_for "$node")"; }
+# Sets $answer to one of the words.
+await_answer() { # question, words
+	while printf '%s ' "$1"; do
+		read -r answer || answer=no
+		answer=$(say "$answer" | tr '[:upper:]' '[:lower:]' | tr -d '[:space:]')
+		case " $2 " in *" $answer "*) return ;; esac
+		case $answer in n | no) stop_here ;; esac
+	done
+}
+await_yes() { await_answer "Type yes to go on, or no to stop:" yes; }
+
+# Stops at the first command that fails. The shell's own -e would go on after a failure before "&&".
+run_lines() (
+	script='' part=''
+	while IFS= read -r line; do
+		part=$part$line$newline
+		case $1 in *'<<'*) continue ;; esac
+		case $line in *\\) continue ;; esac
+		if printf %s "$part" | sh -n 2> /dev/null; then script=$script${part}'passed $?'$newline part=; fi
+	done <<- END
+		$1
+	END
+	passed() { [ "$1" = 0 ] || exit "$1"; }
+	set +u
+	umask 022
+	export CLUSTERWRIGHT_NEXT=1
+	# This shell holds the lock while it waits. A server that a command starts must not.
+	eval "$script${part}passed \$?" 8>&-
+)
+
+# Fails if there is nothing to do. With --list, it only prints the step.
+is_due() { # number, title, what it does
+	if [ -n "$listing" ]; then
+		printf '%s %s. %s\n' "$(if has "$1.done"; then say '[x]'; else say '[ ]'; fi)" "$1" "$2"
+		[ -z "$3" ] || say "$3" | sed 's/^/        /'
+		return 1
+	fi
+	! has finished && ! has "$1.done"
+}
+announce() { # number, title, text
+	step=$1 title=$2
+	say "$newline== $node, step $1 of $count: $2"
+	show "$3"
+}
+perform() { # commands
+	run_lines "$1" && return
+	say "${newline}This has failed:$newline$(say "$1" | sed 's/^/    /')" >&2
+	show "\"$title\" in $guide explains the step. Remove the cause, and then run:" >&2
+	say "    $(command_for "$node")" >&2
+	exit 1
+}
+# What a step has written must be on the disks before the step counts as done.
+complete_step() {
+	sync -f /etc "$state"
+	mark "$step.done"
+	say "$(date -u +%Y-%m-%dT%H:%M:%SZ) $mode $step $title" >> "$state/log"
+}
+
+run_step() { # number, title, text, commands
+	is_due "$1" "$2" "$4" || return 0
+	announce "$@"
+	mark "$1.begun"
+	perform "$4"
+	complete_step
+}
+
+reboot_step() { # number, title, text, commands before the reboot
+	is_due "$1" "$2" "${4:+$4$newline}reboot" || return 0
+	step=$1 title=$2
+	if has "$1.rebooting" && ! is_of_this_boot "$1.rebooting"; then complete_step; return; fi
+	announce "$@"
+	await_yes
+	mark "$1.begun"
+	perform "$4"
+	sync
+	mark "$1.rebooting"
+	say "${newline}$node reboots now. Then log in, and run:$newline    $(command_for "$node")"
+	perform reboot
+	exit 3
+}
+
+# An answer goes stale, so it counts only once the step that depends on it has begun.
+ask_step() { # number, title, text, the test that makes it needless, the number of the step that depends on it
+	if [ -z "$listing" ] && [ "$5" != "$1" ] && ! has "$5.begun" && ! has "$5.done"; then
+		rm -f "$progress/$1.done"
+	fi
+	is_due "$1" "$2" "${4:+unless: $4$newline}ask: $3" || return 0
+	announce "$1" "$2" ""
+	if [ -z "$4" ] || ! run_lines "$4"; then
+		show "$3"
+		await_yes
+	fi
+	complete_step
+}
+
+offer_step() { # number, title, text, commands
+	is_due "$1" "$2" "ask: $3${4:+$newline$4}" || return 0
+	announce "$@"
+	await_answer "Type yes, later to go on without it, or no to stop:" "yes later"
+	if [ "$answer" = yes ]; then perform "$4"; else say "$2" >> "$progress/later"; fi
+	complete_step
+}
+
+keep_step() { # number, title, the number of the step that ends what it brings about, commands
+	[ -z "$listing" ] && ! has finished && ! has "$3.begun" && ! is_of_this_boot "$1.kept" || return 0
+	step=$1 title=$2
+	! has "$1.kept" || announce "$1" "$2" \
+		"$node has rebooted, so this is done again. If another node has rebooted too, run $program there now."
+	perform "$4"
+	mark "$1.kept"
+}

@@ -1,0 +1,43 @@
+package org.clusterwright.core.runbook.pacemaker;
+
+import java.util.List;
+
+import org.clusterwright.core.document.DocumentBuilder;
+import org.clusterwright.core.document.RichText;
+import org.clusterwright.core.runbook.HandOver;
+import org.clusterwright.core.runbook.Headings;
+import org.clusterwright.core.runbook.RunbookCluster;
+import org.clusterwright.core.runbook.Software;
+import org.clusterwright.model.effective.EffectiveNode;
+
+/** The page with which the runbook opens: all that a build needs if it goes well. */
+record FirstPage(RunbookCluster site, DocumentBuilder out) {
+	private static final int MOST_NODES_SHOWN = 3;
+
+	void write() {
+		out.text("**In an emergency,** go to the table of symptoms below. **To build the cluster,** this page is "
+				+ "enough.");
+		List<EffectiveNode> shown = site.nodes().size() > MOST_NODES_SHOWN ? List.of(site.first()) : site.nodes();
+		String names = RunbookCluster.listed(shown.stream().map(node -> RichText.value(node.systemName().value()))
+				.toList()) + (shown.size() < site.nodes().size() ? " and so on" : "");
+		out.text("**1. Prepare the machines.** Set up cables, power and fence devices, and bring what the packing "
+				+ "list names (" + Headings.link("Before you begin") + "). Install a minimal "
+				+ site.system().title() + " as " + names + ", and leave the cluster's disks blank ("
+				+ Headings.link(Software.TITLE) + ").");
+		out.text("**2. Copy each node's bundle to it,** and unpack it as root."
+				+ (shown.size() < site.nodes().size() ? " On the other nodes, use their names." : ""));
+		shown.forEach(node -> out.run(RunbookCluster.on(node), site.packing().unpack(node.name().value())));
+		out.text("**3. Run the script,** in that directory. It installs the node and reboots it, so work at the "
+				+ "console. In the bundle of a change, add `--build`.");
+		out.run(site.onAll(), "sh next.sh");
+		out.run("After the reboot, on " + RunbookCluster.code(site.first()) + ":",
+				"sh " + site.bundle(site.first()) + "/next.sh");
+		out.text("**4. Do what it says,** until it says that the cluster is built."
+				+ (site.nodes().size() == 1 ? "" : " It shows the command to type on the next node, and once a key."));
+		out.items(List.of("It asks before it writes to a disk, and stops for what only a person can do.",
+				"After an error, an interruption or a reboot, run it again. It goes on where it was.",
+				"An error names the section of this runbook that explains the step. From "
+						+ Headings.link(Software.TITLE) + " on, the chapters have the same steps for doing by hand."));
+		out.text("**5. Test the cluster** before you rely on it: " + Headings.link(HandOver.TITLE) + ".");
+	}
+}

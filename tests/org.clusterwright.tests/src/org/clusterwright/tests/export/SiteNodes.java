@@ -1,0 +1,158 @@
+package org.clusterwright.tests.export;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+import org.clusterwright.core.bundle.BundleFormat;
+import org.clusterwright.core.document.DocumentBuilder;
+import org.clusterwright.core.document.ScriptedDocument;
+import org.clusterwright.core.document.SiteStep;
+import org.clusterwright.core.export.BundleExport;
+import org.clusterwright.core.export.BundleRequest;
+import org.clusterwright.core.packing.BundledChange;
+import org.clusterwright.core.packing.EarlierVersion;
+import org.clusterwright.formats.stacks.NativeFormats;
+import org.clusterwright.model.catalog.StackName;
+import org.clusterwright.model.stack.Stacks;
+import org.clusterwright.tests.Tool;
+import org.eclipse.core.runtime.NullProgressMonitor;
+import org.junit.jupiter.api.Assumptions;
+
+/** Nodes with an /etc, /var, host name and boot ID of their own, and no network. Their bundles are in $HOME/out. */
+final class SiteNodes {
+	static final String YES = "yes\n".repeat(20);
+	private static final Pattern HAND_OVER = Pattern.compile("run this on (\\S+):\n +sh \\S+ (\\S+)\n");
+	private static final Pattern KEY = Pattern.compile("which is secret: (\\S+)");
+	private static final String ENTER = """
+			for top in etc var; do mount --bind "$HOME/$1/$top" "/$top" || exit; done
+			mount --bind "$HOME/$1/boot" /proc/sys/kernel/random/boot_id && hostname "$1" || exit
+			PATH=$HOME/bin:$PATH setsid -w sh -c "$2"
+			""";
+
+	final List<String> names;
+	private final Path root;
+
+	SiteNodes(Path root, int count) throws IOException {
+		this.root = root;
+		names = IntStream.rangeClosed(1, count).mapToObj(number -> "n" + number).toList();
+		Tool.require("unshare");
+		Assumptions.assumeTrue(Tool.run(root, "unshare", "-rmnu", "true").exit() == 0, "needs user namespaces");
+		shell("mkdir bin; cp \"$(command -v awk)\" bin; touch log");
+		for (String name : names) {
+			shell("mkdir -p %1$s/etc %1$s/var/tmp; cp /etc/passwd /etc/group %1$s/etc; ".formatted(name)
+					+ "printf 'ID=debian\\nVERSION_ID=12\\n' > " + name + "/etc/os-release");
+			reboot(name);
+		}
+		standIn("dpkg-query", "printf installed");
+		// Flushing this machine's disks takes long, and no test here cuts the power.
+		standIn("sync", "");
+		for (String program : List.of("nft", "ifquery", "corosync", "systemctl", "reboot")) {
+			standIn(program, "");
+		}
+	}
+
+	String design(int version, String statements) {
+		return "cluster c version " + version + " {\nstack debian12\nnetwork lan 192.0.2.0/24 on nic eno1 cluster\n"
+				+ "fence-device bmc per node agent fence_ipmilan { username admin  password x1  lanplus yes }\n"
+				+ names.stream().map(name -> "node %s id %2$s { nic eno1  bmc 192.0.2.10%2$s  method bmc { call bmc } }\n"
+						.formatted(name, name.substring(1))).collect(Collectors.joining()) + statements + "\n}\n";
+	}
+
+	/** Exports a change with these steps, and gives the nodes the files of its earlier design. */
+	void exportChange(List<SiteStep> steps, List<SiteStep> back) throws IOException {
+		BundleRequest earlier = request(1);
+		BundledChange change = BundledChange.scripted(new EarlierVersion(earlier.design(), earlier.plan()),
+				packing -> new ScriptedDocument(new DocumentBuilder().build("Change", ""), steps, back));
+		assertInstanceOf(BundleExport.Result.Written.class,
+				BundleExport.writeChange(request(2), Optional.of(change), new NullProgressMonitor()).result());
+		for (String name : names) {
+			run(name, "sh " + bundle(name) + "/back/install.sh --yes", "").assertOk();
+		}
+	}
+
+	private BundleRequest request(int version) {
+		return Exports.request(design(version, ""), NativeFormats.of(Stacks.named(StackName.DEBIAN12)),
+				root.resolve("out"), BundleFormat.DIRECTORY);
+	}
+
+	String bundle(String node) {
+		return root + "/out/" + node;
+	}
+
+	String shell(String script) {
+		return Tool.run(root, "sh", "-ec", script).assertOk().output();
+	}
+
+	void standIn(String program, String script) throws IOException {
+		Path file = Files.writeString(root.resolve("bin/" + program), "#!/bin/sh\n" + script + "\n");
+		assertTrue(file.toFile().setExecutable(true));
+	}
+
+	void reboot(String node) throws IOException {
+		Files.writeString(root.resolve(node + "/boot"), UUID.randomUUID() + "\n");
+	}
+
+	Tool.Result run(String node, String command, String input) {
+		return Tool.run(root, Map.of("HOME", root.toString()), input, "unshare", "-rmnu", "sh", "-c", ENTER, "sh", node,
+				command);
+	}
+
+	Tool.Result next(String node, String arguments, String input) {
+		return run(node, "sh " + bundle(node) + "/next.sh " + arguments, input);
+	}
+
+	/** Does what the script says, until it has the last word. After a kill, it types the same again. */
+	String follow(String first, String arguments, String lastWords) throws IOException {
+		String node = first;
+		String typed = arguments;
+		String key = "";
+		for (int runs = 0; runs < 200; runs++) {
+			Tool.Result result = next(node, typed, "yes\n" + key + YES);
+			Optional<MatchResult> handOver = HAND_OVER.matcher(result.output()).results().reduce((one, last) -> last);
+			key = KEY.matcher(result.output()).results().map(found -> found.group(1) + "\n").findAny().orElse(key);
+			if (result.output().contains(lastWords)) {
+				return result.assertOk().output();
+			} else if (result.output().contains("reboots now")) {
+				reboot(node);
+			} else if (!result.output().contains("killed here")) {
+				assertTrue(handOver.isPresent() && result.exit() % 3 == 0, result.output());
+				node = handOver.get().group(1);
+				typed = handOver.get().group(2);
+			}
+		}
+		throw new AssertionError("it does not end");
+	}
+
+	static String code(Tool.Result result) {
+		return HAND_OVER.matcher(result.output()).results().map(found -> found.group(2)).findAny()
+				.orElseThrow(() -> new AssertionError(result.output()));
+	}
+
+	/** The lines that steps have added to $HOME/log. */
+	List<String> log() throws IOException {
+		return Files.readAllLines(root.resolve("log"));
+	}
+
+	/** It must end with that exit code, say those words, and leave all nodes as they were. */
+	void assertOnlySays(int exit, String node, String command, String words) {
+		String listing = "find log n? -type f ! -name lock -exec cksum {} + | sort";
+		String before = shell(listing);
+		Tool.Result result = run(node, command, "");
+		assertEquals(exit, result.exit(), result.output());
+		assertTrue(result.output().replaceAll("\\s+", " ").contains(words), result.output());
+		assertEquals(before, shell(listing));
+	}
+}

@@ -1,0 +1,144 @@
+package org.clusterwright.tests.export;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+import org.clusterwright.tests.apply.Cli;
+import org.clusterwright.tests.StartsPrograms;
+import org.clusterwright.tests.Tool;
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The user's own files in a bundle are installed like the design's. */
+@StartsPrograms
+class SuppliedFilesTest {
+	private static final String WEB = """
+			service web { start ip 192.0.2.50/24 { start systemd nginx } }
+			raw /etc/nginx/conf.d/site.conf at file '''
+			server { listen 443 ssl; ssl_certificate /etc/site/a.crt; ssl_certificate_key /etc/site/a.key; }
+			'''
+			""";
+
+	@TempDir
+	Path root;
+	private SiteNodes site;
+
+	@BeforeEach
+	void installFirstVersion() throws IOException {
+		site = new SiteNodes(root, 1);
+		Files.writeString(root.resolve("a.cluster"), site.design(1, WEB));
+		Files.writeString(root.resolve("b.cluster"), site.design(2, WEB));
+		supply("first");
+		export("a.cluster");
+		// As from a FAT stick.
+		site.shell("chmod -R 755 out");
+		run("install.sh --yes").assertOk();
+	}
+
+	private void supply(String word) {
+		site.shell("mkdir -p kit/supplied/etc/site; cd kit/supplied/etc/site; echo %1$s > a.crt; echo secret-%1$s > a.key; "
+				.formatted(word) + "chmod 600 a.key; chmod 644 a.crt");
+	}
+
+	private void export(String design, String... more) {
+		site.shell("rm -rf out");
+		List<String> words = new ArrayList<>(List.of("export", root + "/" + design, "--format", "dir", "-o",
+				root + "/out", "--packages", root + "/kit"));
+		words.addAll(List.of(more));
+		Cli.run(words.toArray(String[]::new)).assertExit(0);
+	}
+
+	private Tool.Result run(String script) {
+		return site.run("n1", "sh " + site.bundle("n1") + "/" + script, "");
+	}
+
+	private String key() {
+		return site.shell("cd n1/etc/site; stat -c %a a.key; cat a.key").replace('\n', ' ').strip();
+	}
+
+	@Test
+	void aRenewedFileIsNamedReplacedAndRolledBack() {
+		assertEquals("600 secret-first", key());
+		run("verify.sh").assertOk();
+		supply("second");
+		export("a.cluster");
+		Tool.Result verified = run("verify.sh");
+		assertEquals(1, verified.exit());
+		assertTrue(verified.output().contains("/etc/site/a.crt differs from the bundle"), verified.output());
+		assertTrue(run("supply.sh").assertOk().output().contains("install.sh replaces it"));
+		String preview = run("install.sh --dry-run").assertOk().output();
+		assertTrue(preview.contains("/etc/site/a.key would be written") && !preview.contains("secret-"), preview);
+		assertEquals("600 secret-first", key());
+
+		run("install.sh --yes").assertOk();
+		assertEquals("600 secret-second", key());
+		run("rollback.sh --yes").assertOk();
+		assertEquals("600 secret-first", key());
+	}
+
+	@Test
+	void aChangeRenewsThemReloadsTheServerAndGoesBack() throws IOException {
+		site.standIn("systemctl", "[ \"$1\" != reload ] || echo \"$2 $(cat /etc/site/a.crt)\" >> ~/log");
+		supply("second");
+		export("b.cluster", "--since", root + "/a.cluster");
+		for (String arguments : List.of("", "--back", "--again", "--back")) {
+			// install.sh asks only at a terminal.
+			String output = site.run("n1", "script -qec 'sh " + site.bundle("n1") + "/next.sh " + arguments
+					+ "' /dev/null", SiteNodes.YES).assertOk().output();
+			assertFalse(output.contains("The node is not as the design has it"), output);
+			assertEquals(arguments.equals("--back") ? "600 secret-first" : "600 secret-second", key());
+		}
+		assertEquals(List.of("nginx second", "nginx first", "nginx second", "nginx first"), site.log());
+	}
+
+	@Test
+	void goingBackLeavesAFileThatTheChangeHasNotReplaced() {
+		supply("second");
+		export("a.cluster");
+		run("install.sh --yes").assertOk();
+		export("b.cluster", "--since", root + "/a.cluster");
+		run("install.sh --yes").assertOk();
+		assertTrue(run("install.sh --yes --previous --only /etc/site/a.key").assertOk().output().contains("stays"));
+		assertEquals("600 secret-second", key());
+	}
+
+	@Test
+	void aBundleWithoutThemDoesNotCallThemLeftovers() {
+		site.shell("rm -rf out");
+		Cli.run("export", root + "/b.cluster", "--since", root + "/a.cluster", "--format", "dir", "-o", root + "/out")
+				.assertExit(0);
+		assertFalse(run("install.sh --yes").assertOk().output().contains("/etc/site"));
+	}
+
+	@Test
+	void aLinkOnTheWayLeavesThemForLaterAndFailsNothing() {
+		site.shell("cd n1/etc; mv site real; ln -s real site");
+		supply("second");
+		export("a.cluster");
+		assertTrue(run("install.sh --yes").assertOk().output().contains("/etc/site is a symbolic link"));
+		assertTrue(run("verify.sh").assertOk().output().contains("/etc/site/a.key is not checked"));
+		assertEquals("600 secret-first", key());
+	}
+
+	@Test
+	void aKeyThatAServersGroupMayReadStaysReadable() {
+		site.shell("mkdir tree");
+		String install = "sh out/n1/install.sh --root tree";
+		site.shell(install);
+		Assumptions.assumeTrue(Tool.run(root, "chown", "0:4", "tree/etc/site/a.key").exit() == 0, "needs root");
+		site.shell("chmod 640 tree/etc/site/a.key");
+		supply("second");
+		export("a.cluster");
+		site.shell(install + "; sh out/n1/verify.sh --root tree");
+		assertEquals("640 4\nsecret-second\n", site.shell("cd tree/etc/site; stat -c '%a %g' a.key; cat a.key"));
+	}
+}
