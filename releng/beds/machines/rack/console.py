@@ -13,8 +13,11 @@ from host import Failure
 from machine import Machine
 
 PROMPT = re.compile(r"\[status (\d+) in ([^\]\n]*)\]# $")
+Answers = list[tuple[re.Pattern[str], str]]
 # What an administrator answers when a program asks.
-ANSWERS = [
+ANSWERS: Answers = [
+    (re.compile(r"Type yes to go on, or no to stop: *$"), "yes"),
+    (re.compile(r"later to go on without it, or no to stop: *$"), "later"),
     (re.compile(r"(Type yes to continue:|need to type 'yes' to confirm\]|\(yes/no[^)]*\)\?) *$"), "yes"),
     (re.compile(r"Type 'yes' or 'y' to proceed, anything else to cancel: *$"), "yes"),
     (re.compile(r"\[y/n\]:? *$|\(y,N\) *$", re.I), "y"),
@@ -88,8 +91,9 @@ class Console:
 class Terminal:
     """An interactive shell, in which lines are typed one by one and questions are answered."""
 
-    def __init__(self, console: Console, transcript: TextIO, directory: str) -> None:
+    def __init__(self, console: Console, transcript: TextIO, directory: str, answers: Answers = ANSWERS) -> None:
         self.console = console
+        self.answers = answers
         self.transcript = transcript
         self.directory = directory
         self.boot = console.machine.boots
@@ -130,7 +134,7 @@ class Terminal:
                 self.output += text
                 idle_seconds = 0
                 print(text, end="", file=self.transcript, flush=True)
-            elif answer := next((a for question, a in ANSWERS if question.search(self.output[answered:][-500:])), ""):
+            elif answer := next((a for asked, a in self.answers if asked.search(self.output[answered:][-500:])), ""):
                 answered = len(self.output)
                 self.send(answer)
             elif (idle_seconds := idle_seconds + 1) > 60 and re.search(r"[:?\]] *\Z", self.output[answered:]):

@@ -33,7 +33,10 @@ from runbook import Administrator, build_sections, is_optional, targets
 from scenarios import SCENARIOS, obstacle
 from snapshots import Snapshots, is_complete
 from stock import Site, login_network
+from technician import Technician
 from trial import Trial
+
+MOST_TYPED_COMMANDS = 15
 
 
 def parse_arguments() -> argparse.Namespace:
@@ -58,6 +61,8 @@ def parse_arguments() -> argparse.Namespace:
                         help="a changed design for the scenario change; several are applied in turn")
     parser.add_argument("--drbd-module", type=Path, action="append", default=[], metavar="FILE",
                         help="for DRBD 9: drbd.ko for the image's kernel, and again for each module that it needs")
+    parser.add_argument("--kills", type=int, default=0, metavar="N",
+                        help="for the scenario site: kill next.sh at N random points of the build")
     parser.add_argument("--build-only", action="store_true", help="run no scenario")
     parser.add_argument("--record-answers", type=Path, metavar="DIR",
                         help="save what the nodes tell a plan: blank, built, and with the first in standby")
@@ -72,9 +77,10 @@ def parse_arguments() -> argparse.Namespace:
         parser.error(f"there is no scenario {unknown[0]}; there are {', '.join(SCENARIOS)}")
     if "change" in arguments.scenarios and not arguments.change:
         parser.error("the scenario change needs --change FILE")
-    if "offline" in arguments.scenarios and (not arguments.change or len(arguments.scenarios) > 1
-                                             or arguments.by_apply or arguments.stock or arguments.stack):
-        parser.error("the scenario offline runs alone, with --change FILE, and has its own way to build")
+    arguments.is_offline = bool({"offline", "site"} & set(arguments.scenarios))
+    if arguments.is_offline and (not arguments.change or len(arguments.scenarios) > 1
+                                 or arguments.by_apply or arguments.stock or arguments.stack):
+        parser.error("the scenarios offline and site run alone, with --change FILE, and have their own way to build")
     if missing := [file for file in arguments.drbd_module if not file.is_file()]:
         parser.error(f"{missing[0]} is not a file")
     if arguments.record_answers and arguments.stack:
@@ -118,6 +124,11 @@ def build(rack: Rack, workload: workloads.Workload, snapshots: Snapshots, applie
                 applier.repeat(lambda: first_steps.follow_plan(applier, folder), folder)
                 applier.repeat(lambda: first_steps.keep_looking_for_names(applier), folder)
             applier.converge(arguments.design, rack.design, folder)
+        elif "site" in arguments.scenarios:
+            technician = Technician(administrator, arguments.kills)
+            technician.build()
+            if len(technician.typed) > MOST_TYPED_COMMANDS:
+                raise Failure(f"the build took {len(technician.typed)} typed commands")
         else:
             administrator.build()
         cluster.await_health()
@@ -240,7 +251,7 @@ def start(arguments: argparse.Namespace, work: Path) -> int:
     if images.is_el(design.stack):
         image = images.build(design.stack, images.EL_PACKAGES)
         repository = el_repository.build(image, arguments.drbd_module)
-    elif "offline" in arguments.scenarios:
+    elif arguments.is_offline:
         image = images.build(design.stack, images.STOCK_PACKAGES)
         repositories.download(image, design.stack, ["--no-install-recommends", *workload.packages()], work / CLIENT)
         office = offline_site.Office(work / "office")

@@ -1,6 +1,7 @@
 """A site without a repository: what is prepared on a connected machine, and carried in."""
 import io
 import os
+import re
 import subprocess
 import tarfile
 from dataclasses import replace
@@ -31,6 +32,7 @@ class Office:
     def __init__(self, folder: Path) -> None:
         self.folder = folder
         self.secrets: set[str] = set()
+        self.certificates: set[str] = set()
         folder.mkdir(0o700)
         gpg = ["gpg", "--homedir", folder, "--batch", "--passphrase", "", "--pinentry-mode", "loopback"]
         # The machines' clocks lag behind, and a key from the future is refused.
@@ -55,6 +57,13 @@ class Office:
         earlier = ["--since", since] if since else []
         collected = collected_folder(file)
         listed = run(*java_command(MAIN, "collect", file, *earlier, "-o", collected))
+        # Each export brings a new certificate, also where the design has not changed.
+        self.certificates |= set(re.findall(r"(?m)^your file +(\S+)\.crt ", listed))
+        for path in self.certificates:
+            stem = collected / "supplied" / path.lstrip("/")
+            stem.parent.mkdir(parents=True, exist_ok=True)
+            run("openssl", "req", "-x509", "-newkey", "rsa:2048", "-nodes", "-subj", f"/CN={file.stem}.example",
+                "-keyout", f"{stem}.key", "-out", f"{stem}.crt")
         self.secrets |= {line.split()[1] for line in listed.splitlines() if line.startswith("secret ")}
         self.write("values", "".join(f"{name}={PASSWORD}\n" for name in self.secrets))
         output = self.folder / file.stem

@@ -5,7 +5,7 @@ from pathlib import Path
 
 import guests
 from cluster import Cluster
-from console import Terminal
+from console import ANSWERS, Terminal
 from design import Design, Section, Step
 from host import Failure, say
 from rack import Rack, in_parallel
@@ -43,6 +43,7 @@ class Administrator:
         self.rack = rack
         self.folder = folder
         self.repeat = repeat
+        self.answers = list(ANSWERS)
         self.terminals: dict[str, Terminal] = {}
         self.transcripts = {name: (folder / f"{name}.terminal").open("w") for name in rack.nodes}
 
@@ -82,12 +83,15 @@ class Administrator:
         terminal = self.terminal(name)
         status = terminal.type(line, COMMAND_SECONDS)
         if re.search(r"(^|&& )reboot$", line) and not status:
-            machine = self.rack.machines[name]
-            self.rack.clock.wait_until(lambda: machine.boots > terminal.boot, 300, f"{name} reboots")
-            self.rack.consoles[name].wait_until_booted()
+            self.await_reboot(terminal)
         elif status != 0:
             outcome = "the connection ended" if status is None else f"the exit code was {status}"
             raise Failure(f"on {name}, after `{line}` {outcome}:\n{terminal.output.strip()[-2000:]}")
+
+    def await_reboot(self, terminal: Terminal) -> None:
+        machine = terminal.console.machine
+        self.rack.clock.wait_until(lambda: machine.boots > terminal.boot, 300, f"{machine.name} reboots")
+        terminal.console.wait_until_booted()
 
     def terminal(self, name: str) -> Terminal:
         """After a reboot, a new one in the same directory."""
@@ -97,7 +101,7 @@ class Administrator:
         if old:
             old.close()
         self.terminals[name] = Terminal(self.rack.consoles[name], self.transcripts[name],
-                                        old.directory if old else "/root")
+                                        old.directory if old else "/root", self.answers)
         return self.terminals[name]
 
     def leave(self) -> None:

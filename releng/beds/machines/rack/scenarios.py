@@ -9,6 +9,7 @@ import life
 import offline
 import predictions
 import readiness
+import site_visit
 from design import Nic
 from runbook import find_section
 from trial import Trial
@@ -229,6 +230,7 @@ SCENARIOS: dict[str, Callable[[Trial], None]] = {
     "new-disk": jobs.new_disk, "survivor": jobs.survivor, "split-brain": jobs.split_brain, "hang-second": hang_second,
     "raid-member": disk_failures.raid_member, "path": disk_failures.path, "new-volume": new_volume,
     "larger-disk": larger_disk, "life": life.life, "ready": readiness.ready, "offline": offline.offline,
+    "site": site_visit.site,
     "drill": jobs.drill,
 }
 
@@ -244,7 +246,7 @@ def obstacle(name: str, trial: Trial) -> str:
         return "it needs NFS, MariaDB or PostgreSQL on DRBD"
     if name in ("change", "new-volume", "larger-disk", "life") and not trial.changes:
         return "no changed design was given with --change"
-    if name == "offline" and not design.carried:
+    if name in ("offline", "site") and not design.carried:
         return "it has a build of its own, and runs only if it is named"
     if name == "life" and (design.stack != "debian12" or not design.of_type("pgsql") or trial.applier.site):
         return "it takes PostgreSQL on Debian 12, and no stock machines"

@@ -1,0 +1,145 @@
+"""Runs a bundle's next.sh on the nodes and does what it says, as a person at the site would."""
+import os
+import random
+import re
+import threading
+import time
+from concurrent.futures import Future, ThreadPoolExecutor
+
+from design import Section
+from host import Failure, say
+from rack import in_parallel
+from runbook import Administrator
+
+SECONDS = 3000
+HAND_OVER = re.compile(r"run this on (\S+):\n +(sh \S+ [\w.-]+)\n")
+KEY = re.compile(r"this key, which is secret: (\S+)")
+STEP = re.compile(r"^== \S+ step (\d+) of (\d+)", re.M)
+OVERLAP = "Leave this one running"
+REBOOT = "reboots now"
+KEY_QUESTION = re.compile(r"Type the key that [^:]*: *$")
+# The shell gives the script a process group of its own.
+KILL = "kill -KILL -- -$(pgrep --oldest --full '^sh [^ ]*next[.]sh')"
+
+
+class Kills:
+    """Chooses the steps of a procedure in which the script is killed."""
+
+    def __init__(self, count: int) -> None:
+        self.seed = int(os.environ.get("FAULT_SEED", "1"))
+        self.random = random.Random(self.seed)
+        # Each is a fraction of the way through the steps.
+        self.left = sorted(self.random.random() * 0.95 for _ in range(count))
+        self.done: list[str] = []
+        self.lock = threading.Lock()
+
+    def delay(self, step: int, count: int) -> float | None:
+        with self.lock:
+            return self.random.expovariate(0.25) if self.left and self.left[0] * count <= step else None
+
+    def take(self, where: str) -> bool:
+        with self.lock:
+            if not self.left:
+                return False
+            self.left.pop(0)
+            self.done.append(where)
+            return True
+
+
+class Technician:
+    def __init__(self, administrator: Administrator, kills: int = 0) -> None:
+        self.administrator = administrator
+        self.rack = administrator.rack
+        self.kills = Kills(kills)
+        # Without the repetitions after a kill.
+        self.typed: list[str] = []
+        self.screens = {node: "" for node in self.rack.nodes}
+
+    def unpack(self, section: Section) -> None:
+        def work(node: str) -> None:
+            line = next(step.lines[0] for step in section.steps if step.nodes == [node])
+            self.typed.append(line)
+            self.administrator.type(node, line)
+        in_parallel(work, self.rack.nodes)
+
+    def build(self) -> None:
+        """By the runbook's first page alone."""
+        page = self.rack.design.runbook[0]
+        self.administrator.carry(self.rack.design)
+        self.unpack(page)
+        on_each, after_reboot = page.steps[-2:]
+        in_parallel(lambda node: self.run(node, on_each.lines[0]), self.rack.nodes)
+        self.follow(after_reboot.nodes[0], after_reboot.lines[0], "is built")
+        self.rack.note(f"the build took {len(self.typed)} typed commands; with seed {self.kills.seed}, next.sh was "
+                       f"killed {len(self.kills.done)} times: {', '.join(self.kills.done)}")
+
+    def follow(self, node: str, line: str, last_words: str) -> None:
+        running: dict[str, Future[None]] = {}
+        with ThreadPoolExecutor() as threads:
+            while True:
+                if node in running:
+                    running[node].result()
+                self.screens[node] = ""
+                running[node] = threads.submit(self.run, node, line)
+                while not running[node].done() and OVERLAP not in self.screen(node):
+                    time.sleep(1)
+                if running[node].done():
+                    running[node].result()
+                screen = self.screen(node)
+                if last_words in screen:
+                    return
+                if REBOOT in screen:
+                    continue
+                if not (hand_overs := HAND_OVER.findall(screen)):
+                    raise Failure(f"on {node}, next.sh does not say how to go on:\n{screen[-2000:]}")
+                node, line = hand_overs[-1]
+                for key in KEY.findall(screen)[-1:]:
+                    self.administrator.answers.append((KEY_QUESTION, key.lower()))
+
+    def screen(self, node: str) -> str:
+        terminal = self.administrator.terminals.get(node)
+        return self.screens[node] + (terminal.output if terminal else "")
+
+    def run(self, node: str, line: str) -> None:
+        say(f"{node}# {line}")
+        self.typed.append(line)
+        self.administrator.repeat(lambda: self.run_to_end(node, line), self.administrator.folder)
+
+    def run_to_end(self, node: str, line: str) -> None:
+        while True:
+            terminal = self.administrator.terminal(node)
+            terminal.output = ""
+            ended, killed = threading.Event(), threading.Event()
+            killer = threading.Thread(target=self.kill_at_random, args=(node, ended, killed))
+            killer.start()
+            try:
+                status = terminal.type(line, SECONDS)
+            finally:
+                ended.set()
+                killer.join()
+            self.screens[node] += terminal.output
+            output, terminal.output = terminal.output, ""
+            if killed.is_set() and status == 137:
+                # What a killed program had asked for must not be answered to the next one.
+                terminal.type("stty sane -echo; read -t 2 -N 9999; true", 60)
+            elif REBOOT in output and status in (3, None):
+                self.administrator.await_reboot(terminal)
+                return
+            elif "it is running already" in output:
+                time.sleep(10)
+            elif status in (0, 3):
+                return
+            else:
+                raise Failure(f"on {node}, `{line}` has ended with {status}:\n{output.strip()[-2000:]}")
+
+    def kill_at_random(self, node: str, ended: threading.Event, killed: threading.Event) -> None:
+        terminal = self.administrator.terminals[node]
+        while not ended.wait(0.2):
+            steps = STEP.findall(terminal.output)
+            delay = self.kills.delay(int(steps[-1][0]), int(steps[-1][1])) if steps else None
+            if delay is not None and not ended.wait(delay) and REBOOT not in terminal.output:
+                if self.kills.take(f"{node} in step {STEP.findall(terminal.output)[-1][0]}"):
+                    killed.set()
+                    say(f"killing next.sh: {self.kills.done[-1]}")
+                    self.rack.consoles[node].attempt(KILL)
+                return
