@@ -115,12 +115,13 @@ final class ServiceQuestions {
 		String unit = ask.required("unit", hasSystemd ? "nginx" : "httpd").replaceFirst("(?<=.)\\.service$", "");
 		String address = networks.floatingAddress("address", FLOATING_DISTANCE);
 		Service service = newService("app");
-		ask.sources.put(Elements.start(floating(service, address), hasSystemd ? "systemd" : "script", unit),
-				List.of("unit"));
+		ServerUnit server = ServerUnit.of(cluster, unit);
+		ask.sources.put(server.start(floating(service, address), hasSystemd ? "systemd" : "script"), List.of("unit"));
 		if (hasSystemd) {
-			ServiceProgram program = agents.program(unit);
+			ServiceProgram program = server.program();
 			for (String key : List.of("tcp-ports", "udp-ports", "packages")) {
-				ask.setAll(service, key, Interview.words(ask.text(key, "")), key);
+				List<String> given = Interview.words(ask.text(key, ""));
+				ask.setAll(service, key, key.equals("tcp-ports") ? server.tcpPorts(given) : given, key);
 				if (!program.tcp().isEmpty() || !program.udp().isEmpty()) {
 					ask.rare.add(key);
 				}
@@ -253,9 +254,11 @@ final class ServiceQuestions {
 
 	private void unit(Service service, Block parent, String address) {
 		String unit = ask.required(id("unit"), service.getName()).replaceFirst("(?<=.)\\.service$", "");
-		ask.sources.put(Elements.start(floating(parent, address), "systemd", unit), List.of(id("unit")));
-		String proposal = Stacks.catalog(cluster).resourceAgents().program(unit).tcp().isEmpty() ? "8080" : "";
-		ask.setAll(service, "tcp-ports", Interview.words(ask.text(id("tcp-ports"), proposal)), id("tcp-ports"));
+		ServerUnit server = ServerUnit.of(cluster, unit);
+		ask.sources.put(server.start(floating(parent, address), "systemd"), List.of(id("unit")));
+		String proposal = server.program().tcp().isEmpty() ? "8080" : "";
+		List<String> ports = Interview.words(ask.text(id("tcp-ports"), proposal));
+		ask.setAll(service, "tcp-ports", server.tcpPorts(ports), id("tcp-ports"));
 		ask.setAll(service, "packages", Interview.words(ask.text(id("packages"), "")), id("packages"));
 	}
 

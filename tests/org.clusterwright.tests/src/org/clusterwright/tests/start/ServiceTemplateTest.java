@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
+import org.clusterwright.core.packing.PackingList;
 import org.clusterwright.core.plan.Plan;
 import org.clusterwright.core.plan.Planner;
 import org.clusterwright.core.start.NewDesign;
@@ -16,8 +17,10 @@ import org.clusterwright.core.start.NewDesignReview;
 import org.clusterwright.core.start.Question;
 import org.clusterwright.core.start.RareQuestions;
 import org.clusterwright.core.start.SimilarDesign;
+import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.findings.Severity;
 import org.clusterwright.model.stack.Stacks;
+import org.clusterwright.model.stack.pacemaker.CibTree;
 import org.clusterwright.tests.Designs;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -56,6 +59,27 @@ class ServiceTemplateTest {
 		Plan plan = (Plan) new Planner().plan(Stacks.effective(review.design().root().orElseThrow()), List.of());
 		assertTrue(plan.tree("node2").orElseThrow().files().stream()
 				.anyMatch(file -> file.content().text().contains(expected)), review.text());
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "stack=debian12 template=custom, postfix@-", "stack=debian12, postfix@-",
+			"stack=ubuntu2404 template=custom, postfix@-", "stack=debian13 template=custom, postfix",
+			"stack=el9 template=custom, postfix" })
+	void pacemakerWatchesTheRealPostfix(String answers, String unit) {
+		NewDesignReview review = review(answers + " unit=postfix");
+		assertEquals(List.of(), review.remarks().stream().filter(remark -> remark.severity() != Severity.INFO)
+				.map(NewDesignReview.Remark::withPath).filter(text -> !text.contains("MAC")).toList());
+		EffectiveCluster cluster = Stacks.effective(review.design().root().orElseThrow());
+		assertTrue(CibTree.view(cluster).resources().stream()
+				.anyMatch(resource -> resource.value("type").orElse("").equals(unit)), review.text());
+		assertTrue(cluster.packages().stream().anyMatch(needed -> needed.name().equals("postfix")));
+		Plan plan = (Plan) new Planner().plan(cluster, List.of());
+		assertEquals(List.of(), PackingList.of(cluster, plan, false).items().stream()
+				.filter(item -> item.file().isPresent()).toList());
+		assertEquals(List.of("25"), cluster.firewall().listeners(cluster.services().all().getFirst()).stream()
+				.flatMap(used -> used.program().tcp().stream()).map(Object::toString).toList());
+		assertEquals(List.of(false), cluster.bootServices().of(cluster.nodes().getFirst()).stream()
+				.filter(service -> service.name().equals("postfix")).map(service -> service.on().value()).toList());
 	}
 
 	@ParameterizedTest

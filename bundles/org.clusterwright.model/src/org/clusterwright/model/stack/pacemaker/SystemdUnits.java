@@ -106,6 +106,11 @@ final class SystemdUnits implements BootServices {
 			if (!unit.equals("clvmd")) {
 				add(unit, new Effective<>(used.mustRun(), used.origin()), used.mustRun() ? "A cluster service needs it running." : MANAGED, used.mustRun());
 			}
+			if (unit.equals("postfix@-")) {
+				// Debian enables postfix.service, which wants this instance.
+				add("postfix", new Effective<>(false, used.origin()), "It would start " + unit + " on every node.",
+						false);
+			}
 		}
 		cluster.stack().agentNeeds(cluster).stream().filter(agent -> distribution.family() == PackageFamily.DEBIAN && !distribution.packagesFor(agent.agent()).isEmpty())
 				.forEach(agent -> agent.values("unit").forEach(unit -> add(unit.value(), new Effective<>(false, agent.origin()), MANAGED, false)));
