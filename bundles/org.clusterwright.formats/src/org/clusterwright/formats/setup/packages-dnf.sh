@@ -62,11 +62,31 @@ try_packages() ( # names
 			grep -qxF "$name" "$scratch/unknown" || set -- "$@" "$name"
 		done
 		[ $# = "$count" ] || continue
-		{ grep 'nothing provides' "$scratch/said" || grep -vE 'disable plugin|^-*$' "$scratch/said" || echo "Error"; } |
-			sed "s,$pool/,packages/,g; s/^[- ]*/missing: dnf says: /" | awk '!seen[$0]++' >> "$scratch/verdict"
+		explain_failure >> "$scratch/verdict"
 		break
 	done
 	[ ! -f "$scratch/sources/bundle.repo" ] || [ -s "$pool/repodata/keys.asc" ] ||
 		echo "missing: the vendors' keys, packages/repodata/keys.asc" >> "$scratch/verdict"
-	! grep . "$scratch/verdict"
+	# dnf either fails for a package that needs an older version of an installed one, or downgrades that.
+	if grep -q '^missing: dnf says' "$scratch/verdict" || grep -qs '^Downgrading:' "$scratch/tried"; then
+		name_newer_packages >> "$scratch/verdict"
+	fi
+	[ ! -f "$scratch/tried" ] || awk '/^[^ ]/ { is_listed = $0 == "Downgrading:" }
+		is_listed && /^ [^ ]/ { print "note: dnf will downgrade", $1 }' "$scratch/tried" >> "$scratch/verdict"
+	cat "$scratch/verdict"
+	! grep -q '^missing: ' "$scratch/verdict"
 )
+
+explain_failure() {
+	{ grep 'nothing provides' "$scratch/said" || grep -vE 'disable plugin|^-*$' "$scratch/said" || echo "Error"; } |
+		sed "s,$pool/,packages/,g; s/^[- ]*/missing: dnf says: /" | awk '!seen[$0]++'
+}
+
+name_newer_packages() {
+	LC_ALL=C rpm -U --test --nodeps --nosignature --nodigest "$pool"/*.rpm 2>&1 |
+		sed -nE 's/.*package (.*)-([^-]+-[^-]+)\.[^.]+ \(which is newer than .*-([^-]+-[^-]+)\.[^.]+\).*/\1 \2 \3/p' |
+		sort -u | head -n 3 | while read -r name own collected; do
+		echo "note: this node is newer than the packages, so collect them again. It has $name $own" \
+			"(collected: $collected)"
+	done
+}

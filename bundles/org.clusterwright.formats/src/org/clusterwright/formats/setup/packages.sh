@@ -41,6 +41,8 @@ if [ -n "$from" ]; then
 				say "The repositories do not make up for that. No package was installed." >&2
 				exit 1
 			}
+		else
+			grep -E '^note: (this node is newer|dnf will downgrade)' "$scratch/alone" || :
 		fi
 		[ -n "$dry" ] || install_packages "$@"
 	) || die "$advice"
