@@ -13,14 +13,17 @@ import java.util.function.Supplier;
 import org.clusterwright.core.export.CargoFolder;
 import org.clusterwright.core.extension.ChangeProcedure;
 import org.clusterwright.core.packing.Cargo;
+import org.clusterwright.core.packing.CollectedUpdates;
 import org.clusterwright.core.packing.Collector;
 import org.clusterwright.core.packing.CollectorProcess;
+import org.clusterwright.core.packing.InstalledList;
 import org.clusterwright.core.packing.PackingFiles;
 import org.clusterwright.core.packing.PackingItem;
 import org.clusterwright.core.packing.PackingList;
 import org.clusterwright.core.packing.Shipment;
 import org.clusterwright.core.plan.Plan;
 import org.clusterwright.dsl.ide.ClusterLanguage;
+import org.clusterwright.formats.setup.UpdateScript;
 import org.clusterwright.model.catalog.StackName;
 import org.clusterwright.model.catalog.ValueType;
 import org.clusterwright.model.effective.EffectiveCluster;
@@ -31,6 +34,7 @@ import com.google.gson.stream.JsonWriter;
 final class Collect implements Verb {
 	private static final String LIST = "--list";
 	private static final String SCRIPT = "--script";
+	private static final String UPDATES = "--updates";
 
 	private final Supplier<ClusterLanguage> language;
 
@@ -45,7 +49,8 @@ final class Collect implements Verb {
 
 	@Override
 	public String synopsis() {
-		return "FILE [-o DIR] [--since OLD] [--sources FILE]... [--also PACKAGE]... [--list] [--script] [--json]";
+		return "FILE [-o DIR] [--since OLD] [--updates LIST]... [--sources FILE]... [--also PACKAGE]... [--list] "
+				+ "[--script] [--json]";
 	}
 
 	@Override
@@ -62,6 +67,8 @@ final class Collect implements Verb {
 				See docs/run/packing.md.
 				  -o DIR             the folder; created if necessary
 				  --since OLD        only what a cluster that runs the design OLD does not have
+				  --updates LIST...  fetch the nodes' updates instead, for operate FILE update --packages. Give one LIST
+				                     for each node: a copy of its /var/lib/dpkg/status, or its output of rpm -qa
 				  --sources FILE...  use this sources.list, .sources or .repo file in place of this machine's
 				                     repositories; can be repeated
 				  --also PACKAGE...  fetch this package too; can be repeated
@@ -79,7 +86,13 @@ final class Collect implements Verb {
 		}
 		if (arguments.has(SCRIPT) && (arguments.has(LIST) || arguments.has("--json")
 				|| arguments.value(Arguments.OUTPUT).isPresent() || !arguments.values("--sources").isEmpty())) {
-			throw new UsageException(SCRIPT + " goes only with --since and --also; the script takes the rest");
+			throw new UsageException(SCRIPT + " goes only with --since and --also, or with " + UPDATES
+					+ "; the script takes the rest");
+		}
+		boolean isForUpdates = !arguments.values(UPDATES).isEmpty();
+		if (isForUpdates && (arguments.has(LIST) || arguments.has("--json") || arguments.value("--since").isPresent()
+				|| !arguments.values("--also").isEmpty())) {
+			throw new UsageException(UPDATES + " goes only with -o, --sources and " + SCRIPT);
 		}
 		DesignInput source = DesignInput.read(arguments.operands().getFirst(), streams);
 		PlannedDesign planned = PlannedDesign.of(source, language.get());
@@ -88,6 +101,10 @@ final class Collect implements Verb {
 			return FINDINGS;
 		}
 		EffectiveCluster cluster = planned.cluster();
+		if (isForUpdates) {
+			collectUpdates(new Collector(cluster, plan.get(), new PackingList(List.of())), source, arguments, streams);
+			return OK;
+		}
 		Optional<ChangeProcedure> change = EarlierDesign.procedure(arguments, planned.design(), language.get(),
 				streams);
 		if (change.filter(procedure -> !procedure.obstacles().isEmpty()).isPresent()) {
@@ -107,6 +124,40 @@ final class Collect implements Verb {
 		}
 		print(cluster, list, arguments, streams);
 		return OK;
+	}
+
+	private static void collectUpdates(Collector collector, DesignInput source, Arguments arguments, Streams streams)
+			throws UsageException, IOException {
+		EffectiveCluster cluster = collector.cluster();
+		StackName stack = cluster.stack().name();
+		if (!Collector.supports(stack)) {
+			throw new UsageException("no updates can be collected for the stack " + stack);
+		}
+		List<InstalledList> lists = new ArrayList<>();
+		for (String file : arguments.values(UPDATES)) {
+			lists.add(InstalledList.read(Path.of(file), stack));
+		}
+		if (lists.size() < cluster.nodes().size()) {
+			streams.warn("the design has more nodes than you gave lists. A node with other packages or versions will "
+					+ "refuse the folder. On each node, run: " + UpdateScript.listCommand(stack));
+		}
+		String script = collector.updatesScript(lists);
+		if (arguments.has(SCRIPT)) {
+			source.deliver(script.getBytes(StandardCharsets.UTF_8), Optional.empty(), streams);
+			return;
+		}
+		fetch(script, arguments, streams);
+		CollectedUpdates updates = CargoFolder.readUpdates(arguments.directory(), cluster.stack());
+		if (!updates.unchecked().isEmpty()) {
+			streams.warn(updates.uncheckedSentence());
+		}
+		if (updates.count() == 0) {
+			streams.out().line("The repositories have no updates for these nodes.");
+			return;
+		}
+		streams.out().line("Packages in " + arguments.directory() + ": " + updates.count());
+		streams.out().line("At the site, run \"clusterwright operate FILE update --packages DIR\". Without SSH, follow "
+				+ "\"Install updates\" in the runbook.");
 	}
 
 	private static String script(Collector collector, List<String> more) throws UsageException {

@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 
 import org.clusterwright.core.bundle.BundlePath;
 import org.clusterwright.core.packing.Cargo;
+import org.clusterwright.core.packing.CollectedUpdates;
 import org.clusterwright.core.packing.PackingItem;
 import org.clusterwright.core.packing.PackingList;
 import org.clusterwright.model.effective.Packaging;
@@ -27,6 +28,10 @@ import org.clusterwright.remote.local.LocalFiles;
 /** Reads the folder that {@code collect} has filled, or the user. */
 public final class CargoFolder {
 	private static final String RECORD = "COLLECTED";
+	private static final String OF_DESIGN = "clusterwright-collected\t1";
+	/** Releases that know no updates refuse this line, and do not take them for a design's packages. */
+	private static final String OF_UPDATES = "clusterwright-updates\t1";
+	private static final String END = "end";
 
 	private final Path folder;
 	private final Stack stack;
@@ -38,6 +43,7 @@ public final class CargoFolder {
 	private final Set<String> own = new HashSet<>();
 	private final Map<String, String> sums = new HashMap<>();
 	private final List<String> leftOut = new ArrayList<>();
+	private final List<String> unchecked = new ArrayList<>();
 
 	private CargoFolder(Path folder, Stack stack) throws IOException {
 		this.folder = folder;
@@ -54,7 +60,7 @@ public final class CargoFolder {
 	public static Cargo read(Path folder, Stack stack, PackingList list) throws IOException {
 		List<String> packageFiles = PackageFiles.in(folder, stack.packaging().format());
 		CargoFolder reader = new CargoFolder(folder, stack);
-		reader.readRecord();
+		reader.readRecord(OF_DESIGN);
 		reader.readPackages(packageFiles);
 		if (!reader.packages.keySet().containsAll(reader.own)) {
 			reader.resolved.clear();
@@ -74,15 +80,45 @@ public final class CargoFolder {
 		return new Cargo(reader.files, reader.packages, reader.resolved, reader.sums, reader.leftOut, links);
 	}
 
-	private void readRecord() throws IOException {
+	/**
+	 * Takes only the files that {@code collect --updates} has fetched.
+	 *
+	 * @throws IOException with a message for the user, also if the folder is for another stack or has lost a file
+	 */
+	public static CollectedUpdates readUpdates(Path folder, Stack stack) throws IOException {
+		if (!Files.isRegularFile(folder.resolve(RECORD))) {
+			throw new IOException(Files.exists(folder.resolve(".collecting"))
+					? "the collection into " + folder + " has not ended; run it again"
+					: folder + " is not a folder that collect --updates has filled");
+		}
+		CargoFolder reader = new CargoFolder(folder, stack);
+		reader.readRecord(OF_UPDATES);
+		Cargo cargo = new Cargo(reader.files, reader.packages, Set.of(), reader.sums, List.of(),
+				reader.links.warnings());
+		if (!cargo.lost().isEmpty()) {
+			String lost = String.join(", ", cargo.lost()).replace(Cargo.PACKAGES, "");
+			throw new IOException(folder + " is incomplete: it lacks " + lost + ". Copy it again, or collect again");
+		}
+		return new CollectedUpdates(cargo, List.copyOf(reader.unchecked));
+	}
+
+	private void readRecord(String header) throws IOException {
 		Path record = folder.resolve(RECORD);
 		Optional<Path> real = file(RECORD);
 		if (real.isEmpty()) {
 			return;
 		}
-		List<String> lines = Files.readAllLines(real.get(), StandardCharsets.ISO_8859_1);
-		if (lines.size() < 2 || !lines.getFirst().equals("clusterwright-collected\t1")) {
+		List<String> lines = new ArrayList<>(Files.readAllLines(real.get(), StandardCharsets.ISO_8859_1));
+		if (lines.size() < 2 || !List.of(OF_DESIGN, OF_UPDATES).contains(lines.getFirst())) {
 			throw new IOException(record + " is damaged, or from a later release; collect again");
+		}
+		boolean hasUpdates = lines.getFirst().equals(OF_UPDATES);
+		if (!lines.getFirst().equals(header)) {
+			throw new IOException(folder + (hasUpdates ? " has updates, which are for operate FILE update --packages"
+					: " has a design's packages, and no updates. Those come from collect --updates"));
+		}
+		if (hasUpdates && !lines.removeLast().equals(END) || lines.size() < 2) {
+			throw new IOException(record + " is damaged; collect again");
 		}
 		if (!lines.get(1).equals("stack\t" + stack.name())) {
 			throw new IOException(folder + " was collected for the " + lines.get(1).replace('\t', ' ')
@@ -94,6 +130,8 @@ public final class CargoFolder {
 				resolved.add(fields[1]);
 			} else if (fields.length == 2 && fields[0].equals("own")) {
 				own.add(fields[1]);
+			} else if (fields.length == 2 && fields[0].equals("unchecked") && hasUpdates) {
+				unchecked.add(fields[1]);
 			} else if (fields.length == 3 && fields[0].equals("file") && BundlePath.complaint(fields[2]).isEmpty()) {
 				addCollected(fields[2], fields[1]);
 			} else if (!line.isBlank()) {

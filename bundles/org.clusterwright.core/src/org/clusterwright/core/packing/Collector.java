@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -17,6 +18,7 @@ import org.clusterwright.formats.NativeFile;
 import org.clusterwright.formats.setup.DebianSuites;
 import org.clusterwright.formats.setup.PackageStep;
 import org.clusterwright.formats.setup.SoftwareSteps;
+import org.clusterwright.formats.setup.UpdateScript;
 import org.clusterwright.model.catalog.DataLines;
 import org.clusterwright.model.catalog.StackFamily;
 import org.clusterwright.model.catalog.StackName;
@@ -48,26 +50,57 @@ public record Collector(EffectiveCluster cluster, Plan plan, PackingList list) {
 			packages.addAll(PackingList.gpg(cluster));
 		}
 		boolean hasBlankNode = packages.contains("pacemaker");
-		StringBuilder script = new StringBuilder("#!/bin/sh\n"
-				+ "# Collects a design's packages and container images, for \"clusterwright export --packages\".\n"
-				+ "set -eu\numask 022\nexport LC_ALL=C\n");
-		script.append(variable("stack", cluster.stack().name().toString()))
-				.append(variable("packages", String.join(" ", packages)))
-				.append(variable("with_base", hasBlankNode ? "yes" : ""));
-		if (distribution.family() == PackageFamily.EL) {
-			script.append(variable("release", distribution.release()))
-					.append(variable("needed_add_ons", String.join("|", SoftwareSteps.addOnIds(cluster))))
-					.append(resource("collect-dnf.sh"));
-		} else {
-			List<String> lean = new ArrayList<>(PackingList.gpg(cluster));
-			lean.retainAll(packages);
-			lean.addAll(hasBlankNode ? PackageStep.withoutRecommended(distribution) : List.of());
-			script.append(variable("origin", distribution.vendor().label()))
-					.append(variable("suite", DebianSuites.of(distribution.release())))
-					.append(variable("components", distribution.vendor() == Vendor.UBUNTU ? "main universe" : "main"))
-					.append(variable("lean", String.join(" ", lean))).append(resource("collect-apt.sh"));
+		List<String> lean = new ArrayList<>(PackingList.gpg(cluster));
+		lean.retainAll(packages);
+		lean.addAll(hasBlankNode ? PackageStep.withoutRecommended(distribution) : List.of());
+		return head("a design's packages and container images, for \"clusterwright export --packages\"")
+				+ variable("content", "collected") + variable("packages", String.join(" ", packages))
+				+ variable("with_base", hasBlankNode ? "yes" : "")
+				+ (hasDnf() ? "" : variable("lean", String.join(" ", lean))) + packageManager() + repositories()
+				+ images(list.of(Kind.IMAGE)) + resource("collect.sh");
+	}
+
+	/** Fetches the updates of what the nodes have installed, in place of the packing list. */
+	public String updatesScript(List<InstalledList> nodes) {
+		StringBuilder function = new StringBuilder("# shellcheck disable=SC2016 # These are texts.\nwrite_lists() {\n");
+		Set<String> all = new TreeSet<>();
+		for (int i = 0; i < nodes.size(); i++) {
+			function.append(writeFile(nodes.get(i).text(), "/etc/installed/" + (i + 1)));
+			all.addAll(nodes.get(i).packages());
 		}
-		return script + repositories() + images() + resource("collect.sh");
+		function.append(writeFile(String.join("\n", all) + "\n", "/new/INSTALLED"));
+		function.append(writeFile(UpdateScript.text(cluster.stack().name()), "/new/" + UpdateScript.NAME));
+		return head("the updates of a cluster's nodes, for \"clusterwright operate FILE update --packages\"")
+				+ variable("content", "updates") + variable("packages", "") + variable("with_base", "")
+				+ (hasDnf() ? "" : variable("lean", "")) + packageManager()
+				+ resource(hasDnf() ? "collect-updates-dnf.sh" : "collect-updates-apt.sh") + function + "}\n"
+				+ repositories() + images(List.of()) + resource("collect.sh");
+	}
+
+	private boolean hasDnf() {
+		return Distribution.of(cluster.stack().name()).family() == PackageFamily.EL;
+	}
+
+	private String head(String what) {
+		return "#!/bin/sh\n# Collects " + what + ".\nset -eu\numask 022\nexport LC_ALL=C\n"
+				+ variable("stack", cluster.stack().name().toString());
+	}
+
+	private String packageManager() {
+		Distribution distribution = Distribution.of(cluster.stack().name());
+		if (hasDnf()) {
+			return variable("release", distribution.release())
+					+ variable("needed_add_ons", String.join("|", SoftwareSteps.addOnIds(cluster)))
+					+ resource("collect-dnf.sh");
+		}
+		return variable("origin", distribution.vendor().label())
+				+ variable("suite", DebianSuites.of(distribution.release()))
+				+ variable("components", distribution.vendor() == Vendor.UBUNTU ? "main universe" : "main")
+				+ resource("collect-apt.sh");
+	}
+
+	private static String writeFile(String text, String path) {
+		return "\tprintf %s " + ShellQuote.single(text) + " | write_file " + path + "\n";
 	}
 
 	/** The design's own, also those in raw files, below the work directory. */
@@ -92,9 +125,9 @@ public record Collector(EffectiveCluster cluster, Plan plan, PackingList list) {
 		return function + "}\n";
 	}
 
-	private String images() {
+	private static String images(List<PackingItem> images) {
 		StringBuilder function = new StringBuilder("collect_images() {\n\t:\n");
-		for (PackingItem image : list.of(Kind.IMAGE)) {
+		for (PackingItem image : images) {
 			// Docker has one default registry. podman asks this machine's settings.
 			boolean isDockersOwn = image.detail().equals("docker") && !WITH_REGISTRY.matcher(image.name()).matches();
 			function.append(Stream.of(image.name(), (isDockersOwn ? "docker.io/" : "") + image.name(),

@@ -61,11 +61,11 @@ offer_own_packages() {
 }
 
 has_sum() { [ -f "$1" ] && [ "SHA256:$(sha256sum < "$1" | cut -c 1-64)" = "$2" ]; }
-put() { ln -f "$1" "$2" 2> /dev/null || cp "$1" "$2"; }
 
 # Afterward, apt takes these packages for installed.
+action=install
 download() { # options and names
-	own_apt -qy --print-uris -o Acquire::ForceHash=SHA256 -o Dir::Cache::archives="$work/empty" install "$@" \
+	own_apt -qy --print-uris -o Acquire::ForceHash=SHA256 -o Dir::Cache::archives="$work/empty" "$action" "$@" \
 		> "$work/said" || { cat "$work/said" >&2; die "apt cannot resolve the packages. If one is a vendor's," \
 		"name its repository in the design, or put its file into $folder"; }
 	grep -vE '/(work|\.collecting)/own/' "$work/said" |
@@ -76,8 +76,10 @@ download() { # options and names
 		rm -f "$work/archives/$cached"
 		! has_sum "$folder/$name" "$sum" || put "$folder/$name" "$work/archives/$cached"
 	done < "$work/wanted"
-	own_apt -y --download-only install "$@" || die "the download has failed; run it again to go on"
+	own_apt -y --download-only "$action" "$@" || die "the download has failed; run it again to go on"
 	while read -r cached name sum; do
+		# Several nodes need the same update.
+		[ ! -f "$work/new/$name" ] || continue
 		# apt leaves the files of a local repository where they are.
 		[ -f "$work/archives/$cached" ] || (cd "$work/archives" && own_apt -qq download "${name%%_*}")
 		has_sum "$work/archives/$cached" "$sum" || die "$name is not the file that its repository has signed"

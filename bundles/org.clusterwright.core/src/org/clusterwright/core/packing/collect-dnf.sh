@@ -2,15 +2,17 @@
 # dnf resolves for an empty x86_64 system. Of this machine it only takes the repositories, the proxy and the keys.
 as_root() { if [ "$(id -u)" = 0 ]; then "$@"; else unshare --map-root-user "$@"; fi; }
 
-download() { # names
+own_dnf() {
 	as_root dnf -y --noplugins --installroot="$work/root" --releasever="$release" --forcearch=x86_64 --refresh \
 		--setopt=reposdir="$sources" --setopt=varsdir=/etc/dnf/vars --setopt=module_platform_id="platform:el$release" \
 		--disableexcludes=main --setopt=strict=1 --setopt=install_weak_deps=1 --setopt='*.gpgcheck=1' \
-		--setopt='*.skip_if_unavailable=0' ${add_ons:+--enablerepo="$add_ons"} \
-		install --downloadonly --destdir="$rpms" "$@"
+		--setopt='*.skip_if_unavailable=0' ${add_ons:+--enablerepo="$add_ons"} "$@"
 }
+download() { own_dnf install --downloadonly --destdir="$rpms" "$@"; } # names
 
-collect_packages() { # files with repositories
+prepare_dnf() { # what is asked for, then files with repositories
+	asked=$1
+	shift
 	require dnf "collect on EL$release, with the script from --script if need be"
 	require createrepo_c "install it for the index that dnf needs at the site"
 	sources=$work/etc/yum.repos.d
@@ -20,7 +22,7 @@ collect_packages() { # files with repositories
 		set -- /etc/yum.repos.d/*.repo
 	fi
 	# What an interrupted run has fetched for other packages stays out.
-	rpms=$work/rpms-$(echo "$stack $with_base $packages" | cksum | cut -d ' ' -f 1)
+	rpms=$work/rpms-$(echo "$stack $asked" | cksum | cut -d ' ' -f 1)
 	mkdir -p "$sources" "$rpms"
 	number=0
 	for file; do
@@ -30,6 +32,10 @@ collect_packages() { # files with repositories
 	# A package that the design names itself may be in either add-on.
 	usual_add_ons='(rhel-[0-9]+-for-x86_64-)?(highavailability|resilientstorage)(-rpms)?'
 	add_ons=$(sed -nE "s/^\\[($usual_add_ons|$needed_add_ons)\\].*/\\1/p" "$sources"/*.repo | paste -sd ,)
+}
+
+collect_packages() { # files with repositories
+	prepare_dnf "$with_base $packages" "$@"
 	own_packages .rpm | while IFS= read -r file; do
 		name=$(as_root rpm --root "$work/root" -qp --nosignature --qf '%{NAME}' "$file")
 		ln -s "$file" "$work/own/own+$name.rpm"
@@ -47,9 +53,15 @@ collect_packages() { # files with repositories
 		say "Collecting the base system"
 		download @core 2> "$work/said" || grep 'is not available' "$work/said" || die "$(cat "$work/said")"
 	fi
-	set -- "$rpms"/*.rpm
+	for file in "$rpms"/*.rpm; do
+		[ ! -f "$file" ] || put "$file" "$work/new/"
+	done
+	index_rpms
+}
+
+index_rpms() {
+	set -- "$work/new"/*.rpm
 	[ -f "$1" ] || return 0
-	for file; do ln "$file" "$work/new/" 2> /dev/null || cp "$file" "$work/new/"; done
 	! as_root rpmkeys --root "$work/root" --checksig "$work/new"/*.rpm | grep -v 'signatures OK$' ||
 		die "no key of their repositories has signed these packages. Delete $folder/.collecting, and try again"
 	createrepo_c --quiet --no-database --simple-md-filenames --general-compress-type gz "$work/new"

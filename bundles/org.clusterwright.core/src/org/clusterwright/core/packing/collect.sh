@@ -5,6 +5,7 @@ say() { printf '%s\n' "$*"; }
 die() { say "collect: $*" >&2; exit 1; }
 require() { command -v "$1" > /dev/null || die "$1 is not installed on this machine; $2"; }
 write_file() { mkdir -p "$work${1%/*}" && cat > "$work$1"; } # its path on a node
+put() { ln -f "$1" "$2" 2> /dev/null || cp "$1" "$2"; }
 # The package files that the user has put into the folder.
 own_packages() { # extension
 	for file in "$folder"/*"$1"; do
@@ -12,6 +13,7 @@ own_packages() { # extension
 	done
 }
 note_own() { say "Using your own package $1, whose signature is not checked"; printf 'own\t%s\n' "$1" >> "$work/kept"; }
+note_unchecked() { sed 's/^/unchecked\t/' >> "$work/kept"; } # names on its input
 
 collect_image() { # name, where it is pulled from, file
 	require podman "it fetches the container images"
@@ -74,17 +76,19 @@ make_way() { # file in the folder
 # The record comes first, so that export misses what has not arrived.
 publish() {
 	{
-		printf 'clusterwright-collected\t1\nstack\t%s\n' "$stack"
+		printf 'clusterwright-%s\t1\nstack\t%s\n' "$content" "$stack"
 		for name in $packages; do printf 'resolved\t%s\n' "$name"; done
 		(cd "$work/new" && find . -type f -exec sha256sum {} +) | sort -k 2 | sed 's/^/file\t/; s,  \./,\t,'
-		cat "$work/kept"
+		awk '!seen[$0]++' "$work/kept"
+		# No checksum covers the record itself on its way to a node.
+		[ "$content" != updates ] || echo end
 	} > "$work/COLLECTED"
 	cut -f 3 "$work/COLLECTED" > "$work/now"
 	grep -vxFf "$work/now" "$work/before" | while IFS= read -r file; do remove_collected "$file"; done
 	mv -T "$work/COLLECTED" "$folder/COLLECTED"
 	(cd "$work/new" && find . -type f) | while IFS= read -r file; do
 		mkdir -p "$folder/${file%/*}"
-		make_way "$file"
+		make_way "${file#./}"
 		mv "$work/new/$file" "$folder/$file"
 	done
 }
@@ -102,6 +106,11 @@ work=$folder/.collecting
 [ ! -L "$work" ] || die "the link $work leads to $(readlink "$work"). Remove it"
 [ ! -L "$folder/COLLECTED" ] || die "$folder/COLLECTED is a link. Remove it"
 [ ! -d "$folder/.replaced" ] || [ ! -L "$folder/.replaced" ] || die "$folder/.replaced is a link. Remove it"
+# The new collection would delete the other one.
+case $content:$(head -n 1 "$folder/COLLECTED" 2> /dev/null) in
+updates:clusterwright-collected*) die "$folder has a design's packages. Collect the updates into another folder" ;;
+collected:clusterwright-updates*) die "$folder has updates. Collect the design's packages into another folder" ;;
+esac
 rm -rf "$work/new" "$work/own" "${work:?}/etc"
 mkdir -p "$work/new" "$work/own" "$work/etc"
 # Nothing may be written through a link that came with the folder. Those of container images lie deeper.
@@ -112,13 +121,18 @@ rm -rf "$work/store" 2> /dev/null || podman unshare rm -rf "$work/store"
 : > "$work/record"
 [ ! -e "$folder/COLLECTED" ] || cat "$folder/COLLECTED" > "$work/record"
 awk -F '\t' '$1 == "file" && $3 !~ /(^|\/)\.\.\// { print $3 }' "$work/record" > "$work/before"
-if [ -n "$packages" ]; then
+if [ -n "$packages" ] || [ "$content" = updates ]; then
 	# The package managers' settings cannot hold every path, so they get a plain one.
 	chmod 755 "$run"
 	ln -s "$work" "$run/work"
 	work=$run/work
 	write_repositories
-	collect_packages "$@"
+	if [ "$content" = updates ]; then
+		write_lists
+		collect_updates "$@"
+	else
+		collect_packages "$@"
+	fi
 	work=$folder/.collecting
 fi
 failed=
