@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 
 import org.clusterwright.apply.drill.DrillReport;
 import org.clusterwright.apply.drill.DrillScope;
+import org.clusterwright.apply.job.FolderUpdate;
 import org.clusterwright.apply.nodes.Refusal;
 import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.operate.ActionPlan;
@@ -30,6 +31,8 @@ final class OperateCommand implements Command {
 	private static final String DESTROY_DATA = "--destroy-data";
 	private static final String BREAK_LOCK = "--break-lock";
 	private static final String COMMAND = "--command";
+	private static final String PACKAGES = "--packages";
+	private static final String PARTIAL = "--partial";
 	private static final String ALONE = "--alone";
 	private static final String NODE_IS_OFF = "--node-is-off";
 	private static final String OUTPUT = "-o";
@@ -86,6 +89,8 @@ final class OperateCommand implements Command {
 				  --alone        start without the nodes that are down, although their data may be newer
 				  --node-is-off  confirm that you have powered off the missing nodes
 				  --command TEXT  the command that "update" runs on each node as root, instead of apt-get, dnf or zypper
+				  --packages DIR  update from this folder, which collect --updates has filled, and use no repository
+				  --partial      use that folder although it may lack some of a node's updates
 				  --without LIST  run a job although these nodes or fence devices are down; separate them by commas
 				  --discard NODE  resolve a split brain by discarding the changes on this node
 				  --break-lock ID  first remove the lock that a crashed apply or job has left
@@ -118,6 +123,13 @@ final class OperateCommand implements Command {
 		if (call.value(COMMAND).filter(text -> text.isBlank() || words.indexOf(Kind.UPDATE.word()) != 0).isPresent()) {
 			throw call.usageError(COMMAND + " is only for update, and must not be empty");
 		}
+		if (call.value(PACKAGES).filter(folder -> folder.isEmpty() || words.indexOf(Kind.UPDATE.word()) != 0
+				|| call.value(COMMAND).isPresent()).isPresent()) {
+			throw call.usageError(PACKAGES + " takes a folder, and is only for update without " + COMMAND);
+		}
+		if (call.has(PARTIAL) && call.value(PACKAGES).isEmpty()) {
+			throw call.usageError(PARTIAL + " is only for update " + PACKAGES);
+		}
 		if (words.indexOf(Kind.DRILL.word()) != 0 && (call.has(DrillScope.MOVES_ONLY)
 				|| call.value(DrillScope.SWITCH).isPresent() || call.value(OUTPUT).isPresent())) {
 			throw call.usageError(DrillScope.MOVES_ONLY + ", " + DrillScope.SWITCH + " and -o are only for drill");
@@ -135,7 +147,7 @@ final class OperateCommand implements Command {
 			work = session -> readOnly(session, words);
 		} else {
 			Request request = request(call, words);
-			work = session -> act(session, request);
+			work = session -> act(session, withFolder(session, request));
 		}
 		return Session.runDespiteErrors(call, file, work);
 	}
@@ -178,6 +190,15 @@ final class OperateCommand implements Command {
 		String first = names.isEmpty() ? "" : names.getFirst();
 		return isForNode ? new Request(kind, "", first, call.value(COMMAND).orElse(""), Session.without(call))
 				: new Request(kind, first, names.size() > 1 ? names.get(1) : call.value(DISCARD).orElse(""));
+	}
+
+	private static Request withFolder(Session session, Request request) throws IOException {
+		Invocation call = session.call();
+		if (call.value(PACKAGES).isEmpty()) {
+			return request;
+		}
+		Path folder = Path.of(call.value(PACKAGES).get());
+		return request.from(FolderUpdate.read(folder, session.design(), call.has(PARTIAL)));
 	}
 
 	private static int readOnly(Session session, List<String> words) throws IOException {

@@ -95,9 +95,6 @@ final class Session {
 		changes.checkClients(clientOptions(call));
 		changes.leaveOut(without(call));
 		call.value("--leave-files").ifPresent(list -> changes.leaveFiles(List.of(list.split(",(?=/)"))));
-		if (call.value("--packages").isPresent()) {
-			changes.useFolder(Path.of(call.value("--packages").get()), design);
-		}
 		if (call.has(UPGRADE)) {
 			changes.planUpgrades();
 		}
@@ -173,16 +170,27 @@ final class Session {
 	 */
 	static int runDespiteErrors(Invocation call, String name, Work work) throws IOException {
 		if (!SshSource.isRemote(name)) {
-			return run(call, call.language(), Design.despiteErrors(call.readDesign(name)), name, work);
+			return open(call, call.language(), Design.despiteErrors(call.readDesign(name)), name, work);
 		}
 		Design found = Design.despiteErrors(call.connect(name, ConnectedCluster.Depth.CLUSTER, true))
 				.orElseThrow(() -> new IOException("the cluster's configuration cannot be interpreted; "
 						+ "\"clusterwright validate " + name + "\" says why"));
-		return run(call, call.language(), Optional.of(found), name, work);
+		return open(call, call.language(), Optional.of(found), name, work);
 	}
 
 	/** @param design empty if it has errors */
 	static int run(Invocation call, ClusterLanguage language, Optional<Design> design, String name, Work work)
+			throws IOException {
+		return open(call, language, design, name, session -> {
+			if (call.value("--packages").isPresent()) {
+				session.changes.useFolder(Path.of(call.value("--packages").get()), session.design);
+			}
+			return work.with(session);
+		});
+	}
+
+	/** Leaves --packages to the work, because for a job it names another kind of folder than for a change. */
+	private static int open(Invocation call, ClusterLanguage language, Optional<Design> design, String name, Work work)
 			throws IOException {
 		int exit = ChangeCommands.REFUSED;
 		JsonObject json = new JsonObject();

@@ -68,7 +68,7 @@ final class JobDraft {
 	Optional<JournalEntry> unfinished() throws Refusal {
 		String limit = Instant.now().minus(RESUMABLE).toString();
 		return draft.state().lastJob().filter(last -> !last.isComplete() && last.job().equals(job.words())
-				&& last.started().compareTo(limit) > 0 && Journal.hasRun(draft.state(), last, job.command()));
+				&& last.started().compareTo(limit) > 0 && Journal.hasRun(draft.state(), last, job.argument()));
 	}
 
 	void refuseUnlessLeftOut() {

@@ -107,8 +107,13 @@ final class RollingUpdate {
 	/** What would stop an update should show while every node is still in service. */
 	private void addDownloads() {
 		List<String> nodes = draft.members().stream().filter(node -> isLeft(StepKind.PACKAGES, node)).toList();
-		if (job.job.kind() == Job.Kind.UPDATE && job.job.command().isEmpty() && !draft.isSimulated()
-				&& !draft.hasNodeOut() && !nodes.isEmpty()) {
+		if (job.job.kind() != Job.Kind.UPDATE || draft.isSimulated() || nodes.isEmpty()) {
+			return;
+		}
+		if (job.job.folder().isPresent()) {
+			// A resumed job needs this too, because the copies may be gone.
+			job.job.folder().get().addTrial(draft, nodes);
+		} else if (job.job.command().isEmpty() && !draft.hasNodeOut()) {
 			StepBuilder step = draft.step(StepKind.CHECK, "Download the updates");
 			nodes.forEach(node -> step.run(Risk.NONE, List.of(node),
 					UpdateCommands.rehearsal(UpdateCommands.of(draft, node).orElseThrow()).toArray(String[]::new)));
@@ -157,6 +162,8 @@ final class RollingUpdate {
 					.note("Runs as root: " + Passwords.masked(job.job.command()));
 		} else if (draft.isSimulated()) {
 			step.note("A practice node has no packages of its own, so none is updated.");
+		} else if (job.job.folder().isPresent()) {
+			job.job.folder().get().addInstallation(draft, step, node);
 		} else {
 			step.run(Risk.SERVICES.unchecked("updating the packages"), node, UpdateCommands.of(draft, node.getFirst())
 					.orElseThrow().toArray(String[]::new));

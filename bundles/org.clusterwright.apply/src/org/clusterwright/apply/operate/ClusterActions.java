@@ -74,7 +74,8 @@ public final class ClusterActions {
 	/** Changes nothing. Why the action is refused is in the plan. */
 	public ActionPlan plan(Request given) throws IOException {
 		Request request = !given.kind().isJob() || given.node().isEmpty() ? given : new Request(given.kind(), "",
-				PlannedCluster.of(design.cluster()).called(given.node()), given.command(), given.without());
+				PlannedCluster.of(design.cluster()).called(given.node()), given.command(), given.without(),
+				given.drill(), given.folder());
 		// A node that is to be fenced may let us in and then hang.
 		return plan(request, design.nodeNames().stream().filter(node -> !request.without().contains(node)
 				&& !(isFencing(request) && node.equals(request.node()))).toList()).draft().build();

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 import org.clusterwright.apply.drill.DrillScope;
+import org.clusterwright.apply.job.FolderUpdate;
 import org.clusterwright.apply.job.Job;
 import org.clusterwright.core.status.AdvisedAction;
 
@@ -17,9 +18,10 @@ import org.clusterwright.core.status.AdvisedAction;
  * @param node    the node to act on, to move to, or whose copy to discard; may be empty
  * @param command what an update runs in place of the package manager; or empty
  * @param without the nodes and fence devices that a job is to go without
+ * @param folder  what an update takes its packages from, in place of the repositories
  */
 public record Request(Kind kind, String subject, String node, String command, List<String> without,
-		DrillScope drill) {
+		DrillScope drill, Optional<FolderUpdate> folder) {
 	public enum Kind {
 		MOVE, STANDBY, UNSTANDBY, MAINTENANCE_ON, MAINTENANCE_OFF, ENABLE, DISABLE, CLEANUP, CLEAR, CHECK_FENCING,
 		SPLIT_BRAIN, RESTART, BAN, UPDATE, REBOOT, STOP, START, FENCE, CONFIRM_FENCED, CRASH, DRILL;
@@ -40,12 +42,21 @@ public record Request(Kind kind, String subject, String node, String command, Li
 		}
 	}
 
+	public Request(Kind kind, String subject, String node, String command, List<String> without, DrillScope drill) {
+		this(kind, subject, node, command, without, drill, Optional.empty());
+	}
+
 	public Request(Kind kind, String subject, String node, String command, List<String> without) {
 		this(kind, subject, node, command, without, DrillScope.USUAL);
 	}
 
 	public Request(Kind kind, String subject, String node) {
 		this(kind, subject, node, "", List.of());
+	}
+
+	/** The same update, with the packages of a collected folder in place of the repositories or a command. */
+	public Request from(FolderUpdate update) {
+		return new Request(kind, subject, node, "", without, drill, Optional.of(update));
 	}
 
 	public static Request drill(DrillScope scope) {
@@ -76,7 +87,7 @@ public record Request(Kind kind, String subject, String node, String command, Li
 
 	Optional<Job> job() {
 		return Optional.of(kind).filter(Kind::isJob)
-				.map(job -> new Job(Job.Kind.valueOf(job.name()), node, command, without, drill));
+				.map(job -> new Job(Job.Kind.valueOf(job.name()), node, command, without, drill, folder));
 	}
 
 	/** As the history has an action. */

@@ -23,7 +23,9 @@ import org.clusterwright.model.text.ShellQuote;
  *
  * @param files the paths that each node gets
  */
-record CargoUpload(Cargo cargo, Map<String, List<String>> files) implements Action {
+public record CargoUpload(Cargo cargo, Map<String, List<String>> files) implements Action {
+	/** Where a node has its copy of the packages. */
+	public static final String PACKAGES = CargoSteps.DIRECTORY + "/packages";
 	private static final String ENTER = "(umask 077; mkdir -p " + CargoSteps.DIRECTORY + ") && cd "
 			+ CargoSteps.DIRECTORY + " || exit\n";
 	/** Pacemaker cannot write its CIB on a full /var. */
