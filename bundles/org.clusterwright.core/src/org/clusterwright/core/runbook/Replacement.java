@@ -9,8 +9,10 @@ import java.util.stream.Stream;
 
 import org.clusterwright.core.document.DocumentBuilder;
 import org.clusterwright.core.document.RichText;
+import org.clusterwright.core.packing.Collector;
 import org.clusterwright.formats.Procedure;
 import org.clusterwright.formats.ShellWords;
+import org.clusterwright.formats.setup.PackageStep;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveMount;
 import org.clusterwright.model.effective.EffectiveNode;
@@ -205,7 +207,20 @@ public final class Replacement {
 				: " If its NICs have other names, correct the design, raise the version, and export.") + (site.nodes().size() == 1 ? "" : " If "
 				+ (VirtualMachines.areAll(site) ? "its hypervisor, or its name or ID there," : "the BMC or the outlet")
 				+ " has changed, install the new bundle on the other nodes too."));
+		steps.add("Use the newest bundle, because it has the cluster's current files. The bundle of a change has only "
+				+ "the packages, images and supplied files that were new. So without a repository, bring the earlier "
+				+ "bundles too, or collect and export a whole one, without `--since`.");
+		if (Collector.supports(site.cluster().stack().name())) {
+			steps.add("If you bring earlier bundles, unpack each in a directory of its own. Run `" + PackageStep.CALL
+					+ "` in each that has packages, the oldest first. Then run `sh supply.sh` in each, the newest "
+					+ "first. Take everything else from the newest.");
+		}
 		steps.add("On the new machine alone, work through [[" + HardwareSetup.TITLE + "]], [[" + Software.TITLE + "]], [[" + BundleChapter.TITLE + "]], [[" + NetworkChapter.TITLE + "]] and [[" + Headings.NODE_SETUP + "]].");
+		if (Collector.supports(site.cluster().stack().name())) {
+			steps.add("If the old node got updates from folders, the new one needs them before it joins. Collect them "
+					+ "again with its own list, or run `sh update.sh --partial` in each folder, the oldest first. Then "
+					+ "reboot it.");
+		}
 		if (Placement.migrates(site)) {
 			steps.add("It has new SSH host keys. On the other nodes remove the old ones (" + new NodeSections(site, out).names(example).stream()
 					.map(name -> RichText.value("ssh-keygen -R " + name)).collect(Collectors.joining(", ")) + "), then repeat [[" + Headings.SSH + "]] everywhere.");

@@ -94,9 +94,15 @@ record Maintenance(RunbookCluster site, DocumentBuilder out, Resources resources
 
 	private void update() {
 		out.section("Install updates");
-		out.note(job("update"));
+		OfflineUpdates offline = new OfflineUpdates(site, out);
+		if (site.isOffline()) {
+			offline.prepare();
+		} else {
+			out.note(job("update"));
+			offline.mention();
+		}
 		out.text("Update one node at a time, so that the services stay available. Start with " + link(Headings.OUT) + ".");
-		DrbdChapter.updateAndReboot(site, out, system.update());
+		DrbdChapter.updateAndReboot(site, out, site.isOffline() ? OfflineUpdates.INSTALL : system.update());
 		out.items(List.of("An update may re-enable services at boot. " + RunbookCluster.script(Procedure.BOOT_SERVICES) + " resets them.",
 				link(Headings.BACK) + ", and check that the cluster is healthy before you start on the next."));
 		out.note("Update " + site.all() + " within a few days. A node with an older Pacemaker may be unable to rejoin once the others are newer.");
