@@ -49,7 +49,9 @@ public class RawChecks extends DslChecks {
 		Set<String> paths = effective(raw).files().rawPaths(raw.eContainer());
 		if (WholeTexts.ANCHOR.equals(raw.getAnchor()) && (raw.eContainer() instanceof Cluster || raw.eContainer() instanceof Node)) {
 			report(Code.OWN_FILE_PATH, raw, DesignPackage.Literals.RAW__PATH, shown(raw.getPath()),
-					"use a plain path under /etc, /opt, /var/opt or /usr/local that neither the cluster software nor the system manages");
+					raw.getPath().startsWith("/usr/lib/ocf/")
+							? "an agent's path is /usr/lib/ocf/resource.d/PROVIDER/NAME, with a provider of your own"
+							: "use a plain path under /etc, /opt, /var/opt or /usr/local that neither the cluster software nor the system manages");
 		} else if (!paths.isEmpty() && !paths.contains(raw.getPath())) {
 			report(Code.RAW_WRITTEN_NOWHERE, raw, DesignPackage.Literals.RAW__PATH, raw.getPath(), String.join(", ", nearest(raw.getPath(), paths)),
 					ownFileAdvice(raw));

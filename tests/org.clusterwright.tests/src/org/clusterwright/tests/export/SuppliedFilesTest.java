@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
+import org.clusterwright.tests.Designs;
 import org.clusterwright.tests.apply.Cli;
 import org.clusterwright.tests.StartsPrograms;
 import org.clusterwright.tests.Tool;
@@ -109,6 +110,16 @@ class SuppliedFilesTest {
 		run("install.sh --yes").assertOk();
 		assertTrue(run("install.sh --yes --previous --only /etc/site/a.key").assertOk().output().contains("stays"));
 		assertEquals("600 secret-second", key());
+	}
+
+	@Test
+	void aDesignCarriesItsOwnAgent() throws IOException {
+		String agent = "primitive z ocf:site:mail\nraw /usr/lib/ocf/resource.d/site/mail at file '''\n#!/bin/sh\n'''";
+		Files.writeString(root.resolve("a.cluster"), site.design(1, WEB + agent));
+		export("a.cluster");
+		assertFalse(site.shell("cat out/n1/packing.txt").contains("resource.d"));
+		site.shell("mkdir tree; sh out/n1/install.sh --root tree; tree/usr/lib/ocf/resource.d/site/mail");
+		assertTrue(Designs.codes(site.design(1, agent.replace("site", "heartbeat"))).contains("own-file-path"));
 	}
 
 	@Test

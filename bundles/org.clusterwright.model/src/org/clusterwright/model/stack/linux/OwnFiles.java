@@ -13,7 +13,10 @@ import org.clusterwright.model.effective.WholeTexts;
 
 /** Files of the author's own that a bundle installs, such as smb.conf: where they may go, and what root might run because of them. */
 public final class OwnFiles {
-	private static final Pattern PATH = Pattern.compile("(?:/etc|/opt|/var/opt|/usr/local)(?:/[A-Za-z0-9_][A-Za-z0-9_.+@-]{0,99}){1,10}");
+	private static final String NAME = "(?:/[A-Za-z0-9_][A-Za-z0-9_.+@-]{0,99})";
+	/** A resource agent needs a provider that the cluster's packages do not have. */
+	private static final Pattern PATH = Pattern.compile("(?:/etc|/opt|/var/opt|/usr/local)" + NAME + "{1,10}"
+			+ "|/usr/lib/ocf/resource\\.d(?!/(?:heartbeat|pacemaker|linbit)/)" + NAME + "{2}");
 	/** What is generated or patched on some stack, or would lock everybody out. Nothing above or below these is accepted either. */
 	private static final List<String> RESERVED = Stream.of(("cluster corosync pacemaker dlm lvm drbd.conf drbd.d multipath.conf multipath mdadm.conf mdadm fstab hostname hosts "
 			+ "passwd shadow group gshadow sysctl.conf nfs.conf.d nftables.conf firewalld/zones firewalld/policies network NetworkManager/system-connections systemd/network "
