@@ -101,7 +101,7 @@ final class BuildWork {
 				prepare.run(Risk.SERVICES.unchecked("preparing the system"), List.copyOf(state.undone(step).keySet()),
 						step.call());
 			}
-			if (!draft.isBuild()) {
+			if (!draft.isBuild() && !draft.isOffline()) {
 				prepare.note("To leave these settings as they are, use --skip " + Skip.SYSTEM.word() + ".");
 			}
 		}
@@ -115,7 +115,7 @@ final class BuildWork {
 				.map(step -> "\"" + step.section() + "\"").distinct().toList();
 		if (!named.isEmpty()) {
 			draft.note("Some work is left to you. Follow " + WordList.of(named)
-					+ " in the output of " + command("runbook") + ".");
+					+ (draft.isOffline() ? " in the runbook." : " in the output of " + command("runbook") + "."));
 		}
 	}
 

@@ -22,6 +22,11 @@ public final class Commands {
 	private Commands() {
 	}
 
+	/** Advice for whoever follows a procedure, and has no apply. */
+	public static String forSite(String advice) {
+		return advice.replace("apply again", "try again");
+	}
+
 	/** Runs commands, a complete one on each line, and stops at the first that fails. Standard input is empty. */
 	public record Run(Risk risk, List<String> nodes, String commands, Effect effect) implements Action {
 		public Run(Risk risk, List<String> nodes, String commands) {
@@ -147,10 +152,10 @@ public final class Commands {
 		@Override
 		public void describe(DocumentBuilder out) {
 			out.script().instead(() -> {
-				out.text("This must print `ok`. Otherwise: " + RichText.plain(advice));
+				out.text("This must print `ok`. Otherwise: " + RichText.plain(forSite(advice)));
 				out.run(Action.on(nodes), test + " && echo ok");
 			}, SiteStep.run(SiteStep.Order.LOCAL, nodes, "insist " + ShellQuote.single(test) + " "
-					+ ShellQuote.single(advice)));
+					+ ShellQuote.single(forSite(advice))));
 		}
 	}
 }

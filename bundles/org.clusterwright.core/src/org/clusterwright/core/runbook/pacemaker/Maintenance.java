@@ -131,12 +131,13 @@ record Maintenance(RunbookCluster site, DocumentBuilder out, Resources resources
 
 	private void change() {
 		out.section(Headings.CHANGE);
-		out.note("With SSH to the nodes, `clusterwright apply` makes a change for you. Without, `clusterwright "
-				+ "runbook NEW --since OLD` writes the steps of that one change. This section is the general way.");
+		out.note("With SSH to the nodes, `clusterwright apply` makes a change for you. Without, export the "
+				+ "bundles as a change since the earlier design, and run `sh next.sh` from them. This section is the "
+				+ "general way by hand.");
 		out.text("Change the design, not the cluster: the next load removes or resets resources, constraints and "
 				+ "settings made with `pcs`. Raise the version (it is " + site.cluster().version().value()
 				+ " now), export, and unpack the new bundle on " + site.all() + ". In its directory:");
-		out.run(site.onAll(), "sh install.sh --live --dry-run | less");
+		out.run(site.onAll(), "sh install.sh --live --dry-run" + (site.isOffline() ? "" : " | less"));
 		out.text("Read its last lines. They name the changes to `corosync.conf` that need an outage, and those that a "
 				+ "reload rejects or ignores. For these, first run `pcs cluster stop --all`, install, and run "
 				+ "`pcs cluster start --all --wait` in place of the reload below.");
