@@ -1,0 +1,168 @@
+package org.clusterwright.core.shipping;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+import org.clusterwright.core.bundle.BundleFormat;
+import org.clusterwright.core.export.BundleRequest;
+import org.clusterwright.core.export.CargoFolder;
+import org.clusterwright.core.export.EarlierExport;
+import org.clusterwright.core.extension.ChangeProcedure;
+import org.clusterwright.core.extension.Extension;
+import org.clusterwright.core.packing.BundledChange;
+import org.clusterwright.core.packing.Collector;
+import org.clusterwright.core.packing.PackingItem;
+import org.clusterwright.core.packing.PackingList;
+import org.clusterwright.core.packing.Shipment;
+import org.clusterwright.core.plan.Plan;
+import org.clusterwright.dsl.ide.ClusterLanguage;
+import org.clusterwright.dsl.ide.ParsedDesign;
+import org.clusterwright.model.catalog.StackFamily;
+import org.clusterwright.model.catalog.StackName;
+import org.clusterwright.model.catalog.ValueType;
+import org.clusterwright.model.effective.EffectiveCluster;
+import org.clusterwright.model.effective.Packaging;
+import org.clusterwright.model.stack.Stacks;
+import org.clusterwright.remote.local.LocalMachine;
+
+/**
+ * A first installation or a change, on its way to a site. Each call makes effective values of its own, so any thread
+ * may ask. Most calls are too slow for the UI thread.
+ *
+ * @param managedOnly    whether to leave out what the design only describes
+ * @param change         empty for a first installation
+ * @param earlierVersion the one that the change starts from; its way back may have a higher one
+ */
+public record Delivery(ParsedDesign design, Plan plan, boolean managedOnly, Optional<BundledChange> change,
+		OptionalLong earlierVersion) {
+
+	/** A first installation. */
+	public Delivery(ParsedDesign design, Plan plan, boolean managedOnly) {
+		this(design, plan, managedOnly, Optional.empty(), OptionalLong.empty());
+	}
+
+	/** @throws IOException if the change cannot be made, with each reason on a line */
+	public Delivery since(ParsedDesign earlier, ClusterLanguage language) throws IOException {
+		ChangeProcedure procedure = Extension.find()
+				.orElseThrow(() -> new IOException("this installation cannot plan a change"))
+				.changeProcedure(language, earlier, design);
+		if (!procedure.obstacles().isEmpty()) {
+			throw new IOException(String.join("\n", procedure.obstacles()));
+		}
+		return new Delivery(design, plan, managedOnly, Optional.of(procedure.change()),
+				OptionalLong.of(versionOf(earlier)));
+	}
+
+	/** The number after {@code version} in a design. */
+	public static long versionOf(ParsedDesign design) {
+		return Objects.requireNonNullElse(design.root().orElseThrow().getVersion(), 1L);
+	}
+
+	/**
+	 * The highest earlier version that the design should exceed, and does not.
+	 *
+	 * @param earlier the design that a change starts from
+	 */
+	public OptionalLong versionToExceed(VersionFolders folders, Optional<ParsedDesign> earlier) {
+		OptionalLong exported = EarlierExport.of(new BundleRequest("", design, plan, List.of(), BundleFormat.TAR_GZ,
+				folders.newest(), Optional.empty(), Optional.empty(), 0)).version();
+		if (earlier.isEmpty() || versionOf(earlier.get()) < versionOf(design)
+				|| EarlierSource.isSame(earlier.get().text(), design)) {
+			return exported;
+		}
+		return OptionalLong.of(Math.max(versionOf(earlier.get()), exported.orElse(0)));
+	}
+
+	/**
+	 * The packing list, and how much of it bundles would carry without a collected folder.
+	 *
+	 * @param isSealed whether all secrets will be sealed
+	 */
+	public Shipment shipment(boolean isSealed, boolean isSigned) {
+		EffectiveCluster cluster = cluster();
+		return new Shipment(cluster, list(cluster), Optional.empty(), seal(isSealed), isSigned);
+	}
+
+	/** @throws IOException if the folder cannot be used */
+	public Shipment shipment(Path folder, boolean isSealed, boolean isSigned) throws IOException {
+		EffectiveCluster cluster = cluster();
+		PackingList list = list(cluster);
+		return new Shipment(cluster, list, Optional.of(CargoFolder.read(folder, cluster.stack(), list)), seal(isSealed),
+				isSigned);
+	}
+
+	private static Optional<Predicate<String>> seal(boolean isSealed) {
+		return isSealed ? Optional.of(name -> true) : Optional.empty();
+	}
+
+	/** Why no machine can collect for it, in a sentence. */
+	public Optional<String> whyNoScript() {
+		StackName stack = cluster().stack().name();
+		if (!Collector.supports(stack)) {
+			return Optional.of("Nothing can be collected for the stack " + stack + ". Put the packages and their "
+					+ "dependencies into a folder yourself, and name it here.");
+		}
+		if (change.isPresent() && change.get().earlier().cluster().stack().name() != stack) {
+			return Optional.of("An upgrade of the system cannot be collected; it needs a mirror.");
+		}
+		return Optional.empty();
+	}
+
+	/** Why this machine cannot run the script, in a sentence. */
+	public Optional<String> whyNotHere(Map<String, String> environment) {
+		EffectiveCluster cluster = cluster();
+		PackingList list = list(cluster);
+		List<String> programs = new ArrayList<>(List.of("sh"));
+		if (list.items().stream().anyMatch(PackingItem::isPackage)) {
+			programs.add(cluster.stack().packaging().format() == Packaging.Format.DEB ? "apt-get" : "dnf");
+		}
+		for (String program : programs) {
+			if (LocalMachine.current().program(program, environment).isEmpty()) {
+				return Optional.of("This machine cannot collect, because it has no " + program + ". Save the script, "
+						+ "run it on a connected machine with the nodes' system, and name its folder here.");
+			}
+		}
+		return Optional.empty();
+	}
+
+	/**
+	 * The script that collects, as {@code collect --script} prints it.
+	 *
+	 * @param also     more packages, separated by spaces or commas
+	 * @param isSealed adds gpg, also to a change that asks for no secret
+	 * @throws IOException if one of them is not the name of a package
+	 */
+	public String script(String also, boolean isSealed) throws IOException {
+		List<String> more = Stream.of(also.split("[\\s,]+")).filter(name -> !name.isEmpty()).toList();
+		for (String name : more) {
+			if (!ValueType.PACKAGE.accepts(name)) {
+				throw new IOException(name + " is not the name of a package");
+			}
+		}
+		return new Collector(cluster(), plan, shipment(isSealed, false).list()).script(more);
+	}
+
+	/** What to open and to run at the site, in sentences. */
+	public String firstSteps() {
+		boolean hasNext = cluster().stack().name().family() == StackFamily.PACEMAKER;
+		return "At the site, unpack each node's bundle on that node, and open "
+				+ (change.isPresent() ? "change.html" : "runbook.html") + " in it. On each node, run: "
+				+ (hasNext ? "sh next.sh" : "sh install.sh --dry-run");
+	}
+
+	private PackingList list(EffectiveCluster cluster) {
+		return PackingList.of(change.map(BundledChange::earlier), cluster, plan, managedOnly);
+	}
+
+	private EffectiveCluster cluster() {
+		return Stacks.effective(design.root().orElseThrow());
+	}
+}

@@ -1,0 +1,60 @@
+package org.clusterwright.core.shipping;
+
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+
+import org.clusterwright.core.logs.VisibleText;
+import org.clusterwright.core.packing.PackingItem;
+import org.clusterwright.core.packing.PackingItem.Kind;
+import org.clusterwright.core.packing.Shipment;
+
+/** Sums up what bundles do not carry of their packing list. */
+public final class Shortfall {
+	/** A first installation needs dozens of packages, which would hide the other lines. */
+	private static final int MOST_NAMES = 6;
+
+	private Shortfall() {
+	}
+
+	/** A line for each kind of item that is missing, with what follows from that. Empty if nothing is. */
+	public static List<String> of(Shipment shipment) {
+		Map<Kind, List<String>> missing = new EnumMap<>(Kind.class);
+		for (PackingItem item : shipment.list().items()) {
+			if (!shipment.includes(item)) {
+				missing.computeIfAbsent(item.isPackage() ? Kind.PACKAGE : item.kind(), kind -> new ArrayList<>())
+						.add(VisibleText.of(item.name()));
+			}
+		}
+		List<String> lines = new ArrayList<>();
+		missing.forEach((kind, names) -> lines.add(line(kind, shortened(names), shipment.cargo().isPresent())));
+		return lines;
+	}
+
+	/** Whether a package or an image is missing, which collecting would fetch. */
+	public static boolean isCollectable(Shipment shipment) {
+		return shipment.list().items().stream()
+				.anyMatch(item -> (item.isPackage() || item.kind() == Kind.IMAGE) && !shipment.includes(item));
+	}
+
+	/** With a folder, the shipment's warnings say where each file belongs. */
+	private static String line(Kind kind, String names, boolean hasFolder) {
+		return switch (kind) {
+			case PACKAGE, PROGRAM -> "Packages: " + names + ". The nodes must have them, or reach a repository.";
+			case IMAGE -> "Container images: " + names + ". The nodes must have them, or reach a registry.";
+			case SECRET -> "Secrets: " + names + ". Bring their values; the nodes ask for them.";
+			case PUBLIC_KEY -> "The signer's public key. Bring it separately, as " + names + ".";
+			default -> (kind == Kind.MEDIUM ? "Installation media: " : "Your files: ") + names
+					+ (hasFolder ? "."
+							: ". Unless the nodes have them, put them below supplied/ in a collected folder.");
+		};
+	}
+
+	private static String shortened(List<String> names) {
+		if (names.size() <= MOST_NAMES + 1) {
+			return String.join(", ", names);
+		}
+		return String.join(", ", names.subList(0, MOST_NAMES)) + " and " + (names.size() - MOST_NAMES) + " more";
+	}
+}
