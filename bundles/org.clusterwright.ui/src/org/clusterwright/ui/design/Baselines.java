@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 
 import org.clusterwright.core.extension.Baseline;
 import org.clusterwright.core.extension.Outlook;
+import org.clusterwright.core.shipping.VersionFolders;
 import org.clusterwright.dsl.ide.EditResult;
 import org.clusterwright.ui.DesignServices;
 import org.eclipse.core.resources.IFile;
@@ -40,7 +41,8 @@ public final class Baselines {
 		Path path = file.get().getLocation().toPath();
 		Path bundles = LastWritten.bundles(file.get()).orElseGet(() -> DesignFiles.output(file.get(), "-bundles"));
 		Optional<Baseline> applied = file.map(APPLIED::get);
-		return () -> Stream.concat(applied.stream(), Baseline.known(DesignServices.language(), path, bundles, opened)
+		return () -> Stream.concat(applied.stream(), Baseline
+				.known(DesignServices.language(), path, new VersionFolders(bundles).newest(), opened)
 				.stream().filter(known -> applied.isEmpty() || !known.equals(Baseline.opened(opened)))).toList();
 	}
 

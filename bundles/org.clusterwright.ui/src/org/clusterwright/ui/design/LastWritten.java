@@ -26,6 +26,13 @@ public final class LastWritten {
 	/** The shape of what was written last. */
 	private static final String LATEST = "latest.";
 	private static final String PACKAGES = "packages.";
+	private static final String EXPORTS = "exports.";
+	private static final String SINCE = "exportedSince.";
+	private static final String CHANGE_PACKAGES = "changePackages.";
+	private static final String SOURCES = "sources.";
+	private static final String ALSO = "alsoCollected.";
+	private static final String SEALED = "sealed.";
+	private static final String SIGNING_KEY = "signingKey.";
 	private static final List<Runnable> LISTENERS = new CopyOnWriteArrayList<>();
 
 	private LastWritten() {
@@ -97,6 +104,33 @@ public final class LastWritten {
 		flush(design);
 	}
 
+	/** Earlier releases wrote the bundles into the chosen folder itself, so that is where the versions now go. */
+	public static ExportChoices exportChoices(IFile design) {
+		return new ExportChoices(path(design, EXPORTS).or(() -> bundles(design)),
+				bundleFormat(design).orElse(BundleFormat.TAR_GZ), path(design, SINCE), packages(design),
+				path(design, CHANGE_PACKAGES), path(design, SOURCES), get(design, ALSO),
+				Boolean.parseBoolean(get(design, SEALED)), path(design, SIGNING_KEY));
+	}
+
+	/** Remembers only the choices for collecting. */
+	public static void rememberCollection(IFile design, ExportChoices choices) {
+		put(design, PACKAGES, choices.collected());
+		put(design, CHANGE_PACKAGES, choices.collectedChange());
+		put(design, SOURCES, choices.sources());
+		settings(design).put(ALSO + name(design), choices.also());
+		flush(design);
+	}
+
+	/** Remembers all choices of an export that was written. */
+	public static void rememberExport(IFile design, ExportChoices choices) {
+		put(design, EXPORTS, choices.folder());
+		put(design, SINCE, choices.since());
+		put(design, SIGNING_KEY, choices.signingKey());
+		settings(design).put(FORMAT + name(design), choices.format().word());
+		settings(design).put(SEALED + name(design), String.valueOf(choices.isSealed()));
+		rememberCollection(design, choices);
+	}
+
 	private static void put(IFile design, String key, Optional<Path> path) {
 		IEclipsePreferences settings = settings(design);
 		path.ifPresentOrElse(p -> settings.put(key + name(design), text(design, p)), () -> settings.remove(key + name(design)));
@@ -117,10 +151,11 @@ public final class LastWritten {
 			return;
 		}
 		boolean both = from.exists();
-		for (String key : both ? List.of(SECRETS, PACKAGES) : List.of(DIRECTORY, SECRETS, BUNDLES, PACKAGES)) {
+		for (String key : both ? List.of(SECRETS, PACKAGES, SOURCES, SIGNING_KEY)
+				: List.of(DIRECTORY, SECRETS, BUNDLES, PACKAGES, SOURCES, SIGNING_KEY, EXPORTS, SINCE, CHANGE_PACKAGES)) {
 			put(to, key, path(from, key));
 		}
-		for (String key : both ? List.of(FORMAT) : List.of(FORMAT, LATEST)) {
+		for (String key : both ? List.of(FORMAT, SEALED, ALSO) : List.of(FORMAT, SEALED, ALSO, LATEST)) {
 			settings(to).put(key + name(to), get(from, key));
 		}
 		// An editor hears of a move while the workspace is locked.

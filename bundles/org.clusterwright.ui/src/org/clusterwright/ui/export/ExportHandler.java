@@ -2,6 +2,7 @@ package org.clusterwright.ui.export;
 
 import java.util.List;
 import java.util.Optional;
+
 import org.clusterwright.core.export.BundleExport;
 import org.clusterwright.dsl.ide.ParsedDesign;
 import org.clusterwright.model.findings.Code;
@@ -9,6 +10,7 @@ import org.clusterwright.model.findings.Finding;
 import org.clusterwright.ui.Messages;
 import org.clusterwright.ui.design.ActiveDesign;
 import org.clusterwright.ui.design.DesignFiles;
+import org.clusterwright.ui.design.ExportChoices;
 import org.clusterwright.ui.design.OpenDesign;
 import org.clusterwright.ui.generate.ReadyDesign;
 import org.eclipse.core.commands.AbstractHandler;
@@ -26,11 +28,13 @@ public final class ExportHandler extends AbstractHandler {
 	@Override
 	public Object execute(ExecutionEvent event) {
 		Shell shell = HandlerUtil.getActiveShell(event);
-		ActiveDesign.meant(HandlerUtil.getActiveWorkbenchWindow(event).getActivePage()).ifPresentOrElse(d -> export(d, shell), () -> MessageDialog.openInformation(shell, Messages.export_window, Messages.export_noDesign));
+		ActiveDesign.meant(HandlerUtil.getActiveWorkbenchWindow(event).getActivePage()).ifPresentOrElse(d -> export(d, shell, Optional.empty()), () -> MessageDialog.openInformation(shell, Messages.export_window, Messages.export_noDesign));
 		return null;
 	}
 
-	private static void export(OpenDesign design, Shell shell) {
+	/** @param choices those of a wizard that had to begin again */
+	static void export(OpenDesign design, Shell shell, Optional<ExportChoices> choices) {
+		ExportSource.catchUpWithFile(design);
 		ReadyDesign.orSay(design, shell, Messages.export_window).ifPresent(ready -> {
 			ParsedDesign parsed = ready.snapshot().design();
 			Optional<Finding> blocker = parsed.exportBlocker(List.of());
@@ -46,7 +50,7 @@ public final class ExportHandler extends AbstractHandler {
 				}
 				return;
 			}
-			WizardDialog dialog = new WizardDialog(shell, ExportWizard.of(design, ready));
+			WizardDialog dialog = new WizardDialog(shell, ExportWizard.of(design, ready, choices));
 			dialog.setBlockOnOpen(false);
 			dialog.open();
 		});

@@ -1,14 +1,18 @@
 package org.clusterwright.ui.export;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
 import org.clusterwright.core.export.BundleExport;
 import org.clusterwright.core.export.BundleRequest;
-import org.clusterwright.model.effective.Secrets;
+import org.clusterwright.core.packing.Shipment;
+import org.clusterwright.core.shipping.Delivery;
+import org.clusterwright.core.shipping.Shortfall;
 import org.clusterwright.ui.Messages;
 import org.clusterwright.ui.design.DesignFiles;
 import org.eclipse.core.runtime.CoreException;
@@ -24,14 +28,17 @@ final class ExportJob extends Job {
 	static final Object FAMILY = new Object();
 
 	private final BundleRequest request;
+	private final Delivery delivery;
 	private final Shell shell;
 	private final Consumer<Path> remember;
 	private final Optional<String> unsaved;
 
 	/** @param unsaved the design's name, if its file lacks what is exported */
-	ExportJob(BundleRequest request, Shell shell, Optional<String> unsaved, Consumer<Path> remember) {
+	ExportJob(BundleRequest request, Delivery delivery, Shell shell, Optional<String> unsaved,
+			Consumer<Path> remember) {
 		super(NLS.bind(Messages.export_writing, request.directory()));
 		this.request = request;
+		this.delivery = delivery;
 		this.shell = shell;
 		this.remember = remember;
 		this.unsaved = unsaved;
@@ -46,8 +53,10 @@ final class ExportJob extends Job {
 	@Override
 	protected IStatus run(IProgressMonitor monitor) {
 		try {
-			return switch (BundleExport.write(request, monitor)) {
-				case BundleExport.Result.Written written -> finish(written);
+			Files.createDirectories(request.directory().getParent());
+			BundleExport.Outcome outcome = BundleExport.writeChange(request, delivery.change(), monitor);
+			return switch (outcome.result()) {
+				case BundleExport.Result.Written written -> finish(written, outcome.shipment().orElseThrow());
 				case BundleExport.Result.Refused refused -> Status.error(NLS.bind(Messages.generate_failed, refused.reason()));
 			};
 		} catch (IOException e) {
@@ -55,21 +64,24 @@ final class ExportJob extends Job {
 		}
 	}
 
-	private IStatus finish(BundleExport.Result.Written written) {
+	private IStatus finish(BundleExport.Result.Written written, Shipment shipment) {
 		remember.accept(written.directory());
 		try {
-			DesignFiles.refresh(written.directory());
+			DesignFiles.refresh(written.directory().getParent());
 		} catch (CoreException e) {
 			return e.getStatus();
 		}
-		List<String> placeholders = request.seal().isPresent() ? List.of() : request.plan().trees().stream()
-				.filter(tree -> request.nodes().isEmpty() || request.nodes().contains(tree.name()))
-				.flatMap(tree -> tree.files().stream()).flatMap(file -> Secrets.namesIn(file.content().text()).stream())
-				.distinct().sorted().toList();
+		List<String> notes = new ArrayList<>();
+		unsaved.ifPresent(name -> notes.add(NLS.bind(Messages.exported_unsaved, name)));
+		notes.addAll(PackingState.summary(shipment, ExportMessages.lacks, ExportMessages.complete));
+		written.warnings().forEach(warning -> notes.add(PackingState.sentence(warning)));
+		boolean needsAttention = unsaved.isPresent() || !written.warnings().isEmpty()
+				|| !Shortfall.of(shipment).isEmpty();
+		String next = delivery.firstSteps() + (shipment.isSealed() ? "\n" + ExportMessages.keepPassphrase : "");
 		if (!shell.isDisposed()) {
 			shell.getDisplay().asyncExec(() -> {
 				if (!shell.isDisposed()) {
-					new ExportedDialog(shell, written, request.seal().isPresent(), unsaved, placeholders).open();
+					new ExportedDialog(shell, written, notes, needsAttention, next).open();
 				}
 			});
 		}

@@ -2,41 +2,58 @@ package org.clusterwright.ui.export;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 
 import org.clusterwright.core.export.BundleRequest;
 import org.clusterwright.core.export.BundleTime;
-import org.clusterwright.core.write.SecretFile;
-import org.clusterwright.ui.DecisionDialog;
+import org.clusterwright.core.files.IoMessages;
+import org.clusterwright.core.shipping.Delivery;
+import org.clusterwright.core.shipping.EarlierSource;
+import org.clusterwright.core.shipping.VersionFolders;
+import org.clusterwright.dsl.ide.ParsedDesign;
 import org.clusterwright.ui.Messages;
+import org.clusterwright.ui.Waiting;
 import org.clusterwright.ui.design.ActiveDesign;
-import org.clusterwright.ui.design.EditedDesign;
+import org.clusterwright.ui.design.DesignFiles;
+import org.clusterwright.ui.design.ExportChoices;
 import org.clusterwright.ui.design.LastWritten;
 import org.clusterwright.ui.design.OpenDesign;
 import org.clusterwright.ui.generate.ReadyDesign;
+import org.eclipse.core.resources.IFile;
+import org.eclipse.jface.dialogs.MessageDialog;
+import org.eclipse.jface.dialogs.PageChangingEvent;
 import org.eclipse.jface.viewers.IStructuredSelection;
+import org.eclipse.jface.wizard.IWizardContainer;
 import org.eclipse.jface.wizard.Wizard;
+import org.eclipse.jface.wizard.WizardDialog;
+import org.eclipse.osgi.util.NLS;
+import org.eclipse.swt.widgets.Shell;
 import org.eclipse.ui.IExportWizard;
 import org.eclipse.ui.IWorkbench;
 
-/** Asks where bundles go, of which nodes, in which format, and what becomes of secrets; writes the plan that was shown when it was opened. */
+/**
+ * Asks whether bundles are for a first installation or a change, where they go and what becomes of secrets. It always
+ * ends on the packing list, and writes the plan that the editor shows.
+ */
 public final class ExportWizard extends Wizard implements IExportWizard {
-	private Optional<ReadyDesign.Ready> design = Optional.empty();
-	private OpenDesign source;
+	/** Null if there is nothing to export. */
+	private ExportSource source;
+	private Optional<ExportChoices> carriedOver = Optional.empty();
 	private String complaint = Messages.export_noDesign;
 	private TargetPage target;
 	private SecretsPage secrets;
+	private PackingPage packing;
 
 	public ExportWizard() {
 		setWindowTitle(Messages.export_window);
 		setHelpAvailable(false);
 	}
 
-	static ExportWizard of(OpenDesign source, ReadyDesign design) {
+	/** @param choices those of a wizard that had to begin again */
+	static ExportWizard of(OpenDesign design, ReadyDesign.Ready ready, Optional<ExportChoices> choices) {
 		ExportWizard wizard = new ExportWizard();
-		wizard.source = source;
-		wizard.use(design);
+		wizard.source = new ExportSource(design, ready);
+		wizard.carriedOver = choices;
 		return wizard;
 	}
 
@@ -44,60 +61,134 @@ public final class ExportWizard extends Wizard implements IExportWizard {
 	@Override
 	public void init(IWorkbench workbench, IStructuredSelection selection) {
 		if (workbench.getActiveWorkbenchWindow() != null) {
-			ActiveDesign.meant(workbench.getActiveWorkbenchWindow().getActivePage()).ifPresent(d -> {
-				source = d;
-				use(ReadyDesign.of(d));
-			});
+			ActiveDesign.meant(workbench.getActiveWorkbenchWindow().getActivePage()).ifPresent(this::use);
 		}
 	}
 
-	private void use(ReadyDesign found) {
-		switch (found) {
-			case ReadyDesign.Ready ready -> design = Optional.of(ready);
+	private void use(OpenDesign design) {
+		ExportSource.catchUpWithFile(design);
+		ReadyDesign.awaitCheck(design);
+		switch (ReadyDesign.of(design)) {
+			case ReadyDesign.Ready ready -> source = new ExportSource(design, ready);
 			case ReadyDesign.NotReady not -> complaint = not.reason();
 		}
 	}
 
 	@Override
 	public void addPages() {
-		if (design.isEmpty()) {
+		if (source == null) {
 			addPage(new NothingPage(complaint));
 			return;
 		}
-		target = new TargetPage(design.get());
-		secrets = new SecretsPage(design.get());
+		ExportChoices last = carriedOver.orElseGet(() -> LastWritten.exportChoices(file()));
+		Path folder = last.folder().orElseGet(() -> DesignFiles.output(file(), "-bundles"));
+		target = new TargetPage(source.ready(), folder, last.format(),
+				carriedOver.isPresent() ? last.since() : suggestedStart(folder, last));
+		secrets = new SecretsPage(source.ready(), last);
+		packing = new PackingPage(this, last);
 		addPage(target);
 		addPage(secrets);
-		addPage(new PackingPage(design.get(), target, secrets));
+		addPage(packing);
+	}
+
+	private Optional<Path> suggestedStart(Path folder, ExportChoices last) {
+		Optional<Path> written = LastWritten.bundles(file());
+		ParsedDesign design = source.ready().snapshot().design();
+		return Waiting.on(ExportMessages.readingEarlier, canceled -> EarlierSource.suggest(design,
+				written.orElseGet(new VersionFolders(folder)::newest), last.since())).orElse(Optional.empty());
+	}
+
+	@Override
+	public void setContainer(IWizardContainer container) {
+		super.setContainer(container);
+		if (container instanceof WizardDialog dialog) {
+			dialog.addPageChangingListener(this::leave);
+		}
+	}
+
+	/** Mistakes are found on their own page, and before anything is collected. */
+	private void leave(PageChangingEvent event) {
+		if (event.getCurrentPage() == target && event.getTargetPage() == secrets) {
+			event.doit = prepare();
+		} else if (event.getCurrentPage() == secrets && event.getTargetPage() == packing) {
+			event.doit = secrets.accept();
+		}
+	}
+
+	private boolean prepare() {
+		try {
+			Optional<Delivery> delivery = source.prepare(getShell(), target.since(), target.directory(),
+					target.isManagedOnly());
+			delivery.ifPresent(packing::use);
+			if (delivery.isEmpty() && source.hasChanged()) {
+				beginAgain();
+			}
+			return delivery.isPresent();
+		} catch (IOException e) {
+			// The reasons can be longer than the page's message.
+			MessageDialog.openError(getShell(), getWindowTitle(),
+					ExportMessages.changeRefused + "\n\n" + IoMessages.of(e));
+			return false;
+		}
 	}
 
 	@Override
 	public boolean canFinish() {
-		return design.isPresent() && super.canFinish();
+		return source != null && getContainer().getCurrentPage() == packing && super.canFinish();
 	}
 
 	@Override
 	public boolean performFinish() {
-		ReadyDesign.Ready ready = design.orElseThrow();
-		BundleRequest request;
-		try {
-			List<String> doubts = secrets.file().isEmpty() ? List.of() : SecretFile.read(secrets.file().get()).warnings();
-			if (!doubts.isEmpty() && !DecisionDialog.confirms(getShell(), getWindowTitle(), String.join("\n\n", doubts), Messages.export_secretsAsWritten)) {
-				return false;
-			}
-			long version = ready.snapshot().effective().orElseThrow().version().value();
-			BundleRequest unsigned = new BundleRequest(ready.file().getName(), ready.snapshot().design(), ready.plan(), target.nodes(), target.format(), target.directory(), target.packages(),
-					secrets.seal(), BundleTime.of(System.getenv(), version)).withManagedOnly(target.isManagedOnly());
-			request = secrets.signature().signer().map(unsigned::signedBy).orElse(unsigned);
-		} catch (IOException | IllegalArgumentException e) {
-			secrets.setErrorMessage(e.getMessage());
-			getContainer().showPage(secrets);
+		if (source.hasChanged()) {
+			beginAgain();
 			return false;
 		}
-		Optional<Path> used = secrets.file();
-		Optional<BundleRequest> agreed = new EarlierBundles(source, getShell()).settle(request);
-		Optional<String> unsaved = source.edited().filter(EditedDesign::isTextDirty).map(OpenDesign::name);
-		agreed.ifPresent(r -> new ExportJob(r, getShell().getParent().getShell(), unsaved, written -> LastWritten.rememberBundles(ready.file(), written, r.format(), r.packages(), used)).schedule());
-		return agreed.isPresent();
+		Delivery delivery = packing.delivery();
+		long version = Delivery.versionOf(delivery.design());
+		BundleRequest request;
+		try {
+			request = new BundleRequest(file().getName(), delivery.design(), delivery.plan(), target.nodes(),
+					target.format(), new VersionFolders(target.directory()).next(version), packing.fields().folder(),
+					secrets.seal(), secrets.signer(), BundleTime.of(System.getenv(), version), delivery.managedOnly());
+		} catch (IllegalArgumentException e) {
+			packing.setErrorMessage(e.getMessage());
+			return false;
+		}
+		IFile file = file();
+		ExportChoices choices = choices();
+		Optional<Path> values = secrets.file();
+		new ExportJob(request, delivery, getShell().getParent().getShell(), source.unsaved(), written -> {
+			LastWritten.rememberExport(file, choices);
+			LastWritten.rememberBundles(file, written, choices.format(), choices.collected(), values);
+		}).schedule();
+		return true;
+	}
+
+	/** The nodes, the secrets and the packing list may all be others now. */
+	private void beginAgain() {
+		Shell shell = getShell();
+		Shell parent = shell.getParent().getShell();
+		ExportChoices choices = choices();
+		MessageDialog.openInformation(shell, getWindowTitle(), NLS.bind(ExportMessages.changed, file().getName()));
+		shell.getDisplay().asyncExec(() -> {
+			if (!shell.isDisposed()) {
+				shell.close();
+				ExportHandler.export(source.design(), parent, Optional.of(choices));
+			}
+		});
+	}
+
+	ExportChoices choices() {
+		return new ExportChoices(Optional.of(target.directory()), target.format(), target.since(),
+				packing.folder(false), packing.folder(true), packing.fields().sources(), packing.fields().also(),
+				secrets.isSealing(), secrets.signature().key());
+	}
+
+	IFile file() {
+		return source.ready().file();
+	}
+
+	SecretsPage secrets() {
+		return secrets;
 	}
 }

@@ -1,9 +1,7 @@
 package org.clusterwright.ui.export;
 
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 import org.clusterwright.core.export.BundleExport;
 import org.clusterwright.ui.AreaDialog;
@@ -23,6 +21,7 @@ import org.eclipse.swt.widgets.Shell;
 import org.eclipse.swt.widgets.Table;
 import org.eclipse.swt.widgets.TableColumn;
 import org.eclipse.swt.widgets.TableItem;
+import org.eclipse.swt.widgets.Text;
 
 /** What was written, with the sums that tell later whether an archive is still the one that was made here, and what to do with it. */
 final class ExportedDialog extends AreaDialog {
@@ -30,20 +29,22 @@ final class ExportedDialog extends AreaDialog {
 	private static final int OPEN = IDialogConstants.CLIENT_ID + 1;
 	private static final int KIBI = 1024;
 	private static final int WIDTH = 720;
-	private static final int ROWS = 6;
+	private static final int ROWS = 4;
+	private static final int NOTE_LINES = 7;
 
 	private final BundleExport.Result.Written written;
-	private final boolean sealed;
-	private final List<String> placeholders;
-	private final List<String> warnings;
+	private final List<String> notes;
+	private final boolean needsAttention;
+	private final String firstSteps;
 
-	ExportedDialog(Shell parent, BundleExport.Result.Written written, boolean sealed, Optional<String> unsaved,
-			List<String> placeholders) {
+	/** @param notes what the bundles lack, and the warnings */
+	ExportedDialog(Shell parent, BundleExport.Result.Written written, List<String> notes, boolean needsAttention,
+			String firstSteps) {
 		super(parent, Messages.export_window, 1);
 		this.written = written;
-		this.sealed = sealed;
-		this.placeholders = placeholders;
-		warnings = Stream.concat(unsaved.map(name -> NLS.bind(Messages.exported_unsaved, name)).stream(), written.warnings().stream()).toList();
+		this.notes = notes;
+		this.needsAttention = needsAttention;
+		this.firstSteps = firstSteps;
 		setBlockOnOpen(false);
 	}
 
@@ -62,16 +63,21 @@ final class ExportedDialog extends AreaDialog {
 		for (TableColumn column : table.getColumns()) {
 			column.pack();
 		}
+		Text lacks = new Text(area, SWT.MULTI | SWT.WRAP | SWT.READ_ONLY | SWT.V_SCROLL | SWT.BORDER);
+		lacks.setText(String.join("\n", notes));
+		// A scroll bar that hides would not show that there is more.
+		lacks.setScrollbarsMode(SWT.NONE);
+		lacks.setData("org.clusterwright.id", "exported.lacks");
+		GridDataFactory.fillDefaults().grab(true, true).hint(WIDTH, lacks.getLineHeight() * NOTE_LINES).applyTo(lacks);
 		Label next = new Label(area, SWT.WRAP);
-		String secrets = placeholders.isEmpty() ? ""
-				: NLS.bind(Messages.exported_placeholders, String.join(", ", placeholders)) + "\n";
-		next.setText(secrets + (sealed ? Messages.exported_nextSealed : Messages.exported_next));
+		next.setText(firstSteps);
+		next.setData("org.clusterwright.id", "exported.next");
 		GridDataFactory.fillDefaults().grab(true, false).hint(WIDTH, SWT.DEFAULT).applyTo(next);
 		setTitle(NLS.bind(Messages.exported_title, written.archives().size(), written.directory()));
-		if (warnings.isEmpty()) {
+		if (!needsAttention) {
 			setMessage(Messages.exported_message);
 		} else {
-			setMessage(String.join("\n", warnings), IMessageProvider.WARNING);
+			setMessage(ExportMessages.attention, IMessageProvider.WARNING);
 		}
 	}
 

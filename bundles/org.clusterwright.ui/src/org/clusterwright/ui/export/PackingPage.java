@@ -1,134 +1,308 @@
 package org.clusterwright.ui.export;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import org.clusterwright.core.export.CargoFolder;
+import org.clusterwright.core.files.FileReplacement;
 import org.clusterwright.core.files.IoMessages;
-import org.clusterwright.core.packing.Cargo;
-import org.clusterwright.core.packing.Collector;
-import org.clusterwright.core.packing.PackingList;
 import org.clusterwright.core.packing.PackingText;
-import org.clusterwright.core.packing.Shipment;
-import org.clusterwright.model.effective.EffectiveCluster;
-import org.clusterwright.model.stack.Stacks;
+import org.clusterwright.core.shipping.Delivery;
 import org.clusterwright.ui.Messages;
-import org.clusterwright.ui.generate.ReadyDesign;
+import org.clusterwright.ui.SaveDialog;
+import org.clusterwright.ui.design.DesignFiles;
+import org.clusterwright.ui.design.ExportChoices;
+import org.clusterwright.ui.work.SlowWork;
 import org.eclipse.core.runtime.ICoreRunnable;
 import org.eclipse.core.runtime.jobs.Job;
 import org.eclipse.jface.layout.GridDataFactory;
 import org.eclipse.jface.layout.GridLayoutFactory;
+import org.eclipse.jface.wizard.IWizardPage;
 import org.eclipse.jface.wizard.WizardPage;
 import org.eclipse.osgi.util.NLS;
 import org.eclipse.swt.SWT;
+import org.eclipse.swt.custom.StyledText;
+import org.eclipse.swt.widgets.Button;
 import org.eclipse.swt.widgets.Composite;
 import org.eclipse.swt.widgets.Display;
+import org.eclipse.swt.widgets.ProgressBar;
 import org.eclipse.swt.widgets.Table;
 import org.eclipse.swt.widgets.TableColumn;
 import org.eclipse.swt.widgets.TableItem;
-import org.eclipse.swt.widgets.Text;
 
-/** Shows the packing list, and how much of it the bundles will carry. */
+/** Shows the packing list and how much of it the bundles will carry, and collects the rest. */
 final class PackingPage extends WizardPage {
-	private static final int ROWS = 8;
+	private static final int ROWS = 7;
+	private static final int ADVICE_LINES = 6;
+	private static final int WIDTH = 760;
+	private static final int TYPING_MILLIS = 300;
+	/** The output is fetched at this pace, so that no flood of lines can stall the window. */
+	private static final int OUTPUT_MILLIS = 150;
 
-	private final ReadyDesign.Ready design;
-	private final TargetPage target;
-	private final SecretsPage secrets;
+	private final ExportWizard wizard;
+	private final ExportChoices last;
+	private final Runnable readAfterTyping = () -> read(Optional.empty());
+	private final Runnable follow = this::follow;
+	/** The folder for the other of a first installation and a change, which the field does not show. */
+	private Optional<Path> otherFolder;
+	private boolean isChange;
+	private Delivery delivery;
+	private CollectFields fields;
 	private Table table;
-	private Text advice;
+	private StyledText advice;
+	private Button collect;
+	private Button script;
+	private Button refresh;
+	private ProgressBar progress;
+	/** Null unless it collects. */
+	private CollectJob job;
+	private boolean isCanceled;
 	/** Only the latest reading of the folder is shown. */
 	private int readings;
 
-	PackingPage(ReadyDesign.Ready design, TargetPage target, SecretsPage secrets) {
+	PackingPage(ExportWizard wizard, ExportChoices last) {
 		super("packing");
-		this.design = design;
-		this.target = target;
-		this.secrets = secrets;
+		this.wizard = wizard;
+		this.last = last;
+		otherFolder = last.collectedChange();
 		setTitle(Messages.export_packingTitle);
-		setDescription(Messages.export_packingDescription);
+		setPageComplete(false);
 	}
 
 	@Override
 	public void createControl(Composite parent) {
 		Composite page = new Composite(parent, SWT.NONE);
 		GridLayoutFactory.swtDefaults().margins(10, 10).applyTo(page);
+		fields = new CollectFields(page, last);
+		fields.folderText().setText(last.collected().map(Path::toString).orElse(""));
+		fields.folderText().addListener(SWT.Modify, e -> {
+			forgetReading();
+			page.getDisplay().timerExec(TYPING_MILLIS, readAfterTyping);
+		});
+		createButtons(page);
 		table = new Table(page, SWT.BORDER | SWT.FULL_SELECTION);
 		table.setData("org.clusterwright.id", "export.packing");
 		table.setHeaderVisible(true);
 		PackingText.HEAD.forEach(title -> new TableColumn(table, SWT.NONE).setText(title));
-		GridDataFactory.fillDefaults().grab(true, true).hint(0, table.getItemHeight() * ROWS).applyTo(table);
-		advice = new Text(page, SWT.MULTI | SWT.WRAP | SWT.READ_ONLY | SWT.V_SCROLL);
+		// The state must be seen without scrolling, so the long reasons come last.
+		table.setColumnOrder(new int[] {0, 1, 3, 2});
+		GridDataFactory.fillDefaults().grab(true, true).hint(WIDTH, table.getItemHeight() * ROWS).applyTo(table);
+		advice = new StyledText(page, SWT.MULTI | SWT.WRAP | SWT.READ_ONLY | SWT.V_SCROLL | SWT.BORDER);
+		// A scroll bar that hides would not show that there is more.
+		advice.setScrollbarsMode(SWT.NONE);
+		table.setScrollbarsMode(SWT.NONE);
 		advice.setData("org.clusterwright.id", "export.packing.advice");
-		GridDataFactory.fillDefaults().grab(true, false).hint(0, advice.getLineHeight() * 4).applyTo(advice);
+		GridDataFactory.fillDefaults().grab(true, false).hint(0, advice.getLineHeight() * ADVICE_LINES).applyTo(advice);
+		page.addListener(SWT.Dispose, e -> {
+			page.getDisplay().timerExec(-1, readAfterTyping);
+			page.getDisplay().timerExec(-1, follow);
+			if (job != null) {
+				job.cancel();
+			}
+		});
 		setControl(page);
+	}
+
+	private void createButtons(Composite page) {
+		Composite row = new Composite(page, SWT.NONE);
+		GridDataFactory.fillDefaults().grab(true, false).applyTo(row);
+		GridLayoutFactory.fillDefaults().numColumns(4).applyTo(row);
+		// It is made as wide as its longer label.
+		collect = button(row, ExportMessages.cancelCollecting, "export.collect", this::collectOrCancel);
+		GridDataFactory.swtDefaults().hint(collect.computeSize(SWT.DEFAULT, SWT.DEFAULT).x, SWT.DEFAULT)
+				.applyTo(collect);
+		collect.setText(ExportMessages.collect);
+		script = button(row, ExportMessages.saveScript, "export.script", this::saveScript);
+		refresh = button(row, ExportMessages.refresh, "export.refresh", readAfterTyping);
+		progress = new ProgressBar(row, SWT.INDETERMINATE);
+		progress.setVisible(false);
+		GridDataFactory.fillDefaults().grab(true, false).align(SWT.FILL, SWT.CENTER).applyTo(progress);
+	}
+
+	private static Button button(Composite row, String label, String id, Runnable action) {
+		Button button = new Button(row, SWT.PUSH);
+		button.setText(label);
+		button.setData("org.clusterwright.id", id);
+		button.addListener(SWT.Selection, e -> action.run());
+		return button;
+	}
+
+	/** Takes what the first page has settled. */
+	void use(Delivery next) {
+		delivery = next;
+		if (isChange != next.change().isPresent()) {
+			isChange = !isChange;
+			Optional<Path> shown = fields.folder();
+			fields.folderText().setText(otherFolder.map(Path::toString).orElse(""));
+			otherFolder = shown;
+		}
+		String version = String.valueOf(Delivery.versionOf(next.design()));
+		setDescription(next.earlierVersion().isEmpty() ? NLS.bind(ExportMessages.describeFirst, version)
+				: NLS.bind(ExportMessages.describeChange, String.valueOf(next.earlierVersion().getAsLong()), version));
 	}
 
 	@Override
 	public void setVisible(boolean isVisible) {
 		super.setVisible(isVisible);
 		if (isVisible) {
-			read();
+			table.removeAll();
+			collect.setEnabled(false);
+			script.setEnabled(false);
+			advice.setText(Messages.export_packingReading);
+			read(Optional.empty());
 			table.setFocus();
 		}
 	}
 
-	private void read() {
-		int reading = ++readings;
-		table.removeAll();
-		advice.setText(Messages.export_packingReading);
-		Optional<Path> folder = target.packages();
-		boolean managedOnly = target.isManagedOnly();
-		// The wizard does not finish with a seal that lacks a value.
-		Optional<Predicate<String>> seal = secrets.isSealing() ? Optional.of(name -> true) : Optional.empty();
-		boolean isSigned = secrets.signature().hasKey();
+	/** What is being collected depends on the earlier pages. */
+	@Override
+	public IWizardPage getPreviousPage() {
+		return job == null ? super.getPreviousPage() : null;
+	}
+
+	private void forgetReading() {
+		readings++;
+		table.getDisplay().timerExec(-1, readAfterTyping);
+		setPageComplete(false);
+	}
+
+	/** @param ended the collection that has just ended */
+	private void read(Optional<CollectJob> ended) {
+		forgetReading();
+		int reading = readings;
+		Delivery asked = delivery;
+		Optional<Path> folder = fields.folder();
+		boolean isSealed = wizard.secrets().isSealing();
+		boolean isSigned = wizard.secrets().signature().key().isPresent();
 		Display display = table.getDisplay();
 		Job.createSystem(Messages.export_packingReading, (ICoreRunnable) monitor -> {
-			EffectiveCluster cluster = Stacks.effective(design.snapshot().design().root().orElseThrow());
-			PackingList list = PackingList.of(cluster, design.plan(), managedOnly);
-			List<String> sentences = new ArrayList<>();
-			Shipment shipment = new Shipment(cluster, list, cargo(folder, cluster, list, sentences), seal, isSigned);
-			sentences.addAll(shipment.warnings());
+			PackingState state = PackingState.read(asked, folder, isSealed, isSigned);
 			display.asyncExec(() -> {
 				if (reading == readings && !table.isDisposed()) {
-					show(shipment, sentences);
+					show(state);
+					ended.ifPresent(this::showEnd);
 				}
 			});
 		}).schedule();
 	}
 
-	private Optional<Cargo> cargo(Optional<Path> folder, EffectiveCluster cluster, PackingList list,
-			List<String> sentences) {
-		if (folder.isEmpty()) {
-			sentences.add(Collector.supports(cluster.stack().name())
-					? NLS.bind(Messages.export_packingCollect, design.file().getName())
-					: Messages.export_packingByHand);
-			return Optional.empty();
-		}
-		try {
-			return Optional.of(CargoFolder.read(folder.get(), cluster.stack(), list));
-		} catch (IOException e) {
-			sentences.add(IoMessages.of(e));
-			return Optional.empty();
+	private void show(PackingState state) {
+		table.removeAll();
+		state.rows().forEach(row -> new TableItem(table, SWT.NONE).setText(row));
+		Stream.of(table.getColumns()).forEach(TableColumn::pack);
+		advice.setText(state.advice());
+		collect.setEnabled(state.canCollect());
+		script.setEnabled(state.hasScript());
+		Optional<String> problem = fields.complaintOfFolder().or(state::problem);
+		setErrorMessage(null);
+		setMessage(problem.orElse(null), WARNING);
+		setPageComplete(problem.isEmpty());
+	}
+
+	private void showEnd(CollectJob ended) {
+		if (ended.problem().isEmpty()) {
+			if (isPageComplete()) {
+				setMessage(ExportMessages.collected, INFORMATION);
+			}
+		} else if (isCanceled) {
+			setMessage(ExportMessages.canceled, INFORMATION);
+		} else {
+			setErrorMessage(ended.problem().get());
+			showOutput(ended);
 		}
 	}
 
-	private void show(Shipment shipment, List<String> sentences) {
-		// What is missing comes first.
-		shipment.list().items().stream().sorted(Comparator.comparing(shipment::includes))
-				.forEach(item -> new TableItem(table, SWT.NONE).setText(shipment.row(item).toArray(String[]::new)));
-		Stream.of(table.getColumns()).forEach(TableColumn::pack);
-		// The state must be seen without scrolling, so the long reasons come last.
-		table.setColumnOrder(new int[] {0, 1, 3, 2});
-		advice.setText(sentences.isEmpty() ? Messages.export_packingComplete : sentences.stream()
-				.map(text -> Character.toUpperCase(text.charAt(0)) + text.substring(1) + ".")
-				.collect(Collectors.joining("\n")));
+	private void collectOrCancel() {
+		if (job != null) {
+			isCanceled = true;
+			job.cancel();
+			return;
+		}
+		Optional<String> complaint = fields.complaintOfFolder().or(fields::complaintOfSources);
+		setErrorMessage(complaint.orElse(null));
+		if (complaint.isPresent()) {
+			return;
+		}
+		if (fields.folder().isEmpty()) {
+			fields.folderText().setText(
+					DesignFiles.output(wizard.file(), isChange ? "-collected-change" : "-collected").toString());
+		}
+		if (fields.folder().isEmpty()) {
+			setErrorMessage(fields.complaintOfFolder().orElseThrow());
+			return;
+		}
+		job = new CollectJob(wizard.file(), delivery, fields.folder().get(), wizard.choices());
+		isCanceled = false;
+		forgetReading();
+		setMessage(job.getName(), INFORMATION);
+		showCollecting(true);
+		job.schedule();
+		follow();
+	}
+
+	private void follow() {
+		if (job.getState() != Job.NONE) {
+			showOutput(job);
+			table.getDisplay().timerExec(OUTPUT_MILLIS, follow);
+			return;
+		}
+		CollectJob ended = job;
+		job = null;
+		showCollecting(false);
+		read(Optional.of(ended));
+	}
+
+	private void showOutput(CollectJob running) {
+		String output = running.output();
+		if (!output.equals(advice.getText())) {
+			advice.setText(output);
+			advice.setSelection(output.length());
+		}
+	}
+
+	private void showCollecting(boolean isOn) {
+		collect.setText(isOn ? ExportMessages.cancelCollecting : ExportMessages.collect);
+		collect.setFocus();
+		fields.setEnabled(!isOn);
+		script.setEnabled(!isOn);
+		refresh.setEnabled(!isOn);
+		progress.setVisible(isOn);
+		getContainer().updateButtons();
+	}
+
+	private void saveScript() {
+		Optional<Path> file = SaveDialog.ask(getShell(), ExportMessages.scriptTitle, ExportMessages.scriptMessage,
+				DesignFiles.output(wizard.file(), "-collect.sh"));
+		if (file.isEmpty()) {
+			return;
+		}
+		String also = fields.also();
+		boolean isSealed = wizard.secrets().isSealing();
+		try {
+			SlowWork.await(ExportMessages.scriptTitle, () -> {
+				FileReplacement.put(file.get(), delivery.script(also, isSealed).getBytes(StandardCharsets.UTF_8));
+				return file.get().getFileName();
+			}).ifPresent(name -> {
+				setErrorMessage(null);
+				setMessage(NLS.bind(ExportMessages.scriptSaved, name), INFORMATION);
+			});
+		} catch (IOException e) {
+			setErrorMessage(IoMessages.of(e));
+		}
+	}
+
+	CollectFields fields() {
+		return fields;
+	}
+
+	/** The collected folder for a change, or for a first installation. */
+	Optional<Path> folder(boolean forChange) {
+		return forChange == isChange ? fields.folder() : otherFolder;
+	}
+
+	Delivery delivery() {
+		return delivery;
 	}
 }

@@ -2,17 +2,21 @@ package org.clusterwright.ui.export;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
+import org.clusterwright.core.bundle.BundleSigner;
 import org.clusterwright.core.export.SecretSeal;
 import org.clusterwright.core.plan.Plan;
 import org.clusterwright.core.write.SecretFile;
 import org.clusterwright.core.write.SecretSource;
 import org.clusterwright.model.effective.Secrets;
+import org.clusterwright.ui.DecisionDialog;
 import org.clusterwright.ui.Messages;
 import org.clusterwright.ui.PathField;
+import org.clusterwright.ui.design.ExportChoices;
 import org.clusterwright.ui.design.LastWritten;
 import org.clusterwright.ui.generate.ReadyDesign;
 import org.clusterwright.ui.generate.TypedSecrets;
@@ -34,6 +38,9 @@ final class SecretsPage extends WizardPage {
 	private final Set<String> names = new TreeSet<>();
 	private final Optional<Path> remembered;
 	private final Plan plan;
+	private final ExportChoices last;
+	private Optional<SecretSeal> acceptedSeal = Optional.empty();
+	private Optional<BundleSigner> acceptedSigner = Optional.empty();
 	private TypedSecrets typed;
 	private Button seal;
 	private Composite fields;
@@ -42,8 +49,9 @@ final class SecretsPage extends WizardPage {
 	private Text again;
 	private SignatureFields signature;
 
-	SecretsPage(ReadyDesign.Ready design) {
+	SecretsPage(ReadyDesign.Ready design, ExportChoices last) {
 		super("secrets");
+		this.last = last;
 		design.plan().trees().forEach(t -> t.files().forEach(f -> names.addAll(Secrets.namesIn(f.content().text()))));
 		plan = design.plan();
 		remembered = LastWritten.secrets(design.file());
@@ -55,8 +63,10 @@ final class SecretsPage extends WizardPage {
 	public void createControl(Composite parent) {
 		Composite page = new Composite(parent, SWT.NONE);
 		GridLayoutFactory.swtDefaults().margins(10, 10).applyTo(page);
-		choice(page, Messages.export_secretsOut, "export.secrets.out", Messages.export_secretsOutNote).setSelection(true);
+		boolean isSealed = last.isSealed() && !names.isEmpty();
+		choice(page, Messages.export_secretsOut, "export.secrets.out", Messages.export_secretsOutNote).setSelection(!isSealed);
 		seal = choice(page, Messages.export_secretsSeal, "export.secrets.seal", Messages.export_secretsSealNote);
+		seal.setSelection(isSealed);
 		seal.setEnabled(!names.isEmpty());
 		fields = new Composite(page, SWT.NONE);
 		GridDataFactory.fillDefaults().grab(true, false).indent(INDENT, 0).applyTo(fields);
@@ -71,7 +81,7 @@ final class SecretsPage extends WizardPage {
 		}
 		seal.addListener(SWT.Selection, e -> check());
 		GridDataFactory.fillDefaults().grab(true, false).applyTo(new Label(page, SWT.SEPARATOR | SWT.HORIZONTAL));
-		signature = new SignatureFields(page, this::check);
+		signature = new SignatureFields(page, last.signingKey(), this::check);
 		setControl(page);
 		check();
 	}
@@ -81,7 +91,7 @@ final class SecretsPage extends WizardPage {
 	public void setVisible(boolean visible) {
 		super.setVisible(visible);
 		if (visible) {
-			(seal.getSelection() ? seal : getControl()).setFocus();
+			(seal.getSelection() ? passphrase : getControl()).setFocus();
 		}
 	}
 
@@ -137,12 +147,40 @@ final class SecretsPage extends WizardPage {
 		return seal.getSelection();
 	}
 
+	/** Reads the values and the key. If one cannot be used, the page says why, and the result is false. */
+	boolean accept() {
+		try {
+			List<String> doubts = file().isEmpty() ? List.of() : SecretFile.read(file().get()).warnings();
+			if (!doubts.isEmpty() && !DecisionDialog.confirms(getShell(), Messages.export_window,
+					String.join("\n\n", doubts), Messages.export_secretsAsWritten)) {
+				return false;
+			}
+			acceptedSeal = readSeal();
+			acceptedSigner = signature.signer();
+			setErrorMessage(null);
+			return acceptedSigner.isPresent() == signature.key().isPresent();
+		} catch (IOException | IllegalArgumentException e) {
+			setErrorMessage(e.getMessage());
+			return false;
+		}
+	}
+
+	/** As it was accepted. */
+	Optional<SecretSeal> seal() {
+		return acceptedSeal;
+	}
+
+	/** As it was accepted. */
+	Optional<BundleSigner> signer() {
+		return acceptedSigner;
+	}
+
 	/**
 	 * What seals the values; absent where they stay out.
 	 *
 	 * @throws IOException with a message for the user when the file of secrets is not as it must be, or lacks a value
 	 */
-	Optional<SecretSeal> seal() throws IOException {
+	private Optional<SecretSeal> readSeal() throws IOException {
 		if (!seal.getSelection()) {
 			return Optional.empty();
 		}

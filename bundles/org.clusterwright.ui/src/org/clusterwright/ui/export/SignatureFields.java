@@ -3,10 +3,12 @@ package org.clusterwright.ui.export;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
+
 import org.clusterwright.core.bundle.BundleSigner;
 import org.clusterwright.core.write.SecretFile;
 import org.clusterwright.ui.Messages;
 import org.clusterwright.ui.PathField;
+import org.clusterwright.ui.work.SlowWork;
 import org.eclipse.jface.layout.GridDataFactory;
 import org.eclipse.jface.layout.GridLayoutFactory;
 import org.eclipse.swt.SWT;
@@ -19,11 +21,11 @@ final class SignatureFields {
 	private final PathField key;
 	private final Text passphrase;
 
-	SignatureFields(Composite page, Runnable check) {
+	SignatureFields(Composite page, Optional<Path> lastKey, Runnable check) {
 		Composite fields = new Composite(page, SWT.NONE);
 		GridDataFactory.fillDefaults().grab(true, false).applyTo(fields);
 		GridLayoutFactory.fillDefaults().numColumns(3).applyTo(fields);
-		key = PathField.file(fields, Messages.export_signKey, "export.sign.key", "");
+		key = PathField.file(fields, Messages.export_signKey, "export.sign.key", lastKey.map(Path::toString).orElse(""));
 		key.text().setMessage(Messages.export_signKeyHint);
 		key.text().setToolTipText(Messages.export_signKeyTip);
 		new Label(fields, SWT.NONE).setText(Messages.export_signPassphrase);
@@ -35,8 +37,8 @@ final class SignatureFields {
 		passphrase.setEnabled(false);
 	}
 
-	boolean hasKey() {
-		return key.path().isPresent();
+	Optional<Path> key() {
+		return key.path();
 	}
 
 	Optional<String> complaint() {
@@ -44,9 +46,20 @@ final class SignatureFields {
 		return key.complaintOfFile();
 	}
 
-	/** @throws IOException or IllegalArgumentException with a message for the user when the key cannot be used */
+	/**
+	 * Empty without a key, and if the user gives up waiting.
+	 *
+	 * @throws IOException with a message for the user when the key cannot be used
+	 */
 	Optional<BundleSigner> signer() throws IOException {
 		Optional<Path> file = key.path();
-		return file.isEmpty() ? Optional.empty() : Optional.of(BundleSigner.of(SecretFile.text(file.get()), passphrase.getText()));
+		String word = passphrase.getText();
+		return file.isEmpty() ? Optional.empty() : SlowWork.await(ExportMessages.readingKey, () -> {
+			try {
+				return BundleSigner.of(SecretFile.text(file.get()), word);
+			} catch (IllegalArgumentException e) {
+				throw new IOException(e.getMessage(), e);
+			}
+		});
 	}
 }

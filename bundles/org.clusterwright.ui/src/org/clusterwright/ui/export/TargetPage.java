@@ -6,6 +6,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+
 import org.clusterwright.core.bundle.BundleFormat;
 import org.clusterwright.core.export.BundleExport;
 import org.clusterwright.core.plan.ManagedFiles;
@@ -14,8 +15,6 @@ import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.Packaging;
 import org.clusterwright.ui.Messages;
 import org.clusterwright.ui.PathField;
-import org.clusterwright.ui.design.DesignFiles;
-import org.clusterwright.ui.design.LastWritten;
 import org.clusterwright.ui.generate.ReadyDesign;
 import org.eclipse.jface.layout.GridDataFactory;
 import org.eclipse.jface.layout.GridLayoutFactory;
@@ -29,26 +28,27 @@ import org.eclipse.swt.widgets.Label;
 import org.eclipse.swt.widgets.Table;
 import org.eclipse.swt.widgets.TableItem;
 
-/** Where the bundles go, in which format, of which nodes, and the user's RPM files that travel in them. */
+/** What the bundles are for, where they go, in which format, and of which nodes. */
 final class TargetPage extends WizardPage {
 	private static final int ROWS = 4;
 
 	private final ReadyDesign.Ready design;
 	private final Path lastDirectory;
-	private final Optional<Path> lastPackages;
+	private final Optional<Path> suggestedStart;
+	private KindFields kind;
 	private PathField directory;
-	private PathField packages;
 	private Table nodeTable;
 	private Button managedOnly;
 	private BundleFormat format;
 	private List<String> nodes = List.of();
 
-	TargetPage(ReadyDesign.Ready design) {
+	/** @param suggestedStart preselects a change since that path */
+	TargetPage(ReadyDesign.Ready design, Path lastDirectory, BundleFormat format, Optional<Path> suggestedStart) {
 		super("target");
 		this.design = design;
-		lastDirectory = LastWritten.bundles(design.file()).orElseGet(() -> DesignFiles.output(design.file(), "-bundles"));
-		lastPackages = LastWritten.packages(design.file());
-		format = LastWritten.bundleFormat(design.file()).orElse(BundleFormat.TAR_GZ);
+		this.lastDirectory = lastDirectory;
+		this.format = format;
+		this.suggestedStart = suggestedStart;
 		setTitle(NLS.bind(Messages.export_titleOf, design.file().getName()));
 		setDescription(Messages.export_targetDescription);
 	}
@@ -57,14 +57,14 @@ final class TargetPage extends WizardPage {
 	public void createControl(Composite parent) {
 		Composite page = new Composite(parent, SWT.NONE);
 		GridLayoutFactory.swtDefaults().numColumns(3).margins(10, 10).applyTo(page);
+		kind = new KindFields(page, suggestedStart, this::check);
 		directory = PathField.directory(page, Messages.export_directory, "export.directory", lastDirectory.toString());
 		directory.text().addListener(SWT.Modify, e -> check());
+		Label note = new Label(page, SWT.NONE);
+		note.setText(ExportMessages.folderNote);
+		GridDataFactory.fillDefaults().span(3, 1).applyTo(note);
 		formats(page);
 		nodes(page);
-		packages = PathField.directory(page, Messages.export_packages, "export.packages", lastPackages.map(Path::toString).orElse(""));
-		packages.text().setMessage(Messages.export_packagesHint);
-		packages.text().setToolTipText(Messages.export_packagesTip);
-		packages.text().addListener(SWT.Modify, e -> check());
 		if (!design.snapshot().effective().orElseThrow().unmanaged().isEmpty()) {
 			managedOnly = new Button(page, SWT.CHECK);
 			managedOnly.setText(Messages.export_managedOnly);
@@ -75,6 +75,14 @@ final class TargetPage extends WizardPage {
 		labelNodes();
 		setControl(page);
 		check();
+	}
+
+	@Override
+	public void setVisible(boolean isVisible) {
+		super.setVisible(isVisible);
+		if (isVisible) {
+			kind.setFocus();
+		}
 	}
 
 	private void formats(Composite page) {
@@ -132,7 +140,7 @@ final class TargetPage extends WizardPage {
 	private void check() {
 		List<String> checked = Arrays.stream(nodeTable.getItems()).filter(TableItem::getChecked).map(i -> (String) i.getData()).toList();
 		nodes = checked.size() == nodeTable.getItemCount() ? List.of() : checked;
-		Optional<String> problem = directory.complaintOfTarget().or(packages::complaintOfDirectory).or(() -> checked.isEmpty() ? Optional.of(Messages.export_noNodes) : Optional.empty())
+		Optional<String> problem = kind.complaint().or(directory::complaintOfTarget).or(() -> checked.isEmpty() ? Optional.of(Messages.export_noNodes) : Optional.empty())
 				.or(() -> BundleExport.whyIncomplete(design.snapshot().design(), nodes));
 		setErrorMessage(problem.orElse(null));
 		setPageComplete(problem.isEmpty());
@@ -147,8 +155,9 @@ final class TargetPage extends WizardPage {
 		return directory.path().orElseThrow();
 	}
 
-	Optional<Path> packages() {
-		return packages.path();
+	/** Empty for a first installation. */
+	Optional<Path> since() {
+		return kind.since();
 	}
 
 	BundleFormat format() {

@@ -88,6 +88,7 @@ class ExportTest {
 		Workbench.find(Text.class, "export.directory").setText(temp.resolve("out").toString());
 		Workbench.settle();
 		Workbench.picture("export-target");
+		ExportPages.toPackingList();
 		press(button("Finish"));
 		Table table = exported();
 		Workbench.settle();
@@ -99,8 +100,8 @@ class ExportTest {
 		clipboard.dispose();
 		assertEquals(Arrays.stream(table.getItems()).map(i -> i.getText(0)).toList(), sums.lines().map(line -> line.split("  ")[1]).toList());
 		Path list = Files.writeString(temp.resolve("sums"), sums);
-		assertEquals(0, new ProcessBuilder("sha256sum", "-c", list.toString()).directory(temp.resolve("out").toFile()).inheritIO().start().waitFor());
-		assertEquals(temp.resolve("out").toRealPath(), LastWritten.bundles(file).orElseThrow().toRealPath());
+		assertEquals(0, new ProcessBuilder("sha256sum", "-c", list.toString()).directory(temp.resolve("out/version-8").toFile()).inheritIO().start().waitFor());
+		assertEquals(temp.resolve("out/version-8").toRealPath(), LastWritten.bundles(file).orElseThrow().toRealPath());
 		Tree files = Workbench.find(Tree.class, "generated.tree");
 		assertTrue(Workbench.until(() -> Arrays.stream(files.getItem(0).getItems()).allMatch(i -> i.getText().contains("  unchanged"))),
 				() -> Arrays.stream(files.getItem(0).getItems()).map(TreeItem::getText).toList().toString());
@@ -115,10 +116,11 @@ class ExportTest {
 		Table nodes = Workbench.find(Table.class, "export.nodes");
 		nodes.getItem(0).setChecked(false);
 		nodes.notifyListeners(SWT.Selection, new Event());
+		ExportPages.toPackingList();
 		press(button("Finish"));
 		assertEquals(List.of("an-node02"), Arrays.stream(exported().getItems()).map(i -> i.getText(0)).toList());
-		assertTrue(Files.isRegularFile(temp.resolve("out/an-node02/install.sh")));
-		assertFalse(Files.exists(temp.resolve("out/an-node01")));
+		assertTrue(Files.isRegularFile(temp.resolve("out/version-8/an-node02/install.sh")));
+		assertFalse(Files.exists(temp.resolve("out/version-8/an-node01")));
 	}
 
 	@Test
@@ -128,12 +130,12 @@ class ExportTest {
 		Table nodes = Workbench.find(Table.class, "export.nodes");
 		Arrays.stream(nodes.getItems()).forEach(i -> i.setChecked(false));
 		nodes.notifyListeners(SWT.Selection, new Event());
-		assertFalse(button("Finish").isEnabled());
+		assertFalse(button("Next >").isEnabled());
 		nodes.getItem(1).setChecked(true);
 		nodes.notifyListeners(SWT.Selection, new Event());
-		assertTrue(button("Finish").isEnabled());
+		assertTrue(button("Next >").isEnabled());
 		Workbench.find(Text.class, "export.directory").setText(temp.resolve("no/such/place").toString());
-		assertFalse(button("Finish").isEnabled());
+		assertFalse(button("Next >").isEnabled());
 		assertTrue(dialog().getCurrentPage().getErrorMessage().contains("no/such"), dialog().getCurrentPage().getErrorMessage());
 	}
 
@@ -149,10 +151,10 @@ class ExportTest {
 		dialog().showPage(page.getNextPage());
 		Workbench.find(Button.class, "export.secrets.out").setSelection(false);
 		press(Workbench.find(Button.class, "export.secrets.seal"));
-		assertFalse(button("Finish").isEnabled(), "without a passphrase");
+		assertFalse(button("Next >").isEnabled(), "without a passphrase");
 		Workbench.find(Text.class, "export.secrets.file").setText(secrets.toString());
 		Workbench.find(Text.class, "export.passphrase").setText("open sesame");
-		assertFalse(button("Finish").isEnabled(), "the passphrase was given once");
+		assertFalse(button("Next >").isEnabled(), "the passphrase was given once");
 		Workbench.find(Text.class, "export.passphraseAgain").setText("open sesame");
 		Workbench.settle();
 		Workbench.picture("export-secrets");
@@ -163,11 +165,12 @@ class ExportTest {
 		assertTrue(rows.containsAll(List.of("cman: not included", "gnupg2: not included", "ipmi: included")), rows.toString());
 		Workbench.settle();
 		Workbench.picture("export-packing");
+		ExportPages.toPackingList();
 		press(button("Finish"));
 		exported();
 		Path home = Files.createDirectory(temp.resolve("gnupg"), PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
 		ProcessBuilder gpg = new ProcessBuilder("gpg", "--homedir", home.toString(), "--batch", "--quiet", "--pinentry-mode", "loopback", "--passphrase", "open sesame", "-d",
-				temp.resolve("out/an-node01/secrets.gpg").toString());
+				temp.resolve("out/version-8/an-node01/secrets.gpg").toString());
 		Process process = gpg.redirectError(ProcessBuilder.Redirect.INHERIT).start();
 		assertEquals("ipmi=one word\npdu=p\"x<&\n", new String(process.getInputStream().readAllBytes()));
 		assertEquals(0, process.waitFor());
@@ -191,14 +194,15 @@ class ExportTest {
 		press(Workbench.find(Button.class, "export.format.dir"));
 		dialog().showPage(dialog().getCurrentPage().getNextPage());
 		Workbench.find(Text.class, "export.sign.key").setText(temp.resolve("key").toString());
-		press(button("Finish"));
+		ExportPages.next();
 		assertEquals("the passphrase of the signing key is wrong", dialog().getCurrentPage().getErrorMessage());
 		Workbench.find(Text.class, "export.sign.passphrase").setText("open sesame");
 		Workbench.settle();
 		Workbench.picture("export-signature");
+		ExportPages.toPackingList();
 		press(button("Finish"));
 		exported();
-		assertEquals(0, gpg(temp.resolve("out/an-node01"), "--verify", "SHA256SUMS.asc", "SHA256SUMS"));
+		assertEquals(0, gpg(temp.resolve("out/version-8/an-node01"), "--verify", "SHA256SUMS.asc", "SHA256SUMS"));
 	}
 
 	@Test
@@ -214,7 +218,7 @@ class ExportTest {
 		Workbench.find(Text.class, "export.secrets.file").setText(secrets.toString());
 		Workbench.find(Text.class, "export.passphrase").setText("x");
 		Workbench.find(Text.class, "export.passphraseAgain").setText("x");
-		press(button("Finish"));
+		ExportPages.next();
 		assertTrue(dialog().getCurrentPage().getErrorMessage().contains("0600"), dialog().getCurrentPage().getErrorMessage());
 		assertFalse(Files.exists(temp.resolve("out")));
 	}

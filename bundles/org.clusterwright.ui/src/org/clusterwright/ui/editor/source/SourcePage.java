@@ -176,6 +176,13 @@ public final class SourcePage extends TextEditor {
 		}
 	}
 
+	/** Takes in a change of the file now, as the editor does when it is activated. */
+	public void catchUpWithFile() {
+		if (getDocumentProvider() != null && !getDocumentProvider().isDeleted(getEditorInput())) {
+			sanityCheckState(getEditorInput());
+		}
+	}
+
 	@Override
 	protected void handleEditorInputChanged() {
 		answering = true;
