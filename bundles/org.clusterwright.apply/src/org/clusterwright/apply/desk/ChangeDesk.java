@@ -42,9 +42,15 @@ import org.clusterwright.model.findings.Finding;
  * stale while the user reads a plan. All calls are slow, and end early when the thread is interrupted.
  *
  * @param designFile identifies the design's own practice cluster; empty for any other cluster
+ * @param folder     from which plans and applies take packages, images and files, as with {@code --packages}
  */
 public record ChangeDesk(Supplier<ClusterLanguage> language, Shells.Login login, Place place,
-		Optional<Path> designFile) {
+		Optional<Path> designFile, Optional<Path> folder) {
+
+	/** Without a collected folder. */
+	public ChangeDesk(Supplier<ClusterLanguage> language, Shells.Login login, Place place, Optional<Path> designFile) {
+		this(language, login, place, designFile, Optional.empty());
+	}
 
 	/** @param secrets new values by name; the others stay as the cluster has them */
 	public PlanReport plan(String text, Map<String, String> secrets) throws IOException {
@@ -96,6 +102,7 @@ public record ChangeDesk(Supplier<ClusterLanguage> language, Shells.Login login,
 
 	private PlanReport plan(ClusterChanges changes, Design design, Map<String, String> secrets, int rollback)
 			throws IOException {
+		useFolder(changes, design);
 		return PlanReport.of(place, changes.plan(design, name -> Optional.ofNullable(secrets.get(name)), rollback));
 	}
 
@@ -112,9 +119,16 @@ public record ChangeDesk(Supplier<ClusterLanguage> language, Shells.Login login,
 			changes.leaveOut(report.without());
 			changes.leaveFiles(report.leftFiles());
 			changes.skip(report.skipped());
+			useFolder(changes, proposal.design());
 			// This connects to every node of the plan, including those that leave the cluster.
 			changes.survey(proposal.design(), proposal.inputs().secrets(), proposal.rollback() > 0);
 			return changes.apply(proposal, consents, progress);
+		}
+	}
+
+	private void useFolder(ClusterChanges changes, Design design) throws IOException {
+		if (folder.isPresent()) {
+			changes.useFolder(folder.get(), design);
 		}
 	}
 

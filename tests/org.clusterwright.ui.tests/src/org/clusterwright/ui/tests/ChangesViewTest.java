@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.Stream;
+
 import org.clusterwright.apply.state.JournalEntry;
 import org.clusterwright.core.extension.Baseline;
 import org.clusterwright.core.live.LiveCluster;
@@ -33,6 +34,7 @@ import org.eclipse.swt.widgets.TableItem;
 import org.eclipse.swt.widgets.Text;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The Changes view with the real planner, on nodes that only answer. */
 class ChangesViewTest {
@@ -178,6 +180,35 @@ class ChangesViewTest {
 		assertEquals(List.of(false, false, true), enabled);
 		await("changes.plan.summary", "the value that you typed for bmc");
 		assertEquals(List.of(), nodes.scripts);
+	}
+
+	@Test
+	void aPlanTakesItsPackagesFromACollectedFolderUntilThatIsCleared(@TempDir Path temp) throws Exception {
+		ExportPages.mirror(temp);
+		nodes.beBlank(ExportPages.DESIGN);
+		plan("changes-folder", ExportPages.DESIGN);
+		await("changes.plan.summary", "Apply will ask for the secret");
+		assertFalse(stepTitles().contains("Copy the collected files"));
+		chooseFolder(temp.resolve("mirror").toString());
+		await("changes.plan.summary", "come from " + temp.resolve("mirror"));
+		assertTrue(stepTitles().contains("Copy the collected files"), stepTitles());
+		Workbench.picture("changes-folder");
+		chooseFolder("");
+		await("changes.plan.summary", "Apply will ask for the secret");
+		assertFalse(stepTitles().contains("Copy the collected files"));
+	}
+
+	private static void chooseFolder(String path) {
+		DialogWait.when("the folder", () -> Workbench.look(Text.class, "changes.folder"), field -> {
+			field.setText(path);
+			field.getShell().getDefaultButton().notifyListeners(SWT.Selection, new Event());
+		});
+		press("changes.packages");
+	}
+
+	private static String stepTitles() {
+		return Stream.of(Workbench.find(Table.class, "changes.steps").getItems())
+				.map(item -> WrappedCells.text(item, 0)).toList().toString();
 	}
 
 	@Test

@@ -2,6 +2,7 @@ package org.clusterwright.remote.ui.changes;
 
 import java.io.IOException;
 import java.io.InterruptedIOException;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -64,6 +65,7 @@ public final class Changes {
 	private boolean isInterrupted;
 	private int runningActions;
 	private Map<String, String> secrets = Map.of();
+	private Optional<Path> folder = Optional.empty();
 	private Reading<PlanReport> plan = Reading.none();
 	private Reading<Drift> drift = Reading.none();
 	private Reading<List<JournalEntry>> history = Reading.none();
@@ -161,6 +163,22 @@ public final class Changes {
 	/** The new values that plans include until one is applied. */
 	Map<String, String> secrets() {
 		return secrets;
+	}
+
+	/** The collected folder that plans and applies use. */
+	Optional<Path> folder() {
+		return folder;
+	}
+
+	/** A plan is only good for the folder that it was made with, so this plans again. */
+	void useFolder(Optional<Path> collected, String text) {
+		folder = collected;
+		Optional<PlanReport> shown = plan.value().filter(report -> report.isCurrent(text));
+		if (shown.isPresent()) {
+			planAgain(shown.get(), secrets, shown.get().without(), () -> { });
+		} else {
+			makePlan(text);
+		}
 	}
 
 	boolean isBusy() {
@@ -384,7 +402,8 @@ public final class Changes {
 		Optional<StackName> stack = LiveClusters.practice(cluster).flatMap(Practice::running)
 				.map(running -> running.cluster().plan().stack());
 		return new ChangeDesk(() -> stack.map(DesignServices.language()::on).orElseGet(DesignServices::language),
-				login, cluster.place(), stack.map(own -> LiveClusters.design(cluster).getLocation().toPath()));
+				login, cluster.place(), stack.map(own -> LiveClusters.design(cluster).getLocation().toPath()),
+				folder);
 	}
 
 	void changed() {

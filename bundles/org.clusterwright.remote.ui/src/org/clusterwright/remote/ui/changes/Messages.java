@@ -24,6 +24,7 @@ public final class Messages extends NLS {
 	public static String buttonCancel;
 	public static String buttonCancelNow;
 	public static String buttonCheck;
+	public static String buttonPackages;
 	public static String buttonPlan;
 	public static String buttonPlanAgain;
 	public static String buttonPutBack;
@@ -65,6 +66,10 @@ public final class Messages extends NLS {
 	public static String historyFailed;
 	public static String historyInvitation;
 	public static String historyJob;
+	public static String folderHint;
+	public static String folderLabel;
+	public static String folderMessage;
+	public static String folderTitle;
 	public static String historyAction;
 	public static String historyJobBy;
 	public static String historyRollBackTip;
@@ -83,6 +88,7 @@ public final class Messages extends NLS {
 	public static String noDesign;
 	public static String planApplying;
 	public static String planFailed;
+	public static String planFolder;
 	public static String planHold;
 	public static String planInvitation;
 	public static String planLineGone;

@@ -16,9 +16,11 @@ import org.clusterwright.apply.step.Step;
 import org.clusterwright.core.live.Place;
 import org.clusterwright.model.findings.Severity;
 import org.clusterwright.model.text.WordList;
+import org.clusterwright.remote.ui.cluster.LiveClusters;
 import org.clusterwright.remote.ui.cluster.ReadOnlyClusters;
 import org.clusterwright.ui.Icons;
 import org.clusterwright.ui.design.EditedDesign;
+import org.clusterwright.ui.design.LastWritten;
 import org.eclipse.jface.window.Window;
 import org.eclipse.osgi.util.NLS;
 import org.eclipse.swt.SWT;
@@ -33,6 +35,7 @@ import org.eclipse.ui.dialogs.ListSelectionDialog;
 final class PlanPage extends ChangesPage {
 	private final Button plan;
 	private final Button secrets;
+	private final Button packages;
 	private final Button breakLock;
 	private final Button without;
 	private final Button leaveFiles;
@@ -48,6 +51,7 @@ final class PlanPage extends ChangesPage {
 		plan = Widgets.button(buttons, "changes.plan", Messages.buttonPlan, view::plan);
 		secrets = Widgets.button(buttons, "changes.secrets", Messages.buttonSecrets,
 				() -> askForSecrets(view.changes(), shown, false));
+		packages = Widgets.button(buttons, "changes.packages", Messages.buttonPackages, this::chooseFolder);
 		breakLock = Widgets.button(buttons, "changes.breakLock", Messages.buttonBreakLock, this::breakLock);
 		without = Widgets.button(buttons, "changes.without", Messages.buttonWithout, this::goWithout);
 		leaveFiles = Widgets.button(buttons, "changes.leaveFiles", Messages.buttonLeaveFiles, this::leaveFiles);
@@ -78,6 +82,8 @@ final class PlanPage extends ChangesPage {
 		boolean isLocked = report.flatMap(PlanReport::lock).isPresent();
 		plan.setEnabled(isIdle);
 		secrets.setEnabled(isCurrent && !shown.secretNames().isEmpty());
+		Widgets.setShown(packages, changes.cluster().place() == Place.SITE);
+		packages.setEnabled(isIdle);
 		Widgets.setShown(breakLock, isLocked);
 		breakLock.setEnabled(isIdle);
 		// A dead fence device shows only when an apply asks it.
@@ -136,6 +142,7 @@ final class PlanPage extends ChangesPage {
 		if (!changes.secrets().isEmpty()) {
 			lines.plain(NLS.bind(Messages.planNewSecrets, WordList.of(new TreeSet<>(changes.secrets().keySet()))));
 		}
+		changes.folder().ifPresent(folder -> lines.plain(NLS.bind(Messages.planFolder, folder)));
 		change.holds().forEach(hold -> lines.plain(NLS.bind(Messages.planHold, hold.sentence())));
 		change.notes().forEach(lines::plain);
 		return lines;
@@ -185,6 +192,16 @@ final class PlanPage extends ChangesPage {
 		if (Obstacles.confirmsBreaking(view.getSite().getShell(), report.place(), report.plan().cluster(),
 				report.lock().orElseThrow()) && isStillShown(changes, report)) {
 			changes.breakLock(report);
+			setFocus();
+		}
+	}
+
+	private void chooseFolder() {
+		Changes changes = view.changes();
+		FolderDialog dialog = new FolderDialog(view.getSite().getShell(),
+				changes.folder().or(() -> LastWritten.packages(LiveClusters.design(changes.cluster()))));
+		if (dialog.open() == Window.OK && !body.isDisposed() && view.changes() == changes && !changes.isBusy()) {
+			view.designText().ifPresent(text -> changes.useFolder(dialog.folder(), text));
 			setFocus();
 		}
 	}
