@@ -85,6 +85,8 @@
     <command id="org.clusterwright.ui.search" name="%command.search" categoryId="org.clusterwright.ui.commands" defaultHandler="org.clusterwright.ui.browse.SearchHandler"/>
     <command id="org.clusterwright.ui.saveRunbook" name="%command.saveRunbook" categoryId="org.clusterwright.ui.commands" defaultHandler="org.clusterwright.ui.generate.ManualHandler"/>
     <command id="org.clusterwright.ui.prove" name="%command.prove" description="%command.prove.description" categoryId="org.clusterwright.ui.commands" defaultHandler="org.clusterwright.ui.prove.ProveHandler"/>
+    <command id="org.clusterwright.ui.saveAlertRules" name="%command.saveAlertRules"
+        categoryId="org.clusterwright.ui.commands" defaultHandler="org.clusterwright.ui.monitoring.MonitoringHandler"/>
     <command id="org.clusterwright.ui.saveTestPlan" name="%command.saveTestPlan" categoryId="org.clusterwright.ui.commands" defaultHandler="org.clusterwright.ui.generate.ManualHandler"/>
     <command id="org.clusterwright.ui.startTour" name="%command.startTour" categoryId="org.clusterwright.ui.commands" defaultHandler="org.clusterwright.ui.start.TourView$Start"/>
     <command id="org.clusterwright.ui.nextTourStep" name="%command.nextTourStep" categoryId="org.clusterwright.ui.commands" defaultHandler="org.clusterwright.ui.start.TourView$Next"/>
@@ -368,6 +370,7 @@
         <command commandId="org.clusterwright.ui.exportBundles" icon="icons/bundle.svg" mnemonic="E"/>
         <command commandId="org.clusterwright.ui.saveRunbook" mnemonic="b"/>
         <command commandId="org.clusterwright.ui.saveTestPlan" mnemonic="T"/>
+        <command commandId="org.clusterwright.ui.saveAlertRules" mnemonic="A"/>
         <command commandId="org.clusterwright.ui.prove" mnemonic="v"/>
         <separator name="additions" visible="true"/>
         <separator name="source" visible="true"/>

@@ -11,6 +11,12 @@ public final class Messages extends NLS {
 	public static String column_result;
 	public static String column_test;
 	public static String column_what;
+	public static String compare;
+	public static String compareFile;
+	public static String compareMessage;
+	public static String compareNow;
+	public static String compareTitle;
+	public static String comparisonSaved;
 	public static String heading;
 	public static String image;
 	public static String intro;
@@ -19,6 +25,10 @@ public final class Messages extends NLS {
 	public static String openFailed;
 	public static String otherStack;
 	public static String predicted;
+	public static String resultsSaved;
+	public static String saveMessage;
+	public static String saveResults;
+	public static String saveTitle;
 	public static String saved;
 	public static String start;
 	public static String startAgain;

@@ -1,16 +1,28 @@
 package org.clusterwright.ui.prove;
 
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
+import org.clusterwright.core.files.IoMessages;
+import org.clusterwright.core.files.OutputFile;
 import org.clusterwright.core.logs.VisibleText;
+import org.clusterwright.core.prove.Comparison;
+import org.clusterwright.core.prove.Proof;
+import org.clusterwright.core.prove.ProofReport;
 import org.clusterwright.core.prove.Prover;
+import org.clusterwright.core.prove.SavedProof;
 import org.clusterwright.core.prove.Subject;
 import org.clusterwright.core.prove.TestResult;
 import org.clusterwright.ui.CellText;
 import org.clusterwright.ui.DecisionDialog;
+import org.clusterwright.ui.SaveDialog;
+import org.clusterwright.ui.work.SlowWork;
 import org.eclipse.core.runtime.jobs.IJobChangeListener;
 import org.eclipse.jface.dialogs.Dialog;
 import org.eclipse.jface.dialogs.IDialogConstants;
@@ -40,6 +52,8 @@ final class ProveDialog extends Dialog implements Prover.Listener {
 	private static final int START = IDialogConstants.CLIENT_ID;
 	private static final int OPEN = START + 1;
 	private static final int ALL = START + 2;
+	private static final int SAVE = START + 3;
+	private static final int COMPARE = START + 4;
 	private static final int WHAT = 1;
 	private static final int RESULT = 3;
 	/** In a cell: its margins and an icon. */
@@ -49,6 +63,8 @@ final class ProveDialog extends Dialog implements Prover.Listener {
 	private final Display display;
 	private Prospect prospect;
 	private ProveJob job;
+	/** That of the last run, if it came to its end. */
+	private Optional<Proof> proof = Optional.empty();
 	private Label heading;
 	private Label intro;
 	private Table table;
@@ -108,6 +124,8 @@ final class ProveDialog extends Dialog implements Prover.Listener {
 	@Override
 	protected void createButtonsForButtonBar(Composite parent) {
 		createButton(parent, ALL, Messages.all, false);
+		createButton(parent, SAVE, Messages.saveResults, false).setData("org.clusterwright.id", "prove.save");
+		createButton(parent, COMPARE, Messages.compare, false).setData("org.clusterwright.id", "prove.compare");
 		createButton(parent, OPEN, Messages.open, false).setEnabled(false);
 		createButton(parent, IDialogConstants.CANCEL_ID, IDialogConstants.CLOSE_LABEL, false);
 		createButton(parent, START, Messages.start, true);
@@ -176,6 +194,12 @@ final class ProveDialog extends Dialog implements Prover.Listener {
 	protected void buttonPressed(int id) {
 		if (id == OPEN) {
 			openReport();
+		} else if (id == SAVE) {
+			saveResults();
+			takeFocusBack();
+		} else if (id == COMPARE) {
+			compare();
+			takeFocusBack();
 		} else if (id == ALL) {
 			boolean check = checked().size() < table.getItemCount();
 			Stream.of(table.getItems()).forEach(i -> i.setChecked(check));
@@ -229,12 +253,58 @@ final class ProveDialog extends Dialog implements Prover.Listener {
 	private void ended() {
 		ProveJob done = job;
 		job = null;
+		proof = done.proof();
 		Stream.of(table.getItems()).forEach(i -> show(i, (TestResult) i.getData()));
 		say(done.proof().map(p -> NLS.bind(Messages.saved, p.tally(), report)).orElseGet(done::problem));
 		label(Messages.startAgain);
 		Button open = getButton(OPEN);
 		open.setEnabled(done.proof().isPresent());
 		getShell().setDefaultButton(open.isEnabled() ? open : getButton(START));
+	}
+
+	/** When a dialog above this one closes, the focus goes to the workbench's window. */
+	private void takeFocusBack() {
+		later(() -> getShell().forceActive());
+	}
+
+	/** Before a run, these are the predictions. */
+	private Proof results() {
+		return proof.orElseGet(() -> Proof.of(prospect.subject(), Instant.now(), Duration.ZERO, prospect.rows()));
+	}
+
+	private Path resultsFile() {
+		return report.resolveSibling(report.getFileName().toString().replaceFirst("html$", "json"));
+	}
+
+	private void saveResults() {
+		Optional<Path> file = SaveDialog.ask(getShell(), Messages.saveTitle, Messages.saveMessage, resultsFile());
+		Proof results = results();
+		file.ifPresent(chosen -> write(Messages.resultsSaved, () -> {
+			SavedProof.write(results, chosen);
+			return chosen;
+		}));
+	}
+
+	private void compare() {
+		CompareDialog dialog = new CompareDialog(getShell(), results(), resultsFile());
+		dialog.open();
+		Optional<Comparison> comparison = dialog.comparison();
+		if (proof.isPresent() && comparison.isPresent()) {
+			Proof proven = proof.get();
+			write(Messages.comparisonSaved, () -> {
+				OutputFile.write(report, ProofReport.of(proven, comparison).html().getBytes(StandardCharsets.UTF_8));
+				return report;
+			});
+		}
+	}
+
+	/** @param done a message that takes the file's path */
+	private void write(String done, SlowWork.Work<Path> work) {
+		try {
+			SlowWork.await(Messages.title, work).ifPresent(file -> say(NLS.bind(done, file)));
+		} catch (IOException e) {
+			say(IoMessages.of(e));
+		}
 	}
 
 	private void openReport() {
@@ -251,6 +321,8 @@ final class ProveDialog extends Dialog implements Prover.Listener {
 	private void label(String text) {
 		getButton(START).setText(text);
 		setButtonLayoutData(getButton(START));
+		getButton(SAVE).setEnabled(job == null);
+		getButton(COMPARE).setEnabled(job == null);
 		getButton(ALL).setEnabled(job == null && prospect.subject().obstacle().isEmpty());
 		getShell().layout(true, true);
 	}

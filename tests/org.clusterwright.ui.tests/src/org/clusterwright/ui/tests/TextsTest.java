@@ -16,10 +16,15 @@ import org.junit.jupiter.api.TestFactory;
 class TextsTest {
 
 	@TestFactory
-	Stream<DynamicTest> everyKeyHasATextAndEveryTextAKey() {
+	Stream<DynamicTest> everyKeyHasATextAndEveryTextAKey() throws ClassNotFoundException {
+		// These packages are not exported.
+		ClassLoader ui = org.clusterwright.ui.Messages.class.getClassLoader();
 		return Stream.of(org.clusterwright.ui.Messages.class, org.clusterwright.ui.editor.forms.FormMessages.class, org.clusterwright.ui.editor.forms.pages.OverviewMessages.class,
 				org.clusterwright.ui.imports.Messages.class, org.clusterwright.rcp.Messages.class,
 						org.clusterwright.ui.browse.Messages.class, org.clusterwright.ui.preferences.Messages.class, org.clusterwright.remote.ui.logs.Messages.class, org.clusterwright.remote.ui.terminal.Messages.class,
+				ui.loadClass("org.clusterwright.ui.export.ExportMessages"),
+				ui.loadClass("org.clusterwright.ui.monitoring.Messages"),
+				ui.loadClass("org.clusterwright.ui.prove.Messages"),
 				org.clusterwright.remote.ui.changes.Messages.class,
 				org.clusterwright.remote.ui.resources.Messages.class,
 				org.clusterwright.ui.wizards.Messages.class, org.clusterwright.remote.ui.runbook.Messages.class).map(m -> DynamicTest.dynamicTest(m.getName(), () -> {
