@@ -130,7 +130,8 @@ public final class ProcedureDocument {
 
 	private void askIfUnwell(String title) {
 		script.add(SiteStep.of(Kind.ASK, Order.ONCE, stayingNodes(), "cluster_is_well").withTitle(title).withText(
-				"Every node should be online, nothing have failed, and all replicated disks be UpToDate; see above."));
+				"Every node should be online and out of standby, every service run, and all replicated disks be "
+						+ "UpToDate; see above. If not, a step may stop a service. Repair that first."));
 	}
 
 	/** A plan without steps leaves the nodes' copies of the CIB alone, but verify.sh reads the version there. */
@@ -215,6 +216,7 @@ public final class ProcedureDocument {
 			out.text("It puts back the nodes' earlier versions of your own files.");
 		}
 		askToBegin(GOING_BACK, summary, plan);
+		askIfUnwell(GOING_BACK);
 		if (hasScript()) {
 			out.text("To go back, run `sh next.sh --back` on " + RichText.value(leader()) + ", and do what it says. "
 					+ "The rest of this chapter has the same steps for doing by hand.");

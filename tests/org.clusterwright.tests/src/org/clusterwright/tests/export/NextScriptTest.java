@@ -141,6 +141,25 @@ class NextScriptTest {
 	}
 
 	@Test
+	void aFailureInASubshellThatStopsAtErrorsStopsIt() throws IOException {
+		export(SiteStep.run(Order.ORDERED, FIRST, "(\nset -e\nfalse\n" + note("a") + "\n)"));
+		assertEquals(1, site.next("n1", "", YES).exit());
+		assertEquals(List.of(), site.log());
+	}
+
+	@Test
+	void anUnfinishedRunIsKeptWhileTheClusterIsDownAndRefusedOnALaterVersion() throws IOException {
+		export(SiteStep.run(Order.ORDERED, FIRST, "test -e ~/mended"));
+		assertEquals(1, site.next("n1", "", YES).exit());
+		site.standIn("cibadmin", "exit 102");
+		site.assertOnlySays(1, "n1", script("n1") + " --back", "Pacemaker does not answer here");
+		site.standIn("cibadmin", "");
+		site.shell("touch mended; sed -i 's/ epoch=\"1\"/ epoch=\"3\"/' n1/etc/pacemaker/cib.xml");
+		site.assertOnlySays(1, "n1", script("n1") + " --back", "later than this bundle");
+		site.assertOnlySays(1, "n1", script("n1"), "later than this bundle");
+	}
+
+	@Test
 	void aQuestionNeedsItsAnswer() throws IOException {
 		export(SiteStep.of(Kind.ASK, Order.ONCE, BOTH, "true").withText("needless"),
 				SiteStep.of(Kind.ASK, Order.ONCE, BOTH, "false").withText("Is it safe?"),

@@ -59,7 +59,7 @@ final class SiteNodes {
 		standIn("dpkg-query", "printf installed");
 		// Flushing this machine's disks takes long, and no test here cuts the power.
 		standIn("sync", "");
-		for (String program : List.of("nft", "ifquery", "corosync", "systemctl", "reboot")) {
+		for (String program : List.of("nft", "ifquery", "corosync", "systemctl", "reboot", "cibadmin")) {
 			standIn(program, "");
 		}
 	}

@@ -131,13 +131,32 @@ class SuppliedFilesTest {
 	}
 
 	@Test
-	void aLinkOnTheWayLeavesThemForLaterAndFailsNothing() {
-		site.shell("cd n1/etc; mv site real; ln -s real site");
+	void rootsLinksToADirectoryAreFollowedAndOneToAFileIsReplaced() {
+		site.shell("cd n1/etc; mv site real; ln -s ../etc/real site; mv real/a.key real/old; ln -s old real/a.key");
+		run("verify.sh").assertOk();
 		supply("second");
 		export("a.cluster");
-		assertTrue(run("install.sh --yes").assertOk().output().contains("/etc/site is a symbolic link"));
-		assertTrue(run("verify.sh").assertOk().output().contains("/etc/site/a.key is not checked"));
+		assertFalse(run("install.sh --yes").assertOk().output().contains("from an earlier bundle"));
+		assertFalse(run("verify.sh").assertOk().output().contains("/etc/real"));
+		assertEquals("600 secret-second", key());
+		assertEquals("secret-first\n", site.shell("test -h n1/etc/site; cat n1/etc/real/old"));
+		run("install.sh --yes --previous --only /etc/site/a.key").assertOk();
 		assertEquals("600 secret-first", key());
+	}
+
+	@Test
+	void aDirectoryArrivesWholeAndOnlyItsCertificatesAreRenewed() throws IOException {
+		Files.writeString(root.resolve("a.cluster"), site.design(1, WEB
+				+ "service app { start podman app { image localhost/app:1  run-opts \"-v /var/app:/data\" } }"));
+		site.shell("mkdir -p kit/supplied/var/app; cd kit/supplied/var/app; echo 1 > data; echo 1 > a.pem");
+		export("a.cluster");
+		for (String script : List.of("install.sh --yes", "verify.sh", "supply.sh", "verify.sh")) {
+			run(script).assertOk();
+		}
+		site.shell("cd kit/supplied/var/app; echo 2 > data; echo 2 > a.pem");
+		export("a.cluster");
+		run("install.sh --yes").assertOk();
+		assertEquals("1\n2\n", site.shell("cd n1/var/app; cat data a.pem"));
 	}
 
 	@Test

@@ -198,13 +198,7 @@ make_plan() {
 	count=$(awk 'END { print NR }' "$work/changes")
 }
 
-content() { # origin, path, number; sets $new
-	case $1 in
-		bundle) new=$here/files$2 ;;
-		supplied) new=$here/supplied$2 ;;
-		*) new=$work/$3 ;;
-	esac
-}
+content() { if [ "$1" = bundle ]; then new=$here/files$2; else new=$work/$3; fi; } # origin, path, number; sets $new
 
 # include show
 
@@ -477,7 +471,7 @@ if [ -n "$dry" ]; then
 	while IFS=$tab read -r number origin mode owner path gate escape old sum old_mode old_owner source <&3; do
 		content "$origin" "$path" "$number"
 		case $origin in
-			supplied | previous) say "$root$path would be written; it is $source, and is not shown." ;;
+			supplied) say "$root$path would be written; it is $source, and is not shown." ;;
 			*) show_change ;;
 		esac
 	done 3< "$work/changes"

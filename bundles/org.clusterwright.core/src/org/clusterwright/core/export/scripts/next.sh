@@ -1,6 +1,6 @@
 #!/bin/sh
 # Takes this node's next steps of the build, of a change, or of its way back. The lists of steps are in next/.
-# shellcheck disable=SC2015,SC2016,SC2034,SC2154,SC2317 # A && B || die is intended; the list calls most functions
+# shellcheck disable=SC2015,SC2016,SC2034,SC2154,SC2181,SC2317 # A && B || die is intended; the list calls most functions
 set -u
 # include common
 # include platform
@@ -97,6 +97,16 @@ choose_run() {
 		begin_run
 	fi
 }
+# Since the last run, somebody may have finished the work in another way, and gone further.
+may_go_on() {
+	if [ "$mode" = build ]; then
+		has loading || refuse_if_built
+	elif has_begun; then
+		refuse_if_outdated
+	else
+		may_change
+	fi
+}
 option() { if [ "$mode" = back ]; then say " --back"; elif [ -n "$anew" ]; then say " --again"; fi; }
 
 finish() {
@@ -119,8 +129,8 @@ finish() {
 read_current
 if [ -n "$listing" ]; then
 	choose_list
-	progress=/nonexistent
-	! is_current || progress=$(run=$current_run && run_directory)
+	run=$current_run progress=/nonexistent
+	! is_current || progress=$(run_directory)
 	steps
 	exit 0
 fi
@@ -133,8 +143,8 @@ choose_list
 [ -z "$code" ] || check_code
 choose_run
 progress=$(run_directory)
+[ "$id-$mode-$run" != "$current_id-$current_mode-$current_run" ] || has finished || may_go_on
 [ -z "$code" ] || keep_code
-if [ ! -e "$progress/finished" ] && [ "$mode" = build ] && [ ! -e "$progress/loading" ]; then refuse_if_built; fi
 cd "$directory" || die "cannot enter $directory"
 trap 'say ""; warn "interrupted. To go on, run: $(command_for "$node")"; exit 3' HUP INT TERM
 steps

@@ -73,10 +73,26 @@ check_state() {
 	done
 }
 
+# A link in its place does no harm if it leads to the same content.
+check_supplied() { # path, sum, mode
+	find_place "$1"
+	if awaits_directory "$1"; then
+		note "$1 is not checked: supply.sh has yet to copy $whole"
+	elif [ ! -f ".$place" ]; then
+		problem "$root$1 is missing"
+	elif ! sum_of ".$place"; then
+		problem "$root$1 cannot be read; are you root?"
+	elif [ "$sum" != "$2" ]; then
+		problem "$root$1 differs from the bundle (your file)"
+	elif ! is_given_away ".$place" && [ "$(stat -L -c %a ".$place")" != "$3" ]; then
+		problem "$root$1 has mode $(stat -L -c %a ".$place") instead of $3"
+	fi
+}
+
 # Contents, one file at a time where it takes more than a sum; sets of names for the rest.
 check_files() {
 	set --
-	while IFS=$tab read -r kind sum _ _ path gate escape _ <&3; do
+	while IFS=$tab read -r kind sum mode _ path gate escape _ <&3; do
 		case $kind in file | supplied | patch) ;; *) continue ;; esac
 		case $gate in
 			mount:*)
@@ -86,10 +102,12 @@ check_files() {
 				fi ;;
 		esac
 		checked=$((checked + 1))
-		if replaces_link "$path"; then
+		if [ "$kind" = supplied ]; then
+			check_supplied "$path" "$sum" "${mode#0}"
+		elif replaces_link "$path"; then
 			problem "$root$path is a symbolic link instead of the bundle's file; run install.sh"
 		elif ! reachable "$path"; then
-			if [ "$kind" = supplied ]; then note "$path is not checked: $why"; else problem "$why"; fi
+			problem "$why"
 		elif [ ! -e ".$path" ]; then
 			if [ "$kind" = patch ] && [ -n "$root" ]; then note "$root$path does not exist, so it is not patched"; else problem "$root$path is missing"; fi
 		elif [ ! -r ".$path" ]; then
@@ -117,13 +135,12 @@ check_files() {
 		BEGIN { root = ENVIRON["shown"] }
 		pass == 1 && /^is / { split($0, part, " "); path = part[4]; mode[path] = part[2]; ids[path] = part[3]; names[path] = substr($0, length(part[2] part[3] path) + 7); next }
 		pass == 1 { sum[substr($0, 67)] = substr($0, 1, 64); next }
-		$1 == "file" || $1 == "supplied" {
+		$1 == "file" {
 			path = "." $5
 			if (!(path in sum)) next
 			wanted = $3
 			sub(/^0/, "", wanted)
 			if ($7 == "-" && sum[path] != $2) print root $5 " differs from the bundle (" $8 ")"
-			if ($1 == "supplied" && ids[path] != "0:0") next
 			if (mode[path] != wanted) print root $5 " has mode " mode[path] " instead of " wanted
 			if ((root == "" || user == 0) && $4 != names[path] && !($4 == "root:root" && ids[path] == "0:0")) print root $5 " belongs to " names[path] " instead of " $4
 		}' pass=1 - pass=2 "$here/MANIFEST")

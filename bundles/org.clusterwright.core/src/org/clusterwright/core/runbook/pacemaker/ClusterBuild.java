@@ -145,18 +145,17 @@ record ClusterBuild(RunbookCluster site, DocumentBuilder out, SystemdLinux syste
 
 	private void authentication() {
 		List<String> all = site.nodeNames();
-		String logIn = "pcs host auth " + hosts() + " -u hacluster";
 		out.section("Authenticate pcs");
 		out.script().instead(() -> {
 			out.text("`pcs` controls the nodes through `pcsd`, as the user `hacluster`. Give that user the same "
 					+ "password everywhere. Both commands prompt for it.");
 			out.run(site.onAll(), "systemctl start pcsd\npasswd hacluster");
-			out.run("Then, on " + site.all() + ":", logIn);
+			out.run("Then, on " + site.all() + ":", "pcs host auth " + hosts() + " -u hacluster");
 			out.expect("", lines(site.nodes().stream().map(n -> n.uname().value() + ": Authorized").toList()));
 		}, SiteStep.of(Kind.PAIR, Order.LOCAL, all, "").withTitle("Pair the nodes"),
 				SiteStep.run(Order.LOCAL, all, "systemctl start pcsd\nset_pcs_password"),
 				SiteStep.keep("pcsd", all, "systemctl start pcsd"),
-				SiteStep.run(Order.ORDERED, all, "pcs_password | " + logIn));
+				SiteStep.run(Order.ORDERED, all, "log_in_to_pcsd " + hosts()));
 	}
 
 	/** A key that a machine outside the cluster reads too may exist already, so a person has to see to it. */

@@ -35,7 +35,7 @@ record ScriptedBuildSteps(RunbookCluster site, SiteScript script) {
 				+ site.shipment().filter(shipment -> shipment.isSealed() || site.isOffline())
 						.flatMap(shipment -> site.packing().installPrograms()).map("\n"::concat).orElse(""));
 		add(Phase.BEFORE_FILES, Order.AHEAD);
-		ahead("Install", "set_cib_aside\nsh install.sh --yes --older\nsh verify.sh"
+		ahead("Install", "set_cib_aside\nsh install.sh --yes --older"
 				+ site.shipment().filter(Shipment::hasSupplies).map(shipment -> "\nsh supply.sh").orElse(""));
 		add(Phase.BEFORE_REBOOT, Order.AHEAD);
 		script.add(SiteStep.of(Kind.REBOOT, Order.AHEAD, all, "sh steps/" + Procedure.BOOT_SERVICES

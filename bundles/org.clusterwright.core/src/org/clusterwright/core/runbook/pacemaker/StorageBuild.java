@@ -24,9 +24,12 @@ record StorageBuild(RunbookCluster site, DocumentBuilder out) {
 		}
 		if (site.hasDrbd()) {
 			DrbdChapter.begin(site, out);
-			out.script().as(Role.TOGETHER, this::firstStart);
-			out.script().add(SiteStep.keep(ScriptedMounts.STORAGE, RunbookCluster.nodeNames(Software.drbdNodes(site)),
-					site.commands().startDrbd()));
+			List<String> nodes = RunbookCluster.nodeNames(Software.drbdNodes(site));
+			String start = "modprobe drbd\n" + site.commands().startDrbd();
+			// An interrupted start may have left a resource unconnected, which the step's script would refuse.
+			out.script().instead(this::firstStart,
+					SiteStep.run(SiteStep.Order.TOGETHER, nodes, start + "\nsh steps/" + Procedure.DRBD_FIRST_START),
+					SiteStep.keep(ScriptedMounts.STORAGE, nodes, start));
 		}
 		out.script().as(Role.ORDERED, this::volumes);
 	}

@@ -18,10 +18,20 @@ installed_before() {
 		END { for (path in sum) print sum[path], path }' "$@"
 }
 
+own_places() {
+	awk -F '\t' '$1 == "own" { print $2 }' "$here/MANIFEST" | while IFS= read -r name; do
+		for name in "$name" "$name/-"; do
+			find_place "$name"
+			say "own$tab${place%/-}"
+		done
+	done
+}
+
 # What is still as an earlier bundle has installed it, and no part of this one: sets $forgotten.
 forgotten_files() {
-	forgotten=$(installed_before | awk -F '\t' '
-		pass == 1 { if ($1 == "file" || $1 == "patch") wanted[$5]; if ($1 == "own") wanted[$2]; next }
+	forgotten=$({ own_places; installed_before; } | awk -F '\t' '
+		pass == 1 { if ($1 == "file" || $1 == "patch") wanted[$5]; next }
+		$1 == "own" { wanted[$2]; next }
 		{ for (path = $2; path != "" && !(path in wanted);) if (!sub(/\/[^\/]*$/, "", path)) path = "" }
 		path == ""' pass=1 "$here/MANIFEST" pass=2 - | sort -k 2 | while IFS=$tab read -r known name; do
 			if [ -f ".$name" ] && sum_of ".$name" && [ "$sum" = "$known" ]; then say "  $name"; fi

@@ -57,3 +57,11 @@ pcs_password() {
 	say ""
 }
 set_pcs_password() { has key && say "hacluster:$(pcs_password)" | chpasswd; }
+
+# pcs prints its prompt also if it reads from a pipe. A person would then type a password, which the shell would get.
+log_in_to_pcsd() { # hosts
+	said=$(pcs_password | pcs host auth "$@" -u hacluster 2>&1)
+	set -- $?
+	say "${said#Password: }"
+	return "$1"
+}

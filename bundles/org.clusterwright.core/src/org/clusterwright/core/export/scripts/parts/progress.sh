@@ -1,4 +1,4 @@
-# shellcheck shell=sh disable=SC2015,SC2034,SC2154
+# shellcheck shell=sh disable=SC2015,SC2034,SC2154,SC2181
 # ---------------------------------------------------------------- how far this node has come, and the kinds of steps
 state=/var/lib/clusterwright-next/$(manifest_value cluster 2> /dev/null)
 boot=$(cat /proc/sys/kernel/random/boot_id)
@@ -55,7 +55,8 @@ await_answer() { # question, words
 }
 await_yes() { await_answer "Type yes to go on, or no to stop:" yes; }
 
-# Stops at the first command that fails. The shell's own -e would go on after a failure before "&&".
+# Stops at the first command that fails. The shell's own -e would go on after a failure before "&&". Never call
+# this as a condition: there the shell ignores a "set -e" among the commands.
 run_lines() (
 	script='' part=''
 	while IFS= read -r line; do
@@ -89,7 +90,8 @@ announce() { # number, title, text
 	show "$3"
 }
 perform() { # commands
-	run_lines "$1" && return
+	run_lines "$1"
+	[ $? != 0 ] || return 0
 	say "${newline}This has failed:$newline$(say "$1" | sed 's/^/    /')" >&2
 	show "\"$title\" in $guide explains the step. Remove the cause, and then run:" >&2
 	say "    $(command_for "$node")" >&2
@@ -132,7 +134,8 @@ ask_step() { # number, title, text, the test that makes it needless, the number 
 	fi
 	is_due "$1" "$2" "${4:+unless: $4$newline}ask: $3" || return 0
 	announce "$1" "$2" ""
-	if [ -z "$4" ] || ! run_lines "$4"; then
+	run_lines "${4:-false}"
+	if [ $? != 0 ]; then
 		show "$3"
 		await_yes
 	fi

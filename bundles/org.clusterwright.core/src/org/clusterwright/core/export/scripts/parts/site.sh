@@ -1,4 +1,4 @@
-# shellcheck shell=sh disable=SC2015,SC2034,SC2154
+# shellcheck shell=sh disable=SC2015,SC2034,SC2154,SC2181
 # ---------------------------------------------------------------- what the node and its cluster are like
 saved_cib=/var/lib/pacemaker/cib/cib.xml
 
@@ -37,14 +37,28 @@ this bundle, which stops the cluster here. Partitions and their data stay. Start
 	! cluster_runs || $stop_cluster || die "the cluster does not stop"
 }
 
-# The steps were planned for a node that is as one of the two designs has it.
+refuse_if_outdated() {
+	cluster_there
+	case $there_version in '' | '?') return 0 ;; esac
+	[ "$there_version" -le "$(manifest_value config_version)" ] ||
+		die "this node has version $there_version of the design, which is later than this bundle. Nothing was changed"
+}
+has_begun() { set -- "$state/$current_id-$current_mode-$current_run"/*.begun && [ -e "$1" ]; }
+
+# The steps were planned for a running node that is as one of the two designs has it.
 may_change() {
 	[ -d "$here/back" ] || return 0
 	cluster_there
 	[ "$there_name" = "$cluster" ] || die "this bundle changes the cluster $cluster, and this node is not part of it." \
 		"For a new cluster, run: $(command_for "$node") --build. Nothing was changed"
+	refuse_if_outdated
+	cibadmin --query > /dev/null 2>&1 || die "Pacemaker does not answer here, and the steps begin with a running" \
+		"cluster. Go on with an unfinished change until it runs again, or start it: pcs cluster start. If a file that" \
+		"was just installed keeps it from starting, rollback.sh restores that. Nothing was changed"
 	# What this bundle has left unfinished is neither.
-	if [ "$id" = "$current_id" ] && [ ! -e "$state/$id-$current_mode-$current_run/finished" ]; then return 0; fi
+	if [ "$id" = "$current_id" ] && has_begun && [ ! -e "$state/$id-$current_mode-$current_run/finished" ]; then
+		return 0
+	fi
 	said=$(sh "$here/back/verify.sh" 2>&1) && return
 	[ "$mode" != back ] || { said=$(sh "$here/verify.sh" 2>&1) && return; }
 	say "$said"
@@ -57,10 +71,10 @@ show_cluster() {
 	[ ! -e /proc/drbd ] || drbdadm status
 	return 0
 }
-# Fails, and shows the cluster, unless all nodes are online, nothing has failed, and all that is enabled runs.
+# Fails, and shows the cluster, unless all nodes are in service, nothing has failed, and all that is enabled runs.
 cluster_is_well() {
 	if monitor=$(crm_mon --output-as=xml --inactive) &&
-		! say "$monitor" | grep -Eq '<node .* (online="false"|unclean="true")|<failure | failed="true"' &&
+		! say "$monitor" | grep -Eq '<node .* (online="false"|(unclean|standby)="true")|<failure | failed="true"' &&
 		! say "$monitor" | grep '<resource .* active="false"' | grep -qv 'target_role="Stopped"' &&
 		! { [ -e /proc/drbd ] && drbdadm status 2> /dev/null | grep -oE '(disk|connection):[A-Za-z]+' |
 			grep -Evq 'UpToDate|Diskless'; }; then
@@ -100,5 +114,6 @@ put_first_data() { # mount point, "database" or "files", commands
 	else
 		paths=$(find "$1" -xdev) && record "$before" "$paths" || return
 	fi
-	run_lines "$3" && sync -f "$1"
+	run_lines "$3"
+	[ $? = 0 ] && sync -f "$1"
 }

@@ -1,4 +1,4 @@
-# shellcheck shell=sh disable=SC2034,SC2154
+# shellcheck shell=sh disable=SC2015,SC2034,SC2154
 # Tells the backups that this bundle has made from those of others.
 bundle_mark() { sha256sum < "$here/MANIFEST"; }
 
@@ -8,24 +8,39 @@ replaced_copy() { # path
 	for backup in "$state"/[0-9]*Z*; do
 		case $backup in *.restored) continue ;; esac
 		[ -f "$backup/journal" ] && [ "$(cat "$backup/bundle" 2> /dev/null)" = "$(bundle_mark)" ] || continue
-		copy=$(awk -F '\t' -v path="$1" '$1 == "file" && $6 == path && $3 != "-" { print $2 }' "$backup/journal")
-		[ -z "$copy" ] || found=$backup/old/$copy
+		copy=$(awk -F '\t' -v path="$1" '$1 == "file" && $6 == path { print $2 }' "$backup/journal")
+		if [ -f "$backup/old/${copy:--}" ]; then
+			found=$backup/old/$copy
+		elif [ -h "$backup/old/$copy.link" ]; then
+			# What a replaced link pointed to has stayed as it was.
+			found=$(readlink "$backup/old/$copy.link")
+			case $found in /*) found=.$found ;; *) found=.${1%/*}/$found ;; esac
+		fi
 	done
 	[ -n "$found" ] && say "$found"
 }
 
-# Sets what make_plan needs for one of the user's own files. Fails if that is to be left as it is.
+# Writes one of the user's own files to $new, and sets what else make_plan needs. Fails if it is to be left as it is.
 stage_supplied() {
+	if awaits_directory "$path"; then
+		later="$later$newline  $path: supply.sh has yet to copy $whole"
+		return 1
+	fi
+	copy=$here/supplied$path
+	find_place "$path"
+	path=$place origin=supplied
+	if is_roots_link ".$path" && [ -z "$link" ]; then link=1 links="$links$newline  $path"; fi
 	if ! reachable "$path" "$link"; then
+		# A key without its certificate would keep the server from starting.
+		[ -z "$only" ] || die "$why. Nothing was changed"
 		later="$later$newline  $path: $why"
 		return 1
 	fi
-	origin=supplied
 	if [ -n "$previous" ]; then
 		copy=$(replaced_copy "$path") || { say "$root$path stays: this bundle has not replaced it here."; return 1; }
-		cp "$copy" "$new" && sum_of "$new" || die "$copy cannot be copied. Nothing was changed"
-		origin=previous mode=$(stat -c %a "$copy") owner=$(stat -c %u:%g "$copy")
-	elif is_file ".$path" && is_given_away ".$path"; then
-		mode=- owner=-
+		mode=$(stat -L -c %a "$copy") owner=$(stat -L -c %u:%g "$copy")
+	elif is_given_away ".$path"; then
+		mode=$(stat -L -c %a ".$path") owner=$(stat -L -c %u:%g ".$path")
 	fi
+	cat "$copy" > "$new" && sum_of "$new" || die "$copy cannot be copied. Nothing was changed"
 }

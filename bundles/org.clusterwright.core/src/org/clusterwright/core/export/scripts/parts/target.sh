@@ -42,4 +42,28 @@ sum_of() { # file; sets $sum
 }
 
 # A supplied file that somebody has given to a server's user or group keeps that owner, and its mode.
-is_given_away() { [ "$(stat -c %u:%g "$1")" != "$user:$(id -g)" ]; }
+is_given_away() { [ -f "$1" ] && [ "$(stat -L -c %u:%g "$1")" != "$user:$(id -g)" ]; }
+
+# Sets $place to where a supplied file really goes. A link to a directory, such as EL's /etc/ssl/certs, is followed if
+# it belongs to root.
+find_place() { # path
+	place=$1
+	for _ in 1 2 3 4 5 6 7 8; do
+		above='' below=${place#/}
+		while [ "${below#*/}" != "$below" ] && [ ! -h ".$above/${below%%/*}" ]; do
+			above=$above/${below%%/*} below=${below#*/}
+		done
+		[ "${below#*/}" != "$below" ] && is_roots_link ".$above/${below%%/*}" || return 0
+		target=$(readlink ".$above/${below%%/*}")
+		case $target in /*) ;; *) target=$above/$target ;; esac
+		target=$(realpath -ms "$target/${below#*/}" 2> /dev/null) || return 0
+		case $target in *[!A-Za-z0-9_./+:@%=,-]*) return 0 ;; esac
+		place=$target
+	done
+}
+
+# Whether a supplied file is part of a directory that the node lacks. supply.sh copies that as a whole, or not at all.
+awaits_directory() { # path
+	whole=$(awk -F '\t' -v path="$1" '$1 == "own" && index(path, $2 "/") == 1 { print $2; exit }' "$here/MANIFEST")
+	[ -n "$whole" ] && [ ! -e ".$whole" ]
+}
