@@ -63,6 +63,8 @@ def parse_arguments() -> argparse.Namespace:
                         help="for DRBD 9: drbd.ko for the image's kernel, and again for each module that it needs")
     parser.add_argument("--kills", type=int, default=0, metavar="N",
                         help="for the scenario site: kill next.sh at N random points of the build")
+    parser.add_argument("--bundles", type=Path, nargs=2, metavar="DIR",
+                        help="for the scenario site: the exports of the design and its change, as from the desktop")
     parser.add_argument("--build-only", action="store_true", help="run no scenario")
     parser.add_argument("--record-answers", type=Path, metavar="DIR",
                         help="save what the nodes tell a plan: blank, built, and with the first in standby")
@@ -232,6 +234,18 @@ def refuse_unsupported(design: designs.Design, arguments: argparse.Namespace) ->
         raise Failure("--new needs --stock")
 
 
+def site_bundles(design: designs.Design, changes: list[Change], arguments: argparse.Namespace,
+                 work: Path) -> tuple[designs.Design, list[Change]]:
+    if arguments.bundles:
+        first, second = arguments.bundles
+        return (offline_site.with_bundles(design, first, "runbook.md"),
+                [Change(changes[0].file, offline_site.with_bundles(changes[0].design, second, "change.md"))])
+    office = offline_site.Office(work / "office")
+    earlier = arguments.design.resolve()
+    return (office.pack(earlier, design),
+            [Change(change.file, office.pack(change.file.resolve(), change.design, earlier)) for change in changes])
+
+
 def start(arguments: argparse.Namespace, work: Path) -> int:
     say("exporting the bundles")
     design = designs.load(arguments.design, arguments.stack, work / "bundles")
@@ -254,10 +268,7 @@ def start(arguments: argparse.Namespace, work: Path) -> int:
     elif arguments.is_offline:
         image = images.build(design.stack, images.STOCK_PACKAGES)
         repositories.download(image, design.stack, ["--no-install-recommends", *workload.packages()], work / CLIENT)
-        office = offline_site.Office(work / "office")
-        design = office.pack(arguments.design.resolve(), design)
-        changes = [Change(change.file, office.pack(change.file.resolve(), change.design, arguments.design.resolve()))
-                   for change in changes]
+        design, changes = site_bundles(design, changes, arguments, work)
     elif arguments.stock:
         image = images.build(design.stack, images.STOCK_PACKAGES)
         repository = repositories.build(image, design.stack, packages + added)

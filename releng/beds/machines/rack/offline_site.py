@@ -72,10 +72,14 @@ class Office:
         said = subprocess.run(export, cwd=self.folder, text=True, capture_output=True)
         if said.returncode or "clusterwright: warning" in said.stderr:
             raise Failure(f"the export of {file.name} is not complete:\n{said.stderr}")
-        bundles = {name: output / bundle.name for name, bundle in design.bundles.items()}
-        runbook = procedure.read(bundles[design.nodes[0].name], "change.md" if since else "runbook.md", list(bundles))
-        return replace(design, carried={name: [bundle, self.folder / "signer.gpg"] for name, bundle in bundles.items()},
-                       runbook=runbook)
+        return with_bundles(design, output, "change.md" if since else "runbook.md", self.folder / "signer.gpg")
+
+
+def with_bundles(design: Design, folder: Path, document: str, *more: Path) -> Design:
+    """The same design, with the bundles in that folder and their procedure. The other files are carried too."""
+    bundles = {name: folder / bundle.name for name, bundle in design.bundles.items()}
+    runbook = procedure.read(bundles[design.nodes[0].name], document, list(bundles))
+    return replace(design, carried={name: [bundle, *more] for name, bundle in bundles.items()}, runbook=runbook)
 
 
 def finish_installation(rack: Rack) -> None:

@@ -6,6 +6,7 @@ import threading
 import time
 from concurrent.futures import Future, ThreadPoolExecutor
 
+from console import Terminal
 from design import Section
 from host import Failure, say
 from rack import in_parallel
@@ -121,7 +122,9 @@ class Technician:
             output, terminal.output = terminal.output, ""
             if killed.is_set() and status == 137:
                 # What a killed program had asked for must not be answered to the next one.
-                terminal.type("stty sane -echo; read -t 2 -N 9999; true", 60)
+                terminal.close()
+                self.administrator.terminals[node] = Terminal(terminal.console, terminal.transcript, terminal.directory,
+                                                              terminal.answers)
             elif REBOOT in output and status in (3, None):
                 self.administrator.await_reboot(terminal)
                 return
