@@ -16,6 +16,7 @@ import org.clusterwright.apply.drift.Adoption;
 import org.clusterwright.apply.drift.Drift;
 import org.clusterwright.apply.drill.DrillRecord;
 import org.clusterwright.apply.drill.DrillReport;
+import org.clusterwright.apply.job.FolderUpdate;
 import org.clusterwright.apply.nodes.Refusal;
 import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.nodes.Shells;
@@ -157,6 +158,11 @@ public record ChangeDesk(Supplier<ClusterLanguage> language, Shells.Login login,
 		try (ClusterChanges changes = open()) {
 			return Adoption.of(language.get(), changes.survey(design(text), SecretSource.NONE, false), items);
 		}
+	}
+
+	/** @throws IOException with a message for the user, if the folder has no updates for this design */
+	public Request withUpdates(String text, Request update, Path folder) throws IOException {
+		return update.from(FolderUpdate.read(folder, readable(text), false));
 	}
 
 	public ActionPlan planAction(String text, Request request) throws IOException {

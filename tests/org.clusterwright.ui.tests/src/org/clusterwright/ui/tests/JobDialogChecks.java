@@ -8,8 +8,10 @@ import java.util.concurrent.CountDownLatch;
 
 import org.clusterwright.core.live.LiveCluster;
 import org.clusterwright.remote.ui.changes.Changes;
+import org.eclipse.swt.SWT;
 import org.eclipse.swt.custom.StyledText;
 import org.eclipse.swt.widgets.Button;
+import org.eclipse.swt.widgets.Event;
 import org.eclipse.swt.widgets.Text;
 
 /** Jobs in the dialog of the Status view, which has to list the tutorial's cluster already. */
@@ -44,6 +46,18 @@ final class JobDialogChecks {
 		await("1 of 2 steps are done");
 		name.getShell().close();
 		assertTrue(name.isDisposed());
+	}
+
+	/** No updates can be collected for the tutorial's stack, which shows that the folder is read. */
+	static void assertAnUpdateReadsItsFolder() throws Exception {
+		Clicks.select("resources.tree", "an-node02");
+		Clicks.press("resources.update");
+		Text folder = Workbench.find(Text.class, "action.updates");
+		folder.setText(System.getProperty("java.io.tmpdir"));
+		folder.notifyListeners(SWT.DefaultSelection, new Event());
+		await("updates can be collected for the stack rhcs3");
+		assertFalse(Workbench.find(Button.class, "action.run").isEnabled());
+		folder.getShell().close();
 	}
 
 	private static String details() {

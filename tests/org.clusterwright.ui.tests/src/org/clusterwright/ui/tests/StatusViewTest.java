@@ -170,6 +170,7 @@ class StatusViewTest {
 		tree.notifyListeners(SWT.Selection, new Event());
 		Workbench.await(() -> Workbench.look(Button.class, "resources.move").isPresent(), "vm3 cannot be moved");
 		JobDialogChecks.assertFencingNeedsTheNameAndStopsAfterItsStep(LiveClusters.of(editor).orElseThrow());
+		JobDialogChecks.assertAnUpdateReadsItsFolder();
 		Workbench.page().showView(ClusterView.ID);
 		Workbench.page().showView(DiagramView.ID);
 		OperateChecks.assertEachThingHasOneMenu();

@@ -1,6 +1,8 @@
 package org.clusterwright.remote.ui.resources;
 
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -12,6 +14,7 @@ import org.clusterwright.core.status.PlannedCluster.Replica;
 import org.clusterwright.remote.ui.changes.Obstacles;
 import org.clusterwright.remote.ui.changes.Widgets;
 import org.clusterwright.remote.ui.resources.FollowedResources.Reading;
+import org.clusterwright.ui.PathField;
 import org.eclipse.jface.layout.GridDataFactory;
 import org.eclipse.jface.layout.GridLayoutFactory;
 import org.eclipse.swt.SWT;
@@ -28,6 +31,7 @@ final class ActionChoices {
 	private final Runnable chosen;
 	private Request request;
 	private Combo nodes;
+	private PathField folder;
 
 	/**
 	 * @param chosen is called when the request has changed, and is to be predicted
@@ -45,12 +49,15 @@ final class ActionChoices {
 			case UPDATE -> {
 				addCommand(typing);
 				addWithout(reading.list());
+				addFolder(typing);
 			}
 			case DRILL -> addMovesOnly();
 			case REBOOT, START -> addWithout(reading.list());
 			default -> Widgets.setShown(area, false);
 		}
-		GridLayoutFactory.fillDefaults().numColumns(Math.max(1, area.getChildren().length)).applyTo(area);
+		// An update has two rows of a label, a field and a button.
+		GridLayoutFactory.fillDefaults().numColumns(folder != null ? 3 : Math.max(1, area.getChildren().length))
+				.applyTo(area);
 	}
 
 	Request request() {
@@ -98,6 +105,18 @@ final class ActionChoices {
 			typing.run();
 		});
 		command.addListener(SWT.DefaultSelection, e -> chosen.run());
+	}
+
+	private void addFolder(Runnable typing) {
+		folder = PathField.directory(area, Messages.updatesLabel, "action.updates", "");
+		folder.text().setMessage(Messages.updatesHint);
+		folder.text().addModifyListener(e -> typing.run());
+		folder.text().addListener(SWT.DefaultSelection, e -> chosen.run());
+	}
+
+	/** The collected folder that an update takes its packages from. */
+	Optional<Path> updates() {
+		return folder == null ? Optional.empty() : folder.path();
 	}
 
 	private void addMovesOnly() {

@@ -293,16 +293,28 @@ final class ActionDialog extends Dialog {
 	}
 
 	private void predict() {
+		predict(planning());
+	}
+
+	/** It reads the fields now, and the folder of updates only when it runs in the background. */
+	private Work<ActionPlan> planning() {
 		Request asked = choices.request();
-		predict(() -> desk.planAction(designText, asked, skipped));
+		Optional<Path> updates = choices.updates();
+		return () -> {
+			if (updates.isPresent() && !asked.command().isEmpty()) {
+				throw new IOException(Messages.commandOrUpdates);
+			}
+			return desk.planAction(designText,
+					updates.isEmpty() ? asked : desk.withUpdates(designText, asked, updates.get()), skipped);
+		};
 	}
 
 	private void breakLock(Lock lock) {
-		Request asked = choices.request();
+		Work<ActionPlan> planning = planning();
 		if (Obstacles.confirmsBreaking(getShell(), desk.place(), reading.design().name(), lock)) {
 			predict(() -> {
 				desk.breakLock(designText, lock.id());
-				return desk.planAction(designText, asked, skipped);
+				return planning.run();
 			});
 		}
 	}

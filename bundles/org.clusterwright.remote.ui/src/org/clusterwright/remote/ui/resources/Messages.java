@@ -39,6 +39,9 @@ public final class Messages extends NLS {
 	public static String columnState;
 	public static String commandChanged;
 	public static String commandHint;
+	public static String updatesLabel;
+	public static String updatesHint;
+	public static String commandOrUpdates;
 	public static String commandLabel;
 	public static String connect;
 	public static String details;
