@@ -80,10 +80,14 @@ public final class ProcedureDocument {
 				out.text(supplied.summary());
 			}
 			askToBegin("The change", 1, plan);
+			if (hasScript()) {
+				out.text("**To make it,** unpack the bundle on each node ([[Unpack and check]]), run `sh next.sh` on "
+						+ RichText.value(leader()) + ", and do what it says.");
+			}
 			if (wayBack.filter(back -> !back.obstacles().isEmpty()).isPresent()) {
 				out.warn("This procedure cannot undo the change; [[" + GOING_BACK + "]] says why.");
 			} else {
-				out.text(RichText.plain(plan.undoSentence())
+				out.text(RichText.plain(plan.undoSentence().replace("A rollback", GOING_BACK))
 						+ (wayBack.isPresent() ? " [[" + GOING_BACK + "]] has its steps." : ""));
 			}
 			out.table(List.of("Step", "Effect"), plan.steps().stream()

@@ -50,7 +50,7 @@ final class SuppliedText {
 	/** A sentence for the summary. */
 	String summary() {
 		return "It replaces " + WordList.of(renewed.stream().map(file -> RichText.value(file.path())).toList())
-				+ " where a node has another version.";
+				+ " where a node has another version, and then has their servers reload.";
 	}
 
 	void install() {
@@ -94,7 +94,9 @@ final class SuppliedText {
 			String ready = "sh " + bundle + ReadinessScript.NAME;
 			out.script().instead(() -> out.run(Action.on(nodes), ready).check(List.of(), "no resource is `not ready`"),
 					SiteStep.of(Kind.ASK, Order.LOCAL, nodes, ready).withText("A resource is not ready on this node; "
-							+ "see above. If one of these files is the cause, its server may stop at the next step."));
+							+ "see above. If one of your files is the cause, its server would stop at the next step, "
+							+ "and could not start here. Then answer no, and " + (bundle.isEmpty()
+									? "go back at once: sh next.sh --back" : "put the right files in place.")));
 		}
 		Set<String> names = renewed.stream().map(file -> file.item().name()).collect(Collectors.toSet());
 		NeededPaths.of(earlier.cluster(), Stacks.resources(earlier.cluster())).all().stream()

@@ -70,7 +70,8 @@ public final class CargoFolder {
 				reader.addAll(reader.relative(item.file().get()), List.of());
 			}
 		}
-		List<String> links = reader.links.warnings();
+		List<String> links = new ArrayList<>(reader.links.warnings());
+		links.addAll(SuppliedChecks.of(folder, reader.files));
 		if (reader.files.isEmpty() && reader.leftOut.isEmpty()) {
 			String problem = Files.exists(folder.resolve(".collecting"))
 					? "the collection into " + folder + " has not ended; run it again"

@@ -20,7 +20,8 @@ import org.clusterwright.remote.local.LocalFiles;
  * @param resolved the packages that were collected with their dependencies
  * @param sums     the SHA-256 of each file as it was collected
  * @param leftOut  the packages that no node can take, each with the reason
- * @param links    the links that leave the folder or lead nowhere, in sentences without a full stop
+ * @param links    the links that leave the folder or lead nowhere, and slips in the user's own files, in sentences
+ *                 without a full stop
  */
 public record Cargo(SortedMap<String, Path> files, Map<String, List<String>> packages, Set<String> resolved,
 		Map<String, String> sums, List<String> leftOut, List<String> links) {

@@ -209,7 +209,8 @@ public final class Replacement {
 				+ " has changed, install the new bundle on the other nodes too."));
 		steps.add("Use the newest bundle, because it has the cluster's current files. The bundle of a change has only "
 				+ "the packages, images and supplied files that were new. So without a repository, bring the earlier "
-				+ "bundles too, or collect and export a whole one, without `--since`.");
+				+ "bundles too, or collect and export a whole one, without `--since` and with the current "
+				+ "certificates.");
 		if (Collector.supports(site.cluster().stack().name())) {
 			steps.add("If you bring earlier bundles, unpack each in a directory of its own. Run `" + PackageStep.CALL
 					+ "` in each that has packages, the oldest first. Then run `sh supply.sh` in each, the newest "

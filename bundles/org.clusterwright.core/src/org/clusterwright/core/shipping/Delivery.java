@@ -137,7 +137,7 @@ public record Delivery(ParsedDesign design, Plan plan, boolean managedOnly, Opti
 	 * The script that collects, as {@code collect --script} prints it.
 	 *
 	 * @param also     more packages, separated by spaces or commas
-	 * @param isSealed adds gpg, also to a change that asks for no secret
+	 * @param isSealed adds gpg, if the nodes have secrets to open
 	 * @throws IOException if one of them is not the name of a package
 	 */
 	public String script(String also, boolean isSealed) throws IOException {
@@ -153,9 +153,19 @@ public record Delivery(ParsedDesign design, Plan plan, boolean managedOnly, Opti
 	/** What to open and to run at the site, in sentences. */
 	public String firstSteps() {
 		boolean hasNext = cluster().stack().name().family() == StackFamily.PACEMAKER;
+		String command = hasNext ? "sh next.sh" : "sh install.sh --dry-run";
 		return "At the site, unpack each node's bundle on that node, and open "
-				+ (change.isPresent() ? "change.html" : "runbook.html") + " in it. On each node, run: "
-				+ (hasNext ? "sh next.sh" : "sh install.sh --dry-run");
+				+ (change.isEmpty() ? "runbook.html in it. On each node, run: " + command
+						: "change.html in it." + (hasNext ? " On the node that it names, run: " + command : ""));
+	}
+
+	/**
+	 * Sentences on renewing the user's files.
+	 *
+	 * @param other the collected folder of a change if this is a first installation, and the other way around
+	 */
+	public List<String> adviceOnFiles(Optional<Path> folder, Optional<Path> other) {
+		return Renewals.advice(list(cluster()), folder, other);
 	}
 
 	private PackingList list(EffectiveCluster cluster) {

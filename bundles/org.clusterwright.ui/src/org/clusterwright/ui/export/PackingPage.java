@@ -174,11 +174,12 @@ final class PackingPage extends WizardPage {
 		int reading = readings;
 		Delivery asked = delivery;
 		Optional<Path> folder = fields.folder();
+		Optional<Path> other = otherFolder;
 		boolean isSealed = wizard.secrets().isSealing();
 		boolean isSigned = wizard.secrets().signature().key().isPresent();
 		Display display = table.getDisplay();
 		Job.createSystem(Messages.export_packingReading, (ICoreRunnable) monitor -> {
-			PackingState state = PackingState.read(asked, folder, isSealed, isSigned);
+			PackingState state = PackingState.read(asked, folder, other, isSealed, isSigned);
 			display.asyncExec(() -> {
 				if (reading == readings && !table.isDisposed()) {
 					show(state);

@@ -24,7 +24,8 @@ record PackingState(List<String[]> rows, String advice, Optional<String> problem
 		boolean canCollect) {
 
 	/** Reads the folder, so it is not for the UI thread. */
-	static PackingState read(Delivery delivery, Optional<Path> folder, boolean isSealed, boolean isSigned) {
+	static PackingState read(Delivery delivery, Optional<Path> folder, Optional<Path> other, boolean isSealed,
+			boolean isSigned) {
 		Optional<String> problem = folder.filter(Files::notExists)
 				.map(path -> NLS.bind(ExportMessages.noFolderYet, path));
 		Shipment shipment = delivery.shipment(isSealed, isSigned);
@@ -37,7 +38,7 @@ record PackingState(List<String[]> rows, String advice, Optional<String> problem
 		}
 		Optional<String> noScript = delivery.whyNoScript();
 		Optional<String> obstacle = noScript.or(() -> delivery.whyNotHere(System.getenv()));
-		List<String> advice = new ArrayList<>();
+		List<String> advice = new ArrayList<>(delivery.adviceOnFiles(folder, other));
 		if (Shortfall.isCollectable(shipment)) {
 			advice.add(obstacle.orElse(Messages.export_packingCollect));
 		}

@@ -19,6 +19,7 @@ import org.clusterwright.core.export.BundleExport;
 import org.clusterwright.core.export.BundleRequest;
 import org.clusterwright.core.shipping.Delivery;
 import org.clusterwright.core.shipping.EarlierSource;
+import org.clusterwright.core.shipping.Shortfall;
 import org.clusterwright.core.shipping.VersionFolders;
 import org.clusterwright.dsl.ide.ParsedDesign;
 import org.clusterwright.tests.Designs;
@@ -95,11 +96,11 @@ class ShippingTest {
 	}
 
 	@Test
-	void sealedBundlesOfAChangeWithoutSecretsGetGpg() throws IOException {
+	void sealedBundlesOfAChangeWithoutSecretsLackNothing() throws IOException {
 		Delivery change = delivery(DESIGN.replace("version 1", "version 2"))
 				.since(delivery(DESIGN).design(), Designs.LANGUAGE);
-		assertFalse(change.script("", false).contains("packages='gnupg2'"));
-		assertTrue(change.script("", true).contains("packages='gnupg2'"));
+		assertEquals(List.of(), Shortfall.of(change.shipment(true, false)));
+		assertFalse(change.script("", true).contains("gnupg2'"));
 	}
 
 	@Test

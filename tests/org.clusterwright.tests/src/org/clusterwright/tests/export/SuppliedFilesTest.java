@@ -9,7 +9,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
+import org.clusterwright.apply.state.Design;
+import org.clusterwright.core.shipping.Delivery;
 import org.clusterwright.tests.Designs;
 import org.clusterwright.tests.apply.Cli;
 import org.clusterwright.tests.StartsPrograms;
@@ -18,6 +21,8 @@ import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The user's own files in a bundle are installed like the design's. */
 @StartsPrograms
@@ -50,12 +55,12 @@ class SuppliedFilesTest {
 				.formatted(word) + "chmod 600 a.key; chmod 644 a.crt");
 	}
 
-	private void export(String design, String... more) {
+	private String export(String design, String... more) {
 		site.shell("rm -rf out");
 		List<String> words = new ArrayList<>(List.of("export", root + "/" + design, "--format", "dir", "-o",
 				root + "/out", "--packages", root + "/kit"));
 		words.addAll(List.of(more));
-		Cli.run(words.toArray(String[]::new)).assertExit(0);
+		return Cli.run(words.toArray(String[]::new)).assertExit(0).err();
 	}
 
 	private Tool.Result run(String script) {
@@ -110,6 +115,48 @@ class SuppliedFilesTest {
 		run("install.sh --yes").assertOk();
 		assertTrue(run("install.sh --yes --previous --only /etc/site/a.key").assertOk().output().contains("stays"));
 		assertEquals("600 secret-second", key());
+	}
+
+	@Test
+	void goingBackFromACorrectedExportRestoresThePairFromBeforeTheFaultyOne() {
+		supply("second");
+		site.shell("mv kit/supplied/etc/site/a.crt .");
+		export("b.cluster", "--since", root + "/a.cluster");
+		run("install.sh --yes").assertOk();
+		supply("third");
+		export("b.cluster", "--since", root + "/a.cluster");
+		run("install.sh --yes").assertOk();
+		run("install.sh --yes --previous --only /etc/site/a.crt --only /etc/site/a.key").assertOk();
+		assertEquals("first\nsecret-first\n", site.shell("cd n1/etc/site; cat a.crt a.key"));
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "rsa:2048", "ec -pkeyopt ec_paramgen_curve:P-256" })
+	void exportWarnsOfSlipsThatWouldShowOnlyAtTheSite(String kind) {
+		Tool.require("openssl");
+		String request = "cd kit/supplied/etc/site; openssl req -nodes -subj /CN=a -out a.crt -newkey " + kind;
+		site.shell(request + " -x509 -keyout a.key");
+		assertFalse(export("a.cluster").contains("supplied/"));
+		site.shell(request + " -x509 -keyout ../../../../other");
+		assertTrue(export("a.cluster").contains("supplied/etc/site/a.key fits none of the supplied certificates"));
+		site.shell(request + " -keyout a.key");
+		assertTrue(export("a.cluster").contains("a.crt is a signing request"));
+		site.shell("cd kit/supplied/etc/site; mv a.crt a.pem; printf '#!/bin/sh\\r\\n' > a.key");
+		String said = export("b.cluster", "--since", root + "/a.cluster");
+		assertTrue(said.contains("no such path: supplied/etc/site/a.pem") && said.contains("Windows line ends"), said);
+	}
+
+	@Test
+	void theDesktopSaysWhereARenewedFileGoesAndWhichFolderHasTheNewerOne() throws IOException {
+		Design design = Design.of(Designs.LANGUAGE.validate(site.design(2, WEB))).orElseThrow();
+		Delivery whole = new Delivery(design.parsed(), design.plan(), false);
+		Optional<Path> kit = Optional.of(root.resolve("kit"));
+		site.shell("cp -r kit later; echo new > later/supplied/etc/site/a.crt; touch -d yesterday kit/supplied/*/*/*");
+		List<String> advice = whole.adviceOnFiles(kit, Optional.of(root.resolve("later")));
+		assertTrue(advice.size() == 1 && advice.getFirst().contains("a newer supplied/etc/site/a.crt"), "" + advice);
+		assertEquals(List.of(), whole.adviceOnFiles(Optional.of(root.resolve("later")), kit));
+		assertTrue(whole.since(Designs.LANGUAGE.validate(site.design(1, WEB)), Designs.LANGUAGE)
+				.adviceOnFiles(Optional.empty(), kit).getFirst().contains("as supplied/etc/site/a.crt"));
 	}
 
 	@Test

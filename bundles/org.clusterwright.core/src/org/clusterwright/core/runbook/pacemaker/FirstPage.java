@@ -16,7 +16,8 @@ record FirstPage(RunbookCluster site, DocumentBuilder out) {
 
 	void write() {
 		out.text("**In an emergency,** go to the table of symptoms below. **To build the cluster,** this page is "
-				+ "enough.");
+				+ "enough. If the bundle has a `change.html`, follow that for the change; to build from such a bundle, "
+				+ "add `--build` in step 3.");
 		List<EffectiveNode> shown = site.nodes().size() > MOST_NODES_SHOWN ? List.of(site.first()) : site.nodes();
 		String names = RunbookCluster.listed(shown.stream().map(node -> RichText.value(node.systemName().value()))
 				.toList()) + (shown.size() < site.nodes().size() ? " and so on" : "");
@@ -28,7 +29,7 @@ record FirstPage(RunbookCluster site, DocumentBuilder out) {
 				+ (shown.size() < site.nodes().size() ? " On the other nodes, use their names." : ""));
 		shown.forEach(node -> out.run(RunbookCluster.on(node), site.packing().unpack(node.name().value())));
 		out.text("**3. Run the script,** in that directory. It installs the node and reboots it, so work at the "
-				+ "console. In the bundle of a change, add `--build`.");
+				+ "console.");
 		out.run(site.onAll(), "sh next.sh");
 		out.run("After the reboot, on " + RunbookCluster.code(site.first()) + ":",
 				"sh " + site.bundle(site.first()) + "/next.sh");

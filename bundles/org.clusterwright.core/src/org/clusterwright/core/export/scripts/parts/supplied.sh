@@ -1,8 +1,16 @@
 # shellcheck shell=sh disable=SC2015,SC2034,SC2154
-# Tells the backups that this bundle has made from those of others.
-bundle_mark() { sha256sum < "$here/MANIFEST"; }
+# Tells the backups of this change from those of others. A corrected export of it counts as the same change, unless the
+# version is not raised: a renewal of each year may then begin from the same design.
+bundle_mark() {
+	version=$(grep '^config_version' "$here/MANIFEST")
+	if [ -f "$here/back/MANIFEST" ] && ! grep -qxF "$version" "$here/back/MANIFEST"; then
+		{ say "$version"; cat "$here/back/MANIFEST"; } | sha256sum
+	else
+		sha256sum < "$here/MANIFEST"
+	fi
+}
 
-# The newest copy that this bundle has made of a file before it replaced it.
+# The first copy that this change has made of a file before it replaced it.
 replaced_copy() { # path
 	found=
 	for backup in "$state"/[0-9]*Z*; do
@@ -16,6 +24,7 @@ replaced_copy() { # path
 			found=$(readlink "$backup/old/$copy.link")
 			case $found in /*) found=.$found ;; *) found=.${1%/*}/$found ;; esac
 		fi
+		[ -z "$found" ] || break
 	done
 	[ -n "$found" ] && say "$found"
 }
@@ -37,7 +46,7 @@ stage_supplied() {
 		return 1
 	fi
 	if [ -n "$previous" ]; then
-		copy=$(replaced_copy "$path") || { say "$root$path stays: this bundle has not replaced it here."; return 1; }
+		copy=$(replaced_copy "$path") || { say "$root$path stays: this change has not replaced it here."; return 1; }
 		mode=$(stat -L -c %a "$copy") owner=$(stat -L -c %u:%g "$copy")
 	elif is_given_away ".$path"; then
 		mode=$(stat -L -c %a ".$path") owner=$(stat -L -c %u:%g ".$path")

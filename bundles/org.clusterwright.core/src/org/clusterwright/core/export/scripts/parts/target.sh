@@ -56,7 +56,10 @@ find_place() { # path
 		[ "${below#*/}" != "$below" ] && is_roots_link ".$above/${below%%/*}" || return 0
 		target=$(readlink ".$above/${below%%/*}")
 		case $target in /*) ;; *) target=$above/$target ;; esac
-		target=$(realpath -ms "$target/${below#*/}" 2> /dev/null) || return 0
+		target=$(say "$target/${below#*/}" | awk -F / '{
+			for (i = 1; i <= NF; i++) if ($i == "..") n -= n > 0; else if ($i != "" && $i != ".") part[++n] = $i
+			for (i = 1; i <= n; i++) printf "/%s", part[i]
+		}')
 		case $target in *[!A-Za-z0-9_./+:@%=,-]*) return 0 ;; esac
 		place=$target
 	done
