@@ -28,10 +28,10 @@ import org.clusterwright.apply.step.Risk;
 import org.clusterwright.apply.step.Site;
 import org.clusterwright.apply.step.StepBuilder;
 import org.clusterwright.core.document.DocumentBuilder;
-import org.clusterwright.core.document.SiteStep;
 import org.clusterwright.core.readiness.ClusterReadiness;
 import org.clusterwright.core.readiness.Readiness;
 import org.clusterwright.core.readiness.ReadinessScript;
+import org.clusterwright.core.site.SiteStep;
 
 /** Stops the work if a node says that it could not start what it is about to get. "Not checked" only warns. */
 public record ReadyToStart(StartSurvey survey, Demand demand) implements Action {
@@ -187,7 +187,8 @@ public record ReadyToStart(StartSurvey survey, Demand demand) implements Action 
 	@Override
 	public void describe(DocumentBuilder out) {
 		List<String> nodes = survey.targets().values().stream().flatMap(List::stream).distinct().toList();
-		String command = "sh " + ReadinessScript.NAME + survey.planned().map(cib -> " --cib " + LiveCib.PATH).orElse("");
+		String command = "sh " + ReadinessScript.NAME
+				+ survey.planned().map(cib -> " --cib " + LiveCib.PATH).orElse("");
 		out.script().instead(() -> out.run(Action.on(nodes), command).check(List.of(), "no resource is `not ready`"),
 				SiteStep.of(SiteStep.Kind.ASK, SiteStep.Order.LOCAL, nodes, command)
 						.withText("A resource is not ready on this node; see above. It would fail to start here."));

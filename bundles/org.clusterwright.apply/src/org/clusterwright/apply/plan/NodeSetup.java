@@ -176,7 +176,8 @@ final class NodeSetup {
 		Map<Action, String> checks = work.checks();
 		if (!checks.isEmpty()) {
 			checks.keySet().forEach(draft.step(StepKind.CHECK, "Check what is set up by hand")
-					.note((draft.isOffline() ? "Go on only if" : "Apply stops here unless") + " this work in the runbook is done: " + WordList.of(checks.values()
+					.note((draft.isOffline() ? "Go on only if" : "Apply stops here unless")
+							+ " this work in the runbook is done: " + WordList.of(checks.values()
 							.stream().distinct().map(section -> "\"" + section + "\"").toList()) + ".")::add);
 		}
 	}

@@ -24,17 +24,17 @@ import org.clusterwright.core.document.Document;
 import org.clusterwright.core.document.DocumentBuilder;
 import org.clusterwright.core.document.RichText;
 import org.clusterwright.core.document.ScriptedDocument;
-import org.clusterwright.core.document.SiteScript;
-import org.clusterwright.core.document.SiteScript.Role;
-import org.clusterwright.core.document.SiteStep;
-import org.clusterwright.core.document.SiteStep.Kind;
-import org.clusterwright.core.document.SiteStep.Order;
 import org.clusterwright.core.document.TerminalText;
 import org.clusterwright.core.packing.BundledChange;
 import org.clusterwright.core.packing.PackingList;
 import org.clusterwright.core.packing.PackingText;
 import org.clusterwright.core.packing.Shipment;
 import org.clusterwright.core.runbook.SiteSteps;
+import org.clusterwright.core.site.SiteScript;
+import org.clusterwright.core.site.SiteScript.Role;
+import org.clusterwright.core.site.SiteStep;
+import org.clusterwright.core.site.SiteStep.Kind;
+import org.clusterwright.core.site.SiteStep.Order;
 
 /** A plan as a document, for a person who makes the change without SSH. */
 public final class ProcedureDocument {
@@ -116,7 +116,8 @@ public final class ProcedureDocument {
 	}
 
 	private List<SiteStep> siteSteps(Document document, List<SiteScript.Cue> cues) {
-		List<String> nodes = Stream.concat(design.nodeNames().stream(), earlier.nodeNames().stream()).distinct().toList();
+		List<String> nodes = Stream.concat(design.nodeNames().stream(), earlier.nodeNames().stream()).distinct()
+				.toList();
 		return hasScript() ? SiteSteps.of(document, cues, nodes, design.nodeNames()) : List.of();
 	}
 
@@ -185,8 +186,8 @@ public final class ProcedureDocument {
 	}
 
 	/**
-	 * The steps from the stop of a service for a copy to its start on the new storage. If one fails, a person starts the
-	 * service on its old storage, and the copy is stale. A script that goes on where it was would switch to that copy.
+	 * The steps from the stop of a service for a copy to its start on the new storage. If one fails, a person starts
+	 * the service on its old storage, and the copy is stale. A script that goes on where it was would switch to it.
 	 */
 	private static List<Step> whileCopying(List<Step> steps) {
 		List<Step> found = new ArrayList<>();
@@ -209,8 +210,8 @@ public final class ProcedureDocument {
 			return;
 		}
 		out.text("Follow this chapter only to undo the change. It restores the earlier files and the cluster's "
-				+ "configuration. Packages, images and files that it has added stay on the nodes. Do not use `rollback.sh`, "
-				+ "which undoes only one run of `install.sh`.");
+				+ "configuration. Packages, images and files that it has added stay on the nodes. Do not use "
+				+ "`rollback.sh`, which undoes only one run of `install.sh`.");
 		Optional<AfterSwitch> afterSwitch = AfterSwitch.of(change, plan, earlier, design);
 		afterSwitch.ifPresent(known -> out.text("It works from any step at which the change has stopped. Data is "
 				+ "copied back only if the cluster has the new storage, which each of those blocks tests first."));

@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.Map;
 
 import org.clusterwright.core.bundle.BundleEntry;
-import org.clusterwright.core.document.SiteStep;
 import org.clusterwright.core.packing.PackingText;
 import org.clusterwright.core.plan.Plan;
+import org.clusterwright.core.site.SiteStep;
 
 /** The lists of steps that a bundle's next.sh can take: the build, a change, and its way back. */
 final class NextScript {

@@ -7,10 +7,10 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-import org.clusterwright.core.document.SiteStep;
-import org.clusterwright.core.document.SiteStep.Kind;
-import org.clusterwright.core.document.SiteStep.Order;
 import org.clusterwright.core.export.Turns.Turn;
+import org.clusterwright.core.site.SiteStep;
+import org.clusterwright.core.site.SiteStep.Kind;
+import org.clusterwright.core.site.SiteStep.Order;
 import org.clusterwright.model.text.ShellQuote;
 
 /** Writes one node's steps as calls of the functions in next.sh. */

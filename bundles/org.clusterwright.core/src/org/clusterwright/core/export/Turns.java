@@ -5,9 +5,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-import org.clusterwright.core.document.SiteStep;
-import org.clusterwright.core.document.SiteStep.Kind;
-import org.clusterwright.core.document.SiteStep.Order;
+import org.clusterwright.core.site.SiteStep;
+import org.clusterwright.core.site.SiteStep.Kind;
+import org.clusterwright.core.site.SiteStep.Order;
+
 
 /**
  * Divides a list of steps into turns. In a turn, one node takes as many steps as their order allows. A turn begins only

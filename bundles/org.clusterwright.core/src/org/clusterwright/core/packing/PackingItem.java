@@ -21,7 +21,7 @@ public record PackingItem(Kind kind, String name, String detail, String why, Lis
 		FILE("your file"),
 		SECRET("secret"),
 		PUBLIC_KEY("public key"),
-		/** A file of the user's that the nodes have from an earlier design. A change carries it if the folder has it. */
+		/** A user's file that the nodes have from an earlier design. A change carries it if the folder has it. */
 		RENEWAL("renewed file");
 
 		private final String label;

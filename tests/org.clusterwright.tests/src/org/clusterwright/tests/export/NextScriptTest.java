@@ -12,9 +12,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 
-import org.clusterwright.core.document.SiteStep;
-import org.clusterwright.core.document.SiteStep.Kind;
-import org.clusterwright.core.document.SiteStep.Order;
+import org.clusterwright.core.site.SiteStep;
+import org.clusterwright.core.site.SiteStep.Kind;
+import org.clusterwright.core.site.SiteStep.Order;
 import org.clusterwright.tests.Shellcheck;
 import org.clusterwright.tests.StartsPrograms;
 import org.clusterwright.tests.Tool;
@@ -129,8 +129,8 @@ class NextScriptTest {
 
 	@Test
 	void aFailureBeforeTheEndOfAChainStopsIt() throws IOException {
-		export(SiteStep.run(Order.ORDERED, FIRST, "for i in 1; do\n  true\ndone\ntest -e ~/mended && true\n" + note("a"))
-				.withTitle("Mend"));
+		export(SiteStep.run(Order.ORDERED, FIRST, "for i in 1; do\n  true\ndone\ntest -e ~/mended && true\n"
+				+ note("a")).withTitle("Mend"));
 		Tool.Result failed = site.next("n1", "", YES);
 		assertEquals(1, failed.exit(), failed.output());
 		assertTrue(failed.output().contains("\"Mend\" in"), failed.output());

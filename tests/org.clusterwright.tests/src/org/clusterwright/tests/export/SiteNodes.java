@@ -19,11 +19,11 @@ import java.util.stream.IntStream;
 import org.clusterwright.core.bundle.BundleFormat;
 import org.clusterwright.core.document.DocumentBuilder;
 import org.clusterwright.core.document.ScriptedDocument;
-import org.clusterwright.core.document.SiteStep;
 import org.clusterwright.core.export.BundleExport;
 import org.clusterwright.core.export.BundleRequest;
 import org.clusterwright.core.packing.BundledChange;
 import org.clusterwright.core.packing.EarlierVersion;
+import org.clusterwright.core.site.SiteStep;
 import org.clusterwright.formats.stacks.NativeFormats;
 import org.clusterwright.model.catalog.StackName;
 import org.clusterwright.model.stack.Stacks;
@@ -34,6 +34,7 @@ import org.junit.jupiter.api.Assumptions;
 /** Nodes with an /etc, /var, host name and boot ID of their own, and no network. Their bundles are in $HOME/out. */
 final class SiteNodes {
 	static final String YES = "yes\n".repeat(20);
+	private static final String NODE = "node %s id %2$s { nic eno1  bmc 192.0.2.10%2$s  method bmc { call bmc } }\n";
 	private static final Pattern HAND_OVER = Pattern.compile("run this on (\\S+):\n +sh \\S+ (\\S+)\n");
 	private static final Pattern KEY = Pattern.compile("which is secret: (\\S+)");
 	private static final String ENTER = """
@@ -67,8 +68,8 @@ final class SiteNodes {
 	String design(int version, String statements) {
 		return "cluster c version " + version + " {\nstack debian12\nnetwork lan 192.0.2.0/24 on nic eno1 cluster\n"
 				+ "fence-device bmc per node agent fence_ipmilan { username admin  password x1  lanplus yes }\n"
-				+ names.stream().map(name -> "node %s id %2$s { nic eno1  bmc 192.0.2.10%2$s  method bmc { call bmc } }\n"
-						.formatted(name, name.substring(1))).collect(Collectors.joining()) + statements + "\n}\n";
+				+ names.stream().map(name -> NODE.formatted(name, name.substring(1))).collect(Collectors.joining())
+				+ statements + "\n}\n";
 	}
 
 	/** Exports a change with these steps, and gives the nodes the files of its earlier design. */

@@ -51,8 +51,8 @@ class SuppliedFilesTest {
 	}
 
 	private void supply(String word) {
-		site.shell("mkdir -p kit/supplied/etc/site; cd kit/supplied/etc/site; echo %1$s > a.crt; echo secret-%1$s > a.key; "
-				.formatted(word) + "chmod 600 a.key; chmod 644 a.crt");
+		site.shell("mkdir -p kit/supplied/etc/site; cd kit/supplied/etc/site; "
+				+ "echo %1$s > a.crt; echo secret-%1$s > a.key; ".formatted(word) + "chmod 600 a.key; chmod 644 a.crt");
 	}
 
 	private String export(String design, String... more) {

@@ -16,12 +16,12 @@ import java.util.stream.Stream;
 import org.clusterwright.apply.state.Design;
 import org.clusterwright.core.document.Block;
 import org.clusterwright.core.document.ScriptedDocument;
-import org.clusterwright.core.document.SiteStep;
-import org.clusterwright.core.document.SiteStep.Kind;
 import org.clusterwright.core.export.Manuals;
 import org.clusterwright.core.runbook.HandOver;
 import org.clusterwright.core.runbook.Runbook;
 import org.clusterwright.core.runbook.Software;
+import org.clusterwright.core.site.SiteStep;
+import org.clusterwright.core.site.SiteStep.Kind;
 import org.clusterwright.formats.Procedure;
 import org.clusterwright.formats.setup.BuildStep;
 import org.clusterwright.formats.setup.BuildSteps;
@@ -75,7 +75,8 @@ class SiteStepsTest {
 					block -> block instanceof Block.Heading heading && heading.title().equals(step.title())),
 					step.title());
 			for (String lines : step.commands().values()) {
-				assertFalse(lines.matches("(?s)(watch |(?!insist ).*(--wipe|\\| less|passwd hacluster|SIZE)).*"), lines);
+				assertFalse(lines.matches("(?s)(watch |(?!insist ).*(--wipe|\\| less|passwd hacluster|SIZE)).*"),
+						lines);
 			}
 		}
 	}

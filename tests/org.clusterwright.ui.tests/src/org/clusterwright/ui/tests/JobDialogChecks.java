@@ -6,8 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 
+import org.clusterwright.apply.operate.Request;
 import org.clusterwright.core.live.LiveCluster;
 import org.clusterwright.remote.ui.changes.Changes;
+import org.clusterwright.remote.ui.resources.Operator;
 import org.eclipse.swt.SWT;
 import org.eclipse.swt.custom.StyledText;
 import org.eclipse.swt.widgets.Button;
@@ -50,8 +52,8 @@ final class JobDialogChecks {
 
 	/** No updates can be collected for the tutorial's stack, which shows that the folder is read. */
 	static void assertAnUpdateReadsItsFolder() throws Exception {
-		Clicks.select("resources.tree", "an-node02");
-		Clicks.press("resources.update");
+		assertTrue(Operator.in(Workbench.page()).orElseThrow().open(new Request(Request.Kind.UPDATE, "", ""), () -> { },
+				() -> { }));
 		Text folder = Workbench.find(Text.class, "action.updates");
 		folder.setText(System.getProperty("java.io.tmpdir"));
 		folder.notifyListeners(SWT.DefaultSelection, new Event());

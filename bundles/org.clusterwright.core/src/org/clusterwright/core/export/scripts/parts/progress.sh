@@ -1,4 +1,4 @@
-# shellcheck shell=sh disable=SC2015,SC2034,SC2154,SC2181
+# shellcheck shell=sh disable=SC2015,SC2034,SC2154,SC2181,SC2317
 # ---------------------------------------------------------------- how far this node has come, and the kinds of steps
 state=/var/lib/clusterwright-next/$(manifest_value cluster 2> /dev/null)
 boot=$(cat /proc/sys/kernel/random/boot_id)

@@ -1,4 +1,4 @@
-package org.clusterwright.core.document;
+package org.clusterwright.core.site;
 
 import java.util.Collections;
 import java.util.LinkedHashMap;

@@ -1,4 +1,4 @@
-package org.clusterwright.core.document;
+package org.clusterwright.core.site;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -40,7 +40,7 @@ public final class SiteScript {
 	private final List<Cue> cues = new ArrayList<>();
 	private Role role = Role.READ;
 
-	SiteScript(IntSupplier blockCount) {
+	public SiteScript(IntSupplier blockCount) {
 		this.blockCount = blockCount;
 	}
 
