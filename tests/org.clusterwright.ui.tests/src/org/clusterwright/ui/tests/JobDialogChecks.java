@@ -54,6 +54,7 @@ final class JobDialogChecks {
 	static void assertAnUpdateReadsItsFolder() throws Exception {
 		assertTrue(Operator.in(Workbench.page()).orElseThrow().open(new Request(Request.Kind.UPDATE, "", ""), () -> { },
 				() -> { }));
+		Workbench.await(() -> Workbench.look(Text.class, "action.updates").isPresent(), "no dialog opens");
 		Text folder = Workbench.find(Text.class, "action.updates");
 		folder.setText(System.getProperty("java.io.tmpdir"));
 		folder.notifyListeners(SWT.DefaultSelection, new Event());
