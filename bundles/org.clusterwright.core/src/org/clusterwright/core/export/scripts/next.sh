@@ -135,7 +135,7 @@ if [ -n "$listing" ]; then
 	exit 0
 fi
 # The options that these messages name are those of install.sh.
-(CLUSTERWRIGHT_UNATTENDED=1 && check_host) || die "nothing was changed"
+said=$( (CLUSTERWRIGHT_UNATTENDED=1 && check_host) 2>&1) || die "${said#"$program: "}. Nothing was changed"
 right_system || die "$(wrong_system). Nothing was changed"
 [ "$user" = 0 ] || die "run this as root"
 [ ! -d "$state" ] || { lock; read_current; }

@@ -21,7 +21,7 @@ record FirstPage(RunbookCluster site, DocumentBuilder out) {
 		List<EffectiveNode> shown = site.nodes().size() > MOST_NODES_SHOWN ? List.of(site.first()) : site.nodes();
 		String names = RunbookCluster.listed(shown.stream().map(node -> RichText.value(node.systemName().value()))
 				.toList()) + (shown.size() < site.nodes().size() ? " and so on" : "");
-		out.text("**1. Prepare the machines.** Set up cables, power and fence devices, and bring what the packing "
+		out.text("**1. Prepare the machines** and their fence devices, and bring what the packing "
 				+ "list names (" + Headings.link("Before you begin") + "). Install a minimal "
 				+ site.system().title() + " as " + names + ", and leave the cluster's disks blank ("
 				+ Headings.link(Software.TITLE) + ").");

@@ -2,8 +2,9 @@
 # Tells the backups of this change from those of others. A corrected export of it counts as the same change, unless the
 # version is not raised: a renewal of each year may then begin from the same design.
 bundle_mark() {
-	version=$(grep '^config_version' "$here/MANIFEST")
-	if [ -f "$here/back/MANIFEST" ] && ! grep -qxF "$version" "$here/back/MANIFEST"; then
+	version=$(manifest_value config_version)
+	if [ -f "$here/back/MANIFEST" ] && [ "$version" != "$(sed -n "s/^config_version$tab//p" "$here/back/MANIFEST")" ]
+	then
 		{ say "$version"; cat "$here/back/MANIFEST"; } | sha256sum
 	else
 		sha256sum < "$here/MANIFEST"
