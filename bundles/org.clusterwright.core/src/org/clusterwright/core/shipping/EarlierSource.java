@@ -49,12 +49,13 @@ public final class EarlierSource {
 	}
 
 	/**
-	 * What to offer as the start of a change: the last export if the design has changed since. Otherwise that export is
-	 * being made again, so it is whatever that one started from.
+	 * What to offer as the start of a change: the last export if the design has changed since. After a change, that is so
+	 * for the same design too, as for a renewed certificate: an earlier start would repeat that change and its outages.
 	 */
 	public static Optional<Path> suggest(ParsedDesign design, Path lastExport, Optional<Path> lastStart) {
 		try {
-			return isSame(text(lastExport), design) ? lastStart : Optional.of(lastExport);
+			return isSame(text(lastExport), design) && lastStart.isEmpty() ? Optional.empty()
+					: Optional.of(lastExport);
 		} catch (IOException e) {
 			// Nothing was exported yet, or it is gone.
 			return Optional.empty();

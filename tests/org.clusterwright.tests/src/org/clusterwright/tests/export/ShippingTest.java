@@ -104,6 +104,14 @@ class ShippingTest {
 	}
 
 	@Test
+	void aChangeThatWasExportedIsNotProposedAgain() throws IOException {
+		Path last = Files.writeString(temp.resolve("last.cluster"), DESIGN);
+		assertEquals(Optional.of(last),
+				EarlierSource.suggest(delivery(DESIGN).design(), last, Optional.of(temp.resolve("before.cluster"))));
+		assertEquals(Optional.empty(), EarlierSource.suggest(delivery(DESIGN).design(), last, Optional.empty()));
+	}
+
+	@Test
 	void aMachineWithoutTheToolsIsOfferedTheScriptAndEl6IsNot() {
 		assertTrue(delivery(DESIGN).whyNotHere(Map.of("PATH", temp.toString())).orElseThrow()
 				.contains("Save the script"));
