@@ -27,7 +27,7 @@ prepare_apt() { # files with repositories
 	for file; do
 		number=$((number + 1))
 		if grep -qi '^[^#]*Types:' "$file"; then kind=sources; else kind=list; fi
-		sed '1s/^\xef\xbb\xbf//; s/\r$//; /^ *deb  *cdrom:/d' "$file" > "$sources/given-$number.$kind"
+		(umask 077 && sed '1s/^\xef\xbb\xbf//; s/\r$//; /^ *deb  *cdrom:/d' "$file" > "$sources/given-$number.$kind")
 	done
 	! grep -hiE '^[^#]*(trusted|allow-(insecure|weak|downgrade-to-insecure)) *[=:]' "$sources"/* |
 		grep -qviE '(trusted|insecure|weak) *[=:] *no' ||

@@ -27,7 +27,7 @@ prepare_dnf() { # what is asked for, then files with repositories
 	number=0
 	for file; do
 		number=$((number + 1))
-		sed '1s/^\xef\xbb\xbf//; s/\r$//' "$file" > "$sources/given-$number.repo"
+		(umask 077 && sed '1s/^\xef\xbb\xbf//; s/\r$//' "$file" > "$sources/given-$number.repo")
 	done
 	# A package that the design names itself may be in either add-on.
 	usual_add_ons='(rhel-[0-9]+-for-x86_64-)?(highavailability|resilientstorage)(-rpms)?'

@@ -113,6 +113,8 @@ collected:clusterwright-updates*) die "$folder has updates. Collect the design's
 esac
 rm -rf "$work/new" "$work/own" "${work:?}/etc"
 mkdir -p "$work/new" "$work/own" "$work/etc"
+# The copies of the sources may hold a repository's password.
+trap 'rm -rf "$run" "$folder/.collecting/etc"' EXIT
 # Nothing may be written through a link that came with the folder. Those of container images lie deeper.
 find "$work" -maxdepth 3 -type l -delete
 # podman refuses a store that was used with another --runroot. Without root, some of its files have other owners.
