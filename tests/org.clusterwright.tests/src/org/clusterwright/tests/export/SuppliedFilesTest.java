@@ -128,6 +128,11 @@ class SuppliedFilesTest {
 		run("install.sh --yes").assertOk();
 		run("install.sh --yes --previous --only /etc/site/a.crt --only /etc/site/a.key").assertOk();
 		assertEquals("first\nsecret-first\n", site.shell("cd n1/etc/site; cat a.crt a.key"));
+
+		site.shell("echo secret-by-hand > n1/etc/site/a.key");
+		run("install.sh --yes").assertOk();
+		run("install.sh --yes --previous --only /etc/site/a.key").assertOk();
+		assertEquals("600 secret-by-hand", key());
 	}
 
 	@ParameterizedTest
@@ -187,8 +192,11 @@ class SuppliedFilesTest {
 		assertFalse(run("verify.sh").assertOk().output().contains("/etc/real"));
 		assertEquals("600 secret-second", key());
 		assertEquals("secret-first\n", site.shell("test -h n1/etc/site; cat n1/etc/real/old"));
-		run("install.sh --yes --previous --only /etc/site/a.key").assertOk();
-		assertEquals("600 secret-first", key());
+		String back = "install.sh --yes --previous --only /etc/site/a.key";
+		site.assertOnlySays(1, "n1", "sh " + site.bundle("n1") + "/" + back, "ln -sfn old /etc/real/a.key");
+		site.shell("ln -sfn old n1/etc/real/a.key");
+		run(back).assertOk();
+		assertEquals("secret-first\n", site.shell("cat n1/etc/site/a.key"));
 	}
 
 	@Test

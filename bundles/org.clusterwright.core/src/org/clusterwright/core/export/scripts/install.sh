@@ -321,7 +321,7 @@ back_up() {
 	if [ -z "$interrupted" ]; then
 		new_set 2> "$work/error" || no_backup
 		printf '' > "$work/journal"
-		[ -n "$previous" ] || bundle_mark > "$set/bundle" 2> "$work/error" || no_backup
+		say "${previous:+undone }$(bundle_mark)" > "$set/bundle" 2> "$work/error" || no_backup
 	else
 		cp "$set/journal" "$work/journal" 2> "$work/error" || no_backup
 	fi

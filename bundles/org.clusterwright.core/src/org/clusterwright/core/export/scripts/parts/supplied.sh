@@ -11,21 +11,21 @@ bundle_mark() {
 	fi
 }
 
-# The first copy that this change has made of a file before it replaced it.
+# The first copy that this change has made of a file since it was last undone.
 replaced_copy() { # path
 	found=
 	for backup in "$state"/[0-9]*Z*; do
 		case $backup in *.restored) continue ;; esac
-		[ -f "$backup/journal" ] && [ "$(cat "$backup/bundle" 2> /dev/null)" = "$(bundle_mark)" ] || continue
+		[ -f "$backup/journal" ] || continue
 		copy=$(awk -F '\t' -v path="$1" '$1 == "file" && $6 == path { print $2 }' "$backup/journal")
-		if [ -f "$backup/old/${copy:--}" ]; then
-			found=$backup/old/$copy
-		elif [ -h "$backup/old/$copy.link" ]; then
-			# What a replaced link pointed to has stayed as it was.
-			found=$(readlink "$backup/old/$copy.link")
-			case $found in /*) found=.$found ;; *) found=.${1%/*}/$found ;; esac
-		fi
-		[ -z "$found" ] || break
+		[ -n "$copy" ] || continue
+		case $(cat "$backup/bundle" 2> /dev/null) in
+			"undone $(bundle_mark)") [ ! -f "$backup/done" ] || found= ;;
+			"$(bundle_mark)")
+				for copy in "$backup/old/$copy" "$backup/old/$copy.link"; do
+					[ -n "$found" ] || { [ ! -e "$copy" ] && [ ! -h "$copy" ]; } || found=$copy
+				done ;;
+		esac
 	done
 	[ -n "$found" ] && say "$found"
 }
@@ -47,10 +47,17 @@ stage_supplied() {
 		return 1
 	fi
 	if [ -n "$previous" ]; then
-		copy=$(replaced_copy "$path") || { say "$root$path stays: this change has not replaced it here."; return 1; }
-		mode=$(stat -L -c %a "$copy") owner=$(stat -L -c %u:%g "$copy")
-	elif is_given_away ".$path"; then
-		mode=$(stat -L -c %a ".$path") owner=$(stat -L -c %u:%g ".$path")
+		copy=$(replaced_copy "$path") && ! is_same_link "$copy" ".$path" ||
+			{ say "$root$path stays: this change has not replaced it here, or is undone."; return 1; }
+		# Whoever owns the link's target could have root copy any file through it.
+		[ ! -h "$copy" ] || die "$root$path was a symbolic link. Put that back, and run this again:" \
+			"ln -sfn $(typed "$(readlink "$copy")") $(typed "$root$path")${newline}Nothing was changed"
+		mode=$(stat -c %a "$copy") owner=$(stat -c %u:%g "$copy")
+	elif is_given_away ".$path" && [ ! -h ".$path" ]; then
+		mode=- owner=-
+	elif is_given_away ".$path" && [ -n "$link" ]; then
+		owner=$(stat -L -c '%a %u:%g' ".$path") || die "$root$path cannot be read. Nothing was changed"
+		mode=$(printf %o $((0${owner% *} & 0777))) owner=${owner#* }
 	fi
 	cat "$copy" > "$new" && sum_of "$new" || die "$copy cannot be copied. Nothing was changed"
 }
