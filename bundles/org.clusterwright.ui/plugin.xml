@@ -368,9 +368,11 @@
       <menu id="org.clusterwright.ui.design" label="%menu.design">
         <command commandId="org.clusterwright.ui.generate" icon="icons/generate.svg" mnemonic="G"/>
         <command commandId="org.clusterwright.ui.exportBundles" icon="icons/bundle.svg" mnemonic="E"/>
-        <command commandId="org.clusterwright.ui.saveRunbook" mnemonic="b"/>
-        <command commandId="org.clusterwright.ui.saveTestPlan" mnemonic="T"/>
-        <command commandId="org.clusterwright.ui.saveAlertRules" mnemonic="A"/>
+        <menu id="org.clusterwright.ui.documents" label="%menu.documents">
+          <command commandId="org.clusterwright.ui.saveRunbook" mnemonic="b"/>
+          <command commandId="org.clusterwright.ui.saveTestPlan" mnemonic="T"/>
+          <command commandId="org.clusterwright.ui.saveAlertRules" mnemonic="A"/>
+        </menu>
         <command commandId="org.clusterwright.ui.prove" mnemonic="v"/>
         <separator name="additions" visible="true"/>
         <separator name="source" visible="true"/>

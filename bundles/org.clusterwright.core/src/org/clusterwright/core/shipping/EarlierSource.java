@@ -49,8 +49,8 @@ public final class EarlierSource {
 	}
 
 	/**
-	 * What to offer as the start of a change: the last export if the design has changed since. After a change, that is so
-	 * for the same design too, as for a renewed certificate: an earlier start would repeat that change and its outages.
+	 * What to offer as the start of a change: the last export if the design has changed since. After a change, that is
+	 * so for the same design too, as for a renewed certificate. An earlier start would repeat that change's outages.
 	 */
 	public static Optional<Path> suggest(ParsedDesign design, Path lastExport, Optional<Path> lastStart) {
 		try {
