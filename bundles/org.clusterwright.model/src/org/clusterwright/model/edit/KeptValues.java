@@ -25,6 +25,7 @@ public final class KeptValues {
 	private final Spaces spaces;
 	private final EditedElements edited;
 	private final RepeatedFacts repeated;
+	private final BondLinks links;
 
 	/** Remembers the values as they are. */
 	public KeptValues(Cluster cluster) {
@@ -32,6 +33,7 @@ public final class KeptValues {
 		EffectiveCluster effective = Stacks.effective(cluster);
 		KINDS.forEach(k -> before.add(k.byElement(effective).values().stream().filter(v -> v.state() == PlacedValue.State.DERIVED).toList()));
 		spaces = new Spaces(effective);
+		links = new BondLinks(effective);
 		repeated = new RepeatedFacts(cluster);
 		edited = new EditedElements(cluster);
 	}
@@ -44,6 +46,7 @@ public final class KeptValues {
 		for (int i = 0; i < KINDS.size(); i++) {
 			now = restore(KINDS.get(i), before.get(i), now);
 		}
+		links.numberNewMembers(now);
 		return spaces.affected(new Spaces(now), edited);
 	}
 
