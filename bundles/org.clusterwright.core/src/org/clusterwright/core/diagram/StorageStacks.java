@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+
 import org.clusterwright.core.diagram.DiagramOptions.Layer;
 import org.clusterwright.core.diagram.Shape.Kind;
 import org.clusterwright.core.diagram.StorageStack.Chain;
@@ -20,6 +21,7 @@ import org.clusterwright.model.design.HardwareRaid;
 import org.clusterwright.model.design.Partition;
 import org.clusterwright.model.design.PartitionKind;
 import org.clusterwright.model.design.VolumeGroup;
+import org.clusterwright.model.edit.StorageGraph;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveGuest;
 import org.clusterwright.model.effective.EffectiveNode;
@@ -159,8 +161,10 @@ final class StorageStacks {
 	}
 
 	/** Bytes outside all partitions, as far as everything is placed. */
-	private static Optional<Long> free(PlannedDisk disk) {
-		if (disk.partitions().isEmpty() || !disk.isPlanned() || disk.lastUsable().isEmpty()) {
+	private Optional<Long> free(PlannedDisk disk) {
+		// Without partitions, a disk may be used as a whole, or have some that the design does not list.
+		boolean isBlank = disk.partitions().isEmpty() && disk.label().isSet() && !disk.shared().value() && !StorageGraph.of(cluster).isUsed(disk.design());
+		if (!isBlank && !disk.isPlanned() || disk.lastUsable().isEmpty()) {
 			return Optional.empty();
 		}
 		long sector = disk.sectorSize().value();

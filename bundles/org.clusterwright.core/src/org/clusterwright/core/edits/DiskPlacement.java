@@ -15,6 +15,7 @@ import org.clusterwright.model.design.Node;
 import org.clusterwright.model.design.Service;
 import org.clusterwright.model.design.VmService;
 import org.clusterwright.model.edit.NextFree;
+import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.EffectiveService;
@@ -41,6 +42,42 @@ record DiskPlacement(Cluster cluster, Decisions decisions) {
 			}
 		}
 		stray.forEach(this::restrict);
+		for (Service service : Statements.all(cluster, Service.class)) {
+			if (service.isPerNode() && which.test(service)) {
+				writeOut(service, effective);
+			}
+		}
+	}
+
+	/** Replaces a service for every node by its instances, if some node lacks the disks. They keep their names. */
+	private void writeOut(Service service, EffectiveCluster effective) {
+		List<EffectiveService> instances = effective.services().instances(service);
+		List<EffectiveService> possible = instances.stream().filter(one -> {
+			List<EffectiveNode> reached = effective.storageStart().reachedFrom(one);
+			return reached.isEmpty() || reached.containsAll(one.nodes());
+		}).toList();
+		if (possible.size() == instances.size() || possible.isEmpty() || Stacks.resources(effective).isPresent()) {
+			return;
+		}
+		for (EffectiveService instance : possible) {
+			FailoverDomain domain = ServiceEdits.addDomain(cluster, Optional.empty());
+			effective.services().domains().stream().filter(derived -> instance.domain().map(Effective::value)
+					.equals(Optional.of(derived.name().value()))).findFirst().ifPresent(derived -> {
+						domain.setName(derived.name().value());
+						domain.setNoFailback(derived.noFailback().value());
+					});
+			domain.setRestricted(true);
+			domain.getStatements()
+					.removeIf(member -> ((DomainMember) member).getNode() != instance.nodes().getFirst().design());
+			Service own = EcoreUtil.copy(service);
+			own.setPerNode(false);
+			own.setPattern(null);
+			own.setName(instance.name().value());
+			own.setDomain(domain);
+			cluster.getStatements().add(cluster.getStatements().indexOf(service), own);
+		}
+		decisions.changes(ElementNames.of(service) + " becomes one service for each node that has its disks");
+		EcoreUtil.remove(service);
 	}
 
 	private void restrict(EObject service, List<Node> nodes) {

@@ -23,7 +23,9 @@ import org.clusterwright.model.design.Setting;
 import org.clusterwright.model.edit.Insertions;
 import org.clusterwright.model.edit.NextFree;
 import org.clusterwright.model.edit.Parameters;
+import org.clusterwright.model.edit.StorageGraph;
 import org.clusterwright.model.effective.EffectiveCluster;
+import org.clusterwright.model.effective.ReplicatedResource;
 import org.clusterwright.model.effective.Settings;
 import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.stack.Stacks;
@@ -51,7 +53,7 @@ public final class DrbdEdits {
 		return add(cluster, free, beside);
 	}
 
-	private static DrbdResource add(Cluster cluster, String free, Optional<EObject> beside) {
+	static DrbdResource add(Cluster cluster, String free, Optional<EObject> beside) {
 		List<Node> nodes = Statements.all(cluster, Node.class);
 		if (nodes.size() < 2) {
 			throw new RefusedEdit("A DRBD resource needs two nodes. Add another node on the Nodes page first.");
@@ -104,14 +106,23 @@ public final class DrbdEdits {
 
 	/** Gives a disk that was added for the resource its one partition. */
 	private static Optional<String> partitionBlankDisk(Cluster cluster) {
-		List<Disk> disks = Statements.all(cluster, Disk.class);
-		// The first disk may be the system's, whose partitions the design does not list.
-		disks.stream()
-				.filter(disk -> (disk.getLabel() != null || disk != disks.getFirst()) && Statements.first(disk, Partition.class).isEmpty() && UsesByValue.of(disk).isEmpty()
-						&& new DeviceReferences(disk).of(Set.of(new DeviceReferences(disk).device())).isEmpty()
-						&& StorageFacts.planned(Stacks.effective(cluster), disk).filter(planned -> !planned.shared().value()).isPresent())
-				.reduce((a, b) -> b).ifPresent(StorageEdits::addPartition);
+		Statements.all(cluster, Disk.class).stream().filter(DrbdEdits::isBlank).reduce((a, b) -> b).ifPresent(StorageEdits::addPartition);
 		return new NextFree(cluster).partitions().stream().findFirst();
+	}
+
+	/** Whether a disk of all nodes has no partitions and no other use. */
+	static boolean isBlank(Disk disk) {
+		Cluster cluster = (Cluster) disk.eContainer();
+		// The first disk may be the system's, whose partitions the design does not list.
+		return (disk.getLabel() != null || disk != Statements.all(cluster, Disk.class).getFirst()) && Statements.first(disk, Partition.class).isEmpty() && UsesByValue.of(disk).isEmpty()
+				&& new DeviceReferences(disk).of(Set.of(new DeviceReferences(disk).device())).isEmpty()
+				&& StorageFacts.planned(Stacks.effective(cluster), disk).filter(planned -> !planned.shared().value()).isPresent();
+	}
+
+	/** The resources that nothing lies on, mounts or promotes. */
+	static List<DrbdResource> unused(EffectiveCluster cluster) {
+		Set<EObject> used = StorageGraph.of(cluster).used();
+		return cluster.replication().resources().stream().map(ReplicatedResource::design).filter(r -> !used.contains(r) && UsesByValue.of(r).isEmpty()).toList();
 	}
 
 	/** Turns dual-primary off for the drbd block or for one resource. The other resources keep it. */

@@ -29,6 +29,7 @@ import org.clusterwright.model.effective.Settings;
 import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.stack.Stacks;
 import org.eclipse.emf.ecore.EObject;
+import org.eclipse.xtext.EcoreUtil2;
 
 /** New fence devices, methods and calls, with what the design already tells of them. */
 public final class FenceEdits {
@@ -105,6 +106,17 @@ public final class FenceEdits {
 		return Insertions.put(node, beside, method);
 	}
 
+	private static List<FenceDevice> reaching(Node node) {
+		List<FenceDevice> foreign = onOtherHypervisors(node);
+		return Statements.all((Cluster) node.eContainer(), FenceDevice.class).stream().filter(d -> !foreign.contains(d)).toList();
+	}
+
+	/** The plug with which the node already calls a device. */
+	private static Optional<String> knownPlug(Node node, FenceDevice device) {
+		return EcoreUtil2.getAllContentsOfType(node, FenceCall.class).stream().filter(call -> call.getDevice() == device).flatMap(call -> call.getParameters().stream())
+				.filter(p -> Stacks.fenceWords(device).isPlug(p.getKey())).flatMap(p -> Parameters.texts(p.getValues()).stream()).findFirst();
+	}
+
 	/** Unlike vCenter or Proxmox, virsh knows only the machines of the hypervisor that it logs in to. */
 	private static List<FenceDevice> onOtherHypervisors(Node node) {
 		Optional<String> own = Settings.text(node, Hypervisors.KEY).map(Effective::value);
@@ -126,7 +138,8 @@ public final class FenceEdits {
 			throw new RefusedEdit("Add a fence device first.");
 		}
 		List<FenceDevice> called = Statements.all(method, FenceCall.class).stream().map(FenceCall::getDevice).toList();
-		FenceCall call = call(node, devices.stream().filter(d -> !called.contains(d)).findFirst().orElse(devices.get(0)));
+		List<FenceDevice> reaching = reaching(node);
+		FenceCall call = call(node, reaching.stream().filter(d -> !called.contains(d)).findFirst().orElse(reaching.isEmpty() ? devices.get(0) : reaching.get(0)));
 		if (method instanceof Unfence) {
 			Parameters.set(call, "action", "on");
 		}
@@ -150,7 +163,7 @@ public final class FenceEdits {
 
 	private static Optional<String> outlet(Node node, FenceDevice device) {
 		if (device.getPdu() == null) {
-			return Optional.empty();
+			return knownPlug(node, device);
 		}
 		return Statements.all(node, Psu.class).stream().filter(p -> p.getPdu() == device.getPdu() && p.getOutlet() != null).map(p -> String.valueOf(p.getOutlet())).findFirst()
 				.or(() -> new NextFree((Cluster) node.eContainer()).outlet(device.getPdu()).map(String::valueOf));
@@ -163,10 +176,10 @@ public final class FenceEdits {
 			throw new RefusedEdit("The node already has an unfence block.");
 		}
 		Unfence unfence = Insertions.put(node, MAKE.createUnfence());
-		List<FenceDevice> devices = Statements.all((Cluster) node.eContainer(), FenceDevice.class);
-		devices.stream().findFirst().ifPresent(d -> {
+		reaching(node).stream().findFirst().ifPresent(d -> {
 			FenceCall call = MAKE.createFenceCall();
 			call.setDevice(d);
+			knownPlug(node, d).ifPresent(plug -> Parameters.set(call, Stacks.fenceWords(d).plug(), plug));
 			Parameters.set(call, "action", "on");
 			unfence.getStatements().add(call);
 		});

@@ -3,16 +3,18 @@ package org.clusterwright.core.edits;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 import org.clusterwright.dsl.ide.RefusedEdit;
-import org.clusterwright.dsl.ide.UsesByValue;
 import org.clusterwright.model.design.Bridge;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.DesignFactory;
 import org.clusterwright.model.design.DesignPackage;
+import org.clusterwright.model.design.DrbdResource;
 import org.clusterwright.model.design.Guest;
 import org.clusterwright.model.design.GuestDisk;
 import org.clusterwright.model.design.GuestNic;
+import org.clusterwright.model.design.Named;
 import org.clusterwright.model.design.Setting;
 import org.clusterwright.model.design.VolumeGroup;
 import org.clusterwright.model.edit.Insertions;
@@ -20,7 +22,6 @@ import org.clusterwright.model.edit.NextFree;
 import org.clusterwright.model.edit.StorageGraph;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveVolume;
-import org.clusterwright.model.effective.ReplicatedResource;
 import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.stack.Stacks;
 import org.eclipse.emf.ecore.EObject;
@@ -48,13 +49,19 @@ public final class GuestEdits {
 
 	/** A disk on the first logical volume, or else DRBD resource, that nothing uses. */
 	static Optional<GuestDisk> freeDisk(Cluster cluster) {
+		return unusedStorage(cluster).stream().findFirst().map(storage -> {
+			GuestDisk disk = MAKE.createGuestDisk();
+			disk.eSet(storage instanceof DrbdResource ? DesignPackage.Literals.GUEST_DISK__RESOURCE : DesignPackage.Literals.GUEST_DISK__VOLUME, storage);
+			return disk;
+		});
+	}
+
+	/** The logical volumes and DRBD resources that could be a guest's disk as they are. */
+	static List<Named> unusedStorage(Cluster cluster) {
 		EffectiveCluster effective = Stacks.effective(cluster);
 		Set<EObject> used = StorageGraph.of(effective).used();
-		GuestDisk disk = MAKE.createGuestDisk();
-		effective.volumes().all().stream().filter(v -> v.fileSystem().isEmpty() && v.mount().isEmpty() && !((VolumeGroup) v.design().eContainer()).isLocal())
-				.map(EffectiveVolume::design).filter(v -> !used.contains(v)).findFirst().ifPresentOrElse(disk::setVolume, () -> effective.replication().resources()
-						.stream().map(ReplicatedResource::design).filter(r -> !used.contains(r) && UsesByValue.of(r).isEmpty()).findFirst().ifPresent(disk::setResource));
-		return Optional.of(disk).filter(d -> !d.eCrossReferences().isEmpty());
+		return Stream.<Named> concat(effective.volumes().all().stream().filter(v -> v.fileSystem().isEmpty() && v.mount().isEmpty() && !((VolumeGroup) v.design().eContainer()).isLocal())
+				.map(EffectiveVolume::design).filter(v -> !used.contains(v)), DrbdEdits.unused(effective).stream()).toList();
 	}
 
 	public static GuestDisk addDisk(Guest guest, Optional<EObject> beside) {

@@ -8,6 +8,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -136,11 +137,22 @@ record Handover(Cluster cluster, Decisions decisions) {
 		List<Use> uses = uses(bond);
 		List<Network> networks = uses.stream().map(Use::from).filter(Network.class::isInstance)
 				.map(Network.class::cast).toList();
-		ask("bond", networks.stream(), others(bond, Bond.class), "Remove what uses it").ifPresentOrElse(
-				other -> networks.forEach(network -> network.setBond(other)), () -> networks.forEach(network -> {
-					decisions.removes(ElementNames.of(network));
-					Removal.remove(network, decisions);
-				}));
+		if (networks.isEmpty()) {
+			return;
+		}
+		SequencedMap<String, Consumer<Network>> answers = new LinkedHashMap<>();
+		NetworkLinks.firstNic(cluster, bond).ifPresent(nic -> answers.put("Use " + nic + " alone", network -> {
+			network.setBond(null);
+			network.setNic(nic);
+		}));
+		answers.put("Remove what uses it", network -> {
+			decisions.removes(ElementNames.of(network));
+			Removal.removeAfterHandover(network, cluster, decisions);
+		});
+		for (Bond other : others(bond, Bond.class)) {
+			answers.put("Use " + other.getName() + " instead", network -> network.setBond(other));
+		}
+		networks.forEach(decisions.choose("bond", usedBy(networks.stream()), answers));
 	}
 
 	private void network(Network network) {

@@ -18,11 +18,13 @@ import org.clusterwright.model.design.Guest;
 import org.clusterwright.model.design.GuestDisk;
 import org.clusterwright.model.design.LogicalVolume;
 import org.clusterwright.model.design.Partition;
+import org.clusterwright.model.design.PhysicalVolume;
 import org.clusterwright.model.design.ResourceStatement;
 import org.clusterwright.model.design.RestAmount;
 import org.clusterwright.model.design.Service;
 import org.clusterwright.model.design.ServiceResource;
 import org.clusterwright.model.design.SizeAmount;
+import org.clusterwright.model.design.VolumeGroup;
 import org.clusterwright.model.edit.Insertions;
 import org.clusterwright.model.edit.StorageGraph;
 import org.clusterwright.model.effective.EffectiveCluster;
@@ -40,20 +42,24 @@ final class Leftovers {
 	private final Cluster design;
 	private final Decisions decisions;
 	private final Set<EObject> wasUsed;
+	private final boolean isSuggested;
 	private boolean hasTakenSinglePrimary;
 
 	/** Call it before the removal. */
-	Leftovers(Cluster design, Decisions decisions) {
-		this.design = design;
+	Leftovers(EObject removed, Decisions decisions) {
+		design = (Cluster) EcoreUtil.getRootContainer(removed);
+		// A layer of storage is often removed to put something else in its place.
+		isSuggested = !(removed instanceof VolumeGroup || removed instanceof PhysicalVolume);
 		this.decisions = decisions;
 		wasUsed = new HashSet<>(StorageGraph.of(Stacks.effective(design)).used());
 		wasUsed.addAll(usedDomains());
 	}
 
-	/** The layers of storage have pages of their own, where one is removed to put something else in its place. */
+	/** Whether Add may have brought storage with an element of this kind. */
 	static boolean follow(EObject removed) {
 		return removed instanceof Guest || removed instanceof GuestDisk || removed instanceof Service
-				|| removed instanceof ServiceResource || removed instanceof ResourceStatement;
+				|| removed instanceof ServiceResource || removed instanceof ResourceStatement
+				|| removed instanceof VolumeGroup || removed instanceof PhysicalVolume;
 	}
 
 	private Set<EObject> usedDomains() {
@@ -65,7 +71,7 @@ final class Leftovers {
 		List<EObject> unused = unusedStorage();
 		if (!unused.isEmpty() && decisions.agrees("storage", "Nothing else uses "
 				+ WordList.of(unused.stream().map(ElementNames::of).toList()) + ".", "Remove that storage too",
-				"Keep the storage, with its data", true)) {
+				"Keep the storage, with its data", isSuggested)) {
 			for (; !unused.isEmpty(); unused = unusedStorage()) {
 				unused.forEach(this::take);
 			}

@@ -142,6 +142,12 @@ record NamedUses(Removal removal, Decisions decisions) {
 		if (!removal.stays(resource)) {
 			return;
 		}
+		if ("lvm".equals(resource.getType()) && resource.eContainer() instanceof ServiceResource parent
+				&& "drbd".equals(parent.getType()) && parent.getStatements().size() == 1) {
+			// The promotion served only this group.
+			takeStorage(parent);
+			return;
+		}
 		Service service = NewResources.service(resource);
 		List<ServiceResource> layers = layers(resource);
 		List<ServiceResource> others = EcoreUtil2.getAllContentsOfType(service, ServiceResource.class).stream()

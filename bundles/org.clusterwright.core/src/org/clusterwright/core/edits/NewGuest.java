@@ -18,13 +18,11 @@ import java.util.stream.Stream;
 import org.clusterwright.dsl.ide.RefusedEdit;
 import org.clusterwright.model.cib.CibStatements;
 import org.clusterwright.model.data.DataPlaces;
-import org.clusterwright.model.design.Block;
 import org.clusterwright.model.design.Bridge;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.DesignFactory;
 import org.clusterwright.model.design.DesignPackage.Literals;
 import org.clusterwright.model.design.DrbdResource;
-import org.clusterwright.model.design.DualPrimary;
 import org.clusterwright.model.design.Guest;
 import org.clusterwright.model.design.GuestDisk;
 import org.clusterwright.model.design.GuestNic;
@@ -32,6 +30,7 @@ import org.clusterwright.model.design.Named;
 import org.clusterwright.model.design.Network;
 import org.clusterwright.model.design.Node;
 import org.clusterwright.model.design.Setting;
+import org.clusterwright.model.design.VolumeGroup;
 import org.clusterwright.model.edit.GuestServices;
 import org.clusterwright.model.edit.Insertions;
 import org.clusterwright.model.edit.NextFree;
@@ -57,25 +56,31 @@ import org.eclipse.emf.ecore.util.EcoreUtil;
 public final class NewGuest {
 	private final Cluster design;
 	private final EffectiveCluster cluster;
+	private final Optional<EObject> row;
 	private final Optional<EffectiveGuest> like;
 	private Optional<Size> newDisk = Optional.empty();
 	private boolean isNew;
 
-	/** @param row the guest whose settings and kind of storage the new one gets; otherwise the last one */
+	/** @param row the storage for its disk, or the guest whose settings it gets instead of the last one's */
 	public NewGuest(Cluster design, Optional<EObject> row) {
 		this.design = design;
+		this.row = row;
 		cluster = Stacks.effective(design);
 		like = cluster.guests().described().stream()
 				.reduce((one, next) -> row.filter(one.design()::equals).isPresent() ? one : next);
 	}
 
-	/** The names of the nodes. The first has the fewest guests, of those that have the disks of the others. */
+	/**
+	 * The names of the nodes. The first is the one that the selected volume group prefers. Otherwise it has the fewest
+	 * guests, of those that have the disks of the others.
+	 */
 	public List<String> nodes() {
+		Node preferred = VolumeEdits.groupOf(row).map(VolumeGroup::getPrefers).orElse(null);
 		List<EffectiveNode> homes = cluster.services().all().stream().filter(EffectiveService::isVm)
 				.flatMap(service -> service.preferred().stream()).toList();
 		return cluster.nodes().stream()
-				.sorted(Comparator.<EffectiveNode, Boolean>comparing(
-						node -> like.filter(other -> other.nodes().contains(node)).isEmpty())
+				.sorted(Comparator.<EffectiveNode, Boolean>comparing(node -> node.design() != preferred)
+						.thenComparing(node -> like.filter(other -> other.nodes().contains(node)).isEmpty())
 						.thenComparing(node -> Collections.frequency(homes, node)))
 				.map(node -> node.name().value()).toList();
 	}
@@ -100,22 +105,18 @@ public final class NewGuest {
 		imageHolders(node).forEach(other -> sources.putIfAbsent(
 				"An image file in " + cluster.guests().images(other.design()).value(),
 				(guest, size) -> addImage(guest, size, other)));
-		FreeSpace space = new FreeSpace(cluster, newDisk);
+		FreeSpace space = new FreeSpace(cluster, newDisk, row);
 		space.inGroups(group -> suits(group, node)).forEach((place, source) -> sources.put(place,
-				(guest, size) -> attach(guest, source.add(storageName(guest), size))));
-		GuestEdits.freeDisk(design).ifPresent(disk -> sources.put("The unused "
-				+ ElementNames.of(disk.eCrossReferences().getFirst()) + ", in its present size",
-				(guest, size) -> Insertions.put(guest, disk)));
-		space.inFullGroups(group -> suits(group, node)).forEach((place, source) -> sources.put(place,
-				(guest, size) -> attach(guest, source.add(storageName(guest), size))));
-		space.replicated().forEach((place, source) -> sources.put(place,
-				(guest, size) -> attach(guest, share((DrbdResource) source.add(storageName(guest), size), node))));
-		for (String place : List.copyOf(sources.keySet())) {
-			if (!FreeSpace.isFree(place)) {
-				sources.putLast(place, sources.get(place));
-			}
+				(guest, size) -> attach(guest, source.add(storageName(guest), Optional.of(size)))));
+		for (Named storage : GuestEdits.unusedStorage(design)) {
+			sources.put(space.unused(storage), (guest, size) -> attach(guest,
+					storage instanceof DrbdResource replica ? migrateLikeOthers(replica) : storage));
 		}
-		return sources;
+		space.inFullGroups(group -> suits(group, node)).forEach((place, source) -> sources.put(place,
+				(guest, size) -> attach(guest, source.add(storageName(guest), Optional.of(size)))));
+		space.replicated().forEach((place, source) -> sources.put(place, (guest, size) -> attach(guest,
+				share((DrbdResource) source.add(storageName(guest), Optional.of(size)), node))));
+		return space.sorted(sources);
 	}
 
 	/** The guests beside whose images a disk can be. A file system that normally is on this node comes first. */
@@ -154,24 +155,30 @@ public final class NewGuest {
 	}
 
 	/** The guest migrates live if the others do. rgmanager cannot promote DRBD for a guest, so there it always does. */
-	private DrbdResource share(DrbdResource replica, EffectiveNode node) {
-		List<ReplicatedResource> others = like.map(EffectiveGuest::replicas).orElse(List.of());
-		if ((Stacks.resources(cluster).isEmpty() || others.stream().anyMatch(cluster.replication()::isDualPrimary))
-				&& Statements.first((Block) replica.eContainer(), DualPrimary.class).isEmpty()) {
-			Insertions.put(replica, DesignFactory.eINSTANCE.createDualPrimary());
-		}
-		others.stream().filter(other -> other.isOn(node)).findFirst()
-				.ifPresent(other -> ECollections.setEList(replica.getHosts(), other.design().getHosts()));
-		if (!replica.getHosts().isEmpty() && !replica.getHosts().contains(node.design())) {
-			replica.getHosts().set(1, node.design());
+	private DrbdResource migrateLikeOthers(DrbdResource replica) {
+		if (Stacks.resources(cluster).isEmpty() || like.stream().flatMap(other -> other.replicas().stream())
+				.anyMatch(cluster.replication()::isDualPrimary)) {
+			SharedStorage.allowTwoPrimaries(replica);
 		}
 		return replica;
 	}
 
-	private static void attach(Guest guest, Named storage) {
+	private DrbdResource share(DrbdResource replica, EffectiveNode node) {
+		List<ReplicatedResource> others = like.map(EffectiveGuest::replicas).orElse(List.of());
+		others.stream().filter(other -> other.isOn(node)).findFirst()
+				.ifPresent(other -> ECollections.setEList(replica.getHosts(), other.design().getHosts()));
+		SharedStorage.keepOn(replica, node.design());
+		return migrateLikeOthers(replica);
+	}
+
+	private void attach(Guest guest, Named storage) {
 		GuestDisk disk = Insertions.put(guest, DesignFactory.eINSTANCE.createGuestDisk());
 		disk.eSet(storage instanceof DrbdResource ? Literals.GUEST_DISK__RESOURCE : Literals.GUEST_DISK__VOLUME,
 				storage);
+		if (storage.eContainer() instanceof VolumeGroup group
+				&& cluster.volumes().of(group).filter(one -> one.clustered().value()).isPresent()) {
+			SharedStorage.share(group);
+		}
 	}
 
 	/** Adds the guest alone, so that its name and size can be set before {@link #complete}. */

@@ -123,12 +123,19 @@ public final class Removal {
 	/** As {@link #remove(EObject)}, but asks what becomes of its users, and tells what goes or changes with it. */
 	public static void remove(EObject element, Decisions decisions) {
 		Cluster cluster = (Cluster) EcoreUtil.getRootContainer(element);
-		Optional<Leftovers> leftovers = Optional.of(element).filter(Leftovers::follow).map(whole -> new Leftovers(cluster, decisions));
+		Optional<Leftovers> leftovers = Optional.of(element).filter(Leftovers::follow).map(whole -> new Leftovers(whole, decisions));
+		Optional<IdleLinks> links = Optional.of(element).filter(IdleLinks::follow).map(link -> new IdleLinks(link, decisions));
+		removeAfterHandover(element, cluster, decisions);
+		leftovers.ifPresent(Leftovers::remove);
+		links.ifPresent(IdleLinks::remove);
+	}
+
+	/** Asks what becomes of an element's users, and removes it. What it lay on stays. */
+	static void removeAfterHandover(EObject element, Cluster cluster, Decisions decisions) {
 		ConfigReferences configured = new ConfigReferences(cluster);
 		EObject asked = ServiceList.promoter(element).map(EObject.class::cast).orElse(element);
 		new Handover(cluster, decisions).from(asked);
 		remove(asked, cluster, decisions, configured);
-		leftovers.ifPresent(Leftovers::remove);
 	}
 
 	/** For an element that nothing uses. */
@@ -269,7 +276,8 @@ public final class Removal {
 	}
 
 	private void follow(IncomingReferences.Use use) {
-		boolean addressed = use.feature() == Literals.FENCE_DEVICE__PDU && Settings.find((FenceDevice) use.from(), Stacks.fenceWords(use.from()).address()).isEmpty();
+		boolean addressed = use.feature() == Literals.FENCE_DEVICE__PDU && Settings.text((FenceDevice) use.from(), Stacks.fenceWords(use.from()).address())
+				.filter(own -> !own.value().equals(String.valueOf(((Pdu) use.to()).getAddress()))).isEmpty();
 		// A restricted domain says where its services may run at all.
 		boolean confined = DOMAINS.contains(use.feature()) && ((FailoverDomain) use.to()).isRestricted();
 		if (WHOLE.contains(use.feature()) || addressed || confined) {

@@ -3,7 +3,7 @@ package org.clusterwright.core.edits;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
+
 import org.clusterwright.dsl.ide.RefusedEdit;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.DesignFactory;
@@ -42,7 +42,7 @@ public final class VolumeEdits {
 		return Optional.empty();
 	}
 
-	/** Adds a group on the first DRBD resource that no group is on, else on the first free partition or shared disk. */
+	/** Adds a group on the first DRBD resource that nothing uses, else on the first free partition or shared disk. */
 	public static VolumeGroup addGroup(Cluster cluster, Optional<EObject> beside) {
 		VolumeGroup group = MAKE.createVolumeGroup();
 		List<VolumeGroup> there = Statements.all(cluster, VolumeGroup.class);
@@ -67,9 +67,7 @@ public final class VolumeEdits {
 	}
 
 	private static Optional<PhysicalVolume> free(Cluster cluster) {
-		Set<DrbdResource> used = Statements.all(cluster, VolumeGroup.class).stream().flatMap(g -> g.getPhysicalVolumes().stream()).map(PhysicalVolume::getResource)
-				.filter(r -> r != null).collect(Collectors.toSet());
-		Optional<String> name = ReferenceCandidates.all(cluster, Literals.DRBD_RESOURCE).stream().filter(r -> !used.contains(r)).map(ReferenceCandidates::name).findFirst()
+		Optional<String> name = DrbdEdits.unused(Stacks.effective(cluster)).stream().map(DrbdResource::getName).findFirst()
 				.or(() -> new NextFree(cluster).partitions().stream().findFirst()).or(() -> new NextFree(cluster).luns().stream().findFirst());
 		return name.map(n -> {
 			PhysicalVolume volume = MAKE.createPhysicalVolume();

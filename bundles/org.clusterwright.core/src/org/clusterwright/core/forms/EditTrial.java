@@ -9,17 +9,26 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 import org.clusterwright.core.edits.Decisions;
+import org.clusterwright.core.edits.ElementNames;
 import org.clusterwright.core.edits.GuidedEdit;
 import org.clusterwright.dsl.ide.ClusterEditor;
 import org.clusterwright.dsl.ide.ClusterLanguage;
 import org.clusterwright.dsl.ide.EditResult;
 import org.clusterwright.dsl.ide.ElementPath;
 import org.clusterwright.dsl.ide.Replacement;
+import org.clusterwright.model.design.Bond;
+import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.DrbdResource;
+import org.clusterwright.model.design.LogicalVolume;
 import org.clusterwright.model.design.Named;
+import org.clusterwright.model.design.Node;
 import org.clusterwright.model.design.Partition;
+import org.clusterwright.model.design.Section;
+import org.clusterwright.model.effective.EffectiveCluster;
+import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.findings.Finding;
 import org.clusterwright.model.findings.Severity;
+import org.clusterwright.model.stack.Stacks;
 import org.eclipse.emf.ecore.EObject;
 import org.eclipse.xtext.EcoreUtil2;
 
@@ -27,10 +36,16 @@ import org.eclipse.xtext.EcoreUtil2;
  * An edit, tried out with what has been typed so far. Its problems are only those that the design did not have before.
  *
  * @param added    the names of the things that it adds
+ * @param effects  sentences on what else it brings in or changes
  * @param warnings also about storage that it moves or shrinks
+ * @param text     the design afterward
  */
-public record EditTrial(Entries entries, Optional<String> refusal, List<String> added, List<String> errors,
-		List<String> warnings) {
+public record EditTrial(Entries entries, Optional<String> refusal, List<String> added, List<String> effects,
+		List<String> errors, List<String> warnings, String text) {
+	/** These only name the next step after an addition. */
+	private static final Set<Code> NEXT_STEPS = Set.of(Code.DISK_UNUSED, Code.BOND_UNUSED, Code.RESOURCE_UNUSED,
+			Code.NIC_WITHOUT_MAC);
+
 	/** Runs all checks, so it is not for the UI thread. */
 	public static EditTrial of(ClusterLanguage language, String text, FormEdit edit, Optional<ElementPath> row,
 			Map<String, String> typed) {
@@ -40,20 +55,44 @@ public record EditTrial(Entries entries, Optional<String> refusal, List<String> 
 			Set<EObject> old = new HashSet<>(EcoreUtil2.eAllContentsAsList(design));
 			old.add(design);
 			edit.apply(design, row.flatMap(path -> path.find(design)), entries);
-			EcoreUtil2.eAllContentsAsList(design).stream()
-					.filter(one -> !old.contains(one) && (one instanceof Named || one instanceof Partition))
-					.filter(one -> old.contains(one.eContainer()) || one instanceof DrbdResource)
-					.map(Things::rowOf).map(Things::title).forEach(added::add);
+			added.addAll(titles(design, old));
 		});
 		if (!(result instanceof EditResult.Edited edited)) {
 			return new EditTrial(entries, Optional.of(((EditResult.Rejected) result).reason()), List.of(), List.of(),
-					List.of());
+					List.of(), List.of(), text);
 		}
-		List<Finding> after = GuidedEdit.newProblems(language, text, Replacement.apply(text, edited.replacements()));
-		return new EditTrial(entries, Optional.empty(), added, messages(after, Severity.ERROR).toList(),
+		String after = Replacement.apply(text, edited.replacements());
+		List<Finding> problems = GuidedEdit.newProblems(language, text, after);
+		List<String> effects = new ArrayList<>();
+		if (edit.adds()) {
+			effects.addAll(SideEffects.between(effective(language, text), effective(language, after)));
+		}
+		if (problems.stream().anyMatch(problem -> problem.code() == Code.NIC_WITHOUT_MAC)) {
+			effects.add("You can practice without the MAC addresses, but not export.");
+		}
+		problems.removeIf(problem -> edit.adds() && NEXT_STEPS.contains(problem.code()));
+		return new EditTrial(entries, Optional.empty(), added, effects, messages(problems, Severity.ERROR).toList(),
 				Stream.concat(edited.affected().stream().limit(1).map(space -> "This " + (space.isMoved() ? "moves "
 						: "shrinks ") + space.name() + ". On an installed cluster, that destroys its data."),
-						messages(after, Severity.WARNING)).toList());
+						messages(problems, Severity.WARNING)).toList(), after);
+	}
+
+	/** What several nodes get is named once. */
+	private static List<String> titles(Cluster design, Set<EObject> old) {
+		List<String> titles = new ArrayList<>();
+		for (EObject one : EcoreUtil2.eAllContentsAsList(design)) {
+			boolean isThing = one instanceof Named && !(one instanceof Section) || one instanceof Partition;
+			boolean isOwn = old.contains(one.eContainer()) || one instanceof DrbdResource || one instanceof Bond
+					|| one instanceof LogicalVolume;
+			if (!old.contains(one) && isThing && isOwn) {
+				titles.add(one.eContainer() instanceof Node ? ElementNames.own(one) : Things.title(Things.rowOf(one)));
+			}
+		}
+		return titles.stream().distinct().toList();
+	}
+
+	private static EffectiveCluster effective(ClusterLanguage language, String text) {
+		return Stacks.effective(language.parse(text).root().orElseThrow());
 	}
 
 	private static Stream<String> messages(List<Finding> findings, Severity severity) {

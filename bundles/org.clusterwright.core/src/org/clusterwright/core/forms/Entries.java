@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -93,6 +94,12 @@ public final class Entries {
 				.or(() -> choices.stream().findFirst()).orElse("");
 		asked.add(new Entry(label, value, "", choices, false));
 		return value;
+	}
+
+	/** Returns what the chosen title stands for. With only one, nothing is asked. */
+	<T> T choice(String label, SequencedMap<String, T> choices) {
+		return choices.size() == 1 ? choices.firstEntry().getValue()
+				: choices.get(choice(label, List.copyOf(choices.keySet())));
 	}
 
 	/** Asks for a property of an element. {@link #complete} writes it. */

@@ -88,6 +88,13 @@ public record FormEdit(String id, String title, Dialog dialog, BiPredicate<Clust
 		});
 	}
 
+	FormEdit explained(String sentences) {
+		return new FormEdit(id, title, dialog, applies, types, (design, row, entries) -> {
+			entries.explain(sentences);
+			return change.to(design, row, entries);
+		});
+	}
+
 	FormEdit named() {
 		return asking("Name", FeatureProperty.name());
 	}

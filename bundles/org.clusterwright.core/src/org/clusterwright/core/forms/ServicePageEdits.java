@@ -4,14 +4,15 @@ import static org.clusterwright.core.forms.FormEdit.adding;
 import static org.clusterwright.core.forms.FormEdit.addingIn;
 import static org.clusterwright.core.forms.FormEdit.around;
 import static org.clusterwright.core.forms.FormEdit.idOf;
+import static org.clusterwright.core.forms.StoragePageEdits.place;
 
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 import org.clusterwright.core.edits.ElementNames;
 import org.clusterwright.core.edits.GuestEdits;
@@ -48,15 +49,13 @@ import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.repository.VendorRepository;
 import org.clusterwright.model.stack.Stacks;
-import org.clusterwright.model.values.Size;
 import org.eclipse.emf.ecore.EObject;
 import org.eclipse.xtext.EcoreUtil2;
 
 /** The Add menu of the page of guests and services. */
 final class ServicePageEdits {
 	private static final String SIZE = "20GiB";
-	private static final String NONE = "no network";
-	private static final String PLACE = "Space from";
+	private static final String SERVER_HINT = "Its systemd unit or init script, if any";
 
 	private ServicePageEdits() {
 	}
@@ -67,8 +66,8 @@ final class ServicePageEdits {
 						.in(Service.class).choosing(ServicePageEdits::types),
 				StatedResourceEdits.addition().when((design, row) -> hasCib(design) && service(row).isEmpty()),
 				FormEdit.of("add-volume", "Volume", Dialog.VALUES, ServicePageEdits::addVolume)
-						.when((design, row) -> volumeOwner(design, row).isPresent()),
-				adding(Literals.SERVICE, "Service", ServiceEdits::addService),
+						.when((design, row) -> !volumeOwners(design, row).isEmpty()),
+				FormEdit.of(idOf(Literals.SERVICE), "Service", Dialog.VALUES, ServicePageEdits::addService),
 				FormEdit.of("add-with-disk", "Service with Disk", Dialog.VALUES, ServicePageEdits::addServiceWithDisk),
 				FormEdit.of(idOf(Literals.GUEST), "Guest", Dialog.VALUES, ServicePageEdits::addGuest),
 				FormEdit.of(idOf(Literals.GUEST_DISK), "Guest Disk", Dialog.VALUES, ServicePageEdits::addGuestDisk)
@@ -78,7 +77,8 @@ final class ServicePageEdits {
 						(guest, row) -> GuestServices.add(guest).getGuest()).when((design, row) -> GuestServices
 								.vm(around(row, Guest.class)).isEmpty() && !CibStatements.isWritten(design)),
 				adding(Literals.FAILOVER_DOMAIN, "Failover Domain", ServiceEdits::addDomain),
-				addingIn(FailoverDomain.class, Literals.DOMAIN_MEMBER, "Domain Member", ServiceEdits::addMember),
+				addingIn(FailoverDomain.class, Literals.DOMAIN_MEMBER, "Domain Member", ServiceEdits::addMember)
+						.when((design, row) -> !pinsStorage(design, around(row, FailoverDomain.class))),
 				adding(Literals.RESOURCE_DEFINITION, "Shared Resource", ServiceEdits::addDefinition),
 				FormEdit.of(idOf(Literals.REPOSITORY), "Package Repository", Dialog.VALUES,
 						ServicePageEdits::addRepository)
@@ -99,6 +99,12 @@ final class ServicePageEdits {
 		entries.optionalField("Packages", repository, SettingProperty.of("packages"), "Separated by commas");
 		entries.field("Key", repository, RepositoryProperty.KEY, "");
 		return repository;
+	}
+
+	/** Every node needs its own instance of a service that starts shared storage. */
+	private static boolean pinsStorage(Cluster design, FailoverDomain domain) {
+		return Statements.all(design, Service.class).stream()
+				.anyMatch(service -> service.getDomain() == domain && !NewVolume.canMount(service));
 	}
 
 	private static boolean hasCib(Cluster design) {
@@ -135,34 +141,40 @@ final class ServicePageEdits {
 		return made;
 	}
 
-	/** The selected service, or the only one. A service on every node cannot mount an ordinary file system. */
-	private static Optional<Service> volumeOwner(Cluster design, Optional<EObject> row) {
-		List<Service> all = Statements.all(design, Service.class);
-		return service(row).or(() -> all.stream().filter(one -> all.size() == 1).findAny())
-				.filter(service -> !service.isPerNode());
+	/** The selected service, or else all that can have a volume. */
+	private static SequencedMap<String, Service> volumeOwners(Cluster design, Optional<EObject> row) {
+		SequencedMap<String, Service> owners = new LinkedHashMap<>();
+		service(row).map(List::of).orElseGet(() -> Statements.all(design, Service.class)).stream()
+				.filter(NewVolume::canMount).forEach(service -> owners.put(service.getName(), service));
+		return owners;
 	}
 
 	private static EObject addVolume(Cluster design, Optional<EObject> row, Entries entries) {
-		Service service = volumeOwner(design, row).orElseThrow();
+		Service service = entries.choice("Service", volumeOwners(design, row));
 		entries.explain("Adds a file system to service " + service.getName()
 				+ ". It is mounted before the servers start.");
-		NewVolume volume = new NewVolume(service);
-		String size = entries.text("Size", SIZE, FormEdits.SIZE_HINT);
+		NewVolume volume = new NewVolume(service, row);
 		String point = entries.text("Mount point", NextFree.first("/srv/data", EcoreUtil2
 				.getAllContentsOfType(design, TextValue.class).stream().map(value -> String.valueOf(value.getText()))
 				.collect(Collectors.toSet())), "");
 		String place = place(entries, volume.places(), volume::setNewDisk);
+		String size = size(entries, "Size", place);
 		entries.complete();
 		return volume.add(place, SizeInput.ofStorage(size), point);
 	}
 
-	/** A new disk has no suggested size, because the step script refuses a disk of another size than the design's. */
-	private static String place(Entries entries, List<String> places, Consumer<Size> newDisk) {
-		String place = entries.choice(PLACE, places);
-		if (NewVolume.isNewDisk(place)) {
-			entries.size("Size of the new disk", FormEdits.DISK_HINT, newDisk);
-		}
-		return place;
+	/** Storage that is taken as it is ignores the size. */
+	private static String size(Entries entries, String label, String place) {
+		return NewVolume.hasSize(place) ? SIZE : entries.text(label, SIZE, StoragePageEdits.SIZE_HINT);
+	}
+
+	private static EObject addService(Cluster design, Optional<EObject> row, Entries entries) {
+		entries.explain("Adds a floating address and a server, which fail over together.");
+		DiskService usual = DiskService.suggested(design);
+		DiskService service = new DiskService(entries.text("Name", usual.name(), ""), "", "", "", "",
+				entries.optional("Address", usual.address(), "None"), entries.optional("Server", "", SERVER_HINT));
+		entries.complete();
+		return service.addWithoutDisk(design);
 	}
 
 	private static EObject addServiceWithDisk(Cluster design, Optional<EObject> row, Entries entries) {
@@ -170,11 +182,11 @@ final class ServicePageEdits {
 		DiskService usual = DiskService.suggested(design);
 		String name = entries.text("Name", usual.name(), "");
 		DiskService service = new DiskService(name, entries.text("Disk", usual.disk(), ""),
-				entries.text("Size", "", FormEdits.DISK_HINT),
+				entries.text("Size", "", StoragePageEdits.DISK_HINT),
 				entries.text("Mount point", DiskService.mountPointOf(name), ""),
 				entries.text("File system", usual.fileSystem(), ""),
 				entries.optional("Address", usual.address(), "None"),
-				entries.optional("Server", "", "Its systemd unit or init script, if any"));
+				entries.optional("Server", "", SERVER_HINT));
 		entries.complete();
 		return service.addTo(design);
 	}
@@ -186,17 +198,15 @@ final class ServicePageEdits {
 		entries.field("Name", guest, FeatureProperty.name(), "");
 		entries.field("Memory", guest, SettingProperty.of("memory"), "2GiB");
 		entries.field("CPUs", guest, SettingProperty.of("cpus"), "2");
-		String size = entries.text("Disk size", SIZE, FormEdits.SIZE_HINT);
 		String node = entries.choice("Preferred node", adding.nodes());
 		String place = place(entries, adding.places(node), adding::setNewDisk);
-		List<String> networks = adding.networksToBridge();
-		// A new bridge changes the nodes' network, so it is only offered.
-		String network = networks.isEmpty() ? NONE
-				: entries.choice("Add a bridge to", Stream.concat(Stream.of(NONE), networks.stream()).toList());
+		String size = size(entries, "Disk size", place);
+		SequencedMap<String, Optional<String>> networks = new LinkedHashMap<>();
+		adding.networksToBridge().forEach(name -> networks.put(name + ", through a new bridge", Optional.of(name)));
+		networks.put("None", Optional.empty());
+		Optional<String> network = entries.choice("Network", networks);
 		entries.complete();
-		if (!network.equals(NONE)) {
-			adding.connect(guest, network);
-		}
+		network.ifPresent(name -> adding.connect(guest, name));
 		return adding.complete(guest, node, place, SizeInput.ofStorage(size));
 	}
 
@@ -206,8 +216,8 @@ final class ServicePageEdits {
 		NewGuest adding = new NewGuest(design, Optional.of(guest));
 		String node = FormFields.PREFERRED_NODE.effective(Stacks.effective(design), guest).map(Effective::value)
 				.or(() -> adding.nodes().stream().findFirst()).orElse("");
-		String size = entries.text("Size", SIZE, FormEdits.SIZE_HINT);
 		String place = place(entries, adding.places(node), adding::setNewDisk);
+		String size = size(entries, "Size", place);
 		entries.complete();
 		List<GuestDisk> before = Statements.all(guest, GuestDisk.class);
 		adding.addDisk(guest, node, place, SizeInput.ofStorage(size));

@@ -72,6 +72,20 @@ public record DiskService(String name, String disk, String size, String mountPoi
 		Entered.write("File system", last, SettingProperty.of("fstype"), fileSystem);
 		// Otherwise one open file keeps the service from stopping, and gets the node fenced.
 		Parameters.set(last, "force-unmount", "yes");
+		serve(cluster, last);
+		return service;
+	}
+
+	/** Adds only the address and the server. */
+	public Service addWithoutDisk(Cluster cluster) {
+		Service service = ServiceEdits.addService(cluster, Optional.empty());
+		rename("Name", service, name);
+		serve(cluster, service);
+		return service;
+	}
+
+	private void serve(Cluster cluster, Block parent) {
+		Block last = parent;
 		if (!address.isEmpty()) {
 			last = start(last, "ip", "Address", address);
 			ServiceEdits.watchLink(cluster, last);
@@ -80,7 +94,6 @@ public record DiskService(String name, String disk, String size, String mountPoi
 			start(last, Stacks.catalog(cluster).resourceAgents().types().contains("systemd") ? "systemd" : "script",
 					"Server", server);
 		}
-		return service;
 	}
 
 	private DrbdResource addReplica(Cluster cluster) {

@@ -16,6 +16,7 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
+import org.clusterwright.core.edits.NewNetwork;
 import org.clusterwright.model.catalog.SettingSpec;
 import org.clusterwright.model.catalog.ValueType;
 import org.clusterwright.model.design.Bonds;
@@ -309,9 +310,9 @@ final class NetworkQuestions {
 		if (!ask.isVirtual() && addresses.equals(consecutive(network.getSubnet().network().plus(1)))) {
 			return;
 		}
-		String rule = first.toString().replaceFirst("1$", "{id}");
-		if (rule.contains("{id}") && nodes.stream().allMatch(n -> rule.replace("{id}", n.getNodeId().toString()).equals(addresses.get(nodes.indexOf(n)).toString()))) {
-			ask.set(network, "addresses", rule, id);
+		Optional<String> rule = NewNetwork.addressRule(nodes.stream().map(Node::getNodeId).toList(), addresses);
+		if (rule.isPresent()) {
+			ask.set(network, "addresses", rule.get(), id);
 			return;
 		}
 		for (Node node : nodes) {

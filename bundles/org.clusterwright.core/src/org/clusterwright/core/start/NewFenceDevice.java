@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 
 import org.clusterwright.core.edits.CibResourceEdits;
 import org.clusterwright.core.edits.FenceEdits;
+import org.clusterwright.core.edits.NetworkEdits;
 import org.clusterwright.core.edits.NodeEdits;
 import org.clusterwright.core.edits.OperationSlot;
 import org.clusterwright.core.properties.CallParameterProperty;
@@ -36,7 +37,10 @@ import org.clusterwright.model.design.FenceMethod;
 import org.clusterwright.model.design.Node;
 import org.clusterwright.model.design.Pdu;
 import org.clusterwright.model.design.Psu;
+import org.clusterwright.model.design.SecretValue;
 import org.clusterwright.model.design.Setting;
+import org.clusterwright.model.edit.NextFree;
+import org.clusterwright.model.effective.AddressOwners;
 import org.clusterwright.model.effective.AgentNeeds;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveFenceMethod;
@@ -44,7 +48,9 @@ import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.StandIn;
 import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.stack.Stacks;
+import org.clusterwright.model.values.Address;
 import org.eclipse.emf.ecore.util.EcoreUtil;
+import org.eclipse.xtext.EcoreUtil2;
 
 /** A fence device with what its agent requires, and its calls for each node that it reaches. */
 public final class NewFenceDevice {
@@ -75,6 +81,12 @@ public final class NewFenceDevice {
 				+ " is not a known fence agent."));
 		device = FenceEdits.addDevice(design, agent, Optional.empty());
 		nodes = Statements.all(design, Node.class);
+		if (device.getPdu() == null && AgentNeeds.fencesThrough(agent, "outlet")) {
+			Set<String> taken = NextFree.names(design, Literals.PDU);
+			taken.addAll(NextFree.names(design, Literals.FENCE_DEVICE));
+			device.setName(NextFree.first("pdu", taken));
+			EcoreUtil2.getAllContentsOfType(device, SecretValue.class).forEach(one -> one.setSecret(device.getName()));
+		}
 	}
 
 	/** What each of the stack's agents is for. */
@@ -160,8 +172,9 @@ public final class NewFenceDevice {
 	/** @param values those that are not empty, by the labels of {@link #inputs} */
 	public FenceDevice complete(Map<String, String> values) {
 		Entered.write(NAME, device, FeatureProperty.name(), values.getOrDefault(NAME, ""));
-		device.setPdu(Statements.all(design, Pdu.class).stream().filter(pdu -> String.valueOf(pdu.getAddress())
-				.equals(values.get(ADDRESS))).findFirst().orElse(null));
+		// A new PDU's name is in no /etc/hosts yet, and never will be if the design does not manage that file.
+		List<Pdu> named = Statements.all(design, Pdu.class).stream().filter(pdu -> pdu.getAddress() != null).toList();
+		device.setPdu(pduAt(values.getOrDefault(ADDRESS, "")).orElse(null));
 		List<String> keys = new ArrayList<>(required());
 		alternatives().stream().filter(values::containsKey).forEach(keys::add);
 		for (String key : keys) {
@@ -169,7 +182,7 @@ public final class NewFenceDevice {
 			CibResourceEdits.passwordComplaint(key, text).ifPresent(reason -> {
 				throw new RefusedEdit(reason);
 			});
-			if (device.getPdu() == null || !agent.words().isAddress(key)) {
+			if (named.stream().noneMatch(pdu -> pdu == device.getPdu()) || !agent.words().isAddress(key)) {
 				Entered.write(label(key), device, SettingProperty.of(key), text);
 			}
 		}
@@ -189,7 +202,7 @@ public final class NewFenceDevice {
 				throw new RefusedEdit(label(node) + ": Another node has " + own + ". Fencing would hit the wrong one.");
 			} else if (hasPlugs) {
 				Entered.write(label(node), method.getStatements().getFirst(), CallParameterProperty.of(plug()), own);
-				plugIn(node, own);
+				plugIn(node, own, switching.get(node).isPresent());
 			} else if (device.isPerNode() && BMC_ADDRESS.written(node).isEmpty()) {
 				Entered.write(label(node), node, BMC_ADDRESS, Objects.toString(own, ""));
 			}
@@ -206,16 +219,39 @@ public final class NewFenceDevice {
 		return device;
 	}
 
+	/** The PDU with this address. For an agent that switches outlets, the design gets one if it has none. */
+	private Optional<Pdu> pduAt(String text) {
+		List<Pdu> pdus = Statements.all(design, Pdu.class);
+		Optional<Address> address = AddressOwners.address(text);
+		Optional<Pdu> known = pdus.stream().filter(pdu -> address.isPresent() && address.get().equals(pdu.getAddress()))
+				.findFirst();
+		if (known.isPresent() || address.isEmpty() || !AgentNeeds.fencesThrough(agent.name(), "outlet")) {
+			return known;
+		}
+		Pdu pdu = device.getPdu();
+		if (pdu == null || pdu.getAddress() != null) {
+			pdu = NetworkEdits.addPdu(design, Optional.empty());
+			String name = device.getName();
+			if (pdus.stream().noneMatch(other -> name.equals(other.getName()))) {
+				pdu.setName(name);
+			}
+		}
+		pdu.setAddress(address.get());
+		return Optional.of(pdu);
+	}
+
 	/** For Pacemaker, a device with keys is generated with its unfencing. */
 	private boolean needsUnfenceCall() {
 		return StorageFenceChecks.disablesPort(agent.name())
 				|| AgentNeeds.fencesThrough(agent.name(), "keys") && !Stacks.of(design).configurable().contains("cib");
 	}
 
-	/** The outlet that fences a node also feeds it. A node whose cords the design does not list stays so. */
-	private void plugIn(Node node, String outlet) {
+	/** The outlet that fences a node also feeds it. */
+	private void plugIn(Node node, String outlet, boolean hasOtherPdus) {
 		List<Psu> supplies = Statements.all(node, Psu.class);
-		if (device.getPdu() != null && !supplies.isEmpty() && outlet(node).isEmpty() && outlet.matches("[0-9]{1,6}")) {
+		// Cords that only the other fence calls imply would be forgotten once the node lists one.
+		boolean isKnown = !supplies.isEmpty() || !hasOtherPdus;
+		if (device.getPdu() != null && isKnown && outlet(node).isEmpty() && outlet.matches("[0-9]{1,6}")) {
 			Psu supply = supplies.stream().filter(one -> one.getPdu() == null || one.getPdu() == device.getPdu())
 					.findFirst().orElseGet(() -> NodeEdits.addPsu(node, Optional.empty()));
 			supply.setPdu(device.getPdu());

@@ -34,6 +34,7 @@ import org.clusterwright.dsl.ide.Replacement;
 import org.clusterwright.formats.imports.FoundFile;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.DrbdResource;
+import org.clusterwright.model.failure.Wiring;
 import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.findings.Finding;
 import org.clusterwright.tests.Designs;
@@ -192,7 +193,7 @@ class EditWalkTest {
 			other.keySet().removeIf(word -> word.contains(words.get(1))
 					|| word.matches(".*(_link[0-9]|nic[0-9]|_set_).*"));
 			assertEquals(Map.of(), other, "a rename changes more than names");
-		} else if (isRemovedWhole(edit) && cords(next) == cords(design)) {
+		} else if (isRemovedWhole(edit) && cords(next) == cords(design) && links(next) == links(design)) {
 			removalGivesTheFilesBack(next);
 		}
 		design = next;
@@ -200,16 +201,23 @@ class EditWalkTest {
 
 	/**
 	 * Values have no row. A BMC's address, a bridge and a blank disk's partition outlive what they came with. Unused
-	 * storage that a guest has taken goes with it.
+	 * storage that a guest has taken goes with it. A role does not return to its earlier network, and a row is the NIC
+	 * of one node.
 	 */
 	private static boolean isRemovedWhole(RandomEdit edit) {
 		return edit.kind().matches("add-(?!value|op|vmservice|drbdresource).*")
-				&& !edit.title().matches(".*(BMC address|bridge to=(?!no )|The unused).*");
+				&& !edit.title().matches(".*(BMC address|new bridge|The unused|On=All nodes).*")
+				&& !edit.title().matches("add-network.*Used for=(?!Clients).*");
 	}
 
 	/** A new PDU's cord stays when its fence device goes, and the other PDU alone then fences nothing. */
 	private static int cords(WalkedDesign design) {
 		return (design.text.split(" outlet ").length - 1) / Math.max(1, design.cluster.nodes().size());
+	}
+
+	/** A second link that was given up for the lock manager stays so. */
+	private static int links(WalkedDesign design) {
+		return Wiring.of(design.cluster).rings().size();
 	}
 
 	private static boolean works(WalkedDesign next, List<Finding> problems) throws IOException {
@@ -226,7 +234,8 @@ class EditWalkTest {
 	}
 
 	private Optional<WalkedDesign> edited(WalkedDesign from, RandomEdit edit) {
-		EditResult result = GuidedEdit.edit(Designs.LANGUAGE, from.text, new Decisions(Map.of()), (root, decisions) -> {
+		Decisions answers = new Decisions(Map.of("storage", "Remove that storage too"));
+		EditResult result = GuidedEdit.edit(Designs.LANGUAGE, from.text, answers, (root, decisions) -> {
 			EObject element = edit.change().apply(root, decisions);
 			if (EcoreUtil.isAncestor(root, element)) {
 				recent = Optional.of(ElementPath.of(element));

@@ -1,0 +1,110 @@
+package org.clusterwright.core.edits;
+
+import java.util.List;
+import java.util.Objects;
+
+import org.clusterwright.model.design.Block;
+import org.clusterwright.model.design.Cluster;
+import org.clusterwright.model.design.DesignFactory;
+import org.clusterwright.model.design.DesignPackage.Literals;
+import org.clusterwright.model.design.Drbd;
+import org.clusterwright.model.design.DrbdResource;
+import org.clusterwright.model.design.DualPrimary;
+import org.clusterwright.model.design.Gfs2;
+import org.clusterwright.model.design.LogicalVolume;
+import org.clusterwright.model.design.Node;
+import org.clusterwright.model.design.PhysicalVolume;
+import org.clusterwright.model.design.Service;
+import org.clusterwright.model.design.ServiceResource;
+import org.clusterwright.model.design.VolumeGroup;
+import org.clusterwright.model.edit.DrbdDefaults;
+import org.clusterwright.model.edit.Insertions;
+import org.clusterwright.model.edit.NextFree;
+import org.clusterwright.model.effective.RaceWinners;
+import org.clusterwright.model.effective.ReplicatedResource;
+import org.clusterwright.model.effective.Replication;
+import org.clusterwright.model.effective.Statements;
+import org.clusterwright.model.stack.Stacks;
+import org.eclipse.emf.ecore.util.EcoreUtil;
+import org.eclipse.xtext.EcoreUtil2;
+
+/** Gives storage that several nodes use at once what that takes. */
+final class SharedStorage {
+	private SharedStorage() {
+	}
+
+	/** Makes the DRBD resources below a group dual-primary, so that it can be active on all of its nodes. */
+	static void share(VolumeGroup group) {
+		group.getPhysicalVolumes().stream().map(PhysicalVolume::getResource).filter(Objects::nonNull)
+				.forEach(SharedStorage::allowTwoPrimaries);
+	}
+
+	/** If that makes a second such resource, one node has to win both when only their link fails. */
+	static void allowTwoPrimaries(DrbdResource replica) {
+		Drbd drbd = (Drbd) replica.eContainer();
+		if (Statements.first(replica, DualPrimary.class).isEmpty()
+				&& Statements.first(drbd, DualPrimary.class).isEmpty()) {
+			Insertions.put(replica, DesignFactory.eINSTANCE.createDualPrimary());
+		}
+		Replication replication = Stacks.effective((Cluster) drbd.eContainer()).replication();
+		for (List<ReplicatedResource> rivals : RaceWinners.of(replication).undecided()) {
+			if (rivals.stream().anyMatch(one -> one.design() == replica)) {
+				DrbdDefaults.addRaceWinner(drbd, rivals.getFirst().hosts().getFirst().node().name().value());
+			}
+		}
+	}
+
+	/** Makes a node one of the two hosts of a new resource. */
+	static void keepOn(DrbdResource replica, Node node) {
+		if (!replica.getHosts().isEmpty() && !replica.getHosts().contains(node)) {
+			replica.getHosts().set(1, node);
+		}
+	}
+
+	/** Puts GFS2 on a volume, and has every node mount it. */
+	static void addGfs2(LogicalVolume volume, String mountPoint) {
+		Cluster design = (Cluster) EcoreUtil.getRootContainer(volume);
+		Gfs2 gfs2 = DesignFactory.eINSTANCE.createGfs2();
+		gfs2.setName(NextFree.unused(design, Literals.GFS2, NewVolume.nameOf(mountPoint)));
+		volume.setGfs2(gfs2);
+		volume.setMountPoint(NewVolume.checked(mountPoint));
+		share((VolumeGroup) volume.eContainer());
+		for (ServiceResource last : startOnEveryNode((VolumeGroup) volume.eContainer())) {
+			start(last, "clusterfs", gfs2.getName());
+		}
+	}
+
+	/**
+	 * Where the stack has init scripts for shared storage, adds a service that runs them unless there is one. Returns
+	 * the resources that start the last script.
+	 */
+	static List<ServiceResource> startOnEveryNode(VolumeGroup group) {
+		Cluster design = (Cluster) group.eContainer();
+		boolean isReplicated = group.getPhysicalVolumes().stream().anyMatch(one -> one.getResource() != null);
+		List<String> scripts = Stacks.of(design).conventions().storageScripts().stream()
+				.filter(script -> isReplicated || !script.equals("drbd")).toList();
+		if (scripts.isEmpty()) {
+			return List.of();
+		}
+		List<ServiceResource> there = EcoreUtil2.getAllContentsOfType(design, ServiceResource.class).stream()
+				.filter(one -> "script".equals(one.getType()) && scripts.getLast().equals(one.getName())).toList();
+		if (!there.isEmpty()) {
+			return there;
+		}
+		Service service = DesignFactory.eINSTANCE.createService();
+		service.setName(NextFree.unused(design, Literals.SERVICE, "storage"));
+		service.setPerNode(true);
+		Block last = Insertions.put(design, service);
+		for (String script : scripts) {
+			last = start(last, "script", script);
+		}
+		return List.of((ServiceResource) last);
+	}
+
+	private static ServiceResource start(Block parent, String type, String name) {
+		ServiceResource resource = DesignFactory.eINSTANCE.createServiceResource();
+		resource.setType(type);
+		resource.setName(name);
+		return Insertions.put(parent, resource);
+	}
+}

@@ -1,0 +1,81 @@
+package org.clusterwright.core.forms;
+
+import static org.clusterwright.core.forms.FormEdit.addingIn;
+import static org.clusterwright.core.forms.FormEdit.idOf;
+
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
+
+import org.clusterwright.core.edits.FenceEdits;
+import org.clusterwright.core.edits.NetworkEdits;
+import org.clusterwright.core.forms.FormEdit.Dialog;
+import org.clusterwright.core.properties.FeatureProperty;
+import org.clusterwright.core.properties.FormArea;
+import org.clusterwright.core.start.NewFenceDevice;
+import org.clusterwright.model.design.Cluster;
+import org.clusterwright.model.design.DesignPackage.Literals;
+import org.clusterwright.model.design.FenceDevice;
+import org.clusterwright.model.design.Node;
+import org.clusterwright.model.design.Pdu;
+import org.clusterwright.model.effective.AgentNeeds;
+import org.clusterwright.model.effective.Statements;
+import org.eclipse.emf.ecore.EObject;
+
+/** The Add menu of the Fencing page. */
+final class FencingPageEdits {
+	private static final String PASSWORD_HINT = " For a password, enter \"secret NAME\".";
+
+	private FencingPageEdits() {
+	}
+
+	static List<FormEdit> all() {
+		return List.of(
+				FormEdit.of(idOf(Literals.FENCE_DEVICE), "Fence Device", Dialog.VALUES,
+						(design, row, entries) -> addDevice(design, entries.type(), entries))
+						.choosing(NewFenceDevice::agents),
+				addingIn(Node.class, Literals.FENCE_METHOD, "Method", FenceEdits::addMethod),
+				addingIn(Node.class, Literals.UNFENCE, "Unfencing", (node, row) -> FenceEdits.addUnfence(node)),
+				addingIn(Node.class, Literals.FENCE_CALL, "Call", (node, row) -> FenceEdits.addCall(row))
+						.when((design, row) -> FormArea.of(row.orElseThrow()) == FormArea.FENCING));
+	}
+
+	static FormEdit pdu() {
+		return FormEdit.of(idOf(Literals.PDU), "PDU", Dialog.VALUES, FencingPageEdits::addPdu);
+	}
+
+	private static EObject addPdu(Cluster design, Optional<EObject> row, Entries entries) {
+		SequencedMap<String, Optional<String>> agents = new LinkedHashMap<>();
+		NewFenceDevice.agents(design).keySet().stream().filter(agent -> AgentNeeds.fencesThrough(agent, "outlet"))
+				.forEach(agent -> agents.put(agent, Optional.of(agent)));
+		// A second PDU is usually of the same make.
+		Statements.all(design, FenceDevice.class).stream().map(FenceDevice::getAgent).filter(agents::containsKey)
+				.forEach(agent -> agents.putFirst(agent, Optional.of(agent)));
+		agents.put("None: it does not fence", Optional.empty());
+		Optional<String> agent = entries.choice("Fence agent", agents);
+		if (agent.isPresent()) {
+			FenceDevice device = addDevice(design, agent.get(), entries);
+			return device.getPdu() == null ? device : device.getPdu();
+		}
+		entries.explain("Adds a power strip. Plug the nodes' power supplies into it afterward.");
+		Pdu pdu = NetworkEdits.addPdu(design, Optional.empty());
+		entries.field("Name", pdu, FeatureProperty.name(), "");
+		return pdu;
+	}
+
+	private static FenceDevice addDevice(Cluster design, String agent, Entries entries) {
+		entries.explain((AgentNeeds.fencesThrough(agent, "outlet")
+				? "Adds a switched PDU, the nodes' power cords, and the calls that fence them."
+				: "Adds a device that is tried after a node's other ones.") + PASSWORD_HINT);
+		NewFenceDevice device = new NewFenceDevice(design, agent);
+		Map<String, String> values = new HashMap<>();
+		// The device itself says what is missing.
+		device.inputs().forEach(one -> values.put(one.label(),
+				entries.optional(one.label(), one.suggested(), one.hint())));
+		values.values().removeIf(String::isEmpty);
+		return device.complete(values);
+	}
+}

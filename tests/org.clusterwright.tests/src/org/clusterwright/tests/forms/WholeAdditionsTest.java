@@ -1,0 +1,165 @@
+package org.clusterwright.tests.forms;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+
+import org.clusterwright.core.edits.Decisions;
+import org.clusterwright.core.edits.GuidedEdit;
+import org.clusterwright.core.edits.Removal;
+import org.clusterwright.core.forms.EditTrial;
+import org.clusterwright.core.forms.Entries;
+import org.clusterwright.core.practice.PracticeException;
+import org.clusterwright.core.practice.PracticePlan;
+import org.clusterwright.core.start.NewDesign;
+import org.clusterwright.core.start.NewDesignReview;
+import org.clusterwright.dsl.ide.ElementPath;
+import org.clusterwright.model.design.Bond;
+import org.clusterwright.model.design.Cluster;
+import org.clusterwright.model.design.Disk;
+import org.clusterwright.model.design.Named;
+import org.clusterwright.model.design.Network;
+import org.clusterwright.model.design.Nic;
+import org.clusterwright.model.design.Pdu;
+import org.clusterwright.model.design.VolumeGroup;
+import org.clusterwright.model.stack.pacemaker.Locking;
+import org.clusterwright.tests.Designs;
+import org.eclipse.xtext.EcoreUtil2;
+import org.junit.jupiter.api.Test;
+
+/** Networks, bonds, PDUs and volume groups come whole, say what they bring, and can be removed whole. */
+class WholeAdditionsTest {
+	private static final String SERVICE = Designs.read("examples/service.cluster");
+	private static final String NFS = Designs.read("examples/nfs.cluster");
+	private static final Map<String, String> GFS2 = Map.of("Used for", "GFS2, which all nodes mount at once",
+			"Size of the new disk", "1TB");
+
+	private static EditTrial trial(String text, String id, Map<String, String> typed) {
+		return EditTrial.of(Designs.LANGUAGE, text, WholeThingsTest.item(id), Optional.empty(), typed);
+	}
+
+	private static String add(String text, String id, Map<String, String> typed) {
+		EditTrial trial = trial(text, id, typed);
+		assertEquals(Optional.empty(), trial.refusal());
+		assertEquals(List.of(), trial.errors());
+		return trial.text();
+	}
+
+	private static <T extends Named> T named(Cluster design, Class<T> kind, String name) {
+		return EcoreUtil2.getAllContentsOfType(design, kind).stream().filter(one -> name.equals(one.getName()))
+				.findFirst().orElseThrow();
+	}
+
+	private static String edited(String text, Map<String, String> answers, BiConsumer<Cluster, Decisions> change) {
+		GuidedEdit edit = GuidedEdit.of(Designs.LANGUAGE, text, answers, change);
+		assertEquals(List.of(), edit.errors());
+		return edit.text();
+	}
+
+	private static String remove(String text, Class<? extends Named> kind, String name) {
+		return edited(text, Map.of("storage", "Remove that storage too"),
+				(design, decisions) -> Removal.remove(named(design, kind, name), decisions));
+	}
+
+	private static void assertHas(String text, String... parts) {
+		for (String part : parts) {
+			assertTrue(text.replaceAll("\\s+", " ").contains(part), part + " is not in " + text);
+		}
+	}
+
+	@Test
+	void aNetworkComesWithItsRoleBondAndNicsOnAllNodes() {
+		String text = add(SERVICE, "add-network", Map.of("Used for", "Storage replication (DRBD)", "Connection",
+				"A new bond", "Subnet", "10.10.0.0/24", "MAC on node2", "3c-ec-ef-00-00-01  3CECEF000002"));
+		assertHas(text, "network storage 10.10.0.0/24 on bond0 replication { addresses \"10.10.0.1{id}\" }",
+				"bond bond0 { mode active-backup updelay 120s }", "nic eth2 in bond0 nic eth3 in bond0",
+				"nic eth2 mac 3C:EC:EF:00:00:01 in bond0 nic eth3 mac 3C:EC:EF:00:00:02 in bond0");
+		assertEquals(SERVICE, remove(text, Network.class, "storage"));
+	}
+
+	@Test
+	void aRoleMovesToTheNewNetworkAndTheDialogSaysSo() {
+		EditTrial trial = trial(NFS, "add-network", Map.of("Used for", "Storage replication (DRBD)", "Name", "sn"));
+		assertTrue(trial.effects().contains("DRBD replicates over network sn."), trial.effects()::toString);
+		assertEquals(1, trial.text().split(" replication").length - 1, trial::text);
+	}
+
+	@Test
+	void aWrongValueIsRefusedByTheNameOfItsField() {
+		Map.of("NIC", "eth1", "Subnet", "10.10.0.0", "MAC on node1", "3C:EC", "Name", "lan").forEach((label, value) -> {
+			String refusal = trial(SERVICE, "add-network", Map.of(label, value)).refusal().orElseThrow();
+			assertTrue(refusal.startsWith(label + ":") || refusal.contains("'" + value + "'"), refusal);
+		});
+	}
+
+	@Test
+	void aBondTakesOverTheNetworkOfItsFirstNicAndGivesItBack() {
+		String text = add(SERVICE, "add-bond", Map.of("For network", "cluster, which is on eth1"));
+		assertHas(text, "10.20.0.0/24 on bond0 cluster", "nic eth1 mac 00:00:5E:00:53:04 in bond0 nic eth2 in bond0");
+		assertEquals(SERVICE, remove(text, Bond.class, "bond0"));
+	}
+
+	@Test
+	void aNicThatJoinsABondTakesNoOtherNicsLink() {
+		String text = SERVICE.replace("    pdu pdu1", "bond bond2\npdu pdu1")
+				.replace("method bmc { call bmc delay", "nic eth4\nnic eth5\nmethod bmc { call bmc delay");
+		for (String name : List.of("eth5", "eth4")) {
+			text = edited(text, Map.of(),
+					(design, decisions) -> named(design, Nic.class, name).setBond(named(design, Bond.class, "bond2")));
+		}
+		assertHas(text, "nic eth4 in bond2 link 2 nic eth5 in bond2 link 1");
+	}
+
+	@Test
+	void anAddedPduFencesInPracticeAndGoesWithItsDevice() throws PracticeException {
+		String plain = NewDesignReview.of(
+				new NewDesign(Map.of("template", "service", "stack", "debian12", "pdus", "0")), Designs.LANGUAGE, () -> false).text();
+		Map<String, String> typed = Map.of(Entries.TYPE, "fence_apc", "Address", "10.20.0.201", "Outlet of node1", "1",
+				"Outlet of node2", "2");
+		String text = add(plain, "add-fencedevice", typed);
+		assertEquals(text, add(plain, "add-pdu", typed));
+		assertEquals(List.of(), PracticePlan.of(Designs.LANGUAGE.validate(text)).unsimulated());
+		assertFalse(remove(text, Pdu.class, "pdu1").contains("pdu1"));
+	}
+
+	@Test
+	void theFirstSharedGroupSaysThatItBringsTheLockManager() {
+		EditTrial trial = trial(SERVICE, "add-volumegroup", GFS2);
+		assertHas(String.join(" ", trial.effects()), "the lock manager (dlm)", "no-quorum-policy becomes freeze",
+				"r0 at once (dual-primary)", "Corosync uses network cluster instead of");
+		assertEquals(List.of(), trial.warnings());
+		assertFalse(String.join(" ", trial(trial.text(), "add-volumegroup", GFS2).effects()).contains("lock manager"));
+	}
+
+	@Test
+	void aGroupTakesNoResourceThatAServiceUsesAndBringsNoLockManagerUnasked() {
+		String text = add(NFS, "add-volumegroup", Map.of("Size of the new disk", "1TB"));
+		assertHas(text, "volume-group vg_files on r0", "start drbd r0 { start lvm vg_files {");
+		assertFalse(Locking.isNeeded(Designs.effective(text)));
+		assertEquals(NFS, remove(text, VolumeGroup.class, "vg_files"));
+	}
+
+	@Test
+	void aGuestMakesTheResourceBelowItsGroupDualPrimary() {
+		String text = SERVICE.replace("    failover-domain", """
+				disk sdb size 1TB label gpt { partition 1 rest }
+				drbd { resource r0 on sdb1 }
+				volume-group vg0 on r0
+				failover-domain""");
+		assertHas(add(text, "add-guest", Map.of()), "resource r0 on sdb1 { dual-primary }", "bridge vbr0");
+	}
+
+	@Test
+	void theFirstDiskIsNotTheSystemsAndIsNoProblem() {
+		EditTrial disk = trial(SERVICE, "add-disk", Map.of("Size", "1TB"));
+		assertHas(disk.text(), "disk sdb size 1TB");
+		assertEquals(List.of(), EditTrial.of(Designs.LANGUAGE, disk.text(), WholeThingsTest.item("add-partition"),
+				Optional.of(ElementPath.of(named(Designs.effective(disk.text()).design(), Disk.class, "sdb"))),
+				Map.of()).warnings());
+	}
+}
