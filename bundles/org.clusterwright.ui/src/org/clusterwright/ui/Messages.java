@@ -69,6 +69,14 @@ public final class Messages extends NLS {
 	public static String diagram_exportFormat;
 	public static String diagram_exportGround;
 	public static String diagram_exportMenu;
+	public static String diagram_designMenu;
+	public static String diagram_add;
+	public static String diagram_addTip;
+	public static String diagram_addMenu;
+	public static String diagram_editBox;
+	public static String diagram_renameBox;
+	public static String diagram_removeBox;
+	public static String diagram_notDrawn;
 	public static String diagram_exportMessage;
 	public static String diagram_exportNoFolder;
 	public static String diagram_exportReplace;

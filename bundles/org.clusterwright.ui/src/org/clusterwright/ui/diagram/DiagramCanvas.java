@@ -384,7 +384,7 @@ final class DiagramCanvas extends Canvas {
 			Point at = sight.at(event.x, event.y);
 			Optional<Box> box = boxAt(event.x, event.y);
 			box.filter(b -> b.kind() != Shape.Kind.NODE).or(() -> scene().flatMap(s -> PartBoxes.plugNear(s, at.x, at.y, ShapeStyle.BADGE))).or(() -> box)
-					.ifPresent(b -> select(List.of(b), false));
+					.ifPresentOrElse(b -> select(List.of(b), false), () -> select(List.of(), false));
 		}
 	}
 
@@ -423,7 +423,7 @@ final class DiagramCanvas extends Canvas {
 		}
 	}
 
-	private void open(Box box) {
+	void open(Box box) {
 		// A dialog takes the release of the mouse button.
 		pressed = null;
 		opened.forEach(l -> l.accept(box));

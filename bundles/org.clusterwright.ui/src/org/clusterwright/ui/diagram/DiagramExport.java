@@ -60,7 +60,14 @@ public final class DiagramExport {
 		item(menu, Messages.diagram_print, this::print);
 	}
 
-	void fillCopy(Menu menu) {
+	void openCopyMenu() {
+		Menu menu = new Menu(panel.getShell(), SWT.POP_UP);
+		fillCopy(menu);
+		menu.addListener(SWT.Hide, e -> e.display.asyncExec(menu::dispose));
+		menu.setVisible(true);
+	}
+
+	private void fillCopy(Menu menu) {
 		item(menu, Messages.diagram_copySvg, () -> copy("svg"));
 		item(menu, Messages.diagram_copyPng, () -> copy("png"));
 		item(menu, Messages.diagram_copyText, () -> copy("txt"));

@@ -42,7 +42,6 @@ import org.eclipse.swt.widgets.Composite;
 import org.eclipse.swt.widgets.Display;
 import org.eclipse.swt.widgets.Label;
 import org.eclipse.swt.widgets.Link;
-import org.eclipse.swt.widgets.Menu;
 import org.osgi.service.prefs.BackingStoreException;
 
 /** The diagrams of a design with their tools, for the view and the editor's page. A diagram is made in the background from the newest state that can be read. */
@@ -64,6 +63,7 @@ public final class DiagramPanel extends Composite {
 	private final Legend legend;
 	private final Composite liveLine;
 	private final FailureLayer failures;
+	private final PictureMenu menu;
 	private final Runnable layers = this::followLive;
 	private IAction withLive;
 	/** What runs, laid over the diagram; null while nobody knows. */
@@ -139,7 +139,7 @@ public final class DiagramPanel extends Composite {
 		legend.show(kind);
 		fillTools();
 		failures.attach(canvas, () -> Optional.ofNullable(shown).flatMap(ClusterSnapshot::effective));
-		PictureMenu.create(canvas, viewMenu, export, failures, constraints);
+		menu = new PictureMenu(canvas, viewMenu, export, failures, constraints);
 		LiveLayers.addListener(layers);
 		addListener(SWT.Dispose, e -> {
 			remember();
@@ -164,6 +164,7 @@ public final class DiagramPanel extends Composite {
 				public void run() {
 					if (isChecked() && kind != k) {
 						turn(k);
+						setFocus();
 					}
 				}
 			};
@@ -203,12 +204,7 @@ public final class DiagramPanel extends Composite {
 			viewMenu.add(item instanceof ActionContributionItem tool ? new ActionContributionItem(tool.getAction()) : new Separator());
 		}
 		tools.add(tool("export", Messages.diagram_export, IAction.AS_PUSH_BUTTON, a -> export.save()));
-		tools.add(tool("copy", Messages.diagram_copy, IAction.AS_PUSH_BUTTON, a -> {
-			Menu menu = new Menu(getShell(), SWT.POP_UP);
-			export.fillCopy(menu);
-			menu.addListener(SWT.Hide, e -> getDisplay().asyncExec(menu::dispose));
-			menu.setVisible(true);
-		}));
+		tools.add(tool("copy", Messages.diagram_copy, IAction.AS_PUSH_BUTTON, a -> export.openCopyMenu()));
 		tools.add(tool("print", Messages.diagram_print, IAction.AS_PUSH_BUTTON, a -> export.print()));
 		tools.update(true);
 	}
@@ -348,6 +344,17 @@ public final class DiagramPanel extends Composite {
 
 	Optional<Scene> wholeScene(boolean asText) {
 		return canvas.scene().map(s -> asText ? whole.text() : whole.scene());
+	}
+
+	Kind kind() {
+		return kind;
+	}
+
+	void offer(DiagramEdits edits) {
+		menu.offer(edits::fill);
+		tools.insert(Kind.values().length, edits.addButton());
+		tools.insert(Kind.values().length, new Separator());
+		tools.update(true);
 	}
 
 	DiagramCanvas canvas() {

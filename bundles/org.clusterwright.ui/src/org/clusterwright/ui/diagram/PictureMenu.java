@@ -20,22 +20,34 @@ final class PictureMenu {
 	private static final String PLACE = "popup:org.clusterwright.ui.picture";
 	/** With View and Export, that makes ten. */
 	private static final int MOST_OF_BOX = 8;
+	/** The editor's diagram has room for two more. */
+	private static final int MOST_WITH_EDITS = 10;
 
-	private PictureMenu() {
-	}
+	private Consumer<Menu> edits = menu -> {
+	};
 
-	static void create(DiagramCanvas canvas, MenuManager view, DiagramExport export, FailureLayer failures,
+	PictureMenu(DiagramCanvas canvas, MenuManager view, DiagramExport export, FailureLayer failures,
 			ConstraintBar constraints) {
 		MenuManager menu = new MenuManager();
 		menu.add(dynamic(parent -> {
 			List<IContributionItem> live = canvas.scene().flatMap(scene -> LiveLayers.present()
 					.map(layer -> layer.menu(scene, canvas.selected().stream().findFirst()))).orElse(List.of());
-			fillWithin(parent, MOST_OF_BOX - live.stream().filter(item -> !item.isSeparator()).count(),
+			long count = live.stream().filter(item -> !item.isSeparator()).count();
+			long room = Math.min(MOST_OF_BOX, MOST_WITH_EDITS - count(parent, edits)) - count;
+			int predictions = fillWithin(parent, Math.max(1, room),
 					constraints.getVisible() ? Messages.diagram_constraints : Messages.diagram_whatIfMenu, target -> {
 						failures.fill(target);
 						constraints.fill(target);
 					});
+			if (predictions > 0 && count > 0) {
+				new MenuItem(parent, SWT.SEPARATOR, 0);
+			}
 			live.reversed().forEach(item -> item.fill(parent, 0));
+			int added = fillWithin(parent, Math.max(1, MOST_WITH_EDITS - count - predictions),
+					Messages.diagram_designMenu, edits);
+			if (added > 0 && count + predictions > 0) {
+				new MenuItem(parent, SWT.SEPARATOR, added);
+			}
 		}));
 		menu.add(new Separator(IWorkbenchActionConstants.MB_ADDITIONS));
 		menu.add(new Separator());
@@ -55,21 +67,27 @@ final class PictureMenu {
 		});
 	}
 
-	/** Puts items at the top of a menu, in a submenu if there are more than it has room for. */
-	private static void fillWithin(Menu menu, long room, String label, Consumer<Menu> items) {
-		Menu submenu = submenu(menu, label, 0);
-		items.accept(submenu);
-		int count = submenu.getItemCount();
-		if (count <= room) {
-			submenu.getParentItem().dispose();
-			items.accept(menu);
-		}
-		if (count > 0 && room < MOST_OF_BOX) {
-			new MenuItem(menu, SWT.SEPARATOR, 0);
-		}
+	/** @param items puts what changes the design at the top of a menu */
+	void offer(Consumer<Menu> items) {
+		edits = items;
 	}
 
-	private static Menu submenu(Menu parent, String label, int index) {
+	/** Puts items at the top of a menu, in a submenu if there are more than it has room for. Returns how many. */
+	private static int fillWithin(Menu menu, long room, String label, Consumer<Menu> items) {
+		int count = count(menu, items);
+		items.accept(count > room ? submenu(menu, label, 0) : menu);
+		return count > room ? 1 : count;
+	}
+
+	private static int count(Menu menu, Consumer<Menu> items) {
+		Menu trial = submenu(menu, "", 0);
+		items.accept(trial);
+		int count = trial.getItemCount();
+		trial.getParentItem().dispose();
+		return count;
+	}
+
+	static Menu submenu(Menu parent, String label, int index) {
 		MenuItem item = new MenuItem(parent, SWT.CASCADE, index);
 		item.setText(label);
 		item.setMenu(new Menu(item));

@@ -2,6 +2,8 @@ package org.clusterwright.ui.diagram;
 
 import org.clusterwright.ui.Messages;
 import org.clusterwright.ui.design.OpenDesign;
+import org.clusterwright.ui.editor.forms.FormHost;
+import org.clusterwright.ui.editor.forms.NoticeBar;
 import org.eclipse.jface.layout.GridDataFactory;
 import org.eclipse.jface.layout.GridLayoutFactory;
 import org.eclipse.ui.forms.IManagedForm;
@@ -27,6 +29,9 @@ public final class PicturePage extends FormPage {
 		PictureSelection.publish(getEditor(), panel.canvas);
 		// Otherwise the form scrolls where it is narrower than the toolbar, and cuts off the diagram.
 		GridDataFactory.fillDefaults().grab(true, true).hint(1, 1).applyTo(panel);
+		if (design instanceof FormHost editor) {
+			panel.offer(new DiagramEdits(editor, panel, new NoticeBar(panel, editor)));
+		}
 		panel.follow(design);
 	}
 

@@ -24,6 +24,17 @@ final class MenuItems {
 		item(item(menu, submenu).getMenu(), label).notifyListeners(SWT.Selection, new Event());
 	}
 
+	/** Follows a path of labels, each of which need only begin so. */
+	static void chooseStarting(Menu menu, String... path) {
+		MenuItem found = null;
+		for (String start : path) {
+			List<MenuItem> items = open(found == null ? menu : found.getMenu()).toList();
+			found = items.stream().filter(item -> label(item).startsWith(start)).findFirst().orElseThrow(
+					() -> new AssertionError(start + " is not in " + items.stream().map(MenuItems::label).toList()));
+		}
+		found.notifyListeners(SWT.Selection, new Event());
+	}
+
 	private static MenuItem item(Menu menu, String label) {
 		return open(menu).filter(item -> label(item).equals(label)).findFirst().orElseThrow();
 	}

@@ -6,29 +6,22 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.clusterwright.core.extension.Baseline;
-import org.clusterwright.core.extension.Outlook;
+
 import org.clusterwright.core.properties.FormArea;
 import org.clusterwright.core.session.ClusterSnapshot;
 import org.clusterwright.core.session.TypedValues;
-import org.clusterwright.dsl.ide.ClusterEditor;
 import org.clusterwright.dsl.ide.EditResult;
 import org.clusterwright.dsl.ide.ElementPath;
 import org.clusterwright.dsl.ide.RefusedEdit;
 import org.clusterwright.dsl.ide.Symbol;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.findings.Place;
-import org.clusterwright.ui.DesignServices;
-import org.clusterwright.ui.design.DesignHistory;
 import org.clusterwright.ui.selection.SelectedNodes;
 import org.eclipse.emf.ecore.EObject;
-import org.eclipse.jface.dialogs.MessageDialog;
 import org.eclipse.jface.layout.GridDataFactory;
 import org.eclipse.jface.layout.GridLayoutFactory;
 import org.eclipse.jface.resource.JFaceResources;
@@ -46,7 +39,6 @@ import org.eclipse.ui.forms.widgets.FormToolkit;
 import org.eclipse.ui.forms.widgets.ScrolledForm;
 import org.eclipse.ui.keys.IBindingService;
 
-
 /**
  * A page of forms on the document of the source page. It shows the last state that could be read and asks the session for each change; a hidden
  * page is refreshed when it is shown. Subclasses make the widgets once, in {@link #fill}; values come by {@link Field#refresh}.
@@ -59,7 +51,7 @@ public abstract class DesignFormPage extends FormPage {
 	private final List<Runnable> typingListeners = new ArrayList<>();
 	/** Holds the form and the bars below it. */
 	private Composite whole;
-	private NoticeBar notices;
+	private EditSite edits;
 	private LocalResourceManager images;
 	private ProblemBar problem;
 	private Optional<Outline> outline = Optional.empty();
@@ -105,7 +97,7 @@ public abstract class DesignFormPage extends FormPage {
 		// With a hint, the layout does not measure the whole form.
 		GridDataFactory.fillDefaults().grab(true, true).hint(1, 1).applyTo(split);
 		new RefusalBar(whole, editor);
-		notices = new NoticeBar(whole, editor);
+		edits = new EditSite(editor, whole, new NoticeBar(whole, editor), Set.of(FormArea.STORAGE, FormArea.DRBD, FormArea.VOLUMES).contains(area));
 	}
 
 	@Override
@@ -311,49 +303,22 @@ public abstract class DesignFormPage extends FormPage {
 	}
 
 	public final void edit(String step, Consumer<Cluster> change, Consumer<EditResult> done) {
-		rewrite(step, text -> new ClusterEditor(DesignServices.language()).edit(text, change), done);
+		edits.edit(step, change, done);
 	}
 
-	/** As {@link #edit(String, Consumer, Consumer)}, for a change that works out its text edits itself. */
-	final void rewrite(String step, Function<String, EditResult> change, Consumer<EditResult> done) {
-		AtomicReference<String> before = new AtomicReference<>();
-		BiFunction<String, EditResult, EditResult> sparing = editor.forms().sparingNewStorage();
-		editor.session().ifPresent(s -> s.rewrite(text -> {
-			before.set(text);
-			return sparing.apply(text, change.apply(text));
-		}, result -> {
-			if (result instanceof EditResult.Edited edited && !edited.replacements().isEmpty()) {
-				DesignHistory.name(editor.document(), step);
-				if (edited.affected().isEmpty()) {
-					tellResizing(before.get());
-				}
-			}
-			done.accept(result);
-		}));
-	}
-
-	private void tellResizing(String before) {
-		if (Set.of(FormArea.STORAGE, FormArea.DRBD, FormArea.VOLUMES).contains(area)) {
-			Supplier<List<Baseline>> baselines = editor.forms().baselines();
-			ask(text -> Outlook.ofResizing(DesignServices.language(), baselines, before, text), outlook -> outlook.ifPresent(this::notice));
-		}
+	/** What makes this page's edits. */
+	public final EditSite edits() {
+		return edits;
 	}
 
 	/** Says something below the page, until the design changes again. */
 	final void notice(String text) {
-		if (!getManagedForm().getForm().isDisposed()) {
-			notices.show(text);
-			focusedField().ifPresent(field -> FormWidgets.reveal(field.control()));
-		}
+		edits.notice(text);
 	}
 
 	/** Says why an edit was refused; true where it was not and the page is still there. */
 	public final boolean told(EditResult result) {
-		boolean here = !getManagedForm().getForm().isDisposed();
-		if (here && result instanceof EditResult.Rejected rejected) {
-			MessageDialog.openInformation(getSite().getShell(), FormMessages.forms_refusedTitle, rejected.reason());
-		}
-		return here && result instanceof EditResult.Edited;
+		return edits.told(result);
 	}
 
 	/** Works something out about the text, in the background. */

@@ -10,7 +10,6 @@ import java.util.function.Supplier;
 
 import org.clusterwright.core.edits.Decisions;
 import org.clusterwright.core.edits.ElementNames;
-import org.clusterwright.core.edits.Removal;
 import org.clusterwright.core.edits.Reordering;
 import org.clusterwright.core.edits.ServiceList;
 import org.clusterwright.core.forms.FormEdit;
@@ -195,7 +194,7 @@ public final class ElementActions {
 			BiConsumer<EObject, Decisions> move) {
 		return button(id, title, enabled, () -> tree.selected().ifPresent(path -> {
 			AtomicReference<ElementPath> moved = new AtomicReference<>();
-			GuidedDialog.run(tree.page(), title, title, (cluster, decisions) -> {
+			GuidedDialog.run(tree.page().edits(), title, title, (cluster, decisions) -> {
 				EObject element = path.find(cluster).orElseThrow(() -> new RefusedEdit(FormMessages.forms_gone));
 				move.accept(element, decisions);
 				moved.set(ElementPath.of(element));
@@ -223,15 +222,10 @@ public final class ElementActions {
 
 	/** Adds an element that may have consequences for others; {@code question} heads the dialog that asks about them. */
 	public ElementActions addGuided(String id, String title, String question, Addition add) {
-		Runnable run = () -> {
-			Optional<ElementPath> beside = tree.selected();
-			AtomicReference<Added> made = new AtomicReference<>();
-			GuidedDialog.run(tree.page(), question, FormMessages.forms_add,
-					(cluster, decisions) -> made.set(new Added(add.to(cluster, beside.flatMap(p -> p.find(cluster)),
-					decisions))),
-					result -> name(result, made.get()));
-		};
-		return addition(id, title, e -> true, run);
+		return addition(id, title, e -> true, () -> tree.page().edits().add(question, tree.selected(), add, made -> {
+			tree.control().setFocus();
+			tree.selectToName(made);
+		}));
 	}
 
 	/** Adds an element now, beside or in the selected one. */
@@ -251,18 +245,7 @@ public final class ElementActions {
 	}
 
 	private void remove() {
-		changeable().filter(e -> isWritable()).ifPresent(element -> {
-			ElementPath path = ElementPath.of(element);
-			GuidedDialog.run(tree.page(), NLS.bind(FormMessages.forms_removeAsk, Things.title(element)), FormMessages.forms_removeTitle,
-					(cluster, decisions) -> Removal.remove(path.find(cluster).orElseThrow(() -> new RefusedEdit(FormMessages.forms_gone)), decisions), result -> {
-						if (tree.page().told(result)) {
-							tree.control().setFocus();
-						}
-						if (result instanceof EditResult.Edited edited && !edited.replacements().isEmpty()) {
-							tree.page().notice(NLS.bind(FormMessages.forms_removed, Things.title(element)));
-						}
-					});
-		});
+		changeable().filter(e -> isWritable()).ifPresent(element -> tree.page().edits().remove(element, tree.control()::setFocus));
 	}
 
 	private void step(int step) {

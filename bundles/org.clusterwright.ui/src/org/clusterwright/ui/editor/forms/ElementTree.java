@@ -272,7 +272,7 @@ public final class ElementTree implements Field {
 	}
 
 	/** As {@link #select}; the name can be typed at once. */
-	void selectToName(ElementPath path) {
+	public void selectToName(ElementPath path) {
 		naming = path;
 		select(path);
 	}

@@ -42,7 +42,7 @@ final class GuidedDialog extends Dialog {
 	private static final int MOST_ITEMS = 100;
 	private static final int CHARACTERS = 84;
 
-	private final DesignFormPage page;
+	private final EditSite site;
 	private final String title;
 	private final String action;
 	private final BiConsumer<Cluster, Decisions> change;
@@ -54,10 +54,10 @@ final class GuidedDialog extends Dialog {
 	private Composite outlook;
 
 	/** @param action the label of the button that makes the edit */
-	private GuidedDialog(DesignFormPage page, String title, String action, BiConsumer<Cluster, Decisions> change,
+	private GuidedDialog(EditSite site, String title, String action, BiConsumer<Cluster, Decisions> change,
 			GuidedEdit edit) {
-		super(page.getSite().getShell());
-		this.page = page;
+		super(site.shell());
+		this.site = site;
 		this.title = title;
 		this.action = action;
 		this.change = change;
@@ -66,16 +66,16 @@ final class GuidedDialog extends Dialog {
 	}
 
 	/** Makes an edit as one step; first asks if it reaches beyond its element. */
-	static void run(DesignFormPage page, String title, String action, BiConsumer<Cluster, Decisions> change,
+	static void run(EditSite site, String title, String action, BiConsumer<Cluster, Decisions> change,
 			Consumer<EditResult> done) {
-		page.ask(text -> GuidedEdit.suggested(DesignServices.language(), text, change), edit -> {
-			if (!page.told(edit.result())) {
+		site.ask(text -> GuidedEdit.suggested(DesignServices.language(), text, change), edit -> {
+			if (!site.told(edit.result())) {
 				return;
 			}
-			GuidedDialog dialog = new GuidedDialog(page, title, action, change, edit);
+			GuidedDialog dialog = new GuidedDialog(site, title, action, change, edit);
 			if (edit.isPlain() || dialog.open() == OK) {
 				Map<String, String> chosen = Map.copyOf(dialog.answers);
-				page.rewrite(action, text -> GuidedEdit.edit(DesignServices.language(), text, new Decisions(chosen),
+				site.rewrite(action, text -> GuidedEdit.edit(DesignServices.language(), text, new Decisions(chosen),
 						change), done);
 			}
 		});
@@ -186,7 +186,7 @@ final class GuidedDialog extends Dialog {
 		Stream.of(outlook.getChildren()).forEach(Control::dispose);
 		String known = effects.getText();
 		showEffects(known, OutlineMessages.estimating);
-		page.ask(text -> Map.entry(warnings(text, next), Outlook.of(DesignServices.language(), text, next.text())),
+		site.ask(text -> Map.entry(warnings(text, next), Outlook.of(DesignServices.language(), text, next.text())),
 				found -> {
 			if (!outlook.isDisposed() && edit == next) {
 				showEffects(known, list(OutlineMessages.newWarnings, found.getKey()));
@@ -276,7 +276,7 @@ final class GuidedDialog extends Dialog {
 		Map<String, String> given = Map.copyOf(answers);
 		// Nothing is agreed to before its consequences are shown.
 		getButton(OK).setEnabled(false);
-		page.ask(text -> GuidedEdit.of(DesignServices.language(), text, given, change), next -> {
+		site.ask(text -> GuidedEdit.of(DesignServices.language(), text, given, change), next -> {
 			if (!scroller.isDisposed() && given.equals(answers)) {
 				show(next);
 			}

@@ -12,6 +12,8 @@ public final class OutlineMessages extends NLS {
 	public static String volumeNote;
 	public static String showUnset;
 	public static String adds;
+	public static String effects;
+	public static String moreProblems;
 	public static String anyway;
 	public static String storage;
 	public static String diskSize;

@@ -6,25 +6,27 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 
 import org.clusterwright.core.edits.Decisions;
+import org.clusterwright.core.extension.Outlook;
 import org.clusterwright.core.forms.EditTrial;
 import org.clusterwright.core.forms.Entries;
 import org.clusterwright.core.forms.FormEdit;
 import org.clusterwright.core.forms.Things;
 import org.clusterwright.dsl.ide.EditResult;
 import org.clusterwright.dsl.ide.ElementPath;
-import org.clusterwright.model.text.WordList;
 import org.clusterwright.ui.AreaDialog;
 import org.clusterwright.ui.DesignServices;
 import org.clusterwright.ui.DropDowns;
-import org.clusterwright.ui.editor.forms.ElementTree;
+import org.clusterwright.ui.editor.forms.EditSite;
+import org.clusterwright.ui.editor.forms.FormMessages;
 import org.clusterwright.ui.editor.forms.OutlineMessages;
 import org.eclipse.jface.dialogs.IMessageProvider;
 import org.eclipse.jface.layout.GridDataFactory;
 import org.eclipse.osgi.util.NLS;
 import org.eclipse.swt.SWT;
-import org.eclipse.swt.graphics.Point;
+import org.eclipse.swt.graphics.Rectangle;
 import org.eclipse.swt.widgets.Button;
 import org.eclipse.swt.widgets.Combo;
 import org.eclipse.swt.widgets.Composite;
@@ -35,27 +37,35 @@ import org.eclipse.swt.widgets.Text;
 /** Asks for the values of an edit, and tries the edit out while they are typed. */
 final class ValuesDialog extends AreaDialog {
 	private static final int PAUSE_MILLIS = 200;
-	private static final int CHARACTERS = 50;
+	/** The outlook takes longer, and must not hold up the answer to the next key. */
+	private static final int OUTLOOK_MILLIS = 700;
+	private static final int OUTLOOK_LINES = 4;
+	private static final int CHARACTERS = 60;
 	private static final String ID = "org.clusterwright.id";
 
-	private final ElementTree tree;
+	private final EditSite site;
 	private final FormEdit edit;
 	private final Optional<ElementPath> row;
+	private final Consumer<ElementPath> done;
 	/** Only what the user has changed. The other fields follow the suggestions. */
 	private final Map<String, String> typed = new HashMap<>();
 	private final Map<String, Control> fields = new HashMap<>();
 	private final Map<String, Label> labels = new HashMap<>();
 	private final Runnable check = () -> check(() -> { });
+	private final Runnable outlook = this::askOutlook;
 	private EditTrial trial;
-	private Label effects;
+	private EffectsText effectsText;
+	private Control effects;
 	private boolean isShowing;
 	private boolean isEditing;
 
-	private ValuesDialog(ElementTree tree, FormEdit edit, String type) {
-		super(tree.control().getShell(), title(edit), 2);
-		this.tree = tree;
+	private ValuesDialog(EditSite site, FormEdit edit, Optional<ElementPath> row, String type,
+			Consumer<ElementPath> done) {
+		super(site.shell(), title(edit), 2);
+		this.site = site;
 		this.edit = edit;
-		row = tree.selected();
+		this.row = row;
+		this.done = done;
 		typed.put(Entries.TYPE, type);
 	}
 
@@ -63,11 +73,11 @@ final class ValuesDialog extends AreaDialog {
 		return edit.adds() ? NLS.bind(OutlineMessages.addTitle, edit.title()) : edit.title();
 	}
 
-	static void open(ElementTree tree, FormEdit edit, String type) {
-		ValuesDialog dialog = new ValuesDialog(tree, edit, type);
+	static void open(EditSite site, FormEdit edit, Optional<ElementPath> row, String type, Consumer<ElementPath> done) {
+		ValuesDialog dialog = new ValuesDialog(site, edit, row, type, done);
 		dialog.tryOut(() -> {
 			if (dialog.trial.entries().asked().isEmpty()) {
-				tree.page().told(new EditResult.Rejected(List.of(), dialog.trial.refusal().orElseThrow()));
+				site.told(new EditResult.Rejected(List.of(), dialog.trial.refusal().orElseThrow()));
 			} else {
 				dialog.open();
 			}
@@ -77,8 +87,8 @@ final class ValuesDialog extends AreaDialog {
 	/** {@code then} runs unless the values have changed meanwhile. */
 	private void tryOut(Runnable then) {
 		Map<String, String> values = Map.copyOf(typed);
-		tree.page().ask(text -> EditTrial.of(DesignServices.language(), text, edit, row, values), found -> {
-			if (!tree.control().isDisposed() && values.equals(typed)) {
+		site.ask(text -> EditTrial.of(DesignServices.language(), text, edit, row, values), found -> {
+			if (site.isOpen() && values.equals(typed)) {
 				trial = found;
 				then.run();
 			}
@@ -99,10 +109,11 @@ final class ValuesDialog extends AreaDialog {
 	@Override
 	protected void fill(Composite area) {
 		setTitle(title(edit));
-		effects = new Label(area, SWT.WRAP);
-		effects.setData(ID, "values.effects");
+		effectsText = new EffectsText(area);
+		effects = effectsText.control();
 		GridDataFactory.fillDefaults().span(2, 1).grab(true, true).hint(1, convertHeightInCharsToPixels(3))
 				.applyTo(effects);
+		getShell().addListener(SWT.Show, e -> getShell().getDisplay().asyncExec(() -> grow(0)));
 		matchFields();
 	}
 
@@ -153,8 +164,6 @@ final class ValuesDialog extends AreaDialog {
 		if (entry.choices().isEmpty()) {
 			Text text = new Text(area, SWT.BORDER);
 			text.setText(entry.value());
-			text.setMessage(entry.hint());
-			text.setToolTipText(entry.hint());
 			text.addListener(SWT.FocusIn, e -> text.selectAll());
 			return text;
 		}
@@ -172,15 +181,17 @@ final class ValuesDialog extends AreaDialog {
 	}
 
 	private void show() {
-		if (matchFields()) {
-			Point size = getShell().getSize();
-			getShell().setSize(size.x, Math.max(size.y, getInitialSize().y));
-			getShell().layout(true, true);
-		}
+		boolean hasOtherFields = matchFields();
 		isShowing = true;
 		trial.entries().asked().stream().filter(entry -> !entry.isFree() || !typed.containsKey(entry.label()))
 				.forEach(this::suggest);
 		isShowing = false;
+		for (Entries.Entry entry : trial.entries().asked()) {
+			if (fields.get(entry.label()) instanceof Text text) {
+				text.setMessage(entry.hint());
+				text.setToolTipText(entry.hint());
+			}
+		}
 		// An empty field is no mistake before the user has had a turn.
 		boolean isUntouched = typed.size() == 1
 				&& trial.entries().asked().stream().anyMatch(entry -> entry.value().isEmpty());
@@ -188,21 +199,53 @@ final class ValuesDialog extends AreaDialog {
 				trial.warnings().isEmpty() ? IMessageProvider.NONE : IMessageProvider.WARNING);
 		setErrorMessage(trial.refusal().filter(reason -> !isUntouched).or(() -> trial.errors().stream().findFirst())
 				.orElse(null));
-		effects.setText((trial.added().size() > 1 ? NLS.bind(OutlineMessages.adds, WordList.of(trial.added()))
-				: trial.refusal().filter(reason -> isUntouched).orElse("")).replace("&", "&&"));
+		effectsText.show(trial, trial.refusal().filter(reason -> isUntouched).orElse(""));
+		grow(hasOtherFields ? getInitialSize().y : 0);
+		getShell().getDisplay().timerExec(OUTLOOK_MILLIS, outlook);
 		String verb = edit.adds() ? OutlineMessages.add : edit.title();
 		Button button = getButton(OK);
 		button.setText(trial.errors().isEmpty() ? verb : NLS.bind(OutlineMessages.anyway, verb));
 		button.setEnabled(trial.refusal().isEmpty());
 		setButtonLayoutData(button);
 		button.requestLayout();
+		getShell().setDefaultButton(trial.errors().isEmpty() ? button : getButton(CANCEL));
+	}
+
+	/** The dialog grows with what it has to say, as far as the screen allows. It never shrinks under the pointer. */
+	private void grow(int leastHeight) {
+		if (effects.isDisposed() || !getShell().isVisible()) {
+			return;
+		}
+		getShell().layout(true, true);
+		Rectangle bounds = getShell().getBounds();
+		// The outlook comes later, when the pointer may be on a button, so its room is taken now.
+		int reserve = convertHeightInCharsToPixels(trial.effects().isEmpty() ? 0 : OUTLOOK_LINES);
+		int wanted = Math.max(leastHeight, bounds.height + effectsText.missingHeight() + reserve);
+		if (wanted > bounds.height) {
+			bounds.height = wanted;
+			getShell().setBounds(getConstrainedShellBounds(bounds));
+		}
+	}
+
+	private void askOutlook() {
+		EditTrial shown = trial;
+		if (effects.isDisposed() || isEditing || shown.effects().isEmpty() || !shown.errors().isEmpty()) {
+			return;
+		}
+		site.ask(text -> Outlook.of(DesignServices.language(), text, shown.text()), sentences -> {
+			if (!effects.isDisposed() && trial == shown) {
+				effectsText.append(FormMessages.forms_outlook, sentences);
+			}
+		});
 	}
 
 	private void suggest(Entries.Entry entry) {
 		Control field = fields.get(entry.label());
 		if (field instanceof Text text && !text.getText().equals(entry.value())) {
 			text.setText(entry.value());
-			text.selectAll();
+			if (text.isFocusControl()) {
+				text.selectAll();
+			}
 		} else if (field instanceof Combo combo) {
 			if (!List.of(combo.getItems()).equals(entry.choices())) {
 				combo.setItems(entry.choices().toArray(String[]::new));
@@ -226,7 +269,7 @@ final class ValuesDialog extends AreaDialog {
 		isEditing = true;
 		Entries entries = new Entries(typed, new Decisions(Map.of()));
 		AtomicReference<ElementPath> made = new AtomicReference<>();
-		tree.page().edit(title(edit), design -> made.set(ElementPath.of(Things.rowOf(edit.apply(design,
+		site.edit(title(edit), design -> made.set(ElementPath.of(Things.rowOf(edit.apply(design,
 				row.flatMap(path -> path.find(design)), entries)))), result -> finish(result, made.get()));
 	}
 
@@ -238,9 +281,8 @@ final class ValuesDialog extends AreaDialog {
 				&& getShell() != null) {
 			// The user has declined to endanger other storage, and may want another size.
 			setErrorMessage(OutlineMessages.unchanged);
-		} else if (close() && tree.page().told(result)) {
-			tree.control().setFocus();
-			tree.select(made);
+		} else if (close() && site.told(result)) {
+			done.accept(made);
 		}
 	}
 }
