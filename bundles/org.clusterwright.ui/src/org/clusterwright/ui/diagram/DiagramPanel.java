@@ -71,6 +71,7 @@ public final class DiagramPanel extends Composite {
 	private Runnable leaveLive = () -> {
 	};
 	private Kind kind;
+	private final KindChoice kinds;
 	private DiagramOptions options;
 	private final Link filtered;
 	private ClusterSnapshot shown;
@@ -98,6 +99,7 @@ public final class DiagramPanel extends Composite {
 		this.place = place;
 		DiagramState state = DiagramState.load(place);
 		kind = state.kind();
+		kinds = new KindChoice(kind);
 		options = DiagramOptions.ALL.withSizes(state.hasSizes());
 		GridLayoutFactory.fillDefaults().spacing(0, 0).applyTo(this);
 		tools = new ToolBarManager(SWT.FLAT | SWT.RIGHT);
@@ -153,28 +155,12 @@ public final class DiagramPanel extends Composite {
 	}
 
 	private void fillTools() {
-		for (Kind k : Kind.values()) {
-			String title = switch (k) {
-				case STORAGE -> Messages.diagram_storage;
-				case NETWORK -> Messages.diagram_network;
-				case CONSTRAINTS -> Messages.diagram_constraints;
-			};
-			IAction choice = new Action(title, IAction.AS_RADIO_BUTTON) {
-				@Override
-				public void run() {
-					if (isChecked() && kind != k) {
-						turn(k);
-						setFocus();
-					}
-				}
-			};
-			choice.setId("org.clusterwright.ui.diagram." + k);
-			choice.setImageDescriptor(Icons.named(k == Kind.STORAGE ? "disk" : k == Kind.NETWORK ? "network" : "service"));
-			choice.setChecked(k == kind);
-			ActionContributionItem item = new ActionContributionItem(choice);
-			item.setMode(ActionContributionItem.MODE_FORCE_TEXT);
-			tools.add(item);
-		}
+		kinds.fill(tools, k -> {
+			if (kind != k) {
+				turn(k);
+				setFocus();
+			}
+		});
 		withLive = tool("live", Messages.diagram_live, IAction.AS_CHECK_BOX, a -> overlay());
 		withLive.setChecked(true);
 		withLive.setEnabled(false);
@@ -303,6 +289,13 @@ public final class DiagramPanel extends Composite {
 		draw();
 	}
 
+	private void openOn(Kind first) {
+		if (first != kind) {
+			canvas.restore(Optional.empty());
+			turn(first);
+		}
+	}
+
 	private void choose() {
 		Optional.ofNullable(shown).flatMap(ClusterSnapshot::root).ifPresent(root -> {
 			ShowDialog dialog = new ShowDialog(getShell(), Statements.all(root, Node.class).stream().map(n -> String.valueOf(n.getName())).distinct().toList(), options);
@@ -323,7 +316,8 @@ public final class DiagramPanel extends Composite {
 
 	private void remember() {
 		try {
-			new DiagramState(kind, options.sizes(), legend.getVisible(), canvas.viewport()).store(place);
+			new DiagramState(kinds.chosen(), options.sizes(), legend.getVisible(),
+					canvas.viewport().filter(v -> kind == kinds.chosen())).store(place);
 		} catch (BackingStoreException e) {
 			ILog.of(getClass()).error("the state of the diagram is not remembered", e);
 		}
@@ -416,6 +410,9 @@ public final class DiagramPanel extends Composite {
 			canvas.show(null, Map.of());
 			say(design == null ? Messages.diagram_open : Messages.generated_reading);
 		} else if (snapshot.isReadable()) {
+			if (shown == null) {
+				openOn(kinds.open(snapshot));
+			}
 			shown = snapshot;
 			draw();
 		} else if (shown == null) {
