@@ -1,24 +1,40 @@
 package org.clusterwright.core.whatif;
 
 import java.util.List;
+import org.clusterwright.core.whatif.Improvement.Step;
+import org.clusterwright.model.design.Nic;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveFenceMethod;
+import org.clusterwright.model.effective.EffectiveNetwork;
 import org.clusterwright.model.effective.EffectiveNode;
+import org.clusterwright.model.effective.EffectiveService;
 import org.clusterwright.model.failure.Fate;
 import org.clusterwright.model.failure.Fence;
 import org.clusterwright.model.failure.Part;
 import org.clusterwright.model.failure.Prediction;
 import org.clusterwright.model.failure.Verdict;
+import org.clusterwright.model.failure.Wiring;
 import org.eclipse.emf.ecore.EObject;
 import org.eclipse.emf.ecore.util.EcoreUtil;
 
 /** What usually helps against a failure that is not survived, and the element of the design where that is done. */
-record FailureAdvice(String text, EObject element) {
-	/** False for hardware that the design only assumes, and for a whole network that only clients use. */
+record FailureAdvice(String text, EObject element, Step step) {
+	private FailureAdvice(String text, EObject element) {
+		this(text, element, Step.SHOW_FORM);
+	}
+
+	/**
+	 * False for hardware that the design only assumes, for a whole network that only clients use, and for the link of
+	 * guests where the stack cannot monitor it.
+	 */
 	static boolean canHelp(EffectiveCluster cluster, Matrix.Row row) {
 		Part part = row.cases().getFirst().getFirst();
 		if (part.design() == cluster.design()) {
 			return false;
+		}
+		if (part.kind() == Part.Kind.NODE_NETWORK && row.cells().verdict() == Verdict.OUTAGE && !canPing(cluster)) {
+			List<EffectiveService> unreachable = unreachable(cluster, part);
+			return unreachable.isEmpty() || !unreachable.stream().allMatch(EffectiveService::isVm);
 		}
 		return part.kind() != Part.Kind.NETWORK || row.cells().verdict() != Verdict.OUTAGE
 				|| Predictions.of(cluster).failure(List.of(part)).lostAt().isPresent();
@@ -46,26 +62,79 @@ record FailureAdvice(String text, EObject element) {
 		}
 		Prediction prediction = Predictions.of(cluster).failure(List.of(part));
 		if (part.node().isPresent() && prediction.fences().stream().anyMatch(f -> f.result() != Fence.Result.FENCED)) {
-			return new FailureAdvice("Add a fence device that still works then, such as a PDU or SBD.", fencing);
+			return new FailureAdvice("Add a fence device that still works then, such as a PDU or SBD.", fencing,
+					Step.ADD_FENCE_DEVICE);
 		}
-		return new FailureAdvice(byPart(part, prediction), element);
+		return byPart(cluster, part, prediction, element);
 	}
 
-	private static String byPart(Part part, Prediction prediction) {
-		boolean splits = prediction.lostAt().isPresent();
-		boolean unreachable = prediction.services().stream().anyMatch(fate -> fate.kind() == Fate.Kind.UNREACHABLE);
+	private static FailureAdvice byPart(EffectiveCluster cluster, Part part, Prediction prediction, EObject element) {
 		return switch (part.kind()) {
-			case PDU, SUPPLY -> "Feed each node from two PDUs.";
-			case SWITCH, STACK, UPLINK -> "Spread each bond over two independent switches.";
-			case HYPERVISOR -> "Keep nodes and their fence devices on separate hypervisors.";
-			case NETWORK -> splits ? "Give corosync a second link on another network."
-					: "No failover helps; keep its switches redundant.";
-			case NODE_NETWORK -> unreachable ? "Monitor the link, so that services move away." : prediction.summary();
-			case NIC, CABLE, CARD -> "Bond two NICs on separate cards.";
-			case DISK, RAID_MEMBER -> "Keep a second copy, with RAID or DRBD.";
-			case NODE, POWER, HEARTBEAT, BMC, QUORUM_DEVICE, REMOTE_NODE -> prediction.summary()
-					+ (prediction.quorate().isEmpty() ? " Add a node or a quorum device."
-							: " Check its fencing, and where its services may run.");
+			case PDU, SUPPLY -> secondPdu(cluster, element);
+			case SWITCH, STACK, UPLINK -> secondSwitch(cluster);
+			case HYPERVISOR -> new FailureAdvice("Keep nodes and their fence devices on separate hypervisors.",
+					element);
+			case NETWORK -> prediction.lostAt().isPresent() ? secondLink(cluster, element)
+					: new FailureAdvice("No failover helps; keep its switches redundant.", element);
+			case NODE_NETWORK -> unreachable(cluster, part).stream().findFirst()
+					.map(service -> linkMonitor(cluster, service, element))
+					.orElseGet(() -> new FailureAdvice(prediction.summary(), element));
+			case NIC, CABLE, CARD -> new FailureAdvice("Bond two NICs on separate cards.", element,
+					element instanceof Nic nic && nic.getBond() == null ? Step.ADD_BOND : Step.SHOW_FORM);
+			case DISK, RAID_MEMBER -> new FailureAdvice("Keep a second copy, with RAID or DRBD.", element);
+			case NODE, POWER, HEARTBEAT, BMC, QUORUM_DEVICE, REMOTE_NODE -> prediction.quorate().isEmpty()
+					? new FailureAdvice(prediction.summary() + " Add a node or a quorum device.", element,
+							Step.ADD_NODE)
+					: new FailureAdvice(prediction.summary() + " Check its fencing, and where its services may run.",
+							element);
 		};
+	}
+
+	private static FailureAdvice secondPdu(EffectiveCluster cluster, EObject element) {
+		boolean isMissing = cluster.nodes().stream().anyMatch(node -> cluster.hardware().pdus(node).size() < 2);
+		return new FailureAdvice("Feed each node from two PDUs.", element, isMissing ? Step.ADD_PDU : Step.SHOW_FORM);
+	}
+
+	/** The node's form has the table that says where its NICs are plugged in. */
+	private static FailureAdvice secondSwitch(EffectiveCluster cluster) {
+		return new FailureAdvice("Spread each bond over two independent switches.", cluster.nodes().getFirst().design(),
+				Wiring.of(cluster).switches().size() < 2 ? Step.ADD_SWITCH : Step.SHOW_FORM);
+	}
+
+	/** Nothing helps in the form of the network that fails, nor in that of a VLAN on the same cables. */
+	private static FailureAdvice secondLink(EffectiveCluster cluster, EObject failing) {
+		String text = "Give corosync a second link on another network.";
+		List<EffectiveNetwork> networks = cluster.networks().all();
+		List<String> failingLinks = networks.stream().filter(network -> network.design() == failing)
+				.map(network -> network.link().value()).filter(link -> !link.isEmpty()).toList();
+		for (EffectiveNetwork network : networks) {
+			if (network.design() != failing && !failingLinks.contains(network.link().value())
+					&& EcoreUtil.isAncestor(cluster.design(), network.design())) {
+				return new FailureAdvice(text, network.design(), Step.SHOW_SECOND_LINK);
+			}
+		}
+		return new FailureAdvice(text, failing, Step.ADD_NETWORK);
+	}
+
+	private static FailureAdvice linkMonitor(EffectiveCluster cluster, EffectiveService service, EObject network) {
+		String text = "Monitor the link, so that services move away.";
+		if (!EcoreUtil.isAncestor(cluster.design(), service.design())) {
+			return new FailureAdvice(text, network);
+		}
+		if (service.isStated()) {
+			return new FailureAdvice("Monitor the link with a cloned ping resource and a location rule.",
+					service.design(), Step.ADD_RESOURCE);
+		}
+		return new FailureAdvice(text, service.design(), canPing(cluster) ? Step.SHOW_PING : Step.SHOW_FORM);
+	}
+
+	static boolean canPing(EffectiveCluster cluster) {
+		return cluster.catalog().spec("service", "ping").isPresent();
+	}
+
+	/** The services that go on running out of their clients' reach. */
+	static List<EffectiveService> unreachable(EffectiveCluster cluster, Part part) {
+		return Predictions.of(cluster).failure(List.of(part)).services().stream()
+				.filter(fate -> fate.kind() == Fate.Kind.UNREACHABLE).map(Fate::service).toList();
 	}
 }

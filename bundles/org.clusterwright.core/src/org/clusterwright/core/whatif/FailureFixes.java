@@ -16,10 +16,16 @@ import org.clusterwright.dsl.ide.ElementPath;
 import org.clusterwright.dsl.ide.ParsedDesign;
 import org.clusterwright.dsl.ide.Replacement;
 import org.clusterwright.dsl.ide.fixes.QuickFixes;
+import org.clusterwright.model.design.Block;
+import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.Network;
 import org.clusterwright.model.design.NetworkRole;
+import org.clusterwright.model.edit.Parameters;
+import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNetwork;
+import org.clusterwright.model.effective.Settings;
+import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.failure.Part;
 import org.clusterwright.model.failure.Wiring;
 import org.clusterwright.model.findings.Code;
@@ -44,6 +50,7 @@ final class FailureFixes {
 	private final ClusterLanguage language;
 	private final ParsedDesign design;
 	private final Map<List<Part>, Severity> before;
+	private final List<Part> singles;
 	private final BooleanSupplier canceled;
 	private final Map<String, Optional<Trial>> tried = new HashMap<>();
 
@@ -52,10 +59,12 @@ final class FailureFixes {
 		this.design = design;
 		this.canceled = canceled;
 		before = outcomes(matrix);
+		singles = matrix.rows().stream().flatMap(row -> row.cases().stream()).map(List::getFirst).toList();
 	}
 
 	Optional<Fix> find(EffectiveCluster cluster, Matrix.Row row) {
-		return Stream.concat(quickFixes(), secondLinks(cluster, row)).takeWhile(c -> !canceled.getAsBoolean())
+		return Stream.of(quickFixes(), secondLinks(cluster, row), ping(cluster, row).stream()).flatMap(each -> each)
+				.takeWhile(candidate -> !canceled.getAsBoolean())
 				.flatMap(candidate -> tried.computeIfAbsent(candidate.title(), t -> attempt(candidate)).stream())
 				.filter(trial -> row.cases().stream().allMatch(parts -> trial.outcomes().get(parts) == Severity.INFO))
 				.map(Trial::fix).findFirst();
@@ -73,11 +82,47 @@ final class FailureFixes {
 		if (rings.size() != 1 || row.cases().getFirst().getFirst().design() != rings.getFirst().design()) {
 			return Stream.empty();
 		}
+		// On EL6, a design that turns the redundant ring off cannot have a second link.
+		boolean isRingOff = Statements.section(cluster.design(), "totem").flatMap(totem -> Settings.text(totem, "rrp"))
+				.filter(mode -> mode.value().equals("none")).isPresent();
 		return cluster.networks().all().stream().map(EffectiveNetwork::design)
 				.filter(network -> network != rings.getFirst().design())
-				.map(network -> new Candidate("Add a second corosync link on " + network.getName(),
-						() -> new ClusterEditor(language).edit(design.text(), ElementPath.of(network), Network.class,
-								found -> found.getRoles().add(NetworkRole.RING1))));
+				.map(network -> secondLink(network, isRingOff));
+	}
+
+	private Candidate secondLink(Network network, boolean isRingOff) {
+		String title = "Add a second corosync link on " + network.getName() + (isRingOff ? ", with rrp passive" : "");
+		return new Candidate(title, () -> new ClusterEditor(language).edit(design.text(), ElementPath.of(network),
+				Network.class, found -> {
+					found.getRoles().add(NetworkRole.RING1);
+					if (isRingOff) {
+						Parameters.set(Parameters.section((Cluster) found.eContainer(), "totem"), "rrp", "passive");
+					}
+				}));
+	}
+
+	/** Lets the services that a cut link leaves out of reach ping the gateway, whichever node they run on. */
+	private Optional<Candidate> ping(EffectiveCluster cluster, Matrix.Row row) {
+		Part part = row.cases().getFirst().getFirst();
+		if (part.kind() != Part.Kind.NODE_NETWORK || !FailureAdvice.canPing(cluster)
+				|| !(part.design() instanceof Network network)) {
+			return Optional.empty();
+		}
+		List<ElementPath> services = singles.stream()
+				.filter(cut -> cut.kind() == part.kind() && cut.design() == network)
+				.flatMap(cut -> FailureAdvice.unreachable(cluster, cut).stream())
+				.filter(service -> !service.isStated() && Settings.find(service.design(), "ping").isEmpty())
+				.map(service -> ElementPath.of(service.design())).distinct().toList();
+		Optional<String> gateway = Settings.text(network, "gateway").map(Effective::value);
+		if (services.isEmpty() || gateway.isEmpty()) {
+			return Optional.empty();
+		}
+		return Optional.of(new Candidate("Move services off a node that cannot ping the gateway " + gateway.get(),
+				() -> new ClusterEditor(language).edit(design.text(), edited -> {
+					for (ElementPath service : services) {
+						Parameters.set((Block) service.find(edited).orElseThrow(), "ping", gateway.get());
+					}
+				})));
 	}
 
 	private Optional<Trial> attempt(Candidate candidate) {

@@ -38,9 +38,10 @@ public record FailureSummary(int survived, int notSurvived, int uncertain, List<
 	 * @param advice  what would help, as a sentence
 	 * @param element where the advice is followed
 	 * @param cases   how many failures it stands for, such as one for each node
+	 * @param step    how the advice is followed if there is no fix
 	 */
 	public record Weakness(Verdict verdict, List<Word> words, String outcome, String advice, ElementPath element,
-			Optional<Fix> fix, int cases, Kind kind) {
+			Optional<Fix> fix, int cases, Kind kind, Improvement.Step step) {
 		public enum Kind {
 			/** It takes no failure. */
 			NEVER_STARTS,
@@ -48,6 +49,11 @@ public record FailureSummary(int survived, int notSurvived, int uncertain, List<
 			AVOIDABLE,
 			/** The cluster's configuration cannot change the outcome. */
 			BEYOND_DESIGN
+		}
+
+		public Weakness(Verdict verdict, List<Word> words, String outcome, String advice, ElementPath element,
+				Optional<Fix> fix, int cases, Kind kind) {
+			this(verdict, words, outcome, advice, element, fix, cases, kind, Improvement.Step.SHOW_FORM);
 		}
 
 		public Weakness(Verdict verdict, List<Word> words, String outcome, String advice, ElementPath element,
@@ -90,7 +96,7 @@ public record FailureSummary(int survived, int notSurvived, int uncertain, List<
 			Weakness.Kind kind = fix.isPresent() || FailureAdvice.canHelp(cluster, row) ? Weakness.Kind.AVOIDABLE
 					: Weakness.Kind.BEYOND_DESIGN;
 			weaknesses.add(new Weakness(row.cells().verdict(), words(row), row.summary(), advice.text(),
-					ElementPath.of(advice.element()), fix, row.cases().size(), kind));
+					ElementPath.of(advice.element()), fix, row.cases().size(), kind, advice.step()));
 		}
 		return new FailureSummary(count(matrix, Severity.INFO), count(matrix, Severity.ERROR),
 				count(matrix, Severity.WARNING), List.copyOf(weaknesses));

@@ -24,7 +24,6 @@ import org.eclipse.swt.widgets.Button;
 import org.eclipse.swt.widgets.Composite;
 import org.eclipse.swt.widgets.Control;
 import org.eclipse.swt.widgets.Event;
-import org.eclipse.swt.widgets.Link;
 import org.eclipse.swt.widgets.Shell;
 import org.eclipse.swt.widgets.Table;
 import org.eclipse.swt.widgets.Text;
@@ -154,7 +153,7 @@ class FirstSightTest {
 				.replace(" ring1", "");
 		DesignEditor editor = FormWalk.open(text);
 		FormWalk.show(editor, "overview");
-		Workbench.find(Link.class, "overview.fix").notifyListeners(SWT.Selection, new Event());
+		Workbench.find(Button.class, "overview.fix").notifyListeners(SWT.Selection, new Event());
 		Workbench.await(() -> !editor.document().get().equals(text), "no edit");
 		editor.undo();
 		Workbench.await(() -> editor.document().get().equals(text), "not undone");

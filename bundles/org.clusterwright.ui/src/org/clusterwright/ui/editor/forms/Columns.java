@@ -21,6 +21,8 @@ import org.eclipse.ui.forms.widgets.Section;
  */
 final class Columns extends Layout implements ILayoutExtension {
 	static final Object CONTINUED = new Object();
+	/** A first child with this weight lies above the columns. */
+	private static final int ACROSS = 0;
 
 	private static final int MARGIN = 10;
 	private static final int GAP = 16;
@@ -74,26 +76,31 @@ final class Columns extends Layout implements ILayoutExtension {
 		int spare = columns.size() == 1 ? -1 : width - 2 * MARGIN - total(columns, flush);
 		Map<Control, Rectangle> places = new LinkedHashMap<>();
 		if (spare < 0) {
-			stack(List.of(composite.getChildren()), MARGIN, width - 2 * MARGIN, flush, places);
+			stack(List.of(composite.getChildren()), MARGIN, MARGIN, width - 2 * MARGIN, flush, places);
 			return places;
 		}
 		int weights = columns.stream().mapToInt(column -> weight(column.getFirst())).sum();
+		List<Control> above = Stream.of(composite.getChildren()).filter(child -> weight(child) == ACROSS).toList();
+		int top = stack(above, MARGIN, MARGIN, width - 2 * MARGIN, flush, places);
 		int x = MARGIN;
 		for (List<Control> column : columns) {
 			int share = wanted(column, false) + spare * weight(column.getFirst()) / Math.max(1, weights);
-			stack(column, x, share, flush, places);
+			stack(column, x, top, share, flush, places);
 			x += share + GAP;
 		}
 		return places;
 	}
 
-	private static void stack(List<Control> children, int x, int width, boolean flush, Map<Control, Rectangle> places) {
-		int y = MARGIN;
+	/** Returns where the next child would begin. */
+	private static int stack(List<Control> children, int x, int top, int width, boolean flush,
+			Map<Control, Rectangle> places) {
+		int y = top;
 		for (Control child : children) {
 			int height = child.computeSize(width, SWT.DEFAULT, flush).y;
 			places.put(child, new Rectangle(x, y, width, height));
 			y += height + GAP;
 		}
+		return y;
 	}
 
 	private static List<List<Control>> columns(Composite composite) {
@@ -101,7 +108,7 @@ final class Columns extends Layout implements ILayoutExtension {
 		for (Control child : composite.getChildren()) {
 			if (child.getLayoutData() == CONTINUED) {
 				columns.getFirst().add(child);
-			} else {
+			} else if (weight(child) != ACROSS) {
 				columns.add(new ArrayList<>(List.of(child)));
 			}
 		}

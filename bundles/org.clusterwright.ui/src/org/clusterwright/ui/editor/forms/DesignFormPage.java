@@ -21,6 +21,7 @@ import org.clusterwright.dsl.ide.Symbol;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.findings.Place;
 import org.clusterwright.ui.selection.SelectedNodes;
+import org.eclipse.emf.ecore.EClass;
 import org.eclipse.emf.ecore.EObject;
 import org.eclipse.jface.layout.GridDataFactory;
 import org.eclipse.jface.layout.GridLayoutFactory;
@@ -125,7 +126,7 @@ public abstract class DesignFormPage extends FormPage {
 		refresh();
 	}
 
-	/** A column of the page; {@code weight} says how much of spare width it takes. */
+	/** A column; {@code weight} is its share of the spare width. A first one with 0 lies above all others. */
 	protected final Composite column(Composite body, int weight) {
 		Composite column = toolkit().createComposite(body);
 		GridLayoutFactory.fillDefaults().spacing(0, 10).applyTo(column);
@@ -365,10 +366,17 @@ public abstract class DesignFormPage extends FormPage {
 				.ifPresent(f -> FormWidgets.reveal(f.control()));
 	}
 
+	/** Does what the Add menu's item for a kind does. */
+	public final void insert(EClass kind) {
+		outline.ifPresent(tree -> tree.actions().insert(kind));
+	}
+
 	/** Shows the field or table where something was typed, with its element. */
 	public void showField(TypedValues.Spot spot) {
 		select(spot.element());
 		fields.stream().filter(f -> spot.field().equals(f.id()) || spot.field().startsWith(f.id() + "/")).findFirst().ifPresent(f -> {
+			FieldFrame.around(f).ifPresent(FieldFrame::keepShown);
+			rebind();
 			outline.ifPresent(tree -> tree.turnTo(f.control()));
 			f.control().setFocus();
 			FormWidgets.reveal(f.control());

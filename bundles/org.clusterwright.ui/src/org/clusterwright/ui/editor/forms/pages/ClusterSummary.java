@@ -2,12 +2,8 @@ package org.clusterwright.ui.editor.forms.pages;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.BooleanSupplier;
-import org.clusterwright.core.diagram.ConstraintScene;
-import org.clusterwright.core.diagram.DiagramOptions;
-import org.clusterwright.core.diagram.NetworkScene;
-import org.clusterwright.core.diagram.Room;
+import org.clusterwright.core.diagram.MainDiagram;
 import org.clusterwright.core.diagram.Scene;
 import org.clusterwright.core.session.ClusterSnapshot;
 import org.clusterwright.core.whatif.FailureSummary;
@@ -15,6 +11,7 @@ import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.stack.Stacks;
 import org.clusterwright.ui.DesignServices;
 import org.clusterwright.ui.design.LastWritten;
+import org.clusterwright.ui.diagram.PicturePage;
 import org.clusterwright.ui.diagram.StillDiagram;
 import org.clusterwright.ui.editor.forms.DesignFormPage;
 import org.clusterwright.ui.editor.forms.FormSection;
@@ -26,9 +23,8 @@ import org.eclipse.core.runtime.IProgressMonitor;
 import org.eclipse.core.runtime.jobs.Job;
 import org.eclipse.jface.layout.GridDataFactory;
 import org.eclipse.jface.layout.GridLayoutFactory;
-import org.eclipse.jface.layout.PixelConverter;
 import org.eclipse.swt.SWT;
-import org.eclipse.swt.layout.GridData;
+import org.eclipse.swt.graphics.Point;
 import org.eclipse.swt.widgets.Button;
 import org.eclipse.swt.widgets.Composite;
 import org.eclipse.swt.widgets.Control;
@@ -37,15 +33,11 @@ import org.eclipse.swt.widgets.Label;
 import org.eclipse.ui.commands.ICommandService;
 import org.eclipse.ui.handlers.IHandlerService;
 
-/** The top of the Overview page: the next step, what the cluster survives, and its picture. */
+/** The top of the Overview page: the cluster's diagram, the next step, and what it survives. */
 final class ClusterSummary {
 	private static final String ID = "org.clusterwright.id";
-	private static final int MOST_PICTURE_LINES = 50;
-	private static final int PICTURE_MARGIN = 32;
 	/** The form and the generated files come first after an edit. */
 	private static final int PAUSE_MILLIS = 200;
-	private static final DiagramOptions WITHOUT_NOTES = new DiagramOptions(false, Set.of(),
-			Set.of(DiagramOptions.Layer.NOTES));
 
 	private final DesignFormPage page;
 	private final StillDiagram picture;
@@ -54,11 +46,19 @@ final class ClusterSummary {
 	private final Button next;
 	private ClusterSnapshot shown;
 	private NextStep step;
+	private List<Point> sizes = List.of();
 	private Job job;
 
 	ClusterSummary(DesignFormPage page, Composite column) {
 		this.page = page;
-		Composite row = page.toolkit().createComposite(column);
+		Composite both = page.toolkit().createComposite(column);
+		GridDataFactory.fillDefaults().grab(true, false).applyTo(both);
+		picture = new StillDiagram(both);
+		leadToDiagram(picture.control());
+		Composite words = page.toolkit().createComposite(both);
+		GridLayoutFactory.fillDefaults().spacing(0, 10).applyTo(words);
+		both.setLayout(new SummaryLayout(picture, words));
+		Composite row = page.toolkit().createComposite(words);
 		GridDataFactory.fillDefaults().grab(true, false).applyTo(row);
 		GridLayoutFactory.fillDefaults().numColumns(2).spacing(10, 0).applyTo(row);
 		next = page.toolkit().createButton(row, "", SWT.PUSH);
@@ -69,11 +69,7 @@ final class ClusterSummary {
 		sentence = page.toolkit().createLabel(row, "", SWT.WRAP);
 		GridDataFactory.fillDefaults().grab(true, false).align(SWT.FILL, SWT.CENTER)
 				.hint(FormSection.characters(sentence, 30), SWT.DEFAULT).applyTo(sentence);
-		failures = new FailureList(page, column, this::run);
-		picture = new StillDiagram(column);
-		picture.control().setData(ID, "overview.picture");
-		page.toolkit().adapt(picture.control(), false, false);
-		GridDataFactory.fillDefaults().grab(true, false).hint(1, 1).applyTo(picture.control());
+		failures = new FailureList(page, words, this::run);
 		Display display = column.getDisplay();
 		Runnable exported = () -> display.asyncExec(() -> {
 			if (!next.isDisposed() && shown != null) {
@@ -84,6 +80,18 @@ final class ClusterSummary {
 		column.addDisposeListener(e -> {
 			LastWritten.removeListener(exported);
 			cancel();
+		});
+	}
+
+	private void leadToDiagram(Control control) {
+		control.setData(ID, "overview.picture");
+		page.toolkit().adapt(control, false, false);
+		control.setToolTipText(OverviewMessages.overview_pictureTip);
+		control.setCursor(control.getDisplay().getSystemCursor(SWT.CURSOR_HAND));
+		control.addListener(SWT.MouseUp, e -> {
+			if (e.button == 1) {
+				page.editor().part().setActivePage(PicturePage.ID);
+			}
 		});
 	}
 
@@ -112,7 +120,7 @@ final class ClusterSummary {
 			// The snapshot's own effective values are for the UI thread.
 			Optional<EffectiveCluster> cluster = snapshot.root().map(Stacks::effective)
 					.filter(effective -> !effective.nodes().isEmpty());
-			List<Scene> scenes = cluster.map(ClusterSummary::scenes).orElse(List.of());
+			List<Scene> scenes = cluster.map(MainDiagram::arrangements).orElse(List.of());
 			NextStep found = NextStep.of(snapshot, file, monitor::isCanceled);
 			publish(display, monitor, snapshot, () -> showStep(found) | showPicture(scenes));
 			Optional<FailureSummary> summary = cluster.filter(c -> snapshot.plan().isPresent())
@@ -120,13 +128,6 @@ final class ClusterSummary {
 			publish(display, monitor, snapshot, () -> failures.show(snapshot, summary));
 		});
 		job.schedule(PAUSE_MILLIS);
-	}
-
-	/** An import of the cluster's own files has no NICs to draw, but has its resources. */
-	private static List<Scene> scenes(EffectiveCluster cluster) {
-		return cluster.nodes().stream().allMatch(node -> cluster.hardware().nics(node).isEmpty())
-				&& ConstraintScene.obstacle(cluster).isEmpty() ? List.of(ConstraintScene.of(cluster, WITHOUT_NOTES))
-						: NetworkScene.arrangements(cluster, WITHOUT_NOTES);
 	}
 
 	/** @param change returns whether the page needs a new layout */
@@ -156,16 +157,10 @@ final class ClusterSummary {
 		return changed;
 	}
 
-	/** The picture gets the height that it needs at the page's width, so that its labels can be read. */
 	private boolean showPicture(List<Scene> scenes) {
-		Control canvas = picture.control();
-		Room room = new Room(Math.max(canvas.getSize().x, FormSection.characters(canvas, 60)),
-				new PixelConverter(canvas).convertHeightInCharsToPixels(MOST_PICTURE_LINES), 1);
-		GridData data = (GridData) canvas.getLayoutData();
-		int before = data.heightHint;
-		Optional<Scene> best = scenes.isEmpty() ? Optional.empty() : Optional.of(room.choose(scenes));
-		data.heightHint = best.map(scene -> (int) (scene.height() * room.zoom(scene)) + PICTURE_MARGIN).orElse(1);
+		List<Point> before = sizes;
+		sizes = scenes.stream().map(scene -> new Point(scene.width(), scene.height())).toList();
 		picture.show(scenes);
-		return data.heightHint != before;
+		return !sizes.equals(before);
 	}
 }

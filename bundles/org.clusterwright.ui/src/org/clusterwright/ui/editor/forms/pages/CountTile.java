@@ -3,10 +3,10 @@ package org.clusterwright.ui.editor.forms.pages;
 import java.util.Optional;
 import java.util.function.ToIntFunction;
 import org.clusterwright.core.diagram.Palette;
+import org.clusterwright.ui.diagram.Miniature;
 import org.eclipse.jface.layout.GridDataFactory;
 import org.eclipse.jface.layout.PixelConverter;
 import org.eclipse.jface.resource.JFaceResources;
-import org.eclipse.osgi.util.NLS;
 import org.eclipse.swt.SWT;
 import org.eclipse.swt.accessibility.AccessibleListener;
 import org.eclipse.swt.graphics.Color;
@@ -21,18 +21,19 @@ final class CountTile {
 	private static final int GROUND_ALPHA = 36;
 
 	private final Canvas canvas;
-	private final String pattern;
+	private final String meaning;
 	private final ToIntFunction<Palette> color;
 	private Optional<Integer> count = Optional.empty();
 
-	CountTile(Composite parent, String pattern, ToIntFunction<Palette> color) {
-		this.pattern = pattern;
+	CountTile(Composite parent, String meaning, ToIntFunction<Palette> color) {
+		this.meaning = meaning;
 		this.color = color;
 		canvas = new Canvas(parent, SWT.NO_FOCUS);
-		int height = new PixelConverter(parent).convertHeightInCharsToPixels(1) + 2 * MARGIN;
+		int height = new PixelConverter(parent).convertHeightInCharsToPixels(2) + MARGIN;
 		GridDataFactory.fillDefaults().grab(true, false).hint(1, height).applyTo(canvas);
 		canvas.addListener(SWT.Paint, e -> paint(e.gc));
-		canvas.getAccessible().addAccessibleListener(AccessibleListener.getNameAdapter(e -> e.result = text()));
+		canvas.getAccessible().addAccessibleListener(
+				AccessibleListener.getNameAdapter(e -> e.result = number() + " " + meaning));
 	}
 
 	/** Zero and an unknown count are gray. */
@@ -41,13 +42,13 @@ final class CountTile {
 		canvas.redraw();
 	}
 
-	private String text() {
-		return NLS.bind(pattern, count.map(String::valueOf).orElse("?"));
+	private String number() {
+		return count.map(String::valueOf).orElse("?");
 	}
 
 	private void paint(GC gc) {
 		Color ground = canvas.getParent().getBackground();
-		Palette palette = ground.getRGB().getHSB()[2] < 0.5 ? Palette.DARK : Palette.LIGHT;
+		Palette palette = Miniature.palette(canvas.getParent());
 		int rgb = count.orElse(0) == 0 ? palette.faint() : color.applyAsInt(palette);
 		Color strong = new Color(rgb >> 16, rgb >> 8 & 0xFF, rgb & 0xFF);
 		Point size = canvas.getSize();
@@ -59,10 +60,10 @@ final class CountTile {
 		gc.setAlpha(255);
 		gc.setForeground(strong);
 		gc.setFont(JFaceResources.getHeaderFont());
-		if (gc.stringExtent(OverviewMessages.overview_notSurvived).x > size.x) {
-			gc.setFont(JFaceResources.getFontRegistry().getBold(JFaceResources.DEFAULT_FONT));
-		}
-		Point extent = gc.stringExtent(text());
-		gc.drawString(text(), Math.max(0, (size.x - extent.x) / 2), (size.y - extent.y) / 2, true);
+		Point number = gc.stringExtent(number());
+		int top = (size.y - number.y - new PixelConverter(canvas).convertHeightInCharsToPixels(1)) / 2;
+		gc.drawString(number(), (size.x - number.x) / 2, top, true);
+		gc.setFont(canvas.getFont());
+		gc.drawString(meaning, Math.max(0, (size.x - gc.stringExtent(meaning).x) / 2), top + number.y, true);
 	}
 }

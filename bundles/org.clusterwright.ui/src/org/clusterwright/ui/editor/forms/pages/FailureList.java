@@ -9,32 +9,29 @@ import java.util.stream.Stream;
 import org.clusterwright.core.diagram.Palette;
 import org.clusterwright.core.session.ClusterSnapshot;
 import org.clusterwright.core.whatif.FailureSummary;
-import org.clusterwright.core.whatif.FailureSummary.Fix;
 import org.clusterwright.core.whatif.FailureSummary.Weakness;
-import org.clusterwright.core.whatif.Forecast;
-import org.clusterwright.dsl.ide.EditResult;
-import org.clusterwright.dsl.ide.ElementsInText;
-import org.clusterwright.model.findings.Place;
+import org.clusterwright.core.whatif.Improvement;
+import org.clusterwright.model.findings.Severity;
 import org.clusterwright.model.text.XmlEscape;
 import org.clusterwright.ui.Icons;
-import org.clusterwright.ui.Messages;
-import org.clusterwright.ui.design.DesignHistory;
 import org.clusterwright.ui.editor.forms.DesignFormPage;
 import org.clusterwright.ui.editor.forms.FormSection;
 import org.eclipse.jface.layout.GridDataFactory;
 import org.eclipse.jface.layout.GridLayoutFactory;
 import org.eclipse.osgi.util.NLS;
 import org.eclipse.swt.SWT;
+import org.eclipse.swt.accessibility.AccessibleListener;
+import org.eclipse.swt.widgets.Button;
 import org.eclipse.swt.widgets.Composite;
 import org.eclipse.swt.widgets.Control;
 import org.eclipse.swt.widgets.Label;
 import org.eclipse.swt.widgets.Link;
 import org.eclipse.ui.forms.widgets.FormText;
 
-/** On the Overview page: three counts of failures, and a line with a fix for each one that is not survived. */
+/** On the Overview page: three counts of failures, and a row for each change that would help against some. */
 final class FailureList {
 	private static final String ID = "org.clusterwright.id";
-	private static final int MOST_LINES = 7;
+	private static final int MOST_ROWS = 5;
 	private static final String WHAT_IF = "org.eclipse.ui.perspectives.showPerspective("
 			+ "org.eclipse.ui.perspectives.showPerspective.perspectiveId=org.clusterwright.rcp.whatIf)";
 
@@ -45,7 +42,7 @@ final class FailureList {
 	private final Composite lines;
 	private final Link all;
 	private ClusterSnapshot snapshot;
-	private List<Weakness> weaknesses = List.of();
+	private List<Improvement> improvements = List.of();
 
 	FailureList(DesignFormPage page, Composite column, Consumer<String> commands) {
 		this.page = page;
@@ -57,17 +54,12 @@ final class FailureList {
 		uncertain = new CountTile(counts, OverviewMessages.overview_uncertain, Palette::caution);
 		lines = page.toolkit().createComposite(counts);
 		GridDataFactory.fillDefaults().span(3, 1).grab(true, false).applyTo(lines);
-		GridLayoutFactory.fillDefaults().numColumns(3).applyTo(lines);
-		all = link(counts, "overview.failures", () -> commands.accept(WHAT_IF));
+		GridLayoutFactory.fillDefaults().numColumns(3).margins(0, 4).spacing(8, 10).applyTo(lines);
+		all = new Link(counts, SWT.NONE);
+		all.setData(ID, "overview.failures");
+		page.toolkit().adapt(all, true, false);
+		all.addListener(SWT.Selection, e -> commands.accept(WHAT_IF));
 		GridDataFactory.fillDefaults().span(3, 1).grab(true, false).applyTo(all);
-	}
-
-	private Link link(Composite parent, String id, Runnable action) {
-		Link link = new Link(parent, SWT.NONE);
-		link.setData(ID, id);
-		page.toolkit().adapt(link, true, false);
-		link.addListener(SWT.Selection, e -> action.run());
-		return link;
 	}
 
 	/** Returns whether the lines have changed. */
@@ -78,8 +70,9 @@ final class FailureList {
 		uncertain.show(summary.map(FailureSummary::uncertain));
 		List<String> before = texts();
 		List<Weakness> found = summary.map(FailureSummary::weaknesses).orElse(List.of());
-		weaknesses = found.stream().filter(one -> one.kind() != Weakness.Kind.BEYOND_DESIGN).limit(MOST_LINES).toList();
-		int unlisted = cases(found) - cases(weaknesses);
+		improvements = summary.map(Improvement::of).orElse(List.of()).stream().limit(MOST_ROWS).toList();
+		int unlisted = found.stream().mapToInt(Weakness::cases).sum()
+				- improvements.stream().mapToInt(Improvement::cases).sum();
 		all.setText(summary.isEmpty() ? OverviewMessages.overview_noPrediction
 				: unlisted == 0 ? OverviewMessages.overview_allFailures
 						: NLS.bind(OverviewMessages.overview_moreFailures, unlisted));
@@ -90,46 +83,60 @@ final class FailureList {
 			all.setFocus();
 		}
 		Stream.of(lines.getChildren()).forEach(Control::dispose);
-		IntStream.range(0, weaknesses.size()).forEach(this::addLine);
+		IntStream.range(0, improvements.size()).forEach(this::addRow);
 		return true;
 	}
 
-	private static int cases(List<Weakness> weaknesses) {
-		return weaknesses.stream().mapToInt(Weakness::cases).sum();
-	}
-
 	private List<String> texts() {
-		return weaknesses.stream().map(weakness -> markup(weakness) + weakness.outcome()).toList();
+		return IntStream.range(0, improvements.size())
+				.mapToObj(i -> markup(improvements.get(i)) + tip(improvements.get(i)) + action(i).id()).toList();
 	}
 
-	private void addLine(int index) {
-		Weakness weakness = weaknesses.get(index);
+	/** A row outlives an edit that changes none of its words, so its action is made when it is needed. */
+	private ImprovementAction action(int index) {
+		return new ImprovementAction(page, snapshot, improvements.get(index).worst());
+	}
+
+	private void addRow(int index) {
+		Improvement improvement = improvements.get(index);
 		Label icon = page.toolkit().createLabel(lines, "");
-		icon.setImage(Icons.of(Forecast.severity(weakness.verdict())));
+		// The rest is advice, which must not look like an error in the design.
+		icon.setImage(improvement.worst().kind() == Weakness.Kind.NEVER_STARTS ? Icons.of(Severity.ERROR)
+				: page.images().create(Icons.named("fix")));
 		GridDataFactory.swtDefaults().align(SWT.BEGINNING, SWT.BEGINNING).applyTo(icon);
 		FormText text = new FormText(lines, SWT.WRAP | SWT.NO_FOCUS);
 		page.toolkit().adapt(text, false, false);
 		text.marginHeight = 0;
-		text.setText(markup(weakness), true, false);
-		text.setToolTipText(weakness.outcome().replace("&", "&&"));
+		text.setText(markup(improvement), true, false);
+		text.setToolTipText(tip(improvement).replace("&", "&&"));
 		GridDataFactory.fillDefaults().grab(true, false).hint(FormSection.characters(text, 40), SWT.DEFAULT)
 				.applyTo(text);
-		boolean fixes = weakness.fix().isPresent();
-		Link link = link(lines, fixes ? "overview.fix" : "overview.show", () -> follow(weaknesses.get(index)));
-		link.setText(fixes ? OverviewMessages.overview_fix : OverviewMessages.overview_show);
-		GridDataFactory.swtDefaults().align(SWT.END, SWT.BEGINNING).applyTo(link);
+		Button button = page.toolkit().createButton(lines, action(index).label(), SWT.PUSH);
+		button.setData(ID, "overview." + action(index).id());
+		button.addListener(SWT.Selection, e -> action(index).run());
+		button.getAccessible().addAccessibleListener(
+				AccessibleListener.getNameAdapter(e -> e.result = button.getText() + ": " + improvement.title()));
+		GridDataFactory.swtDefaults().align(SWT.FILL, SWT.BEGINNING).applyTo(button);
 	}
 
-	private String markup(Weakness weakness) {
-		String title = weakness.words().stream()
-				.map(word -> (word.isName() ? "<b>%s</b>" : "%s").formatted(XmlEscape.TEXT.escape(word.text())))
-				.collect(Collectors.joining(" "));
-		int index = weaknesses.indexOf(weakness);
-		boolean isRepeated = index > 0 && weakness.fix().isPresent()
-				&& weaknesses.get(index - 1).fix().equals(weakness.fix());
-		String advice = isRepeated ? OverviewMessages.overview_sameFix
-				: weakness.fix().map(fix -> fix.title() + ".").orElse(weakness.advice());
-		return "<form><p>" + NLS.bind(sentence(weakness), title) + " " + XmlEscape.TEXT.escape(advice) + "</p></form>";
+	private static String tip(Improvement improvement) {
+		return improvement.weaknesses().stream().map(weakness -> weakness.title() + ": " + weakness.outcome())
+				.collect(Collectors.joining("\n"));
+	}
+
+	/** The change is the heading, unless the advice first has to explain the failure. */
+	private static String markup(Improvement improvement) {
+		Weakness worst = improvement.worst();
+		String failure = NLS.bind(sentence(worst), worst.title());
+		boolean explains = improvement.title().startsWith(worst.outcome());
+		String detail = explains ? improvement.title() : failure;
+		int more = improvement.cases() - worst.cases();
+		if (more > 0) {
+			detail += " " + (more == 1 ? OverviewMessages.overview_oneMore
+					: NLS.bind(OverviewMessages.overview_severalMore, more));
+		}
+		return "<form><p><b>" + XmlEscape.TEXT.escape(explains ? failure : improvement.title()) + "</b><br/>"
+				+ XmlEscape.TEXT.escape(detail) + "</p></form>";
 	}
 
 	private static String sentence(Weakness weakness) {
@@ -143,22 +150,5 @@ final class FailureList {
 			case DATA_AT_RISK -> OverviewMessages.overview_ifDataAtRisk;
 			default -> OverviewMessages.overview_ifUnknown;
 		};
-	}
-
-	private void follow(Weakness weakness) {
-		String text = snapshot.design().text();
-		weakness.fix().ifPresentOrElse(fix -> apply(fix, text),
-				() -> snapshot.root().flatMap(weakness.element()::find).ifPresent(element -> page.editor()
-						.select(element, ElementsInText.place(element, text).orElse(Place.START))));
-	}
-
-	private void apply(Fix fix, String text) {
-		page.editor().session().ifPresent(session -> session.rewrite(
-				now -> now.equals(text) ? fix.edit() : new EditResult.Rejected(List.of(), Messages.fix_stale),
-				result -> {
-					if (page.told(result)) {
-						DesignHistory.name(page.editor().document(), fix.title());
-					}
-				}));
 	}
 }

@@ -105,7 +105,12 @@ public final class OverviewMessages extends NLS {
 	public static String overview_nextPackages;
 	@Deprecated
 	public static String overview_cases;
+	@Deprecated
 	public static String overview_sameFix;
+	public static String overview_oneMore;
+	public static String overview_severalMore;
+	public static String overview_add;
+	public static String overview_pictureTip;
 	public static String overview_ifRace;
 	public static String overview_ifOutage;
 	public static String overview_ifBlocked;

@@ -49,8 +49,8 @@ public final class OverviewPage extends DesignFormPage {
 
 	@Override
 	protected void fill(Composite body) {
+		summary = new ClusterSummary(this, column(body, 0));
 		Composite left = column(body, 1);
-		summary = new ClusterSummary(this, left);
 		cluster(section(left, OverviewMessages.overview_cluster));
 		quorum(section(left, OverviewMessages.overview_quorum));
 		identity(section(left, OverviewMessages.overview_identity));

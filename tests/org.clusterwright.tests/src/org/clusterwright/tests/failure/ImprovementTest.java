@@ -1,0 +1,81 @@
+package org.clusterwright.tests.failure;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.List;
+import org.clusterwright.core.whatif.FailureSummary;
+import org.clusterwright.core.whatif.Improvement;
+import org.clusterwright.core.whatif.Improvement.Step;
+import org.clusterwright.dsl.ide.Replacement;
+import org.clusterwright.model.design.Named;
+import org.clusterwright.model.design.VmService;
+import org.clusterwright.tests.Designs;
+import org.eclipse.emf.ecore.EObject;
+import org.junit.jupiter.api.Test;
+
+class ImprovementTest {
+	private static final String SMALL = """
+			cluster web {
+			    stack debian13
+			    network lan 192.168.10.0/24 on nic eno1 cluster
+			    fence-device bmc per node agent fence_ipmilan { username admin  password secret bmc  lanplus yes }
+			    node node1 { nic eno1  bmc 192.168.10.101  method bmc { call bmc delay 5s } }
+			    node node2 { nic eno1  bmc 192.168.10.102  method bmc { call bmc } }
+			    service site { start ip 192.168.10.50/24 { start systemd nginx } }
+			}
+			""";
+
+	private static List<Improvement> of(String text) {
+		return Improvement.of(FailureSummary.of(Designs.LANGUAGE, Designs.LANGUAGE.validate(text), () -> false));
+	}
+
+	private static String fixed(String text, Improvement improvement) {
+		return Replacement.apply(text, improvement.worst().fix().orElseThrow().edit().replacements());
+	}
+
+	private static EObject place(String text, Step step) {
+		Improvement found = of(text).stream().filter(one -> one.worst().step() == step && one.worst().fix().isEmpty())
+				.findFirst().orElseThrow();
+		return Designs.LANGUAGE.parse(text).root().flatMap(found.worst().element()::find).orElseThrow();
+	}
+
+	@Test
+	void theTutorialHasOneRowForEachChange() {
+		String text = Designs.read("examples/an-clusterA.cluster");
+		List<Improvement> all = of(text);
+		assertEquals(List.of("Add a second corosync link on sn, with rrp passive.", "Feed each node from two PDUs.",
+				"Let an-node01 win: add 'delay 15s' to its first call."),
+				all.stream().map(Improvement::title).toList());
+		assertEquals(List.of(1, 1, 5), all.stream().map(Improvement::cases).toList());
+		assertEquals(Step.ADD_PDU, all.get(1).worst().step());
+		assertEquals(text.replace("rrp none", "rrp passive").replace("bond1 replication", "bond1 replication ring1"),
+				fixed(text, all.getFirst()));
+	}
+
+	@Test
+	void whatIsMissingIsAdded() {
+		List<Improvement> all = of(SMALL);
+		assertEquals(List.of(Step.ADD_FENCE_DEVICE, Step.ADD_NETWORK),
+				all.stream().map(one -> one.worst().step()).toList());
+		assertEquals(2, all.getFirst().cases());
+		assertEquals(List.of(Step.ADD_PDU, Step.ADD_RESOURCE, Step.ADD_BOND),
+				of(Designs.read("examples/redis.cluster")).stream().map(one -> one.worst().step()).toList());
+	}
+
+	@Test
+	void aSecondLinkIsShownOnANetworkThatCanTakeIt() {
+		EObject place = place(Designs.read("examples/three-nodes.cluster"), Step.SHOW_SECOND_LINK);
+		assertEquals("ifn", ((Named) place).getName());
+	}
+
+	@Test
+	void guestsPingTheGatewayOrElseLeadToTheirField() {
+		String text = Designs.read("examples/guests.cluster");
+		Improvement ping = of(text).getFirst();
+		assertTrue(ping.title().contains("ping the gateway"), ping::title);
+		assertEquals(List.of(), of(fixed(text, ping)));
+		assertInstanceOf(VmService.class, place(text.replaceFirst("gateway [0-9.]+", ""), Step.SHOW_PING));
+	}
+}
