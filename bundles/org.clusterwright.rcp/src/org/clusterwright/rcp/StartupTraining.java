@@ -5,7 +5,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.clusterwright.ui.wizards.Example;
+import org.clusterwright.ui.wizards.ExampleDesign;
 import org.eclipse.core.runtime.Platform;
 import org.eclipse.core.runtime.jobs.Job;
 import org.eclipse.e4.ui.model.application.ui.basic.MWindow;
@@ -45,7 +45,7 @@ public final class StartupTraining extends Application {
 	private static Path design() {
 		try {
 			Path folder = Platform.getStateLocation(Platform.getBundle("org.clusterwright.rcp")).toPath();
-			return Files.writeString(folder.resolve(Example.TUTORIAL.fileName()), Example.TUTORIAL.text());
+			return Files.writeString(folder.resolve(ExampleDesign.TUTORIAL.fileName()), ExampleDesign.TUTORIAL.text());
 		} catch (IOException e) {
 			throw new UncheckedIOException(e);
 		}

@@ -492,6 +492,9 @@ public final class Messages extends NLS {
 	public static String welcome_connect;
 	public static String welcome_connectText;
 	public static String welcome_examples;
+	public static String welcome_examplesText;
+	public static String welcome_exampleFacts;
+	public static String welcome_openExample;
 	public static String welcome_import;
 	public static String welcome_importText;
 	@Deprecated
@@ -506,6 +509,7 @@ public final class Messages extends NLS {
 	public static String welcome_sheetServers;
 	@Deprecated
 	public static String welcome_sheetStages;
+	@Deprecated
 	public static String welcome_start;
 	@Deprecated
 	public static String welcome_steps;

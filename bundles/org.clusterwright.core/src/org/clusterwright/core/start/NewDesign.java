@@ -55,7 +55,7 @@ public final class NewDesign {
 		if (StackName.of(answers.getOrDefault("stack", "")).filter(stack -> !stack.hasSystem()).isPresent()) {
 			ask.reject("stack", "no cluster can be built, because " + ClusterVersions.NO_SYSTEM + ". Build it with the distribution's tools, and import it");
 		}
-		Parameters.set(cluster, "stack", ask.pick("stack", StackName.EL9.toString(), StackName.withSystem().stream().map(NewDesign::choice).toList()));
+		Parameters.set(cluster, "stack", ask.pick("stack", StackName.EL9.toString(), stacks()));
 		Parameters.set(cluster, Protection.KEY, "yes");
 		Template template = template("template", t -> true);
 		Template workload = template.isWorkload() ? template : template("workload", t -> t.isWorkload()
@@ -139,6 +139,14 @@ public final class NewDesign {
 
 	Cluster cluster() {
 		return cluster;
+	}
+
+	/** The releases of a distribution stand together. The oldest stack is the least likely choice, and comes last. */
+	private static List<Question.Choice> stacks() {
+		List<StackName> all = StackName.withSystem();
+		Stream<StackName> newer = all.stream().skip(1)
+				.sorted(Comparator.comparing(stack -> stack.toString().replaceAll("[0-9]", "")));
+		return Stream.concat(newer, Stream.of(all.getFirst())).map(NewDesign::choice).toList();
 	}
 
 	private static Question.Choice choice(StackName stack) {

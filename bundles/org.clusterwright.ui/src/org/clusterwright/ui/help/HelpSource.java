@@ -7,7 +7,7 @@ import org.clusterwright.dsl.ide.ParsedDesign;
 import org.clusterwright.model.stack.Stacks;
 import org.clusterwright.ui.DesignServices;
 import org.clusterwright.ui.Messages;
-import org.clusterwright.ui.wizards.Example;
+import org.clusterwright.ui.design.ExampleFiles;
 import org.eclipse.core.runtime.Status;
 import org.eclipse.core.runtime.jobs.Job;
 import org.eclipse.swt.widgets.Display;
@@ -51,7 +51,7 @@ final class HelpSource implements AutoCloseable {
 		Display display = Display.getCurrent();
 		ParsedDesign design = wanted;
 		Job mine = Job.createSystem(Messages.help_reading, monitor -> {
-			ParsedDesign read = design == null ? DesignServices.language().parse(Example.TUTORIAL.text()) : design;
+			ParsedDesign read = design == null ? DesignServices.language().parse(ExampleFiles.text(ExampleFiles.TUTORIAL)) : design;
 			HelpValues found = read.root().map(r -> HelpValues.of(Stacks.effective(r), design != null)).orElse(null);
 			if (!monitor.isCanceled() && found != null && !display.isDisposed()) {
 				display.asyncExec(() -> publish(found));

@@ -12,7 +12,7 @@ import org.clusterwright.ui.Messages;
 import org.clusterwright.ui.design.SnapshotFeed;
 import org.clusterwright.ui.editor.DesignEditor;
 import org.clusterwright.ui.preview.GeneratedPane;
-import org.clusterwright.ui.wizards.Example;
+import org.clusterwright.ui.wizards.ExampleDesign;
 import org.clusterwright.ui.wizards.ExamplesWizard;
 import org.eclipse.core.commands.AbstractHandler;
 import org.eclipse.core.commands.ExecutionEvent;
@@ -132,7 +132,7 @@ public final class TourView extends ViewPart {
 	private void run(Guide.Action action) {
 		IWorkbenchPage page = getSite().getPage();
 		try {
-			ExamplesWizard.open(Example.TUTORIAL, page);
+			ExamplesWizard.open(ExampleDesign.TUTORIAL, page);
 		} catch (CoreException e) {
 			ErrorDialog.openError(getSite().getShell(), getPartName(), null, e.getStatus());
 			return;

@@ -1,15 +1,16 @@
 package org.clusterwright.ui.wizards;
 
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 
 import org.clusterwright.core.start.NewDesignReview;
 import org.clusterwright.core.start.Question;
 import org.clusterwright.core.start.RareQuestions;
 import org.clusterwright.model.findings.Severity;
+import org.clusterwright.ui.diagram.StillDiagram;
 import org.eclipse.jface.layout.GridDataFactory;
 import org.eclipse.jface.layout.GridLayoutFactory;
 import org.eclipse.jface.wizard.WizardPage;
@@ -21,21 +22,21 @@ import org.eclipse.swt.widgets.Composite;
 import org.eclipse.swt.widgets.Control;
 import org.eclipse.swt.widgets.Label;
 
-/** The questions of one topic, help on the current one, and the design beside them. Errors never block Next: their cure may be on a later page. */
+/** The questions of one topic, help on the current one, and the diagram beside them. Errors never block Next: their cure may be on a later page. */
 final class AnswerPage extends WizardPage {
 	/** Narrower pages, in characters, need all their room for the questions. */
 	private static final int PREVIEW_FROM = 140;
 	private static final int FORM_PERCENT = 62;
 	private static final int MOST_ABREAST = 3;
-	private static final Map<Question.Topic, String> KEYWORDS = Map.of(Question.Topic.NETWORKS, "network", Question.Topic.NICS, "node",
-			Question.Topic.FENCING, "fence-device", Question.Topic.STORAGE, "disk", Question.Topic.WORKLOAD, "failover-domain");
+	private static final Set<Question.Topic> ABOUT_NETWORK = Set.of(Question.Topic.NETWORKS, Question.Topic.NICS,
+			Question.Topic.FENCING);
 
 	private final Question.Topic topic;
 	private final NewDesignModel model;
 	private SashForm sash;
 	private Composite left;
 	private AnswerForm form;
-	private DesignPreview preview;
+	private StillDiagram preview;
 	private Label help;
 	private StepLinks steps;
 	private Button more;
@@ -59,7 +60,8 @@ final class AnswerPage extends WizardPage {
 		left = new Composite(sash, SWT.NONE);
 		GridLayoutFactory.fillDefaults().applyTo(left);
 		form = new AnswerForm(left, model, this::explain);
-		preview = new DesignPreview(sash, "preview." + topic.id());
+		preview = new StillDiagram(sash);
+		preview.control().setData(AnswerField.ID, "newDesign.diagram." + topic.id());
 		sash.setWeights(FORM_PERCENT, 100 - FORM_PERCENT);
 		sash.setTabList(new Control[] { left });
 		sash.addListener(SWT.Resize, e -> fit());
@@ -83,7 +85,7 @@ final class AnswerPage extends WizardPage {
 		model.onChange(this::refresh);
 	}
 
-	/** Before the questions would scroll, they take the room of the design beside them, and share lines. */
+	/** Before the questions would scroll, they take the room of the diagram beside them, and share lines. */
 	private void fit() {
 		sash.layout();
 		int width = sash.getSize().x;
@@ -108,7 +110,6 @@ final class AnswerPage extends WizardPage {
 		shown = visible;
 		if (visible) {
 			refresh();
-			model.review().filter(r -> KEYWORDS.containsKey(topic)).ifPresent(r -> preview.reveal(r.text().indexOf("\n    " + KEYWORDS.get(topic))));
 			unfolded().stream().findFirst().ifPresent(first -> focus(first.id()));
 			// The dialog moves the focus when it opens.
 			getShell().getDisplay().asyncExec(() -> form.current().filter(q -> shown && !help.isDisposed()).ifPresent(q -> focus(q.id())));
@@ -148,7 +149,7 @@ final class AnswerPage extends WizardPage {
 		if (form.show(AddressColumns.split(model.draft(), unfolded))) {
 			fit();
 		}
-		model.review().ifPresent(r -> preview.show(r.text()));
+		preview.show(ABOUT_NETWORK.contains(topic) ? model.diagrams().network() : model.diagrams().main());
 		explain();
 		// An error on any page disables Finish here.
 		Optional<NewDesignReview.Remark> worst = remark(Severity.ERROR, t -> t == topic)

@@ -15,11 +15,10 @@ final class DesignPreview {
 	private final StyledText text;
 
 	DesignPreview(Composite parent, String id) {
-		text = new StyledText(parent, SWT.V_SCROLL | SWT.WRAP | SWT.BORDER);
+		text = new StyledText(parent, SWT.V_SCROLL | SWT.H_SCROLL | SWT.BORDER);
 		text.setEditable(false);
 		text.setFont(JFaceResources.getTextFont());
 		text.setMargins(6, 4, 6, 4);
-		text.setWrapIndent(4 * text.getLineHeight());
 		text.setData(AnswerField.ID, "newDesign." + id);
 		text.addListener(SWT.Traverse, e -> e.doit |= e.detail == SWT.TRAVERSE_TAB_NEXT || e.detail == SWT.TRAVERSE_TAB_PREVIOUS);
 	}

@@ -1,13 +1,14 @@
 package org.clusterwright.ui.wizards;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import org.clusterwright.core.start.Template;
 import org.clusterwright.ui.design.DesignFiles;
 
-/** The designs that come with the product, to look at and to start from. */
+/**
+ * Some of the designs that come with the product.
+ *
+ * @deprecated use {@link ExampleDesign}, which lists all of them
+ */
+@Deprecated
 public enum Example {
 	TUTORIAL("an-clusterA", Messages.example_tutorial, Messages.example_tutorialDescription),
 	THREE_NODES("three-nodes", Messages.example_threeNodes, Messages.example_threeNodesDescription),
@@ -47,10 +48,6 @@ public enum Example {
 	}
 
 	public String text() {
-		try (InputStream in = Example.class.getResourceAsStream("/examples/" + fileName())) {
-			return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-		} catch (IOException e) {
-			throw new UncheckedIOException(e);
-		}
+		return new ExampleDesign(id).text();
 	}
 }

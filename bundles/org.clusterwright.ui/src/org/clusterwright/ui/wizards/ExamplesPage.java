@@ -1,5 +1,6 @@
 package org.clusterwright.ui.wizards;
 
+import java.util.List;
 import org.eclipse.jface.layout.GridDataFactory;
 import org.eclipse.jface.layout.GridLayoutFactory;
 import org.eclipse.jface.wizard.WizardPage;
@@ -12,7 +13,8 @@ import org.eclipse.ui.PlatformUI;
 
 /** One example of several, and where to save the copy. */
 final class ExamplesPage extends WizardPage {
-	private Example example = Example.TUTORIAL;
+	private final List<ExampleDesign> examples = ExampleDesign.all();
+	private ExampleDesign example;
 	private Table list;
 	private Label description;
 	private DesignLocation location;
@@ -29,9 +31,10 @@ final class ExamplesPage extends WizardPage {
 		GridLayoutFactory.swtDefaults().applyTo(page);
 		list = new Table(page, SWT.SINGLE | SWT.FULL_SELECTION | SWT.BORDER);
 		list.setData(AnswerField.ID, "examples.list");
-		GridDataFactory.fillDefaults().grab(true, true).applyTo(list);
-		for (Example each : Example.values()) {
-			new TableItem(list, SWT.NONE).setText(each.label());
+		GridDataFactory.fillDefaults().grab(true, true).hint(SWT.DEFAULT, convertHeightInCharsToPixels(14))
+				.applyTo(list);
+		for (ExampleDesign each : examples) {
+			new TableItem(list, SWT.NONE).setText(each.title());
 		}
 		list.addListener(SWT.Selection, e -> choose());
 		description = new Label(page, SWT.WRAP);
@@ -53,7 +56,7 @@ final class ExamplesPage extends WizardPage {
 	}
 
 	private void choose() {
-		example = Example.values()[Math.max(0, list.getSelectionIndex())];
+		example = examples.get(Math.max(0, list.getSelectionIndex()));
 		description.setText(example.description());
 		location.suggest(example.id());
 	}

@@ -42,18 +42,18 @@ public final class ExamplesWizard extends Wizard implements INewWizard {
 		return page.finish();
 	}
 
-	private static void create(Example example, IProject project, IProgressMonitor monitor) throws CoreException {
+	private static void create(ExampleDesign example, IProject project, IProgressMonitor monitor) throws CoreException {
 		DesignFiles.newProject(project, Optional.empty(), monitor);
 		write(example, project.getFile(example.fileName()), monitor);
 	}
 
 	/** Writes an example into a file that is not there yet. */
-	public static void write(Example example, IFile file, IProgressMonitor monitor) throws CoreException {
+	public static void write(ExampleDesign example, IFile file, IProgressMonitor monitor) throws CoreException {
 		file.create(example.text().getBytes(StandardCharsets.UTF_8), IResource.NONE, monitor);
 	}
 
 	/** Opens an example beside the user's other designs. A copy from before is reused, also one in the workspace. */
-	public static void openInDesignFolder(Example example, IWorkbenchPage workbenchPage) throws CoreException {
+	public static void openInDesignFolder(ExampleDesign example, IWorkbenchPage workbenchPage) throws CoreException {
 		IFile earlier = ResourcesPlugin.getWorkspace().getRoot().getProject(example.id()).getFile(example.fileName());
 		if (earlier.exists() && !earlier.isLinked()) {
 			open(example, workbenchPage);
@@ -71,7 +71,7 @@ public final class ExamplesWizard extends Wizard implements INewWizard {
 	}
 
 	/** Opens an example without asking: in its project, which is made where it is not there yet, or was closed. */
-	public static void open(Example example, IWorkbenchPage workbenchPage) throws CoreException {
+	public static void open(ExampleDesign example, IWorkbenchPage workbenchPage) throws CoreException {
 		IProject project = ResourcesPlugin.getWorkspace().getRoot().getProject(example.id());
 		if (!project.exists()) {
 			create(example, project, null);
@@ -83,5 +83,23 @@ public final class ExamplesWizard extends Wizard implements INewWizard {
 			write(example, file, null);
 		}
 		IDE.openEditor(workbenchPage, file, true);
+	}
+
+	/** @deprecated use {@link #write(ExampleDesign, IFile, IProgressMonitor)} */
+	@Deprecated
+	public static void write(Example example, IFile file, IProgressMonitor monitor) throws CoreException {
+		write(new ExampleDesign(example.id()), file, monitor);
+	}
+
+	/** @deprecated use {@link #openInDesignFolder(ExampleDesign, IWorkbenchPage)} */
+	@Deprecated
+	public static void openInDesignFolder(Example example, IWorkbenchPage workbenchPage) throws CoreException {
+		openInDesignFolder(new ExampleDesign(example.id()), workbenchPage);
+	}
+
+	/** @deprecated use {@link #open(ExampleDesign, IWorkbenchPage)} */
+	@Deprecated
+	public static void open(Example example, IWorkbenchPage workbenchPage) throws CoreException {
+		open(new ExampleDesign(example.id()), workbenchPage);
 	}
 }

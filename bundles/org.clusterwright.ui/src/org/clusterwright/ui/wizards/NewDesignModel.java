@@ -6,10 +6,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
+import org.clusterwright.core.diagram.MainDiagram;
+import org.clusterwright.core.diagram.Scene;
 import org.clusterwright.core.machines.Machine;
 import org.clusterwright.core.machines.MachineAnswers;
 import org.clusterwright.core.start.NewDesign;
 import org.clusterwright.core.start.NewDesignReview;
+import org.clusterwright.model.catalog.StackName;
+import org.clusterwright.model.stack.Stacks;
 import org.clusterwright.ui.DesignServices;
 import org.clusterwright.ui.Preferences;
 import org.eclipse.core.runtime.Status;
@@ -19,6 +23,18 @@ import org.eclipse.swt.widgets.Display;
 /** The wizard's answers, the questions that follow from them, and their review a moment after the last change. */
 final class NewDesignModel implements AutoCloseable {
 	private static final long PAUSE = 250;
+	private static final String LAST_STACK = "wizard.lastStack";
+
+	/** The arrangements of the reviewed design's diagrams. */
+	record Diagrams(List<Scene> main, List<Scene> network) {
+		static final Diagrams NONE = new Diagrams(List.of(), List.of());
+
+		static Diagrams of(NewDesignReview review) {
+			return review.design().root().map(Stacks::effective)
+					.map(cluster -> new Diagrams(MainDiagram.arrangements(cluster), MainDiagram.ofNetwork(cluster)))
+					.orElse(NONE);
+		}
+	}
 
 	private final List<Runnable> listeners = new ArrayList<>();
 	private final Display display = Display.getCurrent();
@@ -28,6 +44,7 @@ final class NewDesignModel implements AutoCloseable {
 	private NewDesign draft;
 	private NewDesign reviewed;
 	private NewDesignReview review;
+	private Diagrams diagrams = Diagrams.NONE;
 	private Job job;
 
 	NewDesignModel() {
@@ -45,6 +62,16 @@ final class NewDesignModel implements AutoCloseable {
 	/** May be older than the answers. */
 	Optional<NewDesignReview> review() {
 		return Optional.ofNullable(review);
+	}
+
+	Diagrams diagrams() {
+		return diagrams;
+	}
+
+	/** The next new design starts on this one's stack, unless the preferences name one. */
+	void rememberStack() {
+		Preferences.node().put(LAST_STACK, draft.question("stack").orElseThrow().value());
+		Preferences.save();
 	}
 
 	List<NewDesignReview.Remark> remarks() {
@@ -78,7 +105,8 @@ final class NewDesignModel implements AutoCloseable {
 
 	private void rebuild() {
 		Map<String, String> answers = new HashMap<>();
-		Preferences.stack().ifPresent(s -> answers.put("stack", s.toString()));
+		Preferences.stack().or(() -> StackName.of(Preferences.node().get(LAST_STACK, "")))
+				.ifPresent(s -> answers.put("stack", s.toString()));
 		Preferences.domain().ifPresent(d -> answers.put("domain", d));
 		answers.putAll(inherited);
 		MachineAnswers described = MachineAnswers.of(machines, answers, typed);
@@ -90,7 +118,8 @@ final class NewDesignModel implements AutoCloseable {
 		job = Job.createSystem(Messages.window, monitor -> {
 			NewDesignReview found = described.addTo(NewDesignReview.of(asked, DesignServices.language(), monitor::isCanceled));
 			if (!monitor.isCanceled() && !display.isDisposed()) {
-				display.asyncExec(() -> publish(asked, found));
+				Diagrams drawn = Diagrams.of(found);
+				display.asyncExec(() -> publish(asked, found, drawn));
 			}
 			return Status.OK_STATUS;
 		});
@@ -99,9 +128,10 @@ final class NewDesignModel implements AutoCloseable {
 		listeners.forEach(Runnable::run);
 	}
 
-	private void publish(NewDesign asked, NewDesignReview found) {
+	private void publish(NewDesign asked, NewDesignReview found, Diagrams drawn) {
 		if (asked == draft) {
 			review = found;
+			diagrams = drawn;
 			reviewed = asked;
 			listeners.forEach(Runnable::run);
 		}

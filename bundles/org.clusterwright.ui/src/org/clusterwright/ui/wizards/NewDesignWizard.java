@@ -95,6 +95,7 @@ public final class NewDesignWizard extends Wizard implements INewWizard {
 
 	@Override
 	public boolean performFinish() {
+		model.rememberStack();
 		return review.finish();
 	}
 

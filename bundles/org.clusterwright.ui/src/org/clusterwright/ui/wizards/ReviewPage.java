@@ -6,6 +6,7 @@ import org.clusterwright.core.start.NewDesignReview;
 import org.clusterwright.core.start.Question;
 import org.clusterwright.ui.CellText;
 import org.clusterwright.ui.Icons;
+import org.clusterwright.ui.diagram.StillDiagram;
 import org.eclipse.jface.layout.GridDataFactory;
 import org.eclipse.jface.layout.GridLayoutFactory;
 import org.eclipse.jface.wizard.WizardPage;
@@ -18,12 +19,13 @@ import org.eclipse.swt.widgets.Table;
 import org.eclipse.swt.widgets.TableItem;
 import org.eclipse.ui.PlatformUI;
 
-/** The whole design, its problems, and where to save it. */
+/** The diagram beside the whole design, its problems, and where to save it. */
 final class ReviewPage extends WizardPage {
 	private static final int ICON = 36;
 
 	private final NewDesignModel model;
 	private DesignLocation location;
+	private StillDiagram diagram;
 	private DesignPreview preview;
 	private SashForm sash;
 	private Table problems;
@@ -43,7 +45,10 @@ final class ReviewPage extends WizardPage {
 		location = new DesignLocation(page, "newDesign.file", this::validate);
 		sash = new SashForm(page, SWT.VERTICAL);
 		GridDataFactory.fillDefaults().grab(true, true).hint(1, 1).applyTo(sash);
-		preview = new DesignPreview(sash, "preview");
+		SashForm sides = new SashForm(sash, SWT.HORIZONTAL);
+		diagram = new StillDiagram(sides);
+		diagram.control().setData(AnswerField.ID, "newDesign.diagram");
+		preview = new DesignPreview(sides, "preview");
 		problems = new Table(sash, SWT.SINGLE | SWT.FULL_SELECTION | SWT.BORDER);
 		problems.setData(AnswerField.ID, "newDesign.findings");
 		problems.addListener(SWT.Selection, e -> remark(e).finding().ifPresent(f -> preview.reveal(f.place().offset())));
@@ -93,6 +98,7 @@ final class ReviewPage extends WizardPage {
 	private void refresh() {
 		steps.refresh();
 		suggestFile();
+		diagram.show(model.diagrams().main());
 		model.review().ifPresent(r -> preview.show(r.text()));
 		setMessage(model.draft().untested().orElse(null), INFORMATION);
 		problems.removeAll();

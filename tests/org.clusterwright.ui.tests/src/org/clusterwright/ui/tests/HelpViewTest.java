@@ -13,7 +13,7 @@ import org.clusterwright.ui.DesignServices;
 import org.clusterwright.ui.editor.DesignEditor;
 import org.clusterwright.ui.help.HelpView;
 import org.clusterwright.ui.problems.DesignBuilder;
-import org.clusterwright.ui.wizards.Example;
+import org.clusterwright.ui.wizards.ExampleDesign;
 import org.clusterwright.ui.wizards.NewDesignWizard;
 import org.eclipse.core.resources.IFile;
 import org.eclipse.core.resources.IMarker;
@@ -48,7 +48,7 @@ class HelpViewTest {
 	}
 
 	static boolean leads(String address) {
-		HelpValues values = HelpValues.of(Stacks.effective(DesignServices.language().parse(Example.TUTORIAL.text()).root().orElseThrow()), false);
+		HelpValues values = HelpValues.of(Stacks.effective(DesignServices.language().parse(ExampleDesign.TUTORIAL.text()).root().orElseThrow()), false);
 		HelpPage page = HelpChapters.page(address, values).orElse(null);
 		return page != null && (!address.contains("#") || page.anchor(address.substring(address.indexOf('#') + 1)).isPresent());
 	}
@@ -67,7 +67,7 @@ class HelpViewTest {
 		Workbench.forgetDesign();
 		waitFor("no design is open");
 		waitFor("an-node01");
-		IFile file = Workbench.design("helped", Example.TUTORIAL.text().replace("an-node0", "rack-node0").replace("an-clusterA", "night-shift"));
+		IFile file = Workbench.design("helped", ExampleDesign.TUTORIAL.text().replace("an-node0", "rack-node0").replace("an-clusterA", "night-shift"));
 		DesignEditor editor = Workbench.open(file);
 		waitFor("rack-node02");
 		assertTrue(text().getText().contains("the open design, night-shift") && !text().getText().contains("an-node01"));
@@ -109,7 +109,7 @@ class HelpViewTest {
 
 	@Test
 	void f1OnAWordOfTheSourceSaysWhatItIsAndWhatIsWrong() throws Exception {
-		DesignEditor editor = Workbench.open(Workbench.design("f1", Example.TUTORIAL.text().replace("method pdu { call pdu2 port 2 action reboot }", "method pdu { }")));
+		DesignEditor editor = Workbench.open(Workbench.design("f1", ExampleDesign.TUTORIAL.text().replace("method pdu { call pdu2 port 2 action reboot }", "method pdu { }")));
 		int at = editor.source().document().get().indexOf("method pdu { }") + 8;
 		editor.source().selectAndReveal(at, 0);
 		Workbench.find(StyledText.class, "source.text").notifyListeners(SWT.Help, new Event());
@@ -119,7 +119,7 @@ class HelpViewTest {
 
 	@Test
 	void f1OnARowOfTheProblemsViewExplainsIt() throws Exception {
-		IFile file = Workbench.design("problems", Example.TUTORIAL.text().replace("quorum two-node", "quorum two-node\n    token 1s").replace("short an02", "votes 2 short an02"));
+		IFile file = Workbench.design("problems", ExampleDesign.TUTORIAL.text().replace("quorum two-node", "quorum two-node\n    token 1s").replace("short an02", "votes 2 short an02"));
 		Workbench.open(file);
 		assertTrue(Workbench.until(() -> marker(file) != null), "no marker");
 		String context = IDE.getMarkerHelpRegistry().getHelp(marker(file));

@@ -13,7 +13,7 @@ import org.clusterwright.remote.ui.practice.Practice;
 import org.clusterwright.remote.ui.status.StatusView;
 import org.clusterwright.ui.editor.DesignEditor;
 import org.clusterwright.ui.imports.ImportHandler;
-import org.clusterwright.ui.wizards.Example;
+import org.clusterwright.ui.wizards.ExampleDesign;
 import org.clusterwright.ui.wizards.ExamplesWizard;
 import org.clusterwright.ui.wizards.NewDesignWizard;
 import org.eclipse.core.resources.IFile;
@@ -89,7 +89,7 @@ class Screenshots {
 		take(name, Workbench.window().getShell());
 	}
 
-	private static DesignEditor open(Example example) throws Exception {
+	private static DesignEditor open(ExampleDesign example) throws Exception {
 		ExamplesWizard.open(example, Workbench.page());
 		DesignEditor editor = (DesignEditor) Workbench.page().getActiveEditor();
 		Workbench.shownBeside(editor);
@@ -98,13 +98,13 @@ class Screenshots {
 
 	@Test
 	void editor() throws Exception {
-		DesignEditor editor = open(Example.NFS);
+		DesignEditor editor = open(new ExampleDesign("nfs"));
 		FormWalk.show(editor, "overview");
 		take("desktop");
 		FormWalk.show(editor, "services").notifyListeners(SWT.KeyDown, new Event());
 		Clicks.select(Clicks.item("services.outline", "Services").getItem(0).getItem(0));
 		take("forms");
-		open(Example.TUTORIAL);
+		open(ExampleDesign.TUTORIAL);
 		PlatformUI.getWorkbench().showPerspective("org.clusterwright.rcp.whatIf", Workbench.window());
 		Workbench.await(() -> Workbench.find(Tree.class, "whatIf.matrix").getItemCount() > 0, "no failures");
 		Idle.await();
@@ -161,7 +161,7 @@ class Screenshots {
 		if (PracticeHost.needsImage()) {
 			NativeEditingTest.whenShown("practice.build", button -> NativeEditingTest.press((Button) button));
 		}
-		DesignEditor editor = open(Example.GUESTS);
+		DesignEditor editor = open(new ExampleDesign("guests"));
 		IFile file = editor.file().orElseThrow();
 		Practice practice = Practice.of(file);
 		try {

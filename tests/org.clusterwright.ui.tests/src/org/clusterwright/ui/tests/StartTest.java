@@ -12,12 +12,14 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 import org.clusterwright.core.help.Guide;
 import org.clusterwright.core.plan.FileRef;
+import org.clusterwright.core.start.Template;
 import org.clusterwright.dsl.ide.ParsedDesign;
 import org.clusterwright.model.findings.Finding;
 import org.clusterwright.ui.DesignServices;
@@ -27,7 +29,7 @@ import org.clusterwright.ui.design.EditedDesign;
 import org.clusterwright.ui.editor.DesignEditor;
 import org.clusterwright.ui.help.GuideView;
 import org.clusterwright.ui.preview.GeneratedPane;
-import org.clusterwright.ui.wizards.Example;
+import org.clusterwright.ui.wizards.ExampleDesign;
 import org.clusterwright.ui.wizards.ExamplesWizard;
 import org.clusterwright.ui.wizards.NewDesignWizard;
 import org.eclipse.core.commands.AbstractHandler;
@@ -45,8 +47,10 @@ import org.eclipse.swt.SWT;
 import org.eclipse.swt.custom.ScrolledComposite;
 import org.eclipse.swt.custom.StyledText;
 import org.eclipse.swt.widgets.Button;
+import org.eclipse.swt.widgets.Canvas;
 import org.eclipse.swt.widgets.Combo;
 import org.eclipse.swt.widgets.Composite;
+import org.eclipse.swt.widgets.Control;
 import org.eclipse.swt.widgets.Event;
 import org.eclipse.swt.widgets.Label;
 import org.eclipse.swt.widgets.Link;
@@ -183,7 +187,7 @@ class StartTest {
 	void haproxyGoesFromFencingStraightToItsQuestions() {
 		NewDesignWizard wizard = open(new NewDesignWizard());
 		Combo template = Workbench.find(Combo.class, "newDesign.template");
-		template.select(template.indexOf(Example.HAPROXY.label()));
+		template.select(template.indexOf(Template.HAPROXY.label()));
 		template.notifyListeners(SWT.Selection, new Event());
 		dialog.showPage(wizard.getPage("fencing").getNextPage());
 		assertEquals("80", shown("newDesign.proxy-ports"));
@@ -194,11 +198,11 @@ class StartTest {
 		NewDesignWizard wizard = open(new NewDesignWizard());
 		dialog.getShell().setSize(1240, 770);
 		Workbench.await(() -> dialog.getShell().getSize().y == 770, "the wizard keeps its size");
-		pick("template", Example.CUSTOM.label());
+		pick("template", Template.CUSTOM.label());
 		dialog.showPage(wizard.getPage("workload"));
-		StyledText preview = Workbench.find(StyledText.class, "newDesign.preview.workload");
+		Control preview = Workbench.find(Control.class, "newDesign.diagram.workload");
 		assertEquals("", overflow());
-		assertTrue(preview.getBounds().x >= 0 && preview.getSize().x > 0, "there is room for the design");
+		assertTrue(preview.getBounds().x >= 0 && preview.getSize().x > 0, "there is room for the diagram");
 		choose("newDesign.more.workload", true);
 		assertEquals("", overflow());
 		pick("also", "PostgreSQL");
@@ -238,13 +242,13 @@ class StartTest {
 	void theExamplesWizardSavesACopy() throws Exception {
 		ExamplesWizard wizard = open(new ExamplesWizard());
 		Table list = Workbench.find(Table.class, "examples.list");
-		list.select(Example.THREE_NODES.ordinal());
+		list.select(ExampleDesign.all().indexOf(new ExampleDesign("three-nodes")));
 		list.notifyListeners(SWT.Selection, new Event());
 		assertTrue(shown("examples.file").endsWith("three-nodes.cluster"));
 		Path file = folder.resolve("three-nodes/three-nodes.cluster");
 		type("examples.file", file.toString());
 		assertTrue(wizard.performFinish());
-		assertEquals(Example.THREE_NODES.text(), Files.readString(file));
+		assertEquals(new ExampleDesign("three-nodes").text(), Files.readString(file));
 		assertEquals("three-nodes.cluster", Workbench.page().getActiveEditor().getTitle());
 	}
 
@@ -296,6 +300,11 @@ class StartTest {
 		assertTrue(Workbench.look(Text.class, "newDesign.net.lan.vlan").isEmpty());
 	}
 
+	private static List<Object> waysIn() {
+		return Workbench.all(Canvas.class, Workbench.find(Composite.class, "welcome")).stream()
+				.map(tile -> tile.getData("org.clusterwright.id")).filter(Objects::nonNull).toList();
+	}
+
 	@Test
 	void theWelcomePageOffersWhatIfWherePracticeCannotRun() {
 		var intros = PlatformUI.getWorkbench().getIntroManager();
@@ -303,11 +312,10 @@ class StartTest {
 		String processor = System.setProperty("os.arch", "aarch64");
 		try {
 			intros.showIntro(Workbench.window(), false);
-			assertEquals("welcome.whatIf", Workbench.all(Link.class, Workbench.find(Composite.class, "welcome")).get(2)
-					.getData("org.clusterwright.id"));
+			assertEquals("welcome.whatIf", waysIn().get(2));
 		} finally {
 			System.setProperty("os.arch", processor);
-			Workbench.find(Button.class, "welcome.close").notifyListeners(SWT.Selection, new Event());
+			Workbench.find(Control.class, "welcome.close").notifyListeners(SWT.Selection, new Event());
 		}
 	}
 
@@ -315,8 +323,7 @@ class StartTest {
 	void aClickOnTheWelcomePagePracticesAnExample() {
 		PlatformUI.getWorkbench().getIntroManager().showIntro(Workbench.window(), false);
 		assertEquals(List.of("welcome.connect", "welcome.newDesign", "welcome.practice"),
-				Workbench.all(Link.class, Workbench.find(Composite.class, "welcome")).stream().limit(3)
-						.map(link -> link.getData("org.clusterwright.id")).toList());
+				waysIn().subList(0, 3));
 		List<String> practiced = new ArrayList<>();
 		Command practice = Workbench.window().getService(ICommandService.class)
 				.getCommand("org.clusterwright.remote.ui.practice.start");
@@ -329,7 +336,7 @@ class StartTest {
 		});
 		Preferences.node().put(Preferences.DESIGN_FOLDER, folder.toString());
 		try {
-			Workbench.find(Link.class, "welcome.practice").notifyListeners(SWT.Selection, new Event());
+			Workbench.find(Control.class, "welcome.practice").notifyListeners(SWT.Selection, new Event());
 		} finally {
 			handlers.deactivateHandler(standIn);
 			Preferences.node().remove(Preferences.DESIGN_FOLDER);
@@ -344,13 +351,13 @@ class StartTest {
 	void theWelcomePageMakesWayForAnEditor() throws Exception {
 		PlatformUI.getWorkbench().getIntroManager().showIntro(Workbench.window(), false);
 		Workbench.settle();
-		Workbench.open(Workbench.design("start", Example.TUTORIAL.text()));
+		Workbench.open(Workbench.design("start", ExampleDesign.TUTORIAL.text()));
 		assertTrue(Workbench.until(() -> PlatformUI.getWorkbench().getIntroManager().getIntro() == null), "the welcome page stays");
 	}
 
 	@Test
 	void aGuideOpensWithTheDesignsValuesAndItsStepsLeadSomewhere() throws Exception {
-		Workbench.open(Workbench.design("start", Example.TUTORIAL.text().replace("an-clusterA", "night-shift")));
+		Workbench.open(Workbench.design("start", ExampleDesign.TUTORIAL.text().replace("an-clusterA", "night-shift")));
 		ICommandService commands = Workbench.window().getService(ICommandService.class);
 		for (String id : Guide.IDS) {
 			ParameterizedCommand open = ParameterizedCommand.generateCommand(commands.getCommand("org.clusterwright.ui.openGuide"), Map.of("guide", id));

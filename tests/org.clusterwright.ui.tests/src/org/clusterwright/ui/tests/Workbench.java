@@ -18,7 +18,7 @@ import org.clusterwright.ui.design.DesignFiles;
 import org.clusterwright.ui.design.OpenDesign;
 import org.clusterwright.ui.editor.DesignEditor;
 import org.clusterwright.ui.preview.GeneratedPane;
-import org.clusterwright.ui.wizards.Example;
+import org.clusterwright.ui.wizards.ExampleDesign;
 import org.clusterwright.ui.wizards.ExamplesWizard;
 import org.eclipse.core.resources.IFile;
 import org.eclipse.core.resources.IProject;
@@ -134,12 +134,12 @@ final class Workbench {
 	static IFile tutorial(String project) throws CoreException {
 		IProject made = fresh(project);
 		IFile file = made.getFile("an-clusterA.cluster");
-		ExamplesWizard.write(Example.TUTORIAL, file, new NullProgressMonitor());
+		ExamplesWizard.write(ExampleDesign.TUTORIAL, file, new NullProgressMonitor());
 		return file;
 	}
 
 	static String tutorialText() {
-		return Example.TUTORIAL.text();
+		return ExampleDesign.TUTORIAL.text();
 	}
 
 	static IFile design(String project, String text) throws CoreException {

@@ -1,0 +1,180 @@
+package org.clusterwright.ui.start;
+
+import java.util.List;
+import java.util.function.Consumer;
+import org.clusterwright.core.diagram.MainDiagram;
+import org.clusterwright.core.diagram.Palette;
+import org.clusterwright.core.diagram.Scene;
+import org.clusterwright.model.effective.EffectiveCluster;
+import org.clusterwright.model.stack.Stacks;
+import org.clusterwright.ui.DesignServices;
+import org.clusterwright.ui.Messages;
+import org.clusterwright.ui.diagram.Miniature;
+import org.clusterwright.ui.wizards.ExampleDesign;
+import org.eclipse.core.runtime.ICoreRunnable;
+import org.eclipse.core.runtime.jobs.ISchedulingRule;
+import org.eclipse.core.runtime.jobs.Job;
+import org.eclipse.jface.layout.PixelConverter;
+import org.eclipse.jface.resource.JFaceResources;
+import org.eclipse.osgi.util.NLS;
+import org.eclipse.swt.SWT;
+import org.eclipse.swt.graphics.Font;
+import org.eclipse.swt.graphics.GC;
+import org.eclipse.swt.graphics.Image;
+import org.eclipse.swt.graphics.Rectangle;
+import org.eclipse.swt.widgets.Composite;
+import org.eclipse.swt.widgets.Control;
+import org.eclipse.swt.widgets.Display;
+
+/** An example with its diagram. The design is read in the background, and only once the card has come into sight. */
+final class ExampleCard {
+	private static final int PADDING = 12;
+	private static final int PICTURE_LINES = 7;
+	private static final int TEXT_LINES = 3;
+	private static final int WIDE_LINES = 15;
+	private static final int WIDE_PICTURE_PERCENT = 62;
+	/** One card after the other, so that the start keeps a processor. */
+	private static final ISchedulingRule IN_TURN = new ISchedulingRule() {
+		@Override
+		public boolean contains(ISchedulingRule rule) {
+			return rule == this;
+		}
+
+		@Override
+		public boolean isConflicting(ISchedulingRule rule) {
+			return rule == this;
+		}
+	};
+
+	private final ExampleDesign example;
+	private final String title;
+	private final String description;
+	private final Tile tile;
+	private final Miniature miniature;
+	private final Font heading;
+	private final int line;
+	private List<Scene> scenes = List.of();
+	private String facts = "";
+	private Job reading;
+	private Image diagram;
+	private Palette diagramPalette;
+
+	/** @param heading the font of a wide card's title */
+	ExampleCard(Composite parent, ExampleDesign example, Font heading, Consumer<ExampleDesign> open) {
+		this.example = example;
+		this.heading = heading;
+		title = example.title();
+		description = example.description();
+		tile = new Tile(parent, "example." + example.id(), title + ". " + description, () -> open.accept(example));
+		tile.setToolTipText(isWide() ? null : description.replace("&", "&&"));
+		tile.addListener(SWT.Paint, e -> paint(e.gc));
+		tile.addDisposeListener(e -> forgetDiagram());
+		miniature = new Miniature(tile);
+		line = new PixelConverter(JFaceResources.getDialogFont()).convertHeightInCharsToPixels(1);
+	}
+
+	Control control() {
+		return tile;
+	}
+
+	/** Whether it takes a whole row, and has its text beside the diagram. */
+	boolean isWide() {
+		return example.equals(ExampleDesign.TUTORIAL);
+	}
+
+	int height() {
+		return (isWide() ? WIDE_LINES : PICTURE_LINES + TEXT_LINES) * line + 2 * PADDING;
+	}
+
+	private void paint(GC gc) {
+		if (reading == null) {
+			read();
+		}
+		Palette palette = Miniature.palette(tile.getParent());
+		Rectangle all = tile.getClientArea();
+		gc.setBackground(tile.getParent().getBackground());
+		gc.fillRectangle(all);
+		gc.setAntialias(SWT.ON);
+		gc.setBackground(Tile.color(palette.ground()));
+		gc.fillRoundRectangle(0, 0, all.width, all.height, Tile.CORNER, Tile.CORNER);
+		Rectangle inner = new Rectangle(PADDING, PADDING, all.width - 2 * PADDING, all.height - 2 * PADDING);
+		if (isWide()) {
+			paintWide(gc, inner, palette);
+		} else {
+			paintSmall(gc, inner, palette);
+		}
+		boolean isLit = tile.isFocusControl() || tile.isHovered();
+		gc.setAlpha(isLit ? 255 : 70);
+		tile.outline(gc, Tile.color(isLit ? palette.path() : palette.faint()));
+	}
+
+	private void paintSmall(GC gc, Rectangle area, Palette palette) {
+		Font bold = JFaceResources.getFontRegistry().getBold(JFaceResources.DIALOG_FONT);
+		area.y += Tile.write(gc, title, bold, palette.text(), area);
+		area.y += Tile.write(gc, facts, JFaceResources.getDialogFont(), palette.faint(), area) + PADDING / 2;
+		area.height -= area.y - PADDING;
+		paintDiagram(gc, area, palette);
+	}
+
+	private void paintWide(GC gc, Rectangle area, Palette palette) {
+		int picture = area.width * WIDE_PICTURE_PERCENT / 100;
+		Rectangle text = new Rectangle(area.x + PADDING, area.y + PADDING, area.width - picture - 3 * PADDING, 0);
+		Font plain = JFaceResources.getDialogFont();
+		text.y += Tile.write(gc, title, heading, palette.text(), text) + PADDING / 2;
+		text.y += Tile.write(gc, facts, plain, palette.faint(), text) + PADDING;
+		text.y += Tile.write(gc, description, plain, palette.text(), text) + PADDING;
+		Tile.write(gc, Messages.welcome_openExample, JFaceResources.getFontRegistry().getBold(
+				JFaceResources.DIALOG_FONT), palette.path(), text);
+		paintDiagram(gc, new Rectangle(area.x + area.width - picture, area.y, picture, area.height), palette);
+	}
+
+	/** Scrolling repaints all cards in sight, which would stutter if each drew its diagram anew. */
+	private void paintDiagram(GC gc, Rectangle area, Palette palette) {
+		if (scenes.isEmpty() || area.isEmpty()) {
+			return;
+		}
+		Rectangle whole = new Rectangle(0, 0, area.width, area.height);
+		if (diagram == null || !diagram.getBounds().equals(whole) || diagramPalette != palette) {
+			forgetDiagram();
+			diagramPalette = palette;
+			diagram = new Image(tile.getDisplay(), (onImage, width, height) -> {
+				onImage.setBackground(Tile.color(palette.ground()));
+				onImage.fillRectangle(whole);
+				miniature.paint(onImage, scenes, whole, palette);
+			}, area.width, area.height);
+		}
+		gc.drawImage(diagram, area.x, area.y);
+	}
+
+	private void forgetDiagram() {
+		if (diagram != null) {
+			diagram.dispose();
+		}
+	}
+
+	private void read() {
+		Display display = tile.getDisplay();
+		reading = Job.createSystem(title, (ICoreRunnable) monitor -> {
+			EffectiveCluster cluster = Stacks
+					.effective(DesignServices.language().parse(example.text()).root().orElseThrow());
+			List<Scene> drawn = MainDiagram.arrangements(cluster);
+			String found = NLS.bind(Messages.welcome_exampleFacts, cluster.stack().programs().system(),
+					cluster.nodes().size());
+			if (!monitor.isCanceled() && !display.isDisposed()) {
+				display.asyncExec(() -> show(drawn, found));
+			}
+		});
+		reading.setRule(IN_TURN);
+		reading.schedule();
+		tile.addDisposeListener(e -> reading.cancel());
+	}
+
+	private void show(List<Scene> drawn, String found) {
+		if (!tile.isDisposed()) {
+			scenes = drawn;
+			facts = found;
+			tile.setData("org.clusterwright.scene", drawn.isEmpty() ? null : drawn.getFirst());
+			tile.redraw();
+		}
+	}
+}

@@ -1,0 +1,176 @@
+package org.clusterwright.ui.tests;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.File;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.clusterwright.core.diagram.Scene;
+import org.clusterwright.core.diagram.StorageDiagram;
+import org.clusterwright.ui.Preferences;
+import org.clusterwright.ui.diagram.PicturePage;
+import org.clusterwright.ui.editor.DesignEditor;
+import org.clusterwright.ui.wizards.ExampleDesign;
+import org.clusterwright.ui.wizards.NewDesignWizard;
+import org.eclipse.core.resources.ResourcesPlugin;
+import org.eclipse.jface.wizard.WizardDialog;
+import org.eclipse.swt.SWT;
+import org.eclipse.swt.widgets.Button;
+import org.eclipse.swt.widgets.Combo;
+import org.eclipse.swt.widgets.Composite;
+import org.eclipse.swt.widgets.Control;
+import org.eclipse.swt.widgets.Event;
+import org.eclipse.ui.PlatformUI;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Welcome, the wizard and Overview show diagrams, and lead on from them. */
+class FirstScreensTest {
+	@TempDir
+	Path folder;
+
+	@BeforeEach
+	void saveIntoTheFolder() {
+		Preferences.node().put(Preferences.DESIGN_FOLDER, folder.toString());
+	}
+
+	@AfterEach
+	void close() throws Exception {
+		Preferences.node().remove(Preferences.DESIGN_FOLDER);
+		Preferences.node().remove("wizard.lastStack");
+		Workbench.closeEditors();
+		for (String name : List.of("guests-example", "cluster1")) {
+			ResourcesPlugin.getWorkspace().getRoot().getProject(name).delete(true, true, null);
+		}
+	}
+
+	private static Scene scene(String id) {
+		Control control = Workbench.find(Control.class, id);
+		Workbench.await(() -> control.getData("org.clusterwright.scene") != null, "no diagram in " + id);
+		return (Scene) control.getData("org.clusterwright.scene");
+	}
+
+	private static void key(Control control, int code) {
+		Event event = new Event();
+		event.keyCode = code;
+		control.notifyListeners(SWT.KeyDown, event);
+	}
+
+	@Test
+	void everyFileOfTheFolderIsAnExampleWithAName() {
+		List<ExampleDesign> all = ExampleDesign.all();
+		assertEquals(Set.of(new File(Workbench.ROOT, "examples").list()),
+				all.stream().map(ExampleDesign::fileName).collect(Collectors.toSet()));
+		assertEquals("Red Hat Cluster Service 2 Tutorial", all.getFirst().title());
+		assertEquals("File server (NFS, Samba)", new ExampleDesign("nfs").title());
+		assertEquals(all.size(), all.stream().map(ExampleDesign::title).distinct().count());
+		for (ExampleDesign example : all) {
+			assertTrue(example.title().length() <= 50 && !example.description().isEmpty(), example.title());
+		}
+	}
+
+	@Test
+	void aCardIsDrawnOnceInSightAndOpensByKeys() throws Exception {
+		Workbench.settle();
+		PlatformUI.getWorkbench().getIntroManager().showIntro(Workbench.window(), false);
+		assertTrue(StorageDiagram.drew(scene("welcome.example.an-clusterA")));
+		Idle.await();
+		Control redis = Workbench.find(Control.class, "welcome.example.redis");
+		assertNull(redis.getData("org.clusterwright.scene"));
+		assertTrue(redis.setFocus());
+		assertFalse(StorageDiagram.drew(scene("welcome.example.redis")));
+		Control tutorial = Workbench.find(Control.class, "welcome.example.an-clusterA");
+		tutorial.setFocus();
+		key(tutorial, SWT.ARROW_DOWN);
+		key(tutorial.getDisplay().getFocusControl(), SWT.CR);
+		Workbench.await(() -> Workbench.page().getActiveEditor() instanceof DesignEditor, "nothing opens");
+		assertEquals(new ExampleDesign("guests").text(),
+				Files.readString(folder.resolve("guests-example/guests.cluster")));
+		assertTrue(StorageDiagram.drew(scene("overview.picture")));
+	}
+
+	@Test
+	void theWizardDrawsTheDesignAndRemembersItsStack() {
+		NewDesignWizard wizard = new NewDesignWizard();
+		WizardDialog dialog = show(wizard);
+		Combo stack = Workbench.find(Combo.class, "newDesign.stack");
+		assertTrue(String.join("|", stack.getItems()).matches("Debian 12.*Debian 13.* 9 .* 10 .*Ubuntu.* 6 .*"));
+		stack.select(1);
+		stack.notifyListeners(SWT.Selection, new Event());
+		Workbench.await(wizard::canFinish, "no review");
+		assertTrue(StorageDiagram.drew(scene("newDesign.diagram.cluster")));
+		dialog.showPage(wizard.getPage("networks"));
+		assertFalse(StorageDiagram.drew(scene("newDesign.diagram.networks")));
+		assertTrue(wizard.performFinish());
+		dialog.getShell().dispose();
+		dialog = show(new NewDesignWizard());
+		assertTrue(Workbench.find(Combo.class, "newDesign.stack").getText().startsWith("Debian 13"));
+		dialog.close();
+	}
+
+	private static WizardDialog show(NewDesignWizard wizard) {
+		WizardDialog dialog = wizard.createDialog(Workbench.window().getShell());
+		dialog.setBlockOnOpen(false);
+		dialog.open();
+		return dialog;
+	}
+
+	@Test
+	void onlyAClusterWithoutDisksOpensOnItsNetwork() throws Exception {
+		DesignEditor tutorial = FormWalk.open(Workbench.tutorialText());
+		tutorial.setActivePage(PicturePage.ID);
+		Workbench.await(() -> Pictures.look().isPresent(), "no diagram");
+		Pictures.choose("STORAGE");
+		Workbench.closeEditors();
+		FormWalk.show(FormWalk.open(new ExampleDesign("service").text()), "overview");
+		assertFalse(StorageDiagram.drew(scene("overview.picture")));
+		Event click = new Event();
+		click.button = 1;
+		Workbench.find(Control.class, "overview.picture").notifyListeners(SWT.MouseUp, click);
+		Pictures.box("eth0");
+		assertTrue(Pictures.tool("NETWORK").getSelection());
+		Workbench.closeEditors();
+		FormWalk.open(Workbench.tutorialText()).setActivePage(PicturePage.ID);
+		Pictures.box("DRBD r0");
+	}
+
+	@Test
+	void theTutorialBeginsWithItsDiagramAndHasARowForEachChange() throws Exception {
+		Composite form = FormWalk.show(FormWalk.open(Workbench.tutorialText()), "overview");
+		assertEquals(List.of("Fix", "Add\u2026", "Fix"), Workbench.all(Button.class,
+				Workbench.find(Button.class, "overview.add").getParent()).stream().map(Button::getText).toList());
+		Control picture = Workbench.find(Control.class, "overview.picture");
+		assertTrue(picture.getSize().y > 100 && form.getDisplay().map(picture, form, 0, 0).y < 30);
+	}
+
+	@Test
+	void adviceToAddSomethingRunsTheAdd() throws Exception {
+		FormWalk.show(FormWalk.open(Workbench.tutorialText().replaceAll("method pdu .*", "")), "overview");
+		List<String> dialogs = Clicks.dialogs(Clicks.button("Cancel"));
+		Clicks.press("overview.add");
+		Workbench.await(() -> !dialogs.isEmpty(), "no dialog");
+		assertEquals(List.of("Add Fence Device"), dialogs);
+	}
+
+	@Test
+	void showLeadsToTheFieldThatHelpsEvenIfItIsUnset() throws Exception {
+		follow(new ExampleDesign("guests").text().replaceFirst("gateway [0-9.]+", ""), "services.vm-ping");
+		Workbench.closeEditors();
+		follow(new ExampleDesign("three-nodes").text(), "network.ring1");
+	}
+
+	private static void follow(String design, String field) throws Exception {
+		FormWalk.show(FormWalk.open(design), "overview");
+		Clicks.press("overview.show");
+		Workbench.await(() -> Workbench.look(Control.class, field).filter(Control::isFocusControl).isPresent(),
+				field + " has no focus");
+	}
+}
