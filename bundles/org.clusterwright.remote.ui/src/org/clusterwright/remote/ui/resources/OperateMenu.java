@@ -46,12 +46,27 @@ public final class OperateMenu {
 	static List<IContributionItem> ofRow(Operator operator, PlacedRow row) {
 		OperateMenu menu = new OperateMenu(operator);
 		menu.addActions(row);
-		switch (row.type()) {
-		case NODE -> menu.addOfNodes(operator.cluster().node(row.name()).stream().toList(), List.of());
-		case CLUSTER, HEADING -> menu.addOfNodes(List.of(), List.of());
-		default -> menu.addOfResource(row);
-		}
+		menu.addViews(row);
 		return menu.items;
+	}
+
+	/** For the More button. The main actions are buttons beside it, so the others need no submenu. */
+	static List<IContributionItem> ofMore(Operator operator, PlacedRow row) {
+		OperateMenu menu = new OperateMenu(operator);
+		if (!FollowedResources.of(operator.cluster()).isSilent()) {
+			row.otherActions().stream().map(menu::item).forEach(menu.items::add);
+			menu.items.add(new Separator());
+		}
+		menu.addViews(row);
+		return menu.items;
+	}
+
+	private void addViews(PlacedRow row) {
+		switch (row.type()) {
+		case NODE -> addOfNodes(operator.cluster().node(row.name()).stream().toList(), List.of());
+		case CLUSTER, HEADING -> addOfNodes(List.of(), List.of());
+		default -> addOfResource(row);
+		}
 	}
 
 	/** Actions are for one node at a time. */

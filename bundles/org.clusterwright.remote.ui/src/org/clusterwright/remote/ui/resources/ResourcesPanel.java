@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+
 import org.clusterwright.apply.desk.StandbyCells;
 import org.clusterwright.apply.operate.PlacedRow;
 import org.clusterwright.apply.operate.ReadOnlyMark;
@@ -31,11 +32,11 @@ import org.eclipse.swt.widgets.Composite;
 import org.eclipse.swt.widgets.Control;
 import org.eclipse.swt.widgets.Label;
 import org.eclipse.swt.widgets.Link;
+import org.eclipse.swt.widgets.Menu;
 import org.eclipse.ui.IPartListener2;
 import org.eclipse.ui.IViewPart;
 import org.eclipse.ui.IWorkbenchPage;
 import org.eclipse.ui.IWorkbenchPartReference;
-
 
 /** What runs where on the cluster of the window's design, and the actions on it. It asks only while it is visible. */
 public final class ResourcesPanel {
@@ -53,6 +54,7 @@ public final class ResourcesPanel {
 			}
 		}
 	};
+	private final MenuManager more = new MenuManager();
 	private final IViewPart view;
 	private final IWorkbenchPage page;
 	private final Composite area;
@@ -83,6 +85,9 @@ public final class ResourcesPanel {
 		menu.addMenuListener(same -> Operator.in(page).ifPresent(operator -> tree.selected()
 				.ifPresent(row -> OperateMenu.ofRow(operator, row).forEach(menu::add))));
 		tree.control().setMenu(menu.createContextMenu(tree.control()));
+		more.setRemoveAllWhenShown(true);
+		more.addMenuListener(same -> Operator.in(page).ifPresent(operator -> tree.selected()
+				.ifPresent(row -> OperateMenu.ofMore(operator, row).forEach(more::add))));
 		notes = new Label(area, SWT.WRAP);
 		notes.setData("org.clusterwright.id", "resources.notes");
 		line.copy().indent(SPACING, SPACING).applyTo(notes);
@@ -108,6 +113,7 @@ public final class ResourcesPanel {
 			leave.run();
 			leaveCluster();
 			menu.dispose();
+			more.dispose();
 		});
 	}
 
@@ -227,8 +233,9 @@ public final class ResourcesPanel {
 
 	private void showMenu() {
 		Control button = List.of(buttons.getChildren()).getLast();
-		tree.control().getMenu().setLocation(button.toDisplay(0, button.getSize().y));
-		tree.control().getMenu().setVisible(true);
+		Menu menu = more.createContextMenu(tree.control());
+		menu.setLocation(button.toDisplay(0, button.getSize().y));
+		menu.setVisible(true);
 	}
 
 	public void setFocus() {
