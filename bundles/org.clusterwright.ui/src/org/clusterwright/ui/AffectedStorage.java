@@ -1,10 +1,13 @@
 package org.clusterwright.ui;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+
 import org.clusterwright.core.facts.SizeTexts;
 import org.clusterwright.model.edit.AffectedSpace;
+import org.clusterwright.model.effective.EffectiveCluster;
 import org.eclipse.jface.dialogs.MessageDialog;
 import org.eclipse.osgi.util.NLS;
 import org.eclipse.swt.widgets.Shell;
@@ -20,6 +23,13 @@ public final class AffectedStorage {
 	public static boolean isAllowed(Shell shell, List<AffectedSpace> affected) {
 		return affected.isEmpty() || DecisionDialog.ask(shell, MessageDialog.WARNING, Messages.affected_title, NLS.bind(Messages.affected_ask, affected.stream().flatMap(AffectedStorage::texts).collect(Collectors.joining("\n"))),
 				new DecisionDialog.Answer("affected.cancel", Messages.affected_cancel), new DecisionDialog.Answer(CHANGE, Messages.affected_change)).equals(CHANGE);
+	}
+
+	/** The same spaces, with each partition called as in the design rather than by its stable path. */
+	static List<AffectedSpace> named(List<AffectedSpace> affected, Optional<EffectiveCluster> cluster) {
+		return affected.stream().map(space -> cluster.filter(any -> space.name().startsWith("/dev/disk/"))
+				.map(known -> new AffectedSpace(known.partitions().common().plainPath(space.name()), space.movedBy(), space.before(), space.after()))
+				.orElse(space)).toList();
 	}
 
 	private static Stream<String> texts(AffectedSpace space) {

@@ -4,11 +4,13 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+
 import org.clusterwright.core.compare.RenumberingWatch;
 import org.clusterwright.core.compare.WrittenPlace;
 import org.clusterwright.core.plan.PlacedLineChecks;
 import org.clusterwright.core.plan.Planner;
 import org.clusterwright.core.session.ClusterSession;
+import org.clusterwright.core.session.ClusterSnapshot;
 import org.clusterwright.dsl.ide.ClusterLanguage;
 import org.clusterwright.dsl.ide.LanguageLog;
 import org.clusterwright.dsl.ide.Proposals;
@@ -67,7 +69,8 @@ public final class DesignServices {
 				display.asyncExec(work);
 			}
 		}, e -> ILog.of(DesignServices.class).error(e.toString(), e));
-		session.askBeforeAffecting(affected -> AffectedStorage.isAllowed(display.getActiveShell(), affected));
+		session.askBeforeAffecting(affected -> AffectedStorage.isAllowed(display.getActiveShell(),
+				AffectedStorage.named(affected, session.lastReadable().flatMap(ClusterSnapshot::effective))));
 		session.showOnly(Preferences::shows);
 		return session;
 	}

@@ -28,6 +28,7 @@ import org.clusterwright.model.design.FenceCall;
 import org.clusterwright.model.design.FenceMethod;
 import org.clusterwright.model.design.Heuristic;
 import org.clusterwright.model.design.Option;
+import org.clusterwright.model.design.Partition;
 import org.clusterwright.model.design.Raw;
 import org.clusterwright.model.design.ResourceStatement;
 import org.clusterwright.model.design.Section;
@@ -132,6 +133,8 @@ final class DesignOutline {
 				constraint.getKind() + " " + text(constraint, "terms");
 			// Its usual name is its command, which may have a password.
 			case Heuristic heuristic -> "heuristic";
+			// It is listed below its disk.
+			case Partition partition -> "partition " + partition.getNumber();
 			default -> ElementNames.own(element);
 		};
 	}

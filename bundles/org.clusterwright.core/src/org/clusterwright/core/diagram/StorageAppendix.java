@@ -3,6 +3,7 @@ package org.clusterwright.core.diagram;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -34,9 +35,17 @@ final class StorageAppendix {
 
 	private final List<Box> boxes = new ArrayList<>();
 	private final List<List<Cell>> entries = new ArrayList<>();
+	private final UnaryOperator<String> deviceName;
 	private int row;
 
+	/** With the paths that the nodes use, as the diagram in text has them. */
 	StorageAppendix(EffectiveCluster cluster, DiagramOptions options) {
+		this(cluster, options, UnaryOperator.identity());
+	}
+
+	/** @param deviceName what to call the device at a path */
+	StorageAppendix(EffectiveCluster cluster, DiagramOptions options, UnaryOperator<String> deviceName) {
+		this.deviceName = deviceName;
 		if (!options.shows(Layer.NOTES)) {
 			return;
 		}
@@ -60,8 +69,8 @@ final class StorageAppendix {
 		boxes.add(note.area(0, row++, Grid.widthOf(text), 1));
 	}
 
-	private static String label(EffectiveVolumeGroup group, EffectivePhysicalVolume volume) {
-		return group.name().value() + " on " + volume.device().value();
+	private String label(EffectiveVolumeGroup group, EffectivePhysicalVolume volume) {
+		return group.name().value() + " on " + deviceName.apply(volume.device().value());
 	}
 
 	private void group(EffectiveVolumeGroup group, VolumeExtents extents, int left) {

@@ -40,7 +40,7 @@ final class StorageContents {
 		width = trees.stream().mapToInt(NodeStorageLayout::leastWidth).reduce(Math.max(LEAST_WIDTH, header), Math::max);
 		layouts = trees.stream().map(devices -> new NodeStorageLayout(devices, width)).toList();
 		lines = PeerLine.of(layouts);
-		notes = new StorageAppendix(cluster, options).entries();
+		notes = new StorageAppendix(cluster, options, cluster.partitions().common()::plainPath).entries();
 	}
 
 	String title() {

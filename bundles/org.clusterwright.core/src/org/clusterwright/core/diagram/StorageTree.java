@@ -13,6 +13,7 @@ import org.clusterwright.core.diagram.StorageStack.Group;
 import org.clusterwright.core.diagram.StorageStack.Item;
 import org.clusterwright.core.diagram.StorageStack.Slice;
 import org.clusterwright.core.diagram.StorageStack.Volume;
+import org.clusterwright.core.edits.ElementNames;
 import org.clusterwright.model.design.VolumeGroup;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNode;
@@ -78,7 +79,8 @@ final class StorageTree {
 		List<String> tip = new ArrayList<>(item.tip());
 		if (item.kind() == Kind.PARTITION || item.kind() == Kind.VOLUME) {
 			// It stands next to its disk or group, so the rest of its path says nothing new.
-			label.set(0, text.substring(name.lastIndexOf('/') + 1));
+			String own = ElementNames.name(item.element());
+			label.set(0, own.substring(own.lastIndexOf('/') + 1) + text.substring(name.length()));
 			tip.addFirst(name);
 		} else if (item.kind() == Kind.VOLUME_GROUP && item.element() instanceof VolumeGroup group) {
 			Item lvm = stacks.lvm(cluster.volumes().of(group).orElseThrow());

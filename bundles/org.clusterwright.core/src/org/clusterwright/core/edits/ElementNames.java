@@ -1,6 +1,7 @@
 package org.clusterwright.core.edits;
 
 import org.clusterwright.dsl.ide.ElementsInText;
+import org.clusterwright.model.design.Block;
 import org.clusterwright.model.design.Bmc;
 import org.clusterwright.model.design.Bonds;
 import org.clusterwright.model.design.Cluster;
@@ -24,7 +25,9 @@ import org.clusterwright.model.design.ResourceDefinition;
 import org.clusterwright.model.design.Route;
 import org.clusterwright.model.design.ServiceResource;
 import org.clusterwright.model.design.VmService;
+import org.clusterwright.model.effective.StorageLayout;
 import org.eclipse.emf.ecore.EObject;
+import org.eclipse.xtext.EcoreUtil2;
 
 /** What a user calls an element of a design, with what it is of: "call of pdu2 in method pdu of an-node01". */
 public final class ElementNames {
@@ -39,7 +42,9 @@ public final class ElementNames {
 			case Drbd d -> own(element);
 			case Bonds b -> own(element);
 			case Node n -> own(element) + " of " + n.getName();
-			case Named n when element instanceof Partition || element instanceof LogicalVolume || element instanceof PhysicalVolume || element instanceof DrbdPeer -> own(element) + " of " + n.getName();
+			case Named n when element instanceof Partition ->
+				own(element) + (n.eContainer() instanceof Node node ? " of " + node.getName() : "");
+			case Named n when element instanceof LogicalVolume || element instanceof PhysicalVolume || element instanceof DrbdPeer -> own(element) + " of " + n.getName();
 			case ServiceResource r -> own(element) + " in " + of(service(r));
 			default -> own(element) + " in " + of(owner);
 		};
@@ -55,7 +60,7 @@ public final class ElementNames {
 		return resource instanceof ServiceResource r ? service(r.eContainer()) : resource;
 	}
 
-	/** Without what it is of: "partition 1". */
+	/** Without what it is of: "partition sdb1". */
 	public static String own(EObject element) {
 		return switch (element) {
 			case Bmc b -> "BMC";
@@ -63,7 +68,7 @@ public final class ElementNames {
 			case Psu p -> "power supply " + p.getName();
 			case NodeAddress a -> "address on " + name(a.getNetwork());
 			case FenceCall c -> "call to " + name(c.getDevice());
-			case Partition p -> "partition " + p.getNumber();
+			case Partition p -> "partition " + name(p);
 			case DrbdResource r -> "DRBD resource " + r.getName();
 			case DrbdPeer p -> "peer " + name(p.getNode());
 			case LogicalVolume v -> "volume " + v.getName();
@@ -80,7 +85,40 @@ public final class ElementNames {
 		};
 	}
 
-	private static String name(Named named) {
-		return named == null || named.getName() == null ? "?" : named.getName();
+	/** Without its kind, for a tree, a title or a diagram: "sdb1". What has no name goes by what it refers to. */
+	public static String name(EObject element) {
+		return switch (element) {
+			case null -> "?";
+			case Named named -> named.getName() == null ? "?" : named.getName();
+			case Partition partition -> partitionName(partition);
+			case PhysicalVolume volume ->
+				volume.getDevice() == null ? name(volume.getResource()) : DeviceReferences.bare(volume.getDevice());
+			case Bonds bonds -> String.join(", ", bonds.getBonds().stream().map(ElementNames::name).toList());
+			case FenceCall call -> name(call.getDevice());
+			case GuestDisk disk -> name(disk.getResource() != null ? disk.getResource() : disk.getVolume());
+			case GuestNic nic -> name(nic.getBridge());
+			case DomainMember member -> name(member.getNode());
+			case VmService vm -> name(vm.getGuest());
+			case Route route -> String.valueOf(route.getDestination());
+			default -> own(element);
+		};
+	}
+
+	/** The name, and the node if it is one node's: "eth0 (node1)". */
+	public static String withNode(EObject element) {
+		Node node = EcoreUtil2.getContainerOfType(element.eContainer(), Node.class);
+		return node == null ? name(element) : name(element) + " (" + name(node) + ")";
+	}
+
+	/** The name of the device at a path, which may be a stable one: "sdb1" for /dev/disk/by-partlabel/data-1. */
+	public static String device(StorageLayout layout, String path) {
+		return DeviceReferences.bare(layout.plainPath(path));
+	}
+
+	/** The design refers to a partition by this name, whatever path the nodes use for it. */
+	private static String partitionName(Partition partition) {
+		return partition.eContainer() instanceof Block disk && partition.getNumber() != null
+				? DeviceReferences.bare(new DeviceReferences(disk).device(partition.getNumber()))
+				: String.valueOf(partition.getNumber());
 	}
 }

@@ -27,6 +27,8 @@ public final class ResourceTitles {
 
 	private static String volume(EffectiveCluster cluster, String device) {
 		return cluster.replication().resources().stream().filter(one -> one.volume().device().value().equals(device))
-				.map(one -> one.name().value()).findFirst().orElse(device.replaceFirst("^/dev/", ""));
+				.map(one -> one.name().value()).findFirst()
+				.orElse((device.startsWith("/dev/") ? cluster.partitions().common().plainPath(device) : device)
+						.replaceFirst("^/dev/", ""));
 	}
 }

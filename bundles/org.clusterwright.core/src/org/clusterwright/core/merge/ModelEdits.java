@@ -28,6 +28,7 @@ import org.clusterwright.model.design.Named;
 import org.clusterwright.model.design.Node;
 import org.clusterwright.model.design.NodeAddress;
 import org.clusterwright.model.design.Option;
+import org.clusterwright.model.design.Partition;
 import org.clusterwright.model.design.Raw;
 import org.clusterwright.model.design.Section;
 import org.clusterwright.model.design.Setting;
@@ -141,6 +142,7 @@ final class ModelEdits {
 			case Raw r -> "raw text for " + r.getPath() + within(r);
 			case NodeAddress a -> "the address on " + name(a.getNetwork()) + within(a);
 			case Bonds b -> b.getBonds().stream().map(Bond::getName).collect(Collectors.joining(", "));
+			case Partition p -> "partition " + p.getNumber() + " of " + ElementNames.name(p.eContainer());
 			case EObject other -> ElementNames.of(other);
 		};
 	}

@@ -32,6 +32,7 @@ import org.clusterwright.core.diagram.Shape.Point;
 import org.clusterwright.core.diagram.ShapeStyle;
 import org.clusterwright.core.diagram.StorageDiagram;
 import org.clusterwright.core.diagram.StorageScene;
+import org.clusterwright.core.edits.ElementNames;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.stack.Stacks;
 import org.clusterwright.tests.Designs;
@@ -127,7 +128,16 @@ class StorageDiagramTest {
 		Set<Kind> kinds = Set.of(Kind.NODE, Kind.DEVICE, Kind.PARTITION, Kind.DRBD, Kind.VOLUME_GROUP, Kind.VOLUME,
 				Kind.FILE_SYSTEM, Kind.MOUNT, Kind.GUEST, Kind.EXTENTS, Kind.FREE);
 		return scene.boxes().stream().filter(box -> kinds.contains(box.kind()))
-				.map(box -> box.kind() + box.label().getFirst().replaceFirst(".*/", "")).sorted().toList();
+				.map(box -> box.kind() + shortLabel(box)).sorted().toList();
+	}
+
+	/** The text has the path that the nodes use for a partition, and the picture has its name. */
+	private static String shortLabel(Box box) {
+		String label = box.label().getFirst();
+		if (box.kind() == Kind.PARTITION && label.startsWith("/dev/")) {
+			label = label.replaceFirst("^\\S+", ElementNames.name(box.element().orElseThrow()));
+		}
+		return label.replaceFirst(".*/", "");
 	}
 
 	private static Rectangle area(Box box) {
@@ -188,7 +198,7 @@ class StorageDiagramTest {
 	@ParameterizedTest
 	@CsvSource(delimiter = '|', textBlock = """
 			examples/an-clusterA | vm3 | an-node01 an-node02 | vm3 vm0003_1 an2-vg0 /dev/drbd2 sda7 /dev/sda disk
-			examples/guests | vm2 | node1 node2 | vm2 /dev/drbd1 vg_guests data-1 /dev/sdb
+			examples/guests | vm2 | node1 node2 | vm2 /dev/drbd1 vg_guests sdb1 /dev/sdb
 			examples/three-nodes | files | hv1 hv3 | files hv3-vg0 /dev/drbd2 sda6 /dev/sda
 			""")
 	void aGuestsPathLeadsToTheDisksOfItsNodes(String file, String guest, String nodes, String names) {

@@ -157,7 +157,7 @@ class LaterChangesTest {
 				configure cib { location away { rsc db  node node2.example.com  score 100 } }
 				silence"""), "service db", Map.of());
 		assertEquals(List.of("service web loses depend service:db"), edit.changed());
-		assertEquals(List.of("location away in a configure block", "DRBD resource db", "partition 1 of sdb", "disk sdb",
+		assertEquals(List.of("location away in a configure block", "DRBD resource db", "partition sdb1", "disk sdb",
 				"failover domain prefer_node1"), edit.gone());
 	}
 
