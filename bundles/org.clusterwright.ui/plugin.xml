@@ -259,6 +259,11 @@
     <handler commandId="org.clusterwright.ui.resetField" class="org.clusterwright.ui.editor.forms.ResetFieldHandler">
       <enabledWhen><reference definitionId="org.clusterwright.ui.designIsEdited"/></enabledWhen>
     </handler>
+    <handler commandId="org.eclipse.jdt.ui.edit.text.java.correction.assist.proposals" class="org.clusterwright.ui.editor.forms.QuickFixHandler">
+      <activeWhen>
+        <with variable="activeContexts"><iterate operator="or" ifEmpty="false"><equals value="org.clusterwright.ui.designForm"/></iterate></with>
+      </activeWhen>
+    </handler>
     <handler commandId="org.clusterwright.ui.quickOutline" class="org.clusterwright.ui.editor.source.QuickOutlineHandler">
       <enabledWhen><reference definitionId="org.clusterwright.ui.designIsEdited"/></enabledWhen>
     </handler>

@@ -76,6 +76,14 @@ public final class VolumeFacts {
 		if (row instanceof PhysicalVolume volume && volume.eContainer() instanceof VolumeGroup owner) {
 			return physical(cluster, owner, volume).map(p -> "PV on " + p.device().value()).orElse("");
 		}
-		return volume(cluster, row).map(v -> v.fileSystem().map(Effective::value).orElse("") + v.mount().map(m -> " on " + m.point().value()).orElse("")).orElse("").strip();
+		String own = volume(cluster, row).map(v -> v.fileSystem().map(Effective::value).orElse("") + v.mount().map(m -> " on " + m.point().value()).orElse("")).orElse("").strip();
+		return own.isEmpty() ? volume(cluster, row).flatMap(v -> user(cluster, v)).orElse("") : own;
+	}
+
+	private static Optional<String> user(EffectiveCluster cluster, EffectiveVolume volume) {
+		return cluster.volumes().replicaOn(volume).map(replica -> "DRBD " + replica.name().value())
+				.or(() -> cluster.guests().all().stream()
+						.filter(guest -> guest.disks().stream().anyMatch(disk -> disk.volume().orElse(null) == volume))
+						.map(guest -> "guest " + guest.name().value()).findFirst());
 	}
 }

@@ -3,16 +3,19 @@ package org.clusterwright.core.properties;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+
 import org.clusterwright.dsl.ide.Regions;
 import org.clusterwright.dsl.ide.Regions.Region;
+import org.clusterwright.model.design.Block;
 import org.clusterwright.model.design.DesignPackage;
 import org.clusterwright.model.design.Network;
 import org.clusterwright.model.design.NetworkRole;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
+import org.clusterwright.model.effective.Statements;
 import org.eclipse.emf.ecore.EObject;
 
-/** Whether a network has a role. */
+/** Whether a network has a role. Writing takes the role from the network that had it. */
 public record RoleProperty(NetworkRole role) implements Property {
 	public RoleProperty {
 		Objects.requireNonNull(role);
@@ -31,6 +34,10 @@ public record RoleProperty(NetworkRole role) implements Property {
 	@Override
 	public void write(EObject owner, String text) {
 		if (written(owner).isEmpty()) {
+			// Only one network can have a role.
+			for (Network other : Statements.all((Block) owner.eContainer(), Network.class)) {
+				erase(other);
+			}
 			((Network) owner).getRoles().add(role);
 		}
 	}

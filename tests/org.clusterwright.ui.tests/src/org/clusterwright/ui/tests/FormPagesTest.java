@@ -373,7 +373,7 @@ class FormPagesTest {
 		int fencing = 2;
 		// No node has a fence method; that is said at the nodes, and at the tab where it is fixed.
 		assertEquals(JFaceResources.getResources().get(Icons.overlay(Severity.ERROR)), tabs.getItem(fencing).getImage());
-		assertTrue(tabs.getItem(fencing).getToolTipText().startsWith("Errors: "), tabs.getItem(fencing).getToolTipText());
+		assertNull(tabs.getItem(fencing).getToolTipText(), "the status line counts the problems");
 		assertEquals(tabs.getItem(fencing).getImage(), tabs.getItem(tabs.getItemCount() - 1).getImage());
 		editor.setActivePage(NETWORK);
 		upToDate();

@@ -3,17 +3,20 @@ package org.clusterwright.ui.editor.forms;
 import java.util.List;
 import java.util.stream.Stream;
 
+import org.eclipse.jface.layout.TableColumnLayout;
 import org.eclipse.jface.layout.TreeColumnLayout;
 import org.eclipse.jface.viewers.ColumnWeightData;
 import org.eclipse.swt.graphics.GC;
 import org.eclipse.swt.widgets.Composite;
 import org.eclipse.swt.widgets.Control;
+import org.eclipse.swt.widgets.Table;
+import org.eclipse.swt.widgets.TableItem;
 import org.eclipse.swt.widgets.Tree;
 import org.eclipse.swt.widgets.TreeItem;
 
 /** Makes the columns of a table wide enough for their texts; the table scrolls sideways if they do not fit. */
 final class ColumnWidths {
-	private static final int PADDING = 16;
+	private static final int PADDING = 12;
 	/** In the first column: the icon and the expander. */
 	private static final int ICON_ROOM = 44;
 	/** Of each level of a tree. */
@@ -33,7 +36,7 @@ final class ColumnWidths {
 		for (int i = 0; i < columns.size(); i++) {
 			ElementColumn column = columns.get(i);
 			int text = widest(tree.getItems(), i, gc);
-			double least = Math.max(Math.min(text, MOST_CHARACTERS * character), (column.title().length() + 3) * character);
+			double least = Math.max(Math.min(text, MOST_CHARACTERS * character), gc.textExtent(column.title()).x + character);
 			int width = (int) least + PADDING + (i == 0 ? ICON_ROOM : 0);
 			layout.setColumnData(tree.getColumn(i), new ColumnWeightData(column.characters(), width, true));
 			needed += width;
@@ -43,6 +46,24 @@ final class ColumnWidths {
 		int before = needed(tree);
 		tree.setData(NEEDED, Math.max(needed, before));
 		return needed > before;
+	}
+
+	/** Shares a table's width among its columns in proportion to their texts. */
+	static void share(Table table) {
+		GC gc = new GC(table);
+		int most = (int) (MOST_CHARACTERS * gc.getFontMetrics().getAverageCharacterWidth());
+		TableColumnLayout layout = (TableColumnLayout) table.getParent().getLayout();
+		for (int i = 0; i < table.getColumnCount(); i++) {
+			int title = gc.textExtent(table.getColumn(i).getText()).x + 2 * PADDING;
+			String longest = "";
+			for (TableItem item : table.getItems()) {
+				longest = item.getText(i).length() > longest.length() ? item.getText(i) : longest;
+			}
+			int text = Math.min(gc.textExtent(longest).x, most) + PADDING;
+			layout.setColumnData(table.getColumn(i), new ColumnWeightData(Math.max(title, text), title, true));
+		}
+		gc.dispose();
+		table.getParent().layout();
 	}
 
 	/** The width at which no table in this control cuts off a column; 0 if it has none. */

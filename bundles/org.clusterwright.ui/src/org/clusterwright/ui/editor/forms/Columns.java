@@ -24,6 +24,9 @@ final class Columns extends Layout implements ILayoutExtension {
 	/** A first child with this weight lies above the columns. */
 	private static final int ACROSS = 0;
 
+	/** The key that marks a single column whose fields should not stretch over a wide window. */
+	static final String READABLE = "org.clusterwright.readableWidth";
+	private static final int READABLE_CHARACTERS = 100;
 	private static final int MARGIN = 10;
 	private static final int GAP = 16;
 	/** What a section and a table's border take from the width of a column. */
@@ -76,7 +79,8 @@ final class Columns extends Layout implements ILayoutExtension {
 		int spare = columns.size() == 1 ? -1 : width - 2 * MARGIN - total(columns, flush);
 		Map<Control, Rectangle> places = new LinkedHashMap<>();
 		if (spare < 0) {
-			stack(List.of(composite.getChildren()), MARGIN, MARGIN, width - 2 * MARGIN, flush, places);
+			stack(List.of(composite.getChildren()), MARGIN, MARGIN, Math.min(width - 2 * MARGIN, most(columns)), flush,
+					places);
 			return places;
 		}
 		int weights = columns.stream().mapToInt(column -> weight(column.getFirst())).sum();
@@ -89,6 +93,14 @@ final class Columns extends Layout implements ILayoutExtension {
 			x += share + GAP;
 		}
 		return places;
+	}
+
+	private static int most(List<List<Control>> columns) {
+		if (columns.isEmpty() || columns.getFirst().getFirst().getData(READABLE) == null) {
+			return Integer.MAX_VALUE;
+		}
+		Control column = columns.getFirst().getFirst();
+		return FormSection.characters(column, READABLE_CHARACTERS);
 	}
 
 	/** Returns where the next child would begin. */

@@ -13,6 +13,7 @@ import org.clusterwright.core.constraints.ConstraintRow;
 import org.clusterwright.core.properties.PlacedFindings;
 import org.clusterwright.dsl.ide.Regions;
 import org.clusterwright.model.design.Setting;
+import org.clusterwright.model.findings.Finding;
 import org.clusterwright.model.findings.Place;
 import org.clusterwright.ui.Icons;
 import org.clusterwright.ui.WrappedCells;
@@ -150,6 +151,11 @@ public final class ConstraintTable implements Field {
 
 	private Optional<ConstraintRow> selected() {
 		return Stream.of(table.getSelection()).map(item -> (ConstraintRow) item.getData()).findFirst();
+	}
+
+	/** The problems of the selected constraint. */
+	List<Finding> findings() {
+		return selected().map(row -> shown.findings().in(row.source())).orElse(List.of());
 	}
 
 	/** Selects the constraint that an element is, or is part of. False if there is none. */

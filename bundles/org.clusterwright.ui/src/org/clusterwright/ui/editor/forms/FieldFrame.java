@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
+import org.clusterwright.core.forms.KeyFields;
 import org.clusterwright.core.properties.PlacedFindings;
 import org.clusterwright.core.properties.Property;
 import org.clusterwright.core.session.TypedValues;
@@ -27,6 +28,7 @@ import org.eclipse.jface.fieldassist.ControlDecoration;
 import org.eclipse.jface.fieldassist.FieldDecorationRegistry;
 import org.eclipse.osgi.util.NLS;
 import org.eclipse.swt.SWT;
+import org.eclipse.swt.events.SelectionListener;
 import org.eclipse.swt.layout.GridData;
 import org.eclipse.swt.widgets.Button;
 import org.eclipse.swt.widgets.Composite;
@@ -83,6 +85,7 @@ final class FieldFrame {
 		decoration = new ControlDecoration(control, SWT.LEFT | SWT.CENTER);
 		decoration.setMarginWidth(1);
 		decoration.hide();
+		decoration.addSelectionListener(SelectionListener.widgetSelectedAdapter(e -> offerFixes()));
 		control.setData("org.clusterwright.decoration", decoration);
 		reset = section.toolkit().createLabel(section.grid(), "");
 		reset.setData("org.clusterwright.id", id + ".reset");
@@ -120,8 +123,12 @@ final class FieldFrame {
 		return offered;
 	}
 
-	boolean hasProblem() {
-		return findings.stream().anyMatch(finding -> finding.severity() != Severity.INFO);
+	boolean hasError() {
+		return findings.stream().anyMatch(Finding::isError);
+	}
+
+	List<Finding> findings() {
+		return findings;
 	}
 
 	boolean canBeHidden() {
@@ -146,9 +153,11 @@ final class FieldFrame {
 	private Menu menu(Field field) {
 		Menu menu = new Menu(label);
 		MenuItem resetItem = item(menu, FormMessages.forms_reset, field::reset);
+		MenuItem fix = item(menu, OutlineMessages.quickFix, this::offerFixes);
 		MenuItem show = item(menu, FormMessages.forms_showInSource, this::showInSource);
 		menu.addListener(SWT.Show, e -> {
 			resetItem.setEnabled(reset.getImage() != null && section.page().isWritable());
+			fix.setEnabled(!findings.isEmpty());
 			show.setEnabled(owner().isPresent());
 		});
 		return menu;
@@ -159,6 +168,10 @@ final class FieldFrame {
 		item.setText(text);
 		item.addListener(SWT.Selection, e -> run.run());
 		return item;
+	}
+
+	private void offerFixes() {
+		FormFixes.offer(section.page(), control, this::findings);
 	}
 
 	private void showInSource() {
@@ -180,7 +193,7 @@ final class FieldFrame {
 	}
 
 	String name() {
-		String name = label.getText().isEmpty() && control instanceof Button button ? button.getText() : label.getText();
+		String name = control instanceof Button button ? button.getText() : label.getText();
 		return name.replaceAll(":$", "");
 	}
 
@@ -266,8 +279,8 @@ final class FieldFrame {
 		}
 		Optional<Effective<String>> effective = owner.flatMap(o -> property.effective(state.effective(), o));
 		boolean written = owner.flatMap(property::written).isPresent();
-		// A derived value, such as an address, is worth seeing.
-		unset = !written && property.isOptional() && effective.map(e -> e.origin() instanceof Origin.Default).orElse(true);
+		boolean isDerived = effective.filter(e -> !(e.origin() instanceof Origin.Default)).isPresent();
+		unset = !written && owner.filter(o -> KeyFields.matters(o, property, isDerived)).isEmpty();
 		boolean resettable = written && property.isOptional();
 		image(mark, resettable ? "set" : null);
 		image(reset, resettable ? "reset" : null);

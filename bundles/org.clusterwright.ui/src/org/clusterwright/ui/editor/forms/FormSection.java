@@ -12,9 +12,6 @@ import org.clusterwright.core.properties.Property;
 import org.clusterwright.core.properties.ReferenceProperty;
 import org.clusterwright.dsl.ide.ElementPath;
 import org.clusterwright.model.design.Block;
-import org.clusterwright.model.design.Named;
-import org.clusterwright.model.design.Node;
-import org.clusterwright.model.design.Partition;
 import org.clusterwright.model.design.Statement;
 import org.clusterwright.model.effective.Statements;
 import org.eclipse.emf.ecore.EObject;
@@ -93,6 +90,12 @@ public final class FormSection {
 		return this;
 	}
 
+	/** Lets the section start closed. */
+	public FormSection folded() {
+		setExpanded(false);
+		return this;
+	}
+
 	void setExpanded(boolean expanded) {
 		section.setExpanded(expanded);
 	}
@@ -112,16 +115,8 @@ public final class FormSection {
 
 	/** The same for an element that follows from the row, such as the group that it is in. */
 	public FormSection about(ElementTree table, Function<Optional<EObject>, Optional<? extends EObject>> subject) {
-		table.addRefreshListener(() -> setSubject(subject.apply(table.selectedElement()).map(FormSection::name)));
+		table.addRefreshListener(() -> setSubject(subject.apply(table.selectedElement()).map(ElementNames::withNode)));
 		return this;
-	}
-
-	private static String name(EObject element) {
-		String own = element instanceof Named named ? String.valueOf(named.getName())
-				: element instanceof Partition partition ? String.valueOf(partition.getNumber())
-				: ElementNames.own(element);
-		return element.eContainer() instanceof Node || element instanceof Partition
-				? own + " (" + name(element.eContainer()) + ")" : own;
 	}
 
 	/** Shows or hides the whole section; true where that changes something, and the page has to be laid out anew. */
@@ -199,7 +194,12 @@ public final class FormSection {
 
 	/** A word that is written or not. */
 	public void check(String id, String title, Property property) {
-		new CheckField(new FieldFrame(this, id, "", property), title, target);
+		check(id, "", title, property);
+	}
+
+	/** The first of several check boxes, with a label for them all. */
+	public void check(String id, String label, String title, Property property) {
+		new CheckField(new FieldFrame(this, id, label, property), title, target);
 	}
 
 	/** A value that follows from the rest and cannot be written. */

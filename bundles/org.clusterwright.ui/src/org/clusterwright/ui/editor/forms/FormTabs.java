@@ -1,21 +1,20 @@
 package org.clusterwright.ui.editor.forms;
 
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
+
 import org.clusterwright.core.properties.PlacedFindings;
 import org.clusterwright.model.findings.Finding;
 import org.clusterwright.model.findings.Severity;
 import org.clusterwright.ui.Icons;
 import org.eclipse.jface.resource.ImageDescriptor;
 import org.eclipse.jface.resource.JFaceResources;
-import org.eclipse.osgi.util.NLS;
 import org.eclipse.swt.custom.CTabItem;
 import org.eclipse.swt.graphics.ImageData;
 import org.eclipse.swt.graphics.PaletteData;
 import org.eclipse.swt.widgets.Widget;
 
-/** Shows at the tabs of the pages the worst of their findings, and in the tooltips how many there are. */
+/** Shows at the tabs of the pages the worst of their findings. */
 public final class FormTabs {
 	private static final ImageDescriptor NO_MARK = ImageDescriptor.createFromImageDataProvider(FormTabs::blank);
 
@@ -28,11 +27,6 @@ public final class FormTabs {
 		var image = JFaceResources.getResources().get(worst.filter(s -> s != Severity.INFO).map(Icons::overlay).orElse(NO_MARK));
 		if (tab.getImage() != image) {
 			tab.setImage(image);
-		}
-		String tip = worst.isEmpty() ? null
-				: NLS.bind(FormMessages.forms_counts, new Object[] { count(findings, Severity.ERROR), count(findings, Severity.WARNING), count(findings, Severity.INFO) });
-		if (!Objects.equals(tab.getToolTipText(), tip)) {
-			tab.setToolTipText(tip);
 		}
 	}
 
@@ -47,9 +41,5 @@ public final class FormTabs {
 		ImageData blank = new ImageData(mark.width * zoom / 100, mark.height * zoom / 100, 24, new PaletteData(0xFF0000, 0xFF00, 0xFF));
 		blank.alphaData = new byte[blank.width * blank.height];
 		return blank;
-	}
-
-	private static long count(List<Finding> findings, Severity severity) {
-		return findings.stream().filter(f -> f.severity() == severity).count();
 	}
 }

@@ -54,12 +54,15 @@ import org.eclipse.ui.PlatformUI;
 
 /**
  * All parameters that the catalogue has for an element, with the value that holds and where it comes from; a value is written by typing over it.
- * What is only a default is behind "More", unless the agent or program cannot work without it.
+ * What is only a default is behind the section's check box, unless the agent or program cannot work without it. A table without rows is hidden.
  */
 public final class OptionTable implements Field {
+	private static final int OPEN_LINES = 8;
+
 	private final FormSection section;
 	private final Function<EObject, List<ParameterRow>> source;
 	private final TableViewer viewer;
+	private final Composite area;
 	private final Text filter;
 	private final Button more;
 	private final Button reset;
@@ -68,6 +71,7 @@ public final class OptionTable implements Field {
 	private final CellTyping typing;
 	private final int lines;
 	private List<ParameterRow> rows = List.of();
+	private List<String> unset = List.of();
 	private List<String> signature = List.of();
 	private ElementPath path;
 	private Label helpLine;
@@ -79,7 +83,7 @@ public final class OptionTable implements Field {
 		this.lines = lines;
 		String key = section.page().key() + "." + id;
 		typing = new CellTyping(section.page(), key, this::repaint);
-		Composite area = section.toolkit().createComposite(section.grid());
+		area = section.toolkit().createComposite(section.grid());
 		FormSection.wide(area);
 		GridLayoutFactory.fillDefaults().numColumns(2).applyTo(area);
 		filter = section.toolkit().createText(area, "", SWT.SINGLE | SWT.SEARCH);
@@ -140,6 +144,7 @@ public final class OptionTable implements Field {
 				revert();
 			}
 		});
+		section.unsetFields().add(this);
 		section.page().add(this);
 	}
 
@@ -148,7 +153,7 @@ public final class OptionTable implements Field {
 		actions.put(button(reset.getParent(), id() + "." + id, title, run), enabled);
 	}
 
-	/** Shows the selected row's help below the table. Defaults then fill the lines that would stay empty. */
+	/** Shows the selected row's help below the table. Defaults then fill the lines that would stay empty, and "More" shows the rest. */
 	public void showHelp() {
 		Composite buttons = reset.getParent();
 		helpLine = section.toolkit().createLabel(buttons.getParent(), "\n", SWT.WRAP);
@@ -156,10 +161,7 @@ public final class OptionTable implements Field {
 	}
 
 	private String whyEmpty() {
-		if (owner().isEmpty()) {
-			return "";
-		}
-		return filter.getText().isBlank() ? FormMessages.forms_optionNone : NLS.bind(FormMessages.forms_optionNoMatch, filter.getText().strip());
+		return filter.getText().isBlank() ? "" : NLS.bind(FormMessages.forms_optionNoMatch, filter.getText().strip());
 	}
 
 	private Button button(Composite parent, String id, String title, Runnable run) {
@@ -215,6 +217,16 @@ public final class OptionTable implements Field {
 		return viewer.getTable();
 	}
 
+	/** Holds the table, its search box and its buttons. */
+	Composite area() {
+		return area;
+	}
+
+	/** The names of the rows that the section's check box shows or hides. */
+	List<String> unsetParameters() {
+		return unset;
+	}
+
 	List<ParameterRow> rows() {
 		return rows;
 	}
@@ -262,7 +274,7 @@ public final class OptionTable implements Field {
 	public void refresh(FormState state) {
 		ElementPath before = path;
 		path = section.target().get().filter(p -> state.find(p).isPresent()).orElse(null);
-		if (!Objects.equals(before, path) && !filter.getText().isEmpty()) {
+		if ((!Objects.equals(before, path) || !isSearchable()) && !filter.getText().isEmpty()) {
 			// It would hide the parameters of the newly selected element.
 			filter.setText("");
 		}
@@ -275,6 +287,7 @@ public final class OptionTable implements Field {
 			int top = viewer.getTable().getTopIndex();
 			rows = shown;
 			viewer.setInput(rows);
+			ColumnWidths.share(control());
 			rows.stream().filter(r -> r.id().equals(selected)).findFirst().ifPresent(r -> viewer.setSelection(new StructuredSelection(r)));
 			viewer.getTable().setTopIndex(top);
 		} else if (!viewer.isCellEditorActive()) {
@@ -282,11 +295,44 @@ public final class OptionTable implements Field {
 			rows = shown;
 			IntStream.range(0, rows.size()).forEach(i -> control().getItem(i).setData(rows.get(i)));
 		}
+		if (path != null) {
+			arrange();
+		}
 		enable();
 	}
 
+	private boolean isSearchable() {
+		return helpLine != null || section.unsetFields().isOpen();
+	}
+
+	/** Shows no more than the rows need. */
+	private void arrange() {
+		section.showRow(!rows.isEmpty() || !filter.getText().isBlank(), area);
+		if (helpLine != null) {
+			return;
+		}
+		GridData size = (GridData) control().getParent().getLayoutData();
+		int shownLines = Math.min(rows.size(), Math.max(lines, OPEN_LINES));
+		int height = size.heightHint;
+		if (!rows.isEmpty() && filter.getText().isBlank()) {
+			height = (shownLines + 1) * control().getItemHeight() + TreeHeight.TRIM;
+		}
+		if (height != size.heightHint || more.getVisible() || filter.getVisible() != isSearchable()) {
+			size.heightHint = height;
+			more.setVisible(false);
+			filter.setVisible(isSearchable());
+			GridDataFactory.swtDefaults().exclude(true).applyTo(more);
+			GridDataFactory.fillDefaults().span(2, 1).exclude(!isSearchable()).applyTo(filter);
+			area.layout();
+			section.page().rowsChanged();
+		}
+	}
+
 	private List<ParameterRow> shown(EObject owner) {
-		Map<Boolean, List<ParameterRow>> all = source.apply(owner).stream()
+		List<ParameterRow> known = source.apply(owner);
+		unset = helpLine != null ? List.of()
+				: known.stream().filter(row -> !isSet(row, owner)).map(ParameterRow::id).toList();
+		Map<Boolean, List<ParameterRow>> all = known.stream()
 				.collect(Collectors.partitioningBy(row -> isShown(row, owner)));
 		int spare = helpLine == null || !filter.getText().isBlank() ? 0 : Math.max(0, lines - all.get(true).size());
 		return Stream.concat(all.get(true).stream(), all.get(false).stream().limit(spare)).toList();
@@ -310,7 +356,11 @@ public final class OptionTable implements Field {
 		if (!typed.isEmpty()) {
 			return row.id().toLowerCase(Locale.ROOT).contains(typed);
 		}
-		return more.getSelection() || row.common() || typed(row).isPresent() || row.property().written(owner).isPresent()
+		return (helpLine == null ? section.unsetFields().isOpen() : more.getSelection()) || isSet(row, owner);
+	}
+
+	private boolean isSet(ParameterRow row, EObject owner) {
+		return row.common() || typed(row).isPresent() || row.property().written(owner).isPresent()
 				|| effective(row).filter(e -> !(e.origin() instanceof Origin.Default)).isPresent();
 	}
 

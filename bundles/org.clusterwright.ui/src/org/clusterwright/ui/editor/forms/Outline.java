@@ -20,9 +20,14 @@ import org.clusterwright.core.properties.NativeStatements;
 import org.clusterwright.dsl.ide.ElementPath;
 import org.clusterwright.model.design.Bonds;
 import org.clusterwright.model.design.DesignFactory;
+import org.clusterwright.model.design.Guest;
+import org.clusterwright.model.design.GuestDisk;
+import org.clusterwright.model.design.GuestNic;
 import org.clusterwright.model.design.Named;
+import org.clusterwright.model.design.Route;
 import org.clusterwright.model.design.Section;
 import org.clusterwright.model.design.Statement;
+import org.clusterwright.model.design.VmService;
 import org.clusterwright.model.effective.Statements;
 import org.eclipse.emf.ecore.EObject;
 import org.eclipse.jface.layout.GridLayoutFactory;
@@ -118,6 +123,7 @@ public final class Outline {
 	Outline(DesignFormPage page, Composite column, Function<EObject, List<? extends EObject>> children) {
 		this.page = page;
 		this.column = column;
+		column.setData(Columns.READABLE, true);
 		this.children = children;
 		ScrolledForm form = page.getManagedForm().getForm();
 		SashForm split = (SashForm) form.getParent();
@@ -206,15 +212,20 @@ public final class Outline {
 			}
 		}
 		String own = NativeSection.isNative(row) ? NativeStatements.what(row) : labels.apply(row);
-		return own.isEmpty() && !(row instanceof Named) ? ElementNames.own(row) : own;
+		if (!own.isEmpty() || row instanceof Named) {
+			return own;
+		}
+		// These stand among rows of other kinds, and go by the name of something else.
+		boolean needsKind = row instanceof GuestDisk || row instanceof GuestNic || row instanceof Route
+				|| row instanceof VmService;
+		return needsKind ? ElementNames.own(row) : ElementNames.name(row);
 	}
 
 	/** Shows the sections of the selected row. A page opens on the first thing below its first heading. */
 	void refresh() {
 		if (!isStarted && !tree.paths().isEmpty()) {
 			isStarted = true;
-			tree.paths().stream().limit(2).filter(path -> !isHeading(tree.element(path).orElseThrow()))
-					.forEach(tree::select);
+			firstThing().ifPresent(tree::select);
 		}
 		width.fitSoon();
 		shown.forEach((section, isShown) -> {
@@ -223,6 +234,13 @@ public final class Outline {
 				page.getManagedForm().getForm().setOrigin(0, 0);
 			}
 		});
+	}
+
+	/** Guests have a heading of their own, below that of the services. */
+	private Optional<ElementPath> firstThing() {
+		List<ElementPath> rows = tree.paths();
+		return rows.stream().limit(2).filter(path -> !isHeading(tree.element(path).orElseThrow())).findFirst()
+				.or(() -> rows.stream().filter(path -> tree.element(path).orElseThrow() instanceof Guest).findFirst());
 	}
 
 	/** Selects the row of an element, or the nearest that holds it. */

@@ -2,6 +2,7 @@ package org.clusterwright.ui.editor.forms;
 
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.List;
 import java.util.stream.Stream;
 
 import org.eclipse.swt.SWT;
@@ -10,24 +11,34 @@ import org.eclipse.swt.graphics.GC;
 import org.eclipse.swt.widgets.Tree;
 import org.eclipse.swt.widgets.TreeItem;
 
-/** Widens the tree beside a form until its labels are whole, unless the user has moved the sash. */
+/**
+ * Makes the tree beside a form as wide as its labels need, unless the user has moved the sash. The form gets the rest,
+ * and so does not move when the generated files come or go.
+ */
 final class OutlineWidth {
-	private static final int LEAST_PERCENT = 38;
-	private static final int MOST_PERCENT = 48;
+	private static final int LEAST_CHARACTERS = 24;
+	private static final int MEASURED = 6;
+	private static final int MOST_PERCENT = 45;
 	/** Around a label: its icon, the border and the margins. */
-	private static final int TRIM = 40;
+	private static final int TRIM = 34;
 
 	private final SashForm split;
 	private final Tree tree;
-	private int percent = LEAST_PERCENT;
+	/** In pixels. */
+	private int wanted;
 	private int[] weights;
 
 	OutlineWidth(SashForm split, Tree tree) {
 		this.split = split;
 		this.tree = tree;
-		apply();
+		wanted = FormSection.characters(tree, LEAST_CHARACTERS);
+		split.setWeights(1, 2);
+		weights = split.getWeights();
 		tree.addListener(SWT.Expand, e -> fitSoon());
-		split.addListener(SWT.Resize, e -> fitSoon());
+		split.addListener(SWT.Resize, e -> {
+			apply();
+			fitSoon();
+		});
 	}
 
 	/** New rows have no bounds yet. */
@@ -35,25 +46,34 @@ final class OutlineWidth {
 		tree.getDisplay().asyncExec(() -> {
 			if (!tree.isDisposed() && tree.isVisible() && split.getSize().x > 0
 					&& Arrays.equals(weights, split.getWeights())) {
-				shown(tree.getItems()).max(Comparator.comparing(item -> item.getText().length())).ifPresent(this::fit);
+				fit(shown(tree.getItems()).sorted(Comparator.comparing(item -> -item.getText().length()))
+						.limit(MEASURED).toList());
 			}
 		});
 	}
 
-	private void fit(TreeItem longest) {
+	/** Headings are bold, so the label with the most letters need not be the widest. */
+	private void fit(List<TreeItem> longest) {
 		GC gc = new GC(tree);
-		int width = longest.getImageBounds(0).x + gc.stringExtent(longest.getText()).x + TRIM;
+		int width = 0;
+		for (TreeItem item : longest) {
+			gc.setFont(item.getFont(0));
+			width = Math.max(width, item.getImageBounds(0).x + gc.stringExtent(item.getText()).x + TRIM);
+		}
 		gc.dispose();
-		int wanted = Math.min(Math.ceilDiv(100 * width, split.getSize().x), MOST_PERCENT);
-		if (wanted > percent) {
-			percent = wanted;
+		if (width > wanted) {
+			wanted = width;
 			apply();
 		}
 	}
 
 	private void apply() {
-		split.setWeights(percent, 100 - percent);
-		weights = split.getWeights();
+		int whole = split.getSize().x;
+		if (whole > 0 && Arrays.equals(weights, split.getWeights())) {
+			int own = Math.min(wanted, whole * MOST_PERCENT / 100);
+			split.setWeights(own, whole - own);
+			weights = split.getWeights();
+		}
 	}
 
 	private static Stream<TreeItem> shown(TreeItem[] items) {

@@ -8,7 +8,7 @@ final class TreeHeight {
 	/** For the hint of an empty table. */
 	private static final int EMPTY_LINES = 2;
 	/** For the border, and for the header, which is taller than a row. */
-	private static final int TRIM = 18;
+	static final int TRIM = 18;
 
 	private final Tree tree;
 	private final int most;

@@ -4,21 +4,27 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Collectors;
 
+import org.clusterwright.core.forms.KeyFields;
 import org.eclipse.jface.layout.GridDataFactory;
 import org.eclipse.osgi.util.NLS;
 import org.eclipse.swt.SWT;
 import org.eclipse.swt.widgets.Button;
 
-/** Hides the unset fields of a section behind a check box, so that a form leads with what is set or required. */
+/**
+ * Hides the unset fields and parameters of a section behind one check box, so that a form leads with what is set or
+ * {@link KeyFields matters}.
+ */
 final class UnsetFields {
 	/** Fewer fields take hardly more room than the check box. */
 	private static final int LEAST_HIDDEN = 3;
+	private static final int MOST_NAMED = 20;
 	private static final int INDENT = 18;
 
 	private final FormSection section;
 	private final List<FieldFrame> frames = new ArrayList<>();
+	/** Null in a section without a table of parameters. */
+	private OptionTable table;
 	private Button toggle;
 
 	UnsetFields(FormSection section) {
@@ -30,11 +36,23 @@ final class UnsetFields {
 		frame.last().addDisposeListener(e -> frames.remove(frame));
 	}
 
+	void add(OptionTable parameters) {
+		table = parameters;
+	}
+
+	/** Whether the user has asked to see everything. */
+	boolean isOpen() {
+		return toggle != null && toggle.getSelection();
+	}
+
 	/** Call it once all the fields of a page are refreshed. */
 	static void arrange(List<Field> fields) {
 		Set<UnsetFields> sections = new LinkedHashSet<>();
 		for (Field field : fields) {
 			FieldFrame.around(field).ifPresent(frame -> sections.add(frame.section().unsetFields()));
+			if (field instanceof OptionTable parameters) {
+				sections.add(parameters.section().unsetFields());
+			}
 		}
 		sections.forEach(UnsetFields::arrange);
 	}
@@ -44,36 +62,48 @@ final class UnsetFields {
 		if (offered.isEmpty() && section.target().get().isEmpty()) {
 			return;
 		}
+		List<String> parameters = table == null ? List.of() : table.unsetParameters();
 		List<FieldFrame> unset = offered.stream().filter(FieldFrame::canBeHidden).toList();
 		// A form is never left empty. A missing value is reported at the element's name, and must stay in view.
-		boolean folds = unset.size() >= LEAST_HIDDEN && unset.size() < offered.size()
-				&& offered.stream().noneMatch(FieldFrame::hasProblem);
-		if (folds) {
-			label(unset);
-		}
+		boolean folds = (unset.size() >= LEAST_HIDDEN || !parameters.isEmpty()) && unset.size() < offered.size()
+				&& offered.stream().noneMatch(FieldFrame::hasError);
+		List<String> hidden = new ArrayList<>();
 		for (FieldFrame frame : offered) {
-			if (!folds || !unset.contains(frame)) {
+			if (folds && unset.contains(frame)) {
+				hidden.add(frame.name());
+			} else {
 				frame.keepShown();
 			}
-			frame.setShown(!frame.canBeHidden() || toggle.getSelection());
+			frame.setShown(!frame.canBeHidden() || isOpen());
+		}
+		hidden.addAll(parameters);
+		if (!hidden.isEmpty()) {
+			label(hidden);
 		}
 		if (toggle != null) {
-			section.showRow(folds, toggle);
+			section.showRow(!hidden.isEmpty(), toggle);
 		}
 	}
 
-	private void label(List<FieldFrame> unset) {
+	private void label(List<String> hidden) {
 		if (toggle == null) {
 			toggle = section.toolkit().createButton(section.grid(), "", SWT.CHECK);
-			toggle.setData("org.clusterwright.id", frames.getFirst().id() + ".unset");
-			toggle.moveBelow(frames.getLast().last());
+			toggle.setData("org.clusterwright.id", (frames.isEmpty() ? table.id() : frames.getFirst().id()) + ".unset");
+			if (table == null) {
+				toggle.moveBelow(frames.getLast().last());
+			} else {
+				toggle.moveAbove(table.area());
+			}
 			GridDataFactory.fillDefaults().span(FormSection.COLUMNS, 1).indent(INDENT, 0).applyTo(toggle);
 			toggle.addListener(SWT.Selection, e -> section.page().rebind());
-			section.page().rowsChanged();
+			// The section is laid out again when the box is shown.
+			toggle.setVisible(false);
 		}
-		String names = unset.stream().map(FieldFrame::name).collect(Collectors.joining("\n"));
-		if (!names.equals(toggle.getToolTipText())) {
-			toggle.setText(NLS.bind(OutlineMessages.showUnset, unset.size()));
+		String text = hidden.size() == 1 ? OutlineMessages.showOne : NLS.bind(OutlineMessages.showUnset, hidden.size());
+		String names = String.join(", ", hidden.subList(0, Math.min(hidden.size(), MOST_NAMED)))
+				+ (hidden.size() > MOST_NAMED ? ", \u2026" : "");
+		if (!text.equals(toggle.getText()) || !names.equals(toggle.getToolTipText())) {
+			toggle.setText(text);
 			toggle.setToolTipText(names);
 		}
 	}

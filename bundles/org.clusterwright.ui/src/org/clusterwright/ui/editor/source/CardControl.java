@@ -1,6 +1,8 @@
 package org.clusterwright.ui.editor.source;
 
 import java.util.Map;
+
+import org.clusterwright.ui.editor.fixes.FixProposal;
 import org.eclipse.jface.text.AbstractInformationControl;
 import org.eclipse.jface.text.IInformationControlCreator;
 import org.eclipse.jface.text.IInformationControlExtension2;

@@ -4,8 +4,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+
 import org.clusterwright.dsl.ide.hovers.HoverCard;
 import org.clusterwright.model.findings.Finding;
+import org.clusterwright.ui.editor.fixes.FixProposal;
 import org.eclipse.jface.resource.JFaceColors;
 import org.eclipse.swt.SWT;
 import org.eclipse.swt.custom.StyleRange;

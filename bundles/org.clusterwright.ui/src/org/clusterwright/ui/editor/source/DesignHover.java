@@ -5,10 +5,12 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+
 import org.clusterwright.core.session.ClusterSnapshot;
 import org.clusterwright.dsl.ide.hovers.HoverCard;
 import org.clusterwright.dsl.ide.hovers.Hovers;
 import org.clusterwright.model.findings.Finding;
+import org.clusterwright.ui.editor.fixes.FixProposal;
 import org.eclipse.jface.text.IInformationControlCreator;
 import org.eclipse.jface.text.IRegion;
 import org.eclipse.jface.text.ITextHover;

@@ -1,17 +1,16 @@
 package org.clusterwright.ui.editor.source;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntConsumer;
 import java.util.function.Supplier;
+
 import org.clusterwright.core.session.ClusterSession;
 import org.clusterwright.core.session.ClusterSnapshot;
-import org.clusterwright.dsl.ide.ParsedDesign;
-import org.clusterwright.dsl.ide.fixes.QuickFix;
 import org.clusterwright.dsl.ide.fixes.QuickFixes;
 import org.clusterwright.model.findings.Finding;
 import org.clusterwright.ui.Messages;
+import org.clusterwright.ui.editor.fixes.FixProposal;
 import org.eclipse.jface.resource.LocalResourceManager;
 import org.eclipse.jface.text.contentassist.ICompletionProposal;
 import org.eclipse.jface.text.quickassist.IQuickAssistInvocationContext;
@@ -35,23 +34,7 @@ final class QuickAssist implements IQuickAssistProcessor {
 	List<FixProposal> at(int offset) {
 		ClusterSession open = session.get().orElse(null);
 		ClusterSnapshot state = open == null ? null : open.current().filter(open::isUpToDate).orElse(null);
-		return state == null ? List.of() : proposals(state.design(), QuickFixes.at(state.design(), offset), open);
-	}
-
-	private List<FixProposal> proposals(ParsedDesign design, List<QuickFix> fixes, ClusterSession open) {
-		List<FixProposal> found = new ArrayList<>();
-		List<String> rules = new ArrayList<>();
-		fixes.forEach(f -> found.add(FixProposal.one(f, design.text(), open, images, cursor)));
-		for (QuickFix fix : fixes) {
-			if (!rules.contains(fix.rule())) {
-				rules.add(fix.rule());
-				long count = QuickFixes.count(design, fix);
-				if (count > 1) {
-					found.add(FixProposal.all(fix, count, design.text(), open, images, cursor));
-				}
-			}
-		}
-		return found;
+		return state == null ? List.of() : FixProposal.of(state.design(), QuickFixes.at(state.design(), offset), open, images, cursor);
 	}
 
 	/** The reason why nothing in the file can be fixed now. */

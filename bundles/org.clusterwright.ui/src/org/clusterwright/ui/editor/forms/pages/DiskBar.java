@@ -3,6 +3,8 @@ package org.clusterwright.ui.editor.forms.pages;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+
+import org.clusterwright.core.edits.ElementNames;
 import org.clusterwright.core.facts.DiskBarLayout;
 import org.clusterwright.core.facts.DiskBarLayout.Part;
 import org.clusterwright.core.facts.SizeTexts;
@@ -116,7 +118,7 @@ final class DiskBar {
 
 	private DiskBarLayout layout() {
 		int width = canvas.getClientArea().width - 1;
-		return disk == null || !wholeUse.isEmpty() ? DiskBarLayout.empty() : DiskBarLayout.of(disk, width, FormSection.characters(canvas, 3) + 2 * PAD);
+		return disk == null || !wholeUse.isEmpty() ? DiskBarLayout.empty() : DiskBarLayout.of(disk, width, FormSection.characters(canvas, 5) + 2 * PAD);
 	}
 
 	private void key(Event e) {
@@ -217,7 +219,7 @@ final class DiskBar {
 
 	private List<String> lines(Part part) {
 		String size = SizeTexts.of(part.sectors() * disk.sectorSize().value());
-		return part.partition().map(p -> List.of(String.valueOf(p.number()),
+		return part.partition().map(p -> List.of(ElementNames.name(p.design()),
 				use(p.design()).isEmpty() ? size : use(p.design())))
 				.orElseGet(() -> List.of( FormMessages.storage_free, size));
 	}
@@ -229,7 +231,7 @@ final class DiskBar {
 	/** All that is to be said of a part, for tooltips and for screen readers. */
 	private String text(Part part) {
 		String size = SizeTexts.of(part.sectors() * disk.sectorSize().value());
-		String what = part.partition().map(p -> (p.device() + " " + use(p.design())).strip()).orElse(FormMessages.storage_free);
+		String what = part.partition().map(p -> (ElementNames.name(p.design()) + " " + use(p.design())).strip()).orElse(FormMessages.storage_free);
 		return NLS.bind(FormMessages.storage_barTip, new Object[] { what, size, String.valueOf(part.firstSector()), String.valueOf(part.lastSector()) });
 	}
 

@@ -11,9 +11,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
+import org.clusterwright.core.edits.ElementNames;
 import org.clusterwright.core.facts.ConfiguredResources;
 import org.clusterwright.core.facts.DrbdFacts;
 import org.clusterwright.core.facts.SizeTexts;
+import org.clusterwright.core.forms.ReplicaNetworkProperty;
 import org.clusterwright.core.properties.Derivation;
 import org.clusterwright.core.properties.DualPrimaryProperty;
 import org.clusterwright.core.properties.FeatureProperty;
@@ -28,9 +30,11 @@ import org.clusterwright.model.design.DrbdResource;
 import org.clusterwright.model.design.Node;
 import org.clusterwright.model.effective.DrbdSums;
 import org.clusterwright.model.effective.Effective;
+import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.ReplicaDisk;
 import org.clusterwright.model.effective.ReplicatedResource;
 import org.clusterwright.model.effective.Statements;
+import org.clusterwright.model.effective.StorageLayout;
 import org.clusterwright.ui.editor.forms.ConfiguredNote;
 import org.clusterwright.ui.editor.forms.DesignFormPage;
 import org.clusterwright.ui.editor.forms.ElementActions;
@@ -61,14 +65,14 @@ public final class DrbdPage extends DesignFormPage {
 		hosts(outline.form(FormMessages.drbd_hosts, DrbdResource.class));
 		new OptionTable(outline.form(FormMessages.drbd_options, DrbdResource.class), "options", 6, true,
 				ParameterRow::drbd);
-		offsets(outline.form(FormMessages.drbd_columnMetaDisk, DrbdResource.class));
+		offsets(outline.form(FormMessages.drbd_columnMetaDisk, DrbdResource.class).folded());
 		Outline.Heading all = outline.heading(OutlineMessages.drbdSettings).when(state -> drbd().isPresent())
 				.holding(Drbd.class::isInstance);
 		common(all.section(FormMessages.drbd_common, this::drbd));
 		policies(all.section(FormMessages.drbd_splitBrain, this::drbd));
 		startup(all.section(FormMessages.drbd_startup, this::drbd));
 		new OptionTable(all.section(FormMessages.drbd_commonOptions, this::drbd), "common-options", 9, true,
-				ParameterRow::drbd);
+				o -> ParameterRow.drbd(o).stream().filter(row -> !row.id().equals("version")).toList());
 	}
 
 	private Optional<ElementPath> drbd() {
@@ -126,18 +130,19 @@ public final class DrbdPage extends DesignFormPage {
 
 	private static void resource(FormSection section) {
 		section.text("resource-name", FormMessages.forms_name, FeatureProperty.name());
-		section.text("label", FormMessages.drbd_label, FeatureProperty.of(DRBD_RESOURCE__LABEL).derivedBy(replicated(r -> Optional.of(r.label()))));
 		section.text("disk", FormMessages.drbd_disk, FeatureProperty.of(DRBD_RESOURCE__DISK));
+		section.choice("network", OutlineMessages.replicaNetwork, new ReplicaNetworkProperty());
 		section.text("hosts", FormMessages.drbd_between, hosts());
+		section.check("resource-dual-primary", FormMessages.drbd_resourceDualPrimary, new DualPrimaryProperty());
+		section.text("port", FormMessages.drbd_port, of("port").derivedBy(DrbdFacts::port));
+		section.text("device", FormMessages.drbd_device, of("device").derivedBy(replicated(r -> Optional.of(r.volume().device()))));
+		section.fact("usable", FormMessages.drbd_usable, DrbdFacts::usable);
+		section.text("label", FormMessages.drbd_label, FeatureProperty.of(DRBD_RESOURCE__LABEL).derivedBy(replicated(r -> Optional.of(r.label()))));
 		section.choice("resource-protocol", FormMessages.drbd_protocol,
 				of("protocol").derivedBy((c, o) -> DrbdFacts.resource(c, o).map(r -> c.replication().protocol(r))));
 		section.text("resource-rate", FormMessages.drbd_rate, of("rate").derivedBy((c, o) -> DrbdFacts.option(c, o, "syncer", "rate")));
-		section.check("resource-dual-primary", FormMessages.drbd_resourceDualPrimary, new DualPrimaryProperty());
-		section.text("port", FormMessages.drbd_port, of("port").derivedBy(DrbdFacts::port));
 		section.text("minor", FormMessages.drbd_minor, of("minor").derivedBy(replicated(r -> Optional.of(r.volume().minor()))));
-		section.text("device", FormMessages.drbd_device, of("device").derivedBy(replicated(r -> Optional.of(r.volume().device()))));
 		section.text("resource-meta-disk", FormMessages.drbd_metaDisk, of("meta-disk").derivedBy(replicated(r -> r.volume().disks().stream().findFirst().map(ReplicaDisk::metaDisk))));
-		section.fact("usable", FormMessages.drbd_usable, DrbdFacts::usable);
 	}
 
 	private static void offsets(FormSection section) {
@@ -155,23 +160,35 @@ public final class DrbdPage extends DesignFormPage {
 			List<ElementColumn> columns = new ArrayList<>(List.of(ElementColumn.shown(FormMessages.drbd_columnHost, 14, n -> String.valueOf(((Node) n).getName()))));
 			outline.around(DrbdResource.class).filter(r -> r.getName() != null)
 					.ifPresent(r -> columns.addAll(columns(r.getName())));
+			if (columns.size() > 1 && !hasMetadataDisk(state.effective(), outline.around(DrbdResource.class).get())) {
+				columns.removeLast();
+			}
 			return columns;
 		});
+	}
+
+	/** Internal metadata is the same on every node, and needs no column. */
+	private static boolean hasMetadataDisk(EffectiveCluster cluster, DrbdResource resource) {
+		return DrbdFacts.resource(cluster, resource).stream().flatMap(found -> found.volume().disks().stream())
+				.anyMatch(disk -> !disk.metaDisk().value().equals("internal"));
 	}
 
 	private List<ElementColumn> columns(String resource) {
 		return List.of(
 				ElementColumn.of(org.eclipse.osgi.util.NLS.bind(FormMessages.drbd_columnPeerDisk, resource), 12,
-						new PeerProperty(resource, FeatureProperty.of(DRBD_PEER__DISK), (c, n) -> disk(c, resource, n).flatMap(ReplicaDisk::disk))),
+						new PeerProperty(resource, FeatureProperty.of(DRBD_PEER__DISK), (c, n) -> disk(c, resource, n).flatMap(d -> diskName(c, d)))),
 				ElementColumn.of(FormMessages.drbd_columnAddress, 12,
 						new PeerProperty(resource, of("address"), (c, n) -> disk(c, resource, n).flatMap(d -> d.host().address()))),
 				ElementColumn.of(FormMessages.drbd_columnPort, 7, new PeerProperty(resource, of("port"), (c, n) -> disk(c, resource, n).map(d -> d.host().port()))),
-				ElementColumn.of(FormMessages.drbd_columnMetaDisk, 10, new PeerProperty(resource, of("meta-disk"), (c, n) -> disk(c, resource, n).map(ReplicaDisk::metaDisk))),
-				ElementColumn.shown(FormMessages.drbd_columnUsable, 11,
-						n -> state().flatMap(s -> disk(s.effective(), resource, n)).flatMap(ReplicaDisk::usableBytes).map(SizeTexts::of).orElse("")));
+				ElementColumn.of(FormMessages.drbd_columnMetaDisk, 10, new PeerProperty(resource, of("meta-disk"), (c, n) -> disk(c, resource, n).map(ReplicaDisk::metaDisk))));
 	}
 
-	private static Optional<ReplicaDisk> disk(org.clusterwright.model.effective.EffectiveCluster cluster, String resource, EObject node) {
+	private static Optional<Effective<String>> diskName(EffectiveCluster cluster, ReplicaDisk disk) {
+		StorageLayout layout = cluster.partitions().of(disk.host().node());
+		return disk.disk().map(path -> path.map(device -> ElementNames.device(layout, device)));
+	}
+
+	private static Optional<ReplicaDisk> disk(EffectiveCluster cluster, String resource, EObject node) {
 		return cluster.replication().resources().stream().filter(r -> r.name().value().equals(resource)).findFirst().flatMap(r -> DrbdFacts.disk(cluster, r.design(), node));
 	}
 }

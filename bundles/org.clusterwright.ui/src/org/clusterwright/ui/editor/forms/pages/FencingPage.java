@@ -130,7 +130,7 @@ public final class FencingPage extends DesignFormPage {
 
 	private static void device(FormSection section) {
 		section.check("per-node", FormMessages.fencing_perNode, FeatureProperty.of(FENCE_DEVICE__PER_NODE));
-		section.text("pattern", FormMessages.fencing_pattern, FeatureProperty.of(FENCE_DEVICE__PATTERN));
+		section.where(device -> ((FenceDevice) device).isPerNode()).text("pattern", FormMessages.fencing_pattern, FeatureProperty.of(FENCE_DEVICE__PATTERN));
 		section.choice("pdu", FormMessages.fencing_pdu, ReferenceProperty.of(FENCE_DEVICE__PDU));
 		section.fact("names", FormMessages.fencing_names, FenceFacts::names);
 		section.fact("needs", FormMessages.fencing_needs, FenceFacts::needs);
@@ -143,12 +143,13 @@ public final class FencingPage extends DesignFormPage {
 				ElementColumn.shown(FormMessages.fencing_columnMethods, 24, n -> state()
 				.map(s -> order(s.effective(), n)).orElse("")))
 				.whenEmpty(FormMessages.fencing_noNodes);
-		FormSection node = outline.form(FormMessages.fencing_tests, Node.class);
+		FormSection node = outline.form(FormMessages.network_node, Node.class);
 		node.fact("order", OutlineMessages.fencedBy,
 				(cluster, one) -> Optional.of(Effective.derived(order(cluster, one), one,
 				"the node's fence methods and devices")));
-		node.note(FormMessages.fencing_testsNote);
-		tests = new CopyText(node, "tests", 18);
+		FormSection test = outline.form(FormMessages.fencing_tests, Node.class);
+		test.note(FormMessages.fencing_testsNote);
+		tests = new CopyText(test, "tests", 16);
 		FormSection method = outline.form(OutlineMessages.fenceMethod, FenceMethod.class);
 		method.text("method-name", FormMessages.forms_name, FeatureProperty.name());
 		method.table("calls", FenceCall.class, ElementColumn.of(FormMessages.drbd_columnDevice, 12, DEVICE),
@@ -158,7 +159,8 @@ public final class FencingPage extends DesignFormPage {
 		FormSection call = outline.form(FormMessages.fencing_call, FenceCall.class);
 		call(call);
 		new OptionTable(call, "call-parameters", 4, true, o -> ParameterRow.of((FenceCall) o));
-		FormSection runs = outline.form(FormMessages.fencing_runs, row -> Optional.of(row).filter(FencingPage::isStep));
+		FormSection runs = outline.form(FormMessages.fencing_runs, row -> Optional.of(row).filter(FencingPage::isStep))
+				.folded();
 		runs.note(FormMessages.fencing_runsNote);
 		calls = new CopyText(runs, "runs", 9);
 	}

@@ -10,10 +10,13 @@ import static org.clusterwright.model.design.DesignPackage.Literals.NETWORK__VLA
 import static org.clusterwright.model.design.DesignPackage.Literals.ROUTE__DESTINATION;
 import static org.clusterwright.model.design.DesignPackage.Literals.ROUTE__GATEWAY;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
+import org.clusterwright.core.edits.ElementNames;
 import org.clusterwright.core.edits.NetworkEdits;
+import org.clusterwright.core.forms.BondMembersProperty;
 import org.clusterwright.core.properties.ContainedNameProperty;
 import org.clusterwright.core.properties.FeatureProperty;
 import org.clusterwright.core.properties.ParameterRow;
@@ -25,6 +28,7 @@ import org.clusterwright.model.design.Bond;
 import org.clusterwright.model.design.Bonds;
 import org.clusterwright.model.design.Network;
 import org.clusterwright.model.design.NetworkRole;
+import org.clusterwright.model.design.Node;
 import org.clusterwright.model.design.Route;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
@@ -40,9 +44,11 @@ import org.clusterwright.ui.editor.forms.OptionTable;
 import org.clusterwright.ui.editor.forms.Outline;
 import org.clusterwright.ui.editor.forms.OutlineMessages;
 import org.eclipse.emf.ecore.EObject;
+import org.eclipse.osgi.util.NLS;
 
 /** The sections of networks and bonds. */
 final class NetworkSections {
+	private static final int MEMBER_LINES = 6;
 	private static final Set<String> BOND_FIELDS = Set.of("mode", "miimon", "updelay", "downdelay", "primary-link", "primary-reselect", "use-carrier", "arp-interval", "arp-ip-target");
 
 	private NetworkSections() {
@@ -75,22 +81,21 @@ final class NetworkSections {
 
 	private static void network(FormSection section) {
 		section.text("network-name", FormMessages.forms_name, FeatureProperty.name());
-		section.text("label", FormMessages.network_label, FeatureProperty.of(NETWORK__LABEL).derivedBy((c, o) -> of(c, o).map(EffectiveNetwork::label)));
 		section.text("subnet", FormMessages.network_subnet, subnet());
-		section.text("second-subnet", FormMessages.network_secondSubnet, FeatureProperty.of(NETWORK__SECOND_SUBNET));
-		section.note(FormMessages.network_subnetNote);
-		section.text("routed-subnets", FormMessages.network_routedSubnets, SettingProperty.of("routed-subnets"));
-		section.choice("configured-by", FormMessages.network_configuredBy, SettingProperty.of("configured-by"));
-		section.text("vlan", FormMessages.network_vlan, FeatureProperty.of(NETWORK__VLAN));
 		section.choice("bond", FormMessages.network_onBond, ReferenceProperty.of(NETWORK__BOND));
 		section.text("nic", FormMessages.network_onNic, FeatureProperty.of(NETWORK__NIC));
 		section.text("bridge", FormMessages.network_bridge, new ContainedNameProperty(NETWORK__BRIDGE));
-		section.check("cluster", FormMessages.network_roleCluster, new RoleProperty(NetworkRole.CLUSTER));
+		section.check("cluster", OutlineMessages.roles, FormMessages.network_roleCluster, new RoleProperty(NetworkRole.CLUSTER));
+		section.check("ring1", FormMessages.network_roleRing1, new RoleProperty(NetworkRole.RING1));
 		section.check("replication", FormMessages.network_roleReplication, new RoleProperty(NetworkRole.REPLICATION));
 		section.check("migration", FormMessages.network_roleMigration, new RoleProperty(NetworkRole.MIGRATION));
-		section.check("ring1", FormMessages.network_roleRing1, new RoleProperty(NetworkRole.RING1));
 		section.text("gateway", FormMessages.network_gateway, SettingProperty.of("gateway"));
 		section.text("dns", FormMessages.network_dns, SettingProperty.of("dns"));
+		section.text("vlan", FormMessages.network_vlan, FeatureProperty.of(NETWORK__VLAN));
+		section.text("label", FormMessages.network_label, FeatureProperty.of(NETWORK__LABEL).derivedBy((c, o) -> of(c, o).map(EffectiveNetwork::label)));
+		section.text("second-subnet", FormMessages.network_secondSubnet, FeatureProperty.of(NETWORK__SECOND_SUBNET));
+		section.text("routed-subnets", FormMessages.network_routedSubnets, SettingProperty.of("routed-subnets"));
+		section.choice("configured-by", FormMessages.network_configuredBy, SettingProperty.of("configured-by"));
 		section.choice("default-route", FormMessages.network_defaultRoute, SettingProperty.of("default-route").derivedBy((c, o) -> of(c, o).flatMap(c.networks()::defaultRoute)));
 		section.text("mtu", FormMessages.network_mtu, SettingProperty.of("mtu"));
 		section.choice("direct", FormMessages.network_direct, SettingProperty.of("direct"));
@@ -106,13 +111,32 @@ final class NetworkSections {
 				.flatMap(b -> b.getBonds().stream()).toList()).unlessEmpty()
 				.table("bonds", Additions.NAME, ElementColumn.shown(FormMessages.network_columnTogether, 18,
 				NetworkSections::together));
+		members(outline);
 		// The parameters are those of the statement, which may be of several bonds.
-		FormSection section = outline.form(FormMessages.network_bond, row -> Optional.of(row)
-				.filter(Bond.class::isInstance).map(EObject::eContainer)).about(outline.tree());
+		FormSection section = outline.form(OutlineMessages.bondSettings, row -> Optional.of(row)
+				.filter(Bond.class::isInstance).map(EObject::eContainer));
 		bond(section);
 		new OptionTable(section, "bond-parameters", 4, false, o -> ParameterRow.of((Bonds) o, BOND_FIELDS));
 		outline.actions().move("separate", FormMessages.network_separate, row -> row.orElse(null) instanceof Bond bond
 				&& !together(bond).isEmpty(), bond -> NetworkEdits.separate((Bond) bond));
+	}
+
+	private static void members(Outline outline) {
+		FormSection section = outline.form(FormMessages.network_bond, Bond.class);
+		section.text("bond-name", FormMessages.forms_name, FeatureProperty.name());
+		section.fact("bond-networks", OutlineMessages.bondNetworks, NetworkSections::carried);
+		ElementTree.table(section, "bond-members", MEMBER_LINES, state -> outline.around(Bond.class).isEmpty() ? List.of()
+				: Statements.all(state.cluster(), Node.class)).columnsFrom(state -> {
+			String bond = outline.around(Bond.class).map(ElementNames::name).orElse("");
+			return List.of(ElementColumn.shown(FormMessages.network_columnNode, 10, ElementNames::name),
+					ElementColumn.of(NLS.bind(OutlineMessages.bondMembers, bond), 18, new BondMembersProperty(bond)));
+		});
+	}
+
+	private static Optional<Effective<String>> carried(EffectiveCluster cluster, EObject bond) {
+		List<String> names = cluster.networks().on((Bond) bond).stream().map(network -> network.name().value()).toList();
+		return names.isEmpty() ? Optional.empty()
+				: Optional.of(Effective.derived(String.join(", ", names), bond, "the networks that are on this bond"));
 	}
 
 	/** The other bonds that share the parameters. */
@@ -121,9 +145,6 @@ final class NetworkSections {
 	}
 
 	private static void bond(FormSection section) {
-		section.fact("bond-names", FormMessages.network_bondNames, (c, o) -> o instanceof Bonds group
-				? Optional.of(Effective.derived(String.join(", ", group.getBonds().stream().map(b -> String.valueOf(b.getName())).toList()), group, "the bonds of one statement"))
-				: Optional.empty());
 		choice(section, "mode", FormMessages.network_mode);
 		text(section, "miimon", FormMessages.network_miimon);
 		text(section, "updelay", FormMessages.network_updelay);

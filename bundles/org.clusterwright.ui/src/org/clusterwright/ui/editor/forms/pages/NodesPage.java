@@ -20,6 +20,8 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
+import org.clusterwright.core.edits.ElementNames;
+import org.clusterwright.core.forms.AddressOfNodeProperty;
 import org.clusterwright.core.properties.ChildProperty;
 import org.clusterwright.core.properties.Derivation;
 import org.clusterwright.core.properties.FeatureProperty;
@@ -28,6 +30,7 @@ import org.clusterwright.core.properties.NodeAddressProperty;
 import org.clusterwright.core.properties.Property;
 import org.clusterwright.core.properties.ReferenceProperty;
 import org.clusterwright.core.properties.SettingProperty;
+import org.clusterwright.model.design.Network;
 import org.clusterwright.model.design.Nic;
 import org.clusterwright.model.design.Node;
 import org.clusterwright.model.design.NodeAddress;
@@ -51,6 +54,7 @@ import org.clusterwright.ui.editor.forms.FormState;
 import org.clusterwright.ui.editor.forms.Outline;
 import org.clusterwright.ui.editor.forms.OutlineMessages;
 import org.eclipse.emf.ecore.EObject;
+import org.eclipse.osgi.util.NLS;
 import org.eclipse.swt.widgets.Composite;
 
 /** Nodes with their NICs and addresses, the networks, and what is plugged where. */
@@ -71,15 +75,14 @@ public final class NodesPage extends DesignFormPage {
 		all.note(FormMessages.network_addressesNote);
 		addresses(all, "addresses", LINES, state -> Statements.all(state.cluster(), Node.class));
 		macs(outline.heading(FormMessages.network_macs).section());
-		addresses(outline.form(OutlineMessages.addresses, Node.class), "own-addresses", 1,
-				state -> outline.around(Node.class).stream().toList());
 		node(outline.form(FormMessages.network_node, Node.class));
+		ownAddresses(outline.form(OutlineMessages.addresses, Node.class));
 		ElementColumn[] nic = { Additions.NAME,
 				ElementColumn.of(FormMessages.network_columnMac, 18, FeatureProperty.of(NIC__MAC)),
 				ElementColumn.of(FormMessages.network_columnBond, 9, ReferenceProperty.of(NIC__BOND)),
 				ElementColumn.of(FormMessages.network_columnSwitch, 10, ReferenceProperty.of(PLUGGED__SWITCH)),
 				ElementColumn.of(FormMessages.network_columnPort, 6, FeatureProperty.of(PLUGGED__SWITCH_PORT)) };
-		outline.form(FormMessages.network_nics, Node.class).table("nics", Nic.class, nic);
+		outline.form(FormMessages.network_nics, Node.class).table("nics", Nic.class, nic[0], nic[1], nic[2]);
 		nic(outline.form(FormMessages.network_nic, Nic.class), nic);
 		outline.form(OutlineMessages.psu, Psu.class).fields("psu", Additions.NAME,
 				ElementColumn.of(FormMessages.network_columnPdu, 12, ReferenceProperty.of(PSU__PDU)),
@@ -141,11 +144,11 @@ public final class NodesPage extends DesignFormPage {
 		section.text("name", FormMessages.forms_name, FeatureProperty.name());
 		section.fact("host", FormMessages.network_hostName, ofNode(EffectiveNode::hostName));
 		section.text("id", FormMessages.network_id, id());
+		section.text("bmc", FormMessages.network_bmc, new ChildProperty(BMC, FeatureProperty.required(BMC__ADDRESS), true));
 		section.text("votes", FormMessages.network_votes, votes());
 		section.text("short", FormMessages.network_short, shortName());
 		section.text("aliases", FormMessages.network_aliases, SettingProperty.of("aliases"));
 		section.text("hypervisor", FormMessages.network_hypervisor, SettingProperty.of("hypervisor"));
-		section.text("bmc", FormMessages.network_bmc, new ChildProperty(BMC, FeatureProperty.required(BMC__ADDRESS), true));
 		section.choice("bmc-switch", FormMessages.network_bmcSwitch, new ChildProperty(BMC, ReferenceProperty.of(PLUGGED__SWITCH), false));
 		section.text("bmc-port", FormMessages.network_bmcPort, new ChildProperty(BMC, FeatureProperty.of(PLUGGED__SWITCH_PORT), false));
 		section.text("model", FormMessages.network_model, SettingProperty.of("model"));
@@ -165,6 +168,21 @@ public final class NodesPage extends DesignFormPage {
 		return nic.eContainer() instanceof Node node
 				? cluster.node(node).flatMap(n -> cluster.hardware().nics(n).stream().filter(e -> e.design() == nic).findFirst()).flatMap(e -> e.link())
 				: Optional.empty();
+	}
+
+	/** A row for each network, so that the table fits however many there are. */
+	private void ownAddresses(FormSection section) {
+		ElementTree.table(section, "own-addresses", LINES, state -> outline.around(Node.class).isEmpty() ? List.of()
+				: Statements.all(state.cluster(), Network.class)).columnsFrom(state -> {
+			String node = outline.around(Node.class).map(ElementNames::name).orElse("");
+			List<ElementColumn> columns = new ArrayList<>();
+			columns.add(ElementColumn.shown(FormMessages.network_network, 10, ElementNames::name));
+			state.effective().networks().all().stream().flatMap(NodesPage::addressesOn).map(NodeAddressProperty::version)
+					.distinct().sorted().forEach(version -> columns.add(ElementColumn.of(
+							NLS.bind(OutlineMessages.addressOf, node) + (version == IpVersion.V4 ? "" : ", " + version),
+							18, new AddressOfNodeProperty(node, version))));
+			return columns;
+		});
 	}
 
 	/** The matrix of nodes and networks: derived addresses are grey, written ones are not. */

@@ -135,13 +135,13 @@ public final class ServicesPage extends DesignFormPage {
 
 	private static void guest(FormSection section) {
 		section.text("guest-name", FormMessages.forms_name, FeatureProperty.name());
-		section.choice("prefers", FormMessages.services_prefers, FormFields.PREFERRED_NODE);
 		section.text("memory", FormMessages.services_memory, SettingProperty.of("memory"));
 		section.text("cpus", FormMessages.services_cpus, SettingProperty.of("cpus"));
 		section.text("guest-size", OutlineMessages.diskSize, FormFields.SIZE);
 		section.fact("guest-storage", OutlineMessages.storage, Things::layers);
-		section.text("image", FormMessages.services_images, SettingProperty.of("image"));
+		section.choice("prefers", FormMessages.services_prefers, FormFields.PREFERRED_NODE);
 		section.text("install", FormMessages.services_install, SettingProperty.of("install"));
+		section.text("image", FormMessages.services_images, SettingProperty.of("image"));
 		section.text("os-variant", FormMessages.services_osVariant, SettingProperty.of("os-variant"));
 		section.choice("guest-autostart", FormMessages.services_libvirtAutostart, SettingProperty.of("autostart"));
 	}

@@ -28,6 +28,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 
+import org.clusterwright.core.edits.ElementNames;
 import org.clusterwright.core.edits.StorageEdits;
 import org.clusterwright.core.facts.StorageFacts;
 import org.clusterwright.core.forms.FormEdits;
@@ -45,7 +46,6 @@ import org.clusterwright.core.properties.WordsProperty;
 import org.clusterwright.dsl.ide.ElementPath;
 import org.clusterwright.model.design.Block;
 import org.clusterwright.model.design.Disk;
-import org.clusterwright.model.design.Named;
 import org.clusterwright.model.design.Node;
 import org.clusterwright.model.design.Partition;
 import org.clusterwright.model.design.PercentBase;
@@ -98,8 +98,9 @@ public final class StoragePage extends DesignFormPage {
 		array(array);
 		new OptionTable(array, "array-parameters", 5, false, o -> ParameterRow.of((RaidArray) o, Set.of()));
 		partition(outline.form(FormMessages.storage_partition, Partition.class));
-		FormSection arithmetic = outline.form(FormMessages.storage_sums, Partition.class);
-		arithmetic.note(FormMessages.storage_sumsNote);
+		FormSection arithmetic = outline.form(FormMessages.storage_sums, Partition.class).folded();
+		arithmetic.fact("end", FormMessages.storage_end, StorageFacts::end);
+		arithmetic.fact("alignment", FormMessages.storage_alignment, StorageFacts::alignment);
 		sums = new CopyText(arithmetic, "sums", 6);
 		outline.actions().button("own", FormMessages.storage_own, e -> e.filter(d -> !without(d).isEmpty()).isPresent(),
 				this::own);
@@ -120,9 +121,7 @@ public final class StoragePage extends DesignFormPage {
 	}
 
 	private String title(EObject row) {
-		return row instanceof Partition ? shown(row, c -> StorageFacts.device(c, row)
-				.map(v -> v.value().replaceFirst(".*/", "")))
-				: row.eContainer() instanceof Node node ? ((Named) row).getName() + " (" + node.getName() + ")" : "";
+		return row instanceof Partition || !(row.eContainer() instanceof Node) ? "" : ElementNames.withNode(row);
 	}
 
 	private <T> String shown(EObject element, Function<EffectiveCluster, Optional<T>> value) {
@@ -165,6 +164,8 @@ public final class StoragePage extends DesignFormPage {
 	private static void disk(FormSection section) {
 		section.text("disk-name", FormMessages.forms_name, FeatureProperty.name());
 		section.text("size", FormMessages.storage_size, new DiskSizeProperty());
+		section.fact("disk-bytes", FormMessages.storage_bytes, StorageFacts::size);
+		section.fact("disk-free", FormMessages.storage_freeEnd, StorageFacts::free);
 		section.choice("label", FormMessages.storage_label, label());
 		section.choice("nominal-size", FormMessages.storage_nominalSize,
 				SettingProperty.of("nominal-size").derivedBy((c, o) -> Optional.of(PlannedDisk.isNominal((Disk) o))));
@@ -178,8 +179,6 @@ public final class StoragePage extends DesignFormPage {
 		section.text("model", FormMessages.storage_model, SettingProperty.of("model"));
 		section.text("serial", FormMessages.storage_serial, SettingProperty.of("serial"));
 		section.text("geometry", FormMessages.storage_geometry, SettingProperty.of("geometry"));
-		section.fact("disk-bytes", FormMessages.storage_bytes, StorageFacts::size);
-		section.fact("disk-free", FormMessages.storage_freeEnd, StorageFacts::free);
 	}
 
 	private static Property label() {
@@ -203,10 +202,10 @@ public final class StoragePage extends DesignFormPage {
 	}
 
 	private void partitions(FormSection section) {
-		section.table("partitions", Partition.class, ElementColumn.shown(FormMessages.storage_columnDevice, 10,
-				this::title),
+		section.table("partitions", Partition.class, ElementColumn.shown(FormMessages.storage_partition, 10,
+				ElementNames::name),
 				ElementColumn.of(FormMessages.storage_columnAmount, 11, amount()),
-				ElementColumn.shown(FormMessages.storage_columnSize, 9, e -> shown(e, c -> StorageFacts.partitionSize(c, e).map(v -> v.value().replaceFirst(",.*", "")))),
+				ElementColumn.shown(OutlineMessages.actualSize, 9, e -> shown(e, c -> StorageFacts.partitionSize(c, e).map(v -> v.value().replaceFirst(",.*", "")))),
 				ElementColumn.shown(FormMessages.storage_columnUse, 12, e -> state()
 				.map(s -> StorageFacts.use(s.effective(), e)).orElse("")))
 				.whenEmpty(FormMessages.storage_noPartitions);
@@ -231,6 +230,10 @@ public final class StoragePage extends DesignFormPage {
 
 	private void partition(FormSection section) {
 		section.text("amount", FormMessages.storage_amount, amount());
+		section.fact("partition-size", FormMessages.storage_bytes, StorageFacts::partitionSize);
+		section.fact("partition-use", OutlineMessages.usedFor, (c, o) -> Optional.of(StorageFacts.use(c, o))
+				.filter(use -> !use.isEmpty()).map(use -> Effective.derived(use, o, "the design's storage")));
+		section.fact("partition-path", OutlineMessages.partitionPath, StorageFacts::device);
 		section.text("mount", FormMessages.storage_mount, FeatureProperty.of(PARTITION__MOUNT_POINT));
 		section.text("fs", FormMessages.storage_fs, FeatureProperty.of(PARTITION__FILE_SYSTEM));
 		section.text("number", FormMessages.storage_number, FeatureProperty.required(PARTITION__NUMBER));
@@ -244,8 +247,5 @@ public final class StoragePage extends DesignFormPage {
 		section.check("swap", FormMessages.storage_swap, FeatureProperty.of(PARTITION__SWAP));
 		section.text("partition-label", FormMessages.storage_partitionLabel, FeatureProperty.of(PARTITION__LABEL));
 		section.text("note", FormMessages.storage_note, SettingProperty.of("note"));
-		section.fact("end", FormMessages.storage_end, StorageFacts::end);
-		section.fact("partition-size", FormMessages.storage_bytes, StorageFacts::partitionSize);
-		section.fact("alignment", FormMessages.storage_alignment, StorageFacts::alignment);
 	}
 }

@@ -10,7 +10,9 @@ import static org.clusterwright.model.design.DesignPackage.Literals.VOLUME_GROUP
 
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -31,6 +33,7 @@ import org.clusterwright.model.design.PercentBase;
 import org.clusterwright.model.design.PhysicalVolume;
 import org.clusterwright.model.design.VolumeGroup;
 import org.clusterwright.model.effective.Effective;
+import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveGfs2;
 import org.clusterwright.model.effective.EffectiveMount;
 import org.clusterwright.model.effective.Statements;
@@ -60,8 +63,7 @@ public final class VolumesPage extends DesignFormPage {
 	protected void fill(Composite body) {
 		Outline outline = outline(body, VolumesPage::children);
 		Property device = new PhysicalVolumeProperty();
-		outline.labels(row -> row instanceof PhysicalVolume ? device.written(row).orElse("") : "");
-		ElementColumn size = ElementColumn.shown(FormMessages.volumes_columnSize, 13,
+		ElementColumn size = ElementColumn.shown(OutlineMessages.actualSize, 13,
 				e -> shown(s -> VolumeFacts.size(s.effective(), e)));
 		ElementColumn use = ElementColumn.shown(FormMessages.volumes_columnUse, 20,
 				e -> shown(s -> VolumeFacts.use(s.effective(), e)));
@@ -76,8 +78,9 @@ public final class VolumesPage extends DesignFormPage {
 		FormSection volume = outline.form(FormMessages.volumes_volume, LogicalVolume.class);
 		volume(volume);
 		new OptionTable(volume, "volume-parameters", 5, false, o -> ParameterRow.of((Block) o, VOLUME_FIELDS));
-		outline.form(OutlineMessages.physicalVolume, PhysicalVolume.class).text("physical", FormMessages.volumes_device,
-				device);
+		FormSection physical = outline.form(OutlineMessages.physicalVolume, PhysicalVolume.class);
+		physical.text("physical", FormMessages.volumes_device, device);
+		physical.fact("physical-size", FormMessages.volumes_size, fact(VolumeFacts::size, "the size of the device"));
 		FormSection lvm = outline.heading(FormMessages.volumes_lvm).holding("lvm").section().tall();
 		lvm.note(FormMessages.volumes_lvmNote);
 		new OptionTable(lvm, "lvm", 6, false, ParameterRow::lvm);
@@ -111,6 +114,10 @@ public final class VolumesPage extends DesignFormPage {
 		section.fact("group-size", FormMessages.volumes_size, VolumeFacts::groupSize);
 	}
 
+	private static Derivation fact(BiFunction<EffectiveCluster, EObject, String> text, String rule) {
+		return (c, o) -> Optional.of(text.apply(c, o)).filter(t -> !t.isEmpty()).map(t -> Effective.derived(t, o, rule));
+	}
+
 	private static Derivation gfs2(Function<EffectiveGfs2, Effective<?>> value) {
 		return (c, o) -> VolumeFacts.volume(c, o).flatMap(v -> v.gfs2()).map(value);
 	}
@@ -122,7 +129,8 @@ public final class VolumesPage extends DesignFormPage {
 	private static void volume(FormSection section) {
 		section.text("volume-name", FormMessages.forms_name, FeatureProperty.name());
 		section.text("amount", FormMessages.volumes_amount, amount());
-		section.fact("volume-size", FormMessages.volumes_size, VolumeFacts::volumeSize);
+		section.fact("volume-size", FormMessages.volumes_size, fact(VolumeFacts::size, "its size and the group's"));
+		section.fact("volume-use", OutlineMessages.usedFor, fact(VolumeFacts::use, "the design's storage"));
 		section.fact("device", FormMessages.volumes_device, (c, o) -> VolumeFacts.volume(c, o).map(v -> v.device()));
 		section.text("gfs2", FormMessages.volumes_gfs2, new ContainedNameProperty(LOGICAL_VOLUME__GFS2));
 		section.text("fs", FormMessages.volumes_fs, FeatureProperty.of(LOGICAL_VOLUME__FILE_SYSTEM));
