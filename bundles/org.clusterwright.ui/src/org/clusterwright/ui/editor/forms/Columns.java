@@ -100,7 +100,7 @@ final class Columns extends Layout implements ILayoutExtension {
 			return Integer.MAX_VALUE;
 		}
 		Control column = columns.getFirst().getFirst();
-		return FormSection.characters(column, READABLE_CHARACTERS);
+		return Math.max(FormSection.characters(column, READABLE_CHARACTERS), ColumnWidths.needed(column) + TABLE_TRIM);
 	}
 
 	/** Returns where the next child would begin. */

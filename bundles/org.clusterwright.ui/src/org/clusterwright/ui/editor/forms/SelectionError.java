@@ -4,6 +4,7 @@ import java.util.Optional;
 
 import org.clusterwright.core.forms.Unfinished;
 import org.clusterwright.dsl.ide.fixes.QuickFixes;
+import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.findings.Finding;
 import org.clusterwright.model.findings.Severity;
 import org.clusterwright.ui.Icons;
@@ -57,6 +58,9 @@ public final class SelectionError {
 				.findFirst();
 		String text = shown.map(SelectionError::text).orElse("");
 		if (!text.equals(link.getText())) {
+			if (shown.isEmpty() && link.isFocusControl()) {
+				tree.control().setFocus();
+			}
 			icon.setImage(shown.map(SelectionError::severity).map(Icons::of).orElse(null));
 			link.setText(text);
 			bar.setVisible(shown.isPresent());
@@ -68,7 +72,9 @@ public final class SelectionError {
 	private static String text(Finding problem) {
 		String sentence = Unfinished.nextStep(problem).orElse(problem.message().replaceFirst("[.]?$", "."));
 		boolean hasFixes = QuickFixes.mayCure(problem.code()) || problem.canBeSilenced();
-		return ConfiguredNote.plain(sentence) + " " + FormMessages.forms_showField
+		// Most next steps are taken with the Add menu, not in a field.
+		boolean hasField = Unfinished.nextStep(problem).isEmpty() || problem.code() == Code.NIC_WITHOUT_MAC;
+		return ConfiguredNote.plain(sentence) + (hasField ? " " + FormMessages.forms_showField : "")
 				+ (hasFixes ? "  <a href=\"" + FIX + "\">" + OutlineMessages.quickFixLink + "</a>" : "");
 	}
 
