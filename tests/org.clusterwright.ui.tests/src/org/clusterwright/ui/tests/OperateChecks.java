@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
@@ -20,7 +21,9 @@ import org.eclipse.swt.graphics.Point;
 import org.eclipse.swt.widgets.Button;
 import org.eclipse.swt.widgets.Combo;
 import org.eclipse.swt.widgets.Composite;
+import org.eclipse.swt.widgets.Display;
 import org.eclipse.swt.widgets.Event;
+import org.eclipse.swt.widgets.Listener;
 import org.eclipse.swt.widgets.Menu;
 import org.eclipse.swt.widgets.Table;
 import org.eclipse.swt.widgets.Tree;
@@ -71,6 +74,29 @@ final class OperateChecks {
 		nodes.setSelection(1);
 		awaitSame(() -> MenuItems.labels(nodes.getMenu()), "Fence...", "an-node02");
 		assertDiagramMenusAreShort();
+		assertMoreListsTheOtherActions();
+	}
+
+	private static void assertMoreListsTheOtherActions() {
+		Tree tree = Workbench.find(Tree.class, "resources.tree");
+		Clicks.select(tree.getItem(0));
+		assertTrue(MenuItems.labels(tree.getMenu()).contains("More Actions"), "the row has no other actions");
+		List<Menu> menus = new ArrayList<>();
+		Listener shown = event -> {
+			if (event.widget instanceof Menu menu) {
+				menus.add(menu);
+			}
+		};
+		Display.getCurrent().addFilter(SWT.Show, shown);
+		try {
+			Clicks.press("resources.more");
+			Workbench.await(() -> !menus.isEmpty(), "More opens no menu");
+		} finally {
+			Display.getCurrent().removeFilter(SWT.Show, shown);
+		}
+		List<String> labels = MenuItems.labels(menus.getFirst());
+		menus.getFirst().setVisible(false);
+		assertTrue(labels.getFirst().endsWith("...") && !labels.contains("More Actions"), labels::toString);
 	}
 
 	/** A diagram adds its own items at the end. */
