@@ -24,7 +24,7 @@ import org.clusterwright.model.stack.Stacks;
 import org.clusterwright.model.values.Address;
 import org.clusterwright.model.values.Cidr;
 
-/** Adds a network with its role, and with an address on every node. */
+/** The name, subnet and addresses of a new network. */
 public final class NewNetwork {
 	private static final int USUAL_PREFIX = 24;
 
@@ -51,23 +51,13 @@ public final class NewNetwork {
 		return uses;
 	}
 
-	/** Adds the network alone, without a subnet and a link. It takes the role from the network that has it. */
+	/** Adds the network alone, with a name that suits its role. */
 	public Network begin(Optional<NetworkRole> role) {
 		Network network = DesignFactory.eINSTANCE.createNetwork();
 		network.setName(role.map(one -> one == NetworkRole.REPLICATION ? "storage" : one.getLiteral())
 				.map(name -> NextFree.unused(design, Literals.NETWORK, name.equals("ring1") ? "link1" : name))
 				.orElseGet(() -> NextFree.first("net", NextFree.names(design, Literals.NETWORK))));
-		Insertions.put(design, network);
-		role.ifPresent(one -> giveRole(network, one));
-		return network;
-	}
-
-	/** Only one network has a role. */
-	public static void giveRole(Network network, NetworkRole role) {
-		for (Network other : Statements.all((Cluster) network.eContainer(), Network.class)) {
-			other.getRoles().remove(role);
-		}
-		network.getRoles().add(role);
+		return Insertions.put(design, network);
 	}
 
 	/** A private subnet that holds nothing of the design, not even a device behind a router. */

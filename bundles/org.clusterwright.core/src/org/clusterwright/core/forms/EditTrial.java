@@ -2,6 +2,7 @@ package org.clusterwright.core.forms;
 
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,6 +25,7 @@ import org.clusterwright.model.design.Named;
 import org.clusterwright.model.design.Node;
 import org.clusterwright.model.design.Partition;
 import org.clusterwright.model.design.Section;
+import org.clusterwright.model.edit.AffectedSpace;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.findings.Finding;
@@ -42,10 +44,6 @@ import org.eclipse.xtext.EcoreUtil2;
  */
 public record EditTrial(Entries entries, Optional<String> refusal, List<String> added, List<String> effects,
 		List<String> errors, List<String> warnings, String text) {
-	/** These only name the next step after an addition. */
-	private static final Set<Code> NEXT_STEPS = Set.of(Code.DISK_UNUSED, Code.BOND_UNUSED, Code.RESOURCE_UNUSED,
-			Code.NIC_WITHOUT_MAC);
-
 	/** Runs all checks, so it is not for the UI thread. */
 	public static EditTrial of(ClusterLanguage language, String text, FormEdit edit, Optional<ElementPath> row,
 			Map<String, String> typed) {
@@ -64,17 +62,27 @@ public record EditTrial(Entries entries, Optional<String> refusal, List<String> 
 		String after = Replacement.apply(text, edited.replacements());
 		List<Finding> problems = GuidedEdit.newProblems(language, text, after);
 		List<String> effects = new ArrayList<>();
+		EffectiveCluster before = effective(language, text);
 		if (edit.adds()) {
-			effects.addAll(SideEffects.between(effective(language, text), effective(language, after)));
+			effects.addAll(SideEffects.between(before, effective(language, after)));
+			// What is only unfinished is no mistake. One step of each kind stands for the others.
+			Map<Code, String> steps = new LinkedHashMap<>();
+			problems.stream().filter(problem -> !problem.isError()).forEach(
+					problem -> Unfinished.nextStep(problem).ifPresent(step -> steps.putIfAbsent(problem.code(), step)));
+			problems.removeIf(problem -> !problem.isError() && steps.containsKey(problem.code()));
+			steps.computeIfPresent(Code.NIC_WITHOUT_MAC,
+					(code, step) -> "You can practice without the MAC addresses, but not export.");
+			effects.addAll(steps.values());
 		}
-		if (problems.stream().anyMatch(problem -> problem.code() == Code.NIC_WITHOUT_MAC)) {
-			effects.add("You can practice without the MAC addresses, but not export.");
-		}
-		problems.removeIf(problem -> edit.adds() && NEXT_STEPS.contains(problem.code()));
 		return new EditTrial(entries, Optional.empty(), added, effects, messages(problems, Severity.ERROR).toList(),
-				Stream.concat(edited.affected().stream().limit(1).map(space -> "This " + (space.isMoved() ? "moves "
-						: "shrinks ") + space.name() + ". On an installed cluster, that destroys its data."),
+				Stream.concat(edited.affected().stream().limit(1).map(space -> danger(before, space)),
 						messages(problems, Severity.WARNING)).toList(), after);
+	}
+
+	private static String danger(EffectiveCluster cluster, AffectedSpace space) {
+		return "This " + (space.isMoved() ? "moves " : "shrinks ")
+				+ ElementNames.device(cluster.partitions().common(), space.name())
+				+ ". On an installed cluster, that destroys its data.";
 	}
 
 	/** What several nodes get is named once. */

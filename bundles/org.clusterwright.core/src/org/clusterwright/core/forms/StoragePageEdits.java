@@ -12,7 +12,7 @@ import java.util.SequencedMap;
 import java.util.Set;
 import java.util.function.Consumer;
 
-import org.clusterwright.core.edits.NewNetwork;
+import org.clusterwright.core.edits.ElementNames;
 import org.clusterwright.core.edits.NewStorage;
 import org.clusterwright.core.edits.NewStorage.Use;
 import org.clusterwright.core.edits.NewVolume;
@@ -21,6 +21,7 @@ import org.clusterwright.core.forms.FormEdit.Dialog;
 import org.clusterwright.core.properties.DiskSizeProperty;
 import org.clusterwright.core.properties.Entered;
 import org.clusterwright.core.properties.FeatureProperty;
+import org.clusterwright.core.properties.RoleProperty;
 import org.clusterwright.core.properties.SizeInput;
 import org.clusterwright.dsl.ide.RefusedEdit;
 import org.clusterwright.model.design.Block;
@@ -106,8 +107,8 @@ final class StoragePageEdits {
 			throw new RefusedEdit(name + " is in use as a whole, so it cannot have partitions. Add another disk.");
 		}
 		Optional<Partition> giving = StorageEdits.giving(disk);
-		entries.explain(giving.map(one -> name + " is full. The space comes from the end of partition "
-				+ one.getNumber() + ". On an installed cluster, shrinking that destroys its data.")
+		entries.explain(giving.map(one -> name + " is full. The space comes from the end of "
+				+ ElementNames.of(one) + ". On an installed cluster, shrinking that destroys its data.")
 				.orElse("Adds a partition to " + name + ". Without a size, it takes all the free space."));
 		String size = giving.isEmpty() ? entries.optional("Size", "", SIZE_HINT) : entries.text("Size", "", SIZE_HINT);
 		entries.complete();
@@ -170,7 +171,8 @@ final class StoragePageEdits {
 				&& cluster.networks().withRole(NetworkRole.REPLICATION).isEmpty()) {
 			for (Network one : Statements.all(design, Network.class)) {
 				if (one.getSubnet() != null) {
-					networks.putIfAbsent(one.getName(), () -> NewNetwork.giveRole(one, NetworkRole.REPLICATION));
+					networks.putIfAbsent(one.getName(),
+							() -> new RoleProperty(NetworkRole.REPLICATION).write(one, "yes"));
 				}
 			}
 		}
