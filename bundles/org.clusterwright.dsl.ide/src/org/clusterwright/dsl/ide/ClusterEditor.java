@@ -66,10 +66,11 @@ public final class ClusterEditor {
 		}
 		Cluster root = parsed.root().get();
 		DesignDiff diff = new DesignDiff(text, root, unreadable.get(), grammar(), converters());
+		FollowingAnchors anchors = new FollowingAnchors(language, text, root);
 		try {
 			List<AffectedSpace> affected = language.stack().isPresent()
 					? StackOverride.during(root, language.stack().get(), change) : change.apply(root);
-			return new EditResult.Edited(diff.edits(), affected);
+			return new EditResult.Edited(anchors.addedTo(diff.edits()), affected);
 		} catch (DesignDiff.Unsayable | RefusedEdit e) {
 			return new EditResult.Rejected(List.of(), e.getMessage());
 		}
