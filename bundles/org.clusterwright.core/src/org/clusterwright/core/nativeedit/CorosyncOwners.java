@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 import org.clusterwright.core.edits.Decisions;
 import org.clusterwright.core.edits.NodeEdits;
@@ -11,7 +12,10 @@ import org.clusterwright.core.edits.Removal;
 import org.clusterwright.core.edits.Renames;
 import org.clusterwright.formats.meaning.TreeMeaning;
 import org.clusterwright.model.config.ConfigElement;
+import org.clusterwright.model.config.ConfigFile;
+import org.clusterwright.model.config.Vocabulary;
 import org.clusterwright.model.design.Cluster;
+import org.clusterwright.model.design.ConfigEntry;
 import org.clusterwright.model.design.DesignFactory;
 import org.clusterwright.model.design.FenceCall;
 import org.clusterwright.model.design.FenceMethod;
@@ -23,6 +27,7 @@ import org.clusterwright.model.design.NodeAddress;
 import org.clusterwright.model.design.Section;
 import org.clusterwright.model.edit.Insertions;
 import org.clusterwright.model.edit.NextFree;
+import org.clusterwright.model.edit.Parameters;
 import org.clusterwright.model.effective.AddressOwners;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.Statements;
@@ -36,6 +41,8 @@ final class CorosyncOwners {
 			"logging", "logging", "device", "qdevice", "net", "qdevice");
 	private static final Map<String, NetworkRole> LINKS = Map.of("ring0_addr", NetworkRole.CLUSTER,
 			"ring1_addr", NetworkRole.RING1);
+	/** These follow from other statements, and the checks watch what a configure block does to them. */
+	private static final Set<String> DERIVED = Set.of("version", "provider", "two_node", "expected_votes", "votes");
 
 	private final EffectiveCluster cluster;
 	private final Cluster design;
@@ -83,10 +90,28 @@ final class CorosyncOwners {
 						.of(host, "address " + address, same -> same.setAddress(address)).withConsequences()));
 			}
 			OwnerEdit.inSection(design, SECTIONS.get(own.tag()), key, value.get()).forEach(found::add);
+			option(own.tag(), key, value.get());
 		}
 		if (key.equals("two_node")) {
 			OwnerEdit.setting(design, "quorum", value.equals(Optional.of("1")) ? "two-node" : "majority")
 					.forEach(found::add);
+		}
+	}
+
+	/**
+	 * A key of corosync that has no parameter goes into the same block as those that have one. Any other word is left
+	 * to the configure block, whose checks find a misspelling.
+	 */
+	private void option(String tag, String key, String value) {
+		String section = SECTIONS.get(tag);
+		Vocabulary words = ConfigFile.COROSYNC.vocabulary();
+		boolean isConfigured = ConfigFile.COROSYNC.block(design).stream()
+				.flatMap(block -> Statements.all(block, ConfigEntry.class).stream())
+				.anyMatch(entry -> tag.equals(entry.getKey()));
+		if (!isConfigured && !section.equals("qdevice") && words.kind(tag).attributes().containsKey(key)
+				&& cluster.catalog().spec(section, key.replace('_', '-')).isEmpty() && !DERIVED.contains(key)) {
+			found.add(new OwnerEdit(section + ": option " + key + " " + value, false,
+					same -> Parameters.option(Parameters.section(same, section), key, List.of(value))));
 		}
 	}
 

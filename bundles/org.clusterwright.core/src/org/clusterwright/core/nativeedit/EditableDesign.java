@@ -121,10 +121,16 @@ public final class EditableDesign {
 		if (edited.length() > file.get().content().text().length() + LONGEST || edited.lines().count() > file.get().content().text().lines().count() + MOST_ADDED_LINES) {
 			return refused(Place.START, "The text is too long for this file.");
 		}
-		if (keepsLines && PlacedLines.fitInto(file.get()) || PlacedLines.without(file.get()) != file.get()) {
-			return new LineEdit(language, this, node, file.get(), edited).answer();
+		NativeEdit answer = answer(node, file.get(), edited);
+		return keepsLines ? new NeedlessStatements(language, this, node, path).removedFrom(answer) : answer;
+	}
+
+	private NativeEdit answer(String node, NativeFile file, String edited) {
+		if (keepsLines && PlacedLines.fitInto(file) || PlacedLines.without(file) != file) {
+			return new LineEdit(language, this, node, file, edited).answer();
 		}
-		return isExact ? search(node, file.get(), edited, generated -> false) : new MeantEdit(language, this, node, file.get(), edited).answer();
+		return isExact ? search(node, file, edited, generated -> false)
+				: new MeantEdit(language, this, node, file, edited).answer();
 	}
 
 	/** For the files of a running cluster, whose IDs must stay, and in which nothing follows from anything else. */

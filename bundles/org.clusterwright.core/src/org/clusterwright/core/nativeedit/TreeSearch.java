@@ -19,6 +19,7 @@ import org.clusterwright.formats.corosync.CorosyncConf;
 import org.clusterwright.formats.corosync.CorosyncParser;
 import org.clusterwright.formats.corosync.CorosyncPrinter;
 import org.clusterwright.formats.meaning.TreeMeaning;
+import org.clusterwright.model.cib.CibStyle;
 import org.clusterwright.model.cibedit.CibRewrite;
 import org.clusterwright.model.config.ConfigDiff;
 import org.clusterwright.model.config.ConfigElement;
@@ -66,6 +67,9 @@ final class TreeSearch {
 			return Optional.empty();
 		}
 		wanted = parsed.root();
+		if (isCib) {
+			UnsaidValues.fill(CibStyle.of(design.root().orElseThrow()), tree(design), wanted);
+		}
 		boolean isCloser = true;
 		while (isCloser) {
 			ConfigElement own = tree(design);
