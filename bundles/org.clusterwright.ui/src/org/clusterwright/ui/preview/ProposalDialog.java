@@ -81,7 +81,7 @@ final class ProposalDialog extends AreaDialog {
 
 	private void describe(Composite area, NativeEdit.Proposal proposal, String generated) {
 		difference(area, answer.design(), proposal.design(), "native.difference");
-		if (!generated.equals(answer.typed())) {
+		if (!withoutLayout(generated).equals(withoutLayout(answer.typed()))) {
 			label(area, Messages.native_afterwards, "native.afterwards");
 			difference(area, answer.typed(), generated, "native.respelledText");
 		}
@@ -94,6 +94,11 @@ final class ProposalDialog extends AreaDialog {
 		if (!proposal.findings().isEmpty()) {
 			label(area, Messages.native_warnings + "\n" + proposal.findings().stream().map(Finding::message).map(m -> "\u2022 " + m).collect(Collectors.joining("\n")), "native.warnings");
 		}
+	}
+
+	/** In crm text, a backslash before a line break is layout too. */
+	private static String withoutLayout(String text) {
+		return text.replaceAll("\\\\\\R|\\s", "");
 	}
 
 	private static void label(Composite area, String words, String id) {

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.Arrays;
 import java.util.Objects;
 import java.util.function.Consumer;
+
 import org.clusterwright.core.plan.FileRef;
 import org.clusterwright.ui.editor.DesignEditor;
 import org.clusterwright.ui.preview.GeneratedPane;
@@ -132,6 +133,20 @@ class NativeEditingTest {
 		editor.source().viewer().doOperation(ITextOperationTarget.UNDO);
 		assertEquals(original, design.get());
 		assertTrue(Workbench.until(() -> file().contains("IPADDR=\"10.20.0.2\"")), this::file);
+	}
+
+	@Test
+	void thePreviewSaysNothingOfWhiteSpace() {
+		select("an-node01", "/etc/cluster/cluster.conf");
+		type("post_join_delay=\"30\"", "  post_join_delay=\"45\"");
+		boolean[] isSaid = {true};
+		whenShown("native.ok", ok -> {
+			isSaid[0] = Workbench.look(Control.class, "native.afterwards").isPresent();
+			press((Button) ok);
+		});
+		press(button("native.apply"));
+		assertTrue(Workbench.until(() -> design.get().contains("post-join-delay 45s")), design::get);
+		assertFalse(isSaid[0]);
 	}
 
 	@Test
