@@ -429,19 +429,6 @@
       <command commandId="org.clusterwright.ui.rename"/>
       <command commandId="org.clusterwright.ui.findReferences"/>
     </menuContribution>
-    <menuContribution locationURI="toolbar:org.eclipse.ui.main.toolbar?after=additions">
-      <toolbar id="org.clusterwright.ui.text">
-        <command commandId="org.clusterwright.ui.toggleOccurrences" style="toggle">
-          <visibleWhen><reference definitionId="org.clusterwright.ui.designIsEdited"/></visibleWhen>
-        </command>
-        <command commandId="org.eclipse.ui.edit.text.toggleWordWrap" style="toggle">
-          <visibleWhen><reference definitionId="org.clusterwright.ui.designIsEdited"/></visibleWhen>
-        </command>
-        <command commandId="org.eclipse.ui.edit.text.toggleShowWhitespaceCharacters" style="toggle">
-          <visibleWhen><reference definitionId="org.clusterwright.ui.designIsEdited"/></visibleWhen>
-        </command>
-      </toolbar>
-    </menuContribution>
     <menuContribution locationURI="menu:org.clusterwright.ui.design?endof=additions">
       <command commandId="org.clusterwright.ui.toggleBeside" icon="icons/beside.svg" style="toggle" mnemonic="S"/>
       <command commandId="org.clusterwright.ui.widenGenerated" icon="icons/widen.svg"/>

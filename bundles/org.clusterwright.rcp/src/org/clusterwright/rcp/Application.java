@@ -1,8 +1,11 @@
 package org.clusterwright.rcp;
 
 import java.io.IOException;
+import java.net.URL;
 import java.nio.file.Path;
 import java.util.List;
+
+import org.eclipse.core.runtime.FileLocator;
 import org.eclipse.core.runtime.ILog;
 import org.eclipse.core.runtime.Platform;
 import org.eclipse.equinox.app.IApplication;
@@ -13,6 +16,7 @@ import org.eclipse.osgi.util.NLS;
 import org.eclipse.swt.widgets.Display;
 import org.eclipse.ui.IWorkbench;
 import org.eclipse.ui.PlatformUI;
+import org.osgi.framework.FrameworkUtil;
 
 /** Starts the workbench on the workspace, which no other instance may have open. */
 public class Application implements IApplication {
@@ -26,6 +30,7 @@ public class Application implements IApplication {
 		System.setProperty("slf4j.internal.verbosity", "ERROR");
 		// By default, disabled icons are light gray, which in the dark theme is brighter than the enabled ones.
 		System.setProperty("org.eclipse.swt.image.disablement", "desaturated");
+		addGtkStyles();
 		Display.setAppName(NAME);
 		Display display = PlatformUI.createDisplay();
 		WineLinks.install(display);
@@ -41,6 +46,19 @@ public class Application implements IApplication {
 			return result == PlatformUI.RETURN_RESTART ? EXIT_RESTART : EXIT_OK;
 		} finally {
 			display.dispose();
+		}
+	}
+
+	/** SWT reads the file when the display is created. One that the user has named stays. */
+	private static void addGtkStyles() {
+		if (!Platform.WS_GTK.equals(Platform.getWS())) {
+			return;
+		}
+		try {
+			URL styles = FileLocator.toFileURL(FrameworkUtil.getBundle(Application.class).getEntry("gtk.css"));
+			System.getProperties().putIfAbsent("org.eclipse.swt.internal.gtk.cssFile", styles.getPath());
+		} catch (IOException e) {
+			ILog.of(Application.class).warn("The tool bars keep the spacing of the desktop's theme", e);
 		}
 	}
 

@@ -328,7 +328,7 @@ class EditorServicesUiTest {
 	}
 
 	@Test
-	void theToolBarHasTheToggles() throws Exception {
+	void theToolBarLeavesTheEditorsTogglesToTheMenu() throws Exception {
 		focused(Workbench.open(Workbench.tutorial("bar")));
 		List<String> tips = new ArrayList<>();
 		assertTrue(Workbench.until(() -> {
@@ -336,7 +336,8 @@ class EditorServicesUiTest {
 			for (Shell shell : Display.getCurrent().getShells()) {
 				Workbench.all(org.eclipse.swt.widgets.ToolBar.class, shell).forEach(b -> Arrays.stream(b.getItems()).map(ToolItem::getToolTipText).forEach(t -> tips.add(String.valueOf(t))));
 			}
-			return tips.stream().anyMatch(t -> t.contains("Word Wrap")) && tips.stream().anyMatch(t -> t.contains("Occurrences"));
+			return tips.stream().anyMatch(t -> t.startsWith("Show Generated Files"));
 		}), tips::toString);
+		assertTrue(tips.stream().noneMatch(t -> t.matches(".*(Word Wrap|Occurrences|Whitespace|Block Selection).*")), tips::toString);
 	}
 }
