@@ -8,6 +8,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
 import org.clusterwright.remote.ui.terminal.TerminalsView;
 import org.clusterwright.ui.design.ActiveDesign;
 import org.clusterwright.ui.design.OpenDesign;
@@ -24,6 +28,8 @@ import org.eclipse.swt.widgets.Link;
 import org.eclipse.swt.widgets.ScrollBar;
 import org.eclipse.swt.widgets.Table;
 import org.eclipse.swt.widgets.Text;
+import org.eclipse.swt.widgets.ToolBar;
+import org.eclipse.swt.widgets.ToolItem;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -139,6 +145,27 @@ class TerminalsTest {
 		clipboard.dispose();
 		Keys.press(SWT.CR);
 		Terminals.shows("\n42");
+	}
+
+	@Test
+	void aLayoutGetsTheWholeWindowWithAWayBack() throws Exception {
+		Terminals.follow("Commands left, syslog right");
+		Workbench.await(() -> Terminals.shown().size() == 4 && Terminals.shown().getFirst().getSize().x
+				> 0.4 * Workbench.window().getShell().getSize().x, "a terminal has less than half of the window");
+		tool("Show Other Views").notifyListeners(SWT.Selection, new Event());
+		assertFalse(Workbench.page().isPageZoomed());
+		tool("Whole Window").notifyListeners(SWT.Selection, new Event());
+		assertTrue(Workbench.page().isPageZoomed());
+		Terminals.closeAll();
+		assertFalse(Workbench.page().isPageZoomed(), "the empty view keeps the window");
+	}
+
+	private static ToolItem tool(String label) {
+		Supplier<Optional<ToolItem>> tool = () -> Workbench.all(ToolBar.class, Workbench.window().getShell()).stream()
+				.filter(ToolBar::isVisible).flatMap(bar -> Stream.of(bar.getItems()))
+				.filter(item -> item.getText().equals(label)).findFirst();
+		Workbench.await(() -> tool.get().isPresent(), "no button " + label);
+		return tool.get().get();
 	}
 
 	@Test

@@ -100,6 +100,11 @@ public final class LiveClusters {
 		return cluster.place() == Place.PRACTICE ? Optional.of(Practice.of(design(cluster))) : Optional.empty();
 	}
 
+	/** What happens on a practice cluster must not be taken for news of the design that the window shows. */
+	public static boolean isPracticeOfOther(LiveCluster cluster, Optional<LiveCluster> shown) {
+		return cluster.place() == Place.PRACTICE && shown.filter(own -> !design(own).equals(design(cluster))).isPresent();
+	}
+
 	/** The design of a cluster. */
 	public static IFile design(LiveCluster cluster) {
 		String path = ALL.entrySet().stream().filter(e -> e.getValue() == cluster).findFirst().orElseThrow().getKey().design();

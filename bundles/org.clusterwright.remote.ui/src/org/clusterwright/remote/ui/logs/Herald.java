@@ -8,10 +8,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntConsumer;
+
+import org.clusterwright.core.live.LiveCluster;
+import org.clusterwright.core.live.LiveNode;
 import org.clusterwright.core.logs.EventRule.Tone;
 import org.clusterwright.core.logs.LogEvent;
 import org.clusterwright.core.logs.LogFilter;
 import org.clusterwright.core.logs.LogStory;
+import org.clusterwright.remote.ui.cluster.LiveClusters;
+import org.clusterwright.remote.ui.cluster.Places;
 import org.clusterwright.remote.ui.logs.History.Mark;
 import org.eclipse.swt.widgets.Control;
 import org.eclipse.ui.IViewSite;
@@ -29,6 +34,10 @@ final class Herald {
 	private final Map<String, Long> heard = new HashMap<>();
 	private final Set<Integer> known = new HashSet<>();
 	private int line = -1;
+	/** The cluster of the window's design. */
+	private Optional<LiveCluster> shown = Optional.empty();
+	/** The cluster whose logs are followed. */
+	private Optional<LiveCluster> source = Optional.empty();
 
 	/**
 	 * @param logs what shows them
@@ -42,8 +51,24 @@ final class Herald {
 		logs.addDisposeListener(e -> inWindow.close());
 	}
 
-	/** The logs of these nodes are being read. */
-	void listen(List<String> nodes) {
+	/** What was said beside one design does not stay beside the next. */
+	void turnTo(Optional<LiveCluster> next) {
+		shown = next;
+		withdraw();
+	}
+
+	private void withdraw() {
+		inWindow.close();
+		notice.close();
+	}
+
+	/** Nothing is left to say once the user has disconnected, or has stopped the practice cluster. */
+	void listen(Tails tails) {
+		List<String> nodes = tails.connected();
+		source = tails.cluster().filter(any -> tails.nodes().stream().anyMatch(LiveNode::isWanted));
+		if (source.isEmpty()) {
+			withdraw();
+		}
 		heard.keySet().retainAll(nodes);
 		nodes.forEach(n -> heard.putIfAbsent(n, System.nanoTime()));
 	}
@@ -57,7 +82,7 @@ final class Herald {
 				news.add(event);
 			}
 		}
-		if (!news.isEmpty() && !isSeen()) {
+		if (!news.isEmpty() && !isSeen() && source.filter(c -> !LiveClusters.isPracticeOfOther(c, shown)).isPresent()) {
 			// When a node is lost, other things are lost with it.
 			show(news.stream().map(history::story).flatMap(Optional::stream).filter(s -> s.about().kind().equals("node")).findFirst().or(() -> history.story(news.getLast())), news.getLast());
 		}
@@ -73,9 +98,11 @@ final class Herald {
 		// Each later line of a story would bring its beginning back.
 		if (told.add(event.time() + title)) {
 			line = event.line();
-			inWindow.show(title, event.rule().meaning());
+			LiveCluster cluster = source.orElseThrow();
+			String named = source.equals(shown) ? title : cluster.name() + ": " + title;
+			inWindow.show(cluster.place(), named, event.rule().meaning());
 			if (logs.getShell().getMinimized()) {
-				notice.show(title, event.rule().meaning());
+				notice.show(Places.name(cluster.place()) + " " + named, event.rule().meaning());
 			}
 		}
 	}

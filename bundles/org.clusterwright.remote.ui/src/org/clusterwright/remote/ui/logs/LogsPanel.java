@@ -140,6 +140,10 @@ final class LogsPanel extends Composite {
 		}
 	}
 
+	Herald herald() {
+		return herald;
+	}
+
 	LogPages pages() {
 		return pages;
 	}
@@ -289,7 +293,7 @@ final class LogsPanel extends Composite {
 		String count = "%,d".formatted(now.size());
 		filter.setFound(searching ? NLS.bind(Messages.filter_searching, count, Math.round(logs.progress() * 100))
 				: now.size() == 1 ? Messages.filter_oneLine : NLS.bind(Messages.filter_lines, count), searching);
-		filter.setSources(tails().cluster(), logs.files());
+		filter.setSources(logs.files().isEmpty() ? tails().source() : tails().cluster(), logs.files());
 		showLanes();
 		explain();
 		if (stack.topControl != (logs.isEmpty() ? empty : tabs)) {
@@ -317,7 +321,7 @@ final class LogsPanel extends Composite {
 
 	/** A lane for each host that has lines, and for each node that is followed. */
 	void showLanes() {
-		herald.listen(tails().connected());
+		herald.listen(tails());
 		hostNames = names();
 		logs.clocks().correct(logs.all().hosts(), history.clocks());
 		Map<String, Long> clocks = logs.index().clocks();

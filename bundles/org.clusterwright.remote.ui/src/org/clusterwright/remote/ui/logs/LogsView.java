@@ -43,6 +43,7 @@ public final class LogsView extends ViewPart implements LogWays {
 	private final List<Path> opened = new ArrayList<>();
 	private IMemento before;
 	private LogsPanel panel;
+	private PracticeCover cover;
 	/** That of the window's design. */
 	private Optional<LiveCluster> cluster = Optional.empty();
 	private Runnable leave = () -> {
@@ -57,12 +58,33 @@ public final class LogsView extends ViewPart implements LogWays {
 	@Override
 	public void createPartControl(Composite parent) {
 		PlatformUI.getWorkbench().getHelpSystem().setHelp(parent, ID);
-		panel = new LogsPanel(parent, this);
+		Composite area = new Composite(parent, SWT.NONE);
+		cover = new PracticeCover(area, this::closeAll);
+		panel = new LogsPanel(area, this);
 		new LogsToolBar(panel, this).fill(getViewSite().getActionBars());
 		takeDrops();
-		leave = LiveClusters.follow(getSite().getPage(), c -> cluster = c, snapshot -> panel.judge());
+		leave = LiveClusters.follow(getSite().getPage(), this::turnTo, snapshot -> panel.judge());
 		if (before != null) {
 			restore(before);
+		}
+	}
+
+	private void turnTo(Optional<LiveCluster> next) {
+		cluster = next;
+		if (!panel.isDisposed()) {
+			panel.herald().turnTo(next);
+			updateCover();
+		}
+	}
+
+	private void updateCover() {
+		cover.hide(panel, panel.tails().source().filter(source -> LiveClusters.isPracticeOfOther(source, cluster)));
+	}
+
+	/** New logs would be hidden together with the old ones. */
+	private void closeCovered() {
+		if (cover.isShown()) {
+			closeAll();
 		}
 	}
 
@@ -111,12 +133,14 @@ public final class LogsView extends ViewPart implements LogWays {
 
 	/** Reads files, folders and archives beside what is open. */
 	public void open(List<Path> paths) {
+		closeCovered();
 		opened.addAll(paths);
 		panel.logs().open(paths);
 	}
 
 	/** Follows the logs of running nodes beside what is open, and connects to them. */
 	public void follow(List<LiveNode> nodes) {
+		closeCovered();
 		// Site and practice have the same host names, so their lines could never be told apart again.
 		Optional<LiveCluster> other = panel.tails().source().filter(c -> nodes.stream().anyMatch(n -> n.cluster() != c));
 		if (other.isEmpty()) {
@@ -191,6 +215,7 @@ public final class LogsView extends ViewPart implements LogWays {
 		Object text = clipboard.getContents(TextTransfer.getInstance());
 		clipboard.dispose();
 		if (text instanceof String pasted && !pasted.isBlank()) {
+			closeCovered();
 			panel.logs().index().add(Messages.open_pasted, pasted);
 		} else {
 			panel.say(Messages.open_nothing);
@@ -201,6 +226,7 @@ public final class LogsView extends ViewPart implements LogWays {
 	public void closeAll() {
 		opened.clear();
 		panel.closeLogs();
+		updateCover();
 	}
 
 	@Override
@@ -231,7 +257,11 @@ public final class LogsView extends ViewPart implements LogWays {
 
 	@Override
 	public void setFocus() {
-		panel.focus();
+		if (cover.isShown()) {
+			cover.setFocus();
+		} else {
+			panel.focus();
+		}
 	}
 
 	@Override

@@ -110,6 +110,7 @@ public final class Messages extends NLS {
 	public static String tail_again;
 	public static String tail_before;
 	public static String tail_connecting;
+	public static String tail_covered;
 	public static String tail_failed;
 	public static String tail_live;
 	public static String tail_lost;

@@ -77,7 +77,7 @@ final class Notice {
 		}
 	}
 
-	private void close() {
+	void close() {
 		if (shell != null && !shell.isDisposed()) {
 			shell.getDisplay().timerExec(-1, end);
 			shell.dispose();

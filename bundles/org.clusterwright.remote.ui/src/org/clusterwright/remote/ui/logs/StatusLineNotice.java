@@ -1,10 +1,14 @@
 package org.clusterwright.remote.ui.logs;
 
+import org.clusterwright.core.live.Place;
 import org.clusterwright.core.logs.VisibleText;
+import org.clusterwright.remote.ui.cluster.PlaceBadge;
 import org.eclipse.jface.action.ControlContribution;
 import org.eclipse.jface.action.IContributionManager;
 import org.eclipse.jface.action.StatusLineManager;
 import org.eclipse.jface.action.SubStatusLineManager;
+import org.eclipse.jface.layout.GridDataFactory;
+import org.eclipse.jface.layout.GridLayoutFactory;
 import org.eclipse.swt.SWT;
 import org.eclipse.swt.widgets.Composite;
 import org.eclipse.swt.widgets.Control;
@@ -19,6 +23,7 @@ final class StatusLineNotice extends ControlContribution {
 	private final IContributionManager line;
 	private final Runnable open;
 	private final Runnable end = this::close;
+	private Place place = Place.SITE;
 	private String title = "";
 	private String meaning = "";
 
@@ -29,11 +34,13 @@ final class StatusLineNotice extends ControlContribution {
 		this.open = open;
 	}
 
-	void show(String nextTitle, String nextMeaning) {
+	void show(Place nextPlace, String nextTitle, String nextMeaning) {
 		close();
+		place = nextPlace;
 		title = VisibleText.of(nextTitle).replace("&", "&&").replace("<", "\u2039");
-		meaning = nextMeaning.replace("&", "&&");
-		line.prependToGroup(StatusLineManager.BEGIN_GROUP, this);
+		meaning = (VisibleText.of(nextTitle) + "\n" + nextMeaning).replace("&", "&&");
+		// A line that is too short cuts its last items first, so this comes after the count of problems.
+		line.appendToGroup(StatusLineManager.BEGIN_GROUP, this);
 		line.update(true);
 		Display.getCurrent().timerExec(MILLIS, end);
 	}
@@ -47,7 +54,12 @@ final class StatusLineNotice extends ControlContribution {
 
 	@Override
 	protected Control createControl(Composite parent) {
-		Link link = new Link(parent, SWT.NONE);
+		Composite item = new Composite(parent, SWT.NONE);
+		GridLayoutFactory.fillDefaults().numColumns(2).applyTo(item);
+		PlaceBadge badge = new PlaceBadge(item);
+		badge.show(place);
+		GridDataFactory.swtDefaults().grab(false, true).applyTo(badge);
+		Link link = new Link(item, SWT.NONE);
 		link.setData("org.clusterwright.id", "logs.notice");
 		link.setText("\u2716 <a>" + title + "</a>");
 		link.setToolTipText(meaning);
@@ -55,6 +67,6 @@ final class StatusLineNotice extends ControlContribution {
 			close();
 			open.run();
 		}));
-		return link;
+		return item;
 	}
 }

@@ -2,6 +2,7 @@ package org.clusterwright.remote.ui.status;
 
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 
 import org.clusterwright.core.live.LiveCluster;
@@ -17,6 +18,7 @@ import org.clusterwright.remote.ui.cluster.Places;
 import org.clusterwright.remote.ui.resources.FollowedStatus;
 import org.clusterwright.remote.ui.resources.Operator;
 import org.clusterwright.ui.Icons;
+import org.clusterwright.ui.design.ActiveDesign;
 import org.clusterwright.ui.design.DesignFiles;
 import org.eclipse.core.resources.IFile;
 import org.eclipse.jface.layout.GridDataFactory;
@@ -32,8 +34,8 @@ import org.eclipse.ui.IWorkbenchPage;
 import org.eclipse.ui.PlatformUI;
 
 /**
- * A row for each connected cluster, with its answer on failover. It is hidden unless one of them is not the cluster
- * that the view shows.
+ * A row for each connected cluster, with its answer on failover, but not for the practice clusters of other designs. It
+ * is hidden unless one of them is not the cluster that the view shows.
  */
 final class ClusterRows {
 	private static final int MOST_IN_SIGHT = 5;
@@ -94,7 +96,8 @@ final class ClusterRows {
 
 	/** By name, so that no row moves away under the pointer. */
 	private List<Row> read() {
-		return LiveClusters.all().stream()
+		Optional<LiveCluster> shown = ActiveDesign.in(page).flatMap(LiveClusters::of);
+		return LiveClusters.all().stream().filter(cluster -> !LiveClusters.isPracticeOfOther(cluster, shown))
 				.filter(cluster -> cluster.nodes().stream().anyMatch(LiveNode::isWanted))
 				.map(cluster -> new Row(LiveClusters.design(cluster), cluster, FollowedStatus
 						.known(cluster).filter(ClusterStatus::isWatched).map(StatusBrief::of)

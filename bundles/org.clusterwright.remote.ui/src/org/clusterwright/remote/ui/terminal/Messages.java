@@ -76,6 +76,8 @@ public final class Messages extends NLS {
 	public static String state_silent;
 	public static String tab_rename;
 	public static String tab_runbook;
+	public static String window_back;
+	public static String window_whole;
 
 	static {
 		NLS.initializeMessages("org.clusterwright.remote.ui.terminal.messages", Messages.class);

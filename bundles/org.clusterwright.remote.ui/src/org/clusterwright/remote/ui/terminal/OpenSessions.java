@@ -5,7 +5,9 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+
 import org.clusterwright.core.live.LiveCluster;
 import org.clusterwright.remote.ui.terminal.layout.Layout;
 import org.clusterwright.remote.ui.terminal.session.TerminalSession;
@@ -19,7 +21,7 @@ import org.eclipse.ui.PlatformUI;
 
 /** The sessions of all terminals. They go on while their view is closed, and nothing ends a program without a question. For the UI thread. */
 final class OpenSessions {
-	/** A tab whose view was closed, with its sessions in the order of its terminals. */
+	/** A tab whose view was closed, or that waits for its design, with its sessions in the order of its terminals. */
 	record Kept(LiveCluster cluster, Layout.Tab tab, List<TerminalSession> sessions) {
 	}
 
@@ -61,9 +63,9 @@ final class OpenSessions {
 		KEPT.add(tab);
 	}
 
-	static List<Kept> takeKept() {
-		List<Kept> taken = List.copyOf(KEPT);
-		KEPT.clear();
+	static List<Kept> takeKept(Predicate<LiveCluster> isWanted) {
+		List<Kept> taken = KEPT.stream().filter(tab -> isWanted.test(tab.cluster())).toList();
+		KEPT.removeAll(taken);
 		return taken;
 	}
 

@@ -80,6 +80,7 @@ public final class TerminalCommand extends AbstractHandler implements IExecutabl
 
 	/** To the editor; where none is showing, to the Status or Cluster view, so that the layout stays as it is. */
 	private static void leave(TerminalsView view) {
+		view.leaveWholeWindow();
 		IWorkbenchPage page = view.getSite().getPage();
 		IViewPart nodes = Optional.ofNullable(page.findView("org.clusterwright.remote.ui.status"))
 				.orElseGet(() -> page.findView(ClusterView.ID));

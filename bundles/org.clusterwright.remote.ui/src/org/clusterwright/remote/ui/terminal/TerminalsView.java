@@ -38,8 +38,6 @@ public final class TerminalsView extends ViewPart {
 	static final String TOGETHER = "org.clusterwright.remote.ui.terminal.together";
 	static final String COMPARE = "org.clusterwright.remote.ui.terminal.compare";
 
-	/** Less is too little for several terminals, in pixels. */
-	private static final int LOW = 350;
 
 	private final IPropertyChangeListener fonts = e -> {
 		if (e.getProperty().equals(JFaceResources.TEXT_FONT)) {
@@ -50,6 +48,7 @@ public final class TerminalsView extends ViewPart {
 	private CTabFolder folder;
 	private EmptyPage empty;
 	private WorkbenchKeys keys;
+	private WholeWindow wholeWindow;
 	/** Of all terminals. */
 	private Menu menu;
 	private int zoom;
@@ -76,6 +75,7 @@ public final class TerminalsView extends ViewPart {
 		PlatformUI.getWorkbench().getHelpSystem().setHelp(area, ID);
 		area.addListener(SWT.Dispose, e -> keepRunning());
 		keys = new WorkbenchKeys(getSite());
+		wholeWindow = new WholeWindow(this, area);
 		parent.setLayout(new StackLayout());
 		folder = new CTabFolder(parent, SWT.CLOSE | SWT.FLAT);
 		folder.setData("org.clusterwright.id", "terminals.tabs");
@@ -102,7 +102,29 @@ public final class TerminalsView extends ViewPart {
 		cluster.ifPresent(c -> c.removeListener(nodes));
 		cluster = next;
 		cluster.ifPresent(c -> c.addListener(nodes));
+		if (!closing && !parent.isDisposed()) {
+			Arrays.stream(folder.getItems()).forEach(this::putAsideIfForeign);
+		}
 		showEmpty();
+	}
+
+	/** The terminals of a practice cluster go on out of sight while the window shows another design. */
+	private void putAsideIfForeign(CTabItem item) {
+		TerminalTab tab = (TerminalTab) item.getControl();
+		if (LiveClusters.isPracticeOfOther(tab.cluster(), cluster)) {
+			handOver(tab);
+			item.dispose();
+			tab.dispose();
+		}
+	}
+
+	private static void handOver(TerminalTab tab) {
+		OpenSessions.keep(new OpenSessions.Kept(tab.cluster(), tab.layoutNow(), tab.panes().stream().map(TerminalPane::handOver).toList()));
+	}
+
+	/** Brings back the views that a layout has pushed aside. */
+	void leaveWholeWindow() {
+		wholeWindow.set(false);
 	}
 
 	Optional<LiveCluster> cluster() {
@@ -130,7 +152,7 @@ public final class TerminalsView extends ViewPart {
 
 	/** What was open last is there again: it still runs where only the view was closed, else it connects when the user says so. */
 	private void restore() {
-		OpenSessions.takeKept().forEach(k -> add(k.cluster(), k.tab(), k.sessions()));
+		OpenSessions.takeKept(of -> !LiveClusters.isPracticeOfOther(of, cluster)).forEach(k -> add(k.cluster(), k.tab(), k.sessions()));
 		if (!restored && cluster.isPresent() && !cluster.get().nodes().isEmpty()) {
 			restored = true;
 			if (tabs().stream().noneMatch(t -> t.cluster() == cluster.get())) {
@@ -177,10 +199,9 @@ public final class TerminalsView extends ViewPart {
 		restored = true;
 		List<TerminalTab> made = add(on, new Layout(layout.tabs().stream().filter(t -> !resumes(on, t)).toList()));
 		made.stream().flatMap(t -> t.panes().stream()).forEach(TerminalPane::start);
-		boolean several = made.stream().anyMatch(t -> t.panes().size() > 1);
-		if (several && parent.getSize().y < LOW) {
-			// Nobody could read them there; a double click on the view's tab gives the editors their place again.
-			getSite().getPage().setPartState(getSite().getPage().getReference(this), IWorkbenchPage.STATE_MAXIMIZED);
+		if (layout.tabs().stream().anyMatch(t -> t.tile().panes().count() > 1)) {
+			// Beside other views, several terminals have too few columns for a log line.
+			wholeWindow.set(true);
 		}
 		// After the click that opened it has been dealt with.
 		parent.getDisplay().asyncExec(() -> {
@@ -253,6 +274,9 @@ public final class TerminalsView extends ViewPart {
 		if (tab != null && tab.panes().isEmpty()) {
 			item.dispose();
 			tab.dispose();
+			if (folder.getItemCount() == 0) {
+				leaveWholeWindow();
+			}
 			setFocus();
 		} else if (tab != null) {
 			item.setText((tab.name() + " " + Places.name(tab.cluster().place())).replace("&", "&&"));
@@ -321,7 +345,7 @@ public final class TerminalsView extends ViewPart {
 		closing = true;
 		boolean idle = panes().stream().allMatch(p -> p.session().state() instanceof SessionState.Idle);
 		if (!idle && !getSite().getWorkbenchWindow().getWorkbench().isClosing()) {
-			tabs().stream().filter(t -> !t.panes().isEmpty()).forEach(t -> OpenSessions.keep(new OpenSessions.Kept(t.cluster(), t.layoutNow(), t.panes().stream().map(TerminalPane::handOver).toList())));
+			tabs().stream().filter(t -> !t.panes().isEmpty()).forEach(TerminalsView::handOver);
 		}
 	}
 
