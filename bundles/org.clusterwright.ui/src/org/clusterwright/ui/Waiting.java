@@ -10,9 +10,13 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+
 import org.eclipse.core.runtime.ILog;
 import org.eclipse.core.runtime.IProgressMonitor;
+import org.eclipse.jface.operation.IRunnableWithProgress;
+import org.eclipse.jface.wizard.WizardDialog;
 import org.eclipse.swt.widgets.Display;
+import org.eclipse.swt.widgets.Shell;
 import org.eclipse.ui.PlatformUI;
 
 /** Waits for work that the user asked for and that must be done before anything else: off the UI thread, with progress when it takes long, and a way to give up. */
@@ -36,13 +40,24 @@ public final class Waiting {
 	/** As {@link #on}, for work that is already under way. The event loop keeps running. */
 	public static <T> Optional<T> until(String task, CompletableFuture<T> result) {
 		try {
-			PlatformUI.getWorkbench().getProgressService().busyCursorWhile(monitor -> await(task, result, monitor));
+			run(monitor -> await(task, result, monitor));
 			return Optional.of(result.join());
 		} catch (InvocationTargetException | CompletionException e) {
 			ILog.of(Waiting.class).error(task, e.getCause());
 			return Optional.empty();
 		} catch (InterruptedException e) {
 			return Optional.empty();
+		}
+	}
+
+	/** The workbench shows no progress over a modal dialog, so a wizard that has a bar shows it itself. */
+	private static void run(IRunnableWithProgress waiting) throws InvocationTargetException, InterruptedException {
+		Shell active = Display.getCurrent().getActiveShell();
+		if (active != null && active.getData() instanceof WizardDialog dialog && dialog.getCurrentPage() != null
+				&& dialog.getCurrentPage().getWizard().needsProgressMonitor()) {
+			dialog.run(true, true, waiting);
+		} else {
+			PlatformUI.getWorkbench().getProgressService().busyCursorWhile(waiting);
 		}
 	}
 

@@ -1,6 +1,7 @@
 package org.clusterwright.ui.export;
 
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 
 import org.clusterwright.ui.Messages;
@@ -9,6 +10,7 @@ import org.clusterwright.ui.design.ExportChoices;
 import org.eclipse.jface.layout.GridDataFactory;
 import org.eclipse.jface.layout.GridLayoutFactory;
 import org.eclipse.swt.SWT;
+import org.eclipse.swt.layout.GridData;
 import org.eclipse.swt.widgets.Composite;
 import org.eclipse.swt.widgets.Control;
 import org.eclipse.swt.widgets.Label;
@@ -20,6 +22,8 @@ final class CollectFields {
 	private final PathField folder;
 	private final PathField sources;
 	private final Text also;
+	/** The labels and fields that most users never need. */
+	private final List<Control> rare;
 
 	CollectFields(Composite page, ExportChoices last) {
 		area = new Composite(page, SWT.NONE);
@@ -28,6 +32,7 @@ final class CollectFields {
 		folder = PathField.directory(area, Messages.export_packages, "export.packages", "");
 		folder.text().setMessage(Messages.export_packagesHint);
 		folder.text().setToolTipText(Messages.export_packagesTip);
+		int usual = area.getChildren().length;
 		sources = PathField.file(area, ExportMessages.sources, "export.sources",
 				last.sources().map(Path::toString).orElse(""));
 		sources.text().setMessage(ExportMessages.sourcesHint);
@@ -37,6 +42,25 @@ final class CollectFields {
 		also.setMessage(ExportMessages.alsoHint);
 		also.setData("org.clusterwright.id", "export.also");
 		GridDataFactory.fillDefaults().grab(true, false).span(2, 1).applyTo(also);
+		rare = List.of(area.getChildren()).subList(usual, area.getChildren().length);
+		for (Control control : rare) {
+			if (control.getLayoutData() == null) {
+				GridDataFactory.swtDefaults().applyTo(control);
+			}
+		}
+		showRare(last.sources().isPresent() || !last.also().isBlank());
+	}
+
+	boolean showsRare() {
+		return also.getVisible();
+	}
+
+	void showRare(boolean isShown) {
+		for (Control control : rare) {
+			control.setVisible(isShown);
+			((GridData) control.getLayoutData()).exclude = !isShown;
+		}
+		area.getParent().layout(true, true);
 	}
 
 	Text folderText() {

@@ -24,6 +24,7 @@ public final class ExportMessages extends NLS {
 	public static String folderNote;
 	public static String keepPassphrase;
 	public static String lacks;
+	public static String moreOptions;
 	public static String noFolderYet;
 	public static String planning;
 	public static String readingEarlier;

@@ -47,6 +47,7 @@ public final class ExportWizard extends Wizard implements IExportWizard {
 	public ExportWizard() {
 		setWindowTitle(Messages.export_window);
 		setHelpAvailable(false);
+		setNeedsProgressMonitor(true);
 	}
 
 	/** @param choices those of a wizard that had to begin again */

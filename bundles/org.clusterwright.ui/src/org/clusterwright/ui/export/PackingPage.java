@@ -35,7 +35,7 @@ import org.eclipse.swt.widgets.TableItem;
 /** Shows the packing list and how much of it the bundles will carry, and collects the rest. */
 final class PackingPage extends WizardPage {
 	private static final int ROWS = 7;
-	private static final int ADVICE_LINES = 6;
+	private static final int ADVICE_LINES = 8;
 	private static final int WIDTH = 760;
 	private static final int TYPING_MILLIS = 300;
 	/** The output is fetched at this pace, so that no flood of lines can stall the window. */
@@ -55,6 +55,7 @@ final class PackingPage extends WizardPage {
 	private Button collect;
 	private Button script;
 	private Button refresh;
+	private Button more;
 	private ProgressBar progress;
 	/** Null unless it collects. */
 	private CollectJob job;
@@ -75,13 +76,20 @@ final class PackingPage extends WizardPage {
 	public void createControl(Composite parent) {
 		Composite page = new Composite(parent, SWT.NONE);
 		GridLayoutFactory.swtDefaults().margins(10, 10).applyTo(page);
+		advice = new StyledText(page, SWT.MULTI | SWT.WRAP | SWT.READ_ONLY | SWT.V_SCROLL | SWT.BORDER);
+		// A scroll bar that hides would not show that there is more.
+		advice.setScrollbarsMode(SWT.NONE);
+		advice.setMargins(4, 2, 4, 2);
+		advice.setData("org.clusterwright.id", "export.packing.advice");
+		GridDataFactory.fillDefaults().grab(true, false).hint(0, advice.getLineHeight() * ADVICE_LINES).applyTo(advice);
+		createButtons(page);
 		fields = new CollectFields(page, last);
+		more.setSelection(fields.showsRare());
 		fields.folderText().setText(last.collected().map(Path::toString).orElse(""));
 		fields.folderText().addListener(SWT.Modify, e -> {
 			forgetReading();
 			page.getDisplay().timerExec(TYPING_MILLIS, readAfterTyping);
 		});
-		createButtons(page);
 		table = new Table(page, SWT.BORDER | SWT.FULL_SELECTION);
 		table.setData("org.clusterwright.id", "export.packing");
 		table.setHeaderVisible(true);
@@ -89,12 +97,7 @@ final class PackingPage extends WizardPage {
 		// The state must be seen without scrolling, so the long reasons come last.
 		table.setColumnOrder(new int[] {0, 1, 3, 2});
 		GridDataFactory.fillDefaults().grab(true, true).hint(WIDTH, table.getItemHeight() * ROWS).applyTo(table);
-		advice = new StyledText(page, SWT.MULTI | SWT.WRAP | SWT.READ_ONLY | SWT.V_SCROLL | SWT.BORDER);
-		// A scroll bar that hides would not show that there is more.
-		advice.setScrollbarsMode(SWT.NONE);
 		table.setScrollbarsMode(SWT.NONE);
-		advice.setData("org.clusterwright.id", "export.packing.advice");
-		GridDataFactory.fillDefaults().grab(true, false).hint(0, advice.getLineHeight() * ADVICE_LINES).applyTo(advice);
 		page.addListener(SWT.Dispose, e -> {
 			page.getDisplay().timerExec(-1, readAfterTyping);
 			page.getDisplay().timerExec(-1, follow);
@@ -108,7 +111,7 @@ final class PackingPage extends WizardPage {
 	private void createButtons(Composite page) {
 		Composite row = new Composite(page, SWT.NONE);
 		GridDataFactory.fillDefaults().grab(true, false).applyTo(row);
-		GridLayoutFactory.fillDefaults().numColumns(4).applyTo(row);
+		GridLayoutFactory.fillDefaults().numColumns(5).applyTo(row);
 		// It is made as wide as its longer label.
 		collect = button(row, ExportMessages.cancelCollecting, "export.collect", this::collectOrCancel);
 		GridDataFactory.swtDefaults().hint(collect.computeSize(SWT.DEFAULT, SWT.DEFAULT).x, SWT.DEFAULT)
@@ -116,6 +119,10 @@ final class PackingPage extends WizardPage {
 		collect.setText(ExportMessages.collect);
 		script = button(row, ExportMessages.saveScript, "export.script", this::saveScript);
 		refresh = button(row, ExportMessages.refresh, "export.refresh", readAfterTyping);
+		more = new Button(row, SWT.CHECK);
+		more.setText(ExportMessages.moreOptions);
+		more.setData("org.clusterwright.id", "export.more");
+		more.addListener(SWT.Selection, e -> fields.showRare(more.getSelection()));
 		progress = new ProgressBar(row, SWT.INDETERMINATE);
 		progress.setVisible(false);
 		GridDataFactory.fillDefaults().grab(true, false).align(SWT.FILL, SWT.CENTER).applyTo(progress);
@@ -183,7 +190,7 @@ final class PackingPage extends WizardPage {
 			display.asyncExec(() -> {
 				if (reading == readings && !table.isDisposed()) {
 					show(state);
-					ended.ifPresent(this::showEnd);
+					ended.ifPresent(job -> showEnd(job, state));
 				}
 			});
 		}).schedule();
@@ -202,10 +209,12 @@ final class PackingPage extends WizardPage {
 		setPageComplete(problem.isEmpty());
 	}
 
-	private void showEnd(CollectJob ended) {
+	private void showEnd(CollectJob ended, PackingState state) {
 		if (ended.problem().isEmpty()) {
-			if (isPageComplete()) {
-				setMessage(ExportMessages.collected, INFORMATION);
+			if (isPageComplete() && state.isComplete()) {
+				setMessage(ExportMessages.complete, INFORMATION);
+			} else if (isPageComplete()) {
+				setMessage(ExportMessages.collected, WARNING);
 			}
 		} else if (isCanceled) {
 			setMessage(ExportMessages.canceled, INFORMATION);
@@ -224,6 +233,8 @@ final class PackingPage extends WizardPage {
 		Optional<String> complaint = fields.complaintOfFolder().or(fields::complaintOfSources);
 		setErrorMessage(complaint.orElse(null));
 		if (complaint.isPresent()) {
+			more.setSelection(more.getSelection() || fields.complaintOfSources().isPresent());
+			fields.showRare(more.getSelection());
 			return;
 		}
 		if (fields.folder().isEmpty()) {

@@ -21,7 +21,7 @@ import org.eclipse.osgi.util.NLS;
  * @param problem why the folder cannot be exported; the rows are then those without a folder
  */
 record PackingState(List<String[]> rows, String advice, Optional<String> problem, boolean hasScript,
-		boolean canCollect) {
+		boolean canCollect, boolean isComplete) {
 
 	/** Reads the folder, so it is not for the UI thread. */
 	static PackingState read(Delivery delivery, Optional<Path> folder, Optional<Path> other, boolean isSealed,
@@ -45,7 +45,7 @@ record PackingState(List<String[]> rows, String advice, Optional<String> problem
 		advice.addAll(summary(shipment, ExportMessages.willLack, Messages.export_packingComplete));
 		shipment.warnings().forEach(warning -> advice.add(sentence(warning)));
 		return new PackingState(rows(shipment), String.join("\n", advice), problem, noScript.isEmpty(),
-				obstacle.isEmpty());
+				obstacle.isEmpty(), Shortfall.of(shipment).isEmpty());
 	}
 
 	/** What is missing comes first. */

@@ -18,14 +18,17 @@ import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
 import org.clusterwright.core.bundle.BundleArchive;
+import org.clusterwright.ui.Waiting;
 import org.clusterwright.ui.design.LastWritten;
 import org.clusterwright.ui.editor.DesignEditor;
 import org.eclipse.core.resources.IFile;
 import org.eclipse.swt.SWT;
 import org.eclipse.swt.widgets.Event;
+import org.eclipse.swt.widgets.Label;
 import org.eclipse.swt.widgets.Shell;
 import org.eclipse.swt.widgets.Text;
 import org.junit.jupiter.api.AfterEach;
@@ -72,6 +75,28 @@ class OfflineJobTest {
 	}
 
 	@Test
+	void thePackingListFoldsItsRareFieldsAway() throws Exception {
+		begin(DESIGN);
+		ExportPages.toPackingList();
+		assertFalse(field("export.sources").isVisible());
+		button("More options").setSelection(true);
+		press("More options");
+		assertTrue(field("export.sources").isVisible());
+	}
+
+	@Test
+	void theWizardSaysWhatItWaitsFor() throws Exception {
+		begin(DESIGN);
+		Shell wizard = ExportPages.dialog().getShell();
+		wizard.forceActive();
+		Workbench.await(() -> wizard.getDisplay().getActiveShell() == wizard, "the wizard is not active");
+		CompletableFuture<Boolean> isSaid = new CompletableFuture<>();
+		wizard.getDisplay().timerExec(500, () -> isSaid.complete(Workbench.all(Label.class, wizard).stream()
+				.anyMatch(label -> label.isVisible() && label.getText().contains("Slow work"))));
+		assertTrue(Waiting.until("Slow work", isSaid).orElseThrow());
+	}
+
+	@Test
 	void aFirstInstallationIsCollectedAndAChangeKeepsItsBundlesAndChoices() throws Exception {
 		Path sources = ExportPages.mirror(temp.resolve("mirror"));
 		Path secrets = Files.writeString(temp.resolve("secrets"), "bmc=hunter2\n");
@@ -88,7 +113,7 @@ class OfflineJobTest {
 		assertTrue(ExportPages.rows().contains("pacemaker: not included"), ExportPages.rows().toString());
 		field("export.sources").setText(sources.toString());
 		collect("kit");
-		ExportPages.awaitMessage("The collection is complete");
+		ExportPages.awaitMessage("The bundles have everything");
 		assertTrue(ExportPages.rows().contains("pacemaker: included, with dependencies"));
 		String said = ExportPages.finish();
 		assertTrue(said.matches("(?s).*have everything.*runbook.html.*sh next.sh.*passphrase.*"), said);
@@ -110,7 +135,7 @@ class OfflineJobTest {
 		assertEquals("", field("export.packages").getText(), "collecting there would delete the first packages");
 		assertEquals(sources.toString(), field("export.sources").getText());
 		collect("kit2");
-		ExportPages.awaitMessage("The collection is complete");
+		ExportPages.awaitMessage("The rest of the list must come from you");
 		assertTrue(ExportPages.finish().contains("change.html"));
 
 		assertArrayEquals(first, Files.readAllBytes(temp.resolve("out/version-1/n1.tar.gz")));
