@@ -249,6 +249,7 @@ public final class Messages extends NLS {
 	public static String generated_filter;
 	public static String generated_filterTip;
 	public static String generated_find;
+	public static String generated_follow;
 	public static String generated_findClose;
 	public static String generated_findHint;
 	public static String generated_findNext;

@@ -1,9 +1,12 @@
 package org.clusterwright.ui.design;
 
+import java.util.Optional;
 import java.util.function.Supplier;
+
 import org.eclipse.core.runtime.ListenerList;
 import org.eclipse.jface.text.BadLocationException;
 import org.eclipse.jface.text.IDocument;
+import org.eclipse.jface.text.IDocumentExtension4;
 import org.eclipse.jface.text.IRegion;
 import org.eclipse.jface.text.Position;
 import org.eclipse.jface.text.Region;
@@ -18,6 +21,10 @@ public final class SelectedRegion {
 	/** Null while the source page's selection counts. It moves with the text when something is changed before it. */
 	private Position given;
 	private IDocument document;
+	private boolean isOnForm;
+	/** What the form in front is about; null if that is not written in the design. */
+	private IRegion element;
+	private long elementStamp;
 
 	/** @param text the document of the viewer, which is another one after "Save as" */
 	public SelectedRegion(ProjectionViewer viewer, Supplier<IDocument> text) {
@@ -40,6 +47,46 @@ public final class SelectedRegion {
 			// The region is of a longer text; the next state of the page brings another.
 		}
 		changed(next);
+	}
+
+	/**
+	 * For forms: the whole element that is shown, of which the selected field is a part. Another element is selected
+	 * whole, until a field is.
+	 */
+	public void setElement(Optional<IRegion> region) {
+		IRegion before = element;
+		isOnForm = true;
+		element = region.orElse(null);
+		elementStamp = stamp();
+		if (element != null && !element.equals(before)) {
+			set(element);
+		} else {
+			changed(given);
+		}
+	}
+
+	/** Empty unless a form is in front, and is about something that the design says. */
+	public Optional<IRegion> element() {
+		return Optional.ofNullable(element);
+	}
+
+	public boolean isOnForm() {
+		return isOnForm;
+	}
+
+	/** Whether the text has changed since the form in front said what it is about. It will say so again. */
+	public boolean isBehindText() {
+		return isOnForm && elementStamp != stamp();
+	}
+
+	private long stamp() {
+		return text.get() instanceof IDocumentExtension4 stamped ? stamped.getModificationStamp() : 0;
+	}
+
+	/** Another page is in front. */
+	public void leaveForm() {
+		isOnForm = false;
+		element = null;
 	}
 
 	/** The text is in front again; its caret goes to what was selected on the other page. */

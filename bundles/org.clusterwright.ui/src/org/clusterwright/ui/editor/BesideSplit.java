@@ -1,6 +1,9 @@
 package org.clusterwright.ui.editor;
 
+import java.util.HashSet;
 import java.util.Optional;
+import java.util.Set;
+
 import org.clusterwright.core.plan.FileRef;
 import org.clusterwright.ui.preview.GeneratedPane;
 import org.clusterwright.ui.preview.PaneWidth;
@@ -24,7 +27,9 @@ final class BesideSplit implements PaneWidth {
 	private static final String BUNDLE = "org.clusterwright.ui";
 	private static final String LAST = "beside";
 	private static final int WHOLE = 1000;
-	private static final int DEFAULT_SHARE = 488;
+	private static final int DEFAULT_SHARE = 380;
+	/** Earlier releases stored their default as if the user had chosen it. */
+	private static final int EARLIER_DEFAULT_SHARE = 488;
 	private static final int LEAST_SHARE = 100;
 	private static final int SASH = 4;
 	/** In a narrower editor, neither side is usable. */
@@ -66,7 +71,13 @@ final class BesideSplit implements PaneWidth {
 	private boolean suspended;
 	/** The user asked for the right side although the editor is narrow. */
 	private boolean insisted;
+	/** The user has opened the right side, so no form takes its room. */
+	private boolean askedFor;
 	private boolean diagram;
+	/** The ID of the form in front; null for other pages. */
+	private String form;
+	/** The forms from whose selection no generated line comes. */
+	private final Set<String> formsWithoutFiles = new HashSet<>();
 	/** The right side has the whole editor, until the user turns to the design. */
 	private boolean wide;
 	/** The right side's share in thousandths. */
@@ -130,9 +141,25 @@ final class BesideSplit implements PaneWidth {
 		}
 	}
 
-	void pageShown(boolean isDiagram) {
-		diagram = isDiagram;
+	@Override
+	public void setNeeded(boolean needed) {
+		if (needed) {
+			formsWithoutFiles.remove(form);
+		} else if (form != null) {
+			formsWithoutFiles.add(form);
+		}
 		arrange();
+	}
+
+	/** @param formId null unless the page is a form */
+	void pageShown(boolean isDiagram, String formId) {
+		diagram = isDiagram;
+		form = formId;
+		arrange();
+	}
+
+	private boolean givesWay() {
+		return isNarrow() && !insisted || formsWithoutFiles.contains(form) && !askedFor && !pane.isInUse();
 	}
 
 	private boolean isNarrow() {
@@ -140,9 +167,9 @@ final class BesideSplit implements PaneWidth {
 		return width > 0 && width < new PixelConverter(split).convertWidthInCharsToPixels(diagram ? ROOMY_FOR_DIAGRAM : ROOMY_CHARACTERS);
 	}
 
-	/** Hides the right side while the editor is narrow, as it is beside the help or with a large font. It keeps its state and comes back by itself. */
+	/** Hides the right side while the editor is narrow, as it is beside the help or with a large font, or while it has nothing to show for a form. It keeps its state and comes back by itself. */
 	private void arrange() {
-		Control alone = wide ? pane.control() : pane != null && isNarrow() && !insisted ? pages.getParent() : null;
+		Control alone = wide ? pane.control() : pane != null && givesWay() ? pages.getParent() : null;
 		if (alone != split.getMaximizedControl()) {
 			boolean hadFocus = alone == pages.getParent() && isIn(split.getDisplay().getFocusControl());
 			// SashForm only moves the other side out of sight, where Tab would still reach it. This comes first because it lays out only what is visible.
@@ -165,6 +192,7 @@ final class BesideSplit implements PaneWidth {
 		String[] words = remembered().split(" ");
 		if (words.length == 2 && words[1].matches("\\d{1,4}")) {
 			share = Math.max(LEAST_SHARE, Math.min(WHOLE - LEAST_SHARE, Integer.parseInt(words[1])));
+			share = share == EARLIER_DEFAULT_SHARE ? DEFAULT_SHARE : share;
 		}
 		restored = true;
 		setOpen(!words[0].equals("closed"));
@@ -212,6 +240,7 @@ final class BesideSplit implements PaneWidth {
 		restore();
 		boolean hadFocus = pane != null && isIn(split.getDisplay().getFocusControl());
 		insisted = open && isNarrow();
+		askedFor = open;
 		setOpen(open);
 		arrange();
 		remember();

@@ -172,7 +172,7 @@ public final class DesignEditor extends FormEditor implements FormHost, PaneHost
 	@Override
 	protected void pageChange(int index) {
 		boolean diagram = pages.get(index) instanceof PicturePage;
-		beside.pageShown(diagram);
+		beside.pageShown(diagram, pages.get(index) instanceof DesignFormPage shown ? shown.getId() : null);
 		super.pageChange(index);
 		IContextService contexts = getSite().getService(IContextService.class);
 		boolean form = formPage().isPresent();
@@ -183,6 +183,7 @@ public final class DesignEditor extends FormEditor implements FormHost, PaneHost
 			formKeys = null;
 		}
 		if (opened) {
+			selectedRegion.leaveForm();
 			formPage().ifPresent(DesignFormPage::refresh);
 			if (getSite().getPage().getActivePart() == this) {
 				formPage().ifPresent(DesignFormPage::setFocus);

@@ -34,6 +34,8 @@ final class FileChooser {
 	private final PaneTree tree;
 	private final Listener outside = this::closeIfOutside;
 	private Optional<GeneratedEntry.File> before = Optional.empty();
+	private Runnable picked = () -> {
+	};
 
 	FileChooser(Composite parent, GeneratedPane pane, Runnable selected) {
 		list = new Composite(parent, SWT.BORDER);
@@ -94,8 +96,13 @@ final class FileChooser {
 		if (escape || key.detail == SWT.TRAVERSE_RETURN && tree.selected().isPresent()) {
 			key.detail = SWT.TRAVERSE_NONE;
 			key.doit = true;
+			before.filter(file -> escape).ifPresent(file -> {
+				header.clearFilter();
+				if (tree.listed().contains(file)) {
+					tree.select(file);
+				}
+			});
 			accept();
-			before.filter(file -> escape && tree.listed().contains(file)).ifPresent(tree::select);
 		}
 	}
 
@@ -115,6 +122,11 @@ final class FileChooser {
 		}
 		tools.createControl(bar).setData("org.clusterwright.id", "generated.fileTools");
 		bar.addDisposeListener(e -> tools.dispose());
+	}
+
+	/** Is run when the user has picked another file from the list. */
+	void onPick(Runnable listener) {
+		picked = listener;
 	}
 
 	PaneHeader header() {
@@ -182,6 +194,9 @@ final class FileChooser {
 		header.clearFilter();
 		tree.selectFile();
 		refresh();
+		if (!tree.selected().equals(before)) {
+			picked.run();
+		}
 	}
 
 	private void stopWatching() {

@@ -1,5 +1,6 @@
 package org.clusterwright.ui.preview;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -12,7 +13,7 @@ import org.eclipse.jface.action.IAction;
 import org.eclipse.ui.IWorkbenchCommandConstants;
 import org.eclipse.ui.texteditor.ITextEditorActionDefinitionIds;
 
-/** The tools for reading a generated file: find, wrap, and the whole width of the editor. */
+/** The tools for reading a generated file: follow, find, wrap, and the whole width of the editor. */
 final class FileTools {
 	private static final String WRAP = "generated.wrap";
 
@@ -21,12 +22,14 @@ final class FileTools {
 	private final FindBar finder;
 	private final Optional<PaneWidth> width;
 	private final IAction form;
+	private final IAction follow;
 	private final IAction find;
 	private final IAction wrap;
 	private final IAction widen;
 
-	FileTools(Optional<PaneWidth> width, NativeText text, FindBar finder, IAction form) {
+	FileTools(Optional<PaneWidth> width, NativeText text, FindBar finder, IAction form, IAction follow) {
 		this.form = form;
+		this.follow = follow;
 		this.text = text;
 		this.finder = finder;
 		this.width = width;
@@ -54,6 +57,13 @@ final class FileTools {
 	/** A view has no editor to fill; it can be maximized. */
 	List<IAction> actions() {
 		return width.isEmpty() ? List.of(form, find, wrap) : List.of(form, find, wrap, widen);
+	}
+
+	/** The tool bar also says whether the pane follows the selection, which is no matter of the shown text. */
+	List<IAction> tools() {
+		List<IAction> tools = new ArrayList<>(actions());
+		tools.add(1, follow);
+		return tools;
 	}
 
 	FindBar finder() {

@@ -31,7 +31,6 @@ import org.eclipse.jface.viewers.ISelectionProvider;
 import org.eclipse.swt.SWT;
 import org.eclipse.swt.layout.GridData;
 import org.eclipse.swt.widgets.Composite;
-import org.eclipse.swt.widgets.Display;
 import org.eclipse.ui.IWorkbenchPart;
 import org.eclipse.ui.IWorkbenchPartSite;
 import org.eclipse.ui.texteditor.ITextEditor;
@@ -64,6 +63,7 @@ public final class GeneratedPane {
 	private final OriginBar why;
 	private final GeneratedLinesLookup lookup;
 	private final FileFollower follower;
+	private final PaneNeed need;
 	private final WrittenFilesWatch disk;
 	private final ListenerList<Consumer<Optional<Shown>>> shownListeners = new ListenerList<>();
 	private final Consumer<ClusterSnapshot> snapshots = this::changed;
@@ -105,8 +105,11 @@ public final class GeneratedPane {
 		tree = chooser.tree();
 		text = new NativeText(files);
 		text.widget().setData(WIDGET, this);
-		fileTools = new FileTools(width, text, new FindBar(files, site, text), form);
-		chooser.addTools(fileTools.actions());
+		follower = new FileFollower(pane, tree, rested);
+		need = new PaneNeed(pane, width);
+		chooser.onPick(() -> follower.setChecked(false));
+		fileTools = new FileTools(width, text, new FindBar(files, site, text), form, follower);
+		chooser.addTools(fileTools.tools());
 		EditBar bar = new EditBar(files);
 		why = new OriginBar(files, p -> design().ifPresent(e -> e.reveal(p)));
 		editing = new NativeEditing(this, bar, text, form);
@@ -132,7 +135,6 @@ public final class GeneratedPane {
 				updateBadges();
 			}
 		});
-		follower = new FileFollower(pane);
 		lookup = new GeneratedLinesLookup(pane.getDisplay(), this::showMade);
 		disk = new WrittenFilesWatch(pane.getShell(), (export, nodes) -> mark(marks.withDisk(export, nodes)));
 		pane.addDisposeListener(e -> close());
@@ -347,28 +349,40 @@ public final class GeneratedPane {
 	private void designMoved() {
 		if (!pane.isDisposed()) {
 			explainsCursor &= text.widget().isFocusControl();
-			Display display = pane.getDisplay();
-			display.timerExec(REST, rested);
+			need.forget();
+			lookup.cancel();
+			pane.getDisplay().timerExec(REST, rested);
 		}
 	}
 
 	/** While the text is ahead of the files its places are not theirs; the next files bring the marks up to date. */
 	private void lookUp() {
-		if (!pane.isDisposed() && !pane.isVisible()) {
-			stale = true;
-		} else if (!pane.isDisposed() && shown != null && session != null && session.isUpToDate(shown)) {
-			region().ifPresent(r -> lookup.ask(shown, r.get()));
+		if (pane.isDisposed()) {
+			return;
+		}
+		stale |= !pane.isVisible();
+		// Beside a form, the lines decide whether a hidden pane comes back.
+		boolean isWanted = pane.isVisible() || pane.getParent().isVisible() && isOnForm();
+		if (isWanted && shown != null && session != null && session.isUpToDate(shown)) {
+			region().filter(r -> !r.isBehindText()).ifPresent(r -> lookup.ask(shown, r));
 		}
 	}
 
-	private void showMade(ClusterSnapshot of, GeneratedLines made) {
+	private boolean isOnForm() {
+		return region().filter(SelectedRegion::isOnForm).isPresent();
+	}
+
+	private void showMade(ClusterSnapshot of, GeneratedLinesLookup.Lines made) {
 		if (pane.isDisposed() || of != shown) {
 			return;
 		}
 		awaitsMade = false;
-		mark(marks.withMade(made));
+		mark(marks.withMade(made.nearest()));
+		if (isOnForm()) {
+			need.found(!made.ofElement().isEmpty());
+		}
 		if (!editing.isEdited()) {
-			follower.follow(tree, made);
+			follower.follow(of.plan().orElseThrow(), made.nearest(), isOnForm());
 		}
 		highlight(region().filter(r -> r.isInText() || r.isGiven() && !text.widget().isFocusControl()).isPresent());
 	}
@@ -416,35 +430,20 @@ public final class GeneratedPane {
 
 	/** Goes to the next line that the selection of the design makes, in this file or the next that has any. */
 	public void nextMade(int step) {
-		List<GeneratedLines.Line> lines = text.highlighted();
-		int caret = text.lineOfCaret();
-		Optional<GeneratedLines.Line> next = step > 0 ? lines.stream().filter(l -> l.number() > caret).findFirst() : lines.reversed().stream().filter(l -> l.number() < caret).findFirst();
-		if (next.isPresent()) {
-			goTo(next.get().number());
-			return;
-		}
-		List<GeneratedEntry.File> having = tree.listed().stream().filter(f -> tree.contents().made(f) > 0).toList();
-		if (having.isEmpty()) {
-			pane.getDisplay().beep();
-			return;
-		}
-		int at = having.indexOf(chosen);
-		GeneratedEntry.File file = at < 0 ? having.get(step > 0 ? 0 : having.size() - 1) : having.get(Math.floorMod(at + step, having.size()));
-		tree.select(file);
-		List<GeneratedLines.Line> there = text.highlighted();
-		if (!there.isEmpty()) {
-			goTo((step > 0 ? there.getFirst() : there.getLast()).number());
-		}
-	}
-
-	private void goTo(int line) {
-		text.goTo(line);
-		explainCursor();
+		NextMadeLine.find(text, tree, chosen, step).ifPresent(line -> {
+			text.goTo(line.number());
+			explainCursor();
+		});
 	}
 
 	private void explainCursor() {
 		explainsCursor = true;
 		showWhy();
+	}
+
+	/** Whether the user has picked a file, works in the pane, or has a draft that is not applied. */
+	public boolean isInUse() {
+		return follower.isHeld() || !drafts().isEmpty();
 	}
 
 	public boolean isOnlyMade() {

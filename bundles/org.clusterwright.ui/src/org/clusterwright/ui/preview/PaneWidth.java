@@ -6,4 +6,9 @@ public interface PaneWidth {
 
 	/** Gives the files the whole width of the editor, or shows its pages again. */
 	void setWide(boolean wide);
+
+	/** Files that are not needed beside the form in front leave it their room. */
+	default void setNeeded(boolean needed) {
+		// A place that has no forms always shows them.
+	}
 }

@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 import org.clusterwright.core.diagram.Scene;
@@ -109,14 +108,15 @@ class FirstSightTest {
 	}
 
 	@Test
-	void thePaneDoesNotJumpIntoALongScript() throws Exception {
+	void aLongScriptIsShownAtItsLinesWhereNoOtherFileHasAny() throws Exception {
 		String text = Workbench.tutorialText();
 		DesignEditor editor = FormWalk.open(text);
 		GeneratedPane pane = Workbench.shownBeside(editor);
 		editor.source().viewer().getTextWidget().notifyListeners(SWT.KeyDown, new Event());
 		editor.selectedRegion().orElseThrow().set(new Region(text.indexOf("partition 5"), 0));
-		Idle.await();
-		assertEquals(Optional.empty(), pane.chosen().filter(file -> file.path().endsWith(".sh")));
+		StyledText file = pane.viewer().getTextWidget();
+		Workbench.await(() -> pane.chosen().orElseThrow().path().endsWith("partition-sda.sh") && file.getTopIndex() > 0,
+				() -> "shows " + pane.chosen());
 	}
 
 	@Test

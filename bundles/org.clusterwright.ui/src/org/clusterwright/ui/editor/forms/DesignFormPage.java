@@ -27,7 +27,6 @@ import org.eclipse.jface.layout.GridDataFactory;
 import org.eclipse.jface.layout.GridLayoutFactory;
 import org.eclipse.jface.resource.JFaceResources;
 import org.eclipse.jface.resource.LocalResourceManager;
-import org.eclipse.jface.text.Region;
 import org.eclipse.swt.SWT;
 import org.eclipse.swt.custom.SashForm;
 import org.eclipse.swt.widgets.Composite;
@@ -346,9 +345,7 @@ public abstract class DesignFormPage extends FormPage {
 	/** Lets those who show what the design makes follow the field and the row that the user is at. */
 	final void tellPlace() {
 		if (shown != null) {
-			Optional.ofNullable(focused).filter(field -> FormWidgets.hasFocusWithin(field.control()))
-					.flatMap(Field::place).ifPresent(p -> editor.selectedRegion()
-					.ifPresent(r -> r.set(new Region(p.offset(), p.length()))));
+			editor.selectedRegion().ifPresent(region -> FormSelection.tell(this, focused, region));
 		}
 	}
 
