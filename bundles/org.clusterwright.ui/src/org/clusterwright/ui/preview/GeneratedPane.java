@@ -468,8 +468,9 @@ public final class GeneratedPane {
 		editing.reveal(place);
 	}
 
-	/** The file to show first, when there are files. */
+	/** The file to show first, when there are files, and until the user turns to the design. */
 	public void prefer(FileRef file) {
+		follower.pause();
 		tree.prefer(GeneratedEntry.File.of(file));
 	}
 
