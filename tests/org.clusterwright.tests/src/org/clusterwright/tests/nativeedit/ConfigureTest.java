@@ -88,7 +88,9 @@ class ConfigureTest {
 	@Test
 	void anyOtherEditBecomesAnOverride() {
 		String added = edited(DESIGN, CorosyncConf.PATH, "sha256\n", "sha256\n    knet_mtu: 1400\n");
-		assertEquals(words(with("corosync { totem { knet_mtu 1400 } }")), words(added));
+		assertEquals(words(DESIGN).replace("rrp none", "rrp none option knet_mtu 1400"), words(added));
+		String section = edited(DESIGN, CorosyncConf.PATH, "\\z", "\nsystem {\n    sched_rr: no\n}\n");
+		assertEquals(words(with("corosync { system { sched_rr no } }")), words(section));
 	}
 
 	@Test

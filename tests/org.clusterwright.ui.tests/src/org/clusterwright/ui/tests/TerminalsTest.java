@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
+import org.clusterwright.rcp.OperatePerspective;
 import org.clusterwright.remote.ui.terminal.TerminalsView;
 import org.clusterwright.ui.design.ActiveDesign;
 import org.clusterwright.ui.design.OpenDesign;
@@ -30,6 +31,7 @@ import org.eclipse.swt.widgets.Table;
 import org.eclipse.swt.widgets.Text;
 import org.eclipse.swt.widgets.ToolBar;
 import org.eclipse.swt.widgets.ToolItem;
+import org.eclipse.ui.IPerspectiveDescriptor;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -149,6 +151,21 @@ class TerminalsTest {
 
 	@Test
 	void aLayoutGetsTheWholeWindowWithAWayBack() throws Exception {
+		IPerspectiveDescriptor before = Workbench.page().getPerspective();
+		Workbench.page().hideView(view);
+		Workbench.window().getWorkbench().showPerspective(OperatePerspective.ID, Workbench.window());
+		try {
+			view = (TerminalsView) Workbench.page().showView(TerminalsView.ID);
+			openALayoutAndGoBack();
+		} finally {
+			Workbench.page().hideView(view);
+			Workbench.page().closePerspective(Workbench.page().getPerspective(), false, false);
+			Workbench.page().setPerspective(before);
+			view = (TerminalsView) Workbench.page().showView(TerminalsView.ID);
+		}
+	}
+
+	private static void openALayoutAndGoBack() throws Exception {
 		Terminals.follow("Commands left, syslog right");
 		Workbench.await(() -> Terminals.shown().size() == 4 && Terminals.shown().getFirst().getSize().x
 				> 0.4 * Workbench.window().getShell().getSize().x, "a terminal has less than half of the window");
