@@ -17,7 +17,6 @@ import org.clusterwright.core.whatif.BrokenParts;
 import org.clusterwright.model.design.Node;
 import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.findings.Place;
-import org.clusterwright.ui.Icons;
 import org.clusterwright.ui.Messages;
 import org.clusterwright.ui.design.EditedDesign;
 import org.clusterwright.ui.design.OpenDesign;
@@ -25,7 +24,6 @@ import org.clusterwright.ui.design.SelectedRegion;
 import org.eclipse.core.resources.IFile;
 import org.eclipse.core.runtime.ILog;
 import org.eclipse.core.runtime.jobs.Job;
-import org.eclipse.jface.action.Action;
 import org.eclipse.jface.action.ActionContributionItem;
 import org.eclipse.jface.action.IAction;
 import org.eclipse.jface.action.IContributionItem;
@@ -161,25 +159,25 @@ public final class DiagramPanel extends Composite {
 				setFocus();
 			}
 		});
-		withLive = tool("live", Messages.diagram_live, IAction.AS_CHECK_BOX, a -> overlay());
+		withLive = DiagramTool.of("live", Messages.diagram_live, IAction.AS_CHECK_BOX, a -> overlay());
 		withLive.setChecked(true);
 		withLive.setEnabled(false);
 		tools.add(new Separator());
 		tools.add(withLive);
-		IAction withSizes = tool("sizes", Messages.diagram_sizes, IAction.AS_CHECK_BOX, a -> {
+		IAction withSizes = DiagramTool.of("sizes", Messages.diagram_sizes, IAction.AS_CHECK_BOX, a -> {
 			options = options.withSizes(a.isChecked());
 			draw();
 		});
 		withSizes.setChecked(options.sizes());
 		tools.add(withSizes);
-		tools.add(tool("show", Messages.diagram_show, IAction.AS_PUSH_BUTTON, a -> choose()));
+		tools.add(DiagramTool.of("show", Messages.diagram_show, IAction.AS_PUSH_BUTTON, a -> choose()));
 		tools.add(new Separator());
-		tools.add(tool("zoom-out", Messages.diagram_zoomOut, IAction.AS_PUSH_BUTTON, a -> canvas.zoomOut()));
-		tools.add(tool("zoom-in", Messages.diagram_zoomIn, IAction.AS_PUSH_BUTTON, a -> canvas.zoomIn()));
-		tools.add(tool("zoom-fit", Messages.diagram_fit, IAction.AS_PUSH_BUTTON, a -> canvas.fitAll()));
-		tools.add(tool("zoom-100", Messages.diagram_full, IAction.AS_PUSH_BUTTON, a -> canvas.zoomTo(1)));
+		tools.add(DiagramTool.of("zoom-out", Messages.diagram_zoomOut, IAction.AS_PUSH_BUTTON, a -> canvas.zoomOut()));
+		tools.add(DiagramTool.of("zoom-in", Messages.diagram_zoomIn, IAction.AS_PUSH_BUTTON, a -> canvas.zoomIn()));
+		tools.add(DiagramTool.of("zoom-fit", Messages.diagram_fit, IAction.AS_PUSH_BUTTON, a -> canvas.fitAll()));
+		tools.add(DiagramTool.of("zoom-100", Messages.diagram_full, IAction.AS_PUSH_BUTTON, a -> canvas.zoomTo(1)));
 		tools.add(new Separator());
-		IAction withLegend = tool("legend", Messages.diagram_legend, IAction.AS_CHECK_BOX, a -> {
+		IAction withLegend = DiagramTool.of("legend", Messages.diagram_legend, IAction.AS_CHECK_BOX, a -> {
 			legend.setVisible(a.isChecked());
 			((GridData) legend.getLayoutData()).exclude = !a.isChecked();
 			layout();
@@ -189,9 +187,9 @@ public final class DiagramPanel extends Composite {
 		for (IContributionItem item : tools.getItems()) {
 			viewMenu.add(item instanceof ActionContributionItem tool ? new ActionContributionItem(tool.getAction()) : new Separator());
 		}
-		tools.add(tool("export", Messages.diagram_export, IAction.AS_PUSH_BUTTON, a -> export.save()));
-		tools.add(tool("copy", Messages.diagram_copy, IAction.AS_PUSH_BUTTON, a -> export.openCopyMenu()));
-		tools.add(tool("print", Messages.diagram_print, IAction.AS_PUSH_BUTTON, a -> export.print()));
+		tools.add(DiagramTool.of("export", Messages.diagram_export, IAction.AS_PUSH_BUTTON, a -> export.save()));
+		tools.add(DiagramTool.of("copy", Messages.diagram_copy, IAction.AS_PUSH_BUTTON, a -> export.openCopyMenu()));
+		tools.add(DiagramTool.of("print", Messages.diagram_print, IAction.AS_PUSH_BUTTON, a -> export.print()));
 		tools.update(true);
 	}
 
@@ -321,19 +319,6 @@ public final class DiagramPanel extends Composite {
 		} catch (BackingStoreException e) {
 			ILog.of(getClass()).error("the state of the diagram is not remembered", e);
 		}
-	}
-
-	private static IAction tool(String icon, String text, int style, Consumer<IAction> run) {
-		Action action = new Action(text, style) {
-			@Override
-			public void run() {
-				run.accept(this);
-			}
-		};
-		action.setId("org.clusterwright.ui.diagram." + icon);
-		action.setToolTipText(text);
-		action.setImageDescriptor(Icons.named(icon));
-		return action;
 	}
 
 	Optional<Scene> wholeScene(boolean asText) {

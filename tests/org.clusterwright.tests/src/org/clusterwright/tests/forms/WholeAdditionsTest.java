@@ -118,7 +118,8 @@ class WholeAdditionsTest {
 	@Test
 	void anAddedPduFencesInPracticeAndGoesWithItsDevice() throws PracticeException {
 		String plain = NewDesignReview.of(
-				new NewDesign(Map.of("template", "service", "stack", "debian12", "pdus", "0")), Designs.LANGUAGE, () -> false).text();
+				new NewDesign(Map.of("template", "service", "stack", "debian12", "pdus", "0")), Designs.LANGUAGE,
+				() -> false).text();
 		Map<String, String> typed = Map.of(Entries.TYPE, "fence_apc", "Address", "10.20.0.201", "Outlet of node1", "1",
 				"Outlet of node2", "2");
 		String text = add(plain, "add-fencedevice", typed);

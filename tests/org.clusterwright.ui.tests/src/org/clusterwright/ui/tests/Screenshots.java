@@ -5,12 +5,15 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.nio.file.Path;
 import java.time.Duration;
 
+import org.clusterwright.core.diagram.Shape.Box;
 import org.clusterwright.core.practice.PracticeCluster;
 import org.clusterwright.core.practice.PracticeHost;
+import org.clusterwright.model.findings.Place;
 import org.clusterwright.rcp.ClusterPerspective;
 import org.clusterwright.remote.ui.changes.ChangesView;
 import org.clusterwright.remote.ui.practice.Practice;
 import org.clusterwright.remote.ui.status.StatusView;
+import org.clusterwright.ui.diagram.PicturePage;
 import org.clusterwright.ui.editor.DesignEditor;
 import org.clusterwright.ui.imports.ImportHandler;
 import org.clusterwright.ui.wizards.ExampleDesign;
@@ -99,18 +102,30 @@ class Screenshots {
 	@Test
 	void editor() throws Exception {
 		DesignEditor editor = open(new ExampleDesign("nfs"));
-		FormWalk.show(editor, "overview");
+		editor.reveal(Place.in(editor.document().get(), editor.document().get().indexOf("resource files"), 0));
+		Workbench.shownBeside(editor);
 		take("desktop");
 		FormWalk.show(editor, "services").notifyListeners(SWT.KeyDown, new Event());
 		Clicks.select(Clicks.item("services.outline", "Services").getItem(0).getItem(0));
 		take("forms");
-		open(ExampleDesign.TUTORIAL);
+		open(ExampleDesign.TUTORIAL).setActivePage(PicturePage.ID);
+		takeWithMenu("storage", "an2-vg0 Clustered LVM");
 		PlatformUI.getWorkbench().showPerspective("org.clusterwright.rcp.whatIf", Workbench.window());
 		Workbench.await(() -> Workbench.find(Tree.class, "whatIf.matrix").getItemCount() > 0, "no failures");
 		Idle.await();
 		Clicks.select("whatIf.matrix", "any node loses power");
 		Idle.await();
 		take("what-if");
+	}
+
+	private static void takeWithMenu(String name, String label) {
+		Box box = Pictures.box(label);
+		Point at = Pictures.pixel(box.centerX(), box.centerY());
+		Pictures.mouse(SWT.MouseDown, at, 1);
+		Pictures.mouse(SWT.MouseUp, at, 1);
+		Pictures.key(SWT.INSERT);
+		take(name);
+		Keys.post(SWT.ESC);
 	}
 
 	@Test
