@@ -68,7 +68,8 @@ public final class ChangeCommands implements Extension {
 			return List.of();
 		}
 		try {
-			return sentences(offline(old.get(), design.get(), false), design.get().nodeNames());
+			Draft.Inputs estimate = inputs(old.get(), design.get(), false).asEstimate();
+			return sentences(ChangePlanner.plan(estimate, Optional.empty()).plan(), design.get().nodeNames());
 		} catch (IOException e) {
 			throw new UncheckedIOException("a plan without nodes reads nothing", e);
 		}
@@ -89,7 +90,11 @@ public final class ChangeCommands implements Extension {
 	}
 
 	private static ChangePlan offline(Design old, Design design, boolean isRollback) throws IOException {
-		return ChangePlanner.plan(new Draft.Inputs(design, Optional.of(old), OfflineState.of(old, design),
-				SecretSource.NONE, true, isRollback), Optional.empty()).plan();
+		return ChangePlanner.plan(inputs(old, design, isRollback), Optional.empty()).plan();
+	}
+
+	private static Draft.Inputs inputs(Design old, Design design, boolean isRollback) throws IOException {
+		return new Draft.Inputs(design, Optional.of(old), OfflineState.of(old, design), SecretSource.NONE, true,
+				isRollback);
 	}
 }

@@ -68,7 +68,7 @@ final class ResourceSteps {
 					? cib.merge(live, foundation).result() : live, LOAD + " fencing");
 			step.add(Marks.clear(nodes, Marks.NEW));
 		} else if (needsLockManager && locking.filter(id -> !forecast.cib().byId().containsKey(id)).isPresent()) {
-			if (!forecast.ownProperties().isEmpty() || draft.isOffline()) {
+			if (!forecast.ownProperties().isEmpty() || draft.isOffline() && !draft.isEstimate()) {
 				draft.refuse(RefusalCode.UNSUPPORTED,
 						"The cluster has no lock manager yet. Add its first shared volume group with apply, in a "
 						+ "change that neither adds a node nor stops the cluster.");

@@ -39,13 +39,15 @@ public final class Draft {
 	 * @param isRollback whether the design may be older than the nodes'
 	 * @param isReadBack whether all steps of this change have just run
 	 * @param leftFiles  the paths whose files the services may go on without
+	 * @param isEstimate whether an offline plan stands for an apply, and not for a change without SSH
 	 * @param cargo      the folder from which the nodes get packages, images and files
 	 */
 	public record Inputs(Design design, Optional<Design> previous, ClusterState state, SecretSource secrets,
-			boolean isOffline, boolean isRollback, boolean isReadBack, List<String> leftFiles, Optional<Cargo> cargo) {
+			boolean isOffline, boolean isRollback, boolean isReadBack, List<String> leftFiles, boolean isEstimate,
+			Optional<Cargo> cargo) {
 		public Inputs(Design design, Optional<Design> previous, ClusterState state, SecretSource secrets,
 				boolean isOffline, boolean isRollback) {
-			this(design, previous, state, secrets, isOffline, isRollback, false, List.of(), Optional.empty());
+			this(design, previous, state, secrets, isOffline, isRollback, false, List.of(), false, Optional.empty());
 		}
 
 		/** For work that goes by the cluster as it runs, and applies nothing of the design. */
@@ -54,15 +56,23 @@ public final class Draft {
 		}
 
 		public Inputs asReadBack() {
-			return new Inputs(design, previous, state, secrets, isOffline, isRollback, true, leftFiles, cargo);
+			return new Inputs(design, previous, state, secrets, isOffline, isRollback, true, leftFiles, isEstimate,
+					cargo);
 		}
 
 		public Inputs leavingFiles(List<String> paths) {
-			return new Inputs(design, previous, state, secrets, isOffline, isRollback, isReadBack, paths, cargo);
+			return new Inputs(design, previous, state, secrets, isOffline, isRollback, isReadBack, paths, isEstimate,
+					cargo);
+		}
+
+		public Inputs asEstimate() {
+			return new Inputs(design, previous, state, secrets, isOffline, isRollback, isReadBack, leftFiles, true,
+					cargo);
 		}
 
 		public Inputs with(Optional<Cargo> folder) {
-			return new Inputs(design, previous, state, secrets, isOffline, isRollback, isReadBack, leftFiles, folder);
+			return new Inputs(design, previous, state, secrets, isOffline, isRollback, isReadBack, leftFiles,
+					isEstimate, folder);
 		}
 	}
 
@@ -137,6 +147,10 @@ public final class Draft {
 
 	public boolean isOffline() {
 		return inputs.isOffline();
+	}
+
+	public boolean isEstimate() {
+		return inputs.isEstimate();
 	}
 
 	boolean isReadBack() {

@@ -111,10 +111,11 @@ public final class FenceEdits {
 		return Statements.all((Cluster) node.eContainer(), FenceDevice.class).stream().filter(d -> !foreign.contains(d)).toList();
 	}
 
-	/** The plug with which the node already calls a device. */
+	/** The plug with which the node already calls a device. One of several would switch off only a part of it. */
 	private static Optional<String> knownPlug(Node node, FenceDevice device) {
-		return EcoreUtil2.getAllContentsOfType(node, FenceCall.class).stream().filter(call -> call.getDevice() == device).flatMap(call -> call.getParameters().stream())
-				.filter(p -> Stacks.fenceWords(device).isPlug(p.getKey())).flatMap(p -> Parameters.texts(p.getValues()).stream()).findFirst();
+		List<String> plugs = EcoreUtil2.getAllContentsOfType(node, FenceCall.class).stream().filter(call -> call.getDevice() == device).flatMap(call -> call.getParameters().stream())
+				.filter(p -> Stacks.fenceWords(device).isPlug(p.getKey())).flatMap(p -> Parameters.texts(p.getValues()).stream()).distinct().toList();
+		return plugs.stream().filter(plug -> plugs.size() == 1).findFirst();
 	}
 
 	/** Unlike vCenter or Proxmox, virsh knows only the machines of the hypervisor that it logs in to. */

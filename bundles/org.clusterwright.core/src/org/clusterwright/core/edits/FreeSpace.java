@@ -43,6 +43,7 @@ final class FreeSpace {
 	static final String NEW_DISK = "A new disk in each node";
 	static final String UNUSED = "The unused ";
 	private static final String SHRINK = "Shrink ";
+	private static final List<String> FIRST_DISKS = List.of("sda", "vda", "xvda", "hda", "nvme0n1");
 	static final String WITH_DRBD = ", with DRBD";
 
 	/** Adds the storage to the design, and returns its top: a logical volume or a DRBD resource. */
@@ -231,12 +232,17 @@ final class FreeSpace {
 
 	/** A disk without partitions may be used as a whole, and a node's own partitions would lack the new one. */
 	private boolean isPartitionedAlike(Disk disk) {
-		return (Statements.first(disk, Partition.class).isPresent() || DrbdEdits.isBlank(disk))
+		return (Statements.first(disk, Partition.class).isPresent() || isBlank(disk))
 				&& StorageFacts.planned(cluster, disk).filter(planned -> !planned.shared().value()).isPresent()
 				&& EcoreUtil2.getAllContentsOfType(cluster.design(), Disk.class).stream()
 				.noneMatch(other -> other != disk
 						&& Objects.equals(other.getName(), disk.getName())
 						&& Statements.first(other, Partition.class).isPresent());
+	}
+
+	/** The machine's first disk may be the system's, whose partitions the design does not list. */
+	private boolean isBlank(Disk disk) {
+		return DrbdEdits.isBlank(disk) && (row.equals(Optional.of(disk)) || !FIRST_DISKS.contains(disk.getName()));
 	}
 
 	/** The largest gap on a disk, in bytes. */

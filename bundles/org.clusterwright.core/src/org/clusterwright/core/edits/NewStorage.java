@@ -21,6 +21,7 @@ import org.clusterwright.model.design.LogicalVolume;
 import org.clusterwright.model.design.Node;
 import org.clusterwright.model.design.Partition;
 import org.clusterwright.model.design.PhysicalVolume;
+import org.clusterwright.model.design.ResourceStatement;
 import org.clusterwright.model.design.Service;
 import org.clusterwright.model.design.ServiceResource;
 import org.clusterwright.model.design.VolumeGroup;
@@ -135,7 +136,7 @@ public final class NewStorage {
 		return replica;
 	}
 
-	/** What a new group can be for. A use that would bring in the lock manager is not suggested beside others. */
+	/** What a new group can be for. Uses that bring in the lock manager come after those that can do without. */
 	public SequencedMap<String, Use> uses() {
 		SequencedMap<String, Use> shared = new LinkedHashMap<>();
 		if (cluster.stack().hasLockManager() && cluster.nodes().size() > 1) {
@@ -155,6 +156,9 @@ public final class NewStorage {
 			if (NewVolume.canMount(service) && Stacks.resources(cluster).isPresent()) {
 				uses.put("A file system of service " + service.getName(), new Use.OfService(service));
 			}
+		}
+		if (!DrbdEdits.unused(cluster).isEmpty() || !new NextFree(design).luns().isEmpty()) {
+			uses.putAll(shared);
 		}
 		uses.put("Volumes for DRBD resources, on each node", new Use.Local());
 		uses.putAll(shared);
@@ -271,6 +275,13 @@ public final class NewStorage {
 
 	private void promoteBefore(VolumeGroup group, DrbdResource replica) {
 		DrbdEdits.endDualPrimary(replica);
+		for (ResourceStatement user : EcoreUtil2.getAllContentsOfType(design, ResourceStatement.class)) {
+			if (StorageGraph.of(cluster).below(user).contains(group)) {
+				throw new RefusedEdit(user.getName() + " uses " + group.getName() + ", and would not wait for a new "
+						+ "DRBD resource. Enlarge the one below the group instead, or add the resource and its "
+						+ "constraints in the source.");
+			}
+		}
 		for (ServiceResource lvm : EcoreUtil2.getAllContentsOfType(design, ServiceResource.class)) {
 			if ("lvm".equals(lvm.getType()) && StorageGraph.of(cluster).below(lvm).contains(group)) {
 				ServiceResource promoted = DesignFactory.eINSTANCE.createServiceResource();

@@ -1,7 +1,9 @@
 package org.clusterwright.core.edits;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Collectors;
 
 import org.clusterwright.model.design.Block;
 import org.clusterwright.model.design.Cluster;
@@ -11,6 +13,7 @@ import org.clusterwright.model.design.Drbd;
 import org.clusterwright.model.design.DrbdResource;
 import org.clusterwright.model.design.DualPrimary;
 import org.clusterwright.model.design.Gfs2;
+import org.clusterwright.model.design.Guest;
 import org.clusterwright.model.design.LogicalVolume;
 import org.clusterwright.model.design.Node;
 import org.clusterwright.model.design.PhysicalVolume;
@@ -20,9 +23,12 @@ import org.clusterwright.model.design.VolumeGroup;
 import org.clusterwright.model.edit.DrbdDefaults;
 import org.clusterwright.model.edit.Insertions;
 import org.clusterwright.model.edit.NextFree;
+import org.clusterwright.model.edit.Parameters;
+import org.clusterwright.model.effective.Guests;
 import org.clusterwright.model.effective.RaceWinners;
 import org.clusterwright.model.effective.ReplicatedResource;
 import org.clusterwright.model.effective.Replication;
+import org.clusterwright.model.effective.Settings;
 import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.stack.Stacks;
 import org.eclipse.emf.ecore.util.EcoreUtil;
@@ -66,12 +72,34 @@ final class SharedStorage {
 		Cluster design = (Cluster) EcoreUtil.getRootContainer(volume);
 		Gfs2 gfs2 = DesignFactory.eINSTANCE.createGfs2();
 		gfs2.setName(NextFree.unused(design, Literals.GFS2, NewVolume.nameOf(mountPoint)));
+		Map<Guest, List<String>> before = directories(design);
 		volume.setGfs2(gfs2);
 		volume.setMountPoint(NewVolume.checked(mountPoint));
+		keepFilesOfGuests(design, before);
 		share((VolumeGroup) volume.eContainer());
 		for (ServiceResource last : startOnEveryNode((VolumeGroup) volume.eContainer())) {
 			start(last, "clusterfs", gfs2.getName());
 		}
+	}
+
+	/** By default they are on the first GFS2. Moving them would restart the guests, and tie them to its nodes. */
+	private static void keepFilesOfGuests(Cluster design, Map<Guest, List<String>> before) {
+		directories(design).forEach((guest, now) -> {
+			List<String> old = before.get(guest);
+			if (!old.getFirst().equals(now.getFirst())) {
+				Parameters.set(guest, "defined-in", old.getFirst());
+			}
+			if (!old.getLast().equals(now.getLast()) && Settings.find(guest, "image").isPresent()) {
+				Parameters.set(guest, "images-in", old.getLast());
+			}
+		});
+	}
+
+	/** For each guest, that of its definition and that of its images. */
+	private static Map<Guest, List<String>> directories(Cluster design) {
+		Guests guests = Stacks.effective(design).guests();
+		return Statements.all(design, Guest.class).stream().collect(Collectors.toMap(guest -> guest,
+				guest -> List.of(guests.definitions(guest).value(), guests.images(guest).value())));
 	}
 
 	/**

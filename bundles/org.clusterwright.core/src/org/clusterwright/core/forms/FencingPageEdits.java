@@ -35,7 +35,7 @@ final class FencingPageEdits {
 	static List<FormEdit> all() {
 		return List.of(
 				FormEdit.of(idOf(Literals.FENCE_DEVICE), "Fence Device", Dialog.VALUES,
-						(design, row, entries) -> addDevice(design, entries.type(), entries))
+						(design, row, entries) -> addDevice(design, entries.type(), pdu(design, entries), entries))
 						.choosing(NewFenceDevice::agents),
 				addingIn(Node.class, Literals.FENCE_METHOD, "Method", FenceEdits::addMethod),
 				addingIn(Node.class, Literals.UNFENCE, "Unfencing", (node, row) -> FenceEdits.addUnfence(node)),
@@ -57,7 +57,7 @@ final class FencingPageEdits {
 		agents.put("None: it does not fence", Optional.empty());
 		Optional<String> agent = entries.choice("Fence agent", agents);
 		if (agent.isPresent()) {
-			FenceDevice device = addDevice(design, agent.get(), entries);
+			FenceDevice device = addDevice(design, agent.get(), Optional.empty(), entries);
 			return device.getPdu() == null ? device : device.getPdu();
 		}
 		entries.explain("Adds a power strip. Plug the nodes' power supplies into it afterward.");
@@ -66,11 +66,22 @@ final class FencingPageEdits {
 		return pdu;
 	}
 
-	private static FenceDevice addDevice(Cluster design, String agent, Entries entries) {
+	/** Only the user knows which PDU is meant, and only one with an address shows that it was meant to be switched. */
+	private static Optional<Pdu> pdu(Cluster design, Entries entries) {
+		SequencedMap<String, Optional<Pdu>> pdus = new LinkedHashMap<>();
+		List<Pdu> free = AgentNeeds.fencesThrough(entries.type(), "outlet") ? NewFenceDevice.freePdus(design)
+				: List.of();
+		free.stream().filter(pdu -> pdu.getAddress() != null).forEach(pdu -> pdus.put(pdu.getName(), Optional.of(pdu)));
+		pdus.put("A new one", Optional.empty());
+		free.forEach(pdu -> pdus.putIfAbsent(pdu.getName(), Optional.of(pdu)));
+		return entries.choice("PDU", pdus);
+	}
+
+	private static FenceDevice addDevice(Cluster design, String agent, Optional<Pdu> pdu, Entries entries) {
 		entries.explain((AgentNeeds.fencesThrough(agent, "outlet")
 				? "Adds a switched PDU, the nodes' power cords, and the calls that fence them."
 				: "Adds a device that is tried after a node's other ones.") + PASSWORD_HINT);
-		NewFenceDevice device = new NewFenceDevice(design, agent);
+		NewFenceDevice device = new NewFenceDevice(design, agent, pdu);
 		Map<String, String> values = new HashMap<>();
 		// The device itself says what is missing.
 		device.inputs().forEach(one -> values.put(one.label(),

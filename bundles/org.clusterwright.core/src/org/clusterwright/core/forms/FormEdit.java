@@ -63,6 +63,11 @@ public record FormEdit(String id, String title, Dialog dialog, BiPredicate<Clust
 				.orElseThrow(() -> new RefusedEdit("This is no longer in the design."));
 	}
 
+	/** Its text in a menu. */
+	public String label() {
+		return dialog == Dialog.NONE ? title : title + "\u2026";
+	}
+
 	public boolean adds() {
 		return id.startsWith("add-");
 	}

@@ -21,7 +21,6 @@ import org.clusterwright.model.effective.Settings;
 import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.failure.Wiring;
 import org.clusterwright.model.stack.Stacks;
-import org.clusterwright.model.stack.pacemaker.Locking;
 import org.clusterwright.model.text.WordList;
 
 /**
@@ -143,7 +142,7 @@ final class SideEffects {
 	}
 
 	private void locking() {
-		if (Locking.isNeeded(after) && !Locking.isNeeded(before)) {
+		if (after.stack().startsLockManager(after) && !before.stack().startsLockManager(before)) {
 			sentences.add("Every node runs the lock manager (dlm), which blocks shared storage until a lost node is "
 					+ "fenced.");
 		}

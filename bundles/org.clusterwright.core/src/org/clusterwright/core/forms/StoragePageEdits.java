@@ -47,7 +47,6 @@ import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNetwork;
 import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.stack.Stacks;
-import org.clusterwright.model.stack.pacemaker.Locking;
 import org.clusterwright.model.values.Size;
 import org.eclipse.emf.ecore.EObject;
 
@@ -205,7 +204,7 @@ final class StoragePageEdits {
 	private static Runnable secondLink(Cluster design, Entries entries) {
 		EffectiveCluster cluster = Stacks.effective(design);
 		Optional<EffectiveNetwork> second = cluster.networks().withRole(NetworkRole.RING1);
-		if (second.isEmpty() || Stacks.resources(cluster).isEmpty() || Locking.isNeeded(cluster)) {
+		if (second.isEmpty() || Stacks.resources(cluster).isEmpty() || cluster.stack().startsLockManager(cluster)) {
 			return () -> { };
 		}
 		SequencedMap<String, Runnable> answers = new LinkedHashMap<>();

@@ -74,19 +74,33 @@ public final class NewFenceDevice {
 	private final FenceDevice device;
 	private final List<Node> nodes;
 
-	/** Adds the bare device to the design. */
+	/** Adds the bare device to the design. One that switches outlets is for the first of {@link #freePdus}. */
 	public NewFenceDevice(Cluster design, String agent) {
+		this(design, agent, freePdus(design).stream().filter(pdu -> pdu.getAddress() != null).findFirst());
+	}
+
+	/** @param pdu the one that an agent for outlets switches; empty for a new one */
+	public NewFenceDevice(Cluster design, String agent, Optional<Pdu> pdu) {
 		this.design = design;
 		this.agent = Stacks.catalog(design).fenceAgents().of(agent).orElseThrow(() -> new RefusedEdit(agent
 				+ " is not a known fence agent."));
 		device = FenceEdits.addDevice(design, agent, Optional.empty());
 		nodes = Statements.all(design, Node.class);
-		if (device.getPdu() == null && AgentNeeds.fencesThrough(agent, "outlet")) {
+		if (AgentNeeds.fencesThrough(agent, "outlet")) {
+			device.setPdu(pdu.orElse(null));
+			device.setName(null);
 			Set<String> taken = NextFree.names(design, Literals.PDU);
 			taken.addAll(NextFree.names(design, Literals.FENCE_DEVICE));
-			device.setName(NextFree.first("pdu", taken));
+			device.setName(pdu.map(own -> NextFree.unused(design, Literals.FENCE_DEVICE, own.getName()))
+					.orElseGet(() -> NextFree.first("pdu", taken)));
 			EcoreUtil2.getAllContentsOfType(device, SecretValue.class).forEach(one -> one.setSecret(device.getName()));
 		}
+	}
+
+	/** The PDUs that no fence device switches. */
+	public static List<Pdu> freePdus(Cluster design) {
+		List<Pdu> used = Statements.all(design, FenceDevice.class).stream().map(FenceDevice::getPdu).toList();
+		return Statements.all(design, Pdu.class).stream().filter(pdu -> !used.contains(pdu)).toList();
 	}
 
 	/** What each of the stack's agents is for. */
@@ -223,13 +237,18 @@ public final class NewFenceDevice {
 	private Optional<Pdu> pduAt(String text) {
 		List<Pdu> pdus = Statements.all(design, Pdu.class);
 		Optional<Address> address = AddressOwners.address(text);
-		Optional<Pdu> known = pdus.stream().filter(pdu -> address.isPresent() && address.get().equals(pdu.getAddress()))
+		Pdu pdu = device.getPdu();
+		if (pdu != null && pdu.getAddress() != null && address.isPresent() && !address.get().equals(pdu.getAddress())) {
+			// The suggested outlets are that PDU's, and would be other machines on this one.
+			throw new RefusedEdit(ADDRESS + ": " + pdu.getName() + " has the address " + pdu.getAddress()
+					+ ". For another PDU, choose a new one.");
+		}
+		Optional<Pdu> known = pdus.stream().filter(one -> address.isPresent() && address.get().equals(one.getAddress()))
 				.findFirst();
 		if (known.isPresent() || address.isEmpty() || !AgentNeeds.fencesThrough(agent.name(), "outlet")) {
 			return known;
 		}
-		Pdu pdu = device.getPdu();
-		if (pdu == null || pdu.getAddress() != null) {
+		if (pdu == null) {
 			pdu = NetworkEdits.addPdu(design, Optional.empty());
 			String name = device.getName();
 			if (pdus.stream().noneMatch(other -> name.equals(other.getName()))) {

@@ -77,7 +77,8 @@ final class FollowingAnchors {
 		for (List<EAttribute> way : WAYS) {
 			List<Replacement> trial = new ArrayList<>(all);
 			lost.forEach(index -> trial.addAll(renames(texts.get(index), way, renamed, edits)));
-			if (trial.size() > all.size()) {
+			// A new word may hold a quote, and an anchor that cannot be read is not reported as lost.
+			if (trial.size() > all.size() && !language.parse(Replacement.apply(text, trial)).hasSyntaxErrors()) {
 				Set<Integer> found = new HashSet<>(lost);
 				found.removeAll(lost(trial));
 				found.forEach(index -> all.addAll(renames(texts.get(index), way, renamed, edits)));

@@ -26,6 +26,7 @@ public final class KeptValues {
 	private final EditedElements edited;
 	private final RepeatedFacts repeated;
 	private final BondLinks links;
+	private final InterfaceUses interfaces;
 
 	/** Remembers the values as they are. */
 	public KeptValues(Cluster cluster) {
@@ -34,6 +35,7 @@ public final class KeptValues {
 		KINDS.forEach(k -> before.add(k.byElement(effective).values().stream().filter(v -> v.state() == PlacedValue.State.DERIVED).toList()));
 		spaces = new Spaces(effective);
 		links = new BondLinks(effective);
+		interfaces = new InterfaceUses(effective);
 		repeated = new RepeatedFacts(cluster);
 		edited = new EditedElements(cluster);
 	}
@@ -47,6 +49,7 @@ public final class KeptValues {
 			now = restore(KINDS.get(i), before.get(i), now);
 		}
 		links.numberNewMembers(now);
+		interfaces.follow(now);
 		return spaces.affected(new Spaces(now), edited);
 	}
 

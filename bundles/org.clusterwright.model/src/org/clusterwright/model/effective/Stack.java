@@ -61,6 +61,11 @@ public interface Stack {
 
 	Packaging packaging();
 
+	/** Whether the lock manager is a resource of this cluster. It is none where it always runs, as with cman. */
+	default boolean startsLockManager(EffectiveCluster cluster) {
+		return false;
+	}
+
 	/** Whether it has the lock manager that GFS2 and shared volume groups need. */
 	default boolean hasLockManager() {
 		return true;

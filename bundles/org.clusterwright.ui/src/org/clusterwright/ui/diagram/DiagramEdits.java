@@ -21,7 +21,6 @@ import org.clusterwright.ui.editor.forms.FormHost;
 import org.clusterwright.ui.editor.forms.FormState;
 import org.clusterwright.ui.editor.forms.NoticeBar;
 import org.clusterwright.ui.editor.forms.OutlineMessages;
-import org.clusterwright.ui.editor.forms.pages.CatalogEdits;
 import org.eclipse.emf.ecore.EObject;
 import org.eclipse.emf.ecore.util.EcoreUtil;
 import org.eclipse.jface.action.Action;
@@ -42,15 +41,17 @@ final class DiagramEdits {
 	private final DiagramPanel panel;
 	private final DiagramCanvas canvas;
 	private final EditSite site;
+	private final EditSite.Runner runner;
 	/** What was just added or renamed, until the diagram has a box for it. */
 	private ElementPath awaited;
 	private Scene outdated;
 
-	DiagramEdits(FormHost editor, DiagramPanel panel, NoticeBar notices) {
+	DiagramEdits(FormHost editor, DiagramPanel panel, EditSite.Runner runner) {
+		this.runner = runner;
 		this.editor = editor;
 		this.panel = panel;
 		canvas = panel.canvas();
-		site = new EditSite(editor, panel, notices, true);
+		site = new EditSite(editor, panel, new NoticeBar(panel, editor), true);
 		canvas.addListener(SWT.KeyDown, e -> {
 			if ((e.stateMask & SWT.MODIFIER_MASK) == 0) {
 				// A dialog that is opened while a key is being handled gets no keys.
@@ -155,7 +156,7 @@ final class DiagramEdits {
 		List<FormEdit> additions = additions();
 		if (isFreeSpace()) {
 			for (FormEdit edit : additions.reversed()) {
-				item(menu, 0, NLS.bind(OutlineMessages.addTitle, CatalogEdits.label(edit)), () -> run(edit, row));
+				item(menu, 0, NLS.bind(OutlineMessages.addTitle, edit.label()), () -> run(edit, row));
 			}
 		} else if (!additions.isEmpty()) {
 			fillAdditions(PictureMenu.submenu(menu, Messages.diagram_addMenu, 0), additions);
@@ -164,7 +165,7 @@ final class DiagramEdits {
 
 	private void fillAdditions(Menu menu, List<FormEdit> additions) {
 		Optional<EObject> row = element();
-		additions.forEach(edit -> item(menu, menu.getItemCount(), CatalogEdits.label(edit), () -> run(edit, row)));
+		additions.forEach(edit -> item(menu, menu.getItemCount(), edit.label(), () -> run(edit, row)));
 	}
 
 	private void openAddMenu(Point at) {
@@ -187,7 +188,7 @@ final class DiagramEdits {
 	}
 
 	private void run(FormEdit edit, Optional<EObject> row) {
-		CatalogEdits.run(site, edit, row.map(ElementPath::of), made -> {
+		runner.run(site, edit, row.map(ElementPath::of), made -> {
 			awaited = made;
 			outdated = canvas.scene().orElse(null);
 			canvas.select(List.of(), false);

@@ -2,8 +2,8 @@ package org.clusterwright.ui.diagram;
 
 import org.clusterwright.ui.Messages;
 import org.clusterwright.ui.design.OpenDesign;
+import org.clusterwright.ui.editor.forms.EditSite;
 import org.clusterwright.ui.editor.forms.FormHost;
-import org.clusterwright.ui.editor.forms.NoticeBar;
 import org.eclipse.jface.layout.GridDataFactory;
 import org.eclipse.jface.layout.GridLayoutFactory;
 import org.eclipse.ui.forms.IManagedForm;
@@ -15,11 +15,19 @@ public final class PicturePage extends FormPage {
 	public static final String ID = "org.clusterwright.ui.picture";
 
 	private final OpenDesign design;
+	/** Null if the diagram only shows the design. */
+	private EditSite.Runner runner;
 	private DiagramPanel panel;
 
 	public PicturePage(FormEditor editor, OpenDesign design) {
 		super(editor, ID, Messages.diagram_page);
 		this.design = design;
+	}
+
+	/** A diagram whose boxes can be edited. */
+	public PicturePage(FormHost editor, EditSite.Runner runner) {
+		this(editor.part(), editor);
+		this.runner = runner;
 	}
 
 	@Override
@@ -29,8 +37,8 @@ public final class PicturePage extends FormPage {
 		PictureSelection.publish(getEditor(), panel.canvas);
 		// Otherwise the form scrolls where it is narrower than the toolbar, and cuts off the diagram.
 		GridDataFactory.fillDefaults().grab(true, true).hint(1, 1).applyTo(panel);
-		if (design instanceof FormHost editor) {
-			panel.offer(new DiagramEdits(editor, panel, new NoticeBar(panel, editor)));
+		if (runner != null && design instanceof FormHost editor) {
+			panel.offer(new DiagramEdits(editor, panel, runner));
 		}
 		panel.follow(design);
 	}

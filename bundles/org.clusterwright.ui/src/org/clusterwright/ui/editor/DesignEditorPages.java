@@ -2,10 +2,12 @@ package org.clusterwright.ui.editor;
 
 import java.util.List;
 import java.util.function.Function;
+
 import org.clusterwright.ui.Messages;
 import org.clusterwright.ui.diagram.PicturePage;
 import org.clusterwright.ui.editor.forms.DesignFormPage;
 import org.clusterwright.ui.editor.forms.FormHost;
+import org.clusterwright.ui.editor.forms.pages.CatalogEdits;
 import org.clusterwright.ui.editor.forms.pages.DrbdPage;
 import org.clusterwright.ui.editor.forms.pages.FencingPage;
 import org.clusterwright.ui.editor.forms.pages.NodesPage;
@@ -29,7 +31,7 @@ final class DesignEditorPages {
 		for (Function<FormHost, DesignFormPage> form : FORMS) {
 			editor.addPage(form.apply(editor));
 		}
-		editor.addPage(new PicturePage(editor, editor));
+		editor.addPage(new PicturePage(editor, CatalogEdits::run));
 		SourcePage source = new SourcePage();
 		EditorMemory.recall(editor.getEditorInput(), source);
 		int index = editor.addPage(source, editor.getEditorInput());

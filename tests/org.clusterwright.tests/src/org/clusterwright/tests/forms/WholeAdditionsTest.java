@@ -8,10 +8,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 
 import org.clusterwright.core.edits.Decisions;
 import org.clusterwright.core.edits.GuidedEdit;
 import org.clusterwright.core.edits.Removal;
+import org.clusterwright.core.extension.Outlook;
 import org.clusterwright.core.forms.EditTrial;
 import org.clusterwright.core.forms.Entries;
 import org.clusterwright.core.practice.PracticeException;
@@ -27,6 +29,7 @@ import org.clusterwright.model.design.Network;
 import org.clusterwright.model.design.Nic;
 import org.clusterwright.model.design.Pdu;
 import org.clusterwright.model.design.VolumeGroup;
+import org.clusterwright.model.stack.pacemaker.CibTree;
 import org.clusterwright.model.stack.pacemaker.Locking;
 import org.clusterwright.tests.Designs;
 import org.eclipse.xtext.EcoreUtil2;
@@ -153,6 +156,49 @@ class WholeAdditionsTest {
 				volume-group vg0 on r0
 				failover-domain""");
 		assertHas(add(text, "add-guest", Map.of()), "resource r0 on sdb1 { dual-primary }", "bridge vbr0");
+	}
+
+	@Test
+	void theFirstGfs2LeavesTheFilesOfGuestsWhereTheyAre() {
+		String guests = Designs.read("examples/guests.cluster");
+		Function<String, Optional<String>> definition = text -> CibTree.graph(Designs.effective(text)).resource("vm1")
+				.flatMap(guest -> guest.parameter("config"));
+		assertEquals(definition.apply(guests).orElseThrow(),
+				definition.apply(add(guests, "add-volumegroup", GFS2)).orElseThrow());
+	}
+
+	@Test
+	void theOutlookOfTheFirstSharedGroupIsThatOfAnApply() {
+		String oneLink = SERVICE.replace(" ring1", "");
+		String outlook = String.join(" ", Outlook.of(Designs.LANGUAGE, oneLink, add(oneLink, "add-volumegroup", GFS2)));
+		assertTrue(outlook.contains("formats") && !outlook.contains("refuses"), outlook);
+	}
+
+	@Test
+	void aNewPduGetsNeitherTheNameNorTheOutletsOfAnotherStrip() {
+		String strip = SERVICE.replace("    pdu pdu1", "pdu rack1\npdu pdu1")
+				.replace("psu psu2 on pdu2 outlet 1", "psu psu2 on pdu2 outlet 1\npsu psu3 on rack1 outlet 7");
+		Map<String, String> typed = Map.of(Entries.TYPE, "fence_apc", "Address", "10.20.0.203");
+		for (String id : List.of("add-pdu", "add-fencedevice")) {
+			assertTrue(trial(strip, id, typed).refusal().orElseThrow().startsWith("Outlet of node1"), id);
+		}
+		assertTrue(trial(strip.replace("pdu rack1", "pdu rack1 address 10.20.0.9"), "add-fencedevice", typed).refusal()
+				.orElseThrow().startsWith("Address: rack1 has"));
+	}
+
+	@Test
+	void aResourceThatNamesAnInterfaceFollowsItsNetworkOntoABondAndABridge() {
+		String text = SERVICE.replace("eth0", "eno1").replace("    silence {",
+				"primitive vip IPaddr2 { params ip=192.168.10.60 nic=eno1 }\nsilence {");
+		text = add(text, "add-bond", Map.of("For network", "lan, which is on eno1"));
+		assertHas(text, "nic=bond0");
+		assertHas(add(text, "add-guest", Map.of("Size of the new disk", "1TB")), "nic=vbr0");
+	}
+
+	@Test
+	void aSystemDiskWithoutListedPartitionsIsNoFreeSpace() {
+		String text = SERVICE.replace("    failover-domain", "disk sda size 500GB label gpt\nfailover-domain");
+		assertHas(add(text, "add-guest", Map.of("Size of the new disk", "1TB")), "on sdb1");
 	}
 
 	@Test

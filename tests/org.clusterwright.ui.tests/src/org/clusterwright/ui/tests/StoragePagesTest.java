@@ -332,16 +332,16 @@ class StoragePagesTest {
 		Idle.awaitJobs();
 		Clicks.dialogs(Clicks.fill("values.Size", "500GB"), Clicks.button("Add"));
 		Clicks.press("storage.outline.add-disk");
-		await(() -> text(editor).contains("    disk sda size 500GB label gpt\n"), editor);
+		await(() -> text(editor).contains("    disk sdb size 500GB label gpt\n"), editor);
 		add("storage.outline.add-partition");
 		await(() -> text(editor).contains("partition 1 rest"), editor);
 		show(editor, "drbd");
 		// It has no network to replicate over.
 		add("drbd.outline.add-drbdresource", "Add Anyway");
-		await(() -> text(editor).contains("resource r0 on sda1"), editor);
+		await(() -> text(editor).contains("resource r0 on sdb1"), editor);
 		show(editor, "volumes");
-		Clicks.press("volumes.outline.add-volumegroup");
-		await(() -> text(editor).contains("volume-group vg0 on r0"), editor);
+		add("volumes.outline.add-volumegroup");
+		await(() -> text(editor).contains("volume-group vg_a on r0"), editor);
 		add("volumes.outline.add-logicalvolume");
 		await(() -> text(editor).contains("volume lv1 rest"), editor);
 	}

@@ -122,6 +122,11 @@ public final class PacemakerStack implements Stack {
 	}
 
 	@Override
+	public boolean startsLockManager(EffectiveCluster cluster) {
+		return Locking.isNeeded(cluster);
+	}
+
+	@Override
 	public boolean hasLockManager() {
 		return !distribution.has(Trait.NO_LOCK_MANAGER);
 	}

@@ -12,6 +12,7 @@ import org.clusterwright.core.edits.ElementNames;
 import org.clusterwright.core.edits.Removal;
 import org.clusterwright.core.extension.Baseline;
 import org.clusterwright.core.extension.Outlook;
+import org.clusterwright.core.forms.FormEdit;
 import org.clusterwright.core.forms.Things;
 import org.clusterwright.dsl.ide.ClusterEditor;
 import org.clusterwright.dsl.ide.EditResult;
@@ -28,6 +29,11 @@ import org.eclipse.swt.widgets.Shell;
 
 /** Where the user edits a design without typing its text: a form page or a diagram. Each edit is one step of Undo. */
 public final class EditSite {
+	/** Runs an edit of the catalog with its dialogs. */
+	public interface Runner {
+		void run(EditSite site, FormEdit edit, Optional<ElementPath> row, Consumer<ElementPath> done);
+	}
+
 	private final FormHost editor;
 	private final Control control;
 	private final NoticeBar notices;

@@ -35,9 +35,9 @@ record Additions(Outline outline) {
 			}
 		});
 		if (edit.adds()) {
-			outline.actions().addition(edit.id(), CatalogEdits.label(edit), applies, run);
+			outline.actions().addition(edit.id(), edit.label(), applies, run);
 		} else {
-			outline.actions().button(edit.id(), CatalogEdits.label(edit), applies, run);
+			outline.actions().button(edit.id(), edit.label(), applies, run);
 		}
 	}
 }

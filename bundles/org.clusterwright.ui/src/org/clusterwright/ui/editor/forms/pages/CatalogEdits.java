@@ -20,11 +20,6 @@ public final class CatalogEdits {
 	private CatalogEdits() {
 	}
 
-	/** The text of an edit in a menu. */
-	public static String label(FormEdit edit) {
-		return edit.dialog() == FormEdit.Dialog.NONE ? edit.title() : edit.title() + "\u2026";
-	}
-
 	/** @param done gets what was added or changed; it is not told of an edit that was canceled or refused */
 	public static void run(EditSite site, FormEdit edit, Optional<ElementPath> row, Consumer<ElementPath> done) {
 		if (edit.dialog() != FormEdit.Dialog.VALUES) {
