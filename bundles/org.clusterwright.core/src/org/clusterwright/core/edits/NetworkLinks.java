@@ -13,6 +13,7 @@ import org.clusterwright.model.design.Bond;
 import org.clusterwright.model.design.Bonds;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.DesignFactory;
+import org.clusterwright.model.design.DesignPackage.Literals;
 import org.clusterwright.model.design.Network;
 import org.clusterwright.model.design.Nic;
 import org.clusterwright.model.design.Node;
@@ -39,7 +40,7 @@ public final class NetworkLinks {
 	/** Names for NICs: first those that every node has and nothing uses, then the next of their series. */
 	public static List<String> freeNics(Cluster design, int count) {
 		EffectiveCluster cluster = Stacks.effective(design);
-		Set<String> taken = takenNames(design, Statements.all(design, Node.class));
+		Set<String> taken = takenNames(design);
 		List<String> names = new ArrayList<>();
 		for (String name : taken) {
 			if (names.size() < count && cluster.nodes().stream().allMatch(node -> isIdle(cluster, node, name))) {
@@ -53,16 +54,16 @@ public final class NetworkLinks {
 		return names;
 	}
 
-	/** A name for another NIC of these nodes. */
-	public static String nextNic(Cluster design, List<Node> nodes) {
-		return next(takenNames(design, nodes));
+	/** A name that no NIC has. */
+	public static String nextNic(Cluster design) {
+		return next(takenNames(design));
 	}
 
 	/** Shorter names come first, so that eth10 follows eth9. */
-	private static Set<String> takenNames(Cluster design, List<Node> nodes) {
+	private static Set<String> takenNames(Cluster design) {
 		Set<String> taken = new TreeSet<>(Comparator.comparing(String::length).thenComparing(name -> name));
 		Stream.concat(Statements.all(design, Network.class).stream().map(Network::getNic),
-				nodes.stream().flatMap(node -> Statements.all(node, Nic.class).stream()).map(Nic::getName))
+				NextFree.names(design, Literals.NIC).stream())
 				.filter(Objects::nonNull).forEach(taken::add);
 		return taken;
 	}

@@ -53,9 +53,10 @@ final class NetworkPageEdits {
 		return List.of(
 				FormEdit.of(idOf(Literals.NODE), "Node", Dialog.DECISIONS, (design, row, entries) -> NodeEdits
 						.add(design, row.filter(Node.class::isInstance), entries.decisions())),
-				FormEdit.of(idOf(Literals.NIC), "NIC", Dialog.VALUES, NetworkPageEdits::addNic)
+				FormEdit.of("add-nics", "NIC on All Nodes", Dialog.VALUES, NetworkPageEdits::addNics)
 						.when((design, row) -> row.filter(one -> one instanceof Bond
 								|| EcoreUtil2.getContainerOfType(one, Node.class) != null).isPresent()),
+				addingIn(Node.class, Literals.NIC, "NIC on This Node", NodeEdits::addNic),
 				addingIn(Node.class, Literals.PSU, "Power Supply", NodeEdits::addPsu),
 				FormEdit.of(idOf(Literals.NETWORK), "Network", Dialog.VALUES, NetworkPageEdits::addNetwork),
 				addingIn(Network.class, Literals.ROUTE, "Route", NetworkEdits::addRoute)
@@ -214,13 +215,12 @@ final class NetworkPageEdits {
 		return bond;
 	}
 
-	private static EObject addNic(Cluster design, Optional<EObject> row, Entries entries) {
-		entries.explain("Adds a network port. To add one for a new network, use Add > Network.");
-		Optional<Node> selected = row.map(one -> EcoreUtil2.getContainerOfType(one, Node.class));
-		SequencedMap<String, List<Node>> owners = new LinkedHashMap<>();
-		owners.put("All nodes", nodes(design));
-		selected.ifPresent(node -> owners.put("Only " + node.getName(), List.of(node)));
-		List<Node> nodes = entries.choice("On", owners);
+	private static EObject addNics(Cluster design, Optional<EObject> row, Entries entries) {
+		entries.explain("Adds a NIC to every node. To add one for a new network, use Add > Network.");
+		List<Node> nodes = nodes(design);
+		if (nodes.isEmpty()) {
+			throw new RefusedEdit("Add a node first.");
+		}
 		SequencedMap<String, Optional<Bond>> bonds = new LinkedHashMap<>();
 		bonds.put("None", Optional.empty());
 		for (Bond bond : EcoreUtil2.getAllContentsOfType(design, Bond.class)) {
@@ -230,15 +230,16 @@ final class NetworkPageEdits {
 			}
 		}
 		Optional<Bond> bond = entries.choice("Bond", bonds);
-		NicEntries nic = new NicEntries(entries, "Name", List.of(NetworkLinks.nextNic(design, nodes)), nodes);
+		NicEntries nic = new NicEntries(entries, "Name", List.of(NetworkLinks.nextNic(design)), nodes);
 		entries.complete();
 		String name = only(nic, "Name");
-		if (nodes.stream().allMatch(node -> NetworkLinks.find(node, name).isPresent())) {
+		if (nodes.stream().anyMatch(node -> NetworkLinks.find(node, name).isPresent())) {
 			throw new RefusedEdit("Name: There is such a NIC already. Enter another name.");
 		}
 		nodes.forEach(node -> NetworkLinks.nicOf(node, name).setBond(bond.orElse(null)));
 		nic.writeMacs();
-		return NetworkLinks.nicOf(selected.orElse(nodes.getFirst()), name);
+		return NetworkLinks.nicOf(
+				row.map(one -> EcoreUtil2.getContainerOfType(one, Node.class)).orElse(nodes.getFirst()), name);
 	}
 
 	private static List<Node> nodes(Cluster design) {

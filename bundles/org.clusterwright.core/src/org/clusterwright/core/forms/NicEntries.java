@@ -35,7 +35,7 @@ final class NicEntries {
 			List<String> unknown = withoutMac(node);
 			if (!unknown.isEmpty()) {
 				macs.put(node, entries.optional(macLabel(node), "",
-						"Of " + WordList.of(unknown) + "; you can enter that later"));
+						"Of " + WordList.of(unknown) + " (optional for now)"));
 			}
 		}
 	}

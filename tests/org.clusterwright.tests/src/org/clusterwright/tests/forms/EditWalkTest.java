@@ -205,8 +205,8 @@ class EditWalkTest {
 	 * of one node.
 	 */
 	private static boolean isRemovedWhole(RandomEdit edit) {
-		return edit.kind().matches("add-(?!value|op|vmservice|drbdresource).*")
-				&& !edit.title().matches(".*(BMC address|new bridge|The unused|On=All nodes).*")
+		return edit.kind().matches("add-(?!value|op|vmservice|drbdresource|nics).*")
+				&& !edit.title().matches(".*(BMC address|new bridge|The unused).*")
 				&& !edit.title().matches("add-network.*Used for=(?!Clients).*");
 	}
 

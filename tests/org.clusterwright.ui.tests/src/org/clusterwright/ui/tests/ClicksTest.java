@@ -345,10 +345,7 @@ class ClicksTest {
 	void oneHistoryHoldsEditsOfTextAndForms() throws Exception {
 		open("network");
 		List<String> states = new ArrayList<>(List.of(before));
-		List<Runnable> edits = List.of(() -> {
-			Clicks.dialogs(Clicks.button("Add"));
-			press("network.outline.add-nic");
-		}, () -> enter("network.nic-card", "spare"),
+		List<Runnable> edits = List.of(() -> press("network.outline.add-nic"), () -> enter("network.nic-card", "spare"),
 				() -> typed("// one\n"), () -> {
 			FormWalk.show(editor, "drbd");
 			select("drbd.outline", "Common settings");
