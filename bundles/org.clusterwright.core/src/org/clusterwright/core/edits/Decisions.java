@@ -32,6 +32,13 @@ public final class Decisions {
 		return answers.get(chosen);
 	}
 
+	/** Returns what was typed for a value, or else the suggestion. */
+	String text(String label, String suggested) {
+		String typed = given.getOrDefault(label, suggested).strip();
+		asked.putIfAbsent(label, new Question(label, label, List.of(), typed));
+		return typed;
+	}
+
 	/** Whether the answer is {@code yes}. */
 	boolean agrees(String id, String text, String yes, String no, boolean isYesSuggested) {
 		SequencedMap<String, Boolean> answers = new LinkedHashMap<>();

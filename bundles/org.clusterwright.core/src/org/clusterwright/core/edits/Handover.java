@@ -41,6 +41,7 @@ import org.clusterwright.model.edit.NextFree;
 import org.clusterwright.model.edit.Parameters;
 import org.clusterwright.model.effective.AddressOwners;
 import org.clusterwright.model.effective.EffectiveCluster;
+import org.clusterwright.model.effective.Settings;
 import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.stack.Stacks;
 import org.clusterwright.model.text.WordList;
@@ -179,7 +180,9 @@ record Handover(Cluster cluster, Decisions decisions) {
 	private void role(Network network, NetworkRole role, String text) {
 		SequencedMap<String, Network> answers = new LinkedHashMap<>();
 		others(network, Network.class).stream().filter(other -> other.getSubnet() != null)
-				.sorted(Comparator.comparing(other -> other.getRoles().isEmpty()))
+				// A network with a gateway is the clients'.
+				.sorted(Comparator.<Network, Boolean>comparing(other -> Settings.find(other, "gateway").isPresent())
+						.thenComparing(other -> other.getRoles().isEmpty()))
 				.forEach(other -> answers.put("Use " + other.getName() + " instead", other));
 		if (answers.isEmpty()) {
 			throw new RefusedEdit(text + " Add another network first.");

@@ -5,7 +5,10 @@ import java.util.List;
 import java.util.Set;
 
 import org.clusterwright.model.design.Bond;
+import org.clusterwright.model.design.Bridge;
 import org.clusterwright.model.design.Cluster;
+import org.clusterwright.model.design.Guest;
+import org.clusterwright.model.design.GuestNic;
 import org.clusterwright.model.design.Network;
 import org.clusterwright.model.design.Nic;
 import org.clusterwright.model.effective.EffectiveCluster;
@@ -17,7 +20,7 @@ import org.eclipse.emf.ecore.EObject;
 import org.eclipse.emf.ecore.util.EcoreUtil;
 import org.eclipse.xtext.EcoreUtil2;
 
-/** Offers to remove the bond and the NICs that only a removed network or bond has used. */
+/** Offers to remove the bridge, the bond and the NICs that only a removed guest, network or bond has used. */
 final class IdleLinks {
 	private final Cluster design;
 	private final Decisions decisions;
@@ -33,7 +36,7 @@ final class IdleLinks {
 	}
 
 	static boolean follow(EObject removed) {
-		return removed instanceof Network || removed instanceof Bond;
+		return removed instanceof Network || removed instanceof Bond || removed instanceof Guest;
 	}
 
 	private Set<EObject> used() {
@@ -47,15 +50,18 @@ final class IdleLinks {
 				}
 			}
 		}
+		EcoreUtil2.getAllContentsOfType(design, GuestNic.class).forEach(nic -> used.add(nic.getBridge()));
 		return used;
 	}
 
 	void remove() {
 		wasUsed.removeAll(used());
 		List<EObject> idle = EcoreUtil2.eAllContentsAsList(design).stream().filter(wasUsed::contains).toList();
+		// Without its bridge, a network that still runs has to be brought up anew.
+		boolean isSuggested = idle.stream().noneMatch(Bridge.class::isInstance);
 		if (!idle.isEmpty() && decisions.agrees("links", "Nothing else uses "
 				+ WordList.of(idle.stream().map(ElementNames::own).distinct().toList()) + ".", "Remove that too",
-				"Keep that for another network", true)) {
+				"Keep that for later", isSuggested)) {
 			for (EObject link : idle.reversed()) {
 				decisions.removes(ElementNames.of(link));
 				Removal.removeAlone(link, decisions);

@@ -46,14 +46,23 @@ public final class NodeEdits {
 	 * left out, since they are on the new machine's board, and so is a fence delay.
 	 */
 	public static Node add(Cluster cluster, Optional<EObject> beside) {
-		return append(cluster, beside, new Decisions(Map.of()));
+		return append(cluster, beside, new Decisions(Map.of()), false);
 	}
 
 	/** As {@link #add(Cluster, Optional)}, and adapts the settings that depend on the number of nodes. */
 	public static Node add(Cluster cluster, Optional<EObject> beside, Decisions decisions) {
+		return add(cluster, beside, decisions, false);
+	}
+
+	/** As {@link #add(Cluster, Optional, Decisions)}, and also asks for its name, its BMC and its outlets. */
+	public static Node addAsking(Cluster cluster, Optional<EObject> beside, Decisions decisions) {
+		return add(cluster, beside, decisions, true);
+	}
+
+	private static Node add(Cluster cluster, Optional<EObject> beside, Decisions decisions, boolean asks) {
 		KeptValues kept = new KeptValues(cluster);
 		RenamedNics renamed = RenamedNics.in(Stacks.effective(cluster));
-		Node made = append(cluster, beside, decisions);
+		Node made = append(cluster, beside, decisions, asks);
 		// Where the disks are is only known once the DRBD resources name their nodes.
 		kept.restore();
 		new NodeCount(cluster, decisions).follow(made.getVotes() == null ? 1 : made.getVotes());
@@ -68,7 +77,7 @@ public final class NodeEdits {
 		return made;
 	}
 
-	private static Node append(Cluster cluster, Optional<EObject> beside, Decisions decisions) {
+	private static Node append(Cluster cluster, Optional<EObject> beside, Decisions decisions, boolean asks) {
 		List<Node> nodes = Statements.all(cluster, Node.class);
 		Optional<Node> pattern = beside.filter(Node.class::isInstance).map(Node.class::cast).or(() -> nodes.isEmpty() ? Optional.empty() : Optional.of(nodes.get(nodes.size() - 1)));
 		if (pattern.isEmpty()) {
@@ -90,8 +99,11 @@ public final class NodeEdits {
 		made.setNodeId(numbered ? (Long) id : null);
 		Insertions.put(cluster, Optional.of(nodes.getLast()), made);
 		NewNode fresh = new NewNode(cluster, made, decisions);
-		fresh.forget(like);
 		renew(cluster, made, addresses);
+		if (asks) {
+			NodeValues.ask(made, decisions);
+		}
+		fresh.forget(like);
 		fresh.avoid(taken);
 		fresh.join(like);
 		return made;

@@ -1,10 +1,12 @@
 package org.clusterwright.core.edits;
 
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+
 import org.clusterwright.dsl.ide.RefusedEdit;
 import org.clusterwright.dsl.ide.Renaming;
 import org.clusterwright.dsl.validation.Wording;
@@ -12,10 +14,13 @@ import org.clusterwright.model.design.Block;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.DesignPackage.Literals;
 import org.clusterwright.model.design.Disk;
+import org.clusterwright.model.design.FenceCall;
 import org.clusterwright.model.design.FenceDevice;
+import org.clusterwright.model.design.FenceMethod;
 import org.clusterwright.model.design.Guest;
 import org.clusterwright.model.design.Named;
 import org.clusterwright.model.design.Partition;
+import org.clusterwright.model.design.Pdu;
 import org.clusterwright.model.design.RaidArray;
 import org.clusterwright.model.design.ResourceStatement;
 import org.clusterwright.model.design.ServiceResource;
@@ -25,6 +30,7 @@ import org.clusterwright.model.edit.NextFree;
 import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.stack.Stacks;
 import org.eclipse.emf.ecore.util.EcoreUtil;
+import org.eclipse.xtext.EcoreUtil2;
 
 /** Gives elements new names. References follow by themselves, since they are written by the name that their target has then. */
 public final class Renames {
@@ -43,6 +49,9 @@ public final class Renames {
 				&& GuestServices.runner(Stacks.effective(design), guest).filter(ResourceStatement.class::isInstance).isPresent()) {
 			throw new RefusedEdit("The definition of " + guest.getName() + " is only on the nodes. Import it before you rename the guest.");
 		}
+		if (element instanceof Pdu pdu) {
+			renameNamesakes(pdu, name);
+		}
 		if (element instanceof Disk || element instanceof RaidArray) {
 			renameDisk((Block) element, name);
 		} else if (element instanceof ServiceResource started && "drbd".equals(started.getType()) && NextFree.names(element, Literals.DRBD_RESOURCE).contains(name)) {
@@ -50,6 +59,23 @@ public final class Renames {
 			element.setName(name);
 		} else {
 			Renaming.rename(element, name);
+		}
+	}
+
+	/** To the user, a PDU is one thing with the fence device and the methods that are named after it. */
+	private static void renameNamesakes(Pdu pdu, String name) {
+		Cluster design = (Cluster) pdu.eContainer();
+		for (FenceDevice device : Statements.all(design, FenceDevice.class)) {
+			if (device.getPdu() != pdu || !Objects.equals(device.getName(), pdu.getName()) || complaint(device, name).isPresent()) {
+				continue;
+			}
+			for (FenceMethod method : EcoreUtil2.getAllContentsOfType(design, FenceMethod.class)) {
+				if (Objects.equals(method.getName(), pdu.getName()) && complaint(method, name).isEmpty()
+						&& Statements.all(method, FenceCall.class).stream().anyMatch(call -> call.getDevice() == device)) {
+					rename(method, name);
+				}
+			}
+			rename(device, name);
 		}
 	}
 

@@ -66,15 +66,17 @@ public final class BoxEdits {
 		return List.of("add-logicalvolume", isShared ? "add-guest" : "add-volume");
 	}
 
-	/** What can be made on a box, and then the rest of the Add menu that its form has. */
+	/** What the forms add only to an element of this kind, and what can be made on it. */
 	public static List<FormEdit> of(EffectiveCluster cluster, EObject element) {
 		Set<String> ids = new LinkedHashSet<>();
 		on(cluster, element).forEach(edit -> ids.add(edit.id()));
-		FormEdits.of(FormArea.of(element)).stream().filter(FormEdit::adds).forEach(edit -> ids.add(edit.id()));
+		FormEdits.of(FormArea.of(element)).stream()
+				.filter(edit -> edit.adds() && !edit.applies().test(cluster.design(), Optional.empty()))
+				.forEach(edit -> ids.add(edit.id()));
 		return offered(List.copyOf(ids), cluster.design(), Optional.of(element));
 	}
 
-	/** The Add menu of the storage diagram while nothing is selected. */
+	/** What the Add menu of the storage diagram always begins with. */
 	public static List<FormEdit> ofStorage(Cluster design) {
 		return offered(OF_STORAGE, design, Optional.empty());
 	}

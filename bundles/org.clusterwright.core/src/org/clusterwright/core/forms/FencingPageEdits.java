@@ -22,6 +22,7 @@ import org.clusterwright.model.design.FenceDevice;
 import org.clusterwright.model.design.Node;
 import org.clusterwright.model.design.Pdu;
 import org.clusterwright.model.effective.AgentNeeds;
+import org.clusterwright.model.effective.Secrets;
 import org.clusterwright.model.effective.Statements;
 import org.eclipse.emf.ecore.EObject;
 
@@ -78,10 +79,11 @@ final class FencingPageEdits {
 	}
 
 	private static FenceDevice addDevice(Cluster design, String agent, Optional<Pdu> pdu, Entries entries) {
+		NewFenceDevice device = new NewFenceDevice(design, agent, pdu);
+		boolean hasPassword = device.inputs().stream().anyMatch(input -> Secrets.isPassword(input.label()));
 		entries.explain((AgentNeeds.fencesThrough(agent, "outlet")
 				? "Adds a switched PDU, the nodes' power cords, and the calls that fence them."
-				: "Adds a device that is tried after a node's other ones.") + PASSWORD_HINT);
-		NewFenceDevice device = new NewFenceDevice(design, agent, pdu);
+				: "Adds a device that is tried after a node's other ones.") + (hasPassword ? PASSWORD_HINT : ""));
 		Map<String, String> values = new HashMap<>();
 		// The device itself says what is missing.
 		device.inputs().forEach(one -> values.put(one.label(),

@@ -52,7 +52,7 @@ final class NetworkPageEdits {
 	static List<FormEdit> all() {
 		return List.of(
 				FormEdit.of(idOf(Literals.NODE), "Node", Dialog.DECISIONS, (design, row, entries) -> NodeEdits
-						.add(design, row.filter(Node.class::isInstance), entries.decisions())),
+						.addAsking(design, row.filter(Node.class::isInstance), entries.decisions())),
 				FormEdit.of("add-nics", "NIC on All Nodes", Dialog.VALUES, NetworkPageEdits::addNics)
 						.when((design, row) -> row.filter(one -> one instanceof Bond
 								|| EcoreUtil2.getContainerOfType(one, Node.class) != null).isPresent()),
@@ -63,7 +63,7 @@ final class NetworkPageEdits {
 						.asking("Destination", FeatureProperty.required(Literals.ROUTE__DESTINATION))
 						.asking("Via", FeatureProperty.required(Literals.ROUTE__GATEWAY)),
 				FormEdit.of(idOf(Literals.BOND), "Bond", Dialog.VALUES, NetworkPageEdits::addBond),
-				adding(Literals.SWITCH, "Switch", NetworkEdits::addSwitch),
+				FormEdit.of(idOf(Literals.SWITCH), "Switch", Dialog.VALUES, SwitchAddition::add),
 				addingIn(Switch.class, Literals.SWITCH_PORT, "Switch Port", NetworkEdits::addSwitchPort),
 				FencingPageEdits.pdu(),
 				adding(Literals.HOST, "Other Host", NetworkEdits::addHost).named()

@@ -17,6 +17,7 @@ import java.util.stream.Collectors;
 import org.clusterwright.core.edits.ElementNames;
 import org.clusterwright.core.edits.GuestEdits;
 import org.clusterwright.core.edits.NewGuest;
+import org.clusterwright.core.edits.NewStorage;
 import org.clusterwright.core.edits.NewVolume;
 import org.clusterwright.core.edits.ServiceEdits;
 import org.clusterwright.core.edits.ServiceList;
@@ -35,6 +36,7 @@ import org.clusterwright.model.design.Block;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.DesignFactory;
 import org.clusterwright.model.design.DesignPackage.Literals;
+import org.clusterwright.model.design.DrbdResource;
 import org.clusterwright.model.design.FailoverDomain;
 import org.clusterwright.model.design.Guest;
 import org.clusterwright.model.design.GuestDisk;
@@ -178,17 +180,26 @@ final class ServicePageEdits {
 	}
 
 	private static EObject addServiceWithDisk(Cluster design, Optional<EObject> row, Entries entries) {
-		entries.explain("Adds a blank disk on every node, a DRBD resource on it, and a service that mounts it.");
+		entries.explain("Adds a DRBD resource, and a service that mounts it.");
 		DiskService usual = DiskService.suggested(design);
+		NewStorage storage = new NewStorage(design, row);
 		String name = entries.text("Name", usual.name(), "");
-		DiskService service = new DiskService(name, entries.text("Disk", usual.disk(), ""),
-				entries.text("Size", "", StoragePageEdits.DISK_HINT),
+		String place = entries.choice("Space from", storage.resourcePlaces());
+		boolean isNewDisk = NewVolume.isNewDisk(place);
+		DiskService service = new DiskService(name, isNewDisk ? entries.text("Disk", usual.disk(), "") : "",
+				isNewDisk ? entries.text("Size", "", StoragePageEdits.DISK_HINT) : size(entries, "Size", place),
 				entries.text("Mount point", DiskService.mountPointOf(name), ""),
 				entries.text("File system", usual.fileSystem(), ""),
 				entries.optional("Address", usual.address(), "None"),
 				entries.optional("Server", "", SERVER_HINT));
 		entries.complete();
-		return service.addTo(design);
+		return isNewDisk ? service.addTo(design) : service.addTo(design, () -> {
+			String own = NextFree.unused(design, Literals.DRBD_RESOURCE, name);
+			DrbdResource replica = storage.addResource(own, place, Optional.of(SizeInput.ofStorage(service.size())),
+					false);
+			replica.setName(own);
+			return replica;
+		});
 	}
 
 	private static EObject addGuest(Cluster design, Optional<EObject> row, Entries entries) {

@@ -1,6 +1,7 @@
 package org.clusterwright.core.start;
 
 import java.util.Optional;
+import java.util.function.Supplier;
 
 import org.clusterwright.core.edits.DrbdEdits;
 import org.clusterwright.core.edits.ServiceEdits;
@@ -61,9 +62,14 @@ public record DiskService(String name, String disk, String size, String mountPoi
 
 	/** @throws RefusedEdit with the name of the value that is wrong */
 	public Service addTo(Cluster cluster) {
+		return addTo(cluster, () -> addReplica(cluster));
+	}
+
+	/** @param replica adds its DRBD resource, instead of one on a new disk */
+	public Service addTo(Cluster cluster, Supplier<DrbdResource> replica) {
 		Service service = ServiceEdits.addService(cluster, Optional.empty());
 		rename("Name", service, name);
-		ServiceResource drbd = ServiceEdits.addDrbd(service, addReplica(cluster));
+		ServiceResource drbd = ServiceEdits.addDrbd(service, replica.get());
 		ServiceResource last = ServiceEdits.addChild(Optional.of(drbd), "fs");
 		Entered.write("Mount point", last, SettingProperty.of("mountpoint"), mountPoint);
 		if (!mountPoint.startsWith("/")) {

@@ -62,6 +62,8 @@ public final class NewFenceDevice {
 	private static final String ADDRESS = "Address";
 	/** A node's reservation key on shared disks. */
 	private static final String KEY = "key";
+	/** The password of SNMP. */
+	private static final String COMMUNITY = "community";
 	private static final String UNREACHED = "Empty if it cannot fence this node";
 	private static final Property BMC_ADDRESS = new ChildProperty(Literals.BMC,
 			FeatureProperty.required(Literals.BMC__ADDRESS), true);
@@ -121,7 +123,8 @@ public final class NewFenceDevice {
 					.map(Pdu::getAddress).map(String::valueOf) : SettingProperty.of(key).written(device);
 			inputs.add(new Input(label(key), known.orElse(""), ""));
 		}
-		alternatives().forEach(key -> inputs.add(new Input(key, "", "Empty if you log in another way")));
+		alternatives().forEach(key -> inputs.add(new Input(key, "",
+				key.equals(COMMUNITY) ? "Empty for the agent's default" : "Empty if you log in another way")));
 		for (Node node : nodes) {
 			if (device.isPerNode()) {
 				if (BMC_ADDRESS.written(node).isEmpty()) {
@@ -148,7 +151,9 @@ public final class NewFenceDevice {
 
 	/** The parameters of an agent's several ways to log in. The checks say which of them go together. */
 	private List<String> alternatives() {
-		return AgentNeeds.facts(agent.name(), "requires").stream().flatMap(any -> Stream.of(any.split("\\|")))
+		Stream<String> ways = AgentNeeds.facts(agent.name(), "requires").stream()
+				.flatMap(any -> Stream.of(any.split("\\|")));
+		return Stream.concat(ways, Stream.of(COMMUNITY).filter(agent.parameters()::containsKey))
 				.map(agent.words()::current).distinct().filter(key -> !required().contains(key)).toList();
 	}
 

@@ -12,6 +12,7 @@ import org.clusterwright.core.forms.FormEdits;
 import org.clusterwright.core.forms.Things;
 import org.clusterwright.core.properties.FormArea;
 import org.clusterwright.dsl.ide.ElementPath;
+import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.Node;
 import org.clusterwright.model.effective.StandIn;
 import org.clusterwright.ui.Icons;
@@ -124,22 +125,21 @@ final class DiagramEdits {
 		return FormEdits.RENAME.applies().test(state().orElseThrow().cluster(), Optional.of(thing));
 	}
 
-	private List<FormEdit> additions() {
-		FormState state = state().orElse(null);
-		if (state == null) {
-			return List.of();
-		}
-		// In the storage diagram, a node is only the frame around its disks.
-		boolean isFrame = panel.kind() == DiagramPanel.Kind.STORAGE && element().orElse(null) instanceof Node;
-		if (element().isPresent() && !isFrame) {
-			return isFreeSpace() ? BoxEdits.on(state.effective(), element().get())
-					: BoxEdits.of(state.effective(), element().get());
-		}
-		return switch (panel.kind()) {
+	/** These are the same whatever is selected, so that each stays in its place in the menu. */
+	private List<FormEdit> usualAdditions() {
+		return state().map(state -> switch (panel.kind()) {
 			case STORAGE -> BoxEdits.ofStorage(state.cluster());
 			case NETWORK -> BoxEdits.ofNetwork(state.cluster());
 			case CONSTRAINTS -> BoxEdits.ofServices(state.cluster());
-		};
+		}).orElse(List.of());
+	}
+
+	private List<FormEdit> ownAdditions() {
+		// In the storage diagram, a node is only the frame around its disks.
+		return element().filter(element -> panel.kind() != DiagramPanel.Kind.STORAGE || !(element instanceof Node))
+				.map(element -> isFreeSpace() ? BoxEdits.on(state().orElseThrow().effective(), element)
+						: BoxEdits.of(state().orElseThrow().effective(), element))
+				.orElse(List.of());
 	}
 
 	/** Puts the items for the selection at the top of the diagram's menu. */
@@ -153,29 +153,38 @@ final class DiagramEdits {
 			}
 			item(menu, 0, Messages.diagram_editBox, () -> box().ifPresent(canvas::open));
 		});
-		List<FormEdit> additions = additions();
 		if (isFreeSpace()) {
-			for (FormEdit edit : additions.reversed()) {
+			for (FormEdit edit : ownAdditions().reversed()) {
 				item(menu, 0, NLS.bind(OutlineMessages.addTitle, edit.label()), () -> run(edit, row));
 			}
-		} else if (!additions.isEmpty()) {
-			fillAdditions(PictureMenu.submenu(menu, Messages.diagram_addMenu, 0), additions);
+		} else if (state().isPresent()) {
+			fillAdditions(PictureMenu.submenu(menu, Messages.diagram_addMenu, 0));
 		}
 	}
 
-	private void fillAdditions(Menu menu, List<FormEdit> additions) {
+	private void fillAdditions(Menu menu) {
 		Optional<EObject> row = element();
-		additions.forEach(edit -> item(menu, menu.getItemCount(), edit.label(), () -> run(edit, row)));
+		List<FormEdit> usual = usualAdditions();
+		Cluster design = state().orElseThrow().cluster();
+		for (FormEdit edit : usual) {
+			item(menu, menu.getItemCount(), edit.label(),
+					() -> run(edit, row.filter(one -> edit.applies().test(design, Optional.of(one)))));
+		}
+		List<FormEdit> own = ownAdditions().stream()
+				.filter(edit -> usual.stream().noneMatch(other -> other.id().equals(edit.id()))).toList();
+		if (!own.isEmpty()) {
+			new MenuItem(menu, SWT.SEPARATOR);
+		}
+		own.forEach(edit -> item(menu, menu.getItemCount(), edit.label(), () -> run(edit, row)));
 	}
 
 	private void openAddMenu(Point at) {
-		List<FormEdit> additions = additions();
-		if (additions.isEmpty()) {
+		if (state().isEmpty()) {
 			editor.forms().obstacle().ifPresent(error -> site.notice(Messages.diagram_unreadable));
 			return;
 		}
 		Menu menu = new Menu(canvas);
-		fillAdditions(menu, additions);
+		fillAdditions(menu);
 		menu.addListener(SWT.Hide, e -> e.display.asyncExec(menu::dispose));
 		menu.setLocation(at);
 		menu.setVisible(true);

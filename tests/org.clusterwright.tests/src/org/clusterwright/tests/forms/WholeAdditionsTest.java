@@ -12,10 +12,12 @@ import java.util.function.Function;
 
 import org.clusterwright.core.edits.Decisions;
 import org.clusterwright.core.edits.GuidedEdit;
+import org.clusterwright.core.edits.NodeEdits;
 import org.clusterwright.core.edits.Removal;
 import org.clusterwright.core.extension.Outlook;
 import org.clusterwright.core.forms.EditTrial;
 import org.clusterwright.core.forms.Entries;
+import org.clusterwright.core.forms.FormFields;
 import org.clusterwright.core.practice.PracticeException;
 import org.clusterwright.core.practice.PracticePlan;
 import org.clusterwright.core.start.NewDesign;
@@ -24,6 +26,7 @@ import org.clusterwright.dsl.ide.ElementPath;
 import org.clusterwright.model.design.Bond;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.Disk;
+import org.clusterwright.model.design.Guest;
 import org.clusterwright.model.design.Named;
 import org.clusterwright.model.design.Network;
 import org.clusterwright.model.design.Nic;
@@ -199,6 +202,43 @@ class WholeAdditionsTest {
 	void aSystemDiskWithoutListedPartitionsIsNoFreeSpace() {
 		String text = SERVICE.replace("    failover-domain", "disk sda size 500GB label gpt\nfailover-domain");
 		assertHas(add(text, "add-guest", Map.of("Size of the new disk", "1TB")), "on sdb1");
+	}
+
+	@Test
+	void aNewNodeGetsTheBmcAndTheOutletsThatWereEntered() {
+		String text = edited(SERVICE,
+				Map.of("Name", "web3", "BMC address", "10.20.0.150", "Outlet of psu2 on pdu2", "9"),
+				(design, decisions) -> NodeEdits.addAsking(design, Optional.empty(), decisions));
+		assertHas(text, "node web3 id 3 { bmc 10.20.0.150 psu psu1 on pdu1 outlet 3 psu psu2 on pdu2 outlet 9",
+				"call pdu1 plug 3 action off call pdu2 plug 9 action off");
+	}
+
+	@Test
+	void aRenamedPduTakesItsFenceDeviceAlong() {
+		assertEquals(SERVICE.replace("pdu2", "right"), edited(SERVICE, Map.of(),
+				(design, decisions) -> FormFields.NAME.write(named(design, Pdu.class, "pdu2"), "right")));
+	}
+
+	@Test
+	void twoSwitchesTakeOneNicOfEachBond() {
+		String text = add(NFS, "add-switch", Map.of("Plugged in", "The second NIC of each bond, and the PDUs"));
+		text = add(text, "add-switch", Map.of("Plugged in", "Everything that has no switch yet"));
+		assertHas(text, "pdu pdu2 address 10.20.0.202 via switch1", "bmc 10.20.0.112 via switch2",
+				"53:06 in bond1 via switch2", "53:08 in bond1 via switch1");
+	}
+
+	@Test
+	void aServiceWithDiskTakesFreeSpace() {
+		String text = add(NFS.replace("partition 1 rest", "partition 1 50GiB"), "add-with-disk", Map.of("Name", "web"));
+		assertHas(text, "partition 2 20GiB", "resource web on sdb2", "start drbd web");
+	}
+
+	@Test
+	void theLastGuestCanTakeItsBridgeAlong() {
+		String text = add(NFS, "add-guest", Map.of("Size of the new disk", "1TB"));
+		assertHas(remove(text, Guest.class, "vm1"), "bridge vbr0");
+		assertEquals(NFS, edited(text, Map.of("links", "Remove that too"),
+				(design, decisions) -> Removal.remove(named(design, Guest.class, "vm1"), decisions)));
 	}
 
 	@Test

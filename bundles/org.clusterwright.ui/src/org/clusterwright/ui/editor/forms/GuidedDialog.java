@@ -34,6 +34,7 @@ import org.eclipse.swt.widgets.Composite;
 import org.eclipse.swt.widgets.Control;
 import org.eclipse.swt.widgets.Label;
 import org.eclipse.swt.widgets.Shell;
+import org.eclipse.swt.widgets.Text;
 
 /** Asks the questions of an edit, and shows what the answers lead to before anything changes. */
 final class GuidedDialog extends Dialog {
@@ -41,6 +42,7 @@ final class GuidedDialog extends Dialog {
 	private static final int MOST_BUTTONS = 3;
 	private static final int MOST_ITEMS = 100;
 	private static final int CHARACTERS = 84;
+	private static final int LABEL_LENGTH = 28;
 
 	private final EditSite site;
 	private final String title;
@@ -108,7 +110,7 @@ final class GuidedDialog extends Dialog {
 		heading(area, title);
 		questions = new Composite(area, SWT.NONE);
 		GridDataFactory.fillDefaults().grab(true, false).applyTo(questions);
-		GridLayoutFactory.fillDefaults().spacing(0, 12).applyTo(questions);
+		GridLayoutFactory.fillDefaults().spacing(0, 8).applyTo(questions);
 		effects = label(area, "");
 		effects.setData("org.clusterwright.id", "guided.effects");
 		outlook = new Composite(area, SWT.NONE);
@@ -136,6 +138,9 @@ final class GuidedDialog extends Dialog {
 		createButton(parent, OK, action, true);
 		createButton(parent, CANCEL, FormMessages.forms_removeCancel, false);
 		show(edit);
+		if (edit.questions().stream().anyMatch(question -> question.answers().isEmpty())) {
+			questions.setFocus();
+		}
 	}
 
 	@Override
@@ -248,6 +253,10 @@ final class GuidedDialog extends Dialog {
 		Composite group = new Composite(questions, SWT.NONE);
 		group.setData(key(question));
 		GridDataFactory.fillDefaults().grab(true, false).applyTo(group);
+		if (question.answers().isEmpty()) {
+			addText(group, question);
+			return;
+		}
 		GridLayoutFactory.fillDefaults().spacing(0, 2).applyTo(group);
 		label(group, question.text());
 		if (question.answers().size() > MOST_BUTTONS) {
@@ -269,6 +278,20 @@ final class GuidedDialog extends Dialog {
 				}
 			});
 		}
+	}
+
+	private void addText(Composite group, Question question) {
+		GridLayoutFactory.fillDefaults().numColumns(2).applyTo(group);
+		Label label = new Label(group, SWT.NONE);
+		label.setText(question.text().replace("&", "&&") + ":");
+		int width = Math.max(label.computeSize(SWT.DEFAULT, SWT.DEFAULT).x, convertWidthInCharsToPixels(LABEL_LENGTH));
+		GridDataFactory.swtDefaults().hint(width, SWT.DEFAULT).applyTo(label);
+		Text text = new Text(group, SWT.BORDER);
+		text.setText(question.chosen());
+		text.setData("org.clusterwright.id", "guided." + question.id());
+		GridDataFactory.fillDefaults().grab(true, false).applyTo(text);
+		text.addListener(SWT.FocusIn, e -> text.selectAll());
+		text.addListener(SWT.Modify, e -> answer(question, text.getText()));
 	}
 
 	private void answer(Question question, String answer) {

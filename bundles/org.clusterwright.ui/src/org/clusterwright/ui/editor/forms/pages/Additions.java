@@ -27,7 +27,7 @@ record Additions(Outline outline) {
 		ElementTree tree = outline.tree();
 		Runnable run = () -> CatalogEdits.run(tree.page().edits(), edit, tree.selected(), made -> {
 			tree.control().setFocus();
-			if (edit.dialog() == FormEdit.Dialog.VALUES) {
+			if (edit.dialog() != FormEdit.Dialog.NONE) {
 				tree.select(made);
 			} else {
 				// No dialog has asked for its name, so that is what is typed next.

@@ -189,7 +189,8 @@ final class ValuesDialog extends AreaDialog {
 		for (Entries.Entry entry : trial.entries().asked()) {
 			if (fields.get(entry.label()) instanceof Text text) {
 				text.setMessage(entry.hint());
-				text.setToolTipText(entry.hint());
+				// The hint is in sight while the field is empty.
+				text.setToolTipText(entry.value().isEmpty() ? null : entry.hint());
 			}
 		}
 		// An empty field is no mistake before the user has had a turn.
@@ -219,7 +220,7 @@ final class ValuesDialog extends AreaDialog {
 		getShell().layout(true, true);
 		Rectangle bounds = getShell().getBounds();
 		// The outlook comes later, when the pointer may be on a button, so its room is taken now.
-		int reserve = convertHeightInCharsToPixels(trial.effects().isEmpty() ? 0 : OUTLOOK_LINES);
+		int reserve = convertHeightInCharsToPixels(hasOutlook() ? OUTLOOK_LINES : 0);
 		int wanted = Math.max(leastHeight, bounds.height + effectsText.missingHeight() + reserve);
 		if (wanted > bounds.height) {
 			bounds.height = wanted;
@@ -227,9 +228,13 @@ final class ValuesDialog extends AreaDialog {
 		}
 	}
 
+	private boolean hasOutlook() {
+		return trial.refusal().isEmpty() && trial.errors().isEmpty();
+	}
+
 	private void askOutlook() {
 		EditTrial shown = trial;
-		if (effects.isDisposed() || isEditing || shown.effects().isEmpty() || !shown.errors().isEmpty()) {
+		if (effects.isDisposed() || isEditing || !hasOutlook()) {
 			return;
 		}
 		site.ask(text -> Outlook.of(DesignServices.language(), text, shown.text()), sentences -> {
