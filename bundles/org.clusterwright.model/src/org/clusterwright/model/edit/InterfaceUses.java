@@ -16,7 +16,6 @@ import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.stack.Stacks;
 import org.eclipse.emf.ecore.EObject;
-import org.eclipse.xtext.EcoreUtil2;
 
 /**
  * If an edit puts a network on a bond or a bridge, the resources that name its interface follow. On a member of either,
@@ -61,9 +60,10 @@ final class InterfaceUses {
 
 	private static void rewrite(Effective<String> names, Map<String, String> moved) {
 		EObject place = names.origin().element();
-		List<TextValue> values = place instanceof TextValue value ? List.of(value)
-				: EcoreUtil2.typeSelect(place.eContents(), TextValue.class);
-		for (TextValue value : values) {
+		for (EObject part : place instanceof TextValue ? List.of(place) : place.eContents()) {
+			if (!(part instanceof TextValue value)) {
+				continue;
+			}
 			// What follows a colon is the label of an address.
 			value.setText(NAME.matcher(value.getText()).replaceAll(
 					name -> Matcher.quoteReplacement(moved.getOrDefault(name.group(), name.group()))));
