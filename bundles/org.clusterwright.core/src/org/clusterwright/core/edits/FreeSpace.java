@@ -164,7 +164,10 @@ final class FreeSpace {
 				.toList();
 		for (Disk disk : disks) {
 			long free = freeOn(disk);
-			if (free >= Size.GIB) {
+			// What rounding has left over is not meant to be used, unless the user has pointed at it.
+			boolean isLeftOver = disk.getSize() != null && free < disk.getSize().bytes() / 100
+					&& !row.equals(Optional.of(disk));
+			if (free >= Size.GIB && !isLeftOver) {
 				String title = "Free space on " + disk.getName() + " (" + SizeTexts.of(free) + ")";
 				backings.put(place(title, disk), on(disk));
 			}

@@ -231,6 +231,8 @@ class WholeAdditionsTest {
 	void aServiceWithDiskTakesFreeSpace() {
 		String text = add(NFS.replace("partition 1 rest", "partition 1 50GiB"), "add-with-disk", Map.of("Name", "web"));
 		assertHas(text, "partition 2 20GiB", "resource web on sdb2", "start drbd web");
+		assertHas(add(Designs.read("examples/gfs2.cluster"), "add-with-disk", Map.of("Size", "1TB")),
+				"disk sdb size 1TB");
 	}
 
 	@Test
