@@ -1,5 +1,6 @@
 package org.clusterwright.core.forms;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -11,12 +12,14 @@ import org.clusterwright.core.properties.AmountProperty;
 import org.clusterwright.core.properties.ByKindProperty;
 import org.clusterwright.core.properties.DiskSizeProperty;
 import org.clusterwright.core.properties.FeatureProperty;
+import org.clusterwright.core.properties.PlacedFindings;
 import org.clusterwright.core.properties.Property;
 import org.clusterwright.core.properties.ReferenceProperty;
 import org.clusterwright.core.properties.SettingProperty;
 import org.clusterwright.core.properties.WordProperty;
 import org.clusterwright.model.design.DesignPackage.Literals;
 import org.clusterwright.model.design.Guest;
+import org.clusterwright.model.design.LogicalVolume;
 import org.clusterwright.model.design.Named;
 import org.clusterwright.model.design.PercentBase;
 import org.clusterwright.model.design.Service;
@@ -28,6 +31,8 @@ import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveGuest;
 import org.clusterwright.model.effective.Settings;
+import org.clusterwright.model.findings.Code;
+import org.clusterwright.model.findings.Finding;
 import org.eclipse.emf.ecore.EObject;
 
 /** The fields whose value reaches beyond one statement. */
@@ -64,6 +69,16 @@ public final class FormFields {
 		return new PartProperty(row -> Optional.of(row)
 				.filter(one -> one instanceof Service || one instanceof VmService),
 				property, property::write);
+	}
+
+	/** What is wrong with a row's {@link #SIZE}. Volumes that do not fit are reported at their group. */
+	public static List<Finding> sizeProblems(PlacedFindings findings, EObject row) {
+		List<Finding> problems = new ArrayList<>(findings.of(row, SIZE));
+		if (Things.sized(row).orElse(null) instanceof LogicalVolume volume) {
+			findings.in(volume.eContainer()).stream().filter(problem -> problem.code() == Code.VOLUMES_TOO_LARGE)
+					.forEach(problems::add);
+		}
+		return problems;
 	}
 
 	/** The name of some resources says what they run. */

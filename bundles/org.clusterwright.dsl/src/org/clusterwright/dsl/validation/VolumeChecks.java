@@ -312,8 +312,8 @@ public class VolumeChecks extends DslChecks {
 					percent + "% of it" + (bytes + rest > 0 ? " and more" : ""), "100%");
 		} else if (capacity.isPresent() && bytes + rest > (extents - shares) * (double) extent) {
 			report(Code.VOLUMES_TOO_LARGE, group.design(), DesignPackage.Literals.NAMED__NAME, group.name().value(),
-					Size.ofBytes((long) (Math.ceil(bytes / extent) * extent)) + (percent > 0 ? " and " + percent + "% of it" : "")
-							+ (rest > 0 ? " and a rest" : ""), "at most " + Size.ofBytes(extents * extent));
+					Size.roughly((long) (Math.ceil(bytes / extent) * extent)) + (percent > 0 ? " and " + percent + "% of it" : "")
+							+ (rest > 0 ? " and a rest" : ""), "at most " + Size.roughly(extents * extent));
 		}
 	}
 

@@ -113,7 +113,10 @@ final class PartitionRules {
 		if (end < start) {
 			add(Code.PARTITION_NO_ROOM, p, Literals.PARTITION__AMOUNT, p.number(), facts.name());
 		} else if (last.isPresent() && end > last.getAsLong()) {
-			add(Code.PARTITION_BEYOND_END, p, Literals.PARTITION__AMOUNT, p.number(), end, last.getAsLong());
+			long sector = facts.sectorSize().value();
+			long room = Math.max(0, last.getAsLong() - start + 1);
+			add(Code.PARTITION_BEYOND_END, p, Literals.PARTITION__AMOUNT, p.number(),
+					Size.roughly((end - start + 1 - room) * sector), facts.name(), Size.roughly(room * sector));
 		} else if (!gpt && end > MSDOS_LAST) {
 			add(Code.PARTITION_BEYOND_MSDOS, p, Literals.PARTITION__AMOUNT, p.number());
 		}

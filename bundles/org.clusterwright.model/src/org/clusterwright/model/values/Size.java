@@ -1,5 +1,6 @@
 package org.clusterwright.model.values;
 
+import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -49,6 +50,18 @@ public record Size(String text, long bytes) implements Comparable<Size> {
 			}
 		}
 		return new Size(bytes + "B", bytes);
+	}
+
+	/** For a message, to a tenth of the largest unit: "447.1 GiB". It is rounded down, so that as much would fit. */
+	public static String roughly(long bytes) {
+		for (String name : List.of("TiB", "GiB", "MiB", "KiB")) {
+			long unit = UNITS.get(name);
+			if (bytes >= unit) {
+				long tenths = bytes % unit * 10 / unit;
+				return bytes / unit + (tenths == 0 ? "" : "." + tenths) + " " + name;
+			}
+		}
+		return bytes + " B";
 	}
 
 	/** Whether the size is a whole number of {@code unit} bytes. */

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
+import org.clusterwright.core.forms.FormFields;
 import org.clusterwright.core.forms.Things;
 import org.clusterwright.model.design.Bond;
 import org.clusterwright.model.findings.Finding;
@@ -80,6 +81,9 @@ final class FormFixes {
 					.forEach(other -> problems.removeAll(state.findings().in(other)));
 		}
 		problems.removeIf(problem -> state.findings().area(problem) != tree.page().area());
+		// The size of a volume or guest is typed here, although its storage is on another page.
+		FormFields.sizeProblems(state.findings(), row).stream().filter(problem -> !problems.contains(problem))
+				.forEach(problems::add);
 		problems.sort(Comparator.comparing(Finding::severity));
 		return problems;
 	}
