@@ -33,11 +33,15 @@ public final class MainDiagram {
 		if (cluster.nodes().isEmpty()) {
 			return List.of();
 		}
-		// An import of the cluster's own files has no NICs to draw, but has its resources.
-		if (cluster.nodes().stream().allMatch(node -> cluster.hardware().nics(node).isEmpty())
-				&& ConstraintScene.obstacle(cluster).isEmpty()) {
+		if (hasOnlyResources(cluster)) {
 			return List.of(ConstraintScene.of(cluster, WITHOUT_NOTES));
 		}
 		return NetworkScene.arrangements(cluster, WITHOUT_NOTES);
+	}
+
+	/** Whether the constraints stand in for the network. An import of the cluster's own files has no NICs to draw. */
+	public static boolean hasOnlyResources(EffectiveCluster cluster) {
+		return cluster.nodes().stream().allMatch(node -> cluster.hardware().nics(node).isEmpty())
+				&& ConstraintScene.obstacle(cluster).isEmpty();
 	}
 }

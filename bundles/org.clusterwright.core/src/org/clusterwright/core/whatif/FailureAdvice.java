@@ -47,8 +47,10 @@ record FailureAdvice(String text, EObject element, Step step) {
 				.<EObject>map(EffectiveFenceMethod::design).filter(e -> EcoreUtil.isAncestor(cluster.design(), e))
 				.orElse(node.design());
 		if (part.design() == cluster.design()) {
-			return new FailureAdvice(part.kind() == Part.Kind.PDU ? "Add the PDUs and the nodes' power supplies."
-					: "Add the switches, and say where each NIC is plugged in.", node.design());
+			return part.kind() == Part.Kind.PDU
+					? new FailureAdvice("Add the PDUs and the nodes' power supplies.", node.design(), Step.ADD_PDU)
+					: new FailureAdvice("Add the switches, and say where each NIC is plugged in.", node.design(),
+							Step.ADD_SWITCH);
 		}
 		// Power is cabled in the node's form. What the design only implies has no form of its own.
 		boolean hasForm = part.kind() != Part.Kind.PDU && EcoreUtil.isAncestor(cluster.design(), part.design());
@@ -62,10 +64,18 @@ record FailureAdvice(String text, EObject element, Step step) {
 		}
 		Prediction prediction = Predictions.of(cluster).failure(List.of(part));
 		if (part.node().isPresent() && prediction.fences().stream().anyMatch(f -> f.result() != Fence.Result.FENCED)) {
-			return new FailureAdvice("Add a fence device that still works then, such as a PDU or SBD.", fencing,
-					Step.ADD_FENCE_DEVICE);
+			return lacksPdu(cluster, node)
+					? new FailureAdvice("Add a switched PDU as another way to fence.", node.design(), Step.ADD_PDU)
+					: new FailureAdvice("Add a fence device that this failure leaves working, such as SBD.", fencing,
+							Step.ADD_FENCE_DEVICE);
 		}
 		return byPart(cluster, part, prediction, element);
+	}
+
+	/** Whether the node has power cords, and the design does not say yet where they are plugged in. */
+	private static boolean lacksPdu(EffectiveCluster cluster, EffectiveNode node) {
+		return !cluster.hypervisors().isVirtual(node) && !cluster.hypervisors().isInCloud(node)
+				&& cluster.hardware().pdus(node).isEmpty();
 	}
 
 	private static FailureAdvice byPart(EffectiveCluster cluster, Part part, Prediction prediction, EObject element) {

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.clusterwright.core.whatif.FailureSummary.Weakness;
 
 /**
@@ -42,6 +43,43 @@ public record Improvement(String title, List<Weakness> weaknesses) {
 		}
 		return groups.values().stream().map(group -> new Improvement(title(group.getFirst()), List.copyOf(group)))
 				.toList();
+	}
+
+	/**
+	 * As {@link #of}, and then the rest, so that every weakness is named once. Hardware that the design only assumes
+	 * joins the change that adds such hardware.
+	 */
+	public static List<Improvement> withUnavoidable(FailureSummary summary) {
+		List<Improvement> all = new ArrayList<>(of(summary));
+		List<Weakness> unavoidable = new ArrayList<>();
+		for (Weakness weakness : summary.weaknesses()) {
+			if (weakness.kind() == Weakness.Kind.BEYOND_DESIGN && weakness.step() == Step.SHOW_FORM) {
+				unavoidable.add(weakness);
+			} else if (weakness.kind() == Weakness.Kind.BEYOND_DESIGN) {
+				addAssumed(all, weakness);
+			}
+		}
+		if (!unavoidable.isEmpty()) {
+			all.add(new Improvement("No setting of the cluster can prevent that.", List.copyOf(unavoidable)));
+		}
+		return List.copyOf(all);
+	}
+
+	private static void addAssumed(List<Improvement> all, Weakness assumed) {
+		for (int i = 0; i < all.size(); i++) {
+			Improvement other = all.get(i);
+			if (other.worst().fix().isEmpty() && other.worst().step() == assumed.step()) {
+				all.set(i, new Improvement(other.title,
+						Stream.concat(other.weaknesses.stream(), Stream.of(assumed)).toList()));
+				return;
+			}
+		}
+		all.add(new Improvement(assumed.advice(), List.of(assumed)));
+	}
+
+	/** False if it only names failures that nothing in the design helps against. */
+	public boolean hasAction() {
+		return worst().kind() != Weakness.Kind.BEYOND_DESIGN || worst().step() != Step.SHOW_FORM;
 	}
 
 	private static String title(Weakness weakness) {

@@ -287,6 +287,11 @@ public final class DiagramPanel extends Composite {
 		draw();
 	}
 
+	void showMain(ClusterSnapshot snapshot) {
+		kinds.chooseMain(snapshot);
+		openOn(kinds.open(snapshot));
+	}
+
 	private void openOn(Kind first) {
 		if (first != kind) {
 			canvas.restore(Optional.empty());

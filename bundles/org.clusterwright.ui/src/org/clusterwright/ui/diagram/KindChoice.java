@@ -54,6 +54,12 @@ final class KindChoice {
 		return chosen;
 	}
 
+	/** Chooses the diagram that Overview shows. Without disks, {@link #open} turns storage into the network. */
+	void chooseMain(ClusterSnapshot snapshot) {
+		chosen = snapshot.effective().filter(c -> !MainDiagram.isStorage(c) && MainDiagram.hasOnlyResources(c))
+				.isPresent() ? Kind.CONSTRAINTS : Kind.STORAGE;
+	}
+
 	/** Checks and returns the diagram that a design opens on. */
 	Kind open(ClusterSnapshot snapshot) {
 		boolean isEmpty = chosen == Kind.STORAGE && !snapshot.effective().map(MainDiagram::isStorage).orElse(true);

@@ -1,5 +1,6 @@
 package org.clusterwright.ui.diagram;
 
+import org.clusterwright.core.session.ClusterSnapshot;
 import org.clusterwright.ui.Messages;
 import org.clusterwright.ui.design.OpenDesign;
 import org.clusterwright.ui.editor.forms.EditSite;
@@ -41,6 +42,12 @@ public final class PicturePage extends FormPage {
 			panel.offer(new DiagramEdits(editor, panel, runner));
 		}
 		panel.follow(design);
+	}
+
+	/** Comes to the front with the diagram that Overview shows for this state of the design. */
+	public void showMain(ClusterSnapshot snapshot) {
+		getEditor().setActivePage(ID);
+		panel.showMain(snapshot);
 	}
 
 	/** A click on the tab leaves the focus elsewhere, and the arrow keys would not reach the diagram. */

@@ -57,11 +57,28 @@ class ImprovementTest {
 	@Test
 	void whatIsMissingIsAdded() {
 		List<Improvement> all = of(SMALL);
-		assertEquals(List.of(Step.ADD_FENCE_DEVICE, Step.ADD_NETWORK),
+		assertEquals(List.of(Step.ADD_PDU, Step.ADD_NETWORK),
 				all.stream().map(one -> one.worst().step()).toList());
 		assertEquals(2, all.getFirst().cases());
 		assertEquals(List.of(Step.ADD_PDU, Step.ADD_RESOURCE, Step.ADD_BOND),
 				of(Designs.read("examples/redis.cluster")).stream().map(one -> one.worst().step()).toList());
+	}
+
+	@Test
+	void aVirtualMachineIsNotAdvisedAPdu() {
+		List<Step> steps = of(SMALL.replace("node1 {", "node1 { hypervisor host1").replace("node2 {",
+				"node2 { hypervisor host2")).stream().map(one -> one.worst().step()).toList();
+		assertTrue(steps.contains(Step.ADD_FENCE_DEVICE) && !steps.contains(Step.ADD_PDU), steps::toString);
+	}
+
+	@Test
+	void everyFailureThatIsNotSurvivedIsNamedOnce() {
+		for (String text : List.of(SMALL, Designs.read("examples/an-clusterA.cluster"))) {
+			FailureSummary summary = FailureSummary.of(Designs.LANGUAGE, Designs.LANGUAGE.validate(text), () -> false);
+			List<Improvement> all = Improvement.withUnavoidable(summary);
+			assertEquals(summary.notSurvived() + summary.uncertain(), all.stream().mapToInt(Improvement::cases).sum());
+			assertEquals(1, all.stream().filter(one -> one.worst().step() == Step.ADD_PDU).count());
+		}
 	}
 
 	@Test

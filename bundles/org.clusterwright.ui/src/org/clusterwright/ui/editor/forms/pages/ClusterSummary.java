@@ -33,7 +33,7 @@ import org.eclipse.swt.widgets.Label;
 import org.eclipse.ui.commands.ICommandService;
 import org.eclipse.ui.handlers.IHandlerService;
 
-/** The top of the Overview page: the cluster's diagram, the next step, and what it survives. */
+/** The top of the Overview page: the cluster's diagram, what it runs, the next step, and what it survives. */
 final class ClusterSummary {
 	private static final String ID = "org.clusterwright.id";
 	/** The form and the generated files come first after an edit. */
@@ -41,6 +41,7 @@ final class ClusterSummary {
 
 	private final DesignFormPage page;
 	private final StillDiagram picture;
+	private final ServiceTable services;
 	private final FailureList failures;
 	private final Label sentence;
 	private final Button next;
@@ -55,9 +56,10 @@ final class ClusterSummary {
 		GridDataFactory.fillDefaults().grab(true, false).applyTo(both);
 		picture = new StillDiagram(both);
 		leadToDiagram(picture.control());
+		services = new ServiceTable(page, both);
 		Composite words = page.toolkit().createComposite(both);
 		GridLayoutFactory.fillDefaults().spacing(0, 10).applyTo(words);
-		both.setLayout(new SummaryLayout(picture, words));
+		both.setLayout(new SummaryLayout(picture, services.control(), words));
 		Composite row = page.toolkit().createComposite(words);
 		GridDataFactory.fillDefaults().grab(true, false).applyTo(row);
 		GridLayoutFactory.fillDefaults().numColumns(2).spacing(10, 0).applyTo(row);
@@ -89,8 +91,9 @@ final class ClusterSummary {
 		control.setToolTipText(OverviewMessages.overview_pictureTip);
 		control.setCursor(control.getDisplay().getSystemCursor(SWT.CURSOR_HAND));
 		control.addListener(SWT.MouseUp, e -> {
-			if (e.button == 1) {
-				page.editor().part().setActivePage(PicturePage.ID);
+			if (e.button == 1 && shown != null
+					&& page.editor().part().findPage(PicturePage.ID) instanceof PicturePage diagram) {
+				diagram.showMain(shown);
 			}
 		});
 	}
@@ -122,7 +125,9 @@ final class ClusterSummary {
 					.filter(effective -> !effective.nodes().isEmpty());
 			List<Scene> scenes = cluster.map(MainDiagram::arrangements).orElse(List.of());
 			NextStep found = NextStep.of(snapshot, file, monitor::isCanceled);
-			publish(display, monitor, snapshot, () -> showStep(found) | showPicture(scenes));
+			ServiceTable.Content runs = cluster.map(ServiceTable.Content::of).orElse(ServiceTable.Content.NONE);
+			publish(display, monitor, snapshot,
+					() -> showStep(found) | showPicture(scenes) | services.show(snapshot, runs));
 			Optional<FailureSummary> summary = cluster.filter(c -> snapshot.plan().isPresent())
 					.map(c -> FailureSummary.of(DesignServices.language(), snapshot.design(), monitor::isCanceled));
 			publish(display, monitor, snapshot, () -> failures.show(snapshot, summary));

@@ -80,9 +80,23 @@ public final class OverviewMessages extends NLS {
 	public static String overview_twoNode;
 	public static String overview_version;
 	public static String overview_votes;
+	@Deprecated
 	public static String overview_survived;
+	@Deprecated
 	public static String overview_notSurvived;
+	@Deprecated
 	public static String overview_uncertain;
+	public static String overview_failures;
+	public static String overview_survives;
+	public static String overview_otherFailures;
+	public static String overview_services;
+	public static String overview_onNodes;
+	public static String overview_manyNodes;
+	public static String overview_noServices;
+	public static String overview_moreServices;
+	public static String overview_addressTip;
+	public static String overview_nodesTip;
+	public static String overview_volumesTip;
 	public static String overview_noPrediction;
 	public static String overview_allFailures;
 	public static String overview_next;
@@ -107,8 +121,6 @@ public final class OverviewMessages extends NLS {
 	public static String overview_cases;
 	@Deprecated
 	public static String overview_sameFix;
-	public static String overview_oneMore;
-	public static String overview_severalMore;
 	public static String overview_add;
 	public static String overview_pictureTip;
 	public static String overview_ifRace;

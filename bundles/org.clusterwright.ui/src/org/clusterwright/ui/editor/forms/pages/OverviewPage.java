@@ -55,11 +55,11 @@ public final class OverviewPage extends DesignFormPage {
 		quorum(section(left, OverviewMessages.overview_quorum));
 		identity(section(left, OverviewMessages.overview_identity));
 		Composite right = column(body, 1);
-		totem(section(right, OverviewMessages.overview_totem));
 		fencing(section(right, OverviewMessages.overview_fencing));
 		quorumDisk(section(left, OverviewMessages.overview_quorumDisk));
 		pacemaker(section(right, OverviewMessages.overview_pacemaker));
 		alerts(section(right, OverviewMessages.overview_alerts));
+		totem(section(right, OverviewMessages.overview_totem));
 		quorumDevice(section(left, OverviewMessages.overview_qdevice));
 		heuristics(section(left, OverviewMessages.overview_heuristics));
 		new OptionTable(section(right, OverviewMessages.overview_parameters), "parameters", 8, false, o -> ParameterRow.cluster(o, FIELDS));
