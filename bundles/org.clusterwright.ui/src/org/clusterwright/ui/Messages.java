@@ -495,7 +495,8 @@ public final class Messages extends NLS {
 	public static String welcome_examples;
 	public static String welcome_examplesText;
 	public static String welcome_exampleFacts;
-	public static String welcome_openExample;
+	public static String welcome_current;
+	public static String welcome_legacy;
 	public static String welcome_import;
 	public static String welcome_importText;
 	@Deprecated

@@ -29,10 +29,10 @@ import org.eclipse.swt.widgets.Display;
 /** An example with its diagram. The design is read in the background, and only once the card has come into sight. */
 final class ExampleCard {
 	private static final int PADDING = 12;
-	private static final int PICTURE_LINES = 7;
-	private static final int TEXT_LINES = 3;
-	private static final int WIDE_LINES = 15;
-	private static final int WIDE_PICTURE_PERCENT = 62;
+	private static final int PICTURE_LINES = 8;
+	private static final int TEXT_LINES = 2;
+	private static final int LEADING_LINES = 18;
+	private static final int DESCRIPTION_LINES = 3;
 	/** One card after the other, so that the start keeps a processor. */
 	private static final ISchedulingRule IN_TURN = new ISchedulingRule() {
 		@Override
@@ -51,7 +51,6 @@ final class ExampleCard {
 	private final String description;
 	private final Tile tile;
 	private final Miniature miniature;
-	private final Font heading;
 	private final int line;
 	private List<Scene> scenes = List.of();
 	private String facts = "";
@@ -59,14 +58,13 @@ final class ExampleCard {
 	private Image diagram;
 	private Palette diagramPalette;
 
-	/** @param heading the font of a wide card's title */
-	ExampleCard(Composite parent, ExampleDesign example, Font heading, Consumer<ExampleDesign> open) {
+	ExampleCard(Composite parent, ExampleDesign example, Consumer<ExampleDesign> open) {
 		this.example = example;
-		this.heading = heading;
 		title = example.title();
 		description = example.description();
 		tile = new Tile(parent, "example." + example.id(), title + ". " + description, () -> open.accept(example));
-		tile.setToolTipText(isWide() ? null : description.replace("&", "&&"));
+		tile.addListener(SWT.Resize,
+				e -> tile.setToolTipText(showsDescription() ? null : description.replace("&", "&&")));
 		tile.addListener(SWT.Paint, e -> paint(e.gc));
 		tile.addDisposeListener(e -> forgetDiagram());
 		miniature = new Miniature(tile);
@@ -77,13 +75,13 @@ final class ExampleCard {
 		return tile;
 	}
 
-	/** Whether it takes a whole row, and has its text beside the diagram. */
-	boolean isWide() {
-		return example.equals(ExampleDesign.TUTORIAL);
+	/** The cards of the first row are taller, and have their description. */
+	int height(boolean isLeading) {
+		return (isLeading ? LEADING_LINES : PICTURE_LINES + TEXT_LINES) * line + 2 * PADDING;
 	}
 
-	int height() {
-		return (isWide() ? WIDE_LINES : PICTURE_LINES + TEXT_LINES) * line + 2 * PADDING;
+	private boolean showsDescription() {
+		return tile.getSize().y >= height(true);
 	}
 
 	private void paint(GC gc) {
@@ -98,34 +96,25 @@ final class ExampleCard {
 		gc.setBackground(Tile.color(palette.ground()));
 		gc.fillRoundRectangle(0, 0, all.width, all.height, Tile.CORNER, Tile.CORNER);
 		Rectangle inner = new Rectangle(PADDING, PADDING, all.width - 2 * PADDING, all.height - 2 * PADDING);
-		if (isWide()) {
-			paintWide(gc, inner, palette);
-		} else {
-			paintSmall(gc, inner, palette);
-		}
+		paintContent(gc, inner, palette);
 		boolean isLit = tile.isFocusControl() || tile.isHovered();
 		gc.setAlpha(isLit ? 255 : 70);
 		tile.outline(gc, Tile.color(isLit ? palette.path() : palette.faint()));
 	}
 
-	private void paintSmall(GC gc, Rectangle area, Palette palette) {
+	private void paintContent(GC gc, Rectangle area, Palette palette) {
+		Font plain = JFaceResources.getDialogFont();
 		Font bold = JFaceResources.getFontRegistry().getBold(JFaceResources.DIALOG_FONT);
 		area.y += Tile.write(gc, title, bold, palette.text(), area);
-		area.y += Tile.write(gc, facts, JFaceResources.getDialogFont(), palette.faint(), area) + PADDING / 2;
+		area.y += Tile.write(gc, facts, plain, palette.path(), area) + PADDING / 2;
 		area.height -= area.y - PADDING;
+		if (showsDescription()) {
+			int text = Math.max(DESCRIPTION_LINES * line, Tile.height(description, plain, area.width));
+			area.height -= text + PADDING / 2;
+			Tile.write(gc, description, plain, palette.text(),
+					new Rectangle(area.x, area.y + area.height + PADDING / 2, area.width, 0));
+		}
 		paintDiagram(gc, area, palette);
-	}
-
-	private void paintWide(GC gc, Rectangle area, Palette palette) {
-		int picture = area.width * WIDE_PICTURE_PERCENT / 100;
-		Rectangle text = new Rectangle(area.x + PADDING, area.y + PADDING, area.width - picture - 3 * PADDING, 0);
-		Font plain = JFaceResources.getDialogFont();
-		text.y += Tile.write(gc, title, heading, palette.text(), text) + PADDING / 2;
-		text.y += Tile.write(gc, facts, plain, palette.faint(), text) + PADDING;
-		text.y += Tile.write(gc, description, plain, palette.text(), text) + PADDING;
-		Tile.write(gc, Messages.welcome_openExample, JFaceResources.getFontRegistry().getBold(
-				JFaceResources.DIALOG_FONT), palette.path(), text);
-		paintDiagram(gc, new Rectangle(area.x + area.width - picture, area.y, picture, area.height), palette);
 	}
 
 	/** Scrolling repaints all cards in sight, which would stutter if each drew its diagram anew. */
@@ -160,8 +149,9 @@ final class ExampleCard {
 			List<Scene> drawn = MainDiagram.arrangements(cluster);
 			String found = NLS.bind(Messages.welcome_exampleFacts, cluster.stack().programs().system(),
 					cluster.nodes().size());
+			String manager = cluster.failover().placesByCib() ? Messages.welcome_current : Messages.welcome_legacy;
 			if (!monitor.isCanceled() && !display.isDisposed()) {
-				display.asyncExec(() -> show(drawn, found));
+				display.asyncExec(() -> show(drawn, found + " \u00b7 " + manager));
 			}
 		});
 		reading.setRule(IN_TURN);

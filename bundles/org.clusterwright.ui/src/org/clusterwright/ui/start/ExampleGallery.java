@@ -1,7 +1,5 @@
 package org.clusterwright.ui.start;
 
-import java.util.ArrayList;
-import java.util.List;
 import java.util.function.Consumer;
 import org.clusterwright.ui.Messages;
 import org.clusterwright.ui.wizards.ExampleDesign;
@@ -22,14 +20,13 @@ import org.eclipse.swt.widgets.Label;
 
 /** All examples as cards, in as many columns as fit. */
 final class ExampleGallery {
-	private static final int CARD_LINES = 15;
+	private static final int CARD_LINES = 18;
 	private static final int MARGIN = 20;
 	private static final int GAP = 12;
 
 	private final ScrolledComposite scroll;
 	private final Composite grid;
-	/** These take a whole row. */
-	private final List<Control> wide = new ArrayList<>();
+	private final Control header;
 
 	ExampleGallery(Composite parent, Consumer<ExampleDesign> open) {
 		scroll = new ScrolledComposite(parent, SWT.V_SCROLL);
@@ -43,19 +40,28 @@ final class ExampleGallery {
 		GridLayoutFactory.fillDefaults().equalWidth(true).margins(MARGIN, GAP).spacing(GAP, GAP).applyTo(grid);
 		Font heading = new LocalResourceManager(JFaceResources.getResources(), grid).create(
 				FontDescriptor.createFrom(JFaceResources.getDialogFont()).increaseHeight(4).setStyle(SWT.BOLD));
-		header(heading);
-		for (ExampleDesign example : ExampleDesign.all()) {
-			ExampleCard card = new ExampleCard(grid, example, heading, open);
-			GridDataFactory.fillDefaults().grab(true, false).hint(1, card.height()).applyTo(card.control());
-			if (card.isWide()) {
-				wide.add(card.control());
-			}
-		}
+		header = header(heading);
 		scroll.setContent(grid);
 		scroll.addListener(SWT.Resize, e -> arrange());
+		// Together with the rest of the page, the cards would hold up the UI thread for too long.
+		grid.getDisplay().asyncExec(() -> {
+			if (!grid.isDisposed()) {
+				addCards(open);
+			}
+		});
 	}
 
-	private void header(Font heading) {
+	private void addCards(Consumer<ExampleDesign> open) {
+		for (ExampleDesign example : ExampleDesign.all()) {
+			ExampleCard card = new ExampleCard(grid, example, open);
+			// The first card's neighbors fill the height of its row.
+			GridDataFactory.fillDefaults().grab(true, false)
+					.hint(1, card.height(example.equals(ExampleDesign.TUTORIAL))).applyTo(card.control());
+		}
+		arrange();
+	}
+
+	private Control header(Font heading) {
 		Composite row = new Composite(grid, SWT.NONE);
 		GridLayoutFactory.fillDefaults().numColumns(2).spacing(GAP, 0).applyTo(row);
 		GridDataFactory.fillDefaults().grab(true, false).applyTo(row);
@@ -66,7 +72,7 @@ final class ExampleGallery {
 		sentence.setText(Messages.welcome_examplesText);
 		GridDataFactory.fillDefaults().grab(true, false).align(SWT.FILL, SWT.CENTER).applyTo(sentence);
 		row.setData("org.eclipse.e4.ui.css.id", "welcome-examples");
-		wide.add(row);
+		return row;
 	}
 
 	private void arrange() {
@@ -74,9 +80,7 @@ final class ExampleGallery {
 		int card = new PixelConverter(grid).convertHeightInCharsToPixels(CARD_LINES);
 		int columns = Math.max(1, (width - 2 * MARGIN + GAP) / (card + GAP));
 		((GridLayout) grid.getLayout()).numColumns = columns;
-		for (Control control : wide) {
-			((GridData) control.getLayoutData()).horizontalSpan = columns;
-		}
+		((GridData) header.getLayoutData()).horizontalSpan = columns;
 		scroll.setMinHeight(grid.computeSize(width, SWT.DEFAULT).y);
 		grid.layout();
 	}

@@ -27,6 +27,10 @@ public record ExampleDesign(String id) {
 	}
 
 	private int rank() {
+		if (id.equals(Template.GFS2.id())) {
+			// Its diagram is much like the tutorial's, and the first rows should show different things.
+			return Template.values().length;
+		}
 		return equals(TUTORIAL) ? -1 : template().map(Template::ordinal).orElse(Integer.MAX_VALUE);
 	}
 
@@ -45,6 +49,10 @@ public record ExampleDesign(String id) {
 		}
 		if (id.equals(THREE_NODES)) {
 			return Messages.example_threeNodes;
+		}
+		if (id.equals(Template.GFS2.id())) {
+			// The template also offers a SAN and NFS, but the example has neither.
+			return Messages.example_gfs2;
 		}
 		// A comma between parentheses ends no clause.
 		String clause = comment().split("[,.:](?![^(]*\\))( |$)", 2)[0];

@@ -5,6 +5,7 @@ import org.eclipse.osgi.util.NLS;
 /** The texts of the wizards; those of the questions are in the core. */
 public final class Messages extends NLS {
 	public static String example_description;
+	public static String example_gfs2;
 	public static String example_threeNodes;
 	public static String example_threeNodesDescription;
 	public static String example_title;
