@@ -241,7 +241,7 @@ public final class ElementTree implements Field {
 		return selected().flatMap(this::element);
 	}
 
-	List<EObject> selectedElements() {
+	public List<EObject> selectedElements() {
 		return Stream.of(viewer.getStructuredSelection().toArray()).flatMap(row -> element(((ElementRow) row).path()).stream()).toList();
 	}
 
@@ -409,6 +409,8 @@ public final class ElementTree implements Field {
 	/** Paints a row anew, after something typed was refused or taken back. */
 	private void repaint(ElementPath row) {
 		if (!viewer.getTree().isDisposed()) {
+			// The row may now show an older value than the signature has, which the next state must replace.
+			signature = List.of();
 			viewer.update(new ElementRow(row, List.of()), null);
 			page().typingChanged();
 		}
