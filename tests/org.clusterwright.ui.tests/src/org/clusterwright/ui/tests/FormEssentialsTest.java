@@ -28,6 +28,7 @@ import org.eclipse.swt.widgets.MenuItem;
 import org.eclipse.swt.widgets.Text;
 import org.eclipse.swt.widgets.Tree;
 import org.eclipse.swt.widgets.TreeColumn;
+import org.eclipse.swt.widgets.TreeItem;
 import org.eclipse.ui.forms.widgets.Section;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -91,6 +92,40 @@ class FormEssentialsTest {
 		assertShown(true, "network.bond-parameters", "network.bond-parameters.filter");
 		FormWalk.show(editor, "drbd");
 		assertShown(true, "drbd.disk", "drbd.network", "drbd.resource-dual-primary");
+	}
+
+	@Test
+	void aSwitchTakesSeveralCablesInOneStep() throws Exception {
+		String text = example("nfs").replace("    drbd {", "    switch left\n    drbd {");
+		DesignEditor editor = FormWalk.open(text);
+		FormWalk.show(editor, "network");
+		Clicks.select("network.outline", "Equipment", "left");
+		Tree cables = Workbench.find(Tree.class, "network.cables");
+		cables.setSelection(Stream.of(cables.getItems()).filter(row -> row.getText().matches(".* eth0|node1 BMC"))
+				.toArray(TreeItem[]::new));
+		Clicks.press("network.plug-in");
+		Text plugged = Workbench.find(Text.class, "network.switch-plugged");
+		Workbench.await(() -> plugged.getText().equals("node1 eth0, BMC; node2 eth0"), plugged::getText);
+		editor.undo();
+		assertEquals(text, editor.document().get());
+	}
+
+	@Test
+	void aVolumeThatDoesNotFitSaysHowMuchWould() throws Exception {
+		DesignEditor editor = FormWalk.open("""
+				cluster c {
+				    stack debian12
+				    node a id 1
+				    node b id 2
+				    disk sdc size 480GB label gpt { partition 1 600GiB }
+				    drbd { resource wal on sdc1 }
+				    service s { start drbd wal { start fs wal_fs { mountpoint /wal  fstype xfs } } }
+				}
+				""");
+		FormWalk.show(editor, "services");
+		Clicks.select("services.outline", "Services", "s", "volume wal at /wal");
+		Link line = Workbench.find(Link.class, "services.outline.error");
+		Workbench.await(() -> line.getText().contains("152.9 GiB too large: sdc has only 447 GiB"), line::getText);
 	}
 
 	@Test

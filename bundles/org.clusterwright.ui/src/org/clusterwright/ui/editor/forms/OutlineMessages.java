@@ -60,6 +60,13 @@ public final class OutlineMessages extends NLS {
 	public static String repositoryComponents;
 	public static String repositoryPackages;
 	public static String repositoryKey;
+	public static String cables;
+	public static String cablesNote;
+	public static String cableDevice;
+	public static String pluggedIn;
+	public static String pluggedNothing;
+	public static String plugIn;
+	public static String switchPorts;
 	public static String equipment;
 	public static String equipmentNote;
 	public static String fenceDevice;
@@ -104,6 +111,8 @@ public final class OutlineMessages extends NLS {
 	public static String value;
 	public static String operation;
 	public static String configured;
+	public static String agent;
+	public static String secretTip;
 	public static String addAfter;
 
 	static {
