@@ -144,6 +144,14 @@ final class FieldFrame {
 		section.showRow(shown, mark, label, control, reset);
 	}
 
+	void moveAbove(Control next) {
+		List.of(mark, label, control, reset).forEach(part -> part.moveAbove(next));
+	}
+
+	boolean hasFocus() {
+		return control.isFocusControl();
+	}
+
 	/** Gives the control a height, with its label at the top. */
 	void tall(int height) {
 		((GridData) control.getLayoutData()).heightHint = height;

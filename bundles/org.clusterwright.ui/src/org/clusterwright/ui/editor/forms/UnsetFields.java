@@ -64,17 +64,18 @@ final class UnsetFields {
 		}
 		List<String> parameters = table == null ? List.of() : table.unsetParameters();
 		List<FieldFrame> unset = offered.stream().filter(FieldFrame::canBeHidden).toList();
-		// A form is never left empty. A missing value is reported at the element's name, and must stay in view.
-		boolean folds = (unset.size() >= LEAST_HIDDEN || !parameters.isEmpty()) && unset.size() < offered.size()
-				&& offered.stream().noneMatch(FieldFrame::hasError);
+		// A form is never left empty.
+		boolean folds = (unset.size() >= LEAST_HIDDEN || !parameters.isEmpty()) && unset.size() < offered.size();
+		// A missing value is reported at the element's name, and must be in view for as long as it is missing.
+		boolean mayLack = offered.stream().anyMatch(frame -> frame.hasError() && !frame.property().isOptional());
 		List<String> hidden = new ArrayList<>();
 		for (FieldFrame frame : offered) {
-			if (folds && unset.contains(frame)) {
-				hidden.add(frame.name());
-			} else {
+			if (!folds || !unset.contains(frame) || frame.hasFocus() && !isOpen()) {
 				frame.keepShown();
+			} else if (!mayLack) {
+				hidden.add(frame.name());
 			}
-			frame.setShown(!frame.canBeHidden() || isOpen());
+			frame.setShown(!frame.canBeHidden() || isOpen() || mayLack);
 		}
 		hidden.addAll(parameters);
 		if (!hidden.isEmpty()) {
