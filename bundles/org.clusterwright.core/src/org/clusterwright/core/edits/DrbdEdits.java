@@ -56,7 +56,7 @@ public final class DrbdEdits {
 	static DrbdResource add(Cluster cluster, String free, Optional<EObject> beside) {
 		List<Node> nodes = Statements.all(cluster, Node.class);
 		if (nodes.size() < 2) {
-			throw new RefusedEdit("A DRBD resource needs two nodes. Add another node on the Nodes page first.");
+			throw new RefusedEdit("A DRBD resource needs two nodes. Add another node on the Nodes & Networks page first.");
 		}
 		Drbd drbd = drbd(cluster);
 		List<DrbdResource> there = Statements.all(drbd, DrbdResource.class);

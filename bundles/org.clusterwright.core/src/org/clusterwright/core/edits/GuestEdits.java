@@ -74,7 +74,7 @@ public final class GuestEdits {
 		GuestNic nic = MAKE.createGuestNic();
 		List<EObject> bridges = ReferenceCandidates.all(guest, DesignPackage.Literals.BRIDGE);
 		if (bridges.isEmpty()) {
-			throw new RefusedEdit("No network has a bridge. Add one on the Nodes page first.");
+			throw new RefusedEdit("No network has a bridge. Add one on the Nodes & Networks page first.");
 		}
 		nic.setBridge((Bridge) bridges.get(bridges.size() - 1));
 		return Insertions.put(guest, beside, nic);

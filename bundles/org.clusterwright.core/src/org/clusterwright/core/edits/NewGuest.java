@@ -97,7 +97,7 @@ public final class NewGuest {
 
 	private EffectiveNode node(String name) {
 		return cluster.nodes().stream().filter(one -> one.name().value().equals(name)).findFirst()
-				.orElseThrow(() -> new RefusedEdit("Add a node on the Nodes page first."));
+				.orElseThrow(() -> new RefusedEdit("Add a node on the Nodes & Networks page first."));
 	}
 
 	private Map<String, BiConsumer<Guest, Size>> sources(EffectiveNode node) {

@@ -24,7 +24,7 @@ public final class FieldHelp {
 
 	private static final Map<String, Page> PAGES = Map.of(
 			"overview", new Page("Overview", "stages", s -> sections("cluster", s, "")),
-			"network", new Page("Nodes", "bare#Plan the networks", "node", "network", "bonds", "nic", "network.bridge", "switch", "pdu"),
+			"network", new Page("Nodes & Networks", "bare#Plan the networks", "node", "network", "bonds", "nic", "network.bridge", "switch", "pdu"),
 			"fencing", new Page("Fencing", "quorum#Why fencing", "fencing", "fencedevice", "pdu"),
 			"storage", new Page("Storage", "bare#Partition the disk", "disk", "partition", "raidarray"),
 			"drbd", new Page("DRBD", "drbd", s -> Stream.concat(sections("drbd", s, "drbd.").stream(), Stream.of("drbdresource", "drbdpeer")).toList()),
