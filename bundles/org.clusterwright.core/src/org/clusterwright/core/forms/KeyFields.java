@@ -72,6 +72,10 @@ public final class KeyFields {
 	 * @param isDerived whether its value follows from the rest of the design
 	 */
 	public static boolean matters(EObject element, Property field, boolean isDerived) {
+		if (field instanceof RowProperty) {
+			// It would have no field if it did not matter.
+			return true;
+		}
 		Set<String> words = of(element.eClass());
 		if (words.isEmpty()) {
 			return !field.isOptional() || isDerived;

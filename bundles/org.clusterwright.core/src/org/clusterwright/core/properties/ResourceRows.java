@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 
 import org.clusterwright.core.edits.OperationSlot;
 import org.clusterwright.model.catalog.ResourceAgents.ResourceAgent;
+import org.clusterwright.model.constraints.CibResource;
 import org.clusterwright.model.design.Block;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.DesignPackage.Literals;
@@ -88,7 +89,7 @@ public final class ResourceRows {
 	private static SettingProperty property(String key) {
 		SettingProperty plain = SettingProperty.of(key);
 		return plain.derivedBy((c, o) -> plain.written(o).isPresent() ? plain.effective(c, o) : derived(c, o, key)
-				.or(() -> operation(c, o, key)).or(() -> plain.effective(c, o)));
+				.or(() -> operation(c, o, key)).or(() -> generated(c, o, key)).or(() -> plain.effective(c, o)));
 	}
 
 	/** From the resource's name, its place or its shared definition. */
@@ -104,8 +105,30 @@ public final class ResourceRows {
 			return Optional.empty();
 		}
 		OperationSlot slot = new OperationSlot(key.split("-")[0], 0, key.split("-")[1]);
-		return Stacks.resources(cluster).flatMap(graph -> graph.resources().stream()
-				.filter(one -> one.isPrimitive() && one.element().origin().element() == resource).findFirst()
+		return Stacks.resources(cluster).flatMap(graph -> primitive(cluster, resource)
 				.flatMap(one -> slot.value(graph, one.element())));
+	}
+
+	/** What the CIB gets although the design does not set it, such as the prefix length of an address. */
+	private static Optional<Effective<String>> generated(EffectiveCluster cluster, EObject resource, String key) {
+		return primitive(cluster, resource).flatMap(one -> switch (key) {
+			case "id" -> Optional.of(one.id());
+			case "unit" -> Optional.of(one.agent().replaceFirst("^systemd:", ""));
+			default -> Optional.ofNullable(one.parameters().get(key.replace('-', '_'))).map(Effective::value);
+		}).map(value -> Effective.derived(value, resource, "the resource's name and its place in the design"));
+	}
+
+	/** The agent that runs a service's resource. It is absent without Pacemaker, and if the design names it itself. */
+	public static Optional<Effective<String>> pacemakerAgent(EffectiveCluster cluster, EObject resource) {
+		if (!(resource instanceof ServiceResource started) || "agent".equals(started.getType())) {
+			return Optional.empty();
+		}
+		return primitive(cluster, resource)
+				.map(one -> Effective.derived(one.agent(), resource, "the kind of resource, " + started.getType()));
+	}
+
+	private static Optional<CibResource> primitive(EffectiveCluster cluster, EObject resource) {
+		return Stacks.resources(cluster).flatMap(graph -> graph.resources().stream()
+				.filter(one -> one.isPrimitive() && one.element().origin().element() == resource).findFirst());
 	}
 }

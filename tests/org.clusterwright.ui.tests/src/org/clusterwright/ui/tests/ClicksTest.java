@@ -38,6 +38,7 @@ import org.eclipse.swt.graphics.Point;
 import org.eclipse.swt.graphics.Rectangle;
 import org.eclipse.swt.widgets.Button;
 import org.eclipse.swt.widgets.Combo;
+import org.eclipse.swt.widgets.Composite;
 import org.eclipse.swt.widgets.Control;
 import org.eclipse.swt.widgets.Display;
 import org.eclipse.swt.widgets.Event;
@@ -179,7 +180,14 @@ class ClicksTest {
 	void aPasswordBecomesASecret() throws Exception {
 		open("fencing");
 		until(() -> Workbench.find(Tree.class, "fencing.devices").getItemCount() == 2, "no devices");
+		List<String> named = dialogs(type("bmc"), button("OK"));
+		press("fencing.password-secret");
+		until(() -> named.size() == 2, "the dialog did not take the password's name");
+		before = before.replace("passwd secret ipmi", "passwd secret bmc");
+		becomes(before);
+		Clicks.showUnsetFields(Workbench.find(Composite.class, "fencing.form"));
 		Table table = Workbench.find(Table.class, "fencing.parameters");
+		Workbench.find(Text.class, "fencing.parameters.filter").setText("login");
 		TableItem login = Arrays.stream(table.getItems()).filter(i -> i.getText().equals("login")).findFirst().orElseThrow();
 		table.setFocus();
 		table.setSelection(login);

@@ -41,7 +41,6 @@ import org.eclipse.swt.graphics.Point;
 import org.eclipse.swt.widgets.Composite;
 import org.eclipse.swt.widgets.Event;
 import org.eclipse.swt.widgets.Label;
-import org.eclipse.swt.widgets.Table;
 import org.eclipse.swt.widgets.Text;
 import org.eclipse.swt.widgets.Tree;
 import org.eclipse.swt.widgets.TreeItem;
@@ -244,8 +243,7 @@ class DeskTest {
 		Workbench.await(() -> missing.get().isPresent(), "the mount point is not reported as missing");
 		editor.showProblem(missing.get().orElseThrow());
 		assertEquals(FormArea.SERVICES, editor.formPage().orElseThrow().area());
-		FormPagesTest.openedCell(Workbench.find(Table.class, "services.parameters"));
-		assertEquals("mountpoint", Workbench.find(Table.class, "services.parameters").getSelection()[0].getText());
+		Workbench.await(Workbench.find(Text.class, "services.value-mountpoint")::isFocusControl, "another field");
 	}
 
 	@Test

@@ -24,7 +24,6 @@ import org.eclipse.swt.widgets.Composite;
 import org.eclipse.swt.widgets.Control;
 import org.eclipse.swt.widgets.Event;
 import org.eclipse.swt.widgets.Shell;
-import org.eclipse.swt.widgets.Table;
 import org.eclipse.swt.widgets.Text;
 import org.eclipse.swt.widgets.Tree;
 import org.eclipse.ui.IPageLayout;
@@ -45,7 +44,7 @@ class FirstSightTest {
 		FormWalk.with(1280, 800, 1, () -> {
 			DesignEditor editor = assertDoesNotThrow(() -> FormWalk.open(Workbench.tutorialText()));
 			Workbench.shownBeside(editor);
-			for (String id : List.of("overview.next", "storage.partitions", "drbd.port", "fencing.parameters")) {
+			for (String id : List.of("overview.next", "storage.partitions", "drbd.port", "fencing.value-passwd")) {
 				Composite form = FormWalk.show(editor, id.substring(0, id.indexOf('.')));
 				Idle.await();
 				assertTrue(editor.isBesideOpen());
@@ -55,9 +54,6 @@ class FirstSightTest {
 						+ control.getSize().y;
 				assertTrue(bottom <= form.getSize().y, id + " ends at " + bottom + " of " + form.getSize());
 			}
-			Table parameters = Workbench.find(Table.class, "fencing.parameters");
-			assertTrue(parameters.getItemCount() >= 8 && parameters.getSize()
-					.y - parameters.getHeaderHeight() >= 8 * parameters.getItemHeight());
 			StyledText file = Workbench.pane(editor).viewer().getTextWidget();
 			Workbench.await(() -> file.getClientArea().height >= 30 * file.getLineHeight(),
 					() -> "the file has " + file.getSize());

@@ -59,7 +59,7 @@ class KeyboardTest {
 
 	@Test
 	void typingOnAParameterEditsItAndTheFilterGoesWithTheSelection() throws Exception {
-		FormWalk.show(FormWalk.open(Workbench.tutorialText()), "fencing");
+		Clicks.showUnsetFields(FormWalk.show(FormWalk.open(Workbench.tutorialText()), "fencing"));
 		Text filter = Workbench.find(Text.class, "fencing.parameters.filter");
 		filter.setText("passwd_script");
 		Table table = Workbench.find(Table.class, "fencing.parameters");

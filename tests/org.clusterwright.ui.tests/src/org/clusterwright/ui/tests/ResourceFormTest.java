@@ -1,6 +1,7 @@
 package org.clusterwright.ui.tests;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import java.util.List;
 import java.util.stream.Stream;
@@ -9,6 +10,7 @@ import org.clusterwright.model.findings.Code;
 import org.clusterwright.ui.editor.DesignEditor;
 import org.clusterwright.ui.editor.forms.DesignFormPage;
 import org.eclipse.swt.SWT;
+import org.eclipse.swt.widgets.Composite;
 import org.eclipse.swt.widgets.Display;
 import org.eclipse.swt.widgets.Table;
 import org.eclipse.swt.widgets.Text;
@@ -65,18 +67,14 @@ class ResourceFormTest {
 
 	@Test
 	void aTimeoutIsChangedInPlaceAndUndone() {
-		Table values = Workbench.find(Table.class, "services.parameters");
-		values.setSelection(Stream.of(values.getItems()).filter(row -> row.getText(1).equals("30s")).findFirst().get());
-		Workbench.await(() -> values.setFocus() && values.isFocusControl(), "no focus");
-		FormPagesTest.press(0, SWT.F2, (char) 0);
-		enter("5min");
+		Clicks.enter("services.value-op-stop-timeout", "5min");
 		becomes(TEXT.replace("30s", "5min"));
 		FormPagesTest.press(SWT.CTRL, 'z', 'z');
 		becomes(TEXT);
 	}
 
 	@Test
-	void aMissingParameterLeadsToItsRow() {
+	void aMissingParameterLeadsToItsField() {
 		DesignFormPage page = editor.formPage().orElseThrow();
 		editor.showProblem(page.state().orElseThrow().findings().all().stream()
 				.filter(finding -> finding.code() == Code.AGENT_MISUSED).findFirst().orElseThrow());
@@ -96,8 +94,14 @@ class ResourceFormTest {
 		assertEquals(List.of("s", "current"), Stream.of(Clicks.item("services.outline", "Services").getItems())
 				.map(TreeItem::getText).toList());
 		Clicks.select("services.outline", "Services", "s", "systemd postfix");
+		Text agent = Workbench.find(Text.class, "services.resource-agent");
+		Workbench.await(() -> agent.isVisible() && agent.getText().equals("systemd:postfix"), agent::getText);
 		Table values = Workbench.find(Table.class, "services.parameters");
-		Workbench.await(() -> values.isVisible() && values.getItem(0).getText(1).equals("systemd"), "another form");
+		assertFalse(values.isVisible());
+		assertFalse(Workbench.look(Text.class, "services.value-params-link").orElseThrow().isVisible());
+		Clicks.showUnsetFields(Workbench.find(Composite.class, "services.form"));
+		assertEquals(List.of("monitor-timeout"), Stream.of(values.getItems()).map(row -> row.getText())
+				.filter(name -> name.matches("unit|.*-timeout")).toList());
 		Text filter = FormPagesTest.field("services.parameters.filter");
 		FormPagesTest.type(filter, "stop-t");
 		FormPagesTest.press(0, SWT.CR, SWT.CR);

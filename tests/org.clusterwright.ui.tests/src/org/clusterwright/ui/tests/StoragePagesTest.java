@@ -123,7 +123,7 @@ class StoragePagesTest {
 		select("fencing.outline", "Fence devices", "ipmi");
 		enter("fencing.pattern", "bmc_{short}");
 		changed(editor, before, "named \"ipmi_{short}\"", "named \"bmc_{short}\"");
-		option("fencing.parameters", "login", "admin");
+		enter("fencing.value-login", "admin");
 		changed(editor, before, "login root", "login admin");
 		select("fencing.outline", "Fence methods", "an-node01", "pdu", "pdu2");
 		assertTrue(Workbench.until(() -> Workbench.find(Text.class, "fencing.runs").getText().startsWith("fence_apc")));

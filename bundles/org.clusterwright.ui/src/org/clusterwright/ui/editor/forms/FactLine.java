@@ -19,14 +19,19 @@ import org.eclipse.ui.forms.IManagedForm;
 final class FactLine implements Field {
 	private final Derivation value;
 	private final Supplier<Optional<ElementPath>> target;
+	private final FormSection section;
+	private final Label blank;
+	private final Label label;
 	private final Text text;
 	private final IManagedForm form;
 
 	FactLine(FormSection section, String id, String title, Derivation value, Supplier<Optional<ElementPath>> target) {
 		this.value = value;
 		this.target = target;
-		section.toolkit().createLabel(section.grid(), "");
-		Label label = section.toolkit().createLabel(section.grid(), title);
+		this.section = section;
+		blank = section.toolkit().createLabel(section.grid(), "");
+		blank.setLayoutData(new GridData());
+		label = section.toolkit().createLabel(section.grid(), title);
 		label.setLayoutData(new GridData(SWT.BEGINNING, SWT.CENTER, false, false));
 		// Without a border, to look like the label that it is.
 		text = new Text(section.grid(), SWT.READ_ONLY | SWT.WRAP);
@@ -46,6 +51,7 @@ final class FactLine implements Field {
 
 	@Override
 	public void refresh(FormState state) {
+		target.get().flatMap(state::find).ifPresent(owner -> section.showRow(section.isFor(owner), blank, label, text));
 		Optional<? extends Effective<?>> now = target.get().flatMap(state::find).flatMap(o -> value.of(state.effective(), o));
 		String shown = now.map(e -> Derivation.text(e.value())).orElse("–");
 		if (!text.getText().equals(shown)) {

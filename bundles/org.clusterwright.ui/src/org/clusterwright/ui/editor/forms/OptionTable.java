@@ -10,9 +10,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 import org.clusterwright.core.properties.ParameterRow;
 import org.clusterwright.core.session.TypedValues.Typed;
@@ -64,7 +62,6 @@ public final class OptionTable implements Field {
 	private final TableViewer viewer;
 	private final Composite area;
 	private final Text filter;
-	private final Button more;
 	private final Button reset;
 	private final Button secret;
 	private final Map<Button, Predicate<EObject>> actions = new HashMap<>();
@@ -75,6 +72,7 @@ public final class OptionTable implements Field {
 	private List<String> signature = List.of();
 	private ElementPath path;
 	private Label helpLine;
+	private Predicate<ParameterRow> hasField = row -> false;
 
 	/** @param secrets whether values may be secrets */
 	public OptionTable(FormSection section, String id, int lines, boolean secrets, Function<EObject, List<ParameterRow>> source) {
@@ -89,10 +87,7 @@ public final class OptionTable implements Field {
 		filter = section.toolkit().createText(area, "", SWT.SINGLE | SWT.SEARCH);
 		filter.setMessage(FormMessages.forms_optionFilter);
 		filter.setData("org.clusterwright.id", key + ".filter");
-		GridDataFactory.fillDefaults().grab(true, false).align(SWT.FILL, SWT.CENTER).applyTo(filter);
-		more = section.toolkit().createButton(area, FormMessages.forms_optionMore, SWT.CHECK);
-		more.setToolTipText(FormMessages.forms_optionMoreTip);
-		more.setData("org.clusterwright.id", key + ".more");
+		GridDataFactory.fillDefaults().span(2, 1).grab(true, false).applyTo(filter);
 		Composite frame = section.toolkit().createComposite(area);
 		Table table = new Table(frame, SWT.SINGLE | SWT.FULL_SELECTION | SWT.BORDER | SWT.V_SCROLL);
 		section.toolkit().adapt(table, false, false);
@@ -122,13 +117,13 @@ public final class OptionTable implements Field {
 			// The button is grey then, and the next one would get the focus.
 			table.setFocus();
 		});
-		secret = secrets ? button(buttons, key + ".secret", FormMessages.forms_optionSecret, this::useSecret) : null;
+		secret = secrets ? button(buttons, key + ".secret", FormMessages.forms_optionSecret,
+				() -> selectedRow().ifPresent(this::useSecret)) : null;
 		filter.addListener(SWT.Modify, e -> {
 			refresh();
 			table.redraw();
 		});
 		filter.addListener(SWT.KeyDown, this::leaveFilter);
-		more.addListener(SWT.Selection, e -> refresh());
 		viewer.addSelectionChangedListener(e -> enable());
 		table.addListener(SWT.Paint, e -> {
 			if (table.getItemCount() == 0) {
@@ -153,11 +148,16 @@ public final class OptionTable implements Field {
 		actions.put(button(reset.getParent(), id() + "." + id, title, run), enabled);
 	}
 
-	/** Shows the selected row's help below the table. Defaults then fill the lines that would stay empty, and "More" shows the rest. */
+	/** Shows the selected row's help below the table. Only common rows then show before the check box is checked. */
 	public void showHelp() {
 		Composite buttons = reset.getParent();
 		helpLine = section.toolkit().createLabel(buttons.getParent(), "\n", SWT.WRAP);
 		GridDataFactory.fillDefaults().span(2, 1).grab(true, false).hint(1, SWT.DEFAULT).applyTo(helpLine);
+	}
+
+	/** Shows such rows only to a search, because they have a field. */
+	void leaveOut(Predicate<ParameterRow> rowsOfFields) {
+		hasField = rowsOfFields;
 	}
 
 	private String whyEmpty() {
@@ -302,26 +302,21 @@ public final class OptionTable implements Field {
 	}
 
 	private boolean isSearchable() {
-		return helpLine != null || section.unsetFields().isOpen();
+		return section.unsetFields().isOpen();
 	}
 
 	/** Shows no more than the rows need. */
 	private void arrange() {
 		section.showRow(!rows.isEmpty() || !filter.getText().isBlank(), area);
-		if (helpLine != null) {
-			return;
-		}
 		GridData size = (GridData) control().getParent().getLayoutData();
 		int shownLines = Math.min(rows.size(), Math.max(lines, OPEN_LINES));
 		int height = size.heightHint;
 		if (!rows.isEmpty() && filter.getText().isBlank()) {
 			height = (shownLines + 1) * control().getItemHeight() + TreeHeight.TRIM;
 		}
-		if (height != size.heightHint || more.getVisible() || filter.getVisible() != isSearchable()) {
+		if (height != size.heightHint || filter.getVisible() != isSearchable()) {
 			size.heightHint = height;
-			more.setVisible(false);
 			filter.setVisible(isSearchable());
-			GridDataFactory.swtDefaults().exclude(true).applyTo(more);
 			GridDataFactory.fillDefaults().span(2, 1).exclude(!isSearchable()).applyTo(filter);
 			area.layout();
 			section.page().rowsChanged();
@@ -330,12 +325,8 @@ public final class OptionTable implements Field {
 
 	private List<ParameterRow> shown(EObject owner) {
 		List<ParameterRow> known = source.apply(owner);
-		unset = helpLine != null ? List.of()
-				: known.stream().filter(row -> !isSet(row, owner)).map(ParameterRow::id).toList();
-		Map<Boolean, List<ParameterRow>> all = known.stream()
-				.collect(Collectors.partitioningBy(row -> isShown(row, owner)));
-		int spare = helpLine == null || !filter.getText().isBlank() ? 0 : Math.max(0, lines - all.get(true).size());
-		return Stream.concat(all.get(true).stream(), all.get(false).stream().limit(spare)).toList();
+		unset = known.stream().filter(row -> !hasField.test(row) && !isSet(row, owner)).map(ParameterRow::id).toList();
+		return known.stream().filter(row -> isShown(row, owner)).toList();
 	}
 
 	/** From the filter, Down goes to the first match and Enter edits it. */
@@ -356,10 +347,13 @@ public final class OptionTable implements Field {
 		if (!typed.isEmpty()) {
 			return row.id().toLowerCase(Locale.ROOT).contains(typed);
 		}
-		return (helpLine == null ? section.unsetFields().isOpen() : more.getSelection()) || isSet(row, owner);
+		return !hasField.test(row) && (section.unsetFields().isOpen() || isSet(row, owner));
 	}
 
 	private boolean isSet(ParameterRow row, EObject owner) {
+		if (helpLine != null) {
+			return row.common() || typed(row).isPresent();
+		}
 		return row.common() || typed(row).isPresent() || row.property().written(owner).isPresent()
 				|| effective(row).filter(e -> !(e.origin() instanceof Origin.Default)).isPresent();
 	}
@@ -419,10 +413,9 @@ public final class OptionTable implements Field {
 		});
 	}
 
-	private void useSecret() {
-		ParameterRow row = selectedRow().orElse(null);
+	void useSecret(ParameterRow row) {
 		EObject element = owner().orElse(null);
-		if (row == null || element == null) {
+		if (element == null) {
 			return;
 		}
 		String now = row.property().written(element).filter(w -> w.startsWith("secret ")).map(w -> w.substring("secret ".length()))

@@ -30,6 +30,7 @@ import org.clusterwright.model.design.Unfence;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNode;
+import org.clusterwright.model.effective.NodePattern;
 import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.stack.Stacks;
@@ -130,11 +131,20 @@ public final class FencingPage extends DesignFormPage {
 
 	private static void device(FormSection section) {
 		section.check("per-node", FormMessages.fencing_perNode, FeatureProperty.of(FENCE_DEVICE__PER_NODE));
-		section.where(device -> ((FenceDevice) device).isPerNode()).text("pattern", FormMessages.fencing_pattern, FeatureProperty.of(FENCE_DEVICE__PATTERN));
+		section.where(device -> ((FenceDevice) device).isPerNode()).text("pattern", FormMessages.fencing_pattern, FeatureProperty.of(FENCE_DEVICE__PATTERN)
+				.derivedBy((cluster, device) -> Optional.of(pattern((FenceDevice) device))));
 		section.choice("pdu", FormMessages.fencing_pdu, ReferenceProperty.of(FENCE_DEVICE__PDU));
 		section.fact("names", FormMessages.fencing_names, FenceFacts::names);
 		section.fact("needs", FormMessages.fencing_needs, FenceFacts::needs);
 		section.fact("callers", FormMessages.fencing_callers, FenceFacts::callers);
+	}
+
+	private static Effective<String> pattern(FenceDevice device) {
+		if (device.getPattern() != null) {
+			return Effective.set(device.getPattern(), device, FENCE_DEVICE__PATTERN);
+		}
+		return Effective.derived(NodePattern.usual(device.getName()), device,
+				"the device's name and the node's short name");
 	}
 
 	private void methods() {

@@ -12,9 +12,7 @@ import org.clusterwright.core.forms.FormFields;
 import org.clusterwright.core.forms.Things;
 import org.clusterwright.core.properties.CibRows;
 import org.clusterwright.core.properties.FeatureProperty;
-import org.clusterwright.core.properties.ParameterRow;
 import org.clusterwright.core.properties.ResourceRows;
-import org.clusterwright.model.design.Block;
 import org.clusterwright.model.design.CibClause;
 import org.clusterwright.model.design.FenceDevice;
 import org.clusterwright.model.design.ResourceDefinition;
@@ -26,18 +24,15 @@ import org.clusterwright.ui.editor.forms.ElementActions;
 import org.clusterwright.ui.editor.forms.ElementTree;
 import org.clusterwright.ui.editor.forms.FormMessages;
 import org.clusterwright.ui.editor.forms.FormSection;
-import org.clusterwright.ui.editor.forms.OptionTable;
 import org.clusterwright.ui.editor.forms.Outline;
 import org.clusterwright.ui.editor.forms.OutlineMessages;
+import org.clusterwright.ui.editor.forms.ParameterFields;
 import org.eclipse.emf.ecore.EObject;
 
 /** The one form of whatever runs an agent: a resource of a service, a shared or stated one, or a fence device. */
 final class ResourceForm {
-	private static final int LINES = 10;
-
 	private final ElementTree tree;
 	private final DesignFormPage page;
-	private List<ParameterRow> rows = List.of();
 
 	private ResourceForm(ElementTree tree) {
 		this.tree = tree;
@@ -45,7 +40,7 @@ final class ResourceForm {
 	}
 
 	static void fill(Outline outline, String title) {
-		FormSection section = outline.form(title, row -> Optional.of(row).filter(ResourceForm::isResource)).tall();
+		FormSection section = outline.form(title, row -> Optional.of(row).filter(ResourceForm::isResource));
 		names(section);
 		new ResourceForm(outline.tree()).parameters(section, outline.actions());
 		outline.form(OutlineMessages.rules, row -> Optional.of(row).filter(ResourceForm::hasRules))
@@ -74,13 +69,11 @@ final class ResourceForm {
 	}
 
 	private void parameters(FormSection section, ElementActions actions) {
-		OptionTable table = new OptionTable(section, "parameters", LINES, true, resource -> {
-			rows = ResourceRows.all(page.state().orElseThrow().effective(), (Block) resource);
-			return rows;
-		});
-		table.showHelp();
-		Supplier<Optional<OperationSlot>> operation = () -> table.selectedRow().flatMap(row -> CibRows.operation(rows,
-				row));
+		section.where(row -> page.state().flatMap(state -> ResourceRows.pacemakerAgent(state.effective(), row))
+				.isPresent()).fact("resource-agent", OutlineMessages.agent, ResourceRows::pacemakerAgent);
+		ParameterFields fields = new ParameterFields(section, "parameters");
+		Supplier<Optional<OperationSlot>> operation = () -> fields.table().selectedRow()
+				.flatMap(row -> CibRows.operation(fields.rows(), row));
 		actions.button("remove-op", FormMessages.resources_removeOperation, stated(row -> operation.get().isPresent()),
 				() -> operation.get().ifPresent(this::remove))
 				.moveGuided("take-out", FormMessages.resources_takeOut,
