@@ -7,6 +7,7 @@ import org.eclipse.jface.resource.JFaceResources;
 import org.eclipse.swt.SWT;
 import org.eclipse.swt.custom.StyledText;
 import org.eclipse.swt.widgets.Composite;
+import org.eclipse.swt.widgets.Control;
 
 /** The text of the design so far. It scrolls to what the last answer changed. */
 final class DesignPreview {
@@ -21,6 +22,10 @@ final class DesignPreview {
 		text.setMargins(6, 4, 6, 4);
 		text.setData(AnswerField.ID, "newDesign." + id);
 		text.addListener(SWT.Traverse, e -> e.doit |= e.detail == SWT.TRAVERSE_TAB_NEXT || e.detail == SWT.TRAVERSE_TAB_PREVIOUS);
+	}
+
+	Control control() {
+		return text;
 	}
 
 	void show(String design) {

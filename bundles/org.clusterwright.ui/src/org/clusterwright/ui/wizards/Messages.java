@@ -32,6 +32,14 @@ public final class Messages extends NLS {
 	public static String machines_window;
 	public static String review_description;
 	public static String review_errors;
+	public static String review_summary;
+	public static String review_source;
+	public static String review_services;
+	public static String review_nodes;
+	public static String review_networks;
+	public static String review_fencing;
+	public static String review_noMethod;
+	public static String review_disks;
 	public static String review_title;
 	public static String window;
 	public static String more;

@@ -25,13 +25,14 @@ final class NewDesignModel implements AutoCloseable {
 	private static final long PAUSE = 250;
 	private static final String LAST_STACK = "wizard.lastStack";
 
-	/** The arrangements of the reviewed design's diagrams. */
-	record Diagrams(List<Scene> main, List<Scene> network) {
-		static final Diagrams NONE = new Diagrams(List.of(), List.of());
+	/** The arrangements of the reviewed design's diagrams, and its summary. */
+	record Diagrams(List<Scene> main, List<Scene> network, List<ReviewSummary.Topic> summary) {
+		static final Diagrams NONE = new Diagrams(List.of(), List.of(), List.of());
 
 		static Diagrams of(NewDesignReview review) {
 			return review.design().root().map(Stacks::effective)
-					.map(cluster -> new Diagrams(MainDiagram.arrangements(cluster), MainDiagram.ofNetwork(cluster)))
+					.map(cluster -> new Diagrams(MainDiagram.arrangements(cluster), MainDiagram.ofNetwork(cluster),
+							ReviewSummary.of(cluster)))
 					.orElse(NONE);
 		}
 	}

@@ -14,18 +14,22 @@ import org.eclipse.swt.SWT;
 import org.eclipse.swt.custom.SashForm;
 import org.eclipse.swt.graphics.GC;
 import org.eclipse.swt.widgets.Composite;
+import org.eclipse.swt.widgets.Control;
 import org.eclipse.swt.widgets.Event;
+import org.eclipse.swt.widgets.TabFolder;
+import org.eclipse.swt.widgets.TabItem;
 import org.eclipse.swt.widgets.Table;
 import org.eclipse.swt.widgets.TableItem;
 import org.eclipse.ui.PlatformUI;
 
-/** The diagram beside the whole design, its problems, and where to save it. */
+/** The diagram beside the design's summary or source, its problems, and where to save it. */
 final class ReviewPage extends WizardPage {
 	private static final int ICON = 36;
 
 	private final NewDesignModel model;
 	private DesignLocation location;
 	private StillDiagram diagram;
+	private ReviewSummary summary;
 	private DesignPreview preview;
 	private SashForm sash;
 	private Table problems;
@@ -48,7 +52,11 @@ final class ReviewPage extends WizardPage {
 		SashForm sides = new SashForm(sash, SWT.HORIZONTAL);
 		diagram = new StillDiagram(sides);
 		diagram.control().setData(AnswerField.ID, "newDesign.diagram");
-		preview = new DesignPreview(sides, "preview");
+		TabFolder tabs = new TabFolder(sides, SWT.NONE);
+		summary = new ReviewSummary(tabs);
+		addTab(tabs, Messages.review_summary, summary.control());
+		preview = new DesignPreview(tabs, "preview");
+		addTab(tabs, Messages.review_source, preview.control());
 		problems = new Table(sash, SWT.SINGLE | SWT.FULL_SELECTION | SWT.BORDER);
 		problems.setData(AnswerField.ID, "newDesign.findings");
 		problems.addListener(SWT.Selection, e -> remark(e).finding().ifPresent(f -> preview.reveal(f.place().offset())));
@@ -56,7 +64,7 @@ final class ReviewPage extends WizardPage {
 		// Enter goes to the field instead of pressing Finish.
 		problems.addListener(SWT.Traverse, e -> e.doit &= e.detail != SWT.TRAVERSE_RETURN);
 		problems.addListener(SWT.Resize, e -> wrap());
-		sash.setWeights(70, 30);
+		sash.setWeights(80, 20);
 		PlatformUI.getWorkbench().getHelpSystem().setHelp(page, "org.clusterwright.ui.wizard_review");
 		setControl(page);
 		model.onChange(() -> {
@@ -69,6 +77,12 @@ final class ReviewPage extends WizardPage {
 				getContainer().updateButtons();
 			}
 		});
+	}
+
+	private static void addTab(TabFolder tabs, String title, Control content) {
+		TabItem item = new TabItem(tabs, SWT.NONE);
+		item.setText(title);
+		item.setControl(content);
 	}
 
 	private static NewDesignReview.Remark remark(Event event) {
@@ -99,6 +113,7 @@ final class ReviewPage extends WizardPage {
 		steps.refresh();
 		suggestFile();
 		diagram.show(model.diagrams().main());
+		summary.show(model.diagrams().summary());
 		model.review().ifPresent(r -> preview.show(r.text()));
 		setMessage(model.draft().untested().orElse(null), INFORMATION);
 		problems.removeAll();

@@ -21,11 +21,13 @@ import org.clusterwright.ui.wizards.NewDesignWizard;
 import org.eclipse.core.resources.ResourcesPlugin;
 import org.eclipse.jface.wizard.WizardDialog;
 import org.eclipse.swt.SWT;
+import org.eclipse.swt.custom.StyledText;
 import org.eclipse.swt.widgets.Button;
 import org.eclipse.swt.widgets.Combo;
 import org.eclipse.swt.widgets.Composite;
 import org.eclipse.swt.widgets.Control;
 import org.eclipse.swt.widgets.Event;
+import org.eclipse.swt.widgets.Text;
 import org.eclipse.ui.PlatformUI;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -81,6 +83,7 @@ class FirstScreensTest {
 	void aCardIsDrawnOnceInSightAndOpensByKeys() throws Exception {
 		Workbench.settle();
 		PlatformUI.getWorkbench().getIntroManager().showIntro(Workbench.window(), false);
+		Workbench.settle();
 		assertTrue(StorageDiagram.drew(scene("welcome.example.an-clusterA")));
 		Idle.await();
 		Control redis = Workbench.find(Control.class, "welcome.example.redis");
@@ -89,7 +92,7 @@ class FirstScreensTest {
 		assertFalse(StorageDiagram.drew(scene("welcome.example.redis")));
 		Control tutorial = Workbench.find(Control.class, "welcome.example.an-clusterA");
 		tutorial.setFocus();
-		key(tutorial, SWT.ARROW_DOWN);
+		key(tutorial, SWT.ARROW_RIGHT);
 		key(tutorial.getDisplay().getFocusControl(), SWT.CR);
 		Workbench.await(() -> Workbench.page().getActiveEditor() instanceof DesignEditor, "nothing opens");
 		assertEquals(new ExampleDesign("guests").text(),
@@ -109,6 +112,9 @@ class FirstScreensTest {
 		assertTrue(StorageDiagram.drew(scene("newDesign.diagram.cluster")));
 		dialog.showPage(wizard.getPage("networks"));
 		assertFalse(StorageDiagram.drew(scene("newDesign.diagram.networks")));
+		dialog.showPage(wizard.getPage("review"));
+		String summary = Workbench.find(StyledText.class, "newDesign.summary").getText();
+		assertTrue(summary.matches("(?s)Services\nvm1: guest.*Nodes with Debian 13.*fence_ipmilan.*GiB"), summary);
 		assertTrue(wizard.performFinish());
 		dialog.getShell().dispose();
 		dialog = show(new NewDesignWizard());
@@ -158,6 +164,44 @@ class FirstScreensTest {
 		Clicks.press("overview.add");
 		Workbench.await(() -> !dialogs.isEmpty(), "no dialog");
 		assertEquals(List.of("Add Fence Device"), dialogs);
+	}
+
+	@Test
+	void aClusterThatOnlyHasBmcsIsLedToAddPdu() throws Exception {
+		FormWalk.show(FormWalk.open("""
+				cluster web {
+				    stack debian13
+				    network lan 192.168.10.0/24 on nic eno1 cluster
+				    fence-device bmc per node agent fence_ipmilan { username admin  password secret bmc }
+				    node node1 { nic eno1  bmc 192.168.10.101  method bmc { call bmc delay 5s } }
+				    node node2 { nic eno1  bmc 192.168.10.102  method bmc { call bmc } }
+				    service site { start ip 192.168.10.50/24 { start systemd nginx } }
+				}
+				"""), "overview");
+		List<String> dialogs = Clicks.dialogs(Clicks.button("Cancel"));
+		Clicks.press("overview.add");
+		Workbench.await(() -> !dialogs.isEmpty(), "no dialog");
+		assertEquals(List.of("Add PDU"), dialogs);
+	}
+
+	@Test
+	void aGuestLeadsToItsFormAndThePictureToTheSameDiagram() throws Exception {
+		DesignEditor editor = FormWalk.open(Workbench.tutorialText());
+		editor.setActivePage(PicturePage.ID);
+		Workbench.await(() -> Pictures.look().isPresent(), "no diagram");
+		Pictures.choose("NETWORK");
+		// A real click also tells the button that it releases.
+		Pictures.tool("STORAGE").notifyListeners(SWT.Selection, new Event());
+		FormWalk.show(editor, "overview");
+		Event click = new Event();
+		click.button = 1;
+		Workbench.find(Control.class, "overview.picture").notifyListeners(SWT.MouseUp, click);
+		Pictures.box("DRBD r0");
+		assertTrue(Pictures.tool("STORAGE").getSelection());
+		FormWalk.show(editor, "overview");
+		Workbench.find(Control.class, "overview.service.vm3").notifyListeners(SWT.Selection, new Event());
+		Workbench.await(() -> Workbench.look(Text.class, "services.guest-name")
+				.filter(name -> name.isVisible() && name.getText().equals("vm3")).isPresent(), "no form of vm3");
 	}
 
 	@Test
