@@ -133,6 +133,24 @@ public record Delivery(ParsedDesign design, Plan plan, boolean managedOnly, Opti
 		return Optional.empty();
 	}
 
+	/** Where collecting downloads from, and what this machine needs for that, in sentences. */
+	public String collectingNeeds() {
+		EffectiveCluster cluster = cluster();
+		PackingList list = list(cluster);
+		List<String> needs = new ArrayList<>();
+		if (list.items().stream().anyMatch(PackingItem::isPackage)) {
+			boolean isApt = cluster.stack().packaging().format() == Packaging.Format.DEB;
+			needs.add("The packages come from this machine's " + (isApt ? "apt mirror" : "dnf repositories")
+					+ ", so it must be online and " + (isApt ? "run the nodes' distribution"
+							: "run the nodes' release, with createrepo_c")
+					+ ". Otherwise, press Save Script and run that on such a machine.");
+		}
+		if (!list.of(PackingItem.Kind.IMAGE).isEmpty()) {
+			needs.add("The images come from their registries, and need podman.");
+		}
+		return String.join(" ", needs);
+	}
+
 	/**
 	 * The script that collects, as {@code collect --script} prints it.
 	 *
@@ -150,13 +168,16 @@ public record Delivery(ParsedDesign design, Plan plan, boolean managedOnly, Opti
 		return new Collector(cluster(), plan, shipment(isSealed, false).list()).script(more);
 	}
 
-	/** What to open and to run at the site, in sentences. */
+	/** What to open and to run in an unpacked bundle, with a step on each line. */
 	public String firstSteps() {
 		boolean hasNext = cluster().stack().name().family() == StackFamily.PACEMAKER;
 		String command = hasNext ? "sh next.sh" : "sh install.sh --dry-run";
-		return "At the site, unpack each node's bundle on that node, and open "
-				+ (change.isEmpty() ? "runbook.html in it. On each node, run: " + command
-						: "change.html in it." + (hasNext ? " On the node that it names, run: " + command : ""));
+		if (change.isEmpty()) {
+			return "Open runbook.html in the bundle, which explains each step.\n"
+					+ "On each node, run as root in the bundle's folder: " + command;
+		}
+		return "Open change.html in the bundle, which explains each step."
+				+ (hasNext ? "\nOn the node that it names, run as root in the bundle's folder: " + command : "");
 	}
 
 	/**

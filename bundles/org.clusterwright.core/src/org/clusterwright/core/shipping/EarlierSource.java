@@ -48,17 +48,14 @@ public final class EarlierSource {
 				|| text.equals(LineEnds.plain(ParameterDigests.blanked(design.root().orElseThrow(), design.text())));
 	}
 
-	/**
-	 * What to offer as the start of a change: the last export if the design has changed since. After a change, that is
-	 * so for the same design too, as for a renewed certificate. An earlier start would repeat that change's outages.
-	 */
-	public static Optional<Path> suggest(ParsedDesign design, Path lastExport, Optional<Path> lastStart) {
+	/** Whether a change can start from that path. */
+	public static boolean hasDesign(Path path) {
 		try {
-			return isSame(text(lastExport), design) && lastStart.isEmpty() ? Optional.empty()
-					: Optional.of(lastExport);
+			text(path);
+			return true;
 		} catch (IOException e) {
 			// Nothing was exported yet, or it is gone.
-			return Optional.empty();
+			return false;
 		}
 	}
 

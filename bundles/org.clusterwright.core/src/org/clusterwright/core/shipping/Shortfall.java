@@ -20,9 +20,14 @@ public final class Shortfall {
 
 	/** A line for each kind of item that is missing, with what follows from that. Empty if nothing is. */
 	public static List<String> of(Shipment shipment) {
+		return of(shipment, false);
+	}
+
+	/** @param isOnline whether the nodes can download packages, so that none is missing */
+	public static List<String> of(Shipment shipment, boolean isOnline) {
 		Map<Kind, List<String>> missing = new EnumMap<>(Kind.class);
 		for (PackingItem item : shipment.list().items()) {
-			if (!shipment.includes(item)) {
+			if (!shipment.includes(item) && !(isOnline && item.isPackage())) {
 				missing.computeIfAbsent(item.isPackage() ? Kind.PACKAGE : item.kind(), kind -> new ArrayList<>())
 						.add(VisibleText.of(item.name()));
 			}
@@ -33,9 +38,9 @@ public final class Shortfall {
 	}
 
 	/** Whether a package or an image is missing, which collecting would fetch. */
-	public static boolean isCollectable(Shipment shipment) {
-		return shipment.list().items().stream()
-				.anyMatch(item -> (item.isPackage() || item.kind() == Kind.IMAGE) && !shipment.includes(item));
+	public static boolean isCollectable(Shipment shipment, boolean isOnline) {
+		return shipment.list().items().stream().filter(item -> !shipment.includes(item))
+				.anyMatch(item -> item.isPackage() && !isOnline || item.kind() == Kind.IMAGE);
 	}
 
 	/** With a folder, the shipment's warnings say where each file belongs. */

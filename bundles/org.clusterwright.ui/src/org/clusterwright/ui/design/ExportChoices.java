@@ -14,8 +14,9 @@ import org.clusterwright.core.bundle.BundleFormat;
  * @param collectedChange that for a change, which is another because collecting deletes what is no longer needed
  * @param sources         the file with the repositories to collect from
  * @param also            more packages to collect, as they were typed
+ * @param isOnline        whether the nodes can download their packages
  */
 public record ExportChoices(Optional<Path> folder, BundleFormat format, Optional<Path> since, Optional<Path> collected,
 		Optional<Path> collectedChange, Optional<Path> sources, String also, boolean isSealed,
-		Optional<Path> signingKey) {
+		Optional<Path> signingKey, boolean isOnline) {
 }

@@ -32,6 +32,7 @@ public final class LastWritten {
 	private static final String SOURCES = "sources.";
 	private static final String ALSO = "alsoCollected.";
 	private static final String SEALED = "sealed.";
+	private static final String ONLINE = "nodesOnline.";
 	private static final String SIGNING_KEY = "signingKey.";
 	private static final List<Runnable> LISTENERS = new CopyOnWriteArrayList<>();
 
@@ -109,7 +110,8 @@ public final class LastWritten {
 		return new ExportChoices(path(design, EXPORTS).or(() -> bundles(design)),
 				bundleFormat(design).orElse(BundleFormat.TAR_GZ), path(design, SINCE), packages(design),
 				path(design, CHANGE_PACKAGES), path(design, SOURCES), get(design, ALSO),
-				Boolean.parseBoolean(get(design, SEALED)), path(design, SIGNING_KEY));
+				Boolean.parseBoolean(get(design, SEALED)), path(design, SIGNING_KEY),
+				Boolean.parseBoolean(get(design, ONLINE)));
 	}
 
 	/** Remembers only the choices for collecting. */
@@ -128,6 +130,7 @@ public final class LastWritten {
 		put(design, SIGNING_KEY, choices.signingKey());
 		settings(design).put(FORMAT + name(design), choices.format().word());
 		settings(design).put(SEALED + name(design), String.valueOf(choices.isSealed()));
+		settings(design).put(ONLINE + name(design), String.valueOf(choices.isOnline()));
 		rememberCollection(design, choices);
 	}
 
@@ -155,7 +158,8 @@ public final class LastWritten {
 				: List.of(DIRECTORY, SECRETS, BUNDLES, PACKAGES, SOURCES, SIGNING_KEY, EXPORTS, SINCE, CHANGE_PACKAGES)) {
 			put(to, key, path(from, key));
 		}
-		for (String key : both ? List.of(FORMAT, SEALED, ALSO) : List.of(FORMAT, SEALED, ALSO, LATEST)) {
+		for (String key : both ? List.of(FORMAT, SEALED, ALSO, ONLINE)
+				: List.of(FORMAT, SEALED, ALSO, ONLINE, LATEST)) {
 			settings(to).put(key + name(to), get(from, key));
 		}
 		// An editor hears of a move while the workspace is locked.

@@ -51,6 +51,10 @@ final class CollectFields {
 		showRare(last.sources().isPresent() || !last.also().isBlank());
 	}
 
+	Control control() {
+		return area;
+	}
+
 	boolean showsRare() {
 		return also.getVisible();
 	}

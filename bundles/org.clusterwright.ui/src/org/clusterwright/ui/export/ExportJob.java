@@ -32,9 +32,10 @@ final class ExportJob extends Job {
 	private final Shell shell;
 	private final Consumer<Path> remember;
 	private final Optional<String> unsaved;
+	private final boolean isOnline;
 
 	/** @param unsaved the design's name, if its file lacks what is exported */
-	ExportJob(BundleRequest request, Delivery delivery, Shell shell, Optional<String> unsaved,
+	ExportJob(BundleRequest request, Delivery delivery, Shell shell, Optional<String> unsaved, boolean isOnline,
 			Consumer<Path> remember) {
 		super(NLS.bind(Messages.export_writing, request.directory()));
 		this.request = request;
@@ -42,6 +43,7 @@ final class ExportJob extends Job {
 		this.shell = shell;
 		this.remember = remember;
 		this.unsaved = unsaved;
+		this.isOnline = isOnline;
 		setUser(true);
 	}
 
@@ -73,18 +75,40 @@ final class ExportJob extends Job {
 		}
 		List<String> notes = new ArrayList<>();
 		unsaved.ifPresent(name -> notes.add(NLS.bind(Messages.exported_unsaved, name)));
-		notes.addAll(PackingState.summary(shipment, ExportMessages.lacks, ExportMessages.complete));
+		notes.addAll(PackingState.summary(shipment, isOnline, ExportMessages.lacks, ExportMessages.complete));
+		if (shipment.isSealed()) {
+			notes.add(ExportMessages.keepPassphrase);
+		}
 		written.warnings().forEach(warning -> notes.add(PackingState.sentence(warning)));
 		boolean needsAttention = unsaved.isPresent() || !written.warnings().isEmpty()
-				|| !Shortfall.of(shipment).isEmpty();
-		String next = delivery.firstSteps() + (shipment.isSealed() ? "\n" + ExportMessages.keepPassphrase : "");
+				|| !Shortfall.of(shipment, isOnline).isEmpty();
+		String next = steps(written.archives().get(0).name());
 		if (!shell.isDisposed()) {
 			shell.getDisplay().asyncExec(() -> {
 				if (!shell.isDisposed()) {
-					new ExportedDialog(shell, written, notes, needsAttention, next).open();
+					new ExportedDialog(shell, written, this::describe, notes, needsAttention, next).open();
 				}
 			});
 		}
 		return Status.OK_STATUS;
+	}
+
+	private String steps(String example) {
+		List<String> steps = new ArrayList<>(List.of(ExportMessages.stepCarry));
+		steps.add(switch (request.format()) {
+			case TAR_GZ -> NLS.bind(ExportMessages.stepTar, example);
+			case RPM -> NLS.bind(ExportMessages.stepRpm, example);
+			case DIRECTORY -> ExportMessages.stepCopy;
+		});
+		steps.addAll(delivery.firstSteps().lines().toList());
+		for (int i = 0; i < steps.size(); i++) {
+			steps.set(i, i + 1 + ". " + steps.get(i));
+		}
+		return String.join("\n", steps);
+	}
+
+	private String describe(BundleExport.Archive archive) {
+		String name = archive.name().substring(0, archive.name().length() - request.format().suffix().length());
+		return request.plan().tree(name).isPresent() ? NLS.bind(ExportMessages.ofNode, name) : ExportMessages.ofCluster;
 	}
 }

@@ -7,10 +7,10 @@ public final class ExportMessages extends NLS {
 	public static String also;
 	public static String alsoHint;
 	public static String attention;
+	public static String bring;
 	public static String cancelCollecting;
 	public static String canceled;
 	public static String change;
-	public static String changeNote;
 	public static String changeRefused;
 	public static String changed;
 	public static String collect;
@@ -18,15 +18,27 @@ public final class ExportMessages extends NLS {
 	public static String collected;
 	public static String collecting;
 	public static String complete;
+	public static String contents;
 	public static String describeChange;
 	public static String describeFirst;
+	public static String downloaded;
+	public static String downloads;
+	public static String downloadsFrom;
 	public static String first;
 	public static String folderNote;
+	public static String installed;
+	public static String installedOpen;
 	public static String keepPassphrase;
 	public static String lacks;
 	public static String moreOptions;
 	public static String noFolderYet;
+	public static String nothingElse;
+	public static String ofCluster;
+	public static String ofNode;
+	public static String offline;
+	public static String online;
 	public static String planning;
+	public static String reach;
 	public static String readingEarlier;
 	public static String readingKey;
 	public static String refresh;
@@ -39,6 +51,11 @@ public final class ExportMessages extends NLS {
 	public static String sinceHint;
 	public static String sources;
 	public static String sourcesHint;
+	public static String stepCarry;
+	public static String stepCopy;
+	public static String stepRpm;
+	public static String stepTar;
+	public static String unsaved;
 	public static String willLack;
 
 	static {

@@ -10,7 +10,6 @@ import org.clusterwright.core.files.IoMessages;
 import org.clusterwright.core.shipping.Delivery;
 import org.clusterwright.core.shipping.EarlierSource;
 import org.clusterwright.core.shipping.VersionFolders;
-import org.clusterwright.dsl.ide.ParsedDesign;
 import org.clusterwright.ui.Messages;
 import org.clusterwright.ui.Waiting;
 import org.clusterwright.ui.design.ActiveDesign;
@@ -83,8 +82,8 @@ public final class ExportWizard extends Wizard implements IExportWizard {
 		}
 		ExportChoices last = carriedOver.orElseGet(() -> LastWritten.exportChoices(file()));
 		Path folder = last.folder().orElseGet(() -> DesignFiles.output(file(), "-bundles"));
-		target = new TargetPage(source.ready(), folder, last.format(),
-				carriedOver.isPresent() ? last.since() : suggestedStart(folder, last));
+		target = new TargetPage(source, folder, last, carriedOver.isPresent() ? last.since() : lastExport(folder),
+				carriedOver.isPresent());
 		secrets = new SecretsPage(source.ready(), last);
 		packing = new PackingPage(this, last);
 		addPage(target);
@@ -92,11 +91,10 @@ public final class ExportWizard extends Wizard implements IExportWizard {
 		addPage(packing);
 	}
 
-	private Optional<Path> suggestedStart(Path folder, ExportChoices last) {
+	private Optional<Path> lastExport(Path folder) {
 		Optional<Path> written = LastWritten.bundles(file());
-		ParsedDesign design = source.ready().snapshot().design();
-		return Waiting.on(ExportMessages.readingEarlier, canceled -> EarlierSource.suggest(design,
-				written.orElseGet(new VersionFolders(folder)::newest), last.since())).orElse(Optional.empty());
+		return Waiting.on(ExportMessages.readingEarlier, canceled -> written.or(() -> Optional
+				.of(new VersionFolders(folder).newest()).filter(EarlierSource::hasDesign))).orElse(written);
 	}
 
 	@Override
@@ -158,7 +156,8 @@ public final class ExportWizard extends Wizard implements IExportWizard {
 		IFile file = file();
 		ExportChoices choices = choices();
 		Optional<Path> values = secrets.file();
-		new ExportJob(request, delivery, getShell().getParent().getShell(), source.unsaved(), written -> {
+		Shell parent = getShell().getParent().getShell();
+		new ExportJob(request, delivery, parent, source.unsaved(), choices.isOnline(), written -> {
 			LastWritten.rememberExport(file, choices);
 			LastWritten.rememberBundles(file, written, choices.format(), choices.collected(), values);
 		}).schedule();
@@ -182,7 +181,11 @@ public final class ExportWizard extends Wizard implements IExportWizard {
 	ExportChoices choices() {
 		return new ExportChoices(Optional.of(target.directory()), target.format(), target.since(),
 				packing.folder(false), packing.folder(true), packing.fields().sources(), packing.fields().also(),
-				secrets.isSealing(), secrets.signature().key());
+				secrets.isSealing(), secrets.signature().key(), isOnline());
+	}
+
+	boolean isOnline() {
+		return target.isOnline();
 	}
 
 	IFile file() {

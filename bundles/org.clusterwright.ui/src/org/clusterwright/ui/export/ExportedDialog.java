@@ -1,6 +1,7 @@
 package org.clusterwright.ui.export;
 
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 import org.clusterwright.core.export.BundleExport;
@@ -29,19 +30,21 @@ final class ExportedDialog extends AreaDialog {
 	private static final int OPEN = IDialogConstants.CLIENT_ID + 1;
 	private static final int KIBI = 1024;
 	private static final int WIDTH = 720;
-	private static final int ROWS = 4;
-	private static final int NOTE_LINES = 7;
+	private static final int ROWS = 5;
+	private static final int NOTE_LINES = 6;
 
 	private final BundleExport.Result.Written written;
+	private final Function<BundleExport.Archive, String> contents;
 	private final List<String> notes;
 	private final boolean needsAttention;
 	private final String firstSteps;
 
 	/** @param notes what the bundles lack, and the warnings */
-	ExportedDialog(Shell parent, BundleExport.Result.Written written, List<String> notes, boolean needsAttention,
-			String firstSteps) {
+	ExportedDialog(Shell parent, BundleExport.Result.Written written, Function<BundleExport.Archive, String> contents,
+			List<String> notes, boolean needsAttention, String firstSteps) {
 		super(parent, Messages.export_window, 1);
 		this.written = written;
+		this.contents = contents;
 		this.notes = notes;
 		this.needsAttention = needsAttention;
 		this.firstSteps = firstSteps;
@@ -50,15 +53,20 @@ final class ExportedDialog extends AreaDialog {
 
 	@Override
 	protected void fill(Composite area) {
+		Label next = new Label(area, SWT.WRAP);
+		next.setText(firstSteps);
+		next.setData("org.clusterwright.id", "exported.next");
+		GridDataFactory.fillDefaults().grab(true, false).hint(WIDTH, SWT.DEFAULT).applyTo(next);
 		Table table = new Table(area, SWT.BORDER | SWT.FULL_SELECTION | SWT.MULTI);
 		table.setHeaderVisible(true);
 		table.setData("org.clusterwright.id", "exported.archives");
 		GridDataFactory.fillDefaults().grab(true, true).hint(WIDTH, table.getItemHeight() * ROWS).applyTo(table);
-		for (String title : new String[] {Messages.exported_name, Messages.exported_size}) {
+		for (String title : new String[] {Messages.exported_name, ExportMessages.contents, Messages.exported_size}) {
 			new TableColumn(table, title.equals(Messages.exported_size) ? SWT.RIGHT : SWT.NONE).setText(title);
 		}
 		for (BundleExport.Archive archive : written.archives()) {
-			new TableItem(table, SWT.NONE).setText(new String[] {archive.name(), NLS.bind(Messages.exported_kib, (archive.size() + KIBI - 1) / KIBI)});
+			new TableItem(table, SWT.NONE).setText(new String[] {archive.name(), contents.apply(archive),
+					NLS.bind(Messages.exported_kib, (archive.size() + KIBI - 1) / KIBI)});
 		}
 		for (TableColumn column : table.getColumns()) {
 			column.pack();
@@ -69,10 +77,6 @@ final class ExportedDialog extends AreaDialog {
 		lacks.setScrollbarsMode(SWT.NONE);
 		lacks.setData("org.clusterwright.id", "exported.lacks");
 		GridDataFactory.fillDefaults().grab(true, true).hint(WIDTH, lacks.getLineHeight() * NOTE_LINES).applyTo(lacks);
-		Label next = new Label(area, SWT.WRAP);
-		next.setText(firstSteps);
-		next.setData("org.clusterwright.id", "exported.next");
-		GridDataFactory.fillDefaults().grab(true, false).hint(WIDTH, SWT.DEFAULT).applyTo(next);
 		setTitle(NLS.bind(Messages.exported_title, written.archives().size(), written.directory()));
 		if (!needsAttention) {
 			setMessage(Messages.exported_message);

@@ -11,7 +11,7 @@ import org.eclipse.swt.SWT;
 import org.eclipse.swt.widgets.Button;
 import org.eclipse.swt.widgets.Composite;
 import org.eclipse.swt.widgets.Control;
-import org.eclipse.swt.widgets.Label;
+import org.eclipse.swt.widgets.Listener;
 
 /** Asks whether the bundles are for a first installation or for a change, and what a change starts from. */
 final class KindFields {
@@ -22,36 +22,38 @@ final class KindFields {
 	private final Composite details;
 	private final PathField since;
 
-	/** @param suggested preselects a change since that path */
-	KindFields(Composite page, Optional<Path> suggested, Runnable check) {
-		Composite area = new Composite(page, SWT.NONE);
-		GridDataFactory.fillDefaults().grab(true, false).span(3, 1).applyTo(area);
-		GridLayoutFactory.fillDefaults().extendedMargins(0, 0, 0, 8).applyTo(area);
-		first = choice(area, ExportMessages.first, "export.first");
-		first.setSelection(suggested.isEmpty());
-		change = choice(area, ExportMessages.change, "export.change");
-		change.setSelection(suggested.isPresent());
+	/**
+	 * @param earlier an earlier export. Only the user knows whether it was installed, so no answer is then preselected.
+	 */
+	KindFields(Composite page, Optional<Path> earlier, Runnable check) {
+		Composite area = Question.ask(page, ExportMessages.installed, 1);
+		first = Question.answer(area, ExportMessages.first, "export.first");
+		first.setSelection(earlier.isEmpty());
+		change = Question.answer(area, ExportMessages.change, "export.change");
 		details = new Composite(area, SWT.NONE);
 		GridDataFactory.fillDefaults().grab(true, false).indent(INDENT, 0).applyTo(details);
 		GridLayoutFactory.fillDefaults().numColumns(3).applyTo(details);
-		since = PathField.file(details, ExportMessages.since, "export.since", suggested.map(Path::toString).orElse(""));
+		since = PathField.file(details, ExportMessages.since, "export.since", earlier.map(Path::toString).orElse(""));
 		since.text().setMessage(ExportMessages.sinceHint);
 		since.text().addListener(SWT.Modify, e -> check.run());
-		Label note = new Label(details, SWT.NONE);
-		note.setText(ExportMessages.changeNote);
-		GridDataFactory.fillDefaults().span(3, 1).applyTo(note);
-		change.addListener(SWT.Selection, e -> {
+		Listener answered = e -> {
 			enable();
 			check.run();
-		});
+		};
+		first.addListener(SWT.Selection, answered);
+		change.addListener(SWT.Selection, answered);
 		enable();
 	}
 
-	private static Button choice(Composite area, String title, String id) {
-		Button button = new Button(area, SWT.RADIO);
-		button.setText(title);
-		button.setData("org.clusterwright.id", id);
-		return button;
+	/** Takes over the answer of a wizard that had to begin again. */
+	void answer(boolean isChange) {
+		first.setSelection(!isChange);
+		change.setSelection(isChange);
+		enable();
+	}
+
+	boolean isAnswered() {
+		return first.getSelection() || change.getSelection();
 	}
 
 	private void enable() {

@@ -3,6 +3,7 @@ package org.clusterwright.ui.export;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -24,8 +25,10 @@ import org.eclipse.jface.wizard.WizardPage;
 import org.eclipse.osgi.util.NLS;
 import org.eclipse.swt.SWT;
 import org.eclipse.swt.custom.StyledText;
+import org.eclipse.swt.layout.GridData;
 import org.eclipse.swt.widgets.Button;
 import org.eclipse.swt.widgets.Composite;
+import org.eclipse.swt.widgets.Control;
 import org.eclipse.swt.widgets.Display;
 import org.eclipse.swt.widgets.ProgressBar;
 import org.eclipse.swt.widgets.Table;
@@ -52,6 +55,7 @@ final class PackingPage extends WizardPage {
 	private CollectFields fields;
 	private Table table;
 	private StyledText advice;
+	private Composite row;
 	private Button collect;
 	private Button script;
 	private Button refresh;
@@ -109,7 +113,7 @@ final class PackingPage extends WizardPage {
 	}
 
 	private void createButtons(Composite page) {
-		Composite row = new Composite(page, SWT.NONE);
+		row = new Composite(page, SWT.NONE);
 		GridDataFactory.fillDefaults().grab(true, false).applyTo(row);
 		GridLayoutFactory.fillDefaults().numColumns(5).applyTo(row);
 		// It is made as wide as its longer label.
@@ -128,8 +132,8 @@ final class PackingPage extends WizardPage {
 		GridDataFactory.fillDefaults().grab(true, false).align(SWT.FILL, SWT.CENTER).applyTo(progress);
 	}
 
-	private static Button button(Composite row, String label, String id, Runnable action) {
-		Button button = new Button(row, SWT.PUSH);
+	private static Button button(Composite parent, String label, String id, Runnable action) {
+		Button button = new Button(parent, SWT.PUSH);
 		button.setText(label);
 		button.setData("org.clusterwright.id", id);
 		button.addListener(SWT.Selection, e -> action.run());
@@ -155,12 +159,21 @@ final class PackingPage extends WizardPage {
 		super.setVisible(isVisible);
 		if (isVisible) {
 			table.removeAll();
+			offerFolder(!wizard.isOnline());
 			collect.setEnabled(false);
 			script.setEnabled(false);
 			advice.setText(Messages.export_packingReading);
 			read(Optional.empty());
 			table.setFocus();
 		}
+	}
+
+	private void offerFolder(boolean isOffered) {
+		for (Control control : List.of(row, fields.control())) {
+			control.setVisible(isOffered);
+			((GridData) control.getLayoutData()).exclude = !isOffered;
+		}
+		row.getParent().layout();
 	}
 
 	/** What is being collected depends on the earlier pages. */
@@ -184,9 +197,10 @@ final class PackingPage extends WizardPage {
 		Optional<Path> other = otherFolder;
 		boolean isSealed = wizard.secrets().isSealing();
 		boolean isSigned = wizard.secrets().signature().key().isPresent();
+		boolean isOnline = wizard.isOnline();
 		Display display = table.getDisplay();
 		Job.createSystem(Messages.export_packingReading, (ICoreRunnable) monitor -> {
-			PackingState state = PackingState.read(asked, folder, other, isSealed, isSigned);
+			PackingState state = PackingState.read(asked, folder, other, isSealed, isSigned, isOnline);
 			display.asyncExec(() -> {
 				if (reading == readings && !table.isDisposed()) {
 					show(state);
@@ -201,6 +215,8 @@ final class PackingPage extends WizardPage {
 		state.rows().forEach(row -> new TableItem(table, SWT.NONE).setText(row));
 		Stream.of(table.getColumns()).forEach(TableColumn::pack);
 		advice.setText(state.advice());
+		// The field must not vanish when the user clears it.
+		offerFolder(state.needsFolder() || row.getVisible());
 		collect.setEnabled(state.canCollect());
 		script.setEnabled(state.hasScript());
 		Optional<String> problem = fields.complaintOfFolder().or(state::problem);

@@ -4,11 +4,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
 import org.clusterwright.core.files.IoMessages;
+import org.clusterwright.core.packing.PackingItem;
 import org.clusterwright.core.packing.Shipment;
 import org.clusterwright.core.shipping.Delivery;
 import org.clusterwright.core.shipping.Shortfall;
@@ -18,14 +18,15 @@ import org.eclipse.osgi.util.NLS;
 /**
  * What the packing page shows of one reading of the collected folder.
  *
- * @param problem why the folder cannot be exported; the rows are then those without a folder
+ * @param problem     why the folder cannot be exported; the rows are then those without a folder
+ * @param needsFolder whether a collected folder has any use
  */
 record PackingState(List<String[]> rows, String advice, Optional<String> problem, boolean hasScript,
-		boolean canCollect, boolean isComplete) {
+		boolean canCollect, boolean isComplete, boolean needsFolder) {
 
 	/** Reads the folder, so it is not for the UI thread. */
 	static PackingState read(Delivery delivery, Optional<Path> folder, Optional<Path> other, boolean isSealed,
-			boolean isSigned) {
+			boolean isSigned, boolean isOnline) {
 		Optional<String> problem = folder.filter(Files::notExists)
 				.map(path -> NLS.bind(ExportMessages.noFolderYet, path));
 		Shipment shipment = delivery.shipment(isSealed, isSigned);
@@ -38,26 +39,62 @@ record PackingState(List<String[]> rows, String advice, Optional<String> problem
 		}
 		Optional<String> noScript = delivery.whyNoScript();
 		Optional<String> obstacle = noScript.or(() -> delivery.whyNotHere(System.getenv()));
-		List<String> advice = new ArrayList<>(delivery.adviceOnFiles(folder, other));
-		if (Shortfall.isCollectable(shipment)) {
-			advice.add(obstacle.orElse(Messages.export_packingCollect));
+		List<String> advice = new ArrayList<>();
+		if (isOnline) {
+			advice.addAll(downloads(shipment));
 		}
-		advice.addAll(summary(shipment, ExportMessages.willLack, Messages.export_packingComplete));
+		List<String> onFiles = delivery.adviceOnFiles(folder, other);
+		advice.addAll(onFiles);
+		if (Shortfall.isCollectable(shipment, isOnline)) {
+			advice.add(obstacle.orElseGet(() -> Messages.export_packingCollect + " " + delivery.collectingNeeds()));
+		}
+		advice.addAll(summary(shipment, isOnline, ExportMessages.willLack, Messages.export_packingComplete));
 		shipment.warnings().forEach(warning -> advice.add(sentence(warning)));
-		return new PackingState(rows(shipment), String.join("\n", advice), problem, noScript.isEmpty(),
-				obstacle.isEmpty(), Shortfall.of(shipment).isEmpty());
+		boolean needsFolder = !isOnline || folder.isPresent() || !onFiles.isEmpty()
+				|| shipment.list().items().stream().anyMatch(item -> item.file().isPresent());
+		return new PackingState(rows(shipment, isOnline), String.join("\n", advice), problem, noScript.isEmpty(),
+				obstacle.isEmpty(), Shortfall.of(shipment, isOnline).isEmpty(), needsFolder);
 	}
 
 	/** What is missing comes first. */
-	private static List<String[]> rows(Shipment shipment) {
-		return shipment.list().items().stream().sorted(Comparator.comparing(shipment::includes))
-				.map(item -> shipment.row(item).toArray(String[]::new)).toList();
+	private static List<String[]> rows(Shipment shipment, boolean isOnline) {
+		List<String[]> missing = new ArrayList<>();
+		List<String[]> others = new ArrayList<>();
+		for (PackingItem item : shipment.list().items()) {
+			String[] row = shipment.row(item).toArray(String[]::new);
+			if (shipment.includes(item)) {
+				others.add(row);
+			} else if (isOnline && item.isPackage()) {
+				row[row.length - 1] = ExportMessages.downloaded;
+				others.add(row);
+			} else {
+				missing.add(row);
+			}
+		}
+		missing.addAll(others);
+		return missing;
 	}
 
-	/** The lines that say what is missing, or that nothing is. */
-	static List<String> summary(Shipment shipment, String heading, String complete) {
-		List<String> missing = Shortfall.of(shipment);
-		List<String> lines = new ArrayList<>(List.of(missing.isEmpty() ? complete : heading));
+	/** Says that the nodes download packages, if they need any, and from where. */
+	private static List<String> downloads(Shipment shipment) {
+		List<PackingItem> packages = shipment.list().items().stream()
+				.filter(item -> item.isPackage() && !shipment.includes(item)).toList();
+		if (packages.isEmpty()) {
+			return List.of();
+		}
+		List<String> from = packages.stream().map(PackingItem::detail).filter(name -> !name.isEmpty()).distinct()
+				.toList();
+		return from.isEmpty() ? List.of(ExportMessages.downloads)
+				: List.of(ExportMessages.downloads, NLS.bind(ExportMessages.downloadsFrom, String.join(", ", from)));
+	}
+
+	/** The lines that say what is missing, or that nothing is. The two texts are for a site without repositories. */
+	static List<String> summary(Shipment shipment, boolean isOnline, String heading, String complete) {
+		List<String> missing = Shortfall.of(shipment, isOnline);
+		if (missing.isEmpty()) {
+			return List.of(isOnline ? ExportMessages.nothingElse : complete);
+		}
+		List<String> lines = new ArrayList<>(List.of(isOnline ? ExportMessages.bring : heading));
 		missing.forEach(line -> lines.add("\u2022 " + line));
 		return lines;
 	}

@@ -15,6 +15,7 @@ import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.Packaging;
 import org.clusterwright.ui.Messages;
 import org.clusterwright.ui.PathField;
+import org.clusterwright.ui.design.ExportChoices;
 import org.clusterwright.ui.generate.ReadyDesign;
 import org.eclipse.jface.layout.GridDataFactory;
 import org.eclipse.jface.layout.GridLayoutFactory;
@@ -30,34 +31,51 @@ import org.eclipse.swt.widgets.TableItem;
 
 /** What the bundles are for, where they go, in which format, and of which nodes. */
 final class TargetPage extends WizardPage {
-	private static final int ROWS = 4;
+	private static final int ROWS = 3;
 
 	private final ReadyDesign.Ready design;
 	private final Path lastDirectory;
-	private final Optional<Path> suggestedStart;
+	private final Optional<Path> earlier;
+	private final boolean isAnswered;
+	private final boolean wasOnline;
 	private KindFields kind;
 	private PathField directory;
 	private Table nodeTable;
 	private Button managedOnly;
+	private Button online;
 	private BundleFormat format;
 	private List<String> nodes = List.of();
 
-	/** @param suggestedStart preselects a change since that path */
-	TargetPage(ReadyDesign.Ready design, Path lastDirectory, BundleFormat format, Optional<Path> suggestedStart) {
+	/**
+	 * @param earlier    what a change would start from
+	 * @param isAnswered whether the user has said already that this is a change since then, or none
+	 */
+	TargetPage(ExportSource source, Path lastDirectory, ExportChoices last, Optional<Path> earlier,
+			boolean isAnswered) {
 		super("target");
-		this.design = design;
+		this.design = source.ready();
 		this.lastDirectory = lastDirectory;
-		this.format = format;
-		this.suggestedStart = suggestedStart;
+		this.format = last.format();
+		this.wasOnline = last.isOnline();
+		this.earlier = earlier;
+		this.isAnswered = isAnswered;
 		setTitle(NLS.bind(Messages.export_titleOf, design.file().getName()));
-		setDescription(Messages.export_targetDescription);
+		setDescription(Messages.export_targetDescription
+				+ (source.unsaved().isPresent() ? "\n" + ExportMessages.unsaved : ""));
 	}
 
 	@Override
 	public void createControl(Composite parent) {
 		Composite page = new Composite(parent, SWT.NONE);
 		GridLayoutFactory.swtDefaults().numColumns(3).margins(10, 10).applyTo(page);
-		kind = new KindFields(page, suggestedStart, this::check);
+		kind = new KindFields(page, earlier, this::check);
+		if (isAnswered) {
+			kind.answer(earlier.isPresent());
+		}
+		Composite reach = Question.ask(page, ExportMessages.reach, 2);
+		Question.answer(reach, ExportMessages.offline, "export.offline").setSelection(!wasOnline);
+		online = Question.answer(reach, ExportMessages.online, "export.online");
+		online.setSelection(wasOnline);
 		directory = PathField.directory(page, Messages.export_directory, "export.directory", lastDirectory.toString());
 		directory.text().addListener(SWT.Modify, e -> check());
 		Label note = new Label(page, SWT.NONE);
@@ -116,7 +134,7 @@ final class TargetPage extends WizardPage {
 		GridDataFactory.swtDefaults().align(SWT.BEGINNING, SWT.BEGINNING).applyTo(label);
 		nodeTable = new Table(page, SWT.CHECK | SWT.BORDER | SWT.V_SCROLL);
 		nodeTable.setData("org.clusterwright.id", "export.nodes");
-		int height = nodeTable.getItemHeight() * Math.min(ROWS, design.plan().trees().size() + 1);
+		int height = nodeTable.getItemHeight() * Math.min(ROWS, design.plan().trees().size());
 		GridDataFactory.fillDefaults().grab(true, true).span(2, 1).hint(SWT.DEFAULT, height).applyTo(nodeTable);
 		for (NodeTree tree : design.plan().trees()) {
 			TableItem item = new TableItem(nodeTable, SWT.NONE);
@@ -143,8 +161,17 @@ final class TargetPage extends WizardPage {
 		Optional<String> problem = kind.complaint().or(directory::complaintOfTarget).or(() -> checked.isEmpty() ? Optional.of(Messages.export_noNodes) : Optional.empty())
 				.or(() -> BundleExport.whyIncomplete(design.snapshot().design(), nodes));
 		setErrorMessage(problem.orElse(null));
-		setPageComplete(problem.isEmpty());
-		setMessage(nodes.isEmpty() ? null : Messages.export_someNodes, INFORMATION);
+		setPageComplete(problem.isEmpty() && kind.isAnswered());
+		if (kind.isAnswered()) {
+			setMessage(nodes.isEmpty() ? null : Messages.export_someNodes, INFORMATION);
+		} else {
+			setMessage(NLS.bind(ExportMessages.installedOpen, earlier.orElseThrow().getFileName()), INFORMATION);
+		}
+	}
+
+	/** Whether the nodes can download their packages. */
+	boolean isOnline() {
+		return online.getSelection();
 	}
 
 	boolean isManagedOnly() {

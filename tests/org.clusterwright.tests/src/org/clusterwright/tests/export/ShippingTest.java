@@ -104,11 +104,10 @@ class ShippingTest {
 	}
 
 	@Test
-	void aChangeThatWasExportedIsNotProposedAgain() throws IOException {
+	void onlyAnExportThatIsThereCanStartAChange() throws IOException {
 		Path last = Files.writeString(temp.resolve("last.cluster"), DESIGN);
-		assertEquals(Optional.of(last),
-				EarlierSource.suggest(delivery(DESIGN).design(), last, Optional.of(temp.resolve("before.cluster"))));
-		assertEquals(Optional.empty(), EarlierSource.suggest(delivery(DESIGN).design(), last, Optional.empty()));
+		assertTrue(EarlierSource.hasDesign(last));
+		assertFalse(EarlierSource.hasDesign(temp.resolve("gone")));
 	}
 
 	@Test

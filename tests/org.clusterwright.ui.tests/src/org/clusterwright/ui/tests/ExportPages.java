@@ -29,6 +29,8 @@ import org.eclipse.ui.handlers.IHandlerService;
 
 /** Works the Export Bundles wizard as a user does. */
 final class ExportPages {
+	static final String FIRST = "No, this is a first installation";
+	static final String CHANGE = "Yes, export the change from what it runs, and the way back";
 	static final String DESIGN = """
 			cluster c version 1 {
 			stack debian12

@@ -85,6 +85,31 @@ class OfflineJobTest {
 	}
 
 	@Test
+	void nodesThatDownloadLackNoPackagesAndThatIsRemembered() throws Exception {
+		begin(DESIGN);
+		press("Yes, they can");
+		ExportPages.toPackingList();
+		assertTrue(ExportPages.rows().contains("pacemaker: the nodes download it"), ExportPages.rows().toString());
+		assertFalse(button("Collect").isVisible());
+		String said = ExportPages.finish();
+		assertTrue(said.contains("Secrets: bmc") && !said.contains("Packages"), said);
+		ExportPages.start();
+		assertTrue(button("Yes, they can").getSelection());
+	}
+
+	@Test
+	void unsavedChangesAndFilesToSupplyAreSaidBeforehand() throws Exception {
+		DesignEditor editor = Workbench.open(Workbench.design("offline", DESIGN));
+		editor.document().set(DESIGN.replace("start ip 192.0.2.50/24", "start systemd till"));
+		ExportPages.start();
+		assertTrue(ExportPages.dialog().getCurrentPage().getDescription().contains("unsaved changes"));
+		press("Yes, they can");
+		ExportPages.toPackingList();
+		assertTrue(ExportPages.advice().matches("(?s).*Your files: \\S*till.service.*"), ExportPages.advice());
+		assertTrue(field("export.packages").isVisible());
+	}
+
+	@Test
 	void theWizardSaysWhatItWaitsFor() throws Exception {
 		begin(DESIGN);
 		Shell wizard = ExportPages.dialog().getShell();
@@ -102,7 +127,7 @@ class OfflineJobTest {
 		Path secrets = Files.writeString(temp.resolve("secrets"), "bmc=hunter2\n");
 		Files.setPosixFilePermissions(secrets, PosixFilePermissions.fromString("rw-------"));
 		begin(DESIGN);
-		assertTrue(button("A first installation").getSelection());
+		assertTrue(button(ExportPages.FIRST).getSelection());
 		assertFalse(button("Finish").isEnabled(), "the packing list cannot be skipped");
 		ExportPages.next();
 		press("Seal the values with a passphrase");
@@ -116,12 +141,13 @@ class OfflineJobTest {
 		ExportPages.awaitMessage("The bundles have everything");
 		assertTrue(ExportPages.rows().contains("pacemaker: included, with dependencies"));
 		String said = ExportPages.finish();
-		assertTrue(said.matches("(?s).*have everything.*runbook.html.*sh next.sh.*passphrase.*"), said);
+		assertTrue(said.matches("(?s).*have everything.*passphrase.*n1.tar.gz.*runbook.html.*sh next.sh"), said);
 		byte[] first = Files.readAllBytes(temp.resolve("out/version-1/n1.tar.gz"));
 
 		changeOnDisk(CHANGED);
 		ExportPages.start();
-		assertTrue(button("A change to a cluster that is installed").getSelection());
+		assertFalse(button("Next >").isEnabled(), "nobody has said that version 1 was installed");
+		press(ExportPages.CHANGE);
 		assertEquals(temp.resolve("out/version-1").toString(), field("export.since").getText());
 		assertEquals(temp.resolve("out").toString(), field("export.directory").getText());
 		Clicks.dialogs(Clicks.button("Raise to Version 2 and Save"));
@@ -159,7 +185,8 @@ class OfflineJobTest {
 		String said = ExportPages.finish();
 		assertTrue(said.matches("(?s)The bundles still lack:.*Packages: .*Secrets: bmc.*"), said);
 		ExportPages.start();
-		assertTrue(button("A first installation").getSelection());
+		assertFalse(button("Next >").isEnabled(), "the cluster may run by now");
+		press(ExportPages.FIRST);
 		ExportPages.finish();
 		assertTrue(Files.exists(temp.resolve("out/version-1/n1.tar.gz")));
 		assertTrue(Files.exists(temp.resolve("out/version-1-2/n1.tar.gz")));
@@ -168,7 +195,7 @@ class OfflineJobTest {
 	@Test
 	void aChangeCanStartFromADesignAndOneThatCannotBeMadeIsRefused() throws Exception {
 		begin(CHANGED.replace("version 1", "version 2"));
-		press("A change to a cluster that is installed");
+		press(ExportPages.CHANGE);
 		assertFalse(button("Next >").isEnabled());
 		for (Path wrong : List.of(Files.writeString(temp.resolve("notes.txt"), "no bundle"),
 				Files.writeString(temp.resolve("other.cluster"), DESIGN.replace("cluster c ", "cluster other ")))) {
