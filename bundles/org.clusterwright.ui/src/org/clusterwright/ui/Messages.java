@@ -278,6 +278,7 @@ public final class Messages extends NLS {
 	public static String generated_unreadable;
 	public static String generated_unreadableDesign;
 	public static String generated_whyInputs;
+	public static String generated_whyNoLines;
 	public static String generated_whyNothing;
 	public static String generated_widen;
 	public static String generated_wrap;

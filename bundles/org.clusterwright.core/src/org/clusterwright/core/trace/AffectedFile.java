@@ -13,6 +13,9 @@ import org.clusterwright.formats.NativeFile;
 import org.clusterwright.formats.NativeSyntax;
 import org.clusterwright.model.catalog.ManagedPart;
 import org.clusterwright.model.design.Network;
+import org.clusterwright.model.design.Node;
+import org.clusterwright.model.design.ServiceResource;
+import org.eclipse.emf.ecore.EObject;
 
 /** Chooses, among the files that have lines from a part of the design, the one that shows that part best. */
 public final class AffectedFile {
@@ -41,9 +44,10 @@ public final class AffectedFile {
 		}
 		return candidates.stream().max(Comparator.comparing((Candidate one) -> !isLongScript(one.file()))
 				.thenComparing(one -> one.ref().node().equals(shown.node()))
-				.thenComparing(one -> made.lines(one.file()).stream().anyMatch(GeneratedLines.Line::direct))
+				.thenComparing(one -> hasDirectLine(one.file(), made))
 				.thenComparing(one -> !(one.file() instanceof NativeFile.Step))
-				.thenComparing(one -> setsUpSelectedNetwork(one.file(), made))
+				.thenComparing(one -> definesSelection(one.file(), made))
+				.thenComparing(one -> ManagedFiles.partOf(one.file()) != ManagedPart.FIREWALL)
 				.thenComparing(one -> weight(one.file(), made)).thenComparing(one -> one.ref().equals(shown)))
 				.map(Candidate::ref);
 	}
@@ -54,10 +58,23 @@ public final class AffectedFile {
 				&& file.content().text().lines().skip(MOST_SCRIPT_LINES).findAny().isPresent();
 	}
 
-	/** A network's addresses can fill more of the files that use it, such as DRBD's, than of its own. */
-	private static boolean setsUpSelectedNetwork(NativeFile file, GeneratedLines made) {
-		return ManagedFiles.partOf(file) == ManagedPart.NETWORK
-				&& made.firstOrigin(file).filter(origin -> origin.element() instanceof Network).isPresent();
+	private static boolean hasDirectLine(NativeFile file, GeneratedLines made) {
+		return made.lines(file).stream().anyMatch(GeneratedLines.Line::direct);
+	}
+
+	/**
+	 * An element can fill more of other files than of the one that defines it: a network those of DRBD, and a node
+	 * those of its NICs.
+	 */
+	private static boolean definesSelection(NativeFile file, GeneratedLines made) {
+		EObject element = made.firstOrigin(file).orElseThrow().element();
+		return switch (ManagedFiles.partOf(file)) {
+			case NETWORK -> element instanceof Network;
+			case COROSYNC -> element instanceof Node && hasDirectLine(file, made);
+			case RESOURCES -> hasDirectLine(file, made) && (element instanceof ServiceResource
+					|| element instanceof Node && file.path().text().endsWith("/cluster.conf"));
+			default -> false;
+		};
 	}
 
 	/** The lines times their share of the file. By lines alone, the CIB would win over a DRBD resource's own file. */

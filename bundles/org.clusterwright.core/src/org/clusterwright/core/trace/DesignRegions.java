@@ -63,6 +63,10 @@ final class DesignRegions {
 		return -1;
 	}
 
+	EObject element(int number) {
+		return elements.get(number);
+	}
+
 	/** The last number inside the element. */
 	int last(int number) {
 		return last[number];

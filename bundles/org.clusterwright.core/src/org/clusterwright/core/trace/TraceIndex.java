@@ -13,11 +13,18 @@ import org.clusterwright.dsl.ide.ParsedDesign;
 import org.clusterwright.dsl.ide.Reason;
 import org.clusterwright.formats.NativeFile;
 import org.clusterwright.formats.TracedSpan;
+import org.clusterwright.model.design.Cluster;
+import org.clusterwright.model.design.FenceCall;
+import org.clusterwright.model.design.Psu;
+import org.clusterwright.model.design.Setting;
+import org.clusterwright.model.design.TextValue;
 import org.clusterwright.model.effective.Origin;
 import org.clusterwright.model.findings.Lines;
 import org.clusterwright.model.findings.Place;
+import org.clusterwright.model.stack.Stacks;
 import org.eclipse.emf.ecore.EObject;
 import org.eclipse.emf.ecore.EReference;
+import org.eclipse.xtext.EcoreUtil2;
 
 /**
  * The traces of all files of a plan turned round: from a place of the design to what it makes, and back. It is filled by the first call of {@link #made},
@@ -144,7 +151,7 @@ public final class TraceIndex {
 		fillOnce();
 		long[] hits = new long[64];
 		int count = 0;
-		for (Elements elements : selected(0, from, length > 0 ? offset + length : from)) {
+		for (Elements elements : withPlugs(selected(0, from, length > 0 ? offset + length : from))) {
 			int begin = begins[elements.first()];
 			int end = begins[elements.last() + 1];
 			if (count + end - begin > hits.length) {
@@ -193,6 +200,28 @@ public final class TraceIndex {
 			selected(child, from, to).stream().filter(e -> !found.contains(e)).forEach(found::add);
 		}
 		return found;
+	}
+
+	/** A power supply makes nothing itself, but the calls that switch it repeat its outlet, and follow it. */
+	private List<Elements> withPlugs(List<Elements> selected) {
+		if (selected.size() != 1 || !(regions.element(selected.getFirst().first()) instanceof Psu supply)
+				|| supply.getPdu() == null) {
+			return selected;
+		}
+		List<Elements> found = new ArrayList<>(selected);
+		for (FenceCall call : EcoreUtil2.getAllContentsOfType(supply.eContainer(), FenceCall.class)) {
+			if (call.getDevice() != null && call.getDevice().getPdu() == supply.getPdu()) {
+				call.getParameters().stream().filter(setting -> isOutlet(setting, supply)).map(regions::number)
+						.forEach(number -> found.add(new Elements(number, regions.last(number))));
+			}
+		}
+		return found;
+	}
+
+	private boolean isOutlet(Setting setting, Psu supply) {
+		return Stacks.fenceWords((Cluster) regions.element(0)).isPlug(setting.getKey())
+				&& setting.getValues().stream().anyMatch(value -> value instanceof TextValue plug
+						&& plug.getText().equals(String.valueOf(supply.getOutlet())));
 	}
 
 	/** Words inside a statement that make nothing by themselves stand for the statement. */

@@ -25,6 +25,7 @@ public final class SelectedRegion {
 	/** What the form in front is about; null if that is not written in the design. */
 	private IRegion element;
 	private long elementStamp;
+	private boolean isLeftOver;
 
 	/** @param text the document of the viewer, which is another one after "Save as" */
 	public SelectedRegion(ProjectionViewer viewer, Supplier<IDocument> text) {
@@ -40,6 +41,7 @@ public final class SelectedRegion {
 	public void set(IRegion region) {
 		Position next = new Position(region.getOffset(), region.getLength());
 		forget();
+		isLeftOver = false;
 		document = text.get();
 		try {
 			document.addPosition(next);
@@ -58,6 +60,7 @@ public final class SelectedRegion {
 		isOnForm = true;
 		element = region.orElse(null);
 		elementStamp = stamp();
+		isLeftOver = element == null;
 		if (element != null && !element.equals(before)) {
 			set(element);
 		} else {
@@ -68,6 +71,11 @@ public final class SelectedRegion {
 	/** Empty unless a form is in front, and is about something that the design says. */
 	public Optional<IRegion> element() {
 		return Optional.ofNullable(element);
+	}
+
+	/** Whether the form in front is about nothing in the design, so that the region is still an earlier selection's. */
+	public boolean isLeftOver() {
+		return isOnForm && isLeftOver;
 	}
 
 	public boolean isOnForm() {

@@ -24,6 +24,8 @@ final class FileFollower extends Action {
 	private boolean isFollowing;
 	/** Whether the user has asked for the shown file, or worked in it. */
 	private boolean isChosen;
+	/** Whether the shown file is only the one that was shown when the editor was last closed. */
+	private boolean isRestored;
 	private final Runnable resumed;
 
 	/** Goes by keys and clicks: the selection also moves when an editor is restored or a generated line is clicked. */
@@ -38,7 +40,8 @@ final class FileFollower extends Action {
 		Listener input = e -> {
 			if (e.widget instanceof Control control && !control.isDisposed() && control.getShell() == pane.getShell()) {
 				isFollowing = Stream.iterate(control, Objects::nonNull, Control::getParent).noneMatch(pane::equals);
-				isChosen |= !isFollowing;
+				isChosen = !isFollowing || isChosen && !isRestored;
+				isRestored = false;
 			}
 		};
 		for (int type : new int[] {SWT.KeyDown, SWT.MouseDown}) {
@@ -60,6 +63,13 @@ final class FileFollower extends Action {
 	void pause() {
 		isFollowing = false;
 		isChosen = true;
+		isRestored = false;
+	}
+
+	/** As {@link #pause}, but afterward the file has no advantage over a better one. */
+	void keepRestored() {
+		pause();
+		isRestored = true;
 	}
 
 	/** Whether the user has picked the file, or is at work in the pane. */

@@ -36,9 +36,12 @@ final class GeneratedLinesLookup {
 		cancel();
 		IRegion region = selection.get();
 		Optional<IRegion> element = selection.element();
+		boolean isLeftOver = selection.isLeftOver();
 		TraceIndex trace = snapshot.trace().orElseThrow();
 		job = Job.createSystem(Messages.generated_tracing, monitor -> {
-			Lines made = new Lines(trace.made(region.getOffset(), region.getLength()), element
+			GeneratedLines selected = isLeftOver ? GeneratedLines.NOTHING
+					: trace.made(region.getOffset(), region.getLength());
+			Lines made = new Lines(selected, element
 					.map(whole -> trace.made(whole.getOffset(), whole.getLength())).orElse(GeneratedLines.NOTHING));
 			if (!monitor.isCanceled() && !display.isDisposed()) {
 				display.asyncExec(() -> {

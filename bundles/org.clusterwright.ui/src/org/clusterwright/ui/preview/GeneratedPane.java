@@ -398,7 +398,8 @@ public final class GeneratedPane {
 	private void showWhy() {
 		Optional<Origin> origin = explainsCursor || text.isEdited() ? text.originAtCaret()
 				: shown().flatMap(s -> marks.made().firstOrigin(s.file()));
-		why.show(shown().flatMap(s -> s.snapshot().trace()).flatMap(trace -> origin.map(trace::why)));
+		why.show(shown().flatMap(s -> s.snapshot().trace()).flatMap(trace -> origin.map(trace::why)),
+				isOnForm() && !explainsCursor && marks.made().isEmpty());
 	}
 
 	/** The user moved the caret of the native text: what is written in the design is selected there, the focus stays here. */
@@ -470,7 +471,7 @@ public final class GeneratedPane {
 
 	/** The file to show first, when there are files, and until the user turns to the design. */
 	public void prefer(FileRef file) {
-		follower.pause();
+		follower.keepRestored();
 		tree.prefer(GeneratedEntry.File.of(file));
 	}
 

@@ -78,6 +78,8 @@ final class NativeText {
 		StyledText text = viewer.getTextWidget();
 		text.setFont(JFaceResources.getTextFont());
 		text.setLeftMargin(6);
+		// GTK draws the scroll bar over the text, where it would hide the end of a wrapped line.
+		text.setRightMargin(12);
 		text.setData("org.clusterwright.id", "generated.text");
 		GridDataFactory.fillDefaults().grab(true, true).hint(1, 1).applyTo(text);
 		HangingIndent.install(text);

@@ -36,9 +36,11 @@ final class OriginBar {
 		});
 	}
 
-	void show(Optional<Reason> reason) {
+	/** @param makesNothing whether a form shows something from which no line of any file comes */
+	void show(Optional<Reason> reason, boolean makesNothing) {
 		places = reason.stream().flatMap(r -> Stream.concat(Stream.of(r.element()), r.inputs().stream())).flatMap(l -> l.place().stream()).distinct().toList();
-		String next = reason.map(this::sentence).orElse(Messages.generated_whyNothing);
+		String next = reason.map(this::sentence)
+				.orElse(makesNothing ? Messages.generated_whyNoLines : Messages.generated_whyNothing);
 		if (!next.equals(text.getText())) {
 			text.setText(next);
 			text.requestLayout();

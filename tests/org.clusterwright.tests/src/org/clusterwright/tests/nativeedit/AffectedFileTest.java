@@ -63,7 +63,9 @@ class AffectedFileTest {
 
 	@ParameterizedTest
 	@CsvSource({"an-clusterA, resource r1, /r1.res", "an-clusterA, partition 5, .sh", "postgresql, partition 1, .sh",
-		"postgresql, service db, /cib.xml", "postgresql, cluster ha-postgresql, /corosync.conf"})
+		"postgresql, service db, /cib.xml", "postgresql, start pgsql, /cib.xml", "postgresql, start ip, /cib.xml",
+		"postgresql, id 1, /corosync.conf", "an-clusterA, id 1, /cluster.conf", "an-clusterA, psu , /cluster.conf",
+		"postgresql, cluster ha-postgresql, /corosync.conf"})
 	void itIsTheElementsOwn(String example, String words, String end) {
 		ParsedDesign design = TypedDesign.example(example).parsed;
 		Plan plan = plan(design);

@@ -12,12 +12,14 @@ import java.util.List;
 import java.util.stream.Stream;
 
 import org.clusterwright.core.trace.GeneratedLines;
+import org.clusterwright.model.findings.Lines;
 import org.clusterwright.ui.editor.DesignEditor;
 import org.clusterwright.ui.preview.GeneratedPane;
 import org.eclipse.core.runtime.preferences.InstanceScope;
 import org.eclipse.swt.SWT;
 import org.eclipse.swt.widgets.Composite;
 import org.eclipse.swt.widgets.Event;
+import org.eclipse.swt.widgets.Link;
 import org.eclipse.swt.widgets.Text;
 import org.eclipse.swt.widgets.ToolBar;
 import org.eclipse.swt.widgets.ToolItem;
@@ -94,6 +96,18 @@ class PaneRoomTest {
 	}
 
 	@Test
+	void anElementThatIsOpenedFromElsewhereLeavesNoFileOfTheLastOne() throws Exception {
+		String text = Files.readString(Path.of(Workbench.ROOT, "examples/postgresql.cluster"))
+				.replaceFirst("(?m)^ *fence-device ", "switch spare\n$0");
+		open(text);
+		FormWalk.show(editor, "network").notifyListeners(SWT.MouseDown, new Event());
+		editor.showForm(new Lines(text).place(text.indexOf("start pgsql"), 0));
+		Workbench.await(() -> shownPath().endsWith("cib.xml"), this::shownPath);
+		editor.showForm(new Lines(text).place(text.indexOf("switch spare"), 0));
+		Workbench.await(() -> !editor.isBesideOpen(), "a switch keeps a file");
+	}
+
+	@Test
 	void aPaneThatWasAskedForStays() {
 		openAtPartition();
 		click("Disks");
@@ -102,6 +116,8 @@ class PaneRoomTest {
 		click("sda5");
 		click("Disks");
 		assertStays("the pane that was asked for went");
+		Link why = Workbench.find(Link.class, "generated.why");
+		Workbench.await(() -> why.getText().startsWith("No generated file"), why::getText);
 	}
 
 	@Test

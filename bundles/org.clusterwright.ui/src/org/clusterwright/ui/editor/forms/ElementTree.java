@@ -268,6 +268,7 @@ public final class ElementTree implements Field {
 		wanted = path;
 		if (elements.containsKey(path)) {
 			choose();
+			page().tellPlace();
 		}
 	}
 
