@@ -72,7 +72,8 @@ public final class AffectedFile {
 			case NETWORK -> element instanceof Network;
 			case COROSYNC -> element instanceof Node && hasDirectLine(file, made);
 			case RESOURCES -> hasDirectLine(file, made) && (element instanceof ServiceResource
-					|| element instanceof Node && file.path().text().endsWith("/cluster.conf"));
+					|| element instanceof Node && made.files().stream().map(ManagedFiles::partOf)
+							.noneMatch(ManagedPart.COROSYNC::equals));
 			default -> false;
 		};
 	}
