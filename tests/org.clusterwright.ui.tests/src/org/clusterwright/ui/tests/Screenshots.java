@@ -103,13 +103,13 @@ class Screenshots {
 	void editor() throws Exception {
 		DesignEditor editor = open(new ExampleDesign("nfs"));
 		editor.reveal(Place.in(editor.document().get(), editor.document().get().indexOf("resource files"), 0));
-		Workbench.shownBeside(editor);
+		Keys.pressIn(editor.source().viewer().getTextWidget(), 0, SWT.ARROW_RIGHT);
 		take("desktop");
 		FormWalk.show(editor, "services").notifyListeners(SWT.KeyDown, new Event());
 		Clicks.select(Clicks.item("services.outline", "Services").getItem(0).getItem(0));
 		take("forms");
 		open(ExampleDesign.TUTORIAL).setActivePage(PicturePage.ID);
-		takeWithMenu("storage", "an2-vg0 Clustered LVM");
+		takeSelected("storage", "an2-vg0 Clustered LVM");
 		PlatformUI.getWorkbench().showPerspective("org.clusterwright.rcp.whatIf", Workbench.window());
 		Workbench.await(() -> Workbench.find(Tree.class, "whatIf.matrix").getItemCount() > 0, "no failures");
 		Idle.await();
@@ -118,14 +118,12 @@ class Screenshots {
 		take("what-if");
 	}
 
-	private static void takeWithMenu(String name, String label) {
+	private static void takeSelected(String name, String label) {
 		Box box = Pictures.box(label);
 		Point at = Pictures.pixel(box.centerX(), box.centerY());
 		Pictures.mouse(SWT.MouseDown, at, 1);
 		Pictures.mouse(SWT.MouseUp, at, 1);
-		Pictures.key(SWT.INSERT);
 		take(name);
-		Keys.post(SWT.ESC);
 	}
 
 	@Test
