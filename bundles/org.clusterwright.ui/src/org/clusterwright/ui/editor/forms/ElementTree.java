@@ -338,11 +338,12 @@ public final class ElementTree implements Field {
 		elements = found;
 		List<String> seen = new ArrayList<>(List.of(String.valueOf(state.isWritable())));
 		sign(next, seen);
-		boolean same = seen.equals(signature) && ElementRow.paths(next).equals(ElementRow.paths(rows));
+		boolean sameRows = ElementRow.paths(next).equals(ElementRow.paths(rows));
+		boolean same = sameRows && seen.equals(signature);
 		if (!same && !viewer.isCellEditorActive()) {
 			signature = seen;
 			rows = next;
-			show();
+			show(sameRows);
 		} else if (!same) {
 			// New rows would close the editor, but the cell that Tab has just left must show what was typed.
 			viewer.update(ElementRow.all(rows).toArray(), null);
@@ -371,11 +372,16 @@ public final class ElementTree implements Field {
 		}
 	}
 
-	private void show() {
+	private void show(boolean sameRows) {
 		refreshing = true;
 		viewer.getTree().setRedraw(false);
 		try {
-			ElementRow.show(viewer, rows, path -> folded.test(elements.get(path)));
+			if (sameRows) {
+				// New items would scroll the table, perhaps between two clicks.
+				viewer.update(ElementRow.all(rows).toArray(), null);
+			} else {
+				ElementRow.show(viewer, rows, path -> folded.test(elements.get(path)));
+			}
 			boolean isWider = ColumnWidths.fit(viewer.getTree(), columns, layout);
 			frame.layout();
 			if (height.fit(ElementRow.paths(rows).size()) || isWider) {
