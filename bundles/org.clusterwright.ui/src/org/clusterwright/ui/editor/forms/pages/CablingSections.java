@@ -13,7 +13,7 @@ import static org.clusterwright.model.design.DesignPackage.Literals.SWITCH__STAC
 import java.util.List;
 import java.util.Optional;
 import org.clusterwright.core.edits.ElementNames;
-import org.clusterwright.core.facts.Cables;
+import org.clusterwright.core.forms.Cables;
 import org.clusterwright.core.properties.FeatureProperty;
 import org.clusterwright.core.properties.ReferenceProperty;
 import org.clusterwright.core.properties.SettingProperty;

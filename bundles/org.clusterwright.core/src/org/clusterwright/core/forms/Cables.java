@@ -1,4 +1,4 @@
-package org.clusterwright.core.facts;
+package org.clusterwright.core.forms;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
