@@ -65,9 +65,12 @@ record Handover(Cluster cluster, Decisions decisions) {
 			case Switch networkSwitch -> cables(networkSwitch);
 			case Pdu pdu -> cords(pdu);
 			case DrbdResource resource -> drbd(resource);
-			case LogicalVolume volume -> redirect(volume, unused(volume, LogicalVolume.class).stream()
-					.filter(other -> other.getGfs2() == null && other.getFileSystem() == null).toList(),
-					"Remove what uses it");
+			case LogicalVolume volume -> {
+				redirect(volume, unused(volume, LogicalVolume.class).stream()
+						.filter(other -> other.getGfs2() == null && other.getFileSystem() == null).toList(),
+						"Remove what uses it");
+				Leftovers.offerSpace(volume, List.of(), decisions);
+			}
 			case Partition partition -> {
 				partitions(List.of(partition));
 				Leftovers.offerSpace(partition, decisions);

@@ -108,16 +108,16 @@ final class Leftovers {
 		if (element instanceof Partition partition) {
 			offerSpace(partition, decisions);
 		} else if (element instanceof LogicalVolume volume) {
-			offerSpace(volume);
+			offerSpace(volume, unusedStorage(), decisions);
 		}
 		Removal.removeAlone(element, decisions);
 	}
 
 	/** FreeSpace puts a volume ahead of the one that has the rest of their group. */
-	private void offerSpace(LogicalVolume going) {
+	static void offerSpace(LogicalVolume going, List<EObject> alsoGoing, Decisions decisions) {
 		if (going.getAmount() instanceof SizeAmount
 				&& Reordering.neighbour(going, 1).orElse(null) instanceof LogicalVolume next
-				&& next.getAmount() instanceof RestAmount && !unusedStorage().contains(next)
+				&& next.getAmount() instanceof RestAmount && !alsoGoing.contains(next)
 				&& decisions.agrees("space of " + next.getName(),
 						"Volume " + next.getName() + " has the rest of the volume group.",
 						"Let that volume take the freed space", "Leave the space free", true)) {

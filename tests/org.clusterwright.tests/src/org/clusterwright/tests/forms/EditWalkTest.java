@@ -82,7 +82,7 @@ class EditWalkTest {
 	static List<Integer> seeds() {
 		List<Integer> seeds = new ArrayList<>(IntStream.range(FIRST, FIRST + WALKS).boxed().toList());
 		// These take paths that few walks do.
-		seeds.addAll(List.of(-5, -4, -3, -2, -1, 84, 729, 920, 972, 1670));
+		seeds.addAll(List.of(-5, -4, -3, -2, -1, 84, 448, 492, 729, 920, 972, 1670));
 		return seeds;
 	}
 
@@ -193,7 +193,7 @@ class EditWalkTest {
 			other.keySet().removeIf(word -> word.contains(words.get(1))
 					|| word.matches(".*(_link[0-9]|nic[0-9]|_set_).*"));
 			assertEquals(Map.of(), other, "a rename changes more than names");
-		} else if (isRemovedWhole(edit) && cords(next) == cords(design) && links(next) == links(design)) {
+		} else if (isRemovedWhole(edit) && cords(next) == cords(design) && sharing(next).equals(sharing(design))) {
 			removalGivesTheFilesBack(next);
 		}
 		design = next;
@@ -215,9 +215,9 @@ class EditWalkTest {
 		return (design.text.split(" outlet ").length - 1) / Math.max(1, design.cluster.nodes().size());
 	}
 
-	/** A second link that was given up for the lock manager stays so. */
-	private static int links(WalkedDesign design) {
-		return Wiring.of(design.cluster).rings().size();
+	/** Shared storage may cost corosync its second link, and name a winner of races. Both outlive it. */
+	private static List<Object> sharing(WalkedDesign design) {
+		return List.of(Wiring.of(design.cluster).rings().size(), design.text.contains("race-winner"));
 	}
 
 	private static boolean works(WalkedDesign next, List<Finding> problems) throws IOException {

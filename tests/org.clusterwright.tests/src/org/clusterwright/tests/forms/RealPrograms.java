@@ -75,6 +75,9 @@ final class RealPrograms {
 		case GUEST_WITHOUT_SERVICE -> fault.getMessage().startsWith(IDLE_GUEST.formatted(problem.args().getFirst()));
 		case NEVER_STARTS -> fault.getMessage().startsWith(NOT_STARTED)
 				&& fault.getMessage().contains(problem.args().getFirst().split(" ")[0]);
+		// The scheduler does not know that DRBD refuses to write.
+		case DRBD_QUORUM -> fault.getMessage().contains("DRBD has no quorum")
+				&& fault.getMessage().contains(problem.args().getFirst());
 		default -> false;
 		};
 	}
