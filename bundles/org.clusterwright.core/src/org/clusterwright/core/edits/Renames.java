@@ -49,7 +49,8 @@ public final class Renames {
 				&& GuestServices.runner(Stacks.effective(design), guest).filter(ResourceStatement.class::isInstance).isPresent()) {
 			throw new RefusedEdit("The definition of " + guest.getName() + " is only on the nodes. Import it before you rename the guest.");
 		}
-		if (element instanceof Pdu pdu) {
+		// The ID of a resource cannot begin with a digit, as the name of a PDU can.
+		if (element instanceof Pdu pdu && name.matches("[A-Za-z][\\w.-]*")) {
 			renameNamesakes(pdu, name);
 		}
 		if (element instanceof Disk || element instanceof RaidArray) {

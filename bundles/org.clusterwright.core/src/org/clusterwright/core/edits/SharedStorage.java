@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
 
+import org.clusterwright.dsl.ide.RefusedEdit;
 import org.clusterwright.model.design.Block;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.DesignFactory;
@@ -21,6 +22,7 @@ import org.clusterwright.model.design.Service;
 import org.clusterwright.model.design.ServiceResource;
 import org.clusterwright.model.design.VolumeGroup;
 import org.clusterwright.model.edit.DrbdDefaults;
+import org.clusterwright.model.edit.GuestServices;
 import org.clusterwright.model.edit.Insertions;
 import org.clusterwright.model.edit.NextFree;
 import org.clusterwright.model.edit.Parameters;
@@ -86,7 +88,13 @@ final class SharedStorage {
 	private static void keepFilesOfGuests(Cluster design, Map<Guest, List<String>> before) {
 		directories(design).forEach((guest, now) -> {
 			List<String> old = before.get(guest);
-			if (!old.getFirst().equals(now.getFirst())) {
+			if (guest.getStatements().isEmpty()) {
+				// Any statement would make it a guest whose definition is generated, over the one on the nodes.
+				if (!old.getFirst().equals(now.getFirst()) && GuestServices.vm(guest).isPresent()) {
+					throw new RefusedEdit("The definition of " + guest.getName() + " is only on the nodes, and "
+							+ "would be looked for on the new file system. Import it first.");
+				}
+			} else if (!old.getFirst().equals(now.getFirst())) {
 				Parameters.set(guest, "defined-in", old.getFirst());
 			}
 			if (!old.getLast().equals(now.getLast()) && Settings.find(guest, "image").isPresent()) {

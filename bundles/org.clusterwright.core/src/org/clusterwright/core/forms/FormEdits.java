@@ -10,6 +10,7 @@ import org.clusterwright.model.design.Block;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.Disk;
 import org.clusterwright.model.design.Partition;
+import org.clusterwright.model.design.Pdu;
 import org.clusterwright.model.design.RaidArray;
 import org.eclipse.emf.ecore.EObject;
 
@@ -47,7 +48,8 @@ public final class FormEdits {
 
 	private static EObject rename(Cluster design, Optional<EObject> row, Entries entries) {
 		EObject element = row.orElseThrow();
-		entries.explain("Renames " + Things.title(element) + " in all places that refer to it.");
+		entries.explain("Renames " + Things.title(element) + " in all places that refer to it."
+				+ (element instanceof Pdu ? " A fence device of the same name is renamed too." : ""));
 		entries.field(FormFields.nameLabel(element), element, FormFields.NAME, "");
 		return element;
 	}

@@ -6,6 +6,8 @@ import static org.clusterwright.core.forms.FormEdit.around;
 import static org.clusterwright.core.forms.FormEdit.idOf;
 import static org.clusterwright.core.forms.StoragePageEdits.place;
 
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -40,6 +42,7 @@ import org.clusterwright.model.design.DrbdResource;
 import org.clusterwright.model.design.FailoverDomain;
 import org.clusterwright.model.design.Guest;
 import org.clusterwright.model.design.GuestDisk;
+import org.clusterwright.model.design.Partition;
 import org.clusterwright.model.design.Repository;
 import org.clusterwright.model.design.Service;
 import org.clusterwright.model.design.ServiceResource;
@@ -184,7 +187,12 @@ final class ServicePageEdits {
 		DiskService usual = DiskService.suggested(design);
 		NewStorage storage = new NewStorage(design, row);
 		String name = entries.text("Name", usual.name(), "");
-		String place = entries.choice("Space from", storage.resourcePlaces());
+		List<String> places = new ArrayList<>(storage.resourcePlaces());
+		if (row.filter(Partition.class::isInstance).isEmpty()) {
+			// A partition that the design does not use may hold data all the same.
+			places.sort(Comparator.comparing(NewVolume::hasSize));
+		}
+		String place = entries.choice("Space from", places);
 		boolean isNewDisk = NewVolume.isNewDisk(place);
 		DiskService service = new DiskService(name, isNewDisk ? entries.text("Disk", usual.disk(), "") : "",
 				isNewDisk ? entries.text("Size", "", StoragePageEdits.DISK_HINT) : size(entries, "Size", place),

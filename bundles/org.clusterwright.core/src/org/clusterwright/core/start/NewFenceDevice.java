@@ -243,25 +243,25 @@ public final class NewFenceDevice {
 		List<Pdu> pdus = Statements.all(design, Pdu.class);
 		Optional<Address> address = AddressOwners.address(text);
 		Pdu pdu = device.getPdu();
-		if (pdu != null && pdu.getAddress() != null && address.isPresent() && !address.get().equals(pdu.getAddress())) {
-			// The suggested outlets are that PDU's, and would be other machines on this one.
+		Optional<Pdu> known = pdus.stream().filter(one -> address.isPresent() && address.get().equals(one.getAddress()))
+				.findFirst();
+		// The suggested outlets are the chosen PDU's, and would be other machines on another.
+		if (pdu != null && pdu.getAddress() != null && !text.isEmpty() && known.orElse(null) != pdu) {
 			throw new RefusedEdit(ADDRESS + ": " + pdu.getName() + " has the address " + pdu.getAddress()
 					+ ". For another PDU, choose a new one.");
 		}
-		Optional<Pdu> known = pdus.stream().filter(one -> address.isPresent() && address.get().equals(one.getAddress()))
-				.findFirst();
+		if (pdu != null && known.filter(other -> other != pdu).isPresent()) {
+			throw new RefusedEdit(ADDRESS + ": That is the address of " + known.get().getName() + ".");
+		}
 		if (known.isPresent() || address.isEmpty() || !AgentNeeds.fencesThrough(agent.name(), "outlet")) {
 			return known;
 		}
-		if (pdu == null) {
-			pdu = NetworkEdits.addPdu(design, Optional.empty());
-			String name = device.getName();
-			if (pdus.stream().noneMatch(other -> name.equals(other.getName()))) {
-				pdu.setName(name);
-			}
+		Pdu own = pdu == null ? NetworkEdits.addPdu(design, Optional.empty()) : pdu;
+		if (pdu == null && pdus.stream().noneMatch(other -> device.getName().equals(other.getName()))) {
+			own.setName(device.getName());
 		}
-		pdu.setAddress(address.get());
-		return Optional.of(pdu);
+		own.setAddress(address.get());
+		return Optional.of(own);
 	}
 
 	/** For Pacemaker, a device with keys is generated with its unfencing. */

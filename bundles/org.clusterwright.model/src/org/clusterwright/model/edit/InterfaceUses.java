@@ -51,7 +51,8 @@ final class InterfaceUses {
 		}
 		for (CibResource user : Stacks.resources(cluster).map(ResourceGraph::resources).orElse(List.of())) {
 			for (Effective<String> names : ParameterKind.INTERFACE.of(user.needs()).values()) {
-				if (names.isSet()) {
+				// Rules name the attribute that ethmonitor derives from its interface, and it can watch a member too.
+				if (names.isSet() && !user.agent().endsWith(":ethmonitor")) {
 					rewrite(names, moved);
 				}
 			}

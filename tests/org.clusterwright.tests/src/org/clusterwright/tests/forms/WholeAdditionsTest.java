@@ -171,6 +171,16 @@ class WholeAdditionsTest {
 	}
 
 	@Test
+	void theFirstGfs2GeneratesNoDefinitionForAGuestThatIsOnlyNamed() {
+		String legacy = Designs.read("examples/guests.cluster").replace("    silence {",
+				"guest legacy\nvm legacy in prefer_node1\nsilence {");
+		assertTrue(trial(legacy, "add-volumegroup", GFS2).refusal().orElseThrow().contains("legacy is only on"));
+		String imported = legacy.replace("vm legacy in prefer_node1",
+				"primitive legacy VirtualDomain { params config=/etc/vms/legacy.xml }");
+		assertHas(add(imported, "add-volumegroup", GFS2), "guest legacy primitive");
+	}
+
+	@Test
 	void theOutlookOfTheFirstSharedGroupIsThatOfAnApply() {
 		String oneLink = SERVICE.replace(" ring1", "");
 		String outlook = String.join(" ", Outlook.of(Designs.LANGUAGE, oneLink, add(oneLink, "add-volumegroup", GFS2)));
@@ -187,14 +197,20 @@ class WholeAdditionsTest {
 		}
 		assertTrue(trial(strip.replace("pdu rack1", "pdu rack1 address 10.20.0.9"), "add-fencedevice", typed).refusal()
 				.orElseThrow().startsWith("Address: rack1 has"));
+		assertTrue(trial(strip.replace("pdu rack1", "pdu rack1 address 10.20.0.9"), "add-fencedevice",
+				Map.of(Entries.TYPE, "fence_apc", "Address", "rack7.example.com")).refusal().orElseThrow()
+				.startsWith("Address: rack1 has"));
+		assertEquals(Optional.of("Address: That is the address of pdu2."), trial(strip, "add-fencedevice",
+				Map.of(Entries.TYPE, "fence_apc", "PDU", "rack1", "Address", "10.20.0.202")).refusal());
 	}
 
 	@Test
 	void aResourceThatNamesAnInterfaceFollowsItsNetworkOntoABondAndABridge() {
 		String text = SERVICE.replace("eth0", "eno1").replace("    silence {",
-				"primitive vip IPaddr2 { params ip=192.168.10.60 nic=eno1 }\nsilence {");
+				"primitive vip IPaddr2 { params ip=192.168.10.60 nic=eno1 }\n"
+						+ "clone watch-clone { primitive watch ethmonitor { params interface=eno1 } }\nsilence {");
 		text = add(text, "add-bond", Map.of("For network", "lan, which is on eno1"));
-		assertHas(text, "nic=bond0");
+		assertHas(text, "nic=bond0", "interface=eno1");
 		assertHas(add(text, "add-guest", Map.of("Size of the new disk", "1TB")), "nic=vbr0");
 	}
 
@@ -231,6 +247,8 @@ class WholeAdditionsTest {
 	void aServiceWithDiskTakesFreeSpace() {
 		String text = add(NFS.replace("partition 1 rest", "partition 1 50GiB"), "add-with-disk", Map.of("Name", "web"));
 		assertHas(text, "partition 2 20GiB", "resource web on sdb2", "start drbd web");
+		assertHas(add(NFS.replace("partition 1 rest", "partition 1 50GiB  partition 2 rest"), "add-with-disk",
+				Map.of("Size", "1TB")), "on sdc1");
 		assertHas(add(Designs.read("examples/gfs2.cluster"), "add-with-disk", Map.of("Size", "1TB")),
 				"disk sdb size 1TB");
 	}
