@@ -21,6 +21,7 @@ import org.clusterwright.model.design.DesignPackage.Literals;
 import org.clusterwright.model.design.FenceDevice;
 import org.clusterwright.model.design.Node;
 import org.clusterwright.model.design.Pdu;
+import org.clusterwright.model.design.Switch;
 import org.clusterwright.model.effective.AgentNeeds;
 import org.clusterwright.model.effective.Secrets;
 import org.clusterwright.model.effective.Statements;
@@ -89,6 +90,16 @@ final class FencingPageEdits {
 		device.inputs().forEach(one -> values.put(one.label(),
 				entries.optional(one.label(), one.suggested(), one.hint())));
 		values.values().removeIf(String::isEmpty);
-		return device.complete(values);
+		SequencedMap<String, Optional<Switch>> switches = new LinkedHashMap<>();
+		switches.put("Not known yet", Optional.empty());
+		if (pdu.isEmpty() && AgentNeeds.fencesThrough(agent, "outlet")) {
+			Statements.all(design, Switch.class).forEach(one -> switches.put(one.getName(), Optional.of(one)));
+		}
+		Optional<Switch> plugged = entries.choice("Switch", switches);
+		FenceDevice made = device.complete(values);
+		if (made.getPdu() != null) {
+			plugged.ifPresent(made.getPdu()::setSwitch);
+		}
+		return made;
 	}
 }

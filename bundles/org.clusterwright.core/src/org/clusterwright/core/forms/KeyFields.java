@@ -33,7 +33,7 @@ public final class KeyFields {
 			kind(Literals.BONDS, "mode"),
 			kind(Literals.SWITCH, "address"),
 			kind(Literals.SWITCH_PORT, "peer", "vlans"),
-			kind(Literals.PDU, "address"),
+			kind(Literals.PDU, "address", "switch"),
 			kind(Literals.HOST, "aliases"),
 			kind(Literals.FENCE_DEVICE, "perNode", "pdu"),
 			kind(Literals.FENCE_CALL, "port", "action"),

@@ -26,8 +26,10 @@ import org.clusterwright.core.edits.ServiceList;
 import org.clusterwright.core.facts.AgentFacts;
 import org.clusterwright.core.facts.ResourceTypes;
 import org.clusterwright.core.forms.FormEdit.Dialog;
+import org.clusterwright.core.properties.Entered;
 import org.clusterwright.core.properties.FeatureProperty;
 import org.clusterwright.core.properties.ParameterRow;
+import org.clusterwright.core.properties.Property;
 import org.clusterwright.core.properties.ResourceRows;
 import org.clusterwright.core.properties.SettingProperty;
 import org.clusterwright.core.properties.SizeInput;
@@ -60,6 +62,7 @@ import org.eclipse.xtext.EcoreUtil2;
 /** The Add menu of the page of guests and services. */
 final class ServicePageEdits {
 	private static final String SIZE = "20GiB";
+	private static final String INSTALL = "Installation file";
 	private static final String SERVER_HINT = "Its systemd unit or init script, if any";
 
 	private ServicePageEdits() {
@@ -224,7 +227,15 @@ final class ServicePageEdits {
 		adding.networksToBridge().forEach(name -> networks.put(name + ", through a new bridge", Optional.of(name)));
 		networks.put("None", Optional.empty());
 		Optional<String> network = entries.choice("Network", networks);
+		Property install = SettingProperty.of("install");
+		String source = entries.optional(INSTALL, install.written(guest).orElse(""),
+				"An ISO image or a URL; empty if you copy an existing disk onto it");
 		entries.complete();
+		if (source.isEmpty()) {
+			install.erase(guest);
+		} else {
+			Entered.write(INSTALL, guest, install, source);
+		}
 		network.ifPresent(name -> adding.connect(guest, name));
 		return adding.complete(guest, node, place, SizeInput.ofStorage(size));
 	}

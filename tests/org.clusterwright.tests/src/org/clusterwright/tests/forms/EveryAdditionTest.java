@@ -132,7 +132,7 @@ class EveryAdditionTest {
 		int outlet = 7;
 		for (Entries.Entry entry : trial.entries().asked()) {
 			String label = entry.label();
-			if (entry.value().isEmpty() && !label.startsWith("MAC") && !label.matches("Server|Packages")) {
+			if (entry.value().isEmpty() && !label.startsWith("MAC") && !label.matches("Server|Packages|Inst.*")) {
 				typed.put(label, switch (label) {
 					case "Size" -> "30GB";
 					case "Size of the new disk" -> "960GB";

@@ -25,6 +25,7 @@ import org.clusterwright.dsl.ide.ClusterEditor;
 import org.clusterwright.dsl.ide.EditResult;
 import org.clusterwright.dsl.ide.Replacement;
 import org.clusterwright.model.catalog.Catalog;
+import org.clusterwright.model.design.Bmc;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.DesignPackage;
 import org.clusterwright.model.design.DesignPackage.Literals;
@@ -68,7 +69,8 @@ class KeyFieldsTest {
 		Property plug = ReferenceProperty.of(Literals.PLUGGED__SWITCH);
 
 		assertTrue(KeyFields.matters(first(GUESTS, Nic.class), plug, false));
-		assertFalse(KeyFields.matters(first(GUESTS, Pdu.class), plug, false));
+		assertTrue(KeyFields.matters(first(GUESTS, Pdu.class), plug, false));
+		assertFalse(KeyFields.matters(first(GUESTS, Bmc.class), plug, false));
 		assertTrue(KeyFields.matters(first(GUESTS, Network.class), new RoleProperty(NetworkRole.RING1), false));
 		assertTrue(KeyFields.matters(first(GUESTS, DrbdResource.class), NETWORK, true));
 		assertTrue(KeyFields.matters(first(GUESTS, Guest.class), FormFields.PREFERRED_NODE, false));

@@ -244,6 +244,15 @@ class WholeAdditionsTest {
 	}
 
 	@Test
+	void aPduIsPluggedIntoItsSwitchAndAGuestGetsItsInstallation() {
+		String text = add(add(NFS, "add-switch", Map.of()), "add-pdu", Map.of("Address", "10.20.0.203",
+				"Outlet of node1", "1", "Outlet of node2", "2", "Switch", "switch1"));
+		assertHas(text, "pdu pdu3 address 10.20.0.203 via switch1");
+		assertHas(add(NFS, "add-guest", Map.of("Size of the new disk", "1TB", "Installation file", "/srv/os.iso")),
+				"install /srv/os.iso");
+	}
+
+	@Test
 	void aServiceWithDiskTakesFreeSpace() {
 		String text = add(NFS.replace("partition 1 rest", "partition 1 50GiB"), "add-with-disk", Map.of("Name", "web"));
 		assertHas(text, "partition 2 20GiB", "resource web on sdb2", "start drbd web");
