@@ -51,6 +51,9 @@ def is_ready(design: str) -> bool:
     reasons = [reason for each in answers for reason in each["reasons"]]
     said = {f"  {reason['gap'] or reason['answer']}: {reason['says']}" for reason in reasons}
     print(f"{design}: {len(answers)} answers", *sorted(said), sep="\n", flush=True)
+    # Such a reason would be about the real agent, which a stand-in has replaced.
+    if any("command not found" in line or "module is not loaded" in line for line in said):
+        return False
     return all(reason["gap"] in ("unasked", "differs") for reason in reasons)
 
 

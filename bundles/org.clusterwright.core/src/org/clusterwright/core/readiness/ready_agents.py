@@ -17,6 +17,7 @@ from ready_storage import need_drbd, need_file_system, need_volume_group
 from ready_units import unit_of
 from ready_unknown import need_as_running, need_contents, need_mentioned
 
+STAND_IN = "/etc/practice/stand-in.sh"
 DEFAULTS: Dict[str, Dict[str, str]] = {}
 Values = Dict[str, str]
 
@@ -62,6 +63,10 @@ def need_agent(inquiry: Inquiry) -> None:
     resource = inquiry.resource
     path = f"{OCF_ROOT}/resource.d/{resource.provider}/{resource.type}"
     if not inquiry.ask(SURE, "program", path):
+        return
+    if agent_source(path) and agent_source(path) == agent_source(STAND_IN):
+        # A practice node's stand-in needs nothing of what the real agent would.
+        inquiry.is_understood = True
         return
     inquiry.scripts.append(agent_source(path))
     is_known = resource.provider in ("heartbeat", "pacemaker", "linbit") and bool(resource.facts("is"))
