@@ -1,5 +1,6 @@
 package org.clusterwright.core.edits;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -86,7 +87,7 @@ public final class FenceEdits {
 		List<FenceMethod> methods = Statements.all(node, FenceMethod.class);
 		List<FenceDevice> called = methods.stream().flatMap(m -> Statements.all(m, FenceCall.class).stream()).map(FenceCall::getDevice).toList();
 		List<FenceDevice> devices = Statements.all((Cluster) node.eContainer(), FenceDevice.class);
-		List<FenceDevice> foreign = onOtherHypervisors(node);
+		List<FenceDevice> foreign = ofOtherNodes(node);
 		Optional<FenceDevice> next = devices.stream().filter(d -> !called.contains(d) && !foreign.contains(d)).findFirst();
 		if (next.isEmpty() && !foreign.isEmpty()) {
 			throw new RefusedEdit("No other device can fence " + node.getName()
@@ -107,8 +108,25 @@ public final class FenceEdits {
 	}
 
 	private static List<FenceDevice> reaching(Node node) {
-		List<FenceDevice> foreign = onOtherHypervisors(node);
+		List<FenceDevice> foreign = ofOtherNodes(node);
 		return Statements.all((Cluster) node.eContainer(), FenceDevice.class).stream().filter(d -> !foreign.contains(d)).toList();
+	}
+
+	/** The devices that cannot fence a node. An import has one for each BMC or plug, which only its own node calls. */
+	private static List<FenceDevice> ofOtherNodes(Node node) {
+		Cluster cluster = (Cluster) node.eContainer();
+		List<FenceDevice> foreign = new ArrayList<>(onOtherHypervisors(node));
+		List<FenceDevice> own = EcoreUtil2.getAllContentsOfType(node, FenceCall.class).stream()
+				.map(FenceCall::getDevice).toList();
+		for (FenceCall call : EcoreUtil2.getAllContentsOfType(cluster, FenceCall.class)) {
+			FenceDevice device = call.getDevice();
+			if (device != null && !device.isPerNode() && !own.contains(device) && device.getAgent() != null
+					&& (isOfBmc(cluster, device.getAgent())
+							|| Settings.find(device, Stacks.fenceWords(device).plug()).isPresent())) {
+				foreign.add(device);
+			}
+		}
+		return foreign;
 	}
 
 	/** The plug with which the node already calls a device. One of several would switch off only a part of it. */
