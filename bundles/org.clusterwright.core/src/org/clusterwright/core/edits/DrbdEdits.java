@@ -13,9 +13,11 @@ import org.clusterwright.model.design.DesignFactory;
 import org.clusterwright.model.design.DesignPackage;
 import org.clusterwright.model.design.Disk;
 import org.clusterwright.model.design.Drbd;
+import org.clusterwright.model.design.DrbdPeer;
 import org.clusterwright.model.design.DrbdResource;
 import org.clusterwright.model.design.DualPrimary;
 import org.clusterwright.model.design.Named;
+import org.clusterwright.model.design.Network;
 import org.clusterwright.model.design.Node;
 import org.clusterwright.model.design.Partition;
 import org.clusterwright.model.design.Section;
@@ -24,6 +26,7 @@ import org.clusterwright.model.edit.Insertions;
 import org.clusterwright.model.edit.NextFree;
 import org.clusterwright.model.edit.Parameters;
 import org.clusterwright.model.edit.StorageGraph;
+import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.ReplicatedResource;
 import org.clusterwright.model.effective.Settings;
@@ -69,7 +72,22 @@ public final class DrbdEdits {
 			resource.getHosts().addAll(nodes.subList(0, 2));
 		}
 		there.reversed().stream().limit(1).forEach(last -> protectLike(resource, last, drbd));
+		if (!there.isEmpty() && Statements.first(cluster, Network.class).isEmpty()) {
+			replicateLike(resource, there.getLast());
+		}
 		return Insertions.put(drbd, beside, resource);
+	}
+
+	/** Without networks, only the other resources show which addresses DRBD replicates over. */
+	private static void replicateLike(DrbdResource resource, DrbdResource other) {
+		for (DrbdPeer known : Statements.all(other, DrbdPeer.class)) {
+			Optional<String> address = Settings.text(known, "address").map(Effective::value);
+			if (address.isPresent() && (resource.getHosts().isEmpty() || resource.getHosts().contains(known.getNode()))) {
+				DrbdPeer peer = Insertions.put(resource, MAKE.createDrbdPeer());
+				peer.setNode(known.getNode());
+				Parameters.set(peer, "address", address.get());
+			}
+		}
 	}
 
 	/** An import leaves the common defaults out, and states protocol and fencing in each resource. */

@@ -19,6 +19,8 @@ import org.clusterwright.model.edit.Parameters;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNetwork;
 import org.clusterwright.model.effective.NetworkOwner;
+import org.clusterwright.model.effective.Settings;
+import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.stack.Stacks;
 import org.clusterwright.model.values.Address;
 import org.clusterwright.model.values.Cidr;
@@ -37,13 +39,22 @@ public final class NewNetwork {
 		cluster = free.effective();
 	}
 
+	/** Whether the design has no network yet. Corosync uses the first one, whatever it is meant for. */
+	public boolean isFirst() {
+		return cluster.networks().all().isEmpty();
+	}
+
 	/** What it can be for. A role takes traffic from another network, so none is suggested. */
 	public SequencedMap<String, Optional<NetworkRole>> uses() {
 		SequencedMap<String, Optional<NetworkRole>> uses = new LinkedHashMap<>();
+		if (isFirst()) {
+			uses.put("Cluster traffic (corosync)", Optional.of(NetworkRole.CLUSTER));
+			return uses;
+		}
 		uses.put("Clients, guests or other traffic", Optional.empty());
 		uses.put("Storage replication (DRBD)", Optional.of(NetworkRole.REPLICATION));
 		uses.put("Cluster traffic (corosync)", Optional.of(NetworkRole.CLUSTER));
-		if (Stacks.resources(cluster).isPresent() && !cluster.networks().all().isEmpty()) {
+		if (Stacks.resources(cluster).isPresent()) {
 			uses.put("A second link for corosync", Optional.of(NetworkRole.RING1));
 		}
 		uses.put("Live migration of guests", Optional.of(NetworkRole.MIGRATION));
@@ -52,6 +63,10 @@ public final class NewNetwork {
 
 	/** Adds the network alone, with a name that suits its role. */
 	public Network begin(Optional<NetworkRole> role) {
+		if (isFirst() && Settings.find(design, "imported-from").isPresent()) {
+			throw new RefusedEdit("The nodes' networks were not imported, so corosync would move to this one. Import "
+					+ "the cluster again, from the nodes themselves or with a copy of their /etc.");
+		}
 		Network network = DesignFactory.eINSTANCE.createNetwork();
 		network.setName(role.map(one -> one == NetworkRole.REPLICATION ? "storage" : one.getLiteral())
 				.map(name -> NextFree.unused(design, Literals.NETWORK, name.equals("ring1") ? "link1" : name))

@@ -71,8 +71,9 @@ final class NetworkPageEdits {
 	}
 
 	private static EObject addNetwork(Cluster design, Optional<EObject> row, Entries entries) {
-		entries.explain("Adds a network, with its interfaces and an address on every node.");
 		NewNetwork adding = new NewNetwork(design);
+		entries.explain(adding.isFirst() ? "Adds the network that corosync uses, with an address on every node."
+				: "Adds a network, with its interfaces and an address on every node.");
 		SequencedMap<String, Link> links = links(design);
 		String suggested = adding.freeSubnet().map(Cidr::toString).orElse("");
 		Optional<NetworkRole> role = entries.choice("Used for", adding.uses());
