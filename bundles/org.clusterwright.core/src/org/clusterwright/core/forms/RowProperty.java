@@ -1,18 +1,15 @@
 package org.clusterwright.core.forms;
 
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 
+import org.clusterwright.core.properties.DelegatingProperty;
 import org.clusterwright.core.properties.ParameterRow;
 import org.clusterwright.core.properties.Property;
 import org.clusterwright.dsl.ide.RefusedEdit;
-import org.clusterwright.dsl.ide.Regions.Region;
 import org.clusterwright.model.design.Block;
 import org.clusterwright.model.design.Cluster;
-import org.clusterwright.model.effective.Effective;
-import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.stack.Stacks;
 import org.eclipse.emf.ecore.EObject;
@@ -24,23 +21,14 @@ import org.eclipse.emf.ecore.util.EcoreUtil;
  *
  * @param shown the rows of the resource that the form shows, which need not be worked out again
  */
-public record RowProperty(String id, Supplier<ResourceFields> shown) implements Property {
-	private Optional<Property> of(EObject owner) {
+public record RowProperty(String id, Supplier<ResourceFields> shown) implements DelegatingProperty {
+	@Override
+	public Optional<Property> of(EObject owner) {
 		ResourceFields fields = shown.get();
 		if (fields.resource() != owner) {
 			fields = new ResourceFields(Stacks.effective((Cluster) EcoreUtil.getRootContainer(owner)), (Block) owner);
 		}
 		return fields.row(id).map(ParameterRow::property);
-	}
-
-	@Override
-	public Optional<String> written(EObject owner) {
-		return of(owner).flatMap(row -> row.written(owner));
-	}
-
-	@Override
-	public Optional<Effective<String>> effective(EffectiveCluster cluster, EObject owner) {
-		return of(owner).flatMap(row -> row.effective(cluster, owner));
 	}
 
 	@Override
@@ -56,21 +44,6 @@ public record RowProperty(String id, Supplier<ResourceFields> shown) implements 
 	@Override
 	public Optional<String> complaint(EObject owner, String text) {
 		return of(owner).flatMap(row -> row.complaint(owner, text));
-	}
-
-	@Override
-	public List<Region> regions(EObject owner) {
-		return of(owner).map(row -> row.regions(owner)).orElse(List.of());
-	}
-
-	@Override
-	public String help(EObject owner) {
-		return of(owner).map(row -> row.help(owner)).orElse("");
-	}
-
-	@Override
-	public List<String> choices(EObject owner) {
-		return of(owner).map(row -> row.choices(owner)).orElse(List.of());
 	}
 
 	@Override

@@ -1,37 +1,25 @@
 package org.clusterwright.core.properties;
 
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+
 import org.clusterwright.dsl.ide.RefusedEdit;
-import org.clusterwright.dsl.ide.Regions.Region;
 import org.clusterwright.dsl.validation.Wording;
-import org.clusterwright.model.effective.Effective;
-import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.findings.Code;
 import org.eclipse.emf.ecore.EClass;
 import org.eclipse.emf.ecore.EObject;
 
 /** One column for rows of several kinds: another property for each kind of element; the rest have none. */
-public record ByKindProperty(Map<EClass, Property> kinds) implements Property {
+public record ByKindProperty(Map<EClass, Property> kinds) implements DelegatingProperty {
 	public ByKindProperty {
 		kinds = Map.copyOf(kinds);
 	}
 
-	private Optional<Property> of(EObject owner) {
+	@Override
+	public Optional<Property> of(EObject owner) {
 		return Optional.ofNullable(kinds.get(owner.eClass()));
-	}
-
-	@Override
-	public Optional<String> written(EObject owner) {
-		return of(owner).flatMap(p -> p.written(owner));
-	}
-
-	@Override
-	public Optional<Effective<String>> effective(EffectiveCluster cluster, EObject owner) {
-		return of(owner).flatMap(p -> p.effective(cluster, owner));
 	}
 
 	@Override
@@ -56,21 +44,6 @@ public record ByKindProperty(Map<EClass, Property> kinds) implements Property {
 	@Override
 	public Optional<String> complaint(EObject owner, String text) {
 		return of(owner).map(p -> p.complaint(owner, text)).orElseGet(() -> Optional.of(nothing(owner)));
-	}
-
-	@Override
-	public List<Region> regions(EObject owner) {
-		return of(owner).map(p -> p.regions(owner)).orElse(List.of());
-	}
-
-	@Override
-	public String help(EObject owner) {
-		return of(owner).map(p -> p.help(owner)).orElse("");
-	}
-
-	@Override
-	public List<String> choices(EObject owner) {
-		return of(owner).map(p -> p.choices(owner)).orElse(List.of());
 	}
 
 	@Override
