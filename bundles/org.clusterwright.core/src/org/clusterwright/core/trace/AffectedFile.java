@@ -2,8 +2,10 @@ package org.clusterwright.core.trace;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 import org.clusterwright.core.plan.FileRef;
 import org.clusterwright.core.plan.ManagedFiles;
@@ -12,10 +14,12 @@ import org.clusterwright.core.plan.Plan;
 import org.clusterwright.formats.NativeFile;
 import org.clusterwright.formats.NativeSyntax;
 import org.clusterwright.model.catalog.ManagedPart;
+import org.clusterwright.model.design.FenceDevice;
 import org.clusterwright.model.design.Network;
 import org.clusterwright.model.design.Node;
 import org.clusterwright.model.design.ServiceResource;
 import org.eclipse.emf.ecore.EObject;
+import org.eclipse.xtext.EcoreUtil2;
 
 /** Chooses, among the files that have lines from a part of the design, the one that shows that part best. */
 public final class AffectedFile {
@@ -29,7 +33,8 @@ public final class AffectedFile {
 	}
 
 	/**
-	 * Empty if there are no lines. The node of the shown file stays if it can, and configuration comes before scripts.
+	 * Empty if there are no lines. A part of a node is shown on that node, and anything else on the node of the shown
+	 * file if it can be. Configuration comes before scripts.
 	 *
 	 * @param made lines of this plan's files
 	 */
@@ -42,14 +47,30 @@ public final class AffectedFile {
 				}
 			}
 		}
+		String node = nodeOf(plan, made).orElse(shown.node());
 		return candidates.stream().max(Comparator.comparing((Candidate one) -> !isLongScript(one.file()))
-				.thenComparing(one -> one.ref().node().equals(shown.node()))
+				.thenComparing(one -> one.ref().node().equals(node))
 				.thenComparing(one -> hasDirectLine(one.file(), made))
 				.thenComparing(one -> !(one.file() instanceof NativeFile.Step))
 				.thenComparing(one -> definesSelection(one.file(), made))
 				.thenComparing(one -> ManagedFiles.partOf(one.file()) != ManagedPart.FIREWALL)
 				.thenComparing(one -> weight(one.file(), made)).thenComparing(one -> one.ref().equals(shown)))
 				.map(Candidate::ref);
+	}
+
+	/** The node that all of the selection is a part of. */
+	private static Optional<String> nodeOf(Plan plan, GeneratedLines made) {
+		Set<Node> owners = new HashSet<>();
+		for (NativeFile file : made.files()) {
+			if (hasDirectLine(file, made)) {
+				owners.add(EcoreUtil2.getContainerOfType(made.firstOrigin(file).orElseThrow().element(), Node.class));
+			}
+		}
+		if (owners.size() != 1) {
+			return Optional.empty();
+		}
+		return plan.trees().stream().filter(tree -> owners.contains(tree.node().design())).map(NodeTree::name)
+				.findFirst();
 	}
 
 	/** The few lines that come from the design are harder to read in it than in any other file. */
@@ -68,10 +89,11 @@ public final class AffectedFile {
 	 */
 	private static boolean definesSelection(NativeFile file, GeneratedLines made) {
 		EObject element = made.firstOrigin(file).orElseThrow().element();
+		boolean isFenceDevice = EcoreUtil2.getContainerOfType(element, FenceDevice.class) != null;
 		return switch (ManagedFiles.partOf(file)) {
 			case NETWORK -> element instanceof Network;
-			case COROSYNC -> element instanceof Node && hasDirectLine(file, made);
-			case RESOURCES -> hasDirectLine(file, made) && (element instanceof ServiceResource
+			case COROSYNC -> (element instanceof Node || isFenceDevice) && hasDirectLine(file, made);
+			case RESOURCES -> hasDirectLine(file, made) && (element instanceof ServiceResource || isFenceDevice
 					|| element instanceof Node && made.files().stream().map(ManagedFiles::partOf)
 							.noneMatch(ManagedPart.COROSYNC::equals));
 			default -> false;

@@ -6,6 +6,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+
 import org.clusterwright.core.plan.NodeTree;
 import org.clusterwright.core.plan.Plan;
 import org.clusterwright.dsl.ide.ElementsInText;
@@ -15,10 +16,13 @@ import org.clusterwright.formats.NativeFile;
 import org.clusterwright.formats.TracedSpan;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.FenceCall;
+import org.clusterwright.model.design.FenceDevice;
+import org.clusterwright.model.design.Pdu;
 import org.clusterwright.model.design.Psu;
 import org.clusterwright.model.design.Setting;
 import org.clusterwright.model.design.TextValue;
 import org.clusterwright.model.effective.Origin;
+import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.findings.Lines;
 import org.clusterwright.model.findings.Place;
 import org.clusterwright.model.stack.Stacks;
@@ -151,7 +155,7 @@ public final class TraceIndex {
 		fillOnce();
 		long[] hits = new long[64];
 		int count = 0;
-		for (Elements elements : withPlugs(selected(0, from, length > 0 ? offset + length : from))) {
+		for (Elements elements : withDevices(withPlugs(selected(0, from, length > 0 ? offset + length : from)))) {
 			int begin = begins[elements.first()];
 			int end = begins[elements.last() + 1];
 			if (count + end - begin > hits.length) {
@@ -213,6 +217,21 @@ public final class TraceIndex {
 			if (call.getDevice() != null && call.getDevice().getPdu() == supply.getPdu()) {
 				call.getParameters().stream().filter(setting -> isOutlet(setting, supply)).map(regions::number)
 						.forEach(number -> found.add(new Elements(number, regions.last(number))));
+			}
+		}
+		return found;
+	}
+
+	/** To the user, a PDU is one thing with the fence devices that switch it. */
+	private List<Elements> withDevices(List<Elements> selected) {
+		if (selected.size() != 1 || !(regions.element(selected.getFirst().first()) instanceof Pdu pdu)) {
+			return selected;
+		}
+		List<Elements> found = new ArrayList<>(selected);
+		for (FenceDevice device : Statements.all((Cluster) regions.element(0), FenceDevice.class)) {
+			if (device.getPdu() == pdu) {
+				int number = regions.number(device);
+				found.add(new Elements(number, regions.last(number)));
 			}
 		}
 		return found;

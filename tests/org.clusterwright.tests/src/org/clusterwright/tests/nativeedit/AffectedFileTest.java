@@ -23,6 +23,7 @@ import org.clusterwright.model.design.Statement;
 import org.clusterwright.model.stack.Stacks;
 import org.clusterwright.tests.Designs;
 import org.eclipse.xtext.EcoreUtil2;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -65,13 +66,22 @@ class AffectedFileTest {
 	@CsvSource({"an-clusterA, resource r1, /r1.res", "an-clusterA, partition 5, .sh", "postgresql, partition 1, .sh",
 		"postgresql, service db, /cib.xml", "postgresql, start pgsql, /cib.xml", "postgresql, start ip, /cib.xml",
 		"postgresql, id 1, /corosync.conf", "an-clusterA, id 1, /cluster.conf", "an-clusterA, psu , /cluster.conf",
-		"postgresql, cluster ha-postgresql, /corosync.conf"})
+		"postgresql, cluster ha-postgresql, /corosync.conf", "postgresql, pdu pdu1, /cib.xml"})
 	void itIsTheElementsOwn(String example, String words, String end) {
 		ParsedDesign design = TypedDesign.example(example).parsed;
 		Plan plan = plan(design);
 		GeneratedLines made = TraceIndex.of(design, plan).made(design.text().indexOf(words), 0);
 		String path = AffectedFile.best(plan, made, START).orElseThrow().path();
 		assertTrue(path.endsWith(end), path);
+	}
+
+	@Test
+	void aPartOfANodeIsShownOnThatNode() {
+		ParsedDesign design = TypedDesign.example("postgresql").parsed;
+		Plan plan = plan(design);
+		GeneratedLines made = TraceIndex.of(design, plan).made(design.text().indexOf("id 2"), 0);
+		FileRef first = new FileRef(plan.trees().getFirst().name(), "");
+		assertEquals(plan.trees().get(1).name(), AffectedFile.best(plan, made, first).orElseThrow().node());
 	}
 
 	private static Plan plan(ParsedDesign design) {
