@@ -1,6 +1,7 @@
 package org.clusterwright.core.diagram;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -39,6 +40,19 @@ public final class ConstraintScene {
 			"This stack has no constraints. A service's resources run on one node and start from top to bottom.",
 			"An arrow points at a service that depends on another.");
 
+	/** What a small window has room for. */
+	private static final int LOW_HEIGHT = 420;
+	/** More cards do not fit a window in any arrangement. */
+	private static final int MOST_REARRANGED = 60;
+
+	/** Where the resources go that are tied to no other. */
+	private enum Singles {
+		BELOW, BESIDE, IN_SHORTEST_COLUMN
+	}
+
+	private record Column(int left, int right, int bottom) {
+	}
+
 	private final List<Shape> shapes = new ArrayList<>();
 	private int width;
 	private int height;
@@ -53,21 +67,41 @@ public final class ConstraintScene {
 						+ " pairs of resources, and a diagram shows at most " + MOST_PAIRS);
 	}
 
+	/** In the shape of a page. */
 	public static Scene of(EffectiveCluster cluster, DiagramOptions options) {
-		Optional<String> obstacle = obstacle(cluster);
+		return draw(cluster, options, cards(cluster, options), Integer.MAX_VALUE, Singles.BELOW);
+	}
+
+	/** That of {@link #of}, then lower and wider ones, for {@link Room#choose}. */
+	public static List<Scene> arrangements(EffectiveCluster cluster, DiagramOptions options) {
+		List<ConstraintCard> cards = cards(cluster, options);
+		List<Scene> scenes = new ArrayList<>(List.of(draw(cluster, options, cards, Integer.MAX_VALUE, Singles.BELOW)));
+		if (cards.size() <= MOST_REARRANGED && scenes.getFirst().height() > LOW_HEIGHT) {
+			scenes.add(draw(cluster, options, cards, Integer.MAX_VALUE, Singles.BESIDE));
+			scenes.add(draw(cluster, options, cards, LOW_HEIGHT, Singles.BELOW));
+			scenes.add(draw(cluster, options, cards, LOW_HEIGHT, Singles.IN_SHORTEST_COLUMN));
+		}
+		return scenes.stream().distinct().toList();
+	}
+
+	private static List<ConstraintCard> cards(EffectiveCluster cluster, DiagramOptions options) {
 		Optional<ResourceGraph> cib = Stacks.resources(cluster);
 		List<EffectiveNode> shown = options.nodes(cluster);
 		Set<String> hidden = cluster.nodes().stream().filter(node -> !shown.contains(node))
 				.map(node -> node.uname().value()).collect(Collectors.toSet());
-		List<ConstraintCard> cards = obstacle.isPresent() ? List.of() : cib
+		return obstacle(cluster).isPresent() ? List.of() : cib
 				.map(graph -> CibCards.of(graph, options, hidden))
 				.orElseGet(() -> ServiceCards.of(cluster, options));
+	}
+
+	private static Scene draw(EffectiveCluster cluster, DiagramOptions options, List<ConstraintCard> cards,
+			int columnHeight, Singles singles) {
 		ConstraintScene scene = new ConstraintScene();
-		scene.arrange(cards);
+		scene.arrange(cards, columnHeight, singles);
 		if (cards.isEmpty()) {
-			scene.note(List.of(obstacle.orElse("No resources")));
+			scene.note(List.of(obstacle(cluster).orElse("No resources")), 0, 0);
 		} else if (options.shows(Layer.NOTES)) {
-			scene.note(cib.isPresent() ? KEY : SERVICES_KEY);
+			scene.note(Stacks.resources(cluster).isPresent() ? KEY : SERVICES_KEY, 0, scene.height + HEADING);
 		}
 		return new Scene(ConstraintText.TITLE + cluster.name().value(), scene.width, scene.height, false, scene.shapes);
 	}
@@ -90,7 +124,7 @@ public final class ConstraintScene {
 		});
 	}
 
-	private void arrange(List<ConstraintCard> cards) {
+	private void arrange(List<ConstraintCard> cards, int columnHeight, Singles singles) {
 		int rows = cards.stream().mapToInt(card -> card.rows.size()).sum();
 		int tallest = Math.max(LEAST_HEIGHT, (int) Math.sqrt((double) rows * AREA_OF_ROW));
 		List<CardBlock> connected = new ArrayList<>();
@@ -99,19 +133,41 @@ public final class ConstraintScene {
 				card -> card.arrows.stream().map(arrow -> arrow.from().card()).toList())) {
 			(group.size() > 1 ? connected : single).add(new CardBlock(group, tallest));
 		}
-		inColumns(connected, tallest);
-		if (!connected.isEmpty() && !single.isEmpty()) {
-			note(List.of("Not ordered or colocated"));
-			height -= GAP;
+		List<Column> columns = inColumns(connected, Math.min(tallest, columnHeight));
+		if (connected.isEmpty()) {
+			inRows(single, 0, 0, Math.max(LEAST_WIDTH, rows > 20 ? tallest * 3 / 2 : 0));
+		} else if (!single.isEmpty()) {
+			Column above = above(single, columns, singles);
+			int top = above.bottom() == 0 ? 0 : above.bottom() + HEADING;
+			note(List.of("Not ordered or colocated"), above.left(), top);
+			inRows(single, above.left(), top + HEADING, above.right());
 		}
-		inRows(single, Math.max(Math.max(width, LEAST_WIDTH), connected.isEmpty() && rows > 20 ? tallest * 3 / 2 : 0));
 	}
 
-	private void inColumns(List<CardBlock> blocks, int tallest) {
+	/** What the single resources go below. */
+	private Column above(List<CardBlock> blocks, List<Column> columns, Singles singles) {
+		if (singles == Singles.BESIDE) {
+			return new Column(width + 2 * GAP, width + 2 * GAP + LEAST_WIDTH * 3 / 4, 0);
+		}
+		Column shortest = Collections.min(columns, Comparator.comparingInt(Column::bottom));
+		if (singles == Singles.IN_SHORTEST_COLUMN
+				&& blocks.stream().allMatch(block -> shortest.left() + widthOf(block) <= shortest.right())) {
+			return shortest;
+		}
+		return new Column(0, Math.max(width, LEAST_WIDTH), height);
+	}
+
+	private static int widthOf(CardBlock block) {
+		return block.draw(new ArrayList<>(), 0, 0);
+	}
+
+	private List<Column> inColumns(List<CardBlock> blocks, int tallest) {
+		List<Column> columns = new ArrayList<>();
 		int x = 0;
 		int y = 0;
 		for (CardBlock block : blocks) {
 			if (y > 0 && y + block.height() > tallest) {
+				columns.add(new Column(x, width, y - GAP));
 				x = width + 2 * GAP;
 				y = 0;
 			}
@@ -119,31 +175,34 @@ public final class ConstraintScene {
 			height = Math.max(height, y + block.height());
 			y += block.height() + GAP;
 		}
+		columns.add(new Column(x, width, y - GAP));
+		return columns;
 	}
 
-	private void inRows(List<CardBlock> blocks, int widest) {
-		int x = 0;
-		int y = shapes.isEmpty() ? 0 : height + GAP;
+	private void inRows(List<CardBlock> blocks, int left, int top, int right) {
+		int x = left;
+		int y = top;
+		int bottom = top;
 		for (CardBlock block : blocks) {
-			if (x > 0 && x + block.draw(new ArrayList<>(), 0, 0) > widest) {
-				x = 0;
-				y = height + GAP / 2;
+			if (x > left && x + widthOf(block) > right) {
+				x = left;
+				y = bottom + GAP / 2;
 			}
 			x += block.draw(shapes, x, y);
 			width = Math.max(width, x);
-			height = Math.max(height, y + block.height());
+			bottom = Math.max(bottom, y + block.height());
 			x += GAP / 2;
 		}
+		height = Math.max(height, bottom);
 	}
 
-	private void note(List<String> lines) {
-		int top = shapes.isEmpty() ? 0 : height + HEADING;
+	private void note(List<String> lines, int left, int top) {
 		int length = LETTER * lines.stream().mapToInt(String::length).max().orElseThrow();
-		Box note = new Box(0, top, lines.size() > 1 ? length * 6 / 7 : length + GAP,
+		Box note = new Box(left, top, lines.size() > 1 ? length * 6 / 7 : length + GAP,
 				Math.max(HEADING, ShapeStyle.LINE_HEIGHT * lines.size()), Kind.NOTE, lines, Mark.NONE, Optional.empty(),
 				List.of());
 		shapes.add(note);
-		width = Math.max(width, note.width());
-		height = top + note.height();
+		width = Math.max(width, left + note.width());
+		height = Math.max(height, top + note.height());
 	}
 }

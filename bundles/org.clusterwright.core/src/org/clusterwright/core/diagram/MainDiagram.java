@@ -34,7 +34,7 @@ public final class MainDiagram {
 			return List.of();
 		}
 		if (hasOnlyResources(cluster)) {
-			return List.of(ConstraintScene.of(cluster, WITHOUT_NOTES));
+			return ConstraintScene.arrangements(cluster, WITHOUT_NOTES);
 		}
 		return NetworkScene.arrangements(cluster, WITHOUT_NOTES);
 	}

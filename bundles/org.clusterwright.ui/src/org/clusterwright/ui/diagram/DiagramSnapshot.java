@@ -42,7 +42,7 @@ record DiagramSnapshot(Scene scene, StoragePaths paths, TextPlaces places, Map<B
 		return switch (kind) {
 			case STORAGE -> storage(snapshot, cluster, options);
 			case NETWORK -> of(snapshot, NetworkScene.arrangements(cluster, options));
-			case CONSTRAINTS -> of(snapshot, List.of(ConstraintScene.of(cluster, options)));
+			case CONSTRAINTS -> of(snapshot, ConstraintScene.arrangements(cluster, options));
 		};
 	}
 
