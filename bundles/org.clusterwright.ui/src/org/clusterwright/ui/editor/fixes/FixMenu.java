@@ -1,5 +1,7 @@
 package org.clusterwright.ui.editor.fixes;
 
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -13,6 +15,7 @@ import org.clusterwright.dsl.ide.fixes.QuickFixes;
 import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.findings.Finding;
 import org.clusterwright.model.findings.Place;
+import org.clusterwright.ui.Icons;
 import org.clusterwright.ui.design.EditedDesign;
 import org.eclipse.jface.resource.LocalResourceManager;
 import org.eclipse.swt.SWT;
@@ -26,12 +29,22 @@ public final class FixMenu {
 	private static final int MOST_PROBLEMS = 3;
 	private static final int LONGEST_HEADING = 80;
 
+	/** What a form offers for a problem ahead of the quick fixes. */
+	public record Offer(String title, Runnable run) {
+	}
+
 	private final EditedDesign design;
 	private final LocalResourceManager images;
+	private final Map<Finding, List<Offer>> offers = new HashMap<>();
 
 	public FixMenu(EditedDesign design, LocalResourceManager images) {
 		this.design = design;
 		this.images = images;
+	}
+
+	/** Call it before {@link #open}. */
+	public void offer(Finding problem, Offer offer) {
+		offers.computeIfAbsent(problem, same -> new ArrayList<>()).add(offer);
 	}
 
 	/**
@@ -62,7 +75,7 @@ public final class FixMenu {
 			if (found.size() < MOST_PROBLEMS && !codes.contains(problem.code())) {
 				List<QuickFix> fixes = QuickFixes.at(checked, problem.place().offset()).stream()
 						.filter(fix -> fix.finding().equals(problem)).toList();
-				if (!fixes.isEmpty()) {
+				if (!fixes.isEmpty() || offers.containsKey(problem)) {
 					codes.add(problem.code());
 					found.put(problem, FixProposal.of(checked, fixes, session, images, this::showInSource));
 				}
@@ -83,6 +96,11 @@ public final class FixMenu {
 				new MenuItem(menu, SWT.SEPARATOR);
 			}
 			item(menu, shortened(problem.message())).setEnabled(false);
+			for (Offer offer : offers.getOrDefault(problem, List.of())) {
+				MenuItem item = item(menu, offer.title());
+				item.setImage(images.create(Icons.named("add")));
+				item.addListener(SWT.Selection, e -> offer.run().run());
+			}
 			for (FixProposal proposal : proposals) {
 				MenuItem item = item(menu, proposal.getDisplayString());
 				item.setImage(proposal.getImage());

@@ -6,8 +6,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
+import org.clusterwright.core.forms.CuringAdd;
 import org.clusterwright.core.forms.FormFields;
 import org.clusterwright.core.forms.Things;
+import org.clusterwright.dsl.ide.ParsedDesign;
+import org.clusterwright.dsl.ide.Regions;
 import org.clusterwright.model.design.Bond;
 import org.clusterwright.model.findings.Finding;
 import org.clusterwright.ui.design.SnapshotFeed;
@@ -51,9 +54,31 @@ final class FormFixes {
 			if (found.isEmpty()) {
 				page.notice(nothingToFix(page));
 			} else {
-				new FixMenu(page.editor(), page.images()).open(anchor, below(anchor), snapshot.design(), found,
+				FixMenu menu = new FixMenu(page.editor(), page.images());
+				found.forEach(problem -> offerCures(page, menu, snapshot.design(), problem));
+				menu.open(anchor, below(anchor), snapshot.design(), found,
 						() -> page.notice(NLS.bind(OutlineMessages.noQuickFix, found.getFirst().message())));
 			}
+		});
+	}
+
+	private static void offerCures(DesignFormPage page, FixMenu menu, ParsedDesign design, Finding problem) {
+		if (!CuringAdd.isKnown(problem.code()) || page.outline().isEmpty()) {
+			return;
+		}
+		Regions.elementAt(design, problem.place().offset()).map(element -> CuringAdd.of(problem, element))
+				.orElse(List.of()).forEach(cure -> menu.offer(problem, new FixMenu.Offer(
+						NLS.bind(OutlineMessages.addTitle, cure.edit().label()), () -> run(page, cure))));
+	}
+
+	/** What was added is then shown on its own page. */
+	private static void run(DesignFormPage page, CuringAdd cure) {
+		page.outline().orElseThrow().runner().run(page.edits(), cure.edit(), Optional.of(cure.row()), made -> {
+			page.editor().part().setActivePage(DesignFormPage.id(cure.page()));
+			page.editor().formPage().flatMap(DesignFormPage::outline).map(Outline::tree).ifPresent(tree -> {
+				tree.control().setFocus();
+				tree.select(made);
+			});
 		});
 	}
 

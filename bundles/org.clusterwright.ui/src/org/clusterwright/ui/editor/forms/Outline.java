@@ -118,6 +118,7 @@ public final class Outline {
 	private final Map<FormSection, BooleanSupplier> shown = new LinkedHashMap<>();
 	private final Function<EObject, List<? extends EObject>> children;
 	private Function<EObject, String> labels = element -> "";
+	private EditSite.Runner runner;
 	private boolean isStarted;
 
 	Outline(DesignFormPage page, Composite column, Function<EObject, List<? extends EObject>> children) {
@@ -144,6 +145,15 @@ public final class Outline {
 
 	static boolean isHeading(EObject row) {
 		return row instanceof Section && ElementColumn.isStandIn(row);
+	}
+
+	/** Says what runs the additions that Ctrl+1 offers. */
+	public void runsEditsWith(EditSite.Runner edits) {
+		runner = edits;
+	}
+
+	EditSite.Runner runner() {
+		return runner;
 	}
 
 	public ElementTree tree() {

@@ -2,6 +2,7 @@ package org.clusterwright.ui.editor.forms;
 
 import java.util.Optional;
 
+import org.clusterwright.core.forms.CuringAdd;
 import org.clusterwright.core.forms.Unfinished;
 import org.clusterwright.dsl.ide.fixes.QuickFixes;
 import org.clusterwright.model.findings.Code;
@@ -71,7 +72,8 @@ public final class SelectionError {
 
 	private static String text(Finding problem) {
 		String sentence = Unfinished.nextStep(problem).orElse(problem.message().replaceFirst("[.]?$", "."));
-		boolean hasFixes = QuickFixes.mayCure(problem.code()) || problem.canBeSilenced();
+		boolean hasFixes = QuickFixes.mayCure(problem.code()) || CuringAdd.isKnown(problem.code())
+				|| problem.canBeSilenced();
 		// Most next steps are taken with the Add menu, not in a field.
 		boolean hasField = Unfinished.nextStep(problem).isEmpty() || problem.code() == Code.NIC_WITHOUT_MAC;
 		return ConfiguredNote.plain(sentence) + (hasField ? " " + FormMessages.forms_showField : "")

@@ -17,6 +17,7 @@ record Additions(Outline outline) {
 	static final ElementColumn NAME = ElementColumn.of(FormMessages.forms_columnName, 12, FeatureProperty.name());
 
 	static void fill(Outline outline) {
+		outline.runsEditsWith(CatalogEdits::run);
 		FormEdits.of(outline.tree().page().area()).forEach(new Additions(outline)::offer);
 	}
 
