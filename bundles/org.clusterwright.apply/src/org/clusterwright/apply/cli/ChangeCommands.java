@@ -3,9 +3,12 @@ package org.clusterwright.apply.cli;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 import org.clusterwright.apply.ClusterChanges;
 import org.clusterwright.apply.plan.ChangePlanner;
@@ -25,9 +28,14 @@ import org.clusterwright.core.packing.EarlierVersion;
 import org.clusterwright.core.write.SecretSource;
 import org.clusterwright.dsl.ide.ClusterLanguage;
 import org.clusterwright.dsl.ide.ParsedDesign;
+import org.clusterwright.model.effective.EffectiveCluster;
+import org.clusterwright.model.effective.EffectiveNode;
+import org.clusterwright.model.effective.StorageLayout;
 
 /** What this bundle adds to the command line. */
 public final class ChangeCommands implements Extension {
+	private static final Pattern STABLE_DISK = Pattern.compile("the disk for ([\\w-]+)");
+
 	static final int OK = 0;
 	static final int REFUSED = 1;
 	static final int CHANGES = 3;
@@ -69,10 +77,23 @@ public final class ChangeCommands implements Extension {
 		}
 		try {
 			Draft.Inputs estimate = inputs(old.get(), design.get(), false).asEstimate();
-			return sentences(ChangePlanner.plan(estimate, Optional.empty()).plan(), design.get().nodeNames());
+			return sentences(ChangePlanner.plan(estimate, Optional.empty()).plan(), design.get().nodeNames()).stream()
+					.map(sentence -> withDiskNames(sentence, design.get().cluster())).toList();
 		} catch (IOException e) {
 			throw new UncheckedIOException("a plan without nodes reads nothing", e);
 		}
+	}
+
+	/** A plan calls a disk by its stable name, since a node may number it otherwise. The forms use the design's. */
+	private static String withDiskNames(String sentence, EffectiveCluster cluster) {
+		Map<String, String> names = new HashMap<>();
+		for (EffectiveNode node : cluster.nodes()) {
+			StorageLayout layout = cluster.partitions().of(node);
+			layout.disks().forEach(disk -> layout.stableName(disk)
+					.ifPresent(stable -> names.put(stable.name().value(), "disk " + disk.name())));
+		}
+		return STABLE_DISK.matcher(sentence)
+				.replaceAll(found -> Matcher.quoteReplacement(names.getOrDefault(found.group(1), found.group())));
 	}
 
 	private static List<String> sentences(ChangePlan plan, List<String> nodes) {

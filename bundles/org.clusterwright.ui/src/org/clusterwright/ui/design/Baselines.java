@@ -24,6 +24,9 @@ public final class Baselines {
 	/** Only in memory, since a design may hold passwords. For the UI thread. */
 	private static final Map<IFile, Baseline> APPLIED = new HashMap<>();
 
+	/** The first texts of the designs that were made since the desktop started. For the UI thread. */
+	private static final Map<IFile, String> CREATED = new HashMap<>();
+
 	private Baselines() {
 	}
 
@@ -32,7 +35,15 @@ public final class Baselines {
 		APPLIED.put(design, new Baseline("the last apply", text));
 	}
 
-	/** Call it on the UI thread, and the result, which reads files, in the background. */
+	/** Remembers that a design is new, so that no cluster runs it. */
+	public static void created(IFile design, String text) {
+		CREATED.put(design, text);
+	}
+
+	/**
+	 * Call it on the UI thread, and the result, which reads files, in the background. There are none for a new design
+	 * of which nothing has been generated, exported, practiced or applied.
+	 */
 	public static Supplier<List<Baseline>> of(OpenDesign design, String opened) {
 		Optional<IFile> file = design.file().filter(known -> known.getLocation() != null);
 		if (file.isEmpty()) {
@@ -41,9 +52,12 @@ public final class Baselines {
 		Path path = file.get().getLocation().toPath();
 		Path bundles = LastWritten.bundles(file.get()).orElseGet(() -> DesignFiles.output(file.get(), "-bundles"));
 		Optional<Baseline> applied = file.map(APPLIED::get);
+		boolean isNew = opened.equals(CREATED.get(file.get())) && LastWritten.directory(file.get()).isEmpty()
+				&& LastWritten.bundles(file.get()).isEmpty();
+		boolean needsOpened = applied.isEmpty() && !isNew;
 		return () -> Stream.concat(applied.stream(), Baseline
 				.known(DesignServices.language(), path, new VersionFolders(bundles).newest(), opened)
-				.stream().filter(known -> applied.isEmpty() || !known.equals(Baseline.opened(opened)))).toList();
+				.stream().filter(known -> needsOpened || !known.equals(Baseline.opened(opened)))).toList();
 	}
 
 	/**

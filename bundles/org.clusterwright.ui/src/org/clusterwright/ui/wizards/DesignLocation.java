@@ -6,10 +6,13 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.regex.Matcher;
+
 import org.clusterwright.core.files.IoMessages;
 import org.clusterwright.core.start.NewDesign;
+import org.clusterwright.ui.design.Baselines;
 import org.clusterwright.ui.design.DesignFiles;
 import org.clusterwright.ui.design.DesignFolder;
+import org.eclipse.core.resources.IFile;
 import org.eclipse.core.runtime.CoreException;
 import org.eclipse.jface.dialogs.MessageDialog;
 import org.eclipse.jface.layout.GridDataFactory;
@@ -85,6 +88,7 @@ final class DesignLocation {
 			NewDesign.save(design, file().toPath());
 			IWorkbenchPage page = PlatformUI.getWorkbench().getActiveWorkbenchWindow().getActivePage();
 			IEditorPart editor = DesignFiles.open(file().toPath(), page);
+			Baselines.created(editor.getEditorInput().getAdapter(IFile.class), design);
 			// Its longest lines do not fit beside the generated files.
 			if (editor.getAdapter(ITextEditor.class) instanceof ITextEditorExtension6 source) {
 				source.setWordWrap(true);

@@ -1,8 +1,10 @@
 package org.clusterwright.ui.editor.forms;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -92,6 +94,17 @@ public final class EditSite {
 		Supplier<List<Baseline>> baselines = editor.forms().baselines();
 		ask(text -> Outlook.ofResizing(DesignServices.language(), baselines, before, text),
 				outlook -> outlook.ifPresent(this::notice));
+	}
+
+	/** What an edit would mean for a running cluster, under a heading that says how likely it is that there is one. */
+	public void askOutlook(String after, BiConsumer<String, List<String>> done) {
+		Supplier<List<Baseline>> baselines = editor.forms().baselines();
+		ask(text -> {
+			List<Baseline> known = baselines.get();
+			boolean isGuess = known.stream().allMatch(one -> one.equals(Baseline.opened(one.text())));
+			return Map.entry(isGuess ? FormMessages.forms_outlookUnknown : FormMessages.forms_outlook,
+					known.isEmpty() ? List.<String>of() : Outlook.of(DesignServices.language(), text, after));
+		}, found -> done.accept(found.getKey(), found.getValue()));
 	}
 
 	/** Says something below the page, until the design changes again. */

@@ -135,6 +135,7 @@ public final class FormMessages extends NLS {
 	public static String forms_optionReset;
 	public static String forms_optionSecret;
 	public static String forms_outlook;
+	public static String forms_outlookUnknown;
 	public static String forms_reading;
 	public static String forms_redoTyping;
 	public static String forms_refusedTitle;

@@ -11,7 +11,6 @@ import java.util.stream.Stream;
 import org.clusterwright.core.edits.Decisions;
 import org.clusterwright.core.edits.GuidedEdit;
 import org.clusterwright.core.edits.Question;
-import org.clusterwright.core.extension.Outlook;
 import org.clusterwright.dsl.ide.EditResult;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.findings.Finding;
@@ -191,15 +190,14 @@ final class GuidedDialog extends Dialog {
 		Stream.of(outlook.getChildren()).forEach(Control::dispose);
 		String known = effects.getText();
 		showEffects(known, OutlineMessages.estimating);
-		site.ask(text -> Map.entry(warnings(text, next), Outlook.of(DesignServices.language(), text, next.text())),
-				found -> {
+		site.ask(text -> warnings(text, next), found -> site.askOutlook(next.text(), (heading, sentences) -> {
 			if (!outlook.isDisposed() && edit == next) {
-				showEffects(known, list(OutlineMessages.newWarnings, found.getKey()));
-				if (!found.getValue().isEmpty()) {
-					showOutlook(found.getValue());
+				showEffects(known, list(OutlineMessages.newWarnings, found));
+				if (!sentences.isEmpty()) {
+					showOutlook(heading, sentences);
 				}
 			}
-		});
+		}));
 	}
 
 	private static List<String> warnings(String before, GuidedEdit edit) {
@@ -213,8 +211,8 @@ final class GuidedDialog extends Dialog {
 		grow();
 	}
 
-	private void showOutlook(List<String> found) {
-		Label heading = heading(outlook, FormMessages.forms_outlook);
+	private void showOutlook(String condition, List<String> found) {
+		Label heading = heading(outlook, condition);
 		((GridData) heading.getLayoutData()).horizontalSpan = 2;
 		for (String sentence : found) {
 			Label bullet = new Label(outlook, SWT.NONE);

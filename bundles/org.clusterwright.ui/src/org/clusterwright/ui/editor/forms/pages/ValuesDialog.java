@@ -9,7 +9,6 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 
 import org.clusterwright.core.edits.Decisions;
-import org.clusterwright.core.extension.Outlook;
 import org.clusterwright.core.forms.EditTrial;
 import org.clusterwright.core.forms.Entries;
 import org.clusterwright.core.forms.FormEdit;
@@ -20,7 +19,6 @@ import org.clusterwright.ui.AreaDialog;
 import org.clusterwright.ui.DesignServices;
 import org.clusterwright.ui.DropDowns;
 import org.clusterwright.ui.editor.forms.EditSite;
-import org.clusterwright.ui.editor.forms.FormMessages;
 import org.clusterwright.ui.editor.forms.OutlineMessages;
 import org.eclipse.jface.dialogs.IMessageProvider;
 import org.eclipse.jface.layout.GridDataFactory;
@@ -237,9 +235,9 @@ final class ValuesDialog extends AreaDialog {
 		if (effects.isDisposed() || isEditing || !hasOutlook()) {
 			return;
 		}
-		site.ask(text -> Outlook.of(DesignServices.language(), text, shown.text()), sentences -> {
+		site.askOutlook(shown.text(), (heading, sentences) -> {
 			if (!effects.isDisposed() && trial == shown) {
-				effectsText.append(FormMessages.forms_outlook, sentences);
+				effectsText.append(heading, sentences);
 			}
 		});
 	}
