@@ -70,6 +70,9 @@ public final class NodeEdits {
 		if (Statements.all(cluster, Node.class).size() == 3 && !NextFree.names(cluster, DesignPackage.Literals.DRBD_RESOURCE).isEmpty()) {
 			decisions.note("The DRBD resources stay on their two nodes, so nothing that uses them can run on " + made.getName() + ".");
 		}
+		if (asks) {
+			new SpareDisks(cluster, decisions).askFor(made);
+		}
 		if (renamed.needMacsOf(made)) {
 			decisions.note("Enter the MAC addresses of " + made.getName() + " next. Without them, the other nodes' NICs "
 					+ "would get other names, and even a practice cluster refuses the change.");

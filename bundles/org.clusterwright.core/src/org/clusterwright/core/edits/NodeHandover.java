@@ -42,6 +42,8 @@ record NodeHandover(Cluster cluster, Node leaving, Decisions decisions) {
 		Set<Node> successors = new LinkedHashSet<>();
 		byCandidates.forEach((candidates, resources) -> ask(candidates, resources).ifPresent(successor -> {
 			successors.add(successor);
+			new SpareDisks(cluster, decisions).handOver(leaving, successor,
+					resources.stream().flatMap(resource -> disks(resource, leaving)).toList());
 			resources.forEach(resource -> replace(resource, Optional.of(successor)));
 		}));
 		if (successors.size() == 1) {

@@ -123,6 +123,9 @@ public final class Removal {
 	/** As {@link #remove(EObject)}, but asks what becomes of its users, and tells what goes or changes with it. */
 	public static void remove(EObject element, Decisions decisions) {
 		Cluster cluster = (Cluster) EcoreUtil.getRootContainer(element);
+		if (element instanceof Disk disk && new SpareDisks(cluster, decisions).removeOnlyIdle(disk)) {
+			return;
+		}
 		Optional<Leftovers> leftovers = Optional.of(element).filter(Leftovers::follow).map(whole -> new Leftovers(whole, decisions));
 		Optional<IdleLinks> links = Optional.of(element).filter(IdleLinks::follow).map(link -> new IdleLinks(link, decisions));
 		removeAfterHandover(element, cluster, decisions);

@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+
 import org.clusterwright.core.edits.Decisions;
 import org.clusterwright.core.edits.DrbdEdits;
 import org.clusterwright.core.edits.ElementNames;
@@ -79,6 +80,49 @@ class LaterChangesTest {
 
 	private static String edited(String text, Consumer<Cluster> change) {
 		return GuidedEdit.of(Designs.LANGUAGE, text, Map.of(), (cluster, decisions) -> change.accept(cluster)).text();
+	}
+
+	private static GuidedEdit addNodeWithoutDisks() {
+		return GuidedEdit.of(Designs.LANGUAGE, TWO, Map.of("Name", "third", "disks", "It has no such disk"),
+				(cluster, decisions) -> NodeEdits.addAsking(cluster, Optional.empty(), decisions));
+	}
+
+	private static List<Integer> diskCounts(String text) {
+		EffectiveCluster cluster = Stacks.effective(Designs.LANGUAGE.parse(text).root().orElseThrow());
+		return cluster.nodes().stream().map(node -> cluster.partitions().of(node).disks().size()).toList();
+	}
+
+	@Test
+	void aThirdNodeNeedNotHaveTheDisksOfDrbd() {
+		GuidedEdit edit = addNodeWithoutDisks();
+		assertEquals(List.of(), edit.errors());
+		assertEquals(List.of(1, 1, 0), diskCounts(edit.text()));
+		String outlook = String.join(" ", Outlook.of(Designs.LANGUAGE, TWO, edit.text()));
+		assertTrue(outlook.contains("interrupts no service") && !outlook.contains("format"), outlook);
+	}
+
+	@Test
+	void aNodeWithoutDisksGetsOneWhenItTakesOverACopy() {
+		String text = addNodeWithoutDisks().text();
+		String first = ElementNames.of(
+				Statements.first(Designs.LANGUAGE.parse(text).root().orElseThrow(), Node.class).orElseThrow());
+		assertEquals(List.of(1, 1), diskCounts(remove(text, first, Map.of()).text()));
+	}
+
+	@Test
+	void aDiskIsFirstTakenFromTheNodeThatDoesNotUseIt() {
+		GuidedEdit edit = remove(THREE, "disk sdb", Map.of());
+		assertEquals(List.of(), edit.gone());
+		assertEquals(List.of(1, 1, 0), diskCounts(edit.text()));
+		assertEquals(List.of(0, 0, 0),
+				diskCounts(remove(THREE, "disk sdb", Map.of("nodes", "Remove it from all nodes")).text()));
+		assertTrue(remove(TWO, "disk sdb", Map.of()).notes().getFirst().startsWith("This removes sdb from "));
+	}
+
+	@Test
+	void theOutlookCallsADiskByItsName() {
+		String outlook = String.join(" ", Outlook.of(Designs.LANGUAGE, TWO, THREE));
+		assertTrue(outlook.contains("partitioning disk sdb"), outlook);
 	}
 
 	private static List<String> asked(GuidedEdit edit) {
