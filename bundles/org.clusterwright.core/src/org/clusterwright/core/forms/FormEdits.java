@@ -9,9 +9,12 @@ import org.clusterwright.core.properties.FormArea;
 import org.clusterwright.model.design.Block;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.Disk;
+import org.clusterwright.model.design.Guest;
+import org.clusterwright.model.design.GuestDisk;
 import org.clusterwright.model.design.Partition;
 import org.clusterwright.model.design.Pdu;
 import org.clusterwright.model.design.RaidArray;
+import org.clusterwright.model.effective.Statements;
 import org.eclipse.emf.ecore.EObject;
 
 /** The menus of the form pages and diagrams, apart from Remove, Move Up and Move Down. */
@@ -49,8 +52,16 @@ public final class FormEdits {
 	private static EObject rename(Cluster design, Optional<EObject> row, Entries entries) {
 		EObject element = row.orElseThrow();
 		entries.explain("Renames " + Things.title(element) + " in all places that refer to it."
-				+ (element instanceof Pdu ? " A fence device of the same name is renamed too." : ""));
+				+ (element instanceof Pdu ? " A fence device of the same name is renamed too." : "")
+				+ (element instanceof Guest guest ? keptStorage(guest) : ""));
 		entries.field(FormFields.nameLabel(element), element, FormFields.NAME, "");
 		return element;
+	}
+
+	private static String keptStorage(Guest guest) {
+		return Statements.first(guest, GuestDisk.class).map(disk -> disk.getResource() != null
+				? " Its DRBD resource keeps its name, since apply cannot rename one. Before you install, rename it on "
+						+ "the DRBD tab."
+				: " Its volumes keep their names, since they may hold data. Rename them on the LVM tab.").orElse("");
 	}
 }

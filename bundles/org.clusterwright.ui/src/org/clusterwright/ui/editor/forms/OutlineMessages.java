@@ -9,6 +9,7 @@ public final class OutlineMessages extends NLS {
 	public static String addTitle;
 	public static String estimating;
 	public static String newWarnings;
+	public static String drbdKeepsName;
 	public static String volumeNote;
 	public static String showUnset;
 	public static String showOne;

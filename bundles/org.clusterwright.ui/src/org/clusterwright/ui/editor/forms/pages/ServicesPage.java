@@ -16,6 +16,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import org.clusterwright.core.constraints.ConstraintRow;
+import org.clusterwright.core.edits.ElementNames;
 import org.clusterwright.core.edits.ServiceEdits;
 import org.clusterwright.core.edits.ServiceList;
 import org.clusterwright.core.forms.FormFields;
@@ -139,11 +140,20 @@ public final class ServicesPage extends DesignFormPage {
 		section.text("cpus", FormMessages.services_cpus, SettingProperty.of("cpus"));
 		section.text("guest-size", OutlineMessages.diskSize, FormFields.SIZE);
 		section.fact("guest-storage", OutlineMessages.storage, Things::layers);
+		section.where(ServicesPage::isOnDrbdOfOtherName).fact("guest-storage-name", "",
+				(cluster, guest) -> Optional.of(Effective.derived(OutlineMessages.drbdKeepsName, guest,
+						"the design's storage")));
 		section.choice("prefers", FormMessages.services_prefers, FormFields.PREFERRED_NODE);
 		section.text("install", FormMessages.services_install, SettingProperty.of("install"));
 		section.text("image", FormMessages.services_images, SettingProperty.of("image"));
 		section.text("os-variant", FormMessages.services_osVariant, SettingProperty.of("os-variant"));
 		section.choice("guest-autostart", FormMessages.services_libvirtAutostart, SettingProperty.of("autostart"));
+	}
+
+	/** That is so after the guest was renamed. */
+	private static boolean isOnDrbdOfOtherName(EObject row) {
+		return row instanceof Guest guest && Statements.first(guest, GuestDisk.class).map(GuestDisk::getResource)
+				.map(ElementNames::name).filter(name -> !name.contains(ElementNames.name(guest))).isPresent();
 	}
 
 	private Optional<org.clusterwright.model.effective.EffectiveGuest.Disk> disk(EObject design) {
