@@ -35,6 +35,11 @@ public final class Baselines {
 		APPLIED.put(design, new Baseline("the last apply", text));
 	}
 
+	/** From now on nodes may have a part of the design, even if the apply fails. */
+	public static void applying(IFile design) {
+		CREATED.remove(design);
+	}
+
 	/** Remembers that a design is new, so that no cluster runs it. */
 	public static void created(IFile design, String text) {
 		CREATED.put(design, text);

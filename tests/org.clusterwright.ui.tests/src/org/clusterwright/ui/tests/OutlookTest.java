@@ -8,7 +8,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
+import org.clusterwright.core.extension.Baseline;
+import org.clusterwright.ui.design.Baselines;
 import org.clusterwright.ui.editor.DesignEditor;
+import org.eclipse.core.resources.IFile;
 import org.eclipse.swt.SWT;
 import org.eclipse.swt.custom.ScrolledComposite;
 import org.eclipse.swt.widgets.Composite;
@@ -22,6 +25,23 @@ class OutlookTest {
 	@AfterEach
 	void close() throws Exception {
 		Workbench.forgetDesign();
+	}
+
+	@Test
+	void aNewDesignRunsNowhereUntilItIsAppliedOrOpenedAgain() throws Exception {
+		String text = Files.readString(Path.of(Workbench.ROOT, "examples/apache.cluster"));
+		DesignEditor editor = Workbench.open(Workbench.design("created", text));
+		IFile file = editor.file().orElseThrow();
+		assertEquals(List.of(Baseline.opened(text)), Baselines.of(editor, text).get());
+
+		Baselines.created(file, text);
+		assertEquals(List.of(), Baselines.of(editor, text).get());
+		assertEquals(List.of(Baseline.opened(text + "\n")), Baselines.of(editor, text + "\n").get());
+
+		Baselines.applying(file);
+		assertEquals(List.of(Baseline.opened(text)), Baselines.of(editor, text).get());
+		Baselines.applied(file, text);
+		assertEquals(List.of(new Baseline("the last apply", text)), Baselines.of(editor, text).get());
 	}
 
 	@Test

@@ -301,6 +301,7 @@ public final class Changes {
 		Optional<Practice> practice = LiveClusters.practice(cluster);
 		practice.ifPresent(running -> running.setApplying(true));
 		IFile design = LiveClusters.design(cluster);
+		Baselines.applying(design);
 		start(Messages.busyApplying, report.text(), desk -> desk.apply(report, consents, started), result -> {
 			started.end(result);
 			practice.ifPresent(running -> running.setApplying(false));
