@@ -71,7 +71,6 @@ public final class Messages extends NLS {
 	public static String diagram_exportMenu;
 	public static String diagram_designMenu;
 	public static String diagram_add;
-	public static String diagram_addTip;
 	public static String diagram_addMenu;
 	public static String diagram_editBox;
 	public static String diagram_renameBox;

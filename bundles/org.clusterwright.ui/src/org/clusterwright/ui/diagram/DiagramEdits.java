@@ -73,7 +73,7 @@ final class DiagramEdits {
 			}
 		};
 		add.setId("org.clusterwright.ui.diagram.add");
-		add.setToolTipText(Messages.diagram_addTip);
+		// It has no tooltip, which would stay open and cover the first items of its menu.
 		ActionContributionItem item = new ActionContributionItem(add);
 		item.setMode(ActionContributionItem.MODE_FORCE_TEXT);
 		return item;
