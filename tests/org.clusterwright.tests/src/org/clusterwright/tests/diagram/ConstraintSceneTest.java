@@ -10,10 +10,12 @@ import java.util.Random;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
+
 import org.clusterwright.core.diagram.ConstraintScene;
 import org.clusterwright.core.diagram.DiagramOptions;
 import org.clusterwright.core.diagram.DiagramOptions.Layer;
 import org.clusterwright.core.diagram.Palette;
+import org.clusterwright.core.diagram.Room;
 import org.clusterwright.core.diagram.Scene;
 import org.clusterwright.core.diagram.Shape.Box;
 import org.clusterwright.core.diagram.Shape.Link;
@@ -105,6 +107,27 @@ class ConstraintSceneTest {
 	@TestFactory
 	Stream<DynamicTest> casesAreDrawnWhole() {
 		return ResultCase.all().stream().map(each -> dynamicTest(each.title(), () -> assertReadable(each.design())));
+	}
+
+	@Test
+	void aSmallWindowGetsAnArrangementThatCanBeRead() {
+		StringBuilder text = new StringBuilder("stack debian12\n");
+		for (int i = 0; i < 12; i++) {
+			text.append("primitive a%d Dummy\nprimitive b%1$d Dummy\nprimitive alone%1$d Dummy\n".formatted(i));
+			text.append("order a%d then b%1$d\n".formatted(i));
+		}
+		List<Scene> scenes = ConstraintScene.arrangements(Designs.effective(Designs.cluster(text.toString())),
+				DiagramOptions.ALL);
+		Room window = new Room(1240, 460, 1);
+		assertTrue(!window.isLegible(scenes.getFirst()) && window.isLegible(window.choose(scenes)),
+				() -> scenes.stream().map(scene -> scene.width() + " x " + scene.height()).toList().toString());
+		for (Scene scene : scenes) {
+			assertEquals(TextFigure.of(scenes.getFirst()), TextFigure.of(scene));
+			for (Box box : scene.boxes()) {
+				assertEquals(List.of(box), scene.boxes().stream()
+						.filter(other -> other.contains(box.x() + 1, box.y() + 1)).toList());
+			}
+		}
 	}
 
 	@Test
