@@ -30,11 +30,17 @@ record SpareDisks(Cluster cluster, Decisions decisions) {
 		EffectiveCluster effective = Stacks.effective(cluster);
 		List<Disk> spare = Statements.all(cluster, Disk.class).stream()
 				.filter(disk -> idleNodes(effective, disk).contains(made)).toList();
+		List<String> needed = Statements.all(cluster, Disk.class).stream()
+				.filter(disk -> !spare.contains(disk) && !hasNamesake(made, disk)).map(Disk::getName).toList();
+		if (!needed.isEmpty()) {
+			decisions.note("Like the other nodes, " + made.getName() + " needs the "
+					+ (needed.size() == 1 ? "disk " : "disks ") + WordList.of(needed) + ".");
+		}
 		if (spare.isEmpty()) {
 			return;
 		}
 		String names = WordList.of(spare.stream().map(Disk::getName).toList());
-		if (decisions.agrees("disks", made.getName() + " would not use " + names + ", which only DRBD is on.",
+		if (decisions.agrees("disks", made.getName() + " would not use " + names + ", since it gets no DRBD copy.",
 				"It has no " + (spare.size() == 1 ? "such disk" : "such disks"),
 				"It has spares: partition them, so that it can take over a copy later", false)) {
 			spare.forEach(disk -> takeFrom(disk, List.of(made)));

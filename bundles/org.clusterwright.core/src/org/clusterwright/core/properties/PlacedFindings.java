@@ -24,6 +24,9 @@ public final class PlacedFindings {
 	private static final Set<Code> ABOUT_FENCING = Set.of(Code.NOT_FENCED, Code.FENCE_RACE, Code.FENCED_BY_BMC_ALONE,
 			Code.FENCED_BY_HYPERVISOR_ALONE);
 
+	/** Reported at the first node, but about all that it names. */
+	private static final Set<Code> ABOUT_ALL_NODES = Set.of(Code.FENCED_BY_BMC_ALONE, Code.FENCED_BY_HYPERVISOR_ALONE);
+
 	private final List<Finding> all;
 	private final Map<Finding, FormArea> areas = new HashMap<>();
 	private final Map<FormArea, List<Finding>> byArea = new EnumMap<>(FormArea.class);
@@ -49,6 +52,11 @@ public final class PlacedFindings {
 
 	public List<Finding> of(FormArea area) {
 		return List.copyOf(byArea.getOrDefault(area, List.of()));
+	}
+
+	/** Those of an area that concern it whatever is selected there. */
+	public List<Finding> ofWhole(FormArea area) {
+		return of(area).stream().filter(finding -> ABOUT_ALL_NODES.contains(finding.code())).toList();
 	}
 
 	/** The area whose page shows a finding. */

@@ -164,6 +164,27 @@ class FormEssentialsTest {
 	}
 
 	@Test
+	void theKeyOffersAPduAnywhereOnThePageOfFencing() throws Exception {
+		DesignEditor editor = FormWalk.open("""
+				cluster web {
+				    stack debian13
+				    network lan 192.168.10.0/24 on nic eno1 cluster
+				    fence-device bmc per node agent fence_ipmilan { username admin  password secret bmc }
+				    node a { nic eno1  bmc 192.168.10.101  method bmc { call bmc delay 5s } }
+				    node b { nic eno1  bmc 192.168.10.102  method bmc { call bmc } }
+				}
+				""");
+		FormWalk.show(editor, "fencing");
+		Clicks.select("fencing.outline", "Fence methods", "b");
+		List<String> done = Clicks.dialogs(shells -> Workbench.look(Text.class, "values.Outlet of b").isPresent(),
+				Clicks.button("Cancel"));
+
+		choose(() -> FormPagesTest.press(SWT.CTRL, '1', '1'), "Add PDU\u2026");
+
+		Workbench.await(() -> done.size() == 2, done::toString);
+	}
+
+	@Test
 	void noTableIsCutOffInHalfOfASmallWindow() throws Exception {
 		String text = example("an-clusterA");
 		Set<String> cut = new TreeSet<>();

@@ -109,6 +109,8 @@ final class FormFixes {
 		// The size of a volume or guest is typed here, although its storage is on another page.
 		FormFields.sizeProblems(state.findings(), row).stream().filter(problem -> !problems.contains(problem))
 				.forEach(problems::add);
+		state.findings().ofWhole(tree.page().area()).stream().filter(problem -> !problems.contains(problem))
+				.forEach(problems::add);
 		problems.sort(Comparator.comparing(Finding::severity));
 		return problems;
 	}

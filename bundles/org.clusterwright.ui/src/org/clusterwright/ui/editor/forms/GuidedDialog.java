@@ -11,8 +11,10 @@ import java.util.stream.Stream;
 import org.clusterwright.core.edits.Decisions;
 import org.clusterwright.core.edits.GuidedEdit;
 import org.clusterwright.core.edits.Question;
+import org.clusterwright.core.facts.MissingMacs;
 import org.clusterwright.dsl.ide.EditResult;
 import org.clusterwright.model.design.Cluster;
+import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.findings.Finding;
 import org.clusterwright.model.findings.Severity;
 import org.clusterwright.ui.DesignServices;
@@ -201,8 +203,11 @@ final class GuidedDialog extends Dialog {
 	}
 
 	private static List<String> warnings(String before, GuidedEdit edit) {
-		return GuidedEdit.newProblems(DesignServices.language(), before, edit.text()).stream()
-				.filter(problem -> problem.severity() == Severity.WARNING).map(Finding::message).toList();
+		List<Finding> found = GuidedEdit.newProblems(DesignServices.language(), before, edit.text());
+		// A new node lacks the address of each of its NICs, and one line says so.
+		return Stream.concat(found.stream()
+				.filter(problem -> problem.severity() == Severity.WARNING && problem.code() != Code.NIC_WITHOUT_MAC)
+				.map(Finding::message), MissingMacs.in(found).map(MissingMacs::message).stream()).toList();
 	}
 
 	private void showEffects(String known, String more) {

@@ -10,6 +10,8 @@ public final class OutlineMessages extends NLS {
 	public static String estimating;
 	public static String newWarnings;
 	public static String drbdKeepsName;
+	public static String loginUser;
+	public static String loginPassword;
 	public static String volumeNote;
 	public static String showUnset;
 	public static String showOne;

@@ -75,7 +75,8 @@ public final class SelectionError {
 		boolean hasFixes = QuickFixes.mayCure(problem.code()) || CuringAdd.isKnown(problem.code())
 				|| problem.canBeSilenced();
 		// Most next steps are taken with the Add menu, not in a field.
-		boolean hasField = Unfinished.nextStep(problem).isEmpty() || problem.code() == Code.NIC_WITHOUT_MAC;
+		boolean isAdded = Unfinished.nextStep(problem).isPresent() || problem.code() == Code.FENCED_BY_BMC_ALONE;
+		boolean hasField = !isAdded || problem.code() == Code.NIC_WITHOUT_MAC;
 		return ConfiguredNote.plain(sentence) + (hasField ? " " + FormMessages.forms_showField : "")
 				+ (hasFixes ? "  <a href=\"" + FIX + "\">" + OutlineMessages.quickFixLink + "</a>" : "");
 	}

@@ -40,6 +40,9 @@ final class ValuesDialog extends AreaDialog {
 	private static final int OUTLOOK_LINES = 4;
 	private static final int CHARACTERS = 60;
 	private static final String ID = "org.clusterwright.id";
+	/** What the form of a fence device calls these parameters. */
+	private static final Map<String, String> LOGIN_LABELS = Map.of("username", OutlineMessages.loginUser, "password",
+			OutlineMessages.loginPassword);
 
 	private final EditSite site;
 	private final FormEdit edit;
@@ -139,7 +142,7 @@ final class ValuesDialog extends AreaDialog {
 
 	private void addField(Composite area, Entries.Entry entry) {
 		Label label = new Label(area, SWT.NONE);
-		label.setText(entry.label().replace("&", "&&") + ":");
+		label.setText(LOGIN_LABELS.getOrDefault(entry.label(), entry.label()).replace("&", "&&") + ":");
 		labels.put(entry.label(), label);
 		Control field = field(area, entry);
 		fields.put(entry.label(), field);
