@@ -42,7 +42,7 @@ record SpareDisks(Cluster cluster, Decisions decisions) {
 		String names = WordList.of(spare.stream().map(Disk::getName).toList());
 		if (decisions.agrees("disks", made.getName() + " would not use " + names + ", since it gets no DRBD copy.",
 				"It has no " + (spare.size() == 1 ? "such disk" : "such disks"),
-				"It has spares: partition them, so that it can take over a copy later", false)) {
+				"Give it the same as a spare, so that it can take over a copy later", false)) {
 			spare.forEach(disk -> takeFrom(disk, List.of(made)));
 		}
 	}

@@ -13,6 +13,7 @@ import org.clusterwright.core.properties.Property;
 import org.clusterwright.core.session.TypedValues.Typed;
 import org.clusterwright.dsl.ide.EditResult;
 import org.clusterwright.dsl.ide.ElementsInText;
+import org.clusterwright.model.design.Node;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.findings.Finding;
 import org.clusterwright.model.findings.Severity;
@@ -57,7 +58,17 @@ final class ElementCells {
 	}
 
 	private List<Finding> findings(EObject element) {
-		return tree.page().state().map(s -> first ? Things.parts(element).stream().flatMap(part -> s.findings().in(part).stream()).toList() : column.property().map(p -> s.findings().of(element, p)).orElse(List.of())).orElse(List.of());
+		FormState state = tree.page().state().orElse(null);
+		if (state == null) {
+			return List.of();
+		}
+		if (!first) {
+			return column.property().map(property -> state.findings().of(element, property)).orElse(List.of());
+		}
+		// A node is on several pages, and each marks it only for what can be fixed there.
+		return Things.parts(element).stream().flatMap(part -> state.findings().in(part).stream())
+				.filter(problem -> !(element instanceof Node) || state.findings().area(problem) == tree.page().area())
+				.toList();
 	}
 
 	/** All that can be seen of a cell, to know whether it has to be painted anew. */
