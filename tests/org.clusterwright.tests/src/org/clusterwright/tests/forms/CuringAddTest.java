@@ -33,7 +33,8 @@ class CuringAddTest {
 	void aProblemHasTheAddThatEndsIt(Code code, String title) {
 		ParsedDesign design = Designs.LANGUAGE.validate(DESIGN);
 		Finding problem = design.findings().stream().filter(one -> one.code() == code).findFirst().orElseThrow();
-		List<CuringAdd> cures = CuringAdd.of(problem, Regions.elementAt(design, problem.place().offset()).orElseThrow());
+		List<CuringAdd> cures = CuringAdd.of(problem,
+				Regions.elementAt(design, problem.place().offset()).orElseThrow());
 		assertEquals(title, cures.getFirst().edit().title());
 		assertEquals(cures.size(), cures.stream().map(cure -> cure.edit().id()).distinct().count());
 	}
