@@ -1,6 +1,7 @@
 package org.clusterwright.core.whatif;
 
 import java.util.List;
+
 import org.clusterwright.core.whatif.Improvement.Step;
 import org.clusterwright.model.design.Nic;
 import org.clusterwright.model.effective.EffectiveCluster;
@@ -13,7 +14,6 @@ import org.clusterwright.model.failure.Fence;
 import org.clusterwright.model.failure.Part;
 import org.clusterwright.model.failure.Prediction;
 import org.clusterwright.model.failure.Verdict;
-import org.clusterwright.model.failure.Wiring;
 import org.eclipse.emf.ecore.EObject;
 import org.eclipse.emf.ecore.util.EcoreUtil;
 
@@ -57,7 +57,7 @@ record FailureAdvice(String text, EObject element, Step step) {
 		EObject element = hasForm ? part.design() : node.design();
 		Cells cells = row.cells();
 		if (cells.verdict() == Verdict.UNKNOWN) {
-			return new FailureAdvice(row.summary(), element);
+			return CablingAdvice.forGap(cluster, row).orElseGet(() -> new FailureAdvice(row.summary(), element));
 		}
 		if (cells.verdict() == Verdict.RACE) {
 			return new FailureAdvice("Delay the fencing of one node.", fencing);
@@ -80,8 +80,8 @@ record FailureAdvice(String text, EObject element, Step step) {
 
 	private static FailureAdvice byPart(EffectiveCluster cluster, Part part, Prediction prediction, EObject element) {
 		return switch (part.kind()) {
-			case PDU, SUPPLY -> secondPdu(cluster, element);
-			case SWITCH, STACK, UPLINK -> secondSwitch(cluster);
+			case PDU, SUPPLY -> CablingAdvice.secondPdu(cluster, element);
+			case SWITCH, STACK, UPLINK -> CablingAdvice.secondSwitch(cluster);
 			case HYPERVISOR -> new FailureAdvice("Keep nodes and their fence devices on separate hypervisors.",
 					element);
 			case NETWORK -> prediction.lostAt().isPresent() ? secondLink(cluster, element)
@@ -93,37 +93,24 @@ record FailureAdvice(String text, EObject element, Step step) {
 					element instanceof Nic nic && nic.getBond() == null ? Step.ADD_BOND : Step.SHOW_FORM);
 			case DISK, RAID_MEMBER -> new FailureAdvice("Keep a second copy, with RAID or DRBD.", element);
 			case NODE, POWER, HEARTBEAT, BMC, QUORUM_DEVICE, REMOTE_NODE -> prediction.quorate().isEmpty()
-					? new FailureAdvice(prediction.summary() + " Add a node or a quorum device.", element,
-							Step.ADD_NODE)
-					: new FailureAdvice(prediction.summary() + " Check its fencing, and where its services may run.",
-							element);
+					? new FailureAdvice("Add a node or a quorum device.", element, Step.ADD_NODE)
+					: new FailureAdvice("Check its fencing, and where its services may run.", element);
 		};
-	}
-
-	private static FailureAdvice secondPdu(EffectiveCluster cluster, EObject element) {
-		boolean isMissing = cluster.nodes().stream().anyMatch(node -> cluster.hardware().pdus(node).size() < 2);
-		return new FailureAdvice("Feed each node from two PDUs.", element, isMissing ? Step.ADD_PDU : Step.SHOW_FORM);
-	}
-
-	/** The node's form has the table that says where its NICs are plugged in. */
-	private static FailureAdvice secondSwitch(EffectiveCluster cluster) {
-		return new FailureAdvice("Spread each bond over two independent switches.", cluster.nodes().getFirst().design(),
-				Wiring.of(cluster).switches().size() < 2 ? Step.ADD_SWITCH : Step.SHOW_FORM);
 	}
 
 	/** Nothing helps in the form of the network that fails, nor in that of a VLAN on the same cables. */
 	private static FailureAdvice secondLink(EffectiveCluster cluster, EObject failing) {
-		String text = "Give corosync a second link on another network.";
 		List<EffectiveNetwork> networks = cluster.networks().all();
 		List<String> failingLinks = networks.stream().filter(network -> network.design() == failing)
 				.map(network -> network.link().value()).filter(link -> !link.isEmpty()).toList();
 		for (EffectiveNetwork network : networks) {
 			if (network.design() != failing && !failingLinks.contains(network.link().value())
 					&& EcoreUtil.isAncestor(cluster.design(), network.design())) {
-				return new FailureAdvice(text, network.design(), Step.SHOW_SECOND_LINK);
+				return new FailureAdvice("Give corosync a second link on the network " + network.name().value() + ".",
+						network.design(), Step.SHOW_SECOND_LINK);
 			}
 		}
-		return new FailureAdvice(text, failing, Step.ADD_NETWORK);
+		return new FailureAdvice("Give corosync a second link on another network.", failing, Step.ADD_NETWORK);
 	}
 
 	private static FailureAdvice linkMonitor(EffectiveCluster cluster, EffectiveService service, EObject network) {

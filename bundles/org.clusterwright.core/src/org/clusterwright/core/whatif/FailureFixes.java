@@ -1,5 +1,6 @@
 package org.clusterwright.core.whatif;
 
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -8,6 +9,7 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+
 import org.clusterwright.core.whatif.FailureSummary.Fix;
 import org.clusterwright.dsl.ide.ClusterEditor;
 import org.clusterwright.dsl.ide.ClusterLanguage;
@@ -15,6 +17,7 @@ import org.clusterwright.dsl.ide.EditResult;
 import org.clusterwright.dsl.ide.ElementPath;
 import org.clusterwright.dsl.ide.ParsedDesign;
 import org.clusterwright.dsl.ide.Replacement;
+import org.clusterwright.dsl.ide.fixes.QuickFix;
 import org.clusterwright.dsl.ide.fixes.QuickFixes;
 import org.clusterwright.model.design.Block;
 import org.clusterwright.model.design.Cluster;
@@ -41,7 +44,7 @@ final class FailureFixes {
 	/** Problems that decide a failure's outcome, and whose quick fixes need no facts about the hardware. */
 	private static final Set<Code> CAUSES = Set.of(Code.FENCE_RACE, Code.TWO_NODE_LOST);
 
-	private record Candidate(String title, Supplier<EditResult> edit) {
+	private record Candidate(String title, String effect, Supplier<EditResult> edit) {
 	}
 
 	private record Trial(Fix fix, Map<List<Part>, Severity> outcomes) {
@@ -73,8 +76,17 @@ final class FailureFixes {
 	private Stream<Candidate> quickFixes() {
 		return Stream.concat(design.findings().stream(), design.silenced().stream())
 				.filter(finding -> CAUSES.contains(finding.code()))
-				.flatMap(finding -> QuickFixes.of(design, finding).stream().limit(1))
-				.map(fix -> new Candidate(fix.title(), () -> new QuickFixes(language).edit(design.text(), fix)));
+				.flatMap(finding -> QuickFixes.of(design, finding).stream().limit(1)
+						.map(fix -> candidate(finding.code(), fix)));
+	}
+
+	private Candidate candidate(Code cause, QuickFix fix) {
+		Supplier<EditResult> edit = () -> new QuickFixes(language).edit(design.text(), fix);
+		return cause == Code.FENCE_RACE
+				? new Candidate(fix.title(), "If the nodes lose contact, this one fences the other first, and goes on "
+						+ "running. If it fails itself, its services fail over that much later.", edit)
+				: new Candidate("Turn on two-node quorum",
+						"One node alone keeps quorum. If the nodes lose contact, fencing decides which goes on.", edit);
 	}
 
 	private Stream<Candidate> secondLinks(EffectiveCluster cluster, Matrix.Row row) {
@@ -91,9 +103,11 @@ final class FailureFixes {
 	}
 
 	private Candidate secondLink(Network network, boolean isRingOff) {
-		String title = "Add a second corosync link on " + network.getName() + (isRingOff ? ", with rrp passive" : "");
-		return new Candidate(title, () -> new ClusterEditor(language).edit(design.text(), ElementPath.of(network),
-				Network.class, found -> {
+		String title = "Add a second corosync link on " + network.getName();
+		String effect = "The network " + network.getName() + " also carries corosync's traffic, so the nodes stay in "
+				+ "contact if the first link fails." + (isRingOff ? " This turns on the redundant ring." : "");
+		return new Candidate(title, effect, () -> new ClusterEditor(language).edit(design.text(),
+				ElementPath.of(network), Network.class, found -> {
 					found.getRoles().add(NetworkRole.RING1);
 					if (isRingOff) {
 						Parameters.set(Parameters.section((Cluster) found.eContainer(), "totem"), "rrp", "passive");
@@ -118,6 +132,7 @@ final class FailureFixes {
 			return Optional.empty();
 		}
 		return Optional.of(new Candidate("Move services off a node that cannot ping the gateway " + gateway.get(),
+				"Each node pings " + gateway.get() + ". If one gets no answer, its services move to a node that does.",
 				() -> new ClusterEditor(language).edit(design.text(), edited -> {
 					for (ElementPath service : services) {
 						Parameters.set((Block) service.find(edited).orElseThrow(), "ping", gateway.get());
@@ -137,7 +152,11 @@ final class FailureFixes {
 				Matrix.singles(Stacks.effective(edited.root().orElseThrow()), canceled));
 		boolean harms = before.entrySet().stream()
 				.anyMatch(old -> after.getOrDefault(old.getKey(), Severity.ERROR).compareTo(old.getValue()) < 0);
-		return harms ? Optional.empty() : Optional.of(new Trial(new Fix(candidate.title(), edit), after));
+		if (harms) {
+			return Optional.empty();
+		}
+		int survived = Collections.frequency(after.values(), Severity.INFO);
+		return Optional.of(new Trial(new Fix(candidate.title(), candidate.effect(), edit, survived), after));
 	}
 
 	private static List<Code> problems(ParsedDesign of) {

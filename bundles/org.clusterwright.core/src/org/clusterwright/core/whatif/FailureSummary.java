@@ -39,9 +39,10 @@ public record FailureSummary(int survived, int notSurvived, int uncertain, List<
 	 * @param element where the advice is followed
 	 * @param cases   how many failures it stands for, such as one for each node
 	 * @param step    how the advice is followed if there is no fix
+	 * @param brief   what fails and what comes of it, as a sentence
 	 */
 	public record Weakness(Verdict verdict, List<Word> words, String outcome, String advice, ElementPath element,
-			Optional<Fix> fix, int cases, Kind kind, Improvement.Step step) {
+			Optional<Fix> fix, int cases, Kind kind, Improvement.Step step, String brief) {
 		public enum Kind {
 			/** It takes no failure. */
 			NEVER_STARTS,
@@ -53,7 +54,7 @@ public record FailureSummary(int survived, int notSurvived, int uncertain, List<
 
 		public Weakness(Verdict verdict, List<Word> words, String outcome, String advice, ElementPath element,
 				Optional<Fix> fix, int cases, Kind kind) {
-			this(verdict, words, outcome, advice, element, fix, cases, kind, Improvement.Step.SHOW_FORM);
+			this(verdict, words, outcome, advice, element, fix, cases, kind, Improvement.Step.SHOW_FORM, outcome);
 		}
 
 		public Weakness(Verdict verdict, List<Word> words, String outcome, String advice, ElementPath element,
@@ -75,8 +76,18 @@ public record FailureSummary(int survived, int notSurvived, int uncertain, List<
 	public record Word(String text, boolean isName) {
 	}
 
-	/** An edit of the design's text after which the failure is predicted to be survived. */
-	public record Fix(String title, EditResult.Edited edit) {
+	/**
+	 * An edit of the design's text after which the failure is predicted to be survived.
+	 *
+	 * @param effect   how the cluster will behave, in sentences
+	 * @param survived how many single failures the design survives with it
+	 */
+	public record Fix(String title, String effect, EditResult.Edited edit, int survived) {
+		/** @deprecated It says nothing of the effect, and counts no failures. */
+		@Deprecated
+		public Fix(String title, EditResult.Edited edit) {
+			this(title, "", edit, 0);
+		}
 	}
 
 	/** For a design with nodes and without errors. Slow; the result is incomplete once canceled. */
@@ -96,7 +107,8 @@ public record FailureSummary(int survived, int notSurvived, int uncertain, List<
 			Weakness.Kind kind = fix.isPresent() || FailureAdvice.canHelp(cluster, row) ? Weakness.Kind.AVOIDABLE
 					: Weakness.Kind.BEYOND_DESIGN;
 			weaknesses.add(new Weakness(row.cells().verdict(), words(row), row.summary(), advice.text(),
-					ElementPath.of(advice.element()), fix, row.cases().size(), kind, advice.step()));
+					ElementPath.of(advice.element()), fix, row.cases().size(), kind, advice.step(),
+					FailureSentence.of(cluster, row)));
 		}
 		return new FailureSummary(count(matrix, Severity.INFO), count(matrix, Severity.ERROR),
 				count(matrix, Severity.WARNING), List.copyOf(weaknesses));
@@ -109,7 +121,8 @@ public record FailureSummary(int survived, int notSurvived, int uncertain, List<
 				List.of(new Word(stopped.subject(), true), new Word("would never start", false)), cause,
 				cause + " " + stopped.advice(),
 				ElementPath.of(EcoreUtil.isAncestor(cluster.design(), element) ? element : cluster.design()),
-				Optional.empty(), 1, Weakness.Kind.NEVER_STARTS);
+				Optional.empty(), 1, Weakness.Kind.NEVER_STARTS, Improvement.Step.SHOW_FORM,
+				stopped.subject() + " would never start.");
 	}
 
 	/** False if it is an outage only because a service never starts, so that advice on the part would mislead. */

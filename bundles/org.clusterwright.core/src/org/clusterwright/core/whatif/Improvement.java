@@ -22,12 +22,19 @@ public record Improvement(String title, List<Weakness> weaknesses) {
 		SHOW_SECOND_LINK,
 		/** The element is a service that can ping an address. */
 		SHOW_PING,
+		/** The element is the only NIC, BMC or PDU without a switch. */
+		SHOW_SWITCH,
+		/** The element is the first of several NICs, BMCs or PDUs whose switches need a look. */
+		SHOW_CABLES,
+		/** The element is a power supply whose PDU must be chosen. */
+		SHOW_POWER_CORD,
 		ADD_FENCE_DEVICE,
 		ADD_NETWORK,
 		ADD_NODE,
 		ADD_BOND,
 		ADD_SWITCH,
 		ADD_PDU,
+		ADD_POWER_SUPPLY,
 		ADD_RESOURCE
 	}
 
@@ -60,7 +67,8 @@ public record Improvement(String title, List<Weakness> weaknesses) {
 			}
 		}
 		if (!unavoidable.isEmpty()) {
-			all.add(new Improvement("No setting of the cluster can prevent that.", List.copyOf(unavoidable)));
+			all.add(new Improvement("No setting prevents that. Keep its switches and cables redundant.",
+					List.copyOf(unavoidable)));
 		}
 		return List.copyOf(all);
 	}

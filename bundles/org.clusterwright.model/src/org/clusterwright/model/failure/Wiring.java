@@ -207,11 +207,13 @@ public final class Wiring {
 		return Stream.concat(physical, backing).distinct().filter(path -> cluster.nodes().stream().allMatch(n -> cluster.partitions().of(n).knowsNothingOf(path))).toList();
 	}
 
-	Optional<String> switchGap() {
+	/** The sentence of {@link #gaps} on missing switches and cables. */
+	public Optional<String> switchGap() {
 		return knownGaps.computeIfAbsent(Part.Kind.SWITCH, kind -> findSwitchGap());
 	}
 
-	Optional<String> powerGap() {
+	/** The sentence of {@link #gaps} on missing power supplies and cords. */
+	public Optional<String> powerGap() {
 		return knownGaps.computeIfAbsent(Part.Kind.PDU, kind -> findPowerGap());
 	}
 
@@ -228,8 +230,8 @@ public final class Wiring {
 		return unfed.isEmpty() ? Optional.empty() : Optional.of("The design does not say what powers " + Phrases.nodes(unfed) + ". Add 'psu NAME on PDU outlet N'.");
 	}
 
-	/** The NICs, BMCs and PDUs that are in use and have no switch, by their names as parts. */
-	private List<String> unplugged() {
+	/** The NICs, BMCs and PDUs that are in use and have no switch. Some may be {@link StandIn}s. */
+	public List<Plugged> withoutSwitch() {
 		Set<Plugged> used = new LinkedHashSet<>();
 		for (EffectiveNode node : cluster.nodes()) {
 			cluster.networks().all().forEach(n -> used.addAll(links(node, n)));
@@ -237,9 +239,14 @@ public final class Wiring {
 			used.addAll(cluster.hardware().pdus(node));
 			implied().supplies(node).forEach(supply -> used.add(supply.getPdu()));
 		}
+		return used.stream().filter(p -> p.getSwitch() == null).toList();
+	}
+
+	/** The same by their names as parts, and the networks for which a node has no NIC. */
+	private List<String> unplugged() {
 		Stream<String> undescribed = cluster.nodes().stream().flatMap(n -> cluster.networks().all().stream().filter(x -> links(n, x).isEmpty())
 				.flatMap(x -> Parts.of(cluster).network(n, x).stream())).map(Part::name);
-		return Stream.concat(used.stream().filter(p -> p.getSwitch() == null).flatMap(p -> Parts.of(cluster).at(p).stream().limit(1)).map(Part::name), undescribed).toList();
+		return Stream.concat(withoutSwitch().stream().flatMap(p -> Parts.of(cluster).at(p).stream().limit(1)).map(Part::name), undescribed).toList();
 	}
 
 	/** One port for each cable between two switches, also if the design describes both ends. */

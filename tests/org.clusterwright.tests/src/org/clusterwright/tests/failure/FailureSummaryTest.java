@@ -54,5 +54,6 @@ class FailureSummaryTest {
 		String fixed = Replacement.apply(text, split.fix().orElseThrow().edit().replacements());
 		assertEquals(text, fixed.replace(" ring1", ""));
 		assertEquals(summary.survived() + 1, summary(fixed).survived());
+		assertEquals(summary.survived() + 1, split.fix().orElseThrow().survived());
 	}
 }

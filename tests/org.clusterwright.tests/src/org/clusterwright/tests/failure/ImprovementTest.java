@@ -45,8 +45,8 @@ class ImprovementTest {
 	void theTutorialHasOneRowForEachChange() {
 		String text = Designs.read("examples/an-clusterA.cluster");
 		List<Improvement> all = of(text);
-		assertEquals(List.of("Add a second corosync link on sn, with rrp passive.", "Feed each node from two PDUs.",
-				"Let an-node01 win: add 'delay 15s' to its first call."),
+		assertEquals(List.of("Add a second corosync link on sn.", "Feed each node from two PDUs.",
+				"Let an-node01 win a fence race: delay its fencing by 15s."),
 				all.stream().map(Improvement::title).toList());
 		assertEquals(List.of(1, 1, 5), all.stream().map(Improvement::cases).toList());
 		assertEquals(Step.ADD_PDU, all.get(1).worst().step());
@@ -79,6 +79,34 @@ class ImprovementTest {
 			assertEquals(summary.notSurvived() + summary.uncertain(), all.stream().mapToInt(Improvement::cases).sum());
 			assertEquals(1, all.stream().filter(one -> one.worst().step() == Step.ADD_PDU).count());
 		}
+	}
+
+	@Test
+	void aMissingCableLeadsToItsEndAndQuotesNoSource() {
+		String cabled = Designs.read("examples/nfs.cluster").replaceFirst("network ", "switch a switch b network ")
+				.replaceAll("(nic eth[02] .* in \\w+|bmc [0-9.]+)", "$1 via a")
+				.replaceAll("(nic eth[13] .* in \\w+)", "$1 via b");
+		assertEquals("pdu1", ((Named) place(cabled, Step.SHOW_CABLES)).getName());
+		String one = cabled.replaceFirst("pdu pdu1 address [0-9.]+", "$0 via b");
+		assertEquals("pdu2", ((Named) place(one, Step.SHOW_SWITCH)).getName());
+		assertEquals(List.of("Choose the switch that pdu2 is plugged into."),
+				of(one).stream().map(Improvement::title).toList());
+		assertEquals(Step.ADD_SWITCH,
+				of(cabled.replace(" via b", "").replace(" switch b", "")).getFirst().worst().step());
+	}
+
+	@Test
+	void aMisplacedPowerCordLeadsToItsSupply() {
+		String text = Designs.read("examples/service.cluster")
+				.replace("psu2 on pdu2 outlet ", "psu2 on pdu1 outlet 1")
+				.replace("call pdu2 plug ", "call pdu1 plug 1");
+		assertEquals("psu2", ((Named) place(text, Step.SHOW_POWER_CORD)).getName());
+	}
+
+	@Test
+	void anOutageNamesItsServices() {
+		assertEquals("If pdu1 fails, the service proxy stays down.",
+				of(Designs.read("examples/galera.cluster")).getFirst().worst().brief());
 	}
 
 	@Test

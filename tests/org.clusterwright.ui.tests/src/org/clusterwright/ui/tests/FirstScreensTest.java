@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+
 import org.clusterwright.core.diagram.Scene;
 import org.clusterwright.core.diagram.StorageDiagram;
 import org.clusterwright.ui.Preferences;
@@ -28,6 +29,7 @@ import org.eclipse.swt.widgets.Composite;
 import org.eclipse.swt.widgets.Control;
 import org.eclipse.swt.widgets.Event;
 import org.eclipse.swt.widgets.Text;
+import org.eclipse.swt.widgets.Tree;
 import org.eclipse.ui.PlatformUI;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -151,7 +153,7 @@ class FirstScreensTest {
 	@Test
 	void theTutorialBeginsWithItsDiagramAndHasARowForEachChange() throws Exception {
 		Composite form = FormWalk.show(FormWalk.open(Workbench.tutorialText()), "overview");
-		assertEquals(List.of("Fix", "Add\u2026", "Fix"), Workbench.all(Button.class,
+		assertEquals(List.of("Fix\u2026", "Add\u2026", "Fix\u2026"), Workbench.all(Button.class,
 				Workbench.find(Button.class, "overview.add").getParent()).stream().map(Button::getText).toList());
 		Control picture = Workbench.find(Control.class, "overview.picture");
 		assertTrue(picture.getSize().y > 100 && form.getDisplay().map(picture, form, 0, 0).y < 30);
@@ -209,6 +211,36 @@ class FirstScreensTest {
 		follow(new ExampleDesign("guests").text().replaceFirst("gateway [0-9.]+", ""), "services.vm-ping");
 		Workbench.closeEditors();
 		follow(new ExampleDesign("three-nodes").text(), "network.ring1");
+	}
+
+	@Test
+	void showLeadsToWhatHasNoSwitch() throws Exception {
+		String cabled = new ExampleDesign("nfs").text().replaceFirst("network ", "switch a switch b network ")
+				.replaceAll("(nic eth[02] .* in \\w+|bmc [0-9.]+)", "$1 via a")
+				.replaceAll("(nic eth[13] .* in \\w+)", "$1 via b");
+		follow(cabled.replaceFirst("pdu pdu1 address [0-9.]+", "$0 via b"), "network.pdu-switch");
+		assertEquals("pdu2", Workbench.find(Text.class, "network.pdu-name").getText());
+		Workbench.await(() -> Workbench.look(Text.class, "notice.text")
+				.filter(notice -> notice.getText().contains("pdu2 is plugged into")).isPresent(), "no advice");
+		Workbench.closeEditors();
+		follow(cabled, "network.cables");
+		Tree cables = Workbench.find(Tree.class, "network.cables");
+		Workbench.await(() -> cables.getSelectionCount() == 1 && cables.getSelection()[0].getText().equals("pdu1"),
+				"pdu1 is not selected");
+	}
+
+	@Test
+	void showLeadsToThePowerCordOrTheCableOfANode() throws Exception {
+		String design = new ExampleDesign("nfs").text();
+		follow(design.replace("psu2 on pdu2 outlet ", "psu2 on pdu1 outlet 1")
+				.replace("call pdu2 plug ", "call pdu1 plug 1"), "network.psu-pdu");
+		String cabled = design.replaceFirst("network ", "switch a switch b network ")
+				.replaceAll("(nic eth[02] .* in \\w+|bmc [0-9.]+)", "$1 via a")
+				.replaceAll("(nic eth[13] .* in \\w+|pdu \\w+ address [0-9.]+)", "$1 via b");
+		Workbench.closeEditors();
+		follow(cabled.replaceFirst("(bmc [0-9.]+) via a", "$1"), "network.bmc-switch");
+		Workbench.closeEditors();
+		follow(cabled.replaceFirst("(in bond0) via a", "$1"), "network.nic-switch");
 	}
 
 	private static void follow(String design, String field) throws Exception {

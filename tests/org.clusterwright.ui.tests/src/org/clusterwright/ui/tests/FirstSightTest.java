@@ -149,8 +149,16 @@ class FirstSightTest {
 				.replace(" ring1", "");
 		DesignEditor editor = FormWalk.open(text);
 		FormWalk.show(editor, "overview");
-		Workbench.find(Button.class, "overview.fix").notifyListeners(SWT.Selection, new Event());
+		Button fix = Workbench.find(Button.class, "overview.fix");
+		Clicks.dialogs(Clicks.button("Cancel"));
+		fix.notifyListeners(SWT.Selection, new Event());
+		Idle.await();
+		assertEquals(text, editor.document().get());
+		Clicks.dialogs(shells -> Workbench.look(StyledText.class, "fix.difference")
+				.filter(lines -> lines.getText().contains("ring1")).isPresent(), Clicks.button("Change the Design"));
+		fix.notifyListeners(SWT.Selection, new Event());
 		Workbench.await(() -> !editor.document().get().equals(text), "no edit");
+		assertTrue(Workbench.find(Text.class, "notice.text").getText().contains("Ctrl+Z"));
 		editor.undo();
 		Workbench.await(() -> editor.document().get().equals(text), "not undone");
 	}

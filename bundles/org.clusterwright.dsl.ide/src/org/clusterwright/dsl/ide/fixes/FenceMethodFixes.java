@@ -248,7 +248,7 @@ public final class FenceMethodFixes {
 	private static Stream<Cure> delay(Problem problem, int index) {
 		List<Node> nodes = Statements.all(problem.cluster(), Node.class);
 		return index >= nodes.size() ? Stream.empty() : firstCall(nodes.get(index)).filter(FenceMethodFixes::canWait).stream()
-				.flatMap(c -> problem.change(c, "Let " + nodes.get(index).getName() + " win: add 'delay 15s' to its first call", x -> {
+				.flatMap(c -> problem.change(c, "Let " + nodes.get(index).getName() + " win a fence race: delay its fencing by 15s", x -> {
 					Node winner = EObjects.above(x, Node.class);
 					Statements.all((Cluster) winner.eContainer(), Node.class).stream().filter(n -> n != winner).forEach(n -> firstCall(n).ifPresent(FenceMethodFixes::atOnce));
 					Parameters.set(x, "delay", "15s");

@@ -6,10 +6,12 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+
 import org.clusterwright.core.session.ClusterSnapshot;
 import org.clusterwright.core.whatif.FailureSummary;
 import org.clusterwright.core.whatif.FailureSummary.Weakness;
 import org.clusterwright.core.whatif.Improvement;
+import org.clusterwright.model.failure.Verdict;
 import org.clusterwright.model.text.XmlEscape;
 import org.clusterwright.ui.editor.forms.DesignFormPage;
 import org.clusterwright.ui.editor.forms.FormSection;
@@ -84,14 +86,14 @@ final class FailureList {
 		for (int i = 0; i < improvements.size(); i++) {
 			Improvement improvement = improvements.get(i);
 			texts.add(improvement.title() + action(i).id());
-			improvement.weaknesses().forEach(one -> texts.add(OutcomeBadge.text(one) + one.title() + one.outcome()));
+			improvement.weaknesses().forEach(one -> texts.add(OutcomeBadge.text(one) + one.brief() + one.outcome()));
 		}
 		return texts;
 	}
 
 	/** A row outlives an edit that changes none of its words, so its action is made when it is needed. */
 	private ImprovementAction action(int index) {
-		return new ImprovementAction(page, snapshot, improvements.get(index).worst());
+		return new ImprovementAction(page, snapshot, improvements.get(index));
 	}
 
 	/** First a line for each failure, then the change that helps against them. */
@@ -102,12 +104,12 @@ final class FailureList {
 			Weakness weakness = weaknesses.get(i);
 			int first = lines.getChildren().length;
 			new OutcomeBadge(lines, weakness);
-			String markup = XmlEscape.TEXT.escape(NLS.bind(sentence(weakness), weakness.title()));
+			String markup = XmlEscape.TEXT.escape(weakness.brief());
 			if (i == weaknesses.size() - 1) {
 				String change = XmlEscape.TEXT.escape(improvement.title());
 				markup += "<br/>" + (improvement.hasAction() ? "<b>" + change + "</b>" : change);
 			}
-			addText(markup, weakness.outcome(), improvement.hasAction() ? 1 : 2);
+			addText(markup, tip(weakness), improvement.hasAction() ? 1 : 2);
 			if (i == 0) {
 				if (improvement.hasAction()) {
 					addButton(index);
@@ -116,6 +118,11 @@ final class FailureList {
 						.forEach(control -> ((GridData) control.getLayoutData()).verticalIndent = ROW_GAP);
 			}
 		}
+	}
+
+	/** The reason for an unknown outcome quotes the language, and the row has said it in the forms' words. */
+	private static String tip(Weakness weakness) {
+		return weakness.verdict() == Verdict.UNKNOWN ? "" : weakness.outcome();
 	}
 
 	private void addText(String markup, String tip, int columns) {
@@ -137,18 +144,5 @@ final class FailureList {
 				AccessibleListener.getNameAdapter(e -> e.result = button.getText() + ": " + improvement.title()));
 		GridDataFactory.swtDefaults().align(SWT.FILL, SWT.END).span(1, improvement.weaknesses().size())
 				.applyTo(button);
-	}
-
-	private static String sentence(Weakness weakness) {
-		if (weakness.kind() == Weakness.Kind.NEVER_STARTS) {
-			return "{0}.";
-		}
-		return switch (weakness.verdict()) {
-			case RACE -> OverviewMessages.overview_ifRace;
-			case OUTAGE -> OverviewMessages.overview_ifOutage;
-			case BLOCKED -> OverviewMessages.overview_ifBlocked;
-			case DATA_AT_RISK -> OverviewMessages.overview_ifDataAtRisk;
-			default -> OverviewMessages.overview_ifUnknown;
-		};
 	}
 }

@@ -105,6 +105,11 @@ public final class OverviewMessages extends NLS {
 	public static String overview_nextMacs;
 	public static String overview_moreFailures;
 	public static String overview_fix;
+	public static String overview_fixWindow;
+	public static String overview_fixHelps;
+	public static String overview_fixSurvives;
+	public static String overview_fixApply;
+	public static String overview_fixed;
 	public static String overview_show;
 	public static String overview_showError;
 	public static String overview_showProblem;
@@ -123,10 +128,15 @@ public final class OverviewMessages extends NLS {
 	public static String overview_sameFix;
 	public static String overview_add;
 	public static String overview_pictureTip;
+	@Deprecated
 	public static String overview_ifRace;
+	@Deprecated
 	public static String overview_ifOutage;
+	@Deprecated
 	public static String overview_ifBlocked;
+	@Deprecated
 	public static String overview_ifDataAtRisk;
+	@Deprecated
 	public static String overview_ifUnknown;
 
 	static {
