@@ -180,6 +180,15 @@ public record Delivery(ParsedDesign design, Plan plan, boolean managedOnly, Opti
 				+ (hasNext ? "\nOn the node that it names, run as root in the bundle's folder: " + command : "");
 	}
 
+	/** The new guests that would boot from an empty disk, because they have nothing to install from. */
+	public List<String> guestsWithoutSystem() {
+		List<String> names = new ArrayList<>(managedOnly && change.isEmpty() ? List.of()
+				: Shortfall.guestsWithoutSystem(cluster()));
+		change.ifPresent(since -> since.earlier().cluster().guests().all()
+				.forEach(guest -> names.remove(guest.name().value())));
+		return names;
+	}
+
 	/**
 	 * Sentences on renewing the user's files.
 	 *

@@ -4,11 +4,13 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 import org.clusterwright.core.logs.VisibleText;
 import org.clusterwright.core.packing.PackingItem;
 import org.clusterwright.core.packing.PackingItem.Kind;
 import org.clusterwright.core.packing.Shipment;
+import org.clusterwright.model.effective.EffectiveCluster;
 
 /** Sums up what bundles do not carry of their packing list. */
 public final class Shortfall {
@@ -41,6 +43,26 @@ public final class Shortfall {
 	public static boolean isCollectable(Shipment shipment, boolean isOnline) {
 		return shipment.list().items().stream().filter(item -> !shipment.includes(item))
 				.anyMatch(item -> item.isPackage() && !isOnline || item.kind() == Kind.IMAGE);
+	}
+
+	/** What collecting would fetch, such as "27 packages and 1 container image". Absent if that is nothing. */
+	public static Optional<String> uncollected(Shipment shipment) {
+		List<PackingItem> missing = shipment.list().items().stream().filter(item -> !shipment.includes(item)).toList();
+		List<String> counts = new ArrayList<>();
+		count(missing.stream().filter(PackingItem::isPackage).count(), Kind.PACKAGE).ifPresent(counts::add);
+		count(missing.stream().filter(item -> item.kind() == Kind.IMAGE).count(), Kind.IMAGE).ifPresent(counts::add);
+		return counts.isEmpty() ? Optional.empty() : Optional.of(String.join(" and ", counts));
+	}
+
+	private static Optional<String> count(long count, Kind kind) {
+		return count == 0 ? Optional.empty() : Optional.of(count + " " + kind.label() + (count > 1 ? "s" : ""));
+	}
+
+	/** The guests that have no installation source. An image file is on the packing list instead. */
+	public static List<String> guestsWithoutSystem(EffectiveCluster cluster) {
+		return cluster.guests().all().stream().filter(guest -> guest.disks().size() > guest.images().size())
+				.filter(guest -> guest.settingOrDefault("install").value().equals("import"))
+				.map(guest -> guest.name().value()).toList();
 	}
 
 	/** With a folder, the shipment's warnings say where each file belongs. */

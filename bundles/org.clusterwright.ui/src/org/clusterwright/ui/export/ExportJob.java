@@ -75,18 +75,21 @@ final class ExportJob extends Job {
 		}
 		List<String> notes = new ArrayList<>();
 		unsaved.ifPresent(name -> notes.add(NLS.bind(Messages.exported_unsaved, name)));
-		notes.addAll(PackingState.summary(shipment, isOnline, ExportMessages.lacks, ExportMessages.complete));
+		notes.addAll(PackingState.summary(delivery, shipment, isOnline, ExportMessages.lacks, ExportMessages.complete));
 		if (shipment.isSealed()) {
 			notes.add(ExportMessages.keepPassphrase);
 		}
-		written.warnings().forEach(warning -> notes.add(PackingState.sentence(warning)));
+		written.warnings().stream().map(PackingState::sentence).forEach(notes::add);
 		boolean needsAttention = unsaved.isPresent() || !written.warnings().isEmpty()
-				|| !Shortfall.of(shipment, isOnline).isEmpty();
+				|| !PackingState.missing(delivery, shipment, isOnline).isEmpty();
+		Optional<String> warning = Shortfall.uncollected(shipment).filter(what -> !isOnline)
+				.map(what -> NLS.bind(ExportMessages.uncollectedChosen, what))
+				.or(() -> needsAttention ? Optional.of(ExportMessages.attention) : Optional.empty());
 		String next = steps(written.archives().get(0).name());
 		if (!shell.isDisposed()) {
 			shell.getDisplay().asyncExec(() -> {
 				if (!shell.isDisposed()) {
-					new ExportedDialog(shell, written, this::describe, notes, needsAttention, next).open();
+					new ExportedDialog(shell, written, this::describe, notes, warning, next).open();
 				}
 			});
 		}

@@ -7,6 +7,8 @@ public final class ExportMessages extends NLS {
 	public static String also;
 	public static String alsoHint;
 	public static String attention;
+	public static String atSite;
+	public static String beforeLeaving;
 	public static String bring;
 	public static String cancelCollecting;
 	public static String canceled;
@@ -31,8 +33,11 @@ public final class ExportMessages extends NLS {
 	public static String keepPassphrase;
 	public static String lacks;
 	public static String moreOptions;
+	public static String mib;
 	public static String noFolderYet;
 	public static String nothingElse;
+	public static String noSystem;
+	public static String noSystemYet;
 	public static String ofCluster;
 	public static String ofNode;
 	public static String offline;
@@ -56,6 +61,9 @@ public final class ExportMessages extends NLS {
 	public static String stepRpm;
 	public static String stepTar;
 	public static String unsaved;
+	public static String uncollected;
+	public static String uncollectedAnyway;
+	public static String uncollectedChosen;
 	public static String willLack;
 
 	static {

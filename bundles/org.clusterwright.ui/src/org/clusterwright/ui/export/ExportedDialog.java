@@ -1,6 +1,7 @@
 package org.clusterwright.ui.export;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -10,8 +11,10 @@ import org.clusterwright.ui.Messages;
 import org.eclipse.jface.dialogs.IDialogConstants;
 import org.eclipse.jface.dialogs.IMessageProvider;
 import org.eclipse.jface.layout.GridDataFactory;
+import org.eclipse.jface.resource.JFaceResources;
 import org.eclipse.osgi.util.NLS;
 import org.eclipse.swt.SWT;
+import org.eclipse.swt.custom.StyledText;
 import org.eclipse.swt.dnd.Clipboard;
 import org.eclipse.swt.dnd.TextTransfer;
 import org.eclipse.swt.dnd.Transfer;
@@ -22,7 +25,6 @@ import org.eclipse.swt.widgets.Shell;
 import org.eclipse.swt.widgets.Table;
 import org.eclipse.swt.widgets.TableColumn;
 import org.eclipse.swt.widgets.TableItem;
-import org.eclipse.swt.widgets.Text;
 
 /** What was written, with the sums that tell later whether an archive is still the one that was made here, and what to do with it. */
 final class ExportedDialog extends AreaDialog {
@@ -31,58 +33,74 @@ final class ExportedDialog extends AreaDialog {
 	private static final int KIBI = 1024;
 	private static final int WIDTH = 720;
 	private static final int ROWS = 5;
-	private static final int NOTE_LINES = 6;
+	private static final int NOTE_LINES = 9;
 
 	private final BundleExport.Result.Written written;
 	private final Function<BundleExport.Archive, String> contents;
 	private final List<String> notes;
-	private final boolean needsAttention;
+	private final Optional<String> warning;
 	private final String firstSteps;
 
 	/** @param notes what the bundles lack, and the warnings */
 	ExportedDialog(Shell parent, BundleExport.Result.Written written, Function<BundleExport.Archive, String> contents,
-			List<String> notes, boolean needsAttention, String firstSteps) {
+			List<String> notes, Optional<String> warning, String firstSteps) {
 		super(parent, Messages.export_window, 1);
 		this.written = written;
 		this.contents = contents;
 		this.notes = notes;
-		this.needsAttention = needsAttention;
+		this.warning = warning;
 		this.firstSteps = firstSteps;
 		setBlockOnOpen(false);
 	}
 
 	@Override
 	protected void fill(Composite area) {
+		createTable(area);
+		heading(area, ExportMessages.beforeLeaving);
+		StyledText lacks = Notes.create(area, "exported.lacks");
+		Notes.show(lacks, String.join("\n", notes));
+		int height = Math.min(lacks.getLineHeight() * NOTE_LINES, lacks.computeSize(WIDTH, SWT.DEFAULT).y);
+		GridDataFactory.fillDefaults().grab(true, true).hint(WIDTH, height).applyTo(lacks);
+		heading(area, ExportMessages.atSite);
 		Label next = new Label(area, SWT.WRAP);
 		next.setText(firstSteps);
 		next.setData("org.clusterwright.id", "exported.next");
 		GridDataFactory.fillDefaults().grab(true, false).hint(WIDTH, SWT.DEFAULT).applyTo(next);
+		setTitle(NLS.bind(Messages.exported_title, written.archives().size(), written.directory()));
+		warning.ifPresentOrElse(text -> setMessage(text, IMessageProvider.WARNING),
+				() -> setMessage(Messages.exported_message));
+	}
+
+	private static void heading(Composite area, String text) {
+		Label label = new Label(area, SWT.NONE);
+		label.setText(text);
+		label.setFont(JFaceResources.getFontRegistry().getBold(JFaceResources.DIALOG_FONT));
+	}
+
+	private void createTable(Composite area) {
 		Table table = new Table(area, SWT.BORDER | SWT.FULL_SELECTION | SWT.MULTI);
 		table.setHeaderVisible(true);
+		// A scroll bar that hides would not show that there is more.
+		table.setScrollbarsMode(SWT.NONE);
 		table.setData("org.clusterwright.id", "exported.archives");
-		GridDataFactory.fillDefaults().grab(true, true).hint(WIDTH, table.getItemHeight() * ROWS).applyTo(table);
 		for (String title : new String[] {Messages.exported_name, ExportMessages.contents, Messages.exported_size}) {
 			new TableColumn(table, title.equals(Messages.exported_size) ? SWT.RIGHT : SWT.NONE).setText(title);
 		}
 		for (BundleExport.Archive archive : written.archives()) {
-			new TableItem(table, SWT.NONE).setText(new String[] {archive.name(), contents.apply(archive),
-					NLS.bind(Messages.exported_kib, (archive.size() + KIBI - 1) / KIBI)});
+			new TableItem(table, SWT.NONE)
+					.setText(new String[] {archive.name(), contents.apply(archive), size(archive.size())});
 		}
 		for (TableColumn column : table.getColumns()) {
 			column.pack();
 		}
-		Text lacks = new Text(area, SWT.MULTI | SWT.WRAP | SWT.READ_ONLY | SWT.V_SCROLL | SWT.BORDER);
-		lacks.setText(String.join("\n", notes));
-		// A scroll bar that hides would not show that there is more.
-		lacks.setScrollbarsMode(SWT.NONE);
-		lacks.setData("org.clusterwright.id", "exported.lacks");
-		GridDataFactory.fillDefaults().grab(true, true).hint(WIDTH, lacks.getLineHeight() * NOTE_LINES).applyTo(lacks);
-		setTitle(NLS.bind(Messages.exported_title, written.archives().size(), written.directory()));
-		if (!needsAttention) {
-			setMessage(Messages.exported_message);
-		} else {
-			setMessage(ExportMessages.attention, IMessageProvider.WARNING);
-		}
+		// Only a table with rows knows their height.
+		int height = table.getHeaderHeight() + table.getItemHeight() * Math.min(ROWS, table.getItemCount());
+		GridDataFactory.fillDefaults().grab(true, false).hint(WIDTH, height).applyTo(table);
+	}
+
+	private static String size(long bytes) {
+		long kib = (bytes + KIBI - 1) / KIBI;
+		return kib < 10 * KIBI ? NLS.bind(Messages.exported_kib, kib) : NLS.bind(ExportMessages.mib, kib / KIBI);
 	}
 
 	@Override

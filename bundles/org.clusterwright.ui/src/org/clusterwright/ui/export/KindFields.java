@@ -52,6 +52,10 @@ final class KindFields {
 		enable();
 	}
 
+	boolean isFirst() {
+		return first.getSelection();
+	}
+
 	boolean isAnswered() {
 		return first.getSelection() || change.getSelection();
 	}

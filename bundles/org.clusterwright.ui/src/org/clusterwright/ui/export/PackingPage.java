@@ -3,7 +3,6 @@ package org.clusterwright.ui.export;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -37,8 +36,8 @@ import org.eclipse.swt.widgets.TableItem;
 
 /** Shows the packing list and how much of it the bundles will carry, and collects the rest. */
 final class PackingPage extends WizardPage {
-	private static final int ROWS = 7;
-	private static final int ADVICE_LINES = 8;
+	private static final int ROWS = 6;
+	private static final int ADVICE_LINES = 9;
 	private static final int WIDTH = 760;
 	private static final int TYPING_MILLIS = 300;
 	/** The output is fetched at this pace, so that no flood of lines can stall the window. */
@@ -60,7 +59,10 @@ final class PackingPage extends WizardPage {
 	private Button script;
 	private Button refresh;
 	private Button more;
+	private Button anyway;
 	private ProgressBar progress;
+	/** Null while the folder is being read or filled. */
+	private PackingState shown;
 	/** Null unless it collects. */
 	private CollectJob job;
 	private boolean isCanceled;
@@ -80,11 +82,7 @@ final class PackingPage extends WizardPage {
 	public void createControl(Composite parent) {
 		Composite page = new Composite(parent, SWT.NONE);
 		GridLayoutFactory.swtDefaults().margins(10, 10).applyTo(page);
-		advice = new StyledText(page, SWT.MULTI | SWT.WRAP | SWT.READ_ONLY | SWT.V_SCROLL | SWT.BORDER);
-		// A scroll bar that hides would not show that there is more.
-		advice.setScrollbarsMode(SWT.NONE);
-		advice.setMargins(4, 2, 4, 2);
-		advice.setData("org.clusterwright.id", "export.packing.advice");
+		advice = Notes.create(page, "export.packing.advice");
 		GridDataFactory.fillDefaults().grab(true, false).hint(0, advice.getLineHeight() * ADVICE_LINES).applyTo(advice);
 		createButtons(page);
 		fields = new CollectFields(page, last);
@@ -102,6 +100,11 @@ final class PackingPage extends WizardPage {
 		table.setColumnOrder(new int[] {0, 1, 3, 2});
 		GridDataFactory.fillDefaults().grab(true, true).hint(WIDTH, table.getItemHeight() * ROWS).applyTo(table);
 		table.setScrollbarsMode(SWT.NONE);
+		anyway = new Button(page, SWT.CHECK);
+		anyway.setText(ExportMessages.uncollectedAnyway);
+		anyway.setData("org.clusterwright.id", "export.anyway");
+		anyway.addListener(SWT.Selection, e -> check());
+		GridDataFactory.swtDefaults().applyTo(anyway);
 		page.addListener(SWT.Dispose, e -> {
 			page.getDisplay().timerExec(-1, readAfterTyping);
 			page.getDisplay().timerExec(-1, follow);
@@ -145,9 +148,9 @@ final class PackingPage extends WizardPage {
 		delivery = next;
 		if (isChange != next.change().isPresent()) {
 			isChange = !isChange;
-			Optional<Path> shown = fields.folder();
+			Optional<Path> typed = fields.folder();
 			fields.folderText().setText(otherFolder.map(Path::toString).orElse(""));
-			otherFolder = shown;
+			otherFolder = typed;
 		}
 		String version = String.valueOf(Delivery.versionOf(next.design()));
 		setDescription(next.earlierVersion().isEmpty() ? NLS.bind(ExportMessages.describeFirst, version)
@@ -159,6 +162,8 @@ final class PackingPage extends WizardPage {
 		super.setVisible(isVisible);
 		if (isVisible) {
 			table.removeAll();
+			anyway.setSelection(false);
+			offer(anyway, false);
 			offerFolder(!wizard.isOnline());
 			collect.setEnabled(false);
 			script.setEnabled(false);
@@ -169,11 +174,14 @@ final class PackingPage extends WizardPage {
 	}
 
 	private void offerFolder(boolean isOffered) {
-		for (Control control : List.of(row, fields.control())) {
-			control.setVisible(isOffered);
-			((GridData) control.getLayoutData()).exclude = !isOffered;
-		}
-		row.getParent().layout();
+		offer(row, isOffered);
+		offer(fields.control(), isOffered);
+	}
+
+	private static void offer(Control control, boolean isOffered) {
+		control.setVisible(isOffered);
+		((GridData) control.getLayoutData()).exclude = !isOffered;
+		control.getParent().layout();
 	}
 
 	/** What is being collected depends on the earlier pages. */
@@ -184,6 +192,7 @@ final class PackingPage extends WizardPage {
 
 	private void forgetReading() {
 		readings++;
+		shown = null;
 		table.getDisplay().timerExec(-1, readAfterTyping);
 		setPageComplete(false);
 	}
@@ -214,14 +223,28 @@ final class PackingPage extends WizardPage {
 		table.removeAll();
 		state.rows().forEach(row -> new TableItem(table, SWT.NONE).setText(row));
 		Stream.of(table.getColumns()).forEach(TableColumn::pack);
-		advice.setText(state.advice());
+		Notes.show(advice, state.advice());
 		// The field must not vanish when the user clears it.
 		offerFolder(state.needsFolder() || row.getVisible());
 		collect.setEnabled(state.canCollect());
 		script.setEnabled(state.hasScript());
-		Optional<String> problem = fields.complaintOfFolder().or(state::problem);
+		offer(anyway, state.uncollected().isPresent());
+		shown = state;
+		check();
+	}
+
+	/** Bundles without their packages fail at a site without a network, so they need the user's word. */
+	private void check() {
+		if (shown == null) {
+			return;
+		}
+		Optional<String> problem = fields.complaintOfFolder().or(shown::problem);
+		if (problem.isEmpty() && !anyway.getSelection()) {
+			problem = shown.uncollected().map(what -> NLS.bind(ExportMessages.uncollected, what));
+		}
+		Optional<String> chosen = shown.uncollected().map(what -> NLS.bind(ExportMessages.uncollectedChosen, what));
 		setErrorMessage(null);
-		setMessage(problem.orElse(null), WARNING);
+		setMessage(problem.orElse(chosen.orElse(null)), WARNING);
 		setPageComplete(problem.isEmpty());
 	}
 
@@ -229,7 +252,7 @@ final class PackingPage extends WizardPage {
 		if (ended.problem().isEmpty()) {
 			if (isPageComplete() && state.isComplete()) {
 				setMessage(ExportMessages.complete, INFORMATION);
-			} else if (isPageComplete()) {
+			} else if (isPageComplete() && state.uncollected().isEmpty()) {
 				setMessage(ExportMessages.collected, WARNING);
 			}
 		} else if (isCanceled) {
@@ -296,6 +319,7 @@ final class PackingPage extends WizardPage {
 		fields.setEnabled(!isOn);
 		script.setEnabled(!isOn);
 		refresh.setEnabled(!isOn);
+		anyway.setEnabled(!isOn);
 		progress.setVisible(isOn);
 		getContainer().updateButtons();
 	}

@@ -12,6 +12,7 @@ import org.clusterwright.core.packing.PackingItem;
 import org.clusterwright.core.packing.Shipment;
 import org.clusterwright.core.shipping.Delivery;
 import org.clusterwright.core.shipping.Shortfall;
+import org.clusterwright.model.text.WordList;
 import org.clusterwright.ui.Messages;
 import org.eclipse.osgi.util.NLS;
 
@@ -20,9 +21,10 @@ import org.eclipse.osgi.util.NLS;
  *
  * @param problem     why the folder cannot be exported; the rows are then those without a folder
  * @param needsFolder whether a collected folder has any use
+ * @param uncollected the packages and images that are missing although the nodes cannot download them
  */
 record PackingState(List<String[]> rows, String advice, Optional<String> problem, boolean hasScript,
-		boolean canCollect, boolean isComplete, boolean needsFolder) {
+		boolean canCollect, boolean isComplete, boolean needsFolder, Optional<String> uncollected) {
 
 	/** Reads the folder, so it is not for the UI thread. */
 	static PackingState read(Delivery delivery, Optional<Path> folder, Optional<Path> other, boolean isSealed,
@@ -43,17 +45,19 @@ record PackingState(List<String[]> rows, String advice, Optional<String> problem
 		if (isOnline) {
 			advice.addAll(downloads(shipment));
 		}
-		List<String> onFiles = delivery.adviceOnFiles(folder, other);
-		advice.addAll(onFiles);
+		advice.addAll(summary(delivery, shipment, isOnline, ExportMessages.willLack, Messages.export_packingComplete));
 		if (Shortfall.isCollectable(shipment, isOnline)) {
+			advice.add("");
 			advice.add(obstacle.orElseGet(() -> Messages.export_packingCollect + " " + delivery.collectingNeeds()));
 		}
-		advice.addAll(summary(shipment, isOnline, ExportMessages.willLack, Messages.export_packingComplete));
+		List<String> onFiles = delivery.adviceOnFiles(folder, other);
+		advice.addAll(onFiles);
 		shipment.warnings().forEach(warning -> advice.add(sentence(warning)));
 		boolean needsFolder = !isOnline || folder.isPresent() || !onFiles.isEmpty()
 				|| shipment.list().items().stream().anyMatch(item -> item.file().isPresent());
 		return new PackingState(rows(shipment, isOnline), String.join("\n", advice), problem, noScript.isEmpty(),
-				obstacle.isEmpty(), Shortfall.of(shipment, isOnline).isEmpty(), needsFolder);
+				obstacle.isEmpty(), missing(delivery, shipment, isOnline).isEmpty(), needsFolder,
+				isOnline ? Optional.empty() : Shortfall.uncollected(shipment));
 	}
 
 	/** What is missing comes first. */
@@ -89,14 +93,24 @@ record PackingState(List<String[]> rows, String advice, Optional<String> problem
 	}
 
 	/** The lines that say what is missing, or that nothing is. The two texts are for a site without repositories. */
-	static List<String> summary(Shipment shipment, boolean isOnline, String heading, String complete) {
-		List<String> missing = Shortfall.of(shipment, isOnline);
+	static List<String> summary(Delivery delivery, Shipment shipment, boolean isOnline, String heading,
+			String complete) {
+		List<String> missing = missing(delivery, shipment, isOnline);
 		if (missing.isEmpty()) {
 			return List.of(isOnline ? ExportMessages.nothingElse : complete);
 		}
 		List<String> lines = new ArrayList<>(List.of(isOnline ? ExportMessages.bring : heading));
-		missing.forEach(line -> lines.add("\u2022 " + line));
+		missing.forEach(line -> lines.add(Notes.BULLET + line));
 		return lines;
+	}
+
+	static List<String> missing(Delivery delivery, Shipment shipment, boolean isOnline) {
+		List<String> missing = new ArrayList<>(Shortfall.of(shipment, isOnline));
+		List<String> guests = delivery.guestsWithoutSystem();
+		if (!guests.isEmpty()) {
+			missing.add(NLS.bind(ExportMessages.noSystem, WordList.of(guests)));
+		}
+		return missing;
 	}
 
 	static String sentence(String warning) {

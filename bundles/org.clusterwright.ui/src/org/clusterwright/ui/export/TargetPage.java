@@ -11,8 +11,12 @@ import org.clusterwright.core.bundle.BundleFormat;
 import org.clusterwright.core.export.BundleExport;
 import org.clusterwright.core.plan.ManagedFiles;
 import org.clusterwright.core.plan.NodeTree;
+import org.clusterwright.core.shipping.Shortfall;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.Packaging;
+import org.clusterwright.model.findings.Severity;
+import org.clusterwright.model.text.WordList;
+import org.clusterwright.ui.Icons;
 import org.clusterwright.ui.Messages;
 import org.clusterwright.ui.PathField;
 import org.clusterwright.ui.design.ExportChoices;
@@ -31,7 +35,8 @@ import org.eclipse.swt.widgets.TableItem;
 
 /** What the bundles are for, where they go, in which format, and of which nodes. */
 final class TargetPage extends WizardPage {
-	private static final int ROWS = 3;
+	private static final int ROWS = 2;
+	private static final int NOTE_WIDTH = 600;
 
 	private final ReadyDesign.Ready design;
 	private final Path lastDirectory;
@@ -43,6 +48,7 @@ final class TargetPage extends WizardPage {
 	private Table nodeTable;
 	private Button managedOnly;
 	private Button online;
+	private Composite guests;
 	private BundleFormat format;
 	private List<String> nodes = List.of();
 
@@ -87,9 +93,13 @@ final class TargetPage extends WizardPage {
 			managedOnly = new Button(page, SWT.CHECK);
 			managedOnly.setText(Messages.export_managedOnly);
 			managedOnly.setSelection(true);
-			managedOnly.addListener(SWT.Selection, e -> labelNodes());
+			managedOnly.addListener(SWT.Selection, e -> {
+				labelNodes();
+				check();
+			});
 			GridDataFactory.swtDefaults().span(3, 1).applyTo(managedOnly);
 		}
+		warnOfGuests(page);
 		labelNodes();
 		setControl(page);
 		check();
@@ -134,15 +144,32 @@ final class TargetPage extends WizardPage {
 		GridDataFactory.swtDefaults().align(SWT.BEGINNING, SWT.BEGINNING).applyTo(label);
 		nodeTable = new Table(page, SWT.CHECK | SWT.BORDER | SWT.V_SCROLL);
 		nodeTable.setData("org.clusterwright.id", "export.nodes");
-		int height = nodeTable.getItemHeight() * Math.min(ROWS, design.plan().trees().size());
-		GridDataFactory.fillDefaults().grab(true, true).span(2, 1).hint(SWT.DEFAULT, height).applyTo(nodeTable);
 		for (NodeTree tree : design.plan().trees()) {
 			TableItem item = new TableItem(nodeTable, SWT.NONE);
 			boolean complete = design.snapshot().design().exportBlocker(List.of(tree.name())).isEmpty();
 			item.setData(tree.name());
 			item.setChecked(complete);
 		}
+		// The table takes the page's spare room. Asking for more would make the wizard as high as a small screen.
+		int height = nodeTable.getItemHeight() * Math.min(ROWS, nodeTable.getItemCount());
+		GridDataFactory.fillDefaults().grab(true, true).span(2, 1).hint(SWT.DEFAULT, height).applyTo(nodeTable);
 		nodeTable.addListener(SWT.Selection, e -> check());
+	}
+
+	/** The user must leave the wizard to fix this, so it is said before any other page has been filled in. */
+	private void warnOfGuests(Composite page) {
+		List<String> names = Shortfall.guestsWithoutSystem(design.snapshot().effective().orElseThrow());
+		if (names.isEmpty()) {
+			return;
+		}
+		guests = new Composite(page, SWT.NONE);
+		GridLayoutFactory.fillDefaults().numColumns(2).applyTo(guests);
+		GridDataFactory.fillDefaults().grab(true, false).span(3, 1).applyTo(guests);
+		new Label(guests, SWT.NONE).setImage(Icons.of(Severity.WARNING));
+		Label label = new Label(guests, SWT.WRAP);
+		label.setText(NLS.bind(ExportMessages.noSystemYet, WordList.of(names)));
+		label.setData("org.clusterwright.id", "export.guests");
+		GridDataFactory.fillDefaults().grab(true, false).hint(NOTE_WIDTH, SWT.DEFAULT).applyTo(label);
 	}
 
 	private void labelNodes() {
@@ -160,6 +187,9 @@ final class TargetPage extends WizardPage {
 		nodes = checked.size() == nodeTable.getItemCount() ? List.of() : checked;
 		Optional<String> problem = kind.complaint().or(directory::complaintOfTarget).or(() -> checked.isEmpty() ? Optional.of(Messages.export_noNodes) : Optional.empty())
 				.or(() -> BundleExport.whyIncomplete(design.snapshot().design(), nodes));
+		if (guests != null) {
+			guests.setVisible(kind.isFirst() && !isManagedOnly());
+		}
 		setErrorMessage(problem.orElse(null));
 		setPageComplete(problem.isEmpty() && kind.isAnswered());
 		if (kind.isAnswered()) {

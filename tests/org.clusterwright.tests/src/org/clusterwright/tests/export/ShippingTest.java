@@ -104,6 +104,16 @@ class ShippingTest {
 	}
 
 	@Test
+	void onlyANewGuestWithoutAnInstallationLacksItsSystem() throws IOException {
+		String installed = Designs.read("examples/guests.cluster");
+		String bare = installed.replaceAll("install \\S+", "");
+		assertEquals(List.of(), delivery(installed).guestsWithoutSystem());
+		assertEquals(List.of("vm1", "vm2"), delivery(bare).guestsWithoutSystem());
+		assertEquals(List.of(), delivery(bare.replace("version 1", "version 2"))
+				.since(delivery(bare).design(), Designs.LANGUAGE).guestsWithoutSystem());
+	}
+
+	@Test
 	void onlyAnExportThatIsThereCanStartAChange() throws IOException {
 		Path last = Files.writeString(temp.resolve("last.cluster"), DESIGN);
 		assertTrue(EarlierSource.hasDesign(last));

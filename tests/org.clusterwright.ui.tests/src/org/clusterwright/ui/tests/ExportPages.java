@@ -89,7 +89,18 @@ final class ExportPages {
 			next();
 			assertNotSame(page, dialog().getCurrentPage(), page.getErrorMessage());
 		}
-		Workbench.await(() -> button("Finish").isEnabled(), "the packing list is never read");
+		Workbench.await(() -> button("Finish").isEnabled() || anyway().isVisible(), "the packing list is never read");
+	}
+
+	static Button anyway() {
+		return Workbench.look(Button.class, "export.anyway").orElseThrow();
+	}
+
+	/** Goes on until Finish can be pressed, without collecting. */
+	static void toFinish() {
+		toPackingList();
+		anyway().setSelection(true);
+		anyway().notifyListeners(SWT.Selection, new Event());
 	}
 
 	/** Each item's name and state. */
@@ -109,11 +120,12 @@ final class ExportPages {
 
 	/** Finishes, and returns what the last page says. */
 	static String finish() {
-		toPackingList();
+		toFinish();
 		press("Finish");
-		Workbench.await(() -> Workbench.look(Text.class, "exported.lacks").isPresent(), "nothing was exported");
-		String said = field("exported.lacks").getText() + "\n" + Workbench.find(Label.class, "exported.next").getText();
-		field("exported.lacks").getShell().close();
+		Workbench.await(() -> Workbench.look(StyledText.class, "exported.lacks").isPresent(), "nothing was exported");
+		StyledText notes = Workbench.find(StyledText.class, "exported.lacks");
+		String said = notes.getText() + "\n" + Workbench.find(Label.class, "exported.next").getText();
+		notes.getShell().close();
 		return said;
 	}
 

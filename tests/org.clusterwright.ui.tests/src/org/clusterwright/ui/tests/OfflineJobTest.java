@@ -25,6 +25,7 @@ import org.clusterwright.core.bundle.BundleArchive;
 import org.clusterwright.ui.Waiting;
 import org.clusterwright.ui.design.LastWritten;
 import org.clusterwright.ui.editor.DesignEditor;
+import org.clusterwright.ui.wizards.ExampleDesign;
 import org.eclipse.core.resources.IFile;
 import org.eclipse.swt.SWT;
 import org.eclipse.swt.widgets.Event;
@@ -95,6 +96,28 @@ class OfflineJobTest {
 		assertTrue(said.contains("Secrets: bmc") && !said.contains("Packages"), said);
 		ExportPages.start();
 		assertTrue(button("Yes, they can").getSelection());
+	}
+
+	@Test
+	void nodesThatCannotDownloadGetNoBundlesWithoutPackagesUnlessTheUserSaysSo() throws Exception {
+		begin(DESIGN);
+		ExportPages.toPackingList();
+		ExportPages.awaitMessage("packages, and you said that the nodes cannot download");
+		assertFalse(button("Finish").isEnabled());
+		ExportPages.toFinish();
+		assertTrue(button("Finish").isEnabled());
+		press("< Back");
+		ExportPages.toPackingList();
+		assertFalse(button("Finish").isEnabled(), "the list may be another now");
+	}
+
+	@Test
+	void aGuestWithoutAnInstallationIsNamedFirstAndLast() throws Exception {
+		begin(new ExampleDesign("guests").text().replaceAll("install \\S+", ""));
+		Label note = Workbench.find(Label.class, "export.guests");
+		assertTrue(note.isVisible() && note.getText().contains("vm1 and vm2"), note.getText());
+		String said = ExportPages.finish();
+		assertTrue(said.contains("An operating system for vm1 and vm2"), said);
 	}
 
 	@Test
@@ -212,7 +235,7 @@ class OfflineJobTest {
 	@Test
 	void aChangeOnDiskWhileTheWizardIsOpenMakesItBeginAgain() throws Exception {
 		DesignEditor editor = begin(DESIGN);
-		ExportPages.toPackingList();
+		ExportPages.toFinish();
 		changeOnDisk(CHANGED);
 		Shell before = ExportPages.dialog().getShell();
 		Clicks.dialogs(Clicks.button("OK"));
