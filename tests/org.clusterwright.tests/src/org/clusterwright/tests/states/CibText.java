@@ -71,18 +71,20 @@ final class CibText {
 			Machine.Instance instance = running.get(id);
 			text.append("<lrm_resource " + head + ">");
 			if (node.failed.contains(id)) {
-				text.append(operation(id, "start", Integer.parseInt(node.edited("start-exit", "1")))
+				text.append(operation(id, "start", 1, Integer.parseInt(node.edited("start-exit", "1")))
 						+ " last-rc-change=\"1798454334\"/>");
 			}
-			text.append(instance == null ? operation(id, "stop", 0)
-					: operation(id, instance.isPromoted() ? "promote" : "start", 0) + " op-digest=\""
+			// Each real start has a key of its own. To count them all would leave few texts that repeat.
+			int number = id.equals(ModelClients.SERVER) ? node.serverStarts : 1;
+			text.append(instance == null ? operation(id, "stop", 1, 0)
+					: operation(id, instance.isPromoted() ? "promote" : "start", number, 0) + " op-digest=\""
 							+ instance.digest() + "\"").append("/></lrm_resource>\n");
 		}
 		return text + "</lrm_resources></lrm>\n";
 	}
 
-	private static String operation(String id, String name, int exit) {
-		String key = "1:1:0:6d6047e6-fcdb-4081-bd67-d652b16fadf5";
+	private static String operation(String id, String name, int transition, int exit) {
+		String key = "1:" + transition + ":0:6d6047e6-fcdb-4081-bd67-d652b16fadf5";
 		return "<lrm_rsc_op id=\"" + id + (exit == 0 ? "_last_0" : "_last_failure_0") + "\" operation_key=\"" + id + "_"
 				+ name + "_0\" operation=\"" + name + "\" crm_feature_set=\"3.16.1\" transition-key=\"" + key
 				+ "\" transition-magic=\"0:" + exit + ";" + key + "\" call-id=\"" + (exit == 0 ? 2 : 1)

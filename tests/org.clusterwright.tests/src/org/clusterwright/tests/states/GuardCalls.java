@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
+
 import org.clusterwright.apply.act.AttachCopy;
 import org.clusterwright.apply.act.CibCommand;
 import org.clusterwright.apply.act.CibPush;
@@ -32,11 +33,14 @@ import org.clusterwright.apply.act.Standby;
 import org.clusterwright.apply.act.StartNodes;
 import org.clusterwright.apply.act.StopCluster;
 import org.clusterwright.apply.act.StopNode;
+import org.clusterwright.apply.act.TrialMove;
+import org.clusterwright.apply.act.TrialRestart;
 import org.clusterwright.apply.cib.CibElement;
 import org.clusterwright.apply.cib.CibMount;
 import org.clusterwright.apply.cib.ClusterMonitor;
 import org.clusterwright.apply.client.ClientLog;
 import org.clusterwright.apply.client.ClientOptions;
+import org.clusterwright.apply.client.ClientService;
 import org.clusterwright.apply.drill.DrillScope;
 import org.clusterwright.apply.guard.AwaitSync;
 import org.clusterwright.apply.guard.BootFencesNobody;
@@ -92,7 +96,6 @@ import org.clusterwright.formats.setup.CopyFilesStep;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.ReplicatedResource;
 import org.clusterwright.model.sbd.SbdHeader;
-
 
 /** Calls a judge or an act by its word in a case of {@link GuardsTest}. A word is followed by a node and an option. */
 final class GuardCalls {
@@ -213,7 +216,7 @@ final class GuardCalls {
 		case "services-run?" -> new ServicesRun(forecast, Set.of(option));
 		case "no-blank-copy?" -> new NoBlankCopy(node);
 		case "whole?" -> new ClusterIsWhole(draft.design().nodeNames());
-		case "logins-remain?" -> new LoginsRemain(node);
+		case "logins-remain?" -> new LoginsRemain(node, !option.equals("fenced"));
 		case "drbd-outlives?" -> new DrbdOutlivesCrash(draft, node);
 		case "replicas-outlive?" -> new ReplicasOutliveCrash(uname);
 		case "fenceable?" -> new NodeCanBeFenced(draft, site.shells(), node);
@@ -274,7 +277,22 @@ final class GuardCalls {
 		case "check-sbd" -> sbd().addChecks(step, draft.nodes());
 		case "rewrite-sbd" -> sbd().addWhileRunning(forecast, step);
 		case "format-sbd", "set-up-sbd" -> sbd().addWhileStopped(step, word.equals("set-up-sbd"));
+		case "drill-move", "drill-home", "drill-cleanup", "drill-restart" -> actInDrill(word);
 		default -> actOnStorage(word);
+		}
+	}
+
+	/** The option names the service. */
+	private void actInDrill(String word) throws IOException {
+		site.clients = new ClientLog(ClientOptions.USUAL, true);
+		ClientService moved = ClientService.all(forecast.cib(), monitor(), forecast.live()::serviceName).stream()
+				.filter(one -> one.isCalled(option.isEmpty() ? service : option)).findFirst().orElseThrow();
+		switch (word) {
+		case "drill-move" -> TrialMove.add(forecast, "The move", moved, uname,
+				option.isEmpty() ? TrialMove.primariesNeedingPeople(forecast).keySet() : Set.of());
+		case "drill-home" -> TrialMove.addInCase(forecast, step, Map.of(moved, uname));
+		case "drill-cleanup" -> draft.note("Found: " + TrialMove.addCleanup(forecast));
+		default -> new TrialRestart(forecast, node).add(new Commands.Run(Risk.NONE, List.of(node), "true"));
 		}
 	}
 

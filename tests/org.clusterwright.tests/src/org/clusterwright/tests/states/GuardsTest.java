@@ -36,8 +36,9 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Each judge and each act by itself, quickly enough for releng/mutants. A case in testdata/states/guards reads "STATE /
  * CALLS => WORDS", and its result must have those words. With "/ run" the act is also carried out, and "/ WORDS: EVENT"
- * disturbs it at the script that has these words, at "first", or in its first "pause". With "then WORDS", that script
- * comes after the one of the previous event. The whole result stands indented below the case; GOLDEN=1 updates that.
+ * disturbs it at the script that has these words, at "first", in its first "pause", or after a client's next "try".
+ * With "then WORDS", that script comes after the one of the previous event.
+ * The whole result stands indented below the case; GOLDEN=1 updates that.
  * A line "$NAME=TEXT" defines an abbreviation. "/ timed" runs it, and tells its pauses; "/ losses" its lost nodes.
  */
 @StartsPrograms
@@ -121,6 +122,8 @@ public class GuardsTest {
 				Stream.of(event[1].split(", ")).forEach(fault -> Trial.strike(site.cluster, fault));
 			} else if (event[0].equals("pause")) {
 				site.connections.duringNextPause.add(event[1]);
+			} else if (event[0].equals("try")) {
+				site.connections.clients.laterFaults.add(event[1]);
 			} else if (event.length > 1) {
 				site.before(event[0], event[1]);
 			}

@@ -33,6 +33,8 @@ final class Machine {
 	boolean isCutOff;
 	boolean hasLink = true;
 	int boots;
+	/** Of the server that the fault "served" adds. */
+	int serverStarts;
 	int updates;
 	/** It has Debian 12 in a layout that is for 13. */
 	boolean isOld;

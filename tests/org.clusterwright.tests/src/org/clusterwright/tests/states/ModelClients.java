@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 import org.clusterwright.apply.nodes.NodeShell;
 
@@ -16,6 +17,7 @@ import com.google.gson.JsonParser;
 /**
  * What a client finds at the address that the fault "served" adds. ClientCheckTest runs the real scripts. The answer
  * "client" of the service's node is one of answers, portless, slow, silent, expired, flawed, dies, fails and unasked.
+ * With "lingers", its unit is dead although the port answers.
  */
 final class ModelClients {
 	static final String RESOURCES = """
@@ -23,10 +25,13 @@ final class ModelClients {
 			<nvpair id="vip-ip" name="ip" value="192.168.10.50"/></instance_attributes></primitive>
 			<primitive id="web" class="systemd" type="web"/>
 			""";
+	static final String SERVER = "web";
 	private static final String KEY = "192.168.10.50 80";
 
 	/** What has been asked of the nodes, and left on them. */
 	final List<String> events = new ArrayList<>();
+	/** Each strikes after one more try that follows a move, unless it is "nothing". */
+	final List<String> laterFaults = new ArrayList<>();
 	private final ModelCluster cluster;
 	private int tries;
 
@@ -58,6 +63,10 @@ final class ModelClients {
 		case "watch" -> Map.of("watch", "/run/watch");
 		default -> attempt(node, request);
 		};
+		if (request.has("units") && !request.getAsJsonArray("units").isEmpty() && !laterFaults.isEmpty()) {
+			Stream.of(laterFaults.removeFirst().split(", ")).filter(fault -> !fault.equals("nothing"))
+					.forEach(fault -> Trial.strike(cluster, fault));
+		}
 		return Optional.of(new NodeShell.Result(0, "client-check " + new Gson().toJson(answer) + "\n", ""));
 	}
 
@@ -83,7 +92,7 @@ final class ModelClients {
 		Map<String, Object> answer = Map.of("answer", Map.of("certificate", false, "status", 200), "connects", connects,
 				"flaw", flaw, "fault", isAfter && !state.equals("flawed") ? flaw : "",
 				"isFinal", state.equals("expired"));
-		boolean isDead = state.equals("dies") && !request.getAsJsonArray("units").isEmpty();
+		boolean isDead = state.matches("dies|lingers") && !request.getAsJsonArray("units").isEmpty();
 		return Map.of("answers", targets.isEmpty() ? Map.of() : Map.of(KEY, answer), "dead",
 				isDead ? List.of("web") : List.of(), "events", request.get("watch").getAsString().isEmpty() ? Map.of()
 						: Map.of("left 192.168.10.50", 9.0, "answers " + KEY, 3.0));

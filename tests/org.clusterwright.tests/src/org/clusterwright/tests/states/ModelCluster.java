@@ -305,6 +305,7 @@ final class ModelCluster {
 			return false;
 		} else {
 			node.running.put(id, new Machine.Instance(false, operation.digest()));
+			node.serverStarts += id.equals(ModelClients.SERVER) ? 1 : 0;
 			files.started(id, node);
 			if (id.equals(APP)) {
 				disks.started(node);

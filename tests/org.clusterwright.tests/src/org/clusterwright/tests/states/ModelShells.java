@@ -46,7 +46,7 @@ final class ModelShells implements Shells.Login, Shells.Clock {
 	final AtomicInteger closed = new AtomicInteger();
 	/** The nodes that have been told to end a copy. */
 	final List<Machine> endedCopies = new ArrayList<>();
-	/** The faults that strike once the product pauses. */
+	/** The faults that strike once the product pauses; or "cancel". */
 	final List<String> duringNextPause = new ArrayList<>();
 	final ModelClients clients;
 	boolean wasInterrupted;
@@ -95,8 +95,12 @@ final class ModelShells implements Shells.Login, Shells.Clock {
 
 	/** While nothing happens, time goes ever faster, so that a wait in vain is short. */
 	@Override
-	public synchronized void pause(Duration time) {
+	public synchronized void pause(Duration time) throws InterruptedIOException {
 		settle();
+		if (duringNextPause.remove("cancel")) {
+			Thread.currentThread().interrupt();
+			throw new InterruptedIOException("canceled");
+		}
 		duringNextPause.forEach(fault -> Trial.strike(cluster, fault));
 		duringNextPause.clear();
 		idlePauses = cluster.pause() ? 0 : idlePauses + 1;

@@ -18,7 +18,13 @@ final class Trial {
 	private static final Map<String, String> CONSTRAINTS = Map.of(
 			"fails-back", "<rsc_location id=\"b\" rsc=\"app\" node=\"node1.example.com\" score=\"INFINITY\"/>",
 			"tied", "<rsc_colocation id=\"t\" rsc=\"files\" with-rsc=\"ledger-clone\" with-rsc-role=\"Promoted\" "
-					+ "score=\"INFINITY\"/>");
+					+ "score=\"INFINITY\"/>",
+			"near", "<rsc_colocation id=\"n\" rsc=\"app\" with-rsc=\"ledger-clone\" with-rsc-role=\"Promoted\" "
+					+ "score=\"50000\"/>",
+			"primary-returns", "<rsc_location id=\"p\" rsc=\"ledger-clone\" role=\"Promoted\" "
+					+ "node=\"node1.example.com\" score=\"5000\"/>",
+			"drill-left", "<rsc_location id=\"cli-prefer-drill-app\" rsc=\"app\" node=\"node1.example.com\" "
+					+ "score=\"-INFINITY\"/>");
 
 	final String text;
 	final Order order;
@@ -97,7 +103,8 @@ final class Trial {
 	 * @param fault its word and its node. Other forms change only the answers: NODES~HEADING~PATTERN~REPLACEMENT
 	 *              edits one, and "cman STATE", "rhcs3" and "sbd-disk" add recorded ones. "pending PATH" is a file that
 	 *              an interrupted apply has replaced. "on NODE" has everything run there, and "unmountable" has the
-	 *              inner volume fail everywhere. "served" gives the service an address and a server.
+	 *              inner volume fail everywhere. "served" gives the service an address and a server. "failure ID NODE"
+	 *              is a failed start in that node's history.
 	 */
 	static void strike(ModelCluster cluster, String fault) {
 		String[] edit = fault.replace("\\n", "\n").split("~", -1);
@@ -122,6 +129,11 @@ final class Trial {
 		if (words[0].equals("served")) {
 			Machine node = cluster.node(words[1]);
 			cluster.configure(node, node.configuration.replaceFirst("</group>", ModelClients.RESOURCES + "</group>"));
+			cluster.settle();
+			return;
+		}
+		if (words[0].equals("failure")) {
+			cluster.node(words[2]).failed.add(words[1]);
 			cluster.settle();
 			return;
 		}
