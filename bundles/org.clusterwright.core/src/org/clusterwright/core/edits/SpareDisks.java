@@ -49,12 +49,12 @@ record SpareDisks(Cluster cluster, Decisions decisions) {
 
 	/** Says on which nodes a disk would go. Returns true if it is only taken from those that do not use it. */
 	boolean removeOnlyIdle(Disk disk) {
-		List<Node> nodes = nodesWith(disk);
+		List<Node> nodes = Statements.all(cluster, Node.class);
 		if (disk.eContainer() != cluster || nodes.size() < 2) {
 			return false;
 		}
 		List<Node> idle = idleNodes(Stacks.effective(cluster), disk);
-		if (idle.isEmpty() || idle.size() == nodes.size()) {
+		if (idle.isEmpty()) {
 			if (Statements.first(disk, Partition.class).isPresent()) {
 				decisions.note("This removes " + disk.getName() + " from " + names(nodes) + ".");
 			}
@@ -84,18 +84,24 @@ record SpareDisks(Cluster cluster, Decisions decisions) {
 
 	/** The language cannot take a disk from a node, so each of the others gets it as its own. */
 	private void takeFrom(Disk disk, List<Node> idle) {
-		List<Node> keeping = nodesWith(disk).stream().filter(node -> !idle.contains(node)).toList();
-		keeping.forEach(node -> Insertions.put(node, EcoreUtil.copy(disk)));
-		EcoreUtil.remove(disk);
+		List<Node> keeping = Statements.all(cluster, Node.class).stream().filter(node -> !idle.contains(node)).toList();
+		keeping.stream().skip(1).forEach(node -> Insertions.put(node, EcoreUtil.copy(disk)));
+		// The first one gets the statement itself, and with it the user's comments.
+		Insertions.put(keeping.getFirst(), disk);
 		decisions.changes("disk " + disk.getName() + " stays in " + names(keeping)
-				+ ", where it is edited for each node from now on");
+				+ ", where it is edited for each node from now on. DRBD's files then name the same device for each");
 	}
 
-	/** None unless all that is on the disk is known to be DRBD. */
+	/**
+	 * None unless all that is on the disk is known to be DRBD. None either if a node has its own statement for the
+	 * disk, since that takes from this one whatever it leaves out.
+	 */
 	private List<Node> idleNodes(EffectiveCluster effective, Disk disk) {
 		StorageGraph graph = StorageGraph.of(effective);
 		List<Partition> partitions = Statements.all(disk, Partition.class);
-		if (graph.hasUnknownUses() || partitions.stream().anyMatch(SpareDisks::hasOwnPurpose)) {
+		List<Node> nodes = Statements.all(cluster, Node.class);
+		if (graph.hasUnknownUses() || partitions.stream().anyMatch(SpareDisks::hasOwnPurpose)
+				|| nodes.stream().anyMatch(node -> hasNamesake(node, disk))) {
 			return List.of();
 		}
 		List<EObject> users = EcoreUtil2.eAllContentsAsList(cluster).stream().filter(one -> !partitions.contains(one)
@@ -103,22 +109,18 @@ record SpareDisks(Cluster cluster, Decisions decisions) {
 		if (users.isEmpty() || !users.stream().allMatch(DrbdResource.class::isInstance)) {
 			return List.of();
 		}
-		List<Node> idle = new ArrayList<>(nodesWith(disk));
+		List<Node> idle = new ArrayList<>(nodes);
 		for (ReplicatedResource resource : effective.replication().resources()) {
 			if (users.contains(resource.design())) {
 				resource.hosts().forEach(host -> idle.remove(host.node().design()));
 			}
 		}
-		return idle;
+		return idle.size() == nodes.size() ? List.of() : idle;
 	}
 
 	private static boolean hasOwnPurpose(Partition partition) {
 		return partition.getMountPoint() != null || partition.getFileSystem() != null || partition.isSwap()
 				|| partition.isBoot() || !partition.getStatements().isEmpty();
-	}
-
-	private List<Node> nodesWith(Disk disk) {
-		return Statements.all(cluster, Node.class).stream().filter(node -> !hasNamesake(node, disk)).toList();
 	}
 
 	private static boolean hasNamesake(Block block, Disk disk) {

@@ -120,6 +120,21 @@ class LaterChangesTest {
 	}
 
 	@Test
+	void aDiskOnWhichANodesOwnStatementBuildsStaysWithAllNodes() {
+		String text = THREE.replaceFirst("(node \\S+ id 1 \\{)", "$1\ndisk sdb { serial A1 }");
+		assertTrue(text.contains("serial A1"));
+		assertFalse(asked(remove(text, "disk sdb", Map.of())).contains("nodes"));
+	}
+
+	@Test
+	void aDiskThatIsTakenFromANodeKeepsItsComments() {
+		String text = THREE.replaceFirst("(disk sdb [^{]*\\{)", "// from stock\n$1\n// ticket 42\n");
+		String after = remove(text, "disk sdb", Map.of()).text();
+		assertEquals(List.of(1, 1, 0), diskCounts(after));
+		assertTrue(after.matches("(?s).*// from stock\\s*disk sdb[^{]*\\{\\s*// ticket 42.*"), after);
+	}
+
+	@Test
 	void theOutlookCallsADiskByItsName() {
 		String outlook = String.join(" ", Outlook.of(Designs.LANGUAGE, TWO, THREE));
 		assertTrue(outlook.contains("partitioning disk sdb"), outlook);
