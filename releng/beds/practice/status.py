@@ -121,7 +121,8 @@ def fencing(cluster: Cluster) -> None:
     cluster.judgement("fencing-failed")
     cluster.reason("fence-device-down")
     cluster.practice("heal")
-    cluster.on("node1", "crm_resource --cleanup")
+    # A start that began before the repair would time out after the cleanup.
+    cluster.on("node1", "crm_resource --wait --timeout 120s; crm_resource --cleanup")
     cluster.follow(cluster.reason("fencing-failed"), "stonith_admin")
     cluster.yes()
 

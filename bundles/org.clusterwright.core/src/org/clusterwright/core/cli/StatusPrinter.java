@@ -82,10 +82,15 @@ final class StatusPrinter {
 		Optional<StatusCause> difference = causes.stream().filter(cause -> cause.code().equals(Concern.DRIFT.id())
 				&& causes.stream().anyMatch(other -> other != cause && other.severity() != Severity.INFO)).findFirst();
 		difference.ifPresent(causes::remove);
+		boolean hasProblem = causes.stream().anyMatch(cause -> cause.severity() != Severity.INFO);
 		for (StatusCause cause : causes) {
 			lines.add("");
 			lines.add("%-8s %s".formatted(cause.severity() == Severity.ERROR ? "ERROR" : cause.severity().label(),
 					cause.says()));
+			if (hasProblem && cause.code().equals(Concern.UNCHECKED.id())) {
+				// Every practice cluster has this note, and one problem should fit a screen.
+				continue;
+			}
 			for (String effect : cause.firstEffects()) {
 				List<String> wrapped = Paragraph.lines(effect, INDENT + "  ");
 				lines.add(INDENT + "- " + wrapped.getFirst().strip());
