@@ -33,6 +33,7 @@ public final class LastWritten {
 	private static final String ALSO = "alsoCollected.";
 	private static final String SEALED = "sealed.";
 	private static final String ONLINE = "nodesOnline.";
+	private static final String UNCOLLECTED = "uncollected.";
 	private static final String SIGNING_KEY = "signingKey.";
 	private static final List<Runnable> LISTENERS = new CopyOnWriteArrayList<>();
 
@@ -114,6 +115,16 @@ public final class LastWritten {
 				Boolean.parseBoolean(get(design, ONLINE)));
 	}
 
+	/** What the last bundles lack although the nodes cannot download it, such as "24 packages". */
+	public static Optional<String> uncollected(IFile design) {
+		return Optional.of(get(design, UNCOLLECTED)).filter(what -> !what.isEmpty());
+	}
+
+	/** Call it before {@link #rememberBundles}, which tells the listeners. */
+	public static void rememberUncollected(IFile design, Optional<String> what) {
+		settings(design).put(UNCOLLECTED + name(design), what.orElse(""));
+	}
+
 	/** Remembers only the choices for collecting. */
 	public static void rememberCollection(IFile design, ExportChoices choices) {
 		put(design, PACKAGES, choices.collected());
@@ -159,7 +170,7 @@ public final class LastWritten {
 			put(to, key, path(from, key));
 		}
 		for (String key : both ? List.of(FORMAT, SEALED, ALSO, ONLINE)
-				: List.of(FORMAT, SEALED, ALSO, ONLINE, LATEST)) {
+				: List.of(FORMAT, SEALED, ALSO, ONLINE, LATEST, UNCOLLECTED)) {
 			settings(to).put(key + name(to), get(from, key));
 		}
 		// An editor hears of a move while the workspace is locked.

@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 
 import org.clusterwright.core.export.BundleExport;
 import org.clusterwright.core.export.BundleRequest;
@@ -30,13 +30,14 @@ final class ExportJob extends Job {
 	private final BundleRequest request;
 	private final Delivery delivery;
 	private final Shell shell;
-	private final Consumer<Path> remember;
+	/** Gets the folder, and what the bundles lack although the nodes cannot download it. */
+	private final BiConsumer<Path, Optional<String>> remember;
 	private final Optional<String> unsaved;
 	private final boolean isOnline;
 
 	/** @param unsaved the design's name, if its file lacks what is exported */
 	ExportJob(BundleRequest request, Delivery delivery, Shell shell, Optional<String> unsaved, boolean isOnline,
-			Consumer<Path> remember) {
+			BiConsumer<Path, Optional<String>> remember) {
 		super(NLS.bind(Messages.export_writing, request.directory()));
 		this.request = request;
 		this.delivery = delivery;
@@ -67,7 +68,8 @@ final class ExportJob extends Job {
 	}
 
 	private IStatus finish(BundleExport.Result.Written written, Shipment shipment) {
-		remember.accept(written.directory());
+		Optional<String> uncollected = Shortfall.uncollected(shipment).filter(what -> !isOnline);
+		remember.accept(written.directory(), uncollected);
 		try {
 			DesignFiles.refresh(written.directory().getParent());
 		} catch (CoreException e) {
@@ -76,14 +78,14 @@ final class ExportJob extends Job {
 		List<String> notes = new ArrayList<>();
 		unsaved.ifPresent(name -> notes.add(NLS.bind(Messages.exported_unsaved, name)));
 		notes.addAll(PackingState.summary(delivery, shipment, isOnline, ExportMessages.lacks, ExportMessages.complete));
+		uncollected.ifPresent(what -> notes.add(ExportMessages.uncollectedLater));
 		if (shipment.isSealed()) {
 			notes.add(ExportMessages.keepPassphrase);
 		}
 		written.warnings().stream().map(PackingState::sentence).forEach(notes::add);
 		boolean needsAttention = unsaved.isPresent() || !written.warnings().isEmpty()
 				|| !PackingState.missing(delivery, shipment, isOnline).isEmpty();
-		Optional<String> warning = Shortfall.uncollected(shipment).filter(what -> !isOnline)
-				.map(what -> NLS.bind(ExportMessages.uncollectedChosen, what))
+		Optional<String> warning = uncollected.map(what -> NLS.bind(ExportMessages.uncollectedChosen, what))
 				.or(() -> needsAttention ? Optional.of(ExportMessages.attention) : Optional.empty());
 		String next = steps(written.archives().get(0).name());
 		if (!shell.isDisposed()) {

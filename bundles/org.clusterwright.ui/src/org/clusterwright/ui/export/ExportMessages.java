@@ -64,6 +64,7 @@ public final class ExportMessages extends NLS {
 	public static String uncollected;
 	public static String uncollectedAnyway;
 	public static String uncollectedChosen;
+	public static String uncollectedLater;
 	public static String willLack;
 
 	static {

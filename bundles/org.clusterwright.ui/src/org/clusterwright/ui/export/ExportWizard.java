@@ -157,7 +157,8 @@ public final class ExportWizard extends Wizard implements IExportWizard {
 		ExportChoices choices = choices();
 		Optional<Path> values = secrets.file();
 		Shell parent = getShell().getParent().getShell();
-		new ExportJob(request, delivery, parent, source.unsaved(), choices.isOnline(), written -> {
+		new ExportJob(request, delivery, parent, source.unsaved(), choices.isOnline(), (written, uncollected) -> {
+			LastWritten.rememberUncollected(file, uncollected);
 			LastWritten.rememberExport(file, choices);
 			LastWritten.rememberBundles(file, written, choices.format(), choices.collected(), values);
 		}).schedule();

@@ -71,6 +71,11 @@ record NextStep(String sentence, String label, String command, Optional<Finding>
 		}
 		boolean isCurrent = new WrittenTree(new WrittenPlace(folder, WrittenPlace.Shape.BUNDLES))
 				.states(snapshot.plan().get(), canceled).files().values().stream().allMatch(ExportState.SAME::equals);
+		Optional<String> uncollected = file.flatMap(LastWritten::uncollected);
+		if (isCurrent && uncollected.isPresent()) {
+			return new NextStep(NLS.bind(OverviewMessages.overview_nextUncollected, folder.getFileName(),
+					uncollected.get()), OverviewMessages.overview_export, EXPORT);
+		}
 		return isCurrent
 				? new NextStep(NLS.bind(OverviewMessages.overview_nextInstall, folder.getFileName()),
 						OverviewMessages.overview_runbook, RUNBOOK)

@@ -120,6 +120,7 @@ public final class OverviewMessages extends NLS {
 	public static String overview_export;
 	public static String overview_runbook;
 	public static String overview_nextInstall;
+	public static String overview_nextUncollected;
 	public static String overview_nextAgain;
 	public static String overview_nextPackages;
 	@Deprecated
