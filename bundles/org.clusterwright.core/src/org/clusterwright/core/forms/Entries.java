@@ -68,6 +68,11 @@ public final class Entries {
 		return ask(label, suggested, hint, List.of());
 	}
 
+	/** Any text, or none. */
+	String optional(String label, List<String> usual) {
+		return ask(label, "", "", usual);
+	}
+
 	String text(String label, String suggested, String hint) {
 		return required(label, optional(label, suggested, hint));
 	}

@@ -29,7 +29,8 @@ import org.eclipse.emf.ecore.EObject;
 
 /** The Add menu of the Fencing page. */
 final class FencingPageEdits {
-	private static final String PASSWORD_HINT = " For a password, enter \"secret NAME\".";
+	private static final String PASSWORD_HINT = "\n\"secret NAME\" keeps the password out of the design. You enter "
+			+ "it when you export.";
 
 	private FencingPageEdits() {
 	}

@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import org.clusterwright.core.edits.ElementNames;
 import org.clusterwright.core.edits.GuestEdits;
@@ -52,6 +53,7 @@ import org.clusterwright.model.design.TextValue;
 import org.clusterwright.model.edit.GuestServices;
 import org.clusterwright.model.edit.Insertions;
 import org.clusterwright.model.edit.NextFree;
+import org.clusterwright.model.effective.Conventions;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.repository.VendorRepository;
@@ -63,7 +65,8 @@ import org.eclipse.xtext.EcoreUtil2;
 final class ServicePageEdits {
 	private static final String SIZE = "20GiB";
 	private static final String INSTALL = "Installation file";
-	private static final String SERVER_HINT = "Its systemd unit or init script, if any";
+	private static final String SERVER = "Server";
+	private static final String ANY_SERVER = " The server is any systemd unit or init script, or none.";
 
 	private ServicePageEdits() {
 	}
@@ -177,19 +180,38 @@ final class ServicePageEdits {
 	}
 
 	private static EObject addService(Cluster design, Optional<EObject> row, Entries entries) {
-		entries.explain("Adds a floating address and a server, which fail over together.");
+		entries.explain("Adds a floating address and a server, which fail over together." + ANY_SERVER);
 		DiskService usual = DiskService.suggested(design);
 		DiskService service = new DiskService(entries.text("Name", usual.name(), ""), "", "", "", "",
-				entries.optional("Address", usual.address(), "None"), entries.optional("Server", "", SERVER_HINT));
+				entries.optional("Address", usual.address(), "None"),
+				entries.optional(SERVER, List.copyOf(usualServers(design).keySet())));
 		entries.complete();
 		return service.addWithoutDisk(design);
 	}
 
+	/** The stack's usual servers that need no parameters, each with the directory of its data. */
+	private static Map<String, String> usualServers(Cluster design) {
+		Conventions usual = Stacks.of(design).conventions();
+		Map<String, String> servers = new LinkedHashMap<>();
+		Stream.of(usual.apache(), usual.mariadb(), usual.postgresql())
+				.filter(server -> server.type().matches("systemd|script") && server.parameters().isEmpty())
+				.forEach(server -> servers.put(server.name(), server.directory()));
+		return servers;
+	}
+
 	private static EObject addServiceWithDisk(Cluster design, Optional<EObject> row, Entries entries) {
-		entries.explain("Adds a DRBD resource, and a service that mounts it.");
 		DiskService usual = DiskService.suggested(design);
 		NewStorage storage = new NewStorage(design, row);
 		String name = entries.text("Name", usual.name(), "");
+		Map<String, String> servers = usualServers(design);
+		String server = entries.optional(SERVER, List.copyOf(servers.keySet()));
+		String address = entries.optional("Address", usual.address(), "None");
+		Optional<String> data = Optional.ofNullable(servers.get(server))
+				.filter(directory -> StoragePageEdits.mountPoint(design, directory).equals(directory));
+		String point = entries.text("Mount point", data.orElse(DiskService.mountPointOf(name)), "");
+		entries.explain("Adds a DRBD resource, and a service that mounts it." + (server.isEmpty() ? ANY_SERVER
+				: data.equals(Optional.of(point)) ? " It gets the data of " + server + ", in " + point + "."
+				: " Configure " + server + " to keep its data in " + point + ", or that stays on one node."));
 		List<String> places = new ArrayList<>(storage.resourcePlaces());
 		if (row.filter(Partition.class::isInstance).isEmpty()) {
 			// A partition that the design does not use may hold data all the same.
@@ -199,10 +221,7 @@ final class ServicePageEdits {
 		boolean isNewDisk = NewVolume.isNewDisk(place);
 		DiskService service = new DiskService(name, isNewDisk ? entries.text("Disk", usual.disk(), "") : "",
 				isNewDisk ? entries.text("Size", "", StoragePageEdits.DISK_HINT) : size(entries, "Size", place),
-				entries.text("Mount point", DiskService.mountPointOf(name), ""),
-				entries.text("File system", usual.fileSystem(), ""),
-				entries.optional("Address", usual.address(), "None"),
-				entries.optional("Server", "", SERVER_HINT));
+				point, entries.text("File system", usual.fileSystem(), ""), address, server);
 		entries.complete();
 		return isNewDisk ? service.addTo(design) : service.addTo(design, () -> {
 			String own = NextFree.unused(design, Literals.DRBD_RESOURCE, name);

@@ -11,6 +11,7 @@ import org.clusterwright.core.edits.NetworkEdits;
 import org.clusterwright.core.properties.FeatureProperty;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.DesignPackage.Literals;
+import org.clusterwright.model.design.Nic;
 import org.clusterwright.model.design.Pdu;
 import org.clusterwright.model.design.Plugged;
 import org.clusterwright.model.design.Switch;
@@ -21,13 +22,13 @@ import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.stack.Stacks;
 import org.eclipse.emf.ecore.EObject;
 
-/** Adds a switch with its cables. Only the user knows those, so none is suggested. */
+/** Adds a switch with its cables. The first one gets half of each bond, and the next one the other half. */
 final class SwitchAddition {
 	private SwitchAddition() {
 	}
 
 	static EObject add(Cluster design, Optional<EObject> row, Entries entries) {
-		entries.explain("Adds a switch. Once the design says what is plugged in, What If can fail it.");
+		entries.explain("Adds a switch. What If goes by its cables, so choose what is really plugged in.");
 		SequencedMap<String, List<? extends Plugged>> cables = cables(design);
 		Switch made = NetworkEdits.addSwitch(design, row);
 		entries.field("Name", made, FeatureProperty.name(), "");
@@ -55,14 +56,16 @@ final class SwitchAddition {
 		first.removeIf(plug -> plug.getSwitch() != null);
 		second.removeIf(plug -> plug.getSwitch() != null);
 		SequencedMap<String, List<? extends Plugged>> cables = new LinkedHashMap<>();
-		cables.put("Nothing yet", List.of());
 		if (!first.isEmpty() && !second.isEmpty()) {
 			cables.put("The first NIC of each bond, single NICs and the BMCs", first);
+		}
+		if (second.stream().anyMatch(Nic.class::isInstance)) {
 			cables.put("The second NIC of each bond, and the PDUs", second);
 		}
 		if (!first.isEmpty() || !second.isEmpty()) {
 			cables.put("Everything that has no switch yet", Stream.concat(first.stream(), second.stream()).toList());
 		}
+		cables.put("Nothing yet", List.of());
 		return cables;
 	}
 }

@@ -216,6 +216,11 @@ public final class NewFenceDevice {
 				.collect(Collectors.toMap(EffectiveNode::design, node -> outletMethod(before, node, values)));
 		for (Node node : reached) {
 			FenceMethod method = FenceEdits.addMethod(node, Optional.empty(), Optional.of(device));
+			if (AgentNeeds.fencesThrough(agent.name(), "outlet")
+					&& Statements.all(node, FenceMethod.class).stream().noneMatch(one -> "pdu".equals(one.getName()))) {
+				// A second PDU will join this method, so it is not named after the first.
+				method.setName("pdu");
+			}
 			String own = values.get(label(node));
 			if (own != null && !taken.add(own)) {
 				throw new RefusedEdit(label(node) + ": Another node has " + own + ". Fencing would hit the wrong one.");

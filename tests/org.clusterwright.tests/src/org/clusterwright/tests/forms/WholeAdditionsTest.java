@@ -244,6 +244,20 @@ class WholeAdditionsTest {
 	}
 
 	@Test
+	void twoSwitchesAreSuggestedOneHalfOfEachBond() {
+		assertHas(add(add(NFS, "add-switch", Map.of()), "add-switch", Map.of()), "53:06 in bond1 via switch1",
+				"53:08 in bond1 via switch2", "bmc 10.20.0.112 via switch1", "10.20.0.202 via switch2");
+	}
+
+	@Test
+	void aUsualServerGetsItsDiskWhereItKeepsItsData() {
+		String text = add(NFS, "add-with-disk", Map.of("Name", "wiki", "Server", "httpd", "Size", "1TB"));
+		assertHas(text, "mountpoint /var/www");
+		EditTrial second = trial(text, "add-with-disk", Map.of("Name", "shop", "Server", "httpd", "Size", "1TB"));
+		assertTrue(second.entries().message().contains("Configure httpd to keep its data in /srv/shop"));
+	}
+
+	@Test
 	void aPduIsPluggedIntoItsSwitchAndAGuestGetsItsInstallation() {
 		String text = add(add(NFS, "add-switch", Map.of()), "add-pdu", Map.of("Address", "10.20.0.203",
 				"Outlet of node1", "1", "Outlet of node2", "2", "Switch", "switch1"));
