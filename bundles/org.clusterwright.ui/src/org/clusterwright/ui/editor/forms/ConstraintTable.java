@@ -39,8 +39,8 @@ import org.eclipse.swt.widgets.Text;
 /** All constraints of the CIB, or those of the selected resource, one line each. */
 public final class ConstraintTable implements Field {
 	private static final String ID = "org.clusterwright.id";
-	private static final int LINES = 10;
-	private static final int LINES_OF_RESOURCE = 7;
+	private static final int LINES = 16;
+	private static final int LINES_OF_RESOURCE = 11;
 
 	private final FormSection section;
 	private final DesignFormPage page;

@@ -14,7 +14,9 @@ import org.clusterwright.core.session.TypedValues.Typed;
 import org.clusterwright.dsl.ide.EditResult;
 import org.clusterwright.dsl.ide.ElementsInText;
 import org.clusterwright.model.design.Node;
+import org.clusterwright.model.design.ServiceResource;
 import org.clusterwright.model.effective.Effective;
+import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.findings.Finding;
 import org.clusterwright.model.findings.Severity;
 import org.clusterwright.ui.Icons;
@@ -68,7 +70,13 @@ final class ElementCells {
 		// A node is on several pages, and each marks it only for what can be fixed there.
 		return Things.parts(element).stream().flatMap(part -> state.findings().in(part).stream())
 				.filter(problem -> !(element instanceof Node) || state.findings().area(problem) == tree.page().area())
-				.toList();
+				.filter(problem -> !isOfLaterResource(state, element, problem)).toList();
+	}
+
+	/** A resource that starts later is nested in the source, but has a row of its own. */
+	private static boolean isOfLaterResource(FormState state, EObject row, Finding problem) {
+		return row instanceof ServiceResource resource && Statements.all(resource, ServiceResource.class).stream()
+				.anyMatch(later -> state.findings().in(later).contains(problem));
 	}
 
 	/** All that can be seen of a cell, to know whether it has to be painted anew. */

@@ -1,5 +1,6 @@
 package org.clusterwright.ui.editor.forms.pages;
 
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -37,7 +38,11 @@ final class ValuesDialog extends AreaDialog {
 	private static final int PAUSE_MILLIS = 200;
 	/** The outlook takes longer, and must not hold up the answer to the next key. */
 	private static final int OUTLOOK_MILLIS = 700;
-	private static final int OUTLOOK_LINES = 4;
+	private static final int OUTLOOK_LINES = 3;
+	/** Room for what a dialog with many fields may come to say, so that its buttons stay where they are. */
+	private static final int EFFECT_LINES = 8;
+	private static final int FEW_FIELDS = 3;
+	private static final String NAME = "Name";
 	private static final int CHARACTERS = 60;
 	private static final String ID = "org.clusterwright.id";
 	/** What the form of a fence device calls these parameters. */
@@ -112,17 +117,18 @@ final class ValuesDialog extends AreaDialog {
 		setTitle(title(edit));
 		effectsText = new EffectsText(area);
 		effects = effectsText.control();
-		GridDataFactory.fillDefaults().span(2, 1).grab(true, true).hint(1, convertHeightInCharsToPixels(3))
+		int lines = trial.entries().asked().size() > FEW_FIELDS ? EFFECT_LINES : EFFECT_LINES / 2;
+		GridDataFactory.fillDefaults().span(2, 1).grab(true, true).hint(1, convertHeightInCharsToPixels(lines))
 				.applyTo(effects);
-		getShell().addListener(SWT.Show, e -> getShell().getDisplay().asyncExec(() -> grow(0)));
+		getShell().addListener(SWT.Show, e -> getShell().getDisplay().asyncExec(this::grow));
 		matchFields();
 	}
 
-	/** An answer can raise another question, such as the size of a new disk. Returns whether any came or went. */
-	private boolean matchFields() {
+	/** An answer can raise another question, such as the size of a new disk. Each dialog begins with the name. */
+	private void matchFields() {
 		List<String> asked = trial.entries().asked().stream().map(Entries.Entry::label).toList();
 		if (asked.isEmpty() || fields.keySet().equals(Set.copyOf(asked))) {
-			return false;
+			return;
 		}
 		for (String label : List.copyOf(fields.keySet())) {
 			if (!asked.contains(label)) {
@@ -130,14 +136,14 @@ final class ValuesDialog extends AreaDialog {
 				fields.remove(label).dispose();
 			}
 		}
-		for (Entries.Entry entry : trial.entries().asked()) {
+		for (Entries.Entry entry : trial.entries().asked().stream()
+				.sorted(Comparator.comparing(one -> !one.label().equals(NAME))).toList()) {
 			if (!fields.containsKey(entry.label())) {
 				addField(effects.getParent(), entry);
 			}
 			labels.get(entry.label()).moveAbove(effects);
 			fields.get(entry.label()).moveAbove(effects);
 		}
-		return true;
 	}
 
 	private void addField(Composite area, Entries.Entry entry) {
@@ -147,8 +153,15 @@ final class ValuesDialog extends AreaDialog {
 		Control field = field(area, entry);
 		fields.put(entry.label(), field);
 		field.setData(ID, "values." + entry.label());
-		// Enter in a field is no consent to an error.
-		field.addListener(SWT.Traverse, e -> e.doit &= e.detail != SWT.TRAVERSE_RETURN || trial.errors().isEmpty());
+		field.addListener(SWT.Traverse, e -> {
+			if (e.detail == SWT.TRAVERSE_RETURN) {
+				// Enter in a field is no consent to an error.
+				e.doit &= trial.errors().isEmpty();
+				if (!getButton(OK).isEnabled()) {
+					focusRefusedField();
+				}
+			}
+		});
 		field.addListener(SWT.Modify, e -> {
 			if (!isShowing) {
 				typed.put(entry.label(), field instanceof Text text ? text.getText() : ((Combo) field).getText());
@@ -161,11 +174,21 @@ final class ValuesDialog extends AreaDialog {
 				.applyTo(field);
 	}
 
+	private void focusRefusedField() {
+		String refusal = trial.refusal().orElse("");
+		fields.forEach((label, field) -> {
+			if (refusal.startsWith(label + ":")) {
+				field.setFocus();
+			}
+		});
+	}
+
 	private static Control field(Composite area, Entries.Entry entry) {
 		if (entry.choices().isEmpty()) {
 			Text text = new Text(area, SWT.BORDER);
 			text.setText(entry.value());
 			text.addListener(SWT.FocusIn, e -> text.selectAll());
+			text.addListener(SWT.FocusOut, e -> text.clearSelection());
 			return text;
 		}
 		Combo combo = new Combo(area, entry.isFree() ? SWT.DROP_DOWN : SWT.READ_ONLY);
@@ -182,7 +205,7 @@ final class ValuesDialog extends AreaDialog {
 	}
 
 	private void show() {
-		boolean hasOtherFields = matchFields();
+		matchFields();
 		isShowing = true;
 		trial.entries().asked().stream().filter(entry -> !entry.isFree() || !typed.containsKey(entry.label()))
 				.forEach(this::suggest);
@@ -190,19 +213,17 @@ final class ValuesDialog extends AreaDialog {
 		for (Entries.Entry entry : trial.entries().asked()) {
 			if (fields.get(entry.label()) instanceof Text text) {
 				text.setMessage(entry.hint());
-				// The hint is in sight while the field is empty.
-				text.setToolTipText(entry.value().isEmpty() ? null : entry.hint());
+				// The hint is in sight while the field is empty, and whoever has typed there has seen it.
+				text.setToolTipText(entry.value().isEmpty() || typed.containsKey(entry.label()) ? null : entry.hint());
 			}
 		}
-		// An empty field is no mistake before the user has had a turn.
-		boolean isUntouched = typed.size() == 1
-				&& trial.entries().asked().stream().anyMatch(entry -> entry.value().isEmpty());
+		boolean isUntouched = lacksOnlyUntouchedField();
 		setMessage(trial.warnings().stream().findFirst().orElse(trial.entries().message()),
 				trial.warnings().isEmpty() ? IMessageProvider.NONE : IMessageProvider.WARNING);
 		setErrorMessage(trial.refusal().filter(reason -> !isUntouched).or(() -> trial.errors().stream().findFirst())
 				.orElse(null));
 		effectsText.show(trial, trial.refusal().filter(reason -> isUntouched).orElse(""));
-		grow(hasOtherFields ? getInitialSize().y : 0);
+		grow();
 		getShell().getDisplay().timerExec(OUTLOOK_MILLIS, outlook);
 		String verb = edit.adds() ? OutlineMessages.add : edit.title();
 		Button button = getButton(OK);
@@ -213,18 +234,24 @@ final class ValuesDialog extends AreaDialog {
 		getShell().setDefaultButton(trial.errors().isEmpty() ? button : getButton(CANCEL));
 	}
 
-	/** The dialog grows with what it has to say, as far as the screen allows. It never shrinks under the pointer. */
-	private void grow(int leastHeight) {
+	/** An empty field is no mistake before the user has had a turn there. */
+	private boolean lacksOnlyUntouchedField() {
+		String refusal = trial.refusal().orElse("");
+		return trial.entries().asked().stream().anyMatch(entry -> entry.value().isEmpty()
+				&& !typed.containsKey(entry.label()) && (typed.size() == 1 || refusal.startsWith(entry.label() + ":")));
+	}
+
+	/** The dialog grows if it cannot show all, as far as the screen allows. It never shrinks under the pointer. */
+	private void grow() {
 		if (effects.isDisposed() || !getShell().isVisible()) {
 			return;
 		}
 		getShell().layout(true, true);
-		Rectangle bounds = getShell().getBounds();
-		// The outlook comes later, when the pointer may be on a button, so its room is taken now.
-		int reserve = convertHeightInCharsToPixels(hasOutlook() ? OUTLOOK_LINES : 0);
-		int wanted = Math.max(leastHeight, bounds.height + effectsText.missingHeight() + reserve);
-		if (wanted > bounds.height) {
-			bounds.height = wanted;
+		// The outlook comes later, when the pointer may be on a button, so the room for its beginning is taken now.
+		int missing = effectsText.missingHeight() + convertHeightInCharsToPixels(hasOutlook() ? OUTLOOK_LINES : 0);
+		if (missing > 0) {
+			Rectangle bounds = getShell().getBounds();
+			bounds.height += missing;
 			getShell().setBounds(getConstrainedShellBounds(bounds));
 		}
 	}
@@ -267,6 +294,8 @@ final class ValuesDialog extends AreaDialog {
 			// An error may need another page, so it stops only a user who has not seen it yet.
 			if (trial.refusal().isEmpty() && seen.containsAll(trial.errors())) {
 				makeEdit();
+			} else {
+				focusRefusedField();
 			}
 		});
 	}
