@@ -20,7 +20,6 @@ import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNetwork;
 import org.clusterwright.model.effective.NetworkOwner;
 import org.clusterwright.model.effective.Settings;
-import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.stack.Stacks;
 import org.clusterwright.model.values.Address;
 import org.clusterwright.model.values.Cidr;
