@@ -110,7 +110,7 @@ final class MountChanges {
 		Set<String> live = forecast.cib().configuration().byId().keySet();
 		List<String> users = Stream.concat(usersOf(mount).stream().filter(live::contains),
 				parent.stream().flatMap(outer -> usersOf(outer).stream())).distinct().toList();
-		if (parent.isEmpty() && users.isEmpty()) {
+		if (hidesOtherDatabase(point, users) || parent.isEmpty() && users.isEmpty()) {
 			return;
 		}
 		List<String> active = parent.isPresent() ? nodesOf(parent.get()) : nodesOf(users);
@@ -140,6 +140,19 @@ final class MountChanges {
 			holding.forEach((holder, view) -> addTransfer(new FileTransfer(point, Optional.empty(), mount.device(),
 					new CopyFiles(forecast, holder, parent, users), view)));
 		}
+	}
+
+	/** Refuses a mount over a database that would go on running, since a copy of its files would be of no use. */
+	private boolean hidesOtherDatabase(String point, List<String> users) throws IOException {
+		List<String> others = before.databasesIn(point).stream()
+				.filter(id -> !users.contains(id) && after.databasesIn(point).contains(id)).toList();
+		if (others.isEmpty() || !draft.isOffline() && holding(draft.members(), point, false).isEmpty()
+				|| left.isAgreed(point)) {
+			return false;
+		}
+		left.refuse(point, "A new mount would hide the files of " + WordList.of(others) + " at " + point
+				+ ". Choose another mount point, or have that start after the mount.");
+		return !draft.isOffline();
 	}
 
 	private Map<String, PathView> holding(List<String> nodes, String point, boolean countsDirectories)

@@ -92,6 +92,13 @@ final class ServicePaths {
 				&& AgentNeeds.isWithin(places.resolved(place.path().value()), directory))).toList();
 	}
 
+	/** The databases that have their files in a directory. */
+	List<String> databasesIn(String directory) {
+		return data.keySet().stream().filter(id -> data.get(id).stream()
+				.anyMatch(place -> place.kind() == DataPlace.Kind.DATABASE
+						&& AgentNeeds.isWithin(places.resolved(place.path().value()), directory))).toList();
+	}
+
 	/** The same resource in another version: by its ID, or else by what no two of its kind may have in common. */
 	Optional<String> successorIn(ServicePaths later, String id) {
 		AgentNeeds agent = agents.get(id);
