@@ -122,8 +122,8 @@ final class Leftovers {
 						"Volume " + next.getName() + " has the rest of the volume group.",
 						"Let that volume take the freed space", "Leave the space free", true)) {
 			next.setAmount(DesignFactory.eINSTANCE.createRestAmount());
-			decisions.note("Apply removes no volume. If the nodes have " + going.getName() + ", remove it there with "
-					+ "lvremove first, or " + next.getName() + " cannot grow.");
+			decisions.note("Apply removes no volume, so " + next.getName() + " cannot grow while the nodes have "
+					+ going.getName() + ". Once its data is no longer needed, lvremove destroys it for good.");
 		}
 	}
 

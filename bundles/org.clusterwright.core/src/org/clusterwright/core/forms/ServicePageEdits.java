@@ -15,7 +15,6 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 import org.clusterwright.core.edits.ElementNames;
 import org.clusterwright.core.edits.GuestEdits;
@@ -53,7 +52,6 @@ import org.clusterwright.model.design.TextValue;
 import org.clusterwright.model.edit.GuestServices;
 import org.clusterwright.model.edit.Insertions;
 import org.clusterwright.model.edit.NextFree;
-import org.clusterwright.model.effective.Conventions;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.repository.VendorRepository;
@@ -184,30 +182,19 @@ final class ServicePageEdits {
 		DiskService usual = DiskService.suggested(design);
 		DiskService service = new DiskService(entries.text("Name", usual.name(), ""), "", "", "", "",
 				entries.optional("Address", usual.address(), "None"),
-				entries.optional(SERVER, List.copyOf(usualServers(design).keySet())));
+				entries.optional(SERVER, new ServerChoices(design).names()));
 		entries.complete();
 		return service.addWithoutDisk(design);
-	}
-
-	/** The stack's usual servers that need no parameters, each with the directory of its data. */
-	private static Map<String, String> usualServers(Cluster design) {
-		Conventions usual = Stacks.of(design).conventions();
-		Map<String, String> servers = new LinkedHashMap<>();
-		Stream.of(usual.apache(), usual.mariadb(), usual.postgresql())
-				.filter(server -> server.type().matches("systemd|script") && server.parameters().isEmpty())
-				.forEach(server -> servers.put(server.name(), server.directory()));
-		return servers;
 	}
 
 	private static EObject addServiceWithDisk(Cluster design, Optional<EObject> row, Entries entries) {
 		DiskService usual = DiskService.suggested(design);
 		NewStorage storage = new NewStorage(design, row);
 		String name = entries.text("Name", usual.name(), "");
-		Map<String, String> servers = usualServers(design);
-		String server = entries.optional(SERVER, List.copyOf(servers.keySet()));
+		ServerChoices servers = new ServerChoices(design);
+		String server = entries.optional(SERVER, servers.names());
 		String address = entries.optional("Address", usual.address(), "None");
-		Optional<String> data = Optional.ofNullable(servers.get(server))
-				.filter(directory -> StoragePageEdits.mountPoint(design, directory).equals(directory));
+		Optional<String> data = servers.freeDirectory(server);
 		String point = entries.text("Mount point", data.orElse(DiskService.mountPointOf(name)), "");
 		entries.explain("Adds a DRBD resource, and a service that mounts it." + (server.isEmpty() ? ANY_SERVER
 				: data.equals(Optional.of(point)) ? " It gets the data of " + server + ", in " + point + "."

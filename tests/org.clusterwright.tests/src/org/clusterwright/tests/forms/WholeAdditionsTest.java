@@ -255,6 +255,10 @@ class WholeAdditionsTest {
 		assertHas(text, "mountpoint /var/www");
 		EditTrial second = trial(text, "add-with-disk", Map.of("Name", "shop", "Server", "httpd", "Size", "1TB"));
 		assertTrue(second.entries().message().contains("Configure httpd to keep its data in /srv/shop"));
+		for (String other : List.of("primitive db ocf:heartbeat:mysql", "raw /etc/x at file \"/var/lib/mysql/a\"")) {
+			assertHas(add(NFS.replace("protect yes", "protect yes\n" + other), "add-with-disk",
+					Map.of("Name", "db2", "Server", "mariadb", "Size", "1TB")), "mountpoint /srv/db2");
+		}
 	}
 
 	@Test
