@@ -19,6 +19,7 @@ final class Trial {
 			"fails-back", "<rsc_location id=\"b\" rsc=\"app\" node=\"node1.example.com\" score=\"INFINITY\"/>",
 			"tied", "<rsc_colocation id=\"t\" rsc=\"files\" with-rsc=\"ledger-clone\" with-rsc-role=\"Promoted\" "
 					+ "score=\"INFINITY\"/>",
+			"prefers", "<rsc_location id=\"b\" rsc=\"app\" node=\"node1.example.com\" score=\"5000\"/>",
 			"near", "<rsc_colocation id=\"n\" rsc=\"app\" with-rsc=\"ledger-clone\" with-rsc-role=\"Promoted\" "
 					+ "score=\"50000\"/>",
 			"primary-returns", "<rsc_location id=\"p\" rsc=\"ledger-clone\" role=\"Promoted\" "
