@@ -161,7 +161,7 @@ final class ServicePageEdits {
 	private static EObject addVolume(Cluster design, Optional<EObject> row, Entries entries) {
 		Service service = entries.choice("Service", volumeOwners(design, row));
 		entries.explain("Adds a file system to service " + service.getName()
-				+ ". It is mounted before the servers start.");
+				+ ". It is mounted before the servers start,\nand they do not run without it.");
 		NewVolume volume = new NewVolume(service, row);
 		String point = entries.text("Mount point", NextFree.first("/srv/data", EcoreUtil2
 				.getAllContentsOfType(design, TextValue.class).stream().map(value -> String.valueOf(value.getText()))
