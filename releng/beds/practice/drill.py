@@ -11,13 +11,13 @@ from contextlib import contextmanager
 from pathlib import Path
 from typing import Any
 
-from cluster import ANY_EXIT, Answer, Failure, expect, scratch_folder
+from cluster import Answer, Failure, expect, scratch_folder
 from shop import ACTIVE, STANDBY, Fault, Lab, rounds, running_lab
 
 DRILL_SECONDS = 1800
 SLOW_SECONDS = 180
-# A node may still be booting, or a service on its way.
-REFUSALS_AFTER_A_KILL = 6
+# A node may still be booting, or a service on its way. One more refusal names the lock.
+REFUSALS_AFTER_A_KILL = 6 + 1
 # Pacemaker's start succeeds with each of these.
 BORROWED = ("firewall", "binds-to-loopback-only", "site-never-deployed", "no-input")
 FAULTS = (
@@ -117,8 +117,7 @@ class Drills:
 
     def run_until(self, seconds: float) -> bool:
         """Kills the drill that long after its first step has begun. Returns whether it has ended before that."""
-        refusal = self.lab.run(*self.words("maintenance", "on", "--dry-run"), exits=ANY_EXIT).text
-        words = self.drill_words(*"".join(re.findall(r"--break-lock \w+", refusal)[:1]).split())
+        words = self.drill_words()
         log = self.folder / "drill.log"
         for _ in range(REFUSALS_AFTER_A_KILL):
             with log.open("w") as output, subprocess.Popen(self.lab.command(*words), stdin=subprocess.DEVNULL,
@@ -135,7 +134,12 @@ class Drills:
                     drill.kill()
             expect("Step 1 of" not in log.read_text(), log.read_text())
             print("  refused:", log.read_text().partition("clusterwright: ")[2].partition("\n")[0])
-            time.sleep(5)
+            # As a user would, it breaks the lock that the refusal names.
+            lock = re.search(r"--break-lock (\w+)", log.read_text())
+            if lock:
+                words = self.drill_words("--break-lock", lock.group(1))
+            else:
+                time.sleep(5)
         raise Failure(log.read_text())
 
     def kills(self, count: int, seed: int) -> None:
