@@ -116,6 +116,8 @@ class ConstraintFormsTest {
 		awaitText(text -> !text.contains("order"));
 		Clicks.undo();
 		awaitText(DESIGN::equals);
+		// Until then, the boxes are those of the text without the constraint.
+		select("order in-turn", "then");
 
 		select("primitive web", "web");
 		Clicks.dialogs(choose("first", "db"), choose("kind", "Serialize"), Clicks.button("OK"));
