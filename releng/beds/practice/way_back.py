@@ -53,6 +53,19 @@ class Trials:
         times = re.findall(rf"(?m)^(\S+) .* of (?:start|stop) operation for {failed[0]} on", log) if failed else [0]
         return float(times[-1]) - float(times[0])
 
+    def is_back_at_once(self, service: str, since: float) -> bool:
+        """Whether Pacemaker's first transition after the failed start has brought the resource back.
+
+        No command can be sooner. The rest of the outage is Pacemaker's, which runs only a few actions on a node at a
+        time, and so lets those of other services hold this one up."""
+        journal = f"journalctl -o short-unix -t pacemaker-controld -t pacemaker-schedulerd --since @{since:.0f}"
+        lines = sorted(line for node in (ACTIVE, STANDBY) for line in self.lab.on(node, journal).splitlines())
+        transition = re.search(rf"(?s)Result of start operation for ({PRIMITIVES[service]}) on {STANDBY}: (?!ok)"
+                               r"(.*?)Calculated transition", "\n".join(lines))
+        if not transition:
+            return False
+        return bool(re.search(rf"Actions: (Recover|Start) +{transition[1]} +\(.*{ACTIVE} \)", transition[2]))
+
     def fail(self, command: str, fault: Fault) -> None:
         services = tuple(PRIMITIVES) if command in ("standby", "update") else (fault.service,)
         if services not in self.plain:
@@ -65,8 +78,13 @@ class Trials:
             bound = self.failed_start(fault.service, began) + 2 * self.plain[services][fault.service]
             outage = outages.get(fault.service, 0)
             flaws = ["STAYS DOWN"] * bool(self.lab.on(ACTIVE, "sh build.sh down"))
-            flaws += ["NOT NAMED"] * (fault.words not in said) + ["TOO LONG"] * (outage > bound)
-            self.judge(f"{command} {fault.name}: {outage:.1f} s of {bound:.1f} s", flaws)
+            flaws += ["NOT NAMED"] * (fault.words not in said)
+            title = f"{command} {fault.name}: {outage:.1f} s of {bound:.1f} s"
+            if outage > bound and len(services) > 1 and self.is_back_at_once(fault.service, began):
+                title += ", held up by other services"
+            elif outage > bound:
+                flaws.append("TOO LONG")
+            self.judge(title, flaws)
         finally:
             self.lab.on(STANDBY, fault.mend)
             self.reset()
