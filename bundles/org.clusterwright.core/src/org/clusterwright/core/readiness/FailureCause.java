@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
+import org.clusterwright.core.readiness.Readiness.Gap;
+
 /** Why a resource has failed on a node, in that node's words. Status, why and a failed command all say this. */
 public final class FailureCause {
 	private FailureCause() {
@@ -22,8 +24,13 @@ public final class FailureCause {
 				if (entry.readiness().isNotReady()) {
 					sentences.add("Found there: " + entry.readiness().words());
 				}
-				entry.failureLog().flatMap(FailureLog::error).filter(line -> !repeats(line, entry.readiness()))
+				Optional<String> logged = entry.failureLog().flatMap(FailureLog::error);
+				logged.filter(line -> !repeats(line, entry.readiness()))
 						.ifPresent(line -> sentences.add("Its log says: " + line));
+				// What the node lacks may be unrelated, so it never takes the place of Pacemaker's own reason.
+				if (logged.isPresent() && !entry.readiness().isNotReady() && entry.readiness().has(Gap.LACKS)) {
+					sentences.add("A possible cause: " + entry.readiness().only(Gap.LACKS).words());
+				}
 			}
 		}
 		return sentences.isEmpty() ? Optional.empty() : Optional.of(String.join(". ", sentences));

@@ -59,6 +59,19 @@ class SameCauseTest {
 	}
 
 	@Test
+	void whatANodeLacksFollowsItsLogAndNeverStandsAlone() {
+		String lacking = Designs.read(RECORDED + "settings/readiness.txt").replace(
+				"not-ready\tprogram\t/opt/orders/serve has Windows line ends",
+				"lacks\tenvironment\torders.service's environment has no PORT, unlike on shop1");
+		String cause = FailureCause.of(NodeReadiness.read(lacking, new NodeMask()), "orders").orElseThrow();
+		assertTrue(cause.startsWith("Its log says: "), cause);
+		assertTrue(cause.endsWith(". A possible cause: orders.service's environment has no PORT, unlike on shop1"),
+				cause);
+		String withoutLog = lacking.replaceAll("readiness\tlog\torders\t.*\n", "");
+		assertTrue(FailureCause.of(NodeReadiness.read(withoutLog, new NodeMask()), "orders").isEmpty());
+	}
+
+	@Test
 	void anotherAgentsErrorIsNoEvidence() {
 		assertFalse(saved("settings", "apache").toString().contains("pgsql"));
 	}
