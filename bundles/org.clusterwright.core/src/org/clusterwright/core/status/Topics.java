@@ -52,7 +52,16 @@ record Topics(ClusterStatus status) {
 		default -> Stream.of(found.concern() + found.means() + found.look()
 				+ (causes(found).isEmpty() && found.thing() != Judgement.Thing.SERVICE ? "" : itself));
 		};
+		// Until Pacemaker has stopped it, a dead fence device only counts as failed.
+		if (found.concern() == Concern.RESOURCE_FAILED && isFenceDevice(name)) {
+			own = Stream.of(itself, "device " + name, DEVICES);
+		}
 		return Stream.concat(own, Stream.of(found.concern().id() + " " + name, found.concern().id())).toList();
+	}
+
+	private boolean isFenceDevice(String resource) {
+		return status.report().stream().flatMap(report -> report.instances().stream())
+				.anyMatch(one -> one.id().equals(resource) && one.isFenceDevice());
 	}
 
 	private boolean isSilent(String node, String resource) {

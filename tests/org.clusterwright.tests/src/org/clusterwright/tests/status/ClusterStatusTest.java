@@ -151,6 +151,21 @@ class ClusterStatusTest {
 	}
 
 	@Test
+	void aDeadFenceDeviceExplainsAFailedFencingEvenBeforeItIsStopped() {
+		String history = Designs.read("testdata/status/fence-history-failed.xml").replace("node1.example", "an-node02.alteeve");
+		String stopped = Designs.read("testdata/status/crm_mon-dead-bmc.xml").replace("<failures>", history + "<failures>");
+		String failed = stopped.replaceFirst("(<resource id=\"ipmi_an02\" \\S+) [^>]*/>",
+				"$1 role=\"Started\" active=\"true\" managed=\"true\" failed=\"true\" nodes_running_on=\"1\">"
+						+ "<node name=\"an-node01.alteeve.com\" id=\"1\"/></resource>");
+		for (String report : List.of(stopped, failed)) {
+			assertTrue(said(report).contains("Fencing an-node02 failed earlier"), said(report).toString());
+			assertTrue(status(NOW).causes().stream().noneMatch(cause -> cause.code().equals("fencing-failed")),
+					status(NOW).causes().toString());
+		}
+		assertTrue(said(failed).contains("ipmi_an02 has failed"));
+	}
+
+	@Test
 	void aNameFromANodeIsQuotedInCommands() {
 		answers.values().forEach(a -> a.put(Probe.SERVICES, new Answer(0, Designs.read("testdata/status/crm_mon-dead-bmc.xml").replace("ipmi_an02", "r&#59;reboot"))));
 		String look = status(NOW).judgements().get(0).look();
