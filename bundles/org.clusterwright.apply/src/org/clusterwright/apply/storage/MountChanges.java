@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import org.clusterwright.apply.act.CibPush;
 import org.clusterwright.apply.act.CopyFiles;
 import org.clusterwright.apply.cib.CibEdits;
 import org.clusterwright.apply.cib.CibElement;
@@ -49,7 +50,7 @@ final class MountChanges {
 	private final Map<String, LivePath> livePaths = new LinkedHashMap<>();
 	private final List<FileTransfer> transfers = new ArrayList<>();
 	private final Set<String> fillable;
-	private final boolean plansStorage;
+	private final Optional<StorageSite> site;
 	private final ServicePaths before;
 	private final ServicePaths after;
 
@@ -62,7 +63,7 @@ final class MountChanges {
 		old = CibMount.all(forecast.cib());
 		wanted = CibMount.all(forecast.live().design());
 		staying = forecast.live().design().byId();
-		plansStorage = site.isPresent();
+		this.site = site;
 		fillable = site.stream().flatMap(FirstData::newDisks).map(FirstData::point).collect(Collectors.toSet());
 		this.before = before;
 		this.after = after;
@@ -110,7 +111,7 @@ final class MountChanges {
 		Set<String> live = forecast.cib().configuration().byId().keySet();
 		List<String> users = Stream.concat(usersOf(mount).stream().filter(live::contains),
 				parent.stream().flatMap(outer -> usersOf(outer).stream())).distinct().toList();
-		if (hidesOtherDatabase(point, users) || parent.isEmpty() && users.isEmpty()) {
+		if (hidesOtherDatabase(mount) || parent.isEmpty() && users.isEmpty()) {
 			return;
 		}
 		List<String> active = parent.isPresent() ? nodesOf(parent.get()) : nodesOf(users);
@@ -142,12 +143,20 @@ final class MountChanges {
 		}
 	}
 
-	/** Refuses a mount over a database that would go on running, since a copy of its files would be of no use. */
-	private boolean hidesOtherDatabase(String point, List<String> users) throws IOException {
-		List<String> others = before.databasesIn(point).stream()
-				.filter(id -> !users.contains(id) && after.databasesIn(point).contains(id)).toList();
-		if (others.isEmpty() || !draft.isOffline() && holding(draft.members(), point, false).isEmpty()
-				|| left.isAgreed(point)) {
+	/** Refuses a mount over a database that does not wait for it, and so would write to files that are then hidden. */
+	private boolean hidesOtherDatabase(CibMount mount) throws IOException {
+		String point = mount.point();
+		List<String> others = new ArrayList<>(before.databasesAt(point));
+		others.retainAll(after.databasesAt(point));
+		others.removeAll(mount.users());
+		others.removeIf(id -> CibPush.isDisabled(after.primitive(id))
+				&& (draft.isOffline() || nodesOf(List.of(id)).isEmpty()));
+		if (others.isEmpty() || left.isAgreed(point)) {
+			return false;
+		}
+		List<String> nodes = new ArrayList<>(draft.members());
+		site.ifPresent(storage -> nodes.retainAll(storage.users(mount.device())));
+		if (!draft.isOffline() && holding(nodes, point, false).isEmpty()) {
 			return false;
 		}
 		left.refuse(point, "A new mount would hide the files of " + WordList.of(others) + " at " + point
@@ -202,9 +211,9 @@ final class MountChanges {
 		} else if (!nodesOf(parent.get()).contains(node)) {
 			left.refuse(point, "The files at " + point + " cannot be copied off their volume while "
 					+ parent.get().primitive().id() + " is stopped. Start its service, and plan again.");
-		} else if (!view.hasEntries() && (!isNeeded || view.isVolumeEmpty() && !plansStorage)) {
+		} else if (!view.hasEntries() && (!isNeeded || view.isVolumeEmpty() && site.isEmpty())) {
 			draft.note("Any files of " + point + " stay on " + mount.device() + ".");
-		} else if (!plansStorage) {
+		} else if (site.isEmpty()) {
 			left.refuse(point, "Without its volume, the service would find stale files or none at " + point + ". "
 					+ whyNoCopy(mount));
 		} else if (view.bytesAbove() > view.freeBytes()) {
@@ -264,8 +273,8 @@ final class MountChanges {
 	}
 
 	private String whyNoCopy(CibMount mount) {
-		return plansStorage ? "Apply copies only to a disk that is free, and that one node mounts. " + mount.device()
-				+ " is none." : left.whyNothingIsCopied();
+		return site.isPresent() ? "Apply copies only to a disk that is free, and that one node mounts. "
+				+ mount.device() + " is none." : left.whyNothingIsCopied();
 	}
 
 	private List<String> nodesOf(CibMount mount) {

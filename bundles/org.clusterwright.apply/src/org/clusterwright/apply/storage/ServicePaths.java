@@ -92,11 +92,17 @@ final class ServicePaths {
 				&& AgentNeeds.isWithin(places.resolved(place.path().value()), directory))).toList();
 	}
 
-	/** The databases that have their files in a directory. */
-	List<String> databasesIn(String directory) {
-		return data.keySet().stream().filter(id -> data.get(id).stream()
-				.anyMatch(place -> place.kind() == DataPlace.Kind.DATABASE
-						&& AgentNeeds.isWithin(places.resolved(place.path().value()), directory))).toList();
+	/** The databases that have all their files in a directory, or may have some there because it lies in theirs. */
+	List<String> databasesAt(String directory) {
+		List<String> databases = new ArrayList<>();
+		for (String id : data.keySet()) {
+			if (data.get(id).stream().filter(place -> place.kind() == DataPlace.Kind.DATABASE)
+					.map(place -> places.resolved(place.path().value()))
+					.anyMatch(own -> AgentNeeds.isWithin(own, directory) || AgentNeeds.isWithin(directory, own))) {
+				databases.add(id);
+			}
+		}
+		return databases;
 	}
 
 	/** The same resource in another version: by its ID, or else by what no two of its kind may have in common. */

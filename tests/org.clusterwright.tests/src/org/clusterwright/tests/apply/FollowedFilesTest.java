@@ -79,21 +79,6 @@ class FollowedFilesTest {
 	}
 
 	@Test
-	void aNewServiceDoesNotMountOverAnotherDatabase() throws IOException {
-		String design = SECOND.replace("protect yes", "protect yes\n"
-				+ "primitive old ocf:heartbeat:mysql { meta target-role=Stopped }\n"
-				+ "service new { start drbd more { start fs new_fs { mountpoint /var/lib/mysql  fstype ext4 } } }");
-		RecordedCluster cluster = built();
-		cluster.editAll("cib", "</resources>", """
-				<primitive id="old" class="ocf" provider="heartbeat" type="mysql"><meta_attributes id="old-meta">
-				<nvpair id="old-role" name="target-role" value="Stopped"/></meta_attributes></primitive>
-				</resources>""");
-		assertEquals(List.of(), plan(cluster, design).obstacles());
-		cluster.reply(LOOK, 0, "below 1 1 2048 900000 2048");
-		assertTrue(plan(cluster, design).obstacles().toString().contains("hide the files of old at /var/lib/mysql"));
-	}
-
-	@Test
 	void onlyThePathItselfIsTheConsent() throws IOException {
 		RecordedCluster cluster = built();
 		cluster.changes.skip(Set.of(Skip.STORAGE));
