@@ -58,7 +58,7 @@ final class ServiceSettings {
 				of("ping", ValueType.ANY_IP, "Addresses to ping, usually the gateway. It leaves a node that reaches none of them, if another node does", "ocf_pacemaker_ping(7)").many(),
 				of("stickiness", SCORE, "How strongly it prefers to stay where it is. The default is 1000 in a no-failback domain, and without a domain unless it has 'avoid'", source),
 				of("check-command", TEXT, "A shell command that succeeds while it answers its clients. Before and after"
-						+ " each planned move, it runs as root on another node", "Clusterwright"),
+						+ " each planned move, it runs as root on a node", "Clusterwright"),
 				ReplicaTies.SETTING, KeptIds.ID,
 				of("priority", SCORE, "If not everything can run, higher priorities win. Also used by priority-fencing-delay", source).orElse("0"));
 	}
