@@ -111,7 +111,7 @@ public record TrialRestart(Forecast forecast, String name) {
 		if (whyNotFenced().isEmpty()) {
 			conditions.add(new NodeCanBeFenced(draft, forecast.shells(), name));
 		}
-		// A practice node has its own way in, and starts nothing at boot that the design does not say.
+		// A practice node has its own way in, and nothing is lost if it fences another at boot.
 		if (!draft.isSimulated()) {
 			conditions.addAll(List.of(new LoginsRemain(name, false), new BootFencesNobody(name)));
 		}
