@@ -1,6 +1,7 @@
 """Send services to a node with a planted fault, and see that they come back, soon and with the cause."""
 import argparse
 import json
+import math
 import random
 import re
 import shlex
@@ -16,13 +17,17 @@ PRIMITIVES = {"web": "apache", "proxy": "haproxy|proxy_ip", "pg": "postgres|pg_f
               "cache": "redis", "static": "nginx|www_fs", "my": "mariadb|my_fs"}
 # With these, the server starts, and only its clients notice.
 STARTING = ("binds-to-loopback-only", "site-never-deployed")
+# An outage should be at most the failed start and two plain moves. That leaves no room for a server that moves within a
+# second: the stop of PostgreSQL alone varies by a second, and its start may queue behind those of other services. Over
+# the bound, the command's own share counts, which is one poll of 0.3 s and two commands over SSH.
+REACTION_SECONDS = 1.0
 
 
 class Trials:
     def __init__(self, lab: Lab, folder: Path) -> None:
         self.lab = lab
         self.folder = folder
-        self.plain: dict[tuple[str, ...], dict[str, float]] = {}
+        self.plain: dict[tuple[str, str], float] = {}
         self.wrong: list[str] = []
 
     def words(self, command: str, service: str) -> list[str]:
@@ -37,14 +42,14 @@ class Trials:
         for node in (ACTIVE, STANDBY):
             self.lab.on(node, "rm -rf /var/lib/clusterwright-apply")
 
-    def operate(self, command: str, services: tuple[str, ...]) -> tuple[str, dict[str, float]]:
-        """Return what it has complained of, and the outages."""
-        knock = shlex.join(["python3", "-c", Path(__file__).with_name("knock.py").read_text(), *services])
+    def operate(self, command: str, service: str) -> tuple[str, float]:
+        """Return what it has complained of, and the service's outage."""
+        knock = shlex.join(["python3", "-c", Path(__file__).with_name("knock.py").read_text(), service])
         client = subprocess.Popen(self.lab.login(ACTIVE, knock), stdin=subprocess.PIPE, stdout=subprocess.PIPE)
-        done = self.lab.run(*self.words(command, services[0]), exits=ANY_EXIT)
+        done = self.lab.run(*self.words(command, service), exits=ANY_EXIT)
         with (self.folder / "commands.log").open("a") as log:
             log.write(done.text + "\n")
-        return done.errors, json.loads(client.communicate(timeout=PATIENCE)[0] or "{}")
+        return done.errors, json.loads(client.communicate(timeout=PATIENCE)[0] or "{}").get(service, 0)
 
     def failed_start(self, service: str, since: float) -> float:
         """With the stop that Pacemaker has to run after it."""
@@ -53,37 +58,35 @@ class Trials:
         times = re.findall(rf"(?m)^(\S+) .* of (?:start|stop) operation for {failed[0]} on", log) if failed else [0]
         return float(times[-1]) - float(times[0])
 
-    def is_back_at_once(self, service: str, since: float) -> bool:
-        """Whether Pacemaker's first transition after the failed start has brought the resource back.
-
-        No command can be sooner. The rest of the outage is Pacemaker's, which runs only a few actions on a node at a
-        time, and so lets those of other services hold this one up."""
+    def reaction(self, service: str, since: float) -> float:
+        """From Pacemaker's first transition after the failed start until the one that brings the resource back."""
         journal = f"journalctl -o short-unix -t pacemaker-controld -t pacemaker-schedulerd --since @{since:.0f}"
-        lines = sorted(line for node in (ACTIVE, STANDBY) for line in self.lab.on(node, journal).splitlines())
-        transition = re.search(rf"(?s)Result of start operation for ({PRIMITIVES[service]}) on {STANDBY}: (?!ok)"
-                               r"(.*?)Calculated transition", "\n".join(lines))
-        if not transition:
-            return False
-        return bool(re.search(rf"Actions: (Recover|Start) +{transition[1]} +\(.*{ACTIVE} \)", transition[2]))
+        log = "\n".join(sorted(line for node in (ACTIVE, STANDBY) for line in self.lab.on(node, journal).splitlines()))
+        failure = re.search(rf"Result of start operation for ({PRIMITIVES[service]}) on {STANDBY}: (?!ok)", log)
+        if not failure:
+            return math.inf
+        later = log[failure.end():]
+        first = re.search(r"(?m)^(\S+) .* Calculated transition", later)
+        back = re.search(rf"(?m)^(\S+) .* Actions: (Recover|Start) +{failure[1]} +\(.*{ACTIVE} \)", later)
+        return max(0.0, float(back[1]) - float(first[1])) if first and back else math.inf
 
     def fail(self, command: str, fault: Fault) -> None:
-        services = tuple(PRIMITIVES) if command in ("standby", "update") else (fault.service,)
-        if services not in self.plain:
-            self.plain[services] = self.operate("standby" if len(services) > 1 else "move", services)[1]
+        plain = ("standby" if command in ("standby", "update") else "move", fault.service)
+        if plain not in self.plain:
+            self.plain[plain] = self.operate(*plain)[1]
             self.reset()
         self.lab.on(STANDBY, fault.plant)
         try:
             began = time.time()
-            said, outages = self.operate(command, services)
-            bound = self.failed_start(fault.service, began) + 2 * self.plain[services][fault.service]
-            outage = outages.get(fault.service, 0)
+            said, outage = self.operate(command, fault.service)
+            bound = self.failed_start(fault.service, began) + 2 * self.plain[plain]
             flaws = ["STAYS DOWN"] * bool(self.lab.on(ACTIVE, "sh build.sh down"))
             flaws += ["NOT NAMED"] * (fault.words not in said)
             title = f"{command} {fault.name}: {outage:.1f} s of {bound:.1f} s"
-            if outage > bound and len(services) > 1 and self.is_back_at_once(fault.service, began):
-                title += ", held up by other services"
-            elif outage > bound:
-                flaws.append("TOO LONG")
+            if outage > bound:
+                reaction = self.reaction(fault.service, began)
+                title += f", over the bound; the command reacted in {reaction:.1f} s"
+                flaws += ["TOO LONG"] * (reaction > REACTION_SECONDS)
             self.judge(title, flaws)
         finally:
             self.lab.on(STANDBY, fault.mend)
