@@ -25,7 +25,12 @@ final class PaneMenu {
 		own.forEach(menu::add);
 		menu.add(new Separator(IWorkbenchActionConstants.MB_ADDITIONS));
 		IMenuService menus = site.getService(IMenuService.class);
-		menus.populateContributionManager(menu, "popup:" + id);
+		// This takes a third of the time that the pane needs to open, so it gets a turn of its own.
+		control.getDisplay().asyncExec(() -> {
+			if (!control.isDisposed()) {
+				menus.populateContributionManager(menu, "popup:" + id);
+			}
+		});
 		control.setMenu(menu.createContextMenu(control));
 		control.addDisposeListener(e -> {
 			menus.releaseContributions(menu);
