@@ -56,7 +56,8 @@ ON_EITHER_NODE = ["node-maintenance", "cut", "power", "crash", "standby"]
 
 
 def claims(window: str) -> list[str]:
-    return re.findall(r"headline=. Services run|grid=web/\w+ . running|diagram=[^\t]*runs web", window)
+    return re.findall(r"headline=. (?:Services run|Would fail over)|grid=web/\w+ . running|diagram=[^\t]*runs web",
+                      window)
 
 
 def hosts(window: str) -> list[str]:
