@@ -67,7 +67,9 @@ class FencingAgreementTest {
 			if (System.getenv("CIBS_FOLDER") != null) {
 				Files.writeString(Path.of(System.getenv("CIBS_FOLDER"), i + "-" + fault + ".xml"), cib);
 			}
-			Answers expected = i % 2 == 0 ? new Answers(true, Verdict.FAILOVER, FailoverOutlook.Reply.YES, true)
+			// A BMC that claims every node is also called for node2, so what-if cannot tell whose it is.
+			Verdict fenced = cib.contains("\"pcmk_host_check\" value=\"NONE\"") ? Verdict.UNKNOWN : Verdict.FAILOVER;
+			Answers expected = i % 2 == 0 ? new Answers(true, fenced, FailoverOutlook.Reply.YES, true)
 					: new Answers(false, Verdict.BLOCKED, FailoverOutlook.Reply.NO, false);
 			Answers given = answers(cib);
 			if (!given.equals(expected)) {
