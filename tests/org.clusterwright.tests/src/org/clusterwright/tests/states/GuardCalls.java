@@ -1,6 +1,8 @@
 package org.clusterwright.tests.states;
 
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -69,6 +71,7 @@ import org.clusterwright.apply.guard.ServicesRemain;
 import org.clusterwright.apply.guard.ServicesRun;
 import org.clusterwright.apply.guard.StorageCondition;
 import org.clusterwright.apply.guard.VersionCanJoin;
+import org.clusterwright.apply.job.FolderUpdate;
 import org.clusterwright.apply.job.Job;
 import org.clusterwright.apply.job.JobPlanner;
 import org.clusterwright.apply.plan.CmanHealth;
@@ -96,6 +99,7 @@ import org.clusterwright.formats.setup.CopyFilesStep;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.ReplicatedResource;
 import org.clusterwright.model.sbd.SbdHeader;
+import org.clusterwright.tests.Designs;
 
 /** Calls a judge or an act by its word in a case of {@link GuardsTest}. A word is followed by a node and an option. */
 final class GuardCalls {
@@ -176,6 +180,7 @@ final class GuardCalls {
 		case "to-be-ended?" -> new TreeMap<>(forecast.ownProperties());
 		case "peers?" -> disks().getFirst().others();
 		case "disabled?" -> CibPush.isDisabled(forecast.cib().configuration().byId().get(node));
+		case "no-updates?" -> readEmptyUpdates(designOn(node));
 		case "disk?" -> describe(disks().getFirst());
 		default -> {
 			Precondition condition = condition(word);
@@ -183,6 +188,26 @@ final class GuardCalls {
 					.or(() -> condition.awaited(draft.state()).map("waits: "::concat)).orElse("holds");
 		}
 		};
+	}
+
+	private static Design designOn(String stack) {
+		return Design.despiteErrors(Designs.LANGUAGE.validate("cluster c { stack " + stack + "  node a  node b }"))
+				.orElseThrow();
+	}
+
+	/** The folder is what collect writes if it finds no update. */
+	private static String readEmptyUpdates(Design design) throws IOException {
+		Path folder = Files.createTempDirectory("updates");
+		Path record = folder.resolve("COLLECTED");
+		try {
+			Files.writeString(record, "clusterwright-updates\t1\nstack\t" + design.cluster().stack().name() + "\nend\n");
+			return "accepted " + FolderUpdate.read(folder, design, false).updates().count();
+		} catch (IOException e) {
+			return e.getMessage().replace(folder.toString(), "FOLDER");
+		} finally {
+			Files.delete(record);
+			Files.delete(folder);
+		}
 	}
 
 	private Precondition condition(String word) throws IOException {
@@ -334,6 +359,8 @@ final class GuardCalls {
 			edit.forgetFencing(uname);
 			edit.cleanUp(List.of(), forecast.cib());
 		}
+		case "promote-on" -> edit.run(List.of(CibCommand.move(designOn("other  pacemaker-version " + node).cluster(),
+				"drbd-" + service + "-clone", "node2.example.com", true)));
 		case "move" -> {
 			edit.runBriefly(CibCommand.move(draft.cluster(), service, uname, false), "cli-prefer-" + service);
 			edit.release();

@@ -234,7 +234,8 @@ final class ModelShells implements Shells.Login, Shells.Clock {
 		} else if (script.contains("journalctl --quiet")) {
 			return result(true, "");
 		} else if (script.contains("CIB_file=$work/")) {
-			return cluster.tools.predict(script);
+			// The fault NODES~simulator~~ breaks it.
+			return node.edits.containsKey("simulator") ? result(false, "") : cluster.tools.predict(script);
 		} else if (script.startsWith("section_mark=")) {
 			return result(true, new NodeAnswers(cluster, node).to(script));
 		} else if (script.contains("read -r holder")) {
