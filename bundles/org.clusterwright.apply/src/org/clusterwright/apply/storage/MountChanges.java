@@ -149,8 +149,6 @@ final class MountChanges {
 		List<String> others = new ArrayList<>(before.databasesAt(point));
 		others.retainAll(after.databasesAt(point));
 		others.removeAll(mount.users());
-		others.removeIf(id -> CibPush.isDisabled(after.primitive(id))
-				&& (draft.isOffline() || nodesOf(List.of(id)).isEmpty()));
 		if (others.isEmpty() || left.isAgreed(point)) {
 			return false;
 		}
@@ -159,9 +157,22 @@ final class MountChanges {
 		if (!draft.isOffline() && holding(nodes, point, false).isEmpty()) {
 			return false;
 		}
-		left.refuse(point, "A new mount would hide the files of " + WordList.of(others) + " at " + point
+		List<String> harmed = others.stream().filter(id -> !staysStopped(id) && !before.mayLieElsewhere(id, point))
+				.toList();
+		if (harmed.isEmpty()) {
+			draft.warn("The new mount at " + point + " may hide files of " + WordList.of(others) + ". If so, have that "
+					+ "start after the mount, or never run it again.");
+			return false;
+		}
+		left.refuse(point, "A new mount would hide the files of " + WordList.of(harmed) + " at " + point
 				+ ". Choose another mount point, or have that start after the mount.");
 		return !draft.isOffline();
+	}
+
+	private boolean staysStopped(String id) {
+		boolean isStopped = draft.isOffline() ? CibPush.isDisabled(before.primitive(id))
+				: nodesOf(List.of(id)).isEmpty();
+		return isStopped && CibPush.isDisabled(after.primitive(id));
 	}
 
 	private Map<String, PathView> holding(List<String> nodes, String point, boolean countsDirectories)

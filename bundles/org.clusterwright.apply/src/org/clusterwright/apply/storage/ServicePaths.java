@@ -105,6 +105,14 @@ final class ServicePaths {
 		return databases;
 	}
 
+	/** Of PostgreSQL's unit, we know only the directories in which distributions keep all of their databases. */
+	boolean mayLieElsewhere(String database, String directory) {
+		List<DataPlace> known = dataOf(database).stream().filter(place -> place.kind() == DataPlace.Kind.DATABASE)
+				.toList();
+		return known.size() > 1 && known.stream().noneMatch(
+				place -> place.path().isSet() || AgentNeeds.isWithin(places.resolved(place.path().value()), directory));
+	}
+
 	/** The same resource in another version: by its ID, or else by what no two of its kind may have in common. */
 	Optional<String> successorIn(ServicePaths later, String id) {
 		AgentNeeds agent = agents.get(id);
