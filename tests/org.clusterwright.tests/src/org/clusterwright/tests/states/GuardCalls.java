@@ -200,7 +200,8 @@ final class GuardCalls {
 		Path folder = Files.createTempDirectory("updates");
 		Path record = folder.resolve("COLLECTED");
 		try {
-			Files.writeString(record, "clusterwright-updates\t1\nstack\t" + design.cluster().stack().name() + "\nend\n");
+			Files.write(record, List.of("clusterwright-updates\t1", "stack\t" + design.cluster().stack().name(),
+					"end"));
 			return "accepted " + FolderUpdate.read(folder, design, false).updates().count();
 		} catch (IOException e) {
 			return e.getMessage().replace(folder.toString(), "FOLDER");
