@@ -238,7 +238,7 @@ class AddingTest {
 			String after = edited(WITHOUT_PDUS, device(agent, Map.of("Name", "strip", "Address", "10.20.0.201",
 					"Outlet of node1", "3", "Outlet of node2", "4")));
 			EffectiveCluster cluster = Designs.effective(after);
-			cluster.nodes().forEach(node -> assertEquals("bmc, then strip", FenceFacts.order(cluster, node.design())));
+			cluster.nodes().forEach(node -> assertEquals("bmc, then pdu", FenceFacts.order(cluster, node.design())));
 			CibResource strip = CibTree.graph(cluster).resource("strip").orElseThrow();
 			assertEquals("10.20.0.201", strip.parameter("ip").orElseThrow());
 			assertTrue(strip.parameter("pcmk_host_map").orElseThrow().matches("node1[^;]*:3;node2[^;]*:4"));
