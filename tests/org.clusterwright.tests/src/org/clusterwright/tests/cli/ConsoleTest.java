@@ -1,16 +1,18 @@
 package org.clusterwright.tests.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
-import java.net.Socket;
+import java.net.BindException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.clusterwright.tests.StartsPrograms;
+import org.clusterwright.tests.Wait;
 import org.clusterwright.tests.remote.Sshd;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -156,7 +158,17 @@ class ConsoleTest {
 				""");
 		assertConsole(0, "spice at 127.0.0.1 port " + two.port, "web --screen");
 		int port = Integer.parseInt(Files.readString(directory.resolve("remote-viewer.port")));
-		assertThrows(IOException.class, () -> new Socket("127.0.0.1", port).close());
+		// Linux keeps a closed socket listening until the thread that waits in accept() has run again.
+		Wait.until("the tunnel's port is free", () -> isFree(port));
+	}
+
+	/** It binds rather than connects, because a connection could itself end a tunnel that was left open. */
+	private static boolean isFree(int port) throws IOException {
+		try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getByName("127.0.0.1"))) {
+			return socket.isBound();
+		} catch (BindException e) {
+			return false;
+		}
 	}
 
 	@Test
