@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<feature id="org.clusterwright.feature" label="Clusterwright" provider-name="The Clusterwright project" version="1.6.0.qualifier">
+<feature id="org.clusterwright.feature" label="Clusterwright" provider-name="The Clusterwright project" version="1.7.0.qualifier">
   <license url="https://www.eclipse.org/legal/epl-2.0/">Eclipse Public License 2.0</license>
   <plugin id="bcpg" version="0.0.0"/>
   <plugin id="bcprov" version="0.0.0"/>
