@@ -65,10 +65,7 @@ public final class PasswordFinder {
 			"<" + NAME + ">(?<value>[^<\\n]++)</",
 			"name=[\"']" + NAME + "[\"'][^<>]{0,200}?\\svalue=" + VALUE,
 			"value=" + VALUE + "[^<>]{0,200}?\\sname=[\"']" + NAME,
-			"(?<value>\\$[0-9a-z]{1,3}\\$[./\\w=,$-]{8,})",
-			// Each line of a private key.
-			"(?:PRIVATE KEY-----(?<!END[A-Z ]{1,30}-----)(?:\\s++[\\w-]++: .*+)*+|\\G(?!\\A))\\s++"
-					+ "(?<value>[A-Za-z0-9+/=]++)");
+			"(?<value>\\$[0-9a-z]{1,3}\\$[./\\w=,$-]{8,})");
 
 	/** Unlike a word in a sentence, a statement's value is the last one, or has more than lowercase letters. */
 	private static final List<Pattern> IN_COMMENTS = patterns(IN_FILES, "(?!secret )(?<! secret )" + NAME
@@ -83,6 +80,11 @@ public final class PasswordFinder {
 
 	private static List<Pattern> patterns(List<Pattern> others, String... more) {
 		return Stream.concat(others.stream(), Stream.of(more).map(Pattern::compile)).toList();
+	}
+
+	/** The shapes are compiled only when a file is searched, which most commands never do. */
+	private static List<Pattern> withShapes(List<Pattern> named) {
+		return Stream.of(SecretShapes.KEYS, SecretShapes.PASSWORDS, named).flatMap(List::stream).toList();
 	}
 
 	/** Whether a parameter's value is a password or contains one. */
@@ -113,16 +115,16 @@ public final class PasswordFinder {
 		return find(IN_PROSE, text, Secrets::isPassword, false);
 	}
 
-	/** Those, and the settings of a configuration file in any usual syntax. */
+	/** Those, and the settings of a configuration file in any usual syntax, and each line of a private key. */
 	public static List<Found> inFile(String path, String text) {
-		return find(IN_FILES, text, (name, value) -> Secrets.isPassword(name, value)
+		return find(withShapes(IN_FILES), text, (name, value) -> Secrets.isPassword(name, value)
 				|| path.startsWith(NetplanDevice.DIRECTORY) && NetplanKeys.isSecret(name, value)
 				|| path.endsWith("/corosync.conf") && name.equals("key"), false);
 	}
 
 	/** Those, and the ones in statements of a design that were commented out. */
 	public static List<Found> inComment(String text) {
-		return find(IN_COMMENTS, text, Secrets::isPassword, false);
+		return find(withShapes(IN_COMMENTS), text, Secrets::isPassword, false);
 	}
 
 	/** In the order of the text; those that overlap become one. */
@@ -143,7 +145,10 @@ public final class PasswordFinder {
 					continue;
 				}
 				String name = isNamed ? match.group("name").replaceFirst("^-+", "") : "password";
-				int quote = "\"'".indexOf(text.charAt(match.start("value"))) < 0 ? 0 : 1;
+				char first = text.charAt(match.start("value"));
+				boolean isQuoted = (first == '"' || first == '\'') && match.end("value") - match.start("value") > 1
+						&& text.charAt(match.end("value") - 1) == first;
+				int quote = isQuoted ? 1 : 0;
 				int start = match.start("value") + quote;
 				int end = match.end("value") - quote;
 				Matcher option = OPTION.matcher(text).region(start, end);

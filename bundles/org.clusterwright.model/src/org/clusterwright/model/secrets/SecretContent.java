@@ -1,0 +1,81 @@
+package org.clusterwright.model.secrets;
+
+import java.nio.charset.StandardCharsets;
+import java.util.regex.Pattern;
+
+import org.clusterwright.model.secrets.PasswordFinder.Found;
+
+/**
+ * Tells by a file's content, and never by its name, whether only its owner may read it. The answers decide modes and
+ * errors, so they leave out what a mask would hide for mere doubt. They take linear time.
+ */
+public final class SecretContent {
+	/** The names that end in a password's word. "password_encryption" and "PASS_MAX_DAYS" only speak of one. */
+	private static final Pattern SURE_NAME = Pattern.compile("(?i)(?:pas+w(?:or)?d|passphrase|passcode|ps?wd?|psk"
+			+ "|(?<!proxy_|cgi_|wsgi_|grpc_|memcached_)pass"
+			+ "|secret|community|masterauth|token|erlang.cookie|(?:api|auth|private|secret|access|pass|app|license"
+			+ "|encryption|master|signing)[_-]?key|secret_key_base)(?:[_.-]?[0-9]++|_hash|_in)?$");
+	/** A switch, a variable, a template's field, a file, or the code that fetches a password. */
+	private static final Pattern NO_PASSWORD = Pattern.compile("(?i)(?:yes|no|on|off|true|false|none|null|nil|[01x*!]"
+			+ "|prompt|ask|required|optional|disabled?|enabled?|sync|program|chat|server|level|file)(?![^\\s;,]).*+"
+			+ "|\\$[a-z_0-9]++[;,]?|(?!\\{S?(?:SHA|MD5))[=`{<].*+|%[a-z(].{0,40}"
+			+ "|(?:file:|~|\\.{1,2})?/[\\w.-]++/.*+"
+			+ "|[\\w.]++[(\\[].*[)\\]][;,]?|\\S+\\.(?:key|pem|crt|conf|txt);?|(?:https?|unix):[^@]*+|[=\"' ]++");
+	/** In a comment, a word is the rest of a sentence or a manual's example, unless it mixes letters and digits. */
+	private static final Pattern LIKE_A_PASSWORD = Pattern.compile("(?=.{0,99}[0-9])(?=.{0,99}[A-Za-z])\\S{6,}+");
+	private static final Pattern COMMENT = Pattern.compile("[ \\t]*+(?:#|;|//|/\\*|\\* |--\\s|<!--)");
+
+	private SecretContent() {
+	}
+
+	/** Whether it has a private or a shared key, encrypted or not, in any usual form. */
+	public static boolean holdsPrivateKey(byte[] content) {
+		return BinaryKeys.isOne(new String(content, StandardCharsets.ISO_8859_1)) || holdsPrivateKey(text(content));
+	}
+
+	/** The same for a text. */
+	public static boolean holdsPrivateKey(String text) {
+		return SecretShapes.KEYS.stream().anyMatch(key -> key.matcher(text).find());
+	}
+
+	/** Whether it has a key, a password or a password's hash. A placeholder is none of them. */
+	public static boolean holdsSecret(byte[] content) {
+		String text = text(content);
+		// The words of a program or an image are no settings.
+		return holdsPrivateKey(content) || text.indexOf(0) < 0 && holdsPassword(text);
+	}
+
+	/** The same for a text. */
+	public static boolean holdsSecret(String text) {
+		return holdsPrivateKey(text) || holdsPassword(text);
+	}
+
+	private static boolean holdsPassword(String text) {
+		int lineStart = 0;
+		int lineEnd = -1;
+		boolean isComment = false;
+		for (Found found : PasswordFinder.inFile("", text)) {
+			if (found.start() > lineEnd) {
+				lineStart = text.lastIndexOf('\n', found.start()) + 1;
+				int feed = text.indexOf('\n', found.start());
+				lineEnd = feed < 0 ? text.length() : feed;
+				isComment = COMMENT.matcher(text).region(lineStart, lineEnd).lookingAt();
+			}
+			String value = text.substring(found.start(), found.end());
+			if (SURE_NAME.matcher(found.name()).find() && !NO_PASSWORD.matcher(value).matches()
+					&& (!isComment || LIKE_A_PASSWORD.matcher(value).matches())) {
+				return true;
+			}
+		}
+		return false;
+	}
+
+	/** Editors on Windows write a byte order mark, and some write UTF-16. */
+	private static String text(byte[] content) {
+		String bytes = new String(content, StandardCharsets.ISO_8859_1);
+		if (bytes.startsWith("\u00ff\u00fe") || bytes.startsWith("\u00fe\u00ff")) {
+			return new String(content, StandardCharsets.UTF_16);
+		}
+		return bytes.startsWith("\u00ef\u00bb\u00bf") ? bytes.substring(3) : bytes;
+	}
+}
