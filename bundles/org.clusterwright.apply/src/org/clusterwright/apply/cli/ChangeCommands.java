@@ -11,6 +11,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 import org.clusterwright.apply.ClusterChanges;
+import org.clusterwright.apply.drift.FoundDesign;
 import org.clusterwright.apply.plan.ChangePlanner;
 import org.clusterwright.apply.plan.OfflineState;
 import org.clusterwright.apply.plan.ProcedureDocument;
@@ -63,14 +64,17 @@ public final class ChangeCommands implements Extension {
 		Design back = !design.software().needsHigherVersion() ? old : Design.despiteErrors(language.validate(
 				ClusterChanges.withVersion(earlier.text(), design.cluster().version().value() + 1))).orElseThrow();
 		ChangePlan wayBack = plan.obstacles().isEmpty() ? offline(design, back, true) : plan;
+		List<String> obstacles = new ArrayList<>();
+		later.errorsBeyond(earlier).stream().limit(1).map(FoundDesign::refusalOf).forEach(obstacles::add);
+		obstacles.addAll(plan.obstacles());
 		return new ChangeProcedure(BundledChange.scripted(new EarlierVersion(back.parsed(), back.plan()),
 				packing -> new ProcedureDocument(old, design, packing).scripted(plan, Optional.of(wayBack))),
-				plan.obstacles());
+				obstacles);
 	}
 
 	@Override
 	public List<String> outlook(ParsedDesign earlier, ParsedDesign later) {
-		Optional<Design> design = later.hasErrors() ? Optional.empty() : Design.of(later);
+		Optional<Design> design = later.hasMistakes() ? Optional.empty() : Design.of(later);
 		Optional<Design> old = design.flatMap(known -> Design.despiteErrors(earlier));
 		if (old.isEmpty() || old.get().nodeNames().isEmpty() || design.get().nodeNames().isEmpty()) {
 			return List.of();

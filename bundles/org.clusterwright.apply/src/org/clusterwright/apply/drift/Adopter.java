@@ -252,7 +252,7 @@ final class Adopter {
 	private Optional<String> tryOut(String id, String text, String sharedPath) throws IOException {
 		ParsedDesign parsed = language.validate(text);
 		Optional<Design> edited = Design.despiteErrors(parsed);
-		if (edited.isEmpty() || !isRecord && !ClusterEditor.newErrors(design().parsed(), parsed).isEmpty()) {
+		if (edited.isEmpty() || !isRecord && !ClusterEditor.newMistakes(design().parsed(), parsed).isEmpty()) {
 			return Optional.of("It would cause an error in the design.");
 		}
 		Comparison next;

@@ -36,22 +36,28 @@ public final class FoundDesign {
 	 */
 	public static Draft.Inputs addedTo(Draft.Inputs inputs, ClusterLanguage language) throws IOException {
 		ParsedDesign parsed = inputs.design().parsed();
-		Predicate<Design> hasItsErrors = other -> ClusterEditor.newErrors(other.parsed(), parsed).isEmpty();
+		Predicate<Design> hasItsErrors = other -> parsed.errorsBeyond(other.parsed()).isEmpty();
 		if (inputs.isRollback() || inputs.previous().filter(hasItsErrors).isPresent()) {
 			return inputs;
 		}
 		Optional<Design> found = of(language, inputs);
-		if (parsed.hasErrors() && inputs.state().unreachable().isEmpty() && found.filter(hasItsErrors)
+		// For any other node that does not answer, the plan has the better reason to refuse.
+		boolean isSurveyed = inputs.state().without().containsAll(inputs.state().unreachable().keySet());
+		if (parsed.hasErrors() && isSurveyed && found.filter(hasItsErrors)
 				.filter(same -> same.cluster().unmanaged().equals(inputs.design().cluster().unmanaged())).isEmpty()) {
-			Finding error = found.map(other -> ClusterEditor.newErrors(other.parsed(), parsed)).stream()
+			Finding error = found.map(other -> parsed.errorsBeyond(other.parsed())).stream()
 					.flatMap(List::stream).findFirst()
 					.orElseGet(() -> parsed.findings().stream().filter(Finding::isError).findFirst().orElseThrow());
-			throw new Refusal(RefusalCode.DESIGN,
-					"the design has an error that the cluster is not known to have; correct it first.\nLine "
-					+ error.place().line() + ": " + error.message());
+			throw new Refusal(RefusalCode.DESIGN, refusalOf(error));
 		}
 		return new Draft.Inputs(inputs.design(), inputs.previous().or(() -> found), inputs.state(), inputs.secrets(),
 				false, false);
+	}
+
+	/** Why a change must not bring this error to a cluster. */
+	public static String refusalOf(Finding error) {
+		return "the design has an error that the cluster is not known to have; correct it first.\nLine "
+				+ error.place().line() + ": " + error.message();
 	}
 
 	/**

@@ -149,7 +149,7 @@ final class NodeEvidence {
 				return;
 			}
 			evidence.attempt(() -> {
-				if (design.parsed().hasErrors()) {
+				if (design.parsed().hasMistakes()) {
 					throw new IOException("the design has errors");
 				}
 				evidence.drift = Optional.of(Drift.of(survey, Optional.of(changes.shells())));

@@ -98,7 +98,7 @@ public record SupportCase(ClusterLanguage language, Optional<String> design, Per
 			if (!hasDesign) {
 				return;
 			}
-			Design whole = evidence.design.filter(d -> !parsed.hasErrors())
+			Design whole = evidence.design.filter(d -> !parsed.hasMistakes())
 					.orElseThrow(() -> new IOException("the design has errors"));
 			whole.nodeNames().forEach(node -> whole.files(node).stream().filter(NativeFile.Whole.class::isInstance)
 					.forEach(file -> evidence.generated

@@ -95,7 +95,8 @@ final class Collect implements Verb {
 			throw new UsageException(UPDATES + " goes only with -o, --sources and " + SCRIPT);
 		}
 		DesignInput source = DesignInput.read(arguments.operands().getFirst(), streams);
-		PlannedDesign planned = PlannedDesign.of(source, language.get());
+		PlannedDesign planned = PlannedDesign.of(source, language.get(),
+				isForUpdates || EarlierDesign.isGiven(arguments));
 		Optional<Plan> plan = planned.planOrErrors(source, streams);
 		if (plan.isEmpty()) {
 			return FINDINGS;

@@ -14,6 +14,10 @@ final class EarlierDesign {
 	private EarlierDesign() {
 	}
 
+	static boolean isGiven(Arguments arguments) {
+		return arguments.value(OPTION).isPresent();
+	}
+
 	/** Empty without the option. It prints why a change cannot be made. */
 	static Optional<ChangeProcedure> procedure(Arguments arguments, ParsedDesign design, ClusterLanguage language,
 			Streams streams) throws UsageException, IOException {

@@ -99,7 +99,7 @@ final class Export implements Verb {
 		BundleFormat format = BundleFormat.of(word).orElseThrow(() -> new UsageException(FORMAT + " must be one of " + String.join(", ", BundleFormat.words())));
 		Optional<SecretSource> secrets = secrets(arguments, streams);
 		DesignInput source = DesignInput.read(arguments.operands().get(0), streams);
-		PlannedDesign planned = PlannedDesign.of(source, language.get());
+		PlannedDesign planned = PlannedDesign.of(source, language.get(), EarlierDesign.isGiven(arguments));
 		Generate.warnOfMisspelled(arguments.value(SECRETS), planned.design(), streams);
 		FindingReport report = new FindingReport();
 		report.add(source.name(), planned.design().findings());
@@ -114,7 +114,7 @@ final class Export implements Verb {
 			}
 		}
 		Optional<String> incomplete = BundleExport.whyIncomplete(planned.design(), plan.map(p -> p.names(arguments.values(NODE))).orElse(List.of()));
-		if (plan.isEmpty() || report.hasErrors() || incomplete.isPresent()) {
+		if (plan.isEmpty() || report.hasMistakes() || incomplete.isPresent()) {
 			incomplete.ifPresent(why -> streams.complain(why + " " + NODE + " exports the nodes that are complete."));
 			print(report, Optional.empty(), arguments, streams);
 			return FINDINGS;

@@ -38,6 +38,10 @@ final class FindingReport {
 		}
 	}
 
+	boolean hasMistakes() {
+		return entries.stream().anyMatch(e -> e.finding().isMistake());
+	}
+
 	boolean hasErrors() {
 		return entries.stream().anyMatch(e -> e.finding().isError());
 	}

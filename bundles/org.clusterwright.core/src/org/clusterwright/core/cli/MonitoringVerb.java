@@ -67,7 +67,7 @@ final class MonitoringVerb implements Verb {
 		URI url = url(arguments.value(URL).orElse("runbook.html"));
 		Optional<Path> file = arguments.file();
 		DesignInput source = DesignInput.read(arguments.operands().getFirst(), streams);
-		PlannedDesign planned = PlannedDesign.of(source, language.get());
+		PlannedDesign planned = PlannedDesign.of(source, language.get(), true);
 		Optional<Plan> plan = planned.planOrErrors(source, streams);
 		if (plan.isEmpty()) {
 			return FINDINGS;

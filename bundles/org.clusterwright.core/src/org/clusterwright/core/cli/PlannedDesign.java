@@ -31,13 +31,19 @@ record PlannedDesign(ParsedDesign design, Planning planning) {
 
 	/** A second processor plans while the rules run; what it made of a design with errors is thrown away. */
 	static PlannedDesign of(DesignInput source, ClusterLanguage language) {
+		return of(source, language, false);
+	}
+
+	/** @param isRunning whether the work is for a cluster that runs, and so may have the design's dangers already */
+	static PlannedDesign of(DesignInput source, ClusterLanguage language, boolean isRunning) {
 		ParsedDesign parsed = source.parse(language);
 		ParallelTask<Planning> draft = ParallelTask.of(() -> new Planner().plan(Stacks.effective(parsed.root().orElseThrow()), List.of()));
 		if (parsed.isWhole()) {
 			draft.start();
 		}
 		ParsedDesign design = language.check(parsed, () -> false);
-		return new PlannedDesign(design, design.hasErrors() || design.root().isEmpty() ? new Planning.Refused(design.findings()) : draft.result());
+		boolean isRefused = isRunning ? design.hasMistakes() : design.hasErrors();
+		return new PlannedDesign(design, isRefused || design.root().isEmpty() ? new Planning.Refused(design.findings()) : draft.result());
 	}
 
 	/** As {@link #of}, but of the configuration files only, and also where the design's errors are hazards: to be compared with others, never to be installed. */

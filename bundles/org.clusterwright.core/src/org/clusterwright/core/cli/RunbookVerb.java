@@ -69,7 +69,7 @@ final class RunbookVerb implements Verb {
 		Optional<Path> file = arguments.file();
 		String format = arguments.format(FORMATS);
 		DesignInput source = DesignInput.read(arguments.operands().get(0), streams);
-		PlannedDesign planned = PlannedDesign.of(source, language.get());
+		PlannedDesign planned = PlannedDesign.of(source, language.get(), EarlierDesign.isGiven(arguments));
 		Optional<Plan> plan = planned.planOrErrors(source, streams);
 		if (plan.isEmpty()) {
 			return FINDINGS;

@@ -96,7 +96,7 @@ public final class DesignImport {
 	public ImportedDesign read(List<FoundFile> files, List<String> sources) {
 		Filled filled = fill(files, true);
 		ImportedDesign whole = report(filled, sources);
-		Optional<Finding> error = whole.findings().stream().filter(Finding::isError).findFirst();
+		Optional<Finding> error = whole.findings().stream().filter(Finding::isMistake).findFirst();
 		if (error.isEmpty() || filled.texts().settings().isEmpty() && filled.texts().versionSigns().isEmpty()) {
 			return whole;
 		}
@@ -105,7 +105,7 @@ public final class DesignImport {
 		onlyCib.draft().note(new ImportNote(files.getFirst().name(), Place.START, Kind.LEFT_OUT,
 				"what the text says about corosync, SBD and versions gives an error: " + error.get().message()));
 		ImportedDesign reduced = report(onlyCib, sources);
-		return reduced.findings().stream().anyMatch(Finding::isError) ? whole : reduced;
+		return reduced.findings().stream().anyMatch(Finding::isMistake) ? whole : reduced;
 	}
 
 	private ImportedDesign report(Filled filled, List<String> sources) {

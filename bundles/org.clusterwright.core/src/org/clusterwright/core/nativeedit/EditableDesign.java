@@ -63,7 +63,7 @@ public final class EditableDesign {
 	private final boolean isUnplaced;
 
 	public EditableDesign(ClusterLanguage language, String text) {
-		this(language, text, Finding::isError);
+		this(language, text, Finding::isMistake);
 	}
 
 	/** For a design of a cluster that runs, with whatever dangers it has. The caller judges those. */
@@ -107,7 +107,7 @@ public final class EditableDesign {
 	public NativeEdit propose(String node, NativePath path, String pasted) {
 		String edited = withLineFeeds(pasted);
 		if (plan.isEmpty()) {
-			Optional<Finding> error = parsed.findings().stream().filter(Finding::isError).findFirst();
+			Optional<Finding> error = parsed.findings().stream().filter(Finding::isMistake).findFirst();
 			return new Refused(Place.START, "The design has an error; fix it first: " + error.map(Finding::message).orElse("it cannot be read"), error.map(Finding::place), List.of());
 		}
 		Optional<NodeTree> tree = plan.get().tree(node);

@@ -165,7 +165,7 @@ final class LineEdit {
 			return Optional.empty();
 		}
 		ParsedDesign after = language.validate(Replacement.apply(text, edit.replacements()));
-		after.findings().stream().filter(Finding::isError).findFirst().ifPresent(errors::add);
+		after.findings().stream().filter(Finding::isMistake).findFirst().ifPresent(errors::add);
 		List<String> said = new ArrayList<>(changes);
 		describe(decided, Holder.CLUSTER, "all nodes").ifPresent(said::add);
 		describe(decided, Holder.NODE, node + " only").ifPresent(said::add);

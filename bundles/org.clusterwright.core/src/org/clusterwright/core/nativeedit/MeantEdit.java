@@ -142,7 +142,7 @@ final class MeantEdit {
 			return of(List.of(offer.get()));
 		}
 		Optional<Finding> error = made.stream().flatMap(one -> one.design().findings().stream())
-				.filter(Finding::isError).findFirst();
+				.filter(Finding::isMistake).findFirst();
 		if (search.hasConsequences() && error.isPresent()) {
 			return new Refused(TextLines.difference(file.content().text(), typed).place(),
 					"This would cause an error in the design: " + error.get().message(), Optional.empty(), List.of());

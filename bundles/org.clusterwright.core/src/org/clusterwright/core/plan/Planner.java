@@ -35,14 +35,14 @@ public final class Planner {
 		this.formats = formats;
 	}
 
-	/** The plan of a cluster, refused when its findings hold an error. */
+	/** The plan of a cluster, refused when its findings hold an error that is no danger. */
 	public Planning plan(EffectiveCluster cluster, List<Finding> findings) {
 		return plan(cluster, findings, () -> false);
 	}
 
 	/** Also refused once {@code cancelled} is true, which is asked between formats. */
 	public Planning plan(EffectiveCluster cluster, List<Finding> findings, BooleanSupplier cancelled) {
-		if (findings.stream().anyMatch(Finding::isError)) {
+		if (findings.stream().anyMatch(Finding::isMistake)) {
 			return new Planning.Refused(findings);
 		}
 		List<NativeFile> everywhere = new ArrayList<>();

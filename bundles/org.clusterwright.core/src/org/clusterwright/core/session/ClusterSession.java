@@ -313,7 +313,7 @@ public final class ClusterSession implements AutoCloseable {
 			draft.start();
 		}
 		ParsedDesign design = language.get().check(parsed, () -> isStale(request));
-		if (design.hasErrors() || design.root().isEmpty() || isStale(request)) {
+		if (design.hasMistakes() || design.root().isEmpty() || isStale(request)) {
 			return new ClusterSnapshot(request.stamp(), design, design.root().map(Stacks::effective), new Planning.Refused(design.findings()), Optional.empty(), PlanChange.NONE);
 		}
 		Drafted made = draft.result();

@@ -40,7 +40,7 @@ public record ClusterSnapshot(long stamp, ParsedDesign design, Optional<Effectiv
 		return root().isPresent() && !design.hasSyntaxErrors();
 	}
 
-	/** The plan, when the design has no errors. */
+	/** The plan, when the design has no errors but dangers. */
 	public Optional<Plan> plan() {
 		return switch (planning) {
 			case Plan plan -> Optional.of(plan);

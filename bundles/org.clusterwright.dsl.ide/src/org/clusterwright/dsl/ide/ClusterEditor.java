@@ -82,7 +82,7 @@ public final class ClusterEditor {
 			case EditResult.Rejected rejected -> rejected;
 			case EditResult.Edited edited -> {
 				ParsedDesign after = language.validate(Replacement.apply(text, edited.replacements()));
-				List<Finding> errors = after.hasErrors() ? newErrors(language.validate(text), after) : List.of();
+				List<Finding> errors = after.hasMistakes() ? newMistakes(language.validate(text), after) : List.of();
 				yield errors.isEmpty() ? edited : new EditResult.Rejected(errors, "This would break the design: " + errors.get(0).message() + ".");
 			}
 		};
@@ -95,6 +95,11 @@ public final class ClusterEditor {
 		Set<String> said = before.findings().stream().map(Finding::message).collect(Collectors.toSet());
 		return now.entrySet().stream().filter(e -> e.getValue().size() > known.getOrDefault(e.getKey(), 0L))
 				.flatMap(e -> e.getValue().stream().sorted(Comparator.comparing(f -> said.contains(f.message())))).toList();
+	}
+
+	/** Those of the {@link #newErrors} that leave the design without files. */
+	public static List<Finding> newMistakes(ParsedDesign before, ParsedDesign after) {
+		return newErrors(before, after).stream().filter(Finding::isMistake).toList();
 	}
 
 	/** No edit is sound where the model is not all that is written. */

@@ -145,10 +145,10 @@ public final class ClusterLanguage {
 	/** Runs every rule on what {@link #parse} made. */
 	public ParsedDesign check(ParsedDesign parsed, BooleanSupplier cancelled) {
 		ParsedDesign checked = runRules(parsed, cancelled);
-		if (!checked.hasErrors() && checked.isWhole() && !cancelled.getAsBoolean()) {
+		if (!checked.hasMistakes() && checked.isWhole() && !cancelled.getAsBoolean()) {
 			return checked.with(lastCheck.apply(checked));
 		}
-		if (!checked.hasErrors() || checked.resource().isEmpty() || cancelled.getAsBoolean()) {
+		if (!checked.hasMistakes() || checked.resource().isEmpty() || cancelled.getAsBoolean()) {
 			return checked;
 		}
 		Set<String> keywords = GrammarUtil.getAllKeywords(injector.getInstance(IGrammarAccess.class).getGrammar());

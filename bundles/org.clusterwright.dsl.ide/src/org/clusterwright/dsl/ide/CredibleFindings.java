@@ -65,7 +65,7 @@ final class CredibleFindings {
 			return all.stream().filter(ofStack.or(f -> f.code() == Code.SYNTAX || f.code() == Code.UNREADABLE_VALUE)).toList();
 		}
 		// A rule may stumble over what another error has left half read.
-		boolean wrong = all.stream().anyMatch(f -> f.isError() && f.code() != Code.CHECK_FAILED);
+		boolean wrong = all.stream().anyMatch(f -> f.isMistake() && f.code() != Code.CHECK_FAILED);
 		List<Finding> findings = wrong ? all.stream().filter(f -> f.code() != Code.CHECK_FAILED).toList() : all;
 		boolean unreadable = findings.stream().anyMatch(f -> f.code() == Code.UNREADABLE_VALUE);
 		boolean broken = findings.stream().anyMatch(f -> f.code() == Code.SYNTAX);
@@ -78,7 +78,7 @@ final class CredibleFindings {
 		Set<String> lost = broken ? lostWords(resource) : Set.of();
 		return findings.stream().filter(f -> !(delay && f.code() == Code.FENCE_RACE) && !(f.code() == Code.UNSAFE_NAME && values.contains(f.place())) && !(broken && ABSENCE.contains(f.code())) && !((broken || unreadable) && VALUE_ABSENCE.contains(f.code()))
 				&& !(f.code() == Code.UNRESOLVED_REFERENCE && lost.contains(f.args().get(1)))
-				&& (f.isError() || OF_ANY_VALUE.contains(f.code()) || !values.contains(f.place()))).toList();
+				&& (f.isMistake() || OF_ANY_VALUE.contains(f.code()) || !values.contains(f.place()))).toList();
 	}
 
 	/** The words that the parser left out, in which anything may be defined. */

@@ -1,8 +1,11 @@
 package org.clusterwright.dsl.ide;
 
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.effective.EffectiveCluster;
@@ -45,13 +48,37 @@ public record ParsedDesign(String text, Optional<Cluster> root, List<Finding> fi
 		return findings.stream().anyMatch(Finding::isError);
 	}
 
+	/** Whether it has errors other than {@linkplain Finding#isDanger dangers}. */
+	public boolean hasMistakes() {
+		return findings.stream().anyMatch(Finding::isMistake);
+	}
+
 	/**
-	 * Whether its errors, if it has any, may be those of a cluster that runs as it says. That is so for a design that
-	 * leaves parts of its cluster to others, if its files still say what it says.
+	 * Whether its errors, if it has any, may be those of a cluster that runs as it says. That is so for dangers, and
+	 * for a design that leaves parts of its cluster to others, if its files still say what it says.
 	 */
 	public boolean mayDescribeRunningCluster() {
-		return isWhole() && !new EffectiveCluster(root.get(), Stacks.of(root.get())).unmanaged().isEmpty()
-				&& findings.stream().noneMatch(f -> f.isError() && !f.code().isHazard());
+		if (!isWhole() || findings.stream().anyMatch(f -> f.isError() && !f.code().isHazard())) {
+			return false;
+		}
+		return !hasMistakes() || !new EffectiveCluster(root.get(), Stacks.of(root.get())).unmanaged().isEmpty();
+	}
+
+	/** The errors that a cluster with the earlier design does not have. A danger counts for what it names first. */
+	public List<Finding> errorsBeyond(ParsedDesign earlier) {
+		List<Finding> added = new ArrayList<>(ClusterEditor.newErrors(earlier, this));
+		Set<List<Object>> known = earlier.findings.stream().filter(Finding::isError).map(ParsedDesign::subject)
+				.collect(Collectors.toSet());
+		for (Finding finding : findings) {
+			if (finding.isDanger() && !known.contains(subject(finding)) && !added.contains(finding)) {
+				added.add(finding);
+			}
+		}
+		return added;
+	}
+
+	private static List<Object> subject(Finding finding) {
+		return List.of(finding.code(), finding.args().stream().findFirst());
 	}
 
 	/** Whether the parser read all of the text and found all that it refers to. This is known before any rule has run, when there are no findings yet. */

@@ -54,6 +54,10 @@ final class Silencing {
 
 	private Optional<Code> problem(Code code, Setting entry) {
 		boolean used = design.findings().stream().anyMatch(f -> f.code() == code && f.canBeSilenced());
+		// The entry hides no danger. It may date from a release in which that was a warning, and must block nothing.
+		if (!used && code.harm().isPresent()) {
+			return Optional.of(Code.SILENCE_UNUSED).filter(unused -> !design.hasErrors());
+		}
 		if (!used && (code.severity() == Severity.ERROR || !code.canBeSilenced())) {
 			return Optional.of(Code.SILENCE_REFUSED);
 		}

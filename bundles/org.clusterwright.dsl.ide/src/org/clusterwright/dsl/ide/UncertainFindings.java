@@ -70,10 +70,15 @@ final class UncertainFindings {
 		}
 		for (ImportGuess guess : guesses) {
 			if (restsOn(finding, guess)) {
-				return with(finding, finding.severity(), guess.clause());
+				return uncertain(finding, guess.clause());
 			}
 		}
-		return unread(finding.code()).map(caveat -> with(finding, finding.severity(), caveat)).orElse(finding);
+		return unread(finding).map(caveat -> uncertain(finding, caveat)).orElse(finding);
+	}
+
+	/** A danger that rests on a guess is only a warning. */
+	private static Finding uncertain(Finding finding, String caveat) {
+		return with(finding, finding.isDanger() ? Severity.WARNING : finding.severity(), caveat);
 	}
 
 	private static boolean restsOn(Finding finding, ImportGuess guess) {
@@ -88,7 +93,8 @@ final class UncertainFindings {
 		};
 	}
 
-	private Optional<String> unread(Code code) {
+	private Optional<String> unread(Finding finding) {
+		Code code = finding.code();
 		if (OF_VOTES.contains(code) && cluster.lacks(Unimported.COROSYNC_CONF)) {
 			return Optional.of("the votes are assumed, because corosync.conf was not imported");
 		} else if (OF_TOTEM.contains(code)
@@ -96,7 +102,7 @@ final class UncertainFindings {
 			return Optional.of("links and timeouts are assumed, because corosync.conf was not imported");
 		} else if (code == Code.SBD_TIMEOUT && cluster.lacks(Unimported.SBD)) {
 			return Optional.of("SBD's timeout is assumed, because it was not imported");
-		} else if (code == Code.NOT_FENCED && cluster.lacks(Unimported.LINES)) {
+		} else if ((code == Code.NOT_FENCED || finding.isDanger()) && cluster.lacks(Unimported.LINES)) {
 			return Optional.of("some lines were not imported");
 		}
 		return Optional.empty();

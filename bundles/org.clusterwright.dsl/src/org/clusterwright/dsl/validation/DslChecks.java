@@ -85,8 +85,9 @@ public class DslChecks extends AbstractDeclarativeValidator {
 
 	private void report(Code code, Severity severity, EObject element, EStructuralFeature written, int index, Object... args) {
 		if (StandIn.is(element)) {
-			// Released designs with such resources must still generate their files.
-			report(code, severity == Severity.ERROR ? Severity.WARNING : severity, StandIn.source(element),
+			// Released designs with such resources must still have files.
+			boolean isMistake = severity == Severity.ERROR && code.harm().isEmpty();
+			report(code, isMistake ? Severity.WARNING : severity, StandIn.source(element),
 					DesignPackage.Literals.NAMED__NAME, -1, args);
 			return;
 		}
@@ -124,7 +125,7 @@ public class DslChecks extends AbstractDeclarativeValidator {
 	}
 
 	/** For a case that is more or less severe than usual. */
-	void reportOrigin(Code code, Severity severity, Origin origin, Object... args) {
+	protected void reportOrigin(Code code, Severity severity, Origin origin, Object... args) {
 		EStructuralFeature name = origin.element() instanceof VmService ? DesignPackage.Literals.VM_SERVICE__GUEST : DesignPackage.Literals.NAMED__NAME;
 		report(code, severity, origin.element(), origin instanceof Origin.Set set ? set.feature() : name, -1, args);
 	}

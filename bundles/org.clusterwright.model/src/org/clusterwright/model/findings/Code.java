@@ -644,9 +644,15 @@ public enum Code {
 	private static final Map<String, Code> BY_ID = Stream.of(values()).collect(Collectors.toMap(Code::id, Function.identity()));
 
 	private final Severity severity;
+	private final Harm harm;
 
 	Code(Severity severity) {
+		this(severity, null);
+	}
+
+	Code(Severity severity, Harm harm) {
 		this.severity = severity;
+		this.harm = harm;
 	}
 
 	/** As users see and suppress it: {@code two-node-votes}. */
@@ -656,6 +662,11 @@ public enum Code {
 
 	public Severity severity() {
 		return severity;
+	}
+
+	/** Present if an error of this kind is a {@linkplain Finding#isDanger danger}. */
+	public Optional<Harm> harm() {
+		return Optional.ofNullable(harm);
 	}
 
 	/** Whether an error of this kind is a danger to the cluster, while the files still say what the design says: they can be compared, and must not be installed. */

@@ -48,6 +48,16 @@ public record Finding(Code code, Severity severity, Place place, List<String> ar
 		return severity == Severity.ERROR;
 	}
 
+	/** An error that stops a first build, but no work on a cluster that has it already. */
+	public boolean isDanger() {
+		return isError() && code.harm().isPresent();
+	}
+
+	/** Any other error. The design has no files then. */
+	public boolean isMistake() {
+		return isError() && !isDanger();
+	}
+
 	public boolean canBeSilenced() {
 		return !isError() && code.canBeSilenced();
 	}

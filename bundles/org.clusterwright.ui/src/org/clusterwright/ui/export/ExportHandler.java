@@ -35,7 +35,7 @@ public final class ExportHandler extends AbstractHandler {
 	/** @param choices those of a wizard that had to begin again */
 	static void export(OpenDesign design, Shell shell, Optional<ExportChoices> choices) {
 		ExportSource.catchUpWithFile(design);
-		ReadyDesign.orSay(design, shell, Messages.export_window).ifPresent(ready -> {
+		ReadyDesign.orSay(design, shell, Messages.export_window, ReadyDesign::despiteDangers).ifPresent(ready -> {
 			ParsedDesign parsed = ready.snapshot().design();
 			Optional<Finding> blocker = parsed.exportBlocker(List.of());
 			if (blocker.isPresent() && ready.plan().trees().stream().allMatch(tree -> parsed.exportBlocker(List.of(tree.name())).isPresent())) {

@@ -63,7 +63,8 @@ final class ExportSource {
 	/** Whether the design is another by now, such as after a change of its file while packages were collected. */
 	boolean hasChanged() {
 		catchUpWithFile(design);
-		return !(ReadyDesign.awaitCheck(design) && ReadyDesign.of(design) instanceof ReadyDesign.Ready now
+		return !(ReadyDesign.awaitCheck(design)
+				&& ReadyDesign.despiteDangers(design) instanceof ReadyDesign.Ready now
 				&& now.snapshot().design().text().equals(ready.snapshot().design().text()));
 	}
 
@@ -80,6 +81,9 @@ final class ExportSource {
 	 * @throws IOException with the reasons why that change cannot be exported
 	 */
 	Optional<Delivery> prepare(Shell shell, Optional<Path> since, Path folder, boolean managedOnly) throws IOException {
+		if (since.isEmpty() && ready.snapshot().design().hasErrors()) {
+			throw new IOException(ReadyDesign.refusing(ready.snapshot()).reason());
+		}
 		Optional<ParsedDesign> earlier = since.isEmpty() ? Optional.empty() : SlowWork.await(
 				ExportMessages.readingEarlier, () -> EarlierSource.read(since.get(), DesignServices.language()));
 		if (since.isPresent() && earlier.isEmpty()) {
@@ -124,7 +128,8 @@ final class ExportSource {
 			// The file then has the version that the bundles get.
 			editor.part().getSite().getPage().saveEditor(editor.part(), false);
 		}));
-		Optional<ReadyDesign.Ready> raised = ReadyDesign.orSay(design, shell, Messages.export_window)
+		Optional<ReadyDesign.Ready> raised = ReadyDesign
+				.orSay(design, shell, Messages.export_window, ReadyDesign::despiteDangers)
 				.filter(now -> Delivery.versionOf(now.snapshot().design()) == version);
 		ready = raised.orElse(ready);
 		return raised.isPresent();

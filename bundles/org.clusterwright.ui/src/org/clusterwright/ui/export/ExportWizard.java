@@ -68,7 +68,7 @@ public final class ExportWizard extends Wizard implements IExportWizard {
 	private void use(OpenDesign design) {
 		ExportSource.catchUpWithFile(design);
 		ReadyDesign.awaitCheck(design);
-		switch (ReadyDesign.of(design)) {
+		switch (ReadyDesign.despiteDangers(design)) {
 			case ReadyDesign.Ready ready -> source = new ExportSource(design, ready);
 			case ReadyDesign.NotReady not -> complaint = not.reason();
 		}

@@ -2,6 +2,7 @@ package org.clusterwright.ui.generate;
 
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import org.clusterwright.core.plan.Plan;
 import org.clusterwright.core.session.ClusterSession;
 import org.clusterwright.core.session.ClusterSnapshot;
@@ -28,7 +29,14 @@ public sealed interface ReadyDesign {
 	record NotReady(String reason, Optional<Place> place) implements ReadyDesign {
 	}
 
+	/** For a first build, which no error may reach. */
 	static ReadyDesign of(OpenDesign design) {
+		ReadyDesign ready = despiteDangers(design);
+		return ready instanceof Ready shown && shown.snapshot().design().hasErrors() ? refusing(shown.snapshot()) : ready;
+	}
+
+	/** For work on a cluster that may have the design's dangers already. */
+	static ReadyDesign despiteDangers(OpenDesign design) {
 		Optional<ClusterSession> session = design.session();
 		IFile file = design.file().orElse(null);
 		if (file == null) {
@@ -42,16 +50,25 @@ public sealed interface ReadyDesign {
 		if (plan.isPresent()) {
 			return new Ready(file, state.get(), plan.get());
 		}
-		Finding error = state.get().findings().stream().filter(Finding::isError).findFirst().orElseThrow();
+		return refusing(state.get());
+	}
+
+	/** Names the first error, of which the snapshot must have one. */
+	static NotReady refusing(ClusterSnapshot snapshot) {
+		Finding error = snapshot.findings().stream().filter(Finding::isError).findFirst().orElseThrow();
 		return new NotReady(NLS.bind(Messages.generate_errors, error.place().line(), error.message()), Optional.of(error.place()));
 	}
 
 	/** As {@link #of}; where it is not ready the user is told why, under this title, and led to the place. */
 	static Optional<Ready> orSay(OpenDesign design, Shell shell, String title) {
+		return orSay(design, shell, title, ReadyDesign::of);
+	}
+
+	static Optional<Ready> orSay(OpenDesign design, Shell shell, String title, Function<OpenDesign, ReadyDesign> judge) {
 		if (!awaitCheck(design)) {
 			return Optional.empty();
 		}
-		return switch (of(design)) {
+		return switch (judge.apply(design)) {
 			case Ready ready -> Optional.of(ready);
 			case NotReady not -> {
 				MessageDialog.open(not.place().isPresent() ? MessageDialog.ERROR : MessageDialog.INFORMATION, shell, title, not.reason(), SWT.NONE);

@@ -37,7 +37,8 @@ public final class MonitoringHandler extends AbstractHandler {
 		if (design.isEmpty()) {
 			MessageDialog.openInformation(shell, Messages.title, org.clusterwright.ui.Messages.design_none);
 		} else {
-			ReadyDesign.orSay(design.get(), shell, Messages.title).ifPresent(ready -> ask(ready, shell));
+			ReadyDesign.orSay(design.get(), shell, Messages.title, ReadyDesign::despiteDangers)
+				.ifPresent(ready -> ask(ready, shell));
 		}
 		return null;
 	}

@@ -270,11 +270,12 @@ public final class GeneratedPane {
 		if (snapshot.plan().isPresent()) {
 			showFiles(snapshot);
 			message.hide();
-			return;
+		} else {
+			setOld(true);
 		}
-		setOld(true);
 		OpenDesign of = design;
-		snapshot.findings().stream().filter(Finding::isError).findFirst().ifPresent(e -> message.show(e, shown != null, () -> of.showProblem(e)));
+		boolean filesAreOld = shown != null && snapshot.plan().isEmpty();
+		snapshot.findings().stream().filter(Finding::isError).findFirst().ifPresent(e -> message.show(e, filesAreOld, () -> of.showProblem(e)));
 	}
 
 	private void setOld(boolean old) {

@@ -24,7 +24,8 @@ class ProblemReferenceTest {
 			An `error` stops `generate` and `export`. A `warning` or a note (`info`) does not, except for
 			`nic-without-mac`, which stops the export of that node. Most warnings and notes can be
 			[silenced](language.md#silencing-warnings-and-notes). The table gives the usual severity; a few checks
-			raise or lower it for the case at hand.
+			raise or lower it for the case at hand. An error with a consequence in parentheses is a
+			[danger](checks.md#dangers).
 
 			| Code | Severity | Meaning |
 			| --- | --- | --- |
@@ -52,7 +53,7 @@ class ProblemReferenceTest {
 	void pageListsEveryCode() throws IOException {
 		StringBuilder page = new StringBuilder(HEAD);
 		Stream.of(Code.values()).sorted(Comparator.comparing(Code::id))
-				.forEach(code -> page.append(row(code.id(), code.severity().label(), Explanations.of(code).meaning())));
+				.forEach(code -> page.append(row(code.id(), severityOf(code), Explanations.of(code).meaning())));
 		page.append(STATUS);
 		Stream.of(Concern.values()).sorted(Comparator.comparing(Concern::id))
 				.forEach(code -> page.append(row(code.id(), code.severity().label(), code.template())));
@@ -60,6 +61,10 @@ class ProblemReferenceTest {
 		Stream.of(FailoverObstacle.values()).sorted(Comparator.comparing(FailoverObstacle::id))
 				.forEach(code -> page.append(row(code.id(), code.reply().id(), code.template())));
 		Pages.assertPage("reference/problems.md", page);
+	}
+
+	private static String severityOf(Code code) {
+		return code.severity().label() + code.harm().map(harm -> " (" + harm.label() + ")").orElse("");
 	}
 
 	private static String row(String code, String severity, String meaning) {

@@ -39,15 +39,16 @@ record NextStep(String sentence, String label, String command, Optional<Finding>
 	/** Reads the exported bundles, so it is not for the UI thread. */
 	static NextStep of(ClusterSnapshot snapshot, Optional<IFile> file, BooleanSupplier canceled) {
 		Optional<Finding> error = snapshot.findings().stream().filter(Finding::isError).findFirst();
-		if (snapshot.plan().isEmpty()) {
-			return new NextStep(OverviewMessages.overview_nextError, OverviewMessages.overview_showError, EXPORT,
-					error);
-		}
 		for (Finding finding : snapshot.findings()) {
-			if (finding.code() == Code.NEVER_STARTS && finding.severity() != Severity.INFO) {
+			if (finding.code() == Code.NEVER_STARTS && finding.severity() != Severity.INFO
+					&& snapshot.plan().isPresent()) {
 				return new NextStep(NLS.bind(OverviewMessages.overview_nextNeverStarts, finding.args().getFirst()),
 						OverviewMessages.overview_showProblem, EXPORT, Optional.of(finding));
 			}
+		}
+		if (snapshot.plan().isEmpty() || error.isPresent()) {
+			return new NextStep(OverviewMessages.overview_nextError, OverviewMessages.overview_showError, EXPORT,
+					error);
 		}
 		EffectiveCluster cluster = Stacks.effective(snapshot.root().orElseThrow());
 		if (!cluster.unmanaged().isEmpty() || cluster.networks().all().isEmpty()) {
