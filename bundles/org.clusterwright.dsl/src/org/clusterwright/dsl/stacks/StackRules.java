@@ -25,6 +25,7 @@ import org.clusterwright.dsl.validation.pacemaker.HiddenParameterChecks;
 import org.clusterwright.dsl.validation.pacemaker.IscsiChecks;
 import org.clusterwright.dsl.validation.pacemaker.ListenerChecks;
 import org.clusterwright.dsl.validation.pacemaker.LockManagerChecks;
+import org.clusterwright.dsl.validation.pacemaker.LostWriteChecks;
 import org.clusterwright.dsl.validation.pacemaker.NamedDeviceChecks;
 import org.clusterwright.dsl.validation.pacemaker.NamedInterfaceChecks;
 import org.clusterwright.dsl.validation.pacemaker.NetplanChecks;
@@ -69,7 +70,7 @@ import org.eclipse.xtext.validation.ComposedChecks;
 		// the finished CIB and corosync.conf
 		ConstraintChecks.class, CloneChecks.class, AgentChecks.class, AgentNeedChecks.class, AgentFactChecks.class,
 		ParameterKindChecks.class, PathChecks.class, ListenerChecks.class, OtherStarterChecks.class,
-		NamedDeviceChecks.class, NamedInterfaceChecks.class,
+		NamedDeviceChecks.class, NamedInterfaceChecks.class, LostWriteChecks.class,
 		CibLimitChecks.class, CibNameChecks.class, OperationChecks.class, StonithChecks.class,
 		CorosyncResultChecks.class, CorosyncNodeChecks.class, VersionChecks.class,
 		TotemValueChecks.class, CloudChecks.class, TimeoutChecks.class, RuleChecks.class,

@@ -64,9 +64,11 @@ configure() { # admit-clients or keep-rules
 		! grep -q "^host .*$client_mark\$" "$rules" || echo "# clients: $clients"
 		printf '%s\n' "data_directory = '$datadir'" "listen_addresses = '*'" "port = $pgport" \
 			"primary_conninfo = 'host=$address port=$pgport user=$role application_name=$own_name'"
+		[ "$standbys" = 0 ] || synchronous_setting
 	)"
 	[ "$(setting wal_keep_size)" != 0 ] || printf '\nwal_keep_size = 1GB\n' | append "$config"
 	grep -q "^include '.*/paf.conf'" "$config" || printf "\ninclude '%s'\n" "$pgdata/paf.conf" | append "$config"
+	[ "$standbys" = 0 ] || must_be_synchronous
 }
 
 # pg_basebackup copies only the data directory, and Debian keeps the configuration in /etc.

@@ -6,7 +6,7 @@ staged=$datadir.paf-copy
 relabel() { ! command -v restorecon > /dev/null || restorecon -R "$@"; }
 new_directory() { install -d -o "$system_user" -g "$(id -g "$system_user")" -m 700 "$1"; }
 refuse_if() { [ -z "$1" ] || die "$1"; }
-sql() { as_owner "$bindir/psql" -Xqw -v ON_ERROR_STOP=1 -h "$pghost" -p "$pgport" postgres; }
+sql() { as_owner "$bindir/psql" -Xqw -v ON_ERROR_STOP=1 -h "$pghost" -p "$pgport" "$@" postgres; }
 
 start() { # more options
 	# With EL's settings, the cause of a failure would be in another log than the one that is quoted.
@@ -196,6 +196,7 @@ standby() {
 
 [ "${1:-}" != survey ] || { survey; exit; }
 [ -x "$bindir/pg_ctl" ] || die "$bindir has no pg_ctl; install PostgreSQL, or set the agent's bindir"
+if [ "$standbys" != 0 ] && [ "${1:-}" != show-password ] && [ "$(setup)" = hand ]; then must_be_synchronous; fi
 if [ "${1:-}" != update ] && [ "$(setup)" = hand ]; then
 	[ "${1:-}" != rebuild ] || die "replication was set up by hand here; copy the primary in the same way"
 	[ "${1:-}" = show-password ] || say "Replication was set up by hand here, and stays as it is."
@@ -219,6 +220,7 @@ rebuild)
 stop) stop ;;
 update)
 	[ -e "$pgdata/paf.conf" ] || exit 0
+	[ "$standbys" = 0 ] || must_have_standbys
 	if [ -e "$untried" ]; then configure_copy; else configure keep-rules; fi
 	! is_running || control reload
 	;;

@@ -9,6 +9,7 @@ import org.clusterwright.model.design.DesignFactory;
 import org.clusterwright.model.design.ResourceStatement;
 import org.clusterwright.model.design.Value;
 import org.clusterwright.model.effective.SetupClause;
+import org.clusterwright.model.effective.Statements;
 import org.eclipse.emf.ecore.util.EcoreUtil;
 
 /** Writes the clients, ports and packages of a service or a stated resource. */
@@ -27,6 +28,17 @@ public final class ServiceSetup {
 		} else {
 			Parameters.set(service, key, values);
 		}
+	}
+
+	/** Replaces the statement wherever it stands in a stated resource, so that no two disagree. */
+	public static void setMayLoseWrites(Block service, boolean mayLose) {
+		Statements.all(service, ResourceStatement.class).forEach(ServiceSetup::unsetMayLoseWrites);
+		set(service, SetupClause.MAY_LOSE_WRITES, List.of(mayLose ? "yes" : "no"));
+	}
+
+	private static void unsetMayLoseWrites(ResourceStatement resource) {
+		set(resource, SetupClause.MAY_LOSE_WRITES, List.of());
+		Statements.all(resource, ResourceStatement.class).forEach(ServiceSetup::unsetMayLoseWrites);
 	}
 
 	private static void setPair(ResourceStatement resource, String key, List<Value> values) {

@@ -15,8 +15,10 @@ import org.clusterwright.model.text.WordList;
 public final class SetupClause {
 
 	public static final String WORD = "setup";
+	/** Whether a failover of a replicated database may lose writes that it has acknowledged. */
+	public static final String MAY_LOSE_WRITES = "may-lose-writes";
 	/** A service has parameters of the same names. */
-	public static final List<String> KEYS = List.of("clients", "tcp-ports", "udp-ports", "packages");
+	public static final List<String> KEYS = List.of("clients", "tcp-ports", "udp-ports", "packages", MAY_LOSE_WRITES);
 
 	private SetupClause() {
 	}
@@ -41,8 +43,12 @@ public final class SetupClause {
 		if (!KEYS.contains(key)) {
 			return Optional.of("'setup' takes " + WordList.of(KEYS));
 		}
-		ValueType type = key.equals("clients") ? ValueType.SUBNET
-				: key.equals("packages") ? ValueType.PACKAGE : ValueType.PORTS;
+		ValueType type = switch (key) {
+			case "clients" -> ValueType.SUBNET;
+			case "packages" -> ValueType.PACKAGE;
+			case MAY_LOSE_WRITES -> ValueType.FLAG;
+			default -> ValueType.PORTS;
+		};
 		try {
 			texts(pair).forEach(type::check);
 			return Optional.empty();

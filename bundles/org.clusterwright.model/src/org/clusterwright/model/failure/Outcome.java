@@ -10,6 +10,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.clusterwright.model.data.ReplicatedDatabase;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.Span;
@@ -28,7 +29,11 @@ record Outcome(EffectiveCluster cluster, Workloads workloads, Membership members
 		fates.stream().filter(f -> f.kind() == Kind.MOVED && f.service().all().stream().anyMatch(r -> r.type().matches("nfsserver|nfsexport|exportfs"))).forEach(f -> timeline.add(
 				f.atMillis(), Topic.SERVICES, "NFS clients of " + f.name() + " wait for the grace period, usually 90 s more, before they can open or lock files", f.service().design()));
 		Verdict verdict = verdict();
-		Prediction prediction = new Prediction(failed, verdict, summary(verdict, alike.values()), membership.rack(), membership.quorate(), membership.lostAt(), membership.fences(),
+		// In a planned move, the primary hands over all that it has.
+		List<Fate> lossy = failed.isEmpty() ? List.of() : fates.stream().filter(this::mayLoseWrites).toList();
+		lossy.forEach(f -> timeline.add(f.atMillis(), Topic.SERVICES, lostWrites(List.of(f)), f.service().design()));
+		String summary = summary(verdict, alike.values()) + (lossy.isEmpty() ? "" : " " + lostWrites(lossy) + ".");
+		Prediction prediction = new Prediction(failed, verdict, summary, membership.rack(), membership.quorate(), membership.lostAt(), membership.fences(),
 				membership.race(), unfenceable, replicas, fates, timeline.steps(), List.of(), timeline.assumptions(), resources);
 		for (String unknown : timeline.unknowns()) {
 			prediction = prediction.doubted(unknown);
@@ -125,6 +130,16 @@ record Outcome(EffectiveCluster cluster, Workloads workloads, Membership members
 			case TWICE -> Phrases.verb(same, "runs", "run") + " twice";
 		};
 		return text + (first.why().isEmpty() || same.stream().anyMatch(f -> !f.why().equals(first.why())) ? "" : ": " + first.why());
+	}
+
+	/** Whether a standby takes over that may lack some of what its primary has acknowledged. */
+	private boolean mayLoseWrites(Fate fate) {
+		return fate.kind() == Kind.MOVED && isPromotion(fate) && ReplicatedDatabase.all(cluster).stream()
+				.anyMatch(database -> database.loss() != ReplicatedDatabase.Loss.NONE && database.isIn(fate.service()));
+	}
+
+	private static String lostWrites(List<Fate> lossy) {
+		return "The last writes to " + names(lossy) + " may be lost";
 	}
 
 	private boolean isPromotion(Fate fate) {

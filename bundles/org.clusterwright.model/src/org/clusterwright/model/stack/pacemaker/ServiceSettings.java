@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 
 import org.clusterwright.model.catalog.SettingSpec;
 import org.clusterwright.model.catalog.ValueType;
+import org.clusterwright.model.effective.SetupClause;
 
 /** Parameters of services and managed guests; those of resources come from their agents ({@link OcfAgents}). */
 final class ServiceSettings {
@@ -67,6 +68,9 @@ final class ServiceSettings {
 		String source = "Clusterwright";
 		return List.of(
 				of("clients", ValueType.SUBNET, "Who may connect. The firewall opens the service's ports only to them, and a database is set up to accept them", source).many(),
+				of(SetupClause.MAY_LOSE_WRITES, FLAG, "For a replicated database. yes: a failover may lose writes that"
+						+ " it has acknowledged. no: its commits are synchronous, which the build sets up under PAF"
+						+ " with three or more nodes", source),
 				of("tcp-ports", ValueType.PORTS, "TCP ports to open on its floating addresses, besides those of the servers that Clusterwright knows", source).many(),
 				of("udp-ports", ValueType.PORTS, "UDP ports to open on its floating addresses, besides those of the servers that Clusterwright knows", source).many(),
 				of("packages", ValueType.PACKAGE, "Packages that it needs on every node, besides those of the servers that Clusterwright knows", source).many());
