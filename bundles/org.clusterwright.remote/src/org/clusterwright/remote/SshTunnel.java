@@ -6,11 +6,46 @@ import com.jcraft.jsch.Session;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 
-/** A local port that leads through an SSH connection, as with {@code ssh -L}. It also ends with that connection. */
+import org.clusterwright.remote.local.LocalMachine;
+
+/**
+ * A local port that leads through an SSH connection, as with {@code ssh -L}, but only for the user's own programs. It
+ * also ends with that connection.
+ */
 public final class SshTunnel implements Closeable {
 	/** The only address that a tunnel listens on. */
 	public static final String ADDRESS = "127.0.0.1";
+
+	/** What lies behind a tunnel may have no password, since it trusts whoever can log in to its host. */
+	private static final class OwnPort extends ServerSocket {
+		OwnPort(int port, int backlog, InetAddress address) throws IOException {
+			super(port, backlog, address);
+		}
+
+		@Override
+		public Socket accept() throws IOException {
+			while (true) {
+				Socket client = super.accept();
+				if (isOwn(client)) {
+					return client;
+				}
+				client.close();
+			}
+		}
+
+		private static boolean isOwn(Socket client) {
+			try {
+				return LocalMachine.current().isOwnClient(client);
+			} catch (IOException e) {
+				// Whoever cannot be told from another user stays outside.
+				return false;
+			}
+		}
+	}
 
 	private final Session session;
 	private final int port;
@@ -26,7 +61,7 @@ public final class SshTunnel implements Closeable {
 			} finally {
 				trial.disconnect();
 			}
-			port = session.setPortForwardingL(ADDRESS, 0, address, remotePort);
+			port = session.setPortForwardingL(ADDRESS, 0, address, remotePort, OwnPort::new);
 		} catch (JSchException e) {
 			throw new IOException(host.name() + " opens no tunnel to its port " + remotePort + " at " + address
 					+ ". Check AllowTcpForwarding and PermitOpen in its sshd_config.", e);

@@ -1,6 +1,8 @@
 package org.clusterwright.remote.local;
 
 import java.io.File;
+import java.io.IOException;
+import java.net.Socket;
 import java.nio.file.FileSystems;
 import java.nio.file.Path;
 import java.util.List;
@@ -27,6 +29,13 @@ public interface LocalMachine {
 
 	/** The host's name, without asking a name server. */
 	Optional<String> name();
+
+	/**
+	 * Whether a program of this user has made a connection that was accepted on 127.0.0.1.
+	 *
+	 * @throws IOException if the system does not tell
+	 */
+	boolean isOwnClient(Socket accepted) throws IOException;
 
 	/** An installed program, by its name without an extension. Only absolute folders of the PATH count. */
 	Optional<Path> program(String name, Map<String, String> environment);

@@ -1,6 +1,7 @@
 package org.clusterwright.remote.local;
 
 import java.io.IOException;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -38,6 +39,11 @@ final class PosixMachine implements LocalMachine {
 		} catch (IOException e) {
 			return Optional.empty();
 		}
+	}
+
+	@Override
+	public boolean isOwnClient(Socket accepted) throws IOException {
+		return LinuxSockets.haveOneOwner(accepted);
 	}
 
 	@Override

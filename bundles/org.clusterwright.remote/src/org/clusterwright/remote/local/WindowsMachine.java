@@ -2,6 +2,8 @@ package org.clusterwright.remote.local;
 
 import java.io.Closeable;
 import java.io.File;
+import java.io.IOException;
+import java.net.Socket;
 import java.nio.file.FileSystem;
 import java.nio.file.Path;
 import java.util.List;
@@ -49,6 +51,11 @@ public final class WindowsMachine implements LocalMachine {
 	@Override
 	public Optional<String> name() {
 		return Optional.ofNullable(System.getenv("COMPUTERNAME"));
+	}
+
+	@Override
+	public boolean isOwnClient(Socket accepted) throws IOException {
+		return WindowsSockets.isOwnClient(accepted);
 	}
 
 	@Override

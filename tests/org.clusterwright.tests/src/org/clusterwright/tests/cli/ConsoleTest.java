@@ -2,6 +2,7 @@ package org.clusterwright.tests.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.net.BindException;
@@ -12,6 +13,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.clusterwright.tests.StartsPrograms;
+import org.clusterwright.tests.Tool;
 import org.clusterwright.tests.Wait;
 import org.clusterwright.tests.remote.Sshd;
 import org.junit.jupiter.api.AfterAll;
@@ -160,6 +162,19 @@ class ConsoleTest {
 		int port = Integer.parseInt(Files.readString(directory.resolve("remote-viewer.port")));
 		// Linux keeps a closed socket listening until the thread that waits in accept() has run again.
 		Wait.until("the tunnel's port is free", () -> isFree(port));
+	}
+
+	@Test
+	void theTunnelAdmitsNoOtherAccount() throws IOException {
+		Tool.require("setpriv");
+		assumeTrue(Tool.run(directory, "setpriv", "--reuid=65534", "true").exit() == 0, "this needs root");
+		guest("n1", "running", GRAPHICS.formatted("vnc", two.port));
+		script("remote-viewer", """
+				look="head -c 4 < /dev/tcp/127.0.0.1/${2#vnc://127.0.0.1:}"
+				[ "$(setpriv --reuid=65534 bash -c "$look && echo closed")" = closed ] || exit
+				[ "$(bash -c "$look")" = SSH- ]
+				""");
+		assertConsole(0, "vnc at 127.0.0.1 port " + two.port, "web --screen");
 	}
 
 	/** It binds rather than connects, because a connection could itself end a tunnel that was left open. */
