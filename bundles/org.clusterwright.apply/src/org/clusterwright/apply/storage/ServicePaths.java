@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 import org.clusterwright.apply.cib.CibElement;
 import org.clusterwright.apply.cib.CibMount;
@@ -21,6 +22,9 @@ import org.clusterwright.model.effective.ServerFiles;
 
 /** The paths that the servers and guests of one version of the CIB are known to use. */
 final class ServicePaths {
+	/** The data directories of Debian's, Red Hat's and PGDG's packages, what lies in them, and a version's parent. */
+	private static final Pattern STANDARD_POSTGRESQL = Pattern.compile(
+			"/var/lib/(postgresql/[\\d.]+(/main(/.*)?)?|pgsql/([\\d.]+|([\\d.]+/)?data(/.*)?))");
 
 	private final EffectiveCluster cluster;
 	private final Origin origin;
@@ -105,8 +109,14 @@ final class ServicePaths {
 		return databases;
 	}
 
-	/** Of PostgreSQL's unit, we know only the directories in which distributions keep all of their databases. */
+	/**
+	 * Of PostgreSQL's unit, we know the directories in which distributions keep all of their databases, and which one
+	 * in them is the standard. Whether a database has files anywhere else in them is a guess.
+	 */
 	boolean mayLieElsewhere(String database, String directory) {
+		if (STANDARD_POSTGRESQL.matcher(directory).matches()) {
+			return false;
+		}
 		List<DataPlace> known = dataOf(database).stream().filter(place -> place.kind() == DataPlace.Kind.DATABASE)
 				.toList();
 		return known.size() > 1 && known.stream().noneMatch(

@@ -106,6 +106,17 @@ class CoveredDatabaseTest {
 	}
 
 	@Test
+	void theStandardDirectoryIsNoGuessUnlessItIsSeenToBeEmpty() throws IOException {
+		agent = "systemd:postgresql";
+		for (String path : List.of("postgresql/17", "postgresql/17/main", "postgresql/15/main/pg_wal", "pgsql/data",
+				"pgsql/16/data")) {
+			assertRefused("/var/lib/" + path, obstacles("", "/var/lib/" + path, FILES));
+		}
+		assertEquals(List.of(), obstacles("", "/var/lib/postgresql/17/main", NO_FILES));
+		assertEquals(List.of(), obstacles("", "/var/lib/pgsql/16/backups", FILES));
+	}
+
+	@Test
 	void aProcedureTakesADatabaseForRunningUnlessTheOldDesignDisablesIt() throws IOException {
 		String design = RecordedCluster.TEXT.replace("protect yes", """
 				protect yes
