@@ -79,9 +79,9 @@ public record CopyFiles(Forecast forecast, String node, Optional<CibMount> holde
 	/** For a written way back. A file system that has failed to start is kept stopped, and is read from its device. */
 	public String holdUnlessMounted(CibMount mount) {
 		String id = mount.primitive().id();
-		String isNowhere = "[ -z \"$(" + CibCommand.LOCATE + quote(id) + " --quiet 2> /dev/null)\" ]";
+		String isNowhere = "places=$(" + CibCommand.LOCATE + quote(id) + " --quiet) && [ -z \"$places\" ]";
 		return String.join("\n", ShellLines.onlyIf("! mountpoint -q " + quote(mount.point()), List.of(
-				ShellLines.require(isNowhere, mount.point() + " is mounted on another node. Move its service here"),
+				ShellLines.require(isNowhere, mount.point() + " may be mounted on another node. Move its service here"),
 				byHand(List.of(id), Optional.of("Stopped")), CibPush.SETTLE)));
 	}
 

@@ -54,7 +54,8 @@ public record RewriteSbd(Draft draft, List<SbdHeader> headers) {
 	/** @param keepsHeader whether one that is there stays, with its timeouts */
 	public void addWhileStopped(StepBuilder step, boolean keepsHeader) {
 		if (!keepsHeader && !headers.isEmpty()) {
-			step.require(draft.nodes(), "! pgrep -x sbd", "sbd still runs. Stop corosync there, then apply again.");
+			step.require(draft.nodes(), "all=$(ps -e -o comm=) && ! echo \"$all\" | grep -x sbd",
+					"sbd may still run. Stop corosync there, then apply again.");
 		}
 		headers.forEach(header -> write(step, header, keepsHeader ? hasHeader(header.disk()) + " || " : ""));
 	}

@@ -29,9 +29,9 @@ ask_firewalld() { # file of a zone or policy
 	timeout 30 firewall-cmd --state > /dev/null 2>&1
 	case $? in
 	0)
-		# One that has not been loaded is not known, and has no rules.
-		section "running $1"
-		timeout 30 firewall-cmd "--info-$kind=${name%.xml}" 2> /dev/null
+		rules=$(timeout 30 firewall-cmd "--info-$kind=${name%.xml}" 2> /dev/null)
+		# One that has not been loaded has no rules: INVALID_ZONE is 112, and INVALID_POLICY 140.
+		case $? in 0 | 112 | 140) section "running $1" && printf '%s\n' "$rules" ;; esac
 		answer "written $1" firewall-cmd --permanent "--info-$kind=${name%.xml}"
 		;;
 	252) section "stopped $1" ;;
@@ -42,6 +42,10 @@ ask_chkconfig() { # init scripts
 	command -v chkconfig > /dev/null || return 0
 	section chkconfig
 	for name; do
-		case $(chkconfig --list "$name" 2> /dev/null) in *3:on*) echo "$name on" ;; *) echo "$name off" ;; esac
+		# It fails for a script that is missing or was never added, and neither starts.
+		case $(LC_ALL=C chkconfig --list "$name" 2>&1) in
+		*3:on*) echo "$name on" ;;
+		*3:off* | *'No such file or directory' | *'not referenced in any runlevel'*) echo "$name off" ;;
+		esac
 	done
 }

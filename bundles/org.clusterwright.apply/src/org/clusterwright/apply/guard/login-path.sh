@@ -26,8 +26,9 @@ show_login_path() {
 	route=$(ip route get "$client") || exit
 	echo "$route" | sed -n 's/.* via \(inet6 \)\{0,1\}\([^ ]*\).*/router \2/p'
 	# libvirt gives a guest's tap device the guest's MAC address, with fe as its first byte.
-	mac=$(ip neigh show to "$client" | sed -n 's/.* lladdr ..\([^ ]*\).*/fe\1/p' | head -n 1)
-	[ -z "$mac" ] || ! ip -o link show | grep -qF "link/ether $mac " || echo "guest yes"
+	neighbor=$(ip neigh show to "$client") && links=$(ip -o link show) || exit
+	mac=$(echo "$neighbor" | sed -n 's/.* lladdr ..\([^ ]*\).*/fe\1/p' | head -n 1)
+	[ -z "$mac" ] || ! echo "$links" | grep -qF "link/ether $mac " || echo "guest yes"
 	# The kernel gives its first PID namespace this number (PROC_PID_INIT_INO). EL6 has no such link.
 	case $(readlink /proc/self/ns/pid) in "" | "pid:[4026531836]") ;; *) echo "container yes" ;; esac
 }

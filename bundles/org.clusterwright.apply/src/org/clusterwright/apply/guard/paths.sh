@@ -20,7 +20,8 @@ has_link() {
   device=$(ip route get "$1" 2> /dev/null | sed -n 's/.* dev \([^ ]*\).*/\1/p')
   [ -n "$device" ] && ip link show dev "$device" | grep -q LOWER_UP
 }
-command -v ip > /dev/null || exit 1
+# A tool that cannot run hears nothing either.
+ip neigh show > /dev/null && ip route > /dev/null && timeout 30 bash -c : || exit 1
 linked=
 for address in $(for name in $addresses; do getent ahosts "$name" || echo "$name"; done | cut -d ' ' -f 1 | sort -u); do
   ! has_link "$address" || linked=yes

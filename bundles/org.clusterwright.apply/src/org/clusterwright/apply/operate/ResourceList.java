@@ -21,10 +21,13 @@ import org.clusterwright.model.text.WordList;
  */
 public record ResourceList(boolean hasCib, boolean hasQuorum, boolean isInMaintenance, boolean hasFencing,
 		List<Node> nodes, List<Resource> resources, List<Failure> failures) {
-	/** Prints what {@link #of} reads. It needs the shell function {@code section}. */
+	/**
+	 * Prints what {@link #of} reads. It needs the shell function {@code section}. Without the constraints, the list
+	 * would show no move or ban, so then there is none.
+	 */
 	public static final String SCRIPT = "section clustat; timeout 10 clustat -x 2> /dev/null\n"
-			+ "section monitor; timeout 10 " + ClusterMonitor.COMMAND + " 2> /dev/null\n"
-			+ "section constraints; timeout 10 cibadmin --query --scope constraints 2> /dev/null\n";
+			+ "section constraints; timeout 10 cibadmin --query --scope constraints 2> /dev/null && "
+			+ "{ section monitor; timeout 10 " + ClusterMonitor.COMMAND + " 2> /dev/null; }\n";
 
 	public enum State {
 		RUNNING, PARTLY_RUNNING, CHANGING, STOPPED, FAILED,

@@ -59,6 +59,7 @@ public final class BuildObstacles {
 		report(all.stream().filter(node -> !starting.contains(node)).toList(), this::maskedUnits, draft::note);
 		report(draft.newNodes().stream().filter(node -> !mayGetWatchdog(node)).toList(), this::watchdog,
 				why -> draft.refuse(RefusalCode.NOT_READY, why));
+		report(all, node -> unchecked(node, BuildProbe.MASKED_UNITS), draft::warn);
 		report(draft.newNodes(), this::doubts, draft::warn);
 		report(draft.newNodes(), this::nameServers, why -> draft.refuse(RefusalCode.NOT_READY, why));
 	}
@@ -206,7 +207,13 @@ public final class BuildObstacles {
 		state.listed(node, BuildProbe.ROOT_LOGIN, "").forEach(line -> found.add("sshd has \"" + line + "\", and guests "
 				+ "migrate live as root. Let root in with a key from the other nodes, in a Match block of "
 				+ "sshd_config."));
+		found.addAll(unchecked(node, BuildProbe.OTHER_FIREWALLS));
+		found.addAll(unchecked(node, BuildProbe.ROOT_LOGIN));
 		return found;
+	}
+
+	private List<String> unchecked(String node, String heading) {
+		return state.unchecked(node, heading).stream().map(what -> "it was not checked " + what + ".").toList();
 	}
 
 	private List<String> nameServers(String node) {

@@ -36,6 +36,7 @@ public final class BuildState {
 		}
 	}
 
+	private static final String UNCHECKED = "unchecked ";
 	private static final List<String> END = List.of("end");
 	private static final List<String> LISTS = List.of(BuildProbe.NAME_SERVERS, BuildProbe.MASKED_UNITS,
 			BuildProbe.FORBIDDEN_MODULES, BuildProbe.MISSING_DEVICES, BuildProbe.OTHER_FIREWALLS,
@@ -122,6 +123,11 @@ public final class BuildState {
 	/** Of an answer that is a list, what follows the prefix in each line that has it. */
 	List<String> listed(String node, String heading, String prefix) {
 		return Stream.ofNullable(lists.get(List.of(node, heading))).flatMap(answer -> answer.after(prefix).stream())
-				.distinct().toList();
+				.filter(line -> !line.startsWith(UNCHECKED)).distinct().toList();
+	}
+
+	/** What a list may lack because a query has failed, and which query. */
+	List<String> unchecked(String node, String heading) {
+		return listed(node, heading, UNCHECKED);
 	}
 }

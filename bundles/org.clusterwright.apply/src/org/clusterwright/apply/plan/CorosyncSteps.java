@@ -56,7 +56,8 @@ final class CorosyncSteps {
 					.forEach((test, nodes) -> step.await(nodes, test, "corosync has the new settings", PATIENCE));
 			addQuorumDevice(() -> step, change.keys().stream().anyMatch(key -> key.startsWith("quorum.device.")));
 			if (change.addsLink() && draft.newNodes().isEmpty()) {
-				step.await(members, "! corosync-cfgtool -s | grep disconnected", "every link is connected", PATIENCE);
+				step.await(members, "links=$(corosync-cfgtool -s) && ! echo \"$links\" | grep disconnected",
+						"every link is connected", PATIENCE);
 			}
 			step.activated(files);
 		} else {

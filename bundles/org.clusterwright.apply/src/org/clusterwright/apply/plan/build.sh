@@ -11,6 +11,9 @@ show_step() { # its test
 	esac
 }
 
+# For a question on which only advice rests, so that its failure need not refuse the plan.
+unchecked() { echo "unchecked $1, because $2 has failed"; }
+
 rejects_key() { # a part of the key's name
 	# The variable's fifth byte is its value.
 	od -An -tu1 -j4 /sys/firmware/efi/efivars/SecureBoot-* 2> /dev/null | grep -qw 1 || return
@@ -61,9 +64,10 @@ show_masked_units() { # full names
 	seen=
 	while [ $# -gt 0 ]; do
 		seen="$seen $*"
-		required=$(timeout 20 systemctl show -p Id -p Requires -p BindsTo -- "$@" 2> /dev/null | sed -n 's/^[^=]*=//p')
+		required=$(timeout 20 systemctl show -p Id -p Requires -p BindsTo -- "$@" 2> /dev/null) ||
+			unchecked "whether a unit that the cluster's units require is masked" "systemctl show"
 		set --
-		for unit in $required; do
+		for unit in $(echo "$required" | sed -n 's/^[^=]*=//p'); do
 			case "$seen $* " in *" $unit "*) ;; *) set -- "$@" "$unit" ;; esac
 		done
 	done
@@ -96,13 +100,20 @@ show_other_firewalls() { # the design's
 	for unit in ufw firewalld nftables iptables; do
 		# Ubuntu enables the unit of ufw, which does nothing until this is set.
 		[ $unit != ufw ] || grep -qs '^ENABLED=yes' /etc/ufw/ufw.conf || continue
-		[ $unit = "$1" ] || ! systemctl is-enabled $unit 2> /dev/null | grep -qxE 'enabled|alias' || echo $unit
+		[ $unit != "$1" ] || continue
+		# It fails for a disabled unit too. Before systemd 253, it has no word for one that is not installed.
+		case $(LC_ALL=C systemctl is-enabled $unit 2>&1 | tail -n 1) in
+		enabled | alias) echo $unit ;;
+		*'unit file state'*'No such file or directory') ;;
+		'' | *' '*) unchecked "whether another firewall starts at boot" "systemctl is-enabled" ;;
+		esac
 	done
 	echo end
 }
 
 show_root_login() {
-	sshd -T 2> /dev/null | grep -ixE 'permitrootlogin (no|forced-commands-only)|deny(users|groups) root'
+	settings=$(sshd -T 2> /dev/null) || unchecked "whether sshd lets root in, as live migration needs" "sshd -T"
+	echo "$settings" | grep -ixE 'permitrootlogin (no|forced-commands-only)|deny(users|groups) root'
 	echo end
 }
 

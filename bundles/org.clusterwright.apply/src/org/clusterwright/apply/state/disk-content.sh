@@ -38,13 +38,21 @@ drop_cache() { # path
 	[ ! -b "$1" ] || blockdev --flushbufs "$1" 2>/dev/null
 }
 
+# A drbdadm that is not installed, or that rejects the files (10), has answered: it would attach nothing.
+ask_drbdadm() {
+	drbdadm "$@" 2>/dev/null
+	case $? in 0 | 10 | 127) ;; *) echo "drbdadm $* has failed" >&2; return 1 ;; esac
+}
+
 # Describes each volume with external metadata by the node's own files. What drbdadm cannot read, it cannot attach.
 backing_disks() {
-	for resource in $(drbdadm sh-resources 2>/dev/null); do
-		# shellcheck disable=SC2046 # a path for each volume
-		set -- $(drbdadm sh-ll-dev "$resource" 2>/dev/null)
+	resources=$(ask_drbdadm sh-resources) || return
+	for resource in $resources; do
+		lower=$(ask_drbdadm sh-ll-dev "$resource") && calls=$(ask_drbdadm -d dump-md "$resource") || return
+		# shellcheck disable=SC2086 # a path for each volume
+		set -- $lower
 		position=0
-		drbdadm -d dump-md "$resource" 2>/dev/null | while read -r _ _ _ meta_disk index _; do
+		printf '%s\n' "$calls" | grep . | while read -r _ _ _ meta_disk index _; do
 			[ "$index" != flex-external ] || index=0
 			if [ "$index" = "${index%internal}" ] && [ -b "$1" ]; then
 				drop_cache "$1"

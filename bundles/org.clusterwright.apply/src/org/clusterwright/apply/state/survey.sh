@@ -112,7 +112,8 @@ from_daemon() { # its process, a command
 		printf '%s\n' "$found"
 		return
 	fi
-	for value in $(show_processes 2> /dev/null); do
+	running=$(show_processes 2> /dev/null) || { echo "$1 gets no answer, and /proc cannot be read" >&2; exit 1; }
+	for value in $running; do
 		[ "$value" != "$process" ] || { echo "$process runs, but $1 gets no answer" >&2; exit 1; }
 	done
 	absent

@@ -61,8 +61,8 @@ record DrbdMoveWork(StorageSite site, DrbdMove move) {
 			// DRBD 9 keeps a bitmap for each peer, and the new one needs that of the old.
 			for (ReplicaHost host : hasPeerIds ? knowing : List.<ReplicaHost>of()) {
 				String connection = quote(move.name() + ":" + gone);
-				step.run(Risk.DATA, DrbdMove.names(List.of(host)), "! " + events() + " | grep -Fq " + quote(peer)
-						+ " || drbdadm del-peer " + connection
+				step.run(Risk.DATA, DrbdMove.names(List.of(host)), "now=$(" + events() + ")\n"
+						+ "! echo \"$now\" | grep -Fq " + quote(peer) + " || drbdadm del-peer " + connection
 						+ (host.isDiskless() ? "" : "\ndrbdadm forget-peer " + connection));
 			}
 		}

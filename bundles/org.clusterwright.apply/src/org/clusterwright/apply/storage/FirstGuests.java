@@ -126,7 +126,8 @@ final class FirstGuests {
 		places.of(guest).stream().filter(disk -> disk.kind() == DataPlace.Kind.IMAGE && disk.mount().isPresent())
 				.forEach(image -> tests.add("[ -s " + quote(image.path().value()) + " ]"));
 		guest.disks().stream().findFirst().ifPresent(disk -> tests.add(hasData(disk, nodes.getFirst())));
-		tests.add("! virsh --connect qemu:///system domstate " + quote(name(guest)) + " >/dev/null 2>&1");
+		tests.add("known=$(virsh --connect qemu:///system list --all --name)");
+		tests.add("! echo \"$known\" | grep -qxF -e " + quote(name(guest)));
 		String test = String.join(" && ", tests);
 		String advice = "Install the guest " + name(guest) + " there with sh "
 				+ site.cluster().guests().provision().value() + "/" + name(guest) + ".sh, as in the runbook's chapter "

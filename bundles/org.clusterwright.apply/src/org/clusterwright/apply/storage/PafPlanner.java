@@ -226,7 +226,7 @@ public final class PafPlanner {
 	/** They are usually on disks of their own, so making them would put the data on the wrong one. */
 	private void checkDirectories(PafCopy source, PafCopy target, List<String> obstacles) throws IOException {
 		for (String directory : source.tablespaces()) {
-			String test = "cd " + ShellQuote.single(directory) + " && [ -z \"$(ls -A)\" ]";
+			String test = "cd " + ShellQuote.single(directory) + " && all=$(ls -A) && [ -z \"$all\" ]";
 			if (!shells.orElseThrow().query(target.node(), test).isOk()) {
 				obstacles.add(source.node() + " has a tablespace of " + id + " in " + directory + ". Make that an "
 						+ "empty directory on " + target.node() + ", with the same owner.");

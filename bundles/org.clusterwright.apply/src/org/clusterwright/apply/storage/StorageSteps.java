@@ -339,7 +339,7 @@ public final class StorageSteps {
 		for (String name : site.isPresent() ? leaving : List.<String>of()) {
 			// drbdsetup needs no file, and refuses a device that is in use.
 			step.run(Risk.DATA, FileChange.nodes(drbdFiles),
-					"if [ -e /proc/drbd ] && drbdsetup events2 --now | grep -Fq "
+					"now=$([ ! -e /proc/drbd ] || drbdsetup events2 --now)", "if echo \"$now\" | grep -Fq "
 					+ quote("exists resource name:" + name + " ") + "; then drbdsetup down " + quote(name) + "; fi")
 					.note("The data of " + name + " stays on its disks.");
 		}

@@ -46,6 +46,12 @@ disk_tag() { # disk, tag
 	fi
 }
 
+# The devices that hold the root file system. That of a container may be on none.
+below_root() {
+	source=$(findmnt -nvo SOURCE /) || return
+	[ ! -b "$source" ] || lsblk -snpro NAME "$source" 2>/dev/null
+}
+
 disk() { # path
 	[ -b "$1" ] || return 0
 	real=$(readlink -f "$1")
@@ -58,9 +64,11 @@ disk() { # path
 	fi
 	described="${described-} $1"
 	table=$(disk_tag "$1" PTTYPE)
-	case " $(lsblk -snpro NAME "$(findmnt -nvo SOURCE /)" 2>/dev/null | tr '\n' ' ')" in
+	below=$(below_root) || echo "failed the search for the system's disks"
+	holders=$(ls "/sys/class/block/${real##*/}/holders") || echo "failed listing the users of $1"
+	case " $(echo "$below" | tr '\n' ' ')" in
 	*" $real "*) use=root ;;
-	*) if [ -n "$(ls "/sys/class/block/${real##*/}/holders")" ]; then use=held; else use=free; fi ;;
+	*) if [ -n "$holders" ]; then use=held; else use=free; fi ;;
 	esac
 	# shellcheck disable=SC2086  # two numbers, each on a line
 	echo disk "$1" $sizes "$use" "$(disk_tag "$1" TYPE)" "$table" "$(disk_tag "$1" PTUUID)"
@@ -115,7 +123,8 @@ adjustments() { # resource
 # No mount outlasts a reboot, whatever a mark says.
 expired_marks() { # directory
 	set -- "$1"/mounted-*
-	[ ! -e "$1" ] || find "$@" ! -newermt "@$(sed -n 's/^btime //p' /proc/stat)" -printf 'expired %f\n'
+	[ ! -e "$1" ] || find "$@" ! -newermt "@$(sed -n 's/^btime //p' /proc/stat)" -printf 'expired %f\n' ||
+		echo "failed reading the age of the marks"
 }
 
 lvm_volumes() {
@@ -136,6 +145,8 @@ in_use() {
 # Prints how many bytes of its device a mounted file system leaves unused, or that a mount would hide files.
 mounted() { # mount point
 	if ! found=$(findmnt -nvo FSTYPE,SOURCE --mountpoint "$1"); then
+		# It exits with 1 both for no mount and for an error, so it has to find the root.
+		findmnt -n / > /dev/null || echo "failed findmnt"
 		[ ! -d "$1" ] || [ -z "$(find "$1/" -xdev ! -type d -print -quit 2>&1)" ] || echo "own-files $1"
 		return 0
 	fi

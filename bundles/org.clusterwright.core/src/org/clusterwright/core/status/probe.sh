@@ -66,7 +66,14 @@ services() {
   [ $xml = --as-xml ] || { x=$(crm_mon -1 $xml --exclude=operations 2>&1); code=$?; }
   # 2.0.3 lacks --exclude.
   [ $code -ne 64 ] || { x=$(crm_mon -1 $xml 2>&1); code=$?; }
-  case $x in *reason=\"[!\"]*) x=$({ cibadmin --query --scope configuration 2> /dev/null; printf '\n==\n%s\n' "$x"; } | without_passwords) ;; esac
+  case $x in *reason=\"[!\"]*)
+    if cib=$(cibadmin --query --scope configuration 2> /dev/null); then
+      x=$(printf '%s\n==\n%s\n' "$cib" "$x" | without_passwords)
+    else
+      # Without the CIB, any word of an agent may be a password.
+      x=$(printf '%s\n' "$x" | sed 's/reason="[^"][^"]*"/reason="(hidden)"/g')
+    fi ;;
+  esac
   printf '%s\n' "$x" | grep -v -e '<last_update' -e '<pacemakerd '
   replica_states "$x"
   return $code
@@ -90,7 +97,9 @@ system() {
   IFS=' '; read -r up _ < /proc/uptime; read -r load _ < /proc/loadavg; echo "up $((${up%.*} / 60))"; echo "load ${load%?}"
   grep -hso -e ' /[^ ]* gfs2 ' -e 'config_version="[0-9]*"' /proc/mounts /etc/cluster/cluster.conf
   ! has pacemakerd || ps -C pacemakerd > /dev/null || pacemakerd --features 2>&1 | grep -o 'Supporting v[0-9.]*'
-  ps -C corosync,fenced,dlm_controld,rgmanager,clvmd,lvmlockd,pacemakerd,libvirtd -o comm= | sort -u
+  # It exits with 1 if none of them runs.
+  x=$(ps -C corosync,fenced,dlm_controld,rgmanager,clvmd,lvmlockd,pacemakerd,libvirtd -o comm=) || [ $? = 1 ] || return 1
+  [ -z "$x" ] || printf '%s\n' "$x" | sort -u
 }
 # What Pacemaker would do if this node died, in parts that end with "==". The copy of the CIB has passwords, and stays here.
 placed() { CIB_file=$1 crm_mon -1 --inactive $xml > "$work/placed" && sed -n '/<resources/,/<\/resources>/p' "$work/placed"; echo ==; }
@@ -137,10 +146,14 @@ every_change() {
 # Pacemaker keeps no record of alerts but its log.
 alerts() {
   ! has clustat || return 0
-  paths=$(cibadmin --query --scope alerts 2> /dev/null | sed -n 's/.*<alert .*path="\([^"]*\)".*/\1/p')
+  x=$(cibadmin --query --scope alerts 2>&1)
+  # There is no such section (105, once 6), or no Pacemaker to send any (102, once 107), which "services" tells.
+  case $? in 0) ;; 6 | 102 | 105 | 107 | 127) return 0 ;; *) printf '%s\n' "$x"; return 1 ;; esac
+  paths=$(printf '%s\n' "$x" | sed -n 's/.*<alert .*path="\([^"]*\)".*/\1/p')
   [ -n "$paths" ] || return 0
   for path in $paths; do [ -x "$path" ] || echo "missing $path"; done
-  journalctl -q -o cat -t pacemaker-execd -t lrmd --since -1h 2> /dev/null | grep -e 'Could not send alert' -e 'Alert .* exited with status' | tail -n 1 | sed 's/^/failed /'
+  x=$(journalctl -q -o cat -t pacemaker-execd -t lrmd --since -1h) || return 1
+  printf '%s\n' "$x" | grep -e 'Could not send alert' -e 'Alert .* exited with status' | tail -n 1 | sed 's/^/failed /'
 }
 # The lock, the marks and the last journal entries of apply and of jobs. Its holder touches the lock with each command, and holds "busy" during one.
 apply() {

@@ -27,7 +27,7 @@ public final class ProbedCib {
 	private ProbedCib() {
 	}
 
-	static Answer probe(Path directory, String function) throws IOException {
+	public static Answer probe(Path directory, String function) throws IOException {
 		for (Map.Entry<String, String> program : STAND_INS.entrySet()) {
 			Path file = Files.writeString(directory.resolve(program.getKey()), "#!/bin/sh\n" + program.getValue());
 			assertTrue(file.toFile().setExecutable(true));
