@@ -101,7 +101,8 @@ class Design:
         return f"cluster {CLUSTER} version 1 {{\n" + "".join(f"    {line}\n" for line in lines) + "}\n"
 
     def settings(self) -> list[str]:
-        lines = ["stack debian12", "domain example.com", f"totem {{ {words(self.totem)} }}",
+        # The trials delete services, and undo their own hand edits.
+        lines = ["stack debian12", "protect no", "domain example.com", f"totem {{ {words(self.totem)} }}",
                  f"pacemaker {{ {words(self.pacemaker)} }}"]
         if self.quorum_device:
             lines += ["host qnetd 192.168.10.40", "qdevice { host qnetd }"]

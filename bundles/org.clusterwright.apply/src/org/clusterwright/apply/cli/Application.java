@@ -37,8 +37,8 @@ final class Application implements Progress {
 			  --yes          do not ask, even if services restart. The next four options are still needed.
 			  --allow-outage  allow stopping the whole cluster, or leaving a service with no node to run on
 			  --destroy-data  allow formatting space that was not seen to be blank, or copying over a disk's older state
-			  --allow-delete  allow deleting services, if the design says "protect yes"
-			  --allow-undo   allow undoing somebody else's change, if the design says "protect yes"
+			  --allow-delete  allow deleting services; not needed with "protect no"
+			  --allow-undo   allow undoing somebody else's change; not needed with "protect no"
 			  --diff         show new files and resources in full, not as one line each
 			  --break-lock ID  first remove the lock that a crashed apply has left
 			  --json         print the plan and the outcome as one JSON object; the log goes to standard error

@@ -2,6 +2,7 @@ package org.clusterwright.apply.review;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,6 +23,7 @@ import org.clusterwright.apply.step.Review;
 import org.clusterwright.apply.step.Review.Undone;
 import org.clusterwright.dsl.ide.ClusterLanguage;
 import org.clusterwright.model.catalog.ManagedPart;
+import org.clusterwright.model.catalog.Protection;
 import org.clusterwright.model.text.WordList;
 
 /** Adds to a plan what it changes, in the design's words, and whose work it undoes. */
@@ -122,7 +124,23 @@ public final class Reviewer {
 	}
 
 	private Review review(List<String> changes, List<Undone> undone) {
-		return new Review(changes, undone, design.cluster().isProtected(), proposal.rollback() > 0);
+		return new Review(changes, undone, isProtected(undone), proposal.rollback() > 0);
+	}
+
+	/** Neither an old copy nor an old entry of the history lifts a protection that has come since. */
+	private boolean isProtected(List<Undone> undone) {
+		Optional<Design> previous = proposal.inputs().previous();
+		boolean wasProtected = previous.map(old -> old.cluster().isProtected()).orElse(true);
+		if (proposal.rollback() > 0) {
+			return wasProtected;
+		}
+		if (design.cluster().isProtected() || !wasProtected || undone.isEmpty() || previous.isEmpty()) {
+			return design.cluster().isProtected();
+		}
+		List<String> lifting = Change.texts(between(previous.get(), design).stream()
+				.filter(edit -> edit.newPath().equals(List.of(Protection.KEY))).toList());
+		return undone.stream().anyMatch(work -> work.kind() == Undone.Kind.APPLY
+				&& !Collections.disjoint(work.changes(), lifting));
 	}
 
 	/** The designs that the nodes may have something of. Before the first apply, the previous one is only a guess. */

@@ -46,7 +46,7 @@ record DesignInput(String name, TextLimits.Decoded content) {
 	/** An address that cannot be parsed is not repeated, since it may hold a password. */
 	static String importFirst(String address) {
 		return "this command needs a design. Import the cluster first: clusterwright import "
-				+ (address.matches("[^:]*://[^:]*:.*@.*") ? "ssh://HOST" : address) + " -o FILE.cluster --protect";
+				+ (address.matches("[^:]*://[^:]*:.*@.*") ? "ssh://HOST" : address) + " -o FILE.cluster";
 	}
 
 	/** Writes what was made of the design to a file, or where none is named to standard output. What somebody wrote into that file is kept, and never is the design replaced. */

@@ -26,7 +26,6 @@ import org.clusterwright.dsl.ide.ClusterLanguage;
 import org.clusterwright.formats.imports.FileOwners;
 import org.clusterwright.formats.imports.FoundFile;
 import org.clusterwright.formats.stacks.StackDetection;
-import org.clusterwright.model.catalog.Protection;
 import org.clusterwright.remote.HostLink;
 
 /** Creates a design from the files of an existing cluster. */
@@ -48,7 +47,7 @@ final class Import implements Verb {
 
 	@Override
 	public String synopsis() {
-		return "SOURCE... [-o FILE] [--secrets FILE] [--protect] [--report] [--json]";
+		return "SOURCE... [-o FILE] [--secrets FILE] [--no-protect] [--report] [--json]";
 	}
 
 	@Override
@@ -67,10 +66,9 @@ final class Import implements Verb {
 				Anything the language cannot express is kept as raw text. Conflicts, and lines that the design would drop or add, are listed on standard error.
 				  -o FILE         write the design to FILE instead of standard output
 				  --secrets FILE  save the passwords in a new file with mode 0600, for generate --secrets; the design contains only their names
-				  --protect       write "protect yes": apply asks before it deletes a service or undoes another's change
 				  --report        show how each line was imported, and which local files were skipped
 				  --json          print the report and the design's problems as one JSON object
-				""" + NodeLogin.HOST_DETAILS;
+				""" + ProtectionOptions.HELP + NodeLogin.HOST_DETAILS;
 	}
 
 	@Override
@@ -101,12 +99,12 @@ final class Import implements Verb {
 			printer.json();
 		} else {
 			printer.text(arguments.has(REPORT), secrets.isPresent());
-			streams.note(Protection.note(arguments.has(Protection.OPTION)));
 		}
 		return OK;
 	}
 
 	private ImportedDesign design(Arguments arguments, Streams streams) throws UsageException, IOException {
+		Optional<String> protection = ProtectionOptions.value(arguments);
 		List<FoundFile> found = new ArrayList<>();
 		Set<String> skipped = new TreeSet<>();
 		List<String> local = new ArrayList<>();
@@ -130,7 +128,7 @@ final class Import implements Verb {
 			found.addAll(files);
 		}
 		try {
-			ImportedDesign design = new DesignImport(language.get(), arguments.has(Protection.OPTION)).read(found, local);
+			ImportedDesign design = new DesignImport(language.get(), protection).read(found, local);
 			design.files().forEach(file -> skipped.remove(file.file().name()));
 			design.notes().forEach(note -> skipped.remove(note.file()));
 			// These are read for the node's name and the stack.

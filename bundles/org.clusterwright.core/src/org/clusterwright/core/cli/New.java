@@ -23,7 +23,6 @@ import org.clusterwright.core.start.Question;
 import org.clusterwright.core.start.SimilarDesign;
 import org.clusterwright.core.start.Template;
 import org.clusterwright.dsl.ide.ClusterLanguage;
-import org.clusterwright.model.catalog.Protection;
 import org.clusterwright.model.catalog.StackName;
 import org.clusterwright.model.findings.Severity;
 import org.clusterwright.remote.SshHost;
@@ -49,7 +48,7 @@ final class New implements Verb {
 
 	@Override
 	public String synopsis() {
-		return "TEMPLATE [KEY=VALUE]... [-o FILE] [--from ssh://HOST]... [--like FILE] [--protect] [--questions]";
+		return "TEMPLATE [KEY=VALUE]... [-o FILE] [--from ssh://HOST]... [--like FILE] [--no-protect] [--questions]";
 	}
 
 	@Override
@@ -60,13 +59,12 @@ final class New implements Verb {
 	@Override
 	public String details() {
 		return """
-				Example: clusterwright new nfs --stack debian12 name=files net.lan.subnet=192.168.5.0/24 --protect -o files.cluster
+				Example: clusterwright new nfs --stack debian12 name=files net.lan.subnet=192.168.5.0/24 -o files.cluster
 				  -o FILE      the file to create; never overwritten. Default: standard output
 				  --from ssh://[user@]host[:port]...  read a machine's system, name, NICs, addresses and blank disks; once for each node, in their order
 				  --like FILE  take networks, fence devices and disks from this design, with the next free addresses
-				  --protect    write "protect yes": apply asks before it deletes a service or undoes another's change
 				  --questions  list the keys with their current values; some answers add more keys
-				""" + NodeLogin.HOST_DETAILS + "Templates:\n" + Stream.of(Template.values()).map(t -> "  %-12s %s\n".formatted(t.id(), t.label())).collect(Collectors.joining());
+				""" + ProtectionOptions.HELP + NodeLogin.HOST_DETAILS + "Templates:\n" + Stream.of(Template.values()).map(t -> "  %-12s %s\n".formatted(t.id(), t.label())).collect(Collectors.joining());
 	}
 
 	@Override
@@ -83,9 +81,7 @@ final class New implements Verb {
 		}
 		MachineAnswers found = MachineAnswers.of(machines(arguments, streams), answers, given);
 		NewDesign draft = found.draft();
-		if (!arguments.has(Protection.OPTION)) {
-			draft.unprotect();
-		}
+		draft.stateProtection(ProtectionOptions.value(arguments));
 		if (arguments.has(QUESTIONS)) {
 			draft.questions().stream().flatMap(New::describe).forEach(streams.out()::line);
 			found.remarks().forEach(r -> print(r, streams));
@@ -113,7 +109,6 @@ final class New implements Verb {
 			streams.out().write(review.text());
 		}
 		draft.untested().ifPresent(line -> streams.err().line("note: " + line));
-		streams.err().line("note: " + Protection.note(arguments.has(Protection.OPTION)));
 		return OK;
 	}
 

@@ -72,18 +72,14 @@ public final class DesignImport {
 
 	private final ClusterLanguage language;
 	private final ClusterEditor editor;
-	private final Optional<Boolean> protection;
+	private final Optional<String> protection;
 
-	/** Its designs are protected if they have resources. */
 	public DesignImport(ClusterLanguage language) {
 		this(language, Optional.empty());
 	}
 
-	public DesignImport(ClusterLanguage language, boolean protects) {
-		this(language, Optional.of(protects));
-	}
-
-	private DesignImport(ClusterLanguage language, Optional<Boolean> protection) {
+	/** @param protection the value of {@code protect} in its designs; empty leaves the line out */
+	public DesignImport(ClusterLanguage language, Optional<String> protection) {
 		this.protection = protection;
 		this.language = language;
 		editor = new ClusterEditor(language);

@@ -43,7 +43,7 @@ final class MissingParts {
 	}
 
 	static void mark(DesignDraft draft, Map<ImportableFormat, List<FoundFile>> files, TextSources texts,
-			boolean hasForeign, Optional<Boolean> protection) {
+			boolean hasForeign, Optional<String> protection) {
 		Set<ImportableFormat> read = files.keySet();
 		List<Node> nodes = Statements.all(draft.design(), Node.class);
 		boolean pacemaker = Stacks.of(draft.design()).name().family() == StackFamily.PACEMAKER;
@@ -74,10 +74,7 @@ final class MissingParts {
 				.anyMatch(own -> lacksCommon(draft, own))) {
 			missing.add(Unimported.DRBD_COMMON);
 		}
-		// Services that were read are those of a cluster that somebody else may work on.
-		if (protection.orElse(resources)) {
-			addAtTop(draft, Protection.KEY, List.of("yes"));
-		}
+		protection.ifPresent(value -> addAtTop(draft, Protection.KEY, List.of(value)));
 		if (!missing.isEmpty()) {
 			addAtTop(draft, Unimported.KEY, missing.stream().map(Unimported::word).toList());
 		}

@@ -116,9 +116,10 @@ public final class NewDesign {
 						.or(() -> question("storage").map(storage -> "the storage " + storage.value())));
 	}
 
-	/** Leaves out {@code protect yes}. */
-	public void unprotect() {
-		Parameters.unset(cluster, Protection.KEY);
+	/** @param value that of {@code protect}; empty leaves the line out, and the design protected */
+	public void stateProtection(Optional<String> value) {
+		value.ifPresentOrElse(word -> Parameters.set(cluster, Protection.KEY, word),
+				() -> Parameters.unset(cluster, Protection.KEY));
 	}
 
 	public List<Question> questions() {

@@ -109,7 +109,7 @@ public final class EffectiveCluster {
 
 	/** Whether deleting a service, or undoing another's change, needs a consent of its own. */
 	public boolean isProtected() {
-		return Settings.flag(design, Protection.KEY).map(Effective::value).orElse(false);
+		return Settings.flag(design, Protection.KEY).map(Effective::value).orElse(true);
 	}
 
 	/** The DNS domain of the nodes; absent where node names are complete by themselves. */

@@ -107,7 +107,7 @@ class ConsentTest {
 	}
 
 	@Test
-	void aProtectedDesignUndoesAHandEditOnlyWithItsOwnFlag() throws IOException {
+	void aDesignUndoesAHandEditOnlyWithItsOwnFlag() throws IOException {
 		RecordedCluster cluster = new RecordedCluster("built", directory);
 		cluster.edit("node2", "file /etc/hosts", "192.168.10.50", "192.168.10.55");
 		// These nodes have no simulator, and a stopped cluster needs none.
@@ -117,6 +117,8 @@ class ConsentTest {
 		run("apply", "--yes", "--allow-outage").assertSays("undoes another's change, which needs --allow-undo");
 		run("apply", "--yes", "--allow-outage", "--allow-undo").assertSays(AGREED);
 		Files.writeString(directory.resolve("files.cluster"), TEXT.replace("protect yes", ""));
+		run("apply", "--yes", "--allow-outage").assertSays("undoes another's change, which needs --allow-undo");
+		Files.writeString(directory.resolve("files.cluster"), TEXT.replace("protect yes", "protect no"));
 		run("apply", "--yes", "--allow-outage").assertSays("Undoes an edit of /etc/hosts on node2, last modified at ")
 				.assertSays(AGREED);
 	}

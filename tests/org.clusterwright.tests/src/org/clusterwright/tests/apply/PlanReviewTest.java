@@ -98,7 +98,7 @@ class PlanReviewTest {
 	}
 
 	@Test
-	void deletingAServiceIsSaidAndNeedsConsentOnlyInAProtectedDesign() throws IOException {
+	void deletingAServiceIsSaidAndNeedsConsentUnlessTheDesignWaivesIt() throws IOException {
 		start(TEXT);
 		String text = edited(TEXT, MAIL, "service www { start ip 192.168.10.70/24 { iflabel www } }");
 		ChangePlan plan = plan(text);
@@ -106,7 +106,25 @@ class PlanReviewTest {
 		assertEquals("stops and deletes mail; starts www", plan.steps().getLast().effectText());
 		assertEquals(Set.of(Consent.DELETED_SERVICE), Consent.neededFor(plan));
 		assertEquals("[\"mail\"]", PlanJson.of(plan).get("deletes").toString());
-		assertEquals(Set.of(), Consent.neededFor(plan(edited(text, "protect yes", ""))));
+		assertEquals(Set.of(Consent.DELETED_SERVICE), Consent.neededFor(plan(edited(text, "protect yes", ""))));
+		assertEquals(Set.of(), Consent.neededFor(plan(edited(text, "protect yes", "protect no"))));
+	}
+
+	@Test
+	void anOldDesignDoesNotLiftALaterProtection() throws IOException {
+		String later = edited(TEXT, "protect yes", "");
+		String old = edited(edited(TEXT, "protect yes", "protect no"), MAIL, "");
+		start(later);
+		record(1, "anna@desk", "", old);
+		record(2, "ben@desk", "", later);
+		assertEquals(Set.of(Consent.DELETED_SERVICE, Consent.UNDONE_CHANGE), Consent.neededFor(plan(old)));
+		assertEquals(Set.of(Consent.DELETED_SERVICE), Consent.neededFor(plan(old, 1)));
+	}
+
+	@Test
+	void aClusterThatWaivesProtectionIsRolledBackWithoutIt() throws IOException {
+		start(edited(TEXT, "protect yes", "protect no"));
+		assertEquals(Set.of(), Consent.neededFor(plan(edited(TEXT, MAIL, ""), 1)));
 	}
 
 	@Test

@@ -116,7 +116,6 @@ class DesignImportTest {
 		assertFalse(design.text().contains("raw "), design.text());
 		List<String> example = Designs.tutorial().lines().map(String::strip).toList();
 		List<String> other = new java.util.ArrayList<>(design.text().lines().map(String::strip).filter(l -> !l.isEmpty() && !example.contains(l)).toList());
-		assertTrue(other.remove("protect yes"), "an import is protected");
 		assertTrue(other.remove("not-imported nics"), "the tutorial has the network files of one node");
 		assertTrue(other.remove("manages resources") && other.removeIf(l -> l.startsWith("// The rest is only described")));
 		assertTrue(other.size() <= 20, String.join("\n", other));

@@ -79,7 +79,7 @@ class MachinesTest {
 
 	@Test
 	void stockDesignIsWhatTheReadmesCommandWrites() {
-		assertTrue(Designs.read("README.md").contains("new nfs --stack debian13 --protect -o files.cluster"));
+		assertTrue(Designs.read("README.md").contains("new nfs --stack debian13 -o files.cluster"));
 		assertTrue(TemplateDesignsTest.designs().anyMatch("files template=nfs stack=debian13 size=512MiB"::equals));
 	}
 
