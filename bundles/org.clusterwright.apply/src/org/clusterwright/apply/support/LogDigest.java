@@ -17,6 +17,7 @@ import org.clusterwright.core.logs.LogEvent;
 import org.clusterwright.core.logs.LogExtent;
 import org.clusterwright.core.logs.LogFile;
 import org.clusterwright.core.logs.LogLine;
+import org.clusterwright.core.logs.LogSecrets;
 import org.clusterwright.core.logs.MergedLogs;
 import org.clusterwright.core.logs.OtherProblems;
 import org.clusterwright.core.logs.VisibleText;
@@ -42,6 +43,7 @@ final class LogDigest {
 	private final OtherProblems others = new OtherProblems();
 	private final Deque<String> excerpt = new ArrayDeque<>();
 	private final Deque<String> recent = new ArrayDeque<>();
+	private final LogSecrets keys = new LogSecrets();
 	private int following;
 	private boolean hasSkipped;
 
@@ -70,7 +72,8 @@ final class LogDigest {
 		if (event.isPresent() && (line.time() <= until || events.size() < MOST_EVENTS)) {
 			keepLast(events, event.get(), MOST_EVENTS);
 		}
-		String text = text(line);
+		String written = text(line);
+		String text = keys.isOfKey(written) ? LogSecrets.HIDDEN : written;
 		mask.learnLogged(text);
 		if (line.time() < since || line.time() > until) {
 			return;

@@ -1,6 +1,7 @@
 package org.clusterwright.core.logs;
 
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -24,6 +25,15 @@ public final class LogSecrets {
 			Pattern.compile("nvpair\\[@id='" + NAME + "'].{0,300}?@value=(?<value>.+)"),
 			Pattern.compile("\\bcrm_(?:resource|attribute)\\b(?=.{0,500}?\\s(?:--set-parameter|--name|-[pn])[ =]?[\"']?"
 					+ "(?<name>[\\w.-]++)).{0,500}?\\s(?:--parameter-value|--update|-v)[ =]" + NAMED_VALUE));
+	/** A password's name and the next word, as in "set passwd x". */
+	private static final Pattern WORD_AFTER_NAME = Pattern.compile("(?i)(?<![\\w./-])(?<name>[\\w.-]{0,60}?"
+			+ "(?:pas+w(?:or)?d|passphrase|[_-](?:pass|pw|secret|token)|requirepass|masterauth|community|api[_-]?key))"
+			+ " ++(?![\\w-]++=\"|[-/(\\[<{|=:@$*\u2026])(?=(?<value>\"[^\"]++\"|'[^']++'|\\S++))");
+	/** In a command line, that word is always the value. In a sentence, a plain word is just the next one. */
+	private static final Pattern COMMAND_LINE = Pattern.compile("COMMAND=|\\bCMD\\b|(?i:\\bset) ");
+	private static final Pattern PLAIN_WORD = Pattern
+			.compile("(?:[A-Z]?[a-z]++(?:['-][a-z]++)*+|[A-Z]++|[0-9]{1,3})?[.,;:!?)\"']*+");
+	private static final Set<String> JOINING_WORDS = Set.of("for", "of", "to", "in", "on", "and", "or", "with", "is");
 	/** What each finds first stays, what it finds second is hidden. */
 	private static final List<Pattern> PATTERNS = List.of(
 			// Password x as an option, or said in words
@@ -35,12 +45,20 @@ public final class LogSecrets {
 			// fence_ipmilan -a 10.0.0.1 -l admin -p x, ipmitool -P x
 			Pattern.compile("((?:fence_\\w+|ipmitool|snmp\\w+)\\b[^|]*?\\s-[pPAX] ?)" + VALUE),
 			Pattern.compile("((?:\\bpcs|\\bsshpass|\\bmysql\\w*)\\b[^|]*?\\s-p ?)" + VALUE),
+			// Pacemaker's local secrets, whatever the parameter is called
+			Pattern.compile("(\\bcibsecret\\b.{0,20}? set \\S++ \\S++ |\\bresource secret \\S++ set \\S++ )(.+)"),
+			// Cookies, sessions and tickets let their holder in, as HTTP headers and in the answers of an API.
+			Pattern.compile("(?i)(\\b(?:cookie|authorization)[\"']?: ?+)(?!\\*{5}$|(?:basic|bearer) \\*{5})(.+)"),
+			Pattern.compile("(?i)((?:sess(?:ion)?[_-]?(?:id|key)|\\bx-[a-z-]{0,30}session[a-z-]{0,30}|authcookie"
+					+ "|[\"']ticket(?=[\"']))[\"']?(?: ?: ?|=))" + VALUE),
+			Pattern.compile("(\\bP(?:VE|BS|MG):)(\\S++)"),
 			// systemd quotes a value that has lost its name.
 			Pattern.compile("(environment assignment, ignoring: )(.+)"),
 			// As in /etc/shadow
 			Pattern.compile("(\\$[0-9a-z]{1,3}\\$)([./\\w=,$-]{8,})"));
 	private static final Pattern CHANCE = Pattern
-			.compile("(?i)identified by|assignment, ignoring"
+			.compile("(?i)identified by|assignment, ignoring|cookie|sess(?:ion|id)|ticket|P(?:VE|BS|MG):|mariadb|ldap"
+					+ "|mongo|-cli|sqlcmd|mosquitto"
 					+ "|:\\S{1,200}@|%| -[AXu]|curl|fence_|ipmitool|snmp|authorization|mysql|\\bpcs|\\$");
 	private static final Pattern KEY_BEGIN = Pattern.compile("-----BEGIN [A-Z ]*PRIVATE KEY");
 	private static final Pattern KEY_END = Pattern.compile("-----END [A-Z ]*PRIVATE KEY");
@@ -53,14 +71,18 @@ public final class LogSecrets {
 	/** So many lines of a private key may still follow. */
 	private int key;
 
+	/** Whether the next line of one log belongs to a private key. Only the lines before it can tell. */
+	public boolean isOfKey(String line) {
+		if (key == 0 && !(line.contains("PRIVATE KEY") && KEY_BEGIN.matcher(line).find())) {
+			return false;
+		}
+		key = KEY_END.matcher(line).find() ? 0 : key == 0 ? LONGEST_KEY : key - 1;
+		return true;
+	}
+
 	/** The next line of one log, without its secrets. */
 	public String hide(String line) {
-		if (key > 0) {
-			key = KEY_END.matcher(line).find() ? 0 : key - 1;
-			return HIDDEN;
-		}
-		if (KEY_BEGIN.matcher(line).find()) {
-			key = KEY_END.matcher(line).find() ? 0 : LONGEST_KEY;
+		if (isOfKey(line)) {
 			return HIDDEN;
 		}
 		if (!Secrets.mayNamePassword(line) && !CHANCE.matcher(line).find()) {
@@ -75,7 +97,25 @@ public final class LogSecrets {
 		for (Pattern pattern : PATTERNS) {
 			hidden = pattern.matcher(hidden).replaceAll(m -> Matcher.quoteReplacement(m.group(1) + HIDDEN));
 		}
-		return hidden;
+		return hideWordsAfterNames(hidden);
+	}
+
+	private static String hideWordsAfterNames(String line) {
+		Matcher command = COMMAND_LINE.matcher(line);
+		int commandStart = command.find() ? command.start() : line.length();
+		StringBuilder hidden = new StringBuilder();
+		int done = 0;
+		for (Matcher m = WORD_AFTER_NAME.matcher(line); m.find();) {
+			String word = m.group("value");
+			boolean isValue = m.start() > commandStart ? !JOINING_WORDS.contains(word)
+					: !PLAIN_WORD.matcher(word).matches();
+			if (m.start("value") >= done && isValue && !word.contains(HIDDEN) && !word.contains(Secrets.MARK)
+					&& !word.equals("secret") && Secrets.isPassword(m.group("name"), word)) {
+				hidden.append(line, done, m.start("value")).append(HIDDEN);
+				done = m.end("value");
+			}
+		}
+		return hidden.append(line, done, line.length()).toString();
 	}
 
 	/** Whether the words after a password's name, which ends at that index, only say that a variable is missing. */

@@ -27,6 +27,7 @@ public final class OtherProblems {
 			.compile("drbd|d-con |block drbd|dlm|gfs2|GFS2|device-mapper: multipath");
 	private static final Pattern NUMBER = Pattern.compile("\\b[0-9a-f-]*[0-9][0-9a-f-]*");
 
+	private final LogSecrets keys = new LogSecrets();
 	private final Map<String, Group> groups = new LinkedHashMap<>();
 	/** How often each log has had each line in this second. A log's reader stands for all of its lines. */
 	private final Map<String, Map<LogLine, Integer>> copies = new HashMap<>();
@@ -53,6 +54,9 @@ public final class OtherProblems {
 		String program = VisibleText.of(line.program());
 		if (isCopy(line, program + message)) {
 			return;
+		}
+		if (keys.isOfKey(message)) {
+			message = LogSecrets.HIDDEN;
 		}
 		String key = program + " " + NUMBER.matcher(message).replaceAll("0");
 		if (groups.size() >= MOST_GROUPS && !groups.containsKey(key)) {

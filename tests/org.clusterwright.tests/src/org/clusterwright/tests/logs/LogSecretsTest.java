@@ -27,6 +27,12 @@ class LogSecretsTest {
 				"{\"password\": \"S3cr3t\", \"token\":\"S3cr3t\"}",
 				"AWS_SECRET_ACCESS_KEY=S3cr3t IPMI_PASSWORD=S3cr3t",
 				"echo S3cr3t | passwd --stdin root",
+				"COMMAND=/usr/sbin/cibsecret set bmc pin S3cr3t",
+				"COMMAND=/usr/sbin/crm resource param bmc set passwd a,S3cr3t",
+				"fence_pve: login with password S3cr3t failed",
+				"> Cookie: PVEAuthCookie=PVE:root@pam:5F::S3cr3t", "< Set-Cookie: id=1; other=S3cr3t",
+				"{\"ticket\":\"S3cr3t\"}", "X-Auth-Token: S3cr3t", "vmware-api-session-id: S3cr3t",
+				"GET /?JSESSIONID=S3cr3t", "Authorization: Digest response=S3cr3t",
 				"Authorization: Bearer S3cr3t",
 				"hash root:$6$saltsalt$S3cr3tS3cr3tS3cr3t:19000:0",
 				"curl http://admin:S3cr3t@10.0.0.1/api")) {
@@ -37,6 +43,8 @@ class LogSecretsTest {
 	@Test
 	void whatIsNoSecretStays() {
 		for (String line : List.of("sshd[1]: Accepted password for root from 10.20.0.2 port 40022 ssh2", "[TOTEM ] Token Timeout (10000 ms) retransmit timeout (2380 ms)", "token: 10000",
+				"pam_unix(sshd:session): session opened for user root", "COMMAND=/usr/bin/passwd hacluster",
+				"passwd[7]: password changed for hacluster", "ticket=site-a granted",
 				"fenced[1]: fence an-node02 dev 0.0 agent fence_ipmilan result: error from agent")) {
 			assertEquals(line, new LogSecrets().hide(line));
 		}
