@@ -5,10 +5,12 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
+import org.clusterwright.model.design.Raw;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.FileAccess;
 import org.clusterwright.model.effective.Origin;
 import org.clusterwright.model.effective.Secrets;
+import org.clusterwright.model.secrets.RawSecrets;
 
 /**
  * A generated file: for one node, or where {@code node} is absent the same for every node. Its owner is root:root unless {@link #access} says otherwise; {@code mode} is the
@@ -35,6 +37,11 @@ public sealed interface NativeFile {
 	/** Its mode on the node. */
 	default int installedMode() {
 		return access().mode().orElse(mode());
+	}
+
+	/** Whether it is a file of the user's of which no plan, report or document shows a line. */
+	default boolean isWithheld() {
+		return content().originAt(0).map(Origin::element).filter(source -> source instanceof Raw raw && RawSecrets.isWithheld(raw)).isPresent();
 	}
 
 	/** Whether its placeholders stay on the node too, because a step fills them in as it reads the file. */

@@ -9,23 +9,18 @@ import org.clusterwright.model.design.Repository;
 import org.clusterwright.model.effective.Origin;
 import org.clusterwright.model.effective.Secrets;
 import org.clusterwright.model.lines.LineAnchor;
+import org.clusterwright.model.secrets.NamedPasswords;
 import org.clusterwright.model.secrets.PasswordFinder;
+import org.clusterwright.model.secrets.RawSecrets;
 import org.clusterwright.model.secrets.StandIns;
 
 /** Tells whether a generated text holds a password, so that it is for its owner's eyes only, and hides it in documents: a placeholder of one, or a literal one that the author wrote. */
 public final class Passwords {
-	/** A password's name and a value behind it. A path is none: it names the file of a key. */
-	private static final Pattern NAMED = Pattern.compile(Secrets.PASSWORD + "[\"']?(?:\\s*=\\s*|\\s+)(?![\"']?/)[^\\s;]");
-	/** The same with the whole value, but only as files write it, since documents have sentences about passwords too. */
+	/** A password's name and its value, but only as files write it, since documents have sentences about passwords too. */
 	private static final Pattern VALUE = Pattern.compile("(" + Secrets.PASSWORD + "(?:[ \\t]*=[ \\t]*|[ \\t]+(?=[\"']|[^\\s;]+;)))(?![\"']?/)(\"(?:[^\"\\\\\\n]|\\\\.)++\"|'[^'\\n]+'|[^\\s;\"',]+)");
 
 	/** A line of Debian's interfaces file. */
 	private static final Pattern STANZA = Pattern.compile("(?m)^([ \\t]*[a-z][a-z0-9-]*-" + Secrets.PASSWORD + "[ \\t]+)(?![\"']?/)([^;\\n]+)$");
-
-	private static final Pattern PLACEHOLDER = Pattern.compile("[\"']?" + Secrets.PLACEHOLDER + "[\"']?");
-
-	/** Words such as keymap and passthrough, which only begin like a password's name. */
-	private static final Pattern OTHER_WORD = Pattern.compile("(?i)(?:key|pass(?!wd|word|phrase))[a-z]");
 
 	private Passwords() {
 	}
@@ -43,15 +38,18 @@ public final class Passwords {
 		String text = content.text();
 		int seen = 0;
 		for (TracedSpan span : content.spans()) {
+			if (span.origin() instanceof Origin.Set && span.origin().element() instanceof Raw raw && RawSecrets.makesPrivate(raw)) {
+				return true;
+			}
 			if (span.end() > seen && span.origin() instanceof Origin.Set && !isOfRepository(span.origin())) {
 				// The whole lines that the span lies in: the word may be the format's and the value the author's.
 				int start = Math.max(seen, text.lastIndexOf('\n', span.start() - 1) + 1);
 				int feed = text.indexOf('\n', span.end() - 1);
 				seen = feed < 0 ? text.length() : feed + 1;
 				String lines = StandIns.asWritten(text.substring(start, seen));
-				// NAMED takes the "=" of "ssl_key = /path" for a value. Other text must keep the mode that releases gave it.
+				// That test takes the "=" of "ssl_key = /path" for a value. Other text must keep the mode that releases gave it.
 				boolean isPlaced = span.origin().element() instanceof Raw raw && LineAnchor.isOn(raw);
-				if (hasNamingLine(isPlaced ? lines.replaceAll("[ \\t]+=", "=") : lines)) {
+				if (NamedPasswords.areIn(isPlaced ? lines.replaceAll("[ \\t]+=", "=") : lines)) {
 					return true;
 				}
 			}
@@ -64,12 +62,13 @@ public final class Passwords {
 		return origin.element() != null && origin.element().eContainer() instanceof Repository;
 	}
 
-	private static boolean hasNamingLine(String text) {
-		int at = Secrets.passwordWord(text, 0);
-		while (at >= 0 && OTHER_WORD.matcher(text).region(at, text.length()).lookingAt()) {
-			at = Secrets.passwordWord(text, at + 1);
+	/** A file's text for a document, without the keys and passwords that the design's raw text has put into it. */
+	public static String withoutOwnSecrets(NativeFile file) {
+		if (file.isWithheld()) {
+			return "(not shown, since it is private; the bundle has it)\n";
 		}
-		return at >= 0 && text.lines().anyMatch(Passwords::names);
+		boolean hasAny = file.content().spans().stream().anyMatch(span -> span.origin().element() instanceof Raw raw && RawSecrets.holdsLiteral(raw));
+		return hasAny ? PasswordFinder.masked(file.path().text(), masked(file.content().text())) : file.content().text();
 	}
 
 	/** A text as everybody may read it: passwords that are written out are hidden, placeholders stay. */
@@ -98,9 +97,5 @@ public final class Passwords {
 		String name = text.substring(start, match.end(1)).strip();
 		return name.endsWith("_pass") && !Secrets.isPassword(name, match.group(2))
 				|| !Secrets.isPassword("password", match.group(2));
-	}
-
-	private static boolean names(String line) {
-		return Secrets.mayNamePassword(line) && !line.stripLeading().startsWith("#") && NAMED.matcher(PLACEHOLDER.matcher(line).replaceAll(";")).find();
 	}
 }

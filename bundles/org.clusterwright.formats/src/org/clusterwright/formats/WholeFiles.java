@@ -7,11 +7,13 @@ import java.util.Optional;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.FileAccess;
+import org.clusterwright.model.effective.Secrets;
 import org.clusterwright.model.effective.ServiceAddresses;
 import org.clusterwright.model.effective.WholeTexts;
+import org.clusterwright.model.secrets.CheckCommand;
 import org.clusterwright.model.stack.linux.OwnFiles;
 
-/** The files that a design has whole, as its raw texts. */
+/** The files that a design has whole, as its raw texts, and those that keep the secrets of its check commands. */
 public final class WholeFiles {
 	private WholeFiles() {
 	}
@@ -24,6 +26,8 @@ public final class WholeFiles {
 			TracedText content = new TracedWriter().put(RawFragments.origin(raw), text.isEmpty() && raw.getSettings().isEmpty() || text.endsWith("\n") ? text : text + "\n").finish();
 			files.add(new NativeFile.Whole(new NativePath(path), FileAccess.of(raw).mode().orElse(mode(path, text)), syntax(path), content, node));
 		});
+		CheckCommand.secretsOf(cluster).forEach((name, origin) -> files.add(new NativeFile.Whole(new NativePath(CheckCommand.file(name)), 0600, NativeSyntax.PLAIN,
+				new TracedWriter().put(origin, Secrets.placeholder(name) + "\n").finish(), node)));
 		return files;
 	}
 

@@ -36,7 +36,7 @@ final class SupportCommand implements Command {
 
 	@Override
 	public String synopsis() {
-		return "[FILE|ssh://HOST] [SOURCE...] -o PAGE [--since TIME] [--until TIME] [--json]";
+		return "[FILE|ssh://HOST] [SOURCE...] -o PAGE [--since TIME] [--until TIME] [--own-files] [--json]";
 	}
 
 	@Override
@@ -55,6 +55,8 @@ final class SupportCommand implements Command {
 				  -o PAGE        the file to write
 				  --since TIME   start the logs at this time, as for "logs"; by default, a day ago on the nodes
 				  --until TIME   end the logs at this time
+				  --own-files    include the text of your own files and check commands, with known passwords masked;
+				                 by default, the page has only each file's name, size and mode
 				  --json         print one JSON object: the page's file, and what is missing
 				A part that cannot be fetched is named on the page and in a warning; the exit code is still 0.
 				""" + Session.SUDO_HELP;
@@ -81,7 +83,8 @@ final class SupportCommand implements Command {
 		Optional<String> design = designs.isEmpty() ? Optional.empty()
 				: Optional.of((isAddress ? call.connect(designs.getFirst(), ConnectedCluster.Depth.EVERYTHING, false)
 						: call.readDesign(designs.getFirst())).text());
-		SupportCase support = new SupportCase(call.language(), design, period, step -> call.print(step + "..."));
+		SupportCase support = new SupportCase(call.language(), design, period, call.has("--own-files"),
+				step -> call.print(step + "..."));
 		SupportCase.Page page = sources.isEmpty() ? support.ofNodes(access(call, designs.getFirst()))
 				: support.ofFiles(sources);
 		FileReplacement.put(file, page.html().getBytes(StandardCharsets.UTF_8));

@@ -11,9 +11,11 @@ import java.util.concurrent.TimeUnit;
 import org.clusterwright.apply.cib.ResourceChange;
 import org.clusterwright.apply.nodes.NodeShell;
 import org.clusterwright.apply.nodes.Shells;
-import org.clusterwright.formats.Passwords;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveService;
+import org.clusterwright.model.effective.Secrets;
+import org.clusterwright.model.secrets.CheckCommand;
+import org.clusterwright.model.secrets.StandIns;
 import org.clusterwright.model.text.ShellQuote;
 import org.clusterwright.remote.local.LocalMachine;
 
@@ -23,11 +25,11 @@ import org.clusterwright.remote.local.LocalMachine;
  * @param isLocal whether it runs on this machine. A design may come from anybody, so its commands only run on nodes.
  */
 public record OwnCheck(String command, boolean isLocal) {
-	/** The parameter of a service or guest. */
-	private static final String KEY = "check-command";
 	private static final Duration LIMIT = Duration.ofSeconds(30);
 	/** The exit code of timeout(1). */
 	private static final int TIMED_OUT = 124;
+	/** No usual program ends with this code. */
+	private static final int SECRET_MISSING = 113;
 
 	public static List<OwnCheck> of(ClientService service, ClientOptions options, EffectiveCluster cluster) {
 		List<OwnCheck> checks = new ArrayList<>();
@@ -37,14 +39,14 @@ public record OwnCheck(String command, boolean isLocal) {
 			}
 		});
 		for (EffectiveService designed : cluster.services().all()) {
-			in(designed).filter(check -> cluster.stack().resourceIds(cluster, designed).stream()
+			in(designed).filter(check -> !check.lacksPassword() && cluster.stack().resourceIds(cluster, designed).stream()
 					.anyMatch(service::isCalled)).ifPresent(checks::add);
 		}
 		return checks;
 	}
 
 	private static Optional<OwnCheck> in(EffectiveService service) {
-		return service.parameter(KEY).map(parameter -> parameter.value().value()).filter(text -> !text.isBlank())
+		return service.parameter(CheckCommand.KEY).map(parameter -> parameter.value().value()).filter(text -> !text.isBlank())
 				.map(command -> new OwnCheck(command, false));
 	}
 
@@ -61,9 +63,17 @@ public record OwnCheck(String command, boolean isLocal) {
 		return sentences;
 	}
 
+	/** Plan files and the journal keep no password that a design writes out. */
+	private boolean lacksPassword() {
+		return StandIns.areIn(command);
+	}
+
 	private String sentence(String service) {
+		if (lacksPassword()) {
+			return "Not checked: the check-command of " + service + ", since a saved design lacks its password.";
+		}
 		return "If " + service + " moves, this checks it, " + (isLocal ? "on this machine: "
-				: "as root on another node: ") + Passwords.masked(command);
+				: "as root on another node: ") + CheckCommand.shown(command);
 	}
 
 	String title() {
@@ -80,6 +90,9 @@ public record OwnCheck(String command, boolean isLocal) {
 		if (exit == 0) {
 			return Optional.empty();
 		}
+		if (exit == SECRET_MISSING && !isLocal && command.contains(Secrets.MARK)) {
+			return Optional.of(title() + " lacks a secret on " + node + " until the design is applied there");
+		}
 		return Optional.of(title() + (exit == TIMED_OUT ? " does not end within " + LIMIT.toSeconds() + " s"
 				: " fails with exit code " + exit) + (isLocal ? "" : " on " + node));
 	}
@@ -87,7 +100,8 @@ public record OwnCheck(String command, boolean isLocal) {
 	private int runOn(Shells shells, String node) throws IOException {
 		// On standard input, the command is not seen in the list of processes.
 		NodeShell.Result result = shells.query(node, "cd /; printf '{\\n%s\\n} < /dev/null' "
-				+ ShellQuote.single(command) + " | timeout -k 5 " + LIMIT.toSeconds() + " sh > /dev/null 2>&1");
+				+ ShellQuote.single(CheckCommand.script(command, SECRET_MISSING))
+				+ " | timeout -k 5 " + LIMIT.toSeconds() + " sh > /dev/null 2>&1");
 		return result.exit();
 	}
 

@@ -30,6 +30,7 @@ import org.clusterwright.apply.step.StepBuilder;
 import org.clusterwright.apply.step.StepKind;
 import org.clusterwright.core.readers.CrmMon;
 import org.clusterwright.formats.Passwords;
+import org.clusterwright.model.secrets.PasswordFinder;
 import org.clusterwright.model.text.WordList;
 
 /** Updates and reboots nodes, one at a time. */
@@ -159,7 +160,7 @@ final class RollingUpdate {
 		if (!job.job.command().isEmpty()) {
 			step.add(new NodeScript(Risk.SERVICES.and(Risk.DATA).unchecked("your command"), node,
 					"running your command", UpdateCommands.given(job.job.command())))
-					.note("Runs as root: " + Passwords.masked(job.job.command()));
+					.note("Runs as root: " + PasswordFinder.maskedCommand(Passwords.masked(job.job.command())));
 		} else if (draft.isSimulated()) {
 			step.note("A practice node has no packages of its own, so none is updated.");
 		} else if (job.job.folder().isPresent()) {

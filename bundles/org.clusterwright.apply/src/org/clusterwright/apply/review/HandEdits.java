@@ -18,7 +18,6 @@ import org.clusterwright.apply.step.FileComparison;
 import org.clusterwright.apply.step.FileKind;
 import org.clusterwright.apply.step.LiveCib;
 import org.clusterwright.apply.step.Review.Undone;
-import org.clusterwright.core.write.SecretSource;
 import org.clusterwright.formats.NativeFile;
 import org.clusterwright.formats.cib.Cib;
 import org.clusterwright.model.effective.Secrets;
@@ -68,7 +67,7 @@ final class HandEdits {
 
 	/** Whether the nodes differ from the design that was applied last, whatever the plan does about it. */
 	boolean exist(Design applied) {
-		FileComparison comparison = new FileComparison(applied, Optional.of(applied), SecretSource.NONE);
+		FileComparison comparison = new FileComparison(applied, Optional.of(applied));
 		return cib.isPresent() && CibElement.parse(cibOf(applied)).filter(base -> !cib.get().to(base).isEmpty())
 				.isPresent() || draft.currentMembers().stream().map(draft::node).map(comparison::of)
 						.flatMap(List::stream)
@@ -153,7 +152,7 @@ final class HandEdits {
 			return earlier.isPresent();
 		}
 		// What an earlier patch has made of the file is not known.
-		if (earlier.get() instanceof NativeFile.Patch || new FileComparison(base, Optional.of(base), SecretSource.NONE)
+		if (earlier.get() instanceof NativeFile.Patch || new FileComparison(base, Optional.of(base))
 				.of(node).stream().noneMatch(other -> other.path().equals(file.path()) && !other.isCosmetic())) {
 			return false;
 		}

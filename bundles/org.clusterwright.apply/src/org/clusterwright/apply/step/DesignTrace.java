@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.clusterwright.apply.cib.CibDifference;
@@ -15,11 +16,17 @@ import org.clusterwright.formats.Passwords;
 import org.clusterwright.formats.TracedSpan;
 import org.clusterwright.model.effective.Origin;
 import org.clusterwright.model.findings.Place;
+import org.clusterwright.model.secrets.CheckCommand;
+import org.clusterwright.model.secrets.PasswordFinder;
 import org.clusterwright.model.text.XmlEscape;
 import org.eclipse.emf.ecore.EObject;
 
 /** Finds the lines of a design that are behind a change. */
 public final class DesignTrace {
+	/** A file or a command of the user's that begins in the line may have a password anywhere. */
+	private static final Pattern OWN_TEXT = Pattern
+			.compile("((?:\\bat \"?file\\b\"?|" + CheckCommand.KEY + ")[^'\"]*+(?:'''|\")).+");
+
 	private final Design design;
 	private final List<String> lines;
 	private TraceIndex index;
@@ -77,7 +84,8 @@ public final class DesignTrace {
 	}
 
 	private Step.DesignLine line(Place place) {
+		String line = place.line() <= lines.size() ? lines.get(place.line() - 1).strip() : "";
 		return new Step.DesignLine(place.line(),
-				Passwords.masked(place.line() <= lines.size() ? lines.get(place.line() - 1).strip() : ""));
+				PasswordFinder.maskedCommand(Passwords.masked(OWN_TEXT.matcher(line).replaceFirst("$1\u2026"))));
 	}
 }

@@ -95,7 +95,7 @@ public final class Draft {
 	public Draft(Inputs inputs) {
 		this.inputs = inputs;
 		trace = new DesignTrace(design());
-		FileComparison comparison = new FileComparison(design(), previous(), inputs.secrets());
+		FileComparison comparison = new FileComparison(design(), previous(), inputs.secrets(), !inputs.isOffline());
 		design().nodeNames().forEach(name -> state().node(name)
 				.ifPresent(node -> files.addAll(comparison.of(node, isNew(node)))));
 		// Pacemaker never reads the copy, so somebody else's machines get none. A procedure loads the CIB from it.

@@ -2,6 +2,7 @@ package org.clusterwright.apply.step;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
@@ -32,13 +33,24 @@ import org.clusterwright.model.stack.linux.OwnFiles;
 public final class FileComparison {
 	private static final int CONTEXT_LINES = 2;
 	private static final int READABLE_BY_ALL = 04;
+	private static final String NOT_SHOWN = "(a line that is not shown)";
 
 	private final Design design;
 	private final Optional<Design> previous;
 	private final SecretSource given;
+	private final boolean isLive;
 
-	/** @param given new values for secrets; the others stay as the nodes have them */
-	public FileComparison(Design design, Optional<Design> previous, SecretSource given) {
+	/** For nodes whose secrets do not matter. */
+	public FileComparison(Design design, Optional<Design> previous) {
+		this(design, previous, SecretSource.NONE, false);
+	}
+
+	/**
+	 * @param given  new values for secrets; the others stay as the nodes have them
+	 * @param isLive false if the nodes' files are only assumed, and so have placeholders
+	 */
+	FileComparison(Design design, Optional<Design> previous, SecretSource given, boolean isLive) {
+		this.isLive = isLive;
 		this.design = design;
 		this.previous = previous;
 		this.given = given;
@@ -112,8 +124,8 @@ public final class FileComparison {
 		String template = StandIns.areIn(wanted) ? wanted : file.content().text();
 		Optional<String> current = node.file(path).map(text -> withPlaceholders(text, template));
 		Optional<String> active = node.activeFile(path).map(text -> withPlaceholders(text, template));
-		boolean hasNewSecret = Stream.of(node.file(path), node.activeFile(path)).flatMap(Optional::stream)
-				.anyMatch(text -> hasOtherSecret(text, file));
+		boolean hasNewSecret = hasPlaceholder(node, file) || Stream.of(node.file(path), node.activeFile(path))
+				.flatMap(Optional::stream).anyMatch(text -> hasOtherSecret(text, file));
 		Optional<Integer> otherMode = node.mode(path).filter(mode -> !isPatch && mode != file.installedMode());
 		Optional<String> newOwner = owner(node, file).filter(owner -> !node.isOwnedBy(path, owner));
 		boolean isSame = current
@@ -151,6 +163,12 @@ public final class FileComparison {
 		missing.retainAll(file.secrets());
 		return Optional.of(new FileChange(node.name(), path, before, Optional.of(wanted), diff, missing, hasNewSecret,
 				mountPoint(path).isPresent()));
+	}
+
+	/** A server takes a placeholder for its password, which everybody then knows. So the file needs a value. */
+	private boolean hasPlaceholder(NodeState node, NativeFile file) {
+		return isLive && node.file(Design.target(file))
+				.filter(text -> !Collections.disjoint(Secrets.namesIn(text), file.secrets())).isPresent();
 	}
 
 	/** Owners count only where this design or the last one names them. */
@@ -260,18 +278,20 @@ public final class FileComparison {
 		Set<String> known = previous.stream().flatMap(old -> old.text(node.name(), path).lines()).map(Passwords::masked)
 				.collect(Collectors.toSet());
 		Map<String, String> masked = maskedLines(path, before + "\n" + after);
+		boolean isWithheld = isOwnPath(path) && Stream.concat(Stream.of(design), previous.stream())
+				.flatMap(one -> one.file(node.name(), path).stream()).anyMatch(NativeFile::isWithheld);
 		StringBuilder diff = new StringBuilder();
 		for (List<TextLines.Line> hunk : TextLines.hunks(TextLines.compare(before, after), CONTEXT_LINES)) {
 			diff.append("@@ line ").append(hunk.getFirst().number()).append('\n');
 			for (TextLines.Line line : hunk) {
 				String written = line.text().replaceFirst("\r?\n$", "");
 				String text = Passwords.masked(written);
-				String shown = Passwords.masked(masked.getOrDefault(written, written));
+				String shown = isWithheld ? NOT_SHOWN : Passwords.masked(masked.getOrDefault(written, written));
 				diff.append(switch (line.kind()) {
 					case SAME -> " " + shown;
 					case ADDED -> "+" + shown;
 					case REMOVED -> "-" + (isPrivate && !known.contains(text) && !isHarmless(path, text)
-							? "(a line that is not shown)" : shown);
+							? NOT_SHOWN : shown);
 				}).append('\n');
 			}
 		}
@@ -280,9 +300,7 @@ public final class FileComparison {
 
 	/** Some lines, such as those of a private key, are known as secret only by the lines before them. */
 	private static Map<String, String> maskedLines(String path, String text) {
-		Iterator<String> shown = PasswordFinder.replaced(text, PasswordFinder.inFile(path, text),
-				found -> "\u2026" + text.substring(found.start(), found.end()).replaceAll("[^\r\n]", "")).lines()
-				.iterator();
+		Iterator<String> shown = PasswordFinder.masked(path, text).lines().iterator();
 		Map<String, String> masked = new HashMap<>();
 		text.lines().forEach(line -> masked.merge(line, shown.next(), (one, other) -> one.equals(line) ? other : one));
 		return masked;

@@ -30,8 +30,14 @@ final class Evidence {
 	record Gap(Part part, String why) {
 	}
 
-	/** @param owner a node, or a place in a report */
-	record ConfigFile(String path, String owner, String text) {
+	/**
+	 * @param owner a node, or a place in a report
+	 * @param isOwn whether it is the user's, although the design does not say so
+	 */
+	record ConfigFile(String path, String owner, String text, Optional<Integer> mode, boolean isOwn) {
+		ConfigFile(String path, String owner, String text) {
+			this(path, owner, text, Optional.empty(), false);
+		}
 	}
 
 	@FunctionalInterface

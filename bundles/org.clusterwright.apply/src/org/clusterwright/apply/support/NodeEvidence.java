@@ -22,6 +22,7 @@ import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.state.NodeState;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.FileComparison;
+import org.clusterwright.apply.step.FileKind;
 import org.clusterwright.apply.support.Evidence.ConfigFile;
 import org.clusterwright.apply.support.Evidence.Part;
 import org.clusterwright.core.files.IoMessages;
@@ -175,16 +176,21 @@ final class NodeEvidence {
 			Stream.of("cib", "stored-cib").flatMap(heading -> node.answer(heading).ifKnown().stream())
 					.map(CibText::withoutStatus).forEach(evidence.mask::learn);
 			node.unknowns().values().forEach(reason -> evidence.missing(reason, Part.LIVE));
-			node.paths().forEach(
-					path -> evidence.live.add(new ConfigFile(path, node.name(), text(node, path, design))));
+			node.paths().forEach(path -> evidence.live.add(file(node, path, design)));
 		});
 	}
 
 	/** Only the design tells where an application's file has a password without a name before it. */
-	private static String text(NodeState node, String path, Design design) {
+	private static ConfigFile file(NodeState node, String path, Design design) {
 		boolean isPrivate = node.mode(path).filter(mode -> (mode & 04) == 0).isPresent();
-		return isPrivate && FileComparison.isOwnPath(path) && design.file(node.name(), path).isEmpty()
-				? "(not shown: the file is private, and not in the design)\n" : node.file(path).orElseThrow();
+		boolean isLeftOver = FileComparison.isOwnPath(path) && design.file(node.name(), path).isEmpty();
+		String text = node.file(path).orElseThrow();
+		if (isPrivate && isLeftOver) {
+			return new ConfigFile(path, node.name(), "(not shown: the file is private, and not in the design; "
+					+ OwnTexts.summary(text, node.mode(path)) + ")\n");
+		}
+		return new ConfigFile(path, node.name(), text, node.mode(path),
+				isLeftOver && FileKind.of(path) == FileKind.OTHER);
 	}
 
 	private void logs(long since, long until) throws IOException, InterruptedException {

@@ -29,10 +29,12 @@ import org.clusterwright.remote.HostLink;
 /**
  * Makes the page for a support case. It is slow, and ends early when the thread is interrupted.
  *
- * @param design   the design's text; a page from saved files needs none
- * @param progress is told each step
+ * @param design       the design's text; a page from saved files needs none
+ * @param withOwnFiles whether the page has the text of the user's own files and commands, and not only their sizes
+ * @param progress     is told each step
  */
-public record SupportCase(ClusterLanguage language, Optional<String> design, Period period, Consumer<String> progress) {
+public record SupportCase(ClusterLanguage language, Optional<String> design, Period period, boolean withOwnFiles,
+		Consumer<String> progress) {
 	private static final long DAY = Duration.ofDays(1).toMillis();
 
 	/**
@@ -60,6 +62,11 @@ public record SupportCase(ClusterLanguage language, Optional<String> design, Per
 
 	/** @param missing a sentence for each part that is missing or incomplete, masked like the page */
 	public record Page(String html, List<String> missing) {
+	}
+
+	/** Whether there is any reason to ask for {@link #withOwnFiles}. */
+	public static boolean hasOwnFiles(String design) {
+		return new OwnTexts(design).hasFiles();
 	}
 
 	public Page ofNodes(Access access) throws InterruptedIOException {
@@ -101,8 +108,8 @@ public record SupportCase(ClusterLanguage language, Optional<String> design, Per
 			Design whole = evidence.design.filter(d -> !parsed.hasMistakes())
 					.orElseThrow(() -> new IOException("the design has errors"));
 			whole.nodeNames().forEach(node -> whole.files(node).stream().filter(NativeFile.Whole.class::isInstance)
-					.forEach(file -> evidence.generated
-							.add(new ConfigFile(Design.target(file), node, file.content().text()))));
+					.forEach(file -> evidence.generated.add(new ConfigFile(Design.target(file), node,
+							file.content().text(), Optional.of(file.installedMode()), false))));
 		}, Part.GENERATED);
 		return evidence;
 	}
@@ -130,7 +137,8 @@ public record SupportCase(ClusterLanguage language, Optional<String> design, Per
 		evidence.live.stream().map(ConfigFile::text).distinct().forEach(evidence.mask::learn);
 		evidence.logs.filter(logs -> logs.extents().isEmpty())
 				.ifPresent(logs -> evidence.missing("no log lines were found for this time", Part.LOGS));
-		return new Page(new SupportPage(evidence).document(source).html(), evidence.gaps().stream()
+		SupportPage page = new SupportPage(evidence, withOwnFiles);
+		return new Page(page.document(source).html(), evidence.gaps().stream()
 				.map(gap -> evidence.mask.text(gap.part().title + ": " + gap.why())).toList());
 	}
 }

@@ -24,6 +24,7 @@ import org.clusterwright.core.status.StatusTable;
 import org.clusterwright.dsl.ide.ParsedDesign;
 import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.findings.Severity;
+import org.clusterwright.model.secrets.PasswordFinder;
 
 /** Lays out a support case: first what happened and what is missing, last the long listings. */
 final class SupportPage {
@@ -38,9 +39,13 @@ final class SupportPage {
 
 	private final Evidence evidence;
 	private final MaskedPage out;
+	private final OwnTexts own;
+	private final boolean withOwnFiles;
 
-	SupportPage(Evidence evidence) {
+	SupportPage(Evidence evidence, boolean withOwnFiles) {
 		this.evidence = evidence;
+		this.withOwnFiles = withOwnFiles;
+		own = new OwnTexts(evidence.parsed.map(ParsedDesign::text).orElse(""));
 		out = new MaskedPage(evidence.mask);
 	}
 
@@ -66,7 +71,7 @@ final class SupportPage {
 		files(evidence.live, Set.of());
 		if (evidence.hasDesign) {
 			chapter(Part.GENERATED.title, Part.GENERATED);
-			files(evidence.generated, Set.copyOf(evidence.live));
+			files(evidence.generated, evidence.live.stream().map(SupportPage::identity).collect(Collectors.toSet()));
 		}
 		chapter("Log lines", Part.LOGS);
 		evidence.logs.filter(logs -> !logs.excerpt().isEmpty())
@@ -170,10 +175,25 @@ final class SupportPage {
 		for (Drift.Item item : drift.items()) {
 			out.labeled(item.isProblem() ? "Problem:" : item.isDrift() ? "Difference:" : "Kept:", item.title());
 			out.text((item.isDrift() ? item.cause().sentence() + " " : "") + item.advice());
-			if (!item.diff().isBlank()) {
+			if (!item.diff().isBlank() && isLeftOut(item)) {
+				out.text("The lines of your own file are not shown.");
+			} else if (!item.diff().isBlank()) {
 				out.file("Lines with - are the cluster's, and lines with + the design's.", item.diff());
 			}
 		}
+	}
+
+	private boolean isLeftOut(Drift.Item item) {
+		return Stream.concat(evidence.live.stream(), evidence.generated.stream())
+				.anyMatch(file -> item.id().contains(file.path()) && isLeftOut(file));
+	}
+
+	private boolean isLeftOut(ConfigFile file) {
+		return !withOwnFiles && isOwn(file);
+	}
+
+	private boolean isOwn(ConfigFile file) {
+		return file.isOwn() || own.has(file.path()) || own.has(file.owner());
 	}
 
 	private void design(ParsedDesign design) {
@@ -181,20 +201,32 @@ final class SupportPage {
 		out.items(design.findings().stream().filter(problem -> !ABOUT_PASSWORDS.contains(problem.code()))
 				.limit(MOST_PROBLEMS).map(problem -> "Line " + problem.place().line() + ", "
 						+ problem.severity().label() + ": "
-						+ (design.isWhole() ? problem.message() : problem.code().id())).toList());
-		out.numbered(design.text());
+						+ (design.isWhole() && (withOwnFiles || !own.covers(problem.place())) ? problem.message()
+								: problem.code().id())).toList());
+		out.numbered(withOwnFiles ? own.masked() : own.rest());
+	}
+
+	private static List<String> identity(ConfigFile file) {
+		return List.of(file.path(), file.owner(), file.text());
 	}
 
 	/** Each text once, with all who have it. */
-	private void files(List<ConfigFile> files, Set<ConfigFile> shown) {
+	private void files(List<ConfigFile> files, Set<List<String>> shown) {
 		Map<List<String>, List<String>> owners = new LinkedHashMap<>();
 		List<String> same = new ArrayList<>();
+		List<List<String>> leftOut = new ArrayList<>();
 		for (ConfigFile file : files) {
-			if (shown.contains(file)) {
+			if (isLeftOut(file)) {
+				leftOut.add(List.of(file.path(), file.owner(), OwnTexts.summary(file.text(), file.mode())));
+			} else if (shown.contains(identity(file))) {
 				same.add(file.path() + " (" + file.owner() + ")");
 			} else {
-				owners.computeIfAbsent(List.of(file.path(), file.text()), key -> new ArrayList<>()).add(file.owner());
+				String text = isOwn(file) ? PasswordFinder.masked(file.path(), file.text()) : file.text();
+				owners.computeIfAbsent(List.of(file.path(), text), key -> new ArrayList<>()).add(file.owner());
 			}
+		}
+		if (!leftOut.isEmpty()) {
+			out.table(List.of("Own file, not shown", "Where", "Size and mode"), leftOut);
 		}
 		out.labeled("The same as on the nodes:", String.join(", ", same));
 		owners.forEach((file, who) -> {

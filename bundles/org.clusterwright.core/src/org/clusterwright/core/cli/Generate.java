@@ -73,6 +73,7 @@ final class Generate implements Verb {
 				  --base ROOT      also apply the patches to the files under ROOT and write the results
 				  --secrets FILE   read secrets from NAME=VALUE lines in FILE (owned by you, mode 0600). Any others are taken from the
 				                   environment (CLUSTERWRIGHT_SECRET_NAME), or left as @SECRET(NAME)@ with a warning.
+				                   A server's file that lacks one goes to DIR/NODE/.clusterwright/needs-secrets/PATH.
 				                   FILE may be a pipe, or - for standard input
 				  --for-comparison  write only the configuration files, even if the design is unsafe to run, for comparison with the files it was
 				                   imported from. Passwords are read from those files. Never install these files
@@ -120,7 +121,8 @@ final class Generate implements Verb {
 		if (plan.isPresent() && !refused) {
 			try {
 				TreeRequest.Edited edited = arguments.has(REPLACE_EDITED) ? TreeRequest.Edited.PUT_ASIDE : TreeRequest.Edited.KEEP;
-				List<TreeFile> made = files(arguments.value(BASE), plan.get(), filled.get());
+				List<TreeFile> all = files(arguments.value(BASE), plan.get(), filled.get());
+				List<TreeFile> made = compared ? all : SecretInsertion.withoutPlaceholders(all);
 				// A file that an incomplete design lacks may still be needed, so nothing is removed then.
 				Predicate<String> scope = partial.isPresent() ? made.stream().map(TreeFile::relative).toList()::contains : scope(plan.get(), arguments, only);
 				files = write(new TreeRequest(directory, plan.get().cluster(), made, scope, edited), streams);
@@ -165,7 +167,7 @@ final class Generate implements Verb {
 		boolean oneNode = arguments.value(NODE).isPresent();
 		return path -> {
 			int slash = path.indexOf('/');
-			return (!oneNode || path.substring(0, slash).equals(plan.trees().get(0).name())) && only.map(o -> o.matches(new NativePath(path.substring(slash)))).orElse(true);
+			return (!oneNode || path.substring(0, slash).equals(plan.trees().get(0).name())) && only.map(o -> o.matches(new NativePath(path.substring(slash).replace(SecretInsertion.WAITING + "/", "/")))).orElse(true);
 		};
 	}
 

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.Objects;
 import org.clusterwright.core.bundle.BundleFormat;
 import org.clusterwright.core.bundle.BundlePath;
+import org.clusterwright.core.write.SecretInsertion;
 import org.clusterwright.formats.NativeFile;
 
 /** Where files of a design were written, and in which shape. */
@@ -35,7 +36,8 @@ public record WrittenPlace(Path directory, Shape shape) {
 	Spot spot(String node, NativeFile file) {
 		Path tree = directory.resolve(node);
 		if (shape == Shape.TREES) {
-			return new Spot(directory.resolve(node + file.path().text()), null);
+			Path waiting = directory.resolve(node + SecretInsertion.WAITING + file.path().text());
+			return new Spot(!file.secrets().isEmpty() && Files.exists(waiting) ? waiting : directory.resolve(node + file.path().text()), null);
 		}
 		String path = BundlePath.of(file);
 		return Files.isDirectory(tree) ? new Spot(tree.resolve(path), null) : new Spot(directory.resolve(node + BundleFormat.TAR_GZ.suffix()), path);

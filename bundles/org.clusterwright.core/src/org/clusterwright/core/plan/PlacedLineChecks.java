@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -29,13 +28,13 @@ import org.clusterwright.model.findings.Finding;
 import org.clusterwright.model.findings.Place;
 import org.clusterwright.model.findings.Severity;
 import org.clusterwright.model.lines.LineTree;
+import org.clusterwright.model.secrets.RawSecrets;
 import org.clusterwright.model.stack.Stacks;
 import org.clusterwright.model.values.Spelling;
 
 /** Checks anchored raw text against the generated files, which the language's own rules cannot see. */
 public final class PlacedLineChecks {
 	private static final int SUGGESTIONS = 3;
-	private static final Pattern READ_WITHOUT_ROOT = Pattern.compile("/etc/(mysql|postgresql|systemd/network)/.*");
 
 	private PlacedLineChecks() {
 	}
@@ -64,7 +63,7 @@ public final class PlacedLineChecks {
 			return Optional.of(new Finding(Code.RAW_WRITTEN_NOWHERE, Severity.WARNING, place,
 					List.of(raw.getPath(), nearest(raw.getPath(), paths), "Check the path and the node")));
 		}
-		if (READ_WITHOUT_ROOT.matcher(raw.getPath()).matches() && hasPassword(raw)) {
+		if (RawSecrets.isReadWithoutRoot(raw.getPath()) && hasPassword(raw)) {
 			return Optional.of(new Finding(Code.BAD_VALUE, Severity.ERROR, place, List.of("raw", "a line seems to hold "
 					+ "a password, so only root could read this file; put it into a file of your own, with an owner "
 					+ "and a mode")));

@@ -12,6 +12,7 @@ import java.util.regex.Matcher;
 import org.clusterwright.core.plan.NodeTree;
 import org.clusterwright.core.plan.Plan;
 import org.clusterwright.formats.NativeFile;
+import org.clusterwright.formats.NativePath;
 import org.clusterwright.formats.NativeSyntax;
 import org.clusterwright.model.effective.Secrets;
 
@@ -20,6 +21,9 @@ import org.clusterwright.model.effective.Secrets;
  * value stays.
  */
 public record SecretInsertion(List<TreeFile> files, Set<String> missing, List<Unwritable> unwritable) {
+	/** Below this directory of a node's tree lie the files that still have placeholders. No program looks there. */
+	public static final String WAITING = "/.clusterwright/needs-secrets";
+
 	/** A secret whose value the syntax of a file cannot say. */
 	public record Unwritable(String secret, String path, String reason) {
 	}
@@ -36,6 +40,21 @@ public record SecretInsertion(List<TreeFile> files, Set<String> missing, List<Un
 	/** Also the files that keep their placeholders until a step loads them: to find out beforehand whether the values will do. */
 	public static SecretInsertion everywhere(Plan plan, SecretSource secrets) {
 		return into(plan, secrets, file -> true);
+	}
+
+	/**
+	 * Moves each file that lacks a value away from its path, since a server would take the placeholder for its password.
+	 * The CIB and cluster.conf stay: the cluster only logs in with their passwords, and a placeholder lets nobody in.
+	 */
+	public static List<TreeFile> withoutPlaceholders(List<TreeFile> files) {
+		return files.stream().map(file -> !waits(file) ? file
+				: new TreeFile(file.node(), new NativePath(WAITING + file.path().text()), file.mode(), file.content())).toList();
+	}
+
+	private static boolean waits(TreeFile file) {
+		// Every file with a placeholder is private. Steps and patches are no server's files.
+		return (file.mode() & 077) == 0 && !file.path().text().matches("/etc/(pacemaker/cib\\.xml|cluster/cluster\\.conf)|/\\.clusterwright/.*")
+				&& !Secrets.namesIn(file.text()).isEmpty();
 	}
 
 	private static SecretInsertion into(Plan plan, SecretSource secrets, Predicate<NativeFile> takesValues) {

@@ -15,7 +15,7 @@ public final class TreeExport {
 	}
 
 	public sealed interface Result {
-		/** {@code missing} are secrets without a value; their placeholders were written. */
+		/** {@code missing} are secrets without a value; the files that need them lie in {@link SecretInsertion#WAITING}. */
 		record Written(TreeUpdate.Changes changes, Set<String> missing) implements Result {
 			public Written {
 				Objects.requireNonNull(changes);
@@ -51,6 +51,6 @@ public final class TreeExport {
 	}
 
 	private static TreeRequest request(Plan plan, Path directory, TreeRequest.Edited edited, SecretInsertion filled) {
-		return new TreeRequest(directory, plan.cluster(), filled.files(), path -> true, edited);
+		return new TreeRequest(directory, plan.cluster(), SecretInsertion.withoutPlaceholders(filled.files()), path -> true, edited);
 	}
 }

@@ -31,6 +31,7 @@ import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.findings.Arg;
 import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.findings.Severity;
+import org.clusterwright.model.secrets.CheckCommand;
 import org.clusterwright.model.secrets.PasswordFinder;
 import org.eclipse.emf.ecore.EObject;
 import org.eclipse.xtext.validation.Check;
@@ -178,7 +179,7 @@ public class FenceDeviceChecks extends DslChecks {
 
 	@Check
 	public void resourcePasswordIsASecret(Setting setting) {
-		if (isResource(setting.eContainer()) && setting.getKey() != null) {
+		if (isResource(setting.eContainer()) && setting.getKey() != null || CheckCommand.KEY.equals(setting.getKey())) {
 			literal(setting, setting.getKey(), setting.getValues());
 		}
 	}

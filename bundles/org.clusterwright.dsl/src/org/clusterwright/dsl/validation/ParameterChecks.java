@@ -24,6 +24,7 @@ import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.netplan.NetplanDevice;
 import org.clusterwright.model.netplan.NetplanText;
 import org.clusterwright.model.repository.VendorRepository;
+import org.clusterwright.model.secrets.CheckCommand;
 import org.clusterwright.model.secrets.StandIns;
 import org.clusterwright.model.stack.linux.OwnFiles;
 import org.eclipse.emf.ecore.EAttribute;
@@ -122,12 +123,17 @@ public class ParameterChecks extends DslChecks {
 			}
 			List<?> values = attribute.isMany() ? (List<?>) element.eGet(attribute) : List.of(element.eGet(attribute));
 			for (Object value : values) {
-				if (value instanceof String text && StandIns.asWritten(text).contains(Secrets.MARK) && !isRawWithPasswords(element, attribute)) {
+				if (value instanceof String text && StandIns.asWritten(text).contains(Secrets.MARK) && !isRawWithPasswords(element, attribute) && !isCheckCommand(element, text)) {
 					report(Code.SECRET_AS_TEXT, element, attribute);
 					break;
 				}
 			}
 		}
+	}
+
+	private static boolean isCheckCommand(EObject element, String text) {
+		return element.eContainer() instanceof Setting setting && CheckCommand.KEY.equals(setting.getKey())
+				&& !Secrets.PLACEHOLDER.matcher(text).replaceAll("").contains(Secrets.MARK);
 	}
 
 	/** A file with a secret is readable only by root, which /etc/hosts must not be. */

@@ -21,13 +21,15 @@ import org.clusterwright.model.effective.Contents;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.FileAccess;
-import org.clusterwright.model.effective.Secrets;
 import org.clusterwright.model.effective.Settings;
 import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.effective.WholeTexts;
 import org.clusterwright.model.findings.Arg;
 import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.lines.LineAnchor;
+import org.clusterwright.model.secrets.CheckCommand;
+import org.clusterwright.model.secrets.PasswordFinder;
+import org.clusterwright.model.secrets.RawSecrets;
 import org.clusterwright.model.stack.linux.OwnFiles;
 import org.clusterwright.model.values.Spelling;
 import org.eclipse.emf.ecore.EObject;
@@ -86,10 +88,17 @@ public class RawChecks extends DslChecks {
 		for (Setting setting : raw.getSettings()) {
 			FileAccess.mistake(setting).or(() -> Optional.of("it is set twice").filter(why -> !seen.add(setting.getKey())))
 					.or(() -> Optional.of("only a whole file of your own can have it").filter(why -> !OwnFiles.isOwn(raw)))
-					.or(() -> FileAccess.of(raw).mode().filter(mode -> "mode".equals(setting.getKey()) && (mode & 07) != 0 && String.valueOf(raw.getText()).contains(Secrets.MARK))
-							.map(mode -> "every user could read the password; use 'owner root:GROUP mode 0640'"))
 					.ifPresent(why -> report(Code.BAD_VALUE, setting, DesignPackage.Literals.SETTING__VALUES, Arg.of("parameter", String.valueOf(setting.getKey())), why));
 		}
+	}
+
+	@Check
+	public void othersCannotReadASecret(Raw raw) {
+		RawSecrets.exposure(raw).ifPresent(exposure -> report(Code.SECRET_READABLE, raw, DesignPackage.Literals.RAW__PATH, shown(raw.getPath()), switch (exposure) {
+			case STATED_MODE -> "state a mode without rights for others, as in 'owner root:GROUP mode 0640'";
+			case UNKNOWN_READER -> "after 'at file', say who must read it, as in 'owner root:GROUP mode 0640', or 'mode 0600' for the owner alone";
+			case PUBLIC_FILE -> "this file cannot be private, so put that into a file of your own, with an owner and a mode";
+		}));
 	}
 
 	/** One path cannot be both a file and a directory, or two files. */
@@ -121,7 +130,8 @@ public class RawChecks extends DslChecks {
 
 	@Check
 	public void rootRunsIt(Raw raw) {
-		effective(raw).files().rootCommand(raw).ifPresent(c -> report(Code.RAW_RUN_BY_ROOT, raw, DesignPackage.Literals.RAW__PATH, shown(c)));
+		effective(raw).files().rootCommand(raw).ifPresent(c -> report(Code.RAW_RUN_BY_ROOT, raw, DesignPackage.Literals.RAW__PATH,
+				RawSecrets.holdsLiteral(raw) || RawSecrets.isWithheld(raw) ? "possibly anything in " + shown(raw.getPath()) : command(c)));
 	}
 
 	@Check
@@ -138,15 +148,20 @@ public class RawChecks extends DslChecks {
 	public void rootRunsTheTest(Heuristic heuristic) {
 		if (heuristic.getProgram() != null) {
 			effective(heuristic).files().rootCommand(heuristic, "program", heuristic.getProgram())
-					.ifPresent(c -> report(Code.RUN_BY_ROOT, heuristic, DesignPackage.Literals.HEURISTIC__PROGRAM, shown(c)));
+					.ifPresent(c -> report(Code.RUN_BY_ROOT, heuristic, DesignPackage.Literals.HEURISTIC__PROGRAM, command(c)));
 		}
 	}
 
 	private void value(EObject parameter, String key, List<Value> values, EStructuralFeature place) {
 		if (key != null) {
 			String text = values.size() == 1 ? Settings.text(values.get(0)) : values.stream().map(Settings::text).collect(Collectors.joining(" "));
-			effective(parameter).files().rootCommand(parameter.eContainer(), key, text).ifPresent(c -> report(Code.RUN_BY_ROOT, parameter, place, shown(c)));
+			effective(parameter).files().rootCommand(parameter.eContainer(), key, text).ifPresent(c -> report(Code.RUN_BY_ROOT, parameter, place,
+					key.equals(CheckCommand.KEY) ? shown(CheckCommand.shown(c)) : command(c)));
 		}
+	}
+
+	private static String command(String command) {
+		return shown(PasswordFinder.maskedCommand(command));
 	}
 
 	private static String shown(String command) {

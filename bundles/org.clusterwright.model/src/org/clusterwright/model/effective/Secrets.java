@@ -9,6 +9,7 @@ import java.util.regex.Pattern;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.Raw;
 import org.clusterwright.model.design.SecretValue;
+import org.clusterwright.model.design.TextValue;
 import org.eclipse.emf.ecore.EObject;
 
 /** Placeholders of secrets in generated text, {@code @SECRET(name)@}, and the names of what should be one. */
@@ -17,7 +18,7 @@ public final class Secrets {
 	public static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9_.-]*");
 	public static final Pattern PLACEHOLDER = Pattern.compile("@SECRET\\(([A-Za-z0-9][A-Za-z0-9_.-]*)\\)@");
 
-	/** What every placeholder begins with. In a design only raw text may contain it, as the value of a password. */
+	/** What every placeholder begins with. In a design only raw text may contain it, as the value of a password, and a check command. */
 	public static final String MARK = "@SECRET(";
 
 	/** These make a name that of a password wherever they stand in it. */
@@ -164,6 +165,8 @@ public final class Secrets {
 				used.putIfAbsent(secret.getSecret(), secret);
 			} else if (element instanceof Raw raw && raw.getText() != null) {
 				namesIn(raw.getText()).forEach(name -> used.putIfAbsent(name, raw));
+			} else if (element instanceof TextValue value && value.getText() != null) {
+				namesIn(value.getText()).forEach(name -> used.putIfAbsent(name, value));
 			}
 		});
 		return used;

@@ -34,14 +34,17 @@ public final class PasswordFinder {
 			"passw(?:or)?d[_-]script\"?(?: value=|[ =])[\"']?[\\w/]{0,20}(?:echo|printf) ++(?:-n )?+" + VALUE,
 			NAME + "=(?=" + VALUE + ")",
 			"(?=--)" + NAME + " ++(?!-)" + VALUE,
-			"\\b(?:sshpass ++-p *+|(?:fence_\\w++|pcs)" + ARGUMENTS + "-p *+|ipmitool" + ARGUMENTS + "-P *+|mysql\\w*+"
-					+ ARGUMENTS + "-p|snmp\\w++" + ARGUMENTS + "-c *+)" + VALUE,
-			"\\bredis-cli" + ARGUMENTS + "-a ++" + VALUE,
+			"\\b(?:sshpass ++-p *+|(?:fence_\\w++|pcs)" + ARGUMENTS + "-p *+|ipmitool" + ARGUMENTS + "-P *+"
+					+ "|(?:mysql|mariadb)[\\w-]*+" + ARGUMENTS + "-p|snmp\\w++" + ARGUMENTS + "-c *+)" + VALUE,
+			"\\b(?:(?:redis|valkey)-cli" + ARGUMENTS + "-a|ldap[a-z]++" + ARGUMENTS + "-w|mongo\\w*+" + ARGUMENTS
+					+ "-p|(?:sqlcmd|mosquitto_\\w++)" + ARGUMENTS + "-P) ++" + VALUE,
+			"\\b(?:smb|rpc)client" + ARGUMENTS + "-U *+[^\\s%]{1,100}+%" + VALUE,
+			"(?i)\\bx-(?<name>[a-z-]{2,40}+): ?" + VALUE,
 			// SNMP's passphrases, also in options without the program's name.
 			"(?:snmp|-v ?3|-l ?auth|-a ?(?i:md5|sha))[^|;\\n]{0,200}?[ =\"]-A *+" + VALUE,
 			"(?:snmp|-v ?3|-l ?auth|-x ?(?i:des|aes))[^|;\\n]{0,200}?[ =\"]-X *+" + VALUE,
 			"\\buser(?:name)?=[^\\s,%\"']{1,100}+%" + VALUE,
-			"\\bcurl" + ARGUMENTS + "(?:-u|--user) *+[^\\s:]{1,100}+:" + VALUE,
+			"\\bcurl" + ARGUMENTS + "(?:-[a-zA-Z]{0,8}?u|--user)[ =]*+[^\\s:]{1,100}+:" + VALUE,
 			"(?i)authorization\"?[=:] ?(?:bearer|basic) " + VALUE,
 			"://[^\\s:/@]{0,100}+:(?<value>[^\\s/\"']{1,200})@");
 
@@ -166,6 +169,17 @@ public final class PasswordFinder {
 			joined.add(new Found(first.name, first.start, Math.max(first.end, next.end)));
 		}
 		return joined;
+	}
+
+	/** A file, or lines of one, with an ellipsis for each key and password. The lines keep their numbers. */
+	public static String masked(String path, String text) {
+		return replaced(text, inFile(path, text),
+				found -> "\u2026" + text.substring(found.start, found.end).replaceAll("[^\r\n]", ""));
+	}
+
+	/** The same for a command line. */
+	public static String maskedCommand(String text) {
+		return replaced(text, inCommands(text), found -> "\u2026");
 	}
 
 	/** The text with something else in place of each password that was found in it. */

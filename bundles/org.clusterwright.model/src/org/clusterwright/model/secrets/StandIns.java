@@ -19,6 +19,12 @@ public final class StandIns {
 		return text.contains(Secrets.MARK + PREFIX);
 	}
 
+	/** With a word in the shape of both a key and a password, for the rules that decide who may read the text. */
+	public static String asSecrets(String text) {
+		return !areIn(text) ? text : Secrets.PLACEHOLDER.matcher(text)
+				.replaceAll(m -> m.group(1).startsWith(IN_TEXT) ? "Aa1".repeat(15) : "$0");
+	}
+
 	/** With a plain word for each one inside a longer text, so that rules judge the text as they did the original. */
 	public static String asWritten(String text) {
 		return !areIn(text) ? text

@@ -91,7 +91,7 @@ class MaskedDesignTest {
 	static Optional<FileChange> change(Design previous, Design next, String text) {
 		Map<String, String> sections = new HashMap<>(OfflineState.of(previous, next).nodes().getFirst().sections());
 		sections.put("file " + APP, text);
-		return new FileComparison(next, Optional.of(previous), SecretSource.NONE).of(new NodeState("node1", sections))
+		return new FileComparison(next, Optional.of(previous)).of(new NodeState("node1", sections))
 				.stream().filter(change -> change.path().equals(APP)).findFirst();
 	}
 

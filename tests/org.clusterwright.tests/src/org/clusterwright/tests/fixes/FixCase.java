@@ -80,6 +80,7 @@ record FixCase(String rule, String text, String expected) {
 	private static void parameters(List<FixCase> all) {
 		all.add(two("no-equivalent", "totem { token 5s }", "stack rhcs3", "stack el9", "fencing { post-join-delay 30s }", "", "secauth off  rrp none", "token 5s  rrp none"));
 		all.add(more("raw-blank-first-line", "file '''\n#!/bin/sh \n", "raw /opt/a at file ''' \t\n#!/bin/sh \n'''"));
+		all.add(more("secret-readable", "at file owner root:shop mode 0640 '''", "raw /etc/shop/pgpass at file '''db:5432:*:shop:word'''"));
 		all.add(two("autostart-ignored", "vm vm1 in primary_n01 { recovery restart }", "stack rhcs3", "stack el9"));
 		all.add(two("unknown-parameter", "post-join-delay 30s }", "post-join-delay 30s }", "post-joind-delay 30s }"));
 		all.add(two("unknown-parameter/remove", "fencing { post-join-delay 30s }", "fencing { post-join-delay 30s }", "fencing { post-join-delay 30s  colour red }"));

@@ -7,11 +7,14 @@ public final class Messages extends NLS {
 	public static String choosePage;
 	public static String chooseSources;
 	public static String failed;
+	public static String include;
+	public static String leaveOut;
 	public static String missing;
 	public static String more;
 	public static String noBrowser;
 	public static String noDesign;
 	public static String open;
+	public static String ownFiles;
 	public static String saved;
 	public static String task;
 	public static String title;

@@ -40,8 +40,13 @@ final class SupportJob extends Job {
 	private final Optional<String> design;
 	private final Optional<StackName> stack;
 	private final Source source;
+	private final boolean withOwnFiles;
 
-	/** @param stack that of a practice cluster, which may not be the design's */
+	/**
+	 * Asks about the user's own files, if the design has any.
+	 *
+	 * @param stack that of a practice cluster, which may not be the design's
+	 */
 	SupportJob(Shell shell, Path file, Optional<String> design, Optional<StackName> stack, Source source) {
 		super(Messages.task);
 		this.shell = shell;
@@ -49,6 +54,8 @@ final class SupportJob extends Job {
 		this.design = design;
 		this.stack = stack;
 		this.source = source;
+		withOwnFiles = design.filter(SupportCase::hasOwnFiles).isPresent() && MessageDialog.open(MessageDialog.QUESTION,
+				shell, Messages.title, Messages.ownFiles, SWT.NONE, Messages.leaveOut, Messages.include) == 1;
 		display = shell.getDisplay();
 		setUser(true);
 	}
@@ -58,8 +65,8 @@ final class SupportJob extends Job {
 		monitor.beginTask(Messages.task, IProgressMonitor.UNKNOWN);
 		try {
 			ClusterLanguage language = stack.map(DesignServices.language()::on).orElseGet(DesignServices::language);
-			SupportCase.Page page = source
-					.collect(new SupportCase(language, design, SupportCase.Period.USUAL, monitor::subTask));
+			SupportCase.Page page = source.collect(
+					new SupportCase(language, design, SupportCase.Period.USUAL, withOwnFiles, monitor::subTask));
 			if (!monitor.isCanceled()) {
 				FileReplacement.put(file, page.html().getBytes(StandardCharsets.UTF_8));
 				later(() -> showSaved(page.missing()));
