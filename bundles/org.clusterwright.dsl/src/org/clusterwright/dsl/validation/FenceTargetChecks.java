@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
+import org.clusterwright.dsl.validation.pacemaker.CibRepair;
 import org.clusterwright.model.catalog.FenceAgent;
 import org.clusterwright.model.catalog.ManagedPart;
 import org.clusterwright.model.cib.CibStatements;
@@ -34,6 +35,7 @@ import org.clusterwright.model.findings.Arg;
 import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.findings.FixArg;
 import org.clusterwright.model.findings.Severity;
+import org.clusterwright.model.stack.Stacks;
 import org.clusterwright.model.values.Address;
 import org.clusterwright.model.values.Counts;
 import org.eclipse.emf.ecore.EObject;
@@ -102,7 +104,11 @@ public class FenceTargetChecks extends DslChecks {
 		for (EffectiveFenceCall call : misdirected) {
 			if (reported.add(StandIn.source(call.design())) && targets.of(call) instanceof FenceTarget.OfNode hit) {
 				report(Code.FENCE_PLUG_FIXED, call.design(), Literals.FENCE_CALL__DEVICE,
-						call.design().getDevice().getName(), hit.node().uname().value(), call.victim().uname().value());
+						call.design().getDevice().getName(), hit.node().uname().value(), call.victim().uname().value(),
+						Stacks.resources(cluster).flatMap(graph -> graph.resource(call.design().getDevice().getName()))
+								.map(device -> CibRepair.pair(device, "params", "pcmk_host_list",
+										hit.node().uname().value()))
+								.orElse(FixArg.of("set", List.of())));
 			}
 		}
 	}

@@ -2,12 +2,15 @@ package org.clusterwright.dsl.validation;
 
 import java.util.List;
 
+import org.clusterwright.dsl.validation.pacemaker.CibRepair;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.DesignPackage.Literals;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.failure.NeverStarts;
 import org.clusterwright.model.findings.Code;
+import org.clusterwright.model.findings.FixArg;
 import org.clusterwright.model.findings.Severity;
+import org.clusterwright.model.stack.Stacks;
 import org.eclipse.xtext.validation.Check;
 
 /** What is enabled must start while nothing has failed. */
@@ -23,13 +26,20 @@ public class FirstStartChecks extends DslChecks {
 					"a chain of colocations is too long to tell whether all resources start");
 			return;
 		}
-		all.forEach(stopped -> reportStopped(stopped, Code.NEVER_STARTS.severity()));
-		NeverStarts.waitingForDisabled(effective(design)).forEach(stopped -> reportStopped(stopped, Severity.INFO));
+		// A fence device can be used without having started.
+		all.forEach(stopped -> reportStopped(design, stopped, stopped.isService() ? Severity.ERROR : Severity.WARNING));
+		NeverStarts.waitingForDisabled(effective(design))
+				.forEach(stopped -> reportStopped(design, stopped, Severity.INFO));
 	}
 
-	private void reportStopped(NeverStarts.Stopped stopped, Severity severity) {
+	private void reportStopped(Cluster design, NeverStarts.Stopped stopped, Severity severity) {
+		FixArg stop = Stacks.resources(effective(design))
+				.flatMap(graph -> graph.resource(stopped.resources().getFirst()))
+				.map(first -> CibRepair.stop(stopped.subject().equals(stopped.name()) ? first.top() : first))
+				.orElse(FixArg.of("stop", List.of(stopped.name())));
 		// A message ends without a period.
 		reportOrigin(Code.NEVER_STARTS, severity, stopped.origin(), stopped.subject(), stopped.reason(),
-				stopped.advice().replaceFirst("\\.$", ""));
+				stopped.advice().replaceFirst("\\.$", ""),
+				severity == Severity.INFO ? FixArg.of("stop", List.of()) : stop);
 	}
 }

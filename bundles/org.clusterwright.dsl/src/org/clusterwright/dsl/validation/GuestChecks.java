@@ -20,6 +20,7 @@ import org.clusterwright.model.catalog.ValueType;
 import org.clusterwright.model.data.DataMount;
 import org.clusterwright.model.data.DataPlace;
 import org.clusterwright.model.data.DataPlaces;
+import org.clusterwright.model.data.StrandedData;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.DesignPackage;
 import org.clusterwright.model.design.Guest;
@@ -40,6 +41,7 @@ import org.clusterwright.model.effective.Settings;
 import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.findings.Arg;
 import org.clusterwright.model.findings.Code;
+import org.clusterwright.model.findings.FixArg;
 import org.clusterwright.model.findings.Severity;
 import org.clusterwright.model.secrets.StandIns;
 import org.clusterwright.model.stack.Stacks;
@@ -159,8 +161,10 @@ public class GuestChecks extends DslChecks {
 			DataPlaces places = DataPlaces.of(cluster);
 			List<DataMount> leftBehind = Stacks.resources(cluster).isPresent() ? List.of() : places.storesOf(guest);
 			places.of(guest).stream().filter(disk -> disk.kind() == DataPlace.Kind.IMAGE)
-					.filter(disk -> disk.mount().map(leftBehind::contains).orElse(true)).map(DataPlace::path).findFirst()
-					.ifPresent(p -> report(Code.GUEST_IMAGE_UNSHARED, p.origin().element(), null, InterfaceChecks.printable(p.value()), vm.name().value()));
+					.filter(disk -> disk.mount().map(leftBehind::contains).orElse(true)).map(DataPlace::path)
+					.filter(p -> !StrandedData.isDeclared(vm, p.value())).findFirst()
+					.ifPresent(p -> report(Code.GUEST_IMAGE_UNSHARED, p.origin().element(), null, InterfaceChecks.printable(p.value()), vm.name().value(),
+							FixArg.of("service", List.of(vm.name().value())), Arg.of("path", p.value().replaceFirst("(?<=.)/[^/]*$", ""))));
 		});
 	}
 

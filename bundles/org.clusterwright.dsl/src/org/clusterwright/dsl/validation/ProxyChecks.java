@@ -110,7 +110,9 @@ public class ProxyChecks extends DslChecks {
 				.filter(line -> !text.backends().contains(line.words().get(1))).limit(MOST_REPORTS)
 				.forEach(line -> report(Code.PROXY_BACKEND, raw, Literals.RAW__PATH, line.text(),
 						Spelling.nearest(line.words().get(1), text.backends(), 1).stream()
-								.map(name -> "did you mean '" + name + "'?").findFirst().orElse("add it")));
+								.map(name -> "did you mean '" + name + "'?").findFirst().orElse("add it"),
+						FixArg.of("backend", line.words().subList(1, 2)),
+						FixArg.of("instead", Spelling.nearestOrAny(line.words().get(1), text.backends(), 1))));
 	}
 
 	private static boolean isClosed(EffectiveCluster cluster, String address, int port) {

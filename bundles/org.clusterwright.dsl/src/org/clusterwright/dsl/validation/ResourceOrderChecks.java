@@ -5,10 +5,15 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
+import org.clusterwright.model.data.DataPlace;
+import org.clusterwright.model.data.DataPlaces;
+import org.clusterwright.model.data.StrandedData;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.DesignPackage.Literals;
 import org.clusterwright.model.design.ResourceStatement;
+import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveResource;
 import org.clusterwright.model.effective.EffectiveService;
@@ -18,6 +23,8 @@ import org.clusterwright.model.effective.Services;
 import org.clusterwright.model.effective.StorageStart;
 import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.findings.FixArg;
+import org.clusterwright.model.findings.Severity;
+import org.eclipse.emf.ecore.util.EcoreUtil;
 import org.eclipse.xtext.validation.Check;
 
 /** The order in which the cluster really starts a service's resources, against what each of them needs. Stated groups are checked in the CIB. */
@@ -46,11 +53,25 @@ public class ResourceOrderChecks extends DslChecks {
 				}
 				List<EffectiveResource> mounts = later.stream().filter(l -> MOUNTS.contains(l.type())).toList();
 				if (isProgramBeforeMounts(effective, order, i)) {
-					report(Code.PROGRAM_BEFORE_MOUNT, resource.design(), Literals.NAMED__NAME, resource.text(), Wording.list(mounts.stream().map(EffectiveResource::text).toList()));
+					List<EffectiveResource> right = Stream.concat(mounts.stream(), Stream.of(resource)).toList();
+					reportValue(Code.PROGRAM_BEFORE_MOUNT, holdsData(effective, service, resource, mounts) ? Severity.ERROR : Severity.WARNING,
+							Effective.set("", resource.design(), Literals.NAMED__NAME), resource.design(), resource.text(), Wording.list(mounts.stream().map(EffectiveResource::text).toList()),
+							FixArg.of("types", right.stream().map(EffectiveResource::type).toList()), FixArg.of("names", right.stream().map(r -> r.name().value()).toList()));
 					break;
 				}
 			}
 		}
+	}
+
+	/** Whether one of the mounts is known to hold data of the program. */
+	private static boolean holdsData(EffectiveCluster cluster, EffectiveService service, EffectiveResource program, List<EffectiveResource> mounts) {
+		List<String> paths = new ArrayList<>();
+		DataPlaces places = DataPlaces.of(cluster);
+		EffectiveResource defined = cluster.services().definition(program);
+		places.of(service).stream().map(DataPlace::path).filter(path -> EcoreUtil.isAncestor(defined.design(), path.origin().element())).forEach(path -> paths.add(path.value()));
+		cluster.stack().agentNeeds(cluster, defined).ifPresent(agent -> paths.addAll(StrandedData.usualDirectories(agent.agent())));
+		List<String> points = mounts.stream().flatMap(mount -> cluster.services().definition(mount).parameter("mountpoint").stream()).map(point -> DataPlaces.plain(point.value().value())).toList();
+		return paths.stream().flatMap(path -> places.mountsOf(path).stream()).anyMatch(mount -> points.contains(mount.point()));
 	}
 
 	private static boolean isProgramBeforeMounts(EffectiveCluster cluster, List<EffectiveResource> order, int index) {

@@ -16,6 +16,7 @@ import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.findings.Arg;
 import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.findings.FixArg;
+import org.clusterwright.model.findings.Severity;
 import org.clusterwright.model.text.WordList;
 import org.clusterwright.model.values.Address;
 import org.clusterwright.model.values.IpVersion;
@@ -61,7 +62,8 @@ public class RingChecks extends DslChecks {
 				.map(name -> HostsLookup.of(cluster).on(node, name)).toList();
 		if (!found.isEmpty() && found.stream().noneMatch(List::isEmpty)) {
 			lacking(cluster, node, found.stream().flatMap(List::stream).toList(), false)
-					.ifPresent(nics -> reportOrigin(Code.HOST_IS_NO_NODE, node.systemName().origin(),
+					.ifPresent(nics -> reportOrigin(Code.HOST_IS_NO_NODE,
+							knowsAllNics(cluster) ? Severity.ERROR : Severity.WARNING, node.systemName().origin(),
 							node.systemName().value(), value("node", node.name().value()), value("fatal", true)));
 		}
 	}
@@ -101,9 +103,20 @@ public class RingChecks extends DslChecks {
 		String node = ring.node().name().value();
 		String subject = "The " + ring.key() + " of node " + node
 				+ (isNumeric(ring) ? " is" : ", '" + ring.name().value() + "', resolves in /etc/hosts to");
-		reportValue(code, code.severity(), address, ring.node().design(), subject, Arg.of("address", address.value()),
-				detail, value("node", node), value("name", ring.name().value()),
-				value("fatal", isFatal && ring.isFirst()));
+		EffectiveCluster cluster = effective(ring.node().design());
+		boolean isCertain = code == Code.RING_ON_LOOPBACK || isFatal && knowsAllNics(cluster);
+		List<String> own = cluster.networks().clusterNetwork().stream().filter(network -> ring.isFirst())
+				.flatMap(network -> cluster.networks().addresses(ring.node(), network).stream()).limit(1)
+				.map(designed -> designed.value().toString()).toList();
+		reportValue(code, isCertain && ring.isFirst() ? Severity.ERROR : Severity.WARNING, address,
+				ring.node().design(), subject, Arg.of("address", address.value()), detail, value("node", node),
+				value("name", ring.name().value()), value("fatal", isFatal && ring.isFirst()),
+				FixArg.of("instead", own));
+	}
+
+	/** An import fills the gaps between its sources with defaults. */
+	private static boolean knowsAllNics(EffectiveCluster cluster) {
+		return cluster.unmanaged().isEmpty();
 	}
 
 	private static FixArg value(String name, Object value) {

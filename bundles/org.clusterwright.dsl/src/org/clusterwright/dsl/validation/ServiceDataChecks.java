@@ -1,17 +1,18 @@
 package org.clusterwright.dsl.validation;
 
 import java.util.List;
-import java.util.Optional;
 
 import org.clusterwright.model.data.DataMount;
-import org.clusterwright.model.data.DataPlace;
 import org.clusterwright.model.data.DataPlaces;
+import org.clusterwright.model.data.StrandedData;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveService;
-import org.clusterwright.model.failure.Companions;
 import org.clusterwright.model.findings.Arg;
 import org.clusterwright.model.findings.Code;
+import org.clusterwright.model.findings.FixArg;
+import org.clusterwright.model.findings.Severity;
+import org.clusterwright.model.stack.Stacks;
 import org.eclipse.xtext.validation.Check;
 
 /** Whether a service finds its data after a failover. */
@@ -20,41 +21,25 @@ public class ServiceDataChecks extends DslChecks {
 	@Check
 	public void dataMovesWithItsService(Cluster design) {
 		EffectiveCluster cluster = effective(design);
-		DataPlaces places = DataPlaces.of(cluster);
-		// A cluster that mounts nothing gets its data in a way that the design does not show.
-		if (places.mounts().isEmpty()) {
-			return;
-		}
 		for (EffectiveService service : cluster.services().all()) {
-			if (!service.isVm() && service.nodes().size() > 1) {
-				places.of(service).stream().filter(place -> place.kind() != DataPlace.Kind.DEVICE)
-						.forEach(place -> check(cluster, service, place));
-			}
+			StrandedData.of(cluster, service).forEach(place -> check(cluster, service, place));
 		}
 	}
 
-	private void check(EffectiveCluster cluster, EffectiveService service, DataPlace place) {
+	private void check(EffectiveCluster cluster, EffectiveService service, StrandedData.Place place) {
 		DataPlaces places = DataPlaces.of(cluster);
-		List<DataMount> holders = places.mountsOf(place.path().value());
-		if (holders.stream().anyMatch(mount -> mount.isShared() || follows(cluster, mount, service))) {
-			return;
-		}
-		Optional<DataMount> own = places.mounts().stream()
-				.filter(mount -> places.servicesOf(mount).stream().anyMatch(owner -> owner == service)).findFirst();
+		List<DataMount> own = StrandedData.mountsOf(cluster, service);
+		boolean mountsAny = own.stream().flatMap(mount -> places.servicesOf(mount).stream())
+				.anyMatch(owner -> owner.design() == service.design());
 		// Where it only lacks a tie to another service's mount, the check of constraints says so.
-		if (own.isEmpty() && !holders.isEmpty()) {
+		if (!mountsAny && !places.mountsOf(place.path().value()).isEmpty() && Stacks.resources(cluster).isPresent()) {
 			return;
 		}
-		DataMount advised = own
-				.or(() -> places.mounts().stream().filter(mount -> follows(cluster, mount, service)).findFirst())
-				.or(() -> places.mounts().stream().filter(DataMount::isShared).findFirst())
-				.orElse(places.mounts().getFirst());
-		reportOrigin(Code.DATA_STAYS_BEHIND, place.path().origin(), Arg.of("path", place.path().value()),
-				service.name().value(), Arg.of("mount", advised.point()));
-	}
-
-	private static boolean follows(EffectiveCluster cluster, DataMount mount, EffectiveService service) {
-		return DataPlaces.of(cluster).servicesOf(mount).stream().anyMatch(
-				owner -> owner.design() == service.design() || Companions.in(cluster).areTied(service, owner));
+		// Only a mount of its own can move to the data; other services may need the others where they are.
+		List<String> advised = own.stream().limit(place.isUsual() && !mountsAny ? 0 : 1).map(DataMount::point).toList();
+		reportOrigin(Code.DATA_STAYS_BEHIND, place.isCertain() ? Severity.ERROR : Severity.WARNING,
+				place.path().origin(), Arg.of("path", place.path().value()), service.name().value(),
+				FixArg.of("service", List.of(service.name().value())),
+				FixArg.of(place.isUsual() ? "spare-mount" : "mount", advised));
 	}
 }

@@ -11,6 +11,7 @@ import org.clusterwright.model.effective.EffectiveResource;
 import org.clusterwright.model.effective.EffectiveService;
 import org.clusterwright.model.effective.Origin;
 import org.clusterwright.model.effective.Services;
+import org.clusterwright.model.effective.SetupClause;
 import org.clusterwright.model.stack.rhcs3.ClusterConfRaws;
 
 /** rgmanager's part of cluster.conf. */
@@ -61,7 +62,7 @@ final class ServicesWriter {
 		boolean reference = s.parameters().stream().anyMatch(p -> p.key().equals("ref") && p.value().value().equals(s.name().value()));
 		Element service = new Element(s.name().origin(), s.isVm() ? "vm" : "service").set(reference ? "ref" : "name", s.name());
 		s.domain().ifPresent(d -> service.set("domain", d));
-		AttributeNames.set(service, s.parameters());
+		AttributeNames.set(service, s.parameters().stream().filter(p -> p.isOption() || !SetupClause.KEYS.contains(p.key())).toList());
 		s.resources().forEach(r -> service.add(resource(r)));
 		raws.of(s.design()).forEach(r -> service.add(ClusterConfWriter.verbatim(r)));
 		return service;

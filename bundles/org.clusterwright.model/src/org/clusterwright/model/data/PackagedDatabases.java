@@ -33,7 +33,7 @@ final class PackagedDatabases {
 		return found.isEmpty() || mayBeElsewhere(cluster, service) ? List.of() : found;
 	}
 
-	private static boolean mayBeElsewhere(EffectiveCluster cluster, EffectiveService service) {
+	static boolean mayBeElsewhere(EffectiveCluster cluster, EffectiveService service) {
 		return service.all().stream().flatMap(used -> cluster.services().definition(used).parameters().stream())
 				.anyMatch(PackagedDatabases::places)
 				|| Statements.all(cluster.design(), Raw.class).stream()

@@ -12,6 +12,7 @@ import org.clusterwright.model.values.PortRange;
 public final class DataServers {
 	private static final List<Integer> PORTS = AgentNeeds.ofAllAgents("data-port").stream().map(Integer::valueOf)
 			.toList();
+	private static final Pattern UNIT = Pattern.compile("(systemd|lsb|service):");
 	/** What follows the server's name in units such as postgresql@15-main, postgresql-16 and redis.socket. */
 	private static final Pattern VARIANT = Pattern.compile("@.*|-?[0-9][0-9.]*(\\.service)?$|\\.socket$");
 
@@ -20,8 +21,14 @@ public final class DataServers {
 
 	/** @param agent an OCF agent with or without its class and provider, or a unit with its class */
 	public static boolean isAgent(String agent) {
-		return servesData(agent) || agent.matches("(systemd|lsb|service):.*")
-				&& servesData(VARIANT.matcher(agent).replaceFirst(""));
+		return facts(agent, "serves").contains("data");
+	}
+
+	/** As {@link AgentNeeds#facts}, but a variant of a unit has the facts of that unit. */
+	public static List<String> facts(String agent, String key) {
+		List<String> own = AgentNeeds.facts(agent, key);
+		return own.isEmpty() && UNIT.matcher(agent).lookingAt()
+				? AgentNeeds.facts(VARIANT.matcher(agent).replaceFirst(""), key) : own;
 	}
 
 	/** @param unit a systemd unit or an init script */
@@ -32,9 +39,5 @@ public final class DataServers {
 	/** Whether a data server usually has one of these TCP ports. Of an unknown program, that is only a guess. */
 	public static boolean hasUsualPort(PortRange ports) {
 		return PORTS.stream().anyMatch(port -> ports.first() <= port && port <= ports.last());
-	}
-
-	private static boolean servesData(String agent) {
-		return AgentNeeds.facts(agent, "serves").contains("data");
 	}
 }

@@ -54,7 +54,9 @@ class QuickFixTest {
 			String after = Replacement.apply(c.text(), edited.replacements());
 			expected |= after.contains(c.expected());
 			ParsedDesign mended = Designs.LANGUAGE.validate(after);
-			assertTrue(count(mended, code) < count(before, code), () -> fix.title() + ": the finding stays\n" + difference(c.text(), after));
+			// A resource that is kept stopped is no danger, and its fault remains as a warning.
+			boolean stops = c.rule().endsWith("/stop");
+			assertTrue(stops ? errors(mended).getOrDefault(code, 0L) < errors(before).get(code) : count(mended, code) < count(before, code), () -> fix.title() + ": the finding stays\n" + difference(c.text(), after));
 			Map<Code, Long> errors = errors(before);
 			boolean best = QuickFixes.of(before, fix.finding()).stream().filter(f -> f.rule().equals(c.rule())).findFirst().orElseThrow().title().equals(fix.title());
 			// Where one of several words can be chosen, only the first is likely to be meant.

@@ -86,7 +86,7 @@ final class ConfigureFixes {
 	}
 
 	/** Sets values and adds constraints, all in one step. */
-	private static Stream<Cure> edit(Problem problem) {
+	static Stream<Cure> edit(Problem problem) {
 		List<List<String>> settings = Stream.of("set", "also").map(problem::values).filter(words -> !words.isEmpty())
 				.toList();
 		List<String> colocation = problem.values("colocation");
@@ -128,7 +128,7 @@ final class ConfigureFixes {
 	}
 
 	/** What a statement says is changed there, and anything else in the {@code configure} block. */
-	private static void set(Cluster design, List<String> words) {
+	static void set(Cluster design, List<String> words) {
 		int last = words.size() - 1;
 		boolean isPair = words.get(last - 2).isEmpty();
 		String id = words.get(last - (isPair ? 4 : 2));

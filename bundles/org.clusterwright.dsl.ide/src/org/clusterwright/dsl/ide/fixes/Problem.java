@@ -68,6 +68,10 @@ final class Problem {
 		return finding.code();
 	}
 
+	boolean isDanger() {
+		return finding.isDanger();
+	}
+
 	/** An argument of the finding, as the check named it. */
 	String arg(String name) {
 		String value = finding.named().get(name);

@@ -55,8 +55,11 @@ final class ResourceFixes {
 				: problem.values("instead").stream().flatMap(other -> problem.replace("Change to " + other, name.replaceFirst(Matcher.quoteReplacement(other))));
 	}
 
-	private static Stream<Cure> reorder(Problem problem) {
+	static Stream<Cure> reorder(Problem problem) {
 		List<String> types = problem.values("types");
+		if (types.isEmpty()) {
+			return Stream.empty();
+		}
 		List<String> names = problem.values("names");
 		List<String> order = IntStream.range(0, types.size()).mapToObj(i -> types.get(i) + " " + names.get(i)).toList();
 		return problem.change(ServiceResource.class, "Set '" + Wording.nested(order) + "'", r -> nest(r, types, names));

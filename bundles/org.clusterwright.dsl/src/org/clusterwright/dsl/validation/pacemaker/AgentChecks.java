@@ -16,6 +16,7 @@ import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.effective.AddressOwners;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.findings.Code;
+import org.clusterwright.model.findings.Severity;
 import org.clusterwright.model.text.WordList;
 import org.eclipse.xtext.validation.Check;
 
@@ -33,23 +34,25 @@ public class AgentChecks extends ResultChecks {
 			// StorageUses has the order of storage, and a LUN needs its own target.
 			if (resource.needs().has("is", "server", "support", "address") && resource.parameter("target_iqn")
 					.isEmpty()) {
-				follows(resource, later -> resource.needs().has("after", Purpose.type(later)), "what it needs");
+				follows(resource, later -> resource.needs().has("after", Purpose.type(later)), "what it needs",
+						Severity.WARNING);
 			}
 			switch (Purpose.type(resource)) {
 				case "fence_sbd" -> Optional.ofNullable(resource.parameters().get("devices"))
-						.filter(list -> list.value().contains(";")).ifPresent(list -> at(Code.AGENT_MISUSED,
-								list.origin(), resource.agent(), "needs commas between its disks; with semicolons, "
-										+ "it finds none of them and cannot fence"));
+						.filter(list -> list.value().contains(";")).ifPresent(list -> unlessStopped(Code.AGENT_MISUSED,
+								resource, list.origin(), resource.agent(), "needs commas between its disks; with "
+										+ "semicolons, it finds none of them and cannot fence"));
 				case "iSCSILogicalUnit" -> logicalUnit(resource, targets);
 				case "IPaddr2", "IPaddr" -> stated(resource, "ip")
 						.filter(ip -> AddressOwners.address(ip.value()).isEmpty())
-						.ifPresent(ip -> at(Code.AGENT_MISUSED, ip.origin(), resource.agent(),
-						"needs an address in ip; a prefix length goes into cidr_netmask"));
+						.ifPresent(ip -> ifCertain(ip.value().contains("/"), Code.AGENT_MISUSED, resource, ip.origin(),
+								resource.agent(),
+								"needs an address in ip; a prefix length goes into cidr_netmask"));
 				case "galera" -> galera(resource, effective(design).nodes().size());
 				case "fence_scsi", "fence_mpath" -> {
 					// The scheduler looks for this pair before it unfences anything.
 					if (!unfences && mayBeConfigured(resource)) {
-						at(Code.AGENT_MISUSED, resource.element().origin(), resource.agent(),
+						unlessStopped(Code.AGENT_MISUSED, resource, resource.element().origin(), resource.agent(),
 								"needs the meta attribute provides set to unfencing, or no node registers its key");
 					}
 				}
@@ -73,12 +76,14 @@ public class AgentChecks extends ResultChecks {
 				.filter(value -> CibStatements.isStated(value.origin()));
 	}
 
-	private void follows(CibResource member, Predicate<CibResource> isProvider, String what) {
+	private void follows(CibResource member, Predicate<CibResource> isProvider, String what, Severity severity) {
 		List<CibResource> members = member.parent().filter(CibResource::isGroup).map(CibResource::children)
 				.orElse(List.of());
 		members.stream().filter(isProvider).findFirst()
 				.filter(provider -> members.indexOf(provider) > members.indexOf(member)).ifPresent(
-						provider -> at(Code.GROUP_ORDER, member.element().origin(), member.id(), provider.id(), what));
+						provider -> at(Code.GROUP_ORDER, severity, member.element().origin(),
+								Stream.concat(Stream.of(member.id(), provider.id(), what),
+										CibRepair.behind(member, provider).stream()).toArray()));
 	}
 
 	private void logicalUnit(CibResource unit, Set<String> targets) {
@@ -86,7 +91,8 @@ public class AgentChecks extends ResultChecks {
 		if (iqn == null) {
 			return;
 		}
-		follows(unit, other -> other.parameter("iqn").filter(iqn.value()::equals).isPresent(), "its target");
+		follows(unit, other -> other.parameter("iqn").filter(iqn.value()::equals).isPresent(), "its target",
+				Severity.ERROR);
 		// Without any, the target may be set up outside the cluster.
 		if (!targets.isEmpty() && !targets.contains(iqn.value())) {
 			at(Code.AGENT_MISUSED, iqn.origin(), unit.agent(), "names a target that no iSCSITarget has; there is "

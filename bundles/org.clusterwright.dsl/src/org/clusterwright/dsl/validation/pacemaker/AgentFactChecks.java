@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 import org.clusterwright.dsl.validation.ForStack;
@@ -23,6 +24,7 @@ import org.clusterwright.model.effective.EffectiveService;
 import org.clusterwright.model.effective.Origin;
 import org.clusterwright.model.effective.SiblingOrder;
 import org.clusterwright.model.findings.Code;
+import org.clusterwright.model.findings.Severity;
 import org.clusterwright.model.stack.PafDatabase;
 import org.clusterwright.model.stack.pacemaker.Distribution;
 import org.clusterwright.model.stack.pacemaker.PackageFamily;
@@ -32,6 +34,10 @@ import org.eclipse.xtext.validation.Check;
 /** Holds the finished CIB against the table of agents: what must differ, be shared, or start first. */
 @ForStack(family = StackFamily.PACEMAKER)
 public class AgentFactChecks extends ResultChecks {
+	/** Two resources that agree in one of these work on the same data, or pass for the same disk. */
+	private static final Set<String> NAME_DATA = Set.of("scsi_sn", "scsi_id", "nguid", "iqn", "target_iqn", "pgdata",
+			"datadir", "drbd_resource", "nfs_shared_infodir");
+
 	@Check
 	public void uniqueValuesDiffer(Cluster design) {
 		EffectiveCluster cluster = effective(design);
@@ -43,8 +49,8 @@ public class AgentFactChecks extends ResultChecks {
 				CibResource first = value == null ? null : taken.putIfAbsent(
 						List.of(primitive.agent(), fact, names.stream().map(primitive::parameter).toList()), primitive);
 				if (first != null && mayMeet(cluster, first, primitive)) {
-					at(Code.AGENT_VALUE_TWICE, value.origin(), primitive.id(), first.id(), WordList.of(names),
-							value.value());
+					ifCertain(NAME_DATA.contains(names.getFirst()), Code.AGENT_VALUE_TWICE, primitive, value.origin(),
+							primitive.id(), first.id(), WordList.of(names), value.value());
 					break;
 				}
 			}
@@ -116,8 +122,8 @@ public class AgentFactChecks extends ResultChecks {
 					.toList();
 			if (!users.isEmpty() && members.indexOf(users.getLast()) < members.indexOf(disks)
 					&& !used.get(users.getFirst()).contains(disks)) {
-				at(Code.GROUP_ORDER, users.getFirst().element().origin(), users.getFirst().id(), disks.id(),
-						"disks that nothing later uses");
+				at(Code.GROUP_ORDER, Severity.WARNING, users.getFirst().element().origin(), users.getFirst().id(),
+						disks.id(), "disks that nothing later uses");
 			}
 		}
 	}
@@ -146,7 +152,7 @@ public class AgentFactChecks extends ResultChecks {
 				at(Code.AGENT_MISUSED, origin, PafDatabase.AGENT, "gets no standbys, because no address runs with its "
 						+ "promoted instance; add one, or set up replication yourself");
 			} else if (system.family() == PackageFamily.DEBIAN && database.primitive().parameter("bindir").isEmpty()) {
-				at(Code.AGENT_MISUSED, origin, PafDatabase.AGENT,
+				unlessStopped(Code.AGENT_MISUSED, database.primitive(), origin, PafDatabase.AGENT,
 						"needs bindir=%s pgdata=%s datadir=%s on %s".formatted(
 						system.postgresPrograms(), system.postgresConfiguration(), system.postgresData(),
 						system.title()));

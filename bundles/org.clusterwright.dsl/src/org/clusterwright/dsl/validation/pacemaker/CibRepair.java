@@ -6,18 +6,19 @@ import java.util.Optional;
 
 import org.clusterwright.model.config.ConfigElement;
 import org.clusterwright.model.constraints.CibResource;
+import org.clusterwright.model.design.ServiceResource;
 import org.clusterwright.model.findings.FixArg;
 
 /**
  * What a check hands to the quick fixes that change the CIB. A path is a list of statements, each as its
  * word and its ID, from a resource or constraint inward.
  */
-final class CibRepair {
+public final class CibRepair {
 	private CibRepair() {
 	}
 
 	/** Sets a meta attribute or parameter; {@code set} is {@code meta} or {@code params}. */
-	static FixArg pair(CibResource resource, String set, String name, String value) {
+	public static FixArg pair(CibResource resource, String set, String name, String value) {
 		List<String> words = new ArrayList<>();
 		for (Optional<CibResource> at = Optional.of(resource); at.isPresent(); at = at.get().parent()) {
 			words.addAll(0, List.of(at.get().element().tag(), at.get().id()));
@@ -38,6 +39,21 @@ final class CibRepair {
 
 	static FixArg order(CibResource first, CibResource then, boolean promoted) {
 		return FixArg.of("order", List.of(first.id(), then.id(), promoted));
+	}
+
+	/** Disables a resource that cannot work as it is. */
+	public static FixArg stop(CibResource resource) {
+		return FixArg.of("stop", pair(resource, "meta", "target-role", "Stopped").values());
+	}
+
+	/** Puts a member of a group behind another, which for a service means inside it. */
+	static List<FixArg> behind(CibResource member, CibResource provider) {
+		if (member.element().origin().element() instanceof ServiceResource late
+				&& provider.element().origin().element() instanceof ServiceResource early) {
+			return List.of(FixArg.of("types", List.of(early.getType(), late.getType())),
+					FixArg.of("names", List.of(early.getName(), late.getName())));
+		}
+		return List.of(FixArg.of("behind", List.of(provider.id())));
 	}
 
 	/** Where no fix is safe. */

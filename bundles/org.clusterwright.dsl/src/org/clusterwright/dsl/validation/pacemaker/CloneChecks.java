@@ -56,7 +56,8 @@ public class CloneChecks extends ResultChecks {
 				if (severalNodes && Instances.areSeveral(top)) {
 					// The design's own resource types have checks of their own.
 					exclusive(primitive).filter(why -> configured || CibNameChecks.isUntyped(primitive))
-							.ifPresent(why -> at(Code.CLONE_OF_EXCLUSIVE, why.origin(), primitive.id(), why.value()));
+							.ifPresent(why -> unlessStopped(Code.CLONE_OF_EXCLUSIVE, top, why.origin(), primitive.id(),
+									why.value()));
 				} else if (severalNodes && !top.isClone() && primitive.agent().startsWith("ocf:")
 						&& primitive.needs().has("everywhere", "yes")
 						&& (top.isPrimitive() || Purpose.of(primitive) == Purpose.LOCKING)) {
@@ -72,13 +73,14 @@ public class CloneChecks extends ResultChecks {
 		List<CibResource> primitives = top.primitives();
 		if (!top.isPromotable()) {
 			primitives.stream().filter(CloneChecks::isMeantToBePromoted).findFirst()
-					.ifPresent(primitive -> at(Code.NOT_PROMOTABLE, origin, top.id(), Purpose.type(primitive),
+					.ifPresent(primitive -> unlessStopped(Code.NOT_PROMOTABLE, top, origin, top.id(),
+							Purpose.type(primitive),
 							top.isClone() ? "set the clone's meta attribute promotable to true"
 									: "put it in a clone with the meta attribute promotable",
 							top.isClone() ? CibRepair.pair(top, "meta", "promotable", "true") : CibRepair.none()));
 		} else if (origin instanceof Origin.Set && !primitives.isEmpty()
 				&& primitives.stream().noneMatch(CloneChecks::canBePromoted)) {
-			at(Code.PROMOTE_UNSUPPORTED, origin, top.id(), primitives.getFirst().agent());
+			unlessStopped(Code.PROMOTE_UNSUPPORTED, top, origin, top.id(), primitives.getFirst().agent());
 		} else if (!Instances.isOn(top, "notify")) {
 			// A DRBD clone that turns notify off is an unsafe-property.
 			primitives.stream().filter(primitive -> primitive.needs().has("notify", "yes")

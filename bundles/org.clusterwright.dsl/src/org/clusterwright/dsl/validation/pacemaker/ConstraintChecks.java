@@ -26,8 +26,10 @@ import org.clusterwright.model.design.DrbdResource;
 import org.clusterwright.model.design.Setting;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.Origin;
+import org.clusterwright.model.failure.PinnedFollowers;
 import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.findings.FixArg;
+import org.clusterwright.model.findings.Severity;
 import org.eclipse.emf.ecore.util.EcoreUtil;
 import org.eclipse.xtext.validation.Check;
 
@@ -54,7 +56,8 @@ public class ConstraintChecks extends ResultChecks {
 		List<Origin> origins = cycle.reversed().stream().map(ordering -> ordering.constraint().origin()).toList();
 		if (!origins.stream().allMatch(origin -> origin.element() instanceof Setting setting
 				&& "depend".equals(setting.getKey()))) {
-			at(Code.ORDER_CYCLE, blame(origins),
+			at(Code.ORDER_CYCLE, cycle.stream().allMatch(Ordering::mandatory) ? Severity.ERROR : Severity.WARNING,
+					blame(origins),
 					Wording.list(cycle.stream().flatMap(o -> Stream.of(o.first(), o.then())).distinct().toList()),
 					Wording.list(cycle.stream().map(ordering -> ordering.constraint().id()).distinct().toList()));
 		}
@@ -174,6 +177,14 @@ public class ConstraintChecks extends ResultChecks {
 				at(Code.CLONE_CONFINED, colocation.constraint().origin(), colocation.dependent().id(),
 						colocation.primary().id());
 			}
+		}
+	}
+
+	@Check
+	public void followersCanLeave(Cluster design) {
+		for (PinnedFollowers.Pinned pinned : PinnedFollowers.of(effective(design), graph(design))) {
+			at(Code.FOLLOWER_PINNED, pinned.follower().element().origin(), pinned.follower().id(), pinned.leader().id(),
+					pinned.node());
 		}
 	}
 

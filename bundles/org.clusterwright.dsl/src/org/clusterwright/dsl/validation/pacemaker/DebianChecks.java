@@ -1,5 +1,6 @@
 package org.clusterwright.dsl.validation.pacemaker;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -7,7 +8,7 @@ import java.util.regex.Pattern;
 import org.clusterwright.dsl.validation.DslChecks;
 import org.clusterwright.dsl.validation.ForStack;
 import org.clusterwright.model.catalog.StackFamily;
-import org.clusterwright.model.config.ConfigElement;
+import org.clusterwright.model.constraints.CibResource;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.DesignPackage.Literals;
 import org.clusterwright.model.design.Raw;
@@ -16,6 +17,8 @@ import org.clusterwright.model.effective.Origin;
 import org.clusterwright.model.effective.Settings;
 import org.clusterwright.model.findings.Arg;
 import org.clusterwright.model.findings.Code;
+import org.clusterwright.model.findings.FixArg;
+import org.clusterwright.model.findings.Severity;
 import org.clusterwright.model.stack.pacemaker.CibTree;
 import org.clusterwright.model.stack.pacemaker.Distribution;
 import org.clusterwright.model.stack.pacemaker.PackageFamily;
@@ -59,11 +62,13 @@ public class DebianChecks extends DslChecks {
 		}
 		Map<String, String> real = Map.of("postgresql", "postgresql@" + debian.postgresql() + "-main", "openvpn",
 				"openvpn@NAME", "tor", "tor@default", "postfix", debian == Distribution.DEBIAN13 ? "" : "postfix@-");
-		for (ConfigElement resource : CibTree.view(effective(design)).resources()) {
-			String unit = resource.value("type").orElse("").replaceFirst("\\.service$", "");
-			if (resource.value("class").filter(name -> name.matches("systemd|service")).isPresent()
-					&& !real.getOrDefault(unit, "").isEmpty()) {
-				report(Code.UNIT_RUNS_NOTHING, resource.origin().element(), null, debian.title(), unit, real.get(unit));
+		for (CibResource resource : CibTree.graph(effective(design)).resources()) {
+			String unit = resource.isPrimitive() ? resource.needs().type() : "";
+			if (resource.agent().matches("(systemd|service):.*") && !real.getOrDefault(unit, "").isEmpty()) {
+				boolean isStopped = resource.meta("target-role").filter("Stopped"::equalsIgnoreCase).isPresent();
+				reportOrigin(Code.UNIT_RUNS_NOTHING, isStopped ? Severity.WARNING : Severity.ERROR, resource.element().origin(), unit, debian.title(), real.get(unit),
+						FixArg.of("old", List.of(resource.agent())), CibRepair.stop(resource),
+						FixArg.of("instead", unit.equals("openvpn") ? List.of() : List.of("systemd:" + real.get(unit))));
 			}
 		}
 	}

@@ -32,7 +32,7 @@ public class GuestImageChecks extends ResultChecks {
 						.flatMap(mount -> graph.resource(mount.id()).stream())
 						.filter(mount -> Purpose.of(mount) == Purpose.MOUNT).toList();
 				if (!mounts.isEmpty()) {
-					uses.add(new StorageUses.Use(domain, mounts, disk.path(), false));
+					uses.add(new StorageUses.Use(domain, mounts, disk.path(), StorageUses.Evidence.CERTAIN));
 				}
 			}
 		}

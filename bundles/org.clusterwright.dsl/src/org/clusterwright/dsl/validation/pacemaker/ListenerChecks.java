@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 import org.clusterwright.dsl.validation.ForStack;
@@ -65,6 +66,8 @@ public class ListenerChecks extends ResultChecks {
 						.ifPresent(why -> faults.putIfAbsent(listener.origin(),
 								"listens on " + listener.place() + ", but " + why));
 			});
+			// An imported design may lack a node's address, or the setting that lets a server bind to any.
+			Set<Origin> certain = cluster.unmanaged().isEmpty() ? Set.copyOf(faults.keySet()) : Set.of();
 			ParameterKind.LOCAL_ADDRESS.of(resource.needs()).forEach((name, list) -> {
 				if (!faults.containsKey(list.origin())) {
 					localAddresses(addresses, resource, name, list);
@@ -75,7 +78,8 @@ public class ListenerChecks extends ResultChecks {
 				guessedAddress(cluster, addresses, resource, line)
 						.ifPresent(why -> faults.putIfAbsent(line.origin(), why));
 			}
-			faults.forEach((origin, fault) -> at(Code.ADDRESS_NOT_LOCAL, origin, resource.id(), fault));
+			faults.forEach((origin, fault) -> ifCertain(certain.contains(origin), Code.ADDRESS_NOT_LOCAL,
+					resource.primitive(), origin, resource.id(), fault));
 			if (faults.isEmpty() && !listeners.isEmpty()) {
 				reachable(cluster, resource, List.copyOf(listeners.keySet()));
 			}
@@ -85,8 +89,8 @@ public class ListenerChecks extends ResultChecks {
 			// The other checks know only the addresses in /etc/hosts.
 			HostedResource.heldAddress(resource.primitive())
 					.filter(address -> address.isIpv6() && cluster.addressOwners().of(address).isEmpty())
-					.ifPresent(address -> addresses.owner(address).ifPresent(node -> at(Code.ADDRESS_IN_USE,
-							resource.needs().origin(), resource.id(), address.toString(),
+					.ifPresent(address -> addresses.owner(address).ifPresent(node -> unlessStopped(Code.ADDRESS_IN_USE,
+							resource.primitive(), resource.needs().origin(), resource.id(), address.toString(),
 							"it belongs to the node " + node.name().value())));
 		}
 	}
@@ -149,8 +153,13 @@ public class ListenerChecks extends ResultChecks {
 					&& !Collections.disjoint(other.nodes, socket.nodes) && !areApart(graph, other.owner, socket.owner)
 					&& !other.listener.origin().equals(socket.listener.origin())) {
 				if (getContext().put(List.of(Code.PORT_TAKEN_TWICE, socket.owner), true) == null) {
-					at(Code.PORT_TAKEN_TWICE, socket.listener.origin(), socket.owner.id(), socket.listener.place(),
-							other.owner.id(), other.listener.place(), socket.listener.ports().toString());
+					// A packaged port may have been changed in a file that the design does not have.
+					boolean isCertain = other.owner.top() == socket.owner.top()
+							&& !(other.listener.origin() instanceof Origin.Default)
+							&& !(socket.listener.origin() instanceof Origin.Default);
+					ifCertain(isCertain, Code.PORT_TAKEN_TWICE, socket.owner, socket.listener.origin(),
+							socket.owner.id(), socket.listener.place(), other.owner.id(), other.listener.place(),
+							socket.listener.ports().toString());
 				}
 				return;
 			}

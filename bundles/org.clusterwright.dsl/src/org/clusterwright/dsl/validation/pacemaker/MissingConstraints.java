@@ -2,6 +2,7 @@ package org.clusterwright.dsl.validation.pacemaker;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -74,7 +75,9 @@ final class MissingConstraints {
 
 	List<Gap> find() {
 		GuestImageChecks.uses(cluster).forEach(this::storage);
-		new StorageUses(cluster, graph).all().forEach(this::storage);
+		// Two resources are told of each other once, so what is certain comes first.
+		new StorageUses(cluster, graph).all().stream().sorted(Comparator.comparing(StorageUses.Use::evidence))
+				.forEach(this::storage);
 		graph.orderings().forEach(this::ordered);
 		graph.colocations().forEach(this::colocated);
 		unusedDrbd();
@@ -95,8 +98,11 @@ final class MissingConstraints {
 		if (!told.add(pair(user, provider))) {
 			return;
 		}
+		Severity severity = use.evidence() == StorageUses.Evidence.CERTAIN ? Severity.ERROR : Severity.WARNING;
 		if (user.top() == provider.top()) {
-			add(Code.GROUP_ORDER, user.element().origin(), user.id(), provider.id(), use.what().value());
+			List<Object> args = new ArrayList<>(List.of(user.id(), provider.id(), use.what().value()));
+			args.addAll(CibRepair.behind(user, provider));
+			gaps.add(new Gap(Code.GROUP_ORDER, severity, user.element().origin(), args));
 			return;
 		}
 		boolean promoted = isDrbd(provider);
@@ -104,7 +110,8 @@ final class MissingConstraints {
 		CibResource dependent = user.top();
 		CibResource primary = Instances.inConstraints(provider);
 		List<Object> args = new ArrayList<>(List.of(user.id(),
-				use.what().value() + (use.isGuess() ? " if that text in its configuration is a file's path" : ""),
+				use.what().value() + (use.evidence() == StorageUses.Evidence.TEXT
+						? " if that text in its configuration is a file's path" : ""),
 				!near.isEmpty() ? "is not ordered after" : waits ? "is not colocated with"
 						: "is neither colocated with nor ordered after",
 				likely.size() > 1 ? "any of " + Wording.list(likely.stream().map(Instances::inConstraints).toList())
@@ -121,11 +128,12 @@ final class MissingConstraints {
 		}
 		removed(user, provider).ifPresent(places::add);
 		places.addAll(List.of(use.what().origin(), user.element().origin()));
-		// Guides only order after a network file system that every node mounts. That holds until a mount fails.
-		boolean usual = waits && Instances.areSeveral(provider) && Purpose.of(provider) == Purpose.MOUNT
-				&& !Purpose.isClusterFileSystem(provider);
-		gaps.add(new Gap(Code.STORAGE_UNTIED, usual ? Severity.INFO : Severity.WARNING, ResultChecks.blame(places),
-				args));
+		if (waits && !promoted && Instances.areSeveral(provider)) {
+			// Guides only order after what every node has, such as a network file system. That holds until it fails.
+			severity = Purpose.of(provider) == Purpose.MOUNT && !Purpose.isClusterFileSystem(provider) ? Severity.INFO
+					: Severity.WARNING;
+		}
+		gaps.add(new Gap(Code.STORAGE_UNTIED, severity, ResultChecks.blame(places), args));
 	}
 
 	/** A {@code vm} can say both constraints in its own block. */

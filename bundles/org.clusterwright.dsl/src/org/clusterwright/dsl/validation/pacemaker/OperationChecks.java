@@ -83,8 +83,9 @@ public class OperationChecks extends ResultChecks {
 					&& pair.value("value").orElse("").equals(parts[0]));
 			if (hasLevel && operation.value("enabled").filter(CibValues::isFalse).isEmpty()
 					&& Stream.of(parts).skip(1).noneMatch(resource.parameters()::containsKey)) {
-				at(Code.AGENT_MISUSED, operation.origin(), resource.agent(), "fails its monitor at level " + parts[0]
-						+ " without " + parts[1] + ", and then stays stopped; write only a plain monitor");
+				unlessStopped(Code.AGENT_MISUSED, resource, operation.origin(), resource.agent(),
+						"fails its monitor at level " + parts[0] + " without " + parts[1]
+								+ ", and then stays stopped; write only a plain monitor");
 			}
 		}
 	}
@@ -126,8 +127,8 @@ public class OperationChecks extends ResultChecks {
 							&& link.getValue().value().equals(ip.value()))).findFirst()
 					.filter(node -> effective(design).addressOwners().of(ip.value())
 							.filter(owner -> owner.kind() == AddressOwners.Kind.NODE).isEmpty())
-					.ifPresent(node -> at(Code.ADDRESS_IN_USE, ip.origin(), resource.id(), ip.value(),
-							"corosync uses it on " + node.value("name").orElse("a node")));
+					.ifPresent(node -> unlessStopped(Code.ADDRESS_IN_USE, resource, ip.origin(), resource.id(),
+							ip.value(), "corosync uses it on " + node.value("name").orElse("a node")));
 			// The design's own floating addresses are checked where they are written.
 			if (isConfigured(origin)) {
 				Optional.ofNullable(other).map(first -> "'" + first.id() + "' has it too")
@@ -137,7 +138,8 @@ public class OperationChecks extends ResultChecks {
 								.filter(owner -> !effective(design).services().floatingAddresses()
 										.containsValue(owner.address()))
 								.map(owner -> "it belongs to " + owner))
-						.ifPresent(why -> at(Code.ADDRESS_IN_USE, origin, resource.id(), ip.value(), why));
+						.ifPresent(why -> unlessStopped(Code.ADDRESS_IN_USE, resource, origin, resource.id(),
+								ip.value(), why));
 			}
 		}
 	}

@@ -22,6 +22,7 @@ import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.Origin;
 import org.clusterwright.model.findings.Code;
+import org.clusterwright.model.findings.Severity;
 import org.eclipse.xtext.validation.Check;
 
 /** Nothing but Pacemaker may start a resource, since only it knows which node has the storage and the address. */
@@ -75,8 +76,11 @@ public class OtherStarterChecks extends ResultChecks {
 	private void restartPolicy(CibResource resource, ContainerOptions container) {
 		for (Effective<String> policy : container.option("restart")) {
 			if (!policy.value().matches("no|never")) {
-				at(Code.STARTED_OUTSIDE, policy.origin(), "With --restart=" + policy.value() + ", "
-						+ resource.needs().type(), resource.id());
+				// Docker follows these at boot, so a node that was fenced starts the container again by itself.
+				boolean atBoot = resource.needs().type().equals("docker")
+						&& policy.value().matches("always|unless-stopped");
+				at(Code.STARTED_OUTSIDE, atBoot ? Severity.ERROR : Severity.WARNING, policy.origin(),
+						"With --restart=" + policy.value() + ", " + resource.needs().type(), resource.id());
 			}
 		}
 	}

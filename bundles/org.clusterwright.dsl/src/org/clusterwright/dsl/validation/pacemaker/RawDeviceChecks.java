@@ -1,17 +1,24 @@
 package org.clusterwright.dsl.validation.pacemaker;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 import org.clusterwright.dsl.validation.DslChecks;
 import org.clusterwright.dsl.validation.ForStack;
+import org.clusterwright.model.catalog.ManagedPart;
 import org.clusterwright.model.catalog.StackFamily;
+import org.clusterwright.model.data.StrandedData;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveFenceDevice;
+import org.clusterwright.model.effective.EffectiveResource;
+import org.clusterwright.model.effective.EffectiveService;
 import org.clusterwright.model.effective.PlannedDisk;
+import org.clusterwright.model.findings.Arg;
 import org.clusterwright.model.findings.Code;
+import org.clusterwright.model.findings.FixArg;
 import org.clusterwright.model.findings.Severity;
 import org.clusterwright.model.sbd.SbdReliance;
 import org.clusterwright.model.sbd.SbdVariable;
@@ -30,10 +37,10 @@ public class RawDeviceChecks extends DslChecks {
 					.filter(own -> SbdReliance.isAgent(own.agent().value())).findFirst()
 					.map(EffectiveFenceDevice::name);
 			Effective<String> place = fence.orElseGet(() -> SbdSettings.of(cluster).value(SbdVariable.SBD_DEVICE));
-			// Released designs with SBD as a primitive must still generate their files.
-			boolean isStated = fence.isEmpty();
+			// Where others manage the disks, the design may only have guessed whether one is shared.
+			boolean isGuess = fence.isEmpty() && !cluster.manages(ManagedPart.STORAGE);
 			sbdFault(cluster, device).ifPresent(why -> reportValue(Code.WRONG_BLOCK_DEVICE,
-					isStated ? Severity.WARNING : Severity.ERROR, place, place.origin().element(), "SBD", device, why));
+					isGuess ? Severity.WARNING : Severity.ERROR, place, place.origin().element(), "SBD", device, why));
 		}
 	}
 
@@ -50,23 +57,37 @@ public class RawDeviceChecks extends DslChecks {
 	@Check
 	public void aLunIsReplicated(Cluster design) {
 		EffectiveCluster cluster = effective(design);
-		if (cluster.replication().resources().isEmpty()) {
-			return;
+		for (EffectiveService service : cluster.services().all()) {
+			for (EffectiveResource used : service.all()) {
+				if (used.type().equals("iSCSILogicalUnit")) {
+					cluster.services().definition(used).parameter("path")
+							.ifPresent(path -> check(cluster, service, path.value()));
+				}
+			}
 		}
-		cluster.services().defined().stream().filter(resource -> resource.type().equals("iSCSILogicalUnit"))
-				.flatMap(lun -> lun.parameter("path").stream()).map(parameter -> parameter.value())
-				.forEach(path -> fault(cluster, path.value()).ifPresent(
-						why -> reportOrigin(Code.WRONG_BLOCK_DEVICE, path.origin(), "The LUN", path.value(), why)));
 	}
 
-	private static Optional<String> fault(EffectiveCluster cluster, String path) {
+	private void check(EffectiveCluster cluster, EffectiveService service, Effective<String> path) {
+		String device = path.value();
+		List<String> replicated = cluster.replication().resources().stream()
+				.map(resource -> resource.volume().device().value()).toList();
+		List<String> declaring = List.of();
+		String why;
 		// DrbdLinkChecks knows the links below /dev/drbd.
-		if (path.startsWith("/dev/drbd") && !path.startsWith("/dev/drbd/")
-				&& cluster.replication().at(path).isEmpty()) {
-			return Optional.of("is no DRBD device of this design; use that of the service's resource");
+		if (device.startsWith("/dev/drbd") && !device.startsWith("/dev/drbd/") && !replicated.isEmpty()
+				&& cluster.replication().at(device).isEmpty()) {
+			why = "is no DRBD device of this design; use that of the service's resource";
+		} else if (backingDisks(cluster).anyMatch(device::equals)) {
+			why = "is on one node only, so writes bypass DRBD; use the DRBD device";
+		} else if (service.nodes().size() > 1 && !StrandedData.isDeclared(service, device)
+				&& localDevices(cluster).anyMatch(device::equals)) {
+			why = "is on one node only, so a failover leaves its data behind; use a DRBD device or a shared disk";
+			declaring = List.of(service.name().value());
+		} else {
+			return;
 		}
-		return Stream.concat(backingDisks(cluster), localDevices(cluster)).filter(path::equals).findFirst()
-				.map(device -> "is on one node only, so writes bypass DRBD; use the DRBD device");
+		reportOrigin(Code.WRONG_BLOCK_DEVICE, path.origin(), "The LUN", Arg.of("path", device), why,
+				FixArg.of("old", List.of(device)), FixArg.of("instead", replicated), FixArg.of("service", declaring));
 	}
 
 	private static Stream<String> localDevices(EffectiveCluster cluster) {

@@ -48,6 +48,25 @@ public class ResultChecks extends DslChecks {
 		}
 	}
 
+	/** Reports a danger that lies in starting a resource. While that is disabled, it is only a warning. */
+	void unlessStopped(Code code, CibResource resource, Origin origin, Object... args) {
+		if (resource.meta("target-role").filter("Stopped"::equalsIgnoreCase).isPresent()) {
+			at(code, Severity.WARNING, origin, args);
+		} else {
+			at(code, Severity.ERROR, origin,
+					Stream.concat(Stream.of(args), Stream.of(CibRepair.stop(resource))).toArray());
+		}
+	}
+
+	/** As {@link #unlessStopped} if it is certain, and a warning otherwise. */
+	void ifCertain(boolean isCertain, Code code, CibResource resource, Origin origin, Object... args) {
+		if (isCertain) {
+			unlessStopped(code, resource, origin, args);
+		} else {
+			at(code, Severity.WARNING, origin, args);
+		}
+	}
+
 	/** Whether it comes from a {@code configure} block. */
 	static boolean isConfigured(Origin origin) {
 		return CibStatements.isWritten(origin);

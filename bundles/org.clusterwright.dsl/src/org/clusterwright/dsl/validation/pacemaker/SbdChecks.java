@@ -117,7 +117,7 @@ public class SbdChecks extends ResultChecks {
 							.orElse("") + advised + " s is usual");
 		}
 		if (sbd.waitsTooBriefly()) {
-			setting(Severity.WARNING, "msgwait", sbd.msgwait().map(time -> time + " s"), "the others may take over "
+			setting(Severity.ERROR, "msgwait", sbd.msgwait().map(time -> time + " s"), "the others may take over "
 					+ "before the watchdog has fired. Remove it, to get twice the timeout");
 		}
 		if (sbd.startDelay() == 0 && msgwait >= SbdSettings.QUICK_BOOT && (!cluster.manages(ManagedPart.BOOT)
@@ -143,11 +143,7 @@ public class SbdChecks extends ResultChecks {
 		}
 		long watchdog = Sbd.watchdogSeconds(cluster);
 		if (millis.get() < 2 * watchdog * 1000) {
-			// No watchdog timeout at all suits one that is shorter than the quorum device's sync timeout.
-			boolean impossible = Sbd.isDiskless(cluster) && millis.get() < Sbd.syncSeconds(cluster).orElse(0L) * 1000
-					|| SbdSettings.of(cluster).section().isPresent() && cluster.manages(ManagedPart.SYSTEM)
-							&& SbdSettings.of(cluster).reliance().outruns(watchdog);
-			reportValue(Code.SBD_TIMEOUT, impossible ? Severity.ERROR : Severity.WARNING, timeout.get(), design,
+			reportValue(Code.SBD_TIMEOUT, Severity.ERROR, timeout.get(), design,
 					watchdog, Arg.of("seconds", String.valueOf(2 * watchdog)));
 		}
 	}

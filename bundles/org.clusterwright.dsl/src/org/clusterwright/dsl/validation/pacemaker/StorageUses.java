@@ -1,6 +1,7 @@
 package org.clusterwright.dsl.validation.pacemaker;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -15,6 +16,7 @@ import org.clusterwright.model.constraints.CibResource;
 import org.clusterwright.model.constraints.ResourceGraph;
 import org.clusterwright.model.data.DataMount;
 import org.clusterwright.model.data.DataPlaces;
+import org.clusterwright.model.data.StrandedData;
 import org.clusterwright.model.design.DrbdResource;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
@@ -26,9 +28,17 @@ final class StorageUses {
 	/**
 	 * @param providers any one of them will do
 	 * @param what the device, path or service that is used
-	 * @param isGuess whether it is only text in a file that looks like a path
 	 */
-	record Use(CibResource user, List<CibResource> providers, Effective<String> what, boolean isGuess) {
+	record Use(CibResource user, List<CibResource> providers, Effective<String> what, Evidence evidence) {
+	}
+
+	enum Evidence {
+		/** The design says so. */
+		CERTAIN,
+		/** It is usual, but rests on something that the design does not show. */
+		LIKELY,
+		/** It is only text in a file that looks like a path. */
+		TEXT
 	}
 
 	private static final Pattern BY_RESOURCE = Pattern.compile("/dev/drbd/by-res/([^/]+).*");
@@ -40,6 +50,7 @@ final class StorageUses {
 	private final Map<String, List<CibResource>> providers = new HashMap<>();
 	private final Map<String, List<String>> drbdOfGroups = new HashMap<>();
 	private final Map<String, String> drbdOfDevices = new HashMap<>();
+	private final List<CibResource> primitives;
 	private final List<CibResource> mounts;
 	private final MadePaths otherVolumes;
 	private final List<Use> uses = new ArrayList<>();
@@ -47,7 +58,7 @@ final class StorageUses {
 	StorageUses(EffectiveCluster cluster, ResourceGraph graph) {
 		this.cluster = cluster;
 		places = DataPlaces.of(cluster);
-		List<CibResource> primitives = graph.resources().stream().filter(CibResource::isPrimitive).toList();
+		primitives = graph.resources().stream().filter(CibResource::isPrimitive).toList();
 		primitives.forEach(this::offer);
 		otherVolumes = new MadePaths(primitives.stream()
 				.filter(each -> Purpose.of(each) == Purpose.VOLUME && group(each).isEmpty()).toList());
@@ -106,7 +117,7 @@ final class StorageUses {
 		for (Effective<String> text : purpose == Purpose.SUPPORT ? List.<Effective<String>>of() : files.paths()) {
 			List<CibResource> found = mountAbove(user, text.value());
 			if (named.add(found) && !found.isEmpty() && !found.contains(user)) {
-				uses.add(new Use(user, found, new Effective<>(text.value(), user.element().origin()), true));
+				uses.add(new Use(user, found, new Effective<>(text.value(), user.element().origin()), Evidence.TEXT));
 			}
 		}
 		group(user).filter(group -> purpose == Purpose.VOLUME).ifPresent(group -> drbdOfGroups
@@ -123,8 +134,11 @@ final class StorageUses {
 
 	/** Its logs and table spaces can be anywhere, and no parameter names them. */
 	private void mountsOfDatabase(CibResource user) {
-		List<String> data = user.needs().dataDirectories().stream().map(path -> withoutSlash(path.value()) + "/")
-				.toList();
+		List<String> data = new ArrayList<>();
+		user.needs().dataDirectories().forEach(path -> data.add(withoutSlash(path.value()) + "/"));
+		if (data.isEmpty()) {
+			StrandedData.usualDirectories(user.agent()).forEach(path -> data.add(path + "/"));
+		}
 		if (data.isEmpty()) {
 			return;
 		}
@@ -139,16 +153,31 @@ final class StorageUses {
 		for (CibResource mount : mounts) {
 			String path = withoutSlash(mount.parameter("directory").orElseThrow());
 			boolean isBeside = mount.top() == user.top();
-			if (isBeside && isLastServer || data.stream().anyMatch(directory -> (path + "/").startsWith(directory)
-					|| isBeside && directory.startsWith(path + "/"))) {
-				use(user, new Effective<>(path, user.element().origin()), providersOf(places.mountsOf(path)));
+			boolean holdsIt = data.stream().flatMap(directory -> places.mountsOf(directory).stream())
+					.anyMatch(holder -> holder.point().equals(path));
+			if (holdsIt || isBeside && isLastServer || data.stream().anyMatch(
+					directory -> (path + "/").startsWith(directory) || isBeside && directory.startsWith(path + "/"))) {
+				use(user, new Effective<>(path, user.element().origin()), providersOf(places.mountsOf(path)),
+						holdsIt || data.stream().anyMatch((path + "/")::startsWith) && isOnlyDatabase(user));
 			}
 		}
 	}
 
+	/** A mount below the packaged directory may be that of another instance. */
+	private boolean isOnlyDatabase(CibResource user) {
+		List<String> usual = StrandedData.usualDirectories(user.agent());
+		return primitives.stream().noneMatch(other -> other != user
+				&& !Collections.disjoint(usual, StrandedData.usualDirectories(other.agent())));
+	}
+
 	private void use(CibResource user, Effective<String> what, List<CibResource> found) {
+		use(user, what, found, true);
+	}
+
+	private void use(CibResource user, Effective<String> what, List<CibResource> found, boolean isNamed) {
 		if (!found.isEmpty() && !found.contains(user)) {
-			uses.add(new Use(user, found, what, false));
+			boolean isCertain = isNamed && found != providers.get("undescribed drbd");
+			uses.add(new Use(user, found, what, isCertain ? Evidence.CERTAIN : Evidence.LIKELY));
 		}
 	}
 

@@ -23,8 +23,8 @@ final class ServiceSettings {
 
 	/** What every resource and guest takes. */
 	static final List<SettingSpec> OPERATIONS = operations();
-	static final Map<String, List<SettingSpec>> BLOCKS = Map.of("service", Stream.of(service(), needs(), ServiceLayout.SETTINGS).flatMap(List::stream).toList(),
-			"vmservice", Stream.of(service(), guest(), guestOperations()).flatMap(List::stream).toList());
+	static final Map<String, List<SettingSpec>> BLOCKS = Map.of("service", Stream.of(service(), needs(), SetupClause.PATHS, ServiceLayout.SETTINGS).flatMap(List::stream).toList(),
+			"vmservice", Stream.of(service(), guest(), SetupClause.PATHS, guestOperations()).flatMap(List::stream).toList());
 
 	private ServiceSettings() {
 	}

@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import org.clusterwright.model.catalog.ResourceAgents;
 import org.clusterwright.model.catalog.SettingSpec;
 import org.clusterwright.model.catalog.ValueType;
+import org.clusterwright.model.effective.SetupClause;
 
 /** Parameters of rgmanager and its services; those of resources come from their agents ({@link ResourceAgents}). */
 final class ServiceSettings {
@@ -56,7 +57,7 @@ final class ServiceSettings {
 	}
 
 	private static List<SettingSpec> service() {
-		return Stream.of(common(),
+		return Stream.of(common(), SetupClause.PATHS,
 				List.of(SettingSpec.of("priority", number(0, 1000), "Start order; 0 is last", AGENT).orElse("0"),
 						SettingSpec.of("nfslock", FLAG, "Workarounds for NFS locks", AGENT).orElse("no"),
 						SettingSpec.of("nfs-client-cache", FLAG, "Cache the export list", AGENT).orElse("no")),
@@ -64,7 +65,7 @@ final class ServiceSettings {
 	}
 
 	private static List<SettingSpec> vm() {
-		return Stream.of(common(),
+		return Stream.of(common(), SetupClause.PATHS,
 				List.of(SettingSpec.of("path", PATH, "Directory containing the guest definitions", AGENT),
 						SettingSpec.of("xmlfile", PATH, "Path of the guest definition", AGENT),
 						SettingSpec.of("migrate", word("live", "pause"), "Whether the guest keeps running during migration", AGENT).orElse("live"),

@@ -1,0 +1,140 @@
+package org.clusterwright.model.data;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+import org.clusterwright.model.effective.AgentNeeds;
+import org.clusterwright.model.effective.DataServers;
+import org.clusterwright.model.effective.Effective;
+import org.clusterwright.model.effective.EffectiveCluster;
+import org.clusterwright.model.effective.EffectiveResource;
+import org.clusterwright.model.effective.EffectiveService;
+import org.clusterwright.model.effective.ServerFiles;
+import org.clusterwright.model.effective.SetupClause;
+import org.clusterwright.model.failure.Companions;
+
+/** Finds the data that a service leaves behind when it fails over. */
+public final class StrandedData {
+	/**
+	 * @param isUsual   whether the path is only where the server keeps its data unless it is told otherwise
+	 * @param isCertain false if a file that the design lacks may put the data onto the service's storage
+	 */
+	public record Place(Effective<String> path, boolean isUsual, boolean isCertain) {
+	}
+
+	private final EffectiveCluster cluster;
+	private final EffectiveService service;
+	private final DataPlaces places;
+
+	private StrandedData(EffectiveCluster cluster, EffectiveService service) {
+		this.cluster = cluster;
+		this.service = service;
+		places = DataPlaces.of(cluster);
+	}
+
+	/** Empty for a guest, and for a service that cannot move. */
+	public static List<Place> of(EffectiveCluster cluster, EffectiveService service) {
+		if (service.isVm() || service.nodes().size() < 2) {
+			return List.of();
+		}
+		List<Place> found = new StrandedData(cluster, service).find();
+		found.removeIf(place -> isDeclared(service, place.path().value()));
+		return found;
+	}
+
+	/** Whether the service says that a path is shared, or may stay behind. */
+	public static boolean isDeclared(EffectiveService service, String path) {
+		for (String key : List.of(SetupClause.SHARED_PATH, SetupClause.LOCAL_PATH)) {
+			if (service.setup(key).stream().anyMatch(declared -> isWithin(path, declared.value()))) {
+				return true;
+			}
+		}
+		return false;
+	}
+
+	/** The file systems that the service has wherever it runs, its own first. */
+	public static List<DataMount> mountsOf(EffectiveCluster cluster, EffectiveService service) {
+		return new StrandedData(cluster, service).ownMounts();
+	}
+
+	/** Where a database keeps its files unless it is told otherwise, on one distribution or another. */
+	public static List<String> usualDirectories(String agent) {
+		List<String> packaged = DataServers.facts(agent, "data");
+		return (packaged.isEmpty() ? DataServers.facts(agent, "usual-data") : packaged).stream()
+				.map(fact -> fact.substring(fact.indexOf(':') + 1)).toList();
+	}
+
+	private List<Place> find() {
+		List<Place> found = new ArrayList<>();
+		List<DataPlace> known = places.of(service);
+		List<Effective<String>> packaged = PackagedDatabases.of(cluster, service);
+		for (DataPlace place : known) {
+			boolean isUsual = packaged.contains(place.path());
+			if (place.kind() != DataPlace.Kind.DEVICE && !moves(place.path().value())) {
+				found.add(new Place(place.path(), isUsual, !isUsual || knowsAllFiles() || ownMounts().isEmpty()));
+			}
+		}
+		for (EffectiveResource used : service.all()) {
+			cluster.stack().agentNeeds(cluster, cluster.services().definition(used))
+					.flatMap(agent -> usualPlace(agent, known)).ifPresent(found::add);
+		}
+		return found;
+	}
+
+	/** For a server whose directory the design does not name. Without any storage, it is lost wherever it lies. */
+	private Optional<Place> usualPlace(AgentNeeds agent, List<DataPlace> known) {
+		List<String> packaged = DataServers.facts(agent.agent(), "data");
+		List<String> usual = new ArrayList<>(usualDirectories(agent.agent()));
+		boolean isPostgres = usual.stream().anyMatch(path -> path.startsWith("/var/lib/pgsql"));
+		if (usual.isEmpty() || places.of(agent).stream().anyMatch(place -> place.path().isSet())
+				|| known.stream().anyMatch(place -> usual.stream().anyMatch(at -> isWithin(place.path().value(), at))
+						|| isPostgres && place.path().value().startsWith("/var/lib/postgresql/"))) {
+			return Optional.empty();
+		}
+		String directory = isPostgres ? cluster.stack().conventions().postgresql().directory() : usual.getFirst();
+		Effective<String> path = new Effective<>(directory, agent.origin());
+		List<DataMount> own = ownMounts();
+		if (own.isEmpty()) {
+			return Optional.of(new Place(path, true, true));
+		}
+		usual.add(directory);
+		boolean mayBeMounted = usual.stream()
+				.anyMatch(at -> moves(at) || own.stream().anyMatch(mount -> isWithin(mount.point(), at)));
+		if (mayBeMounted || PackagedDatabases.mayBeElsewhere(cluster, service)
+				|| !new ServerFiles(cluster, agent).directories().isEmpty()) {
+			return Optional.empty();
+		}
+		return Optional.of(new Place(path, true, !packaged.isEmpty() && knowsAllFiles()));
+	}
+
+	/** An imported design lacks the servers' own files. */
+	private boolean knowsAllFiles() {
+		return cluster.unmanaged().isEmpty();
+	}
+
+	private boolean moves(String path) {
+		return places.mountsOf(path).stream().anyMatch(mount -> mount.isShared() || follows(mount));
+	}
+
+	private List<DataMount> ownMounts() {
+		List<DataMount> own = new ArrayList<>(places.mounts().stream().filter(this::isMountedByIt).toList());
+		places.mounts().stream().filter(mount -> !own.contains(mount) && follows(mount)).forEach(own::add);
+		places.mounts().stream().filter(mount -> !own.contains(mount) && mount.isShared()).forEach(own::add);
+		return own;
+	}
+
+	private boolean isMountedByIt(DataMount mount) {
+		return places.servicesOf(mount).stream().anyMatch(owner -> owner.design() == service.design());
+	}
+
+	private boolean follows(DataMount mount) {
+		return isMountedByIt(mount)
+				|| places.servicesOf(mount).stream().anyMatch(owner -> Companions.in(cluster).areTied(service, owner));
+	}
+
+	private static boolean isWithin(String path, String directory) {
+		String above = DataPlaces.plain(directory);
+		return (DataPlaces.plain(path) + "/").startsWith(above.endsWith("/") ? above : above + "/");
+	}
+}

@@ -1,0 +1,126 @@
+package org.clusterwright.tests.fixes;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.DynamicTest.dynamicTest;
+
+import java.util.List;
+import java.util.stream.Stream;
+
+import org.clusterwright.dsl.ide.ParsedDesign;
+import org.clusterwright.dsl.ide.fixes.QuickFixes;
+import org.clusterwright.model.findings.Code;
+import org.clusterwright.model.findings.Finding;
+import org.clusterwright.model.findings.Severity;
+import org.clusterwright.tests.Designs;
+import org.clusterwright.tests.results.ResultCase;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
+
+/** What loses data or is certain to fail is an error, and a guess is a warning. */
+class DangerTest {
+	@Test
+	void everyDangerHasAQuickFix() {
+		assertEquals(List.of(),
+				Stream.of(Code.values()).filter(code -> code.harm().isPresent() && !QuickFixes.mayCure(code)).toList());
+	}
+
+	@TestFactory
+	Stream<DynamicTest> itIsAnErrorThatNoSilenceHides() {
+		return DangerCases.all().stream().map(each -> dynamicTest(each.rule(), () -> {
+			Code code = Code.of(each.rule().replaceFirst("/.*", "")).orElseThrow();
+			String entry = code.id() + " \"Accepted.\" ";
+			String text = each.text().contains("silence {") ? each.text().replace("silence {", "silence { " + entry)
+					: add(each.text(), "silence { " + entry + "}");
+			assertTrue(severities(text, code).contains(Severity.ERROR), () -> Designs.codes(text).toString());
+			assertEquals(List.of(), severities(text, Code.SILENCE_REFUSED));
+		}));
+	}
+
+	@Test
+	void aSilenceThatIsLeftOverBlocksNothing() {
+		ParsedDesign design = validate(ResultCase.with("silence { never-starts \"Accepted.\" }\n"));
+		assertFalse(design.hasErrors());
+		assertTrue(design.findings().stream().anyMatch(finding -> finding.code() == Code.SILENCE_UNUSED));
+	}
+
+	@TestFactory
+	Stream<DynamicTest> noDatabaseFailsOverWithoutItsData() {
+		return Stream.of("mariadb", "mysql", "postgresql@15-main", "redis-server", "valkey-server", "mongod", "etcd")
+				.flatMap(unit -> Stream.of(DangerCases.DATABASE.replace("mariadb", unit),
+						ResultCase.with("primitive db systemd:" + unit + "\n")))
+				.map(text -> dynamicTest(text.lines().toList().reversed().get(1), () -> assertEquals(
+						List.of(Severity.ERROR), severities(text, Code.DATA_STAYS_BEHIND))));
+	}
+
+	@Test
+	void aStatementCoversOnlyItsOwnServiceAndPath() {
+		String shared = DangerCases.DATABASE.replace("service db {", "service db { shared-path /var/lib");
+		assertEquals(List.of(), severities(shared, Code.DATA_STAYS_BEHIND));
+		assertEquals(List.of(Severity.ERROR),
+				severities(shared.replace("/var/lib", "/var/lib/my"), Code.DATA_STAYS_BEHIND));
+		assertEquals(List.of(Severity.ERROR),
+				severities(add(shared, "primitive cache systemd:redis-server"), Code.DATA_STAYS_BEHIND));
+	}
+
+	@Test
+	void dataThatStaysOnItsNodeOrMovesIsNoProblem() {
+		assertEquals(List.of(), severities(ResultCase.with("service db per node { start systemd mariadb }\n"),
+				Code.DATA_STAYS_BEHIND));
+		assertEquals(List.of(), severities(DangerCases.STORED.replace("/srv/db", "/var/lib/mysql"),
+				Code.DATA_STAYS_BEHIND));
+		assertEquals(List.of(), severities(DangerCases.STORED.replace("/srv/db", "/var/lib/mongo")
+				.replace("mariadb", "mongod"), Code.DATA_STAYS_BEHIND));
+	}
+
+	@Test
+	void aDirectoryThatAnUnreadFileMaySetIsAGuess() {
+		assertEquals(List.of(Severity.ERROR), severities(DangerCases.STORED, Code.DATA_STAYS_BEHIND));
+		assertEquals(List.of(Severity.WARNING),
+				severities(add(DangerCases.STORED, "manages resources, corosync"), Code.DATA_STAYS_BEHIND));
+		assertEquals(List.of(Severity.WARNING),
+				severities(DangerCases.STORED.replace("mariadb", "mongod"), Code.DATA_STAYS_BEHIND));
+	}
+
+	@Test
+	void whatRestsOnLinesThatWereNotImportedIsAGuess() {
+		assertEquals(List.of(Severity.WARNING),
+				severities(add(DangerCases.DATABASE, "not-imported lines"), Code.DATA_STAYS_BEHIND));
+	}
+
+	@Test
+	void curingOneDangerDoesNotExcuseAnother() {
+		ParsedDesign earlier = validate(DangerCases.DATABASE);
+		assertEquals(List.of(), validate(add(DangerCases.DATABASE, "totem { token 7s }")).errorsBeyond(earlier));
+		assertEquals(List.of(Code.DATA_STAYS_BEHIND), validate(DangerCases.DATABASE.replace("mariadb", "redis-server"))
+				.errorsBeyond(earlier).stream().map(Finding::code).toList());
+	}
+
+	@Test
+	void theEndOfAChainThatCannotFailOverIsNamed() {
+		String chain = DangerCases.STORED.replaceFirst("(?s)start ip .*mariadb } }", "")
+				.replace("on nic eth0 cluster", "on nic eth0 cluster  network lan 10.1.0.0/24 on nic eth1")
+				.replace("nic eth0  method", "nic eth0  nic eth1  method");
+		chain = add(chain, "service mail { runs-with service:db  start systemd postfix }\n"
+				+ "service front { runs-with service:mail  start ip 10.1.0.60/24 { monitor-link yes } }");
+		assertEquals(List.of(Severity.WARNING), severities(chain, Code.FOLLOWER_PINNED));
+		assertEquals(List.of(), severities(chain.replace("debian12", "debian13"), Code.FOLLOWER_PINNED));
+		assertEquals(List.of(), severities(chain.replace("service:mail", "service:db"), Code.FOLLOWER_PINNED));
+	}
+
+	private static String add(String design, String statement) {
+		int end = design.lastIndexOf('}');
+		return design.substring(0, end) + statement + "\n}\n";
+	}
+
+	private static ParsedDesign validate(String text) {
+		return Designs.LANGUAGE.validate(text);
+	}
+
+	private static List<Severity> severities(String text, Code code) {
+		return validate(text).findings().stream().filter(finding -> finding.code() == code).map(Finding::severity)
+				.toList();
+	}
+}
