@@ -154,7 +154,7 @@ public final class ClusterChanges implements AutoCloseable {
 		if (!Collector.supports(stack.name())) {
 			throw new IOException("apply installs no packages with the stack " + stack.name());
 		}
-		cargo = Optional.of(CargoFolder.read(folder, stack, PackingList.of(design.cluster(), design.plan(), true)));
+		cargo = Optional.of(CargoFolder.read(folder, stack, PackingList.of(design.cluster(), design.plan())));
 	}
 
 	private String buildQuestions(Design design, String node) {

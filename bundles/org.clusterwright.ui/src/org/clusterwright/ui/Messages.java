@@ -146,7 +146,6 @@ public final class Messages extends NLS {
 	public static String export_formatTar;
 	public static String export_keep;
 	public static String export_lowerVersion;
-	public static String export_managedOnly;
 	public static String export_node;
 	public static String export_nodeIncomplete;
 	public static String export_nodes;

@@ -47,7 +47,7 @@ public final class CargoSteps {
 	}
 
 	private static List<PackingItem> supplies(Design design, Cargo cargo) {
-		return PackingList.of(design.cluster(), design.plan(), true).items().stream()
+		return PackingList.of(design.cluster(), design.plan()).items().stream()
 				.filter(item -> !cargo.pathsOf(item).isEmpty()).toList();
 	}
 

@@ -38,7 +38,7 @@ final class SuppliedText {
 		this.earlier = earlier;
 		this.out = out;
 		files = SuppliedFile.in(shipment);
-		Set<String> needed = files.isEmpty() ? Set.of() : PackingList.of(earlier.cluster(), earlier.plan(), false)
+		Set<String> needed = files.isEmpty() ? Set.of() : PackingList.of(earlier.cluster(), earlier.plan())
 				.of(PackingItem.Kind.FILE).stream().map(PackingItem::name).collect(Collectors.toSet());
 		renewed = files.stream().filter(file -> needed.contains(file.item().name())).toList();
 	}

@@ -111,7 +111,7 @@ final class Collect implements Verb {
 		if (change.filter(procedure -> !procedure.obstacles().isEmpty()).isPresent()) {
 			return FINDINGS;
 		}
-		PackingList list = PackingList.of(change.map(ChangeProcedure::earlier), cluster, plan.get(), false);
+		PackingList list = PackingList.of(change.map(ChangeProcedure::earlier), cluster, plan.get());
 		if (!arguments.has(LIST)) {
 			if (change.filter(old -> old.earlier().cluster().stack().name() != cluster.stack().name()).isPresent()) {
 				throw new UsageException("an upgrade of the system cannot be collected; it needs a mirror");

@@ -41,7 +41,6 @@ final class Export implements Verb {
 	private static final String WITH_SECRETS = "--with-secrets";
 	private static final String SIGN = "--sign";
 	private static final String SIGN_PASSPHRASE = "--sign-passphrase-file";
-	private static final String MANAGED_ONLY = "--managed-only";
 	private static final String JSON = "--json";
 
 	private final Supplier<ClusterLanguage> language;
@@ -83,7 +82,7 @@ final class Export implements Verb {
 				  --sign KEY             sign the bundles with an RSA key from gpg --export-secret-keys --armor (owned by you, mode 0600)
 				  --sign-passphrase-file FILE  like --passphrase-file, for the signing key
 				  --since OLD            add change.html and change.md: the steps from the design OLD to this one, and back
-				  --managed-only         leave out what the design only describes, as apply does
+				  --managed-only         leave out what the design only describes; this is the default
 				  --json                 print problems, written archives and warnings as one JSON object
 				""";
 	}
@@ -126,8 +125,7 @@ final class Export implements Verb {
 		}
 		Optional<SecretSeal> seal = secrets.isEmpty() ? Optional.empty() : Optional.of(seal(secrets.get(), arguments, streams));
 		BundleRequest request = new BundleRequest(fileName(source), planned.design(), plan.get(), arguments.values(NODE), format, directory,
-				arguments.value(PACKAGES).map(Path::of), seal, time(planned, streams))
-				.withManagedOnly(arguments.has(MANAGED_ONLY));
+				arguments.value(PACKAGES).map(Path::of), seal, time(planned, streams));
 		Optional<BundleSigner> signer = signer(arguments, streams);
 		EarlierExport earlier = EarlierExport.of(request);
 		if (stale.stream().noneMatch(f -> f.code() == Code.VERSION_NOT_RAISED)) {

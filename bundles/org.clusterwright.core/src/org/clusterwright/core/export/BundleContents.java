@@ -80,8 +80,8 @@ final class BundleContents {
 		cluster = Stacks.effective(request.design().root().orElseThrow());
 		gates = new InstallGuards(cluster);
 		sources = new FileSources(request.design());
-		needed = !request.managedOnly() || cluster.manages(ManagedPart.PACKAGES) ? cluster.packages() : List.of();
-		PackingList list = PackingList.of(change.map(BundledChange::earlier), cluster, request.plan(), request.managedOnly());
+		needed = cluster.manages(ManagedPart.PACKAGES) ? cluster.packages() : List.of();
+		PackingList list = PackingList.of(change.map(BundledChange::earlier), cluster, request.plan());
 		usersFiles = Stream.concat(list.of(Kind.FILE).stream(), list.of(Kind.RENEWAL).stream()).toList();
 		shipment = shipment(request, cluster, list);
 		cargo = shipment.cargo().isPresent() ? shipment.cargo().get().entries(read) : List.of();
@@ -91,7 +91,7 @@ final class BundleContents {
 			ParallelTask<List<BundleEntry>> others = ParallelTask.of(() -> testPlanAndDiagrams(request));
 			others.start();
 			// The runbook is for a whole build, also in the bundles of a change.
-			Shipment whole = change.isEmpty() ? shipment : shipment(request, cluster, PackingList.of(cluster, request.plan(), request.managedOnly()), shipment.cargo());
+			Shipment whole = change.isEmpty() ? shipment : shipment(request, cluster, PackingList.of(cluster, request.plan()), shipment.cargo());
 			addBuild(new PackingText(cluster, whole, request.format()));
 			change.ifPresent(this::addChange);
 			documents.add(BundleEntry.of("packing.txt", FILE, PackingFiles.listText(shipment)));
@@ -116,7 +116,7 @@ final class BundleContents {
 		document("runbook", packing.withSealedSecrets(runbook.document()));
 		next.dependOn(request.plan());
 		next.dependOn(cargo.stream().filter(entry -> entry.path().startsWith("supplied/")).toList());
-		if (!request.managedOnly()) {
+		if (cluster.unmanaged().isEmpty()) {
 			next.add("build", runbook.steps(), RunbookCluster.nodeNames(cluster.nodes()), packing);
 		}
 	}
@@ -146,8 +146,7 @@ final class BundleContents {
 
 	private BundleContents earlier(EarlierVersion earlier) throws IOException {
 		BundleContents contents = new BundleContents(new BundleRequest("", earlier.design(), earlier.plan(), List.of(), request.format(),
-				request.directory(), Optional.empty(), request.seal(), request.time())
-				.withManagedOnly(request.managedOnly()), Optional.empty(), false);
+				request.directory(), Optional.empty(), request.seal(), request.time()), Optional.empty(), false);
 		// After going back, a first apply looks for the design that the node has.
 		contents.addDesign();
 		return contents;
@@ -183,7 +182,7 @@ final class BundleContents {
 			missingSecrets.addAll(back.get().missingSecrets);
 		}
 		Set<String> secrets = new TreeSet<>();
-		List<NativeFile> files = request.managedOnly() ? ManagedFiles.in(tree, cluster) : tree.files();
+		List<NativeFile> files = ManagedFiles.in(tree, cluster);
 		// Including those that a step fills in: they are piped to it from secrets.gpg.
 		files.forEach(f -> secrets.addAll(Secrets.namesIn(f.content().text())));
 		Manifest manifest = new Manifest(gates, sources);

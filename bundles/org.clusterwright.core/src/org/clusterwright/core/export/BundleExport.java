@@ -141,7 +141,7 @@ public final class BundleExport {
 	/** The bundle of each node of the plan, with its managed files and scripts but no documents. Nothing is written. */
 	public static List<Bundle> installers(ParsedDesign design, Plan plan) throws IOException {
 		BundleContents contents = new BundleContents(new BundleRequest("", design, plan, List.of(), BundleFormat.TAR_GZ,
-				Path.of(""), Optional.empty(), Optional.empty(), 0).withManagedOnly(true), Optional.empty(), false);
+				Path.of(""), Optional.empty(), Optional.empty(), 0), Optional.empty(), false);
 		List<Bundle> bundles = new ArrayList<>();
 		for (NodeTree tree : plan.trees()) {
 			bundles.add(contents.of(tree));
@@ -347,9 +347,8 @@ public final class BundleExport {
 		}
 		List<String> unmanaged = described.keySet().stream().map(ManagedPart::word).toList();
 		if (!unmanaged.isEmpty()) {
-			warnings.add("the bundles " + (request.managedOnly() ? "leave out" : "also install")
-					+ " what the design does not manage: " + String.join(", ", unmanaged) + (request.managedOnly() ? ""
-							: ". For nodes that already run, export only the managed part (--managed-only)"));
+			warnings.add("the bundles leave out what the design does not manage: " + String.join(", ", unmanaged)
+					+ ". To build new nodes from the design, delete its line \"manages\"");
 		}
 		if (!contents.cluster().stack().name().hasSystem()) {
 			warnings.add("the bundles cannot build a cluster, because " + ClusterVersions.NO_SYSTEM

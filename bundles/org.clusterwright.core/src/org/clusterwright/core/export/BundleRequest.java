@@ -18,10 +18,9 @@ import org.clusterwright.model.findings.Finding;
  * What to export, where to and how. {@code plan} is the one that was shown: nothing is generated again. {@code fileName} is the design's, without its folder.
  * {@code nodes} are names; where there are none, all nodes and the cluster as a whole are exported. {@code packages} is the folder of the user's RPM files.
  * {@code seal} is there where the bundles shall carry values of secrets, {@code signer} where they shall be signed. {@code time} of all files is in seconds since 1970; see {@link BundleTime}.
- * {@code managedOnly} leaves out what the design only describes.
  */
 public record BundleRequest(String fileName, ParsedDesign design, Plan plan, List<String> nodes, BundleFormat format, Path directory, Optional<Path> packages,
-		Optional<SecretSeal> seal, Optional<BundleSigner> signer, long time, boolean managedOnly) {
+		Optional<SecretSeal> seal, Optional<BundleSigner> signer, long time) {
 	public BundleRequest {
 		Objects.requireNonNull(fileName);
 		Objects.requireNonNull(design);
@@ -32,13 +31,6 @@ public record BundleRequest(String fileName, ParsedDesign design, Plan plan, Lis
 		Objects.requireNonNull(seal);
 		Objects.requireNonNull(signer);
 		nodes = List.copyOf(nodes);
-	}
-
-	/** With all generated files. */
-	public BundleRequest(String fileName, ParsedDesign design, Plan plan, List<String> nodes, BundleFormat format,
-			Path directory, Optional<Path> packages, Optional<SecretSeal> seal, Optional<BundleSigner> signer,
-			long time) {
-		this(fileName, design, plan, nodes, format, directory, packages, seal, signer, time, false);
 	}
 
 	/** Without a signature. */
@@ -58,10 +50,6 @@ public record BundleRequest(String fileName, ParsedDesign design, Plan plan, Lis
 
 	public BundleRequest signedBy(BundleSigner other) {
 		return new BundleRequest(fileName, design, plan, nodes, format, directory, packages, seal, Optional.of(other),
-				time, managedOnly);
-	}
-
-	public BundleRequest withManagedOnly(boolean isOn) {
-		return new BundleRequest(fileName, design, plan, nodes, format, directory, packages, seal, signer, time, isOn);
+				time);
 	}
 }

@@ -14,8 +14,11 @@ import org.clusterwright.core.bundle.BundleArchive;
 import org.clusterwright.core.bundle.BundleEntry;
 import org.clusterwright.core.bundle.BundleFormat;
 import org.clusterwright.core.bundle.BundlePath;
+import org.clusterwright.core.plan.ManagedFiles;
 import org.clusterwright.core.plan.NodeTree;
 import org.clusterwright.model.design.Cluster;
+import org.clusterwright.model.effective.EffectiveCluster;
+import org.clusterwright.model.stack.Stacks;
 
 /**
  * What an export would do to the bundles that are in its directory already.
@@ -79,8 +82,9 @@ public record EarlierExport(OptionalLong version, List<String> deleted) {
 		if (written != now) {
 			return written > now ? OptionalLong.of(written) : OptionalLong.empty();
 		}
+		EffectiveCluster cluster = Stacks.effective(request.design().root().orElseThrow());
 		List<String> sums = request.plan().trees().stream().filter(tree -> isOf(name, tree.name()))
-				.flatMap(tree -> tree.files().stream())
+				.flatMap(tree -> ManagedFiles.in(tree, cluster).stream())
 				.map(file -> BundleEntry.of(BundlePath.of(file), file.mode(), file.content().text()).sha256()).toList();
 		return FILE_SUM.matcher(manifest).results().map(sum -> sum.group(1)).toList().equals(sums)
 				? OptionalLong.empty() : OptionalLong.of(written);

@@ -25,7 +25,7 @@ public record ChangeProcedure(BundledChange change, List<String> obstacles) {
 
 	/** For bundles that carry only the generated files. */
 	public Document document(EffectiveCluster cluster, Plan plan) {
-		Shipment shipment = Shipment.empty(cluster, PackingList.of(Optional.of(earlier()), cluster, plan, false));
+		Shipment shipment = Shipment.empty(cluster, PackingList.of(Optional.of(earlier()), cluster, plan));
 		return change.procedure().apply(new PackingText(cluster, shipment, BundleFormat.TAR_GZ));
 	}
 }

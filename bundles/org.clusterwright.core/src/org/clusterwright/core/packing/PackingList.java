@@ -34,15 +34,15 @@ public record PackingList(List<PackingItem> items) {
 		items = joined.values().stream().sorted(Comparator.comparing(PackingItem::kind)).toList();
 	}
 
-	/** @param managedOnly whether to leave out what the design only describes */
-	public static PackingList of(EffectiveCluster cluster, Plan plan, boolean managedOnly) {
+	/** Without what the design only describes. */
+	public static PackingList of(EffectiveCluster cluster, Plan plan) {
 		List<PackingItem> items = new ArrayList<>();
-		if (!managedOnly || cluster.manages(ManagedPart.PACKAGES)) {
+		if (cluster.manages(ManagedPart.PACKAGES)) {
 			items.addAll(packages(cluster));
 		}
 		items.addAll(Supplies.of(cluster));
 		for (NodeTree tree : plan.trees()) {
-			for (NativeFile file : managedOnly ? ManagedFiles.in(tree, cluster) : tree.files()) {
+			for (NativeFile file : ManagedFiles.in(tree, cluster)) {
 				items.addAll(secrets(file, tree, ""));
 			}
 		}
@@ -50,18 +50,17 @@ public record PackingList(List<PackingItem> items) {
 	}
 
 	/** For a change, if there is an earlier design. */
-	public static PackingList of(Optional<EarlierVersion> earlier, EffectiveCluster cluster, Plan plan,
-			boolean managedOnly) {
-		return earlier.isPresent() ? since(earlier.get(), cluster, plan, managedOnly) : of(cluster, plan, managedOnly);
+	public static PackingList of(Optional<EarlierVersion> earlier, EffectiveCluster cluster, Plan plan) {
+		return earlier.isPresent() ? since(earlier.get(), cluster, plan) : of(cluster, plan);
 	}
 
 	/** Only what the nodes do not have from an earlier design, and the secrets that the change asks for again. */
-	private static PackingList since(EarlierVersion earlier, EffectiveCluster cluster, Plan plan, boolean managedOnly) {
+	private static PackingList since(EarlierVersion earlier, EffectiveCluster cluster, Plan plan) {
 		EffectiveCluster old = earlier.cluster();
 		Map<String, List<String>> had = new HashMap<>();
-		of(old, earlier.plan(), managedOnly).items.forEach(item -> had.put(item.key(), item.nodes()));
+		of(old, earlier.plan()).items.forEach(item -> had.put(item.key(), item.nodes()));
 		List<PackingItem> items = new ArrayList<>();
-		for (PackingItem item : of(cluster, plan, managedOnly).items) {
+		for (PackingItem item : of(cluster, plan).items) {
 			List<String> lacking = new ArrayList<>(item.nodes());
 			lacking.removeAll(had.getOrDefault(item.key(), List.of()));
 			if (!lacking.isEmpty() || !had.containsKey(item.key())) {

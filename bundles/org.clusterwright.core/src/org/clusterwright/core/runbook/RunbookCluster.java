@@ -43,7 +43,7 @@ public record RunbookCluster(EffectiveCluster cluster, Plan plan, BundleFormat f
 	}
 
 	public PackingText packing() {
-		return new PackingText(cluster, shipment().orElseGet(() -> Shipment.empty(cluster, PackingList.of(cluster, plan, false))), format);
+		return new PackingText(cluster, shipment().orElseGet(() -> Shipment.empty(cluster, PackingList.of(cluster, plan))), format);
 	}
 
 	/** Whether the build takes its packages from the bundles. */

@@ -37,16 +37,15 @@ import org.clusterwright.remote.local.LocalMachine;
  * A first installation or a change, on its way to a site. Each call makes effective values of its own, so any thread
  * may ask. Most calls are too slow for the UI thread.
  *
- * @param managedOnly    whether to leave out what the design only describes
  * @param change         empty for a first installation
  * @param earlierVersion the one that the change starts from; its way back may have a higher one
  */
-public record Delivery(ParsedDesign design, Plan plan, boolean managedOnly, Optional<BundledChange> change,
+public record Delivery(ParsedDesign design, Plan plan, Optional<BundledChange> change,
 		OptionalLong earlierVersion) {
 
 	/** A first installation. */
-	public Delivery(ParsedDesign design, Plan plan, boolean managedOnly) {
-		this(design, plan, managedOnly, Optional.empty(), OptionalLong.empty());
+	public Delivery(ParsedDesign design, Plan plan) {
+		this(design, plan, Optional.empty(), OptionalLong.empty());
 	}
 
 	/** @throws IOException if the change cannot be made, with each reason on a line */
@@ -57,7 +56,7 @@ public record Delivery(ParsedDesign design, Plan plan, boolean managedOnly, Opti
 		if (!procedure.obstacles().isEmpty()) {
 			throw new IOException(String.join("\n", procedure.obstacles()));
 		}
-		return new Delivery(design, plan, managedOnly, Optional.of(procedure.change()),
+		return new Delivery(design, plan, Optional.of(procedure.change()),
 				OptionalLong.of(versionOf(earlier)));
 	}
 
@@ -182,8 +181,9 @@ public record Delivery(ParsedDesign design, Plan plan, boolean managedOnly, Opti
 
 	/** The new guests that would boot from an empty disk, because they have nothing to install from. */
 	public List<String> guestsWithoutSystem() {
-		List<String> names = new ArrayList<>(managedOnly && change.isEmpty() ? List.of()
-				: Shortfall.guestsWithoutSystem(cluster()));
+		EffectiveCluster cluster = cluster();
+		boolean makesGuests = cluster.unmanaged().isEmpty() || change.isPresent();
+		List<String> names = new ArrayList<>(makesGuests ? Shortfall.guestsWithoutSystem(cluster) : List.of());
 		change.ifPresent(since -> since.earlier().cluster().guests().all()
 				.forEach(guest -> names.remove(guest.name().value())));
 		return names;
@@ -199,7 +199,7 @@ public record Delivery(ParsedDesign design, Plan plan, boolean managedOnly, Opti
 	}
 
 	private PackingList list(EffectiveCluster cluster) {
-		return PackingList.of(change.map(BundledChange::earlier), cluster, plan, managedOnly);
+		return PackingList.of(change.map(BundledChange::earlier), cluster, plan);
 	}
 
 	private EffectiveCluster cluster() {

@@ -80,7 +80,7 @@ final class ExportSource {
 	 * @return empty if the user cancels
 	 * @throws IOException with the reasons why that change cannot be exported
 	 */
-	Optional<Delivery> prepare(Shell shell, Optional<Path> since, Path folder, boolean managedOnly) throws IOException {
+	Optional<Delivery> prepare(Shell shell, Optional<Path> since, Path folder) throws IOException {
 		if (since.isEmpty() && ready.snapshot().design().hasErrors()) {
 			throw new IOException(ReadyDesign.refusing(ready.snapshot()).reason());
 		}
@@ -89,19 +89,19 @@ final class ExportSource {
 		if (since.isPresent() && earlier.isEmpty()) {
 			return Optional.empty();
 		}
-		Delivery asShown = firstInstallation(managedOnly);
+		Delivery asShown = firstInstallation();
 		Optional<OptionalLong> taken = Waiting.on(Messages.export_comparing,
 				canceled -> asShown.versionToExceed(new VersionFolders(folder), earlier));
 		if (taken.isEmpty() || taken.get().isPresent() && !settleVersion(shell, taken.get().getAsLong())) {
 			return Optional.empty();
 		}
-		Delivery settled = firstInstallation(managedOnly);
+		Delivery settled = firstInstallation();
 		return earlier.isEmpty() ? Optional.of(settled) : SlowWork.await(ExportMessages.planning,
 				() -> settled.since(earlier.get(), DesignServices.language()));
 	}
 
-	private Delivery firstInstallation(boolean managedOnly) {
-		return new Delivery(ready.snapshot().design(), ready.plan(), managedOnly);
+	private Delivery firstInstallation() {
+		return new Delivery(ready.snapshot().design(), ready.plan());
 	}
 
 	/** False if the user cancels. */

@@ -116,8 +116,7 @@ public final class ExportWizard extends Wizard implements IExportWizard {
 
 	private boolean prepare() {
 		try {
-			Optional<Delivery> delivery = source.prepare(getShell(), target.since(), target.directory(),
-					target.isManagedOnly());
+			Optional<Delivery> delivery = source.prepare(getShell(), target.since(), target.directory());
 			delivery.ifPresent(packing::use);
 			if (delivery.isEmpty() && source.hasChanged()) {
 				beginAgain();
@@ -148,7 +147,7 @@ public final class ExportWizard extends Wizard implements IExportWizard {
 		try {
 			request = new BundleRequest(file().getName(), delivery.design(), delivery.plan(), target.nodes(),
 					target.format(), new VersionFolders(target.directory()).next(version), packing.fields().folder(),
-					secrets.seal(), secrets.signer(), BundleTime.of(System.getenv(), version), delivery.managedOnly());
+					secrets.seal(), secrets.signer(), BundleTime.of(System.getenv(), version));
 		} catch (IllegalArgumentException e) {
 			packing.setErrorMessage(e.getMessage());
 			return false;

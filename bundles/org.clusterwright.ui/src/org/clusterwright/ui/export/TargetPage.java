@@ -46,7 +46,6 @@ final class TargetPage extends WizardPage {
 	private KindFields kind;
 	private PathField directory;
 	private Table nodeTable;
-	private Button managedOnly;
 	private Button online;
 	private Composite guests;
 	private BundleFormat format;
@@ -89,16 +88,6 @@ final class TargetPage extends WizardPage {
 		GridDataFactory.fillDefaults().span(3, 1).applyTo(note);
 		formats(page);
 		nodes(page);
-		if (!design.snapshot().effective().orElseThrow().unmanaged().isEmpty()) {
-			managedOnly = new Button(page, SWT.CHECK);
-			managedOnly.setText(Messages.export_managedOnly);
-			managedOnly.setSelection(true);
-			managedOnly.addListener(SWT.Selection, e -> {
-				labelNodes();
-				check();
-			});
-			GridDataFactory.swtDefaults().span(3, 1).applyTo(managedOnly);
-		}
 		warnOfGuests(page);
 		labelNodes();
 		setControl(page);
@@ -178,7 +167,7 @@ final class TargetPage extends WizardPage {
 			NodeTree tree = design.plan().trees().get(i);
 			boolean complete = design.snapshot().design().exportBlocker(List.of(tree.name())).isEmpty();
 			nodeTable.getItem(i).setText(NLS.bind(complete ? Messages.export_node : Messages.export_nodeIncomplete,
-					tree.name(), (isManagedOnly() ? ManagedFiles.in(tree, cluster) : tree.files()).size()));
+					tree.name(), ManagedFiles.in(tree, cluster).size()));
 		}
 	}
 
@@ -188,7 +177,7 @@ final class TargetPage extends WizardPage {
 		Optional<String> problem = kind.complaint().or(directory::complaintOfTarget).or(() -> checked.isEmpty() ? Optional.of(Messages.export_noNodes) : Optional.empty())
 				.or(() -> BundleExport.whyIncomplete(design.snapshot().design(), nodes));
 		if (guests != null) {
-			guests.setVisible(kind.isFirst() && !isManagedOnly());
+			guests.setVisible(kind.isFirst() && design.snapshot().effective().orElseThrow().unmanaged().isEmpty());
 		}
 		setErrorMessage(problem.orElse(null));
 		setPageComplete(problem.isEmpty() && kind.isAnswered());
@@ -202,10 +191,6 @@ final class TargetPage extends WizardPage {
 	/** Whether the nodes can download their packages. */
 	boolean isOnline() {
 		return online.getSelection();
-	}
-
-	boolean isManagedOnly() {
-		return managedOnly != null && managedOnly.getSelection();
 	}
 
 	Path directory() {

@@ -50,7 +50,7 @@ class CargoStepsTest {
 
 	private ChangePlan plan(PrivateSite site, Design earlier, Design design) throws IOException {
 		Cargo cargo = CargoFolder.read(root.resolve("kit"), design.cluster().stack(),
-				PackingList.of(design.cluster(), design.plan(), true));
+				PackingList.of(design.cluster(), design.plan()));
 		List<NodeState> nodes = new ArrayList<>();
 		for (NodeState assumed : OfflineState.of(earlier, design).nodes()) {
 			String name = assumed.name();

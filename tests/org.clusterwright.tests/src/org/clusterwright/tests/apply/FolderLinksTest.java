@@ -65,7 +65,7 @@ class FolderLinksTest {
 
 	private static Cargo read(Path folder) throws IOException {
 		return CargoFolder.read(folder, DESIGN.cluster().stack(),
-				PackingList.of(DESIGN.cluster(), DESIGN.plan(), true));
+				PackingList.of(DESIGN.cluster(), DESIGN.plan()));
 	}
 
 	private Cargo read() throws IOException {

@@ -46,7 +46,7 @@ class ShippingTest {
 
 	private static Delivery delivery(String text) {
 		ParsedDesign design = Designs.LANGUAGE.validate(text);
-		return new Delivery(design, Design.of(design).orElseThrow().plan(), false);
+		return new Delivery(design, Design.of(design).orElseThrow().plan());
 	}
 
 	private static Path export(Path folder, BundleFormat format) throws IOException {

@@ -154,7 +154,7 @@ class SuppliedFilesTest {
 	@Test
 	void theDesktopSaysWhereARenewedFileGoesAndWhichFolderHasTheNewerOne() throws IOException {
 		Design design = Design.of(Designs.LANGUAGE.validate(site.design(2, WEB))).orElseThrow();
-		Delivery whole = new Delivery(design.parsed(), design.plan(), false);
+		Delivery whole = new Delivery(design.parsed(), design.plan());
 		Optional<Path> kit = Optional.of(root.resolve("kit"));
 		site.shell("cp -r kit later; echo new > later/supplied/etc/site/a.crt; touch -d yesterday kit/supplied/*/*/*");
 		List<String> advice = whole.adviceOnFiles(kit, Optional.of(root.resolve("later")));

@@ -74,7 +74,7 @@ class ServiceTemplateTest {
 				.anyMatch(resource -> resource.value("type").orElse("").equals(unit)), review.text());
 		assertTrue(cluster.packages().stream().anyMatch(needed -> needed.name().equals("postfix")));
 		Plan plan = (Plan) new Planner().plan(cluster, List.of());
-		assertEquals(List.of(), PackingList.of(cluster, plan, false).items().stream()
+		assertEquals(List.of(), PackingList.of(cluster, plan).items().stream()
 				.filter(item -> item.file().isPresent()).toList());
 		assertEquals(List.of("25"), cluster.firewall().listeners(cluster.services().all().getFirst()).stream()
 				.flatMap(used -> used.program().tcp().stream()).map(Object::toString).toList());

@@ -52,7 +52,7 @@ read_list() { # build, change or back
 	mode=$1
 	if [ ! -f "$here/next/$mode" ]; then
 		case $mode in
-		build) die "this bundle lacks parts of a build; export it without --managed-only" ;;
+		build) die "this bundle lacks parts of a build; delete \"manages\" in the design, and export again" ;;
 		*) [ -f "$here/change.md" ] || die "this bundle has no change; export it with --since" ;;
 		esac
 		die "this bundle has no steps for that; $here/change.html says why"
