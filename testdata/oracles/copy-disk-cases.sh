@@ -57,6 +57,14 @@ other-data)
   mkswap "$new"
   refuses 'holds other data' there copy --new
   wipefs --all "$new"
+  there copy --new
+  there use
+  write "$new" 100 since
+  current=$(sum "$new")
+  there begin
+  refuses 'holds other data' there copy --new
+  [ "$(sum "$new")" = "$current" ]
+  dd if="$old" of="$new" bs=1M conv=fsync status=none
   there copy --new ;;
 used-since)
   # Neither a copy that has been in use nor an original that has been written to is taken for an older state.

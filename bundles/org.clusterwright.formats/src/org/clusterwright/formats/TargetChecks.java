@@ -34,8 +34,13 @@ public final class TargetChecks {
 			""";
 	private static final String NOT_SYSTEM = """
 			must_not_be_on_system_disk() { # device
-				for below in $(lsblk -snpro NAME "$1" 2>/dev/null); do
-					! lsblk -snpro NAME "$(findmnt -nvo SOURCE /)" 2>/dev/null | grep -Fqx -e "$below" ||
+				system=$(findmnt -nvo SOURCE /) || die "the system's disk is unknown; nothing was changed"
+				if ! stack=$(lsblk -snpro NAME "$1" 2>/dev/null) && [ -b "$1" ] ||
+					{ ! holders=$(lsblk -snpro NAME "$system" 2>/dev/null) && [ -b "$system" ]; }; then
+					die "lsblk does not say whether $1 is on the system's disk; nothing was changed"
+				fi
+				for below in $stack; do
+					! say "$holders" | grep -Fqx -e "$below" ||
 						die "$1 is on $below, which holds the operating system; nothing was changed." \\
 							"Have the disks changed their names?" \\
 							"Give the disk a stable-name in the design, or describe the system's partitions on it"

@@ -63,7 +63,7 @@ public final class Commands {
 
 		@Override
 		public void describe(DocumentBuilder out) {
-			out.run(Action.on(nodes), commands);
+			out.run(Action.on(nodes), ShellLines.askingForDisks(commands));
 		}
 	}
 

@@ -29,7 +29,8 @@ public record RunTogether(Risk risk, Map<String, String> commands, Effect effect
 	@Override
 	public void describe(DocumentBuilder out) {
 		Map<String, List<String>> nodes = new LinkedHashMap<>();
-		commands.forEach((node, lines) -> nodes.computeIfAbsent(lines, key -> new ArrayList<>()).add(node));
+		commands.forEach((node, lines) -> nodes
+				.computeIfAbsent(ShellLines.askingForDisks(lines), key -> new ArrayList<>()).add(node));
 		out.script().as(SiteScript.Role.TOGETHER, () -> {
 			if (nodes.size() > 1) {
 				out.text("Start these at about the same time.");

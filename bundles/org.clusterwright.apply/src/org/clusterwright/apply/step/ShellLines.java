@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 import org.clusterwright.formats.ShellWords;
@@ -14,6 +15,9 @@ import org.clusterwright.model.values.Size;
 
 /** Shell commands and wording that the layers of storage share. */
 public final class ShellLines {
+	/** The answer before a script that partitions a disk, or takes it into an array. */
+	private static final Pattern ANSWER_FOR_DISK = Pattern.compile("echo yes \\| (?=sh '?steps/(?:2[012]|90)-)");
+
 	private ShellLines() {
 	}
 
@@ -25,6 +29,11 @@ public final class ShellLines {
 	/** A step script that asks once before it writes. It has checked by then that its devices are blank. */
 	public static String confirmed(String step, String... operands) {
 		return "echo yes | " + script(step, List.of(operands));
+	}
+
+	/** Commands for a procedure. No plan has seen its nodes' disks, so a person confirms the one that a script takes. */
+	static String askingForDisks(String commands) {
+		return ANSWER_FOR_DISK.matcher(commands).replaceAll("");
 	}
 
 	/** Defines {@code is_readable DEVICE} in one line, since a plan shows and runs each line by itself. */

@@ -20,16 +20,30 @@ if [ -r "$bundled" ] && ! cmp -s "$bundled" "$cib"; then
 	design_version() {
 		sed -n 's/.* epoch="\([0-9]*\)".*/\1/p' "$1" | head -n 1
 	}
-	[ "$(design_version "$cib")" = "$(design_version "$bundled")" ] ||
-		die "$cib is not of version $(design_version "$bundled"), as this bundle is; run install.sh on this node first"
-	say "Note: $cib differs from the one in this bundle. The installed file is the one that is loaded."
+	expected=$(design_version "$bundled")
+	if [ -n "$expected" ]; then
+		note="Note: $cib differs from the one in this bundle. The installed file is the one that is loaded."
+	else
+		# The bundle's copy is sealed.
+		expected=$(sed -n 's/^config_version.//p' "$(dirname "$0")/../MANIFEST") note=
+	fi
+	[ "$(design_version "$cib")" = "$expected" ] ||
+		die "$cib is not of version $expected, as this bundle is; run install.sh on this node first"
+	[ -z "$note" ] || say "$note"
 fi
 cibadmin --query > /dev/null || die "Pacemaker is not running on this node"
 
 early="@class='stonith' or contains(' $locking ', concat(' ', @id, ' '))"
 late="/cib/configuration/resources/*[not($early)] | //group[$early]/primitive[not($early)]"
-if [ "$mode" != --replace ] && cibadmin --query --xpath "$late" > /dev/null 2>&1; then
-	die "the cluster has resources already. To change them, run this with --replace"
+if [ "$mode" != --replace ]; then
+	status=0
+	said=$(cibadmin --query --xpath "$late" 2>&1 > /dev/null) || status=$?
+	# Pacemaker says "no such object" with 105, and before 2.0 with 6.
+	case $status in
+	0) die "the cluster has resources already. To change them, run this with --replace" ;;
+	6 | 105) ;;
+	*) die "Pacemaker does not say whether the cluster has resources, so nothing was loaded: $said" ;;
+	esac
 fi
 
 work=$(mktemp -d)
@@ -232,9 +246,10 @@ if [ -n "$dry" ]; then
 fi
 [ -z "$unfollowed" ] || refuse "a service could start on empty or stale files. Follow \"runbook --since\" on the node" \
 	"that runs it. To go on without those files, use --leave-files $unfollowed. $outcome"
-# Standard input may have held the secrets. A program that calls this without any terminal is not asked.
-[ -t 0 ] || (: < /dev/tty) 2> /dev/null || yes=1
 if [ -z "$yes" ] && { [ -s "$work/lost" ] || interrupts "$@"; }; then
+	# Standard input may have held the secrets.
+	[ -t 0 ] || (: < /dev/tty) 2> /dev/null ||
+		refuse "this may interrupt services, and there is no terminal to ask on. Use --yes to confirm. $outcome"
 	printf 'This may interrupt services.\nType yes to continue: '
 	if [ -t 0 ]; then read -r answer || answer=; else read -r answer < /dev/tty || answer=; fi
 	case $answer in [Yy][Ee][Ss]) ;; *) refuse "stopped. $outcome" ;; esac

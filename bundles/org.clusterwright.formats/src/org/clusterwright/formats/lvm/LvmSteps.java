@@ -36,7 +36,9 @@ public final class LvmSteps implements EditableFormat {
 			rm -f /etc/lvm/cache/.cache
 			vgscan --ignorelockingfailure
 			# The groups of all active volumes, from the names that device-mapper has: GROUP-VOLUME, with each - inside of a name doubled.
-			for group in $(dmsetup info -c --noheadings --separator ' ' -o name,uuid | awk '$2 ~ /^LVM-/ { print $1 }' | sed 's|--|/|g; s|-.*||; s|/|-|g' | sort -u); do
+			active=$(dmsetup info -c --noheadings --separator ' ' -o name,uuid) ||
+				die "dmsetup does not say which volumes are in use, so lvm.conf is not checked. Do not reboot yet"
+			for group in $(say "$active" | awk '$2 ~ /^LVM-/ { print $1 }' | sed 's|--|/|g; s|-.*||; s|/|-|g' | sort -u); do
 				vgs --ignorelockingfailure --noheadings -o vg_name | awk -v group="$group" '$1 == group { found = 1 } END { exit !found }' ||
 					die "LVM no longer finds the volume group $group, which is in use. Do not reboot: restore /etc/lvm/lvm.conf (rollback.sh), then add the group to the design, or set a filter that accepts its devices: lvm { filter ... }"
 			done
@@ -60,7 +62,11 @@ public final class LvmSteps implements EditableFormat {
 				chosen "$1" || return 0
 				name=$1
 				shift
-				found=$(vgs --noheadings -o pv_name "$name" 2>/dev/null) || return 1
+				if ! found=$(vgs --noheadings -o pv_name "$name" 2>/dev/null); then
+					case $(vgs "$name" 2>&1) in *"not found"*) return 1 ;; esac
+					vgs >/dev/null || die "LVM does not say whether the volume group $name exists; nothing was changed"
+					return 1
+				fi
 				# shellcheck disable=SC2086  # one device per line, with leading spaces
 				[ "$(real $found)" = "$(real "$@")" ] || die "volume group $name already exists on other devices; nothing was changed: $found"
 			}

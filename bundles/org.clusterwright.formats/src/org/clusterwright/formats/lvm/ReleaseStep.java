@@ -19,14 +19,22 @@ import org.clusterwright.model.effective.ReplicatedResource;
 /** Stops the storage that earlier steps started by hand, so that Pacemaker finds it stopped everywhere. */
 public final class ReleaseStep implements NativeFormat {
 	private static final String FUNCTIONS = """
-			if cibadmin --query --scope resources 2>/dev/null | grep -Eq 'type="(drbd|LVM-activate|Filesystem)"'; then
+			if ! resources=$(cibadmin --query --scope resources 2>/dev/null) &&
+				grep -qsx pacemakerd /proc/[0-9]*/comm; then
+				die "Pacemaker runs, but does not say whether it manages the storage; nothing was changed"
+			fi
+			if say "$resources" | grep -Eq 'type="(drbd|LVM-activate|Filesystem)"'; then
 				die "Pacemaker already manages the storage; nothing was changed"
 			fi
 			unmount() { # mount point
 				! mountpoint -q "$1" || umount "$1"
 			}
 			deactivate() { # volume group, 'shared' if it has a lockspace
-				vgs "$1" >/dev/null 2>&1 || return 0
+				if ! said=$(vgs "$1" 2>&1); then
+					case $said in *"not found"*) return 0 ;; esac
+					vgs >/dev/null || die "LVM does not say whether $1 is active, so it was not released"
+					return 0
+				fi
 				vgchange -an "$1"
 				[ "$#" = 1 ] || vgchange --lockstop "$1"
 			}

@@ -38,6 +38,16 @@ final class StableNameScript {
 			holds_root() {
 				lsblk -snpro NAME "$(findmnt -nvo SOURCE /)" 2>/dev/null | grep -Fqx -e "$1"
 			}
+			# The functions above take a failure for "nothing there". blkid ends with 2 if it finds nothing.
+			is_examined() { # disk
+				status=0
+				blkid -p -n nodrbd "$1" >/dev/null 2>&1 || status=$?
+				[ "$status" = 0 ] || [ "$status" = 2 ] || return 1
+				[ -z "$(probe "$1" PTTYPE)" ] || partx -gr - "$1" >/dev/null 2>&1 || return 1
+				system=$(findmnt -nvo SOURCE /) || return 1
+				[ ! -b "$system" ] || lsblk -snpro NAME "$system" >/dev/null || return 1
+				lsblk -nro TYPE "$1" >/dev/null && is_readable "$1"
+			}
 			# Prints why a disk without the names cannot be the planned one, or nothing if it can.
 			objection() {
 				size=$(blockdev --getss "$1" 2>/dev/null) || { say "cannot be read"; return; }
@@ -45,6 +55,7 @@ final class StableNameScript {
 				@ROOT@
 				[ "$size" = "$sector" ] || { say "has sectors of $size bytes, the plan says $sector"; return; }
 				@SIZE_FITS@ || { say "has $((bytes / size)) sectors, the plan says $sectors"; return; }
+				is_examined "$1" || { say "cannot be examined, so it may contain data"; return; }
 				for other in $other_marks; do
 					! carries "$1" "$other" || { say "is another disk of the design ($other)"; return; }
 				done

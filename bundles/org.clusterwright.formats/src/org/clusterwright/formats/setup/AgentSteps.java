@@ -11,7 +11,9 @@ import org.clusterwright.formats.ShellWords;
 import org.clusterwright.formats.setup.BuildStep.Handling;
 import org.clusterwright.formats.setup.BuildStep.Phase;
 import org.clusterwright.model.config.CibView;
+import org.clusterwright.model.constraints.CibResource;
 import org.clusterwright.model.effective.EffectiveCluster;
+import org.clusterwright.model.stack.Stacks;
 import org.clusterwright.model.stack.pacemaker.CibTree;
 import org.clusterwright.model.stack.pacemaker.Distribution;
 import org.clusterwright.model.stack.pacemaker.Locking;
@@ -21,6 +23,7 @@ import org.clusterwright.model.stack.pacemaker.Sbd;
 /** What fence agents and alert agents need on the nodes. */
 record AgentSteps(EffectiveCluster cluster, List<BuildStep> steps) {
 	private static final String POSTFIX = "/etc/postfix/main.cf";
+	private static final String TARGET_AGENT = "/usr/lib/ocf/resource.d/heartbeat/iSCSITarget";
 	private static final String ALERTS = "Alert agents";
 
 	void add() {
@@ -29,6 +32,10 @@ record AgentSteps(EffectiveCluster cluster, List<BuildStep> steps) {
 		addAlertAgents();
 		if (Locking.isNeeded(cluster) && Distribution.of(cluster.stack().name()).pacemaker() >= 3) {
 			addLockManagerAgent();
+		}
+		if (Stacks.resources(cluster).stream().flatMap(graph -> graph.resources().stream())
+				.anyMatch(AgentSteps::isTargetWithChap)) {
+			addTargetAgent();
 		}
 		if (Sbd.isUsed(cluster)) {
 			steps.add(new BuildStep(BuildSteps.SBD, Phase.SERVICES, Handling.CHECK, cluster.nodes(), "SBD")
@@ -63,6 +70,23 @@ record AgentSteps(EffectiveCluster cluster, List<BuildStep> steps) {
 						set -- /usr/lib/*/libstonithd.so.26
 						[ -e "$1" ] || ! grep -qF libstonithd.so.26 /usr/sbin/dlm_stonith
 						"""));
+	}
+
+	private static boolean isTargetWithChap(CibResource resource) {
+		return resource.isPrimitive() && resource.agent().equals("ocf:heartbeat:iSCSITarget")
+				&& resource.parameter("incoming_password").isPresent();
+	}
+
+	/** targetcli repeats the value that it has set, and ocf_run logs that, or else the command that has failed. */
+	private void addTargetAgent() {
+		String logged = "ocf_run \\(targetcli .* set auth password=[^ ]*\\)";
+		steps.add(step("iscsi-agent", Handling.RUN, "The CHAP password")
+				.withText("The agent `iSCSITarget` logs the CHAP password at every start. Correct it now, on every "
+						+ "node that you add or reinstall, and after every update of `resource-agents`. This "
+						+ "restarts nothing.")
+				.withCommands("sed -i 's," + logged + ",\\1 > /dev/null 2>\\&1,' " + TARGET_AGENT)
+				.withTest("[ -f " + TARGET_AGENT + " ] || exit 1\ngrep -q '" + logged + "' " + TARGET_AGENT
+						+ " && exit 1\n[ $? = 1 ] || exit 2"));
 	}
 
 	private void addPasswordScripts() {

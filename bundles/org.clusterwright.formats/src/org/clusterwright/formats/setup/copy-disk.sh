@@ -8,7 +8,7 @@ usage="usage: $0 MODE TARGET SOURCE [--new] [--overwrite]
   begin, use     record that a copy has begun, or that the service may start on it if the source is unchanged
   look, record   print what is known of both, or the target's record
   cancel         end the copy that runs on this node
-  --new          the target has just been created, so what is on it counts only if blkid knows it
+  --new          the target has just been created, so what is on it counts only if blkid or its record knows it
   --overwrite    the source is an earlier copy of the target, whose older state may be lost"
 stage=/run/clusterwright-copy
 records=/var/lib/clusterwright/copies
@@ -40,8 +40,13 @@ copies_that_may_go() {
 		source_record
 	fi
 }
+# A written procedure calls its target new each time, also when a service has long had its data there.
+has_held_a_copy() {
+	history=$(recorded) || return 0
+	say "$history" | grep -Eq '^(in-use|copy) '
+}
 is_blank() {
-	if [ -n "$is_new" ]; then
+	if [ -n "$is_new" ] && ! has_held_a_copy; then
 		status=0
 		blkid -p "$point" > /dev/null || status=$?
 		bytes_of "$point" 0 "$head" > /dev/null

@@ -45,7 +45,7 @@ read_error() {
 content() {
 	if has_tables "$datadir"; then
 		echo tables
-	elif has_database && [ "$(recorded "Latest checkpoint's NextOID")" -ge 16384 ]; then
+	elif has_database && ! [ "$(recorded "Latest checkpoint's NextOID")" -lt 16384 ]; then
 		echo objects
 	else
 		echo none

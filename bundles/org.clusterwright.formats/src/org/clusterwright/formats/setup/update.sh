@@ -63,8 +63,14 @@ done
 from=$(cd -- "$from" && pwd) || exit 2
 [ "$(id -u)" = 0 ] || die "this script must be run as root"
 # In a chroot, as from a rescue system, systemctl succeeds without an answer.
-if [ -z "$dry" ] && systemctl is-active pacemaker 2> /dev/null | grep -qxE 'active|(de)?activating'; then
-	die "the cluster runs on this node. First take the node out; see \"Install updates\" in the runbook"
+if [ -z "$dry" ]; then
+	case $(systemctl is-active pacemaker 2> /dev/null) in
+	active | activating | deactivating | reloading) runs=1 ;;
+	'') runs=$(grep -sx pacemakerd /proc/[0-9]*/comm) ;;
+	*) runs= ;;
+	esac
+	[ -z "$runs" ] ||
+		die "the cluster runs on this node. First take the node out; see \"Install updates\" in the runbook"
 fi
 scratch=$(mktemp -d /var/tmp/clusterwright.XXXXXX) || exit
 trap 'rm -rf "$scratch"' EXIT

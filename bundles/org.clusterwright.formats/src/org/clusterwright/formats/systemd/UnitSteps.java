@@ -18,6 +18,7 @@ public final class UnitSteps implements NativeFormat {
 			missing=
 			at_boot() { # unit, on or off, now
 				if ! systemctl cat -- "$1" >/dev/null 2>&1; then
+					systemctl list-unit-files >/dev/null || die "systemd does not say whether $1 is installed"
 					[ "$2" = off ] || missing="$missing $1"
 					return 0
 				fi

@@ -5,7 +5,8 @@
 # Runs on: an-node01.alteeve.com, an-node02.alteeve.com, as root.
 …
 ! virsh dominfo vm1 >/dev/null 2>&1 || die "the guest is already defined here; nothing was changed. After a failed installation: virsh destroy vm1; virsh undefine vm1"
-case $(clustat -x 2>/dev/null | grep 'name="vm:vm1"' || true) in
+services=$(clustat -x) || die "clustat does not say whether the guest runs on another node; nothing was changed"
+case $(say "$services" | grep 'name="vm:vm1"' || true) in
 '' | *'state_str="disabled"'* | *'state_str="stopped"'* | *'state_str="failed"'*) ;;
 *) die "rgmanager is running the guest; nothing was changed. To reinstall it, first run: clusvcadm -d vm:vm1" ;;
 esac

@@ -8,7 +8,9 @@ grep -Fq -e 'filter = [ "a|^/dev/drbd[0-9]+$|", "r|.*|" ]' /etc/lvm/lvm.conf || 
 rm -f /etc/lvm/cache/.cache
 vgscan --ignorelockingfailure
 # The groups of all active volumes, from the names that device-mapper has: GROUP-VOLUME, with each - inside of a name doubled.
-for group in $(dmsetup info -c --noheadings --separator ' ' -o name,uuid | awk '$2 ~ /^LVM-/ { print $1 }' | sed 's|--|/|g; s|-.*||; s|/|-|g' | sort -u); do
+active=$(dmsetup info -c --noheadings --separator ' ' -o name,uuid) ||
+	die "dmsetup does not say which volumes are in use, so lvm.conf is not checked. Do not reboot yet"
+for group in $(say "$active" | awk '$2 ~ /^LVM-/ { print $1 }' | sed 's|--|/|g; s|-.*||; s|/|-|g' | sort -u); do
 	vgs --ignorelockingfailure --noheadings -o vg_name | awk -v group="$group" '$1 == group { found = 1 } END { exit !found }' ||
 		die "LVM no longer finds the volume group $group, which is in use. Do not reboot: restore /etc/lvm/lvm.conf (rollback.sh), then add the group to the design, or set a filter that accepts its devices: lvm { filter ... }"
 done

@@ -44,7 +44,11 @@ has_group() { # group, devices
 	chosen "$1" || return 0
 	name=$1
 	shift
-	found=$(vgs --noheadings -o pv_name "$name" 2>/dev/null) || return 1
+	if ! found=$(vgs --noheadings -o pv_name "$name" 2>/dev/null); then
+		case $(vgs "$name" 2>&1) in *"not found"*) return 1 ;; esac
+		vgs >/dev/null || die "LVM does not say whether the volume group $name exists; nothing was changed"
+		return 1
+	fi
 	# shellcheck disable=SC2086  # one device per line, with leading spaces
 	[ "$(real $found)" = "$(real "$@")" ] || die "volume group $name already exists on other devices; nothing was changed: $found"
 }

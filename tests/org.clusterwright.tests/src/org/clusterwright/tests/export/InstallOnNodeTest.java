@@ -334,6 +334,11 @@ class InstallOnNodeTest {
 		assertEquals(lvm, Files.readString(root.resolve("etc/lvm/lvm.conf")));
 		install("--keep-going").assertOk();
 		assertEquals(lvm, Files.readString(root.resolve("etc/lvm/lvm.conf")));
+		for (String failing : List.of("lvs", "pvs")) {
+			program(failing, "echo broken >&2; exit 5");
+			refuses("LVM does not say whether its filter would hide a volume", install());
+			program("lvs", "echo '  vg_root -wi-ao---'");
+		}
 		program("pvs", "echo '  aaa /dev/sda2 vg_root'");
 		assertTrue(install().assertOk().output().contains("Installed 1 file "));
 	}

@@ -135,7 +135,22 @@ class GuestsTest {
 			assertEquals("", node.calls());
 			node.with(trouble[0], trouble[0].equals("DEFINED") ? "1" : "");
 		}
+		assertTrue(node.program("clustat", "exit 1").run(script, "yes\n").output().contains("clustat does not say"));
+		assertEquals("", node.calls());
 		assertTrue(node.program("uname", "echo elsewhere").run(script, "yes\n").output().contains("this is elsewhere"));
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "cibadmin", "crm_resource" })
+	@StartsPrograms
+	void aClusterThatDoesNotAnswerMayBeRunningTheGuest(String failing) {
+		String script = new ProvisionScripts(RunningGuestCheck.CIBADMIN).generate(Designs.effective(Designs.tutorial()))
+				.get(0).content().text().replace("[ -e ", "[ -n ");
+		StagedNode node = new StagedNode(directory, "an-node02.alteeve.com").silent("virt-install")
+				.program("virsh", "exit 1").program("cibadmin", "echo '<primitive id=\"vm1\"/>'")
+				.program("crm_resource", "echo resource vm1 is NOT running").program(failing, "exit 102");
+		assertTrue(node.run(script, "yes\n").output().contains("does not say whether the guest runs"));
+		assertEquals("", node.calls());
 	}
 
 	@Test

@@ -201,12 +201,19 @@ class ReplaceCibTest {
 		assertSays(configuration(), "ro,sync");
 	}
 
-	/** Programs that were written for release 1.0.0 call it so. */
 	@Test
-	void withoutATerminalItSaysWhatRestartsAndLoads() throws IOException {
+	void withoutATerminalItInterruptsNothingUnlessTold() throws IOException {
 		changeDesign(cib -> cib.replace("rw,sync", "ro,sync"));
-		assertSays(load(SECRETS, "--replace").assertOk().output(), "Restart files_export-exportfs");
+		assertSays(refused(SECRETS, "--replace"), "Restart files_export-exportfs", "Use --yes to confirm");
+		load(SECRETS, "--replace --yes").assertOk();
 		assertSays(configuration(), "ro,sync");
+	}
+
+	@Test
+	void aQueryThatFailsDoesNotMakeTheClusterEmpty() throws IOException {
+		before("cibadmin", "[ \"$2\" != --xpath ] || exit 102");
+		changeDesign(cib -> cib.replace("rw,sync", "ro,sync"));
+		assertSays(refused(SECRETS, ""), "does not say whether the cluster has resources");
 	}
 
 	@Test

@@ -50,7 +50,7 @@ class DiskSearchTest {
 					case $1 in
 					-dnpro) for disk in "$PWD"/sd?; do echo "$disk disk"; done ;;
 					-snpro) echo "$PWD/$ROOT" ;;
-					-nro) echo disk; cat "$3.holder" 2>/dev/null ;;
+					-nro) echo disk; [ ! -e "$3.holder" ] || cat "$3.holder" ;;
 					esac
 					""");
 
@@ -94,6 +94,15 @@ class DiskSearchTest {
 		for (String reason : reasons) {
 			assertTrue(result.output().contains(reason), result.output());
 		}
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "blkid", "partx", "findmnt" })
+	void aDiskThatCannotBeExaminedIsNotTakenForBlank(String failing) throws IOException {
+		disk("sda", 64, "label: gpt\nstart=4096, size=8192\n");
+		assertTrue(StorageGoldenTest.write(directory, "bin/" + failing, "#!/bin/sh\nexit 4\n").toFile()
+				.setExecutable(true));
+		assertRefused(run(DATA, "sdb", "yes"), "sda: cannot be examined");
 	}
 
 	@Test

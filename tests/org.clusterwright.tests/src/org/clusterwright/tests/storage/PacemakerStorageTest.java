@@ -155,7 +155,7 @@ class PacemakerStorageTest {
 	@Test
 	@StartsPrograms
 	void aNodeCreatesOnlyTheVolumesThatItNeeds() {
-		StagedNode node = new StagedNode(directory, "n1").silent("vgcreate", "lvcreate", "pvs").program("vgs", "exit 5").program("lvs", "[ $# = 0 ]").program("blkid", "exit 2");
+		StagedNode node = new StagedNode(directory, "n1").silent("vgcreate", "lvcreate", "pvs").program("vgs", "echo not found >&2; exit 5").program("lvs", "[ $# = 0 ]").program("blkid", "exit 2");
 		node.run(Sample.of(MESH).file(Procedure.LVM_BACKING), "yes\n").assertOk();
 		assertHas(node.calls(), "vgcreate [vg0] [/dev/sda3]", "[web] [vg0]");
 		assertFalse(node.calls().contains("[files]"));

@@ -69,7 +69,7 @@ class StepsTest {
 				.program("pvcreate", "note pvcreate \"$@\"; for device; do :; done; touch \"$STATE/pv-${device##*/}\"")
 				.program("pvs", "for device; do :; done; [ -e \"$STATE/pv-${device##*/}\" ] && echo \"  $device $(cat \"$STATE/pv-${device##*/}\")\"")
 				.program("vgcreate", "note vgcreate \"$@\"; [ -z \"${FULL:-}\" ] || exit 5; shift 2; [ \"$1\" != --addtag ] || shift 2; group=$1; shift; echo \"$*\" > \"$STATE/vg-$group\"; for d; do echo $group > \"$STATE/pv-${d##*/}\"; done")
-				.program("vgs", "for group; do :; done; cat \"$STATE/vg-$group\" 2>/dev/null")
+				.program("vgs", "for group; do :; done; cat \"$STATE/vg-$group\" 2>/dev/null || { echo not found >&2; exit 5; }")
 				.program("lvcreate", "note lvcreate \"$@\"; while [ \"$1\" != -n ]; do shift; done; touch \"$STATE/lv-$3-$2\"")
 				.program("lvs", "[ -z \"${1:-}\" ] || [ -e \"$STATE/lv-${1%/*}-${1#*/}\" ]")
 				.program("blkid", "[ \"${BLKID:-2}\" != 0 ] || echo TYPE=ext4; exit ${BLKID:-2}").program("drbdadm", "echo ${ROLE:-Primary/Primary}");

@@ -230,18 +230,18 @@ hides_volumes() { # lvm.conf; sets $why
 	command -v pvs >/dev/null && command -v lvs >/dev/null || return 1
 	why=
 	mkdir "$work/lvm" && cp "$1" "$work/lvm/lvm.conf" || die "$work cannot be written; is the disk full? Nothing was changed"
-	hidden=$({
-		lvs --noheadings -o vg_name,lv_attr --config "$no_locks" 2>/dev/null
-		say "---"
-		LVM_SYSTEM_DIR=$work/lvm pvs --noheadings -o pv_uuid --config "$no_locks devices { write_cache_state = 0 cache_dir = \"$work/lvm\" }" 2>/dev/null
-		say "---"
-		pvs --noheadings -o pv_uuid,pv_name,vg_name --config "$no_locks" 2>/dev/null
-	} | awk '
+	if ! volumes=$(lvs --noheadings -o vg_name,lv_attr --config "$no_locks" 2> "$work/error") \
+		|| ! visible=$(LVM_SYSTEM_DIR=$work/lvm pvs --noheadings -o pv_uuid --config "$no_locks devices { write_cache_state = 0 cache_dir = \"$work/lvm\" }" 2> "$work/error") \
+		|| ! present=$(pvs --noheadings -o pv_uuid,pv_name,vg_name --config "$no_locks" 2> "$work/error"); then
+		why="LVM does not say whether its filter would hide a volume that is in use ($(tail -n 1 "$work/error")). Make lvs and pvs work first"
+	fi
+	hidden=$(printf '%s\n' "${volumes-}" --- "${visible-}" --- "${present-}" | awk '
 		$1 == "---" { part++; next }
 		!part { if (substr($2, 5, 1) == "a") used[$1]; next }
 		part == 1 { found[$1]; next }
 		$3 in used && !($1 in found) { printf "%s%s of %s", sep, $2, $3; sep = ", " }')
 	rm -rf "$work/lvm"
+	[ -z "$why" ] || return 0
 	[ -n "$hidden" ] || return 1
 	why="its filter hides $hidden, which is in use: the system may not boot. Add the device to the filter in the design and export again"
 }

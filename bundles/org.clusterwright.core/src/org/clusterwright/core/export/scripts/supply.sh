@@ -30,6 +30,7 @@ has_image() { "$2" image inspect -- "$1" > /dev/null 2>&1; }
 load_image() { # name, engine, file
 	! has_image "$1" "$2" || { say "The image $1 is there already, and stays."; return; }
 	command -v "$2" > /dev/null || die "$2 is not installed; install the packages first"
+	"$2" images > /dev/null || die "$2 does not say which images it has. Is its daemon stopped?"
 	! lack=$(lacks_room "$3" "$(image_store "$2")") || die "the image $1 needs another $lack"
 	"$2" load -i "$3" || die "$2 cannot load $3. Is the disk full, or its daemon stopped?"
 	# podman saves an image that has no registry as localhost/NAME, which docker takes literally.

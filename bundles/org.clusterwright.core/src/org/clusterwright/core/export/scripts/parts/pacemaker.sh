@@ -90,7 +90,7 @@ boot_state() { # unit
 		disabled | enabled-runtime | masked | linked) say off ;;
 		static | indirect | generated) say fixed ;;
 		not-found) say missing ;;
-		'') systemctl cat -- "$1" > /dev/null 2>&1 || say missing ;;
+		'') systemctl cat -- "$1" > /dev/null 2>&1 || ! systemctl list-unit-files > /dev/null 2>&1 || say missing ;;
 	esac
 }
 

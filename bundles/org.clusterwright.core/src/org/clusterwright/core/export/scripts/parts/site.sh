@@ -71,13 +71,18 @@ show_cluster() {
 	[ ! -e /proc/drbd ] || drbdadm status
 	return 0
 }
+drbd_is_well() {
+	[ -e /proc/drbd ] || return 0
+	# drbdadm also fails if the module is loaded and no resource is defined.
+	copies=$(drbdadm status 2> /dev/null) || copies=$(drbdsetup status 2> /dev/null) || return 1
+	! say "$copies" | grep -oE '(disk|connection):[A-Za-z]+' | grep -Evq 'UpToDate|Diskless'
+}
 # Fails, and shows the cluster, unless all nodes are in service, nothing has failed, and all that is enabled runs.
 cluster_is_well() {
 	if monitor=$(crm_mon --output-as=xml --inactive) &&
 		! say "$monitor" | grep -Eq '<node .* (online="false"|(unclean|standby)="true")|<failure | failed="true"' &&
 		! say "$monitor" | grep '<resource .* active="false"' | grep -qv 'target_role="Stopped"' &&
-		! { [ -e /proc/drbd ] && drbdadm status 2> /dev/null | grep -oE '(disk|connection):[A-Za-z]+' |
-			grep -Evq 'UpToDate|Diskless'; }; then
+		drbd_is_well; then
 		say "Every node is online, and nothing has failed."
 		return 0
 	fi

@@ -47,6 +47,7 @@ cluster_there() {
 
 check_version() { # path, new version; while cman is running
 	running=$(cman_tool version 2>/dev/null | sed -n 's/.*config \([0-9][0-9]*\).*/\1/p')
+	[ -n "$running" ] || { refuse "$1: cman is running, but cman_tool does not say with which config_version. Make it answer, or stop the cluster on this node"; return; }
 	for have in $running $there_version; do
 		[ "$2" -gt "$have" ] || { refuse "$1: cman is running with config_version $have, and this one is $2: it must be higher. Raise 'version' in the design and export again"; return; }
 	done
@@ -80,8 +81,11 @@ startup_settings() { # cluster.conf
 lvm_busy() { # sets $why
 	if process_runs clvmd; then
 		why="clvmd is running; stop it first: service clvmd stop"
-	elif command -v lvs >/dev/null && lvs --noheadings -o lv_attr,vg_attr --config 'global{locking_type=0}' 2>/dev/null \
-		| awk 'substr($1, 5, 1) == "a" && substr($2, 6, 1) == "c" { found = 1 } END { exit !found }'; then
+	elif ! command -v lvs >/dev/null; then
+		return 0
+	elif ! volumes=$(lvs --noheadings -o lv_attr,vg_attr --config 'global{locking_type=0}' 2>/dev/null); then
+		why="lvs fails, so clustered volumes may be active; make it work first"
+	elif say "$volumes" | awk 'substr($1, 5, 1) == "a" && substr($2, 6, 1) == "c" { found = 1 } END { exit !found }'; then
 		why="volumes of a clustered volume group are active; deactivate them first: vgchange -an"
 	fi
 }
