@@ -130,19 +130,25 @@ public final class ChangePlanner {
 		setup.addNewNodes();
 		setup.addKeys();
 		files.addPlainFiles();
-		// The members find a new node by their new /etc/hosts.
+		// The members find a new node by their new /etc/hosts, and their new firewall lets it in.
+		boolean admitsNodes = !draft.isBuild() && !draft.newNodes().isEmpty();
+		FirewallSteps firewall = new FirewallSteps(draft);
+		if (admitsNodes) {
+			firewall.open();
+		}
 		setup.addAuthentication();
 		setup.addBuildSteps();
 		files.addBootServices();
 		TimeZoneChange.add(draft);
-		FirewallSteps firewall = new FirewallSteps(draft);
-		firewall.open();
+		if (!admitsNodes) {
+			firewall.open();
+		}
 		PafPlanner.addNewNodes(draft, shells);
 		storage.prepareJoin();
 		List<FileChange> restarting = new ArrayList<>(storage.takeFilesForStoppedNodes());
 		restarting.addAll(files.takeFilesReadAtBoot());
 		sbd.addSteps();
-		addRestarts(restarting, corosyncSteps);
+		addRestarts(restarting, corosyncSteps, firewall);
 		sbd.addStepAfterRestarts();
 		membership.addForget(forecast);
 		ResourceSteps resources = new ResourceSteps(draft, cib, forecast);
@@ -172,7 +178,8 @@ public final class ChangePlanner {
 	}
 
 	/** @param restarting the files that take effect only while the cluster is stopped on their node */
-	private void addRestarts(List<FileChange> restarting, CorosyncSteps corosyncSteps) throws IOException {
+	private void addRestarts(List<FileChange> restarting, CorosyncSteps corosyncSteps, FirewallSteps firewall)
+			throws IOException {
 		if (draft.isBuild()) {
 			outages.addStart();
 		} else if (isRepair()) {
@@ -184,7 +191,7 @@ public final class ChangePlanner {
 			}
 		} else if (!draft.fullStopReasons().isEmpty()) {
 			restarting.addAll(draft.take(file -> file.kind() == FileKind.COROSYNC));
-			outages.addFullStop(restarting, sbd);
+			outages.addFullStop(restarting, sbd, firewall);
 		} else {
 			// A new link needs its network, and a network can only go after its link.
 			if (corosync.addsLink()) {

@@ -41,13 +41,23 @@ final class FirewallSteps {
 		boolean areRules = files.stream().allMatch(file -> file.path().equals(NFTABLES) && file.before().isPresent())
 				&& rules.values().stream().flatMap(List::stream)
 				.allMatch(rule -> rule.matches(".* accept comment \".*\""));
-		if (!closes || !rules.isEmpty() && !areRules) {
+		// The nodes need their old addresses until the cluster has stopped.
+		boolean waitsForStop = !draft.fullStopReasons().isEmpty() && draft.newNodes().isEmpty();
+		if (!closes || !rules.isEmpty() && !areRules && !waitsForStop) {
 			reload("Reload the firewall");
-		} else if (!rules.isEmpty()) {
+		} else if (!rules.isEmpty() && areRules) {
 			StepBuilder step = draft.step(StepKind.FIREWALL, "Open the new ports");
 			rules.forEach((node, added) -> firewall
 					.addRules(step.show("the running firewall of " + node, "", String.join("\n+", added)), node,
 					added));
+		}
+	}
+
+	/** A node may come back with another address, and a reboot drops the rules that were added to the running ones. */
+	void addWhileStopped(StepBuilder step) {
+		List<FileChange> files = draft.take(file -> file.kind() == FileKind.FIREWALL);
+		if (!files.isEmpty()) {
+			load(step, files);
 		}
 	}
 
@@ -74,13 +84,16 @@ final class FirewallSteps {
 	private void reload(String title) {
 		List<FileChange> files = draft.take(file -> file.kind() == FileKind.FIREWALL);
 		if (!files.isEmpty()) {
-			StepBuilder step = draft.step(StepKind.FIREWALL, title);
-			firewall.add(step, files);
-			Set<String> cutOff = new LinkedHashSet<>();
-			files.forEach(file -> cutOff.addAll(LostAccess.cutOff(draft.cluster(), file.before(), file.after())));
-			askConsent(step, cutOff);
-			reloaded.addAll(FileChange.nodes(files));
+			load(draft.step(StepKind.FIREWALL, title), files);
 		}
+	}
+
+	private void load(StepBuilder step, List<FileChange> files) {
+		firewall.add(step, files);
+		Set<String> cutOff = new LinkedHashSet<>();
+		files.forEach(file -> cutOff.addAll(LostAccess.cutOff(draft.cluster(), file.before(), file.after())));
+		askConsent(step, cutOff);
+		reloaded.addAll(FileChange.nodes(files));
 	}
 
 	private static void askConsent(StepBuilder step, Set<String> cutOff) {

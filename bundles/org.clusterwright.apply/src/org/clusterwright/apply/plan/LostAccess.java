@@ -17,6 +17,7 @@ import org.clusterwright.model.text.WordList;
 
 /** Warns of the clients that a new firewall shuts out of a service that stays. */
 final class LostAccess {
+	private static final int SSH = 22;
 
 	/** @param staysOpen whether other clients keep the ports */
 	private record Loss(String source, String destination, String protocol, String service, boolean isStated,
@@ -31,10 +32,14 @@ final class LostAccess {
 			return;
 		}
 		Map<Loss, Set<String>> losses = new LinkedHashMap<>();
+		Set<String> narrowed = new LinkedHashSet<>();
 		for (FileChange file : files) {
 			List<OpenPort> after = OpenPort.in(file.after().orElse(""));
 			for (OpenPort port : OpenPort.in(file.before().orElse(""))) {
 				if (after.stream().noneMatch(other -> other.covers(port))) {
+					if (isForSubnetOfNodes(draft.cluster(), port) && serviceOf(draft.cluster(), port).isEmpty()) {
+						narrowed.add(port.source());
+					}
 					boolean staysOpen = after.stream().anyMatch(other -> other.hasPortsOf(port)
 							&& other.destination().equals(port.destination()) && !port.destination().isEmpty());
 					serviceOf(draft.cluster(), port).ifPresent(service -> losses.computeIfAbsent(
@@ -45,6 +50,16 @@ final class LostAccess {
 			}
 		}
 		losses.forEach((loss, ports) -> draft.warn(sentences(loss, ports)));
+		if (!narrowed.isEmpty()) {
+			draft.warn("Hosts in " + WordList.of(narrowed) + " that are no nodes lose the ports between the nodes. "
+					+ "List those that need them in the service's 'clients', or in 'firewall { peers }'.");
+		}
+	}
+
+	private static boolean isForSubnetOfNodes(EffectiveCluster cluster, OpenPort port) {
+		return port.destination().isEmpty() && port.ports().first() != SSH && cluster.networks().all().stream()
+				.flatMap(network -> cluster.subnets().all(network).stream())
+				.anyMatch(subnet -> subnet.value().toString().equals(port.source()));
 	}
 
 	/** The services of which the new rules leave no port open, although the old ones had one. */
@@ -57,12 +72,23 @@ final class LostAccess {
 		}
 		for (OpenPort port : before) {
 			if (after.stream().noneMatch(other -> other.covers(port))) {
+				if (isForSubnetOfNodes(cluster, port)) {
+					cluster.services().all().stream().filter(service -> servesNodesAlone(cluster, service, port))
+							.forEach(service -> services.add(((Named) service.design()).getName()));
+				}
 				serviceOf(cluster, port).filter(service -> cluster.firewall().listeners(service).isEmpty())
 						.filter(service -> after.stream().noneMatch(other -> other.hasPortsOf(port)))
 						.ifPresent(service -> services.add(((Named) service.design()).getName()));
 			}
 		}
 		return services;
+	}
+
+	/** A server that replicates on its clients' port may have had clients that the design does not list. */
+	private static boolean servesNodesAlone(EffectiveCluster cluster, EffectiveService service, OpenPort port) {
+		return service.clients().isEmpty() && cluster.firewall().listeners(service).isEmpty()
+				&& cluster.services().agents(service).stream().flatMap(agent -> agent.sharedPorts().stream())
+						.anyMatch(own -> own.range().value().equals(port.ports()));
 	}
 
 	/** A service without an address has its ports open on all of them. */

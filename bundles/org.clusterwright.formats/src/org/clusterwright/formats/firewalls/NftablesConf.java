@@ -101,10 +101,11 @@ public final class NftablesConf implements EditableFormat, ImportableFormat {
 		return cluster.firewall().sshClients().isEmpty() ? out.line(fixed, "\t\t" + SSH) : out;
 	}
 
-	/** Ports for the same addresses share a rule. Those open to all get one each, which keeps them easy to add and remove. */
+	/** Ports for the same addresses share a rule, but for DRBD's. Those open to all get one each, which keeps them easy to add and remove. */
 	private static List<Object> ruleKey(Opening opening) {
 		return opening.source().isEmpty() && opening.destination().isEmpty() ? List.of(opening)
-				: List.of(opening.protocol(), opening.source().map(Effective::value), opening.destination().map(Effective::value));
+				: List.of(opening.protocol(), opening.source().map(Effective::value), opening.destination().map(Effective::value),
+						opening.purpose().equals(Firewall.DRBD));
 	}
 
 	private static void rule(List<Opening> openings, TracedWriter out) {

@@ -1,9 +1,11 @@
 package org.clusterwright.formats.firewalls;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -17,6 +19,7 @@ import org.clusterwright.formats.NativeSyntax;
 import org.clusterwright.formats.RawFragments;
 import org.clusterwright.formats.ShellWords;
 import org.clusterwright.formats.TracedWriter;
+import org.clusterwright.model.catalog.ValueType;
 import org.clusterwright.model.design.NetworkRole;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
@@ -27,7 +30,7 @@ import org.clusterwright.model.effective.Firewall.Opening;
 import org.clusterwright.model.effective.Firewall.Protocol;
 import org.clusterwright.model.effective.Networks;
 import org.clusterwright.model.effective.Origin;
-import org.clusterwright.model.values.Address;
+import org.clusterwright.model.values.Cidr;
 import org.clusterwright.model.values.IpVersion;
 import org.clusterwright.model.values.PortRange;
 
@@ -47,6 +50,7 @@ final class ZonePrinter {
 	private final RawFragments raw;
 	private final Origin fixed;
 	private final List<Opening> remaining;
+	private final Map<String, Cidr> parsed = new HashMap<>();
 	private final List<NativeFile> files = new ArrayList<>();
 
 	ZonePrinter(EffectiveCluster cluster, EffectiveNode node, RawFragments raw) {
@@ -93,8 +97,9 @@ final class ZonePrinter {
 	}
 
 	private boolean comesFrom(Opening opening, EffectiveNetwork network) {
-		Address source = Address.parseAny(opening.source().orElseThrow().value().split("/")[0]);
-		return !source.isIpv6() && cluster.subnets().containing(network, source).isPresent();
+		Cidr source = parsed.computeIfAbsent(opening.source().orElseThrow().value(), ValueType.Subnet::read);
+		return source.version() == IpVersion.V4
+				&& cluster.subnets().containing(network, source.network()).filter(subnet -> subnet.value().prefix() <= source.prefix()).isPresent();
 	}
 
 	private static Effective<String> label(EffectiveNetwork network) {
@@ -110,8 +115,7 @@ final class ZonePrinter {
 	private void subnetZone(String title, EffectiveNetwork network, String purpose) {
 		network.subnet().ifPresent(subnet -> {
 			List<Opening> openings = new ArrayList<>(take(o -> comesFrom(o, network)));
-			Effective<String> whole = subnet.map(String::valueOf);
-			boolean onlyNodes = openings.stream().noneMatch(o -> o.source().orElseThrow().value().equals(whole.value())) && cluster.networks().gateway(network).isPresent();
+			boolean onlyNodes = isOnlyBackupLink(network, openings);
 			// A link of corosync may use an address of a node that the network does not list.
 			List<Effective<String>> sources = onlyNodes
 					? distinct(Stream.concat(Firewall.nodeAddresses(cluster, network).stream(), openings.stream().flatMap(o -> o.source().stream())))
@@ -123,6 +127,13 @@ final class ZonePrinter {
 			}
 			zone(title, label(network).map(l -> "The " + l + ", where the nodes of " + cluster.name().value() + " " + purpose + "."), sources, openings);
 		});
+	}
+
+	/** The workstations on a LAN stay in the node's own zone, unless the cluster has more to do there than its second link. */
+	private boolean isOnlyBackupLink(EffectiveNetwork network, List<Opening> openings) {
+		Networks networks = cluster.networks();
+		return networks.gateway(network).isPresent() && Stream.of(networks.clusterNetwork(), networks.migrationNetwork()).noneMatch(Optional.of(network)::equals)
+				&& !cluster.hostNames().hostNetworks().contains(network) && openings.stream().noneMatch(o -> o.protocol() == Protocol.SCTP);
 	}
 
 	private static List<Effective<String>> distinct(Stream<Effective<String>> sources) {
@@ -139,12 +150,16 @@ final class ZonePrinter {
 		out.put(description.map(ZonePrinter::escape)).line(fixed, "</description>");
 		sources.stream().filter(s -> !openings.isEmpty() || title.equals("Replication")).forEach(s -> out.line(s.origin(), "  <source address=\"" + s.value() + "\"/>"));
 		Set<String> written = new HashSet<>();
+		Map<String, Set<String>> allowed = openings.stream()
+				.collect(Collectors.groupingBy(ZonePrinter::ports, Collectors.mapping(o -> o.source().orElseThrow().value(), Collectors.toSet())));
+		List<String> all = sources.stream().map(Effective::value).toList();
 		for (Opening opening : openings) {
-			List<String> allowed = openings.stream().filter(o -> ports(o).equals(ports(opening))).map(o -> o.source().orElseThrow().value()).toList();
 			Optional<String> service = service(opening);
-			if (!sources.stream().map(Effective::value).allMatch(allowed::contains)) {
-				if (written.add(ports(opening) + opening.source().map(Effective::value))) {
-					rule(opening, out);
+			if (!allowed.get(ports(opening)).containsAll(all)) {
+				// The service also has the ports of pacemaker_remote, qnetd and booth, which the nodes may use.
+				Optional<String> whole = service.filter(name -> !name.equals("ssh"));
+				if (written.add(whole.orElse(ports(opening)) + opening.source().map(Effective::value))) {
+					rule(opening, whole.map(name -> new Effective<>("<service name=\"" + name + "\"/>", opening.origin())).orElseGet(() -> port(opening)), out);
 				}
 			} else if (written.add(service.orElse(ports(opening)))) {
 				service.ifPresentOrElse(s -> out.line(opening.origin(), "  <service name=\"" + s + "\"/>"), () -> portLine(opening, out));
@@ -164,7 +179,7 @@ final class ZonePrinter {
 				  <egress-zone name="HOST"/>
 				""");
 		for (Opening opening : openings) {
-			opening.source().or(opening::destination).ifPresentOrElse(a -> rule(opening, out), () -> portLine(opening, out));
+			opening.source().or(opening::destination).ifPresentOrElse(a -> rule(opening, port(opening), out), () -> portLine(opening, out));
 		}
 		finish(POLICY, "</policy>", out);
 	}
@@ -174,13 +189,13 @@ final class ZonePrinter {
 		files.add(new NativeFile.Whole(path, 0644, NativeSyntax.XML, out.line(fixed, endTag).finish(), Optional.of(node)));
 	}
 
-	private static void rule(Opening opening, TracedWriter out) {
+	private static void rule(Opening opening, Effective<String> ports, TracedWriter out) {
 		Origin origin = opening.origin();
 		IpVersion version = IpVersion.of(opening.source().or(opening::destination).orElseThrow().value());
 		out.put(origin, "  <rule family=\"" + version.toString().toLowerCase(Locale.ROOT) + "\">");
 		opening.source().ifPresent(a -> out.put(origin, "<source address=\"").put(a.map(ZonePrinter::escape)).put(origin, "\"/>"));
 		opening.destination().ifPresent(a -> out.put(origin, "<destination address=\"").put(a.map(ZonePrinter::escape)).put(origin, "\"/>"));
-		out.put(port(opening)).line(origin, "<accept/></rule>");
+		out.put(ports).line(origin, "<accept/></rule>");
 	}
 
 	private static void portLine(Opening opening, TracedWriter out) {

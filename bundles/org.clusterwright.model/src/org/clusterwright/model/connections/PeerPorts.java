@@ -1,8 +1,10 @@
 package org.clusterwright.model.connections;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 
 import org.clusterwright.model.effective.Effective;
@@ -12,14 +14,15 @@ import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.Firewall;
 import org.clusterwright.model.effective.Firewall.Opening;
 import org.clusterwright.model.effective.Firewall.Protocol;
+import org.clusterwright.model.effective.NodeSenders.Sender;
 import org.clusterwright.model.values.Address;
 import org.clusterwright.model.values.Cidr;
 import org.clusterwright.model.values.IpVersion;
 import org.clusterwright.model.values.PortRange;
 
 /**
- * Collects the ports that every node opens to the others. A stack first opens a port to the network that has the role,
- * and then admits the real ends. So a design whose ends lie on that network gets no further rule.
+ * Collects the ports that every node opens to the others. A stack first opens a port to the nodes on the network that
+ * has the role, and then admits the real ends. So a design whose ends are those addresses gets no further rule.
  */
 public final class PeerPorts {
 	/** A target gives each arriving guest one of these; see migration_port_min in libvirt's qemu.conf. */
@@ -28,6 +31,7 @@ public final class PeerPorts {
 
 	private final EffectiveCluster cluster;
 	private final List<Opening> found = new ArrayList<>();
+	private final Set<List<Object>> rules = new HashSet<>();
 
 	public PeerPorts(EffectiveCluster cluster) {
 		this.cluster = cluster;
@@ -39,19 +43,22 @@ public final class PeerPorts {
 	}
 
 	public void add(Opening opening) {
-		found.add(opening);
+		if (rules.add(List.of(opening.protocol(), opening.ports().map(Effective::value),
+				opening.source().map(Effective::value)))) {
+			found.add(opening);
+		}
 	}
 
-	/** Opens ports to each IPv4 subnet of a network. */
-	public void open(String purpose, Protocol protocol, PortRange ports, EffectiveNetwork network) {
-		found.addAll(Firewall.openings(cluster, purpose, protocol, ports, network));
+	/** Opens ports to the nodes on a network, and to their peers. */
+	public void open(String purpose, Protocol protocol, PortRange ports, EffectiveNetwork network, Sender sender) {
+		cluster.firewall().betweenNodes(purpose, protocol, ports, network, sender).forEach(this::add);
 	}
 
 	/** Opens ports to each of the senders that cannot reach them yet. */
 	public void admit(String purpose, Protocol protocol, Effective<PortRange> ports, List<Effective<Address>> senders) {
 		for (Effective<Address> sender : senders) {
 			if (found.stream().noneMatch(opening -> admits(opening, protocol, ports.value(), sender.value()))) {
-				found.add(new Opening(purpose, protocol, Optional.of(ports), Optional.of(sender.map(String::valueOf)),
+				add(new Opening(purpose, protocol, Optional.of(ports), Optional.of(sender.map(String::valueOf)),
 						sender.origin()));
 			}
 		}
@@ -79,9 +86,9 @@ public final class PeerPorts {
 		}
 		Optional<EffectiveNetwork> own = cluster.networks().migrationNetwork();
 		for (EffectiveNetwork network : own.map(List::of).orElseGet(cluster.hostNames()::hostNetworks)) {
-			open("live migration", Protocol.TCP, MIGRATION, network);
+			open("live migration", Protocol.TCP, MIGRATION, network, Sender.UNBOUND);
 		}
-		own.ifPresent(network -> open("ssh", Protocol.TCP, SSH, network));
+		own.ifPresent(network -> found.addAll(Firewall.openings(cluster, "ssh", Protocol.TCP, SSH, network)));
 		return true;
 	}
 

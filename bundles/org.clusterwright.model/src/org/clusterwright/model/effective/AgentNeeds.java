@@ -98,6 +98,12 @@ public record AgentNeeds(String agent, Map<String, Effective<String>> parameters
 		return ports("clients").toList();
 	}
 
+	/** Those of its clients on which the nodes also connect to each other. */
+	public List<Port> sharedPorts() {
+		return ports("clients").filter(port -> ports("nodes").anyMatch(own -> own.protocol() == port.protocol()
+				&& own.range().value().equals(port.range().value()))).toList();
+	}
+
 	private Stream<Port> ports(String caller) {
 		return facts(agent, caller).stream().map(fact -> fact.split("/")).filter(fact -> fact.length > 1)
 				.flatMap(fact -> value(fact[1]).filter(port -> ValueType.PORTS.accepts(port.value()))

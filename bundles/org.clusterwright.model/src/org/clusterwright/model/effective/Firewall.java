@@ -19,6 +19,7 @@ import org.clusterwright.model.design.Named;
 import org.clusterwright.model.design.Option;
 import org.clusterwright.model.design.Raw;
 import org.clusterwright.model.design.Section;
+import org.clusterwright.model.effective.NodeSenders.Sender;
 import org.clusterwright.model.lines.LineAnchor;
 import org.clusterwright.model.values.Address;
 import org.clusterwright.model.values.Cidr;
@@ -54,6 +55,9 @@ public final class Firewall {
 	/** The parameter that narrows the rules for SSH. */
 	public static final String SSH_CLIENTS = "ssh-clients";
 
+	/** The parameter that lists other hosts for the ports between the nodes. */
+	public static final String PEERS = "peers";
+
 	/** The purpose of the ports for replication. */
 	public static final String DRBD = "DRBD";
 	/** The purpose of the ports that the firewall section lists. */
@@ -61,6 +65,7 @@ public final class Firewall {
 
 	private final EffectiveCluster cluster;
 	private final ReplicationOpenings replication;
+	private final NodeSenders senders;
 	private final Map<IpVersion, List<Opening>> forClients = new EnumMap<>(IpVersion.class);
 	private final Optional<Section> section;
 	private List<Opening> ofEveryNode;
@@ -70,6 +75,23 @@ public final class Firewall {
 		this.cluster = cluster;
 		section = Statements.section(cluster.design(), "firewall");
 		replication = new ReplicationOpenings(cluster);
+		senders = new NodeSenders(cluster);
+	}
+
+	public NodeSenders senders() {
+		return senders;
+	}
+
+	/** The addresses and subnets that count as nodes for the ports between the nodes. */
+	public List<Effective<String>> peers() {
+		return section.filter(s -> cluster.catalog().spec(s, PEERS).isPresent()).map(s -> Settings.list(s, PEERS)).orElse(List.of()).stream()
+				.filter(peer -> ValueType.SUBNET.accepts(peer.value())).toList();
+	}
+
+	/** Whether the design's rules are those that the nodes get. */
+	public boolean isInForce() {
+		return managed().value() && cluster.manages(ManagedPart.FIREWALL) && cluster.stack().name().hasSystem()
+				&& cluster.networks().clusterNetwork().flatMap(EffectiveNetwork::subnet).isPresent();
 	}
 
 	/** Whether the design configures the firewall. */
@@ -79,14 +101,20 @@ public final class Firewall {
 
 	/**
 	 * The program of a service that nobody can reach: nothing is known of its ports, neither the design nor the rest of the service opens any. Absent where all is well, or
-	 * the firewall is not ours. A script of one's own in a service without an address is a job that no client asks for.
+	 * the firewall is not ours. A script of one's own that no address goes with is a job that no client asks for.
 	 */
 	public Optional<ServicePrograms.Used> closed(EffectiveService service) {
 		if (isLeftToUser()) {
 			return Optional.empty();
 		}
 		return !listeners(service).isEmpty() ? Optional.empty()
-				: cluster.servicePrograms().of(service).stream().filter(u -> u.program().listens() && !(u.program().packages().isEmpty() && u.addresses().isEmpty())).findFirst();
+				: cluster.servicePrograms().of(service).stream().filter(u -> u.program().listens() && (!u.program().packages().isEmpty() || !u.addresses().isEmpty() || hasFront(service))).findFirst();
+	}
+
+	/** Whether a service that has nothing but addresses runs with this one. */
+	private boolean hasFront(EffectiveService service) {
+		return cluster.stack().followers(cluster, service).stream().anyMatch(front -> !front.addresses().isEmpty() && listeners(front).isEmpty()
+				&& cluster.services().agents(front).stream().allMatch(agent -> agent.has("is", "address", "support")));
 	}
 
 	/** Whether the firewall is not ours, or the design lists ports for programs that it does not name. */
@@ -162,8 +190,12 @@ public final class Firewall {
 
 	/** The parts of a subnet or address that may use SSH. */
 	public List<Effective<String>> sshClientsIn(Effective<String> source) {
+		return sshClients().isEmpty() ? List.of(source) : within(sshClients(), source);
+	}
+
+	private static List<Effective<String>> within(List<Effective<String>> clients, Effective<String> source) {
 		Cidr whole = subnet(source.value());
-		return sshClients().isEmpty() ? List.of(source) : sshClients().stream().filter(c -> subnet(c.value()).overlaps(whole))
+		return clients.stream().filter(c -> subnet(c.value()).overlaps(whole))
 				.map(c -> subnet(c.value()).prefix() > whole.prefix() ? c : source).distinct().toList();
 	}
 
@@ -223,20 +255,36 @@ public final class Firewall {
 	private List<Opening> ofAgents() {
 		if (ofAgents == null) {
 			Set<List<Object>> seen = new HashSet<>();
-			ofAgents = cluster.stack().agentNeeds(cluster).stream().flatMap(agent -> agent.ports().stream()
-					.filter(port -> seen.add(List.of(agent.type(), port.protocol(), port.range().value())))
-					.flatMap(port -> ofAgent(agent, port))).toList();
+			forClients(IpVersion.V4).stream().filter(o -> o.destination().isEmpty() && o.source().isPresent()).forEach(o -> seen.add(rule(o)));
+			List<Opening> found = new ArrayList<>();
+			cluster.stack().agentNeeds(cluster).forEach(agent -> agent.ports().forEach(port -> found.addAll(ofAgent(agent, port))));
+			cluster.services().all().forEach(service -> addSharedPorts(service, found));
+			ofAgents = found.stream().filter(o -> seen.add(rule(o))).toList();
 		}
 		return ofAgents;
 	}
 
-	private Stream<Opening> ofAgent(AgentNeeds agent, AgentNeeds.Port port) {
+	private static List<Object> rule(Opening opening) {
+		return List.of(opening.protocol(), opening.ports().map(Effective::value), opening.source().map(Effective::value));
+	}
+
+	private List<Opening> ofAgent(AgentNeeds agent, AgentNeeds.Port port) {
 		if (port.isForNodes()) {
-			return cluster.hostNames().hostNetworks().stream().flatMap(network -> openings(cluster, agent.type(),
-					port.protocol(), port.range().value(), network).stream());
+			return cluster.hostNames().hostNetworks().stream()
+					.flatMap(network -> betweenNodes(agent.type(), port.protocol(), port.range().value(), network, Sender.RESOURCE).stream()).toList();
 		}
-		return Stream.of(new Opening(agent.type(), port.protocol(), Optional.of(port.range()), Optional.empty(),
-				agent.origin()));
+		return List.of(new Opening(agent.type(), port.protocol(), Optional.of(port.range()), Optional.empty(), agent.origin()));
+	}
+
+	/** Where a server replicates on the port of its clients, those beside the nodes reach it on every node, whatever else the service opens. */
+	private void addSharedPorts(EffectiveService service, List<Opening> found) {
+		for (AgentNeeds agent : service.clients().isEmpty() ? List.<AgentNeeds>of() : cluster.services().agents(service)) {
+			for (AgentNeeds.Port port : agent.sharedPorts()) {
+				cluster.hostNames().hostNetworks().stream().flatMap(network -> cluster.subnets().all(network, IpVersion.V4).stream())
+						.flatMap(subnet -> within(service.clients(), subnet.map(String::valueOf)).stream())
+						.forEach(client -> found.add(new Opening(agent.type(), port.protocol(), Optional.of(port.range()), Optional.of(client), agent.origin())));
+			}
+		}
 	}
 
 	/** What services offer to their clients, but only on their floating addresses; on all addresses of the node where a service has none. */
@@ -327,6 +375,12 @@ public final class Firewall {
 		return opening(cluster, purpose, protocol, range, network).stream()
 				.flatMap(first -> cluster.subnets().all(network, IpVersion.V4).stream().map(subnet -> new Opening(purpose,
 						protocol, first.ports(), Optional.of(subnet.map(String::valueOf)), first.origin()))).toList();
+	}
+
+	/** The same for the nodes and their peers alone. */
+	public List<Opening> betweenNodes(String purpose, Protocol protocol, PortRange range, EffectiveNetwork network, Sender sender) {
+		return opening(cluster, purpose, protocol, range, network).stream().flatMap(first -> senders.on(network, sender).stream()
+				.map(source -> new Opening(purpose, protocol, first.ports(), Optional.of(source), first.origin()))).toList();
 	}
 
 	private static void written(Section section, String key, Protocol protocol, List<Opening> found) {

@@ -143,6 +143,16 @@ public interface Stack {
 		return List.of();
 	}
 
+	/** The names or addresses of the remote and guest nodes, which run resources without being members. */
+	default List<Effective<String>> remoteNodes(EffectiveCluster cluster) {
+		return List.of();
+	}
+
+	/** The other services that must or should run where this one does. */
+	default List<EffectiveService> followers(EffectiveCluster cluster, EffectiveService service) {
+		return List.of();
+	}
+
 	/** The floating addresses of other services that run with this one's promoted instance. */
 	default List<Address> addressesOfPrimary(EffectiveCluster cluster, EffectiveService service) {
 		return List.of();

@@ -53,7 +53,7 @@ final class El9 implements SystemdLinux {
 	@Override
 	public Optional<String> alsoOpens() {
 		return Optional.of("Each zone but `replication` also lets its sources use SSH. "
-				+ "A zone for a corosync link opens all of firewalld's `high-availability` service, which includes pcsd; "
+				+ "A zone for a corosync link opens all of firewalld's `high-availability` service to the nodes; "
 				+ "`firewall-cmd --info-service=high-availability` lists its ports.");
 	}
 

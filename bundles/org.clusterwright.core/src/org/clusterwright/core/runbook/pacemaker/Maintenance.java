@@ -27,6 +27,7 @@ import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.EffectiveService;
 import org.clusterwright.model.stack.pacemaker.QuorumDevice;
 import org.clusterwright.model.stack.pacemaker.Sbd;
+import org.clusterwright.model.values.IpVersion;
 
 /** Planned work: a node out and back, moves, updates, changes, and stopping the cluster. */
 record Maintenance(RunbookCluster site, DocumentBuilder out, Resources resources, SystemdLinux system) {
@@ -185,6 +186,9 @@ record Maintenance(RunbookCluster site, DocumentBuilder out, Resources resources
 		Optional<String> outage = site.nodes().size() == 1 ? Optional.of("a single node loses quorum while it waits for the second")
 				: QuorumDevice.of(site.cluster()).map(d -> "the quorum device's votes and algorithm depend on the number of nodes");
 		List<String> prepare = new ArrayList<>(List.of("On the other nodes, run `pcs host auth NAME` for it."));
+		site.system().firewall(IpVersion.V4).filter(rules -> site.cluster().firewall().isInForce()).ifPresent(rules -> prepare.add(
+				"The other nodes admit it only with their new firewall. Right after you install the new bundle on one of them, run "
+						+ RichText.value(rules.load()) + " there."));
 		QuorumDevice.of(site.cluster()).ifPresent(d -> prepare.add("Do not create new qnetd certificates; copy `/etc/corosync/qdevice/net/nssdb` from another node."));
 		if (!SharedDisks.devices(site).isEmpty()) {
 			prepare.add("Check that it sees every LUN. If the other nodes have `/etc/lvm/devices/system.devices`, copy its lines for the cluster's physical volumes into the new node's file.");

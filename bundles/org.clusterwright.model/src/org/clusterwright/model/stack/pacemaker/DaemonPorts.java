@@ -1,5 +1,6 @@
 package org.clusterwright.model.stack.pacemaker;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -17,8 +18,8 @@ import org.clusterwright.model.effective.EffectiveNetwork;
 import org.clusterwright.model.effective.Firewall;
 import org.clusterwright.model.effective.Firewall.Opening;
 import org.clusterwright.model.effective.Firewall.Protocol;
+import org.clusterwright.model.effective.NodeSenders.Sender;
 import org.clusterwright.model.values.Address;
-import org.clusterwright.model.values.IpVersion;
 import org.clusterwright.model.values.PortRange;
 
 /** The ports of corosync, pcsd, dlm and live migration. A quorum device needs none here: the nodes connect to it. */
@@ -36,12 +37,14 @@ final class DaemonPorts {
 		List<EffectiveNetwork> links = new Totem(cluster).links();
 		PeerPorts found = new PeerPorts(cluster);
 		ConfigElement corosync = CorosyncTree.of(cluster);
+		List<Sender> bound = new ArrayList<>();
 		for (int link = 0; link < links.size(); link++) {
 			Effective<PortRange> ports = ports(cluster, corosync, link);
 			EffectiveNetwork network = links.get(link);
-			// A backup link over the LAN shares its subnet with every workstation.
-			List<Effective<String>> sources = link > 0 && cluster.networks().gateway(network).isPresent() ? Firewall.nodeAddresses(cluster, network)
-					: cluster.subnets().all(network, IpVersion.V4).stream().map(s -> s.<String>map(String::valueOf)).toList();
+			// Only DNS may know what a name stands for. A backup link over the LAN shares its subnet with every workstation.
+			boolean isOverLan = link > 0 && cluster.networks().gateway(network).isPresent();
+			bound.add(names(corosync, link).stream().anyMatch(name -> addresses(cluster, name).isEmpty()) ? Sender.UNKNOWN : Sender.BOUND);
+			List<Effective<String>> sources = isOverLan ? Firewall.nodeAddresses(cluster, network) : cluster.firewall().senders().on(network, bound.get(link));
 			sources.forEach(s -> found.add(new Opening("corosync", Protocol.UDP, Optional.of(ports), Optional.of(s), ports.origin())));
 		}
 		// A design without networks opens nothing between its nodes.
@@ -54,13 +57,13 @@ final class DaemonPorts {
 		}
 		// pcs connects to the node names.
 		Stream.concat(links.stream().limit(1), cluster.hostNames().hostNetworks().stream()).distinct()
-				.forEach(network -> found.open("pcsd", Protocol.TCP, PCSD, network));
+				.forEach(network -> found.open("pcsd", Protocol.TCP, PCSD, network, Sender.UNBOUND));
 		if (Locking.isNeeded(cluster)) {
 			// dlm takes its addresses from corosync.
-			links.stream().limit(1).forEach(network -> found.open("dlm", Protocol.TCP, DLM, network));
+			links.stream().limit(1).forEach(network -> found.open("dlm", Protocol.TCP, DLM, network, bound.getFirst()));
 			found.admit("dlm", Protocol.TCP, DLM, ends.getFirst());
 			if (links.size() > 1 || Locking.usesSctp(cluster)) {
-				links.forEach(network -> found.open("dlm", Protocol.SCTP, DLM, network));
+				links.forEach(network -> found.open("dlm", Protocol.SCTP, DLM, network, bound.get(links.indexOf(network))));
 				ends.forEach(addresses -> found.admit("dlm", Protocol.SCTP, DLM, addresses));
 			}
 		}
@@ -72,10 +75,13 @@ final class DaemonPorts {
 
 	/** The nodes' addresses on a link of the finished corosync.conf. */
 	private static List<Effective<Address>> ends(EffectiveCluster cluster, ConfigElement corosync, int link) {
+		return names(corosync, link).stream().flatMap(name -> addresses(cluster, name).stream()).toList();
+	}
+
+	private static List<Effective<String>> names(ConfigElement corosync, int link) {
 		String key = "ring" + link + "_addr";
 		return corosync.children("nodelist").stream().flatMap(list -> list.children("node").stream())
-				.map(node -> node.attributes().get(key)).filter(Objects::nonNull)
-				.flatMap(name -> addresses(cluster, name).stream()).toList();
+				.map(node -> node.attributes().get(key)).filter(Objects::nonNull).toList();
 	}
 
 	/** DNS may have a name that /etc/hosts lacks, and then the design says what it stands for. */

@@ -1,5 +1,6 @@
 package org.clusterwright.model.stack.pacemaker;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -12,6 +13,7 @@ import org.clusterwright.model.agents.HostedResource;
 import org.clusterwright.model.catalog.Catalog;
 import org.clusterwright.model.catalog.StackName;
 import org.clusterwright.model.cib.CibStatements;
+import org.clusterwright.model.cib.StatedElements;
 import org.clusterwright.model.config.CibView;
 import org.clusterwright.model.config.ConfigFile;
 import org.clusterwright.model.constraints.CibResource;
@@ -190,6 +192,29 @@ public final class PacemakerStack implements Stack {
 	public List<AgentNeeds> agentNeeds(EffectiveCluster cluster) {
 		return CibTree.graph(cluster).resources().stream().filter(CibResource::isPrimitive).map(CibResource::needs)
 				.toList();
+	}
+
+	@Override
+	public List<Effective<String>> remoteNodes(EffectiveCluster cluster) {
+		List<Effective<String>> found = new ArrayList<>();
+		for (CibResource resource : CibTree.graph(cluster).resources()) {
+			if (resource.agent().equals(StatedElements.REMOTE)) {
+				found.add(resource.parameters().getOrDefault("server",
+						new Effective<>(resource.id(), resource.element().origin())));
+			} else if (resource.meta("remote-node").isPresent()) {
+				found.add(resource.meta().getOrDefault("remote-addr", resource.meta().get("remote-node")));
+			}
+		}
+		return found;
+	}
+
+	@Override
+	public List<EffectiveService> followers(EffectiveCluster cluster, EffectiveService service) {
+		List<String> ids = resourceIds(cluster, service);
+		List<String> following = CibTree.graph(cluster).colocations().stream()
+				.filter(tie -> tie.score() > 0 && ids.contains(tie.primary().top().id())).map(tie -> tie.dependent().top().id()).toList();
+		return following.isEmpty() ? List.of() : cluster.services().all().stream()
+				.filter(other -> other.design() != service.design() && resourceIds(cluster, other).stream().anyMatch(following::contains)).toList();
 	}
 
 	@Override

@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 
 import org.clusterwright.model.catalog.SettingSpec;
 import org.clusterwright.model.catalog.ValueType;
+import org.clusterwright.model.effective.Firewall;
 import org.clusterwright.model.stack.linux.NetworkSettings;
 
 /** Parameters of networks, the firewall and boot services: those common to all stacks, described in terms of the distribution's own files. */
@@ -46,7 +47,9 @@ final class SystemSettings {
 						bond("xmit-hash-policy", "How packets are distributed across links.", "layer2 layer3+4 layer2+3 encap2+3 encap3+4 vlan+srcmac 0 1 2 3 4 5"),
 						bond("arp-validate", "Which links' ARP replies are validated.", "none active backup all filter filter_active filter_backup 0 1 2 3 4 5 6")),
 				"firewall", List.of(nfs("mountd-port", "port of rpc.mountd", "20048"), nfs("statd-port", "port of rpc.statd", "662"),
-						nfs("lockd-tcpport", "TCP port of lockd", "32803"), nfs("lockd-udpport", "UDP port of lockd", "32769")),
+						nfs("lockd-tcpport", "TCP port of lockd", "32803"), nfs("lockd-udpport", "UDP port of lockd", "32769"),
+						SettingSpec.of(Firewall.PEERS, ValueType.SUBNET, "Other hosts that may use the ports between the nodes, "
+								+ "such as a Galera arbitrator or a host that runs pcs. DRBD stays closed to them.", "Clusterwright").many()),
 				"boot-services", List.of(
 						SettingSpec.of("corosync", ValueType.FLAG, "Whether the node joins the cluster at boot.", "pcs(8)").orElse("off"),
 						SettingSpec.of("pacemaker", ValueType.FLAG, "Whether the node runs resources after boot. This also starts corosync.", "pcs(8)").orElse("off"))));
