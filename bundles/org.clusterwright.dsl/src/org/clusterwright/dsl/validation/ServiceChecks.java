@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
+import org.clusterwright.model.constraints.CibResource;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.DesignPackage;
 import org.clusterwright.model.design.DomainMember;
@@ -20,11 +21,14 @@ import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveService;
 import org.clusterwright.model.effective.Firewall;
 import org.clusterwright.model.effective.NetworkMount;
+import org.clusterwright.model.effective.Networks;
+import org.clusterwright.model.effective.Packaging;
 import org.clusterwright.model.effective.Parameter;
 import org.clusterwright.model.effective.Services;
 import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.findings.Arg;
 import org.clusterwright.model.findings.Code;
+import org.clusterwright.model.findings.FixArg;
 import org.clusterwright.model.stack.Stacks;
 import org.clusterwright.model.values.IpVersion;
 import org.eclipse.emf.ecore.EAttribute;
@@ -108,10 +112,19 @@ public class ServiceChecks extends DslChecks {
 	public void migrationHasSsh(Cluster cluster) {
 		EffectiveCluster effective = effective(cluster);
 		Firewall firewall = effective.firewall();
-		if (!firewall.sshClients().isEmpty() && firewall.managed().value() && !effective.guests().all().isEmpty()) {
-			effective.networks().migrationNetwork().map(List::of).orElseGet(effective.hostNames()::hostNetworks).stream()
-					.flatMap(network -> Firewall.nodeAddresses(effective, network).stream()).filter(address -> firewall.sshClientsIn(address).isEmpty()).findFirst()
-					.ifPresent(address -> reportOrigin(Code.SSH_CLOSED, firewall.sshClients().getFirst().origin(), address.value()));
+		// EL6's own rules admit SSH, and so does firewalld's default zone.
+		if (firewall.sshClients().isEmpty() || !firewall.isInForce() || effective.nodes().size() < 2 || Stacks.resources(effective).stream()
+				.flatMap(cib -> cib.resources().stream()).noneMatch(resource -> resource.agent().endsWith(":VirtualDomain")
+						&& resource.meta("allow-migrate").filter(CibResource::isTrue).isPresent())) {
+			return;
+		}
+		Networks networks = effective.networks();
+		List<String> closed = networks.migrationNetwork().map(List::of).orElseGet(effective.hostNames()::hostNetworks).stream()
+				.filter(network -> effective.stack().packaging().format() == Packaging.Format.DEB || networks.isRing(network) || networks.migrationNetwork().isPresent())
+				.flatMap(network -> Firewall.nodeAddresses(effective, network).stream()).filter(address -> firewall.sshClientsIn(address).isEmpty())
+				.map(Effective::value).toList();
+		if (!closed.isEmpty()) {
+			reportOrigin(Code.SSH_CLOSED, firewall.sshClients().getFirst().origin(), closed.getFirst(), FixArg.of("nodes", closed));
 		}
 	}
 

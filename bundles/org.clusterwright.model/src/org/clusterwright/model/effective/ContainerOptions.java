@@ -3,6 +3,8 @@ package org.clusterwright.model.effective;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -26,8 +28,28 @@ public record ContainerOptions(AgentNeeds agent) {
 
 	/** The node's ports, which the engine opens itself. Those on the loopback address are left out. */
 	public List<String> publishedPorts() {
-		return values("p", "publish").filter(port -> !port.startsWith("127.") && !port.startsWith("[::1]"))
-				.map(port -> port.replaceFirst(":[^:]*$", "").replaceFirst(".*:", "")).toList();
+		return published().map(port -> port.replaceFirst(":[^:]*$", "").replaceFirst(".*:", "")).toList();
+	}
+
+	/** The container's ports to which those lead, for "tcp" or "udp". */
+	public List<String> innerPorts(String protocol) {
+		return published().map(port -> port.replaceAll(".*:|[\"']", "").split("/"))
+				.filter(port -> protocol.equals(port.length > 1 ? port[1] : "tcp")).map(port -> port[0]).toList();
+	}
+
+	private Stream<String> published() {
+		return values("p", "publish").filter(port -> !port.startsWith("127.") && !port.startsWith("[::1]"));
+	}
+
+	/** The same options for a container that has the node's network, and so publishes nothing. */
+	public static String withHostNetwork(String options) {
+		String rest = OPTION.matcher(options).replaceAll(found -> List.of("p", "publish", "net", "network")
+				.contains(name(found)) ? "" : Matcher.quoteReplacement(found.group()));
+		return ("--network host " + rest.strip()).strip();
+	}
+
+	private static String name(MatchResult option) {
+		return Objects.requireNonNullElse(option.group(1), option.group(2));
 	}
 
 	public boolean usesHostNetwork() {
@@ -55,7 +77,7 @@ public record ContainerOptions(AgentNeeds agent) {
 
 	private Stream<String> values(String... options) {
 		return OPTION.matcher(agent.parameter("run_opts").orElse("")).results()
-				.filter(found -> List.of(options).contains(Objects.requireNonNullElse(found.group(1), found.group(2))))
+				.filter(found -> List.of(options).contains(name(found)))
 				.map(found -> found.group(3));
 	}
 }

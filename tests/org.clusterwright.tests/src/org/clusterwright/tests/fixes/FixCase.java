@@ -24,6 +24,7 @@ record FixCase(String rule, String text, String expected) {
 		quorum(all);
 		all.addAll(ConfigureFixCases.all());
 		all.addAll(UnfinishedFixCases.all());
+		all.addAll(ClientFixCases.all());
 		all.addAll(DangerCases.all());
 		totem(all);
 		fenceDevices(all);

@@ -5,21 +5,32 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
+import org.clusterwright.model.constraints.ResourceGraph;
+import org.clusterwright.model.design.Block;
 import org.clusterwright.model.design.CibClause;
 import org.clusterwright.model.design.CibPair;
 import org.clusterwright.model.design.DesignFactory;
+import org.clusterwright.model.design.ResourceDefinition;
 import org.clusterwright.model.design.ResourceStatement;
 import org.clusterwright.model.design.Service;
+import org.clusterwright.model.design.ServiceResource;
+import org.clusterwright.model.edit.ConfigReferences;
 import org.clusterwright.model.edit.Parameters;
 import org.clusterwright.model.effective.SetupClause;
 import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.findings.Code;
+import org.clusterwright.model.stack.Stacks;
 import org.clusterwright.model.text.WordList;
+import org.eclipse.emf.ecore.EObject;
+import org.eclipse.emf.ecore.util.EcoreUtil;
 
-/** Opens a server's ports to the clients of its service. */
+/** Lets the clients of a service reach its server's ports. */
 final class PortFixes {
 
-	static final List<FixRule> RULES = List.of(FixRule.of(Code.SERVICE_PORT_CLOSED, PortFixes::open));
+	static final List<FixRule> RULES = Stream.concat(ClientFixes.RULES.stream(), Stream.of(
+			FixRule.of(Code.SERVICE_PORT_CLOSED, PortFixes::open),
+			FixRule.of(Code.PORT_STAYS_BLOCKED, problem -> removeBlocks(problem, List.of(problem.arg("block")))),
+			FixRule.of(Code.PORTBLOCK_BROKEN, problem -> removeBlocks(problem, problem.values("blocks"))))).toList();
 
 	private PortFixes() {
 	}
@@ -44,6 +55,32 @@ final class PortFixes {
 			}
 		}
 		return problem.change(ResourceStatement.class, title, resource -> addSetup(resource, ports));
+	}
+
+	/** What a block starts after itself takes its place. */
+	private static Stream<Cure> removeBlocks(Problem problem, List<String> ids) {
+		return problem.change(problem.cluster(), "Remove " + WordList.of(ids), design -> {
+			ResourceGraph graph = Stacks.resources(Stacks.effective(design)).orElseThrow();
+			List<EObject> blocks = ids.stream().flatMap(id -> graph.resource(id).stream())
+					.map(block -> block.element().origin().element()).toList();
+			ConfigReferences references = new ConfigReferences(design);
+			for (EObject block : blocks) {
+				if (block instanceof ResourceDefinition definition) {
+					EObjects.all(design, ServiceResource.class).filter(start -> definition.getName().equals(start.getName())
+							&& definition.getType().equals(start.getType())).toList().forEach(PortFixes::unwrap);
+				}
+				unwrap(block);
+			}
+			references.removeOrphans();
+		});
+	}
+
+	private static void unwrap(EObject resource) {
+		if (resource instanceof ServiceResource start && start.eContainer() instanceof Block parent) {
+			parent.getStatements().addAll(parent.getStatements().indexOf(start),
+					Statements.all(start, ServiceResource.class));
+		}
+		EcoreUtil.remove(resource);
 	}
 
 	private static void addSetup(ResourceStatement resource, Map<String, List<String>> ports) {

@@ -15,13 +15,11 @@ import org.clusterwright.model.design.FailoverDomain;
 import org.clusterwright.model.design.Node;
 import org.clusterwright.model.design.Raw;
 import org.clusterwright.model.design.ResourceDefinition;
-import org.clusterwright.model.design.Service;
 import org.clusterwright.model.design.ServiceResource;
 import org.clusterwright.model.design.Setting;
 import org.clusterwright.model.design.TextValue;
 import org.clusterwright.model.edit.Parameters;
 import org.clusterwright.model.effective.EffectiveService;
-import org.clusterwright.model.effective.Settings;
 import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.values.Spelling;
@@ -35,7 +33,6 @@ final class ServiceFixes {
 	static final List<FixRule> RULES = List.of(
 			of(Code.POSTGRESQL_VERSION, ServiceFixes::installedPostgresql),
 			of(Code.DATA_STAYS_BEHIND, ServiceFixes::ontoMount),
-			of(Code.CLIENT_SHUT_OUT, ServiceFixes::admitClient),
 			of(Code.DOMAIN_EMPTY, ServiceFixes::allNodes),
 			of(Code.DOMAIN_RESTRICTED_EMPTY, ServiceFixes::allNodes),
 			of(Code.DOMAIN_MEMBER_TWICE, p -> p.change(DomainMember.class, "Remove this duplicate", EcoreUtil::remove)),
@@ -72,12 +69,6 @@ final class ServiceFixes {
 		String path = problem.arg("path").replaceFirst("/+$", "");
 		String moved = problem.arg("mount").replaceFirst("/+$", "") + "/" + path.substring(path.lastIndexOf('/') + 1);
 		return problem.change(Setting.class, "Change to " + moved, s -> Parameters.set(s, moved));
-	}
-
-	private static Stream<Cure> admitClient(Problem problem) {
-		String client = problem.arg("client");
-		return problem.at(Service.class).filter(s -> Settings.list(s, "clients").stream().noneMatch(c -> c.value().equals(client))).stream()
-				.flatMap(service -> problem.change(service, "Add " + client + " to the clients", s -> Settings.find(s, "clients").orElseThrow().getValues().add(Parameters.text(client))));
 	}
 
 	private static Stream<Cure> allNodes(Problem problem) {

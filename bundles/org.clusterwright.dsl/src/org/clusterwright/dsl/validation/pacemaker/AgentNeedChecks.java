@@ -32,7 +32,6 @@ import org.clusterwright.model.effective.Origin;
 import org.clusterwright.model.effective.ServerFiles;
 import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.findings.FixArg;
-import org.clusterwright.model.stack.PafDatabase;
 import org.clusterwright.model.stack.pacemaker.Distribution;
 import org.clusterwright.model.stack.pacemaker.PackagedAgents;
 import org.clusterwright.model.text.WordList;
@@ -54,17 +53,7 @@ public class AgentNeedChecks extends ResultChecks {
 						}
 						programs(cluster, service, primitive);
 						files(cluster, service, primitive);
-						clients(cluster, service, primitive);
 					});
-		}
-	}
-
-	/** The firewall and a new database's pg_hba.conf come from the clients, if the design manages them. */
-	private void clients(EffectiveCluster cluster, EffectiveService service, CibResource primitive) {
-		if (primitive.agent().equals(PafDatabase.AGENT) && service.clients().isEmpty()
-				&& (cluster.manages(ManagedPart.FIREWALL) || cluster.manages(ManagedPart.STORAGE))) {
-			at(Code.CLIENTS_MISSING, primitive.element().origin(), primitive.id(),
-					setting(service, "clients", "SUBNET"));
 		}
 	}
 

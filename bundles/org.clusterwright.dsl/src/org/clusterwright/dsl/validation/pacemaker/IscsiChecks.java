@@ -15,7 +15,9 @@ import org.clusterwright.model.catalog.StackFamily;
 import org.clusterwright.model.constraints.CibResource;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.effective.Origin;
+import org.clusterwright.model.findings.Arg;
 import org.clusterwright.model.findings.Code;
+import org.clusterwright.model.findings.FixArg;
 import org.clusterwright.model.stack.pacemaker.Distribution;
 import org.clusterwright.model.stack.pacemaker.Trait;
 import org.clusterwright.model.values.IscsiNames;
@@ -41,7 +43,8 @@ public class IscsiChecks extends ResultChecks {
 		pairs(blocks);
 		Distribution system = Distribution.of(effective(design).stack().name());
 		blocks.stream().filter(block -> system.has(Trait.PORTBLOCK_BUG))
-				.forEach(block -> at(Code.PORTBLOCK_BROKEN, place(block, "action"), system.title(), block.id()));
+				.forEach(block -> at(Code.PORTBLOCK_BROKEN, place(block, "action"), block.id(), system.title(),
+						FixArg.of("blocks", blocks.stream().map(CibResource::id).toList())));
 		targets.stream().map(CibResource::top).distinct().forEach(this::blockedPorts);
 		all.stream().filter(resource -> resource.agent().equals(TARGET) || resource.agent().equals(UNIT))
 				.forEach(this::names);
@@ -73,7 +76,7 @@ public class IscsiChecks extends ResultChecks {
 				.collect(Collectors.toSet());
 		blocks.stream().filter(block -> does(block, "block") && !lifted.contains(rule(block)))
 				.filter(block -> block.top().primitives().size() > 1)
-				.forEach(block -> at(Code.PORT_STAYS_BLOCKED, place(block, "action"), block.id(),
+				.forEach(block -> at(Code.PORT_STAYS_BLOCKED, place(block, "action"), Arg.of("block", block.id()),
 						block.parameter("portno").orElse("?")));
 	}
 
