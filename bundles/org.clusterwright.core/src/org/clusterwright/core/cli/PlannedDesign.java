@@ -34,15 +34,15 @@ record PlannedDesign(ParsedDesign design, Planning planning) {
 		return of(source, language, false);
 	}
 
-	/** @param isRunning whether the work is for a cluster that runs, and so may have the design's dangers already */
-	static PlannedDesign of(DesignInput source, ClusterLanguage language, boolean isRunning) {
+	/** @param despiteDangers for work that builds no cluster, such as a change of one that may have them already */
+	static PlannedDesign of(DesignInput source, ClusterLanguage language, boolean despiteDangers) {
 		ParsedDesign parsed = source.parse(language);
 		ParallelTask<Planning> draft = ParallelTask.of(() -> new Planner().plan(Stacks.effective(parsed.root().orElseThrow()), List.of()));
 		if (parsed.isWhole()) {
 			draft.start();
 		}
 		ParsedDesign design = language.check(parsed, () -> false);
-		boolean isRefused = isRunning ? design.hasMistakes() : design.hasErrors();
+		boolean isRefused = despiteDangers ? design.hasMistakes() : design.hasErrors();
 		return new PlannedDesign(design, isRefused || design.root().isEmpty() ? new Planning.Refused(design.findings()) : draft.result());
 	}
 

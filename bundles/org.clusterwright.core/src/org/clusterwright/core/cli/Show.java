@@ -48,20 +48,24 @@ final class Show implements Verb {
 			throw new UsageException("specify one file and one path");
 		}
 		DesignInput source = DesignInput.read(arguments.operands().get(0), streams);
-		PlannedDesign planned = PlannedDesign.of(source, language.get());
+		// Looking at the files of a dangerous design harms nothing, and the exit code still tells.
+		PlannedDesign planned = PlannedDesign.of(source, language.get(), true);
 		Optional<Plan> plan = planned.plan(arguments.value("--node"));
-		if (plan.isEmpty()) {
+		int exit = planned.design().hasErrors() ? FINDINGS : OK;
+		if (plan.isEmpty() || exit != OK) {
 			FindingReport report = new FindingReport();
 			report.add(source.name(), planned.design().findings());
 			report.print(streams.err());
+		}
+		if (plan.isEmpty()) {
 			return FINDINGS;
 		}
 		if (arguments.operands().size() == 1) {
 			plan.get().trees().forEach(t -> t.files().forEach(f -> streams.out().line(t.name() + " " + f.path())));
-			return OK;
+			return exit;
 		}
 		String path = arguments.operands().get(1);
-		return print(plan.get(), path.startsWith("/") ? path : "/" + path, streams);
+		return Math.max(exit, print(plan.get(), path.startsWith("/") ? path : "/" + path, streams));
 	}
 
 	private static int print(Plan plan, String path, Streams streams) throws UsageException {

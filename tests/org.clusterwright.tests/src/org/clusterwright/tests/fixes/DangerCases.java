@@ -37,7 +37,7 @@ final class DangerCases {
 		String lun = STORED.replaceFirst("(?s)start fs .*mariadb } }", "start ip 10.0.0.50/24 {"
 				+ " start iSCSITarget t { iqn iqn.2026-01.com.example:san  start iSCSILogicalUnit l {"
 				+ " target-iqn iqn.2026-01.com.example:san  lun 0  path /dev/sdb1 } } }");
-		String mount = "primitive fs Filesystem { params device=/dev/sdc1 directory=/var/lib/mysql fstype=xfs }\n";
+		String mount = "primitive f Filesystem { params device=/dev/sdc1 directory=/var/lib/mysql fstype=xfs }\n";
 		String early = STORED.replaceFirst("(?s)start fs .*mariadb } }",
 				"start systemd mariadb  start fs f { mountpoint /var/lib/mysql  fstype ext4 }")
 				.replace("clients 10.0.0.20", "clients 10.0.0.20  start-order written");
@@ -83,7 +83,7 @@ final class DangerCases {
 				stated("agent-misused/stop", ADDRESS.replace("10.0.0.50", "10.0.0.50/24"), STOPPED),
 				stated("not-promotable/stop", "primitive r ocf:linbit:drbd { params drbd_resource=r0 }\n", STOPPED),
 				stated("promote-unsupported/stop", "promotable c {\n" + SERVER + "}\n", STOPPED),
-				stated("address-in-use/stop", ADDRESS.replace("10.0.0.50", "10.0.0.1"), STOPPED),
+				stated("address-in-use/stop", ADDRESS + ADDRESS.replace("vip", "again"), STOPPED),
 				stated("address-not-local/stop", listening + "service web { start ip 10.0.0.50/24 {"
 						+ " start systemd nginx } }\n", "autostart no"),
 				stated("port-taken-twice/stop", listening.replace("10.0.0.77:", "")
@@ -110,7 +110,7 @@ final class DangerCases {
 						"    quorum two-node\n    cluster-conf { leave-out \"clusternode/nodeid\" }\n"), "two-node"),
 				new FixCase("boot-without-cman", cman.replace("    quorum two-node\n",
 						"    quorum two-node\n    boot-services { rgmanager yes }\n"), "two-node"),
-				stated("sbd-setting", "sbd { device /dev/sdx  timeout 30s  msgwait 10s }\n", "timeout 30s"),
+				stated("sbd-setting", "sbd { devices /dev/sdx  timeout 30s  msgwait 10s }\n", "timeout 30s"),
 				new FixCase("fence-plug-fixed", Designs.cluster("""
 						stack debian12
 						network net 10.0.0.0/24 on nic eth0 cluster

@@ -68,7 +68,9 @@ final class DangerFixes {
 	private static Stream<Cure> keepStopped(Problem problem) {
 		List<String> words = problem.values("stop");
 		Optional<Block> service = problem.at(Service.class).map(Block.class::cast)
-				.or(() -> problem.at(VmService.class));
+				.or(() -> problem.at(VmService.class))
+				.or(() -> Statements.all(problem.cluster(), Service.class).stream()
+						.filter(own -> words.size() > 1 && words.get(1).equals(own.getName())).findFirst());
 		if (service.isPresent() && !words.isEmpty()) {
 			return problem.change(service.get(), "Keep the service stopped until this is corrected",
 					block -> Parameters.set(block, "autostart", "no"));
