@@ -1,6 +1,7 @@
 package org.clusterwright.dsl.validation;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 import org.clusterwright.dsl.validation.pacemaker.CibRepair;
 import org.clusterwright.model.design.Cluster;
@@ -27,9 +28,18 @@ public class FirstStartChecks extends DslChecks {
 			return;
 		}
 		// A fence device can be used without having started.
-		all.forEach(stopped -> reportStopped(design, stopped, stopped.isService() ? Severity.ERROR : Severity.WARNING));
+		for (NeverStarts.Stopped stopped : all) {
+			reportStopped(design, stopped, stopped.isService() && isExact(design) ? Severity.ERROR : Severity.WARNING);
+		}
 		NeverStarts.waitingForDisabled(effective(design))
 				.forEach(stopped -> reportStopped(design, stopped, Severity.INFO));
+	}
+
+	/** Our scheduler is known to differ from Pacemaker's where something avoids a cloned group. */
+	private boolean isExact(Cluster design) {
+		return Stacks.resources(effective(design)).stream().flatMap(graph -> graph.colocations().stream())
+				.filter(tie -> tie.score() < 0).flatMap(tie -> Stream.of(tie.dependent().top(), tie.primary().top()))
+				.noneMatch(top -> top.hasInstances() && top.primitives().size() > 1);
 	}
 
 	private void reportStopped(Cluster design, NeverStarts.Stopped stopped, Severity severity) {

@@ -62,8 +62,7 @@ public class RingChecks extends DslChecks {
 				.map(name -> HostsLookup.of(cluster).on(node, name)).toList();
 		if (!found.isEmpty() && found.stream().noneMatch(List::isEmpty)) {
 			lacking(cluster, node, found.stream().flatMap(List::stream).toList(), false)
-					.ifPresent(nics -> reportOrigin(Code.HOST_IS_NO_NODE,
-							knowsAllNics(cluster) ? Severity.ERROR : Severity.WARNING, node.systemName().origin(),
+					.ifPresent(nics -> reportOrigin(Code.HOST_IS_NO_NODE, node.systemName().origin(),
 							node.systemName().value(), value("node", node.name().value()), value("fatal", true)));
 		}
 	}

@@ -50,8 +50,7 @@ final class DangerFixes {
 				Code.FENCE_DEVICE_BANNED)) {
 			rules.add(of(code, DangerFixes::removeConstraint));
 		}
-		for (Code code : List.of(Code.SBD_SETTING, Code.BOOT_WITHOUT_CMAN, Code.POSTGRES_REPLICATION,
-				Code.HOST_IS_NO_NODE)) {
+		for (Code code : List.of(Code.SBD_SETTING, Code.BOOT_WITHOUT_CMAN, Code.POSTGRES_REPLICATION)) {
 			rules.add(of(code, DangerFixes::removeSetting));
 		}
 		for (Code code : List.of(Code.RING_ON_LOOPBACK, Code.RING_NAME_DIFFERS, Code.RING_ON_NO_NIC)) {

@@ -32,7 +32,6 @@ final class ServiceFixes {
 
 	static final List<FixRule> RULES = List.of(
 			of(Code.POSTGRESQL_VERSION, ServiceFixes::installedPostgresql),
-			of(Code.DATA_STAYS_BEHIND, ServiceFixes::ontoMount),
 			of(Code.DOMAIN_EMPTY, ServiceFixes::allNodes),
 			of(Code.DOMAIN_RESTRICTED_EMPTY, ServiceFixes::allNodes),
 			of(Code.DOMAIN_MEMBER_TWICE, p -> p.change(DomainMember.class, "Remove this duplicate", EcoreUtil::remove)),
@@ -63,12 +62,6 @@ final class ServiceFixes {
 			EObjects.all(design, TextValue.class).filter(v -> v.getText() != null).forEach(v -> v.setText(moved.apply(v.getText())));
 			EObjects.all(design, Raw.class).filter(r -> r.getPath() != null).forEach(r -> r.setPath(moved.apply(r.getPath())));
 		}));
-	}
-
-	private static Stream<Cure> ontoMount(Problem problem) {
-		String path = problem.arg("path").replaceFirst("/+$", "");
-		String moved = problem.arg("mount").replaceFirst("/+$", "") + "/" + path.substring(path.lastIndexOf('/') + 1);
-		return problem.change(Setting.class, "Change to " + moved, s -> Parameters.set(s, moved));
 	}
 
 	private static Stream<Cure> allNodes(Problem problem) {

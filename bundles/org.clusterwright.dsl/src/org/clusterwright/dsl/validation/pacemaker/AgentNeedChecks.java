@@ -192,7 +192,8 @@ public class AgentNeedChecks extends ResultChecks {
 	@Check
 	public void agentsHaveTheirParameters(Cluster design) {
 		graph(design).resources().stream().filter(CibResource::isPrimitive).forEach(primitive -> primitive.needs()
-				.unmet().ifPresent(any -> at(Code.AGENT_MISUSED, primitive.element().origin(), primitive.agent(),
+				.unmet().ifPresent(any -> unlessStopped(Code.AGENT_MISUSED, primitive, primitive.element().origin(),
+						primitive.agent(),
 						"needs the parameter " + String.join(" or ", any.stream().limit(2).toList()))));
 	}
 }
