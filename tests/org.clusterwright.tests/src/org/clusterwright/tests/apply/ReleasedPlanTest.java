@@ -68,7 +68,7 @@ class ReleasedPlanTest {
 	static Stream<Arguments> plans() {
 		Stream<Arguments> first = Stream.of(Arguments.of("14ae6c67", "shop.cluster"));
 		return FlatJava.isUnderOsgi() ? first : Stream.concat(first,
-				Stream.of("14ae6c67", "33ea0c2b", "c6a8d753", "47131e58", "b2178f8e")
+				Stream.of("14ae6c67", "33ea0c2b", "c6a8d753", "47131e58", "b2178f8e", "8c23595f")
 						.map(release -> Arguments.of(release, "gone.cluster")));
 	}
 

@@ -38,7 +38,8 @@ class ReleasedCommandsTest {
 	static List<String> commands() throws IOException {
 		return Stream.of(Released.lines("options.txt"), Released.lines("14ae6c67/options.txt"),
 				Released.lines("33ea0c2b/options.txt"), Released.lines("c6a8d753/options.txt"),
-				Released.lines("47131e58/options.txt"), Released.lines("b2178f8e/options.txt"))
+				Released.lines("47131e58/options.txt"), Released.lines("b2178f8e/options.txt"),
+				Released.lines("8c23595f/options.txt"))
 				.flatMap(List::stream).distinct().toList();
 	}
 

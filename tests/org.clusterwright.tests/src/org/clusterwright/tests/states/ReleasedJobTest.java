@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @StartsPrograms
 class ReleasedJobTest {
 	@ParameterizedTest
-	@ValueSource(strings = {"33ea0c2b", "c6a8d753", "47131e58", "b2178f8e"})
+	@ValueSource(strings = {"33ea0c2b", "c6a8d753", "47131e58", "b2178f8e", "8c23595f"})
 	void theSameJobFinishesIt(String release, @TempDir Path directory) throws IOException {
 		ModelCluster cluster = Trial.build("two, standby node2, stopped node2", new PacemakerTools(directory));
 		for (Machine node : cluster.nodes) {
