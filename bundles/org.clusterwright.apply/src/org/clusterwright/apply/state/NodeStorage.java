@@ -62,6 +62,7 @@ public final class NodeStorage {
 
 	private final Map<String, Device> devices = new HashMap<>();
 	private final Map<String, Disk> disks = new LinkedHashMap<>();
+	private final Map<String, String> links = new LinkedHashMap<>();
 	private final Map<String, Long> volumes = new HashMap<>();
 	private final Map<String, PhysicalVolume> physicalVolumes = new HashMap<>();
 	private final Map<String, Mounted> mounts = new HashMap<>();
@@ -106,6 +107,7 @@ public final class NodeStorage {
 			case "device" -> devices.put(words[1], new Device(words[2], Long.parseLong(words[3]), words[4]));
 			case "disk" -> disks.put(words[1], new Disk(words[1], Long.parseLong(words[2]), Long.parseLong(words[3]),
 					words[4], words[5], words[6], words[7], new TreeMap<>()));
+			case "link" -> links.put(words[1], words[2]);
 			case "partition" -> disk(words[1]).ifPresent(disk -> disk.entries().put(Long.valueOf(words[2]),
 					new Entry(Long.parseLong(words[3]), Long.parseLong(words[4]), words.length > 5 ? words[5] : "")));
 			case "lv" -> volumes.put(words[1] + "/" + words[2], Long.valueOf(words[3]));
@@ -131,6 +133,11 @@ public final class NodeStorage {
 
 	public Optional<Disk> disk(String path) {
 		return Optional.ofNullable(disks.get(path));
+	}
+
+	/** A name of the disk that outlasts a reboot. */
+	public Optional<String> link(Disk disk) {
+		return Optional.ofNullable(links.get(disk.path()));
 	}
 
 	public Collection<Disk> disks() {

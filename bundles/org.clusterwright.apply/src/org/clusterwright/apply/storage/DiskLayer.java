@@ -57,7 +57,7 @@ record DiskLayer(StorageSite site) {
 			List<String> commands = new ArrayList<>();
 			if (work.needsScript()) {
 				commands.addAll(writes && work.growing().isEmpty() ? work.makeRoom() : List.of());
-				commands.add(ShellLines.confirmed(step));
+				commands.add(work.call(step));
 			}
 			return commands;
 		});

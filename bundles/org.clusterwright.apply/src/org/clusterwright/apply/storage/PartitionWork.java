@@ -28,6 +28,7 @@ final class PartitionWork {
 	private final PlannedDisk planned;
 	private final StorageLayout layout;
 	private final DiskSearch search;
+	private final Optional<String> link;
 	private final List<PlannedPartition> growing = new ArrayList<>();
 	private final List<PlannedPartition> named = new ArrayList<>();
 	private final List<Target> scripted = new ArrayList<>();
@@ -40,6 +41,7 @@ final class PartitionWork {
 		this.search = new DiskSearch(site, node, planned);
 		List<PlannedPartition> ours = planned.partitions().stream().filter(p -> !layout.system().isOn(p)).toList();
 		Optional<Disk> disk = search.find();
+		link = layout.stableName(planned).isEmpty() ? Optional.empty() : disk.flatMap(site.on(node)::link);
 		ours.forEach(partition -> disk.filter(d -> d.entries().containsKey(partition.number()))
 				.ifPresentOrElse(d -> compare(d, partition), () -> create(disk, partition)));
 		if (needsScript() || !growing.isEmpty()) {
@@ -110,6 +112,11 @@ final class PartitionWork {
 
 	boolean needsScript() {
 		return !scripted.isEmpty();
+	}
+
+	/** Nobody is asked when the script runs, so it gets the disk that the plan has seen, and picks no other. */
+	String call(String script) {
+		return link.map(path -> ShellLines.confirmed(script, path)).orElseGet(() -> ShellLines.confirmed(script));
 	}
 
 	/** The partitions that the step's script creates or names. */

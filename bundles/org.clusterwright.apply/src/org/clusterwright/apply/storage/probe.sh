@@ -52,6 +52,16 @@ below_root() {
 	[ ! -b "$source" ] || lsblk -snpro NAME "$source" 2>/dev/null
 }
 
+# Prints the first of the links that leads to a disk. Unlike the kernel's name, it outlasts a reboot.
+show_link() { # path, real path, links
+	link_of=$1 link_target=$2
+	shift 2
+	for link; do
+		# shellcheck disable=SC3013 # dash and bash have -ef.
+		[ ! "$link" -ef "$link_target" ] || { echo "link $link_of $link"; return; }
+	done
+}
+
 disk() { # path
 	[ -b "$1" ] || return 0
 	real=$(readlink -f "$1")
@@ -65,13 +75,15 @@ disk() { # path
 	described="${described-} $1"
 	table=$(disk_tag "$1" PTTYPE)
 	below=$(below_root) || echo "failed the search for the system's disks"
-	holders=$(ls "/sys/class/block/${real##*/}/holders") || echo "failed listing the users of $1"
+	holders=/sys/class/block/${real##*/}/holders
+	holders=$([ ! -e "$holders" ] || ls "$holders") || echo "failed listing the users of $1"
 	case " $(echo "$below" | tr '\n' ' ')" in
 	*" $real "*) use=root ;;
 	*) if [ -n "$holders" ]; then use=held; else use=free; fi ;;
 	esac
 	# shellcheck disable=SC2086  # two numbers, each on a line
 	echo disk "$1" $sizes "$use" "$(disk_tag "$1" TYPE)" "$table" "$(disk_tag "$1" PTUUID)"
+	show_link "$1" "$real" /dev/disk/by-id/wwn-* /dev/disk/by-id/* /dev/disk/by-path/*
 	case $table in gpt | dos) ;; *) return 0 ;; esac
 	entries=$(partx -gr -o NR,START,SECTORS,NAME - "$1" 2>/dev/null) || echo "failed partx $1"
 	printf '%s\n' "$entries" | while read -r entry; do [ -z "$entry" ] || echo "partition $1 $entry"; done

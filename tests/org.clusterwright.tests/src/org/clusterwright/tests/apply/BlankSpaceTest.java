@@ -71,7 +71,8 @@ class BlankSpaceTest {
 	private String probe(String preparation) {
 		// Not every file system for temporary files has direct I/O.
 		String script = StorageSteps.questions(RecordedCluster.DESIGN, "node1").replace("[ -b ", "[ -f ")
-				.replace("iflag=direct,", "iflag=").replace("\nmanaged\ndrbd\nin_use\n", "\n");
+				.replace("iflag=direct,", "iflag=").replace("\nmanaged\ndrbd\nin_use\n", "\n")
+				.replace("/dev/disk/by-id/", "by-id/");
 		return Tool.run(directory, Map.of(), "PATH=$PATH:/usr/sbin\n" + STAND_INS + preparation + "\n" + script, "sh")
 				.assertOk().output();
 	}
@@ -128,6 +129,14 @@ class BlankSpaceTest {
 		cluster.answer("node2", "storage", blank.replace("image", "/dev/sdz"));
 		cluster.perform(partition);
 		assertTrue(cluster.hasRun("20-partition"));
+	}
+
+	@Test
+	void theScriptGetsTheDiskThatThePlanHasSeen() throws IOException {
+		String link = probe("mkdir by-id; touch by-id/wwn-1; ln -s ../image by-id/ata-2; ln -s ../image by-id/wwn-2");
+		cluster.answer("node2", "storage", link);
+		cluster.perform(onBlankSpace(plan().plan()).getFirst());
+		assertTrue(cluster.hasRun("20-partition-sdb.sh by-id/wwn-2"), link);
 	}
 
 	@Test
