@@ -1,8 +1,8 @@
 #!/bin/sh
-# Two nodes with this machine's PostgreSQL, each with the empty database that Debian's package makes. All their files are
+# COUNT nodes with this machine's PostgreSQL, each with the empty database that Debian's package makes. Their files are
 # in memory, and they last until standard input ends. /run/NODE.pid names a process in each one's namespaces.
 # The directory KEPT gets the new databases, and saves later runs the time to make them.
-# usage: KEPT=DIR unshare --mount --net --pid --fork --mount-proc sh paf-nodes.sh VERSION
+# usage: KEPT=DIR COUNT=N unshare --mount --net --pid --fork --mount-proc sh paf-nodes.sh VERSION
 set -eu
 PATH=$PATH:/usr/sbin:/sbin
 version=$1
@@ -28,13 +28,15 @@ mount -t tmpfs tmpfs /run
 mkdir /run/postgresql /run/bin
 # It would wait for the disks of the machine.
 ln -s /bin/true /run/bin/sync
-printf '%s\n' '127.0.0.1 localhost' '192.168.10.11 node1.example.com' '192.168.10.12 node2.example.com' > /run/hosts
+echo '127.0.0.1 localhost' > /run/hosts
+for n in $(seq "${COUNT:?}"); do echo "192.168.10.1$n node$n.example.com" >> /run/hosts; done
 mount --bind /run/hosts /etc/hosts
-ip link add eth1 type veth peer name eth2
-for n in 1 2; do
-	unshare --mount --net --uts --ipc sh -c 'sleep infinity & echo $!' > /run/node$n.pid
-	ip link set eth$n netns "$(cat /run/node$n.pid)"
-	nsenter --target "$(cat /run/node$n.pid)" --mount --net --uts --ipc sh "$0" "$version" $n > /dev/null &
+ip link add name lan up type bridge
+for n in $(seq "$COUNT"); do
+	ip link add name "port$n" up master lan type veth peer name "eth$n"
+	unshare --mount --net --uts --ipc sh -c 'sleep infinity & echo $!' > "/run/node$n.pid"
+	ip link set "eth$n" netns "$(cat "/run/node$n.pid")"
+	nsenter --target "$(cat "/run/node$n.pid")" --mount --net --uts --ipc sh "$0" "$version" "$n" > /dev/null &
 	jobs="${jobs-} $!"
 done
 for job in $jobs; do wait "$job"; done

@@ -38,7 +38,7 @@ import org.clusterwright.formats.setup.PafSteps;
 import org.clusterwright.tests.Designs;
 import org.clusterwright.tests.Tool;
 
-/** Two nodes with real PostgreSQL, in namespaces. PAF's part of a plan is made from their answers, and runs on them. */
+/** Nodes with real PostgreSQL, in namespaces. PAF's part of a plan is made from their answers, and runs on them. */
 final class PafNodes implements Site, AutoCloseable {
 	private static final Path ROOT = Path.of("/");
 	private static final String FUNCTIONS = """
@@ -51,20 +51,30 @@ final class PafNodes implements Site, AutoCloseable {
 			paf() { sh steps/46-paf-orders.sh "$1"; }
 			""";
 
+	private static final String THIRD_NODE = """
+			node node3 id 3 { bmc 10.20.0.113  nic eth0 mac 00:00:5E:00:53:30  nic eth1 mac 00:00:5E:00:53:31
+			    method bmc { call bmc } }
+			""";
+
+	private final int count;
 	private final String version;
 	private final Process namespaces;
 	private final Shells shells = new Shells(this::open);
 	private final StringBuffer log = new StringBuffer();
 	private Design design;
 
-	/** @param kept a folder for the new databases, which later instances take from there */
-	PafNodes(Path kept) throws IOException {
+	/**
+	 * @param kept  a folder for the new databases, which later instances take from there
+	 * @param count 2 or 3
+	 */
+	PafNodes(Path kept, int count) throws IOException {
+		this.count = count;
 		Tool.require("pg_createcluster");
 		Tool.require("corosync");
 		assumeTrue(Tool.run(ROOT, "unshare", "--mount", "--net", "true").exit() == 0, "needs root");
 		version = Tool.run(ROOT, "ls", "-v", "/usr/lib/postgresql").assertOk().output().lines().toList().getLast();
-		namespaces = new ProcessBuilder("env", "KEPT=" + kept, "unshare", "--mount", "--net", "--pid", "--fork",
-				"--mount-proc", "sh", Tool.ownOracle("paf-nodes.sh").toAbsolutePath().toString(), version)
+		namespaces = new ProcessBuilder("env", "KEPT=" + kept, "COUNT=" + count, "unshare", "--mount", "--net", "--pid",
+				"--fork", "--mount-proc", "sh", Tool.ownOracle("paf-nodes.sh").toAbsolutePath().toString(), version)
 				.redirectErrorStream(true).start();
 		assertEquals("ready", namespaces.inputReader().readLine());
 		install("192.168.10.0/24");
@@ -72,8 +82,15 @@ final class PafNodes implements Site, AutoCloseable {
 
 	/** Gives the nodes the script of a design with these clients. */
 	void install(String clients) throws IOException {
-		design = StoragePlan.design(Designs.read("testdata/machines/applications.cluster")
-				.replace("postgresql/17", "postgresql/" + version).replaceFirst("clients=\\S+", "clients=" + clients));
+		install(clients, "yes");
+	}
+
+	void install(String clients, String mayLoseWrites) throws IOException {
+		String text = Designs.read("testdata/machines/applications.cluster")
+				.replace("postgresql/17", "postgresql/" + version).replaceFirst("clients=\\S+", "clients=" + clients)
+				.replace("may-lose-writes=yes", "may-lose-writes=" + mayLoseWrites);
+		design = StoragePlan.design(count == 2 ? text : text.replace("    disk sdb", THIRD_NODE + "    disk sdb")
+				.replace("resource app on sdb1", "resource app on sdb1 between node1, node2"));
 		for (DesignNode node : DesignNode.of(design.cluster())) {
 			shells.add(node);
 			String script = new PafSteps().generate(design.cluster()).get(design.nodeNames().indexOf(node.name()))

@@ -42,7 +42,7 @@ class PafTest {
 
 	@BeforeEach
 	void start() throws IOException {
-		nodes = new PafNodes(databases);
+		nodes = new PafNodes(databases, 2);
 	}
 
 	private void assertPlanRefuses(String... words) throws IOException {

@@ -19,7 +19,11 @@ final class UnfinishedFixCases {
 		String rule = POSTGRESQL.replace("    silence {",
 				"    location drbd-db-clone rule \"not_defined master-old\" role=Promoted score=-INFINITY\n"
 						+ "    silence {");
+		String streaming = Designs.read("examples/postgresql-streaming.cluster").replace(" may-lose-writes=yes", "");
 		return List.of(
+				new FixCase("writes-lost", streaming, "may-lose-writes=yes"),
+				new FixCase("writes-may-be-lost", streaming.replace("    domain ", "    manages resources\n    domain "),
+						"may-lose-writes=yes"),
 				new FixCase("guest-without-service", Designs.tutorial().replaceFirst("    vm vm4 .*\n", ""),
 						"vm vm4 in primary_n02"),
 				new FixCase("service-port-closed", POSTGRESQL.replace("monitor-link yes", "start agent cache")
