@@ -11,6 +11,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import org.clusterwright.core.edits.Identities;
 import org.clusterwright.core.imports.SshSource;
 import org.clusterwright.core.logs.VisibleText;
 import org.clusterwright.core.machines.Machine;
@@ -79,6 +80,7 @@ final class New implements Verb {
 		} else if (!given.containsKey("template")) {
 			throw new UsageException("name a template: " + Stream.of(Template.values()).map(Template::id).collect(Collectors.joining(", ")));
 		}
+		answers.put(Identities.SEED, Identities.newSeed());
 		MachineAnswers found = MachineAnswers.of(machines(arguments, streams), answers, given);
 		NewDesign draft = found.draft();
 		draft.stateProtection(ProtectionOptions.value(arguments));
@@ -96,7 +98,7 @@ final class New implements Verb {
 		NewDesignReview review = found.addTo(NewDesignReview.of(draft, language.get(), () -> false));
 		review.remarks().stream().filter(r -> r.severity() != Severity.INFO || found.remarks().contains(r)).forEach(r -> print(r, streams));
 		for (String key : given.keySet()) {
-			if (draft.question(key).isEmpty()) {
+			if (draft.question(key).isEmpty() && !key.equals(Identities.SEED)) {
 				throw new UsageException("the key " + key + " does not apply to this design; " + QUESTIONS + " lists those that do");
 			}
 		}

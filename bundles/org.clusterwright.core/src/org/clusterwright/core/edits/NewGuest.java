@@ -1,6 +1,5 @@
 package org.clusterwright.core.edits;
 
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -10,7 +9,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
-import java.util.UUID;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -233,19 +231,12 @@ public final class NewGuest {
 		return guest;
 	}
 
-	/** A guest that once had this name has kept the UUID, the MAC addresses and the images that are derived from it. */
+	/** A guest that once had this name has kept the images that are named after it. */
 	private void keepApart(Guest guest) {
 		Set<String> images = cluster.guests().all().stream().filter(other -> other.design() != guest)
 				.map(other -> cluster.guests().imageName(other.design()).value()).collect(Collectors.toSet());
 		if (images.contains(guest.getName()) && Settings.find(guest, "image").isPresent()) {
 			Parameters.set(guest, "image-name", NextFree.first(guest.getName() + "-", images));
-		}
-		List<String> taken = cluster.guests().all().stream().map(other -> other.uuid().value()).toList();
-		String uuid = Stacks.effective(design).guests().of(guest).orElseThrow().uuid().value();
-		if (taken.contains(uuid)) {
-			Parameters.set(guest, "uuid", UUID.nameUUIDFromBytes((uuid + taken).getBytes(StandardCharsets.UTF_8))
-					.toString());
-			Statements.all(guest, GuestNic.class).forEach(nic -> nic.setMac(new NextFree(design).guestMac()));
 		}
 	}
 

@@ -9,6 +9,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 import org.clusterwright.core.edits.Decisions;
+import org.clusterwright.core.edits.Identities;
 import org.clusterwright.core.properties.Entered;
 import org.clusterwright.core.properties.Property;
 import org.clusterwright.core.properties.SizeInput;
@@ -33,6 +34,7 @@ public final class Entries {
 
 	private final Map<String, String> given;
 	private final Decisions decisions;
+	private final Identities identities;
 	private final List<Entry> asked = new ArrayList<>();
 	private final List<Runnable> pending = new ArrayList<>();
 	private String message = "You can change this and the other settings later.";
@@ -41,6 +43,7 @@ public final class Entries {
 	public Entries(Map<String, String> given, Decisions decisions) {
 		this.given = Map.copyOf(given);
 		this.decisions = decisions;
+		identities = new Identities(given.getOrDefault(Identities.SEED, Identities.newSeed()));
 	}
 
 	public List<Entry> asked() {
@@ -58,6 +61,10 @@ public final class Entries {
 
 	Decisions decisions() {
 		return decisions;
+	}
+
+	Identities identities() {
+		return identities;
 	}
 
 	String type() {

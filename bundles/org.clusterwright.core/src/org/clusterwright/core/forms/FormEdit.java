@@ -100,6 +100,17 @@ public record FormEdit(String id, String title, Dialog dialog, BiPredicate<Clust
 		});
 	}
 
+	/** For an edit that can bring in a server or a guest. */
+	FormEdit safe() {
+		return new FormEdit(id, title, dialog, applies, types, (design, row, entries) -> {
+			SafeAddition addition = new SafeAddition(design, entries);
+			EObject made = change.to(design, row, entries);
+			entries.complete();
+			addition.complete();
+			return made;
+		});
+	}
+
 	FormEdit named() {
 		return asking("Name", FeatureProperty.name());
 	}

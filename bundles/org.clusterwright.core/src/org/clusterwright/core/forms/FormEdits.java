@@ -35,7 +35,7 @@ public final class FormEdits {
 			case STORAGE -> StoragePageEdits.disks();
 			case DRBD -> StoragePageEdits.drbd();
 			case VOLUMES -> StoragePageEdits.volumes();
-			case SERVICES -> withChanges(ServicePageEdits.all());
+			case SERVICES -> withChanges(ServicePageEdits.all()).stream().map(FormEdit::safe).toList();
 		};
 	}
 

@@ -6,12 +6,19 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
+import org.clusterwright.core.edits.NewServerData;
+import org.clusterwright.core.start.DiskService;
+import org.clusterwright.dsl.ide.RefusedEdit;
 import org.clusterwright.model.design.Cluster;
+import org.clusterwright.model.design.DesignPackage.Literals;
+import org.clusterwright.model.edit.NextFree;
 import org.clusterwright.model.effective.AgentNeeds;
 import org.clusterwright.model.effective.Conventions;
+import org.clusterwright.model.effective.DataServers;
 import org.clusterwright.model.stack.Stacks;
 import org.eclipse.emf.ecore.EAttribute;
 import org.eclipse.emf.ecore.EObject;
+import org.eclipse.emf.ecore.util.EcoreUtil;
 import org.eclipse.xtext.EcoreUtil2;
 
 /** The servers that a new service is offered: the stack's usual ones that need no parameters. */
@@ -31,6 +38,11 @@ record ServerChoices(Cluster design) {
 		return servers().keySet().stream().map(Conventions.Server::name).toList();
 	}
 
+	/** Those that need no disk. */
+	List<String> withoutData() {
+		return names().stream().filter(name -> !DataServers.isUnit(name)).toList();
+	}
+
 	/** Where a server keeps its data. Empty if a mount there might hide the files of something else. */
 	Optional<String> freeDirectory(String name) {
 		// An import may not know all that runs on the nodes.
@@ -41,8 +53,23 @@ record ServerChoices(Cluster design) {
 					return Optional.of(directory);
 				}
 			}
+			if (!names().contains(name)) {
+				return dataDirectory(name).filter(directory -> !isMentioned(directory, Pattern.quote(name)));
+			}
 		}
 		return Optional.empty();
+	}
+
+	/** What would stay behind without a disk. It tries the server in a copy of the design. */
+	Optional<String> dataDirectory(String name) {
+		Cluster copy = EcoreUtil.copy(design);
+		try {
+			return NewServerData.advisedMount(new DiskService(NextFree.first("service",
+					NextFree.names(copy, Literals.SERVICE)), "", "", "", "", "", name).addWithoutDisk(copy));
+		} catch (RefusedEdit badName) {
+			// The edit itself says what is wrong with it.
+			return Optional.empty();
+		}
 	}
 
 	/** It goes by all of the design's texts, since a path can also be in an option or in raw text. */

@@ -182,7 +182,7 @@ final class ServicePageEdits {
 		DiskService usual = DiskService.suggested(design);
 		DiskService service = new DiskService(entries.text("Name", usual.name(), ""), "", "", "", "",
 				entries.optional("Address", usual.address(), "None"),
-				entries.optional(SERVER, new ServerChoices(design).names()));
+				entries.optional(SERVER, new ServerChoices(design).withoutData()));
 		entries.complete();
 		return service.addWithoutDisk(design);
 	}
@@ -195,9 +195,14 @@ final class ServicePageEdits {
 		String server = entries.optional(SERVER, servers.names());
 		String address = entries.optional("Address", usual.address(), "None");
 		Optional<String> data = servers.freeDirectory(server);
-		String point = entries.text("Mount point", data.orElse(DiskService.mountPointOf(name)), "");
+		// Where a database's own directory may be in use, no other is safe to suggest.
+		Optional<String> taken = data.isPresent() ? Optional.empty() : servers.dataDirectory(server);
+		String point = entries.text("Mount point", data.orElse(taken.isEmpty() ? DiskService.mountPointOf(name) : ""),
+				taken.map(directory -> "Usually " + directory + ", unless something else uses that").orElse(""));
 		entries.explain("Adds a DRBD resource, and a service that mounts it." + (server.isEmpty() ? ANY_SERVER
-				: data.equals(Optional.of(point)) ? " It gets the data of " + server + ", in " + point + "."
+				: data.or(() -> taken).equals(Optional.of(point))
+						? " It gets the data of " + server + ", in " + point + "."
+				: point.isEmpty() ? " Enter where " + server + " keeps its data."
 				: " Configure " + server + " to keep its data in " + point + ", or that stays on one node."));
 		List<String> places = new ArrayList<>(storage.resourcePlaces());
 		if (row.filter(Partition.class::isInstance).isEmpty()) {

@@ -6,10 +6,12 @@ import static org.clusterwright.core.start.Elements.named;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -24,6 +26,7 @@ import org.clusterwright.model.design.DrbdPeer;
 import org.clusterwright.model.design.DrbdResource;
 import org.clusterwright.model.design.Guest;
 import org.clusterwright.model.design.GuestDisk;
+import org.clusterwright.model.design.GuestNic;
 import org.clusterwright.model.design.LogicalVolume;
 import org.clusterwright.model.design.Network;
 import org.clusterwright.model.design.Node;
@@ -44,6 +47,7 @@ import org.clusterwright.model.effective.Settings;
 import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.stack.Stacks;
 import org.clusterwright.model.values.Counts;
+import org.clusterwright.model.values.Mac;
 
 /** Guests and the storage under them. */
 final class GuestQuestions {
@@ -296,6 +300,7 @@ final class GuestQuestions {
 	private void guests(int least, String images, Consumer<Row> place) {
 		networks.bridge();
 		int count = ask.count("guests", 2, least, MOST_GUESTS);
+		Set<Mac> macs = new HashSet<>();
 		for (int i = 1; i <= count; i++) {
 			String id = "guest." + i;
 			ask.row("Guest " + i);
@@ -304,7 +309,12 @@ final class GuestQuestions {
 			ask.set(guest, "memory", ask.size(id + ".memory", "4GiB").text(), id + ".memory");
 			ask.set(guest, "cpus", ask.required(id + ".cpus", "2"), id + ".cpus");
 			system(guest, id + ".os");
-			Insertions.put(guest, MAKE.createGuestNic()).setBridge(bridge(id + ".vlan"));
+			GuestNic nic = Insertions.put(guest, MAKE.createGuestNic());
+			nic.setBridge(bridge(id + ".vlan"));
+			ask.identities().ifPresent(identities -> {
+				identities.give(guest, id);
+				identities.give(nic, id, macs);
+			});
 			place.accept(new Row(id, guest, volume, ask.node(id + ".node", nodes.get((i - 1) % nodes.size()), nodes)));
 		}
 		if (count > 0) {

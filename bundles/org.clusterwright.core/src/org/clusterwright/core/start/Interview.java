@@ -11,6 +11,7 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
+import org.clusterwright.core.edits.Identities;
 import org.clusterwright.model.design.Block;
 import org.clusterwright.model.design.Node;
 import org.clusterwright.model.design.Statement;
@@ -49,6 +50,11 @@ final class Interview {
 	/** The answer to a question that comes later on the page but decides an earlier one; empty if there is none. */
 	String peek(String id) {
 		return answers.getOrDefault(id, "").strip();
+	}
+
+	/** Empty without a seed, as for the examples. Identities then follow from the names, and so differ by them. */
+	Optional<Identities> identities() {
+		return Optional.of(peek(Identities.SEED)).filter(seed -> !seed.isEmpty()).map(Identities::new);
 	}
 
 	/** Whether the nodes are virtual machines; false until that has been asked. */

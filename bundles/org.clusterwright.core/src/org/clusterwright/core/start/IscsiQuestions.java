@@ -1,11 +1,10 @@
 package org.clusterwright.core.start;
 
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
-import java.util.UUID;
 import java.util.function.Function;
 
+import org.clusterwright.core.edits.Identities;
 import org.clusterwright.model.design.Block;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.Service;
@@ -24,13 +23,15 @@ import org.clusterwright.model.values.IscsiNames;
  */
 record IscsiQuestions(Interview ask, Cluster cluster, String suffix, Function<Block, ServiceResource> floating) {
 	private static final String PORT = "3260";
+	private static final int NAME_DIGITS = 8;
 	private static final String WAITING = "Until the LUN is there, initiators get no answer and retry, "
 			+ "instead of an error.";
 
 	/** @param parent what must start first */
 	void build(Service service, Block parent, String device) {
 		String name = service.getName();
-		String proposal = prefix() + word(cluster.getName()) + "." + word(name);
+		String proposal = prefix() + word(cluster.getName()) + "." + word(name)
+				+ ask.identities().map(own -> "." + own.digits(id("iqn"), NAME_DIGITS)).orElse("");
 		String iqn = ask.value(id("iqn"), proposal, text -> name(text, false), proposal);
 		List<String> initiators = ask.optional(id("initiators"), prefix() + "client1",
 				text -> Interview.words(text).stream().map(each -> name(each, true)).distinct().toList())
@@ -62,7 +63,8 @@ record IscsiQuestions(Interview ask, Cluster cluster, String suffix, Function<Bl
 		Parameters.set(unit, "target-iqn", iqn);
 		Parameters.set(unit, "lun", "0");
 		Parameters.set(unit, "path", device);
-		Parameters.set(unit, "scsi-sn", serial(iqn));
+		// The agent's default comes from the resource's name, so it changes with that, and other clusters share it.
+		Parameters.set(unit, "scsi-sn", ask.identities().orElse(new Identities("")).serial(iqn));
 		if (blocks) {
 			portBlock(unit, name, "unblock");
 		} else {
@@ -78,12 +80,6 @@ record IscsiQuestions(Interview ask, Cluster cluster, String suffix, Function<Bl
 		Parameters.set(resource, "portno", PORT);
 		Parameters.set(resource, "protocol", "tcp");
 		return resource;
-	}
-
-	/** The agent's default comes from the resource's name, so it changes with that, and other clusters share it. */
-	private static String serial(String iqn) {
-		return UUID.nameUUIDFromBytes(iqn.getBytes(StandardCharsets.UTF_8)).toString().replace("-", "")
-				.substring(0, 16);
 	}
 
 	/** The date is fixed, so that the same answers always give the same design. */

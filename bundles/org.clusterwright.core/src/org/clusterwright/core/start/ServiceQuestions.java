@@ -10,9 +10,11 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
+import org.clusterwright.core.edits.NewServerData;
 import org.clusterwright.core.edits.ServiceEdits;
 import org.clusterwright.model.catalog.ResourceAgents;
 import org.clusterwright.model.catalog.ServiceProgram;
+import org.clusterwright.model.catalog.ValueType;
 import org.clusterwright.model.design.Block;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.DesignPackage.Literals;
@@ -26,9 +28,13 @@ import org.clusterwright.model.edit.Names;
 import org.clusterwright.model.edit.NextFree;
 import org.clusterwright.model.edit.Parameters;
 import org.clusterwright.model.effective.Conventions;
+import org.clusterwright.model.effective.DataServers;
+import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.Settings;
 import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.stack.Stacks;
+import org.clusterwright.model.values.Cidr;
+import org.clusterwright.model.values.PortRange;
 
 /** One or two active/passive services, each with a file system, a server and a floating address. */
 final class ServiceQuestions {
@@ -104,8 +110,8 @@ final class ServiceQuestions {
 		Service service = newService("app");
 		String address = address();
 		service.setDomain(Elements.domain(cluster, Elements.from(home(), Statements.all(cluster, Node.class))));
-		admit(service, false);
 		unit(service, service, address);
+		refuseDatabase(service, "Choose " + Template.CUSTOM.id() + " as the second service, which gives it a disk");
 	}
 
 	/** A whole cluster's workload. A stack without systemd has no words for a service's ports and packages. */
@@ -130,16 +136,20 @@ final class ServiceQuestions {
 			ask.relabel("unit", QuestionTexts.text("unit.script"));
 		}
 		service.setDomain(Elements.domain(cluster, Elements.from(home(), Statements.all(cluster, Node.class))));
-		admit(service, false);
-		ask.rare.addAll(List.of("node", "allowed"));
+		refuseDatabase(service, ask.questions.containsKey("storage")
+				? "Choose drbd or san as the storage"
+				: "Start from a template with a disk: mariadb, postgresql" + (hasSystemd ? ", or custom" : ""));
+		boolean isPrivate = isPrivate(service, server);
+		admit(service, address, isPrivate);
+		ask.rare.addAll(isPrivate ? List.of("node") : List.of("node", "allowed"));
 	}
 
 	private void proxy() {
 		Service service = newService("proxy");
 		String address = address();
 		service.setDomain(Elements.domain(cluster, Elements.from(home(), Statements.all(cluster, Node.class))));
-		admit(service, false);
 		new ProxyQuestions(ask, cluster, networks.lan(), suffix).build(service, floating(service, address));
+		admit(service, address, hasDataPort(service));
 	}
 
 	private void target(boolean last) {
@@ -149,7 +159,7 @@ final class ServiceQuestions {
 		String device = device(name, last);
 		List<Node> hosts = storage.hosts(id("peers"), home());
 		service.setDomain(Elements.domain(cluster, hosts));
-		admit(service, false);
+		admit(service, address, true);
 		Block parent = service;
 		if (storage.isReplicated()) {
 			parent = Elements.start(service, "drbd", name);
@@ -171,8 +181,8 @@ final class ServiceQuestions {
 		Service service = newService(workload == Template.NFS ? "files" : workload == Template.APACHE ? "web" : workload == Template.CUSTOM ? "app" : "db");
 		String address = address();
 		ServiceResource fs = fileSystem(service, device(service.getName(), last));
-		if (workload != Template.NFS) {
-			admit(service, workload == Template.POSTGRESQL || workload == Template.MARIADB);
+		if (workload != Template.NFS && workload != Template.CUSTOM) {
+			admit(service, address, workload != Template.APACHE);
 		}
 		switch (workload) {
 			case POSTGRESQL -> server(fs, address, conventions.postgresql());
@@ -180,7 +190,7 @@ final class ServiceQuestions {
 			case APACHE -> server(fs, address, conventions.apache());
 			case CUSTOM -> {
 				unit(service, fs, address);
-				ask.set(fs, "mountpoint", ask.required(id("mountpoint"), "/srv/" + service.getName()).replaceFirst("(?<=.)/$", ""), id("mountpoint"));
+				mountPoint(service, fs);
 			}
 			default -> new FileServerQuestions(ask, cluster, networks.lan(), suffix, parent -> floating(parent, address)).build(service, fs);
 		}
@@ -233,10 +243,41 @@ final class ServiceQuestions {
 		return fs;
 	}
 
-	/** The stack may have no word for this. A database has to be told who its clients are; other servers are open to anyone by default. */
-	private void admit(Service service, boolean required) {
+	/** A database gets its disk where it keeps its data. */
+	private void mountPoint(Service service, ServiceResource fs) {
+		String point = ask.required(id("mountpoint"),
+				NewServerData.advisedMount(service).orElse("/srv/" + service.getName()));
+		ask.set(fs, "mountpoint", point.replaceFirst("(?<=.)/$", ""), id("mountpoint"));
+		NewServerData.missingMount(service).ifPresent(directory -> ask.reject(id("mountpoint"),
+				"The server's data would stay behind in a failover. Enter " + directory));
+	}
+
+	private void refuseDatabase(Service service, String advice) {
+		NewServerData.missingMount(service).ifPresent(directory -> ask.reject(id("unit"),
+				"Its data in " + directory + " would stay behind in a failover. " + advice));
+	}
+
+	/** A server that nobody knows may well hand out data. */
+	private boolean isPrivate(Service service, ServerUnit server) {
+		boolean isUnknown = server.program().equals(ServiceProgram.unknown(server.name()));
+		return DataServers.isUnit(server.name()) || hasDataPort(service) || isUnknown
+				&& Stream.of("tcp-ports", "udp-ports").anyMatch(key -> Settings.find(service, key).isPresent());
+	}
+
+	private static boolean hasDataPort(Service service) {
+		return Settings.list(service, "tcp-ports").stream().map(Effective::value).filter(ValueType.PORTS::accepts)
+				.map(PortRange::parse).anyMatch(DataServers::hasUsualPort);
+	}
+
+	/**
+	 * The stack may have no word for this.
+	 *
+	 * @param isPrivate whether it is only for the LAN unless the user says otherwise; a web server is for anyone
+	 */
+	private void admit(Service service, String address, boolean isPrivate) {
 		if (canLimitClients()) {
-			String clients = required ? ask.required(id("allowed"), networks.lan().getSubnet().toString()) : ask.text(id("allowed"), "");
+			Cidr lan = address.contains(":") ? networks.lan().getSecondSubnet() : networks.lan().getSubnet();
+			String clients = isPrivate ? ask.required(id("allowed"), lan.toString()) : ask.text(id("allowed"), "");
 			ask.setAll(service, "clients", Interview.words(clients), id("allowed"));
 		}
 	}
@@ -260,6 +301,7 @@ final class ServiceQuestions {
 		List<String> ports = Interview.words(ask.text(id("tcp-ports"), proposal));
 		ask.setAll(service, "tcp-ports", server.tcpPorts(ports), id("tcp-ports"));
 		ask.setAll(service, "packages", Interview.words(ask.text(id("packages"), "")), id("packages"));
+		admit(service, address, isPrivate(service, server));
 	}
 
 	private ServiceResource floating(Block parent, String address) {

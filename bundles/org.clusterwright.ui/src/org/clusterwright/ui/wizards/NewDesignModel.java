@@ -8,6 +8,7 @@ import java.util.Optional;
 
 import org.clusterwright.core.diagram.MainDiagram;
 import org.clusterwright.core.diagram.Scene;
+import org.clusterwright.core.edits.Identities;
 import org.clusterwright.core.machines.Machine;
 import org.clusterwright.core.machines.MachineAnswers;
 import org.clusterwright.core.start.NewDesign;
@@ -40,6 +41,8 @@ final class NewDesignModel implements AutoCloseable {
 	private final List<Runnable> listeners = new ArrayList<>();
 	private final Display display = Display.getCurrent();
 	private final Map<String, String> typed = new HashMap<>();
+	/** One for the whole wizard, so that the preview keeps its serial numbers and MAC addresses. */
+	private final String seed = Identities.newSeed();
 	private Map<String, String> inherited = Map.of();
 	private List<Machine> machines = List.of();
 	private NewDesign draft;
@@ -110,6 +113,7 @@ final class NewDesignModel implements AutoCloseable {
 				.ifPresent(s -> answers.put("stack", s.toString()));
 		Preferences.domain().ifPresent(d -> answers.put("domain", d));
 		answers.putAll(inherited);
+		answers.put(Identities.SEED, seed);
 		MachineAnswers described = MachineAnswers.of(machines, answers, typed);
 		NewDesign asked = described.draft();
 		draft = asked;

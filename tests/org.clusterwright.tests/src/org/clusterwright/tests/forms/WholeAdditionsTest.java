@@ -256,8 +256,8 @@ class WholeAdditionsTest {
 		EditTrial second = trial(text, "add-with-disk", Map.of("Name", "shop", "Server", "httpd", "Size", "1TB"));
 		assertTrue(second.entries().message().contains("Configure httpd to keep its data in /srv/shop"));
 		for (String other : List.of("primitive db ocf:heartbeat:mysql", "raw /etc/x at file \"/var/lib/mysql/a\"")) {
-			assertHas(add(NFS.replace("protect yes", "protect yes\n" + other), "add-with-disk",
-					Map.of("Name", "db2", "Server", "mariadb", "Size", "1TB")), "mountpoint /srv/db2");
+			assertEquals(Optional.of("Mount point: Enter a value."), trial(NFS.replace("protect yes",
+					"protect yes\n" + other), "add-with-disk", Map.of("Server", "mariadb", "Size", "1TB")).refusal());
 		}
 	}
 
