@@ -49,12 +49,17 @@ public final class Passwords {
 				String lines = StandIns.asWritten(text.substring(start, seen));
 				// That test takes the "=" of "ssl_key = /path" for a value. Other text must keep the mode that releases gave it.
 				boolean isPlaced = span.origin().element() instanceof Raw raw && LineAnchor.isOn(raw);
-				if (NamedPasswords.areIn(isPlaced ? lines.replaceAll("[ \\t]+=", "=") : lines)) {
+				if (NamedPasswords.areIn(isPlaced ? lines.replaceAll("[ \\t]+=", "=") : lines) || hasLogin(lines, span.origin())) {
 					return true;
 				}
 			}
 		}
 		return false;
+	}
+
+	/** A value such as a guest's source may be a URL with a password. Raw text is up to {@link RawSecrets}. */
+	private static boolean hasLogin(String lines, Origin origin) {
+		return lines.indexOf('@') >= 0 && lines.contains("://") && !(origin.element() instanceof Raw) && !PasswordFinder.inLogins(lines).isEmpty();
 	}
 
 	/** "PUBLIC KEY BLOCK" names no password, and apt reads the key as an unprivileged user. */

@@ -39,15 +39,16 @@ public record OwnCheck(String command, boolean isLocal) {
 			}
 		});
 		for (EffectiveService designed : cluster.services().all()) {
-			in(designed).filter(check -> !check.lacksPassword() && cluster.stack().resourceIds(cluster, designed).stream()
-					.anyMatch(service::isCalled)).ifPresent(checks::add);
+			in(designed).filter(check -> !check.lacksPassword()
+					&& cluster.stack().resourceIds(cluster, designed).stream().anyMatch(service::isCalled))
+					.ifPresent(checks::add);
 		}
 		return checks;
 	}
 
 	private static Optional<OwnCheck> in(EffectiveService service) {
-		return service.parameter(CheckCommand.KEY).map(parameter -> parameter.value().value()).filter(text -> !text.isBlank())
-				.map(command -> new OwnCheck(command, false));
+		return service.parameter(CheckCommand.KEY).map(parameter -> parameter.value().value())
+				.filter(text -> !text.isBlank()).map(command -> new OwnCheck(command, false));
 	}
 
 	/** Tells a plan's reader of the commands that may run because of its changes. */

@@ -216,7 +216,7 @@ public record RunbookCluster(EffectiveCluster cluster, Plan plan, BundleFormat f
 
 	/** A file's text as a person may see it: secrets by their names. */
 	public static String shown(NativeFile file) {
-		return shown(file.content().text());
+		return shown(Passwords.withoutOwnSecrets(file));
 	}
 
 	/** Passwords that are written out in the design are hidden. */

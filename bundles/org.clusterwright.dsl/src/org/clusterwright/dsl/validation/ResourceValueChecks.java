@@ -21,6 +21,7 @@ import org.clusterwright.model.effective.Stack;
 import org.clusterwright.model.findings.Arg;
 import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.findings.Severity;
+import org.clusterwright.model.secrets.PasswordFinder;
 import org.clusterwright.model.secrets.StandIns;
 import org.clusterwright.model.values.Address;
 import org.clusterwright.model.values.Spelling;
@@ -80,7 +81,7 @@ public class ResourceValueChecks extends DslChecks {
 	/** The arguments of {@link Code#MOUNT_OPTION}. */
 	static Object[] mountOption(Stack stack, String fileSystem, String option) {
 		String where = fileSystem.equals(MountOptions.EXPORTS) ? "an NFS export in " + stack.programs().services() : fileSystem.isEmpty() ? "mount" : "mount for " + fileSystem;
-		String shown = option.replaceAll("[\\x00-\\x1f\\x7f]", "?");
+		String shown = PasswordFinder.maskedCommand(option).replaceAll("[\\x00-\\x1f\\x7f]", "?");
 		String hint = option.matches(".*[; ].*") ? "; separate options with commas, without spaces"
 				: Spelling.nearest(option, stack.catalog().mountOptions().names(fileSystem), 1).stream().findFirst().map(n -> "; did you mean " + n + "?").orElse("");
 		return new Object[] {shown, where, hint};

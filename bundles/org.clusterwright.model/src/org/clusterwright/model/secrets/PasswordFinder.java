@@ -85,9 +85,11 @@ public final class PasswordFinder {
 		return Stream.concat(others.stream(), Stream.of(more).map(Pattern::compile)).toList();
 	}
 
-	/** The shapes are compiled only when a file is searched, which most commands never do. */
-	private static List<Pattern> withShapes(List<Pattern> named) {
-		return Stream.of(SecretShapes.KEYS, SecretShapes.PASSWORDS, named).flatMap(List::stream).toList();
+	private static List<Pattern> withShapes(List<Pattern> named, String text) {
+		List<Pattern> all = new ArrayList<>(SecretShapes.keysFor(text));
+		all.addAll(SecretShapes.passwordsFor(text));
+		all.addAll(named);
+		return all;
 	}
 
 	/** Whether a parameter's value is a password or contains one. */
@@ -120,14 +122,14 @@ public final class PasswordFinder {
 
 	/** Those, and the settings of a configuration file in any usual syntax, and each line of a private key. */
 	public static List<Found> inFile(String path, String text) {
-		return find(withShapes(IN_FILES), text, (name, value) -> Secrets.isPassword(name, value)
+		return find(withShapes(IN_FILES, text), text, (name, value) -> Secrets.isPassword(name, value)
 				|| path.startsWith(NetplanDevice.DIRECTORY) && NetplanKeys.isSecret(name, value)
 				|| path.endsWith("/corosync.conf") && name.equals("key"), false);
 	}
 
 	/** Those, and the ones in statements of a design that were commented out. */
 	public static List<Found> inComment(String text) {
-		return find(withShapes(IN_COMMENTS), text, Secrets::isPassword, false);
+		return find(withShapes(IN_COMMENTS, text), text, Secrets::isPassword, false);
 	}
 
 	/** In the order of the text; those that overlap become one. */

@@ -57,17 +57,14 @@ public final class RawSecrets {
 	}
 
 	/**
-	 * Whether no line of it may be shown. That is so if it has secrets, or is declared private, and yet neither names
-	 * nor placeholders tell a mask where to look.
+	 * Whether no line of it may be shown. That is so if it has secrets but no names that tell a mask where to look, or
+	 * if it is declared private and no placeholder tells why.
 	 */
 	public static boolean isWithheld(Raw raw) {
 		if (!isWhole(raw) || raw.getText() == null) {
 			return false;
 		}
-		if (holdsLiteral(raw)) {
-			return !NamedPasswords.areIn(StandIns.asWritten(raw.getText()));
-		}
-		return !hasPlaceholder(raw)
+		return holdsLiteral(raw) && !NamedPasswords.areIn(StandIns.asWritten(raw.getText())) || !hasPlaceholder(raw)
 				&& FileAccess.of(raw).mode().filter(mode -> (mode & GROUP_AND_OTHERS) == 0).isPresent();
 	}
 

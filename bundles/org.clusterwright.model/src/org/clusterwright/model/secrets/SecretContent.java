@@ -1,8 +1,11 @@
 package org.clusterwright.model.secrets;
 
 import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Locale;
 import java.util.regex.Pattern;
 
+import org.clusterwright.model.effective.Secrets;
 import org.clusterwright.model.secrets.PasswordFinder.Found;
 
 /**
@@ -15,15 +18,23 @@ public final class SecretContent {
 			+ "|(?<!proxy_|cgi_|wsgi_|grpc_|memcached_)pass"
 			+ "|secret|community|masterauth|token|erlang.cookie|(?:api|auth|private|secret|access|pass|app|license"
 			+ "|encryption|master|signing)[_-]?key|secret_key_base)(?:[_.-]?[0-9]++|_hash|_in)?$");
-	/** A switch, a variable, a template's field, a file, or the code that fetches a password. */
+	/** A switch, a variable, a template's field, a file, a sentence, or the code that fetches a password. */
 	private static final Pattern NO_PASSWORD = Pattern.compile("(?i)(?:yes|no|on|off|true|false|none|null|nil|[01x*!]"
 			+ "|prompt|ask|required|optional|disabled?|enabled?|sync|program|chat|server|level|file)(?![^\\s;,]).*+"
-			+ "|\\$[a-z_0-9]++[;,]?|(?!\\{S?(?:SHA|MD5))[=`{<].*+|%[a-z(].{0,40}"
+			+ "|\\$(?!(?:[0-9][a-z]?|g?y|apr1|argon2\\w*+)\\$[^$]{2})(?:[a-z_].*+|[0-9$]++[;,]?)"
+			+ "|.*(?:\\$[{(]|\\(\\$).*+"
+			+ "|.*\\\\\\[.*+|.*:|#\\s.*+|[0-9]++/(?:tcp|udp)\\b.*+|[a-z]++(?:\\s++\\S++){2,}+|.*\\[!?0-9.*+"
+			+ "|(?!\\{S?(?:SHA|MD5))[=`{<].*+|%[a-z(].{0,40}"
 			+ "|(?:file:|~|\\.{1,2})?/[\\w.-]++/.*+"
 			+ "|[\\w.]++[(\\[].*[)\\]][;,]?|\\S+\\.(?:key|pem|crt|conf|txt);?|(?:https?|unix):[^@]*+|[=\"' ]++");
 	/** In a comment, a word is the rest of a sentence or a manual's example, unless it mixes letters and digits. */
 	private static final Pattern LIKE_A_PASSWORD = Pattern.compile("(?=.{0,99}[0-9])(?=.{0,99}[A-Za-z])\\S{6,}+");
 	private static final Pattern COMMENT = Pattern.compile("[ \\t]*+(?:#|;|//|/\\*|\\* |--\\s|<!--)");
+
+	/** Frequent words that contain a hint, and never lead to a password. */
+	private static final List<String> OTHER_NAMES = List.of("proxy_pass", "certificate_key", "@address(");
+	/** In the logins, commands and headers in which {@link PasswordFinder} finds a password without a name. */
+	private static final List<String> NAMELESS = List.of("@", "%", "auth", " -", "=-", "\"-", "\t-");
 
 	private SecretContent() {
 	}
@@ -35,7 +46,12 @@ public final class SecretContent {
 
 	/** The same for a text. */
 	public static boolean holdsPrivateKey(String text) {
-		return SecretShapes.KEYS.stream().anyMatch(key -> key.matcher(text).find());
+		for (Pattern key : SecretShapes.keysFor(text)) {
+			if (key.matcher(text).find()) {
+				return true;
+			}
+		}
+		return false;
 	}
 
 	/** Whether it has a key, a password or a password's hash. A placeholder is none of them. */
@@ -51,6 +67,9 @@ public final class SecretContent {
 	}
 
 	private static boolean holdsPassword(String text) {
+		if (!mayHoldPassword(text)) {
+			return false;
+		}
 		int lineStart = 0;
 		int lineEnd = -1;
 		boolean isComment = false;
@@ -68,6 +87,26 @@ public final class SecretContent {
 			}
 		}
 		return false;
+	}
+
+	/** False for most configuration files, and much faster than the patterns. Every design's files are asked about. */
+	private static boolean mayHoldPassword(String text) {
+		String lower = text.toLowerCase(Locale.ROOT);
+		for (String other : OTHER_NAMES) {
+			lower = lower.replace(other, "");
+		}
+		for (String hint : NAMELESS) {
+			if (lower.contains(hint)) {
+				return true;
+			}
+		}
+		for (int at = lower.indexOf('$'); at >= 0; at = lower.indexOf('$', at + 1)) {
+			// A hash begins as $6$ or $2y$ does.
+			if (lower.substring(at + 1, Math.min(at + 5, lower.length())).contains("$")) {
+				return true;
+			}
+		}
+		return Secrets.mayNamePassword(lower) || !SecretShapes.passwordsFor(text).isEmpty();
 	}
 
 	/** Editors on Windows write a byte order mark, and some write UTF-16. */

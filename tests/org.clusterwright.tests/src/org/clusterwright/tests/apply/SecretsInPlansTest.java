@@ -55,7 +55,8 @@ class SecretsInPlansTest {
 	}
 
 	private static List<String> modes(Design design) {
-		return design.files("node1").stream().map(file -> "%s %o".formatted(file.path(), file.installedMode())).toList();
+		return design.files("node1").stream().map(file -> "%s %o".formatted(file.path(), file.installedMode()))
+				.toList();
 	}
 
 	@Test

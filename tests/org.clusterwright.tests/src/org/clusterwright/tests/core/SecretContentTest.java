@@ -54,6 +54,8 @@ class SecretContentTest {
 			"unix password sync = yes", "passwd program = /usr/bin/passwd %u", "smtp_sasl_password_maps = hash:/etc/a",
 			"host all all 10.0.0.0/24 password", "password=$1", "PASSWORD=$(cat /etc/a)", "key_buffer_size = 16M",
 			"password = read_password()", "token: 3000", "password required pam_unix.so", "postmaster: root",
+			"case $ex$translate_it in", "PS1='\\[a\\]:\\[b\\]@\\h'", "CIPHERS='DEFAULT:!RC4:@STRENGTH'",
+			"Password for the monitoring user.", "pass  # nothing to do", "kpasswd 464/tcp", "private_key = $dir/a",
 			"# The password is asked for at the start.", "server a 10.0.0.1:80 check", "echo \"Password: \"");
 
 	private static String armored(String kind, String head) {

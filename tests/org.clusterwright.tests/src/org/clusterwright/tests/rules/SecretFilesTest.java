@@ -11,6 +11,7 @@ import java.util.List;
 import org.clusterwright.core.plan.Plan;
 import org.clusterwright.core.plan.Planner;
 import org.clusterwright.formats.NativeFile;
+import org.clusterwright.model.findings.Finding;
 import org.clusterwright.model.secrets.CheckCommand;
 import org.clusterwright.tests.Designs;
 import org.clusterwright.tests.PlantedSecrets;
@@ -54,6 +55,21 @@ class SecretFilesTest {
 				text.replace("KEY", PlantedSecrets.key("MII"))));
 		assertEquals(isRefused, Designs.codes(design).contains("secret-readable"));
 		assertEquals(mode, Integer.toOctalString(file(design, path).installedMode()));
+	}
+
+	@Test
+	void aRefusedMountOptionIsNotQuotedWithItsPassword() {
+		List<String> messages = Designs.LANGUAGE
+				.validate(BASE.replace("force-unmount yes", "force-unmount yes  options \"password=Zq7mount\""))
+				.findings().stream().filter(Finding::isError).map(Finding::message).toList();
+		assertEquals(List.of("'password=\u2026' is not an option of mount for ext4"), messages);
+	}
+
+	@Test
+	void theScriptThatInstallsAGuestFromAUrlWithAPasswordIsPrivate() {
+		String design = Designs.tutorial().replaceFirst("install /shared/\\S+", "install \"http://ann:word@host/os/\"");
+		assertEquals(0700, file(design, "/shared/provision/vm1.sh").installedMode());
+		assertEquals(0755, file(design, "/shared/provision/vm2.sh").installedMode());
 	}
 
 	@Test
