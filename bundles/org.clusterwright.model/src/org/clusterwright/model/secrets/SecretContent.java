@@ -32,7 +32,7 @@ public final class SecretContent {
 	private static final Pattern COMMENT = Pattern.compile("[ \\t]*+(?:#|;|//|/\\*|\\* |--\\s|<!--)");
 
 	/** Frequent words that contain a hint, and never lead to a password. */
-	private static final List<String> OTHER_NAMES = List.of("proxy_pass", "certificate_key", "@address(");
+	private static final List<String> OTHER_NAMES = List.of("proxy_pass", "certificate_key", "@address(", ")@");
 	/** In the logins, commands and headers in which {@link PasswordFinder} finds a password without a name. */
 	private static final List<String> NAMELESS = List.of("@", "%", "auth", " -", "=-", "\"-", "\t-");
 
