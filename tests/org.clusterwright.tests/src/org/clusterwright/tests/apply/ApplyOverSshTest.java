@@ -209,7 +209,7 @@ class ApplyOverSshTest {
 		run("drift", "--adopt", "file:/etc/db-login").assertSays("alone on a line");
 		assertEquals(before, Files.readString(design));
 		run("plan", "--diff").assertSays("needs a value for the secret db");
-		run("apply", "--yes", "--secrets", secrets).assertExit(0);
+		run("apply", "--yes", "--allow-undo", "--secrets", secrets).assertExit(0);
 		assertEquals("monitor\ns3cond\n", hosts.run("two", "cat /etc/db-login"));
 		for (String text : List.of(before, DESIGN)) {
 			Files.writeString(design, text);
