@@ -135,7 +135,7 @@ class NeverStartsTest {
 	@ParameterizedTest
 	@ValueSource(strings = { LOOP, SPLIT })
 	void itIsSaidFirstAndNothingIsSurvived(String statements) throws IOException {
-		assertTrue(run(statements, "validate").lines().findFirst().orElseThrow().contains(" warning never-starts "));
+		assertTrue(run(statements, "validate").lines().findFirst().orElseThrow().contains(" error never-starts "));
 		for (String said : List.of(run(statements, "what-if"), run(statements, "what-if", "a"),
 				run(statements, "what-if", "b"), run(statements, "what-if", "--cold-start"),
 				run(statements, "what-if", "--move", "mail", "b"))) {
@@ -160,7 +160,7 @@ class NeverStartsTest {
 			assertFalse(said.contains("outage") || said.contains("would never start"), said);
 		}
 		assertTrue(run(waiting, "what-if", "a").contains("Outcome: failover"));
-		assertTrue(run(waiting + LOOP, "validate").contains(" warning never-starts mail "));
+		assertTrue(run(waiting + LOOP, "validate").contains(" error never-starts mail "));
 	}
 
 	@Test

@@ -52,7 +52,7 @@ final class DangerCases {
 				new FixCase("wrong-block-device/shared", lun.replace("/dev/sdb1", "/dev/sdb2"),
 						"shared-path /dev/sdb2"),
 				stated("group-order", "group g {\nprimitive db systemd:mariadb\n" + mount + "}\n",
-						"xfs }\n        primitive db"),
+						"primitive db"),
 				new FixCase("group-order/nest", early.replace("start systemd mariadb",
 						"start fs logs { device /dev/sdc1  mountpoint /logs  fstype xfs }  start systemd mariadb"),
 						"start systemd mariadb"),

@@ -57,7 +57,9 @@ class ResultChecksTest {
 		ParsedDesign design = Designs.LANGUAGE.validate(each.design());
 		List<QuickFix> fixes = design.findings().stream()
 				.filter(found -> found.code().id().equals(expected.code()) && found.place().line() == expected.line())
-				.flatMap(found -> QuickFixes.of(design, found).stream()).toList();
+				.flatMap(found -> QuickFixes.of(design, found).stream())
+				// Keeping a resource stopped is a way out and no cure. QuickFixTest tries it.
+				.filter(fix -> !fix.rule().endsWith("/stop")).toList();
 		assertEquals(expected.fixed().isEmpty() ? 0 : 1, fixes.size());
 		for (QuickFix fix : fixes) {
 			String fixed = fixed(each.design(), fix);

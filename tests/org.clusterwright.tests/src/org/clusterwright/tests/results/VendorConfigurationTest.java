@@ -77,7 +77,8 @@ class VendorConfigurationTest {
 	void aPrimitiveGetsAtMostOneMessage(String stack, String agent, String parameters, String expected) {
 		assertEquals(Stream.ofNullable(expected).toList(), added(stack,
 				"primitive p " + agent + " { params " + parameters
-						+ "  op monitor  op start timeout=300s  op stop timeout=300s  setup tcp-ports=80 }"));
+						+ "  op monitor  op start timeout=300s  op stop timeout=300s"
+						+ "  setup tcp-ports=80 clients=10.0.0.20 shared-path=/srv }"));
 	}
 
 	@Test
