@@ -22,7 +22,8 @@ enum Correction {
 	LEADER_STAYS("stays where it is, and the follower waits"),
 	LEADERS_PART("waits while they are on different nodes"),
 	LEADER_CHOOSES("goes by its own copies and its failover domain again"),
-	LEADERS_JOIN("One of the two moves once, and the follower starts");
+	LEADERS_JOIN("One of the two moves once, and the follower starts"),
+	ONLY_NODES("admits only the nodes' own addresses");
 
 	/** Words of its upgrade note in CHANGELOG.md. */
 	final String note;
@@ -32,7 +33,12 @@ enum Correction {
 	}
 
 	static Optional<Correction> of(Harm harm, RandomSite site, String release) {
-		if (harm instanceof Outage outage && leadersHaveJoined(outage, site)) {
+		// The sites list no client in that subnet, and each node has a rule of its own.
+		if (harm instanceof Port port && !port.opens()
+				&& port.rule().matches("ip saddr 192.168.10.0/24 \\w+ dport \\S+")) {
+			return Optional.of(ONLY_NODES);
+		}
+		if (harm instanceof Outage outage && !release.equals("1.6") && leadersHaveJoined(outage, site)) {
 			return Optional.of(LEADERS_JOIN);
 		}
 		if (!List.of("1.3", "1.4").contains(release)) {
@@ -49,7 +55,7 @@ enum Correction {
 		if (port.opens() != isFrom13) {
 			return null;
 		}
-		if (isFrom13 && port.rule().matches("ip saddr 192.168.10.0/24 tcp dport (4369|25672)")) {
+		if (isFrom13 && port.rule().matches("ip saddr 192.168.10.\\d+ tcp dport (4369|25672)")) {
 			return PEERS_CONNECT;
 		}
 		if (port.service().isEmpty() || !port.rule().matches("ip saddr 10.0.0.0/8 .* (6379|873|5672|110|143|99[35])")) {

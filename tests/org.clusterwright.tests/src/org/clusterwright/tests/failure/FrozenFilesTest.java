@@ -10,30 +10,29 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import java.util.zip.CRC32;
 
 import org.clusterwright.tests.Designs;
 import org.clusterwright.tests.Sweep;
-import org.clusterwright.tests.failure.RandomSite.Service;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * A valid design generates the CIB, corosync.conf, DRBD files and firewall of 1.5.0, byte for byte. The one correction
- * that these designs meet is that of the leaders' ties; {@link ReleasedClustersTest} shows that it harms no cluster.
+ * A design generates the CIB, corosync.conf, DRBD files and firewall of 1.6.0, byte for byte, also if it gets an error
+ * today. The one correction is that a port between the nodes admits their addresses instead of their subnet;
+ * {@link ReleasedClustersTest} shows that no node or listed client loses a port by it.
  */
 class FrozenFilesTest {
-	private static final Path RECORDING = Designs.root().resolve("testdata/released/b2178f8e/frozen.txt");
+	private static final Path RECORDING = Designs.root().resolve("testdata/released/8c23595f/frozen.txt");
 	private static final List<Long> SEEDS = LongStream.rangeClosed(1, 200).boxed().toList();
 	private static final List<String> STACKS = List.of("debian12", "el9", "debian13", "ubuntu2404");
-	/** The constraints that keep leaders together, and those that are changed for them. */
-	private static final String TIES = "(?s) *<rsc_location id=\"promote-[^>]*[^/]>.*?</rsc_location>\n"
-			+ "| *<rsc_\\w+ id=\"promote-[^>]*/>\n| *<rsc_colocation [^>]*score=\"100000\"[^>]*/>\n"
-			+ "| influence=\"false\"";
+	private static final String NODE = "192\\.168\\.10\\.\\d";
+	private static final String FROM_FLOATING = ".*(saddr |source address=\")192\\.168\\.10\\.5\\d\\b.*";
 
 	@TempDir
 	Path folder;
@@ -45,12 +44,8 @@ class FrozenFilesTest {
 		return hasGfs2 ? site.text() : site.text().replace("debian12", STACKS.get((int) (seed % STACKS.size())));
 	}
 
-	private static boolean isCorrected(long seed) {
-		return new RandomSite(seed).services.stream().anyMatch(Service::hasIndependentLeaders);
-	}
-
 	static List<Long> seeds() {
-		return Sweep.sample(SEEDS, 5, FrozenFilesTest::isCorrected);
+		return Sweep.sample(SEEDS, 3, seed -> seed % STACKS.size());
 	}
 
 	@BeforeAll
@@ -75,9 +70,8 @@ class FrozenFilesTest {
 	}
 
 	private static String checksums(long seed, Path folder) throws IOException {
-		String cib = texts(folder, "pacemaker/cib.xml");
 		return seed + " design=" + checksum(design(seed))
-				+ " cib=" + checksum(isCorrected(seed) ? cib.replaceAll(TIES, "") : cib)
+				+ " cib=" + checksum(texts(folder, "pacemaker/cib.xml"))
 				+ " corosync=" + checksum(texts(folder, "corosync/corosync.conf"))
 				+ " drbd=" + checksum(texts(folder, "drbd.*"))
 				+ " firewall=" + checksum(texts(folder, "nftables.conf|firewalld/.*"));
@@ -90,11 +84,19 @@ class FrozenFilesTest {
 			for (Path file : files.filter(Files::isRegularFile).sorted().toList()) {
 				String path = folder.relativize(file).toString();
 				if (path.matches("out/node\\d/etc/(" + belowEtc + ")")) {
-					texts.append(path).append('\n').append(Files.readString(file));
+					texts.append(path).append('\n').append(path.matches(".*(nftables|firewalld).*")
+							? forSubnet(Files.readString(file)) : Files.readString(file));
 				}
 			}
 		}
 		return texts.toString();
+	}
+
+	/** Puts one rule for their subnet in the place of those for the nodes' own and floating addresses. */
+	private static String forSubnet(String firewall) {
+		return firewall.replaceAll("saddr " + NODE + " ", "saddr 192.168.10.0/24 ")
+				.replaceAll("<rule [^>]*><source address=\"" + NODE + "\"/>(<[^>]*>)<accept/></rule>", "$1").lines()
+				.filter(line -> !line.matches(FROM_FLOATING)).distinct().collect(Collectors.joining("\n"));
 	}
 
 	private static String checksum(String text) {

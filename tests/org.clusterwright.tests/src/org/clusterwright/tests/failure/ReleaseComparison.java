@@ -7,6 +7,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 
 import org.clusterwright.tests.failure.RandomSite.Service;
 
@@ -75,12 +77,26 @@ final class ReleaseComparison {
 		return Cibs.text(Cibs.tree(output.cib()));
 	}
 
-	private void addPorts(ReleasedOutput with, ReleasedOutput without, boolean opens) {
-		for (String rule : with.openPorts()) {
-			if (!without.openPorts().contains(rule)) {
-				harms.add(new Port(rule, opens, site.services.stream()
-						.filter(service -> rule.contains("daddr " + service.address())).findFirst()));
+	/** A rule for the nodes' subnet counts as one for each node, and one for the other hosts there. */
+	private Set<String> openPorts(ReleasedOutput output) {
+		Set<String> open = new TreeSet<>(output.openPorts());
+		for (String rule : output.openPorts()) {
+			for (int node = 1; node <= site.nodes.size(); node++) {
+				open.add(rule.replace("saddr 192.168.10.0/24 ", "saddr 192.168.10." + node + " "));
 			}
+		}
+		return open;
+	}
+
+	private void addPorts(ReleasedOutput with, ReleasedOutput without, boolean opens) {
+		Set<String> rules = openPorts(with);
+		Set<String> others = openPorts(without);
+		// A resource may send from a floating address, which lies in the nodes' subnet.
+		rules.removeIf(rule -> others.contains(rule)
+				|| others.contains(rule.replaceFirst("saddr 192.168.10.5\\d ", "saddr 192.168.10.0/24 ")));
+		for (String rule : rules) {
+			harms.add(new Port(rule, opens, site.services.stream()
+					.filter(service -> rule.contains("daddr " + service.address())).findFirst()));
 		}
 	}
 

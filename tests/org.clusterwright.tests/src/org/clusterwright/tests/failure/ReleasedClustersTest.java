@@ -26,12 +26,15 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Today's output harms no cluster that a release has configured. testdata/released/README.md has the options. */
+/**
+ * Today's output stops nothing in a cluster that a release has configured, and takes no port from a node or a listed
+ * client, whether or not the design gets an error today. testdata/released/README.md has the options.
+ */
 @StartsPrograms
 class ReleasedClustersTest {
 
 	private static final List<String> RELEASES = List
-			.of(System.getenv().getOrDefault("RELEASES", "1.3,1.4,1.5").split(","));
+			.of(System.getenv().getOrDefault("RELEASES", "1.3,1.4,1.5,1.6").split(","));
 	private static final String SAMPLE = "2,78,136";
 	private static final Map<String, Set<Long>> CORRECTED = new TreeMap<>();
 

@@ -2,9 +2,7 @@ package org.clusterwright.tests.failure;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
@@ -17,7 +15,11 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-import org.clusterwright.core.cli.Main;
+import org.clusterwright.apply.state.Design;
+import org.clusterwright.dsl.ide.ParsedDesign;
+import org.clusterwright.formats.NativeFile;
+import org.clusterwright.model.findings.Finding;
+import org.clusterwright.tests.Designs;
 import org.clusterwright.tests.Tool;
 
 /** What a release generates for the first node of a design. */
@@ -34,10 +36,19 @@ record ReleasedOutput(String design, String cib, String firewall) {
 		return read(folder);
 	}
 
+	/** A cluster that runs may have what is an error today, so such a design has its files too. */
 	static void generateToday(Path folder, String design) throws IOException {
-		ByteArrayOutputStream said = new ByteArrayOutputStream();
-		int exit = Main.run(generate(folder, design).toArray(String[]::new), InputStream.nullInputStream(), said, said);
-		assertEquals(0, exit, said + design);
+		Files.writeString(Files.createDirectories(folder).resolve(DESIGN), design);
+		ParsedDesign parsed = Designs.LANGUAGE.validate(design);
+		assertEquals(List.of(), parsed.findings().stream().filter(Finding::isMistake).toList(), design);
+		Design whole = Design.despiteErrors(parsed).orElseThrow();
+		for (String node : whole.nodeNames()) {
+			for (NativeFile file : whole.files(node)) {
+				Path path = folder.resolve("out/" + node + file.path());
+				Files.createDirectories(path.getParent());
+				Files.writeString(path, file.content().text());
+			}
+		}
 	}
 
 	static ReleasedOutput recorded(Path zip, String release, long seed) throws IOException {
