@@ -4,6 +4,7 @@
   <description>The A &lt;b&gt;&amp;&quot;quoted&quot; $(label), where the nodes of site speak with each other.</description>
   <source address="10.20.0.0/24"/>
   <service name="ssh"/>
-  <service name="high-availability"/>
+  <rule family="ipv4"><source address="10.20.0.1"/><service name="high-availability"/><accept/></rule>
+  <rule family="ipv4"><source address="10.20.0.2"/><service name="high-availability"/><accept/></rule>
   <rule family="ipv4"><source address="10.20.0.2"/><port port="7789" protocol="tcp"/><accept/></rule>
 </zone>
