@@ -42,7 +42,7 @@ class OwnedFileTest {
 	}
 
 	@ParameterizedTest
-	@CsvSource({"/etc/a at file mode 4755, a, secret-readable", "/etc/a at file mode 0644, a @SECRET(a)@, secret-readable",
+	@CsvSource({"/etc/a at file mode 4755, a, bad-value", "/etc/a at file mode 0644, a @SECRET(a)@, secret-readable",
 			"/etc/a at file user a, a, bad-value", "/etc/hosts at file owner a, a, bad-value",
 			"/etc/a at file, '#!/bin/sh\necho @SECRET(a)@', secret-as-text",
 			"/etc/a at file, 'a\n@SECRET(a)@ b', secret-as-text"})
