@@ -14,6 +14,7 @@ import org.clusterwright.dsl.ide.RefusedEdit;
 import org.clusterwright.model.catalog.ManagedPart;
 import org.clusterwright.model.catalog.ValueType;
 import org.clusterwright.model.data.ReplicatedDatabase;
+import org.clusterwright.model.design.Block;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.Guest;
 import org.clusterwright.model.design.GuestNic;
@@ -149,15 +150,16 @@ final class SafeAddition {
 	}
 
 	private Optional<Runnable> decideOnWrites(ReplicatedDatabase database) {
-		if (database.loss() != ReplicatedDatabase.Loss.UNACCEPTED) {
+		if (database.loss() != ReplicatedDatabase.Loss.UNACCEPTED || database.service().isEmpty()) {
 			return Optional.empty();
 		}
+		Block service = database.service().get().design();
 		if (database.canBeMadeSynchronous()) {
-			return Optional.of(() -> ServiceSetup.setMayLoseWrites(database.service().design(), false));
+			return Optional.of(() -> ServiceSetup.setMayLoseWrites(service, false));
 		}
 		// Unless the user accepts the loss, the dialog shows the error that names the other ways.
 		if (entries.choice(LOST_WRITES, List.of("Do not accept that", ACCEPTED)).equals(ACCEPTED)) {
-			return Optional.of(() -> ServiceSetup.setMayLoseWrites(database.service().design(), true));
+			return Optional.of(() -> ServiceSetup.setMayLoseWrites(service, true));
 		}
 		return Optional.empty();
 	}

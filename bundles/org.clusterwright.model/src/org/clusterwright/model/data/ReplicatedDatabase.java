@@ -21,10 +21,10 @@ import org.clusterwright.model.values.YesNo;
  * A database whose primary sends its writes to standbys, and whether a failover keeps those that it has acknowledged.
  * Galera is none, since it has no primary.
  *
- * @param service one of those that run it
+ * @param service one of those that run it; empty for a resource of {@code configure cib}, which can state nothing
  * @param copies  how many nodes have one
  */
-public record ReplicatedDatabase(EffectiveCluster cluster, CibResource primitive, EffectiveService service,
+public record ReplicatedDatabase(EffectiveCluster cluster, CibResource primitive, Optional<EffectiveService> service,
 		int copies) {
 	/** With fewer, the standby that is promoted has none of its own, and a synchronous commit waits forever. */
 	private static final int COPIES_FOR_SYNCHRONOUS = 3;
@@ -60,10 +60,12 @@ public record ReplicatedDatabase(EffectiveCluster cluster, CibResource primitive
 			CibResource top = resource.top();
 			int most = top.meta("clone-max").filter(text -> text.matches("[0-9]{1,9}")).map(Integer::valueOf)
 					.orElse(Integer.MAX_VALUE);
-			int copies = Math.min(most, cluster.services().nodesOf(top.id()).size());
+			Optional<EffectiveService> service = cluster.services().all().stream()
+					.filter(one -> runs(cluster, one, resource)).findFirst();
+			int copies = Math.min(most,
+					(service.isPresent() ? cluster.services().nodesOf(top.id()) : cluster.nodes()).size());
 			if (copies > 1) {
-				cluster.services().all().stream().filter(service -> runs(cluster, service, resource)).findFirst()
-						.ifPresent(service -> found.add(new ReplicatedDatabase(cluster, resource, service, copies)));
+				found.add(new ReplicatedDatabase(cluster, resource, service, copies));
 			}
 		}
 		return List.copyOf(found);
@@ -90,7 +92,7 @@ public record ReplicatedDatabase(EffectiveCluster cluster, CibResource primitive
 
 	/** The value of {@link SetupClause#MAY_LOSE_WRITES}. */
 	public Optional<Effective<Boolean>> mayLoseWrites() {
-		return service.setup(SetupClause.MAY_LOSE_WRITES).stream().findFirst()
+		return service.flatMap(own -> own.setup(SetupClause.MAY_LOSE_WRITES).stream().findFirst())
 				.filter(word -> ValueType.FLAG.accepts(word.value())).map(word -> word.map(YesNo::parse));
 	}
 
@@ -109,7 +111,7 @@ public record ReplicatedDatabase(EffectiveCluster cluster, CibResource primitive
 
 	/** Whether {@code may-lose-writes no} has the build make its commits synchronous. */
 	public boolean canBeMadeSynchronous() {
-		return isUnderPaf() && isBuilt() && copies >= COPIES_FOR_SYNCHRONOUS;
+		return isUnderPaf() && isBuilt() && service.isPresent() && copies >= COPIES_FOR_SYNCHRONOUS;
 	}
 
 	/**

@@ -87,9 +87,10 @@ class OrdinaryClustersTest {
 		assertEquals(List.of(), new ClusterEditor(Designs.LANGUAGE).format(design.text()), design.text());
 		String cib = Files.readString(CLUSTERS.resolve(source).resolveSibling("cib.xml"));
 		assertEquals(resourceIds(cib), resourceIds(generated(design)));
-		assertEquals(List.of(), design.findings().stream()
+		// Redis replicates asynchronously whatever its settings are, and only its owner can accept that.
+		assertEquals(source.startsWith("redis/") ? List.of(Code.WRITES_LOST) : List.of(), design.findings().stream()
 				.filter(f -> f.isError() || f.code() == Code.CONFIG_HIDES || f.code() == Code.UNSAFE_PROPERTY)
-				.map(Finding::message).toList());
+				.map(Finding::code).toList(), () -> design.findings().toString());
 		if (source.endsWith(".xml")) {
 			assertEquals(Meaning.ofDesignedCib(cib), Meaning.ofXml(generated(design)));
 		}

@@ -65,6 +65,12 @@ class LostWritesTest {
 		assertEquals(List.of(), codes(body.formatted("may-lose-writes yes")));
 	}
 
+	@Test
+	void aCloneInConfigureIsNoWayAround() {
+		assertEquals(List.of("writes-lost"), codes("stack el9\nnode a id 1\nnode b id 2\nconfigure cib {\n"
+				+ "clone c { meta { promotable true }  primitive db { agent ocf:heartbeat:redis } } }"));
+	}
+
 	private static String withThirdNode(String mayLose) {
 		return STREAMING.replace("may-lose-writes=yes", "may-lose-writes=" + mayLose).replace("    promotable ",
 				"    node node3 id 3 { bmc 10.20.0.113  nic eno1  nic eno2  method bmc { call bmc } }\n    promotable ");

@@ -28,7 +28,7 @@ final class LostWriteFixes {
 	}
 
 	private static Stream<Cure> state(Problem problem, ReplicatedDatabase database, String title, boolean mayLose) {
-		return problem.change(database.service().design(), title,
-				service -> ServiceSetup.setMayLoseWrites(service, mayLose));
+		return database.service().stream().flatMap(service -> problem.change(service.design(), title,
+				same -> ServiceSetup.setMayLoseWrites(same, mayLose)));
 	}
 }

@@ -34,7 +34,7 @@ public class LostWriteChecks extends ResultChecks {
 		if (database.canBeMadeSynchronous()) {
 			return "make its commits synchronous with " + statement(database, "no") + ", or accept the loss";
 		}
-		if (database.isUnderPaf()) {
+		if (database.isUnderPaf() && database.service().isPresent()) {
 			return "add a third node for synchronous commits, or accept the loss";
 		}
 		return database.primitive().parameter("rep_mode").isPresent() ? "set rep_mode to sync, or accept the loss"
@@ -42,6 +42,8 @@ public class LostWriteChecks extends ResultChecks {
 	}
 
 	private static String statement(ReplicatedDatabase database, String value) {
-		return AgentNeedChecks.setting(database.service(), SetupClause.MAY_LOSE_WRITES, value);
+		return database.service().map(service -> AgentNeedChecks.setting(service, SetupClause.MAY_LOSE_WRITES, value))
+				.orElse("'setup " + SetupClause.MAY_LOSE_WRITES + "=" + value + "', in a 'promotable' statement that "
+						+ "replaces its clone in 'configure cib'");
 	}
 }
