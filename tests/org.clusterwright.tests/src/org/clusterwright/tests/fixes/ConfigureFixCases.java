@@ -15,8 +15,10 @@ final class ConfigureFixCases {
 		Map<String, FixCase> cases = new LinkedHashMap<>();
 		for (ResultCase each : ResultCase.all()) {
 			String design = each.design().replaceAll(" => .*", "");
-			each.expected().stream().filter(expected -> !expected.fixed().isEmpty()).forEach(expected -> cases
-					.putIfAbsent(expected.code(), new FixCase(expected.code(), design, expected.fixed())));
+			// A line that is removed takes its comment along. DangerCases has those fixes.
+			each.expected().stream().filter(expected -> !expected.fixed().isEmpty() && !expected.isRemoved())
+					.forEach(expected -> cases.putIfAbsent(expected.code(),
+							new FixCase(expected.code(), design, expected.fixed())));
 		}
 		cases.put("provider", new FixCase("no-quorum-provider",
 				ResultCase.with("configure corosync { without quorum, logging }\n"), "{ without logging }"));

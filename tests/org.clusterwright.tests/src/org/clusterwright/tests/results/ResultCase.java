@@ -17,6 +17,9 @@ import org.clusterwright.tests.Designs;
 public record ResultCase(String title, String design) {
 	/** A problem that a line must have; {@code fixed} is empty if no quick fix is safe. */
 	public record Expected(int line, String code, String fixed) {
+		public boolean isRemoved() {
+			return fixed.equals("(removed)");
+		}
 	}
 
 	/** The codes of the checks of the finished files. */

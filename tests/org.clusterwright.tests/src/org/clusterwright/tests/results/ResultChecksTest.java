@@ -63,7 +63,8 @@ class ResultChecksTest {
 		assertEquals(expected.fixed().isEmpty() ? 0 : 1, fixes.size());
 		for (QuickFix fix : fixes) {
 			String fixed = fixed(each.design(), fix);
-			assertTrue(fixed.replaceAll("//.*", "").contains(expected.fixed()), fixed);
+			assertTrue(expected.isRemoved() ? !fixed.contains(each.design().lines().toList().get(expected.line() - 1))
+					: fixed.replaceAll("//.*", "").contains(expected.fixed()), fixed);
 			assertEquals(each.expected().size() - 1, ResultCase.problems(fixed).size(), () -> fixed + messages(fixed));
 		}
 	}
