@@ -234,7 +234,13 @@ public final class NodeState {
 
 	/** False if that is not known. */
 	public boolean isOwnedBy(String path, String userAndGroup) {
-		return answer("modes").ifKnown().orElse("").lines().anyMatch((userAndGroup + " " + path)::equals);
+		return owner(path).filter(userAndGroup::equals).isPresent();
+	}
+
+	/** As USER:GROUP. */
+	public Optional<String> owner(String path) {
+		return answer("modes").ifKnown().orElse("").lines().map(line -> line.split(" ", 2))
+				.filter(words -> words.length == 2 && words[1].equals(path)).map(words -> words[0]).findFirst();
 	}
 
 	/** In seconds since 1970. */

@@ -126,7 +126,8 @@ public final class FileComparison {
 		Optional<String> active = node.activeFile(path).map(text -> withPlaceholders(text, template));
 		boolean hasNewSecret = hasPlaceholder(node, file) || Stream.of(node.file(path), node.activeFile(path))
 				.flatMap(Optional::stream).anyMatch(text -> hasOtherSecret(text, file));
-		Optional<Integer> otherMode = node.mode(path).filter(mode -> !isPatch && mode != file.installedMode());
+		int newMode = FileRights.mode(node, file);
+		Optional<Integer> otherMode = node.mode(path).filter(mode -> !isPatch && mode != newMode);
 		Optional<String> newOwner = owner(node, file).filter(owner -> !node.isOwnedBy(path, owner));
 		boolean isSame = current
 				.filter(text -> text.equals(wanted) || !isPatch && !isNew && isRespelled(node, file, text)).isPresent();
@@ -136,7 +137,7 @@ public final class FileComparison {
 		// After an interrupted change to another design, the daemons may have either version.
 		Optional<String> before = active.equals(Optional.of(wanted)) ? current : active;
 		String diff = diff(node, path, before.orElse(""), wanted) + (hasNewSecret ? "@@ a secret changes\n" : "")
-				+ otherMode.map(mode -> "@@ mode %o becomes %o\n".formatted(mode, file.installedMode())).orElse("")
+				+ otherMode.map(mode -> "@@ mode %o becomes %o\n".formatted(mode, newMode)).orElse("")
 				+ newOwner.map("@@ the owner becomes %s\n"::formatted).orElse("");
 		// The file may also have been edited since the interruption.
 		if (!current.equals(before) && !current.equals(Optional.of(wanted)) && FileKind.of(path) != FileKind.CIB) {
@@ -175,7 +176,7 @@ public final class FileComparison {
 	private Optional<String> owner(NodeState node, NativeFile file) {
 		return file.access().owner().or(() -> previous.stream().flatMap(old -> old.files(node.name()).stream())
 				.filter(old -> old.path().equals(file.path()) && old.access().owner().isPresent()).findFirst()
-				.map(old -> "root:root"));
+				.filter(old -> !FileRights.keepsOwner(FileRights.mode(node, file))).map(old -> "root:root"));
 	}
 
 	/**

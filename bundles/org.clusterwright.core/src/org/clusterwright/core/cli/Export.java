@@ -76,7 +76,7 @@ final class Export implements Verb {
 				  --node N...            export only this node; can be repeated
 				  --format tar.gz|dir|rpm  tar.gz (default), dir for plain directories, rpm for packages that only unpack to /usr/share/clusterwright
 				  --packages DIR         add the packages, images and files in DIR, as collect leaves them, and show the packing list
-				  --with-secrets         include secret values, encrypted for gpg -d; by default they are left out
+				  --with-secrets         include secret values, and encrypt them and all files with keys or passwords for gpg -d
 				  --secrets FILE         read the values from NAME=VALUE lines, as for generate
 				  --passphrase-file FILE  read the passphrase from the first line of FILE (owned by you, mode 0600) instead of prompting
 				  --sign KEY             sign the bundles with an RSA key from gpg --export-secret-keys --armor (owned by you, mode 0600)
@@ -108,7 +108,8 @@ final class Export implements Verb {
 		if (plan.isPresent() && secrets.isPresent()) {
 			SecretInsertion filled = SecretInsertion.everywhere(plan.get(), name -> secrets.get().value(name).filter(v -> !v.isEmpty()));
 			report.add(source.name(), SecretFindings.of(planned.design(), filled));
-			if (filled.missing().containsAll(SecretInsertion.everywhere(plan.get(), SecretSource.NONE).missing())) {
+			var named = SecretInsertion.everywhere(plan.get(), SecretSource.NONE).missing();
+			if (!named.isEmpty() && filled.missing().containsAll(named)) {
 				throw new UsageException("no secret values were found; use " + SECRETS + " FILE");
 			}
 		}
@@ -139,7 +140,7 @@ final class Export implements Verb {
 				earlier.deleted().forEach(name -> streams.note("deleted " + name + " of the earlier export, which this one does not replace"));
 				print(report, Optional.of(outcome), arguments, streams);
 				if (seal.isPresent()) {
-					streams.note("the bundles contain secrets, sealed with your passphrase (secrets.gpg; decrypt with gpg -d)");
+					streams.note("the bundles contain secrets, sealed with your passphrase (secrets.gpg, and files.gpg for files with keys or passwords; decrypt with gpg -d)");
 				}
 				signer.ifPresent(s -> streams.note("the bundles are signed with the key " + s.fingerprint() + "; check them on the node: gpg --verify SHA256SUMS.asc SHA256SUMS && sha256sum -c --quiet SHA256SUMS && sh verify.sh --bundle (the runbook has the command for a node without gpg)"));
 				yield OK;

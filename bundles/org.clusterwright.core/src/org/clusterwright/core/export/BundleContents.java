@@ -4,7 +4,9 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -32,8 +34,10 @@ import org.clusterwright.core.packing.PackingItem;
 import org.clusterwright.core.packing.PackingItem.Kind;
 import org.clusterwright.core.packing.PackingList;
 import org.clusterwright.core.packing.PackingText;
+import org.clusterwright.core.packing.SecretFiles;
 import org.clusterwright.core.packing.Shipment;
 import org.clusterwright.core.packing.SuppliedFile;
+import org.clusterwright.core.packing.SuppliedReaders;
 import org.clusterwright.core.plan.ManagedFiles;
 import org.clusterwright.core.plan.NodeTree;
 import org.clusterwright.core.plan.ParallelTask;
@@ -47,6 +51,7 @@ import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.RequiredPackage;
 import org.clusterwright.model.effective.Secrets;
+import org.clusterwright.model.secrets.SecretContent;
 import org.clusterwright.model.stack.Stacks;
 import org.clusterwright.model.text.LineEnds;
 
@@ -65,6 +70,9 @@ final class BundleContents {
 	private final List<RequiredPackage> needed;
 	/** Those that the design needs, whether or not these bundles carry them. */
 	private final List<PackingItem> usersFiles;
+	private final Map<String, String> readers;
+	private final List<String> suppliedWarnings;
+	private final Optional<SealedFiles> sealer;
 	private final Shipment shipment;
 	private final List<BundleEntry> cargo;
 	/** The earlier files and scripts, for the way back from a change. */
@@ -84,6 +92,9 @@ final class BundleContents {
 		PackingList list = PackingList.of(change.map(BundledChange::earlier), cluster, request.plan());
 		usersFiles = Stream.concat(list.of(Kind.FILE).stream(), list.of(Kind.RENEWAL).stream()).toList();
 		shipment = shipment(request, cluster, list);
+		readers = usersFiles.isEmpty() ? Map.of() : SuppliedReaders.of(cluster);
+		suppliedWarnings = SuppliedWarnings.of(shipment, list, readers);
+		sealer = request.seal().map(seal -> new SealedFiles(seal, request.time()));
 		cargo = shipment.cargo().isPresent() ? shipment.cargo().get().entries(read) : List.of();
 		back = change.isPresent() ? Optional.of(earlier(change.get().earlier())) : Optional.empty();
 		PackingFiles packing = new PackingFiles(cluster, shipment);
@@ -94,6 +105,9 @@ final class BundleContents {
 			Shipment whole = change.isEmpty() ? shipment : shipment(request, cluster, PackingList.of(cluster, request.plan()), shipment.cargo());
 			addBuild(new PackingText(cluster, whole, request.format()));
 			change.ifPresent(this::addChange);
+			if (sealsFiles()) {
+				next.dependOn(request.seal().get().pepper(cluster.name().value()));
+			}
 			documents.add(BundleEntry.of("packing.txt", FILE, PackingFiles.listText(shipment)));
 			documents.addAll(others.result());
 			addDesign();
@@ -152,15 +166,48 @@ final class BundleContents {
 		return contents;
 	}
 
-	private void addDesign() {
-		int mode = request.holdsPasswords() ? PRIVATE : FILE;
-		documents.add(BundleEntry.of(designName(), mode, LineEnds.plain(ParameterDigests.blanked(cluster.design(), request.design().text()))));
+	private void addDesign() throws IOException {
+		String text = LineEnds.plain(ParameterDigests.blanked(cluster.design(), request.design().text()));
+		boolean hasKey = SecretContent.holdsPrivateKey(text);
+		if (sealer.isPresent()
+				&& (hasKey || request.literalPasswords().findAny().isPresent() || SecretFiles.mayBeIn(request.plan()))) {
+			documents.add(sealer.get().whole(designName() + ".gpg", text));
+		} else {
+			documents.add(BundleEntry.of(designName(), hasKey || request.holdsPasswords() ? PRIVATE : FILE, text));
+		}
 	}
 
 	/** Whether others must not read the bundles. */
 	boolean isPrivate() {
 		return request.seal().isPresent() || request.holdsPasswords() || back.filter(BundleContents::isPrivate).isPresent()
 				|| cargo.stream().anyMatch(entry -> (entry.mode() & 04) == 0);
+	}
+
+	private boolean sealsFiles() {
+		return sealer.isPresent() && (SecretFiles.mayBeIn(request.plan()) || cargo.stream().anyMatch(this::isToBeSealed)
+				|| back.filter(BundleContents::sealsFiles).isPresent());
+	}
+
+	private boolean isToBeSealed(BundleEntry carried) {
+		return SealedFiles.takes(shipment.cargo().orElseThrow(), carried);
+	}
+
+	/** What stands in the place of the files that are sealed, by their paths in the bundle. */
+	private Map<String, BundleEntry> sealed(List<NativeFile> files) throws IOException {
+		Map<String, BundleEntry> entries = new LinkedHashMap<>();
+		if (sealer.isEmpty()) {
+			return entries;
+		}
+		List<BundleEntry> plain = new ArrayList<>(cargo.stream().filter(this::isToBeSealed).toList());
+		for (NativeFile file : files.stream().filter(SecretFiles::mayBeSecret).toList()) {
+			if (file instanceof NativeFile.Step) {
+				entries.put(BundlePath.of(file), sealer.get().step(cluster.stack().name(), entry(file)));
+			} else {
+				plain.add(entry(file));
+			}
+		}
+		entries.putAll(sealer.get().replace(plain));
+		return entries;
 	}
 
 	/** The operating system of the nodes. */
@@ -174,7 +221,6 @@ final class BundleContents {
 		List<BundleEntry> entries = new ArrayList<>(documents);
 		entries.addAll(scripts);
 		entries.addAll(next.entries(tree.name()));
-		entries.addAll(cargo);
 		entries.add(BundleEntry.of(PackingFiles.NAME, FILE, new PackingFiles(cluster, shipment).forScripts(tree.name()) + PackingFiles.modes(cargo)));
 		Optional<NodeTree> earlier = back.flatMap(old -> old.request.plan().tree(tree.name()));
 		if (earlier.isPresent()) {
@@ -187,12 +233,24 @@ final class BundleContents {
 		files.forEach(f -> secrets.addAll(Secrets.namesIn(f.content().text())));
 		Manifest manifest = new Manifest(gates, sources);
 		manifest.head(cluster, node, secrets, needed);
+		Map<String, BundleEntry> carried = new LinkedHashMap<>();
+		cargo.forEach(entry -> carried.put(entry.path(), entry));
+		Map<String, BundleEntry> sealed = sealed(files);
 		for (NativeFile file : files) {
-			BundleEntry entry = entry(file);
+			BundleEntry entry = sealed.getOrDefault(BundlePath.of(file), entry(file));
 			entries.add(entry);
 			manifest.file(file, entry);
+			if (!(file instanceof NativeFile.Step)) {
+				mark(manifest, (file instanceof NativeFile.Patch patch ? patch.target() : file.path()).text(),
+						SecretFiles.isSecret(file), sealed.containsKey(entry.path()));
+			}
 		}
-		addSupplied(manifest, tree);
+		carried.replaceAll(sealed::getOrDefault);
+		entries.addAll(carried.values());
+		addSupplied(manifest, tree, carried, sealed.keySet());
+		if (sealed.containsKey(SealedFiles.FILE)) {
+			entries.add(sealed.get(SealedFiles.FILE));
+		}
 		entries.add(BundleEntry.of(Manifest.NAME, FILE, manifest.text()));
 		if (request.seal().isPresent()) {
 			secrets.stream().filter(request.seal().get()::lacks).forEach(missingSecrets::add);
@@ -201,16 +259,31 @@ final class BundleContents {
 		return Bundle.of(tree.name(), entries, request.signer());
 	}
 
-	private void addSupplied(Manifest manifest, NodeTree tree) {
-		usersFiles.stream().filter(item -> item.nodes().contains(tree.name())).map(PackingItem::name)
-				.filter(SuppliedFile::isInstallable).distinct().forEach(manifest::own);
+	private void addSupplied(Manifest manifest, NodeTree tree, Map<String, BundleEntry> carried, Set<String> sealed) {
+		for (String path : usersFiles.stream().filter(item -> item.nodes().contains(tree.name()))
+				.map(PackingItem::name).filter(SuppliedFile::isInstallable).distinct().toList()) {
+			manifest.own(path);
+			if (readers.containsKey(path)) {
+				manifest.reader(readers.get(path), path);
+			}
+		}
 		Set<String> listed = new HashSet<>();
 		for (SuppliedFile file : SuppliedFile.in(shipment)) {
 			if (file.item().nodes().contains(tree.name()) && tree.file(file.path()).isEmpty()
 					&& listed.add(file.path())) {
-				String carried = SuppliedFile.DIRECTORY + file.path();
-				manifest.supplied(file, cargo.stream().filter(one -> one.path().equals(carried)).findAny().get());
+				String path = SuppliedFile.DIRECTORY + file.path();
+				manifest.supplied(file, carried.get(path));
+				mark(manifest, file.path(), file.content(shipment).isSecret(), sealed.contains(path));
 			}
+		}
+	}
+
+	private static void mark(Manifest manifest, String path, boolean isSecret, boolean isSealed) {
+		if (isSecret) {
+			manifest.mark("secret", path);
+		}
+		if (isSealed) {
+			manifest.mark("sealed", path);
 		}
 	}
 
@@ -268,6 +341,10 @@ final class BundleContents {
 
 	Shipment shipment() {
 		return shipment;
+	}
+
+	List<String> suppliedWarnings() {
+		return suppliedWarnings;
 	}
 
 	/** The user's packages that no node can take, each with the reason. */

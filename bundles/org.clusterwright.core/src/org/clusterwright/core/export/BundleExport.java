@@ -354,7 +354,7 @@ public final class BundleExport {
 			warnings.add("the bundles cannot build a cluster, because " + ClusterVersions.NO_SYSTEM
 					+ ". For packages, network and storage too, import again with --stack el9 or another stack");
 		}
-		request.literalPasswords().map(f -> f.place().line()).distinct()
+		request.literalPasswords().filter(f -> request.seal().isEmpty()).map(f -> f.place().line()).distinct()
 				.forEach(l -> warnings.add("line " + l + " of the design has a plain-text password, which ends up in the bundles; use a secret instead"));
 		if (!contents.missingSecrets().isEmpty()) {
 			warnings.add(SecretSeal.FILE + " lacks values that the bundles need: "
@@ -362,6 +362,7 @@ public final class BundleExport {
 		}
 		contents.packagesLeftOut().forEach(p -> warnings.add(p + " and is left out; the nodes are " + contents.system() + " on x86_64"));
 		warnings.addAll(contents.shipment().warnings());
+		warnings.addAll(contents.suppliedWarnings());
 		for (Bundle bundle : bundles) {
 			BundlePath.twiceButForCase(bundle.entries().stream().map(BundleEntry::path).toList())
 					.ifPresent(p -> warnings.add("some file names in " + bundle.top() + " differ only by case (" + p + "); unpack it only on Linux"));

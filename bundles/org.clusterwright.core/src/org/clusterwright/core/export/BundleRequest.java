@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.clusterwright.core.bundle.BundleFormat;
 import org.clusterwright.core.bundle.BundleSigner;
+import org.clusterwright.core.packing.SecretFiles;
 import org.clusterwright.core.plan.Plan;
 import org.clusterwright.dsl.ide.ParsedDesign;
 import org.clusterwright.formats.NativeFile;
@@ -45,7 +46,7 @@ public record BundleRequest(String fileName, ParsedDesign design, Plan plan, Lis
 
 	/** Whether the design has a password in clear, and with it the files. */
 	boolean holdsPasswords() {
-		return literalPasswords().findAny().isPresent() || plan.trees().stream().flatMap(t -> t.files().stream()).filter(NativeFile.Whole.class::isInstance).anyMatch(f -> Passwords.literalIn(f.content(), f.syntax()));
+		return literalPasswords().findAny().isPresent() || plan.trees().stream().flatMap(t -> t.files().stream()).filter(NativeFile.Whole.class::isInstance).anyMatch(f -> Passwords.literalIn(f.content(), f.syntax()) || SecretFiles.mayBeSecret(f));
 	}
 
 	public BundleRequest signedBy(BundleSigner other) {

@@ -21,6 +21,8 @@ import org.clusterwright.core.packing.Cargo;
 import org.clusterwright.core.packing.CollectedUpdates;
 import org.clusterwright.core.packing.PackingItem;
 import org.clusterwright.core.packing.PackingList;
+import org.clusterwright.core.packing.SuppliedContent;
+import org.clusterwright.core.packing.SuppliedFile;
 import org.clusterwright.model.effective.Packaging;
 import org.clusterwright.model.effective.Stack;
 import org.clusterwright.remote.local.LocalFiles;
@@ -71,6 +73,7 @@ public final class CargoFolder {
 			}
 		}
 		List<String> links = new ArrayList<>(reader.links.warnings());
+		Map<String, SuppliedContent> contents = reader.contents();
 		links.addAll(SuppliedChecks.of(folder, reader.files));
 		if (reader.files.isEmpty() && reader.leftOut.isEmpty()) {
 			String problem = Files.exists(folder.resolve(".collecting"))
@@ -78,7 +81,7 @@ public final class CargoFolder {
 					: folder + " contains no files matching *" + stack.packaging().format().extension();
 			throw new IOException(links.isEmpty() ? problem : problem + "; " + String.join("; ", links));
 		}
-		return new Cargo(reader.files, reader.packages, reader.resolved, reader.sums, reader.leftOut, links);
+		return new Cargo(reader.files, reader.packages, reader.resolved, reader.sums, reader.leftOut, links, contents);
 	}
 
 	/**
@@ -95,12 +98,22 @@ public final class CargoFolder {
 		CargoFolder reader = new CargoFolder(folder, stack);
 		reader.readRecord(OF_UPDATES);
 		Cargo cargo = new Cargo(reader.files, reader.packages, Set.of(), reader.sums, List.of(),
-				reader.links.warnings());
+				reader.links.warnings(), Map.of());
 		if (!cargo.lost().isEmpty()) {
 			String lost = String.join(", ", cargo.lost()).replace(Cargo.PACKAGES, "");
 			throw new IOException(folder + " is incomplete: it lacks " + lost + ". Copy it again, or collect again");
 		}
 		return new CollectedUpdates(cargo, List.copyOf(reader.unchecked));
+	}
+
+	private Map<String, SuppliedContent> contents() throws IOException {
+		Map<String, SuppliedContent> contents = new HashMap<>();
+		for (Map.Entry<String, Path> file : files.entrySet()) {
+			if (file.getKey().startsWith(SuppliedFile.DIRECTORY + "/")) {
+				contents.put(file.getKey(), SuppliedContent.of(file.getValue()));
+			}
+		}
+		return contents;
 	}
 
 	private void readRecord(String header) throws IOException {

@@ -14,8 +14,10 @@ import org.clusterwright.core.bundle.BundleArchive;
 import org.clusterwright.core.bundle.BundleEntry;
 import org.clusterwright.core.bundle.BundleFormat;
 import org.clusterwright.core.bundle.BundlePath;
+import org.clusterwright.core.packing.SecretFiles;
 import org.clusterwright.core.plan.ManagedFiles;
 import org.clusterwright.core.plan.NodeTree;
+import org.clusterwright.formats.NativeFile;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.stack.Stacks;
@@ -83,10 +85,17 @@ public record EarlierExport(OptionalLong version, List<String> deleted) {
 			return written > now ? OptionalLong.of(written) : OptionalLong.empty();
 		}
 		EffectiveCluster cluster = Stacks.effective(request.design().root().orElseThrow());
-		List<String> sums = request.plan().trees().stream().filter(tree -> isOf(name, tree.name()))
-				.flatMap(tree -> ManagedFiles.in(tree, cluster).stream())
-				.map(file -> BundleEntry.of(BundlePath.of(file), file.mode(), file.content().text()).sha256()).toList();
-		return FILE_SUM.matcher(manifest).results().map(sum -> sum.group(1)).toList().equals(sums)
-				? OptionalLong.empty() : OptionalLong.of(written);
+		List<NativeFile> files = request.plan().trees().stream().filter(tree -> isOf(name, tree.name()))
+				.flatMap(tree -> ManagedFiles.in(tree, cluster).stream()).toList();
+		List<String> sums = FILE_SUM.matcher(manifest).results().map(sum -> sum.group(1)).toList();
+		boolean isSealed = manifest.contains("\nmark\tsealed\t");
+		boolean isSame = sums.size() == files.size();
+		for (int i = 0; isSame && i < sums.size(); i++) {
+			NativeFile file = files.get(i);
+			// Without the passphrase, nobody can tell what a sealed file has.
+			isSame = isSealed && SecretFiles.mayBeSecret(file) || sums.get(i)
+					.equals(BundleEntry.of(BundlePath.of(file), file.mode(), file.content().text()).sha256());
+		}
+		return isSame ? OptionalLong.empty() : OptionalLong.of(written);
 	}
 }

@@ -47,6 +47,10 @@ final class Manifest {
 	}
 
 	void file(NativeFile file, BundleEntry entry) {
+		if (file instanceof NativeFile.Whole) {
+			file.access().mode().ifPresent(mode -> mark("mode", file.path().text()));
+			file.access().owner().ifPresent(owner -> mark("owner", file.path().text()));
+		}
 		switch (file) {
 			case NativeFile.Whole whole -> line("file", entry.sha256(), mode(file.installedMode()), file.access().owner().orElse(OWNER), whole.path().text(), gates.of(file), escape(file), sources.of(file));
 			case NativeFile.Patch patch -> line("patch", entry.sha256(), NOTHING, NOTHING, patch.target().text(), gates.of(file), NOTHING, sources.of(file));
@@ -57,6 +61,16 @@ final class Manifest {
 	/** A path that the user provides. No script calls the file there a leftover of an earlier bundle. */
 	void own(String path) {
 		line("own", path);
+	}
+
+	/** @param word "mode" or "owner" if the design states it, "secret" for a written-out one, or "sealed" */
+	void mark(String word, String path) {
+		line("mark", word, path);
+	}
+
+	/** The account that reads a file of the user's, or those in a directory. */
+	void reader(String account, String path) {
+		line("reader", account, path);
 	}
 
 	void supplied(SuppliedFile file, BundleEntry entry) {

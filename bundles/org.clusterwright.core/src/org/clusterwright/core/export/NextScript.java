@@ -38,6 +38,11 @@ final class NextScript {
 		plan.trees().forEach(tree -> tree.files().forEach(file -> identity.append(file.content().text().hashCode())));
 	}
 
+	/** The ID comes from the content of sealed files too, and must not help to guess it. */
+	void dependOn(String pepper) {
+		identity.append(pepper);
+	}
+
 	void dependOn(List<BundleEntry> files) {
 		files.forEach(file -> identity.append(file.sha256()));
 	}

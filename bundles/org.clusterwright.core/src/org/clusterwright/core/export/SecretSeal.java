@@ -4,11 +4,15 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 import java.util.Date;
+import java.util.HexFormat;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import javax.crypto.SecretKeyFactory;
+import javax.crypto.spec.PBEKeySpec;
 import org.bouncycastle.bcpg.HashAlgorithmTags;
 import org.bouncycastle.bcpg.SymmetricKeyAlgorithmTags;
 import org.bouncycastle.openpgp.PGPEncryptedDataGenerator;
@@ -28,6 +32,7 @@ public final class SecretSeal {
 	static final String FILE = "secrets.gpg";
 	/** RFC 4880 3.7.1.3: (16 + 14) &lt;&lt; (14 + 6), 30 MiB through the hash for each guess. */
 	private static final int ITERATIONS = 0xee;
+	private static final int PEPPER_ROUNDS = 250_000;
 	private static final int BUFFER = 4096;
 
 	private final SecretSource source;
@@ -69,7 +74,17 @@ public final class SecretSeal {
 		return lines.isEmpty() ? Optional.empty() : Optional.of(seal(lines.toString().getBytes(StandardCharsets.UTF_8), time));
 	}
 
-	private byte[] seal(byte[] plain, long time) throws IOException {
+	/** A text that only the passphrase gives, and that is as slow to guess from as a sealed file. */
+	String pepper(String salt) throws IOException {
+		try {
+			return HexFormat.of().formatHex(SecretKeyFactory.getInstance("PBKDF2WithHmacSHA256").generateSecret(
+					new PBEKeySpec(passphrase, salt.getBytes(StandardCharsets.UTF_8), PEPPER_ROUNDS, 256)).getEncoded());
+		} catch (GeneralSecurityException e) {
+			throw new IOException("the secrets cannot be sealed: " + e.getMessage(), e);
+		}
+	}
+
+	byte[] seal(byte[] plain, long time) throws IOException {
 		ByteArrayOutputStream sealed = new ByteArrayOutputStream();
 		try {
 			PGPEncryptedDataGenerator encrypted = new PGPEncryptedDataGenerator(

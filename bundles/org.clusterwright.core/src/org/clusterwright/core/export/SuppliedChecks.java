@@ -14,16 +14,19 @@ import java.security.interfaces.ECPublicKey;
 import java.security.interfaces.RSAPublicKey;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import org.clusterwright.core.logs.VisibleText;
+import org.clusterwright.core.packing.SuppliedContent;
 import org.clusterwright.core.packing.SuppliedFile;
 import org.clusterwright.remote.local.LocalFiles;
 
@@ -32,7 +35,6 @@ import org.clusterwright.remote.local.LocalFiles;
  * Whether a server starts with the files is for a node's check of readiness to say.
  */
 final class SuppliedChecks {
-	private static final long LARGEST_READ = 1 << 20;
 	private static final int MOST_NAMED = 5;
 	private static final Pattern KEY = Pattern.compile("-BEGIN (?:RSA |EC )?PRIVATE KEY-----([\\w+/=\\s]+)-----END");
 	private static final Pattern CERTIFICATE = Pattern.compile("-BEGIN CERTIFICATE-----([\\w+/=\\s]+)-----END");
@@ -40,6 +42,8 @@ final class SuppliedChecks {
 	private final List<String> warnings = new ArrayList<>();
 	private final Map<String, byte[]> keys = new LinkedHashMap<>();
 	private final List<Certificate> certificates = new ArrayList<>();
+	/** The directories that have a certificate. */
+	private final Set<String> certified = new HashSet<>();
 
 	private SuppliedChecks() {
 	}
@@ -53,7 +57,7 @@ final class SuppliedChecks {
 		checks.nameUnused(folder, taken);
 		for (Map.Entry<String, Path> file : taken.entrySet()) {
 			if (file.getKey().startsWith(SuppliedFile.DIRECTORY + "/") && Files.isRegularFile(file.getValue())
-					&& Files.size(file.getValue()) <= LARGEST_READ) {
+					&& Files.size(file.getValue()) <= SuppliedContent.LARGEST_READ) {
 				checks.read(file.getKey(), file.getValue());
 			}
 		}
@@ -95,16 +99,14 @@ final class SuppliedChecks {
 		}
 		try {
 			if (certificate.isPresent()) {
+				certified.add(name.substring(0, name.lastIndexOf('/')));
 				certificates.add(CertificateFactory.getInstance("X.509")
 						.generateCertificate(new ByteArrayInputStream(certificate.get())));
 			}
 		} catch (CertificateException e) {
 			warnings.add("the certificate in " + name + " cannot be read");
 		}
-		// A key that is named so is meant for a certificate, unlike one for SSH.
-		if (name.endsWith(".key") || name.endsWith(".pem")) {
-			decoded(KEY, text).ifPresent(key -> keys.put(name, key));
-		}
+		decoded(KEY, text).ifPresent(key -> keys.put(name, key));
 	}
 
 	private static Optional<byte[]> decoded(Pattern block, String text) {
@@ -118,7 +120,10 @@ final class SuppliedChecks {
 
 	private void findCertificate(String name, byte[] key) {
 		String digits = HexFormat.of().formatHex(key);
-		if (certificates.stream().noneMatch(certificate -> mayFit(certificate, digits))) {
+		// A key for SSH may have the same form, and needs no certificate.
+		boolean isForTls = name.endsWith(".key") || name.endsWith(".pem")
+				|| certified.contains(name.substring(0, name.lastIndexOf('/')));
+		if (isForTls && certificates.stream().noneMatch(certificate -> mayFit(certificate, digits))) {
 			warnings.add("the key " + name + " fits none of the supplied certificates. With another one, its server "
 					+ "would not start");
 		}

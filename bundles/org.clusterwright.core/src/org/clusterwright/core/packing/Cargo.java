@@ -22,9 +22,10 @@ import org.clusterwright.remote.local.LocalFiles;
  * @param leftOut  the packages that no node can take, each with the reason
  * @param links    the links that leave the folder or lead nowhere, and slips in the user's own files, in sentences
  *                 without a full stop
+ * @param contents what each of the user's own files is
  */
 public record Cargo(SortedMap<String, Path> files, Map<String, List<String>> packages, Set<String> resolved,
-		Map<String, String> sums, List<String> leftOut, List<String> links) {
+		Map<String, String> sums, List<String> leftOut, List<String> links, Map<String, SuppliedContent> contents) {
 	public static final String PACKAGES = "packages/";
 	/** After the name of a 32-bit package, which travels along but meets no need. */
 	public static final String FOREIGN = ":i386";
@@ -67,6 +68,15 @@ public record Cargo(SortedMap<String, Path> files, Map<String, List<String>> pac
 		}
 	}
 
+	public SuppliedContent contentOf(String path) {
+		return contents.getOrDefault(path, SuppliedContent.OTHER);
+	}
+
+	/** It may be a program. Its mode on this machine can only make it more private than its content does. */
+	private static int modeOfOwn(Path file) throws IOException {
+		return LocalFiles.of(file).facts(file).mode() & (SuppliedContent.of(file).isSecret() ? 0700 : 0755);
+	}
+
 	private BundleEntry entry(String path, ReadFiles read) {
 		Path file = files.get(path);
 		try {
@@ -74,9 +84,7 @@ public record Cargo(SortedMap<String, Path> files, Map<String, List<String>> pac
 			if (!file.toRealPath().equals(file)) {
 				throw new IOException(file + " has become a link to " + file.toRealPath() + "; check the folder");
 			}
-			// The user's own file may be a program, or a private key.
-			int mode = path.startsWith("supplied/") ? LocalFiles.of(file).facts(file).mode() & 0755 : 0644;
-			BundleEntry entry = read.read(path, mode, file);
+			BundleEntry entry = read.read(path, path.startsWith("supplied/") ? modeOfOwn(file) : 0644, file);
 			if (!sums.getOrDefault(path, entry.sha256()).equals(entry.sha256())) {
 				throw new IOException(file + " has changed since it was collected; collect again");
 			}

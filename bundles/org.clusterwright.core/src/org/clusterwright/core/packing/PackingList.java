@@ -22,8 +22,16 @@ import org.clusterwright.model.effective.Packaging;
 import org.clusterwright.model.effective.RequiredPackage;
 import org.clusterwright.model.effective.Secrets;
 
-/** All that must be carried to build a design, or to change a cluster to it, besides the generated files. */
-public record PackingList(List<PackingItem> items) {
+/**
+ * All that must be carried to build a design, or to change a cluster to it, besides the generated files.
+ *
+ * @param plans those whose files travel with it
+ */
+public record PackingList(List<PackingItem> items, List<Plan> plans) {
+	public PackingList(List<PackingItem> items) {
+		this(items, List.of());
+	}
+
 	/** Joins the items that are the same thing. */
 	public PackingList {
 		Map<String, PackingItem> joined = new LinkedHashMap<>();
@@ -46,7 +54,7 @@ public record PackingList(List<PackingItem> items) {
 				items.addAll(secrets(file, tree, ""));
 			}
 		}
-		return new PackingList(items);
+		return new PackingList(items, List.of(plan));
 	}
 
 	/** For a change, if there is an earlier design. */
@@ -72,7 +80,7 @@ public record PackingList(List<PackingItem> items) {
 		}
 		items.addAll(secretsOfChangedFiles(cluster, plan, earlier.plan(), ""));
 		items.addAll(secretsOfChangedFiles(old, earlier.plan(), plan, "going back: "));
-		return new PackingList(items);
+		return new PackingList(items, List.of(plan, earlier.plan()));
 	}
 
 	private static List<PackingItem> packages(EffectiveCluster cluster) {

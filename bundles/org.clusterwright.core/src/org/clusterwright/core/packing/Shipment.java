@@ -30,7 +30,8 @@ public final class Shipment {
 				items.add(item.as(Kind.FILE));
 			}
 		}
-		if (seal.isPresent() && !needed.of(Kind.SECRET).isEmpty()) {
+		if (seal.isPresent() && (items.stream().anyMatch(Shipment::isSealable)
+				|| needed.plans().stream().anyMatch(SecretFiles::mayBeIn))) {
 			PackingList.gpg(cluster)
 					.forEach(name -> items.add(new PackingItem(Kind.PROGRAM, name, "", "sealed secrets", nodes)));
 		}
@@ -40,6 +41,10 @@ public final class Shipment {
 		list = new PackingList(items);
 		this.cargo = cargo;
 		this.seal = seal;
+	}
+
+	private static boolean isSealable(PackingItem item) {
+		return item.kind() == Kind.SECRET || item.kind() == Kind.FILE || item.kind() == Kind.MEDIUM;
 	}
 
 	/** With nothing but the generated files. */

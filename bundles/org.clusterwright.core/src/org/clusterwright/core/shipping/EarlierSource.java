@@ -106,7 +106,11 @@ public final class EarlierSource {
 
 	/** The design may have been renamed since, so the bundle's own list says what it was called. */
 	private static Optional<String> designIn(Path bundle) throws IOException {
-		Matcher name = DESIGN_IN_SUMS.matcher(BundleArchive.text(bundle, Bundle.SUMS).orElse(""));
+		String sums = BundleArchive.text(bundle, Bundle.SUMS).orElse("");
+		if (sums.contains(SUFFIX + ".gpg\n") && !DESIGN_IN_SUMS.matcher(sums).find()) {
+			throw new IOException("its copy is sealed; gpg -d decrypts the bundle's file *.cluster.gpg");
+		}
+		Matcher name = DESIGN_IN_SUMS.matcher(sums);
 		return name.find() ? BundleArchive.text(bundle, name.group(1)) : Optional.empty();
 	}
 }

@@ -63,11 +63,10 @@ final class SecretsPage extends WizardPage {
 	public void createControl(Composite parent) {
 		Composite page = new Composite(parent, SWT.NONE);
 		GridLayoutFactory.swtDefaults().margins(10, 10).applyTo(page);
-		boolean isSealed = last.isSealed() && !names.isEmpty();
+		boolean isSealed = last.isSealed();
 		choice(page, Messages.export_secretsOut, "export.secrets.out", Messages.export_secretsOutNote).setSelection(!isSealed);
 		seal = choice(page, Messages.export_secretsSeal, "export.secrets.seal", Messages.export_secretsSealNote);
 		seal.setSelection(isSealed);
-		seal.setEnabled(!names.isEmpty());
 		fields = new Composite(page, SWT.NONE);
 		GridDataFactory.fillDefaults().grab(true, false).indent(INDENT, 0).applyTo(fields);
 		GridLayoutFactory.fillDefaults().numColumns(3).applyTo(fields);

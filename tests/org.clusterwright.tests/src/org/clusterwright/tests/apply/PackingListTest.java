@@ -49,7 +49,8 @@ class PackingListTest {
 		site = new OfflineSite(root, "debian12");
 		site.node.write("/b.cluster", OfflineSite.changed("debian12", SHOP));
 		site.node.standIn("dpkg-query", "printf installed");
-		site.node.standIn("podman", "[ \"$1\" != load ] || cp \"$3\" /var/image; [ -f /var/image ]");
+		site.node.standIn("podman", "[ \"$1\" != load ] || cp \"$3\" /var/image; "
+				+ "[ \"$1\" = images ] || [ -f /var/image ]");
 		site.shell("umask 077; mkdir -p kit/images kit/supplied/etc; head -c 200000 /dev/urandom > kit/" + IMAGE
 				+ "; echo A=1 > kit/supplied/etc/shop.env; printf 'bmc=a\\ntoken=b\\n' > values; echo words > phrase");
 	}

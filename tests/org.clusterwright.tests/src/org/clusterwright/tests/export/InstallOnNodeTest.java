@@ -336,7 +336,7 @@ class InstallOnNodeTest {
 		assertEquals(lvm, Files.readString(root.resolve("etc/lvm/lvm.conf")));
 		for (String failing : List.of("lvs", "pvs")) {
 			program(failing, "echo broken >&2; exit 5");
-			refuses("LVM does not say whether its filter would hide a volume", install());
+			refuses(failing.equals("lvs") ? "lvs fails" : "LVM does not say whether its filter would hide", install());
 			program("lvs", "echo '  vg_root -wi-ao---'");
 		}
 		program("pvs", "echo '  aaa /dev/sda2 vg_root'");

@@ -68,7 +68,8 @@ class InstallTest extends Unpacked {
 			for (TreeFile file : planned.values()) {
 				Path there = one.root.resolve(file.path().text().substring(1));
 				assertEquals(file.text(), Files.readString(there), file.path().text());
-				assertEquals(file.mode(), mode(there), file.path().text());
+				// The node's own /etc/hosts is closed to others, and stays so.
+				assertEquals(file.path().text().equals("/etc/hosts") ? 0640 : file.mode(), mode(there), file.path().text());
 			}
 			Map<String, String> installed = one.tree();
 			assertEquals("Nothing to change: all files of " + name + " are installed.", one.install(shell).assertOk().output().lines().findFirst().orElse(""));

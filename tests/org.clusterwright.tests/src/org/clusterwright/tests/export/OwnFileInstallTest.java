@@ -114,8 +114,8 @@ class OwnFileInstallTest {
 		Files.writeString(target, "monitor\nZq1\n");
 		Files.createDirectories(node.root.resolve(LOGIN).getParent());
 		Files.createSymbolicLink(node.root.resolve(LOGIN), target);
-		node.install("dash").assertOk();
-		assertEquals("monitor\n@SECRET(db)@\n", node.read(LOGIN));
+		assertSays(node.install("dash").assertOk(), LOGIN + ": it needs the values of its secrets");
+		assertTrue(Files.isSymbolicLink(node.root.resolve(LOGIN)));
 	}
 
 	@Test

@@ -128,6 +128,7 @@ check_all() {
 	*) say "to set: this bundle is for $host, but this machine is $(uname -n). Take its own bundle, or rename it." ;;
 	esac
 	check_packages
+	! grep -q '  files.gpg$' "$here/SHA256SUMS" || say "ok: some files are in files.gpg; have its passphrase at hand"
 	while IFS=$tab read -r kind name detail file why <&3; do
 		case $kind in
 		image) check_image "$name" "$detail" "$file" ;;

@@ -10,12 +10,16 @@ set -u
 # include platform
 # include bundle
 # include target
+# include marks
+# include access
 # include earlier
 # include state
 # include room
 # include restart
 # include numbers
 # include disks
+# include age
+# include pairs
 
 help() {
 	cat <<END
@@ -30,7 +34,7 @@ Installs this bundle on the node it was exported for. Running it again changes n
   --live-drbd        replace DRBD's files even though its devices are up; they take effect with drbdadm adjust
   --only PATH        install only the file with this path on the node; can be repeated
   --previous         with --only: put back the version of a supplied file that this bundle has replaced
-  --older            install even though the node has a newer ${version_file##*/}
+  --older            install even though the node has a newer ${version_file##*/}, or newer files of yours
   --replace-cluster  install even though the node belongs to another cluster
   --reassign-drbd    install even though a DRBD resource gets another minor, port or backing disk, or those of another
   --leave-files PATHS  install even though a guest gets other disks in the place of these
@@ -40,7 +44,7 @@ Installs this bundle on the node it was exported for. Running it again changes n
   --secrets FILE     read secrets from NAME=VALUE lines; you must own FILE and its mode must be 0600; FILE.gpg is decrypted with gpg -d
                      and - is standard input
   --root DIR         install into DIR instead of this machine, without checking the host or its services; without --secrets,
-                     files keep their @SECRET(NAME)@ placeholders
+                     cluster.conf keeps its @SECRET(NAME)@ placeholders, and other files with secrets are left for later
 Files that did not come from a bundle, or were edited since, are listed before they are replaced. Everything replaced is backed up in
 /var/lib/clusterwright/CLUSTER/DATE; rollback.sh restores it. verify.sh checks the installation.
 Exit codes: 0 done or nothing to do; 1 refused or failed; 2 usage error.
@@ -94,6 +98,7 @@ progress="nothing was changed"
 leave() {
 	[ -z "$echo_off" ] || stty "$echo_off"
 	echo_off=
+	close_seal
 	if [ -n "$dry" ]; then [ -z "$work" ] || rm -rf "$work"; else unlock; fi
 }
 trap leave EXIT
@@ -106,6 +111,7 @@ unknown=$(say "$only" | awk -F '\t' 'pass == 1 { if ($1 == "file" || $1 == "supp
 	$0 != "" && !($0 in known)' pass=1 "$here/MANIFEST" pass=2 -)
 [ -z "$unknown" ] || usage "--only: this bundle has no file $unknown"
 host=$(manifest_value host)
+read_marks
 enter_root
 state_directory "$cluster"
 
@@ -118,8 +124,8 @@ state_directory "$cluster"
 # What would be written where a file to be patched is not there: $from, or nothing.
 absent_target() { # path
 	case $1 in
-		/etc/sysconfig/iptables | /etc/sysconfig/ip6tables | /etc/multipath.conf) from=/dev/null; mode=0600 ;;
-		/etc/sysctl.conf) from=/dev/null; mode=0644 ;;
+		/etc/sysconfig/iptables | /etc/sysconfig/ip6tables | /etc/multipath.conf) from=/dev/null; mode=600 ;;
+		/etc/sysctl.conf) from=/dev/null; mode=644 ;;
 		*) from= ;;
 	esac
 }
@@ -170,13 +176,15 @@ make_plan() {
 			sum_of "$new" || die "$new cannot be read"
 			if [ -z "$root" ] && holds_placeholder "$new"; then die "$path would hold a placeholder @SECRET(NAME)@ after its patch. Nothing was changed"; fi
 		elif [ "$escape" != - ]; then
-			stage_secret "$path" "$escape"
+			stage_secret "$path" "$escape" || continue
 			sum_of "$new" || die "$new cannot be read"
 		else
 			origin=bundle
+			! is_marked sealed "$path" || sum_of "$payload/files$path" || die "$payload/files$path cannot be read"
 		fi
+		[ "$kind" != file ] || settle_access file "$path" "$path"
 		! is_file ".$path" || set -- "$@" ".$path"
-		printf '%s\t%s\t%s\t%s\t%s\t%s\t%s\t%s\t%s\n' "$number" "$origin" "$sum" "${mode#0}" "$owner" "$path" "$gate" "$escape" "$source" >&4 || die "$work cannot be written; is the disk full? Nothing was changed"
+		printf '%s\t%s\t%s\t%s\t%s\t%s\t%s\t%s\t%s\n' "$number" "$origin" "$sum" "$mode" "$owner" "$path" "$gate" "$escape" "$source" >&4 || die "$work cannot be written; is the disk full? Nothing was changed"
 	done 3< "$here/MANIFEST" 4> "$work/plan"
 	if [ $# -gt 0 ]; then
 		sha256sum -- "$@" > "$work/sums" && stat -c '%a %u:%g %n %U:%G' -- "$@" > "$work/stats" || die "files cannot be read; are you root? Nothing was changed"
@@ -192,13 +200,13 @@ make_plan() {
 			there = path in now
 			owner = $5 == "root:root" ? "0:0" : $5
 			if (there && $4 == "-") { $4 = mode[path]; owner = ids[path] }
-			same = there && now[path] == $3 && mode[path] == $4 && (user != 0 || owner == ids[path] || owner == names[path])
+			same = there && now[path] == $3 && mode[path] + 0 == $4 + 0 && (user != 0 || owner == ids[path] || owner == names[path])
 			if (!same) print $1, $2, $4, owner, $6, $7, $8, there ? now[path] : "-", $3, there ? mode[path] : "-", there ? ids[path] : "-", $9
 		}' OFS='\t' pass=1 "$work/sums" pass=2 "$work/stats" pass=3 "$work/plan" > "$work/changes" || die "$work cannot be written; is the disk full? Nothing was changed"
 	count=$(awk 'END { print NR }' "$work/changes")
 }
 
-content() { if [ "$1" = bundle ]; then new=$here/files$2; else new=$work/$3; fi; } # origin, path, number; sets $new
+content() { if [ "$1" = bundle ]; then new=$payload/files$2; else new=$work/$3; fi; } # origin, path, number; sets $new
 
 # include show
 
@@ -321,7 +329,8 @@ back_up() {
 	if [ -z "$interrupted" ]; then
 		new_set 2> "$work/error" || no_backup
 		printf '' > "$work/journal"
-		say "${previous:+undone }$(bundle_mark)" > "$set/bundle" 2> "$work/error" || no_backup
+		say "$(! is_way_back || printf 'undone ')$(bundle_mark)" > "$set/bundle" 2> "$work/error" || no_backup
+		manifest_value config_version > "$set/version" 2> "$work/error" || no_backup
 	else
 		cp "$set/journal" "$work/journal" 2> "$work/error" || no_backup
 	fi
@@ -401,6 +410,17 @@ END
 	places | clear_rooms
 	go_home
 	if [ -z "$root" ] && command -v restorecon >/dev/null; then restorecon "$@" || warn "restorecon could not set the SELinux contexts; see above"; fi
+	{ stat -c 'access %a %u:%g %n' -- "$@" && note_secrets; } >> "$set/installed" 2> "$work/error" || die "$set cannot be written; run it again"
+}
+# Which files a dry run may show later, and which rollback.sh must not open to others again.
+note_secrets() {
+	while IFS=$tab read -r _ origin _ _ path _ escape old sum _; do
+		if is_marked secret "$path" || [ "$escape" != - ]; then
+			[ "$origin" != supplied ] && [ "$old" != "$sum" ] || say "secret .$path"
+		elif [ "$origin" = bundle ]; then
+			say "public $sum $path"
+		fi
+	done < "$work/changes"
 }
 finish_set() {
 	rm -rf "$work"
@@ -461,11 +481,14 @@ else
 	find_interrupted
 fi
 [ -z "$secret_file" ] || load_secrets "$secret_file"
+open_seal || die "$why. Nothing was changed"
 make_plan
 check_cluster
+check_age
 check_drbd
 check_disks
 check_gates
+check_pairs
 strangers=$(name_strangers; filter_notice; drbd_notice; restart_notice)
 if [ -n "$dry" ]; then
 	while IFS=$tab read -r number origin mode owner path gate escape old sum old_mode old_owner source <&3; do

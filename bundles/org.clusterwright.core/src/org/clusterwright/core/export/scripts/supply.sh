@@ -4,6 +4,7 @@
 set -u
 # include common
 # include space
+# include marks
 
 help() {
 	cat <<END
@@ -24,7 +25,7 @@ case ${1-} in
 esac
 sh "$here/verify.sh" --bundle > /dev/null || exit
 [ "$user" = 0 ] || die "run this as root"
-umask 022
+read_marks
 
 has_image() { "$2" image inspect -- "$1" > /dev/null 2>&1; }
 load_image() { # name, engine, file
@@ -47,11 +48,35 @@ set_modes() { # the copy, its path in the bundle
 	done < "$here/PACKING"
 }
 
+# Sealed files have only a note in their place.
+put_sealed() { # the copy, its path in the bundle
+	if [ -z "$unsealed" ] || [ ! -e "$unsealed/$2" ]; then
+		return 0
+	elif [ -f "$unsealed/$2" ]; then
+		cat "$unsealed/$2" > "$1"
+	else
+		cp -R "$unsealed/$2/." "$1"
+	fi
+}
+
+# A private file stays closed to all but root and its server.
+admit_reader() { # the copy, its path on the node
+	reader=$(reader_of "$2")
+	case $reader in '' | '?') return 0 ;; esac
+	closed=$(find "$1" -type f ! -perm -o=r) || return
+	[ -n "$closed" ] || return 0
+	group=$(id -g "$reader") || die "$2 is for the account $reader, which does not exist; install the packages first"
+	find "$1" -type f ! -perm -o=r -exec chgrp "$group" {} + -exec chmod g=u-w {} +
+}
+
 copy_file() { # path, its mount point or -, file
 	if [ "$2" != - ] && ! mounted "$2"; then
 		say "Left for later: $1. Run this again on a node where $2 is mounted."
 	elif [ -e "$1" ] || [ -h "$1" ]; then
-		if diff -rq "$3" "$1" > /dev/null 2>&1; then
+		copy=$3
+		[ -z "$unsealed" ] || [ ! -e "$unsealed/supplied$1" ] || copy=$unsealed/supplied$1
+		# A directory with sealed files is in two places, and is not compared.
+		if { [ "$copy" != "$3" ] && [ -d "$copy" ]; } || diff -rq "$copy" "$1" > /dev/null 2>&1; then
 			say "$1 is there already, and stays."
 		else
 			advice="To replace it, move it away and run this again."
@@ -65,7 +90,8 @@ copy_file() { # path, its mount point or -, file
 		outermost=$1
 		while [ ! -e "$(dirname "$outermost")" ]; do outermost=$(dirname "$outermost"); done
 		mkdir -p "${1%/*}/" && part=$(mktemp -d "${1%/*}/.supply.XXXXXX") || die "cannot write to ${1%/*}/"
-		cp -R --preserve=mode "$3" "$part/new" && set_modes "$part/new" "${3#"$from"/}" && sync &&
+		cp -R --preserve=mode "$3" "$part/new" && put_sealed "$part/new" "${3#"$from"/}" &&
+			set_modes "$part/new" "${3#"$from"/}" && admit_reader "$part/new" "$1" && sync &&
 			mv -nT "$part/new" "$1" || die "cannot write $1"
 		rm -rf "$part"
 		! command -v restorecon > /dev/null || restorecon -R "$outermost"
@@ -74,8 +100,10 @@ copy_file() { # path, its mount point or -, file
 }
 
 part=
-trap '[ -z "$part" ] || rm -rf "$part"' EXIT
+trap 'close_seal; [ -z "$part" ] || rm -rf "$part"' EXIT
 trap 'exit 1' HUP INT TERM
+[ "$from" != "$here" ] || open_seal || die "$why"
+umask 022
 while IFS=$tab read -r kind name detail file _ <&3; do
 	[ "$file" != - ] || continue
 	if [ ! -e "$from/$file" ]; then

@@ -7,6 +7,8 @@ set -u
 # include platform
 # include bundle
 # include target
+# include marks
+# include access
 # include earlier
 # include steps
 
@@ -74,7 +76,7 @@ check_state() {
 }
 
 # A link in its place does no harm if it leads to the same content.
-check_supplied() { # path, sum, mode
+check_supplied() { # path, sum or nothing
 	find_place "$1"
 	if awaits_directory "$1"; then
 		note "$1 is not checked: supply.sh has yet to copy $whole"
@@ -82,17 +84,43 @@ check_supplied() { # path, sum, mode
 		problem "$root$1 is missing"
 	elif ! sum_of ".$place"; then
 		problem "$root$1 cannot be read; are you root?"
-	elif [ "$sum" != "$2" ]; then
+	elif [ -n "$2" ] && [ "$sum" != "$2" ]; then
 		problem "$root$1 differs from the bundle (your file)"
-	elif ! is_given_away ".$place" && [ "$(stat -L -c %a ".$place")" != "$3" ]; then
-		problem "$root$1 has mode $(stat -L -c %a ".$place") instead of $3"
+	else
+		check_access supplied "$1" "$place"
 	fi
 }
 
-# Contents, one file at a time where it takes more than a sum; sets of names for the rest.
+check_access() { # kind, path, place; with $mode and $owner of MANIFEST
+	usual=${mode#0}
+	settle_access "$@"
+	[ "$doubt" != exposed ] || problem "$(exposure "$2")"
+	actual=$(stat -L -c '%a %u:%g %U:%G' ".$3") || { problem "$root$2 cannot be read; are you root?"; return; }
+	if [ $((0${actual%% *})) != $((0$mode)) ]; then
+		problem "$root$2 has mode ${actual%% *} instead of $mode"
+	elif [ "$1" = file ] && [ $((0$usual & ~0$mode & 044)) != 0 ]; then
+		note "$root$2 has mode $mode instead of $usual, and no bundle widens that"
+	fi
+	[ -z "$root" ] || [ "$user" = 0 ] || return 0
+	[ "$owner" != root:root ] || owner="0:0 root:root"
+	for name in $owner; do
+		case "$actual " in *" $name "*) return 0 ;; esac
+	done
+	problem "$root$2 belongs to ${actual##* } instead of ${owner##* }"
+}
+
+# Sets $sum to that of a sealed file's content. Fails if the seal is not open.
+sum_of_sealed() { # kind, path
+	sum=
+	[ -n "$unsealed" ] || { not_checked "the content of $root$2" "$why_sealed"; return 1; }
+	case $1 in
+		file) sum_of "$payload/files$2" ;;
+		supplied) sum_of "$payload/supplied$2" ;;
+	esac
+}
+
 check_files() {
-	set --
-	while IFS=$tab read -r kind sum mode _ path gate escape _ <&3; do
+	while IFS=$tab read -r kind sum mode owner path gate escape source <&3; do
 		case $kind in file | supplied | patch) ;; *) continue ;; esac
 		case $gate in
 			mount:*)
@@ -102,52 +130,46 @@ check_files() {
 				fi ;;
 		esac
 		checked=$((checked + 1))
+		is_known=1
+		! is_marked sealed "$path" || sum_of_sealed "$kind" "$path" || is_known=
 		if [ "$kind" = supplied ]; then
-			check_supplied "$path" "$sum" "${mode#0}"
+			check_supplied "$path" "$sum"
 		elif replaces_link "$path"; then
 			problem "$root$path is a symbolic link instead of the bundle's file; run install.sh"
 		elif ! reachable "$path"; then
 			problem "$why"
 		elif [ ! -e ".$path" ]; then
-			if [ "$kind" = patch ] && [ -n "$root" ]; then note "$root$path does not exist, so it is not patched"; else problem "$root$path is missing"; fi
+			if [ "$kind" = patch ] && [ -n "$root" ]; then
+				note "$root$path does not exist, so it is not patched"
+			elif [ "$escape" != - ] && awaits_secrets "$path"; then
+				note "$root$path awaits the values of its secrets"
+			else
+				problem "$root$path is missing"
+			fi
 		elif [ ! -r ".$path" ]; then
 			problem "$root$path cannot be read; are you root?"
+		elif [ -z "$is_known" ]; then
+			[ "$kind" = patch ] || check_access file "$path" "$path"
 		elif [ "$kind" = patch ]; then
 			patch_program "$path"
 			sum_of ".$path"
 			found=$sum
 			if patched=$(awk -f "$patch" < ".$path" | sha256sum) && [ "${patched%% *}" = "$found" ]; then :; else problem "$root$path is not patched; run install.sh"; fi
 		else
-			set -- "$@" ".$path"
-			if [ "$escape" != - ]; then
+			if [ "$escape" = - ]; then
+				found=$sum
+				sum_of ".$path" && [ "$sum" = "$found" ] || problem "$root$path differs from the bundle ($source)"
+			else
 				if holds_placeholder ".$path"; then
 					if [ -n "$root" ]; then note "$root$path still has secret placeholders"; else problem "$root$path still has secret placeholders: install.sh --secrets FILE"; fi
 				fi
-				kept=$(awk -v escape="$escape" "$kept_program$kept_lines" pass=1 ".$path" pass=2 "$here/files$path" | sha256sum)
+				kept=$(awk -v escape="$escape" "$kept_program$kept_lines" pass=1 ".$path" pass=2 "$payload/files$path" | sha256sum)
 				sum_of ".$path"
 				[ "${kept%% *}" = "$sum" ] || problem "$root$path differs from the bundle in more than its secrets"
 			fi
+			check_access file "$path" "$path"
 		fi
 	done 3< "$here/MANIFEST"
-	[ $# -gt 0 ] || return 0
-	# Sums, modes and owners of all at once.
-	differences=$({ sha256sum -- "$@" && stat -c 'is %a %u:%g %n %U:%G' -- "$@"; } | shown=$root awk -F '\t' -v user="$user" '
-		BEGIN { root = ENVIRON["shown"] }
-		pass == 1 && /^is / { split($0, part, " "); path = part[4]; mode[path] = part[2]; ids[path] = part[3]; names[path] = substr($0, length(part[2] part[3] path) + 7); next }
-		pass == 1 { sum[substr($0, 67)] = substr($0, 1, 64); next }
-		$1 == "file" {
-			path = "." $5
-			if (!(path in sum)) next
-			wanted = $3
-			sub(/^0/, "", wanted)
-			if ($7 == "-" && sum[path] != $2) print root $5 " differs from the bundle (" $8 ")"
-			if (mode[path] != wanted) print root $5 " has mode " mode[path] " instead of " wanted
-			if ((root == "" || user == 0) && $4 != names[path] && !($4 == "root:root" && ids[path] == "0:0")) print root $5 " belongs to " names[path] " instead of " $4
-		}' pass=1 - pass=2 "$here/MANIFEST")
-	if [ -n "$differences" ]; then
-		say "$differences"
-		bad=$((bad + $(say "$differences" | awk 'END { print NR }')))
-	fi
 }
 
 check_packages() {
@@ -161,6 +183,10 @@ check_packages() {
 	done
 }
 
+read_marks
+trap close_seal EXIT
+trap 'exit 1' HUP INT TERM PIPE
+open_seal || why_sealed=$why
 check_state
 check_files
 forgotten_files

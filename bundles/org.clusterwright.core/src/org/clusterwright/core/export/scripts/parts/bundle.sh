@@ -66,6 +66,10 @@ $1 in many {
 	if (NF != 2 || $2 !~ /^[A-Za-z0-9][A-Za-z0-9_.:+-]*$/) complain($1 " is damaged")
 	next
 }
+$1 == "mark" || $1 == "reader" {
+	if (NF != 3 || !clean($3) || $2 !~ ($1 == "mark" ? "^(mode|owner|secret|sealed)$" : "^([?]|[A-Za-z_][A-Za-z0-9_.-]*)$")) complain($1 " is damaged")
+	next
+}
 $1 == "own" {
 	if (NF != 2 || !clean($2)) complain($1 " is damaged")
 	next
@@ -142,7 +146,7 @@ require_bundle() {
 
 patch_program() { # target; sets $patch
 	patch=$(say "${1#/}" | sed 's,/,-,g')
-	patch=$here/patches/$patch.awk
+	patch=$payload/patches/$patch.awk
 }
 
 # What a template with placeholders becomes with the values that stand in the file beside it: equal to that file when only the values differ.

@@ -22,6 +22,10 @@ program=${0##*/}
 case $0 in */*) here=${0%/*} ;; *) here=. ;; esac
 here=$(cd -P -- "${here:-/}" && pwd -P) || die "cannot enter the directory of $0"
 
+# Where files/ and patches/ have their content; see open_seal.
+# shellcheck disable=SC2034 # not all scripts need it
+payload=$here
+
 # shellcheck disable=SC2034 # not all scripts need it
 user=$(id -u)
 

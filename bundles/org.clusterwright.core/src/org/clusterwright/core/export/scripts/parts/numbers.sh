@@ -84,7 +84,7 @@ drbd_numbers() { # directory
 # Sets $reassigned to one line for each number or disk that the bundle moves. The files count, not the kernel: a
 # resource that is down has data too.
 compare_drbd() {
-	on_node=$(drbd_numbers .) && in_bundle=$(drbd_numbers "$here/files") || return 1
+	on_node=$(drbd_numbers .) && in_bundle=$(drbd_numbers "$payload/files") || return 1
 	reassigned=$(printf '%s\n' "$on_node" --- "$in_bundle" | awk -F '\t' '
 		function lacks(list, others,    item, i) {
 			split(others, item, " ")

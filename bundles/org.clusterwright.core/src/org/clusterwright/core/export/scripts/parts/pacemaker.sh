@@ -19,7 +19,7 @@ cluster_there() {
 		sub(/^cluster_name[ \t]*:[ \t]*/, "") { name = $0; names++ }
 		sub(/^ring0_addr[ \t]*:[ \t]*/, "") { addresses = addresses $0 }
 		END { if (names != 1 || name == "") print "?"; else if (name != "debian" || addresses != "127.0.0.1") print name }' ".$name_file") || there_name="?"
-	if is_nameless ".$name_file" && is_nameless "$here/files$name_file"; then there_name=$cluster; fi
+	if is_nameless ".$name_file" && is_nameless "$payload/files$name_file"; then there_name=$cluster; fi
 	if [ -s ".$version_file" ]; then
 		there_version=$(sed -n 's/^<cib\( .*\)* epoch="\([0-9]\{1,18\}\)".*/\2/p' ".$version_file" | head -n 1)
 		there_version=${there_version:-?}
@@ -28,7 +28,7 @@ cluster_there() {
 
 # A node whose corosync.conf has a lower config_version than its peers' exits when it joins them. A missing one counts as 0.
 check_version() { # path
-	set -- "$1" "$(corosync_version ".$1")" "$(corosync_version "$here/files$1")"
+	set -- "$1" "$(corosync_version ".$1")" "$(corosync_version "$payload/files$1")"
 	[ "${3:-0}" -ge "${2:-0}" ] || refuse "$1: corosync is running with config_version $2, and the new file has ${3:-none}. Stop the cluster on all nodes first"
 }
 corosync_version() { sed -n 's/^[[:space:]]*config_version:[[:space:]]*\([0-9]\{1,18\}\).*/\1/p' "$1" 2>/dev/null | head -n 1; }

@@ -3,8 +3,8 @@
 # A third column may say more. A reload is "rejected" over the setting, or has "ignored" it without a word; it counts
 # only for an "existing" link or node; it is read by the quorum "device"; or the line stands for a "link".
 restart_notice() {
-	[ -f ".$name_file" ] && [ -f "$here/files$name_file" ] && [ "${there_name:-?}" != "?" ] || return 0
-	{ startup_settings ".$name_file"; say ---; startup_settings "$here/files$name_file"; } | awk -F '\t' '
+	[ -f ".$name_file" ] && [ -f "$payload/files$name_file" ] && [ "${there_name:-?}" != "?" ] || return 0
+	{ startup_settings ".$name_file"; say ---; startup_settings "$payload/files$name_file"; } | awk -F '\t' '
 		$0 == "---" { second = 1; next }
 		!($1 in seen) { seen[$1]; names[++count] = $1 }
 		{ if (second) new[$1] = $2; else old[$1] = $2; kind[$1] = $3 }

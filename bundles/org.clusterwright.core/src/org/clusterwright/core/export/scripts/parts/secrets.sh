@@ -108,9 +108,9 @@ END {
 	for (i = 1; i <= FNR; i++) print fitting[i] == 1 && claims[from[i]] == 1 ? have[from[i]] : line[i]
 }'
 
-# What a file with secrets becomes: $new. Without values given, those that are in the installed file stay.
+# What a file with secrets becomes: $new. Without values given, those that are in the installed file stay. Fails if it is left for later.
 stage_secret() { # path, escape
-	template=$here/files$1
+	template=$payload/files$1
 	if is_file ".$1"; then
 		awk -v escape="$2" "$kept_program$kept_lines" pass=1 ".$1" pass=2 "$template" > "$new" || die "$root$1 cannot be read"
 		sum_of "$new" && found=$sum && sum_of ".$1" || die "$root$1 cannot be read"
@@ -130,6 +130,10 @@ stage_secret() { # path, escape
 		[ -n "$root$dry" ] || die "$1 would still contain the text @SECRET(, which marks a missing value; no value may contain it. Nothing was changed"
 		if [ -n "$root" ] && is_file ".$1" && { has_passwords ".$1" || loses_line ".$1"; }; then
 			refuse "$root$1 has passwords, and the new one would have placeholders instead. Use --secrets FILE, or move the old file aside first"
+		fi
+		if [ -z "$dry" ] && awaits_secrets "$1"; then
+			later="$later$newline  $1: it needs the values of its secrets; use --secrets FILE"
+			return 1
 		fi
 		waiting="$waiting$newline  $1"
 	fi

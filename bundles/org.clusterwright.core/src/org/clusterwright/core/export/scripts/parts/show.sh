@@ -144,20 +144,16 @@ END {
 	for (i = a + 1; i <= m - b; i++) print "+" new[i]
 	for (i = n - b + 1; i <= n - b + tail; i++) print " " old[i]
 }'
-# Of a file that others cannot read no line is shown that only stands there: whatever it is, it may be a secret.
-private() { # path
-	walked=.$1
-	others='[4-7]'
-	while [ "$walked" != . ]; do
-		# shellcheck disable=SC2254 # a pattern
-		case $(stat -c %a "$walked") in *$others) ;; *) return 0 ;; esac
-		walked=${walked%/*}
-		others='[1357]'
-	done
-	return 1
+# Whether a line that only the node's file has may be a secret, whatever it looks like. The user's own file may have any
+# syntax, so it is shown only while it is as a bundle has installed it that knew it to hold none.
+hides_old_lines() {
+	! private "$path" || return 0
+	awk '/-----BEGIN [A-Z0-9 ]*PRIVATE KEY/ { exit 1 }' ".$path" || return 0
+	is_marked own "$path" || return 1
+	cat "$state"/[0-9]*Z*/installed 2>/dev/null | awk -v line="public $old $path" '$0 == line { exit 1 }'
 }
 hide_program='
-function tell() { if (hidden) print "(" hidden (hidden == 1 ? " line" : " lines") " of the current file hidden, because it is not world-readable)"; hidden = 0 }
+function tell() { if (hidden) print "(" hidden (hidden == 1 ? " line" : " lines") " of the current file hidden, because " ENVIRON["because"] ")"; hidden = 0 }
 NR > 2 && (/^-/ || patched && /^ /) { hidden++; next }
 { tell(); print }
 END { tell() }'
@@ -173,8 +169,12 @@ show_change() {
 	fi
 	say "$root$path: $what ($source)"
 	[ "$old" != "$sum" ] || return 0
+	if is_marked sealed "$path" || is_marked secret "$path"; then
+		say "  it holds a key or a password, and is not shown"
+		return 0
+	fi
 	template=$new
-	[ "$escape" = - ] || template=$here/files$path
+	[ "$escape" = - ] || template=$payload/files$path
 	printf '' > "$work/old"
 	[ "$old" = - ] || awk -v escape="$escape" "$kept_program$mask_program" pass=1 "$template" pass=2 ".$path" > "$work/old"
 	awk -v escape="$escape" "$kept_program$mask_program" pass=1 "$template" pass=2 "$template" > "$work/new"
@@ -183,8 +183,10 @@ show_change() {
 	sum_of "$work/new"
 	if [ "$masked" = "$sum" ]; then
 		say "  the value of a secret changes (not shown)"
-	elif [ "$old" != - ] && private "$path"; then
-		print_diff | awk -v patched="$([ "$origin" != patched ] || say 1)" "$hide_program"
+	elif [ "$old" != - ] && hides_old_lines; then
+		because="it may hold a secret"
+		! private "$path" || because="it is not world-readable"
+		print_diff | because=$because awk -v patched="$([ "$origin" != patched ] || say 1)" "$hide_program"
 	else
 		print_diff
 	fi

@@ -36,7 +36,8 @@ stage_supplied() {
 		later="$later$newline  $path: supply.sh has yet to copy $whole"
 		return 1
 	fi
-	copy=$here/supplied$path
+	find_supplied "$path"
+	listed=$path
 	find_place "$path"
 	path=$place origin=supplied
 	if is_roots_link ".$path" && [ -z "$link" ]; then link=1 links="$links$newline  $path"; fi
@@ -52,12 +53,17 @@ stage_supplied() {
 		# Whoever owns the link's target could have root copy any file through it.
 		[ ! -h "$copy" ] || die "$root$path was a symbolic link. Put that back, and run this again:" \
 			"ln -sfn $(typed "$(readlink "$copy")") $(typed "$root$path")${newline}Nothing was changed"
-		mode=$(stat -c %a "$copy") owner=$(stat -c %u:%g "$copy")
-	elif is_given_away ".$path" && [ ! -h ".$path" ]; then
-		mode=- owner=-
-	elif is_given_away ".$path" && [ -n "$link" ]; then
-		owner=$(stat -L -c '%a %u:%g' ".$path") || die "$root$path cannot be read. Nothing was changed"
-		mode=$(printf %o $((0${owner% *} & 0777))) owner=${owner#* }
 	fi
 	cat "$copy" > "$new" && sum_of "$new" || die "$copy cannot be copied. Nothing was changed"
+	! is_marked secret "$listed" || marks="$marks secret:$path"
+	settle_access supplied "$listed" "$path"
+	case $doubt in
+		absent)
+			[ -z "$only" ] || die "$root$path is for the account $reader, which does not exist; install its package first. Nothing was changed"
+			later="$later$newline  $path: it is for the account $reader; install its package first"
+			return 1 ;;
+		exposed)
+			# Closing it could keep its server from starting, and leaving it open would give the new secret away.
+			if [ -n "$previous" ] || [ "$(sha256sum < ".$path")" = "$sum  -" ]; then warn "$(exposure "$path")"; else refuse "$(exposure "$path")"; fi ;;
+	esac
 }

@@ -41,9 +41,6 @@ sum_of() { # file; sets $sum
 	sum=${sum%% *}
 }
 
-# A supplied file that somebody has given to a server's user or group keeps that owner, and its mode.
-is_given_away() { [ -f "$1" ] && [ "$(stat -L -c %u:%g "$1")" != "$user:$(id -g)" ]; }
-
 # Sets $place to where a supplied file really goes. A link to a directory, such as EL's /etc/ssl/certs, is followed if
 # it belongs to root.
 find_place() { # path

@@ -1,0 +1,53 @@
+# shellcheck shell=sh disable=SC2015,SC2016,SC2154
+# ---------------------------------------------------------------- files that a later bundle has replaced
+is_way_back() { [ -n "$previous" ] || { [ "${here##*/}" = back ] && [ -f "$here/../MANIFEST" ]; }; }
+
+# Reads the journals, oldest first, and then the changes. Prints those that would undo a later run.
+superseded_program='
+pass == 1 && $1 == "file" && $3 != $4 {
+	if (mark !~ /^undone/ && mark != own) replaced[$6, $3] = version
+	came[$6, $4]
+	last[$6] = $4
+}
+pass == 2 && $8 != "-" && $8 != $9 && last[$5] != $9 && ($5, $9) in replaced {
+	by = replaced[$5, $9]
+	# A design with a higher version may well return to an earlier setting. One with a lower version is refused by that
+	# of the node, if the node has one.
+	isStale = ($5, $9) in came && by != "" && (there == "" ? by + 0 >= next_version + 0 : by == next_version)
+	if ($2 == "supplied" || $2 != "patched" && judges_generated && isStale) print $5
+}'
+superseded() {
+	set -- pass=1
+	for backup in "$state"/[0-9]*Z*; do
+		case $backup in *.restored) continue ;; esac
+		[ -f "$backup/journal" ] || continue
+		set -- "$@" "mark=$(cat "$backup/bundle" 2> /dev/null)" "version=$(cat "$backup/version" 2> /dev/null)" \
+			".${backup#"$root"}/journal"
+	done
+	# Apply has the cluster's history, and asks for a consent of its own.
+	judges=1
+	[ -z "${CLUSTERWRIGHT_UNATTENDED-}" ] || judges=0
+	awk -F '\t' -v own="$(bundle_mark)" -v there="$there_version" -v next_version="$next" -v judges_generated="$judges" \
+		"$superseded_program" "$@" pass=2 "$work/changes"
+}
+
+# Somebody may have renewed it by hand, or the node may have got only the later one.
+is_earlier_certificate() { # the bundle's, the node's
+	is_pem "$1" && command -v openssl > /dev/null || return 1
+	ours_said=$(openssl x509 -noout -subject -startdate -in "$1" 2> /dev/null) &&
+		theirs_said=$(openssl x509 -noout -subject -startdate -in "$2" 2> /dev/null) &&
+		[ "${ours_said%notBefore=*}" = "${theirs_said%notBefore=*}" ] &&
+		[ "$(date -d "${ours_said##*notBefore=}" +%s)" -lt "$(date -d "${theirs_said##*notBefore=}" +%s)" ]
+}
+
+check_age() {
+	[ "$count" -gt 0 ] && [ -z "$older" ] && ! is_way_back || return 0
+	stale=$(superseded) || die "the backups in $state cannot be read; are you root? Nothing was changed"
+	while IFS=$tab read -r number origin _ _ path _ _ old sum _ <&3; do
+		[ "$origin" = supplied ] && [ "$old" != "$sum" ] && [ -f ".$path" ] || continue
+		! is_earlier_certificate "$work/$number" ".$path" || stale=$stale$newline$path
+	done 3< "$work/changes"
+	[ -z "$stale" ] || refuse "this node has newer versions of these files than the bundle:
+$(say "$stale" | sort -u | sed -n 's/^./    &/p')
+  Use the newest bundle, or export again with the newest files and a higher 'version'. To go back anyway, use --older"
+}

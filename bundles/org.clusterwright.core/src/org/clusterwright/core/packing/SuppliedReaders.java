@@ -1,0 +1,85 @@
+package org.clusterwright.core.packing;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+import org.clusterwright.model.agents.NeededPath;
+import org.clusterwright.model.agents.NeededPath.Use;
+import org.clusterwright.model.agents.NeededPaths;
+import org.clusterwright.model.effective.AgentNeeds;
+import org.clusterwright.model.effective.ContainerOptions;
+import org.clusterwright.model.effective.EffectiveCluster;
+import org.clusterwright.model.effective.Packaging;
+import org.clusterwright.model.effective.ServerFiles;
+import org.clusterwright.model.stack.Stacks;
+
+/** Tells which account reads each of the user's files, so that a private one gets the narrowest mode that works. */
+public final class SuppliedReaders {
+	/** As for a container, whose image chooses the account. */
+	public static final String UNKNOWN = "?";
+	private static final String ROOT = "root";
+
+	private SuppliedReaders() {
+	}
+
+	/** The account for each path of a packing list, except for those that root reads. */
+	public static Map<String, String> of(EffectiveCluster cluster) {
+		Map<String, String> readers = new TreeMap<>();
+		for (NeededPath needed : NeededPaths.of(cluster, Stacks.resources(cluster)).all()) {
+			String account = account(cluster, needed);
+			if (!account.equals(ROOT)) {
+				readers.merge(needed.path().value(), account, (one, other) -> one.equals(other) ? one : UNKNOWN);
+			}
+		}
+		return readers;
+	}
+
+	private static String account(EffectiveCluster cluster, NeededPath needed) {
+		AgentNeeds server = needed.resource().needs();
+		if (ContainerOptions.of(server).isPresent()) {
+			// The engine reads the file of variables itself.
+			return needed.use() == Use.FILE ? ROOT : UNKNOWN;
+		}
+		ServerFiles files = new ServerFiles(cluster, server);
+		Optional<String> named = server.parameter("user").or(() -> server.parameter("pgdba"));
+		String type = server.type().replaceFirst("[-@.].*", "");
+		String account = switch (type) {
+			case "nginx", "apache", "apache2", "httpd" -> ofWebServer(cluster, needed, files);
+			case "haproxy" -> ROOT;
+			case "mysql", "mysqld", "mariadb", "galera" -> named.orElse("mysql");
+			case "pgsql", "pgsqlms", "postgresql" -> named.orElse("postgres");
+			case "redis", "valkey" -> named.orElse(type);
+			default -> named.orElseGet(() -> ofUnit(needed, files));
+		};
+		return account.matches("[A-Za-z_][\\w.-]*") ? account : UNKNOWN;
+	}
+
+	/** It reads its keys and settings as root. Its workers read the pages and the list of passwords. */
+	private static String ofWebServer(EffectiveCluster cluster, NeededPath needed, ServerFiles files) {
+		if (needed.use() != Use.DIRECTORY && !isNamedBy(needed, files, "auth_basic_user_file", "AuthUserFile")) {
+			return ROOT;
+		} else if (cluster.stack().packaging().format() == Packaging.Format.DEB) {
+			return "www-data";
+		}
+		return needed.resource().needs().type().startsWith("nginx") ? "nginx" : "apache";
+	}
+
+	/** Only the design's own unit shows under which account it runs. */
+	private static String ofUnit(NeededPath needed, ServerFiles files) {
+		if (isNamedBy(needed, files, "EnvironmentFile")) {
+			return ROOT;
+		} else if (!files.values(List.of("DynamicUser")).isEmpty()) {
+			return UNKNOWN;
+		}
+		return files.values(List.of("User")).stream().map(user -> user.value().strip()).findFirst()
+				.orElse(files.values(List.of("ExecStart")).isEmpty() ? UNKNOWN : ROOT);
+	}
+
+	/** A setting may name the path from the server's own directory. */
+	private static boolean isNamedBy(NeededPath needed, ServerFiles files, String... settings) {
+		return files.values(List.of(settings)).stream()
+				.anyMatch(value -> needed.path().value().endsWith(value.value().replace("'", "").strip()));
+	}
+}
