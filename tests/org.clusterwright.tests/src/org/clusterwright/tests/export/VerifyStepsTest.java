@@ -89,6 +89,8 @@ class VerifyStepsTest {
 	void otherRulesOrNoAnswerDoNotPass() throws IOException {
 		program("nft", "sed 's/dport 5405/dport 5400-5410/; s/ 2049,//' /etc/nftables.conf");
 		verify(1, "--complete", "it lacks the ports 2049)");
+		program("nft", "sed 's/saddr 10.20.0.12 /saddr 10.20.0.120 /' /etc/nftables.conf");
+		verify(1, "--complete", "it lacks the rules for 10.20.0.12)");
 		Files.delete(root.resolve("bin/nft"));
 		Files.delete(root.resolve("bin/systemctl"));
 		verify(0, "", "note: the firewall cannot be checked");

@@ -72,6 +72,18 @@ closed_ports() { # file, listing of the running rules
 		}' pass=1 "$1" pass=2 - | sort -n | tr '\n' ' ')
 	closed=${closed% }
 }
+# Sets $unadmitted to the single hosts that a file of rules names and the running firewall does not, such as a new node.
+unadmitted_hosts() { # file, listing of the running rules
+	unadmitted=$(say "$2" | awk '
+		pass == 1 && match($0, /^[^#]*(ip saddr |<source address=")[0-9.]+[ "]/) {
+			source = substr($0, 1, RLENGTH - 1)
+			sub(/.*[ "]/, "", source)
+			wanted[source] = 1
+		}
+		pass == 2 { for (i = split($0, word, "[^0-9./]+"); i > 0; i--) running[word[i]] = 1 }
+		END { for (source in wanted) if (!(source in running)) print source }' pass=1 "$1" pass=2 - | sort | tr '\n' ' ')
+	unadmitted=${unadmitted% }
+}
 check_rules() { # file on the node, the command that loads it, the command that lists the running rules
 	rules=$1 load=$2
 	shift 2
@@ -80,10 +92,13 @@ check_rules() { # file on the node, the command that loads it, the command that 
 	[ -f ".$rules" ] || return 0
 	listing=$("$@" 2> /dev/null) || listing=
 	closed_ports ".$rules" "$listing"
+	unadmitted_hosts ".$rules" "$listing"
 	if [ -z "$listing" ]; then
 		not_yet "the firewall has not loaded $rules; run: $load"
 	elif [ -n "$closed" ]; then
 		not_yet "the firewall has not loaded $rules (it lacks the ports $closed); run: $load"
+	elif [ -n "$unadmitted" ]; then
+		not_yet "the firewall has not loaded $rules (it lacks the rules for $unadmitted); run: $load"
 	fi
 }
 
