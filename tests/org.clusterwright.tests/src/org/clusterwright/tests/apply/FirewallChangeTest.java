@@ -76,6 +76,47 @@ class FirewallChangeTest {
 		}
 	}
 
+	private String procedure(String before, String after) throws IOException {
+		Path old = Files.writeString(directory.resolve("old.cluster"), before);
+		Path next = Files.writeString(directory.resolve("new.cluster"), after);
+		return Cli.run("runbook", next.toString(), "--since", old.toString()).assertExit(0).out()
+				.split("## \\d+ Going back")[0].replaceAll("[>\\s]+", " ");
+	}
+
+	private static String nodes(String stack, String... addresses) {
+		StringBuilder text = new StringBuilder("cluster c version 1 { stack " + stack
+				+ "  network lan 192.0.2.0/24 on nic eno1  fence-device bmc per node agent fence_ipmilan "
+				+ "{ username a  password secret b }\n");
+		for (int i = 0; i < addresses.length; i++) {
+			text.append(("node n%1$d id %1$d { nic eno1  address lan 192.0.2.%2$s  bmc 192.0.2.10%1$d  "
+					+ "method bmc { call bmc } }\n").formatted(i + 1, addresses[i]));
+		}
+		return text + "}";
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "el9, firewall-cmd --reload", "debian12, nft -f /etc/nftables.conf" })
+	void theRulesFollowTheNodesAddresses(String stack, String load) throws IOException {
+		String grown = procedure(nodes(stack, "1", "2", "3"), nodes(stack, "1", "2", "3", "4"));
+		int admitted = grown.lastIndexOf(load);
+		assertTrue(admitted > 0 && admitted < grown.indexOf("pcs host auth"), grown);
+		String moved = procedure(nodes(stack, "1", "2", "3"), nodes(stack, "1", "2", "9"));
+		int stop = moved.lastIndexOf("Stop the cluster, change it, and start it again");
+		assertTrue(stop > 0 && moved.indexOf(load) > stop && !moved.contains("Close the old ports"), moved);
+	}
+
+	@Test
+	void thePlanSaysThatTheSubnetLosesThePortsOfTheNodes() throws IOException {
+		RecordedCluster cluster = new RecordedCluster("built", directory);
+		cluster.editAll("file /etc/nftables.conf", "saddr 10.20.0.11 tcp dport 2224",
+				"saddr 10.20.0.0/24 tcp dport { 2224, 6379 }");
+		ChangePlan plan = cluster.plan(RecordedCluster.DESIGN).plan();
+		assertTrue(plan.warnings().getFirst().startsWith("Hosts in 10.20.0.0/24 that are no nodes"));
+		assertFalse(plan.isOutage());
+		plan = cluster.plan(RecordedCluster.changed("    silence {", "primitive cache redis\nsilence {")).plan();
+		assertTrue(plan.isOutage() && plan.summary().contains("interrupts cache"), plan.summary());
+	}
+
 	@Test
 	void thatNeedsConsent() throws IOException {
 		RecordedCluster cluster = new RecordedCluster("built", directory);
