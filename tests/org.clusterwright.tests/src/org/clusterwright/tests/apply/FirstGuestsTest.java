@@ -67,7 +67,7 @@ class FirstGuestsTest {
 		assertEquals(List.of(INSTALLED + "vm2 installed"), plan.titles());
 		assertEquals(Set.of("node1", "node2"), plan.scripts(INSTALLED).keySet());
 		String test = plan.scripts(INSTALLED).get("node2").replace(STORE, folder.toString());
-		StagedNode node = new StagedNode(folder, "node2").program("virsh", "exit 1").program("mountpoint", "exit 1")
+		StagedNode node = new StagedNode(folder, "node2").program("virsh", "echo vm1").program("mountpoint", "exit 1")
 				.program("crm_resource", ":").program("qemu-img", "echo '[{ \"data\": false }]'");
 		assertEquals(1, node.run(test, "").exit(), "it is mounted nowhere");
 		node.program("crm_resource", "echo resource store1_fs is running on: node1").run(test, "").assertOk();
@@ -75,6 +75,9 @@ class FirstGuestsTest {
 		Path second = Files.writeString(folder.resolve("vm2-disk2.qcow2"), "QFI");
 		assertEquals(1, node.silent("mountpoint").run(test, "").exit(), "the image is empty");
 		node.program("qemu-img", "echo '[{ \"data\": true }]'").run(test, "").assertOk();
+		assertEquals(1, node.program("virsh", "echo vm2").run(test, "").exit(), "the installer still runs");
+		assertEquals(1, node.program("virsh", "exit 1").run(test, "").exit(), "libvirt does not tell");
+		node.program("virsh", "echo vm1");
 		Files.delete(second);
 		assertEquals(1, node.run(test, "").exit(), "an image is missing");
 	}
