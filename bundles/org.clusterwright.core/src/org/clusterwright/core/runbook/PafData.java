@@ -15,7 +15,7 @@ record PafData(RunbookCluster site, PafDatabase database) {
 		out.section("The PostgreSQL database " + RichText.plain(database.primitive().id()));
 		out.text("Each node keeps a copy, and the standbys stream from " + RichText.value(database.address().get())
 				+ (standbys == 0 ? ". They do so asynchronously, so a failover can lose the last commits."
-						: ". Each commit waits until it is on " + standbys + " of them. While fewer run, writes wait."));
+						: ". Each commit waits for " + standbys + " of them. While fewer run, writes wait."));
 		out.run("See what the nodes have. " + site.on(database.nodes()), PafSteps.call(database, "survey"));
 		out.text("The source is the node that prints `role primary` and `content tables`, or else `content objects`. "
 				+ "If that is not " + RichText.value(first.name().value()) + ", exchange the two nodes below. If "

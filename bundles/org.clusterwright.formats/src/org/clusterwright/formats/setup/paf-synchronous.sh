@@ -2,6 +2,8 @@
 
 # Synchronous commits. Each waits for $standbys of the nodes in $standby_names.
 
+value_of() { printf '%s\n' '\pset tuples_only on' '\pset format unaligned' "$1" | sql; } # query
+
 # The database's own settings win over paf.conf if they are in postgresql.auto.conf, or after its include.
 must_be_synchronous() {
 	case $(setting synchronous_commit) in
@@ -15,9 +17,8 @@ must_be_synchronous() {
 # A running primary that waited for standbys which it does not have would stop all writes.
 must_have_standbys() {
 	is_running && ! is_standby && [ ! -e "$started" ] || return 0
-	[ "$(echo 'SHOW synchronous_standby_names' | sql -At)" != "$standby_names" ] || return 0
-	streaming=$(echo "SELECT count(*) FROM pg_stat_replication WHERE state = 'streaming' AND usename = '$role'" |
-		sql -At)
+	[ "$(value_of 'SHOW synchronous_standby_names')" != "$standby_names" ] || return 0
+	streaming=$(value_of "SELECT count(*) FROM pg_stat_replication WHERE state = 'streaming' AND usename = '$role'")
 	[ "$streaming" -ge "$standbys" ] ||
 		die "synchronous commits need $standbys of the standbys, and $streaming stream from this primary;" \
 			"start or rebuild them, and try again"

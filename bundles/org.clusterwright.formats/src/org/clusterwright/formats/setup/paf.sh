@@ -6,7 +6,7 @@ staged=$datadir.paf-copy
 relabel() { ! command -v restorecon > /dev/null || restorecon -R "$@"; }
 new_directory() { install -d -o "$system_user" -g "$(id -g "$system_user")" -m 700 "$1"; }
 refuse_if() { [ -z "$1" ] || die "$1"; }
-sql() { as_owner "$bindir/psql" -Xqw -v ON_ERROR_STOP=1 -h "$pghost" -p "$pgport" "$@" postgres; }
+sql() { as_owner "$bindir/psql" -Xqw -v ON_ERROR_STOP=1 -h "$pghost" -p "$pgport" postgres; }
 
 start() { # more options
 	# With EL's settings, the cause of a failure would be in another log than the one that is quoted.

@@ -22,7 +22,7 @@ final class UnfinishedFixCases {
 		String streaming = Designs.read("examples/postgresql-streaming.cluster").replace(" may-lose-writes=yes", "");
 		return List.of(
 				new FixCase("writes-lost", streaming, "may-lose-writes=yes"),
-				new FixCase("writes-may-be-lost", streaming.replace("    domain ", "    manages resources\n    domain "),
+				new FixCase("writes-may-be-lost", streaming.replace("domain ", "manages resources\n    domain "),
 						"may-lose-writes=yes"),
 				new FixCase("guest-without-service", Designs.tutorial().replaceFirst("    vm vm4 .*\n", ""),
 						"vm vm4 in primary_n02"),

@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 
 import org.clusterwright.core.edits.Decisions;
 import org.clusterwright.core.edits.ElementNames;
+import org.clusterwright.core.edits.Identities;
 import org.clusterwright.core.edits.Removal;
 import org.clusterwright.core.edits.Reordering;
 import org.clusterwright.core.edits.ServiceList;
@@ -139,7 +140,7 @@ record RandomEdit(String kind, String title, BiFunction<Cluster, Decisions, EObj
 			return Optional.empty();
 		}
 		Optional<ElementPath> path = row.map(ElementPath::of);
-		Map<String, String> typed = new TreeMap<>(Map.of(NEW_DISK, "1.92TB"));
+		Map<String, String> typed = new TreeMap<>(Map.of(NEW_DISK, "1.92TB", Identities.SEED, "walk"));
 		List<String> types = List.copyOf(new TreeSet<>(edit.types().apply(design).keySet()));
 		List<String> plain = types.stream().filter(type -> !type.contains(":")).toList();
 		if (!types.isEmpty()) {

@@ -73,7 +73,7 @@ class LostWritesTest {
 
 	private static String withThirdNode(String mayLose) {
 		return STREAMING.replace("may-lose-writes=yes", "may-lose-writes=" + mayLose).replace("    promotable ",
-				"    node node3 id 3 { bmc 10.20.0.113  nic eno1  nic eno2  method bmc { call bmc } }\n    promotable ");
+				"node node3 id 3 { bmc 10.20.0.113  nic eno1  nic eno2  method bmc { call bmc } }\npromotable ");
 	}
 
 	private static long nodesThatLoseWrites(String text) {
