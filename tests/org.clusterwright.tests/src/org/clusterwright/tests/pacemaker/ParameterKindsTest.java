@@ -71,7 +71,7 @@ class ParameterKindsTest {
 		for (String choice : List.of("$1", "$2")) {
 			List<Finding> all = Designs.LANGUAGE
 					.validate(design("debian12", parts[1].replaceAll("<<(.*?)\\|(.*?)>>", choice))).findings();
-			assertEquals(List.of(), all.stream().filter(Finding::isError).map(Finding::message).toList());
+			assertEquals(List.of(), all.stream().filter(Finding::isMistake).map(Finding::message).toList());
 			List<String> said = all.stream().filter(one -> one.code().id().equals(head[0])).map(Finding::message)
 					.toList();
 			assertEquals(choice.equals("$1") ? 1 : 0, said.size(), all::toString);
