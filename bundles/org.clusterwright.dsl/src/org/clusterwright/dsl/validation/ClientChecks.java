@@ -57,7 +57,10 @@ public class ClientChecks extends DslChecks {
 			return;
 		}
 		if (service.clients().isEmpty()) {
-			missing(cluster, service);
+			// A list that cannot be read has an error of its own.
+			if (service.setup("clients").isEmpty()) {
+				missing(cluster, service);
+			}
 			return;
 		}
 		if (!admitsEverybody(service)) {

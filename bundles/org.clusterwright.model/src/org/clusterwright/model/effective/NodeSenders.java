@@ -72,12 +72,16 @@ public final class NodeSenders {
 						|| cluster.stack().remoteNodes(cluster).stream().allMatch(name -> address(name).isPresent()));
 	}
 
-	/** Where others configure the network, an address that is only derived from the node's ID is a guess. */
+	/**
+	 * Where others configure the network, an address that is only derived from the node's ID is a guess. It is none if
+	 * the design's /etc/hosts has the nodes call each other there.
+	 */
 	private boolean isKnown(EffectiveNode node, EffectiveNetwork network) {
 		Optional<Effective<Address>> address = cluster.networks().address(node, network);
 		return address.isPresent() && (address.get().isSet()
 				|| cluster.networks().addressRule(network, IpVersion.V4).isPresent()
-				|| !NetworkOwner.isExternal(network.design()) && cluster.manages(ManagedPart.NETWORK));
+				|| !NetworkOwner.isExternal(network.design()) && (cluster.manages(ManagedPart.NETWORK)
+						|| cluster.manages(ManagedPart.HOSTS) || !cluster.manages(ManagedPart.FIREWALL)));
 	}
 
 	/**

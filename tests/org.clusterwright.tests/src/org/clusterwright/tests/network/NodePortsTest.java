@@ -54,8 +54,9 @@ class NodePortsTest {
 
 	@ParameterizedTest
 	@ValueSource(ints = { 2224, 5405 })
-	void onlyTheSubnetOfLeasedAddressesIsKnown(int port) {
+	void onlyTheSubnetIsKnownWhereOthersGiveTheAddresses(int port) {
 		assertEquals("0/24", sources(design("configured-by dhcp", ""), port));
+		assertEquals("0/24", sources(design("", "manages resources, corosync, firewall"), port));
 	}
 
 	private static String sources(String design, int port) {

@@ -64,14 +64,14 @@ class SpellingsTest {
 	@CsvSource(delimiter = '|', textBlock = """
 			primitive f stonith:fence_xvm                                       | TCP 1229
 			primitive f stonith:fence_xvm { params ipport=1300 }                | TCP 1300
-			configure cib { primitive f { agent stonith:fence_kdump } }         | UDP 7410 from 192.0.2.0/24
+			configure cib { primitive f { agent stonith:fence_kdump } }         | UDP 7410 from 192.0.2.2
 			primitive p azure-lb { params port=61500 }                          | TCP 61500
 			service s { start agent p { type ocf:heartbeat:gcp-ilb } }          | TCP 60000
-			clone k { primitive d ocf:pacemaker:controld }                      | TCP 21064 from 192.0.2.0/24
+			clone k { primitive d ocf:pacemaker:controld }                      | TCP 21064 from 192.0.2.2
 			clone k { primitive d ocf:pacemaker:controld }                      | dlm-controld
 			clone k { primitive d lvmlockd }                                    | lvm2-lockd
 			clone k { primitive d Filesystem { params fstype="gfs2" } }         | gfs2-utils
-			promotable k { primitive d galera }                                 | TCP 4567-4568 from 192.0.2.0/24
+			promotable k { primitive d galera }                                 | TCP 4567-4568 from 192.0.2.2
 			primitive p aws-vpc-move-ip { op defaults }                         | agent-program-missing
 			primitive p ocf:acme:shop                                           | agent-ports-unknown
 			service s { start agent p { type ocf:heartbeat:SAPDatabase } }      | timeout-short

@@ -84,7 +84,7 @@ class WorkloadsTest {
 
 	@Test
 	void pcsdIsOpenWhereTheHostNamesResolve() {
-		assertTrue(file(DATABASE, "/etc/nftables.conf").contains("ip saddr 10.40.8.2 tcp dport 2224 accept"));
+		assertTrue(file(DATABASE, "/etc/nftables.conf").contains("ip saddr 10.40.8.2 tcp dport { 2224, "));
 		assertInOrder(Books.section(DATABASE.runbook().markdown(), "Names without DNS"), "must begin with", "10.40.8.1\n");
 		assertTrue(file(Books.of("", OFFICE.replace("debian12", "el9")), "/etc/firewalld/policies/cluster-services.xml")
 				.contains("<source address=\"10.40.8.2\"/><port port=\"2224\""));
