@@ -95,8 +95,8 @@ public final class NodeSenders {
 			Optional<Address> address = agent.parameter(key).flatMap(AddressOwners::address).filter(a -> !a.isIpv6());
 			Optional<Cidr> subnet = address.flatMap(a -> cluster.subnets().containing(network, a))
 					.map(Effective::value);
-			if (subnet.isPresent()
-					&& (sender == Sender.RESOURCE || agent.has("sends-from", key) || hasOwnRoute(agent, subnet.get()))) {
+			if (subnet.isPresent() && (sender == Sender.RESOURCE || agent.has("sends-from", key)
+					|| hasOwnRoute(agent, subnet.get()))) {
 				found.add(agent.parameters().get(key).map(text -> address.get().toString()));
 			}
 		}

@@ -150,13 +150,20 @@ class ClustersAsTheyAreTest {
 	@ParameterizedTest
 	@CsvSource(delimiter = '|', textBlock = """
 			guests     | username apc     | pcmk_off_action reboot $0                   | FENCE_OPTION_UNSAFE
-			guests     | domain example   | firewall { ssh-clients 192.168.10.0/24 } $0 | SSH_CLOSED
 			postgresql | clients 192\\S+  | clients fd00::/64                           | SERVICE_PORT_CLOSED
 			""")
 	void aMistakeIsWarnedOf(String example, String from, String to, Code code) {
 		String design = Designs.read("examples/" + example + ".cluster");
 		assertFalse(codes(design, Severity.WARNING).contains(code));
 		assertTrue(codes(design.replaceAll(from, to), Severity.WARNING).contains(code));
+	}
+
+	@Test
+	void sshThatShutsOutMigrationIsAnError() {
+		String design = Designs.read("examples/guests.cluster");
+		assertFalse(codes(design, Severity.ERROR).contains(Code.SSH_CLOSED));
+		assertTrue(codes(design.replace("domain example", "firewall { ssh-clients 192.168.10.0/24 } domain example"),
+				Severity.ERROR).contains(Code.SSH_CLOSED));
 	}
 
 	@ParameterizedTest

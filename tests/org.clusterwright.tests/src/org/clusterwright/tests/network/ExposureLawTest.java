@@ -51,8 +51,8 @@ class ExposureLawTest {
 	private static final List<String> STACKS = List.of("debian13", "el9");
 	private static final List<String> UNITS = List.of("mariadb", "redis-server", "memcached", "smbd");
 	/** From /etc/services and the programs' manuals, and not from the product's tables. */
-	private static final List<String> DATA = ports("tcp", "21 111 139 389 445 636 662 873 1883 2049 2379 3260 3306 4420 "
-			+ "5432 5672 6379 11211 20048 27017 32803", "udp", "111 662 20048 32769");
+	private static final List<String> DATA = ports("tcp", "21 111 139 389 445 636 662 873 1883 2049 2379 3260 3306 "
+			+ "4420 5432 5672 6379 11211 20048 27017 32803", "udp", "111 662 20048 32769");
 	private static final List<String> BETWEEN_NODES = ports("tcp", "2224 2380 3121 4369 4379 4444 4567 4568 7788 7789 "
 			+ "7790 7791 21064 25672 49152 49215", "udp", "5405 5406 7410");
 	private static final Set<String> FAR_AWAY = Set.of("198.51.100.9", "2001:db8:ffff::9");

@@ -20,7 +20,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Whom the ports between the nodes admit, and which designs would give their data to others. */
 class NodePortsTest {
 	private static final String STATED = "addresses \"192.0.2.1{id}\"";
-	private static final String REDIS = "promotable c { meta notify=true  setup clients=192.0.2.20  primitive r redis }";
+	private static final String REDIS = "promotable c { meta notify=true  "
+			+ "setup clients=192.0.2.20  primitive r redis }";
 
 	private static String design(String network, String statements) {
 		return """
@@ -95,9 +96,12 @@ class NodePortsTest {
 			warning clients-missing | service s { start podman c { image i  run-opts "-p 15432:5432" } }
 			''                      | service s { clients 0.0.0.0/0  start systemd memcached }
 			''                      | service s { start systemd memcached }  firewall { manage no }
-			''                      | service s { tcp-ports 8080  start nginx n  start agent r { type ocf:heartbeat:redis } }
-			error clients-not-limited   | service s { clients 192.0.2.20  start podman c { image i  run-opts "-p 81:80" } }
-			''                          | service s { clients 0.0.0.0/0  start podman c { image i  run-opts "-p 81:80" } }
+			''                      | service s { tcp-ports 8080  start nginx n \
+					start agent r { type ocf:heartbeat:redis } }
+			error clients-not-limited   | service s { clients 192.0.2.20 \
+					start podman c { image i  run-opts "-p 81:80" } }
+			''                          | service s { clients 0.0.0.0/0 \
+					start podman c { image i  run-opts "-p 81:80" } }
 			error clients-not-limited   | REDIS firewall { allow-tcp 6379 }
 			warning clients-not-limited | REDIS firewall { manage no }
 			warning clients-not-limited | REDIS primitive far ocf:pacemaker:remote

@@ -82,7 +82,8 @@ final class ClientFixes {
 
 	/** Those with its floating addresses, or else those that lead to other networks, or else all. */
 	private static List<EffectiveNetwork> networksOfClients(EffectiveCluster cluster, EffectiveService service) {
-		List<Address> addresses = Stream.concat(Stream.of(service), cluster.stack().followers(cluster, service).stream())
+		List<Address> addresses = Stream
+				.concat(Stream.of(service), cluster.stack().followers(cluster, service).stream())
 				.flatMap(one -> one.addresses().stream())
 				.flatMap(address -> AddressOwners.address(address.value()).stream()).toList();
 		List<EffectiveNetwork> all = cluster.networks().all();

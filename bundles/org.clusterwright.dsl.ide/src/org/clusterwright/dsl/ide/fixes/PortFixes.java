@@ -66,8 +66,10 @@ final class PortFixes {
 			ConfigReferences references = new ConfigReferences(design);
 			for (EObject block : blocks) {
 				if (block instanceof ResourceDefinition definition) {
-					EObjects.all(design, ServiceResource.class).filter(start -> definition.getName().equals(start.getName())
-							&& definition.getType().equals(start.getType())).toList().forEach(PortFixes::unwrap);
+					EObjects.all(design, ServiceResource.class)
+							.filter(start -> definition.getName().equals(start.getName())
+									&& definition.getType().equals(start.getType()))
+							.toList().forEach(PortFixes::unwrap);
 				}
 				unwrap(block);
 			}
