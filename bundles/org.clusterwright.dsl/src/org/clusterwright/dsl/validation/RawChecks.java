@@ -21,11 +21,13 @@ import org.clusterwright.model.effective.Contents;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.FileAccess;
+import org.clusterwright.model.effective.Origin;
 import org.clusterwright.model.effective.Settings;
 import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.effective.WholeTexts;
 import org.clusterwright.model.findings.Arg;
 import org.clusterwright.model.findings.Code;
+import org.clusterwright.model.findings.Severity;
 import org.clusterwright.model.lines.LineAnchor;
 import org.clusterwright.model.secrets.CheckCommand;
 import org.clusterwright.model.secrets.PasswordFinder;
@@ -94,9 +96,13 @@ public class RawChecks extends DslChecks {
 
 	@Check
 	public void othersCannotReadASecret(Raw raw) {
-		RawSecrets.exposure(raw).ifPresent(exposure -> report(Code.SECRET_READABLE, raw, DesignPackage.Literals.RAW__PATH, shown(raw.getPath()), switch (exposure) {
+		RawSecrets.exposure(raw).ifPresent(exposure -> reportOrigin(Code.SECRET_READABLE,
+				// What only looks like a secret may be public, if the user says so or the file has to be.
+				exposure == RawSecrets.Exposure.UNKNOWN_READER || RawSecrets.isCertain(raw) ? Severity.ERROR : Severity.WARNING,
+				new Origin.Set(raw, DesignPackage.Literals.RAW__PATH), shown(raw.getPath()), switch (exposure) {
 			case STATED_MODE -> "state a mode without rights for others, as in 'owner root:GROUP mode 0640'";
-			case UNKNOWN_READER -> "after 'at file', say who must read it, as in 'owner root:GROUP mode 0640', or 'mode 0600' for the owner alone";
+			case UNKNOWN_READER -> "after 'at file', say who must read it, as in 'owner root:GROUP mode 0640', or 'mode 0600' for the owner alone"
+					+ (RawSecrets.isCertain(raw) ? "" : ". If it is no secret, state 'mode 0644'");
 			case PUBLIC_FILE -> "this file cannot be private, so put that into a file of your own, with an owner and a mode";
 		}));
 	}

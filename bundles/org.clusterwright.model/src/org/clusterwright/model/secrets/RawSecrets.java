@@ -73,18 +73,23 @@ public final class RawSecrets {
 		if (raw.getText() == null || raw.getPath() == null) {
 			return Optional.empty();
 		}
-		// A design from the journal has been applied, and must open as it is.
-		boolean isLiteral = !StandIns.areIn(raw.getText()) && holdsLiteral(raw);
+		boolean isLiteral = holdsLiteral(raw);
 		if (FileAccess.of(raw).mode().filter(mode -> (mode & OTHERS) != 0).isPresent()) {
 			return isLiteral || hasPlaceholder(raw) ? Optional.of(Exposure.STATED_MODE) : Optional.empty();
 		}
 		if (!isLiteral || makesPrivate(raw)) {
 			return Optional.empty();
 		}
-		if (!raw.getPath().equals(HOSTS) && (hasPlaceholder(raw) || NamedPasswords.areIn(raw.getText()))) {
+		if (!raw.getPath().equals(HOSTS)
+				&& (hasPlaceholder(raw) || NamedPasswords.areIn(StandIns.asWritten(raw.getText())))) {
 			return Optional.empty();
 		}
 		return Optional.of(isPublic(raw) ? Exposure.PUBLIC_FILE : Exposure.UNKNOWN_READER);
+	}
+
+	/** False if the text only looks like a secret, as a checksum does. The journal masks what it takes for one. */
+	public static boolean isCertain(Raw raw) {
+		return raw.getText().contains(Secrets.MARK) || SecretContent.surelyHoldsSecret(raw.getText());
 	}
 
 	/** Whether a server reads the generated file at this path under its own account. */

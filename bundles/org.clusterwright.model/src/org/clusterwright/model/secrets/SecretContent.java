@@ -18,6 +18,8 @@ public final class SecretContent {
 			+ "|(?<!proxy_|cgi_|wsgi_|grpc_|memcached_)pass"
 			+ "|secret|community|masterauth|token|erlang.cookie|(?:api|auth|private|secret|access|pass|app|license"
 			+ "|encryption|master|signing)[_-]?key|secret_key_base)(?:[_.-]?[0-9]++|_hash|_in)?$");
+	private static final Pattern SURE_WORD = Pattern.compile("(?i)pas+w(?:or)?d|passphrase|requirepass|masterauth"
+			+ "|stats auth|\\$(?:[156]|2[aby]|y|apr1|argon2\\w+)\\$|\\{S?SHA|SCRAM-SHA|://[^/@\\s:]++:[^/@\\s]++@");
 	/** A switch, a variable, a template's field, a file, a sentence, or the code that fetches a password. */
 	private static final Pattern NO_PASSWORD = Pattern.compile("(?i)(?:yes|no|on|off|true|false|none|null|nil|[01x*!]"
 			+ "|prompt|ask|required|optional|disabled?|enabled?|sync|program|chat|server|level|file)(?![^\\s;,]).*+"
@@ -64,6 +66,12 @@ public final class SecretContent {
 	/** The same for a text. */
 	public static boolean holdsSecret(String text) {
 		return holdsPrivateKey(text) || holdsPassword(text);
+	}
+
+	/** Whether the secret says what it is: a key in its own format, a hash, or a value that is called a password. */
+	static boolean surelyHoldsSecret(String text) {
+		// The line keeps a file of one word from passing for a bare key.
+		return holdsPrivateKey(text + "\n.") || SURE_WORD.matcher(text).find() && holdsPassword(text);
 	}
 
 	private static boolean holdsPassword(String text) {

@@ -8,8 +8,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.clusterwright.apply.state.Design;
 import org.clusterwright.core.plan.Plan;
 import org.clusterwright.core.plan.Planner;
+import org.clusterwright.dsl.ide.ParsedDesign;
 import org.clusterwright.formats.NativeFile;
 import org.clusterwright.model.findings.Finding;
 import org.clusterwright.model.secrets.CheckCommand;
@@ -55,6 +57,32 @@ class SecretFilesTest {
 				text.replace("KEY", PlantedSecrets.key("MII"))));
 		assertEquals(isRefused, Designs.codes(design).contains("secret-readable"));
 		assertEquals(mode, Integer.toOctalString(file(design, path).installedMode()));
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', textBlock = """
+			9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08 | false
+			ShopProd01                                                       | false
+			csrf_token: X-CSRF-Token                                         | false
+			password = word                                                  | true
+			ann:$apr1$salt$abcdefgh                                          | true
+			url = https://ann:word@host/                                     | true
+			KEY                                                              | true
+			""")
+	void aStatedModeOverrulesOnlyAGuess(String text, boolean isRefused) {
+		assertEquals(isRefused, Designs.LANGUAGE.validate(BASE.replace("    silence {",
+				"raw /etc/shop/a at file mode 0644 '''\n%s\n''' silence {".formatted(
+						text.replace("KEY", PlantedSecrets.key("MII"))))).hasErrors());
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "''", "mode 0644" })
+	void theJournalsDesignHasTheErrorOfTheOneThatWasApplied(String mode) {
+		ParsedDesign applied = Designs.LANGUAGE.validate(BASE.replace("    silence {",
+				"raw /etc/shop/a at file %s '''\n%s\n''' silence {".formatted(mode, PlantedSecrets.key("MII"))));
+		String stored = Design.of(applied).orElseThrow().textWithoutPasswords();
+		assertTrue(applied.hasErrors() && Design.standsInForPasswords(stored));
+		assertEquals(List.of(), applied.errorsBeyond(Designs.LANGUAGE.validate(stored)));
 	}
 
 	@Test
