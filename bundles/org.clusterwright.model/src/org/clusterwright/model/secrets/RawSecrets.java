@@ -24,6 +24,7 @@ public final class RawSecrets {
 	/** These servers load their keys as root. A list of passwords, however, is read for each request. */
 	private static final Pattern KEYS_READ_BY_ROOT = Pattern.compile("/etc/(?:nginx|apache2|httpd|postfix)/.*");
 	private static final int OTHERS = 07;
+	private static final int EXECUTE = 0111;
 	private static final int GROUP_AND_OTHERS = 077;
 
 	/** Each check and each node's files ask about the same texts. */
@@ -64,8 +65,14 @@ public final class RawSecrets {
 		if (!isWhole(raw) || raw.getText() == null) {
 			return false;
 		}
-		return holdsLiteral(raw) && !NamedPasswords.areIn(StandIns.asWritten(raw.getText())) || !hasPlaceholder(raw)
-				&& FileAccess.of(raw).mode().filter(mode -> (mode & GROUP_AND_OTHERS) == 0).isPresent();
+		boolean hasNames = NamedPasswords.areIn(StandIns.asWritten(raw.getText()));
+		if (holdsLiteral(raw) && !hasNames) {
+			return true;
+		}
+		int mode = FileAccess.of(raw).mode().orElse(OTHERS);
+		// A script for a group is no secret by its mode alone.
+		boolean isForAGroup = (mode & (OTHERS | EXECUTE)) == 0 && !hasNames;
+		return !hasPlaceholder(raw) && ((mode & GROUP_AND_OTHERS) == 0 || isForAGroup);
 	}
 
 	/** Empty if it has no secret, or if others cannot read it. */

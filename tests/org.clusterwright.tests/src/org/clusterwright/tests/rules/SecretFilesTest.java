@@ -85,6 +85,14 @@ class SecretFilesTest {
 		assertEquals(List.of(), applied.errorsBeyond(Designs.LANGUAGE.validate(stored)));
 	}
 
+	@ParameterizedTest
+	@CsvSource({ "0600, true", "0640, true", "0750, false", "0644, false" })
+	void aFileThatIsClosedToOthersIsNotShown(String mode, boolean isWithheld) {
+		assertEquals(isWithheld, file(BASE.replace("    silence {",
+				"raw /etc/shop/a at file owner root:shop mode " + mode + " \"opensesame\" silence {"), "/etc/shop/a")
+				.isWithheld());
+	}
+
 	@Test
 	void aRefusedMountOptionIsNotQuotedWithItsPassword() {
 		List<String> messages = Designs.LANGUAGE
