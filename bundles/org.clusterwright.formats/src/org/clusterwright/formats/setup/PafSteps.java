@@ -89,10 +89,12 @@ public final class PafSteps implements NativeFormat {
 		return "pg_setting() { runuser -u " + ShellWords.quote(values.get("system_user")) + " -- "
 				+ ShellWords.quote(values.get("bindir") + "/postgres") + " -C \"$1\" -D "
 				+ ShellWords.quote(database.pgdata()) + " 2> /dev/null; }; "
-				+ "! pg_setting primary_conninfo | grep -q application_name= || "
+				// A node without the database has nothing to change. On any other, a query that fails proves nothing.
+				+ "[ ! -e " + ShellWords.quote(database.pgdata() + "/postgresql.conf") + " ] || "
+				+ "{ info=$(pg_setting primary_conninfo) && { ! echo \"$info\" | grep -q application_name= || "
 				+ "{ pg_setting synchronous_standby_names | grep -qxF "
 				+ ShellWords.quote(standbyNames(cluster, database))
-				+ " && pg_setting synchronous_commit | grep -qvxE 'off|local'; }";
+				+ " && pg_setting synchronous_commit | grep -qvxE 'off|local'; }; }; }";
 	}
 
 	/** Follows a new address, port or kind of commits, and new clients where the access rules came from the design. */

@@ -2,9 +2,11 @@ package org.clusterwright.model.data;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 import org.clusterwright.model.effective.AgentNeeds;
+import org.clusterwright.model.effective.ContainerOptions;
 import org.clusterwright.model.effective.DataServers;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
@@ -22,6 +24,8 @@ public final class StrandedData {
 	 */
 	public record Place(Effective<String> path, boolean isUsual, boolean isCertain) {
 	}
+
+	private static final Map<String, String> UNITS_OF_IMAGES = Map.of("postgres", "postgresql", "mongo", "mongod");
 
 	private final EffectiveCluster cluster;
 	private final EffectiveService service;
@@ -77,7 +81,7 @@ public final class StrandedData {
 		}
 		for (EffectiveResource used : service.all()) {
 			cluster.stack().agentNeeds(cluster, cluster.services().definition(used))
-					.flatMap(agent -> usualPlace(agent, known)).ifPresent(found::add);
+					.flatMap(agent -> usualPlace(agent, known).or(() -> inContainer(agent))).ifPresent(found::add);
 		}
 		return found;
 	}
@@ -106,6 +110,17 @@ public final class StrandedData {
 			return Optional.empty();
 		}
 		return Optional.of(new Place(path, true, !packaged.isEmpty() && knowsAllFiles()));
+	}
+
+	/** Only the name of its image suggests that a container without volumes is a database. */
+	private static Optional<Place> inContainer(AgentNeeds agent) {
+		if (ContainerOptions.of(agent).filter(container -> container.volumes().isEmpty()).isEmpty()) {
+			return Optional.empty();
+		}
+		String image = agent.parameter("image").orElse("").replaceFirst(".*/", "").replaceFirst("[:@].*", "");
+		List<String> usual = usualDirectories("systemd:" + UNITS_OF_IMAGES.getOrDefault(image, image));
+		return usual.isEmpty() ? Optional.empty()
+				: Optional.of(new Place(new Effective<>(usual.getLast(), agent.origin()), true, false));
 	}
 
 	/** An imported design lacks the servers' own files. */

@@ -9,6 +9,7 @@ import org.eclipse.emf.ecore.EObject;
 
 /** The owner and the mode that a design gives a whole file: {@code raw PATH at file owner USER:GROUP mode 0640}. */
 public record FileAccess(Optional<String> owner, Optional<Integer> mode) {
+	private static final String HOLDS_PASSWORD = "holds-password";
 	private static final String NAME = "[A-Za-z_][\\w.-]{0,31}";
 	/** The owner can read it, and others cannot write. */
 	private static final String MODE = "0?[4-7][0-7][0145]";
@@ -17,6 +18,11 @@ public record FileAccess(Optional<String> owner, Optional<Integer> mode) {
 	public static FileAccess of(EObject source) {
 		return new FileAccess(value(source, "owner").map(name -> name.contains(":") ? name : name + ":root"),
 				value(source, "mode").map(digits -> Integer.parseInt(digits, 8)));
+	}
+
+	/** Whether the design says that what looks like a password in this file is none. */
+	public static boolean deniesPassword(Raw raw) {
+		return value(raw, HOLDS_PASSWORD).isPresent();
 	}
 
 	private static Optional<String> value(EObject source, String key) {
@@ -37,7 +43,8 @@ public record FileAccess(Optional<String> owner, Optional<Integer> mode) {
 					.filter(why -> !text.matches(NAME + "(:" + NAME + ")?"));
 			case "mode" -> Optional.of("write one such as 0640: the owner must read, and others must not write")
 					.filter(why -> !text.matches(MODE));
-			default -> Optional.of("a file takes only 'owner' and 'mode'");
+			case HOLDS_PASSWORD -> Optional.of("write no, or leave it out").filter(why -> !text.equals("no"));
+			default -> Optional.of("a file takes only 'owner', 'mode' and '" + HOLDS_PASSWORD + "'");
 		};
 	}
 }

@@ -2,6 +2,7 @@ package org.clusterwright.model.effective;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -10,6 +11,8 @@ import org.clusterwright.model.catalog.ValueType;
 import org.clusterwright.model.design.DesignPackage.Literals;
 import org.clusterwright.model.design.Raw;
 import org.clusterwright.model.lines.LineAnchor;
+import org.clusterwright.model.secrets.NamedPasswords;
+import org.clusterwright.model.secrets.RawSecrets;
 
 /** The design's own files that configure a server, and the paths and ports that they name. */
 public final class ServerFiles {
@@ -87,9 +90,25 @@ public final class ServerFiles {
 
 	/** Those that only root can read, because they hold a secret and have neither an owner nor a mode. */
 	public List<Raw> privateFiles() {
-		return lines.stream().filter(line -> line.value().contains(Secrets.MARK))
-				.map(line -> (Raw) line.origin().element()).distinct().filter(raw -> raw.getSettings().isEmpty())
+		return lines.stream().map(line -> (Raw) line.origin().element()).distinct()
+				.filter(raw -> raw.getSettings().isEmpty() && (raw.getText().contains(Secrets.MARK)
+						|| NamedPasswords.areIn(raw.getText()) || RawSecrets.makesPrivate(raw)))
 				.toList();
+	}
+
+	/** The account that the server runs under from its start, if the design or its package shows that. */
+	public Optional<String> account() {
+		Optional<String> own = values(List.of("User")).stream()
+				.filter(line -> ((Raw) line.origin().element()).getPath().startsWith("/etc/systemd/"))
+				.map(line -> line.value().strip()).findFirst();
+		Optional<String> named = own.or(() -> server.parameter("user")).or(() -> server.parameter("pgdba"));
+		return named.or(() -> Optional.ofNullable(switch (server.type().replaceFirst("@.*|-[0-9.]+$", "")) {
+			case "mysql", "mysqld", "mariadb", "galera" -> "mysql";
+			case "pgsql", "pgsqlms", "postgresql" -> "postgres";
+			case "redis", "redis-server" -> "redis";
+			case "valkey", "valkey-server" -> "valkey";
+			default -> null;
+		}));
 	}
 
 	/** The directories that they give the server for its data. */

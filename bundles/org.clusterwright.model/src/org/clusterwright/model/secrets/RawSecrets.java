@@ -45,6 +45,9 @@ public final class RawSecrets {
 
 	/** Whether the text has a key or a password written out, or had one before it was masked for the journal. */
 	public static boolean holdsLiteral(Raw raw) {
+		if (raw.getText() != null && FileAccess.deniesPassword(raw)) {
+			return SecretContent.surelyHoldsKey(raw.getText());
+		}
 		return raw.getText() != null
 				&& JUDGED.computeIfAbsent(raw.getText(), text -> SecretContent.holdsSecret(StandIns.asSecrets(text)));
 	}

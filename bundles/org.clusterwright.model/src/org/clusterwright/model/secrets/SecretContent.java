@@ -70,8 +70,12 @@ public final class SecretContent {
 
 	/** Whether the secret says what it is: a key in its own format, a hash, or a value that is called a password. */
 	static boolean surelyHoldsSecret(String text) {
+		return surelyHoldsKey(text) || SURE_WORD.matcher(text).find() && holdsPassword(text);
+	}
+
+	static boolean surelyHoldsKey(String text) {
 		// The line keeps a file of one word from passing for a bare key.
-		return holdsPrivateKey(text + "\n.") || SURE_WORD.matcher(text).find() && holdsPassword(text);
+		return holdsPrivateKey(text + "\n.");
 	}
 
 	private static boolean holdsPassword(String text) {

@@ -89,6 +89,8 @@ final class DangerCases {
 				stated("port-taken-twice/stop", listening.replace("10.0.0.77:", "")
 						+ "raw /etc/haproxy/haproxy.cfg at file '''\nfrontend f\n  bind :80\n'''\n"
 						+ "group g {\n" + SERVER + "primitive lb systemd:haproxy\n}\n", STOPPED),
+				stated("secret-unreadable", "primitive cache systemd:redis-server\n"
+						+ "raw /etc/redis/redis.conf at file \"requirepass word\"\n", "owner root:redis mode 0640"),
 				stated("proxy-backend", "raw /etc/haproxy/haproxy.cfg at file '''\nfrontend f\n"
 						+ "  default_backend wep\nbackend web\n'''\n", "default_backend web"),
 				stated("postgres-replication", "service db per node { start pgsql db { rep-mode sync } }\n",

@@ -85,6 +85,13 @@ class DangerTest {
 	}
 
 	@Test
+	void aDatabasesImageWithoutAVolumeIsAGuess() {
+		String container = ResultCase.with("primitive db podman { params image=\"docker.io/library/postgres:16\" }\n");
+		assertEquals(List.of(Severity.WARNING), severities(container, Code.DATA_STAYS_BEHIND));
+		assertEquals(List.of(), severities(container.replace("postgres", "nginx"), Code.DATA_STAYS_BEHIND));
+	}
+
+	@Test
 	void whatRestsOnLinesThatWereNotImportedIsAGuess() {
 		assertEquals(List.of(Severity.WARNING),
 				severities(add(DangerCases.DATABASE, "not-imported lines"), Code.DATA_STAYS_BEHIND));

@@ -46,6 +46,8 @@ class SecretFilesTest {
 			/etc/nginx/a      | at file mode 0644                 | KEY                      | 644 | true
 			/etc/shop/a       | at file mode 0644                 | password = word          | 644 | true
 			/etc/shop/a       | at file mode 0644                 | password = @SECRET(a)@   | 644 | true
+			/etc/shop/a       | at file mode 0644 holds-password no | password = word        | 644 | false
+			/etc/shop/a       | at file mode 0644 holds-password no | KEY                    | 644 | true
 			/etc/shop/a       | at file                           | password = word          | 600 | false
 			/etc/shop/a       | at file mode 0644                 | password_length = 12     | 644 | false
 			/etc/shop/a       | at file                           | # requirepass foobared   | 644 | false

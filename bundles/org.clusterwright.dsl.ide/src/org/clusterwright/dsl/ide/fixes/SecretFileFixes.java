@@ -17,7 +17,8 @@ import org.eclipse.emf.ecore.util.EcoreUtil;
 
 /** Keeps other accounts from reading a key or a password in raw text. The user chooses who still reads it. */
 final class SecretFileFixes {
-	static final List<FixRule> RULES = List.of(FixRule.of(Code.SECRET_READABLE, SecretFileFixes::cures));
+	static final List<FixRule> RULES = List.of(FixRule.of(Code.SECRET_READABLE, SecretFileFixes::cures),
+			FixRule.of(Code.SECRET_UNREADABLE, SecretFileFixes::cures));
 
 	private static final Pattern SERVER = Pattern.compile("/etc/(?!(?:ssl|pki|default|sysconfig)/)([a-z][a-z0-9]*)/.+");
 	/** The groups that are not named like their server's directory. */
@@ -48,6 +49,9 @@ final class SecretFileFixes {
 
 	/** The stated group, or else the likely one of the server in whose directory the file is. */
 	private static Optional<String> group(Problem problem, Raw raw) {
+		if (problem.code() == Code.SECRET_UNREADABLE) {
+			return Optional.of(problem.arg("group"));
+		}
 		Optional<String> stated = FileAccess.of(raw).owner().map(owner -> owner.split(":")[1]);
 		if (stated.isPresent()) {
 			return stated.filter(group -> !group.equals("root"));

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -23,6 +24,7 @@ import org.clusterwright.model.constraints.CibResource;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.DesignPackage.Literals;
 import org.clusterwright.model.design.Named;
+import org.clusterwright.model.design.Raw;
 import org.clusterwright.model.effective.AgentNeeds;
 import org.clusterwright.model.effective.ContainerOptions;
 import org.clusterwright.model.effective.EffectiveCluster;
@@ -30,6 +32,7 @@ import org.clusterwright.model.effective.EffectiveService;
 import org.clusterwright.model.effective.Firewall;
 import org.clusterwright.model.effective.Origin;
 import org.clusterwright.model.effective.ServerFiles;
+import org.clusterwright.model.findings.Arg;
 import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.findings.FixArg;
 import org.clusterwright.model.stack.pacemaker.Distribution;
@@ -135,12 +138,10 @@ public class AgentNeedChecks extends ResultChecks {
 		AgentNeeds needs = primitive.needs();
 		ServerFiles files = new ServerFiles(cluster, needs);
 		// Databases start as their own user.
-		if (needs.values("is").isEmpty() && !isDaemon(cluster, primitive) || !needs.dataDirectories().isEmpty()) {
-			files.privateFiles().stream()
-					.filter(file -> !file.getPath().startsWith("/etc/systemd/"))
-					.forEach(file -> at(Code.NOT_CHECKED, new Origin.Set(file, Literals.RAW__PATH),
-							"whether '" + primitive.id() + "' can read " + file.getPath(), "only root may read a file "
-									+ "with a secret; add 'owner USER' after 'at file'"));
+		if (needs.values("is").isEmpty() && !isDaemon(cluster, primitive) || !needs.dataDirectories().isEmpty()
+				|| needs.agent().startsWith("systemd:") && files.account().isPresent()) {
+			files.privateFiles().stream().filter(file -> !file.getPath().startsWith("/etc/systemd/"))
+					.forEach(file -> readable(files, primitive, file));
 		}
 		// An agent's own parameter for the port wins over the file.
 		if (needs.clientPorts().isEmpty() && cluster.manages(ManagedPart.FIREWALL) && cluster.firewall().managed()
@@ -154,6 +155,22 @@ public class AgentNeedChecks extends ResultChecks {
 							+ ", which its configuration names, to " + ListenerChecks.setting(listener.protocol()));
 				}
 			}
+		}
+	}
+
+	private void readable(ServerFiles files, CibResource server, Raw file) {
+		Origin origin = new Origin.Set(file, Literals.RAW__PATH);
+		Optional<String> account = files.account();
+		// systemd reads a unit's variables itself.
+		if (account.filter("root"::equals).isPresent() || files.values(List.of("EnvironmentFile")).stream()
+				.anyMatch(line -> line.value().strip().endsWith(file.getPath()))) {
+			return;
+		}
+		if (account.isPresent()) {
+			at(Code.SECRET_UNREADABLE, origin, file.getPath(), server.id(), Arg.of("group", account.get()));
+		} else {
+			at(Code.NOT_CHECKED, origin, "whether '" + server.id() + "' can read " + file.getPath(),
+					"only root may read a file with a secret; add 'owner USER' after 'at file'");
 		}
 	}
 
