@@ -92,6 +92,7 @@ public final class ChangePlanner {
 		storage.findMountChanges(forecast);
 		storage.check();
 		sbd.check(corosync);
+		new FirewallSteps(draft).check();
 		new MissingParts(draft).refuseFullStop();
 		boolean isPossible = !draft.isRefused();
 		// The steps are worth reading while a repository or a module is still missing.

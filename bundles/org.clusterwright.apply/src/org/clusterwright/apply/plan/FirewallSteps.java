@@ -13,15 +13,24 @@ import java.util.Optional;
 import java.util.Set;
 
 import org.clusterwright.apply.act.ReloadFirewall;
+import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.FileChange;
 import org.clusterwright.apply.step.FileKind;
 import org.clusterwright.apply.step.StepBuilder;
 import org.clusterwright.apply.step.StepKind;
+import org.clusterwright.model.effective.Effective;
+import org.clusterwright.model.effective.EffectiveCluster;
+import org.clusterwright.model.effective.EffectiveNode;
+import org.clusterwright.model.effective.Firewall;
+import org.clusterwright.model.effective.Firewall.Opening;
 import org.clusterwright.model.text.WordList;
 
 /** Ports open before anything needs them, and close when nothing does any more. */
 final class FirewallSteps {
+	/** Corosync and DRBD have their own steps for a new address, and no service rests on the others. */
+	private static final Set<String> OWN_STEPS = Set.of("corosync", Firewall.DRBD, "pcsd", "ssh");
+
 	private final Draft draft;
 	private final ReloadFirewall firewall;
 	private final Set<String> reloaded = new HashSet<>();
@@ -29,6 +38,40 @@ final class FirewallSteps {
 	FirewallSteps(Draft draft) {
 		this.draft = draft;
 		firewall = new ReloadFirewall(draft);
+	}
+
+	/** The rules name each node's address, and a node that keeps running would shut out one that has changed it. */
+	void check() {
+		Optional<EffectiveCluster> earlier = draft.previous().map(Design::cluster);
+		if (earlier.isEmpty() || !draft.cluster().firewall().isInForce()) {
+			return;
+		}
+		for (String name : draft.members()) {
+			Optional<EffectiveNode> before = draft.previous().orElseThrow().node(name);
+			Optional<EffectiveNode> after = draft.design().node(name);
+			if (before.isEmpty() || after.isEmpty()) {
+				continue;
+			}
+			Set<String> gone = addresses(earlier.get(), before.get());
+			gone.removeAll(addresses(draft.cluster(), after.get()));
+			Optional<Opening> used = gone.isEmpty() ? Optional.empty()
+					: earlier.get().firewall().openings(before.get()).stream()
+							.filter(opening -> !OWN_STEPS.contains(opening.purpose())
+									&& opening.source().map(Effective::value).filter(gone::contains).isPresent())
+							.findFirst();
+			if (used.isPresent()) {
+				draft.requireFullStop("the firewall admits " + used.get().purpose() + " only from the nodes' "
+						+ "addresses, and those change");
+				return;
+			}
+		}
+	}
+
+	private static Set<String> addresses(EffectiveCluster cluster, EffectiveNode node) {
+		Set<String> all = new HashSet<>();
+		cluster.networks().all().forEach(network -> cluster.networks().address(node, network)
+				.ifPresent(address -> all.add(address.value().toString())));
+		return all;
 	}
 
 	void open() {

@@ -156,12 +156,15 @@ public class ClientChecks extends DslChecks {
 		}
 		List<DataPorts.Port> data = DataPorts.of(cluster, service);
 		List<DataPorts.Port> listed = data.stream().filter(port -> listedForAll(cluster, port.range()).isPresent()).toList();
+		List<PortRange> others = tcpPorts(cluster, service).stream().filter(port -> listedForAll(cluster, port).isPresent()).distinct().toList();
 		if (!published.isEmpty()) {
 			notLimited(service, severity(cluster, true), "the container engine forwards port " + WordList.of(published)
 					+ " past the firewall; to limit it, use '--network host' and 'tcp-ports' instead of '-p'", FixArg.of("published", published));
 		} else if (!listed.isEmpty()) {
 			notLimited(service, severity(cluster, listed.stream().anyMatch(DataPorts.Port::isCertain)), "'allow-tcp' opens " + ports(listed) + " to everybody",
 					FixArg.of("listed", listed.stream().map(DataPorts.Port::range).distinct().toList()));
+		} else if (!others.isEmpty()) {
+			notLimited(service, severity(cluster, true), "'allow-tcp' opens port " + WordList.of(others) + " to everybody", FixArg.of("listed", others));
 		} else if (cluster.firewall().listeners(service).isEmpty()) {
 			notLimited(service, Severity.WARNING, "its ports are not known; list them with 'tcp-ports'", NO_FIX);
 		} else {

@@ -105,6 +105,16 @@ class FirewallChangeTest {
 		assertTrue(stop > 0 && moved.indexOf(load) > stop && !moved.contains("Close the old ports"), moved);
 	}
 
+	@ParameterizedTest
+	@CsvSource({ "el9, firewall-cmd --reload", "debian12, nft -f /etc/nftables.conf" })
+	void noGuestMigratesToANodeThatShutsItsSourceOut(String stack, String load) throws IOException {
+		String before = Designs.read("examples/guests.cluster").replaceFirst("stack \\w+", "stack " + stack)
+				.replace(" migration ", " ").replace("bridge vbr0 {", "bridge vbr0 migration {");
+		String moved = procedure(before, before.replace("192.168.10.1{id}", "192.168.10.2{id}"));
+		int stop = moved.lastIndexOf("Stop the cluster, change it, and start it again");
+		assertTrue(stop > 0 && moved.indexOf(load) > stop && moved.contains("admits live migration only"), moved);
+	}
+
 	@Test
 	void thePlanSaysThatTheSubnetLosesThePortsOfTheNodes() throws IOException {
 		RecordedCluster cluster = new RecordedCluster("built", directory);

@@ -100,6 +100,7 @@ class NodePortsTest {
 					start agent r { type ocf:heartbeat:redis } }
 			error clients-not-limited   | service s { clients 192.0.2.20 \
 					start podman c { image i  run-opts "-p 81:80" } }
+			error clients-not-limited   | service s { clients 192.0.2.20  start nginx n }  firewall { allow-tcp 443 }
 			''                          | service s { clients 0.0.0.0/0 \
 					start podman c { image i  run-opts "-p 81:80" } }
 			error clients-not-limited   | REDIS firewall { allow-tcp 6379 }

@@ -35,8 +35,8 @@ class ClusterBuildTest {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "10, '', ERROR", "40, '', WARNING", "70, '', ''", "'\"-1\"', '', ''",
-			"70, sync-timeout 60s, WARNING" })
+	@CsvSource({ "10, '', ERROR", "40, '', ERROR", "70, '', ''", "'\"-1\"', '', ''",
+			"70, sync-timeout 60s, ERROR" })
 	void survivorsWaitTwiceTheWatchdogsTimeout(String timeout, String qdevice, String severity) {
 		List<Finding> findings = Designs.LANGUAGE.validate(withWatchdog(timeout, qdevice)).findings();
 		assertEquals(severity, findings.stream().filter(f -> f.code() == Code.SBD_TIMEOUT)

@@ -42,7 +42,7 @@ class ExternalNetworkTest {
 				assertTrue(files(plan, "node1", paths).contains("10.20.0.12"), stack + " " + paths);
 			}
 			String firewall = files(plan, "node1", "/etc/(nftables.conf|firewalld/.*)");
-			assertTrue(firewall.contains("10.20.0.0/24") && firewall.matches("(?s).*port[ =\"]+68\\b.*"), firewall);
+			assertTrue(firewall.contains("10.20.0.12") && firewall.matches("(?s).*port[ =\"]+68\\b.*"), firewall);
 		}
 	}
 

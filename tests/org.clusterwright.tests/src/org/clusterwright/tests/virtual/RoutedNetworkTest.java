@@ -44,7 +44,7 @@ class RoutedNetworkTest {
 					.allMatch(second::contains), second);
 			assertFalse(second.contains("10.0.1.1") || second.contains("10.9.1.1"), second);
 			String firewall = files(plan, "n1", "/etc/(nftables.conf|firewalld/.*)");
-			assertTrue(firewall.contains("10.9.1.0/24") && firewall.contains("10.9.2.0/24"), firewall);
+			assertTrue(firewall.contains("10.9.1.11") && firewall.contains("10.9.2.12"), firewall);
 		}
 	}
 

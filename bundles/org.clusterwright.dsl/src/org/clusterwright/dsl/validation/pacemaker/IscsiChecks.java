@@ -11,13 +11,17 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import org.clusterwright.dsl.validation.ForStack;
+import org.clusterwright.model.catalog.ManagedPart;
 import org.clusterwright.model.catalog.StackFamily;
 import org.clusterwright.model.constraints.CibResource;
 import org.clusterwright.model.design.Cluster;
+import org.clusterwright.model.design.Repository;
 import org.clusterwright.model.effective.Origin;
+import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.findings.Arg;
 import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.findings.FixArg;
+import org.clusterwright.model.findings.Severity;
 import org.clusterwright.model.stack.pacemaker.Distribution;
 import org.clusterwright.model.stack.pacemaker.Trait;
 import org.clusterwright.model.values.IscsiNames;
@@ -42,9 +46,12 @@ public class IscsiChecks extends ResultChecks {
 		}
 		pairs(blocks);
 		Distribution system = Distribution.of(effective(design).stack().name());
+		// A corrected agent may come from elsewhere, unless the design says where all packages come from.
+		Severity severity = effective(design).manages(ManagedPart.PACKAGES)
+				&& Statements.all(design, Repository.class).isEmpty() ? Severity.ERROR : Severity.WARNING;
 		blocks.stream().filter(block -> system.has(Trait.PORTBLOCK_BUG))
-				.forEach(block -> at(Code.PORTBLOCK_BROKEN, place(block, "action"), block.id(), system.title(),
-						FixArg.of("blocks", blocks.stream().map(CibResource::id).toList())));
+				.forEach(block -> at(Code.PORTBLOCK_BROKEN, severity, place(block, "action"), block.id(),
+						system.title(), FixArg.of("blocks", blocks.stream().map(CibResource::id).toList())));
 		targets.stream().map(CibResource::top).distinct().forEach(this::blockedPorts);
 		all.stream().filter(resource -> resource.agent().equals(TARGET) || resource.agent().equals(UNIT))
 				.forEach(this::names);
