@@ -14,6 +14,7 @@ import org.clusterwright.apply.step.StepKind;
 import org.clusterwright.core.packing.Cargo;
 import org.clusterwright.core.packing.PackingItem;
 import org.clusterwright.core.packing.PackingList;
+import org.clusterwright.core.packing.SuppliedReaders;
 import org.clusterwright.formats.setup.PackageStep;
 import org.clusterwright.model.text.ShellQuote;
 import org.clusterwright.model.text.WordList;
@@ -109,9 +110,20 @@ public final class CargoSteps {
 		}
 	}
 
+	private void warnOfClosedFiles() {
+		Cargo cargo = draft.cargo().orElseThrow();
+		Map<String, String> readers = SuppliedReaders.of(draft.design().cluster());
+		lacking.forEach((node, items) -> items.stream()
+				.filter(item -> SuppliedReaders.UNKNOWN.equals(readers.get(item.name()))
+						&& cargo.pathsOf(item).stream().anyMatch(path -> cargo.contentOf(path).isSecret()))
+				.forEach(item -> draft.warn("On " + node + ", only root can read the keys and passwords in "
+						+ item.name() + ". If their server has another account, give them to it with chown.")));
+	}
+
 	/** After the packages, which bring the container engine. */
 	void addSupplies() {
 		if (!lacking.isEmpty()) {
+			warnOfClosedFiles();
 			StepBuilder step = draft.step(StepKind.SYSTEM, "Put the collected images and files in place")
 					.outlastsRollback("the collected images and files");
 			lacking.forEach((node, items) -> items.forEach(item -> step.show(item.kind().label() + " on " + node, "",

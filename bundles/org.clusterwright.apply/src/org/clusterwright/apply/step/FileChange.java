@@ -16,9 +16,15 @@ import org.clusterwright.model.netplan.NetplanText;
  * @param after          empty if the file has left the design
  * @param missingSecrets those for which the node has no value
  * @param hasNewSecret   whether a secret in it gets another value
+ * @param resetsRights   whether it gets the design's mode and owner, even if they are wider than the node's
  */
 public record FileChange(String node, String path, Optional<String> before, Optional<String> after, String diff,
-		Set<String> missingSecrets, boolean hasNewSecret, boolean isOnSharedStorage) {
+		Set<String> missingSecrets, boolean hasNewSecret, boolean isOnSharedStorage, boolean resetsRights) {
+
+	public FileChange(String node, String path, Optional<String> before, Optional<String> after, String diff,
+			Set<String> missingSecrets, boolean hasNewSecret, boolean isOnSharedStorage) {
+		this(node, path, before, after, diff, missingSecrets, hasNewSecret, isOnSharedStorage, false);
+	}
 
 	public FileKind kind() {
 		return FileKind.of(path);

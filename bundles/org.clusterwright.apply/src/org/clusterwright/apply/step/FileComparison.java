@@ -126,9 +126,11 @@ public final class FileComparison {
 		Optional<String> active = node.activeFile(path).map(text -> withPlaceholders(text, template));
 		boolean hasNewSecret = hasPlaceholder(node, file) || Stream.of(node.file(path), node.activeFile(path))
 				.flatMap(Optional::stream).anyMatch(text -> hasOtherSecret(text, file));
-		int newMode = FileRights.mode(node, file);
+		FileRights rights = new FileRights(node, file, previous.stream().flatMap(old -> old.files(node.name()).stream())
+				.filter(old -> old.path().equals(file.path())).findFirst());
+		int newMode = rights.mode();
 		Optional<Integer> otherMode = node.mode(path).filter(mode -> !isPatch && mode != newMode);
-		Optional<String> newOwner = owner(node, file).filter(owner -> !node.isOwnedBy(path, owner));
+		Optional<String> newOwner = rights.owner().filter(owner -> !node.isOwnedBy(path, owner));
 		boolean isSame = current
 				.filter(text -> text.equals(wanted) || !isPatch && !isNew && isRespelled(node, file, text)).isPresent();
 		if (isSame && !node.isPending(path) && !hasNewSecret && otherMode.isEmpty() && newOwner.isEmpty()) {
@@ -138,7 +140,8 @@ public final class FileComparison {
 		Optional<String> before = active.equals(Optional.of(wanted)) ? current : active;
 		String diff = diff(node, path, before.orElse(""), wanted) + (hasNewSecret ? "@@ a secret changes\n" : "")
 				+ otherMode.map(mode -> "@@ mode %o becomes %o\n".formatted(mode, newMode)).orElse("")
-				+ newOwner.map("@@ the owner becomes %s\n"::formatted).orElse("");
+				+ newOwner.map("@@ the owner becomes %s\n"::formatted).orElse("")
+				+ rights.heir().map("@@ it is private, and stays open to %s\n"::formatted).orElse("");
 		// The file may also have been edited since the interruption.
 		if (!current.equals(before) && !current.equals(Optional.of(wanted)) && FileKind.of(path) != FileKind.CIB) {
 			diff += "@@ also, in the version on the disk\n" + diff(node, path, current.orElse(""), wanted);
@@ -163,20 +166,13 @@ public final class FileComparison {
 		}
 		missing.retainAll(file.secrets());
 		return Optional.of(new FileChange(node.name(), path, before, Optional.of(wanted), diff, missing, hasNewSecret,
-				mountPoint(path).isPresent()));
+				mountPoint(path).isPresent(), rights.isReset()));
 	}
 
 	/** A server takes a placeholder for its password, which everybody then knows. So the file needs a value. */
 	private boolean hasPlaceholder(NodeState node, NativeFile file) {
 		return isLive && node.file(Design.target(file))
 				.filter(text -> !Collections.disjoint(Secrets.namesIn(text), file.secrets())).isPresent();
-	}
-
-	/** Owners count only where this design or the last one names them. */
-	private Optional<String> owner(NodeState node, NativeFile file) {
-		return file.access().owner().or(() -> previous.stream().flatMap(old -> old.files(node.name()).stream())
-				.filter(old -> old.path().equals(file.path()) && old.access().owner().isPresent()).findFirst()
-				.filter(old -> !FileRights.keepsOwner(FileRights.mode(node, file))).map(old -> "root:root"));
 	}
 
 	/**

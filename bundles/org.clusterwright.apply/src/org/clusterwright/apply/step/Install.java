@@ -93,7 +93,9 @@ public record Install(List<FileChange> files, List<String> options) implements A
 			List<FileChange> own = byNode.get(node);
 			own.forEach(file -> site.log(node + ": " + (file.isRemoved() ? "removing " : "installing ") + file.path()));
 			String secrets = site.secretsFor(own);
-			String command = command(own, secrets.isEmpty() ? " --yes" : " --yes --secrets -");
+			String resets = own.stream().filter(FileChange::resetsRights)
+					.map(file -> " --reset-rights " + quote(file.path())).collect(Collectors.joining());
+			String command = command(own, (secrets.isEmpty() ? " --yes" : " --yes --secrets -") + resets);
 			// What install.sh advises is what the next actions do.
 			site.run(node, KEEP.formatted(paths(own), Scripts.STATE) + removal(own, Scripts.STATE + "/removed")
 					+ (command.isEmpty() ? "" : Scripts.print(secrets) + " | " + command + " > /dev/null"));

@@ -31,7 +31,7 @@ public final class ShellLines {
 		return "echo yes | " + script(step, List.of(operands));
 	}
 
-	/** Commands for a procedure. No plan has seen its nodes' disks, so a person confirms the one that a script takes. */
+	/** For a procedure. No plan has seen its nodes' disks, so a person confirms the one that a script takes. */
 	static String askingForDisks(String commands) {
 		return ANSWER_FOR_DISK.matcher(commands).replaceAll("");
 	}

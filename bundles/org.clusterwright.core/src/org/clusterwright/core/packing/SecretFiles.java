@@ -12,12 +12,16 @@ import org.clusterwright.model.secrets.SecretContent;
 
 /** Tells which generated files have a key or a password written out. A placeholder is neither. */
 public final class SecretFiles {
+	private static final int OTHERS = 07;
+
 	private SecretFiles() {
 	}
 
 	/** Whether its own text has one for sure, or the design calls it private. */
 	public static boolean isSecret(NativeFile file) {
-		return file.isWithheld() || file.content().spans().stream()
+		boolean isDeclared = file.access().mode().filter(mode -> (mode & OTHERS) == 0).isPresent()
+				&& file.secrets().isEmpty();
+		return isDeclared || file.isWithheld() || file.content().spans().stream()
 				.anyMatch(span -> span.origin().element() instanceof Raw raw && RawSecrets.holdsLiteral(raw));
 	}
 

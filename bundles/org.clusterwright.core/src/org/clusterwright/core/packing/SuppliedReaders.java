@@ -8,8 +8,10 @@ import java.util.TreeMap;
 import org.clusterwright.model.agents.NeededPath;
 import org.clusterwright.model.agents.NeededPath.Use;
 import org.clusterwright.model.agents.NeededPaths;
+import org.clusterwright.model.design.Raw;
 import org.clusterwright.model.effective.AgentNeeds;
 import org.clusterwright.model.effective.ContainerOptions;
+import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.Packaging;
 import org.clusterwright.model.effective.ServerFiles;
@@ -20,6 +22,7 @@ public final class SuppliedReaders {
 	/** As for a container, whose image chooses the account. */
 	public static final String UNKNOWN = "?";
 	private static final String ROOT = "root";
+	private static final String UNITS = "/etc/systemd/";
 
 	private SuppliedReaders() {
 	}
@@ -43,15 +46,21 @@ public final class SuppliedReaders {
 			return needed.use() == Use.FILE ? ROOT : UNKNOWN;
 		}
 		ServerFiles files = new ServerFiles(cluster, server);
+		if (isNamedBy(needed, files, "EnvironmentFile")) {
+			return ROOT;
+		}
+		Optional<Effective<String>> ofUnit = files.values(List.of("User")).stream()
+				.filter(user -> fileOf(user).startsWith(UNITS)).findFirst();
 		Optional<String> named = server.parameter("user").or(() -> server.parameter("pgdba"));
-		String type = server.type().replaceFirst("[-@.].*", "");
-		String account = switch (type) {
+		// Without an instance, a version, or the ending of Debian's units.
+		String type = server.type().replaceFirst("(-server|-[0-9.]+)?(@.*|\\.service)?$", "");
+		String account = ofUnit.isPresent() ? ofUnit.get().value().strip() : switch (type) {
 			case "nginx", "apache", "apache2", "httpd" -> ofWebServer(cluster, needed, files);
 			case "haproxy" -> ROOT;
 			case "mysql", "mysqld", "mariadb", "galera" -> named.orElse("mysql");
 			case "pgsql", "pgsqlms", "postgresql" -> named.orElse("postgres");
 			case "redis", "valkey" -> named.orElse(type);
-			default -> named.orElseGet(() -> ofUnit(needed, files));
+			default -> named.orElseGet(() -> ofOtherUnit(files));
 		};
 		return account.matches("[A-Za-z_][\\w.-]*") ? account : UNKNOWN;
 	}
@@ -66,15 +75,15 @@ public final class SuppliedReaders {
 		return needed.resource().needs().type().startsWith("nginx") ? "nginx" : "apache";
 	}
 
-	/** Only the design's own unit shows under which account it runs. */
-	private static String ofUnit(NeededPath needed, ServerFiles files) {
-		if (isNamedBy(needed, files, "EnvironmentFile")) {
-			return ROOT;
-		} else if (!files.values(List.of("DynamicUser")).isEmpty()) {
-			return UNKNOWN;
-		}
-		return files.values(List.of("User")).stream().map(user -> user.value().strip()).findFirst()
-				.orElse(files.values(List.of("ExecStart")).isEmpty() ? UNKNOWN : ROOT);
+	/** Only a whole unit shows that it has no account. A drop-in leaves that of the package's unit in force. */
+	private static String ofOtherUnit(ServerFiles files) {
+		boolean isWhole = files.values(List.of("ExecStart")).stream()
+				.anyMatch(start -> fileOf(start).endsWith(".service"));
+		return isWhole && files.values(List.of("DynamicUser")).isEmpty() ? ROOT : UNKNOWN;
+	}
+
+	private static String fileOf(Effective<String> setting) {
+		return setting.origin().element() instanceof Raw raw ? String.valueOf(raw.getPath()) : "";
 	}
 
 	/** A setting may name the path from the server's own directory. */

@@ -67,7 +67,8 @@ class ApplicationsTest {
 
 	@ParameterizedTest
 	@CsvSource({"'', owner mill, true", "owner mill, '', true", "owner mill, owner mill mode 0640, true",
-			"owner root:mill mode 640, mode 0640 owner root:mill, false"})
+			"owner root:mill mode 640, mode 0640 owner root:mill, false", "mode 0600, '', false",
+			"owner root:mill mode 0640, '', true", "mode 0600, mode 0640, true"})
 	void anotherOwnerOrModeIsAChange(String before, String after, boolean changes) throws IOException {
 		assertEquals(changes, !titles(BOTH.replace("silence {", FILE.formatted(before)),
 				BOTH.replace("silence {", FILE.formatted(after))).isEmpty());

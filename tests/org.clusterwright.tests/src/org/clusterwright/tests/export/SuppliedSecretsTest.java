@@ -123,6 +123,52 @@ class SuppliedSecretsTest {
 		export(file.formatted("mode 0644", 3));
 		site.shell(INSTALL);
 		assertEquals("644 root:root", rights("/etc/shop.conf"));
+		export(file.formatted("", 3));
+		site.shell("chmod 600 tree/etc/shop.conf; " + INSTALL + " --reset-rights /etc/shop.conf");
+		assertEquals("644 root:root", rights("/etc/shop.conf"));
+	}
+
+	@Test
+	void goingBackUndoesWhatABundleHasClosed() throws IOException {
+		assumeRoot();
+		String file = WEB + "raw /etc/shop.conf at file %s '''\n%s\n'''";
+		export(file.formatted("", "port=1"));
+		site.shell(INSTALL + "; cp -r out first");
+		export(file.formatted("", "password=Own4711word"));
+		site.shell(INSTALL);
+		assertEquals("600 root:root", rights("/etc/shop.conf"));
+		site.shell(INSTALL.replace("out/", "first/") + " --older");
+		assertEquals("644 root:root", rights("/etc/shop.conf"));
+
+		for (String rights : List.of("owner root:daemon mode 0640", "mode 0600")) {
+			export(file.formatted(rights, "password=Own4711word"));
+			site.shell(INSTALL + " --older");
+		}
+		assertEquals("600 root:root", rights("/etc/shop.conf"));
+		site.shell("sh out/n1/rollback.sh --root tree");
+		assertEquals("640 root:daemon", rights("/etc/shop.conf"));
+	}
+
+	@Test
+	void whoeverHadThePathCannotRewriteAProgramAndIsNamed() throws IOException {
+		assumeRoot();
+		export(WEB + "raw /etc/a at file mode 0600 '''password=Own4711word'''\n"
+				+ "raw /etc/b at file '''password=Own4711word'''\n"
+				+ "raw /etc/c at file '''#!/bin/sh\npassword=Own4711word\n'''");
+		site.shell("mkdir tree/etc; cd tree/etc; touch a b c; chmod 664 a b c; chown daemon:daemon a b c");
+		assertTrue(site.shell(INSTALL + "; " + VERIFY).contains("/etc/b is private, and stays open to daemon:daemon"));
+		assertEquals(List.of("600 root:root", "640 daemon:daemon", "750 root:daemon"),
+				Stream.of("/etc/a", "/etc/b", "/etc/c").map(this::rights).toList());
+	}
+
+	@Test
+	void aUnitsOwnAccountCountsAndADropInHidesIt() throws IOException {
+		String unit = "service app { start systemd apache-tomcat }\nraw /etc/systemd/system/apache-tomcat.service%s "
+				+ "at file '''\n[Service]\n%sExecStart=/etc/site/half\n'''";
+		export(unit.formatted("", "User=tomcat\n"));
+		assertTrue(site.shell("cat out/n1/MANIFEST").contains("reader\ttomcat\t/etc/site/half"));
+		export(unit.formatted(".d/own.conf", ""));
+		assertTrue(site.shell("cat out/n1/MANIFEST").contains("reader\t?\t/etc/site/half"));
 	}
 
 	@Test
@@ -209,6 +255,7 @@ class SuppliedSecretsTest {
 				+ "> gpg/gpg.conf");
 		String design = APP + "raw /etc/own at file mode 0600 '''\n" + key + "'''\n"
 				+ "raw /etc/relay at file mode 0600 '''\npassword = Own4711word\n'''\n"
+				+ "raw /etc/bare at file owner root:root mode 0640 '''\nmy own 4711word here\n'''\n"
 				+ "fence-device pdu agent fence_apc { ip 192.0.2.9  username a  password Pdu4711word }";
 		Files.writeString(root.resolve("old.cluster"), site.design(1, design.replace("Own4711", "Was4711")));
 		export(design, "--with-secrets", "--passphrase-file", root + "/phrase", "--since", root + "/old.cluster");

@@ -24,7 +24,7 @@ set -u
 help() {
 	cat <<END
 usage: $program [--dry-run] [--yes] [--live] [--keep-going] [--older] [--replace-cluster] [--force-host] [--force-os] [--secrets FILE] [--root DIR]
-       [--reassign-drbd] [--live-drbd] [--leave-files PATHS] [--uncopied PATHS] [--previous] [--only PATH]...
+       [--reassign-drbd] [--live-drbd] [--leave-files PATHS] [--uncopied PATHS] [--previous] [--reset-rights PATH]... [--only PATH]...
 
 Installs this bundle on the node it was exported for. Running it again changes nothing.
   --dry-run          show a diff for each file and change nothing; secrets are hidden
@@ -34,6 +34,7 @@ Installs this bundle on the node it was exported for. Running it again changes n
   --live-drbd        replace DRBD's files even though its devices are up; they take effect with drbdadm adjust
   --only PATH        install only the file with this path on the node; can be repeated
   --previous         with --only: put back the version of a supplied file that this bundle has replaced
+  --reset-rights PATH  give this file of the design the bundle's mode and owner, even if that opens it or takes it from an account
   --older            install even though the node has a newer ${version_file##*/}, or newer files of yours
   --replace-cluster  install even though the node belongs to another cluster
   --reassign-drbd    install even though a DRBD resource gets another minor, port or backing disk, or those of another
@@ -52,7 +53,7 @@ END
 }
 
 dry='' yes='' live='' going='' older='' replacing='' forced='' any_os='' secret_file='' reassigning=''
-live_drbd='' previous='' only='' left_disks='' uncopied=''
+resets='' live_drbd='' previous='' only='' left_disks='' uncopied=''
 while [ $# -gt 0 ]; do
 	case $1 in
 		-h | --help) help; exit 0 ;;
@@ -68,6 +69,10 @@ while [ $# -gt 0 ]; do
 		--only)
 			[ $# -ge 2 ] && [ -n "$2" ] || usage "$1 needs a value"
 			only=$only$newline$2
+			shift ;;
+		--reset-rights)
+			[ $# -ge 2 ] && [ -n "$2" ] || usage "$1 needs a value"
+			resets="$resets mode:$2"
 			shift ;;
 		--leave-files)
 			[ $# -ge 2 ] && [ -n "$2" ] || usage "$1 needs a value"
@@ -112,6 +117,7 @@ unknown=$(say "$only" | awk -F '\t' 'pass == 1 { if ($1 == "file" || $1 == "supp
 [ -z "$unknown" ] || usage "--only: this bundle has no file $unknown"
 host=$(manifest_value host)
 read_marks
+marks=$marks$resets
 enter_root
 state_directory "$cluster"
 
@@ -182,7 +188,10 @@ make_plan() {
 			origin=bundle
 			! is_marked sealed "$path" || sum_of "$payload/files$path" || die "$payload/files$path cannot be read"
 		fi
-		[ "$kind" != file ] || settle_access file "$path" "$path"
+		if [ "$kind" = file ]; then
+			settle_access file "$path" "$path"
+			[ "$doubt" != inherited ] || warn "$(inheritance "$path")"
+		fi
 		! is_file ".$path" || set -- "$@" ".$path"
 		printf '%s\t%s\t%s\t%s\t%s\t%s\t%s\t%s\t%s\n' "$number" "$origin" "$sum" "$mode" "$owner" "$path" "$gate" "$escape" "$source" >&4 || die "$work cannot be written; is the disk full? Nothing was changed"
 	done 3< "$here/MANIFEST" 4> "$work/plan"
@@ -412,9 +421,10 @@ END
 	if [ -z "$root" ] && command -v restorecon >/dev/null; then restorecon "$@" || warn "restorecon could not set the SELinux contexts; see above"; fi
 	{ stat -c 'access %a %u:%g %n' -- "$@" && note_secrets; } >> "$set/installed" 2> "$work/error" || die "$set cannot be written; run it again"
 }
-# Which files a dry run may show later, and which rollback.sh must not open to others again.
+# Which rights the files had, which of them a dry run may show later, and which rollback.sh must not open to others again.
 note_secrets() {
-	while IFS=$tab read -r _ origin _ _ path _ escape old sum _; do
+	while IFS=$tab read -r _ origin _ _ path _ escape old sum old_mode old_owner _; do
+		say "was $old_mode $old_owner .$path"
 		if is_marked secret "$path" || [ "$escape" != - ]; then
 			[ "$origin" != supplied ] && [ "$old" != "$sum" ] || say "secret .$path"
 		elif [ "$origin" = bundle ]; then

@@ -14,7 +14,7 @@ help() {
 usage: $program [--list] [--to DATE] [--yes] [--live] [--root DIR]
 
 Undoes the last run of install.sh: restores each file's contents, mode, owner and time, and removes the files that it added.
-A file that has been closed to others since, or a secret that the run has closed, stays closed.
+A file that has been closed to others since, or a world-readable secret that the run has closed, stays closed.
   --list       list the backups and change nothing
   --to DATE    undo the run of DATE and all later ones
   --yes        do not ask for confirmation; files edited since the run are always saved first
@@ -139,16 +139,18 @@ compare() {
 }
 
 # A file does not become readable again for those who have lost that right: through somebody's chmod or chown since the
-# run, or through the run itself if it is a secret. The backup gets the file's rights, so they are restored with it.
+# run, or through the run itself if it is a secret that everybody could read. The backup gets the file's rights, so they are restored with it.
 keep_closed() {
 	[ -f "$set/installed" ] || return 0
 	awk -F '\t' '
 		pass == 1 { split($0, word, " "); if (word[1] == "access") access[word[4]] = word[2] " " word[3]; else if (word[1] == "secret") secret[word[2]]; next }
-		$1 == "file" && $3 != "-" && ("." $6) in access { print $2, $6, ("." $6) in secret ? "secret" : access["." $6] }' pass=1 "$set/installed" pass=2 "$set/journal" |
-	while read -r number path installed; do
+		$1 == "file" && $3 != "-" && ("." $6) in access { print $2, $6, ("." $6) in secret ? "secret" : "-", access["." $6] }' pass=1 "$set/installed" pass=2 "$set/journal" |
+	while read -r number path kind installed; do
 		is_file ".$path" && is_file "$set/old/$number" || continue
 		now=$(stat -c '%a %u:%g' ".$path") && before=$(stat -c '%a %u:%g' "$set/old/$number") || exit
-		[ "$now" != "$installed" ] && [ $((0${now% *} & 04)) = 0 ] || continue
+		[ "$now" != "$before" ] && [ $((0${now% *} & 04)) = 0 ] || continue
+		[ "$now" != "$installed" ] || { [ "$kind" = secret ] && [ $((0${before% *} & 04)) != 0 ]; } || continue
+		say "$root$path stays closed to others; it had mode ${before% *} and the owner ${before#* }. If its server needs it, give it to that account."
 		[ "${now#* }" = "${before#* }" ] || chown "${now#* }" "$set/old/$number" || exit
 		chmod "$(printf %o $((0${before% *} & 0700 | 0${now% *} & 070)))" "$set/old/$number" || exit
 	done || die "$set cannot be written. Nothing was changed"

@@ -62,9 +62,14 @@ put_sealed() { # the copy, its path in the bundle
 # A private file stays closed to all but root and its server.
 admit_reader() { # the copy, its path on the node
 	reader=$(reader_of "$2")
-	case $reader in '' | '?') return 0 ;; esac
+	[ -n "$reader" ] || return 0
 	closed=$(find "$1" -type f ! -perm -o=r) || return
 	[ -n "$closed" ] || return 0
+	if [ "$reader" = '?' ]; then
+		warn "only root can read the private files of $2." \
+			"If their server has another account, give them to it with chown"
+		return 0
+	fi
 	group=$(id -g "$reader") || die "$2 is for the account $reader, which does not exist; install the packages first"
 	find "$1" -type f ! -perm -o=r -exec chgrp "$group" {} + -exec chmod g=u-w {} +
 }

@@ -95,6 +95,7 @@ check_access() { # kind, path, place; with $mode and $owner of MANIFEST
 	usual=${mode#0}
 	settle_access "$@"
 	[ "$doubt" != exposed ] || problem "$(exposure "$2")"
+	[ "$doubt" != inherited ] || note "$(inheritance "$2")"
 	actual=$(stat -L -c '%a %u:%g %U:%G' ".$3") || { problem "$root$2 cannot be read; are you root?"; return; }
 	if [ $((0${actual%% *})) != $((0$mode)) ]; then
 		problem "$root$2 has mode ${actual%% *} instead of $mode"

@@ -1,4 +1,4 @@
-# shellcheck shell=sh disable=SC2015,SC2034,SC2154
+# shellcheck shell=sh disable=SC2015,SC2016,SC2034,SC2154
 # ---------------------------------------------------------------- modes and owners
 # In a tree, the user who runs this stands for root.
 ours=$user:$(id -g)
@@ -18,7 +18,8 @@ private() { # path
 
 # Turns $mode and $owner, as MANIFEST has them, into what the file is to have here. Unless the design states it, nobody
 # gains the right to read or write, and an account that the file was given to keeps it. Sets $doubt to "exposed" if
-# everybody can read a secret whose server may need that, and to "absent" if its server's account does not exist.
+# everybody can read a secret whose server may need that, to "absent" if its server's account does not exist, and to
+# "inherited" if a private file of the design stays with another account than root.
 # FileRights does the same for a plan.
 settle_access() { # kind, path in MANIFEST, place
 	doubt='' reader='' bits=$((0$mode))
@@ -41,14 +42,40 @@ let_reader_in() { # path
 	fi
 }
 settle_generated() { # path
-	if ! is_marked mode "$1"; then
-		limit=$((had | (had & 0444) >> 2))
-		! is_marked owner "$1" || limit=$((limit | 0770))
-		bits=$((bits & limit))
-	fi
+	! is_marked mode "$1" || return 0
+	look_behind_bundles "$1"
+	limit=$((had | (had & 0444) >> 2))
+	! is_marked owner "$1" || limit=$((limit | 0770))
+	bits=$((bits & limit))
 	[ -n "$given" ] && [ $((bits & 04)) = 0 ] && ! is_marked owner "$1" || return 0
-	owner=$holder
-	is_marked mode "$1" || [ "${holder#*:}" = 0 ] || bits=$((bits | had & 070))
+	[ "${holder#*:}" = 0 ] || bits=$((bits | had & 040 | (had & 040) >> 2 & bits >> 3))
+	# Root may run a program, so no other account may be able to rewrite it.
+	if [ $((bits & 0100)) = 0 ]; then owner=$holder; else owner=0:${holder#*:}; fi
+	[ "$owner" = 0:0 ] || doubt=inherited
+}
+# Rights that a bundle has set, and that nobody has changed since, are no choice of the node's. What counts then is what
+# the file had before. Widens $had to that, and clears $given unless the file was somebody's already.
+look_behind_bundles() { # path
+	[ $((bits & ~had)) != 0 ] || [ -n "$given" ] || return 0
+	set -- "$1" "$(printf '%o %s' "$had" "$holder")"
+	for record in "$root/var/lib/clusterwright/$cluster"/[0-9]*Z*/installed; do
+		case $record in *.restored/installed) ;; *) [ ! -r "$record" ] || set -- "$@" ".${record#"$root"}" ;; esac
+	done
+	[ $# -gt 2 ] || return 0
+	behind=$(rights=$2 named=.$1; shift 2; awk -v rights="$rights" -v place="$named" '
+		$4 == place && $1 == "access" { after[++runs] = $2 " " $3 }
+		$4 == place && $1 == "was" { before[runs] = $2 " " $3 }
+		END { while (runs in before && after[runs] == rights) rights = before[runs--]; print rights }' "$@") ||
+		die "the backups of $cluster cannot be read. Nothing was changed"
+	case $behind in
+		"- -") had=$((0777)) given= ;;
+		*" 0:0" | *" $ours") had=$((had | 0${behind% *} & 0777)) given= ;;
+		*) had=$((had | 0${behind% *} & 0777)) ;;
+	esac
+}
+inheritance() { # path
+	say "$root$1 is private, and stays open to $(stat -L -c %U:%G ".$1"), whom it belongs to here." \
+		"To change that, state its owner or mode in the design"
 }
 settle_supplied() { # path, place
 	# A bundle from Windows has no executable file, so the node's stays one.

@@ -27,8 +27,8 @@ superseded() {
 	# Apply has the cluster's history, and asks for a consent of its own.
 	judges=1
 	[ -z "${CLUSTERWRIGHT_UNATTENDED-}" ] || judges=0
-	awk -F '\t' -v own="$(bundle_mark)" -v there="$there_version" -v next_version="$next" -v judges_generated="$judges" \
-		"$superseded_program" "$@" pass=2 "$work/changes"
+	awk -F '\t' -v own="$(bundle_mark)" -v there="$there_version" -v next_version="$next" \
+		-v judges_generated="$judges" "$superseded_program" "$@" pass=2 "$work/changes"
 }
 
 # Somebody may have renewed it by hand, or the node may have got only the later one.

@@ -1,8 +1,8 @@
 # shellcheck shell=sh disable=SC2015,SC2016,SC2034,SC2154
 # ---------------------------------------------------------------- what MANIFEST says of a file besides its line
 read_marks() {
-	marks=$(awk -F '\t' '$1 == "mark" { printf " %s:%s", $2, $3 } $1 == "own" { printf " own:%s", $2 }' "$here/MANIFEST") ||
-		die "$here/MANIFEST cannot be read"
+	marks=$(awk -F '\t' '$1 == "mark" { printf " %s:%s", $2, $3 } $1 == "own" { printf " own:%s", $2 }' \
+		"$here/MANIFEST") || die "$here/MANIFEST cannot be read"
 }
 is_marked() { case "$marks " in *" $1:$2 "*) ;; *) return 1 ;; esac; } # word, path
 

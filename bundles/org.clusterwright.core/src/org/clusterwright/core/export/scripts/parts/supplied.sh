@@ -59,11 +59,16 @@ stage_supplied() {
 	settle_access supplied "$listed" "$path"
 	case $doubt in
 		absent)
-			[ -z "$only" ] || die "$root$path is for the account $reader, which does not exist; install its package first. Nothing was changed"
+			[ -z "$only" ] || die "$root$path is for the account $reader, which does not exist; install its package" \
+				"first. Nothing was changed"
 			later="$later$newline  $path: it is for the account $reader; install its package first"
 			return 1 ;;
 		exposed)
 			# Closing it could keep its server from starting, and leaving it open would give the new secret away.
-			if [ -n "$previous" ] || [ "$(sha256sum < ".$path")" = "$sum  -" ]; then warn "$(exposure "$path")"; else refuse "$(exposure "$path")"; fi ;;
+			if [ -n "$previous" ] || [ "$(sha256sum < ".$path")" = "$sum  -" ]; then
+				warn "$(exposure "$path")"
+			else
+				refuse "$(exposure "$path")"
+			fi ;;
 	esac
 }
