@@ -28,6 +28,7 @@ import org.clusterwright.core.files.OpenDirectory;
 import org.clusterwright.core.files.OutputLock;
 import org.clusterwright.core.files.TreeScan;
 import org.clusterwright.core.packing.BundledChange;
+import org.clusterwright.core.packing.SecretFiles;
 import org.clusterwright.core.packing.Shipment;
 import org.clusterwright.core.plan.ManagedFiles;
 import org.clusterwright.core.plan.NodeTree;
@@ -356,6 +357,13 @@ public final class BundleExport {
 		}
 		request.literalPasswords().filter(f -> request.seal().isEmpty()).map(f -> f.place().line()).distinct()
 				.forEach(l -> warnings.add("line " + l + " of the design has a plain-text password, which ends up in the bundles; use a secret instead"));
+		List<String> open = request.seal().isPresent() ? List.of()
+				: trees().stream().flatMap(tree -> ManagedFiles.in(tree, contents.cluster()).stream())
+						.filter(SecretFiles::hasOwnLiteral).map(file -> file.path().text()).distinct().toList();
+		if (!open.isEmpty()) {
+			warnings.add("the keys and passwords in these files are in the bundles in plain text: "
+					+ String.join(", ", open) + ". Use secrets instead, or seal the bundles (--with-secrets)");
+		}
 		if (!contents.missingSecrets().isEmpty()) {
 			warnings.add(SecretSeal.FILE + " lacks values that the bundles need: "
 					+ String.join(", ", contents.missingSecrets()) + ". Add them to the secrets file and export again");

@@ -21,7 +21,12 @@ public final class SecretFiles {
 	public static boolean isSecret(NativeFile file) {
 		boolean isDeclared = file.access().mode().filter(mode -> (mode & OTHERS) == 0).isPresent()
 				&& file.secrets().isEmpty();
-		return isDeclared || file.isWithheld() || file.content().spans().stream()
+		return isDeclared || file.isWithheld() || hasOwnLiteral(file);
+	}
+
+	/** Whether the text that the design gives it has one for sure. */
+	public static boolean hasOwnLiteral(NativeFile file) {
+		return file.content().spans().stream()
 				.anyMatch(span -> span.origin().element() instanceof Raw raw && RawSecrets.holdsLiteral(raw));
 	}
 

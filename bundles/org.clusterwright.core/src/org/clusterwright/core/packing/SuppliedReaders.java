@@ -2,7 +2,6 @@ package org.clusterwright.core.packing;
 
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 
 import org.clusterwright.model.agents.NeededPath;
@@ -22,7 +21,6 @@ public final class SuppliedReaders {
 	/** As for a container, whose image chooses the account. */
 	public static final String UNKNOWN = "?";
 	private static final String ROOT = "root";
-	private static final String UNITS = "/etc/systemd/";
 
 	private SuppliedReaders() {
 	}
@@ -49,19 +47,11 @@ public final class SuppliedReaders {
 		if (isNamedBy(needed, files, "EnvironmentFile")) {
 			return ROOT;
 		}
-		Optional<Effective<String>> ofUnit = files.values(List.of("User")).stream()
-				.filter(user -> fileOf(user).startsWith(UNITS)).findFirst();
-		Optional<String> named = server.parameter("user").or(() -> server.parameter("pgdba"));
-		// Without an instance, a version, or the ending of Debian's units.
-		String type = server.type().replaceFirst("(-server|-[0-9.]+)?(@.*|\\.service)?$", "");
-		String account = ofUnit.isPresent() ? ofUnit.get().value().strip() : switch (type) {
+		String account = files.account().orElseGet(() -> switch (server.type().replaceFirst("@.*", "")) {
 			case "nginx", "apache", "apache2", "httpd" -> ofWebServer(cluster, needed, files);
 			case "haproxy" -> ROOT;
-			case "mysql", "mysqld", "mariadb", "galera" -> named.orElse("mysql");
-			case "pgsql", "pgsqlms", "postgresql" -> named.orElse("postgres");
-			case "redis", "valkey" -> named.orElse(type);
-			default -> named.orElseGet(() -> ofOtherUnit(files));
-		};
+			default -> ofOtherUnit(files);
+		});
 		return account.matches("[A-Za-z_][\\w.-]*") ? account : UNKNOWN;
 	}
 

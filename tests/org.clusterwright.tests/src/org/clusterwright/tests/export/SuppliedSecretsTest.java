@@ -134,7 +134,7 @@ class SuppliedSecretsTest {
 		String file = WEB + "raw /etc/shop.conf at file %s '''\n%s\n'''";
 		export(file.formatted("", "port=1"));
 		site.shell(INSTALL + "; cp -r out first");
-		export(file.formatted("", "password=Own4711word"));
+		assertTrue(export(file.formatted("", "password=Own4711word")).contains("in plain text: /etc/shop.conf"));
 		site.shell(INSTALL);
 		assertEquals("600 root:root", rights("/etc/shop.conf"));
 		site.shell(INSTALL.replace("out/", "first/") + " --older");
@@ -219,6 +219,19 @@ class SuppliedSecretsTest {
 		String first = INSTALL.replace("out/", "first/");
 		assertFails(first, "    /etc/shop.conf\n    /etc/site/half\n    /etc/site/public\n");
 		site.shell(VERIFY + "; " + first + " --older; echo >> tree/etc/site/half; " + first);
+	}
+
+	@Test
+	void aChangeThatTheNodeHasSkippedDoesNotUndoTheNextOne() throws IOException {
+		String file = WEB + "raw /etc/shop.conf at file '''\nport=%d\n'''";
+		export(file.formatted(1));
+		site.shell(INSTALL);
+		export(file.formatted(2));
+		site.shell("cp -r out skipped; cp a.cluster old.cluster");
+		export(file.formatted(3), "--since", root + "/old.cluster");
+		site.shell(INSTALL);
+		assertFails(INSTALL.replace("out/", "skipped/"), "newer versions of these files");
+		site.shell(INSTALL.replace("n1/", "n1/back/") + "; grep =2 tree/etc/shop.conf; " + INSTALL);
 	}
 
 	@Test

@@ -44,7 +44,7 @@ Installs this bundle on the node it was exported for. Running it again changes n
   --force-os         install even though this machine does not run $system
   --secrets FILE     read secrets from NAME=VALUE lines; you must own FILE and its mode must be 0600; FILE.gpg is decrypted with gpg -d
                      and - is standard input
-  --root DIR         install into DIR instead of this machine, without checking the host or its services; without --secrets,
+  --root DIR         install into DIR instead of this machine, without asking or checking the host or its services; without --secrets,
                      cluster.conf keeps its @SECRET(NAME)@ placeholders, and other files with secrets are left for later
 Files that did not come from a bundle, or were edited since, are listed before they are replaced. Everything replaced is backed up in
 /var/lib/clusterwright/CLUSTER/DATE; rollback.sh restores it. verify.sh checks the installation.
@@ -339,7 +339,7 @@ back_up() {
 		new_set 2> "$work/error" || no_backup
 		printf '' > "$work/journal"
 		say "$(! is_way_back || printf 'undone ')$(bundle_mark)" > "$set/bundle" 2> "$work/error" || no_backup
-		manifest_value config_version > "$set/version" 2> "$work/error" || no_backup
+		{ manifest_value config_version > "$set/version" && passed_files > "$set/passed"; } 2> "$work/error" || no_backup
 	else
 		cp "$set/journal" "$work/journal" 2> "$work/error" || no_backup
 	fi

@@ -9,6 +9,7 @@ pass == 1 && $1 == "file" && $3 != $4 {
 	came[$6, $4]
 	last[$6] = $4
 }
+pass == 1 && $1 == "passed" && mark != own { replaced[$3, $2] = version; came[$3, $2] }
 pass == 2 && $8 != "-" && $8 != $9 && last[$5] != $9 && ($5, $9) in replaced {
 	by = replaced[$5, $9]
 	# A design with a higher version may well return to an earlier setting. One with a lower version is refused by that
@@ -23,12 +24,21 @@ superseded() {
 		[ -f "$backup/journal" ] || continue
 		set -- "$@" "mark=$(cat "$backup/bundle" 2> /dev/null)" "version=$(cat "$backup/version" 2> /dev/null)" \
 			".${backup#"$root"}/journal"
+		[ ! -f "$backup/passed" ] || set -- "$@" ".${backup#"$root"}/passed"
 	done
 	# Apply has the cluster's history, and asks for a consent of its own.
 	judges=1
 	[ -z "${CLUSTERWRIGHT_UNATTENDED-}" ] || judges=0
 	awk -F '\t' -v own="$(bundle_mark)" -v there="$there_version" -v next_version="$next" \
 		-v judges_generated="$judges" "$superseded_program" "$@" pass=2 "$work/changes"
+}
+
+# Prints the files that this change was made to replace. The node may have skipped the bundle that has them.
+passed_files() {
+	[ -f "$here/back/MANIFEST" ] && ! is_way_back || return 0
+	awk -F '\t' -v OFS='\t' 'pass == 1 { sum[$5] = $9; next }
+		$1 == "file" && $5 in sum && sum[$5] != $2 { print "passed", $2, $5 }' \
+		pass=1 "$work/changes" pass=2 "$here/back/MANIFEST"
 }
 
 # Somebody may have renewed it by hand, or the node may have got only the later one.

@@ -55,5 +55,5 @@ check_pairs() {
 		}' pass=1 "$work/halves" pass=2 "$work/others") || die "$work cannot be read. Nothing was changed"
 	[ -z "$parted" ] || refuse "a key and its certificate must be replaced together:
 $parted
-  Put both into the folder, and export again"
+  Name both with --only; if the bundle lacks one, put it into the folder and export again"
 }
