@@ -65,7 +65,7 @@ public final class ChangeCommands implements Extension {
 				ClusterChanges.withVersion(earlier.text(), design.cluster().version().value() + 1))).orElseThrow();
 		ChangePlan wayBack = plan.obstacles().isEmpty() ? offline(design, back, true) : plan;
 		List<String> obstacles = new ArrayList<>();
-		later.errorsBeyond(earlier).stream().limit(1).map(FoundDesign::refusalOf).forEach(obstacles::add);
+		later.errorsBeyond(earlier).stream().map(FoundDesign::refusalOf).forEach(obstacles::add);
 		obstacles.addAll(plan.obstacles());
 		return new ChangeProcedure(BundledChange.scripted(new EarlierVersion(back.parsed(), back.plan()),
 				packing -> new ProcedureDocument(old, design, packing).scripted(plan, Optional.of(wayBack))),

@@ -93,6 +93,7 @@ public final class ChangePlanner {
 		storage.check();
 		sbd.check(corosync);
 		new FirewallSteps(draft).check();
+		new FileSteps(draft).refuseNewExposure();
 		new MissingParts(draft).refuseFullStop();
 		boolean isPossible = !draft.isRefused();
 		// The steps are worth reading while a repository or a module is still missing.

@@ -8,6 +8,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 
 import org.clusterwright.apply.cib.CibElement;
+import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.state.NodeState;
 import org.clusterwright.apply.state.Skip;
 import org.clusterwright.apply.step.Draft;
@@ -20,6 +21,8 @@ import org.clusterwright.formats.Procedure;
 import org.clusterwright.formats.setup.RepositoryFiles;
 import org.clusterwright.model.cib.CibOwnership;
 import org.clusterwright.model.effective.BootServices;
+import org.clusterwright.model.findings.Code;
+import org.clusterwright.model.findings.Finding;
 import org.clusterwright.model.repository.VendorRepository;
 import org.clusterwright.model.text.WordList;
 
@@ -40,6 +43,17 @@ final class FileSteps {
 
 	List<FileChange> takeFilesReadAtBoot() {
 		return draft.take(file -> isReadAtBoot(file) || file.kind() == FileKind.SBD);
+	}
+
+	/** A cluster may keep a secret that others can read, but a change of that file may put a new one there. */
+	void refuseNewExposure() {
+		for (Finding finding : draft.isRollback() ? List.<Finding>of() : draft.design().parsed().findings()) {
+			if (finding.code() == Code.SECRET_READABLE && finding.isError()
+					&& !draft.files(file -> file.path().equals(finding.args().getFirst()) && file.before().isPresent()
+							&& !file.before().equals(file.after())).isEmpty()) {
+				draft.refuse(RefusalCode.DESIGN, finding.message() + ". Correct that before you change the file.");
+			}
+		}
 	}
 
 	/** Old files go in the same step: apt refuses a repository that is listed twice with different key files. */

@@ -30,6 +30,9 @@ final class EarlierDesign {
 				.orElseThrow(() -> new UsageException(OPTION + " is not available in this installation"))
 				.changeProcedure(language, earlier, design);
 		procedure.obstacles().forEach(streams::complain);
+		if (procedure.obstacles().isEmpty() && design.hasErrors()) {
+			streams.note("the earlier design has the same errors, so they do not stop this change");
+		}
 		return Optional.of(procedure);
 	}
 }

@@ -117,6 +117,9 @@ final class Export implements Verb {
 		if (plan.isEmpty() || report.hasMistakes() || incomplete.isPresent()) {
 			incomplete.ifPresent(why -> streams.complain(why + " " + NODE + " exports the nodes that are complete."));
 			print(report, Optional.empty(), arguments, streams);
+			if (plan.isEmpty() && planned.design().hasErrors() && !planned.design().hasMistakes()) {
+				streams.note("nothing was written; if the cluster has these errors already, name its design with --since");
+			}
 			return FINDINGS;
 		}
 		Optional<ChangeProcedure> change = EarlierDesign.procedure(arguments, planned.design(), language.get(), streams);

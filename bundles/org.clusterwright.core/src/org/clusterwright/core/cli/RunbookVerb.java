@@ -69,7 +69,7 @@ final class RunbookVerb implements Verb {
 		Optional<Path> file = arguments.file();
 		String format = arguments.format(FORMATS);
 		DesignInput source = DesignInput.read(arguments.operands().get(0), streams);
-		PlannedDesign planned = PlannedDesign.of(source, language.get(), EarlierDesign.isGiven(arguments));
+		PlannedDesign planned = PlannedDesign.of(source, language.get(), true);
 		Optional<Plan> plan = planned.planOrErrors(source, streams);
 		if (plan.isEmpty()) {
 			return FINDINGS;
@@ -83,6 +83,7 @@ final class RunbookVerb implements Verb {
 				? Manuals.testPlan(cluster, plan.get()) : Manuals.runbook(cluster, plan.get(), Optional.empty()));
 		byte[] text = (format.equals("html") ? document.html() : document.markdown()).getBytes(StandardCharsets.UTF_8);
 		source.deliver(text, file, streams);
-		return OK;
+		// A cluster that has a danger needs its runbook for emergencies.
+		return change.isEmpty() && planned.design().hasErrors() ? FINDINGS : OK;
 	}
 }

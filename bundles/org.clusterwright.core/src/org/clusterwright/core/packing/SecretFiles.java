@@ -48,7 +48,7 @@ public final class SecretFiles {
 		for (TracedSpan span : file.content().spans()) {
 			if (span.origin() instanceof Origin.Set && !(span.origin().element() instanceof Raw)) {
 				String value = file.content().text().substring(span.start(), span.end());
-				if (value.contains(" ") || value.contains("@") || value.contains("=")) {
+				if (value.contains(" ") || value.contains("@") || value.contains("=") || value.contains("://")) {
 					values.append(value).append('\n');
 				}
 			}

@@ -23,6 +23,7 @@ import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.FileAccess;
 import org.clusterwright.model.effective.Origin;
 import org.clusterwright.model.effective.Settings;
+import org.clusterwright.model.effective.SetupClause;
 import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.effective.WholeTexts;
 import org.clusterwright.model.findings.Arg;
@@ -159,7 +160,7 @@ public class RawChecks extends DslChecks {
 	}
 
 	private void value(EObject parameter, String key, List<Value> values, EStructuralFeature place) {
-		if (key != null) {
+		if (key != null && !SetupClause.KEYS.contains(key)) {
 			String text = values.size() == 1 ? Settings.text(values.get(0)) : values.stream().map(Settings::text).collect(Collectors.joining(" "));
 			effective(parameter).files().rootCommand(parameter.eContainer(), key, text).ifPresent(c -> report(Code.RUN_BY_ROOT, parameter, place,
 					key.equals(CheckCommand.KEY) ? shown(CheckCommand.shown(c)) : command(c)));

@@ -73,6 +73,11 @@ public final class CibResource {
 		return all().filter(CibResource::isPrimitive).toList();
 	}
 
+	/** Whether its target-role, or one that it inherits, is Stopped. */
+	public boolean isDisabled() {
+		return meta("target-role").filter("Stopped"::equalsIgnoreCase).isPresent();
+	}
+
 	public boolean isPrimitive() {
 		return element.tag().equals("primitive");
 	}

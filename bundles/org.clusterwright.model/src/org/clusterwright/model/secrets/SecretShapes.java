@@ -63,6 +63,10 @@ final class SecretShapes {
 			new Shape("(?m)^[\\w.@-]++:" + MIXED + "(?![/$])(?<value>[^\\s:;]{6,}+)$", FIELDS),
 			new Shape("(?m)^\"[\\w.@-]++\" ++\"(?<value>[^\"\\s]++)\"" + END, " \""),
 			new Shape("\\A\\s*+" + MIXED + "(?<value>[^\\s/=:@<#]{8,}+)\\s*+\\z", ONE_WORD),
+			// The header that a proxy sends, a chat's webhook, and the arguments of MySQL's clients.
+			new Shape("Authorization:?[ \\t]++[\"']?(?:Basic|Bearer) ++(?<value>[\\w+/=.~-]{8,}+)", "Authorization"),
+			new Shape("(?:hooks\\.slack\\.com/\\w++|/api/webhooks|/webhookb2|/hooks)/(?<value>[\\w/@-]{16,}+)", "hook"),
+			new Shape("(?<![\\w-])-u ?[\\w.-]++ ++-p(?<value>[^\\s\"'$@-][^\\s\"']*+)", " -p"),
 			// netrc, Redis's users, tgt's CHAP, Monit, SNMP's users, and the keys of NTP.
 			new Shape("\\blogin[ \\t]++\\S++[ \\t]++password[ \\t]++(?<value>\\S++)", "login"),
 			new Shape("(?m)(?:^[ \\t]*+user \\S++|\\G(?!\\A))(?: ++[^\\s>]\\S*+){0,20}+ ++>(?<value>\\S++)", " >"),

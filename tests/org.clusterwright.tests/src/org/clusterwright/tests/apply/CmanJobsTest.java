@@ -35,9 +35,11 @@ class CmanJobsTest {
 		cluster = new OperatedCluster(DESIGN, "", directory);
 		cluster.down.add(LOST);
 		// With these, no packet goes to the design's addresses.
-		for (String program : List.of("getent", "ping", "ip", "bash")) {
+		for (String program : List.of("getent", "ping")) {
 			cluster.program(program, "exit 1");
 		}
+		cluster.program("ip", "exit 0");
+		cluster.program("bash", "[ \"$2\" = : ]");
 		// A job runs its commands in another directory.
 		String enter = "cd \"${0%/bin/*}\" || exit; ";
 		cluster.program("fence_node", enter + "echo \"$NODE fence_node $*\" >> calls");

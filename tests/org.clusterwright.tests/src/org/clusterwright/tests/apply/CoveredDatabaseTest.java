@@ -63,7 +63,8 @@ class CoveredDatabaseTest {
 					.formatted(agent));
 		}
 		cluster.reply("copy\" look ", 0, seen);
-		ChangePlan plan = cluster.changes.plan(SimulatedCluster.design(design), RecordedCluster.NEW_SECRETS, 0).plan();
+		// Most of these designs have a danger too. The guard is for the clusters that validation cannot judge.
+		ChangePlan plan = cluster.planOrRefusal(SimulatedCluster.design(design), RecordedCluster.NEW_SECRETS).plan();
 		warnings = plan.warnings();
 		return plan.obstacles();
 	}

@@ -83,7 +83,9 @@ class KnownDangerTest {
 		String unrelated = write("unrelated", UNRELATED);
 		String site = directory.resolve("site").toString();
 		Cli.run("generate", dangerous, "-o", site).assertExit(1);
-		Cli.run("export", dangerous, "-o", site).assertExit(1);
+		assertTrue(Cli.run("export", dangerous, "-o", site).assertExit(1).err().contains("--since"));
+		assertTrue(Cli.run("runbook", dangerous).assertExit(1).out().contains("When something is wrong"));
+		Cli.run("export", dangerous, "--since", dangerous, "-o", site + "-again").assertExit(0);
 		assertTrue(Cli.run("export", unrelated, "--since", safe, "-o", site).assertExit(1).err().contains(REFUSAL));
 		assertTrue(Cli.run("runbook", unrelated, "--since", safe).assertExit(1).err().contains(REFUSAL));
 		assertFalse(Files.exists(Path.of(site)));
@@ -91,6 +93,17 @@ class KnownDangerTest {
 		Cli.run("collect", unrelated, "--since", dangerous, "--list").assertExit(0);
 		Cli.run("export", unrelated, "--since", dangerous, "-o", site).assertExit(0);
 		assertTrue(Cli.run("show", dangerous, "/etc/pacemaker/cib.xml").assertExit(1).out().contains("nfs-state"));
+	}
+
+	@Test
+	void aSecretThatOthersCanReadIsNotRenewed() throws IOException {
+		String open = SAFE.replace("    silence {", "raw /etc/shop/a at file mode 0644 \"password = old\" silence {");
+		String old = write("old", open);
+		Cli.run("runbook", write("other", open.replace("rw,sync", "ro,sync")), "--since", old).assertExit(0);
+		String renewed = open.replace("= old", "= new");
+		assertTrue(Cli.run("runbook", write("new", renewed), "--since", old).assertExit(1).err()
+				.contains("before you change the file"));
+		Cli.run("runbook", write("closed", renewed.replace("0644", "0600")), "--since", old).assertExit(0);
 	}
 
 	private String write(String name, String text) throws IOException {

@@ -42,6 +42,8 @@ class SecretContentTest {
 			"DATABASE_URL=postgres://shop:Zqword@db/shop", "machine example.org login ann password Zqword",
 			"primary_conninfo = 'host=db password=Zqword'", "{\"password\": \"Zqword\"}", "bindpw Zqword",
 			"  incominguser ann Zqword", "createUser ann SHA Zqone AES Zqtwo", "rocommunity Zqword",
+			"proxy_set_header Authorization \"Basic ZqWFubjp3b3Jk\";", "options=\"-uroot -pZqword\"",
+			"https://hooks.slack.com/services/T000/B000/Zqword1234",
 			"auth_pass Zqword", "#DBPassword=Zqword77", "define('DB_PASSWORD', 'Zqword');", "db:\n  password: Zqword");
 	private static final List<String> HARMLESS = List.of("", armored("CERTIFICATE", ""), armored("PUBLIC KEY", ""),
 			armored("PGP PUBLIC KEY BLOCK", "\n"), "ssh-ed25519 " + BODY + " ann@desk", "mail.example.org\n",

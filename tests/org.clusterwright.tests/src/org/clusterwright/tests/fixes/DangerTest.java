@@ -59,6 +59,7 @@ class DangerTest {
 	void aStatementCoversOnlyItsOwnServiceAndPath() {
 		String shared = DangerCases.DATABASE.replace("service db {", "service db { shared-path /var/lib");
 		assertEquals(List.of(), severities(shared, Code.DATA_STAYS_BEHIND));
+		assertEquals(List.of(), severities(shared, Code.RUN_BY_ROOT));
 		assertEquals(List.of(Severity.ERROR),
 				severities(shared.replace("/var/lib", "/var/lib/my"), Code.DATA_STAYS_BEHIND));
 		assertEquals(List.of(Severity.ERROR),

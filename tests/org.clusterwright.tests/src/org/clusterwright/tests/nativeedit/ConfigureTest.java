@@ -62,7 +62,7 @@ class ConfigureTest {
 		"cib { order o { first vm1  then vm2  kind Sometimes } }|CONFIG_INVALID",
 		"samba { }|UNKNOWN_SECTION" })
 	void overridesAreChecked(String block, Code error) {
-		assertEquals(Stream.ofNullable(error).toList(), Designs.LANGUAGE.validate(with(block)).findings().stream().filter(Finding::isError).map(Finding::code).distinct().toList());
+		assertEquals(Stream.ofNullable(error).toList(), Designs.LANGUAGE.validate(with(block)).findings().stream().filter(Finding::isMistake).map(Finding::code).distinct().toList());
 	}
 
 	@Test

@@ -121,9 +121,8 @@ class ApplicationsTest {
 
 	@Test
 	void streamingReplicationIsRealIfTheBundleConfiguresIt() throws IOException {
-		String design = Designs.read("testdata/workloads/replicated-postgresql.cluster");
-		assertStandIn(design, PGSQL, "its service lists no clients");
-		String withClients = changed(design, "service db per node {", "service db per node { clients 10.40.8.0/24");
+		String withClients = Designs.read("testdata/workloads/replicated-postgresql.cluster");
+		assertStandIn(withClients.replaceAll("(?m)^ +clients .*\n", ""), PGSQL, "its service lists no clients");
 		assertReal(withClients, PGSQL);
 		assertHas(plan(withClients).aboutApplications().getFirst(), "except by PostgreSQL's own replication");
 		PracticePlan proved = Subject.of(Designs.LANGUAGE.parse(withClients), Designs.LANGUAGE).practice()

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import org.clusterwright.core.diagram.Scene;
@@ -73,10 +74,14 @@ class DiagramEditsTest {
 			step(group + " Clustered", "Add/Guest");
 		}
 		assertTrue(dialogs <= MOST_DIALOGS, dialogs + " dialogs");
+		// Each guest gets a random UUID and MAC address.
+		Pattern identity = Pattern.compile("(?m)^ +uuid \\S+\n|(?<=bridge vbr0) mac 52:54:00:\\S+");
+		assertEquals(8, identity.matcher(editor.document().get()).results().count());
+		String grown = identity.matcher(editor.document().get()).replaceAll("");
 		if (Boolean.getBoolean("golden.update")) {
-			Files.writeString(GROWN, editor.document().get());
+			Files.writeString(GROWN, grown);
 		}
-		assertEquals(Files.readString(GROWN), editor.document().get());
+		assertEquals(Files.readString(GROWN), grown);
 		assertEquals(List.of(), PracticePlan.of(DesignServices.language().validate(Files.readString(GROWN)))
 				.unsimulated());
 	}

@@ -65,8 +65,7 @@ public class DebianChecks extends DslChecks {
 		for (CibResource resource : CibTree.graph(effective(design)).resources()) {
 			String unit = resource.isPrimitive() ? resource.needs().type() : "";
 			if (resource.agent().matches("(systemd|service):.*") && !real.getOrDefault(unit, "").isEmpty()) {
-				boolean isStopped = resource.meta("target-role").filter("Stopped"::equalsIgnoreCase).isPresent();
-				reportOrigin(Code.UNIT_RUNS_NOTHING, isStopped ? Severity.WARNING : Severity.ERROR, resource.element().origin(), unit, debian.title(), real.get(unit),
+				reportOrigin(Code.UNIT_RUNS_NOTHING, resource.isDisabled() ? Severity.WARNING : Severity.ERROR, resource.element().origin(), unit, debian.title(), real.get(unit),
 						FixArg.of("old", List.of(resource.agent())), CibRepair.stop(resource),
 						FixArg.of("instead", unit.equals("openvpn") ? List.of() : List.of("systemd:" + real.get(unit))));
 			}

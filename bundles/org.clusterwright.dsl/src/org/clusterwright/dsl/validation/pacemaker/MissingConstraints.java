@@ -98,7 +98,8 @@ final class MissingConstraints {
 		if (!told.add(pair(user, provider))) {
 			return;
 		}
-		Severity severity = use.evidence() == StorageUses.Evidence.CERTAIN ? Severity.ERROR : Severity.WARNING;
+		Severity severity = use.evidence() == StorageUses.Evidence.CERTAIN && !user.isDisabled() ? Severity.ERROR
+				: Severity.WARNING;
 		if (user.top() == provider.top()) {
 			List<Object> args = new ArrayList<>(List.of(user.id(), provider.id(), use.what().value()));
 			args.addAll(CibRepair.behind(user, provider));

@@ -50,7 +50,7 @@ public class ResultChecks extends DslChecks {
 
 	/** Reports a danger that lies in starting a resource. While that is disabled, it is only a warning. */
 	void unlessStopped(Code code, CibResource resource, Origin origin, Object... args) {
-		if (resource.meta("target-role").filter("Stopped"::equalsIgnoreCase).isPresent()) {
+		if (resource.isDisabled()) {
 			at(code, Severity.WARNING, origin, args);
 		} else {
 			at(code, Severity.ERROR, origin,

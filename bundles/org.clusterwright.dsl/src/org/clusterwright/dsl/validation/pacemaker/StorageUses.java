@@ -43,6 +43,9 @@ final class StorageUses {
 
 	private static final Pattern BY_RESOURCE = Pattern.compile("/dev/drbd/by-res/([^/]+).*");
 	private static final Pattern MAPPED_VOLUME = Pattern.compile("/dev/mapper/((?:[^-]|--)++)-(.+)");
+	/** PostgreSQL's home also holds backups and other versions. */
+	private static final Pattern BESIDE_INSTANCES = Pattern
+			.compile("/var/lib/(?:postgresql|pgsql)/(?!(?:\\d+/)?(?:main|data)(?:/|$)|\\d+$).+");
 	private static final Pattern VOLUME = Pattern.compile("/dev/([^/]+)/([^/]+)");
 
 	private final EffectiveCluster cluster;
@@ -148,6 +151,7 @@ final class StorageUses {
 				&& group.subList(0, group.indexOf(user)).stream().noneMatch(mounts::contains)) {
 			return;
 		}
+		boolean isSet = user.needs().dataDirectories().stream().anyMatch(Effective::isSet);
 		boolean isLastServer = group.stream().skip(group.indexOf(user) + 1L)
 				.noneMatch(later -> Purpose.of(later) == Purpose.SERVER);
 		for (CibResource mount : mounts) {
@@ -158,7 +162,8 @@ final class StorageUses {
 			if (holdsIt || isBeside && isLastServer || data.stream().anyMatch(
 					directory -> (path + "/").startsWith(directory) || isBeside && directory.startsWith(path + "/"))) {
 				use(user, new Effective<>(path, user.element().origin()), providersOf(places.mountsOf(path)),
-						holdsIt || data.stream().anyMatch((path + "/")::startsWith) && isOnlyDatabase(user));
+						holdsIt || data.stream().anyMatch((path + "/")::startsWith) && isOnlyDatabase(user)
+								&& (isSet || !BESIDE_INSTANCES.matcher(path).matches()));
 			}
 		}
 	}
