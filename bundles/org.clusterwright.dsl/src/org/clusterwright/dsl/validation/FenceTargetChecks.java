@@ -8,7 +8,6 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-import org.clusterwright.dsl.validation.pacemaker.CibRepair;
 import org.clusterwright.model.catalog.FenceAgent;
 import org.clusterwright.model.catalog.ManagedPart;
 import org.clusterwright.model.cib.CibStatements;

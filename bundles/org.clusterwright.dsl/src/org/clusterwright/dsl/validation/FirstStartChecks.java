@@ -3,7 +3,6 @@ package org.clusterwright.dsl.validation;
 import java.util.List;
 import java.util.stream.Stream;
 
-import org.clusterwright.dsl.validation.pacemaker.CibRepair;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.DesignPackage.Literals;
 import org.clusterwright.model.effective.Effective;

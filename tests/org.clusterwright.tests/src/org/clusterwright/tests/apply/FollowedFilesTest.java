@@ -2,6 +2,7 @@ package org.clusterwright.tests.apply;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -12,6 +13,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 import org.clusterwright.apply.nodes.AdvisedOption;
+import org.clusterwright.apply.nodes.Refusal;
 import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.state.Skip;
 import org.clusterwright.apply.step.ChangePlan;
@@ -96,7 +98,9 @@ class FollowedFilesTest {
 
 	@Test
 	void aMountPointMovesOnlyWithThePathsOfItsServers() throws IOException {
-		assertLeavesFiles(plan(built(), RecordedCluster.TEXT.replace("mountpoint /srv/nfs", "mountpoint /srv/new")));
+		String moved = RecordedCluster.TEXT.replace("mountpoint /srv/nfs", "mountpoint /srv/new");
+		assertThrows(Refusal.class, () -> plan(built(), moved));
+		assertLeavesFiles(plan(built(), moved.replace("start drbd files", "shared-path /srv/nfs  start drbd files")));
 		assertEquals(List.of(), plan(built(), RecordedCluster.TEXT.replace("/srv/nfs", "/srv/new")).obstacles());
 	}
 

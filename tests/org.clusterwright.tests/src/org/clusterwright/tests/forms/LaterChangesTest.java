@@ -70,11 +70,16 @@ class LaterChangesTest {
 	}
 
 	private static GuidedEdit remove(String text, String name, Map<String, String> answers) {
+		GuidedEdit edit = removeDespiteErrors(text, name, answers);
+		assertEquals(List.of(), edit.errors(), edit.text());
+		return edit;
+	}
+
+	private static GuidedEdit removeDespiteErrors(String text, String name, Map<String, String> answers) {
 		GuidedEdit edit = GuidedEdit.of(Designs.LANGUAGE, text, answers, (cluster, decisions) -> Removal.remove(
 				EcoreUtil2.eAllContentsAsList(cluster).stream().filter(element -> element instanceof Named
 						&& ElementNames.of(element).equals(name)).findFirst().orElseThrow(), decisions));
 		assertInstanceOf(EditResult.Edited.class, edit.result());
-		assertEquals(List.of(), edit.errors(), edit.text());
 		return edit;
 	}
 
@@ -194,7 +199,11 @@ class LaterChangesTest {
 	@Test
 	void aDrbdResourceNamesItsService() {
 		assertEquals(List.of("service db"), remove(TWO, "DRBD resource db", Map.of()).gone());
-		String kept = remove(TWO, "disk sdb", Map.of("service db", "Keep the service, without this storage")).text();
+		GuidedEdit bare = removeDespiteErrors(TWO, "disk sdb",
+				Map.of("service db", "Keep the service, without this storage"));
+		assertEquals(1, bare.errors().size());
+		assertTrue(bare.errors().getFirst().contains("is not on a file system that moves with 'db'"));
+		String kept = bare.text();
 		assertTrue(kept.contains("\n        start ip 192") && !kept.contains("db_fs"), kept);
 	}
 

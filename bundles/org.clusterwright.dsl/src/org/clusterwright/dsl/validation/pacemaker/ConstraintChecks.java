@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import org.clusterwright.dsl.validation.CibRepair;
 import org.clusterwright.dsl.validation.ForStack;
 import org.clusterwright.dsl.validation.Wording;
 import org.clusterwright.model.catalog.StackFamily;

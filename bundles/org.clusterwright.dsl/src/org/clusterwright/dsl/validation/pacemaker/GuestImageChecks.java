@@ -3,6 +3,7 @@ package org.clusterwright.dsl.validation.pacemaker;
 import java.util.ArrayList;
 import java.util.List;
 
+import org.clusterwright.dsl.validation.CibRepair;
 import org.clusterwright.dsl.validation.ForStack;
 import org.clusterwright.model.catalog.StackFamily;
 import org.clusterwright.model.constraints.CibResource;

@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
+import org.clusterwright.dsl.validation.CibRepair;
 import org.clusterwright.dsl.validation.DslChecks;
 import org.clusterwright.model.cib.CibStatements;
 import org.clusterwright.model.config.ConfigElement;

@@ -10,6 +10,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
+import org.clusterwright.dsl.validation.CibRepair;
 import org.clusterwright.dsl.validation.FenceSwitches;
 import org.clusterwright.dsl.validation.ForStack;
 import org.clusterwright.dsl.validation.Wording;

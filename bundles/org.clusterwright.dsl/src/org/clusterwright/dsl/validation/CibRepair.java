@@ -1,4 +1,4 @@
-package org.clusterwright.dsl.validation.pacemaker;
+package org.clusterwright.dsl.validation;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -28,16 +28,16 @@ public final class CibRepair {
 	}
 
 	/** Sets an attribute of a constraint. One with sets has it elsewhere, so there is no fix for that. */
-	static FixArg attribute(ConfigElement constraint, String name, String value) {
+	public static FixArg attribute(ConfigElement constraint, String name, String value) {
 		return FixArg.of("set", constraint.child("resource_set").isPresent() ? List.of()
 				: List.of(constraint.tag().replace("rsc_", ""), constraint.id(), name, value));
 	}
 
-	static FixArg colocation(CibResource dependent, CibResource primary, boolean promoted) {
+	public static FixArg colocation(CibResource dependent, CibResource primary, boolean promoted) {
 		return FixArg.of("colocation", List.of(dependent.id(), primary.id(), promoted));
 	}
 
-	static FixArg order(CibResource first, CibResource then, boolean promoted) {
+	public static FixArg order(CibResource first, CibResource then, boolean promoted) {
 		return FixArg.of("order", List.of(first.id(), then.id(), promoted));
 	}
 
@@ -47,7 +47,7 @@ public final class CibRepair {
 	}
 
 	/** Puts a member of a group behind another, which for a service means inside it. */
-	static List<FixArg> behind(CibResource member, CibResource provider) {
+	public static List<FixArg> behind(CibResource member, CibResource provider) {
 		if (member.element().origin().element() instanceof ServiceResource late
 				&& provider.element().origin().element() instanceof ServiceResource early) {
 			return List.of(FixArg.of("types", List.of(early.getType(), late.getType())),
@@ -57,7 +57,7 @@ public final class CibRepair {
 	}
 
 	/** Where no fix is safe. */
-	static FixArg none() {
+	public static FixArg none() {
 		return FixArg.of("set", List.of());
 	}
 
