@@ -45,7 +45,7 @@ public final class FoundDesign {
 		boolean isSurveyed = inputs.state().without().containsAll(inputs.state().unreachable().keySet());
 		if (parsed.hasErrors() && isSurveyed && found.filter(hasItsErrors)
 				.filter(same -> same.cluster().unmanaged().equals(inputs.design().cluster().unmanaged())).isEmpty()) {
-			Finding error = found.map(other -> parsed.errorsBeyond(other.parsed())).stream()
+			Finding error = found.or(inputs::previous).map(other -> parsed.errorsBeyond(other.parsed())).stream()
 					.flatMap(List::stream).findFirst()
 					.orElseGet(() -> parsed.findings().stream().filter(Finding::isError).findFirst().orElseThrow());
 			throw new Refusal(RefusalCode.DESIGN, refusalOf(error));

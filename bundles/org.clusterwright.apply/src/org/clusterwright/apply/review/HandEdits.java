@@ -10,6 +10,7 @@ import org.clusterwright.apply.cib.CibElement;
 import org.clusterwright.apply.cib.CibSecrets;
 import org.clusterwright.apply.review.Outline.Form;
 import org.clusterwright.apply.state.Design;
+import org.clusterwright.apply.state.JournalEntry;
 import org.clusterwright.apply.state.NodeState;
 import org.clusterwright.apply.step.CorosyncSettings;
 import org.clusterwright.apply.step.Draft;
@@ -21,6 +22,7 @@ import org.clusterwright.apply.step.Review.Undone;
 import org.clusterwright.formats.NativeFile;
 import org.clusterwright.formats.cib.Cib;
 import org.clusterwright.model.effective.Secrets;
+import org.clusterwright.model.secrets.StandIns;
 
 /**
  * Finds what a plan puts back of changes that were made on the nodes: where the cluster has what none of the applied
@@ -30,10 +32,12 @@ final class HandEdits {
 	private static final int MOST_LINES = 3;
 
 	private final Draft draft;
+	private final Optional<JournalEntry> last;
 	private final Optional<CibChanges> cib;
 	private final List<Change> planned;
 
-	HandEdits(Draft draft) {
+	HandEdits(Draft draft, Optional<JournalEntry> last) {
+		this.last = last;
 		this.draft = draft;
 		cib = draft.design().software().hasCib() ? Optional.of(new CibChanges(new LiveCib(draft))) : Optional.empty();
 		planned = cib.map(CibChanges::toDesign).orElse(List.of());
@@ -57,8 +61,7 @@ final class HandEdits {
 			}
 		}
 		for (FileChange file : editedFiles(applied)) {
-			String when = draft.node(file.node()).modified(file.path()).filter(time -> time.matches("\\d{1,12}"))
-					.map(time -> Instant.ofEpochSecond(Long.parseLong(time)).toString()).orElse("");
+			String when = modified(draft.node(file.node()), file).orElse("");
 			undone.add(new Undone(Undone.Kind.FILE, (file.before().isEmpty() ? "the removal of " : "an edit of ") + file
 					+ (when.isEmpty() ? "" : ", last modified at " + when), "", when, inFile(file, applied)));
 		}
@@ -141,8 +144,30 @@ final class HandEdits {
 		return files().stream().filter(file -> {
 			NodeState node = draft.node(file.node());
 			return !bases.isEmpty() && !node.isPending(file.path()) && !node.isFromBundle(file.path())
+					&& !isAsLastApplied(file, node, bases)
 					&& bases.stream().allMatch(base -> undoesEdit(file, node, base));
 		}).toList();
+	}
+
+	/**
+	 * The journal's design does not tell what an earlier release made of its firewall, nor the secrets in its files.
+	 * Such a file is no edit if it has not been written since the last apply looked at it.
+	 */
+	private boolean isAsLastApplied(FileChange file, NodeState node, List<Design> bases) {
+		if (file.kind() != FileKind.FIREWALL && bases.stream().flatMap(base -> base.file(file.node(), file.path())
+				.stream()).noneMatch(earlier -> StandIns.areIn(earlier.content().text()))) {
+			return false;
+		}
+		Optional<String> written = modified(node, file);
+		return written.isPresent() && last
+				.filter(entry -> entry.isComplete() && entry.job().isEmpty() && entry.without().isEmpty())
+				.filter(entry -> written.get().compareTo(entry.started()) < 0).isPresent();
+	}
+
+	/** In the form of the journal's times, which sorts as text. */
+	private static Optional<String> modified(NodeState node, FileChange file) {
+		return node.modified(file.path()).filter(time -> time.matches("\\d{1,12}"))
+				.map(time -> Instant.ofEpochSecond(Long.parseLong(time)).toString());
 	}
 
 	private boolean undoesEdit(FileChange file, NodeState node, Design base) {

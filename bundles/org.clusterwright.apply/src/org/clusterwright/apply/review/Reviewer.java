@@ -75,7 +75,7 @@ public final class Reviewer {
 		Optional<JournalEntry> last = proposal.state().lastEntry();
 		List<Recorded> journal = last.filter(entry -> !edits.isEmpty() || !entry.isComplete()).isEmpty() ? List.of()
 				: Journal.recent(shells, draft.members());
-		HandEdits handEdits = new HandEdits(draft);
+		HandEdits handEdits = new HandEdits(draft, last);
 		List<Undone> undone = new ArrayList<>(handEdits.undone(applied(journal)));
 		undone.addAll(LaterApplies.undone(language, journal, design, edits, this::isOwn));
 		boolean isFirst = proposal.state().appliedDesign().isEmpty();

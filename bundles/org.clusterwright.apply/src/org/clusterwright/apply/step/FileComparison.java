@@ -171,7 +171,10 @@ public final class FileComparison {
 
 	/** A server takes a placeholder for its password, which everybody then knows. So the file needs a value. */
 	private boolean hasPlaceholder(NodeState node, NativeFile file) {
-		return isLive && node.file(Design.target(file))
+		// Those in cluster.conf are only sent to fence devices.
+		boolean isClusterConf = !design.software().hasCib()
+				&& Design.target(file).equals(design.cluster().stack().configuration().path());
+		return isLive && !isClusterConf && node.file(Design.target(file))
 				.filter(text -> !Collections.disjoint(Secrets.namesIn(text), file.secrets())).isPresent();
 	}
 

@@ -4,12 +4,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-import org.clusterwright.model.data.StrandedData;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.Service;
 import org.clusterwright.model.effective.AgentNeeds;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveService;
+import org.clusterwright.model.failure.StrandedData;
 import org.clusterwright.model.stack.Stacks;
 
 /** Where a new server needs a file system, so that its data does not stay behind in a failover. */

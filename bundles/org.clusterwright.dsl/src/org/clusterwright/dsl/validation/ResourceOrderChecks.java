@@ -9,7 +9,6 @@ import java.util.stream.Stream;
 
 import org.clusterwright.model.data.DataPlace;
 import org.clusterwright.model.data.DataPlaces;
-import org.clusterwright.model.data.StrandedData;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.DesignPackage.Literals;
 import org.clusterwright.model.design.ResourceStatement;
@@ -21,6 +20,7 @@ import org.clusterwright.model.effective.Parameter;
 import org.clusterwright.model.effective.ReplicatedResource;
 import org.clusterwright.model.effective.Services;
 import org.clusterwright.model.effective.StorageStart;
+import org.clusterwright.model.failure.StrandedData;
 import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.findings.FixArg;
 import org.clusterwright.model.findings.Severity;

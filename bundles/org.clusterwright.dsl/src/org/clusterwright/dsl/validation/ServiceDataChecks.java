@@ -4,10 +4,10 @@ import java.util.List;
 
 import org.clusterwright.model.data.DataMount;
 import org.clusterwright.model.data.DataPlaces;
-import org.clusterwright.model.data.StrandedData;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveService;
+import org.clusterwright.model.failure.StrandedData;
 import org.clusterwright.model.findings.Arg;
 import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.findings.FixArg;

@@ -13,7 +13,7 @@ import org.clusterwright.model.effective.Parameter;
 import org.clusterwright.model.effective.Statements;
 
 /** Where a service's databases keep their data if nothing says otherwise. A configuration of the user's own may. */
-final class PackagedDatabases {
+public final class PackagedDatabases {
 	private static final List<String> PLACING = List.of("pgdata", "datadir", "config-file");
 	private static final Pattern OPTION = Pattern.compile("-D|--datadir");
 	private static final Pattern FILE = Pattern.compile("my\\.cnf|mysql|mariadb|postgresql");
@@ -21,7 +21,7 @@ final class PackagedDatabases {
 	private PackagedDatabases() {
 	}
 
-	static List<Effective<String>> of(EffectiveCluster cluster, EffectiveService service) {
+	public static List<Effective<String>> of(EffectiveCluster cluster, EffectiveService service) {
 		Conventions conventions = cluster.stack().conventions();
 		String postgres = conventions.postgresql().parameters().getOrDefault("pgdata",
 				conventions.postgresql().directory() + "/data");
@@ -33,7 +33,8 @@ final class PackagedDatabases {
 		return found.isEmpty() || mayBeElsewhere(cluster, service) ? List.of() : found;
 	}
 
-	static boolean mayBeElsewhere(EffectiveCluster cluster, EffectiveService service) {
+	/** Whether a parameter or a file of the design may put the data elsewhere. */
+	public static boolean mayBeElsewhere(EffectiveCluster cluster, EffectiveService service) {
 		return service.all().stream().flatMap(used -> cluster.services().definition(used).parameters().stream())
 				.anyMatch(PackagedDatabases::places)
 				|| Statements.all(cluster.design(), Raw.class).stream()

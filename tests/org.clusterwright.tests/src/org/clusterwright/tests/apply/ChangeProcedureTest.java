@@ -128,8 +128,8 @@ class ChangeProcedureTest {
 		assertTrue(steps.getLast().notes().contains("This turns maintenance mode off again."));
 		List<String> titles = steps.stream().map(Step::title).toList();
 		assertEquals(List.of("Install packages", "Set up three", "Copy /etc/corosync/authkey", "Install files",
-				"Authenticate pcs", "Turn on maintenance mode", "Reload corosync", "Start the cluster on three",
-				"Change the cluster's resources"), titles);
+				"Reload the firewall", "Authenticate pcs", "Turn on maintenance mode", "Reload corosync",
+				"Start the cluster on three", "Change the cluster's resources"), titles);
 	}
 
 	@Test
@@ -156,7 +156,8 @@ class ChangeProcedureTest {
 		List<String> titles = plan(edited(DESIGN, "service web", THIRD), DESIGN).steps().stream().map(Step::title)
 				.toList();
 		assertEquals(List.of("Take three out of the cluster for good", "Install files", "Reload corosync",
-				"Make Pacemaker forget three.example.com", "Change the cluster's resources"), titles);
+				"Make Pacemaker forget three.example.com", "Change the cluster's resources", "Close the old ports"),
+				titles);
 	}
 
 	@Test

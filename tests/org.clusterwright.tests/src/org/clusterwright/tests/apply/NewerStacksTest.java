@@ -70,6 +70,10 @@ class NewerStacksTest {
 	@ParameterizedTest
 	@MethodSource("examples")
 	void ubuntuDoesNotRestartTheClusterAfterAnUpdate(String example) throws IOException {
+		if (example.equals("iscsi")) {
+			assertTrue(run("validate", example, "ubuntu2404").assertExit(1).out().contains(" error portblock-broken "));
+			return;
+		}
 		assertTrue(generated(example, "ubuntu2404").entrySet().stream().anyMatch(file -> file.getKey().toString()
 				.contains("/etc/needrestart/conf.d/") && file.getValue().contains("$nrconf{restart} = 'l';")));
 	}

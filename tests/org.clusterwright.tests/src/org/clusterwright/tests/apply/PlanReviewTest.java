@@ -178,6 +178,20 @@ class PlanReviewTest {
 	}
 
 	@Test
+	void theFirewallOfAnEarlierReleaseIsNobodysEdit() throws IOException {
+		String path = "/etc/nftables.conf";
+		start(TEXT);
+		record(3, "ann", "", TEXT);
+		cluster.answer("two", "file " + path,
+				design(TEXT).text("two", path).replaceFirst("saddr [0-9.]+ udp", "saddr 192.168.10.0/24 udp"));
+		// These are the day before that apply, and the day after it.
+		cluster.answer("two", "modes", "644 1772445600 " + path + "\n");
+		assertEquals(List.of(), undone(plan(TEXT)));
+		cluster.answer("two", "modes", "644 1772618400 " + path + "\n");
+		assertEquals(1, undone(plan(TEXT)).size());
+	}
+
+	@Test
 	void anEditedFileIsMarkedWithItsTime() throws IOException {
 		start(TEXT);
 		cluster.answer("two", "file " + COROSYNC,

@@ -12,6 +12,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
+import org.clusterwright.core.plan.Plan;
+import org.clusterwright.core.plan.Planner;
 import org.clusterwright.formats.NativeFile;
 import org.clusterwright.formats.Procedure;
 import org.clusterwright.model.effective.DrbdSums;
@@ -142,7 +144,9 @@ class PacemakerStorageTest {
 	@Test
 	@StartsPrograms
 	void anEmptyDevicesFileIsMadeOnlyIfLvmSaysThatThereIsNoGroup() {
-		String script = Sample.of(MESH.replace("stack el9", "stack el9\nlvm { use-devicesfile yes }"))
+		String design = MESH.replace("stack el9", "stack el9\nlvm { use-devicesfile yes }");
+		// With DRBD, a devices file is a danger. A cluster that has it still gets the script.
+		String script = new Sample(design, (Plan) new Planner().plan(Designs.effective(design), List.of()))
 				.file(Procedure.LVM_RESCAN).replace("/etc/lvm/devices", "devices");
 		StagedNode node = new StagedNode(directory, "n1").program("sed", "").program("grep", "").silent("touch")
 				.program("dmsetup", "").program("vgs", "exit 5");

@@ -16,12 +16,12 @@ import org.clusterwright.model.constraints.CibResource;
 import org.clusterwright.model.constraints.ResourceGraph;
 import org.clusterwright.model.data.DataMount;
 import org.clusterwright.model.data.DataPlaces;
-import org.clusterwright.model.data.StrandedData;
 import org.clusterwright.model.design.DrbdResource;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.Origin;
 import org.clusterwright.model.effective.ServerFiles;
+import org.clusterwright.model.failure.StrandedData;
 
 /** Which primitives use storage that others bring up, judged by their parameters and whatever the constraints say. */
 final class StorageUses {

@@ -1,10 +1,14 @@
-package org.clusterwright.model.data;
+package org.clusterwright.model.failure;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
+import org.clusterwright.model.data.DataMount;
+import org.clusterwright.model.data.DataPlace;
+import org.clusterwright.model.data.DataPlaces;
+import org.clusterwright.model.data.PackagedDatabases;
 import org.clusterwright.model.effective.AgentNeeds;
 import org.clusterwright.model.effective.ContainerOptions;
 import org.clusterwright.model.effective.DataServers;
@@ -14,7 +18,6 @@ import org.clusterwright.model.effective.EffectiveResource;
 import org.clusterwright.model.effective.EffectiveService;
 import org.clusterwright.model.effective.ServerFiles;
 import org.clusterwright.model.effective.SetupClause;
-import org.clusterwright.model.failure.Companions;
 
 /** Finds the data that a service leaves behind when it fails over. */
 public final class StrandedData {
