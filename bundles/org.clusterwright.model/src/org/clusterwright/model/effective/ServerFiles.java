@@ -11,8 +11,6 @@ import org.clusterwright.model.catalog.ValueType;
 import org.clusterwright.model.design.DesignPackage.Literals;
 import org.clusterwright.model.design.Raw;
 import org.clusterwright.model.lines.LineAnchor;
-import org.clusterwright.model.secrets.NamedPasswords;
-import org.clusterwright.model.secrets.RawSecrets;
 
 /** The design's own files that configure a server, and the paths and ports that they name. */
 public final class ServerFiles {
@@ -88,12 +86,10 @@ public final class ServerFiles {
 				.filter(path -> path.value().startsWith("/") && !path.value().startsWith("/dev/")).toList();
 	}
 
-	/** Those that only root can read, because they hold a secret and have neither an owner nor a mode. */
-	public List<Raw> privateFiles() {
+	/** Those for which the design states neither an owner nor a mode. */
+	public List<Raw> withoutAccess() {
 		return lines.stream().map(line -> (Raw) line.origin().element()).distinct()
-				.filter(raw -> raw.getSettings().isEmpty() && (raw.getText().contains(Secrets.MARK)
-						|| NamedPasswords.areIn(raw.getText()) || RawSecrets.makesPrivate(raw)))
-				.toList();
+				.filter(raw -> raw.getSettings().isEmpty()).toList();
 	}
 
 	/** The account that the server runs under from its start, if the design or its package shows that. */

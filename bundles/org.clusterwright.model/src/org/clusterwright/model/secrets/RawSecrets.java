@@ -60,6 +60,11 @@ public final class RawSecrets {
 		return holdsLiteral(raw) && !isPublic(raw) && (!isWhole(raw) || isReaderKnown(raw));
 	}
 
+	/** Whether only its owner reads it, unless the design states a mode. */
+	public static boolean isPrivateByDefault(Raw raw) {
+		return hasPlaceholder(raw) || NamedPasswords.areIn(StandIns.asWritten(raw.getText())) || makesPrivate(raw);
+	}
+
 	/**
 	 * Whether no line of it may be shown. That is so if it has secrets but no names that tell a mask where to look, or
 	 * if it is declared private and no placeholder tells why.

@@ -21,7 +21,6 @@ import org.clusterwright.apply.step.Draft;
 import org.clusterwright.core.write.SecretSource;
 import org.clusterwright.tests.Designs;
 import org.clusterwright.tests.StartsPrograms;
-import org.clusterwright.tests.apply.Cli;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

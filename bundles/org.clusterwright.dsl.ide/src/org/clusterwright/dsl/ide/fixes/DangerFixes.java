@@ -132,8 +132,8 @@ final class DangerFixes {
 	}
 
 	private static Stream<Cure> otherBackend(Problem problem) {
-		String old = "(?m)^([ \\t]*(?:default|use)_backend[ \\t]+)" + Pattern.quote(problem.values("backend").getFirst())
-				+ "(?!\\S)";
+		String old = "(?m)^([ \\t]*(?:default|use)_backend[ \\t]+)"
+				+ Pattern.quote(problem.values("backend").getFirst()) + "(?!\\S)";
 		return problem.values("instead").stream().flatMap(name -> problem.change(Raw.class, "Use the backend " + name,
 				raw -> raw.setText(raw.getText().replaceAll(old, "$1" + name.replace("$", "\\$")))));
 	}

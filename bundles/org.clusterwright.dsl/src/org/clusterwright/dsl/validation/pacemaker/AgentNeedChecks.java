@@ -35,6 +35,7 @@ import org.clusterwright.model.effective.ServerFiles;
 import org.clusterwright.model.findings.Arg;
 import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.findings.FixArg;
+import org.clusterwright.model.secrets.RawSecrets;
 import org.clusterwright.model.stack.pacemaker.Distribution;
 import org.clusterwright.model.stack.pacemaker.PackagedAgents;
 import org.clusterwright.model.text.WordList;
@@ -140,7 +141,8 @@ public class AgentNeedChecks extends ResultChecks {
 		// Databases start as their own user.
 		if (needs.values("is").isEmpty() && !isDaemon(cluster, primitive) || !needs.dataDirectories().isEmpty()
 				|| needs.agent().startsWith("systemd:") && files.account().isPresent()) {
-			files.privateFiles().stream().filter(file -> !file.getPath().startsWith("/etc/systemd/"))
+			files.withoutAccess().stream().filter(file -> !file.getPath().startsWith("/etc/systemd/"))
+					.filter(RawSecrets::isPrivateByDefault)
 					.forEach(file -> readable(files, primitive, file));
 		}
 		// An agent's own parameter for the port wins over the file.
