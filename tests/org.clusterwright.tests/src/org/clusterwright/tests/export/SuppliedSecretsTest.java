@@ -137,6 +137,8 @@ class SuppliedSecretsTest {
 		assertTrue(export(file.formatted("", "password=Own4711word")).contains("in plain text: /etc/shop.conf"));
 		site.shell(INSTALL);
 		assertEquals("600 root:root", rights("/etc/shop.conf"));
+		// Two runs within a second get these names.
+		site.shell("cd tree/var/lib/clusterwright/*/ && set -- [0-9]*Z* && mv $2 next && mv next $1-02");
 		site.shell(INSTALL.replace("out/", "first/") + " --older");
 		assertEquals("644 root:root", rights("/etc/shop.conf"));
 

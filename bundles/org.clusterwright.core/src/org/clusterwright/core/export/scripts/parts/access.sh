@@ -58,8 +58,9 @@ settle_generated() { # path
 look_behind_bundles() { # path
 	[ $((bits & ~had)) != 0 ] || [ -n "$given" ] || return 0
 	set -- "$1" "$(printf '%o %s' "$had" "$holder")"
-	for record in "$root/var/lib/clusterwright/$cluster"/[0-9]*Z*/installed; do
-		case $record in *.restored/installed) ;; *) [ ! -r "$record" ] || set -- "$@" ".${record#"$root"}" ;; esac
+	# Only the names of the directories sort by age. With a file behind them, the second run of a second comes first.
+	for run in "$root/var/lib/clusterwright/$cluster"/[0-9]*Z*; do
+		case $run in *.restored) ;; *) [ ! -r "$run/installed" ] || set -- "$@" ".${run#"$root"}/installed" ;; esac
 	done
 	[ $# -gt 2 ] || return 0
 	behind=$(rights=$2 named=.$1; shift 2; awk -v rights="$rights" -v place="$named" '
