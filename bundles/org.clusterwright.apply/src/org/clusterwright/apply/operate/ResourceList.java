@@ -27,7 +27,7 @@ public record ResourceList(boolean hasCib, boolean hasQuorum, boolean isInMainte
 	 */
 	public static final String SCRIPT = "section clustat; timeout 10 clustat -x 2> /dev/null\n"
 			+ "section constraints; timeout 10 cibadmin --query --scope constraints 2> /dev/null && "
-			+ "{ section monitor; timeout 10 " + ClusterMonitor.COMMAND + " 2> /dev/null; }\n";
+			+ "section monitor && timeout 10 " + ClusterMonitor.COMMAND + " 2> /dev/null\n";
 
 	public enum State {
 		RUNNING, PARTLY_RUNNING, CHANGING, STOPPED, FAILED,
