@@ -160,7 +160,7 @@ final class HandEdits {
 		}
 		Optional<String> written = modified(node, file);
 		return written.isPresent() && last
-				.filter(entry -> entry.isComplete() && entry.job().isEmpty() && entry.without().isEmpty())
+				.filter(entry -> entry.job().isEmpty() && entry.without().isEmpty())
 				.filter(entry -> written.get().compareTo(entry.started()) < 0).isPresent();
 	}
 
