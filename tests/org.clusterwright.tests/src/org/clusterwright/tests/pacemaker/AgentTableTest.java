@@ -100,7 +100,7 @@ class AgentTableTest {
 					start iSCSILogicalUnit l { target-iqn iqn.2026-01.a:b lun 0 path %s } } }
 			service-port-closed    | ''       | tcp-ports 81 | service s { %s start nginx n } \
 					raw /etc/nginx/nginx.conf at file "listen 81;"
-			not-checked            | ''       | owner redis | primitive p redis \
+			secret-unreadable      | ''       | owner redis | primitive p redis \
 					raw /etc/redis/redis.conf at file %s "requirepass @SECRET(a)@"
 			not-checked            | crypt    | Delay    | primitive p %s
 			group-order            | mdraid   | Delay    | group g { primitive a LVM-activate { params vgname=v } \
