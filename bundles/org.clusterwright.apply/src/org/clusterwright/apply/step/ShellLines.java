@@ -17,6 +17,7 @@ import org.clusterwright.model.values.Size;
 public final class ShellLines {
 	/** The answer before a script that partitions a disk, or takes it into an array. */
 	private static final Pattern ANSWER_FOR_DISK = Pattern.compile("echo yes \\| (?=sh '?steps/(?:2[012]|90)-)");
+	private static final Pattern NAMED_DISK = Pattern.compile("(?<=echo yes \\| )(sh '?steps/20-\\S+) /dev/\\S+");
 
 	private ShellLines() {
 	}
@@ -33,7 +34,7 @@ public final class ShellLines {
 
 	/** For a procedure. No plan has seen its nodes' disks, so a person confirms the one that a script takes. */
 	static String askingForDisks(String commands) {
-		return ANSWER_FOR_DISK.matcher(commands).replaceAll("");
+		return ANSWER_FOR_DISK.matcher(NAMED_DISK.matcher(commands).replaceAll("$1")).replaceAll("");
 	}
 
 	/** Defines {@code is_readable DEVICE} in one line, since a plan shows and runs each line by itself. */

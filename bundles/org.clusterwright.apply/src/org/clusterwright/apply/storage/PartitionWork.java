@@ -28,7 +28,7 @@ final class PartitionWork {
 	private final PlannedDisk planned;
 	private final StorageLayout layout;
 	private final DiskSearch search;
-	private final Optional<String> link;
+	private final Optional<String> found;
 	private final List<PlannedPartition> growing = new ArrayList<>();
 	private final List<PlannedPartition> named = new ArrayList<>();
 	private final List<Target> scripted = new ArrayList<>();
@@ -41,7 +41,8 @@ final class PartitionWork {
 		this.search = new DiskSearch(site, node, planned);
 		List<PlannedPartition> ours = planned.partitions().stream().filter(p -> !layout.system().isOn(p)).toList();
 		Optional<Disk> disk = search.find();
-		link = layout.stableName(planned).isEmpty() ? Optional.empty() : disk.flatMap(site.on(node)::link);
+		found = layout.stableName(planned).isEmpty() ? Optional.empty()
+				: disk.map(one -> site.on(node).link(one).orElse(one.path()));
 		ours.forEach(partition -> disk.filter(d -> d.entries().containsKey(partition.number()))
 				.ifPresentOrElse(d -> compare(d, partition), () -> create(disk, partition)));
 		if (needsScript() || !growing.isEmpty()) {
@@ -114,9 +115,12 @@ final class PartitionWork {
 		return !scripted.isEmpty();
 	}
 
-	/** Nobody is asked when the script runs, so it gets the disk that the plan has seen, and picks no other. */
+	/**
+	 * Nobody is asked when the script runs, so it gets the disk that the plan has seen, and picks no other. A disk
+	 * without a link may get another name at a reboot; the script refuses one that is not as planned.
+	 */
 	String call(String script) {
-		return link.map(path -> ShellLines.confirmed(script, path)).orElseGet(() -> ShellLines.confirmed(script));
+		return found.map(path -> ShellLines.confirmed(script, path)).orElseGet(() -> ShellLines.confirmed(script));
 	}
 
 	/** The partitions that the step's script creates or names. */

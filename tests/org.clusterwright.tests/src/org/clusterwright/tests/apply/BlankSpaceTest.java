@@ -140,6 +140,12 @@ class BlankSpaceTest {
 	}
 
 	@Test
+	void aDiskWithoutALinkIsGivenByTheKernelsName() throws IOException {
+		cluster.perform(onBlankSpace(plan().plan()).getFirst());
+		assertTrue(cluster.hasRun("20-partition-sdb.sh image"));
+	}
+
+	@Test
 	void aPlanForBlankSpaceDoesNotCoverDataButTheReverseHolds() throws IOException {
 		Proposal onBlank = plan();
 		cluster.editAll("storage", "zeros .*\n", "");

@@ -40,6 +40,7 @@ class SiteSafetyTest {
 			String text = Files.readString(folder.resolve("out/" + file));
 			assertTrue(text.contains("sh steps/20-partition-sdz.sh"), text);
 			assertFalse(text.contains("| sh steps/20-"), text);
+			assertFalse(text.contains("20-partition-sdz.sh /dev/"), text);
 		}
 	}
 
