@@ -149,7 +149,7 @@ public class ClientChecks extends DslChecks {
 
 	private void limits(EffectiveCluster cluster, EffectiveService service) {
 		List<String> published = cluster.services().agents(service).stream().flatMap(a -> ContainerOptions.of(a).stream())
-				.filter(c -> !c.usesHostNetwork()).flatMap(c -> c.publishedPorts().stream()).toList();
+				.filter(ContainerOptions::publishes).map(ClientChecks::forwarded).toList();
 		if (!cluster.firewall().managed().value()) {
 			notLimited(service, Severity.WARNING, "the design does not manage the firewall", NO_FIX);
 			return;
@@ -158,8 +158,8 @@ public class ClientChecks extends DslChecks {
 		List<DataPorts.Port> listed = data.stream().filter(port -> listedForAll(cluster, port.range()).isPresent()).toList();
 		List<PortRange> others = tcpPorts(cluster, service).stream().filter(port -> listedForAll(cluster, port).isPresent()).distinct().toList();
 		if (!published.isEmpty()) {
-			notLimited(service, severity(cluster, true), "the container engine forwards port " + WordList.of(published)
-					+ " past the firewall; to limit it, use '--network host' and 'tcp-ports' instead of '-p'", FixArg.of("published", published));
+			notLimited(service, severity(cluster, true), "the container engine forwards " + WordList.of(published)
+					+ " past the firewall; to limit it, use '--network host' and 'tcp-ports' instead of publishing ports", FixArg.of("published", published));
 		} else if (!listed.isEmpty()) {
 			notLimited(service, severity(cluster, listed.stream().anyMatch(DataPorts.Port::isCertain)), "'allow-tcp' opens " + ports(listed) + " to everybody",
 					FixArg.of("listed", listed.stream().map(DataPorts.Port::range).distinct().toList()));
@@ -169,6 +169,20 @@ public class ClientChecks extends DslChecks {
 			notLimited(service, Severity.WARNING, "its ports are not known; list them with 'tcp-ports'", NO_FIX);
 		} else {
 			openedByOthers(cluster, service, data);
+			openedByRawRules(cluster, service);
+		}
+	}
+
+	private static String forwarded(ContainerOptions container) {
+		return container.publishedPorts().isEmpty() ? "the image's ports" : "port " + WordList.of(container.publishedPorts());
+	}
+
+	/** Whom such a rule admits is not read, so this stays a warning. */
+	private void openedByRawRules(EffectiveCluster cluster, EffectiveService service) {
+		List<PortRange> raw = RawFirewallPorts.of(cluster);
+		List<PortRange> opened = tcpPorts(cluster, service).stream().filter(port -> raw.stream().anyMatch(one -> DataPorts.overlap(one, port))).distinct().toList();
+		if (!opened.isEmpty()) {
+			notLimited(service, Severity.WARNING, "raw text for the firewall also opens port " + WordList.of(opened), NO_FIX);
 		}
 	}
 

@@ -12,6 +12,9 @@ import java.util.stream.Stream;
 public record ContainerOptions(AgentNeeds agent) {
 	private static final Pattern OPTION = Pattern.compile(
 			"(?:^|\\s)(?:-([pv])[=\\s]*+|--(publish|volume|mount|net|network|env-file|restart)[=\\s]++)(\\S++)");
+	/** The option -P may be joined with others that take no value. */
+	private static final Pattern PUBLISH_ALL = Pattern.compile(
+			"(?:^|\\s)(?:-([dit]*+)P([dit]*+)|--publish-all(?:=true)?)(?=\\s|$)");
 	private static final Pattern SOURCE = Pattern.compile("(?:^|,)(?:src|source)=([^,]++)");
 
 	/**
@@ -31,7 +34,13 @@ public record ContainerOptions(AgentNeeds agent) {
 		return published().map(port -> port.replaceFirst(":[^:]*$", "").replaceFirst(".*:", "")).toList();
 	}
 
-	/** The container's ports to which those lead, for "tcp" or "udp". */
+	/** Whether the engine forwards any port of the node, also one that it chooses itself for the image's ports. */
+	public boolean publishes() {
+		return !usesHostNetwork() && (published().findAny().isPresent()
+				|| PUBLISH_ALL.matcher(agent.parameter("run_opts").orElse("")).find());
+	}
+
+	/** The container's ports to which the node's ports lead, for "tcp" or "udp". */
 	public List<String> innerPorts(String protocol) {
 		return published().map(port -> port.replaceAll(".*:|[\"']", "").split("/"))
 				.filter(port -> protocol.equals(port.length > 1 ? port[1] : "tcp")).map(port -> port[0]).toList();
@@ -45,7 +54,13 @@ public record ContainerOptions(AgentNeeds agent) {
 	public static String withHostNetwork(String options) {
 		String rest = OPTION.matcher(options).replaceAll(found -> List.of("p", "publish", "net", "network")
 				.contains(name(found)) ? "" : Matcher.quoteReplacement(found.group()));
-		return ("--network host " + rest.strip()).strip();
+		return ("--network host " + PUBLISH_ALL.matcher(rest).replaceAll(ContainerOptions::joinedOptions).strip())
+				.strip();
+	}
+
+	private static String joinedOptions(MatchResult publishAll) {
+		String letters = publishAll.group(1) == null ? "" : publishAll.group(1) + publishAll.group(2);
+		return letters.isEmpty() ? "" : " -" + letters;
 	}
 
 	private static String name(MatchResult option) {

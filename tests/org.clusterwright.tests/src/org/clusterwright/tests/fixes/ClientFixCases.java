@@ -27,6 +27,9 @@ final class ClientFixCases {
 						+ "run-opts \"-p 8080:80 -e A=b --publish=53:53/udp\" } }"), "\"--network host -e A=b\""),
 				new FixCase("clients-not-limited", with("primitive c podman { setup clients=192.168.10.7  "
 						+ "params image=i run_opts=\"-p 81:81\" }"), "tcp-ports=81"),
+				new FixCase("clients-not-limited", with("service s { clients 192.168.10.7  tcp-ports 80  "
+						+ "start podman c { image i  run-opts \"--publish-all -tP -e A=b\" } }"),
+						"\"--network host -t -e A=b\""),
 				new FixCase("clients-not-limited/listed", with("firewall { allow-tcp 5430-5433 }"),
 						"allow-tcp 5430-5431, 5433"),
 				new FixCase("clients-not-limited/other", with("service s { tcp-ports 5432  start Dummy d }"),

@@ -104,6 +104,15 @@ class NodePortsTest {
 			''                          | service s { clients 0.0.0.0/0 \
 					start podman c { image i  run-opts "-p 81:80" } }
 			error clients-not-limited   | REDIS firewall { allow-tcp 6379 }
+			error clients-not-limited   | service s { clients 192.0.2.20  tcp-ports 80 \
+					start podman c { image i  run-opts "-dP" } }
+			''                          | service s { clients 192.0.2.20  tcp-ports 80 \
+					start podman c { image i  run-opts "-ePATH" } }
+			warning clients-not-limited | REDIS raw /etc/nftables.conf "tcp dport { 80, 6379 } accept"
+			''                          | REDIS raw /etc/nftables.conf "tcp dport 6379 drop"
+			''                          | REDIS raw /etc/nftables.conf "tcp dport 80 accept"
+			warning clients-not-limited | REDIS raw /etc/firewalld/policies/cluster-services.xml \
+					"<port port='6000-7000' protocol='tcp'/>"
 			warning clients-not-limited | REDIS firewall { manage no }
 			warning clients-not-limited | REDIS primitive far ocf:pacemaker:remote
 			error client-shut-out   | service s { clients 192.0.2.20  start exportfs e { directory /a  fsid 1 \

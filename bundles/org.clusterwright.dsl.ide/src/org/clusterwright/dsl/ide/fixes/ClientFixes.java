@@ -108,8 +108,10 @@ final class ClientFixes {
 		if (problem.values("published").isEmpty() || !ports.stream().allMatch(ValueType.PORTS::accepts)) {
 			return Stream.empty();
 		}
-		return problem.change(problem.cluster(), "Use the node's network, and open " + WordList.of(ports)
-				+ " to the clients", design -> useHostNetwork(Stacks.effective(design), references));
+		String title = "Use the node's network"
+				+ (ports.isEmpty() ? "" : ", and open " + WordList.of(ports) + " to the clients");
+		return problem.change(problem.cluster(), title,
+				design -> useHostNetwork(Stacks.effective(design), references));
 	}
 
 	private static void useHostNetwork(EffectiveCluster cluster, List<String> references) {
@@ -132,7 +134,7 @@ final class ClientFixes {
 
 	private static List<ContainerOptions> publishers(EffectiveCluster cluster, EffectiveService service) {
 		return cluster.services().agents(service).stream().flatMap(agent -> ContainerOptions.of(agent).stream())
-				.filter(one -> !one.usesHostNetwork() && !one.publishedPorts().isEmpty()).toList();
+				.filter(ContainerOptions::publishes).toList();
 	}
 
 	/** The clients keep the ports, also if the service has not opened them itself. */
