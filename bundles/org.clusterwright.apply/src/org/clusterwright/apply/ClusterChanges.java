@@ -86,7 +86,7 @@ public final class ClusterChanges implements AutoCloseable {
 			if (review.isProtected() && !plan.consequences().deletedServices().isEmpty()) {
 				needed.add(DELETED_SERVICE);
 			}
-			if (review.isProtected() && review.undoesOthers() && !review.isRollback()) {
+			if (review.isProtected() && review.undoesUnseenWork() && !review.isRollback()) {
 				needed.add(UNDONE_CHANGE);
 			}
 			return needed;

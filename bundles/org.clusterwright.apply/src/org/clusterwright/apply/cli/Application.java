@@ -38,7 +38,7 @@ final class Application implements Progress {
 			  --allow-outage  allow stopping the whole cluster, or leaving a service with no node to run on
 			  --destroy-data  allow formatting space that was not seen to be blank, or copying over a disk's older state
 			  --allow-delete  allow deleting services; not needed with "protect no"
-			  --allow-undo   allow undoing somebody else's change; not needed with "protect no"
+			  --allow-undo   allow undoing newer work or somebody else's; not needed with "protect no"
 			  --diff         show new files and resources in full, not as one line each
 			  --break-lock ID  first remove the lock that a crashed apply has left
 			  --json         print the plan and the outcome as one JSON object; the log goes to standard error

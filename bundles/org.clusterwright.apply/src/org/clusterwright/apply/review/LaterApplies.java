@@ -4,6 +4,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 import org.clusterwright.apply.run.Journal.Recorded;
@@ -32,21 +34,38 @@ final class LaterApplies {
 		List<Undone> undone = new ArrayList<>();
 		List<Change> left = new ArrayList<>(changes);
 		Map<String, List<Outline>> outlines = new HashMap<>();
+		Function<Recorded, List<Outline>> outline = recorded -> outlines.computeIfAbsent(recorded.design(),
+				text -> DesignOutline.of(language.parse(text)));
+		Optional<Recorded> current = journal.reversed().stream().filter(one -> one.entry().isComplete()).findFirst();
 		for (int i = journal.size() - 1; i > origin && !left.isEmpty(); i--) {
-			List<List<Outline>> sides = journal.subList(i - 1, i + 1).stream().map(recorded -> outlines
-					.computeIfAbsent(recorded.design(), text -> DesignOutline.of(language.parse(text)))).toList();
-			List<Change> made = OutlineDifference.between(sides.getFirst(), sides.getLast());
+			List<Outline> after = outline.apply(journal.get(i));
+			List<Change> made = OutlineDifference.between(outline.apply(journal.get(i - 1)), after);
 			List<Change> taken = left.stream().filter(change -> change.coversAny(made)).toList();
 			left.removeAll(taken);
 			JournalEntry entry = journal.get(i).entry();
 			if (!taken.isEmpty()) {
-				boolean own = isOwn.test(entry);
-				undone.add(new Undone(own ? Undone.Kind.OWN_APPLY : Undone.Kind.APPLY, (own ? "your own " : "")
-						+ "apply " + entry.number() + ", by " + entry.who() + " at " + entry.started(), entry.who(),
-						entry.started(), Change.texts(taken)));
+				// An old copy cannot have later work, and one that does nothing but go one apply back is a rollback.
+				boolean isDeliberate = !entry.isComplete() || taken.size() == changes.size()
+						|| keepsAny(changes, OutlineDifference.between(after, outline.apply(current.orElseThrow())));
+				undone.add(undone(entry, isOwn.test(entry), isDeliberate, taken));
 			}
 		}
 		return undone;
+	}
+
+	private static boolean keepsAny(List<Change> changes, List<Change> laterWork) {
+		return laterWork.stream()
+				.anyMatch(work -> changes.stream().noneMatch(change -> change.coversAny(List.of(work))));
+	}
+
+	private static Undone undone(JournalEntry entry, boolean isOwn, boolean isDeliberate, List<Change> taken) {
+		Undone.Kind kind = Undone.Kind.APPLY;
+		if (isOwn) {
+			kind = isDeliberate ? Undone.Kind.OWN_APPLY : Undone.Kind.OLD_COPY;
+		}
+		String what = (isOwn ? "your own " : "") + "apply " + entry.number() + ", by " + entry.who() + " at "
+				+ entry.started();
+		return new Undone(kind, what, entry.who(), entry.started(), Change.texts(taken));
 	}
 
 	/** Of several that are equally near, the latest. */

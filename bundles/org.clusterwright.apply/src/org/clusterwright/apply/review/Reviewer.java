@@ -139,8 +139,8 @@ public final class Reviewer {
 		}
 		List<String> lifting = Change.texts(between(previous.get(), design).stream()
 				.filter(edit -> edit.newPath().equals(List.of(Protection.KEY))).toList());
-		return undone.stream().anyMatch(work -> work.kind() == Undone.Kind.APPLY
-				&& !Collections.disjoint(work.changes(), lifting));
+		return undone.stream().filter(work -> work.kind() == Undone.Kind.APPLY || work.kind() == Undone.Kind.OLD_COPY)
+				.anyMatch(work -> !Collections.disjoint(work.changes(), lifting));
 	}
 
 	/** The designs that the nodes may have something of. Before the first apply, the previous one is only a guess. */

@@ -26,8 +26,10 @@ public record Review(List<String> changes, List<Undone> undone, boolean isProtec
 			CIB,
 			FILE,
 			APPLY,
-			/** An apply by the same user, from the same file. */
+			/** An apply by the same user, from the same file, which that user is taking back. */
 			OWN_APPLY,
+			/** Such an apply, where an older copy seems to have taken the file's place. */
+			OLD_COPY,
 			/** The CIB is newer than an imported design, and nothing says in what. */
 			UNKNOWN;
 
@@ -47,15 +49,23 @@ public record Review(List<String> changes, List<Undone> undone, boolean isProtec
 		}
 	}
 
-	/** Whether it undoes, or may undo, what somebody else did. */
-	public boolean undoesOthers() {
+	/** Whether it undoes, or may undo, work that the user may not have in mind. */
+	public boolean undoesUnseenWork() {
 		return undone.stream().anyMatch(work -> work.kind() != Undone.Kind.OWN_APPLY);
 	}
 
-	/** For the closing sentence; empty if it undoes nothing of others. */
+	/** For the closing sentence; empty if it undoes no such work. */
 	public List<String> phrases() {
-		boolean isCertain = undone.stream()
-				.anyMatch(work -> work.kind() != Undone.Kind.OWN_APPLY && work.kind() != Undone.Kind.UNKNOWN);
-		return undoesOthers() ? List.of((isCertain ? "undoes" : "may undo") + " another's change") : List.of();
+		if (undoes(Undone.Kind.CIB) || undoes(Undone.Kind.FILE) || undoes(Undone.Kind.APPLY)) {
+			return List.of("undoes another's change");
+		}
+		if (undoes(Undone.Kind.OLD_COPY)) {
+			return List.of("undoes newer work");
+		}
+		return undoes(Undone.Kind.UNKNOWN) ? List.of("may undo another's change") : List.of();
+	}
+
+	private boolean undoes(Undone.Kind kind) {
+		return undone.stream().anyMatch(work -> work.kind() == kind);
 	}
 }

@@ -212,7 +212,7 @@ class PlanReviewTest {
 		record(2, "ben@desk", "", second);
 		record(3, PlanRun.who(), "/mine.cluster", third);
 		ChangePlan plan = plan(edited(TEXT, "51/24 {", "51/24 { iflabel www "));
-		assertEquals(List.of(Undone.Kind.OWN_APPLY, Undone.Kind.APPLY),
+		assertEquals(List.of(Undone.Kind.OLD_COPY, Undone.Kind.APPLY),
 				plan.review().undone().stream().map(Undone::kind).toList());
 		assertEquals("Undoes apply 2, by ben@desk at 2026-03-02T10:00:00Z: "
 				+ "mail: address 192.168.10.60/24 iflabel smtp > (not set).", undone(plan).getLast());
@@ -225,6 +225,31 @@ class PlanReviewTest {
 		assertEquals(Set.of(), Consent.neededFor(rollback));
 		record(3, PlanRun.who(), "/another.cluster", third);
 		assertEquals(Set.of(Consent.UNDONE_CHANGE), Consent.neededFor(plan(second)));
+	}
+
+	@Test
+	void anOldCopyOverTheUsersOwnFileNeedsConsentButGoingBackOnPurposeDoesNot() throws IOException {
+		String second = edited(TEXT, "60/24", "60/24 { iflabel smtp  option \"arp_count\" 7 }");
+		String third = edited(second, "delay 15s", "delay 9s");
+		start(third);
+		List<String> texts = List.of(TEXT, second, third);
+		for (int i = 0; i < texts.size(); i++) {
+			record(i + 1, PlanRun.who(), "/mine.cluster", texts.get(i));
+		}
+		ChangePlan editedCopy = plan(edited(second, "51/24 {", "51/24 { iflabel www "));
+		assertEquals(Set.of(Consent.UNDONE_CHANGE), Consent.neededFor(editedCopy));
+		assertTrue(editedCopy.summary().endsWith("undoes newer work."), editedCopy.summary());
+		assertEquals(Set.of(Consent.UNDONE_CHANGE), Consent.neededFor(plan(TEXT)));
+
+		assertEquals(Set.of(), Consent.neededFor(plan(second)));
+		String withoutSecond = edited(edited(TEXT, "delay 15s", "delay 9s"), "51/24 {", "51/24 { iflabel www ");
+		assertEquals(List.of(Undone.Kind.OWN_APPLY),
+				plan(withoutSecond).review().undone().stream().map(Undone::kind).toList());
+
+		// What was applied and taken back since is no sign of a fresh copy.
+		record(4, PlanRun.who(), "/mine.cluster", edited(third, "51/24 {", "51/24 { iflabel www "));
+		record(5, PlanRun.who(), "/mine.cluster", third);
+		assertEquals(Set.of(Consent.UNDONE_CHANGE), Consent.neededFor(plan(TEXT)));
 	}
 
 	@Test
