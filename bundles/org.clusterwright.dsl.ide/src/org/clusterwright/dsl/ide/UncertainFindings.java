@@ -34,6 +34,9 @@ final class UncertainFindings {
 	/** Errors that the real corosync.conf may not have, and that never stopped the import of a text. */
 	private static final Set<Code> OF_COROSYNC_CONF = Set.of(Code.COROSYNC_REFUSES, Code.QDEVICE_HOST,
 			Code.SBD_TIMEOUT);
+	/** Dangers of the firewall and of the user's files. No line of pcs or crm could have cured them. */
+	private static final Set<Code> BESIDE_THE_CIB = Set.of(Code.SECRET_READABLE, Code.SECRET_UNREADABLE,
+			Code.CLIENTS_MISSING, Code.CLIENTS_NOT_LIMITED, Code.SSH_CLOSED);
 
 	private final Set<ImportGuess> guesses;
 	private final EffectiveCluster cluster;
@@ -102,7 +105,8 @@ final class UncertainFindings {
 			return Optional.of("links and timeouts are assumed, because corosync.conf was not imported");
 		} else if (code == Code.SBD_TIMEOUT && cluster.lacks(Unimported.SBD)) {
 			return Optional.of("SBD's timeout is assumed, because it was not imported");
-		} else if ((code == Code.NOT_FENCED || finding.isDanger()) && cluster.lacks(Unimported.LINES)) {
+		} else if ((code == Code.NOT_FENCED || finding.isDanger() && !BESIDE_THE_CIB.contains(code))
+				&& cluster.lacks(Unimported.LINES)) {
 			return Optional.of("some lines were not imported");
 		}
 		return Optional.empty();

@@ -99,6 +99,14 @@ class DangerTest {
 	}
 
 	@Test
+	void noSuchLineCouldCloseAFileOrAPort() {
+		String design = add(DangerCases.DATABASE, "not-imported lines  service cache { start systemd memcached }\n"
+				+ "raw /etc/shop/db at file mode 0644 \"password = @SECRET(db)@\"");
+		assertEquals(List.of(Severity.ERROR), severities(design, Code.SECRET_READABLE));
+		assertTrue(severities(design, Code.CLIENTS_MISSING).contains(Severity.ERROR));
+	}
+
+	@Test
 	void curingOneDangerDoesNotExcuseAnother() {
 		ParsedDesign earlier = validate(DangerCases.DATABASE);
 		assertEquals(List.of(), validate(add(DangerCases.DATABASE, "totem { token 7s }")).errorsBeyond(earlier));
