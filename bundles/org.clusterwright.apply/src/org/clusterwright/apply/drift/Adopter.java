@@ -15,6 +15,7 @@ import org.clusterwright.apply.drift.Drift.Cause;
 import org.clusterwright.apply.drift.Drift.Item;
 import org.clusterwright.apply.drift.Drift.Kind;
 import org.clusterwright.apply.nodes.Refusal;
+import org.clusterwright.apply.plan.OpenPort;
 import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.FileChange;
@@ -66,6 +67,14 @@ final class Adopter {
 
 	List<Item> items() {
 		return first.findings().drift().items();
+	}
+
+	/** Whether the item is a firewall file that the design only makes narrower, as a later release may. */
+	boolean onlyClosesPorts(Item item) {
+		List<FileChange> files = first.files().changesById().getOrDefault(item.id(), List.of());
+		return item.cause() == Cause.DESIGN && !files.isEmpty() && files.stream()
+				.allMatch(file -> file.kind() == FileKind.FIREWALL
+						&& OpenPort.areWithin(file.before().orElse(""), file.after().orElse("")));
 	}
 
 	/** Whether every node is a member, and has shown its configuration. */

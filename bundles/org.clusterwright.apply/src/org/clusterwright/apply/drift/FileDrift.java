@@ -11,7 +11,9 @@ import java.util.stream.Collectors;
 import org.clusterwright.apply.drift.Drift.Cause;
 import org.clusterwright.apply.drift.Drift.Item;
 import org.clusterwright.apply.drift.Drift.Kind;
+import org.clusterwright.apply.nodes.Refusal;
 import org.clusterwright.apply.state.Design;
+import org.clusterwright.apply.state.JournalEntry;
 import org.clusterwright.apply.state.NodeState;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.FileChange;
@@ -25,12 +27,14 @@ final class FileDrift {
 	private final Draft draft;
 	private final List<NodeState> nodes;
 	private final Findings findings;
+	private final Optional<JournalEntry> last;
 	private final Map<String, List<FileChange>> changesById = new LinkedHashMap<>();
 
-	FileDrift(Draft draft, List<NodeState> nodes, Findings findings) {
+	FileDrift(Draft draft, List<NodeState> nodes, Findings findings) throws Refusal {
 		this.draft = draft;
 		this.nodes = nodes;
 		this.findings = findings;
+		last = draft.state().lastEntry();
 	}
 
 	void find() {
@@ -92,7 +96,11 @@ final class FileDrift {
 		}
 		Design previous = draft.previous().get();
 		if (previous.text(file.node(), file.path()).equals(draft.design().text(file.node(), file.path()))) {
-			return Cause.CLUSTER;
+			// An earlier release made another firewall of the same design.
+			boolean isAsWritten = node.isFromBundle(file.path())
+					|| last.filter(entry -> node.isUnchangedSince(entry, file.path())).isPresent();
+			return file.kind() == FileKind.FIREWALL && isAsWritten && file.before().isPresent() ? Cause.DESIGN
+					: Cause.CLUSTER;
 		}
 		Optional<NativeFile> earlier = previous.file(file.node(), file.path());
 		if (earlier.isEmpty() || node.isFromBundle(file.path())

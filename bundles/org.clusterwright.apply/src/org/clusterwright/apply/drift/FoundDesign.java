@@ -22,10 +22,13 @@ import org.clusterwright.dsl.ide.ParsedDesign;
 import org.clusterwright.dsl.ide.Replacement;
 import org.clusterwright.model.catalog.ManagedPart;
 import org.clusterwright.model.edit.Parameters;
+import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.findings.Finding;
 
 /** The design of a cluster as it was found: the user's, with every difference taken from the nodes. */
 public final class FoundDesign {
+	private static final Set<Code> SHUTTING_OUT = Set.of(Code.CLIENT_SHUT_OUT, Code.SSH_CLOSED);
+
 	private FoundDesign() {
 	}
 
@@ -103,7 +106,12 @@ public final class FoundDesign {
 		if (!adopter.isComparable()) {
 			return Optional.empty();
 		}
-		List<Item> items = adopter.items().stream().filter(item -> partOf(item).isPresent()).toList();
+		// The firewall that an earlier release made of the same design cannot be adopted. A narrower one brings no
+		// danger, unless it shuts out somebody whom the design names.
+		boolean mayBeNarrower = design.parsed().hasErrors() && design.parsed().findings().stream()
+				.noneMatch(finding -> finding.isError() && SHUTTING_OUT.contains(finding.code()));
+		List<Item> items = adopter.items().stream()
+				.filter(item -> partOf(item).isPresent() && !(mayBeNarrower && adopter.onlyClosesPorts(item))).toList();
 		Adoption adoption = adopter.adopt(items);
 		Set<ManagedPart> parts = EnumSet.allOf(ManagedPart.class);
 		parts.removeAll(design.cluster().unmanaged());

@@ -17,7 +17,7 @@ import org.clusterwright.model.values.PortRange;
  * @param source      empty for anybody
  * @param destination empty for all addresses of the node
  */
-record OpenPort(String source, String destination, String protocol, PortRange ports) {
+public record OpenPort(String source, String destination, String protocol, PortRange ports) {
 
 	private static final Pattern NFTABLES = Pattern.compile("(?m)^\\s*(?:ip6? saddr (?<from>\\{[^}]*}|\\S+) )?"
 			+ "(?:ip6? daddr (?<to>\\S+) )?(?<protocol>tcp|udp) dport (?<ports>\\{[^}]*}|\\S+) accept");
@@ -42,6 +42,12 @@ record OpenPort(String source, String destination, String protocol, PortRange po
 			}
 		}
 		return open;
+	}
+
+	/** Whether the second file admits nobody to a port that the first one closes. */
+	public static boolean areWithin(String before, String after) {
+		List<OpenPort> open = in(before);
+		return in(after).stream().allMatch(port -> open.stream().anyMatch(other -> other.covers(port)));
 	}
 
 	private static String[] members(String set) {

@@ -1,6 +1,5 @@
 package org.clusterwright.apply.review;
 
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -61,7 +60,7 @@ final class HandEdits {
 			}
 		}
 		for (FileChange file : editedFiles(applied)) {
-			String when = modified(draft.node(file.node()), file).orElse("");
+			String when = draft.node(file.node()).written(file.path()).orElse("");
 			undone.add(new Undone(Undone.Kind.FILE, (file.before().isEmpty() ? "the removal of " : "an edit of ") + file
 					+ (when.isEmpty() ? "" : ", last modified at " + when), "", when, inFile(file, applied)));
 		}
@@ -158,16 +157,7 @@ final class HandEdits {
 				.stream()).noneMatch(earlier -> StandIns.areIn(earlier.content().text()))) {
 			return false;
 		}
-		Optional<String> written = modified(node, file);
-		return written.isPresent() && last
-				.filter(entry -> entry.job().isEmpty() && entry.without().isEmpty())
-				.filter(entry -> written.get().compareTo(entry.started()) < 0).isPresent();
-	}
-
-	/** In the form of the journal's times, which sorts as text. */
-	private static Optional<String> modified(NodeState node, FileChange file) {
-		return node.modified(file.path()).filter(time -> time.matches("\\d{1,12}"))
-				.map(time -> Instant.ofEpochSecond(Long.parseLong(time)).toString());
+		return last.filter(entry -> node.isUnchangedSince(entry, file.path())).isPresent();
 	}
 
 	private boolean undoesEdit(FileChange file, NodeState node, Design base) {

@@ -1,6 +1,7 @@
 package org.clusterwright.apply.state;
 
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -246,6 +247,18 @@ public final class NodeState {
 	/** In seconds since 1970. */
 	public Optional<String> modified(String path) {
 		return Optional.ofNullable(stats.get(path)).map(Stat::modified);
+	}
+
+	/** When the file was written, in the form of the journal's times, which sorts as text. */
+	public Optional<String> written(String path) {
+		return modified(path).filter(time -> time.matches("\\d{1,12}"))
+				.map(time -> Instant.ofEpochSecond(Long.parseLong(time)).toString());
+	}
+
+	/** Whether that entry is an apply to all nodes, and nobody has written the file since it looked at it. */
+	public boolean isUnchangedSince(JournalEntry entry, String path) {
+		return entry.job().isEmpty() && entry.without().isEmpty()
+				&& written(path).filter(time -> time.compareTo(entry.started()) < 0).isPresent();
 	}
 
 	/** Whether the file is still as some bundle installed it. */

@@ -7,17 +7,23 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
+import org.clusterwright.apply.drift.Drift.Cause;
+import org.clusterwright.apply.drift.Drift.Item;
 import org.clusterwright.apply.drift.FoundDesign;
 import org.clusterwright.apply.nodes.Refusal;
 import org.clusterwright.apply.plan.ChangePlanner;
 import org.clusterwright.apply.run.Proposal;
 import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.step.Draft;
+import org.clusterwright.core.files.Sha256;
 import org.clusterwright.core.write.SecretSource;
 import org.clusterwright.tests.Designs;
 import org.clusterwright.tests.StartsPrograms;
@@ -31,6 +37,7 @@ class KnownDangerTest {
 	/** NFS keeps its lock state on the node's own disk. */
 	private static final String DANGEROUS = SAFE.replace("/srv/nfs/state", "/var/lib/nfs-state");
 	private static final String UNRELATED = DANGEROUS.replace("rw,sync", "ro,sync");
+	private static final String NFTABLES = "/etc/nftables.conf";
 	private static final String REFUSAL = "an error that the cluster is not known to have";
 
 	@TempDir
@@ -66,6 +73,39 @@ class KnownDangerTest {
 		assertFalse(plan(cluster, UNRELATED).plan().steps().isEmpty());
 		assertFalse(cluster.changes.drift(design(DANGEROUS)).items().stream()
 				.anyMatch(item -> item.id().startsWith("cib:")));
+	}
+
+	@Test
+	void soItDoesOneThatBundlesOfAnEarlierReleaseBuiltAndThatHasNoDesign() throws IOException {
+		RecordedCluster cluster = withEarlierFirewall();
+		cluster.editAll("cib", "/srv/nfs/state", "/var/lib/nfs-state");
+		for (String node : RecordedCluster.NODES) {
+			cluster.answer(node, "design", "");
+			cluster.answer(node, "entry", "");
+		}
+		cluster.settle();
+		assertFalse(plan(cluster, UNRELATED).plan().steps().isEmpty());
+		String open = UNRELATED.replace("clients 192.168.10.0/24", "");
+		assertTrue(assertThrows(Refusal.class, () -> plan(cluster, open)).getMessage().contains(REFUSAL));
+	}
+
+	@Test
+	void driftDoesNotBlameTheClusterForTheFirewallOfAnEarlierRelease() throws IOException {
+		List<Item> items = withEarlierFirewall().changes.drift(RecordedCluster.DESIGN).items();
+		assertEquals(Set.of(Cause.DESIGN), items.stream().filter(item -> item.id().startsWith("file:" + NFTABLES))
+				.map(Item::cause).collect(Collectors.toSet()));
+	}
+
+	private RecordedCluster withEarlierFirewall() {
+		RecordedCluster cluster = new RecordedCluster("built", directory);
+		for (String heading : List.of("file " + NFTABLES, "firewall", "firewall-file")) {
+			cluster.editAll(heading, "saddr 10.20.0.1[12] ", "saddr 10.20.0.0/24 ");
+		}
+		for (String node : RecordedCluster.NODES) {
+			byte[] file = cluster.sections(node).get("file " + NFTABLES).getBytes(StandardCharsets.UTF_8);
+			cluster.answer(node, "installed", Sha256.of(file) + " " + NFTABLES + "\n");
+		}
+		return cluster;
 	}
 
 	@Test
