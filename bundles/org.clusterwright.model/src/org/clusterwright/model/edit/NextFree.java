@@ -1,5 +1,6 @@
 package org.clusterwright.model.edit;
 
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -7,6 +8,7 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -50,6 +52,8 @@ import org.eclipse.emf.ecore.util.EcoreUtil;
 public final class NextFree {
 	private static final long DOCUMENTATION_MACS = 0x00005E005300L;
 	private static final long GUEST_MACS = 0x525400000000L;
+	/** It lasts while the program runs, since an editor finds a chosen quick fix again by its title. */
+	private static final String SEED = UUID.randomUUID().toString();
 	/** With two nodes, these are the other one-digit IDs. */
 	private static final int SPARE_NODES = 7;
 	private static final long MASK_24 = 0xFFFFFFL;
@@ -195,9 +199,15 @@ public final class NextFree {
 		return mac(DOCUMENTATION_MACS, 0);
 	}
 
-	/** A hardware address for a guest, in the range that KVM uses. */
+	/** A random hardware address for a guest, in the range that KVM uses. Two clusters may share a network. */
 	public Mac guestMac() {
-		return mac(GUEST_MACS, 1);
+		return guestMac(SEED);
+	}
+
+	/** The same seed and design give the same address. */
+	public Mac guestMac(String seed) {
+		String subject = seed + " " + cluster.getName() + " " + addresses().stream().map(Address::toString).sorted().toList();
+		return mac(GUEST_MACS, UUID.nameUUIDFromBytes(subject.getBytes(StandardCharsets.UTF_8)).getLeastSignificantBits() & MASK_24);
 	}
 
 	private Mac mac(long base, long from) {

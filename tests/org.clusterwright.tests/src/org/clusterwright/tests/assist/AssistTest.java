@@ -13,6 +13,7 @@ import org.clusterwright.dsl.ide.Proposals;
 import org.clusterwright.dsl.ide.Proposals.Proposal;
 import org.clusterwright.dsl.ide.Replacement;
 import org.clusterwright.dsl.ide.assist.Suggestion;
+import org.clusterwright.model.edit.NextFree;
 import org.clusterwright.model.findings.Finding;
 import org.clusterwright.tests.Designs;
 import org.clusterwright.tests.Golden;
@@ -51,7 +52,6 @@ class AssistTest {
 			"psu psu1 on pdu2 outlet 2; psu psu1 on pdu2 outlet |; 2",
 			"mac 00:1B:21:BF:70:02; mac |; 00:1B:21:BF:6F:FF",
 			"mac 00:1B:21:BF:70:02; mac |; 00:00:5E:00:53:00",
-			"mac 52:54:00:00:00:04; mac |; 52:54:00:00:00:04",
 			"10.10.0.0/16; |; 10.0.0.0/16",
 			"agent fence_apc at; agent | at; fence_apc_snmp",
 			"call pdu2 port 1 action reboot; call pdu2 |; port",
@@ -81,6 +81,18 @@ class AssistTest {
 	void offersWhatFits(String place, String instead, String expected) {
 		List<String> found = labels(at(place, instead));
 		assertTrue(found.contains(expected), found.toString());
+	}
+
+	@Test
+	void aGuestsMacAddressIsRandom() {
+		List<String> found = labels(at("mac 52:54:00:00:00:04", "mac |"));
+		assertTrue(found.getFirst().startsWith("52:54:00:"), found.toString());
+		NextFree free = new NextFree(Designs.effective(Designs.tutorial()).design());
+		assertEquals(free.guestMac(), free.guestMac());
+		assertEquals(free.guestMac("a"), free.guestMac("a"));
+		assertFalse(free.guestMac("a").equals(free.guestMac("b")));
+		NextFree other = new NextFree(Designs.effective(Designs.tutorial().replace("an-clusterA", "other")).design());
+		assertFalse(free.guestMac("a").equals(other.guestMac("a")));
 	}
 
 	@Test
@@ -127,7 +139,7 @@ class AssistTest {
 		TreeMap<String, String> tree = new TreeMap<>();
 		StringBuilder all = new StringBuilder();
 		Stream.of("", "node-an-node02-", "drbd-", "disk-", "volume-group-").forEach(w -> templates(w, all));
-		tree.put("templates.txt", all.toString());
+		tree.put("templates.txt", all.toString().replaceAll("mac 52:54:00(:[0-9A-F]{2}){3}", "mac 52:54:00:RANDOM"));
 		Golden.assertTree(Designs.root().resolve("testdata/assist"), tree);
 	}
 

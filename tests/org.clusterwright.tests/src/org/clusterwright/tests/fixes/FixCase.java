@@ -3,6 +3,7 @@ package org.clusterwright.tests.fixes;
 import java.util.ArrayList;
 import java.util.List;
 
+import org.clusterwright.model.edit.NextFree;
 import org.clusterwright.tests.Designs;
 import org.clusterwright.tests.guests.ImageDesigns;
 import org.clusterwright.tests.start.FloatingAddressTest;
@@ -141,7 +142,7 @@ record FixCase(String rule, String text, String expected) {
 				"nic eth5 in bond2 link 2\n"));
 		all.add(new FixCase("network-nic-missing", Designs.cluster("network lan 10.0.0.0/24 on nic em1 cluster\nnode a { nic em1 mac 00:00:5E:00:53:01 }\nnode b { }\n"), "nic em1"));
 		all.add(two("duplicate-mac", "mac 00:E0:81:C7:EC:4A in bond0", "mac 00:E0:81:C7:EC:48", "mac 00:E0:81:C7:EC:49"));
-		all.add(two("duplicate-mac", "mac 52:54:00:00:00:02", "mac 52:54:00:00:00:02", "mac 52:54:00:00:00:01"));
+		all.add(withNewMac(two("duplicate-mac", "mac ", "mac 52:54:00:00:00:02", "mac 52:54:00:00:00:01")));
 		all.add(two("multicast-mac", "mac 00:E0:81:C7:EC:49", "mac 00:E0:81:C7:EC:49", "mac 01:E0:81:C7:EC:49"));
 		all.add(two("multicast-mac", "mac 52:54:00:00:00:01", "mac 52:54:00:00:00:01", "mac 53:54:00:00:00:01"));
 		all.add(three("nic-in-bond-and-network", "nic eth2 mac 00:00:5E:00:53:A2 via switch2", "on bond0 cluster replication", "on nic eth2 cluster replication"));
@@ -402,6 +403,12 @@ record FixCase(String rule, String text, String expected) {
 		all.add(two("file-system-not-shared", "gfs2 lv_two mount /two", shared, shared + "\n        volume lv_two 1GiB mount /two fs ext4 { mounted-by init }"));
 	}
 
+	/** The expected text goes on with the random address that this run proposes for a guest. */
+	private static FixCase withNewMac(FixCase plain) {
+		NextFree free = new NextFree(Designs.LANGUAGE.validate(plain.text()).root().orElseThrow());
+		return new FixCase(plain.rule(), plain.text(), plain.expected() + free.guestMac());
+	}
+
 	private static void guests(List<FixCase> all) {
 		String spare = "    volume-group an1-vg0 on r1 prefers an-node01 {\n";
 		String withSpare = spare + "        volume spare_1 1GiB\n";
@@ -409,7 +416,7 @@ record FixCase(String rule, String text, String expected) {
 		all.add(two("guest-volume-twice/remove", "guest vm2 { bridge", "guest vm2 { volume vm0002_1", "guest vm2 { volume vm0001_1"));
 		all.add(two("guest-volume-file-system", "volume vm0002_1", "guest vm2 { volume vm0002_1", "guest vm2 { volume lv_shared"));
 		all.add(two("guest-without-disk", "guest vm2 { volume vm0002_1  bridge", "guest vm2 { volume vm0002_1  bridge", "guest vm2 { bridge"));
-		all.add(two("guest-without-network", "bridge vbr2 mac 52:54:00:00:00:02", "  bridge vbr2 mac 52:54:00:00:00:02", ""));
+		all.add(withNewMac(two("guest-without-network", "bridge vbr2 mac ", "  bridge vbr2 mac 52:54:00:00:00:02", "")));
 		all.add(two("guest-size-unsaid", "memory ", "  memory 2GiB  cpus 2", ""));
 		all.add(two("guest-topology", "cpus 4", "memory 2GiB  cpus 2", "memory 2GiB  cpus 2  sockets 2  cores 2"));
 		all.add(two("guest-preference", "guest vm1 prefers an-node01", "guest vm1 {", "guest vm1 prefers an-node02 {"));

@@ -74,7 +74,7 @@ public final class HeadProposals {
 			case "Host.address" -> behind(Stream.empty());
 			case "NodeAddress.address" -> model instanceof NodeAddress own && own.getNetwork() != null ? within(own.getNetwork()) : List.of();
 			case "Nic.mac" -> macs(above(model, Node.class));
-			case "GuestNic.mac" -> List.of(Suggestion.of(free.guestMac(), "next free address in the KVM range"));
+			case "GuestNic.mac" -> List.of(Suggestion.of(free.guestMac(), "a random address in the KVM range"));
 			case "Nic.link" -> model instanceof Nic nic && nic.getBond() != null && nic.eContainer() instanceof Node node
 					? List.of(Suggestion.of(NextFree.link(node, nic.getBond()), "next free link of " + nic.getBond().getName()))
 					: List.of();

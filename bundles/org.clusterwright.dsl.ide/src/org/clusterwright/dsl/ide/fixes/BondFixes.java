@@ -65,7 +65,7 @@ final class BondFixes {
 	private BondFixes() {
 	}
 
-	/** The next of the same maker; for guests the next that KVM would give. */
+	/** The next of the same maker; for guests a random one, as KVM would give. */
 	private static Stream<Cure> nextMac(Problem problem) {
 		GuestNic guest = problem.at(GuestNic.class).orElse(null);
 		if (guest != null) {
