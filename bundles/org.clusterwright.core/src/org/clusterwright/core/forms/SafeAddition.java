@@ -32,6 +32,7 @@ import org.clusterwright.model.effective.EffectiveNetwork;
 import org.clusterwright.model.effective.EffectiveService;
 import org.clusterwright.model.effective.Origin;
 import org.clusterwright.model.effective.ServicePrograms;
+import org.clusterwright.model.effective.SetupClause;
 import org.clusterwright.model.stack.Stacks;
 import org.clusterwright.model.values.Address;
 import org.eclipse.emf.ecore.EObject;
@@ -44,6 +45,9 @@ import org.eclipse.xtext.EcoreUtil2;
 final class SafeAddition {
 	private static final String CLIENTS = "Clients";
 	private static final String LOST_WRITES = "A failover may lose writes";
+	private static final String LEFT_DATA = "A failover leaves its data behind";
+	private static final String PORTS = "TCP ports";
+	private static final String TCP_PORTS = "tcp-ports";
 	private static final String ACCEPTED = "Accept that";
 
 	private final Cluster design;
@@ -72,7 +76,8 @@ final class SafeAddition {
 						.filter(agent -> isNew(agent.origin())).toList();
 				admitClients(cluster, service, added).ifPresent(changes::add);
 				added.stream().filter(SafeAddition::lacksSerial).forEach(unit -> changes.add(() -> setSerial(unit)));
-				refusal = refusal.or(() -> whyStranded(cluster, service, added));
+				openPorts(cluster, service, added).ifPresent(changes::add);
+				refusal = refusal.or(() -> whyStranded(cluster, service, added, changes));
 			}
 		}
 		for (ReplicatedDatabase database : ReplicatedDatabase.all(cluster)) {
@@ -92,7 +97,9 @@ final class SafeAddition {
 		return !old.contains(origin.element()) && origin.element() != design;
 	}
 
-	private Optional<String> whyStranded(EffectiveCluster cluster, EffectiveService service, List<AgentNeeds> added) {
+	/** @param changes gets the statement that the data may stay behind, if the user accepts that */
+	private Optional<String> whyStranded(EffectiveCluster cluster, EffectiveService service, List<AgentNeeds> added,
+			List<Runnable> changes) {
 		// An agent with roles replicates by itself once it is in a promotable clone, which is the next edit.
 		if (service.design() instanceof ResourceStatement stated && stated.getKind().equals("primitive")
 				&& added.stream().anyMatch(agent -> agent.has("roles", "may", "always"))) {
@@ -101,8 +108,49 @@ final class SafeAddition {
 		String advice = service.isStated() ? "First mount a file system there, and add it to that one's group."
 				: old.contains(service.design()) ? "First add a volume there, with Add > Volume."
 						: "Add it as a Service with Disk, with that mount point.";
-		return NewServerData.mountPoint(cluster, service, place -> place.isCertain() && isNew(place.path().origin()))
-				.map(directory -> "Its data in " + directory + " would stay behind in a failover. " + advice);
+		Optional<String> stranded = NewServerData.mountPoint(cluster, service,
+				place -> place.isCertain() && isNew(place.path().origin()));
+		if (stranded.isPresent() && isAccepted(LEFT_DATA)) {
+			List<String> paths = new ArrayList<>();
+			service.setup(SetupClause.LOCAL_PATH).forEach(path -> paths.add(path.value()));
+			paths.add(stranded.get());
+			changes.add(() -> ServiceSetup.set(service.design(), SetupClause.LOCAL_PATH, paths));
+			return Optional.empty();
+		}
+		return stranded.map(directory -> "Its data in " + directory + " would stay behind in a failover. " + advice);
+	}
+
+	private boolean isAccepted(String loss) {
+		return entries.choice(loss, List.of("Do not accept that", ACCEPTED)).equals(ACCEPTED);
+	}
+
+	/** For a unit whose ports the stack does not open by itself. Without an address, it may be a back end. */
+	private Optional<Runnable> openPorts(EffectiveCluster cluster, EffectiveService service, List<AgentNeeds> added) {
+		List<String> usual = new ArrayList<>();
+		for (AgentNeeds agent : added) {
+			if (agent.agent().startsWith("systemd:")
+					&& Stacks.catalog(design).resourceAgents().program(agent.type()).tcp().isEmpty()) {
+				usual.addAll(DataServers.usualPorts(agent.type()));
+			}
+		}
+		if (usual.isEmpty() || service.addresses().isEmpty() || !service.setup(TCP_PORTS).isEmpty()
+				|| !cluster.firewall().listeners(service).stream().allMatch(used -> isNew(used.origin()))
+				|| !cluster.manages(ManagedPart.FIREWALL)) {
+			return Optional.empty();
+		}
+		List<String> ports = words(entries.optional(PORTS, String.join(", ", usual), "The ports to open for clients"));
+		return Optional.of(() -> {
+			for (String port : ports) {
+				if (!ValueType.PORTS.accepts(port)) {
+					throw new RefusedEdit(PORTS + ": '" + port + "' is not a port or a range of ports.");
+				}
+			}
+			ServiceSetup.set(service.design(), TCP_PORTS, ports);
+		});
+	}
+
+	private static List<String> words(String typed) {
+		return List.of(typed.split("[,\\s]+")).stream().filter(word -> !word.isEmpty()).toList();
 	}
 
 	private Optional<Runnable> admitClients(EffectiveCluster cluster, EffectiveService service,
@@ -120,7 +168,7 @@ final class SafeAddition {
 		}
 		String typed = entries.optional(CLIENTS, String.join(", ", lan(cluster, service)),
 				"The subnets that may connect to any port of the service");
-		List<String> clients = List.of(typed.split("[,\\s]+")).stream().filter(word -> !word.isEmpty()).toList();
+		List<String> clients = words(typed);
 		return Optional.of(() -> {
 			for (String client : clients) {
 				if (!ValueType.SUBNET.accepts(client)) {
@@ -158,7 +206,7 @@ final class SafeAddition {
 			return Optional.of(() -> ServiceSetup.setMayLoseWrites(service, false));
 		}
 		// Unless the user accepts the loss, the dialog shows the error that names the other ways.
-		if (entries.choice(LOST_WRITES, List.of("Do not accept that", ACCEPTED)).equals(ACCEPTED)) {
+		if (isAccepted(LOST_WRITES)) {
 			return Optional.of(() -> ServiceSetup.setMayLoseWrites(service, true));
 		}
 		return Optional.empty();

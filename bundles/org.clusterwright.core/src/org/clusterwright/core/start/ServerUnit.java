@@ -11,6 +11,7 @@ import org.clusterwright.model.design.Block;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.ServiceResource;
 import org.clusterwright.model.edit.Parameters;
+import org.clusterwright.model.effective.DataServers;
 import org.clusterwright.model.stack.Stacks;
 
 /**
@@ -30,6 +31,15 @@ record ServerUnit(String name, ServiceProgram program, Optional<String> instance
 			return new ServerUnit(unit, agents.program(unit), Optional.empty());
 		}
 		return new ServerUnit(name, agents.program(name), Optional.of(instance));
+	}
+
+	boolean isUnknown() {
+		return program.equals(ServiceProgram.unknown(name));
+	}
+
+	/** The answer to propose for its TCP ports. It is empty where the stack opens them by itself. */
+	String usualPorts() {
+		return program.tcp().isEmpty() ? String.join(", ", DataServers.usualPorts(name)) : "";
 	}
 
 	ServiceResource start(Block parent, String type) {

@@ -31,6 +31,7 @@ import org.clusterwright.model.effective.Conventions;
 import org.clusterwright.model.effective.DataServers;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.Settings;
+import org.clusterwright.model.effective.SetupClause;
 import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.stack.Stacks;
 import org.clusterwright.model.values.Cidr;
@@ -110,8 +111,8 @@ final class ServiceQuestions {
 		Service service = newService("app");
 		String address = address();
 		service.setDomain(Elements.domain(cluster, Elements.from(home(), Statements.all(cluster, Node.class))));
-		unit(service, service, address);
-		refuseDatabase(service, "Choose " + Template.CUSTOM.id() + " as the second service, which gives it a disk");
+		ServerUnit server = unit(service, service, address);
+		withoutDisk(service, server, "Choose " + Template.CUSTOM.id() + " as the second service, which gives it a disk");
 	}
 
 	/** A whole cluster's workload. A stack without systemd has no words for a service's ports and packages. */
@@ -126,7 +127,7 @@ final class ServiceQuestions {
 		if (hasSystemd) {
 			ServiceProgram program = server.program();
 			for (String key : List.of("tcp-ports", "udp-ports", "packages")) {
-				List<String> given = Interview.words(ask.text(key, ""));
+				List<String> given = Interview.words(ask.text(key, key.equals("tcp-ports") ? server.usualPorts() : ""));
 				ask.setAll(service, key, key.equals("tcp-ports") ? server.tcpPorts(given) : given, key);
 				if (!program.tcp().isEmpty() || !program.udp().isEmpty()) {
 					ask.rare.add(key);
@@ -136,7 +137,7 @@ final class ServiceQuestions {
 			ask.relabel("unit", QuestionTexts.text("unit.script"));
 		}
 		service.setDomain(Elements.domain(cluster, Elements.from(home(), Statements.all(cluster, Node.class))));
-		refuseDatabase(service, ask.questions.containsKey("storage")
+		withoutDisk(service, server, ask.questions.containsKey("storage")
 				? "Choose drbd or san as the storage"
 				: "Start from a template with a disk: mariadb, postgresql" + (hasSystemd ? ", or custom" : ""));
 		boolean isPrivate = isPrivate(service, server);
@@ -252,15 +253,24 @@ final class ServiceQuestions {
 				"The server's data would stay behind in a failover. Enter " + directory));
 	}
 
-	private void refuseDatabase(Service service, String advice) {
+	/** A server that stores data may go without a disk only if the user says what becomes of that data. */
+	private void withoutDisk(Service service, ServerUnit server, String advice) {
+		if (NewServerData.missingMount(service).isPresent()) {
+			for (String key : List.of(SetupClause.LOCAL_PATH, SetupClause.SHARED_PATH)) {
+				ask.setAll(service, key, Interview.words(ask.text(id(key), "")), id(key));
+			}
+		} else if (server.isUnknown() && !DataServers.isUnit(server.name())) {
+			ask.comments.put(service, "It has no storage. If it writes files, a failover leaves them behind.");
+		}
 		NewServerData.missingMount(service).ifPresent(directory -> ask.reject(id("unit"),
-				"Its data in " + directory + " would stay behind in a failover. " + advice));
+				"Its data in " + directory + " would stay behind in a failover. " + advice
+						+ ". If that may happen, as with a cache, answer " + id(SetupClause.LOCAL_PATH) + "="
+						+ directory));
 	}
 
 	/** A server that nobody knows may well hand out data. */
 	private boolean isPrivate(Service service, ServerUnit server) {
-		boolean isUnknown = server.program().equals(ServiceProgram.unknown(server.name()));
-		return DataServers.isUnit(server.name()) || hasDataPort(service) || isUnknown
+		return DataServers.isUnit(server.name()) || hasDataPort(service) || server.isUnknown()
 				&& Stream.of("tcp-ports", "udp-ports").anyMatch(key -> Settings.find(service, key).isPresent());
 	}
 
@@ -293,15 +303,16 @@ final class ServiceQuestions {
 		new TreeMap<>(server.parameters()).forEach((key, value) -> Parameters.set(daemon, key, value));
 	}
 
-	private void unit(Service service, Block parent, String address) {
+	private ServerUnit unit(Service service, Block parent, String address) {
 		String unit = ask.required(id("unit"), service.getName()).replaceFirst("(?<=.)\\.service$", "");
 		ServerUnit server = ServerUnit.of(cluster, unit);
 		ask.sources.put(server.start(floating(parent, address), "systemd"), List.of(id("unit")));
-		String proposal = server.program().tcp().isEmpty() ? "8080" : "";
+		String proposal = server.isUnknown() && server.usualPorts().isEmpty() ? "8080" : server.usualPorts();
 		List<String> ports = Interview.words(ask.text(id("tcp-ports"), proposal));
 		ask.setAll(service, "tcp-ports", server.tcpPorts(ports), id("tcp-ports"));
 		ask.setAll(service, "packages", Interview.words(ask.text(id("packages"), "")), id("packages"));
 		admit(service, address, isPrivate(service, server));
+		return server;
 	}
 
 	private ServiceResource floating(Block parent, String address) {

@@ -15,6 +15,7 @@ import org.clusterwright.model.constraints.ResourceGraph;
 import org.clusterwright.model.data.DataPlace.Kind;
 import org.clusterwright.model.effective.AgentNeeds;
 import org.clusterwright.model.effective.ContainerOptions;
+import org.clusterwright.model.effective.DataServers;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveGuest;
@@ -242,9 +243,9 @@ public final class DataPlaces {
 		List<Effective<String>> shares = new ArrayList<>();
 		ContainerOptions.of(resource).ifPresent(container -> container.volumes().stream()
 				.filter(volume -> !volume.isReadOnly()).forEach(volume -> shares.add(volume.source())));
-		List<String> keys = AgentNeeds.facts(resource.agent(), "keeps-key");
-		if (design.isPresent() && !keys.isEmpty()) {
-			shares.addAll(new ServerFiles(design.get(), resource).values(keys));
+		if (design.isPresent() && (!DataServers.facts(resource.agent(), "keeps-key").isEmpty()
+				|| resource.has("files", "/etc/exports"))) {
+			shares.addAll(new ServerFiles(design.get(), resource).keptDirectories());
 		}
 		shares.stream().filter(path -> !OF_THE_NODE.matcher(path.value()).matches())
 				.forEach(path -> places.add(place(Kind.FILES, path)));

@@ -1,5 +1,6 @@
 package org.clusterwright.model.effective;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 
@@ -34,6 +35,13 @@ public final class DataServers {
 	/** @param unit a systemd unit or an init script */
 	public static boolean isUnit(String unit) {
 		return isAgent("systemd:" + unit);
+	}
+
+	/** The TCP ports that a unit usually has, to propose where the stack does not open them by itself. */
+	public static List<String> usualPorts(String unit) {
+		List<String> ports = new ArrayList<>(facts("systemd:" + unit, "data-port"));
+		ports.addAll(facts("systemd:" + unit, "usual-port"));
+		return ports;
 	}
 
 	/** Whether a data server usually has one of these TCP ports. Of an unknown program, that is only a guess. */

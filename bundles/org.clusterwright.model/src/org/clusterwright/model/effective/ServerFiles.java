@@ -3,6 +3,7 @@ package org.clusterwright.model.effective;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -19,6 +20,10 @@ public final class ServerFiles {
 	/** With a "-" before its path, such a file is optional and does not count. */
 	private static final List<String> UNIT_KEYS = List.of("ExecStart", "ExecStartPre", "WorkingDirectory",
 			"EnvironmentFile", "RequiresMountsFor");
+
+	/** Dovecot puts a format before the path. From a variable on, the rest differs by user. */
+	private static final Pattern KEPT = Pattern.compile("(?:\\w+:)?((?:/++[^/:%$]++(?![%$]))++)");
+	private static final Pattern NFS_ROOT = Pattern.compile("fsid=(?:0|root)\\b");
 
 	private final AgentNeeds server;
 	private final List<Effective<String>> lines;
@@ -109,7 +114,61 @@ public final class ServerFiles {
 
 	/** The directories that they give the server for its data. */
 	public List<Effective<String>> directories() {
-		return settings("data-key").flatMap(line -> paths(line).limit(1)).toList();
+		return settings("data-key").filter(line -> !isSentinels(line)).flatMap(line -> paths(line).limit(1)).toList();
+	}
+
+	/** Sentinel's file lies beside that of Redis, and has a "dir" of its own. */
+	private static boolean isSentinels(Effective<String> line) {
+		return fileOf(line).endsWith("/sentinel.conf");
+	}
+
+	private static String fileOf(Effective<String> line) {
+		return ((Raw) line.origin().element()).getPath();
+	}
+
+	/** The directories that they have it export, or store its clients' data in. */
+	public List<Effective<String>> keptDirectories() {
+		List<Effective<String>> found = new ArrayList<>();
+		for (Effective<String> value : values(DataServers.facts(server.agent(), "keeps-key"))) {
+			Matcher path = KEPT.matcher(withoutComment(value.value()).strip());
+			if (path.lookingAt() && !isSentinels(value)) {
+				found.add(value.map(text -> path.group(1)));
+			}
+		}
+		for (Effective<String> line : lines) {
+			// The root of NFSv4's tree holds only the mount points of the real exports.
+			if (fileOf(line).startsWith("/etc/exports") && !NFS_ROOT.matcher(line.value()).find()) {
+				paths(line).limit(1).forEach(found::add);
+			}
+		}
+		return found;
+	}
+
+	/** False if the server is read-only unless a setting says otherwise, and none does. */
+	public boolean mayTakeWrites() {
+		List<String> signs = DataServers.facts(server.agent(), "writable");
+		Pattern sign = Pattern.compile(String.join("|", signs), Pattern.CASE_INSENSITIVE);
+		return signs.isEmpty() || lines.stream().anyMatch(line -> sign.matcher(line.value()).find());
+	}
+
+	/** The directories that a database needs for recovery, as its files and its command line name them. */
+	public List<Effective<String>> logDirectories() {
+		List<String> keys = DataServers.facts(server.agent(), "log-key");
+		if (keys.isEmpty()) {
+			return List.of();
+		}
+		Pattern setting = Pattern.compile("(?i)(?:^|--|-c\\s*+)(?:loose.)?(?:" + String.join("|", keys)
+				+ ")[\\s=]++[\"']?(" + PATH + ")");
+		List<Effective<String>> texts = new ArrayList<>(lines);
+		texts.addAll(new TreeMap<>(server.parameters()).values());
+		List<Effective<String>> found = new ArrayList<>();
+		for (Effective<String> text : texts) {
+			Matcher matcher = setting.matcher(withoutComment(text.value()));
+			while (matcher.find()) {
+				found.add(new Effective<>(matcher.group(1), text.origin()));
+			}
+		}
+		return found;
 	}
 
 	/** The TCP ports that they have it listen on. */

@@ -17,6 +17,7 @@ import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveResource;
 import org.clusterwright.model.effective.EffectiveService;
 import org.clusterwright.model.effective.ServerFiles;
+import org.clusterwright.model.effective.ServicePrograms;
 import org.clusterwright.model.effective.SetupClause;
 
 /** Finds the data that a service leaves behind when it fails over. */
@@ -76,17 +77,70 @@ public final class StrandedData {
 		List<Place> found = new ArrayList<>();
 		List<DataPlace> known = places.of(service);
 		List<Effective<String>> packaged = PackagedDatabases.of(cluster, service);
+		List<AgentNeeds> agents = agentsOf(service);
 		for (DataPlace place : known) {
-			boolean isUsual = packaged.contains(place.path());
 			if (place.kind() != DataPlace.Kind.DEVICE && !moves(place.path().value())) {
-				found.add(new Place(place.path(), isUsual, !isUsual || knowsAllFiles() || ownMounts().isEmpty()));
+				boolean isUsual = packaged.contains(place.path());
+				found.add(new Place(place.path(), isUsual,
+						isUsual ? knowsAllFiles() || ownMounts().isEmpty() : !isReadOnly(place, agents)));
 			}
 		}
-		for (EffectiveResource used : service.all()) {
-			cluster.stack().agentNeeds(cluster, cluster.services().definition(used))
-					.flatMap(agent -> usualPlace(agent, known).or(() -> inContainer(agent))).ifPresent(found::add);
+		for (AgentNeeds agent : agents) {
+			usualPlace(agent, known).or(() -> ofStore(agent, known)).or(() -> inContainer(agent)).ifPresent(found::add);
+			for (Effective<String> log : logsOf(agent)) {
+				if (!moves(log.value()) && !isOfOtherInstance(log)
+						&& found.stream().noneMatch(place -> isWithin(log.value(), place.path().value()))) {
+					found.add(new Place(log, false, true));
+				}
+			}
+		}
+		if (agents.isEmpty()) {
+			// Under rgmanager, only the name of an init script tells what a server does.
+			for (ServicePrograms.Used used : cluster.servicePrograms().of(service)) {
+				ofStore(new AgentNeeds("lsb:" + used.program().script(), Map.of(), used.origin()), known)
+						.ifPresent(found::add);
+			}
 		}
 		return found;
+	}
+
+	private List<AgentNeeds> agentsOf(EffectiveService owner) {
+		List<AgentNeeds> agents = new ArrayList<>();
+		for (EffectiveResource used : owner.all()) {
+			cluster.stack().agentNeeds(cluster, cluster.services().definition(used)).ifPresent(agents::add);
+		}
+		return agents;
+	}
+
+	/** Whoever fills a read-only share may do so on each node. */
+	private boolean isReadOnly(DataPlace place, List<AgentNeeds> agents) {
+		return agents.stream().map(agent -> new ServerFiles(cluster, agent))
+				.anyMatch(files -> !files.mayTakeWrites() && files.keptDirectories().contains(place.path()));
+	}
+
+	private List<Effective<String>> logsOf(AgentNeeds agent) {
+		return DataServers.facts(agent.agent(), "log-key").isEmpty() ? List.of()
+				: new ServerFiles(cluster, agent).logDirectories();
+	}
+
+	/** The files of two instances lie in one directory, so each seems to have the settings of both. */
+	private boolean isOfOtherInstance(Effective<String> log) {
+		return places.mountsOf(log.value()).stream().flatMap(mount -> places.servicesOf(mount).stream())
+				.flatMap(owner -> agentsOf(owner).stream()).anyMatch(other -> logsOf(other).contains(log));
+	}
+
+	/**
+	 * For a server that stores what clients write, in directories that the design does not name. Any storage of its
+	 * service may hold them, and so may any path that the service declares. An import may have missed both.
+	 */
+	private Optional<Place> ofStore(AgentNeeds agent, List<DataPlace> known) {
+		List<String> customary = DataServers.facts(agent.agent(), "stores");
+		if (customary.isEmpty() || known.stream().anyMatch(place -> place.kind() == DataPlace.Kind.FILES)
+				|| !ownMounts().isEmpty() || !service.setup(SetupClause.SHARED_PATH).isEmpty()
+				|| !service.setup(SetupClause.LOCAL_PATH).isEmpty()) {
+			return Optional.empty();
+		}
+		return Optional.of(new Place(new Effective<>(customary.getFirst(), agent.origin()), true, knowsAllFiles()));
 	}
 
 	/** For a server whose directory the design does not name. Without any storage, it is lost wherever it lies. */

@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Resources and constraints in the editor: completion, hovers, references and mistakes. */
 class StatedEditingTest {
 	private static final String DESIGN = ResultCase.with("""
-			service files { clients 10.0.0.0/24  start systemd smb }
+			service files { clients 10.0.0.0/24  shared-path /srv/samba  start systemd smb }
 			group web {
 			    primitive vip IPaddr2 { params ip=10.0.0.50  op monitor interval=10s }
 			    primitive site systemd:nginx { op defaults }

@@ -18,6 +18,9 @@ import org.clusterwright.tests.results.ResultCase;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What loses data or is certain to fail is an error, and a guess is a warning. */
 class DangerTest {
@@ -53,6 +56,66 @@ class DangerTest {
 						ResultCase.with("primitive db systemd:" + unit + "\n")))
 				.map(text -> dynamicTest(text.lines().toList().reversed().get(1), () -> assertEquals(
 						List.of(Severity.ERROR), severities(text, Code.DATA_STAYS_BEHIND))));
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "smbd", "vsftpd", "nfs-server", "dovecot", "postfix@-", "mosquitto", "minio", "gitea" })
+	void noStoreFailsOverWithoutStorage(String unit) {
+		String bare = DangerCases.DATABASE.replace("mariadb", unit);
+		assertEquals(List.of(Severity.ERROR), severities(bare, Code.DATA_STAYS_BEHIND));
+		assertEquals(List.of(Severity.WARNING), severities(add(bare, "manages resources"), Code.DATA_STAYS_BEHIND));
+		assertEquals(List.of(), severities(DangerCases.STORED.replace("mariadb", unit), Code.DATA_STAYS_BEHIND));
+		for (String key : List.of("shared-path", "local-path")) {
+			assertEquals(List.of(), severities(bare.replace("service db {", "service db { " + key + " /data"),
+					Code.DATA_STAYS_BEHIND));
+		}
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', textBlock = """
+			ERROR   | smbd          | /etc/samba/smb.conf     | path = %s/%%U~writeable = Yes
+			WARNING | smbd          | /etc/samba/smb.conf     | path = %s~read only = yes
+			ERROR   | vsftpd        | /etc/vsftpd.conf        | local_root=%s/$USER~write_enable=YES
+			WARNING | vsftpd        | /etc/vsftpd.conf        | anon_root=%s
+			ERROR   | rsync         | /etc/rsyncd.conf        | path = %s~read only = false
+			ERROR   | nfs-server    | /etc/exports            | /srv *(fsid=0)~%s 10.0.0.20(rw)
+			ERROR   | dovecot       | /etc/dovecot/local.conf | mail_location = maildir:%s/%%d:LAYOUT=fs
+			ERROR   | redis-server  | /etc/redis/redis.conf   | dir %s
+			ERROR   | valkey-server | /etc/valkey/valkey.conf | dir %s
+			ERROR   | mysql         | /etc/mysql/conf.d/a.cnf | datadir = %s
+			ERROR   | mariadb       | /etc/mysql/conf.d/a.cnf | datadir=/srv/db/t~innodb_log_group_home_dir = %s
+			ERROR   | mariadb       | /etc/mysql/conf.d/a.cnf | datadir=/srv/db/t~innodb-data-home-dir=%s
+			ERROR   | mysql         | /etc/mysql/conf.d/a.cnf | datadir=/srv/db/t~loose_innodb_undo_directory=%s
+			ERROR   | mariadb       | /etc/mysql/conf.d/a.cnf | datadir=/srv/db/t~aria_log_dir_path = %s # fast
+			ERROR   | postgresql@15-main | /etc/postgresql/15/main/conf.d/a.conf | data_directory = '%s'
+			""")
+	void aDirectoryThatAFileNamesMustMove(Severity severity, String unit, String file, String lines) {
+		String design = add(DangerCases.STORED.replace("mariadb", unit),
+				"raw " + file + " at file '''\n" + lines.replace('~', '\n') + "\n'''");
+		assertEquals(List.of(severity), severities(design.formatted("/fast/a"), Code.DATA_STAYS_BEHIND));
+		assertEquals(List.of(), severities(design.formatted("/srv/db/a"), Code.DATA_STAYS_BEHIND));
+	}
+
+	@Test
+	void aRedoLogOnTheCommandLineMustMoveEvenAmongTheNodesLogs() {
+		String design = DangerCases.STORED.replace("start systemd mariadb", "start agent m { type ocf:heartbeat:mysql"
+				+ " option datadir /srv/db/t  option additional_parameters \"--innodb-log-group-home-dir=%s\" }");
+		assertEquals(List.of(Severity.ERROR), severities(design.formatted("/var/log/mysql"), Code.DATA_STAYS_BEHIND));
+		assertEquals(List.of(), severities(design.formatted("/srv/db/redo"), Code.DATA_STAYS_BEHIND));
+		assertEquals(List.of(), severities(design.formatted("./redo"), Code.DATA_STAYS_BEHIND));
+	}
+
+	@Test
+	void theFilesOfOtherInstancesDoNotCount() {
+		String redis = DangerCases.STORED.replace("mariadb", "redis-server").replace("/srv/db", "/var/lib/redis");
+		String sentinel = add(redis, "raw /etc/redis/sentinel.conf at file \"dir /var/sentinel\"");
+		assertEquals(List.of(), severities(sentinel, Code.DATA_STAYS_BEHIND));
+		String instance = """
+				service N { start fs N { device /dev/N  mountpoint /srv/N  start mysql N { datadir /srv/N/t } } }
+				raw /etc/mysql/N.cnf at file "innodb_undo_directory=/srv/N/undo"
+				""";
+		assertEquals(List.of(), severities(ResultCase.with(instance.replace("N", "one") + instance.replace("N", "two")),
+				Code.DATA_STAYS_BEHIND));
 	}
 
 	@Test

@@ -28,6 +28,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class SafeAdditionTest {
 	private static final String SERVICE = Designs.read("examples/service.cluster");
 	private static final String LAN = "192.168.10.0/24";
+	private static final String LEAVE = "A failover leaves its data behind=Accept that";
 
 	/** @param row the last element of this name is selected, if there is one */
 	private static EditTrial trial(String text, String id, String row, String... pairs) {
@@ -64,13 +65,30 @@ class SafeAdditionTest {
 	}
 
 	@Test
+	void aStoreGoesWithoutADiskOnlyIfTheUserAcceptsThat() {
+		assertHas(trial(SERVICE, "add-service", "", "Server=smbd").refusal().orElseThrow(), "Service with Disk");
+		EditTrial cache = trial(SERVICE, "add-service", "", "Server=redis-server", LEAVE);
+		assertHas(added(cache), "local-path /var/lib/redis");
+		assertEquals(List.of(), cache.errors());
+	}
+
+	@Test
+	void aUnitGetsItsUsualPortsUnlessTheStackOpensThem() {
+		assertHas(added(trial(SERVICE, "add-with-disk", "", "Server=rabbitmq-server", "Size=1TB")), "tcp-ports 5672");
+		assertHas(added(trial(SERVICE, "add-service", "", "Server=pgbouncer", "TCP ports=7432")), "tcp-ports 7432");
+		assertHas(trial(SERVICE, "add-service", "", "Server=pgbouncer", "TCP ports=all").refusal().orElseThrow(),
+				"TCP ports: 'all'");
+		assertFalse(added(trial(SERVICE, "add-service", "", "Server=memcached")).contains("tcp-ports"));
+	}
+
+	@Test
 	void onlyADataServerGetsClients() {
 		assertHas(added(trial(SERVICE, "add-service", "", "Server=memcached")), "clients " + LAN);
 		assertHas(added(trial(SERVICE, "add-service", "", "Server=memcached", "Clients=10.1.0.0/16, 10.2.0.1")),
 				"clients 10.1.0.0/16, 10.2.0.1");
 		assertHas(trial(SERVICE, "add-service", "", "Server=memcached", "Clients=all").refusal().orElseThrow(),
 				"Clients: 'all'");
-		assertHas(added(trial(SERVICE, "add-resourcestatement", "", type("rsyncd"))), "clients=" + LAN);
+		assertHas(added(trial(SERVICE, "add-resourcestatement", "", type("rsyncd"), LEAVE)), "clients=" + LAN);
 		assertFalse(added(trial(SERVICE, "add-service", "", "Server=apache2")).contains("clients"));
 	}
 

@@ -63,6 +63,7 @@ class SafeChoicesTest {
 			unit=mysql.service          | /var/lib/mysql
 			unit=postgresql stack=el9   | /var/lib/pgsql
 			unit=postgresql@17-main     | /var/lib/postgresql
+			unit=dovecot                | /var/mail
 			unit=own                    | /srv/app
 			""")
 	void aDatabaseGetsTheDiskWhereItKeepsItsData(String words, String point) {
@@ -73,6 +74,12 @@ class SafeChoicesTest {
 	@CsvSource(delimiter = '|', textBlock = """
 			template=service unit=mariadb                      | unit       | template with a disk: mariadb
 			template=service unit=mysqld stack=rhcs3           | unit       | template with a disk: mariadb
+			template=service unit=smbd                         | unit       | or custom
+			template=service unit=smb stack=el9                | unit       | or custom
+			template=service unit=smb stack=rhcs3              | unit       | local-path=/srv/samba
+			template=service unit=vsftpd                       | unit       | or custom
+			template=service unit=postfix stack=debian12       | unit       | or custom
+			template=service unit=redis-server local-path=/tmp | unit       | local-path=/var/lib/redis
 			template=custom storage=none unit=redis-server     | unit       | Choose drbd or san
 			template=nfs also=stateless unit2=mariadb          | unit2      | Choose custom
 			template=custom unit=mariadb mountpoint=/srv/db    | mountpoint | Enter /var/lib/mysql
@@ -82,6 +89,32 @@ class SafeChoicesTest {
 		assertTrue(review.hasErrors());
 		assertEquals(question, review.remarks().getFirst().question().orElseThrow().id());
 		assertHas(review.remarks().getFirst().message(), "would stay behind", advice);
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', textBlock = """
+			template=service unit=redis-server local-path=/var/lib/redis       | local-path /var/lib/redis
+			template=service unit=smbd shared-path=/srv/a,/srv/b               | shared-path /srv/a, /srv/b
+			template=nfs also=stateless unit2=redis-server local-path2=/var/lib | local-path /var/lib
+			template=service unit=smb stack=rhcs3 shared-path=/srv/a           | shared-path /srv/a
+			template=service unit=shop                                         | a failover leaves them behind
+			""")
+	void aServiceWithoutADiskSaysWhatBecomesOfItsData(String words, String expected) {
+		assertHas(text(words), expected);
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', textBlock = """
+			template=custom unit=rabbitmq-server | 5672
+			template=custom unit=minio           | 9000
+			template=service unit=pgbouncer      | 6432
+			template=custom unit=own             | 8080
+			template=custom unit=redis-server    |
+			template=custom unit=isc-dhcp-server |
+			""")
+	void theProposedPortsFollowTheUnit(String words, String port) {
+		assertEquals(port == null ? List.of() : List.of(port), Designs.effective(text(words)).services().all()
+				.getLast().setup("tcp-ports").stream().map(Effective::value).toList());
 	}
 
 	@ParameterizedTest

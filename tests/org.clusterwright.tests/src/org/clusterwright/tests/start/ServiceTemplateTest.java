@@ -41,7 +41,7 @@ class ServiceTemplateTest {
 
 	@ParameterizedTest
 	@CsvSource(delimiter = '|', textBlock = """
-			unit=postfix.service nodes=5                                   | type="postfix"
+			unit=postfix.service nodes=5 local-path=/var/spool/postfix     | type="postfix"
 			template=custom storage=none unit=squid                        | type="squid"
 			template=qnetd workload=service                                | type="nginx"
 			unit=pbx udp-ports=5060 packages=pbx stack=debian13            | 5060
@@ -62,7 +62,8 @@ class ServiceTemplateTest {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "stack=debian12 template=custom, postfix@-", "stack=debian12, postfix@-",
+	@CsvSource({ "stack=debian12 template=custom, postfix@-",
+			"stack=debian12 local-path=/var/spool/postfix, postfix@-",
 			"stack=ubuntu2404 template=custom, postfix@-", "stack=debian13 template=custom, postfix",
 			"stack=el9 template=custom, postfix" })
 	void pacemakerWatchesTheRealPostfix(String answers, String unit) {

@@ -32,7 +32,7 @@ class ResourceFormTest {
 			        op stop timeout=30s
 			    }
 			    location current prefers a
-			    service s { start systemd postfix }
+			    service s { local-path /var/spool/postfix  start systemd postfix }
 			}
 			""";
 
