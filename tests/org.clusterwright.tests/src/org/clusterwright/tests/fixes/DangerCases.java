@@ -27,6 +27,7 @@ final class DangerCases {
 
 	static List<FixCase> all() {
 		List<FixCase> all = new ArrayList<>(data());
+		all.addAll(sbd());
 		all.addAll(constraints());
 		all.addAll(resources());
 		all.addAll(nodes());
@@ -64,13 +65,34 @@ final class DangerCases {
 						+ " run_opts=\"--restart=always --rm\" }\n", "\"--rm\""));
 	}
 
-	private static List<FixCase> constraints() {
+	private static List<FixCase> sbd() {
+		String local = "disk sdc size 1GiB\nfence-device sbd agent fence_sbd { devices /dev/sdc }\n";
+		String used = "disk sdc size 1TB label gpt { partition 1 rest }\n";
 		return List.of(
+				stated("wrong-block-device/sbd-shared", local, "shared yes"),
+				stated("wrong-block-device/sbd-disk", local, "devices /dev/mapper/sbd"),
+				stated("wrong-block-device/sbd-disk", used + "sbd { devices /dev/sdc1 }\n", "devices /dev/mapper/sbd"),
+				stated("wrong-block-device/sbd-disk", used + "primitive s stonith:fence_sbd {"
+						+ " params devices=\"/dev/sdx,/dev/sdc\" }\n", "/dev/sdx,/dev/mapper/sbd"));
+	}
+
+	private static List<FixCase> constraints() {
+		String reversed = "DRBD\nMOUNT\n"
+				+ "colocation c { rsc fs  with-rsc data  with-rsc-role Promoted  score INFINITY }\n"
+				+ "order o { first fs  then data  then-action promote }";
+		return List.of(
+				new FixCase("storage-untied/stop", ResultCase.design(reversed), "target-role Stopped"),
+				stated("resource-nowhere/stop", SERVER + "location web avoids a\nlocation web avoids b\n", STOPPED),
+				new FixCase("writes-lost", ResultCase.design("DATABASE\nADDRESS\n"
+						+ "colocation c { rsc vip  with-rsc db  with-rsc-role Promoted  score INFINITY }"),
+						"may-lose-writes=yes"),
 				stated("order-cycle", CYCLE, "order vip then web"),
 				stated("never-starts/stop", SERVER + "location web avoids a\nlocation web avoids b\n", STOPPED),
 				stated("resource-nowhere", SERVER + "location web avoids a\nlocation web avoids b\n", "web avoids a"),
 				stated("clone-confined", ADDRESS + "promotable c { primitive s ocf:pacemaker:Stateful }\n"
 						+ "colocation c with vip\n", "Stateful"),
+				new FixCase("fence-device-banned/allow", ResultCase.design("property { symmetric-cluster false }"),
+						"location ipmi_a prefers b score=0"),
 				stated("fence-device-banned", "location ipmi_a avoids b\n", "cluster "));
 	}
 
@@ -104,6 +126,9 @@ final class DangerCases {
 		return List.of(
 				stated("ring-on-loopback", named + "raw /etc/hosts '''\n127.0.1.1 alpha other\n'''\n",
 						"127.0.1.1 other"),
+				new FixCase("ring-on-loopback",
+						Designs.read("testdata/findings/wrong/nodes-cannot-find-themselves.cluster"),
+						"localhost-names localhost //"),
 				stated("ring-on-no-nic", ring.formatted("10.0.9.1"), "ring0_addr 10.0.0.1"),
 				new FixCase("ring-name-differs", ResultCase.with(named + "host alpha 10.0.0.1\n")
 						.replace("node b id 2 {", "node b id 2 { raw /etc/hosts at file '''\n10.0.0.7 alpha\n''' "),

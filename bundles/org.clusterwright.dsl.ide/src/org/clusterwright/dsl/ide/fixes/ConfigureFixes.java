@@ -45,7 +45,8 @@ import org.eclipse.emf.ecore.util.EcoreUtil;
 final class ConfigureFixes {
 	static final List<FixRule> RULES = Stream.of(
 			Stream.of(of(Code.STORAGE_UNTIED, ConfigureFixes::tie),
-					of(Code.GUEST_IMAGE_MIGRATION, ConfigureFixes::restart)),
+					of(Code.GUEST_IMAGE_MIGRATION, ConfigureFixes::restart),
+					FixRule.also(Code.FENCE_DEVICE_BANNED, "allow", ConfigureFixes::allow)),
 			Stream.of(Code.COLOCATION_MISSING, Code.ORDER_MISSING, Code.COLOCATION_ANY_ROLE,
 					Code.ROLE_NEVER_TAKEN, Code.NOT_PROMOTABLE, Code.NOTIFY_MISSING, Code.INTERLEAVE_MISSING,
 					Code.STONITH_RACE).map(code -> of(code, ConfigureFixes::edit)),
@@ -117,7 +118,19 @@ final class ConfigureFixes {
 		});
 	}
 
-	private static void constrain(Cluster design, String kind, String first, String link, String second) {
+	/** Without symmetric-cluster, a resource may run only where a constraint names it. */
+	private static Stream<Cure> allow(Problem problem) {
+		List<String> nodes = problem.effective().nodes().stream().map(node -> node.name().value()).toList();
+		return problem.values("allow").stream()
+				.flatMap(id -> problem.change(problem.cluster(), "Allow " + id + " on every node", design -> {
+					for (String node : nodes) {
+						constrain(design, "location", id, "prefers", node).getPairs().add(Spelled.pair("score", "0"));
+					}
+				}));
+	}
+
+	private static ConstraintStatement constrain(Cluster design, String kind, String first, String link,
+			String second) {
 		ConstraintStatement constraint = Insertions.put(design, DesignFactory.eINSTANCE.createConstraintStatement());
 		constraint.setKind(kind);
 		for (String name : List.of(first, second)) {
@@ -125,6 +138,7 @@ final class ConfigureFixes {
 			constraint.getTerms().getLast().getNames().add((TextValue) Parameters.text(name));
 		}
 		constraint.getTerms().getLast().setLink(link);
+		return constraint;
 	}
 
 	/** What a statement says is changed there, and anything else in the {@code configure} block. */

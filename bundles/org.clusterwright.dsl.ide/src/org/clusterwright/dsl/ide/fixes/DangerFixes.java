@@ -58,7 +58,7 @@ final class DangerFixes {
 		}
 		for (Code code : List.of(Code.NEVER_STARTS, Code.AGENT_MISUSED, Code.AGENT_VALUE_TWICE, Code.NOT_PROMOTABLE,
 				Code.PROMOTE_UNSUPPORTED, Code.CLONE_OF_EXCLUSIVE, Code.ADDRESS_IN_USE, Code.PORT_TAKEN_TWICE,
-				Code.ADDRESS_NOT_LOCAL, Code.UNIT_RUNS_NOTHING)) {
+				Code.ADDRESS_NOT_LOCAL, Code.UNIT_RUNS_NOTHING, Code.STORAGE_UNTIED, Code.RESOURCE_NOWHERE)) {
 			rules.add(also(code, "stop", DangerFixes::keepStopped));
 		}
 		return List.copyOf(rules);
@@ -144,19 +144,25 @@ final class DangerFixes {
 	}
 
 	private static Stream<Cure> keepNodeIds(Problem problem) {
-		return problem.change(Setting.class, "Write the nodes' IDs", setting -> {
-			setting.getValues().removeIf(
-					value -> value instanceof TextValue word && "clusternode/nodeid".equals(word.getText()));
-			if (setting.getValues().isEmpty()) {
-				EcoreUtil.remove(setting);
-			}
-		});
+		return problem.change(Setting.class, "Write the nodes' IDs",
+				setting -> removeValue(setting, "clusternode/nodeid"));
+	}
+
+	private static void removeValue(Setting setting, String text) {
+		setting.getValues().removeIf(value -> value instanceof TextValue word && text.equals(word.getText()));
+		if (setting.getValues().isEmpty()) {
+			EcoreUtil.remove(setting);
+		}
 	}
 
 	/** A name loses its wrong line in /etc/hosts, and a number becomes the node's address on the cluster network. */
 	private static Stream<Cure> ringAddress(Problem problem) {
 		String address = problem.arg("address");
 		String name = problem.values("name").getFirst();
+		if (problem.at(Setting.class).filter(setting -> "localhost-names".equals(setting.getKey())).isPresent()) {
+			return problem.change(Setting.class, "Remove " + name + " from 'localhost-names'",
+					setting -> removeValue(setting, name));
+		}
 		if (problem.at(Raw.class).isEmpty()) {
 			return problem.values("instead").stream().filter(own -> problem.written().contains(address))
 					.flatMap(own -> problem.replace("Change to " + own, problem.written().replace(address, own)));

@@ -30,7 +30,7 @@ import org.eclipse.emf.ecore.util.EcoreUtil;
 public final class QuickFixes {
 	private static final List<FixRule> RULES = Stream.of(SlipFixes.RULES, SilenceFixes.RULES, NameFixes.RULES, NumberFixes.RULES, ParameterFixes.RULES, NetworkFixes.RULES, AddressFixes.RULES, BondFixes.RULES, HardwareFixes.RULES, QuorumFixes.RULES,
 			TotemFixes.RULES, FenceDeviceFixes.RULES, FenceMethodFixes.RULES, FenceTargetFixes.RULES, StorageFixes.RULES, DrbdFixes.RULES, VolumeFixes.RULES, FileSystemFixes.RULES, GuestFixes.RULES, UnfinishedFixes.RULES, PortFixes.RULES,
-			LostWriteFixes.RULES, SecretFileFixes.RULES,
+			LostWriteFixes.RULES, SecretFileFixes.RULES, SbdDiskFixes.RULES,
 			ServiceFixes.RULES, PlacementFixes.RULES, ResourceFixes.RULES, ConfigureFixes.RULES, DataFixes.RULES, DangerFixes.RULES, ConversionFixes.RULES).flatMap(List::stream).toList();
 	private static final Set<Code> CURABLE = RULES.stream().map(FixRule::code).collect(Collectors.toSet());
 

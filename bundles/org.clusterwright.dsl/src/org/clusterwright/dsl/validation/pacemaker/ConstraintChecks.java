@@ -93,14 +93,14 @@ public class ConstraintChecks extends ResultChecks {
 			if (own.isEmpty()) {
 				at(Code.RESOURCE_NOWHERE, origin, top.id(), unit.promoted() ? "be promoted" : "run", bans.isEmpty()
 						? "symmetric-cluster is false, and no location constraint allows a node"
-						: "it is banned from every node it could use");
+						: "it is banned from every node it could use", CibRepair.stop(top));
 			} else if (unit.isOnOneNode() && !bySite) {
 				List<String> before = left.getOrDefault(ties.leader(unit), own);
 				List<String> shared = before.stream().filter(own::contains).toList();
 				if (shared.isEmpty() && !before.isEmpty()) {
 					at(Code.RESOURCE_NOWHERE, origin, top.id(), unit.promoted() ? "be promoted" : "run",
 							"it is limited to " + Wording.list(own) + ", and the resources it is colocated with to "
-									+ Wording.list(before));
+									+ Wording.list(before), CibRepair.stop(top));
 				}
 				left.put(ties.leader(unit), shared);
 			}

@@ -127,6 +127,8 @@ final class MissingConstraints {
 			if (near.isEmpty() && !waits && removed(user, provider).isEmpty()) {
 				runsWith(user, provider).ifPresent(args::add);
 			}
+		} else if (severity == Severity.ERROR) {
+			args.add(CibRepair.stop(user));
 		}
 		removed(user, provider).ifPresent(places::add);
 		places.addAll(List.of(use.what().origin(), user.element().origin()));

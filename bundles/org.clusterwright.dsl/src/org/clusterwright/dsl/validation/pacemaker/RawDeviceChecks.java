@@ -40,13 +40,19 @@ public class RawDeviceChecks extends DslChecks {
 			// Where others manage the disks, the design may only have guessed whether one is shared.
 			boolean isGuess = fence.isEmpty() && !cluster.manages(ManagedPart.STORAGE);
 			sbdFault(cluster, device).ifPresent(why -> reportValue(Code.WRONG_BLOCK_DEVICE,
-					isGuess ? Severity.WARNING : Severity.ERROR, place, place.origin().element(), "SBD", device, why));
+					isGuess ? Severity.WARNING : Severity.ERROR, place, place.origin().element(), "SBD", device, why,
+					FixArg.of("sbd", List.of(device)),
+					FixArg.of("unshared", holdsData(cluster, device) ? List.of() : List.of(device))));
 		}
 	}
 
+	private static boolean holdsData(EffectiveCluster cluster, String device) {
+		return backingDisks(cluster).anyMatch(device::equals)
+				|| disks(cluster).anyMatch(disk -> !disk.partitions().isEmpty() && disk.device().equals(device));
+	}
+
 	private static Optional<String> sbdFault(EffectiveCluster cluster, String device) {
-		if (backingDisks(cluster).anyMatch(device::equals)
-				|| disks(cluster).anyMatch(disk -> !disk.partitions().isEmpty() && disk.device().equals(device))) {
+		if (holdsData(cluster, device)) {
 			return Optional.of("holds other data; give SBD a shared disk of its own");
 		}
 		return localDevices(cluster).filter(local -> local.equals(device) && cluster.nodes().size() > 1).findFirst()

@@ -194,8 +194,10 @@ public class StonithChecks extends ResultChecks {
 		if (users.isEmpty() || users.size() == 1 && victims.equals(users)) {
 			Origin origin = blame(Stream.concat(allowed.bans(unit).reversed().stream(), Stream.of(device.element()))
 					.map(ConfigElement::origin).toList());
+			boolean isBanned = allowed.bans(unit).stream().anyMatch(ban -> isConfigured(ban.origin()));
 			at(Code.FENCE_DEVICE_BANNED, origin, device.id(), users.isEmpty() ? "on no node"
-					: "only on " + users.getFirst() + ", the node that it fences");
+					: "only on " + users.getFirst() + ", the node that it fences",
+					FixArg.of("allow", isBanned ? List.of() : List.of(device.id())));
 		}
 	}
 
