@@ -1,6 +1,7 @@
 package org.clusterwright.core.logs;
 
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -29,11 +30,32 @@ public final class LogSecrets {
 	private static final Pattern WORD_AFTER_NAME = Pattern.compile("(?i)(?<![\\w./-])(?<name>[\\w.-]{0,60}?"
 			+ "(?:pas+w(?:or)?d|passphrase|[_-](?:pass|pw|secret|token)|requirepass|masterauth|community|api[_-]?key))"
 			+ " ++(?![\\w-]++=\"|[-/(\\[<{|=:@$*\u2026])(?=(?<value>\"[^\"]++\"|'[^']++'|\\S++))");
-	/** In a command line, that word is always the value. In a sentence, a plain word is just the next one. */
+	/** In a command line, that word is always the value. In a sentence, a plain word may be just the next one. */
 	private static final Pattern COMMAND_LINE = Pattern.compile("COMMAND=|\\bCMD\\b|(?i:\\bset) ");
 	private static final Pattern PLAIN_WORD = Pattern
 			.compile("(?:[A-Z]?[a-z]++(?:['-][a-z]++)*+|[A-Z]++|[0-9]{1,3})?[.,;:!?)\"']*+");
 	private static final Set<String> JOINING_WORDS = Set.of("for", "of", "to", "in", "on", "and", "or", "with", "is");
+	private static final Pattern SURE_NAME = Pattern.compile("(?i).*(?:pas+w(?:or)?d|passphrase|requirepass|masterauth)");
+	/**
+	 * What follows such a name in a sentence, and is no password: the small words of English, and then those in the
+	 * messages of OpenSSH, sudo, PAM, shadow, systemd, PostgreSQL, MariaDB, Redis, Apache, nginx and the agents.
+	 */
+	private static final Set<String> ORDINARY_WORDS = Set.of("""
+			a after again already also an and anywhere are as at be because been before but by can can't cannot could
+			did didn't do does doesn't even everywhere for from had has have here if in instead into is isn't it itself
+			may must no nor not now of on once only or out should since so such than that the then there this to too
+			under unless until via was wasn't were what whatever when where wherever which while will with without
+			would yes you
+			accepted age aged agent aging algorithm assigned attempt attempts auth authentication becomes called change
+			changed changes changing check cleared comes configured contains correct data database db defaults denied
+			differs empty encryption ends entered entry error exec expiration expire expired expires expiry expression
+			failed fails failure field file files first format found gets given gives hash immediately inactive include
+			incorrect information invalid length locked login longer message minlen mismatch missing mode need needed
+			needs obtained option optional packet pair parameter parameters passing placeholders policy prompt prompting
+			prompts provided query received rejected request requests required requisite reset response retrieved
+			returned script scripts set shows specified stands status stays string substack successfully sufficient
+			supplied timeout truncated unchanged updated usage use used using validation verification warning written
+			""".strip().split("\\s+"));
 	/** What each finds first stays, what it finds second is hidden. */
 	private static final List<Pattern> PATTERNS = List.of(
 			// Password x as an option, or said in words
@@ -64,7 +86,8 @@ public final class LogSecrets {
 	private static final Pattern KEY_END = Pattern.compile("-----END [A-Z ]*PRIVATE KEY");
 	/** What follows a name in "DB_PASSWORD: unbound variable", and in "missing secret: DB_PASSWORD". */
 	private static final Pattern NO_VALUE = Pattern.compile(": (?:unbound variable|parameter (?:null or )?not set"
-			+ "|(?:is )?not (?:set|defined)\\b|[\"']?(?<variable>[A-Z]++(?:_[A-Z]++)++)[\"']?(?!\\S))");
+			// MariaDB says "(using password: YES)".
+			+ "|(?:YES|NO)\\)|(?:is )?not (?:set|defined)\\b|[\"']?(?<variable>[A-Z]++(?:_[A-Z]++)++)[\"']?(?!\\S))");
 	private static final String OWN_OPTION = "--secrets ";
 	private static final int LONGEST_KEY = 200;
 
@@ -108,7 +131,7 @@ public final class LogSecrets {
 		for (Matcher m = WORD_AFTER_NAME.matcher(line); m.find();) {
 			String word = m.group("value");
 			boolean isValue = m.start() > commandStart ? !JOINING_WORDS.contains(word)
-					: !PLAIN_WORD.matcher(word).matches();
+					: !continuesSentence(m.group("name"), word);
 			if (m.start("value") >= done && isValue && !word.contains(HIDDEN) && !word.contains(Secrets.MARK)
 					&& !word.equals("secret") && Secrets.isPassword(m.group("name"), word)) {
 				hidden.append(line, done, m.start("value")).append(HIDDEN);
@@ -116,6 +139,16 @@ public final class LogSecrets {
 			}
 		}
 		return hidden.append(line, done, line.length()).toString();
+	}
+
+	private static boolean continuesSentence(String name, String word) {
+		if (!PLAIN_WORD.matcher(word).matches()) {
+			return false;
+		}
+		String letters = word.replaceFirst("[0-9.,;:!?)\"']*+$", "").toLowerCase(Locale.ROOT);
+		// The program passwd takes the name of an account.
+		return letters.isEmpty() || ORDINARY_WORDS.contains(letters) || !SURE_NAME.matcher(name).matches()
+				|| name.equals("passwd") && letters.equals("hacluster");
 	}
 
 	/** Whether the words after a password's name, which ends at that index, only say that a variable is missing. */

@@ -41,6 +41,26 @@ class LogSecretsTest {
 	}
 
 	@Test
+	void aPlainWordAfterAPasswordsNameIsHidden() {
+		for (String line : List.of("fence_pve: login with password hunter failed", "tried the Password Hunter.",
+				"bad passphrase HUNTER, giving up", "db_passwd hunter-two", "requirepass hunter")) {
+			assertFalse(new LogSecrets().hide(line).matches("(?i).*hunter.*"), line);
+		}
+	}
+
+	@Test
+	void theSentencesOfDaemonsStay() {
+		for (String line : List.of("sshd[1]: Failed password for invalid user a from 10.20.0.2 port 40022 ssh2",
+				"sudo[2]: ann : 3 incorrect password attempts ; TTY=pts/0", "sudo[2]: ann : a password is required",
+				"unix_chkpwd[3]: password check failed for user (ann)",
+				"FATAL:  password authentication failed for user \"app\"", "DETAIL:  Password does not match",
+				"fe_sendauth: no password supplied", "Access denied for user 'app'@'db' (using password: YES)",
+				"Started Forward Password Requests to Wall Directory Watch.", "AH01617: Password Mismatch")) {
+			assertEquals(line, new LogSecrets().hide(line));
+		}
+	}
+
+	@Test
 	void whatIsNoSecretStays() {
 		for (String line : List.of("sshd[1]: Accepted password for root from 10.20.0.2 port 40022 ssh2", "[TOTEM ] Token Timeout (10000 ms) retransmit timeout (2380 ms)", "token: 10000",
 				"pam_unix(sshd:session): session opened for user root", "COMMAND=/usr/bin/passwd hacluster",
