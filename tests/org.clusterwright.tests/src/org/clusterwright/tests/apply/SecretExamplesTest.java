@@ -182,6 +182,9 @@ class SecretExamplesTest {
 	void inTheDryRunOfABundle(String awk) throws IOException {
 		Tool.require(awk.split(" ")[0]);
 		assertHidden(inDryRun(awk, each("%s=\"%s\"")));
+		String paths = "ssl_certificate_key /etc/x.key;\nssl_password_file \"/etc/ssl/words\";\nssl-key=/etc/db.pem\n";
+		assertEquals(paths, inDryRun(awk, paths));
+		assertHidden(inDryRun(awk, "password=/etc/Zq\nkey=\"/etc/a Zq\"\n"));
 	}
 
 	@ParameterizedTest
