@@ -79,7 +79,8 @@ final class PlanCommand implements Command {
 			session.say("Applying it " + Application.demand(needed, proposal.plan()) + ".");
 		}
 		if (output.isPresent()) {
-			FileReplacement.put(output.get(),
+			// The design in it may have passwords that nothing gives away, as in a check command.
+			FileReplacement.putPrivate(output.get(),
 					SavedPlan.of(proposal, session.place(), session.file()).json().getBytes(StandardCharsets.UTF_8));
 		}
 		return proposal.plan().steps().isEmpty() ? ChangeCommands.OK : ChangeCommands.CHANGES;

@@ -7,6 +7,7 @@ import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.core.diff.TextLines;
 import org.clusterwright.dsl.ide.ClusterLanguage;
+import org.clusterwright.model.secrets.CheckCommand;
 
 /**
  * A design that has taken over changes made on its cluster.
@@ -31,10 +32,10 @@ public record Adoption(String text, List<Drift.Item> adopted, List<String> left)
 
 	/** What changes in the design, without the passwords that it may have written out. */
 	public String diff(ClusterLanguage language, Design design) {
-		String after = Design.of(language.validate(text)).orElseThrow().textWithoutPasswords();
+		String before = CheckCommand.hiddenIn(design.textWithoutPasswords());
+		String after = CheckCommand.hiddenIn(Design.of(language.validate(text)).orElseThrow().textWithoutPasswords());
 		StringBuilder diff = new StringBuilder();
-		for (List<TextLines.Line> hunk : TextLines.hunks(TextLines.compare(design.textWithoutPasswords(), after),
-				CONTEXT_LINES)) {
+		for (List<TextLines.Line> hunk : TextLines.hunks(TextLines.compare(before, after), CONTEXT_LINES)) {
 			diff.append("@@ line ").append(hunk.getFirst().number()).append('\n');
 			hunk.forEach(line -> diff.append(switch (line.kind()) {
 				case SAME -> ' ';

@@ -36,6 +36,7 @@ import org.clusterwright.model.design.ServiceResource;
 import org.clusterwright.model.design.Setting;
 import org.clusterwright.model.design.VmService;
 import org.clusterwright.model.effective.Secrets;
+import org.clusterwright.model.secrets.CheckCommand;
 import org.clusterwright.model.secrets.StandIns;
 import org.clusterwright.model.stack.Stacks;
 import org.eclipse.emf.ecore.EObject;
@@ -82,6 +83,9 @@ final class DesignOutline {
 			return Stream.empty();
 		}
 		return switch (element) {
+			// Any of its arguments may be a password.
+			case Setting setting when CheckCommand.KEY.equals(setting.getKey()) ->
+				Stream.of(new Outline(Form.TEXT, CheckCommand.KEY, text(setting, "values"), List.of()));
 			case Setting setting -> value(setting.getKey(), setting).map(own -> own.withDefault(defaultOf(setting)));
 			case Option option -> value(option.getKey(), option);
 			case CibPair pair -> value(pair.getKey(), pair);

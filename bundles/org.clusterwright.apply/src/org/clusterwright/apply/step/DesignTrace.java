@@ -23,9 +23,8 @@ import org.eclipse.emf.ecore.EObject;
 
 /** Finds the lines of a design that are behind a change. */
 public final class DesignTrace {
-	/** A file or a command of the user's that begins in the line may have a password anywhere. */
-	private static final Pattern OWN_TEXT = Pattern
-			.compile("((?:\\bat \"?file\\b\"?|" + CheckCommand.KEY + ")[^'\"]*+(?:'''|\")).+");
+	/** A file of the user's that begins in the line may have a password anywhere. */
+	private static final Pattern OWN_TEXT = Pattern.compile("(\\bat \"?file\\b\"?[^'\"]*+(?:'''|\")).+");
 
 	private final Design design;
 	private final List<String> lines;
@@ -33,7 +32,7 @@ public final class DesignTrace {
 
 	public DesignTrace(Design design) {
 		this.design = design;
-		lines = design.textWithoutPasswords().lines().toList();
+		lines = CheckCommand.hiddenIn(design.textWithoutPasswords()).lines().toList();
 	}
 
 	/** For each added line, the statement that its value comes from. */

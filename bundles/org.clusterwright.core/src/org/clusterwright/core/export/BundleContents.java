@@ -51,6 +51,7 @@ import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.RequiredPackage;
 import org.clusterwright.model.effective.Secrets;
+import org.clusterwright.model.secrets.CheckCommand;
 import org.clusterwright.model.secrets.SecretContent;
 import org.clusterwright.model.stack.Stacks;
 import org.clusterwright.model.text.LineEnds;
@@ -168,12 +169,13 @@ final class BundleContents {
 
 	private void addDesign() throws IOException {
 		String text = LineEnds.plain(ParameterDigests.blanked(cluster.design(), request.design().text()));
-		boolean hasKey = SecretContent.holdsPrivateKey(text);
+		// Any argument of a check command may be a password.
+		boolean isPrivate = SecretContent.holdsPrivateKey(text) || !CheckCommand.hiddenIn(text).equals(text);
 		if (sealer.isPresent()
-				&& (hasKey || request.literalPasswords().findAny().isPresent() || SecretFiles.mayBeIn(request.plan()))) {
+				&& (isPrivate || request.literalPasswords().findAny().isPresent() || SecretFiles.mayBeIn(request.plan()))) {
 			documents.add(sealer.get().whole(designName() + ".gpg", text));
 		} else {
-			documents.add(BundleEntry.of(designName(), hasKey || request.holdsPasswords() ? PRIVATE : FILE, text));
+			documents.add(BundleEntry.of(designName(), isPrivate || request.holdsPasswords() ? PRIVATE : FILE, text));
 		}
 	}
 

@@ -7,7 +7,6 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.util.Optional;
 import java.util.function.Predicate;
 
 import org.clusterwright.remote.local.LocalFiles;
@@ -25,11 +24,22 @@ public final class FileReplacement {
 	/** As {@link #write}; makes the file where it is not there yet, and writes into what is no file but takes bytes, as /dev/stdout. */
 	public static void put(Path file, byte[] content) throws IOException {
 		if (!Files.exists(file)) {
-			replace(file, content, Optional.empty(), before -> true);
+			replace(file, content, false, before -> true, false);
 		} else if (Files.isRegularFile(file) || Files.isDirectory(file)) {
 			write(file, content);
 		} else {
 			Files.write(file, content);
+		}
+	}
+
+	/** As {@link #put}, but only its owner may read the file, whatever mode it had. */
+	public static void putPrivate(Path file, byte[] content) throws IOException {
+		if (!Files.exists(file)) {
+			replace(file, content, false, before -> true, true);
+		} else if (Files.isRegularFile(file)) {
+			replace(writable(file), content, true, before -> true, true);
+		} else {
+			put(file, content);
 		}
 	}
 
@@ -45,6 +55,10 @@ public final class FileReplacement {
 	 * @throws IOException when somebody else has written to the file since; it is then as they wrote it
 	 */
 	public static void write(Path file, Predicate<byte[]> made, byte[] content) throws IOException {
+		replace(writable(file), content, true, made, false);
+	}
+
+	private static Path writable(Path file) throws IOException {
 		Path real = file.toRealPath();
 		// In a shared directory anybody can put a link to a file that only we may write.
 		if (LocalFiles.of(file).isForeignLink(file, real)) {
@@ -56,16 +70,17 @@ public final class FileReplacement {
 		if (!Files.isWritable(real)) {
 			throw new IOException(file + " cannot be written");
 		}
-		replace(real, content, Optional.of(real), made);
+		return real;
 	}
 
-	private static void replace(Path file, byte[] content, Optional<Path> old, Predicate<byte[]> made) throws IOException {
+	private static void replace(Path file, byte[] content, boolean exists, Predicate<byte[]> made, boolean isPrivate)
+			throws IOException {
 		Path directory = file.toAbsolutePath().getParent();
 		if (!Files.isDirectory(directory)) {
 			throw new IOException("no such directory: " + directory);
 		}
 		if (!Files.isWritable(directory)) {
-			throw new IOException((old.isPresent() ? file + " cannot be replaced: " : "") + "no permission to write to " + directory);
+			throw new IOException((exists ? file + " cannot be replaced: " : "") + "no permission to write to " + directory);
 		}
 		for (WorkDirectory left : WorkDirectory.leftovers(file, KIND)) {
 			left.close();
@@ -73,18 +88,18 @@ public final class FileReplacement {
 		LocalFiles files = LocalFiles.of(file);
 		try (WorkDirectory work = WorkDirectory.beside(file, KIND)) {
 			Path fresh = work.path().resolve(WorkDirectory.NEW);
-			try (FileChannel channel = old.isPresent() ? files.createSuccessor(fresh, old.get())
-					: files.create(fresh, 0666)) {
+			try (FileChannel channel = exists && !isPrivate ? files.createSuccessor(fresh, file)
+					: files.create(fresh, isPrivate ? 0600 : 0666)) {
 				ByteBuffer buffer = ByteBuffer.wrap(content);
 				while (buffer.hasRemaining()) {
 					channel.write(buffer);
 				}
-				if (old.isPresent()) {
-					files.copyAccess(old.get(), fresh);
+				if (exists && !isPrivate) {
+					files.copyAccess(file, fresh);
 				}
 				channel.force(true);
 			}
-			if (!exchange(fresh, work.place().resolve(file.getFileName()), old.isPresent(), made)) {
+			if (!exchange(fresh, work.place().resolve(file.getFileName()), exists, made)) {
 				throw new IOException(file + " was just changed by another program and was not replaced; try again");
 			}
 		} catch (FileSystemException e) {

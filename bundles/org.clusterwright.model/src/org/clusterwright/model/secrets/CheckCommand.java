@@ -20,6 +20,8 @@ public final class CheckCommand {
 	private static final String DIRECTORY = "/etc/clusterwright-checks/";
 	private static final String VARIABLE = "CLUSTERWRIGHT_CHECK_SECRET_";
 	private static final Pattern PROGRAM = Pattern.compile("\\s*+([\\w./+-]++)(?=\\s|$)");
+	private static final Pattern WRITTEN = Pattern
+			.compile("(?s)(\\b" + KEY + "\"?\\s++)(?:'''(.*?)'''|\"((?:[^\"\\\\]++|\\\\.)*+)\")");
 
 	private CheckCommand() {
 	}
@@ -45,6 +47,13 @@ public final class CheckCommand {
 			return Secrets.PLACEHOLDER.matcher(command).matches() ? command : "\u2026";
 		}
 		return program.group(1) + (command.substring(program.end()).isBlank() ? "" : " \u2026");
+	}
+
+	/** A design's text with each command as it is {@link #shown}. The lines keep their numbers. */
+	public static String hiddenIn(String design) {
+		return WRITTEN.matcher(design).replaceAll(found -> Matcher.quoteReplacement(found.group(1) + '"'
+				+ shown(found.group(found.group(2) == null ? 3 : 2)) + '"'
+				+ design.substring(found.end(1), found.end()).replaceAll("[^\n]", "")));
 	}
 
 	/**

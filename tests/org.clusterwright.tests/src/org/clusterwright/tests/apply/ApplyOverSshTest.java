@@ -95,8 +95,12 @@ class ApplyOverSshTest {
 
 		Files.writeString(design, CHANGED);
 		Path plan = directory.resolve("plan");
-		run("plan", "-o", plan.toString()).assertExit(3).assertSays("Effect: restarts web\n")
-				.assertSays("Design, line 9");
+		for (String which : List.of("a new file", "an open one")) {
+			run("plan", "-o", plan.toString()).assertExit(3).assertSays("Effect: restarts web\n")
+					.assertSays("Design, line 9");
+			assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(plan)), which);
+			Files.setPosixFilePermissions(plan, PosixFilePermissions.fromString("rw-r--r--"));
+		}
 		on(plan, "apply", "--yes", "--practice").assertExit(1).assertSays("made for SITE");
 		on(plan, "apply", "--yes").assertExit(0).assertSays("cman_tool version -r");
 		assertEquals("2", Files.readString(hosts.version()).strip());
@@ -114,6 +118,7 @@ class ApplyOverSshTest {
 				+ e.get("rollback")).toList());
 		assertEquals(CHANGED, run("history", "--design", "2").out());
 		assertEquals("", hosts.run("one", "grep -rl f1rst " + STATE + " " + plan + " || :"));
+		assertEquals("700\n", hosts.run("one", "stat -c %a " + STATE));
 	}
 
 	@Test

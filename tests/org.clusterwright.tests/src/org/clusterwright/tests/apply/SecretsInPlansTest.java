@@ -10,10 +10,14 @@ import java.util.List;
 import java.util.Optional;
 import org.clusterwright.apply.PlanJson;
 import org.clusterwright.apply.SavedPlan;
+import org.clusterwright.apply.drift.Adoption;
+import org.clusterwright.apply.review.Reviewer;
 import org.clusterwright.apply.run.Proposal;
 import org.clusterwright.apply.state.Design;
+import org.clusterwright.apply.step.DesignTrace;
 import org.clusterwright.core.live.Place;
 import org.clusterwright.core.write.SecretSource;
+import org.clusterwright.tests.Designs;
 import org.clusterwright.tests.PlantedSecrets;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -46,6 +50,22 @@ class SecretsInPlansTest {
 				.forEach(file -> cluster.answer("node1", "file " + Design.target(file),
 						file.content().text().replace(PlantedSecrets.MARK, PlantedSecrets.MARK + "old")));
 		assertHidden(cluster);
+	}
+
+	/** Only the stored design has it, which is private, so that the check also runs when a plan file is applied. */
+	@Test
+	void noArgumentOfACheckCommandIsShown() {
+		Design design = RecordedCluster.changed("start drbd files {",
+				"check-command \"probe -k Zq7first Zq7second\" start drbd files {");
+		DesignTrace trace = new DesignTrace(design);
+		design.parsed().root().orElseThrow().eAllContents()
+				.forEachRemaining(element -> assertNoneIn("a step", trace.of(element).toString()));
+		String edited = design.parsed().text().replace("Zq7second\" start", "Zq7third\"  start");
+		assertEquals(List.of("files: check-command changes"),
+				Reviewer.changes(design, SimulatedCluster.design(edited)));
+		String diff = new Adoption(edited, List.of(), List.of()).diff(Designs.LANGUAGE, design);
+		assertTrue(diff.contains("check-command \"probe"), diff);
+		assertNoneIn("adoption", diff);
 	}
 
 	@Test
