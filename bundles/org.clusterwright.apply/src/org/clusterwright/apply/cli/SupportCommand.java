@@ -55,8 +55,8 @@ final class SupportCommand implements Command {
 				  -o PAGE        the file to write
 				  --since TIME   start the logs at this time, as for "logs"; by default, a day ago on the nodes
 				  --until TIME   end the logs at this time
-				  --own-files    include the text of your own files and check commands, with known passwords masked;
-				                 by default, the page has only each file's name, size and mode
+				  --own-files    include your own files, check commands, comments and descriptions, with known
+				                 passwords masked; by default, the page has only each file's name, size and mode
 				  --json         print one JSON object: the page's file, and what is missing
 				A part that cannot be fetched is named on the page and in a warning; the exit code is still 0.
 				""" + Session.SUDO_HELP;

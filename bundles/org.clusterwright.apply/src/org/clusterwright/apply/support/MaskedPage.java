@@ -1,6 +1,7 @@
 package org.clusterwright.apply.support;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.clusterwright.core.document.Document;
@@ -11,17 +12,20 @@ import org.clusterwright.core.document.RichText;
 final class MaskedPage {
 	private final DocumentBuilder out = new DocumentBuilder();
 	private final SecretMask mask;
+	private final Optional<FreeTexts> free;
 
-	MaskedPage(SecretMask mask) {
+	/** @param free empty if comments and descriptions are shown */
+	MaskedPage(SecretMask mask, Optional<FreeTexts> free) {
 		this.mask = mask;
+		this.free = free;
 	}
 
 	void chapter(String title) {
-		out.chapter(mask.text(title));
+		out.chapter(masked(title));
 	}
 
 	void section(String title) {
-		out.section(mask.text(title));
+		out.section(masked(title));
 	}
 
 	void text(String text) {
@@ -46,7 +50,7 @@ final class MaskedPage {
 
 	/** A few log lines, wrapped so that they can be read without scrolling. */
 	void quote(List<String> lines) {
-		out.items(lines.stream().map(mask::text).map(RichText::value).toList());
+		out.items(lines.stream().map(this::masked).map(RichText::value).toList());
 	}
 
 	void table(List<String> head, List<List<String>> rows) {
@@ -55,11 +59,11 @@ final class MaskedPage {
 
 	/** Each line is masked by itself, since each may have been cut off. */
 	void log(String caption, List<String> lines) {
-		out.file(plain(caption), lines.stream().map(mask::text).collect(Collectors.joining("\n")));
+		out.file(plain(caption), lines.stream().map(this::masked).collect(Collectors.joining("\n")));
 	}
 
 	void file(String caption, String text) {
-		out.file(plain(caption), mask.file(text));
+		out.file(plain(caption), mask.file(free.map(texts -> texts.inFile(text)).orElse(text)));
 	}
 
 	/** A file with the numbers of its lines. */
@@ -70,7 +74,11 @@ final class MaskedPage {
 	}
 
 	Document build(String title, String edition) {
-		return out.build(mask.text(title), mask.text(edition));
+		return out.build(masked(title), masked(edition));
+	}
+
+	private String masked(String text) {
+		return mask.text(free.map(texts -> texts.inText(text)).orElse(text));
 	}
 
 	private List<String> plain(List<String> texts) {
@@ -78,6 +86,6 @@ final class MaskedPage {
 	}
 
 	private String plain(String text) {
-		return RichText.plain(mask.text(text));
+		return RichText.plain(masked(text));
 	}
 }

@@ -18,10 +18,10 @@ import org.clusterwright.model.stack.linux.OwnFiles;
  * them out. It goes by the text, since they must also be found in a design with syntax errors, and in its comments.
  */
 final class OwnTexts {
-	private static final String STRING = "'''(?s:.*?)(?:'''|\\z)|\"(?:[^\"\\\\]++|\\\\(?s:.))*+\"?";
+	static final String STRING = "'''(?s:.*?)(?:'''|\\z)|\"(?:[^\"\\\\]++|\\\\(?s:.))*+\"?";
 	private static final Pattern TEXTS = Pattern.compile("\\braw\\s++\"?(?<path>/[^\\s\"']++)\"?"
 			+ "(?<head>(?:(?:at|owner|mode)\\s++\"[^\"\\n]*+\"|(?:#|//)[^\\n]*+|[^'\"{}]){0,300}+)"
-			+ "(?<text>" + STRING + ")|\\b" + CheckCommand.KEY + "\\s++(?<command>" + STRING + ")");
+			+ "(?<text>" + STRING + ")|\\b" + CheckCommand.KEY + "\"?\\s++(?<command>" + STRING + ")");
 	private static final Pattern QUOTES = Pattern.compile("(?s)('''|\")(.*?)(\\1?)");
 	private static final Pattern AT_FILE = Pattern.compile("\\bat\\s++\"?file\\b");
 	private static final Pattern AT_LINE = Pattern.compile("\\bat\\s++\"(?:after:|before:|end of)");
@@ -77,10 +77,6 @@ final class OwnTexts {
 
 	private static String size(String text) {
 		return text.getBytes(StandardCharsets.UTF_8).length + " bytes";
-	}
-
-	boolean hasFiles() {
-		return !paths.isEmpty();
 	}
 
 	/** @param name a path on a node, or in a report */

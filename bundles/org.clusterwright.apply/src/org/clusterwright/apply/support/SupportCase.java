@@ -30,7 +30,7 @@ import org.clusterwright.remote.HostLink;
  * Makes the page for a support case. It is slow, and ends early when the thread is interrupted.
  *
  * @param design       the design's text; a page from saved files needs none
- * @param withOwnFiles whether the page has the text of the user's own files and commands, and not only their sizes
+ * @param withOwnFiles whether the page has the text of the user's own files, commands, comments and descriptions
  * @param progress     is told each step
  */
 public record SupportCase(ClusterLanguage language, Optional<String> design, Period period, boolean withOwnFiles,
@@ -66,7 +66,7 @@ public record SupportCase(ClusterLanguage language, Optional<String> design, Per
 
 	/** Whether there is any reason to ask for {@link #withOwnFiles}. */
 	public static boolean hasOwnFiles(String design) {
-		return new OwnTexts(design).hasFiles();
+		return !new FreeTexts(new OwnTexts(design).rest()).rest().equals(design);
 	}
 
 	public Page ofNodes(Access access) throws InterruptedIOException {

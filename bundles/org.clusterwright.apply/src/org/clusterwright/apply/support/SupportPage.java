@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -40,13 +41,15 @@ final class SupportPage {
 	private final Evidence evidence;
 	private final MaskedPage out;
 	private final OwnTexts own;
+	private final Optional<FreeTexts> free;
 	private final boolean withOwnFiles;
 
 	SupportPage(Evidence evidence, boolean withOwnFiles) {
 		this.evidence = evidence;
 		this.withOwnFiles = withOwnFiles;
 		own = new OwnTexts(evidence.parsed.map(ParsedDesign::text).orElse(""));
-		out = new MaskedPage(evidence.mask);
+		free = withOwnFiles ? Optional.empty() : Optional.of(new FreeTexts(own.rest()));
+		out = new MaskedPage(evidence.mask, free);
 	}
 
 	/** @param source where it was collected, to follow "from" */
@@ -94,7 +97,8 @@ final class SupportPage {
 			out.table(List.of("Missing or incomplete", "Why"),
 					evidence.gaps().stream().map(gap -> List.of(gap.part().title, gap.why())).toList());
 		}
-		out.text("Passwords and keys are masked. Host names, addresses and user names are not.");
+		out.text("Passwords and keys are masked. Host names, addresses and user names are not."
+				+ (withOwnFiles ? "" : " Comments and descriptions are left out."));
 	}
 
 	private void chapter(String title, Part part) {
@@ -203,7 +207,7 @@ final class SupportPage {
 						+ problem.severity().label() + ": "
 						+ (design.isWhole() && (withOwnFiles || !own.covers(problem.place())) ? problem.message()
 								: problem.code().id())).toList());
-		out.numbered(withOwnFiles ? own.masked() : own.rest());
+		out.numbered(free.map(FreeTexts::rest).orElseGet(own::masked));
 	}
 
 	private static List<String> identity(ConfigFile file) {

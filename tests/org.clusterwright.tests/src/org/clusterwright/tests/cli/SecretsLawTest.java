@@ -32,6 +32,7 @@ class SecretsLawTest {
 			Mar 03 10:00:02 node1 pacemaker-fenced[9]: error: COMMAND=/usr/sbin/cibsecret set bmc pin Zq7a
 			Mar 03 10:00:03 node1 pacemaker-fenced[9]: error: crm resource param bmc set passwd Zq7b
 			Mar 03 10:00:04 node1 pacemaker-fenced[9]: error: > Cookie: PVEAuthCookie=PVE:root@pam:5F::Zq7c
+			Mar 03 10:00:04 node1 pacemaker-fenced[9]: error: login with password hunter failed
 			""" + PlantedSecrets.key("Zq7log").replaceAll("(?m)^", "Mar 03 10:00:05 node1 pacemaker-execd[8]: error: ");
 
 	@TempDir
@@ -89,6 +90,23 @@ class SecretsLawTest {
 	}
 
 	@Test
+	void messagesAndDocumentsHaveNoArgumentOfACheckCommand() throws IOException {
+		String text = PlantedSecrets.design().replace("curl -fsu probe:", "probe ");
+		String unnamed = write("unnamed.cluster", text);
+		run("validate", unnamed);
+		run("runbook", unnamed);
+		run("runbook", unnamed, "--since", write("old.cluster", text.replace("Zq7check", "Zq7earlier")));
+		page(text.replace("check-command", "\"check-command\""));
+
+		String only = write("only.cluster", Designs.read("testdata/machines/recorded/survey/files.cluster")
+				.replace("start drbd files {", "check-command \"probe Zq7check\" start drbd files {"));
+		shell("umask 077; echo phrase > phrase; echo bmc=word > secrets");
+		run("export", only, "--format", "dir", "-o", path("out"), "--with-secrets", "--passphrase-file",
+				path("phrase"), "--secrets", path("secrets"));
+		assertNoneIn("a sealed bundle", shell("grep -rI Zq7 out || :"));
+	}
+
+	@Test
 	void generatedFilesWithOneArePrivate() throws IOException {
 		run("generate", design, "-o", path("out"));
 		assertPrivate("out");
@@ -99,6 +117,7 @@ class SecretsLawTest {
 		run("logs", write("messages", LOG), "--save", path("logs.tar.gz"));
 		String saved = shell("tar xzOf logs.tar.gz");
 		assertTrue(saved.contains("set passwd *****"), saved);
+		assertTrue(saved.contains("with password ***** failed"), saved);
 		assertNoneIn("logs", saved);
 	}
 
@@ -119,6 +138,33 @@ class SecretsLawTest {
 		assertFalse(page.contains("mail.example.org"));
 		page(unnamed.replace("node node2 id 2 {", "node node2 { { id"));
 		assertTrue(page(PlantedSecrets.design(), "--own-files").contains("mail.example.org"));
+	}
+
+	@Test
+	void theSupportPageHasCommentsAndDescriptionsOnlyIfAsked() throws IOException {
+		String text = Designs.tutorial().replace("Back-Channel Network", "Log in with Zq7network")
+				.replace("As in the tutorial.", "Zq7reason")
+				.replace("This is the resource used for the shared", "Zq7resource opens")
+				.replace("// shared GFS2", "// the \"BMC\" takes \"Zq7line\"\n/* or\nZq7block */")
+				.replaceFirst("(?m)^ *guest \\S+ .*\\{", "$0 description \"root & <Zq7guest>\"")
+				.replaceFirst("}\\s*$", "raw /etc/drbd.d/r0.res '''\n# ask for Zq7raw\n'''\n"
+						+ "raw /etc/drbd.d/r1.res \"# ask for Zq7quoted\\\\n\"\n} // end\n");
+		assertTrue(text.contains("Zq7guest"));
+		String page = page(text);
+		assertTrue(page.contains(text.lines().count() + "  } // \u2026"), page);
+		assertTrue(page.contains("/etc/drbd.d/r0.res") && !page.contains("the design has errors"), page);
+		page(text.replaceFirst("\\{", "{ \""));
+
+		String cib = write("cib.xml", """
+				<cib><configuration><!-- Zq7remark --><resources>
+				<primitive id="bmc" class="stonith" type="fence_ipmilan" description="admin, Zq7described"/>
+				</resources></configuration></cib>""");
+		String conf = write("corosync.conf", "# Zq7above\ntotem {\n    version: 2 # Zq7beside\n}\n");
+		page = page(text, cib, conf);
+		assertTrue(page.contains("fence_ipmilan") && page.contains("version: 2"), page);
+
+		page = page(text.replace("Zq7", "Own"), "--own-files");
+		assertTrue(page.contains("Ownblock") && page.contains("Log in with Ownnetwork"), page);
 	}
 
 	@Test

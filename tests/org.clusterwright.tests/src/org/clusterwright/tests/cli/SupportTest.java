@@ -79,7 +79,7 @@ class SupportTest {
 		String design = design("// " + MARKUP + "\n" + Files.readString(ROOT.resolve("examples/nfs.cluster"))
 				.replace("password secret bmc", "password\n Zq-in-design"));
 
-		String page = page(design, report);
+		String page = page(design, report, "--own-files");
 		List<JsonObject> verdicts = CommandLine.run("logs", report, "--events", "--json").out().lines()
 				.map(line -> JsonParser.parseString(line).getAsJsonObject()).filter(o -> o.has("verdict")).toList();
 		assertFalse(verdicts.isEmpty());
