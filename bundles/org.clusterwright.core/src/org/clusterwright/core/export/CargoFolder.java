@@ -74,7 +74,7 @@ public final class CargoFolder {
 		}
 		List<String> links = new ArrayList<>(reader.links.warnings());
 		Map<String, SuppliedContent> contents = reader.contents();
-		links.addAll(SuppliedChecks.of(folder, reader.files));
+		links.addAll(SuppliedChecks.of(folder, reader.files, list));
 		if (reader.files.isEmpty() && reader.leftOut.isEmpty()) {
 			String problem = Files.exists(folder.resolve(".collecting"))
 					? "the collection into " + folder + " has not ended; run it again"

@@ -22,6 +22,8 @@ record SealedFiles(SecretSeal seal, long time) {
 	static final String FILE = "files.gpg";
 	/** In bytes. Nothing tells a bare password or a random key from other content, so all small files are sealed. */
 	private static final long SMALL = 16 << 10;
+	/** In bytes. Sealed files are kept in memory, here and on the nodes. */
+	private static final long LARGEST = 8 << 20;
 	private static final int LINE_LENGTH = 76;
 
 	static boolean takes(Cargo cargo, BundleEntry entry) {
@@ -37,6 +39,10 @@ record SealedFiles(SecretSeal seal, long time) {
 		}
 		List<String> lines = new ArrayList<>();
 		for (BundleEntry entry : plain) {
+			if (entry.size() > LARGEST) {
+				throw new IOException(entry.path() + " holds a key or a password, but is too large to be sealed, at "
+						+ "over " + (LARGEST >> 20) + " MiB. Take it out of the folder, and carry it encrypted");
+			}
 			lines.add(entry.path() + "\t" + Base64.getEncoder().encodeToString(bytes(entry)) + "\n");
 		}
 		BundleEntry sealed = whole(FILE, String.join("", lines));

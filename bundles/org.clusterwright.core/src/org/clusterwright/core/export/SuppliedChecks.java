@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
+import java.security.cert.X509Certificate;
 import java.security.interfaces.ECPublicKey;
 import java.security.interfaces.RSAPublicKey;
 import java.util.ArrayList;
@@ -26,6 +27,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import org.clusterwright.core.logs.VisibleText;
+import org.clusterwright.core.packing.PackingItem.Kind;
+import org.clusterwright.core.packing.PackingList;
 import org.clusterwright.core.packing.SuppliedContent;
 import org.clusterwright.core.packing.SuppliedFile;
 import org.clusterwright.remote.local.LocalFiles;
@@ -36,12 +39,17 @@ import org.clusterwright.remote.local.LocalFiles;
  */
 final class SuppliedChecks {
 	private static final int MOST_NAMED = 5;
+	/** The bit keyCertSign among the usages of a key, in RFC 5280. */
+	private static final int SIGNS_CERTIFICATES = 5;
 	private static final Pattern KEY = Pattern.compile("-BEGIN (?:RSA |EC )?PRIVATE KEY-----([\\w+/=\\s]+)-----END");
 	private static final Pattern CERTIFICATE = Pattern.compile("-BEGIN CERTIFICATE-----([\\w+/=\\s]+)-----END");
 
 	private final List<String> warnings = new ArrayList<>();
 	private final Map<String, byte[]> keys = new LinkedHashMap<>();
-	private final List<Certificate> certificates = new ArrayList<>();
+	private final Map<String, X509Certificate> certificates = new LinkedHashMap<>();
+	/** The files and directories that the nodes have from an earlier design. */
+	private final List<String> renewals = new ArrayList<>();
+	private boolean hasEncryptedKey;
 	/** The directories that have a certificate. */
 	private final Set<String> certified = new HashSet<>();
 
@@ -52,8 +60,9 @@ final class SuppliedChecks {
 	 * @param taken the real path of each file that the bundles get, by its path in them
 	 * @return sentences without a full stop
 	 */
-	static List<String> of(Path folder, Map<String, Path> taken) throws IOException {
+	static List<String> of(Path folder, Map<String, Path> taken, PackingList list) throws IOException {
 		SuppliedChecks checks = new SuppliedChecks();
+		list.of(Kind.RENEWAL).forEach(item -> item.file().ifPresent(checks.renewals::add));
 		checks.nameUnused(folder, taken);
 		for (Map.Entry<String, Path> file : taken.entrySet()) {
 			if (file.getKey().startsWith(SuppliedFile.DIRECTORY + "/") && Files.isRegularFile(file.getValue())
@@ -62,6 +71,7 @@ final class SuppliedChecks {
 			}
 		}
 		checks.keys.forEach(checks::findCertificate);
+		checks.certificates.forEach(checks::findKey);
 		return checks.warnings;
 	}
 
@@ -100,13 +110,14 @@ final class SuppliedChecks {
 		try {
 			if (certificate.isPresent()) {
 				certified.add(name.substring(0, name.lastIndexOf('/')));
-				certificates.add(CertificateFactory.getInstance("X.509")
+				certificates.put(name, (X509Certificate) CertificateFactory.getInstance("X.509")
 						.generateCertificate(new ByteArrayInputStream(certificate.get())));
 			}
 		} catch (CertificateException e) {
 			warnings.add("the certificate in " + name + " cannot be read");
 		}
 		decoded(KEY, text).ifPresent(key -> keys.put(name, key));
+		hasEncryptedKey |= text.contains("BEGIN ENCRYPTED PRIVATE KEY") || text.contains("Proc-Type: 4,ENCRYPTED");
 	}
 
 	private static Optional<byte[]> decoded(Pattern block, String text) {
@@ -122,11 +133,27 @@ final class SuppliedChecks {
 		String digits = HexFormat.of().formatHex(key);
 		// A key for SSH may have the same form, and needs no certificate.
 		boolean isForTls = name.endsWith(".key") || name.endsWith(".pem")
-				|| certified.contains(name.substring(0, name.lastIndexOf('/')));
-		if (isForTls && certificates.stream().noneMatch(certificate -> mayFit(certificate, digits))) {
+				|| certified.contains(name.substring(0, name.lastIndexOf('/'))) || isRenewed(name);
+		if (isForTls && certificates.values().stream().noneMatch(certificate -> mayFit(certificate, digits))) {
 			warnings.add("the key " + name + " fits none of the supplied certificates. With another one, its server "
 					+ "would not start");
 		}
+	}
+
+	/** A first installation names the files that it lacks. A renewal may lack any, so only this tells of a half. */
+	private void findKey(String name, X509Certificate certificate) {
+		boolean[] usages = certificate.getKeyUsage();
+		boolean isAuthority = certificate.getBasicConstraints() >= 0 && (usages != null && usages[SIGNS_CERTIFICATES]
+				|| !certificate.getSubjectX500Principal().equals(certificate.getIssuerX500Principal()));
+		if (isRenewed(name) && !isAuthority && !hasEncryptedKey
+				&& keys.values().stream().noneMatch(key -> mayFit(certificate, HexFormat.of().formatHex(key)))) {
+			warnings.add("the certificate " + name + " fits none of the supplied keys. Unless it is for the key that "
+					+ "the nodes have, they will refuse it; put its key into the folder too");
+		}
+	}
+
+	private boolean isRenewed(String name) {
+		return renewals.stream().anyMatch(path -> name.equals(path) || name.startsWith(path + "/"));
 	}
 
 	/** An RSA key holds its modulus, and an elliptic one its public point unless it is too short for that. */

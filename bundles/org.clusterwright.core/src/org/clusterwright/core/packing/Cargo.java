@@ -2,6 +2,7 @@ package org.clusterwright.core.packing;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -73,8 +74,11 @@ public record Cargo(SortedMap<String, Path> files, Map<String, List<String>> pac
 	}
 
 	/** It may be a program. Its mode on this machine can only make it more private than its content does. */
-	private static int modeOfOwn(Path file) throws IOException {
-		return LocalFiles.of(file).facts(file).mode() & (SuppliedContent.of(file).isSecret() ? 0700 : 0755);
+	private int modeOfOwn(String path, Path file) throws IOException {
+		// The file may have changed since, but a large one is not searched twice.
+		boolean isSecret = contentOf(path).isSecret()
+				|| Files.size(file) <= SuppliedContent.LARGEST_READ && SuppliedContent.of(file).isSecret();
+		return LocalFiles.of(file).facts(file).mode() & (isSecret ? 0700 : 0755);
 	}
 
 	private BundleEntry entry(String path, ReadFiles read) {
@@ -84,7 +88,7 @@ public record Cargo(SortedMap<String, Path> files, Map<String, List<String>> pac
 			if (!file.toRealPath().equals(file)) {
 				throw new IOException(file + " has become a link to " + file.toRealPath() + "; check the folder");
 			}
-			BundleEntry entry = read.read(path, path.startsWith("supplied/") ? modeOfOwn(file) : 0644, file);
+			BundleEntry entry = read.read(path, path.startsWith("supplied/") ? modeOfOwn(path, file) : 0644, file);
 			if (!sums.getOrDefault(path, entry.sha256()).equals(entry.sha256())) {
 				throw new IOException(file + " has changed since it was collected; collect again");
 			}

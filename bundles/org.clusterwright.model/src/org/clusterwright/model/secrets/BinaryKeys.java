@@ -35,11 +35,15 @@ final class BinaryKeys {
 	}
 
 	static boolean isOne(String bytes) {
-		if (STORE.matcher(bytes).lookingAt()) {
+		if (isStore(bytes)) {
 			return KEY_BAGS.stream().anyMatch(bytes::contains);
 		}
 		return START.matcher(bytes).lookingAt() || isRandom(bytes)
 				|| bytes.startsWith("SQLite format 3") && bytes.contains("nssPrivate");
+	}
+
+	static boolean isStore(String bytes) {
+		return STORE.matcher(bytes).lookingAt();
 	}
 
 	/** As the keys of corosync, MUNGE and LUKS are: a power of two of bytes, of which no value is frequent. */

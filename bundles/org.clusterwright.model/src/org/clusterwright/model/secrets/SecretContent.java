@@ -56,6 +56,12 @@ public final class SecretContent {
 		return false;
 	}
 
+	/** Whether a large file that is no text begins as a key or a store of keys does. */
+	public static boolean beginsAsKeyStore(byte[] start) {
+		String bytes = new String(start, StandardCharsets.ISO_8859_1);
+		return BinaryKeys.isStore(bytes) || BinaryKeys.isOne(bytes);
+	}
+
 	/** Whether it has a key, a password or a password's hash. A placeholder is none of them. */
 	public static boolean holdsSecret(byte[] content) {
 		String text = text(content);

@@ -5,12 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
+import org.clusterwright.core.packing.SuppliedContent;
 import org.clusterwright.tests.PlantedSecrets;
 import org.clusterwright.tests.StartsPrograms;
 import org.clusterwright.tests.Tool;
@@ -19,6 +21,8 @@ import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Keys and passwords on their way through a bundle into a tree. All files are exported as from Windows. */
 @StartsPrograms
@@ -243,6 +247,85 @@ class SuppliedSecretsTest {
 		supplyPair("public");
 		site.shell("mkdir tree/etc; cp -r kit/supplied/etc/site tree/etc");
 		assertFails(INSTALL, "newer versions of these files than the bundle:\n    /etc/site/public");
+	}
+
+	/** The times are those of 2020-01-01 and of 2040-01-01, as HHMMSS. */
+	private void certify(String file, String subject, String from, String until, String form) {
+		site.shell("""
+				rm -rf ca; mkdir ca; cd ca; touch index; echo 01 > serial; key=../kit/supplied/etc/site/half
+				printf '[ca]\\ndefault_ca=a\\n[a]\\ndatabase=index\\nserial=serial\\npolicy=p\\n[p]\\n' > conf
+				printf '[names]\\nsubjectAltName=DNS:%%s\\n' "$(echo %2$s | sed 's/.*=//')" >> conf
+				openssl req -new -key $key -subj %2$s -out request
+				openssl ca -batch -config conf -selfsign -keyfile $key -md sha256 -outdir . -preserveDN -in request \\
+					-extensions names -startdate 200101%3$sZ -enddate 400101%4$sZ -out made
+				openssl x509 -in made -outform %5$s -out ../%1$s""".formatted(file, subject, from, until, form));
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "/CN=a, 000002, 000001, PEM, true", "/CN=a, 000001, 000002, PEM, true",
+			"/O=b/CN=a, 000002, 000001, PEM, true", "/CN=a, 000002, 000001, DER, true",
+			"/CN=a, 000000, 000002, PEM, false", "/CN=placeholder, 000002, 000002, PEM, false" })
+	void aCertificateThatIsOneSecondNewerStays(String subject, String from, String until, String form, boolean stays)
+			throws IOException {
+		certify("kit/supplied/etc/site/public", "/CN=a", "000001", "000001", form);
+		export(WEB);
+		site.shell("mkdir tree/etc; cp -r kit/supplied/etc/site tree/etc");
+		certify("tree/etc/site/public", subject, from, until, form);
+		if (stays) {
+			assertFails(INSTALL, "newer versions of these files than the bundle:\n    /etc/site/public");
+		} else {
+			site.shell(INSTALL);
+		}
+	}
+
+	@Test
+	void exportNamesHalfOfARenewal() throws IOException {
+		String[] since = { "--since", Files.writeString(root.resolve("old.cluster"), site.design(1, WEB)).toString() };
+		assertFalse(export(WEB, since).contains(" fits "));
+		site.shell("mv kit/supplied/etc/site/half .");
+		String said = export(WEB, since);
+		assertTrue(said.contains("the certificate supplied/etc/site/public fits none of the supplied keys"), said);
+		site.shell("mv half kit/supplied/etc/site; rm kit/supplied/etc/site/public");
+		said = export(WEB, since);
+		assertTrue(said.contains("the key supplied/etc/site/half fits none of the supplied certificates"), said);
+	}
+
+	@Test
+	void aKeyIsFoundInATextOfAnySize() throws IOException {
+		String key = Files.readString(root.resolve("kit/supplied/etc/site/half"));
+		Path file = root.resolve("large");
+		String lines = "a line\n".repeat(200_000);
+		// One of these has the key's first line at the end of a part.
+		for (int size = (1 << 20) - 60; size < (1 << 20) + 20; size += 20) {
+			Files.writeString(file, "#".repeat(size) + "\n" + key + lines);
+			assertEquals(new SuppliedContent(true, false), SuppliedContent.of(file));
+		}
+		assertTrue(SuppliedContent.of(Files.writeString(file, lines + key, StandardCharsets.UTF_16)).isSecret());
+		assertTrue(SuppliedContent.of(Files.writeString(file, lines + "password=Own4711word")).isSecret());
+		assertEquals(SuppliedContent.OTHER, SuppliedContent.of(Files.writeString(file, lines)));
+		assertEquals(SuppliedContent.OTHER, SuppliedContent.of(Files.writeString(file, "0a".repeat(1 << 20))));
+		assertEquals(SuppliedContent.OTHER, SuppliedContent.of(Files.writeString(file, "\0" + lines + key)));
+		String chain = Files.readString(root.resolve("kit/supplied/etc/site/public")).repeat(3000);
+		assertEquals(new SuppliedContent(false, true), SuppliedContent.of(Files.writeString(file, chain)));
+		site.shell("cd kit/supplied/etc/site; openssl pkcs12 -export -inkey half -in public -passout pass: -out "
+				+ file + "; truncate -s 2M " + file);
+		assertEquals(new SuppliedContent(true, true), SuppliedContent.of(file));
+	}
+
+	@Test
+	void aLargeFileWithAKeyIsClosedAndSealed() throws IOException {
+		site.shell("umask 077; echo phrase > phrase; cd kit/supplied/etc/site; cp half ../../../../key; "
+				+ "{ yes '# remark' | head -n 200000; cat ../../../../key; } > half");
+		export(WEB);
+		site.shell(INSTALL);
+		assertEquals("600\n", site.shell("stat -c %a tree/etc/site/half"));
+		export(WEB, "--with-secrets", "--passphrase-file", root + "/phrase");
+		assertEquals("", site.shell("grep -rlF \"$(sed -n 3p key)\" out || :"));
+
+		site.shell("rm -r out; yes '# remark' | head -n 1000000 >> kit/supplied/etc/site/half");
+		String said = Cli.run("export", root + "/a.cluster", "-o", root + "/out", "--packages", root + "/kit",
+				"--with-secrets", "--passphrase-file", root + "/phrase").assertExit(2).err();
+		assertTrue(said.contains("supplied/etc/site/half holds a key or a password, but is too large"), said);
 	}
 
 	@Test

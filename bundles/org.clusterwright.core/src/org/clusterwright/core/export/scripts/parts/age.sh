@@ -41,13 +41,28 @@ passed_files() {
 		pass=1 "$work/changes" pass=2 "$here/back/MANIFEST"
 }
 
-# Somebody may have renewed it by hand, or the node may have got only the later one.
+# Prints a line each for a certificate's start, its end, its subject and its other names.
+certificate_facts() { # file
+	{ openssl x509 -noout -text -in "$1" || openssl x509 -noout -text -inform DER -in "$1"; } 2> /dev/null | awk '
+		{ sub(/^ +/, "") }
+		has_names { names = $0 }
+		{ has_names = /^X509v3 Subject Alternative Name/ }
+		sub(/^Not Before: /, "") { start = $0 }
+		sub(/^Not After : /, "") { end = $0 }
+		sub(/^Subject: */, "") { subject = $0 }
+		END { if (start == "" || end == "") exit 1; print start; print end; print subject; print names }'
+}
+
+# Somebody may have renewed it by hand, or the node may have got only the later one. An authority may change the subject
+# at a renewal, and may give the same start to all that it signs in a day.
 is_earlier_certificate() { # the bundle's, the node's
-	is_pem "$1" && command -v openssl > /dev/null || return 1
-	ours_said=$(openssl x509 -noout -subject -startdate -in "$1" 2> /dev/null) &&
-		theirs_said=$(openssl x509 -noout -subject -startdate -in "$2" 2> /dev/null) &&
-		[ "${ours_said%notBefore=*}" = "${theirs_said%notBefore=*}" ] &&
-		[ "$(date -d "${ours_said##*notBefore=}" +%s)" -lt "$(date -d "${theirs_said##*notBefore=}" +%s)" ]
+	command -v openssl > /dev/null || return 1
+	certificate_facts "$1" > "$work/ours" && certificate_facts "$2" > "$work/theirs" || return 1
+	{ read -r our_start; read -r our_end; read -r our_subject; read -r our_names; } < "$work/ours"
+	{ read -r their_start; read -r their_end; read -r their_subject; read -r their_names; } < "$work/theirs"
+	[ "${our_subject:-none}" = "$their_subject" ] || [ "${our_names:-none}" = "$their_names" ] || return 1
+	[ "$our_start" != "$their_start" ] || our_start=$our_end their_start=$their_end
+	[ "$(date -d "$our_start" +%s)" -lt "$(date -d "$their_start" +%s)" ]
 }
 
 check_age() {
