@@ -17,6 +17,8 @@ public final class PackagedDatabases {
 	private static final List<String> PLACING = List.of("pgdata", "datadir", "config-file");
 	private static final Pattern OPTION = Pattern.compile("-D|--datadir");
 	private static final Pattern FILE = Pattern.compile("my\\.cnf|mysql|mariadb|postgresql");
+	private static final Pattern SETTING = Pattern
+			.compile("(?i)data.?dir|pgdata|include|ExecStart|EnvironmentFile|defaults.*file|(?-i:-D)");
 
 	private PackagedDatabases() {
 	}
@@ -37,8 +39,14 @@ public final class PackagedDatabases {
 	public static boolean mayBeElsewhere(EffectiveCluster cluster, EffectiveService service) {
 		return service.all().stream().flatMap(used -> cluster.services().definition(used).parameters().stream())
 				.anyMatch(PackagedDatabases::places)
-				|| Statements.all(cluster.design(), Raw.class).stream()
-						.anyMatch(raw -> FILE.matcher(String.valueOf(raw.getPath())).find());
+				|| Statements.all(cluster.design(), Raw.class).stream().anyMatch(PackagedDatabases::places);
+	}
+
+	/** A file outside /etc may lie among the data. One that only tunes the server moves nothing. */
+	private static boolean places(Raw raw) {
+		String path = String.valueOf(raw.getPath());
+		return FILE.matcher(path).find()
+				&& (!path.startsWith("/etc/") || raw.getText() == null || SETTING.matcher(raw.getText()).find());
 	}
 
 	private static boolean places(Parameter parameter) {

@@ -140,7 +140,17 @@ public final class StrandedData {
 				|| !service.setup(SetupClause.LOCAL_PATH).isEmpty()) {
 			return Optional.empty();
 		}
+		if (agent.has("blocks", "yes") && hasCommonDevices()) {
+			return Optional.empty();
+		}
 		return Optional.of(new Place(new Effective<>(customary.getFirst(), agent.origin()), true, knowsAllFiles()));
+	}
+
+	private boolean hasCommonDevices() {
+		return !cluster.replication().resources().isEmpty()
+				|| agentsOf(service).stream().anyMatch(agent -> agent.has("is", "drbd", "volume"))
+				|| cluster.nodes().stream().flatMap(node -> cluster.partitions().of(node).disks().stream())
+						.anyMatch(disk -> disk.shared().value());
 	}
 
 	/** For a server whose directory the design does not name. Without any storage, it is lost wherever it lies. */

@@ -9,8 +9,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
+import org.clusterwright.dsl.ide.EditResult;
 import org.clusterwright.dsl.ide.ParsedDesign;
+import org.clusterwright.dsl.ide.Replacement;
+import org.clusterwright.dsl.ide.fixes.QuickFix;
 import org.clusterwright.dsl.ide.fixes.QuickFixes;
+import org.clusterwright.formats.cib.Cib;
+import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.findings.Finding;
 import org.clusterwright.tests.Designs;
 import org.clusterwright.tests.results.ResultCase;
@@ -62,6 +67,18 @@ class DangerFixesTest {
 			}
 		}
 		assertEquals("", String.join("\n", holes));
+	}
+
+	@Test
+	void acceptingLostWritesLeavesTheCibAsItIs() {
+		String text = ResultCase.design("DATABASE\nADDRESS\norder o { first db  first-action promote  then vip }");
+		QuickFix fix = QuickFixes.of(Designs.LANGUAGE.validate(text), Code.WRITES_LOST, 0, text.length()).getFirst();
+		EditResult.Edited edited = (EditResult.Edited) new QuickFixes(Designs.LANGUAGE).edit(text, fix);
+		assertEquals(cib(text), cib(Replacement.apply(text, edited.replacements())));
+	}
+
+	private static String cib(String design) {
+		return new Cib().generate(Designs.effective(design)).getFirst().content().text();
 	}
 
 	private static List<String> withoutFix(String name, String text) {

@@ -97,6 +97,21 @@ class DangerTest {
 	}
 
 	@Test
+	void aTargetNeedsADeviceThatItsNodesShare() {
+		String bare = DangerCases.DATABASE.replace("mariadb", "tgt");
+		assertEquals(List.of(Severity.ERROR), severities(bare, Code.DATA_STAYS_BEHIND));
+		assertEquals(List.of(), severities(add(bare, "disk mapper/san size 1TB"), Code.DATA_STAYS_BEHIND));
+	}
+
+	@Test
+	void aFileThatOnlyTunesADatabaseLeavesItsTablesWhereTheyAre() {
+		String design = add(DangerCases.STORED, "raw /etc/mysql/conf.d/a.cnf at file \"%s\"");
+		assertEquals(List.of(Severity.ERROR),
+				severities(design.formatted("innodb_log_group_home_dir=/srv/db/redo"), Code.DATA_STAYS_BEHIND));
+		assertEquals(List.of(), severities(design.formatted("!include /srv/db/my.cnf"), Code.DATA_STAYS_BEHIND));
+	}
+
+	@Test
 	void aRedoLogOnTheCommandLineMustMoveEvenAmongTheNodesLogs() {
 		String design = DangerCases.STORED.replace("start systemd mariadb", "start agent m { type ocf:heartbeat:mysql"
 				+ " option datadir /srv/db/t  option additional_parameters \"--innodb-log-group-home-dir=%s\" }");
