@@ -16,6 +16,7 @@ import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveResource;
 import org.clusterwright.model.effective.EffectiveService;
+import org.clusterwright.model.effective.Packaging;
 import org.clusterwright.model.effective.ServerFiles;
 import org.clusterwright.model.effective.ServicePrograms;
 import org.clusterwright.model.effective.SetupClause;
@@ -157,6 +158,10 @@ public final class StrandedData {
 	private Optional<Place> usualPlace(AgentNeeds agent, List<DataPlace> known) {
 		List<String> packaged = DataServers.facts(agent.agent(), "data");
 		List<String> usual = new ArrayList<>(usualDirectories(agent.agent()));
+		if (cluster.stack().name().hasSystem()) {
+			String foreign = cluster.stack().packaging().format() == Packaging.Format.DEB ? "rpm:" : "deb:";
+			usual.removeIf(path -> DataServers.facts(agent.agent(), "usual-data").contains(foreign + path));
+		}
 		boolean isPostgres = usual.stream().anyMatch(path -> path.startsWith("/var/lib/pgsql"));
 		if (usual.isEmpty() || places.of(agent).stream().anyMatch(place -> place.path().isSet())
 				|| known.stream().anyMatch(place -> usual.stream().anyMatch(at -> isWithin(place.path().value(), at))

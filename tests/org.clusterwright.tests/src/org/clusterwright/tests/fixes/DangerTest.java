@@ -150,8 +150,14 @@ class DangerTest {
 				Code.DATA_STAYS_BEHIND));
 		assertEquals(List.of(), severities(DangerCases.STORED.replace("/srv/db", "/var/lib/mysql"),
 				Code.DATA_STAYS_BEHIND));
-		assertEquals(List.of(), severities(DangerCases.STORED.replace("/srv/db", "/var/lib/mongo")
-				.replace("mariadb", "mongod"), Code.DATA_STAYS_BEHIND));
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "debian12, /var/lib/mongodb, /var/lib/mongo", "el9, /var/lib/mongo, /var/lib/mongodb" })
+	void theUsualDirectoryIsThatOfTheStacksPackage(String stack, String usual, String foreign) {
+		String design = DangerCases.STORED.replace("debian12", stack).replace("mariadb", "mongod");
+		assertEquals(List.of(), severities(design.replace("/srv/db", usual), Code.DATA_STAYS_BEHIND));
+		assertEquals(List.of(Severity.WARNING), severities(design.replace("/srv/db", foreign), Code.DATA_STAYS_BEHIND));
 	}
 
 	@Test
