@@ -47,9 +47,10 @@ class ReleasedWorkspaceTest {
 
 	@Test
 	void soTheyDoFromLaterReleases() throws IOException, InterruptedException {
-		List<String> releases = new ArrayList<>(Sweep.sample(List.of("33ea0c2b", "c6a8d753", "47131e58"), 0));
+		List<String> releases = new ArrayList<>(
+				Sweep.sample(List.of("33ea0c2b", "c6a8d753", "47131e58", "b2178f8e"), 0));
 		// Most users come from the last one.
-		releases.add("b2178f8e");
+		releases.add("8c23595f");
 		for (String release : releases) {
 			unpackWorkspace(release, "left");
 			assertComesBack(true);
