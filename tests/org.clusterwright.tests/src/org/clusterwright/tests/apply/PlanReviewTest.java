@@ -31,6 +31,8 @@ import org.clusterwright.tests.Designs;
 import org.clusterwright.tests.StartsPrograms;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a plan tells a colleague: what it deletes, starts and promotes, and whose work it undoes. */
 @StartsPrograms
@@ -54,7 +56,11 @@ class PlanReviewTest {
 	}
 
 	private void record(int number, String who, String file, String text) throws IOException {
-		String entry = new JournalEntry(1, number, who, "2026-03-0" + number + "T10:00:00Z", "", JournalEntry.DONE, 3,
+		record(number, who, file, text, JournalEntry.DONE);
+	}
+
+	private void record(int number, String who, String file, String text, String outcome) throws IOException {
+		String entry = new JournalEntry(1, number, who, "2026-03-0" + number + "T10:00:00Z", "", outcome, 3,
 				0, "", "", List.of(), "", List.of(), List.of(), file, List.of(), "").json();
 		Path folder = Files.createDirectories(directory.resolve("journal/00000" + number));
 		Files.writeString(folder.resolve("entry.json"), entry);
@@ -177,18 +183,24 @@ class PlanReviewTest {
 				plain(plan(edited(labeled, "smtp", "post")).changes()));
 	}
 
-	@Test
-	void theFirewallOfAnEarlierReleaseIsNobodysEdit() throws IOException {
+	/** An apply that was interrupted has seen the file too, so finishing it needs no consent. */
+	@ParameterizedTest
+	@ValueSource(strings = { JournalEntry.DONE, JournalEntry.UNFINISHED })
+	void theFirewallOfAnEarlierReleaseIsNobodysEdit(String outcome) throws IOException {
 		String path = "/etc/nftables.conf";
 		start(TEXT);
-		record(3, "ann", "", TEXT);
+		record(3, "ann", "", TEXT, outcome);
 		cluster.answer("two", "file " + path,
 				design(TEXT).text("two", path).replaceFirst("saddr [0-9.]+ udp", "saddr 192.168.10.0/24 udp"));
 		// These are the day before that apply, and the day after it.
 		cluster.answer("two", "modes", "644 1772445600 " + path + "\n");
-		assertEquals(List.of(), undone(plan(TEXT)));
+		ChangePlan plan = plan(TEXT);
+		assertEquals(List.of(), undone(plan));
+		assertFalse(Consent.neededFor(plan).contains(Consent.UNDONE_CHANGE));
 		cluster.answer("two", "modes", "644 1772618400 " + path + "\n");
-		assertEquals(1, undone(plan(TEXT)).size());
+		plan = plan(TEXT);
+		assertEquals(1, undone(plan).size());
+		assertTrue(Consent.neededFor(plan).contains(Consent.UNDONE_CHANGE));
 	}
 
 	@Test
