@@ -109,6 +109,11 @@ too-small)
   refuses 'Make it larger' sh copy check "$loop" "$old"
   attach other.img 9M --sector-size 4096
   refuses 'sectors of different sizes' sh copy check "$loop" "$old"
+  mkdir mute
+  # shellcheck disable=SC2016 # The new script expands these.
+  printf '#!/bin/sh\n[ "$2" != LOG-SEC ] && exec /bin/lsblk "$@"\n' > mute/lsblk
+  chmod +x mute/lsblk
+  refuses 'how large the sectors' env PATH="$PWD/mute:$PATH" sh copy check "$loop" "$old"
   move
   write "$new" 8000 grown
   refuses 'the added space is in use' back copy --overwrite ;;

@@ -39,7 +39,9 @@ public final class LockdSteps implements EditableFormat {
 			fi
 			""";
 	private static final String STILL_FOUND = """
-			for group in $(dmsetup info -c --noheadings --separator ' ' -o subsystem,vg_name | awk '$1 == "LVM" { print $2 }' | sort -u); do
+			active=$(dmsetup info -c --noheadings --separator ' ' -o subsystem,vg_name) ||
+				die "dmsetup does not say which volumes are in use, so lvm.conf is not checked. Do not reboot yet"
+			for group in $(say "$active" | awk '$1 == "LVM" { print $2 }' | sort -u); do
 				vgs --nolocking "$group" >/dev/null ||
 					die "LVM no longer finds the volume group $group, which is in use. Do not reboot: restore /etc/lvm/lvm.conf (rollback.sh), then add the group to the design"
 			done

@@ -103,7 +103,9 @@ find_obstacles() {
 	length=$((size < room ? size : room))
 	[ "$length" -ge "$head" ] || die "$device or $point has less than 1 MiB on this node"
 	# Partition tables and file systems count in sectors.
-	[ "$(lsblk -dno LOG-SEC "$device" | tr -d ' ')" = "$(lsblk -dno LOG-SEC "$point" | tr -d ' ')" ] ||
+	sector=$(lsblk -dno LOG-SEC "$device" | tr -d ' ')
+	[ -n "$sector" ] || die "lsblk does not say how large the sectors of $device are"
+	[ "$sector" = "$(lsblk -dno LOG-SEC "$point" | tr -d ' ')" ] ||
 		die "$device and $point have sectors of different sizes, so a copy might not be usable"
 	lsblk -dno MAJ:MIN "$point" | tr -d ' ' > "$work/disk"
 	must_be_unused "$point"

@@ -166,8 +166,12 @@ if [ -b "$disk" ]; then
 	fi
 fi
 # parted overlooks LVM or DRBD on the whole disk, also behind an empty table.
-if [ -z "$(table)" ] && what=$(blkid -p -o value -s TYPE "$disk") && [ -n "$what" ]; then
-	die "$disk already contains data ($what); nothing was changed. If you no longer need the data: wipefs --all $disk"
+if [ -z "$(table)" ]; then
+	# blkid ends with 2 if it finds nothing, and with 8 if it finds several signatures.
+	what=$(blkid -p -o value -s TYPE "$disk") || [ "$?" = 2 ] ||
+		die "blkid does not say that $disk is blank; nothing was changed. See what is on it: wipefs $disk"
+	[ -z "$what" ] ||
+		die "$disk already contains data ($what); nothing was changed. If you no longer need the data: wipefs --all $disk"
 fi
 [ "$blank" = no ] || [ ! -b "$disk" ] || must_be_blank "$disk"
 

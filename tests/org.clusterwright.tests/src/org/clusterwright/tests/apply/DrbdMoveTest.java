@@ -42,11 +42,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 @StartsPrograms
 class DrbdMoveTest {
 	private static final String SECOND = NFS.substring(NFS.indexOf("    node node2"), NFS.indexOf("    disk sdb"));
-	private static final String THREE = edited(edited(NFS, SECOND, SECOND + node(3)), "on sdb1 {",
+	static final String THREE = edited(edited(NFS, SECOND, SECOND + node(3)), "on sdb1 {",
 			"on sdb1 between node1, node2 {");
 	private static final String STAYS = edited(edited(THREE, "node1, node2", "node1, node3"), "member node2",
 			"member node3");
-	private static final String LEAVES = edited(STAYS, SECOND, "");
+	static final String LEAVES = edited(STAYS, SECOND, "");
 	private static final Design OLD = StoragePlan.design(THREE);
 	private static final Design NEW = StoragePlan.design(LEAVES);
 	private static final String SOURCE = Designs.read("testdata/machines/recorded/storage/nfs-node1.txt");

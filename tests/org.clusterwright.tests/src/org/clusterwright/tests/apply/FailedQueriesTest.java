@@ -10,6 +10,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 import org.clusterwright.apply.act.Fencing;
 import org.clusterwright.apply.drift.Drift;
@@ -19,6 +21,8 @@ import org.clusterwright.apply.operate.ResourceList;
 import org.clusterwright.apply.state.NodeStorage;
 import org.clusterwright.apply.state.Skip;
 import org.clusterwright.apply.storage.StorageSteps;
+import org.clusterwright.formats.setup.BuildStep;
+import org.clusterwright.formats.setup.BuildSteps;
 import org.clusterwright.tests.Designs;
 import org.clusterwright.tests.StartsPrograms;
 import org.clusterwright.tests.Tool;
@@ -33,6 +37,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @StartsPrograms
 class FailedQueriesTest {
 	private static final String NO_LIMIT = "timeout() { shift; \"$@\"; }; section() { echo \"[$1]\"; }\n";
+	private static final String SAY = "say() { echo \"$*\"; }\n";
 
 	@TempDir
 	Path directory;
@@ -40,6 +45,127 @@ class FailedQueriesTest {
 	/** Without -e, as the queries run. */
 	private Tool.Result shell(String script) {
 		return Tool.run(directory, Map.of(), script, "sh");
+	}
+
+	/** One function of a script of the product, by the path below its bundle's package. */
+	private static String function(String path, String name) {
+		Matcher found = Pattern.compile("(?ms)^" + name + "\\(\\) \\{.*?^}\n").matcher(source(path));
+		assertTrue(found.find(), name);
+		return found.group();
+	}
+
+	private static String source(String path) {
+		return Designs.read("bundles/org.clusterwright." + path.split("/")[0] + "/src/org/clusterwright/" + path);
+	}
+
+	/** @param fault redefines one of the functions that stand in for programs */
+	private void assertSaysOnlyWithout(String fault, String words, String functions, String question) {
+		String output = shell(functions + question).output();
+		assertTrue(output.contains(words), output);
+		output = shell(functions + fault + "\n" + question).output();
+		assertFalse(output.contains(words), output);
+	}
+
+	@Test
+	void aDaemonIsNotAbsentBecauseTheProcessesCannotBeRead() {
+		assertSaysOnlyWithout("show_processes() { false; }", "absent", """
+				limited() { false; }; show_processes() { :; }; absent() { echo absent; }
+				""" + function("apply/state/survey.sh", "from_daemon"), "from_daemon corosync corosync-cmapctl");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "'neigh show'", "'-o link'", "'-o addr'", "'route get'" })
+	void aLoginsPathIsToldWholeOrNotAtAll(String failing) {
+		assertSaysOnlyWithout("ip() { [ \"$1 $2\" != " + failing + " ]; }", "whole", source("apply/guard/login-path.sh")
+				+ "ssh_connection() { echo 192.0.2.1 40000 192.0.2.2 22; }; ip() { :; }\n",
+				"show_login_path; echo whole");
+	}
+
+	@Test
+	void aCopyWhoseStateIsUnknownIsNotResumed() {
+		assertSaysOnlyWithout("drbdsetup() { [ $# = 2 ] && state; }", "resume-io r0", """
+				peer=a; sleep() { :; }; drbdadm() { echo '<host name="a">'; }
+				state() { echo exists resource name:r0 role:Primary suspended:fencing; }; drbdsetup() { state; }
+				""", Scripts.resource(Fencing.class, "resume-io.sh").replace("/proc/drbd", "."));
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "findmnt", "lsblk", "ls" })
+	void aDiskIsNotFreeBecauseItsUsersAreUnknown(String failing) throws IOException {
+		Files.createDirectories(directory.resolve("sdz/holders"));
+		String probe = Scripts.resource(StorageSteps.class, "probe.sh").replace("/sys/class/block/", "")
+				.replace(" -b \"", " -n \"") + """
+						findmnt() { echo root; }; lsblk() { :; }; blockdev() { echo 1 512; }; disk_tag() { echo -; }
+						""";
+		assertEquals("disk sdz 1 512 free - - -\n", shell(probe + "disk sdz").output());
+		assertTrue(shell(probe + failing + "() { false; }; disk sdz").output().startsWith("failed"));
+	}
+
+	@Test
+	void aDatabaseIsNotEmptyBecauseItsControlFileCannotBeRead() {
+		assertSaysOnlyWithout("recorded() { :; }", "none", """
+				has_tables() { false; }; has_database() { :; }; recorded() { echo 13000; }
+				""" + function("formats/setup/paf-survey.sh", "content"), "content");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "primary_conninfo", "synchronous_standby_names", "synchronous_commit" })
+	void commitsAreNotTakenForSynchronousIfASettingCannotBeRead(String setting) throws IOException {
+		BuildStep step = BuildSteps.of(Designs.effective(PafNodes.design(3, "no"))).find("paf-orders").orElseThrow();
+		Files.createFile(directory.resolve("postgresql.conf"));
+		assertSaysOnlyWithout("failing=" + setting, "current", """
+				runuser() {
+					case $6 in
+					"$failing") false ;;
+					primary_conninfo) echo application_name=node1 ;;
+					synchronous_commit) echo on ;;
+					*) echo 'ANY 1 ("node1.example.com", "node2.example.com", "node3.example.com")' ;;
+					esac
+				}
+				""", step.test().replaceAll("/etc/postgresql/\\d+/main", ".") + " && echo current");
+	}
+
+	@Test
+	void aClusterIsNotWellIfDrbdDoesNotAnswer() {
+		String site = "core/export/scripts/parts/site.sh";
+		assertSaysOnlyWithout("drbdsetup() { false; }", "nothing has failed", SAY + """
+				crm_mon() { :; }; show_cluster() { :; }; drbdadm() { false; }; drbdsetup() { :; }
+				""" + function(site, "drbd_is_well").replace("/proc/drbd", ".") + function(site, "cluster_is_well"),
+				"cluster_is_well");
+	}
+
+	@Test
+	void aUnitIsNotMissingBecauseSystemdDoesNotAnswer() {
+		assertSaysOnlyWithout("systemctl() { false; }", "missing", SAY + "systemctl() { [ $1 = list-unit-files ]; }\n"
+				+ function("core/export/scripts/parts/pacemaker.sh", "boot_state"), "boot_state drbd");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "echo sh 3:off", "echo is not referenced in any runlevel >&2; false" })
+	void anInitScriptIsNotOffBecauseChkconfigFails(String answer) {
+		assertSaysOnlyWithout("chkconfig() { false; }", "off", SAY + "chkconfig() { " + answer + "; }\n"
+				+ function("core/export/scripts/platforms/rhcs3.sh", "boot_state").replace("/etc/init.d/", "/bin/"),
+				"boot_state sh");
+	}
+
+	@Test
+	void anImageIsNotReplacedBecauseItsEngineDoesNotListIt() {
+		assertSaysOnlyWithout("failing=images", "loaded", SAY + """
+				die() { exit 1; }; has_image() { false; }; lacks_room() { false; }; image_store() { :; }
+				engine() { case $1 in "$failing") false ;; load) echo loaded ;; esac; }
+				""" + function("core/export/scripts/supply.sh", "load_image"), "load_image web engine web.tar");
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "false, pacemakerd, the cluster runs", "echo reloading, sshd, the cluster runs",
+			"false, sshd, goes on" })
+	void updatesWaitForAClusterThatSystemdDoesNotTellOf(String answer, String process, String words)
+			throws IOException {
+		Files.writeString(Files.createDirectories(directory.resolve("77")).resolve("comm"), process + "\n");
+		String output = shell("id() { echo 0; }; mktemp() { echo goes on >&2; false; }; systemctl() { " + answer
+				+ "; }\n" + source("formats/setup/update-head.sh")
+				+ source("formats/setup/update.sh").replace("/proc/", "")).output();
+		assertTrue(output.contains(words), output);
 	}
 
 	@Test
@@ -79,7 +205,8 @@ class FailedQueriesTest {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "ip() { [ $1 != neigh ]; }", "ip() { :; }; timeout() { return 127; }" })
+	@ValueSource(strings = { "ip() { [ $1 != neigh ]; }", "ip() { [ $1 != route ]; }",
+			"ip() { :; }; timeout() { return 127; }" })
 	void aNodeIsNotSilentBecauseWeCannotListen(String fault) {
 		String output = shell(fault + "\naddresses=\n" + Scripts.resource(NodeIsSilent.class, "paths.sh")).output();
 		assertFalse(output.contains("end"), output);
@@ -106,6 +233,8 @@ class FailedQueriesTest {
 
 	@ParameterizedTest
 	@CsvSource({ "cibadmin() { return 124; }; alerts, 1", "cibadmin() { return 105; }; alerts, 0",
+			"cibadmin() { echo '<alert path=\"/bin/sh\"/>'; }; journalctl() { false; }; alerts, 1",
+			"cibadmin() { echo '<alert path=\"/bin/sh\"/>'; }; alerts, 0",
 			"ps() { return 127; }; system, 1", "ps() { return 1; }; system, 0" })
 	void statusTellsAFailureFromNothing(String question, int code) throws IOException {
 		assertEquals(code, ProbedCib.probe(directory, question).code());

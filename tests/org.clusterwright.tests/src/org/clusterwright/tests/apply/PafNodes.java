@@ -80,17 +80,21 @@ final class PafNodes implements Site, AutoCloseable {
 		install("192.168.10.0/24");
 	}
 
+	static String design(int count, String mayLoseWrites) {
+		String text = Designs.read("testdata/machines/applications.cluster").replace("may-lose-writes=yes",
+				"may-lose-writes=" + mayLoseWrites);
+		return count == 2 ? text : text.replace("    disk sdb", THIRD_NODE + "    disk sdb")
+				.replace("resource app on sdb1", "resource app on sdb1 between node1, node2");
+	}
+
 	/** Gives the nodes the script of a design with these clients. */
 	void install(String clients) throws IOException {
 		install(clients, "yes");
 	}
 
 	void install(String clients, String mayLoseWrites) throws IOException {
-		String text = Designs.read("testdata/machines/applications.cluster")
-				.replace("postgresql/17", "postgresql/" + version).replaceFirst("clients=\\S+", "clients=" + clients)
-				.replace("may-lose-writes=yes", "may-lose-writes=" + mayLoseWrites);
-		design = StoragePlan.design(count == 2 ? text : text.replace("    disk sdb", THIRD_NODE + "    disk sdb")
-				.replace("resource app on sdb1", "resource app on sdb1 between node1, node2"));
+		design = StoragePlan.design(design(count, mayLoseWrites).replace("postgresql/17", "postgresql/" + version)
+				.replaceFirst("clients=\\S+", "clients=" + clients));
 		for (DesignNode node : DesignNode.of(design.cluster())) {
 			shells.add(node);
 			String script = new PafSteps().generate(design.cluster()).get(design.nodeNames().indexOf(node.name()))

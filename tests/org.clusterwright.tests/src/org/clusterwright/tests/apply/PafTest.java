@@ -90,7 +90,9 @@ class PafTest {
 		assertHas(assertThrows(Refusal.class, () -> nodes.apply(whileBlank)).getMessage(), "node2 has a primary with");
 		assertScriptRefuses(TWO, "standby", "has tables of its own");
 		assertPlanRefuses("/srv/space. Make that an empty directory on node1");
-		nodes.run(ONE, "pg mkdir space wal");
+		nodes.run(ONE, "pg mkdir space wal; ln -s /bin/false /run/bin/ls");
+		assertPlanRefuses("/srv/space. Make that an empty directory on node1");
+		nodes.run(ONE, "rm /run/bin/ls");
 		ChangePlan plan = nodes.plan();
 		assertEquals(List.of(List.of(TWO), List.of(ONE), List.of(TWO)),
 				plan.steps().stream().map(Step::nodes).toList());

@@ -274,6 +274,9 @@ class InstallOnNodeTest {
 		refuses("cman is running. Stop the cluster on this node first", install());
 		refuses("cman is running with config_version 8, and this one is 8: it must be higher", install("--live"));
 		assertTrue(install("--live", "--dry-run").assertOk().output().contains("install.sh would refuse this now:"));
+		program("cman_tool", "[ $1 = status ] && echo up");
+		refuses("cman_tool does not say with which config_version", install("--live"));
+		cmanRuns(8);
 		assertEquals(eight, etc());
 		try {
 			raise(9);
@@ -315,6 +318,8 @@ class InstallOnNodeTest {
 		fact("proc/drbd", "version: 8.3.11\n");
 		program("lvs", "echo ' -wi-a- wz--nc'");
 		refuses("volumes of a clustered volume group are active", install());
+		program("lvs", "exit 5");
+		refuses("lvs fails, so clustered volumes may be active", install());
 		program("lvs", "echo ' -wi-a- wz--n-'");
 		assertTrue(install().assertOk().output().contains("Installed 2 files"));
 		assertEquals(Files.readString(root.resolve("etc/lvm/lvm.conf")), lvm);

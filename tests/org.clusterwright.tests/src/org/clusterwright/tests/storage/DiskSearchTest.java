@@ -83,7 +83,11 @@ class DiskSearchTest {
 	}
 
 	private Tool.Result run(String disks, String root, String answer) {
-		StorageGoldenTest.write(directory, "step.sh", script(disks));
+		return runScript(script(disks), root, answer);
+	}
+
+	private Tool.Result runScript(String script, String root, String answer) {
+		StorageGoldenTest.write(directory, "step.sh", script);
 		String path = directory.resolve("bin") + ":" + System.getenv("PATH");
 		return Tool.run(directory, Map.of("PATH", path, "ROOT", root), answer + "\n", "sh", "step.sh");
 	}
@@ -103,6 +107,26 @@ class DiskSearchTest {
 		assertTrue(StorageGoldenTest.write(directory, "bin/" + failing, "#!/bin/sh\nexit 4\n").toFile()
 				.setExecutable(true));
 		assertRefused(run(DATA, "sdb", "yes"), "sda: cannot be examined");
+	}
+
+	@Test
+	void anEmptyTableIsNotFilledIfBlkidDoesNotSayWhatIsBehindIt() throws IOException {
+		disk("sda", 64, "label: gpt\n");
+		String script = script(DATA.replace("stable-name data", ""));
+		StorageGoldenTest.write(directory, "step.sh", "blkid() { return 8; }\n" + script);
+		assertRefused(Tool.run(directory, Map.of(), "yes\n", "sh", "step.sh", "sda"), "does not say that sda is blank");
+		StorageGoldenTest.write(directory, "step.sh", script);
+		Tool.run(directory, Map.of(), "yes\n", "sh", "step.sh", "sda").assertOk();
+	}
+
+	/** The root's device counts as a block device here. */
+	@ParameterizedTest
+	@ValueSource(strings = { "lsblk() { [ $1 != -snpro ] && command lsblk \"$@\"; }",
+			"lsblk() { [ $1 != -nro ] && command lsblk \"$@\"; }", "dd() { false; }" })
+	void aBlankDiskIsNotTakenIfItsUsersOrItsBytesCannotBeRead(String fault) throws IOException {
+		disk("sda", 64, "");
+		assertRefused(runScript(fault + "\n" + script(DATA).replace("-b \"$system\"", "-n \"$system\""), "sdb", "yes"),
+				"sda: cannot be examined");
 	}
 
 	@Test

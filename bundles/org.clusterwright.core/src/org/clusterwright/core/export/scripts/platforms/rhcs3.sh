@@ -94,12 +94,15 @@ check_installed() { # adds to $bad
 	! command -v ccs_config_validate >/dev/null || ccs_config_validate || bad="$bad ccs_config_validate"
 }
 
-# Prints on, off or missing.
+# Prints on, off or missing, or nothing if chkconfig fails.
 # shellcheck disable=SC2034 # only verify.sh needs them
 boot_tool=chkconfig host_file=/etc/sysconfig/network
 boot_state() { # init script
 	[ -x "/etc/init.d/$1" ] || { say missing; return 0; }
-	case $(chkconfig --list "$1" 2>/dev/null) in *3:on*) say on ;; *) say off ;; esac
+	case $(chkconfig --list "$1" 2>&1) in
+		*3:on*) say on ;;
+		*3:off* | *'not referenced in any runlevel'*) say off ;;
+	esac
 }
 check_firewall() {
 	for name in iptables ip6tables; do
