@@ -10,7 +10,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Iterator;
+import java.util.Locale;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 import org.clusterwright.model.secrets.SecretContent;
 
@@ -77,15 +79,24 @@ public record SuppliedContent(boolean isSecret, boolean isCredential) {
 		PemLines pem = new PemLines();
 		boolean isSecret = false;
 		String before = "";
+		long read = 0;
 		for (String part = nextPart(in); !part.isEmpty() && !(isSecret && pem.hasOther); part = nextPart(in)) {
 			// The last line keeps a part of one word from passing for a bare key.
-			isSecret = isSecret || SecretContent.holdsSecret(before + part + "\n.");
+			isSecret = isSecret || SecretContent.holdsPrivateKey(before + part + "\n.")
+					|| SecretContent.holdsSecret((read < LARGEST_READ ? part : linesOfPasswords(part)) + "\n.\n.");
+			read += part.length();
 			pem.read(part);
 			String end = part.substring(Math.max(0, part.length() - OVERLAP));
 			int feed = end.indexOf('\n');
 			before = feed < end.length() - 1 ? end.substring(feed + 1) : end;
 		}
 		return new SuppliedContent(isSecret, pem.isAll());
+	}
+
+	/** To try every shape of a password on each line would take minutes for a database's dump. */
+	private static String linesOfPasswords(String part) {
+		return part.lines().filter(line -> line.toLowerCase(Locale.ROOT).contains("passw"))
+				.collect(Collectors.joining("\n"));
 	}
 
 	/** It ends with a whole line, unless that is very long. Empty at the end of the text. */
