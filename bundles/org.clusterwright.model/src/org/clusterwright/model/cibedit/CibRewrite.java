@@ -22,6 +22,7 @@ import org.clusterwright.model.config.ConfigDiff;
 import org.clusterwright.model.config.ConfigElement;
 import org.clusterwright.model.config.ConfigFile;
 import org.clusterwright.model.design.Cluster;
+import org.clusterwright.model.design.ConfigEntry;
 import org.clusterwright.model.design.Drbd;
 import org.clusterwright.model.design.DrbdResource;
 import org.clusterwright.model.design.FailoverDomain;
@@ -71,6 +72,17 @@ public final class CibRewrite {
 		List<ConfigDiff.Entry> after = remainder(design, wanted);
 		if (!before.isEmpty() || !after.isEmpty()) {
 			new ConfigBlocks().update(design, ConfigFile.CIB, before, after);
+		}
+	}
+
+	/** Turns a resource of the {@code configure} block into a statement. The CIB stays the same. */
+	public static void stateResource(Cluster design, String id) {
+		EffectiveCluster cluster = Stacks.effective(design);
+		ConfigElement wanted = CibTree.of(cluster);
+		if (CibTree.graph(cluster).resource(id).orElseThrow().element().origin()
+				.element() instanceof ConfigEntry entry) {
+			EcoreUtil.remove(entry);
+			to(design, wanted);
 		}
 	}
 

@@ -5,18 +5,12 @@ import java.util.stream.Stream;
 
 import org.clusterwright.dsl.ide.RefusedEdit;
 import org.clusterwright.model.cibedit.CibRewrite;
-import org.clusterwright.model.config.ConfigElement;
 import org.clusterwright.model.data.ReplicatedDatabase;
 import org.clusterwright.model.design.Cluster;
-import org.clusterwright.model.design.ConfigEntry;
 import org.clusterwright.model.design.ResourceStatement;
 import org.clusterwright.model.edit.ServiceSetup;
-import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.findings.Code;
-import org.clusterwright.model.stack.Stacks;
-import org.clusterwright.model.stack.pacemaker.CibTree;
-import org.eclipse.emf.ecore.util.EcoreUtil;
 
 /** Makes a replicated database synchronous, or states that it may lose writes. */
 final class LostWriteFixes {
@@ -48,15 +42,9 @@ final class LostWriteFixes {
 				design -> ServiceSetup.setMayLoseWrites(asStatement(design, id), mayLose));
 	}
 
-	/** Takes a resource out of {@code configure cib}, where it can state nothing. The CIB stays the same. */
+	/** In {@code configure cib}, a resource can state nothing. */
 	private static ResourceStatement asStatement(Cluster design, String id) {
-		EffectiveCluster cluster = Stacks.effective(design);
-		ConfigElement wanted = CibTree.of(cluster);
-		if (CibTree.graph(cluster).resource(id).orElseThrow().element().origin()
-				.element() instanceof ConfigEntry entry) {
-			EcoreUtil.remove(entry);
-			CibRewrite.to(design, wanted);
-		}
+		CibRewrite.stateResource(design, id);
 		return Statements.all(design, ResourceStatement.class).stream().filter(stated -> id.equals(stated.getName()))
 				.findFirst().orElseThrow(() -> new RefusedEdit("Write " + id + " as a 'promotable' statement first."));
 	}
