@@ -25,7 +25,8 @@ import org.clusterwright.model.effective.SetupClause;
 public final class StrandedData {
 	/**
 	 * @param isUsual   whether the path is only where the server keeps its data unless it is told otherwise
-	 * @param isCertain false if a file that the design lacks may put the data onto the service's storage
+	 * @param isCertain false if a file that the design lacks may put the data onto the service's storage, or if
+	 *                  no data is lost
 	 */
 	public record Place(Effective<String> path, boolean isUsual, boolean isCertain) {
 	}
@@ -82,8 +83,9 @@ public final class StrandedData {
 		for (DataPlace place : known) {
 			if (place.kind() != DataPlace.Kind.DEVICE && !moves(place.path().value())) {
 				boolean isUsual = packaged.contains(place.path());
+				boolean isHarmless = isReadOnly(place, agents) || isMailQueue(place, agents);
 				found.add(new Place(place.path(), isUsual,
-						isUsual ? knowsAllFiles() || ownMounts().isEmpty() : !isReadOnly(place, agents)));
+						isUsual ? knowsAllFiles() || ownMounts().isEmpty() : !isHarmless));
 			}
 		}
 		for (AgentNeeds agent : agents) {
@@ -119,6 +121,16 @@ public final class StrandedData {
 				.anyMatch(files -> !files.mayTakeWrites() && files.keptDirectories().contains(place.path()));
 	}
 
+	private static boolean relays(AgentNeeds agent) {
+		return DataServers.facts(agent.agent(), "relays").contains("yes");
+	}
+
+	private static boolean isMailQueue(DataPlace place, List<AgentNeeds> agents) {
+		return agents.stream().filter(StrandedData::relays)
+				.flatMap(agent -> DataServers.facts(agent.agent(), "stores").stream())
+				.anyMatch(queue -> isWithin(place.path().value(), queue));
+	}
+
 	private List<Effective<String>> logsOf(AgentNeeds agent) {
 		return DataServers.facts(agent.agent(), "log-key").isEmpty() ? List.of()
 				: new ServerFiles(cluster, agent).logDirectories();
@@ -144,7 +156,8 @@ public final class StrandedData {
 		if (agent.has("blocks", "yes") && hasCommonDevices()) {
 			return Optional.empty();
 		}
-		return Optional.of(new Place(new Effective<>(customary.getFirst(), agent.origin()), true, knowsAllFiles()));
+		boolean isCertain = knowsAllFiles() && !relays(agent);
+		return Optional.of(new Place(new Effective<>(customary.getFirst(), agent.origin()), true, isCertain));
 	}
 
 	private boolean hasCommonDevices() {

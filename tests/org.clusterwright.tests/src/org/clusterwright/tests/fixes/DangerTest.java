@@ -59,7 +59,22 @@ class DangerTest {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "smbd", "vsftpd", "nfs-server", "dovecot", "postfix@-", "mosquitto", "minio", "gitea" })
+	@ValueSource(strings = { "postfix", "postfix@-", "exim4", "sendmail", "opensmtpd" })
+	void aMailRelayMayLeaveItsQueueBehind(String unit) {
+		assertEquals(List.of(Severity.WARNING),
+				severities(DangerCases.DATABASE.replace("mariadb", unit), Code.DATA_STAYS_BEHIND));
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "queue_directory = /var/spool/postfix, WARNING", "virtual_mailbox_base = /var/vmail, ERROR" })
+	void onlyTheMailboxesOfPostfixMustMove(String setting, Severity severity) {
+		String design = add(DangerCases.DATABASE.replace("mariadb", "postfix"),
+				"raw \"/etc/postfix/main.cf\" at file \"" + setting + "\"");
+		assertEquals(List.of(severity), severities(design, Code.DATA_STAYS_BEHIND));
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "smbd", "vsftpd", "nfs-server", "dovecot", "cyrus-imapd", "mosquitto", "minio", "gitea" })
 	void noStoreFailsOverWithoutStorage(String unit) {
 		String bare = DangerCases.DATABASE.replace("mariadb", unit);
 		assertEquals(List.of(Severity.ERROR), severities(bare, Code.DATA_STAYS_BEHIND));
