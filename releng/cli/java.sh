@@ -17,6 +17,8 @@ cli_tune() {
   [ "$1" != lsp ] || cli_flags="$cli_flags -XX:TieredStopAtLevel=4 -XX:Tier4InvocationThreshold=60000 -XX:Tier4CompileThreshold=120000 -XX:Tier4BackEdgeThreshold=200000 -Xms128m -Xmn64m -Xmx1g"
   # Reading logs keeps little, but would fill any heap that it is given with what it has dropped.
   [ "$1" != logs ] || cli_flags="$cli_flags -Xms96m -Xmn20m -XX:SurvivorRatio=3 -XX:MinHeapFreeRatio=15 -XX:MarkSweepDeadRatio=0"
+  # The young generation would grow with the machine's memory, and a large design fills it with what is dropped at once.
+  [ "$1" != generate ] || cli_flags="$cli_flags -Xmn64m"
 }
 
 # cli_run VERB ARG...   replaces the shell with the command line.
