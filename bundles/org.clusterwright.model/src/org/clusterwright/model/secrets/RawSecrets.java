@@ -24,8 +24,6 @@ public final class RawSecrets {
 	/** These servers load their keys as root. A list of passwords, however, is read for each request. */
 	private static final Pattern KEYS_READ_BY_ROOT = Pattern.compile("/etc/(?:nginx|apache2|httpd|postfix)/.*");
 	private static final int OTHERS = 07;
-	private static final int EXECUTE = 0111;
-	private static final int GROUP_AND_OTHERS = 077;
 
 	/** Each check and each node's files ask about the same texts. */
 	private static final Map<String, Boolean> JUDGED = Collections.synchronizedMap(new WeakHashMap<>());
@@ -66,21 +64,16 @@ public final class RawSecrets {
 	}
 
 	/**
-	 * Whether no line of it may be shown. That is so if it has secrets but no names that tell a mask where to look, or
-	 * if it is declared private and no placeholder tells why.
+	 * Whether no line of it may be shown. A mask finds only the secrets that have a name, and where one is written out
+	 * there may be others. Only placeholders tell why a file is private without that doubt.
 	 */
 	public static boolean isWithheld(Raw raw) {
 		if (!isWhole(raw) || raw.getText() == null) {
 			return false;
 		}
 		boolean hasNames = NamedPasswords.areIn(StandIns.asWritten(raw.getText()));
-		if (holdsLiteral(raw) && !hasNames) {
-			return true;
-		}
-		int mode = FileAccess.of(raw).mode().orElse(OTHERS);
-		// A script for a group is no secret by its mode alone.
-		boolean isForAGroup = (mode & (OTHERS | EXECUTE)) == 0 && !hasNames;
-		return !hasPlaceholder(raw) && ((mode & GROUP_AND_OTHERS) == 0 || isForAGroup);
+		boolean isClosed = FileAccess.of(raw).mode().map(mode -> (mode & OTHERS) == 0).orElse(hasNames);
+		return holdsLiteral(raw) || isClosed && (hasNames || !hasPlaceholder(raw));
 	}
 
 	/** Empty if it has no secret, or if others cannot read it. */

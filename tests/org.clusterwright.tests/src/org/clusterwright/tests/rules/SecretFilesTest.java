@@ -88,7 +88,7 @@ class SecretFilesTest {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "0600, true", "0640, true", "0750, false", "0644, false" })
+	@CsvSource({ "0600, true", "0640, true", "0750, true", "0644, false" })
 	void aFileThatIsClosedToOthersIsNotShown(String mode, boolean isWithheld) {
 		assertEquals(isWithheld, file(BASE.replace("    silence {",
 				"raw /etc/shop/a at file owner root:shop mode " + mode + " \"opensesame\" silence {"), "/etc/shop/a")
