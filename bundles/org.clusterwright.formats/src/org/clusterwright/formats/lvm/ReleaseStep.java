@@ -31,9 +31,9 @@ public final class ReleaseStep implements NativeFormat {
 			}
 			deactivate() { # volume group, 'shared' if it has a lockspace
 				if ! said=$(vgs "$1" 2>&1); then
-					case $said in *"not found"*) return 0 ;; esac
-					vgs >/dev/null || die "LVM does not say whether $1 is active, so it was not released"
-					return 0
+					# A group with another node's system ID is that node's to release.
+					case $said in *"Volume group"*"not found"* | *"Cannot access VG"*"system ID"*) return 0 ;; esac
+					die "LVM does not say whether $1 is active, so it was not released: $said"
 				fi
 				vgchange -an "$1"
 				[ "$#" = 1 ] || vgchange --lockstop "$1"

@@ -171,6 +171,7 @@ class FailedQueryStepsTest {
 			el6-rescan; dmsetup;          *;           Do not reboot yet
 			release;    cibadmin;         *;           does not say whether it manages the storage
 			release;    vgs;              *;           LVM does not say whether vg_shared is active
+			release;    vgs;              vg_shared;   LVM does not say whether vg_shared is active
 			services;   systemctl;        *drbd|list*; systemd does not say whether
 			hold;       crm_resource;     --locate*;   /srv may be mounted on another node
 			take-down;  drbdsetup;        events2*;    no answer
@@ -197,6 +198,7 @@ class FailedQueryStepsTest {
 	@CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
 			volumes  | vgs       | echo Volume group not found >&2; exit 5
 			release  | vgs       | echo Volume group not found >&2; exit 5
+			release  | vgs       | echo Cannot access VG $1 with system ID b with local system ID a. >&2; exit 5
 			release  | cibadmin  | rm -r proc/77; exit 102
 			services | systemctl | [ "$*" != 'cat -- drbd' ]
 			""")
