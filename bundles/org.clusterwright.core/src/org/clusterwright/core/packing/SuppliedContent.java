@@ -50,11 +50,9 @@ public record SuppliedContent(boolean isSecret, boolean isCredential) {
 			return ofLarge(file);
 		}
 		byte[] bytes = Files.readAllBytes(file);
-		String text = new String(bytes, StandardCharsets.ISO_8859_1).replaceFirst("^\u00ef\u00bb\u00bf", "");
-		boolean isSecret = SecretContent.holdsSecret(bytes);
-		boolean isBinaryKey = isSecret && !text.contains("-----BEGIN") && text.indexOf(0) >= 0
-				&& SecretContent.holdsPrivateKey(bytes);
-		return new SuppliedContent(isSecret,
+		String text = SecretContent.text(bytes);
+		boolean isBinaryKey = !text.contains("-----BEGIN") && text.indexOf(0) >= 0 && SecretContent.isBinaryKey(bytes);
+		return new SuppliedContent(SecretContent.holdsSecret(bytes),
 				isBinaryKey || DER_CERTIFICATE.matcher(text).lookingAt() || new PemLines().read(text).isAll());
 	}
 

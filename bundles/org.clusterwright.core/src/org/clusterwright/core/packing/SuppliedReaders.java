@@ -3,6 +3,7 @@ package org.clusterwright.core.packing;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 import org.clusterwright.model.agents.NeededPath;
 import org.clusterwright.model.agents.NeededPath.Use;
@@ -61,8 +62,18 @@ public final class SuppliedReaders {
 			return ROOT;
 		} else if (cluster.stack().packaging().format() == Packaging.Format.DEB) {
 			return "www-data";
+		} else if (!needed.resource().needs().type().startsWith("nginx")) {
+			return "apache";
 		}
-		return needed.resource().needs().type().startsWith("nginx") ? "nginx" : "apache";
+		// The package's php-fpm runs as apache, also beside nginx.
+		return needed.use() == Use.DIRECTORY && runsPhp(cluster) ? UNKNOWN : "nginx";
+	}
+
+	private static boolean runsPhp(EffectiveCluster cluster) {
+		Stream<String> agents = Stacks.resources(cluster).stream().flatMap(graph -> graph.resources().stream())
+				.filter(resource -> resource.isPrimitive()).map(resource -> resource.agent());
+		return Stream.concat(agents, cluster.packages().stream().map(needed -> needed.name()))
+				.anyMatch(name -> name.matches(".*php[\\d.]*-fpm.*"));
 	}
 
 	/** Only a whole unit shows that it has no account. A drop-in leaves that of the package's unit in force. */

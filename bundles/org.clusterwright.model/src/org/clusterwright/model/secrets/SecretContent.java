@@ -43,7 +43,12 @@ public final class SecretContent {
 
 	/** Whether it has a private or a shared key, encrypted or not, in any usual form. */
 	public static boolean holdsPrivateKey(byte[] content) {
-		return BinaryKeys.isOne(new String(content, StandardCharsets.ISO_8859_1)) || holdsPrivateKey(text(content));
+		return isBinaryKey(content) || holdsPrivateKey(text(content));
+	}
+
+	/** Whether all of it is a key or a store of keys, and not other data with the text of one inside. */
+	public static boolean isBinaryKey(byte[] content) {
+		return BinaryKeys.isOne(new String(content, StandardCharsets.ISO_8859_1));
 	}
 
 	/** The same for a text. */
@@ -128,7 +133,7 @@ public final class SecretContent {
 	}
 
 	/** Editors on Windows write a byte order mark, and some write UTF-16. */
-	private static String text(byte[] content) {
+	public static String text(byte[] content) {
 		String bytes = new String(content, StandardCharsets.ISO_8859_1);
 		if (bytes.startsWith("\u00ff\u00fe") || bytes.startsWith("\u00fe\u00ff")) {
 			return new String(content, StandardCharsets.UTF_16);

@@ -13,6 +13,9 @@ import java.util.List;
 import java.util.stream.Stream;
 
 import org.clusterwright.core.packing.SuppliedContent;
+import org.clusterwright.core.packing.SuppliedReaders;
+import org.clusterwright.model.stack.Stacks;
+import org.clusterwright.tests.Designs;
 import org.clusterwright.tests.PlantedSecrets;
 import org.clusterwright.tests.StartsPrograms;
 import org.clusterwright.tests.Tool;
@@ -210,9 +213,24 @@ class SuppliedSecretsTest {
 
 	@Test
 	void firstDataWithAKeyInsideIsNotRenewed() throws IOException {
-		site.shell("cd kit/supplied/etc/site; { echo 'INSERT INTO keys'; cat half; } > dump");
+		site.shell("cd kit/supplied/etc/site; { echo 'INSERT INTO keys'; cat half; } > dump; "
+				+ "{ yes 'INSERT INTO a;' | head -n 99999; cat half; } > large; iconv -t UTF-16 dump > wide; "
+				+ "printf 'SQLite format 3\\0\\nPrivateKey = %s\\n' $(openssl rand -base64 32) > db");
 		export(APP);
 		assertEquals("/etc/site/half\n/etc/site/public\n", site.shell("grep ^supplied out/n1/MANIFEST | cut -f 5"));
+		assertEquals(new SuppliedContent(true, false), SuppliedContent.of(root.resolve("kit/supplied/etc/site/db")));
+		site.shell("iconv -t UTF-16 kit/supplied/etc/site/half > wide");
+		assertEquals(new SuppliedContent(true, true), SuppliedContent.of(root.resolve("wide")));
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "el9, '', nginx", "el9, start systemd php-fpm, ?", "debian12, start systemd php8.2-fpm, www-data" })
+	void pagesHaveNoOneReaderWherePhpHasAnAccountOfItsOwn(String stack, String php, String reader) {
+		String web = WEB.replace("start systemd nginx", php + " start systemd nginx")
+				.replace("listen", "root /srv/shop; listen");
+		String design = site.design(1, web).replace("debian12", stack);
+		assertEquals(reader, SuppliedReaders
+				.of(Stacks.effective(Designs.LANGUAGE.validate(design).root().orElseThrow())).get("/srv/shop"));
 	}
 
 	@Test
@@ -275,6 +293,22 @@ class SuppliedSecretsTest {
 			assertFails(INSTALL, "newer versions of these files than the bundle:\n    /etc/site/public");
 		} else {
 			site.shell(INSTALL);
+		}
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "000002, 000001, PEM, true", "000001, 000002, DER, true", "000000, 000002, PEM, false" })
+	void aNewerCertificateStaysWithoutOpenssl(String from, String until, String form, boolean stays)
+			throws IOException {
+		certify("kit/supplied/etc/site/public", "/CN=a", "000001", "000001", form);
+		export(WEB);
+		site.shell("mkdir few tree/etc; ln -s /usr/bin/* few; rm few/openssl; cp -r kit/supplied/etc/site tree/etc");
+		certify("tree/etc/site/public", "/CN=a", from, until, form);
+		String install = "PATH=$PWD/few " + INSTALL;
+		if (stays) {
+			assertFails(install, "newer versions of these files than the bundle:\n    /etc/site/public");
+		} else {
+			site.shell(install);
 		}
 	}
 

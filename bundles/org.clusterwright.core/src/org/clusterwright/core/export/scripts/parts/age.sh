@@ -43,6 +43,7 @@ passed_files() {
 
 # Prints a line each for a certificate's start, its end, its subject and its other names.
 certificate_facts() { # file
+	command -v openssl > /dev/null || { certificate_dates "$1"; return; }
 	{ openssl x509 -noout -text -in "$1" || openssl x509 -noout -text -inform DER -in "$1"; } 2> /dev/null | awk '
 		{ sub(/^ +/, "") }
 		has_names { names = $0 }
@@ -53,10 +54,24 @@ certificate_facts() { # file
 		END { if (start == "" || end == "") exit 1; print start; print end; print subject; print names }'
 }
 
+# The same without openssl. The first two times in DER are the start and the end. All subjects count as the same.
+certificate_dates() { # file
+	if [ "$(od -A n -t x1 -N 2 "$1")" = " 30 82" ]; then
+		cat "$1"
+	else
+		awk '/^-----END CERTIFICATE/ { exit } is_inside { print } /-----BEGIN CERTIFICATE-/ { is_inside = 1 }' "$1" |
+			base64 -di 2> /dev/null
+	fi | LC_ALL=C tr -c '0-9Z' '\n' | awk '
+		match($0, /^[0-9]+Z/) && (RLENGTH == 13 || RLENGTH == 15) && ++found <= 2 {
+			time = (RLENGTH == 15 ? "" : /^[0-4]/ ? "20" : "19") $0
+			print substr(time, 1, 8), substr(time, 9, 2) ":" substr(time, 11, 2) ":" substr(time, 13, 2), "UTC"
+		}
+		END { if (found < 2) exit 1; print "unknown"; print "unknown" }'
+}
+
 # Somebody may have renewed it by hand, or the node may have got only the later one. An authority may change the subject
 # at a renewal, and may give the same start to all that it signs in a day.
 is_earlier_certificate() { # the bundle's, the node's
-	command -v openssl > /dev/null || return 1
 	certificate_facts "$1" > "$work/ours" && certificate_facts "$2" > "$work/theirs" || return 1
 	{ read -r our_start; read -r our_end; read -r our_subject; read -r our_names; } < "$work/ours"
 	{ read -r their_start; read -r their_end; read -r their_subject; read -r their_names; } < "$work/theirs"
