@@ -129,7 +129,7 @@ public final class CargoSteps {
 			lacking.forEach((node, items) -> items.forEach(item -> step.show(item.kind().label() + " on " + node, "",
 					item.name())));
 			step.run(Risk.SERVICES.unchecked("adding images and files"), List.copyOf(lacking.keySet()),
-					"sh supply.sh --from " + DIRECTORY);
+					"sh supply.sh --from " + DIRECTORY + " --keep-modes");
 		}
 		if (!files.isEmpty()) {
 			draft.step(StepKind.PACKAGES, "Delete the nodes' copies of the collected files")

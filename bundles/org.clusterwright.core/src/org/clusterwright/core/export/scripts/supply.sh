@@ -8,19 +8,25 @@ set -u
 
 help() {
 	cat <<END
-usage: $program [--from DIR]
+usage: $program [--from DIR [--keep-modes]]
 
 Loads the images in images/, and copies the files in supplied/ to their paths. Run it after the packages are installed.
 It replaces no image and no file. A file for a file system that is not mounted is left for a later run.
-  --from DIR   take them from this directory instead of the bundle
+  --from DIR     take them from this directory instead of the bundle. No export has searched those files for keys and
+                 passwords, so your own are closed to all but root and their server.
+  --keep-modes   the files in DIR have the modes that they are to get
 Exit codes: 0 done or nothing to do; 1 failed; 2 usage error.
 END
 }
-from=$here
+from=$here closes=
 case ${1-} in
 '') ;;
 -h | --help) help; exit 0 ;;
---from) [ $# = 2 ] || usage "--from needs a directory"; from=$2 ;;
+--from)
+	[ $# -ge 2 ] && [ -d "$2" ] || usage "--from needs a directory"
+	[ $# = 2 ] || [ "$# $3" = "3 --keep-modes" ] || usage "unknown argument $3"
+	from=$(CDPATH='' cd -P -- "$2" && pwd -P) || die "cannot enter $2"
+	[ "$from" = "$here" ] || [ $# = 3 ] || closes=1 ;;
 *) usage "unknown argument $1" ;;
 esac
 sh "$here/verify.sh" --bundle > /dev/null || exit
@@ -38,9 +44,14 @@ load_image() { # name, engine, file
 	has_image "$1" "$2" || "$2" tag "localhost/$1" "$1" || die "$3 does not hold the image $1"
 }
 
+is_closed() { [ -n "$closes" ] && [ "$kind" = file ]; }
+
 # A FAT stick shows the same mode for all files, so PACKING has those of the export.
 set_modes() { # the copy, its path in the bundle
-	[ "$from" = "$here" ] || return 0
+	if [ "$from" != "$here" ]; then
+		! is_closed || find "$1" -type f -exec chmod go= {} +
+		return
+	fi
 	while IFS=$tab read -r entry _ mode place _; do
 		case "$entry $place" in
 		"mode $2" | "mode $2"/*) [ ! -f "$1${place#"$2"}" ] || chmod "$mode" "$1${place#"$2"}" || return ;;
@@ -90,6 +101,8 @@ copy_file() { # path, its mount point or -, file
 			say "$1 is there already, and stays. It differs from the bundle's. $advice"
 		fi
 	else
+		[ "$from" = "$here" ] || [ "$kind" != file ] || ! grep -rqs '^# This file is sealed in files.gpg' "$3" ||
+			die "$3 is sealed; run the supply.sh of its own bundle, without --from"
 		! lack=$(lacks_room "$3" "$1") || die "$1 needs another $lack"
 		# The directories that are made for it need their SELinux labels too.
 		outermost=$1
@@ -101,6 +114,7 @@ copy_file() { # path, its mount point or -, file
 		rm -rf "$part"
 		! command -v restorecon > /dev/null || restorecon -R "$outermost"
 		say "Copied $1"
+		! is_closed || say "$1 is closed to others, since it may hold a key. If it is public, open it with chmod."
 	fi
 }
 

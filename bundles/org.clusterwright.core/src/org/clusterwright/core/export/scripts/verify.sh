@@ -187,7 +187,7 @@ check_packages() {
 read_marks
 trap close_seal EXIT
 trap 'exit 1' HUP INT TERM PIPE
-open_seal || why_sealed=$why
+open_seal || { why_sealed=$why; problem "$why"; }
 check_state
 check_files
 forgotten_files

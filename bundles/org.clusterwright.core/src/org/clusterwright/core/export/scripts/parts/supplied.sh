@@ -5,10 +5,17 @@ bundle_mark() {
 	version=$(manifest_value config_version)
 	if [ -f "$here/back/MANIFEST" ] && [ "$version" != "$(sed -n "s/^config_version$tab//p" "$here/back/MANIFEST")" ]
 	then
-		{ say "$version"; cat "$here/back/MANIFEST"; } | sha256sum
+		{ say "$version"; lasting_lines "$here/back/MANIFEST"; } | sha256sum
 	else
-		sha256sum < "$here/MANIFEST"
+		{ lasting_lines "$here/MANIFEST"; [ -z "$unsealed" ] || cat "$unsealed/all"; } | sha256sum
 	fi
+}
+
+# Each export encrypts anew, and so gives other sums to the notes of sealed files and to sealed steps.
+lasting_lines() { # MANIFEST
+	awk -F '\t' -v OFS='\t' 'pass == 1 { if ($1 == "mark" && $2 == "sealed") sealed[$3]; next }
+		$1 == "step" || $5 in sealed { $2 = "-" }
+		{ print }' pass=1 "$1" pass=2 "$1"
 }
 
 # The first copy that this change has made of a file since it was last undone.
