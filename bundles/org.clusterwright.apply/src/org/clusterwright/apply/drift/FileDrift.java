@@ -98,7 +98,8 @@ final class FileDrift {
 		if (previous.text(file.node(), file.path()).equals(draft.design().text(file.node(), file.path()))) {
 			// An earlier release made another firewall of the same design.
 			boolean isAsWritten = node.isFromBundle(file.path())
-					|| last.filter(entry -> node.isUnchangedSince(entry, file.path())).isPresent();
+					|| last.filter(entry -> entry.isComplete() && node.isUnchangedSince(entry, file.path()))
+							.isPresent();
 			return file.kind() == FileKind.FIREWALL && isAsWritten && file.before().isPresent() ? Cause.DESIGN
 					: Cause.CLUSTER;
 		}

@@ -114,7 +114,8 @@ public final class ServerFiles {
 
 	/** The directories that they give the server for its data. */
 	public List<Effective<String>> directories() {
-		return settings("data-key").filter(line -> !isSentinels(line)).flatMap(line -> paths(line).limit(1)).toList();
+		return Stream.concat(settings("data-key"), settings("untied-key")).filter(line -> !isSentinels(line))
+				.flatMap(line -> paths(line).limit(1)).toList();
 	}
 
 	/** Sentinel's file lies beside that of Redis, and has a "dir" of its own. */
@@ -144,8 +145,13 @@ public final class ServerFiles {
 		return found;
 	}
 
+	/** Whether the design has its settings, and they let no client write. */
+	public boolean isReadOnly() {
+		return !lines.isEmpty() && !mayTakeWrites();
+	}
+
 	/** False if the server is read-only unless a setting says otherwise, and none does. */
-	public boolean mayTakeWrites() {
+	private boolean mayTakeWrites() {
 		List<String> signs = DataServers.facts(server.agent(), "writable");
 		Pattern sign = Pattern.compile(String.join("|", signs), Pattern.CASE_INSENSITIVE);
 		return signs.isEmpty() || lines.stream().anyMatch(line -> sign.matcher(line.value()).find());

@@ -118,7 +118,7 @@ public final class StrandedData {
 	/** Whoever fills a read-only share may do so on each node. */
 	private boolean isReadOnly(DataPlace place, List<AgentNeeds> agents) {
 		return agents.stream().map(agent -> new ServerFiles(cluster, agent))
-				.anyMatch(files -> !files.mayTakeWrites() && files.keptDirectories().contains(place.path()));
+				.anyMatch(files -> files.isReadOnly() && files.keptDirectories().contains(place.path()));
 	}
 
 	private static boolean relays(AgentNeeds agent) {
@@ -156,7 +156,7 @@ public final class StrandedData {
 		if (agent.has("blocks", "yes") && hasCommonDevices()) {
 			return Optional.empty();
 		}
-		boolean isCertain = knowsAllFiles() && !relays(agent);
+		boolean isCertain = knowsAllFiles() && !relays(agent) && !new ServerFiles(cluster, agent).isReadOnly();
 		return Optional.of(new Place(new Effective<>(customary.getFirst(), agent.origin()), true, isCertain));
 	}
 

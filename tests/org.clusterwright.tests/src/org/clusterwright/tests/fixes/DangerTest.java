@@ -13,6 +13,7 @@ import org.clusterwright.dsl.ide.fixes.QuickFixes;
 import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.findings.Finding;
 import org.clusterwright.model.findings.Severity;
+import org.clusterwright.model.stack.pacemaker.CibTree;
 import org.clusterwright.tests.Designs;
 import org.clusterwright.tests.results.ResultCase;
 import org.junit.jupiter.api.DynamicTest;
@@ -94,6 +95,7 @@ class DangerTest {
 			WARNING | vsftpd        | /etc/vsftpd.conf        | anon_root=%s
 			ERROR   | rsync         | /etc/rsyncd.conf        | path = %s~read only = false
 			ERROR   | nfs-server    | /etc/exports            | /srv *(fsid=0)~%s 10.0.0.20(rw)
+			WARNING | nfs-server    | /etc/exports            | %s 10.0.0.20(ro,sync)
 			ERROR   | dovecot       | /etc/dovecot/local.conf | mail_location = maildir:%s/%%d:LAYOUT=fs
 			ERROR   | redis-server  | /etc/redis/redis.conf   | dir %s
 			ERROR   | valkey-server | /etc/valkey/valkey.conf | dir %s
@@ -109,6 +111,23 @@ class DangerTest {
 				"raw " + file + " at file '''\n" + lines.replace('~', '\n') + "\n'''");
 		assertEquals(List.of(severity), severities(design.formatted("/fast/a"), Code.DATA_STAYS_BEHIND));
 		assertEquals(List.of(), severities(design.formatted("/srv/db/a"), Code.DATA_STAYS_BEHIND));
+	}
+
+	@Test
+	void aServerThatTakesNoWritesHasNothingToLose() {
+		String design = add(DangerCases.DATABASE.replace("mariadb", "vsftpd"),
+				"raw /etc/vsftpd.conf at file \"write_enable=NO\"");
+		assertEquals(List.of(Severity.WARNING), severities(design, Code.DATA_STAYS_BEHIND));
+	}
+
+	/** A stored design gets no constraint that its running cluster lacks. */
+	@Test
+	void theDirectoryOfRedisTiesItToNoMount() {
+		String design = add(Designs.read("examples/gfs2.cluster"), "service kv { start systemd redis-server }\n"
+				+ "raw /etc/redis/redis.conf at file \"dir /shared/redis\"").replace("stack el9", "stack debian12");
+		List<String> orders = CibTree.view(Designs.effective(design)).section("constraints").stream()
+				.map(order -> order.id()).filter(id -> id.startsWith("order-shared-clone-")).toList();
+		assertEquals(List.of("order-shared-clone-vm1", "order-shared-clone-vm2"), orders);
 	}
 
 	@Test
