@@ -6,12 +6,11 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 import org.clusterwright.apply.nodes.NodeShell;
 import org.clusterwright.apply.nodes.Scripts;
 import org.clusterwright.apply.nodes.Shells;
+import org.clusterwright.core.readiness.ClientScript;
 import org.clusterwright.core.readiness.ReadinessCheck;
 import org.clusterwright.core.readiness.ReadinessScript;
 import org.clusterwright.model.text.ShellQuote;
@@ -20,14 +19,10 @@ import com.google.gson.Gson;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
 
-/** Runs the Python modules of this package on a node. Nothing is installed there. */
+/** Runs {@link ClientScript} on a node. Nothing is installed there. */
 public final class ClientProbe {
 	private static final String MARK = "client-check ";
-	/** Each comes after those that it imports. */
-	private static final String SOURCE = Stream.of("ports", "certificates", "answers", "main")
-			.flatMap(module -> Scripts.resource(ClientProbe.class, "client_" + module + ".py").lines())
-			.filter(line -> !line.startsWith("from client_"))
-			.collect(Collectors.joining("\n", "", "\nanswer_request()\n"));
+	private static final String SOURCE = ClientScript.SOURCE + "answer_request()\n";
 	/** A firewall may drop what a node sends to its neighbor, and no move should wait long for that. */
 	private static final double FIRST_CONNECT_SECONDS = 0.4;
 	private static final double CONNECT_SECONDS = 1;

@@ -125,7 +125,7 @@ class ClientCheckTest {
 
 	@Test
 	void theScriptsJudgeRealServers() {
-		Path scripts = Designs.root().resolve("bundles/org.clusterwright.apply/src/org/clusterwright/apply/client");
+		Path scripts = Designs.root().resolve("bundles/org.clusterwright.core/src/org/clusterwright/core/readiness");
 		String output = Tool.run(Designs.root().resolve("testdata/clients"), Map.of("PYTHONPATH", scripts.toString()),
 				"", "python3", "-B", "-m", "unittest").assertOk().output();
 		assertFalse(output.contains("Ran 0 tests"), output);
