@@ -7,8 +7,10 @@ import subprocess
 import tempfile
 import threading
 import unittest
+from unittest import mock
 
 from client_answers import judged
+from client_certificates import certificate_fault
 from client_main import is_here
 from client_ports import ports_of
 
@@ -70,6 +72,7 @@ class Answers(unittest.TestCase):
         result = compare("apache2", [503], [503])
         self.assertEqual(("", "answers with HTTP status 503"), (result["fault"], result["flaw"]))
 
+    @mock.patch("client_greetings.LATE_GREETING_SECONDS", 0.1)
     def test_an_unknown_server_is_sent_nothing_even_behind_a_proxy(self):
         for program in ("orders", "haproxy"):
             with server(None) as (port, received):
@@ -120,6 +123,21 @@ class Certificates(unittest.TestCase):
         self.assertIn("lacks the name shop.example", self.fault(self.certificate(), self.certificate("old.example")))
         self.assertIn("self-signed", self.fault(self.certificate(), self.certificate(signer="-signkey key")))
         self.assertIn("no longer offers TLS", self.fault(self.certificate(), None))
+
+    def test_a_shorter_chain_is_worse_although_the_issuer_is_unknown(self):
+        self.openssl("req -x509 -key key -subj /CN=middle -CA issuer -CAkey key -out middle")
+        short = self.certificate(signer="-CA middle -CAkey key -set_serial 3")
+        whole, rooted = self.folder / "whole", self.folder / "rooted"
+        whole.write_bytes(short.read_bytes() + (self.folder / "middle").read_bytes())
+        rooted.write_bytes(whole.read_bytes() + (self.folder / "issuer").read_bytes())
+        for python in (contextlib.nullcontext(), mock.patch("client_certificates.sent_chain", lambda secure: [])):
+            with python:
+                self.assertIn("shorter certificate chain", self.fault(whole, short))
+                self.assertEqual(("", ""), (self.fault(short, whole), self.fault(rooted, whole)))
+
+    def test_a_shorter_chain_does_no_harm_if_both_are_trusted(self):
+        whole = {"flaw": "", "isSelfSigned": False, "names": [], "isTrusted": True, "chain": 3}
+        self.assertEqual("", certificate_fault(whole, {**whole, "chain": 2}, []))
 
 
 class Ports(unittest.TestCase):

@@ -125,14 +125,7 @@ final class Departure {
 	}
 
 	private static String details(ClientProbe.Answer found) {
-		List<String> details = new ArrayList<>();
-		if (found.answer().get("certificate").isJsonObject()) {
-			details.add("TLS");
-		}
-		if (found.answer().get("status").getAsInt() > 0) {
-			details.add("HTTP " + found.answer().get("status").getAsInt());
-		}
-		return details.isEmpty() ? "" : " (" + String.join(", ", details) + ")";
+		return " (" + found.answer().get("depth").getAsString() + ")";
 	}
 
 	/** How many seconds ago its first address or port went away; negative if that was not seen. */

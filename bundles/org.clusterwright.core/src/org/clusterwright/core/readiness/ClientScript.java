@@ -10,7 +10,8 @@ import java.util.stream.Stream;
 /** Joins the Python modules that ask a service as a client would. Both status and the moves run them. */
 public final class ClientScript {
 	/** It only defines functions. Each module comes after those that it imports. */
-	public static final String SOURCE = Stream.of("ports", "certificates", "answers", "main")
+	public static final String SOURCE = Stream
+			.of("ports", "replies", "certificates", "greetings", "requests", "answers", "main")
 			.flatMap(module -> read("client_" + module + ".py").lines())
 			.filter(line -> !line.startsWith("from client_")).collect(Collectors.joining("\n", "", "\n"));
 

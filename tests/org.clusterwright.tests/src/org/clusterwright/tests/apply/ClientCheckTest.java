@@ -135,7 +135,8 @@ class ClientCheckTest {
 	void aServerThatAnswersLeavesEvidenceUntilTheDesignChanges() throws IOException {
 		learn();
 		ClientResult result = attempt(Duration.ZERO).getFirst().result();
-		assertEquals(List.of(Verdict.ANSWERS, "new", ADDRESS + ":" + server.getLocalPort()),
+		assertEquals(List.of(Verdict.ANSWERS, "new",
+				ADDRESS + ":" + server.getLocalPort() + " (accepts a connection)"),
 				List.of(result.verdict(), result.node(), result.detail()));
 		check.close(Set.of());
 		assertEquals(List.of(Outcome.ANSWERS, Outcome.ANSWERS, true),

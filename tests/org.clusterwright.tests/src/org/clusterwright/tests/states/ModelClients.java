@@ -89,7 +89,7 @@ final class ModelClients {
 		boolean connects = !state.matches("silent|dies|fails") && (!state.equals("slow") || !isAfter || ++tries > 3);
 		String flaw = !connects ? "refuses connections"
 				: state.matches("expired|flawed") ? "has an old certificate" : "";
-		Map<String, Object> answer = Map.of("answer", Map.of("certificate", false, "status", 200), "connects", connects,
+		Map<String, Object> answer = Map.of("answer", Map.of("depth", "HTTP 200"), "connects", connects,
 				"flaw", flaw, "fault", isAfter && !state.equals("flawed") ? flaw : "",
 				"isFinal", state.equals("expired"));
 		boolean isDead = state.matches("dies|lingers") && !request.getAsJsonArray("units").isEmpty();
