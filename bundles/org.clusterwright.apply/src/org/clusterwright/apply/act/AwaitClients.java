@@ -34,6 +34,7 @@ import org.clusterwright.model.constraints.CibResource;
 
 /** Waits until the services of one move answer their clients, and says which of them have to go back. */
 final class AwaitClients implements AutoCloseable {
+	static final String WATCH_FOLDER = "/run";
 	private static final Duration PAUSE = Duration.ofSeconds(1);
 
 	private final Site site;
@@ -43,6 +44,9 @@ final class AwaitClients implements AutoCloseable {
 	private final ClientLog log;
 	private final UnaryOperator<String> called;
 	private final ClientCheck check;
+	/** The names of the services that have failed without moving. */
+	private final List<String> harmed = new ArrayList<>();
+	private boolean isUrgent;
 
 	private interface Ending {
 		void accept(Arrival arrival) throws IOException;
@@ -57,12 +61,13 @@ final class AwaitClients implements AutoCloseable {
 		Draft draft = forecast.draft();
 		called = PlannedCluster.of(draft.cluster())::called;
 		List<String> nodes = draft.nodes().stream().filter(node -> !site.lostNodes().contains(node)).toList();
-		check = new ClientCheck(site.shells(), new ClientProbe(site.shells(), draft.unames(draft.nodes()), "/run"),
-				log, nodes);
+		check = new ClientCheck(site.shells(),
+				new ClientProbe(site.shells(), draft.unames(draft.nodes()), WATCH_FOLDER), log, nodes);
 	}
 
 	/** @param excused the primitives that will not arrive */
 	void learn(Departures departures, Set<String> excused) throws IOException {
+		isUrgent = departures.isUrgent();
 		boolean isAny = departures.isUncertain() && log.isDrill();
 		if (departures.isNone() && !isAny) {
 			return;
@@ -83,10 +88,19 @@ final class AwaitClients implements AutoCloseable {
 		}
 		List<String> failing = check.learn(places, moving,
 				service -> OwnCheck.of(service, log.options(), forecast.draft().cluster()));
-		if (log.isDrill() && !failing.isEmpty()) {
-			throw new Refusal(RefusalCode.NOT_IN_SERVICE, String.join(" ", failing) + " So it would prove nothing.");
+		check.forget(new RetiredPorts(forecast.draft()));
+		if (log.isDrill()) {
+			refuseDrill(failing);
 		}
 		failing.forEach(site::log);
+	}
+
+	/** @param faults a sentence for each service that is faulty already */
+	static void refuseDrill(List<String> faults) throws Refusal {
+		if (!faults.isEmpty()) {
+			throw new Refusal(RefusalCode.NOT_IN_SERVICE,
+					String.join(" ", faults) + " So a drill would prove nothing.");
+		}
 	}
 
 	/** @throws Refusal if the command has to fail. The way back then knows which services have to return, if any. */
@@ -94,25 +108,67 @@ final class AwaitClients implements AutoCloseable {
 		List<String> failures = new ArrayList<>();
 		await(wayBack, false, arrival -> {
 			ClientResult result = arrival.result();
-			if (arrival.dead().isEmpty() && !arrival.failsOwnCheck() && !(log.isDrill() && result.hasFailed())) {
-				tell(result);
-				return;
-			}
-			log.add(result);
-			failures.add(result.sentence());
-			if (!result.from().equals(result.node()) && forecast.draft().nodes().contains(result.node())
-					&& (arrival.dead().isPresent() || arrival.isWorse())) {
-				String id = arrival.dead().orElse(arrival.service().id());
-				String uname = forecast.draft().uname(result.node());
-				new OldPlace(site, before, witnesses.look(), undo != Takeover.Undo.NOTHING)
-						.obstacle(arrival.service(), id, uname)
-						.ifPresentOrElse(why -> failures.add("It is not moved back, because " + why + "."),
-								() -> wayBack.reject(id, uname));
+			tell(result);
+			if (result.hasFailed()) {
+				failures.add(result.sentence());
+				sendBack(arrival, wayBack, undo).ifPresent(failures::add);
 			}
 		});
+		check.lastingFaults().forEach(site::warn);
+		if (failures.isEmpty() && !isUrgent) {
+			failures.addAll(awaitOthers(wayBack, undo));
+		}
 		if (!failures.isEmpty()) {
 			throw new ServiceFailure(String.join("\n", failures));
 		}
+	}
+
+	/** Returns why it stays, if it has done better elsewhere. */
+	private Optional<String> sendBack(Arrival arrival, WayBack wayBack, Takeover.Undo undo) throws IOException {
+		if (!hasChangedNode(arrival.result()) || arrival.dead().isEmpty() && !arrival.isWorse()) {
+			return Optional.empty();
+		}
+		String id = arrival.dead().orElse(arrival.service().id());
+		String uname = forecast.draft().uname(arrival.result().node());
+		Optional<String> obstacle = oldPlace(undo).obstacle(arrival.service(), id, uname);
+		if (obstacle.isEmpty()) {
+			wayBack.reject(id, uname);
+		}
+		return obstacle.map(why -> "It is not moved back, because " + why + ".");
+	}
+
+	private boolean hasChangedNode(ClientResult result) {
+		return !result.from().equals(result.node()) && forecast.draft().nodes().contains(result.node());
+	}
+
+	private OldPlace oldPlace(Takeover.Undo undo) throws IOException {
+		return new OldPlace(site, before, witnesses.look(), undo != Takeover.Undo.NOTHING);
+	}
+
+	/** A service that has stayed may need one that has moved, or a copy that has stopped. Nothing tells which. */
+	private List<String> awaitOthers(WayBack wayBack, Takeover.Undo undo) throws IOException {
+		List<ClientResult> failed = site.allServices().askOthers(checked(), List.of()).stream()
+				.filter(ClientResult::hasFailed).toList();
+		List<String> lines = new ArrayList<>(failed.stream().map(ClientResult::sentence).toList());
+		failed.forEach(result -> harmed.add(result.service()));
+		if (failed.isEmpty()) {
+			return lines;
+		}
+		wayBack.undoInAnyCase();
+		for (Map.Entry<ClientService, ClientResult> moved : check.results().entrySet()) {
+			ClientService service = moved.getKey();
+			if (hasChangedNode(moved.getValue())) {
+				String uname = forecast.draft().uname(moved.getValue().node());
+				oldPlace(undo).obstacle(service, service.id(), uname).ifPresentOrElse(
+						why -> lines.add(service.name() + " is not moved back, because " + why + "."),
+						() -> wayBack.recall(service.id(), uname, undo));
+			}
+		}
+		return lines;
+	}
+
+	private Set<String> checked() {
+		return check.results().keySet().stream().map(ClientService::name).collect(Collectors.toSet());
 	}
 
 	/** For the report and for status. The way back tells the user. */
@@ -122,28 +178,44 @@ final class AwaitClients implements AutoCloseable {
 						"the " + failed.failure().task() + " of " + failed.id() + " has failed")));
 	}
 
-	/** After the way back. Returns a line for each service that it has not helped. */
-	String awaitReturn(WayBack wayBack) throws IOException {
+	/**
+	 * After the way back. Returns a line for each service that still fails. One that has only now been seen to fail on
+	 * its new node is rejected too.
+	 */
+	List<String> awaitReturn(WayBack wayBack, Takeover.Undo undo) throws IOException {
+		List<String> lines = new ArrayList<>();
 		if (!check.hasLearned()) {
-			return "";
+			return lines;
 		}
 		Sighting now = witnesses.look();
 		check.expectReturn(service -> service.host(now.monitor()).map(called));
-		StringBuilder failures = new StringBuilder();
 		await(wayBack, true, arrival -> {
-			tell(arrival.result());
-			if (arrival.result().hasFailed()) {
-				failures.append("\nGoing back has not helped: " + arrival.result().sentence());
+			ClientResult result = arrival.result();
+			tell(result);
+			wayBack.noteServed(arrival.service().id(), !result.hasFailed());
+			if (result.hasFailed()) {
+				lines.add((hasChangedNode(result) ? "" : "Going back has not helped: ") + result.sentence());
+				sendBack(arrival, wayBack, undo).ifPresent(lines::add);
 			}
 		});
-		return failures.toString();
+		return lines;
+	}
+
+	/** After the way back, a line for each service that had failed without moving. */
+	List<String> askHarmedAgain() throws IOException {
+		if (harmed.isEmpty()) {
+			return List.of();
+		}
+		List<String> lines = new ArrayList<>();
+		for (ClientResult result : site.allServices().askOthers(checked(), harmed)) {
+			lines.add((result.hasFailed() ? "Going back has not helped: " : "") + result.sentence());
+		}
+		return lines;
 	}
 
 	private void tell(ClientResult result) {
 		log.add(result);
-		if (result.hasFailed()) {
-			site.warn(result.sentence());
-		} else {
+		if (!result.hasFailed()) {
 			site.log(result.sentence());
 		}
 	}
@@ -213,6 +285,10 @@ final class AwaitClients implements AutoCloseable {
 
 	@Override
 	public void close() throws IOException {
+		close(check, site);
+	}
+
+	static void close(ClientCheck check, Site site) throws IOException {
 		boolean isCanceled = Thread.interrupted();
 		try {
 			check.close(site.lostNodes());

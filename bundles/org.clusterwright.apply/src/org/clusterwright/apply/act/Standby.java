@@ -118,8 +118,7 @@ public record Standby(Forecast forecast, String name, String uname) {
 			// It may be half changed, and is no place to go back to.
 			actions.forEach(step::add);
 		} else {
-			// A node that is to stop for good may be about to lose its power, and cannot wait for clients.
-			step.add(new Takeover(forecast, actions, term == Term.LASTING ? Departures.from(uname) : Departures.NONE,
+			step.add(new Takeover(forecast, actions, term == Term.LASTING ? Departures.from(uname) : Departures.URGENT,
 					impact.map(known -> known.lost().keySet()).orElse(Set.of()),
 					undo(term, List.of(Marks.clear(node, Marks.STANDBY)))));
 		}

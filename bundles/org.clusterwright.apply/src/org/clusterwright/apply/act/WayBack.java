@@ -51,6 +51,9 @@ final class WayBack {
 	private final Set<String> older = new HashSet<>();
 	private final Set<String> bans = new HashSet<>();
 	private final Set<List<String>> cleared = new HashSet<>();
+	/** Those of the rejected that answer, and go back for another's sake. Their bans are only for the way. */
+	private final Set<FailedArrival> recalled = new HashSet<>();
+	private boolean undoesInAnyCase;
 	private Sighting now;
 
 	WayBack(Site site, Forecast forecast, Witnesses witnesses, Sighting before, Set<String> excused,
@@ -75,17 +78,36 @@ final class WayBack {
 		try {
 			clients.await(this, undo);
 		} catch (ServiceFailure failure) {
-			throw hasRejected() ? after(failure, undo) : failure;
+			throw hasRejected() || undoesInAnyCase ? after(failure, undo) : failure;
 		}
 	}
 
 	/** @param id of a resource that has started on the node, and does not serve its clients */
-	void reject(String id, String uname) {
+	FailedArrival reject(String id, String uname) {
 		CrmMon.Resource top = before.monitor().report().resources().stream()
 				.filter(resource -> resource.ids().contains(id)).findFirst().orElseThrow();
 		FailedArrival arrival = new FailedArrival(new CrmMon.Failure("", id, "start", uname, ""), top);
 		rejected.add(arrival);
 		failed.putIfAbsent(List.of(id, uname), arrival);
+		return arrival;
+	}
+
+	/** @param id of a resource that serves its clients on the node, while another service no longer does */
+	void recall(String id, String uname, Takeover.Undo undo) {
+		FailedArrival arrival = reject(id, uname);
+		// With nothing to undo, whatever has sent it there would do so again.
+		if (undo != Takeover.Undo.NOTHING) {
+			recalled.add(arrival);
+		}
+	}
+
+	/** For a failure that no moved service has to answer for. */
+	void undoInAnyCase() {
+		undoesInAnyCase = true;
+	}
+
+	void noteServed(String top, boolean isServed) {
+		report.noteServed(top, isServed);
 	}
 
 	boolean hasRejected() {
@@ -137,14 +159,32 @@ final class WayBack {
 			}
 			List<FailedArrival> ofPacemaker = failed.values().stream().filter(one -> !rejected.contains(one)).toList();
 			ofPacemaker.forEach(clients::noteFailure);
-			String unserved = clients.awaitReturn(this);
-			return new Refusal(refusal.code(), first + report.text(ofPacemaker, witnesses.nodes()) + unserved);
+			List<String> lines = awaitReturn(undo);
+			return new Refusal(refusal.code(), first + report.text(ofPacemaker, witnesses.nodes(), lines));
 		} catch (InterruptedIOException e) {
 			throw e;
 		} catch (IOException second) {
 			return new Refusal(refusal.code(), first + " Going back has failed too: " + second.getMessage()
 					+ report.changes());
 		}
+	}
+
+	/** A service that was still on its way may turn out to fail too, and then has to go back as well. */
+	private List<String> awaitReturn(Takeover.Undo undo) throws IOException {
+		List<String> lines = new ArrayList<>();
+		while (true) {
+			int known = rejected.size();
+			lines.addAll(clients.awaitReturn(this, undo));
+			if (rejected.size() == known) {
+				break;
+			}
+			await();
+		}
+		for (FailedArrival one : recalled) {
+			run(List.of(CibCommand.deleteConstraint(CibCommand.banId(one.top().id(), one.uname())).line));
+		}
+		lines.addAll(clients.askHarmedAgain());
+		return lines.stream().distinct().toList();
 	}
 
 	private void reopen(Takeover.Undo undo) throws IOException {
@@ -178,7 +218,7 @@ final class WayBack {
 			if (!one.keepsItsFailure() && bans.add(id)) {
 				// An expired ban may have that ID.
 				run(List.of(CibCommand.deleteConstraint(id).line, CibCommand.banAfterFailure(top, one.uname()).line));
-				report.banned(one);
+				report.sentBack(one, !recalled.contains(one));
 			}
 		}
 	}

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -30,6 +31,7 @@ final class WayBackReport {
 	private final long start;
 	private final Set<String> lostNodes = new LinkedHashSet<>();
 	private final Set<String> interrupted = new LinkedHashSet<>();
+	private final Set<String> unserved = new HashSet<>();
 	private final List<String> changes = new ArrayList<>();
 	private final Map<String, List<String>> bans = new LinkedHashMap<>();
 	/** Since when each resource at the top has been seen in service. */
@@ -82,9 +84,19 @@ final class WayBackReport {
 		changes.add(sentences);
 	}
 
-	void banned(FailedArrival one) {
+	void noteServed(String top, boolean isServed) {
+		if (isServed) {
+			unserved.remove(top);
+		} else {
+			unserved.add(top);
+		}
+	}
+
+	void sentBack(FailedArrival one, boolean staysBanned) {
 		interrupted.add(one.top().id());
-		bans.computeIfAbsent(called(one.uname()), node -> new ArrayList<>()).add(service(one.top().id()));
+		if (staysBanned) {
+			bans.computeIfAbsent(called(one.uname()), node -> new ArrayList<>()).add(service(one.top().id()));
+		}
 	}
 
 	String called(String uname) {
@@ -95,14 +107,20 @@ final class WayBackReport {
 		return forecast.live().serviceName(top);
 	}
 
-	/** Each line comes after a line break. */
-	String text(Collection<FailedArrival> failed, List<String> nodes) throws InterruptedIOException {
+	/**
+	 * Each line comes after a line break.
+	 *
+	 * @param ofClients what clients have found after the way back
+	 */
+	String text(Collection<FailedArrival> failed, List<String> nodes, List<String> ofClients)
+			throws InterruptedIOException {
 		List<String> lines = new ArrayList<>();
 		lostNodes.forEach(uname -> lines.add(called(uname) + " was lost or fenced meanwhile."));
 		List<String> asked = new ArrayList<>(nodes);
 		now.lostSince(before).forEach(uname -> asked.remove(called(uname)));
 		lines.addAll(FailureSurvey.sentences(site.shells(), asked,
 				failed.stream().map(FailedArrival::failure).toList(), this::called));
+		lines.addAll(ofClients);
 		interrupted.forEach(top -> lines.add(outcome(top)));
 		return lines.stream().map("\n"::concat).collect(Collectors.joining()) + changes();
 	}
@@ -120,9 +138,10 @@ final class WayBackReport {
 		}
 		long end = returns.getOrDefault(top, site.nanoTime());
 		List<String> hosts = hosts(now, top);
-		return service(top) + (hosts.equals(hosts(before, top)) ? " is back on " : " now runs on ")
-				+ WordList.of(hosts) + ". It was down for at most " + (Duration.ofNanos(end - start).toSeconds() + 1)
-				+ " s.";
+		String place = service(top) + (hosts.equals(hosts(before, top)) ? " is back on " : " now runs on ")
+				+ WordList.of(hosts);
+		return unserved.contains(top) ? place + ", but does not serve its clients."
+				: place + ". It was down for at most " + (Duration.ofNanos(end - start).toSeconds() + 1) + " s.";
 	}
 
 	private List<String> hosts(Sighting seen, String top) {

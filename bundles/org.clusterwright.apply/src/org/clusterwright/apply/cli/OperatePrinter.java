@@ -102,7 +102,7 @@ final class OperatePrinter {
 		section("Read back", result.found(), session::say);
 		session.addClients(result.clients());
 		if (result.isOk() && result.drill().isEmpty()) {
-			session.say(result.isServed() ? "Done." : "The commands have run, but not every service has answered.");
+			session.say("Done.");
 		}
 		result.problems().stream().findFirst().ifPresent(first -> session.addRefusals(Map.of(first, result.code())));
 		result.problems().forEach(session.call()::complain);

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -25,7 +26,7 @@ import org.clusterwright.model.text.ShellQuote;
 import org.clusterwright.model.text.WordList;
 
 /**
- * The client check of one move: it learns how the services answer, and afterward tries them until they do as well.
+ * One client check: it learns how the services answer, and afterward tries them until they do as well.
  * Nodes have the design's names. For one thread.
  */
 public final class ClientCheck {
@@ -34,7 +35,7 @@ public final class ClientCheck {
 
 	private final Shells shells;
 	private final ClientProbe probe;
-	private final Duration patience;
+	private Duration patience;
 	private final Map<String, List<Integer>> knownPorts;
 	/** Those that can be logged in to. */
 	private final List<String> nodes;
@@ -45,6 +46,7 @@ public final class ClientCheck {
 	private final Map<String, String> records = new HashMap<>();
 	/** The nodes on which the scripts have failed, so that another has to play the client. */
 	private final Set<String> mute = ConcurrentHashMap.newKeySet();
+	private final boolean mayLoseReach;
 	private boolean isGoingBack;
 
 	public ClientCheck(Shells shells, ClientProbe probe, ClientLog log, List<String> nodes) {
@@ -52,18 +54,33 @@ public final class ClientCheck {
 		this.probe = probe;
 		patience = log.options().patience();
 		knownPorts = log.knownPorts;
+		mayLoseReach = log.mayLoseReach;
 		this.nodes = nodes;
 	}
 
 	/**
 	 * @param places the node of every service
 	 * @param moving those that are expected to move
-	 * @return a sentence for each command of the user's that fails already
+	 * @return a sentence for each of them that is faulty already
 	 */
 	public List<String> learn(Map<ClientService, String> places, List<ClientService> moving,
 			Function<ClientService, List<OwnCheck>> ownChecks) throws IOException {
-		for (ClientService service : moving) {
+		learn(places, moving, ownChecks, true);
+		return earlierFaults();
+	}
+
+	/** Learns how all of these answer where they are, and leaves nothing on the nodes. */
+	public Baseline learnAll(Map<ClientService, String> places, Function<ClientService, List<OwnCheck>> ownChecks)
+			throws IOException {
+		learn(places, List.copyOf(places.keySet()), ownChecks, false);
+		return new Baseline(List.copyOf(departures));
+	}
+
+	private void learn(Map<ClientService, String> places, List<ClientService> services,
+			Function<ClientService, List<OwnCheck>> ownChecks, boolean areMoving) throws IOException {
+		for (ClientService service : services) {
 			Departure departure = new Departure(service, places.get(service));
+			departure.isMoving = areMoving;
 			ownChecks.apply(service).forEach(check -> departure.ownChecks.put(check, true));
 			departure.gap = service.isGuest() ? "it is a guest"
 					: service.addresses().isEmpty() ? "it has no floating address"
@@ -77,13 +94,34 @@ public final class ClientCheck {
 					places.keySet().stream().filter(service -> places.get(service).equals(node)).toList());
 			return watch.isEmpty() ? null : watches.put(node, watch);
 		});
-		List<String> failing = new ArrayList<>();
-		departures.forEach(one -> one.ownChecks.forEach((check, succeeds) -> {
-			if (!succeeds) {
-				failing.add("For " + one.service.name() + ", " + check.title() + " fails already on " + one.from + ".");
+	}
+
+	/** A sentence for each service that was faulty when it was learned. */
+	public List<String> earlierFaults() {
+		return departures.stream().filter(Departure::wasFlawed).map(one -> one.service.name()
+				+ " is faulty already on " + one.from + ": " + String.join("; ", one.earlierFaults()) + ".").toList();
+	}
+
+	/**
+	 * Expects a service to answer as it did when the command began, if it ran then.
+	 *
+	 * @param node where it was last seen
+	 */
+	public void recall(Baseline baseline, ClientService service, String node) {
+		baseline.of(service).ifPresent(first -> departures.add(first.again(service, node, nodes)));
+	}
+
+	/** For ports that a change takes away on purpose. */
+	public void forget(BiPredicate<ClientService, Integer> isRetired) {
+		for (Departure one : departures) {
+			if (one.ports.removeIf(port -> isRetired.test(one.service, port.port())) && one.ports.isEmpty()) {
+				one.gap = "the design has given it other ports";
 			}
-		}));
-		return failing;
+		}
+	}
+
+	public void waitAtMost(Duration time) {
+		patience = patience.compareTo(time) < 0 ? patience : time;
 	}
 
 	private Optional<String> other(String node) {
@@ -93,6 +131,20 @@ public final class ClientCheck {
 	/** Whether there is any service of which a client can tell something. */
 	public boolean hasLearned() {
 		return departures.stream().anyMatch(Departure::isCheckable);
+	}
+
+	/** A sentence for each service that is no worse than before, and yet does not serve its clients well. */
+	public List<String> lastingFaults() {
+		return departures.stream().filter(one -> one.result.filter(result -> !result.hasFailed()).isPresent()
+				&& !one.flaws().isEmpty())
+				.map(one -> one.service.name() + " is still faulty: " + String.join("; ", one.flaws()) + ".").toList();
+	}
+
+	/** By their services, the results so far. */
+	public Map<ClientService, ClientResult> results() {
+		Map<ClientService, ClientResult> results = new LinkedHashMap<>();
+		departures.forEach(one -> one.result.ifPresent(result -> results.put(one.service, result)));
+		return results;
 	}
 
 	/** Those without a result. */
@@ -155,16 +207,19 @@ public final class ClientCheck {
 					.forEach(port -> one.answers.put(port.key(), attempt.answers().get(port.key()))));
 			one.events = attempts.getOrDefault(one.from, ClientProbe.Attempt.NONE).events().isEmpty() ? one.events
 					: attempts.get(one.from).events();
+			if (mayLoseReach) {
+				askFromInside(one);
+			}
 			runOwnChecks(one);
 		}
 		leaveDoubtfulPortsToThoseThatAnswer(running);
 		List<Arrival> ended = new ArrayList<>();
 		for (Departure one : running) {
 			Optional<String> dead = attempts.getOrDefault(one.host, ClientProbe.Attempt.NONE).dead().stream()
-					.filter(one.service.movingUnits()::containsKey).findFirst();
+					.filter(one.watchedUnits()::containsKey).findFirst();
 			if (dead.isPresent()) {
 				if (isStillThere.on(one.service)) {
-					ended.add(died(one.service, one.service.movingUnits().get(dead.get()), "the unit " + dead.get()
+					ended.add(died(one.service, one.watchedUnits().get(dead.get()), "the unit " + dead.get()
 							+ " has stopped. See \"journalctl -u " + dead.get() + "\" there"));
 				}
 			} else if (one.faults().isEmpty()) {
@@ -194,7 +249,7 @@ public final class ClientCheck {
 		Map<String, Set<String>> units = new HashMap<>();
 		nodes.forEach(node -> ports.put(node, new ArrayList<>()));
 		for (Departure one : running) {
-			units.computeIfAbsent(one.host, node -> new LinkedHashSet<>()).addAll(one.service.movingUnits().keySet());
+			units.computeIfAbsent(one.host, node -> new LinkedHashSet<>()).addAll(one.watchedUnits().keySet());
 			if (client(one).equals(one.host)) {
 				one.ports.replaceAll(port -> one.hasAnswered(port) ? port : port.answering(port.before(), true));
 			}
@@ -243,20 +298,33 @@ public final class ClientCheck {
 				.removeIf(port -> port.mayStay() && !one.hasAnswered(port) && served.contains(port.port())));
 	}
 
+	/** A new firewall or network may shut the other nodes out on purpose. */
+	private void askFromInside(Departure one) throws InterruptedIOException {
+		Map<String, ClientProbe.Answer> inside = answersInside(one);
+		one.answers.putAll(inside);
+		one.ports.replaceAll(port -> inside.containsKey(port.key()) ? port.answering(port.before(), true) : port);
+	}
+
 	private String firewallHint(Departure one) throws InterruptedIOException {
+		return answersInside(one).isEmpty() ? ""
+				: ". It does answer on " + one.host + " itself, so check the firewall and routes there";
+	}
+
+	/** The answers of those ports to which only the service's own node can connect. */
+	private Map<String, ClientProbe.Answer> answersInside(Departure one) throws InterruptedIOException {
 		Predicate<ClientPort> isClosed = port -> !port.isLocal() && one.answers.containsKey(port.key())
 				&& !one.answers.get(port.key()).connects();
 		List<ClientPort> closed = nodes.contains(one.host) ? one.ownPorts().stream().filter(isClosed).toList()
 				: List.of();
 		try {
-			boolean isOpenInside = probe.tryPorts(one.host, closed, List.of(), "").answers().values().stream()
-					.anyMatch(ClientProbe.Answer::connects);
-			return isOpenInside ? ". It does answer on " + one.host + " itself, so check the firewall and routes there"
-					: "";
+			Map<String, ClientProbe.Answer> inside = new HashMap<>(
+					probe.tryPorts(one.host, closed, List.of(), "").answers());
+			inside.values().removeIf(answer -> !answer.connects());
+			return inside;
 		} catch (InterruptedIOException e) {
 			throw e;
 		} catch (IOException e) {
-			return "";
+			return Map.of();
 		}
 	}
 
@@ -291,12 +359,14 @@ public final class ClientCheck {
 		ClientResult result = new ClientResult(one.service.name(), one.service.id(), one.from, one.host, verdict,
 				Math.round(outage * 10) / 10.0, outage >= 0 && isUpperBound, shells.mask().hide(detail));
 		one.result = Optional.of(result);
-		if (!one.wasFlawed() && one.hasEvidence() && !isGoingBack) {
+		if (!one.wasFlawed() && one.hasEvidence() && !isGoingBack && one.isMoving) {
 			records.merge(one.from, ServedRecord.command(one.service.id(), Outcome.ANSWERS), String::concat);
 		}
 		Outcome outcome = result.hasFailed() ? Outcome.FAILS
 				: verdict == Verdict.ANSWERS ? Outcome.ANSWERS : Outcome.UNCHECKED;
-		records.merge(one.host, ServedRecord.command(one.service.id(), outcome), String::concat);
+		if (one.isMoving || result.hasFailed() || !one.host.equals(one.from)) {
+			records.merge(one.host, ServedRecord.command(one.service.id(), outcome), String::concat);
+		}
 		if (verdict == Verdict.ANSWERS) {
 			knownPorts.put(one.service.name(), one.ownPorts().stream().map(ClientPort::port).toList());
 		}

@@ -9,6 +9,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 public final class ClientLog {
 	/** By the services' names, the ports that have answered. On its next node, nothing may show whose they are. */
 	final Map<String, List<Integer>> knownPorts = new ConcurrentHashMap<>();
+	/** Whether the command changes firewalls or networks. */
+	volatile boolean mayLoseReach;
 	private final ClientOptions options;
 	private final boolean isDrill;
 	private final List<ClientResult> results = new CopyOnWriteArrayList<>();
@@ -25,6 +27,10 @@ public final class ClientLog {
 
 	public boolean isDrill() {
 		return isDrill;
+	}
+
+	public void expectOtherNetworks() {
+		mayLoseReach = true;
 	}
 
 	public void add(ClientResult result) {

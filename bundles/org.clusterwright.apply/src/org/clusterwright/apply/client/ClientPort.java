@@ -14,6 +14,10 @@ record ClientPort(String address, int port, String program, boolean mayStay, boo
 		return new ClientPort(address, port, program, mayStay, isFromOwnNode, answer);
 	}
 
+	ClientPort at(String other) {
+		return new ClientPort(other, port, program, mayStay, isLocal, before);
+	}
+
 	/** As the scripts name it. */
 	String key() {
 		return address + " " + port;

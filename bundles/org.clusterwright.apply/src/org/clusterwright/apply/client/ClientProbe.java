@@ -28,6 +28,7 @@ public final class ClientProbe {
 	private static final double CONNECT_SECONDS = 1;
 	/** A process on dead storage can hang whoever reads about it, and the move may be the way out of that. */
 	private static final Duration LIMIT = Duration.ofSeconds(40);
+	private static final Duration HURRIED_LIMIT = Duration.ofSeconds(3);
 
 	/**
 	 * @param answer  to compare a later one with
@@ -59,6 +60,7 @@ public final class ClientProbe {
 	private final Shells shells;
 	private final List<String> hostNames;
 	private final String watchFolder;
+	private Duration limit = LIMIT;
 
 	/**
 	 * @param unames      the cluster's names for its nodes
@@ -68,6 +70,12 @@ public final class ClientProbe {
 		this.shells = shells;
 		this.watchFolder = watchFolder;
 		hostNames = unames.stream().map(uname -> uname.toLowerCase(Locale.ROOT).replaceFirst("\\..*", "")).toList();
+	}
+
+	/** For a node that may be about to lose its power. */
+	public ClientProbe hurried() {
+		limit = HURRIED_LIMIT;
+		return this;
 	}
 
 	List<Integer> listeningPorts(String node) throws IOException {
@@ -112,7 +120,7 @@ public final class ClientProbe {
 		Gson gson = new Gson().newBuilder().serializeNulls().create();
 		NodeShell.Result result = shells.of(node).run(ReadinessScript.needingPython() + Scripts.print(SOURCE)
 				+ " | \"$python\" -I -S -B - " + ShellQuote.single(gson.toJson(request)),
-				LIMIT.multipliedBy(Math.round(ReadinessCheck.PATIENCE)), line -> { });
+				limit.multipliedBy(Math.round(ReadinessCheck.PATIENCE)), line -> { });
 		try {
 			return gson.fromJson(result.output().lines().filter(line -> line.startsWith(MARK)).findFirst()
 					.orElseThrow(() -> new IOException("on " + node + ", " + result.lastWords().lines().toList()

@@ -5,10 +5,10 @@ import java.util.Locale;
 import com.google.gson.JsonObject;
 
 /**
- * What a client has found after a service has moved.
+ * What a client has found of a service.
  *
  * @param resource      the ID of the service's resource at the top
- * @param from          the node that it has left, by the design's name
+ * @param from          the node that it has left or stayed on, by the design's name
  * @param node          the node on which it was tried, by the design's name
  * @param outageSeconds from the end of its address or port to the first good answer; negative if that was not measured
  * @param isUpperBound  whether the answer may have come earlier than it was seen
@@ -55,7 +55,8 @@ public record ClientResult(String service, String resource, String from, String 
 			case ANSWERS -> outage().isEmpty() ? " answers on " + node
 					: " answers again after " + outage() + ", on " + node;
 			case NOT_CHECKED -> " was not checked by a client on " + node;
-			case NO_ANSWER -> " has started on " + node + ", but fails the client check";
+			case NO_ANSWER -> from.equals(node) ? " fails the client check on " + node
+					: " has started on " + node + ", but fails the client check";
 			case DIED -> " has died on " + node + " after its start";
 			case NOT_STARTED -> " has not started on " + node;
 		} + ": " + detail + ".";

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 
 import org.clusterwright.model.text.WordList;
 
-/** A service that is about to move: how it has answered before, and what has been seen of it since. */
+/** A service that may move or suffer: how it has answered before, and what has been seen of it since. */
 final class Departure {
 	final ClientService service;
 	/** By the design's name, like the next one. */
@@ -21,8 +21,8 @@ final class Departure {
 	String host = "";
 	/** Those that have answered before the move. */
 	final List<ClientPort> ports = new ArrayList<>();
-	/** The keys of those that had a flaw even then. */
-	final Set<String> flawedPorts = new HashSet<>();
+	/** By their keys, the flaws that they had even then. */
+	final Map<String, String> flawedPorts = new HashMap<>();
 	/** With whether each has succeeded before the move. */
 	final Map<OwnCheck, Boolean> ownChecks = new LinkedHashMap<>();
 	/** Those of them that only the other node could run. It may be the only one with their program or password. */
@@ -38,10 +38,43 @@ final class Departure {
 	/** What the old node's watch has noted; see {@link ClientProbe.Attempt}. */
 	Map<String, Double> events = Map.of();
 	Optional<ClientResult> result = Optional.empty();
+	/** Whether it has just been moved. Otherwise its units may have been restarted often, and long ago. */
+	boolean isMoving = true;
 
 	Departure(ClientService service, String from) {
 		this.service = service;
 		this.from = from;
+	}
+
+	/**
+	 * The same service as it is now, to be tried again. Only what has worked before is kept.
+	 *
+	 * @param node  where it was last seen
+	 * @param nodes those that can play the client
+	 */
+	Departure again(ClientService now, String node, List<String> nodes) {
+		Departure next = new Departure(now, node);
+		next.isMoving = false;
+		next.gap = gap;
+		List<String> added = now.addresses().stream().filter(one -> !service.addresses().contains(one)).toList();
+		for (ClientPort port : ownPorts()) {
+			Optional<String> address = now.addresses().contains(port.address()) ? Optional.of(port.address())
+					: added.stream().filter(one -> one.contains(":") == port.address().contains(":")).findFirst();
+			address.ifPresent(one -> next.ports.add(port.at(one)));
+		}
+		ownChecks.forEach((check, succeeds) -> {
+			// The one node that could run it may be out, or have the service by now.
+			if (succeeds && (!peerChecks.contains(check) || node.equals(from) && nodes.size() > 1)) {
+				next.ownChecks.put(check, true);
+			}
+		});
+		next.peerChecks.addAll(peerChecks);
+		next.flawedPorts.putAll(flawedPorts);
+		return next;
+	}
+
+	Map<String, String> watchedUnits() {
+		return isMoving ? service.movingUnits() : Map.of();
 	}
 
 	boolean isCheckable() {
@@ -55,7 +88,20 @@ final class Departure {
 
 	/** Whether something was wrong with it even before the move. */
 	boolean wasFlawed() {
-		return ownChecks.containsValue(false) || ownPorts().stream().anyMatch(port -> flawedPorts.contains(port.key()));
+		return !earlierFaults().isEmpty();
+	}
+
+	/** A clause for each thing that was wrong with it from the start. */
+	List<String> earlierFaults() {
+		List<String> faults = new ArrayList<>();
+		ownPorts().stream().filter(port -> flawedPorts.containsKey(port.key()))
+				.forEach(port -> faults.add(port.text() + " " + flawedPorts.get(port.key())));
+		ownChecks.forEach((check, succeeds) -> {
+			if (!succeeds) {
+				faults.add(check.title() + " fails");
+			}
+		});
+		return faults;
 	}
 
 	void beginAt(String node) {
@@ -89,7 +135,7 @@ final class Departure {
 	/** A clause for each port that is as bad as it was before. */
 	List<String> flaws() {
 		return ownPorts().stream().filter(port -> hasAnswered(port) && !answers.get(port.key()).flaw().isEmpty())
-				.map(port -> port.text() + " " + answers.get(port.key()).flaw() + ", as before the move").toList();
+				.map(port -> port.text() + " " + answers.get(port.key()).flaw() + ", as before").toList();
 	}
 
 	List<String> faults() {

@@ -12,7 +12,7 @@ import com.google.gson.JsonObject;
 import org.clusterwright.apply.nodes.Shells;
 
 /**
- * Learns how the services of one node answer, just before they leave it.
+ * Learns how the services of one node answer, before anything is done to them.
  *
  * @param peer another node, which plays the client; empty if none can be reached
  */
@@ -32,7 +32,7 @@ record FirstAnswers(Shells shells, ClientProbe probe, String node, Optional<Stri
 				learnPorts(addressed, probe.findPorts(node, residents, knownPorts,
 						asksPeer ? probe.listeningPorts(peer.get()) : List.of()));
 				List<ClientPort> ports = addressed.stream().flatMap(one -> one.ports.stream()).toList();
-				watch = ports.isEmpty() ? "" : probe.startWatch(node, ports);
+				watch = ports.isEmpty() || !addressed.getFirst().isMoving ? "" : probe.startWatch(node, ports);
 			}
 		} catch (InterruptedIOException e) {
 			throw e;
@@ -72,7 +72,7 @@ record FirstAnswers(Shells shells, ClientProbe probe, String node, Optional<Stri
 				if (connects(answers, port)) {
 					departure.ports.add(port.answering(answers.get(port.key()).answer(), answers == local));
 					if (!answers.get(port.key()).flaw().isEmpty()) {
-						departure.flawedPorts.add(port.key());
+						departure.flawedPorts.put(port.key(), answers.get(port.key()).flaw());
 					}
 				}
 			}

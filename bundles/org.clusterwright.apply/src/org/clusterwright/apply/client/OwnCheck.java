@@ -55,13 +55,18 @@ public record OwnCheck(String command, boolean isLocal) {
 	public static List<String> sentences(ClientOptions options, EffectiveCluster cluster,
 			List<ResourceChange> changes) {
 		List<String> sentences = new ArrayList<>();
-		if (changes.stream().anyMatch(change -> !change.isFenceDevice()
-				&& (!change.from().isEmpty() && !change.to().isEmpty() || !change.promoted().isEmpty()))) {
+		if (areRunFor(changes)) {
 			options.commands().forEach((name, command) -> sentences.add(new OwnCheck(command, true).sentence(name)));
 			cluster.services().all().forEach(service -> in(service)
 					.ifPresent(check -> sentences.add(check.sentence(service.name().value()))));
 		}
 		return sentences;
+	}
+
+	/** They may place an order or the like, so they run only if something moves or restarts. */
+	public static boolean areRunFor(List<ResourceChange> changes) {
+		return changes.stream().anyMatch(change -> !change.isFenceDevice()
+				&& (!change.from().isEmpty() && !change.to().isEmpty() || !change.promoted().isEmpty()));
 	}
 
 	/** Plan files and the journal keep no password that a design writes out. */
@@ -73,7 +78,7 @@ public record OwnCheck(String command, boolean isLocal) {
 		if (lacksPassword()) {
 			return "Not checked: the check-command of " + service + ", since a saved design lacks its password.";
 		}
-		return "If " + service + " moves, this checks it, " + (isLocal ? "on this machine: "
+		return "This checks " + service + " before and after each step, " + (isLocal ? "on this machine: "
 				: "as root on another node: ") + CheckCommand.shown(command);
 	}
 

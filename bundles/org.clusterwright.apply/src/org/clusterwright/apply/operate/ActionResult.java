@@ -13,18 +13,13 @@ import org.clusterwright.apply.nodes.RefusalCode;
  * @param problems empty if it did what was asked
  * @param after    empty if no node could say
  * @param code     of the problems, if there are any
- * @param clients  what clients have found of the services that have moved
+ * @param clients  what clients have found of the services that have moved or failed
  * @param drill    the record, if it was a drill
  */
 public record ActionResult(List<String> found, List<String> problems, Optional<ResourceList> after, RefusalCode code,
 		List<ClientResult> clients, Optional<DrillRecord> drill) {
 	public ActionResult(List<String> found, List<String> problems, Optional<ResourceList> after, RefusalCode code) {
 		this(found, problems, after, code, List.of(), Optional.empty());
-	}
-
-	/** An action can have done all that was asked, and yet have left a service without answers. */
-	public boolean isServed() {
-		return clients.stream().noneMatch(ClientResult::hasFailed);
 	}
 
 	public boolean isOk() {

@@ -74,9 +74,12 @@ record JobAction(ActionDraft draft) {
 		int steps = proposal.plan().steps().size();
 		Job job = draft.request.job().orElseThrow();
 		List<String> without = proposal.state().without().stream().filter(name -> !name.equals(job.node())).toList();
-		Outcome outcome = new StepRun(draft.shells, proposal, new Lines(log, steps, stopsAfterStep),
-				new Preconditions(nodes(), survey)).checking(new ClientLog(clients, job.kind() == Job.Kind.DRILL))
-				.runJob(job.words(), job.argument(), draft.request.title(), without, job.isFencing());
+		StepRun run = new StepRun(draft.shells, proposal, new Lines(log, steps, stopsAfterStep),
+				new Preconditions(nodes(), survey)).checking(new ClientLog(clients, job.kind() == Job.Kind.DRILL));
+		if (job.isFencing() || job.kind() == Job.Kind.STOP) {
+			run.hurried();
+		}
+		Outcome outcome = run.runJob(job.words(), job.argument(), draft.request.title(), without, job.isFencing());
 		List<String> found = new ArrayList<>(outcome.warnings());
 		Optional<DrillRecord> drill = Optional.empty();
 		for (DrillProgress progress : DrillProgress.of(proposal.plan()).stream().toList()) {

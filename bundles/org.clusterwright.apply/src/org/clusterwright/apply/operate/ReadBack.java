@@ -82,6 +82,9 @@ final class ReadBack implements StepRun.Verification {
 					}
 					look();
 				}
+			} else if (problems.isEmpty()) {
+				// The clients are asked last.
+				outcome.failure().ifPresent(problems::add);
 			}
 		} catch (IOException e) {
 			problems.add("The result is unknown: " + e.getMessage() + ".");

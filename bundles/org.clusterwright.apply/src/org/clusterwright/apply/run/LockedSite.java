@@ -27,6 +27,7 @@ import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.step.FileChange;
 import org.clusterwright.apply.step.Precondition;
 import org.clusterwright.apply.step.Site;
+import org.clusterwright.apply.step.StepCheck;
 import org.clusterwright.core.practice.PracticePlan;
 import org.clusterwright.core.readiness.ReadinessCheck;
 import org.clusterwright.core.write.SecretSource;
@@ -64,6 +65,7 @@ final class LockedSite implements Site {
 	private final Set<String> absent;
 	private final Set<String> lost = ConcurrentHashMap.newKeySet();
 	private volatile ClientLog clients = new ClientLog(ClientOptions.USUAL, false);
+	private volatile StepCheck allServices = StepCheck.NONE;
 
 	LockedSite(Shells shells, ClusterLock lock, Proposal proposal, Progress progress, Preconditions checks) {
 		this.checks = checks;
@@ -167,6 +169,15 @@ final class LockedSite implements Site {
 
 	void use(ClientLog log) {
 		clients = log;
+	}
+
+	@Override
+	public StepCheck allServices() {
+		return allServices;
+	}
+
+	void use(StepCheck check) {
+		allServices = check;
 	}
 
 	Heartbeat heartbeat() {

@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
+import org.clusterwright.apply.act.AllServices;
 import org.clusterwright.apply.act.CibPush;
 import org.clusterwright.apply.client.ClientLog;
 import org.clusterwright.apply.nodes.NodeShell;
@@ -22,6 +23,7 @@ import org.clusterwright.apply.state.JournalEntry;
 import org.clusterwright.apply.state.NodeState;
 import org.clusterwright.apply.step.Action;
 import org.clusterwright.apply.step.ChangePlan;
+import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.Marks;
 import org.clusterwright.apply.step.Recovery;
 import org.clusterwright.apply.step.Review;
@@ -51,6 +53,7 @@ public final class StepRun {
 	private final List<String> nodes;
 	private final List<Recovery> recoveries = new ArrayList<>();
 	private JournalEntry entry;
+	private boolean isHurried;
 
 	public StepRun(Shells shells, Proposal proposal, Progress progress, Preconditions checks) {
 		this.proposal = proposal;
@@ -63,6 +66,12 @@ public final class StepRun {
 	/** Has the client checks go by this log's options, and tell it their results. */
 	public StepRun checking(ClientLog clients) {
 		site.use(clients);
+		return this;
+	}
+
+	/** For work on a node that may be dying. The services are learned quickly, or not at all. */
+	public StepRun hurried() {
+		isHurried = true;
 		return this;
 	}
 
@@ -128,6 +137,7 @@ public final class StepRun {
 
 	/** @param scripts for a node's name, the commands that write the entry there */
 	void begin(JournalEntry first, UnaryOperator<String> scripts) throws IOException {
+		site.use(AllServices.learn(site, new Draft(proposal.inputs()), proposal.plan(), isHurried));
 		entry = first;
 		// Under another's lock, a mark may be a moment ahead of the fact.
 		write(node -> logLine("begins") + scripts.apply(node) + proposal.state().node(node).orElseThrow().staleMarks()
@@ -145,9 +155,15 @@ public final class StepRun {
 					throw new InterruptedIOException("cancelled");
 				}
 				perform(i, steps.get(i));
+				if (i < steps.size() - 1) {
+					site.allServices().afterStep(steps.get(i), false);
+				}
 			}
 			site.heartbeat().start("Reading the result back");
 			verification.run();
+			if (!steps.isEmpty()) {
+				site.allServices().afterStep(steps.getLast(), true);
+			}
 			entry = entry.endedAs(JournalEntry.DONE, now());
 			record(whenComplete);
 			return new Outcome(entry, Optional.empty(), site.warnings(), false, Optional.empty(),
@@ -211,6 +227,7 @@ public final class StepRun {
 			if (action instanceof Recovery recovery) {
 				recoveries.add(recovery);
 			}
+			site.allServices().before(action);
 			action.perform(site);
 		}
 		entry = entry.withStepDone(index);

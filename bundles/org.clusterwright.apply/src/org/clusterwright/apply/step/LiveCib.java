@@ -2,6 +2,7 @@ package org.clusterwright.apply.step;
 
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -95,9 +96,7 @@ public final class LiveCib {
 				!CibStatements.addsDefaults(draft.cluster().design()),
 				restores.isPresent() ? List.of() : draft.unames(draft.newNodes()));
 		rules = restores.orElseGet(() -> isOnlyRestoring(changing)) ? changing.with(Purpose.RESTORE) : changing;
-		Stream.concat(draft.previous().stream(), Stream.of(draft.design())).map(Design::cluster)
-				.flatMap(cluster -> ManagedService.all(cluster).stream())
-				.forEach(service -> service.ids().forEach(id -> services.put(id, service.name())));
+		services.putAll(serviceNames(draft));
 	}
 
 	/**
@@ -198,6 +197,15 @@ public final class LiveCib {
 	/** The name of the service or guest that a resource at the top of the CIB is; otherwise its ID. */
 	public String serviceName(String id) {
 		return services.getOrDefault(id, id);
+	}
+
+	/** By the IDs of resources, the names of their services in the design, or else in the previous one. */
+	public static Map<String, String> serviceNames(Draft draft) {
+		Map<String, String> names = new LinkedHashMap<>();
+		Stream.concat(draft.previous().stream(), Stream.of(draft.design())).map(Design::cluster)
+				.flatMap(cluster -> ManagedService.all(cluster).stream())
+				.forEach(service -> service.ids().forEach(id -> names.put(id, service.name())));
+		return names;
 	}
 
 	public boolean isService(String id) {

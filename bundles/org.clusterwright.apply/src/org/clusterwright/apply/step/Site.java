@@ -37,6 +37,10 @@ public interface Site {
 		return new ClientLog(ClientOptions.USUAL, false);
 	}
 
+	default StepCheck allServices() {
+		return StepCheck.NONE;
+	}
+
 	/** Commands that show a node that the holder of the lock is alive, for a script that goes past {@link #query}. */
 	default String signOfLife() {
 		return "";

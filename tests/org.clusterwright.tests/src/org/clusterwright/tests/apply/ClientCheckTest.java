@@ -213,7 +213,7 @@ class ClientCheckTest {
 	@Test
 	void ownCommandsRunHereOrOnAnotherNode() throws IOException {
 		Path mark = Files.createFile(directory.resolve("new/it's fine"));
-		assertEquals(List.of("For shop, your check fails already on old."),
+		assertEquals(List.of("shop is faulty already on old: your check fails."),
 				learn(new OwnCheck("test -e \"" + mark + "\"", false), new OwnCheck("exit 3", true)));
 		Files.delete(mark);
 		Arrival arrival = attempt(PATIENCE).getFirst();

@@ -2,6 +2,7 @@ package org.clusterwright.tests.states;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,8 +17,10 @@ import com.google.gson.JsonParser;
 
 /**
  * What a client finds at the address that the fault "served" adds. ClientCheckTest runs the real scripts. The answer
- * "client" of the service's node is one of answers, portless, slow, silent, expired, flawed, dies, fails and unasked.
- * With "lingers", its unit is dead although the port answers.
+ * "client" of the service's node is one of answers, portless, slow, silent, errs, expired, flawed, dies, fails and
+ * unasked. With "lingers", its unit is dead although the port answers. The answer "restarted" takes its place once the
+ * server has started again. The fault "fronted" adds a proxy on node2, which finds that server only on node1, and
+ * not if it is "unfronted".
  */
 final class ModelClients {
 	static final String RESOURCES = """
@@ -25,8 +28,15 @@ final class ModelClients {
 			<nvpair id="vip-ip" name="ip" value="192.168.10.50"/></instance_attributes></primitive>
 			<primitive id="web" class="systemd" type="web"/>
 			""";
+	static final String PROXY = """
+			<primitive id="proxy" class="ocf" provider="heartbeat" type="IPaddr2"><instance_attributes id="proxy-i">
+			<nvpair id="proxy-ip" name="ip" value="192.168.10.51"/></instance_attributes></primitive>
+			""";
+	static final String PROXY_PLACE = "<rsc_location id=\"proxy-l\" rsc=\"proxy\" node=\"node2.example.com\" "
+			+ "score=\"500\"/>\n";
 	static final String SERVER = "web";
 	private static final String KEY = "192.168.10.50 80";
+	private static final String PROXY_KEY = "192.168.10.51 80";
 
 	/** What has been asked of the nodes, and left on them. */
 	final List<String> events = new ArrayList<>();
@@ -57,8 +67,8 @@ final class ModelClients {
 		}
 		JsonObject request = JsonParser.parseString(Texts.first(" -B - '(.*)'$", script)).getAsJsonObject();
 		Object answer = switch (request.get("work").getAsString()) {
-		case "find" -> Map.of("ports", state(node).equals("portless") ? Map.of() : Map.of(cluster.layout.service(),
-				List.of(Map.of("address", "192.168.10.50", "port", 80, "program", "web", "mayStay", false))));
+		case "find" -> Map.of("ports", state(node).equals("portless") ? Map.of()
+				: Map.of(cluster.layout.service(), port("192.168.10.50"), "proxy", port("192.168.10.51")));
 		case "list" -> Map.of("ports", List.of());
 		case "watch" -> Map.of("watch", "/run/watch");
 		default -> attempt(node, request);
@@ -70,17 +80,23 @@ final class ModelClients {
 		return Optional.of(new NodeShell.Result(0, "client-check " + new Gson().toJson(answer) + "\n", ""));
 	}
 
+	private static List<Object> port(String address) {
+		return List.of(Map.of("address", address, "port", 80, "program", "web", "mayStay", false));
+	}
+
 	private Optional<Machine> host() {
 		return cluster.nodes.stream().filter(node -> node.isOn && node.running.containsKey("web")).findFirst();
 	}
 
 	private static String state(Machine node) {
-		return node.edited("client", "answers");
+		String state = node.edited("client", "answers");
+		return node.serverStarts > 1 ? node.edited("restarted", state) : state;
 	}
 
 	private Object attempt(Machine node, JsonObject request) {
 		String state = host().map(ModelClients::state).orElse("silent");
-		List<JsonElement> targets = request.getAsJsonArray("targets").asList();
+		List<JsonElement> targets = request.getAsJsonArray("targets").asList().stream()
+				.filter(target -> target.toString().contains("192.168.10.50")).toList();
 		boolean isAfter = targets.stream().anyMatch(target -> target.getAsJsonObject().get("before").isJsonObject());
 		if (isAfter && state.equals("fails") && ++tries == 2) {
 			host().orElseThrow().failed.add("web");
@@ -88,13 +104,24 @@ final class ModelClients {
 		}
 		boolean connects = !state.matches("silent|dies|fails") && (!state.equals("slow") || !isAfter || ++tries > 3);
 		String flaw = !connects ? "refuses connections"
-				: state.matches("expired|flawed") ? "has an old certificate" : "";
-		Map<String, Object> answer = Map.of("answer", Map.of("depth", "HTTP 200"), "connects", connects,
-				"flaw", flaw, "fault", isAfter && !state.equals("flawed") ? flaw : "",
-				"isFinal", state.equals("expired"));
+				: state.matches("expired|flawed") ? "has an old certificate" : state.equals("errs") ? "says 503" : "";
+		Map<String, Object> answers = new HashMap<>();
+		if (!targets.isEmpty()) {
+			answers.put(KEY, answer(connects, flaw, isAfter && !state.equals("flawed"), state.equals("expired")));
+		}
+		if (request.get("targets").toString().contains("192.168.10.51")) {
+			boolean findsServer = host().filter(one -> one.name.equals("node1")
+					&& !state(one).equals("unfronted")).isPresent();
+			answers.put(PROXY_KEY, answer(true, findsServer ? "" : "says 503", true, false));
+		}
 		boolean isDead = state.matches("dies|lingers") && !request.getAsJsonArray("units").isEmpty();
-		return Map.of("answers", targets.isEmpty() ? Map.of() : Map.of(KEY, answer), "dead",
+		return Map.of("answers", answers, "dead",
 				isDead ? List.of("web") : List.of(), "events", request.get("watch").getAsString().isEmpty() ? Map.of()
 						: Map.of("left 192.168.10.50", 9.0, "answers " + KEY, 3.0));
+	}
+
+	private static Object answer(boolean connects, String flaw, boolean isWorse, boolean isFinal) {
+		return Map.of("answer", Map.of("depth", "HTTP 200"), "connects", connects, "flaw", flaw,
+				"fault", isWorse ? flaw : "", "isFinal", isFinal);
 	}
 }

@@ -127,6 +127,13 @@ final class Trial {
 			cluster.settle();
 			return;
 		}
+		if (words[0].equals("fronted")) {
+			Machine node = cluster.node(words[1]);
+			cluster.configure(node, node.configuration.replace("</resources>", ModelClients.PROXY + "</resources>")
+					.replace("</constraints>", ModelClients.PROXY_PLACE + "</constraints>"));
+			cluster.settle();
+			return;
+		}
 		if (words[0].equals("served")) {
 			Machine node = cluster.node(words[1]);
 			cluster.configure(node, node.configuration.replaceFirst("</group>", ModelClients.RESOURCES + "</group>"));

@@ -404,7 +404,7 @@ final class ActionDialog extends Dialog {
 		result.problems().stream().map(StyledLines::asSentence).forEach(log::error);
 		boolean canResume = request.kind().isJob() && request.kind() != Request.Kind.CRASH;
 		report.ifPresent(written -> log.plain(written.summary()));
-		String ending = result.isServed() ? Messages.done : Messages.unserved;
+		String ending = Messages.done;
 		show(log, report.map(ChangeDesk.Report::summary)
 				.orElse(result.isOk() ? ending : canResume ? Messages.resume : Messages.failed));
 		details.setTopIndex(details.getLineCount());

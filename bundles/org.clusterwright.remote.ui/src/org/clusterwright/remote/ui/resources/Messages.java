@@ -75,7 +75,6 @@ public final class Messages extends NLS {
 	public static String noBrowser;
 	public static String openReport;
 	public static String skipClients;
-	public static String unserved;
 	public static String skipReadiness;
 	public static String checkReadiness;
 	public static String checkReadinessTip;

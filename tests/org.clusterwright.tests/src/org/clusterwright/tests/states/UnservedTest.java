@@ -1,0 +1,105 @@
+package org.clusterwright.tests.states;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+
+import org.clusterwright.tests.StartsPrograms;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.FieldSource;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** No command ends well, or goes on to another node, once it has left a service worse than it found it. */
+@StartsPrograms
+class UnservedTest {
+	/** These send the service from node1 to node2. */
+	private static final List<String> MOVING = List.of("move service node2", "ban service node1", "standby node1",
+			"reboot node1", "update", "drill --moves-only");
+	private static final List<String> FAULTS = List.of("node2~client~.+~dies", "node2~client~.+~silent",
+			"node2~client~.+~errs", "fronted");
+
+	@TempDir
+	static Path directory;
+	private static PacemakerTools tools;
+	private ModelCluster cluster;
+
+	@BeforeAll
+	static void findTools() {
+		tools = new PacemakerTools(directory);
+	}
+
+	static Stream<Arguments> moves() {
+		return MOVING.stream().flatMap(order -> FAULTS.stream().map(fault -> Arguments.of(order, fault)));
+	}
+
+	private Operator.Ending give(String order, String faults) {
+		cluster = Trial.build("two, served" + (faults.isEmpty() ? "" : ", " + faults), tools);
+		cluster.trace.clear();
+		return new Operator(cluster, new Order(order), directory)
+				.give(new ModelShells(cluster, ModelShells.Interruption.NONE, 0), () -> { });
+	}
+
+	private String said() {
+		return String.join("\n", cluster.trace);
+	}
+
+	@ParameterizedTest
+	@MethodSource("moves")
+	void theServiceGoesBackAndItsOldNodeIsLeftAlone(String order, String fault) {
+		assertEquals(Operator.Ending.FAILED, give(order, fault), this::said);
+		Machine old = cluster.node("node1");
+		assertTrue(old.running.containsKey(ModelClients.SERVER) && old.runsPacemaker, this::said);
+		assertEquals(Trial.build("two", tools).node("node1").boots, old.boots, this::said);
+		assertTrue(said().contains("files is back on node1. It was down"), this::said);
+		assertEquals(fault.equals("fronted"), said().contains("proxy answers on node2"), this::said);
+	}
+
+	@ParameterizedTest
+	@FieldSource("FAULTS")
+	void aNodeIsStoppedWithoutWaitingAndTheServicesAreCheckedAfterward(String fault) {
+		assertEquals(Operator.Ending.FAILED, give("stop node1", fault), this::said);
+		assertFalse(cluster.node("node1").runsPacemaker, this::said);
+		assertTrue(said().contains("fails the client check") && said().contains("start node1"), this::said);
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "node1~restarted~.+~dies", "node1~restarted~.+~silent", "node1~restarted~.+~errs",
+			"fronted, node1~restarted~.+~unfronted" })
+	void aRestartIsCheckedToo(String fault) {
+		assertEquals(Operator.Ending.FAILED, give("restart service", fault), this::said);
+		assertTrue(said().contains("fails the client check on"), this::said);
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "move service node2", "standby node1", "stop node1", "update", "restart service" })
+	void aServerThatIsSlowToListenIsNoFailure(String order) {
+		assertEquals(Operator.Ending.DONE, give(order, "node2~client~.+~slow, node1~restarted~.+~slow"), this::said);
+	}
+
+	@Test
+	void aDrillRefusesAServiceThatIsFaultyAlready() {
+		assertNotEquals(Operator.Ending.DONE, give("drill", ".*~client~.+~flawed"));
+		assertTrue(said().contains("files is faulty already on node1") && !said().contains("web: stop"), this::said);
+	}
+
+	@Test
+	void aChangeOfTheNodesStopsAtTheFirstServiceThatSuffers() {
+		assertEquals(Operator.Ending.FAILED, give("apply nodes", "node2~client~.+~errs"), this::said);
+		assertTrue(said().contains("files is back on node1"), this::said);
+	}
+
+	@Test
+	void anyOtherCommandMayBeTheWayOutOfThatFault() {
+		assertEquals(Operator.Ending.DONE, give("move service node2", "node1~client~.+~errs"), this::said);
+	}
+}
