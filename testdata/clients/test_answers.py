@@ -12,7 +12,7 @@ from unittest import mock
 from client_answers import judged
 from client_certificates import certificate_fault
 from client_main import is_here
-from client_ports import ports_of
+from client_ports import owners, ports_of
 
 
 @contextlib.contextmanager
@@ -154,6 +154,20 @@ class Ports(unittest.TestCase):
 
     def test_a_port_that_has_moved_with_the_service_before_is_its_own(self):
         self.assertEqual([(6379, False)], self.ports(("*", 6379, "redis-server", "redis-server", [])))
+
+    def test_a_port_for_replication_is_no_clients(self):
+        self.assertEqual([(3306, False)], self.ports(
+            ("192.0.2.50", 3306, "haproxy", "haproxy", ["shop"]), ("*", 4567, "mariadbd", "pacemaker", []),
+            ("*", 4444, "socat", "pacemaker", [])))
+        self.assertEqual([(4567, False), (6379, False)], self.ports(
+            ("*", 4567, "ruby", "shop", ["shop"]), ("*", 6379, "redis-server", "redis", ["shop"]),
+            ("*", 16379, "redis-server", "redis", ["shop"])))
+
+    def test_the_port_of_another_resource_is_not_even_doubtful(self):
+        service = {"name": "shop", "units": [], "ids": ["web"], "paths": []}
+        with mock.patch("client_ports.read", lambda path: "OCF_RESOURCE_INSTANCE=db:0\0"):
+            found = owners([service], "*", "2")
+        self.assertEqual([], self.ports(("*", 14567, "mariadbd", "pacemaker", found)))
 
     def test_a_secondary_address_has_not_left(self):
         self.assertTrue(is_here("127.0.10.8"))

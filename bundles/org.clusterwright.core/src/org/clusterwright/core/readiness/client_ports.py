@@ -12,6 +12,10 @@ NODE_PROGRAMS = re.compile(r"sshd.*|systemd|pcsd|rpcbind|libvirtd|virtproxyd|pac
 WEB_SERVERS = re.compile(r"apache2|httpd.*|/usr/sbin/(apach|httpd).*|lighttpd|caddy|cache-main|varnishd")
 PROXIES = re.compile(r"haproxy|nginx.*|traefik|envoy")
 DLM_PORT = 21064
+# Servers talk to their peers on these. A stray connection to the first would even end Galera's state transfer.
+REPLICATION_PORTS = {4444: r"socat|rsync|stunnel.*|nc.*", 4567: r"mariadbd|mysqld|garbd", 4568: r"mariadbd|mysqld",
+                     33061: r"mysqld", 4369: r"epmd", 25672: r"beam.*", 4379: r"ctdbd", 2380: r"etcd"}
+REDIS_BUS_OFFSET = 10000
 
 
 def read(path: str) -> str:
@@ -76,6 +80,9 @@ def owners(services: List[Json], address: str, pid: str) -> List[str]:
     if not found and unit == "pacemaker":
         # An agent that starts its server with su leaves nothing in its environment.
         found = [each for each in services if uses_path(pid, each["paths"])]
+    if not found and instance:
+        # A clone's port goes away in a standby too, and would be taken for that of a service that has left.
+        return ["the resource " + instance[1]]
     return [each["name"] for each in found]
 
 
@@ -85,8 +92,16 @@ def is_ephemeral(port: int) -> bool:
     return max(int(limits[0]), 32768) <= port <= int(limits[1])
 
 
+def is_replication(listener: Json, listeners: List[Json]) -> bool:
+    port, program = listener["port"], listener["program"]
+    if re.fullmatch(r"(redis|valkey)-server", program):
+        return any(each["program"] == program and each["port"] == port - REDIS_BUS_OFFSET for each in listeners)
+    return bool(port in REPLICATION_PORTS and re.fullmatch(REPLICATION_PORTS[port], program))
+
+
 def ports_of(service: Json, listeners: List[Json], elsewhere: List[int]) -> List[Json]:
     """A port "mayStay" if nothing shows whose it is. It counts only if it goes away with the service."""
+    listeners = [each for each in listeners if not is_replication(each, listeners)]
     own = [each for each in listeners if service["name"] in each["owners"]
            or not each["owners"] and each["port"] in service["known"]]
     own = [each for each in own if not is_ephemeral(each["port"])] or own
