@@ -73,7 +73,7 @@ CASES = [
     ("smbd", 445, SMB, "negotiates SMB", [b"\x83\0\0\1\x81"], "refuses an SMB session", False),
     ("smbd", 445, SMB, "negotiates SMB", [WAIT, CLOSE], "not answer as SMB", True),
     ("master", 25, SMTP, "greets with status 220", [b"554 No service\r\n", WAIT, CLOSE], "554 No service", False),
-    ("vsftpd", 21, SMTP, "greets with status 220", [b"421 Not available\r\n", CLOSE], "421 Not available", False),
+    ("vsftpd", 21, SMTP, "greets with status 220", [b"421 Not available", CLOSE], "421 Not available", False),
     ("dovecot", 143, IMAP, "greets as IMAP", [b"* BYE \x1b[2Jgone\r\n"], "* BYE ?[2Jgone", False),
     ("dovecot", 110, POP3, "greets as POP3", [b"-ERR no\r\n"], "-ERR no", False),
     ("sshd", 22, SSH, "greets as SSH", [b"Not allowed at this time\r\n"], "Not allowed", False),

@@ -125,7 +125,8 @@ def ask_http(target: Json, connection: socket.socket, answer: Json) -> Reply:
             answer["status"] = int(line[1])
             return Reply(f"HTTP {answer['status']}")
     except socket.timeout:
-        if target["port"] == 80 or WEB_SERVERS.fullmatch(target["program"]):
+        port, program = target["port"], target["program"]
+        if port == 80 or WEB_SERVERS.fullmatch(program) or port == 443 and PROXIES.fullmatch(program):
             return Reply(CONNECTED.depth, SERVES_NOBODY, "does not answer an HTTP request")
     except OSError:
         # A healthy server may hang up on a host name that it does not know.

@@ -70,11 +70,11 @@ def take_leave(connection: socket.socket, words: bytes) -> None:
 
 def judge_status_line(connection: socket.socket, said: bytes) -> Reply:
     """SMTP and FTP. A mail server takes a client that speaks before the last line for a spammer."""
-    with contextlib.suppress(socket.timeout):
+    with contextlib.suppress(OSError):
         while not re.search(rb"^\d\d\d( .*)?\r?\n", said, re.M) and len(said) < 65536:
             said += receive(connection, 1)
         take_leave(connection, b"QUIT\r\n")
-    errors = re.findall(rb"^[45]\d\d\b.*", said, re.M) if said[:1] in b"45" else re.findall(rb"^[45]21 .*", said, re.M)
+    errors = re.findall(rb"\A[45]\d\d.*|^[45]21 .*", said, re.M)
     if errors:
         # Access lists answer with 421 as well as with 554, so no code shows that nobody is served.
         return error_reply(errors[0], REFUSES_US)
