@@ -31,7 +31,12 @@ put() { file=$1; shift; mkdir -p "${file%/*}"; printf '%s\n' "$@" >> "$file"; }
 script() { file=$1; shift; put "$file" '#!/bin/sh' "$@"; chmod 755 "$file"; }
 listen() {
   socat "TCP4-LISTEN:$1" /dev/null > /dev/null 2>&1 &
-  until ss -ltn | grep -q ":${1%,*} "; do sleep 0.01; done
+  until ss -ltn | grep -q ":${1%%,*} "; do sleep 0.01; done
+}
+hold() { ip address add "192.0.2.$1/24" dev lan; }
+greet() { # the end of the address, port
+  socat "TCP4-LISTEN:$2,bind=192.0.2.$1,fork" 'SYSTEM:echo 220 ready; cat' > /dev/null 2>&1 &
+  until ss -ltn | grep -q "192.0.2.$1:$2 "; do sleep 0.01; done
 }
 # Nobody answers for this file system.
 hang() { exec 9<> /dev/fuse; mount -i -t fuse -o fd=9,rootmode=40000,user_id=0,group_id=0 hung "$1"; }

@@ -29,7 +29,8 @@ def ask(lab: Lab, faults: list[Fault]) -> list[str]:
     is_bare_yes = status["failover"]["answer"] == "yes" and not status["failover"]["gaps"]
     if any(fault.service != "-" for fault in faults) and is_bare_yes:
         wrong.append("a wrong yes")
-    return wrong + ([f"the exit code is {done.exit}"] if done.exit else [])
+    expected = {"yes": 0, "no": 1, "unknown": 2}[status["failover"]["answer"]]
+    return wrong + ([f"the exit code is {done.exit}"] if done.exit != expected else [])
 
 
 def crash(lab: Lab, faults: list[Fault]) -> list[str]:

@@ -48,10 +48,11 @@ class Cluster(PracticeCluster):
         self.is_wordy = False
 
     def status(self, *options: str) -> str:
-        """While a node is slow to answer, the exit code is 2, and the advice is to wait."""
+        """While a node is slow to answer, a part of the state cannot be read, and the advice is to wait."""
         end = time.monotonic() + WAIT_SECONDS
-        while (answer := self.run("status", "--practice", self.file, *options, exits=(0, 1, 2))).exit == 2:
-            expect("could not be read" in answer.errors and time.monotonic() < end, answer.text)
+        words = ("status", "--practice", self.file, *options)
+        while "could not be read" in (answer := self.run(*words, exits=(0, 1, 2))).errors:
+            expect(time.monotonic() < end, answer.text)
             time.sleep(2)
         return answer.output
 

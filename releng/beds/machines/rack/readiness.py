@@ -20,7 +20,7 @@ OPEN_PORTS = "firewall-cmd --reload || nft delete table inet fault"
 
 
 def ask(trial: Trial) -> str:
-    # The other probes of status may be too slow on emulated nodes, which changes its exit code.
+    # A node that is not ready changes the exit code, and so does a probe that is too slow on emulated nodes.
     with suppress(Failure):
         trial.applier.run("status", trial.applier.file, trial.folder, "--json")
     said = (trial.folder / "status.log").read_text().rpartition("$ clusterwright")[2]

@@ -112,7 +112,7 @@ class Walk:
             archive.writestr(f"{folder}/{node}.log", log.removeprefix(self.logs[node]))
             self.logs[node] = log
         live = self.cluster.run("status", f"ssh://{self.present()[0]}", "-F", self.cluster.ssh_config, "--json",
-                                exits=(0, 1))
+                                exits=(0, 1, 2))
         answer = json.loads(live.output)
         found = [{key: each[key] for key in ("severity", "code", "about")} for each in answer["judgements"]]
         archive.writestr(f"{folder}/live.json", json.dumps({"services": answer["services"], "judgements": found}))

@@ -73,7 +73,7 @@ def run(site: InheritedSite, folder: pathlib.Path, arguments: argparse.Namespace
     operator.record(site.run("import", "--protect", "-F", site.ssh_config, "ssh://node1", "-o", operator.design).text)
     operator.complain(*checks.state_in_design(operator.design.read_text()))
     # The leftover bans are errors to status.
-    if arguments.bench and not all(bench.plan_against_status(["-F", site.ssh_config, operator.design], (0, 1))):
+    if arguments.bench and not all(bench.plan_against_status(["-F", site.ssh_config, operator.design], (0, 1, 2))):
         operator.complain("an unchanged plan misses a goal")
     try:
         walk(operator, arguments.count, arguments.seed)

@@ -6,6 +6,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Stream;
 
 import org.clusterwright.apply.nodes.NodeShell;
 import org.clusterwright.apply.nodes.Scripts;
@@ -92,7 +93,8 @@ public final class ClientProbe {
 		return run(node, Found.class, Map.of("work", "find", "elsewhere", elsewhere, "services", services.stream()
 				.map(one -> Map.of("name", one.name(), "addresses", one.addresses(), "ids", one.ids(), "units",
 						one.units().keySet(), "paths", one.paths(), "isOnlyAddresses", one.isOnlyAddresses(),
-						"known", known.getOrDefault(one.name(), List.of())))
+						"known", Stream.of(one.knownPorts(), known.getOrDefault(one.name(), List.of()))
+								.flatMap(List::stream).toList()))
 				.toList())).ports();
 	}
 

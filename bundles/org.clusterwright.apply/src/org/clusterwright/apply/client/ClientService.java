@@ -19,9 +19,12 @@ import org.clusterwright.core.readers.CrmMon;
 import org.clusterwright.model.constraints.CibResource;
 import org.clusterwright.model.constraints.Colocation;
 import org.clusterwright.model.constraints.ResourceGraph;
+import org.clusterwright.model.effective.AgentNeeds;
+import org.clusterwright.model.effective.Firewall;
 
 /**
  * What a client takes for one service: a resource that runs on one node, with those that have to run beside it.
+ * The readiness check finds the same on the node, in ready_clients.py.
  *
  * @param tops the resources at the top of the CIB. The first says where the service is.
  * @param ids  their primitives that were in service when it was found
@@ -159,6 +162,19 @@ public record ClientService(String name, List<CibResource> tops, Set<String> ids
 		Map<String, String> units = units();
 		units.values().removeIf(id -> !hasAny(List.of(id)));
 		return units;
+	}
+
+	/** The TCP ports that its agents are known to have. Nothing else shows whose a server in the kernel is. */
+	List<Integer> knownPorts() {
+		List<Integer> ports = new ArrayList<>();
+		for (CibResource one : primitives()) {
+			List<Integer> own = one.needs().clientPorts().stream()
+					.filter(port -> port.protocol() == Firewall.Protocol.TCP).map(port -> port.range().value().first())
+					.toList();
+			ports.addAll(own.isEmpty()
+					? AgentNeeds.facts(one.agent(), "data-port").stream().map(Integer::valueOf).toList() : own);
+		}
+		return ports;
 	}
 
 	/** The files and directories that its resources name, by which their processes can be told. */

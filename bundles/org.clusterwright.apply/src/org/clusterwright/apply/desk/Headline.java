@@ -57,6 +57,7 @@ public final class Headline {
 
 	private static Line withoutOutage(ClusterStatus status) {
 		List<String> stopped = names(status, Set.of(Concern.STOPPED, Concern.SERVICE_MISSING));
+		List<String> starting = names(status, Set.of(Concern.UNSERVED_YET));
 		if (lacksQuorum(status)) {
 			return new Line(Tone.BAD, "The cluster has no quorum");
 		} else if (!status.knowsServices()) {
@@ -70,6 +71,8 @@ public final class Headline {
 			return new Line(Tone.CAUTION, subject(stopped, "is", "are") + " not running");
 		} else if (!status.notKnownToRun().isEmpty()) {
 			return new Line(Tone.CAUTION, "It is not known whether " + subject(status.notKnownToRun(), "runs", "run"));
+		} else if (!starting.isEmpty()) {
+			return new Line(Tone.CAUTION, subject(starting, "does", "do") + " not answer yet");
 		} else if (status.services().stream().noneMatch(ClusterStatus.Placed::isRunning)) {
 			return new Line(Tone.CAUTION, "No service is running");
 		}

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.clusterwright.core.status.AdvisedAction;
+import org.clusterwright.core.status.ClientJudge;
 import org.clusterwright.core.status.ClusterStatus;
 import org.clusterwright.core.status.FailoverOutlook;
 import org.clusterwright.core.status.FailoverOutlook.Reason;
@@ -39,6 +40,12 @@ final class FailoverPrinter {
 		FailoverOutlook outlook = status.failover();
 		FindingReport.texts(json, "down", status.down());
 		FindingReport.texts(json, "notKnownToRun", status.notKnownToRun());
+		json.name("clients").beginArray();
+		for (ClientJudge.Asked asked : new ClientJudge(status).asked()) {
+			json.beginObject().name("service").value(asked.service()).name("node").value(asked.node()).name("answer")
+					.value(asked.answer().state().id()).name("says").value(asked.answer().words()).endObject();
+		}
+		json.endArray();
 		json.name("failover").beginObject().name("answer").value(outlook.reply().id()).name("reasons").beginArray();
 		for (Reason reason : outlook.reasons()) {
 			json.beginObject().name("answer").value(reason.reply().id()).name("code").value(reason.obstacle().id());

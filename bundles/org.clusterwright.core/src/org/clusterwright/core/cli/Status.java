@@ -7,6 +7,7 @@ import java.util.function.Supplier;
 import org.clusterwright.core.extension.DriftVerdict;
 import org.clusterwright.core.live.Place;
 import org.clusterwright.core.status.ClusterStatus;
+import org.clusterwright.core.status.FailoverOutlook.Reply;
 import org.clusterwright.dsl.ide.ClusterLanguage;
 import org.clusterwright.model.findings.Severity;
 
@@ -37,14 +38,14 @@ final class Status implements Verb {
 	public String details() {
 		return """
 				Queries all nodes of a design over SSH: membership and quorum, services and guests, DRBD, bonds. The answers are compared with each other and with the design. The report says what is wrong: each cause once, with its effects and what to do. Nothing is installed or changed on the nodes.
-				It begins with the services that are down. Then it says whether services would fail over if a node died now: yes, no or unknown.
+				It begins with the services that are down, or that answer no client at their floating address. Then it says whether services would fail over if a node died now: yes, no or unknown.
 				For that, each node is asked whether it could start the resources that it may get. That changes nothing there.
 				It also summarizes what "drift" would find. It needs root or sudo, and reports whatever it may not read as unknown.
 				With ssh://[user@]host[:port] in place of a design, it finds the other nodes from that one, and has no design to compare with.
 				If you name several clusters, each gets one line, the worst first, and drift is not checked.
 				  --watch        keep running and print the status whenever it changes, until Ctrl+C
 				  --json         one JSON object: that answer, nodes, services and judgements, each with its severity, summary, meaning and what to do
-				The exit code is 1 if there is an error, and otherwise 2 if it could not read enough to answer.
+				The exit code is 1 if there is an error or the answer is no, and otherwise 2 if the answer is unknown or something could not be read. That a cluster of one node cannot fail over does not count.
 				""" + NodeLogin.DETAILS;
 	}
 
@@ -92,11 +93,16 @@ final class Status implements Verb {
 
 	private static int exit(ClusterStatus status, DriftVerdict drift, Streams streams) {
 		boolean isBlind = status.isBlind();
-		if (!isBlind && StatusPrinter.judgements(status, drift).stream().anyMatch(judgement -> judgement.severity() == Severity.ERROR)) {
+		if (!isBlind && (status.expectedFailover() == Reply.NO || StatusPrinter.judgements(status, drift).stream()
+				.anyMatch(judgement -> judgement.severity() == Severity.ERROR))) {
 			return FINDINGS;
 		}
 		if (isBlind || status.isPartlyUnread()) {
 			streams.complain((isBlind ? "the" : "part of the") + " cluster's state could not be read");
+			return FAILED;
+		}
+		if (status.expectedFailover() == Reply.UNKNOWN) {
+			streams.complain("it is not known whether the services would fail over");
 			return FAILED;
 		}
 		return OK;

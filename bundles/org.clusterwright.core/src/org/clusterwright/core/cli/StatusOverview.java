@@ -39,6 +39,11 @@ final class StatusOverview {
 			return new Line(operand, StatusBrief.unread(why), Optional.empty());
 		}
 
+		boolean is(Grade state, FailoverOutlook.Reply reply) {
+			return grade == state
+					|| status.filter(known -> !known.isBlind() && known.expectedFailover() == reply).isPresent();
+		}
+
 		String word() {
 			return grade.name().toLowerCase(Locale.ROOT);
 		}
@@ -117,8 +122,12 @@ final class StatusOverview {
 	}
 
 	private int report(List<Line> lines) {
-		if (lines.getFirst().grade == Grade.UNKNOWN) {
-			streams.complain("the state of some clusters could not be read");
+		int exit = lines.stream().anyMatch(line -> line.is(Grade.ERROR, FailoverOutlook.Reply.NO)) ? Verb.FINDINGS
+				: lines.stream().anyMatch(line -> line.is(Grade.UNKNOWN, FailoverOutlook.Reply.UNKNOWN)) ? Verb.FAILED
+				: Verb.OK;
+		if (exit == Verb.FAILED) {
+			streams.complain(lines.getFirst().grade == Grade.UNKNOWN ? "the state of some clusters could not be read"
+					: "it is not known whether the services of some clusters would fail over");
 		}
 		if (arguments.has("--json")) {
 			new FindingReport().printJson(streams, json -> json(lines, json));
@@ -128,11 +137,7 @@ final class StatusOverview {
 					.formatted(line.grade == Grade.ERROR ? "ERROR" : line.word(), line.operand, line.failover().id(),
 							line.text))));
 		}
-		return switch (lines.getFirst().grade) {
-		case ERROR -> Verb.FINDINGS;
-		case UNKNOWN -> Verb.FAILED;
-		default -> Verb.OK;
-		};
+		return exit;
 	}
 
 	private void json(List<Line> lines, JsonWriter json) throws IOException {

@@ -44,6 +44,10 @@ final class StatusReading implements AutoCloseable {
 					}
 				});
 		if (running.hasDesign()) {
+			// A practice cluster has stand-ins for servers, which listen nowhere.
+			if (!arguments.has("--practice")) {
+				watches.expectPorts(PlannedCluster.portsOf(running.design().cluster()));
+			}
 			running.nodes().values().forEach(node -> watches.beginReadiness(node.link()));
 		}
 		return new StatusReading(running, watches, arguments, terminal);

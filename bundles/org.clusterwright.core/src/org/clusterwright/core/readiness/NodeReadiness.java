@@ -18,8 +18,11 @@ import org.clusterwright.core.readiness.Readiness.Gap;
  * @param problem   why it could check nothing; or empty
  * @param resources the primitives that it may get, by their IDs
  * @param machine   how its inventory differs from that of the nodes whose resources it may get
+ * @param clients   how the services answer whose addresses it holds, by the ID of the resource at the top
+ * @param changed   those IDs of the services that have failed a client check there, and whose files have changed since
  */
-public record NodeReadiness(String problem, Map<String, Entry> resources, Readiness reboot, Readiness machine) {
+public record NodeReadiness(String problem, Map<String, Entry> resources, Readiness reboot, Readiness machine,
+		Map<String, ClientAnswer> clients, List<String> changed) {
 	static final String ROW = "readiness\t";
 	static final String LAST_ROW = ROW + "end";
 
@@ -39,7 +42,8 @@ public record NodeReadiness(String problem, Map<String, Entry> resources, Readin
 	}
 
 	public static NodeReadiness notChecked(String why) {
-		return new NodeReadiness(why, Map.of(), Readiness.notChecked(why), Readiness.notChecked(why));
+		return new NodeReadiness(why, Map.of(), Readiness.notChecked(why), Readiness.notChecked(why), Map.of(),
+				List.of());
 	}
 
 	/** Reads the rows of the script's second round. */
@@ -69,13 +73,16 @@ public record NodeReadiness(String problem, Map<String, Entry> resources, Readin
 		}
 		List<Readiness.Remark> machine = rows(output, "machine", 3).stream()
 				.map(row -> Readiness.Remark.read(row[0], row[1], VisibleText.of(mask.hide(row[2])))).toList();
+		Map<String, ClientAnswer> clients = new HashMap<>();
+		rows(output, "clients", 3)
+				.forEach(row -> clients.put(row[0], ClientAnswer.read(row[1], VisibleText.of(mask.hide(row[2])))));
 		return new NodeReadiness("", resources, new Readiness(remarks.getOrDefault("", List.of())),
-				new Readiness(machine));
+				new Readiness(machine), clients, rows(output, "changed", 1).stream().map(row -> row[0]).toList());
 	}
 
-	/** Whether it has told of something that may be over soon: a question without an answer, or a dead unit. */
+	/** Whether it has told of something that may be over soon: a question without an answer, or a dead service. */
 	boolean isUnsettled() {
-		return resources.values().stream().anyMatch(
+		return clients.values().stream().anyMatch(ClientAnswer::isFlawed) || resources.values().stream().anyMatch(
 				entry -> entry.death().isPresent() || !entry.isFenceDevice() && entry.readiness().has(Gap.SILENT));
 	}
 

@@ -61,6 +61,17 @@ public final class ReadinessCheck implements AutoCloseable {
 		request.add("only", ReadinessScript.array(ids));
 	}
 
+	/** @param ports the TCP ports that a design names, by floating address */
+	public void expectPorts(Map<String, List<Integer>> ports) {
+		JsonObject byAddress = new JsonObject();
+		ports.forEach((address, numbers) -> {
+			JsonArray array = new JsonArray();
+			numbers.forEach(array::add);
+			byAddress.add(address, array);
+		});
+		request.add("ports", byAddress);
+	}
+
 	/** Judges a configuration that is not loaded yet. */
 	public void judgePlanned(String cib) {
 		request.addProperty("cib", cib);

@@ -27,9 +27,9 @@ public final class ReadinessScript {
 	private static final List<String> MODULES = List.of("base", "secrets", "trust", "run", "cib", "inquiry", "files",
 			"firewall", "network", "servers", "apache", "databases", "guests", "storage", "unknown", "units", "agents",
 			"certificates", "surroundings", "packages", "kernel", "routes", "machine", "fencing", "boot", "saved",
-			"failure", "verdict", "main");
+			"failure", "clients", "verdict", "main");
 	private static final Set<String> FACTS = Set.of("is", "makes", "uses", "clients", "program", "bring", "unit",
-			"config", "reads");
+			"config", "reads", "data-port");
 	/** EL8 has Python only for its own tools. */
 	private static final String FIND_PYTHON = RootOnly.FUNCTIONS + "python=$(root_program /usr/bin/python3 || "
 			+ "root_program /usr/libexec/platform-python || root_program python3) || ";
@@ -44,8 +44,13 @@ public final class ReadinessScript {
 		StringBuilder text = new StringBuilder();
 		for (String module : MODULES) {
 			resource("ready_" + module + ".py").lines().filter(line -> !line.startsWith("from ready_"))
+					.filter(line -> !line.startsWith("from client_"))
 					.forEach(line -> text.append(line).append('\n'));
 		}
+		// Inside a function, the client's names cannot clash with those above.
+		text.append("def client_functions():\n");
+		ClientScript.LIBRARY.lines().forEach(line -> text.append(line.isEmpty() ? "" : "    " + line).append('\n'));
+		text.append("    return find_ports, judged\nfind_ports, judged = client_functions()\n");
 		JsonObject facts = new JsonObject();
 		AgentNeeds.table(FACTS).forEach((key, values) -> facts.add(key, array(values)));
 		JsonObject patterns = new JsonObject();

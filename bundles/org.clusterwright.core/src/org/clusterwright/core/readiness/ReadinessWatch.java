@@ -26,6 +26,7 @@ public final class ReadinessWatch implements AutoCloseable {
 	private final Map<HostLink, LinkExchange> exchanges = new HashMap<>();
 	private final Set<String> known = new HashSet<>();
 	private Set<String> failures = Set.of();
+	private Map<String, List<Integer>> ports = Map.of();
 	private ReadinessCheck check = newCheck();
 	private ClusterReadiness latest = ClusterReadiness.NONE;
 	private Instant due = Instant.MIN;
@@ -44,9 +45,17 @@ public final class ReadinessWatch implements AutoCloseable {
 		return next;
 	}
 
+	/** See {@link ReadinessCheck#expectPorts}. A check that has begun is not told. */
+	public synchronized void expectPorts(Map<String, List<Integer>> designed) {
+		ports = designed;
+	}
+
 	/** Lets a node begin with the next check while the others are still being found. */
 	public synchronized void begin(HostLink link) {
 		if (!isClosed) {
+			if (exchanges.isEmpty()) {
+				check.expectPorts(ports);
+			}
 			check.begin(exchanges.computeIfAbsent(link, LinkExchange::new));
 		}
 	}

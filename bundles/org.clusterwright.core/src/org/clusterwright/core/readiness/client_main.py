@@ -2,15 +2,16 @@
 import contextlib
 import json
 import os
+import re
 import socket
 import subprocess
 import sys
 import tempfile
 import threading
 import time
-from typing import Callable, Dict, List, Set
+from typing import Callable, Dict, List, Set, Tuple
 from client_answers import judged
-from client_ports import Json, find_ports, listening_ports, read
+from client_ports import Json, find_ports, listening_ports, plain_address, read
 
 WATCH_PREFIX = "clusterwright-clients."
 # A move is given half an hour, and its services a few minutes more.
@@ -18,6 +19,18 @@ WATCH_SECONDS = 2400
 WATCH_PAUSE = 0.2
 # A unit that crashes once may only have been too early for something that it needs.
 RESTARTS_OF_A_DEAD_UNIT = 3
+
+
+def sockets() -> List[Tuple[str, int, str, str]]:
+    """The address, port, program and process ID of each listener. The kernel's own have no process."""
+    found = []
+    for line in subprocess.check_output(["ss", "-lntp"], timeout=20).decode(errors="replace").splitlines()[1:]:
+        address, _, port = line.split()[3].rpartition(":")
+        # systemd keeps a socket that it has handed to a server.
+        holders = sorted(re.findall(r'\("([^"]*)",pid=(\d+)', line), key=lambda one: (one[1] == "1", int(one[1])))
+        program, pid = holders[0] if holders else ("", "")
+        found.append((plain_address(address), int(port), program, pid))
+    return found
 
 
 def key_of(target: Json) -> str:
@@ -132,7 +145,11 @@ def list_ports(request: Json) -> Json:
     return {"ports": sorted(listening_ports())}
 
 
+def find_own_ports(request: Json) -> Json:
+    return find_ports(request, sockets())
+
+
 def answer_request() -> None:
     request = json.loads(sys.argv[1])
-    work = {"list": list_ports, "find": find_ports, "watch": start_watch, "try": try_ports}[request["work"]]
+    work = {"list": list_ports, "find": find_own_ports, "watch": start_watch, "try": try_ports}[request["work"]]
     print("\nclient-check " + json.dumps(work(request)))

@@ -2,7 +2,6 @@
 import ipaddress
 import os
 import re
-import subprocess
 from typing import Any, Dict, List, Set, Tuple
 
 Json = Dict[str, Any]
@@ -33,18 +32,6 @@ def plain_address(text: str) -> str:
         return "*" if text == "*" or ipaddress.ip_address(text).is_unspecified else str(ipaddress.ip_address(text))
     except ValueError:
         return ""
-
-
-def sockets() -> List[Tuple[str, int, str, str]]:
-    """The address, port, program and process ID of each listener. The kernel's own have no process."""
-    found = []
-    for line in subprocess.check_output(["ss", "-lntp"], timeout=20).decode(errors="replace").splitlines()[1:]:
-        address, _, port = line.split()[3].rpartition(":")
-        # systemd keeps a socket that it has handed to a server.
-        holders = sorted(re.findall(r'\("([^"]*)",pid=(\d+)', line), key=lambda one: (one[1] == "1", int(one[1])))
-        program, pid = holders[0] if holders else ("", "")
-        found.append((plain_address(address), int(port), program, pid))
-    return found
 
 
 def listening_ports() -> Set[int]:
@@ -124,10 +111,10 @@ def ports_of(service: Json, listeners: List[Json], elsewhere: List[int]) -> List
     return [ports[key] for key in sorted(ports)]
 
 
-def find_ports(request: Json) -> Json:
+def find_ports(request: Json, sockets: List[Tuple[str, int, str, str]]) -> Json:
     """The request has all services of this node, so that no port is taken for that of another."""
     services = request["services"]
     listeners = [{"address": address, "port": port, "program": program, "unit": unit_of(pid) if pid else "",
                   "owners": owners(services, address, pid) if pid or address != "*" else []}
-                 for address, port, program, pid in sockets() if address]
+                 for address, port, program, pid in sockets if address]
     return {"ports": {each["name"]: ports_of(each, listeners, request["elsewhere"]) for each in services}}

@@ -125,13 +125,15 @@ def ask_certificate(cib: Cib, path: str, *keys: str) -> Answer:
         return Answer(ELSEWHERE, path)
     chain = certificates_in(path)
     try:
-        own, last = decoded_certificate(chain[0]), decoded_certificate(chain[-1])
+        decoded = list(map(decoded_certificate, chain[:MOST_OWN_AUTHORITIES]))
+        own, last = decoded[0], decoded[-1]
     except (ValueError, LookupError):
         return Answer(BAD, f"{path} has no certificate that can be read")
     answer = judged_dates(path, own)
     fits = answer.state != OK or not keys or not all(key_complaint(path, key) for key in keys)
     names = " ".join(name for name in own.names if not re.search(node_pattern(cib), name))
-    facts = {"names": names, "ends": str(own.ends), "root": last.issuer, "self": "yes" * own.is_self_signed}
+    facts = {"names": names, "ends": str(own.ends), "root": last.issuer, "self": "yes" * own.is_self_signed,
+             "issuers": "\n".join(each.issuer for each in decoded)}
     return answer._replace(facts=facts) if fits else Answer(BAD, key_complaint(path, keys[0]))
 
 
@@ -143,12 +145,15 @@ def compare_certificates(subject: List[str], own: Dict[str, str], other: Dict[st
             return lacks(f"the certificate {path} is not for {name}, unlike on {node}")
     if own["self"] and not other["self"]:
         return lacks(f"the certificate {path} is self-signed, unlike on {node}")
-    if own["root"] != other["root"] and not other["self"]:
+    is_longer = own["root"] != other["root"] and other["root"] in own["issuers"].split("\n")
+    if own["root"] != other["root"] and not other["self"] and not is_longer:
         return lacks(f"the chain in {path} ends at the issuer {own['root']}, and at {other['root']} on {node}")
     if int(own["ends"]) < int(other["ends"]) - WARNING_DAYS * DAY:
         is_soon = int(own["ends"]) < time.time() + WARNING_DAYS * DAY
         return Answer(UNKNOWN, f"the certificate {path} expires on {day_of(int(own['ends']))}, and that on {node} only "
                       f"on {day_of(int(other['ends']))}", gap=EXPIRES if is_soon else DIFFERS)
+    if is_longer:
+        return differs(f"the chain in {path} is shorter on {node}, where it ends at the issuer {other['root']}")
     return Answer(OK)
 
 

@@ -120,7 +120,9 @@ class Inquiry:
         self.resource = resource
         self.items: Dict[str, Item] = {}
         self.runs_here = cib.node in resource.started
+        # Whether this node is the model for the others. The client check may take that back.
         self.is_proof = self.runs_here and resource.is_unchanged
+        self.is_unserved = False
         self.waiting = [each for each in cib.before(resource) if cib.node not in each.started or not each.is_unchanged]
         # Whether its server has a test of its configuration, or it is no server.
         self.is_understood = False
@@ -138,6 +140,8 @@ class Inquiry:
         self.scripts: List[str] = []
         # Those on which clients of the cluster reach it.
         self.offered_ports: Set[str] = set()
+        # The addresses and TCP ports that its settings or its agent name. An address is empty if it is not known.
+        self.client_ports: Set[Tuple[str, int]] = set()
         # The directories whose files it offers to clients, each with the account that reads them.
         self.served_folders: List[Tuple[str, str]] = []
         self.pids: Set[str] = set()

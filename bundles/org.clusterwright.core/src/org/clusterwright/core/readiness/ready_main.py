@@ -14,10 +14,11 @@ from typing import Any, Callable, Dict, List, Sequence, Set, Tuple
 from xml.etree import ElementTree
 from ready_agents import need_agent
 from ready_base import BAD, LACKS, OK, PATH, SCRATCH, SILENT, UNASKED, UNKNOWN, Answer, NotChecked, Session, Unasked
-from ready_base import limited, mount_of, protect_node
+from ready_base import DIFFERS, limited, mount_of, once, protect_node
 from ready_boot import BOOT_QUESTIONS, running_corosync
 from ready_certificates import OTHER_FILE, need_certificates
 from ready_cib import Cib, Element
+from ready_clients import ANSWERS, UNCHECKED, Clients, has_changed_since_failure
 from ready_failure import failure_log
 from ready_fencing import need_fence_device
 from ready_inquiry import HINT, LIKELY, NOTE, SURE, Inquiry, Item, answer_to, attempted, key_of, resolved
@@ -47,15 +48,16 @@ LARGEST_REPORT = 64 << 20
 Json = Dict[str, Any]
 
 
+def part(root: Element, tag: str) -> Element:
+    return next(root.iter(tag), Element(tag))
+
+
 def load_cib(request: Json) -> Cib:
     def told(*command: str) -> str:
         code, said = query(command)
         if code and not request.get("cib"):
             raise NotChecked(f"{command[0]}: {said}")
         return "" if code else said.strip()
-
-    def part(root: Element, tag: str) -> Element:
-        return next(root.iter(tag), Element(tag))
 
     if "own" not in request or not Session.cib:
         Session.cib = told("cibadmin", "--query")
@@ -140,10 +142,18 @@ def look(cib: Cib, request: Json) -> Tuple[Json, Json]:
             return take_section(name, cib, [each for each in inquiries.values() if each.is_proof])
         return SAVED_QUESTIONS[name[1:]](cib, list(inquiries.values()))
 
+    @once
+    def cib_now() -> Cib:
+        said = query(["cibadmin", "--query"])[1]
+        root = ElementTree.fromstring(said[said.find("<cib"):] if "</cib>" in said else "<cib/>")
+        return Cib(part(root, "configuration"), part(root, "status"), cib.node)
+
     only = request.get("only")
     inquiries = {each.id: Inquiry(cib, each) for each in cib.resources.values()
                  if cib.may_get(each) and (only is None or each.id in only)}
+    clients = Clients(cib, set(inquiries), request.get("ports", {}))
     answers = side_by_side(work, list(inquiries) + [" " + kind for kind in BOOT_QUESTIONS])
+    served = clients.finish(inquiries, cib_now)
     later = side_by_side(work_after, list(SECTIONS) + [" " + kind for kind in SAVED_QUESTIONS])
     resources = {}
     for name, inquiry in inquiries.items():
@@ -152,7 +162,8 @@ def look(cib: Cib, request: Json) -> Tuple[Json, Json]:
                            "understood": inquiry.is_understood, "log": failure_log(cib, inquiry.resource),
                            "death": inquiry.death}
     boot = {name[1:]: masked(answer) for name, answer in {**answers, **later}.items() if name.startswith(" ")}
-    own = {"node": cib.node, "resources": resources, "boot": boot,
+    own = {"node": cib.node, "resources": resources, "boot": boot, "clients": served,
+           "unserved": any(each.is_unserved for each in inquiries.values()),
            "machine": {name: masked(later[name]) for name in SECTIONS}}
     return own, {**own, "resources": {name: each for name, each in resources.items() if inquiries[name].is_proof}}
 
@@ -212,20 +223,30 @@ def judge_machine(cib: Cib, own: Json, peers: List[Json], told: Set[str]) -> Lis
                 # What many nodes have is said once.
                 same = answer.words.replace(peer["node"], "")
                 if name not in ("plug-ins", "room") or not told & set(ANY_PATH.findall(same)):
-                    rows.setdefault(same, ["machine", answer.gap, name, shown(answer.words)])
+                    # This difference may be just why a service fails there.
+                    gap = DIFFERS if answer.gap == LACKS and peer.get("unserved") else answer.gap
+                    rows.setdefault(same, ["machine", gap, name, shown(answer.words)])
     return list(rows.values())
 
 
 def judge(cib: Cib, own: Json, peers: List[Json], is_planned: bool) -> List[List[str]]:
-    rows = [["node", cib.node]]
+    rows = [["node", cib.node]] + [["clients", top, state, shown(words)]
+                                   for top, (state, words) in own["clients"].items()]
+    paths: Dict[str, Set[str]] = {}
     for name in own["resources"]:
         if name in cib.resources:
-            rows += judge_resource(Inquiry(cib, cib.resources[name]), own, peers, is_planned)
+            inquiry = Inquiry(cib, cib.resources[name])
+            rows += judge_resource(inquiry, own, peers, is_planned)
+            paths.setdefault(inquiry.resource.top, set()).update(
+                path for item in inquiry.items.values() for path in (*item.subject[:1], *item.answer.facts))
             log = own["resources"][name]["log"]
             if own["resources"][name]["death"]:
                 rows.append(["dead", name, own["resources"][name]["death"]])
             if log is not None:
                 rows += [["failed", name]] + [["log", name, *line] for line in log]
+    for top in paths:
+        with contextlib.suppress(NotChecked, OSError):
+            rows += [["changed", top]] if has_changed_since_failure(cib, top, paths) else []
     for peer in peers:
         names = [name for name in peer["resources"] if name in own["resources"]]
         here, there = (port_rivals({name: items_in(report, name) for name in names}) for report in (own, peer))
@@ -346,6 +367,8 @@ def by_hand(words: List[str]) -> int:
             write(f"{row[1] or 'a reboot'}: {'not ready' if row[2] == BAD else 'not checked'}: {row[4]}")
         elif row[0] == "machine":
             write(f"the machine: {'warning' if row[1] == LACKS else 'note'}: {row[3]}")
+        elif row[0] == "clients" and row[2] not in (ANSWERS, UNCHECKED):
+            write(f"{row[1]}: fails the client check: {row[3]}")
         elif row[0] == "dead":
             write(f"{row[1]}: dead: {row[2]}, although the cluster lists it as running")
     return int(any(row[0] == "finding" and row[1] and row[2] == BAD for row in rows))

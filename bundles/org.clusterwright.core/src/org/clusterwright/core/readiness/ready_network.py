@@ -88,6 +88,8 @@ def need_port(inquiry: Inquiry, port: str, host: str = "*", protocol: str = "tcp
     address = plain_address(host)
     if not port.isdigit() or port == "0":
         return
+    if protocol == "tcp" and not is_seen and (address or host == "some"):
+        inquiry.client_ports.add((address, int(port)))
     if address:
         inquiry.ask(GUESS if is_seen else LIKELY, "port", port, protocol, address, share=is_seen)
     if is_loopback(address):

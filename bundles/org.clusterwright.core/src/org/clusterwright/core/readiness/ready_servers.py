@@ -2,18 +2,25 @@
 import contextlib
 import os
 import re
-from typing import Callable, Dict, List, NamedTuple, Sequence, Tuple
-from ready_base import BAD, ELSEWHERE, OK, UNKNOWN, Answer, Unasked, differs, digest, lacks, once, read
+from typing import Callable, Dict, List, NamedTuple, Sequence, Set, Tuple
+from ready_base import BAD, ELSEWHERE, OK, UNKNOWN, Answer, Session, Unasked, differs, digest, lacks, once, read
 from ready_cib import Cib
 from ready_files import is_binary, located, need_account
 from ready_inquiry import GUESS, HINT, LIKELY, SURE, Inquiry, attempted, comparison, is_pending, on_path, option
 from ready_inquiry import question, words_of
 from ready_network import need_endpoint, need_port, own_addresses
 from ready_run import LOADING_VARIABLE, Refused, run
-from ready_secrets import shown
+from ready_secrets import passwords_in, shown
 
 ANY_PATH = re.compile(r"(?<![\w/.$})*-])/[\w.+@-][\w./+@-]*")
 SETTING = re.compile(r"^(?:export +)?\"?([A-Za-z_][\w.-]*)\"?(?:[\s=:]|$)")
+# The conditions of Apache and nginx that ask for a file, each with its path.
+FILE_TESTS = [re.compile(pattern.replace("PATH", r"""["']?!?([^\s)"'>]+)["']?"""), re.IGNORECASE) for pattern in (
+    r"""^RewriteCond\s+PATH\s+"?!?-[dfsx]\b""", r"^<IfFile\s+PATH", r"^<(?:Else)?If\s.*?-[defs]\s+PATH",
+    r"^[^#]*\bif\s*\(\s*!?-[defx]\s+PATH")]
+DOCUMENT_ROOT = re.compile(r"%{DOCUMENT_ROOT}|\$document_root")
+# Before a setting's name, for the fact that has only its passwords.
+PASSWORD = "password "
 # The files of MariaDB also have the options of its clients.
 CLIENT_GROUP = re.compile(r"\[(client(?!-server)|mysql(?!d\b|d_)|mariadb-[a-z]|\w+backup|\w+chk)")
 
@@ -84,9 +91,10 @@ def test_configuration(inquiry: Inquiry, program: str, test: Callable[[], str]) 
     own_files = sorted(path for path, text in inquiry.texts.items() if text and not inquiry.is_on_storage(path))
     facts = {path: settings_digest(inquiry.cib, inquiry.texts[path]) for path in own_files}
     lines = [line.strip() for path in own_files for line in inquiry.texts[path].splitlines()]
+    tested = note_tested_files(inquiry, lines)
     for line in filter(SETTING.match, lines) if inquiry.is_proof else ():
         # A test does not open every file that a start does.
-        for path in filter(is_plain_path, ANY_PATH.findall(line)):
+        for path in filter(is_plain_path, sorted(set(ANY_PATH.findall(line)) - tested)):
             if path.startswith(("/etc/", "/usr/", "/opt/")) and path not in inquiry.texts and os.path.isfile(path):
                 inquiry.ask(HINT, "path", path, share=True)
                 if not re.match("/usr/(?!local)", path) and not inquiry.is_on_storage(path):
@@ -97,6 +105,25 @@ def test_configuration(inquiry: Inquiry, program: str, test: Callable[[], str]) 
     is_news = answer.state == BAD and (any(map(inquiry.has_changed, inquiry.texts)) or bool(
         re.search("No such file|does not exist|annot open|nable to stat", answer.words)))
     inquiry.note(SURE if is_news else LIKELY, "configuration", "its configuration", answer._replace(facts=facts))
+
+
+def note_tested_files(inquiry: Inquiry, lines: List[str]) -> Set[str]:
+    """A server acts on whether these exist, as on a flag for maintenance. So one too many is a fault as well."""
+    roots = [folder.rstrip("/") for folder, _ in inquiry.served_folders] or ["$"]
+    written = [path for line in lines if line[:1] != "#" for test in FILE_TESTS for path in test.findall(line)]
+    paths = (root.join(DOCUMENT_ROOT.split(path)) for path in written for root in roots)
+    found = {path for path in paths if re.fullmatch("/[^$%*?]+", path)}
+    for path in sorted(found):
+        if not is_pending(inquiry.cib, path) and not inquiry.is_on_storage(path):
+            exists = on_path(path, lambda: os.path.exists(path))
+            inquiry.note(HINT, "tested-file", path, Answer(OK, "", {"exists": "yes" * exists}))
+    return found
+
+
+@comparison("tested-file")
+def compare_tested_files(subject: List[str], own: Dict[str, str], other: Dict[str, str], node: str) -> Answer:
+    state = "exists" if own["exists"] else "does not exist"
+    return lacks(f"its configuration tests for {subject[0]}, which {state}, unlike on {node}")
 
 
 @once
@@ -127,6 +154,8 @@ def compare_copies(subject: List[str], own: Dict[str, str], other: Dict[str, str
         return Answer(OK)
     if not own["digests"]:
         return lacks(f"{subject[0]} is empty, unlike on {node}")
+    if re.search("passw|htdigest", os.path.basename(subject[0])):
+        return lacks(f"the passwords in {subject[0]} are not those of {node}")
     return differs(f"{subject[0]} is not as on {node}")
 
 
@@ -139,7 +168,21 @@ def settings_by_name(cib: Cib, lines: List[str]) -> Dict[str, str]:
             is_for_clients = bool(CLIENT_GROUP.match(line))
         for name in [] if is_for_clients else SETTING.findall(line):
             settings[name] = settings.get(name, "") + line + "\n"
-    return {" " + shown(name): settings_digest(cib, text) for name, text in settings.items()}
+    facts = {" " + shown(name): settings_digest(cib, text) for name, text in settings.items()}
+    return {**facts, **passwords_by_name(cib, settings)}
+
+
+def passwords_by_name(cib: Cib, settings: Dict[str, str]) -> Dict[str, str]:
+    """The digest of the passwords in each setting's lines. A line that names a node may have that node's own."""
+    facts = {}
+    secrets = Session.secrets.copy()
+    for name, text in settings.items():
+        # The search takes long, and few settings have anything that was learned as a secret.
+        lines = [line for line in text.splitlines() if any(secret in line for secret in secrets)]
+        found = [each for line in lines if not re.search(node_pattern(cib), line) for each in passwords_in(line)]
+        if found:
+            facts[PASSWORD + shown(name)] = digest(" ".join(sorted(found)))
+    return facts
 
 
 def complaint(result: Tuple[int, str], wanted: str = ".", unwanted: str = "^$") -> str:

@@ -9,7 +9,7 @@ from ready_files import located, need_account
 from ready_inquiry import GUESS, HINT, LIKELY, NOTE, SURE, Inquiry, Item, is_pending, question, resolved, words_of
 from ready_run import approved, query, run
 from ready_secrets import learn_secrets
-from ready_servers import ANY_PATH, SERVERS, Launch, settings_digest
+from ready_servers import ANY_PATH, SERVERS, Launch, passwords_by_name, settings_digest
 from ready_unknown import CREATES, need_as_running, need_contents, need_mentioned, need_own_folder
 
 LIMITS = ("LimitNOFILESoft", "LimitNPROC", "LimitAS", "LimitFSIZE", "LimitMEMLOCK", "TasksMax", "MemoryMax",
@@ -200,6 +200,7 @@ def need_service(inquiry: Inquiry, name: str, unit: Unit, depth: int) -> None:
     if not depth:
         inquiry.texts[" environment"] = "\n".join(f"{key}={value}" for key, value in variables.items())
         facts = {" " + key: settings_digest(inquiry.cib, value) for key, value in variables.items() if value}
+        facts.update(passwords_by_name(inquiry.cib, {key: f"{key}={value}" for key, value in variables.items()}))
         ports = [key for key, value in variables.items() if value.rpartition(":")[2] in inquiry.offered_ports]
         inquiry.note(HINT, "contents", name + "'s environment", Answer(OK, "", {**facts, "ports": " ".join(ports)}))
 

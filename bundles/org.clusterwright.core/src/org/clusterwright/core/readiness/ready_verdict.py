@@ -5,7 +5,7 @@ from ready_base import BAD, ELSEWHERE, EXPIRES, OK, UNKNOWN, Answer, differs, la
 from ready_certificates import is_damaged_here
 from ready_inquiry import COMPARISONS, GUESS, HINT, LIKELY, NOTE, SURE, Inquiry, Item, attempted
 from ready_network import overlap
-from ready_servers import ANY_PATH
+from ready_servers import ANY_PATH, PASSWORD
 
 # A service works without these settings and variables.
 ONLY_TUNING = re.compile(r"(?i)log[_-]?level|slow[_-]?(query[_-])?log|verbos|debug|unbuffered|bytecode|keepalive|"
@@ -94,6 +94,9 @@ def compared(item: Item, there: Item, node: str) -> Answer:
     for name in other.get("ports", "").split() if item.kind == "contents" else ():
         if " " + name in names:
             return lacks(f"{item.subject[0]} has another {name}, so it would not offer the port that it does on {node}")
+    passwords = some_of([name[1:] for name in names if PASSWORD + name[1:] in keys and name in own])
+    if item.kind == "contents" and passwords:
+        return lacks(f"{item.subject[0]} has another password than on {node}, in {passwords}")
     if item.kind == "contents" and keys:
         return differs(f"{item.subject[0]} is not as on {node}" + (", in" + ",".join(names[:5]) if names else ""))
     if item.kind == "data" and other["storage"] and not own["storage"]:
@@ -108,6 +111,8 @@ def compared(item: Item, there: Item, node: str) -> Answer:
     if item.kind == "configuration" and files:
         if lacking and "ports" in own:
             return lacks(f"its settings have no {some_of(lacking)}, unlike on {node}: see {', '.join(files[:3])}")
+        if passwords:
+            return lacks(f"its settings have another password than on {node}, in {passwords}: see {some_of(files)}")
         where = ", ".join(files[:3]) + (f" ({','.join(names[:5])[1:]})" if names else "")
         return differs(f"its own test passes, but its settings are not as on {node}: {where}")
     return item.answer

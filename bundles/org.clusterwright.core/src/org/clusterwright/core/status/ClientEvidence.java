@@ -18,8 +18,31 @@ record ClientEvidence(ClusterStatus status, List<String> members) {
 	private static final DateTimeFormatter DAY = DateTimeFormatter.ofPattern("yyyy-MM-dd")
 			.withZone(ZoneId.systemDefault());
 
+	/** A failure on a standby is an obstacle. After a change there it is a limit, until a client gets an answer. */
+	void add(CrmMon report, FailoverReasons reasons) {
+		for (CrmMon.Resource top : report.resources()) {
+			for (String node : standbys(top)) {
+				Optional<String> day = dayOfFailure(status, node, top.id());
+				if (day.isPresent()) {
+					reasons.ifDead(new ClientJudge(status).hosts(top).getFirst(), FailoverObstacle.FAILED_ON_STANDBY,
+							"node", node, "resource", top.id(), "services", name(top), "day", day.get());
+				} else if (record(node, top.id()).filter(ServedRecord::hasFailed).isPresent()) {
+					reasons.limit("Not tried on " + node + " since it has failed there: " + name(top) + ".");
+				}
+			}
+		}
+		sentence(report).ifPresent(reasons::note);
+	}
+
+	/** Empty unless a service's last client check on a node has failed, and nothing has changed there since. */
+	static Optional<String> dayOfFailure(ClusterStatus status, String node, String top) {
+		return new ClientEvidence(status, List.of()).record(node, top)
+				.filter(one -> one.hasFailed() && one.isCurrent())
+				.filter(one -> !status.readiness().on(node).changed().contains(top)).map(one -> DAY.format(one.time()));
+	}
+
 	/** Empty if no service has a floating address, and no client has tried any other. */
-	Optional<String> sentence(CrmMon report) {
+	private Optional<String> sentence(CrmMon report) {
 		// Services of which the same is true share a clause, and the worst news comes first.
 		Map<String, List<String>> failed = new LinkedHashMap<>();
 		Map<String, List<String>> others = new LinkedHashMap<>();
@@ -75,9 +98,7 @@ record ClientEvidence(ClusterStatus status, List<String> members) {
 
 	/** None unless it runs on just one node. */
 	private List<String> standbys(CrmMon.Resource top) {
-		List<String> hosts = top.instances().stream()
-				.filter(one -> one.isActive() && (one.isPromoted() || !top.isPromotable()))
-				.flatMap(one -> one.nodes().stream()).map(status.design()::called).distinct().toList();
+		List<String> hosts = new ClientJudge(status).hosts(top);
 		return hosts.size() != 1 ? List.of() : members.stream().filter(node -> !hosts.contains(node)
 				&& planned(top).filter(service -> !service.nodes().isEmpty() && !service.nodes().contains(node))
 						.isEmpty()).toList();

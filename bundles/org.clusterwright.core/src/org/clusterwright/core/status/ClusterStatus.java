@@ -119,8 +119,10 @@ public final class ClusterStatus {
 		}
 		monitor().ifPresent(m -> m.nodes().forEach(uname -> unames.putIfAbsent(design.called(uname), uname)));
 		this.services = new Placement(this).all();
-		this.deadServices = new ReadinessJudge(this).deadUnits().stream().filter(dead -> !dead.isCloned()).map(ReadinessJudge.DeadUnit::top).toList();
+		this.deadServices = Stream.concat(new ClientJudge(this).unserved().stream(), new ReadinessJudge(this).deadUnits().stream()
+				.filter(dead -> !dead.isCloned()).map(ReadinessJudge.DeadUnit::top)).toList();
 		Judgements found = new Judgements(new ActionAdvice(this)::of);
+		new ClientJudge(this).judge(found);
 		new NodeJudge(this, found).judge();
 		new ReplicaJudge(this, found).judge();
 		new BondJudge(this, found).judge();
@@ -221,7 +223,7 @@ public final class ClusterStatus {
 		return monitor().map(known -> known.state).orElseGet(() -> new Placement(this).ofRgmanager());
 	}
 
-	/** What is meant to run, and runs or is promoted nowhere, or whose unit is dead. A part without quorum cannot know that. */
+	/** What is meant to run, and runs or is promoted nowhere, or whose unit is dead, or that answers no client. A part without quorum cannot know that. */
 	public List<String> down() {
 		return Stream.concat(state().down().stream(), deadServices.stream()).distinct().toList();
 	}
@@ -274,6 +276,12 @@ public final class ClusterStatus {
 	/** Whether services would come back if a node died now. */
 	public FailoverOutlook failover() {
 		return failover;
+	}
+
+	/** As {@link #failover} answers, except that a cluster which is built of one node is not expected to fail over. */
+	public FailoverOutlook.Reply expectedFailover() {
+		return failover.reasons().stream().filter(reason -> nodes.size() > 1 || reason.obstacle() != FailoverObstacle.LAST_NODE)
+				.map(FailoverOutlook.Reason::reply).findFirst().orElse(FailoverOutlook.Reply.YES);
 	}
 
 	/** Whether each node could start each resource, as of the last check. */

@@ -162,6 +162,7 @@ public final class ClusterWatch implements Closeable {
 			}
 		}
 		List<NodeState> states = planned.nodes().stream().map(n -> Optional.ofNullable(named.get(n.name())).map(NodeWatch::state).orElseGet(() -> NodeState.off(n.name()))).toList();
+		readiness.expectPorts(cluster.place() == Place.PRACTICE ? Map.of() : planned.ports());
 		readiness.noteFailures(FailoverFacts.failures(states));
 		readiness.refresh(NodeWatch.answering(named.values()));
 		return ClusterStatus.of(planned, states, clock.instant(), cluster.place() == Place.PRACTICE, true, readiness.latest());

@@ -10,6 +10,16 @@ import org.clusterwright.model.text.AdvisedCommand;
 
 /** What can be said of a running cluster: in a few words, what it means, and what to do. {@code {name}} stands for a word. */
 public enum Concern {
+	// --- clients ---
+	UNSERVED(Severity.ERROR, "{service} does not answer clients on {node}, although the cluster lists it as running",
+			"Found there: {words}.",
+			"Read its log on {node}, and check what it depends on. If it has worked on another node, move it back."),
+	UNSERVED_YET(Severity.WARNING, "{service} does not answer clients on {node} yet",
+			"Found there: {words}.",
+			"It has started within the last five minutes, and may still be on its way. Ask again, or read its log."),
+	PORT_UNSERVED(Severity.WARNING, "{service} answers on only some of its ports on {node}",
+			"Found there: {words}.", "Read its log on {node}, and check what that port depends on."),
+
 	// --- nodes ---
 	PARTITION(Severity.ERROR, "{node} and {other} cannot see each other",
 			"Both are running, but the cluster network between them is down, unless one has only just started. A side that has quorum will try to fence the other.",
@@ -353,6 +363,7 @@ public enum Concern {
 			case CROSSED -> "other switch";
 			case TWICE, ACTIVE_TWICE -> "runs twice";
 			case FAILED, RESOURCE_FAILED, UNIT_DEAD -> "failed";
+			case UNSERVED, UNSERVED_YET -> "no answer";
 			case RESOURCE_STOPPED -> "stopped";
 			case WRONG_NODE -> "wrong node";
 			case BY_HAND -> "by hand";
@@ -371,7 +382,7 @@ public enum Concern {
 	boolean quotesNode() {
 		return switch (this) {
 			case CANNOT_START, DEVICE_UNUSABLE, BOOT_UNSAFE, UNIT_DEAD, START_UNCHECKED, START_LACKS, MACHINE_LACKS,
-					CERTIFICATE_EXPIRES -> true;
+					CERTIFICATE_EXPIRES, UNSERVED, UNSERVED_YET, PORT_UNSERVED -> true;
 			default -> false;
 		};
 	}

@@ -54,6 +54,7 @@ final class FailoverJudge {
 					.forEach(j -> reasons.always(FailoverObstacle.NO_PRIMARY, "resource", j.name()));
 		}
 		unanswered();
+		new ClientJudge(status).addReasons(reasons);
 		return reasons.outlook(members, new ActionAdvice(status));
 	}
 
@@ -201,8 +202,8 @@ final class FailoverJudge {
 			FailoverEvidence evidence = new FailoverEvidence(status, members);
 			evidence.addStarts(reasons);
 			status.monitor().map(evidence::fencing).ifPresent(reasons::note);
-			status.monitor().map(MonitorReport::source).flatMap(new ClientEvidence(status, members)::sentence)
-					.ifPresent(reasons::note);
+			status.monitor().map(MonitorReport::source)
+					.ifPresent(report -> new ClientEvidence(status, members).add(report, reasons));
 		}
 		judgements.stream().filter(j -> j.concern() == Concern.FENCE_LOOP).forEach(j -> reasons
 				.note("Do not count on " + j.name() + ": it may be fenced again soon."));

@@ -116,7 +116,12 @@ public enum FailoverObstacle {
 			"Only a fence test shows whether it works."),
 	START_SILENT(Reply.UNKNOWN, "If {dead} dies, {services} may stay down: {node} has not told whether it could start "
 			+ "them{why}.", "Look at that on {node}."),
-	NOT_ASKED_YET(Reply.UNKNOWN, "The readiness check of {node} has not ended yet.", "Wait a few seconds.");
+	NOT_ASKED_YET(Reply.UNKNOWN, "The readiness check of {node} has not ended yet.", "Wait a few seconds."),
+	UNSERVED(Reply.NO, "{resource} is down already: it does not answer clients.", "See the problem about it."),
+	UNSERVED_YET(Reply.UNKNOWN, "{resource} has only just started, and does not answer clients yet.",
+			"Wait a few minutes."),
+	FAILED_ON_STANDBY(Reply.NO, "If {dead} dies, {services} would stay down: it did not answer on {node} on {day}.",
+			"Repair that on {node}. Then move the service there, or run a drill, to see that it answers.");
 
 	private final Reply reply;
 	private final String says;

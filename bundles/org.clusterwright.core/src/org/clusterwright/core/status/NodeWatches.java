@@ -42,6 +42,11 @@ public final class NodeWatches implements Closeable {
 		return named.stream().map(NodeWatch::state).toList();
 	}
 
+	/** @param ports see {@link PlannedCluster#ports} */
+	public void expectPorts(Map<String, List<Integer>> ports) {
+		readiness.expectPorts(ports);
+	}
+
 	/** Lets a node begin with its part of {@link #readiness} already. */
 	public void beginReadiness(HostLink link) {
 		readiness.begin(link);

@@ -37,12 +37,13 @@ import org.clusterwright.model.values.Mac;
  * @param manager the program that should run the services
  * @param token how long the other nodes may take to notice that one is dead: token and consensus
  * @param pins the IDs of the location rules that read only node attributes which the design sets
+ * @param ports the single TCP ports that services name, by their floating addresses
  */
 public record PlannedCluster(String name, String stack, String manager, long version, Duration token, List<Node> nodes, List<Replica> replicas, List<Service> services,
-		Set<String> pins, List<ServiceAlias> aliases, boolean managesStorage) {
+		Set<String> pins, List<ServiceAlias> aliases, boolean managesStorage, Map<String, List<Integer>> ports) {
 	public PlannedCluster(String name, String stack, String manager, long version, Duration token, List<Node> nodes,
 			List<Replica> replicas, List<Service> services) {
-		this(name, stack, manager, version, token, nodes, replicas, services, Set.of(), List.of(), true);
+		this(name, stack, manager, version, token, nodes, replicas, services, Set.of(), List.of(), true, Map.of());
 	}
 
 	public record Node(String name, String hostName, long id, List<Bond> bonds, List<Network> networks, Set<String> mounts) {
@@ -121,7 +122,18 @@ public record PlannedCluster(String name, String stack, String manager, long ver
 				cluster.nodes().stream().map(n -> node(cluster, n)).toList(), cluster.replication().resources().stream().map(r -> replica(cluster, r)).toList(), ordered,
 				Stacks.resources(cluster).map(graph -> CibOwnership.of(cluster.design(), graph.cib())
 						.rulesOnDesignedAttributes(graph.cib())).orElse(Set.of()), ServiceAlias.all(cluster),
-				cluster.manages(ManagedPart.STORAGE));
+				cluster.manages(ManagedPart.STORAGE), portsOf(cluster));
+	}
+
+	/** Only {@link #ports}, which takes far less time. A range is mostly opened on demand, as for FTP. */
+	public static Map<String, List<Integer>> portsOf(EffectiveCluster cluster) {
+		Map<String, List<Integer>> ports = new HashMap<>();
+		for (EffectiveService service : cluster.services().all()) {
+			List<Integer> named = service.setup("tcp-ports").stream().map(Effective::value)
+					.filter(port -> port.matches("[1-9]\\d{0,4}")).map(Integer::valueOf).toList();
+			service.addresses().forEach(address -> ports.put(address.value(), named));
+		}
+		return ports;
 	}
 
 	private static Duration token(EffectiveCluster cluster) {

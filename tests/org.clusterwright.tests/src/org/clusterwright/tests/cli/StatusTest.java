@@ -5,10 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.clusterwright.tests.Designs;
@@ -37,6 +39,38 @@ class StatusTest {
 
 	private boolean isRunning(String session) {
 		return Tool.run(directory, "pgrep", "-s", session).exit() == 0;
+	}
+
+	private void edit(ReplayedNode node, String name, String file, UnaryOperator<String> change) throws IOException {
+		Path moment = directory.resolve("edited");
+		Path folder = Files.createDirectories(moment.resolve(name));
+		try (Stream<Path> usual = Files.list(Designs.root().resolve("testdata/status/1-usual/" + name))) {
+			for (Path each : usual.toList()) {
+				String text = Files.readString(each);
+				Files.writeString(folder.resolve(each.getFileName()), each.endsWith(file) ? change.apply(text) : text);
+			}
+		}
+		node.says(moment.toString());
+	}
+
+	@Test
+	void noAndUnknownHaveTheirExitCodesWithoutAnyError() throws Exception {
+		try (ReplayedNode one = ReplayedNode.start(directory, "an-node01");
+				ReplayedNode two = ReplayedNode.start(directory, "an-node02")) {
+			Map<String, ReplayedNode> both = Map.of("an-node01", one, "an-node02", two);
+			for (int exit : List.of(1, 2)) {
+				UnaryOperator<String> change = text -> exit == 1
+						? text.replace("flags_str=\"\"", "flags_str=\"frozen\"")
+						: text.replaceAll("(?m)^.*<group name=\"vm:.*$", "");
+				edit(one, "an-node01", "clustat", change);
+				edit(two, "an-node02", "clustat", change);
+				CommandLine run = status(both);
+				assertTrue(run.out().contains(exit == 1 ? "? No." : "? Unknown.") && !run.out().contains("ERROR"),
+						run.out());
+				assertEquals(exit, run.exit(), run.out());
+				assertEquals(exit, status(both, directory + "/./d.cluster").exit());
+			}
+		}
 	}
 
 	@Test

@@ -41,6 +41,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** What status makes of the recorded answers of real nodes. */
 class ReadinessStatusTest {
 	private static final String FAULTY = recorded("faulty-shop2.txt");
+	private static final String FAILED = "served web 1768046400 fails same\n";
 	private static final PlannedCluster SHOP = PlannedCluster.of(Designs.effective(recorded("shop.cluster")));
 
 	private static String recorded(String name) {
@@ -86,13 +87,77 @@ class ReadinessStatusTest {
 	@CsvSource(delimiter = '|', textBlock = """
 			1768046400 answers same    | web last answered on shop2 on 2026-01-1\\d[.;]
 			1768046400 answers changed | web last answered on shop2 on 2026-01-1\\d, and the configuration has changed
-			1768046400 fails same      | Clients: web did not answer on shop2 on 2026-01-1\\d;
+			1768046400 fails changed   | Not tried on shop2 since it has failed there: web.
 			1768046400 unchecked same  | web ran, unchecked by any client, on shop2 on 2026-01-1\\d[.;]
 			17680                      | Clients: [^;]* never tried on shop2. To try that now, run a drill
 			""")
 	void theLastClientOfTheStandbyIsTold(String record, String words) {
 		String notes = notes(status(recorded("healthy-shop2.txt"), "served web " + record + "\n"));
 		assertTrue(Pattern.compile(words).matcher(notes).find(), notes);
+	}
+
+	@Test
+	void aFailureOnAStandbyIsANoUntilThatNodeHasChanged() {
+		ClusterStatus status = status(recorded("healthy-shop2.txt"), FAILED);
+		assertEquals(Map.of("shop1", FailoverOutlook.Reply.NO, "shop2", FailoverOutlook.Reply.YES),
+				status.failover().nodes());
+		assertEquals(FailoverOutlook.Reply.NO, status.expectedFailover());
+		assertTrue(status.causes().getFirst().says().contains("web would stay down: it did not answer on shop2"));
+		assertTrue(notes(status(with("changed|web"), FAILED)).contains("web did not answer on shop2"));
+	}
+
+	private static ClusterStatus asked(String state, String served) {
+		List<NodeState> nodes = List.of(node("shop1", UnaryOperator.identity(), served), node("shop2"));
+		Instant now = nodes.getFirst().begun().orElseThrow();
+		String row = "readiness\tclients\tweb\t" + state + "\tits own words\n";
+		return ClusterStatus.of(SHOP, nodes, now, false, false, new ClusterReadiness(now,
+				Map.of("shop1", NodeReadiness.read(row + recorded("healthy-shop1.txt"), new NodeMask()), "shop2",
+						NodeReadiness.read(recorded("healthy-shop2.txt"), new NodeMask()))));
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', textBlock = """
+			answers   | false | YES     |               | Would fail over, but not after a power loss
+			answers   | true  | YES     |               | Would fail over, but not after a power loss
+			unchecked | false | YES     |               | Would fail over, but not after a power loss
+			unchecked | true  | NO      | unserved      | web is down
+			partly    | false | YES     | port-unserved | Services run, but a port does not answer
+			partly    | true  | NO      | unserved      | web is down
+			starting  | false | UNKNOWN | unserved-yet  | web does not answer yet
+			starting  | true  | NO      | unserved      | web is down
+			unserved  | false | NO      | unserved      | web is down
+			""")
+	void theAnswerToAClientComesFirst(String state, boolean hasFailed, FailoverOutlook.Reply reply, String code,
+			String headline) {
+		ClusterStatus status = asked(state, hasFailed ? FAILED : "");
+		assertEquals(reply, status.failover().reply());
+		assertEquals(Stream.ofNullable(code).toList(), status.causes().stream()
+				.filter(cause -> cause.severity() != Severity.INFO).map(StatusCause::code).toList());
+		assertEquals(headline, new Headline().of(status, status.time()).text());
+		assertEquals(reply == FailoverOutlook.Reply.NO, status.worst().orElse(Severity.INFO) == Severity.ERROR);
+		assertEquals(reply == FailoverOutlook.Reply.NO ? "Down: web." : "", status.outage().orElse(""));
+	}
+
+	@Test
+	void onlyAClusterOfOneNodeIsNotExpectedToFailOver() {
+		PlannedCluster single = new PlannedCluster(SHOP.name(), SHOP.stack(), SHOP.manager(), SHOP.version(),
+				SHOP.token(), SHOP.nodes().subList(0, 1), List.of(), SHOP.services());
+		Map<Probe, Answer> said = new EnumMap<>(Probe.class);
+		Stream.of(Probe.values()).forEach(probe -> said.put(probe, new Answer(0, "")));
+		said.put(Probe.MEMBERS, new Answer(0,
+				recorded("members-shop1.txt").replaceAll("(?m)^.*shop2.*\\n", "").replaceAll("(?m) 2$", " 1")));
+		said.put(Probe.SERVICES, new Answer(0, recorded("services-shop1.txt")));
+		NodeState node = Recorded.node("shop1", said);
+		ClusterStatus alone = new ClusterStatus(single, List.of(node), node.begun().orElseThrow(), false);
+		assertEquals(List.of(FailoverObstacle.LAST_NODE),
+				alone.failover().reasons().stream().map(FailoverOutlook.Reason::obstacle).toList());
+		assertEquals(FailoverOutlook.Reply.YES, alone.expectedFailover());
+		assertEquals(FailoverOutlook.Reply.NO, Recorded.status("3-moved", "an-node02").expectedFailover());
+	}
+
+	@Test
+	void theAnswerOfANodeThatTheServiceHasLeftDoesNotCount() {
+		assertEquals(List.of(), status(with("clients|web|unserved|its own words")).down());
 	}
 
 	@Test
@@ -115,7 +180,7 @@ class ReadinessStatusTest {
 	}
 
 	@Test
-	void aNodeThatIsNotReadyChangesTheAnswerButNotTheExitCode() {
+	void aNodeThatIsNotReadyChangesTheAnswerButIsNoError() {
 		ClusterStatus status = status(FAULTY);
 		assertEquals(Map.of("shop1", FailoverOutlook.Reply.NO, "shop2", FailoverOutlook.Reply.YES),
 				status.failover().nodes());

@@ -1,0 +1,37 @@
+package org.clusterwright.core.readiness;
+
+import java.util.Locale;
+import java.util.stream.Stream;
+
+/**
+ * What a node has found by asking a service at the floating addresses that it holds.
+ *
+ * @param words the ports that answer, what is wrong, or why nothing was checked; without a period
+ */
+public record ClientAnswer(State state, String words) {
+	public enum State {
+		ANSWERS,
+		/** Some of its ports answer, and others do not. */
+		PARTLY,
+		/** None does, but it has started only a few minutes ago. */
+		STARTING,
+		/** None does. */
+		UNSERVED,
+		/** No TCP port is known to be its own. */
+		UNCHECKED;
+
+		public String id() {
+			return name().toLowerCase(Locale.ROOT);
+		}
+	}
+
+	static ClientAnswer read(String code, String words) {
+		return new ClientAnswer(
+				Stream.of(State.values()).filter(one -> one.id().equals(code)).findFirst().orElse(State.UNCHECKED),
+				words);
+	}
+
+	boolean isFlawed() {
+		return state != State.ANSWERS && state != State.UNCHECKED;
+	}
+}
