@@ -43,7 +43,8 @@ final class Application implements Progress {
 			  --break-lock ID  first remove the lock that a crashed apply has left
 			  --json         print the plan and the outcome as one JSON object; the log goes to standard error
 			""" + Session.CLIENT_HELP + Session.PLANNING_HELP
-			+ "Exit codes: 0 done, or nothing to do; 1 refused or failed; 2 usage or I/O error.\n" + Session.SUDO_HELP;
+			+ "Exit codes: 0 done, or nothing to do; 3 applied, but a restart is pending; 1 refused or failed;\n"
+			+ "2 usage or I/O error.\n" + Session.SUDO_HELP;
 
 	private final Session session;
 	private final Invocation call;
@@ -76,7 +77,7 @@ final class Application implements Progress {
 		}
 		if (plan.steps().isEmpty() && ClusterChanges.isRecorded(proposal)) {
 			session.changes().updatePractice(proposal.design());
-			return ChangeCommands.OK;
+			return proposal.pendingRestarts().isEmpty() ? ChangeCommands.OK : ChangeCommands.CHANGES;
 		}
 		if (!plan.steps().isEmpty()) {
 			ClientOptions clients = Session.clientOptions(call);
@@ -154,9 +155,12 @@ final class Application implements Progress {
 		}
 		String done = outcome.warnings().isEmpty() ? "Done. The cluster is as designed"
 				: "The design is applied, but see the warnings";
+		if (outcome.isRestartPending()) {
+			done = "The design is applied, but a restart is pending";
+		}
 		session.say((steps == 0 ? "The design is recorded" : done + "; this is recorded")
 				+ " as entry " + entry.number() + " of the history.");
-		return ChangeCommands.OK;
+		return outcome.isRestartPending() ? ChangeCommands.CHANGES : ChangeCommands.OK;
 	}
 
 	@Override

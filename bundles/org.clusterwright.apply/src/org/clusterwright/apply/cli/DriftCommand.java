@@ -62,7 +62,7 @@ final class DriftCommand implements Command {
 				                 settings that you have also edited in the design. It shows the edit and asks first.
 				  --yes          do not ask
 				  --json         print the result as one JSON object
-				Exit codes: 0 no drift, or all adopted; 3 drift or a problem, or something was not adopted;
+				Exit codes: 0 no drift, or all adopted; 3 drift, a pending restart, a problem, or something not adopted;
 				1 refused, or nothing found but not everything checked; 2 usage or I/O error.
 				""" + Session.SUDO_HELP;
 	}
@@ -103,7 +103,7 @@ final class DriftCommand implements Command {
 			session.say("");
 		}
 		drift.unchecked().forEach(sentence -> session.say("Not checked: " + sentence));
-		if (drift.hasDrift()) {
+		if (drift.items().stream().anyMatch(item -> item.isDrift() && !item.isPendingRestart())) {
 			session.say("Lines with - are the cluster's, and lines with + the design's. " + PUT_BACK);
 		}
 		if (drift.items().stream().anyMatch(Item::isAdoptable)) {

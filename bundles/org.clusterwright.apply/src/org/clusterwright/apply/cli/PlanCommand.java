@@ -42,8 +42,8 @@ final class PlanCommand implements Command {
 				  -o PLAN        save the plan, for "apply PLAN"; it holds no passwords
 				  --json         print the plan as one JSON object
 				""" + Session.UPGRADE_HELP + Session.PLANNING_HELP
-				+ "Exit codes: 0 nothing to do; 3 there are changes; 1 refused, or a service is not running;\n"
-				+ "2 usage or I/O error.\n"
+				+ "Exit codes: 0 nothing to do; 3 there are changes, or a restart is pending; 1 refused, or a service\n"
+				+ "is not running; 2 usage or I/O error.\n"
 				+ Session.SUDO_HELP;
 	}
 
@@ -83,6 +83,7 @@ final class PlanCommand implements Command {
 			FileReplacement.putPrivate(output.get(),
 					SavedPlan.of(proposal, session.place(), session.file()).json().getBytes(StandardCharsets.UTF_8));
 		}
-		return proposal.plan().steps().isEmpty() ? ChangeCommands.OK : ChangeCommands.CHANGES;
+		return proposal.plan().steps().isEmpty() && proposal.pendingRestarts().isEmpty() ? ChangeCommands.OK
+				: ChangeCommands.CHANGES;
 	}
 }

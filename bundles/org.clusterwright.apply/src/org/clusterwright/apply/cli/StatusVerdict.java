@@ -43,14 +43,19 @@ final class StatusVerdict {
 		List<Judgement> judgements = new ArrayList<>();
 		Map<Judgement, List<String>> cures = new HashMap<>();
 		for (Item item : drift.items()) {
-			if (!item.isDrift() && item.isProblem()) {
+			if (item.isPendingRestart()) {
+				judgements.add(Judgement.ofCluster(Concern.RESTART_PENDING, cluster, "what", item.title(), "advice",
+						item.advice()));
+				cures.put(judgements.getLast(), item.cure());
+			} else if (!item.isDrift() && item.isProblem()) {
 				// Standby and maintenance mode are seen by all. A ban is easily forgotten.
 				Concern concern = item.id().matches("(ban|move):.*") ? Concern.NOWHERE_TO_GO : Concern.HELD;
 				judgements.add(Judgement.ofCluster(concern, cluster, "what", item.title(), "advice", item.advice()));
 				cures.put(judgements.getLast(), item.cure());
 			}
 		}
-		List<String> ids = drift.items().stream().filter(Item::isDrift).map(Item::id).toList();
+		List<String> ids = drift.items().stream().filter(item -> item.isDrift() && !item.isPendingRestart())
+				.map(Item::id).toList();
 		if (!ids.isEmpty()) {
 			List<String> named = new ArrayList<>(ids.subList(0, Math.min(ids.size(), MOST_NAMED)));
 			if (ids.size() > MOST_NAMED) {

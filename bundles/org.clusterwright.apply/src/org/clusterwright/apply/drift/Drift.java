@@ -63,10 +63,12 @@ public record Drift(List<Item> items, List<String> unchecked) {
 	 * @param diff      lines with - are the cluster's and lines with + the design's, as in a plan; may be empty
 	 * @param isProblem whether it endangers a service now
 	 * @param advice    what to do, in sentences; may be empty
-	 * @param cure      for a hold, the words of the action that ends it
+	 * @param cure      for a hold or a pending restart, the words of the action that ends it
 	 */
 	public record Item(Kind kind, String id, String title, String diff, boolean isProblem, Cause cause,
 			String advice, List<String> cure) {
+		static final String RESTART = "restart:";
+
 		public Item(Kind kind, String id, String title, String diff, boolean isProblem, Cause cause, String advice) {
 			this(kind, id, title, diff, isProblem, cause, advice, List.of());
 		}
@@ -75,9 +77,14 @@ public record Drift(List<Item> items, List<String> unchecked) {
 			return kind != Kind.HOLD;
 		}
 
+		/** Whether the files are the design's, and a server or guest has not read them yet. */
+		public boolean isPendingRestart() {
+			return id.startsWith(RESTART);
+		}
+
 		/** Whether the cluster's side of it can be chosen for an {@link Adoption}, which may still leave it. */
 		public boolean isAdoptable() {
-			return (kind == Kind.FILE || kind == Kind.RUNNING) && cause != Cause.DESIGN;
+			return (kind == Kind.FILE || kind == Kind.RUNNING) && cause != Cause.DESIGN && !isPendingRestart();
 		}
 	}
 

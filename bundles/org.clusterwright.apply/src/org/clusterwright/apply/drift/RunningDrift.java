@@ -17,6 +17,7 @@ import org.clusterwright.apply.plan.NeededPackages;
 import org.clusterwright.apply.plan.SbdComparison;
 import org.clusterwright.apply.plan.TimeZoneChange;
 import org.clusterwright.apply.state.NodeState;
+import org.clusterwright.apply.state.PendingRestart;
 import org.clusterwright.apply.state.Skip;
 import org.clusterwright.apply.step.CorosyncSettings;
 import org.clusterwright.apply.step.Draft;
@@ -48,6 +49,10 @@ final class RunningDrift {
 			compareCorosync();
 		}
 		TimeZoneChange.wanted(draft.cluster()).ifPresent(this::compareTimeZone);
+		for (PendingRestart pending : PendingRestart.all(draft.design(), draft.state())) {
+			findings.add(new Item(Kind.RUNNING, Item.RESTART + pending.resource(), pending.title(), "", false,
+					Cause.UNKNOWN, pending.advice(), List.of("restart", pending.service())));
+		}
 		if (draft.isSimulated() || nodes.isEmpty()) {
 			return;
 		}

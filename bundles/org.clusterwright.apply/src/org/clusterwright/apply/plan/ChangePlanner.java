@@ -175,6 +175,7 @@ public final class ChangePlanner {
 		storage.addRemovals();
 		firewall.close();
 		files.addRest();
+		files.addReloads();
 		upgrade.addSteps(forecast, fencing);
 		fencing.addFirstCheck();
 	}

@@ -24,14 +24,15 @@ import org.clusterwright.model.effective.BootServices;
 import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.findings.Finding;
 import org.clusterwright.model.repository.VendorRepository;
-import org.clusterwright.model.text.WordList;
 
 /** The steps for files that need no more than a reload. */
 final class FileSteps {
 	private final Draft draft;
+	private final ServerSteps servers;
 
 	FileSteps(Draft draft) {
 		this.draft = draft;
+		servers = new ServerSteps(draft);
 	}
 
 	/** NFS's first settings are in place before it first starts, and its last ones can go at any time. */
@@ -135,17 +136,12 @@ final class FileSteps {
 			step.reload(Risk.SERVICES.unchecked("a jump of the clock"), nodes.apply(FileKind.CHRONY),
 					"systemctl restart chronyd");
 		}
-		List<String> later = files.stream().filter(file -> file.before().isPresent() && !file.isRemoved()
-				&& !file.isCosmetic() && (file.kind() == FileKind.OTHER || file.kind() == FileKind.UNIT))
-				.map(FileChange::path).distinct().toList();
-		if (!later.isEmpty()) {
-			draft.note("A service or guest that runs now keeps its old " + WordList.of(later)
-					+ " until it next starts.");
-		}
-		draft.design().cluster().guests().all().stream().map(guest -> guest.name().value())
-				.filter(guest -> later.stream().anyMatch(path -> path.endsWith("/" + guest + ".xml")))
-				.forEach(step::redefines);
+		servers.noteReaders(step, files);
 		step.activated(files);
+	}
+
+	void addReloads() {
+		servers.addReloads();
 	}
 
 	void addBootServices() {

@@ -16,7 +16,16 @@ import org.clusterwright.apply.state.JournalEntry;
  * @param isResumable after a failure, whether applying again may get further
  * @param code     of the failure
  * @param clients  what clients have found of the services that it has moved
+ * @param isRestartPending whether it has finished, and a server or guest still runs with its old files
  */
 public record Outcome(JournalEntry entry, Optional<String> failure, List<String> warnings, boolean isResumable,
-		Optional<RefusalCode> code, List<ClientResult> clients) {
+		Optional<RefusalCode> code, List<ClientResult> clients, boolean isRestartPending) {
+	Outcome(JournalEntry entry, Optional<String> failure, List<String> warnings, boolean isResumable,
+			Optional<RefusalCode> code, List<ClientResult> clients) {
+		this(entry, failure, warnings, isResumable, code, clients, false);
+	}
+
+	Outcome withRestartPending() {
+		return new Outcome(entry, failure, warnings, isResumable, code, clients, true);
+	}
 }

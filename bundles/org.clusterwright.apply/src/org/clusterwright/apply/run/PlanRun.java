@@ -41,10 +41,13 @@ public final class PlanRun {
 	private final Proposal proposal;
 	private final Planning planning;
 	private final StepRun steps;
+	/** The plan that has read the nodes last. */
+	private Proposal latest;
 
 	public PlanRun(Shells shells, Proposal proposal, Progress progress, Planning planning, Preconditions checks) {
 		this.proposal = proposal;
 		this.planning = planning;
+		latest = proposal;
 		steps = new StepRun(shells, proposal, progress, checks);
 	}
 
@@ -66,7 +69,10 @@ public final class PlanRun {
 	public Outcome run(Planning check) throws IOException {
 		return steps.underLock(() -> {
 			begin(check.again().state());
-			return steps.attempt(this::verify, Journal.writeApplied(proposal.design().textWithoutPasswords()));
+			Outcome outcome = steps.attempt(this::verify,
+					Journal.writeApplied(proposal.design().textWithoutPasswords()));
+			return outcome.failure().isEmpty() && !latest.pendingRestarts().isEmpty() ? outcome.withRestartPending()
+					: outcome;
 		});
 	}
 
@@ -115,6 +121,7 @@ public final class PlanRun {
 			site.pause(Duration.ofSeconds(2));
 			after = planning.again();
 		}
+		latest = after;
 		ChangePlan rest = after.plan();
 		rest.warnings().forEach(site::warn);
 		if (rest.isOnlyUnwell()) {

@@ -9,6 +9,7 @@ import org.clusterwright.apply.plan.ChangePlanner;
 import org.clusterwright.apply.plan.Fingerprint;
 import org.clusterwright.apply.state.ClusterState;
 import org.clusterwright.apply.state.Design;
+import org.clusterwright.apply.state.PendingRestart;
 import org.clusterwright.apply.step.ChangePlan;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.LiveCib;
@@ -52,5 +53,9 @@ public record Proposal(String id, Draft.Inputs inputs, ChangePlanner.Result resu
 	public Proposal withReview(Review review) {
 		return new Proposal(id, inputs, new ChangePlanner.Result(plan().withReview(review), result.fingerprint(),
 				result.secretValues(), result.isSettling()), rollback, designFile);
+	}
+
+	public List<PendingRestart> pendingRestarts() {
+		return PendingRestart.all(design(), state());
 	}
 }

@@ -154,7 +154,7 @@ public final class Survey {
 				+ ") && printf '%s\\n' \"$found\" && replica_states \"$found\"; }\n"
 				+ (cluster.stack().name().hasSystem() ? ""
 						: "ask versions limited sh -c " + quote(ClusterVersions.COMMAND) + "\n")
-				+ (design.software().hasCib() ? "ask_pacemaker\n" + FOR_GUARDS : "ask_cman\n")
+				+ (design.software().hasCib() ? "ask_pacemaker\n" + FOR_GUARDS + PendingRestart.QUESTION : "ask_cman\n")
 				+ (paths.contains("/etc/nftables.conf") ? "ask_nftables\n" : "") + patches + moreQuestions.apply(node)
 				+ "\n" + Sections.END;
 	}

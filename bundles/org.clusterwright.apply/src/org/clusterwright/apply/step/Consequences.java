@@ -13,7 +13,7 @@ import org.clusterwright.model.text.WordList;
  * @param deletedServices those that leave the cluster's configuration as a whole, and guests
  * @param deletedParts    fence devices, and resources of services that stay
  * @param lasting         what a rollback leaves as it is, although that could be undone by hand
- * @param redefined       guests that keep their old definition for as long as they run
+ * @param redefined       services and guests that keep their old files for as long as they run
  * @param overwritten     disks whose older state gives way to a copy of the current one
  * @param formatsBlankSpace whether it creates storage where nothing can be lost
  */
@@ -48,7 +48,7 @@ public record Consequences(List<String> deletedServices, List<String> deletedPar
 		add(phrases, "starts", started);
 		add(phrases, "promotes", promoted);
 		add(phrases, "leaves a restart pending for",
-				redefined.stream().filter(guest -> !interrupted.contains(guest) && !started.contains(guest)).toList());
+				redefined.stream().filter(name -> !interrupted.contains(name) && !started.contains(name)).toList());
 		add(phrases, "overwrites the older state on", overwritten);
 		return phrases;
 	}

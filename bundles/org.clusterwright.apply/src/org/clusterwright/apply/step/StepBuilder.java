@@ -309,9 +309,9 @@ public final class StepBuilder {
 		return draft.isBuild() ? this : note("A rollback keeps " + what + ".");
 	}
 
-	/** The guest gets a definition that it reads only when it starts. */
-	public StepBuilder redefines(String guest) {
-		redefined.add(guest);
+	/** The service or guest gets a file that it reads only when it starts. */
+	public StepBuilder leavesRestartPending(String service) {
+		redefined.add(service);
 		return this;
 	}
 

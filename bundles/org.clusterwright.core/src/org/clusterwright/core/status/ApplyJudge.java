@@ -120,7 +120,7 @@ final class ApplyJudge {
 			case FENCING -> isAnyNodeOut() && isOnlyUnseen(node);
 			case MAINTENANCE -> apply.hasMark("maintenance") || apply.isRunning() && isMembershipChanging();
 			case STOPPED, RESOURCE_STOPPED, FENCE_STOPPED -> !hasFailed(judgement.name());
-			case SERVICE_MISSING, OLD_VERSION, NOT_LOADED, DRIFT -> apply.isApplying();
+			case SERVICE_MISSING, OLD_VERSION, NOT_LOADED, RESTART_PENDING, DRIFT -> apply.isApplying();
 			case AWAY -> apply.isRunning();
 			case NO_PRIMARY -> apply.isRunning() && !hasFailed(judgement.name());
 			case HELD -> apply.isRunning() || isAnyNodeOut() || apply.hasMark("maintenance");

@@ -2,6 +2,7 @@ package org.clusterwright.model.effective;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
@@ -49,6 +50,34 @@ public final class ServerFiles {
 				|| Stream.concat(AgentNeeds.facts(server.agent(), "files").stream(), Stream.of("/etc/" + name + "/",
 						"/etc/" + name + ".", "/etc/systemd/system/" + server.type() + ".service"))
 						.anyMatch(path::startsWith) && (server.has("is", "server") || server.values("is").isEmpty());
+	}
+
+	/** Whether a file is likely to be read when the server starts. What it only serves is not. */
+	public boolean mayRead(String path) {
+		if (isItsFile(path) || names(path)) {
+			return true;
+		}
+		List<Effective<String>> commands = new ArrayList<>(values(List.of("ExecStart", "EnvironmentFile")));
+		for (String key : List.of("reads", "runs", "options")) {
+			AgentNeeds.facts(server.agent(), key).stream().map(fact -> server.parameters().get(fact.split(":")[0]))
+					.filter(Objects::nonNull).forEach(commands::add);
+		}
+		ContainerOptions.of(server).ifPresent(container -> commands.addAll(container.option("env-file")));
+		return withVolumes(commands.stream().flatMap(line -> paths(line.map(text -> text.replaceFirst("^-/", "/")))))
+				.stream().anyMatch(named -> named.value().equals(path));
+	}
+
+	/** Whether they have it read that file by its name, as a certificate or as more settings. */
+	public boolean names(String path) {
+		List<String> keys = new ArrayList<>(AgentNeeds.facts(server.agent(), "reads-key"));
+		keys.addAll(AgentNeeds.facts(server.agent(), "include-key"));
+		return values(keys).stream().flatMap(line -> paths(line).limit(1))
+				.anyMatch(named -> named.value().equals(path));
+	}
+
+	/** Whether its unit starts it in another way than its package does. */
+	public boolean hasOwnCommand() {
+		return !values(List.of("ExecStart")).isEmpty();
 	}
 
 	/** All that looks like a path in them, and the volumes of a container. Some may be URLs or mere text. */
