@@ -50,6 +50,8 @@ public record TrialMove(Forecast forecast, ClientService service, String uname, 
 		Departures moving, Departures returning, boolean switchesBack) implements Action {
 	/** With this beginning, it counts as a move: status shows it, apply keeps it and clear removes it. */
 	private static final String PREFIX = "cli-prefer-drill-";
+	/** The constraint's end in a simulation. */
+	private static final String END = "2999-01-01 00:00:00 Z";
 
 	/** What a drill needs before each of its steps. */
 	public static List<Precondition> conditions(Draft draft) {
@@ -78,10 +80,13 @@ public record TrialMove(Forecast forecast, ClientService service, String uname, 
 		ClusterMonitor before = forecast.monitor().orElseThrow();
 		Simulation simulation = new Simulation(forecast.shells(), speaker(draft), forecast.live()::serviceName);
 		for (CibResource top : service.tops().stream().filter(one -> !one.isClone() || one.isPromotable()).toList()) {
-			CibElement constraint = constraint(draft, top, uname);
-			CibElement edited = forecast.cib().copy();
-			edited.configuration().section("constraints").add(constraint.copy());
-			Impact held = new Impact(forecast, before, simulation.of(edited));
+			CibElement expiring = expiring(draft, top, uname);
+			Simulation.Outcome outcome = simulation.of(with(forecast.cib(), expiring));
+			boolean switchesBack = switchesBack(simulation, outcome, expiring);
+			// Its end would promote the former primary, which nobody would have checked by then.
+			CibElement constraint = switchesBack ? lasting(draft, top, uname) : expiring;
+			Impact held = new Impact(forecast, before,
+					switchesBack ? simulation.of(with(forecast.cib(), constraint)) : outcome);
 			ClusterMonitor after = held.outcome().monitor();
 			if (service.host(after).equals(Optional.of(uname)) && held.lost().isEmpty()
 					&& pinned.stream().allMatch(id -> before.promoted(id).equals(after.promoted(id)))) {
@@ -91,12 +96,21 @@ public record TrialMove(Forecast forecast, ClientService service, String uname, 
 						.causes(released.noticed());
 				conditions(draft).forEach(step::requires);
 				step.add(new TrialMove(forecast, service, uname, constraint, held.departures(), released.departures(),
-						Replica.ids(after.report()).stream().anyMatch(
-								id -> !after.promoted(id).equals(released.outcome().monitor().promoted(id)))));
+						switchesBack));
 				return List.of(after, released.outcome().monitor());
 			}
 		}
 		return List.of();
+	}
+
+	private static boolean switchesBack(Simulation simulation, Simulation.Outcome held, CibElement constraint)
+			throws IOException {
+		List<String> databases = Replica.ids(held.monitor().report());
+		if (databases.isEmpty()) {
+			return false;
+		}
+		ClusterMonitor released = simulation.of(without(held.after(), Set.of(constraint.id()))).monitor();
+		return databases.stream().anyMatch(id -> !held.monitor().promoted(id).equals(released.promoted(id)));
 	}
 
 	/** For services that are predicted to be on these nodes by then. The scores of agents can make it otherwise. */
@@ -104,7 +118,7 @@ public record TrialMove(Forecast forecast, ClientService service, String uname, 
 		Draft draft = forecast.draft();
 		conditions(draft).forEach(step::requires);
 		unames.forEach((service, uname) -> step.add(new TrialMove(forecast, service, uname,
-				constraint(draft, service.tops().getFirst(), uname), Departures.NONE.orAnyInDrill(), Departures.NONE,
+				expiring(draft, service.tops().getFirst(), uname), Departures.NONE.orAnyInDrill(), Departures.NONE,
 				false)));
 	}
 
@@ -132,10 +146,35 @@ public record TrialMove(Forecast forecast, ClientService service, String uname, 
 		return draft.state().speaker().orElseThrow().name();
 	}
 
-	private static CibElement constraint(Draft draft, CibResource top, String uname) {
+	private static CibElement lasting(Draft draft, CibResource top, String uname) {
 		CibElement location = new CibElement("rsc_location").set("id", PREFIX + top.id()).set("rsc", top.id())
 				.set("node", uname).set("score", "INFINITY");
 		return top.isPromotable() ? location.set("role", CibCommand.promotedRole(draft.cluster())) : location;
+	}
+
+	/**
+	 * A killed drill must not hold the service for good. The two forms differ in more than their end: Pacemaker ignores
+	 * the role of a location that has a rule.
+	 */
+	private static CibElement expiring(Draft draft, CibResource top, String uname) {
+		CibElement location = new CibElement("rsc_location").set("id", PREFIX + top.id()).set("rsc", top.id());
+		if (top.isPromotable()) {
+			location.set("role", CibCommand.promotedRole(draft.cluster()));
+		}
+		CibElement rule = new CibElement("rule").set("id", location.id() + "-rule").set("score", "INFINITY")
+				.set("boolean-op", "and");
+		rule.add(new CibElement("expression").set("id", location.id() + "-node").set("attribute", "#uname")
+				.set("operation", "eq").set("value", uname).set("type", "string"));
+		rule.add(new CibElement("date_expression").set("id", location.id() + "-end").set("operation", "lt")
+				.set("end", END));
+		location.add(rule);
+		return location;
+	}
+
+	private static CibElement with(CibElement cib, CibElement constraint) {
+		CibElement copy = cib.copy();
+		copy.configuration().section("constraints").add(constraint.copy());
+		return copy;
 	}
 
 	private static CibElement without(CibElement cib, Set<String> ids) {
@@ -189,26 +228,9 @@ public record TrialMove(Forecast forecast, ClientService service, String uname, 
 				delete(), Duration.ofMinutes(1));
 	}
 
-	/** A killed drill must not hold the service for good. The node's own clock says when that ends. */
+	/** The node's own clock says when the constraint ends. */
 	private String create(Duration patience) {
-		if (switchesBack) {
-			// Its end promotes the former primary, which nobody would have checked by then.
-			return CibCommand.create(constraint).line;
-		}
-		CibElement location = new CibElement("rsc_location");
-		constraint.attributes().forEach((name, value) -> {
-			if (!name.matches("node|score")) {
-				location.set(name, value);
-			}
-		});
-		CibElement rule = new CibElement("rule").set("id", constraint.id() + "-rule").set("score", "INFINITY")
-				.set("boolean-op", "and");
-		rule.add(new CibElement("expression").set("id", constraint.id() + "-node").set("attribute", "#uname")
-				.set("operation", "eq").set("value", uname).set("type", "string"));
-		rule.add(new CibElement("date_expression").set("id", constraint.id() + "-end").set("operation", "lt")
-				.set("end", "@END@"));
-		location.add(rule);
-		return CibCommand.create(location).line.replaceAll("\n\\s*", "").replace("@END@", "'\"$(date -u -d +"
+		return CibCommand.create(constraint).line.replaceAll("\n\\s*", "").replace(END, "'\"$(date -u -d +"
 				+ TemporaryConstraint.LIFETIME.plus(patience).toMinutes() + "min '+%F %T Z')\"'");
 	}
 
