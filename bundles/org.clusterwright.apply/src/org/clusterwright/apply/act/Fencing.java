@@ -24,6 +24,7 @@ import org.clusterwright.apply.step.Risk;
 import org.clusterwright.apply.step.StepBuilder;
 import org.clusterwright.apply.step.StepKind;
 import org.clusterwright.core.readers.CrmMon;
+import org.clusterwright.core.runbook.FenceCommand;
 import org.clusterwright.model.constraints.FencingProperties;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNode;
@@ -79,10 +80,7 @@ public final class Fencing {
 					+ " without its Pacemaker. This will stop all services there.");
 		}
 		predict(step);
-		boolean staysOff = property(forecast.cib(), "stonith-action").filter(action -> action.endsWith("off"))
-				.isPresent();
-		step.run(Risk.MEMBERSHIP, speaker, "stonith_admin " + (staysOff ? "--fence " : "--reboot ")
-				+ quote(node.name()));
+		step.run(Risk.MEMBERSHIP, speaker, FenceCommand.asInFailover(forecast.cib().graph(), node.name()));
 		addRecovery(step);
 	}
 
@@ -123,8 +121,8 @@ public final class Fencing {
 							.contains(node.name())).map(ResourceChange::service).toList()));
 			impact.filter(known -> node.isOnline())
 					.ifPresent(known -> EditCib.warnOfLoss(draft, known.askConsent(step, id -> false)));
-			// A node in trouble has to be fenced whatever that costs.
-			impact.filter(known -> !node.isUnclean()).ifPresent(known -> known.guardPromotions(step));
+			// A node in trouble has to be fenced whatever that costs. It is not asked, so few replicas can be checked.
+			impact.filter(known -> !node.isUnclean()).ifPresent(known -> known.guardPromotions(step, true));
 		} catch (Refusal unpredicted) {
 			// The services stay down until this is done, so it does not wait for the simulator.
 			draft.warn(unpredicted.getMessage());

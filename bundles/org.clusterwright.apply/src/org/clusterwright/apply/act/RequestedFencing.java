@@ -6,6 +6,7 @@ import static org.clusterwright.model.text.AdvisedCommand.operate;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,7 +25,7 @@ import org.clusterwright.core.document.DocumentBuilder;
 import org.clusterwright.model.text.WordList;
 
 /** Has the cluster fence an empty node. That counts only once this node has booted anew, and no other has. */
-record RequestedFencing(String name, String uname, List<String> others, String otherUname) implements Action {
+record RequestedFencing(String name, String command, List<String> others, String otherUname) implements Action {
 	private static final String STAMP = Scripts.resource(RequestedFencing.class, "boot-stamp.sh");
 	private static final String REJOIN = Scripts.resource(RequestedFencing.class, "own-rejoin.sh");
 	private static final Duration BOOT = Duration.ofMinutes(30);
@@ -33,6 +34,9 @@ record RequestedFencing(String name, String uname, List<String> others, String o
 	/** Another node that is silent for this long has gone down, whether or not it comes back. */
 	private static final Duration SILENCE = Duration.ofMinutes(5);
 	private static final Duration ANSWER = Duration.ofSeconds(30);
+	private static final Duration PAUSE = Duration.ofSeconds(3);
+	/** "ufw limit" rejects the sixth connection within 30 s, and goes on rejecting while they come at that rate. */
+	private static final Duration PAUSE_BEFORE_LOGIN = Duration.ofSeconds(7);
 
 	/** @param isUp whether its boot has ended */
 	private record Boot(String stamp, boolean isUp) {
@@ -48,7 +52,7 @@ record RequestedFencing(String name, String uname, List<String> others, String o
 		}
 		Optional<String> failure = Optional.empty();
 		try {
-			new Commands.Run(risk(), nodes(), commandLines().getFirst()).perform(site);
+			new Commands.Run(risk(), nodes(), command).perform(site);
 		} catch (InterruptedIOException e) {
 			throw e;
 		} catch (IOException e) {
@@ -74,17 +78,28 @@ record RequestedFencing(String name, String uname, List<String> others, String o
 	private void awaitBoot(Site site, Map<String, Optional<Boot>> before, Optional<String> failure) throws IOException {
 		long start = site.nanoTime();
 		LongWait wait = new LongWait(site, name);
+		Map<String, Long> lastAnswers = new HashMap<>();
+		// Its connection leads to a boot that has ended.
+		site.shells().of(name).close();
 		while (true) {
-			// Any connection may lead to a node that is gone, or through one.
-			site.shells().close();
 			Map<String, Optional<Boot>> now = look(site);
+			for (String node : now.keySet()) {
+				if (now.get(node).isPresent()) {
+					lastAnswers.put(node, site.nanoTime());
+				} else {
+					site.shells().of(node).close();
+				}
+			}
 			Duration waited = Duration.ofNanos(site.nanoTime() - start);
 			List<String> restarted = now.keySet().stream().filter(node -> now.get(node)
 					.filter(boot -> !boot.stamp().equals(before.get(node).orElseThrow().stamp())).isPresent()).toList();
 			List<String> wrong = others.stream().filter(restarted::contains).toList();
 			List<String> silent = others.stream().filter(node -> now.get(node).isEmpty()).toList();
-			if (!wrong.isEmpty() || !silent.isEmpty() && waited.compareTo(SILENCE) > 0) {
-				throw wrongNode(wrong.isEmpty() ? WordList.of(silent) + " has stopped answering"
+			List<String> gone = silent.stream()
+					.filter(node -> site.nanoTime() - lastAnswers.getOrDefault(node, start) > SILENCE.toNanos())
+					.toList();
+			if (!wrong.isEmpty() || !gone.isEmpty()) {
+				throw wrongNode(wrong.isEmpty() ? WordList.of(gone) + " has stopped answering"
 						: WordList.of(wrong) + " has restarted");
 			} else if (silent.isEmpty() && restarted.contains(name) && now.get(name).orElseThrow().isUp()) {
 				if (failure.isPresent()) {
@@ -103,7 +118,7 @@ record RequestedFencing(String name, String uname, List<String> others, String o
 			}
 			wait.goesOn(silent.isEmpty() ? "it has not booted yet" : WordList.of(silent) + " does not answer, and may "
 					+ "have been fenced in its place. Check the consoles now");
-			site.pause(Duration.ofSeconds(3));
+			site.pause(now.containsValue(Optional.empty()) ? PAUSE_BEFORE_LOGIN : PAUSE);
 		}
 	}
 
@@ -131,14 +146,13 @@ record RequestedFencing(String name, String uname, List<String> others, String o
 		return others.subList(0, 1);
 	}
 
-	/** Whatever stonith-action says, since the node has to come back. */
 	@Override
 	public List<String> commandLines() {
-		return List.of("stonith_admin --reboot " + quote(uname));
+		return List.of(command);
 	}
 
 	@Override
 	public void describe(DocumentBuilder out) {
-		out.run(Action.on(nodes()), commandLines().getFirst());
+		out.run(Action.on(nodes()), command);
 	}
 }

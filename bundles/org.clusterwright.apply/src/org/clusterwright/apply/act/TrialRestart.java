@@ -23,6 +23,7 @@ import org.clusterwright.apply.step.Precondition;
 import org.clusterwright.apply.step.Risk;
 import org.clusterwright.apply.step.StepBuilder;
 import org.clusterwright.apply.step.StepKind;
+import org.clusterwright.core.runbook.FenceCommand;
 import org.clusterwright.model.effective.AgentNeeds;
 import org.clusterwright.model.fencing.StonithDevice;
 import org.clusterwright.model.placement.FenceUsers;
@@ -89,7 +90,8 @@ public record TrialRestart(Forecast forecast, String name) {
 			fencing.note("It starts the cluster at boot, so it leaves the cluster just before it is fenced.")
 					.run(Risk.MEMBERSHIP, node, StopNode.PACEMAKER, StopNode.COROSYNC);
 		}
-		return fencing.add(new RequestedFencing(name, uname, others, draft.uname(others.getFirst())));
+		return fencing.add(new RequestedFencing(name, FenceCommand.reboot(forecast.cib().graph(), uname), others,
+				draft.uname(others.getFirst())));
 	}
 
 	/**

@@ -8,8 +8,8 @@ import org.clusterwright.apply.operate.Request;
 /** Recognizes the lines of a runbook that stop a node or cut it off, which the desktop must not run as they are. */
 public final class StoppingCommands {
 	private static final Pattern CRASH = Pattern.compile("echo c > /proc/sysrq-trigger");
-	private static final Pattern FENCE = Pattern
-			.compile("(?:fence_node(?: -v)?|pcs stonith fence|stonith_admin --reboot) ([\\w.-]+)");
+	private static final Pattern FENCE = Pattern.compile(
+			"(?:fence_node(?: -v)?|pcs stonith fence|stonith_admin --(?:reboot|fence)) ([\\w.-]+)(?: --timeout \\d+)?");
 	private static final Pattern CONFIRM = Pattern
 			.compile("(?:fence_ack_manual|pcs stonith confirm|stonith_admin --confirm) ([\\w.-]+)");
 	private static final Pattern STOP = Pattern.compile("pcs cluster stop( --all)?");

@@ -25,7 +25,7 @@ final class CommandTables {
 
 	private static boolean isCommand(RichText cell) {
 		return cell.runs().size() == 1 && cell.runs().get(0).style() == RichText.Style.CODE
-				&& (RunbookStep.isHarmless(cell.text()) || cell.text().matches("(fence_\\w+|pcs stonith) .+"));
+				&& (RunbookStep.isHarmless(cell.text()) || cell.text().matches("(fence_\\w+|pcs stonith|stonith_admin) .+"));
 	}
 
 	/** The cells before the command become its caption, and those after it follow as a row. */

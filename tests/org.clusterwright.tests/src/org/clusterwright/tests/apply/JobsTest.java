@@ -178,7 +178,8 @@ class JobsTest {
 		assertRefused("confirm-fenced node1", Kind.START, "");
 		assertTrue(plan(Kind.FENCE, "node1").isOutage());
 		assertSays("stops whatever still runs on node1", plan(Kind.FENCE, "node1").outline());
-		assertSays("node2# stonith_admin --reboot node1.example.com", plan(Kind.FENCE, "node1").commandLines());
+		assertSays("node2# stonith_admin --reboot node1.example.com --timeout 60",
+				plan(Kind.FENCE, "node1").commandLines());
 	}
 
 	@Test

@@ -41,6 +41,7 @@ class StoppingCommandsTest {
 			echo c > /proc/sysrq-trigger     | CRASH a
 			fence_node -v b.example.com      | FENCE b.example.com
 			pcs stonith fence b              | FENCE b
+			stonith_admin --fence b --timeout 60 | FENCE b
 			fence_ack_manual b               | CONFIRM_FENCED b
 			pcs cluster stop                 | STOP a
 			pcs cluster stop --all           | STOP

@@ -241,7 +241,8 @@ final class NodeCommands {
 			return node.runsPacemaker;
 		});
 		test("query\\(\\) \\{ stonith_admin --query .*\n.*", match -> cluster.fenceDevicesWork);
-		test("stonith_admin --reboot (\\S+)", match -> cluster.fence(node, cluster.node(match.group(1))));
+		test("stonith_admin --reboot (\\S+) --timeout \\d+",
+				match -> cluster.fence(node, cluster.node(match.group(1))));
 		on("stonith_admin --confirm (\\S+)", match -> {
 			cluster.checker.fencingIsConfirmed(node, cluster.node(match.group(1)));
 			cluster.takeForOff(cluster.partition(node), cluster.node(match.group(1)));

@@ -7,8 +7,10 @@ import static org.clusterwright.formats.ShellWords.quote;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import org.clusterwright.core.document.DocumentBuilder;
 import org.clusterwright.core.document.RichText;
+import org.clusterwright.core.runbook.FenceCommand;
 import org.clusterwright.core.runbook.Headings;
 import org.clusterwright.core.runbook.NodeSections;
 import org.clusterwright.core.runbook.Overview;
@@ -17,6 +19,7 @@ import org.clusterwright.core.runbook.Replacement;
 import org.clusterwright.core.runbook.RunbookCluster;
 import org.clusterwright.core.runbook.SharedDisks;
 import org.clusterwright.core.runbook.Timings;
+import org.clusterwright.model.constraints.ResourceGraph;
 import org.clusterwright.model.effective.NetworkMount;
 import org.clusterwright.model.effective.Quorum;
 import org.clusterwright.model.stack.pacemaker.CibTree;
@@ -129,18 +132,19 @@ record Troubleshooting(RunbookCluster site, DocumentBuilder out, Resources resou
 						.or(() -> site.cluster().daemons().value("pacemaker", "stonith-max-attempts")).map(RunbookCluster::code).orElseThrow()
 				+ " failures, so try again yourself once you have fixed the fence device.");
 		out.run("To see why it fails, on a healthy node:", "journalctl -u pacemaker -n 500 | grep fence");
-		perNode("Try again", "pcs stonith fence ");
+		ResourceGraph cib = CibTree.graph(site.cluster());
+		perNode("Try again", uname -> FenceCommand.asInFailover(cib, uname));
 		out.text("If the fence device is dead, fence the node by hand: " + (isVirtual()
 				? "force its virtual machine off, or cut the power of a hypervisor that does not answer" : "go to the machine, pull **every** power cord")
 				+ ", and check that it is off. Only then tell the cluster:");
 		out.warn("If the machine is still running, two nodes will write to the same data and destroy it. "
 				+ (isVirtual() ? "A hypervisor that you cannot reach may still be running it." : "Have the cords in your hand when you type this."));
-		perNode("Confirm that it is off", "pcs stonith confirm ");
+		perNode("Confirm that it is off", uname -> "pcs stonith confirm " + quote(uname));
 		out.text("Leave the machine off until its fence device works again." + (site.hasDrbd() ? " If disks still hang, see " + link(Headings.FROZEN) + "." : ""));
 	}
 
-	private void perNode(String what, String command) {
-		out.table(List.of("Lost node", what), site.nodes().stream().map(n -> List.of(code(n), RichText.value(command + quote(n.uname().value())))).toList());
+	private void perNode(String what, UnaryOperator<String> command) {
+		out.table(List.of("Lost node", what), site.nodes().stream().map(n -> List.of(code(n), RichText.value(command.apply(n.uname().value())))).toList());
 	}
 
 	private void coldStart() {
