@@ -19,6 +19,7 @@ import org.clusterwright.apply.guard.DrbdCopies;
 import org.clusterwright.apply.guard.Guards;
 import org.clusterwright.apply.guard.ReplicaIsCurrent;
 import org.clusterwright.apply.nodes.RefusalCode;
+import org.clusterwright.apply.state.ClusterState;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.Forecast;
 import org.clusterwright.apply.step.LiveCib;
@@ -93,32 +94,54 @@ public record Impact(Forecast forecast, ClusterMonitor before, Simulation.Outcom
 		});
 	}
 
-	/** Lets no stale copy take over from a primary, and warns where the former primary will not follow by itself. */
+	/**
+	 * Lets only a copy that is known to be current take over from a primary, and warns where the former primary will
+	 * not follow by itself.
+	 */
 	void guardPromotions(StepBuilder step) {
+		guardPromotions(step, false);
+	}
+
+	/** @param isUrgent whether the primary's node may be dying, so that a replica which we cannot check only warns */
+	void guardPromotions(StepBuilder step, boolean isUrgent) {
+		ClusterState state = forecast.draft().state();
 		DrbdCopies.agents(outcome.after()).forEach((id, resource) -> outcome.monitor().promoted(id).stream()
 				.filter(uname -> !before.promoted(id).isEmpty() && !before.promoted(id).contains(uname))
 				.forEach(uname -> forecast.require(step, Guards.copyIsCurrent(forecast.draft(), resource, uname))));
-		for (ReplicaIsCurrent successor : ReplicaIsCurrent.between(before, outcome.monitor())) {
-			forecast.require(step, successor);
-			successor.doubts(forecast.draft().state()).forEach(forecast.draft()::warn);
+		for (ReplicaIsCurrent successor : ReplicaIsCurrent.between(before, outcome.monitor(), isUrgent)) {
+			// One that has yet to start cannot be checked, and is judged as a failback.
+			boolean runs = before.activeOn(List.of(successor.uname())).contains(successor.id());
+			forecast.require(step, new ReplicaIsCurrent(successor.id(), successor.uname(), isUrgent || !runs));
+			// No earlier step makes a running replica tell more, so a job need not get halfway to find that out.
+			if (state.quorateMonitor().filter(now -> now.activeOn(List.of(successor.uname())).contains(successor.id()))
+					.isPresent()) {
+				successor.unchecked(state).ifPresent(why -> forecast.draft().refuse(successor.code(), why));
+			}
+			successor.doubts(state).forEach(forecast.draft()::warn);
 		}
-		guardFailback(before);
+		guardFailback(before, isUrgent);
 		outcome.after().configuration().all("primitive").forEach(primitive -> before.promoted(primitive.id())
 				.forEach(uname -> guardDemotion(step, primitive, uname)));
 	}
 
 	/** A copy that is started and promoted in one go has had no time to catch up, and no check can come between. */
-	void guardFailback(ClusterMonitor earlier) {
-		for (ReplicaIsCurrent copy : ReplicaIsCurrent.between(earlier, outcome.monitor())) {
+	void guardFailback(ClusterMonitor earlier, boolean isUrgent) {
+		ClusterState state = forecast.draft().state();
+		for (ReplicaIsCurrent copy : ReplicaIsCurrent.between(earlier, outcome.monitor(), isUrgent)) {
 			if (earlier.activeOn(List.of(copy.uname())).contains(copy.id())) {
 				continue;
 			}
 			String event = "Pacemaker would promote " + copy.id() + " on " + copy.uname() + " once it starts there";
+			String top = outcome.after().configuration().byId().get(copy.id()).topResource().id();
+			String advice = "First use " + operate("ban", top, copy.uname())
+					+ ", and clear that ban when the node is back.";
 			if (Replica.isPromotedAtOnce(earlier.report(), copy.id())) {
-				String top = outcome.after().configuration().byId().get(copy.id()).topResource().id();
 				forecast.draft().refuse(RefusalCode.STALE_COPY, event + ", and lose the writes that it has missed. "
-						+ "First use " + operate("ban", top, copy.uname())
-						+ ", and clear that ban when the node is back.");
+						+ advice);
+			} else if (!Replica.isAwaitedByAgent(earlier.report(), copy.id()) && state.quorateMonitor().isPresent()
+					&& copy.unchecked(state).isPresent()) {
+				forecast.draft().refuse(RefusalCode.STALE_COPY, event + ". It is not known whether its agent waits "
+						+ "until it has caught up. " + advice + ReplicaIsCurrent.CHECK_YOURSELF);
 			} else {
 				forecast.draft().warn(event + ". Not checked: whether its agent waits until it has caught up.");
 			}

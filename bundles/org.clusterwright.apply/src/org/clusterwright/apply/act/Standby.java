@@ -101,8 +101,9 @@ public record Standby(Forecast forecast, String name, String uname) {
 			announce(step, impact.get());
 			// A stop for good is how a UPS empties a node, and one unfit resource must not hold the others there.
 			ReadyToStart.addBeforeMoves(step, impact.get(), term == Term.UNTIL_RESTART ? Demand.NONE : Demand.ALL);
-			impact.get().guardPromotions(step);
-			step.requires(new ServicesRemain(forecast.shells(), uname, impact.get().lost().keySet()));
+			impact.get().guardPromotions(step, term == Term.UNTIL_RESTART);
+			step.requires(new ServicesRemain(forecast.shells(), uname, impact.get().lost().keySet(),
+					term == Term.UNTIL_RESTART));
 			draft.state().quorateMonitor().ifPresent(now -> afterward
 					.add(Guards.servicesHaveArrived(now, now.lostBy(impact.get().outcome().monitor()).keySet())));
 		} else if (forecast.cib().configuration().all("primitive")

@@ -165,7 +165,7 @@ public record StartNodes(Forecast forecast) {
 		Consumer<Impact> judge = impact -> {
 			changes.addAll(impact.outcome().changes());
 			step.causes(impact.noticed());
-			impact.guardFailback(whileAway.orElseThrow());
+			impact.guardFailback(whileAway.orElseThrow(), false);
 		};
 		Impact.of(forecast, cib -> CibEdits.withPromotionScores(cib, uname, Map.of()), "--node-up", uname)
 				.ifPresent(judge);

@@ -50,7 +50,7 @@ final class Session {
 	static final String PLANNING_HELP = """
 			  --without LIST  go on without these nodes or fence devices, if the change is safe without them
 			  --skip LIST    neither check nor change these, separated by commas: macs, packages, storage, system, dns,
-			                 readiness, clients
+			                 readiness, clients; or replicas, if you have checked those that cannot be asked
 			  --leave-files LIST  let services go on without the data at these paths or devices, if it is not copied
 			  --packages DIR  take packages, images and files from this folder, which collect has filled
 			  --secrets F    new values for secrets, as NAME=VALUE lines (mode 0600); also CLUSTERWRIGHT_SECRET_NAME.

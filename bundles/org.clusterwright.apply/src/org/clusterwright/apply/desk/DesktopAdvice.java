@@ -20,10 +20,17 @@ public final class DesktopAdvice {
 		String text = AdvisedCommand.replaced(message, DesktopAdvice::name);
 		text = AdvisedOption.WITHOUT.replaced(text, parts -> "\"Go Without\" for " + parts);
 		text = AdvisedOption.LEAVE_FILES.replaced(text, path -> "\"Leave Files\" for " + path);
-		text = AdvisedOption.SKIP.replaced(text,
-				check -> check.equals(Skip.READINESS.word()) ? "\"Skip Readiness\""
-						: check.equals(Skip.CLIENTS.word()) ? "\"Skip Client Check\"" : AdvisedOption.SKIP.with(check));
+		text = AdvisedOption.SKIP.replaced(text, DesktopAdvice::skipButton);
 		return AdvisedOption.BREAK_LOCK.replaced(text, id -> "\"Break Lock\"");
+	}
+
+	private static String skipButton(String check) {
+		return switch (check) {
+		case "readiness" -> "\"Skip Readiness\"";
+		case "clients" -> "\"Skip Client Check\"";
+		case "replicas" -> "\"Skip Replica Check\"";
+		default -> AdvisedOption.SKIP.with(check);
+		};
 	}
 
 	/** The same for a view that has no buttons for actions. */
@@ -47,7 +54,7 @@ public final class DesktopAdvice {
 
 	/** The checks of which a message says that the user can go on without them. */
 	public static Set<Skip> offeredSkips(List<String> messages) {
-		Set<Skip> offered = EnumSet.of(Skip.READINESS, Skip.CLIENTS);
+		Set<Skip> offered = EnumSet.of(Skip.READINESS, Skip.CLIENTS, Skip.REPLICAS);
 		offered.removeIf(skip -> messages.stream()
 				.noneMatch(message -> AdvisedOption.SKIP.valuesIn(message).contains(skip.word())));
 		return offered;

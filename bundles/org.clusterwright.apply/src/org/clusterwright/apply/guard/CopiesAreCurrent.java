@@ -6,6 +6,7 @@ import java.util.Optional;
 import org.clusterwright.apply.cib.ClusterMonitor;
 import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.state.ClusterState;
+import org.clusterwright.apply.state.Skip;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.Precondition;
 import org.clusterwright.core.readers.Replica;
@@ -41,9 +42,10 @@ public record CopiesAreCurrent(Draft draft) implements Precondition {
 		for (String id : Replica.ids(monitor.report())) {
 			for (String uname : monitor.running().getOrDefault(id, List.of())) {
 				Replica replica = state.replica(id, uname);
-				if (!monitor.promoted(id).contains(uname) && replica.state() != Replica.State.CURRENT) {
+				if (replica.isStale() || replica.state() == Replica.State.NOT_CHECKED && !state.skips(Skip.REPLICAS)) {
 					return Optional.of("The replica of " + id + " on " + uname + " is not known to be current: "
-							+ replica.reason() + "." + NodesAreOnline.SEE_STATUS);
+							+ replica.reason() + "."
+							+ (replica.isStale() ? NodesAreOnline.SEE_STATUS : ReplicaIsCurrent.CHECK_YOURSELF));
 				}
 			}
 		}

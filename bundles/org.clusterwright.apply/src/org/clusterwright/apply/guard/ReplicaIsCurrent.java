@@ -4,18 +4,32 @@ import java.util.List;
 import java.util.Optional;
 
 import org.clusterwright.apply.cib.ClusterMonitor;
+import org.clusterwright.apply.nodes.AdvisedOption;
 import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.state.ClusterState;
+import org.clusterwright.apply.state.Skip;
 import org.clusterwright.apply.step.Precondition;
 import org.clusterwright.core.readers.Replica;
 
-/** The copy of a database that is about to take over is not stale. The old primary would take its data. */
-public record ReplicaIsCurrent(String id, String uname) implements Precondition {
+/**
+ * The copy of a database that is about to take over is not stale. The old primary would take its data.
+ *
+ * @param mayBeUnchecked whether a copy of which we cannot tell passes with a warning
+ */
+public record ReplicaIsCurrent(String id, String uname, boolean mayBeUnchecked) implements Precondition {
+	/** A sentence after a blank, for a copy that we cannot check. */
+	public static final String CHECK_YOURSELF = " If you have checked it yourself, use "
+			+ AdvisedOption.SKIP.with(Skip.REPLICAS.word()) + ".";
+
+	public ReplicaIsCurrent(String id, String uname) {
+		this(id, uname, false);
+	}
+
 	/** One for each copy that takes over between two states. */
-	public static List<ReplicaIsCurrent> between(ClusterMonitor before, ClusterMonitor after) {
+	public static List<ReplicaIsCurrent> between(ClusterMonitor before, ClusterMonitor after, boolean mayBeUnchecked) {
 		return Replica.ids(before.report()).stream()
 				.flatMap(id -> Replica.successors(id, before.report(), after.report()).stream()
-						.map(uname -> new ReplicaIsCurrent(id, uname))).toList();
+						.map(uname -> new ReplicaIsCurrent(id, uname, mayBeUnchecked))).toList();
 	}
 
 	@Override
@@ -35,7 +49,18 @@ public record ReplicaIsCurrent(String id, String uname) implements Precondition 
 		}
 		return Optional.of(state.replica(id, uname)).filter(Replica::isStale)
 				.map(replica -> "Pacemaker would promote " + id + " on " + uname + " and lose writes, because "
-						+ replica.reason() + ". Repair that replica, or put its node in standby first.");
+						+ replica.reason() + ". Repair that replica, or put its node in standby first.")
+				.or(() -> unchecked(state));
+	}
+
+	/** Why it must not be promoted, although it is not known to be stale. Needs a node with quorum. */
+	public Optional<String> unchecked(ClusterState state) {
+		Replica replica = state.replica(id, uname);
+		if (replica.state() != Replica.State.NOT_CHECKED || mayBeUnchecked || state.skips(Skip.REPLICAS)) {
+			return Optional.empty();
+		}
+		return Optional.of("Pacemaker would promote " + id + " on " + uname + ", which loses writes unless that "
+				+ "replica is current. That cannot be checked, because " + replica.reason() + "." + CHECK_YOURSELF);
 	}
 
 	@Override

@@ -22,9 +22,16 @@ import org.clusterwright.model.text.WordList;
  * Pacemaker would keep in service what runs on a node, if that were emptied now. A current copy is not enough for that:
  * its agent must have noticed, and nothing may have failed on the other node.
  *
- * @param excused the resources of which the plan has said that they have no other node
+ * @param excused        the resources of which the plan has said that they have no other node
+ * @param mayBeUnchecked whether a replica passes of which we cannot tell that it is current
  */
-public record ServicesRemain(Shells shells, String uname, Set<String> excused) implements SimulatedCondition {
+public record ServicesRemain(Shells shells, String uname, Set<String> excused, boolean mayBeUnchecked)
+		implements SimulatedCondition {
+	/** For a step that promotes nothing itself. */
+	public ServicesRemain(Shells shells, String uname, Set<String> excused) {
+		this(shells, uname, excused, true);
+	}
+
 	/** With those excused that have no other node after the steps so far. */
 	public static ServicesRemain asForecast(Forecast forecast, String uname) throws IOException {
 		Simulation.Outcome outcome = new ServicesRemain(forecast.shells(), uname, Set.of())
@@ -55,7 +62,7 @@ public record ServicesRemain(Shells shells, String uname, Set<String> excused) i
 						: Optional.of("No other node could take over " + WordList.of(stranded) + "."
 								+ WhyNot.in(outcome.after(), uname).apply(stranded.getFirst())))
 				// Scores change as nodes come back, so another copy than the planned one may be promoted by now.
-				.or(() -> ReplicaIsCurrent.between(monitor, outcome.monitor()).stream()
+				.or(() -> ReplicaIsCurrent.between(monitor, outcome.monitor(), mayBeUnchecked).stream()
 						.flatMap(successor -> successor.violation(state).stream()).findFirst());
 	}
 

@@ -78,6 +78,11 @@ public record ClusterState(List<NodeState> nodes, Map<String, String> unreachabl
 		CrmMon report = speaker().flatMap(NodeState::monitor).orElseThrow().report();
 		Replica replica = Replica.of(report, id, uname, nodes.stream()
 				.flatMap(node -> node.answer("monitor").ifKnown().stream()).collect(Collectors.joining("\n")));
+		// A practice cluster's stand-in has no data.
+		if (replica.state() == Replica.State.NOT_CHECKED && speaker().orElseThrow().answer("stand-ins").ifKnown()
+				.filter(agents -> agents.lines().anyMatch(Replica.agent(report, id)::equals)).isPresent()) {
+			return Replica.CURRENT;
+		}
 		// Remote nodes and containers are never asked.
 		boolean isMember = report.node(uname).filter(node -> !node.isRemote()).isPresent();
 		return isMember && !unreachable.isEmpty() ? replica.staleIfUnasked() : replica;

@@ -20,7 +20,9 @@ public enum Skip {
 	/** That a node could start what it is about to get. */
 	READINESS,
 	/** That a service which has moved answers its clients. */
-	CLIENTS;
+	CLIENTS,
+	/** That a replica is current, where we cannot tell. One that is seen to be stale is still refused. */
+	REPLICAS;
 
 	/** The heading under which a survey notes them. */
 	static final String SECTION = "skipped";

@@ -47,6 +47,7 @@ public final class Survey {
 	private static final String ASK_PRACTICE = """
 			ask practice show_file /etc/practice/stack
 			[ $ask_status != 0 ] || simulated=yes
+			ask stand-ins show_file /etc/practice/stand-ins
 			""";
 
 	/** Neither a design nor a flag keeps these from being asked. */

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
+import org.clusterwright.model.effective.AgentNeeds;
 import org.clusterwright.remote.sudo.RootOnly;
 
 /**
@@ -22,7 +23,7 @@ public record Replica(State state, String reason) {
 	/** Defines the shell function {@code replica_states}, whose output {@link #of} reads. */
 	public static final String FUNCTIONS = RootOnly.FUNCTIONS + functions();
 
-	private static final Replica CURRENT = new Replica(State.CURRENT, "");
+	public static final Replica CURRENT = new Replica(State.CURRENT, "");
 	private static final Replica UNASKED = notChecked("its node has not told of it");
 
 	/** A replica knows whose stream it gets. The server is the one that answers at the address which it follows. */
@@ -31,6 +32,10 @@ public record Replica(State state, String reason) {
 	/** These agents let a copy be promoted as soon as it runs, so only its server can tell whether it is current. */
 	private static final Set<String> ASKED = Set.of("ocf:heartbeat:redis", "ocf:heartbeat:mysql",
 			"ocf:heartbeat:mariadb");
+
+	/** These give a copy no promotion score, or refuse its promotion, until it has caught up. */
+	private static final Set<String> WAITING = Set.of("ocf:heartbeat:pgsql", "ocf:heartbeat:pgsqlms",
+			"ocf:heartbeat:galera");
 
 	public enum State {
 		CURRENT, STALE, NOT_CHECKED
@@ -69,6 +74,23 @@ public record Replica(State state, String reason) {
 		return report.instances().stream().anyMatch(one -> one.id().equals(id) && ASKED.contains(one.agent()));
 	}
 
+	/** Whether its agent is known to wait for a copy that has just started. */
+	public static boolean isAwaitedByAgent(CrmMon report, String id) {
+		return WAITING.contains(agent(report, id));
+	}
+
+	/** The ID itself if the report does not have it. */
+	public static String agent(CrmMon report, String id) {
+		return report.instances().stream().filter(one -> one.id().equals(id)).map(CrmMon.Instance::agent).findFirst()
+				.orElse(id);
+	}
+
+	/** Its role is a mere flag, a reservation on a shared disk, or the like. An unknown agent may have data. */
+	private static boolean hasNoData(String agent) {
+		return agent.matches("ocf:(pacemaker|heartbeat):Stateful")
+				|| !Collections.disjoint(AgentNeeds.facts(agent, "is"), List.of("support", "volume", "address"));
+	}
+
 	private static List<String> primaries(String id, CrmMon report) {
 		return report.instances().stream().filter(one -> one.id().equals(id) && one.isPromoted())
 				.flatMap(one -> one.nodes().stream()).toList();
@@ -76,12 +98,12 @@ public record Replica(State state, String reason) {
 
 	/** @param answer what the nodes have printed with crm_mon's report */
 	public static Replica of(CrmMon report, String id, String uname, String answer) {
-		if (primaries(id, report).contains(uname)) {
+		String agent = agent(report, id);
+		if (primaries(id, report).contains(uname) || hasNoData(agent)) {
 			return CURRENT;
 		}
 		List<CrmMon.Instance> instances = report.instances().stream().filter(one -> one.id().equals(id)).toList();
 		boolean runs = instances.stream().anyMatch(one -> one.nodes().contains(uname));
-		String agent = instances.stream().map(CrmMon.Instance::agent).findFirst().orElse(id);
 		Map<String, String> attributes = report.node(uname).map(CrmMon.Node::attributes).orElse(Map.of());
 		if (attributes.containsKey(id + "-data-status")) {
 			// The primary's monitor copies it from pg_stat_replication; see control_slave_status in the agent pgsql.

@@ -1,11 +1,13 @@
 package org.clusterwright.tests.states;
 
+import org.clusterwright.apply.state.Skip;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** The truth about a cluster, and how it reacts. Votes and fencing are modeled; Pacemaker's scheduler is real. */
 final class ModelCluster {
@@ -315,5 +317,10 @@ final class ModelCluster {
 		copies.ifPresent(ReplicatedData::update);
 		checker.atAnyMoment();
 		return true;
+	}
+
+	/** The model's agent tells of its replicas only with three nodes, so in a pair the user has checked them. */
+	Set<Skip> checkedByHand() {
+		return nodes.size() <= 2 && dataOf(REPLICA).isPresent() ? Set.of(Skip.REPLICAS) : Set.of();
 	}
 }

@@ -61,7 +61,7 @@ final class ModelSite implements Site {
 		Design design = cluster.layout.design();
 		ClusterState state = new Survey(shells, Place.SITE, node -> "ask storage\nask drbd-disks\n" + DrbdCopy.SCRIPT
 				+ Crash.QUESTIONS + JobPlanner.questions(new Job(Job.Kind.DRILL, "", "",
-						List.of())) + Skip.asSection(Set.of()))
+						List.of())) + Skip.asSection(cluster.checkedByHand()))
 				.of(design, DesignNode.of(design.cluster()), List.of());
 		if (answering == null) {
 			answering = state.nodes().stream().map(NodeState::name).toList();

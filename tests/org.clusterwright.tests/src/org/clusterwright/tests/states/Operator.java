@@ -89,10 +89,14 @@ final class Operator {
 		cluster.checker.begin(given);
 	}
 
+	private Set<Skip> checkedByHand() {
+		return order.verb().equals("drill") ? Set.of() : cluster.checkedByHand();
+	}
+
 	private Ending operate(Shells shells, Runnable meanwhile) throws IOException {
 		Design design = (cluster.hasOldDesign ? Layout.TWO : cluster.layout).design();
 		ClusterActions actions = new ClusterActions(shells, design,
-				new ReadOnlyMark(Map.of("HOME", home.toString()), design.name(), Place.SITE), Set.of());
+				new ReadOnlyMark(Map.of("HOME", home.toString()), design.name(), Place.SITE), checkedByHand());
 		ActionPlan plan = actions.plan(new Request(
 				Request.Kind.valueOf(order.verb().toUpperCase(Locale.ROOT).replace('-', '_')),
 				order.text().contains("service") ? cluster.layout.service() : "", order.node(),
@@ -115,7 +119,7 @@ final class Operator {
 
 	private Ending apply(ClusterChanges changes, Runnable meanwhile) throws IOException {
 		changes.leaveOut(without);
-		changes.skip(order.text().contains("--skip") ? EnumSet.allOf(Skip.class) : Set.of());
+		changes.skip(order.text().contains("--skip") ? EnumSet.allOf(Skip.class) : checkedByHand());
 		cluster.disks.mayBeLeft = order.text().contains("--leave-files");
 		changes.leaveFiles(cluster.disks.mayBeLeft ? List.of(leftPlace) : List.of());
 		cluster.isUpgrading = order.change().equals("upgrade");

@@ -9,7 +9,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 
 import org.clusterwright.apply.guard.ReplicaIsCurrent;
@@ -92,7 +91,22 @@ class ReplicaTest {
 		ReplicaIsCurrent guard = new ReplicaIsCurrent("db", "b");
 		assertHas(guard.violation(new ClusterState(List.of(a), Map.of("b", "no route"))).orElseThrow(),
 				"its node does not answer");
-		assertEquals(Optional.empty(), guard.violation(new ClusterState(List.of(a, b), Map.of("c", "no route"))));
+		assertHas(guard.violation(new ClusterState(List.of(a, b), Map.of("c", "no route"))).orElseThrow(),
+				"because its login is refused. If you have checked it yourself, use --skip replicas.");
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "db2, other, '', false", "db2, skipped, replicas, true", "db2, skipped, readiness, false",
+			"galera, skipped, replicas, false", "db2, stand-ins, ocf:heartbeat:db2, true",
+			"db2, stand-ins, ocf:heartbeat:redis, false", "Stateful, other, '', true", "sg_persist, other, '', true" })
+	void anUncheckedReplicaWithDataNeedsTheUsersWord(String agent, String heading, String answer, boolean passes)
+			throws IOException {
+		report(agent, "master-db", "1000");
+		Map<String, String> answers = Map.of("monitor", Files.readString(directory.resolve("monitor.xml")), heading,
+				answer + "\n");
+		ClusterState state = new ClusterState(List.of(new NodeState("a", answers), new NodeState("b", answers)),
+				Map.of());
+		assertEquals(passes, new ReplicaIsCurrent("db", "b").violation(state).isEmpty());
 	}
 
 	@ParameterizedTest

@@ -3,6 +3,7 @@ package org.clusterwright.remote.ui.changes;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.file.Path;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -254,10 +255,12 @@ public final class Changes {
 				report.skipped()), () -> { });
 	}
 
-	void planSkippingReadiness(PlanReport report) {
+	void planSkipping(PlanReport report, Skip skip) {
+		Set<Skip> skipped = EnumSet.of(skip);
+		skipped.addAll(report.skipped());
 		Map<String, String> given = Map.copyOf(secrets());
 		plan(report.text(), desk -> desk.plan(report.text(), given, report.rollback(), report.without(),
-				report.leftFiles(), Set.of(Skip.READINESS)), () -> { });
+				report.leftFiles(), skipped), () -> { });
 	}
 
 	void planRollback(String text, int entry) {

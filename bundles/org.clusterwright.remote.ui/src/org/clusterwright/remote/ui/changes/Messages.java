@@ -37,6 +37,7 @@ public final class Messages extends NLS {
 	public static String buttonWithout;
 	public static String buttonLeaveFiles;
 	public static String buttonSkipReadiness;
+	public static String buttonSkipReplicas;
 	public static String canceled;
 	public static String causeBoth;
 	public static String causeCluster;

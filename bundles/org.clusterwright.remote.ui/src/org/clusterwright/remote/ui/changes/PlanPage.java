@@ -40,6 +40,7 @@ final class PlanPage extends ChangesPage {
 	private final Button without;
 	private final Button leaveFiles;
 	private final Button skipReadiness;
+	private final Button skipReplicas;
 	private final Button rehearse;
 	private final Button apply;
 	private final Table steps;
@@ -56,7 +57,9 @@ final class PlanPage extends ChangesPage {
 		without = Widgets.button(buttons, "changes.without", Messages.buttonWithout, this::goWithout);
 		leaveFiles = Widgets.button(buttons, "changes.leaveFiles", Messages.buttonLeaveFiles, this::leaveFiles);
 		skipReadiness = Widgets.button(buttons, "changes.skipReadiness", Messages.buttonSkipReadiness,
-				() -> view.changes().planSkippingReadiness(shown));
+				() -> view.changes().planSkipping(shown, Skip.READINESS));
+		skipReplicas = Widgets.button(buttons, "changes.skipReplicas", Messages.buttonSkipReplicas,
+				() -> view.changes().planSkipping(shown, Skip.REPLICAS));
 		rehearse = Widgets.button(buttons, "changes.rehearse", Messages.buttonRehearse, () -> Rehearsal
 				.begin(view.getSite().getWorkbenchWindow(), view.changes(), shown, view::showProgress));
 		apply = Widgets.button(buttons, "changes.apply", Messages.buttonApply, this::apply);
@@ -93,10 +96,15 @@ final class PlanPage extends ChangesPage {
 		without.setEnabled(isCurrent);
 		Widgets.setShown(leaveFiles, shown != null && !shown.leavableFiles().isEmpty());
 		leaveFiles.setEnabled(isCurrent);
-		Widgets.setShown(skipReadiness, shown != null && shown.skipped().isEmpty()
+		Widgets.setShown(skipReadiness, shown != null && !shown.skipped().contains(Skip.READINESS)
 				&& DesktopAdvice.offeredSkips(changes.run().flatMap(ApplyRun::failure).stream().toList())
 						.contains(Skip.READINESS));
 		skipReadiness.setEnabled(isCurrent);
+		Widgets.setShown(skipReplicas, shown != null && !shown.skipped().contains(Skip.REPLICAS)
+				&& (DesktopAdvice.offeredSkips(shown.plan().obstacles()).contains(Skip.REPLICAS)
+						|| DesktopAdvice.offeredSkips(changes.run().flatMap(ApplyRun::failure).stream().toList())
+								.contains(Skip.REPLICAS)));
+		skipReplicas.setEnabled(isCurrent);
 		Widgets.setShown(apply, !isLocked);
 		apply.setEnabled(isCurrent && shown.canApply());
 		Widgets.setShown(rehearse, changes.cluster().place() == Place.SITE);
