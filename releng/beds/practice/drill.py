@@ -15,6 +15,7 @@ from cluster import Answer, Failure, expect, scratch_folder
 from shop import ACTIVE, STANDBY, Fault, Lab, rounds, running_lab
 
 DRILL_SECONDS = 1800
+INCOMPLETE = 4
 SLOW_SECONDS = 180
 # A node may still be booting, or a service on its way. One more refusal names the lock.
 REFUSALS_AFTER_A_KILL = 6 + 1
@@ -73,6 +74,7 @@ class Drills:
 
     def expect_pass(self, homes: list[str]) -> None:
         report = self.report()
+        expect(report["outcome"] == "passed", f"these are open: {report['unchecked'] + report['readinessWarnings']}")
         tests = report["moves"] + report["nodes"]
         expect(all(test["status"] == "passed" for test in tests), f"not every test has passed: {tests}")
         expect(all(move["outageSeconds"] > 0.2 for move in report["moves"]), f"no move is that quick: {tests}")
@@ -96,7 +98,14 @@ class Drills:
                 said = self.drill("--moves-only", "--skip", "readiness", "--client-timeout", "20", exit_code=1).errors
                 expect(fault.words in said and f"is back on {ACTIVE}" in said, f"{fault.name}: {said}")
                 self.expect_service()
+                ways_back = [move for move in self.report()["moves"] if move["node"] == move.get("from")]
+                expect(all(move["status"] == "failed" for move in ways_back), f"a way back counts: {ways_back}")
                 print(f"  {fault.name}: {self.report()['failure'].splitlines()[0]}")
+
+    def incomplete(self) -> None:
+        self.drill("--moves-only", "--skip", "readiness", exit_code=INCOMPLETE)
+        report = self.report()
+        expect(report["outcome"] == "incomplete" and report["readinessWarnings"] and not report["designSha256"], report)
 
     def slow(self) -> None:
         with self.planted(Fault("slow", "app", "", "keep /opt/orders/serve; "
@@ -125,7 +134,7 @@ class Drills:
                 while drill.poll() is None and "Step 1 of" not in log.read_text():
                     time.sleep(0.2)
                 try:
-                    if drill.wait(seconds) == 0:
+                    if drill.wait(seconds) in (0, INCOMPLETE):
                         return True
                 except subprocess.TimeoutExpired:
                     print("  killed at:", *re.findall(r"(?m)^Step .*", log.read_text())[-1:])
@@ -173,7 +182,7 @@ class Drills:
 
 
 def main() -> int:
-    usual = ["healthy", "faults", "slow", "refusals", "kills", "swapped"]
+    usual = ["healthy", "faults", "incomplete", "slow", "refusals", "kills", "swapped"]
     parser = argparse.ArgumentParser(prog="releng/bed drill", description=__doc__)
     parser.add_argument("parts", nargs="*", metavar="PART", help=", ".join([*usual, "bench"]))
     parser.add_argument("--kills", type=int, default=20, metavar="COUNT")

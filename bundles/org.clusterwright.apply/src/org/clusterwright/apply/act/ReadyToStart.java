@@ -1,6 +1,7 @@
 package org.clusterwright.apply.act;
 
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -81,20 +82,27 @@ public record ReadyToStart(StartSurvey survey, Demand demand) implements Action 
 		return of(impact.forecast(), targets, Optional.empty(), demand);
 	}
 
-	/** Before an update stops anything: each node must be fit to get the services. */
-	public static void requireForUpdate(Forecast forecast, List<String> rebooting) throws IOException {
+	/**
+	 * Before an update stops anything: each node must be fit to get the services.
+	 *
+	 * @return the warnings that remain, in sentences
+	 */
+	public static List<String> requireForUpdate(Forecast forecast, List<String> rebooting) throws IOException {
 		Draft draft = forecast.draft();
 		Optional<ReadyToStart> check = ofRunning(forecast, draft.members());
 		if (check.isEmpty()) {
-			return;
+			return List.of();
 		}
 		ClusterReadiness answers = check.get().judgeNow(forecast);
+		List<String> warnings = new ArrayList<>(check.get().survey().warnings(answers));
 		for (String node : rebooting) {
 			Readiness reboot = answers.on(node).reboot();
 			if (reboot.isNotReady()) {
-				draft.warn(node + " is not ready for a reboot: " + reboot.words() + ".");
+				warnings.add(node + " is not ready for a reboot: " + reboot.words() + ".");
+				draft.warn(warnings.getLast());
 			}
 		}
+		return warnings;
 	}
 
 	/** While a node that has other programs now is still in standby. */

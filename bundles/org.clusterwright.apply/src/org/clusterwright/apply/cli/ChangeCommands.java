@@ -40,6 +40,7 @@ public final class ChangeCommands implements Extension {
 	static final int OK = 0;
 	static final int REFUSED = 1;
 	static final int CHANGES = 3;
+	static final int INCOMPLETE = 4;
 
 	@Override
 	public List<Command> commands() {

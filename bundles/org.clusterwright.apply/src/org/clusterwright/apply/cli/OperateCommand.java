@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
+import org.clusterwright.apply.drill.DrillOutcome;
 import org.clusterwright.apply.drill.DrillReport;
 import org.clusterwright.apply.drill.DrillScope;
 import org.clusterwright.apply.job.FolderUpdate;
@@ -95,13 +96,15 @@ final class OperateCommand implements Command {
 				  --discard NODE  resolve a split brain by discarding the changes on this node
 				  --break-lock ID  first remove the lock that a crashed apply or job has left
 				  --skip LIST    do not check macs (the nodes' MAC addresses), readiness (that a node could start
-				                 what it gets), or clients (that a service answers after it has moved)
+				                 what it gets), clients (that a service answers after it has moved), or replicas
+				                 (that one which cannot be asked is current, since you have checked it)
 				  --moves-only   in a drill, only move the services, and fence no node
 				  --switch SERVICE  at the end of a drill, switch over this database, which it would leave out
 				  -o DIR         where a drill writes its report (default: beside the design, or here)
 				""" + Session.CLIENT_HELP + """
 				  --json         print one JSON object; the log goes to standard error
-				Exit codes: 0 done, or nothing to do; 1 refused or failed; 2 usage or I/O error.
+				Exit codes: 0 done, or nothing to do; 1 refused or failed; 2 usage or I/O error;
+				4 a drill is incomplete.
 				""" + Session.SUDO_HELP;
 	}
 
@@ -250,8 +253,12 @@ final class OperateCommand implements Command {
 		});
 		printer.result(result);
 		if (result.drill().isPresent()) {
-			DrillReport report = new DrillReport(session.design(), result.drill().get(), session.place());
+			DrillReport report = new DrillReport(session.design(), session.file().isPresent(), result.drill().get(),
+					session.place());
 			printer.drill(report, report.write(folder));
+			if (result.isOk() && report.outcome() != DrillOutcome.PASSED) {
+				return report.outcome() == DrillOutcome.INCOMPLETE ? ChangeCommands.INCOMPLETE : ChangeCommands.REFUSED;
+			}
 		}
 		return result.isOk() ? ChangeCommands.OK : ChangeCommands.REFUSED;
 	}

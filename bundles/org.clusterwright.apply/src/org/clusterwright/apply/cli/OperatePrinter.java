@@ -13,6 +13,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.clusterwright.apply.PlanJson;
 import org.clusterwright.apply.cib.ResourceChange;
+import org.clusterwright.apply.drill.DrillOutcome;
 import org.clusterwright.apply.drill.DrillReport;
 import org.clusterwright.apply.operate.ActionPlan;
 import org.clusterwright.apply.operate.ActionResult;
@@ -111,6 +112,15 @@ final class OperatePrinter {
 	void drill(DrillReport report, List<Path> files) {
 		json.add("drill", report.json());
 		json.add("reports", tree(files.stream().map(Path::toString).toList()));
+		if (report.outcome() == DrillOutcome.FAILED) {
+			json.addProperty("outcome", "failed");
+		} else if (report.outcome() == DrillOutcome.INCOMPLETE) {
+			if (json.get("outcome").getAsString().equals("done")) {
+				json.addProperty("outcome", report.outcome().id());
+			}
+			section("Still open", report.gaps(), session::say);
+			session.say("");
+		}
 		session.say(report.summary());
 		session.say("The report is " + files.getFirst() + ", with JSON and JUnit XML beside it. It lists the tests "
 				+ "that are left to you.");

@@ -14,6 +14,7 @@ import org.clusterwright.apply.ClusterChanges;
 import org.clusterwright.apply.ClusterChanges.Consent;
 import org.clusterwright.apply.drift.Adoption;
 import org.clusterwright.apply.drift.Drift;
+import org.clusterwright.apply.drill.DrillOutcome;
 import org.clusterwright.apply.drill.DrillRecord;
 import org.clusterwright.apply.drill.DrillReport;
 import org.clusterwright.apply.job.FolderUpdate;
@@ -189,13 +190,18 @@ public record ChangeDesk(Supplier<ClusterLanguage> language, Shells.Login login,
 		}
 	}
 
-	/** @param summary in sentences */
-	public record Report(Path page, String summary) {
+	/**
+	 * @param summary in sentences
+	 * @param gaps    what makes the drill incomplete, if it is
+	 */
+	public record Report(Path page, String summary, List<String> gaps) {
 	}
 
-	public Report writeReport(String text, DrillRecord record, Path folder) throws IOException {
-		DrillReport report = new DrillReport(readable(text), record, place);
-		return new Report(report.write(folder).getFirst(), report.summary());
+	/** @param hasDesignFile false if the text was only read from the running cluster */
+	public Report writeReport(String text, boolean hasDesignFile, DrillRecord record, Path folder) throws IOException {
+		DrillReport report = new DrillReport(readable(text), hasDesignFile, record, place);
+		return new Report(report.write(folder).getFirst(), report.summary(),
+				report.outcome() == DrillOutcome.INCOMPLETE ? report.gaps() : List.of());
 	}
 
 	/** A rule that the design breaks must not keep anybody from moving a service at night. */

@@ -52,6 +52,13 @@ public final class DrillRecord {
 	private final Map<String, Restart> restarts = new LinkedHashMap<>();
 	private final List<Move> moves = new ArrayList<>();
 	private final Set<String> leftOut = new LinkedHashSet<>();
+	/** All that need a test, each with why it would get none. A record of 1.6.0 lacks this and the next three. */
+	private final Map<String, String> subjects = new LinkedHashMap<>();
+	/** What moves like a service, but has no clients of its own. */
+	private final Set<String> support = new LinkedHashSet<>();
+	/** The nodes that were to be fenced and cannot be, each with the reason. */
+	private final Map<String, String> spared = new LinkedHashMap<>();
+	private final List<String> readinessWarnings = new ArrayList<>();
 
 	private DrillRecord() {
 	}
@@ -107,6 +114,9 @@ public final class DrillRecord {
 		isCanceled = false;
 		emptied = "";
 		leftOut.clear();
+		subjects.clear();
+		support.clear();
+		spared.clear();
 		moves.removeIf(move -> move.result().hasFailed());
 	}
 
@@ -125,6 +135,26 @@ public final class DrillRecord {
 
 	public void leaveOut(String sentence) {
 		leftOut.add(sentence);
+	}
+
+	/** @param whyNot a clause, for the case that the service gets no test */
+	public void expectTest(String service, String whyNot) {
+		subjects.put(service, whyNot);
+	}
+
+	public void noteSupport(String service) {
+		support.add(service);
+	}
+
+	/** @param reason a clause */
+	public void spare(String node, String reason) {
+		spared.put(node, reason);
+	}
+
+	/** They replace those of an earlier run. */
+	public void noteReadiness(List<String> warnings) {
+		readinessWarnings.clear();
+		readinessWarnings.addAll(warnings);
 	}
 
 	public void add(ClientResult result) {
@@ -149,10 +179,11 @@ public final class DrillRecord {
 		restarts.computeIfPresent(node, (same, restart) -> new Restart(node, restart.reason(), true));
 	}
 
-	/** @param why it has stopped; empty if it has passed */
+	/** @param why it has stopped; empty if it has run to its end */
 	public void end(Optional<String> why, boolean isByUser) {
 		ended = now();
-		failure = why.orElse("");
+		failure = why.or(() -> moves.stream().map(Move::result).filter(ClientResult::hasFailed).findFirst()
+				.map(ClientResult::sentence)).orElse("");
 		isCanceled = isByUser;
 	}
 
@@ -162,7 +193,7 @@ public final class DrillRecord {
 
 	public boolean hasTried(String service, String node) {
 		return moves.stream().anyMatch(move -> move.counts() && move.result().service().equals(service)
-				&& move.result().node().equals(node));
+				&& move.result().node().equals(node) && !move.result().from().equals(node));
 	}
 
 	/** For each service, the nodes on which it was to be tried, and has not been. */
@@ -171,6 +202,7 @@ public final class DrillRecord {
 		targets.forEach((service, nodes) -> untried.put(service,
 				nodes.stream().filter(node -> !hasTried(service, node)).toList()));
 		untried.values().removeIf(List::isEmpty);
+		untried.keySet().removeAll(support);
 		return untried;
 	}
 
@@ -190,7 +222,7 @@ public final class DrillRecord {
 		return job;
 	}
 
-	/** Empty if it has passed. */
+	/** Empty if nothing has failed. */
 	String failure() {
 		return failure;
 	}
@@ -213,5 +245,21 @@ public final class DrillRecord {
 
 	Set<String> leftOut() {
 		return leftOut;
+	}
+
+	Map<String, String> subjects() {
+		return subjects;
+	}
+
+	boolean isSupport(String service) {
+		return support.contains(service);
+	}
+
+	Map<String, String> spared() {
+		return spared;
+	}
+
+	List<String> readinessWarnings() {
+		return readinessWarnings;
 	}
 }

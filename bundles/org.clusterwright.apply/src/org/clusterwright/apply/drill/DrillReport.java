@@ -10,9 +10,11 @@ import java.time.Duration;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 import org.clusterwright.apply.client.ClientResult;
@@ -46,11 +48,14 @@ public final class DrillReport {
 	private final Design design;
 	private final DrillRecord record;
 	private final Place place;
+	private final boolean hasDesignFile;
 	private final List<Test> moves;
 	private final List<Test> restarts;
 	private final List<PlannedTest> leftToPeople;
 
-	public DrillReport(Design design, DrillRecord record, Place place) {
+	/** @param hasDesignFile false if the design was only read from the running cluster */
+	public DrillReport(Design design, boolean hasDesignFile, DrillRecord record, Place place) {
+		this.hasDesignFile = hasDesignFile;
 		this.design = design;
 		this.record = record;
 		this.place = place;
@@ -90,8 +95,37 @@ public final class DrillReport {
 		return all().stream().filter(test -> test.status() == status).count();
 	}
 
-	private String outcome() {
-		return record.isCanceled() ? "canceled" : record.failure().isEmpty() ? "passed" : "failed";
+	public DrillOutcome outcome() {
+		if (record.isCanceled()) {
+			return DrillOutcome.CANCELED;
+		} else if (!record.failure().isEmpty() || count(Status.FAILED) > 0) {
+			return DrillOutcome.FAILED;
+		}
+		return gaps().isEmpty() ? DrillOutcome.PASSED : DrillOutcome.INCOMPLETE;
+	}
+
+	/** A sentence for each test that has no result. */
+	private List<String> unchecked() {
+		List<String> sentences = new ArrayList<>();
+		for (Test test : all()) {
+			if (test.status() == Status.NOT_CHECKED || test.status() == Status.NOT_TRIED) {
+				sentences.add(line(test));
+			}
+		}
+		if (moves.isEmpty()) {
+			sentences.add("There was no service to test.");
+		}
+		return sentences;
+	}
+
+	private static String line(Test test) {
+		return test.title() + ": " + test.status().label() + (test.detail().isEmpty() ? "" : " (" + test.detail() + ")")
+				+ ".";
+	}
+
+	/** What keeps a drill without a failure from passing, in sentences. */
+	public List<String> gaps() {
+		return Stream.concat(unchecked().stream(), record.readinessWarnings().stream()).toList();
 	}
 
 	/** In sentences. */
@@ -102,28 +136,42 @@ public final class DrillReport {
 				counts.add(count(status) + " " + status.label());
 			}
 		}
-		return "The drill " + (record.isCanceled() ? "was canceled" : !record.failure().isEmpty() ? "has failed"
-				: count(Status.PASSED) == all().size() && !all().isEmpty() ? "has passed" : "has found no fault")
-				+ (place == Place.PRACTICE ? ", on the practice cluster" : "") + ". Its tests: "
-				+ String.join(", ", counts) + ".";
+		int warnings = record.readinessWarnings().size();
+		return "The drill " + outcome().predicate + (place == Place.PRACTICE ? ", on the practice cluster" : "")
+				+ ". Its tests: " + String.join(", ", counts) + "."
+				+ (warnings == 0 ? "" : " Open readiness warnings: " + warnings + ".");
 	}
 
-	private String checksum() {
-		return Sha256.of(design.textWithoutPasswords().getBytes(StandardCharsets.UTF_8));
+	private Optional<String> checksum() {
+		return hasDesignFile ? Optional.of(Sha256.of(design.textWithoutPasswords().getBytes(StandardCharsets.UTF_8)))
+				: Optional.empty();
 	}
 
 	private String html() {
 		DocumentBuilder out = new DocumentBuilder();
-		out.verdict(record.failure().isEmpty(), plain(summary()));
+		if (outcome() == DrillOutcome.INCOMPLETE) {
+			out.warn("**" + plain(summary()) + "**");
+		} else {
+			out.verdict(outcome() == DrillOutcome.PASSED, plain(summary()));
+		}
 		if (!record.failure().isEmpty() && !record.isCanceled()) {
 			out.file("It has stopped here:", record.failure());
 		}
 		out.text(plain(record.who() + " ran \"" + record.job() + "\" from " + record.started() + " to " + record.ended()
-				+ ". The design's SHA-256, without its passwords, is " + checksum() + "."));
+				+ "." + checksum().map(sum -> " The design's SHA-256, without its passwords, is " + sum + ".")
+						.orElse("")));
+		if (outcome() == DrillOutcome.INCOMPLETE && !unchecked().isEmpty()) {
+			out.chapter("Not checked").items(unchecked().stream().map(sentence -> plain(sentence)).toList());
+		}
+		if (!record.readinessWarnings().isEmpty()) {
+			out.chapter("Open readiness warnings")
+					.items(record.readinessWarnings().stream().map(sentence -> plain(sentence)).toList());
+		}
 		out.chapter("Services");
 		out.text("An outage lasts from the moment that a service's address or port leaves its node, until all of its "
-				+ "ports answer another node as they did before. The prediction is that of `what-if`.");
-		out.table(List.of("Move", "Result", "Outage", "Predicted", "Evidence"), moves.stream()
+				+ "ports answer another node as they did before. The prediction is that of `what-if`. A test shows no "
+				+ "more than its last column says: a port that accepts a connection may still serve nobody.");
+		out.table(List.of("Move", "Result", "Outage", "Predicted", "What was seen"), moves.stream()
 				.map(test -> List.of(plain(test.title()), "**" + test.status().label() + "**",
 						test.result().map(ClientResult::outage).orElse(""), test.predicted().isEmpty() ? ""
 								: Math.round(test.predicted().getAsLong() / 1000.0) + " s", plain(test.detail())))
@@ -149,13 +197,15 @@ public final class DrillReport {
 		json.addProperty("formatVersion", FORMAT_VERSION);
 		json.addProperty("cluster", design.name());
 		json.addProperty("place", place.name().toLowerCase(Locale.ROOT));
-		json.addProperty("designSha256", checksum());
+		json.addProperty("designSha256", checksum().orElse(null));
 		json.addProperty("job", record.job());
 		json.addProperty("who", record.who());
 		json.addProperty("started", record.started().toString());
 		json.addProperty("ended", record.ended().toString());
-		json.addProperty("outcome", outcome());
+		json.addProperty("outcome", outcome().id());
 		json.addProperty("failure", record.failure());
+		json.add("unchecked", new Gson().toJsonTree(unchecked()));
+		json.add("readinessWarnings", new Gson().toJsonTree(record.readinessWarnings()));
 		json.add("moves", json(moves));
 		json.add("nodes", json(restarts));
 		json.add("leftOut", new Gson().toJsonTree(record.leftOut()));
@@ -193,7 +243,7 @@ public final class DrillReport {
 		List<Case> cases = new ArrayList<>();
 		// A failed safety check has no row of its own.
 		cases.add(new Case("the drill runs to its end", 0, record.failure().isEmpty() ? Outcome.PASSED
-				: record.isCanceled() ? Outcome.ERROR : Outcome.FAILURE, outcome(),
+				: record.isCanceled() ? Outcome.ERROR : Outcome.FAILURE, outcome().id(),
 				record.failure().lines().findFirst().orElse(""), record.failure()));
 		for (Test test : all()) {
 			Outcome outcome = test.status() == Status.PASSED ? Outcome.PASSED
@@ -204,8 +254,21 @@ public final class DrillReport {
 		}
 		leftToPeople.forEach(test -> cases.add(new Case(test.number() + " " + test.what(), 0, Outcome.SKIPPED, "",
 				"a person's job", "")));
+		// A suite whose tests are only skipped would count as green.
+		cases.add(new Case("the drill is complete", 0, switch (outcome()) {
+		case PASSED -> Outcome.PASSED;
+		case INCOMPLETE -> Outcome.ERROR;
+		case FAILED, CANCELED -> Outcome.SKIPPED;
+		}, outcome() == DrillOutcome.INCOMPLETE ? outcome().id() : "", summary(), String.join("\n", gaps())));
+		Map<String, String> properties = new HashMap<>(Map.of("job", record.job(), "outcome", outcome().id()));
+		checksum().ifPresent(sum -> properties.put("sha256", sum));
+		// A test that has passed can have no message, so only the output says how deep it went.
+		List<String> output = new ArrayList<>(List.of(summary()));
+		all().forEach(test -> output.add(line(test)));
+		output.addAll(record.readinessWarnings());
+		output.add(NOT_SHOWN);
+		output.addAll(record.leftOut());
 		return new JunitSuite(design.name(), record.started(), Duration.between(record.started(), record.ended()),
-				Map.of("job", record.job(), "sha256", checksum()), cases, String.join("\n",
-						Stream.concat(Stream.of(summary(), NOT_SHOWN), record.leftOut().stream()).toList())).xml();
+				properties, cases, String.join("\n", output)).xml();
 	}
 }

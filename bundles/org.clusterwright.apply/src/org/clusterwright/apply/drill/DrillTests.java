@@ -1,12 +1,14 @@
 package org.clusterwright.apply.drill;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 
 import org.clusterwright.apply.client.ClientResult;
 import org.clusterwright.apply.state.Design;
@@ -35,7 +37,8 @@ record DrillTests(Design design, DrillRecord record) {
 
 	/**
 	 * @param service   empty for the restart of a node
-	 * @param result    empty for that too, and for what was not tried
+	 * @param node      empty for a service that was to be tried nowhere
+	 * @param result    empty for a restart, and for what was not tried
 	 * @param predicted what-if's outage, in milliseconds
 	 */
 	record Test(String title, String service, String node, Status status, String detail,
@@ -45,17 +48,41 @@ record DrillTests(Design design, DrillRecord record) {
 	/** The moves in the order of their time, and then those that were not made. */
 	List<Test> moves() {
 		List<Test> tests = new ArrayList<>();
+		Set<String> failed = new HashSet<>();
 		for (DrillRecord.Move move : record.moves()) {
 			ClientResult result = move.result();
-			Status status = result.hasFailed() ? Status.FAILED
-					: result.verdict() == ClientResult.Verdict.ANSWERS ? Status.PASSED : Status.NOT_CHECKED;
-			tests.add(new Test(result.service() + " from " + result.from() + " to " + result.node()
-					+ (move.counts() ? "" : ", before that node's restart"), result.service(), result.node(), status,
-					result.detail(), Optional.of(result), predicted(result)));
+			boolean isWayBack = failed.contains(result.service());
+			if (result.hasFailed()) {
+				failed.add(result.service());
+				tests.add(test(move, isWayBack, Status.FAILED));
+			} else if (!isWayBack && !result.from().equals(result.node()) && !record.isSupport(result.service())) {
+				// That a service answers where it has answered before is no test of a failover.
+				tests.add(test(move, false,
+						result.verdict() == ClientResult.Verdict.ANSWERS ? Status.PASSED : Status.NOT_CHECKED));
+			}
 		}
 		record.untried().forEach((service, nodes) -> nodes.forEach(node -> tests.add(new Test(service + " on " + node,
 				service, node, Status.NOT_TRIED, "", Optional.empty(), OptionalLong.empty()))));
+		record.subjects().forEach((service, whyNot) -> {
+			if (tests.stream().noneMatch(test -> test.service().equals(service))) {
+				tests.add(new Test(service, service, "", Status.NOT_CHECKED, whyNot, Optional.empty(),
+						OptionalLong.empty()));
+			}
+		});
 		return tests;
+	}
+
+	private Test test(DrillRecord.Move move, boolean isWayBack, Status status) {
+		ClientResult result = move.result();
+		if (isWayBack || result.from().equals(result.node())) {
+			String title = result.service() + (isWayBack ? " on " + result.node() + ", after its failure"
+					: " on " + result.node() + ", where it had stayed");
+			return new Test(title, result.service(), result.node(), status, result.detail(), Optional.of(result),
+					OptionalLong.empty());
+		}
+		return new Test(result.service() + " from " + result.from() + " to " + result.node()
+				+ (move.counts() ? "" : ", before that node's restart"), result.service(), result.node(), status,
+				result.detail(), Optional.of(result), predicted(result));
 	}
 
 	List<Test> restarts() {
@@ -79,6 +106,8 @@ record DrillTests(Design design, DrillRecord record) {
 			tests.add(new Test("Fencing and return of " + node, "", node, status, detail, Optional.empty(),
 					OptionalLong.empty()));
 		}
+		record.spared().forEach((node, reason) -> tests.add(new Test("Fencing and return of " + node, "", node,
+				Status.NOT_CHECKED, "It was not fenced, because " + reason, Optional.empty(), OptionalLong.empty())));
 		return tests;
 	}
 

@@ -21,6 +21,7 @@ import org.clusterwright.apply.cib.ClusterMonitor;
 import org.clusterwright.apply.client.ClientService;
 import org.clusterwright.apply.drill.DrillRecord;
 import org.clusterwright.apply.drill.DrillScope;
+import org.clusterwright.apply.drill.DrillSubjects;
 import org.clusterwright.apply.guard.LoginsRemain;
 import org.clusterwright.apply.nodes.Refusal;
 import org.clusterwright.apply.nodes.RefusalCode;
@@ -56,6 +57,8 @@ final class Drill {
 	/** The nodes to which a service cannot be moved. */
 	private final Map<ClientService, List<String>> untried = new LinkedHashMap<>();
 	private ClusterMonitor last;
+	/** Empty if the nodes were not asked. */
+	private Optional<List<String>> readinessWarnings = Optional.empty();
 
 	Drill(JobDraft job) {
 		this.job = job;
@@ -122,7 +125,8 @@ final class Drill {
 		if (!draft.hasNodeOut()) {
 			TrialMove.conditions(draft).forEach(draft::check);
 			if (!draft.isRefused()) {
-				ReadyToStart.requireForUpdate(forecast, scope.isMovesOnly() ? List.of() : draft.members());
+				readinessWarnings = Optional.of(
+						ReadyToStart.requireForUpdate(forecast, scope.isMovesOnly() ? List.of() : draft.members()));
 			}
 		}
 	}
@@ -161,7 +165,10 @@ final class Drill {
 			record.resume();
 			draft.note("This finishes the drill that " + open.who() + " began at " + open.started() + ".");
 		});
-		record = record != null ? record : DrillRecord.begin(job.job.words(), PlanRun.who(), homes, earlier);
+		boolean isResumed = record != null;
+		record = isResumed ? record : DrillRecord.begin(job.job.words(), PlanRun.who(), homes, earlier);
+		noteReadiness(isResumed);
+		noteSubjects();
 		progress = new DrillProgress(record, draft.nodes());
 		draft.step(StepKind.CHECK, "Note where the services run").add(progress.note());
 		List<String> primaries = pinned.keySet().stream().flatMap(id -> last.promoted(id).stream())
@@ -175,9 +182,38 @@ final class Drill {
 		for (String node : scope.isMovesOnly() ? List.<String>of() : NodeOutages.leastBusyFirst(draft)) {
 			if (primaries.contains(node)) {
 				leaveOut(node + " is not fenced, because it has the primary of such a database.");
+				record.spare(node, "it has the primary of a database that the drill leaves out");
 			} else if (!record.hasRestarted(node)) {
 				record.expectRestart(node);
 				unrestarted.add(node);
+			}
+		}
+	}
+
+	private void noteReadiness(boolean isResumed) {
+		if (draft.state().skips(Skip.READINESS)) {
+			record.noteReadiness(List.of("The readiness check was skipped."));
+		} else if (readinessWarnings.isPresent()) {
+			record.noteReadiness(readinessWarnings.get());
+		} else if (!isResumed) {
+			record.noteReadiness(List.of("Readiness was not checked, because a node was out when the drill began."));
+		}
+	}
+
+	private void noteSubjects() {
+		for (ClientService service : services) {
+			if (DrillSubjects.isSupport(service)) {
+				record.noteSupport(service.name());
+			} else {
+				record.expectTest(service.name(), isPinned(service)
+						? "it was not moved, because its former primary would need a person"
+						: "it was not moved to another node");
+			}
+		}
+		for (String name : new DrillSubjects(forecast.cib().graph(), services).others(last.inService(),
+				job.cib::serviceName)) {
+			if (services.stream().noneMatch(service -> service.name().equals(name))) {
+				record.expectTest(name, "it runs on several nodes, and has no floating address");
 			}
 		}
 	}

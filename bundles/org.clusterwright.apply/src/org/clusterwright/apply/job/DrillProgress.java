@@ -63,7 +63,7 @@ public final class DrillProgress {
 	}
 
 	/** That of the last drill. */
-	static Optional<DrillRecord> onNodes(ClusterState state) {
+	public static Optional<DrillRecord> onNodes(ClusterState state) {
 		return state.nodes().stream().flatMap(node -> node.answer(HEADING).ifKnown().stream())
 				.flatMap(json -> DrillRecord.parse(json).stream()).max(Comparator.comparing(DrillRecord::serial));
 	}

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import org.clusterwright.apply.cib.CibElement;
 import org.clusterwright.apply.cib.ResourceChange;
@@ -59,6 +60,32 @@ public record StartSurvey(List<String> asked, Map<String, List<String>> targets,
 			}
 		}
 		return parts.stream().filter(part -> !part.isEmpty()).collect(Collectors.joining(" "));
+	}
+
+	/** A sentence for each sign that a start may fail. What only a start could show is none, nor a mere difference. */
+	public List<String> warnings(ClusterReadiness answers) {
+		Map<List<String>, List<String>> causes = new LinkedHashMap<>();
+		targets.forEach((id, nodes) -> {
+			for (String node : nodes) {
+				for (String words : warningWords(answers.on(node).of(id).stream())) {
+					causes.computeIfAbsent(List.of(node, words), same -> new ArrayList<>()).add(id);
+				}
+			}
+		});
+		List<String> warnings = new ArrayList<>();
+		causes.forEach((cause, ids) -> warnings.add("On " + cause.getFirst() + ", " + WordList.of(ids)
+				+ " may not work: " + cause.getLast() + "."));
+		for (String node : targets.values().stream().flatMap(List::stream).distinct().toList()) {
+			warningWords(Stream.of(answers.on(node).machine().only(Readiness.Gap.LACKS)))
+					.forEach(words -> warnings.add(node + " lacks something that the active node has: " + words + "."));
+		}
+		return warnings;
+	}
+
+	private static List<String> warningWords(Stream<Readiness> answers) {
+		return answers.flatMap(answer -> answer.remarks().stream())
+				.filter(remark -> !remark.is(Readiness.Gap.UNASKED) && !remark.is(Readiness.Gap.DIFFERS))
+				.map(Readiness.Remark::words).distinct().toList();
 	}
 
 	/** Whether there is a resource for which all targets that may get it are not ready. */

@@ -28,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 class DrillReportTest {
 	private final DrillRecord record = DrillRecord.begin("drill", "root@desk", Map.of("files", "node1"),
 			Optional.empty());
+	private boolean hasDesignFile = true;
 
 	private void arrive(Verdict verdict, String detail) {
 		record.expect("files", "node2");
@@ -38,7 +39,7 @@ class DrillReportTest {
 	/** The report is made of what the nodes have kept, as after an interruption. */
 	private DrillReport end(String failure) throws IOException {
 		record.end(Optional.of(failure).filter(text -> !text.isEmpty()), false);
-		return new DrillReport(SimulatedCluster.design(Designs.read("examples/nfs.cluster")),
+		return new DrillReport(SimulatedCluster.design(Designs.read("examples/nfs.cluster")), hasDesignFile,
 				DrillRecord.parse(record.nextJson()).orElseThrow(), Place.SITE);
 	}
 
@@ -59,7 +60,68 @@ class DrillReportTest {
 	@Test
 	void whatNoClientHasCheckedDoesNotPass() throws IOException {
 		arrive(Verdict.NOT_CHECKED, "it has no floating address");
-		assertEquals("The drill has found no fault. Its tests: 0 passed, 1 not checked.", end("").summary());
+		assertEquals("The drill is incomplete. Its tests: 0 passed, 1 not checked.", end("").summary());
+	}
+
+	@Test
+	void anIncompleteDrillListsItsGapsInEachReport(@TempDir Path folder) throws IOException {
+		arrive(Verdict.ANSWERS, "192.168.10.50:2049 accepts a connection");
+		record.expectTest("files", "it was not moved");
+		record.expectTest("db-clone", "it runs on several nodes");
+		record.noteReadiness(List.of("On node2, nfs may not work."));
+		DrillReport report = end("");
+		assertEquals("incomplete", report.json().get("outcome").getAsString());
+		assertEquals(List.of("db-clone: not checked (it runs on several nodes).", "On node2, nfs may not work."),
+				report.gaps());
+		List<Path> files = report.write(folder);
+		for (Path file : files) {
+			String text = Files.readString(file);
+			assertTrue(text.contains("incomplete") && text.contains("accepts a connection")
+					&& report.gaps().stream().allMatch(text::contains) && !text.contains("Passed."), text);
+		}
+		assertTrue(Files.readString(files.getLast()).contains("errors=\"1\""));
+	}
+
+	@Test
+	void aReadinessWarningAloneMakesItIncomplete() throws IOException {
+		arrive(Verdict.ANSWERS, "192.168.10.50:2049");
+		record.noteReadiness(List.of("On node2, nfs may not work."));
+		assertEquals("The drill is incomplete. Its tests: 1 passed. Open readiness warnings: 1.", end("").summary());
+	}
+
+	@Test
+	void supportNeedsNoTestAndIsNone() throws IOException {
+		record.noteSupport("files");
+		arrive(Verdict.NOT_CHECKED, "it has no floating address");
+		assertEquals(List.of("There was no service to test."), end("").gaps());
+		record.add(new ClientResult("web", "web", "node1", "node2", Verdict.ANSWERS, 1, false, "HTTP 200"));
+		assertEquals("The drill has passed. Its tests: 1 passed.", end("").summary());
+	}
+
+	@Test
+	void theWayBackIsNoTest() throws IOException {
+		arrive(Verdict.NO_ANSWER, "it refuses connections");
+		record.add(new ClientResult("files", "files", "node1", "node1", Verdict.ANSWERS, 9, true, "HTTP 200"));
+		assertEquals("The drill has failed. Its tests: 0 passed, 1 failed.", end("it refuses").summary());
+	}
+
+	@Test
+	void aServiceThatFailsWhereItHasStayedFailsTheDrill() throws IOException {
+		arrive(Verdict.ANSWERS, "192.168.10.50:2049");
+		record.add(new ClientResult("proxy", "proxy", "node2", "node2", Verdict.NO_ANSWER, -1, false, "HTTP 503"));
+		JsonObject json = end("").json();
+		assertEquals("failed", json.get("outcome").getAsString());
+		assertEquals("proxy on node2, where it had stayed",
+				json.getAsJsonArray("moves").get(1).getAsJsonObject().get("title").getAsString());
+	}
+
+	@Test
+	void withoutADesignThereIsNoChecksum(@TempDir Path folder) throws IOException {
+		hasDesignFile = false;
+		List<Path> files = end("it was lost").write(folder);
+		assertFalse(Files.readString(files.getFirst()).contains("SHA-256"));
+		assertTrue(Files.readString(files.get(1)).contains("\"designSha256\": null"));
+		assertFalse(Files.readString(files.getLast()).contains("sha256"));
 	}
 
 	@Test

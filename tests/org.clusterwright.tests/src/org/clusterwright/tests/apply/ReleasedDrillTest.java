@@ -16,6 +16,7 @@ import org.clusterwright.tests.Designs;
 import org.junit.jupiter.api.Test;
 
 import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 
 /** The record of a drill by release 1.6.0 can be resumed, and gives the report that it gave. */
@@ -38,8 +39,10 @@ class ReleasedDrillTest {
 	void theReportKeepsItsFieldsAndResults() throws IOException {
 		DrillRecord record = DrillRecord.parse(read("finished.json")).orElseThrow();
 		Design design = Design.despiteErrors(Designs.LANGUAGE.validate(read("files.cluster"))).orElseThrow();
-		assertKept("", JsonParser.parseString(read("report.json")),
-				new DrillReport(design, record, Place.PRACTICE).json());
+		JsonObject released = JsonParser.parseString(read("report.json")).getAsJsonObject();
+		// No client had checked its moves, which 1.6.0 still called passed.
+		released.addProperty("outcome", "incomplete");
+		assertKept("", released, new DrillReport(design, true, record, Place.PRACTICE).json());
 	}
 
 	/** Sentences and predictions may change, and fields may be added. */

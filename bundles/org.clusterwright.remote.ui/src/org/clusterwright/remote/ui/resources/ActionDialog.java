@@ -87,7 +87,8 @@ final class ActionDialog extends Dialog {
 	private Thread worker;
 	private boolean isRunning;
 	private Set<Skip> offeredSkips = Set.of();
-	private Path reportFolder = Path.of(System.getProperty("user.home"));
+	/** Empty for a cluster that is open without a design's file. */
+	private Optional<Path> designFolder = Optional.empty();
 	/** Of the drill that has just ended. */
 	private volatile Optional<ChangeDesk.Report> report = Optional.empty();
 	private volatile Set<Skip> skipped = Set.of();
@@ -114,7 +115,7 @@ final class ActionDialog extends Dialog {
 
 	/** A drill writes its report there, and not in the user's home folder. */
 	ActionDialog reportingTo(Optional<Path> folder) {
-		reportFolder = folder.orElse(reportFolder);
+		designFolder = folder;
 		return this;
 	}
 
@@ -256,14 +257,18 @@ final class ActionDialog extends Dialog {
 		for (Request cure : DesktopAdvice.actions(plan == null ? List.of() : plan.obstacles())) {
 			Widgets.button(cures, "action.cure", VisibleText.of(cure.title()).replace("&", "&&") + "...",
 					() -> new ActionDialog(getParentShell(), changes, designText, reading, cure, ended)
-							.reportingTo(Optional.of(reportFolder)).open());
+							.reportingTo(designFolder).open());
 		}
 		for (Skip skip : offeredSkips) {
-			Widgets.button(cures, "action.skip", skip == Skip.CLIENTS ? Messages.skipClients : Messages.skipReadiness,
-					() -> {
-						skipped = Stream.concat(skipped.stream(), Stream.of(skip)).collect(Collectors.toSet());
-						predict();
-					});
+			String label = switch (skip) {
+				case CLIENTS -> Messages.skipClients;
+				case REPLICAS -> Messages.skipReplicas;
+				default -> Messages.skipReadiness;
+			};
+			Widgets.button(cures, "action.skip", label, () -> {
+				skipped = Stream.concat(skipped.stream(), Stream.of(skip)).collect(Collectors.toSet());
+				predict();
+			});
 		}
 		report.map(written -> written.page().toString()).ifPresent(page -> Widgets.button(cures, "action.report",
 				Messages.openReport, () -> {
@@ -362,6 +367,7 @@ final class ActionDialog extends Dialog {
 		log.heading(Messages.headingCommands);
 		stopsAfterStep = false;
 		Runnable endAction = changes.beginAction();
+		Path reportFolder = designFolder.orElse(Path.of(System.getProperty("user.home")));
 		started.run();
 		start(() -> {
 			boolean isOk = false;
@@ -373,7 +379,8 @@ final class ActionDialog extends Dialog {
 						line -> later(() -> showLine(log, line)), () -> stopsAfterStep);
 				isOk = result.isOk();
 				if (result.drill().isPresent()) {
-					report = Optional.of(desk.writeReport(designText, result.drill().get(), reportFolder));
+					report = Optional.of(desk.writeReport(designText, designFolder.isPresent(), result.drill().get(),
+							reportFolder));
 				}
 				return result;
 			} finally {
@@ -403,10 +410,12 @@ final class ActionDialog extends Dialog {
 		section(log, Messages.headingFound, result.found(), log::plain);
 		result.problems().stream().map(StyledLines::asSentence).forEach(log::error);
 		boolean canResume = request.kind().isJob() && request.kind() != Request.Kind.CRASH;
-		report.ifPresent(written -> log.plain(written.summary()));
-		String ending = Messages.done;
+		report.ifPresent(written -> {
+			section(log, Messages.headingOpen, written.gaps(), log::warning);
+			log.plain(written.summary());
+		});
 		show(log, report.map(ChangeDesk.Report::summary)
-				.orElse(result.isOk() ? ending : canResume ? Messages.resume : Messages.failed));
+				.orElse(result.isOk() ? Messages.done : canResume ? Messages.resume : Messages.failed));
 		details.setTopIndex(details.getLineCount());
 		Button close = getButton(IDialogConstants.CANCEL_ID);
 		close.setText(IDialogConstants.CLOSE_LABEL);

@@ -55,6 +55,7 @@ public final class Messages extends NLS {
 	public static String headingEffect;
 	public static String headingFacts;
 	public static String headingFound;
+	public static String headingOpen;
 	public static String hostConnect;
 	public static String hostDisconnect;
 	public static String hostMenu;
@@ -76,6 +77,7 @@ public final class Messages extends NLS {
 	public static String openReport;
 	public static String skipClients;
 	public static String skipReadiness;
+	public static String skipReplicas;
 	public static String checkReadiness;
 	public static String checkReadinessTip;
 	public static String readOnly;
