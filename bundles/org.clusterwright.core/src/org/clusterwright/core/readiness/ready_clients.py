@@ -166,9 +166,10 @@ class Clients:
         named = [{port for address, port in each.client_ports
                   if address in ("", "*", "0.0.0.0", "::", *service.addresses)} for each in inquiries]
         if listened:
-            # A server may have been given another port than its agent's. One of its ports is enough.
+            # Settings that were not read may give a server another port than its agent's. One of its ports is enough.
             is_explained = listened <= {port for ports in named for port in ports}
-            return {port for ports in named if is_explained and not ports & listened for port in ports}
+            return {port for each, ports in zip(inquiries, named)
+                    if (is_explained or each.is_understood) and not ports & listened for port in ports}
         ports = {port for each in named for port in each} | set(self.designed[service.top])
         servers = [each for each in service.members if each.facts("is") in ([], ["server"])]
         if not ports and len(servers) == 1 and service.top not in self.doubtful:
@@ -179,8 +180,9 @@ class Clients:
     def verdict(self, service: Service, inquiries: List[Inquiry]) -> List[str]:
         if service.top not in self.own:
             return [UNCHECKED, self.outcome.words or f"this node has no address {some_of(service.addresses)}"]
+        named = self.missing(service, inquiries)
         missing = [{"address": address, "port": port, "program": ""}
-                   for port in sorted(self.missing(service, inquiries)) for address in service.addresses]
+                   for port in sorted(named) for address in service.addresses]
         # A packet filter may still pass them on, as for a container.
         with contextlib.suppress(NotChecked):
             limited(lambda: self.ask(missing), 4, "the client check")
@@ -191,6 +193,8 @@ class Clients:
             return [UNCHECKED, "its check has not come to an end" if results else "no TCP port of its own is known"]
         # A server need not listen at each address of its service.
         reached = {port for (_, port), each in answers.items() if each["connects"]}
+        # Nor need it use each port that is named for it.
+        reached |= named if named & reached else set()
         answers = {key: each for key, each in answers.items() if each["connects"] or key[1] not in reached}
         texts = {key: f"[{key[0]}]:{key[1]}" if ":" in key[0] else f"{key[0]}:{key[1]}" for key in answers}
         flaws = [f"{texts[key]} {each['flaw']}" for key, each in answers.items() if each["flaw"]]

@@ -12,6 +12,7 @@ import java.util.function.UnaryOperator;
 
 import org.clusterwright.core.readiness.ClientAnswer;
 import org.clusterwright.core.readiness.ClusterReadiness;
+import org.clusterwright.core.readiness.Readiness;
 import org.clusterwright.core.readiness.ReadinessCheck;
 import org.clusterwright.tests.Designs;
 import org.clusterwright.tests.StartsPrograms;
@@ -29,7 +30,8 @@ class ClientAnswersTest {
 	List<DynamicTest> eachServiceGetsItsAnswer() throws IOException {
 		NamespaceNodes nodes = new NamespaceNodes(work, Designs.read("testdata/readiness/clients.txt"));
 		ReadinessCheck check = new ReadinessCheck(10);
-		check.expectPorts(Map.of("192.0.2.16", List.of(7006), "192.0.2.11", List.of(7001, 7099)));
+		check.expectPorts(Map.of("192.0.2.16", List.of(7006), "192.0.2.11", List.of(7001, 7099), "192.0.2.19",
+				List.of(7012, 7099)));
 		ClusterReadiness both = nodes.both(check, UnaryOperator.identity());
 		List<DynamicTest> tests = new ArrayList<>();
 		nodes.expected.forEach((id, expected) -> tests.add(DynamicTest.dynamicTest(id, () -> {
@@ -44,6 +46,8 @@ class ClientAnswersTest {
 		})));
 		tests.add(DynamicTest.dynamicTest("changed",
 				() -> assertEquals(List.of("repaired-group"), both.on("standby").changed())));
+		tests.add(DynamicTest.dynamicTest("machine", () -> assertTrue(both.on("standby").machine()
+				.only(Readiness.Gap.DIFFERS).words().contains("nonlocal"), both.on("standby").machine().toString())));
 		return tests;
 	}
 }
