@@ -112,6 +112,7 @@ record NodeAnswers(ModelCluster cluster, Machine node) {
 		case "monitor" -> node.runsPacemaker ? cluster.tools.monitor(CibText.live(cluster, node)) : null;
 		case "constraints" -> Texts.first("(?s)(<constraints>.*</constraints>)", node.configuration);
 		case "build-step" -> "done\n";
+		case "restarts" -> "";
 		case "masked-units", "forbidden-modules", "missing-devices", "other-firewalls", "root-login" -> "end\n";
 		case "module" -> recorded("module drbd");
 		case "package-manager" -> "apt-get\n";
