@@ -107,7 +107,8 @@ public final class AllServices implements StepCheck {
 		List<String> nodes = draft.nodes().stream().filter(node -> !site.lostNodes().contains(node)
 				&& draft.state().node(node).isPresent() && now.monitor().online().contains(draft.uname(node))).toList();
 		ClientProbe probe = new ClientProbe(site.shells(), draft.unames(draft.nodes()), AwaitClients.WATCH_FOLDER);
-		return new ClientCheck(site.shells(), isUrgent ? probe.hurried() : probe, site.clients(), nodes);
+		return new ClientCheck(site.shells(), isUrgent ? probe.hurried() : probe, site.clients(), nodes)
+				.withGuestsOf(draft.cluster());
 	}
 
 	private Map<ClientService, String> places(Sighting now) {

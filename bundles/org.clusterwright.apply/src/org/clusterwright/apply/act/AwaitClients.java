@@ -62,7 +62,8 @@ final class AwaitClients implements AutoCloseable {
 		called = PlannedCluster.of(draft.cluster())::called;
 		List<String> nodes = draft.nodes().stream().filter(node -> !site.lostNodes().contains(node)).toList();
 		check = new ClientCheck(site.shells(),
-				new ClientProbe(site.shells(), draft.unames(draft.nodes()), WATCH_FOLDER), log, nodes);
+				new ClientProbe(site.shells(), draft.unames(draft.nodes()), WATCH_FOLDER), log, nodes)
+				.withGuestsOf(draft.cluster());
 	}
 
 	/** @param excused the primitives that will not arrive */

@@ -22,6 +22,8 @@ import org.clusterwright.apply.client.ClientResult.Verdict;
 import org.clusterwright.apply.nodes.Shells;
 import org.clusterwright.core.readiness.ServedRecord;
 import org.clusterwright.core.readiness.ServedRecord.Outcome;
+import org.clusterwright.model.effective.EffectiveCluster;
+import org.clusterwright.model.effective.GuestEndpoint;
 import org.clusterwright.model.text.ShellQuote;
 import org.clusterwright.model.text.WordList;
 
@@ -48,6 +50,7 @@ public final class ClientCheck {
 	private final Set<String> mute = ConcurrentHashMap.newKeySet();
 	private final boolean mayLoseReach;
 	private boolean isGoingBack;
+	private Function<ClientService, Optional<GuestEndpoint>> endpoints = service -> Optional.empty();
 
 	public ClientCheck(Shells shells, ClientProbe probe, ClientLog log, List<String> nodes) {
 		this.shells = shells;
@@ -56,6 +59,14 @@ public final class ClientCheck {
 		knownPorts = log.knownPorts;
 		mayLoseReach = log.mayLoseReach;
 		this.nodes = nodes;
+	}
+
+	/** Has it ask the guests for which this design states an address. */
+	public ClientCheck withGuestsOf(EffectiveCluster cluster) {
+		endpoints = service -> cluster.services().all().stream().filter(designed -> service.isGuest()
+				&& designed.isVm() && cluster.stack().resourceIds(cluster, designed).contains(service.id()))
+				.findFirst().flatMap(GuestEndpoint::of);
+		return this;
 	}
 
 	/**
@@ -82,11 +93,12 @@ public final class ClientCheck {
 			Departure departure = new Departure(service, places.get(service));
 			departure.isMoving = areMoving;
 			ownChecks.apply(service).forEach(check -> departure.ownChecks.put(check, true));
-			departure.gap = service.isGuest() ? "it is a guest"
+			departure.gap = service.isGuest() ? "it is a guest without a " + GuestEndpoint.ADDRESS
 					: service.addresses().isEmpty() ? "it has no floating address"
 					: "there was no login to " + departure.from;
 			departures.add(departure);
 		}
+		new GuestAnswers(probe, nodes, endpoints).learn(departures);
 		Map<String, List<Departure>> byNode = departures.stream().filter(one -> nodes.contains(one.from))
 				.collect(Collectors.groupingBy(one -> one.from));
 		Shells.inParallel(byNode.keySet(), node -> {
@@ -292,7 +304,8 @@ public final class ClientCheck {
 
 	/** Several services may have left a node together with a port of which nothing shows whose it is. */
 	private void leaveDoubtfulPortsToThoseThatAnswer(List<Departure> running) {
-		Set<Integer> served = departures.stream().flatMap(one -> one.ports.stream().filter(one::hasAnswered))
+		Set<Integer> served = departures.stream().filter(one -> !one.service.isGuest())
+				.flatMap(one -> one.ports.stream().filter(one::hasAnswered))
 				.map(ClientPort::port).collect(Collectors.toSet());
 		running.forEach(one -> one.ports
 				.removeIf(port -> port.mayStay() && !one.hasAnswered(port) && served.contains(port.port())));

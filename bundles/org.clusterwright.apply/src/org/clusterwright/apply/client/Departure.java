@@ -58,7 +58,8 @@ final class Departure {
 		next.gap = gap;
 		List<String> added = now.addresses().stream().filter(one -> !service.addresses().contains(one)).toList();
 		for (ClientPort port : ownPorts()) {
-			Optional<String> address = now.addresses().contains(port.address()) ? Optional.of(port.address())
+			boolean isKept = now.isGuest() || now.addresses().contains(port.address());
+			Optional<String> address = isKept ? Optional.of(port.address())
 					: added.stream().filter(one -> one.contains(":") == port.address().contains(":")).findFirst();
 			address.ifPresent(one -> next.ports.add(port.at(one)));
 		}
@@ -176,6 +177,10 @@ final class Departure {
 
 	/** How many seconds ago its first address or port went away; negative if that was not seen. */
 	double secondsSinceLoss() {
+		if (service.isGuest()) {
+			// Its ports were never the node's. One with the same number is another service's.
+			return -1;
+		}
 		return ownPorts().stream().flatMap(port -> Stream.of("left " + port.address(), "left " + port.port()))
 				.mapToDouble(event -> events.getOrDefault(event, -1.0)).max().orElse(-1);
 	}

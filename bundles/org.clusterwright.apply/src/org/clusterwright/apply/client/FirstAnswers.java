@@ -82,7 +82,7 @@ record FirstAnswers(Shells shells, ClientProbe probe, String node, Optional<Stri
 		}
 	}
 
-	private static boolean isTrusted(ClientProbe.Answer found) {
+	static boolean isTrusted(ClientProbe.Answer found) {
 		return found.answer().get("certificate") instanceof JsonObject certificate
 				&& certificate.get("isTrusted").getAsBoolean();
 	}

@@ -53,6 +53,7 @@ import org.clusterwright.model.edit.GuestServices;
 import org.clusterwright.model.edit.Insertions;
 import org.clusterwright.model.edit.NextFree;
 import org.clusterwright.model.effective.Effective;
+import org.clusterwright.model.effective.GuestEndpoint;
 import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.repository.VendorRepository;
 import org.clusterwright.model.stack.Stacks;
@@ -63,6 +64,8 @@ import org.eclipse.xtext.EcoreUtil2;
 final class ServicePageEdits {
 	private static final String SIZE = "20GiB";
 	private static final String INSTALL = "Installation file";
+	private static final String GUEST_ADDRESS = "Address to check";
+	private static final String GUEST_PORTS = "Ports to check";
 	private static final String SERVER = "Server";
 	private static final String ANY_SERVER = " The server is any systemd unit or init script, or none.";
 
@@ -241,6 +244,10 @@ final class ServicePageEdits {
 		Property install = SettingProperty.of("install");
 		String source = entries.optional(INSTALL, install.written(guest).orElse(""),
 				"An ISO image or a URL; empty if you copy an existing disk onto it");
+		boolean isChecked = Stacks.catalog(design).spec("vmservice", GuestEndpoint.ADDRESS).isPresent();
+		String address = !isChecked ? ""
+				: entries.optional(GUEST_ADDRESS, "", "The guest's own, to check after a move; may be empty");
+		String ports = !isChecked ? "" : entries.optional(GUEST_PORTS, "", "TCP ports of the guest; empty for 22");
 		entries.complete();
 		if (source.isEmpty()) {
 			install.erase(guest);
@@ -248,7 +255,15 @@ final class ServicePageEdits {
 			Entered.write(INSTALL, guest, install, source);
 		}
 		network.ifPresent(name -> adding.connect(guest, name));
-		return adding.complete(guest, node, place, SizeInput.ofStorage(size));
+		adding.complete(guest, node, place, SizeInput.ofStorage(size));
+		if (!address.isEmpty() || !ports.isEmpty()) {
+			EObject vm = GuestServices.vm(guest).orElseThrow();
+			Entered.write(GUEST_ADDRESS, vm, SettingProperty.of(GuestEndpoint.ADDRESS), address);
+			if (!ports.isEmpty()) {
+				Entered.write(GUEST_PORTS, vm, SettingProperty.of(GuestEndpoint.PORTS), ports);
+			}
+		}
+		return guest;
 	}
 
 	private static EObject addGuestDisk(Cluster design, Optional<EObject> row, Entries entries) {

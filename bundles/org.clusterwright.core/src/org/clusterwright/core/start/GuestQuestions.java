@@ -41,6 +41,7 @@ import org.clusterwright.model.edit.GuestServices;
 import org.clusterwright.model.edit.Insertions;
 import org.clusterwright.model.edit.Names;
 import org.clusterwright.model.edit.Parameters;
+import org.clusterwright.model.effective.GuestEndpoint;
 import org.clusterwright.model.effective.NetworkOwner;
 import org.clusterwright.model.effective.RaceWinners;
 import org.clusterwright.model.effective.Settings;
@@ -62,7 +63,8 @@ final class GuestQuestions {
 	private record Pool(VolumeGroup group, List<Node> hosts) {
 	}
 
-	private record Row(String id, Guest guest, LogicalVolume volume, Node home) {
+	private record Row(String id, Guest guest, LogicalVolume volume, Node home, String address,
+			List<String> ports) {
 	}
 
 	private final Interview ask;
@@ -102,8 +104,7 @@ final class GuestQuestions {
 			Service store = stores.get(row.home());
 			image(row);
 			Parameters.set(row.guest(), "images-in", mountPoint(store));
-			VmService vm = ask.put(cluster, MAKE.createVmService(), row.id() + ".name");
-			vm.setGuest(row.guest());
+			VmService vm = service(row);
 			vm.setDomain(store.getDomain());
 			GuestServices.follow(vm, "service:" + store.getName());
 		}
@@ -315,7 +316,14 @@ final class GuestQuestions {
 				identities.give(guest, id);
 				identities.give(nic, id, macs);
 			});
-			place.accept(new Row(id, guest, volume, ask.node(id + ".node", nodes.get((i - 1) % nodes.size()), nodes)));
+			Node home = ask.node(id + ".node", nodes.get((i - 1) % nodes.size()), nodes);
+			boolean isChecked = Stacks.catalog(cluster).spec("vmservice", GuestEndpoint.ADDRESS).isPresent();
+			String address = isChecked ? ask.text(id + ".address", "") : "";
+			List<String> ports = Interview.words(isChecked ? ask.text(id + ".ports", "") : "");
+			if (address.isEmpty() && !ports.isEmpty()) {
+				ask.reject(id + ".address", "Enter the address of these ports");
+			}
+			place.accept(new Row(id, guest, volume, home, address, ports));
 		}
 		if (count > 0) {
 			String source = ask.required("install", images + "/install.iso");
@@ -368,9 +376,16 @@ final class GuestQuestions {
 	}
 
 	private VmService manage(Row row, List<Node> hosts) {
+		VmService vm = service(row);
+		vm.setDomain(Elements.domain(cluster, hosts));
+		return vm;
+	}
+
+	private VmService service(Row row) {
 		VmService vm = ask.put(cluster, MAKE.createVmService(), row.id() + ".name");
 		vm.setGuest(row.guest());
-		vm.setDomain(Elements.domain(cluster, hosts));
+		ask.set(vm, GuestEndpoint.ADDRESS, row.address(), row.id() + ".address");
+		ask.setAll(vm, GuestEndpoint.PORTS, row.ports(), row.id() + ".ports");
 		return vm;
 	}
 }

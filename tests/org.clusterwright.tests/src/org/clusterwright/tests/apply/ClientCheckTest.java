@@ -15,10 +15,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 import org.clusterwright.apply.cib.CibElement;
 import org.clusterwright.apply.client.Arrival;
+import org.clusterwright.apply.client.Baseline;
 import org.clusterwright.apply.client.ClientCheck;
 import org.clusterwright.apply.client.ClientLog;
 import org.clusterwright.apply.client.ClientOptions;
@@ -30,9 +32,11 @@ import org.clusterwright.apply.client.OwnCheck;
 import org.clusterwright.apply.nodes.NodeShell;
 import org.clusterwright.apply.nodes.Scripts;
 import org.clusterwright.apply.nodes.Shells;
+import org.clusterwright.apply.state.Design;
 import org.clusterwright.core.live.DesignNode;
 import org.clusterwright.core.readiness.ServedRecord;
 import org.clusterwright.core.readiness.ServedRecord.Outcome;
+import org.clusterwright.model.stack.Stacks;
 import org.clusterwright.tests.Designs;
 import org.clusterwright.tests.StartsPrograms;
 import org.clusterwright.tests.Tool;
@@ -129,6 +133,53 @@ class ClientCheckTest {
 		String output = Tool.run(Designs.root().resolve("testdata/clients"), Map.of("PYTHONPATH", scripts.toString()),
 				"", "python3", "-B", "-m", "unittest").assertOk().output();
 		assertFalse(output.contains("Ran 0 tests"), output);
+	}
+
+	private void becomeGuest() {
+		Design design = SimulatedCluster.design(SimulatedCluster.edited(Designs.read("examples/guests.cluster"),
+				"vm vm1 in prefer_node1", "vm vm1 in prefer_node1 { check-address " + ADDRESS + "  check-ports "
+						+ server.getLocalPort() + " }"));
+		service = new ClientService("vm1",
+				List.of(Stacks.resources(design.cluster()).orElseThrow().resource("vm1").orElseThrow()), Set.of("vm1"));
+		check.withGuestsOf(design.cluster());
+	}
+
+	@Test
+	void aGuestIsAskedAtItsStatedPorts() throws IOException {
+		becomeGuest();
+		learn();
+		assertEquals(Verdict.ANSWERS, attempt(Duration.ZERO).getFirst().result().verdict());
+	}
+
+	@Test
+	void aGuestThatStopsAnsweringAfterAStepHasFailed() throws IOException {
+		becomeGuest();
+		Baseline baseline = check.learnAll(Map.of(service, "old"), any -> List.of());
+		check.drop(service);
+		check.recall(baseline, service, "old");
+		server.close();
+		assertEquals(Verdict.NO_ANSWER, attempt(Duration.ofHours(1)).getFirst().result().verdict());
+	}
+
+	@Test
+	void aGuestThatOneNodeCannotAskIsNotChecked() throws IOException {
+		becomeGuest();
+		Path lost = Files.createFile(directory.resolve("new/lost"));
+		learn();
+		Files.delete(lost);
+		server.close();
+		ClientResult result = attempt(Duration.ofHours(1)).getFirst().result();
+		assertEquals(Verdict.NOT_CHECKED, result.verdict());
+		assertTrue(result.detail().startsWith("new could not connect to " + ADDRESS), result.detail());
+	}
+
+	@Test
+	void aGuestsAddressAndPortsChangeNoFile() {
+		String text = Designs.read("examples/guests.cluster");
+		Function<String, List<String>> files = source -> SimulatedCluster.design(source).files("node1").stream()
+				.map(file -> file.content().text()).toList();
+		assertEquals(files.apply(text), files.apply(SimulatedCluster.edited(text, "vm vm1 in prefer_node1",
+				"vm vm1 in prefer_node1 { check-address 192.168.10.61  check-ports 443, 8443 }")));
 	}
 
 	@Test

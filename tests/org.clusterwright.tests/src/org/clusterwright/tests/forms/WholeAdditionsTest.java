@@ -271,6 +271,14 @@ class WholeAdditionsTest {
 	}
 
 	@Test
+	void aGuestMaySayWhereItAnswers() {
+		assertHas(add(NFS, "add-guest", Map.of("Size of the new disk", "1TB", "Address to check", "192.168.10.61",
+				"Ports to check", "22, 443")), "check-address 192.168.10.61", "check-ports 22, 443");
+		assertTrue(trial(NFS, "add-guest", Map.of("Size of the new disk", "1TB", "Ports to check", "443")).refusal()
+				.orElseThrow().startsWith("Address to check"));
+	}
+
+	@Test
 	void aServiceWithDiskTakesFreeSpace() {
 		String text = add(NFS.replace("partition 1 rest", "partition 1 50GiB"), "add-with-disk", Map.of("Name", "web"));
 		assertHas(text, "partition 2 20GiB", "resource web on sdb2", "start drbd web");

@@ -123,6 +123,13 @@ class NewDesignTest {
 	}
 
 	@ParameterizedTest
+	@ValueSource(strings = { "template=guests", "guest-storage=images", "template=gfs2" })
+	void aGuestMaySayWhereItAnswers(String words) {
+		String text = review(answers(words + " guest.2.address=192.168.10.62 guest.2.ports=22,443")).text();
+		assertTrue(text.matches("(?s).*vm vm2 [^}]*check-address 192.168.10.62\\s+check-ports 22, 443.*"), text);
+	}
+
+	@ParameterizedTest
 	@EnumSource
 	void theExamplesAreWhatTheWizardMakes(Template template) throws IOException {
 		NewDesignReview review = review(answers("name=ha-" + template.id() + " template=" + template.id() + " " + EXAMPLES.get(template)));

@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 
 import org.clusterwright.model.catalog.SettingSpec;
 import org.clusterwright.model.catalog.ValueType;
+import org.clusterwright.model.effective.GuestEndpoint;
 import org.clusterwright.model.effective.SetupClause;
 
 /** Parameters of services and managed guests; those of resources come from their agents ({@link OcfAgents}). */
@@ -24,7 +25,8 @@ final class ServiceSettings {
 	/** What every resource and guest takes. */
 	static final List<SettingSpec> OPERATIONS = operations();
 	static final Map<String, List<SettingSpec>> BLOCKS = Map.of("service", Stream.of(service(), needs(), SetupClause.PATHS, ServiceLayout.SETTINGS).flatMap(List::stream).toList(),
-			"vmservice", Stream.of(service(), guest(), SetupClause.PATHS, guestOperations()).flatMap(List::stream).toList());
+			"vmservice", Stream.of(service(), guest(), GuestEndpoint.SETTINGS, SetupClause.PATHS, guestOperations())
+					.flatMap(List::stream).toList());
 
 	private ServiceSettings() {
 	}
