@@ -173,6 +173,9 @@ public final class AllServices implements StepCheck {
 			}
 		}
 		check.forget(new RetiredPorts(draft));
+		if (!interrupted.isEmpty()) {
+			check.recordAll();
+		}
 		Set<String> all = last.monitor().inService();
 		if (first.starts(all).containsAll(last.starts(all))) {
 			check.waitAtMost(WITHOUT_STARTS);

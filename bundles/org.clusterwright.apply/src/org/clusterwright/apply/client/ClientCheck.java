@@ -51,6 +51,7 @@ public final class ClientCheck {
 	private final boolean mayLoseReach;
 	private boolean isGoingBack;
 	private Function<ClientService, Optional<GuestEndpoint>> endpoints = service -> Optional.empty();
+	private boolean recordsAll;
 
 	public ClientCheck(Shells shells, ClientProbe probe, ClientLog log, List<String> nodes) {
 		this.shells = shells;
@@ -130,6 +131,11 @@ public final class ClientCheck {
 				one.gap = "the design has given it other ports";
 			}
 		}
+	}
+
+	/** Otherwise a service that answers where it was leaves no evidence, which saves a call to its node. */
+	public void recordAll() {
+		recordsAll = true;
 	}
 
 	public void waitAtMost(Duration time) {
@@ -377,7 +383,7 @@ public final class ClientCheck {
 		}
 		Outcome outcome = result.hasFailed() ? Outcome.FAILS
 				: verdict == Verdict.ANSWERS ? Outcome.ANSWERS : Outcome.UNCHECKED;
-		if (one.isMoving || result.hasFailed() || !one.host.equals(one.from)) {
+		if (one.isMoving || recordsAll || result.hasFailed() || !one.host.equals(one.from)) {
 			records.merge(one.host, ServedRecord.command(one.service.id(), outcome), String::concat);
 		}
 		if (verdict == Verdict.ANSWERS) {

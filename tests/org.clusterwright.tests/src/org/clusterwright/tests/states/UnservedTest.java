@@ -32,6 +32,7 @@ class UnservedTest {
 	static Path directory;
 	private static PacemakerTools tools;
 	private ModelCluster cluster;
+	private ModelShells shells;
 
 	@BeforeAll
 	static void findTools() {
@@ -45,8 +46,8 @@ class UnservedTest {
 	private Operator.Ending give(String order, String faults) {
 		cluster = Trial.build("two, served" + (faults.isEmpty() ? "" : ", " + faults), tools);
 		cluster.trace.clear();
-		return new Operator(cluster, new Order(order), directory)
-				.give(new ModelShells(cluster, ModelShells.Interruption.NONE, 0), () -> { });
+		shells = new ModelShells(cluster, ModelShells.Interruption.NONE, 0);
+		return new Operator(cluster, new Order(order), directory).give(shells, () -> { });
 	}
 
 	private String said() {
@@ -62,6 +63,13 @@ class UnservedTest {
 		assertEquals(Trial.build("two", tools).node("node1").boots, old.boots, this::said);
 		assertTrue(said().contains("files is back on node1. It was down"), this::said);
 		assertEquals(fault.equals("fronted"), said().contains("proxy answers on node2"), this::said);
+	}
+
+	@Test
+	void statusIsToldOfAServiceThatGoingBackHasCured() {
+		give("standby node1", "fronted");
+		assertEquals(List.of("node2 notes 'proxy' fails", "node2 notes 'proxy' answers"),
+				shells.clients.events.stream().filter(event -> event.contains("proxy")).toList());
 	}
 
 	@ParameterizedTest
