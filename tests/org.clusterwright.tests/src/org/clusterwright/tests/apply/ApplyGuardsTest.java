@@ -131,6 +131,18 @@ class ApplyGuardsTest {
 		assertRefused("exportfs failed", () -> apply(refusedProposal(() -> cluster.plan(DESIGN))));
 	}
 
+	@Test
+	void anApplyThatLeavesARestartPendingSaysSo() throws IOException {
+		cluster.after("sh install.sh", () -> {
+			cluster.become("built");
+			cluster.answer("node1", "restarts", "files_server-nfsserver restart /etc/exports\n");
+			cluster.sections("node1").compute("asked", (heading, list) -> "restarts\n" + list);
+		});
+		Outcome outcome = apply(repair());
+		assertTrue(outcome.failure().isEmpty() && outcome.isRestartPending(), outcome.toString());
+		assertTrue(outcome.warnings().getFirst().contains("operate FILE restart files"), outcome.toString());
+	}
+
 	private SavedPlan interrupted(Design design, boolean isOfRelease) throws IOException {
 		SavedPlan saved = SavedPlan.of(cluster.plan(design), Place.SITE, Optional.empty());
 		if (isOfRelease) {

@@ -122,6 +122,7 @@ public final class Messages extends NLS {
 	public static String runNoStep;
 	public static String runNone;
 	public static String runRefused;
+	public static String runRestartPending;
 	public static String runRolledBack;
 	public static String runStarting;
 	public static String runStep;

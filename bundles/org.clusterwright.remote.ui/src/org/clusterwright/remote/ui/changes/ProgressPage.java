@@ -156,7 +156,11 @@ final class ProgressPage extends ChangesPage {
 		} else if (shown.hasSucceeded()) {
 			int entry = shown.outcome().orElseThrow().entry().number();
 			int rollback = shown.report().rollback();
-			lines.good(NLS.bind(rollback > 0 ? Messages.runRolledBack : Messages.runDone, entry, rollback));
+			if (shown.outcome().orElseThrow().isRestartPending()) {
+				lines.warning(NLS.bind(Messages.runRestartPending, entry));
+			} else {
+				lines.good(NLS.bind(rollback > 0 ? Messages.runRolledBack : Messages.runDone, entry, rollback));
+			}
 		} else {
 			describeFailure(lines, total);
 		}
