@@ -71,6 +71,9 @@ reload_server() {
 		echo "$resource rejects its new files, and runs on with the old ones. Its next start would fail." >&2
 		return 1
 	}
-	read -r _ pid _ < "$restarts/$resource" && kill -s "$signal" "$pid" || return
+	read -r _ pid start < "$restarts/$resource" && kill -s "$signal" "$pid" || return
+	# A server takes the signal before it reads its files, and may exit over what its test has missed.
+	sleep 2
+	[ "$(process_start "$pid")" = "$start" ] || { echo "$resource has ended during its reload." >&2; return 1; }
 	rm "$restarts/$resource" && echo "$resource is reloaded."
 }

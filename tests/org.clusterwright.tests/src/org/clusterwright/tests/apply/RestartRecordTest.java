@@ -65,7 +65,15 @@ class RestartRecordTest {
 		assertEquals("refused\nweb reload conf\n-\nweb is reloaded.\n-\n", run("""
 				start_server; note_file web web '' reload "$conf"
 				reload_server web KILL false 2> /dev/null || echo refused; show
-				reload_server web KILL true; wait "$server" 2> /dev/null; show
+				reload_server web CONT true; show
+				"""));
+	}
+
+	@Test
+	void aServerThatEndsAfterTheSignalIsNotReloaded() throws IOException {
+		assertEquals("failed\n", run("""
+				start_server; note_file web web '' reload "$conf"
+				reload_server web KILL true 2> /dev/null || echo failed
 				"""));
 	}
 
