@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +27,7 @@ import org.clusterwright.apply.state.Skip;
 import org.clusterwright.apply.step.Action;
 import org.clusterwright.apply.step.ChangePlan;
 import org.clusterwright.apply.step.Draft;
+import org.clusterwright.apply.step.Effect;
 import org.clusterwright.apply.step.FileKind;
 import org.clusterwright.apply.step.LiveCib;
 import org.clusterwright.apply.step.LongWait;
@@ -51,12 +53,18 @@ public final class AllServices implements StepCheck {
 	private final Sighting first;
 	private final UnaryOperator<String> called;
 	private final Map<String, String> names;
+	private final boolean isUrgent;
+	/** The servers that a later step reloads. Until then, their old files need not fit the cluster. */
+	private final Set<String> toReload = new HashSet<>();
+	/** The nodes that the command has begun to take out. */
+	private final Set<String> begun = new HashSet<>();
 	private Baseline baseline;
 	private Sighting last;
 	/** Whether something may have harmed a service since all were asked. */
 	private boolean isDue;
 
-	private AllServices(Site site, Draft draft, Sighting first) {
+	private AllServices(Site site, Draft draft, Sighting first, boolean isUrgent) {
+		this.isUrgent = isUrgent;
 		this.site = site;
 		this.draft = draft;
 		this.first = first;
@@ -73,17 +81,24 @@ public final class AllServices implements StepCheck {
 	 */
 	public static StepCheck learn(Site site, Draft draft, ChangePlan plan, boolean isUrgent) throws IOException {
 		ClusterState state = draft.state();
-		boolean mayHarm = plan.steps().stream().flatMap(step -> step.actions().stream()).anyMatch(AllServices::mayHarm);
-		if (!mayHarm || state.skips(Skip.CLIENTS) || state.quorateMonitor().isEmpty() || state.cib().isEmpty()) {
+		List<Action> actions = plan.steps().stream().flatMap(step -> step.actions().stream()).toList();
+		if (actions.stream().noneMatch(AllServices::mayHarm) || state.skips(Skip.CLIENTS)
+				|| state.quorateMonitor().isEmpty() || state.cib().isEmpty()) {
 			return StepCheck.NONE;
 		}
 		AllServices all = new AllServices(site, draft,
-				new Sighting(state.speaker().orElseThrow().name(), state.cib().get(), state.quorateMonitor().get()));
+				new Sighting(state.speaker().orElseThrow().name(), state.cib().get(), state.quorateMonitor().get()),
+				isUrgent);
+		for (Action action : actions) {
+			if (action instanceof ServerReload reload) {
+				all.toReload.add(reload.resource().id());
+			}
+		}
 		if (plan.steps().stream().anyMatch(step -> step.kind() == StepKind.FIREWALL)
 				|| draft.previous().isPresent() && !draft.files(file -> file.kind() == FileKind.NETWORK).isEmpty()) {
 			site.clients().expectOtherNetworks();
 		}
-		all.learn(isUrgent, !isUrgent
+		all.learn(!isUrgent
 				&& OwnCheck.areRunFor(plan.steps().stream().flatMap(step -> step.changes().stream()).toList()));
 		return all;
 	}
@@ -92,7 +107,7 @@ public final class AllServices implements StepCheck {
 		return !action.risk().subjects().isEmpty();
 	}
 
-	private void learn(boolean isUrgent, boolean runsOwnChecks) throws IOException {
+	private void learn(boolean runsOwnChecks) throws IOException {
 		ClientCheck check = check(first, isUrgent);
 		baseline = check.learnAll(places(first), service -> runsOwnChecks
 				? OwnCheck.of(service, site.clients().options(), draft.cluster()) : List.of());
@@ -103,11 +118,11 @@ public final class AllServices implements StepCheck {
 	}
 
 	/** A node that is out of the cluster may be rebooting, so it plays no client. */
-	private ClientCheck check(Sighting now, boolean isUrgent) {
+	private ClientCheck check(Sighting now, boolean isHurried) {
 		List<String> nodes = draft.nodes().stream().filter(node -> !site.lostNodes().contains(node)
 				&& draft.state().node(node).isPresent() && now.monitor().online().contains(draft.uname(node))).toList();
 		ClientProbe probe = new ClientProbe(site.shells(), draft.unames(draft.nodes()), AwaitClients.WATCH_FOLDER);
-		return new ClientCheck(site.shells(), isUrgent ? probe.hurried() : probe, site.clients(), nodes)
+		return new ClientCheck(site.shells(), isHurried ? probe.hurried() : probe, site.clients(), nodes)
 				.withGuestsOf(draft.cluster());
 	}
 
@@ -120,8 +135,27 @@ public final class AllServices implements StepCheck {
 	}
 
 	@Override
+	public void beforeStep(Step step) throws IOException {
+		if (isUrgent || step.nodes().size() != 1 || !takesOut(step) || !begun.add(step.nodes().getFirst())) {
+			return;
+		}
+		Map<ClientService, String> staying = places(last);
+		staying.values().removeAll(step.nodes());
+		new EarlierFailures(site.shells(), check(last, false)).requireNone(step.nodes().getFirst(), staying);
+	}
+
+	/** A job that is resumed may find its node stopped already. */
+	private boolean takesOut(Step step) {
+		return step.actions().stream().anyMatch(action -> action.effect() == Effect.ONE_NODE_AT_A_TIME)
+				|| step.kind() == StepKind.PACKAGES && draft.isOut(step.nodes().getFirst());
+	}
+
+	@Override
 	public void before(Action action) {
 		isDue |= mayHarm(action);
+		if (action instanceof ServerReload reload) {
+			toReload.remove(reload.resource().id());
+		}
 	}
 
 	@Override
@@ -139,6 +173,9 @@ public final class AllServices implements StepCheck {
 			String verb = last.monitor().online().contains(uname) ? "unstandby" : "start";
 			lines.add("It did better before " + called.apply(uname) + " was taken out. To bring that back, use "
 					+ AdvisedCommand.operate(verb, called.apply(uname)) + ".");
+		}
+		if (!isLast) {
+			lines.add(AwaitClients.IF_INTENDED);
 		}
 		String message = String.join("\n", lines);
 		throw isLast ? new ServiceFailure(message, true) : new Refusal(RefusalCode.NOT_IN_SERVICE, message);
@@ -168,7 +205,7 @@ public final class AllServices implements StepCheck {
 		isDue = false;
 		ClientCheck check = check(last, false);
 		for (ClientService service : places.keySet()) {
-			if (!answering.contains(service.name())) {
+			if (!answering.contains(service.name()) && !service.hasAny(toReload)) {
 				lastPlace(service).ifPresent(node -> check.recall(baseline, service, node));
 			}
 		}
@@ -185,7 +222,7 @@ public final class AllServices implements StepCheck {
 		} finally {
 			AwaitClients.close(check, site);
 		}
-		check.lastingFaults().forEach(site::warn);
+		check.warnings().forEach(site::warn);
 		return told(check.results().values(), interrupted);
 	}
 

@@ -20,6 +20,7 @@ import org.clusterwright.apply.client.ClientProbe;
 import org.clusterwright.apply.client.ClientResult;
 import org.clusterwright.apply.client.ClientService;
 import org.clusterwright.apply.client.OwnCheck;
+import org.clusterwright.apply.nodes.AdvisedOption;
 import org.clusterwright.apply.nodes.Refusal;
 import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.state.Skip;
@@ -35,6 +36,8 @@ import org.clusterwright.model.constraints.CibResource;
 /** Waits until the services of one move answer their clients, and says which of them have to go back. */
 final class AwaitClients implements AutoCloseable {
 	static final String WATCH_FOLDER = "/run";
+	static final String IF_INTENDED = "If you accept that, give the command again with "
+			+ AdvisedOption.SKIP.with(Skip.CLIENTS.word()) + ".";
 	private static final Duration PAUSE = Duration.ofSeconds(1);
 
 	private final Site site;
@@ -115,7 +118,7 @@ final class AwaitClients implements AutoCloseable {
 				sendBack(arrival, wayBack, undo).ifPresent(failures::add);
 			}
 		});
-		check.lastingFaults().forEach(site::warn);
+		check.warnings().forEach(site::warn);
 		if (failures.isEmpty() && !isUrgent) {
 			failures.addAll(awaitOthers(wayBack, undo));
 		}
@@ -155,6 +158,7 @@ final class AwaitClients implements AutoCloseable {
 		if (failed.isEmpty()) {
 			return lines;
 		}
+		lines.add(IF_INTENDED);
 		wayBack.undoInAnyCase();
 		for (Map.Entry<ClientService, ClientResult> moved : check.results().entrySet()) {
 			ClientService service = moved.getKey();
@@ -162,7 +166,7 @@ final class AwaitClients implements AutoCloseable {
 				String uname = forecast.draft().uname(moved.getValue().node());
 				oldPlace(undo).obstacle(service, service.id(), uname).ifPresentOrElse(
 						why -> lines.add(service.name() + " is not moved back, because " + why + "."),
-						() -> wayBack.recall(service.id(), uname, undo));
+						() -> wayBack.recall(service.id(), uname));
 			}
 		}
 		return lines;

@@ -13,8 +13,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 
+import org.clusterwright.apply.cib.CibElement;
 import org.clusterwright.apply.cib.ClusterMonitor;
+import org.clusterwright.apply.cib.Simulation;
 import org.clusterwright.apply.nodes.Refusal;
 import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.step.Action;
@@ -93,12 +96,8 @@ final class WayBack {
 	}
 
 	/** @param id of a resource that serves its clients on the node, while another service no longer does */
-	void recall(String id, String uname, Takeover.Undo undo) {
-		FailedArrival arrival = reject(id, uname);
-		// With nothing to undo, whatever has sent it there would do so again.
-		if (undo != Takeover.Undo.NOTHING) {
-			recalled.add(arrival);
-		}
+	void recall(String id, String uname) {
+		recalled.add(reject(id, uname));
 	}
 
 	/** For a failure that no moved service has to answer for. */
@@ -181,10 +180,22 @@ final class WayBack {
 			await();
 		}
 		for (FailedArrival one : recalled) {
-			run(List.of(CibCommand.deleteConstraint(CibCommand.banId(one.top().id(), one.uname())).line));
+			String ban = CibCommand.banId(one.top().id(), one.uname());
+			if (undo != Takeover.Undo.NOTHING || staysAwayWithout(ban, one)) {
+				run(List.of(CibCommand.deleteConstraint(ban).line));
+				report.unbanned(one);
+			}
 		}
 		lines.addAll(clients.askHarmedAgain());
 		return lines.stream().distinct().toList();
+	}
+
+	/** With nothing undone, whatever has sent a service to that node may do so again. */
+	private boolean staysAwayWithout(String ban, FailedArrival one) throws IOException {
+		CibElement cib = witnesses.look().cib().copy();
+		cib.all("rsc_location").filter(constraint -> constraint.id().equals(ban)).toList().forEach(CibElement::remove);
+		return !new Simulation(site.shells(), now.node(), UnaryOperator.identity()).of(cib).monitor()
+				.activeOn(List.of(one.uname())).contains(one.id());
 	}
 
 	private void reopen(Takeover.Undo undo) throws IOException {
@@ -218,7 +229,7 @@ final class WayBack {
 			if (!one.keepsItsFailure() && bans.add(id)) {
 				// An expired ban may have that ID.
 				run(List.of(CibCommand.deleteConstraint(id).line, CibCommand.banAfterFailure(top, one.uname()).line));
-				report.sentBack(one, !recalled.contains(one));
+				report.sentBack(one);
 			}
 		}
 	}

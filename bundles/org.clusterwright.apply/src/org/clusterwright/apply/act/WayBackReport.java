@@ -92,11 +92,14 @@ final class WayBackReport {
 		}
 	}
 
-	void sentBack(FailedArrival one, boolean staysBanned) {
+	void sentBack(FailedArrival one) {
 		interrupted.add(one.top().id());
-		if (staysBanned) {
-			bans.computeIfAbsent(called(one.uname()), node -> new ArrayList<>()).add(service(one.top().id()));
-		}
+		bans.computeIfAbsent(called(one.uname()), node -> new ArrayList<>()).add(service(one.top().id()));
+	}
+
+	void unbanned(FailedArrival one) {
+		bans.getOrDefault(called(one.uname()), new ArrayList<>()).remove(service(one.top().id()));
+		bans.values().removeIf(List::isEmpty);
 	}
 
 	String called(String uname) {

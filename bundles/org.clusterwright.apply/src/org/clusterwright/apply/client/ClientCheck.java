@@ -38,7 +38,7 @@ public final class ClientCheck {
 	private final Shells shells;
 	private final ClientProbe probe;
 	private Duration patience;
-	private final Map<String, List<Integer>> knownPorts;
+	private final ClientLog log;
 	/** Those that can be logged in to. */
 	private final List<String> nodes;
 	private final List<Departure> departures = new ArrayList<>();
@@ -48,7 +48,6 @@ public final class ClientCheck {
 	private final Map<String, String> records = new HashMap<>();
 	/** The nodes on which the scripts have failed, so that another has to play the client. */
 	private final Set<String> mute = ConcurrentHashMap.newKeySet();
-	private final boolean mayLoseReach;
 	private boolean isGoingBack;
 	private Function<ClientService, Optional<GuestEndpoint>> endpoints = service -> Optional.empty();
 	private boolean recordsAll;
@@ -57,8 +56,7 @@ public final class ClientCheck {
 		this.shells = shells;
 		this.probe = probe;
 		patience = log.options().patience();
-		knownPorts = log.knownPorts;
-		mayLoseReach = log.mayLoseReach;
+		this.log = log;
 		this.nodes = nodes;
 	}
 
@@ -88,6 +86,19 @@ public final class ClientCheck {
 		return new Baseline(List.copyOf(departures));
 	}
 
+	/** Asks services that have failed where they are. Returns a sentence for each that still does not answer. */
+	public List<String> unserved(Map<ClientService, String> places, List<ClientService> failed) throws IOException {
+		learn(places, failed, service -> List.of(), false);
+		List<String> sentences = new ArrayList<>();
+		for (Departure one : departures) {
+			if (one.wasFlawed() || !one.hasEvidence() && !one.service.addresses().isEmpty()) {
+				sentences.add(one.service.name() + " has failed a client check on " + one.from + ", and "
+						+ (one.wasFlawed() ? String.join("; ", one.earlierFaults()) : "no port answers") + ".");
+			}
+		}
+		return sentences;
+	}
+
 	private void learn(Map<ClientService, String> places, List<ClientService> services,
 			Function<ClientService, List<OwnCheck>> ownChecks, boolean areMoving) throws IOException {
 		for (ClientService service : services) {
@@ -103,7 +114,7 @@ public final class ClientCheck {
 		Map<String, List<Departure>> byNode = departures.stream().filter(one -> nodes.contains(one.from))
 				.collect(Collectors.groupingBy(one -> one.from));
 		Shells.inParallel(byNode.keySet(), node -> {
-			String watch = new FirstAnswers(shells, probe, node, other(node), knownPorts).learn(byNode.get(node),
+			String watch = new FirstAnswers(shells, probe, node, other(node), log).learn(byNode.get(node),
 					places.keySet().stream().filter(service -> places.get(service).equals(node)).toList());
 			return watch.isEmpty() ? null : watches.put(node, watch);
 		});
@@ -151,11 +162,19 @@ public final class ClientCheck {
 		return departures.stream().anyMatch(Departure::isCheckable);
 	}
 
-	/** A sentence for each service that is no worse than before, and yet does not serve its clients well. */
-	public List<String> lastingFaults() {
-		return departures.stream().filter(one -> one.result.filter(result -> !result.hasFailed()).isPresent()
-				&& !one.flaws().isEmpty())
-				.map(one -> one.service.name() + " is still faulty: " + String.join("; ", one.flaws()) + ".").toList();
+	/** A sentence for each service that has not failed, and yet may not serve its clients. */
+	public List<String> warnings() {
+		List<String> warnings = new ArrayList<>();
+		for (Departure one : departures) {
+			if (one.result.filter(result -> !result.hasFailed()).isEmpty()) {
+				continue;
+			} else if (!one.flaws().isEmpty()) {
+				warnings.add(one.service.name() + " is still faulty: " + String.join("; ", one.flaws()) + ".");
+			} else if (!one.shutPorts.isEmpty()) {
+				warnings.add("Try " + one.service.name() + " from one of its clients: " + one.lostReach() + ".");
+			}
+		}
+		return warnings;
 	}
 
 	/** By their services, the results so far. */
@@ -225,7 +244,7 @@ public final class ClientCheck {
 					.forEach(port -> one.answers.put(port.key(), attempt.answers().get(port.key()))));
 			one.events = attempts.getOrDefault(one.from, ClientProbe.Attempt.NONE).events().isEmpty() ? one.events
 					: attempts.get(one.from).events();
-			if (mayLoseReach) {
+			if (log.mayLoseReach) {
 				askFromInside(one);
 			}
 			runOwnChecks(one);
@@ -269,7 +288,7 @@ public final class ClientCheck {
 		for (Departure one : running) {
 			units.computeIfAbsent(one.host, node -> new LinkedHashSet<>()).addAll(one.watchedUnits().keySet());
 			if (client(one).equals(one.host)) {
-				one.ports.replaceAll(port -> one.hasAnswered(port) ? port : port.answering(port.before(), true));
+				one.askFromInside();
 			}
 			one.ports.stream().filter(port -> !one.hasAnswered(port)).forEach(port -> ports
 					.getOrDefault(port.isLocal() ? one.host : client(one), new ArrayList<>()).add(port));
@@ -321,7 +340,8 @@ public final class ClientCheck {
 	private void askFromInside(Departure one) throws InterruptedIOException {
 		Map<String, ClientProbe.Answer> inside = answersInside(one);
 		one.answers.putAll(inside);
-		one.ports.replaceAll(port -> inside.containsKey(port.key()) ? port.answering(port.before(), true) : port);
+		one.ports.stream().filter(port -> inside.containsKey(port.key())).forEach(one.shutPorts::add);
+		one.ports.replaceAll(port -> inside.containsKey(port.key()) ? port.fromInside() : port);
 	}
 
 	private String firewallHint(Departure one) throws InterruptedIOException {
@@ -333,8 +353,8 @@ public final class ClientCheck {
 	private Map<String, ClientProbe.Answer> answersInside(Departure one) throws InterruptedIOException {
 		Predicate<ClientPort> isClosed = port -> !port.isLocal() && one.answers.containsKey(port.key())
 				&& !one.answers.get(port.key()).connects();
-		List<ClientPort> closed = nodes.contains(one.host) ? one.ownPorts().stream().filter(isClosed).toList()
-				: List.of();
+		List<ClientPort> closed = !nodes.contains(one.host) ? List.of()
+				: one.ownPorts().stream().filter(isClosed).map(ClientPort::fromInside).toList();
 		try {
 			Map<String, ClientProbe.Answer> inside = new HashMap<>(
 					probe.tryPorts(one.host, closed, List.of(), "").answers());
@@ -352,6 +372,8 @@ public final class ClientCheck {
 			return end(one, Verdict.NOT_CHECKED, one.gap, Optional.empty());
 		} else if (!one.flaws().isEmpty()) {
 			return end(one, Verdict.NOT_CHECKED, String.join("; ", one.flaws()), Optional.empty());
+		} else if (!one.shutPorts.isEmpty()) {
+			return end(one, Verdict.NOT_CHECKED, one.lostReach(), Optional.empty());
 		}
 		return end(one, Verdict.ANSWERS, one.evidence(), Optional.empty());
 	}
@@ -387,7 +409,7 @@ public final class ClientCheck {
 			records.merge(one.host, ServedRecord.command(one.service.id(), outcome), String::concat);
 		}
 		if (verdict == Verdict.ANSWERS) {
-			knownPorts.put(one.service.name(), one.ownPorts().stream().map(ClientPort::port).toList());
+			log.knownPorts.put(one.service.name(), one.ownPorts().stream().map(ClientPort::port).toList());
 		}
 		return new Arrival(one.service, result, dead, one.failsOwnCheck(), one.isWorse());
 	}

@@ -2,6 +2,7 @@ package org.clusterwright.apply.client;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 
@@ -9,6 +10,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 public final class ClientLog {
 	/** By the services' names, the ports that have answered. On its next node, nothing may show whose they are. */
 	final Map<String, List<Integer>> knownPorts = new ConcurrentHashMap<>();
+	/** The nodes on which the last search for ports has failed. They are not waited for a second time. */
+	final Set<String> silentNodes = ConcurrentHashMap.newKeySet();
 	/** Whether the command changes firewalls or networks. */
 	volatile boolean mayLoseReach;
 	private final ClientOptions options;

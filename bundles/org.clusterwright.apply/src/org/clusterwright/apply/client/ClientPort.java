@@ -8,14 +8,21 @@ import com.google.gson.JsonObject;
  * @param mayStay whether nothing shows whose it is, so that it counts only if it leaves the node with the service
  * @param isLocal whether only the service's own node can connect to it
  * @param before  how it has answered before the move, for client_answers.py; null until it has been tried
+ * @param inside  how it has answered its own node, which an access list may treat differently; null if it has not
  */
-record ClientPort(String address, int port, String program, boolean mayStay, boolean isLocal, JsonObject before) {
-	ClientPort answering(JsonObject answer, boolean isFromOwnNode) {
-		return new ClientPort(address, port, program, mayStay, isFromOwnNode, answer);
+record ClientPort(String address, int port, String program, boolean mayStay, boolean isLocal, JsonObject before,
+		JsonObject inside) {
+	ClientPort answering(JsonObject answer, JsonObject toOwnNode) {
+		return new ClientPort(address, port, program, mayStay, false, answer, toOwnNode);
+	}
+
+	/** The same port, to be asked by its own node. */
+	ClientPort fromInside() {
+		return new ClientPort(address, port, program, mayStay, true, inside, inside);
 	}
 
 	ClientPort at(String other) {
-		return new ClientPort(other, port, program, mayStay, isLocal, before);
+		return new ClientPort(other, port, program, mayStay, isLocal, before, inside);
 	}
 
 	/** As the scripts name it. */

@@ -38,6 +38,10 @@ public final class ClientProbe {
 	 * @param isFinal whether waiting would not cure that fault
 	 */
 	record Answer(JsonObject answer, boolean connects, String flaw, String fault, boolean isFinal) {
+		/** False if the server has turned this client away, as an access list does. */
+		boolean isAdmitted() {
+			return answer.get("complaint").getAsString().isEmpty() && answer.get("status").getAsInt() < 400;
+		}
 	}
 
 	/**
@@ -61,22 +65,26 @@ public final class ClientProbe {
 	private final Shells shells;
 	private final List<String> hostNames;
 	private final String watchFolder;
-	private Duration limit = LIMIT;
+	private final Duration limit;
 
 	/**
 	 * @param unames      the cluster's names for its nodes
 	 * @param watchFolder where a node keeps the notes of a watch; /run on a real one
 	 */
 	public ClientProbe(Shells shells, List<String> unames, String watchFolder) {
+		this(shells, unames, watchFolder, LIMIT);
+	}
+
+	private ClientProbe(Shells shells, List<String> unames, String watchFolder, Duration limit) {
 		this.shells = shells;
 		this.watchFolder = watchFolder;
+		this.limit = limit;
 		hostNames = unames.stream().map(uname -> uname.toLowerCase(Locale.ROOT).replaceFirst("\\..*", "")).toList();
 	}
 
-	/** For a node that may be about to lose its power. */
+	/** For a node that may be about to lose its power, or that has kept us waiting before. */
 	public ClientProbe hurried() {
-		limit = HURRIED_LIMIT;
-		return this;
+		return new ClientProbe(shells, hostNames, watchFolder, HURRIED_LIMIT);
 	}
 
 	List<Integer> listeningPorts(String node) throws IOException {

@@ -23,6 +23,8 @@ final class Departure {
 	final List<ClientPort> ports = new ArrayList<>();
 	/** By their keys, the flaws that they had even then. */
 	final Map<String, String> flawedPorts = new HashMap<>();
+	/** Those to which the other nodes could connect before a change of the firewall or a network, and cannot now. */
+	final List<ClientPort> shutPorts = new ArrayList<>();
 	/** With whether each has succeeded before the move. */
 	final Map<OwnCheck, Boolean> ownChecks = new LinkedHashMap<>();
 	/** Those of them that only the other node could run. It may be the only one with their program or password. */
@@ -111,6 +113,19 @@ final class Departure {
 			answers.clear();
 			ownFaults.clear();
 		}
+	}
+
+	/** For when its own node has to play the client. That tells nothing of a port that has never answered it. */
+	void askFromInside() {
+		if (ports.removeIf(port -> !hasAnswered(port) && port.inside() == null)) {
+			gap = "no other node could play the client";
+		}
+		ports.replaceAll(port -> hasAnswered(port) ? port : port.fromInside());
+	}
+
+	String lostReach() {
+		return "since the change, only " + host + " itself can connect to "
+				+ WordList.of(shutPorts.stream().map(ClientPort::text).toList());
 	}
 
 	/** Without those that have stayed on the old node, and so are another service's. */

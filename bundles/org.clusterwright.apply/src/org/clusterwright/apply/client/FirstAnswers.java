@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 import com.google.gson.JsonObject;
 
@@ -16,8 +17,7 @@ import org.clusterwright.apply.nodes.Shells;
  *
  * @param peer another node, which plays the client; empty if none can be reached
  */
-record FirstAnswers(Shells shells, ClientProbe probe, String node, Optional<String> peer,
-		Map<String, List<Integer>> knownPorts) {
+record FirstAnswers(Shells shells, ClientProbe probe, String node, Optional<String> peer, ClientLog log) {
 	/**
 	 * @param residents all services on the node
 	 * @return the file of the watch that it has started; empty if there is none
@@ -27,10 +27,7 @@ record FirstAnswers(Shells shells, ClientProbe probe, String node, Optional<Stri
 		String watch = "";
 		try {
 			if (!addressed.isEmpty()) {
-				boolean asksPeer = peer.isPresent()
-						&& addressed.stream().anyMatch(one -> one.service.isOnlyAddresses());
-				learnPorts(addressed, probe.findPorts(node, residents, knownPorts,
-						asksPeer ? probe.listeningPorts(peer.get()) : List.of()));
+				learnPorts(addressed, findPorts(addressed, residents));
 				List<ClientPort> ports = addressed.stream().flatMap(one -> one.ports.stream()).toList();
 				watch = ports.isEmpty() || !addressed.getFirst().isMoving ? "" : probe.startWatch(node, ports);
 			}
@@ -52,13 +49,25 @@ record FirstAnswers(Shells shells, ClientProbe probe, String node, Optional<Stri
 		return watch;
 	}
 
+	private Map<String, List<ClientPort>> findPorts(List<Departure> addressed, List<ClientService> residents)
+			throws IOException {
+		boolean asksPeer = peer.isPresent() && addressed.stream().anyMatch(one -> one.service.isOnlyAddresses());
+		List<Integer> elsewhere = asksPeer ? probe.listeningPorts(peer.get()) : List.of();
+		boolean wasSilent = !log.silentNodes.add(node);
+		Map<String, List<ClientPort>> found = (wasSilent ? probe.hurried() : probe).findPorts(node, residents,
+				log.knownPorts, elsewhere);
+		log.silentNodes.remove(node);
+		return found;
+	}
+
 	private void learnPorts(List<Departure> departures, Map<String, List<ClientPort>> found) throws IOException {
 		List<ClientPort> all = new ArrayList<>();
 		departures.forEach(one -> all.addAll(found.getOrDefault(one.service.name(), List.of())));
-		Map<String, ClientProbe.Answer> remote = peer.isEmpty() ? Map.of()
-				: probe.tryPorts(peer.get(), all, List.of(), "").answers();
-		all.removeIf(port -> connects(remote, port) && !isTrusted(remote.get(port.key())));
-		Map<String, ClientProbe.Answer> local = probe.tryPorts(node, all, List.of(), "").answers();
+		Map<String, Map<String, ClientProbe.Answer>> byClient = Shells.inParallel(
+				Stream.concat(peer.stream(), Stream.of(node)).toList(),
+				client -> probe.tryPorts(client, all, List.of(), "").answers());
+		Map<String, ClientProbe.Answer> remote = peer.map(byClient::get).orElse(Map.of());
+		Map<String, ClientProbe.Answer> local = byClient.get(node);
 		// This node plays the client after the move, and may not know the issuer that the other one knows.
 		local.forEach((key, answer) -> {
 			if (remote.containsKey(key) && isTrusted(remote.get(key)) && !isTrusted(answer)) {
@@ -70,7 +79,9 @@ record FirstAnswers(Shells shells, ClientProbe probe, String node, Optional<Stri
 			for (ClientPort port : ports) {
 				Map<String, ClientProbe.Answer> answers = connects(remote, port) ? remote : local;
 				if (connects(answers, port)) {
-					departure.ports.add(port.answering(answers.get(port.key()).answer(), answers == local));
+					ClientPort learned = port.answering(answers.get(port.key()).answer(),
+							connects(local, port) ? local.get(port.key()).answer() : null);
+					departure.ports.add(answers == local ? learned.fromInside() : learned);
 					if (!answers.get(port.key()).flaw().isEmpty()) {
 						departure.flawedPorts.put(port.key(), answers.get(port.key()).flaw());
 					}

@@ -23,7 +23,7 @@ record GuestAnswers(ClientProbe probe, List<String> nodes, Function<ClientServic
 		Map<Departure, List<ClientPort>> stated = new LinkedHashMap<>();
 		for (Departure one : departures) {
 			endpoints.apply(one.service).ifPresent(guest -> stated.put(one, guest.ports().stream()
-					.map(port -> new ClientPort(guest.address(), port, "", false, false, null)).toList()));
+					.map(port -> new ClientPort(guest.address(), port, "", false, false, null, null)).toList()));
 		}
 		if (stated.isEmpty() || nodes.isEmpty()) {
 			return;
@@ -61,8 +61,8 @@ record GuestAnswers(ClientProbe probe, List<String> nodes, Function<ClientServic
 		// No node should later be held to a better answer than it has had.
 		ClientProbe.Answer worst = answers.stream().min(Comparator
 				.comparing((ClientProbe.Answer answer) -> answer.flaw().isEmpty())
-				.thenComparing(FirstAnswers::isTrusted)).orElseThrow();
-		guest.ports.add(port.answering(worst.answer(), false));
+				.thenComparing(ClientProbe.Answer::isAdmitted).thenComparing(FirstAnswers::isTrusted)).orElseThrow();
+		guest.ports.add(port.answering(worst.answer(), worst.answer()));
 		if (!worst.flaw().isEmpty()) {
 			guest.flawedPorts.put(port.key(), worst.flaw());
 		}

@@ -219,6 +219,7 @@ public final class StepRun {
 	private void perform(int index, Step step) throws IOException {
 		progress.stepStarted(index, step);
 		site.heartbeat().start(step.title());
+		site.allServices().beforeStep(step);
 		for (Action action : step.actions()) {
 			// New packages or settings may take a node's network away for a while.
 			site.shells().expectPromptAnswers(entry.job().isEmpty() ? step.kind() == StepKind.RESOURCES

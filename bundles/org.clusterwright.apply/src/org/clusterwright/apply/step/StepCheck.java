@@ -13,8 +13,13 @@ public interface StepCheck {
 	StepCheck NONE = new StepCheck() {
 	};
 
-	default void before(Action action) {
+	/** @throws Refusal if the step would take away the node on which a service may last have worked */
+	default void beforeStep(Step step) throws IOException {
 		// Nothing is asked.
+	}
+
+	default void before(Action action) {
+		// As above.
 	}
 
 	/**

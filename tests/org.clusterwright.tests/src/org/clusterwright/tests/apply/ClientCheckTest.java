@@ -1,5 +1,6 @@
 package org.clusterwright.tests.apply;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -7,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -58,6 +60,7 @@ class ClientCheckTest {
 	private ServerSocket server;
 	private ClientService service;
 	private ClientCheck check;
+	private final ClientLog log = new ClientLog(ClientOptions.USUAL, false);
 
 	private record LocalShell(Path folder) implements NodeShell {
 		@Override
@@ -69,10 +72,13 @@ class ClientCheckTest {
 			Path ss = Files.writeString(Files.createDirectories(folder.resolve("bin")).resolve("ss"),
 					"#!/bin/sh\nPATH=/usr/bin:/usr/sbin exec ss \"$@\" src " + ADDRESS + "\n");
 			assertTrue(ss.toFile().setExecutable(true));
+			// Nothing listens at this other address, which stands for a firewall.
+			String reached = Files.exists(folder.resolve("shut-out")) ? "127.0.10.9" : ADDRESS;
 			Tool.Result result = Tool.run(folder, Map.of(), script.replace(Scripts.STATE, folder.toString())
+					.replace(ADDRESS, reached).replace("Agent: clusterwright", "Agent: " + folder.getFileName())
 					.replace("/var/lib/pacemaker/cib", folder.toString())
 					.replace("| \"$python\"", "| PATH=" + ss.getParent() + " \"$python\""), "sh");
-			return new Result(result.exit(), result.output(), "");
+			return new Result(result.exit(), result.output().replace(reached, ADDRESS), "");
 		}
 
 		@Override
@@ -100,7 +106,7 @@ class ClientCheckTest {
 			shells.add(new DesignNode(node, Optional.empty(), Map.of(), List.of()));
 		}
 		check = new ClientCheck(shells, new ClientProbe(shells, List.of("old", "new"), directory.toString()),
-				new ClientLog(ClientOptions.USUAL, false), List.of("old", "new"));
+				log, List.of("old", "new"));
 	}
 
 	@AfterEach
@@ -248,6 +254,43 @@ class ClientCheckTest {
 		assertEquals(List.of(), attempt(Duration.ZERO));
 		assertTrue(attempt(Duration.ZERO).getFirst().result().sentence().endsWith("was tried on new itself."));
 		Files.delete(directory.resolve("old/lost"));
+	}
+
+	@Test
+	void aNodeThatAsksItselfIsHeldToItsOwnEarlierAnswer() throws IOException {
+		server.close();
+		server = new ServerSocket(8080, 50, InetAddress.getByName(ADDRESS));
+		Thread.ofVirtual().start(() -> serveAllBut("old"));
+		Baseline baseline = check.learnAll(Map.of(service, "old"), any -> List.of());
+		check.drop(service);
+		check.recall(baseline, service, "old");
+		Path lost = Files.createFile(directory.resolve("new/lost"));
+		check.attempt(Map.of(service, "old"), Duration.ZERO, any -> true);
+		ClientResult result = check.attempt(Map.of(service, "old"), PATIENCE, any -> true).getFirst().result();
+		Files.delete(lost);
+		assertTrue(result.verdict() == Verdict.ANSWERS && result.detail().contains("HTTP 403"), result::toString);
+	}
+
+	private void serveAllBut(String node) {
+		while (!server.isClosed()) {
+			try (Socket client = server.accept()) {
+				byte[] request = new byte[4096];
+				client.getInputStream().read(request);
+				int status = new String(request, UTF_8).contains("Agent: " + node) ? 403 : 200;
+				client.getOutputStream().write(("HTTP/1.1 " + status + " x\r\n\r\n").getBytes(UTF_8));
+			} catch (IOException e) {
+				// The client has hung up, or the test is over.
+			}
+		}
+	}
+
+	@Test
+	void aServiceThatANewFirewallHidesFromTheOtherNodeIsNotChecked() throws IOException {
+		log.expectOtherNetworks();
+		learn();
+		Files.createFile(directory.resolve("old/shut-out"));
+		assertEquals(Verdict.NOT_CHECKED, attempt(Duration.ZERO).getFirst().result().verdict());
+		assertTrue(check.warnings().getFirst().contains("only new itself can connect"), check.warnings()::toString);
 	}
 
 	@Test

@@ -56,7 +56,8 @@ final class ModelClients {
 			if (script.contains("\nrm -f ")) {
 				events.add(node + " ends its watch");
 			}
-			return Optional.of(new NodeShell.Result(0, "", ""));
+			return Optional.of(new NodeShell.Result(0, !script.endsWith("show_served") ? ""
+					: "served " + cluster.layout.service() + " 1 " + node.edited("served", "answers") + " same\n", ""));
 		} else if (script.startsWith("cd /; printf '{")) {
 			return Optional.of(new NodeShell.Result(host().map(one -> one.edited("own-check", "0"))
 					.map(Integer::parseInt).orElse(1), "", ""));

@@ -106,6 +106,14 @@ class UnservedTest {
 		assertTrue(said().contains("files is back on node1"), this::said);
 	}
 
+	@ParameterizedTest
+	@ValueSource(strings = { "update", "reboot node2" })
+	void noOtherNodeIsTakenOutWhileAServiceThatHasFailedStillDoes(String order) {
+		assertEquals(Operator.Ending.FAILED, give(order, "node1~client~.+~errs, node1~served~.+~fails"), this::said);
+		assertTrue(said().contains("It may work only on node2") && cluster.node("node2").runsPacemaker, this::said);
+		assertEquals(Operator.Ending.DONE, give(order, "node1~served~.+~fails"), this::said);
+	}
+
 	@Test
 	void anyOtherCommandMayBeTheWayOutOfThatFault() {
 		assertEquals(Operator.Ending.DONE, give("move service node2", "node1~client~.+~errs"), this::said);
