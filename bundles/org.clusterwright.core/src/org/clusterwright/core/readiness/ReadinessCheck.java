@@ -61,7 +61,7 @@ public final class ReadinessCheck implements AutoCloseable {
 		request.add("only", ReadinessScript.array(ids));
 	}
 
-	/** @param ports the TCP ports that a design names, by floating address */
+	/** @param ports the TCP ports that a design names, by floating address, or by "RESOURCE ADDRESS" for a guest */
 	public void expectPorts(Map<String, List<Integer>> ports) {
 		JsonObject byAddress = new JsonObject();
 		ports.forEach((address, numbers) -> {

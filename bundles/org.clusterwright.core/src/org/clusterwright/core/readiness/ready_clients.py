@@ -1,4 +1,4 @@
-"""Asks the services whose floating addresses this node holds, as a client would."""
+"""Asks this node's guests, and the services whose floating addresses it holds, as a client would."""
 import contextlib
 import os
 import re
@@ -89,6 +89,23 @@ def described(service: Service, designed: List[int]) -> Dict[str, Any]:
             "known": sorted(known_ports(service)) + designed}
 
 
+def guest_targets(service: Service, designed: Dict[str, List[int]]) -> List[Dict[str, Any]]:
+    """Where the design says that a guest answers. See ReadinessCheck.expectPorts."""
+    ids = {each.id for each in service.members}
+    return [{"address": key.split()[1], "port": port, "program": ""}
+            for key, ports in designed.items() if key.split()[0] in ids for port in ports]
+
+
+def should_reach(top: str, address: str) -> bool:
+    """A node needs no way into a guest's network. It has one if it is on that network, or has had an answer."""
+    if re.match(r"\d+ answers ", read(SERVED_RECORDS + top)):
+        return True
+    with contextlib.suppress(NotChecked):
+        return any(" dev " in line and " via " not in line and not line.startswith("default")
+                   for line in output_of("ip", "-6" if ":" in address else "-4", "route", "show", "match", address))
+    return False
+
+
 def failed_at(top: str) -> int:
     """When a client check has last failed on this node; 0 unless that is its latest result."""
     record = re.match(r"(\d+) fails ", read(SERVED_RECORDS + top))
@@ -116,8 +133,9 @@ class Clients:
         # The request has the design's ports by their addresses.
         self.designed = {each.top: [port for address, ports in designed.items() for port in ports
                                     if plain_address(address) in each.addresses] for each in self.residents}
-        self.services = [each for each in self.residents if each.addresses and is_settled(cib, each)
-                         and any(member.id in wanted for member in each.members)]
+        self.guests = {each.top: guest_targets(each, designed) for each in self.residents}
+        self.services = [each for each in self.residents if (each.addresses or self.guests[each.top])
+                         and is_settled(cib, each) and any(member.id in wanted for member in each.members)]
         # By the resource at the top. A doubtful port may be another program's.
         self.own: Dict[str, List[Dict[str, Any]]] = {}
         self.doubtful: Set[str] = set()
@@ -144,7 +162,7 @@ class Clients:
         # A cloud may deliver an address that the node itself cannot reach.
         for service in (each for each in self.services if held.issuperset(each.addresses)):
             ports = found[service.top]
-            self.own[service.top] = [each for each in ports if not each["mayStay"]]
+            self.own[service.top] = self.guests[service.top] or [each for each in ports if not each["mayStay"]]
             self.doubtful.update(service.top for each in ports if each["mayStay"])
         self.ask([target for targets in self.own.values() for target in targets])
         return Answer(OK)
@@ -193,6 +211,9 @@ class Clients:
             return [UNCHECKED, "its check has not come to an end" if results else "no TCP port of its own is known"]
         # A server need not listen at each address of its service.
         reached = {port for (_, port), each in answers.items() if each["connects"]}
+        guest = self.guests[service.top]
+        if guest and not reached and not should_reach(service.top, guest[0]["address"]):
+            return [UNCHECKED, f"this node may have no way to {guest[0]['address']}"]
         # Nor need it use each port that is named for it.
         reached |= named if named & reached else set()
         answers = {key: each for key, each in answers.items() if each["connects"] or key[1] not in reached}

@@ -24,6 +24,7 @@ import org.clusterwright.model.effective.EffectiveNetwork;
 import org.clusterwright.model.effective.EffectiveNic;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.EffectiveService;
+import org.clusterwright.model.effective.GuestEndpoint;
 import org.clusterwright.model.effective.NetworkOwner;
 import org.clusterwright.model.effective.ReplicatedResource;
 import org.clusterwright.model.stack.ManagedService;
@@ -37,7 +38,7 @@ import org.clusterwright.model.values.Mac;
  * @param manager the program that should run the services
  * @param token how long the other nodes may take to notice that one is dead: token and consensus
  * @param pins the IDs of the location rules that read only node attributes which the design sets
- * @param ports the single TCP ports that services name, by their floating addresses
+ * @param ports the single TCP ports that services name, as the readiness check takes them
  */
 public record PlannedCluster(String name, String stack, String manager, long version, Duration token, List<Node> nodes, List<Replica> replicas, List<Service> services,
 		Set<String> pins, List<ServiceAlias> aliases, boolean managesStorage, Map<String, List<Integer>> ports) {
@@ -132,6 +133,8 @@ public record PlannedCluster(String name, String stack, String manager, long ver
 			List<Integer> named = service.setup("tcp-ports").stream().map(Effective::value)
 					.filter(port -> port.matches("[1-9]\\d{0,4}")).map(Integer::valueOf).toList();
 			service.addresses().forEach(address -> ports.put(address.value(), named));
+			GuestEndpoint.of(service).ifPresent(guest -> cluster.stack().resourceIds(cluster, service)
+					.forEach(id -> ports.put(id + " " + guest.address(), guest.ports())));
 		}
 		return ports;
 	}

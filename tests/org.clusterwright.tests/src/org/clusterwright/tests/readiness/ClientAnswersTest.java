@@ -31,7 +31,8 @@ class ClientAnswersTest {
 		NamespaceNodes nodes = new NamespaceNodes(work, Designs.read("testdata/readiness/clients.txt"));
 		ReadinessCheck check = new ReadinessCheck(10);
 		check.expectPorts(Map.of("192.0.2.16", List.of(7006), "192.0.2.11", List.of(7001, 7099), "192.0.2.19",
-				List.of(7012, 7099)));
+				List.of(7012, 7099), "guest 192.0.2.21", List.of(7016), "hung-guest 192.0.2.22", List.of(22),
+				"far-guest 198.51.100.9", List.of(22), "known-guest 198.51.100.10", List.of(22)));
 		ClusterReadiness both = nodes.both(check, UnaryOperator.identity());
 		List<DynamicTest> tests = new ArrayList<>();
 		nodes.expected.forEach((id, expected) -> tests.add(DynamicTest.dynamicTest(id, () -> {

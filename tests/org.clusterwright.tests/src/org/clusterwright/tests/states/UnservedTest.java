@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class UnservedTest {
 	/** These send the service from node1 to node2. */
 	private static final List<String> MOVING = List.of("move service node2", "ban service node1", "standby node1",
-			"reboot node1", "update", "drill --moves-only");
+			"reboot node1", "update", "apply nodes", "drill --moves-only");
 	private static final List<String> FAULTS = List.of("node2~client~.+~dies", "node2~client~.+~silent",
 			"node2~client~.+~errs", "fronted");
 
@@ -65,6 +65,13 @@ class UnservedTest {
 		assertEquals(fault.equals("fronted"), said().contains("proxy answers on node2"), this::said);
 	}
 
+	@ParameterizedTest
+	@ValueSource(strings = { "standby node1", "drill --moves-only" })
+	void aServiceThatGoesBackForAnothersSakeKeepsNoBan(String order) {
+		give(order, "fronted");
+		assertFalse(said().contains("A ban now keeps"), this::said);
+	}
+
 	@Test
 	void statusIsToldOfAServiceThatGoingBackHasCured() {
 		give("standby node1", "fronted");
@@ -98,12 +105,6 @@ class UnservedTest {
 	void aDrillRefusesAServiceThatIsFaultyAlready() {
 		assertNotEquals(Operator.Ending.DONE, give("drill", ".*~client~.+~flawed"));
 		assertTrue(said().contains("files is faulty already on node1") && !said().contains("web: stop"), this::said);
-	}
-
-	@Test
-	void aChangeOfTheNodesStopsAtTheFirstServiceThatSuffers() {
-		assertEquals(Operator.Ending.FAILED, give("apply nodes", "node2~client~.+~errs"), this::said);
-		assertTrue(said().contains("files is back on node1"), this::said);
 	}
 
 	@ParameterizedTest
