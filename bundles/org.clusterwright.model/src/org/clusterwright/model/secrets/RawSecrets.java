@@ -23,6 +23,8 @@ public final class RawSecrets {
 			+ "|postfix/(?:sasl/)?sasl_passwd|sysconfig/network-scripts/.*)");
 	/** These servers load their keys as root. A list of passwords, however, is read for each request. */
 	private static final Pattern KEYS_READ_BY_ROOT = Pattern.compile("/etc/(?:nginx|apache2|httpd|postfix)/.*");
+	/** These settings of nginx only sound like passwords. */
+	private static final Pattern UPSTREAM = Pattern.compile("\\b(?:proxy|fastcgi|uwsgi|scgi|grpc)_pass\\b");
 	private static final int OTHERS = 07;
 
 	/** Each check and each node's files ask about the same texts. */
@@ -71,7 +73,7 @@ public final class RawSecrets {
 		if (!isWhole(raw) || raw.getText() == null) {
 			return false;
 		}
-		boolean hasNames = NamedPasswords.areIn(StandIns.asWritten(raw.getText()));
+		boolean hasNames = NamedPasswords.areIn(UPSTREAM.matcher(StandIns.asWritten(raw.getText())).replaceAll(""));
 		boolean isClosed = FileAccess.of(raw).mode().map(mode -> (mode & OTHERS) == 0).orElse(hasNames);
 		return holdsLiteral(raw) || isClosed && (hasNames || !hasPlaceholder(raw));
 	}
