@@ -255,7 +255,7 @@ final class ServiceQuestions {
 
 	/** A server that stores data may go without a disk only if the user says what becomes of that data. */
 	private void withoutDisk(Service service, ServerUnit server, String advice) {
-		if (NewServerData.missingMount(service).isPresent()) {
+		if (NewServerData.advisedMount(service).isPresent()) {
 			for (String key : List.of(SetupClause.LOCAL_PATH, SetupClause.SHARED_PATH)) {
 				ask.setAll(service, key, Interview.words(ask.text(id(key), "")), id(key));
 			}

@@ -78,7 +78,7 @@ class SafeChoicesTest {
 			template=service unit=smb stack=el9                | unit       | or custom
 			template=service unit=smb stack=rhcs3              | unit       | local-path=/srv/samba
 			template=service unit=vsftpd                       | unit       | or custom
-			template=service unit=postfix stack=debian12       | unit       | or custom
+			template=service unit=dovecot stack=debian12       | unit       | or custom
 			template=service unit=redis-server local-path=/tmp | unit       | local-path=/var/lib/redis
 			template=custom storage=none unit=redis-server     | unit       | Choose drbd or san
 			template=nfs also=stateless unit2=mariadb          | unit2      | Choose custom
