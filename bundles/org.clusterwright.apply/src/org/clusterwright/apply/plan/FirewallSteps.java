@@ -142,7 +142,7 @@ final class FirewallSteps {
 	private static void askConsent(StepBuilder step, Set<String> cutOff) {
 		if (!cutOff.isEmpty()) {
 			step.outage().interrupts(cutOff).note("No port of " + WordList.of(cutOff)
-					+ " stays open, so no client gets through afterward.");
+					+ " stays open, so no client gets through afterward. To keep them, state its 'clients' and ports.");
 		}
 	}
 }
