@@ -13,9 +13,9 @@ import org.clusterwright.model.effective.AgentNeeds;
 public enum ReloadableServer {
 	/** It keeps its old settings in silence if it cannot bind an address. */
 	NGINX("nginx|unit:nginx", "HUP", "nginx", "/etc/nginx/.*", "listen|load_module|pid|\\w+_zone|\\w+_cache_path"),
-	/** It exits if it cannot bind an address, and ignores new limits. */
+	/** It ignores new limits, and exits over an address or a certificate that its test does not try. */
 	APACHE("apache|unit:apache2|unit:httpd", "USR1", "apache", "/etc/(apache2|httpd)/(?!envvars).*",
-			"Listen|LoadModule|PidFile|ServerLimit|ThreadLimit"),
+			"Listen|LoadModule|PidFile|ServerLimit|ThreadLimit|SSL\\w+|\\w+Log"),
 	/** Only its unit is known to run it with a master process. */
 	HAPROXY("unit:haproxy", "USR2", "haproxy", "/etc/haproxy/.*", "bind|master-worker|pidfile"),
 	/** Its other files are tables, which may need postmap. */
@@ -59,6 +59,11 @@ public enum ReloadableServer {
 	/** Whether it reads that file when it reloads, if it is set up as its package has it. */
 	public boolean reads(String path) {
 		return files.matcher(path).matches();
+	}
+
+	/** Whether its test reads a file that its settings name. Apache's loads no certificate or key. */
+	public boolean tests(String path) {
+		return this != APACHE || path.endsWith(".conf");
 	}
 
 	/** Whether a line of its files has a setting that only a start is sure to put into effect. */

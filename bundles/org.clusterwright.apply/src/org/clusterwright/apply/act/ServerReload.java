@@ -56,7 +56,6 @@ public record ServerReload(List<String> nodes, CibResource resource, ReloadableS
 
 	@Override
 	public void perform(Site site) throws IOException {
-		// One at a time, so that a failure leaves the other instances of a clone alone.
 		for (String node : nodes) {
 			site.run(node, script("reload_server " + quote(resource.id()) + " " + server.signal() + " " + server.test()
 					+ resource.parameter("configfile").map(file -> " " + quote(file)).orElse("")));

@@ -1,6 +1,7 @@
 package org.clusterwright.apply.plan;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -120,7 +121,8 @@ final class ServerSteps {
 		boolean isKnown = isMainFile(reader, file.path()) || files(reader).names(file.path())
 				|| isPackaged && server.get().reads(file.path());
 		Predicate<String> needsStart = server.get()::needsStart;
-		return isKnown && lines(file.before(), needsStart).equals(lines(file.after(), needsStart));
+		return isKnown && server.get().tests(file.path())
+				&& lines(file.before(), needsStart).equals(lines(file.after(), needsStart));
 	}
 
 	private static List<String> lines(Optional<String> text, Predicate<String> wanted) {
@@ -136,10 +138,7 @@ final class ServerSteps {
 			if (server.isPresent() && toReload.contains(resource.id()) && !toRestart.contains(resource.id())
 					&& isManaged(resource)) {
 				reloaded.add(resource.id());
-				draft.step(StepKind.SYSTEM, "Reload " + resource.needs().type() + " in "
-						+ PendingRestart.serviceOf(draft.design(), resource))
-						.add(new ServerReload(draft.members(), resource, server.get()))
-						.note("Where it runs, it first tests its new files. Its clients stay connected.");
+				addReload(resource, server.get());
 			}
 		}
 		for (PendingRestart one : pending) {
@@ -147,6 +146,27 @@ final class ServerSteps {
 				draft.warn(one.title() + ". " + one.advice());
 			}
 		}
+	}
+
+	/** A clone gets a step for each node, so that clients are asked before the next instance has the new files. */
+	private void addReload(CibResource resource, ReloadableServer server) {
+		String title = "Reload " + resource.needs().type() + " in "
+				+ PendingRestart.serviceOf(draft.design(), resource);
+		boolean isCloned = resource.top().hasInstances();
+		List<List<String>> rounds = !isCloned ? List.of(draft.members())
+				: draft.members().stream().sorted(Comparator.comparing(node -> !hasAddress(node))).map(List::of)
+						.toList();
+		for (List<String> nodes : rounds) {
+			draft.step(StepKind.SYSTEM, isCloned ? title + " on " + nodes.getFirst() : title)
+					.add(new ServerReload(nodes, resource, server))
+					.note("Where it runs, it first tests its new files. Its clients stay connected.");
+		}
+	}
+
+	private boolean hasAddress(String node) {
+		List<String> running = monitor.map(seen -> seen.activeOn(List.of(draft.uname(node)))).orElse(List.of());
+		return primitives(draft.design()).stream()
+				.anyMatch(one -> running.contains(one.id()) && one.needs().has("is", "address"));
 	}
 
 	/** In maintenance mode, somebody else is at work on it. */

@@ -86,6 +86,21 @@ class ServerFileTest {
 	}
 
 	@Test
+	void apacheIsNotReloadedWithACertificateThatItsTestWouldNotLoad() throws IOException {
+		String text = edited(TEXT.replace("systemd nginx", "systemd httpd"), "raw /opt/shop.py", """
+				raw /etc/httpd/conf.d/tls.conf at file '''
+				SSLCertificateFile /etc/httpd/a.crt
+				Timeout 30
+				'''
+				raw /etc/httpd/a.crt at file '''first'''
+				raw /opt/shop.py""");
+		SimulatedCluster cluster = new SimulatedCluster(text, directory);
+		assertEquals(1, reloads(cluster.plan(edited(text, "Timeout 30", "Timeout 40")).plan()).size());
+		assertEquals(List.of(), reloads(cluster.plan(edited(text, "first", "second")).plan()));
+		assertEquals(List.of(), reloads(cluster.plan(edited(text, "File /etc/httpd/a", "File /etc/httpd/b")).plan()));
+	}
+
+	@Test
 	void theProgramOfAUnitWaitsForARestart() throws IOException {
 		ChangePlan plan = plan("print(1)", "print(2)");
 		assertEquals(List.of("note_file shop shop '' restart /opt/shop.py"), records(plan));
