@@ -38,6 +38,8 @@ def server(reply, certificate=None):
                     received.append(client.recv(4096))
                     if isinstance(reply, int):
                         client.sendall(b"HTTP/1.1 %d Words\r\n\r\n" % reply)
+                    if reply == "by name":
+                        client.sendall(b"HTTP/1.1 %d Words\r\n\r\n" % (200 if b"shop." in received[-1] else 503))
 
     with socket.create_server(("127.0.0.1", 0)) as listener:
         thread = threading.Thread(target=serve)
@@ -118,6 +120,10 @@ class Certificates(unittest.TestCase):
         self.assertEqual("", self.fault(self.certificate("shop.example node1.example"),
                                         self.certificate("shop.example node2.example")))
 
+    def test_a_proxy_that_goes_by_the_host_name_is_asked_for_that_of_its_certificate(self):
+        with server("by name", self.certificate()) as (port, _):
+            self.assertEqual(200, ask(port, "apache2")["answer"]["status"])
+
     def test_a_worse_one_is_named(self):
         self.assertIn("expired on", self.fault(self.certificate(), self.certificate(days=-1)))
         self.assertIn("lacks the name shop.example", self.fault(self.certificate(), self.certificate("old.example")))
@@ -174,6 +180,10 @@ class Ports(unittest.TestCase):
 
     def test_a_port_of_the_kernel_counts_only_if_it_leaves_with_the_service(self):
         self.assertEqual([(2049, True)], self.ports(("*", 2049, "", "", []), ("*", 111, "rpcbind", "rpcbind", [])))
+
+    def test_a_bare_address_leads_to_a_clone(self):
+        self.assertEqual([(80, False)], self.ports(("*", 80, "apache2", "pacemaker", ["the resource web"]),
+                                                   is_only_addresses=True))
 
     def test_a_bare_address_leads_to_the_servers_of_every_node(self):
         self.assertEqual([(25, False), (443, False)], self.ports(

@@ -5,6 +5,7 @@ import java.io.InterruptedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -23,6 +24,7 @@ import org.clusterwright.apply.client.OwnCheck;
 import org.clusterwright.apply.nodes.Refusal;
 import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.state.ClusterState;
+import org.clusterwright.apply.state.NodeState;
 import org.clusterwright.apply.state.Skip;
 import org.clusterwright.apply.step.Action;
 import org.clusterwright.apply.step.ChangePlan;
@@ -36,6 +38,7 @@ import org.clusterwright.apply.step.Site;
 import org.clusterwright.apply.step.Step;
 import org.clusterwright.apply.step.StepCheck;
 import org.clusterwright.apply.step.StepKind;
+import org.clusterwright.core.readers.CrmMon;
 import org.clusterwright.core.status.PlannedCluster;
 import org.clusterwright.model.text.AdvisedCommand;
 
@@ -58,8 +61,13 @@ public final class AllServices implements StepCheck {
 	private final Set<String> toReload = new HashSet<>();
 	/** The nodes that the command has begun to take out. */
 	private final Set<String> begun = new HashSet<>();
+	/** Whether it is an apply that follows one which did not end well. */
+	private boolean isRetry;
+	private boolean runsOwnChecks;
 	private Baseline baseline;
 	private Sighting last;
+	/** Whether nothing has been done since that sighting. */
+	private boolean isLastCurrent;
 	/** Whether something may have harmed a service since all were asked. */
 	private boolean isDue;
 
@@ -79,11 +87,16 @@ public final class AllServices implements StepCheck {
 	 * @param isUrgent whether a node may be dying, so that nothing is waited for
 	 * @throws Refusal if a drill would prove nothing
 	 */
-	public static StepCheck learn(Site site, Draft draft, ChangePlan plan, boolean isUrgent) throws IOException {
+	public static StepCheck learn(Site site, Draft draft, ChangePlan plan, boolean isApply, boolean isUrgent)
+			throws IOException {
 		ClusterState state = draft.state();
 		List<Action> actions = plan.steps().stream().flatMap(step -> step.actions().stream()).toList();
-		if (actions.stream().noneMatch(AllServices::mayHarm) || state.skips(Skip.CLIENTS)
-				|| state.quorateMonitor().isEmpty() || state.cib().isEmpty()) {
+		boolean isRetry = isApply && state.lastEntry().filter(entry -> !entry.isComplete()).isPresent();
+		if (actions.stream().noneMatch(AllServices::mayHarm) && !isRetry || state.quorateMonitor().isEmpty()
+				|| state.cib().isEmpty()) {
+			return StepCheck.NONE;
+		} else if (state.skips(Skip.CLIENTS)) {
+			StandingFaults.accept(site, isUrgent ? List.of() : state.nodes().stream().map(NodeState::name).toList());
 			return StepCheck.NONE;
 		}
 		AllServices all = new AllServices(site, draft,
@@ -94,12 +107,14 @@ public final class AllServices implements StepCheck {
 				all.toReload.add(reload.resource().id());
 			}
 		}
-		if (plan.steps().stream().anyMatch(step -> step.kind() == StepKind.FIREWALL)
-				|| draft.previous().isPresent() && !draft.files(file -> file.kind() == FileKind.NETWORK).isEmpty()) {
-			site.clients().expectOtherNetworks();
+		if (draft.previous().isPresent() && !draft.files(file -> file.kind() == FileKind.NETWORK).isEmpty()) {
+			site.clients().expectNodesShutOut(port -> true);
+		} else if (isApply && !draft.files(file -> file.kind() == FileKind.FIREWALL).isEmpty()) {
+			site.clients().expectNodesShutOut(new DesignedPorts(draft)::isOnlyForClients);
 		}
-		all.learn(!isUrgent
-				&& OwnCheck.areRunFor(plan.steps().stream().flatMap(step -> step.changes().stream()).toList()));
+		all.isRetry = isRetry;
+		all.runsOwnChecks = OwnCheck.areRunFor(plan.steps().stream().flatMap(step -> step.changes().stream()).toList());
+		all.learn();
 		return all;
 	}
 
@@ -107,14 +122,17 @@ public final class AllServices implements StepCheck {
 		return !action.risk().subjects().isEmpty();
 	}
 
-	private void learn(boolean runsOwnChecks) throws IOException {
+	private void learn() throws IOException {
 		ClientCheck check = check(first, isUrgent);
-		baseline = check.learnAll(places(first), service -> runsOwnChecks
-				? OwnCheck.of(service, site.clients().options(), draft.cluster()) : List.of());
+		baseline = check.learnAll(places(first), service -> isUrgent ? List.of() : ownChecks(service));
 		// An interrupted drill has to bring its node back in any case.
 		if (site.clients().isDrill() && !draft.hasNodeOut()) {
 			AwaitClients.refuseDrill(check.earlierFaults());
 		}
+	}
+
+	private List<OwnCheck> ownChecks(ClientService service) {
+		return runsOwnChecks ? OwnCheck.of(service, site.clients().options(), draft.cluster()) : List.of();
 	}
 
 	/** A node that is out of the cluster may be rebooting, so it plays no client. */
@@ -139,9 +157,38 @@ public final class AllServices implements StepCheck {
 		if (isUrgent || step.nodes().size() != 1 || !takesOut(step) || !begun.add(step.nodes().getFirst())) {
 			return;
 		}
-		Map<ClientService, String> staying = places(last);
-		staying.values().removeAll(step.nodes());
-		new EarlierFailures(site.shells(), check(last, false)).requireNone(step.nodes().getFirst(), staying);
+		standingFaults().requireNoneBeside(step.nodes().getFirst());
+	}
+
+	private StandingFaults standingFaults() {
+		return new StandingFaults(site, () -> check(last, false), places(last), this::ownChecks);
+	}
+
+	@Override
+	public void atEnd() throws IOException {
+		if (!isLastCurrent && !look(witnesses(List.of()))) {
+			return;
+		}
+		StandingFaults faults = standingFaults();
+		Duration usual = site.clients().options().patience();
+		Map<ClientService, Duration> patience = new LinkedHashMap<>();
+		faults.places().forEach((service, node) -> {
+			boolean hasStarted = !first.starts(service.ids()).containsAll(last.starts(service.ids()))
+					|| !service.host(first.monitor()).equals(service.host(last.monitor()));
+			if (hasStarted && (isUrgent || !hasAnswered(service, node))) {
+				patience.put(service,
+						baseline.wasFlawed(service) ? Collections.min(List.of(usual, WITHOUT_STARTS)) : usual);
+			}
+		});
+		List<ClientService> failed = faults.failedBefore(node -> isRetry);
+		failed.forEach(service -> patience.putIfAbsent(service, Duration.ZERO));
+		faults.await(patience, failed);
+	}
+
+	private boolean hasAnswered(ClientService service, String node) {
+		return lastResult(service)
+				.filter(result -> result.verdict() == ClientResult.Verdict.ANSWERS && result.node().equals(node))
+				.isPresent();
 	}
 
 	/** A job that is resumed may find its node stopped already. */
@@ -153,6 +200,7 @@ public final class AllServices implements StepCheck {
 	@Override
 	public void before(Action action) {
 		isDue |= mayHarm(action);
+		isLastCurrent = false;
 		if (action instanceof ServerReload reload) {
 			toReload.remove(reload.resource().id());
 		}
@@ -197,19 +245,26 @@ public final class AllServices implements StepCheck {
 			// The cluster is stopped, or whoever reads it back will fail.
 			return List.of();
 		}
+		if (!dead(answering).isEmpty()) {
+			// Pacemaker may still bring it back.
+			last = witnesses.settle(List.of());
+			if (!dead(answering).isEmpty()) {
+				return told(dead(answering), interrupted);
+			}
+		}
 		Map<ClientService, String> places = places(last);
 		if (!isLast && !baseline.isWithin(places.keySet()) && takenOut(last).isEmpty()) {
 			// The plan has stopped a service for a while, as for a copy, and others may need that one.
 			return List.of();
 		}
-		isDue = false;
+		isDue = !baseline.isWithin(places.keySet());
 		ClientCheck check = check(last, false);
 		for (ClientService service : places.keySet()) {
 			if (!answering.contains(service.name()) && !service.hasAny(toReload)) {
 				lastPlace(service).ifPresent(node -> check.recall(baseline, service, node));
 			}
 		}
-		check.forget(new RetiredPorts(draft));
+		check.forget(new DesignedPorts(draft)::isRetired);
 		if (!interrupted.isEmpty()) {
 			check.recordAll();
 		}
@@ -237,6 +292,7 @@ public final class AllServices implements StepCheck {
 	private boolean look(Witnesses witnesses) throws InterruptedIOException {
 		try {
 			last = witnesses.look();
+			isLastCurrent = true;
 			return true;
 		} catch (InterruptedIOException e) {
 			throw e;
@@ -254,9 +310,30 @@ public final class AllServices implements StepCheck {
 		return seen.monitor().report().node(uname).filter(node -> node.isOnline() && !node.isInStandby()).isPresent();
 	}
 
-	private Optional<String> lastPlace(ClientService service) {
+	private Optional<ClientResult> lastResult(ClientService service) {
 		return site.clients().results().reversed().stream().filter(result -> result.service().equals(service.name()))
-				.map(ClientResult::node).findFirst().or(() -> baseline.placeOf(service));
+				.findFirst();
+	}
+
+	private Optional<String> lastPlace(ClientService service) {
+		return lastResult(service).map(ClientResult::node).or(() -> baseline.placeOf(service));
+	}
+
+	/** The services that ran at first, have had a failure since, and run nowhere now. */
+	private List<ClientResult> dead(Set<String> answering) {
+		List<ClientResult> dead = new ArrayList<>();
+		for (ClientService service : baseline.services()) {
+			Optional<CrmMon.Failure> failure = last.monitor().report().failures().stream()
+					.filter(one -> service.ids().contains(one.resource())
+							&& !first.monitor().failures().containsKey(one.key())).findFirst();
+			if (failure.isPresent() && service.host(last.monitor()).isEmpty() && !answering.contains(service.name())) {
+				String node = called.apply(failure.get().node());
+				dead.add(new ClientResult(service.name(), service.id(), node, node, ClientResult.Verdict.NO_ANSWER, -1,
+						false, "the " + failure.get().task() + " of " + failure.get().resource()
+								+ " has failed, and it runs nowhere"));
+			}
+		}
+		return dead;
 	}
 
 	/** A service that Pacemaker stops meanwhile is still tried where it was, and so fails in the end. */

@@ -92,7 +92,7 @@ final class AwaitClients implements AutoCloseable {
 		}
 		List<String> failing = check.learn(places, moving,
 				service -> OwnCheck.of(service, log.options(), forecast.draft().cluster()));
-		check.forget(new RetiredPorts(forecast.draft()));
+		check.forget(new DesignedPorts(forecast.draft())::isRetired);
 		if (log.isDrill()) {
 			refuseDrill(failing);
 		}

@@ -88,12 +88,28 @@ public record ReadyToStart(StartSurvey survey, Demand demand) implements Action 
 	 * @return the warnings that remain, in sentences
 	 */
 	public static List<String> requireForUpdate(Forecast forecast, List<String> rebooting) throws IOException {
+		return require(forecast, rebooting, false);
+	}
+
+	/** The same, and each service has to answer. The nodes know its ports even if it listens on none. */
+	public static List<String> requireForDrill(Forecast forecast, List<String> rebooting) throws IOException {
+		return require(forecast, rebooting, !forecast.draft().isSimulated());
+	}
+
+	private static List<String> require(Forecast forecast, List<String> rebooting, boolean needsAnswers)
+			throws IOException {
 		Draft draft = forecast.draft();
 		Optional<ReadyToStart> check = ofRunning(forecast, draft.members());
 		if (check.isEmpty()) {
 			return List.of();
 		}
 		ClusterReadiness answers = check.get().judgeNow(forecast);
+		answers.nodes().forEach((node, readiness) -> readiness.clients().forEach((top, answer) -> {
+			if (needsAnswers && answer.isFlawed()) {
+				draft.refuse(RefusalCode.NOT_IN_SERVICE, forecast.live().serviceName(top) + " is faulty already on "
+						+ node + ": " + answer.words() + ". So a drill would prove nothing.");
+			}
+		}));
 		List<String> warnings = new ArrayList<>(check.get().survey().warnings(answers));
 		for (String node : rebooting) {
 			Readiness reboot = answers.on(node).reboot();

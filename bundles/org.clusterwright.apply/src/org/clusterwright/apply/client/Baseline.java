@@ -26,6 +26,15 @@ public final class Baseline {
 		return of(service).map(one -> one.from);
 	}
 
+	/** As they were found then. */
+	public List<ClientService> services() {
+		return services.stream().map(one -> one.service).toList();
+	}
+
+	public boolean wasFlawed(ClientService service) {
+		return of(service).filter(Departure::wasFlawed).isPresent();
+	}
+
 	/** Whether each service that ran is among these. */
 	public boolean isWithin(Collection<ClientService> running) {
 		return running.stream().flatMap(service -> of(service).stream()).toList().containsAll(services);

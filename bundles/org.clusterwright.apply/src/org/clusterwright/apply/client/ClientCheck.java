@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -14,6 +15,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
+import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -86,14 +88,22 @@ public final class ClientCheck {
 		return new Baseline(List.copyOf(departures));
 	}
 
-	/** Asks services that have failed where they are. Returns a sentence for each that still does not answer. */
-	public List<String> unserved(Map<ClientService, String> places, List<ClientService> failed) throws IOException {
-		learn(places, failed, service -> List.of(), false);
-		List<String> sentences = new ArrayList<>();
+	/**
+	 * Asks services without an earlier answer to go by. A check of the user's knows better than their ports.
+	 *
+	 * @param failed those that have failed a check on their node, so that silence counts against them
+	 * @return a sentence for each that does not serve its clients
+	 */
+	public Map<ClientService, String> unserved(Map<ClientService, String> places, List<ClientService> services,
+			Collection<ClientService> failed, Function<ClientService, List<OwnCheck>> ownChecks) throws IOException {
+		learn(places, services, ownChecks, false);
+		Map<ClientService, String> sentences = new LinkedHashMap<>();
 		for (Departure one : departures) {
-			if (one.wasFlawed() || !one.hasEvidence() && !one.service.addresses().isEmpty()) {
-				sentences.add(one.service.name() + " has failed a client check on " + one.from + ", and "
-						+ (one.wasFlawed() ? String.join("; ", one.earlierFaults()) : "no port answers") + ".");
+			String subject = one.service.name() + " does not serve its clients on " + one.from + ": ";
+			if (one.ownChecks.isEmpty() ? one.wasFlawed() : one.ownChecks.containsValue(false)) {
+				sentences.put(one.service, subject + String.join("; ", one.earlierFaults()) + ".");
+			} else if (failed.contains(one.service) && !one.hasEvidence() && !one.service.addresses().isEmpty()) {
+				sentences.put(one.service, subject + "it has failed a client check there, and no port answers.");
 			}
 		}
 		return sentences;
@@ -244,9 +254,7 @@ public final class ClientCheck {
 					.forEach(port -> one.answers.put(port.key(), attempt.answers().get(port.key()))));
 			one.events = attempts.getOrDefault(one.from, ClientProbe.Attempt.NONE).events().isEmpty() ? one.events
 					: attempts.get(one.from).events();
-			if (log.mayLoseReach) {
-				askFromInside(one);
-			}
+			askFromInside(one);
 			runOwnChecks(one);
 		}
 		leaveDoubtfulPortsToThoseThatAnswer(running);
@@ -338,21 +346,22 @@ public final class ClientCheck {
 
 	/** A new firewall or network may shut the other nodes out on purpose. */
 	private void askFromInside(Departure one) throws InterruptedIOException {
-		Map<String, ClientProbe.Answer> inside = answersInside(one);
+		Map<String, ClientProbe.Answer> inside = answersInside(one, log.mayShutNodesOut);
 		one.answers.putAll(inside);
 		one.ports.stream().filter(port -> inside.containsKey(port.key())).forEach(one.shutPorts::add);
 		one.ports.replaceAll(port -> inside.containsKey(port.key()) ? port.fromInside() : port);
 	}
 
 	private String firewallHint(Departure one) throws InterruptedIOException {
-		return answersInside(one).isEmpty() ? ""
+		return answersInside(one, port -> true).isEmpty() ? ""
 				: ". It does answer on " + one.host + " itself, so check the firewall and routes there";
 	}
 
 	/** The answers of those ports to which only the service's own node can connect. */
-	private Map<String, ClientProbe.Answer> answersInside(Departure one) throws InterruptedIOException {
-		Predicate<ClientPort> isClosed = port -> !port.isLocal() && one.answers.containsKey(port.key())
-				&& !one.answers.get(port.key()).connects();
+	private Map<String, ClientProbe.Answer> answersInside(Departure one, IntPredicate isWanted)
+			throws InterruptedIOException {
+		Predicate<ClientPort> isClosed = port -> isWanted.test(port.port()) && !port.isLocal()
+				&& one.answers.containsKey(port.key()) && !one.answers.get(port.key()).connects();
 		List<ClientPort> closed = !nodes.contains(one.host) ? List.of()
 				: one.ownPorts().stream().filter(isClosed).map(ClientPort::fromInside).toList();
 		try {
@@ -401,12 +410,12 @@ public final class ClientCheck {
 				Math.round(outage * 10) / 10.0, outage >= 0 && isUpperBound, shells.mask().hide(detail));
 		one.result = Optional.of(result);
 		if (!one.wasFlawed() && one.hasEvidence() && !isGoingBack && one.isMoving) {
-			records.merge(one.from, ServedRecord.command(one.service.id(), Outcome.ANSWERS), String::concat);
+			records.merge(one.from, ServedRecord.command(one.service.id(), Outcome.ANSWERS, List.of()), String::concat);
 		}
-		Outcome outcome = result.hasFailed() ? Outcome.FAILS
+		Outcome outcome = result.hasFailed() || !one.badMarks().isEmpty() ? Outcome.FAILS
 				: verdict == Verdict.ANSWERS ? Outcome.ANSWERS : Outcome.UNCHECKED;
 		if (one.isMoving || recordsAll || result.hasFailed() || !one.host.equals(one.from)) {
-			records.merge(one.host, ServedRecord.command(one.service.id(), outcome), String::concat);
+			records.merge(one.host, ServedRecord.command(one.service.id(), outcome, one.badMarks()), String::concat);
 		}
 		if (verdict == Verdict.ANSWERS) {
 			log.knownPorts.put(one.service.name(), one.ownPorts().stream().map(ClientPort::port).toList());

@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.IntPredicate;
 
 /** The client checks of one command: how they are made, and what they have found. */
 public final class ClientLog {
@@ -12,8 +13,8 @@ public final class ClientLog {
 	final Map<String, List<Integer>> knownPorts = new ConcurrentHashMap<>();
 	/** The nodes on which the last search for ports has failed. They are not waited for a second time. */
 	final Set<String> silentNodes = ConcurrentHashMap.newKeySet();
-	/** Whether the command changes firewalls or networks. */
-	volatile boolean mayLoseReach;
+	/** The ports that the command may close to the other nodes on purpose. */
+	volatile IntPredicate mayShutNodesOut = port -> false;
 	private final ClientOptions options;
 	private final boolean isDrill;
 	private final List<ClientResult> results = new CopyOnWriteArrayList<>();
@@ -32,8 +33,8 @@ public final class ClientLog {
 		return isDrill;
 	}
 
-	public void expectOtherNetworks() {
-		mayLoseReach = true;
+	public void expectNodesShutOut(IntPredicate ports) {
+		mayShutNodesOut = ports;
 	}
 
 	public void add(ClientResult result) {

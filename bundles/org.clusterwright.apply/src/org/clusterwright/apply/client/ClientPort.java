@@ -1,5 +1,7 @@
 package org.clusterwright.apply.client;
 
+import java.util.List;
+
 import com.google.gson.JsonObject;
 
 /**
@@ -9,20 +11,21 @@ import com.google.gson.JsonObject;
  * @param isLocal whether only the service's own node can connect to it
  * @param before  how it has answered before the move, for client_answers.py; null until it has been tried
  * @param inside  how it has answered its own node, which an access list may treat differently; null if it has not
+ * @param failed  the marks of the answers with which its service has failed an earlier command's check
  */
 record ClientPort(String address, int port, String program, boolean mayStay, boolean isLocal, JsonObject before,
-		JsonObject inside) {
+		JsonObject inside, List<String> failed) {
 	ClientPort answering(JsonObject answer, JsonObject toOwnNode) {
-		return new ClientPort(address, port, program, mayStay, false, answer, toOwnNode);
+		return new ClientPort(address, port, program, mayStay, false, answer, toOwnNode, failed);
 	}
 
 	/** The same port, to be asked by its own node. */
 	ClientPort fromInside() {
-		return new ClientPort(address, port, program, mayStay, true, inside, inside);
+		return new ClientPort(address, port, program, mayStay, true, inside, inside, failed);
 	}
 
 	ClientPort at(String other) {
-		return new ClientPort(other, port, program, mayStay, isLocal, before, inside);
+		return new ClientPort(other, port, program, mayStay, isLocal, before, inside, failed);
 	}
 
 	/** As the scripts name it. */

@@ -36,8 +36,9 @@ public final class ClientProbe {
 	 * @param flaw    what is wrong with it, whatever came before; or empty
 	 * @param fault   how it is worse than the earlier one; or empty
 	 * @param isFinal whether waiting would not cure that fault
+	 * @param mark    by which a later command knows this answer again
 	 */
-	record Answer(JsonObject answer, boolean connects, String flaw, String fault, boolean isFinal) {
+	record Answer(JsonObject answer, boolean connects, String flaw, String fault, boolean isFinal, String mark) {
 		/** False if the server has turned this client away, as an access list does. */
 		boolean isAdmitted() {
 			return answer.get("complaint").getAsString().isEmpty() && answer.get("status").getAsInt() < 400;
@@ -99,8 +100,8 @@ public final class ClientProbe {
 	Map<String, List<ClientPort>> findPorts(String node, List<ClientService> services,
 			Map<String, List<Integer>> known, List<Integer> elsewhere) throws IOException {
 		return run(node, Found.class, Map.of("work", "find", "elsewhere", elsewhere, "services", services.stream()
-				.map(one -> Map.of("name", one.name(), "addresses", one.addresses(), "ids", one.ids(), "units",
-						one.units().keySet(), "paths", one.paths(), "isOnlyAddresses", one.isOnlyAddresses(),
+				.map(one -> Map.of("name", one.name(), "top", one.id(), "addresses", one.addresses(), "ids", one.ids(),
+						"units", one.units().keySet(), "paths", one.paths(), "isOnlyAddresses", one.isOnlyAddresses(),
 						"known", Stream.of(one.knownPorts(), known.getOrDefault(one.name(), List.of()))
 								.flatMap(List::stream).toList()))
 				.toList())).ports();

@@ -154,6 +154,19 @@ final class Departure {
 				.map(port -> port.text() + " " + answers.get(port.key()).flaw() + ", as before").toList();
 	}
 
+	/** Those of the answers that are worse than before, or still as they were when an earlier check failed. */
+	List<String> badMarks() {
+		List<String> marks = new ArrayList<>();
+		for (ClientPort port : ownPorts()) {
+			ClientProbe.Answer answer = answers.get(port.key());
+			if (answer != null && (answer.flaw().isEmpty() ? !answer.fault().isEmpty()
+					: port.failed().contains(answer.mark()))) {
+				marks.add(answer.mark());
+			}
+		}
+		return marks;
+	}
+
 	List<String> faults() {
 		return Stream.concat(portFaults().stream(), ownFaults.entrySet().stream().flatMap(check -> check.getValue()
 				.map(fault -> fault + (ownChecks.get(check.getKey()) ? "" : ", as it did before the move")).stream()))

@@ -23,7 +23,8 @@ record GuestAnswers(ClientProbe probe, List<String> nodes, Function<ClientServic
 		Map<Departure, List<ClientPort>> stated = new LinkedHashMap<>();
 		for (Departure one : departures) {
 			endpoints.apply(one.service).ifPresent(guest -> stated.put(one, guest.ports().stream()
-					.map(port -> new ClientPort(guest.address(), port, "", false, false, null, null)).toList()));
+					.map(port -> new ClientPort(guest.address(), port, "", false, false, null, null, List.of()))
+					.toList()));
 		}
 		if (stated.isEmpty() || nodes.isEmpty()) {
 			return;

@@ -126,7 +126,7 @@ final class Drill {
 			TrialMove.conditions(draft).forEach(draft::check);
 			if (!draft.isRefused()) {
 				readinessWarnings = Optional.of(
-						ReadyToStart.requireForUpdate(forecast, scope.isMovesOnly() ? List.of() : draft.members()));
+						ReadyToStart.requireForDrill(forecast, scope.isMovesOnly() ? List.of() : draft.members()));
 			}
 		}
 	}

@@ -137,7 +137,8 @@ public final class StepRun {
 
 	/** @param scripts for a node's name, the commands that write the entry there */
 	void begin(JournalEntry first, UnaryOperator<String> scripts) throws IOException {
-		site.use(AllServices.learn(site, new Draft(proposal.inputs()), proposal.plan(), isHurried));
+		site.use(AllServices.learn(site, new Draft(proposal.inputs()), proposal.plan(), first.job().isEmpty(),
+				isHurried));
 		entry = first;
 		// Under another's lock, a mark may be a moment ahead of the fact.
 		write(node -> logLine("begins") + scripts.apply(node) + proposal.state().node(node).orElseThrow().staleMarks()
@@ -164,6 +165,7 @@ public final class StepRun {
 			if (!steps.isEmpty()) {
 				site.allServices().afterStep(steps.getLast(), true);
 			}
+			site.allServices().atEnd();
 			entry = entry.endedAs(JournalEntry.DONE, now());
 			record(whenComplete);
 			return new Outcome(entry, Optional.empty(), site.warnings(), false, Optional.empty(),

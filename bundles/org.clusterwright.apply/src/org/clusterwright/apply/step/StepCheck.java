@@ -30,6 +30,11 @@ public interface StepCheck {
 		// As above.
 	}
 
+	/** @throws Refusal if a service that the command was about serves nobody, whether or not it did before */
+	default void atEnd() throws IOException {
+		// As above.
+	}
+
 	/**
 	 * For the end of a move, which can still go back. Returns the results that are news.
 	 *

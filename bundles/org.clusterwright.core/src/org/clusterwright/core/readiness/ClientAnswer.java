@@ -31,7 +31,7 @@ public record ClientAnswer(State state, String words) {
 				words);
 	}
 
-	boolean isFlawed() {
+	public boolean isFlawed() {
 		return state != State.ANSWERS && state != State.UNCHECKED;
 	}
 }

@@ -1,6 +1,7 @@
 package org.clusterwright.core.readiness;
 
 import java.time.Instant;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -26,9 +27,14 @@ public record ServedRecord(String resource, Instant time, Outcome outcome, boole
 	private static final Pattern LINE = Pattern
 			.compile("served (\\S+) (\\d{1,11}) (answers|fails|unchecked) (same|changed)");
 
-	/** A line that writes one on the node that runs it. */
-	public static String command(String resource, Outcome outcome) {
-		return "note_served " + ShellQuote.single(resource) + " " + outcome.name().toLowerCase(Locale.ROOT) + "\n";
+	/**
+	 * A line that writes one on the node that runs it.
+	 *
+	 * @param marks those of the answers that have failed
+	 */
+	public static String command(String resource, Outcome outcome, List<String> marks) {
+		return "note_served " + ShellQuote.single(resource) + " " + outcome.name().toLowerCase(Locale.ROOT)
+				+ (marks.isEmpty() ? "" : " " + ShellQuote.single(String.join(" ", marks))) + "\n";
 	}
 
 	public boolean hasFailed() {

@@ -3,6 +3,7 @@ import contextlib
 import re
 import socket
 import struct
+import zlib
 from typing import Iterator, List, Optional, Tuple
 from client_certificates import certificate_fault, chain_length, describe_certificate, tls_context
 from client_greetings import UNKNOWN_GREETING, await_late_greeting, judge_greeting
@@ -116,8 +117,9 @@ def examine_chain(target: Json, certificate: Json) -> None:
 def ask_http(target: Json, connection: socket.socket, answer: Json) -> Reply:
     """A request for / changes nothing on a web server."""
     host = f"[{target['address']}]" if ":" in target["address"] else target["address"]
+    host = target.get("site") or f"{host}:{target['port']}"
     try:
-        connection.sendall(f"GET / HTTP/1.1\r\nHost: {host}:{target['port']}\r\nUser-Agent: clusterwright\r\n"
+        connection.sendall(f"GET / HTTP/1.1\r\nHost: {host}\r\nUser-Agent: clusterwright\r\n"
                            "Connection: close\r\n\r\n".encode())
         with connection.makefile("rb") as reply:
             line = re.match(rb"HTTP/\S+ (\d\d\d)", reply.readline(200))
@@ -125,8 +127,7 @@ def ask_http(target: Json, connection: socket.socket, answer: Json) -> Reply:
             answer["status"] = int(line[1])
             return Reply(f"HTTP {answer['status']}")
     except socket.timeout:
-        port, program = target["port"], target["program"]
-        if port == 80 or WEB_SERVERS.fullmatch(program) or port == 443 and PROXIES.fullmatch(program):
+        if target["port"] in WEB_PORTS or WEB_SERVERS.fullmatch(target["program"]):
             return Reply(CONNECTED.depth, SERVES_NOBODY, "does not answer an HTTP request")
     except OSError:
         # A healthy server may hang up on a host name that it does not know.
@@ -274,8 +275,27 @@ def fault_of(before: Json, now: Json, nodes: List[str]) -> Tuple[str, bool]:
     return "", False
 
 
+def mark_of(target: Json, answer: Json) -> str:
+    """Tells a later check that an answer is still the one that has failed, when the good one is no longer known."""
+    facts = [target["port"], answer["depth"], answer["grade"], sorted((answer["certificate"] or {}).items())]
+    return f"{zlib.crc32(repr(facts).encode()):08x}"
+
+
+def ask_by_name(target: Json, connect_seconds: float) -> Json:
+    """A proxy that goes by the host name has no server for an address. Its certificate tells a name."""
+    answer = ask(target, connect_seconds)
+    if answer["status"] == 503 and answer["certificate"]:
+        for name in answer["certificate"]["names"]:
+            if re.fullmatch(r"[\w.-]+", name, re.ASCII):
+                return ask({**target, "site": name}, connect_seconds)
+    return answer
+
+
 def judged(target: Json, request: Json) -> Json:
-    answer = ask(target, request["connectSeconds"])
+    answer = ask_by_name(target, request["connectSeconds"])
     fault, is_final = fault_of(target["before"], answer, request["nodes"]) if target.get("before") else ("", False)
-    return {"answer": answer, "connects": not answer["error"], "flaw": flaw_of(answer), "fault": fault,
-            "isFinal": is_final}
+    flaw, mark = flaw_of(answer), mark_of(target, answer)
+    if not flaw and mark in (target.get("failed") or []):
+        flaw = f"gives the answer with which it has failed a client check ({answer['complaint'] or answer['depth']})"
+    return {"answer": answer, "connects": not answer["error"], "flaw": flaw, "fault": fault, "isFinal": is_final,
+            "mark": mark}

@@ -15,6 +15,9 @@ DLM_PORT = 21064
 REPLICATION_PORTS = {4444: r"socat|rsync|stunnel.*|nc.*", 4567: r"mariadbd|mysqld|garbd", 4568: r"mariadbd|mysqld",
                      33061: r"mysqld", 4369: r"epmd", 25672: r"beam.*", 4379: r"ctdbd", 2380: r"etcd"}
 REDIS_BUS_OFFSET = 10000
+OTHER_RESOURCE = "the resource "
+# See served.sh.
+BAD_ANSWERS = "/var/lib/clusterwright-apply/bad-answers/"
 
 
 def read(path: str) -> str:
@@ -69,7 +72,7 @@ def owners(services: List[Json], address: str, pid: str) -> List[str]:
         found = [each for each in services if uses_path(pid, each["paths"])]
     if not found and instance:
         # A clone's port goes away in a standby too, and would be taken for that of a service that has left.
-        return ["the resource " + instance[1]]
+        return [OTHER_RESOURCE + instance[1]]
     return [each["name"] for each in found]
 
 
@@ -98,9 +101,12 @@ def ports_of(service: Json, listeners: List[Json], elsewhere: List[int]) -> List
     doubtful = [each for each in unowned if not own or not each["program"] or each["unit"] == "pacemaker"]
     if service["isOnlyAddresses"]:
         # It has no purpose but to lead clients to the servers that run on every node.
-        own += [each for each in unowned if each["program"] and each["unit"] != "pacemaker"
-                and (each["port"] in elsewhere or WEB_SERVERS.fullmatch(each["program"])
-                     or PROXIES.fullmatch(each["program"]))]
+        servers = [each for each in unowned if each["program"] and each["unit"] != "pacemaker"]
+        servers += [each for each in listeners if "".join(each["owners"]).startswith(OTHER_RESOURCE)
+                    and each["port"] != DLM_PORT and not is_ephemeral(each["port"])]
+        own += [each for each in servers
+                if (each["port"] in elsewhere or WEB_SERVERS.fullmatch(each["program"])
+                    or PROXIES.fullmatch(each["program"]))]
         doubtful = []
     ports: Dict[Tuple[str, int], Json] = {}
     for address in filter(None, map(plain_address, service["addresses"])):
@@ -108,7 +114,8 @@ def ports_of(service: Json, listeners: List[Json], elsewhere: List[int]) -> List
             if each["address"] in ("*", address):
                 ports.setdefault((address, each["port"]), {"address": address, "port": each["port"],
                                                            "program": each["program"], "mayStay": each not in own})
-    return [ports[key] for key in sorted(ports)]
+    failed = read(BAD_ANSWERS + service.get("top", "")).split()
+    return [{**ports[key], "failed": failed} for key in sorted(ports)]
 
 
 def find_ports(request: Json, sockets: List[Tuple[str, int, str, str]]) -> Json:

@@ -80,7 +80,8 @@ def known_ports(service: Service) -> Set[int]:
 
 def described(service: Service, designed: List[int]) -> Dict[str, Any]:
     """For client_ports.py."""
-    return {"name": service.top, "addresses": service.addresses, "ids": [each.id for each in service.members],
+    return {"name": service.top, "top": service.top, "addresses": service.addresses,
+            "ids": [each.id for each in service.members],
             "units": [re.sub(r"\.service$", "", each.type) for each in service.members
                       if each.standard in ("systemd", "service")],
             "paths": [value.rstrip("/") for each in service.members for name, value in each.parameters.items()
@@ -92,8 +93,8 @@ def described(service: Service, designed: List[int]) -> Dict[str, Any]:
 def guest_targets(service: Service, designed: Dict[str, List[int]]) -> List[Dict[str, Any]]:
     """Where the design says that a guest answers. See ReadinessCheck.expectPorts."""
     ids = {each.id for each in service.members}
-    return [{"address": key.split()[1], "port": port, "program": ""}
-            for key, ports in designed.items() if key.split()[0] in ids for port in ports]
+    stated = {(key.split()[1], port) for key, ports in designed.items() if key.split()[0] in ids for port in ports}
+    return [{"address": address, "port": port, "program": ""} for address, port in sorted(stated)]
 
 
 def should_reach(top: str, address: str) -> bool:

@@ -1,6 +1,8 @@
 # shellcheck shell=sh
 # Keeps the evidence of client checks: for each service, when it was last tried on this node.
 served=/var/lib/clusterwright-apply/served
+# The marks of the answers with which a service has failed. An HTTP 403, for one, is not wrong in itself.
+bad_answers=/var/lib/clusterwright-apply/bad-answers
 
 # Of the cluster's resources and the applied design. To disable a resource, or to move it, changes neither.
 configuration_digest() {
@@ -11,10 +13,13 @@ configuration_digest() {
 	} 2> /dev/null | cksum | cut -d ' ' -f 1
 }
 
-# note_served ID answers|fails|unchecked
+# note_served ID answers|fails|unchecked [MARKS]
 note_served() {
 	mkdir -p "$served" && echo "$(date +%s) $2 $(configuration_digest)" > "$served/$1"
+	if [ -n "${3-}" ]; then mkdir -p "$bad_answers" && echo "$3" > "$bad_answers/$1"; else rm -f "$bad_answers/$1"; fi
 }
+
+accept_answers() { rm -rf "$bad_answers"; }
 
 # Prints "served ID SECONDS OUTCOME same|changed" for each.
 show_served() (

@@ -78,7 +78,7 @@ public record ClientJudge(ClusterStatus status) {
 			} else if (one.is(State.STARTING)) {
 				reasons.always(FailoverObstacle.UNSERVED_YET, "resource", one.service());
 			} else if (one.is(State.PARTLY)) {
-				reasons.gap("a port does not answer", "But for " + one.service() + ", " + one.answer().words() + ".");
+				reasons.always(FailoverObstacle.PORT_UNSERVED, "resource", one.service());
 			}
 		}
 		List<String> unchecked = asked.stream().filter(one -> one.is(State.UNCHECKED)).map(Asked::service).toList();

@@ -120,6 +120,8 @@ public enum FailoverObstacle {
 	UNSERVED(Reply.NO, "{resource} is down already: it does not answer clients.", "See the problem about it."),
 	UNSERVED_YET(Reply.UNKNOWN, "{resource} has only just started, and does not answer clients yet.",
 			"Wait a few minutes."),
+	PORT_UNSERVED(Reply.UNKNOWN, "{resource} may be down already: it answers on only some of its ports.",
+			"See the problem about it."),
 	FAILED_ON_STANDBY(Reply.NO, "If {dead} dies, {services} would stay down: it did not answer on {node} on {day}.",
 			"Repair that on {node}. Then move the service there, or run a drill, to see that it answers.");
 

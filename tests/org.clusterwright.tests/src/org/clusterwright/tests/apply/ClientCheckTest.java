@@ -60,6 +60,8 @@ class ClientCheckTest {
 	private ServerSocket server;
 	private ClientService service;
 	private ClientCheck check;
+	/** The web server turns away a request with these words. */
+	private volatile String refused = "nobody";
 	private final ClientLog log = new ClientLog(ClientOptions.USUAL, false);
 
 	private record LocalShell(Path folder) implements NodeShell {
@@ -260,7 +262,8 @@ class ClientCheckTest {
 	void aNodeThatAsksItselfIsHeldToItsOwnEarlierAnswer() throws IOException {
 		server.close();
 		server = new ServerSocket(8080, 50, InetAddress.getByName(ADDRESS));
-		Thread.ofVirtual().start(() -> serveAllBut("old"));
+		refused = "Agent: old";
+		Thread.ofVirtual().start(this::serve);
 		Baseline baseline = check.learnAll(Map.of(service, "old"), any -> List.of());
 		check.drop(service);
 		check.recall(baseline, service, "old");
@@ -271,12 +274,32 @@ class ClientCheckTest {
 		assertTrue(result.verdict() == Verdict.ANSWERS && result.detail().contains("HTTP 403"), result::toString);
 	}
 
-	private void serveAllBut(String node) {
+	@Test
+	void anAnswerThatHasFailedIsAFlawForTheNextCommand() throws IOException {
+		server.close();
+		server = new ServerSocket(8080, 50, InetAddress.getByName(ADDRESS));
+		Thread.ofVirtual().start(this::serve);
+		learn();
+		refused = "Agent";
+		assertEquals(Verdict.NO_ANSWER, attempt(PATIENCE).getFirst().result().verdict());
+		check.close(Set.of());
+		assertTrue(faultsOnNew().toString().contains("has failed a client check (HTTP 403)"));
+		refused = "nobody";
+		assertEquals(List.of(), faultsOnNew());
+	}
+
+	private List<String> faultsOnNew() throws IOException {
+		check.drop(service);
+		check.learnAll(Map.of(service, "new"), any -> List.of());
+		return check.earlierFaults();
+	}
+
+	private void serve() {
 		while (!server.isClosed()) {
 			try (Socket client = server.accept()) {
 				byte[] request = new byte[4096];
 				client.getInputStream().read(request);
-				int status = new String(request, UTF_8).contains("Agent: " + node) ? 403 : 200;
+				int status = new String(request, UTF_8).contains(refused) ? 403 : 200;
 				client.getOutputStream().write(("HTTP/1.1 " + status + " x\r\n\r\n").getBytes(UTF_8));
 			} catch (IOException e) {
 				// The client has hung up, or the test is over.
@@ -286,7 +309,7 @@ class ClientCheckTest {
 
 	@Test
 	void aServiceThatANewFirewallHidesFromTheOtherNodeIsNotChecked() throws IOException {
-		log.expectOtherNetworks();
+		log.expectNodesShutOut(port -> true);
 		learn();
 		Files.createFile(directory.resolve("old/shut-out"));
 		assertEquals(Verdict.NOT_CHECKED, attempt(Duration.ZERO).getFirst().result().verdict());

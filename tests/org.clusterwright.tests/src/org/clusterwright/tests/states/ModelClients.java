@@ -82,7 +82,8 @@ final class ModelClients {
 	}
 
 	private static List<Object> port(String address) {
-		return List.of(Map.of("address", address, "port", 80, "program", "web", "mayStay", false));
+		return List.of(Map.of("address", address, "port", 80, "program", "web", "mayStay", false, "failed",
+				List.of()));
 	}
 
 	private Optional<Machine> host() {
@@ -123,6 +124,6 @@ final class ModelClients {
 
 	private static Object answer(boolean connects, String flaw, boolean isWorse, boolean isFinal) {
 		return Map.of("answer", Map.of("depth", "HTTP 200"), "connects", connects, "flaw", flaw,
-				"fault", isWorse ? flaw : "", "isFinal", isFinal);
+				"fault", isWorse ? flaw : "", "isFinal", isFinal, "mark", "0");
 	}
 }

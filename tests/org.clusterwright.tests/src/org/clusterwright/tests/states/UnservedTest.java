@@ -115,6 +115,35 @@ class UnservedTest {
 		assertEquals(Operator.Ending.DONE, give(order, "node1~served~.+~fails"), this::said);
 	}
 
+	@ParameterizedTest
+	@ValueSource(strings = { "move service node2", "restart service", "stop node1" })
+	void aServiceThatServesNobodyBeforeOrAfterIsNoSuccess(String order) {
+		assertEquals(Operator.Ending.FAILED, give(order, ".*~client~.+~flawed"), this::said);
+		assertTrue(said().contains("files does not serve its clients on") && !said().contains("A ban"), this::said);
+	}
+
+	@Test
+	void aServiceThatDiesWhereItHasStayedIsAFailure() {
+		cluster = Trial.build("two, served, fronted", tools);
+		shells = new ModelShells(cluster, ModelShells.Interruption.NONE, 0);
+		shells.clients.laterFaults.add("failure proxy node1, failure proxy node2");
+		assertEquals(Operator.Ending.FAILED, again("move service node2"), this::said);
+		assertTrue(said().contains("and it runs nowhere"), this::said);
+	}
+
+	@Test
+	void anApplyThatIsGivenAgainStillFails() {
+		give("apply nodes", "node2~client~.+~errs");
+		Trial.strike(cluster, ".*~client~.+~flawed");
+		Trial.strike(cluster, ".*~served~.+~fails");
+		assertEquals(Operator.Ending.FAILED, again("apply unchanged"), this::said);
+		assertTrue(said().contains("files does not serve its clients on node1"), this::said);
+	}
+
+	private Operator.Ending again(String order) {
+		return new Operator(cluster, new Order(order), directory).give(shells, () -> { });
+	}
+
 	@Test
 	void anyOtherCommandMayBeTheWayOutOfThatFault() {
 		assertEquals(Operator.Ending.DONE, give("move service node2", "node1~client~.+~errs"), this::said);

@@ -2,7 +2,7 @@ package org.clusterwright.apply.act;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.BiPredicate;
+import java.util.function.Predicate;
 
 import org.clusterwright.apply.client.ClientService;
 import org.clusterwright.apply.step.Draft;
@@ -10,18 +10,27 @@ import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveService;
 import org.clusterwright.model.values.PortRange;
 
-/** The TCP ports that a change takes from a service on purpose, so that no client check asks for them. */
-record RetiredPorts(Draft draft) implements BiPredicate<ClientService, Integer> {
-	@Override
-	public boolean test(ClientService service, Integer port) {
+/** Tells the TCP ports that a change closes on purpose from those that a client check has to miss. */
+record DesignedPorts(Draft draft) {
+	boolean isRetired(ClientService service, int port) {
 		return draft.previous().filter(previous -> has(previous.cluster(), service, port)).isPresent()
 				&& !has(draft.cluster(), service, port);
 	}
 
+	/** The nodes need not be among the clients of a service. */
+	boolean isOnlyForClients(int port) {
+		return has(draft.cluster(), designed -> !designed.clients().isEmpty(), port);
+	}
+
 	private static boolean has(EffectiveCluster cluster, ClientService service, int port) {
+		return has(cluster,
+				designed -> cluster.stack().resourceIds(cluster, designed).stream().anyMatch(service::isCalled), port);
+	}
+
+	private static boolean has(EffectiveCluster cluster, Predicate<EffectiveService> isWanted, int port) {
 		List<PortRange> ports = new ArrayList<>();
 		for (EffectiveService designed : cluster.services().all()) {
-			if (cluster.stack().resourceIds(cluster, designed).stream().anyMatch(service::isCalled)) {
+			if (isWanted.test(designed)) {
 				cluster.firewall().listeners(designed).forEach(used -> ports.addAll(used.program().tcp()));
 				cluster.services().agents(designed).stream().flatMap(agent -> agent.clientPorts().stream())
 						.forEach(own -> ports.add(own.range().value()));

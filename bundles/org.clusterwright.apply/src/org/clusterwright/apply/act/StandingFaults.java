@@ -1,0 +1,88 @@
+package org.clusterwright.apply.act;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+import org.clusterwright.apply.client.ClientCheck;
+import org.clusterwright.apply.client.ClientService;
+import org.clusterwright.apply.client.OwnCheck;
+import org.clusterwright.apply.nodes.Refusal;
+import org.clusterwright.apply.nodes.RefusalCode;
+import org.clusterwright.apply.nodes.Shells;
+import org.clusterwright.apply.step.LongWait;
+import org.clusterwright.apply.step.ServiceFailure;
+import org.clusterwright.apply.step.Site;
+import org.clusterwright.core.readiness.ServedRecord;
+
+/**
+ * Finds the services that are no worse than when a command began, and still serve nobody. A command that is given again
+ * would otherwise take a broken service for the norm.
+ *
+ * @param checks gives a check that has learned nothing yet
+ * @param places the node of each service that runs
+ */
+record StandingFaults(Site site, Supplier<ClientCheck> checks, Map<ClientService, String> places,
+		Function<ClientService, List<OwnCheck>> ownChecks) {
+	private static final Duration LIMIT = Duration.ofSeconds(20);
+	private static final Duration PAUSE = Duration.ofSeconds(2);
+
+	/** Whoever skips the client check takes the answers as they are now. */
+	static void accept(Site site, List<String> nodes) throws IOException {
+		Shells.inParallel(nodes,
+				node -> site.shells().onAny(List.of(node), ServedRecord.FUNCTIONS + "accept_answers", LIMIT));
+	}
+
+	/** @throws Refusal if a service has failed a client check on another node, and still fails there */
+	void requireNoneBeside(String leaving) throws IOException {
+		List<ClientService> failed = failedBefore(node -> !node.equals(leaving));
+		Map<ClientService, String> unserved = checks.get().unserved(places, failed, failed, ownChecks);
+		if (!unserved.isEmpty()) {
+			throw new Refusal(RefusalCode.NOT_IN_SERVICE, String.join(" ", unserved.values()) + " It may work only on "
+					+ leaving + ", so that node is left alone. Repair the service, or move it. "
+					+ AwaitClients.IF_INTENDED);
+		}
+	}
+
+	/** The services whose last client check on their node has failed. */
+	List<ClientService> failedBefore(Predicate<String> isAsked) throws IOException {
+		Map<String, Set<String>> failed = Shells
+				.inParallel(places.values().stream().distinct().filter(isAsked).toList(), this::failedOn);
+		return places.keySet().stream()
+				.filter(service -> failed.getOrDefault(places.get(service), Set.of()).contains(service.id())).toList();
+	}
+
+	private Set<String> failedOn(String node) throws IOException {
+		return site.shells().onAny(List.of(node), ServedRecord.FUNCTIONS + "show_served", LIMIT).stream()
+				.flatMap(result -> result.output().lines()).flatMap(line -> ServedRecord.of(line).stream())
+				.filter(ServedRecord::hasFailed).map(ServedRecord::resource).collect(Collectors.toSet());
+	}
+
+	/**
+	 * For the end of a command, when all of its work is done.
+	 *
+	 * @param patience how long each of the services that are to be asked may take
+	 * @param failed   those of them that have failed a client check on their node
+	 */
+	void await(Map<ClientService, Duration> patience, List<ClientService> failed) throws IOException {
+		long start = site.nanoTime();
+		LongWait wait = new LongWait(site, "its clients");
+		List<ClientService> open = List.copyOf(patience.keySet());
+		while (!open.isEmpty()) {
+			Map<ClientService, String> unserved = checks.get().unserved(places, open, failed, ownChecks);
+			open = List.copyOf(unserved.keySet());
+			if (open.stream().anyMatch(service -> site.nanoTime() - start >= patience.get(service).toNanos())) {
+				throw new ServiceFailure(String.join("\n", unserved.values()) + "\n" + AwaitClients.IF_INTENDED, true);
+			} else if (!open.isEmpty()) {
+				wait.goesOn(String.join(" ", unserved.values()));
+				site.pause(PAUSE);
+			}
+		}
+	}
+}
