@@ -132,7 +132,7 @@ final class Adopter {
 			return Optional.of("The nodes disagree. "
 					+ (item.advice().isEmpty() ? "Adopt the file of one of them, or apply." : item.advice()));
 		}
-		if (inputs.state().lock().isPresent() || first.findings().item("apply").isPresent()) {
+		if (inputs.state().lock().isPresent() || first.findings().item(Findings.APPLY).isPresent()) {
 			return Optional.of("An apply has not finished, and the difference may come from it.");
 		}
 		Optional<Item> now = first.findings().item(item.id());

@@ -20,6 +20,7 @@ import org.clusterwright.formats.setup.DebianUpgrade;
 import org.clusterwright.model.catalog.ManagedPart;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.text.AdvisedCommand;
+import org.clusterwright.model.text.WordList;
 
 /** Compares a design with what the nodes have answered. It asks them nothing more. */
 final class Comparison {
@@ -114,9 +115,14 @@ final class Comparison {
 
 	private void noteApply(ClusterState state) throws Refusal {
 		state.lastEntry().filter(entry -> !entry.isComplete()).ifPresent(entry -> findings.add(new Item(Kind.RUNNING,
-				"apply", "Apply " + entry.number() + ", by " + entry.who() + ", has done " + entry.stepsDone() + " of "
-						+ entry.steps().size() + " steps (" + entry.outcome() + ")",
+				Findings.APPLY, "Apply " + entry.number() + ", by " + entry.who() + ", has done " + entry.stepsDone()
+						+ " of " + entry.steps().size() + " steps (" + entry.outcome() + ")",
 				"", false, Cause.UNKNOWN, "Other differences may come from it. Unless it still runs, apply again.")));
+		if (findings.item(Findings.APPLY).isEmpty() && !state.behind().isEmpty()) {
+			findings.add(new Item(Kind.RUNNING, Findings.APPLY, "The last apply went without "
+					+ WordList.of(state.behind()), "", false, Cause.UNKNOWN,
+					"Other differences may come from that. Apply again."));
+		}
 		state.lock().ifPresent(lock -> findings.add(new Item(Kind.HOLD, "lock", "An apply holds the lock", "", false,
 				Cause.UNKNOWN, lock.sentence())));
 	}

@@ -12,11 +12,15 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.clusterwright.apply.cib.CibSecrets;
+import org.clusterwright.apply.drift.Drift.Cause;
 import org.clusterwright.apply.drift.Drift.Item;
 import org.clusterwright.formats.imports.NativePasswords;
 
 /** Collects what the checks find. */
 final class Findings {
+	/** The item for an apply that has not done all of its work on all nodes. */
+	static final String APPLY = "apply";
+
 	/** Shorter values would be found in any text. They are still hidden where they stand under their own name. */
 	private static final int SHORTEST_SECRET = 6;
 
@@ -65,8 +69,10 @@ final class Findings {
 		String diff = item.diff().lines().filter(line -> !line.isEmpty())
 				.map(line -> line.charAt(0) + NativePasswords.masked(line.substring(1)) + "\n")
 				.collect(Collectors.joining());
-		return new Item(item.kind(), item.id(), item.title(), withoutSecrets(diff), item.isProblem(), item.cause(),
-				item.advice(), item.cure());
+		// What an apply has not reached looks like somebody's edit.
+		boolean isInDoubt = items.containsKey(APPLY) && item.isDrift() && item.cause() != Cause.DESIGN;
+		return new Item(item.kind(), item.id(), item.title(), withoutSecrets(diff), item.isProblem(),
+				isInDoubt ? Cause.UNKNOWN : item.cause(), item.advice(), item.cure());
 	}
 
 	String withoutSecrets(String text) {

@@ -317,6 +317,19 @@ class DriftTest {
 	}
 
 	@Test
+	void whatANodeHasMissedIsNobodysEditAndIsNotAdopted() throws IOException {
+		build(DESIGN);
+		runCorosync("two", design.text("two", COROSYNC).replace("version: 2", "version: 2\n    token: 9000"));
+		assertEquals(Cause.CLUSTER, item(drift(DESIGN), "corosync").cause());
+		set("bmc_one", "instance_attributes", "pcmk_delay_base", "9s");
+		cluster.answer("one", "entry", new JournalEntry(1, 2, "root@desk", "1", "2", JournalEntry.DONE, 1, 0, "plan",
+				"", List.of(), "", List.of(), List.of(), "", List.of("two"), "").json());
+		assertEquals("The last apply went without two", item(drift(DESIGN), "apply").title());
+		assertEquals(Cause.UNKNOWN, item(drift(DESIGN), "corosync").cause());
+		assertEquals(DESIGN, adopt(DESIGN, "cib:bmc_one").text());
+	}
+
+	@Test
 	void nothingIsAdoptedFromAnApplyThatHasNotFinished() throws IOException {
 		build(DESIGN);
 		set("bmc_one", "instance_attributes", "pcmk_delay_base", "9s");

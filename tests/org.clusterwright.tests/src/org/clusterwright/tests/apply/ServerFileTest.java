@@ -101,6 +101,14 @@ class ServerFileTest {
 	}
 
 	@Test
+	void aCloneIsReloadedNodeByNode() throws IOException {
+		String text = edited(TEXT, "service orders", "service mail per node { start systemd postfix }\n"
+				+ "raw /etc/postfix/main.cf at file '''biff = yes'''\nservice orders");
+		assertEquals(List.of("Reload postfix in mail-clone on node1", "Reload postfix in mail-clone on node2"),
+				reloads(new SimulatedCluster(text, directory).plan(edited(text, "biff = yes", "biff = no")).plan()));
+	}
+
+	@Test
 	void theProgramOfAUnitWaitsForARestart() throws IOException {
 		ChangePlan plan = plan("print(1)", "print(2)");
 		assertEquals(List.of("note_file shop shop '' restart /opt/shop.py"), records(plan));

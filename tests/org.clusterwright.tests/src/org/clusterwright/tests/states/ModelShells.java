@@ -278,7 +278,10 @@ final class ModelShells implements Shells.Login, Shells.Clock {
 		return result(answer.equals("ok") || answer.startsWith("Not checked"), answer);
 	}
 
-	/** Both rounds get the same answer. The answer "readiness" has a line "ID STATE" for each finding. */
+	/**
+	 * Both rounds get the same answer. The answer "readiness" has a line "ID STATE" for each finding, and "asked" one
+	 * for each service that the node has asked as a client.
+	 */
 	private static String readiness(Machine node, String script) {
 		StringBuilder rows = new StringBuilder("own\t{}\nnode\t" + node.uname + "\n");
 		String request = script.substring(script.lastIndexOf("\"only\":"));
@@ -287,6 +290,8 @@ final class ModelShells implements Shells.Login, Shells.Clock {
 		}
 		node.edited("readiness", "").lines()
 				.forEach(line -> rows.append("finding\t" + line.replace(' ', '\t') + "\tprogram\tits words\n"));
+		node.edited("asked", "").lines()
+				.forEach(line -> rows.append("clients\t" + line.replace(' ', '\t') + "\tits words\n"));
 		return (rows + "end").replaceAll("(?m)^", "readiness\t");
 	}
 

@@ -107,6 +107,12 @@ class UnservedTest {
 		assertTrue(said().contains("files is faulty already on node1") && !said().contains("web: stop"), this::said);
 	}
 
+	@Test
+	void aDrillRefusesAServiceThatListensOnNoneOfItsPorts() {
+		assertNotEquals(Operator.Ending.DONE, give("drill", "node1~client~.+~portless, node1~asked~^~files unserved"));
+		assertTrue(said().contains("files is faulty already on node1") && !said().contains("web: stop"), this::said);
+	}
+
 	@ParameterizedTest
 	@ValueSource(strings = { "update", "reboot node2" })
 	void noOtherNodeIsTakenOutWhileAServiceThatHasFailedStillDoes(String order) {
