@@ -13,25 +13,22 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.UnaryOperator;
 
+import org.clusterwright.apply.cib.ResourceChange;
 import org.clusterwright.apply.client.Baseline;
 import org.clusterwright.apply.client.ClientCheck;
-import org.clusterwright.apply.client.ClientProbe;
 import org.clusterwright.apply.client.ClientResult;
 import org.clusterwright.apply.client.ClientService;
 import org.clusterwright.apply.client.OwnCheck;
 import org.clusterwright.apply.nodes.Refusal;
 import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.state.ClusterState;
-import org.clusterwright.apply.state.NodeState;
 import org.clusterwright.apply.state.Skip;
 import org.clusterwright.apply.step.Action;
 import org.clusterwright.apply.step.ChangePlan;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.Effect;
 import org.clusterwright.apply.step.FileKind;
-import org.clusterwright.apply.step.LiveCib;
 import org.clusterwright.apply.step.LongWait;
 import org.clusterwright.apply.step.ServiceFailure;
 import org.clusterwright.apply.step.Site;
@@ -39,7 +36,6 @@ import org.clusterwright.apply.step.Step;
 import org.clusterwright.apply.step.StepCheck;
 import org.clusterwright.apply.step.StepKind;
 import org.clusterwright.core.readers.CrmMon;
-import org.clusterwright.core.status.PlannedCluster;
 import org.clusterwright.model.text.AdvisedCommand;
 
 /**
@@ -54,8 +50,7 @@ public final class AllServices implements StepCheck {
 	private final Site site;
 	private final Draft draft;
 	private final Sighting first;
-	private final UnaryOperator<String> called;
-	private final Map<String, String> names;
+	private final ClientSurvey checks;
 	private final boolean isUrgent;
 	/** The servers that a later step reloads. Until then, their old files need not fit the cluster. */
 	private final Set<String> toReload = new HashSet<>();
@@ -77,8 +72,7 @@ public final class AllServices implements StepCheck {
 		this.draft = draft;
 		this.first = first;
 		last = first;
-		called = PlannedCluster.of(draft.cluster())::called;
-		names = LiveCib.serviceNames(draft);
+		checks = new ClientSurvey(site, draft);
 	}
 
 	/**
@@ -92,11 +86,18 @@ public final class AllServices implements StepCheck {
 		ClusterState state = draft.state();
 		List<Action> actions = plan.steps().stream().flatMap(step -> step.actions().stream()).toList();
 		boolean isRetry = isApply && state.lastEntry().filter(entry -> !entry.isComplete()).isPresent();
-		if (actions.stream().noneMatch(AllServices::mayHarm) && !isRetry || state.quorateMonitor().isEmpty()
-				|| state.cib().isEmpty()) {
+		List<ResourceChange> changes = plan.steps().stream().flatMap(step -> step.changes().stream()).toList();
+		if (state.skips(Skip.CLIENTS)) {
+			if (isApply) {
+				StandingFaults.acceptAll(site.shells(), state);
+			} else if (!isUrgent) {
+				StandingFaults.accept(site.shells(), state, changes);
+			}
 			return StepCheck.NONE;
-		} else if (state.skips(Skip.CLIENTS)) {
-			StandingFaults.accept(site, isUrgent ? List.of() : state.nodes().stream().map(NodeState::name).toList());
+		} else if (ColdStartCheck.isPossible(draft.design(), state) && !actions.isEmpty()) {
+			return new ColdStartCheck(site, draft);
+		} else if (actions.stream().noneMatch(AllServices::mayHarm) && !isRetry || state.quorateMonitor().isEmpty()
+				|| state.cib().isEmpty()) {
 			return StepCheck.NONE;
 		}
 		AllServices all = new AllServices(site, draft,
@@ -113,7 +114,7 @@ public final class AllServices implements StepCheck {
 			site.clients().expectNodesShutOut(new DesignedPorts(draft)::isOnlyForClients);
 		}
 		all.isRetry = isRetry;
-		all.runsOwnChecks = OwnCheck.areRunFor(plan.steps().stream().flatMap(step -> step.changes().stream()).toList());
+		all.runsOwnChecks = OwnCheck.areRunFor(changes);
 		all.learn();
 		return all;
 	}
@@ -123,8 +124,8 @@ public final class AllServices implements StepCheck {
 	}
 
 	private void learn() throws IOException {
-		ClientCheck check = check(first, isUrgent);
-		baseline = check.learnAll(places(first), service -> isUrgent ? List.of() : ownChecks(service));
+		ClientCheck check = checks.check(first, isUrgent);
+		baseline = check.learnAll(checks.places(first), service -> isUrgent ? List.of() : ownChecks(service));
 		// An interrupted drill has to bring its node back in any case.
 		if (site.clients().isDrill() && !draft.hasNodeOut()) {
 			AwaitClients.refuseDrill(check.earlierFaults());
@@ -132,36 +133,28 @@ public final class AllServices implements StepCheck {
 	}
 
 	private List<OwnCheck> ownChecks(ClientService service) {
-		return runsOwnChecks ? OwnCheck.of(service, site.clients().options(), draft.cluster()) : List.of();
-	}
-
-	/** A node that is out of the cluster may be rebooting, so it plays no client. */
-	private ClientCheck check(Sighting now, boolean isHurried) {
-		List<String> nodes = draft.nodes().stream().filter(node -> !site.lostNodes().contains(node)
-				&& draft.state().node(node).isPresent() && now.monitor().online().contains(draft.uname(node))).toList();
-		ClientProbe probe = new ClientProbe(site.shells(), draft.unames(draft.nodes()), AwaitClients.WATCH_FOLDER);
-		return new ClientCheck(site.shells(), isHurried ? probe.hurried() : probe, site.clients(), nodes)
-				.withGuestsOf(draft.cluster());
-	}
-
-	private Map<ClientService, String> places(Sighting now) {
-		Map<ClientService, String> places = new LinkedHashMap<>();
-		for (ClientService service : ClientService.all(now.cib(), now.monitor(), id -> names.getOrDefault(id, id))) {
-			service.host(now.monitor()).ifPresent(uname -> places.put(service, called.apply(uname)));
-		}
-		return places;
+		return runsOwnChecks ? checks.ownChecks(service) : List.of();
 	}
 
 	@Override
 	public void beforeStep(Step step) throws IOException {
-		if (isUrgent || step.nodes().size() != 1 || !takesOut(step) || !begun.add(step.nodes().getFirst())) {
-			return;
+		Optional<String> node = isUrgent ? Optional.empty() : nodeAtStake(step);
+		if (node.isPresent() && begun.add(node.get())) {
+			checks.standingFaults(last, this::ownChecks).requireNoneBeside(node.get());
 		}
-		standingFaults().requireNoneBeside(step.nodes().getFirst());
 	}
 
-	private StandingFaults standingFaults() {
-		return new StandingFaults(site, () -> check(last, false), places(last), this::ownChecks);
+	/** The one node that a step takes out, or on which it reloads a clone. */
+	private Optional<String> nodeAtStake(Step step) {
+		if (step.nodes().size() == 1 && takesOut(step)) {
+			return Optional.of(step.nodes().getFirst());
+		}
+		for (Action action : step.actions()) {
+			if (action instanceof ServerReload reload && reload.resource().top().hasInstances()) {
+				return Optional.of(reload.nodes().getFirst());
+			}
+		}
+		return Optional.empty();
 	}
 
 	@Override
@@ -169,19 +162,21 @@ public final class AllServices implements StepCheck {
 		if (!isLastCurrent && !look(witnesses(List.of()))) {
 			return;
 		}
-		StandingFaults faults = standingFaults();
+		List<ClientService> failed = checks.standingFaults(last, this::ownChecks).failedBefore(node -> !isUrgent);
+		// The check of the user's may be what has failed, so only that can tell that it is over.
+		StandingFaults faults = checks.standingFaults(last,
+				service -> isRetry && failed.contains(service) ? checks.ownChecks(service) : ownChecks(service));
 		Duration usual = site.clients().options().patience();
 		Map<ClientService, Duration> patience = new LinkedHashMap<>();
 		faults.places().forEach((service, node) -> {
-			boolean hasStarted = !first.starts(service.ids()).containsAll(last.starts(service.ids()))
-					|| !service.host(first.monitor()).equals(service.host(last.monitor()));
-			if (hasStarted && (isUrgent || !hasAnswered(service, node))) {
+			if (last.hasMovedSince(first, service)
+					&& (isUrgent || !hasAnswered(service, node) || failed.contains(service))) {
 				patience.put(service,
 						baseline.wasFlawed(service) ? Collections.min(List.of(usual, WITHOUT_STARTS)) : usual);
+			} else if (failed.contains(service) && (isRetry || runsOwnChecks || checks.ownChecks(service).isEmpty())) {
+				patience.put(service, Duration.ZERO);
 			}
 		});
-		List<ClientService> failed = faults.failedBefore(node -> isRetry);
-		failed.forEach(service -> patience.putIfAbsent(service, Duration.ZERO));
 		faults.await(patience, failed);
 	}
 
@@ -219,8 +214,8 @@ public final class AllServices implements StepCheck {
 		List<String> lines = new ArrayList<>(failed.stream().map(ClientResult::sentence).toList());
 		for (String uname : takenOut(last)) {
 			String verb = last.monitor().online().contains(uname) ? "unstandby" : "start";
-			lines.add("It did better before " + called.apply(uname) + " was taken out. To bring that back, use "
-					+ AdvisedCommand.operate(verb, called.apply(uname)) + ".");
+			lines.add("It did better before " + checks.called(uname) + " was taken out. To bring that back, use "
+					+ AdvisedCommand.operate(verb, checks.called(uname)) + ", and move there what has left it.");
 		}
 		if (!isLast) {
 			lines.add(AwaitClients.IF_INTENDED);
@@ -252,13 +247,13 @@ public final class AllServices implements StepCheck {
 				return told(dead(answering), interrupted);
 			}
 		}
-		Map<ClientService, String> places = places(last);
+		Map<ClientService, String> places = checks.places(last);
 		if (!isLast && !baseline.isWithin(places.keySet()) && takenOut(last).isEmpty()) {
 			// The plan has stopped a service for a while, as for a copy, and others may need that one.
 			return List.of();
 		}
 		isDue = !baseline.isWithin(places.keySet());
-		ClientCheck check = check(last, false);
+		ClientCheck check = checks.check(last, false);
 		for (ClientService service : places.keySet()) {
 			if (!answering.contains(service.name()) && !service.hasAny(toReload)) {
 				lastPlace(service).ifPresent(node -> check.recall(baseline, service, node));
@@ -327,7 +322,7 @@ public final class AllServices implements StepCheck {
 					.filter(one -> service.ids().contains(one.resource())
 							&& !first.monitor().failures().containsKey(one.key())).findFirst();
 			if (failure.isPresent() && service.host(last.monitor()).isEmpty() && !answering.contains(service.name())) {
-				String node = called.apply(failure.get().node());
+				String node = checks.called(failure.get().node());
 				dead.add(new ClientResult(service.name(), service.id(), node, node, ClientResult.Verdict.NO_ANSWER, -1,
 						false, "the " + failure.get().task() + " of " + failure.get().resource()
 								+ " has failed, and it runs nowhere"));
@@ -345,7 +340,7 @@ public final class AllServices implements StepCheck {
 			wait.goesOn(check.awaited());
 			site.pause(PAUSE);
 			if (look(witnesses)) {
-				places.replaceAll((service, node) -> service.host(last.monitor()).map(called).orElse(node));
+				places.replaceAll((service, node) -> service.host(last.monitor()).map(checks::called).orElse(node));
 			}
 			check.attempt(places, Duration.ofNanos(site.nanoTime() - start), service -> true);
 		}

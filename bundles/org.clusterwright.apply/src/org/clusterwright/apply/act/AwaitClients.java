@@ -31,7 +31,6 @@ import org.clusterwright.apply.step.ServiceFailure;
 import org.clusterwright.apply.step.Site;
 import org.clusterwright.core.readers.CrmMon;
 import org.clusterwright.core.status.PlannedCluster;
-import org.clusterwright.model.constraints.CibResource;
 
 /** Waits until the services of one move answer their clients, and says which of them have to go back. */
 final class AwaitClients implements AutoCloseable {
@@ -241,7 +240,7 @@ final class AwaitClients implements AutoCloseable {
 				if (failure.isPresent()) {
 					ended.accept(check.died(service, failure.get().resource(), "Pacemaker's " + failure.get().task()
 							+ " of " + failure.get().resource() + " has failed"));
-				} else if (host.isPresent() && hasMoved(service, now)) {
+				} else if (host.isPresent() && now.hasMovedSince(before, service)) {
 					places.put(service, called.apply(host.get()));
 				} else if (host.isPresent() || isBack || !isOnItsWay(service, now, waited)) {
 					// Whoever reads the cluster back tells of a service that is down.
@@ -272,14 +271,6 @@ final class AwaitClients implements AutoCloseable {
 		return now.monitor().report().failures().stream().filter(failure -> service.hasAny(List.of(failure.resource()))
 				&& called.apply(failure.node()).equals(check.triedOn(service))
 				&& !first.monitor().failures().containsKey(failure.key())).findFirst();
-	}
-
-	private boolean hasMoved(ClientService service, Sighting now) {
-		// One that has gone there and back has new starts.
-		Set<String> unreplicated = service.tops().stream().filter(top -> !top.hasInstances())
-				.flatMap(top -> top.primitives().stream()).map(CibResource::id).collect(Collectors.toSet());
-		return !service.host(before.monitor()).equals(service.host(now.monitor()))
-				|| !before.starts(unreplicated).containsAll(now.starts(unreplicated));
 	}
 
 	/** Pacemaker is idle while an agent chooses the next primary. */

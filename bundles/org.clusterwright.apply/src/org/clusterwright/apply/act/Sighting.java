@@ -9,11 +9,13 @@ import java.util.stream.Collectors;
 
 import org.clusterwright.apply.cib.CibElement;
 import org.clusterwright.apply.cib.ClusterMonitor;
+import org.clusterwright.apply.client.ClientService;
 import org.clusterwright.apply.nodes.NodeShell;
 import org.clusterwright.apply.nodes.Refusal;
 import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.nodes.Sections;
 import org.clusterwright.apply.step.Site;
+import org.clusterwright.model.constraints.CibResource;
 
 /**
  * The cluster at one moment, in one quick question. A whole survey takes too long while a service is down.
@@ -45,6 +47,15 @@ record Sighting(String node, CibElement cib, ClusterMonitor monitor) {
 	Set<String> starts(Set<String> ids) {
 		return cib.all("lrm_rsc_op").filter(op -> op.get("operation").equals("start") && ids.contains(op.parent().id()))
 				.map(op -> op.id() + " " + op.get("transition-magic")).collect(Collectors.toSet());
+	}
+
+	/** Whether a service has started anew, wherever. That of a clone's copy on another node does not count. */
+	boolean hasMovedSince(Sighting before, ClientService service) {
+		// One that has gone there and back has new starts.
+		Set<String> unreplicated = service.tops().stream().filter(top -> !top.hasInstances())
+				.flatMap(top -> top.primitives().stream()).map(CibResource::id).collect(Collectors.toSet());
+		return !service.host(before.monitor).equals(service.host(monitor))
+				|| !before.starts(unreplicated).containsAll(starts(unreplicated));
 	}
 
 	boolean isActive(String id, String uname) {

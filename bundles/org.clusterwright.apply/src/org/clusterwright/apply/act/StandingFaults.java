@@ -9,17 +9,22 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
+import org.clusterwright.apply.cib.ResourceChange;
 import org.clusterwright.apply.client.ClientCheck;
 import org.clusterwright.apply.client.ClientService;
 import org.clusterwright.apply.client.OwnCheck;
 import org.clusterwright.apply.nodes.Refusal;
 import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.nodes.Shells;
+import org.clusterwright.apply.state.ClusterState;
+import org.clusterwright.apply.state.NodeState;
 import org.clusterwright.apply.step.LongWait;
 import org.clusterwright.apply.step.ServiceFailure;
 import org.clusterwright.apply.step.Site;
 import org.clusterwright.core.readiness.ServedRecord;
+import org.clusterwright.model.text.ShellQuote;
 
 /**
  * Finds the services that are no worse than when a command began, and still serve nobody. A command that is given again
@@ -28,15 +33,32 @@ import org.clusterwright.core.readiness.ServedRecord;
  * @param checks gives a check that has learned nothing yet
  * @param places the node of each service that runs
  */
-record StandingFaults(Site site, Supplier<ClientCheck> checks, Map<ClientService, String> places,
+public record StandingFaults(Site site, Supplier<ClientCheck> checks, Map<ClientService, String> places,
 		Function<ClientService, List<OwnCheck>> ownChecks) {
 	private static final Duration LIMIT = Duration.ofSeconds(20);
 	private static final Duration PAUSE = Duration.ofSeconds(2);
 
-	/** Whoever skips the client check takes the answers as they are now. */
-	static void accept(Site site, List<String> nodes) throws IOException {
-		Shells.inParallel(nodes,
-				node -> site.shells().onAny(List.of(node), ServedRecord.FUNCTIONS + "accept_answers", LIMIT));
+	/** Whoever skips the client check of an apply takes all answers as they are now. */
+	public static void acceptAll(Shells shells, ClusterState state) throws IOException {
+		run(shells, state, "accept_answers");
+	}
+
+	/** Any other command accepts only those of the services that it moves or starts. */
+	static void accept(Shells shells, ClusterState state, List<ResourceChange> changes) throws IOException {
+		if (state.cib().isEmpty() || state.quorateMonitor().isEmpty()) {
+			return;
+		}
+		List<String> changed = changes.stream().map(ResourceChange::resource).toList();
+		List<String> ids = ClientService.all(state.cib().get(), state.quorateMonitor().get(), id -> id).stream()
+				.filter(service -> service.hasAny(changed)).map(service -> ShellQuote.single(service.id())).toList();
+		if (!ids.isEmpty()) {
+			run(shells, state, "accept_answers " + String.join(" ", ids));
+		}
+	}
+
+	private static void run(Shells shells, ClusterState state, String command) throws IOException {
+		Shells.inParallel(state.nodes().stream().map(NodeState::name).toList(),
+				node -> shells.onAny(List.of(node), ServedRecord.FUNCTIONS + command, LIMIT));
 	}
 
 	/** @throws Refusal if a service has failed a client check on another node, and still fails there */
@@ -67,16 +89,21 @@ record StandingFaults(Site site, Supplier<ClientCheck> checks, Map<ClientService
 	/**
 	 * For the end of a command, when all of its work is done.
 	 *
-	 * @param patience how long each of the services that are to be asked may take
-	 * @param failed   those of them that have failed a client check on their node
+	 * @param patience      how long each of the services that are to be asked may take
+	 * @param failedEarlier those of them that have failed a client check on their node
 	 */
-	void await(Map<ClientService, Duration> patience, List<ClientService> failed) throws IOException {
+	void await(Map<ClientService, Duration> patience, List<ClientService> failedEarlier) throws IOException {
+		List<ClientService> failed = failedEarlier;
 		long start = site.nanoTime();
 		LongWait wait = new LongWait(site, "its clients");
 		List<ClientService> open = List.copyOf(patience.keySet());
 		while (!open.isEmpty()) {
-			Map<ClientService, String> unserved = checks.get().unserved(places, open, failed, ownChecks);
+			ClientCheck check = checks.get();
+			Map<ClientService, String> unserved = check.unserved(places, open, failed, ownChecks);
 			open = List.copyOf(unserved.keySet());
+			// A failure is noted at once, so that it outlasts a command that is given up meanwhile.
+			AwaitClients.close(check, site);
+			failed = Stream.concat(failed.stream(), open.stream()).distinct().toList();
 			if (open.stream().anyMatch(service -> site.nanoTime() - start >= patience.get(service).toNanos())) {
 				throw new ServiceFailure(String.join("\n", unserved.values()) + "\n" + AwaitClients.IF_INTENDED, true);
 			} else if (!open.isEmpty()) {

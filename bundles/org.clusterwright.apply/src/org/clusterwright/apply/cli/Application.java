@@ -9,6 +9,7 @@ import java.util.Optional;
 import org.clusterwright.apply.ClusterChanges;
 import org.clusterwright.apply.ClusterChanges.Consent;
 import org.clusterwright.apply.SavedPlan;
+import org.clusterwright.apply.act.StandingFaults;
 import org.clusterwright.apply.client.ClientOptions;
 import org.clusterwright.apply.nodes.Refusal;
 import org.clusterwright.apply.nodes.RefusalCode;
@@ -19,6 +20,7 @@ import org.clusterwright.apply.run.Proposal;
 import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.state.JournalEntry;
 import org.clusterwright.apply.state.Lock;
+import org.clusterwright.apply.state.Skip;
 import org.clusterwright.apply.step.ChangePlan;
 import org.clusterwright.apply.step.Step;
 import org.clusterwright.core.extension.Invocation;
@@ -77,6 +79,9 @@ final class Application implements Progress {
 		}
 		if (plan.steps().isEmpty() && ClusterChanges.isRecorded(proposal)) {
 			session.changes().updatePractice(proposal.design());
+			if (proposal.state().skips(Skip.CLIENTS)) {
+				StandingFaults.acceptAll(session.changes().shells(), proposal.state());
+			}
 			return proposal.pendingRestarts().isEmpty() ? ChangeCommands.OK : ChangeCommands.CHANGES;
 		}
 		if (!plan.steps().isEmpty()) {

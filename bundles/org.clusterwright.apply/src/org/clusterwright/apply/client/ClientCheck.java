@@ -53,6 +53,7 @@ public final class ClientCheck {
 	private boolean isGoingBack;
 	private Function<ClientService, Optional<GuestEndpoint>> endpoints = service -> Optional.empty();
 	private boolean recordsAll;
+	private boolean mustListen;
 
 	public ClientCheck(Shells shells, ClientProbe probe, ClientLog log, List<String> nodes) {
 		this.shells = shells;
@@ -90,12 +91,14 @@ public final class ClientCheck {
 
 	/**
 	 * Asks services without an earlier answer to go by. A check of the user's knows better than their ports.
+	 * {@link #close} leaves the evidence of those that have come to fail, or to answer again.
 	 *
 	 * @param failed those that have failed a check on their node, so that silence counts against them
 	 * @return a sentence for each that does not serve its clients
 	 */
 	public Map<ClientService, String> unserved(Map<ClientService, String> places, List<ClientService> services,
 			Collection<ClientService> failed, Function<ClientService, List<OwnCheck>> ownChecks) throws IOException {
+		mustListen = true;
 		learn(places, services, ownChecks, false);
 		Map<ClientService, String> sentences = new LinkedHashMap<>();
 		for (Departure one : departures) {
@@ -104,6 +107,12 @@ public final class ClientCheck {
 				sentences.put(one.service, subject + String.join("; ", one.earlierFaults()) + ".");
 			} else if (failed.contains(one.service) && !one.hasEvidence() && !one.service.addresses().isEmpty()) {
 				sentences.put(one.service, subject + "it has failed a client check there, and no port answers.");
+			}
+			boolean fails = sentences.containsKey(one.service);
+			if (fails != failed.contains(one.service) && (fails || one.hasEvidence())) {
+				records.merge(one.from,
+						ServedRecord.command(one.service.id(), fails ? Outcome.FAILS : Outcome.ANSWERS, List.of()),
+						String::concat);
 			}
 		}
 		return sentences;
@@ -114,6 +123,7 @@ public final class ClientCheck {
 		for (ClientService service : services) {
 			Departure departure = new Departure(service, places.get(service));
 			departure.isMoving = areMoving;
+			departure.mustListen = mustListen;
 			ownChecks.apply(service).forEach(check -> departure.ownChecks.put(check, true));
 			departure.gap = service.isGuest() ? "it is a guest without a " + GuestEndpoint.ADDRESS
 					: service.addresses().isEmpty() ? "it has no floating address"
@@ -353,7 +363,8 @@ public final class ClientCheck {
 	}
 
 	private String firewallHint(Departure one) throws InterruptedIOException {
-		return answersInside(one, port -> true).isEmpty() ? ""
+		one.hiddenPorts.addAll(answersInside(one, port -> true).keySet());
+		return one.hiddenPorts.isEmpty() ? ""
 				: ". It does answer on " + one.host + " itself, so check the firewall and routes there";
 	}
 

@@ -1,11 +1,14 @@
 package org.clusterwright.apply.client;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.IntPredicate;
+import java.util.stream.Stream;
 
 /** The client checks of one command: how they are made, and what they have found. */
 public final class ClientLog {
@@ -15,6 +18,8 @@ public final class ClientLog {
 	final Set<String> silentNodes = ConcurrentHashMap.newKeySet();
 	/** The ports that the command may close to the other nodes on purpose. */
 	volatile IntPredicate mayShutNodesOut = port -> false;
+	/** By floating address; empty where no real server runs. */
+	private volatile Optional<Map<String, List<Integer>>> designedPorts = Optional.empty();
 	private final ClientOptions options;
 	private final boolean isDrill;
 	private final List<ClientResult> results = new CopyOnWriteArrayList<>();
@@ -35,6 +40,27 @@ public final class ClientLog {
 
 	public void expectNodesShutOut(IntPredicate ports) {
 		mayShutNodesOut = ports;
+	}
+
+	/** Says that the servers are real, and which TCP ports the design names, by floating address. */
+	public void expectServers(Map<String, List<Integer>> ports) {
+		designedPorts = Optional.of(ports);
+	}
+
+	List<Integer> designedPorts(ClientService service) {
+		return service.addresses().stream()
+				.flatMap(address -> designedPorts.orElse(Map.of()).getOrDefault(address, List.of()).stream()).toList();
+	}
+
+	/** A service that serves anybody takes connections on one of these. Empty if nothing is known. */
+	List<ClientPort> expectedPorts(ClientService service) {
+		if (designedPorts.isEmpty()) {
+			return List.of();
+		}
+		List<ClientPort> ports = new ArrayList<>();
+		Stream.concat(designedPorts(service).stream(), service.knownPorts().stream()).distinct()
+				.forEach(port -> service.addresses().forEach(address -> ports.add(ClientPort.stated(address, port))));
+		return ports;
 	}
 
 	public void add(ClientResult result) {

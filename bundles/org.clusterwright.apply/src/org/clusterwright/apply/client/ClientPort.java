@@ -12,20 +12,29 @@ import com.google.gson.JsonObject;
  * @param before  how it has answered before the move, for client_answers.py; null until it has been tried
  * @param inside  how it has answered its own node, which an access list may treat differently; null if it has not
  * @param failed  the marks of the answers with which its service has failed an earlier command's check
+ * @param lost    "closed" if it took no connection in that check, "shut" if only from its own node; or empty
  */
 record ClientPort(String address, int port, String program, boolean mayStay, boolean isLocal, JsonObject before,
-		JsonObject inside, List<String> failed) {
+		JsonObject inside, List<String> failed, String lost) {
+	static final String CLOSED = "closed";
+	static final String SHUT = "shut";
+
+	/** For a port that the design or an agent names, whether or not anything listens on it. */
+	static ClientPort stated(String address, int port) {
+		return new ClientPort(address, port, "", false, false, null, null, List.of(), "");
+	}
+
 	ClientPort answering(JsonObject answer, JsonObject toOwnNode) {
-		return new ClientPort(address, port, program, mayStay, false, answer, toOwnNode, failed);
+		return new ClientPort(address, port, program, mayStay, false, answer, toOwnNode, failed, lost);
 	}
 
 	/** The same port, to be asked by its own node. */
 	ClientPort fromInside() {
-		return new ClientPort(address, port, program, mayStay, true, inside, inside, failed);
+		return new ClientPort(address, port, program, mayStay, true, inside, inside, failed, lost);
 	}
 
 	ClientPort at(String other) {
-		return new ClientPort(other, port, program, mayStay, isLocal, before, inside, failed);
+		return new ClientPort(other, port, program, mayStay, isLocal, before, inside, failed, lost);
 	}
 
 	/** As the scripts name it. */

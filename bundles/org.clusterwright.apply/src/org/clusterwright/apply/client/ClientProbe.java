@@ -94,15 +94,15 @@ public final class ClientProbe {
 
 	/**
 	 * @param services  all that run on the node
-	 * @param known     the ports of some of them, by their names
 	 * @param elsewhere the ports on which another node listens
 	 */
-	Map<String, List<ClientPort>> findPorts(String node, List<ClientService> services,
-			Map<String, List<Integer>> known, List<Integer> elsewhere) throws IOException {
+	Map<String, List<ClientPort>> findPorts(String node, List<ClientService> services, ClientLog log,
+			List<Integer> elsewhere) throws IOException {
 		return run(node, Found.class, Map.of("work", "find", "elsewhere", elsewhere, "services", services.stream()
 				.map(one -> Map.of("name", one.name(), "top", one.id(), "addresses", one.addresses(), "ids", one.ids(),
 						"units", one.units().keySet(), "paths", one.paths(), "isOnlyAddresses", one.isOnlyAddresses(),
-						"known", Stream.of(one.knownPorts(), known.getOrDefault(one.name(), List.of()))
+						"designed", log.designedPorts(one),
+						"known", Stream.of(one.knownPorts(), log.knownPorts.getOrDefault(one.name(), List.of()))
 								.flatMap(List::stream).toList()))
 				.toList())).ports();
 	}

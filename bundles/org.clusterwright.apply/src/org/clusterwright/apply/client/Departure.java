@@ -42,6 +42,12 @@ final class Departure {
 	Optional<ClientResult> result = Optional.empty();
 	/** Whether it has just been moved. Otherwise its units may have been restarted often, and long ago. */
 	boolean isMoving = true;
+	/** Whether it is a fault that it has no port, where the design or its agents name some. */
+	boolean mustListen;
+	/** That fault, as a clause. */
+	Optional<String> silence = Optional.empty();
+	/** The keys of the ports that have failed, although its own node could connect to them. */
+	final Set<String> hiddenPorts = new HashSet<>();
 
 	Departure(ClientService service, String from) {
 		this.service = service;
@@ -86,7 +92,11 @@ final class Departure {
 
 	/** Once it is known which ports have left with it. */
 	boolean hasEvidence() {
-		return !ownPorts().isEmpty() || !ownChecks.isEmpty();
+		return hasPorts() || !ownChecks.isEmpty();
+	}
+
+	boolean hasPorts() {
+		return !ownPorts().isEmpty();
 	}
 
 	/** Whether something was wrong with it even before the move. */
@@ -96,7 +106,7 @@ final class Departure {
 
 	/** A clause for each thing that was wrong with it from the start. */
 	List<String> earlierFaults() {
-		List<String> faults = new ArrayList<>();
+		List<String> faults = new ArrayList<>(silence.stream().toList());
 		ownPorts().stream().filter(port -> flawedPorts.containsKey(port.key()))
 				.forEach(port -> faults.add(port.text() + " " + flawedPorts.get(port.key())));
 		ownChecks.forEach((check, succeeds) -> {
@@ -112,6 +122,7 @@ final class Departure {
 			host = node;
 			answers.clear();
 			ownFaults.clear();
+			hiddenPorts.clear();
 		}
 	}
 
@@ -159,7 +170,11 @@ final class Departure {
 		List<String> marks = new ArrayList<>();
 		for (ClientPort port : ownPorts()) {
 			ClientProbe.Answer answer = answers.get(port.key());
-			if (answer != null && (answer.flaw().isEmpty() ? !answer.fault().isEmpty()
+			if (answer != null && !answer.connects()) {
+				boolean isShut = hiddenPorts.contains(port.key())
+						|| port.lost().equals(ClientPort.SHUT) && host.equals(from);
+				marks.add((isShut ? ClientPort.SHUT : ClientPort.CLOSED) + "/" + port.address() + "/" + port.port());
+			} else if (answer != null && (answer.flaw().isEmpty() ? !answer.fault().isEmpty()
 					: port.failed().contains(answer.mark()))) {
 				marks.add(answer.mark());
 			}

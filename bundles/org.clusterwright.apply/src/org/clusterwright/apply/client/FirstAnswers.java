@@ -3,6 +3,7 @@ package org.clusterwright.apply.client;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -11,6 +12,7 @@ import java.util.stream.Stream;
 import com.google.gson.JsonObject;
 
 import org.clusterwright.apply.nodes.Shells;
+import org.clusterwright.model.text.WordList;
 
 /**
  * Learns how the services of one node answer, before anything is done to them.
@@ -28,6 +30,7 @@ record FirstAnswers(Shells shells, ClientProbe probe, String node, Optional<Stri
 		try {
 			if (!addressed.isEmpty()) {
 				learnPorts(addressed, findPorts(addressed, residents));
+				learnSilence(addressed.stream().filter(one -> one.mustListen && !one.hasPorts()).toList());
 				List<ClientPort> ports = addressed.stream().flatMap(one -> one.ports.stream()).toList();
 				watch = ports.isEmpty() || !addressed.getFirst().isMoving ? "" : probe.startWatch(node, ports);
 			}
@@ -54,8 +57,8 @@ record FirstAnswers(Shells shells, ClientProbe probe, String node, Optional<Stri
 		boolean asksPeer = peer.isPresent() && addressed.stream().anyMatch(one -> one.service.isOnlyAddresses());
 		List<Integer> elsewhere = asksPeer ? probe.listeningPorts(peer.get()) : List.of();
 		boolean wasSilent = !log.silentNodes.add(node);
-		Map<String, List<ClientPort>> found = (wasSilent ? probe.hurried() : probe).findPorts(node, residents,
-				log.knownPorts, elsewhere);
+		Map<String, List<ClientPort>> found = (wasSilent ? probe.hurried() : probe).findPorts(node, residents, log,
+				elsewhere);
 		log.silentNodes.remove(node);
 		return found;
 	}
@@ -77,19 +80,39 @@ record FirstAnswers(Shells shells, ClientProbe probe, String node, Optional<Stri
 		for (Departure departure : departures) {
 			List<ClientPort> ports = found.getOrDefault(departure.service.name(), List.of());
 			for (ClientPort port : ports) {
-				Map<String, ClientProbe.Answer> answers = connects(remote, port) ? remote : local;
-				if (connects(answers, port)) {
-					ClientPort learned = port.answering(answers.get(port.key()).answer(),
-							connects(local, port) ? local.get(port.key()).answer() : null);
-					departure.ports.add(answers == local ? learned.fromInside() : learned);
-					if (!answers.get(port.key()).flaw().isEmpty()) {
-						departure.flawedPorts.put(port.key(), answers.get(port.key()).flaw());
+				// A port that has failed is not excused by taking no connection, nor by answering only its own node.
+				boolean isLost = !port.lost().isEmpty();
+				boolean asksPeer = connects(remote, port) || peer.isPresent() && port.lost().equals(ClientPort.SHUT);
+				ClientProbe.Answer answer = (asksPeer ? remote : local).get(port.key());
+				if (answer != null && (answer.connects() || isLost)) {
+					ClientPort learned = port.answering(answer.answer(),
+							connects(local, port) || !asksPeer ? local.get(port.key()).answer() : null);
+					departure.ports.add(asksPeer ? learned : learned.fromInside());
+					if (!answer.flaw().isEmpty()) {
+						departure.flawedPorts.put(port.key(), answer.flaw());
 					}
 				}
 			}
 			departure.gap = ports.stream().allMatch(ClientPort::mayStay)
 					? "no TCP port of its own was found at its address before the move"
 					: "its ports did not answer before the move";
+		}
+	}
+
+	/** A packet filter may pass connections on to a server that is not seen to listen, as for a container. */
+	private void learnSilence(List<Departure> silent) throws IOException {
+		Map<String, List<ClientPort>> expected = new HashMap<>();
+		silent.forEach(one -> expected.put(one.service.name(), log.expectedPorts(one.service)));
+		if (expected.values().stream().allMatch(List::isEmpty)) {
+			return;
+		}
+		learnPorts(silent, expected);
+		for (Departure one : silent) {
+			List<ClientPort> ports = expected.get(one.service.name());
+			if (!one.hasPorts() && !ports.isEmpty()) {
+				one.silence = Optional.of("nothing takes connections at "
+						+ WordList.of(ports.stream().map(ClientPort::text).toList()));
+			}
 		}
 	}
 

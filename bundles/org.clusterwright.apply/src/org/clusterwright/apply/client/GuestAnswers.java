@@ -23,8 +23,7 @@ record GuestAnswers(ClientProbe probe, List<String> nodes, Function<ClientServic
 		Map<Departure, List<ClientPort>> stated = new LinkedHashMap<>();
 		for (Departure one : departures) {
 			endpoints.apply(one.service).ifPresent(guest -> stated.put(one, guest.ports().stream()
-					.map(port -> new ClientPort(guest.address(), port, "", false, false, null, null, List.of()))
-					.toList()));
+					.map(port -> ClientPort.stated(guest.address(), port)).toList()));
 		}
 		if (stated.isEmpty() || nodes.isEmpty()) {
 			return;

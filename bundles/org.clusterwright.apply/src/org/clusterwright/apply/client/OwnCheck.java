@@ -51,11 +51,15 @@ public record OwnCheck(String command, boolean isLocal) {
 				.filter(text -> !text.isBlank()).map(command -> new OwnCheck(command, false));
 	}
 
-	/** Tells a plan's reader of the commands that may run because of its changes. */
+	/**
+	 * Tells a plan's reader of the commands that may run because of its changes.
+	 *
+	 * @param isColdStart whether it may start a cluster that is down, for which no changes are predicted
+	 */
 	public static List<String> sentences(ClientOptions options, EffectiveCluster cluster,
-			List<ResourceChange> changes) {
+			List<ResourceChange> changes, boolean isColdStart) {
 		List<String> sentences = new ArrayList<>();
-		if (areRunFor(changes)) {
+		if (isColdStart || areRunFor(changes)) {
 			options.commands().forEach((name, command) -> sentences.add(new OwnCheck(command, true).sentence(name)));
 			cluster.services().all().forEach(service -> in(service)
 					.ifPresent(check -> sentences.add(check.sentence(service.name().value()))));
@@ -63,10 +67,10 @@ public record OwnCheck(String command, boolean isLocal) {
 		return sentences;
 	}
 
-	/** They may place an order or the like, so they run only if something moves or restarts. */
+	/** They may place an order or the like, so they run only if something moves or starts. */
 	public static boolean areRunFor(List<ResourceChange> changes) {
-		return changes.stream().anyMatch(change -> !change.isFenceDevice()
-				&& (!change.from().isEmpty() && !change.to().isEmpty() || !change.promoted().isEmpty()));
+		return changes.stream().anyMatch(
+				change -> !change.isFenceDevice() && (!change.to().isEmpty() || !change.promoted().isEmpty()));
 	}
 
 	/** Plan files and the journal keep no password that a design writes out. */

@@ -73,7 +73,7 @@ public final class Headline {
 			return new Line(Tone.CAUTION, "It is not known whether " + subject(status.notKnownToRun(), "runs", "run"));
 		} else if (!starting.isEmpty()) {
 			return new Line(Tone.CAUTION, subject(starting, "does", "do") + " not answer yet");
-		} else if (!names(status, Set.of(Concern.PORT_UNSERVED)).isEmpty()) {
+		} else if (!names(status, Set.of(Concern.PORT_UNSERVED, Concern.UNREACHED)).isEmpty()) {
 			return new Line(Tone.CAUTION, "Services run, but a port does not answer");
 		} else if (status.services().stream().noneMatch(ClusterStatus.Placed::isRunning)) {
 			return new Line(Tone.CAUTION, "No service is running");

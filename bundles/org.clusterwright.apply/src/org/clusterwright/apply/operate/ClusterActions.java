@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
+import org.clusterwright.apply.act.ColdStartCheck;
 import org.clusterwright.apply.client.ClientLog;
 import org.clusterwright.apply.client.ClientOptions;
 import org.clusterwright.apply.client.OwnCheck;
@@ -206,8 +207,9 @@ public final class ClusterActions {
 	}
 
 	private void announceOwnChecks(ActionDraft draft) {
-		if (!skipped.contains(Skip.CLIENTS) && draft.request.kind() != Request.Kind.STOP) {
-			draft.effects.addAll(OwnCheck.sentences(clients, design.cluster(), draft.changes));
+		if (!skipped.contains(Skip.CLIENTS)) {
+			draft.effects.addAll(OwnCheck.sentences(clients, design.cluster(), draft.changes,
+					draft.request.kind() != Request.Kind.STOP && ColdStartCheck.isPossible(design, draft.state)));
 		}
 	}
 

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
+import org.clusterwright.apply.act.ColdStartCheck;
 import org.clusterwright.apply.cib.Hold;
 import org.clusterwright.apply.client.ClientOptions;
 import org.clusterwright.apply.client.OwnCheck;
@@ -104,7 +105,8 @@ public final class ChangePlanner {
 			new ScopeCheck(draft).noteWhatCannotBeUndone();
 			if (!draft.isOffline()) {
 				OwnCheck.sentences(ClientOptions.USUAL, draft.cluster(), draft.steps().stream()
-						.flatMap(step -> step.changes().stream()).toList()).forEach(draft::note);
+						.flatMap(step -> step.changes().stream()).toList(),
+						ColdStartCheck.isPossible(draft.design(), draft.state())).forEach(draft::note);
 				draft.markCompared();
 				new HealthCheck(draft, cib, membership, forecast, storage).run();
 			}

@@ -14,6 +14,7 @@ import java.util.function.Predicate;
 import org.clusterwright.apply.act.ReloadableServer;
 import org.clusterwright.apply.act.ServerReload;
 import org.clusterwright.apply.cib.ClusterMonitor;
+import org.clusterwright.apply.client.ClientService;
 import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.state.NodeState;
 import org.clusterwright.apply.state.PendingRestart;
@@ -154,13 +155,21 @@ final class ServerSteps {
 				+ PendingRestart.serviceOf(draft.design(), resource);
 		boolean isCloned = resource.top().hasInstances();
 		List<List<String>> rounds = !isCloned ? List.of(draft.members())
-				: draft.members().stream().sorted(Comparator.comparing(node -> !hasAddress(node))).map(List::of)
-						.toList();
+				: draft.members().stream().sorted(Comparator.comparing((String node) -> !serves(node, resource))
+						.thenComparing(node -> !hasAddress(node))).map(List::of).toList();
 		for (List<String> nodes : rounds) {
 			draft.step(StepKind.SYSTEM, isCloned ? title + " on " + nodes.getFirst() : title)
 					.add(new ServerReload(nodes, resource, server))
 					.note("Where it runs, it first tests its new files. Its clients stay connected.");
 		}
+	}
+
+	/** Whether the node has an address that is tied to the clone, so that a client can tell what a reload does. */
+	private boolean serves(String node, CibResource clone) {
+		return monitor.isPresent() && draft.state().cib().stream()
+				.flatMap(cib -> ClientService.all(cib, monitor.get(), id -> id).stream())
+				.anyMatch(service -> service.ids().contains(clone.id())
+						&& service.host(monitor.get()).equals(Optional.of(draft.uname(node))));
 	}
 
 	private boolean hasAddress(String node) {

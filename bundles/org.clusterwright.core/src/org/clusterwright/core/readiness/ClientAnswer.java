@@ -13,9 +13,11 @@ public record ClientAnswer(State state, String words) {
 		ANSWERS,
 		/** Some of its ports answer, and others do not. */
 		PARTLY,
-		/** None does, but it has started only a few minutes ago. */
+		/** It answers its own node, but another could not connect at the last client check. */
+		UNREACHED,
+		/** No port answers, but it has started only a few minutes ago. */
 		STARTING,
-		/** None does. */
+		/** No port answers. */
 		UNSERVED,
 		/** No TCP port is known to be its own. */
 		UNCHECKED;
@@ -32,6 +34,6 @@ public record ClientAnswer(State state, String words) {
 	}
 
 	public boolean isFlawed() {
-		return state != State.ANSWERS && state != State.UNCHECKED;
+		return state == State.PARTLY || state == State.STARTING || state == State.UNSERVED;
 	}
 }

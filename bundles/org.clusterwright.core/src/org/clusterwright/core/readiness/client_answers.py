@@ -251,7 +251,7 @@ def flaw_of(answer: Json) -> str:
 def fault_of(before: Json, now: Json, nodes: List[str]) -> Tuple[str, bool]:
     """How an answer is worse than the earlier one, and whether waiting would be of no use."""
     if now["error"]:
-        return now["error"], False
+        return "" if before.get("error") else now["error"], False
     grade = before.get("grade", SERVES)
     if now["grade"] < grade:
         return now["complaint"], False

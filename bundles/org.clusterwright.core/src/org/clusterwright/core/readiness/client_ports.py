@@ -89,6 +89,14 @@ def is_replication(listener: Json, listeners: List[Json]) -> bool:
     return bool(port in REPLICATION_PORTS and re.fullmatch(REPLICATION_PORTS[port], program))
 
 
+def lost_ports(service: Json, marks: List[str]) -> Dict[Tuple[str, int], str]:
+    """Those that took no connection at the last client check, unless the design has given them up since."""
+    designed = service.get("designed", [])
+    found = filter(None, (re.fullmatch(r"(closed|shut)/(.+)/(\d+)", mark) for mark in marks))
+    return {(each[2], int(each[3])): each[1] for each in found if each[2] in map(plain_address, service["addresses"])
+            and (not designed or int(each[3]) in designed + service["known"])}
+
+
 def ports_of(service: Json, listeners: List[Json], elsewhere: List[int]) -> List[Json]:
     """A port "mayStay" if nothing shows whose it is. It counts only if it goes away with the service."""
     listeners = [each for each in listeners if not is_replication(each, listeners)]
@@ -115,7 +123,10 @@ def ports_of(service: Json, listeners: List[Json], elsewhere: List[int]) -> List
                 ports.setdefault((address, each["port"]), {"address": address, "port": each["port"],
                                                            "program": each["program"], "mayStay": each not in own})
     failed = read(BAD_ANSWERS + service.get("top", "")).split()
-    return [{**ports[key], "failed": failed} for key in sorted(ports)]
+    for (address, port), how in lost_ports(service, failed).items():
+        ports.setdefault((address, port), {"address": address, "port": port, "program": ""})
+        ports[address, port].update(mayStay=False, lost=how)
+    return [{"lost": "", **ports[key], "failed": failed} for key in sorted(ports)]
 
 
 def find_ports(request: Json, sockets: List[Tuple[str, int, str, str]]) -> Json:

@@ -14,6 +14,7 @@ from ready_network import is_loopback, listeners, output_of, plain_address
 
 # ClientAnswer.State says what each means.
 ANSWERS, PARTLY, STARTING, UNSERVED, UNCHECKED = "answers", "partly", "starting", "unserved", "unchecked"
+UNREACHED = "unreached"
 # As long as a move waits for a server.
 STARTING_SECONDS = 300
 CLIENT_SECONDS = 18
@@ -87,7 +88,7 @@ def described(service: Service, designed: List[int]) -> Dict[str, Any]:
             "paths": [value.rstrip("/") for each in service.members for name, value in each.parameters.items()
                       if PATH_PARAMETERS.fullmatch(name) and value.rstrip("/").startswith("/")],
             "isOnlyAddresses": all("address" in each.facts("is") for each in service.members),
-            "known": sorted(known_ports(service)) + designed}
+            "known": sorted(known_ports(service)) + designed, "designed": designed}
 
 
 def guest_targets(service: Service, designed: Dict[str, List[int]]) -> List[Dict[str, Any]]:
@@ -221,7 +222,9 @@ class Clients:
         texts = {key: f"[{key[0]}]:{key[1]}" if ":" in key[0] else f"{key[0]}:{key[1]}" for key in answers}
         flaws = [f"{texts[key]} {each['flaw']}" for key, each in answers.items() if each["flaw"]]
         if not flaws:
-            return [ANSWERS, some_of(list(texts.values()))]
+            shut = [texts[each["address"], each["port"]] for each in self.own[service.top]
+                    if each.get("lost") == "shut" and (each["address"], each["port"]) in texts]
+            return [UNREACHED if shut else ANSWERS, some_of(shut or list(texts.values()))]
         age = time.time() - max(each.started[self.cib.node] for each in service.members)
         return [PARTLY if len(flaws) < len(answers) else STARTING if 0 <= age < STARTING_SECONDS else UNSERVED,
                 "; ".join(flaws[:3])]

@@ -2,6 +2,7 @@
 # Keeps the evidence of client checks: for each service, when it was last tried on this node.
 served=/var/lib/clusterwright-apply/served
 # The marks of the answers with which a service has failed. An HTTP 403, for one, is not wrong in itself.
+# A port that took no connection is closed/ADDRESS/PORT, or shut/ADDRESS/PORT if its own node could connect.
 bad_answers=/var/lib/clusterwright-apply/bad-answers
 
 # Of the cluster's resources and the applied design. To disable a resource, or to move it, changes neither.
@@ -19,7 +20,15 @@ note_served() {
 	if [ -n "${3-}" ]; then mkdir -p "$bad_answers" && echo "$3" > "$bad_answers/$1"; else rm -f "$bad_answers/$1"; fi
 }
 
-accept_answers() { rm -rf "$bad_answers"; }
+# accept_answers [ID...]   of all services if none is named
+accept_answers() (
+	set +f
+	[ $# -gt 0 ] || set -- "$served"/*
+	for id; do
+		rm -f "$bad_answers/${id##*/}"
+		[ ! -f "$served/${id##*/}" ] || sed -i 's/ fails / unchecked /' "$served/${id##*/}"
+	done
+)
 
 # Prints "served ID SECONDS OUTCOME same|changed" for each.
 show_served() (

@@ -48,7 +48,7 @@ public record ClientJudge(ClusterStatus status) {
 		Optional<ClientAnswer> now = Optional.ofNullable(readiness.clients().get(top));
 		Optional<String> day = ClientEvidence.dayOfFailure(status, node, top);
 		if (day.isEmpty() || !readiness.problem().isEmpty()
-				|| now.filter(one -> one.state() == State.ANSWERS).isPresent()) {
+				|| now.filter(one -> one.state() == State.ANSWERS || one.state() == State.UNREACHED).isPresent()) {
 			return now;
 		}
 		return Optional.of(new ClientAnswer(State.UNSERVED,
@@ -62,8 +62,12 @@ public record ClientJudge(ClusterStatus status) {
 	void judge(Judgements found) {
 		for (Asked one : asked()) {
 			if (!one.is(State.ANSWERS) && !one.is(State.UNCHECKED)) {
-				Concern concern = one.is(State.UNSERVED) ? Concern.UNSERVED
-						: one.is(State.STARTING) ? Concern.UNSERVED_YET : Concern.PORT_UNSERVED;
+				Concern concern = switch (one.answer().state()) {
+					case UNSERVED -> Concern.UNSERVED;
+					case STARTING -> Concern.UNSERVED_YET;
+					case UNREACHED -> Concern.UNREACHED;
+					default -> Concern.PORT_UNSERVED;
+				};
 				found.add(concern, Thing.SERVICE, one.service(), Optional.of(one.node()), "service", one.service(),
 						"words", one.answer().words());
 			}
@@ -79,6 +83,8 @@ public record ClientJudge(ClusterStatus status) {
 				reasons.always(FailoverObstacle.UNSERVED_YET, "resource", one.service());
 			} else if (one.is(State.PARTLY)) {
 				reasons.always(FailoverObstacle.PORT_UNSERVED, "resource", one.service());
+			} else if (one.is(State.UNREACHED)) {
+				reasons.always(FailoverObstacle.UNREACHED, "resource", one.service());
 			}
 		}
 		List<String> unchecked = asked.stream().filter(one -> one.is(State.UNCHECKED)).map(Asked::service).toList();

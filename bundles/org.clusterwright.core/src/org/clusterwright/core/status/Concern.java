@@ -19,6 +19,9 @@ public enum Concern {
 			"It has started within the last five minutes, and may still be on its way. Ask again, or read its log."),
 	PORT_UNSERVED(Severity.WARNING, "{service} answers on only some of its ports on {node}",
 			"Found there: {words}.", "Read its log on {node}, and check what that port depends on."),
+	UNREACHED(Severity.WARNING, "{service} may answer only {node} itself",
+			"At its last client check, no other node could connect to {words}.",
+			"Check the firewall and routes on {node}. The next command that checks clients tries it again."),
 
 	// --- nodes ---
 	PARTITION(Severity.ERROR, "{node} and {other} cannot see each other",

@@ -122,6 +122,8 @@ public enum FailoverObstacle {
 			"Wait a few minutes."),
 	PORT_UNSERVED(Reply.UNKNOWN, "{resource} may be down already: it answers on only some of its ports.",
 			"See the problem about it."),
+	UNREACHED(Reply.UNKNOWN, "{resource} may be down already: at its last check, only its own node could connect.",
+			"See the problem about it."),
 	FAILED_ON_STANDBY(Reply.NO, "If {dead} dies, {services} would stay down: it did not answer on {node} on {day}.",
 			"Repair that on {node}. Then move the service there, or run a drill, to see that it answers.");
 

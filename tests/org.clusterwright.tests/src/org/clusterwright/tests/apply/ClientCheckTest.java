@@ -288,6 +288,54 @@ class ClientCheckTest {
 		assertEquals(List.of(), faultsOnNew());
 	}
 
+	@Test
+	void aPortThatTookNoConnectionIsMissedUntilThatIsAccepted() throws IOException {
+		learn();
+		server.close();
+		attempt(PATIENCE);
+		check.close(Set.of());
+		assertTrue(faultsOnNew().toString().contains("refuses connections"));
+		try (LocalShell shell = new LocalShell(directory.resolve("new"))) {
+			shell.run(ServedRecord.FUNCTIONS + "accept_answers other", PATIENCE, line -> { });
+			assertEquals(1, faultsOnNew().size());
+			shell.run(ServedRecord.FUNCTIONS + "accept_answers", PATIENCE, line -> { });
+		}
+		assertEquals(List.of(), faultsOnNew());
+		assertFalse(recordOn("new").hasFailed());
+	}
+
+	@Test
+	void aPortThatOnlyItsOwnNodeCouldReachHasToAnswerTheOtherAgain() throws IOException {
+		learn();
+		Path firewall = Files.createFile(directory.resolve("old/shut-out"));
+		assertEquals(Verdict.NO_ANSWER, attempt(PATIENCE).getFirst().result().verdict());
+		check.close(Set.of());
+		assertEquals(1, faultsOnNew().size());
+		Files.delete(firewall);
+		assertEquals(Map.of(), unservedOnNew(service));
+		assertFalse(recordOn("new").hasFailed());
+	}
+
+	@Test
+	void aServiceWithoutAnEarlierAnswerHasToListenOnAPortOfItsDesign() throws IOException {
+		learn();
+		int port = server.getLocalPort();
+		log.expectServers(Map.of(ADDRESS, List.of(1, port)));
+		assertEquals(Map.of(), unservedOnNew());
+		server.close();
+		assertEquals("shop does not serve its clients on new: nothing takes connections at " + ADDRESS + ":1 and "
+				+ ADDRESS + ":" + port + ".", unservedOnNew().get(service));
+		assertTrue(recordOn("new").hasFailed());
+	}
+
+	private Map<ClientService, String> unservedOnNew(ClientService... failed) throws IOException {
+		check.drop(service);
+		Map<ClientService, String> unserved = check.unserved(Map.of(service, "new"), List.of(service), List.of(failed),
+				any -> List.of());
+		check.close(Set.of());
+		return unserved;
+	}
+
 	private List<String> faultsOnNew() throws IOException {
 		check.drop(service);
 		check.learnAll(Map.of(service, "new"), any -> List.of());

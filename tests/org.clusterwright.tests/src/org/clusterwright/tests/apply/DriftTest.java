@@ -319,7 +319,9 @@ class DriftTest {
 	@Test
 	void whatANodeHasMissedIsNobodysEditAndIsNotAdopted() throws IOException {
 		build(DESIGN);
-		runCorosync("two", design.text("two", COROSYNC).replace("version: 2", "version: 2\n    token: 9000"));
+		String older = edited(design.text("two", COROSYNC), "version: 2\n", "version: 2\n    token: 9000\n");
+		cluster.answer("two", "file " + COROSYNC, older);
+		runCorosync("two", older);
 		assertEquals(Cause.CLUSTER, item(drift(DESIGN), "corosync").cause());
 		set("bmc_one", "instance_attributes", "pcmk_delay_base", "9s");
 		cluster.answer("one", "entry", new JournalEntry(1, 2, "root@desk", "1", "2", JournalEntry.DONE, 1, 0, "plan",

@@ -83,7 +83,7 @@ final class ModelClients {
 
 	private static List<Object> port(String address) {
 		return List.of(Map.of("address", address, "port", 80, "program", "web", "mayStay", false, "failed",
-				List.of()));
+				List.of(), "lost", ""));
 	}
 
 	private Optional<Machine> host() {

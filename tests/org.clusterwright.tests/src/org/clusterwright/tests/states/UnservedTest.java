@@ -129,6 +129,28 @@ class UnservedTest {
 	}
 
 	@Test
+	void whatAClusterStartsHasToServe() {
+		assertEquals(Operator.Ending.DONE, give("stop", ""), this::said);
+		Trial.strike(cluster, ".*~client~.+~flawed");
+		assertEquals(Operator.Ending.FAILED, again("start"), this::said);
+		assertTrue(said().contains("files does not serve its clients on"), this::said);
+	}
+
+	@Test
+	void noCommandEndsWellWhileAServiceThatHasFailedStillDoes() {
+		assertEquals(Operator.Ending.FAILED, give("stop node1", "node2~client~.+~errs"), this::said);
+		Trial.strike(cluster, "node2~client~.+~flawed");
+		Trial.strike(cluster, "node2~served~.+~fails");
+		assertEquals(Operator.Ending.FAILED, again("start node1"), this::said);
+		assertTrue(cluster.node("node1").runsPacemaker, this::said);
+	}
+
+	@Test
+	void aCopyThatStartsBesideAFaultyServiceIsNoFailure() {
+		assertEquals(Operator.Ending.DONE, give("unstandby node2", "standby node2, .*~client~.+~flawed"), this::said);
+	}
+
+	@Test
 	void aServiceThatDiesWhereItHasStayedIsAFailure() {
 		cluster = Trial.build("two, served, fronted", tools);
 		shells = new ModelShells(cluster, ModelShells.Interruption.NONE, 0);

@@ -122,6 +122,7 @@ class ReadinessStatusTest {
 			unchecked | false | YES     |               | Would fail over, but not after a power loss
 			unchecked | true  | NO      | unserved      | web is down
 			partly    | false | UNKNOWN | port-unserved | Services run, but a port does not answer
+			unreached | true  | UNKNOWN | unreached     | Services run, but a port does not answer
 			partly    | true  | NO      | unserved      | web is down
 			starting  | false | UNKNOWN | unserved-yet  | web does not answer yet
 			starting  | true  | NO      | unserved      | web is down

@@ -1,0 +1,65 @@
+package org.clusterwright.apply.act;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+
+import org.clusterwright.apply.client.ClientCheck;
+import org.clusterwright.apply.client.ClientProbe;
+import org.clusterwright.apply.client.ClientService;
+import org.clusterwright.apply.client.OwnCheck;
+import org.clusterwright.apply.step.Draft;
+import org.clusterwright.apply.step.LiveCib;
+import org.clusterwright.apply.step.Site;
+import org.clusterwright.core.status.PlannedCluster;
+
+/** Finds the services in a sighting of the cluster, and makes the checks that ask them. */
+final class ClientSurvey {
+	private final Site site;
+	private final Draft draft;
+	private final UnaryOperator<String> called;
+	private final Map<String, String> names;
+
+	ClientSurvey(Site site, Draft draft) {
+		this.site = site;
+		this.draft = draft;
+		called = PlannedCluster.of(draft.cluster())::called;
+		names = LiveCib.serviceNames(draft);
+		if (!draft.isSimulated()) {
+			site.clients().expectServers(PlannedCluster.portsOf(draft.cluster()));
+		}
+	}
+
+	/** The design's name for a node. */
+	String called(String uname) {
+		return called.apply(uname);
+	}
+
+	/** A node that is out of the cluster may be rebooting, so it plays no client. */
+	ClientCheck check(Sighting now, boolean isHurried) {
+		List<String> nodes = draft.nodes().stream().filter(node -> !site.lostNodes().contains(node)
+				&& draft.state().node(node).isPresent() && now.monitor().online().contains(draft.uname(node))).toList();
+		ClientProbe probe = new ClientProbe(site.shells(), draft.unames(draft.nodes()), AwaitClients.WATCH_FOLDER);
+		return new ClientCheck(site.shells(), isHurried ? probe.hurried() : probe, site.clients(), nodes)
+				.withGuestsOf(draft.cluster());
+	}
+
+	/** The node of each service that runs. */
+	Map<ClientService, String> places(Sighting now) {
+		Map<ClientService, String> places = new LinkedHashMap<>();
+		for (ClientService service : ClientService.all(now.cib(), now.monitor(), id -> names.getOrDefault(id, id))) {
+			service.host(now.monitor()).ifPresent(uname -> places.put(service, called(uname)));
+		}
+		return places;
+	}
+
+	List<OwnCheck> ownChecks(ClientService service) {
+		return OwnCheck.of(service, site.clients().options(), draft.cluster());
+	}
+
+	StandingFaults standingFaults(Sighting now, Function<ClientService, List<OwnCheck>> ownChecks) {
+		return new StandingFaults(site, () -> check(now, false), places(now), ownChecks);
+	}
+}
