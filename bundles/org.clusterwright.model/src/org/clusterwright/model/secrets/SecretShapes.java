@@ -67,6 +67,11 @@ final class SecretShapes {
 			new Shape("Authorization:?[ \\t]++[\"']?(?:Basic|Bearer) ++(?<value>[\\w+/=.~-]{8,}+)", "Authorization"),
 			new Shape("(?:hooks\\.slack\\.com/\\w++|/api/webhooks|/webhookb2|/hooks)/(?<value>[\\w/@-]{16,}+)", "hook"),
 			new Shape("(?<![\\w-])-u ?[\\w.-]++ ++-p(?<value>[^\\s\"'$@-][^\\s\"']*+)", " -p"),
+			// The accounts of MySQL and MariaDB, as an SQL script sets them up.
+			new Shape("(?i)\\b(?:identified\\s++(?:(?:with|via)\\s++\\S++\\s++)?+(?:by|as|using)(?:\\s++password)?+"
+					+ "|password\\s++for\\s++[^\\s=]++\\s*+=|password(?=\\s*+\\())[\\s(]++"
+					+ "(?<value>'[^'\\n]++'|\"[^\"\\n]++\")", "IDENTIFIED", "identified", "Identified", "PASSWORD",
+					"password for"),
 			// netrc, Redis's users, tgt's CHAP, Monit, SNMP's users, and the keys of NTP.
 			new Shape("\\blogin[ \\t]++\\S++[ \\t]++password[ \\t]++(?<value>\\S++)", "login"),
 			new Shape("(?m)(?:^[ \\t]*+user \\S++|\\G(?!\\A))(?: ++[^\\s>]\\S*+){0,20}+ ++>(?<value>\\S++)", " >"),

@@ -43,6 +43,9 @@ class SecretContentTest {
 			"primary_conninfo = 'host=db password=Zqword'", "{\"password\": \"Zqword\"}", "bindpw Zqword",
 			"  incominguser ann Zqword", "createUser ann SHA Zqone AES Zqtwo", "rocommunity Zqword",
 			"proxy_set_header Authorization \"Basic ZqWFubjp3b3Jk\";", "options=\"-uroot -pZqword\"",
+			"CREATE USER a@'%' IDENTIFIED BY 'Zqword';", "alter user a identified with ed25519\n  by \"Zqword\";",
+			"GRANT ALL ON *.* TO a IDENTIFIED VIA ed25519 USING PASSWORD('Zqword');", "SET PASSWORD FOR a = 'Zqword';",
+			"CREATE ROLE a LOGIN ENCRYPTED PASSWORD 'Zqword';",
 			"https://hooks.slack.com/services/T000/B000/Zqword1234",
 			"auth_pass Zqword", "#DBPassword=Zqword77", "define('DB_PASSWORD', 'Zqword');", "db:\n  password: Zqword");
 	private static final List<String> HARMLESS = List.of("", armored("CERTIFICATE", ""), armored("PUBLIC KEY", ""),
@@ -51,6 +54,7 @@ class SecretContentTest {
 			"# requirepass foobared", "requirepass @SECRET(redis)@", "DBPassword=\"@SECRET(db)@\"", "passwd: files sss",
 			"[mail.example.org]:587 relay:@SECRET(relay)@", "db1:5432:*:shop:@SECRET(db)@", "stats auth a:@SECRET(b)@",
 			"ssl_certificate_key site.key;", "ssl_key = /etc/ssl/a.key", "proxy_cache_key $host$uri;",
+			"CREATE USER a IDENTIFIED BY '@SECRET(a)@';", "CREATE USER a IDENTIFIED VIA unix_socket;",
 			"proxy_pass http://backend;", "fastcgi_pass php;", "proxy_pass $upstream;", "PasswordAuthentication no",
 			"example.org smtp:mail.example.org", "fd00:10:1:2:3::1 node1", "52:54:00:aa:bb:cc", "allow fd00::/64;",
 			"unix password sync = yes", "passwd program = /usr/bin/passwd %u", "smtp_sasl_password_maps = hash:/etc/a",
