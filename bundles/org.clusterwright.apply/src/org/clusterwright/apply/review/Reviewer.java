@@ -78,8 +78,14 @@ public final class Reviewer {
 		HandEdits handEdits = new HandEdits(draft, last);
 		List<Undone> undone = new ArrayList<>(handEdits.undone(applied(journal)));
 		undone.addAll(LaterApplies.undone(language, journal, design, edits, this::isOwn));
+		ChangedPasswords passwords = new ChangedPasswords(draft);
+		Undone.Kind own = edits.isEmpty() ? Undone.Kind.OWN_APPLY : Undone.Kind.OLD_COPY;
+		undone.addAll(passwords.undone(shells, last.filter(this::isOwn).isPresent() ? own : Undone.Kind.APPLY));
 		boolean isFirst = proposal.state().appliedDesign().isEmpty();
-		return review(isFirst ? firstChanges(edits, handEdits) : laterChanges(edits, handEdits), undone);
+		List<String> changes = new ArrayList<>(
+				isFirst ? firstChanges(edits, handEdits) : laterChanges(edits, handEdits));
+		changes.addAll(passwords.changes());
+		return review(changes, undone);
 	}
 
 	/** The previous design is the user's with the cluster adopted, and has overrides where it lacks better words. */

@@ -79,7 +79,8 @@ class PlanReviewTest {
 		try (Shells shells = new Shells(node -> new NodeShell() {
 			@Override
 			public Result run(String script, Duration patience, Consumer<String> lines) throws IOException {
-				return cluster.shells().query(node.name(), script.replace(Scripts.STATE, directory.toString()));
+				return cluster.shells().query(node.name(), script.replace(Scripts.STATE, directory.toString())
+						.replace("/var/lib/clusterwright/", directory + "/backups/"));
 			}
 
 			@Override
@@ -213,6 +214,28 @@ class PlanReviewTest {
 		assertEquals(List.of("Undoes an edit of " + COROSYNC + " on two, last modified at 2026-03-02T10:00:00Z: "
 				+ "totem: token 7000 > 5000."), undone(plan));
 		assertTrue(plain(plan.changes()).contains("totem: token 7"), plan.changes().toString());
+	}
+
+	@Test
+	void aPasswordThatAFileHadBeforeComesFromAnOldCopy() throws IOException {
+		String text = edited(TEXT, MAIL, MAIL + "\nraw /etc/app.env at file mode 0600 '''DB_PASSWORD=Second22'''");
+		start(text);
+		record(1, "anna@desk", "", text);
+		Path backup = Files.createDirectories(
+				directory.resolve("backups/" + design(text).name() + "/20260301T100000Z/old"));
+		Files.writeString(backup.resolve("7"), "DB_PASSWORD=First11\n");
+		Files.writeString(backup.resolveSibling("journal"), "file\t7\ta\tb\t-\t/etc/app.env\n");
+		ChangePlan renewal = plan(edited(text, "Second22", "Third33"));
+		assertEquals(List.of("/etc/app.env: another password or key"), renewal.changes());
+		assertEquals(Set.of(), Consent.neededFor(renewal));
+
+		String old = edited(text, "Second22", "First11");
+		assertEquals(List.of("Undoes a change of a password or key: /etc/app.env gets one that it had before."),
+				undone(plan(old)));
+		assertEquals(Set.of(Consent.UNDONE_CHANGE), Consent.neededFor(plan(old)));
+		record(1, PlanRun.who(), "/mine.cluster", text);
+		assertEquals(Set.of(), Consent.neededFor(plan(old)));
+		assertEquals(Set.of(Consent.UNDONE_CHANGE), Consent.neededFor(plan(edited(old, "token 5s", "token 6s"))));
 	}
 
 	@Test
