@@ -48,7 +48,8 @@ public final class FoundDesign {
 		boolean isSurveyed = inputs.state().without().containsAll(inputs.state().unreachable().keySet());
 		if (parsed.hasErrors() && isSurveyed && found.filter(hasItsErrors)
 				.filter(same -> same.cluster().unmanaged().equals(inputs.design().cluster().unmanaged())).isEmpty()) {
-			Finding error = found.or(inputs::previous).map(other -> parsed.errorsBeyond(other.parsed())).stream()
+			// The applied design knows best which error is new. The found one may lack what could not be adopted.
+			Finding error = inputs.previous().or(() -> found).map(other -> parsed.errorsBeyond(other.parsed())).stream()
 					.flatMap(List::stream).findFirst()
 					.orElseGet(() -> parsed.findings().stream().filter(Finding::isError).findFirst().orElseThrow());
 			throw new Refusal(RefusalCode.DESIGN, refusalOf(error));

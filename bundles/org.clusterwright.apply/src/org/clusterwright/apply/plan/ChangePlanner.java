@@ -79,6 +79,7 @@ public final class ChangePlanner {
 		if (!draft.isRefused()) {
 			new CmanSteps(draft).add();
 			new ScopeCheck(draft).noteWhatCannotBeUndone();
+			new ScopeCheck(draft).warnOfReturningDangers();
 		}
 		return new Result(draft.build(List.of()), Fingerprint.of(inputs.state(), Optional.empty()), Set.of(),
 				draft.isSettling());
@@ -103,6 +104,7 @@ public final class ChangePlanner {
 			addSteps(setup);
 			new MissingParts(draft).finish();
 			new ScopeCheck(draft).noteWhatCannotBeUndone();
+			new ScopeCheck(draft).warnOfReturningDangers();
 			if (!draft.isOffline()) {
 				OwnCheck.sentences(ClientOptions.USUAL, draft.cluster(), draft.steps().stream()
 						.flatMap(step -> step.changes().stream()).toList(),

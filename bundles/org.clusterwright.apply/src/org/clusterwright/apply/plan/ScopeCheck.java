@@ -11,6 +11,7 @@ import org.clusterwright.apply.step.Draft;
 import org.clusterwright.core.plan.ManagedFiles;
 import org.clusterwright.formats.NativeFile;
 import org.clusterwright.model.catalog.ManagedPart;
+import org.clusterwright.model.findings.Finding;
 import org.clusterwright.model.text.WordList;
 
 /** Says what a design leaves alone, and refuses a change that it cannot make without those parts. */
@@ -60,6 +61,16 @@ record ScopeCheck(Draft draft) {
 		} else if (!kept.isEmpty()) {
 			draft.lastStep().irreversible("the change to " + kept + ", which the history's last design does not "
 					+ "manage (the old files are backed up below /var/lib/clusterwright)");
+		}
+	}
+
+	/** A danger does not hold up a rollback, which may be somebody's way out. */
+	void warnOfReturningDangers() {
+		if (!draft.isRollback() || draft.previous().isEmpty()) {
+			return;
+		}
+		for (Finding error : draft.design().parsed().errorsBeyond(draft.previous().get().parsed())) {
+			draft.warn("That design has an error, which has been corrected since: " + error.message() + ".");
 		}
 	}
 

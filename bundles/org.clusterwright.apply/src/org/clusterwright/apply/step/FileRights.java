@@ -18,6 +18,10 @@ record FileRights(NodeState node, NativeFile file, Optional<NativeFile> earlier)
 
 	/** Whether the node has the rights of the last design, which are no choice of its own, and this one has others. */
 	boolean isReset() {
+		// A rollback may go back to a design that left a key readable without saying so.
+		if (file.isWithheld() && file.access().mode().isEmpty() && (file.installedMode() & READ_BY_OTHERS) != 0) {
+			return false;
+		}
 		return earlier.filter(old -> old instanceof NativeFile.Whole && file instanceof NativeFile.Whole
 				&& (old.installedMode() != file.installedMode() || !ownerOf(old).equals(ownerOf(file)))
 				&& node.mode(path()).equals(Optional.of(old.installedMode())) && node.isOwnedBy(path(), ownerOf(old)))

@@ -11,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -22,7 +23,10 @@ import org.clusterwright.apply.nodes.Refusal;
 import org.clusterwright.apply.plan.ChangePlanner;
 import org.clusterwright.apply.run.Proposal;
 import org.clusterwright.apply.state.Design;
+import org.clusterwright.apply.state.NodeState;
 import org.clusterwright.apply.step.Draft;
+import org.clusterwright.apply.step.FileChange;
+import org.clusterwright.apply.step.FileComparison;
 import org.clusterwright.core.files.Sha256;
 import org.clusterwright.core.write.SecretSource;
 import org.clusterwright.tests.Designs;
@@ -143,6 +147,16 @@ class KnownDangerTest {
 		assertTrue(Cli.run("runbook", write("new", renewed), "--since", old).assertExit(1).err()
 				.contains("before you change the file"));
 		Cli.run("runbook", write("closed", renewed.replace("0644", "0600")), "--since", old).assertExit(0);
+	}
+
+	@Test
+	void goingBackDoesNotOpenAFileWithAKey() throws IOException {
+		String open = SAFE.replace("    silence {", "raw /etc/shop/a at file \"ann:$2y$05$Zqabcdefghijk\" silence {");
+		Design closed = SimulatedCluster.design(open.replace("at file", "at file mode 0600"));
+		NodeState node = new NodeState("node1", Map.of("file /etc/shop/a", closed.text("node1", "/etc/shop/a"),
+				"modes", "600 1772445600 /etc/shop/a\n"));
+		assertEquals(List.of(), new FileComparison(design(open), Optional.of(closed)).of(node).stream()
+				.filter(file -> file.path().equals("/etc/shop/a")).map(FileChange::diff).toList());
 	}
 
 	private String write(String name, String text) throws IOException {
