@@ -38,6 +38,8 @@ def server(reply, certificate=None):
                     received.append(client.recv(4096))
                     if isinstance(reply, int):
                         client.sendall(b"HTTP/1.1 %d Words\r\n\r\n" % reply)
+                    if callable(reply):
+                        client.sendall(reply(listener.getsockname()[1]).encode())
                     if reply == "by name":
                         client.sendall(b"HTTP/1.1 %d Words\r\n\r\n" % (200 if b"shop." in received[-1] else 503))
 
@@ -69,6 +71,20 @@ class Answers(unittest.TestCase):
                                    (200, 502, True), (403, 500, True), (200, "closes", True)):
             with self.subTest(old=old, new=new):
                 self.assertEqual(is_fault, bool(compare("apache2", [old], [new])["fault"]))
+
+    def test_a_redirect_to_itself_or_a_listing_is_worse_than_a_page(self):
+        def redirect(target):
+            return lambda port: f"HTTP/1.1 301 x\r\nLocation: {target.format(port)}\r\n\r\n"
+
+        def listing(_):
+            return "HTTP/1.1 200 x\r\n\r\n<html><head><title>Index of /</title>"
+
+        for reply in (redirect("http://127.0.0.1:{}/"), redirect("/"), listing):
+            self.assertNotEqual("", compare("apache2", [200], [reply])["fault"])
+            result = compare("apache2", [reply], [reply])
+            self.assertEqual(("", ""), (result["fault"], result["flaw"]))
+        for target in ("https://127.0.0.1:{}/", "/login"):
+            self.assertEqual("", compare("apache2", [200], [redirect(target)])["fault"])
 
     def test_an_error_that_was_there_before_is_no_fault_and_no_pass(self):
         result = compare("apache2", [503], [503])

@@ -2,13 +2,14 @@
 import contextlib
 import re
 import socket
+import ssl
 import struct
 import zlib
-from typing import Iterator, List, Optional, Tuple
+from typing import Any, Iterator, List, Optional, Tuple
 from client_certificates import certificate_fault, chain_length, describe_certificate, tls_context
 from client_greetings import UNKNOWN_GREETING, await_late_greeting, judge_greeting
 from client_ports import PROXIES, WEB_SERVERS, Json
-from client_replies import CONNECTED, REFUSES_US, SERVES, SERVES_NOBODY, Reply
+from client_replies import CONNECTED, REFUSES_US, RESTRICTS, SERVES, SERVES_NOBODY, Reply
 from client_requests import ask_iscsi, ask_nfs, ask_postgresql, ask_redis, ask_smb
 
 TLS_PROGRAMS = re.compile(r"stunnel.*|hitch")
@@ -29,6 +30,7 @@ TLS_PORTS = {465, 636, 853, 990, 993, 995, 5061, 5671, 6443, 8883}
 GREETING_PORTS = {21, 22, 25, 110, 143, 587}
 TLS_GREETING_PORTS = {465, 990, 993, 995}
 POSTGRESQL_TLS_REQUEST = struct.pack("!II", 8, 80877103)
+PAGE_SECONDS, PAGE_BYTES = 0.3, 2048
 GREETING_SECONDS = 0.1
 ANSWER_SECONDS = 8
 
@@ -114,6 +116,29 @@ def examine_chain(target: Json, certificate: Json) -> None:
                 certificate["chain"] = chain_length(connection)
 
 
+def start_of(connection: socket.socket, reply: Any) -> str:
+    """What follows the status line. A stream of events has no end, so this does not wait for one."""
+    text = b""
+    connection.settimeout(PAGE_SECONDS)
+    with contextlib.suppress(OSError):
+        for chunk in iter(lambda: reply.read1(PAGE_BYTES), b""):
+            text += chunk
+            if len(text) >= PAGE_BYTES:
+                break
+    return text.decode("latin-1")
+
+
+def judge_page(status: int, text: str, origin: str) -> Reply:
+    """Either may be meant: a server may set a cookie and redirect to itself, and a mirror lists its files."""
+    location = re.search(r"(?im)^location: *(\S+)", text.partition("\r\n\r\n")[0])
+    usual_origin = re.sub(r"^(http://.*):80$|^(https://.*):443$", lambda match: match[1] or match[2], origin)
+    if 300 <= status < 400 and location and location[1].rstrip("/") in ("", origin, usual_origin):
+        return Reply(f"HTTP {status}", RESTRICTS, "redirects to the very address that was asked")
+    if status == 200 and "<title>Index of /</title>" in text:
+        return Reply("HTTP 200", RESTRICTS, "lists a directory in place of its page")
+    return Reply(f"HTTP {status}")
+
+
 def ask_http(target: Json, connection: socket.socket, answer: Json) -> Reply:
     """A request for / changes nothing on a web server."""
     host = f"[{target['address']}]" if ":" in target["address"] else target["address"]
@@ -123,9 +148,10 @@ def ask_http(target: Json, connection: socket.socket, answer: Json) -> Reply:
                            "Connection: close\r\n\r\n".encode())
         with connection.makefile("rb") as reply:
             line = re.match(rb"HTTP/\S+ (\d\d\d)", reply.readline(200))
-        if line:
-            answer["status"] = int(line[1])
-            return Reply(f"HTTP {answer['status']}")
+            if line:
+                answer["status"] = int(line[1])
+                scheme = "https" if isinstance(connection, ssl.SSLSocket) else "http"
+                return judge_page(answer["status"], start_of(connection, reply), f"{scheme}://{host}")
     except socket.timeout:
         if target["port"] in WEB_PORTS or WEB_SERVERS.fullmatch(target["program"]):
             return Reply(CONNECTED.depth, SERVES_NOBODY, "does not answer an HTTP request")

@@ -21,6 +21,10 @@ FILE_TESTS = [re.compile(pattern.replace("PATH", r"""["']?!?([^\s)"'>]+)["']?"""
 DOCUMENT_ROOT = re.compile(r"%{DOCUMENT_ROOT}|\$document_root")
 # Before a setting's name, for the fact that has only its passwords.
 PASSWORD = "password "
+# The fact that names the setting for which Redis, MariaDB or PostgreSQL takes no write.
+READ_ONLY = "read-only"
+READ_ONLY_SETTING = re.compile(r"(?im)^\s*(?:(replicaof|slaveof)\s+(?!no one)\S|"
+                               r"((?:super_|default_transaction_)?read[_-]only)\s*(?:=\s*'?(?:1|on|true)\b|$))")
 # The files of MariaDB also have the options of its clients.
 CLIENT_GROUP = re.compile(r"\[(client(?!-server)|mysql(?!d\b|d_)|mariadb-[a-z]|\w+backup|\w+chk)")
 
@@ -155,7 +159,7 @@ def compare_copies(subject: List[str], own: Dict[str, str], other: Dict[str, str
     if not own["digests"]:
         return lacks(f"{subject[0]} is empty, unlike on {node}")
     if re.search("passw|htdigest", os.path.basename(subject[0])):
-        return lacks(f"the passwords in {subject[0]} are not those of {node}")
+        return lacks(f"{subject[0]} has another password than on {node}")
     return differs(f"{subject[0]} is not as on {node}")
 
 
@@ -169,6 +173,9 @@ def settings_by_name(cib: Cib, lines: List[str]) -> Dict[str, str]:
         for name in [] if is_for_clients else SETTING.findall(line):
             settings[name] = settings.get(name, "") + line + "\n"
     facts = {" " + shown(name): settings_digest(cib, text) for name, text in settings.items()}
+    read_only = READ_ONLY_SETTING.search("".join(settings.values()))
+    if read_only:
+        facts[READ_ONLY] = read_only[1] or read_only[2]
     return {**facts, **passwords_by_name(cib, settings)}
 
 

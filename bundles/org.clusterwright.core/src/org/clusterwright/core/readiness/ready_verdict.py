@@ -5,7 +5,7 @@ from ready_base import BAD, ELSEWHERE, EXPIRES, OK, UNKNOWN, Answer, differs, la
 from ready_certificates import is_damaged_here
 from ready_inquiry import COMPARISONS, GUESS, HINT, LIKELY, NOTE, SURE, Inquiry, Item, attempted
 from ready_network import overlap
-from ready_servers import ANY_PATH, PASSWORD
+from ready_servers import ANY_PATH, PASSWORD, READ_ONLY
 
 # A service works without these settings and variables.
 ONLY_TUNING = re.compile(r"(?i)log[_-]?level|slow[_-]?(query[_-])?log|verbos|debug|unbuffered|bytecode|keepalive|"
@@ -88,7 +88,10 @@ def compared(item: Item, there: Item, node: str) -> Answer:
         return COMPARISONS[item.kind](item.subject, own, other, node) if own != other else item.answer
     keys = unlike(item.answer, there.answer)
     names = [key for key in keys if key.startswith(" ")]
-    lacking = [name[1:] for name in names if name not in own and other[name] and not ONLY_TUNING.search(name)]
+    if READ_ONLY in own and READ_ONLY not in other:
+        return Answer(BAD, f"it would take no writes, since it has {own[READ_ONLY]}, unlike on {node}")
+    lacking = [name[1:] for name in names if name not in own and other[name] and not ONLY_TUNING.search(name)
+               and name[1:] != other.get(READ_ONLY)]
     if item.kind == "contents" and lacking:
         return lacks(f"{item.subject[0]} has no {some_of(lacking)}, unlike on {node}")
     for name in other.get("ports", "").split() if item.kind == "contents" else ():

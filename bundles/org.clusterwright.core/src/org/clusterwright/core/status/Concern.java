@@ -320,6 +320,9 @@ public enum Concern {
 			"Pacemaker recovers it after its next monitor. For the cause, read the unit's journal on {node}."),
 	START_LACKS(Severity.WARNING, "{node} lacks something for {resources}",
 			"Found there: {words}.", "Unless that is meant to be so, repair it on {node}."),
+	PASSWORD_DIFFERS(Severity.WARNING, "{resources} has another password on {node} than where it runs",
+			"Found there: {words}. No check logs in, so either node may be the one that turns clients away.",
+			"Try a client's login now. Then give both nodes the password that the clients use."),
 	MACHINE_LACKS(Severity.WARNING, "{node} lacks something that the active node has",
 			"Found there: {words}.", "Unless that is meant to be so, repair it on {node}."),
 	CERTIFICATE_EXPIRES(Severity.WARNING, "A certificate of {resources} needs renewal on {node}",
@@ -387,7 +390,7 @@ public enum Concern {
 	/** Whether what it means is the node's own account of the cause. */
 	boolean quotesNode() {
 		return switch (this) {
-			case CANNOT_START, DEVICE_UNUSABLE, BOOT_UNSAFE, UNIT_DEAD, START_UNCHECKED, START_LACKS, MACHINE_LACKS,
+			case CANNOT_START, DEVICE_UNUSABLE, BOOT_UNSAFE, UNIT_DEAD, START_UNCHECKED, START_LACKS, PASSWORD_DIFFERS, MACHINE_LACKS,
 					CERTIFICATE_EXPIRES, UNSERVED, UNSERVED_YET, PORT_UNSERVED -> true;
 			default -> false;
 		};

@@ -18,6 +18,9 @@ import org.clusterwright.core.status.Judgement.Thing;
 
 /** Tells what the nodes' own answers mean for the cluster as it is now, which may be minutes later. */
 record ReadinessJudge(ClusterStatus status) {
+	/** As the scripts say it. */
+	private static final String OTHER_PASSWORD = " another password than on ";
+
 	private record Group(Concern concern, String words) {
 	}
 
@@ -67,11 +70,16 @@ record ReadinessJudge(ClusterStatus status) {
 					readiness.words()));
 		}
 		return Stream.of(Gap.values()).filter(readiness::has).map(gap -> new Group(switch (gap) {
-		case LACKS -> Concern.START_LACKS;
+		case LACKS -> hasOnlyOtherPasswords(readiness) ? Concern.PASSWORD_DIFFERS : Concern.START_LACKS;
 		case EXPIRES -> Concern.CERTIFICATE_EXPIRES;
 		case SILENT, UNASKED -> Concern.START_UNCHECKED;
 		case DIFFERS -> Concern.DIFFERENCE;
 		}, readiness.only(gap).words())).toList();
+	}
+
+	/** No check logs in, so the node that runs a service may be the one with the wrong password. */
+	private static boolean hasOnlyOtherPasswords(Readiness readiness) {
+		return readiness.only(Gap.LACKS).remarks().stream().allMatch(remark -> remark.words().contains(OTHER_PASSWORD));
 	}
 
 	private static void add(Judgements found, String node, Concern concern, List<String> ids, String words) {

@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.clusterwright.core.diagram.LiveState;
 import org.clusterwright.core.diagram.Look;
 import org.clusterwright.core.diagram.Look.Tone;
@@ -52,7 +53,8 @@ public record StatusSigns(ClusterStatus status) implements LiveState {
 		return status.failover().reasons().stream().anyMatch(reason -> node.equals(reason.words().get("node"))
 				&& reason.obstacle() != FailoverObstacle.NOT_ASKED_YET)
 				|| status.judgements().stream().anyMatch(found -> found.node().equals(Optional.of(node))
-						&& (found.concern() == Concern.START_LACKS || found.concern() == Concern.MACHINE_LACKS));
+						&& Set.of(Concern.START_LACKS, Concern.PASSWORD_DIFFERS, Concern.MACHINE_LACKS)
+								.contains(found.concern()));
 	}
 
 	private Look look(Box box, NodeState node) {
