@@ -50,7 +50,7 @@ class Cluster(PracticeCluster):
     def status(self, *options: str) -> str:
         """While a node is slow to answer, a part of the state cannot be read, and the advice is to wait."""
         end = time.monotonic() + WAIT_SECONDS
-        words = ("status", "--practice", self.file, *options)
+        words = ("status", "--practice", str(self.file), *options)
         while "could not be read" in (answer := self.run(*words, exits=(0, 1, 2))).errors:
             expect(time.monotonic() < end, answer.text)
             time.sleep(2)

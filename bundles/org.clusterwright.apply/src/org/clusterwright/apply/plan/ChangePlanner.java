@@ -171,10 +171,7 @@ public final class ChangePlanner {
 			fencing.addCleanup();
 		}
 		if (isRepair()) {
-			// Only now does the node have its disks, and the cluster its fence devices.
-			membership.addRejoin(forecast);
-			outages.addRolling(List.of(), List.of());
-			storage.addRefills(node -> cib.operatorHas(Hold.Kind.STANDBY, draft.uname(node)));
+			addReturn();
 		}
 		storage.addRemovals();
 		firewall.close();
@@ -182,6 +179,13 @@ public final class ChangePlanner {
 		files.addReloads();
 		upgrade.addSteps(forecast, fencing);
 		fencing.addFirstCheck();
+	}
+
+	/** Only at the end of a repair does the node have its disks, and the cluster its fence devices. */
+	private void addReturn() throws IOException {
+		membership.addRejoin(forecast);
+		outages.addRolling(List.of(), List.of());
+		storage.addRefills(node -> cib.operatorHas(Hold.Kind.STANDBY, draft.uname(node)));
 	}
 
 	/** @param restarting the files that take effect only while the cluster is stopped on their node */

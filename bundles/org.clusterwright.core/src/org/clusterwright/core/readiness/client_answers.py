@@ -121,10 +121,8 @@ def start_of(connection: socket.socket, reply: Any) -> str:
     text = b""
     connection.settimeout(PAGE_SECONDS)
     with contextlib.suppress(OSError):
-        for chunk in iter(lambda: reply.read1(PAGE_BYTES), b""):
-            text += chunk
-            if len(text) >= PAGE_BYTES:
-                break
+        while len(text) < PAGE_BYTES and reply.peek(1):
+            text += reply.read1(PAGE_BYTES)
     return text.decode("latin-1")
 
 

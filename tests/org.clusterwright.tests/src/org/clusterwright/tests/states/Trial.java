@@ -120,23 +120,9 @@ final class Trial {
 					Designs.read("testdata/machines/recorded/survey/sbd/node1.txt"))));
 			return;
 		}
-		if (CONSTRAINTS.containsKey(words[0])) {
+		if (CONSTRAINTS.containsKey(words[0]) || words[0].matches("fronted|served")) {
 			Machine node = cluster.node(words[1]);
-			cluster.configure(node, node.configuration.replace("</constraints>", CONSTRAINTS.get(words[0])
-					+ "\n</constraints>"));
-			cluster.settle();
-			return;
-		}
-		if (words[0].equals("fronted")) {
-			Machine node = cluster.node(words[1]);
-			cluster.configure(node, node.configuration.replace("</resources>", ModelClients.PROXY + "</resources>")
-					.replace("</constraints>", ModelClients.PROXY_PLACE + "</constraints>"));
-			cluster.settle();
-			return;
-		}
-		if (words[0].equals("served")) {
-			Machine node = cluster.node(words[1]);
-			cluster.configure(node, node.configuration.replaceFirst("</group>", ModelClients.RESOURCES + "</group>"));
+			cluster.configure(node, extended(node.configuration, words[0]));
 			cluster.settle();
 			return;
 		}
@@ -169,6 +155,15 @@ final class Trial {
 			return;
 		}
 		Fault.valueOf(constant(words[0])).strike(cluster, cluster.node(words[1]));
+	}
+
+	private static String extended(String configuration, String fault) {
+		return switch (fault) {
+			case "fronted" -> configuration.replace("</resources>", ModelClients.PROXY + "</resources>")
+					.replace("</constraints>", ModelClients.PROXY_PLACE + "</constraints>");
+			case "served" -> configuration.replaceFirst("</group>", ModelClients.RESOURCES + "</group>");
+			default -> configuration.replace("</constraints>", CONSTRAINTS.get(fault) + "\n</constraints>");
+		};
 	}
 
 	/** The designs are for Pacemaker, so cluster.conf is where they have their stack's configuration. */
