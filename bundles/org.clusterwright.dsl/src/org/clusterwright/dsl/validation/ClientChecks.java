@@ -159,7 +159,7 @@ public class ClientChecks extends DslChecks {
 		List<PortRange> others = tcpPorts(cluster, service).stream().filter(port -> listedForAll(cluster, port).isPresent()).distinct().toList();
 		if (!published.isEmpty()) {
 			notLimited(service, severity(cluster, true), "the container engine forwards " + WordList.of(published)
-					+ " past the firewall; to limit it, use '--network host' and 'tcp-ports' instead of publishing ports", FixArg.of("published", published));
+					+ " past the firewall; to limit it, use '--network host' and 'tcp-ports' instead of publishing ports", FixArg.of("published", List.of("yes")));
 		} else if (!listed.isEmpty()) {
 			notLimited(service, severity(cluster, listed.stream().anyMatch(DataPorts.Port::isCertain)), "'allow-tcp' opens " + ports(listed) + " to everybody",
 					FixArg.of("listed", listed.stream().map(DataPorts.Port::range).distinct().toList()));
