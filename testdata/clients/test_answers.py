@@ -86,6 +86,9 @@ class Answers(unittest.TestCase):
         for target in ("https://127.0.0.1:{}/", "/login"):
             self.assertEqual("", compare("apache2", [200], [redirect(target)])["fault"])
 
+    def test_a_server_that_has_hung_may_greet_again(self):
+        self.assertEqual("", compare("orders", [None], [b"ok\n"])["fault"])
+
     def test_an_error_that_was_there_before_is_no_fault_and_no_pass(self):
         result = compare("apache2", [503], [503])
         self.assertEqual(("", "answers with HTTP status 503"), (result["fault"], result["flaw"]))

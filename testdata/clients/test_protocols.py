@@ -77,8 +77,9 @@ CASES = [
     ("dovecot", 143, IMAP, "greets as IMAP", [b"* BYE \x1b[2Jgone\r\n"], "* BYE ?[2Jgone", False),
     ("dovecot", 110, POP3, "greets as POP3", [b"-ERR no\r\n"], "-ERR no", False),
     ("sshd", 22, SSH, "greets as SSH", [b"Not allowed at this time\r\n"], "Not allowed", False),
-    ("sshd", 22, SSH, "greets as SSH", [b"Sorry\r\n"], "no longer greets as SSH", False),
-    ("orders", 7000, [], "accepts a connection", [b"Sorry\r\n"], "speaks first", False),
+    ("sshd", 22, SSH, "greets as SSH", [b"Hello\r\n"], "no longer greets as SSH", False),
+    ("orders", 7000, [], "accepts a connection", [b"Sorry\r\n"], "Sorry", False),
+    ("orders", 7000, [b"ok\n"], "sends a greeting", [b"ERROR: no database\n"], "no database", False),
 ]
 
 

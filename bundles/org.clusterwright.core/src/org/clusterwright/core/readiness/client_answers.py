@@ -2,7 +2,6 @@
 import contextlib
 import re
 import socket
-import ssl
 import struct
 import zlib
 from typing import Any, Iterator, List, Optional, Tuple
@@ -148,7 +147,7 @@ def ask_http(target: Json, connection: socket.socket, answer: Json) -> Reply:
             line = re.match(rb"HTTP/\S+ (\d\d\d)", reply.readline(200))
             if line:
                 answer["status"] = int(line[1])
-                scheme = "https" if isinstance(connection, ssl.SSLSocket) else "http"
+                scheme = "https" if answer["certificate"] else "http"
                 return judge_page(answer["status"], start_of(connection, reply), f"{scheme}://{host}")
     except socket.timeout:
         if target["port"] in WEB_PORTS or WEB_SERVERS.fullmatch(target["program"]):
@@ -283,12 +282,9 @@ def fault_of(before: Json, now: Json, nodes: List[str]) -> Tuple[str, bool]:
         return "no longer offers TLS", False
     if grade == SERVES and before["greeting"] == "greets" and now["greeting"] != "greets":
         return "takes connections, but no longer greets them", False
-    # A greeting that is known to be good has merely come too late the first time.
-    if grade == SERVES and now["depth"].startswith(UNKNOWN_GREETING.depth):
-        if before["greeting"] == "waits":
-            return "speaks first, where it had waited for the client", False
-        if before.get("depth", "").startswith("greets "):
-            return "no longer " + before["depth"], False
+    # A greeting where there was none is no fault, since the server may have hung before.
+    if before.get("depth", "").startswith("greets ") and now["depth"].startswith(UNKNOWN_GREETING.depth):
+        return "no longer " + before["depth"], False
     if before["certificate"] and now["certificate"]:
         fault = certificate_fault(before["certificate"], now["certificate"], nodes)
         if fault:

@@ -15,6 +15,7 @@ MARIADB_NO_PASSWORD = {b"mysql_native_password": [b""], b"mysql_old_password": [
                        b"parsec": [b"", bytes(96)], b"caching_sha2_password": [b"\0"], b"sha256_password": [b"\0"]}
 SSH_DISCONNECT_BY_APPLICATION = struct.pack("!IBBIII6x", 20, 6, 1, 11, 0, 0)
 UNKNOWN_GREETING = Reply("sends a greeting")
+ERROR_WORDS = re.compile(rb"(?i)\b(err(or)?|fatal|fail(ed|ure)|sorry|denied|refused|too many|(un|not )available)\b")
 LEAVE_SECONDS = 1
 LATE_GREETING_SECONDS = 15
 
@@ -108,6 +109,8 @@ def judge_greeting(connection: socket.socket, said: bytes, is_proxied: bool) -> 
     if said.startswith(b"\x83\0\0\1"):
         # This is NetBIOS's negative session response, with which Samba enforces "hosts allow".
         return Reply("answers with an error", REFUSES_US, "refuses an SMB session")
+    if ERROR_WORDS.search(said.strip().split(b"\n")[0]):
+        return error_reply(said, REFUSES_US)
     return UNKNOWN_GREETING
 
 

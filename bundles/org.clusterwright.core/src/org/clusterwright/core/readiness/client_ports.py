@@ -37,17 +37,25 @@ def plain_address(text: str) -> str:
         return ""
 
 
-def listening_ports() -> Set[int]:
-    """Far cheaper than ss. The kernel lists the listeners first, so a busy server's connections are not read."""
-    ports = set()
+def backlogs() -> Dict[int, int]:
+    """
+    For each port that is listened on, how many connections its server has not accepted yet.
+    Far cheaper than ss. The kernel lists the listeners first, so a busy server's connections are not read.
+    """
+    ports: Dict[int, int] = {}
     for path in filter(os.path.exists, ("/proc/net/tcp", "/proc/net/tcp6")):
         with open(path) as table:
             next(table)
             for fields in map(str.split, table):
                 if fields[3] != "0A":
                     break
-                ports.add(int(fields[1].rpartition(":")[2], 16))
+                port = int(fields[1].rpartition(":")[2], 16)
+                ports[port] = ports.get(port, 0) + int(fields[4].partition(":")[2], 16)
     return ports
+
+
+def listening_ports() -> Set[int]:
+    return set(backlogs())
 
 
 def unit_of(pid: str) -> str:

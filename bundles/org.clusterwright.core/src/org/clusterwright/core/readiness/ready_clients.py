@@ -6,7 +6,8 @@ import threading
 import time
 from typing import Any, Callable, Dict, List, NamedTuple, Set, Tuple
 from client_answers import judged
-from client_ports import find_ports
+from client_ports import backlogs, find_ports
+from client_replies import CONNECTED
 from ready_base import OK, Answer, NotChecked, Session, limited, read, some_of
 from ready_cib import Cib, Resource
 from ready_inquiry import Inquiry, attempted, is_pending, on_path
@@ -18,6 +19,8 @@ UNREACHED = "unreached"
 # As long as a move waits for a server.
 STARTING_SECONDS = 300
 CLIENT_SECONDS = 18
+# How long a server may leave a connection waiting.
+ACCEPT_SECONDS = 3
 # See served.sh.
 SERVED_RECORDS = "/var/lib/clusterwright-apply/served/"
 PATH_PARAMETERS = re.compile("config(file)?|pgdata|datadir|directory|pid(file)?|socket")
@@ -167,7 +170,24 @@ class Clients:
             self.own[service.top] = self.guests[service.top] or [each for each in ports if not each["mayStay"]]
             self.doubtful.update(service.top for each in ports if each["mayStay"])
         self.ask([target for targets in self.own.values() for target in targets])
+        self.note_hung_servers()
         return Answer(OK)
+
+    def note_hung_servers(self) -> None:
+        """The kernel takes connections for a server that has hung. Ours then stays in the server's backlog."""
+        silent = {(each["address"], each["port"]) for top, targets in self.own.items() if not self.guests[top]
+                  for each in targets}
+        silent &= {key for key, each in self.results.items() if each["answer"]["depth"] == CONNECTED.depth}
+        waiting = backlogs()
+        end = time.monotonic() + ACCEPT_SECONDS * Session.patience
+        while True:
+            earlier, waiting = waiting, backlogs()
+            silent = {key for key in silent if 0 < earlier.get(key[1], 0) <= waiting.get(key[1], 0)}
+            if not silent or time.monotonic() > end:
+                break
+            time.sleep(0.05)
+        for key in silent:
+            self.results[key]["flaw"] = "leaves its connections waiting, so its server has hung"
 
     def ask(self, targets: List[Dict[str, Any]]) -> None:
         def ask_one(target: Dict[str, Any]) -> None:
@@ -199,7 +219,12 @@ class Clients:
 
     def verdict(self, service: Service, inquiries: List[Inquiry]) -> List[str]:
         if service.top not in self.own:
-            return [UNCHECKED, self.outcome.words or f"this node has no address {some_of(service.addresses)}"]
+            # These agents put the address on a NIC themselves.
+            is_lost = not self.outcome.words and all(
+                each.type in ("IPaddr2", "IPaddr", "IPv6addr") and "network_namespace" not in each.parameters
+                for each in service.members if "address" in each.facts("is"))
+            return [UNSERVED if is_lost else UNCHECKED,
+                    self.outcome.words or f"this node has no address {some_of(service.addresses)}"]
         named = self.missing(service, inquiries)
         missing = [{"address": address, "port": port, "program": ""}
                    for port in sorted(named) for address in service.addresses]
