@@ -103,7 +103,9 @@ class SecretExamplesTest {
 	void inRawTextAndItsDiff() {
 		Design design = SimulatedCluster.design(PLAIN.formatted("raw /etc/app at file '''" + each("%s=%s") + "'''"));
 		assertOnlyPasswordsHidden(design.textWithoutPasswords());
-		assertOnlyPasswordsHidden(MaskedDesignTest.change(design, design, "").orElseThrow().diff());
+		// Where one password is written out, there may be others that have no name.
+		assertEquals(List.of("@@ line 1", "+(a line that is not shown)"),
+				MaskedDesignTest.change(design, design, "").orElseThrow().diff().lines().distinct().toList());
 	}
 
 	@Test

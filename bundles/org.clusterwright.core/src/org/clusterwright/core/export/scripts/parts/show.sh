@@ -10,7 +10,7 @@ function secretive(word, text) {
 	# Where nginx passes requests to.
 	if (word ~ /^(proxy|fastcgi|uwsgi|scgi|grpc)_pass$/ && text ~ /^[ \t]+((https?|grpcs?|unix):\/[A-Za-z0-9_.:\/$-]*|[A-Za-z0-9_.-]+:[0-9]+);/) return 0
 	# The path of the file that has it. A key in Base64 may begin with a slash too.
-	if (word ~ /(key|secret|token|file|path|dir)$/ && text ~ /^[=: \t"]*\/(etc|home|mnt|opt|root|run|srv|usr|var)\/[A-Za-z0-9_.\/-]+[";\n]/) return 0
+	if (word ~ /(key|secret|token|file|path|dir)$/ && text ~ /^[=: \t"]*\/(etc|mnt|opt|run|srv|usr|var)\/[A-Za-z0-9_.\/-]+[";\n]/) return 0
 	return word ~ PASSWORD_NAMES || word ~ DOUBTFUL_NAMES
 }
 function blanked(value,    quote) {
