@@ -96,8 +96,10 @@ public final class AllServices implements StepCheck {
 			return StepCheck.NONE;
 		} else if (ColdStartCheck.isPossible(draft.design(), state) && !actions.isEmpty()) {
 			return new ColdStartCheck(site, draft);
-		} else if (actions.stream().noneMatch(AllServices::mayHarm) && !isRetry || state.quorateMonitor().isEmpty()
-				|| state.cib().isEmpty()) {
+		}
+		boolean concernsServices = isRetry || !changes.isEmpty() || actions.stream().anyMatch(AllServices::mayHarm)
+				|| plan.steps().stream().anyMatch(step -> step.kind() == StepKind.RESTART_NODE);
+		if (!concernsServices || state.quorateMonitor().isEmpty() || state.cib().isEmpty()) {
 			return StepCheck.NONE;
 		}
 		AllServices all = new AllServices(site, draft,
@@ -110,7 +112,7 @@ public final class AllServices implements StepCheck {
 		}
 		if (draft.previous().isPresent() && !draft.files(file -> file.kind() == FileKind.NETWORK).isEmpty()) {
 			site.clients().expectNodesShutOut(port -> true);
-		} else if (isApply && !draft.files(file -> file.kind() == FileKind.FIREWALL).isEmpty()) {
+		} else if (isRetry || isApply && !draft.files(file -> file.kind() == FileKind.FIREWALL).isEmpty()) {
 			site.clients().expectNodesShutOut(new DesignedPorts(draft)::isOnlyForClients);
 		}
 		all.isRetry = isRetry;
@@ -126,10 +128,32 @@ public final class AllServices implements StepCheck {
 	private void learn() throws IOException {
 		ClientCheck check = checks.check(first, isUrgent);
 		baseline = check.learnAll(checks.places(first), service -> isUrgent ? List.of() : ownChecks(service));
+		if (!isUrgent) {
+			if ((isRetry || draft.state().hasUnfinishedWork()) && noteEarlierHarm()) {
+				// The nodes' marks now show which answers are no norm.
+				check = checks.check(first, false);
+				baseline = check.learnAll(checks.places(first), this::ownChecks);
+			}
+			checks.keep(first, baseline);
+		}
 		// An interrupted drill has to bring its node back in any case.
 		if (site.clients().isDrill() && !draft.hasNodeOut()) {
 			AwaitClients.refuseDrill(check.earlierFaults());
 		}
+	}
+
+	/** A command that was cut off may not have seen what its last step did. Returns whether that was any harm. */
+	private boolean noteEarlierHarm() throws IOException {
+		Baseline earlier = baseline.earlier(checks.kept(first));
+		ClientCheck check = checks.check(first, false);
+		Map<ClientService, String> places = checks.places(first);
+		places.keySet().removeIf(service -> service.hasAny(toReload));
+		places.forEach((service, node) -> check.recall(earlier, service, node));
+		check.forget(new DesignedPorts(draft)::isRetired);
+		check.waitAtMost(Duration.ZERO);
+		check.attempt(places, Duration.ZERO, service -> true);
+		AwaitClients.close(check, site);
+		return check.results().values().stream().anyMatch(ClientResult::hasFailed);
 	}
 
 	private List<OwnCheck> ownChecks(ClientService service) {

@@ -1,22 +1,34 @@
 package org.clusterwright.apply.act;
 
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
+import org.clusterwright.apply.client.Baseline;
 import org.clusterwright.apply.client.ClientCheck;
 import org.clusterwright.apply.client.ClientProbe;
 import org.clusterwright.apply.client.ClientService;
 import org.clusterwright.apply.client.OwnCheck;
+import org.clusterwright.apply.nodes.NodeShell;
+import org.clusterwright.apply.nodes.Shells;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.LiveCib;
 import org.clusterwright.apply.step.Site;
+import org.clusterwright.core.readiness.ServedRecord;
 import org.clusterwright.core.status.PlannedCluster;
+import org.clusterwright.model.text.ShellQuote;
 
 /** Finds the services in a sighting of the cluster, and makes the checks that ask them. */
 final class ClientSurvey {
+	private static final Duration LIMIT = Duration.ofSeconds(20);
+
 	private final Site site;
 	private final Draft draft;
 	private final UnaryOperator<String> called;
@@ -38,9 +50,28 @@ final class ClientSurvey {
 	}
 
 	/** A node that is out of the cluster may be rebooting, so it plays no client. */
-	ClientCheck check(Sighting now, boolean isHurried) {
-		List<String> nodes = draft.nodes().stream().filter(node -> !site.lostNodes().contains(node)
+	private List<String> members(Sighting now) {
+		return draft.nodes().stream().filter(node -> !site.lostNodes().contains(node)
 				&& draft.state().node(node).isPresent() && now.monitor().online().contains(draft.uname(node))).toList();
+	}
+
+	/** Leaves the answers on the nodes. A full disk is a reason to move a service, and does not prevent that. */
+	void keep(Sighting now, Baseline baseline) throws IOException {
+		String script = ServedRecord.FUNCTIONS + "keep_first_answers "
+				+ ShellQuote.single(Instant.now().toEpochMilli() + " " + baseline.json());
+		Shells.inParallel(members(now), node -> site.shells().onAny(List.of(node), script, LIMIT));
+	}
+
+	/** The latest that any node has, since one may have been out; empty if none has any. */
+	String kept(Sighting now) throws IOException {
+		String script = ServedRecord.FUNCTIONS + "show_first_answers";
+		return Shells.inParallel(members(now), node -> site.shells().onAny(List.of(node), script, LIMIT)).values()
+				.stream().flatMap(Optional::stream).map(NodeShell.Result::output).max(Comparator.naturalOrder())
+				.orElse("").replaceFirst("^\\d+ ", "");
+	}
+
+	ClientCheck check(Sighting now, boolean isHurried) {
+		List<String> nodes = members(now);
 		ClientProbe probe = new ClientProbe(site.shells(), draft.unames(draft.nodes()), AwaitClients.WATCH_FOLDER);
 		return new ClientCheck(site.shells(), isHurried ? probe.hurried() : probe, site.clients(), nodes)
 				.withGuestsOf(draft.cluster());

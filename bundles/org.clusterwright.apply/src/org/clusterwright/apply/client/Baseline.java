@@ -1,16 +1,58 @@
 package org.clusterwright.apply.client;
 
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+
+import com.google.gson.Gson;
+import com.google.gson.JsonParseException;
+import com.google.gson.reflect.TypeToken;
 
 /** How all services answered when a command began. A later answer is compared with that. For one thread. */
 public final class Baseline {
+	/** What is kept of a service on the nodes. Its checks are the design's or the user's, and are not stored. */
+	private record Kept(List<ClientPort> ports, boolean passesOwnChecks) {
+	}
+
 	private final List<Departure> services;
 
 	Baseline(List<Departure> services) {
 		this.services = services;
+	}
+
+	/** One line, from which {@link #earlier} makes it again. */
+	public String json() {
+		Map<String, Kept> kept = new LinkedHashMap<>();
+		services.forEach(one -> kept.put(one.service.id(),
+				new Kept(one.ownPorts(), !one.ownChecks.isEmpty() && !one.ownChecks.containsValue(false))));
+		return new Gson().toJson(kept);
+	}
+
+	/** The same services where they are now, with the answers that an earlier command has kept. */
+	public Baseline earlier(String json) {
+		Map<String, Kept> kept;
+		try {
+			kept = new Gson().fromJson(json, new TypeToken<Map<String, Kept>>() { });
+		} catch (JsonParseException e) {
+			// The command was cut off while it wrote this, and so before it did anything.
+			kept = null;
+		}
+		List<Departure> earlier = new ArrayList<>();
+		for (Departure now : services) {
+			Kept then = kept == null ? null : kept.get(now.service.id());
+			if (then != null) {
+				Departure departure = new Departure(now.service, now.from);
+				departure.ports.addAll(then.ports());
+				now.ownChecks.keySet().forEach(check -> departure.ownChecks.put(check, then.passesOwnChecks()));
+				departure.peerChecks.addAll(now.peerChecks);
+				earlier.add(departure);
+			}
+		}
+		return new Baseline(earlier);
 	}
 
 	/** A change may have given a service another name, or other addresses. */

@@ -119,6 +119,11 @@ public record ClusterState(List<NodeState> nodes, Map<String, String> unreachabl
 		return last("job");
 	}
 
+	/** Whether the last job, or the last command of any kind, has not come to its end. */
+	public boolean hasUnfinishedWork() throws Refusal {
+		return Stream.of(lastJob(), last("latest")).flatMap(Optional::stream).anyMatch(entry -> !entry.isComplete());
+	}
+
 	/** The number for the next job or action, whichever the nodes were asked for. */
 	public int nextNumber() throws Refusal {
 		return last("latest").map(JournalEntry::number).orElse(0) + 1;

@@ -115,7 +115,7 @@ def compared(item: Item, there: Item, node: str) -> Answer:
         if lacking and "ports" in own:
             return lacks(f"its settings have no {some_of(lacking)}, unlike on {node}: see {', '.join(files[:3])}")
         if passwords:
-            return lacks(f"its settings have another password than on {node}, in {passwords}: see {some_of(files)}")
+            return lacks(f"{some_of(files)} has another password than on {node}, in {passwords}")
         where = ", ".join(files[:3]) + (f" ({','.join(names[:5])[1:]})" if names else "")
         return differs(f"its own test passes, but its settings are not as on {node}: {where}")
     return item.answer

@@ -5,6 +5,9 @@ served=/var/lib/clusterwright-apply/served
 # A port that took no connection is closed/ADDRESS/PORT, or shut/ADDRESS/PORT if its own node could connect.
 bad_answers=/var/lib/clusterwright-apply/bad-answers
 
+# How all services answered when the last command began, for the one that follows if it was cut off.
+first_answers=/var/lib/clusterwright-apply/first-answers
+
 # Of the cluster's resources and the applied design. To disable a resource, or to move it, changes neither.
 configuration_digest() {
 	{
@@ -23,12 +26,16 @@ note_served() {
 # accept_answers [ID...]   of all services if none is named
 accept_answers() (
 	set +f
+	[ ! -f "$first_answers" ] || : > "$first_answers"
 	[ $# -gt 0 ] || set -- "$served"/*
 	for id; do
 		rm -f "$bad_answers/${id##*/}"
 		[ ! -f "$served/${id##*/}" ] || sed -i 's/ fails / unchecked /' "$served/${id##*/}"
 	done
 )
+
+keep_first_answers() { mkdir -p "${first_answers%/*}" && printf '%s\n' "$1" > "$first_answers"; }
+show_first_answers() { [ ! -f "$first_answers" ] || cat "$first_answers"; }
 
 # Prints "served ID SECONDS OUTCOME same|changed" for each.
 show_served() (

@@ -328,6 +328,21 @@ class ClientCheckTest {
 		assertTrue(recordOn("new").hasFailed());
 	}
 
+	@Test
+	void answersThatWereKeptOnTheNodesJudgeALaterOne() throws IOException {
+		server.close();
+		server = new ServerSocket(8080, 50, InetAddress.getByName(ADDRESS));
+		Thread.ofVirtual().start(this::serve);
+		String kept = check.learnAll(Map.of(service, "old"), any -> List.of()).json();
+		check.drop(service);
+		refused = "Agent";
+		Baseline now = check.learnAll(Map.of(service, "new"), any -> List.of());
+		check.drop(service);
+		assertEquals(List.of(), now.earlier(kept.substring(0, 20)).services());
+		check.recall(now.earlier(kept), service, "new");
+		assertEquals(Verdict.NO_ANSWER, attempt(PATIENCE).getFirst().result().verdict());
+	}
+
 	private Map<ClientService, String> unservedOnNew(ClientService... failed) throws IOException {
 		check.drop(service);
 		Map<ClientService, String> unserved = check.unserved(Map.of(service, "new"), List.of(service), List.of(failed),

@@ -51,7 +51,12 @@ final class ModelClients {
 
 	/** Empty for a script that is none of the client check's. */
 	Optional<NodeShell.Result> answer(Machine node, String script) throws IOException {
-		if (script.contains("note_served()")) {
+		if (script.endsWith("\nshow_first_answers")) {
+			return Optional.of(new NodeShell.Result(0, cluster.firstAnswers, ""));
+		} else if (script.contains("\nkeep_first_answers '")) {
+			cluster.firstAnswers = Texts.first("\nkeep_first_answers '(.*)'", script);
+			return Optional.of(new NodeShell.Result(0, "", ""));
+		} else if (script.contains("note_served()")) {
 			Texts.all("(?m)^note_served (.*)", script).forEach(note -> events.add(node + " notes " + note));
 			if (script.contains("\nrm -f ")) {
 				events.add(node + " ends its watch");

@@ -23,6 +23,8 @@ final class ModelCluster {
 	final List<ReplicatedData> data = new ArrayList<>();
 	/** What has happened, for the report of a violation. */
 	final List<String> trace = new ArrayList<>();
+	/** What the last command has kept of the answers to clients. */
+	String firstAnswers = "";
 	final Checker checker = new Checker(this);
 	final ModelFiles files = new ModelFiles(this);
 	final ModelDisks disks = new ModelDisks(this);

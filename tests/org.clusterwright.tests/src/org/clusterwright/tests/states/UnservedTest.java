@@ -146,6 +146,15 @@ class UnservedTest {
 	}
 
 	@Test
+	void aCommandThatFollowsAnUnfinishedOneGoesByTheAnswersThatThatBeganWith() {
+		assertEquals(Operator.Ending.FAILED, give("update", "node2~client~.+~errs"), this::said);
+		Trial.strike(cluster, "node1~client~.+~errs");
+		shells.clients.events.clear();
+		again("update");
+		assertEquals("node1 notes 'files' fails", shells.clients.events.getFirst(), this::said);
+	}
+
+	@Test
 	void aCopyThatStartsBesideAFaultyServiceIsNoFailure() {
 		assertEquals(Operator.Ending.DONE, give("unstandby node2", "standby node2, .*~client~.+~flawed"), this::said);
 	}
