@@ -29,7 +29,8 @@ public final class Baseline {
 		Map<String, Kept> kept = new LinkedHashMap<>();
 		services.forEach(one -> kept.put(one.service.id(),
 				new Kept(one.ownPorts(), !one.ownChecks.isEmpty() && !one.ownChecks.containsValue(false))));
-		return new Gson().toJson(kept);
+		// The scripts need the nulls within an answer, but Gson reads none in place of one.
+		return new Gson().newBuilder().serializeNulls().create().toJson(kept).replace("\"inside\":null,", "");
 	}
 
 	/** The same services where they are now, with the answers that an earlier command has kept. */
