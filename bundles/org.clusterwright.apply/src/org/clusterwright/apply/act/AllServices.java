@@ -186,10 +186,8 @@ public final class AllServices implements StepCheck {
 		if (!isLastCurrent && !look(witnesses(List.of()))) {
 			return;
 		}
-		List<ClientService> failed = checks.standingFaults(last, this::ownChecks).failedBefore(node -> !isUrgent);
-		// The check of the user's may be what has failed, so only that can tell that it is over.
-		StandingFaults faults = checks.standingFaults(last,
-				service -> isRetry && failed.contains(service) ? checks.ownChecks(service) : ownChecks(service));
+		StandingFaults faults = checks.standingFaults(last, this::ownChecks);
+		List<ClientService> failed = faults.failedBefore(node -> !isUrgent);
 		Duration usual = site.clients().options().patience();
 		Map<ClientService, Duration> patience = new LinkedHashMap<>();
 		faults.places().forEach((service, node) -> {
@@ -201,6 +199,8 @@ public final class AllServices implements StepCheck {
 				patience.put(service, Duration.ZERO);
 			}
 		});
+		// The check of the user's may be what has failed, so only that can tell that it is over.
+		runsOwnChecks |= isRetry && !failed.isEmpty();
 		faults.await(patience, failed);
 	}
 
