@@ -34,6 +34,8 @@ public final class ReadinessScript {
 	private static final String FIND_PYTHON = RootOnly.FUNCTIONS + "python=$(root_program /usr/bin/python3 || "
 			+ "root_program /usr/libexec/platform-python || root_program python3) || ";
 	private static final String NO_PYTHON = "the node has no Python 3 that only root can change";
+	/** What the readiness modules import from the client's. */
+	private static final String CLIENT_NAMES = "CONNECTED, backlogs, find_ports, judged";
 	private static final String END = "END-OF-READINESS";
 	private static final String SOURCE = source();
 
@@ -50,7 +52,7 @@ public final class ReadinessScript {
 		// Inside a function, the client's names cannot clash with those above.
 		text.append("def client_functions():\n");
 		ClientScript.LIBRARY.lines().forEach(line -> text.append(line.isEmpty() ? "" : "    " + line).append('\n'));
-		text.append("    return find_ports, judged\nfind_ports, judged = client_functions()\n");
+		text.append("    return " + CLIENT_NAMES + "\n" + CLIENT_NAMES + " = client_functions()\n");
 		JsonObject facts = new JsonObject();
 		AgentNeeds.table(FACTS).forEach((key, values) -> facts.add(key, array(values)));
 		JsonObject patterns = new JsonObject();
