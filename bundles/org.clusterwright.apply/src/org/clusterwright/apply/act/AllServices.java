@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -23,6 +24,7 @@ import org.clusterwright.apply.client.OwnCheck;
 import org.clusterwright.apply.nodes.Refusal;
 import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.state.ClusterState;
+import org.clusterwright.apply.state.JournalEntry;
 import org.clusterwright.apply.state.Skip;
 import org.clusterwright.apply.step.Action;
 import org.clusterwright.apply.step.ChangePlan;
@@ -56,6 +58,8 @@ public final class AllServices implements StepCheck {
 	private final Set<String> toReload = new HashSet<>();
 	/** The nodes that the command has begun to take out. */
 	private final Set<String> begun = new HashSet<>();
+	/** By the IDs of cloned servers, the nodes on which the command has reloaded them. */
+	private final Map<String, Set<String>> reloaded = new HashMap<>();
 	/** Whether it is an apply that follows one which did not end well. */
 	private boolean isRetry;
 	private boolean runsOwnChecks;
@@ -78,15 +82,17 @@ public final class AllServices implements StepCheck {
 	/**
 	 * Learns how the services answer, unless the plan can harm none of them.
 	 *
+	 * @param entry    that of the command, which is not written yet
+	 * @param changes  what is predicted for the resources
 	 * @param isUrgent whether a node may be dying, so that nothing is waited for
 	 * @throws Refusal if a drill would prove nothing
 	 */
-	public static StepCheck learn(Site site, Draft draft, ChangePlan plan, boolean isApply, boolean isUrgent)
-			throws IOException {
+	public static StepCheck learn(Site site, Draft draft, ChangePlan plan, JournalEntry entry,
+			List<ResourceChange> changes, boolean isUrgent) throws IOException {
+		boolean isApply = entry.job().isEmpty();
 		ClusterState state = draft.state();
 		List<Action> actions = plan.steps().stream().flatMap(step -> step.actions().stream()).toList();
-		boolean isRetry = isApply && state.lastEntry().filter(entry -> !entry.isComplete()).isPresent();
-		List<ResourceChange> changes = plan.steps().stream().flatMap(step -> step.changes().stream()).toList();
+		boolean isRetry = isApply && state.lastEntry().filter(earlier -> !earlier.isComplete()).isPresent();
 		if (state.skips(Skip.CLIENTS)) {
 			if (isApply) {
 				StandingFaults.acceptAll(site.shells(), state);
@@ -117,7 +123,7 @@ public final class AllServices implements StepCheck {
 		}
 		all.isRetry = isRetry;
 		all.runsOwnChecks = OwnCheck.areRunFor(changes);
-		all.learn();
+		all.learn(entry);
 		return all;
 	}
 
@@ -125,16 +131,17 @@ public final class AllServices implements StepCheck {
 		return !action.risk().subjects().isEmpty();
 	}
 
-	private void learn() throws IOException {
+	private void learn(JournalEntry entry) throws IOException {
 		ClientCheck check = checks.check(first, isUrgent);
 		baseline = check.learnAll(checks.places(first), service -> isUrgent ? List.of() : ownChecks(service));
 		if (!isUrgent) {
-			if ((isRetry || draft.state().hasUnfinishedWork()) && noteEarlierHarm()) {
+			Optional<String> kept = checks.kept(first, draft.state().unfinishedWork());
+			if (kept.isPresent() && noteHarm(baseline.earlier(kept.get()))) {
 				// The nodes' marks now show which answers are no norm.
 				check = checks.check(first, false);
 				baseline = check.learnAll(checks.places(first), this::ownChecks);
 			}
-			checks.keep(first, baseline);
+			checks.keep(first, entry, baseline);
 		}
 		// An interrupted drill has to bring its node back in any case.
 		if (site.clients().isDrill() && !draft.hasNodeOut()) {
@@ -143,8 +150,7 @@ public final class AllServices implements StepCheck {
 	}
 
 	/** A command that was cut off may not have seen what its last step did. Returns whether that was any harm. */
-	private boolean noteEarlierHarm() throws IOException {
-		Baseline earlier = baseline.earlier(checks.kept(first));
+	private boolean noteHarm(Baseline earlier) throws IOException {
 		ClientCheck check = checks.check(first, false);
 		Map<ClientService, String> places = checks.places(first);
 		places.keySet().removeIf(service -> service.hasAny(toReload));
@@ -162,23 +168,16 @@ public final class AllServices implements StepCheck {
 
 	@Override
 	public void beforeStep(Step step) throws IOException {
-		Optional<String> node = isUrgent ? Optional.empty() : nodeAtStake(step);
-		if (node.isPresent() && begun.add(node.get())) {
-			checks.standingFaults(last, this::ownChecks).requireNoneBeside(node.get());
-		}
-	}
-
-	/** The one node that a step takes out, or on which it reloads a clone. */
-	private Optional<String> nodeAtStake(Step step) {
-		if (step.nodes().size() == 1 && takesOut(step)) {
-			return Optional.of(step.nodes().getFirst());
+		if (!isUrgent && step.nodes().size() == 1 && takesOut(step) && begun.add(step.nodes().getFirst())) {
+			checks.standingFaults(last, this::ownChecks).requireNoneBeside(step.nodes().getFirst());
 		}
 		for (Action action : step.actions()) {
 			if (action instanceof ServerReload reload && reload.resource().top().hasInstances()) {
-				return Optional.of(reload.nodes().getFirst());
+				Set<String> done = reloaded.computeIfAbsent(reload.resource().id(), id -> new HashSet<>());
+				checks.standingFaults(last, this::ownChecks).requireNoneBefore(reload, done);
+				done.addAll(reload.nodes());
 			}
 		}
-		return Optional.empty();
 	}
 
 	@Override

@@ -18,6 +18,7 @@ import org.clusterwright.apply.client.ClientService;
 import org.clusterwright.apply.client.OwnCheck;
 import org.clusterwright.apply.nodes.NodeShell;
 import org.clusterwright.apply.nodes.Shells;
+import org.clusterwright.apply.state.JournalEntry;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.LiveCib;
 import org.clusterwright.apply.step.Site;
@@ -56,18 +57,27 @@ final class ClientSurvey {
 	}
 
 	/** Leaves the answers on the nodes. A full disk is a reason to move a service, and does not prevent that. */
-	void keep(Sighting now, Baseline baseline) throws IOException {
+	void keep(Sighting now, JournalEntry entry, Baseline baseline) throws IOException {
 		String script = ServedRecord.FUNCTIONS + "keep_first_answers "
-				+ ShellQuote.single(Instant.now().toEpochMilli() + " " + baseline.json());
+				+ ShellQuote.single(label(entry) + baseline.json());
 		Shells.inParallel(members(now), node -> site.shells().onAny(List.of(node), script, LIMIT));
 	}
 
-	/** The latest that any node has, since one may have been out; empty if none has any. */
-	String kept(Sighting now) throws IOException {
+	/** What one of these commands has left, unless another has run since. After a day, an answer may well differ. */
+	Optional<String> kept(Sighting now, List<JournalEntry> unfinished) throws IOException {
+		String earliest = Instant.now().minus(Duration.ofDays(1)).toString();
+		List<String> labels = unfinished.stream().filter(entry -> entry.started().compareTo(earliest) > 0)
+				.map(ClientSurvey::label).toList();
 		String script = ServedRecord.FUNCTIONS + "show_first_answers";
-		return Shells.inParallel(members(now), node -> site.shells().onAny(List.of(node), script, LIMIT)).values()
-				.stream().flatMap(Optional::stream).map(NodeShell.Result::output).max(Comparator.naturalOrder())
-				.orElse("").replaceFirst("^\\d+ ", "");
+		// A node that was out has an earlier command's.
+		String latest = Shells.inParallel(labels.isEmpty() ? List.<String>of() : members(now),
+				node -> site.shells().onAny(List.of(node), script, LIMIT)).values().stream().flatMap(Optional::stream)
+				.map(NodeShell.Result::output).max(Comparator.naturalOrder()).orElse("");
+		return labels.stream().filter(latest::startsWith).findFirst().map(label -> latest.substring(label.length()));
+	}
+
+	private static String label(JournalEntry entry) {
+		return entry.started() + " " + entry.number() + " ";
 	}
 
 	ClientCheck check(Sighting now, boolean isHurried) {

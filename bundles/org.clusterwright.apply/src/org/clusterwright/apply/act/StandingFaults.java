@@ -2,6 +2,7 @@ package org.clusterwright.apply.act;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -17,6 +18,7 @@ import org.clusterwright.apply.client.ClientService;
 import org.clusterwright.apply.client.OwnCheck;
 import org.clusterwright.apply.nodes.Refusal;
 import org.clusterwright.apply.nodes.RefusalCode;
+import org.clusterwright.apply.nodes.Scripts;
 import org.clusterwright.apply.nodes.Shells;
 import org.clusterwright.apply.state.ClusterState;
 import org.clusterwright.apply.state.NodeState;
@@ -24,7 +26,6 @@ import org.clusterwright.apply.step.LongWait;
 import org.clusterwright.apply.step.ServiceFailure;
 import org.clusterwright.apply.step.Site;
 import org.clusterwright.core.readiness.ServedRecord;
-import org.clusterwright.model.text.ShellQuote;
 
 /**
  * Finds the services that are no worse than when a command began, and still serve nobody. A command that is given again
@@ -43,17 +44,17 @@ public record StandingFaults(Site site, Supplier<ClientCheck> checks, Map<Client
 		run(shells, state, "accept_answers");
 	}
 
-	/** Any other command accepts only those of the services that it moves or starts. */
+	/** Any other command accepts those of the services that it moves. One that is given again moves none, so all. */
 	static void accept(Shells shells, ClusterState state, List<ResourceChange> changes) throws IOException {
-		if (state.cib().isEmpty() || state.quorateMonitor().isEmpty()) {
-			return;
+		List<String> ids = new ArrayList<>();
+		if (state.cib().isPresent() && state.quorateMonitor().isPresent()) {
+			for (ClientService service : ClientService.all(state.cib().get(), state.quorateMonitor().get(), id -> id)) {
+				if (changes.stream().anyMatch(change -> service.isCalled(change.resource()))) {
+					ids.add(service.id());
+				}
+			}
 		}
-		List<String> changed = changes.stream().map(ResourceChange::resource).toList();
-		List<String> ids = ClientService.all(state.cib().get(), state.quorateMonitor().get(), id -> id).stream()
-				.filter(service -> service.hasAny(changed)).map(service -> ShellQuote.single(service.id())).toList();
-		if (!ids.isEmpty()) {
-			run(shells, state, "accept_answers " + String.join(" ", ids));
-		}
+		run(shells, state, "accept_answers " + Scripts.words(ids));
 	}
 
 	private static void run(Shells shells, ClusterState state, String command) throws IOException {
@@ -63,7 +64,17 @@ public record StandingFaults(Site site, Supplier<ClientCheck> checks, Map<Client
 
 	/** @throws Refusal if a service has failed a client check on another node, and still fails there */
 	void requireNoneBeside(String leaving) throws IOException {
-		List<ClientService> failed = failedBefore(node -> !node.equals(leaving));
+		requireNone(failedBefore(node -> !node.equals(leaving)), leaving);
+	}
+
+	/** @throws Refusal if a clone still fails its clients on one of the nodes that have its new files in effect */
+	void requireNoneBefore(ServerReload reload, Set<String> reloaded) throws IOException {
+		requireNone(failedBefore(reloaded::contains).stream()
+				.filter(service -> service.ids().contains(reload.resource().id()) || service.isOnlyAddresses())
+				.toList(), reload.nodes().getFirst());
+	}
+
+	private void requireNone(List<ClientService> failed, String leaving) throws IOException {
 		Map<ClientService, String> unserved = checks.get().unserved(places, failed, failed, ownChecks);
 		if (!unserved.isEmpty()) {
 			throw new Refusal(RefusalCode.NOT_IN_SERVICE, String.join(" ", unserved.values()) + " It may work only on "

@@ -74,8 +74,10 @@ public final class Baseline {
 		return services.stream().map(one -> one.service).toList();
 	}
 
+	/** A port that took no connection does not count, since a cured server may be slow to listen. */
 	public boolean wasFlawed(ClientService service) {
-		return of(service).filter(Departure::wasFlawed).isPresent();
+		return of(service).filter(one -> one.wasFlawed() && one.ports.stream().allMatch(port -> port.lost().isEmpty()))
+				.isPresent();
 	}
 
 	/** Whether each service that ran is among these. */

@@ -110,8 +110,9 @@ public final class ClientCheck {
 			}
 			boolean fails = sentences.containsKey(one.service);
 			if (fails != failed.contains(one.service) && (fails || one.hasEvidence())) {
+				List<String> marks = !fails || one.ports.isEmpty() ? List.of() : one.ports.getFirst().failed();
 				records.merge(one.from,
-						ServedRecord.command(one.service.id(), fails ? Outcome.FAILS : Outcome.ANSWERS, List.of()),
+						ServedRecord.command(one.service.id(), fails ? Outcome.FAILS : Outcome.ANSWERS, marks),
 						String::concat);
 			}
 		}

@@ -145,7 +145,7 @@ public record ClientService(String name, List<CibResource> tops, Set<String> ids
 	}
 
 	/** Whether it only leads clients to servers that the cluster does not move. */
-	boolean isOnlyAddresses() {
+	public boolean isOnlyAddresses() {
 		return primitives().stream().allMatch(ClientService::isAddress);
 	}
 

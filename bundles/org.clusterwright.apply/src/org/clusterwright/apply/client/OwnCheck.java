@@ -54,12 +54,12 @@ public record OwnCheck(String command, boolean isLocal) {
 	/**
 	 * Tells a plan's reader of the commands that may run because of its changes.
 	 *
-	 * @param isColdStart whether it may start a cluster that is down, for which no changes are predicted
+	 * @param runAnyway whether they may run without any, as when a cluster starts or an apply is given again
 	 */
 	public static List<String> sentences(ClientOptions options, EffectiveCluster cluster,
-			List<ResourceChange> changes, boolean isColdStart) {
+			List<ResourceChange> changes, boolean runAnyway) {
 		List<String> sentences = new ArrayList<>();
-		if (isColdStart || areRunFor(changes)) {
+		if (runAnyway || areRunFor(changes)) {
 			options.commands().forEach((name, command) -> sentences.add(new OwnCheck(command, true).sentence(name)));
 			cluster.services().all().forEach(service -> in(service)
 					.ifPresent(check -> sentences.add(check.sentence(service.name().value()))));

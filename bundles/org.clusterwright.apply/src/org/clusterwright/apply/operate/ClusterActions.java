@@ -119,7 +119,7 @@ public final class ClusterActions {
 		Request request = plan.request();
 		StepRun run = new StepRun(shells, now.draft().proposal.orElseThrow(), new JobAction.Lines(log, 0, () -> false),
 				new Preconditions(List.of(), () -> survey(request, plan.nodes()).state))
-				.checking(new ClientLog(clients, false));
+				.checking(new ClientLog(clients, false)).predicting(now.draft().changes);
 		ReadBack readBack = new ReadBack(now.draft(), now.splitBrain(), run.site());
 		return readBack.result(run.runAction(request.words(), request.title(), readBack));
 	}

@@ -108,7 +108,8 @@ public final class ChangePlanner {
 			if (!draft.isOffline()) {
 				OwnCheck.sentences(ClientOptions.USUAL, draft.cluster(), draft.steps().stream()
 						.flatMap(step -> step.changes().stream()).toList(),
-						ColdStartCheck.isPossible(draft.design(), draft.state())).forEach(draft::note);
+						ColdStartCheck.isPossible(draft.design(), draft.state())
+								|| draft.state().lastEntry().filter(entry -> !entry.isComplete()).isPresent()).forEach(draft::note);
 				draft.markCompared();
 				new HealthCheck(draft, cib, membership, forecast, storage).run();
 			}

@@ -11,6 +11,7 @@ import org.clusterwright.apply.step.Draft;
 import org.clusterwright.core.plan.ManagedFiles;
 import org.clusterwright.formats.NativeFile;
 import org.clusterwright.model.catalog.ManagedPart;
+import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.findings.Finding;
 import org.clusterwright.model.text.WordList;
 
@@ -70,7 +71,9 @@ record ScopeCheck(Draft draft) {
 			return;
 		}
 		for (Finding error : draft.design().parsed().errorsBeyond(draft.previous().get().parsed())) {
-			draft.warn("That design has an error, which has been corrected since: " + error.message() + ".");
+			draft.warn("That design has an error, which has been corrected since: " + error.message() + "."
+					+ (error.code() != Code.SECRET_READABLE ? "" : " Unless it states a mode, the file stays closed. "
+							+ "If that keeps its server out, state the right owner, and apply."));
 		}
 	}
 

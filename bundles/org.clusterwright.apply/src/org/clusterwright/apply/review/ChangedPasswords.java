@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 
 import org.clusterwright.apply.nodes.NodeShell;
 import org.clusterwright.apply.nodes.Refusal;
@@ -25,6 +26,7 @@ import org.clusterwright.model.effective.Secrets;
 final class ChangedPasswords {
 	/** A shorter one may be any word of a file. */
 	private static final int SHORTEST = 4;
+	private static final String BORDERS = "\\s\"'=:;,@<>()\\\\";
 
 	private final Draft draft;
 	private final Map<FileChange, List<String>> newValues = new LinkedHashMap<>();
@@ -37,12 +39,12 @@ final class ChangedPasswords {
 		List<String> written = files.isEmpty() ? List.of() : new WrittenPasswords(draft.design().parsed()).values();
 		for (FileChange file : files) {
 			String next = file.after().orElseThrow();
-			List<String> values = new ArrayList<>(written.stream().filter(next::contains).toList());
+			List<String> values = new ArrayList<>(written.stream().filter(value -> holds(next, value)).toList());
 			if (file.hasNewSecret()) {
 				Secrets.namesIn(next).forEach(name -> draft.givenSecrets().value(name).ifPresent(values::add));
 			}
 			String now = draft.node(file.node()).file(file.path()).orElse("");
-			values.removeIf(value -> value.length() < SHORTEST || now.contains(value));
+			values.removeIf(value -> value.length() < SHORTEST || holds(now, value));
 			if (!values.isEmpty()) {
 				newValues.put(file, values);
 			}
@@ -58,13 +60,19 @@ final class ChangedPasswords {
 	List<Undone> undone(Shells shells, Undone.Kind kind) throws IOException {
 		Map<String, Undone> undone = new LinkedHashMap<>();
 		for (FileChange file : newValues.keySet()) {
-			if (!undone.containsKey(file.path())
-					&& newValues.get(file).stream().anyMatch(oldVersions(shells, file)::contains)) {
+			String old = undone.containsKey(file.path()) ? "" : oldVersions(shells, file);
+			if (newValues.get(file).stream().anyMatch(value -> holds(old, value))) {
 				undone.put(file.path(), new Undone(kind, "a change of a password or key", "", "", List.of(
 						(file.kind() == FileKind.CIB ? "the CIB" : file.path()) + " gets one that it had before")));
 			}
 		}
 		return List.copyOf(undone.values());
+	}
+
+	/** One password may begin as another does. */
+	private static boolean holds(String text, String value) {
+		return Pattern.compile("(?<![^" + BORDERS + "])" + Pattern.quote(value) + "(?![^" + BORDERS + "])")
+				.matcher(text).find();
 	}
 
 	private String oldVersions(Shells shells, FileChange file) throws IOException {

@@ -14,6 +14,7 @@ import java.util.stream.Collectors;
 
 import org.clusterwright.apply.act.AllServices;
 import org.clusterwright.apply.act.CibPush;
+import org.clusterwright.apply.cib.ResourceChange;
 import org.clusterwright.apply.client.ClientLog;
 import org.clusterwright.apply.nodes.NodeShell;
 import org.clusterwright.apply.nodes.Refusal;
@@ -54,6 +55,7 @@ public final class StepRun {
 	private final List<Recovery> recoveries = new ArrayList<>();
 	private JournalEntry entry;
 	private boolean isHurried;
+	private List<ResourceChange> predicted;
 
 	public StepRun(Shells shells, Proposal proposal, Progress progress, Preconditions checks) {
 		this.proposal = proposal;
@@ -61,6 +63,13 @@ public final class StepRun {
 		lock = new ClusterLock(shells);
 		site = new LockedSite(shells, lock, proposal, progress, checks);
 		nodes = proposal.state().nodes().stream().map(NodeState::name).toList();
+		predicted = proposal.plan().steps().stream().flatMap(step -> step.changes().stream()).toList();
+	}
+
+	/** For an action, whose steps do not say what becomes of the resources. */
+	public StepRun predicting(List<ResourceChange> changes) {
+		predicted = changes;
+		return this;
 	}
 
 	/** Has the client checks go by this log's options, and tell it their results. */
@@ -137,8 +146,7 @@ public final class StepRun {
 
 	/** @param scripts for a node's name, the commands that write the entry there */
 	void begin(JournalEntry first, UnaryOperator<String> scripts) throws IOException {
-		site.use(AllServices.learn(site, new Draft(proposal.inputs()), proposal.plan(), first.job().isEmpty(),
-				isHurried));
+		site.use(AllServices.learn(site, new Draft(proposal.inputs()), proposal.plan(), first, predicted, isHurried));
 		entry = first;
 		// Under another's lock, a mark may be a moment ahead of the fact.
 		write(node -> logLine("begins") + scripts.apply(node) + proposal.state().node(node).orElseThrow().staleMarks()

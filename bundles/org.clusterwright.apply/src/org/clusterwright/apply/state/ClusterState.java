@@ -119,9 +119,10 @@ public record ClusterState(List<NodeState> nodes, Map<String, String> unreachabl
 		return last("job");
 	}
 
-	/** Whether the last job, or the last command of any kind, has not come to its end. */
-	public boolean hasUnfinishedWork() throws Refusal {
-		return Stream.of(lastJob(), last("latest")).flatMap(Optional::stream).anyMatch(entry -> !entry.isComplete());
+	/** The last apply, job and action, as far as they are known and have not come to their ends. */
+	public List<JournalEntry> unfinishedWork() throws Refusal {
+		return Stream.of(lastEntry(), lastJob(), last("latest")).flatMap(Optional::stream)
+				.filter(entry -> !entry.isComplete()).toList();
 	}
 
 	/** The number for the next job or action, whichever the nodes were asked for. */

@@ -219,9 +219,9 @@ class Clients:
 
     def verdict(self, service: Service, inquiries: List[Inquiry]) -> List[str]:
         if service.top not in self.own:
-            # These agents put the address on a NIC themselves.
+            # That agent puts the address on a NIC itself, also on a practice cluster.
             is_lost = not self.outcome.words and all(
-                each.type in ("IPaddr2", "IPaddr", "IPv6addr") and "network_namespace" not in each.parameters
+                each.type == "IPaddr2" and "network_namespace" not in each.parameters
                 for each in service.members if "address" in each.facts("is"))
             return [UNSERVED if is_lost else UNCHECKED,
                     self.outcome.words or f"this node has no address {some_of(service.addresses)}"]

@@ -34,7 +34,7 @@ accept_answers() (
 	done
 )
 
-keep_first_answers() { mkdir -p "${first_answers%/*}" && printf '%s\n' "$1" > "$first_answers"; }
+keep_first_answers() (umask 077 && mkdir -p "${first_answers%/*}" && printf '%s\n' "$1" > "$first_answers")
 show_first_answers() { [ ! -f "$first_answers" ] || cat "$first_answers"; }
 
 # Prints "served ID SECONDS OUTCOME same|changed" for each.

@@ -218,18 +218,18 @@ class PlanReviewTest {
 
 	@Test
 	void aPasswordThatAFileHadBeforeComesFromAnOldCopy() throws IOException {
-		String text = edited(TEXT, MAIL, MAIL + "\nraw /etc/app.env at file mode 0600 '''DB_PASSWORD=Second22'''");
+		String text = edited(TEXT, MAIL, MAIL + "\nraw /etc/app.env at file mode 0600 '''DB_PASSWORD=First11b'''");
 		start(text);
 		record(1, "anna@desk", "", text);
 		Path backup = Files.createDirectories(
 				directory.resolve("backups/" + design(text).name() + "/20260301T100000Z/old"));
 		Files.writeString(backup.resolve("7"), "DB_PASSWORD=First11\n");
 		Files.writeString(backup.resolveSibling("journal"), "file\t7\ta\tb\t-\t/etc/app.env\n");
-		ChangePlan renewal = plan(edited(text, "Second22", "Third33"));
+		ChangePlan renewal = plan(edited(text, "First11b", "Third33"));
 		assertEquals(List.of("/etc/app.env: another password or key"), renewal.changes());
 		assertEquals(Set.of(), Consent.neededFor(renewal));
 
-		String old = edited(text, "Second22", "First11");
+		String old = edited(text, "First11b", "First11");
 		assertEquals(List.of("Undoes a change of a password or key: /etc/app.env gets one that it had before."),
 				undone(plan(old)));
 		assertEquals(Set.of(Consent.UNDONE_CHANGE), Consent.neededFor(plan(old)));

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 
 import org.clusterwright.tests.StartsPrograms;
@@ -152,6 +153,12 @@ class UnservedTest {
 		shells.clients.events.clear();
 		again("update");
 		assertEquals("node1 notes 'files' fails", shells.clients.events.getFirst(), this::said);
+	}
+
+	@Test
+	void skippingTheCheckAcceptsTheAnswersOfWhatMoves() {
+		give("move service node2", ".*~skipped~^~clients");
+		assertEquals(Set.of("node1 accepts files", "node2 accepts files"), Set.copyOf(shells.clients.acceptances));
 	}
 
 	@Test

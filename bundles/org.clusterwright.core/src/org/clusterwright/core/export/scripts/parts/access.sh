@@ -56,6 +56,8 @@ settle_generated() { # path
 # Rights that a bundle has set, and that nobody has changed since, are no choice of the node's. What counts then is what
 # the file had before. Widens $had to that, and clears $given unless the file was somebody's already.
 look_behind_bundles() { # path
+	# Apply has shown its user a plan, and names the files whose rights are to be reset.
+	[ -z "${CLUSTERWRIGHT_UNATTENDED-}" ] || return 0
 	[ $((bits & ~had)) != 0 ] || [ -n "$given" ] || return 0
 	set -- "$1" "$(printf '%o %s' "$had" "$holder")"
 	# Only the names of the directories sort by age. With a file behind them, the second run of a second comes first.
