@@ -40,7 +40,10 @@ greet() { # the end of the address, port
 }
 # Nobody answers for this file system.
 hang() { exec 9<> /dev/fuse; mount -i -t fuse -o fd=9,rootmode=40000,user_id=0,group_id=0 hung "$1"; }
-script /usr/local/bin/cibadmin 'cat /run/cib.xml'
+# The real one cannot connect without the node's /dev/shm.
+mount -t tmpfs tmpfs /dev/shm
+: > /dev/shm/qb-cib
+script /usr/local/bin/cibadmin '[ -e /dev/shm/qb-cib ] && cat /run/cib.xml'
 # shellcheck disable=SC2016 # that script expands them
 script /usr/local/bin/systemctl 'shift 4' 'for unit; do grep -qx "Id=$unit" /run/units || unit=absent.service' \
   'awk -v RS= -v id="Id=$unit" "index(\$0, id)" /run/units; echo; done'

@@ -14,7 +14,7 @@ from typing import Any, Callable, Dict, List, Sequence, Set, Tuple
 from xml.etree import ElementTree
 from ready_agents import need_agent
 from ready_base import BAD, LACKS, OK, PATH, SCRATCH, SILENT, UNASKED, UNKNOWN, Answer, NotChecked, Session, Unasked
-from ready_base import DIFFERS, limited, mount_of, once, protect_node
+from ready_base import DIFFERS, limited, mount_of, protect_node
 from ready_boot import BOOT_QUESTIONS, running_corosync
 from ready_certificates import OTHER_FILE, need_certificates
 from ready_cib import Cib, Element
@@ -72,6 +72,29 @@ def load_cib(request: Json) -> Cib:
             old = live.resources.get(each.id)
             each.is_unchanged = bool(old and (old.type, old.parameters) == (each.type, each.parameters))
     return cib
+
+
+def second_reading(cib: Cib) -> Callable[[], Cib]:
+    """
+    Return a function that reads the CIB again, or gives the first one if that fails. Pacemaker's programs need the
+    node's /dev/shm, and only a thread from before protect_node still sees that.
+    """
+    def read_when_wanted() -> None:
+        wanted.wait()
+        with contextlib.suppress(NotChecked, ElementTree.ParseError):
+            said = query(["cibadmin", "--query"])[1]
+            root = ElementTree.fromstring(said[said.find("<cib"):])
+            readings.append(Cib(part(root, "configuration"), part(root, "status"), cib.node))
+
+    def latest() -> Cib:
+        wanted.set()
+        thread.join()
+        return readings[-1]
+
+    readings, wanted = [cib], threading.Event()
+    thread = threading.Thread(target=read_when_wanted, daemon=True)
+    thread.start()
+    return latest
 
 
 def inquire(inquiry: Inquiry, may_log_in: bool) -> Answer:
@@ -132,7 +155,7 @@ def masked(answer: Answer) -> Answer:
     return answer._replace(words=shown(answer.words)) if answer.words else answer
 
 
-def look(cib: Cib, request: Json) -> Tuple[Json, Json]:
+def look(cib: Cib, request: Json, cib_now: Callable[[], Cib]) -> Tuple[Json, Json]:
     """Return all answers, and the part of them that the other nodes need."""
     def work(name: str) -> Answer:
         return inquire(inquiries[name], "login" in request) if name in inquiries else BOOT_QUESTIONS[name[1:]](cib)
@@ -141,12 +164,6 @@ def look(cib: Cib, request: Json) -> Tuple[Json, Json]:
         if name in SECTIONS:
             return take_section(name, cib, [each for each in inquiries.values() if each.is_proof])
         return SAVED_QUESTIONS[name[1:]](cib, list(inquiries.values()))
-
-    @once
-    def cib_now() -> Cib:
-        said = query(["cibadmin", "--query"])[1]
-        root = ElementTree.fromstring(said[said.find("<cib"):] if "</cib>" in said else "<cib/>")
-        return Cib(part(root, "configuration"), part(root, "status"), cib.node)
 
     only = request.get("only")
     inquiries = {each.id: Inquiry(cib, each) for each in cib.resources.values()
@@ -277,6 +294,7 @@ def rows_for(request: Json) -> List[List[str]]:
     # These answers are kept, and the node's own /dev/shm is about to be covered.
     answer_to(cib, "path", SCRATCH, "", "w")
     answer_to(cib, "room", SCRATCH)
+    cib_now = second_reading(cib)
     protect_node()
     for point in list(cib.made):
         # A mount point may lie behind a link.
@@ -284,7 +302,7 @@ def rows_for(request: Json) -> List[List[str]]:
             cib.made.setdefault(resolved(point), cib.made[point])
     if "own" in request:
         return judge(cib, unpacked(request["own"]), list(map(unpacked, request["peers"])), "cib" in request)
-    own, shared = look(cib, request)
+    own, shared = look(cib, request, cib_now)
     if "peers" in request:
         return judge(cib, own, request["peers"] + [shared], "cib" in request)
     if "describe" in request:
