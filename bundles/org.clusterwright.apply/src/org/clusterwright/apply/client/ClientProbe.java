@@ -60,6 +60,9 @@ public final class ClientProbe {
 	private record Listening(List<Integer> ports) {
 	}
 
+	private record Held(List<String> addresses) {
+	}
+
 	private record Started(String watch) {
 	}
 
@@ -90,6 +93,11 @@ public final class ClientProbe {
 
 	List<Integer> listeningPorts(String node) throws IOException {
 		return run(node, Listening.class, Map.of("work", "list")).ports();
+	}
+
+	/** Those of the addresses that the node has. */
+	List<String> held(String node, List<String> addresses) throws IOException {
+		return run(node, Held.class, Map.of("work", "held", "addresses", addresses)).addresses();
 	}
 
 	/**

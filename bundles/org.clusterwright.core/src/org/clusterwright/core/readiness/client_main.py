@@ -49,6 +49,10 @@ def is_here(address: str) -> bool:
     return False
 
 
+def held_addresses(request: Json) -> Json:
+    return {"addresses": list(filter(is_here, request["addresses"]))}
+
+
 def await_answer(target: Json, request: Json, note: Callable[[str], None], has_left: Set[str]) -> None:
     """It stops at the first good answer, since MariaDB blocks a host after many aborted connections."""
     while target["address"] not in has_left or target["mayStay"] and str(target["port"]) not in has_left:
@@ -151,5 +155,6 @@ def find_own_ports(request: Json) -> Json:
 
 def answer_request() -> None:
     request = json.loads(sys.argv[1])
-    work = {"list": list_ports, "find": find_own_ports, "watch": start_watch, "try": try_ports}[request["work"]]
+    work = {"list": list_ports, "find": find_own_ports, "held": held_addresses, "watch": start_watch,
+            "try": try_ports}[request["work"]]
     print("\nclient-check " + json.dumps(work(request)))

@@ -52,7 +52,7 @@ class InventoryTest {
 				  active put /etc/sysctl.d/a.conf net.ipv4.ip_unprivileged_port_start=80
 				  active sysctl -q net.ipv4.ip_unprivileged_port_start=80 net.ipv4.ip_nonlocal_bind=1
 				  standby sysctl -q net.ipv6.conf.all.disable_ipv6=1; chmod 600 /etc/nsswitch.conf
-				  active ip route add default via 192.0.2.254
+				  active ip route add default via 192.0.2.254; hold 9
 				  standby ip route add blackhole 203.0.113.0/24; ip address add 192.0.2.9/24 dev lan
 				  standby ip rule add from 192.0.2.8/29 table 7
 				  active nft 'add table ip n; add chain ip n pre { type nat hook prerouting priority 0; }'

@@ -77,6 +77,7 @@ final class ModelClients {
 		Object answer = switch (request.get("work").getAsString()) {
 		case "find" -> Map.of("ports", state(node).equals("portless") ? Map.of()
 				: Map.of(cluster.layout.service(), port("192.168.10.50"), "proxy", port("192.168.10.51")));
+		case "held" -> Map.of("addresses", request.get("addresses"));
 		case "list" -> Map.of("ports", List.of());
 		case "watch" -> Map.of("watch", "/run/watch");
 		default -> attempt(node, request);
