@@ -106,10 +106,10 @@ public final class ChangePlanner {
 			new ScopeCheck(draft).noteWhatCannotBeUndone();
 			new ScopeCheck(draft).warnOfReturningDangers();
 			if (!draft.isOffline()) {
+				boolean runAnyway = ColdStartCheck.isPossible(draft.design(), draft.state())
+						|| draft.state().lastEntry().filter(entry -> !entry.isComplete()).isPresent();
 				OwnCheck.sentences(ClientOptions.USUAL, draft.cluster(), draft.steps().stream()
-						.flatMap(step -> step.changes().stream()).toList(),
-						ColdStartCheck.isPossible(draft.design(), draft.state())
-								|| draft.state().lastEntry().filter(entry -> !entry.isComplete()).isPresent()).forEach(draft::note);
+						.flatMap(step -> step.changes().stream()).toList(), runAnyway).forEach(draft::note);
 				draft.markCompared();
 				new HealthCheck(draft, cib, membership, forecast, storage).run();
 			}
