@@ -10,7 +10,7 @@
     <dependency>
       <groupId>com.puppycrawl.tools</groupId>
       <artifactId>checkstyle</artifactId>
-      <version>12.3.1</version>
+      <version>14.6.0</version>
     </dependency>
     <!-- The compiler of Tycho and of the IDE. -->
     <dependency>
@@ -22,7 +22,7 @@
     <dependency>
       <groupId>org.pitest</groupId>
       <artifactId>pitest-command-line</artifactId>
-      <version>1.30.2</version>
+      <version>1.31.0</version>
     </dependency>
   </dependencies>
 </project>

@@ -16,7 +16,7 @@
       <configuration><products><product><id>org.clusterwright.product</id></product></products></configuration>
     </plugin>
     <plugin>
-      <groupId>org.apache.maven.plugins</groupId><artifactId>maven-antrun-plugin</artifactId><version>3.1.0</version>
+      <groupId>org.apache.maven.plugins</groupId><artifactId>maven-antrun-plugin</artifactId><version>3.2.0</version>
       <executions><execution><id>repack-plugins</id><phase>package</phase><goals><goal>run</goal></goals><configuration><target>
         <exec executable="${java.home}/bin/java" failonerror="true">
           <arg value="-XX:TieredStopAtLevel=1"/>
