@@ -8,7 +8,7 @@
   <packaging>pom</packaging>
   <properties>
     <tycho.version>5.0.2</tycho.version>
-    <xtext.version>2.42.0</xtext.version>
+    <xtext.version>2.43.0</xtext.version>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <clusterwright.root>${maven.multiModuleProjectDirectory}</clusterwright.root>
   </properties>
@@ -44,7 +44,7 @@
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
-        <version>3.6.4</version>
+        <version>3.8.1</version>
         <configuration>
           <blockSystemExit>true</blockSystemExit>
           <includeProjectDependencies>false</includeProjectDependencies>
@@ -52,11 +52,11 @@
           <mainClass>org.eclipse.emf.mwe2.launch.runtime.Mwe2Launcher</mainClass>
         </configuration>
         <dependencies>
-          <dependency><groupId>org.eclipse.emf</groupId><artifactId>org.eclipse.emf.mwe2.launch</artifactId><version>2.25.0</version></dependency>
+          <dependency><groupId>org.eclipse.emf</groupId><artifactId>org.eclipse.emf.mwe2.launch</artifactId><version>2.26.0</version></dependency>
           <dependency><groupId>org.eclipse.xtext</groupId><artifactId>org.eclipse.xtext.xtext.generator</artifactId><version>${xtext.version}</version></dependency>
           <dependency><groupId>org.eclipse.xtext</groupId><artifactId>org.eclipse.xtext.common.types</artifactId><version>${xtext.version}</version></dependency>
           <dependency><groupId>org.eclipse.xtext</groupId><artifactId>org.eclipse.xtext.xbase</artifactId><version>${xtext.version}</version></dependency>
-          <dependency><groupId>org.ow2.asm</groupId><artifactId>asm</artifactId><version>9.9.1</version></dependency>
+          <dependency><groupId>org.ow2.asm</groupId><artifactId>asm</artifactId><version>9.11.1</version></dependency>
           <dependency><groupId>org.eclipse.xtext</groupId><artifactId>xtext-antlr-generator</artifactId><version>2.1.1</version></dependency>
         </dependencies>
       </plugin>
@@ -74,7 +74,7 @@
         <version>${tycho.version}</version>
         <configuration>
           <target><file>${maven.multiModuleProjectDirectory}/targetplatform/clusterwright.target</file></target>
-          <executionEnvironment>JavaSE-21</executionEnvironment>
+          <executionEnvironment>JavaSE-25</executionEnvironment>
           <environments>
             <environment><os>linux</os><ws>gtk</ws><arch>x86_64</arch></environment>
             <environment><os>win32</os><ws>win32</ws><arch>x86_64</arch></environment>

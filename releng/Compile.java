@@ -195,7 +195,7 @@ final class Compile {
 			}
 		};
 		String path = classes + ":" + String.join(":", before.stream().map(Path::toString).toList()) + ":" + libraries;
-		List<String> options = List.of("-nowarn", "-proc:none", "-g", "-Xlint:-options", "--release", "21", "-cp", path, "-d", classes.toString(), "-implicit:none");
+		List<String> options = List.of("-nowarn", "-proc:none", "-g", "-Xlint:-options", "--release", "25", "-cp", path, "-d", classes.toString(), "-implicit:none");
 		OutputStreamWriter messages = new OutputStreamWriter(System.err, StandardCharsets.UTF_8);
 		boolean fine = compiler.getTask(messages, noting, null, options, null, files.getJavaFileObjectsFromStrings(stale)).call();
 		messages.flush();

@@ -59,9 +59,7 @@ unpack() {
 use_jdk() {
   if ! . "$root/releng/jdk.sh" 2>/dev/null; then
     if [ "$(id -u)" -eq 0 ] && command -v apt-get >/dev/null; then
-      for use_feature in 25 21; do
-        if apt-cache show "openjdk-$use_feature-jdk-headless" >/dev/null 2>&1; then say "installing openjdk-$use_feature-jdk-headless"; install_packages "openjdk-$use_feature-jdk-headless"; break; fi
-      done
+      if apt-cache show openjdk-25-jdk-headless >/dev/null 2>&1; then say "installing openjdk-25-jdk-headless"; install_packages openjdk-25-jdk-headless; fi
     fi
     . "$root/releng/jdk.sh" || exit 2
   fi

@@ -40,7 +40,7 @@ public final class Flatten {
 	private static final String OPENPGP = "org/bouncycastle/";
 	private static final String CLASS = ".class";
 	/** Some jars have classes for newer JVMs beside others that do less, JSch those for today's keys: taken are those for the oldest JVM that runs us. */
-	private static final Runtime.Version OLDEST = Runtime.Version.parse("21");
+	private static final Runtime.Version OLDEST = Runtime.Version.parse("25");
 	/** Signatures, manifests, and what is for modules. */
 	private static final String LEFT_OUT = "META-INF/[^/]*\\.(SF|RSA|DSA|EC|MF)|META-INF/(versions|maven)/.*|module-info\\.class";
 	private static final String JOINED = "META-INF/services/.*|plugin\\.properties";

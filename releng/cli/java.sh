@@ -77,7 +77,7 @@ cli_start_archive() {
   fi
 }
 
-# The classes of the main jobs, linked where the JVM can (since 24). An AOT cache would have profiles too, which the quick compiler has no use for. The archive is
+# The classes of the main jobs, linked. An AOT cache would have profiles too, which the quick compiler has no use for. The archive is
 # kept when a run with it does what it should; a JVM that dies of it does so in the work folder.
 # It needs a subshell, for the lock and the traps. Its arguments are those of flock.
 cli_make_archive() {
@@ -88,7 +88,7 @@ cli_make_archive() {
   cli_work=$(mktemp -d "$cli_dir/work.$cli_kind.XXXXXX") || return 0
   trap 'rm -rf "$cli_work"; exit 1' HUP INT TERM
   if cli_list_classes "$cli_work/classes" \
-    && cli_java -Xshare:dump -XX:+IgnoreUnrecognizedVMOptions -XX:+AOTClassLinking "-XX:SharedClassListFile=$cli_work/classes" "-XX:SharedArchiveFile=$cli_work/archive" > /dev/null 2>&1 < /dev/null \
+    && cli_java -Xshare:dump -XX:+AOTClassLinking "-XX:SharedClassListFile=$cli_work/classes" "-XX:SharedArchiveFile=$cli_work/archive" > /dev/null 2>&1 < /dev/null \
     && cli_main_job -Xshare:on "-XX:SharedArchiveFile=$cli_work/archive"; then
     rm -f "$cli_dir/archive-$cli_kind"-* "$cli_dir/failed"; mv "$cli_work/archive" "$cli_file"
   else

@@ -9,7 +9,7 @@ if defined JAVA_HOME if exist "%JAVA_HOME%\bin\java.exe" set "java=%JAVA_HOME%\b
 set "jars=%cli%\*"
 "%java%" --dry-run -cp "%jars%" org.clusterwright.core.cli.Main > nul 2>&1
 if errorlevel 1 (
-  echo clusterwright: needs Java 21 or newer; install it, or set JAVA_HOME 1>&2
+  echo clusterwright: needs Java 25 or newer; install it, or set JAVA_HOME 1>&2
   exit /b 2
 )
 set "flags=%cli%\flags"

@@ -1,6 +1,6 @@
 #!/bin/sh
 # Starts Clusterwright from its own folder:  clusterwright.sh [FILE.cluster...] [-data WORKSPACE]
-# Java 21 or newer is taken from CLUSTERWRIGHT_JAVA, JAVA_HOME, the path or /usr/lib/jvm, whichever fits first. CLUSTERWRIGHT_VMARGS has more flags for it.
+# Java 25 or newer is taken from CLUSTERWRIGHT_JAVA, JAVA_HOME, the path or /usr/lib/jvm, whichever fits first. CLUSTERWRIGHT_VMARGS has more flags for it.
 set -eu
 home=$(dirname "$(readlink -f "$0")")
 . "$home/desktop.sh"
@@ -11,16 +11,16 @@ java=
 for candidate in "${CLUSTERWRIGHT_JAVA:-}" "${JAVA_HOME:+$JAVA_HOME/bin/java}" "$(command -v java || true)" $(ls -d /usr/lib/jvm/*/bin/java 2>/dev/null | sort -r); do
   [ -x "$candidate" ] || continue
   release=$(release_of "$candidate"); version=$(printf '%s\n' "$release" | sed -n 's/^JAVA_VERSION="\([0-9]*\).*/\1/p' | head -n 1)
-  if [ "${version:-0}" -ge 21 ]; then java=$candidate; break; fi
+  if [ "${version:-0}" -ge 25 ]; then java=$candidate; break; fi
 done
-[ -n "$java" ] || { echo "Clusterwright needs Java 21 or newer. Install it, or set CLUSTERWRIGHT_JAVA to its java." >&2; exit 1; }
+[ -n "$java" ] || { echo "Clusterwright needs Java 25 or newer. Install it, or set CLUSTERWRIGHT_JAVA to its java." >&2; exit 1; }
 launcher=$(ls "$home"/plugins/org.eclipse.equinox.launcher_*.jar | tail -n 1)
 
 # A start takes half the time when the JVM has an AOT cache of one like it. Each user has one, named after all that it was made for, so one that no longer fits is
 # not found. It is made while the desktop is first used, at the lowest priority, by a start that nobody sees, and kept when another start went well with it.
 # CLUSTERWRIGHT_ARCHIVE=now only makes it, =off goes without.
 cache=
-if [ "$version" -ge 25 ] && [ "${CLUSTERWRIGHT_ARCHIVE-}" != off ] && [ -n "${XDG_CACHE_HOME-}${HOME-}" ]; then
+if [ "${CLUSTERWRIGHT_ARCHIVE-}" != off ] && [ -n "${XDG_CACHE_HOME-}${HOME-}" ]; then
   caches=${XDG_CACHE_HOME:-$HOME/.cache}/clusterwright/desktop
   cache=$caches/$({ printf '%s\n' "$java" "$release" "$launcher" "${CLUSTERWRIGHT_VMARGS-}"; date -r "$launcher"; cat "$home"/configuration/*/bundles.info; } | cksum | tr ' ' -).aot
 fi
@@ -52,10 +52,9 @@ if only_in_account $passwords; then export ECLIPSE_KEYRING="${ECLIPSE_KEYRING:-$
 
 desktop() {
   option=; if [ -s "$cache" ]; then option=-XX:AOTCache=$cache; fi
-  quiet=; if [ "$version" -ge 23 ]; then quiet=--sun-misc-unsafe-memory-access=allow; fi
   library=$(ls "$home"/plugins/org.eclipse.equinox.launcher.*/eclipse_*.so 2>/dev/null | tail -n 1 || true)
   # Guice still asks for what newer Javas warn of. $CLUSTERWRIGHT_VMARGS is split into words on purpose.
-  exec "$java" $desktop_flags --enable-native-access=ALL-UNNAMED $quiet ${option:+-Xlog:disable "$option"} \
+  exec "$java" $desktop_flags --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow ${option:+-Xlog:disable "$option"} \
     ${user_home:+"-Duser.home=$user_home" ${account:+"-Dclusterwright.account.home=$account"}} ${workspace:+"-Dosgi.instance.area.default=$workspace"} ${CLUSTERWRIGHT_VMARGS:-} \
     -jar "$launcher" -name Clusterwright -startup "$launcher" ${library:+--launcher.library "$library" -showsplash "$home/splash.png"} "$@"
 }

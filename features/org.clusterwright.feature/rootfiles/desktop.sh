@@ -3,7 +3,7 @@
 # A small young generation keeps collection pauses short while terminals flood. The heap and the class space start large enough to avoid full collections.
 # The serial collector starts fastest and has no threads that wake an idle desktop.
 desktop_flags="-XX:+UseSerialGC -Xms512m -Xmx1g -Xmn32m -XX:MetaspaceSize=256m -XX:MaxTenuringThreshold=1 -XX:-UsePerfData"
-# The optimizing compiler takes over a third of a start's processor time unless it is kept to code that stays hot. JDK 21 has no AOTReplayTraining.
+# The optimizing compiler takes over a third of a start's processor time unless it is kept to code that stays hot.
 desktop_flags="$desktop_flags -XX:Tier4InvocationThreshold=60000 -XX:Tier4CompileThreshold=120000 -XX:Tier4BackEdgeThreshold=200000"
 desktop_flags="$desktop_flags -XX:+IgnoreUnrecognizedVMOptions -XX:+UnlockDiagnosticVMOptions -XX:-AOTReplayTraining"
 # Huge pages save a tenth of a start. Mapping the cache in place and reflecting without generated code save a little more.

@@ -34,7 +34,7 @@ class PortableStartTest {
 		write("the cli/bin/clusterwright", Files.readString(Designs.root().resolve("releng/package/clusterwright")));
 		write("the cli/cli/java.sh", Files.readString(Designs.root().resolve("releng/cli/java.sh")));
 		write("the cli/cli/clusterwright.jar", "");
-		for (int version : new int[] { 17, 21 }) {
+		for (int version : new int[] { 21, 25 }) {
 			write("jdk" + version + "/bin/java", JAVA);
 			write("jdk" + version + "/release", "JAVA_VERSION=\"" + version + ".0.1\"\n");
 		}
@@ -49,8 +49,8 @@ class PortableStartTest {
 
 	@Test
 	void runsThroughALinkAndMakesItsCacheWithoutFlock() throws IOException {
-		String said = start("jdk21", "validate 'a b.cluster'");
-		assertTrue(said.startsWith(home + "/jdk21/bin/java\n"), said);
+		String said = start("jdk25", "validate 'a b.cluster'");
+		assertTrue(said.startsWith(home + "/jdk25/bin/java\n"), said);
 		assertTrue(said.contains("/the cli/cli/clusterwright.jar:") && said.contains(".jsa\n"), said);
 		assertTrue(said.endsWith("validate\na b.cluster\nexit 0\n"), said);
 		assertFalse(Files.exists(home.resolve(".cache/clusterwright/cli/work.lock-small")));
@@ -59,22 +59,22 @@ class PortableStartTest {
 	@Test
 	void leavesTheCacheToAnotherRunUntilItsLockExpires() throws IOException {
 		shell("mkdir -p .cache/clusterwright/cli/work.lock-small");
-		assertFalse(start("jdk21", "version").contains(".jsa"));
+		assertFalse(start("jdk25", "version").contains(".jsa"));
 		shell("touch -t 200001010000 .cache/clusterwright/cli/work.lock-small");
-		assertTrue(start("jdk21", "version").contains(".jsa"));
+		assertTrue(start("jdk25", "version").contains(".jsa"));
 	}
 
 	@Test
 	void passesOverAnOldJavaForTheOneBehindAWrapper() throws IOException {
-		assertEquals("clusterwright: needs Java 21 or newer; install it, or set JAVA_HOME\nexit 2\n",
-				start("jdk17", "version"));
-		write("bin/java", "#!/bin/sh\necho \"    java.home = $HOME/jdk21\" >&2\n");
-		assertTrue(start("jdk17", "version").startsWith(home + "/jdk21/bin/java\n"));
+		assertEquals("clusterwright: needs Java 25 or newer; install it, or set JAVA_HOME\nexit 2\n",
+				start("jdk21", "version"));
+		write("bin/java", "#!/bin/sh\necho \"    java.home = $HOME/jdk25\" >&2\n");
+		assertTrue(start("jdk21", "version").startsWith(home + "/jdk25/bin/java\n"));
 	}
 
 	@Test
 	void saysThatItHasNoDesktop() throws IOException {
-		String said = start("jdk21", "a.cluster");
+		String said = start("jdk25", "a.cluster");
 		assertTrue(said.contains("only the command line is installed") && said.endsWith("exit 2\n"), said);
 	}
 
