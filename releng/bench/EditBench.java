@@ -81,7 +81,7 @@ public final class EditBench {
 		});
 		ClusterLanguage language = new ClusterLanguage();
 		time(fromDesktop, () -> ui.submit(() -> {
-			session = new ClusterSession(document, () -> language, new Planner(), (design, values, plan) -> List.of(),
+			session = new ClusterSession(document, () -> language, new Planner(), (_, _, _) -> List.of(),
 					Background.on(Executors.newCachedThreadPool()), ui, System.err::println);
 			session.addListener(snapshot -> fromDesktop
 					.add(snapshot.findings().stream().map(finding -> finding.code().id()).toList()));

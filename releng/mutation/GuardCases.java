@@ -39,14 +39,14 @@ public final class GuardCases implements TestPluginFactory, Configuration {
 
 	@Override
 	public TestUnitFinder testUnitFinder() {
-		return (type, listener) -> Assertions
+		return (_, _) -> Assertions
 				.assertDoesNotThrow(() -> new GuardsTest().cases(Path.of(System.getProperty("scratch")))).stream()
 				.<TestUnit>map(Case::new).toList();
 	}
 
 	@Override
 	public TestSuiteFinder testSuiteFinder() {
-		return type -> List.of();
+		return _ -> List.of();
 	}
 
 	@Override

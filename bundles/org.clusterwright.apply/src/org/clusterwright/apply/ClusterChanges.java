@@ -201,7 +201,7 @@ public final class ClusterChanges implements AutoCloseable {
 
 	/** The lock and the history are needed on the day when DRBD is suspended, and LVM's commands hang on it. */
 	private Draft.Inputs surveyWithoutStorage(Design design) throws IOException {
-		return survey(design, SecretSource.NONE, false, Optional.empty(), new Survey(shells, place, node -> ""));
+		return survey(design, SecretSource.NONE, false, Optional.empty(), new Survey(shells, place, _ -> ""));
 	}
 
 	private Draft.Inputs survey(Design given, SecretSource secrets, boolean isRollback, Optional<Design> known,
@@ -247,7 +247,7 @@ public final class ClusterChanges implements AutoCloseable {
 	private Optional<Design> previous(Design design, ClusterState state) throws IOException {
 		Optional<String> text = state.appliedDesign();
 		if (text.isEmpty() || design.isStoredAs(text.get())) {
-			return text.map(same -> design);
+			return text.map(_ -> design);
 		}
 		Optional<Design> previous = Design.despiteErrors(language.validate(text.get()))
 				.filter(old -> old.name().equals(design.name()) && old.software().equals(design.software()));

@@ -32,7 +32,7 @@ class ClusterLinker extends LazyLinker {
 		ClusterResource resource = (ClusterResource) model.eResource();
 		IDiagnosticProducer producer = createDiagnosticProducer(consumer, resource);
 		Multimap<EStructuralFeature.Setting, INode> queued = ArrayListMultimap.create();
-		getCache().execWithoutCacheClear(resource, unused -> {
+		getCache().execWithoutCacheClear(resource, _ -> {
 			for (EObject element : ResourceElements.of(resource)) {
 				if (hasReferences(element.eClass())) {
 					clearReferences(element);

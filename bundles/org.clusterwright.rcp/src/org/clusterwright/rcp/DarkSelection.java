@@ -23,7 +23,7 @@ final class DarkSelection {
 				editors.put(key, ours);
 			}
 		};
-		editors.addPreferenceChangeListener(e -> replace.run());
+		editors.addPreferenceChangeListener(_ -> replace.run());
 		replace.run();
 	}
 }

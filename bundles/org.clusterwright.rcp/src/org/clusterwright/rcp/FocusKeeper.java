@@ -29,10 +29,10 @@ final class FocusKeeper implements IPartListener2, Runnable {
 
 	static void install(IWorkbenchWindow window) {
 		FocusKeeper keeper = new FocusKeeper(window);
-		Listener check = e -> keeper.checkSoon();
+		Listener check = _ -> keeper.checkSoon();
 		keeper.display.addFilter(SWT.FocusOut, check);
 		keeper.shell.addListener(SWT.Activate, check);
-		keeper.shell.addDisposeListener(e -> keeper.display.removeFilter(SWT.FocusOut, check));
+		keeper.shell.addDisposeListener(_ -> keeper.display.removeFilter(SWT.FocusOut, check));
 		window.getPartService().addPartListener(keeper);
 	}
 

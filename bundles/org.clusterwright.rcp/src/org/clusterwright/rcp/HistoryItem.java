@@ -21,7 +21,7 @@ final class HistoryItem extends Action {
 		plain = editor.getText();
 		setId(editor.getId());
 		setActionDefinitionId(editor.getActionDefinitionId());
-		editor.addPropertyChangeListener(e -> refresh());
+		editor.addPropertyChangeListener(_ -> refresh());
 		refresh();
 	}
 

@@ -66,7 +66,7 @@ final class ProblemCount extends ContributionItem implements IPartListener2 {
 		link.setToolTipText(Messages.problems_tip);
 		// Activating another part rebuilds the status line, and with it this link.
 		Display display = parent.getDisplay();
-		link.addListener(SWT.Selection, e -> display.asyncExec(this::toggleView));
+		link.addListener(SWT.Selection, _ -> display.asyncExec(this::toggleView));
 		IResourceChangeListener markers = event -> {
 			if (event.findMarkerDeltas(IMarker.PROBLEM, true).length > 0 && !display.isDisposed()) {
 				display.asyncExec(this::update);
@@ -75,7 +75,7 @@ final class ProblemCount extends ContributionItem implements IPartListener2 {
 		IPartService parts = window.getPartService();
 		ResourcesPlugin.getWorkspace().addResourceChangeListener(markers, IResourceChangeEvent.POST_CHANGE);
 		parts.addPartListener(this);
-		item.addDisposeListener(e -> {
+		item.addDisposeListener(_ -> {
 			ResourcesPlugin.getWorkspace().removeResourceChangeListener(markers);
 			parts.removePartListener(this);
 		});

@@ -30,7 +30,7 @@ public final class WrappedCells {
 	public static void keep(Table table) {
 		WrappedCells cells = new WrappedCells(table);
 		// Whatever changes the texts, the widths or the rows in sight also paints the table.
-		table.addListener(SWT.Paint, e -> cells.schedule());
+		table.addListener(SWT.Paint, _ -> cells.schedule());
 	}
 
 	/** A cell's text as it was set. */

@@ -38,7 +38,7 @@ public final class Sweep {
 
 	/** Returns that many of the cases, in their order. */
 	public static <T> List<T> sample(List<T> cases, int count) {
-		return sample(cases, count, any -> "");
+		return sample(cases, count, _ -> "");
 	}
 
 	/** Returns that many cases of each kind, in their order, so that a rare kind is never left out. */

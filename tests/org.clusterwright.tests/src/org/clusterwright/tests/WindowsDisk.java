@@ -33,7 +33,7 @@ public final class WindowsDisk implements WindowsCalls, Closeable {
 			.newFileSystem(Configuration.windows().toBuilder().setAttributeViews("basic", "acl").build());
 	private final Closeable simulation = WindowsMachine.simulate(system, this);
 	private final List<Path> open = new ArrayList<>();
-	private Renaming renaming = (from, to) -> { };
+	private Renaming renaming = (_, _) -> { };
 
 	/** Sees each rename first, and may make it fail. */
 	public interface Renaming {

@@ -117,7 +117,7 @@ public final class AllServices implements StepCheck {
 			}
 		}
 		if (draft.previous().isPresent() && !draft.files(file -> file.kind() == FileKind.NETWORK).isEmpty()) {
-			site.clients().expectNodesShutOut(port -> true);
+			site.clients().expectNodesShutOut(_ -> true);
 		} else if (isRetry || isApply && !draft.files(file -> file.kind() == FileKind.FIREWALL).isEmpty()) {
 			site.clients().expectNodesShutOut(new DesignedPorts(draft)::isOnlyForClients);
 		}
@@ -157,7 +157,7 @@ public final class AllServices implements StepCheck {
 		places.forEach((service, node) -> check.recall(earlier, service, node));
 		check.forget(new DesignedPorts(draft)::isRetired);
 		check.waitAtMost(Duration.ZERO);
-		check.attempt(places, Duration.ZERO, service -> true);
+		check.attempt(places, Duration.ZERO, _ -> true);
 		AwaitClients.close(check, site);
 		return check.results().values().stream().anyMatch(ClientResult::hasFailed);
 	}
@@ -173,7 +173,7 @@ public final class AllServices implements StepCheck {
 		}
 		for (Action action : step.actions()) {
 			if (action instanceof ServerReload reload && reload.resource().top().hasInstances()) {
-				Set<String> done = reloaded.computeIfAbsent(reload.resource().id(), id -> new HashSet<>());
+				Set<String> done = reloaded.computeIfAbsent(reload.resource().id(), _ -> new HashSet<>());
 				checks.standingFaults(last, this::ownChecks).requireNoneBefore(reload, done);
 				done.addAll(reload.nodes());
 			}
@@ -186,7 +186,7 @@ public final class AllServices implements StepCheck {
 			return;
 		}
 		StandingFaults faults = checks.standingFaults(last, this::ownChecks);
-		List<ClientService> failed = faults.failedBefore(node -> !isUrgent);
+		List<ClientService> failed = faults.failedBefore(_ -> !isUrgent);
 		Duration usual = site.clients().options().patience();
 		Map<ClientService, Duration> patience = new LinkedHashMap<>();
 		faults.places().forEach((service, node) -> {
@@ -358,14 +358,14 @@ public final class AllServices implements StepCheck {
 	private void await(ClientCheck check, Map<ClientService, String> places, Witnesses witnesses) throws IOException {
 		long start = site.nanoTime();
 		LongWait wait = new LongWait(site, "its clients");
-		check.attempt(places, Duration.ZERO, service -> true);
+		check.attempt(places, Duration.ZERO, _ -> true);
 		while (!check.pending().isEmpty() && check.results().values().stream().noneMatch(ClientResult::hasFailed)) {
 			wait.goesOn(check.awaited());
 			site.pause(PAUSE);
 			if (look(witnesses)) {
 				places.replaceAll((service, node) -> service.host(last.monitor()).map(checks::called).orElse(node));
 			}
-			check.attempt(places, Duration.ofNanos(site.nanoTime() - start), service -> true);
+			check.attempt(places, Duration.ofNanos(site.nanoTime() - start), _ -> true);
 		}
 	}
 

@@ -41,7 +41,7 @@ public final class AttachCopy {
 		List<String> names = resources.stream().map(resource -> resource.name().value()).toList();
 		step.aboutReplicas(names).requires(new CopyCondition("Pacemaker does not manage " + WordList.of(names), disks,
 				(disk, storage) -> Optional.of("Pacemaker now manages " + disk.resourceName() + ". Plan again.")
-						.filter(sentence -> storage.apply(disk.node()).managesDrbd(disk.resourceName()))));
+						.filter(_ -> storage.apply(disk.node()).managesDrbd(disk.resourceName()))));
 		requireOwnMetadata(step, disks, false);
 		Map<String, String> commands = new LinkedHashMap<>();
 		for (EffectiveNode node : nodes) {
@@ -120,7 +120,7 @@ public final class AttachCopy {
 			step.requires(new CopyCondition("no new disk has the DRBD metadata of an old one", disks,
 					(disk, nodes) -> Optional.of(disk + " is not the disk that the metadata of " + disk.resourceName()
 							+ " describes. Apply again to fill it.").filter(
-									sentence -> disk.hasVoidMetadata(nodes, mayBeNew))));
+									_ -> disk.hasVoidMetadata(nodes, mayBeNew))));
 		}
 	}
 }

@@ -49,6 +49,6 @@ public final class ColdStartCheck implements StepCheck {
 		StandingFaults faults = checks.standingFaults(now, checks::ownChecks);
 		Map<ClientService, Duration> patience = new LinkedHashMap<>();
 		faults.places().keySet().forEach(service -> patience.put(service, site.clients().options().patience()));
-		faults.await(patience, faults.failedBefore(node -> true));
+		faults.await(patience, faults.failedBefore(_ -> true));
 	}
 }

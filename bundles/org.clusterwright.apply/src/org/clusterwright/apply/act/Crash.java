@@ -47,7 +47,7 @@ public record Crash(Forecast forecast, String name) {
 		// The simulator tells only of the starts elsewhere, since a failed node stops nothing.
 		step.causes(impact.noticed()).interrupts(impact.noticed().stream().filter(change -> impact.before().running()
 				.getOrDefault(change.resource(), List.of()).contains(uname)).map(ResourceChange::service).toList());
-		EditCib.warnOfLoss(draft, impact.askConsent(step, id -> false));
+		EditCib.warnOfLoss(draft, impact.askConsent(step, _ -> false));
 		impact.guardPromotions(step);
 		step.add(KernelPanic.of(draft, name));
 		draft.step(StepKind.CHECK, "Wait until " + name + " is fenced, and its services run elsewhere")
@@ -68,7 +68,7 @@ public record Crash(Forecast forecast, String name) {
 	/** The survivors have no quorum while they wait for the quorum device. Empty if there is none. */
 	static Optional<Long> syncSeconds(NodeState node) {
 		return Optional.ofNullable(node.cmap().get("quorum.device.model"))
-				.map(model -> node.cmap().getOrDefault("quorum.device.sync_timeout", SYNC_MILLIS))
+				.map(_ -> node.cmap().getOrDefault("quorum.device.sync_timeout", SYNC_MILLIS))
 				.map(millis -> Math.ceilDiv(Long.parseLong(millis.matches("\\d{1,9}") ? millis : SYNC_MILLIS), 1000));
 	}
 

@@ -53,7 +53,7 @@ public record DiscardCopy(List<CopyDisk> disks, Effect effect) {
 				"no data of " + WordList.of(resources(disks)) + " is discarded", disks, DiscardCopy::fault));
 		Map<String, List<String>> nodes = new LinkedHashMap<>();
 		disks.stream().collect(Collectors.groupingBy(CopyDisk::node, LinkedHashMap::new, Collectors.toList()))
-				.forEach((node, own) -> nodes.computeIfAbsent(commands.apply(own), key -> new ArrayList<>()).add(node));
+				.forEach((node, own) -> nodes.computeIfAbsent(commands.apply(own), _ -> new ArrayList<>()).add(node));
 		nodes.forEach((lines, where) -> step.add(new Commands.Run(Risk.DATA, where, lines, effect)));
 	}
 

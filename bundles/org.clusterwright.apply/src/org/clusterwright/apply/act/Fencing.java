@@ -57,7 +57,7 @@ public final class Fencing {
 	/** Under either of its names. */
 	static Optional<String> property(CibElement cib, String property) {
 		return FencingProperties.value(cib.configuration().section("crm_config").all("nvpair").collect(
-				Collectors.toMap(pair -> pair.get("name"), pair -> pair.get("value"), (first, other) -> first)),
+				Collectors.toMap(pair -> pair.get("name"), pair -> pair.get("value"), (first, _) -> first)),
 				property);
 	}
 
@@ -116,13 +116,13 @@ public final class Fencing {
 					: Impact.of(forecast, cib -> cib, "--node-fail", node.name());
 			impact.ifPresent(known -> step.causes(known.noticed()));
 			// The simulator tells only of the starts elsewhere, since a failed node stops nothing.
-			impact.filter(known -> node.isOnline()).ifPresent(known -> step.interrupts(known.noticed().stream()
+			impact.filter(_ -> node.isOnline()).ifPresent(known -> step.interrupts(known.noticed().stream()
 					.filter(change -> known.before().running().getOrDefault(change.resource(), List.of())
 							.contains(node.name())).map(ResourceChange::service).toList()));
-			impact.filter(known -> node.isOnline())
-					.ifPresent(known -> EditCib.warnOfLoss(draft, known.askConsent(step, id -> false)));
+			impact.filter(_ -> node.isOnline())
+					.ifPresent(known -> EditCib.warnOfLoss(draft, known.askConsent(step, _ -> false)));
 			// A node in trouble has to be fenced whatever that costs. It is not asked, so few replicas can be checked.
-			impact.filter(known -> !node.isUnclean()).ifPresent(known -> known.guardPromotions(step, true));
+			impact.filter(_ -> !node.isUnclean()).ifPresent(known -> known.guardPromotions(step, true));
 		} catch (Refusal unpredicted) {
 			// The services stay down until this is done, so it does not wait for the simulator.
 			draft.warn(unpredicted.getMessage());

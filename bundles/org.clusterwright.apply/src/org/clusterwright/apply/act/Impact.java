@@ -34,7 +34,7 @@ public record Impact(Forecast forecast, ClusterMonitor before, Simulation.Outcom
 	/** Takes the forecast past an edit and events. Empty if nothing can be predicted. */
 	static Optional<Impact> of(Forecast forecast, UnaryOperator<CibElement> edit, String... events)
 			throws IOException {
-		Optional<ClusterMonitor> before = forecast.monitor().filter(monitor -> forecast.isPossible());
+		Optional<ClusterMonitor> before = forecast.monitor().filter(_ -> forecast.isPossible());
 		List<ResourceChange> changes = forecast.after(edit, events);
 		return before.map(monitor -> new Impact(forecast, monitor,
 				new Simulation.Outcome(changes, forecast.cib(), forecast.monitor().orElseThrow())));

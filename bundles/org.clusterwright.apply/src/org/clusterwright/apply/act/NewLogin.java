@@ -36,7 +36,7 @@ record NewLogin(List<String> nodes) implements Action {
 
 	private static void logIn(Site site, String node, int attempt) throws IOException {
 		try (NodeShell shell = site.shells().openAnother(node)) {
-			NodeShell.Result result = shell.run("true", Shells.QUERY, line -> { });
+			NodeShell.Result result = shell.run("true", Shells.QUERY, _ -> { });
 			if (!result.isOk()) {
 				throw new CommandFailure(node, result);
 			}

@@ -55,7 +55,7 @@ public record OverrideQuorum(Forecast forecast, List<String> nodes, List<String>
 			return Optional.of("Pacemaker does not fence first");
 		}
 		return Fencing.property(cib, "stonith-watchdog-timeout").filter(CibValues::mayWaitForWatchdog)
-				.map(value -> "Fencing by watchdog only waits, and nodes that have quorum do not reset");
+				.map(_ -> "Fencing by watchdog only waits, and nodes that have quorum do not reset");
 	}
 
 	private void warnOfData(Draft draft, String missing) {

@@ -212,7 +212,7 @@ public record ReadyToStart(StartSurvey survey, Demand demand) implements Action 
 	public void describe(DocumentBuilder out) {
 		List<String> nodes = survey.targets().values().stream().flatMap(List::stream).distinct().toList();
 		String command = "sh " + ReadinessScript.NAME
-				+ survey.planned().map(cib -> " --cib " + LiveCib.PATH).orElse("");
+				+ survey.planned().map(_ -> " --cib " + LiveCib.PATH).orElse("");
 		out.script().instead(() -> out.run(Action.on(nodes), command).check(List.of(), "no resource is `not ready`"),
 				SiteStep.of(SiteStep.Kind.ASK, SiteStep.Order.LOCAL, nodes, command)
 						.withText("A resource is not ready on this node; see above. It would fail to start here."));

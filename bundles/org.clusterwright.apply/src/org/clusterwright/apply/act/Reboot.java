@@ -123,8 +123,8 @@ public final class Reboot implements Action {
 	/** Why the script has failed, if it has. */
 	private static Optional<String> attempt(Site site, String node, String script) throws IOException {
 		try {
-			NodeShell.Result result = site.shells().of(node).run(script, ANSWER, line -> { });
-			return Optional.of(result.lastWords()).filter(words -> !result.isOk());
+			NodeShell.Result result = site.shells().of(node).run(script, ANSWER, _ -> { });
+			return Optional.of(result.lastWords()).filter(_ -> !result.isOk());
 		} catch (InterruptedIOException e) {
 			throw e;
 		} catch (IOException e) {

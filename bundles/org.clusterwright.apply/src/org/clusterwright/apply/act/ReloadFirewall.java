@@ -81,7 +81,7 @@ public record ReloadFirewall(Draft draft) {
 	/** What a listing has in the chains of the node's file. Empty unless both listings are known. */
 	public Optional<String> ownRules(String node, String heading) {
 		NodeState state = draft.node(node);
-		return state.answer("firewall").ifKnown().flatMap(running -> state.answer("firewall-file").ifKnown())
+		return state.answer("firewall").ifKnown().flatMap(_ -> state.answer("firewall-file").ifKnown())
 				.map(file -> new NftRules(state.section(heading)).partOf(new NftRules(file)));
 	}
 

@@ -58,7 +58,7 @@ public record RestartAfterCopy(Forecast forecast, String node, String manual) im
 
 	/** Either script ends the copies of both. */
 	private String cancelCommand() {
-		return forecast.draft().design().step(node, CopyFilesStep.NAME).map(step -> CopyFilesStep.call("cancel", "/"))
+		return forecast.draft().design().step(node, CopyFilesStep.NAME).map(_ -> CopyFilesStep.call("cancel", "/"))
 				.orElse(CopyDiskStep.call("cancel", "/"));
 	}
 

@@ -74,7 +74,7 @@ public record Standby(Forecast forecast, String name, String uname) {
 	public Impact addForOperator(StepBuilder step, String speaker) throws IOException {
 		Draft draft = forecast.draft();
 		Impact impact = new EditCib(forecast, speaker).suppose(CibEdits.withStandby(forecast.cib(), uname, true));
-		EditCib.warnOfLoss(draft, impact.askConsent(step, id -> false));
+		EditCib.warnOfLoss(draft, impact.askConsent(step, _ -> false));
 		impact.guardPromotions(step);
 		ReadyToStart.require(impact);
 		impact.askConsentForCopies(step, name);
@@ -158,7 +158,7 @@ public record Standby(Forecast forecast, String name, String uname) {
 
 	private void announce(StepBuilder step, Impact impact) throws IOException {
 		step.causes(impact.noticed());
-		Set<String> stranded = new LinkedHashSet<>(impact.askConsent(step, id -> false));
+		Set<String> stranded = new LinkedHashSet<>(impact.askConsent(step, _ -> false));
 		Optional<ClusterMonitor> now = forecast.draft().state().quorateMonitor();
 		if (isMarked() && now.isPresent()) {
 			// Interrupted work has emptied the node, so the simulator shows no stop for what has not arrived.

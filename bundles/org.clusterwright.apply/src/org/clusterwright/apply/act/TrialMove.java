@@ -90,7 +90,7 @@ public record TrialMove(Forecast forecast, ClientService service, String uname, 
 			ClusterMonitor after = held.outcome().monitor();
 			if (service.host(after).equals(Optional.of(uname)) && held.lost().isEmpty()
 					&& pinned.stream().allMatch(id -> before.promoted(id).equals(after.promoted(id)))) {
-				forecast.note(cib -> held.outcome().after());
+				forecast.note(_ -> held.outcome().after());
 				Impact released = Impact.of(forecast, cib -> without(cib, Set.of(constraint.id()))).orElseThrow();
 				StepBuilder step = draft.step(StepKind.RESOURCES, title).causes(held.noticed())
 						.causes(released.noticed());

@@ -247,7 +247,7 @@ final class WayBack {
 			Set<String> watched = FailedArrival.watched(before, now);
 			failed.values().forEach(one -> watched.remove(one.id()));
 			note(witnesses.settle(watched));
-			clearStopped(one -> true);
+			clearStopped(_ -> true);
 			if (cleared.size() > done || !FailedArrival.watched(before, now).containsAll(watched)) {
 				continue;
 			} else if (!awaitsPromotion() || site.nanoTime() - deadline > 0) {

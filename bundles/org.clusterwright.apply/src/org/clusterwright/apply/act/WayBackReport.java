@@ -94,7 +94,7 @@ final class WayBackReport {
 
 	void sentBack(FailedArrival one) {
 		interrupted.add(one.top().id());
-		bans.computeIfAbsent(called(one.uname()), node -> new ArrayList<>()).add(service(one.top().id()));
+		bans.computeIfAbsent(called(one.uname()), _ -> new ArrayList<>()).add(service(one.top().id()));
 	}
 
 	void unbanned(FailedArrival one) {

@@ -160,7 +160,7 @@ public final class CibElement {
 		other.attributes.keySet().stream().filter(own::containsKey).forEach(name -> set(name, own.get(name)));
 		attributes.putAll(own);
 		Map<String, Deque<CibElement>> byTag = new HashMap<>();
-		children.forEach(child -> byTag.computeIfAbsent(child.tag, key -> new ArrayDeque<>()).add(child));
+		children.forEach(child -> byTag.computeIfAbsent(child.tag, _ -> new ArrayDeque<>()).add(child));
 		// The schema fixes the order of some kinds, and the other's order says nothing about a new one.
 		if (tags().equals(other.tags())) {
 			children.clear();

@@ -163,7 +163,7 @@ public final class CibMerge {
 					CibElement holder = set.parent();
 					Key key = new Key(holder.isResource() ? holder.id() : holder.tag() + " " + holder.get("uname"),
 							set.tag(), set.children("rule").findAny().isPresent() ? set.id() : "", pair.get("name"));
-					pairs.computeIfAbsent(key, same -> new ArrayList<>()).add(pair);
+					pairs.computeIfAbsent(key, _ -> new ArrayList<>()).add(pair);
 				});
 		return pairs;
 	}
@@ -225,7 +225,7 @@ public final class CibMerge {
 	private void keepPair(CibElement pair) {
 		CibElement owner = pair.parent().parent();
 		Optional<Hold> hold = hold(owner, pair)
-				.filter(any -> rules.ownership().of(pair.place()) == ValueOwner.OPERATOR);
+				.filter(_ -> rules.ownership().of(pair.place()) == ValueOwner.OPERATOR);
 		Optional<CibElement> target = owner.tag().endsWith("_defaults") ? Optional.of(merged.section(owner.tag()))
 				: counterpart(owner, merged, designIds);
 		if (target.isPresent()) {
@@ -291,7 +291,7 @@ public final class CibMerge {
 		String node = constraint.all().stream().map(e -> e.tag().equals("expression") ? e.get("value") : e.get("node"))
 				.filter(name -> !name.isEmpty()).findFirst().orElse("");
 		Optional<Hold> hold = Optional.of(new Hold(id.startsWith("cli-ban") ? Hold.Kind.BAN : Hold.Kind.MOVE, resource,
-				node, id)).filter(h -> owner == ValueOwner.OPERATOR && !hasExpired(constraint));
+				node, id)).filter(_ -> owner == ValueOwner.OPERATOR && !hasExpired(constraint));
 		if (designIds.containsKey(resource)) {
 			merged.section("constraints").add(constraint.copy());
 			hold.ifPresent(holds::add);

@@ -153,7 +153,7 @@ public final class CibSecrets {
 	}
 
 	private static String withoutParts(String name, String value) {
-		return PasswordFinder.replaced(value, PasswordFinder.inValue(name, value), part -> HIDDEN);
+		return PasswordFinder.replaced(value, PasswordFinder.inValue(name, value), _ -> HIDDEN);
 	}
 
 	/** All secret values of a CIB, to keep them out of logs. */

@@ -33,7 +33,7 @@ public record ClusterMonitor(boolean hasQuorum, List<String> online, List<String
 	public static ClusterMonitor of(CrmMon report) {
 		Map<String, List<String>> running = new TreeMap<>();
 		report.instances().stream().filter(r -> r.isActive() && !r.isFailed() && !r.nodes().isEmpty())
-				.forEach(r -> running.computeIfAbsent(r.id(), id -> new ArrayList<>()).addAll(r.nodes()));
+				.forEach(r -> running.computeIfAbsent(r.id(), _ -> new ArrayList<>()).addAll(r.nodes()));
 		Map<String, String> failures = new LinkedHashMap<>();
 		report.failures().forEach(f -> failures.put(f.key(),
 				f.task() + " of " + f.resource() + " failed on " + f.node() + ": " + f.reason()));

@@ -15,7 +15,7 @@ public final class CrmDifference {
 	/** In the form of a unified diff: each statement that changes, with only the clauses that do. */
 	public static String text(List<CibDifference> differences) {
 		Map<String, List<CibDifference>> owners = new LinkedHashMap<>();
-		differences.forEach(one -> owners.computeIfAbsent(one.owner(), key -> new ArrayList<>()).add(one));
+		differences.forEach(one -> owners.computeIfAbsent(one.owner(), _ -> new ArrayList<>()).add(one));
 		StringBuilder text = new StringBuilder(owners.isEmpty() ? "" : CibDifference.HEADING);
 		owners.forEach((owner, own) -> statement(owner, own, text));
 		return text.toString();

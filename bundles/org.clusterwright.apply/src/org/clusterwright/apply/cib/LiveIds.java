@@ -27,7 +27,7 @@ public final class LiveIds {
 				.collect(Collectors.toSet());
 		Map<List<String>, List<String>> unclaimed = new HashMap<>();
 		candidates(live).filter(old -> !ownIds.containsKey(old.id()))
-				.forEach(old -> unclaimed.computeIfAbsent(subject(old), key -> new ArrayList<>()).add(old.id()));
+				.forEach(old -> unclaimed.computeIfAbsent(subject(old), _ -> new ArrayList<>()).add(old.id()));
 		candidates(result).filter(own -> !liveIds.containsKey(own.id()) && !referenced.contains(own.id()))
 				.forEach(own -> stem(own).ifPresent(stem -> {
 					List<String> ids = unclaimed.getOrDefault(subject(own), List.of());

@@ -38,7 +38,7 @@ public final class MonitorAgents {
 				// An empty node has nothing to lose.
 				if (running.values().stream().anyMatch(nodes -> nodes.contains(uname))) {
 					hasChanged |= set(cib, uname, name.get(), Optional.of(healthyValue(monitor))
-							.filter(value -> running.getOrDefault(monitor.id(), List.of()).contains(uname)));
+							.filter(_ -> running.getOrDefault(monitor.id(), List.of()).contains(uname)));
 				}
 			}
 		}

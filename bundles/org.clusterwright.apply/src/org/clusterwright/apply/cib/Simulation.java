@@ -147,7 +147,7 @@ public final class Simulation {
 					.equals("on"));
 			if (action.tag().equals("rsc_op")) {
 				action.children("primitive").forEach(primitive -> operations
-						.computeIfAbsent(primitive.id().replaceFirst(":\\d+$", ""), id -> new ArrayList<>())
+						.computeIfAbsent(primitive.id().replaceFirst(":\\d+$", ""), _ -> new ArrayList<>())
 						.add(operation));
 			} else if (action.tag().equals("crm_event") && operation.name().equals("stonith") && !isUnfencing) {
 				fences.add(new ResourceChange(ResourceChange.Kind.FENCE, operation.node(), operation.node(), false,

@@ -76,7 +76,7 @@ public final class ChangeCommands implements Extension {
 	@Override
 	public List<String> outlook(ParsedDesign earlier, ParsedDesign later) {
 		Optional<Design> design = later.hasMistakes() ? Optional.empty() : Design.of(later);
-		Optional<Design> old = design.flatMap(known -> Design.despiteErrors(earlier));
+		Optional<Design> old = design.flatMap(_ -> Design.despiteErrors(earlier));
 		if (old.isEmpty() || old.get().nodeNames().isEmpty() || design.get().nodeNames().isEmpty()) {
 			return List.of();
 		}

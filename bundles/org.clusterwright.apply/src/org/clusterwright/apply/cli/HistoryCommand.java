@@ -97,7 +97,7 @@ final class HistoryCommand implements Command {
 			if (!entry.impact().isEmpty()) {
 				session.say("     " + entry.impact());
 			}
-			entry.steps().stream().filter(step -> !entry.isAction())
+			entry.steps().stream().filter(_ -> !entry.isAction())
 					.forEach(step -> session.say("     - " + step.title() + (step.done() ? "" : " (not done)")));
 		}
 	}

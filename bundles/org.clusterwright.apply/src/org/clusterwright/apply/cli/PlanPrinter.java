@@ -60,7 +60,7 @@ final class PlanPrinter {
 		if (plan.obstacles().isEmpty() && !plan.steps().isEmpty()) {
 			out.accept(plan.undoSentence());
 			// The top of a long plan has scrolled away by the time that apply asks.
-			plan.practiceWarning().ifPresent(warning -> out.accept("Real nodes would refuse it; see the top."));
+			plan.practiceWarning().ifPresent(_ -> out.accept("Real nodes would refuse it; see the top."));
 		}
 	}
 

@@ -90,7 +90,7 @@ final class Session {
 		call.questions();
 		// With -F, the practice cluster is one of the user's own.
 		changes = new ClusterChanges(language, node -> isAddress ? shell(call.link(node.name()))
-				: shell(call.host(name, node)), place(), file.filter(f -> call.value("-F").isEmpty()));
+				: shell(call.host(name, node)), place(), file.filter(_ -> call.value("-F").isEmpty()));
 		changes.skip(skipped(call));
 		changes.checkClients(clientOptions(call));
 		changes.leaveOut(without(call));
@@ -197,7 +197,7 @@ final class Session {
 		if (design.isPresent()) {
 			Session session = new Session(call, language, design.get(), name);
 			json = session.json;
-			try (ClusterChanges changes = session.changes) {
+			try (ClusterChanges _ = session.changes) {
 				exit = work.with(session);
 			} catch (Refusal refusal) {
 				call.complain(refusal.getMessage());

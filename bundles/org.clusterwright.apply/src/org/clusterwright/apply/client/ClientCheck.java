@@ -51,7 +51,7 @@ public final class ClientCheck {
 	/** The nodes on which the scripts have failed, so that another has to play the client. */
 	private final Set<String> mute = ConcurrentHashMap.newKeySet();
 	private boolean isGoingBack;
-	private Function<ClientService, Optional<GuestEndpoint>> endpoints = service -> Optional.empty();
+	private Function<ClientService, Optional<GuestEndpoint>> endpoints = _ -> Optional.empty();
 	private boolean recordsAll;
 	private boolean mustListen;
 
@@ -305,7 +305,7 @@ public final class ClientCheck {
 		Map<String, Set<String>> units = new HashMap<>();
 		nodes.forEach(node -> ports.put(node, new ArrayList<>()));
 		for (Departure one : running) {
-			units.computeIfAbsent(one.host, node -> new LinkedHashSet<>()).addAll(one.watchedUnits().keySet());
+			units.computeIfAbsent(one.host, _ -> new LinkedHashSet<>()).addAll(one.watchedUnits().keySet());
 			if (client(one).equals(one.host)) {
 				one.askFromInside();
 			}
@@ -364,7 +364,7 @@ public final class ClientCheck {
 	}
 
 	private String firewallHint(Departure one) throws InterruptedIOException {
-		one.hiddenPorts.addAll(answersInside(one, port -> true).keySet());
+		one.hiddenPorts.addAll(answersInside(one, _ -> true).keySet());
 		return one.hiddenPorts.isEmpty() ? ""
 				: ". It does answer on " + one.host + " itself, so check the firewall and routes there";
 	}

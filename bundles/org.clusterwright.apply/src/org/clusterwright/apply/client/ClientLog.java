@@ -17,7 +17,7 @@ public final class ClientLog {
 	/** The nodes on which the last search for ports has failed. They are not waited for a second time. */
 	final Set<String> silentNodes = ConcurrentHashMap.newKeySet();
 	/** The ports that the command may close to the other nodes on purpose. */
-	volatile IntPredicate mayShutNodesOut = port -> false;
+	volatile IntPredicate mayShutNodesOut = _ -> false;
 	/** By floating address; empty where no real server runs. */
 	private volatile Optional<Map<String, List<Integer>>> designedPorts = Optional.empty();
 	private final ClientOptions options;

@@ -139,7 +139,7 @@ public final class ClientProbe {
 		Gson gson = new Gson().newBuilder().serializeNulls().create();
 		NodeShell.Result result = shells.of(node).run(ReadinessScript.needingPython() + Scripts.print(SOURCE)
 				+ " | \"$python\" -I -S -B - " + ShellQuote.single(gson.toJson(request)),
-				limit.multipliedBy(Math.round(ReadinessCheck.PATIENCE)), line -> { });
+				limit.multipliedBy(Math.round(ReadinessCheck.PATIENCE)), _ -> { });
 		try {
 			return gson.fromJson(result.output().lines().filter(line -> line.startsWith(MARK)).findFirst()
 					.orElseThrow(() -> new IOException("on " + node + ", " + result.lastWords().lines().toList()

@@ -47,7 +47,7 @@ public record ClientService(String name, List<CibResource> tops, Set<String> ids
 			if (taken.add(leader)) {
 				Set<CibResource> parts = parts(graph, leader);
 				taken.addAll(parts);
-				services.computeIfAbsent(names.apply(leader.id()), same -> new LinkedHashSet<>()).addAll(parts);
+				services.computeIfAbsent(names.apply(leader.id()), _ -> new LinkedHashSet<>()).addAll(parts);
 			}
 		}
 		Set<String> inService = monitor.inService();

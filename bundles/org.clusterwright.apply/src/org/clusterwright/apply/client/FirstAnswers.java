@@ -109,7 +109,7 @@ record FirstAnswers(Shells shells, ClientProbe probe, String node, Optional<Stri
 		// A cloud may deliver an address that the node itself cannot reach.
 		List<String> held = probe.held(node,
 				silent.stream().flatMap(one -> one.service.addresses().stream()).toList());
-		expected.replaceAll((name, ports) -> ports.stream().filter(port -> held.contains(port.address())).toList());
+		expected.replaceAll((_, ports) -> ports.stream().filter(port -> held.contains(port.address())).toList());
 		learnPorts(silent, expected);
 		for (Departure one : silent) {
 			List<ClientPort> ports = expected.get(one.service.name());

@@ -78,7 +78,7 @@ public final class AffectedServices {
 	}
 
 	private void add(Kind kind, String name, String service) {
-		services.computeIfAbsent(new Part(kind, name), part -> new TreeSet<>()).add(service);
+		services.computeIfAbsent(new Part(kind, name), _ -> new TreeSet<>()).add(service);
 	}
 
 	Set<String> at(Box box) {

@@ -21,7 +21,7 @@ public final class DesktopAdvice {
 		text = AdvisedOption.WITHOUT.replaced(text, parts -> "\"Go Without\" for " + parts);
 		text = AdvisedOption.LEAVE_FILES.replaced(text, path -> "\"Leave Files\" for " + path);
 		text = AdvisedOption.SKIP.replaced(text, DesktopAdvice::skipButton);
-		return AdvisedOption.BREAK_LOCK.replaced(text, id -> "\"Break Lock\"");
+		return AdvisedOption.BREAK_LOCK.replaced(text, _ -> "\"Break Lock\"");
 	}
 
 	private static String skipButton(String check) {

@@ -40,7 +40,7 @@ public record GridRow(PlacedRow placed, Map<String, Cell> cells, List<GridRow> c
 		Map<String, Map<String, Cell>> cells = new HashMap<>();
 		tree.stream().filter(top -> top.type() == Type.NODE).forEach(node -> node.withDescendants().skip(1)
 				.filter(one -> one.resource().orElseThrow().nodes().contains(node.name()))
-				.forEach(one -> cells.computeIfAbsent(one.row().key(), key -> new HashMap<>()).put(node.name(),
+				.forEach(one -> cells.computeIfAbsent(one.row().key(), _ -> new HashMap<>()).put(node.name(),
 						cell(one))));
 		Set<String> seen = new HashSet<>();
 		Stream<GridRow> resources = tree.stream().flatMap(top -> top.children().stream())

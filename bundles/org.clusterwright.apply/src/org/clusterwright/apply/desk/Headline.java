@@ -43,7 +43,7 @@ public final class Headline {
 		outages.keySet().retainAll(down);
 		down.forEach(name -> outages.putIfAbsent(name, new Since(now, wasKnown)));
 		status.downSince().map(OffsetDateTime::toInstant).ifPresent(stop -> outages.replaceAll(
-				(name, seen) -> seen.isExact || seen.time.isBefore(stop) ? seen : new Since(stop, false)));
+				(_, seen) -> seen.isExact || seen.time.isBefore(stop) ? seen : new Since(stop, false)));
 		wasKnown = status.knowsServices() && !lacksQuorum(status);
 		if (down.isEmpty()) {
 			return withoutOutage(status);

@@ -31,7 +31,7 @@ public record StandbyCells(ClusterReadiness readiness, long minutes, Map<String,
 		Instant time = status.readiness().time();
 		Map<String, List<RunDoubt>> doubts = new HashMap<>();
 		for (RunDoubt doubt : status.doubts()) {
-			doubt.ids().forEach(id -> doubts.computeIfAbsent(id, key -> new ArrayList<>()).add(doubt));
+			doubt.ids().forEach(id -> doubts.computeIfAbsent(id, _ -> new ArrayList<>()).add(doubt));
 		}
 		List<String> silent = status.nodes().stream().filter(node -> !node.answers() || status.isStale(node))
 				.map(NodeState::name).toList();
@@ -59,7 +59,7 @@ public record StandbyCells(ClusterReadiness readiness, long minutes, Map<String,
 					: GridRow.NOT_KNOWN);
 		}
 		for (String node : silent) {
-			cells.computeIfPresent(node, (same, cell) -> cell.tone() == Tone.GOOD ? GridRow.NOT_KNOWN : cell);
+			cells.computeIfPresent(node, (_, cell) -> cell.tone() == Tone.GOOD ? GridRow.NOT_KNOWN : cell);
 		}
 		return new GridRow(row.placed(), cells, fill(row.children()));
 	}
@@ -104,7 +104,7 @@ public record StandbyCells(ClusterReadiness readiness, long minutes, Map<String,
 
 	private Map<String, Readiness> answers(PlacedRow row) {
 		Map<String, Readiness> answers = new TreeMap<>();
-		row.resource().filter(any -> row.type() != PlacedRow.Type.FENCE_DEVICE).ifPresent(resource -> readiness.nodes()
+		row.resource().filter(_ -> row.type() != PlacedRow.Type.FENCE_DEVICE).ifPresent(resource -> readiness.nodes()
 				.forEach((node, all) -> all.of(resource.id()).ifPresent(answer -> answers.put(node, answer))));
 		return answers;
 	}

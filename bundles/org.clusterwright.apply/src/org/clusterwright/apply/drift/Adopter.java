@@ -231,7 +231,7 @@ final class Adopter {
 	private void accept(String id, NativeEdit edit, String sharedPath) throws IOException {
 		List<NativeEdit.Proposal> proposals = switch (edit) {
 			case NativeEdit.Proposal proposal -> List.of(proposal);
-			case NativeEdit.Unchanged unchanged -> List.of();
+			case NativeEdit.Unchanged _ -> List.of();
 			case NativeEdit.Refused refused -> {
 				reasons.put(id, NativePasswords.masked(refused.reason()));
 				// Raw text is the last resort, because no rule checks it.

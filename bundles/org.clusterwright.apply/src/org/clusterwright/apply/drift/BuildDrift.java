@@ -41,7 +41,7 @@ record BuildDrift(Draft draft, List<NodeState> nodes, Findings findings) {
 		boolean isRun = step.handling() == Handling.RUN;
 		Map<String, List<String>> diffs = new LinkedHashMap<>();
 		undone.forEach((node, found) -> diffs.computeIfAbsent(lines("-", found)
-				+ (isRun ? lines("+", step.commands()) : ""), text -> new ArrayList<>()).add(node));
+				+ (isRun ? lines("+", step.commands()) : ""), _ -> new ArrayList<>()).add(node));
 		diffs.remove("");
 		boolean isNew = draft.previous().map(old -> BuildSteps.of(old.cluster()))
 				.filter(old -> undone.keySet().stream().noneMatch(node -> old.has(step, node))).isPresent();

@@ -47,7 +47,7 @@ final class CibDrift {
 		Map<String, String> containers = containers();
 		Map<String, List<CibDifference>> items = new LinkedHashMap<>();
 		for (CibDifference difference : differences) {
-			items.computeIfAbsent(outermost(difference.owner(), containers), o -> new ArrayList<>()).add(difference);
+			items.computeIfAbsent(outermost(difference.owner(), containers), _ -> new ArrayList<>()).add(difference);
 		}
 		Set<String> sinceApplied = applied.map(old -> facts(old == cib ? differences : old.differences()))
 				.orElse(Set.of());
@@ -55,7 +55,7 @@ final class CibDrift {
 				cib.secrets()))).orElse(Set.of());
 		items.forEach((owner, own) -> {
 			String id = "cib:" + owner.substring(owner.indexOf(' ') + 1);
-			Set<String> owners = ownersById.computeIfAbsent(id, key -> new HashSet<>(Set.of(owner)));
+			Set<String> owners = ownersById.computeIfAbsent(id, _ -> new HashSet<>(Set.of(owner)));
 			containers.keySet().stream().filter(o -> outermost(o, containers).equals(owner)).forEach(owners::add);
 			Set<String> facts = facts(own);
 			Cause cause = applied.isEmpty() ? Cause.UNKNOWN : Cause.ofAll(facts.stream()

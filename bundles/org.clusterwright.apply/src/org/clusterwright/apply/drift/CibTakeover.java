@@ -109,7 +109,7 @@ final class CibTakeover {
 				.filter(name -> !live.get(name).equals(expected.get(name)))
 				.filter(name -> !name.equals("id") || !own.tag().equals("nvpair") && !isSet(own))
 				.forEach(name -> attributes.compute(name,
-						(key, old) -> live.attributes().containsKey(name) ? value(live, name) : null));
+						(_, _) -> live.attributes().containsKey(name) ? value(live, name) : null));
 		CibElement result = new CibElement(own.tag());
 		attributes.forEach(result::set);
 		return result;

@@ -42,8 +42,8 @@ final class FileDrift {
 		Map<String, Map<String, List<FileChange>>> byPath = new TreeMap<>();
 		// Pacemaker never reads the nodes' copy of the CIB; the live one is compared instead.
 		for (FileChange file : draft.files(f -> names.contains(f.node()) && f.kind() != FileKind.CIB)) {
-			byPath.computeIfAbsent(file.path(), path -> new LinkedHashMap<>())
-					.computeIfAbsent(file.diff(), diff -> new ArrayList<>()).add(file);
+			byPath.computeIfAbsent(file.path(), _ -> new LinkedHashMap<>())
+					.computeIfAbsent(file.diff(), _ -> new ArrayList<>()).add(file);
 		}
 		byPath.forEach((path, versions) -> versions.values().forEach(
 				same -> add("file:" + path + (versions.size() > 1 ? "@" + same.getFirst().node() : ""), same)));

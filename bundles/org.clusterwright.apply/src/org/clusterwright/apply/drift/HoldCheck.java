@@ -111,7 +111,7 @@ final class HoldCheck {
 			}
 			if (!stranded.isEmpty()) {
 				ended.add(hold);
-				effects.computeIfAbsent(hold, key -> new LinkedHashSet<>()).add(effect(stranded, failed));
+				effects.computeIfAbsent(hold, _ -> new LinkedHashSet<>()).add(effect(stranded, failed));
 			}
 		}
 		return down;
@@ -128,7 +128,7 @@ final class HoldCheck {
 	private static Optional<List<String>> action(Hold hold) {
 		if (hold.subject().equals("cluster")) {
 			return Optional.of(List.of("maintenance", "off"))
-					.filter(words -> hold.setting().startsWith("maintenance-mode"));
+					.filter(_ -> hold.setting().startsWith("maintenance-mode"));
 		}
 		return Optional.ofNullable(switch (hold.kind()) {
 			case STANDBY -> List.of("unstandby", hold.subject());

@@ -124,7 +124,7 @@ final class NodeDifferences {
 	/** The nodes' names by the value that they have. */
 	static <T> Map<T, List<String>> group(List<NodeState> nodes, Function<NodeState, T> value) {
 		Map<T, List<String>> groups = new LinkedHashMap<>();
-		nodes.forEach(node -> groups.computeIfAbsent(value.apply(node), v -> new ArrayList<>()).add(node.name()));
+		nodes.forEach(node -> groups.computeIfAbsent(value.apply(node), _ -> new ArrayList<>()).add(node.name()));
 		return groups;
 	}
 

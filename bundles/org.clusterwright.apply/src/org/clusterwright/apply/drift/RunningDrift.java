@@ -93,7 +93,7 @@ final class RunningDrift {
 			String found = TimeZoneChange.found(node);
 			if (!found.equals(wanted)) {
 				diffs.computeIfAbsent("-" + (found.isEmpty() ? "(unknown)" : found) + "\n+" + wanted + "\n",
-						text -> new ArrayList<>()).add(node.name());
+						_ -> new ArrayList<>()).add(node.name());
 				causes.add(applied.map(old -> Cause.of(!old.equals(found), !old.equals(wanted)))
 						.orElse(draft.previous().isPresent() ? Cause.DESIGN : Cause.UNKNOWN));
 			}
@@ -149,7 +149,7 @@ final class RunningDrift {
 			}
 			if (!diff.isEmpty()) {
 				differing.add(node.name());
-				diffs.computeIfAbsent(diff.toString(), text -> new ArrayList<>()).add(node.name());
+				diffs.computeIfAbsent(diff.toString(), _ -> new ArrayList<>()).add(node.name());
 			}
 		}
 		if (!differing.isEmpty()) {
@@ -199,7 +199,7 @@ final class RunningDrift {
 			}
 			services.stream().filter(s -> state.isOn(node, s.name()).equals(Optional.of(!s.on().value())))
 					.forEach(s -> wrong.computeIfAbsent(List.of(s.name(), s.on().value() ? "off" : "on"),
-							key -> new ArrayList<>()).add(node.name()));
+							_ -> new ArrayList<>()).add(node.name()));
 		}
 		wrong.forEach((found, names) -> findings.add(new Item(Kind.RUNNING, "boot:" + String.join(":", found),
 				found.getFirst() + " is " + found.getLast() + " at boot on " + WordList.of(names)

@@ -104,7 +104,7 @@ final class SystemDrift {
 				}
 			}
 			if (!diff.isEmpty()) {
-				diffs.computeIfAbsent(diff.toString(), text -> new ArrayList<>()).add(node.name());
+				diffs.computeIfAbsent(diff.toString(), _ -> new ArrayList<>()).add(node.name());
 			}
 		}
 		if (!diffs.isEmpty()) {

@@ -130,7 +130,7 @@ public final class DrillRecord {
 
 	/** The service is to answer on the node, after that node's restart. */
 	public void expect(String service, String node) {
-		targets.computeIfAbsent(service, same -> new LinkedHashSet<>()).add(node);
+		targets.computeIfAbsent(service, _ -> new LinkedHashSet<>()).add(node);
 	}
 
 	public void leaveOut(String sentence) {
@@ -176,7 +176,7 @@ public final class DrillRecord {
 	}
 
 	public void noteRejoin(String node) {
-		restarts.computeIfPresent(node, (same, restart) -> new Restart(node, restart.reason(), true));
+		restarts.computeIfPresent(node, (_, restart) -> new Restart(node, restart.reason(), true));
 	}
 
 	/** @param why it has stopped; empty if it has run to its end */

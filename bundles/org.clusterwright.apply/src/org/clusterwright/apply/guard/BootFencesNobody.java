@@ -44,6 +44,6 @@ public record BootFencesNobody(String name) implements Precondition {
 			return Optional.of(danger + "no-quorum-policy is ignore. Change that, or disable pacemaker.service.");
 		}
 		return flags.filter(words -> words.matches(".*(2Node|AutoTieBreaker).*") && !words.contains("WaitForAll"))
-				.map(alone -> danger + "wait_for_all is off. Turn that on, or disable pacemaker.service.");
+				.map(_ -> danger + "wait_for_all is off. Turn that on, or disable pacemaker.service.");
 	}
 }

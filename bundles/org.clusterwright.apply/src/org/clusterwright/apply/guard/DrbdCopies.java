@@ -67,7 +67,7 @@ public record DrbdCopies(Draft draft, ClusterState state) {
 
 	private List<String> faults(String resource) {
 		Map<String, List<String>> nodes = new LinkedHashMap<>();
-		BiConsumer<String, String> add = (fault, node) -> nodes.computeIfAbsent(fault, k -> new ArrayList<>())
+		BiConsumer<String, String> add = (fault, node) -> nodes.computeIfAbsent(fault, _ -> new ArrayList<>())
 				.add(node);
 		copies(resource).forEach((node, copy) -> copy.fault().ifPresent(fault -> add.accept(fault, node)));
 		missing(resource).forEach(node -> add.accept("down", node));
@@ -145,7 +145,7 @@ public record DrbdCopies(Draft draft, ClusterState state) {
 		Optional<CrmMon.Node> away = state.quorateMonitor().stream().flatMap(seen -> seen.report().nodes().stream())
 				.filter(node -> !node.isRemote() && (!node.isOnline() || node.isInStandby())).findFirst();
 		boolean isDownOnPeer = copies.values().stream().anyMatch(copy -> copy.connections().size() >= copies.size());
-		return away.filter(node -> isDownOnPeer)
+		return away.filter(_ -> isDownOnPeer)
 				.map(node -> "First use " + operate(node.isOnline() ? "unstandby" : "start", node.name())
 						+ ", and wait until it is in sync.")
 				.orElse("Check the replication network." + NodesAreOnline.SEE_STATUS);

@@ -69,7 +69,7 @@ public record DrbdCopy(String node, String version, String role, List<String> di
 						.filter(words -> words.length == 2 && devices.contains(words[0])).map(words -> words[1])
 						.toList(),
 				node.lines("drbd-log").stream().filter(line -> line.contains("drbd " + replica.name() + " ")
-						|| Stream.of(line.split("[ :]")).anyMatch(devices::contains)).reduce((a, b) -> b)));
+						|| Stream.of(line.split("[ :]")).anyMatch(devices::contains)).reduce((_, b) -> b)));
 	}
 
 	public boolean isPrimary() {

@@ -77,7 +77,7 @@ public final class Guards {
 	public static Precondition isNoMember(String uname) {
 		return onMonitor(uname + " is not a member", RefusalCode.NODE_NOT_OFF, FEW_LOOKS,
 				now -> now.report().node(uname).filter(node -> node.isOnline() || node.isJoining())
-						.map(node -> uname + " is not off: it is a member of the cluster."));
+						.map(_ -> uname + " is not off: it is a member of the cluster."));
 	}
 
 	/** Leaves time for fence devices to fail, and for the user to confirm. */

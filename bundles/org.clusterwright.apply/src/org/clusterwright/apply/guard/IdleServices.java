@@ -123,7 +123,7 @@ public final class IdleServices {
 			if (isOrder || constraint.tag().equals("rsc_colocation")) {
 				List<String> needed = named(constraint, isOrder ? "first" : "with-rsc").toList();
 				named(constraint, isOrder ? "then" : "rsc")
-						.forEach(id -> needs.computeIfAbsent(id, key -> new HashSet<>()).addAll(needed));
+						.forEach(id -> needs.computeIfAbsent(id, _ -> new HashSet<>()).addAll(needed));
 			}
 		}
 		return needs;

@@ -33,7 +33,7 @@ public record NodeIsGone(String name, String uname) implements Precondition {
 			return Optional.of(name + " is lost and has not been fenced, so it may still run services. "
 					+ fencingAdvice(name));
 		}
-		return node.filter(one -> one.isOnline() || one.isJoining()).map(one -> name + " is still in the cluster, so "
+		return node.filter(one -> one.isOnline() || one.isJoining()).map(_ -> name + " is still in the cluster, so "
 				+ "it cannot be left out. Repair the login to it, or first use " + operate("stop", name) + " or "
 				+ operate("fence", name) + ".");
 	}

@@ -59,7 +59,7 @@ public record NodeIsSilent(Shells shells, String name, Optional<DesignNode> logi
 	private static Optional<String> remoteAddress(CibElement primitive, String uname) {
 		return (primitive.id().equals(uname) ? primitive.pair("instance_attributes", "server")
 				: primitive.pair("meta_attributes", "remote-node").filter(pair -> pair.get("value").equals(uname))
-						.flatMap(guest -> primitive.pair("meta_attributes", "remote-addr")))
+						.flatMap(_ -> primitive.pair("meta_attributes", "remote-addr")))
 				.map(pair -> pair.get("value"));
 	}
 
@@ -85,7 +85,7 @@ public record NodeIsSilent(Shells shells, String name, Optional<DesignNode> logi
 	@Override
 	public Optional<String> violation(ClusterState state) {
 		Hearing hearing = listen(state);
-		return hearing.violation().or(() -> Optional.of(blindness()).filter(text -> hearing.isBlind() && !isVouched));
+		return hearing.violation().or(() -> Optional.of(blindness()).filter(_ -> hearing.isBlind() && !isVouched));
 	}
 
 	public String blindness() {
@@ -115,7 +115,7 @@ public record NodeIsSilent(Shells shells, String name, Optional<DesignNode> logi
 		}
 		shells.add(login.get());
 		try {
-			shells.of(name).run("true", Duration.ofSeconds(30), line -> { });
+			shells.of(name).run("true", Duration.ofSeconds(30), _ -> { });
 			return "over SSH";
 		} catch (InterruptedIOException e) {
 			throw e;

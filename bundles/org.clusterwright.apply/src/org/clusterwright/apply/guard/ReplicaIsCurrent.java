@@ -65,6 +65,6 @@ public record ReplicaIsCurrent(String id, String uname, boolean mayBeUnchecked) 
 
 	@Override
 	public List<String> doubts(ClusterState state) {
-		return state.quorateMonitor().flatMap(monitor -> state.replica(id, uname).doubt(id, uname)).stream().toList();
+		return state.quorateMonitor().flatMap(_ -> state.replica(id, uname).doubt(id, uname)).stream().toList();
 	}
 }

@@ -331,7 +331,7 @@ final class Drill {
 		homes.entrySet().removeIf(home -> !host(home.getKey(), last).equals(Optional.of(home.getValue())));
 		if (!homes.isEmpty()) {
 			StepBuilder step = draft.step(StepKind.RESOURCES, "Move back any service that is not where it began");
-			homes.replaceAll((service, node) -> draft.uname(node));
+			homes.replaceAll((_, node) -> draft.uname(node));
 			TrialMove.addInCase(forecast, step, homes);
 			step.add(progress.note());
 		}

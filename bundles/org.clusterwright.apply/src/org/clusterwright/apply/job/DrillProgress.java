@@ -79,7 +79,7 @@ public final class DrillProgress {
 	}
 
 	Action note() {
-		return note(unchanged -> { });
+		return note(_ -> { });
 	}
 
 	private void take(List<ClientResult> results) {

@@ -77,7 +77,7 @@ final class RollingUpdate {
 			// Such a node can join only after its update.
 			job.targets().stream().filter(node -> new VersionCanJoin(draft, node).violation(draft.state()).isPresent())
 					.forEach(draft::bringBack);
-			draft.state().quorateMonitor().filter(monitor -> job.job.node().isEmpty()).stream()
+			draft.state().quorateMonitor().filter(_ -> job.job.node().isEmpty()).stream()
 					.flatMap(monitor -> monitor.report().nodes().stream()).filter(CrmMon.Node::isRemote)
 					.forEach(remote -> draft.warn("The remote node " + remote.name() + " is not updated."));
 		}
@@ -129,7 +129,7 @@ final class RollingUpdate {
 		// An update that has left the node too old to join was not one.
 		boolean isTooOld = job.job.kind() == Job.Kind.UPDATE
 				&& new VersionCanJoin(draft, node).violation(draft.state()).isPresent();
-		return unfinished.filter(entry -> !isTooOld).map(entry -> entry.steps().stream().anyMatch(step -> !step.done()
+		return unfinished.filter(_ -> !isTooOld).map(entry -> entry.steps().stream().anyMatch(step -> !step.done()
 				&& step.kind().equals(kind.id()) && step.nodes().contains(node))).orElse(job.targets().contains(node));
 	}
 

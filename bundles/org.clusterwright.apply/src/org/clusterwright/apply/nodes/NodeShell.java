@@ -44,7 +44,7 @@ public interface NodeShell extends AutoCloseable {
 
 	/** For a script that only reads, after {@link TerminalRequired}. Its standard error is lost. */
 	default Result readInTerminal(String script, Duration patience) throws IOException {
-		return run(script, patience, line -> { });
+		return run(script, patience, _ -> { });
 	}
 
 	/** Writes a file on the node, and creates its directory. The caller checks what has arrived. */

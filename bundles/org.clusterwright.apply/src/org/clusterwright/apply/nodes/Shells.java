@@ -110,13 +110,13 @@ public final class Shells implements AutoCloseable {
 
 	/** Runs a script that only reads. */
 	public NodeShell.Result query(String node, String script) throws IOException {
-		return of(node).run(script, QUERY, line -> { });
+		return of(node).run(script, QUERY, _ -> { });
 	}
 
 	/** Runs a script on the first of the nodes that can be reached. Empty if none can. */
 	public Optional<NodeShell.Result> onAny(List<String> nodes, String script, Duration patience)
 			throws InterruptedIOException {
-		return onAny(nodes, script, patience, line -> { });
+		return onAny(nodes, script, patience, _ -> { });
 	}
 
 	/** @param lines gets its output as it comes */

@@ -101,7 +101,7 @@ public final class SshShell implements NodeShell {
 		return asRoot(script, (command, input) -> {
 			String wrapped = IN_TERMINAL.formatted(input.getBytes(StandardCharsets.UTF_8).length, command);
 			Result result = execute("sh -c " + ShellQuote.single(wrapped), input, new Limit(patience, false),
-					line -> { }, true);
+					_ -> { }, true);
 			String[] parts = result.output().split(ENDED + "\n", 2);
 			return new Result(result.exit(), parts.length > 1 ? parts[1] : "", "");
 		});
@@ -113,7 +113,7 @@ public final class SshShell implements NodeShell {
 		String write = "sh -c 'umask 022; mkdir -p \"${0%/*}\" && exec cat > \"$0\"' " + ShellQuote.single(target);
 		String command = password != null ? WITH_PASSWORD + write
 				: "sh -c " + ShellQuote.single("[ \"$(id -u)\" = 0 ] && exec " + write + "; exec sudo -n " + write);
-		Capture said = new Capture(line -> { });
+		Capture said = new Capture(_ -> { });
 		try (InputStream content = Files.newInputStream(file);
 				SshProcess process = connected().run(command, said, said)) {
 			try (OutputStream in = process.input()) {
@@ -173,8 +173,8 @@ public final class SshShell implements NodeShell {
 	private Result execute(String command, String input, Limit limit, Consumer<String> lines, boolean inTerminal)
 			throws IOException {
 		CountDownLatch echoIsOff = new CountDownLatch(inTerminal ? 1 : 0);
-		Capture output = new Capture(lines.andThen(line -> echoIsOff.countDown()));
-		Capture errors = new Capture(line -> { });
+		Capture output = new Capture(lines.andThen(_ -> echoIsOff.countDown()));
+		Capture errors = new Capture(_ -> { });
 		AtomicBoolean isLate = new AtomicBoolean();
 		CompletableFuture<Void> done = new CompletableFuture<>();
 		try (SshProcess process = inTerminal ? connected().terminal(command, "dumb", new TerminalSize(80, 24), output)
@@ -213,7 +213,7 @@ public final class SshShell implements NodeShell {
 
 	/** @param spent in nanoseconds; it may fall again */
 	private static void whenSpent(Duration time, LongSupplier spent, CompletableFuture<Void> done, Runnable giveUp) {
-		done.copy().orTimeout(time.toNanos() - spent.getAsLong(), TimeUnit.NANOSECONDS).exceptionallyAsync(timeout -> {
+		done.copy().orTimeout(time.toNanos() - spent.getAsLong(), TimeUnit.NANOSECONDS).exceptionallyAsync(_ -> {
 			if (spent.getAsLong() < time.toNanos()) {
 				whenSpent(time, spent, done, giveUp);
 			} else {

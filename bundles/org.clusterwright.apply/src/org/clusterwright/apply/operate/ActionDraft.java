@@ -203,6 +203,6 @@ final class ActionDraft {
 		return new ActionPlan(request, design.name(), List.copyOf(facts), steps, List.copyOf(changes),
 				List.copyOf(effects), Stream.concat(plan.warnings().stream(), warnings.stream()).toList(), all,
 				plan.isOutage(), plan.destroysData() || request.kind() == Request.Kind.SPLIT_BRAIN, answering(),
-				proposal.map(Proposal::plan).filter(job -> request.kind().isJob()), Vouch.of(plan), state.lock());
+				proposal.map(Proposal::plan).filter(_ -> request.kind().isJob()), Vouch.of(plan), state.lock());
 	}
 }

@@ -53,7 +53,7 @@ public record ActionPlan(Request request, String cluster, List<String> facts, Li
 	/** What the user has to type, where a plain yes is not enough. */
 	public Optional<String> nameToType() {
 		return confirmsFencing() ? Optional.of(String.join(",", vouch.seenOff()))
-				: Optional.of(cluster).filter(name -> isOutage || destroysData() || startsAlone());
+				: Optional.of(cluster).filter(_ -> isOutage || destroysData() || startsAlone());
 	}
 
 	/** Whether consent to this holds for a later plan of the same request. */
@@ -84,13 +84,13 @@ public record ActionPlan(Request request, String cluster, List<String> facts, Li
 	public List<String> distinctCommands() {
 		Map<String, Set<String>> hosts = new LinkedHashMap<>();
 		steps.forEach(step -> step.commands()
-				.forEach(command -> hosts.computeIfAbsent(command, same -> new LinkedHashSet<>()).add(step.node())));
+				.forEach(command -> hosts.computeIfAbsent(command, _ -> new LinkedHashSet<>()).add(step.node())));
 		return hosts.keySet().stream().map(command -> String.join(", ", hosts.get(command)) + "# " + command).toList();
 	}
 
 	/** The effects after a job's summary, and without its checks, which are told as they are made. */
 	public List<String> outline() {
-		return Stream.concat(job.filter(plan -> canRun()).map(ChangePlan::summary).stream(),
+		return Stream.concat(job.filter(_ -> canRun()).map(ChangePlan::summary).stream(),
 				effects.stream().filter(line -> !line.strip().startsWith(JobAction.CHECKS))).toList();
 	}
 }

@@ -130,7 +130,7 @@ public final class ClusterActions {
 		String more = Skip.asSection(skipped) + DrbdCopy.SCRIPT
 				+ (design.software().hasCib() ? "" : ResourceList.SCRIPT)
 				+ request.job().map(JobPlanner::questions).orElse(Journal.ACTION_QUESTIONS);
-		ClusterState state = new Survey(shells, mark.place(), node -> more).of(design,
+		ClusterState state = new Survey(shells, mark.place(), _ -> more).of(design,
 				DesignNode.of(design.cluster()).stream().filter(node -> nodes.contains(node.name())).toList(),
 				List.of());
 		if (state.nodes().isEmpty()) {

@@ -45,7 +45,7 @@ final class FenceDeviceCheck {
 		if (!list.hasFencing()) {
 			unchecked.add("Fencing is turned off (stonith-enabled=false), so no device is ever used.");
 		}
-		addAll(found, device -> true, draft.speakers());
+		addAll(found, _ -> true, draft.speakers());
 		if (draft.request.subject().isEmpty()) {
 			addUnfencedNodes();
 		}
@@ -63,7 +63,7 @@ final class FenceDeviceCheck {
 				draft.speakers().stream().filter(node -> !node.equals(target.name())).toList());
 		draft.warnings.addAll(unchecked);
 		unchecked.clear();
-		return run(line -> { }).problems();
+		return run(_ -> { }).problems();
 	}
 
 	private static List<Resource> devices(List<Resource> among) {
@@ -130,7 +130,7 @@ final class FenceDeviceCheck {
 			String node = question.node();
 			log.accept("Asking " + question.query() + " from " + node);
 			FenceQuery.Verdict verdict = question.query().ask(node, question.isFirst(),
-					script -> draft.shells.of(node).run(script, PATIENCE, line -> { }));
+					script -> draft.shells.of(node).run(script, PATIENCE, _ -> { }));
 			(verdict.result() == FenceQuery.Result.FAILED ? problems : found).add(verdict.text() + ".");
 		}
 		return new ActionResult(found, problems, Optional.of(draft.list()), RefusalCode.FENCING);

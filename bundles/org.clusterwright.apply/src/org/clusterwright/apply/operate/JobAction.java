@@ -85,7 +85,7 @@ record JobAction(ActionDraft draft) {
 		for (DrillProgress progress : DrillProgress.of(proposal.plan()).stream().toList()) {
 			drill = Optional.of(progress.end(draft.shells, outcome));
 		}
-		drill.filter(passed -> outcome.failure().isEmpty()).ifPresent(record -> record.untried().forEach(
+		drill.filter(_ -> outcome.failure().isEmpty()).ifPresent(record -> record.untried().forEach(
 				(service, nodes) -> found.add(service + " was not tried on " + WordList.of(nodes) + ".")));
 		List<String> problems = new ArrayList<>();
 		outcome.failure().ifPresent(problems::add);

@@ -133,7 +133,7 @@ final class PacemakerActions {
 			throw new Refusal(RefusalCode.HELD,
 					"No attribute has put " + node.name() + " in standby, so a failure has. Clean it up.");
 		}
-		finish(sentence + " already.", List.of()).ifPresent(ended -> standby.disown(draft.step()));
+		finish(sentence + " already.", List.of()).ifPresent(_ -> standby.disown(draft.step()));
 	}
 
 	private void warnOfStandby(Node node, ResourceList after) {
@@ -156,7 +156,7 @@ final class PacemakerActions {
 		}
 		if (!isOn && cib.configuration().all("node").filter(isThisNode).anyMatch(n -> hasTrue(n, name))) {
 			commands.add(CibCommand.attribute(owner, name, Optional.of("off")
-					.filter(off -> designed.all("node").filter(isThisNode).anyMatch(n -> has(n, name)))));
+					.filter(_ -> designed.all("node").filter(isThisNode).anyMatch(n -> has(n, name)))));
 		}
 		if (!isOn && cib.all("node_state").filter(isThisNode).anyMatch(state -> hasTrue(state, name))) {
 			commands.add(CibCommand.attribute(owner + " --lifetime reboot", name, Optional.empty()));
@@ -193,7 +193,7 @@ final class PacemakerActions {
 			sentence = "The cluster" + state;
 			if (list.isInMaintenance() != isOn) {
 				commands.add(CibCommand.attribute("--type crm_config", "maintenance-mode", Optional
-						.of(String.valueOf(isOn)).filter(v -> isOn || has(designed.section("crm_config"),
+						.of(String.valueOf(isOn)).filter(_ -> isOn || has(designed.section("crm_config"),
 								"maintenance-mode"))));
 			}
 			draft.goals.put(sentence, now -> now.isInMaintenance() == isOn);
@@ -297,7 +297,7 @@ final class PacemakerActions {
 			if (isSet(part, name, holds) || isDefault && part == resource && part.pair(META, name).isEmpty()) {
 				boolean isDesigned = Optional.ofNullable(designedIds.get(part.id())).flatMap(r -> r.pair(META, name))
 						.isPresent();
-				setMeta(part, name, Optional.of(neutral).filter(value -> isDefault || isDesigned));
+				setMeta(part, name, Optional.of(neutral).filter(_ -> isDefault || isDesigned));
 			}
 		}
 	}
@@ -364,7 +364,7 @@ final class PacemakerActions {
 		}
 		String sentence = resource.name() + " is " + present.map(Constraint::text).orElse("banned from " + node.name());
 		draft.goal(sentence, resource.id(), now -> now.constraints().stream().anyMatch(ban -> ban.id().equals(id)));
-		finish(sentence + " already.", List.of()).ifPresent(prediction -> draft.warnings.add("Until you clear the ban, "
+		finish(sentence + " already.", List.of()).ifPresent(_ -> draft.warnings.add("Until you clear the ban, "
 				+ resource.name() + " cannot fail over to " + node.name() + "."));
 	}
 

@@ -62,7 +62,7 @@ final class PacemakerMove {
 		throw new Refusal(RefusalCode.NO_TAKEOVER,
 				name + " cannot be moved to " + (targets.size() == 1 ? targets.getFirst().name()
 				: "another node") + ". " + draft.why(draft.cib(), resource,
-						targets.stream().map(Node::uname).filter(only -> targets.size() == 1).findFirst()));
+						targets.stream().map(Node::uname).filter(_ -> targets.size() == 1).findFirst()));
 	}
 
 	/** crm_resource would overwrite an earlier move, and delete a ban from the target. Both are somebody's decision. */

@@ -104,7 +104,7 @@ final class PacemakerResources {
 				Mark.PROMOTABLE, top.isPromotable(),
 				Mark.DISABLED, top.isDisabled() || instances.stream().anyMatch(Instance::isDisabled),
 				Mark.UNMANAGED, !instances.stream().allMatch(Instance::isManaged));
-		List<String> nodes = nodes(instances, r -> true);
+		List<String> nodes = nodes(instances, _ -> true);
 		return new Resource(id, name, members.isEmpty() && !instances.isEmpty() ? instances.getFirst().agent() : "",
 				state(instances, nodes, members), nodes, nodes(instances, Instance::isPromoted),
 				marks.keySet().stream().filter(marks::get).sorted().toList(),
@@ -115,7 +115,7 @@ final class PacemakerResources {
 	private Map<String, State> byNode(List<Instance> instances, List<Resource> members) {
 		Map<String, List<Instance>> placed = new HashMap<>();
 		instances.forEach(instance -> instance.nodes()
-				.forEach(node -> placed.computeIfAbsent(design.called(node), first -> new ArrayList<>())
+				.forEach(node -> placed.computeIfAbsent(design.called(node), _ -> new ArrayList<>())
 				.add(instance)));
 		return placed.keySet().stream()
 				.collect(Collectors.toMap(node -> node, node -> state(placed.get(node), List.of(node), members)));

@@ -43,7 +43,7 @@ public record PlacedRow(String key, Type type, ResourceRow row, Optional<Resourc
 	public static List<PlacedRow> of(ResourceList list, PlannedCluster design) {
 		List<ResourceRow> all = ResourceRow.of(list, design);
 		Map<String, Resource> byKey = list.resources().stream().flatMap(Resource::withMembers)
-				.collect(Collectors.toMap(ResourceRow::keyOf, resource -> resource, (first, same) -> first));
+				.collect(Collectors.toMap(ResourceRow::keyOf, resource -> resource, (first, _) -> first));
 		List<String> nodes = list.nodes().stream().map(ResourceList.Node::name).toList();
 		Map<String, List<PlacedRow>> running = new HashMap<>();
 		List<PlacedRow> elsewhere = new ArrayList<>();
@@ -56,7 +56,7 @@ public record PlacedRow(String key, Type type, ResourceRow row, Optional<Resourc
 				(resource.state() == State.UNKNOWN ? elsewhere : stopped).add(placed(row, "", byKey));
 			} else {
 				resource.nodes().forEach(node -> (nodes.contains(node)
-						? running.computeIfAbsent(node, first -> new ArrayList<>()) : elsewhere)
+						? running.computeIfAbsent(node, _ -> new ArrayList<>()) : elsewhere)
 						.add(placed(row, node, byKey)));
 			}
 		}

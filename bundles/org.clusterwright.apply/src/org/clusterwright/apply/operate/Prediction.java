@@ -46,7 +46,7 @@ record Prediction(List<ResourceChange> changes, ResourceList before, ResourceLis
 		Map<String, List<ResourceChange>> groups = new LinkedHashMap<>();
 		changes.stream().filter(c -> c.kind() != ResourceChange.Kind.DEMOTE && c.kind() != ResourceChange.Kind.PROMOTE)
 				.sorted((a, b) -> Boolean.compare(a.isFenceDevice(), b.isFenceDevice()))
-				.forEach(c -> groups.computeIfAbsent(c.service() + " " + verb(c), key -> new ArrayList<>()).add(c));
+				.forEach(c -> groups.computeIfAbsent(c.service() + " " + verb(c), _ -> new ArrayList<>()).add(c));
 		List<String> sentences = new ArrayList<>();
 		for (List<ResourceChange> group : groups.values()) {
 			ResourceChange first = group.getFirst();

@@ -56,7 +56,7 @@ public final class ReadOnlyMark {
 	public Optional<String> refusal() {
 		return Optional.of(place + " " + cluster + " is marked read-only. To lift that, use "
 				+ operate("read-only", "off", place == Place.PRACTICE ? AdvisedCommand.PRACTICE : "") + ".")
-				.filter(sentence -> isSet());
+				.filter(_ -> isSet());
 	}
 
 	public void check() throws Refusal {

@@ -29,7 +29,7 @@ public final class ResourcePoll {
 		for (String node : nodes.stream().sorted(Comparator.comparing(name -> !name.equals(last))).toList()) {
 			Sections sections = new Sections();
 			try {
-				String output = shells.on(node).run(sections.function() + ResourceList.SCRIPT, PATIENCE, line -> { })
+				String output = shells.on(node).run(sections.function() + ResourceList.SCRIPT, PATIENCE, _ -> { })
 						.output();
 				Optional<ResourceList> list = ResourceList.of(sections.read(output), design);
 				if (list.filter(ResourceList::hasQuorum).isPresent()) {

@@ -67,7 +67,7 @@ public final class BuildObstacles {
 	private static void report(List<String> nodes, Function<String, List<String>> find, Consumer<String> to) {
 		Map<String, List<String>> found = new LinkedHashMap<>();
 		nodes.forEach(node -> find.apply(node)
-				.forEach(text -> found.computeIfAbsent(text, key -> new ArrayList<>()).add(node)));
+				.forEach(text -> found.computeIfAbsent(text, _ -> new ArrayList<>()).add(node)));
 		found.forEach((text, where) -> to.accept("On " + WordList.of(where) + ", " + text));
 	}
 
@@ -76,7 +76,7 @@ public final class BuildObstacles {
 		List<String> found = new ArrayList<>();
 		boolean getsRepository = RepositoryFiles.of(draft.cluster()).stream().anyMatch(
 				file -> !file.content().text().equals(draft.node(node).file(file.path().text()).orElse("")));
-		state.repositories(node).filter(answer -> !missing.isEmpty() || getsRepository).ifPresent(answer -> {
+		state.repositories(node).filter(_ -> !missing.isEmpty() || getsRepository).ifPresent(answer -> {
 			if (!answer.errors().isEmpty()) {
 				found.add("the package manager fails. Correct its repositories, or install the packages yourself. It "
 						+ "says: " + new NodeMask().hide(String.join(" ", answer.errors())));

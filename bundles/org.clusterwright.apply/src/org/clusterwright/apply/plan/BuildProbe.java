@@ -59,7 +59,7 @@ public final class BuildProbe {
 		}
 		if (hasSteps && !skipped.contains(Skip.STORAGE)) {
 			modules(cluster, node).forEach(module -> script.append(ask(MODULE + module, "show_module", module,
-					KernelModules.drbdSigner(cluster).filter(signer -> module.equals("drbd")).orElse(""))));
+					KernelModules.drbdSigner(cluster).filter(_ -> module.equals("drbd")).orElse(""))));
 		}
 		if (design.manages(ManagedPart.NETWORK) && !skipped.contains(Skip.DNS)) {
 			script.append(ask(NAME_SERVERS, "show_name_servers"));
@@ -99,7 +99,7 @@ public final class BuildProbe {
 		}
 		Stream.of("firewalld", "nftables").filter(cluster.bootServices()::startsAtBoot).findFirst()
 				.ifPresent(own -> script.append(ask(OTHER_FIREWALLS, "show_other_firewalls", own)));
-		design.buildSteps().find(BuildSteps.SSH).ifPresent(step -> script.append(ask(ROOT_LOGIN, "show_root_login")));
+		design.buildSteps().find(BuildSteps.SSH).ifPresent(_ -> script.append(ask(ROOT_LOGIN, "show_root_login")));
 		return script.toString();
 	}
 

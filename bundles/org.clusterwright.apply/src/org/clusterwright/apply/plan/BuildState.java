@@ -55,12 +55,12 @@ public final class BuildState {
 			String name = node.name();
 			for (BuildStep step : BuildProbe.tested(cluster, name)) {
 				read(node, BuildProbe.STEP + step.id(), List.of("done", "undone")).ifPresent(
-						answer -> steps.computeIfAbsent(step.id(), id -> new LinkedHashMap<>()).put(name, answer));
+						answer -> steps.computeIfAbsent(step.id(), _ -> new LinkedHashMap<>()).put(name, answer));
 			}
 			for (String module : BuildProbe.modules(cluster, name)) {
 				read(node, BuildProbe.MODULE + module, MODULE_STATES)
 						.map(answer -> ModuleState.valueOf(answer.last().toUpperCase(Locale.ROOT)))
-						.ifPresent(state -> modules.computeIfAbsent(name, key -> new TreeMap<>()).put(module, state));
+						.ifPresent(state -> modules.computeIfAbsent(name, _ -> new TreeMap<>()).put(module, state));
 			}
 			read(node, BuildProbe.REPOSITORIES, END).ifPresent(
 					answer -> repositories.put(name, new Repositories(answer.after("lacks "), answer.after("error "))));

@@ -108,7 +108,7 @@ final class BuildWork {
 		steps.find(BuildSteps.SBD).filter(step -> !added.isEmpty() && isOwn(step))
 				.ifPresent(step -> SbdSteps.add(draft, step.test()));
 		steps.find(BuildSteps.SSH).filter(step -> !newlyNeeding(step).isEmpty() && isOwn(step))
-				.ifPresent(step -> MigrationLogins.add(draft));
+				.ifPresent(_ -> MigrationLogins.add(draft));
 		List<String> named = steps.all().stream().filter(step -> !isOwn(step))
 				.filter(step -> step.handling() == Handling.NAME && !newlyNeeding(step).isEmpty())
 				.filter(step -> step.phase() != Phase.HAND_OVER || draft.isBuild())

@@ -101,7 +101,7 @@ public final class CargoSteps {
 		List<String> answer = draft.known(draft.node(node).answer(HEADING)).orElse("").lines().toList();
 		for (PackingItem item : supplies(draft.design(), cargo)) {
 			if (answer.contains(item.file().orElseThrow())) {
-				lacking.computeIfAbsent(node, key -> new ArrayList<>()).add(item);
+				lacking.computeIfAbsent(node, _ -> new ArrayList<>()).add(item);
 				paths.addAll(cargo.pathsOf(item));
 			}
 		}

@@ -65,7 +65,7 @@ public final class FenceSteps {
 				// Only a node that is away would use it.
 				continue;
 			}
-			users.forEach(user -> usable.computeIfAbsent(user, key -> new ArrayList<>()).add(device));
+			users.forEach(user -> usable.computeIfAbsent(user, _ -> new ArrayList<>()).add(device));
 			Optional<String> asker = users.stream().filter(this::hasJoined).findFirst();
 			Optional<FenceDevice> old = live.device(device.id()).map(FenceDevice::new);
 			if (asker.isPresent() && old.isPresent() && old.get().agent().equals(device.agent()) && options(device,
@@ -119,7 +119,7 @@ public final class FenceSteps {
 		// A certificate is checked against the name.
 		if (options.keySet().stream().noneMatch(name -> name.startsWith("ssl"))) {
 			Stream.of("ip", "ipaddr")
-					.forEach(name -> options.computeIfPresent(name, (k, host) -> hosts.getOrDefault(host, host)));
+					.forEach(name -> options.computeIfPresent(name, (_, host) -> hosts.getOrDefault(host, host)));
 		}
 		return options;
 	}

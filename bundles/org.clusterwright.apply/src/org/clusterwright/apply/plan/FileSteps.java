@@ -95,7 +95,7 @@ final class FileSteps {
 
 	/** What has left the design, and the CIB's copy if the live CIB needs no change. */
 	void addRest() {
-		List<FileChange> files = draft.take(file -> true);
+		List<FileChange> files = draft.take(_ -> true);
 		if (!files.isEmpty() && (draft.stepCount() > 0 || !files.stream().allMatch(this::isIdleCopy))) {
 			activate(draft.step(StepKind.FILES, files.stream().anyMatch(FileChange::isRemoved)
 					? "Remove files that have left the design"

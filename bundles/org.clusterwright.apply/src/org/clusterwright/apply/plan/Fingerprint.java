@@ -44,7 +44,7 @@ public record Fingerprint(Map<String, String> parts, String epoch, String ownNot
 						sum(isPublic ? text : node.modified(path).orElse(null) + " " + text.lines().count()));
 			}
 		}
-		Optional<CibElement> cib = compared.flatMap(any -> state.cib());
+		Optional<CibElement> cib = compared.flatMap(_ -> state.cib());
 		CibOwnership ownership = compared.map(LiveCib::ownership).orElse(CibOwnership.BUILT_IN);
 		cib.ifPresent(live -> CibDifference.contents(live, compared.orElseThrow().secrets(), ownership)
 				.forEach((owner, text) -> parts.put(owner + " in the CIB", sum(text))));

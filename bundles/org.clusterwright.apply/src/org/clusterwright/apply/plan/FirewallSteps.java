@@ -80,7 +80,7 @@ final class FirewallSteps {
 		boolean closes = files.stream().anyMatch(file -> !lacking(file.before(), file.after()).isEmpty());
 		Map<String, List<String>> rules = new LinkedHashMap<>();
 		files.stream().filter(ReloadFirewall::opens).forEach(file -> rules
-				.computeIfAbsent(file.node(), node -> new ArrayList<>()).addAll(lacking(file.after(), file.before())));
+				.computeIfAbsent(file.node(), _ -> new ArrayList<>()).addAll(lacking(file.after(), file.before())));
 		boolean areRules = files.stream().allMatch(file -> file.path().equals(NFTABLES) && file.before().isPresent())
 				&& rules.values().stream().flatMap(List::stream)
 				.allMatch(rule -> rule.matches(".* accept comment \".*\""));

@@ -45,7 +45,7 @@ final class LostAccess {
 					serviceOf(draft.cluster(), port).ifPresent(service -> losses.computeIfAbsent(
 							new Loss(port.source(), port.destination(), port.protocol(),
 									((Named) service.design()).getName(), service.isStated(), staysOpen),
-							loss -> new LinkedHashSet<>()).add(port.ports().toString()));
+							_ -> new LinkedHashSet<>()).add(port.ports().toString()));
 				}
 			}
 		}
@@ -77,7 +77,7 @@ final class LostAccess {
 							.forEach(service -> services.add(((Named) service.design()).getName()));
 				}
 				serviceOf(cluster, port).filter(service -> cluster.firewall().listeners(service).isEmpty())
-						.filter(service -> after.stream().noneMatch(other -> other.hasPortsOf(port)))
+						.filter(_ -> after.stream().noneMatch(other -> other.hasPortsOf(port)))
 						.ifPresent(service -> services.add(((Named) service.design()).getName()));
 			}
 		}

@@ -55,7 +55,7 @@ public final class Membership {
 		draft.members().forEach(name -> known.putAll(unames(draft.design(), nodeList(draft.node(name)))));
 		// Pacemaker has the name of a node that corosync knows only by its address.
 		live.configuration().section("nodes").children("node").forEach(node -> known.computeIfPresent(node.id(),
-				(id, name) -> AddressOwners.address(name).isPresent() ? node.get("uname") : name));
+				(_, name) -> AddressOwners.address(name).isPresent() ? node.get("uname") : name));
 		// A node that is being added is in corosync's list only once maintenance mode or a full stop has begun.
 		boolean isAdding = draft.state().hasMark(Marks.MAINTENANCE) || draft.state().hasMark(Marks.STOPPED);
 		replaced = draft.newNodes().stream().filter(name -> known.containsValue(uname(name))
@@ -145,7 +145,7 @@ public final class Membership {
 		}
 		for (String name : replaced) {
 			draft.state().quorateMonitor().flatMap(monitor -> monitor.report().node(uname(name)))
-					.filter(old -> old.isOnline() || old.isUnclean()).ifPresent(old -> draft.refuse(
+					.filter(old -> old.isOnline() || old.isUnclean()).ifPresent(_ -> draft.refuse(
 							RefusalCode.NODE_NOT_GONE, name + " is a "
 							+ "member of the cluster, but has lost its configuration. To replace it, the cluster must "
 							+ "know that the old machine is off. " + NodeIsGone.fencingAdvice(name)));

@@ -35,7 +35,7 @@ final class NeededUnits {
 	static List<String> of(Design design, String node) {
 		EffectiveCluster cluster = design.cluster();
 		List<String> units = new ArrayList<>(List.of("corosync", "pacemaker"));
-		QuorumDevice.of(cluster).ifPresent(device -> units.add("corosync-qdevice"));
+		QuorumDevice.of(cluster).ifPresent(_ -> units.add("corosync-qdevice"));
 		if (Sbd.isUsed(cluster)) {
 			units.add("sbd");
 		}

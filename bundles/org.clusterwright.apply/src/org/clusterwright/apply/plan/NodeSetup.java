@@ -58,7 +58,7 @@ final class NodeSetup {
 
 	void addPackages() {
 		Map<List<String>, List<String>> nodes = new LinkedHashMap<>();
-		all.forEach(node -> nodes.computeIfAbsent(missingPackages(draft, node), k -> new ArrayList<>()).add(node));
+		all.forEach(node -> nodes.computeIfAbsent(missingPackages(draft, node), _ -> new ArrayList<>()).add(node));
 		nodes.remove(List.of());
 		if (nodes.isEmpty()) {
 			return;

@@ -38,7 +38,7 @@ public final class OfflineState {
 				&& CorosyncSettings.parse(earlier.text(name, CorosyncSettings.PATH)).hasQuorumDevice();
 		sections.put("facts", "uname " + old.or(() -> later.node(name)).orElseThrow().systemName().value()
 				+ (hasDevice ? "\nqdevice-certificates yes" : "") + "\ntimezone "
-				+ old.flatMap(node -> TimeZoneChange.wanted(cluster)).orElse(""));
+				+ old.flatMap(_ -> TimeZoneChange.wanted(cluster)).orElse(""));
 		if (later.practice().isEmpty()) {
 			sections.putAll(BuildProbe.assumedAnswers(cluster, later.cluster(), name));
 		}
@@ -63,7 +63,7 @@ public final class OfflineState {
 					.map(mount -> mount.point().value())));
 			if (earlier.software().hasCib()) {
 				sections.put("cib", earlier.text(name, LiveCib.PATH));
-				SbdComparison.assumedAnswer(cluster).filter(answer -> later.practice().isEmpty())
+				SbdComparison.assumedAnswer(cluster).filter(_ -> later.practice().isEmpty())
 						.ifPresent(answer -> sections.put("sbd", answer));
 			}
 		}

@@ -213,7 +213,7 @@ public final class ProcedureDocument {
 				+ "configuration. Packages, images and files that it has added stay on the nodes. Do not use "
 				+ "`rollback.sh`, which undoes only one run of `install.sh`.");
 		Optional<AfterSwitch> afterSwitch = AfterSwitch.of(change, plan, earlier, design);
-		afterSwitch.ifPresent(known -> out.text("It works from any step at which the change has stopped. Data is "
+		afterSwitch.ifPresent(_ -> out.text("It works from any step at which the change has stopped. Data is "
 				+ "copied back only if the cluster has the new storage, which each of those blocks tests first."));
 		int summary = blocks().size();
 		summarize(plan);

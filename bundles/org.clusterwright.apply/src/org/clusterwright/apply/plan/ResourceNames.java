@@ -29,7 +29,7 @@ final class ResourceNames {
 		Map<String, List<CibElement>> services = new LinkedHashMap<>();
 		root.configuration().section("resources").all().stream().filter(r -> r.tag().matches("primitive|bundle"))
 				.forEach(resource -> services.computeIfAbsent(cib.serviceName(resource.topResource().id()),
-						name -> new ArrayList<>()).add(resource));
+						_ -> new ArrayList<>()).add(resource));
 		return services;
 	}
 
@@ -69,7 +69,7 @@ final class ResourceNames {
 	void addFirstPromotions(StepBuilder step, Collection<String> known) {
 		wanted.forEach((service, resources) -> resources.stream()
 				.filter(r -> !known.contains(r.id()) && !CibPush.isDisabled(r) && isPromotable(r.topResource()))
-				.findFirst().ifPresent(resource -> step.promotes(service)));
+				.findFirst().ifPresent(_ -> step.promotes(service)));
 	}
 
 	private static boolean isPromotable(CibElement top) {

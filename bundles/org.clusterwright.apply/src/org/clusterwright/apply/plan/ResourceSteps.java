@@ -237,7 +237,7 @@ final class ResourceSteps {
 		Map<String, CibElement> wanted = cib.design().byId();
 		Function<CibElement, Map<String, String>> parameters = resource -> resource.pairs("instance_attributes")
 				.collect(Collectors.toMap(pair -> pair.get("name"), pair -> pair.get("value"),
-				(first, second) -> first));
+				(first, _) -> first));
 		step.interrupts(before.configuration().all("primitive").filter(old -> !old.isFenceDevice()
 				&& !(wanted.containsKey(old.id()) && parameters.apply(wanted.get(old.id()))
 				.equals(parameters.apply(old)))).map(old -> cib.serviceName(old.topResource().id())).toList());

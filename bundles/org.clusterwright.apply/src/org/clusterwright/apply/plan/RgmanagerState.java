@@ -16,7 +16,7 @@ record RgmanagerState(Map<String, ServiceState> services, Set<String> frozen) {
 	/** Empty unless rgmanager has answered in full. */
 	static Optional<RgmanagerState> read(String clustat) {
 		return ServiceState.ofClustat(clustat).map(all -> new RgmanagerState(
-				all.stream().collect(Collectors.toMap(ServiceState::name, one -> one, (first, second) -> first)),
+				all.stream().collect(Collectors.toMap(ServiceState::name, one -> one, (first, _) -> first)),
 				Clustat.read(clustat).orElseThrow().frozen()));
 	}
 

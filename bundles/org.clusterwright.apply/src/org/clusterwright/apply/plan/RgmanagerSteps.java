@@ -165,7 +165,7 @@ final class RgmanagerSteps {
 		}
 		if (live.isPresent() ? isTouched : isReplaced && !next.startsByItself() || isShutDown(old)) {
 			starts.put(old.id(), new RgmanagerWatch.Start(old.id(),
-					Optional.of(places.getFirst()).filter(node -> mayStay && places.size() == 1), isReplaced));
+					Optional.of(places.getFirst()).filter(_ -> mayStay && places.size() == 1), isReplaced));
 		}
 		if (isReplaced && !isShutDown(old)) {
 			marks.put(Marks.running(old.id()), designNames(places));

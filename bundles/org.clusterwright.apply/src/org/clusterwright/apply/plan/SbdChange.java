@@ -86,7 +86,7 @@ final class SbdChange {
 	/** While a watchdog has a longer timeout than the header, a message must be given its old time. */
 	private SbdHeader meanwhile(SbdHeader header) {
 		return comparison.header(header.disk())
-				.filter(old -> found.stream().anyMatch(sbd -> armed(sbd) > header.watchdog()))
+				.filter(_ -> found.stream().anyMatch(sbd -> armed(sbd) > header.watchdog()))
 				.map(old -> new SbdHeader(header.disk(), header.watchdog(), header.allocate(), header.loop(),
 						Math.max(header.msgwait(), old.msgwait()))).orElse(header);
 	}

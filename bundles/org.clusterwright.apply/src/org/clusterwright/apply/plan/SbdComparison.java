@@ -40,7 +40,7 @@ public final class SbdComparison {
 	}
 
 	private static Map<String, String> values(Stream<CibElement> pairs) {
-		return pairs.collect(Collectors.toMap(pair -> pair.get("name"), pair -> pair.get("value"), (a, b) -> a));
+		return pairs.collect(Collectors.toMap(pair -> pair.get("name"), pair -> pair.get("value"), (a, _) -> a));
 	}
 
 	static SbdReliance reliance(CibElement cib) {
@@ -83,13 +83,13 @@ public final class SbdComparison {
 
 	/** The headers that the design wants in place of those that were read. */
 	public List<SbdHeader> otherHeaders() {
-		return wanted.disks().stream().filter(disk -> isManaged() && wanted.ownsHeaders()).map(this::wantedHeader)
+		return wanted.disks().stream().filter(_ -> isManaged() && wanted.ownsHeaders()).map(this::wantedHeader)
 				.filter(header -> header(header.disk()).filter(old -> !old.equals(header)).isPresent()).toList();
 	}
 
 	/** Sentences about the designed disks that a node should be able to read, and cannot. */
 	public List<String> unread() {
-		return found.entrySet().stream().filter(node -> isManaged()).flatMap(node -> wanted.disks().stream()
+		return found.entrySet().stream().filter(_ -> isManaged()).flatMap(node -> wanted.disks().stream()
 				.filter(disk -> node.getValue().disks().contains(disk) && node.getValue().header(disk).isEmpty())
 				.map(disk -> node.getKey() + " cannot read the SBD header of " + disk + ".")).toList();
 	}
@@ -99,7 +99,7 @@ public final class SbdComparison {
 		Map<SbdState.Fault, List<String>> faults = new LinkedHashMap<>();
 		if (!found.isEmpty()) {
 			draft.state().cib().map(SbdComparison::reliance).ifPresent(cib -> found.forEach((node, sbd) -> sbd
-					.faults(cib).forEach(fault -> faults.computeIfAbsent(fault, key -> new ArrayList<>()).add(node))));
+					.faults(cib).forEach(fault -> faults.computeIfAbsent(fault, _ -> new ArrayList<>()).add(node))));
 		}
 		return faults;
 	}

@@ -48,7 +48,7 @@ final class ServerSteps {
 		for (FileChange file : files) {
 			if (!file.isCosmetic() && (file.kind() == FileKind.OTHER || file.kind() == FileKind.UNIT)
 					&& draft.members().contains(file.node())) {
-				byPath.computeIfAbsent(file.path(), path -> new ArrayList<>()).add(file);
+				byPath.computeIfAbsent(file.path(), _ -> new ArrayList<>()).add(file);
 			}
 		}
 		Set<String> unclaimed = new LinkedHashSet<>();

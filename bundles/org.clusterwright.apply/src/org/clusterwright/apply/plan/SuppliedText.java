@@ -74,7 +74,7 @@ final class SuppliedText {
 			String only = chosen.stream().filter(file -> file.item().nodes().contains(node))
 					.map(file -> " --only " + quote(file.path())).distinct().collect(Collectors.joining());
 			if (!only.isEmpty()) {
-				groups.computeIfAbsent(command + only, key -> new ArrayList<>()).add(node);
+				groups.computeIfAbsent(command + only, _ -> new ArrayList<>()).add(node);
 			}
 		}
 		groups.forEach((line, where) -> out.run(Action.on(where), line));

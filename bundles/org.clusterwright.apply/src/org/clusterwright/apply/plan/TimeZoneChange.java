@@ -20,7 +20,7 @@ public final class TimeZoneChange {
 	}
 
 	public static Optional<String> wanted(EffectiveCluster cluster) {
-		return TimeZoneStep.zone(cluster).filter(zone -> cluster.manages(ManagedPart.CLOCK)).map(Effective::value);
+		return TimeZoneStep.zone(cluster).filter(_ -> cluster.manages(ManagedPart.CLOCK)).map(Effective::value);
 	}
 
 	/** Empty if the node's /etc/localtime is of no zone that it can name. */

@@ -138,7 +138,7 @@ record UpgradeObstacles(Draft draft) {
 		return Stream.of(unsupported.flatMap(Optional::stream).map(DroppedConfig::what),
 				element.attributes().keySet().stream().filter(DROPPED_ATTRIBUTES::contains),
 				Stream.of(element.get("name")).filter(DROPPED_SETTINGS::contains),
-				Stream.of("fencing levels above 9").filter(any -> element.get("index").matches("0*[1-9]\\d+")))
+				Stream.of("fencing levels above 9").filter(_ -> element.get("index").matches("0*[1-9]\\d+")))
 				.flatMap(names -> names);
 	}
 

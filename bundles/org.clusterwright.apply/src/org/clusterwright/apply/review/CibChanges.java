@@ -45,7 +45,7 @@ final class CibChanges {
 	private List<Change> of(List<CibDifference> differences) {
 		Map<String, List<CibDifference>> owners = new LinkedHashMap<>();
 		differences.stream().filter(difference -> !CibEdits.isTemporary(difference.id()))
-				.forEach(difference -> owners.computeIfAbsent(difference.owner(), owner -> new ArrayList<>())
+				.forEach(difference -> owners.computeIfAbsent(difference.owner(), _ -> new ArrayList<>())
 						.add(difference));
 		List<Change> changes = new ArrayList<>();
 		owners.forEach((owner, own) -> changes.addAll(OutlineDifference.between(

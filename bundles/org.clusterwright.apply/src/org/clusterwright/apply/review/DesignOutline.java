@@ -67,7 +67,7 @@ final class DesignOutline {
 	/** Also without what either design leaves to the cluster. */
 	static List<Outline> of(Design own, Design other) {
 		return without(own.parsed(), Stream.of(own, other)
-				.filter(any -> own.software().hasCib() && other.software().hasCib())
+				.filter(_ -> own.software().hasCib() && other.software().hasCib())
 				.flatMap(either -> LiveCib.stateIn(own, either).stream())
 				.map(element -> element.origin().element()).collect(Collectors.toSet()));
 	}
@@ -129,14 +129,14 @@ final class DesignOutline {
 		return switch (element) {
 			case ServiceResource resource when resource.getType().equals("ip") -> "address " + resource.getName();
 			case Section section -> section.getName();
-			case Drbd drbd -> "drbd";
+			case Drbd _ -> "drbd";
 			case Configure configure -> "configure " + configure.getName();
 			case Bonds bonds -> "bond " + text(bonds, "bonds");
 			case ConfigEntry entry -> (entry.getKey() + " " + text(entry, "values")).strip();
 			case ConstraintStatement constraint when constraint.getLabel() == null ->
 				constraint.getKind() + " " + text(constraint, "terms");
 			// Its usual name is its command, which may have a password.
-			case Heuristic heuristic -> "heuristic";
+			case Heuristic _ -> "heuristic";
 			// It is listed below its disk.
 			case Partition partition -> "partition " + partition.getNumber();
 			default -> ElementNames.own(element);

@@ -45,7 +45,7 @@ final class HandEdits {
 	/** @param applied the design that was applied last, and those of the applies that have not finished since */
 	List<Undone> undone(List<Design> applied) {
 		// The nodes' copy is what was loaded, also if this version generates something else from the same design.
-		Stream<String> copy = draft.currentMembers().stream().filter(node -> draft.design().managesAll())
+		Stream<String> copy = draft.currentMembers().stream().filter(_ -> draft.design().managesAll())
 				.flatMap(node -> draft.node(node).activeFile(Cib.PATH.text()).stream()).limit(1);
 		List<CibElement> bases = Stream.concat(applied.stream().map(HandEdits::cibOf), copy)
 				.flatMap(text -> CibElement.parse(text).stream()).toList();

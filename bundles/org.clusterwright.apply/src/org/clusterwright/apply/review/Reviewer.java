@@ -92,7 +92,7 @@ public final class Reviewer {
 	private List<String> firstChanges(List<Change> edits, HandEdits handEdits) {
 		List<Change> plain = edits.stream().filter(edit -> !edit.newPath().getFirst().equals("configure cib")).toList();
 		return joined(plain.stream().filter(edit -> !edit.newPath().equals(List.of(ManagedPart.KEY))).toList(),
-				handEdits.beyond(proposal.inputs().previous().filter(found -> plain.size() == edits.size())));
+				handEdits.beyond(proposal.inputs().previous().filter(_ -> plain.size() == edits.size())));
 	}
 
 	/**

@@ -105,7 +105,7 @@ public final class ClusterLock {
 			NodeShell.Result result = shells.of(node).run(READ + "[ -n \"$holder\" ] || exit 0\n[ \"$holder\" != "
 					+ quote(id) + " ] || { echo \"$holder\" >> " + Scripts.STATE + "/released; rm -f " + LOCK + "\n"
 					+ EXCLUSIVE + "}",
-					PATIENCE, line -> { });
+					PATIENCE, _ -> { });
 			if (!result.isOk()) {
 				throw refusal(node, result);
 			}

@@ -108,7 +108,7 @@ final class LockedSite implements Site {
 
 	@Override
 	public NodeShell.Result query(String node, String script) throws IOException {
-		return execute(node, shell -> shell.run(lock.signOfLife() + ENTER_BUNDLE + script, QUERY, line -> { }));
+		return execute(node, shell -> shell.run(lock.signOfLife() + ENTER_BUNDLE + script, QUERY, _ -> { }));
 	}
 
 	private NodeShell.Result execute(String node, Shells.Work<NodeShell, NodeShell.Result> work) throws IOException {
@@ -204,7 +204,7 @@ final class LockedSite implements Site {
 		for (FileChange file : files) {
 			for (String name : secretsInFiles.getOrDefault(file.path() + " " + file.node(), Set.of())) {
 				given.value(name).or(() -> Optional.of(PracticePlan.PASSWORD)
-						.filter(value -> isSimulated && file.missingSecrets().contains(name)))
+						.filter(_ -> isSimulated && file.missingSecrets().contains(name)))
 						.ifPresent(v -> values.put(name, v));
 			}
 		}

@@ -94,7 +94,7 @@ public final class StepRun {
 			throws IOException {
 		Work work = () -> {
 			JournalEntry first = entry(proposal.state().nextNumber(), title, words, without);
-			begin(first, node -> Journal.writeCommand(first, command) + Journal.writeEntry(first));
+			begin(first, _ -> Journal.writeCommand(first, command) + Journal.writeEntry(first));
 			// The last step of a job reads its result back.
 			return attempt(() -> { }, "");
 		};
@@ -104,7 +104,7 @@ public final class StepRun {
 	public Outcome runAction(String words, String title, Verification readBack) throws IOException {
 		lock.giveWay(proposal.state().releasedLocks());
 		JournalEntry first = entry(proposal.state().nextNumber(), title, words, List.of());
-		begin(first, node -> Journal.writeEntry(first));
+		begin(first, _ -> Journal.writeEntry(first));
 		return attempt(readBack, "");
 	}
 
@@ -151,7 +151,7 @@ public final class StepRun {
 		// Under another's lock, a mark may be a moment ahead of the fact.
 		write(node -> logLine("begins") + scripts.apply(node) + proposal.state().node(node).orElseThrow().staleMarks()
 				.stream()
-				.filter(mark -> proposal.state().lock().isEmpty()).map(mark -> "\nrm -f " + Marks.path(mark))
+				.filter(_ -> proposal.state().lock().isEmpty()).map(mark -> "\nrm -f " + Marks.path(mark))
 				.collect(Collectors.joining()));
 	}
 
@@ -248,7 +248,7 @@ public final class StepRun {
 
 	private void record(String more) throws IOException {
 		String end = entry.outcome().equals(JournalEntry.UNFINISHED) ? "" : logLine("ends as " + entry.outcome());
-		write(node -> end + more + Journal.writeEntry(entry));
+		write(_ -> end + more + Journal.writeEntry(entry));
 	}
 
 	private void write(UnaryOperator<String> scripts) throws IOException {

@@ -141,7 +141,7 @@ public final class Design {
 	}
 
 	public List<BootServices.Service> bootServices(String node) {
-		return node(node).filter(known -> manages(ManagedPart.BOOT)).map(cluster.bootServices()::of).orElse(List.of());
+		return node(node).filter(_ -> manages(ManagedPart.BOOT)).map(cluster.bootServices()::of).orElse(List.of());
 	}
 
 	public List<KeyFile> keyFiles() {

@@ -32,15 +32,15 @@ public final class NodeDrbd {
 	void read(String[] words) {
 		switch (words[0]) {
 			case "resource" -> currentResource = words[1];
-			case "host" -> currentHost = configured.computeIfAbsent(currentResource, name -> new LinkedHashMap<>())
-					.computeIfAbsent(words[1], name -> new TreeMap<>());
+			case "host" -> currentHost = configured.computeIfAbsent(currentResource, _ -> new LinkedHashMap<>())
+					.computeIfAbsent(words[1], _ -> new TreeMap<>());
 			case "volume" -> currentVolume = words[1];
 			case "minor", "backing", "meta-disk" -> currentHost.put(currentVolume + " " + words[0], words[1]);
 			case "address" -> currentHost.putIfAbsent("address", words[1] + " " + words[2]);
 			case "connection-option" ->
-				connectionOptions.computeIfAbsent(currentResource, name -> new HashMap<>()).put(words[1], words[2]);
+				connectionOptions.computeIfAbsent(currentResource, _ -> new HashMap<>()).put(words[1], words[2]);
 			case "exists" -> events.add(String.join(" ", words));
-			case "adjust" -> adjustments.computeIfAbsent(words[1], name -> new ArrayList<>()).add(words[2]);
+			case "adjust" -> adjustments.computeIfAbsent(words[1], _ -> new ArrayList<>()).add(words[2]);
 			case "metadata" -> metadata.put(words[1], words.length > 2 ? words[2] : "");
 			default -> {
 				// A login script may print anything.

@@ -34,7 +34,7 @@ public record PendingRestart(String resource, String service, List<String> nodes
 			for (String line : node.answer("restarts").ifKnown().orElse("").lines().toList()) {
 				String[] words = line.split(" ", 3);
 				if (words.length == 3) {
-					byResource.computeIfAbsent(words[0], id -> new ArrayList<>())
+					byResource.computeIfAbsent(words[0], _ -> new ArrayList<>())
 							.add(new Line(node.name(), words[1].equals("reload"), words[2]));
 				}
 			}

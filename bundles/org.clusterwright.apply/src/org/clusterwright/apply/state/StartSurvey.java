@@ -68,7 +68,7 @@ public record StartSurvey(List<String> asked, Map<String, List<String>> targets,
 		targets.forEach((id, nodes) -> {
 			for (String node : nodes) {
 				for (String words : warningWords(answers.on(node).of(id).stream())) {
-					causes.computeIfAbsent(List.of(node, words), same -> new ArrayList<>()).add(id);
+					causes.computeIfAbsent(List.of(node, words), _ -> new ArrayList<>()).add(id);
 				}
 			}
 		});
@@ -100,7 +100,7 @@ public record StartSurvey(List<String> asked, Map<String, List<String>> targets,
 		targets.forEach((id, nodes) -> {
 			for (String node : nodes) {
 				answers.on(node).of(id).filter(counts).ifPresent(answer -> causes
-						.computeIfAbsent(List.of(node, answer.words()), same -> new ArrayList<>()).add(id));
+						.computeIfAbsent(List.of(node, answer.words()), _ -> new ArrayList<>()).add(id));
 			}
 		});
 		return causes.keySet().stream().limit(MOST_SENTENCES)

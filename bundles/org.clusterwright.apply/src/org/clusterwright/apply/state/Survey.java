@@ -103,7 +103,7 @@ public final class Survey {
 	private NodeState ask(String node, Sections sections, String script) throws IOException {
 		NodeShell shell = shells.unmasked(node);
 		try {
-			return read(node, sections, shell.run(sections.function() + script, Shells.QUERY, line -> { }));
+			return read(node, sections, shell.run(sections.function() + script, Shells.QUERY, _ -> { }));
 		} catch (TerminalRequired obstacle) {
 			if (!mayUseTerminal) {
 				throw obstacle;

@@ -89,7 +89,7 @@ public final class WrittenPasswords {
 	/** Comments reach no node, so they need no stand-ins. */
 	private static String maskComment(String comment) {
 		String text = comment.substring(0, comment.length() - (comment.endsWith("*/") ? 2 : 0));
-		return PasswordFinder.replaced(comment, PasswordFinder.inComment(text), found -> "\u2026");
+		return PasswordFinder.replaced(comment, PasswordFinder.inComment(text), _ -> "\u2026");
 	}
 
 	private String maskParts(String token, Unquoted word, EObject element, List<Found> passwords) {
@@ -99,7 +99,7 @@ public final class WrittenPasswords {
 			values.add(word.text.substring(found.start(), found.end()));
 			String before = word.text.substring(0, found.start());
 			String section = before.lines().map(String::strip).filter(line -> line.matches("\\[[\\w. -]+]"))
-					.reduce("", (first, last) -> last + ".");
+					.reduce("", (_, last) -> last + ".");
 			// No plain value of YAML begins with @. Whole files are not parsed.
 			boolean needsQuotes = element instanceof Raw raw && before.endsWith(": ")
 					&& !"file".equals(raw.getAnchor())

@@ -168,7 +168,7 @@ public record ChangePlan(String cluster, List<Step> steps, Map<String, RefusalCo
 		if (has(Effect.RESTARTS) || isOutage()) {
 			return Optional.of(has(Effect.RESTARTS) ? "may restart services" : "may interrupt services");
 		}
-		return Optional.of("interrupts no service").filter(promise -> risk().gaps().isEmpty());
+		return Optional.of("interrupts no service").filter(_ -> risk().gaps().isEmpty());
 	}
 
 	public String undoSentence() {

@@ -83,7 +83,7 @@ public record CorosyncSettings(SortedMap<String, String> values) {
 		cmap.keySet().stream().filter(key -> key.matches("totem\\.\\w+") && cmap.containsKey("runtime.config." + key))
 				.forEach(keys::add);
 		keys.stream().filter(CorosyncSettings::isShownByCmap)
-				.forEach(key -> values.compute(key, (k, old) -> cmap.get(k)));
+				.forEach(key -> values.compute(key, (k, _) -> cmap.get(k)));
 		// Corosync 3 adds the IDs that it has made from the addresses.
 		boolean hasIds = values.keySet().stream().noneMatch(key -> key.startsWith("nodelist.node.-"));
 		values.keySet().removeIf(NODE_KEY.asMatchPredicate());
@@ -97,7 +97,7 @@ public record CorosyncSettings(SortedMap<String, String> values) {
 		});
 		node.quorum("Flags").ifPresent(flags -> Map
 				.of("quorum.wait_for_all", "WaitForAll", "quorum.last_man_standing", "LastManStanding")
-				.forEach((key, flag) -> values.computeIfPresent(key, (k, old) -> flags.contains(flag) ? "1" : "0")));
+				.forEach((key, flag) -> values.computeIfPresent(key, (_, _) -> flags.contains(flag) ? "1" : "0")));
 		return new CorosyncSettings(values);
 	}
 

@@ -54,7 +54,7 @@ public final class DesignTrace {
 	}
 
 	public Optional<Step.DesignLine> of(CibDifference difference, String path) {
-		return generated(design.nodeNames().getFirst(), path).filter(f -> !difference.after().isEmpty())
+		return generated(design.nodeNames().getFirst(), path).filter(_ -> !difference.after().isEmpty())
 				.flatMap(file -> {
 			String text = file.content().text();
 			int start = text.indexOf(" id=\"" + XmlEscape.ATTRIBUTE.escape(difference.id()) + "\"");

@@ -46,7 +46,7 @@ record FileRights(NodeState node, NativeFile file, Optional<NativeFile> earlier)
 	/** Owners count only where this design or the last one names them. */
 	Optional<String> owner() {
 		boolean wasNamed = earlier.flatMap(old -> old.access().owner()).isPresent();
-		return file.access().owner().or(() -> Optional.of(ROOT).filter(root -> wasNamed && heir().isEmpty()));
+		return file.access().owner().or(() -> Optional.of(ROOT).filter(_ -> wasNamed && heir().isEmpty()));
 	}
 
 	/** The account with which a private file stays, although the design does not name it. */

@@ -114,7 +114,7 @@ public record Install(List<FileChange> files, List<String> options) implements A
 	public void describe(DocumentBuilder out) {
 		Map<String, List<String>> nodes = new LinkedHashMap<>();
 		byNode(files).forEach((node, own) -> nodes
-				.computeIfAbsent(removal(own, "/root/removed") + command(own, ""), k -> new ArrayList<>()).add(node));
+				.computeIfAbsent(removal(own, "/root/removed") + command(own, ""), _ -> new ArrayList<>()).add(node));
 		out.script().as(SiteScript.Role.LOCAL,
 				() -> nodes.forEach((commands, where) -> out.run(Action.on(where), commands)));
 	}

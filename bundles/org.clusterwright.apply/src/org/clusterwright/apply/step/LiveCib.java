@@ -74,9 +74,9 @@ public final class LiveCib {
 		Optional<CibElement> earlier = earlierText(draft).flatMap(CibElement::parse);
 		secrets = new CibSecrets(template, earlier);
 		// Before a build, the nodes may have the CIB of Debian's sample cluster.
-		Optional<CibElement> found = draft.state().cib().filter(cib -> !draft.isBuild() || draft.design().nodeNames()
+		Optional<CibElement> found = draft.state().cib().filter(_ -> !draft.isBuild() || draft.design().nodeNames()
 				.stream().allMatch(name -> draft.node(name).hasMark(Marks.NEW) && draft.node(name).runs("pacemakerd")));
-		SecretSource fallback = name -> Optional.of(PracticePlan.PASSWORD).filter(value -> draft.isSimulated());
+		SecretSource fallback = _ -> Optional.of(PracticePlan.PASSWORD).filter(_ -> draft.isSimulated());
 		live = found.orElseGet(template::withoutChildren);
 		if (!isAsFound && draft.design().manages(ManagedPart.RESOURCES)) {
 			design = withLiveIds(secrets.fill(draft.givenSecrets(), found, fallback));
@@ -113,7 +113,7 @@ public final class LiveCib {
 		if (merge.unrestored().isEmpty()) {
 			return false;
 		}
-		List<CibDifference> handEdits = base.filter(known -> changing.knowsBase()).map(old -> CibDifference.between(cib,
+		List<CibDifference> handEdits = base.filter(_ -> changing.knowsBase()).map(old -> CibDifference.between(cib,
 				new CibMerge(cib, old, base, changing).result(), secrets)).orElse(List.of());
 		return handEdits.containsAll(CibDifference.between(cib, merge.result(), secrets)) && draft.allFiles().stream()
 				.filter(file -> file.kind() != FileKind.CIB && !file.isCosmetic())

@@ -30,7 +30,7 @@ public record RunTogether(Risk risk, Map<String, String> commands, Effect effect
 	public void describe(DocumentBuilder out) {
 		Map<String, List<String>> nodes = new LinkedHashMap<>();
 		commands.forEach((node, lines) -> nodes
-				.computeIfAbsent(ShellLines.askingForDisks(lines), key -> new ArrayList<>()).add(node));
+				.computeIfAbsent(ShellLines.askingForDisks(lines), _ -> new ArrayList<>()).add(node));
 		out.script().as(SiteScript.Role.TOGETHER, () -> {
 			if (nodes.size() > 1) {
 				out.text("Start these at about the same time.");

@@ -168,7 +168,7 @@ public final class StepBuilder {
 	/** Nodes with the same text share it. */
 	private static String text(List<FileChange> files, Function<FileChange, String> form) {
 		Map<List<String>, List<String>> nodes = new LinkedHashMap<>();
-		files.forEach(file -> nodes.computeIfAbsent(List.of(file.path(), form.apply(file)), key -> new ArrayList<>())
+		files.forEach(file -> nodes.computeIfAbsent(List.of(file.path(), form.apply(file)), _ -> new ArrayList<>())
 				.add(file.node()));
 		StringBuilder text = new StringBuilder();
 		nodes.forEach((file, where) -> text.append("--- " + file.get(0) + " on " + WordList.of(where) + file.get(1)));

@@ -136,7 +136,7 @@ final class BlankSpace {
 
 	/** For a device that the plan makes out of others on its node. */
 	void addDevice(EffectiveNode node, String path, List<String> below) {
-		sources.put(new Target(node, path), targets(List.of(node), here -> below));
+		sources.put(new Target(node, path), targets(List.of(node), _ -> below));
 	}
 
 	/** The kind of the work that is added next. If its space is blank, that is checked again before it writes. */
@@ -186,7 +186,7 @@ final class BlankSpace {
 	private void requireStillBlank(Target target) {
 		String space = "space for " + target.path() + " on " + target.node();
 		site.changes().requireBeforeWriting(new StorageCondition("the " + space + " still reads as zeros",
-				List.of(target.node()), (node, storage) -> content(target, storage) == Content.BLANK ? Optional.empty()
+				List.of(target.node()), (_, storage) -> content(target, storage) == Content.BLANK ? Optional.empty()
 						: Optional.of("The " + space + " is no longer seen to be blank. Plan again.")));
 	}
 }

@@ -76,7 +76,7 @@ final class DefinitionSwitch {
 				guest.stop().add(step, List.of(), "", List.of());
 			}
 		}
-		step.add(new Silent(site -> mayBeInstalled = true)).install(files, installOptions.toArray(String[]::new));
+		step.add(new Silent(_ -> mayBeInstalled = true)).install(files, installOptions.toArray(String[]::new));
 		if (!installOptions.isEmpty()) {
 			step.note("Once the guests have stopped, copy the disks that install.sh is given as uncopied. It refuses "
 					+ "until you name them as it says.");

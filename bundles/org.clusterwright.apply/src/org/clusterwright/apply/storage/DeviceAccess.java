@@ -27,7 +27,7 @@ record DeviceAccess(List<String> take, List<String> giveBack) {
 			String gain) {
 		EffectiveCluster cluster = site.cluster();
 		DeviceAccess access = new DeviceAccess(new ArrayList<>(), new ArrayList<>());
-		Optional<ReplicatedResource> replica = cluster.replication().at(device).filter(any -> !isLate);
+		Optional<ReplicatedResource> replica = cluster.replication().at(device).filter(_ -> !isLate);
 		if (replica.isPresent()) {
 			String name = replica.get().name().value();
 			if (site.managed().hasDrbd(name) && !site.on(node).drbd().isPrimary(name)) {

@@ -37,7 +37,7 @@ record DiskLayer(StorageSite site) {
 			disks.apply(site.cluster().partitions().of(node)).forEach(disk -> {
 				String step = stepOfDisk.apply(disk.name());
 				if (site.runbook().step(node, step).isPresent()) {
-					byStep.computeIfAbsent(step, key -> new ArrayList<>()).add(new PartitionWork(site, node, disk));
+					byStep.computeIfAbsent(step, _ -> new ArrayList<>()).add(new PartitionWork(site, node, disk));
 				}
 			});
 		}
@@ -89,8 +89,8 @@ record DiskLayer(StorageSite site) {
 			for (PlannedArray array : site.cluster().partitions().of(node).arrays()) {
 				if (site.runbook().step(node, Procedure.createArray(array.name())).isPresent()
 						&& isMissing(node, array)) {
-					missing.computeIfAbsent(array.name(), name -> new ArrayList<>()).add(node);
-					devices.computeIfAbsent(array.name(), name -> new ArrayList<>())
+					missing.computeIfAbsent(array.name(), _ -> new ArrayList<>()).add(node);
+					devices.computeIfAbsent(array.name(), _ -> new ArrayList<>())
 							.add(new Target(node, array.device()));
 					origins.putIfAbsent(array.name(), array.level().origin());
 				}
@@ -99,7 +99,7 @@ record DiskLayer(StorageSite site) {
 		missing.forEach((name, nodes) -> {
 			String title = "Create the RAID array " + name;
 			site.changes().add(title, site.blank().kindOf(title, devices.get(name)), origins.get(name), nodes,
-					node -> List.of(ShellLines.confirmed(Procedure.createArray(name))));
+					_ -> List.of(ShellLines.confirmed(Procedure.createArray(name))));
 		});
 	}
 
@@ -119,7 +119,7 @@ record DiskLayer(StorageSite site) {
 			String title = "Add " + member + " to the RAID array " + array.name() + " on " + StorageSite.name(node);
 			Kind kind = site.blank().kindOf(title, List.of(new Target(node, member)));
 			site.changes().add(title, kind, array.level().origin(), List.of(node),
-					here -> List.of(ShellLines.confirmed(Procedure.addMember(array.name()), member)));
+					_ -> List.of(ShellLines.confirmed(Procedure.addMember(array.name()), member)));
 		}
 		if (members.stream().filter(member -> !swapped.contains(member))
 				.anyMatch(member -> site.grows(node, member) || site.isCreated(node, member))) {

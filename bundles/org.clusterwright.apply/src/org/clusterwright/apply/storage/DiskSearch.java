@@ -50,7 +50,7 @@ record DiskSearch(StorageSite site, EffectiveNode node, PlannedDisk planned) {
 					+ (named.isEmpty() ? ". Choose one by running this in the node's bundle: sh steps/"
 							+ Procedure.partition(planned.name()) + " DISK" : ". Remove the wrong one."));
 		}
-		return found.stream().findFirst().filter(disk -> found.size() == 1);
+		return found.stream().findFirst().filter(_ -> found.size() == 1);
 	}
 
 	private Optional<Disk> byPath() {

@@ -51,7 +51,7 @@ record DiskTransfer(DiskUser user, String source, String target, DiskView view, 
 	}
 
 	private void refuseSmallerTarget(StorageSite site, Draft draft, EffectiveNode node, boolean mayGoBack) {
-		Optional<Long> needed = view.bytes().or(() -> draft.previous().filter(old -> !mayGoBack)
+		Optional<Long> needed = view.bytes().or(() -> draft.previous().filter(_ -> !mayGoBack)
 				.flatMap(old -> old.node(user.node())
 						.flatMap(earlier -> DesignedStorage.bytes(old.cluster(), earlier, source))));
 		Optional<Long> room = site.bytes(node, target).filter(bytes -> bytes > 0 && !draft.isOffline())

@@ -23,7 +23,7 @@ record DiskView(String source, List<String> facts) {
 		}
 		NodeShell.Result result = forecast.shells().of(node).run(Scripts.WORK_DIRECTORY
 				+ Scripts.print(CopyDiskStep.standalone()) + " > \"$work/disk\"\nsh \"$work/disk\" look "
-				+ quote(target) + " " + quote(source), Shells.QUERY, line -> { });
+				+ quote(target) + " " + quote(source), Shells.QUERY, _ -> { });
 		List<String> lines = result.output().lines().toList();
 		if (!result.isOk() || !lines.contains("end")) {
 			forecast.draft().known(new Fact.Unknown<>(node + " has not told what it knows of " + source + ": "

@@ -87,7 +87,7 @@ record DrbdGrowth(StorageSite site, ReplicatedResource resource) {
 		String name = quote(numbered);
 		String title = resource.volumes().size() == 1 ? resource.name().value() : numbered;
 		site.changes().add("Grow the DRBD resource " + title + " to " + ShellLines.size(bytes), Kind.GROW,
-				resource.name().origin(), List.of(primary().orElseThrow()), node -> List.of("drbdadm resize " + name));
+				resource.name().origin(), List.of(primary().orElseThrow()), _ -> List.of("drbdadm resize " + name));
 		List<String> nodes = DrbdLayer.nodes(resource).stream().map(StorageSite::name).toList();
 		site.changes().add("Check the new size of " + title, resource.name().origin(), new Commands.Await(nodes,
 				"[ \"$(cat /sys/block/drbd" + volume.minor().value() + "/size)\" -ge "

@@ -157,7 +157,7 @@ final class DrbdLayer {
 	private void add(String verb, List<ReplicatedResource> resources, String command) {
 		if (!resources.isEmpty()) {
 			site.changes().add(title(verb, resources), Kind.PLAIN, resources.getFirst().name().origin(),
-					names(resources, resource -> true), site.cluster().nodes(),
+					names(resources, _ -> true), site.cluster().nodes(),
 					node -> names(resources, resource -> resource.isOn(node)).stream()
 							.map(name -> "drbdadm " + command + " " + quote(name)).toList());
 		}
@@ -165,7 +165,7 @@ final class DrbdLayer {
 
 	private static String title(String verb, List<ReplicatedResource> resources) {
 		return verb + " the DRBD resource" + (resources.size() == 1 ? " " : "s ")
-				+ WordList.of(names(resources, resource -> true));
+				+ WordList.of(names(resources, _ -> true));
 	}
 
 	private static List<String> names(List<ReplicatedResource> resources, Predicate<ReplicatedResource> chosen) {
@@ -223,6 +223,6 @@ final class DrbdLayer {
 		// A change of protocol on one node is sent to its peer, so the nodes must not do it at the same time.
 		nodes.forEach(node -> site.changes().add("Adjust the options of the DRBD resource " + name + " on "
 				+ StorageSite.name(node), Kind.RELOAD, origin, List.of(node),
-				here -> AttachCopy.adjustOnlyOptions(name)));
+				_ -> AttachCopy.adjustOnlyOptions(name)));
 	}
 }

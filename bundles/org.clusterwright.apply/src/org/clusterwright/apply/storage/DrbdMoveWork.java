@@ -80,7 +80,7 @@ record DrbdMoveWork(StorageSite site, DrbdMove move) {
 				Kind.PLAIN, origin, step -> AttachCopy.toBeFilled(step, move.resource(), host.node())));
 		for (ReplicaHost host : move.staying()) {
 			site.changes().add("Give " + move.name() + " its new peers on " + StorageSite.name(host.node()), Kind.PLAIN,
-					origin, List.of(host.node()), node -> connect(host));
+					origin, List.of(host.node()), _ -> connect(host));
 		}
 		if (move.coming().isEmpty()) {
 			return;

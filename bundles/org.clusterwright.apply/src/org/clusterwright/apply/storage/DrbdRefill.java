@@ -83,14 +83,14 @@ record DrbdRefill(StorageSite site, Draft draft, ReplicatedResource resource, Ef
 						: needsPrimary && !drbd.isPrimary(name()) && !drbd.seesPrimary(name()) ? "not primary" : "";
 		return Optional.of(host() + " needs a new copy of the DRBD resource " + name() + ", but that is " + state
 				+ " on " + survivor + ", which has to fill it. Get its service running there first; see "
-				+ command("status") + ".").filter(sentence -> !state.isEmpty());
+				+ command("status") + ".").filter(_ -> !state.isEmpty());
 	}
 
 	private void checkDisks(ReplicaVolume volume) {
 		ReplicaDisk copy = volume.on(node).orElseThrow();
 		for (String disk : Stream.concat(copy.disk().map(Effective::value).stream(), copy.metaDevice().stream())
 				.toList()) {
-			site.on(node).device(disk).filter(device -> !device.isBlank()).ifPresent(device -> site.refuse(disk + " on "
+			site.on(node).device(disk).filter(device -> !device.isBlank()).ifPresent(_ -> site.refuse(disk + " on "
 					+ host() + " has no metadata of " + name() + ", but holds data."
 					+ (copy.metaDevice().isPresent() ? "" : " " + resizeAdvice())));
 			site.requireBlank(node, disk, "", "the new copy of " + name());

@@ -72,7 +72,7 @@ final class FileSystemLayer {
 		Kind kind = site.blank().kindOf(title, BlankSpace.targets(nodes, node -> group.volumes().stream()
 				.filter(volume -> lacksFileSystem(volume, node)).map(volume -> volume.device().value()).toList()));
 		site.changes().add(title, kind, group.name().origin(), nodes,
-				node -> lvm.script(group, Procedure.FILE_SYSTEMS));
+				_ -> lvm.script(group, Procedure.FILE_SYSTEMS));
 	}
 
 	private boolean lacksFileSystem(EffectiveVolume volume, EffectiveNode node) {
@@ -106,7 +106,7 @@ final class FileSystemLayer {
 						+ " while it is primary on " + StorageSite.name(node) + ". Move it there, and plan again."));
 		site.changes().add(title, site.blank().kindOf(title, List.of(new BlankSpace.Target(node, device))),
 				fs.resource().name().origin(), List.of(node),
-				here -> List.of(ShellLines.confirmed(Procedure.SERVICE_FILE_SYSTEMS, device)))
+				_ -> List.of(ShellLines.confirmed(Procedure.SERVICE_FILE_SYSTEMS, device)))
 				.requires(site.deviceIsUnused(device));
 	}
 
@@ -122,16 +122,16 @@ final class FileSystemLayer {
 				.filter(node -> !atBoot || !site.on(node).isMounted(point)).toList();
 		StorageChanges.Work work = site.changes()
 				.add((mounts ? "Mount " : "Prepare the mount point ") + point, Kind.PLAIN, mount.point().origin(),
-				nodes, node -> {
+				nodes, _ -> {
 					String prepare = ShellLines.script(Procedure.MOUNT_POINTS, List.of());
 					return !mounts ? List.of(prepare)
 							: Stream.concat(Stream.of(prepare), MountStorage.onEmptyPoint(volume).stream()).toList();
 				});
 		site.changes().add("Prepare " + point + " for the guests", Kind.PLAIN, mount.point().origin(),
-				nodes.stream().filter(node -> mounts).limit(1).toList(), node -> forGuests(volume, mount));
+				nodes.stream().filter(_ -> mounts).limit(1).toList(), _ -> forGuests(volume, mount));
 		// Until now, these files would have been hidden under the mount.
 		site.changes().add("Install the files on " + point, Kind.PLAIN, mount.point().origin(),
-				nodes.stream().filter(node -> mounts).limit(1).toList(), node -> {
+				nodes.stream().filter(_ -> mounts).limit(1).toList(), node -> {
 					String only = site.runbook().paths(node, point + "/").stream().map(path -> " --only " + quote(path))
 							.collect(Collectors.joining());
 					return only.isEmpty() ? List.of() : List.of("sh install.sh --live --yes" + only);
@@ -161,7 +161,7 @@ final class FileSystemLayer {
 			String point = quote(mount.point().value());
 			String device = volume.device().value();
 			site.changes().add("Unmount " + mount.point().value(), Kind.PLAIN, mount.point().origin(), mount.nodes(),
-					node -> List.of("! mountpoint -q " + point + " || umount " + point))
+					_ -> List.of("! mountpoint -q " + point + " || umount " + point))
 					.requires(site.deviceIsUnused(device))
 					.last(Marks.clear(names(mount.nodes()), NodeStorage.mountMark(device)));
 		}
@@ -189,7 +189,7 @@ final class FileSystemLayer {
 		// Another file system may have moved by the time of the step. GFS2 is grown by one node for all.
 		boolean isShared = mount.type().equals("gfs2");
 		site.changes().add("Grow the file system at " + mount.point(), Kind.GROW, mount.origin(),
-				isShared ? mounting.subList(0, 1) : mount.nodes(), node -> ShellLines.onlyIf(
+				isShared ? mounting.subList(0, 1) : mount.nodes(), _ -> ShellLines.onlyIf(
 						"mountpoint -q " + quote(mount.point()), List.of(command.get())));
 	}
 

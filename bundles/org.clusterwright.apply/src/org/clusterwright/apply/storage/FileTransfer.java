@@ -84,7 +84,7 @@ record FileTransfer(String point, Optional<CibMount> source, String device, Copy
 	/** A written way back cannot know whether the change's new file system has started. */
 	private Optional<CibMount> doubtfulSource() {
 		Draft draft = stop.forecast().draft();
-		return source.filter(mount -> draft.isOffline() && draft.isRollback());
+		return source.filter(_ -> draft.isOffline() && draft.isRollback());
 	}
 
 	/** Only the file system around it has to be mounted then. */

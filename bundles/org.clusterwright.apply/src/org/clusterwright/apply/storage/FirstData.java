@@ -152,7 +152,7 @@ record FirstData(StorageSite site, Optional<DataSteps> data) {
 		// An earlier run may have left it mounted, for a guest's installation. No other node can get it then.
 		Optional<String> mounting = site.users(outer.device()).stream()
 				.filter(name -> site.named(name).isMounted(outer.mountPoint())).findFirst();
-		Optional<String> holder = files.filter(found -> mounting.isEmpty())
+		Optional<String> holder = files.filter(_ -> mounting.isEmpty())
 				.flatMap(found -> found.nodeOf(point(outer)));
 		boolean copies = files.filter(found -> found.isLeft(point(outer))).isEmpty();
 		EffectiveNode node = mounting.or(() -> holder).map(site::node).orElseGet(() -> usualNode(outer, home));
@@ -167,7 +167,7 @@ record FirstData(StorageSite site, Optional<DataSteps> data) {
 		accesses.stream().flatMap(access -> access.giveBack().stream()).distinct().forEach(commands::add);
 		String title = title(service, disks);
 		StorageChanges.Work work = site.changes().add(title, kind(title, node, disks), service.name().origin(),
-				List.of(node), here -> commands);
+				List.of(node), _ -> commands);
 		List<String> marked = List.of(StorageSite.name(node));
 		for (ServiceDisk disk : disks) {
 			String mark = NodeStorage.mountMark(disk.device());
@@ -223,7 +223,7 @@ record FirstData(StorageSite site, Optional<DataSteps> data) {
 		// A rollback moves the files back.
 		StorageChanges.Work work = site.changes()
 				.add(title, isMove && kind == Kind.FILL ? Kind.PLAIN : kind, service.name().origin(), List.of(node),
-						here -> commands)
+						_ -> commands)
 				.requires(site.deviceIsUnused(disk.device()));
 		if (isLate) {
 			site.changes().postpone(work);

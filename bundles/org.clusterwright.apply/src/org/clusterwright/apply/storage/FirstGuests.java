@@ -114,7 +114,7 @@ final class FirstGuests {
 
 	private StorageChanges.Work add(String title, NewStore store, List<String> commands) {
 		return site.changes().add(title, Kind.PLAIN, store.service().name().origin(), List.of(store.node()),
-				node -> commands).requires(site.deviceIsUnused(store.disk().device()));
+				_ -> commands).requires(site.deviceIsUnused(store.disk().device()));
 	}
 
 	private void require(EffectiveService service) {

@@ -78,7 +78,7 @@ final class LvmLayer {
 			requireFirstNode(group, "A volume");
 		}
 		String title = "Create the volumes of the group " + name;
-		Kind kind = site.blank().kindOf(title, BlankSpace.targets(lacking, node -> List.of(space(group))));
+		Kind kind = site.blank().kindOf(title, BlankSpace.targets(lacking, _ -> List.of(space(group))));
 		add(title, kind, group, lacking, node -> script(group, step(group, node)));
 		if (!isManaged && !group.local() && (!lacking.isEmpty() || site.wanted().hasGroup(name))) {
 			start(group, lacking.isEmpty());
@@ -146,7 +146,7 @@ final class LvmLayer {
 		if (!isChecked) {
 			isChecked = true;
 			add("Check LVM's settings", Kind.PLAIN, group, site.runbook().withStep(Procedure.LVM_RESCAN),
-					node -> List.of(ShellLines.script(Procedure.LVM_RESCAN, List.of())));
+					_ -> List.of(ShellLines.script(Procedure.LVM_RESCAN, List.of())));
 		}
 	}
 
@@ -157,12 +157,12 @@ final class LvmLayer {
 		group.volumes().forEach(volume -> site.refuseIfMounted(group.nodes(), volume.device().value()));
 		if (group.clustered().value() && exists) {
 			add("Activate the group " + name, Kind.PLAIN, group, group.nodes().subList(0, 1),
-					node -> List.of("vgchange --lockstart " + quote(name), "vgchange -asy " + quote(name)));
+					_ -> List.of("vgchange --lockstart " + quote(name), "vgchange -asy " + quote(name)));
 		}
 		for (EffectiveNode node : group.nodes().subList(1, group.nodes().size())) {
 			if (site.runbook().step(node, Procedure.LVM_ACTIVATE).isPresent()) {
 				add("Let " + StorageSite.name(node) + " use the group " + name, Kind.PLAIN, group, List.of(node),
-						here -> List.of(ShellLines.script(Procedure.LVM_ACTIVATE, List.of(name))));
+						_ -> List.of(ShellLines.script(Procedure.LVM_ACTIVATE, List.of(name))));
 			}
 		}
 	}
@@ -186,7 +186,7 @@ final class LvmLayer {
 				if (group.clustered().value()) {
 					List<String> refresh = new GroupGrowth(site, group, witnesses.getFirst()).refresh(volume);
 					add("Load the new size of " + GroupGrowth.path(volume) + " on all nodes", Kind.PLAIN, group,
-							group.nodes(), node -> refresh);
+							group.nodes(), _ -> refresh);
 				}
 			}
 		}
@@ -203,7 +203,7 @@ final class LvmLayer {
 		}
 		List<String> work = commands.apply(witnesses.getFirst());
 		add(title, Kind.GROW, group, work.isEmpty() ? List.of() : group.nodes(),
-				node -> ShellLines.onlyIf("vgs " + quote(group.name().value()) + " >/dev/null 2>&1", work));
+				_ -> ShellLines.onlyIf("vgs " + quote(group.name().value()) + " >/dev/null 2>&1", work));
 	}
 
 	/** Deactivates what the plan has activated, so that Pacemaker finds it stopped everywhere. */
@@ -211,7 +211,7 @@ final class LvmLayer {
 		for (EffectiveVolumeGroup group : started) {
 			String name = quote(group.name().value());
 			add("Deactivate the group " + group.name().value(), Kind.PLAIN, group, group.nodes(),
-					node -> ShellLines.onlyIf("vgs " + name + " >/dev/null 2>&1", group.clustered().value()
+					_ -> ShellLines.onlyIf("vgs " + name + " >/dev/null 2>&1", group.clustered().value()
 							? List.of("vgchange -an " + name, "vgchange --lockstop " + name)
 							: List.of("vgchange -an " + name)));
 		}

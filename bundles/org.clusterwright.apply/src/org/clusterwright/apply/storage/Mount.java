@@ -23,7 +23,7 @@ record Mount(String device, String point, String type, List<EffectiveNode> nodes
 	static List<Mount> all(EffectiveCluster cluster) {
 		Map<String, Mount> mounts = new LinkedHashMap<>();
 		for (EffectiveVolume volume : cluster.volumes().all()) {
-			volume.mount().filter(mount -> !cluster.volumes().isInstalled(volume))
+			volume.mount().filter(_ -> !cluster.volumes().isInstalled(volume))
 					.ifPresent(mount -> add(mounts, new Mount(volume.device().value(), mount.point().value(),
 							volume.fileSystem().map(Effective::value).orElse("auto"), mount.nodes(),
 							volume.size().origin())));

@@ -41,7 +41,7 @@ record PathView(boolean hasEntries, boolean hasFiles, long bytes, long freeBytes
 		NodeShell.Result result = forecast.shells().of(node).runUntilSilent(
 				Scripts.WORK_DIRECTORY + Scripts.print(CopyFilesStep.standalone())
 						+ " > \"$work/copy\"\nsh \"$work/copy\" look " + quote(point) + " " + quote(device),
-				Shells.QUERY, line -> { });
+				Shells.QUERY, _ -> { });
 		List<String> lines = List.of(result.output().strip().split("\n"));
 		Matcher sizes = SIZES.matcher(lines.getFirst());
 		if (!result.isOk() || !sizes.matches()) {

@@ -122,7 +122,7 @@ final class StorageSite {
 	Precondition deviceIsUnused(String device) {
 		return new StorageCondition("nobody else uses " + device, users(device), (node, storage) -> Optional
 				.of(device + " is now mounted on " + node.name() + ", or managed by Pacemaker. Plan again.")
-				.filter(sentence -> storage.isInCib(device) || storage.isMountedByAnother(device)));
+				.filter(_ -> storage.isInCib(device) || storage.isMountedByAnother(device)));
 	}
 
 	BlankSpace blank() {
@@ -198,7 +198,7 @@ final class StorageSite {
 		// Where something is allowed, the step's script tells it from the rest, and keeps it.
 		if (own.isEmpty() && !path.startsWith("/dev/drbd")) {
 			changes.requireBeforeWriting(new StorageCondition(place + " is blank", List.of(name(node)),
-					(state, storage) -> fault.apply(storage)));
+					(_, storage) -> fault.apply(storage)));
 		}
 	}
 

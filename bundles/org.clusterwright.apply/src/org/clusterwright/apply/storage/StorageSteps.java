@@ -90,14 +90,14 @@ public final class StorageSteps {
 
 	/** Shell commands that change nothing, and print what the planner must know with {@code ask}. */
 	public static String questions(Design design, String node) {
-		return design.node(node).filter(known -> isPlanned(design)).map(known -> "show_storage() "
+		return design.node(node).filter(_ -> isPlanned(design)).map(known -> "show_storage() "
 				+ StorageProbe.script(design.cluster(), known) + "ask " + NodeStorage.SECTION + " show_storage\n")
 				.orElse("");
 	}
 
 	/** Asks the nodes about the paths whose storage changes. */
 	public void findMountChanges(Forecast forecast) throws IOException {
-		data = Optional.of(new DataSteps(forecast, site.filter(known -> draft.design().manages(ManagedPart.STORAGE))));
+		data = Optional.of(new DataSteps(forecast, site.filter(_ -> draft.design().manages(ManagedPart.STORAGE))));
 	}
 
 	/**
@@ -215,7 +215,7 @@ public final class StorageSteps {
 
 	/** Before a new node joins, and while the cluster still runs. */
 	public void prepareJoin() {
-		site.filter(known -> draft.design().manages(ManagedPart.STORAGE)).ifPresent(known -> {
+		site.filter(_ -> draft.design().manages(ManagedPart.STORAGE)).ifPresent(known -> {
 			new SharedDiskCheck(known, draft).add();
 			new Gfs2Journals(known, draft).add();
 		});
@@ -324,7 +324,7 @@ public final class StorageSteps {
 				step.add(Marks.clear(List.of(node), CopyMarks.move(move.resource())));
 			}
 		}
-		site.filter(known -> draft.stepCount() > 0).ifPresent(known -> new CopyMarks(known, draft).clearFinished());
+		site.filter(_ -> draft.stepCount() > 0).ifPresent(known -> new CopyMarks(known, draft).clearFinished());
 		Set<String> staying = draft.cluster().replication().resources().stream()
 				.map(resource -> resource.name().value()).collect(Collectors.toSet());
 		List<String> leaving = drbdFiles.stream().flatMap(file -> file.before().stream())

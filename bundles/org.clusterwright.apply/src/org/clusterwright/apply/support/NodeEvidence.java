@@ -197,7 +197,7 @@ final class NodeEvidence {
 		Duration back = Duration.ofMillis(Math.max(LogMoment.of(Instant.now()) - since, 0));
 		LogDigest digest = new LogDigest(since, until, evidence.mask);
 		digest.read(NodeLogs.since(back, reached,
-				(node, failure) -> evidence.missing(IoMessages.of(failure), Part.LOGS)),
+				(_, failure) -> evidence.missing(IoMessages.of(failure), Part.LOGS)),
 				(name, failure) -> evidence.missing(SavedEvidence.unread(name, failure), Part.LOGS));
 		evidence.logs = Optional.of(digest);
 	}

@@ -95,7 +95,7 @@ public final class SecretMask {
 		Stream.of(value, plain, unescaped)
 				.flatMap(form -> Stream.of(form, VisibleText.of(form), XmlEscape.TEXT.escape(form)))
 				.filter(form -> form.length() >= SHORTEST && !form.contains(HIDDEN)).forEach(form -> {
-					List<String> alike = values.computeIfAbsent(form.substring(0, SHORTEST), s -> new ArrayList<>());
+					List<String> alike = values.computeIfAbsent(form.substring(0, SHORTEST), _ -> new ArrayList<>());
 					if (!alike.contains(form)) {
 						alike.add(form);
 						alike.sort((a, b) -> b.length() - a.length());
@@ -115,7 +115,7 @@ public final class SecretMask {
 	}
 
 	private String mask(String text, Pattern named) {
-		String masked = maskNamed(maskPairs(maskValues(text, false), value -> { }), named, value -> { });
+		String masked = maskNamed(maskPairs(maskValues(text, false), _ -> { }), named, _ -> { });
 		masked = CHANGED_PARAMETER.matcher(masked).replaceAll(
 				m -> Matcher.quoteReplacement(m.group().substring(0, m.start(1) - m.start()) + HIDDEN));
 		LogSecrets secrets = new LogSecrets();

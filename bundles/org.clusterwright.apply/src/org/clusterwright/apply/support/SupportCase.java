@@ -105,7 +105,7 @@ public record SupportCase(ClusterLanguage language, Optional<String> design, Per
 			if (!hasDesign) {
 				return;
 			}
-			Design whole = evidence.design.filter(d -> !parsed.hasMistakes())
+			Design whole = evidence.design.filter(_ -> !parsed.hasMistakes())
 					.orElseThrow(() -> new IOException("the design has errors"));
 			whole.nodeNames().forEach(node -> whole.files(node).stream().filter(NativeFile.Whole.class::isInstance)
 					.forEach(file -> evidence.generated.add(new ConfigFile(Design.target(file), node,
@@ -136,7 +136,7 @@ public record SupportCase(ClusterLanguage language, Optional<String> design, Per
 		design.ifPresent(evidence.mask::learn);
 		evidence.live.stream().map(ConfigFile::text).distinct().forEach(evidence.mask::learn);
 		evidence.logs.filter(logs -> logs.extents().isEmpty())
-				.ifPresent(logs -> evidence.missing("no log lines were found for this time", Part.LOGS));
+				.ifPresent(_ -> evidence.missing("no log lines were found for this time", Part.LOGS));
 		SupportPage page = new SupportPage(evidence, withOwnFiles);
 		return new Page(page.document(source).html(), evidence.gaps().stream()
 				.map(gap -> evidence.mask.text(gap.part().title + ": " + gap.why())).toList());

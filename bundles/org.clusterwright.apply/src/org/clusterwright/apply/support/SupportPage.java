@@ -226,7 +226,7 @@ final class SupportPage {
 				same.add(file.path() + " (" + file.owner() + ")");
 			} else {
 				String text = isOwn(file) ? PasswordFinder.masked(file.path(), file.text()) : file.text();
-				owners.computeIfAbsent(List.of(file.path(), text), key -> new ArrayList<>()).add(file.owner());
+				owners.computeIfAbsent(List.of(file.path(), text), _ -> new ArrayList<>()).add(file.owner());
 			}
 		}
 		if (!leftOut.isEmpty()) {

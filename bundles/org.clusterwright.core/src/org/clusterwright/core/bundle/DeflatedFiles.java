@@ -25,6 +25,6 @@ public final class DeflatedFiles {
 		if (entry.size() < SMALLEST || !(entry.content() instanceof BundleEntry.Content.Bytes content)) {
 			return Optional.empty();
 		}
-		return Optional.of(bySum.computeIfAbsent(entry.sha256(), sum -> GzipStream.blocks(content.bytes())));
+		return Optional.of(bySum.computeIfAbsent(entry.sha256(), _ -> GzipStream.blocks(content.bytes())));
 	}
 }

@@ -60,7 +60,7 @@ final class OtherReader {
 		if (DESIGN.matcher(head).find()) {
 			return Optional.empty();
 		} else if (SavedConfiguration.isOne(name, head)) {
-			return Optional.of(imports).filter(advice -> refusesConfiguration);
+			return Optional.of(imports).filter(_ -> refusesConfiguration);
 		}
 		return ARCHIVE.matcher(name).matches() || Inquiry.open().wants(name, head)
 				|| refusesLogs && LogFiles.isLog(bytes) ? Optional.of(logs(name)) : Optional.empty();

@@ -51,7 +51,7 @@ public record GuestScreen(RunningGuest guest, String protocol, String address, i
 			Process process = new ProcessBuilder(command(tunnel.port())).redirectErrorStream(true).start();
 			process.getOutputStream().close();
 			try (BufferedReader output = process.inputReader()) {
-				String last = output.lines().filter(line -> !line.isBlank()).reduce("", (earlier, later) -> later);
+				String last = output.lines().filter(line -> !line.isBlank()).reduce("", (_, later) -> later);
 				int exit = process.onExit().join().exitValue();
 				if (exit != 0) {
 					throw new IOException(viewer.getFileName() + " failed with exit code " + exit

@@ -85,7 +85,7 @@ public final class ConstraintForm {
 		List<Input> inputs = Stream.of((removable && part.isOpaque() ? "id-ref? id? score? role?" : names).split(" "))
 				.filter(name -> !name.endsWith("?") || part.has(name.replace("?", "")))
 				.map(name -> input(part, name.replace("?", ""))).toList();
-		return new Line(inputs, Optional.of(part).filter(any -> removable));
+		return new Line(inputs, Optional.of(part).filter(_ -> removable));
 	}
 
 	private Input input(DraftPart part, String name) {
@@ -132,7 +132,7 @@ public final class ConstraintForm {
 		return lines(draft).stream().flatMap(line -> line.inputs().stream()).map(input -> problem(draft, input))
 				.filter(problem -> !problem.isEmpty()).findFirst()
 				.or(() -> Optional.of("Choose two different resources.")
-						.filter(any -> !draft.hasSets() && Set.copyOf(named).size() < named.size()));
+						.filter(_ -> !draft.hasSets() && Set.copyOf(named).size() < named.size()));
 	}
 
 	private String problem(ConstraintDraft draft, Input input) {

@@ -301,9 +301,9 @@ final class CardBlock {
 				Row row = arrow.from();
 				Placed source = cards.get(row.card());
 				int level = level(row, card.column);
-				spans.computeIfAbsent(new Trunk(row, source.column + 1), key -> new IntSummaryStatistics())
+				spans.computeIfAbsent(new Trunk(row, source.column + 1), _ -> new IntSummaryStatistics())
 						.combine(IntStream.of(source.exit(row), level).summaryStatistics());
-				spans.computeIfAbsent(new Trunk(row, card.column), key -> new IntSummaryStatistics())
+				spans.computeIfAbsent(new Trunk(row, card.column), _ -> new IntSummaryStatistics())
 						.combine(IntStream.of(level, card.top + card.entries.get(arrow)).summaryStatistics());
 			}
 		}

@@ -66,8 +66,8 @@ final class CardOrder {
 	static <T> Collection<List<T>> connected(List<T> items, Function<T, List<T>> needs) {
 		Map<T, List<T>> neighbors = new HashMap<>();
 		items.forEach(item -> needs.apply(item).forEach(other -> {
-			neighbors.computeIfAbsent(item, key -> new ArrayList<>()).add(other);
-			neighbors.computeIfAbsent(other, key -> new ArrayList<>()).add(item);
+			neighbors.computeIfAbsent(item, _ -> new ArrayList<>()).add(other);
+			neighbors.computeIfAbsent(other, _ -> new ArrayList<>()).add(item);
 		}));
 		Map<T, T> firsts = new HashMap<>();
 		Map<T, List<T>> groups = new LinkedHashMap<>();
@@ -79,7 +79,7 @@ final class CardOrder {
 					open.addAll(neighbors.getOrDefault(next, List.of()));
 				}
 			}
-			groups.computeIfAbsent(firsts.get(item), first -> new ArrayList<>()).add(item);
+			groups.computeIfAbsent(firsts.get(item), _ -> new ArrayList<>()).add(item);
 		}
 		return groups.values();
 	}

@@ -120,7 +120,7 @@ final class CibCards {
 		Kind kind = isGuest(resource) ? Kind.GUEST : resource.isPrimitive() ? Kind.RESOURCE
 				: resource.isGroup() ? Kind.GROUP : resource.isPromotable() ? Kind.PROMOTABLE : Kind.CLONE;
 		String agent = resource.agent().replaceFirst("^(?:ocf:[^:]*|stonith):", "");
-		String stopped = resource.meta("target-role").filter("Stopped"::equalsIgnoreCase).map(role -> ", stopped")
+		String stopped = resource.meta("target-role").filter("Stopped"::equalsIgnoreCase).map(_ -> ", stopped")
 				.orElse("");
 		rows.put(resource, card.add(ConstraintCard.box(kind, resource.id(), word + agent + stopped,
 				resource.element().origin().element(),
@@ -202,7 +202,7 @@ final class CibCards {
 		Map<Object, List<Location>> tags = new LinkedHashMap<>();
 		for (Location location : locations.stream().sorted(Comparator.comparingInt(l -> -l.score())).toList()) {
 			boolean merged = locations.size() > FEW_LOCATIONS && location.node().isPresent();
-			tags.computeIfAbsent(merged ? wish(location) : location, key -> new ArrayList<>()).add(location);
+			tags.computeIfAbsent(merged ? wish(location) : location, _ -> new ArrayList<>()).add(location);
 		}
 		String member = resource.parent().isPresent() ? resource.id() + " " : "";
 		for (List<Location> alike : tags.values()) {

@@ -25,7 +25,7 @@ final class MountHomes {
 		this.cluster = cluster;
 		for (EffectiveGuest guest : cluster.guests().all()) {
 			DataPlaces.of(cluster).storesOf(guest)
-					.forEach(store -> guests.computeIfAbsent(store.point(), point -> new ArrayList<>()).add(guest));
+					.forEach(store -> guests.computeIfAbsent(store.point(), _ -> new ArrayList<>()).add(guest));
 		}
 	}
 

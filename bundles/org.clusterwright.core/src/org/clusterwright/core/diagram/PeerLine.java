@@ -26,7 +26,7 @@ record PeerLine(List<End> ends) {
 		Map<StoragePart.Key, List<End>> ends = new LinkedHashMap<>();
 		IntStream.range(0, layouts.size()).forEach(node -> layouts.get(node).boxes().forEach((part, box) -> {
 			if (part.kind() == Kind.DRBD || part.isShared()) {
-				ends.computeIfAbsent(part.key(), key -> new ArrayList<>()).add(new End(node, part, box.y()));
+				ends.computeIfAbsent(part.key(), _ -> new ArrayList<>()).add(new End(node, part, box.y()));
 			}
 		}));
 		return ends.values().stream().map(PeerLine::new).toList();

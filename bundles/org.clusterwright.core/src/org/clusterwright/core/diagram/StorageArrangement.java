@@ -158,7 +158,7 @@ final class StorageArrangement {
 				StorageFrame.name(node, Kind.NODE).at(x, y, contents.width(), height), isMirrored);
 		frame.draw(shapes, paths);
 		contents.port(node)
-				.filter(port -> frame.layout().boxes().keySet().stream().anyMatch(p -> p.kind() == Kind.DRBD))
+				.filter(_ -> frame.layout().boxes().keySet().stream().anyMatch(p -> p.kind() == Kind.DRBD))
 				.ifPresent(port -> shapes.add(frame.port(port)));
 		frames.add(frame);
 		return frame;

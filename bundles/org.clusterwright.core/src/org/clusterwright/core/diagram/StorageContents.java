@@ -80,7 +80,7 @@ final class StorageContents {
 		EObject element = line.ends().getFirst().part().box().element().orElseThrow();
 		Optional<ReplicatedResource> resource = element instanceof DrbdResource design
 				? cluster.replication().resource(design) : Optional.empty();
-		List<String> networks = resource.filter(any -> hasSeveralNetworks).map(replication::of).orElse(List.of())
+		List<String> networks = resource.filter(_ -> hasSeveralNetworks).map(replication::of).orElse(List.of())
 				.stream().map(network -> network.name().value()).toList();
 		return line.label(networks, resource.stream().flatMap(one -> one.hosts().stream())
 				.filter(host -> !nodes.subList(from, to).contains(host.node()))

@@ -40,7 +40,7 @@ final class StoragePart {
 
 	Key key() {
 		// Each node may describe a shared disk in a statement of its own.
-		return new Key(kind(), box.element().filter(element -> !isShared), name);
+		return new Key(kind(), box.element().filter(_ -> !isShared), name);
 	}
 
 	/** Whether it is a disk that several nodes reach. */

@@ -26,11 +26,11 @@ public final class StoragePaths {
 
 	void add(StoragePart.Key key, Box box) {
 		keys.put(box, key);
-		boxes.computeIfAbsent(key, absent -> new ArrayList<>()).add(box);
+		boxes.computeIfAbsent(key, _ -> new ArrayList<>()).add(box);
 	}
 
 	void need(Shape user, Shape needed) {
-		needs.computeIfAbsent(user, absent -> new ArrayList<>()).add(needed);
+		needs.computeIfAbsent(user, _ -> new ArrayList<>()).add(needed);
 	}
 
 	/** The selected things on every node, and the boxes and lines from there down to the disks. */

@@ -54,7 +54,7 @@ public record VolumeExtents(List<Device> devices, Map<EffectiveVolume, String> u
 				size(cluster, group, volume).map(bytes -> Math.max(0, bytes - Size.MIB) / extent * extent),
 				new ArrayList<>())).toList();
 		Optional<GroupSpace> space = GroupSpace.of(cluster, group)
-				.filter(known -> devices.stream().allMatch(device -> device.bytes().isPresent()));
+				.filter(_ -> devices.stream().allMatch(device -> device.bytes().isPresent()));
 		Map<EffectiveVolume, String> unknown = new LinkedHashMap<>();
 		Optional<String> reason = doubt(cluster, group, space.isPresent());
 		for (EffectiveVolume volume : group.volumes()) {
@@ -74,7 +74,7 @@ public record VolumeExtents(List<Device> devices, Map<EffectiveVolume, String> u
 	private static Optional<Long> size(EffectiveCluster cluster, EffectiveVolumeGroup group,
 			EffectivePhysicalVolume volume) {
 		return GroupSpace.bytes(cluster, volume)
-				.filter(bytes -> Settings.find(group.design(), "data-alignment").isEmpty())
+				.filter(_ -> Settings.find(group.design(), "data-alignment").isEmpty())
 				.filter(bytes -> volume.resource().isPresent() || group.nodes().stream()
 						.allMatch(node -> cluster.partitions().of(node).device(volume.device().value())
 								.flatMap(BlockDevice::bytes).map(Effective::value).equals(Optional.of(bytes))));
@@ -104,7 +104,7 @@ public record VolumeExtents(List<Device> devices, Map<EffectiveVolume, String> u
 			return Optional.of("it has native options");
 		}
 		return Optional.of("only some nodes have it")
-				.filter(why -> !group.nodes().stream().allMatch(node -> cluster.volumes().existsOn(volume, node)));
+				.filter(_ -> !group.nodes().stream().allMatch(node -> cluster.volumes().existsOn(volume, node)));
 	}
 
 	/** Returns why the volume was not placed. */

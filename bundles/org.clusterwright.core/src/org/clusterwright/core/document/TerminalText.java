@@ -31,7 +31,7 @@ public final class TerminalText {
 			case Block.Checks checks -> checks.checks().forEach(check -> lines.add("Check"
 					+ (check.boxes().isEmpty() ? "" : " for " + joined(check.boxes(), ", ")) + ": "
 					+ text(check.what())));
-			case Block.Fields fields -> {
+			case Block.Fields _ -> {
 				// These are for paper.
 			}
 		}

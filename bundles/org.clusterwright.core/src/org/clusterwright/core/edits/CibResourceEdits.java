@@ -187,10 +187,10 @@ public final class CibResourceEdits {
 	public static Optional<String> passwordComplaint(String key, String text) {
 		if (TypedText.value(text) instanceof SecretValue secret) {
 			return Optional.of("A secret's name has only letters, digits and _ . -")
-					.filter(any -> !Secrets.NAME.matcher(secret.getSecret()).matches());
+					.filter(_ -> !Secrets.NAME.matcher(secret.getSecret()).matches());
 		}
 		return Optional.of("A password does not belong in the design. Type 'secret NAME' instead.")
-				.filter(any -> !text.isEmpty() && Secrets.isPassword(key, text));
+				.filter(_ -> !text.isEmpty() && Secrets.isPassword(key, text));
 	}
 
 	/** A section of the configuration, which is added if it is missing. */

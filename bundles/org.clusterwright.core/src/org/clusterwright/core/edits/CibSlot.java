@@ -25,7 +25,7 @@ public interface CibSlot {
 	record Pair(String tag, String name) implements CibSlot {
 		/** All pairs in force, including the inherited ones. */
 		public static Map<String, Effective<String>> all(ResourceGraph graph, ConfigElement owner, String tag) {
-			return graph.resource(owner.id()).filter(any -> !tag.equals("utilization"))
+			return graph.resource(owner.id()).filter(_ -> !tag.equals("utilization"))
 					.map(resource -> tag.equals("meta_attributes") ? resource.meta() : resource.parameters())
 					.orElseGet(() -> graph.values(owner, tag));
 		}
@@ -96,7 +96,7 @@ public interface CibSlot {
 	record Agent() implements CibSlot {
 		@Override
 		public Optional<Effective<String>> value(ResourceGraph graph, ConfigElement owner) {
-			return Optional.ofNullable(owner.attributes().get("type")).map(type -> type.map(t -> CibView.agent(owner)))
+			return Optional.ofNullable(owner.attributes().get("type")).map(type -> type.map(_ -> CibView.agent(owner)))
 					.or(() -> Optional.ofNullable(owner.attributes().get("template")).map(id -> id.map("@"::concat)));
 		}
 

@@ -159,7 +159,7 @@ final class FreeSpace {
 	Map<String, Backing> partitions() {
 		Map<String, Backing> backings = new LinkedHashMap<>();
 		row.filter(unusedPartitions()::contains).ifPresent(partition -> backings.put(unused(partition),
-				(name, size) -> DrbdEdits.device((Partition) partition)));
+				(_, _) -> DrbdEdits.device((Partition) partition)));
 		List<Disk> disks = Statements.all(cluster.design(), Disk.class).stream().filter(this::isPartitionedAlike)
 				.toList();
 		for (Disk disk : disks) {
@@ -210,7 +210,7 @@ final class FreeSpace {
 	}
 
 	private static Backing on(Disk disk) {
-		return (name, size) -> {
+		return (_, size) -> {
 			Partition made = size.isEmpty() ? StorageEdits.addPartition(disk)
 					: StorageEdits.addPartition(disk, size.get());
 			return DrbdEdits.device(made.getKind() == PartitionKind.EXTENDED ? StorageEdits.addPartition(disk) : made);

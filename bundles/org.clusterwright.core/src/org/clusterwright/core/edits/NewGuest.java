@@ -107,7 +107,7 @@ public final class NewGuest {
 		space.inGroups(group -> suits(group, node)).forEach((place, source) -> sources.put(place,
 				(guest, size) -> attach(guest, source.add(storageName(guest), Optional.of(size)))));
 		for (Named storage : GuestEdits.unusedStorage(design)) {
-			sources.put(space.unused(storage), (guest, size) -> attach(guest,
+			sources.put(space.unused(storage), (guest, _) -> attach(guest,
 					storage instanceof DrbdResource replica ? migrateLikeOthers(replica) : storage));
 		}
 		space.inFullGroups(group -> suits(group, node)).forEach((place, source) -> sources.put(place,
@@ -188,7 +188,7 @@ public final class NewGuest {
 		Stream.of(Literals.DRBD_RESOURCE, Literals.LOGICAL_VOLUME)
 				.forEach(kind -> names.addAll(NextFree.names(design, kind)));
 		guest.setName(cluster.guests().all().stream().map(other -> other.name().value())
-				.filter(name -> name.matches("vm[0-9]+")).reduce((one, next) -> next)
+				.filter(name -> name.matches("vm[0-9]+")).reduce((_, next) -> next)
 				.map(last -> NextFree.name(last, names)).orElseGet(() -> NextFree.first("vm", names)));
 		// Raw XML and options may hold the other guest's disks and addresses.
 		like.stream().flatMap(other -> other.design().getStatements().stream())
@@ -243,7 +243,7 @@ public final class NewGuest {
 	/** Gives a guest another disk, with its storage. */
 	public void addDisk(Guest guest, String node, String place, Size size) {
 		FreeSpace.chosen(sources(node(node)), place).accept(guest, size);
-		GuestServices.vm(guest).filter(vm -> !CibStatements.addsDefaults(design))
+		GuestServices.vm(guest).filter(_ -> !CibStatements.addsDefaults(design))
 				.ifPresent(vm -> Parameters.set(vm, CibStatements.PROMOTE_TOGETHER, "yes"));
 	}
 }

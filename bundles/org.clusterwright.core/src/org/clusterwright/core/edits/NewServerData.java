@@ -19,7 +19,7 @@ public final class NewServerData {
 
 	/** The first mount point that a service lacks, or probably lacks. */
 	public static Optional<String> advisedMount(Service service) {
-		return mountPoint(service, place -> true);
+		return mountPoint(service, _ -> true);
 	}
 
 	/** The first that it certainly lacks. */

@@ -110,7 +110,7 @@ public final class NewStorage {
 	private static Map<String, FreeSpace.Backing> unusedPartitions(FreeSpace space) {
 		Map<String, FreeSpace.Backing> places = new LinkedHashMap<>();
 		for (Partition partition : space.unusedPartitions()) {
-			places.put(space.unused(partition), (name, size) -> DrbdEdits.device(partition));
+			places.put(space.unused(partition), (_, _) -> DrbdEdits.device(partition));
 		}
 		return places;
 	}
@@ -190,9 +190,9 @@ public final class NewStorage {
 		Map<String, FreeSpace.Backing> backings = unusedPartitions(space);
 		backings.putAll(isLocal ? space.partitions() : space.backings());
 		if (!isLocal) {
-			DrbdEdits.unused(cluster).forEach(one -> places.put(space.unused(one), size -> one.getName()));
+			DrbdEdits.unused(cluster).forEach(one -> places.put(space.unused(one), _ -> one.getName()));
 			for (String lun : new NextFree(design).luns()) {
-				places.put(SHARED_DISK + lun, size -> lun);
+				places.put(SHARED_DISK + lun, _ -> lun);
 			}
 		}
 		backings.forEach((place, backing) -> places.put(isLocal ? place : place + FreeSpace.WITH_DRBD, size -> {
@@ -207,9 +207,9 @@ public final class NewStorage {
 	public String groupName(Use use) {
 		String stem = switch (use) {
 			case Use.Guests guests -> guests.node().getName();
-			case Use.SharedFiles files -> "shared";
+			case Use.SharedFiles _ -> "shared";
 			case Use.OfService own -> own.service().getName();
-			case Use.Local local -> "local";
+			case Use.Local _ -> "local";
 		};
 		return NextFree.unused(design, Literals.VOLUME_GROUP, "vg_" + stem.replaceAll("\\W", "_"));
 	}
@@ -232,10 +232,10 @@ public final class NewStorage {
 				SharedStorage.share(group);
 				SharedStorage.startOnEveryNode(group);
 			}
-			case Use.SharedFiles files -> SharedStorage.addGfs2(wholeOf(group, mountPoint), mountPoint);
+			case Use.SharedFiles _ -> SharedStorage.addGfs2(wholeOf(group, mountPoint), mountPoint);
 			case Use.OfService own -> new NewVolume(own.service(), cluster, Optional.empty())
 					.addGroup(wholeOf(group, mountPoint), mountPoint);
-			case Use.Local local -> {
+			case Use.Local _ -> {
 				// Add > DRBD Resource and Add > Guest take their volumes from it.
 			}
 		}

@@ -98,7 +98,7 @@ public final class NewVolume {
 		Predicate<EffectiveVolumeGroup> activated = group -> values("lvm", "vg-name").contains(group.name().value())
 				&& values("lvm", "lv-name").isEmpty();
 		Map<String, FreeSpace.Source> sources = space.inGroups(activated);
-		DrbdEdits.unused(cluster).forEach(replica -> sources.put(space.unused(replica), (name, size) -> replica));
+		DrbdEdits.unused(cluster).forEach(replica -> sources.put(space.unused(replica), (_, _) -> replica));
 		sources.putAll(space.replicated());
 		sources.putAll(space.inFullGroups(activated));
 		return space.sorted(sources);

@@ -120,7 +120,7 @@ final class NodeCount {
 	}
 
 	private void askAboutQuorumDevice() {
-		Statements.section(cluster, "qdevice").filter(device -> decisions.agrees("qdevice",
+		Statements.section(cluster, "qdevice").filter(_ -> decisions.agrees("qdevice",
 				"Three nodes have a majority without the quorum device.", "Remove the quorum device",
 				"Keep the quorum device", false)).ifPresent(EcoreUtil::remove);
 	}

@@ -36,7 +36,7 @@ record NodeHandover(Cluster cluster, Node leaving, Decisions decisions) {
 			if (hosts(resource).contains(leaving) && hosts(resource).size() > 2) {
 				replace(resource, Optional.empty());
 			} else if (hosts(resource).contains(leaving)) {
-				byCandidates.computeIfAbsent(candidates(effective, resource), key -> new ArrayList<>()).add(resource);
+				byCandidates.computeIfAbsent(candidates(effective, resource), _ -> new ArrayList<>()).add(resource);
 			}
 		}
 		Set<Node> successors = new LinkedHashSet<>();

@@ -144,7 +144,7 @@ public final class ServiceList {
 		Map<String, Map<String, String>> all = new HashMap<>();
 		Stacks.resources(cluster).stream().flatMap(graph -> graph.resources().stream()).filter(CibResource::isPrimitive)
 				.forEach(primitive -> CibView.parameters(primitive.element()).forEach((key, value) -> all
-						.computeIfAbsent(primitive.id(), id -> new HashMap<>()).put(key, value.value())));
+						.computeIfAbsent(primitive.id(), _ -> new HashMap<>()).put(key, value.value())));
 		return all;
 	}
 }

@@ -202,7 +202,7 @@ public final class CargoFolder {
 	}
 
 	private void addPackage(String name, String file) {
-		packages.computeIfAbsent(name, key -> new ArrayList<>()).add(file);
+		packages.computeIfAbsent(name, _ -> new ArrayList<>()).add(file);
 	}
 
 	private Optional<Path> file(String path) throws IOException {

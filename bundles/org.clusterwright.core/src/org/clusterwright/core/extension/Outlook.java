@@ -109,7 +109,7 @@ public final class Outlook {
 	}
 
 	private static boolean keepsAllOf(ParsedDesign earlier, List<AffectedSpace> affected) {
-		Map<String, Long> sizes = earlier.root().filter(root -> !earlier.hasSyntaxErrors()).map(Stacks::effective)
+		Map<String, Long> sizes = earlier.root().filter(_ -> !earlier.hasSyntaxErrors()).map(Stacks::effective)
 				.map(AffectedSpace::sizes).orElse(Map.of());
 		return affected.stream().allMatch(
 				space -> !space.isMoved() && sizes.getOrDefault(space.name(), Long.MAX_VALUE) <= space.after());

@@ -59,7 +59,7 @@ public final class AgentFacts {
 		String takes = parameter.choices().isEmpty() ? parameter.type() : String.join(", ", parameter.choices());
 		return parameter.name() + (takes.equals("string") ? "" : " (" + takes + ")")
 				+ known.help(scope, parameter.name()).or(() -> known.help(AgentCatalog.FENCER, parameter.name())
-						.filter(text -> scope.startsWith("stonith:")))
+						.filter(_ -> scope.startsWith("stonith:")))
 						.map(text -> ": " + text).orElse("")
 				+ "." + (parameter.required() ? " Required." : "")
 				+ parameter.byDefault().map(value -> " Default: " + value).orElse("");

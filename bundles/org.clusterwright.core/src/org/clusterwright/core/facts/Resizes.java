@@ -79,7 +79,7 @@ public final class Resizes {
 			group.volumes().forEach(volume -> spaces.add(new Space(volume.device().value(),
 					space.map(known -> known.bytes(volume.design())).orElse(UNKNOWN), false)));
 		}
-		return spaces.stream().collect(Collectors.toMap(Space::name, space -> space, (a, b) -> a, LinkedHashMap::new));
+		return spaces.stream().collect(Collectors.toMap(Space::name, space -> space, (a, _) -> a, LinkedHashMap::new));
 	}
 
 	private static void add(PlannedDisk disk, String owner, List<Space> spaces) {

@@ -46,11 +46,11 @@ public final class BoxEdits {
 		List<String> ids = switch (storage) {
 			case Disk disk when Settings.find(disk, "shared").isPresent() || disk.eContainer() instanceof Node ->
 				List.of("add-partition");
-			case Disk disk -> IN_FREE_SPACE;
-			case RaidArray array -> List.of("add-partition");
-			case Partition partition when isUnused -> IN_FREE_SPACE.subList(1, IN_FREE_SPACE.size());
-			case DrbdResource replica when isUnused -> ON_DRBD;
-			case LogicalVolume volume when isUnused -> List.of("add-guest");
+			case Disk _ -> IN_FREE_SPACE;
+			case RaidArray _ -> List.of("add-partition");
+			case Partition _ when isUnused -> IN_FREE_SPACE.subList(1, IN_FREE_SPACE.size());
+			case DrbdResource _ when isUnused -> ON_DRBD;
+			case LogicalVolume _ when isUnused -> List.of("add-guest");
 			case VolumeGroup group -> inGroup(cluster, group);
 			case PhysicalVolume volume -> inGroup(cluster, (VolumeGroup) volume.eContainer());
 			default -> List.of();

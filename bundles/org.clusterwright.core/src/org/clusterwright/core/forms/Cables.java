@@ -43,7 +43,7 @@ public final class Cables {
 		Map<EObject, String> byOwner = new LinkedHashMap<>();
 		for (Plugged end : ends((Cluster) into.eContainer())) {
 			if (end.getSwitch() == into) {
-				byOwner.merge(end.eContainer(), title(end), (before, next) -> before + ", " + ElementNames.name(end));
+				byOwner.merge(end.eContainer(), title(end), (before, _) -> before + ", " + ElementNames.name(end));
 			}
 		}
 		return byOwner.isEmpty() ? Optional.empty() : Optional.of(String.join("; ", byOwner.values()));

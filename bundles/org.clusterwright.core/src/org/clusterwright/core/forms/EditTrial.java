@@ -71,7 +71,7 @@ public record EditTrial(Entries entries, Optional<String> refusal, List<String> 
 					problem -> Unfinished.nextStep(problem).ifPresent(step -> steps.putIfAbsent(problem.code(), step)));
 			problems.removeIf(problem -> !problem.isError() && steps.containsKey(problem.code()));
 			steps.computeIfPresent(Code.NIC_WITHOUT_MAC,
-					(code, step) -> "You can practice without the MAC addresses, but not export.");
+					(_, _) -> "You can practice without the MAC addresses, but not export.");
 			effects.addAll(steps.values());
 		}
 		return new EditTrial(entries, Optional.empty(), added, effects, messages(problems, Severity.ERROR).toList(),

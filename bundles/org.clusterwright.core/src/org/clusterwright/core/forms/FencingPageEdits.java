@@ -38,12 +38,12 @@ final class FencingPageEdits {
 	static List<FormEdit> all() {
 		return List.of(
 				FormEdit.of(idOf(Literals.FENCE_DEVICE), "Fence Device", Dialog.VALUES,
-						(design, row, entries) -> addDevice(design, entries.type(), pdu(design, entries), entries))
+						(design, _, entries) -> addDevice(design, entries.type(), pdu(design, entries), entries))
 						.choosing(NewFenceDevice::agents),
 				addingIn(Node.class, Literals.FENCE_METHOD, "Method", FenceEdits::addMethod),
-				addingIn(Node.class, Literals.UNFENCE, "Unfencing", (node, row) -> FenceEdits.addUnfence(node)),
-				addingIn(Node.class, Literals.FENCE_CALL, "Call", (node, row) -> FenceEdits.addCall(row))
-						.when((design, row) -> FormArea.of(row.orElseThrow()) == FormArea.FENCING));
+				addingIn(Node.class, Literals.UNFENCE, "Unfencing", (node, _) -> FenceEdits.addUnfence(node)),
+				addingIn(Node.class, Literals.FENCE_CALL, "Call", (_, row) -> FenceEdits.addCall(row))
+						.when((_, row) -> FormArea.of(row.orElseThrow()) == FormArea.FENCING));
 	}
 
 	static FormEdit pdu() {

@@ -39,18 +39,18 @@ public record FormEdit(String id, String title, Dialog dialog, BiPredicate<Clust
 	}
 
 	static FormEdit of(String id, String title, Dialog dialog, Change change) {
-		return new FormEdit(id, title, dialog, (design, row) -> true, design -> Map.of(), change);
+		return new FormEdit(id, title, dialog, (_, _) -> true, _ -> Map.of(), change);
 	}
 
 	/** Adds an element to the cluster. The Insert key does that on a row of the kind. */
 	static FormEdit adding(EClass kind, String title, BiFunction<Cluster, Optional<EObject>, EObject> add) {
-		return of(idOf(kind), title, Dialog.NONE, (design, row, entries) -> add.apply(design, Optional.empty()));
+		return of(idOf(kind), title, Dialog.NONE, (design, _, _) -> add.apply(design, Optional.empty()));
 	}
 
 	/** Adds an element to the selected one, or to what that is in. */
 	static <T extends EObject> FormEdit addingIn(Class<T> owner, EClass kind, String title,
 			BiFunction<T, Optional<EObject>, EObject> add) {
-		return of(idOf(kind), title, Dialog.NONE, (design, row, entries) -> add.apply(around(row, owner), row))
+		return of(idOf(kind), title, Dialog.NONE, (_, row, _) -> add.apply(around(row, owner), row))
 				.in(owner);
 	}
 
@@ -77,7 +77,7 @@ public record FormEdit(String id, String title, Dialog dialog, BiPredicate<Clust
 	}
 
 	FormEdit in(Class<? extends EObject> owner) {
-		return when((design, row) -> row.map(element -> EcoreUtil2.getContainerOfType(element, owner)).isPresent());
+		return when((_, row) -> row.map(element -> EcoreUtil2.getContainerOfType(element, owner)).isPresent());
 	}
 
 	FormEdit choosing(Function<Cluster, Map<String, String>> described) {

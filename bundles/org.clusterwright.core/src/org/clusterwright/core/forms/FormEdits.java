@@ -21,7 +21,7 @@ import org.eclipse.emf.ecore.EObject;
 public final class FormEdits {
 	/** For where a name cannot be typed over, as it can in a form. */
 	public static final FormEdit RENAME = FormEdit.of("rename", "Rename", Dialog.VALUES, FormEdits::rename)
-			.when((design, row) -> row.filter(FormFields.NAME::appliesTo).isPresent());
+			.when((_, row) -> row.filter(FormFields.NAME::appliesTo).isPresent());
 
 	private FormEdits() {
 	}

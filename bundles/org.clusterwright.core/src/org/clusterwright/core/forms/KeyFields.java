@@ -94,10 +94,10 @@ public final class KeyFields {
 			case AmountProperty amount -> amount.feature().getName();
 			case SettingProperty setting -> setting.key();
 			case CallParameterProperty parameter -> parameter.key();
-			case RoleProperty role -> "roles";
-			case DualPrimaryProperty dual -> "dual-primary";
-			case ReplicaNetworkProperty network -> "network";
-			case DiskSizeProperty size -> "size";
+			case RoleProperty _ -> "roles";
+			case DualPrimaryProperty _ -> "dual-primary";
+			case ReplicaNetworkProperty _ -> "network";
+			case DiskSizeProperty _ -> "size";
 			case ChildProperty child -> child.essential() ? child.kind().getName().toLowerCase(Locale.ROOT) : "";
 			case WordProperty choice -> word(choice.feature());
 			case PartProperty part -> part == FormFields.SIZE ? "size" : word(part.property());

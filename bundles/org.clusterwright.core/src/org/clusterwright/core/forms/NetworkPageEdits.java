@@ -54,7 +54,7 @@ final class NetworkPageEdits {
 				FormEdit.of(idOf(Literals.NODE), "Node", Dialog.DECISIONS, (design, row, entries) -> NodeEdits
 						.addAsking(design, row.filter(Node.class::isInstance), entries.decisions())),
 				FormEdit.of("add-nics", "NIC on All Nodes", Dialog.VALUES, NetworkPageEdits::addNics)
-						.when((design, row) -> row.filter(one -> one instanceof Bond
+						.when((_, row) -> row.filter(one -> one instanceof Bond
 								|| EcoreUtil2.getContainerOfType(one, Node.class) != null).isPresent()),
 				addingIn(Node.class, Literals.NIC, "NIC on This Node", NodeEdits::addNic),
 				addingIn(Node.class, Literals.PSU, "Power Supply", NodeEdits::addPsu),
@@ -121,7 +121,7 @@ final class NetworkPageEdits {
 			String link = other.getBond() == null ? other.getNic() : other.getBond().getName();
 			if (NetworkOwner.isExternal(other)) {
 				String owner = NetworkOwner.of(other).word();
-				Link external = (network, entries) -> () -> Parameters.set(network, NetworkOwner.KEY, owner);
+				Link external = (network, _) -> () -> Parameters.set(network, NetworkOwner.KEY, owner);
 				links.putFirst("Configured by " + owner + ", not by the design", external);
 			} else if (link != null) {
 				links.putIfAbsent("A VLAN on " + link, (network, entries) -> onVlan(network, other, link, entries));
@@ -129,7 +129,7 @@ final class NetworkPageEdits {
 		}
 		for (Bond bond : EcoreUtil2.getAllContentsOfType(design, Bond.class)) {
 			if (there.stream().noneMatch(network -> network.getBond() == bond)) {
-				links.putFirst("The unused bond " + bond.getName(), (network, entries) -> () -> network.setBond(bond));
+				links.putFirst("The unused bond " + bond.getName(), (network, _) -> () -> network.setBond(bond));
 			}
 		}
 		return links;

@@ -113,7 +113,7 @@ public record ReplicaNetworkProperty() implements Property {
 
 	private static Property peerAddress(EObject resource) {
 		return new PeerProperty(((Named) resource).getName(), SettingProperty.of(ADDRESS),
-				(cluster, node) -> Optional.empty());
+				(_, _) -> Optional.empty());
 	}
 
 	private static List<Setting> addresses(EObject resource) {

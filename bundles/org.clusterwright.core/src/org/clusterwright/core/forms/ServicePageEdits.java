@@ -86,7 +86,7 @@ final class ServicePageEdits {
 						.in(Guest.class),
 				addingIn(Guest.class, Literals.GUEST_NIC, "Guest NIC", GuestEdits::addNic),
 				addingIn(Guest.class, Literals.VM_SERVICE, "Service for This Guest",
-						(guest, row) -> GuestServices.add(guest).getGuest()).when((design, row) -> GuestServices
+						(guest, _) -> GuestServices.add(guest).getGuest()).when((design, row) -> GuestServices
 								.vm(around(row, Guest.class)).isEmpty() && !CibStatements.isWritten(design)),
 				adding(Literals.FAILOVER_DOMAIN, "Failover Domain", ServiceEdits::addDomain),
 				addingIn(FailoverDomain.class, Literals.DOMAIN_MEMBER, "Domain Member", ServiceEdits::addMember)
@@ -94,7 +94,7 @@ final class ServicePageEdits {
 				adding(Literals.RESOURCE_DEFINITION, "Shared Resource", ServiceEdits::addDefinition),
 				FormEdit.of(idOf(Literals.REPOSITORY), "Package Repository", Dialog.VALUES,
 						ServicePageEdits::addRepository)
-						.when((design, row) -> VendorRepository.isSupported(Stacks.catalog(design))));
+						.when((design, _) -> VendorRepository.isSupported(Stacks.catalog(design))));
 	}
 
 	private static EObject addRepository(Cluster design, Optional<EObject> row, Entries entries) {

@@ -101,7 +101,7 @@ final class SideEffects {
 			String now = methods(node);
 			if (before.nodes().stream().anyMatch(old -> old.name().value().equals(node.name().value())
 					&& !methods(old).equals(now))) {
-				nodes.computeIfAbsent(now, same -> new ArrayList<>()).add(node.name().value());
+				nodes.computeIfAbsent(now, _ -> new ArrayList<>()).add(node.name().value());
 			}
 		}
 		nodes.forEach((methods, names) -> sentences.add(WordList.of(names) + (names.size() == 1 ? " is" : " are")

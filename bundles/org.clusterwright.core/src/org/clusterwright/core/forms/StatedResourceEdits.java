@@ -46,7 +46,7 @@ final class StatedResourceEdits {
 	}
 
 	static List<FormEdit> changes() {
-		return List.of(of("add-value", "Value", resource -> true, StatedResourceEdits::addValue),
+		return List.of(of("add-value", "Value", _ -> true, StatedResourceEdits::addValue),
 				of("add-op", "Operation", resource -> resource.getKind().matches("primitive|template|remote"),
 						StatedResourceEdits::addOperation),
 				of("group", "Group", CibResourceEdits::canGroup, StatedResourceEdits::group),
@@ -55,10 +55,10 @@ final class StatedResourceEdits {
 
 	private static FormEdit of(String id, String title, Predicate<ResourceStatement> applies,
 			BiConsumer<ResourceStatement, Entries> change) {
-		return FormEdit.of(id, title, Dialog.VALUES, (design, row, entries) -> {
+		return FormEdit.of(id, title, Dialog.VALUES, (_, row, entries) -> {
 			change.accept(around(row, ResourceStatement.class), entries);
 			return row.orElseThrow();
-		}).when((design, row) -> row.orElse(null) instanceof ResourceStatement stated && applies.test(stated));
+		}).when((_, row) -> row.orElse(null) instanceof ResourceStatement stated && applies.test(stated));
 	}
 
 	private static EObject add(Cluster design, Optional<EObject> row, Entries entries) {

@@ -71,7 +71,7 @@ final class StoragePageEdits {
 	static List<FormEdit> disks() {
 		return List.of(
 				FormEdit.of(idOf(Literals.PARTITION), "Partition", Dialog.VALUES, StoragePageEdits::addPartition)
-						.when((design, row) -> row.flatMap(FormEdits::diskOf).isPresent()),
+						.when((_, row) -> row.flatMap(FormEdits::diskOf).isPresent()),
 				adding(Literals.DISK, "Disk", StoragePageEdits::addDisk).named().asking("Size", new DiskSizeProperty())
 						.explained("Adds a blank disk that every node has. Enter its size as on its label."),
 				adding(Literals.RAID_ARRAY, "RAID Array", StorageEdits::addArray));

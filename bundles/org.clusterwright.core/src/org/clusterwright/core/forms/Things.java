@@ -115,6 +115,6 @@ public final class Things {
 	}
 
 	private static <T> Optional<T> only(List<T> all) {
-		return all.stream().filter(one -> all.size() == 1).findFirst();
+		return all.stream().filter(_ -> all.size() == 1).findFirst();
 	}
 }

@@ -119,7 +119,7 @@ final class ClusterFinder implements Closeable {
 				? Optional.of("belongs to " + machine.clusterName().map(name -> "the cluster " + name)
 						.orElse("another cluster") + first.clusterName().map(name -> ", not to " + name).orElse(""))
 				: is.isPresent() ? is.filter(other -> !other.equals(listed)).map(other -> "is " + other.name())
-				: Optional.of("is " + machine.uname() + ", which has no cluster").filter(why -> !hasCluster);
+				: Optional.of("is " + machine.uname() + ", which has no cluster").filter(_ -> !hasCluster);
 		if (wrong.isPresent()) {
 			link.close();
 			return refused(listed, host, "the machine at " + host + " " + wrong.get() + ". Give " + listed.name()
@@ -127,7 +127,7 @@ final class ClusterFinder implements Closeable {
 					+ (is.filter(listed::equals).isPresent() ? ", or correct the cluster's name in its files" : ""));
 		}
 		return new Visit(listed, new FoundMember(listed.name(), host, link, Optional.empty()),
-				Optional.of(machine).filter(read -> hasCluster));
+				Optional.of(machine).filter(_ -> hasCluster));
 	}
 
 	/** Its link leads nowhere, so that no command reaches the wrong machine. */

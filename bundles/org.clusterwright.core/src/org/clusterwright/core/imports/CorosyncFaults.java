@@ -44,7 +44,7 @@ final class CorosyncFaults {
 
 	Stream<Fault> faults(ImportedDesign imported) {
 		Optional<String> version = reportedVersion.or(() -> imported.stack().filter(stack -> !stack.guessed()
-				&& stack.name().hasSystem() && stack.name().family() == StackFamily.PACEMAKER).map(stack -> "3"));
+				&& stack.name().hasSystem() && stack.name().family() == StackFamily.PACEMAKER).map(_ -> "3"));
 		Map<String, Fault> faults = new LinkedHashMap<>();
 		copies.forEach((file, root) -> Stream.concat(refusals(file, root, version), difference(file).stream())
 				.forEach(fault -> faults.putIfAbsent(fault.message(), fault)));
@@ -52,7 +52,7 @@ final class CorosyncFaults {
 	}
 
 	private static Stream<Fault> refusals(FoundFile file, ConfigElement root, Optional<String> known) {
-		Optional<String> version = known.or(() -> totem(root, "transport").filter("knet"::equals).map(knet -> "3"));
+		Optional<String> version = known.or(() -> totem(root, "transport").filter("knet"::equals).map(_ -> "3"));
 		// Corosync 1 has other rules, and no nodelist.
 		if (version.map(number -> number.startsWith("1")).orElse(nodes(root).isEmpty())) {
 			return Stream.empty();
@@ -81,7 +81,7 @@ final class CorosyncFaults {
 		Map<String, String> values = new LinkedHashMap<>();
 		Stream.of("transport", "crypto_cipher", "crypto_hash")
 				.forEach(key -> totem(root, key).ifPresent(value -> values.put(key, value)));
-		totem(root, "secauth").filter(on -> !values.containsKey("crypto_hash"))
+		totem(root, "secauth").filter(_ -> !values.containsKey("crypto_hash"))
 				.ifPresent(on -> values.put("secauth", on));
 		values.put("the transport", "udpu".equals(values.get("transport")) ? "udpu" : "not udpu");
 		boolean multicast = totem(root, "transport").map("udp"::equals).orElse(nodes(root).isEmpty());
@@ -90,7 +90,7 @@ final class CorosyncFaults {
 				.forEach(ring -> (multicast ? List.of("mcastport", "mcastaddr") : List.of("mcastport"))
 						.forEach(key -> ring.value(key).ifPresent(value -> values.put(key, value))));
 		// Corosync uses the name only to derive a multicast address.
-		totem(root, "cluster_name").filter(name -> multicast && !values.containsKey("mcastaddr"))
+		totem(root, "cluster_name").filter(_ -> multicast && !values.containsKey("mcastaddr"))
 				.ifPresent(name -> values.put("cluster_name", name));
 		for (ConfigElement node : nodes(root)) {
 			String address = node.value("ring0_addr").orElse("");

@@ -64,7 +64,7 @@ final class ImportedFaults {
 		boolean allListed = listed.size() == cluster.nodes().size();
 		Optional<FoundFile> source = switch (finding.code()) {
 			case RING_ON_LOOPBACK, RING_NAME_DIFFERS, RING_ON_NO_NIC, HOST_IS_NO_NODE -> ringSource(finding);
-			case NODE_ID_MISSING, DUPLICATE_NODE_ID, TWO_NODE_COUNT -> cman.filter(file -> allListed);
+			case NODE_ID_MISSING, DUPLICATE_NODE_ID, TWO_NODE_COUNT -> cman.filter(_ -> allListed);
 			case TWO_NODE_LOST -> membership.filter(file -> allListed && losesQuorum(file));
 			case ORDER_CYCLE, CONSTRAINTS_CONFLICT, RESOURCE_NOWHERE, NOTIFY_MISSING -> cib;
 			default -> Optional.empty();
@@ -82,12 +82,12 @@ final class ImportedFaults {
 		if (membership.isEmpty() || !finding.values("fatal").contains("true")) {
 			return Optional.empty();
 		} else if (finding.code() == Code.HOST_IS_NO_NODE) {
-			return filesOf(node, "corosync.conf").findFirst().filter(file -> hasAllNetworkFiles(node));
+			return filesOf(node, "corosync.conf").findFirst().filter(_ -> hasAllNetworkFiles(node));
 		}
 		String name = finding.values("name").getFirst();
 		String address = finding.named().get("address");
 		// The copies of corosync.conf may differ, as they do on purpose in bindnetaddr.
-		Optional<FoundFile> own = filesOf(node, "corosync.conf").findFirst().filter(file -> cman.isEmpty())
+		Optional<FoundFile> own = filesOf(node, "corosync.conf").findFirst().filter(_ -> cman.isEmpty())
 				.or(() -> membership).filter(file -> mentions(file, name));
 		if (own.isEmpty() || finding.code() == Code.RING_ON_NO_NIC && !hasAllNetworkFiles(node)) {
 			return Optional.empty();
@@ -141,13 +141,13 @@ final class ImportedFaults {
 	}
 
 	private String property(String key) {
-		return cib.map(file -> CibTree.view(cluster).settings("crm_config").get(key)).map(Effective::value).orElse("");
+		return cib.map(_ -> CibTree.view(cluster).settings("crm_config").get(key)).map(Effective::value).orElse("");
 	}
 
 	private Optional<FoundFile> whole(String format) {
 		Set<String> cut = imported.notes().stream().filter(note -> note.kind() == ImportNote.Kind.TRUNCATED)
 				.map(ImportNote::file).collect(Collectors.toSet());
-		return files(format).findFirst().filter(first -> files(format).map(FoundFile::name).noneMatch(cut::contains));
+		return files(format).findFirst().filter(_ -> files(format).map(FoundFile::name).noneMatch(cut::contains));
 	}
 
 	private Stream<FoundFile> filesOf(String node, String... formats) {

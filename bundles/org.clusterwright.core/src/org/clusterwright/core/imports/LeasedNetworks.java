@@ -129,7 +129,7 @@ final class LeasedNetworks {
 	private Optional<String> onlyNic() {
 		List<Optional<String>> nics = interfaces.entrySet().stream().flatMap(file -> file.getValue().stream()
 				.filter(ConfiguredInterface::isLeased)
-				.map(found -> found.nic().filter(name -> keeps(file.getKey())))).distinct().toList();
+				.map(found -> found.nic().filter(_ -> keeps(file.getKey())))).distinct().toList();
 		return nics.size() == 1 && subnets.size() == 1 ? nics.getFirst().filter(NetworkStatements::isDeviceName)
 				: Optional.empty();
 	}

@@ -90,6 +90,6 @@ final class LeasedSubnets {
 	}
 
 	private static Stream<Address> address(String text) {
-		return NativeValues.parsed(text, Address::parse).filter(address -> !text.startsWith("127.")).stream();
+		return NativeValues.parsed(text, Address::parse).filter(_ -> !text.startsWith("127.")).stream();
 	}
 }

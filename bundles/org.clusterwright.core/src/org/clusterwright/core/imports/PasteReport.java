@@ -30,7 +30,7 @@ final class PasteReport {
 
 	/** @param line counted from 0 */
 	void add(int line, String what) {
-		changes.computeIfAbsent(what, key -> new TreeSet<>()).add(first + line + 1);
+		changes.computeIfAbsent(what, _ -> new TreeSet<>()).add(first + line + 1);
 	}
 
 	List<ImportNote> notes(String file) {

@@ -73,7 +73,7 @@ final class PastedFile {
 			indentation(section);
 			Iterator<String> joined = List.copyOf(WrappedListing.joined(lines.subList(section.from(), section.to())))
 					.iterator();
-			change(section.from(), section.to(), line -> joined.next(), "joined wrapped lines");
+			change(section.from(), section.to(), _ -> joined.next(), "joined wrapped lines");
 		}
 		PastedSections sorted = new PastedSections(file, lines, sections);
 		List<ImportNote> notes = new ArrayList<>(report.notes(sorted.files().getFirst().name()));
@@ -182,7 +182,7 @@ final class PastedFile {
 		if (!commands.contains(line)) {
 			empty(line, line + 1, "dropped a shell prompt");
 		} else if (prompt.style() == Style.UNUSUAL) {
-			change(line, line + 1, text -> "$ " + prompt.command(), "replaced a shell prompt with $");
+			change(line, line + 1, _ -> "$ " + prompt.command(), "replaced a shell prompt with $");
 		}
 	}
 

@@ -61,7 +61,7 @@ final class PastedLines {
 		}
 		Matcher heading = HEADING.matcher(line);
 		return heading.matches() ? Optional.of(new Boundary(Optional.empty(), Optional.of(heading.group(1)), ""))
-				: Optional.of(Boundary.UNNAMED).filter(empty -> line.equals("$"));
+				: Optional.of(Boundary.UNNAMED).filter(_ -> line.equals("$"));
 	}
 
 	/** Whether a command is one that people run to show a file of the cluster. */

@@ -116,7 +116,7 @@ final class PastedSections {
 
 	/** A prompt says whose file it is only if the text shows several machines. */
 	private FoundFile asFile(Section section) {
-		Optional<String> node = file.node().or(() -> section.above().host().filter(host -> hasSeveralHosts));
+		Optional<String> node = file.node().or(() -> section.above().host().filter(_ -> hasSeveralHosts));
 		String name = file.name() + " (" + section.above().path().map(p -> p.replaceFirst(".*/", "") + " ").orElse("")
 				+ "from line " + (section.from() + 1) + ")";
 		String text = "\n".repeat(section.from()) + text(section) + (section.to() < lines.size() ? "\n" : "");
@@ -129,7 +129,7 @@ final class PastedSections {
 	}
 
 	private String path(Section section) {
-		return section.above().path().filter(any -> file.alone()).map(p -> p.startsWith("/") ? p : "/" + p)
+		return section.above().path().filter(_ -> file.alone()).map(p -> p.startsWith("/") ? p : "/" + p)
 				.orElse(file.path());
 	}
 

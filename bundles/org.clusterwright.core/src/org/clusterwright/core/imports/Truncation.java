@@ -63,7 +63,7 @@ final class Truncation {
 		}
 		int open = STRING_OR_COMMENT.matcher(text).replaceAll("").chars().map(c -> c == '{' ? 1 : c == '}' ? -1 : 0)
 				.sum();
-		return Optional.of("it ends inside a block, before the closing }").filter(why -> open > 0);
+		return Optional.of("it ends inside a block, before the closing }").filter(_ -> open > 0);
 	}
 
 	private static Optional<String> inLines(String whole, String text) {
@@ -77,6 +77,6 @@ final class Truncation {
 		}
 		boolean halfName = !whole.endsWith("\n") && last.matches("[\\w-]++") && ASSIGNMENTS.matcher(text).find();
 		return Optional.of("it ends in the middle of a line")
-				.filter(why -> halfName || HALF_LINE.matcher(last).matches());
+				.filter(_ -> halfName || HALF_LINE.matcher(last).matches());
 	}
 }

@@ -165,7 +165,7 @@ final class LineForms {
 		// Among dated lines, a bare message is more likely somebody's quotation of one.
 		return isAmongDates && !hasSeverity ? Optional.empty()
 				: EventRules.ours().programOf(message).map(program -> program + ": " + text)
-						.or(() -> Optional.of(text).filter(any -> hasSeverity && !isAmongDates))
+						.or(() -> Optional.of(text).filter(_ -> hasSeverity && !isAmongDates))
 						.map(rest -> new Form("", "", "", rest));
 	}
 

@@ -35,7 +35,7 @@ final class LogOwners {
 		hosts.forEach(host -> hostByShortName.putIfAbsent(LogStories.shortName(host), host));
 		// A machine logs as localhost until it has its name.
 		hosts.stream().map(LogStories::shortName).filter(host -> hosts.size() == 1 || !host.equals("localhost"))
-				.forEach(host -> hostsByFolder.computeIfAbsent(parent(name), folder -> new HashSet<>())
+				.forEach(host -> hostsByFolder.computeIfAbsent(parent(name), _ -> new HashSet<>())
 						.add(hostByShortName.get(host)));
 	}
 

@@ -86,7 +86,7 @@ public final class OtherProblems {
 			copies.clear();
 		}
 		Map<LogLine, Integer> counts = copies.computeIfAbsent(LogStories.shortName(line.host()) + text,
-				same -> new IdentityHashMap<>(2));
+				_ -> new IdentityHashMap<>(2));
 		int most = counts.values().stream().reduce(0, Math::max);
 		return counts.merge(line, 1, Integer::sum) <= most;
 	}

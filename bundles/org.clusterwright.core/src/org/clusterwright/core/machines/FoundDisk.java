@@ -24,7 +24,7 @@ record FoundDisk(String name, long bytes, int sector, String contents, Map<Strin
 				line.group(1).replace('!', '/'), Long.parseLong(line.group(2)), Integer.parseInt(line.group(3)),
 				line.group(4), properties.stream().map(property -> property.split("[ =]", 3))
 						.filter(words -> words.length == 3 && words[0].equals(line.group(1)))
-						.collect(Collectors.toMap(words -> words[1], words -> words[2], (a, b) -> a))))
+						.collect(Collectors.toMap(words -> words[1], words -> words[2], (a, _) -> a))))
 				.sorted(Comparator.comparing(FoundDisk::name, MachineNetwork.BY_NAME)).toList();
 	}
 

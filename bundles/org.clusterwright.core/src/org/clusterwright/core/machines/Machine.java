@@ -23,7 +23,7 @@ public final class Machine {
 	public Machine(String host, String answer) {
 		this.host = host;
 		answer.lines().map(line -> line.replaceAll("\\p{C}", " ").split(" ", 2)).filter(words -> words.length == 2)
-				.forEach(words -> facts.computeIfAbsent(words[0], tag -> new ArrayList<>()).add(words[1].strip()));
+				.forEach(words -> facts.computeIfAbsent(words[0], _ -> new ArrayList<>()).add(words[1].strip()));
 		network = new MachineNetwork(this::all);
 		disks = FoundDisk.read(all("disk"), all("udev"));
 	}

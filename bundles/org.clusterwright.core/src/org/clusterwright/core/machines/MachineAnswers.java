@@ -134,7 +134,7 @@ public record MachineAnswers(NewDesign draft, List<Remark> remarks) {
 		List<Machine> guests = nodes.stream().filter(machine -> machine.hypervisor().isPresent()).toList();
 		if (!guests.isEmpty() && proposal.given("machines").isEmpty()
 				&& !proposal.value("machines").equals("virtual")) {
-			proposal.note(Severity.WARNING, "machines", each(guests, "is", machine -> "a virtual machine")
+			proposal.note(Severity.WARNING, "machines", each(guests, "is", _ -> "a virtual machine")
 					+ ", but the design fences every node as a physical one; change the fence methods in the design");
 		}
 	}

@@ -84,7 +84,7 @@ final class MachineNetwork {
 	}
 
 	private List<String> below(String device) {
-		return lowers.computeIfAbsent(device, name -> new ArrayList<>());
+		return lowers.computeIfAbsent(device, _ -> new ArrayList<>());
 	}
 
 	/** A device and all that it is made of. */

@@ -39,7 +39,7 @@ final class NetworkProposal {
 		all.forEach(name -> proposal.given(subnet(name)).ifPresent(wanted -> claim(name, common,
 				subnet -> subnet.getFirst().subnet().toString().equals(wanted))));
 		all.stream().limit(NAMES.size()).filter(name -> proposal.given(subnet(name)).isEmpty())
-				.forEach(name -> claim(name, common, subnet -> true));
+				.forEach(name -> claim(name, common, _ -> true));
 		if (!found.containsKey(LAN) && !renumberLan()) {
 			return;
 		}

@@ -76,7 +76,7 @@ final class NicProposal {
 			if (proposal.given(row.id() + ".name").isEmpty() && nodes.stream().anyMatch(node -> Optional
 					.ofNullable(ports.get(nodes.indexOf(node))).filter(node.network().idlePorts()::contains)
 					.isPresent())) {
-				assumed.computeIfAbsent(row.network(), network -> new ArrayList<>()).add(name);
+				assumed.computeIfAbsent(row.network(), _ -> new ArrayList<>()).add(name);
 			}
 		}
 		if (!assumed.isEmpty()) {
@@ -116,7 +116,7 @@ final class NicProposal {
 		return networks.stream().takeWhile(other -> !other.equals(name)).filter(other -> !all.isEmpty()
 				&& found.containsKey(other) && found.get(other).getFirst().ports().equals(all.getFirst().ports()))
 				.findFirst().or(() -> Optional.of(BOND)
-						.filter(bond -> all.stream().anyMatch(own -> own.ports().size() > 1)));
+						.filter(_ -> all.stream().anyMatch(own -> own.ports().size() > 1)));
 	}
 
 	/** What the user has named comes first, then what is configured, then the first node's names, then the order. */

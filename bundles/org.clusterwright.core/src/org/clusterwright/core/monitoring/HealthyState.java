@@ -29,7 +29,7 @@ final class HealthyState {
 		Map<String, Map<String, String>> attributes = new HashMap<>();
 		for (CibResource resource : graph.resources()) {
 			monitorAttribute(resource).ifPresent(attribute -> attributes.put(attribute.getKey(), scheduler.nodes()
-					.stream().distinct().collect(Collectors.toMap(node -> node, node -> attribute.getValue()))));
+					.stream().distinct().collect(Collectors.toMap(node -> node, _ -> attribute.getValue()))));
 		}
 		layout = scheduler.first(new Situation(Set.copyOf(scheduler.nodes()), attributes, Map.of(), Set.of()));
 	}
@@ -44,7 +44,7 @@ final class HealthyState {
 		}
 		int hosts = resource.parameter("host_list").orElse("").strip().split("\\s+").length;
 		return Optional.of(Map.entry(resource.parameter("name").orElse("pingd"), String.valueOf(multiplier * hosts)))
-				.filter(attribute -> resource.agent().matches(".*:pingd?"));
+				.filter(_ -> resource.agent().matches(".*:pingd?"));
 	}
 
 	/** False if the design keeps the primitive stopped, or something that it needs. */

@@ -39,7 +39,7 @@ final class CarriedComments {
 			// A line that was commented out may hold a password.
 			inserted.merge(start, text.substring(start, at).replaceFirst("\\S.*", "") + "// "
 					+ PasswordFinder.replaced(comment.text(), PasswordFinder.inFile(file.path().text(),
-					comment.text()), found -> "***") + end, String::concat);
+					comment.text()), _ -> "***") + end, String::concat);
 		}
 		return Replacement.apply(text, inserted.entrySet().stream()
 				.map(entry -> new Replacement(entry.getKey(), 0, entry.getValue())).toList());

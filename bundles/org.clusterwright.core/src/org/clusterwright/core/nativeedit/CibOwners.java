@@ -83,7 +83,7 @@ final class CibOwners {
 	private Block previous(ConfigElement group, ConfigElement added, Service service) {
 		return group.children("primitive").stream().takeWhile(member -> member != added)
 				.map(member -> sources.get(member.id())).filter(ServiceResource.class::isInstance)
-				.map(Block.class::cast).reduce(service, (first, second) -> second);
+				.map(Block.class::cast).reduce(service, (_, second) -> second);
 	}
 
 	private void changed(ConfigElement own, ConfigElement typed, ConfigElement subject) {
@@ -133,7 +133,7 @@ final class CibOwners {
 		}
 		for (EffectiveFenceCall call : calls) {
 			FenceDevice device = call.design().getDevice();
-			AddressOwners.address(value).filter(address -> name.equals(Stacks.fenceWords(device).address()))
+			AddressOwners.address(value).filter(_ -> name.equals(Stacks.fenceWords(device).address()))
 					.ifPresent(address -> Stream.concat(Stream.ofNullable(device.getPdu()), Statements
 							.all(EcoreUtil2.getContainerOfType(call.design(), Node.class), Bmc.class).stream())
 							.forEach(box -> found.add(OwnerEdit.of(box, "address " + value,

@@ -144,7 +144,7 @@ final class LineEdit {
 	/** Each of the format's ways, completed with the lines that it does not hold. */
 	private List<Offer> offers(NativeEdit byFormat, List<TypedLine> decided) {
 		Stream<Optional<Offer>> offers = switch (byFormat) {
-			case NativeEdit.Unchanged same -> Stream.of(completed(OfferKind.RAW, design.parsed().text(), List.of(),
+			case NativeEdit.Unchanged _ -> Stream.of(completed(OfferKind.RAW, design.parsed().text(), List.of(),
 					decided));
 			case Proposal exact -> Stream.of(completed(OfferKind.RESPELLED, exact.design(), exact.changes(), decided));
 			case Refused refused -> refused.offers().stream().map(

@@ -53,7 +53,7 @@ final class MeantEdit {
 
 	NativeEdit answer() {
 		if (touched.isEmpty()) {
-			return withComments(design.search(node, file, typed, text -> false));
+			return withComments(design.search(node, file, typed, _ -> false));
 		}
 		NativeEdit answer = in(design);
 		Set<String> keys = new HashSet<>(touched);
@@ -185,7 +185,7 @@ final class MeantEdit {
 		List<TidyText.Comment> lost = tidy.comments().stream().filter(comment -> !Pattern
 				.compile("(?:#|<!--)\\s*" + Pattern.quote(comment.text())).matcher(offer.text()).find()).toList();
 		EditableDesign after = design.with(offer.proposal().design());
-		return after.fileAt(design.position(node), file.path()).filter(own -> !lost.isEmpty()).flatMap(
+		return after.fileAt(design.position(node), file.path()).filter(_ -> !lost.isEmpty()).flatMap(
 				own -> extended(offer, CarriedComments.into(after.parsed(), own, lost),
 				"your comments go into the design"))
 				.filter(commented -> commented.text().equals(offer.text())).orElse(offer);

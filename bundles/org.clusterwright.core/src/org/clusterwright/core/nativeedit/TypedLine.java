@@ -128,7 +128,7 @@ record TypedLine(String text, Holder holder) {
 	private static Holder holder(String text, LineDiff.Change change, List<Placed> placed, List<String> now) {
 		Predicate<Placed> isHere = old -> old.position >= change.leftStart() && old.position <= change.leftEnd();
 		Predicate<Placed> isSame = old -> old.line.text.equals(text);
-		Predicate<Placed> isMoved = isSame.and(old -> Collections.frequency(now, text) == 1);
+		Predicate<Placed> isMoved = isSame.and(_ -> Collections.frequency(now, text) == 1);
 		Predicate<Placed> isChanged = isHere
 				.and(old -> !now.contains(old.line.text) && key(old.line.text).equals(key(text)));
 		Optional<Placed> earlier = Stream.of(isHere.and(isSame), isMoved, isChanged)

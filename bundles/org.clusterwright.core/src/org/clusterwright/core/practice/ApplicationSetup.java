@@ -99,7 +99,7 @@ final class ApplicationSetup {
 
 	private void check(Application application) throws IOException {
 		Optional<String> unit = Optional.of(application.agent().replaceFirst("^systemd:", "") + ".service")
-				.filter(name -> application.server().isEmpty());
+				.filter(_ -> application.server().isEmpty());
 		if (unit.isEmpty() && application.paths().isEmpty()) {
 			return;
 		}
@@ -149,7 +149,7 @@ final class ApplicationSetup {
 	}
 
 	private static String lastLine(Result result) {
-		return result.output().lines().filter(line -> !line.isBlank()).reduce((first, second) -> second)
+		return result.output().lines().filter(line -> !line.isBlank()).reduce((_, second) -> second)
 				.orElse("exit code " + result.exit());
 	}
 }

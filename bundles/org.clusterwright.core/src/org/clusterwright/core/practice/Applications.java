@@ -41,7 +41,7 @@ final class Applications {
 			List<Primitive> own = resources.stream().filter(resource -> resource.agent().equals(agent)).toList();
 			Application application = new Application(agent, server,
 					services.stream().flatMap(service -> ServiceData.disks(site, service).stream()).toList(),
-					services.stream().filter(service -> server.equals(Optional.of(Server.POSTGRESQL)))
+					services.stream().filter(_ -> server.equals(Optional.of(Server.POSTGRESQL)))
 							.flatMap(service -> NodeDatabase.of(site, service).stream()).distinct().toList(),
 					own);
 			softwareObstacle(site, server, unit, services).or(() -> dataObstacle(site, application, services))

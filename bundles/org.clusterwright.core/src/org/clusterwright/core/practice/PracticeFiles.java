@@ -66,7 +66,7 @@ final class PracticeFiles {
 		TracedText content = switch (file.path().text()) {
 			case COROSYNC -> corosync(file.content());
 			// The simulated BMCs offer cipher suite 3 only.
-			case PracticePlan.CIB -> monitorBridges(replace(file.content(), CIPHER, match -> "3"), bridges);
+			case PracticePlan.CIB -> monitorBridges(replace(file.content(), CIPHER, _ -> "3"), bridges);
 			// Practice nodes lack the accounts of other applications.
 			default -> file.access().equals(FileAccess.of(null)) || FileOwners.isKept(file) ? file.content()
 					: new TracedWriter().put(Origin.derived(file.content().originAt(0).orElseThrow().element(),
@@ -92,11 +92,11 @@ final class PracticeFiles {
 		TracedText conf = generated;
 		// Without privileges corosync does not get the socket buffers it asks for, and starts only if that is allowed.
 		if (!conf.text().contains("allow_knet_handle_fallback")) {
-			conf = replace(conf, END, match -> "\nsystem {\n    allow_knet_handle_fallback: yes\n}\n");
+			conf = replace(conf, END, _ -> "\nsystem {\n    allow_knet_handle_fallback: yes\n}\n");
 		}
 		// The simulated qnetd host has no certificates.
 		if (NET_MODEL.matcher(conf.text()).find()) {
-			conf = replace(conf, TLS, match -> "");
+			conf = replace(conf, TLS, _ -> "");
 			conf = replace(conf, NET_SECTION, match -> match.group() + "\n" + match.group(1) + "    tls: off");
 		}
 		return conf;

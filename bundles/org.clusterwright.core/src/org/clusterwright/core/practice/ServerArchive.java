@@ -72,7 +72,7 @@ final class ServerArchive {
 		} finally {
 			script.stop();
 		}
-		String detail = error.orElse(script.lastLines().lines().reduce("", (first, second) -> second));
+		String detail = error.orElse(script.lastLines().lines().reduce("", (_, second) -> second));
 		return Files.isRegularFile(file()) ? Optional.empty()
 				: Optional.of("its packages could not be installed from Debian (" + detail + ")");
 	}

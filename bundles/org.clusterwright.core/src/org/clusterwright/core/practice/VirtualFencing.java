@@ -79,7 +79,7 @@ final class VirtualFencing {
 		return new RoomPlan.Machine(
 				call.device().orElseThrow().name().value(), call.address().map(p -> p.value().value()).orElse(""),
 				call.plug().map(p -> p.value().value()).orElse(call.victim().uname().value()), node.name().value(),
-				cluster.hypervisors().of(node).filter(hypervisor -> !call.isForSbd())
+				cluster.hypervisors().of(node).filter(_ -> !call.isForSbd())
 						.map(hypervisor -> Parts.of(cluster).of(hypervisor).name()).orElse(""));
 	}
 

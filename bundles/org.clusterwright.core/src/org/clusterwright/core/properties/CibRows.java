@@ -131,7 +131,7 @@ public final class CibRows {
 		Stream.of("start", "stop", "promote", "demote").limit(promotable ? 4 : 2)
 				.forEach(action -> byAction.put(action, new ArrayList<>()));
 		OperationSlot.all(graph, element)
-				.forEach(op -> byAction.computeIfAbsent(OperationSlot.action(op), key -> new ArrayList<>()).add(op));
+				.forEach(op -> byAction.computeIfAbsent(OperationSlot.action(op), _ -> new ArrayList<>()).add(op));
 		byAction.forEach((action, found) -> {
 			for (int i = 0; i < Math.max(1, found.size()); i++) {
 				for (Parameter parameter : AgentCatalog.parameters(AgentCatalog.OPERATION).values()) {

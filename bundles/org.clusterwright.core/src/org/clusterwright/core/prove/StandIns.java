@@ -18,7 +18,7 @@ final class StandIns {
 	/** Empty for the tests of fencing and quorum, which are about which node loses power. */
 	List<String> deciding(Exercise exercise) {
 		return switch (exercise) {
-			case Exercise.ColdStart cold -> plan.standIns();
+			case Exercise.ColdStart _ -> plan.standIns();
 			case Exercise.Move move -> of(List.of(subject.service(move.service())));
 			case Exercise.Death death when death.method().isEmpty() -> of(subject.services().stream()
 					.filter(service -> service.possible().contains(death.victim().name().value())).toList());

@@ -84,7 +84,7 @@ public record Clustat(boolean hasQuorum, List<Node> nodes, List<Group> groups) {
 			if (piece instanceof XmlTree.Element element) {
 				Map<String, String> attributes = new HashMap<>();
 				element.attributes().forEach(attribute -> attributes.put(attribute.name(), attribute.value()));
-				found.computeIfAbsent(element.name(), tag -> new ArrayList<>()).add(attributes);
+				found.computeIfAbsent(element.name(), _ -> new ArrayList<>()).add(attributes);
 				collect(element.body(), found);
 			}
 		}

@@ -160,6 +160,6 @@ final class CrmMonReader {
 	private static Map<String, String> attributes(Element root, String node) {
 		return root.children("node_attributes", "node").filter(owner -> owner.get("name").equals(node))
 				.flatMap(owner -> owner.children("attribute"))
-				.collect(Collectors.toMap(pair -> pair.get("name"), pair -> pair.get("value"), (a, b) -> a));
+				.collect(Collectors.toMap(pair -> pair.get("name"), pair -> pair.get("value"), (a, _) -> a));
 	}
 }

@@ -101,7 +101,7 @@ final class DrbdEvents {
 			return OptionalDouble.of(Math.min(100, Double.parseDouble(copy.get("done", ""))));
 		}
 		long size = device.number("size").orElse(0);
-		return copy.number("out-of-sync").stream().filter(left -> size > 0)
+		return copy.number("out-of-sync").stream().filter(_ -> size > 0)
 				.mapToDouble(left -> Math.max(0, 100 - 100.0 * left / size)).findFirst();
 	}
 }

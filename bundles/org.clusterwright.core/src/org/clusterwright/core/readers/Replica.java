@@ -187,6 +187,6 @@ public record Replica(State state, String reason) {
 	/** Empty if its state is known. */
 	public Optional<String> doubt(String id, String node) {
 		return Optional.of("Not checked: whether the replica of " + id + " on " + node + " is current, because "
-				+ reason + ".").filter(sentence -> state == State.NOT_CHECKED);
+				+ reason + ".").filter(_ -> state == State.NOT_CHECKED);
 	}
 }

@@ -56,7 +56,7 @@ public record NodeReadiness(String problem, Map<String, Entry> resources, Readin
 		}
 		Map<String, List<Readiness.Remark>> remarks = new HashMap<>();
 		for (String[] row : rows(output, "finding", 4)) {
-			remarks.computeIfAbsent(row[0], id -> new ArrayList<>())
+			remarks.computeIfAbsent(row[0], _ -> new ArrayList<>())
 					.add(Readiness.Remark.read(row[1], row[2], VisibleText.of(mask.hide(row[3]))));
 		}
 		Map<String, String> deaths = new HashMap<>();

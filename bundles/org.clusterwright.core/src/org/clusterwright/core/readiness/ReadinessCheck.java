@@ -79,7 +79,7 @@ public final class ReadinessCheck implements AutoCloseable {
 
 	/** Starts a node's first round in the background, if it has not begun. */
 	public void begin(Exchange node) {
-		looks.computeIfAbsent(node, same -> threads.submit(() -> node.answer(request.toString())));
+		looks.computeIfAbsent(node, _ -> threads.submit(() -> node.answer(request.toString())));
 	}
 
 	/** @param nodes by their names */

@@ -59,7 +59,7 @@ record DatabasePrograms(RunbookCluster site, List<AgentNeeds> agents) {
 	Optional<String> configuredMysqlData() {
 		return agents.stream().filter(agent -> agent.agent().equals("systemd:mariadb"))
 				.flatMap(agent -> new ServerFiles(site.cluster(), agent).directories().stream()).map(Effective::value)
-				.reduce((first, last) -> last);
+				.reduce((_, last) -> last);
 	}
 
 	/** With --basedir, the script runs that installation's server. MariaDB's archives have it in scripts/. */

@@ -99,7 +99,7 @@ public record Delivery(ParsedDesign design, Plan plan, Optional<BundledChange> c
 	}
 
 	private static Optional<Predicate<String>> seal(boolean isSealed) {
-		return isSealed ? Optional.of(name -> true) : Optional.empty();
+		return isSealed ? Optional.of(_ -> true) : Optional.empty();
 	}
 
 	/** Why no machine can collect for it, in a sentence. */

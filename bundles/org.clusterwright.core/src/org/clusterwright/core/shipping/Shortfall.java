@@ -30,7 +30,7 @@ public final class Shortfall {
 		Map<Kind, List<String>> missing = new EnumMap<>(Kind.class);
 		for (PackingItem item : shipment.list().items()) {
 			if (!shipment.includes(item) && !(isOnline && item.isPackage())) {
-				missing.computeIfAbsent(item.isPackage() ? Kind.PACKAGE : item.kind(), kind -> new ArrayList<>())
+				missing.computeIfAbsent(item.isPackage() ? Kind.PACKAGE : item.kind(), _ -> new ArrayList<>())
 						.add(VisibleText.of(item.name()));
 			}
 		}

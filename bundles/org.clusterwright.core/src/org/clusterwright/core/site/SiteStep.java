@@ -86,7 +86,7 @@ public record SiteStep(Kind kind, Order order, String title, Map<String, String>
 
 	public SiteStep withEachCommand(UnaryOperator<String> change) {
 		Map<String, String> changed = new LinkedHashMap<>(commands);
-		changed.replaceAll((node, lines) -> change.apply(lines));
+		changed.replaceAll((_, lines) -> change.apply(lines));
 		return withCommands(changed);
 	}
 }

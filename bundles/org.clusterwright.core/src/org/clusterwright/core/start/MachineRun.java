@@ -41,7 +41,7 @@ record MachineRun(StackName stack, String storage, Set<Template> templates) {
 					+ stack + ", without its own packages and SELinux. Test its failover first.");
 		}
 		String others = runs.stream().map(run -> (STAND_INS.contains(run.stack) ? "a stand-in for " : "")
-				+ words(run.stack, storage.map(chosen -> run.storage))).distinct()
+				+ words(run.stack, storage.map(_ -> run.storage))).distinct()
 				.collect(Collectors.joining(", or "));
 		return Optional.of(subject + " has not been tested on virtual machines"
 				+ (runs.isEmpty() ? "" : " with " + words(stack, storage) + ", only with " + others)

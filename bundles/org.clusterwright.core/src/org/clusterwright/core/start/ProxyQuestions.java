@@ -77,7 +77,7 @@ record ProxyQuestions(Interview ask, Cluster cluster, Network lan, String suffix
 
 	/** Without a port, HAProxy connects to the one that the client used, and must be told which to check. */
 	private static String server(BackEnd backEnd, List<Integer> ports) {
-		Optional<Integer> port = backEnd.port().or(() -> Optional.of(ports.getFirst()).filter(p -> ports.size() == 1));
+		Optional<Integer> port = backEnd.port().or(() -> Optional.of(ports.getFirst()).filter(_ -> ports.size() == 1));
 		// By default, one name that does not resolve keeps HAProxy from starting, and so from failing over.
 		return backEnd.host() + port.map(number -> ":" + number + " check").orElse(" check port " + ports.getFirst())
 				+ (backEnd.isName() ? " init-addr libc,none" : "");

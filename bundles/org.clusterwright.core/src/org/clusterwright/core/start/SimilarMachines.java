@@ -43,7 +43,7 @@ final class SimilarMachines {
 				Map.of("fence-login", "key", "fence-key", key.value().value())));
 		// Without the agent's class, "no" stays off. A new design must not give up a check that its model asked for.
 		call.parameter("ssl_insecure").filter(flag -> AgentFlags.isOn(agent, "ssl_insecure", flag.value().value()))
-				.ifPresent(flag -> answers.put("fence-verify", "no"));
+				.ifPresent(_ -> answers.put("fence-verify", "no"));
 		call.address().map(address -> address.value().value()).filter(target -> !targets.contains(target))
 				.ifPresent(target -> {
 					targets.add(target);

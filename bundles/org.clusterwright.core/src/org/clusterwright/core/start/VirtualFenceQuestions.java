@@ -173,7 +173,7 @@ final class VirtualFenceQuestions {
 			Host host = ask.put(cluster, named(MAKE.createHost(), target), id);
 			host.setAddress(networks.address(id, networks.lan(), HYPERVISOR_DISTANCE));
 			// A certificate is checked against the name that the agent connects to.
-			Optional<String> full = Settings.text(cluster, "domain").filter(domain -> !target.contains("."))
+			Optional<String> full = Settings.text(cluster, "domain").filter(_ -> !target.contains("."))
 					.map(domain -> target + "." + domain.value());
 			full.ifPresent(host.getAliases()::add);
 			name = full.orElse(target);

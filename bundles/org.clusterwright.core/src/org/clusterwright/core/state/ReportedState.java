@@ -43,7 +43,7 @@ public final class ReportedState {
 		report.failCounts().stream().filter(count -> !gone.contains(count.node())
 				&& nodes.get(count.node()) != NodeCondition.STOPPED
 				&& (count.isAtThreshold() || count.count() >= CrmMon.INFINITY))
-				.forEach(count -> barred.computeIfAbsent(count.resource(), id -> new ArrayList<>()).add(count.node()));
+				.forEach(count -> barred.computeIfAbsent(count.resource(), _ -> new ArrayList<>()).add(count.node()));
 		List<String> online = report.onlineNodes();
 		report.bans().stream().filter(ban -> online.equals(List.of(ban.node())))
 				.forEach(ban -> bannedFromLastNode.add(ban.resource()));
@@ -72,7 +72,7 @@ public final class ReportedState {
 		String implicit = ".*:(IPaddr2|remote|docker|podman)";
 		boolean isBare = top.instances().stream().allMatch(one -> one.agent().matches(implicit));
 		return states(top, top.instances().stream().filter(one -> one.isFailed()
-				|| !one.agent().matches(isBare ? ".*:(IPaddr2|remote)" : implicit)), one -> top.id());
+				|| !one.agent().matches(isBare ? ".*:(IPaddr2|remote)" : implicit)), _ -> top.id());
 	}
 
 	private Stream<ResourceState> states(CrmMon.Resource top, Stream<Instance> all, Function<Instance, String> id) {

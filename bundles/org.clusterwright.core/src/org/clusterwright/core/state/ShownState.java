@@ -26,7 +26,7 @@ public record ShownState(Map<String, ResourceState> resources, Map<String, NodeC
 			return Optional.of(Condition.DELETED);
 		}
 		// A clone or bundle may stand for members that it does not name.
-		return Optional.of(Condition.RUNNING).filter(well -> resources.values().stream()
+		return Optional.of(Condition.RUNNING).filter(_ -> resources.values().stream()
 				.filter(one -> one.is(Trait.CLONED) || one.is(Trait.BUNDLED)).map(ResourceState::condition)
 				.noneMatch(found -> found == Condition.DOWN || found == Condition.BARRED));
 	}

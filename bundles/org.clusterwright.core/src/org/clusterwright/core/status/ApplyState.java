@@ -81,7 +81,7 @@ final class ApplyState {
 					.filter(entry -> entry.started().compareTo(held.since()) >= 0)
 					.min(Comparator.comparing(Entry::hasEnded)).or(() -> open.stream().findFirst());
 			return held.isActive() ? Optional.of(new ApplyState(Concern.APPLYING, held.who(), own, marks))
-					: own.map(entry -> new ApplyState(Concern.APPLY_SILENT, "", own, marks));
+					: own.map(_ -> new ApplyState(Concern.APPLY_SILENT, "", own, marks));
 		});
 	}
 
@@ -166,7 +166,7 @@ final class ApplyState {
 
 	/** The step before counts too, since the other probes are asked less often than the journal. */
 	private List<Step> recentSteps() {
-		return entry.filter(e -> isRunning()).map(e -> e.steps().subList(Math.max(0, e.stepsDone() - 1),
+		return entry.filter(_ -> isRunning()).map(e -> e.steps().subList(Math.max(0, e.stepsDone() - 1),
 				Math.min(e.steps().size(), e.stepsDone() + 1))).orElse(List.of());
 	}
 

@@ -38,7 +38,7 @@ record ClientEvidence(ClusterStatus status, List<String> members) {
 	static Optional<String> dayOfFailure(ClusterStatus status, String node, String top) {
 		return new ClientEvidence(status, List.of()).record(node, top)
 				.filter(one -> one.hasFailed() && one.isCurrent())
-				.filter(one -> !status.readiness().on(node).changed().contains(top)).map(one -> DAY.format(one.time()));
+				.filter(_ -> !status.readiness().on(node).changed().contains(top)).map(one -> DAY.format(one.time()));
 	}
 
 	/** Empty if no service has a floating address, and no client has tried any other. */
@@ -51,7 +51,7 @@ record ClientEvidence(ClusterStatus status, List<String> members) {
 			for (String node : standbys(top)) {
 				Optional<ServedRecord> record = record(node, top.id());
 				List<String> names = (record.filter(ServedRecord::hasFailed).isPresent() ? failed : others)
-						.computeIfAbsent(clause(node, record), same -> new ArrayList<>());
+						.computeIfAbsent(clause(node, record), _ -> new ArrayList<>());
 				if (!names.contains(name(top))) {
 					names.add(name(top));
 				}

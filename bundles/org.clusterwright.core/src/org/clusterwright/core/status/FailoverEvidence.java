@@ -36,7 +36,7 @@ record FailoverEvidence(ClusterStatus status, List<String> members) {
 		for (String node : members) {
 			NodeReadiness answer = status.readiness().on(node);
 			if (!answer.problem().isEmpty()) {
-				problems.computeIfAbsent(answer.problem(), same -> new ArrayList<>()).add(node);
+				problems.computeIfAbsent(answer.problem(), _ -> new ArrayList<>()).add(node);
 				continue;
 			}
 			answered.add(node);
@@ -97,7 +97,7 @@ record FailoverEvidence(ClusterStatus status, List<String> members) {
 	String fencing(MonitorReport monitor) {
 		Map<String, List<String>> devices = new LinkedHashMap<>();
 		monitor.fenceDevices().forEach(
-				device -> devices.computeIfAbsent(lastAnswer(device), same -> new ArrayList<>()).add(device.id()));
+				device -> devices.computeIfAbsent(lastAnswer(device), _ -> new ArrayList<>()).add(device.id()));
 		List<String> clauses = new ArrayList<>();
 		devices.forEach((when, ids) -> clauses.add(FailoverReasons.some(ids) + " " + when));
 		Set<String> fenced = status.fenceHistory().stream()
@@ -119,7 +119,7 @@ record FailoverEvidence(ClusterStatus status, List<String> members) {
 		} else if (entries.stream().anyMatch(entry -> entry.questions().contains("login"))) {
 			return "answered at " + TIME.format(status.readiness().time());
 		}
-		return entries.stream().filter(entry -> !device.active().isEmpty()).flatMap(entry -> entry.monitor().stream())
+		return entries.stream().filter(_ -> !device.active().isEmpty()).flatMap(entry -> entry.monitor().stream())
 				.findFirst().map(interval -> "passed Pacemaker's monitor within the last "
 						+ (interval.toSeconds() < 120 ? interval.toSeconds() + " s" : interval.toMinutes() + " min"))
 				.orElse("gave no recent answer that is known");

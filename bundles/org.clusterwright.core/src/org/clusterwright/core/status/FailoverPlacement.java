@@ -67,7 +67,7 @@ final class FailoverPlacement {
 	}
 
 	private static void add(Map<Cause, Set<String>> down, Cause cause, String service) {
-		down.computeIfAbsent(cause, same -> new LinkedHashSet<>()).add(service);
+		down.computeIfAbsent(cause, _ -> new LinkedHashSet<>()).add(service);
 	}
 
 	/** The other nodes on which the design lets a service run. */

@@ -30,11 +30,11 @@ final class FailoverReasons {
 
 	/** One that holds whichever node dies. {@code words} are pairs of a name and what stands for it. */
 	void always(FailoverObstacle obstacle, String... words) {
-		found.computeIfAbsent(new Key(obstacle, List.of(words)), key -> new LinkedHashSet<>());
+		found.computeIfAbsent(new Key(obstacle, List.of(words)), _ -> new LinkedHashSet<>());
 	}
 
 	void ifDead(String node, FailoverObstacle obstacle, String... words) {
-		found.computeIfAbsent(new Key(obstacle, List.of(words)), key -> new LinkedHashSet<>()).add(node);
+		found.computeIfAbsent(new Key(obstacle, List.of(words)), _ -> new LinkedHashSet<>()).add(node);
 	}
 
 	void note(String sentence) {

@@ -23,7 +23,7 @@ record LostNodeDevices(ClusterStatus status) {
 
 	private List<List<StonithDevice>> ways(String node) {
 		return status.node(node).filter(state -> status.health(state) == ClusterStatus.Health.DOWN)
-				.flatMap(down -> FenceSetup.of(status))
+				.flatMap(_ -> FenceSetup.of(status))
 				.map(setup -> setup.cib().fencing().configured(status.uname(node))).orElse(List.of());
 	}
 

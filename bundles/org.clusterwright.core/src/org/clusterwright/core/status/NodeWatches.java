@@ -28,7 +28,7 @@ public final class NodeWatches implements Closeable {
 	/** Begins to ask a node whose name is not known yet. */
 	public synchronized void begin(HostLink link) {
 		watches.computeIfAbsent(link,
-				key -> new NodeWatch(() -> names.getOrDefault(link, "a node"), link, Clock.systemUTC(), news::release));
+				_ -> new NodeWatch(() -> names.getOrDefault(link, "a node"), link, Clock.systemUTC(), news::release));
 	}
 
 	public synchronized void add(String name, HostLink link) {

@@ -61,7 +61,7 @@ final class PacemakerJudge {
 	private void sbd(FenceSetup setup) {
 		Map<SbdState.Fault, List<String>> faults = new LinkedHashMap<>();
 		status.nodes().forEach(node -> setup.sbdFaults(status, node.name())
-				.forEach(fault -> faults.computeIfAbsent(fault, same -> new ArrayList<>()).add(node.name())));
+				.forEach(fault -> faults.computeIfAbsent(fault, _ -> new ArrayList<>()).add(node.name())));
 		faults.forEach((fault, nodes) -> found.add(fault.isFatal() ? Concern.SBD_BROKEN : Concern.SBD_DEGRADED,
 				Thing.NODE, nodes.getFirst(), Optional.of(nodes.getFirst()), "nodes", Judgements.listed(nodes), "why",
 				fault.text(), "advice", fault.advice()));
@@ -90,7 +90,7 @@ final class PacemakerJudge {
 	private void history(MonitorReport monitor) {
 		List<FenceEvent> history = status.fenceHistory();
 		history.stream().map(FenceEvent::target).distinct()
-				.filter(node -> FenceLoop.isRunning(history, node, zone -> status.time()))
+				.filter(node -> FenceLoop.isRunning(history, node, _ -> status.time()))
 				.forEach(node -> found.add(Concern.FENCE_LOOP, Thing.NODE, node, Optional.of(node)));
 		for (FenceEvent event : history) {
 			String uname = status.uname(event.target());

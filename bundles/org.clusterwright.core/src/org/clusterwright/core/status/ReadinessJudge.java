@@ -41,7 +41,7 @@ record ReadinessJudge(ClusterStatus status) {
 		Map<Group, List<String>> groups = new LinkedHashMap<>();
 		for (NodeReadiness.Entry entry : meantToRun(answer)) {
 			for (Group group : groups(entry)) {
-				groups.computeIfAbsent(group, same -> new ArrayList<>()).add(entry.id());
+				groups.computeIfAbsent(group, _ -> new ArrayList<>()).add(entry.id());
 			}
 		}
 		groups.forEach((group, ids) -> add(found, node, group.concern(), ids, group.words()));
@@ -133,7 +133,7 @@ record ReadinessJudge(ClusterStatus status) {
 								top.id);
 					} else if (takesOver && members.contains(node)
 							&& answer.filter(one -> one.has(Gap.SILENT)).isPresent()) {
-						unanswered.computeIfAbsent(node, same -> new LinkedHashSet<>()).add(top.id);
+						unanswered.computeIfAbsent(node, _ -> new LinkedHashSet<>()).add(top.id);
 					}
 				}
 			}
@@ -159,7 +159,7 @@ record ReadinessJudge(ClusterStatus status) {
 		if (answer == null) {
 			// A node that does not answer at all has a reason of its own.
 			status.node(node).filter(NodeState::answers)
-					.ifPresent(asked -> reasons.ifDead(dead, FailoverObstacle.NOT_ASKED_YET, "node", node));
+					.ifPresent(_ -> reasons.ifDead(dead, FailoverObstacle.NOT_ASKED_YET, "node", node));
 		} else {
 			reasons.ifDead(dead, FailoverObstacle.START_SILENT, "node", node, "services",
 					FailoverReasons.some(services), "why",

@@ -81,7 +81,7 @@ final class RunDoubts {
 			return Optional.of("In maintenance mode, the cluster monitors nothing.");
 		}
 		return report.node(uname).filter(CrmMon.Node::isInMaintenance)
-				.map(node -> "In maintenance mode, " + status.design().called(uname) + " monitors nothing.");
+				.map(_ -> "In maintenance mode, " + status.design().called(uname) + " monitors nothing.");
 	}
 
 	private static Optional<String> unmonitored(ResourceGraph cib, String id) {
@@ -130,7 +130,7 @@ final class RunDoubts {
 		Map<String, List<RunDoubt>> byService = new LinkedHashMap<>();
 		Set<String> down = Set.copyOf(status.down());
 		doubts.stream().filter(doubt -> Collections.disjoint(down, doubt.ids()))
-				.forEach(doubt -> byService.computeIfAbsent(doubt.service(), name -> new ArrayList<>()).add(doubt));
+				.forEach(doubt -> byService.computeIfAbsent(doubt.service(), _ -> new ArrayList<>()).add(doubt));
 		for (CrmMon.Resource top : status.report().map(CrmMon::resources).orElse(List.of())) {
 			if (top.kind() == CrmMon.Kind.CLONE || top.kind() == CrmMon.Kind.BUNDLE) {
 				byService.values().forEach(own -> dropIfServedElsewhere(status, top, own));

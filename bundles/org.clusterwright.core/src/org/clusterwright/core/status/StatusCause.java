@@ -63,7 +63,7 @@ public record StatusCause(Severity severity, String code, String about, String s
 			for (Symptom next = symptom; next != null; next = cause(next, way, speakers)) {
 				way.add(next);
 			}
-			groups.computeIfAbsent(way.getLast(), root -> new ArrayList<>()).add(symptom);
+			groups.computeIfAbsent(way.getLast(), _ -> new ArrayList<>()).add(symptom);
 		}
 		return groups.entrySet().stream().filter(group -> !group.getValue().stream().allMatch(Symptom::isLatent))
 				.map(group -> told(group.getKey(), group.getValue()))

@@ -93,7 +93,7 @@ final class Symptoms {
 		List<String> causes = new ArrayList<>();
 		if (IDLE.contains(found.concern())) {
 			status.why(found.name(), Optional.empty()).filter(why -> !why.isInService() && why.doubt().isEmpty())
-					.ifPresent(why -> causes.addAll(blame(why, kind -> true)));
+					.ifPresent(why -> causes.addAll(blame(why, _ -> true)));
 		} else if (found.concern() == Concern.BARRED) {
 			status.why(found.name(), found.node())
 					.ifPresent(why -> causes.addAll(blame(why, BlockKind.FAILED::equals)));
@@ -123,7 +123,7 @@ final class Symptoms {
 	}
 
 	private String add(Blocker cause) {
-		blockers.computeIfAbsent(cause, same -> of(cause, false));
+		blockers.computeIfAbsent(cause, _ -> of(cause, false));
 		return topics.of(cause);
 	}
 

@@ -36,7 +36,7 @@ final class LoggedFencing {
 		LogFile file = new LogFile("test", begun, LogMoment.of(begun), "", () -> new ByteArrayInputStream(text));
 		EventWatch events = new EventWatch(EventRules.ours());
 		// Lines that cannot be read are no evidence, which is all that matters here.
-		try (MergedLogs merged = new MergedLogs(List.of(file), (name, failure) -> fenced.clear())) {
+		try (MergedLogs merged = new MergedLogs(List.of(file), (_, _) -> fenced.clear())) {
 			while (merged.next()) {
 				events.event(merged.line()).filter(event -> event.words().containsKey("node"))
 						.ifPresent(event -> add(event.rule().id(), called.apply(event.words().get("node"))));

@@ -63,7 +63,7 @@ final class TestEvidence {
 	void add(ClusterStatus now) {
 		disabled |= !named(now, Concern.FENCING_OFF).isEmpty();
 		named(last, Concern.FENCING).stream().filter(node -> !named(now, Concern.FENCING).contains(node))
-				.filter(node -> now.knowsServices()).forEach(finished::add);
+				.filter(_ -> now.knowsServices()).forEach(finished::add);
 		for (NodeState node : now.nodes()) {
 			if (!now.isSeen(node.name()).orElse(true) && last.isSeen(node.name()).orElse(true)) {
 				lost.add(node.name());
@@ -125,7 +125,7 @@ final class TestEvidence {
 		if (victim.isPresent()) {
 			// fenced logs agents, not devices, so only Pacemaker's log can show the method.
 			boolean namesDevices = before.nodes().stream().anyMatch(node -> node.facts().pacemaker().isPresent());
-			return FencingJudge.judge(victim.get(), method.filter(m -> namesDevices),
+			return FencingJudge.judge(victim.get(), method.filter(_ -> namesDevices),
 					evidence(victim.get(), logged, hasLog));
 		}
 		if (!(exercise instanceof Exercise.Split)) {

@@ -67,8 +67,8 @@ final class FailureFixes {
 
 	Optional<Fix> find(EffectiveCluster cluster, Matrix.Row row) {
 		return Stream.of(quickFixes(), secondLinks(cluster, row), ping(cluster, row).stream()).flatMap(each -> each)
-				.takeWhile(candidate -> !canceled.getAsBoolean())
-				.flatMap(candidate -> tried.computeIfAbsent(candidate.title(), t -> attempt(candidate)).stream())
+				.takeWhile(_ -> !canceled.getAsBoolean())
+				.flatMap(candidate -> tried.computeIfAbsent(candidate.title(), _ -> attempt(candidate)).stream())
 				.filter(trial -> row.cases().stream().allMatch(parts -> trial.outcomes().get(parts) == Severity.INFO))
 				.map(Trial::fix).findFirst();
 	}

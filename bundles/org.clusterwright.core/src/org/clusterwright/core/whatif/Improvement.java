@@ -45,7 +45,7 @@ public record Improvement(String title, List<Weakness> weaknesses) {
 			if (weakness.kind() != Weakness.Kind.BEYOND_DESIGN) {
 				// Services that never start for the same reason are still repaired one by one.
 				String subject = weakness.kind() == Weakness.Kind.NEVER_STARTS ? weakness.title() : "";
-				groups.computeIfAbsent(List.of(title(weakness), subject), key -> new ArrayList<>()).add(weakness);
+				groups.computeIfAbsent(List.of(title(weakness), subject), _ -> new ArrayList<>()).add(weakness);
 			}
 		}
 		return groups.values().stream().map(group -> new Improvement(title(group.getFirst()), List.copyOf(group)))

@@ -80,7 +80,7 @@ final class SlipScanner {
 			slip(found.get().group().length(), "", "This is a color code of a terminal; remove it");
 		} else if ((found = match(FENCE)).isPresent()) {
 			slip(found.get().group().length(), "", "``` marks a code block in Markdown; remove it");
-		} else if ((found = match(PROMPT).filter(prompt -> first)).isPresent()) {
+		} else if ((found = match(PROMPT).filter(_ -> first)).isPresent()) {
 			slip(found.get().group().length(), "", "This is a shell prompt; remove it");
 		} else if ((found = match(TRIPLE_QUOTES)).isPresent()) {
 			slip(found.get().group().length(), "'''" + found.get().group(1) + "'''",
@@ -98,7 +98,7 @@ final class SlipScanner {
 	}
 
 	private Optional<Matcher> leftOpen(CommentsAndStrings.Kind kind, Pattern pattern) {
-		return unclosed.filter(kind::equals).flatMap(open -> match(pattern));
+		return unclosed.filter(kind::equals).flatMap(_ -> match(pattern));
 	}
 
 	private Optional<Matcher> match(Pattern pattern) {

@@ -36,7 +36,7 @@ final class StatedSyntax {
 		boolean isWithin = words.stream().filter(word -> word.end() > place.offset()).limit(1)
 				.anyMatch(stated::contains);
 		return before.stream().takeWhile(stated::contains).flatMap(word -> form(word.text()).stream()).findFirst()
-				.filter(form -> isWithin)
+				.filter(_ -> isWithin)
 				.map(form -> List.of(Finding.of(Code.SYNTAX, Severity.ERROR, place,
 				List.of("This is not expected here; write " + form))))
 				.orElse(findings);

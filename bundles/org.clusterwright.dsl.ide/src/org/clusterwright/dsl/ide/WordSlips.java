@@ -82,7 +82,7 @@ final class WordSlips {
 		if (IPV4.matcher(text).matches()) {
 			Word last = next.matches("/|netmask|mask") ? near(2) : near(1);
 			return Respelling.subnet(text + "/" + last.text().replaceFirst("^/", "")).stream()
-					.filter(subnet -> next.startsWith("/") || last.text().startsWith("255.")).findFirst()
+					.filter(_ -> next.startsWith("/") || last.text().startsWith("255.")).findFirst()
 					.flatMap(subnet -> guess(word, last, subnet, "A subnet is one word; write " + subnet));
 		}
 		return phrase(word, next);

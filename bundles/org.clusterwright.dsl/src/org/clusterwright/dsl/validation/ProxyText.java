@@ -47,7 +47,7 @@ final class ProxyText {
 		List<String> head = section.getFirst();
 		boolean defaults = head.getFirst().equals("defaults");
 		String mode = section.stream().filter(words -> words.size() > 1 && words.getFirst().equals("mode"))
-				.map(words -> words.get(1)).reduce((first, last) -> last)
+				.map(words -> words.get(1)).reduce((_, last) -> last)
 				.orElse(head.contains("from") ? "" : defaults ? "tcp" : defaultMode);
 		if (defaults) {
 			defaultMode = mode;

@@ -62,7 +62,7 @@ public class RingChecks extends DslChecks {
 				.map(name -> HostsLookup.of(cluster).on(node, name)).toList();
 		if (!found.isEmpty() && found.stream().noneMatch(List::isEmpty)) {
 			lacking(cluster, node, found.stream().flatMap(List::stream).toList(), false)
-					.ifPresent(nics -> reportOrigin(Code.HOST_IS_NO_NODE, node.systemName().origin(),
+					.ifPresent(_ -> reportOrigin(Code.HOST_IS_NO_NODE, node.systemName().origin(),
 							node.systemName().value(), value("node", node.name().value()), value("fatal", true)));
 		}
 	}
@@ -104,7 +104,7 @@ public class RingChecks extends DslChecks {
 				+ (isNumeric(ring) ? " is" : ", '" + ring.name().value() + "', resolves in /etc/hosts to");
 		EffectiveCluster cluster = effective(ring.node().design());
 		boolean isCertain = code == Code.RING_ON_LOOPBACK || isFatal && knowsAllNics(cluster);
-		List<String> own = cluster.networks().clusterNetwork().stream().filter(network -> ring.isFirst())
+		List<String> own = cluster.networks().clusterNetwork().stream().filter(_ -> ring.isFirst())
 				.flatMap(network -> cluster.networks().addresses(ring.node(), network).stream()).limit(1)
 				.map(designed -> designed.value().toString()).toList();
 		reportValue(code, isCertain && ring.isFirst() ? Severity.ERROR : Severity.WARNING, address,

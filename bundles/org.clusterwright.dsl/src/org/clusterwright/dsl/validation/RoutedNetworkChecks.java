@@ -85,7 +85,7 @@ public class RoutedNetworkChecks extends DslChecks {
 		for (EffectiveNode node : nodes) {
 			cluster.networks().address(node, network, version)
 					.flatMap(address -> cluster.subnets().containing(network, address.value()))
-					.ifPresent(subnet -> found.computeIfAbsent(subnet.value(), same -> new ArrayList<>()).add(node));
+					.ifPresent(subnet -> found.computeIfAbsent(subnet.value(), _ -> new ArrayList<>()).add(node));
 		}
 		return found;
 	}

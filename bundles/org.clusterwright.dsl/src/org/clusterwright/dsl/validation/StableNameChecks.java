@@ -55,7 +55,7 @@ public class StableNameChecks extends DslChecks {
 			Map<String, PlannedDisk> owners = new HashMap<>();
 			for (PlannedDisk disk : layout.disks()) {
 				layout.stableName(disk).map(name -> owners.putIfAbsent(name.path(1), disk))
-						.filter(other -> reported.stream().noneMatch(r -> r.design() == disk.design()))
+						.filter(_ -> reported.stream().noneMatch(r -> r.design() == disk.design()))
 						.ifPresent(other -> {
 							reported.add(disk);
 							report(Code.STABLE_NAME_TWICE, disk.design(), Literals.NAMED__NAME, disk.name(),

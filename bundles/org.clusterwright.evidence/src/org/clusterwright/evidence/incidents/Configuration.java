@@ -30,14 +30,14 @@ public record Configuration(ResourceGraph cib, Optional<ConfigElement> corosync,
 
 	/** Empty if the text is not a whole CIB. */
 	public static Optional<Configuration> ofCib(String name, String xml) {
-		return StoredCib.read(xml).map(cib -> new Configuration(cib, Optional.empty(), origin -> name));
+		return StoredCib.read(xml).map(cib -> new Configuration(cib, Optional.empty(), _ -> name));
 	}
 
 	/** Names only corosync's settings: where an import had no CIB, the one of its design is made up. */
 	public static Verdict explainByCorosync(Verdict verdict, EffectiveCluster imported, String file) {
-		return Stacks.resources(imported).filter(cib -> verdict.settings().isEmpty()
+		return Stacks.resources(imported).filter(_ -> verdict.settings().isEmpty()
 				&& verdict.kind().matches("stall|token|network|quorum-lost"))
-				.map(cib -> new Configuration(cib, Stacks.corosync(imported), origin -> file).explain(verdict))
+				.map(cib -> new Configuration(cib, Stacks.corosync(imported), _ -> file).explain(verdict))
 				.orElse(verdict);
 	}
 

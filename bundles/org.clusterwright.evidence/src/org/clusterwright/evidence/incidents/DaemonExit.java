@@ -71,7 +71,7 @@ record DaemonExit(Timeline timeline, Logged line) {
 		return timeline.worksAfter(line.host(), daemon(line),
 				line.time() + (line.word("pid").isEmpty() ? DYING_MILLIS : 0))
 				|| timeline.by(line.host(), line.time() + Timeline.MOMENT, line.time() + DYING_MILLIS, "node-back")
-						.anyMatch(joined -> endsCluster(line))
+						.anyMatch(_ -> endsCluster(line))
 				|| daemon(line).equals("sbd") && timeline
 						.by(line.host(), line.time(), line.time() + DYING_MILLIS, "sbd-healthy")
 						.anyMatch(line::isBefore);

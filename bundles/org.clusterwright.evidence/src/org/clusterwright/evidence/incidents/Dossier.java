@@ -74,7 +74,7 @@ public final class Dossier implements Inquiry {
 		leftOut = sources.textsLeftOut().map(VisibleText::of);
 		sources.texts().stream().filter(text -> statusNames.contains(text.name())).forEach(this::addStatus);
 		Map<String, String> files = sources.texts().stream().filter(text -> configurationNames.contains(text.name()))
-				.collect(Collectors.toMap(LogFiles.Text::name, LogFiles.Text::text, (first, second) -> first));
+				.collect(Collectors.toMap(LogFiles.Text::name, LogFiles.Text::text, (first, _) -> first));
 		if (!files.isEmpty()) {
 			saved = SavedConfiguration.read(files, language.get());
 			saved.ifPresentOrElse(read -> problems = configuration.isPresent() ? problems : read::findings,

@@ -28,7 +28,7 @@ record FailedFencing(NodeIncident incident) {
 		Optional<Logged> fenced = outage.first(Outage.FENCED);
 		// One device may fail, and the next one still be at work.
 		Optional<Logged> failed = outage.first("fence-failed", "no-fence-device")
-				.or(() -> outage.first("cannot-fence", "fence-device-failed").filter(line -> fenced.isEmpty()))
+				.or(() -> outage.first("cannot-fence", "fence-device-failed").filter(_ -> fenced.isEmpty()))
 				.filter(line -> fenced.isEmpty() || line.isBefore(fenced.get()));
 		if (failed.isEmpty()) {
 			return Optional.empty();
@@ -122,7 +122,7 @@ record FailedFencing(NodeIncident incident) {
 		return outage.first("fenced-but-alive").map(line -> {
 			Optional<Logged> restart = outage.restart().or(() -> incident.timeline().by(node,
 					line.time() - Clues.WINDOW, line.time(), "booted").findFirst()
-					.filter(boot -> !outage.has(Outage.REQUEST))).filter(boot -> boot.isBefore(line));
+					.filter(_ -> !outage.has(Outage.REQUEST))).filter(boot -> boot.isBefore(line));
 			boolean keptRunning = restart.isEmpty() && outage.has(Outage.REQUEST) && !outage.has("peer-silent")
 					&& line.time() - incident.begin() < LogEvidence.AFTER_MILLIS;
 			String early = "delay the start of corosync at boot until fencing has had time to finish";

@@ -274,7 +274,7 @@ final class FaultHistory {
 					lower.get().advice() + " " + advice, lower.get().lines());
 		}
 		Optional<Logged> same = timeline.by(line.host(), line.time(), line.time() + NEAR_MILLIS, "members-same")
-				.filter(other -> line.is("peer-silent")).findFirst();
+				.filter(_ -> line.is("peer-silent")).findFirst();
 		if (same.isPresent()) {
 			return Cause.suggested("token", "All nodes stayed members, so the token was only late: the network or a"
 					+ " node paused for longer than the token timeout.",

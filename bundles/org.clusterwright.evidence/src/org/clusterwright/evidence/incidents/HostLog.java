@@ -24,10 +24,10 @@ final class HostLog {
 		long second = Math.floorDiv(time, 1000);
 		if (second != lastSecond) {
 			lastSecond = second;
-			pages.computeIfAbsent(Math.floorDiv(second, PAGE), page -> new BitSet()).set(Math.floorMod(second, PAGE));
+			pages.computeIfAbsent(Math.floorDiv(second, PAGE), _ -> new BitSet()).set(Math.floorMod(second, PAGE));
 		}
 		if (!severity.isProblem() && (lastOrdinary.size() < MOST_PROGRAMS || lastOrdinary.containsKey(program))) {
-			lastOrdinary.computeIfAbsent(program, name -> new long[1])[0] = time;
+			lastOrdinary.computeIfAbsent(program, _ -> new long[1])[0] = time;
 		}
 	}
 

@@ -60,7 +60,7 @@ final class LastState {
 		Map<String, NodeCondition> nodes = new TreeMap<>();
 		loggedNodes.forEach((node, state) -> nodes.put(node, state.condition));
 		snapshots.stream().limit(1).forEach(last -> last.state().nodes().forEach((uname, shown) -> nodes.merge(
-				timeline.names().of(uname), shown, (known, same) -> !last.follows(end)
+				timeline.names().of(uname), shown, (known, _) -> !last.follows(end)
 						|| known == NodeCondition.FENCED && shown == NodeCondition.STOPPED ? known : shown)));
 		if (snapshots.stream().anyMatch(status -> status.follows(end))) {
 			// The status has that node under its name.
@@ -91,7 +91,7 @@ final class LastState {
 		long changed = logged.get(id).changed;
 		return snapshots.stream().filter(one -> changed == 0 || one.follows(changed - Timeline.MOMENT))
 				.flatMap(one -> one.state().condition(id).stream()).findFirst()
-				.or(() -> ofLogs.filter(Condition.STOPPED::equals).flatMap(stopped -> byCib(id))).or(() -> ofLogs);
+				.or(() -> ofLogs.filter(Condition.STOPPED::equals).flatMap(_ -> byCib(id))).or(() -> ofLogs);
 	}
 
 	/** A CIB does not say when it was saved, so it only tells whether a stop was meant. */
@@ -100,14 +100,14 @@ final class LastState {
 			Optional<Explanation> why = cib.why(id, Optional.empty());
 			return why.isEmpty() ? Optional.of(Condition.DELETED) : why.filter(known -> known.chains().stream()
 					.anyMatch(chain -> chain.links().isEmpty() && chain.cause().kind() == BlockKind.DISABLED))
-					.map(known -> Condition.DISABLED);
+					.map(_ -> Condition.DISABLED);
 		});
 	}
 
 	/** The line with which it went out of service, if the logs leave it so. */
 	Optional<Logged> stoppedBy(String id) {
 		return logged.condition(id).filter(EnumSet.of(Condition.DOWN, Condition.STOPPED)::contains)
-				.map(stopped -> logged.get(id).stopped);
+				.map(_ -> logged.get(id).stopped);
 	}
 
 	/**
@@ -263,7 +263,7 @@ final class LastState {
 			return Optional.of(ended(verdict, Timeline.NEVER,
 					outcome + " These logs do not show whether it is promoted now."));
 		}
-		return condition(id).filter(Condition.RUNNING::equals).map(runs -> ended(verdict, verdict.time(), outcome));
+		return condition(id).filter(Condition.RUNNING::equals).map(_ -> ended(verdict, verdict.time(), outcome));
 	}
 
 	/** Whether a line from after a status states that what it had found wrong is well. */

@@ -98,7 +98,7 @@ public final class LogEvidence {
 	}
 
 	HostLog host(String name) {
-		return hosts.size() < MOST_HOSTS ? hosts.computeIfAbsent(name, key -> new HostLog())
+		return hosts.size() < MOST_HOSTS ? hosts.computeIfAbsent(name, _ -> new HostLog())
 				: hosts.getOrDefault(name, new HostLog());
 	}
 
@@ -106,7 +106,7 @@ public final class LogEvidence {
 		if (frequencies.size() == MOST_FREQUENCIES) {
 			frequencies.clear();
 		}
-		return frequencies.computeIfAbsent(Frequency.key(line, severity.isProblem()), key -> new Frequency());
+		return frequencies.computeIfAbsent(Frequency.key(line, severity.isProblem()), _ -> new Frequency());
 	}
 
 	private static String text(LogLine line, int end) {

@@ -113,7 +113,7 @@ final class LoggedResources {
 	}
 
 	private Resource of(Logged line) {
-		return resources.computeIfAbsent(line.resource(), id -> new Resource());
+		return resources.computeIfAbsent(line.resource(), _ -> new Resource());
 	}
 
 	/** The log of a lost node is often missing, but the scheduler says what it takes from there. */
@@ -192,7 +192,7 @@ final class LoggedResources {
 				: one.isStranded || isRetried(one)
 				|| one.barred.keySet().containsAll(members) ? Set.of()
 				: Set.of(Trait.PURPOSE_UNKNOWN)).condition())
-				.filter(shown -> isDeleted || isSeenServing
+				.filter(_ -> isDeleted || isSeenServing
 						|| one.serving().isEmpty() && isService(id) && (one.isStranded || staysStopped(one)));
 	}
 

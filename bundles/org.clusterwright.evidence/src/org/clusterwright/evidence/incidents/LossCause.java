@@ -84,7 +84,7 @@ final class LossCause {
 	}
 
 	private Optional<Finding> hungCard() {
-		return new LowerFaults(timeline, node, begin).hungCard("network").filter(cause -> incident.wasMissed())
+		return new LowerFaults(timeline, node, begin).hungCard("network").filter(_ -> incident.wasMissed())
 				.map(cause -> finding(plainly(), cause));
 	}
 
@@ -131,7 +131,7 @@ final class LossCause {
 	}
 
 	private Optional<Finding> collapse() {
-		return noticed().filter(line -> incident.hasFallenApart()).map(line -> finding("All "
+		return noticed().filter(_ -> incident.hasFallenApart()).map(line -> finding("All "
 				+ (incident.mirrors().size() + 1) + " nodes lost each other", Cause.suggested("network",
 						"They did so in the same moment, so what they share is the suspect, such as a switch.",
 						LINK_ADVICE, List.of(line))));
@@ -159,7 +159,7 @@ final class LossCause {
 				.filter(line -> line.time() - begin <= AT_ONCE_MILLIS);
 		String reason = decided.map(line -> line.word("reason")).orElse("");
 		Optional<Logged> request = outage.first("fencing-requested").filter(line -> line.equals(incident.first()))
-				.or(() -> decided.filter(line -> reason.endsWith("was requested")));
+				.or(() -> decided.filter(_ -> reason.endsWith("was requested")));
 		Optional<Finding> replication = decided.isEmpty() ? replication() : Optional.empty();
 		if (replication.isPresent()) {
 			return replication;
@@ -180,7 +180,7 @@ final class LossCause {
 						|| reason.startsWith("resource failure")
 						|| failure.action().equals("stop") && (isForResource || reason.isEmpty()))
 				.max(Comparator.comparing(failure -> failure.action().equals("stop"))).map(this::failure)
-				.or(() -> decided.filter(line -> isForResource).map(line -> finding(did("") + ": " + reason,
+				.or(() -> decided.filter(_ -> isForResource).map(_ -> finding(did("") + ": " + reason,
 						Cause.unknown("resource-failed", "These logs do not show the failure.", "Read the system log "
 								+ "of " + node + " just before this time, such as with \"journalctl -b -1 -e\"."))));
 	}

@@ -48,7 +48,7 @@ final class Memberships {
 		Map<String, Logged> lists = new HashMap<>();
 		Map<String, Set<String>> joined = new HashMap<>();
 		timeline.between(-Timeline.NEVER, Timeline.NEVER, "members", "node-back", "node-lost").forEach(line -> {
-			Set<String> seen = joined.computeIfAbsent(line.host(), host -> new HashSet<>());
+			Set<String> seen = joined.computeIfAbsent(line.host(), _ -> new HashSet<>());
 			if (line.is("node-back")) {
 				seen.add(line.node());
 			} else if (line.is("node-lost")) {

@@ -42,7 +42,7 @@ final class Moves {
 
 	Moves(Timeline timeline, List<NodeIncident> all, long until) {
 		this.timeline = timeline;
-		all.forEach(each -> incidents.computeIfAbsent(each.node(), node -> new ArrayList<>()).add(each));
+		all.forEach(each -> incidents.computeIfAbsent(each.node(), _ -> new ArrayList<>()).add(each));
 		for (Logged line : timeline.all()) {
 			if (line.is("service-promoted", "service-demoted") || !line.word("service").equals(line.resource())) {
 				clones.add(line.resource());

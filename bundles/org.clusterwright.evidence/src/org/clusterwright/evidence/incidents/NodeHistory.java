@@ -49,7 +49,7 @@ final class NodeHistory {
 		timeline.all().forEach(this::add);
 		latest.values().forEach(this::waive);
 		outages.sort(Comparator.comparingLong(Outage::begin));
-		outages.forEach(each -> byNode.computeIfAbsent(each.node, node -> new TreeMap<>()).put(each.begin(), each));
+		outages.forEach(each -> byNode.computeIfAbsent(each.node, _ -> new TreeMap<>()).put(each.begin(), each));
 	}
 
 	private void add(Logged line) {
@@ -95,7 +95,7 @@ final class NodeHistory {
 	}
 
 	private void set(String node, Logged line, LoggedNode state) {
-		states.computeIfAbsent(node, key -> new ArrayList<>()).add(new Statement(line, state));
+		states.computeIfAbsent(node, _ -> new ArrayList<>()).add(new Statement(line, state));
 	}
 
 	private boolean isLastState(String node, LoggedNode state) {
@@ -104,7 +104,7 @@ final class NodeHistory {
 
 	private void setQuorum(Logged line, boolean hasQuorum) {
 		if (hasQuorum == lacksQuorum(line.host(), line.time())) {
-			quorums.computeIfAbsent(line.host(), key -> new TreeMap<>()).put(line.time(), hasQuorum);
+			quorums.computeIfAbsent(line.host(), _ -> new TreeMap<>()).put(line.time(), hasQuorum);
 		}
 	}
 
@@ -156,7 +156,7 @@ final class NodeHistory {
 	}
 
 	private void setStopping(String node, Logged line, boolean isStopping) {
-		stopping.computeIfAbsent(node, key -> new TreeMap<>()).put(line.time(), isStopping);
+		stopping.computeIfAbsent(node, _ -> new TreeMap<>()).put(line.time(), isStopping);
 	}
 
 	private void membership(Logged line) {
@@ -240,7 +240,7 @@ final class NodeHistory {
 			return;
 		}
 		if (line.is("fencing", "fencing-decided") && lacksQuorum(line.host(), line.time())) {
-			ignoredQuorums.computeIfAbsent(line.host(), key -> new HashSet<>())
+			ignoredQuorums.computeIfAbsent(line.host(), _ -> new HashSet<>())
 					.add(quorums.get(line.host()).floorKey(line.time()));
 		}
 		Outage outage = outage(line.node(), line);
@@ -261,7 +261,7 @@ final class NodeHistory {
 		// Only the node whose timer runs out first may notice the silence.
 		Optional<Logged> silence = silence(line).or(() -> silences.values().stream().filter(other -> line
 				.is("left-silently") && isUnanswered(other, line)).min(Logged.ORDER));
-		silence.filter(each -> !node.equals(line.host()) || line.is("sbd-reset", "expelled")).ifPresent(each -> {
+		silence.filter(_ -> !node.equals(line.host()) || line.is("sbd-reset", "expelled")).ifPresent(each -> {
 			answered.putIfAbsent(each, line.time());
 			outage.add(each);
 		});

@@ -83,7 +83,7 @@ record NodeIncident(Timeline timeline, Outage outage, List<Outage> mirrors) {
 		own.add(first.first());
 		own.add(first.first(Outage.LOSS).orElseThrow());
 		first.back().ifPresent(own::setBack);
-		return Optional.of(own).filter(outage -> timeline.by(own.node, own.lastSign(), own.lastSign() + Timeline.MOMENT,
+		return Optional.of(own).filter(_ -> timeline.by(own.node, own.lastSign(), own.lastSign() + Timeline.MOMENT,
 				"members").limit(1).allMatch(members -> members.ids().size() == 1));
 	}
 
@@ -153,7 +153,7 @@ record NodeIncident(Timeline timeline, Outage outage, List<Outage> mirrors) {
 		long begin = cause.lines().stream().mapToLong(Logged::time).reduce(begin(), Math::min);
 		// A quiet node may have run for long after its last line.
 		begin = outage.isCrash() && first().time() - begin > LogEvidence.BEFORE_MILLIS ? first().time() : begin;
-		Optional<Logged> lastWords = reset().flatMap(boot -> timeline.by(node(), begin(), outage.endOfRun())
+		Optional<Logged> lastWords = reset().flatMap(_ -> timeline.by(node(), begin(), outage.endOfRun())
 				.max(Logged.ORDER));
 		return cause.verdict(what + ".", subject, course().from(begin), Stream.of(Optional.of(first()), lastWords,
 				outage.first(Outage.FENCED).or(() -> outage.first("sbd-reset", "expelled", "booted")))
@@ -167,7 +167,7 @@ record NodeIncident(Timeline timeline, Outage outage, List<Outage> mirrors) {
 		reset().ifPresent(boot -> parts.add(node() + " booted at " + Timeline.clock(boot.time())
 				+ " without having shut down"));
 		// If all devices failed, that has a verdict of its own.
-		outage.first("fenced").filter(fenced -> !outage.has(Outage.UNFENCED))
+		outage.first("fenced").filter(_ -> !outage.has(Outage.UNFENCED))
 				.flatMap(fenced -> outage.first("fence-device-failed").filter(failed -> failed.isBefore(fenced))
 						.map(failed -> failed.text() + ", so fencing ended only after "
 								+ Timeline.duration(fenced.time() - begin()))).ifPresent(parts::add);

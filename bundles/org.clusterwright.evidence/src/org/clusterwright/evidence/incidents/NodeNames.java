@@ -58,7 +58,7 @@ final class NodeNames {
 		Set<String> joined = new HashSet<>();
 		for (Logged line : lines) {
 			if (line.is("members")) {
-				possible.computeIfAbsent(of(line.host()), host -> new HashSet<>(line.ids())).retainAll(line.ids());
+				possible.computeIfAbsent(of(line.host()), _ -> new HashSet<>(line.ids())).retainAll(line.ids());
 				joined.addAll(line.ids().equals(List.of("1")) ? List.of() : List.of(of(line.host())));
 			} else if (line.is("corosync-started") && !joined.contains(of(line.host()))) {
 				// In the sample cluster that Debian's package starts, every machine has the ID 1.
@@ -85,7 +85,7 @@ final class NodeNames {
 			}
 		}
 		// A node is in each of its own memberships.
-		possible.forEach((host, own) -> own.stream().filter(id -> own.size() == 1).forEach(id -> ids.put(id, host)));
+		possible.forEach((host, own) -> own.stream().filter(_ -> own.size() == 1).forEach(id -> ids.put(id, host)));
 	}
 
 	/** Without its domain. Names that differ only in case are one. */
@@ -96,7 +96,7 @@ final class NodeNames {
 		String name = written.substring(written.lastIndexOf('/') + 1).replace("\"", "");
 		int dot = name.indexOf('.');
 		String brief = dot <= 0 || name.matches("[0-9.]+") ? name : name.substring(0, dot);
-		return spellings.computeIfAbsent(brief.toLowerCase(Locale.ROOT), key -> brief);
+		return spellings.computeIfAbsent(brief.toLowerCase(Locale.ROOT), _ -> brief);
 	}
 
 	String ofId(String id) {

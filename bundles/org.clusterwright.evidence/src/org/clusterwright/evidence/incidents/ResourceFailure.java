@@ -225,7 +225,7 @@ record ResourceFailure(Timeline timeline, Logged line, String resource, Optional
 				&& other.time() >= begin() && !other.isRoutine() && !isOfOtherAgent(other)).findFirst()
 				.or(() -> new LowerFaults(timeline, node(), time()).fullDisk());
 		if (beside.isPresent() || named.isPresent()) {
-			return Cause.suggested(kind, symptom() + besideText + named.filter(other -> !named.equals(beside))
+			return Cause.suggested(kind, symptom() + besideText + named.filter(_ -> !named.equals(beside))
 					.map(other -> " Just before, " + other.program() + " said: " + other.message()).orElse(""),
 					advice(Remedy.of(named.map(Logged::message).stream().toList(), action())
 							.or(() -> beside.map(Logged::advice))
@@ -269,7 +269,7 @@ record ResourceFailure(Timeline timeline, Logged line, String resource, Optional
 	private Optional<Cause> ofUnit(String kind, String nodes, Optional<Logged> beside) {
 		FailedUnits units = new FailedUnits(timeline, line);
 		Optional<String> own = isUnitState() ? units.of(resource).or(units::remaining)
-				: units.of(resource).filter(unit -> !timedOut() && timeline.agent(resource).startsWith("systemd:"));
+				: units.of(resource).filter(_ -> !timedOut() && timeline.agent(resource).startsWith("systemd:"));
 		if (own.filter(units::hasOnlyExitStatus).isPresent() && beside.isEmpty()) {
 			String step = "Run \"journalctl -u " + ShellWords.quote(own.get()) + "\" on " + nodes
 					+ ", and correct what it shows.";

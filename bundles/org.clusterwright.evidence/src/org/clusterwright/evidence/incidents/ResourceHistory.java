@@ -75,7 +75,7 @@ final class ResourceHistory {
 
 	private void index(Map<String, NavigableMap<Long, Logged>> byResource, String... kinds) {
 		timeline.between(-Timeline.NEVER, Timeline.NEVER, kinds).forEach(line -> byResource
-				.computeIfAbsent(line.resource(), id -> new TreeMap<>()).putIfAbsent(line.time(), line));
+				.computeIfAbsent(line.resource(), _ -> new TreeMap<>()).putIfAbsent(line.time(), line));
 	}
 
 	private void failed(Logged line) {
@@ -105,8 +105,8 @@ final class ResourceHistory {
 		lastFailure.put(key, line.time());
 		lastFailure.put(place, line.time());
 		lastResult.put(place, line);
-		byTime.computeIfAbsent(line.time(), time -> new ArrayList<>()).add(failure);
-		open.computeIfAbsent(resource, name -> {
+		byTime.computeIfAbsent(line.time(), _ -> new ArrayList<>()).add(failure);
+		open.computeIfAbsent(resource, _ -> {
 			stretches.add(new Stretch());
 			return stretches.getLast();
 		}).failures.add(failure);
@@ -203,7 +203,7 @@ final class ResourceHistory {
 						lastKey.put(failure.action(), failure.action() + cause.text().replaceAll("[0-9]+", ""));
 					}
 				}
-				alike.computeIfAbsent(lastKey.get(failure.action()), key -> new ArrayList<>()).add(failure);
+				alike.computeIfAbsent(lastKey.get(failure.action()), _ -> new ArrayList<>()).add(failure);
 			}
 			alike.values().stream().map(same -> verdict(stretch, same)).forEach(verdict -> verdicts
 					.add(verdict.kind() + verdict.subject().node() + verdict.cause(), verdict));

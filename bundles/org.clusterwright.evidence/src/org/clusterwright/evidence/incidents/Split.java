@@ -14,7 +14,7 @@ record Split(List<String> one, List<String> other) {
 		Map<String, List<String>> lost = new TreeMap<>();
 		together.stream().filter(outage -> outage.has(Outage.LOSS)).sorted(Comparator.comparing(outage -> outage.node))
 				.forEach(outage -> outage.observers()
-						.forEach(host -> lost.computeIfAbsent(host, same -> new ArrayList<>()).add(outage.node)));
+						.forEach(host -> lost.computeIfAbsent(host, _ -> new ArrayList<>()).add(outage.node)));
 		lost.values().removeIf(nodes -> nodes.size() < 2);
 		return lost.keySet().stream().flatMap(host -> lost.get(host).stream().filter(lost::containsKey)
 				.filter(peer -> lost.get(peer).contains(host) && Collections.disjoint(lost.get(peer), lost.get(host)))

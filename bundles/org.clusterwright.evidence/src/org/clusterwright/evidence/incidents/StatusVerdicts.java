@@ -147,7 +147,7 @@ final class StatusVerdicts {
 
 	/** The CIB may show that what is stopped beside a failed resource has a cause of its own. */
 	private Optional<Verdict> apartFrom(SavedStatus.Problem failure) {
-		List<String> apart = failure.stopped().stream().filter(id -> !failure.isOver() && !failure.resource().isEmpty()
+		List<String> apart = failure.stopped().stream().filter(_ -> !failure.isOver() && !failure.resource().isEmpty()
 				&& !failure.kind().equals("stopped")).limit(MOST_ASKED).filter(id -> !chains(id).isEmpty()
 						&& chains(id).stream().map(chain -> chain.cause().kind())
 								.noneMatch(Set.of(BlockKind.FAILED, BlockKind.PROMOTION_SCORE)::contains)).toList();
@@ -170,7 +170,7 @@ final class StatusVerdicts {
 			return bare;
 		}
 		List<String> stopped = bare.kind().equals("not-promoted") ? List.of(resource) : problem.stopped().stream()
-				.filter(id -> bare.kind().equals("stopped")).limit(MOST_ASKED).toList();
+				.filter(_ -> bare.kind().equals("stopped")).limit(MOST_ASKED).toList();
 		Set<Blocker> seen = new HashSet<>();
 		List<Explanation.Chain> chains = stopped.stream().flatMap(id -> chains(id).stream())
 				.filter(chain -> seen.add(chain.cause())).toList();

@@ -33,7 +33,7 @@ record StrayErrors(Timeline timeline, NodeHistory nodes) {
 				.mapToLong(each -> Math.max(each.end(), each.course().over()) + Clues.WINDOW).max().orElse(since);
 		Set<String> quoted = verdicts.stream().flatMap(verdict -> verdict.lines().stream()).collect(Collectors.toSet());
 		long from = timeline.between(since, until, "service-started", "service-watched", "service-promoted",
-				"node-back").filter(line -> !isExcerpt).mapToLong(line -> line.time() + 1).max()
+				"node-back").filter(_ -> !isExcerpt).mapToLong(line -> line.time() + 1).max()
 				.orElse(since);
 		Set<Frequency> seen = new HashSet<>();
 		List<Logged> errors = timeline.between(Math.max(from, told), until)

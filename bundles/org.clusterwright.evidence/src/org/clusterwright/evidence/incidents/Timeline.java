@@ -61,7 +61,7 @@ final class Timeline {
 		byKind = lines.stream().collect(Collectors.groupingBy(Logged::kind));
 		evidence.hosts().forEach((written, log) -> {
 			String host = names.of(VisibleText.of(written));
-			logs.computeIfAbsent(host, key -> new ArrayList<>()).add(new Log(log, ahead.getOrDefault(host, 0L)));
+			logs.computeIfAbsent(host, _ -> new ArrayList<>()).add(new Log(log, ahead.getOrDefault(host, 0L)));
 		});
 	}
 
@@ -101,7 +101,7 @@ final class Timeline {
 
 	private static int firstFrom(List<Logged> sorted, long time) {
 		// No line equals the key, so the search ends where lines of that time begin.
-		return -1 - Collections.binarySearch(sorted, null, (line, key) -> line.time() < time ? -1 : 1);
+		return -1 - Collections.binarySearch(sorted, null, (line, _) -> line.time() < time ? -1 : 1);
 	}
 
 	/** Whether it is from a start that was over before this time. Machines and daemons complain then, and work. */

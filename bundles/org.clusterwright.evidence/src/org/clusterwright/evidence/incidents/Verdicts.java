@@ -114,7 +114,7 @@ public final class Verdicts {
 						+ (last.hasFullStatus() ? ". Deleted, or part of a clone: the status has no such name."
 								: ". The logs do not show whether that is meant; add the output of \"crm_mon -1rf\".")),
 				Optional.of("Services may be down: nothing here shows what runs on the nodes that are out of contact.")
-						.filter(sentence -> last.in(Condition.DOWN).isEmpty()
+						.filter(_ -> last.in(Condition.DOWN).isEmpty()
 								&& last.seesOnlyMinority(isCutOffAt(until))))
 				.flatMap(Optional::stream);
 	}
@@ -145,7 +145,7 @@ public final class Verdicts {
 		Optional<Verdict> failure = fencing.failure()
 				.map(verdict -> fencing.isOfLastNode(nodes) ? fencing.ofLastNode(verdict, finding) : verdict);
 		List<Verdict> urgent = Stream.concat(fencing.toldOfOwnFencing().stream(),
-				failure.filter(verdict -> !outage.isFenced()).stream()).toList();
+				failure.filter(_ -> !outage.isFenced()).stream()).toList();
 		verdicts.addAll(urgent);
 		urgent.forEach(verdict -> blocking.put(verdict, incident.begin() - LEAD_MILLIS));
 		if (urgent.isEmpty() || incident.wasMissed() || !finding.cause().kind().matches("unknown|requested")) {
@@ -153,14 +153,14 @@ public final class Verdicts {
 			verdicts.add(incident.mirrors().isEmpty()
 					? loss.withAdvice(loss.advice() + SelfFencing.doubt(timeline, outage)) : loss);
 		}
-		failure.filter(verdict -> outage.isFenced()).ifPresent(verdicts::add);
+		failure.filter(_ -> outage.isFenced()).ifPresent(verdicts::add);
 		outage.first("fenced").ifPresent(fenced -> loop(incident, fenced, finding));
 	}
 
 	/** Fencings for different causes are bad luck, not a loop. */
 	private void loop(NodeIncident incident, Logged fenced, LossCause.Finding finding) {
 		String kind = finding.cause().kind();
-		List<Logged> times = fencings.computeIfAbsent(finding.what() + kind, key -> new ArrayList<>());
+		List<Logged> times = fencings.computeIfAbsent(finding.what() + kind, _ -> new ArrayList<>());
 		times.removeIf(earlier -> fenced.time() - earlier.time() > LOOP_MILLIS);
 		times.add(fenced);
 		if (times.size() < LOOP_TIMES || kind.equals("requested")) {

@@ -38,7 +38,7 @@ final class Drbd {
 	private record Listing(String name, Map<String, StringBuilder> objects, List<String> lines) {
 		StringBuilder object(String kind, String peer, Line line) {
 			return objects.computeIfAbsent("exists " + kind + " conn-name:" + peer + " volume:"
-					+ line.find("volume:(\\d+)"), key -> new StringBuilder());
+					+ line.find("volume:(\\d+)"), _ -> new StringBuilder());
 		}
 	}
 
@@ -132,7 +132,7 @@ final class Drbd {
 				.orElse(Optional.of(new Fault(Rank.DEGRADED, "unknown", "the state cannot be read.",
 						"Save the whole output again.")));
 		isWell.merge(name, fault.isEmpty(), Boolean::logicalAnd);
-		fault.ifPresent(found -> faults.computeIfAbsent(found, key -> new LinkedHashMap<>()).put(name, lines));
+		fault.ifPresent(found -> faults.computeIfAbsent(found, _ -> new LinkedHashMap<>()).put(name, lines));
 	}
 
 	private static Optional<Fault> fault(DrbdState.Resource resource, String answer) {

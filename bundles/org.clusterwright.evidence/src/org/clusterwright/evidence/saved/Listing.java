@@ -35,7 +35,7 @@ final class Listing {
 
 	/** There is a line for each node, and each has the same total. */
 	void count(String group, MatchResult line) {
-		Count count = brief.computeIfAbsent(List.of(group, line.group(3)), key -> new Count());
+		Count count = brief.computeIfAbsent(List.of(group, line.group(3)), _ -> new Count());
 		count.group = group;
 		count.agent = line.group(3);
 		count.active += number(line.group(1));

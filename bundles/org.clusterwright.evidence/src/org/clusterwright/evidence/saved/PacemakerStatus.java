@@ -45,10 +45,10 @@ final class PacemakerStatus {
 		monitor.nodes().stream().filter(node -> state.nodes().containsKey(node.name()))
 				.forEach(node -> nodes.put(node.name(), node));
 		monitor.instances().forEach(one -> instances.computeIfAbsent(reported.bundleOf(one.top()).orElse(one.id()),
-				id -> new ArrayList<>()).add(one));
+				_ -> new ArrayList<>()).add(one));
 		monitor.resources().forEach(top -> top.ids().forEach(id -> tops.put(id, top.id())));
 		failed.forEach(one -> failures.computeIfAbsent(reported.bundleOf(one.resource())
-				.or(() -> reported.bundleOf(one.node())).orElse(one.resource()), id -> new ArrayList<>()).add(one));
+				.or(() -> reported.bundleOf(one.node())).orElse(one.resource()), _ -> new ArrayList<>()).add(one));
 	}
 
 	PacemakerStatus(CrmMon xml, String updated, Listing listing) {

@@ -74,7 +74,7 @@ final class PacemakerText {
 					.ifPresent(match -> nodeAbove = Objects.toString(match.group(1), ""));
 			line.match(PARENT).ifPresent(match -> parent(line, match));
 			line.match(PRIMITIVE).ifPresent(match -> primitive(line, match));
-			line.match(INSTANCES).filter(match -> parent != null).ifPresent(match -> instances(line, match));
+			line.match(INSTANCES).filter(_ -> parent != null).ifPresent(match -> instances(line, match));
 			line.match(BRIEF).ifPresent(match -> listing.count(parent == null ? "" : parent.id(), match));
 			line.match(ATTRIBUTE).ifPresent(match -> attribute(line, match));
 			line.match(FENCING).ifPresent(match -> fencings.add(quoted(new Fencing(match.group(1), "",
@@ -214,7 +214,7 @@ final class PacemakerText {
 
 	private Resource top(String id) {
 		return tops.computeIfAbsent(id,
-				key -> new Resource(id, Kind.PRIMITIVE, false, false, new HashSet<>(), new ArrayList<>()));
+				_ -> new Resource(id, Kind.PRIMITIVE, false, false, new HashSet<>(), new ArrayList<>()));
 	}
 
 	private <T> T quoted(T part, Line line) {

@@ -29,7 +29,7 @@ record PlacementProblems(PacemakerStatus status, Report report) {
 			new TreeMap<>(node.attributes()).forEach((name, value) -> {
 				int expected = status.listing.pings.getOrDefault(name, name.startsWith("ethmonitor-") ? 1 : 0);
 				if (expected > 0 && value.equals("0")) {
-					lost.computeIfAbsent(name, key -> new ArrayList<>()).add(node);
+					lost.computeIfAbsent(name, _ -> new ArrayList<>()).add(node);
 				} else if (value.matches("\\d{1,9}") && Listing.number(value) < expected) {
 					report.add(Rank.DEGRADED, "connectivity", member + " reaches only some of its ping targets.",
 							"Ping each address of the resource's host_list from there.", List.of(name + " : " + value))

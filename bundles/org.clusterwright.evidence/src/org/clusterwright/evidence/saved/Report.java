@@ -113,7 +113,7 @@ final class Report {
 		for (Draft draft : drafts) {
 			if (draft.rank == Rank.QUORUM) {
 				// The quorum tools are read last, and know the votes.
-				Draft first = distinct.computeIfAbsent(Rank.QUORUM, rank -> draft);
+				Draft first = distinct.computeIfAbsent(Rank.QUORUM, _ -> draft);
 				first.cause = draft.cause;
 				first.isCauseShown = draft.isCauseShown;
 				first.lines = Stream.concat(first.lines.stream().limit(2), draft.lines.stream()).toList();

@@ -78,7 +78,7 @@ final class ResourceProblems {
 			} else if (one.is(Trait.DISABLED)) {
 				disabled.putIfAbsent(one.top(), one.id());
 			} else if (groups.containsKey(one.top())) {
-				behind.computeIfAbsent(groups.get(one.top()), key -> new ArrayList<>()).add(one.id());
+				behind.computeIfAbsent(groups.get(one.top()), _ -> new ArrayList<>()).add(one.id());
 			} else if (disabled.containsKey(one.top())) {
 				String first = disabled.get(one.top());
 				groups.put(one.top(), report.add(Rank.STOPPED, "stopped", one.id() + " runs nowhere.",

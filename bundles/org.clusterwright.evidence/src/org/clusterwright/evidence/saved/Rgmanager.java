@@ -37,7 +37,7 @@ final class Rgmanager {
 		List<String> online = ids(nodes, node -> node.group(2).equals("Online"));
 		List<String> offline = ids(nodes, node -> node.group(2).equals("Offline"));
 		Set<String> lost = new HashSet<>(offline);
-		Set<String> known = new HashSet<>(ids(nodes, node -> true));
+		Set<String> known = new HashSet<>(ids(nodes, _ -> true));
 		// Three words of prose can look like a service.
 		List<MatchResult> services = Line.all(lines, SERVICE).filter(row -> row.group(1).matches("\\w+:.+")
 				|| known.contains(row.group(2)) || row.group(2).equals("none")).toList();
@@ -91,7 +91,7 @@ final class Rgmanager {
 	private static void services(List<MatchResult> services, Set<String> lost, Report report) {
 		services.stream().collect(Collectors.groupingBy(row -> List.of(row.group(2), row.group(3)), LinkedHashMap::new,
 				Collectors.toList())).forEach((key, rows) -> {
-					List<String> ids = ids(rows, row -> true);
+					List<String> ids = ids(rows, _ -> true);
 					List<String> lines = rows.stream().map(MatchResult::group).toList();
 					String node = key.getFirst().replaceFirst("^(none|unknown)$", "");
 					String log = "Read rgmanager's log on " + (node.isEmpty() ? "each node" : node) + ". ";

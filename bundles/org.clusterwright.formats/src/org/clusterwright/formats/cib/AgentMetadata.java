@@ -88,7 +88,7 @@ public final class AgentMetadata implements ImportableFormat {
 		EffectiveCluster cluster = draft.effective();
 		SortedMap<String, Set<String>> used = new TreeMap<>();
 		CibTree.graph(cluster).resources().forEach(resource -> used
-				.computeIfAbsent(resource.agent(), agent -> new HashSet<>()).addAll(resource.parameters().keySet()));
+				.computeIfAbsent(resource.agent(), _ -> new HashSet<>()).addAll(resource.parameters().keySet()));
 		Map<String, AgentDescription> described = new TreeMap<>();
 		for (FoundFile file : files) {
 			for (String answer : ("\n" + file.text()).split("\n" + HEAD)) {

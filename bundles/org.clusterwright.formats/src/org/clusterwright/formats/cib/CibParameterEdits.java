@@ -193,7 +193,7 @@ public final class CibParameterEdits {
 	}
 
 	private void set(Block block, String key, String value) {
-		cluster.catalog().spec(block, key).filter(spec -> spec.type().accepts(value)).ifPresent(spec -> changes.add(
+		cluster.catalog().spec(block, key).filter(spec -> spec.type().accepts(value)).ifPresent(_ -> changes.add(
 				new DesignChange(Reach.HERE, DesignWords.title(block) + ": " + key + " " + value,
 						() -> Parameters.set(block, key, value))));
 	}
@@ -214,7 +214,7 @@ public final class CibParameterEdits {
 				.orElse(List.of())) {
 			String name = op.value("name").orElse("").replace("migrate_to", "migrate");
 			if (name.matches("start|stop|monitor|migrate") && op.value("role").isEmpty()) {
-				op.value("interval").filter(time -> name.equals("monitor"))
+				op.value("interval").filter(_ -> name.equals("monitor"))
 						.ifPresent(time -> times.putIfAbsent("monitor-interval", time));
 				op.value("timeout").ifPresent(time -> times.putIfAbsent(name + "-timeout", time));
 			}

@@ -249,7 +249,7 @@ public final class CibText {
 			if (!text.get(i).isBlank()) {
 				String use = settings.comeFrom(line) ? "it sets up corosync or SBD" : "";
 				remarks.whyLeftOut(line).map(why -> new Line(place, Reading.LEFT_OUT, why))
-						.or(() -> Optional.of(new Line(place, Reading.READ, use)).filter(read -> remarks.wasRead(line)))
+						.or(() -> Optional.of(new Line(place, Reading.READ, use)).filter(_ -> remarks.wasRead(line)))
 						.or(() -> remarks.whyLeftAlone(line).map(why -> new Line(place, Reading.LEFT_ALONE, why)))
 						.ifPresent(lines::add);
 			}

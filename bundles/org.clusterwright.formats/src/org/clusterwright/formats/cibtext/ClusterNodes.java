@@ -118,7 +118,7 @@ final class ClusterNodes {
 		}
 		mentioned.stream().filter(name -> HOST.matcher(name.text()).matches() && !remote.contains(name.text()))
 				.forEach(name -> cib.node(usedNames.computeIfAbsent(MachineNames.shortName(name.text()),
-						any -> name.text()), name.line()));
+						_ -> name.text()), name.line()));
 		List<Element> nodes = cib.section("nodes").children();
 		if (!nodes.isEmpty()) {
 			guessed = true;
@@ -131,7 +131,7 @@ final class ClusterNodes {
 		return switch (element.tag()) {
 			case "rsc_location" -> Stream.of(element.get("node"));
 			case "fencing-level" -> Stream.of(element.get("target"));
-			case "expression" -> Stream.of(element.get("value")).filter(v -> element.get("attribute").equals("#uname"));
+			case "expression" -> Stream.of(element.get("value")).filter(_ -> element.get("attribute").equals("#uname"));
 			case "nvpair" -> switch (element.get("name")) {
 				case "pcmk_host_list", "hostlist", "node_list" -> HostLists.names(element.get("value")).stream();
 				case "pcmk_host_map" -> HostLists.plugs(element.get("value")).keySet().stream();

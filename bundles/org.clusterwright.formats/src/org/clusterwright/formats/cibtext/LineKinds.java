@@ -59,7 +59,7 @@ final class LineKinds {
 
 	/** The length of the shell's prompt at the start of a line, or 0. */
 	static int prompt(String line, boolean hashIsPrompt) {
-		return start(PROMPT, line).or(() -> start(HASH, line).filter(hash -> hashIsPrompt))
+		return start(PROMPT, line).or(() -> start(HASH, line).filter(_ -> hashIsPrompt))
 				.or(() -> start(HISTORY, line).filter(number -> isCommand(line.substring(number.end()))))
 				.map(MatchResult::end).orElse(0);
 	}

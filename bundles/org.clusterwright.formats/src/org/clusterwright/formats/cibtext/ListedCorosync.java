@@ -49,7 +49,7 @@ final class ListedCorosync {
 				section = option -> file.setOnLink(pair.name().substring("Link ".length()), option);
 			case "Transport Options", "Compression Options", "Crypto Options", "Totem Options" ->
 				enter(PcsCorosync.PREFIXES.get(pair.name().split(" ")[0].toLowerCase(Locale.ROOT)), "totem");
-			case "Options" -> file.device().ifPresent(device -> enter("", "quorum", "device"));
+			case "Options" -> file.device().ifPresent(_ -> enter("", "quorum", "device"));
 			case "Device" -> enter("", "quorum", "device");
 			case "Model", "Quorum Device" -> {
 				file.set(file.section("quorum", "device"), "model", pair);

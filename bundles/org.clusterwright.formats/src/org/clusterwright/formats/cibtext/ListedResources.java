@@ -106,7 +106,7 @@ final class ListedResources {
 				: container.is("clone", "master", "bundle") && container.members().isEmpty() && inner.is("primitive",
 				"group");
 		return fits && (flat || outer.indent() < line.indent()
-				&& indentOfMembers.computeIfAbsent(container, c -> line.indent()) <= line.indent());
+				&& indentOfMembers.computeIfAbsent(container, _ -> line.indent()) <= line.indent());
 	}
 
 	private Element owner(ListedLine line) {

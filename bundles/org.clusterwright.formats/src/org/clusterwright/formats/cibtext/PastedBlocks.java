@@ -37,7 +37,7 @@ public final class PastedBlocks {
 			// In a script, the shell would fill in variables.
 			if (depth == 0 && Arrays.stream(lines, first, end).noneMatch(line -> line.contains("$"))) {
 				String[] part = parts.computeIfAbsent(start.group(1) == null ? "drbd.conf" : "corosync.conf",
-						name -> Collections.nCopies(lines.length, "").toArray(String[]::new));
+						_ -> Collections.nCopies(lines.length, "").toArray(String[]::new));
 				System.arraycopy(lines, first, part, first, end - first);
 				Arrays.fill(lines, first, end, "");
 			}

@@ -43,7 +43,7 @@ final class PcsOptions {
 	}
 
 	private void add(String option, String value) {
-		values.computeIfAbsent(option, any -> new ArrayList<>()).add(value);
+		values.computeIfAbsent(option, _ -> new ArrayList<>()).add(value);
 	}
 
 	Words words() {

@@ -241,7 +241,7 @@ final class PcsResources {
 		Optional<String> after = options.value("--after");
 		for (Element member : members) {
 			edits.join(groupCalled(id), member, options.value("--before"), after);
-			after = after.map(previous -> member.id());
+			after = after.map(_ -> member.id());
 		}
 	}
 

@@ -63,7 +63,7 @@ final class ShellLexer {
 
 	/** The words of a text in which only quotes are special. */
 	static List<Word> plainWords(Word text) {
-		return new ShellLexer(text.text(), text.line(), Map.of(), line -> false).command(Syntax.CRM);
+		return new ShellLexer(text.text(), text.line(), Map.of(), _ -> false).command(Syntax.CRM);
 	}
 
 	boolean hasMore() {

@@ -85,7 +85,7 @@ final class TextCib {
 
 	/** The node of this name, which is added if it is new. It gets its ID from {@link ClusterNodes}. */
 	Element node(String name, int line) {
-		return nodes.computeIfAbsent(name, n -> section("nodes").add("node", line).set("uname", name));
+		return nodes.computeIfAbsent(name, _ -> section("nodes").add("node", line).set("uname", name));
 	}
 
 	void removeNode(String name) {
@@ -114,7 +114,7 @@ final class TextCib {
 			if (IdStyle.needsId(next)) {
 				byId.put(next.set("id", free(style.wanted(next), style)).id(), next);
 			}
-			references(next).forEach(id -> referrers.computeIfAbsent(id, k -> new LinkedHashSet<>()).add(next));
+			references(next).forEach(id -> referrers.computeIfAbsent(id, _ -> new LinkedHashSet<>()).add(next));
 		}
 		return element;
 	}

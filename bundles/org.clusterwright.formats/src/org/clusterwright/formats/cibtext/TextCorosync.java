@@ -80,7 +80,7 @@ final class TextCorosync {
 	}
 
 	Element node(String name) {
-		return nodes.computeIfAbsent(name, any -> new Element("node", Element.NO_LINE));
+		return nodes.computeIfAbsent(name, _ -> new Element("node", Element.NO_LINE));
 	}
 
 	void set(Element section, String name, Pair option) {

@@ -102,7 +102,7 @@ public final class SbdFile implements ImportableFormat {
 	}
 
 	private static boolean isPatched(EffectiveCluster cluster) {
-		return cluster.daemons().section(SbdSettings.SECTION).flatMap(written -> SbdSettings.of(cluster).section())
+		return cluster.daemons().section(SbdSettings.SECTION).flatMap(_ -> SbdSettings.of(cluster).section())
 				.isPresent();
 	}
 

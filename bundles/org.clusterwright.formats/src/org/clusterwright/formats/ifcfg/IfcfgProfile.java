@@ -56,7 +56,7 @@ final class IfcfgProfile {
 			return Optional.empty();
 		}
 		if (type.equals("vlan") || type.equals("ethernet") && device.flag("VLAN", false)) {
-			return Optional.of("vlan").filter(vlan -> vlanId(device).isPresent() && vlanParent(device).isPresent());
+			return Optional.of("vlan").filter(_ -> vlanId(device).isPresent() && vlanParent(device).isPresent());
 		}
 		return device.isBridge() ? Optional.of("bridge")
 				: device.isBond() ? Optional.of("bond") : Optional.of(type).filter("ethernet"::equals);

@@ -48,7 +48,7 @@ final class ProfileAddresses {
 		for (String n : numbers) {
 			address(from, n).ifPresent(address -> {
 				List<Line> lines = new ArrayList<>(ProfileText.lines(from, "IPADDR" + n, "PREFIX" + n, "NETMASK" + n));
-				Optional<String> gateway = device.variable(FoundDevice.GATEWAYS).filter(g -> !out.has("ipv4.address1"));
+				Optional<String> gateway = device.variable(FoundDevice.GATEWAYS).filter(_ -> !out.has("ipv4.address1"));
 				gateway.ifPresent(name -> lines.addAll(ProfileText.lines(device, name)));
 				out.putNumbered("ipv4.address", address + gateway.flatMap(device::get).map(g -> "," + g).orElse(""),
 						lines);
@@ -73,7 +73,7 @@ final class ProfileAddresses {
 		}
 		for (String variable : List.of("IPV6ADDR", "IPV6ADDR_SECONDARIES")) {
 			device.get(variable).stream().flatMap(list -> Stream.of(list.strip().split(" +"))).forEach(address -> {
-				Optional<String> gateway = device.get("IPV6_DEFAULTGW").filter(g -> !out.has("ipv6.address1"));
+				Optional<String> gateway = device.get("IPV6_DEFAULTGW").filter(_ -> !out.has("ipv6.address1"));
 				out.putNumbered("ipv6.address", (address.contains("/") ? address : address + "/64")
 						+ gateway.map(g -> "," + g.replaceFirst("%.*", "")).orElse(""),
 						ProfileText.lines(device, variable, gateway.isPresent() ? "IPV6_DEFAULTGW" : ""));

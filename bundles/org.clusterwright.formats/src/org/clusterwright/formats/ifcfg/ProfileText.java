@@ -35,7 +35,7 @@ final class ProfileText {
 	/** @param key {@code section.key} */
 	void put(String key, String value, List<Line> origins) {
 		String[] parts = key.split("\\.", 2);
-		sections.computeIfAbsent(parts[0], section -> new LinkedHashMap<>()).put(parts[1], new Value(value, origins));
+		sections.computeIfAbsent(parts[0], _ -> new LinkedHashMap<>()).put(parts[1], new Value(value, origins));
 	}
 
 	/** For {@code ipv4.address}: as {@code address1}, or with the next number that is free. */

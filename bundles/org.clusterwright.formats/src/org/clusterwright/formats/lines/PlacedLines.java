@@ -71,7 +71,7 @@ public final class PlacedLines {
 		TreeMap<Integer, List<Raw>> byOffset = new TreeMap<>();
 		for (Raw raw : own) {
 			tree.position(LineAnchor.of(raw).orElseThrow()).ifPresent(
-					position -> byOffset.computeIfAbsent(tree.offset(position), key -> new ArrayList<>()).add(raw));
+					position -> byOffset.computeIfAbsent(tree.offset(position), _ -> new ArrayList<>()).add(raw));
 		}
 		TracedWriter out = new TracedWriter();
 		for (TracedSpan span : file.content().spans()) {

@@ -99,10 +99,10 @@ public final class TreeMeaning {
 			values.remove("id");
 		}
 		if (element.tag().equals("op")) {
-			Stream.of("timeout", "interval").forEach(name -> values.computeIfPresent(name, (key, time) ->
+			Stream.of("timeout", "interval").forEach(name -> values.computeIfPresent(name, (_, time) ->
 					SuggestedOperations.seconds(time) < 0 ? time : SuggestedOperations.seconds(time) + "s"));
 		} else if (List.of("resource-stickiness", "priority").contains(values.getOrDefault("name", ""))) {
-			values.computeIfPresent("value", (key, score) -> score.replaceFirst("^\\+?INFINITY$", "1000000"));
+			values.computeIfPresent("value", (_, score) -> score.replaceFirst("^\\+?INFINITY$", "1000000"));
 		}
 		return values;
 	}
@@ -132,7 +132,7 @@ public final class TreeMeaning {
 	public static ConfigElement repeat(ConfigElement base, ConfigElement typed, ConfigElement third) {
 		Set<String> edited = differences(values(base), values(typed));
 		edited.retainAll(differences(values(third), values(typed)));
-		edited.forEach(name -> third.attributes().compute(name, (key, old) -> typed.attributes().get(name)));
+		edited.forEach(name -> third.attributes().compute(name, (_, _) -> typed.attributes().get(name)));
 		Map<String, ConfigElement> was = children(base);
 		Map<String, ConfigElement> wanted = children(typed);
 		Map<String, ConfigElement> result = children(third);

@@ -109,7 +109,7 @@ final class DeviceEntries {
 		for (DriverOption option : settings.bondOptions()) {
 			Effective<String> given = option.value();
 			BondParameters.key(option.name()).ifPresent(key -> BondParameters.value(option.name(), given.value())
-					.ifPresent(value -> bondParameter(key, given.map(text -> value))));
+					.ifPresent(value -> bondParameter(key, given.map(_ -> value))));
 		}
 	}
 
@@ -145,7 +145,7 @@ final class DeviceEntries {
 		for (IpVersion version : IpVersion.values()) {
 			Optional<Effective<String>> prefix = cluster.subnets().of(node, network, version)
 					.map(subnet -> subnet.map(cidr -> "/" + cidr.prefix()));
-			cluster.networks().address(node, network, version).filter(any -> prefix.isPresent()).ifPresent(address -> {
+			cluster.networks().address(node, network, version).filter(_ -> prefix.isPresent()).ifPresent(address -> {
 				versions.add(version);
 				item("addresses", traced.text(address, prefix.orElseThrow()), address.origin());
 			});
@@ -178,8 +178,8 @@ final class DeviceEntries {
 		settings.gateway(version).ifPresent(gateway -> {
 			switch (syntax) {
 				case Netplan.GATEWAY_KEY -> put(gatewayKey(version), gateway);
-				case Netplan.TO_PREFIX -> route(gateway.map(address -> everywhere(version)), gateway);
-				default -> route(gateway.map(address -> "default"), gateway);
+				case Netplan.TO_PREFIX -> route(gateway.map(_ -> everywhere(version)), gateway);
+				default -> route(gateway.map(_ -> "default"), gateway);
 			}
 		});
 	}
@@ -210,7 +210,7 @@ final class DeviceEntries {
 		} else if (shape == Shape.LIST || values.size() > 1) {
 			put(key, list(values.stream().filter(value -> !value.equals("none"))), origin);
 		} else {
-			put(key, new Yaml.Text(NetplanKeys.bool(values.getFirst()).filter(bool -> shape == Shape.BOOLEAN)
+			put(key, new Yaml.Text(NetplanKeys.bool(values.getFirst()).filter(_ -> shape == Shape.BOOLEAN)
 					.orElse(values.getFirst())), origin);
 		}
 	}

@@ -148,7 +148,7 @@ final class EntryEdits {
 			return List.of(new DesignChange(Reach.HERE, "remove " + DesignWords.title(setting),
 					() -> EcoreUtil.remove(setting)));
 		}
-		return generated.device(entry.device()).filter(device -> !entry.isItem()
+		return generated.device(entry.device()).filter(_ -> !entry.isItem()
 				&& !entry.key().matches("id|link|set-name|match\\..*")).map(d -> leaveOut(d, entry.key())).stream()
 				.toList();
 	}
@@ -167,7 +167,7 @@ final class EntryEdits {
 	DesignChange keepRaw(List<NetplanEntry> entries) {
 		Node node = generated.node().design();
 		Optional<String> anchor = generated.device(entries.getFirst().device())
-				.filter(device -> !entries.getFirst().key().isEmpty()).map(device -> device.device().value());
+				.filter(_ -> !entries.getFirst().key().isEmpty()).map(device -> device.device().value());
 		return new DesignChange(Reach.RAW, DesignWords.title(node) + ": keep \u201c" + name(entries.getFirst())
 				+ "\u201d as raw text for " + anchor.orElse(NetplanDevice.DIRECTORY), () -> {
 					Raw raw = DesignFactory.eINSTANCE.createRaw();

@@ -71,7 +71,7 @@ final class FoundDevices {
 
 	private void merge(FoundFile file, NetplanText text) {
 		YamlComments.byDevice(file.text(), text.entries())
-				.forEach((device, own) -> comments.computeIfAbsent(device, path -> new ArrayList<>()).addAll(own));
+				.forEach((device, own) -> comments.computeIfAbsent(device, _ -> new ArrayList<>()).addAll(own));
 		Set<NetplanEntry> ignored = text.inheritedRenderers().stream()
 				.filter(entry -> definedIn.containsKey(entry.device())).collect(Collectors.toSet());
 		ignored.forEach(entry -> draft.leaveAlone(file, entry.offset(),
@@ -165,7 +165,7 @@ final class FoundDevices {
 		Optional<String> number = config.text(path, "id")
 				.filter(id -> id.matches("[1-9][0-9]{0,3}") && Integer.parseInt(id) <= 4094);
 		Optional<Device> link = config.text(path, "link").flatMap(id -> device(id, Kind.BOND)
-				.or(() -> device(id, Kind.NIC).filter(nic -> !isInBond(id))));
+				.or(() -> device(id, Kind.NIC).filter(_ -> !isInBond(id))));
 		if (number.isPresent() && link.isPresent() && path.getLast().matches("[A-Za-z0-9][\\w.-]{0,14}")) {
 			add(Kind.VLAN, path, link.get().name() + "." + number.get());
 		}

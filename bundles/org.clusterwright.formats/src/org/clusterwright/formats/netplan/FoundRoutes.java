@@ -63,7 +63,7 @@ record FoundRoutes(Map<IpVersion, String> gateways, String syntax, List<String> 
 	/** How a simple route is written, if it is a default route. */
 	static Optional<String> defaultSyntax(List<String> route) {
 		return route.getFirst().equals("default") ? Optional.of(Netplan.TO_DEFAULT) : Optional.of(Netplan.TO_PREFIX)
-				.filter(syntax -> route.getFirst().equals(DeviceEntries.everywhere(IpVersion.of(route.getLast()))));
+				.filter(_ -> route.getFirst().equals(DeviceEntries.everywhere(IpVersion.of(route.getLast()))));
 	}
 
 	private static boolean isSubnet(String text, IpVersion version) {

@@ -149,8 +149,8 @@ public final class NetplanFile implements EditableFormat, ImportableFormat {
 		boolean matched = Stream.of("match.macaddress", "match.driver")
 				.anyMatch(key -> config.text(path, key).isPresent());
 		return config.text(path, "set-name").or(() -> config.text(path, "match.name"))
-				.or(() -> Optional.of(path.getLast()).filter(id -> !matched))
-				.filter(name -> path.getFirst().equals(NetplanKeys.ETHERNETS));
+				.or(() -> Optional.of(path.getLast()).filter(_ -> !matched))
+				.filter(_ -> path.getFirst().equals(NetplanKeys.ETHERNETS));
 	}
 
 	@Override
@@ -176,7 +176,7 @@ public final class NetplanFile implements EditableFormat, ImportableFormat {
 	/** A password is the fact's value, and its key says so, which keeps it out of reports. */
 	private static NativeFact fact(NetplanEntry entry) {
 		List<String> secrets = new ArrayList<>();
-		String value = entry.withSecrets((key, secret) -> {
+		String value = entry.withSecrets((_, secret) -> {
 			secrets.add(secret);
 			return "hidden";
 		}).meaning();

@@ -149,7 +149,7 @@ final class NetplanImport {
 		}
 		// Without a role, the cluster takes the first network, and that needs IPv4.
 		order.stream().filter(network -> network.subnet().isPresent()).findFirst()
-				.filter(first -> order.getFirst().subnet().isEmpty() && !order.getFirst().subnets().isEmpty())
+				.filter(_ -> order.getFirst().subnet().isEmpty() && !order.getFirst().subnets().isEmpty())
 				.ifPresent(first -> order.addFirst(order.remove(order.indexOf(first))));
 		return order.stream().map(EffectiveNetwork::design).toList();
 	}
@@ -162,7 +162,7 @@ final class NetplanImport {
 			NodeEntries made = new NodeEntries(cluster, cluster.node(node.node()).orElseThrow());
 			node.comments().forEach((path, own) -> comments.computeIfAbsent(
 					made.device(path).map(device -> (Statement) device.design()).orElse(node.node()),
-					statement -> new LinkedHashSet<>()).addAll(own));
+					_ -> new LinkedHashSet<>()).addAll(own));
 		}
 		comments.forEach((statement, own) -> draft.comment(statement, List.copyOf(own)));
 	}

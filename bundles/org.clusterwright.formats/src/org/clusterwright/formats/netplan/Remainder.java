@@ -72,7 +72,7 @@ final class Remainder {
 			made.traced().config().all().stream().filter(entry -> entry.isItem() == items && !entry.key().isEmpty())
 					.filter(entry -> items ? !node.config().has(entry) : node.config().at(entry.path()).isEmpty())
 					.forEach(entry -> made.device(entry.device()).ifPresent(device -> keys
-							.computeIfAbsent(DeviceImport.block(device), b -> new LinkedHashSet<>()).add(entry.key())));
+							.computeIfAbsent(DeviceImport.block(device), _ -> new LinkedHashSet<>()).add(entry.key())));
 		}
 		keys.forEach((block, own) -> {
 			Settings.list(block, "leave-out").stream().map(Effective::value).forEach(own::add);
@@ -105,7 +105,7 @@ final class Remainder {
 					.forEach((path, own) -> made.device(own.getFirst().device()).ifPresent(device -> {
 						List<Object> key = List.of(device.design(), device.kind(), path);
 						devices.put(key, device);
-						byKey.computeIfAbsent(key, k -> new ArrayList<>()).add(new Missing(node.node(), own));
+						byKey.computeIfAbsent(key, _ -> new ArrayList<>()).add(new Missing(node.node(), own));
 					}));
 		}
 		byKey.forEach((key, found) -> {
@@ -143,7 +143,7 @@ final class Remainder {
 				&& cluster.files().isInterfaceVariable(first.key(), "value")
 				&& values.stream().allMatch(value -> value.matches("[\\w.:/*+-]{1,100}")
 						&& !NetplanKeys.isSecret(first.path().getLast(), value));
-		return Optional.of(values.isEmpty() ? List.of("none") : values).filter(option -> fits);
+		return Optional.of(values.isEmpty() ? List.of("none") : values).filter(_ -> fits);
 	}
 
 	private void addRawText() {
@@ -154,7 +154,7 @@ final class Remainder {
 			missing(node, made).stream()
 					.collect(Collectors.groupingBy(entry -> anchor(node, made, entry), LinkedHashMap::new,
 							Collectors.toList()))
-					.forEach((anchor, own) -> byAnchor.computeIfAbsent(anchor, a -> new ArrayList<>())
+					.forEach((anchor, own) -> byAnchor.computeIfAbsent(anchor, _ -> new ArrayList<>())
 							.add(new Missing(node.node(), own)));
 		}
 		byAnchor.forEach((anchor, found) -> {
@@ -169,7 +169,7 @@ final class Remainder {
 	/** The name of the entry's device in the design. A device that has no keys can only be written with its type. */
 	private static Optional<String> anchor(FoundDevices node, NodeEntries made, NetplanEntry entry) {
 		return made.device(entry.device()).map(device -> device.device().value())
-				.filter(name -> !entry.key().isEmpty() || node.config().all().stream()
+				.filter(_ -> !entry.key().isEmpty() || node.config().all().stream()
 						.anyMatch(other -> other.device().equals(entry.device()) && !other.key().isEmpty()));
 	}
 

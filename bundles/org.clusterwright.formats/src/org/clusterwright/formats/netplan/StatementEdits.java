@@ -88,7 +88,7 @@ final class StatementEdits {
 	}
 
 	private List<DesignChange> mac(String text) {
-		return NativeValues.parsed(text, Mac::parse).filter(mac -> device.design() instanceof Nic)
+		return NativeValues.parsed(text, Mac::parse).filter(_ -> device.design() instanceof Nic)
 				.map(mac -> new DesignChange(Reach.HERE, DesignWords.title(device.design()) + ": mac " + mac,
 						() -> ((Nic) device.design()).setMac(mac))).stream().toList();
 	}

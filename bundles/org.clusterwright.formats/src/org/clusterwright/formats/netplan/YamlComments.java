@@ -43,7 +43,7 @@ final class YamlComments {
 				on(line.source()).map(RawLines::commentText).filter(comment -> !comment.isEmpty()
 						&& !Secrets.mayNamePassword(comment) && !SECRET.matcher(comment).find())
 						.ifPresent(comment -> found.computeIfAbsent(byOffset.get(offset.get()).device(),
-								device -> new ArrayList<>()).add(comment));
+								_ -> new ArrayList<>()).add(comment));
 			}
 		}
 		return found;

@@ -36,7 +36,7 @@ final class YamlPrinter {
 	void print(List<NetplanEntry> entries, int depth, String indent) {
 		Map<String, List<NetplanEntry>> byKey = new LinkedHashMap<>();
 		entries.stream().filter(entry -> entry.path().size() > depth)
-				.forEach(entry -> byKey.computeIfAbsent(entry.path().get(depth), key -> new ArrayList<>()).add(entry));
+				.forEach(entry -> byKey.computeIfAbsent(entry.path().get(depth), _ -> new ArrayList<>()).add(entry));
 		byKey.forEach((key, own) -> {
 			NetplanEntry first = own.getFirst();
 			Origin origin = traced.origin(first);

@@ -67,7 +67,7 @@ public final class TimeZoneStep implements ImportableFormat {
 
 	@Override
 	public List<NativeFile> generate(EffectiveCluster cluster) {
-		return zone(cluster).filter(zone -> !cluster.nodes().isEmpty()).<NativeFile>map(zone -> {
+		return zone(cluster).filter(_ -> !cluster.nodes().isEmpty()).<NativeFile>map(zone -> {
 			Origin fixed = new Origin.Default(cluster.design(), "localtime(5)");
 			StepScript script = StepScript.forNodes(Optional.empty(), cluster.nodes(), fixed,
 					List.of("Sets the time zone."), "");

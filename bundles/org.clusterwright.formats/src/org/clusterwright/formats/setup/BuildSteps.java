@@ -35,7 +35,7 @@ public record BuildSteps(List<BuildStep> all) {
 			new ElSteps(cluster, distribution, steps).add();
 		}
 		new AgentSteps(cluster, steps).add();
-		steps.addAll(LogDirectorySteps.of(cluster, agent -> true));
+		steps.addAll(LogDirectorySteps.of(cluster, _ -> true));
 		new WorkloadSteps(cluster, distribution, steps).add();
 		return steps.stream().filter(step -> !step.nodes().isEmpty()).sorted(Comparator.comparing(BuildStep::phase))
 				.toList();

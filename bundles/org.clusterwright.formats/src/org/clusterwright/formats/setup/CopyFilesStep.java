@@ -29,7 +29,7 @@ public final class CopyFilesStep implements NativeFormat {
 	@Override
 	public List<NativeFile> generate(EffectiveCluster cluster) {
 		return CibTree.of(cluster).all().filter(element -> element.value("type").equals(Optional.of("Filesystem"))
-				&& !cluster.nodes().isEmpty()).limit(1).<NativeFile>map(mount -> {
+				&& !cluster.nodes().isEmpty()).limit(1).<NativeFile>map(_ -> {
 					Origin fixed = new Origin.Default(cluster.design(), "mount(8)");
 					StepScript script = StepScript.forNodes(Optional.empty(), cluster.nodes(), fixed,
 							List.of("Copies the files at a mount point to or from a service's file system."), "");

@@ -58,17 +58,17 @@ record NewNodeSteps(EffectiveCluster cluster, Distribution distribution, List<Bu
 		BuildStep step = new BuildStep("old-network", Phase.BEFORE_REBOOT, isShared ? Handling.NAME : Handling.RUN,
 				nodes, "Restart the network");
 		steps.add(switch (distribution.network()) {
-			case Netplan system -> step.withCommands(NetplanFile.SET_ASIDE, "netplan generate")
+			case Netplan _ -> step.withCommands(NetplanFile.SET_ASIDE, "netplan generate")
 					.withText("Netplan merges all files in `/etc/netplan`, including those of the installer and of "
 							+ "cloud-init. This sets them aside, and checks the bundle's file." + COPY_BACK
 							+ " The bundle keeps cloud-init from writing its file again.");
-			case Ifupdown system -> InterfacesFile.replacesMainFile(cluster) ? step : step
+			case Ifupdown _ -> InterfacesFile.replacesMainFile(cluster) ? step : step
 					.withText("The installer's stanzas in `" + INTERFACES + "` compete with the bundle's. This sets "
 							+ "them aside." + COPY_BACK)
 					.withCommands("mv --backup=numbered " + INTERFACES + " " + INTERFACES + ".before-cluster && "
 							+ ONLY_LOOPBACK + " > " + INTERFACES)
 					.withTest(ONLY_LOOPBACK + " | cmp -s - " + INTERFACES);
-			case NetworkManager system -> profiles(step);
+			case NetworkManager _ -> profiles(step);
 		});
 	}
 

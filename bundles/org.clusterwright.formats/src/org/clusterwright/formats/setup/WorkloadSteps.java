@@ -146,9 +146,9 @@ public final class WorkloadSteps {
 		for (EffectiveService service : cluster.services().all()) {
 			cluster.services().agents(service).stream().filter(agent -> ContainerOptions.of(agent).isPresent())
 					.forEach(agent -> agent.parameter("image").ifPresent(image -> {
-						images.computeIfAbsent(List.of(agent.type(), image), key -> new LinkedHashSet<>())
+						images.computeIfAbsent(List.of(agent.type(), image), _ -> new LinkedHashSet<>())
 								.addAll(service.nodes());
-						agent.parameter("allow_pull").filter(CibResource::isTrue).ifPresent(yes -> pulled.add(image));
+						agent.parameter("allow_pull").filter(CibResource::isTrue).ifPresent(_ -> pulled.add(image));
 					}));
 		}
 		int number = 0;
@@ -171,7 +171,7 @@ public final class WorkloadSteps {
 	private void addOwnFiles() {
 		Map<List<EffectiveNode>, Set<String>> paths = new LinkedHashMap<>();
 		for (NeededPath needed : NeededPaths.of(cluster, Stacks.resources(cluster)).ofUser()) {
-			paths.computeIfAbsent(needed.lacking(), nodes -> new TreeSet<>()).add(needed.path().value());
+			paths.computeIfAbsent(needed.lacking(), _ -> new TreeSet<>()).add(needed.path().value());
 		}
 		int number = 0;
 		for (List<EffectiveNode> nodes : paths.keySet()) {
@@ -188,7 +188,7 @@ public final class WorkloadSteps {
 		for (EffectiveService service : cluster.services().all()) {
 			if (service.nodes().size() > 1 && service.all().stream().anyMatch(r -> r.type().equals("fs"))) {
 				accounts(cluster.servicePrograms().of(service)).forEach(
-						user -> users.computeIfAbsent(user, key -> new LinkedHashSet<>()).addAll(service.nodes()));
+						user -> users.computeIfAbsent(user, _ -> new LinkedHashSet<>()).addAll(service.nodes()));
 			}
 		}
 		users.forEach((user, nodes) -> steps.add(new BuildStep("ids-" + user, Phase.SERVICES, Handling.COMPARE,

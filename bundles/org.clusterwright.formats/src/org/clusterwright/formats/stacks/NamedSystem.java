@@ -55,7 +55,7 @@ record NamedSystem(FoundFile file, Vendor vendor, Optional<String> release) {
 		if (names.contains("debian")) {
 			return Optional.of(Vendor.DEBIAN);
 		}
-		return Optional.of(Vendor.EL).filter(vendor -> RED_HAT.matcher(names).find());
+		return Optional.of(Vendor.EL).filter(_ -> RED_HAT.matcher(names).find());
 	}
 
 	private static Optional<String> release(String version, Vendor vendor) {
@@ -70,7 +70,7 @@ record NamedSystem(FoundFile file, Vendor vendor, Optional<String> release) {
 	static Distribution nearest(Vendor vendor, Optional<String> release) {
 		double named = release.map(Double::parseDouble).orElse(0.0);
 		return vendor.releases().stream().filter(known -> Double.parseDouble(known.release()) <= named)
-				.reduce((older, newer) -> newer).orElse(vendor.releases().getFirst());
+				.reduce((_, newer) -> newer).orElse(vendor.releases().getFirst());
 	}
 
 	Distribution nearest() {

@@ -89,10 +89,10 @@ final class OtherSystem {
 				.filter(version -> new ClusterVersions(version, "").pacemakerIsBefore("2.1.5")).isPresent();
 		return built.filter(version -> isOld || FOREIGN_BUILD.matcher(version).find())
 				.map(version -> "no stack has the CIB's dc-version, " + version)
-				.or(() -> Optional.of("the resources use SUSE's agents").filter(text -> has(SUSE_AGENT)))
-				.or(() -> Optional.of("the commands are those of pcs 0.9").filter(text -> has(OLD_PCS)))
-				.or(() -> Optional.of("corosync.conf is written for corosync 1").filter(text -> loadsPlugin()))
-				.or(() -> Optional.of("corosync.conf is written for corosync 2").filter(text -> isForCorosync2()));
+				.or(() -> Optional.of("the resources use SUSE's agents").filter(_ -> has(SUSE_AGENT)))
+				.or(() -> Optional.of("the commands are those of pcs 0.9").filter(_ -> has(OLD_PCS)))
+				.or(() -> Optional.of("corosync.conf is written for corosync 1").filter(_ -> loadsPlugin()))
+				.or(() -> Optional.of("corosync.conf is written for corosync 2").filter(_ -> isForCorosync2()));
 	}
 
 	private Found pacemaker() {

@@ -41,8 +41,8 @@ public final class LinkAddresses implements ImportableFormat {
 	/** @param network the format of the nodes' network files */
 	public LinkAddresses(ImportableFormat network) {
 		matchingKeys = switch (network) {
-			case NetplanFile netplan -> List.of("match", "set-name");
-			case Keyfiles keyfiles -> List.of("ethernet.mac-address");
+			case NetplanFile _ -> List.of("match", "set-name");
+			case Keyfiles _ -> List.of("ethernet.mac-address");
 			default -> List.of();
 		};
 	}

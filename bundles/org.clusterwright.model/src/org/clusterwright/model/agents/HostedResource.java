@@ -23,7 +23,7 @@ public record HostedResource(CibResource primitive, EffectiveService service, Li
 		Map<String, List<EffectiveService>> services = new LinkedHashMap<>();
 		for (EffectiveService service : cluster.services().all()) {
 			for (String id : cluster.stack().resourceIds(cluster, service)) {
-				services.computeIfAbsent(id, key -> new ArrayList<>()).add(service);
+				services.computeIfAbsent(id, _ -> new ArrayList<>()).add(service);
 			}
 		}
 		List<HostedResource> found = new ArrayList<>();

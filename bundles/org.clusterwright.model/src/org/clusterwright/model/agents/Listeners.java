@@ -94,7 +94,7 @@ public final class Listeners {
 						.addAll(ofAddresses(written.isEmpty() ? packagedAddress() : written.getLast(), port)));
 			}
 			listeners.stream().distinct()
-					.forEach(listener -> found.computeIfAbsent(listener, key -> new ArrayList<>()).add(node));
+					.forEach(listener -> found.computeIfAbsent(listener, _ -> new ArrayList<>()).add(node));
 		}
 	}
 
@@ -121,7 +121,7 @@ public final class Listeners {
 		for (Effective<String> options : ParameterKind.OPTIONS.of(needs).values()) {
 			for (String name : resource.facts(key)) {
 				Pattern.compile("(?:--|-c )" + name + "[ =](\\S+)").matcher(options.value()).results()
-						.forEach(option -> found.add(options.map(all -> option.group(1))));
+						.forEach(option -> found.add(options.map(_ -> option.group(1))));
 			}
 		}
 		found.replaceAll(line -> line.map(text -> ServiceAddresses.expand(line.origin().element(), text)

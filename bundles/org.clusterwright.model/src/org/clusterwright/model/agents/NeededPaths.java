@@ -154,7 +154,7 @@ public final class NeededPaths {
 	/** Whether the design gives a node this file, or one in this directory. */
 	public boolean has(EffectiveNode node, String path) {
 		NavigableSet<String> files = filesOfNode.computeIfAbsent(node.name().value(),
-				name -> new TreeSet<>(WholeTexts.of(cluster, Optional.of(node.design())).keySet()));
+				_ -> new TreeSet<>(WholeTexts.of(cluster, Optional.of(node.design())).keySet()));
 		return files.contains(path) || Objects.toString(files.ceiling(path + "/"), "").startsWith(path + "/");
 	}
 

@@ -82,7 +82,7 @@ public final class AgentCatalog {
 	}
 
 	public static Optional<Agent> of(String agent) {
-		return Optional.ofNullable(LINES.get(agent)).map(line -> AGENTS.computeIfAbsent(agent, name -> read(line)));
+		return Optional.ofNullable(LINES.get(agent)).map(line -> AGENTS.computeIfAbsent(agent, _ -> read(line)));
 	}
 
 	/** What can be set in a scope, by name. Empty if the scope is unknown. */
@@ -154,7 +154,7 @@ public final class AgentCatalog {
 					Parameter parameter = parameter(fields[0]);
 					for (String scope : scopes) {
 						TEXTS.put(scope + " " + parameter.name(), fields[1]);
-						DECLARED.computeIfAbsent(scope, key -> new LinkedHashMap<>()).put(parameter.name(), parameter);
+						DECLARED.computeIfAbsent(scope, _ -> new LinkedHashMap<>()).put(parameter.name(), parameter);
 					}
 				} else {
 					scopes = Stream.of(fields[0].split(","))

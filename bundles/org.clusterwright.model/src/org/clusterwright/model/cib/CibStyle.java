@@ -69,7 +69,7 @@ public enum CibStyle {
 		return switch (element.tag()) {
 			case "instance_attributes" -> ofNode ? prefix : prefix + "-instance_attributes";
 			case "nvpair" -> prefix + "-" + get(element, "name");
-			case "op" -> prefix + "-" + get(element, "name") + element.value("role").filter(role -> this == PLAIN)
+			case "op" -> prefix + "-" + get(element, "name") + element.value("role").filter(_ -> this == PLAIN)
 					.map(role -> "-" + role.toLowerCase(Locale.ROOT)).orElse("") + "-interval-"
 					+ get(element, "interval");
 			case "expression", "date_expression" -> prefix + "-expr";
@@ -99,9 +99,9 @@ public enum CibStyle {
 			return joined(kind, constraint, "ticket", "rsc", "rsc-role");
 		}
 		Optional<String> strength = constraint.value("score").or(() -> constraint.value("kind"))
-				.or(() -> Optional.of("mandatory").filter(word -> kind.equals("order")));
+				.or(() -> Optional.of("mandatory").filter(_ -> kind.equals("order")));
 		return joined(kind, constraint, "rsc", "rsc-pattern", "with-rsc", "node", "first", "then")
-				+ strength.filter(word -> this != PLAIN).map(word -> "-" + word).orElse("");
+				+ strength.filter(_ -> this != PLAIN).map(word -> "-" + word).orElse("");
 	}
 
 	private static String joined(String start, ConfigElement element, String... attributes) {

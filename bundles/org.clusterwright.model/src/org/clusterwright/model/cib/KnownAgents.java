@@ -53,7 +53,7 @@ public final class KnownAgents {
 
 	/** The rules report an entry that cannot be read. */
 	private void read(Setting line) {
-		Described agent = described.computeIfAbsent(line.getKey(), name -> new Described());
+		Described agent = described.computeIfAbsent(line.getKey(), _ -> new Described());
 		line.getValues().stream().map(value -> AgentSection.ENTRY.matcher(Settings.text(value)))
 				.filter(Matcher::matches).forEach(entry -> {
 					if (entry.group("operation") != null) {

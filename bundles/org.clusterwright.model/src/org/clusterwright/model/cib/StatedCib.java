@@ -97,7 +97,7 @@ public final class StatedCib {
 			elements.add(root, kind, clause);
 		}
 		Optional.ofNullable(SECTIONS.get(kind)).flatMap(name -> Statements.section(design, name))
-				.filter(section -> clause.getRules().isEmpty()).ifPresent(section -> clause.getPairs().stream()
+				.filter(_ -> clause.getRules().isEmpty()).ifPresent(section -> clause.getPairs().stream()
 						.filter(pair -> Settings.text(section, String.valueOf(pair.getKey())).isPresent())
 						.forEach(pair -> mistakes.add(pair, "'" + section.getName() + "' sets it too; keep one")));
 	}

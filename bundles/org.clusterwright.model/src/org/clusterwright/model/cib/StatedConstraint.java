@@ -96,7 +96,7 @@ public final class StatedConstraint {
 		attributes.set(element, statement.getPairs());
 		if ("avoids".equals(terms.getLast().getLink())) {
 			element.attributes().computeIfPresent("score",
-					(name, score) -> score.map(v -> v.replaceFirst("^[+-]?", "-")));
+					(_, score) -> score.map(v -> v.replaceFirst("^[+-]?", "-")));
 		}
 		attributes.addRules(element, statement.getRules());
 		return element;

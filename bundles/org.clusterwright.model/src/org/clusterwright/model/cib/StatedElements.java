@@ -97,11 +97,11 @@ public final class StatedElements {
 		}
 		String full = fullAgent(text);
 		String[] parts = full.split(":", full.startsWith("ocf:") ? 3 : 2);
-		resource.set("class", agent.map(v -> parts[0]));
+		resource.set("class", agent.map(_ -> parts[0]));
 		if (parts.length == 3) {
-			resource.set("provider", agent.map(v -> parts[1]));
+			resource.set("provider", agent.map(_ -> parts[1]));
 		}
-		resource.set("type", agent.map(v -> parts[parts.length - 1]));
+		resource.set("type", agent.map(_ -> parts[parts.length - 1]));
 	}
 
 	/** Adds what stands between the braces of a block to its element. */
@@ -183,7 +183,7 @@ public final class StatedElements {
 					: parent.children(kind.tag()).stream().filter(set -> set.id().equals(clause.getLabel())).findAny();
 		} else if (words.kind(parent.tag()).wrappers().contains(kind.tag()) || parent.tag().equals("configuration")) {
 			found = parent.child(kind.tag());
-			found.filter(old -> clause.getLabel() != null).ifPresent(old -> old.set("id", clause.getLabel()));
+			found.filter(_ -> clause.getLabel() != null).ifPresent(old -> old.set("id", clause.getLabel()));
 		}
 		return found.orElseGet(() -> {
 			parent.children().add(StatedAttributes.element(kind.tag(), clause, clause.getLabel()));

@@ -172,7 +172,7 @@ public final class CibRewrite {
 		// That style would also sort the parameters of fence devices.
 		new CibView(cib).fenceDevices().stream().map(device -> List.copyOf(CibView.parameters(device).keySet()))
 				.filter(names -> !names.equals(names.stream().sorted().toList())).findAny()
-				.ifPresent(unsorted -> derived.merge(CibStyle.PCS, -1, Integer::sum));
+				.ifPresent(_ -> derived.merge(CibStyle.PCS, -1, Integer::sum));
 		CibStyle best = Collections.max(List.of(CibStyle.PCS, CibStyle.CRM, CibStyle.PLAIN),
 				Comparator.comparing(derived::get));
 		Parameters.set(design, CibStyle.KEY, best.word());

@@ -54,7 +54,7 @@ public final class ConstraintLifter {
 		wanted.value("ticket").ifPresent(ticket -> term(List.of(ticket)).setLink("needs"));
 		statement.getRules().addAll(spelled.rules(wanted));
 		Mistakes mistakes = new Mistakes();
-		return StatedConstraint.of(statement, spelled.style, mistakes).filter(any -> mistakes.all().isEmpty())
+		return StatedConstraint.of(statement, spelled.style, mistakes).filter(_ -> mistakes.all().isEmpty())
 				.map(implied -> {
 			spelled.corrections(implied, wanted).forEach(pair -> statement.getPairs().add(
 					avoids && pair.getKey().equals("score")

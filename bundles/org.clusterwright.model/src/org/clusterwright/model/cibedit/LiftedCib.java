@@ -90,7 +90,7 @@ final class LiftedCib {
 		Map<String, ConfigElement> found = new HashMap<>();
 		wanted.section("resources").forEach(resource -> found.put(resource.id(), resource));
 		for (ConfigElement device : generated.section("resources")) {
-			StatedCib.owner(device).filter(any -> !CibStatements.addsDefaults(design) && found.containsKey(device.id()))
+			StatedCib.owner(device).filter(_ -> !CibStatements.addsDefaults(design) && found.containsKey(device.id()))
 					.ifPresent(block -> statements.putIfAbsent(block, lifter.clauses(found.get(device.id())).stream()
 							.filter(c -> c.getKind().matches("op|meta")).map(CibStatement.class::cast).toList()));
 		}

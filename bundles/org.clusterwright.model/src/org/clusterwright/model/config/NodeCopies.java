@@ -68,6 +68,6 @@ public final class NodeCopies {
 	}
 
 	private static void take(ConfigElement section, ConfigElement other, String key) {
-		section.attributes().compute(key, (same, old) -> other.attributes().get(key));
+		section.attributes().compute(key, (_, _) -> other.attributes().get(key));
 	}
 }

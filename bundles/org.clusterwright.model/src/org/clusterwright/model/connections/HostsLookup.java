@@ -55,7 +55,7 @@ public final class HostsLookup {
 			Set<IpVersion> versions = EnumSet.noneOf(IpVersion.class);
 			for (Effective<Address> address : on(node, name)) {
 				if (!isLoopback(address.value()) && versions.add(address.value().version())) {
-					found.putIfAbsent(address.value(), name.map(text -> address.value()));
+					found.putIfAbsent(address.value(), name.map(_ -> address.value()));
 				}
 			}
 		}
@@ -70,7 +70,7 @@ public final class HostsLookup {
 	public List<Effective<Address>> on(EffectiveNode node, Effective<String> name) {
 		Optional<Address> numeric = AddressOwners.address(name.value());
 		if (numeric.isPresent()) {
-			return List.of(name.map(text -> numeric.get()));
+			return List.of(name.map(_ -> numeric.get()));
 		}
 		Raw whole = raw.isEmpty() ? null : WholeTexts.of(cluster, Optional.of(node.design())).get(PATH);
 		Stream<Map<String, List<Effective<Address>>>> parts = whole != null ? Stream.of(raw.get(whole))
@@ -90,7 +90,7 @@ public final class HostsLookup {
 
 	private void loopback(String key, String address) {
 		Settings.list(cluster.design(), key)
-				.forEach(name -> add(generated, name.value(), name.map(text -> Address.parseAny(address))));
+				.forEach(name -> add(generated, name.value(), name.map(_ -> Address.parseAny(address))));
 	}
 
 	private static Map<String, List<Effective<Address>>> read(Raw text) {
@@ -102,6 +102,6 @@ public final class HostsLookup {
 	}
 
 	private static void add(Map<String, List<Effective<Address>>> names, String name, Effective<Address> address) {
-		names.computeIfAbsent(name.toLowerCase(Locale.ROOT), key -> new ArrayList<>()).add(address);
+		names.computeIfAbsent(name.toLowerCase(Locale.ROOT), _ -> new ArrayList<>()).add(address);
 	}
 }

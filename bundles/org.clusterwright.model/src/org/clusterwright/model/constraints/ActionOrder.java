@@ -101,7 +101,7 @@ public final class ActionOrder {
 		Map<Step, Integer> left = new LinkedHashMap<>();
 		waits.forEach((step, all) -> {
 			left.put(step, all.size());
-			all.forEach(wait -> later.computeIfAbsent(wait.earlier(), same -> new ArrayList<>()).add(step));
+			all.forEach(wait -> later.computeIfAbsent(wait.earlier(), _ -> new ArrayList<>()).add(step));
 		});
 		Deque<Step> ready = new ArrayDeque<>(later.keySet());
 		ready.removeIf(left::containsKey);
@@ -190,6 +190,6 @@ public final class ActionOrder {
 	}
 
 	private void link(Step earlier, Step later, Ordering ordering) {
-		waits.computeIfAbsent(later, step -> new ArrayList<>()).add(new Wait(earlier, ordering));
+		waits.computeIfAbsent(later, _ -> new ArrayList<>()).add(new Wait(earlier, ordering));
 	}
 }

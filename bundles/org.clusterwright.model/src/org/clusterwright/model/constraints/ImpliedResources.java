@@ -81,7 +81,7 @@ public final class ImpliedResources {
 			replicas.add(new Bundle.Replica(container,
 					address.map(ip -> add(bundle.id() + "-ip-" + ip.replace(':', '.'),
 							"ocf:heartbeat:IPaddr2", bundle)),
-					inner.map(present -> connect(bundle.id() + "-" + number, container, bundle))));
+					inner.map(_ -> connect(bundle.id() + "-" + number, container, bundle))));
 			address = address.flatMap(ImpliedResources::nextAddress);
 		}
 		if (promoted == 0 && bundle.meta("promotable").filter(CibResource::isTrue).isPresent()) {

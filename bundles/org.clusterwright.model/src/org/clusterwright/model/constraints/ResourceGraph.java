@@ -155,7 +155,7 @@ public final class ResourceGraph {
 		parent.ifPresent(owner -> owner.add(resource));
 		resources.putIfAbsent(resource.id(), resource);
 		element.value("template").filter(elements::containsKey)
-				.ifPresent(used -> byTemplate.computeIfAbsent(used, id -> new ArrayList<>()).add(resource));
+				.ifPresent(used -> byTemplate.computeIfAbsent(used, _ -> new ArrayList<>()).add(resource));
 		element.children().forEach(child -> read(child, Optional.of(resource)));
 	}
 
@@ -177,7 +177,7 @@ public final class ResourceGraph {
 	 * {@code agent} is for the rules that choose defaults by a resource's type.
 	 */
 	private Map<String, Effective<String>> values(List<ConfigElement> sets, String agent) {
-		return values(sets, rule -> holds(rule, agent, asked -> false));
+		return values(sets, rule -> holds(rule, agent, _ -> false));
 	}
 
 	private Map<String, Effective<String>> values(List<ConfigElement> sets, Predicate<ConfigElement> holds) {
@@ -188,7 +188,7 @@ public final class ResourceGraph {
 						.thenComparingInt(set -> -Scores.parse(set.value("score").orElse(""))))
 				.flatMap(set -> set.children(Vocabulary.PAIR).stream()).forEach(pair -> {
 					ConfigElement source = referred(pair);
-					pair.value("name").or(() -> source.value("name")).filter(name -> source.value("value").isPresent())
+					pair.value("name").or(() -> source.value("name")).filter(_ -> source.value("value").isPresent())
 							.ifPresent(name -> values.putIfAbsent(name, source.attributes().get("value")));
 				});
 		return values;

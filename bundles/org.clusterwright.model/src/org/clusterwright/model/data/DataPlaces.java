@@ -76,7 +76,7 @@ public final class DataPlaces {
 		Map<String, List<DataMount>> byTop = new HashMap<>();
 		for (CibResource resource : graph.resources()) {
 			add(resource.id(), resource.needs(), resource.top().hasInstances()).ifPresent(
-					mount -> byTop.computeIfAbsent(resource.top().id(), id -> new ArrayList<>()).add(mount));
+					mount -> byTop.computeIfAbsent(resource.top().id(), _ -> new ArrayList<>()).add(mount));
 		}
 		for (EffectiveService service : byTop.isEmpty() ? List.<EffectiveService>of() : cluster.services().all()) {
 			for (String id : cluster.stack().resourceIds(cluster, service)) {
@@ -100,7 +100,7 @@ public final class DataPlaces {
 	}
 
 	private DataMount add(DataMount mount) {
-		List<DataMount> known = mounts.computeIfAbsent(mount.point(), point -> new ArrayList<>());
+		List<DataMount> known = mounts.computeIfAbsent(mount.point(), _ -> new ArrayList<>());
 		if (!known.contains(mount)) {
 			known.add(mount);
 		}
@@ -108,7 +108,7 @@ public final class DataPlaces {
 	}
 
 	private void addOwner(DataMount mount, EffectiveService service) {
-		owners.computeIfAbsent(mount, key -> new ArrayList<>()).add(service);
+		owners.computeIfAbsent(mount, _ -> new ArrayList<>()).add(service);
 	}
 
 	private void addMountsOfServices(EffectiveCluster cluster) {

@@ -44,7 +44,7 @@ public final class AddressUses {
 		if (EcoreUtil.getRootContainer(element) instanceof Cluster design) {
 			if (name != null) {
 				String now = ServiceAddresses.placeholder(((Service) element).getName());
-				rewrite(design, (place, text) -> text.replace(ServiceAddresses.placeholder(name), now));
+				rewrite(design, (_, text) -> text.replace(ServiceAddresses.placeholder(name), now));
 			}
 			old.filter(address -> isAbandoned(Stacks.effective(design), address)).ifPresent(
 					address -> ServiceAddresses.address(element).ifPresent(now -> change(design, address, now)));
@@ -69,7 +69,7 @@ public final class AddressUses {
 	public static void change(EObject scope, Address old, Address now) {
 		scope.eContents().stream().filter(each -> each instanceof Host host && old.equals(host.getAddress()))
 				.forEach(host -> ((Host) host).setAddress(now));
-		rewrite(scope, (place, text) -> replace(text, old, now));
+		rewrite(scope, (_, text) -> replace(text, old, now));
 	}
 
 	/** Runs an edit of a primitive's parameters. If it gets another floating address, the old one's uses follow. */

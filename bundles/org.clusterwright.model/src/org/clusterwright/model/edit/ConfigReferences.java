@@ -76,7 +76,7 @@ public final class ConfigReferences {
 					.or(() -> hostName(use, nodes.keySet()).map(nodes::get).map(ConfigReferences::withoutDomain))
 					.ifPresent(use::rename));
 			// The IDs of constraints have followed too.
-			Map<String, String> all = renamed(element -> true);
+			Map<String, String> all = renamed(_ -> true);
 			Statements.all(cluster, Configure.class).forEach(block -> rewrite(ConfigFile.of(block), block, all));
 		});
 	}
@@ -129,7 +129,7 @@ public final class ConfigReferences {
 						.forEach(use -> StatedOrphans.remove(use).ifPresent(removed::add));
 			} while (known < removed.size());
 		});
-		Set<String> vanished = vanished(element -> true);
+		Set<String> vanished = vanished(_ -> true);
 		for (Configure block : design.map(cluster -> Statements.all(cluster, Configure.class)).orElse(List.of())) {
 			ConfigFile.of(block).ifPresent(file -> removeOrphans(file, block, vanished, removed));
 		}

@@ -74,7 +74,7 @@ final class RepeatedFacts {
 		add(hardware, Statements.all(design, FenceDevice.class).stream()
 				.flatMap(device -> Statements.all(device, Setting.class).stream())
 				.filter(setting -> Stacks.fenceWords(design).isAddress(setting.getKey())), Address::parseAny,
-				address -> true);
+				_ -> true);
 	}
 
 	private void add(Place hardware, Stream<Setting> settings, Function<String, Object> parser,

@@ -110,7 +110,7 @@ public final class StorageGraph {
 
 	private void add(EObject user, EObject storage) {
 		if (user != storage) {
-			below.computeIfAbsent(user, same -> new LinkedHashSet<>()).add(storage);
+			below.computeIfAbsent(user, _ -> new LinkedHashSet<>()).add(storage);
 			used.add(storage);
 		}
 	}

@@ -37,7 +37,7 @@ public record AgentNeeds(String agent, Map<String, Effective<String>> parameters
 			for (String type : words[0].split(",")) {
 				for (int i = 1; i < words.length; i++) {
 					String[] fact = words[i].split("=", 2);
-					facts.computeIfAbsent(type + " " + fact[0], key -> new ArrayList<>()).add(fact[1]);
+					facts.computeIfAbsent(type + " " + fact[0], _ -> new ArrayList<>()).add(fact[1]);
 				}
 			}
 		}
@@ -141,7 +141,7 @@ public record AgentNeeds(String agent, Map<String, Effective<String>> parameters
 	public List<Effective<String>> paths(String key) {
 		return facts(agent, key).stream().map(parameters::get).filter(Objects::nonNull)
 				.flatMap(list -> Stream.of(list.value().split("[ ,]+")).filter(path -> path.startsWith("/"))
-						.map(path -> list.map(all -> path))).toList();
+						.map(path -> list.map(_ -> path))).toList();
 	}
 
 	/** For a key whose facts have parameters in braces. Those without a value are left out. */

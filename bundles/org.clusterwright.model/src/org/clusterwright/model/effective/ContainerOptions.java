@@ -80,14 +80,14 @@ public record ContainerOptions(AgentNeeds agent) {
 
 	private Volume volume(String source, String text) {
 		List<String> words = List.of(text.split("[:,]"));
-		return new Volume(agent.parameters().get("run_opts").map(all -> source),
+		return new Volume(agent.parameters().get("run_opts").map(_ -> source),
 				words.stream().anyMatch(word -> word.matches("(ro|readonly)(=true)?")),
 				words.stream().anyMatch(word -> word.matches("[zZ]|relabel=.*")));
 	}
 
 	/** The values of an option about ports, volumes, networks, environment files or restarts, by its names. */
 	public List<Effective<String>> option(String... names) {
-		return values(names).map(value -> agent.parameters().get("run_opts").map(all -> value)).toList();
+		return values(names).map(value -> agent.parameters().get("run_opts").map(_ -> value)).toList();
 	}
 
 	private Stream<String> values(String... options) {

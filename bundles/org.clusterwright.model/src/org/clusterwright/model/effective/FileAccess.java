@@ -40,10 +40,10 @@ public record FileAccess(Optional<String> owner, Optional<Integer> mode) {
 		String text = text(setting);
 		return switch (String.valueOf(setting.getKey())) {
 			case "owner" -> Optional.of("write USER or USER:GROUP, by name")
-					.filter(why -> !text.matches(NAME + "(:" + NAME + ")?"));
+					.filter(_ -> !text.matches(NAME + "(:" + NAME + ")?"));
 			case "mode" -> Optional.of("write one such as 0640: the owner must read, and others must not write")
-					.filter(why -> !text.matches(MODE));
-			case HOLDS_PASSWORD -> Optional.of("write no, or leave it out").filter(why -> !text.equals("no"));
+					.filter(_ -> !text.matches(MODE));
+			case HOLDS_PASSWORD -> Optional.of("write no, or leave it out").filter(_ -> !text.equals("no"));
 			default -> Optional.of("a file takes only 'owner', 'mode' and '" + HOLDS_PASSWORD + "'");
 		};
 	}

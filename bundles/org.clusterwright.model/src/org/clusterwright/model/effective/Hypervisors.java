@@ -43,13 +43,13 @@ public final class Hypervisors {
 			String[] parts = entry.value().split("@");
 			if (parts.length == 2) {
 				hosted.putIfAbsent(identity(parts[0]),
-						new Hosted(entry.map(whole -> parts[0]), named(parts[1], entry.origin())));
+						new Hosted(entry.map(_ -> parts[0]), named(parts[1], entry.origin())));
 			}
 		}
 	}
 
 	private Hypervisor named(String name, Origin origin) {
-		return byMachine.computeIfAbsent(identity(name), same -> new Hypervisor(name, origin.element()));
+		return byMachine.computeIfAbsent(identity(name), _ -> new Hypervisor(name, origin.element()));
 	}
 
 	/** The same for a machine's address and all its names in /etc/hosts, with or without the cluster's domain. */
@@ -123,7 +123,7 @@ public final class Hypervisors {
 	/** The hypervisor that fence_virsh logs in to, if the victim is on another. virsh sees only its own guests. */
 	public Optional<Hypervisor> wronglyAsked(EffectiveFenceCall call) {
 		return call.device().filter(device -> device.agent().value().equals("fence_virsh"))
-				.flatMap(device -> call.address()).flatMap(address -> at(address.value().value()))
+				.flatMap(_ -> call.address()).flatMap(address -> at(address.value().value()))
 				.filter(asked -> of(call.victim()).filter(own -> own != asked).isPresent());
 	}
 }

@@ -97,7 +97,7 @@ public final class NodeSenders {
 					.map(Effective::value);
 			if (subnet.isPresent() && (sender == Sender.RESOURCE || agent.has("sends-from", key)
 					|| hasOwnRoute(agent, subnet.get()))) {
-				found.add(agent.parameters().get(key).map(text -> address.get().toString()));
+				found.add(agent.parameters().get(key).map(_ -> address.get().toString()));
 			}
 		}
 	}
@@ -110,7 +110,7 @@ public final class NodeSenders {
 	private Optional<Effective<Address>> address(Effective<String> name) {
 		return AddressOwners.address(name.value())
 				.or(() -> cluster.addressOwners().of(name.value()).map(AddressOwners.Owner::address))
-				.map(address -> name.map(text -> address));
+				.map(address -> name.map(_ -> address));
 	}
 
 	private List<AgentNeeds> agents() {

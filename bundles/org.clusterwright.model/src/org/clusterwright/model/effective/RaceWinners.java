@@ -58,13 +58,13 @@ public final class RaceWinners {
 		Map<List<String>, List<ReplicatedResource>> byHosts = new LinkedHashMap<>();
 		replication.resources().stream().filter(this::races).forEach(resource -> byHosts.computeIfAbsent(
 				resource.hosts().stream().map(h -> h.node().name().value()).sorted().toList(),
-				hosts -> new ArrayList<>()).add(resource));
+				_ -> new ArrayList<>()).add(resource));
 		return byHosts.values().stream().filter(group -> group.size() > 1 && !hasOneWinner(group)).toList();
 	}
 
 	/** The node that wins this resource, and all others that it shares with the same peer. */
 	public Optional<EffectiveNode> certainWinner(ReplicatedResource resource) {
-		return winner(resource).filter(node -> undecided().stream().noneMatch(group -> group.contains(resource)));
+		return winner(resource).filter(_ -> undecided().stream().noneMatch(group -> group.contains(resource)));
 	}
 
 	private boolean hasOneWinner(List<ReplicatedResource> group) {
@@ -92,9 +92,9 @@ public final class RaceWinners {
 		boolean isOwn = resource.options().find(HANDLERS, FENCE_PEER).isPresent();
 		return resource.hosts().stream().filter(host -> host.node().name().value().equals(winner.value()))
 				.map(host -> host.name().value()).filter(name -> name.matches(HOST)).findFirst()
-				.filter(name -> ENDS_WITH_SCRIPT.matcher(plain).find())
+				.filter(_ -> ENDS_WITH_SCRIPT.matcher(plain).find())
 				.map(name -> plain + WAIT.formatted(name, waitSeconds(resource)))
-				.map(command -> isOwn ? handler.map(text -> command)
+				.map(command -> isOwn ? handler.map(_ -> command)
 						: Effective.derived(command, drbd, KEY + " lets the handler of " + winner.value() + " go first",
 								winner.origin(), handler.origin()));
 	}

@@ -56,7 +56,7 @@ final class RawDrbdOptions {
 				continue;
 			} else if (!words.isEmpty() && SECTIONS.contains(open.getLast()) && Collections.disjoint(open, FOREIGN)) {
 				String name = words.removeFirst();
-				values.computeIfAbsent(name, key -> new ArrayList<>())
+				values.computeIfAbsent(name, _ -> new ArrayList<>())
 						.add(Effective.set(words.isEmpty() ? "yes" : String.join(" ", words), raw, Literals.RAW__TEXT));
 				if (open.contains("connection")) {
 					ofConnections.add(name);

@@ -44,8 +44,8 @@ final class ReplicationOpenings {
 				if (caller.node() != listener.node() && caller.address().isPresent()) {
 					Effective<Address> source = caller.address().get();
 					calls.computeIfAbsent(new Pair(listener.node().design(), caller.node().design()),
-							pair -> new LinkedHashMap<>())
-							.computeIfAbsent(source.value(), address -> new Calls(source, new TreeSet<>()))
+							_ -> new LinkedHashMap<>())
+							.computeIfAbsent(source.value(), _ -> new Calls(source, new TreeSet<>()))
 							.ports().add(port);
 				}
 			}

@@ -98,7 +98,7 @@ public final class ServerFiles {
 			if (line.value().contains("/") && !names.isEmpty()) {
 				Pattern.compile("(?i)(?:^|[{;]\\s*+)(?:" + String.join("|", names) + ")[\\s=]++(" + PATH + ")")
 						.matcher(syntax(line.value())).results()
-						.forEach(setting -> found.add(line.map(text -> setting.group(1))));
+						.forEach(setting -> found.add(line.map(_ -> setting.group(1))));
 			}
 		}
 		return withVolumes(found.stream());
@@ -162,7 +162,7 @@ public final class ServerFiles {
 		for (Effective<String> value : values(DataServers.facts(server.agent(), "keeps-key"))) {
 			Matcher path = KEPT.matcher(withoutComment(value.value()).strip());
 			if (path.lookingAt() && !isSentinels(value)) {
-				found.add(value.map(text -> path.group(1)));
+				found.add(value.map(_ -> path.group(1)));
 			}
 		}
 		for (Effective<String> line : lines) {
@@ -224,13 +224,13 @@ public final class ServerFiles {
 			Pattern setting = Pattern.compile("(?i)(?:^|[{;]\\s*+)" + name + "[\\s=]++([^;]++)");
 			for (Effective<String> line : lines) {
 				setting.matcher(line.value().replace("\"", "")).results()
-						.forEach(value -> found.add(line.map(text -> value.group(1))));
+						.forEach(value -> found.add(line.map(_ -> value.group(1))));
 			}
 		}
 		return found;
 	}
 
 	private static Stream<Effective<String>> paths(Effective<String> line) {
-		return PATH.matcher(withoutComment(line.value())).results().map(found -> line.map(text -> found.group()));
+		return PATH.matcher(withoutComment(line.value())).results().map(found -> line.map(_ -> found.group()));
 	}
 }

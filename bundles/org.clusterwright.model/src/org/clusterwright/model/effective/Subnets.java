@@ -31,7 +31,7 @@ public final class Subnets {
 	/** The further subnets of a network. Values that are no subnets are left to the rules. */
 	public List<Effective<Cidr>> routed(EffectiveNetwork network) {
 		return routed.computeIfAbsent(network.design(), design -> Settings.list(design, ROUTED).stream()
-				.filter(text -> cluster.catalog().spec(design, ROUTED).isPresent())
+				.filter(_ -> cluster.catalog().spec(design, ROUTED).isPresent())
 				.filter(text -> text.value().contains("/") && ValueType.SUBNET.accepts(text.value()))
 				.map(text -> text.map(Cidr::parseAny)).toList());
 	}

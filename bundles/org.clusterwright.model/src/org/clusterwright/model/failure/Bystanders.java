@@ -48,7 +48,7 @@ final class Bystanders {
 	}
 
 	private boolean isHarmless(Part part) {
-		return harmless.computeIfAbsent(part, same -> {
+		return harmless.computeIfAbsent(part, _ -> {
 			Rack rack = Rack.of(cluster, List.of(part));
 			EffectiveNode node = part.node().orElseThrow();
 			return rack.isRunning(node) && cluster.networks().all().stream()

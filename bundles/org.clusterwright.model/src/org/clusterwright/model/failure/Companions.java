@@ -26,8 +26,8 @@ public final class Companions {
 		this.cluster = cluster;
 		graph = Stacks.resources(cluster);
 		graph.stream().flatMap(cib -> cib.colocations().stream()).filter(tie -> tie.score() > 0).forEach(tie -> {
-			neighbors.computeIfAbsent(tie.dependent().top(), top -> new ArrayList<>()).add(tie.primary().top());
-			neighbors.computeIfAbsent(tie.primary().top(), top -> new ArrayList<>()).add(tie.dependent().top());
+			neighbors.computeIfAbsent(tie.dependent().top(), _ -> new ArrayList<>()).add(tie.primary().top());
+			neighbors.computeIfAbsent(tie.primary().top(), _ -> new ArrayList<>()).add(tie.dependent().top());
 		});
 	}
 

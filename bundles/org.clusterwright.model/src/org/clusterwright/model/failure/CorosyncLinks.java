@@ -44,6 +44,6 @@ record CorosyncLinks(List<EffectiveNetwork> networks, List<String> unplaced) {
 		}
 		// Only DNS knows the name, so the role has to tell.
 		return key.equals("ring0_addr") ? cluster.networks().clusterNetwork()
-				: cluster.networks().withRole(NetworkRole.RING1).filter(any -> key.equals("ring1_addr"));
+				: cluster.networks().withRole(NetworkRole.RING1).filter(_ -> key.equals("ring1_addr"));
 	}
 }

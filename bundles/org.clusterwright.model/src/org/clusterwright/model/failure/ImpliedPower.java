@@ -36,8 +36,8 @@ final class ImpliedPower {
 
 	private void add(EffectiveCluster cluster, EffectiveFenceCall call) {
 		if (cluster.fenceTargets().of(call) instanceof FenceTarget.Outlet outlet && !outlet.unit().isEmpty()) {
-			Pdu pdu = outlet.pdu().orElseGet(() -> pdus.computeIfAbsent(outlet.unit(), unit -> pdu(cluster, call)));
-			Map<String, Psu> own = supplies.computeIfAbsent(call.victim(), node -> new LinkedHashMap<>());
+			Pdu pdu = outlet.pdu().orElseGet(() -> pdus.computeIfAbsent(outlet.unit(), _ -> pdu(cluster, call)));
+			Map<String, Psu> own = supplies.computeIfAbsent(call.victim(), _ -> new LinkedHashMap<>());
 			Psu supply = StandIn.of(call.design(), DesignFactory.eINSTANCE.createPsu());
 			supply.setName("power");
 			supply.setPdu(pdu);

@@ -57,7 +57,7 @@ final class Monitors {
 	Map<String, Map<String, String>> values(Rack rack) {
 		Map<String, Map<String, String>> values = new HashMap<>();
 		all.forEach(monitor -> cluster.nodes().forEach(node -> values
-				.computeIfAbsent(monitor.attribute(), same -> new HashMap<>())
+				.computeIfAbsent(monitor.attribute(), _ -> new HashMap<>())
 				.put(node.uname().value(), String.valueOf(monitor.value(rack, node)))));
 		// The design does not describe the links of remote nodes, so they never fail.
 		all.forEach(monitor -> graph.implied().nodes().forEach(remote -> values.get(monitor.attribute())

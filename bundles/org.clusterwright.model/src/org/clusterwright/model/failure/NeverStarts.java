@@ -94,7 +94,7 @@ public final class NeverStarts {
 		Monitors monitors = new Monitors(cluster, graph);
 		Map<String, Map<String, String>> attributes = new HashMap<>();
 		monitors.healthyValues().forEach((name, value) -> attributes.put(name,
-				scheduler.allNodes().stream().collect(Collectors.toMap(node -> node, node -> value))));
+				scheduler.allNodes().stream().collect(Collectors.toMap(node -> node, _ -> value))));
 		Situation healthy = new Situation(Set.copyOf(scheduler.nodes()), attributes, Map.of(), Set.of());
 		List<CibResource> left = new ArrayList<>();
 		for (CibResource resource : graph.resources()) {
@@ -138,7 +138,7 @@ public final class NeverStarts {
 	private static List<Stopped> explain(List<CibResource> resources, ServiceNames names, StartReasons reasons) {
 		List<Stopped> all = new ArrayList<>();
 		Map<CibResource, List<CibResource>> byTop = new LinkedHashMap<>();
-		resources.forEach(resource -> byTop.computeIfAbsent(resource.top(), top -> new ArrayList<>()).add(resource));
+		resources.forEach(resource -> byTop.computeIfAbsent(resource.top(), _ -> new ArrayList<>()).add(resource));
 		byTop.forEach((top, parts) -> {
 			CibResource first = parts.getFirst();
 			boolean isWhole = parts.size() >= top.primitives().size();

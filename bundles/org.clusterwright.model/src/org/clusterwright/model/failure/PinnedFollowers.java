@@ -64,14 +64,14 @@ public final class PinnedFollowers {
 
 	private Layout after(String node, String attribute) {
 		return afterLoss.computeIfAbsent(List.of(node, attribute),
-				key -> scheduler.next(healthy, situation(node, attribute)));
+				_ -> scheduler.next(healthy, situation(node, attribute)));
 	}
 
 	/** On this node, one monitor reports a loss. Without an attribute, the whole node is gone. */
 	private Situation situation(String node, String attribute) {
 		Map<String, Map<String, String>> attributes = new HashMap<>();
 		values.forEach((name, value) -> {
-			Map<String, String> byNode = attributes.computeIfAbsent(name, key -> new HashMap<>());
+			Map<String, String> byNode = attributes.computeIfAbsent(name, _ -> new HashMap<>());
 			scheduler.allNodes()
 					.forEach(each -> byNode.put(each, each.equals(node) && name.equals(attribute) ? "0" : value));
 		});

@@ -38,7 +38,7 @@ final class Recoveries {
 	}
 
 	Digest digest(Membership membership, Mirrors mirrors, Workloads workloads) {
-		Digest digest = known.computeIfAbsent(state(membership, mirrors), state -> {
+		Digest digest = known.computeIfAbsent(state(membership, mirrors), _ -> {
 			Recovery.Result result = new Recovery(cluster, membership, mirrors, workloads).afterFailure();
 			Set<Fate.Kind> seen = EnumSet.noneOf(Fate.Kind.class);
 			return new Digest(result.fates().stream().filter(f -> seen.add(f.kind()) || f.kind() == Fate.Kind.TWICE)

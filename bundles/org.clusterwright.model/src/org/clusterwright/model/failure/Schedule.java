@@ -69,7 +69,7 @@ final class Schedule {
 		for (EffectiveService service : cluster.services().all()) {
 			Optional<EffectiveNode> known = Optional.ofNullable(placed.get(service.name().value()));
 			for (CibResource top : resources(service)) {
-				known.filter(node -> !top.isClone()).ifPresent(node -> pins.put(top.id(),
+				known.filter(_ -> !top.isClone()).ifPresent(node -> pins.put(top.id(),
 						unames(cluster.nodes().stream().filter(other -> other != node).toList())));
 				if ((allStarted || known.isPresent()) && !cluster.failover().startsByItself(service)) {
 					enabled.add(top.id());
@@ -94,7 +94,7 @@ final class Schedule {
 	/** Stands for a remote node where a prediction names a node. It has no vote and no hardware. */
 	private static EffectiveNode standIn(RemoteNode remote) {
 		Effective<String> name = new Effective<>(remote.name(), remote.connection().element().origin());
-		Effective<Long> none = name.map(any -> 0L);
+		Effective<Long> none = name.map(_ -> 0L);
 		return new EffectiveNode(DesignFactory.eINSTANCE.createNode(), none, none, name, name, name);
 	}
 
@@ -152,7 +152,7 @@ final class Schedule {
 
 	/** The transition from the usual placement. Many failures come to the same situation. */
 	Result next(Situation situation) {
-		Result result = results.computeIfAbsent(situation, same -> {
+		Result result = results.computeIfAbsent(situation, _ -> {
 			Layout after = scheduler.next(before, situation);
 			return new Result(after, Stream.concat(open().affecting(before, after, situation).stream(),
 					open().lapsing(before, after, situation).stream()).toList());

@@ -225,7 +225,7 @@ final class Transition {
 			for (EffectiveNode node : partition) {
 				if (fails.test(load, node)) {
 					load.primitives().stream().map(CibResource::top).distinct().filter(top -> !top.isClone()).forEach(
-							top -> bans.computeIfAbsent(top.id(), same -> new HashSet<>()).add(node.uname().value()));
+							top -> bans.computeIfAbsent(top.id(), _ -> new HashSet<>()).add(node.uname().value()));
 				}
 			}
 		}

@@ -20,7 +20,7 @@ record UnknownFencing(Optional<String> missing) {
 	static UnknownFencing of(EffectiveCluster cluster) {
 		return cluster.theme(UnknownFencing.class, () -> new UnknownFencing(Stream
 				.of(Unimported.CIB, Unimported.CLUSTER_CONF).filter(cluster::lacks)
-				.filter(part -> cluster.nodes().stream().allMatch(node -> cluster.fencing().methods(node).isEmpty()
+				.filter(_ -> cluster.nodes().stream().allMatch(node -> cluster.fencing().methods(node).isEmpty()
 						&& !cluster.stack().hasConfiguredFencing(cluster, node))).findFirst().map(Unimported::advice)
 				.or(() -> cluster.nodes().stream().filter(cluster.stack()::hasRawFencing).findFirst()
 						.map(node -> "The fence methods of " + node.name().value() + " are raw text"))));
@@ -62,7 +62,7 @@ record UnknownFencing(Optional<String> missing) {
 		} else if (ways != null && !ways.unreadTimes(uname).isEmpty()) {
 			return Optional.of("The setting " + ways.unreadTimes(uname).getFirst());
 		}
-		Optional<String> ofSettings = Optional.ofNullable(ways).filter(any -> fence.method().isPresent())
+		Optional<String> ofSettings = Optional.ofNullable(ways).filter(_ -> fence.method().isPresent())
 				.flatMap(known -> doubtfulSetting(cluster, known, uname));
 		if (ofSettings.isPresent()) {
 			return ofSettings;

@@ -38,7 +38,7 @@ public final class FenceWays {
 		devices.forEach(device -> this.devices.put(device.id(), device));
 		for (FencingLevel level : levels) {
 			if (level.index() > 0) {
-				topologies.computeIfAbsent(level.key(), key -> new ArrayList<>()).add(level);
+				topologies.computeIfAbsent(level.key(), _ -> new ArrayList<>()).add(level);
 			}
 		}
 	}
@@ -72,7 +72,7 @@ public final class FenceWays {
 
 	private static List<List<String>> ordered(List<FencingLevel> levels) {
 		Map<Integer, List<String>> byIndex = new TreeMap<>();
-		levels.forEach(level -> byIndex.computeIfAbsent(level.index(), index -> new ArrayList<>())
+		levels.forEach(level -> byIndex.computeIfAbsent(level.index(), _ -> new ArrayList<>())
 				.addAll(level.devices()));
 		return List.copyOf(byIndex.values());
 	}

@@ -37,7 +37,7 @@ public final class SharedTargets {
 	}
 
 	private void add(EffectiveFenceCall call) {
-		targets(call).forEach(target -> calls.computeIfAbsent(target, same -> new ArrayList<>()).add(call));
+		targets(call).forEach(target -> calls.computeIfAbsent(target, _ -> new ArrayList<>()).add(call));
 	}
 
 	/** A host map may give a node several outlets, each of which may be another node's too. */

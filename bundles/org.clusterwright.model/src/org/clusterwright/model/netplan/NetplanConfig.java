@@ -18,7 +18,7 @@ public final class NetplanConfig {
 	}
 
 	public void add(NetplanEntry entry) {
-		Map<String, NetplanEntry> known = entries.computeIfAbsent(entry.path(), path -> new LinkedHashMap<>());
+		Map<String, NetplanEntry> known = entries.computeIfAbsent(entry.path(), _ -> new LinkedHashMap<>());
 		if (entry.isItem()) {
 			known.remove("");
 			known.putIfAbsent(entry.meaning(), entry);

@@ -91,7 +91,7 @@ public final class NetplanKeys {
 		String first = path.getFirst();
 		if (!isType(first)) {
 			return first.equals("openvswitch") ? Optional.of(Shape.FREE)
-					: Optional.of(Shape.TEXT).filter(text -> first.matches("version|renderer"));
+					: Optional.of(Shape.TEXT).filter(_ -> first.matches("version|renderer"));
 		} else if (path.size() <= 2) {
 			return Optional.of(path.getLast().equals("renderer") ? Shape.TEXT : Shape.MAPPING);
 		}
@@ -104,7 +104,7 @@ public final class NetplanKeys {
 				break;
 			}
 		}
-		return Optional.of(Shape.FREE).filter(free -> OTHER_TYPES.contains(first));
+		return Optional.of(Shape.FREE).filter(_ -> OTHER_TYPES.contains(first));
 	}
 
 	/** The shape of a device's key, which has dots between its levels. */
@@ -120,7 +120,7 @@ public final class NetplanKeys {
 	/** {@code true} or {@code false}, for any spelling that netplan takes. */
 	public static Optional<String> bool(String text) {
 		return text.matches("(?i)true|on|yes|y") ? Optional.of("true")
-				: Optional.of("false").filter(no -> text.matches("(?i)false|off|no|n"));
+				: Optional.of("false").filter(_ -> text.matches("(?i)false|off|no|n"));
 	}
 
 	/** What a value should be instead, if it is one of the usual mistakes that netplan rejects. */

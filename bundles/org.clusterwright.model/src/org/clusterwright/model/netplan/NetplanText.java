@@ -174,7 +174,7 @@ public final class NetplanText {
 			} else {
 				field(path, field);
 				int own = entries.size();
-				renderer.filter(given -> field.value() instanceof Yaml.Fields keys && keys.text(RENDERER).isEmpty())
+				renderer.filter(_ -> field.value() instanceof Yaml.Fields keys && keys.text(RENDERER).isEmpty())
 						.ifPresent(given -> field(List.of(path.getFirst(), field.key().value()), given));
 				inherited.addAll(entries.subList(own, entries.size()));
 			}

@@ -67,7 +67,7 @@ public sealed interface Yaml {
 		/** The last scalar under a key. */
 		public Optional<String> text(String key) {
 			return fields.stream().filter(field -> field.key().value().equals(key))
-					.flatMap(field -> field.value().text().stream()).reduce((first, second) -> second);
+					.flatMap(field -> field.value().text().stream()).reduce((_, second) -> second);
 		}
 
 		@Override

@@ -81,7 +81,7 @@ final class Instances {
 					}
 					return Comparator.<Item, Boolean>comparing(instance -> !nodes.isAvailable(home(instance)))
 							.thenComparingInt(instance -> -pulls.computeIfAbsent(instance,
-									same -> pull(nodes, clone, instance)))
+									_ -> pull(nodes, clone, instance)))
 							.thenComparingInt(instance -> instance.number).compare(one, other);
 				});
 	}

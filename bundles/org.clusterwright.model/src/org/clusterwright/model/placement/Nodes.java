@@ -132,7 +132,7 @@ final class Nodes {
 	void book(Item primitive, int node, int sign) {
 		load[node] += sign;
 		primitive.traits.utilization().forEach((kind, amount) -> free.get(node)
-				.computeIfPresent(kind, (same, left) -> left - sign * amount));
+				.computeIfPresent(kind, (_, left) -> left - sign * amount));
 	}
 
 	private long left(int node, String kind) {

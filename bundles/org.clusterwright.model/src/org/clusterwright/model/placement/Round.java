@@ -96,9 +96,9 @@ final class Round {
 			primitives.sort(Comparator.comparingInt(primitive -> primitive.node));
 			for (Item primitive : primitives) {
 				String id = primitive.resource.id();
-				running.computeIfAbsent(id, same -> new ArrayList<>(1)).add(nodes.name(primitive.node));
+				running.computeIfAbsent(id, _ -> new ArrayList<>(1)).add(nodes.name(primitive.node));
 				if (primitive.role == Role.PROMOTED && primitive.top().replicas == null) {
-					promoted.computeIfAbsent(id, same -> new ArrayList<>(1)).add(nodes.name(primitive.node));
+					promoted.computeIfAbsent(id, _ -> new ArrayList<>(1)).add(nodes.name(primitive.node));
 				}
 			}
 		}
@@ -246,7 +246,7 @@ final class Round {
 				int node = i;
 				Optional<Boolean> guessed = guess.map(known -> known.nodes().contains(nodes.name(node)));
 				if (Rules.holds(graph, rule, location.resource(), name -> nodes.askedAttribute(node, name),
-						part -> guessed.filter(either -> guess.get().expressions().contains(part))
+						part -> guessed.filter(_ -> guess.get().expressions().contains(part))
 								.or(() -> scheduler.assumed(part)))) {
 					String score = rule.value("score").or(() -> rule.value("score-attribute")
 							.map(name -> nodes.askedAttribute(node, name)))
@@ -260,7 +260,7 @@ final class Round {
 	private void locate(Location location, Role role, int node, int score) {
 		Item item = item(location.resource());
 		if (location.constraint().value("resource-discovery").filter("exclusive"::equals).isPresent()) {
-			exclusive.computeIfAbsent(item, same -> new BitSet()).set(node);
+			exclusive.computeIfAbsent(item, _ -> new BitSet()).set(node);
 		}
 		locate(item, role, node, score);
 	}

@@ -72,7 +72,7 @@ public final class Rules {
 	private static Optional<String> parameter(ResourceGraph graph, CibResource resource, String name,
 			UnaryOperator<String> attributes) {
 		return Optional.ofNullable(graph.parameters(resource, rule -> holds(graph, rule, resource, attributes,
-				part -> part.value("value-source").filter("param"::equals).map(source -> false))).get(name))
+				part -> part.value("value-source").filter("param"::equals).map(_ -> false))).get(name))
 				.map(Effective::value).or(() -> resource.parameter(name));
 	}
 

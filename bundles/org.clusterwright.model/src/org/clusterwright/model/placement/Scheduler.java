@@ -168,7 +168,7 @@ public final class Scheduler {
 		graph.implied().nodes().stream().filter(remote -> lost.containsAll(before.nodes(remote.connection())))
 				.forEach(remote -> lost.add(remote.name()));
 		Map<String, List<String>> running = new HashMap<>(before.running());
-		running.replaceAll((id, ran) -> ran.stream().filter(node -> !lost.contains(node)).toList());
+		running.replaceAll((_, ran) -> ran.stream().filter(node -> !lost.contains(node)).toList());
 		running.values().removeIf(List::isEmpty);
 		return new Layout(running, before.promoted(), Map.of(), Map.of());
 	}
@@ -201,7 +201,7 @@ public final class Scheduler {
 	public Optional<Boolean> assumed(ConfigElement expression) {
 		return expression.value("attribute").filter(name -> name.startsWith("master-"))
 				.flatMap(name -> graph.resource(name.substring("master-".length()))).filter(CibResource::isPromotable)
-				.flatMap(scored -> expression.value("operation")).filter(operation -> operation.endsWith("defined"))
+				.flatMap(_ -> expression.value("operation")).filter(operation -> operation.endsWith("defined"))
 				.map("defined"::equals);
 	}
 
@@ -222,7 +222,7 @@ public final class Scheduler {
 				.map(pair -> pair.getValue().toLowerCase(Locale.ROOT)).map(value -> switch (plan + " " + value) {
 					case "migrate-on-red red", "only-green red", "only-green yellow" -> "-INFINITY";
 					case "progressive red", "custom red" -> property("node-health-red").orElse("-INFINITY");
-					default -> property("node-health-" + value).filter(set -> plan.matches("progressive|custom"))
+					default -> property("node-health-" + value).filter(_ -> plan.matches("progressive|custom"))
 							.orElse(value);
 				}).mapToInt(Scores::parse).reduce(base, Scores::add);
 	}
@@ -236,7 +236,7 @@ public final class Scheduler {
 	}
 
 	public Traits traits(CibResource resource) {
-		return traits.computeIfAbsent(resource, same -> Traits.of(graph, resource));
+		return traits.computeIfAbsent(resource, _ -> Traits.of(graph, resource));
 	}
 
 	int score(Location location) {

@@ -33,7 +33,7 @@ final class StartOrder {
 			if (order.mandatory() && isUp(order.firstAction()) && isUp(order.thenAction()) && first != null
 					&& then != null && first != then) {
 				Object key = order.oneOfSeveral() ? List.of(order.constraint(), then) : new Object();
-				alternatives.computeIfAbsent(key, same -> new Need(new ArrayList<>(),
+				alternatives.computeIfAbsent(key, _ -> new Need(new ArrayList<>(),
 						order.firstAction().equals("promote"), then, order.thenAction().equals("promote"),
 						order.isSymmetrical(),
 						!order.constraint().value("require-all").map(CibResource::isTrue).orElse(true)))

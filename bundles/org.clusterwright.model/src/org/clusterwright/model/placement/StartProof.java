@@ -125,7 +125,7 @@ public final class StartProof {
 				return true;
 			}
 		}
-		return Rules.holds(graph, rule, resource, monitoredValues()::get, expression -> Optional.empty());
+		return Rules.holds(graph, rule, resource, monitoredValues()::get, _ -> Optional.empty());
 	}
 
 	private Map<String, String> monitoredValues() {

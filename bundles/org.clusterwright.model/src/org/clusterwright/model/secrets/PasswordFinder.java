@@ -181,7 +181,7 @@ public final class PasswordFinder {
 
 	/** The same for a command line. */
 	public static String maskedCommand(String text) {
-		return replaced(text, inCommands(text), found -> "\u2026");
+		return replaced(text, inCommands(text), _ -> "\u2026");
 	}
 
 	/** The text with something else in place of each password that was found in it. */

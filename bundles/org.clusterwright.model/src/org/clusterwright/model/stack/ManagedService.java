@@ -28,7 +28,7 @@ public record ManagedService(String name, List<String> ids, List<String> cloned,
 		Map<Object, List<EffectiveService>> byResource = new LinkedHashMap<>();
 		for (EffectiveService service : cluster.services().all()) {
 			List<String> ids = cluster.stack().resourceIds(cluster, service);
-			byResource.computeIfAbsent(ids.isEmpty() ? service.id() : ids, any -> new ArrayList<>()).add(service);
+			byResource.computeIfAbsent(ids.isEmpty() ? service.id() : ids, _ -> new ArrayList<>()).add(service);
 		}
 		return byResource.values().stream().flatMap(instances -> of(cluster, instances)).toList();
 	}
@@ -37,7 +37,7 @@ public record ManagedService(String name, List<String> ids, List<String> cloned,
 		EffectiveService first = instances.getFirst();
 		List<String> ids = cluster.stack().resourceIds(cluster, first);
 		List<EffectiveNode> nodes = instances.stream().flatMap(each -> each.nodes().stream()).distinct().toList();
-		List<String> cloned = ids.stream().filter(id -> instances.size() > 1 || first.isPerNode())
+		List<String> cloned = ids.stream().filter(_ -> instances.size() > 1 || first.isPerNode())
 				.flatMap(id -> Stacks.resources(cluster).flatMap(graph -> graph.resource(id)).stream())
 				.filter(CibResource::isClone).flatMap(clone -> clone.primitives().stream()).map(CibResource::id)
 				.toList();
@@ -49,6 +49,6 @@ public record ManagedService(String name, List<String> ids, List<String> cloned,
 
 	/** Where it runs while all nodes are up; absent where that is open, and for a clone. */
 	public Optional<EffectiveNode> preferred() {
-		return service.preferred().filter(node -> cloned.isEmpty());
+		return service.preferred().filter(_ -> cloned.isEmpty());
 	}
 }

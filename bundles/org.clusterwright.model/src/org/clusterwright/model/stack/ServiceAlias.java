@@ -48,7 +48,7 @@ public record ServiceAlias(String name, String id, Optional<String> node) {
 		if (top.agent().endsWith(":VirtualDomain")) {
 			return StatedGuests.names(top).map(name -> new ServiceAlias(name, top.id(), Optional.empty()));
 		}
-		return top.children().stream().filter(child -> top.isClone()).map(CibResource::id)
+		return top.children().stream().filter(_ -> top.isClone()).map(CibResource::id)
 				.flatMap(name -> Stream.concat(Stream.of(new ServiceAlias(name, top.id(), Optional.empty())),
 						cluster.nodes().stream().map(node -> new ServiceAlias(
 								NodePattern.expand(NodePattern.usual(name), name, node), top.id(),

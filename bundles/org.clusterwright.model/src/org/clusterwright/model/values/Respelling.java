@@ -35,8 +35,8 @@ public final class Respelling {
 		BigDecimal number = new BigDecimal(size.group(1));
 		int power = "kmgtp".indexOf(size.group(2).toLowerCase(Locale.ROOT)) + 1;
 		boolean binary = !size.group(3).isEmpty();
-		return Stream.of(whole(number, power, 1024, BINARY).filter(s -> binary || size.group(4).isEmpty()),
-				whole(number, power, 1000, DECIMAL).filter(s -> !binary)).flatMap(Optional::stream).toList();
+		return Stream.of(whole(number, power, 1024, BINARY).filter(_ -> binary || size.group(4).isEmpty()),
+				whole(number, power, 1000, DECIMAL).filter(_ -> !binary)).flatMap(Optional::stream).toList();
 	}
 
 	/** In the largest unit that needs no fraction. A binary fraction such as 0.1GiB has none, and is rounded up. */

@@ -51,7 +51,7 @@ final class CibStatus {
 				.map(seconds -> Instant.ofEpochSecond(seconds).atOffset(now.getOffset())).orElse(now));
 		root.all().filter(set -> set.tag().matches("\\w+_attributes|cluster_property_set")).toList()
 				.forEach(set -> set.children().removeIf(rule -> rule.tag().equals("rule") && Rules.holds(written, rule,
-						null, name -> null, test -> dates.holds(test).or(() -> Optional.of(false)))));
+						null, _ -> null, test -> dates.holds(test).or(() -> Optional.of(false)))));
 		root.child("status").ifPresent(status -> status.children("node_state").forEach(state -> read(written, state)));
 		graph = new ResourceGraph(written.cib());
 		scheduler = new Scheduler(graph);
@@ -73,7 +73,7 @@ final class CibStatus {
 			if (part.tag().equals("instance_attributes")) {
 				listed.ifPresent(node -> node.children().add(part.set("score", "INFINITY")));
 			} else if (part.tag().equals("lrm_resource")) {
-				histories.computeIfAbsent(List.of(withoutNumber(part.id()), name), key -> new ArrayList<>()).add(part);
+				histories.computeIfAbsent(List.of(withoutNumber(part.id()), name), _ -> new ArrayList<>()).add(part);
 			}
 		});
 	}
@@ -96,7 +96,7 @@ final class CibStatus {
 	}
 
 	Map<String, String> attributes(String node) {
-		return attributes.computeIfAbsent(node, same -> new TreeMap<>());
+		return attributes.computeIfAbsent(node, _ -> new TreeMap<>());
 	}
 
 	boolean has(String node, String flag) {
@@ -163,7 +163,7 @@ final class CibStatus {
 		List<String> key = List.of(primitive.id(), node);
 		if (!roles.containsKey(key)) {
 			roles.put(key, places(primitive, node).stream()
-					.flatMap(place -> history(primitive, place).stream().filter(history -> isHeard(place)))
+					.flatMap(place -> history(primitive, place).stream().filter(_ -> isHeard(place)))
 					.flatMap(history -> role(primitive, history).stream()).min(Comparator.naturalOrder()));
 		}
 		return roles.get(key);

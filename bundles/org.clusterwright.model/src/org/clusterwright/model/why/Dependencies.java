@@ -114,7 +114,7 @@ final class Dependencies {
 			rivals.capacity(primitive, node).forEach(found::add);
 			addHosts(primitive, node, found);
 		}
-		rivals.limit(primitive, node, role).filter(limit -> rivals.nodes(primitive.top(), role).isEmpty())
+		rivals.limit(primitive, node, role).filter(_ -> rivals.nodes(primitive.top(), role).isEmpty())
 				.ifPresent(found::add);
 		for (CibResource outer : CibStatus.lineage(primitive)) {
 			colocations.getOrDefault(outer, List.of()).stream()
@@ -138,7 +138,7 @@ final class Dependencies {
 				&& status.graph.implied().bundle(primitive.top()).perHost() == 1) {
 			status.containers(primitive.top()).stream()
 					.filter(other -> other != primitive && rivals.nodes(other, Role.STARTED).contains(node))
-					.forEach(other -> found.add(Blocker.of(BlockKind.LIMIT, primitive.top().id(), "")
+					.forEach(_ -> found.add(Blocker.of(BlockKind.LIMIT, primitive.top().id(), "")
 							.with("replicas-per-host", "replicas-per-host=1")));
 		}
 	}

@@ -83,9 +83,9 @@ public final class Explainer {
 	 * unless every node has a result: one that is away may have run it later.
 	 */
 	public synchronized Optional<OffsetDateTime> downSince(String id) {
-		return status.graph.resource(id).filter(resource -> why(id, Optional.empty()).stream()
+		return status.graph.resource(id).filter(_ -> why(id, Optional.empty()).stream()
 				.noneMatch(Explanation::isInService)).map(resource -> status.nodes.stream().mapToLong(node -> resource
-						.primitives().stream().filter(any -> status.isHeard(node))
+						.primitives().stream().filter(_ -> status.isHeard(node))
 						.flatMap(primitive -> status.history(primitive, node).stream())
 						.flatMap(history -> CibStatus.results(history).stream())
 						.mapToLong(result -> result.number("last-rc-change")).max().orElse(0)).summaryStatistics())
@@ -134,7 +134,7 @@ public final class Explainer {
 			boolean isOnlyOne) {
 		CibResource top = resource.top();
 		if (top.hasInstances() && role == Role.STARTED) {
-			return present.limit(resource, node, role).filter(limit -> !staying.isEmpty()).stream().toList();
+			return present.limit(resource, node, role).filter(_ -> !staying.isEmpty()).stream().toList();
 		} else if (staying.isEmpty()) {
 			// The start of a group may hold the rest on a node that is closed to them.
 			return present.nodes(top, role).stream().filter(host -> top.isGroup() && !host.equals(node)
@@ -204,7 +204,7 @@ public final class Explainer {
 				if (hasOther && obstacles.provisional.contains(cause)) {
 					afterward.add(cause);
 				} else {
-					nodes.computeIfAbsent(cause, same -> new ArrayList<>()).add(status.called.apply(node));
+					nodes.computeIfAbsent(cause, _ -> new ArrayList<>()).add(status.called.apply(node));
 				}
 			});
 		});

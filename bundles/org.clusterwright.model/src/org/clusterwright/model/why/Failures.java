@@ -99,7 +99,7 @@ final class Failures {
 
 	private void add(List<String> key, CibResource primitive, String node, String what,
 			Optional<OperationResult> failure) {
-		closed.computeIfAbsent(key, same -> new ArrayList<>()).add(new Blocker(BlockKind.FAILED, primitive.id(),
+		closed.computeIfAbsent(key, _ -> new ArrayList<>()).add(new Blocker(BlockKind.FAILED, primitive.id(),
 				status.called.apply(node), "", what + failure.map(last -> " (" + last.text() + ")").orElse(""),
 				failure.flatMap(last -> last.element().value("exit-reason")).orElse(""),
 				failure.flatMap(last -> formerNode(primitive, node, last)).map(status.called).orElse("")));

@@ -85,7 +85,7 @@ final class LocationScores {
 		if (on(resource).anyMatch(isExclusive) && entries.stream().map(Entry::location).noneMatch(isExclusive)) {
 			return Optional.of("resource-discovery=exclusive");
 		}
-		return Optional.of("symmetric-cluster=false").filter(setting -> !status.scheduler.isSymmetric()
+		return Optional.of("symmetric-cluster=false").filter(_ -> !status.scheduler.isSymmetric()
 				&& entries.stream().allMatch(entry -> entry.score() < 0)
 				&& status.graph.implied().node(resource.id()).flatMap(RemoteNode::container).isEmpty());
 	}

@@ -33,7 +33,7 @@ record Rivals(CibStatus status, Layout layout) {
 		List<String> taken = nodes(top, role);
 		return Optional.of(Blocker.of(BlockKind.LIMIT, top.id(), "").with(name,
 				name + "=" + most + (taken.isEmpty() ? "" : ", which is used up on " + named(taken))))
-				.filter(limit -> top.isClone() && taken.size() >= most && !taken.contains(node));
+				.filter(_ -> top.isClone() && taken.size() >= most && !taken.contains(node));
 	}
 
 	List<Blocker> capacity(CibResource primitive, String node) {

@@ -65,7 +65,7 @@ final class PosixConsole implements LocalConsole {
 			Class<?> signal = Class.forName("sun.misc.Signal");
 			Class<?> handler = Class.forName("sun.misc.SignalHandler");
 			Object handling = Proxy.newProxyInstance(handler.getClassLoader(), new Class<?>[] {handler},
-					(proxy, method, arguments) -> {
+					(_, _, _) -> {
 						changed.run();
 						return null;
 					});

@@ -53,7 +53,7 @@ final class DesignCommands {
 		DesignFiles.edit(file, page).ifPresent(editor -> {
 			page.activate(editor.part());
 			// Later, so that the other listeners have seen the design before a command asks them.
-			SnapshotFeed.whenChecked(editor, snapshot -> Display.getCurrent().asyncExec(() -> {
+			SnapshotFeed.whenChecked(editor, _ -> Display.getCurrent().asyncExec(() -> {
 				if (page.getActiveEditor() == editor.part()) {
 					command.accept(editor);
 				}

@@ -87,10 +87,10 @@ final class ConstraintDialog extends AreaDialog {
 			});
 			radio.setData(ID, "constraint.type." + kind.word());
 			radio.setSelection(kind == draft.kind());
-			radio.addListener(SWT.Selection, e -> {
+			radio.addListener(SWT.Selection, _ -> {
 				if (radio.getSelection() && kind != draft.kind()) {
 					draft = drafts.computeIfAbsent(kind,
-							any -> ConstraintDraft.create(commands.cluster().design(), kind, draft.dependent()));
+							_ -> ConstraintDraft.create(commands.cluster().design(), kind, draft.dependent()));
 					showLines();
 				}
 			});
@@ -108,7 +108,7 @@ final class ConstraintDialog extends AreaDialog {
 	private Button button(Composite parent, String id, Runnable change) {
 		Button button = new Button(parent, SWT.PUSH);
 		button.setData(ID, "constraint." + id);
-		button.addListener(SWT.Selection, e -> {
+		button.addListener(SWT.Selection, _ -> {
 			change.run();
 			showLines();
 			int last = form.lines(draft).stream().map(line -> line.removable().isPresent()).toList().lastIndexOf(true);
@@ -161,7 +161,7 @@ final class ConstraintDialog extends AreaDialog {
 		String unset = ConstraintForm.assumed(input).map(value -> "(" + value + ")").orElse(ConstraintMessages.unset);
 		input.choices().forEach(choice -> combo.add(choice.isEmpty() ? unset : choice));
 		combo.select(input.choices().indexOf(input.value()));
-		combo.addListener(SWT.Selection, e -> set(input, input.choices().get(combo.getSelectionIndex())));
+		combo.addListener(SWT.Selection, _ -> set(input, input.choices().get(combo.getSelectionIndex())));
 		return combo;
 	}
 
@@ -169,7 +169,7 @@ final class ConstraintDialog extends AreaDialog {
 		Text text = new Text(cell, SWT.BORDER);
 		text.setText(input.value());
 		text.setMessage(input.name().equals("id") ? ConstraintMessages.usualId : "");
-		text.addListener(SWT.Modify, e -> set(input, text.getText()));
+		text.addListener(SWT.Modify, _ -> set(input, text.getText()));
 		return text;
 	}
 
@@ -180,7 +180,7 @@ final class ConstraintDialog extends AreaDialog {
 		Combo combo = new Combo(cell, SWT.DROP_DOWN);
 		combo.setItems(input.choices().toArray(String[]::new));
 		combo.setText(input.value());
-		combo.addListener(SWT.Modify, e -> set(input, combo.getText()));
+		combo.addListener(SWT.Modify, _ -> set(input, combo.getText()));
 		return combo;
 	}
 
@@ -195,9 +195,9 @@ final class ConstraintDialog extends AreaDialog {
 		for (String name : input.choices()) {
 			MenuItem item = new MenuItem(menu, SWT.PUSH);
 			item.setText(name);
-			item.addListener(SWT.Selection, e -> text.setText((input.value() + " " + name).strip()));
+			item.addListener(SWT.Selection, _ -> text.setText((input.value() + " " + name).strip()));
 		}
-		pick.addListener(SWT.Selection, e -> {
+		pick.addListener(SWT.Selection, _ -> {
 			menu.setLocation(pick.toDisplay(0, pick.getSize().y));
 			menu.setVisible(true);
 		});
@@ -226,7 +226,7 @@ final class ConstraintDialog extends AreaDialog {
 	/** What the constraint does to the whole design, such as closing a loop. */
 	private void judge(int asked) {
 		if (isCurrent(asked)) {
-			commands.judge(draft.asEdit(), found -> found.filter(any -> isCurrent(asked)).ifPresent(
+			commands.judge(draft.asEdit(), found -> found.filter(_ -> isCurrent(asked)).ifPresent(
 					problem -> setMessage(problem.message(), IMessageProvider.WARNING)));
 		}
 	}

@@ -43,10 +43,10 @@ final class ConstraintBar extends Composite {
 		GridDataFactory.fillDefaults().applyTo(this);
 		action("add", ConstraintMessages.addLong, SWT.INSERT, commands -> commands.add(selected()
 				.flatMap(box -> cluster().flatMap(cluster -> ConstraintBoxes.resource(box, cluster))).orElse("")));
-		action("edit", ConstraintMessages.editLong, SWT.F2, commands -> selected().ifPresent(this::edit));
+		action("edit", ConstraintMessages.editLong, SWT.F2, _ -> selected().ifPresent(this::edit));
 		action("remove", ConstraintMessages.removeLong, SWT.DEL,
 				commands -> selected().map(this::rows).flatMap(commands::choose).ifPresent(commands::remove));
-		canvas.addListener(SWT.Selection, e -> refresh());
+		canvas.addListener(SWT.Selection, _ -> refresh());
 		refresh();
 	}
 
@@ -75,7 +75,7 @@ final class ConstraintBar extends Composite {
 				MenuItem item = new MenuItem(menu, SWT.PUSH, 0);
 				item.setText(action.getText());
 				item.setEnabled(action.isEnabled());
-				item.addListener(SWT.Selection, e -> action.run());
+				item.addListener(SWT.Selection, _ -> action.run());
 			}
 		}
 	}
@@ -83,7 +83,7 @@ final class ConstraintBar extends Composite {
 	/** False if the box is no constraint, or the design is in no editor. */
 	boolean edit(Box box) {
 		List<ConstraintRow> rows = rows(box);
-		Optional<ConstraintCommands> commands = commands().filter(any -> !rows.isEmpty());
+		Optional<ConstraintCommands> commands = commands().filter(_ -> !rows.isEmpty());
 		commands.ifPresent(each -> each.choose(rows).ifPresent(each::edit));
 		return commands.isPresent();
 	}
@@ -102,9 +102,9 @@ final class ConstraintBar extends Composite {
 	}
 
 	private Optional<ConstraintCommands> commands() {
-		return cluster().map(any -> design.get()).flatMap(OpenDesign::edited).map(
+		return cluster().map(_ -> design.get()).flatMap(OpenDesign::edited).map(
 				edited -> new ConstraintCommands(getShell(), edited, shown.get(),
-						(element, at) -> edited.showForm(at)));
+						(_, at) -> edited.showForm(at)));
 	}
 
 	private void refresh() {

@@ -59,7 +59,7 @@ final class DiagramEdits {
 				canvas.getDisplay().asyncExec(() -> key(e.keyCode));
 			}
 		});
-		canvas.addListener(SWT.Selection, e -> canvas.getDisplay().asyncExec(this::selectAwaited));
+		canvas.addListener(SWT.Selection, _ -> canvas.getDisplay().asyncExec(this::selectAwaited));
 	}
 
 	/** The toolbar's button, which opens the Add menu. */
@@ -180,7 +180,7 @@ final class DiagramEdits {
 
 	private void openAddMenu(Point at) {
 		if (state().isEmpty()) {
-			editor.forms().obstacle().ifPresent(error -> site.notice(Messages.diagram_unreadable));
+			editor.forms().obstacle().ifPresent(_ -> site.notice(Messages.diagram_unreadable));
 			return;
 		}
 		Menu menu = new Menu(canvas);
@@ -193,7 +193,7 @@ final class DiagramEdits {
 	private static void item(Menu menu, int index, String text, Runnable run) {
 		MenuItem item = new MenuItem(menu, SWT.PUSH, index);
 		item.setText(text);
-		item.addListener(SWT.Selection, e -> run.run());
+		item.addListener(SWT.Selection, _ -> run.run());
 	}
 
 	private void run(FormEdit edit, Optional<EObject> row) {

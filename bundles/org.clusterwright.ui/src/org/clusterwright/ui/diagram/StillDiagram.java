@@ -26,7 +26,7 @@ public final class StillDiagram {
 		canvas = new Canvas(parent, SWT.DOUBLE_BUFFERED | SWT.NO_FOCUS);
 		surface = new Surface(canvas);
 		canvas.addListener(SWT.Paint, this::paint);
-		canvas.addListener(SWT.Dispose, e -> surface.dispose());
+		canvas.addListener(SWT.Dispose, _ -> surface.dispose());
 		canvas.getAccessible().addAccessibleListener(AccessibleListener
 				.getNameAdapter(e -> e.result = arrangements.isEmpty() ? "" : arrangements.getFirst().title()));
 	}

@@ -51,7 +51,7 @@ record FormNavigation(DesignEditor editor, List<Object> pages) {
 	}
 
 	private static Optional<EObject> elementAt(ClusterSnapshot snapshot, Place place) {
-		return snapshot.root().filter(root -> snapshot.isReadable())
+		return snapshot.root().filter(_ -> snapshot.isReadable())
 				.map(root -> innermost(root, place, snapshot.design().text()))
 				.filter(element -> FormArea.of(element) != FormArea.OVERVIEW);
 	}
@@ -88,7 +88,7 @@ record FormNavigation(DesignEditor editor, List<Object> pages) {
 	}
 
 	private Optional<PlacedFindings> findings() {
-		return editor.formPage().flatMap(page -> editor.forms().state()).filter(FormState::isWritable)
+		return editor.formPage().flatMap(_ -> editor.forms().state()).filter(FormState::isWritable)
 				.map(FormState::findings);
 	}
 

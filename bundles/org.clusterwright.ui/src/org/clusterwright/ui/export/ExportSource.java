@@ -91,7 +91,7 @@ final class ExportSource {
 		}
 		Delivery asShown = firstInstallation();
 		Optional<OptionalLong> taken = Waiting.on(Messages.export_comparing,
-				canceled -> asShown.versionToExceed(new VersionFolders(folder), earlier));
+				_ -> asShown.versionToExceed(new VersionFolders(folder), earlier));
 		if (taken.isEmpty() || taken.get().isPresent() && !settleVersion(shell, taken.get().getAsLong())) {
 			return Optional.empty();
 		}
@@ -123,7 +123,7 @@ final class ExportSource {
 		}
 		design = inEditor();
 		design.edited().ifPresent(editor -> editor.session().ifPresent(session -> {
-			session.edit(cluster -> cluster.setVersion(version), result -> { });
+			session.edit(cluster -> cluster.setVersion(version), _ -> { });
 			session.finishEdits();
 			// The file then has the version that the bundles get.
 			editor.part().getSite().getPage().saveEditor(editor.part(), false);

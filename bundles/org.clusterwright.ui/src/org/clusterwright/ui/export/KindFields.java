@@ -35,8 +35,8 @@ final class KindFields {
 		GridLayoutFactory.fillDefaults().numColumns(3).applyTo(details);
 		since = PathField.file(details, ExportMessages.since, "export.since", earlier.map(Path::toString).orElse(""));
 		since.text().setMessage(ExportMessages.sinceHint);
-		since.text().addListener(SWT.Modify, e -> check.run());
-		Listener answered = e -> {
+		since.text().addListener(SWT.Modify, _ -> check.run());
+		Listener answered = _ -> {
 			enable();
 			check.run();
 		};

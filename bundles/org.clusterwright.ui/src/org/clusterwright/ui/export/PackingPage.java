@@ -88,7 +88,7 @@ final class PackingPage extends WizardPage {
 		fields = new CollectFields(page, last);
 		more.setSelection(fields.showsRare());
 		fields.folderText().setText(last.collected().map(Path::toString).orElse(""));
-		fields.folderText().addListener(SWT.Modify, e -> {
+		fields.folderText().addListener(SWT.Modify, _ -> {
 			forgetReading();
 			page.getDisplay().timerExec(TYPING_MILLIS, readAfterTyping);
 		});
@@ -103,9 +103,9 @@ final class PackingPage extends WizardPage {
 		anyway = new Button(page, SWT.CHECK);
 		anyway.setText(ExportMessages.uncollectedAnyway);
 		anyway.setData("org.clusterwright.id", "export.anyway");
-		anyway.addListener(SWT.Selection, e -> check());
+		anyway.addListener(SWT.Selection, _ -> check());
 		GridDataFactory.swtDefaults().applyTo(anyway);
-		page.addListener(SWT.Dispose, e -> {
+		page.addListener(SWT.Dispose, _ -> {
 			page.getDisplay().timerExec(-1, readAfterTyping);
 			page.getDisplay().timerExec(-1, follow);
 			if (job != null) {
@@ -129,7 +129,7 @@ final class PackingPage extends WizardPage {
 		more = new Button(row, SWT.CHECK);
 		more.setText(ExportMessages.moreOptions);
 		more.setData("org.clusterwright.id", "export.more");
-		more.addListener(SWT.Selection, e -> fields.showRare(more.getSelection()));
+		more.addListener(SWT.Selection, _ -> fields.showRare(more.getSelection()));
 		progress = new ProgressBar(row, SWT.INDETERMINATE);
 		progress.setVisible(false);
 		GridDataFactory.fillDefaults().grab(true, false).align(SWT.FILL, SWT.CENTER).applyTo(progress);
@@ -139,7 +139,7 @@ final class PackingPage extends WizardPage {
 		Button button = new Button(parent, SWT.PUSH);
 		button.setText(label);
 		button.setData("org.clusterwright.id", id);
-		button.addListener(SWT.Selection, e -> action.run());
+		button.addListener(SWT.Selection, _ -> action.run());
 		return button;
 	}
 
@@ -208,7 +208,7 @@ final class PackingPage extends WizardPage {
 		boolean isSigned = wizard.secrets().signature().key().isPresent();
 		boolean isOnline = wizard.isOnline();
 		Display display = table.getDisplay();
-		Job.createSystem(Messages.export_packingReading, (ICoreRunnable) monitor -> {
+		Job.createSystem(Messages.export_packingReading, (ICoreRunnable) _ -> {
 			PackingState state = PackingState.read(asked, folder, other, isSealed, isSigned, isOnline);
 			display.asyncExec(() -> {
 				if (reading == readings && !table.isDisposed()) {

@@ -118,11 +118,11 @@ public final class VersionsInput extends CompareEditorInput {
 		Button restore = new Button(area, SWT.PUSH);
 		restore.setData("org.clusterwright.id", "history.restore");
 		restore.setText(HistoryMessages.restore);
-		restore.addListener(SWT.Selection, e -> restore(versions.get(choice.getSelectionIndex()).text()));
+		restore.addListener(SWT.Selection, _ -> restore(versions.get(choice.getSelectionIndex()).text()));
 		Label same = new Label(area, SWT.NONE);
 		same.setText(Messages.compare_same);
 		same.setVisible(versions.getFirst().text().equals(current));
-		choice.addListener(SWT.Selection, e -> {
+		choice.addListener(SWT.Selection, _ -> {
 			String text = versions.get(choice.getSelectionIndex()).text();
 			same.setVisible(text.equals(current));
 			pair.show(side(text));

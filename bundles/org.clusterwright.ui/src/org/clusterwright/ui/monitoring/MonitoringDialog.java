@@ -34,7 +34,7 @@ final class MonitoringDialog extends AreaDialog {
 		address = new Text(area, SWT.BORDER | SWT.SINGLE);
 		address.setText(url.toString());
 		address.setData("org.clusterwright.id", "monitoring.url");
-		address.addListener(SWT.Modify, e -> setErrorMessage(null));
+		address.addListener(SWT.Modify, _ -> setErrorMessage(null));
 		GridDataFactory.fillDefaults().grab(true, false).applyTo(address);
 	}
 
@@ -42,7 +42,7 @@ final class MonitoringDialog extends AreaDialog {
 		Button button = new Button(area, SWT.RADIO);
 		button.setText(title);
 		button.setSelection(value == file);
-		button.addListener(SWT.Selection, e -> {
+		button.addListener(SWT.Selection, _ -> {
 			if (button.getSelection()) {
 				file = value;
 				address.setEnabled(value == MonitoringFile.RULES);

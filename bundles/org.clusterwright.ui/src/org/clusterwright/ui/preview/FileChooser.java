@@ -53,13 +53,13 @@ final class FileChooser {
 		GridDataFactory.fillDefaults().grab(true, false).hint(NARROW, SWT.DEFAULT).applyTo(button);
 		PaneKeys.track(button, PaneKeys.TREE, pane.site());
 		PaneMenu.addTo(button, pane.site(), PaneMenu.FILES, List.of());
-		parent.addListener(SWT.Resize, e -> placeList());
-		list.addDisposeListener(e -> stopWatching());
+		parent.addListener(SWT.Resize, _ -> placeList());
+		list.addDisposeListener(_ -> stopWatching());
 		listen();
 	}
 
 	private void listen() {
-		button.addListener(SWT.Selection, e -> {
+		button.addListener(SWT.Selection, _ -> {
 			if (list.getVisible()) {
 				accept();
 			} else {
@@ -96,7 +96,7 @@ final class FileChooser {
 		if (escape || key.detail == SWT.TRAVERSE_RETURN && tree.selected().isPresent()) {
 			key.detail = SWT.TRAVERSE_NONE;
 			key.doit = true;
-			before.filter(file -> escape).ifPresent(file -> {
+			before.filter(_ -> escape).ifPresent(file -> {
 				header.clearFilter();
 				if (tree.listed().contains(file)) {
 					tree.select(file);
@@ -112,7 +112,7 @@ final class FileChooser {
 			ActionContributionItem item = new ActionContributionItem(action);
 			tools.add(item);
 			// A tool for one kind of file takes no room beside the others.
-			action.addPropertyChangeListener(e -> {
+			action.addPropertyChangeListener(_ -> {
 				if (item.isVisible() != (action.isEnabled() || action.isChecked())) {
 					item.setVisible(!item.isVisible());
 					tools.update(true);
@@ -121,7 +121,7 @@ final class FileChooser {
 			});
 		}
 		tools.createControl(bar).setData("org.clusterwright.id", "generated.fileTools");
-		bar.addDisposeListener(e -> tools.dispose());
+		bar.addDisposeListener(_ -> tools.dispose());
 	}
 
 	/** Is run when the user has picked another file from the list. */
@@ -146,7 +146,7 @@ final class FileChooser {
 			button.setText(label);
 		}
 		// The tip would cover the filter.
-		button.setToolTipText(file.filter(f -> !list.getVisible()).map(tree.contents()::title)
+		button.setToolTipText(file.filter(_ -> !list.getVisible()).map(tree.contents()::title)
 				.map(title -> title.replace("&", "&&")).orElse(null));
 	}
 

@@ -46,7 +46,7 @@ final class FileFollower extends Action {
 		};
 		for (int type : new int[] {SWT.KeyDown, SWT.MouseDown}) {
 			display.addFilter(type, input);
-			pane.addDisposeListener(e -> display.removeFilter(type, input));
+			pane.addDisposeListener(_ -> display.removeFilter(type, input));
 		}
 	}
 

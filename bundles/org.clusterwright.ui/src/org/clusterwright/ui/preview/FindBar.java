@@ -47,7 +47,7 @@ final class FindBar {
 		tool(tools, "\u2193", Messages.generated_findNext, () -> next(1));
 		tool(tools, "\u00d7", Messages.generated_findClose, this::close);
 		PaneKeys.track(field, PaneKeys.FILTER, site);
-		field.addListener(SWT.Modify, e -> {
+		field.addListener(SWT.Modify, _ -> {
 			refresh();
 			next(0);
 		});
@@ -65,7 +65,7 @@ final class FindBar {
 		ToolItem item = new ToolItem(tools, SWT.PUSH);
 		item.setText(sign);
 		item.setToolTipText(tip);
-		item.addListener(SWT.Selection, e -> work.run());
+		item.addListener(SWT.Selection, _ -> work.run());
 	}
 
 	private void key(Event event) {

@@ -42,7 +42,7 @@ final class LineMargin {
 		canvas.addListener(SWT.MouseVerticalWheel,
 				e -> text.setTopPixel(text.getTopPixel() - e.count * text.getLineHeight()));
 		// Whatever moves a line also paints the text.
-		text.addListener(SWT.Paint, e -> {
+		text.addListener(SWT.Paint, _ -> {
 			if (digits != neededDigits()) {
 				refresh();
 			} else if (!rows().equals(painted)) {

@@ -36,7 +36,7 @@ final class PaneNeed {
 		Listener input = this::note;
 		for (int type : new int[] {SWT.KeyDown, SWT.MouseDown}) {
 			display.addFilter(type, input);
-			pane.addDisposeListener(e -> display.removeFilter(type, input));
+			pane.addDisposeListener(_ -> display.removeFilter(type, input));
 		}
 	}
 

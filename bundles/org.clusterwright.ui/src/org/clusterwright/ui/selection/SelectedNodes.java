@@ -49,7 +49,7 @@ public final class SelectedNodes {
 		if (page.getActivePart() == part) {
 			LAST_USED.put(page, part);
 		}
-		control.addDisposeListener(e -> {
+		control.addDisposeListener(_ -> {
 			SOURCES.remove(source);
 			page.removePartListener(source);
 			LAST_USED.remove(page, part);

@@ -64,9 +64,9 @@ final class ExampleCard {
 		description = example.description();
 		tile = new Tile(parent, "example." + example.id(), title + ". " + description, () -> open.accept(example));
 		tile.addListener(SWT.Resize,
-				e -> tile.setToolTipText(showsDescription() ? null : description.replace("&", "&&")));
+				_ -> tile.setToolTipText(showsDescription() ? null : description.replace("&", "&&")));
 		tile.addListener(SWT.Paint, e -> paint(e.gc));
-		tile.addDisposeListener(e -> forgetDiagram());
+		tile.addDisposeListener(_ -> forgetDiagram());
 		miniature = new Miniature(tile);
 		line = new PixelConverter(JFaceResources.getDialogFont()).convertHeightInCharsToPixels(1);
 	}
@@ -126,7 +126,7 @@ final class ExampleCard {
 		if (diagram == null || !diagram.getBounds().equals(whole) || diagramPalette != palette) {
 			forgetDiagram();
 			diagramPalette = palette;
-			diagram = new Image(tile.getDisplay(), (onImage, width, height) -> {
+			diagram = new Image(tile.getDisplay(), (onImage, _, _) -> {
 				onImage.setBackground(Tile.color(palette.ground()));
 				onImage.fillRectangle(whole);
 				miniature.paint(onImage, scenes, whole, palette);
@@ -156,7 +156,7 @@ final class ExampleCard {
 		});
 		reading.setRule(IN_TURN);
 		reading.schedule();
-		tile.addDisposeListener(e -> reading.cancel());
+		tile.addDisposeListener(_ -> reading.cancel());
 	}
 
 	private void show(List<Scene> drawn, String found) {

@@ -42,7 +42,7 @@ final class ExampleGallery {
 				FontDescriptor.createFrom(JFaceResources.getDialogFont()).increaseHeight(4).setStyle(SWT.BOLD));
 		header = header(heading);
 		scroll.setContent(grid);
-		scroll.addListener(SWT.Resize, e -> arrange());
+		scroll.addListener(SWT.Resize, _ -> arrange());
 		// Together with the rest of the page, the cards would hold up the UI thread for too long.
 		grid.getDisplay().asyncExec(() -> {
 			if (!grid.isDisposed()) {

@@ -33,7 +33,7 @@ final class Tile extends Canvas {
 		setData("org.clusterwright.id", "welcome." + id);
 		setData("org.clusterwright.spoken", name);
 		setCursor(getDisplay().getSystemCursor(SWT.CURSOR_HAND));
-		addListener(SWT.Selection, e -> action.run());
+		addListener(SWT.Selection, _ -> action.run());
 		addListener(SWT.MouseUp, e -> {
 			if (e.button == 1 && getClientArea().contains(e.x, e.y)) {
 				press();
@@ -42,10 +42,10 @@ final class Tile extends Canvas {
 		addListener(SWT.KeyDown, this::key);
 		addListener(SWT.Traverse, e -> e.doit = e.detail != SWT.TRAVERSE_RETURN
 				&& e.detail != SWT.TRAVERSE_ARROW_NEXT && e.detail != SWT.TRAVERSE_ARROW_PREVIOUS);
-		addListener(SWT.MouseEnter, e -> hover(true));
-		addListener(SWT.MouseExit, e -> hover(false));
-		addListener(SWT.FocusIn, e -> redraw());
-		addListener(SWT.FocusOut, e -> redraw());
+		addListener(SWT.MouseEnter, _ -> hover(true));
+		addListener(SWT.MouseExit, _ -> hover(false));
+		addListener(SWT.FocusIn, _ -> redraw());
+		addListener(SWT.FocusOut, _ -> redraw());
 		getAccessible().addAccessibleListener(AccessibleListener.getNameAdapter(e -> e.result = name));
 		getAccessible().addAccessibleControlListener(new AccessibleControlAdapter() {
 			@Override

@@ -56,7 +56,7 @@ final class WelcomeSidebar {
 		column.addListener(SWT.Paint, e -> fill(e.gc, column));
 		GridLayoutFactory.fillDefaults().margins(MARGIN, MARGIN - GAP).spacing(0, 0).applyTo(column);
 		scroll.setContent(column);
-		scroll.addListener(SWT.Resize, e -> scroll.setMinHeight(column.computeSize(SWT.DEFAULT, SWT.DEFAULT).y));
+		scroll.addListener(SWT.Resize, _ -> scroll.setMinHeight(column.computeSize(SWT.DEFAULT, SWT.DEFAULT).y));
 		GridDataFactory.fillDefaults().grab(false, true).hint(width + 2 * MARGIN, 1).applyTo(scroll);
 	}
 

@@ -50,7 +50,7 @@ final class MachinesDialog extends Dialog {
 		button.setText(Messages.machines);
 		button.setToolTipText(Messages.machines_tip);
 		button.setData(AnswerField.ID, "newDesign.read");
-		button.addListener(SWT.Selection, e -> {
+		button.addListener(SWT.Selection, _ -> {
 			MachinesDialog dialog = new MachinesDialog(button.getShell(), Objects.toString(button.getData(), ""));
 			if (dialog.open() == OK) {
 				button.setData(dialog.typed);
@@ -81,7 +81,7 @@ final class MachinesDialog extends Dialog {
 		addresses.setData(AnswerField.ID, "newDesign.addresses");
 		addresses.setMessage("node1 admin@192.168.10.12 ssh://node3:2222");
 		addresses.setText(last);
-		addresses.addListener(SWT.Modify, e -> getButton(OK).setEnabled(!urls().isEmpty()));
+		addresses.addListener(SWT.Modify, _ -> getButton(OK).setEnabled(!urls().isEmpty()));
 		wide.applyTo(addresses);
 		legacy = new Button(area, SWT.CHECK);
 		legacy.setText(Messages.machines_legacy);
@@ -119,7 +119,7 @@ final class MachinesDialog extends Dialog {
 		show(true, NLS.bind(Messages.machines_progress, 0, urls.size()));
 		reading = Thread.ofPlatform().daemon().name(Messages.machines_window).start(() -> {
 			try {
-				List<Machine> found = login().read(urls, old, shell, machine -> later(display, this::advance));
+				List<Machine> found = login().read(urls, old, shell, _ -> later(display, this::advance));
 				later(display, () -> {
 					machines = found;
 					super.okPressed();

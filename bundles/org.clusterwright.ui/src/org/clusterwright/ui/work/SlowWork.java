@@ -19,7 +19,7 @@ public final class SlowWork {
 	/** Empty if the user gave up. */
 	public static <T> Optional<T> await(String task, Work<T> work) throws IOException {
 		AtomicReference<IOException> failure = new AtomicReference<>();
-		Optional<Optional<T>> result = Waiting.on(task, canceled -> {
+		Optional<Optional<T>> result = Waiting.on(task, _ -> {
 			try {
 				return Optional.of(work.run());
 			} catch (IOException e) {

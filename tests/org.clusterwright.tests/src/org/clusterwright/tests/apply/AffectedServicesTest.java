@@ -26,7 +26,7 @@ import org.clusterwright.tests.Designs;
 import org.junit.jupiter.api.Test;
 
 class AffectedServicesTest {
-	private static final LiveState NOTHING = scene -> Map.of();
+	private static final LiveState NOTHING = _ -> Map.of();
 
 	@Test
 	void aGuestIsMarkedWithTheNodeThatItStopsOn() {
@@ -41,7 +41,7 @@ class AffectedServicesTest {
 		assertEquals(Set.of("/var/www: affected", "/dev/drbd0: affected", "node1: plan interrupts web"),
 				marks(cluster, "web", NOTHING));
 		LiveState broken = scene -> scene.boxes().stream().filter(box -> box.kind() == Kind.DRBD)
-				.collect(Collectors.toMap(box -> box, box -> List.of(new Sign(Severity.ERROR, "split brain", ""))));
+				.collect(Collectors.toMap(box -> box, _ -> List.of(new Sign(Severity.ERROR, "split brain", ""))));
 		assertEquals(Set.of("/var/www: affected", "/dev/drbd0: split brain", "node1: plan interrupts web"),
 				marks(cluster, "web", broken));
 	}

@@ -43,13 +43,13 @@ record Answers(Design design, ClusterState state, Shells shells) {
 				return node;
 			}
 			Map<String, String> sections = new HashMap<>(node.sections());
-			sections.compute(heading, (key, text) -> edit.apply(text));
+			sections.compute(heading, (_, text) -> edit.apply(text));
 			return new NodeState(node.name(), sections);
 		}).toList(), state.unreachable()), shells);
 	}
 
 	Answers with(String nodes, String heading, String text) {
-		return edit(nodes, heading, old -> text);
+		return edit(nodes, heading, _ -> text);
 	}
 
 	Answers replace(String nodes, String heading, String passage, String replacement) {

@@ -136,7 +136,7 @@ class ApplyGuardsTest {
 		cluster.after("sh install.sh", () -> {
 			cluster.become("built");
 			cluster.answer("node1", "restarts", "files_server-nfsserver restart /etc/exports\n");
-			cluster.sections("node1").compute("asked", (heading, list) -> "restarts\n" + list);
+			cluster.sections("node1").compute("asked", (_, list) -> "restarts\n" + list);
 		});
 		Outcome outcome = apply(repair());
 		assertTrue(outcome.failure().isEmpty() && outcome.isRestartPending(), outcome.toString());

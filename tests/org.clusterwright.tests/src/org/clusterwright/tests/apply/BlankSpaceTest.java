@@ -184,10 +184,10 @@ class BlankSpaceTest {
 				}""");
 		String lun = "end\ndevice /dev/mapper/lun /dev/dm-0 10737418240 ";
 		assertEquals(List.of(),
-				destroying(StoragePlan.build(text, node -> lun + "-\nzeros /dev/mapper/lun 0 10737418240").plan()));
+				destroying(StoragePlan.build(text, _ -> lun + "-\nzeros /dev/mapper/lun 0 10737418240").plan()));
 		for (String content : List.of("-", "LVM2_member\npv /dev/dm-0 10733223936 1048576 g")) {
 			assertEquals(List.of("Create the volumes of the group g", "Create the file systems in the group g"),
-					destroying(StoragePlan.build(text, node -> lun + content).plan()));
+					destroying(StoragePlan.build(text, _ -> lun + content).plan()));
 		}
 	}
 
@@ -203,8 +203,8 @@ class BlankSpaceTest {
 				zeros /dev/sdb 1048576 524288000
 				""";
 		String both = sdb + sdb.replace("sdb", "sdc") + "end\n";
-		assertEquals(List.of(), destroying(StoragePlan.build(text, node -> both).plan()));
+		assertEquals(List.of(), destroying(StoragePlan.build(text, _ -> both).plan()));
 		assertEquals(List.of("Partition /dev/sdc", "Create the RAID array md0"),
-				destroying(StoragePlan.build(text, node -> both.replaceAll("zeros /dev/sdc 1.*\n", "")).plan()));
+				destroying(StoragePlan.build(text, _ -> both.replaceAll("zeros /dev/sdc 1.*\n", "")).plan()));
 	}
 }

@@ -256,7 +256,7 @@ class BuildStepsTest {
 	@Test
 	void theShellOfElShowsWhatAPatchWouldDo() throws IOException {
 		Design design = SimulatedCluster.design(Designs.read("testdata/machines/el10-postgresql.cluster"));
-		Survey survey = new Survey(new PrivateSite(root, design, "node1").shells(), Place.SITE, node -> "");
+		Survey survey = new Survey(new PrivateSite(root, design, "node1").shells(), Place.SITE, _ -> "");
 		ClusterState state = survey.of(design, DesignNode.of(design.cluster()).subList(0, 1), List.of());
 		assertEquals(Map.of(), state.unreachable());
 		Fact<String> patched = state.nodes().getFirst().answer("patched /etc/multipath.conf");

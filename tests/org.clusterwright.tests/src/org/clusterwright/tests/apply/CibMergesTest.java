@@ -69,10 +69,10 @@ class CibMergesTest {
 		cib.section("nodes").add(parse("<node id=\"7\" uname=\"gone\"/>"));
 		for (String line : SETTINGS.lines().toList()) {
 			String[] words = line.split(" ");
-			cib.all(words[0]).toList().forEach(owner -> Stream.of(words).skip(2).filter(name -> random.nextBoolean())
+			cib.all(words[0]).toList().forEach(owner -> Stream.of(words).skip(2).filter(_ -> random.nextBoolean())
 					.forEach(name -> owner.setPair(words[1], name, String.valueOf(random.nextBoolean()))));
 		}
-		cib.all("op").filter(op -> random.nextInt(4) == 0).forEach(op -> op.set("enabled", "false"));
+		cib.all("op").filter(_ -> random.nextInt(4) == 0).forEach(op -> op.set("enabled", "false"));
 		for (CibElement resource : cib.all("primitive").toList()) {
 			String id = List.of("cli-ban-", "cli-prefer-", "own-").get(random.nextInt(3)) + resource.id();
 			cib.section("constraints").add(parse("<rsc_location node=\"node1\" score=\"5\"/>").set("id", id)

@@ -296,7 +296,7 @@ class CibOwnershipTest {
 		cluster.editAll("cib", "</constraints>", BAN.formatted("node1"));
 		String first = withOldBan(imported());
 		cluster.stopFirstNode();
-		cluster.sections("node2").compute("cib", (key, cib) -> cib
+		cluster.sections("node2").compute("cib", (_, cib) -> cib
 				.replaceAll("(?s)<rsc_location [^>]*drbd-fence-by-handler.*?</rsc_location>", "")
 				.replace("</constraints>", BAN.formatted("node2")));
 		cluster.answer("node2", "design", clean);
@@ -309,7 +309,7 @@ class CibOwnershipTest {
 	@Test
 	void aChangeWithoutANodeKeepsDrbdsBanOnIt() throws IOException {
 		cluster.stopFirstNode();
-		cluster.sections("node2").compute("cib", (key, cib) -> cib
+		cluster.sections("node2").compute("cib", (_, cib) -> cib
 				.replaceAll("(?s)<rsc_location [^>]*drbd-fence-by-handler.*?</rsc_location>", ""));
 		String clean = imported();
 		cluster.edit("node2", "cib", "</constraints>", BAN.formatted("node2"));

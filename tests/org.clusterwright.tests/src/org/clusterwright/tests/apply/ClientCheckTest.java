@@ -121,16 +121,16 @@ class ClientCheckTest {
 	}
 
 	private List<String> learn(OwnCheck... own) throws IOException {
-		return check.learn(Map.of(service, "old"), List.of(service), any -> List.of(own));
+		return check.learn(Map.of(service, "old"), List.of(service), _ -> List.of(own));
 	}
 
 	private List<Arrival> attempt(Duration waited) throws IOException {
-		return check.attempt(Map.of(service, "new"), waited, any -> true);
+		return check.attempt(Map.of(service, "new"), waited, _ -> true);
 	}
 
 	private ServedRecord recordOn(String node) throws IOException {
 		try (LocalShell shell = new LocalShell(directory.resolve(node))) {
-			String said = shell.run(ServedRecord.FUNCTIONS + "show_served", PATIENCE, line -> { }).output().strip();
+			String said = shell.run(ServedRecord.FUNCTIONS + "show_served", PATIENCE, _ -> { }).output().strip();
 			return ServedRecord.of(said).orElseThrow(() -> new AssertionError(node + " says: " + said));
 		}
 	}
@@ -162,7 +162,7 @@ class ClientCheckTest {
 	@Test
 	void aGuestThatStopsAnsweringAfterAStepHasFailed() throws IOException {
 		becomeGuest();
-		Baseline baseline = check.learnAll(Map.of(service, "old"), any -> List.of());
+		Baseline baseline = check.learnAll(Map.of(service, "old"), _ -> List.of());
 		check.drop(service);
 		check.recall(baseline, service, "old");
 		server.close();
@@ -264,12 +264,12 @@ class ClientCheckTest {
 		server = new ServerSocket(8080, 50, InetAddress.getByName(ADDRESS));
 		refused = "Agent: old";
 		Thread.ofVirtual().start(this::serve);
-		Baseline baseline = check.learnAll(Map.of(service, "old"), any -> List.of());
+		Baseline baseline = check.learnAll(Map.of(service, "old"), _ -> List.of());
 		check.drop(service);
 		check.recall(baseline, service, "old");
 		Path lost = Files.createFile(directory.resolve("new/lost"));
-		check.attempt(Map.of(service, "old"), Duration.ZERO, any -> true);
-		ClientResult result = check.attempt(Map.of(service, "old"), PATIENCE, any -> true).getFirst().result();
+		check.attempt(Map.of(service, "old"), Duration.ZERO, _ -> true);
+		ClientResult result = check.attempt(Map.of(service, "old"), PATIENCE, _ -> true).getFirst().result();
 		Files.delete(lost);
 		assertTrue(result.verdict() == Verdict.ANSWERS && result.detail().contains("HTTP 403"), result::toString);
 	}
@@ -296,9 +296,9 @@ class ClientCheckTest {
 		check.close(Set.of());
 		assertTrue(faultsOnNew().toString().contains("refuses connections"));
 		try (LocalShell shell = new LocalShell(directory.resolve("new"))) {
-			shell.run(ServedRecord.FUNCTIONS + "accept_answers other", PATIENCE, line -> { });
+			shell.run(ServedRecord.FUNCTIONS + "accept_answers other", PATIENCE, _ -> { });
 			assertEquals(1, faultsOnNew().size());
-			shell.run(ServedRecord.FUNCTIONS + "accept_answers", PATIENCE, line -> { });
+			shell.run(ServedRecord.FUNCTIONS + "accept_answers", PATIENCE, _ -> { });
 		}
 		assertEquals(List.of(), faultsOnNew());
 		assertFalse(recordOn("new").hasFailed());
@@ -333,10 +333,10 @@ class ClientCheckTest {
 		server.close();
 		server = new ServerSocket(8080, 50, InetAddress.getByName(ADDRESS));
 		Thread.ofVirtual().start(this::serve);
-		String kept = check.learnAll(Map.of(service, "old"), any -> List.of()).json();
+		String kept = check.learnAll(Map.of(service, "old"), _ -> List.of()).json();
 		check.drop(service);
 		refused = "Agent";
-		Baseline now = check.learnAll(Map.of(service, "new"), any -> List.of());
+		Baseline now = check.learnAll(Map.of(service, "new"), _ -> List.of());
 		check.drop(service);
 		assertEquals(List.of(), now.earlier(kept.substring(0, 20)).services());
 		check.recall(now.earlier(kept), service, "new");
@@ -346,14 +346,14 @@ class ClientCheckTest {
 	private Map<ClientService, String> unservedOnNew(ClientService... failed) throws IOException {
 		check.drop(service);
 		Map<ClientService, String> unserved = check.unserved(Map.of(service, "new"), List.of(service), List.of(failed),
-				any -> List.of());
+				_ -> List.of());
 		check.close(Set.of());
 		return unserved;
 	}
 
 	private List<String> faultsOnNew() throws IOException {
 		check.drop(service);
-		check.learnAll(Map.of(service, "new"), any -> List.of());
+		check.learnAll(Map.of(service, "new"), _ -> List.of());
 		return check.earlierFaults();
 	}
 
@@ -372,7 +372,7 @@ class ClientCheckTest {
 
 	@Test
 	void aServiceThatANewFirewallHidesFromTheOtherNodeIsNotChecked() throws IOException {
-		log.expectNodesShutOut(port -> true);
+		log.expectNodesShutOut(_ -> true);
 		learn();
 		Files.createFile(directory.resolve("old/shut-out"));
 		assertEquals(Verdict.NOT_CHECKED, attempt(Duration.ZERO).getFirst().result().verdict());

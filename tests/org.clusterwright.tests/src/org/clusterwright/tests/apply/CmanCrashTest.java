@@ -110,6 +110,6 @@ class CmanCrashTest {
 	void aLockRefuses() {
 		cluster.answer(SURVIVOR, "lock", "1a2b3c4d\nsomebody\n2026-01-01T00:00:00Z\n1798454334\n");
 		assertRefused(this::plan, "An apply or a job is under way");
-		assertEquals(List.of(), List.of(directory.toFile().list((parent, name) -> name.equals("state"))));
+		assertEquals(List.of(), List.of(directory.toFile().list((_, name) -> name.equals("state"))));
 	}
 }

@@ -28,7 +28,7 @@ class CmanRefusalsTest {
 	@BeforeAll
 	static void start() throws IOException {
 		Design design = design(TEXT);
-		Shells none = new Shells(node -> fail("planning runs nothing on this stack"));
+		Shells none = new Shells(_ -> fail("planning runs nothing on this stack"));
 		healthy = new Answers(design, OfflineState.of(design, design), none).with(".*", "skipped", "macs")
 				.with(".*", "redhat-release", Designs.read("testdata/systems/rhcs3"));
 		for (String node : design.nodeNames()) {

@@ -64,7 +64,7 @@ class DamagedSurveyTest {
 	}
 
 	static Stream<Arguments> scenarios() {
-		Consumer<RecordedCluster> none = cluster -> { };
+		Consumer<RecordedCluster> none = _ -> { };
 		return Stream.of(scenario("blank machines", "blank", DESIGN, none, "formats new storage"),
 				scenario("unchanged", "built", DESIGN, none, "is as designed"),
 				scenario("a parameter", "built", RESTARTING, none, "interrupts files"),

@@ -67,7 +67,7 @@ class Drbd9AnswersTest {
 		cluster.answer("node1", "storage", Designs.read(FOLDER + "frozen/node2-drbd.txt"));
 		AtomicLong left = new AtomicLong(614_400);
 		// It is asked every two seconds, so the peer gets 1 MiB a second.
-		AwaitSync wait = new AwaitSync(List.of("node1"), "vm1", state -> {
+		AwaitSync wait = new AwaitSync(List.of("node1"), "vm1", _ -> {
 			cluster.edit("node1", "storage", "out-of-sync:\\d+", "out-of-sync:" + left.addAndGet(-2048));
 			return left.get() == 0;
 		}, "");

@@ -72,7 +72,7 @@ class DrbdMoveTest {
 	private static ChangePlan whole(Design before, Design after) throws IOException {
 		List<NodeState> nodes = OfflineState.of(before, after).nodes().stream().map(node -> {
 			Map<String, String> sections = new HashMap<>(node.sections());
-			after.practice().ifPresent(practice -> sections.put("practice", "debian12"));
+			after.practice().ifPresent(_ -> sections.put("practice", "debian12"));
 			return new NodeState(node.name(), sections);
 		}).toList();
 		return accepted(ChangePlanner.plan(new Draft.Inputs(after, Optional.of(before),

@@ -138,7 +138,7 @@ class FenceQueryTest {
 				.filter(step -> step.title().contains("fence devices")).findFirst().orElseThrow().actions().getLast();
 		List<String> calls = new CopyOnWriteArrayList<>();
 		Site site = (Site) Proxy.newProxyInstance(Site.class.getClassLoader(), new Class<?>[] {Site.class},
-				(proxy, method, arguments) -> method.getName().equals("query") ? run((String) arguments[1])
+				(_, method, arguments) -> method.getName().equals("query") ? run((String) arguments[1])
 						: calls.add(method.getName()));
 		program("fence_ipmilan", WITH_STATUS);
 		check.perform(site);

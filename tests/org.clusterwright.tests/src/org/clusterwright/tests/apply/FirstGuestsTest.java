@@ -34,7 +34,7 @@ class FirstGuestsTest {
 
 	@Test
 	void aNewFileSystemIsMountedWhileItsGuestIsInstalled() {
-		StoragePlan plan = StoragePlan.build(ONE, node -> BLANK);
+		StoragePlan plan = StoragePlan.build(ONE, _ -> BLANK);
 		assertEquals(ORDER, lastTitles(plan));
 		assertHas(plan.commands("Mount ").get("node1"), "mounted-dev-drbd0", "drbdadm primary store1",
 				"mount -t ext4 /dev/drbd0 " + STORE);

@@ -143,7 +143,7 @@ class GuardScriptsTest {
 
 	private static IOException failure(SshHost host) {
 		try (SshShell shell = new SshShell(host, SshQuestions.NOBODY, Optional::empty)) {
-			return assertThrows(IOException.class, () -> shell.run("true", Duration.ofMinutes(1), line -> { }));
+			return assertThrows(IOException.class, () -> shell.run("true", Duration.ofMinutes(1), _ -> { }));
 		}
 	}
 

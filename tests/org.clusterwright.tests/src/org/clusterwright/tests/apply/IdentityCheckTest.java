@@ -42,7 +42,7 @@ class IdentityCheckTest {
 		}
 		nodes.removeIf(node -> List.of(down).contains(node.name()));
 		ClusterState state = new ClusterState(nodes,
-				Stream.of(down).collect(Collectors.toMap(n -> n, n -> "no route")));
+				Stream.of(down).collect(Collectors.toMap(n -> n, _ -> "no route")));
 		return String.join("\n", ChangePlanner.plan(new Draft.Inputs(next, Optional.of(old), state, SecretSource.NONE,
 				false, false), Optional.empty()).plan().obstacles());
 	}

@@ -166,7 +166,7 @@ class JobsTest {
 		ActionPlan shown = plan(Kind.START, "");
 		assertTrue(shown.canRun(), shown.toString());
 		cluster.become("built");
-		assertEquals(List.of(), actions().run(shown, line -> { }).problems());
+		assertEquals(List.of(), actions().run(shown, _ -> { }).problems());
 	}
 
 	@Test
@@ -244,7 +244,7 @@ class JobsTest {
 		cluster.loseFirstNode();
 		cluster.answer("node2", "lock", "1234abcd\nroot@desk\n2026-03-02T10:00:00Z\n1772445600\n");
 		assertRefused("--break-lock 1234abcd", Kind.STOP, "");
-		assertEquals(List.of(), actions().run(plan(Kind.CONFIRM_FENCED, "node1"), line -> { }).problems());
+		assertEquals(List.of(), actions().run(plan(Kind.CONFIRM_FENCED, "node1"), _ -> { }).problems());
 		assertTrue(cluster.hasRun("stonith_admin --confirm node1.example.com"));
 		assertTrue(cluster.hasRun("/jobs/000001/entry.json"));
 		assertFalse(cluster.hasRun("flock") || cluster.hasRun("applied.cluster"));

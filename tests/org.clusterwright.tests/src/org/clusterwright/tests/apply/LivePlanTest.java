@@ -118,7 +118,7 @@ class LivePlanTest {
 
 	@Test
 	void aNewPasswordRestartsOnlyTheDevicesAndIsShownNowhere() throws IOException {
-		Proposal proposal = cluster.plan(DESIGN, name -> Optional.of("n3w-value"));
+		Proposal proposal = cluster.plan(DESIGN, _ -> Optional.of("n3w-value"));
 		Step step = proposal.plan().steps().getLast();
 		assertEquals(Effect.RELOAD, step.effect());
 		assertEquals(List.of("bmc_one", "bmc_two"), step.changes().stream().map(ResourceChange::resource).toList());

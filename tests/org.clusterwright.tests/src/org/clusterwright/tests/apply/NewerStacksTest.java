@@ -57,7 +57,7 @@ class NewerStacksTest {
 	void el10HasTheFilesOfEl9OrNamesTheAlternative(String example) throws IOException {
 		if (!WITH_LOCK_MANAGER.contains(example)) {
 			Map<Path, String> el9 = generated(example, "el9");
-			el9.replaceAll((path, text) -> text.replace("systemd\" type=\"redis\"", "systemd\" type=\"valkey\""));
+			el9.replaceAll((_, text) -> text.replace("systemd\" type=\"redis\"", "systemd\" type=\"valkey\""));
 			assertEquals(el9, generated(example, "el10"));
 			return;
 		}

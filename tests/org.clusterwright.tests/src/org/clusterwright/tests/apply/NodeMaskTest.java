@@ -62,7 +62,7 @@ class NodeMaskTest {
 
 	@Test
 	void aRotationHidesBothValues() throws IOException {
-		assertHas(failure(name -> Optional.of("New-value").filter(value -> name.equals("drbd")),
+		assertHas(failure(name -> Optional.of("New-value").filter(_ -> name.equals("drbd")),
 				IN_FILE + " is not New-value"), "journal: (hidden) is not (hidden)");
 	}
 

@@ -88,7 +88,7 @@ final class OperatedCluster {
 
 	/** From when drbdadm or clusvcadm has been called. */
 	void answerLater(String node, String heading, String text) {
-		laterAnswers.computeIfAbsent(node, name -> new HashMap<>()).put(heading, text);
+		laterAnswers.computeIfAbsent(node, _ -> new HashMap<>()).put(heading, text);
 	}
 
 	List<String> calls() throws IOException {
@@ -105,7 +105,7 @@ final class OperatedCluster {
 	}
 
 	ActionResult run(ActionPlan plan) throws IOException {
-		return actions.run(plan, line -> { });
+		return actions.run(plan, _ -> { });
 	}
 
 	/** Runs a command as an operator would. */

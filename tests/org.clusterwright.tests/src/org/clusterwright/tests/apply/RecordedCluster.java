@@ -57,7 +57,7 @@ final class RecordedCluster implements Shells.Login, Site, Shells.Clock {
 	static final Design REBOOTING = changed("updelay 120s", "updelay 60s");
 	static final Design RESTARTING = changed("rw,sync", "rw,sync,no_subtree_check");
 	static final List<String> NODES = List.of("node1", "node2");
-	static final SecretSource NEW_SECRETS = name -> Optional.of("any-value");
+	static final SecretSource NEW_SECRETS = _ -> Optional.of("any-value");
 
 	private static final String HEADING = "\n" + RecordAnswers.SAVED_MARK + " ";
 	private static final NodeShell.Result OK = new NodeShell.Result(0, "", "");
@@ -107,7 +107,7 @@ final class RecordedCluster implements Shells.Login, Site, Shells.Clock {
 		answer(node, "processes", "");
 		answer(node, "storage",
 				sections(node).get("storage").replaceAll("(?m)^(exists \\w|mounted |\\S+ /dev/drbd).*\n", ""));
-		sections(node).compute("asked", (heading, list) -> "stored-cib\n" + list);
+		sections(node).compute("asked", (_, list) -> "stored-cib\n" + list);
 		Stream.of("cmap", "quorum", "cib", "monitor").forEach(heading -> sections(node)
 				.putAll(Map.of(heading, "", "status of " + heading, "222\n")));
 	}
@@ -291,7 +291,7 @@ final class RecordedCluster implements Shells.Login, Site, Shells.Clock {
 
 	@Override
 	public void require(List<Precondition> preconditions) throws IOException {
-		Survey survey = new Survey(shells(), Place.SITE, node -> "ask drbd-state");
+		Survey survey = new Survey(shells(), Place.SITE, _ -> "ask drbd-state");
 		new Preconditions(NODES.stream().filter(node -> !down.contains(node)).toList(),
 				() -> survey.of(DESIGN, DesignNode.of(DESIGN.cluster()), List.of())).require(this, preconditions);
 	}

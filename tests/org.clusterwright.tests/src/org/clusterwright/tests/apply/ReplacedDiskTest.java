@@ -207,7 +207,7 @@ class ReplacedDiskTest {
 		cluster.edit("node1", "drbd-backing", "consistent", "new");
 		assertEquals(List.of(), actions.plan(request).obstacles());
 		cluster.sections("node1").put("status of drbd-backing", "124\n");
-		cluster.sections("node1").compute("asked", (heading, list) -> "drbd-backing\n" + list);
+		cluster.sections("node1").compute("asked", (_, list) -> "drbd-backing\n" + list);
 		assertSays("did not end in time", actions.plan(request).obstacles());
 	}
 

@@ -53,7 +53,7 @@ class ReviewFindingsTest {
 	void aRunningClusterIsNotBuiltAgain() throws IOException {
 		SimulatedCluster cluster = running(NFS);
 		NODES.forEach(node -> cluster.answer(node, "file /etc/corosync/corosync.conf", null));
-		assertRefused(() -> cluster.plan(NFS, name -> Optional.of(SimulatedCluster.PASSWORD)));
+		assertRefused(() -> cluster.plan(NFS, _ -> Optional.of(SimulatedCluster.PASSWORD)));
 	}
 
 	@Test

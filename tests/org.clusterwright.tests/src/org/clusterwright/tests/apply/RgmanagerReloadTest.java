@@ -57,7 +57,7 @@ class RgmanagerReloadTest {
 					host.isPresent() ? "started" : "disabled", host.orElse("none"));
 		}).collect(Collectors.joining());
 		String usual = "testdata/status/1-usual/an-node01/";
-		return new Answers(old, OfflineState.of(old, old), new Shells(node -> fail("planning runs nothing")))
+		return new Answers(old, OfflineState.of(old, old), new Shells(_ -> fail("planning runs nothing")))
 				.with(".*", "skipped", "macs").with(".*", "redhat-release", Designs.read("testdata/systems/rhcs3"))
 				.with(".*", "cman", "Config Version: " + version)
 				.with(".*", "fence-domain", Designs.read(usual + "fence_tool"))

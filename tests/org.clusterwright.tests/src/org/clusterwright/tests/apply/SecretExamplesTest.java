@@ -267,7 +267,7 @@ class SecretExamplesTest {
 			"proxy_pass http://me:Zq3x@app;", "db_pass Zq4x:80;" })
 	void whereNginxPassesRequestsIsNoPassword(String line) {
 		for (String shown : List.of(Passwords.masked(line),
-				PasswordFinder.replaced(line, PasswordFinder.inFile("/etc/a", line), found -> ""))) {
+				PasswordFinder.replaced(line, PasswordFinder.inFile("/etc/a", line), _ -> ""))) {
 			assertFalse(shown.contains("Zq"), shown);
 			assertEquals(!line.contains("Zq"), shown.equals(line), shown);
 		}

@@ -152,7 +152,7 @@ class SickClusterTest {
 		NODES.forEach(node -> cluster.answer(node, "marks", "held\nmaintenance\nout\nstandby\nstopped\n"));
 		ChangePlan plan = cluster.plan(DESIGN).plan();
 		assertTrue(plan.summary().contains("as designed"), shown(plan));
-		actions().run(job(Kind.FENCE, "node2"), line -> { });
+		actions().run(job(Kind.FENCE, "node2"), _ -> { });
 		assertTrue(cluster.hasRun("rm -f " + Marks.path(Marks.HELD)));
 	}
 

@@ -64,12 +64,12 @@ final class SimulatedCluster {
 		Tool.require("crm_simulate");
 		design = design(text);
 		this.directory = directory;
-		shells = new Shells(node -> new LocalShell());
+		shells = new Shells(_ -> new LocalShell());
 		for (DesignNode node : DesignNode.of(design.cluster())) {
 			shells.add(node);
 		}
 		CibElement parsed = CibElement.parse(template.orElse(design.text(first(), CIB))).orElseThrow();
-		cib = new CibSecrets(parsed, Optional.empty()).fill(name -> Optional.of(PASSWORD), Optional.empty(),
+		cib = new CibSecrets(parsed, Optional.empty()).fill(_ -> Optional.of(PASSWORD), Optional.empty(),
 				SecretSource.NONE);
 		cib.set("have-quorum", "1").set("dc-uuid", "1");
 		// DRBD's agent sets these scores as it runs.
@@ -124,7 +124,7 @@ final class SimulatedCluster {
 
 	/** Replaces a section of what a node answers; null removes it. */
 	void answer(String node, String heading, String text) {
-		more.computeIfAbsent(node, name -> new HashMap<>()).put(heading, text);
+		more.computeIfAbsent(node, _ -> new HashMap<>()).put(heading, text);
 	}
 
 	Proposal plan(String text) throws IOException {

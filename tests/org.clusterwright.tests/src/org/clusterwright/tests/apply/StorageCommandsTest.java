@@ -124,7 +124,7 @@ class StorageCommandsTest {
 
 	private Tool.Result fill() {
 		node.silent("drbdadm", "mount", "umount").program("findmnt", "exit 1");
-		String script = StoragePlan.build(NFS, name -> "disk /dev/sda 1073741824 512 free - - -\nend")
+		String script = StoragePlan.build(NFS, _ -> "disk /dev/sda 1073741824 512 free - - -\nend")
 				.scripts("Put the first data").get("node1");
 		// CopyFilesTest runs that step, with real mounts.
 		run("mkdir -p steps; : > steps/" + CopyFilesStep.NAME);

@@ -43,7 +43,7 @@ record StoragePlan(ChangePlan plan, StorageSteps steps, List<String> fullStop, L
 
 	/** From the old design alone. */
 	static StoragePlan offline(String before, String after) {
-		return of(design(after), Optional.of(design(before)), true, node -> "");
+		return of(design(after), Optional.of(design(before)), true, _ -> "");
 	}
 
 	/** @param answers what probe.sh prints on a node that has the old design's files */
@@ -104,7 +104,7 @@ record StoragePlan(ChangePlan plan, StorageSteps steps, List<String> fullStop, L
 	/** The same without the check of the exit status that follows each command. */
 	Map<String, String> commands(String title) {
 		Map<String, String> commands = scripts(title);
-		commands.replaceAll((node, script) -> script.replaceAll("\n\\[ \\$\\? = 0 ].*", "").strip());
+		commands.replaceAll((_, script) -> script.replaceAll("\n\\[ \\$\\? = 0 ].*", "").strip());
 		return commands;
 	}
 
@@ -139,7 +139,7 @@ record StoragePlan(ChangePlan plan, StorageSteps steps, List<String> fullStop, L
 
 		@Override
 		public Shells shells() {
-			return new Shells(node -> {
+			return new Shells(_ -> {
 				throw new UnsupportedOperationException();
 			});
 		}

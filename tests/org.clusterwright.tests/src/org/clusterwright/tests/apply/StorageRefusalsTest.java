@@ -91,7 +91,7 @@ class StorageRefusalsTest {
 		String larger = ACTIVE + edited(GROUP_SEEN, "10737418240", "21474836480");
 		assertHas(refusal(() -> live(design(GROUP), node -> node.equals("c") ? GROUP_SEEN : larger)),
 				"/dev/mapper/lun is smaller on c than on a");
-		assertHas(live(design(GROUP), node -> larger).titles().toString(), "Grow the group g");
+		assertHas(live(design(GROUP), _ -> larger).titles().toString(), "Grow the group g");
 	}
 
 	static Stream<Arguments> changes() {
@@ -124,7 +124,7 @@ class StorageRefusalsTest {
 			""")
 	void theWrongDiskIsNotPartitioned(String from, String to, int sectorSize, String reason) {
 		assertHas(refusal(() -> StoragePlan.build(BASE.formatted(edited(DISK, from, to)),
-				node -> "disk /dev/sdx 1073741824 " + sectorSize + " free - - -\nend\n")), reason);
+				_ -> "disk /dev/sdx 1073741824 " + sectorSize + " free - - -\nend\n")), reason);
 	}
 
 	@Test
@@ -137,7 +137,7 @@ class StorageRefusalsTest {
 	@Test
 	void oneDiskDoesNotStandForTwo() {
 		String two = BASE.formatted(DISK + DISK.replace("sdb", "sdc").replace("data", "logs"));
-		assertHas(refusal(() -> StoragePlan.build(two, node -> recorded("node1"))),
+		assertHas(refusal(() -> StoragePlan.build(two, _ -> recorded("node1"))),
 				"No disk can be the disk for logs on a: /dev/sda is another disk of the design");
 	}
 
@@ -215,7 +215,7 @@ class StorageRefusalsTest {
 					node -> byHand.apply(node).replaceAll("(?m)^mounted .*", since),
 					Map.of("node1", "mounted-dev-drbd0"))), "apply unmounts nothing");
 		}
-		assertHas(refusal(() -> live(design(GROUP), node -> ACTIVE + "in-use /dev/dm-1\n" + GROUP_SEEN)),
+		assertHas(refusal(() -> live(design(GROUP), _ -> ACTIVE + "in-use /dev/dm-1\n" + GROUP_SEEN)),
 				"/dev/g/v is mounted on a, and apply unmounts nothing");
 	}
 
@@ -225,7 +225,7 @@ class StorageRefusalsTest {
 				"service s { start fs f { device /dev/mapper/lun  mountpoint /srv/f  fstype xfs } }"));
 		String idle = "device /dev/mapper/lun /dev/dm-0 1073741824 xfs\nend\n";
 		String mounted = "in-use /dev/dm-0\n" + idle;
-		assertDoesNotThrow(() -> live(shared, node -> idle));
+		assertDoesNotThrow(() -> live(shared, _ -> idle));
 		assertHas(refusal(() -> live(shared, node -> node.equals("b") ? mounted : idle)), "lun is mounted on b");
 		assertEquals(List.of(),
 				live(shared, node -> node.equals("b") ? "mounted 0 /dev/dm-0 /srv/f\n" + mounted : idle).titles());

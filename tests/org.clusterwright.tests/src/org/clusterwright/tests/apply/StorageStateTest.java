@@ -45,7 +45,7 @@ class StorageStateTest {
 		assertEquals(List.of("Install the storage's files", "Partition the disk for data",
 				"Create the metadata of the DRBD resource files", "Start the DRBD resource files",
 				"Create the ext4 file system on /dev/drbd0", "Put the first data of files on /srv/nfs",
-				"Stop the DRBD resource files"), StoragePlan.build(NFS, node -> BLANK_DISK + SYSTEM_DISK).titles());
+				"Stop the DRBD resource files"), StoragePlan.build(NFS, _ -> BLANK_DISK + SYSTEM_DISK).titles());
 	}
 
 	@ParameterizedTest
@@ -71,7 +71,7 @@ class StorageStateTest {
 
 	@Test
 	void anAnswerThatBreaksOffIsNotTakenForABlankNode() {
-		assertHas(refusal(() -> StoragePlan.build(NFS, node -> BLANK_DISK)), "the answer is incomplete");
+		assertHas(refusal(() -> StoragePlan.build(NFS, _ -> BLANK_DISK)), "the answer is incomplete");
 	}
 
 	@Test

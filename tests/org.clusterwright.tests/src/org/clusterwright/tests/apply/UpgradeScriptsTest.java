@@ -85,7 +85,7 @@ class UpgradeScriptsTest {
 	/** Performs the step's first action that has the words. */
 	private void perform(String title, String words) throws IOException {
 		Site site = (Site) Proxy.newProxyInstance(Site.class.getClassLoader(), new Class<?>[] {Site.class},
-				(proxy, method, arguments) -> {
+				(_, method, arguments) -> {
 					if (method.getName().equals("query")) {
 						Tool.Result result = run((String) arguments[1]);
 						return new NodeShell.Result(result.exit(), result.output(), "");

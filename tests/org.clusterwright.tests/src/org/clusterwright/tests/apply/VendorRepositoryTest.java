@@ -249,7 +249,7 @@ class VendorRepositoryTest {
 		String added = edit(before,
 				(design, decisions) -> add.apply(design, Optional.empty(), new Entries(typed, decisions)));
 		assertTrue(added.contains("key '''\n" + KEY + "'''"), added);
-		String changed = edit(added, (design, decisions) -> {
+		String changed = edit(added, (design, _) -> {
 			Repository repository = Statements.all(design, Repository.class).getFirst();
 			assertTrue(RepositoryProperty.KEY.complaint(repository, KEY.replace("PUBLIC", "PRIVATE")).isPresent());
 			FormFields.NAME.write(repository, "other");

@@ -39,7 +39,7 @@ class AdvisedCommandsTest {
 			for (Path file : files.toList()) {
 				String text = Files.readString(file);
 				commands.addAll(AdvisedCommand.in(text));
-				assertEquals(List.of(), AdvisedCommand.replaced(text, command -> "").lines()
+				assertEquals(List.of(), AdvisedCommand.replaced(text, _ -> "").lines()
 						.filter(line -> line.matches(".*clusterwright (operate|status|logs|apply).*")).toList());
 			}
 		}

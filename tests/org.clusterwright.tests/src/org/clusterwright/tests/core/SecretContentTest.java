@@ -98,7 +98,7 @@ class SecretContentTest {
 	void whatIsRecognizedIsAlsoMasked() {
 		for (List<String> texts : List.of(KEYS, PASSWORDS)) {
 			assertEquals(List.of(), texts.stream()
-					.map(text -> PasswordFinder.replaced(text, PasswordFinder.inFile("", text), found -> "*"))
+					.map(text -> PasswordFinder.replaced(text, PasswordFinder.inFile("", text), _ -> "*"))
 					.filter(masked -> masked.contains("Zq")).toList());
 		}
 	}

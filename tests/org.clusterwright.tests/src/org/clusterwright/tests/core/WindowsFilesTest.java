@@ -121,14 +121,14 @@ class WindowsFilesTest {
 		write(out, HOSTS);
 		Files.writeString(out.resolve("notes"), "mine");
 		Map<String, String> before = everything();
-		disk.onRename((from, to) -> {
+		disk.onRename((_, to) -> {
 			if (to.equals(out)) {
 				throw new IOException("the share has gone");
 			}
 		});
 		assertThrows(IOException.class, () -> write(out, SECRET));
 		assertThrows(IOException.class, () -> write(out, SECRET));
-		disk.onRename((from, to) -> { });
+		disk.onRename((_, _) -> { });
 		write(out, HOSTS);
 		assertEquals(before, everything());
 	}
@@ -137,8 +137,8 @@ class WindowsFilesTest {
 	void savingWaitsForAScannerAndKeepsTheAccessList() throws IOException {
 		Path design = Files.writeString(disk.path("a.cluster"), "old");
 		disk.grantOnly(design, "team");
-		disk.onRename((from, to) -> {
-			disk.onRename((again, same) -> { });
+		disk.onRename((_, to) -> {
+			disk.onRename((_, _) -> { });
 			throw new AccessDeniedException(to.toString());
 		});
 		FileReplacement.write(design, "new".getBytes(StandardCharsets.UTF_8));

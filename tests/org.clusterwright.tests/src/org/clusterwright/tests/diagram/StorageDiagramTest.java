@@ -202,7 +202,7 @@ class StorageDiagramTest {
 			examples/three-nodes | files | hv1 hv3 | files hv3-vg0 /dev/drbd2 sda6 /dev/sda
 			""")
 	void aGuestsPathLeadsToTheDisksOfItsNodes(String file, String guest, String nodes, String names) {
-		Map<String, String> expected = Stream.of(nodes.split(" ")).collect(Collectors.toMap(n -> n, n -> names));
+		Map<String, String> expected = Stream.of(nodes.split(" ")).collect(Collectors.toMap(n -> n, _ -> names));
 		assertEquals(expected, path(diagram(file), guest));
 	}
 

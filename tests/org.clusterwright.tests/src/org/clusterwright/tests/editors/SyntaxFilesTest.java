@@ -95,7 +95,7 @@ class SyntaxFilesTest {
 	private static String vim(String group, Set<String> words) {
 		StringBuilder lines = new StringBuilder();
 		byInitial(words.stream().filter(word -> !VIM_OPTIONS.contains(word)).toList())
-				.forEach((initial, some) -> lines
+				.forEach((_, some) -> lines
 						.append("syntax keyword " + group + " " + String.join(" ", some) + "\n"));
 		words.stream().filter(VIM_OPTIONS::contains)
 				.forEach(word -> lines.append("syntax match " + group + " \"\\<" + word + "\\>\"\n"));

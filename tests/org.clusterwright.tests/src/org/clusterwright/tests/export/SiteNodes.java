@@ -76,7 +76,7 @@ final class SiteNodes {
 	void exportChange(List<SiteStep> steps, List<SiteStep> back) throws IOException {
 		BundleRequest earlier = request(1);
 		BundledChange change = BundledChange.scripted(new EarlierVersion(earlier.design(), earlier.plan()),
-				packing -> new ScriptedDocument(new DocumentBuilder().build("Change", ""), steps, back));
+				_ -> new ScriptedDocument(new DocumentBuilder().build("Change", ""), steps, back));
 		assertInstanceOf(BundleExport.Result.Written.class,
 				BundleExport.writeChange(request(2), Optional.of(change), new NullProgressMonitor()).result());
 		for (String name : names) {
@@ -122,7 +122,7 @@ final class SiteNodes {
 		String key = "";
 		for (int runs = 0; runs < 200; runs++) {
 			Tool.Result result = next(node, typed, "yes\n" + key + YES);
-			Optional<MatchResult> handOver = HAND_OVER.matcher(result.output()).results().reduce((one, last) -> last);
+			Optional<MatchResult> handOver = HAND_OVER.matcher(result.output()).results().reduce((_, last) -> last);
 			key = KEY.matcher(result.output()).results().map(found -> found.group(1) + "\n").findAny().orElse(key);
 			if (result.output().contains(lastWords)) {
 				return result.assertOk().output();

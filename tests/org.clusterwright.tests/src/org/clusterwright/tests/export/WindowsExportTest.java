@@ -90,7 +90,7 @@ class WindowsExportTest {
 
 	private void failMoves(int first, int last) {
 		AtomicInteger moves = new AtomicInteger();
-		disk.onRename((from, to) -> {
+		disk.onRename((_, _) -> {
 			if (moves.incrementAndGet() >= first && moves.get() <= last) {
 				throw new IOException("the share has gone");
 			}

@@ -85,7 +85,7 @@ final class CrmSimulate {
 					|| started.contains(node.id() + "@" + lost)
 							&& graph.implied().node(node.id()).filter(RemoteNode::isOfBundle).isPresent())
 					.flatMap(ConfigElement::all).filter(pair -> pair.value("name").orElse("").startsWith("master-"))
-					.filter(pair -> !remoteNodes.isEmpty()).forEach(pair -> pair.set("value", "1"));
+					.filter(_ -> !remoteNodes.isEmpty()).forEach(pair -> pair.set("value", "1"));
 			return Files.writeString(folder.resolve("lost.xml"), Cibs.text(graph.cib().root())).toString();
 		} catch (IOException e) {
 			throw new UncheckedIOException(e);

@@ -135,7 +135,7 @@ final class RandomCib {
 
 	private String group(String id, String meta) {
 		return "<group id=\"" + id + "\">" + set("meta_attributes", meta) + IntStream.range(0, 1 + random.nextInt(3))
-				.mapToObj(n -> primitive("i" + ++ids, "Dummy", "")).collect(Collectors.joining()) + "</group>\n";
+				.mapToObj(_ -> primitive("i" + ++ids, "Dummy", "")).collect(Collectors.joining()) + "</group>\n";
 	}
 
 	private String primitive(String id, String type, String meta) {

@@ -82,7 +82,7 @@ class ReleasedClustersTest {
 			for (Harm harm : comparison.harmsSince(old)) {
 				Optional<Correction> correction = Correction.of(harm, site, release);
 				if (correction.isPresent()) {
-					CORRECTED.computeIfAbsent(release + " " + correction.get(), key -> new TreeSet<>()).add(seed);
+					CORRECTED.computeIfAbsent(release + " " + correction.get(), _ -> new TreeSet<>()).add(seed);
 				} else {
 					faults.add("since " + release + ": " + harm);
 				}

@@ -95,7 +95,7 @@ class WhyTest {
 				+ "location handler: c rule \"#uname ne b\" role=Promoted score=-INFINITY", "",
 				text -> text.replace("utilization ram=4", "attributes master-db=" + score))
 				.replace("\"handler\"", "\"drbd-fence-by-handler-r0\"");
-		String lines = WhyText.lines(why(cib), cause -> Optional.empty()).toString();
+		String lines = WhyText.lines(why(cib), _ -> Optional.empty()).toString();
 		assertTrue(lines.contains(advice), lines);
 	}
 
@@ -104,7 +104,7 @@ class WhyTest {
 		String cib = settled("location cli-ban-x: stack avoids a  location cli-ban-y: stack avoids b", "",
 				text -> text.replace("attributes standby=on", ""));
 		assertEquals(List.of("  To do: Clear the constraint if you no longer need it.", "  To do: The same as for a."),
-				WhyText.lines(why(cib), cause -> Optional.empty()).stream().filter(line -> line.contains("To do"))
+				WhyText.lines(why(cib), _ -> Optional.empty()).stream().filter(line -> line.contains("To do"))
 						.toList());
 	}
 

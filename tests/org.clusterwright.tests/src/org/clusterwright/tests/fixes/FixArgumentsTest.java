@@ -40,7 +40,7 @@ class FixArgumentsTest {
 	/** Garbles the message's arguments, and each named one that has several words which are not the user's own. */
 	private static Finding garbled(ParsedDesign design, Finding finding) {
 		Map<String, String> named = new HashMap<>(finding.named());
-		named.replaceAll((name, text) -> isWorded(design, text) ? "?" : text);
+		named.replaceAll((_, text) -> isWorded(design, text) ? "?" : text);
 		return new Finding(finding.code(), finding.severity(), finding.place(),
 				Collections.nCopies(finding.args().size(), "?"), named);
 	}

@@ -128,7 +128,7 @@ class EditWalkTest {
 		for (DrbdResource last : EcoreUtil2.getAllContentsOfType(design.cluster.design(), DrbdResource.class)
 				.reversed().stream().limit(1).toList()) {
 			take(RandomEdit.on(last, "rename", last.getName() + " zq99",
-					(same, decisions) -> FormFields.NAME.write(same, "zq99")));
+					(same, _) -> FormFields.NAME.write(same, "zq99")));
 		}
 		steps.subList(taken, steps.size()).clear();
 		design = before;
@@ -262,7 +262,7 @@ class EditWalkTest {
 	private Map<String, Integer> otherWords(WalkedDesign other, UnaryOperator<String> oldNames) {
 		Map<String, Integer> surplus = new HashMap<>();
 		for (WalkedDesign one : List.of(design, other)) {
-			one.files().forEach((path, text) -> {
+			one.files().forEach((_, text) -> {
 				for (StringTokenizer words = new StringTokenizer(oldNames.apply(text),
 						" \t\n,;\"'"); words.hasMoreTokens();) {
 					surplus.merge(words.nextToken(), one == other ? 1 : -1, (a, b) -> a + b == 0 ? null : a + b);

@@ -84,7 +84,7 @@ class LaterChangesTest {
 	}
 
 	private static String edited(String text, Consumer<Cluster> change) {
-		return GuidedEdit.of(Designs.LANGUAGE, text, Map.of(), (cluster, decisions) -> change.accept(cluster)).text();
+		return GuidedEdit.of(Designs.LANGUAGE, text, Map.of(), (cluster, _) -> change.accept(cluster)).text();
 	}
 
 	private static GuidedEdit addNodeWithoutDisks() {
@@ -328,7 +328,7 @@ class LaterChangesTest {
 		}
 		for (String design : designs) {
 			GuidedEdit edit = GuidedEdit.of(Designs.LANGUAGE, design, Map.of(),
-					(cluster, decisions) -> DiskService.suggested(cluster).addTo(cluster));
+					(cluster, _) -> DiskService.suggested(cluster).addTo(cluster));
 			assertInstanceOf(EditResult.Edited.class, edit.result(), edit.result()::toString);
 			assertEquals(List.of(), edit.errors());
 			assertTrue(edit.text().matches("(?s).*start drbd service1 .*mountpoint /srv/service1.*start ip .*"),
@@ -343,7 +343,7 @@ class LaterChangesTest {
 	@CsvSource({"db, sdc, 1TB, /a, Name", "'', sdc, 1TB, /a, Name", "a, /dev/sdb, 1TB, /a, Disk",
 			"a, sdc, much, /a, Size", "a, sdc, 1TB, '', Mount point", "a, sdc, 1TB, srv, Mount point"})
 	void aWrongValueOfANewServiceIsNamed(String name, String disk, String size, String mountPoint, String label) {
-		EditResult result = GuidedEdit.edit(Designs.LANGUAGE, TWO, new Decisions(Map.of()), (cluster, decisions) ->
+		EditResult result = GuidedEdit.edit(Designs.LANGUAGE, TWO, new Decisions(Map.of()), (cluster, _) ->
 				new DiskService(name, disk, size, mountPoint, "xfs", "", "").addTo(cluster));
 		String reason = assertInstanceOf(EditResult.Rejected.class, result).reason();
 		assertTrue(reason.startsWith(label + ": "), reason);
@@ -364,7 +364,7 @@ class LaterChangesTest {
 
 	@Test
 	void theTutorialGetsAServiceWithItsOwnDisk() throws IOException {
-		GuidedEdit edit = GuidedEdit.of(Designs.LANGUAGE, Designs.tutorial(), Map.of(), (cluster, decisions) -> {
+		GuidedEdit edit = GuidedEdit.of(Designs.LANGUAGE, Designs.tutorial(), Map.of(), (cluster, _) -> {
 			StorageEdits.addDisk(cluster, Optional.empty());
 			DrbdEdits.addResource(cluster, Optional.empty());
 			EObject drbd = ServiceEdits.addChild(Optional.of(ServiceEdits.addService(cluster, Optional.empty())),

@@ -67,13 +67,13 @@ record RandomEdit(String kind, String title, BiFunction<Cluster, Decisions, EObj
 		List<EObject> rows = recent.isPresent() && random.nextBoolean() ? List.of(Things.rowOf(recent.get()))
 				: EcoreUtil2.eAllContentsAsList(design).stream().filter(RandomEdit::isRow).toList();
 		return switch (random.nextInt(10)) {
-			case 0, 1 -> anyRow(rows, row -> true, random).map(row -> on(row, "remove", "", Removal::remove));
+			case 0, 1 -> anyRow(rows, _ -> true, random).map(row -> on(row, "remove", "", Removal::remove));
 			case 2, 3 -> anyRow(rows, FormFields.NAME::appliesTo, random).map(row -> set(row, FormFields.NAME, random));
 			case 4 -> {
 				Property field = any(FormFields.ALL, random);
 				yield anyRow(rows, field::isOffered, random).map(row -> set(row, field, random));
 			}
-			case 5 -> anyRow(rows, row -> true, random).map(row -> on(row, "move", "up", (one, decisions) -> {
+			case 5 -> anyRow(rows, _ -> true, random).map(row -> on(row, "move", "up", (one, _) -> {
 				if (ServiceList.lists(one)) {
 					ServiceList.step((ServiceResource) one, -1);
 				} else {
@@ -125,7 +125,7 @@ record RandomEdit(String kind, String title, BiFunction<Cluster, Decisions, EObj
 					.findFirst().orElseThrow();
 		}
 		return on(row, renames ? "rename" : "set", "field " + FormFields.ALL.indexOf(field) + " " + old
-				+ " " + value, (same, decisions) -> field.write(same, value));
+				+ " " + value, (same, _) -> field.write(same, value));
 	}
 
 	private static Optional<RandomEdit> fromCatalog(Cluster design, List<EObject> rows, Random random) {
@@ -179,6 +179,6 @@ record RandomEdit(String kind, String title, BiFunction<Cluster, Decisions, EObj
 		return Optional.of(label.matches(".*address.*|ip") ? "10.20.0." + (210 + number)
 				: label.matches(".*(dir|path|file|config|mount|device).*") ? "/srv/x" + number
 						: label.matches("(outlet|plug|interval|timeout).*") ? "" + number : "x" + number)
-				.filter(value -> entry.value().isEmpty());
+				.filter(_ -> entry.value().isEmpty());
 	}
 }

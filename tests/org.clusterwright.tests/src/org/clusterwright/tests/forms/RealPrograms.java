@@ -50,7 +50,7 @@ final class RealPrograms {
 		once(cib, text -> schedule(design.cluster, text));
 		once(design.file("/corosync.conf"), text -> Tool.run(folder, Tool.ownOracle("check-corosync").toString(),
 				write("corosync.conf", text)).assertOk());
-		once(design.file("/cluster.conf").filter(text -> Files.exists(SCHEMA)), text -> Tool.run(folder, "xmllint",
+		once(design.file("/cluster.conf").filter(_ -> Files.exists(SCHEMA)), text -> Tool.run(folder, "xmllint",
 				"--noout", "--relaxng", SCHEMA.toString(), write("cluster.conf", text)).assertOk());
 		for (EffectiveNode node : design.cluster.nodes()) {
 			once(Optional.of(joined(design, node, "/etc/drbd.d/global_common.conf") + joined(design, node,

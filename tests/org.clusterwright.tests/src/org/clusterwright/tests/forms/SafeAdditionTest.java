@@ -37,7 +37,7 @@ class SafeAdditionTest {
 			typed.put(pair.split("=", 2)[0], pair.split("=", 2)[1]);
 		}
 		Optional<ElementPath> path = EcoreUtil2.getAllContentsOfType(Designs.effective(text).design(), Named.class)
-				.stream().filter(one -> row.equals(one.getName())).reduce((one, next) -> next).map(ElementPath::of);
+				.stream().filter(one -> row.equals(one.getName())).reduce((_, next) -> next).map(ElementPath::of);
 		FormEdit edit = FormEdits.of(FormArea.SERVICES).stream().filter(one -> one.id().equals(id)).findFirst()
 				.orElseThrow();
 		return EditTrial.of(Designs.LANGUAGE, text, edit, path, typed);

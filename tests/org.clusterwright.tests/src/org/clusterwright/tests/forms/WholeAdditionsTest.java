@@ -116,7 +116,7 @@ class WholeAdditionsTest {
 				.replace("method bmc { call bmc delay", "nic eth4\nnic eth5\nmethod bmc { call bmc delay");
 		for (String name : List.of("eth5", "eth4")) {
 			text = edited(text, Map.of(),
-					(design, decisions) -> named(design, Nic.class, name).setBond(named(design, Bond.class, "bond2")));
+					(design, _) -> named(design, Nic.class, name).setBond(named(design, Bond.class, "bond2")));
 		}
 		assertHas(text, "nic eth4 in bond2 link 2 nic eth5 in bond2 link 1");
 	}
@@ -232,7 +232,7 @@ class WholeAdditionsTest {
 	@Test
 	void aRenamedPduTakesItsFenceDeviceAlong() {
 		assertEquals(SERVICE.replace("pdu2", "right"), edited(SERVICE, Map.of(),
-				(design, decisions) -> FormFields.NAME.write(named(design, Pdu.class, "pdu2"), "right")));
+				(design, _) -> FormFields.NAME.write(named(design, Pdu.class, "pdu2"), "right")));
 	}
 
 	@Test

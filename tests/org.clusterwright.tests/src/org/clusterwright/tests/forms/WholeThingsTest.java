@@ -68,7 +68,7 @@ class WholeThingsTest {
 	}
 
 	private static String set(String text, String title, Property field, String value) {
-		return edit(text, Map.of(), (design, decisions) -> field.write(row(design, title), value)).text();
+		return edit(text, Map.of(), (design, _) -> field.write(row(design, title), value)).text();
 	}
 
 	private static GuidedEdit remove(String text, String title, Map<String, String> answers) {

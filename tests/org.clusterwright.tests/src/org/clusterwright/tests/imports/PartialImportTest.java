@@ -69,12 +69,12 @@ class PartialImportTest {
 	@ParameterizedTest
 	@CsvSource({ "nfs, cib.xml", "guests, cib.xml", "an-clusterA, cluster.conf" })
 	void eachMissingPartIsOneMessage(String example, String resources) throws IOException {
-		ImportedDesign design = part(example, (node, path) -> !path.endsWith(resources));
+		ImportedDesign design = part(example, (_, path) -> !path.endsWith(resources));
 		assertEquals(List.of("resources-not-imported"), errors(design.text()), design.text());
 		assertTrue(design.missingParts().getFirst().startsWith(resources + " was not imported"));
-		design = part(example, (node, path) -> node == 0);
+		design = part(example, (node, _) -> node == 0);
 		assertEquals(List.of("nics-not-imported"), errors(design.text()), design.text());
-		design = part(example, (node, path) -> !path.endsWith("corosync.conf"));
+		design = part(example, (_, path) -> !path.endsWith("corosync.conf"));
 		assertEquals(List.of(), errors(design.text()), design.text());
 		assertEquals(resources.equals("cib.xml") ? 1 : 0, design.missingParts().size());
 	}

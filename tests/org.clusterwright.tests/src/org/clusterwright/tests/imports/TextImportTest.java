@@ -291,7 +291,7 @@ class TextImportTest {
 		assertTrue(Growth.isLinear(piece, 160_000, text -> {
 			int[] count = { 0 };
 			int each = Math.max(1, piece.length() - piece.replace("@", "").length());
-			String numbered = Pattern.compile("@").matcher(text).replaceAll(m -> "" + count[0]++ / each);
+			String numbered = Pattern.compile("@").matcher(text).replaceAll(_ -> "" + count[0]++ / each);
 			CibText.typicalLines(numbered, true);
 			xml(numbered);
 		}));

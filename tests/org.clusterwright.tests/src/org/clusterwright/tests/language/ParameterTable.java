@@ -31,7 +31,7 @@ final class ParameterTable {
 				if (onlyRepeatsItsName(spec)) {
 					plain.add(spec);
 				} else {
-					described.computeIfAbsent(spec.key(), key -> new EnumMap<>(StackName.class)).put(stack, spec);
+					described.computeIfAbsent(spec.key(), _ -> new EnumMap<>(StackName.class)).put(stack, spec);
 				}
 			}
 			if (!plain.isEmpty()) {
@@ -95,7 +95,7 @@ final class ParameterTable {
 
 	private static <T> Map<String, List<StackName>> byText(Map<StackName, T> values, Function<T, String> text) {
 		Map<String, List<StackName>> stacks = new LinkedHashMap<>();
-		values.forEach((stack, value) -> stacks.computeIfAbsent(text.apply(value), t -> new ArrayList<>()).add(stack));
+		values.forEach((stack, value) -> stacks.computeIfAbsent(text.apply(value), _ -> new ArrayList<>()).add(stack));
 		return stacks;
 	}
 

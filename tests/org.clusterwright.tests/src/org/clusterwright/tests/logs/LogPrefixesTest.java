@@ -39,7 +39,7 @@ class LogPrefixesTest {
 			""";
 	@TempDir
 	Path folder;
-	private final LogFiles files = new LogFiles((name, failure) -> fail(failure));
+	private final LogFiles files = new LogFiles((_, failure) -> fail(failure));
 	private Map<String, Long> unread;
 
 	private Path write(String name, String text) throws IOException {
@@ -52,7 +52,7 @@ class LogPrefixesTest {
 	private List<String> read(Path source, Function<LogLine, String> shown) throws IOException {
 		files.add(source);
 		List<String> lines = new ArrayList<>();
-		try (MergedLogs logs = new MergedLogs(files.files(), (name, failure) -> fail(failure))) {
+		try (MergedLogs logs = new MergedLogs(files.files(), (_, failure) -> fail(failure))) {
 			while (logs.next()) {
 				if (logs.line().hasStamp()) {
 					lines.add(shown.apply(logs.line()));
@@ -142,7 +142,7 @@ class LogPrefixesTest {
 
 	@Test
 	void wantedTextsAreKeptAndAreNoLogs() throws IOException {
-		files.keepTexts((name, head) -> head.startsWith("Last updated"));
+		files.keepTexts((_, head) -> head.startsWith("Last updated"));
 		files.add("pipe", new ByteArrayInputStream(STATUS.replace("\n", "\r\n").getBytes(StandardCharsets.UTF_16)));
 		assertEquals(0, files.add(write("status", STATUS)));
 		assertEquals(List.of("n1|x|text"), read(write("post", STATUS + "% n1 x: text"), LogPrefixesTest::parts));

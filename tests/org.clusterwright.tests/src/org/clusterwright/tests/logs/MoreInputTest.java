@@ -128,7 +128,7 @@ class MoreInputTest {
 	void aComplaintIsStillWrongUntilItStops(int times) throws IOException {
 		List<String> log = new ArrayList<>(journal("gfs2", 1));
 		OffsetDateTime start = time(log.getLast());
-		IntStream.range(0, times).forEach(i -> Stream.concat(RECHECK.stream().filter(text -> i % 45 == 0),
+		IntStream.range(0, times).forEach(i -> Stream.concat(RECHECK.stream().filter(_ -> i % 45 == 0),
 				Stream.of("sbd[" + i + "]:  warning: open_device: Opening device /dev/sdb failed."))
 				.forEach(text -> log.add(at(start.plusSeconds(20L * i), "node1.example.com " + text))));
 		Verdict verdict = judge(List.of(log, log)).stillWrong().getFirst();

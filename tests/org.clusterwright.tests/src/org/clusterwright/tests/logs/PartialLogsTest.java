@@ -46,13 +46,13 @@ class PartialLogsTest {
 	void aDeviceThatFailedIsStillNamedOnceAnotherHasWorked() throws IOException {
 		assertEquals("bmc_node1 could not fence node1.example.com, so fencing ended only after 80 s; "
 				+ "node1 rejoined after 121 s.",
-				ofKind(judge(SECOND_LEVEL, line -> true), "node-died").getFirst().outcome());
+				ofKind(judge(SECOND_LEVEL, _ -> true), "node-died").getFirst().outcome());
 	}
 
 	@Test
 	void whatHasFailedIsDownUntilItHasStartedElsewhere() throws IOException {
 		assertEquals("Down: postgresql-pgsql since Jan 1 22:57:42.",
-				judge("incidents/slow-start", line -> true).standing().getFirst());
+				judge("incidents/slow-start", _ -> true).standing().getFirst());
 		assertEquals(List.of(), judge("incidents/slow-start", line -> !line.contains(" node2 ")).down(),
 				"it may have started on the node whose log is missing");
 	}
@@ -84,7 +84,7 @@ class PartialLogsTest {
 
 	@Test
 	void aCheckAndARestartThatFailAlikeAreToldOnce() throws IOException {
-		Diagnosis dead = judge("incidents/dead-bmc", line -> true);
+		Diagnosis dead = judge("incidents/dead-bmc", _ -> true);
 		assertEquals(List.of("start-failed"), dead.stillWrong().stream()
 				.filter(verdict -> verdict.subject().resource().equals("bmc_node1")).map(Verdict::kind).toList());
 		assertEquals(1, ofKind(dead, "monitor-failed").size(), "JSON keeps both");

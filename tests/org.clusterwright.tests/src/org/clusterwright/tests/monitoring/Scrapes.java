@@ -67,7 +67,7 @@ final class Scrapes {
 		if (found.isEmpty()) {
 			throw new AssertionError("no series matches " + regex);
 		}
-		found.forEach(name -> series.compute(name, (key, old) -> samples.isEmpty() ? null : samples));
+		found.forEach(name -> series.compute(name, (_, _) -> samples.isEmpty() ? null : samples));
 		return this;
 	}
 

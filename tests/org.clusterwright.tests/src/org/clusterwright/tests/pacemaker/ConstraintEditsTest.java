@@ -134,7 +134,7 @@ class ConstraintEditsTest {
 		if (kind == ConstraintKind.LOCATION && (random.nextBoolean() || before.nodes().isEmpty())) {
 			draft.addRule();
 		}
-		IntStream.range(1, random.nextInt(4)).forEach(i -> draft.addSet());
+		IntStream.range(1, random.nextInt(4)).forEach(_ -> draft.addSet());
 		for (int i = 0; i < 20 && new ConstraintForm(before).problem(draft).isPresent(); i++) {
 			inputs(before, draft).stream().filter(input -> !input.name().matches("id|score-attribute"))
 					.forEach(input -> choose(random, input));

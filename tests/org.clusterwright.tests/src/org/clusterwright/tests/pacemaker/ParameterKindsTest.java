@@ -97,7 +97,7 @@ class ParameterKindsTest {
 	@Test
 	void anAddedResourceHasOnlyItsPlainMonitor() {
 		String text = edited(design("debian12", ""),
-				(cluster, decisions) -> CibResourceEdits.add(cluster, "", "web", "nginx", Map.of()));
+				(cluster, _) -> CibResourceEdits.add(cluster, "", "web", "nginx", Map.of()));
 		assertEquals(1, CibTree.graph(Designs.effective(text)).resource("web").orElseThrow().element().all()
 				.filter(one -> one.value("name").equals(Optional.of("monitor"))).count(), text);
 	}
@@ -124,7 +124,7 @@ class ParameterKindsTest {
 				.forEach((statements, list) -> {
 					String text = edited(design("debian12", statements),
 							(cluster, decisions) -> NodeEdits.add(cluster, Optional.empty(), decisions));
-					text = edited(text, (cluster, decisions) -> Renames.rename(first(cluster), "oak"));
+					text = edited(text, (cluster, _) -> Renames.rename(first(cluster), "oak"));
 					assertTrue(text.contains(list.formatted("oak", "n2")), text);
 					text = edited(text, (cluster, decisions) -> Removal.remove(first(cluster), decisions));
 					assertTrue(text.contains(list.formatted("n2", "n3") + "\""), text);
@@ -146,7 +146,7 @@ class ParameterKindsTest {
 	void theUsesOfAPrimitivesAddressFollowIt(String old, String use, String now, String expected) {
 		String text = edited(design("debian12", "primitive a IPaddr2 { params ip=" + old + " } "
 				+ "raw /etc/nginx/nginx.conf at file \"listen " + use + ";\""),
-				(cluster, decisions) -> AddressUses.followingParameters(cluster, "a",
+				(cluster, _) -> AddressUses.followingParameters(cluster, "a",
 						() -> CibResourceEdits.change(CibResourceEdits.find(cluster, "a").orElseThrow(), (graph,
 								element) -> new CibSlot.Pair("instance_attributes", "ip").set(graph, element, now))));
 		assertTrue(text.contains("listen " + expected + ";"), text);

@@ -38,7 +38,7 @@ class SelinuxTest {
 		String labeled = BuildSteps.of(Designs.effective(design)).all().stream()
 				.flatMap(step -> step.commands().stream())
 				.flatMap(command -> RULE.matcher(command).results()).filter(rule -> target.matches(rule.group(2)))
-				.map(rule -> rule.group(1)).reduce(target, (earlier, later) -> later);
+				.map(rule -> rule.group(1)).reduce(target, (_, later) -> later);
 		String answer = String.join(" ", domain, access, labeled, "yes");
 		assertTrue(ANSWERS.contains(answer), answer);
 	}

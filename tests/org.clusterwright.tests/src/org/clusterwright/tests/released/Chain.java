@@ -39,7 +39,7 @@ record Chain(String name, List<String> lines) {
 		if (!lines.toString().contains("./hosts")) {
 			return runLines(product, directory);
 		}
-		try (CmanHosts hosts = new CmanHosts(Files.createDirectory(directory.resolve("hosts")), "one", "two")) {
+		try (CmanHosts _ = new CmanHosts(Files.createDirectory(directory.resolve("hosts")), "one", "two")) {
 			return runLines(product, directory);
 		}
 	}

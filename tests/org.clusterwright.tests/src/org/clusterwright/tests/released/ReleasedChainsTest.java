@@ -80,7 +80,7 @@ class ReleasedChainsTest {
 				continue;
 			}
 			for (String version : parts[2].split(" ")) {
-				runs.computeIfAbsent(version, any -> Stream.<Set<String>>generate(HashSet::new)
+				runs.computeIfAbsent(version, _ -> Stream.<Set<String>>generate(HashSet::new)
 						.limit(chain.lines().size()).toList()).get(index).add(parts[1]);
 			}
 		}

@@ -85,10 +85,10 @@ class UnendingHostTest {
 		Duration limit = Duration.ofSeconds(6);
 		try (Sshd sshd = Sshd.start(directory);
 				SshShell shell = new SshShell(sshd.host("node", TRUSTING), SshQuestions.NOBODY, Optional::empty)) {
-			assertTrue(shell.runUntilSilent("for i in $(seq 35); do echo $i >&2; sleep 0.2; done", limit, line -> { })
+			assertTrue(shell.runUntilSilent("for i in $(seq 35); do echo $i >&2; sleep 0.2; done", limit, _ -> { })
 					.isOk());
 			String failure = assertThrows(IOException.class,
-					() -> shell.runUntilSilent("echo once; exec sleep 15", limit, line -> { })).getMessage();
+					() -> shell.runUntilSilent("echo once; exec sleep 15", limit, _ -> { })).getMessage();
 			assertTrue(failure.endsWith("did not answer within 6 s"), failure);
 		}
 	}
@@ -101,7 +101,7 @@ class UnendingHostTest {
 			connection.connect();
 			try (InputStream tail = connection.read("printf 'Jan  1 00:00:00 node x: '; " + ENDLESS, Duration.ZERO);
 					LiveLogs lines = new LiveLogs(List.of(new LogFile("node", Instant.now(), 0, "node",
-							() -> new JournalText(tail))), (name, failure) -> { })) {
+							() -> new JournalText(tail))), (_, _) -> { })) {
 				assertEquals(1 << 16, lines.next().text().length());
 			}
 			try (InputStream journal = new JournalText(connection.read("printf '{\"MESSAGE\":\"'; " + ENDLESS))) {
@@ -110,7 +110,7 @@ class UnendingHostTest {
 			}
 			Assumptions.assumeTrue(System.getProperty("user.name").equals("root"), "scripts run as root");
 			assertEquals("a node printed a line of more than 16 MiB",
-					assertThrows(IOException.class, () -> shell.run(ENDLESS, Duration.ofDays(1), line -> { }))
+					assertThrows(IOException.class, () -> shell.run(ENDLESS, Duration.ofDays(1), _ -> { }))
 					.getMessage());
 		}
 	}

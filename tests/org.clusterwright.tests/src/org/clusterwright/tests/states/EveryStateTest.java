@@ -52,7 +52,7 @@ class EveryStateTest {
 		String single = System.getenv("TRIAL");
 		if (single != null) {
 			Optional<Trial> trial = run(single);
-			trial.filter(one -> single.endsWith(" => left")).ifPresent(this::goBack);
+			trial.filter(_ -> single.endsWith(" => left")).ifPresent(this::goBack);
 			trial.ifPresent(one -> one.cluster.trace.forEach(System.out::println));
 			assertNoFailure();
 			return;
@@ -311,7 +311,7 @@ class EveryStateTest {
 	private Optional<Trial> run(String text) {
 		try {
 			Trial trial = new Trial(text, tools, directory);
-			endings.computeIfAbsent(trial.order.form(), form -> new TreeMap<>()).merge(trial.ending, 1, Integer::sum);
+			endings.computeIfAbsent(trial.order.form(), _ -> new TreeMap<>()).merge(trial.ending, 1, Integer::sum);
 			interruptions += trial.shells.wasInterrupted ? 1 : 0;
 			trial.cluster.checker.violations.forEach(violation -> fail(trial.order.verb() + ": " + violation, text));
 			return Optional.of(trial);
@@ -325,7 +325,7 @@ class EveryStateTest {
 	}
 
 	private void fail(String what, String trial) {
-		failures.computeIfAbsent(what, key -> new ArrayList<>()).add(trial);
+		failures.computeIfAbsent(what, _ -> new ArrayList<>()).add(trial);
 	}
 
 	private void assertNoFailure() {

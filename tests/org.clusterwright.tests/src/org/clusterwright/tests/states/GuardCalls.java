@@ -130,7 +130,7 @@ final class GuardCalls {
 		draft = new Draft(new Draft.Inputs(design, Optional.of(design), state.leavingOut(state.unreachable().keySet()),
 				SecretSource.NONE, isOffline, calls.startsWith("rolling-back")));
 		forecast = new Forecast(draft, calls.startsWith("applying") ? new LiveCib(draft) : LiveCib.asFound(draft),
-				Optional.of(site.shells()).filter(shells -> !isOffline));
+				Optional.of(site.shells()).filter(_ -> !isOffline));
 		step = draft.step(StepKind.CHECK, "The act");
 		service = layout.service();
 		for (String call : calls.replaceFirst(PREFIX, "").split(", ")) {
@@ -247,7 +247,7 @@ final class GuardCalls {
 		case "replicas-outlive?" -> new ReplicasOutliveCrash(uname);
 		case "fenceable?" -> new NodeCanBeFenced(draft, site.shells(), node);
 		case "can-join?" -> new VersionCanJoin(draft, node);
-		case "storage?" -> new StorageCondition("", List.of(node), (state, storage) -> Optional.of("its own fault"));
+		case "storage?" -> new StorageCondition("", List.of(node), (_, _) -> Optional.of("its own fault"));
 		default -> throw new IllegalArgumentException(word);
 		};
 	}

@@ -90,7 +90,7 @@ enum Layout {
 
 	/** @param change what an apply is to restart: a resource, each node in turn, or the whole cluster */
 	Design design(String change) {
-		return designs.computeIfAbsent(change, key -> {
+		return designs.computeIfAbsent(change, _ -> {
 			var parsed = Designs.LANGUAGE.validate(switch (change) {
 			case "unchanged", "upgrade" -> text();
 			case "resource" -> text().replace("/run/app.state", "/run/other.state");
@@ -201,7 +201,7 @@ enum Layout {
 
 	/** What two applies have left on a node. */
 	Map<String, String> files(String node) {
-		return installed.computeIfAbsent(node, key -> {
+		return installed.computeIfAbsent(node, _ -> {
 			Map<String, String> files = new HashMap<>();
 			design().files(node).forEach(file -> files.put(Design.target(file), withSecrets(file.content().text())));
 			for (int number : List.of(1, 2)) {
@@ -221,7 +221,7 @@ enum Layout {
 
 	/** What the virtual machine has answered, by heading. */
 	Map<String, String> recorded(String node) {
-		return recordings.computeIfAbsent(node, key -> Stream
+		return recordings.computeIfAbsent(node, _ -> Stream
 				.of(Designs.read(RECORDED + (isPair() ? "survey/built/" : "drbd9/three-nodes/") + node + ".txt")
 						.split("\n===== "))
 				.skip(1).map(part -> part.split("\n", 2)).collect(Collectors.toMap(part -> part[0], part -> part[1])));

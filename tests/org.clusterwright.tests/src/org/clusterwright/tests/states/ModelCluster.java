@@ -301,7 +301,7 @@ final class ModelCluster {
 			copies.ifPresent(one -> one.disconnect(node));
 			node.running.remove(id);
 		} else if (!operation.name().equals("start")) {
-			node.running.computeIfPresent(id, (key, old) -> new Machine.Instance(promotes, old.digest()));
+			node.running.computeIfPresent(id, (_, old) -> new Machine.Instance(promotes, old.digest()));
 		} else if (node.broken.contains(id) || copies.filter(one -> one.on(node).isBlank).isPresent()) {
 			trace.add("that fails");
 			node.failed.add(id);

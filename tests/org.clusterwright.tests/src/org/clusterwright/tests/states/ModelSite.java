@@ -59,7 +59,7 @@ final class ModelSite implements Site {
 
 	ClusterState survey() throws IOException {
 		Design design = cluster.layout.design();
-		ClusterState state = new Survey(shells, Place.SITE, node -> "ask storage\nask drbd-disks\n" + DrbdCopy.SCRIPT
+		ClusterState state = new Survey(shells, Place.SITE, _ -> "ask storage\nask drbd-disks\n" + DrbdCopy.SCRIPT
 				+ Crash.QUESTIONS + JobPlanner.questions(new Job(Job.Kind.DRILL, "", "",
 						List.of())) + Skip.asSection(cluster.checkedByHand()))
 				.of(design, DesignNode.of(design.cluster()), List.of());

@@ -59,7 +59,7 @@ record NodeAnswers(ModelCluster cluster, Machine node) {
 	}
 
 	private static List<String> questions(String script) {
-		return QUESTIONS.computeIfAbsent(script, key -> Texts.all("(?m)(?:^|[;&|] )\\s*((?:ask|section) "
+		return QUESTIONS.computeIfAbsent(script, _ -> Texts.all("(?m)(?:^|[;&|] )\\s*((?:ask|section) "
 				+ "(?:[a-z][\\w-]*|'[^']*'))", script).stream().map(question -> question.replace("'", ""))
 				.filter(question -> !UNASKED.contains(question.split(" ", 2)[1])).distinct().toList());
 	}
@@ -167,7 +167,7 @@ record NodeAnswers(ModelCluster cluster, Machine node) {
 
 	private String last(String directory, String name) {
 		return node.below(STATE + directory).entrySet().stream().filter(file -> file.getKey().endsWith(name))
-				.map(Map.Entry::getValue).reduce((earlier, later) -> later).orElse(null);
+				.map(Map.Entry::getValue).reduce((_, later) -> later).orElse(null);
 	}
 
 	private String cmap() {

@@ -78,7 +78,7 @@ final class NodeCommands {
 	}
 
 	private void ignore(String... patterns) {
-		test(String.join("|", patterns), match -> true);
+		test(String.join("|", patterns), _ -> true);
 	}
 
 	private String text(String number) {
@@ -102,7 +102,7 @@ final class NodeCommands {
 				.forEach(path -> node.files.remove(STATE + "/active" + path)));
 		on("TEXT\\d+ \\| sh install.sh .*", match -> Texts.all("--only (\\S+)", match.group()).forEach(path -> node
 				.files.put(path, Layout.withSecrets(node.files.get(STATE + "/bundle/files" + path)))));
-		on("cd\neval 'update-packages'", match -> node.updates++);
+		on("cd\neval 'update-packages'", _ -> node.updates++);
 		ignore(":", "true", "sleep \\d+", "update-initramfs -u", "corosync -t.*", "for address in .* ping .*",
 				"timeout 5 logger -t clusterwright .*",
 				"modprobe drbd", "unawaited=.*", "set -e; umask 077", "unset LC_ALL; export LANG=\\S+",
@@ -116,33 +116,33 @@ final class NodeCommands {
 			cluster.startCorosync(node);
 			node.runsDevice |= match.group(1) != null;
 		});
-		on("systemctl start pacemaker", match -> {
+		on("systemctl start pacemaker", _ -> {
 			cluster.checker.require(!node.isOld || cluster.partition(node).contains(node) || cluster.nodes.stream()
 					.noneMatch(other -> !other.isOld && other.isOn && !other.running.isEmpty() && node.reaches(other)),
 					"an older node is started into a cluster that turns it away");
 			cluster.startPacemaker(node);
 		});
-		on("for nic in (?s:.*) dist-upgrade (?s:.*)try-restart ssh.service", match -> {
+		on("for nic in (?s:.*) dist-upgrade (?s:.*)try-restart ssh.service", _ -> {
 			cluster.checker.require(!node.runsCorosync, "a member is upgraded");
 			node.isOld = false;
 		});
 		ignore("rm -rf /var/cache/apt/trixie (?s:.*)--download-only .* && rm -rf \\S+", "sh steps/1\\d-.*",
 				"crm_resource --show-metadata .*");
-		test("systemctl stop pacemaker", match -> {
+		test("systemctl stop pacemaker", _ -> {
 			cluster.checker.require(!node.isOld || !node.runsPacemaker || cluster.isUpgrading
 					|| cluster.nodes.stream().allMatch(other -> other.isOld || !other.runsPacemaker),
 					"an older node is stranded");
 			node.isLeaving = node.runsPacemaker;
 			return !cluster.waitsForFencing(node);
 		});
-		test("systemctl stop corosync", match -> shutDown());
-		on("systemctl --no-block reboot", match -> {
+		test("systemctl stop corosync", _ -> shutDown());
+		on("systemctl --no-block reboot", _ -> {
 			if (!node.edits.containsKey("boot") && shutDown()) {
 				cluster.reset(node);
 				node.isOn &= !node.edits.containsKey("power");
 			}
 		});
-		on("\\[ \"\\$\\(uname -n\\)\" = " + node.uname + " ] && echo c > /proc/sysrq-trigger", match -> {
+		on("\\[ \"\\$\\(uname -n\\)\" = " + node.uname + " ] && echo c > /proc/sysrq-trigger", _ -> {
 			if (!node.edits.containsKey("sysrq")) {
 				cluster.checker.losesPower(node);
 				cluster.reset(node);
@@ -153,7 +153,7 @@ final class NodeCommands {
 				match -> !node.files.containsKey(match.group(1)));
 		test("\\[ \"\\$\\(corosync-cmapctl runtime.* -ge (\\d) ]",
 				match -> cluster.members(node).size() >= Integer.parseInt(match.group(1)));
-		on("corosync-cmapctl -s quorum.cancel_wait_for_all u8 1", match -> {
+		on("corosync-cmapctl -s quorum.cancel_wait_for_all u8 1", _ -> {
 			if (node.waitsForAll) {
 				cluster.checker.quorumIsOverridden(node);
 			}
@@ -171,14 +171,14 @@ final class NodeCommands {
 
 	private void addReloads() {
 		ignore("[{(] (! )?command -v podman .*");
-		on("nft -f .*", match -> node.hasLoadedFirewall = true);
-		on("corosync-cfgtool -R", match -> cluster.members(node).forEach(member -> {
+		on("nft -f .*", _ -> node.hasLoadedFirewall = true);
+		on("corosync-cfgtool -R", _ -> cluster.members(node).forEach(member -> {
 			member.loadedCorosyncConf = member.files.get(Machine.COROSYNC_CONF);
 			member.expectedVotes = cluster.nodes.size() + (member.loadedCorosyncConf.contains("device {") ? 1 : 0);
 		}));
 		on("systemctl (restart|disable --now) corosync-qdevice", match -> node.runsDevice = match.group(1)
 				.equals("restart"));
-		test("corosync-qdevice-tool .*", match -> node.runsDevice && cluster.quorumDeviceWorks);
+		test("corosync-qdevice-tool .*", _ -> node.runsDevice && cluster.quorumDeviceWorks);
 		ignore("nft -c .*", "\\[ \"\\$\\(corosync-cmapctl (-g|nodelist).*", "test -c '/dev/watchdog.*");
 	}
 
@@ -212,8 +212,8 @@ final class NodeCommands {
 	}
 
 	private void addPacemaker() {
-		test("crm_resource (--quiet )?--wait .*", match -> node.runsPacemaker && !cluster.waitsForFencing(node));
-		test("crm_mon .*crm_node -n.*", match -> node.runsPacemaker);
+		test("crm_resource (--quiet )?--wait .*", _ -> node.runsPacemaker && !cluster.waitsForFencing(node));
+		test("crm_mon .*crm_node -n.*", _ -> node.runsPacemaker);
 		test("crm_attribute --node (\\S+) (?=.*--name standby).*--lifetime reboot.*", match -> {
 			Machine target = cluster.node(match.group(1));
 			if (cluster.partition(node).contains(target)) {
@@ -240,7 +240,7 @@ final class NodeCommands {
 			cluster.configure(node, CibText.configurationOf(text(match.group(1))));
 			return node.runsPacemaker;
 		});
-		test("query\\(\\) \\{ stonith_admin --query .*\n.*", match -> cluster.fenceDevicesWork);
+		test("query\\(\\) \\{ stonith_admin --query .*\n.*", _ -> cluster.fenceDevicesWork);
 		test("stonith_admin --reboot (\\S+) --timeout \\d+",
 				match -> cluster.fence(node, cluster.node(match.group(1))));
 		on("stonith_admin --confirm (\\S+)", match -> {
@@ -255,12 +255,12 @@ final class NodeCommands {
 			return;
 		}
 		ReplicatedData.Copy copy = data.on(node);
-		on("peer=(?s:.*)drbdadm resume-io .*\ndone", match -> cluster.checker.require(!data.isFrozen(node)
+		on("peer=(?s:.*)drbdadm resume-io .*\ndone", _ -> cluster.checker.require(!data.isFrozen(node)
 				|| node.unclean.isEmpty(), "I/O is resumed while a node is not fenced"));
-		on("drbdadm disconnect \\S+", match -> copy.isStandAlone = true);
-		on("drbdadm connect \\S+", match -> copy.isStandAlone = copy.hasDiverged);
-		test("drbdadm secondary \\S+", match -> !node.isPromoted(data.id));
-		on("drbdadm connect --discard-my-data \\S+", match -> {
+		on("drbdadm disconnect \\S+", _ -> copy.isStandAlone = true);
+		on("drbdadm connect \\S+", _ -> copy.isStandAlone = copy.hasDiverged);
+		test("drbdadm secondary \\S+", _ -> !node.isPromoted(data.id));
+		on("drbdadm connect --discard-my-data \\S+", _ -> {
 			for (Machine other : cluster.nodes) {
 				data.on(other).isCurrent |= copy.isCurrent && data.on(other).hasDiverged;
 				data.on(other).hasDiverged &= !copy.isCurrent && other != node;
@@ -268,13 +268,13 @@ final class NodeCommands {
 			}
 			copy.isCurrent = false;
 		});
-		test("timeout 60 sh -c 'until drbdadm cstate .*", match -> !data.peers(node).isEmpty());
-		on("echo yes \\| sh steps/30-drbd-create-md.sh .*", match -> {
+		test("timeout 60 sh -c 'until drbdadm cstate .*", _ -> !data.peers(node).isEmpty());
+		on("echo yes \\| sh steps/30-drbd-create-md.sh .*", _ -> {
 			copy.isBlank = false;
 			copy.isCurrent = false;
 			copy.disk = data.isUp(node) ? copy.disk : ReplicatedData.INCONSISTENT;
 		});
-		test("drbdadm adjust \\S+", match -> {
+		test("drbdadm adjust \\S+", _ -> {
 			copy.isStandAlone = copy.hasDiverged;
 			copy.disk = !copy.isBlank && copy.disk.equals(ReplicatedData.DISKLESS) ? ReplicatedData.INCONSISTENT
 					: copy.disk;

@@ -113,7 +113,7 @@ final class Operator {
 		agree(new Checker.Agreement(plan.isOutage(), plan.destroysData(), plan.startsAlone(), plan.confirmsFencing(),
 				stops, "" + plan.effects() + plan.warnings() + plan.job().map(ChangePlan::summary).orElse("")),
 				meanwhile);
-		ActionResult result = actions.run(plan, line -> { });
+		ActionResult result = actions.run(plan, _ -> { });
 		return ending(result.isOk() ? Ending.DONE : Ending.FAILED, result.problems());
 	}
 

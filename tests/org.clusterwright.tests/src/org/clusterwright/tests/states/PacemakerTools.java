@@ -49,7 +49,7 @@ final class PacemakerTools {
 
 	/** What the scheduler does next, in order. */
 	List<Operation> transition(String cib) {
-		return TRANSITIONS.computeIfAbsent(Texts.sha256(cib), key -> {
+		return TRANSITIONS.computeIfAbsent(Texts.sha256(cib), _ -> {
 			NodeShell.Result result = run(cib, "crm_simulate -L -S --save-output after && exec cat after");
 			assertTrue(result.isOk(), () -> "crm_simulate fails on " + cib);
 			return Texts.match("Resource action: ([^ :]+)\\S* +(start|stop|promote|demote) on (\\S+)", result.output())

@@ -43,7 +43,7 @@ final class ReplicatedData {
 	}
 
 	Copy on(Machine node) {
-		return copies.computeIfAbsent(node, key -> new Copy());
+		return copies.computeIfAbsent(node, _ -> new Copy());
 	}
 
 	boolean isUp(Machine node) {

@@ -116,7 +116,7 @@ final class Trial {
 		}
 		String[] words = (fault + " node1").split(" ");
 		if (words[0].equals("sbd-disk")) {
-			cluster.nodes.forEach(node -> node.edits.put("sbd", none -> Texts.first("(?s)===== sbd\n(.*?)=====",
+			cluster.nodes.forEach(node -> node.edits.put("sbd", _ -> Texts.first("(?s)===== sbd\n(.*?)=====",
 					Designs.read("testdata/machines/recorded/survey/sbd/node1.txt"))));
 			return;
 		}
@@ -146,7 +146,7 @@ final class Trial {
 		}
 		if (words[0].equals("cman")) {
 			Map.of("cman", "cman_tool-status", "cman-nodes", "cman_tool-nodes", "fence-domain", "fence_tool-ls")
-					.forEach((heading, file) -> cluster.node(words[2]).edits.put(heading, none -> ofTutorial(
+					.forEach((heading, file) -> cluster.node(words[2]).edits.put(heading, _ -> ofTutorial(
 							"rhcs3/states/" + words[1] + "/" + file + ".txt")));
 			return;
 		}
@@ -169,9 +169,9 @@ final class Trial {
 	/** The designs are for Pacemaker, so cluster.conf is where they have their stack's configuration. */
 	private static void answerAsRhcs3(ModelCluster cluster, Machine node) {
 		strike(cluster, "cman healthy " + node.name);
-		node.edits.put("clustat", none -> ofTutorial("rhcs3/states/healthy/clustat-x.txt"));
+		node.edits.put("clustat", _ -> ofTutorial("rhcs3/states/healthy/clustat-x.txt"));
 		node.edits.put("file /etc/pacemaker/cib.xml",
-				cib -> ofTutorial("clusterconf/tutorial/expected/all/etc/cluster/cluster.conf"));
+				_ -> ofTutorial("clusterconf/tutorial/expected/all/etc/cluster/cluster.conf"));
 	}
 
 	private static String ofTutorial(String path) {

@@ -54,7 +54,7 @@ class DamagedAnswersTest {
 		machines.answers.forEach((node, said) -> new EnumMap<>(said).forEach((probe, answer) -> {
 			for (Optional<Answer> damage : damaged(answer.text(), random)) {
 				Map<Probe, Answer> changed = new EnumMap<>(said);
-				changed.compute(probe, (key, old) -> damage.orElse(null));
+				changed.compute(probe, (_, _) -> damage.orElse(null));
 				ClusterStatus status = new ClusterStatus(design, whole.nodes().stream()
 						.map(own -> own.name().equals(node) ? Recorded.node(node, changed) : own).toList(),
 						whole.time(), false);

@@ -129,7 +129,7 @@ class ResourceListTest {
 				<node name="node2.example.com"/></resource></group></resources></crm_mon>""")));
 		List<NodeState> nodes = List.of("node1", "node2").stream().map(name -> new NodeState(name,
 				NodeState.Contact.ANSWERS, Optional.empty(), "", facts, Map.of(), Optional.empty())).toList();
-		LiveState live = new RunningServices(scene -> Map.of(),
+		LiveState live = new RunningServices(_ -> Map.of(),
 				new ClusterStatus(PlannedCluster.of(design), nodes, Instant.EPOCH, false), Optional.of(design));
 		Scene scene = StorageScene.of(design, false);
 		assertEquals(Map.of("node2", "web"), live.signs(scene).entrySet().stream()

@@ -76,7 +76,7 @@ class ChangesViewTest {
 		LiveClusters.show(Workbench.window(), site);
 
 		List<Boolean> isApplyLast = new ArrayList<>();
-		Clicks.dialogs(shells -> Workbench.look(Button.class, "changes.confirm.apply").map(apply -> isApplyLast
+		Clicks.dialogs(_ -> Workbench.look(Button.class, "changes.confirm.apply").map(apply -> isApplyLast
 				.add(List.of(apply.getParent().getChildren()).getLast() == apply)).isPresent(),
 				Clicks.button("Cancel"));
 		press("changes.apply");
@@ -166,7 +166,7 @@ class ChangesViewTest {
 		plan("changes-build", text);
 		await("changes.plan.summary", "Apply will ask for the secret bmc.");
 		List<Boolean> enabled = new ArrayList<>();
-		List<String> dialogs = Clicks.dialogs(Clicks.type("hunter2"), Clicks.button("OK"), shells -> {
+		List<String> dialogs = Clicks.dialogs(Clicks.type("hunter2"), Clicks.button("OK"), _ -> {
 			Optional<Text> name = Workbench.look(Text.class, "changes.confirm.name");
 			name.ifPresent(field -> Stream.of("", "ha-apach", "ha-apache").forEach(typed -> {
 				field.setText(typed);
@@ -238,7 +238,7 @@ class ChangesViewTest {
 		plan("changes-many", before.replace("version 8 {", "version 9 {").replace("recovery restart",
 				"recovery relocate"));
 		List<String> shown = new ArrayList<>();
-		Clicks.dialogs(shells -> Workbench.look(StyledText.class, "changes.confirm.details")
+		Clicks.dialogs(_ -> Workbench.look(StyledText.class, "changes.confirm.details")
 				.map(details -> shown.add(details.getText())).isPresent(), Clicks.button("Cancel"));
 		press("changes.apply");
 		Idle.await();

@@ -33,7 +33,7 @@ class ConstraintDiagramTest {
 	@AfterEach
 	void close() {
 		// The choice is remembered, and other tests expect the storage diagram.
-		Pictures.look().ifPresent(canvas -> Pictures.choose("STORAGE"));
+		Pictures.look().ifPresent(_ -> Pictures.choose("STORAGE"));
 		Workbench.closeEditors();
 	}
 

@@ -34,7 +34,7 @@ class ConstraintFormsTest {
 
 	@AfterEach
 	void close() {
-		Pictures.look().ifPresent(canvas -> Pictures.choose("STORAGE"));
+		Pictures.look().ifPresent(_ -> Pictures.choose("STORAGE"));
 		Workbench.closeEditors();
 	}
 
@@ -43,7 +43,7 @@ class ConstraintFormsTest {
 	}
 
 	private static Predicate<List<Shell>> choose(String field, String value) {
-		return shells -> Workbench.look(Combo.class, "constraint." + field).map(combo -> {
+		return _ -> Workbench.look(Combo.class, "constraint." + field).map(combo -> {
 			combo.setText(value);
 			combo.notifyListeners(SWT.Selection, new Event());
 			return true;

@@ -154,7 +154,7 @@ class FirstSightTest {
 		fix.notifyListeners(SWT.Selection, new Event());
 		Idle.await();
 		assertEquals(text, editor.document().get());
-		Clicks.dialogs(shells -> Workbench.look(StyledText.class, "fix.difference")
+		Clicks.dialogs(_ -> Workbench.look(StyledText.class, "fix.difference")
 				.filter(lines -> lines.getText().contains("ring1")).isPresent(), Clicks.button("Change the Design"));
 		fix.notifyListeners(SWT.Selection, new Event());
 		Workbench.await(() -> !editor.document().get().equals(text), "no edit");

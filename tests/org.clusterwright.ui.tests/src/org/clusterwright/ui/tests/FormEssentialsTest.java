@@ -176,7 +176,7 @@ class FormEssentialsTest {
 				""");
 		FormWalk.show(editor, "fencing");
 		Clicks.select("fencing.outline", "Fence methods", "b");
-		List<String> done = Clicks.dialogs(shells -> Workbench.look(Text.class, "values.Outlet of b").isPresent(),
+		List<String> done = Clicks.dialogs(_ -> Workbench.look(Text.class, "values.Outlet of b").isPresent(),
 				Clicks.button("Cancel"));
 
 		choose(() -> FormPagesTest.press(SWT.CTRL, '1', '1'), "Add PDU\u2026");
@@ -194,7 +194,7 @@ class FormEssentialsTest {
 			for (String page : FormWalk.PAGES.subList(1, FormWalk.PAGES.size())) {
 				Composite form = FormWalk.show(editor, page);
 				Workbench.all(Section.class, form).forEach(section -> section.setExpanded(true));
-				FormWalk.eachSelection(form, row -> {
+				FormWalk.eachSelection(form, _ -> {
 					Idle.await();
 					Workbench.all(Tree.class, form).stream().filter(FormWalk::isShown)
 							.forEach(table -> excess(table, form).ifPresent(cut::add));

@@ -44,7 +44,7 @@ final class Idle {
 	/** Waits until a control has been painted again, which GTK does with its next frame. */
 	static void awaitPaint(Control control) {
 		boolean[] painted = { false };
-		Listener listener = event -> painted[0] = true;
+		Listener listener = _ -> painted[0] = true;
 		control.addListener(SWT.Paint, listener);
 		try {
 			control.redraw();

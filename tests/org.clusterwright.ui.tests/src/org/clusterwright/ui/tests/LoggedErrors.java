@@ -30,12 +30,12 @@ final class LoggedErrors {
 		}
 		listening = true;
 		inFile(Platform.getLogFileLocation().toPath()).forEach(LoggedErrors::add);
-		Platform.addLogListener((status, bundle) -> {
+		Platform.addLogListener((status, _) -> {
 			if (isError(status)) {
 				add(describe(status));
 			}
 		});
-		Thread.setDefaultUncaughtExceptionHandler((thread, thrown) -> report(thrown));
+		Thread.setDefaultUncaughtExceptionHandler((_, thrown) -> report(thrown));
 	}
 
 	static boolean isListening() {

@@ -27,7 +27,7 @@ class NoLoggedErrorsTest {
 
 	@Test
 	void anExceptionInAJobFails() {
-		Job.createSystem("fails", monitor -> {
+		Job.createSystem("fails", _ -> {
 			fail();
 		}).schedule(100);
 		// The platform logs a job's failure only after the job has ended.
@@ -56,14 +56,14 @@ class NoLoggedErrorsTest {
 
 	@Test
 	void aDialogThatNeverOpensFails() {
-		DialogWait.when("no dialog", Optional::empty, dialog -> fail());
+		DialogWait.when("no dialog", Optional::empty, _ -> fail());
 		assertFails("waited in vain for no dialog");
 	}
 
 	@Test
 	void theWorkbenchIsNotIdleBeforeATimerAndItsJobHaveRun() {
 		int[] ran = { 0 };
-		Display.getCurrent().timerExec(100, () -> Job.createSystem("counts", monitor -> {
+		Display.getCurrent().timerExec(100, () -> Job.createSystem("counts", _ -> {
 			ran[0]++;
 		}).schedule(100));
 		Idle.await();

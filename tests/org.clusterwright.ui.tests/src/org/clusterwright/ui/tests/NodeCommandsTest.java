@@ -126,7 +126,7 @@ class NodeCommandsTest {
 		nodes.more.put("cman", "Config Version: 1\nExpected votes: 2\nTotal votes: 2\nNode votes: 1\n"
 				+ "Quorum: 2\nNode ID: 1\n");
 		Changes.of(cluster).use(nodes);
-		Clicks.dialogs(shells -> Workbench.look(Table.class, "test.plan").map(NodeCommandsTest::chooseHang)
+		Clicks.dialogs(_ -> Workbench.look(Table.class, "test.plan").map(NodeCommandsTest::chooseHang)
 				.orElse(false), Clicks.button("Start Recording"));
 		Clicks.run("org.clusterwright.remote.ui.test");
 		Workbench.await(() -> Workbench.look(StyledText.class, "action.details")

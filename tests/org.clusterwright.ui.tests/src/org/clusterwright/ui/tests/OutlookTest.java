@@ -51,7 +51,7 @@ class OutlookTest {
 		editor.setActivePage("org.clusterwright.ui.page.network");
 		List<String> texts = new ArrayList<>();
 		List<Integer> modes = new ArrayList<>();
-		List<String> done = Clicks.dialogs(shells -> Workbench.look(Composite.class, "guided.outlook")
+		List<String> done = Clicks.dialogs(_ -> Workbench.look(Composite.class, "guided.outlook")
 				.filter(outlook -> outlook.getChildren().length > 0).map(outlook -> {
 					Workbench.all(Label.class, outlook).forEach(label -> texts.add(label.getText()));
 					return modes.add(((ScrolledComposite) outlook.getParent().getParent()).getScrollbarsMode());

@@ -65,7 +65,7 @@ class PicturePanningBench {
 	private double drag(String name) {
 		Canvas canvas = Pictures.canvas();
 		Listener begin = e -> begun = e.widget == canvas ? System.nanoTime() : begun;
-		Listener end = e -> painted = (System.nanoTime() - begun) / 1e6;
+		Listener end = _ -> painted = (System.nanoTime() - begun) / 1e6;
 		canvas.getDisplay().addFilter(SWT.Paint, begin);
 		canvas.addListener(SWT.Paint, end);
 		double[] whole = new double[FRAMES];

@@ -35,7 +35,7 @@ final class ScriptedNodes implements Shells.Login {
 	/** The JSON of the one entry of their history; empty for none. */
 	volatile String entry = "";
 	private volatile Map<String, Map<String, String>> answers;
-	private volatile Reaction reaction = script -> 0;
+	private volatile Reaction reaction = _ -> 0;
 
 	@FunctionalInterface
 	interface Reaction {
@@ -52,7 +52,7 @@ final class ScriptedNodes implements Shells.Login {
 		Design design = design(text);
 		answers = OfflineState.of(design, design).nodes().stream().collect(Collectors.toMap(NodeState::name, node -> {
 			Map<String, String> sections = new HashMap<>(node.sections());
-			sections.replaceAll((heading, answer) -> Secrets.PLACEHOLDER.matcher(answer).replaceAll("s3cret"));
+			sections.replaceAll((_, answer) -> Secrets.PLACEHOLDER.matcher(answer).replaceAll("s3cret"));
 			sections.put("macs", macs(design, node.name()));
 			sections.put("redhat-release", system(design));
 			sections.put("design", text);

@@ -41,7 +41,7 @@ class TerminalPaceBench extends FourTerminals {
 	private static double[] echoes(Canvas canvas) {
 		double[] times = new double[KEYS];
 		long[] painted = { 0 };
-		Listener listener = e -> painted[0] = System.nanoTime();
+		Listener listener = _ -> painted[0] = System.nanoTime();
 		canvas.addListener(SWT.Paint, listener);
 		try (Stalls stalls = new Stalls()) {
 			for (int i = -FIRST_KEYS; i < KEYS; i++) {

@@ -11,9 +11,9 @@ import org.clusterwright.model.stack.pacemaker.NetworkManager;
 interface NetworkText {
 	static NetworkText of(Distribution distribution) {
 		return switch (distribution.network()) {
-			case NetworkManager system -> new NetworkManagerText();
-			case Ifupdown system -> new IfupdownText();
-			case Netplan system -> new NetplanText();
+			case NetworkManager _ -> new NetworkManagerText();
+			case Ifupdown _ -> new IfupdownText();
+			case Netplan _ -> new NetplanText();
 		};
 	}
 

@@ -33,10 +33,10 @@ record ScriptedBuildSteps(RunbookCluster site, SiteScript script) {
 		}
 		ahead("Packages", PackageStep.CALL + " --yes"
 				+ site.shipment().filter(shipment -> shipment.isSealed() || site.isOffline())
-						.flatMap(shipment -> site.packing().installPrograms()).map("\n"::concat).orElse(""));
+						.flatMap(_ -> site.packing().installPrograms()).map("\n"::concat).orElse(""));
 		add(Phase.BEFORE_FILES, Order.AHEAD);
 		ahead("Install", "set_cib_aside\nsh install.sh --yes --older"
-				+ site.shipment().filter(Shipment::hasSupplies).map(shipment -> "\nsh supply.sh").orElse(""));
+				+ site.shipment().filter(Shipment::hasSupplies).map(_ -> "\nsh supply.sh").orElse(""));
 		add(Phase.BEFORE_REBOOT, Order.AHEAD);
 		script.add(SiteStep.of(Kind.REBOOT, Order.AHEAD, all, "sh steps/" + Procedure.BOOT_SERVICES
 				+ (renamesInInitramfs ? "\nupdate-initramfs -u" : "")).withTitle("Restart the network")

@@ -226,7 +226,7 @@ final class ConfigureFixes {
 	}
 
 	private static Stream<Cure> name(Problem problem) {
-		return problem.values("meant").stream().filter(meant -> problem.written().equals(problem.arg("name")))
+		return problem.values("meant").stream().filter(_ -> problem.written().equals(problem.arg("name")))
 				.flatMap(meant -> Stream.of(
 						problem.change(CibPair.class, "Change to '" + meant + "'", pair -> pair.setKey(meant)),
 						problem.change(ConfigEntry.class, "Change to '" + meant + "'", entry -> entry.setKey(meant)),
@@ -245,7 +245,7 @@ final class ConfigureFixes {
 					monitor.setKind("op");
 					monitor.setAction("monitor");
 					monitor.getPairs().add(Spelled.pair("interval", interval));
-				}).filter(cure -> problem.at(ConfigEntry.class).isPresent() || problem.at(CibPart.class).isPresent()));
+				}).filter(_ -> problem.at(ConfigEntry.class).isPresent() || problem.at(CibPart.class).isPresent()));
 	}
 
 	private static Stream<Cure> provider(Problem problem) {

@@ -91,7 +91,7 @@ final class DangerFixes {
 	}
 
 	private static Stream<Cure> removeSetting(Problem problem) {
-		return problem.at(Setting.class).stream().filter(setting -> problem.isDanger())
+		return problem.at(Setting.class).stream().filter(_ -> problem.isDanger())
 				.flatMap(setting -> problem.change(setting, "Remove '" + setting.getKey() + "'", EcoreUtil::remove));
 	}
 
@@ -164,7 +164,7 @@ final class DangerFixes {
 					setting -> removeValue(setting, name));
 		}
 		if (problem.at(Raw.class).isEmpty()) {
-			return problem.values("instead").stream().filter(own -> problem.written().contains(address))
+			return problem.values("instead").stream().filter(_ -> problem.written().contains(address))
 					.flatMap(own -> problem.replace("Change to " + own, problem.written().replace(address, own)));
 		}
 		String line = "(?m)^([ \\t]*" + Pattern.quote(address) + "(?:[ \\t]+[^\\s#]+)*?)[ \\t]+" + Pattern.quote(name)

@@ -104,7 +104,7 @@ public class AgentNeedChecks extends ResultChecks {
 		Map<String, List<String>> ports = new TreeMap<>();
 		for (AgentNeeds.Port port : primitive.needs().clientPorts()) {
 			ports.computeIfAbsent(port.protocol() == Firewall.Protocol.UDP ? "udp-ports" : "tcp-ports",
-					key -> new ArrayList<>()).add(port.range().value().toString());
+					_ -> new ArrayList<>()).add(port.range().value().toString());
 		}
 		List<String> settings = new ArrayList<>();
 		ports.forEach((key, numbers) -> settings.add(setting(service, key, String.join(",", numbers))));

@@ -23,7 +23,7 @@ public class CibLimitChecks extends ResultChecks {
 	private void patterns(Cluster design, String section, String attribute) {
 		for (ConfigElement element : graph(design).cib().section(section)) {
 			element.value(attribute).filter(pattern -> PosixPattern.of(pattern).isEmpty())
-					.ifPresent(pattern -> at(Code.PATTERN_NOT_READ, origin(element, attribute), element.id()));
+					.ifPresent(_ -> at(Code.PATTERN_NOT_READ, origin(element, attribute), element.id()));
 		}
 	}
 

@@ -163,7 +163,7 @@ public class CibNameChecks extends ResultChecks {
 		if (AgentCatalog.properties().contains(name) && !AgentCatalog.metaAttributes().contains(name)) {
 			at(Code.NAME_MISPLACED, key(value), name, "it is a cluster property, not a meta attribute");
 		} else {
-			Optional.of("resource-stickiness").filter(meant -> name.equals("stickiness"))
+			Optional.of("resource-stickiness").filter(_ -> name.equals("stickiness"))
 					.or(() -> AgentCatalog.meant(name, AgentCatalog.metaAttributes()))
 					.ifPresent(meant -> misspelled(value, name, "a meta attribute", meant));
 		}

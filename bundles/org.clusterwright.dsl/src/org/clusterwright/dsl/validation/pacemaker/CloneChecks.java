@@ -56,7 +56,7 @@ public class CloneChecks extends ResultChecks {
 			for (CibResource primitive : top.primitives()) {
 				if (severalNodes && Instances.areSeveral(top)) {
 					// The design's own resource types have checks of their own.
-					exclusive(primitive).filter(why -> configured || CibNameChecks.isUntyped(primitive))
+					exclusive(primitive).filter(_ -> configured || CibNameChecks.isUntyped(primitive))
 							.ifPresent(why -> unlessStopped(Code.CLONE_OF_EXCLUSIVE, top, why.origin(), primitive.id(),
 									why.value()));
 				} else if (severalNodes && !top.isClone() && primitive.agent().startsWith("ocf:")
@@ -104,17 +104,17 @@ public class CloneChecks extends ResultChecks {
 					&& Stream.of(primitive.parameter("options").orElse("").split(",")).noneMatch("ro"::equals))
 					.map(type -> type.map(name -> name + " is not a cluster file system"));
 			case "LVM-activate" -> parameter.apply("vg_access_mode")
-					.filter(mode -> primitive.parameter("activation_mode").filter("shared"::equals).isEmpty())
-					.map(mode -> mode.map(name -> "unless activation_mode is shared, only one node can activate it"));
+					.filter(_ -> primitive.parameter("activation_mode").filter("shared"::equals).isEmpty())
+					.map(mode -> mode.map(_ -> "unless activation_mode is shared, only one node can activate it"));
 			case "IPaddr2", "IPaddr" -> parameter.apply("ip")
-					.filter(ip -> !Instances.isOn(primitive, "globally-unique")
+					.filter(_ -> !Instances.isOn(primitive, "globally-unique")
 							&& primitive.parameter("clusterip_hash").isEmpty()
 							&& primitive.parameter("nic").filter(nic -> nic.matches("lo|dummy.*")).isEmpty())
 					.map(ip -> ip.map(address -> "every node would answer at " + address));
 			case "VirtualDomain" -> parameter.apply("config")
 					.map(file -> file.map(name -> "every node would start the guest in " + name));
 			default -> Optional.of(new Effective<>(Purpose.type(primitive) + " must run on only one node at a time",
-					primitive.element().origin())).filter(why -> primitive.needs().has("twice", "no"));
+					primitive.element().origin())).filter(_ -> primitive.needs().has("twice", "no"));
 		};
 	}
 

@@ -40,7 +40,7 @@ public class CloudChecks extends ResultChecks {
 	@Check
 	public void theCloudsRulesAreKept(Cluster design) {
 		EffectiveCluster cluster = effective(design);
-		Cloud.of(cluster).filter(cloud -> cluster.nodes().size() > 1).ifPresent(cloud -> {
+		Cloud.of(cluster).filter(_ -> cluster.nodes().size() > 1).ifPresent(cloud -> {
 			if (TotemValueChecks.isKnown(design)) {
 				membership(cluster, cloud);
 			}
@@ -82,7 +82,7 @@ public class CloudChecks extends ResultChecks {
 	/** fence_aws hands the plug to the API as an instance ID. A fence method without a plug has an error already. */
 	private void instance(EffectiveFenceCall call) {
 		call.plug().map(Parameter::value).or(() -> Optional.of(call.victim().uname())
-				.filter(name -> StandIn.is(call.design()))).map(Effective::value)
+				.filter(_ -> StandIn.is(call.design()))).map(Effective::value)
 				.filter(plug -> FenceMethodChecks.agent(call).equals("fence_aws") && !plug.startsWith("i-"))
 				.ifPresent(plug -> report(Code.CLOUD_INSTANCE, call.design(), Literals.FENCE_CALL__DEVICE, plug,
 						call.victim().name().value(), StandIn.is(call.design()) ? "pcmk_host_map" : "plug"));

@@ -37,7 +37,7 @@ public class CorosyncNodeChecks extends RingChecks {
 					.findFirst().or(() -> listed.stream().filter(entry -> isNamedLike(entry, node)).findFirst());
 			if (bindsBySubnet) {
 				List<Effective<String>> addresses = values(CorosyncTree.of(cluster, node).all(), "bindnetaddr");
-				addresses.stream().filter(address -> listed.isEmpty()).forEach(address -> follow(cluster,
+				addresses.stream().filter(_ -> listed.isEmpty()).forEach(address -> follow(cluster,
 						new Ring(node, "bindnetaddr", address, address == addresses.getFirst(), true)));
 			} else if (own.isEmpty()) {
 				findByAddress(cluster, node, values(listed.stream(), "ring0_addr"));

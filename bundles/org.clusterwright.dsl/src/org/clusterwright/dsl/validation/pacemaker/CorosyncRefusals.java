@@ -185,7 +185,7 @@ final class CorosyncRefusals {
 				refuse("with several links, every node needs a name", node);
 			}
 			links.stream().filter(link -> Stream.of(node, nodes.getFirst()).flatMap(each -> each.value(link).stream())
-					.flatMap(text -> AddressOwners.address(text).map(address -> text.contains(":")).stream())
+					.flatMap(text -> AddressOwners.address(text).map(_ -> text.contains(":")).stream())
 					.distinct().count() > 1).forEach(link -> refuse(link + " mixes IPv4 and IPv6", node, link));
 		}
 	}

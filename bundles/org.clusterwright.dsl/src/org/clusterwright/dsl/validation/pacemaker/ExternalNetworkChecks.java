@@ -42,7 +42,7 @@ public class ExternalNetworkChecks extends DslChecks {
 	@Check
 	public void addressesAreStated(Network design) {
 		EffectiveCluster cluster = effective(design);
-		cluster.networks().of(design).filter(network -> NetworkOwner.isExternal(design)).ifPresent(network -> {
+		cluster.networks().of(design).filter(_ -> NetworkOwner.isExternal(design)).ifPresent(network -> {
 			for (EffectiveNode node : cluster.nodes()) {
 				cluster.networks().addresses(node, network).stream().filter(address -> !address.isSet()
 						&& cluster.networks().addressRule(network, address.value().version()).isEmpty())

@@ -49,7 +49,7 @@ public class IscsiChecks extends ResultChecks {
 		// A corrected agent may come from elsewhere, unless the design says where all packages come from.
 		Severity severity = effective(design).manages(ManagedPart.PACKAGES)
 				&& Statements.all(design, Repository.class).isEmpty() ? Severity.ERROR : Severity.WARNING;
-		blocks.stream().filter(block -> system.has(Trait.PORTBLOCK_BUG))
+		blocks.stream().filter(_ -> system.has(Trait.PORTBLOCK_BUG))
 				.forEach(block -> at(Code.PORTBLOCK_BROKEN, severity, place(block, "action"), block.id(),
 						system.title(), FixArg.of("blocks", blocks.stream().map(CibResource::id).toList())));
 		targets.stream().map(CibResource::top).distinct().forEach(this::blockedPorts);

@@ -61,7 +61,7 @@ public class ListenerChecks extends ResultChecks {
 			Map<Origin, String> faults = new LinkedHashMap<>();
 			listeners.forEach((listener, nodes) -> {
 				take(graph(design), new Socket(resource.primitive(), listener, nodes),
-						byPort.computeIfAbsent(listener.ports().first(), port -> new ArrayList<>()));
+						byPort.computeIfAbsent(listener.ports().first(), _ -> new ArrayList<>()));
 				listener.address().flatMap(address -> addresses.whyNotBound(resource, address, nodes))
 						.ifPresent(why -> faults.putIfAbsent(listener.origin(),
 								"listens on " + listener.place() + ", but " + why));

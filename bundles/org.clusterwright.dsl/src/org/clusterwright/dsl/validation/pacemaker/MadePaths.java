@@ -19,7 +19,7 @@ final class MadePaths {
 			for (String made : primitive.needs().filled("makes")) {
 				if (made.length() > 1) {
 					String key = made.endsWith("/") ? made : made + "/";
-					makers.computeIfAbsent(key, unused -> new ArrayList<>()).add(primitive);
+					makers.computeIfAbsent(key, _ -> new ArrayList<>()).add(primitive);
 				}
 			}
 		}

@@ -92,9 +92,9 @@ public class NamedDeviceChecks extends ResultChecks {
 		}
 		if (!path.startsWith("/dev/")) {
 			// With a mount, ServiceDataChecks says where the file belongs.
-			return Optional.of("file system").filter(any -> DataPlaces.of(cluster).mounts().isEmpty());
+			return Optional.of("file system").filter(_ -> DataPlaces.of(cluster).mounts().isEmpty());
 		}
-		return Optional.of("volume group").filter(any -> cluster.volumes().isUndeclared(path));
+		return Optional.of("volume group").filter(_ -> cluster.volumes().isUndeclared(path));
 	}
 
 	private static boolean isUnknownDisk(EffectiveCluster cluster, String path) {

@@ -79,7 +79,7 @@ public class NetplanChecks extends DslChecks {
 			case "ethtool" -> devices(effective(setting), EcoreUtil2.getContainerOfType(setting, Node.class))
 					.filter(nic -> nic.design() == setting.eContainer()
 							&& !NetplanDevice.isMatchedByMac(effective(setting), nic))
-					.forEach(nic -> report(Code.NETWORK_SETTING_IGNORED, setting, Literals.SETTING__KEY, "'ethtool'",
+					.forEach(_ -> report(Code.NETWORK_SETTING_IGNORED, setting, Literals.SETTING__KEY, "'ethtool'",
 							"it is applied when netplan names the NIC, so the NIC needs a 'mac'"));
 			default -> {
 				// the same as with other network systems
@@ -95,7 +95,7 @@ public class NetplanChecks extends DslChecks {
 
 	@Check
 	public void otherNetworksKeepTheirFile(Cluster design) {
-		Settings.text(design, Netplan.FILE).filter(file -> usesNetplan(design)).ifPresent(file -> {
+		Settings.text(design, Netplan.FILE).filter(_ -> usesNetplan(design)).ifPresent(file -> {
 			EffectiveCluster cluster = effective(design);
 			// The design can take the installer's place by configuring DHCP itself. cloud-init would undo that.
 			boolean harms = file.value().equals(Netplan.CLOUD_INIT_FILE)
@@ -162,8 +162,8 @@ public class NetplanChecks extends DslChecks {
 	/** The type of the device that gets the options of a block. */
 	private static Optional<String> type(EObject block) {
 		return Optional.ofNullable(switch (block) {
-			case Nic nic -> NetplanKeys.ETHERNETS;
-			case Bonds bonds -> NetplanKeys.BONDS;
+			case Nic _ -> NetplanKeys.ETHERNETS;
+			case Bonds _ -> NetplanKeys.BONDS;
 			case Section bridge when bridge.eContainer() instanceof Network -> NetplanKeys.BRIDGES;
 			case Network network -> network.getBridge() != null ? NetplanKeys.BRIDGES
 					: network.getVlan() != null ? NetplanKeys.VLANS
@@ -237,7 +237,7 @@ public class NetplanChecks extends DslChecks {
 			Stream<Effective<String>> leftOut = device.parameters().stream()
 					.flatMap(block -> Settings.list(block, "leave-out").stream());
 			Optional<Option> option = NetplanDevice.options(device).stream()
-					.filter(own -> own.getKey().equals("critical")).reduce((first, last) -> last);
+					.filter(own -> own.getKey().equals("critical")).reduce((_, last) -> last);
 			Optional<? extends EObject> cause = option.isPresent()
 					? option.filter(own -> NetplanKeys.bool(Settings.text(own.getValues().getFirst()))
 							.equals(Optional.of("false")))

@@ -125,7 +125,7 @@ public class OperationChecks extends ResultChecks {
 			links.stream().filter(node -> node.attributes().entrySet().stream()
 					.anyMatch(link -> link.getKey().endsWith("_addr") && isConfigured(link.getValue().origin())
 							&& link.getValue().value().equals(ip.value()))).findFirst()
-					.filter(node -> effective(design).addressOwners().of(ip.value())
+					.filter(_ -> effective(design).addressOwners().of(ip.value())
 							.filter(owner -> owner.kind() == AddressOwners.Kind.NODE).isEmpty())
 					.ifPresent(node -> unlessStopped(Code.ADDRESS_IN_USE, resource, ip.origin(), resource.id(),
 							ip.value(), "corosync uses it on " + node.value("name").orElse("a node")));

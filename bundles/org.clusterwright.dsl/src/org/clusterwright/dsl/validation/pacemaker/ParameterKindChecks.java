@@ -150,7 +150,7 @@ public class ParameterKindChecks extends ResultChecks {
 				if (system.isEmpty() || value == null) {
 					continue;
 				}
-				CibResource first = firsts.computeIfAbsent(List.of(fact, system.get()), key -> resource);
+				CibResource first = firsts.computeIfAbsent(List.of(fact, system.get()), _ -> resource);
 				String expected = first.parameter(names[1]).orElseThrow();
 				if (!expected.equals(value.value())) {
 					at(Code.VALUES_DISAGREE, value.origin(),

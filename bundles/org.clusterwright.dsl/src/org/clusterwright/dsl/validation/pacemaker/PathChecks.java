@@ -49,7 +49,7 @@ public class PathChecks extends ResultChecks {
 				at(Code.PATH_UNPROVIDED, needed.path().origin(), resource.id(), path, mistake.get());
 			} else if (needed.use() != NeededPath.Use.PROGRAM || needed.path().origin().element() instanceof Raw
 					|| NeededPaths.namesPackages(cluster, resource.service())) {
-				left.computeIfAbsent(resource.primitive(), key -> new ArrayList<>()).add(path);
+				left.computeIfAbsent(resource.primitive(), _ -> new ArrayList<>()).add(path);
 			} else if (lackingPrograms.add(resource.id())) {
 				at(Code.AGENT_PROGRAM_MISSING, resource.needs().origin(), resource.id(), path,
 						AgentNeedChecks.setting(resource.service(), "packages", "NAME"));

@@ -56,7 +56,7 @@ public class RawDeviceChecks extends DslChecks {
 			return Optional.of("holds other data; give SBD a shared disk of its own");
 		}
 		return localDevices(cluster).filter(local -> local.equals(device) && cluster.nodes().size() > 1).findFirst()
-				.map(local -> "is not shared, so no node would see a request to reset itself; attach one disk to all "
+				.map(_ -> "is not shared, so no node would see a request to reset itself; attach one disk to all "
 						+ "nodes and set 'shared yes'");
 	}
 

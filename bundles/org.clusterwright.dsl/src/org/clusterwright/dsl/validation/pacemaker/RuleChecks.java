@@ -112,7 +112,7 @@ public class RuleChecks extends ResultChecks {
 		graph.colocations().stream().filter(tie -> tie.isMandatory() && !tie.dependent().top().isClone()
 				&& Purpose.in(tie.primary().top()).contains(Purpose.DRBD) && tie.primary().top().isPromotable()
 				&& Traits.count(tie.primary().top(), "promoted-max", 1) == 1).forEach(tie -> below
-						.computeIfAbsent(tie.dependent().top(), top -> new LinkedHashSet<>()).add(tie.primary().top()));
+						.computeIfAbsent(tie.dependent().top(), _ -> new LinkedHashSet<>()).add(tie.primary().top()));
 		// The generator has seen to these. A follower's own DRBD is meant to have no say.
 		Set<CibResource> tied = new HashSet<>();
 		graph.colocations().stream().filter(tie -> !isConfigured(tie.constraint().origin()))

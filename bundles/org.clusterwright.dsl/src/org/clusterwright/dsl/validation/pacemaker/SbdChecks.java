@@ -57,7 +57,7 @@ public class SbdChecks extends ResultChecks {
 			setting(Severity.WARNING, "watchdog", watchdog, "a node that hangs counts as fenced, but is not reset");
 		}
 		sbd.section().ifPresent(section -> section(sbd, section));
-		cluster.daemons().section(SbdSettings.SECTION).filter(written -> sbd.section().isEmpty())
+		cluster.daemons().section(SbdSettings.SECTION).filter(_ -> sbd.section().isEmpty())
 				.flatMap(unused -> Settings.text(unused, "timeout")).ifPresent(timeout -> setting(Severity.WARNING,
 						"timeout", timeout, "it has no effect beside sbd's file as raw text. Remove one of the two"));
 	}
@@ -69,7 +69,7 @@ public class SbdChecks extends ResultChecks {
 		for (Parameter option : Parameter.options(section)) {
 			SbdVariable.named(option.key()).map(variable -> "set '" + variable.key() + "' instead")
 					.or(() -> Optional.of("sbd's variables start with SBD_")
-							.filter(why -> !option.key().matches("SBD_[A-Z_]+")))
+							.filter(_ -> !option.key().matches("SBD_[A-Z_]+")))
 					.ifPresent(why -> at(Code.BAD_VALUE, option.value().origin(), option.key(), why));
 		}
 	}
@@ -104,7 +104,7 @@ public class SbdChecks extends ResultChecks {
 		Effective<String> shown = sbd.timeout().map(time -> time + " s");
 		long advised = Cloud.of(cluster).map(cloud -> cloud.sbdTimeout).orElse(USUAL_TIMEOUT);
 		if (!shown.isSet() && !cluster.manages(ManagedPart.SYSTEM)) {
-			setting(Severity.INFO, "timeout", shown.map(time -> "not known"), timeout + " s is assumed. Set 'timeout' "
+			setting(Severity.INFO, "timeout", shown.map(_ -> "not known"), timeout + " s is assumed. Set 'timeout' "
 					+ "in the section sbd to what \"sbd -d DISK dump\" shows");
 		} else if (sbd.isOnMultipath() && timeout <= SbdSettings.PATH_CHECK) {
 			setting(shown.isSet() && timeout >= USUAL_TIMEOUT ? Severity.INFO : Severity.WARNING, "timeout", shown,
@@ -151,7 +151,7 @@ public class SbdChecks extends ResultChecks {
 	@Check
 	public void oneHalfSurvivesASplit(Cluster design) {
 		EffectiveCluster cluster = effective(design);
-		timeout(cluster).filter(timeout -> Sbd.needsTieBreaker(cluster) && !hasTieBreaker(cluster))
+		timeout(cluster).filter(_ -> Sbd.needsTieBreaker(cluster) && !hasTieBreaker(cluster))
 				.ifPresent(timeout -> reportValue(Code.SBD_EVEN_SPLIT, Severity.WARNING, timeout, design));
 	}
 

@@ -221,7 +221,7 @@ public class StonithChecks extends ResultChecks {
 		}
 		Origin origin = address.origin();
 		new FenceSwitches(cluster, node, feeding).missedBy(device.id(), address.value(), configured)
-				.filter(args -> getContext().put(List.of(Code.FENCE_ADDRESS_UNKNOWN, origin.element()), true) == null)
+				.filter(_ -> getContext().put(List.of(Code.FENCE_ADDRESS_UNKNOWN, origin.element()), true) == null)
 				.ifPresent(args -> at(Code.FENCE_ADDRESS_UNKNOWN, origin, args));
 	}
 

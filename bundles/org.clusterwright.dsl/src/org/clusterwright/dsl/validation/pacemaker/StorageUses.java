@@ -97,7 +97,7 @@ final class StorageUses {
 	}
 
 	private void offer(String key, CibResource primitive) {
-		providers.computeIfAbsent(key, unused -> new ArrayList<>()).add(primitive);
+		providers.computeIfAbsent(key, _ -> new ArrayList<>()).add(primitive);
 	}
 
 	private void find(CibResource user) {
@@ -123,7 +123,7 @@ final class StorageUses {
 				uses.add(new Use(user, found, new Effective<>(text.value(), user.element().origin()), Evidence.TEXT));
 			}
 		}
-		group(user).filter(group -> purpose == Purpose.VOLUME).ifPresent(group -> drbdOfGroups
+		group(user).filter(_ -> purpose == Purpose.VOLUME).ifPresent(group -> drbdOfGroups
 				.getOrDefault(group.value(), List.of())
 				.forEach(name -> use(user, group.map(text -> "the volume group " + text), named("drbd " + name))));
 		mountsOfDatabase(user);
@@ -212,7 +212,7 @@ final class StorageUses {
 	/** The innermost. A mount is not inside another of the same directory. */
 	private List<CibResource> mountAbove(CibResource user, String path) {
 		List<DataMount> found = places.mountsOf(path);
-		Optional<String> own = user.parameter("directory").filter(directory -> Purpose.of(user) == Purpose.MOUNT)
+		Optional<String> own = user.parameter("directory").filter(_ -> Purpose.of(user) == Purpose.MOUNT)
 				.map(DataPlaces::plain);
 		if (!found.isEmpty() && own.equals(Optional.of(found.getFirst().point()))) {
 			found = places.mountsOf(own.get().substring(0, own.get().lastIndexOf('/')));

@@ -48,10 +48,10 @@ final class Ties {
 		}
 		for (CibResource top : graph.tops()) {
 			Stream.of(Unit.of(top, false), Unit.of(top, true)).forEach(unit -> purposes
-					.computeIfAbsent(leader(unit), leader -> new HashSet<>()).addAll(Purpose.in(top)));
+					.computeIfAbsent(leader(unit), _ -> new HashSet<>()).addAll(Purpose.in(top)));
 		}
 		clones.forEach((single, all) -> all.forEach(clone -> followers
-				.computeIfAbsent(clone, leader -> new HashSet<>()).addAll(purposes.get(single))));
+				.computeIfAbsent(clone, _ -> new HashSet<>()).addAll(purposes.get(single))));
 	}
 
 	/** A role on the wrong side has a problem of its own, so it is read as it was meant. */
@@ -109,7 +109,7 @@ final class Ties {
 
 	private void attach(Unit single, Unit clone) {
 		if (single.isOnOneNode() && !clone.isOnOneNode()) {
-			clones.computeIfAbsent(leader(single), leader -> new HashSet<>()).add(leader(clone));
+			clones.computeIfAbsent(leader(single), _ -> new HashSet<>()).add(leader(clone));
 		}
 	}
 }

@@ -47,7 +47,7 @@ public class TotemValueChecks extends ResultChecks {
 			}
 		});
 		// Without two_node, the votes have a check of their own.
-		file.child("quorum").filter(quorum -> cluster.quorum().twoNode().value()).ifPresent(
+		file.child("quorum").filter(_ -> cluster.quorum().twoNode().value()).ifPresent(
 				quorum -> judge(quorum, "expected_votes", votes -> votes != 2, Severity.INFO,
 						"two nodes have 2 votes"));
 	}

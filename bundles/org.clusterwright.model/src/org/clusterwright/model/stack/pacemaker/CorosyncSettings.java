@@ -66,7 +66,7 @@ final class CorosyncSettings {
 			long expected = number(text("votequorum", "expected-votes")).orElse(0L);
 			long needed = twoNode ? 1 : Math.max(expected, total) / 2 + 1;
 			return new Votes(ofNodes::get, device, total, needed, twoNode,
-					Optional.of(block).filter(same -> !hasProvider()));
+					Optional.of(block).filter(_ -> !hasProvider()));
 		});
 	}
 

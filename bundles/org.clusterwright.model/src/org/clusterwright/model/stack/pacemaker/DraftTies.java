@@ -27,10 +27,10 @@ final class DraftTies {
 		cib.resources.children().forEach(top -> tops.put(top.id(), top));
 		stated.ifPresent(statements -> statements.resources().forEach(top -> tops.put(top.id(), top)));
 		Stream.concat(cib.constraints.children().stream(), written.stream()).filter(DraftTies::isBan)
-				.forEach(ban -> bans.computeIfAbsent(value(ban, "rsc"), id -> new HashSet<>()).add(value(ban, "node")));
+				.forEach(ban -> bans.computeIfAbsent(value(ban, "rsc"), _ -> new HashSet<>()).add(value(ban, "node")));
 		for (ConfigElement colocation : cib.constraints.children("rsc_colocation")) {
 			if (has(colocation, "score", "INFINITY")) {
-				generated.computeIfAbsent(value(colocation, "rsc"), id -> new ArrayList<>())
+				generated.computeIfAbsent(value(colocation, "rsc"), _ -> new ArrayList<>())
 						.add(value(colocation, "with-rsc"));
 			}
 		}
@@ -47,7 +47,7 @@ final class DraftTies {
 
 	/** What a resource must run with by the generated constraints, directly or not. */
 	Set<String> primaries(String id) {
-		return primaries(id, any -> true);
+		return primaries(id, _ -> true);
 	}
 
 	/** @param passes whether to look beyond a primary */

@@ -24,7 +24,7 @@ final class KeptIds {
 
 	/** An option of the same name is only passed on. */
 	static Optional<Effective<String>> written(Block block, String key) {
-		return Settings.find(block, key).flatMap(setting -> Settings.text(block, key));
+		return Settings.find(block, key).flatMap(_ -> Settings.text(block, key));
 	}
 
 	/** Claims the ID that a block sets. */

@@ -38,7 +38,7 @@ public final class KernelModules {
 	/** Those of the design's storage, whether or not the distribution always has them. */
 	public static List<String> needed(EffectiveCluster cluster) {
 		List<String> modules = new ArrayList<>();
-		cluster.replication().design().ifPresent(drbd -> modules.add("drbd"));
+		cluster.replication().design().ifPresent(_ -> modules.add("drbd"));
 		if (Locking.isNeeded(cluster)) {
 			modules.add("dlm");
 		}

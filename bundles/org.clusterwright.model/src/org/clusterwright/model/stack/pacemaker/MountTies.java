@@ -54,7 +54,7 @@ final class MountTies {
 			cib.cluster.nodes().forEach(node -> nodes.add(node.uname().value()));
 			nodes.removeAll(ties.bannedNodes(service));
 			if (storage.contains(wish.service())
-					|| ties.primaries(wish.service(), any -> false).contains(wish.mount().id())) {
+					|| ties.primaries(wish.service(), _ -> false).contains(wish.mount().id())) {
 				continue;
 			}
 			// A promotion or a leader would hold the service on a node that has lost the mount.

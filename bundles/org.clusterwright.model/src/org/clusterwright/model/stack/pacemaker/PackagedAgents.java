@@ -41,7 +41,7 @@ public final class PackagedAgents {
 		for (String line : DataLines.of(PackagedAgents.class, file)) {
 			List<String> words = List.of(line.split(" "));
 			for (String agent : words.subList(3, words.size())) {
-				packages.computeIfAbsent(words.get(0) + " " + words.get(2) + ":" + agent, key -> new ArrayList<>())
+				packages.computeIfAbsent(words.get(0) + " " + words.get(2) + ":" + agent, _ -> new ArrayList<>())
 						.add(words.get(1));
 			}
 		}

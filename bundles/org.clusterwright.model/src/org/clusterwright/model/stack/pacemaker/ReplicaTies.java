@@ -53,7 +53,7 @@ final class ReplicaTies {
 	void write() {
 		Map<String, List<User>> byClone = new LinkedHashMap<>();
 		for (User user : users.tied()) {
-			user.needed().forEach(clone -> byClone.computeIfAbsent(clone, id -> new ArrayList<>()).add(user));
+			user.needed().forEach(clone -> byClone.computeIfAbsent(clone, _ -> new ArrayList<>()).add(user));
 		}
 		Set<String> writtenFollowers = new HashSet<>();
 		for (ConfigElement constraint : ties.written()) {

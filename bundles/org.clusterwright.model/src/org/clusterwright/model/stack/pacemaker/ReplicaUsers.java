@@ -47,7 +47,7 @@ final class ReplicaUsers {
 		}
 		for (String id : services.keySet()) {
 			Set<String> primaries = ties.primaries(id);
-			primaries.forEach(primary -> dependents.computeIfAbsent(primary, key -> new HashSet<>()).add(id));
+			primaries.forEach(primary -> dependents.computeIfAbsent(primary, _ -> new HashSet<>()).add(id));
 			leaders.put(id, primaries.stream().filter(other -> services.containsKey(other) && !isClone(other))
 					.toList());
 			primaries.removeIf(primary -> !isReplica(primary));

@@ -182,7 +182,7 @@ public final class SbdSettings {
 		String text = words.stream().map(word -> isTimeout ? seconds(word).value().toString() : word.value())
 				.filter(word -> !word.equals("none"))
 				.collect(Collectors.joining(variable == SbdVariable.SBD_DEVICE ? ";" : ","));
-		return words.stream().findFirst().map(first -> first.map(word -> variable.plain(text)));
+		return words.stream().findFirst().map(first -> first.map(_ -> variable.plain(text)));
 	}
 
 	private Optional<Effective<String>> derived(SbdVariable variable) {
@@ -197,7 +197,7 @@ public final class SbdSettings {
 					"SBD distrusts quorum unless its timeout covers the quorum device's sync timeout"));
 		} else if (variable == SbdVariable.SBD_WATCHDOG_TIMEOUT && section.isPresent() && addsDefaults) {
 			return Optional.of(because(MULTIPATH_TIMEOUT, "it must outlast the failure of a path"))
-					.filter(timeout -> isOnMultipath());
+					.filter(_ -> isOnMultipath());
 		} else if (variable == SbdVariable.SBD_DELAY_START && hasDisks() && addsDefaults
 				&& (cluster.nodes().stream().anyMatch(cluster.hypervisors()::isVirtual)
 						|| section.isPresent() && msgwait().value() >= QUICK_BOOT)

@@ -80,7 +80,7 @@ public final class SelinuxLabels {
 					.forEach(mount -> label(server, mount));
 			Stream.of(Stream.concat(server.clientPorts().stream(), server.ports().stream())
 					.map(port -> port.range().value().toString()), files.ports(true).stream(),
-					service.setup("tcp-ports").stream().map(Effective::value).filter(port -> isAlone))
+					service.setup("tcp-ports").stream().map(Effective::value).filter(_ -> isAlone))
 					.flatMap(all -> all).filter(ValueType.PORTS::accepts).map(PortRange::parse)
 					.forEach(range -> label(server, range));
 		}

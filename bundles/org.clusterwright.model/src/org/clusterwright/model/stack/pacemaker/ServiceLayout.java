@@ -43,7 +43,7 @@ final class ServiceLayout {
 
 	/** An option of the same name is a meta attribute or the agent's parameter, and is only passed on. */
 	private static Optional<Effective<Boolean>> flag(Block block, String key) {
-		return Settings.find(block, key).flatMap(setting -> Settings.flag(block, key));
+		return Settings.find(block, key).flatMap(_ -> Settings.flag(block, key));
 	}
 
 	static boolean isLayoutKey(String key) {
@@ -96,7 +96,7 @@ final class ServiceLayout {
 		} else {
 			KeptIds.written(design, KeptIds.ID.key()).ifPresent(id -> cib.report(Code.CIB_IMPOSSIBLE, id.origin(),
 					"With 'grouped no' there is no group to have this ID; set 'id' on the resources"));
-			flag(design, GROUPED).filter(off -> isClone && members > 1).ifPresent(off -> cib.report(
+			flag(design, GROUPED).filter(_ -> isClone && members > 1).ifPresent(off -> cib.report(
 					Code.CIB_IMPOSSIBLE, off.origin(), "A clone holds one resource or one group; remove 'grouped no', "
 							+ "or give each resource a service of its own and tie them with 'runs-with'"));
 		}

@@ -58,7 +58,7 @@ final class StatedMembers {
 		};
 		List<Parameter> parameters = new ArrayList<>();
 		if (type.equals(ANY_AGENT)) {
-			parameters.add(new Parameter("type", Optional.of(ValueType.TEXT), name.map(id -> primitive.agent())));
+			parameters.add(new Parameter("type", Optional.of(ValueType.TEXT), name.map(_ -> primitive.agent())));
 		} else if (type.equals("drbd")) {
 			parameters.add(new Parameter("resource", Optional.of(ValueType.TEXT), name));
 		}
@@ -67,7 +67,7 @@ final class StatedMembers {
 		known.nativeNames().forEach((key, nativeName) -> keys.put(nativeName, key));
 		primitive.parameters().forEach((nativeName, value) -> parameters.add(new Parameter(
 				keys.getOrDefault(nativeName, nativeName),
-				Optional.ofNullable(keys.get(nativeName)).map(key -> ValueType.TEXT), value)));
+				Optional.ofNullable(keys.get(nativeName)).map(_ -> ValueType.TEXT), value)));
 		return new EffectiveResource(origin.element(), type, known.language().primary(), name, false, parameters,
 				children);
 	}

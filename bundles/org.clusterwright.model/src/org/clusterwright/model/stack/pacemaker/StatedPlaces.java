@@ -49,7 +49,7 @@ final class StatedPlaces {
 	}
 
 	private static void link(Map<CibResource, List<CibResource>> links, CibResource from, CibResource to) {
-		links.computeIfAbsent(from.top(), any -> new ArrayList<>()).add(to.top());
+		links.computeIfAbsent(from.top(), _ -> new ArrayList<>()).add(to.top());
 	}
 
 	/** Some resources and all that they lead to, each after those that it leads to. */

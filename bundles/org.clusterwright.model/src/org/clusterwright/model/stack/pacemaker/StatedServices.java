@@ -101,7 +101,7 @@ final class StatedServices {
 	private static List<Parameter> parameters(CibResource first, boolean isGuest) {
 		Map<String, Effective<String>> values = new LinkedHashMap<>();
 		if (first.meta("target-role").orElse("").equalsIgnoreCase("Stopped")) {
-			values.put("autostart", first.meta().get("target-role").map(stopped -> "no"));
+			values.put("autostart", first.meta().get("target-role").map(_ -> "no"));
 		}
 		if (isGuest) {
 			values.put("xmlfile", first.parameters().get("config"));
@@ -111,7 +111,7 @@ final class StatedServices {
 			first.element().all().filter(op -> op.tag().equals("op") && op.value("name").orElse("").equals("stop"))
 					.flatMap(stop -> Stream.ofNullable(stop.attributes().get("timeout")))
 					.forEach(time -> Respelling.duration(time.value().replaceFirst("^[0-9]+$", "$0s"))
-							.forEach(text -> values.put("stop-timeout", time.map(any -> text))));
+							.forEach(text -> values.put("stop-timeout", time.map(_ -> text))));
 		}
 		return values.entrySet().stream()
 				.map(value -> new Parameter(value.getKey(), Optional.of(ValueType.TEXT), value.getValue())).toList();

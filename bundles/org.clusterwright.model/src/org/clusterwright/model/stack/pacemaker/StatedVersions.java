@@ -59,9 +59,9 @@ public final class StatedVersions {
 	/** From totemconfig.c. The default transport of corosync 2 is multicast, but only udpu uses the node list. */
 	static Optional<String> totemDefault(EffectiveCluster cluster, String key) {
 		return switch (key) {
-			case "token" -> Optional.of("1000ms").filter(old -> of(cluster).corosyncIsBefore("3.1"));
-			case "transport" -> Optional.of("udpu").filter(old -> of(cluster).corosyncIsBefore("3"));
-			case "crypto-hash" -> Optional.of("sha1").filter(old -> of(cluster).corosyncIsBefore("3"));
+			case "token" -> Optional.of("1000ms").filter(_ -> of(cluster).corosyncIsBefore("3.1"));
+			case "transport" -> Optional.of("udpu").filter(_ -> of(cluster).corosyncIsBefore("3"));
+			case "crypto-hash" -> Optional.of("sha1").filter(_ -> of(cluster).corosyncIsBefore("3"));
 			default -> Optional.empty();
 		};
 	}

@@ -76,7 +76,7 @@ final class ApplyDialog extends Dialog {
 			name = new Text(area, SWT.BORDER);
 			Widgets.identify(name, "changes.confirm.name", prompt);
 			GridDataFactory.fillDefaults().grab(true, false).applyTo(name);
-			name.addModifyListener(e -> getButton(IDialogConstants.OK_ID).setEnabled(isConfirmed()));
+			name.addModifyListener(_ -> getButton(IDialogConstants.OK_ID).setEnabled(isConfirmed()));
 		}
 		return area;
 	}

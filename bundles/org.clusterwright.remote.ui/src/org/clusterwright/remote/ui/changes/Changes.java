@@ -288,7 +288,7 @@ public final class Changes {
 				ownLogin.forget();
 			}
 			// The diagram marks the affected services in its live state.
-			result.value().ifPresent(report -> connect());
+			result.value().ifPresent(_ -> connect());
 			then.run();
 		});
 	}
@@ -406,7 +406,7 @@ public final class Changes {
 		Optional<StackName> stack = LiveClusters.practice(cluster).flatMap(Practice::running)
 				.map(running -> running.cluster().plan().stack());
 		return new ChangeDesk(() -> stack.map(DesignServices.language()::on).orElseGet(DesignServices::language),
-				login, cluster.place(), stack.map(own -> LiveClusters.design(cluster).getLocation().toPath()),
+				login, cluster.place(), stack.map(_ -> LiveClusters.design(cluster).getLocation().toPath()),
 				folder);
 	}
 

@@ -29,7 +29,7 @@ abstract class ChangesPage {
 		control = new Composite(tabs, SWT.NONE);
 		summary = StyledLines.createText(control, id + ".summary", Messages.nameSummary);
 		body = new SashForm(control, SWT.VERTICAL);
-		control.addListener(SWT.Resize, e -> arrange());
+		control.addListener(SWT.Resize, _ -> arrange());
 	}
 
 	Control control() {

@@ -83,8 +83,8 @@ public final class ChangesView extends ViewPart {
 		historyPage = add(Messages.tabHistory, new HistoryPage(this, tabs, buttons));
 		cancel = Widgets.button(buttons, "changes.cancel", Messages.buttonCancel, () -> changes.cancel());
 		tabs.setSelection(0);
-		tabs.addListener(SWT.Selection, e -> update());
-		leave = LiveClusters.follow(getSite().getPage(), this::turnTo, snapshot -> update());
+		tabs.addListener(SWT.Selection, _ -> update());
+		leave = LiveClusters.follow(getSite().getPage(), this::turnTo, _ -> update());
 	}
 
 	private ChangesPage add(String name, ChangesPage page) {

@@ -28,7 +28,7 @@ final class DriftPage extends ChangesPage {
 	private final StyledText detail;
 	private Drift shown;
 	/** What the last Adopt has done, for as long as its drift is shown. */
-	private Consumer<StyledLines> adoptionResult = lines -> { };
+	private Consumer<StyledLines> adoptionResult = _ -> { };
 
 	DriftPage(ChangesView view, Composite tabs, Composite buttonArea) {
 		super(view, tabs, buttonArea, "changes.drift");
@@ -42,7 +42,7 @@ final class DriftPage extends ChangesPage {
 		items = Widgets.table(body, SWT.MULTI, new Widgets.Column(Messages.columnDifference, 20, 1),
 				new Widgets.Column(Messages.columnCause, 14, 0));
 		Widgets.identify(items, "changes.drift.items", Messages.tabDrift);
-		items.addListener(SWT.Selection, e -> view.update());
+		items.addListener(SWT.Selection, _ -> view.update());
 		detail = StyledLines.createText(body, "changes.drift.detail", Messages.nameDiff);
 		body.setWeights(3, 2);
 	}
@@ -59,7 +59,7 @@ final class DriftPage extends ChangesPage {
 		Reading<Drift> reading = changes.drift();
 		if (reading.value().orElse(null) != shown) {
 			shown = reading.value().orElse(null);
-			adoptionResult = lines -> { };
+			adoptionResult = _ -> { };
 			fillItems();
 		}
 		boolean isCurrent = shown != null && reading.designText().equals(designText);

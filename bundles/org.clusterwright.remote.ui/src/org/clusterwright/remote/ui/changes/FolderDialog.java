@@ -27,7 +27,7 @@ final class FolderDialog extends AreaDialog {
 		field = PathField.directory(area, Messages.folderLabel, "changes.folder",
 				proposed.map(Path::toString).orElse(""));
 		field.text().setMessage(Messages.folderHint);
-		field.text().addListener(SWT.Modify, e -> setErrorMessage(null));
+		field.text().addListener(SWT.Modify, _ -> setErrorMessage(null));
 	}
 
 	@Override

@@ -51,10 +51,10 @@ final class HistoryPage extends ChangesPage {
 				new Widgets.Column(Messages.columnOutcome, 12, 0),
 				new Widgets.Column(Messages.columnWhat, 10, 2));
 		Widgets.identify(entries, "changes.history.entries", Messages.tabHistory);
-		entries.addListener(SWT.Selection, e -> view.update());
+		entries.addListener(SWT.Selection, _ -> view.update());
 		detail = StyledLines.createText(body, "changes.history.detail", Messages.nameSteps);
 		body.setWeights(3, 2);
-		entries.getParent().addListener(SWT.Resize, e -> fitColumns());
+		entries.getParent().addListener(SWT.Resize, _ -> fitColumns());
 	}
 
 	/** A narrow table leaves the user and the time to the selected entry's details. */

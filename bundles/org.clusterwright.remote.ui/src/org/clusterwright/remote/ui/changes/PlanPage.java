@@ -66,11 +66,11 @@ final class PlanPage extends ChangesPage {
 		steps = Widgets.table(body, SWT.SINGLE, new Widgets.Column(Messages.columnStep, 20, 2),
 				new Widgets.Column(Messages.columnEffect, 14, 1));
 		Widgets.identify(steps, "changes.steps", Messages.nameSteps);
-		steps.addListener(SWT.Selection, e -> showStep());
+		steps.addListener(SWT.Selection, _ -> showStep());
 		detail = new StepDetail(body, this::openLine);
 		// The lines of a diff are longer and more than those of the steps.
 		body.setWeights(2, 3);
-		steps.addListener(SWT.DefaultSelection, e -> detail.openSelectedLine());
+		steps.addListener(SWT.DefaultSelection, _ -> detail.openSelectedLine());
 	}
 
 	@Override
@@ -230,7 +230,7 @@ final class PlanPage extends ChangesPage {
 		PlanReport report = shown;
 		Obstacles.askWithout(view.getSite().getShell(), report.parts(), report.without().isEmpty()
 				? List.copyOf(report.proposal().state().unreachable().keySet()) : report.without())
-				.filter(names -> isStillShown(changes, report)).ifPresent(names -> {
+				.filter(_ -> isStillShown(changes, report)).ifPresent(names -> {
 					changes.planAgain(report, changes.secrets(), names, () -> { });
 					setFocus();
 				});

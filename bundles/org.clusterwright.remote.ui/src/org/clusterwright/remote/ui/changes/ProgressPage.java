@@ -41,10 +41,10 @@ final class ProgressPage extends ChangesPage {
 				new Widgets.Column(Messages.columnState, 12, 0));
 		Widgets.identify(steps, "changes.progress.steps", Messages.nameSteps);
 		// The explanation of a failure takes room from the table, and must not hide the failed step.
-		steps.addListener(SWT.Resize, e -> steps.showSelection());
+		steps.addListener(SWT.Resize, _ -> steps.showSelection());
 		log = StyledLines.createText(body, "changes.log", Messages.nameLog);
 		log.setFont(JFaceResources.getTextFont());
-		log.addListener(SWT.Resize, e -> log.showSelection());
+		log.addListener(SWT.Resize, _ -> log.showSelection());
 		body.setWeights(9, 11);
 	}
 
@@ -65,7 +65,7 @@ final class ProgressPage extends ChangesPage {
 		if (run != shown) {
 			turnTo(run);
 		}
-		Optional<Rehearsal> rehearsal = changes.rehearsal().filter(any -> changes.cluster().place() == Place.PRACTICE);
+		Optional<Rehearsal> rehearsal = changes.rehearsal().filter(_ -> changes.cluster().place() == Place.PRACTICE);
 		boolean hasFailed = run != null && run.failure().isPresent();
 		boolean isOutdated = rehearsal.isEmpty() && run != null && run.hasSucceeded()
 				&& !run.report().isCurrent(designText);

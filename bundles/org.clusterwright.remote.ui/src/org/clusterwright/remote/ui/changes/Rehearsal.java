@@ -73,7 +73,7 @@ final class Rehearsal {
 			return;
 		}
 		Map<String, String> secrets = site.secrets().keySet().stream()
-				.collect(Collectors.toMap(name -> name, name -> NEW_PASSWORD));
+				.collect(Collectors.toMap(name -> name, _ -> NEW_PASSWORD));
 		practice.makePlan(sitePlan.text(), secrets, sitePlan.rollback(), this::apply);
 	}
 

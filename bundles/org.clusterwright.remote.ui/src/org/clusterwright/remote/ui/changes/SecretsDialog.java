@@ -66,7 +66,7 @@ final class SecretsDialog extends AreaDialog {
 		Button show = new Button(area, SWT.CHECK);
 		show.setText(Messages.secretsShow);
 		show.addListener(SWT.Selection,
-				e -> fields.values().forEach(field -> field.setEchoChar(show.getSelection() ? '\0' : '\u25cf')));
+				_ -> fields.values().forEach(field -> field.setEchoChar(show.getSelection() ? '\0' : '\u25cf')));
 		new PlaceBadge(area).show(report.place());
 	}
 

@@ -41,14 +41,14 @@ final class StepDetail {
 		asXml.setToolTipText(Messages.stepXmlTip);
 		Widgets.identify(asXml, "changes.xml", Messages.stepXmlTip);
 		GridDataFactory.swtDefaults().align(SWT.END, SWT.BEGINNING).applyTo(asXml);
-		asXml.addListener(SWT.Selection, e -> show(shown));
+		asXml.addListener(SWT.Selection, _ -> show(shown));
 		Widgets.setShown(asXml, false);
 		lines = Widgets.table(parts, SWT.SINGLE, new Widgets.Column(Messages.columnDesign, 10, 1));
 		lines.setHeaderVisible(false);
 		Widgets.identify(lines, "changes.lines", Messages.columnDesign);
 		lines.setToolTipText(Messages.planLineTip);
-		lines.addListener(SWT.DefaultSelection, e -> openSelectedLine());
-		parts.addListener(SWT.Resize, e -> arrange());
+		lines.addListener(SWT.DefaultSelection, _ -> openSelectedLine());
+		parts.addListener(SWT.Resize, _ -> arrange());
 	}
 
 	/** Side by side where there is room for both. */

@@ -48,7 +48,7 @@ public final class Widgets {
 		button.setText(label);
 		button.setData("org.clusterwright.id", id);
 		button.setLayoutData(new RowData());
-		button.addListener(SWT.Selection, e -> action.run());
+		button.addListener(SWT.Selection, _ -> action.run());
 		return button;
 	}
 
@@ -91,7 +91,7 @@ public final class Widgets {
 	/** A scroll bar that comes or goes changes the room for the columns, and only a paint tells of it. */
 	private static void followScrollBar(Table table) {
 		AtomicInteger known = new AtomicInteger();
-		table.addListener(SWT.Paint, e -> {
+		table.addListener(SWT.Paint, _ -> {
 			int trim = table.getSize().x - table.getClientArea().width;
 			if (known.getAndSet(trim) != trim) {
 				table.requestLayout();

@@ -71,7 +71,7 @@ final class ConnectDialog extends Dialog implements ClusterVisit.Listener {
 	protected void configureShell(Shell shell) {
 		super.configureShell(shell);
 		shell.setText(Messages.title);
-		shell.addDisposeListener(e -> endVisit());
+		shell.addDisposeListener(_ -> endVisit());
 	}
 
 	@Override
@@ -86,7 +86,7 @@ final class ConnectDialog extends Dialog implements ClusterVisit.Listener {
 		address.setText(Objects.requireNonNullElse(settings.get(LAST_ADDRESS), ""));
 		address.selectAll();
 		address.setData("org.clusterwright.id", "connect.address");
-		address.addListener(SWT.Modify, e -> showButtons());
+		address.addListener(SWT.Modify, _ -> showButtons());
 		GridDataFactory.fillDefaults().grab(true, false).align(SWT.FILL, SWT.CENTER).applyTo(address);
 		legacy = new Button(row, SWT.CHECK);
 		legacy.setText(Messages.legacy);

@@ -24,8 +24,8 @@ final class LogPages {
 		verdict = add(Messages.page_verdict, verdictPage);
 		lines = add(Messages.page_lines, linesPage);
 		tabs.setSelection(lines);
-		tabs.addListener(SWT.Selection, e -> isChosen = true);
-		list.addListener(SWT.MouseVerticalWheel, e -> isChosen = true);
+		tabs.addListener(SWT.Selection, _ -> isChosen = true);
+		list.addListener(SWT.MouseVerticalWheel, _ -> isChosen = true);
 		for (Control control : new Control[] { verdictPage, list }) {
 			control.addListener(SWT.KeyDown, e -> {
 				if (e.keyCode == 'v' && (e.stateMask & SWT.MODIFIER_MASK) == 0) {

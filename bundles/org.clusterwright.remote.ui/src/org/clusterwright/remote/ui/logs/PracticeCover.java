@@ -29,7 +29,7 @@ final class PracticeCover {
 		GridLayoutFactory.fillDefaults().margins(MARGIN, MARGIN).applyTo(cover);
 		text = new Link(cover, SWT.WRAP);
 		text.setData("org.clusterwright.id", "logs.cover");
-		text.addListener(SWT.Selection, e -> closeLogs.run());
+		text.addListener(SWT.Selection, _ -> closeLogs.run());
 		GridDataFactory.fillDefaults().grab(true, false).hint(1, SWT.DEFAULT).applyTo(text);
 	}
 

@@ -100,18 +100,18 @@ final class ActionChoices {
 		Widgets.identify(command, "action.command", Messages.commandLabel.replace("&", ""));
 		command.setMessage(Messages.commandHint);
 		GridDataFactory.fillDefaults().grab(true, false).applyTo(command);
-		command.addModifyListener(e -> {
+		command.addModifyListener(_ -> {
 			request = new Request(request.kind(), "", request.node(), command.getText().strip(), request.without());
 			typing.run();
 		});
-		command.addListener(SWT.DefaultSelection, e -> chosen.run());
+		command.addListener(SWT.DefaultSelection, _ -> chosen.run());
 	}
 
 	private void addFolder(Runnable typing) {
 		folder = PathField.directory(area, Messages.updatesLabel, "action.updates", "");
 		folder.text().setMessage(Messages.updatesHint);
-		folder.text().addModifyListener(e -> typing.run());
-		folder.text().addListener(SWT.DefaultSelection, e -> chosen.run());
+		folder.text().addModifyListener(_ -> typing.run());
+		folder.text().addListener(SWT.DefaultSelection, _ -> chosen.run());
 	}
 
 	/** The collected folder that an update takes its packages from. */
@@ -124,7 +124,7 @@ final class ActionChoices {
 		movesOnly.setText(Messages.movesOnly);
 		Widgets.identify(movesOnly, "action.movesOnly", Messages.movesOnly.replace("&", ""));
 		movesOnly.setSelection(request.drill().isMovesOnly());
-		movesOnly.addListener(SWT.Selection, e -> {
+		movesOnly.addListener(SWT.Selection, _ -> {
 			request = Request.drill(new DrillScope(movesOnly.getSelection(), ""));
 			chosen.run();
 		});
@@ -147,7 +147,7 @@ final class ActionChoices {
 		new Label(area, SWT.NONE).setText(label);
 		Combo combo = new Combo(area, SWT.READ_ONLY);
 		Widgets.identify(combo, id, label.replace("&", ""));
-		combo.addListener(SWT.Selection, e -> {
+		combo.addListener(SWT.Selection, _ -> {
 			if (combo.getSelectionIndex() >= 0) {
 				selected.accept(combo.getSelectionIndex());
 			}

@@ -158,7 +158,7 @@ final class ActionDialog extends Dialog {
 		name = new Text(area, SWT.BORDER);
 		name.setData("org.clusterwright.id", "action.name");
 		GridDataFactory.fillDefaults().grab(true, false).applyTo(name);
-		name.addModifyListener(e -> updateControls());
+		name.addModifyListener(_ -> updateControls());
 		progress = new ProgressBar(area, SWT.INDETERMINATE);
 		GridDataFactory.fillDefaults().grab(true, false).applyTo(progress);
 		return area;

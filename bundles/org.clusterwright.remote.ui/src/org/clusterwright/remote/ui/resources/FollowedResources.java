@@ -94,7 +94,7 @@ final class FollowedResources {
 	}
 
 	Optional<Reading> reading() {
-		return reading.filter(last -> isWanted());
+		return reading.filter(_ -> isWanted());
 	}
 
 	/** Whether the cluster's manager has answered on no node. */
@@ -179,7 +179,7 @@ final class FollowedResources {
 	/** The status watches the same programs, so a quiet cluster is spared a second question every few seconds. */
 	private boolean isUnchanged(Instant now) {
 		Optional<ClusterStatus> known = FollowedStatus.known(cluster)
-				.filter(any -> now.isBefore(askedAt.plus(LONGEST_PAUSE)));
+				.filter(_ -> now.isBefore(askedAt.plus(LONGEST_PAUSE)));
 		if (failure.isPresent()) {
 			// The cluster is stopped, or sudo refuses and logs each try.
 			return known.filter(status -> !status.knowsServices()).isPresent();

@@ -44,7 +44,7 @@ public record Operator(IWorkbenchPage page, OpenDesign design, LiveCluster clust
 	/** Keeps the menus current while no list is in sight. It reads only what a list has read before. */
 	public static void refresh(OpenDesign design, LiveCluster cluster) {
 		FollowedResources resources = FollowedResources.of(cluster);
-		resources.reading().flatMap(any -> snapshot(design)).ifPresent(resources::ask);
+		resources.reading().flatMap(_ -> snapshot(design)).ifPresent(resources::ask);
 	}
 
 	static Optional<ClusterSnapshot> snapshot(OpenDesign design) {
@@ -100,7 +100,7 @@ public record Operator(IWorkbenchPage page, OpenDesign design, LiveCluster clust
 
 	/** Only Pacemaker can be asked why. */
 	Optional<Runnable> why(PlacedRow row) {
-		return row.resource().filter(any -> reading().filter(last -> last.list().hasCib()).isPresent())
+		return row.resource().filter(_ -> reading().filter(last -> last.list().hasCib()).isPresent())
 				.map(resource -> () -> openLater(new WhyDialog(shell(), design, resource.id(), this)));
 	}
 

@@ -86,7 +86,7 @@ public final class ResourceTree {
 		control().setLinesVisible(true);
 		column(Messages.columnName, row -> new Cell(row.placed().name(), Tone.IDLE));
 		viewer.setInput(this);
-		viewer.addSelectionChangedListener(e -> selected.run());
+		viewer.addSelectionChangedListener(_ -> selected.run());
 		// The children are not there yet when the tree tells of it.
 		control().addListener(SWT.Expand, e -> e.display.asyncExec(this::fitColumns));
 		holder.addListener(SWT.Resize, e -> e.display.asyncExec(this::fitColumns));
@@ -200,7 +200,7 @@ public final class ResourceTree {
 		}
 		for (String node : nodes) {
 			column(node, row -> cell(row, node).orElse(empty)).addListener(SWT.Selection,
-					e -> rows.stream().filter(row -> row.placed().type() == PlacedRow.Type.NODE
+					_ -> rows.stream().filter(row -> row.placed().type() == PlacedRow.Type.NODE
 							&& row.placed().name().equals(node))
 							.forEach(row -> viewer.setSelection(new StructuredSelection(row), true)));
 		}

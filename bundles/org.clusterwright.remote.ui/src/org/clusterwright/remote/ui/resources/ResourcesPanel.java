@@ -76,17 +76,17 @@ public final class ResourcesPanel {
 		summary = new Link(area, SWT.WRAP);
 		summary.setData("org.clusterwright.id", "resources.summary");
 		line.copy().indent(SPACING, SPACING).applyTo(summary);
-		summary.addListener(SWT.Selection, e -> resources.cluster().connect());
+		summary.addListener(SWT.Selection, _ -> resources.cluster().connect());
 		tree = new ResourceTree(area, this::showSelection);
 		SelectedNodes.publish(view, tree.control(), () -> tree.selected()
 				.filter(row -> row.type() == PlacedRow.Type.NODE).map(PlacedRow::name).stream().toList());
 		MenuManager menu = new MenuManager();
 		menu.setRemoveAllWhenShown(true);
-		menu.addMenuListener(same -> Operator.in(page).ifPresent(operator -> tree.selected()
+		menu.addMenuListener(_ -> Operator.in(page).ifPresent(operator -> tree.selected()
 				.ifPresent(row -> OperateMenu.ofRow(operator, row).forEach(menu::add))));
 		tree.control().setMenu(menu.createContextMenu(tree.control()));
 		more.setRemoveAllWhenShown(true);
-		more.addMenuListener(same -> Operator.in(page).ifPresent(operator -> tree.selected()
+		more.addMenuListener(_ -> Operator.in(page).ifPresent(operator -> tree.selected()
 				.ifPresent(row -> OperateMenu.ofMore(operator, row).forEach(more::add))));
 		notes = new Label(area, SWT.WRAP);
 		notes.setData("org.clusterwright.id", "resources.notes");
@@ -105,10 +105,10 @@ public final class ResourcesPanel {
 		readOnly.setText(Messages.readOnly);
 		readOnly.setToolTipText(Messages.readOnlyTip);
 		readOnly.setData("org.clusterwright.id", "resources.readOnly");
-		readOnly.addListener(SWT.Selection, e -> setReadOnly(readOnly.getSelection()));
+		readOnly.addListener(SWT.Selection, _ -> setReadOnly(readOnly.getSelection()));
 		page.addPartListener(shown);
 		Runnable leave = LiveClusters.follow(page, this::turnTo);
-		area.addDisposeListener(e -> {
+		area.addDisposeListener(_ -> {
 			page.removePartListener(shown);
 			leave.run();
 			leaveCluster();
@@ -215,9 +215,9 @@ public final class ResourcesPanel {
 			Stream.of(buttons.getChildren()).forEach(Control::dispose);
 			next.forEach(request -> Widgets.button(buttons, "resources." + request.kind().word(),
 					ActionLabels.of(request), () -> Operator.in(page).ifPresent(operator -> operator.open(request))));
-			why().ifPresent(any -> Widgets.button(buttons, "resources.why", Messages.why,
+			why().ifPresent(_ -> Widgets.button(buttons, "resources.why", Messages.why,
 					() -> why().ifPresent(Runnable::run)));
-			tree.selected().ifPresent(any -> Widgets.button(buttons, "resources.more", Messages.more, this::showMenu));
+			tree.selected().ifPresent(_ -> Widgets.button(buttons, "resources.more", Messages.more, this::showMenu));
 			area.layout(true, true);
 		}
 	}

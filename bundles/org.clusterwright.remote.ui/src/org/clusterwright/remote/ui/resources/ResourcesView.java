@@ -23,7 +23,7 @@ public final class ResourcesView extends ViewPart {
 			cluster.ifPresent(shown -> badge.show(shown.place()));
 			Widgets.setShown(badge, cluster.isPresent());
 		});
-		badge.addDisposeListener(e -> leave.run());
+		badge.addDisposeListener(_ -> leave.run());
 		panel = new ResourcesPanel(parent, this);
 		GridDataFactory.fillDefaults().grab(true, true).applyTo(panel.control());
 	}

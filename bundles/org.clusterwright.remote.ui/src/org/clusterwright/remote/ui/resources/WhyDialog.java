@@ -56,7 +56,7 @@ final class WhyDialog extends Dialog {
 		nodes.setItems(Messages.whyAllNodes);
 		nodes.select(0);
 		nodes.setToolTipText(Messages.whyNodeTip);
-		nodes.addListener(SWT.Selection, e -> ask(watch));
+		nodes.addListener(SWT.Selection, _ -> ask(watch));
 		GridDataFactory.fillDefaults().applyTo(nodes);
 		text = new Text(area, SWT.MULTI | SWT.WRAP | SWT.READ_ONLY | SWT.V_SCROLL | SWT.BORDER);
 		text.setData("org.clusterwright.id", "why.text");
@@ -64,7 +64,7 @@ final class WhyDialog extends Dialog {
 		GridDataFactory.fillDefaults().grab(true, true)
 				.hint(convertWidthInCharsToPixels(90), convertHeightInCharsToPixels(16)).applyTo(text);
 		FollowedStatus status = new FollowedStatus(design, this::ask);
-		area.addDisposeListener(e -> status.end());
+		area.addDisposeListener(_ -> status.end());
 		return area;
 	}
 
@@ -79,7 +79,7 @@ final class WhyDialog extends Dialog {
 		ClusterStatus status = next == null ? null : next.status();
 		if (status != null) {
 			int question = ++questions;
-			Optional<String> node = Optional.of(nodes.getText()).filter(name -> nodes.getSelectionIndex() > 0);
+			Optional<String> node = Optional.of(nodes.getText()).filter(_ -> nodes.getSelectionIndex() > 0);
 			CompletableFuture.supplyAsync(() -> answer(status, node)).thenAcceptAsync(shown -> {
 				if (question == questions && !text.isDisposed()) {
 					show(shown);
@@ -90,7 +90,7 @@ final class WhyDialog extends Dialog {
 
 	private Shown answer(ClusterStatus status, Optional<String> node) {
 		return status.why(resource, node).map(why -> new Shown(
-				String.join("\n", WhyText.lines(why, cause -> Optional.empty())),
+				String.join("\n", WhyText.lines(why, _ -> Optional.empty())),
 				why.chains().stream().flatMap(chain -> new ActionAdvice(status).of(chain.cause()).stream())
 						.flatMap(action -> operator.cure(action).stream()).findFirst(),
 				status.explainer().orElseThrow().nodes()))

@@ -57,7 +57,7 @@ final class CauseRow extends Composite {
 		says.setWrapIndent(INDENT);
 		fold = new Link(this, SWT.NONE);
 		fold.setLayoutData(new GridData());
-		fold.addListener(SWT.Selection, e -> open.accept(!isOpen()));
+		fold.addListener(SWT.Selection, _ -> open.accept(!isOpen()));
 		first.ifPresent(action -> addButton(this, action));
 		int columns = getChildren().length;
 		GridLayoutFactory.fillDefaults().numColumns(columns).spacing(8, 0).applyTo(this);
@@ -73,7 +73,7 @@ final class CauseRow extends Composite {
 			Link others = new Link(below, SWT.NONE);
 			others.setText("<a>" + Messages.cause_others + "</a>");
 			GridDataFactory.swtDefaults().span(2, 1).applyTo(others);
-			others.addListener(SWT.Selection, e -> {
+			others.addListener(SWT.Selection, _ -> {
 				actions.stream().skip(1).forEach(this::addWithCondition);
 				details.setFocus();
 				Widgets.setShown(others, false);
@@ -93,7 +93,7 @@ final class CauseRow extends Composite {
 		text.setMenu(new Menu(text));
 		MenuItem copy = new MenuItem(text.getMenu(), SWT.PUSH);
 		copy.setText(Messages.cause_copyAll);
-		copy.addListener(SWT.Selection, e -> copyAll.run());
+		copy.addListener(SWT.Selection, _ -> copyAll.run());
 		GridDataFactory.fillDefaults().grab(true, false).align(SWT.FILL, SWT.CENTER).hint(120, SWT.DEFAULT)
 				.applyTo(text);
 		return text;

@@ -62,7 +62,7 @@ final class ClusterRows {
 		for (String heading : Messages.clusters_columns.split(",")) {
 			new TableColumn(table, SWT.NONE).setText(heading);
 		}
-		table.addListener(SWT.Selection, e -> {
+		table.addListener(SWT.Selection, _ -> {
 			if (table.getSelectionIndex() >= 0) {
 				turnTo(rows.get(table.getSelectionIndex()));
 			}

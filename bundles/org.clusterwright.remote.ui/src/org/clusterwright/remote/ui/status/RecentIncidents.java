@@ -79,7 +79,7 @@ record RecentIncidents(Diagnosis diagnosis, Map<String, LogEvent> nodeEvents, Op
 		}
 		// It names the services. Its settings are not shown here, so they need no place.
 		Optional<Configuration> configuration = design.map(Stacks::effective).flatMap(Stacks::resources)
-				.map(cib -> new Configuration(cib, Optional.empty(), origin -> ""));
+				.map(cib -> new Configuration(cib, Optional.empty(), _ -> ""));
 		Dossier dossier = new Dossier(evidence, configuration, Long.MIN_VALUE, Long.MAX_VALUE);
 		dossier.addStatus(status);
 		return new RecentIncidents(dossier.judge(Map.of()), nodeEvents,

@@ -18,7 +18,7 @@ final class WholeWindow extends Action {
 		page = view.getSite().getPage();
 		view.getViewSite().getActionBars().getToolBarManager().add(this);
 		// The platform has its own ways to maximize and restore a view, and tells of none.
-		area.addListener(SWT.Resize, e -> area.getDisplay().asyncExec(() -> {
+		area.addListener(SWT.Resize, _ -> area.getDisplay().asyncExec(() -> {
 			if (!area.isDisposed()) {
 				rename();
 			}

@@ -44,7 +44,7 @@ public final class FixMenu {
 
 	/** Call it before {@link #open}. */
 	public void offer(Finding problem, Offer offer) {
-		offers.computeIfAbsent(problem, same -> new ArrayList<>()).add(offer);
+		offers.computeIfAbsent(problem, _ -> new ArrayList<>()).add(offer);
 	}
 
 	/**
@@ -55,7 +55,7 @@ public final class FixMenu {
 	 * @param none is run instead if they have no fixes
 	 */
 	public void open(Control owner, Point at, ParsedDesign checked, List<Finding> problems, Runnable none) {
-		design.session().ifPresent(session -> session.ask(text -> find(checked, problems, session), fixes -> {
+		design.session().ifPresent(session -> session.ask(_ -> find(checked, problems, session), fixes -> {
 			if (owner.isDisposed() || !owner.isVisible()) {
 				return;
 			}
@@ -99,16 +99,16 @@ public final class FixMenu {
 			for (Offer offer : offers.getOrDefault(problem, List.of())) {
 				MenuItem item = item(menu, offer.title());
 				item.setImage(images.create(Icons.named("add")));
-				item.addListener(SWT.Selection, e -> offer.run().run());
+				item.addListener(SWT.Selection, _ -> offer.run().run());
 			}
 			for (FixProposal proposal : proposals) {
 				MenuItem item = item(menu, proposal.getDisplayString());
 				item.setImage(proposal.getImage());
-				item.addListener(SWT.Selection, e -> proposal.apply(design.document()));
+				item.addListener(SWT.Selection, _ -> proposal.apply(design.document()));
 			}
 		});
 		// The chosen item hears of it only after the menu is hidden.
-		menu.addListener(SWT.Hide, e -> menu.getDisplay().asyncExec(menu::dispose));
+		menu.addListener(SWT.Hide, _ -> menu.getDisplay().asyncExec(menu::dispose));
 		menu.setLocation(at);
 		menu.setVisible(true);
 	}

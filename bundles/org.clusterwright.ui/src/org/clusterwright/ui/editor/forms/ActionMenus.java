@@ -68,7 +68,7 @@ final class ActionMenus {
 		Button button = tree.page().toolkit().createButton(bar, title + " \u25be", SWT.PUSH);
 		button.setData(ID, tree.id() + "." + id);
 		button.setMenu(menu(button, actions));
-		button.addListener(SWT.Selection, e -> open(button));
+		button.addListener(SWT.Selection, _ -> open(button));
 		tree.addRefreshListener(() -> button.setEnabled(applying(actions).findAny().isPresent()));
 		return button;
 	}
@@ -80,14 +80,14 @@ final class ActionMenus {
 
 	private Menu menu(Control owner, List<Action> actions) {
 		Menu menu = new Menu(owner);
-		menu.addListener(SWT.Show, shown -> {
+		menu.addListener(SWT.Show, _ -> {
 			tree.selectionChanged();
 			Stream.of(menu.getItems()).forEach(MenuItem::dispose);
 			applying(actions).forEach(action -> {
 				MenuItem item = new MenuItem(menu, SWT.PUSH);
 				item.setText(action.title());
 				item.setData(ID, tree.id() + "." + action.id());
-				item.addListener(SWT.Selection, e -> action.run().run());
+				item.addListener(SWT.Selection, _ -> action.run().run());
 			});
 		});
 		return menu;

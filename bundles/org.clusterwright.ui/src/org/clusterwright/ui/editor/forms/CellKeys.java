@@ -80,7 +80,7 @@ final class CellKeys {
 				});
 			}
 		});
-		field.addListener(SWT.DefaultSelection, e -> later(() -> advance(row, column)));
+		field.addListener(SWT.DefaultSelection, _ -> later(() -> advance(row, column)));
 	}
 
 	private void later(Runnable run) {

@@ -28,7 +28,7 @@ public final class ConfiguredNote {
 		link.setData("org.clusterwright.id", tree.id() + ".configured");
 		link.setVisible(false);
 		GridDataFactory.fillDefaults().grab(true, false).hint(1, SWT.DEFAULT).exclude(true).applyTo(link);
-		link.addListener(SWT.Selection, e -> shown.map(ConfiguredResources::first)
+		link.addListener(SWT.Selection, _ -> shown.map(ConfiguredResources::first)
 				.flatMap(first -> ElementsInText.place(first, state.snapshot().design().text()))
 				.ifPresent(tree.page()::reveal));
 		tree.addRefreshListener(() -> tree.page().state().filter(now -> now != state).ifPresent(this::refresh));

@@ -74,7 +74,7 @@ public final class ConstraintTable implements Field {
 		filter.setVisible(scope.isEmpty());
 		filter.setMessage(ConstraintMessages.filter);
 		GridDataFactory.fillDefaults().grab(true, false).hint(1, SWT.DEFAULT).applyTo(filter);
-		filter.addListener(SWT.Modify, e -> fill(selected().map(ConstraintRow::id)));
+		filter.addListener(SWT.Modify, _ -> fill(selected().map(ConstraintRow::id)));
 		Composite frame = section.toolkit().createComposite(section.grid());
 		FormSection.wide(frame);
 		frame.setLayout(new TableColumnLayout());
@@ -89,12 +89,12 @@ public final class ConstraintTable implements Field {
 		column(ConstraintMessages.type, 0);
 		column(ConstraintMessages.meaning, 5);
 		WrappedCells.keep(table);
-		table.addListener(SWT.FocusIn, e -> page.focused(this));
-		table.addListener(SWT.Selection, e -> {
+		table.addListener(SWT.FocusIn, _ -> page.focused(this));
+		table.addListener(SWT.Selection, _ -> {
 			enable();
 			page.tellPlace();
 		});
-		table.addListener(SWT.DefaultSelection, e -> run(SWT.F2));
+		table.addListener(SWT.DefaultSelection, _ -> run(SWT.F2));
 		table.addListener(SWT.KeyDown, e -> run(e.keyCode | e.stateMask));
 		page.passWheelUnlessScrolling(table);
 		page.add(this);
@@ -104,13 +104,13 @@ public final class ConstraintTable implements Field {
 	public static ConstraintTable ofSelection(Outline outline, Supplier<String> resource) {
 		SelectedConstraints scope = new SelectedConstraints(outline.tree());
 		return new ConstraintTable(outline.form(ConstraintMessages.title,
-				row -> Optional.of(row).filter(any -> !scope.rows().isEmpty())), resource, Optional.of(scope));
+				row -> Optional.of(row).filter(_ -> !scope.rows().isEmpty())), resource, Optional.of(scope));
 	}
 
 	private Button button(Composite bar, String id, String title, int key) {
 		Button button = section.toolkit().createButton(bar, title, SWT.PUSH);
 		button.setData(ID, prefix + "." + id);
-		button.addListener(SWT.Selection, e -> run(key));
+		button.addListener(SWT.Selection, _ -> run(key));
 		return button;
 	}
 

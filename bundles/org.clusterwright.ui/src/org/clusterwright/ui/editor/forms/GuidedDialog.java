@@ -107,7 +107,7 @@ final class GuidedDialog extends Dialog {
 		scroller.setExpandHorizontal(true);
 		scroller.setExpandVertical(true);
 		scroller.setShowFocusedControl(true);
-		scroller.addListener(SWT.Resize, e -> arrange());
+		scroller.addListener(SWT.Resize, _ -> arrange());
 		heading(area, title);
 		questions = new Composite(area, SWT.NONE);
 		GridDataFactory.fillDefaults().grab(true, false).applyTo(questions);
@@ -267,7 +267,7 @@ final class GuidedDialog extends Dialog {
 			question.answers().forEach(list::add);
 			list.select(question.answers().indexOf(question.chosen()));
 			DropDowns.adapt(list);
-			list.addListener(SWT.Modify, e -> answer(question, list.getText()));
+			list.addListener(SWT.Modify, _ -> answer(question, list.getText()));
 			return;
 		}
 		for (String answer : question.answers()) {
@@ -275,7 +275,7 @@ final class GuidedDialog extends Dialog {
 			button.setText(answer.replace("&", "&&"));
 			button.setSelection(answer.equals(question.chosen()));
 			GridDataFactory.fillDefaults().grab(true, false).indent(12, 0).hint(1, SWT.DEFAULT).applyTo(button);
-			button.addListener(SWT.Selection, e -> {
+			button.addListener(SWT.Selection, _ -> {
 				if (button.getSelection()) {
 					answer(question, answer);
 				}
@@ -293,8 +293,8 @@ final class GuidedDialog extends Dialog {
 		text.setText(question.chosen());
 		text.setData("org.clusterwright.id", "guided." + question.id());
 		GridDataFactory.fillDefaults().grab(true, false).applyTo(text);
-		text.addListener(SWT.FocusIn, e -> text.selectAll());
-		text.addListener(SWT.Modify, e -> answer(question, text.getText()));
+		text.addListener(SWT.FocusIn, _ -> text.selectAll());
+		text.addListener(SWT.Modify, _ -> answer(question, text.getText()));
 	}
 
 	private void answer(Question question, String answer) {

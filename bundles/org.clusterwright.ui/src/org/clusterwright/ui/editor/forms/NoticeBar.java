@@ -27,7 +27,7 @@ public final class NoticeBar {
 	public NoticeBar(Composite parent, FormHost editor) {
 		this.parent = parent;
 		this.editor = editor;
-		editor.part().addPageChangedListener(e -> hide());
+		editor.part().addPageChangedListener(_ -> hide());
 	}
 
 	/** Shows a text until the design changes again, or the user turns to another page or view. */
@@ -48,7 +48,7 @@ public final class NoticeBar {
 		GridDataFactory.fillDefaults().grab(true, false).hint(1, notice.getLineHeight()).applyTo(notice);
 		Link close = new Link(bar, SWT.NONE);
 		close.setText(FormMessages.forms_noticeClose);
-		close.addListener(SWT.Selection, e -> hide());
+		close.addListener(SWT.Selection, _ -> hide());
 		hideOnChange(editor.document());
 		hideOnLeaving(editor.part().getSite().getPage());
 		parent.layout();
@@ -74,7 +74,7 @@ public final class NoticeBar {
 			}
 		};
 		document.addDocumentListener(listener);
-		bar.addDisposeListener(e -> document.removeDocumentListener(listener));
+		bar.addDisposeListener(_ -> document.removeDocumentListener(listener));
 	}
 
 	/** A notice may say what an apply would do, which is untrue once another view has run it. */
@@ -88,7 +88,7 @@ public final class NoticeBar {
 			}
 		};
 		page.addPartListener(listener);
-		bar.addDisposeListener(e -> page.removePartListener(listener));
+		bar.addDisposeListener(_ -> page.removePartListener(listener));
 	}
 
 	private void hide() {

@@ -48,9 +48,9 @@ public final class Outline {
 		private final Section row = DesignFactory.eINSTANCE.createSection();
 		private final Function<FormState, List<? extends EObject>> rows;
 		private final List<FormSection> sections = new ArrayList<>();
-		private Predicate<FormState> isOffered = state -> true;
-		private Predicate<EObject> holds = element -> false;
-		private ToIntFunction<FormState> count = state -> 0;
+		private Predicate<FormState> isOffered = _ -> true;
+		private Predicate<EObject> holds = _ -> false;
+		private ToIntFunction<FormState> count = _ -> 0;
 
 		private Heading(String title, Function<FormState, List<? extends EObject>> rows) {
 			this.rows = rows;
@@ -117,7 +117,7 @@ public final class Outline {
 	private final List<Heading> headings = new ArrayList<>();
 	private final Map<FormSection, BooleanSupplier> shown = new LinkedHashMap<>();
 	private final Function<EObject, List<? extends EObject>> children;
-	private Function<EObject, String> labels = element -> "";
+	private Function<EObject, String> labels = _ -> "";
 	private EditSite.Runner runner;
 	private boolean isStarted;
 
@@ -134,8 +134,8 @@ public final class Outline {
 		tree.area().moveAbove(null);
 		GridLayoutFactory.fillDefaults().extendedMargins(4, 0, 4, 4).spacing(0, 4).applyTo(tree.area());
 		width = new OutlineWidth(split, tree.control());
-		tree.control().addListener(SWT.FocusIn, e -> FormWidgets.forgetFocus(form));
-		tree.control().addListener(SWT.DefaultSelection, e -> {
+		tree.control().addListener(SWT.FocusIn, _ -> FormWidgets.forgetFocus(form));
+		tree.control().addListener(SWT.DefaultSelection, _ -> {
 			tree.selectionChanged();
 			page.focusFirstIn(column);
 		});
@@ -170,7 +170,7 @@ public final class Outline {
 	}
 
 	public Heading heading(String title) {
-		return heading(title, state -> List.of());
+		return heading(title, _ -> List.of());
 	}
 
 	/** A heading over the cluster's statements of a kind. */
@@ -194,7 +194,7 @@ public final class Outline {
 				.flatMap(subject);
 		FormSection section = page.section(column, title, () -> element.get().map(ElementPath::of));
 		shown.put(section, () -> element.get().isPresent());
-		return section.about(tree, row -> element.get());
+		return section.about(tree, _ -> element.get());
 	}
 
 	/** The selected element, or what it is in, if that is of a kind. */

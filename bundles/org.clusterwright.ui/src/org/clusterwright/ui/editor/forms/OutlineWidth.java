@@ -34,8 +34,8 @@ final class OutlineWidth {
 		wanted = FormSection.characters(tree, LEAST_CHARACTERS);
 		split.setWeights(1, 2);
 		weights = split.getWeights();
-		tree.addListener(SWT.Expand, e -> fitSoon());
-		split.addListener(SWT.Resize, e -> {
+		tree.addListener(SWT.Expand, _ -> fitSoon());
+		split.addListener(SWT.Resize, _ -> {
 			apply();
 			fitSoon();
 		});

@@ -106,7 +106,7 @@ public final class ParameterFields {
 
 	private void create(ParameterRow row) {
 		String name = name(row);
-		FieldFrame frame = new FieldFrame(section.where(resource -> names.contains(name)), name,
+		FieldFrame frame = new FieldFrame(section.where(_ -> names.contains(name)), name,
 				ResourceFields.label(row).replace("&", "&&") + ":", new RowProperty(row.id(), () -> shown));
 		frames.put(name, frame);
 		if (hasChoices(row)) {

@@ -49,7 +49,7 @@ public final class ProblemField {
 		Runnable enter = () -> field.map(Field::control).filter(control -> !control.isDisposed()).ifPresent(control -> {
 			focus(page, control);
 			// A table that has just been shown has no cells yet, and an editor in it would close at once.
-			best.filter(one -> control instanceof Tree || control instanceof Table)
+			best.filter(_ -> control instanceof Tree || control instanceof Table)
 					.ifPresent(one -> FormWidgets.afterPaint(control, one.open()));
 		});
 		// A page that is shown for the first time has no layout yet, so nothing to scroll to or to type in.

@@ -33,7 +33,7 @@ final class UnsetFields {
 
 	void add(FieldFrame frame) {
 		frames.add(frame);
-		frame.last().addDisposeListener(e -> frames.remove(frame));
+		frame.last().addDisposeListener(_ -> frames.remove(frame));
 	}
 
 	void add(OptionTable parameters) {
@@ -96,7 +96,7 @@ final class UnsetFields {
 				toggle.moveAbove(table.area());
 			}
 			GridDataFactory.fillDefaults().span(FormSection.COLUMNS, 1).indent(INDENT, 0).applyTo(toggle);
-			toggle.addListener(SWT.Selection, e -> section.page().rebind());
+			toggle.addListener(SWT.Selection, _ -> section.page().rebind());
 			// The section is laid out again when the box is shown.
 			toggle.setVisible(false);
 		}

@@ -29,7 +29,7 @@ final class SourceMenu {
 
 	/** The platform's submenus (Team, Open With, Show In and so on) are about projects and version control. */
 	static void leaveOutIdeMenus(Menu menu) {
-		menu.addListener(SWT.Show, e -> {
+		menu.addListener(SWT.Show, _ -> {
 			for (MenuItem item : menu.getItems()) {
 				if (item.getData() instanceof IMenuManager submenu
 						&& !String.valueOf(submenu.getId()).startsWith("org.clusterwright.")) {

@@ -67,7 +67,7 @@ final class ClusterSummary {
 		next.setData(ID, "overview.next");
 		next.setVisible(false);
 		next.addListener(SWT.Selection,
-				e -> step.problem().ifPresentOrElse(page.editor()::showProblem, () -> run(step.command())));
+				_ -> step.problem().ifPresentOrElse(page.editor()::showProblem, () -> run(step.command())));
 		sentence = page.toolkit().createLabel(row, "", SWT.WRAP);
 		GridDataFactory.fillDefaults().grab(true, false).align(SWT.FILL, SWT.CENTER)
 				.hint(FormSection.characters(sentence, 30), SWT.DEFAULT).applyTo(sentence);
@@ -79,7 +79,7 @@ final class ClusterSummary {
 			}
 		});
 		LastWritten.addListener(exported);
-		column.addDisposeListener(e -> {
+		column.addDisposeListener(_ -> {
 			LastWritten.removeListener(exported);
 			cancel();
 		});
@@ -128,8 +128,8 @@ final class ClusterSummary {
 			ServiceTable.Content runs = cluster.map(ServiceTable.Content::of).orElse(ServiceTable.Content.NONE);
 			publish(display, monitor, snapshot,
 					() -> showStep(found) | showPicture(scenes) | services.show(snapshot, runs));
-			Optional<FailureSummary> summary = cluster.filter(c -> snapshot.plan().isPresent())
-					.map(c -> FailureSummary.of(DesignServices.language(), snapshot.design(), monitor::isCanceled));
+			Optional<FailureSummary> summary = cluster.filter(_ -> snapshot.plan().isPresent())
+					.map(_ -> FailureSummary.of(DesignServices.language(), snapshot.design(), monitor::isCanceled));
 			publish(display, monitor, snapshot, () -> failures.show(snapshot, summary));
 		});
 		job.schedule(PAUSE_MILLIS);

@@ -32,7 +32,7 @@ final class EffectsText {
 		text.setData("org.clusterwright.id", "values.effects");
 		// The theme would give it the ground of an editor.
 		text.setData("org.eclipse.e4.ui.css.disabled", Boolean.TRUE);
-		text.addListener(SWT.Paint, e -> {
+		text.addListener(SWT.Paint, _ -> {
 			if (!text.getBackground().equals(parent.getBackground())) {
 				text.setBackground(parent.getBackground());
 				text.setForeground(parent.getForeground());

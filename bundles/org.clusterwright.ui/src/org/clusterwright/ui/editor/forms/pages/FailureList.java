@@ -139,7 +139,7 @@ final class FailureList {
 		Improvement improvement = improvements.get(index);
 		Button button = page.toolkit().createButton(lines, action(index).label(), SWT.PUSH);
 		button.setData(ID, "overview." + action(index).id());
-		button.addListener(SWT.Selection, e -> action(index).run());
+		button.addListener(SWT.Selection, _ -> action(index).run());
 		button.getAccessible().addAccessibleListener(
 				AccessibleListener.getNameAdapter(e -> e.result = button.getText() + ": " + improvement.title()));
 		GridDataFactory.swtDefaults().align(SWT.FILL, SWT.END).span(1, improvement.weaknesses().size())

@@ -74,7 +74,7 @@ final class ResourceForm {
 		ParameterFields fields = new ParameterFields(section, "parameters");
 		Supplier<Optional<OperationSlot>> operation = () -> fields.table().selectedRow()
 				.flatMap(row -> CibRows.operation(fields.rows(), row));
-		actions.button("remove-op", FormMessages.resources_removeOperation, stated(row -> operation.get().isPresent()),
+		actions.button("remove-op", FormMessages.resources_removeOperation, stated(_ -> operation.get().isPresent()),
 				() -> operation.get().ifPresent(this::remove))
 				.moveGuided("take-out", FormMessages.resources_takeOut,
 				stated(row -> row.eContainer() instanceof ResourceStatement),

@@ -82,7 +82,7 @@ final class ServiceTable {
 		name.setData(ID, "overview.service." + service.name());
 		page.toolkit().adapt(name, true, false);
 		name.setText("<a>" + service.name().replace("&", "&&") + "</a>");
-		name.addListener(SWT.Selection, e -> snapshot.root().flatMap(service.element()::find)
+		name.addListener(SWT.Selection, _ -> snapshot.root().flatMap(service.element()::find)
 				.flatMap(element -> ElementsInText.place(element, snapshot.design().text()))
 				.ifPresent(page.editor()::showForm));
 		cell(service.programs(), "{0}");

@@ -25,7 +25,7 @@ final class SummaryHeading {
 		remark = new Link(row, SWT.NONE);
 		remark.setData("org.clusterwright.id", id);
 		page.toolkit().adapt(remark, true, false);
-		remark.addListener(SWT.Selection, e -> follow.run());
+		remark.addListener(SWT.Selection, _ -> follow.run());
 		GridDataFactory.fillDefaults().grab(true, false).hint(FormSection.characters(remark, 20), SWT.DEFAULT)
 				.applyTo(remark);
 	}

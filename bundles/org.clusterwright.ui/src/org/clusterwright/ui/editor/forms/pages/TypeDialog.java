@@ -67,7 +67,7 @@ final class TypeDialog extends AreaDialog {
 		Stream.of(table.getColumns()).forEach(TableColumn::pack);
 		int height = Math.min(ROWS * table.getItemHeight(), area.getMonitor().getClientArea().height * 2 / 5);
 		GridDataFactory.fillDefaults().grab(true, true).hint(SWT.DEFAULT, height).applyTo(table);
-		filter.addListener(SWT.Modify, e -> {
+		filter.addListener(SWT.Modify, _ -> {
 			show(filter.getText().strip());
 			getButton(OK).setEnabled(table.getItemCount() > 0);
 		});
@@ -78,7 +78,7 @@ final class TypeDialog extends AreaDialog {
 				e.doit = false;
 			}
 		});
-		table.addListener(SWT.DefaultSelection, e -> okPressed());
+		table.addListener(SWT.DefaultSelection, _ -> okPressed());
 	}
 
 	/** The type of that very name comes first, then those that begin so, then any that have all its words. */

@@ -120,7 +120,7 @@ final class ValuesDialog extends AreaDialog {
 		int lines = trial.entries().asked().size() > FEW_FIELDS ? EFFECT_LINES : EFFECT_LINES / 2;
 		GridDataFactory.fillDefaults().span(2, 1).grab(true, true).hint(1, convertHeightInCharsToPixels(lines))
 				.applyTo(effects);
-		getShell().addListener(SWT.Show, e -> getShell().getDisplay().asyncExec(this::grow));
+		getShell().addListener(SWT.Show, _ -> getShell().getDisplay().asyncExec(this::grow));
 		matchFields();
 	}
 
@@ -162,7 +162,7 @@ final class ValuesDialog extends AreaDialog {
 				}
 			}
 		});
-		field.addListener(SWT.Modify, e -> {
+		field.addListener(SWT.Modify, _ -> {
 			if (!isShowing) {
 				typed.put(entry.label(), field instanceof Text text ? text.getText() : ((Combo) field).getText());
 				// Enter must work before the check has caught up.
@@ -187,8 +187,8 @@ final class ValuesDialog extends AreaDialog {
 		if (entry.choices().isEmpty()) {
 			Text text = new Text(area, SWT.BORDER);
 			text.setText(entry.value());
-			text.addListener(SWT.FocusIn, e -> text.selectAll());
-			text.addListener(SWT.FocusOut, e -> text.clearSelection());
+			text.addListener(SWT.FocusIn, _ -> text.selectAll());
+			text.addListener(SWT.FocusOut, _ -> text.clearSelection());
 			return text;
 		}
 		Combo combo = new Combo(area, entry.isFree() ? SWT.DROP_DOWN : SWT.READ_ONLY);
@@ -220,9 +220,9 @@ final class ValuesDialog extends AreaDialog {
 		boolean isUntouched = lacksOnlyUntouchedField();
 		setMessage(trial.warnings().stream().findFirst().orElse(trial.entries().message()),
 				trial.warnings().isEmpty() ? IMessageProvider.NONE : IMessageProvider.WARNING);
-		setErrorMessage(trial.refusal().filter(reason -> !isUntouched).or(() -> trial.errors().stream().findFirst())
+		setErrorMessage(trial.refusal().filter(_ -> !isUntouched).or(() -> trial.errors().stream().findFirst())
 				.orElse(null));
-		effectsText.show(trial, trial.refusal().filter(reason -> isUntouched).orElse(""));
+		effectsText.show(trial, trial.refusal().filter(_ -> isUntouched).orElse(""));
 		grow();
 		getShell().getDisplay().timerExec(OUTLOOK_MILLIS, outlook);
 		String verb = edit.adds() ? OutlineMessages.add : edit.title();
