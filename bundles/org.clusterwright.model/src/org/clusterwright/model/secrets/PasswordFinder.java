@@ -55,8 +55,8 @@ public final class PasswordFinder {
 
 	private static final List<Pattern> IN_FILES = patterns(IN_PROSE,
 			// A line with one setting, whose value may have spaces; not those of nsswitch.conf and PAM.
-			"(?m)^[ \\t]*+" + NAME + "(?:[ \\t]*+[=:][ \\t]*+|[ \\t]++)(?![\"'{]|(?:files|compat|required|requisite"
-					+ "|sufficient|optional|include|substack)\\b|\\[success=)(?<value>.*[^\\s;])",
+			"(?m)^[ \\t]*+" + NAME + "(?:[ \\t]*+[=:][ \\t]*+|[ \\t]++)(?![\"'{]|<<<|(?:files|compat|required"
+					+ "|requisite|sufficient|optional|include|substack)\\b|\\[success=)(?<value>.*[^\\s;])",
 			"(?<!=[\"'])" + NAME + "(?:[\"']?[ \\t]*+[=:][ \\t]*+|\\s++)(?=(?<value>" + QUOTED + "))",
 			NAME + "[ \\t]++(?<value>[^\\s;\"']++);",
 			NAME + "(?::| ++=) ++(?!files\\b|compat\\b)(?=(?<value>[^\\s\"'{},]++))",

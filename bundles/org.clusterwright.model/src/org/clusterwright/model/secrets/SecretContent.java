@@ -19,7 +19,7 @@ public final class SecretContent {
 			+ "|secret|community|masterauth|token|erlang.cookie|(?:api|auth|private|secret|access|pass|app|license"
 			+ "|encryption|master|signing)[_-]?key|secret_key_base)(?:[_.-]?[0-9]++|_hash|_in)?$");
 	private static final Pattern SURE_WORD = Pattern.compile("(?i)pas+w(?:or)?d|passphrase|requirepass|masterauth"
-			+ "|identified\\s++(?:by|with|via)"
+			+ "|identified\\s++(?:by|with|via)|sqlplus|new (?:PDO|mysqli)|mysqli_connect"
 			+ "|stats auth|\\$(?:[156]|2[aby]|y|apr1|argon2\\w+)\\$|\\{S?SHA|SCRAM-SHA|://[^/@\\s:]++:[^/@\\s]++@");
 	/** A switch, a variable, a template's field, a file, a sentence, or the code that fetches a password. */
 	private static final Pattern NO_PASSWORD = Pattern.compile("(?i)(?:yes|no|on|off|true|false|none|null|nil|[01x*!]"

@@ -72,6 +72,15 @@ final class SecretShapes {
 					+ "|password\\s++for\\s++[^\\s=]++\\s*+=|password(?=\\s*+\\())[\\s(]++"
 					+ "(?<value>'[^'\\n]++'|\"[^\"\\n]++\")", "IDENTIFIED", "identified", "Identified", "PASSWORD",
 					"password for"),
+			// What a script feeds to chpasswd, Oracle's logins, and the third argument with which PHP connects.
+			new Shape("(?:echo|printf)[ \\t]++[\"']?[\\w.-]++:(?<value>[^\\s\"'|]++)[\"']?"
+					+ "[ \\t]*+\\|[^|\\n]{0,40}chpasswd", "chpasswd"),
+			new Shape("chpasswd[^\\n<]{0,20}<<<[ \\t]*+[\"']?[\\w.-]++:(?<value>[^\\s\"']++)", "chpasswd"),
+			new Shape("\\b(?:sqlplus|sqlldr|(?:ex|im)pdp|rman)\\b[^\\n|;]{0,60}?[ =\"'][\\w$#]++/"
+					+ "(?<value>[^\\s/@\"']++)(?![^\\s@\"'])", "sqlplus", "sqlldr", "pdp ", "rman "),
+			new Shape("\\b(?:PDO|mysqli|mysqli?_p?connect)\\s*+\\("
+					+ "(?:\\s*+(?:'[^'\\n]*+'|\"[^\"\\n]*+\"|\\$\\w++)\\s*+,){2}"
+					+ "\\s*+(?<value>'[^'\\n]++'|\"[^\"\\n]++\")", "PDO", "mysqli", "mysql_"),
 			// netrc, Redis's users, tgt's CHAP, Monit, SNMP's users, and the keys of NTP.
 			new Shape("\\blogin[ \\t]++\\S++[ \\t]++password[ \\t]++(?<value>\\S++)", "login"),
 			new Shape("(?m)(?:^[ \\t]*+user \\S++|\\G(?!\\A))(?: ++[^\\s>]\\S*+){0,20}+ ++>(?<value>\\S++)", " >"),

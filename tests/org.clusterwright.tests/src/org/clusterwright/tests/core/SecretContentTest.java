@@ -46,6 +46,8 @@ class SecretContentTest {
 			"CREATE USER a@'%' IDENTIFIED BY 'Zqword';", "alter user a identified with ed25519\n  by \"Zqword\";",
 			"GRANT ALL ON *.* TO a IDENTIFIED VIA ed25519 USING PASSWORD('Zqword');", "SET PASSWORD FOR a = 'Zqword';",
 			"CREATE ROLE a LOGIN ENCRYPTED PASSWORD 'Zqword';",
+			"echo 'app:Zqword' | sudo chpasswd", "chpasswd <<< app:Zqword", "sqlplus -s app/Zqword@db @job.sql",
+			"$db = new PDO('mysql:host=db', 'app', 'Zqword');", "mysqli_connect($host, \"app\", \"Zqword\", 'shop');",
 			"https://hooks.slack.com/services/T000/B000/Zqword1234",
 			"auth_pass Zqword", "#DBPassword=Zqword77", "define('DB_PASSWORD', 'Zqword');", "db:\n  password: Zqword");
 	private static final List<String> HARMLESS = List.of("", armored("CERTIFICATE", ""), armored("PUBLIC KEY", ""),
@@ -55,6 +57,7 @@ class SecretContentTest {
 			"[mail.example.org]:587 relay:@SECRET(relay)@", "db1:5432:*:shop:@SECRET(db)@", "stats auth a:@SECRET(b)@",
 			"ssl_certificate_key site.key;", "ssl_key = /etc/ssl/a.key", "proxy_cache_key $host$uri;",
 			"CREATE USER a IDENTIFIED BY '@SECRET(a)@';", "CREATE USER a IDENTIFIED VIA unix_socket;",
+			"echo \"app:$NEW\" | chpasswd", "sqlplus / as sysdba @/opt/job.sql", "new PDO($dsn, $user, $word);",
 			"proxy_pass http://backend;", "fastcgi_pass php;", "proxy_pass $upstream;", "PasswordAuthentication no",
 			"example.org smtp:mail.example.org", "fd00:10:1:2:3::1 node1", "52:54:00:aa:bb:cc", "allow fd00::/64;",
 			"unix password sync = yes", "passwd program = /usr/bin/passwd %u", "smtp_sasl_password_maps = hash:/etc/a",

@@ -136,6 +136,19 @@ class SuppliedSecretsTest {
 	}
 
 	@Test
+	void applyOpensNoFileThatItsPlanLeavesClosed() throws IOException {
+		assumeRoot();
+		String file = WEB + "raw /etc/shop.conf at file %s '''\nport=%d\n'''";
+		export(file.formatted("", 1));
+		site.shell(INSTALL);
+		export(file.formatted("mode 0600", 2));
+		site.shell(INSTALL);
+		export(file.formatted("", 3));
+		site.shell("export CLUSTERWRIGHT_UNATTENDED=yes; " + INSTALL);
+		assertEquals("600 root:root", rights("/etc/shop.conf"));
+	}
+
+	@Test
 	void goingBackUndoesWhatABundleHasClosed() throws IOException {
 		assumeRoot();
 		String file = WEB + "raw /etc/shop.conf at file %s '''\n%s\n'''";
