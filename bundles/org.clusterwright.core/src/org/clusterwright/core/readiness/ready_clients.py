@@ -8,8 +8,9 @@ from typing import Any, Callable, Dict, List, NamedTuple, Set, Tuple
 from client_answers import judged
 from client_ports import backlogs, find_ports
 from client_replies import CONNECTED
-from ready_base import OK, Answer, NotChecked, Session, limited, read, some_of
+from ready_base import BAD, OK, Answer, NotChecked, Session, limited, read, some_of
 from ready_cib import Cib, Resource
+from ready_firewall import firewall_tables, judge_port
 from ready_inquiry import Inquiry, attempted, is_pending, on_path
 from ready_network import is_loopback, listeners, output_of, plain_address
 
@@ -217,6 +218,19 @@ class Clients:
             return {port for each in inquiries for address, port in each.client_ports if is_loopback(address)}
         return ports
 
+    def closure(self, service: Service, inquiries: List[Inquiry]) -> str:
+        """Why no other host can reach a service that answers its own node; empty unless that is certain."""
+        ports = [] if self.guests[service.top] else self.own[service.top]
+        # Its clients may use only UDP.
+        if not ports or any(item.kind == "firewall" and item.subject[1] == "udp"
+                            for each in inquiries for item in each.items.values()):
+            return ""
+        with contextlib.suppress(NotChecked, ValueError):
+            judged_ports = [judge_port(firewall_tables(), str(each["port"]), "tcp", each["address"]) for each in ports]
+            if all(each.state == BAD and not each.facts["loopholes"] for each in judged_ports):
+                return judged_ports[0].words
+        return ""
+
     def verdict(self, service: Service, inquiries: List[Inquiry]) -> List[str]:
         if service.top not in self.own:
             # That agent puts the address on a NIC itself, also on a practice cluster.
@@ -247,6 +261,9 @@ class Clients:
         texts = {key: f"[{key[0]}]:{key[1]}" if ":" in key[0] else f"{key[0]}:{key[1]}" for key in answers}
         flaws = [f"{texts[key]} {each['flaw']}" for key, each in answers.items() if each["flaw"]]
         if not flaws:
+            closure = self.closure(service, inquiries)
+            if closure:
+                return [UNSERVED, closure]
             shut = [texts[each["address"], each["port"]] for each in self.own[service.top]
                     if each.get("lost") == "shut" and (each["address"], each["port"]) in texts]
             return [UNREACHED if shut else ANSWERS, some_of(shut or list(texts.values()))]
