@@ -12,7 +12,7 @@ from unittest import mock
 from client_answers import judged
 from client_certificates import certificate_fault
 from client_main import is_here
-from client_ports import owners, ports_of
+from client_ports import owners, ports_of, sites_of
 
 
 @contextlib.contextmanager
@@ -88,6 +88,29 @@ class Answers(unittest.TestCase):
 
     def test_a_server_that_has_hung_may_greet_again(self):
         self.assertEqual("", compare("orders", [None], [b"ok\n"])["fault"])
+
+    def test_a_proxy_is_asked_for_its_sites_only_if_it_has_no_server_for_others(self):
+        settings = """frontend shop
+              bind 192.0.2.1:80
+              acl blog hdr(host) -i blog.example.org  # not old.example.org
+              use_backend shop if { req.hdr(Host) -f /hosts } { src 10.0.0.1 }
+            frontend other
+              bind :8080
+              use_backend shop if { hdr(host) -i other.example.org }
+              default_backend shop
+            """
+        files = {"/proc/1/cmdline": "haproxy\0-f\0/cfg\0", "/cfg": settings, "/hosts": "shop.example.org\n"}
+        with mock.patch("client_ports.read", files.get):
+            self.assertEqual(([], ["blog.example.org", "shop.example.org"]), (sites_of("1", 8080), sites_of("1", 80)))
+            sites = sites_of("1", 80)
+        with server("by name") as (port, _):
+            target = {"address": "127.0.0.1", "port": port, "program": "apache2", "sites": sites}
+            request = {"connectSeconds": 20, "nodes": []}
+            first = judged(target, request)
+            self.assertEqual(("", "shop.example.org"), (first["flaw"], first["answer"]["site"]))
+            self.assertEqual("", judged({**target, "before": first["answer"]}, request)["fault"])
+            for before in ({**first["answer"], "site": "blog.example.org"}, {**first["answer"], "site": None}):
+                self.assertIn("503", judged({**target, "before": before}, request)["fault"])
 
     def test_an_error_that_was_there_before_is_no_fault_and_no_pass(self):
         result = compare("apache2", [503], [503])

@@ -13,28 +13,29 @@ import com.google.gson.JsonObject;
  * @param inside  how it has answered its own node, which an access list may treat differently; null if it has not
  * @param failed  the marks of the answers with which its service has failed an earlier command's check
  * @param lost    "closed" if it took no connection in that check, "shut" if only from its own node; or empty
+ * @param sites   the host names to ask for, if its proxy has no server for any other
  */
 record ClientPort(String address, int port, String program, boolean mayStay, boolean isLocal, JsonObject before,
-		JsonObject inside, List<String> failed, String lost) {
+		JsonObject inside, List<String> failed, String lost, List<String> sites) {
 	static final String CLOSED = "closed";
 	static final String SHUT = "shut";
 
 	/** For a port that the design or an agent names, whether or not anything listens on it. */
 	static ClientPort stated(String address, int port) {
-		return new ClientPort(address, port, "", false, false, null, null, List.of(), "");
+		return new ClientPort(address, port, "", false, false, null, null, List.of(), "", List.of());
 	}
 
 	ClientPort answering(JsonObject answer, JsonObject toOwnNode) {
-		return new ClientPort(address, port, program, mayStay, false, answer, toOwnNode, failed, lost);
+		return new ClientPort(address, port, program, mayStay, false, answer, toOwnNode, failed, lost, sites);
 	}
 
 	/** The same port, to be asked by its own node. */
 	ClientPort fromInside() {
-		return new ClientPort(address, port, program, mayStay, true, inside, inside, failed, lost);
+		return new ClientPort(address, port, program, mayStay, true, inside, inside, failed, lost, sites);
 	}
 
 	ClientPort at(String other) {
-		return new ClientPort(other, port, program, mayStay, isLocal, before, inside, failed, lost);
+		return new ClientPort(other, port, program, mayStay, isLocal, before, inside, failed, lost, sites);
 	}
 
 	/** As the scripts name it. */

@@ -302,12 +302,19 @@ def mark_of(target: Json, answer: Json) -> str:
 
 
 def ask_by_name(target: Json, connect_seconds: float) -> Json:
-    """A proxy that goes by the host name has no server for an address. Its certificate tells a name."""
+    """A proxy that goes by the host name has no server for an address. Its settings or its certificate tell names."""
     answer = ask(target, connect_seconds)
-    if answer["status"] == 503 and answer["certificate"]:
-        for name in answer["certificate"]["names"]:
-            if re.fullmatch(r"[\w.-]+", name, re.ASCII):
-                return ask({**target, "site": name}, connect_seconds)
+    if answer["status"] != 503:
+        return answer
+    certified = [name for name in (answer["certificate"] or {}).get("names", [])
+                 if re.fullmatch(r"[\w.-]+", name, re.ASCII)]
+    # A site that has answered before has to do so again, whatever the others do.
+    earlier = target.get("before") or {}
+    names = [earlier.get("site")] if 0 < earlier.get("status", 0) < 500 else target.get("sites") or certified[:1]
+    for name in filter(None, names):
+        named = ask({**target, "site": name}, connect_seconds)
+        if named["status"] != 503:
+            return {**named, "site": name}
     return answer
 
 

@@ -1,4 +1,5 @@
 """Finds the TCP ports on which this node's services listen. It must run with Python 3.6."""
+import glob
 import ipaddress
 import os
 import re
@@ -15,6 +16,7 @@ DLM_PORT = 21064
 REPLICATION_PORTS = {4444: r"socat|rsync|stunnel.*|nc.*", 4567: r"mariadbd|mysqld|garbd", 4568: r"mariadbd|mysqld",
                      33061: r"mysqld", 4369: r"epmd", 25672: r"beam.*", 4379: r"ctdbd", 2380: r"etcd"}
 REDIS_BUS_OFFSET = 10000
+MOST_SITES = 4
 OTHER_RESOURCE = "the resource "
 # See served.sh.
 BAD_ANSWERS = "/var/lib/clusterwright-apply/bad-answers/"
@@ -97,6 +99,22 @@ def is_replication(listener: Json, listeners: List[Json]) -> bool:
     return bool(port in REPLICATION_PORTS and re.fullmatch(REPLICATION_PORTS[port], program))
 
 
+def sites_of(pid: str, port: int) -> List[str]:
+    """The host names for which HAProxy has servers at a port, if it has none for other names."""
+    files = re.findall("\0-f\0([^\0]+)", read(f"/proc/{pid}/cmdline"))
+    text = "\n".join(read(each) for path in files
+                     for each in (sorted(glob.glob(path + "/*.cfg")) if os.path.isdir(path) else [path]))
+    sections = re.split(r"(?m)^\s*(?=(?:defaults|frontend|listen|backend)\b)(.)", re.sub("#.*", "", text))
+    own = "".join(first + rest for first, rest in zip(sections[1::2], sections[2::2])
+                  if (first + rest).startswith("defaults") or re.search(rf"(?m)^\s*bind\s+\S*:{port}\b", rest))
+    if re.search(r"(?m)^\s*(default_backend|server)\s", own):
+        return []
+    rules = " ".join(re.findall(r"(?i)(?:hdr\w*\(host\)|ssl_fc_sni)([^\n}]*)", own))
+    for path in re.findall(r"(?:-f\s+|map\w*\()(/[^\s,)]+)", rules):
+        rules += " " + " ".join(re.findall(r"(?m)^[\w.-]+", read(path)))
+    return re.findall(r"(?<!\S)[\w-]+(?:\.[\w-]+)+(?!\S)", rules, re.ASCII)[:MOST_SITES]
+
+
 def lost_ports(service: Json, marks: List[str]) -> Dict[Tuple[str, int], str]:
     """Those that took no connection at the last client check, unless the design has given them up since."""
     designed = service.get("designed", [])
@@ -129,18 +147,20 @@ def ports_of(service: Json, listeners: List[Json], elsewhere: List[int]) -> List
         for each in own + doubtful:
             if each["address"] in ("*", address):
                 ports.setdefault((address, each["port"]), {"address": address, "port": each["port"],
-                                                           "program": each["program"], "mayStay": each not in own})
+                                                           "program": each["program"], "mayStay": each not in own,
+                                                           "sites": each.get("sites", [])})
     failed = read(BAD_ANSWERS + service.get("top", "")).split()
     for (address, port), how in lost_ports(service, failed).items():
         ports.setdefault((address, port), {"address": address, "port": port, "program": ""})
         ports[address, port].update(mayStay=False, lost=how)
-    return [{"lost": "", **ports[key], "failed": failed} for key in sorted(ports)]
+    return [{"lost": "", "sites": [], **ports[key], "failed": failed} for key in sorted(ports)]
 
 
 def find_ports(request: Json, sockets: List[Tuple[str, int, str, str]]) -> Json:
     """The request has all services of this node, so that no port is taken for that of another."""
     services = request["services"]
     listeners = [{"address": address, "port": port, "program": program, "unit": unit_of(pid) if pid else "",
+                  "sites": sites_of(pid, port) if program == "haproxy" else [],
                   "owners": owners(services, address, pid) if pid or address != "*" else []}
                  for address, port, program, pid in sockets if address]
     return {"ports": {each["name"]: ports_of(each, listeners, request["elsewhere"]) for each in services}}
