@@ -1,13 +1,13 @@
 package org.clusterwright.apply.act;
 
 import java.io.IOException;
-import java.io.InterruptedIOException;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
 import org.clusterwright.apply.client.ClientService;
+import org.clusterwright.apply.nodes.Refusal;
 import org.clusterwright.apply.state.ClusterState;
 import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.state.NodeState;
@@ -36,10 +36,8 @@ public final class ColdStartCheck implements StepCheck {
 		Sighting now;
 		try {
 			now = new Witnesses(site, nodes.getFirst(), nodes).look();
-		} catch (InterruptedIOException e) {
-			throw e;
-		} catch (IOException e) {
-			// The command has left the cluster stopped.
+		} catch (Refusal _) {
+			// The nodes answer and Pacemaker does not, so the command has left the cluster stopped.
 			return;
 		}
 		if (!now.monitor().hasQuorum()) {

@@ -91,7 +91,7 @@ record Takeover(Forecast forecast, List<Action> parts, Departures departures, Se
 			if (!failed.isEmpty() && (undo == Undo.NOTHING || site.clients().isDrill())) {
 				throw new Refusal(RefusalCode.FAILED, "a service has failed on its new node.");
 			} else if (isDisturbed && undo != Undo.NOTHING && !mayRecover(site, now, failed, wayBack)) {
-				throw new Refusal(RefusalCode.NO_TAKEOVER, "no other node could take over.");
+				throw new Refusal(RefusalCode.NO_TAKEOVER, "not every service has found another node.");
 			} else if (!watched.retainAll(FailedArrival.watched(before, now))) {
 				return;
 			}

@@ -162,6 +162,13 @@ class UnservedTest {
 	}
 
 	@Test
+	void aServerThatStartsHasToListenOnThePortOfItsAgent() {
+		String redis = ".*~cib~type=\"web\"~type=\"redis-server\"";
+		assertEquals(Operator.Ending.FAILED, give("restart service", ".*~client~.+~portless, " + redis), this::said);
+		assertTrue(said().contains("nothing takes connections at 192.168.10.50:6379"), this::said);
+	}
+
+	@Test
 	void aCopyThatStartsBesideAFaultyServiceIsNoFailure() {
 		assertEquals(Operator.Ending.DONE, give("unstandby node2", "standby node2, .*~client~.+~flawed"), this::said);
 	}
