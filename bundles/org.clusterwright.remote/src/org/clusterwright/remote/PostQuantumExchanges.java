@@ -12,40 +12,26 @@ import com.jcraft.jsch.Session;
  * last, and cost nothing unless a host or the user's configuration asks for them.
  */
 final class PostQuantumExchanges {
+	/** JSch offers this one by itself, with the JDK's ML-KEM. */
 	private static final String PREFERRED = "mlkem768x25519-sha256";
-	private static final boolean HAS_ML_KEM = hasMlKem();
-	private static final List<String> ADDED = Stream.of(PREFERRED, "mlkem768nistp256-sha256",
-			"mlkem1024nistp384-sha384", "sntrup761x25519-sha512", "sntrup761x25519-sha512@openssh.com")
-			.filter(name -> !HAS_ML_KEM || !name.equals(PREFERRED)).toList();
+	private static final List<String> ADDED = List.of("mlkem768nistp256-sha256", "mlkem1024nistp384-sha384",
+			"sntrup761x25519-sha512", "sntrup761x25519-sha512@openssh.com");
 
 	private PostQuantumExchanges() {
 	}
 
-	/** From Java 24 on, JSch takes the JDK's. In jars that are flattened for Java 21, that class only throws. */
-	private static boolean hasMlKem() {
-		try {
-			Class.forName(JSch.getConfig("mlkem768"), true, JSch.class.getClassLoader()).getConstructor().newInstance();
-			return true;
-		} catch (ReflectiveOperationException | LinkageError e) {
-			return false;
-		}
-	}
-
 	/** @param exchanges names with commas between them */
 	static String appendedTo(String exchanges) {
-		return removedFrom(exchanges) + "," + String.join(",", ADDED);
+		return Stream.concat(withoutAdded(exchanges), ADDED.stream()).collect(Collectors.joining(","));
 	}
 
 	static void enable(Session session) {
 		// JSch checks an exchange by generating its keys, for every connection.
-		session.setConfig("CheckKexes", removedFrom(JSch.getConfig("CheckKexes")));
-		if (!HAS_ML_KEM) {
-			session.setConfig("mlkem768", "com.jcraft.jsch.bc.MLKEM768");
-			session.setConfig("mlkem1024", "com.jcraft.jsch.bc.MLKEM1024");
-		}
+		session.setConfig("CheckKexes", withoutAdded(JSch.getConfig("CheckKexes"))
+				.filter(name -> !name.equals(PREFERRED)).collect(Collectors.joining(",")));
 	}
 
-	private static String removedFrom(String exchanges) {
-		return Stream.of(exchanges.split(",")).filter(name -> !ADDED.contains(name)).collect(Collectors.joining(","));
+	private static Stream<String> withoutAdded(String exchanges) {
+		return Stream.of(exchanges.split(",")).filter(name -> !ADDED.contains(name));
 	}
 }
