@@ -12,7 +12,7 @@ from unittest import mock
 from client_answers import judged
 from client_certificates import certificate_fault
 from client_main import is_here
-from client_ports import owners, ports_of, sites_of
+from client_ports import owners, ports_of, read_roots, sites_of
 
 
 @contextlib.contextmanager
@@ -93,6 +93,9 @@ class Answers(unittest.TestCase):
         settings = """frontend shop
               bind 192.0.2.1:80
               acl blog hdr(host) -i blog.example.org  # not old.example.org
+              acl apex hdr(host) -i example.org
+              http-request redirect prefix https://shop.example.org if apex
+              use_backend blog if blog
               use_backend shop if { req.hdr(Host) -f /hosts } { src 10.0.0.1 }
             frontend other
               bind :8080
@@ -100,7 +103,12 @@ class Answers(unittest.TestCase):
               default_backend shop
             """
         files = {"/proc/1/cmdline": "haproxy\0-f\0/cfg\0", "/cfg": settings, "/hosts": "shop.example.org\n"}
-        with mock.patch("client_ports.read", files.get):
+        self.assertEqual("", read_roots("/dev/zero"))
+        with tempfile.NamedTemporaryFile("w", dir="/tmp") as anybodys:
+            print(settings, file=anybodys, flush=True)
+            self.assertEqual("", read_roots(anybodys.name))
+        self.assertIn("root:", read_roots("/etc/passwd"))
+        with mock.patch("client_ports.read", files.get), mock.patch("client_ports.read_roots", files.get):
             self.assertEqual(([], ["blog.example.org", "shop.example.org"]), (sites_of("1", 8080), sites_of("1", 80)))
             sites = sites_of("1", 80)
         with server("by name") as (port, _):

@@ -91,7 +91,7 @@ def agrees_to_tls(target: Json, connection: socket.socket) -> bool:
 
 @contextlib.contextmanager
 def secured(connection: socket.socket, answer: Json, verifies: bool = False) -> Iterator[socket.socket]:
-    with tls_context(verifies).wrap_socket(connection) as secure:
+    with tls_context(verifies).wrap_socket(connection, server_hostname=answer.get("site")) as secure:
         with contextlib.suppress(ValueError, IndexError):
             answer["certificate"] = describe_certificate(secure)
         yield secure
@@ -107,7 +107,7 @@ def examine_chain(target: Json, certificate: Json) -> None:
         return
     with contextlib.suppress(OSError), connect(target, ANSWER_SECONDS) as connection:
         if agrees_to_tls(target, connection):
-            with secured(connection, {}, True):
+            with secured(connection, {"site": target.get("site")}, True):
                 certificate["isTrusted"] = True
     if not certificate["chain"]:
         with contextlib.suppress(OSError, ValueError, IndexError), connect(target, ANSWER_SECONDS) as connection:
@@ -231,7 +231,8 @@ def greeting_seconds(target: Json, before: Optional[Json]) -> float:
 
 def ask(target: Json, connect_seconds: float) -> Json:
     before = target.get("before")
-    answer: Json = {"error": "", "greeting": "waits", "certificate": None, "status": 0}
+    answer: Json = {"error": "", "greeting": "waits", "certificate": None, "site": target.get("site"),
+                    "status": 0}
     reply = Reply("")
     try:
         with connect(target, connect_seconds) as connection:
@@ -310,11 +311,12 @@ def ask_by_name(target: Json, connect_seconds: float) -> Json:
                  if re.fullmatch(r"[\w.-]+", name, re.ASCII)]
     # A site that has answered before has to do so again, whatever the others do.
     earlier = target.get("before") or {}
-    names = [earlier.get("site")] if 0 < earlier.get("status", 0) < 500 else target.get("sites") or certified[:1]
+    has_answered = 0 < earlier.get("status", 0) < 500
+    names = [earlier.get("site")] if has_answered else target.get("sites", []) + certified[:1]
     for name in filter(None, names):
         named = ask({**target, "site": name}, connect_seconds)
         if named["status"] != 503:
-            return {**named, "site": name}
+            return named
     return answer
 
 

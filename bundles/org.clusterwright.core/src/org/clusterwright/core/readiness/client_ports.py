@@ -1,4 +1,5 @@
 """Finds the TCP ports on which this node's services listen. It must run with Python 3.6."""
+import contextlib
 import glob
 import ipaddress
 import os
@@ -17,6 +18,7 @@ REPLICATION_PORTS = {4444: r"socat|rsync|stunnel.*|nc.*", 4567: r"mariadbd|mysql
                      33061: r"mysqld", 4369: r"epmd", 25672: r"beam.*", 4379: r"ctdbd", 2380: r"etcd"}
 REDIS_BUS_OFFSET = 10000
 MOST_SITES = 4
+LARGEST_SETTINGS = 4 << 20
 OTHER_RESOURCE = "the resource "
 # See served.sh.
 BAD_ANSWERS = "/var/lib/clusterwright-apply/bad-answers/"
@@ -99,19 +101,35 @@ def is_replication(listener: Json, listeners: List[Json]) -> bool:
     return bool(port in REPLICATION_PORTS and re.fullmatch(REPLICATION_PORTS[port], program))
 
 
+def read_roots(path: str) -> str:
+    """Any account can give a process a name and arguments. So a file counts only if root alone can change it."""
+    with contextlib.suppress(OSError):
+        real = place = os.path.realpath(path)
+        while os.stat(place).st_uid == 0 and not os.stat(place).st_mode & 0o022:
+            if place == "/":
+                return read(real) if os.path.isfile(real) and 0 < os.path.getsize(real) < LARGEST_SETTINGS else ""
+            place = os.path.dirname(place)
+    return ""
+
+
 def sites_of(pid: str, port: int) -> List[str]:
     """The host names for which HAProxy has servers at a port, if it has none for other names."""
-    files = re.findall("\0-f\0([^\0]+)", read(f"/proc/{pid}/cmdline"))
-    text = "\n".join(read(each) for path in files
-                     for each in (sorted(glob.glob(path + "/*.cfg")) if os.path.isdir(path) else [path]))
-    sections = re.split(r"(?m)^\s*(?=(?:defaults|frontend|listen|backend)\b)(.)", re.sub("#.*", "", text))
-    own = "".join(first + rest for first, rest in zip(sections[1::2], sections[2::2])
-                  if (first + rest).startswith("defaults") or re.search(rf"(?m)^\s*bind\s+\S*:{port}\b", rest))
+    files = re.findall("\0-f\0(/[^\0]+)", read(f"/proc/{pid}/cmdline"))
+    text = "\n".join(read_roots(each) for path in files[:MOST_SITES]
+                     for each in (sorted(glob.glob(glob.escape(path) + "/*.cfg")) or [path]))
+    sections = re.findall(r"(?ms)^[ \t]*(defaults|frontend|listen)\b(.*?)"
+                          r"(?=^[ \t]*(?:defaults|frontend|listen|backend)\b|\Z)", re.sub("#.*", "", text))
+    own = "".join(lines for kind, lines in sections
+                  if kind == "defaults" or re.search(rf"(?m)^\s*bind\s+\S*:{port}\b", lines))
     if re.search(r"(?m)^\s*(default_backend|server)\s", own):
         return []
-    rules = " ".join(re.findall(r"(?i)(?:hdr\w*\(host\)|ssl_fc_sni)([^\n}]*)", own))
+    # A rule that redirects or denies needs no server, and so shows nothing.
+    choices = re.findall(r"(?m)^\s*use_backend\s(.*)", own)
+    used = " ".join(choices).split()
+    choices += [test for name, test in re.findall(r"(?m)^\s*acl\s+(\S+)(.*)", own) if name in used]
+    rules = " ".join(re.findall(r"(?i)(?:hdr\w*\(host\)|ssl_fc_sni)([^\n}]*)", "\n".join(choices)))
     for path in re.findall(r"(?:-f\s+|map\w*\()(/[^\s,)]+)", rules):
-        rules += " " + " ".join(re.findall(r"(?m)^[\w.-]+", read(path)))
+        rules += " " + " ".join(re.findall(r"(?m)^[\w.-]+", read_roots(path)))
     return re.findall(r"(?<!\S)[\w-]+(?:\.[\w-]+)+(?!\S)", rules, re.ASCII)[:MOST_SITES]
 
 
