@@ -8,9 +8,9 @@ from typing import Any, Callable, Dict, List, NamedTuple, Set, Tuple
 from client_answers import judged
 from client_ports import backlogs, find_ports
 from client_replies import CONNECTED
-from ready_base import BAD, OK, Answer, NotChecked, Session, limited, read, some_of
+from ready_base import OK, Answer, NotChecked, Session, limited, read, some_of
 from ready_cib import Cib, Resource
-from ready_firewall import firewall_tables, judge_port
+from ready_firewall import closure_of
 from ready_inquiry import Inquiry, attempted, is_pending, on_path
 from ready_network import is_loopback, listeners, output_of, plain_address
 
@@ -24,6 +24,7 @@ CLIENT_SECONDS = 18
 ACCEPT_SECONDS = 3
 # See served.sh.
 SERVED_RECORDS = "/var/lib/clusterwright-apply/served/"
+CONTAINER_PROXIES = re.compile("docker-proxy|conmon|rootlessport")
 PATH_PARAMETERS = re.compile("config(file)?|pgdata|datadir|directory|pid(file)?|socket")
 
 Endpoint = Tuple[str, int]
@@ -226,9 +227,10 @@ class Clients:
                             for each in inquiries for item in each.items.values()):
             return ""
         with contextlib.suppress(NotChecked, ValueError):
-            judged_ports = [judge_port(firewall_tables(), str(each["port"]), "tcp", each["address"]) for each in ports]
-            if all(each.state == BAD and not each.facts["loopholes"] for each in judged_ports):
-                return judged_ports[0].words
+            reasons = [closure_of(str(each["port"]), each["address"]) for each in ports]
+            # A container's clients are forwarded, and never meet the rules for the node itself.
+            if all(reasons) and not any(CONTAINER_PROXIES.fullmatch(each["program"]) for each in ports):
+                return reasons[0]
         return ""
 
     def verdict(self, service: Service, inquiries: List[Inquiry]) -> List[str]:

@@ -168,7 +168,7 @@ class Packet:
         own = self.fields.get(match.field, "")
         if match.field in ("iif", "oif", "oifname") and match.values == ["lo"]:
             return match.is_negated
-        if not own:
+        if not own or match.field == "state" and "dnat" in match.values and "new" not in match.values:
             return None
         return any(self.is_among(match.field, own, value) for value in match.values) != match.is_negated
 
@@ -211,7 +211,22 @@ class Packet:
 
 
 def judge_port(tables: List[Table], port: str, protocol: str, address: str) -> Answer:
-    packet = Packet(protocol, port, address)
+    return judge_packet(tables, Packet(protocol, port, address))
+
+
+def closure_of(port: str, address: str) -> str:
+    """Why no other host can connect to a TCP port at an address of this node; empty unless that is certain."""
+    if port in redirected_ports():
+        return ""
+    packet = Packet("tcp", port, address)
+    # firewalld admits what has been translated, and ufw goes on with what is meant for this node.
+    packet.fields.update({"status": "" if redirected_ports() else "plain", "--dst-type": "local"})
+    answer = judge_packet(firewall_tables(), packet)
+    return answer.words if answer.state == BAD and not answer.facts["loopholes"] else ""
+
+
+def judge_packet(tables: List[Table], packet: Packet) -> Answer:
+    protocol, port = packet.fields["protocol"], packet.fields["dport"]
     for table in tables:
         for chain, policy in table.inputs.items() if table.family in ("inet", packet.fields["family"]) else ():
             packet.loopholes.clear()
