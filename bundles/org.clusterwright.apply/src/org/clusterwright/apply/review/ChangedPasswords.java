@@ -26,7 +26,7 @@ import org.clusterwright.model.effective.Secrets;
 final class ChangedPasswords {
 	/** A shorter one may be any word of a file. */
 	private static final int SHORTEST = 4;
-	private static final String BORDERS = "\\s\"'=:;,@<>()\\\\";
+	private static final String BORDERS = "\\s\"'=:;,@<>()&/|}\\]\\\\";
 
 	private final Draft draft;
 	private final Map<FileChange, List<String>> newValues = new LinkedHashMap<>();
@@ -39,7 +39,7 @@ final class ChangedPasswords {
 		List<String> written = files.isEmpty() ? List.of() : new WrittenPasswords(draft.design().parsed()).values();
 		for (FileChange file : files) {
 			String next = file.after().orElseThrow();
-			List<String> values = new ArrayList<>(written.stream().filter(value -> holds(next, value)).toList());
+			List<String> values = new ArrayList<>(written.stream().filter(next::contains).toList());
 			if (file.hasNewSecret()) {
 				Secrets.namesIn(next).forEach(name -> draft.givenSecrets().value(name).ifPresent(values::add));
 			}
@@ -71,8 +71,7 @@ final class ChangedPasswords {
 
 	/** One password may begin as another does. */
 	private static boolean holds(String text, String value) {
-		return Pattern.compile("(?<![^" + BORDERS + "])" + Pattern.quote(value) + "(?![^" + BORDERS + "])")
-				.matcher(text).find();
+		return Pattern.compile(Pattern.quote(value) + "(?![^" + BORDERS + "])").matcher(text).find();
 	}
 
 	private String oldVersions(Shells shells, FileChange file) throws IOException {

@@ -76,8 +76,8 @@ final class SecretShapes {
 			new Shape("(?:echo|printf)[ \\t]++[\"']?[\\w.-]++:(?<value>[^\\s\"'|]++)[\"']?"
 					+ "[ \\t]*+\\|[^|\\n]{0,40}chpasswd", "chpasswd"),
 			new Shape("chpasswd[^\\n<]{0,20}<<<[ \\t]*+[\"']?[\\w.-]++:(?<value>[^\\s\"']++)", "chpasswd"),
-			new Shape("\\b(?:sqlplus|sqlldr|(?:ex|im)pdp|rman)\\b[^\\n|;]{0,60}?[ =\"'][\\w$#]++/"
-					+ "(?<value>[^\\s/@\"']++)(?![^\\s@\"'])", "sqlplus", "sqlldr", "pdp ", "rman "),
+			new Shape("\\b(?:sqlplus|sqlldr|(?:ex|im)pdp|rman)(?: ++-\\w++)*+ ++(?:target[ =]|userid=)?+[\"']?"
+					+ "[a-zA-Z][\\w#]*+/(?<value>[^\\s/@\"']++)(?![^\\s@\"'])", "sqlplus", "sqlldr", "pdp ", "rman "),
 			new Shape("\\b(?:PDO|mysqli|mysqli?_p?connect)\\s*+\\("
 					+ "(?:\\s*+(?:'[^'\\n]*+'|\"[^\"\\n]*+\"|\\$\\w++)\\s*+,){2}"
 					+ "\\s*+(?<value>'[^'\\n]++'|\"[^\"\\n]++\")", "PDO", "mysqli", "mysql_"),

@@ -58,6 +58,7 @@ class SecretContentTest {
 			"ssl_certificate_key site.key;", "ssl_key = /etc/ssl/a.key", "proxy_cache_key $host$uri;",
 			"CREATE USER a IDENTIFIED BY '@SECRET(a)@';", "CREATE USER a IDENTIFIED VIA unix_socket;",
 			"echo \"app:$NEW\" | chpasswd", "sqlplus / as sysdba @/opt/job.sql", "new PDO($dsn, $user, $word);",
+			"sqlplus / as sysdba > $LOG/out.log", "rman target / log=logs/backup.log", "expdp parfile=$DIR/exp.par",
 			"proxy_pass http://backend;", "fastcgi_pass php;", "proxy_pass $upstream;", "PasswordAuthentication no",
 			"example.org smtp:mail.example.org", "fd00:10:1:2:3::1 node1", "52:54:00:aa:bb:cc", "allow fd00::/64;",
 			"unix password sync = yes", "passwd program = /usr/bin/passwd %u", "smtp_sasl_password_maps = hash:/etc/a",
