@@ -94,7 +94,8 @@ public final class AllServices implements StepCheck {
 		List<Action> actions = plan.steps().stream().flatMap(step -> step.actions().stream()).toList();
 		boolean isRetry = isApply && state.lastEntry().filter(earlier -> !earlier.isComplete()).isPresent();
 		if (state.skips(Skip.CLIENTS)) {
-			if (isApply) {
+			if (isApply || !isUrgent
+					&& state.unfinishedWork().stream().anyMatch(earlier -> earlier.job().equals(entry.job()))) {
 				StandingFaults.acceptAll(site.shells(), state);
 			} else if (!isUrgent) {
 				StandingFaults.accept(site.shells(), state, changes);

@@ -36,7 +36,10 @@ public final class ColdStartCheck implements StepCheck {
 		Sighting now;
 		try {
 			now = new Witnesses(site, nodes.getFirst(), nodes).look();
-		} catch (Refusal _) {
+		} catch (Refusal refusal) {
+			if (!site.lostNodes().isEmpty()) {
+				throw refusal;
+			}
 			// The nodes answer and Pacemaker does not, so the command has left the cluster stopped.
 			return;
 		}

@@ -39,22 +39,25 @@ public record StandingFaults(Site site, Supplier<ClientCheck> checks, Map<Client
 	private static final Duration LIMIT = Duration.ofSeconds(20);
 	private static final Duration PAUSE = Duration.ofSeconds(2);
 
-	/** Whoever skips the client check of an apply takes all answers as they are now. */
+	/** Whoever skips the client check of an apply, or of a command that has failed, takes all answers as they are. */
 	public static void acceptAll(Shells shells, ClusterState state) throws IOException {
 		run(shells, state, "accept_answers");
 	}
 
-	/** Any other command accepts those of the services that it moves. One that is given again moves none, so all. */
+	/** Any other command accepts those of the services that it moves. */
 	static void accept(Shells shells, ClusterState state, List<ResourceChange> changes) throws IOException {
 		List<String> ids = new ArrayList<>();
 		if (state.cib().isPresent() && state.quorateMonitor().isPresent()) {
 			for (ClientService service : ClientService.all(state.cib().get(), state.quorateMonitor().get(), id -> id)) {
-				if (changes.stream().anyMatch(change -> service.isCalled(change.resource()))) {
+				if (changes.stream().anyMatch(change -> service.isCalled(change.resource())
+						&& (!change.to().isEmpty() || !change.promoted().isEmpty()))) {
 					ids.add(service.id());
 				}
 			}
 		}
-		run(shells, state, "accept_answers " + Scripts.words(ids));
+		if (!ids.isEmpty()) {
+			run(shells, state, "accept_answers " + Scripts.words(ids));
+		}
 	}
 
 	private static void run(Shells shells, ClusterState state, String command) throws IOException {

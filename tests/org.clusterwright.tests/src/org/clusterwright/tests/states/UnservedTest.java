@@ -162,6 +162,12 @@ class UnservedTest {
 	}
 
 	@Test
+	void skippingTheCheckOfWhatMovesNothingAcceptsNoAnswer() {
+		give("standby node2", ".*~skipped~^~clients");
+		assertEquals(List.of(), shells.clients.acceptances);
+	}
+
+	@Test
 	void aServerThatStartsHasToListenOnThePortOfItsAgent() {
 		String redis = ".*~cib~type=\"web\"~type=\"redis-server\"";
 		assertEquals(Operator.Ending.FAILED, give("restart service", ".*~client~.+~portless, " + redis), this::said);
