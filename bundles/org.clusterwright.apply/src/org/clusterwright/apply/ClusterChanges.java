@@ -346,7 +346,7 @@ public final class ClusterChanges implements AutoCloseable {
 		if (practice.isPresent() && outcome.failure().isEmpty()) {
 			practice.get().applied(design.practice().orElseThrow());
 		}
-		return outcome;
+		return new ReloadWayBack(this, progress).after(proposal, outcome);
 	}
 
 	private Draft.Inputs surveyAgain(Proposal proposal) throws IOException {

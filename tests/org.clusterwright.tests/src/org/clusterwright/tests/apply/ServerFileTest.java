@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
+import org.clusterwright.apply.ReloadWayBack;
 import org.clusterwright.apply.drift.Drift;
 import org.clusterwright.apply.run.Proposal;
 import org.clusterwright.apply.step.ChangePlan;
@@ -98,6 +99,12 @@ class ServerFileTest {
 		assertEquals(1, reloads(cluster.plan(edited(text, "Timeout 30", "Timeout 40")).plan()).size());
 		assertEquals(List.of(), reloads(cluster.plan(edited(text, "first", "second")).plan()));
 		assertEquals(List.of(), reloads(cluster.plan(edited(text, "File /etc/httpd/a", "File /etc/httpd/b")).plan()));
+	}
+
+	@Test
+	void onlyFilesAndReloadsAreRolledBackUnasked() throws IOException {
+		assertTrue(ReloadWayBack.isHarmless(plan("autoindex on", "autoindex off")));
+		assertFalse(ReloadWayBack.isHarmless(plan("192.168.10.51/24", "192.168.10.52/24")));
 	}
 
 	@Test

@@ -1,0 +1,99 @@
+package org.clusterwright.apply;
+
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+import org.clusterwright.apply.ClusterChanges.Consent;
+import org.clusterwright.apply.act.ServerReload;
+import org.clusterwright.apply.client.ClientResult;
+import org.clusterwright.apply.nodes.RefusalCode;
+import org.clusterwright.apply.run.Outcome;
+import org.clusterwright.apply.run.Progress;
+import org.clusterwright.apply.run.Proposal;
+import org.clusterwright.apply.state.Design;
+import org.clusterwright.apply.state.JournalEntry;
+import org.clusterwright.apply.step.ChangePlan;
+import org.clusterwright.apply.step.Effect;
+import org.clusterwright.apply.step.Step;
+import org.clusterwright.apply.step.StepKind;
+import org.clusterwright.model.text.AdvisedCommand;
+
+/**
+ * Rolls back an apply after which a reloaded server fails its clients. It does so only if that takes no more than files
+ * and reloads, so that it can lose no write and stop nothing.
+ */
+public record ReloadWayBack(ClusterChanges changes, Progress progress) implements Progress {
+	/** Returns the outcome, with what has become of the failure. */
+	Outcome after(Proposal failed, Outcome outcome) throws IOException {
+		boolean hasReload = failed.plan().steps().stream().flatMap(step -> step.actions().stream())
+				.anyMatch(ServerReload.class::isInstance);
+		if (!hasReload || failed.rollback() > 0 || outcome.code().filter(RefusalCode.NOT_IN_SERVICE::equals).isEmpty()
+				|| outcome.clients().stream().noneMatch(ClientResult::hasFailed)) {
+			return outcome;
+		}
+		String advice = "To undo this apply, use " + AdvisedCommand.command("rollback") + ".";
+		try {
+			Optional<Proposal> back = plan(failed);
+			if (back.isEmpty()) {
+				return told(outcome, advice, outcome.isResumable());
+			}
+			log("Going back to entry " + back.get().rollback() + " of the history.");
+			Outcome returned = changes.apply(back.get(), Set.of(), this);
+			return told(outcome, returned.failure().map(why -> "Going back has not helped: " + why)
+					.orElse("The apply has been rolled back, and the services answer again. Your file is unchanged."),
+					false);
+		} catch (InterruptedIOException _) {
+			return told(outcome, "Going back was canceled. " + advice, false);
+		} catch (IOException e) {
+			return told(outcome, "It could not go back: " + e.getMessage() + "\n" + advice, outcome.isResumable());
+		}
+	}
+
+	/** Empty unless the cluster was just as an entry of the history has it, and can simply return to that. */
+	private Optional<Proposal> plan(Proposal failed) throws IOException {
+		List<JournalEntry> history = changes.history(failed.design());
+		Optional<JournalEntry> before = ClusterChanges.entryBefore(history)
+				.filter(entry -> entry.equals(history.get(history.size() - 2)));
+		if (before.isEmpty()) {
+			return Optional.empty();
+		}
+		Design earlier = changes.earlierDesign(failed.design(), history, before.get().number());
+		if (!earlier.parsed().errorsBeyond(failed.design().parsed()).isEmpty()) {
+			return Optional.empty();
+		}
+		return Optional.of(changes.plan(earlier, failed.inputs().secrets(), before.get().number()))
+				.filter(back -> isHarmless(back.plan()));
+	}
+
+	/** Whether a plan may be carried out without anybody having read it. */
+	public static boolean isHarmless(ChangePlan plan) {
+		return plan.obstacles().isEmpty() && plan.secrets().isEmpty() && Consent.neededFor(plan).isEmpty()
+				&& !plan.review().undoesUnseenWork() && !plan.steps().isEmpty()
+				&& plan.steps().stream().allMatch(step -> step.changes().isEmpty() && step.irreversible().isEmpty()
+						&& (step.effect() == Effect.NONE || step.effect() == Effect.RELOAD)
+						&& Set.of(StepKind.CHECK, StepKind.FILES, StepKind.SYSTEM).contains(step.kind()));
+	}
+
+	private static Outcome told(Outcome outcome, String sentence, boolean isResumable) {
+		return new Outcome(outcome.entry(), outcome.failure().map(failure -> failure + "\n" + sentence),
+				outcome.warnings(), isResumable, outcome.code(), outcome.clients(), false);
+	}
+
+	@Override
+	public void stepStarted(int index, Step step) {
+		log(step.title());
+	}
+
+	@Override
+	public void stepDone(int index, Step step) {
+		// The steps are not those of the plan that the user follows.
+	}
+
+	@Override
+	public void log(String line) {
+		progress.log(line);
+	}
+}
