@@ -38,6 +38,7 @@ import org.clusterwright.apply.step.Step;
 import org.clusterwright.apply.step.StepCheck;
 import org.clusterwright.apply.step.StepKind;
 import org.clusterwright.core.readers.CrmMon;
+import org.clusterwright.core.readiness.ServedRecord;
 import org.clusterwright.model.text.AdvisedCommand;
 
 /**
@@ -60,6 +61,8 @@ public final class AllServices implements StepCheck {
 	private final Set<String> begun = new HashSet<>();
 	/** By the IDs of cloned servers, the nodes on which the command has reloaded them. */
 	private final Map<String, Set<String>> reloaded = new HashMap<>();
+	/** The records that it has left of services without a node. */
+	private final Set<String> noted = new HashSet<>();
 	/** Whether it is an apply that follows one which did not end well. */
 	private boolean isRetry;
 	private boolean runsOwnChecks;
@@ -297,7 +300,28 @@ public final class AllServices implements StepCheck {
 			AwaitClients.close(check, site);
 		}
 		check.warnings().forEach(site::warn);
+		noteWithout(takenOut(last), check.results());
 		return told(check.results().values(), interrupted);
+	}
+
+	/** A service that has stayed may need a node that is out. Its own node's record forgets that once it answers. */
+	private void noteWithout(List<String> unames, Map<ClientService, ClientResult> results) throws IOException {
+		StringBuilder commands = new StringBuilder();
+		results.forEach((service, result) -> {
+			if (result.verdict() == ClientResult.Verdict.NOT_CHECKED || last.hasMovedSince(first, service)) {
+				return;
+			}
+			for (String uname : unames) {
+				String command = ServedRecord.command(ServedRecord.without(service.id(), checks.called(uname)),
+						result.hasFailed() ? ServedRecord.Outcome.FAILS : ServedRecord.Outcome.ANSWERS, List.of());
+				if (noted.add(command)) {
+					commands.append(command);
+				}
+			}
+		});
+		if (!commands.isEmpty()) {
+			checks.note(last, commands.toString());
+		}
 	}
 
 	private Witnesses witnesses(List<String> busy) {

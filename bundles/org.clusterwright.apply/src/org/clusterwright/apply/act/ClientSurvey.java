@@ -58,9 +58,13 @@ final class ClientSurvey {
 
 	/** Leaves the answers on the nodes. A full disk is a reason to move a service, and does not prevent that. */
 	void keep(Sighting now, JournalEntry entry, Baseline baseline) throws IOException {
-		String script = ServedRecord.FUNCTIONS + "keep_first_answers "
-				+ ShellQuote.single(label(entry) + baseline.json());
-		Shells.inParallel(members(now), node -> site.shells().onAny(List.of(node), script, LIMIT));
+		note(now, "keep_first_answers " + ShellQuote.single(label(entry) + baseline.json()));
+	}
+
+	/** Runs commands of served.sh on every member. */
+	void note(Sighting now, String commands) throws IOException {
+		Shells.inParallel(members(now),
+				node -> site.shells().onAny(List.of(node), ServedRecord.FUNCTIONS + commands, LIMIT));
 	}
 
 	/** What one of these commands has left, unless another has run since. After a day, an answer may well differ. */

@@ -37,6 +37,11 @@ public record ServedRecord(String resource, Instant time, Outcome outcome, boole
 				+ (marks.isEmpty() ? "" : " " + ShellQuote.single(String.join(" ", marks))) + "\n";
 	}
 
+	/** What stands for the resource in the record of a check while another node was out. */
+	public static String without(String resource, String node) {
+		return resource + "@" + node;
+	}
+
 	public boolean hasFailed() {
 		return outcome == Outcome.FAILS;
 	}

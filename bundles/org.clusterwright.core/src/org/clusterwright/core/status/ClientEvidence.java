@@ -21,6 +21,13 @@ record ClientEvidence(ClusterStatus status, List<String> members) {
 	/** A failure on a standby is an obstacle. After a change there it is a limit, until a client gets an answer. */
 	void add(CrmMon report, FailoverReasons reasons) {
 		for (CrmMon.Resource top : report.resources()) {
+			for (String out : members) {
+				// A node that was stopped has missed the later records.
+				members.stream().flatMap(node -> record(node, ServedRecord.without(top.id(), out)).stream())
+						.max(Comparator.comparing(ServedRecord::time)).filter(one -> one.hasFailed() && one.isCurrent())
+						.ifPresent(one -> reasons.ifDead(out, FailoverObstacle.FAILED_WITHOUT, "node", out, "resource",
+								top.id(), "services", name(top), "day", DAY.format(one.time())));
+			}
 			for (String node : standbys(top)) {
 				Optional<String> day = dayOfFailure(status, node, top.id());
 				if (day.isPresent()) {

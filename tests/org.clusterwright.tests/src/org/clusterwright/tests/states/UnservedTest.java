@@ -77,7 +77,9 @@ class UnservedTest {
 	void statusIsToldOfAServiceThatGoingBackHasCured() {
 		give("standby node1", "fronted");
 		assertEquals(List.of("node2 notes 'proxy' fails", "node2 notes 'proxy' answers"),
-				shells.clients.events.stream().filter(event -> event.contains("proxy")).toList());
+				shells.clients.events.stream().filter(event -> event.contains("'proxy'")).toList());
+		assertEquals(Set.of("node1 notes 'proxy@node1' fails", "node2 notes 'proxy@node1' fails"),
+				Set.copyOf(shells.clients.events.stream().filter(event -> event.contains("@")).toList()));
 	}
 
 	@ParameterizedTest

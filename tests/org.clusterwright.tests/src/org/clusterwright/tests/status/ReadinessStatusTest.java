@@ -106,6 +106,15 @@ class ReadinessStatusTest {
 		assertTrue(notes(status(with("changed|web"), FAILED)).contains("web did not answer on shop2"));
 	}
 
+	@Test
+	void aFailureWhileAnotherNodeWasOutIsANoForThatNode() {
+		String failed = FAILED.replace("served web ", "served web@shop2 ");
+		assertEquals(Map.of("shop1", FailoverOutlook.Reply.YES, "shop2", FailoverOutlook.Reply.NO),
+				status(recorded("healthy-shop2.txt"), failed).failover().nodes());
+		assertEquals(FailoverOutlook.Reply.YES,
+				status(recorded("healthy-shop2.txt"), failed.replace("same", "changed")).failover().reply());
+	}
+
 	private static ClusterStatus asked(String state, String served) {
 		List<NodeState> nodes = List.of(node("shop1", UnaryOperator.identity(), served), node("shop2"));
 		Instant now = nodes.getFirst().begun().orElseThrow();
