@@ -120,6 +120,22 @@ class Answers(unittest.TestCase):
             for before in ({**first["answer"], "site": "blog.example.org"}, {**first["answer"], "site": None}):
                 self.assertIn("503", judged({**target, "before": before}, request)["fault"])
 
+    def test_another_error_does_not_end_a_failure(self):
+        def after(first, second):
+            with server(lambda _: f"HTTP/1.1 {statuses[-1]} x\r\n\r\n") as (port, _):
+                statuses.append(200)
+                before = ask(port, "apache2")["answer"]
+                statuses.append(first)
+                marks = ask(port, "apache2", before)["marks"]
+                statuses.append(second)
+                return judged({"address": "127.0.0.1", "port": port, "program": "apache2", "failed": marks},
+                              {"connectSeconds": 20, "nodes": []})
+
+        statuses = []
+        for first, second, lasts in ((404, 403, True), (502, 404, True), (404, 302, False), (502, 200, False)):
+            result = after(first, second)
+            self.assertEqual((lasts, lasts), (bool(result["flaw"]), bool(result["marks"])))
+
     def test_an_error_that_was_there_before_is_no_fault_and_no_pass(self):
         result = compare("apache2", [503], [503])
         self.assertEqual(("", "answers with HTTP status 503"), (result["fault"], result["flaw"]))

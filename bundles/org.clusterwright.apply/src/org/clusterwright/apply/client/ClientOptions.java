@@ -7,6 +7,8 @@ import java.util.Map;
 import org.clusterwright.apply.cib.CibElement;
 import org.clusterwright.apply.nodes.Refusal;
 import org.clusterwright.apply.nodes.RefusalCode;
+import org.clusterwright.model.constraints.CibResource;
+import org.clusterwright.model.constraints.ResourceGraph;
 import org.clusterwright.model.effective.EffectiveCluster;
 
 /**
@@ -29,6 +31,18 @@ public record ClientOptions(Map<String, String> commands, Duration patience) {
 				throw new Refusal(RefusalCode.UNKNOWN_NAME, "Your check is for " + name + ", but the cluster has no "
 						+ "such service or resource.");
 			}
+			if (cibs.stream().anyMatch(cib -> isUncheckedClone(cib.graph(), name))) {
+				throw new Refusal(RefusalCode.UNKNOWN_NAME, "Your check is for " + name + ", which serves on several "
+						+ "nodes, and so would never run. Give it for the service through which clients reach that.");
+			}
 		}
+	}
+
+	/** A clone that something has to run with is a part of that service. */
+	private static boolean isUncheckedClone(ResourceGraph graph, String id) {
+		return graph.resource(id).map(CibResource::top).filter(top -> top.isClone()
+				&& top.meta(top.isPromotable() ? "promoted-max" : "clone-max").or(() -> top.meta("master-max"))
+						.map(most -> !most.equals("1")).orElse(!top.isPromotable())
+				&& graph.colocations().stream().noneMatch(tie -> tie.primary().top() == top)).isPresent();
 	}
 }

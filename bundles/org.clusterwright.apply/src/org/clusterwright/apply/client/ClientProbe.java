@@ -36,9 +36,10 @@ public final class ClientProbe {
 	 * @param flaw    what is wrong with it, whatever came before; or empty
 	 * @param fault   how it is worse than the earlier one; or empty
 	 * @param isFinal whether waiting would not cure that fault
-	 * @param mark    by which a later command knows this answer again
+	 * @param marks   by which a later command knows that a failure lasts; see served.sh
 	 */
-	record Answer(JsonObject answer, boolean connects, String flaw, String fault, boolean isFinal, String mark) {
+	record Answer(JsonObject answer, boolean connects, String flaw, String fault, boolean isFinal,
+			List<String> marks) {
 		/** False if the server has turned this client away, as an access list does. */
 		boolean isAdmitted() {
 			return answer.get("complaint").getAsString().isEmpty() && answer.get("status").getAsInt() < 400;

@@ -174,9 +174,9 @@ final class Departure {
 				boolean isShut = hiddenPorts.contains(port.key())
 						|| port.lost().equals(ClientPort.SHUT) && host.equals(from);
 				marks.add((isShut ? ClientPort.SHUT : ClientPort.CLOSED) + "/" + port.address() + "/" + port.port());
-			} else if (answer != null && (answer.flaw().isEmpty() ? !answer.fault().isEmpty()
-					: port.failed().contains(answer.mark()))) {
-				marks.add(answer.mark());
+			}
+			if (answer != null) {
+				marks.addAll(answer.marks());
 			}
 		}
 		return marks;

@@ -302,6 +302,17 @@ def mark_of(target: Json, answer: Json) -> str:
     return f"{zlib.crc32(repr(facts).encode()):08x}"
 
 
+def standing_marks(target: Json, answer: Json) -> List[str]:
+    """Those of an earlier failure that still hold: it is the same answer, or worse than the last good one."""
+    marks = []
+    for mark in target.get("failed") or []:
+        good = re.fullmatch(rf"was/{target['port']}/(\d)/(\d)", mark)
+        is_below = good and (answer["grade"] < int(good[1]) or status_rank(answer["status"]) < int(good[2]))
+        if is_below or mark == mark_of(target, answer):
+            marks.append(mark)
+    return marks
+
+
 def ask_by_name(target: Json, connect_seconds: float) -> Json:
     """A proxy that goes by the host name has no server for an address. Its settings or its certificate tell names."""
     answer = ask(target, connect_seconds)
@@ -323,8 +334,12 @@ def ask_by_name(target: Json, connect_seconds: float) -> Json:
 def judged(target: Json, request: Json) -> Json:
     answer = ask_by_name(target, request["connectSeconds"])
     fault, is_final = fault_of(target["before"], answer, request["nodes"]) if target.get("before") else ("", False)
-    flaw, mark = flaw_of(answer), mark_of(target, answer)
-    if not flaw and mark in (target.get("failed") or []):
-        flaw = f"gives the answer with which it has failed a client check ({answer['complaint'] or answer['depth']})"
+    flaw, marks = flaw_of(answer), standing_marks(target, answer)
+    if marks and not flaw:
+        flaw = f"answers no better than when it failed a client check ({answer['complaint'] or answer['depth']})"
+    if fault:
+        before = target["before"]
+        marks += [mark_of(target, answer)] if not flaw else []
+        marks.append(f"was/{target['port']}/{before.get('grade', SERVES)}/{status_rank(before['status'])}")
     return {"answer": answer, "connects": not answer["error"], "flaw": flaw, "fault": fault, "isFinal": is_final,
-            "mark": mark}
+            "marks": marks}

@@ -3,6 +3,7 @@ package org.clusterwright.tests.apply;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -32,6 +33,7 @@ import org.clusterwright.apply.client.ClientResult.Verdict;
 import org.clusterwright.apply.client.ClientService;
 import org.clusterwright.apply.client.OwnCheck;
 import org.clusterwright.apply.nodes.NodeShell;
+import org.clusterwright.apply.nodes.Refusal;
 import org.clusterwright.apply.nodes.Scripts;
 import org.clusterwright.apply.nodes.Shells;
 import org.clusterwright.apply.state.Design;
@@ -283,7 +285,7 @@ class ClientCheckTest {
 		refused = "Agent";
 		assertEquals(Verdict.NO_ANSWER, attempt(PATIENCE).getFirst().result().verdict());
 		check.close(Set.of());
-		assertTrue(faultsOnNew().toString().contains("has failed a client check (HTTP 403)"));
+		assertTrue(faultsOnNew().toString().contains("it failed a client check (HTTP 403)"));
 		refused = "nobody";
 		assertEquals(List.of(), faultsOnNew());
 	}
@@ -388,6 +390,15 @@ class ClientCheckTest {
 		Arrival arrival = attempt(PATIENCE).getFirst();
 		assertTrue(arrival.result().verdict() == Verdict.NOT_CHECKED && !arrival.isWorse(), arrival::toString);
 		Files.delete(marks.getFirst());
+	}
+
+	@Test
+	void aCheckForACloneThatWouldNeverRunIsRefused() throws Refusal {
+		Design design = SimulatedCluster.design(Designs.read("examples/galera.cluster"));
+		List<CibElement> cibs = List.of(CibElement.parse(design.text("node1", SimulatedCluster.CIB)).orElseThrow());
+		new ClientOptions(Map.of("proxy", "true"), PATIENCE).requireKnown(design.cluster(), cibs);
+		assertThrows(Refusal.class,
+				() -> new ClientOptions(Map.of("db-clone", "true"), PATIENCE).requireKnown(design.cluster(), cibs));
 	}
 
 	@Test

@@ -132,6 +132,6 @@ final class ModelClients {
 
 	private static Object answer(boolean connects, String flaw, boolean isWorse, boolean isFinal) {
 		return Map.of("answer", Map.of("depth", "HTTP 200"), "connects", connects, "flaw", flaw,
-				"fault", isWorse ? flaw : "", "isFinal", isFinal, "mark", "0");
+				"fault", isWorse ? flaw : "", "isFinal", isFinal, "marks", List.of());
 	}
 }
