@@ -323,7 +323,7 @@ def ask_by_name(target: Json, connect_seconds: float) -> Json:
     # A site that has answered before has to do so again, whatever the others do.
     earlier = target.get("before") or {}
     has_answered = 0 < earlier.get("status", 0) < 500
-    names = [earlier.get("site")] if has_answered else target.get("sites", []) + certified[:1]
+    names: List[str] = [earlier.get("site") or ""] if has_answered else target.get("sites", []) + certified[:1]
     for name in filter(None, names):
         named = ask({**target, "site": name}, connect_seconds)
         if named["status"] != 503:

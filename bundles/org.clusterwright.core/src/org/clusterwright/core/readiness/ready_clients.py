@@ -146,6 +146,8 @@ class Clients:
         # By the resource at the top. A doubtful port may be another program's.
         self.own: Dict[str, List[Dict[str, Any]]] = {}
         self.doubtful: Set[str] = set()
+        # The NIC of each address that the node has.
+        self.nics: Dict[str, str] = {}
         self.results: Dict[Endpoint, Dict[str, Any]] = {}
         self.outcome = Answer(OK)
         self.thread = threading.Thread(target=self.ask_listeners, daemon=True)
@@ -165,9 +167,9 @@ class Clients:
                 sockets.append((address, int(each.port), each.holders.get(pid, ""), pid))
         services = [described(each, self.designed[each.top]) for each in self.residents]
         found = find_ports({"services": services, "elsewhere": []}, sockets)["ports"]
-        held = {line.split()[3].split("/")[0] for line in output_of("ip", "-o", "address")}
+        self.nics = {line.split()[3].split("/")[0]: line.split()[1] for line in output_of("ip", "-o", "address")}
         # A cloud may deliver an address that the node itself cannot reach.
-        for service in (each for each in self.services if held.issuperset(each.addresses)):
+        for service in (each for each in self.services if set(each.addresses) <= set(self.nics)):
             ports = found[service.top]
             self.own[service.top] = self.guests[service.top] or [each for each in ports if not each["mayStay"]]
             self.doubtful.update(service.top for each in ports if each["mayStay"])
@@ -219,19 +221,20 @@ class Clients:
             return {port for each in inquiries for address, port in each.client_ports if is_loopback(address)}
         return ports
 
-    def closure(self, service: Service, inquiries: List[Inquiry]) -> str:
-        """Why no other host can reach a service that answers its own node; empty unless that is certain."""
+    def closures(self, service: Service, inquiries: List[Inquiry]) -> Dict[Endpoint, str]:
+        """Why no other host can reach a port that answers this node. One that the design does not name may be meant."""
         ports = [] if self.guests[service.top] else self.own[service.top]
-        # Its clients may use only UDP.
-        if not ports or any(item.kind == "firewall" and item.subject[1] == "udp"
-                            for each in inquiries for item in each.items.values()):
-            return ""
+        reasons: Dict[Endpoint, str] = {}
         with contextlib.suppress(NotChecked, ValueError):
-            reasons = [closure_of(str(each["port"]), each["address"]) for each in ports]
             # A container's clients are forwarded, and never meet the rules for the node itself.
-            if all(reasons) and not any(CONTAINER_PROXIES.fullmatch(each["program"]) for each in ports):
-                return reasons[0]
-        return ""
+            for each in (each for each in ports if not CONTAINER_PROXIES.fullmatch(each["program"])):
+                reason = closure_of(str(each["port"]), each["address"], self.nics[each["address"]])
+                reasons.update({(each["address"], each["port"]): reason} if reason else {})
+        uses_udp = any(item.kind == "firewall" and item.subject[1] == "udp"
+                       for each in inquiries for item in each.items.values())
+        if len(reasons) == len(ports) and not uses_udp:
+            return reasons
+        return {key: reason for key, reason in reasons.items() if key[1] in self.designed[service.top]}
 
     def verdict(self, service: Service, inquiries: List[Inquiry]) -> List[str]:
         if service.top not in self.own:
@@ -263,9 +266,9 @@ class Clients:
         texts = {key: f"[{key[0]}]:{key[1]}" if ":" in key[0] else f"{key[0]}:{key[1]}" for key in answers}
         flaws = [f"{texts[key]} {each['flaw']}" for key, each in answers.items() if each["flaw"]]
         if not flaws:
-            closure = self.closure(service, inquiries)
-            if closure:
-                return [UNSERVED, closure]
+            closed = self.closures(service, inquiries)
+            if closed:
+                return [PARTLY if answers.keys() - closed.keys() else UNSERVED, next(iter(closed.values()))]
             shut = [texts[each["address"], each["port"]] for each in self.own[service.top]
                     if each.get("lost") == "shut" and (each["address"], each["port"]) in texts]
             return [UNREACHED if shut else ANSWERS, some_of(shut or list(texts.values()))]

@@ -1,4 +1,5 @@
 """Follows a client's first packet through the rules that the kernel has loaded."""
+import fnmatch
 import glob
 import ipaddress
 import json
@@ -180,6 +181,8 @@ class Packet:
         if field == "daddr":
             low, high = (ipaddress.ip_network(end, strict=False) for end in (first, last))
             return int(low[0]) <= int(ipaddress.ip_address(own)) <= int(high[-1])
+        if field == "iif":
+            return fnmatch.fnmatchcase(own.lower(), value.lower().replace("+", "*"))
         return own == {"6": "tcp", "17": "udp"}.get(value, value)
 
     def follow(self, table: Table, chain: str, doubts: Tuple[Match, ...] = (), is_named: bool = False) -> str:
@@ -214,13 +217,15 @@ def judge_port(tables: List[Table], port: str, protocol: str, address: str) -> A
     return judge_packet(tables, Packet(protocol, port, address))
 
 
-def closure_of(port: str, address: str) -> str:
+def closure_of(port: str, address: str, nic: str) -> str:
     """Why no other host can connect to a TCP port at an address of this node; empty unless that is certain."""
     if port in redirected_ports():
         return ""
     packet = Packet("tcp", port, address)
     # firewalld admits what has been translated, and ufw goes on with what is meant for this node.
     packet.fields.update({"status": "" if redirected_ports() else "plain", "--dst-type": "local"})
+    # Clients come in by the NIC that has the address, unless that is a virtual one to which they are routed.
+    packet.fields["iif"] = "" if re.match("lo$|dummy|tunl", nic) else nic
     answer = judge_packet(firewall_tables(), packet)
     return answer.words if answer.state == BAD and not answer.facts["loopholes"] else ""
 
