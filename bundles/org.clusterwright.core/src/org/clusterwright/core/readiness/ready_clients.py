@@ -105,7 +105,7 @@ def guest_targets(service: Service, designed: Dict[str, List[int]]) -> List[Dict
 
 def should_reach(top: str, address: str) -> bool:
     """A node needs no way into a guest's network. It has one if it is on that network, or has had an answer."""
-    if re.match(r"\d+ answers ", read(SERVED_RECORDS + top)):
+    if recorded_at(top, "answers"):
         return True
     with contextlib.suppress(NotChecked):
         return any(" dev " in line and " via " not in line and not line.startswith("default")
@@ -113,9 +113,9 @@ def should_reach(top: str, address: str) -> bool:
     return False
 
 
-def failed_at(top: str) -> int:
-    """When a client check has last failed on this node; 0 unless that is its latest result."""
-    record = re.match(r"(\d+) fails ", read(SERVED_RECORDS + top))
+def recorded_at(top: str, outcome: str) -> int:
+    """When a client check has last had this outcome on this node; 0 unless that is its latest."""
+    record = re.match(rf"(\d+) {outcome} ", read(SERVED_RECORDS + top))
     return int(record[1]) if record else 0
 
 
@@ -124,7 +124,7 @@ def has_changed_since_failure(cib: Cib, top: str, paths: Dict[str, Set[str]]) ->
     def changed_at(path: str) -> float:
         return on_path(path, lambda: os.stat(path).st_ctime if os.path.exists(path) else 0)
 
-    since = failed_at(top)
+    since = recorded_at(top, "fails")
     own = {path for part in (parts_of(cib, top) if since else []) for path in paths.get(part, ())
            if re.match(r"/(?!(dev|proc|sys|run|tmp|var(?!/www))(/|$))", path) and not is_pending(cib, path)}
     own |= {os.path.dirname(path) for path in own if not re.fullmatch(r"/\w+/[^/]+|/usr/(?!local/).*", path)}
@@ -272,9 +272,9 @@ class Clients:
             shut = [texts[each["address"], each["port"]] for each in self.own[service.top]
                     if each.get("lost") == "shut" and (each["address"], each["port"]) in texts]
             return [UNREACHED if shut else ANSWERS, some_of(shut or list(texts.values()))]
-        age = time.time() - max(each.started[self.cib.node] for each in service.members)
-        return [PARTLY if len(flaws) < len(answers) else STARTING if 0 <= age < STARTING_SECONDS else UNSERVED,
-                "; ".join(flaws[:3])]
+        start = max(each.started[self.cib.node] for each in service.members)
+        is_starting = 0 <= time.time() - start < STARTING_SECONDS and recorded_at(service.top, "answers") < start
+        return [PARTLY if len(flaws) < len(answers) else STARTING if is_starting else UNSERVED, "; ".join(flaws[:3])]
 
     def finish(self, inquiries: Dict[str, Inquiry], read_cib: Callable[[], Cib]) -> Dict[str, List[str]]:
         """The state and its words for each service. One that does not answer well is no model for other nodes."""
@@ -284,7 +284,7 @@ class Clients:
             own = [inquiries[each.id] for each in service.members if each.id in inquiries]
             state, words = self.verdict(service, own)
             is_flawed = state not in (ANSWERS, UNCHECKED)
-            if is_flawed or state == UNCHECKED and failed_at(service.top):
+            if is_flawed or state == UNCHECKED and recorded_at(service.top, "fails"):
                 for inquiry in own:
                     inquiry.is_proof = False
                     inquiry.is_unserved = True

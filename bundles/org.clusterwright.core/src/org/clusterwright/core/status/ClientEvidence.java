@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 
 import org.clusterwright.core.readers.CrmMon;
+import org.clusterwright.core.readiness.Readiness;
 import org.clusterwright.core.readiness.ServedRecord;
 import org.clusterwright.model.effective.AgentNeeds;
 
@@ -29,7 +30,9 @@ record ClientEvidence(ClusterStatus status, List<String> members) {
 								top.id(), "services", name(top), "day", DAY.format(one.time())));
 			}
 			for (String node : standbys(top)) {
-				Optional<String> day = dayOfFailure(status, node, top.id());
+				Optional<String> day = dayOfFailure(status, node, top.id()).or(() -> record(node, top.id())
+						.filter(one -> one.hasFailed() && lacksAnything(node, top.id()))
+						.map(one -> DAY.format(one.time())));
 				if (day.isPresent()) {
 					reasons.ifDead(new ClientJudge(status).hosts(top).getFirst(), FailoverObstacle.FAILED_ON_STANDBY,
 							"node", node, "resource", top.id(), "services", name(top), "day", day.get());
@@ -39,6 +42,12 @@ record ClientEvidence(ClusterStatus status, List<String> members) {
 			}
 		}
 		sentence(report).ifPresent(reasons::note);
+	}
+
+	/** While the readiness check still warns, a change since the failure is not taken for its repair. */
+	private boolean lacksAnything(String node, String top) {
+		return status.readiness().on(node).resources().values().stream()
+				.anyMatch(entry -> entry.top().equals(top) && entry.readiness().has(Readiness.Gap.LACKS));
 	}
 
 	/** Empty unless a service's last client check on a node has failed, and nothing has changed there since. */

@@ -107,6 +107,12 @@ class ReadinessStatusTest {
 	}
 
 	@Test
+	void aChangeEndsNoFailureOfWhichTheCauseIsStillWarnedOf() {
+		assertEquals(FailoverOutlook.Reply.NO, status(with("finding|apache|lacks|firewall|it closes port 80"),
+				FAILED.replace("same", "changed")).failover().reply());
+	}
+
+	@Test
 	void aFailureWhileAnotherNodeWasOutIsANoForThatNode() {
 		String failed = FAILED.replace("served web ", "served web@shop2 ");
 		assertEquals(Map.of("shop1", FailoverOutlook.Reply.YES, "shop2", FailoverOutlook.Reply.NO),
