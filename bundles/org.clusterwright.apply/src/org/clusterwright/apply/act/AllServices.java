@@ -97,8 +97,7 @@ public final class AllServices implements StepCheck {
 		List<Action> actions = plan.steps().stream().flatMap(step -> step.actions().stream()).toList();
 		boolean isRetry = isApply && state.lastEntry().filter(earlier -> !earlier.isComplete()).isPresent();
 		if (state.skips(Skip.CLIENTS)) {
-			if (isApply || !isUrgent
-					&& state.unfinishedWork().stream().anyMatch(earlier -> earlier.job().equals(entry.job()))) {
+			if (isApply || !isUrgent && state.hasUnfinished(entry.job())) {
 				StandingFaults.acceptAll(site.shells(), state);
 			} else if (!isUrgent) {
 				StandingFaults.accept(site.shells(), state, changes);
@@ -107,7 +106,8 @@ public final class AllServices implements StepCheck {
 		} else if (ColdStartCheck.isPossible(draft.design(), state) && !actions.isEmpty()) {
 			return new ColdStartCheck(site, draft);
 		}
-		boolean concernsServices = isRetry || !changes.isEmpty() || actions.stream().anyMatch(AllServices::mayHarm)
+		boolean concernsServices = isRetry || state.hasUnfinished(entry.job()) || !changes.isEmpty()
+				|| actions.stream().anyMatch(AllServices::mayHarm)
 				|| plan.steps().stream().anyMatch(step -> step.kind() == StepKind.RESTART_NODE);
 		if (!concernsServices || state.quorateMonitor().isEmpty() || state.cib().isEmpty()) {
 			return StepCheck.NONE;

@@ -286,6 +286,9 @@ final class AwaitClients implements AutoCloseable {
 
 	static void close(ClientCheck check, Site site) throws IOException {
 		boolean isCanceled = Thread.interrupted();
+		if (isCanceled) {
+			check.giveUp();
+		}
 		try {
 			check.close(site.lostNodes());
 		} catch (InterruptedIOException e) {

@@ -435,6 +435,16 @@ public final class ClientCheck {
 		return new Arrival(one.service, result, dead, one.failsOwnCheck(), one.isWorse());
 	}
 
+	/** For a wait that is canceled. A service that does worse so far counts as failed until it is seen to answer. */
+	public void giveUp() {
+		for (Departure one : open()) {
+			if (one.isWorse()) {
+				records.merge(one.host, ServedRecord.command(one.service.id(), Outcome.FAILS, one.badMarks()),
+						String::concat);
+			}
+		}
+	}
+
 	/** Ends the watches, and leaves the evidence. Neither is worth a failure, since a watch also ends by itself. */
 	public void close(Set<String> lostNodes) throws IOException {
 		Shells.inParallel(nodes.stream().filter(node -> !lostNodes.contains(node)

@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
+import org.clusterwright.apply.act.CibPush;
 import org.clusterwright.apply.act.ColdStartCheck;
 import org.clusterwright.apply.client.ClientLog;
 import org.clusterwright.apply.client.ClientOptions;
@@ -29,6 +30,7 @@ import org.clusterwright.apply.state.NodeState;
 import org.clusterwright.apply.state.Skip;
 import org.clusterwright.apply.state.Survey;
 import org.clusterwright.apply.step.Draft;
+import org.clusterwright.apply.step.Risk;
 import org.clusterwright.core.live.DesignNode;
 import org.clusterwright.core.status.PlannedCluster;
 import org.clusterwright.core.write.SecretSource;
@@ -198,12 +200,22 @@ public final class ClusterActions {
 			} else {
 				new PacemakerActions(draft).plan();
 			}
+			addCheckOfUnfinished(draft);
 			announceOwnChecks(draft);
 			draft.propose();
 		} catch (Refusal refusal) {
 			draft.refusals.put(refusal.getMessage(), refusal.code());
 		}
 		return new Planned(draft, fencing, splitBrain);
+	}
+
+	/** An action that has failed or was cut off may have done all of its work, and still have left clients unserved. */
+	private void addCheckOfUnfinished(ActionDraft draft) throws IOException {
+		if (!draft.hasStep() && draft.request.kind() != Request.Kind.CHECK_FENCING
+				&& draft.state.quorateMonitor().isPresent() && draft.state.hasUnfinished(draft.request.words())) {
+			draft.facts.add("This did not end well the last time, so the services are checked again.");
+			draft.step().run(Risk.NONE, List.of(draft.speaker()), CibPush.SETTLE);
+		}
 	}
 
 	private void announceOwnChecks(ActionDraft draft) {

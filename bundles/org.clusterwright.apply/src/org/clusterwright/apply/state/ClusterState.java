@@ -125,6 +125,11 @@ public record ClusterState(List<NodeState> nodes, Map<String, String> unreachabl
 				.filter(entry -> !entry.isComplete()).toList();
 	}
 
+	/** Whether a job or an action with these words is among them. */
+	public boolean hasUnfinished(String words) throws Refusal {
+		return unfinishedWork().stream().anyMatch(entry -> entry.job().equals(words));
+	}
+
 	/** The number for the next job or action, whichever the nodes were asked for. */
 	public int nextNumber() throws Refusal {
 		return last("latest").map(JournalEntry::number).orElse(0) + 1;

@@ -170,6 +170,19 @@ class UnservedTest {
 	}
 
 	@Test
+	void aMoveThatWasCanceledLeavesItsFailureAndIsCheckedWhenGivenAgain() {
+		cluster = Trial.build("two, served, node2~client~.+~errs", tools);
+		shells = new ModelShells(cluster, ModelShells.Interruption.NONE, 0);
+		shells.duringNextPause.add("cancel");
+		again("standby node1");
+		Thread.interrupted();
+		assertTrue(shells.clients.events.contains("node2 notes 'files' fails"), this::said);
+		Trial.strike(cluster, "node2~served~.+~fails");
+		assertEquals(Operator.Ending.FAILED, again("standby node1"), this::said);
+		assertTrue(said().contains("files does not serve its clients on node2"), this::said);
+	}
+
+	@Test
 	void aServerThatStartsHasToListenOnThePortOfItsAgent() {
 		String redis = ".*~cib~type=\"web\"~type=\"redis-server\"";
 		assertEquals(Operator.Ending.FAILED, give("restart service", ".*~client~.+~portless, " + redis), this::said);
