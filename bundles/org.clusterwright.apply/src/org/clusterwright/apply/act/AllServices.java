@@ -296,6 +296,9 @@ public final class AllServices implements StepCheck {
 		}
 		try {
 			await(check, places, witnesses);
+		} catch (InterruptedIOException canceled) {
+			check.giveUp();
+			throw canceled;
 		} finally {
 			AwaitClients.close(check, site);
 		}

@@ -225,6 +225,15 @@ final class AwaitClients implements AutoCloseable {
 	}
 
 	private void await(WayBack wayBack, boolean isBack, Ending ended) throws IOException {
+		try {
+			follow(wayBack, isBack, ended);
+		} catch (InterruptedIOException canceled) {
+			check.giveUp();
+			throw canceled;
+		}
+	}
+
+	private void follow(WayBack wayBack, boolean isBack, Ending ended) throws IOException {
 		if (check.pending().isEmpty()) {
 			return;
 		}
@@ -286,9 +295,6 @@ final class AwaitClients implements AutoCloseable {
 
 	static void close(ClientCheck check, Site site) throws IOException {
 		boolean isCanceled = Thread.interrupted();
-		if (isCanceled) {
-			check.giveUp();
-		}
 		try {
 			check.close(site.lostNodes());
 		} catch (InterruptedIOException e) {

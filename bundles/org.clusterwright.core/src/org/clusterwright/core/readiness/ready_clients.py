@@ -10,7 +10,7 @@ from client_ports import backlogs, find_ports
 from client_replies import CONNECTED
 from ready_base import OK, Answer, NotChecked, Session, limited, read, some_of
 from ready_cib import Cib, Resource
-from ready_firewall import closure_of
+from ready_firewall import closure_of, is_opened
 from ready_inquiry import Inquiry, attempted, is_pending, on_path
 from ready_network import is_loopback, listeners, output_of, plain_address
 
@@ -222,7 +222,7 @@ class Clients:
         return ports
 
     def closures(self, service: Service, inquiries: List[Inquiry]) -> Dict[Endpoint, str]:
-        """Why no other host can reach a port that answers this node. One that the design does not name may be meant."""
+        """Why no other host can reach a port that answers this node. It may be meant if nothing has opened it."""
         ports = [] if self.guests[service.top] else self.own[service.top]
         reasons: Dict[Endpoint, str] = {}
         with contextlib.suppress(NotChecked, ValueError):
@@ -234,7 +234,8 @@ class Clients:
                        for each in inquiries for item in each.items.values())
         if len(reasons) == len(ports) and not uses_udp:
             return reasons
-        return {key: reason for key, reason in reasons.items() if key[1] in self.designed[service.top]}
+        return {(address, port): reason for (address, port), reason in reasons.items()
+                if port in self.designed[service.top] or is_opened(str(port), address)}
 
     def verdict(self, service: Service, inquiries: List[Inquiry]) -> List[str]:
         if service.top not in self.own:

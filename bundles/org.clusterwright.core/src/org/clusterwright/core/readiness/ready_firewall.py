@@ -230,6 +230,12 @@ def closure_of(port: str, address: str, nic: str) -> str:
     return answer.words if answer.state == BAD and not answer.facts["loopholes"] else ""
 
 
+def is_opened(port: str, address: str) -> bool:
+    """Whether a table that closes all other ports lets this one in, so that it is meant to have clients."""
+    return any(judge_port([table], "0", "tcp", address).state == BAD
+               and judge_port([table], port, "tcp", address).state == OK for table in firewall_tables())
+
+
 def judge_packet(tables: List[Table], packet: Packet) -> Answer:
     protocol, port = packet.fields["protocol"], packet.fields["dport"]
     for table in tables:
