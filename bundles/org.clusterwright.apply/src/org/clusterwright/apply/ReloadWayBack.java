@@ -9,14 +9,18 @@ import java.util.Set;
 import org.clusterwright.apply.ClusterChanges.Consent;
 import org.clusterwright.apply.act.ServerReload;
 import org.clusterwright.apply.client.ClientResult;
+import org.clusterwright.apply.nodes.AdvisedOption;
 import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.run.Outcome;
 import org.clusterwright.apply.run.Progress;
 import org.clusterwright.apply.run.Proposal;
 import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.state.JournalEntry;
+import org.clusterwright.apply.state.Skip;
 import org.clusterwright.apply.step.ChangePlan;
+import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.Effect;
+import org.clusterwright.apply.step.FileChange;
 import org.clusterwright.apply.step.Step;
 import org.clusterwright.apply.step.StepKind;
 import org.clusterwright.model.text.AdvisedCommand;
@@ -28,9 +32,8 @@ import org.clusterwright.model.text.AdvisedCommand;
 public record ReloadWayBack(ClusterChanges changes, Progress progress) implements Progress {
 	/** Returns the outcome, with what has become of the failure. */
 	Outcome after(Proposal failed, Outcome outcome) throws IOException {
-		boolean hasReload = failed.plan().steps().stream().flatMap(step -> step.actions().stream())
-				.anyMatch(ServerReload.class::isInstance);
-		if (!hasReload || failed.rollback() > 0 || outcome.code().filter(RefusalCode.NOT_IN_SERVICE::equals).isEmpty()
+		if (!hasReload(failed.plan()) || failed.rollback() > 0
+				|| outcome.code().filter(RefusalCode.NOT_IN_SERVICE::equals).isEmpty()
 				|| outcome.clients().stream().noneMatch(ClientResult::hasFailed)) {
 			return outcome;
 		}
@@ -43,7 +46,9 @@ public record ReloadWayBack(ClusterChanges changes, Progress progress) implement
 			log("Going back to entry " + back.get().rollback() + " of the history.");
 			Outcome returned = changes.apply(back.get(), Set.of(), this);
 			return told(outcome, returned.failure().map(why -> "Going back has not helped: " + why)
-					.orElse("The apply has been rolled back, and the services answer again. Your file is unchanged."),
+					.orElse("The apply has been rolled back, and the services answer again. Your file is unchanged. If "
+							+ "the new answer is meant, apply with "
+							+ AdvisedOption.SKIP.with(Skip.CLIENTS.word()) + "."),
 					false);
 		} catch (InterruptedIOException _) {
 			return told(outcome, "Going back was canceled. " + advice, false);
@@ -65,13 +70,24 @@ public record ReloadWayBack(ClusterChanges changes, Progress progress) implement
 			return Optional.empty();
 		}
 		return Optional.of(changes.plan(earlier, failed.inputs().secrets(), before.get().number()))
-				.filter(back -> isHarmless(back.plan()));
+				.filter(back -> isHarmless(back.plan()) && !removesOlderFile(failed, back));
+	}
+
+	/** A rollback removes a file that the design has taken over, and does not bring back the one that was there. */
+	private static boolean removesOlderFile(Proposal failed, Proposal back) {
+		List<String> added = new Draft(failed.inputs()).files(file -> file.before().isEmpty()).stream()
+				.map(FileChange::toString).toList();
+		return !new Draft(back.inputs()).files(file -> file.isRemoved() && !added.contains(file.toString())).isEmpty();
+	}
+
+	private static boolean hasReload(ChangePlan plan) {
+		return plan.steps().stream().flatMap(step -> step.actions().stream()).anyMatch(ServerReload.class::isInstance);
 	}
 
 	/** Whether a plan may be carried out without anybody having read it. */
 	public static boolean isHarmless(ChangePlan plan) {
 		return plan.obstacles().isEmpty() && plan.secrets().isEmpty() && Consent.neededFor(plan).isEmpty()
-				&& !plan.review().undoesUnseenWork() && !plan.steps().isEmpty()
+				&& !plan.review().undoesUnseenWork() && hasReload(plan) && plan.consequences().redefined().isEmpty()
 				&& plan.steps().stream().allMatch(step -> step.changes().isEmpty() && step.irreversible().isEmpty()
 						&& (step.effect() == Effect.NONE || step.effect() == Effect.RELOAD)
 						&& Set.of(StepKind.CHECK, StepKind.FILES, StepKind.SYSTEM).contains(step.kind()));

@@ -145,6 +145,9 @@ public final class AllServices implements StepCheck {
 				check = checks.check(first, false);
 				baseline = check.learnAll(checks.places(first), this::ownChecks);
 			}
+			if (kept.isPresent() && draft.isRollback()) {
+				baseline.returnTo(baseline.earlier(kept.get()));
+			}
 			checks.keep(first, entry, baseline);
 		}
 		// An interrupted drill has to bring its node back in any case.
@@ -303,7 +306,10 @@ public final class AllServices implements StepCheck {
 			AwaitClients.close(check, site);
 		}
 		check.warnings().forEach(site::warn);
-		noteWithout(takenOut(last), check.results());
+		Map<ClientService, ClientResult> known = new LinkedHashMap<>(check.results());
+		places.keySet().stream().filter(service -> answering.contains(service.name()))
+				.forEach(service -> lastResult(service).ifPresent(result -> known.put(service, result)));
+		noteWithout(takenOut(last), known);
 		return told(check.results().values(), interrupted);
 	}
 
@@ -311,7 +317,8 @@ public final class AllServices implements StepCheck {
 	private void noteWithout(List<String> unames, Map<ClientService, ClientResult> results) throws IOException {
 		StringBuilder commands = new StringBuilder();
 		results.forEach((service, result) -> {
-			if (result.verdict() == ClientResult.Verdict.NOT_CHECKED || last.hasMovedSince(first, service)) {
+			if (result.verdict() == ClientResult.Verdict.NOT_CHECKED
+					|| result.hasFailed() && !result.from().equals(result.node())) {
 				return;
 			}
 			for (String uname : unames) {

@@ -56,6 +56,16 @@ public final class Baseline {
 		return new Baseline(earlier);
 	}
 
+	/** For a rollback, which may take back what a failed apply has improved. A port that fails now stays as it is. */
+	public void returnTo(Baseline earlier) {
+		for (Departure now : services) {
+			List<ClientPort> then = earlier.of(now.service).map(one -> one.ports).orElse(List.of());
+			now.ports.replaceAll(port -> then.stream()
+					.filter(old -> old.key().equals(port.key()) && !now.flawedPorts.containsKey(port.key()))
+					.findFirst().orElse(port));
+		}
+	}
+
 	/** A change may have given a service another name, or other addresses. */
 	Optional<Departure> of(ClientService service) {
 		return services.stream().filter(one -> one.service.name().equals(service.name())).findFirst()

@@ -46,6 +46,8 @@ final class ActionDraft {
 	/** Questions that are shown like commands, and change nothing. */
 	final List<Step> questions = new ArrayList<>();
 	final List<ResourceChange> changes = new ArrayList<>();
+	/** Whether it only checks what the same action has left when it did not end well. */
+	boolean isRecheck;
 	final List<String> effects = new ArrayList<>();
 	final List<String> warnings = new ArrayList<>();
 	final Map<String, RefusalCode> refusals = new LinkedHashMap<>();

@@ -214,6 +214,7 @@ public final class ClusterActions {
 		if (!draft.hasStep() && draft.request.kind() != Request.Kind.CHECK_FENCING
 				&& draft.state.quorateMonitor().isPresent() && draft.state.hasUnfinished(draft.request.words())) {
 			draft.facts.add("This did not end well the last time, so the services are checked again.");
+			draft.isRecheck = true;
 			draft.step().run(Risk.NONE, List.of(draft.speaker()), CibPush.SETTLE);
 		}
 	}

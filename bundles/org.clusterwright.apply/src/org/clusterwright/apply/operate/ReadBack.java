@@ -259,7 +259,8 @@ final class ReadBack implements StepRun.Verification {
 
 	/** Moving the address of a service whose server has failed is no success, even if that was predicted. */
 	private boolean isLeftDown(Resource now, ResourceList after) {
-		if (!MOVES.contains(draft.request.kind()) || draft.predicted.isEmpty() || !isConcerned(now)
+		boolean isAtStake = draft.isRecheck || !draft.predicted.isEmpty() && isConcerned(now);
+		if (!MOVES.contains(draft.request.kind()) || !isAtStake
 				|| draft.proposal.orElseThrow().plan().isOutage()) {
 			return false;
 		}

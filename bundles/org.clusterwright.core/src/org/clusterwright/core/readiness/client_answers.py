@@ -306,7 +306,7 @@ def standing_marks(target: Json, answer: Json) -> List[str]:
     """Those of an earlier failure that still hold: it is the same answer, or worse than the last good one."""
     marks = []
     for mark in target.get("failed") or []:
-        good = re.fullmatch(rf"was/{target['port']}/(\d)/(\d)", mark)
+        good = re.fullmatch(rf"was/{re.escape(target['address'])}/{target['port']}/(\d)/(\d)", mark)
         is_below = good and (answer["grade"] < int(good[1]) or status_rank(answer["status"]) < int(good[2]))
         if is_below or mark == mark_of(target, answer):
             marks.append(mark)
@@ -338,8 +338,10 @@ def judged(target: Json, request: Json) -> Json:
     if marks and not flaw:
         flaw = f"answers no better than when it failed a client check ({answer['complaint'] or answer['depth']})"
     if fault:
-        before = target["before"]
+        # Status asks from the service's own node, which an access list may treat worse.
+        good = [each for each in (target["before"], target.get("inside")) if each]
+        grade, rank = min(each.get("grade", SERVES) for each in good), min(status_rank(each["status"]) for each in good)
         marks += [mark_of(target, answer)] if not flaw else []
-        marks.append(f"was/{target['port']}/{before.get('grade', SERVES)}/{status_rank(before['status'])}")
+        marks.append(f"was/{target['address']}/{target['port']}/{grade}/{rank}")
     return {"answer": answer, "connects": not answer["error"], "flaw": flaw, "fault": fault, "isFinal": is_final,
             "marks": marks}

@@ -235,7 +235,7 @@ class Clients:
         if len(reasons) == len(ports) and not uses_udp:
             return reasons
         return {(address, port): reason for (address, port), reason in reasons.items()
-                if port in self.designed[service.top] or is_opened(str(port), address)}
+                if port in self.designed[service.top] or is_opened(str(port), address, self.nics[address])}
 
     def verdict(self, service: Service, inquiries: List[Inquiry]) -> List[str]:
         if service.top not in self.own:

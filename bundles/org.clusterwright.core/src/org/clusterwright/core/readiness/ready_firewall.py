@@ -221,19 +221,23 @@ def closure_of(port: str, address: str, nic: str) -> str:
     """Why no other host can connect to a TCP port at an address of this node; empty unless that is certain."""
     if port in redirected_ports():
         return ""
+    answer = judge_packet(firewall_tables(), client_packet(port, address, nic))
+    return answer.words if answer.state == BAD and not answer.facts["loopholes"] else ""
+
+
+def client_packet(port: str, address: str, nic: str) -> Packet:
     packet = Packet("tcp", port, address)
     # firewalld admits what has been translated, and ufw goes on with what is meant for this node.
     packet.fields.update({"status": "" if redirected_ports() else "plain", "--dst-type": "local"})
     # Clients come in by the NIC that has the address, unless that is a virtual one to which they are routed.
     packet.fields["iif"] = "" if re.match("lo$|dummy|tunl", nic) else nic
-    answer = judge_packet(firewall_tables(), packet)
-    return answer.words if answer.state == BAD and not answer.facts["loopholes"] else ""
+    return packet
 
 
-def is_opened(port: str, address: str) -> bool:
+def is_opened(port: str, address: str, nic: str) -> bool:
     """Whether a table that closes all other ports lets this one in, so that it is meant to have clients."""
-    return any(judge_port([table], "0", "tcp", address).state == BAD
-               and judge_port([table], port, "tcp", address).state == OK for table in firewall_tables())
+    return any(judge_packet([table], client_packet("0", address, nic)).state == BAD
+               and judge_packet([table], client_packet(port, address, nic)).state == OK for table in firewall_tables())
 
 
 def judge_packet(tables: List[Table], packet: Packet) -> Answer:

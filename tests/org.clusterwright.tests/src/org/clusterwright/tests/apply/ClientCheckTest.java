@@ -343,6 +343,8 @@ class ClientCheckTest {
 		assertEquals(List.of(), now.earlier(kept.substring(0, 20)).services());
 		check.recall(now.earlier(kept), service, "new");
 		assertEquals(Verdict.NO_ANSWER, attempt(PATIENCE).getFirst().result().verdict());
+		now.returnTo(now.earlier(kept));
+		assertEquals(kept, now.json());
 	}
 
 	private Map<ClientService, String> unservedOnNew(ClientService... failed) throws IOException {

@@ -104,6 +104,7 @@ class ServerFileTest {
 	@Test
 	void onlyFilesAndReloadsAreRolledBackUnasked() throws IOException {
 		assertTrue(ReloadWayBack.isHarmless(plan("autoindex on", "autoindex off")));
+		assertFalse(ReloadWayBack.isHarmless(plan("listen 80", "listen 81")));
 		assertFalse(ReloadWayBack.isHarmless(plan("192.168.10.51/24", "192.168.10.52/24")));
 	}
 

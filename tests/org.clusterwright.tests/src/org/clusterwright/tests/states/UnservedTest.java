@@ -79,7 +79,7 @@ class UnservedTest {
 		assertEquals(List.of("node2 notes 'proxy' fails", "node2 notes 'proxy' answers"),
 				shells.clients.events.stream().filter(event -> event.contains("'proxy'")).toList());
 		assertEquals(Set.of("node1 notes 'proxy@node1' fails", "node2 notes 'proxy@node1' fails"),
-				Set.copyOf(shells.clients.events.stream().filter(event -> event.contains("@")).toList()));
+				Set.copyOf(shells.clients.events.stream().filter(event -> event.contains("proxy@")).toList()));
 	}
 
 	@ParameterizedTest
@@ -180,6 +180,12 @@ class UnservedTest {
 		Trial.strike(cluster, "node2~served~.+~fails");
 		assertEquals(Operator.Ending.FAILED, again("standby node1"), this::said);
 		assertTrue(said().contains("files does not serve its clients on node2"), this::said);
+	}
+
+	@Test
+	void aServiceThatAnswersWithoutANodeEndsAnEarlierFailureWithoutIt() {
+		assertEquals(Operator.Ending.DONE, give("standby node1", ""), this::said);
+		assertTrue(shells.clients.events.contains("node2 notes 'files@node1' answers"), this::said);
 	}
 
 	@Test
