@@ -40,6 +40,8 @@ def server(reply, certificate=None):
                         client.sendall(b"HTTP/1.1 %d Words\r\n\r\n" % reply)
                     if callable(reply):
                         client.sendall(reply(listener.getsockname()[1]).encode())
+                    if isinstance(reply, dict):
+                        client.sendall(b"HTTP/1.1 %d Words\r\n\r\n" % reply[b"shop." in received[-1]])
                     if reply == "by name":
                         client.sendall(b"HTTP/1.1 %d Words\r\n\r\n" % (200 if b"shop." in received[-1] else 503))
 
@@ -119,6 +121,19 @@ class Answers(unittest.TestCase):
             self.assertEqual("", judged({**target, "before": first["answer"]}, request)["fault"])
             for before in ({**first["answer"], "site": "blog.example.org"}, {**first["answer"], "site": None}):
                 self.assertIn("503", judged({**target, "before": before}, request)["fault"])
+
+    def test_a_site_is_asked_by_its_name_whatever_the_address_gives(self):
+        statuses = {False: 503, True: 200}
+        with server(statuses) as (port, _):
+            target = {"address": "127.0.0.1", "port": port, "program": "apache2", "sites": ["shop.example.org"]}
+            request = {"connectSeconds": 20, "nodes": []}
+            before = judged(target, request)["answer"]
+            statuses[True] = 503
+            marks = judged({**target, "before": before}, request)["marks"]
+            for bare, named in ((403, 200), (404, 200), (200, 503), (302, 503)):
+                statuses.update({False: bare, True: named})
+                self.assertEqual(named == 503, bool(judged({**target, "before": before}, request)["fault"]))
+                self.assertEqual(named == 503, bool(judged({**target, "failed": marks}, request)["flaw"]))
 
     def test_another_error_does_not_end_a_failure(self):
         def after(first, second):

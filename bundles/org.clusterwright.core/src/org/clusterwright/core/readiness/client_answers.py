@@ -313,18 +313,30 @@ def standing_marks(target: Json, answer: Json) -> List[str]:
     return marks
 
 
+def site_mark(target: Json) -> str:
+    """The start of the mark that keeps the host name by which a port had answered before it failed."""
+    return f"site/{target['address']}/{target['port']}/"
+
+
+def known_site(target: Json) -> str:
+    if target.get("before"):
+        return target["before"].get("site") or ""
+    start = site_mark(target)
+    return next((mark[len(start):] for mark in target.get("failed") or [] if mark.startswith(start)), "")
+
+
 def ask_by_name(target: Json, connect_seconds: float) -> Json:
     """A proxy that goes by the host name has no server for an address. Its settings or its certificate tell names."""
+    # Two answers can be compared only if the question is the same, whatever the bare address gives by now.
+    site = known_site(target)
+    if site:
+        return ask({**target, "site": site}, connect_seconds)
     answer = ask(target, connect_seconds)
-    if answer["status"] != 503:
+    if answer["status"] != 503 or 0 < (target.get("before") or {}).get("status", 0) < 500:
         return answer
     certified = [name for name in (answer["certificate"] or {}).get("names", [])
                  if re.fullmatch(r"[\w.-]+", name, re.ASCII)]
-    # A site that has answered before has to do so again, whatever the others do.
-    earlier = target.get("before") or {}
-    has_answered = 0 < earlier.get("status", 0) < 500
-    names: List[str] = [earlier.get("site") or ""] if has_answered else target.get("sites", []) + certified[:1]
-    for name in filter(None, names):
+    for name in target.get("sites", []) + certified[:1]:
         named = ask({**target, "site": name}, connect_seconds)
         if named["status"] != 503:
             return named
@@ -343,5 +355,7 @@ def judged(target: Json, request: Json) -> Json:
         grade, rank = min(each.get("grade", SERVES) for each in good), min(status_rank(each["status"]) for each in good)
         marks += [mark_of(target, answer)] if not flaw else []
         marks.append(f"was/{target['address']}/{target['port']}/{grade}/{rank}")
+    if marks and answer["site"]:
+        marks.append(site_mark(target) + answer["site"])
     return {"answer": answer, "connects": not answer["error"], "flaw": flaw, "fault": fault, "isFinal": is_final,
             "marks": marks}

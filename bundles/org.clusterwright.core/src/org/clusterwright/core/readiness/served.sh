@@ -4,6 +4,7 @@ served=/var/lib/clusterwright-apply/served
 # The marks of the answers with which a service has failed. An HTTP 403, for one, is not wrong in itself.
 # A port that took no connection is closed/ADDRESS/PORT, or shut/ADDRESS/PORT if its own node could connect.
 # was/ADDRESS/PORT/GRADE/RANK tells how well a port answered before, so that another bad answer is no cure.
+# site/ADDRESS/PORT/NAME is the host name by which it did so.
 bad_answers=/var/lib/clusterwright-apply/bad-answers
 
 # How all services answered when the last command began, for the one that follows if it was cut off.
