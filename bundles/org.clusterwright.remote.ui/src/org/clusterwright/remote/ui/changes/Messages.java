@@ -36,6 +36,7 @@ public final class Messages extends NLS {
 	public static String buttonShowSite;
 	public static String buttonWithout;
 	public static String buttonLeaveFiles;
+	public static String buttonSkipClients;
 	public static String buttonSkipReadiness;
 	public static String buttonSkipReplicas;
 	public static String canceled;

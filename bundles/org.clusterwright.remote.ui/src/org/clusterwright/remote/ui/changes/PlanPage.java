@@ -1,7 +1,10 @@
 package org.clusterwright.remote.ui.changes;
 
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
@@ -39,8 +42,7 @@ final class PlanPage extends ChangesPage {
 	private final Button breakLock;
 	private final Button without;
 	private final Button leaveFiles;
-	private final Button skipReadiness;
-	private final Button skipReplicas;
+	private final Map<Skip, Button> skips = new EnumMap<>(Skip.class);
 	private final Button rehearse;
 	private final Button apply;
 	private final Table steps;
@@ -56,10 +58,9 @@ final class PlanPage extends ChangesPage {
 		breakLock = Widgets.button(buttons, "changes.breakLock", Messages.buttonBreakLock, this::breakLock);
 		without = Widgets.button(buttons, "changes.without", Messages.buttonWithout, this::goWithout);
 		leaveFiles = Widgets.button(buttons, "changes.leaveFiles", Messages.buttonLeaveFiles, this::leaveFiles);
-		skipReadiness = Widgets.button(buttons, "changes.skipReadiness", Messages.buttonSkipReadiness,
-				() -> view.changes().planSkipping(shown, Skip.READINESS));
-		skipReplicas = Widgets.button(buttons, "changes.skipReplicas", Messages.buttonSkipReplicas,
-				() -> view.changes().planSkipping(shown, Skip.REPLICAS));
+		addSkip(Skip.READINESS, "changes.skipReadiness", Messages.buttonSkipReadiness);
+		addSkip(Skip.CLIENTS, "changes.skipClients", Messages.buttonSkipClients);
+		addSkip(Skip.REPLICAS, "changes.skipReplicas", Messages.buttonSkipReplicas);
 		rehearse = Widgets.button(buttons, "changes.rehearse", Messages.buttonRehearse, () -> Rehearsal
 				.begin(view.getSite().getWorkbenchWindow(), view.changes(), shown, view::showProgress));
 		apply = Widgets.button(buttons, "changes.apply", Messages.buttonApply, this::apply);
@@ -96,15 +97,11 @@ final class PlanPage extends ChangesPage {
 		without.setEnabled(isCurrent);
 		Widgets.setShown(leaveFiles, shown != null && !shown.leavableFiles().isEmpty());
 		leaveFiles.setEnabled(isCurrent);
-		Widgets.setShown(skipReadiness, shown != null && !shown.skipped().contains(Skip.READINESS)
-				&& DesktopAdvice.offeredSkips(changes.run().flatMap(ApplyRun::failure).stream().toList())
-						.contains(Skip.READINESS));
-		skipReadiness.setEnabled(isCurrent);
-		Widgets.setShown(skipReplicas, shown != null && !shown.skipped().contains(Skip.REPLICAS)
-				&& (DesktopAdvice.offeredSkips(shown.plan().obstacles()).contains(Skip.REPLICAS)
-						|| DesktopAdvice.offeredSkips(changes.run().flatMap(ApplyRun::failure).stream().toList())
-								.contains(Skip.REPLICAS)));
-		skipReplicas.setEnabled(isCurrent);
+		Set<Skip> offered = offeredSkips(changes);
+		skips.forEach((skip, button) -> {
+			Widgets.setShown(button, offered.contains(skip));
+			button.setEnabled(isCurrent);
+		});
 		Widgets.setShown(apply, !isLocked);
 		apply.setEnabled(isCurrent && shown.canApply());
 		Widgets.setShown(rehearse, changes.cluster().place() == Place.SITE);
@@ -113,6 +110,21 @@ final class PlanPage extends ChangesPage {
 				: isIdle ? Messages.planInvitation : Messages.waiting;
 		show(shown == null ? withoutAnswer(changes.plan(), Messages.planFailed, invitation)
 				: describe(changes, designText), steps.getItemCount() > 0);
+	}
+
+	private void addSkip(Skip skip, String id, String label) {
+		skips.put(skip, Widgets.button(buttons, id, label, () -> view.changes().planSkipping(shown, skip)));
+	}
+
+	/** The checks that the plan's obstacles or the last failure advise to skip, and that this plan still makes. */
+	private Set<Skip> offeredSkips(Changes changes) {
+		if (shown == null) {
+			return Set.of();
+		}
+		Set<Skip> offered = DesktopAdvice.offeredSkips(Stream
+				.concat(shown.plan().obstacles().stream(), changes.run().flatMap(ApplyRun::failure).stream()).toList());
+		offered.removeAll(shown.skipped());
+		return offered;
 	}
 
 	private StyledLines describe(Changes changes, String designText) {
