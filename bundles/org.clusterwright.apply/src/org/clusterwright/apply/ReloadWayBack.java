@@ -24,12 +24,15 @@ import org.clusterwright.apply.step.FileChange;
 import org.clusterwright.apply.step.Step;
 import org.clusterwright.apply.step.StepKind;
 import org.clusterwright.model.text.AdvisedCommand;
+import org.clusterwright.model.text.WordList;
 
 /**
  * Rolls back an apply after which a reloaded server fails its clients. It does so only if that takes no more than files
  * and reloads, so that it can lose no write and stop nothing.
  */
 public record ReloadWayBack(ClusterChanges changes, Progress progress) implements Progress {
+	private static final String ROLL_BACK = "To undo this apply, use " + AdvisedCommand.command("rollback") + ".";
+
 	/** Returns the outcome, with what has become of the failure. */
 	Outcome after(Proposal failed, Outcome outcome) throws IOException {
 		if (!hasReload(failed.plan()) || failed.rollback() > 0
@@ -37,10 +40,14 @@ public record ReloadWayBack(ClusterChanges changes, Progress progress) implement
 				|| outcome.clients().stream().noneMatch(ClientResult::hasFailed)) {
 			return outcome;
 		}
-		String advice = "To undo this apply, use " + AdvisedCommand.command("rollback") + ".";
+		String advice = ROLL_BACK;
 		try {
-			Optional<Proposal> back = plan(failed);
-			if (back.isEmpty()) {
+			List<JournalEntry> history = changes.history(failed.design());
+			Optional<Proposal> back = plan(failed, history);
+			if (back.isPresent()) {
+				advice = advice(failed, back.get());
+			}
+			if (back.isEmpty() || !isSimple(failed, back.get(), history)) {
 				return told(outcome, advice, outcome.isResumable());
 			}
 			log("Going back to entry " + back.get().rollback() + " of the history.");
@@ -57,11 +64,9 @@ public record ReloadWayBack(ClusterChanges changes, Progress progress) implement
 		}
 	}
 
-	/** Empty unless the cluster was just as an entry of the history has it, and can simply return to that. */
-	private Optional<Proposal> plan(Proposal failed) throws IOException {
-		List<JournalEntry> history = changes.history(failed.design());
-		Optional<JournalEntry> before = ClusterChanges.entryBefore(history)
-				.filter(entry -> entry.equals(history.get(history.size() - 2)));
+	/** What the command "rollback" would do; empty if it has no entry to return to. */
+	private Optional<Proposal> plan(Proposal failed, List<JournalEntry> history) throws IOException {
+		Optional<JournalEntry> before = ClusterChanges.entryBefore(history);
 		if (before.isEmpty()) {
 			return Optional.empty();
 		}
@@ -69,15 +74,32 @@ public record ReloadWayBack(ClusterChanges changes, Progress progress) implement
 		if (!earlier.parsed().errorsBeyond(failed.design().parsed()).isEmpty()) {
 			return Optional.empty();
 		}
-		return Optional.of(changes.plan(earlier, failed.inputs().secrets(), before.get().number()))
-				.filter(back -> isHarmless(back.plan()) && !removesOlderFile(failed, back));
+		return Optional.of(changes.plan(earlier, failed.inputs().secrets(), before.get().number()));
 	}
 
-	/** A rollback removes a file that the design has taken over, and does not bring back the one that was there. */
-	private static boolean removesOlderFile(Proposal failed, Proposal back) {
+	/** Whether the cluster was just as the rollback's entry has it, and can simply return to that. */
+	private static boolean isSimple(Proposal failed, Proposal back, List<JournalEntry> history) {
+		return history.get(history.size() - 2).number() == back.rollback() && isHarmless(back.plan())
+				&& olderFiles(failed, back).isEmpty();
+	}
+
+	/** How the user can undo an apply, given the plan of its rollback. */
+	public static String advice(Proposal failed, Proposal back) {
+		List<String> paths = olderFiles(failed, back);
+		if (paths.isEmpty()) {
+			return ROLL_BACK;
+		}
+		return "A rollback would remove " + WordList.of(paths) + ", and would not bring back what the nodes had "
+				+ "before. So correct the design, and apply again. Each node keeps the files that an apply has "
+				+ "replaced in its backups, below /var/lib/clusterwright.";
+	}
+
+	/** The paths that the design has taken over. A rollback removes them, and restores no earlier version. */
+	private static List<String> olderFiles(Proposal failed, Proposal back) {
 		List<String> added = new Draft(failed.inputs()).files(file -> file.before().isEmpty()).stream()
 				.map(FileChange::toString).toList();
-		return !new Draft(back.inputs()).files(file -> file.isRemoved() && !added.contains(file.toString())).isEmpty();
+		return new Draft(back.inputs()).files(file -> file.isRemoved() && !added.contains(file.toString())).stream()
+				.map(FileChange::path).distinct().toList();
 	}
 
 	private static boolean hasReload(ChangePlan plan) {

@@ -61,6 +61,11 @@ public enum ReloadableServer {
 		return files.matcher(path).matches();
 	}
 
+	/** Whether it cannot start without that file, if it is set up as its package has it. */
+	public boolean isMainFile(String path) {
+		return reads(path) && path.matches(".*/((nginx|apache2|httpd|smb)\\.conf|haproxy\\.cfg|(main|master)\\.cf)");
+	}
+
 	/** Whether its test reads a file that its settings name. Apache's loads no certificate or key. */
 	public boolean tests(String path) {
 		return this != APACHE || path.endsWith(".conf");

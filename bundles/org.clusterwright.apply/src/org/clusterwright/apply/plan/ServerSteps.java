@@ -55,6 +55,9 @@ final class ServerSteps {
 		byPath.forEach((path, changes) -> {
 			List<CibResource> readers = readers(path);
 			readers.stream().filter(this::runs).forEach(reader -> note(step, reader, changes));
+			if (changes.stream().anyMatch(FileChange::isRemoved)) {
+				readers.stream().filter(reader -> needsFile(reader, path)).forEach(reader -> warnOfLoss(reader, path));
+			}
 			if ((readers.isEmpty() || isProcedure())
 					&& changes.stream().anyMatch(file -> file.before().isPresent() && !file.isRemoved())) {
 				unclaimed.add(path);
@@ -64,6 +67,17 @@ final class ServerSteps {
 			draft.note("A program that runs now may keep its old " + WordList.of(List.copyOf(unclaimed))
 					+ " until it next starts.");
 		}
+	}
+
+	private static boolean needsFile(CibResource reader, String path) {
+		return isMainFile(reader, path)
+				|| ReloadableServer.of(reader.needs()).filter(server -> server.isMainFile(path)).isPresent();
+	}
+
+	private void warnOfLoss(CibResource reader, String path) {
+		draft.warn(reader.needs().type() + " in " + PendingRestart.serviceOf(draft.design(), reader)
+				+ " is left without " + path + ", so its next start may fail on every node. That file is moved "
+				+ "aside, and no earlier version comes back. Keep it in the design, or put another in its place.");
 	}
 
 	private boolean isProcedure() {

@@ -1,5 +1,6 @@
 package org.clusterwright.tests.apply;
 
+import static org.clusterwright.tests.Sample.assertHas;
 import static org.clusterwright.tests.apply.SimulatedCluster.edited;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -106,6 +107,20 @@ class ServerFileTest {
 		assertTrue(ReloadWayBack.isHarmless(plan("autoindex on", "autoindex off")));
 		assertFalse(ReloadWayBack.isHarmless(plan("listen 80", "listen 81")));
 		assertFalse(ReloadWayBack.isHarmless(plan("192.168.10.51/24", "192.168.10.52/24")));
+	}
+
+	@Test
+	void aFileThatWasTakenOverIsNotRolledBackInSilence() throws IOException {
+		String path = "/etc/haproxy/haproxy.cfg";
+		String without = edited(TEXT, "systemd shop", "systemd haproxy");
+		String with = edited(without, "raw /opt/shop.py", "raw " + path + " at file '''global'''\nraw /opt/shop.py");
+		Proposal back = new SimulatedCluster(with, directory).plan(without);
+		assertHas(back.plan().warnings().toString(), "haproxy in orders is left without " + path);
+
+		SimulatedCluster cluster = new SimulatedCluster(without, directory);
+		assertHas(ReloadWayBack.advice(cluster.plan(with), back), "To undo this apply");
+		cluster.answer("node1", "file " + path, "defaults\n");
+		assertHas(ReloadWayBack.advice(cluster.plan(with), back), "A rollback would remove " + path);
 	}
 
 	@Test
