@@ -15,6 +15,8 @@ public record ClientAnswer(State state, String words) {
 		PARTLY,
 		/** It answers its own node, but another could not connect at the last client check. */
 		UNREACHED,
+		/** It answers its own node, whose firewall admits clients only on another NIC than that of its address. */
+		FILTERED,
 		/** No port answers, but it has started only a few minutes ago. */
 		STARTING,
 		/** No port answers. */

@@ -10,13 +10,13 @@ from client_ports import backlogs, find_ports
 from client_replies import CONNECTED
 from ready_base import OK, Answer, NotChecked, Session, limited, read, some_of
 from ready_cib import Cib, Resource
-from ready_firewall import closure_of, is_opened
+from ready_firewall import Closure, closure_of, is_opened
 from ready_inquiry import Inquiry, attempted, is_pending, on_path
 from ready_network import is_loopback, listeners, output_of, plain_address
 
 # ClientAnswer.State says what each means.
 ANSWERS, PARTLY, STARTING, UNSERVED, UNCHECKED = "answers", "partly", "starting", "unserved", "unchecked"
-UNREACHED = "unreached"
+UNREACHED, FILTERED = "unreached", "filtered"
 # As long as a move waits for a server.
 STARTING_SECONDS = 300
 CLIENT_SECONDS = 18
@@ -221,10 +221,10 @@ class Clients:
             return {port for each in inquiries for address, port in each.client_ports if is_loopback(address)}
         return ports
 
-    def closures(self, service: Service, inquiries: List[Inquiry]) -> Dict[Endpoint, str]:
+    def closures(self, service: Service, inquiries: List[Inquiry]) -> Dict[Endpoint, Closure]:
         """Why no other host can reach a port that answers this node. It may be meant if nothing has opened it."""
         ports = [] if self.guests[service.top] else self.own[service.top]
-        reasons: Dict[Endpoint, str] = {}
+        reasons: Dict[Endpoint, Closure] = {}
         with contextlib.suppress(NotChecked, ValueError):
             # A container's clients are forwarded, and never meet the rules for the node itself.
             for each in (each for each in ports if not CONTAINER_PROXIES.fullmatch(each["program"])):
@@ -268,10 +268,13 @@ class Clients:
         flaws = [f"{texts[key]} {each['flaw']}" for key, each in answers.items() if each["flaw"]]
         if not flaws:
             closed = self.closures(service, inquiries)
-            if closed:
-                return [PARTLY if answers.keys() - closed.keys() else UNSERVED, next(iter(closed.values()))]
+            certain = {key: each.reason for key, each in closed.items() if not each.has_other_way}
+            if certain:
+                return [PARTLY if answers.keys() - certain.keys() else UNSERVED, next(iter(certain.values()))]
             shut = [texts[each["address"], each["port"]] for each in self.own[service.top]
                     if each.get("lost") == "shut" and (each["address"], each["port"]) in texts]
+            if closed and not shut:
+                return [FILTERED, next(iter(closed.values())).reason]
             return [UNREACHED if shut else ANSWERS, some_of(shut or list(texts.values()))]
         start = max(each.started[self.cib.node] for each in service.members)
         is_starting = 0 <= time.time() - start < STARTING_SECONDS and recorded_at(service.top, "answers") < start
@@ -284,7 +287,7 @@ class Clients:
         for service in self.services:
             own = [inquiries[each.id] for each in service.members if each.id in inquiries]
             state, words = self.verdict(service, own)
-            is_flawed = state not in (ANSWERS, UNCHECKED)
+            is_flawed = state not in (ANSWERS, FILTERED, UNCHECKED)
             if is_flawed or state == UNCHECKED and recorded_at(service.top, "fails"):
                 for inquiry in own:
                     inquiry.is_proof = False

@@ -217,12 +217,37 @@ def judge_port(tables: List[Table], port: str, protocol: str, address: str) -> A
     return judge_packet(tables, Packet(protocol, port, address))
 
 
-def closure_of(port: str, address: str, nic: str) -> str:
-    """Why no other host can connect to a TCP port at an address of this node; empty unless that is certain."""
+class Closure(NamedTuple):
+    reason: str
+    # Whether a rule admits the port on another NIC, such as a VPN's, by which the clients may come in.
+    has_other_way: bool
+
+
+def closure_of(port: str, address: str, nic: str) -> Optional[Closure]:
+    """Why no other host can connect to a TCP port at an address of this node; None unless that is certain."""
     if port in redirected_ports():
-        return ""
-    answer = judge_packet(firewall_tables(), client_packet(port, address, nic))
-    return answer.words if answer.state == BAD and not answer.facts["loopholes"] else ""
+        return None
+    closures = []
+    for table in firewall_tables():
+        for chain, policy in table.inputs.items():
+            alone = table._replace(inputs={chain: policy})
+            answer = judge_packet([alone], client_packet(port, address, nic))
+            if answer.state == BAD and not answer.facts["loopholes"]:
+                ways = [name for name in named_nics(table) if admits(table, chain, client_packet(port, address, name))]
+                closures.append(Closure(f"{answer.words}, except on {ways[0]}" if ways else answer.words, bool(ways)))
+    return min(closures, key=lambda each: each.has_other_way) if closures else None
+
+
+def named_nics(table: Table) -> List[str]:
+    """Those for which a table has rules that may let a packet in."""
+    matches = [match for rules in table.chains.values() for rule in rules if rule.verdict not in ("drop", "reject")
+               for match in rule.matches if match.field == "iif"]
+    return sorted({"other NICs" if match.is_negated else name for match in matches for name in match.values} - {"lo"})
+
+
+def admits(table: Table, chain: str, packet: Packet) -> bool:
+    """The chain's policy does not count, since it tells nothing of where clients are expected."""
+    return packet.follow(table, chain) == "accept" or bool(packet.loopholes)
 
 
 def client_packet(port: str, address: str, nic: str) -> Packet:

@@ -48,7 +48,7 @@ public record ClientJudge(ClusterStatus status) {
 		Optional<ClientAnswer> now = Optional.ofNullable(readiness.clients().get(top));
 		Optional<String> day = ClientEvidence.dayOfFailure(status, node, top);
 		if (day.isEmpty() || !readiness.problem().isEmpty()
-				|| now.filter(one -> one.state() == State.ANSWERS || one.state() == State.UNREACHED).isPresent()) {
+				|| now.filter(one -> !one.isFlawed() && one.state() != State.UNCHECKED).isPresent()) {
 			return now;
 		}
 		return Optional.of(new ClientAnswer(State.UNSERVED,
@@ -66,6 +66,7 @@ public record ClientJudge(ClusterStatus status) {
 					case UNSERVED -> Concern.UNSERVED;
 					case STARTING -> Concern.UNSERVED_YET;
 					case UNREACHED -> Concern.UNREACHED;
+					case FILTERED -> Concern.FILTERED;
 					default -> Concern.PORT_UNSERVED;
 				};
 				found.add(concern, Thing.SERVICE, one.service(), Optional.of(one.node()), "service", one.service(),
@@ -85,6 +86,8 @@ public record ClientJudge(ClusterStatus status) {
 				reasons.always(FailoverObstacle.PORT_UNSERVED, "resource", one.service());
 			} else if (one.is(State.UNREACHED)) {
 				reasons.always(FailoverObstacle.UNREACHED, "resource", one.service());
+			} else if (one.is(State.FILTERED)) {
+				reasons.always(FailoverObstacle.FILTERED, "resource", one.service());
 			}
 		}
 		List<String> unchecked = asked.stream().filter(one -> one.is(State.UNCHECKED)).map(Asked::service).toList();

@@ -22,6 +22,8 @@ public enum Concern {
 	UNREACHED(Severity.WARNING, "{service} may answer only {node} itself",
 			"At its last client check, no other node could connect to {words}.",
 			"Check the firewall and routes on {node}. The next command that checks clients tries it again."),
+	FILTERED(Severity.WARNING, "{service} may be closed to its clients on {node}", "Found there: {words}.",
+			"Try it from a client. Unless they all come in that way, open the port on the NIC that has the address."),
 
 	// --- nodes ---
 	PARTITION(Severity.ERROR, "{node} and {other} cannot see each other",
@@ -391,7 +393,7 @@ public enum Concern {
 	boolean quotesNode() {
 		return switch (this) {
 			case CANNOT_START, DEVICE_UNUSABLE, BOOT_UNSAFE, UNIT_DEAD, START_UNCHECKED, START_LACKS, PASSWORD_DIFFERS, MACHINE_LACKS,
-					CERTIFICATE_EXPIRES, UNSERVED, UNSERVED_YET, PORT_UNSERVED -> true;
+					CERTIFICATE_EXPIRES, UNSERVED, UNSERVED_YET, PORT_UNSERVED, FILTERED -> true;
 			default -> false;
 		};
 	}

@@ -138,6 +138,7 @@ class ReadinessStatusTest {
 			unchecked | true  | NO      | unserved      | web is down
 			partly    | false | UNKNOWN | port-unserved | Services run, but a port does not answer
 			unreached | true  | UNKNOWN | unreached     | Services run, but a port does not answer
+			filtered  | true  | UNKNOWN | filtered      | Services run, but failover is uncertain
 			partly    | true  | NO      | unserved      | web is down
 			starting  | false | UNKNOWN | unserved-yet  | web does not answer yet
 			starting  | true  | NO      | unserved      | web is down
