@@ -39,6 +39,7 @@ import org.clusterwright.apply.step.StepCheck;
 import org.clusterwright.apply.step.StepKind;
 import org.clusterwright.core.readers.CrmMon;
 import org.clusterwright.core.readiness.ServedRecord;
+import org.clusterwright.model.stack.Stacks;
 import org.clusterwright.model.text.AdvisedCommand;
 
 /**
@@ -54,6 +55,7 @@ public final class AllServices implements StepCheck {
 	private final Draft draft;
 	private final Sighting first;
 	private final ClientSurvey checks;
+	private final List<ResourceChange> changes;
 	private final boolean isUrgent;
 	/** The servers that a later step reloads. Until then, their old files need not fit the cluster. */
 	private final Set<String> toReload = new HashSet<>();
@@ -73,7 +75,8 @@ public final class AllServices implements StepCheck {
 	/** Whether something may have harmed a service since all were asked. */
 	private boolean isDue;
 
-	private AllServices(Site site, Draft draft, Sighting first, boolean isUrgent) {
+	private AllServices(Site site, Draft draft, Sighting first, List<ResourceChange> changes, boolean isUrgent) {
+		this.changes = changes;
 		this.isUrgent = isUrgent;
 		this.site = site;
 		this.draft = draft;
@@ -114,7 +117,7 @@ public final class AllServices implements StepCheck {
 		}
 		AllServices all = new AllServices(site, draft,
 				new Sighting(state.speaker().orElseThrow().name(), state.cib().get(), state.quorateMonitor().get()),
-				isUrgent);
+				changes, isUrgent);
 		for (Action action : actions) {
 			if (action instanceof ServerReload reload) {
 				all.toReload.add(reload.resource().id());
@@ -278,11 +281,12 @@ public final class AllServices implements StepCheck {
 			}
 		}
 		Map<ClientService, String> places = checks.places(last);
-		if (!isLast && !baseline.isWithin(places.keySet()) && takenOut(last).isEmpty()) {
+		boolean isPaused = !baseline.isWithin(places.keySet(), this::isRetired);
+		if (!isLast && isPaused && takenOut(last).isEmpty()) {
 			// The plan has stopped a service for a while, as for a copy, and others may need that one.
 			return List.of();
 		}
-		isDue = !baseline.isWithin(places.keySet());
+		isDue = isPaused;
 		ClientCheck check = checks.check(last, false);
 		for (ClientService service : places.keySet()) {
 			if (!answering.contains(service.name()) && !service.hasAny(toReload)) {
@@ -311,6 +315,13 @@ public final class AllServices implements StepCheck {
 				.forEach(service -> lastResult(service).ifPresent(result -> known.put(service, result)));
 		noteWithout(takenOut(last), known);
 		return told(check.results().values(), interrupted);
+	}
+
+	/** Whether the plan deletes or disables it. A design need not have every service, so that alone tells nothing. */
+	private boolean isRetired(ClientService service) {
+		return changes.stream()
+				.anyMatch(change -> change.kind() == ResourceChange.Kind.STOP && service.isCalled(change.resource()))
+				&& Stacks.resources(draft.cluster()).stream().noneMatch(service::isEnabledIn);
 	}
 
 	/** A service that has stayed may need a node that is out. Its own node's record forgets that once it answers. */

@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 import com.google.gson.Gson;
 import com.google.gson.JsonParseException;
@@ -90,8 +91,9 @@ public final class Baseline {
 				.isPresent();
 	}
 
-	/** Whether each service that ran is among these. */
-	public boolean isWithin(Collection<ClientService> running) {
-		return running.stream().flatMap(service -> of(service).stream()).toList().containsAll(services);
+	/** Whether each service that ran is among these, unless it is meant to be gone. */
+	public boolean isWithin(Collection<ClientService> running, Predicate<ClientService> isRetired) {
+		return running.stream().flatMap(service -> of(service).stream()).toList()
+				.containsAll(services.stream().filter(one -> !isRetired.test(one.service)).toList());
 	}
 }

@@ -132,6 +132,18 @@ public record ClientService(String name, List<CibResource> tops, Set<String> ids
 		return name.equals(word) || tops.stream().flatMap(CibResource::all).anyMatch(one -> one.id().equals(word));
 	}
 
+	/** Whether these resources have it run, under its present IDs or at one of its addresses. */
+	public boolean isEnabledIn(ResourceGraph graph) {
+		List<CibResource> enabled = graph.tops().stream().filter(top -> !isDisabled(top))
+				.flatMap(top -> top.primitives().stream()).filter(one -> !isDisabled(one)).toList();
+		return !Collections.disjoint(addresses(), addresses(enabled)) || enabled.stream().map(CibResource::id).toList()
+				.containsAll(tops.getFirst().primitives().stream().map(CibResource::id).toList());
+	}
+
+	private static boolean isDisabled(CibResource resource) {
+		return resource.meta("target-role").filter("Stopped"::equalsIgnoreCase).isPresent();
+	}
+
 	public boolean isGuest() {
 		return isGuest(tops.getFirst());
 	}

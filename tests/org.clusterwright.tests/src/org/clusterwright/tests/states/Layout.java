@@ -122,6 +122,8 @@ enum Layout {
 			case "disabled-container" -> text().replace("protect yes",
 					"primitive box podman { params image=a reuse=true  meta target-role=Stopped }");
 			case "checked" -> text().replace("in prefer_node1 {", "in prefer_node1 { check-command \"ask\"");
+			case "served" -> withServer();
+			case "no-database" -> withServer().replaceFirst("promotable ledger-clone .*", "");
 			case "ping" -> text().replace("protect yes", "protect yes\nprimitive p ocf:pacemaker:ping");
 			default -> throw new IllegalArgumentException(change);
 			});
@@ -141,6 +143,11 @@ enum Layout {
 	private String withMovedDisk() {
 		return text().replace("resource files  bridge", "resource more  bridge")
 				.replace("start drbd files", "start drbd more").replace("path /dev/drbd0", "path /dev/drbd1");
+	}
+
+	private String withServer() {
+		return text().replace("/run/app.state\"",
+				"/run/app.state\"  start ip 192.168.10.50/24 { id vip  start systemd web { id web } }");
 	}
 
 	private String withContainer(String options) {

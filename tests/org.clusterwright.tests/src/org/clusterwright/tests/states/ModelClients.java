@@ -20,7 +20,7 @@ import com.google.gson.JsonParser;
  * "client" of the service's node is one of answers, portless, slow, silent, errs, expired, flawed, dies, fails and
  * unasked. With "lingers", its unit is dead although the port answers. The answer "restarted" takes its place once the
  * server has started again. The fault "fronted" adds a proxy on node2, which finds that server only on node1, and
- * not if it is "unfronted".
+ * not if it is "unfronted". A "dependent" server errs without the database.
  */
 final class ModelClients {
 	static final String RESOURCES = """
@@ -98,13 +98,17 @@ final class ModelClients {
 		return cluster.nodes.stream().filter(node -> node.isOn && node.running.containsKey("web")).findFirst();
 	}
 
-	private static String state(Machine node) {
+	private String state(Machine node) {
 		String state = node.edited("client", "answers");
+		if (state.equals("dependent")) {
+			return cluster.nodes.stream().anyMatch(one -> one.running.containsKey(ModelCluster.REPLICA)) ? "answers"
+					: "errs";
+		}
 		return node.serverStarts > 1 ? node.edited("restarted", state) : state;
 	}
 
 	private Object attempt(Machine node, JsonObject request) {
-		String state = host().map(ModelClients::state).orElse("silent");
+		String state = host().map(this::state).orElse("silent");
 		List<JsonElement> targets = request.getAsJsonArray("targets").asList().stream()
 				.filter(target -> target.toString().contains("192.168.10.50")).toList();
 		boolean isAfter = targets.stream().anyMatch(target -> target.getAsJsonObject().get("before").isJsonObject());

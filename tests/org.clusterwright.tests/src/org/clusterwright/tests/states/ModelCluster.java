@@ -1,5 +1,6 @@
 package org.clusterwright.tests.states;
 
+import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.state.Skip;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -57,6 +58,18 @@ final class ModelCluster {
 			node.runsDevice = layout == Layout.DEVICE;
 		}
 		nodes.forEach(this::startPacemaker);
+		settle();
+	}
+
+	/** Has it run a variant of its layout's design, as if it had been built from that. */
+	void adopt(String change) {
+		Design design = layout.design(change);
+		for (Machine node : nodes) {
+			design.files(node.name)
+					.forEach(file -> node.files.put(Design.target(file), Layout.withSecrets(file.content().text())));
+			node.files.put(Machine.STATE + "/applied.cluster", design.textWithoutPasswords());
+			configure(node, CibText.configurationOf(node.files.get("/etc/pacemaker/cib.xml")));
+		}
 		settle();
 	}
 

@@ -226,4 +226,14 @@ class UnservedTest {
 	void anyOtherCommandMayBeTheWayOutOfThatFault() {
 		assertEquals(Operator.Ending.DONE, give("move service node2", "node1~client~.+~errs"), this::said);
 	}
+
+	@Test
+	void aServiceThatIsDeletedDoesNotPutOffTheChecksOfTheOthers() {
+		cluster = Trial.build("database, .*~client~.+~dependent", tools);
+		cluster.adopt("served");
+		shells = new ModelShells(cluster, ModelShells.Interruption.NONE, 0);
+		assertEquals(Operator.Ending.FAILED, again("apply no-database"), this::said);
+		assertTrue(said().contains("files fails the client check"), this::said);
+		assertTrue(said().contains("If you accept that") && !said().contains("step: Close the old ports"), this::said);
+	}
 }
