@@ -270,7 +270,7 @@ public final class AllServices implements StepCheck {
 			throws IOException {
 		Witnesses witnesses = witnesses(busy);
 		if (!look(witnesses)) {
-			// The cluster is stopped, or whoever reads it back will fail.
+			// The cluster is stopped.
 			return List.of();
 		}
 		if (!dead(answering).isEmpty()) {
@@ -303,9 +303,12 @@ public final class AllServices implements StepCheck {
 		}
 		try {
 			await(check, places, witnesses);
-		} catch (InterruptedIOException canceled) {
+		} catch (Refusal unseen) {
 			check.giveUp();
-			throw canceled;
+			throw new Refusal(unseen.code(), check.awaited() + "\n" + unseen.getMessage());
+		} catch (IOException e) {
+			check.giveUp();
+			throw e;
 		} finally {
 			AwaitClients.close(check, site);
 		}
@@ -353,7 +356,12 @@ public final class AllServices implements StepCheck {
 		return new Witnesses(site, nodes.getFirst(), nodes);
 	}
 
-	private boolean look(Witnesses witnesses) throws InterruptedIOException {
+	/**
+	 * Returns false if the cluster is stopped.
+	 *
+	 * @throws Refusal if it may be running, and no node shows it
+	 */
+	private boolean look(Witnesses witnesses) throws IOException {
 		try {
 			last = witnesses.look();
 			isLastCurrent = true;
@@ -361,7 +369,10 @@ public final class AllServices implements StepCheck {
 		} catch (InterruptedIOException e) {
 			throw e;
 		} catch (IOException e) {
-			return false;
+			if (witnesses.areStopped(checks.logins(last))) {
+				return false;
+			}
+			throw StandingFaults.unseen("no node of the cluster answers");
 		}
 	}
 

@@ -227,9 +227,9 @@ final class AwaitClients implements AutoCloseable {
 	private void await(WayBack wayBack, boolean isBack, Ending ended) throws IOException {
 		try {
 			follow(wayBack, isBack, ended);
-		} catch (InterruptedIOException canceled) {
+		} catch (IOException e) {
 			check.giveUp();
-			throw canceled;
+			throw e;
 		}
 	}
 

@@ -52,8 +52,13 @@ final class ClientSurvey {
 
 	/** A node that is out of the cluster may be rebooting, so it plays no client. */
 	private List<String> members(Sighting now) {
-		return draft.nodes().stream().filter(node -> !site.lostNodes().contains(node)
-				&& draft.state().node(node).isPresent() && now.monitor().online().contains(draft.uname(node))).toList();
+		return logins(now).stream().filter(node -> !site.lostNodes().contains(node)).toList();
+	}
+
+	/** The members that have answered when the command began. */
+	List<String> logins(Sighting now) {
+		return draft.nodes().stream().filter(node -> draft.state().node(node).isPresent()
+				&& now.monitor().online().contains(draft.uname(node))).toList();
 	}
 
 	/** Leaves the answers on the nodes. A full disk is a reason to move a service, and does not prevent that. */
@@ -105,6 +110,6 @@ final class ClientSurvey {
 	}
 
 	StandingFaults standingFaults(Sighting now, Function<ClientService, List<OwnCheck>> ownChecks) {
-		return new StandingFaults(site, () -> check(now, false), places(now), ownChecks);
+		return new StandingFaults(site, () -> check(now, false), places(now), logins(now), ownChecks);
 	}
 }

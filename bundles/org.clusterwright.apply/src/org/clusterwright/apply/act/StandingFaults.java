@@ -26,6 +26,7 @@ import org.clusterwright.apply.step.LongWait;
 import org.clusterwright.apply.step.ServiceFailure;
 import org.clusterwright.apply.step.Site;
 import org.clusterwright.core.readiness.ServedRecord;
+import org.clusterwright.model.text.AdvisedCommand;
 
 /**
  * Finds the services that are no worse than when a command began, and still serve nobody. A command that is given again
@@ -33,9 +34,10 @@ import org.clusterwright.core.readiness.ServedRecord;
  *
  * @param checks gives a check that has learned nothing yet
  * @param places the node of each service that runs
+ * @param logins the nodes that have to answer. The command has gone without the others from its start.
  */
 public record StandingFaults(Site site, Supplier<ClientCheck> checks, Map<ClientService, String> places,
-		Function<ClientService, List<OwnCheck>> ownChecks) {
+		List<String> logins, Function<ClientService, List<OwnCheck>> ownChecks) {
 	private static final Duration LIMIT = Duration.ofSeconds(20);
 	private static final Duration PAUSE = Duration.ofSeconds(2);
 
@@ -89,15 +91,22 @@ public record StandingFaults(Site site, Supplier<ClientCheck> checks, Map<Client
 	/** The services whose last client check on their node has failed. */
 	List<ClientService> failedBefore(Predicate<String> isAsked) throws IOException {
 		Map<String, Set<String>> failed = Shells
-				.inParallel(places.values().stream().distinct().filter(isAsked).toList(), this::failedOn);
+				.inParallel(logins.stream().filter(places::containsValue).filter(isAsked).toList(), this::failedOn);
 		return places.keySet().stream()
 				.filter(service -> failed.getOrDefault(places.get(service), Set.of()).contains(service.id())).toList();
 	}
 
 	private Set<String> failedOn(String node) throws IOException {
-		return site.shells().onAny(List.of(node), ServedRecord.FUNCTIONS + "show_served", LIMIT).stream()
-				.flatMap(result -> result.output().lines()).flatMap(line -> ServedRecord.of(line).stream())
+		return site.shells().onAny(List.of(node), ServedRecord.FUNCTIONS + "show_served", LIMIT)
+				.orElseThrow(() -> unseen(node + " does not answer")).output().lines()
+				.flatMap(line -> ServedRecord.of(line).stream())
 				.filter(ServedRecord::hasFailed).map(ServedRecord::resource).collect(Collectors.toSet());
+	}
+
+	/** @param why a clause */
+	static Refusal unseen(String why) {
+		return new Refusal(RefusalCode.UNSEEN, "It is not known whether the services answer their clients, because "
+				+ why + ". See " + AdvisedCommand.command("status") + ".");
 	}
 
 	/**
@@ -125,5 +134,7 @@ public record StandingFaults(Site site, Supplier<ClientCheck> checks, Map<Client
 				site.pause(PAUSE);
 			}
 		}
+		// A node that was lost meanwhile has shown no fault either.
+		failedBefore(patience.keySet().stream().map(places::get).toList()::contains);
 	}
 }

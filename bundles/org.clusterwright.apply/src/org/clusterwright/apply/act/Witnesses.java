@@ -5,10 +5,14 @@ import java.io.InterruptedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
+import org.clusterwright.apply.nodes.Refusal;
+import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.nodes.Shells;
 import org.clusterwright.apply.step.Site;
 
@@ -18,6 +22,8 @@ final class Witnesses {
 
 	private final Site site;
 	private final List<String> nodes;
+	/** Those that have answered, and have no Pacemaker that does. */
+	private final Set<String> stopped = new HashSet<>();
 
 	Witnesses(Site site, String first, List<String> others) {
 		this.site = site;
@@ -30,6 +36,11 @@ final class Witnesses {
 
 	Sighting look() throws IOException {
 		return onAny(node -> Sighting.on(site, node));
+	}
+
+	/** Whether each of these has said that Pacemaker does not run there. Silence says nothing. */
+	boolean areStopped(Collection<String> members) {
+		return stopped.containsAll(members);
 	}
 
 	/** Returns the cluster once it is at rest, or as soon as one of these primitives has failed for good. */
@@ -60,6 +71,9 @@ final class Witnesses {
 				throw e;
 			} catch (IOException e) {
 				nodes.remove(node);
+				if (e instanceof Refusal refusal && refusal.code() == RefusalCode.UNSEEN) {
+					stopped.add(node);
+				}
 				last = e;
 			}
 		}

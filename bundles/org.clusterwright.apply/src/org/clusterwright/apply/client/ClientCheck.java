@@ -259,7 +259,7 @@ public final class ClientCheck {
 		running.forEach(one -> one.beginAt(places.get(one.service)));
 		Map<String, ClientProbe.Attempt> attempts = tryPorts(running);
 		for (Departure one : running) {
-			one.answers.values().removeIf(earlier -> !earlier.fault().isEmpty());
+			// A fault stands until a later answer replaces it, also if no node can try the port any more.
 			attempts.values().forEach(attempt -> one.ports.stream()
 					.filter(port -> attempt.answers().containsKey(port.key()))
 					.forEach(port -> one.answers.put(port.key(), attempt.answers().get(port.key()))));
@@ -435,7 +435,7 @@ public final class ClientCheck {
 		return new Arrival(one.service, result, dead, one.failsOwnCheck(), one.isWorse());
 	}
 
-	/** For a wait that is canceled. A service that does worse so far counts as failed until it is seen to answer. */
+	/** For a wait that cannot go on. A service that does worse so far counts as failed until it is seen to answer. */
 	public void giveUp() {
 		for (Departure one : open()) {
 			if (one.isWorse()) {

@@ -126,12 +126,15 @@ final class Departure {
 		}
 	}
 
-	/** For when its own node has to play the client. That tells nothing of a port that has never answered it. */
+	/**
+	 * For when its own node has to play the client. That tells nothing of a port that has never answered it, so such a
+	 * port is given up, unless it has been seen to fail.
+	 */
 	void askFromInside() {
-		if (ports.removeIf(port -> !hasAnswered(port) && port.inside() == null)) {
+		if (ports.removeIf(port -> !answers.containsKey(port.key()) && port.inside() == null)) {
 			gap = "no other node could play the client";
 		}
-		ports.replaceAll(port -> hasAnswered(port) ? port : port.fromInside());
+		ports.replaceAll(port -> hasAnswered(port) || port.inside() == null ? port : port.fromInside());
 	}
 
 	String lostReach() {

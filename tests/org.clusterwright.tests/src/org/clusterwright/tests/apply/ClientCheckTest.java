@@ -395,6 +395,18 @@ class ClientCheckTest {
 	}
 
 	@Test
+	void aFaultStandsWhenNoClientIsLeft() throws IOException {
+		learn();
+		server.close();
+		assertEquals(List.of(), attempt(Duration.ZERO));
+		Path mark = Files.createFile(directory.resolve("old/lost"));
+		Files.createFile(directory.resolve("new/lost"));
+		assertEquals(List.of(), attempt(Duration.ZERO));
+		assertEquals(Verdict.NO_ANSWER, attempt(PATIENCE).getFirst().result().verdict());
+		Files.delete(mark);
+	}
+
+	@Test
 	void aCheckForACloneThatWouldNeverRunIsRefused() throws Refusal {
 		Design design = SimulatedCluster.design(Designs.read("examples/galera.cluster"));
 		List<CibElement> cibs = List.of(CibElement.parse(design.text("node1", SimulatedCluster.CIB)).orElseThrow());

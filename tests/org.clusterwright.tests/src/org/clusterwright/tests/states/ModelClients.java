@@ -43,6 +43,8 @@ final class ModelClients {
 	final List<String> acceptances = new ArrayList<>();
 	/** Each strikes after one more try that follows a move, unless it is "nothing". */
 	final List<String> laterFaults = new ArrayList<>();
+	/** These strike once a client has had an answer that is worse than before. */
+	final List<String> afterFault = new ArrayList<>();
 	private final ModelCluster cluster;
 	private int tries;
 
@@ -127,6 +129,9 @@ final class ModelClients {
 			boolean findsServer = host().filter(one -> one.name.equals("node1")
 					&& !state(one).equals("unfronted")).isPresent();
 			answers.put(PROXY_KEY, answer(true, findsServer ? "" : "says 503", true, false));
+		}
+		while (isAfter && !flaw.isEmpty() && !afterFault.isEmpty()) {
+			Trial.strike(cluster, afterFault.removeFirst());
 		}
 		boolean isDead = state.matches("dies|lingers") && !request.getAsJsonArray("units").isEmpty();
 		return Map.of("answers", answers, "dead",

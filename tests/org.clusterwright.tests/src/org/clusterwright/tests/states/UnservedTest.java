@@ -236,4 +236,14 @@ class UnservedTest {
 		assertTrue(said().contains("files fails the client check"), this::said);
 		assertTrue(said().contains("If you accept that") && !said().contains("step: Close the old ports"), this::said);
 	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "restart service", "stop node1" })
+	void toLoseTheNodesWhileAServiceFailsIsNoSuccess(String order) {
+		cluster = Trial.build("two, served, node1~restarted~.+~errs, node2~client~.+~errs", tools);
+		shells = new ModelShells(cluster, ModelShells.Interruption.NONE, 0);
+		shells.clients.afterFault.addAll(List.of("no-login node1", "no-login node2"));
+		assertEquals(Operator.Ending.FAILED, again(order), this::said);
+		assertTrue(said().contains("192.168.10.50:80 says 503"), this::said);
+	}
 }
