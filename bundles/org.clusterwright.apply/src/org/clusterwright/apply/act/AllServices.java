@@ -57,6 +57,7 @@ public final class AllServices implements StepCheck {
 	private final ClientSurvey checks;
 	private final List<ResourceChange> changes;
 	private final boolean isUrgent;
+	private final boolean runsOwnChecks;
 	/** The servers that a later step reloads. Until then, their old files need not fit the cluster. */
 	private final Set<String> toReload = new HashSet<>();
 	/** The nodes that the command has begun to take out. */
@@ -65,9 +66,6 @@ public final class AllServices implements StepCheck {
 	private final Map<String, Set<String>> reloaded = new HashMap<>();
 	/** The records that it has left of services without a node. */
 	private final Set<String> noted = new HashSet<>();
-	/** Whether it is an apply that follows one which did not end well. */
-	private boolean isRetry;
-	private boolean runsOwnChecks;
 	private Baseline baseline;
 	private Sighting last;
 	/** Whether nothing has been done since that sighting. */
@@ -81,6 +79,7 @@ public final class AllServices implements StepCheck {
 		this.site = site;
 		this.draft = draft;
 		this.first = first;
+		runsOwnChecks = OwnCheck.areRunFor(changes);
 		last = first;
 		checks = new ClientSurvey(site, draft);
 	}
@@ -128,8 +127,6 @@ public final class AllServices implements StepCheck {
 		} else if (isRetry || isApply && !draft.files(file -> file.kind() == FileKind.FIREWALL).isEmpty()) {
 			site.clients().expectNodesShutOut(new DesignedPorts(draft)::isOnlyForClients);
 		}
-		all.isRetry = isRetry;
-		all.runsOwnChecks = OwnCheck.areRunFor(changes);
 		all.learn(entry);
 		return all;
 	}
@@ -179,12 +176,12 @@ public final class AllServices implements StepCheck {
 	@Override
 	public void beforeStep(Step step) throws IOException {
 		if (!isUrgent && step.nodes().size() == 1 && takesOut(step) && begun.add(step.nodes().getFirst())) {
-			checks.standingFaults(last, this::ownChecks).requireNoneBeside(step.nodes().getFirst());
+			checks.standingFaults(last, runsOwnChecks).requireNoneBeside(step.nodes().getFirst());
 		}
 		for (Action action : step.actions()) {
 			if (action instanceof ServerReload reload && reload.resource().top().hasInstances()) {
 				Set<String> done = reloaded.computeIfAbsent(reload.resource().id(), _ -> new HashSet<>());
-				checks.standingFaults(last, this::ownChecks).requireNoneBefore(reload, done);
+				checks.standingFaults(last, runsOwnChecks).requireNoneBefore(reload, done);
 				done.addAll(reload.nodes());
 			}
 		}
@@ -195,21 +192,19 @@ public final class AllServices implements StepCheck {
 		if (!isLastCurrent && !look(witnesses(List.of()))) {
 			return;
 		}
-		StandingFaults faults = checks.standingFaults(last, this::ownChecks);
-		List<ClientService> failed = faults.failedBefore(_ -> !isUrgent);
+		StandingFaults faults = checks.standingFaults(last, runsOwnChecks);
+		Map<ClientService, ServedRecord> failed = faults.failedBefore(_ -> !isUrgent);
 		Duration usual = site.clients().options().patience();
 		Map<ClientService, Duration> patience = new LinkedHashMap<>();
 		faults.places().forEach((service, node) -> {
 			if (last.hasMovedSince(first, service)
-					&& (isUrgent || !hasAnswered(service, node) || failed.contains(service))) {
+					&& (isUrgent || !hasAnswered(service, node) || failed.containsKey(service))) {
 				patience.put(service,
 						baseline.wasFlawed(service) ? Collections.min(List.of(usual, WITHOUT_STARTS)) : usual);
-			} else if (failed.contains(service) && (isRetry || runsOwnChecks || checks.ownChecks(service).isEmpty())) {
+			} else if (failed.containsKey(service)) {
 				patience.put(service, Duration.ZERO);
 			}
 		});
-		// The check of the user's may be what has failed, so only that can tell that it is over.
-		runsOwnChecks |= isRetry && !failed.isEmpty();
 		faults.await(patience, failed);
 	}
 

@@ -8,7 +8,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 import org.clusterwright.apply.client.Baseline;
@@ -109,7 +108,8 @@ final class ClientSurvey {
 		return OwnCheck.of(service, site.clients().options(), draft.cluster());
 	}
 
-	StandingFaults standingFaults(Sighting now, Function<ClientService, List<OwnCheck>> ownChecks) {
-		return new StandingFaults(site, () -> check(now, false), places(now), logins(now), ownChecks);
+	StandingFaults standingFaults(Sighting now, boolean runsOwnChecks) {
+		return new StandingFaults(site, () -> check(now, false), places(now), logins(now), this::ownChecks,
+				runsOwnChecks);
 	}
 }

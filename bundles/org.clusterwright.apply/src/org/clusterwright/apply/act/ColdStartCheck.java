@@ -47,7 +47,7 @@ public final class ColdStartCheck implements StepCheck {
 			return;
 		}
 		ClientSurvey checks = new ClientSurvey(site, draft);
-		StandingFaults faults = checks.standingFaults(now, checks::ownChecks);
+		StandingFaults faults = checks.standingFaults(now, true);
 		Map<ClientService, Duration> patience = new LinkedHashMap<>();
 		faults.places().keySet().forEach(service -> patience.put(service, site.clients().options().patience()));
 		faults.await(patience, faults.failedBefore(_ -> true));

@@ -3,14 +3,14 @@ package org.clusterwright.apply.act;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 import org.clusterwright.apply.cib.ResourceChange;
 import org.clusterwright.apply.client.ClientCheck;
@@ -26,18 +26,20 @@ import org.clusterwright.apply.step.LongWait;
 import org.clusterwright.apply.step.ServiceFailure;
 import org.clusterwright.apply.step.Site;
 import org.clusterwright.core.readiness.ServedRecord;
+import org.clusterwright.core.readiness.ServedRecord.CheckKind;
 import org.clusterwright.model.text.AdvisedCommand;
 
 /**
  * Finds the services that are no worse than when a command began, and still serve nobody. A command that is given again
  * would otherwise take a broken service for the norm.
  *
- * @param checks gives a check that has learned nothing yet
- * @param places the node of each service that runs
- * @param logins the nodes that have to answer. The command has gone without the others from its start.
+ * @param checks        gives a check that has learned nothing yet
+ * @param places        the node of each service that runs
+ * @param logins        the nodes that have to answer. The command has gone without the others from its start.
+ * @param runsOwnChecks whether the user's checks run for every service. They always do for one that has failed.
  */
 public record StandingFaults(Site site, Supplier<ClientCheck> checks, Map<ClientService, String> places,
-		List<String> logins, Function<ClientService, List<OwnCheck>> ownChecks) {
+		List<String> logins, Function<ClientService, List<OwnCheck>> ownChecks, boolean runsOwnChecks) {
 	private static final Duration LIMIT = Duration.ofSeconds(20);
 	private static final Duration PAUSE = Duration.ofSeconds(2);
 
@@ -74,33 +76,60 @@ public record StandingFaults(Site site, Supplier<ClientCheck> checks, Map<Client
 
 	/** @throws Refusal if a clone still fails its clients on one of the nodes that have its new files in effect */
 	void requireNoneBefore(ServerReload reload, Set<String> reloaded) throws IOException {
-		requireNone(failedBefore(reloaded::contains).stream()
-				.filter(service -> service.ids().contains(reload.resource().id()) || service.isOnlyAddresses())
-				.toList(), reload.nodes().getFirst());
+		Map<ClientService, ServedRecord> failed = failedBefore(reloaded::contains);
+		failed.keySet()
+				.removeIf(service -> !service.ids().contains(reload.resource().id()) && !service.isOnlyAddresses());
+		requireNone(failed, reload.nodes().getFirst());
 	}
 
-	private void requireNone(List<ClientService> failed, String leaving) throws IOException {
-		Map<ClientService, String> unserved = checks.get().unserved(places, failed, failed, ownChecks);
-		if (!unserved.isEmpty()) {
-			throw new Refusal(RefusalCode.NOT_IN_SERVICE, String.join(" ", unserved.values()) + " It may work only on "
+	private void requireNone(Map<ClientService, ServedRecord> failed, String leaving) throws IOException {
+		announce(failed.keySet());
+		List<String> sentences = new ArrayList<>(
+				checks.get().unserved(places, List.copyOf(failed.keySet()), failed.keySet(), ownChecks).values());
+		sentences.addAll(missingChecks(failed));
+		if (!sentences.isEmpty()) {
+			throw new Refusal(RefusalCode.NOT_IN_SERVICE, String.join(" ", sentences) + " It may work only on "
 					+ leaving + ", so that node is left alone. Repair the service, or move it. "
 					+ AwaitClients.IF_INTENDED);
 		}
 	}
 
-	/** The services whose last client check on their node has failed. */
-	List<ClientService> failedBefore(Predicate<String> isAsked) throws IOException {
-		Map<String, Set<String>> failed = Shells
-				.inParallel(logins.stream().filter(places::containsValue).filter(isAsked).toList(), this::failedOn);
-		return places.keySet().stream()
-				.filter(service -> failed.getOrDefault(places.get(service), Set.of()).contains(service.id())).toList();
+	/** A plan names the user's checks only if something starts, since it has not read the nodes' records. */
+	private void announce(Set<ClientService> failed) {
+		for (ClientService service : runsOwnChecks ? Set.<ClientService>of() : failed) {
+			ownChecks.apply(service).forEach(check -> site.log(check.announcement(service.name())));
+		}
 	}
 
-	private Set<String> failedOn(String node) throws IOException {
+	/** A sentence for each check of the user's that has failed, and that this command does not have. */
+	private List<String> missingChecks(Map<ClientService, ServedRecord> failed) {
+		List<String> sentences = new ArrayList<>();
+		failed.forEach((service, record) -> {
+			for (CheckKind kind : record.failedChecks()) {
+				if (ownChecks.apply(service).stream().noneMatch(check -> check.kind() == kind)) {
+					sentences.add(service.name() + " has failed " + kind.title() + " on " + places.get(service)
+							+ ", and only that check can show that this is over. Give the command again with it.");
+				}
+			}
+		});
+		return sentences;
+	}
+
+	/** The services whose last client check on their node has failed, with its record. */
+	Map<ClientService, ServedRecord> failedBefore(Predicate<String> isAsked) throws IOException {
+		Map<String, List<ServedRecord>> records = Shells
+				.inParallel(logins.stream().filter(places::containsValue).filter(isAsked).toList(), this::recordsOn);
+		Map<ClientService, ServedRecord> failed = new LinkedHashMap<>();
+		places.forEach((service, node) -> records.getOrDefault(node, List.of()).stream()
+				.filter(record -> record.hasFailed() && record.resource().equals(service.id()))
+				.forEach(record -> failed.put(service, record)));
+		return failed;
+	}
+
+	private List<ServedRecord> recordsOn(String node) throws IOException {
 		return site.shells().onAny(List.of(node), ServedRecord.FUNCTIONS + "show_served", LIMIT)
 				.orElseThrow(() -> unseen(node + " does not answer")).output().lines()
-				.flatMap(line -> ServedRecord.of(line).stream())
-				.filter(ServedRecord::hasFailed).map(ServedRecord::resource).collect(Collectors.toSet());
+				.flatMap(line -> ServedRecord.of(line).stream()).toList();
 	}
 
 	/** @param why a clause */
@@ -115,18 +144,22 @@ public record StandingFaults(Site site, Supplier<ClientCheck> checks, Map<Client
 	 * @param patience      how long each of the services that are to be asked may take
 	 * @param failedEarlier those of them that have failed a client check on their node
 	 */
-	void await(Map<ClientService, Duration> patience, List<ClientService> failedEarlier) throws IOException {
-		List<ClientService> failed = failedEarlier;
+	void await(Map<ClientService, Duration> patience, Map<ClientService, ServedRecord> failedEarlier)
+			throws IOException {
+		announce(failedEarlier.keySet());
+		Set<ClientService> failed = new HashSet<>(failedEarlier.keySet());
 		long start = site.nanoTime();
 		LongWait wait = new LongWait(site, "its clients");
 		List<ClientService> open = List.copyOf(patience.keySet());
 		while (!open.isEmpty()) {
 			ClientCheck check = checks.get();
-			Map<ClientService, String> unserved = check.unserved(places, open, failed, ownChecks);
+			Map<ClientService, String> unserved = check.unserved(places, open, failed,
+					service -> runsOwnChecks || failedEarlier.containsKey(service) ? ownChecks.apply(service)
+							: List.of());
 			open = List.copyOf(unserved.keySet());
 			// A failure is noted at once, so that it outlasts a command that is given up meanwhile.
 			AwaitClients.close(check, site);
-			failed = Stream.concat(failed.stream(), open.stream()).distinct().toList();
+			failed.addAll(open);
 			if (open.stream().anyMatch(service -> site.nanoTime() - start >= patience.get(service).toNanos())) {
 				throw new ServiceFailure(String.join("\n", unserved.values()) + "\n" + AwaitClients.IF_INTENDED, true);
 			} else if (!open.isEmpty()) {
@@ -136,5 +169,9 @@ public record StandingFaults(Site site, Supplier<ClientCheck> checks, Map<Client
 		}
 		// A node that was lost meanwhile has shown no fault either.
 		failedBefore(patience.keySet().stream().map(places::get).toList()::contains);
+		List<String> missing = missingChecks(failedEarlier);
+		if (!missing.isEmpty()) {
+			throw new ServiceFailure(String.join("\n", missing) + "\n" + AwaitClients.IF_INTENDED, true);
+		}
 	}
 }

@@ -90,7 +90,8 @@ public final class ClientCheck {
 	}
 
 	/**
-	 * Asks services without an earlier answer to go by. A check of the user's knows better than their ports.
+	 * Asks services without an earlier answer to go by. A check of the user's knows better than a port that may always
+	 * give a stranger an error, but not than one that is known to have done better.
 	 * {@link #close} leaves the evidence of those that have come to fail, or to answer again.
 	 *
 	 * @param failed those that have failed a check on their node, so that silence counts against them
@@ -103,17 +104,17 @@ public final class ClientCheck {
 		Map<ClientService, String> sentences = new LinkedHashMap<>();
 		for (Departure one : departures) {
 			String subject = one.service.name() + " does not serve its clients on " + one.from + ": ";
-			if (one.ownChecks.isEmpty() ? one.wasFlawed() : one.ownChecks.containsValue(false)) {
+			if (one.ownChecks.isEmpty() ? one.wasFlawed()
+					: one.ownChecks.containsValue(false) || one.hasStandingFlaw) {
 				sentences.put(one.service, subject + String.join("; ", one.earlierFaults()) + ".");
 			} else if (failed.contains(one.service) && !one.hasEvidence() && !one.service.addresses().isEmpty()) {
 				sentences.put(one.service, subject + "it has failed a client check there, and no port answers.");
 			}
 			boolean fails = sentences.containsKey(one.service);
+			note(one.from, one.firstCheckRecords());
 			if (fails != failed.contains(one.service) && (fails || one.hasEvidence())) {
 				List<String> marks = !fails || one.ports.isEmpty() ? List.of() : one.ports.getFirst().failed();
-				records.merge(one.from,
-						ServedRecord.command(one.service.id(), fails ? Outcome.FAILS : Outcome.ANSWERS, marks),
-						String::concat);
+				note(one.from, ServedRecord.command(one.service.id(), fails ? Outcome.FAILS : Outcome.ANSWERS, marks));
 			}
 		}
 		return sentences;
@@ -422,12 +423,13 @@ public final class ClientCheck {
 				Math.round(outage * 10) / 10.0, outage >= 0 && isUpperBound, shells.mask().hide(detail));
 		one.result = Optional.of(result);
 		if (!one.wasFlawed() && one.hasEvidence() && !isGoingBack && one.isMoving) {
-			records.merge(one.from, ServedRecord.command(one.service.id(), Outcome.ANSWERS, List.of()), String::concat);
+			note(one.from,
+					one.firstCheckRecords() + ServedRecord.command(one.service.id(), Outcome.ANSWERS, List.of()));
 		}
 		Outcome outcome = result.hasFailed() || !one.badMarks().isEmpty() ? Outcome.FAILS
 				: verdict == Verdict.ANSWERS ? Outcome.ANSWERS : Outcome.UNCHECKED;
 		if (one.isMoving || recordsAll || result.hasFailed() || !one.host.equals(one.from)) {
-			records.merge(one.host, ServedRecord.command(one.service.id(), outcome, one.badMarks()), String::concat);
+			note(one.host, one.checkRecords() + ServedRecord.command(one.service.id(), outcome, one.badMarks()));
 		}
 		if (verdict == Verdict.ANSWERS) {
 			log.knownPorts.put(one.service.name(), one.ownPorts().stream().map(ClientPort::port).toList());
@@ -439,9 +441,15 @@ public final class ClientCheck {
 	public void giveUp() {
 		for (Departure one : open()) {
 			if (one.isWorse()) {
-				records.merge(one.host, ServedRecord.command(one.service.id(), Outcome.FAILS, one.badMarks()),
-						String::concat);
+				note(one.host,
+						one.checkRecords() + ServedRecord.command(one.service.id(), Outcome.FAILS, one.badMarks()));
 			}
+		}
+	}
+
+	private void note(String node, String commands) {
+		if (!commands.isEmpty()) {
+			records.merge(node, commands, String::concat);
 		}
 	}
 

@@ -8,8 +8,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
+import org.clusterwright.core.readiness.ServedRecord;
 import org.clusterwright.model.text.WordList;
 
 /** A service that may move or suffer: how it has answered before, and what has been seen of it since. */
@@ -23,6 +25,8 @@ final class Departure {
 	final List<ClientPort> ports = new ArrayList<>();
 	/** By their keys, the flaws that they had even then. */
 	final Map<String, String> flawedPorts = new HashMap<>();
+	/** Whether one of those flaws is the very one with which it has failed an earlier command's check. */
+	boolean hasStandingFlaw;
 	/** Those to which the other nodes could connect before a change of the firewall or a network, and cannot now. */
 	final List<ClientPort> shutPorts = new ArrayList<>();
 	/** With whether each has succeeded before the move. */
@@ -189,6 +193,24 @@ final class Departure {
 		return Stream.concat(portFaults().stream(), ownFaults.entrySet().stream().flatMap(check -> check.getValue()
 				.map(fault -> fault + (ownChecks.get(check.getKey()) ? "" : ", as it did before the move")).stream()))
 				.toList();
+	}
+
+	/** Commands that note how its own checks have done when it was learned. */
+	String firstCheckRecords() {
+		return checkRecords(ownChecks.keySet(), ownChecks::get);
+	}
+
+	/** The same for their latest tries. */
+	String checkRecords() {
+		return checkRecords(ownFaults.keySet(), check -> ownFaults.get(check).isEmpty());
+	}
+
+	private String checkRecords(Set<OwnCheck> tried, Predicate<OwnCheck> passes) {
+		Map<ServedRecord.CheckKind, Boolean> byKind = new LinkedHashMap<>();
+		tried.forEach(check -> byKind.merge(check.kind(), passes.test(check), Boolean::logicalAnd));
+		StringBuilder commands = new StringBuilder();
+		byKind.forEach((kind, allPass) -> commands.append(ServedRecord.checkCommand(service.id(), kind, allPass)));
+		return commands.toString();
 	}
 
 	boolean failsOwnCheck() {

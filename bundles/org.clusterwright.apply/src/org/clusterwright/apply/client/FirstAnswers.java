@@ -90,6 +90,7 @@ record FirstAnswers(Shells shells, ClientProbe probe, String node, Optional<Stri
 					departure.ports.add(asksPeer ? learned : learned.fromInside());
 					if (!answer.flaw().isEmpty()) {
 						departure.flawedPorts.put(port.key(), answer.flaw());
+						departure.hasStandingFlaw |= !answer.marks().isEmpty() || !answer.connects();
 					}
 				}
 			}

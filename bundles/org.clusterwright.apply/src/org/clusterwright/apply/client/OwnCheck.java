@@ -11,6 +11,7 @@ import java.util.concurrent.TimeUnit;
 import org.clusterwright.apply.cib.ResourceChange;
 import org.clusterwright.apply.nodes.NodeShell;
 import org.clusterwright.apply.nodes.Shells;
+import org.clusterwright.core.readiness.ServedRecord.CheckKind;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveService;
 import org.clusterwright.model.effective.Secrets;
@@ -87,7 +88,16 @@ public record OwnCheck(String command, boolean isLocal) {
 	}
 
 	String title() {
-		return isLocal ? "your check" : "the design's check-command";
+		return kind().title();
+	}
+
+	public CheckKind kind() {
+		return isLocal ? CheckKind.LOCAL : CheckKind.DESIGN;
+	}
+
+	/** For the log of a command whose plan could not know that it would run. */
+	public String announcement(String service) {
+		return service + " has failed a client check, so this runs " + title() + ": " + CheckCommand.shown(command);
 	}
 
 	/**

@@ -221,8 +221,8 @@ public final class ClusterActions {
 
 	private void announceOwnChecks(ActionDraft draft) {
 		if (!skipped.contains(Skip.CLIENTS)) {
-			draft.effects.addAll(OwnCheck.sentences(clients, design.cluster(), draft.changes,
-					draft.request.kind() != Request.Kind.STOP && ColdStartCheck.isPossible(design, draft.state)));
+			draft.effects.addAll(OwnCheck.sentences(clients, design.cluster(), draft.changes, draft.isRecheck
+					|| draft.request.kind() != Request.Kind.STOP && ColdStartCheck.isPossible(design, draft.state)));
 		}
 	}
 

@@ -407,6 +407,26 @@ class ClientCheckTest {
 	}
 
 	@Test
+	void onlyAnOwnCheckEndsItsFailure() throws IOException {
+		Path mark = Files.createFile(directory.resolve("new/fine"));
+		OwnCheck own = new OwnCheck("test -e " + mark, false);
+		learn(own);
+		Files.delete(mark);
+		attempt(PATIENCE);
+		check.close(Set.of());
+		unservedOnNew(service);
+		assertEquals(List.of(Outcome.FAILS, List.of(ServedRecord.CheckKind.DESIGN)),
+				List.of(recordOn("new").outcome(), recordOn("new").failedChecks()));
+
+		Files.createFile(mark);
+		check.drop(service);
+		check.unserved(Map.of(service, "new"), List.of(service), List.of(service), _ -> List.of(own));
+		check.close(Set.of());
+		assertEquals(List.of(Outcome.ANSWERS, List.of()),
+				List.of(recordOn("new").outcome(), recordOn("new").failedChecks()));
+	}
+
+	@Test
 	void aCheckForACloneThatWouldNeverRunIsRefused() throws Refusal {
 		Design design = SimulatedCluster.design(Designs.read("examples/galera.cluster"));
 		List<CibElement> cibs = List.of(CibElement.parse(design.text("node1", SimulatedCluster.CIB)).orElseThrow());

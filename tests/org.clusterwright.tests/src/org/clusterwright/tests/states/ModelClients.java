@@ -20,7 +20,8 @@ import com.google.gson.JsonParser;
  * "client" of the service's node is one of answers, portless, slow, silent, errs, expired, flawed, dies, fails and
  * unasked. With "lingers", its unit is dead although the port answers. The answer "restarted" takes its place once the
  * server has started again. The fault "fronted" adds a proxy on node2, which finds that server only on node1, and
- * not if it is "unfronted". A "dependent" server errs without the database.
+ * not if it is "unfronted". A "dependent" server errs without the database. A "marked" one is flawed just as it was
+ * when it failed a check.
  */
 final class ModelClients {
 	static final String RESOURCES = """
@@ -66,7 +67,8 @@ final class ModelClients {
 				events.add(node + " ends its watch");
 			}
 			return Optional.of(new NodeShell.Result(0, !script.endsWith("show_served") ? ""
-					: "served " + cluster.layout.service() + " 1 " + node.edited("served", "answers") + " same\n", ""));
+					: "served " + cluster.layout.service() + " 1 " + node.edited("served", "answers") + " same"
+							+ node.edited("failed-checks", "") + "\n", ""));
 		} else if (script.startsWith("cd /; printf '{")) {
 			return Optional.of(new NodeShell.Result(host().map(one -> one.edited("own-check", "0"))
 					.map(Integer::parseInt).orElse(1), "", ""));
@@ -120,15 +122,17 @@ final class ModelClients {
 		}
 		boolean connects = !state.matches("silent|dies|fails") && (!state.equals("slow") || !isAfter || ++tries > 3);
 		String flaw = !connects ? "refuses connections"
-				: state.matches("expired|flawed") ? "has an old certificate" : state.equals("errs") ? "says 503" : "";
+				: state.matches("expired|flawed|marked") ? "has an old certificate"
+				: state.equals("errs") ? "says 503" : "";
 		Map<String, Object> answers = new HashMap<>();
 		if (!targets.isEmpty()) {
-			answers.put(KEY, answer(connects, flaw, isAfter && !state.equals("flawed"), state.equals("expired")));
+			answers.put(KEY, answer(connects, flaw, isAfter && !state.matches("flawed|marked"), state.equals("expired"),
+					state.equals("marked") ? List.of("0badc0de") : List.of()));
 		}
 		if (request.get("targets").toString().contains("192.168.10.51")) {
 			boolean findsServer = host().filter(one -> one.name.equals("node1")
 					&& !state(one).equals("unfronted")).isPresent();
-			answers.put(PROXY_KEY, answer(true, findsServer ? "" : "says 503", true, false));
+			answers.put(PROXY_KEY, answer(true, findsServer ? "" : "says 503", true, false, List.of()));
 		}
 		while (isAfter && !flaw.isEmpty() && !afterFault.isEmpty()) {
 			Trial.strike(cluster, afterFault.removeFirst());
@@ -139,8 +143,8 @@ final class ModelClients {
 						: Map.of("left 192.168.10.50", 9.0, "answers " + KEY, 3.0));
 	}
 
-	private static Object answer(boolean connects, String flaw, boolean isWorse, boolean isFinal) {
+	private static Object answer(boolean connects, String flaw, boolean isWorse, boolean isFinal, List<String> marks) {
 		return Map.of("answer", Map.of("depth", "HTTP 200"), "connects", connects, "flaw", flaw,
-				"fault", isWorse ? flaw : "", "isFinal", isFinal, "marks", List.of());
+				"fault", isWorse ? flaw : "", "isFinal", isFinal, "marks", marks);
 	}
 }

@@ -94,7 +94,8 @@ final class Operator {
 	}
 
 	private Ending operate(Shells shells, Runnable meanwhile) throws IOException {
-		Design design = (cluster.hasOldDesign ? Layout.TWO : cluster.layout).design();
+		Design design = (cluster.hasOldDesign ? Layout.TWO : cluster.layout)
+				.design(order.text().contains("--check") ? "checked" : "unchanged");
 		ClusterActions actions = new ClusterActions(shells, design,
 				new ReadOnlyMark(Map.of("HOME", home.toString()), design.name(), Place.SITE), checkedByHand());
 		ActionPlan plan = actions.plan(new Request(

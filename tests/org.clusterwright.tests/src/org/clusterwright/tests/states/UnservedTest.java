@@ -246,4 +246,22 @@ class UnservedTest {
 		assertEquals(Operator.Ending.FAILED, again(order), this::said);
 		assertTrue(said().contains("192.168.10.50:80 says 503"), this::said);
 	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "node1~own-check~.+~1", "node1~client~.+~marked", "node1~failed-checks~^~ local" })
+	void aServiceWithItsOwnCheckStillFailsWhereNothingStarts(String fault) {
+		String faults = "node1~served~.+~fails, " + fault;
+		assertEquals(Operator.Ending.FAILED, give("standby node2 --check", faults), this::said);
+		assertTrue(said().matches("(?s).*files (does not serve its clients|has failed your check) on node1.*"),
+				this::said);
+		assertEquals(Operator.Ending.FAILED, give("reboot node2 --check", "standby node2, " + faults), this::said);
+		assertTrue(said().contains("It may work only on node2"), this::said);
+	}
+
+	@Test
+	void anOwnCheckThatSucceedsEndsItsFailure() {
+		assertEquals(Operator.Ending.DONE,
+				give("standby node2 --check", "node1~served~.+~fails, node1~failed-checks~^~ design"), this::said);
+		assertTrue(shells.clients.events.contains("node1 notes 'files' answers"), this::said);
+	}
 }
