@@ -17,6 +17,8 @@ public record ClientAnswer(State state, String words) {
 		UNREACHED,
 		/** It answers its own node, whose firewall admits clients only on another NIC than that of its address. */
 		FILTERED,
+		/** A check of the user's, which status does not run, has failed there and has not succeeded since. */
+		UNCONFIRMED,
 		/** No port answers, but it has started only a few minutes ago. */
 		STARTING,
 		/** No port answers. */

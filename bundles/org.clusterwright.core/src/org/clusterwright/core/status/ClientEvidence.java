@@ -57,6 +57,12 @@ record ClientEvidence(ClusterStatus status, List<String> members) {
 				.filter(_ -> !status.readiness().on(node).changed().contains(top)).map(one -> DAY.format(one.time()));
 	}
 
+	/** The titles of the user's checks that a service has failed on a node, and has not passed there since. */
+	static List<String> failedChecks(ClusterStatus status, String node, String top) {
+		return new ClientEvidence(status, List.of()).record(node, top).filter(ServedRecord::hasFailed).stream()
+				.flatMap(one -> one.failedChecks().stream()).map(ServedRecord.CheckKind::title).toList();
+	}
+
 	/** Empty if no service has a floating address, and no client has tried any other. */
 	private Optional<String> sentence(CrmMon report) {
 		// Services of which the same is true share a clause, and the worst news comes first.

@@ -9,6 +9,7 @@ import org.clusterwright.core.readiness.ClientAnswer;
 import org.clusterwright.core.readiness.ClientAnswer.State;
 import org.clusterwright.core.readiness.NodeReadiness;
 import org.clusterwright.core.status.Judgement.Thing;
+import org.clusterwright.model.text.WordList;
 
 /** Tells how the services answer a client where they run. */
 public record ClientJudge(ClusterStatus status) {
@@ -42,8 +43,18 @@ public record ClientJudge(ClusterStatus status) {
 				.flatMap(one -> one.nodes().stream()).map(status.design()::called).distinct().toList();
 	}
 
-	/** A failure that a move has recorded there stands until the service answers. */
+	/** Whatever the ports say, the failure of a check of the user's stands until that check succeeds. */
 	private Optional<ClientAnswer> answer(String top, String node) {
+		Optional<ClientAnswer> ofPorts = answerOfPorts(top, node);
+		List<String> failed = ClientEvidence.failedChecks(status, node, top);
+		if (failed.isEmpty() || ofPorts.filter(ClientAnswer::isFlawed).isPresent()) {
+			return ofPorts;
+		}
+		return Optional.of(new ClientAnswer(State.UNCONFIRMED, WordList.of(failed)));
+	}
+
+	/** A failure that a move has recorded there stands until the service answers. */
+	private Optional<ClientAnswer> answerOfPorts(String top, String node) {
 		NodeReadiness readiness = status.readiness().on(node);
 		Optional<ClientAnswer> now = Optional.ofNullable(readiness.clients().get(top));
 		Optional<String> day = ClientEvidence.dayOfFailure(status, node, top);
@@ -67,6 +78,7 @@ public record ClientJudge(ClusterStatus status) {
 					case STARTING -> Concern.UNSERVED_YET;
 					case UNREACHED -> Concern.UNREACHED;
 					case FILTERED -> Concern.FILTERED;
+					case UNCONFIRMED -> Concern.UNCONFIRMED;
 					default -> Concern.PORT_UNSERVED;
 				};
 				found.add(concern, Thing.SERVICE, one.service(), Optional.of(one.node()), "service", one.service(),
@@ -88,6 +100,8 @@ public record ClientJudge(ClusterStatus status) {
 				reasons.always(FailoverObstacle.UNREACHED, "resource", one.service());
 			} else if (one.is(State.FILTERED)) {
 				reasons.always(FailoverObstacle.FILTERED, "resource", one.service());
+			} else if (one.is(State.UNCONFIRMED)) {
+				reasons.always(FailoverObstacle.UNCONFIRMED, "resource", one.service());
 			}
 		}
 		List<String> unchecked = asked.stream().filter(one -> one.is(State.UNCHECKED)).map(Asked::service).toList();

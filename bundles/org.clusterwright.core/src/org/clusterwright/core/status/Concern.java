@@ -22,6 +22,10 @@ public enum Concern {
 	UNREACHED(Severity.WARNING, "{service} may answer only {node} itself",
 			"At its last client check, no other node could connect to {words}.",
 			"Check the firewall and routes on {node}. The next command that checks clients tries it again."),
+	UNCONFIRMED(Severity.WARNING, "{service} has failed its own check on {node}",
+			"Status does not run {words}, and an open port does not show that the failure is over.",
+			"Repair it, and give the command that has failed again, with the same check. A move or a restart of the "
+					+ "service also runs it."),
 	FILTERED(Severity.WARNING, "{service} may be closed to its clients on {node}", "Found there: {words}.",
 			"Try it from a client. Unless they all come in that way, open the port on the NIC that has the address."),
 

@@ -124,6 +124,8 @@ public enum FailoverObstacle {
 			"See the problem about it."),
 	UNREACHED(Reply.UNKNOWN, "{resource} may be down already: at its last check, only its own node could connect.",
 			"See the problem about it."),
+	UNCONFIRMED(Reply.UNKNOWN, "{resource} may be down already: it has failed its own check, and not passed it since.",
+			"See the problem about it."),
 	FILTERED(Reply.UNKNOWN, "{resource} may be down already: the firewall admits its clients only on another NIC.",
 			"See the problem about it."),
 	FAILED_WITHOUT(Reply.NO, "If {dead} dies, {services} would go down: it did not answer without that node on {day}.",

@@ -23,6 +23,7 @@ import org.clusterwright.core.readiness.ClusterReadiness;
 import org.clusterwright.core.readiness.NodeReadiness;
 import org.clusterwright.core.readiness.Readiness;
 import org.clusterwright.core.status.Answer;
+import org.clusterwright.core.status.ClientJudge;
 import org.clusterwright.core.status.ClusterStatus;
 import org.clusterwright.core.status.FailoverObstacle;
 import org.clusterwright.core.status.FailoverOutlook;
@@ -153,6 +154,15 @@ class ReadinessStatusTest {
 		assertEquals(headline, new Headline().of(status, status.time()).text());
 		assertEquals(reply == FailoverOutlook.Reply.NO, status.worst().orElse(Severity.INFO) == Severity.ERROR);
 		assertEquals(reply == FailoverOutlook.Reply.NO ? "Down: web." : "", status.outage().orElse(""));
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "same design, the design's check-command", "changed local, your check" })
+	void anOpenPortDoesNotEndTheFailureOfAnOwnCheck(String record, String title) {
+		ClusterStatus status = asked("answers", FAILED.replace("same", record));
+		assertEquals(FailoverOutlook.Reply.UNKNOWN, status.failover().reply());
+		assertEquals("unconfirmed", status.causes().getFirst().code());
+		assertEquals(title, new ClientJudge(status).asked().getFirst().answer().words());
 	}
 
 	@Test
