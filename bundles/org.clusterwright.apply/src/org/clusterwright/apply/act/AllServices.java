@@ -99,11 +99,11 @@ public final class AllServices implements StepCheck {
 		List<Action> actions = plan.steps().stream().flatMap(step -> step.actions().stream()).toList();
 		boolean isRetry = isApply && state.lastEntry().filter(earlier -> !earlier.isComplete()).isPresent();
 		if (state.skips(Skip.CLIENTS)) {
-			if (isApply || !isUrgent && state.hasUnfinished(entry.job())) {
-				StandingFaults.acceptAll(site.shells(), state);
-			} else if (!isUrgent) {
-				StandingFaults.accept(site.shells(), state, changes);
+			Acceptance acceptance = new Acceptance(site, state, changes, isApply || state.hasUnfinished(entry.job()));
+			if (isUrgent) {
+				return acceptance;
 			}
+			acceptance.accept();
 			return StepCheck.NONE;
 		} else if (ColdStartCheck.isPossible(draft.design(), state) && !actions.isEmpty()) {
 			return new ColdStartCheck(site, draft);
@@ -129,6 +129,23 @@ public final class AllServices implements StepCheck {
 		}
 		all.learn(entry);
 		return all;
+	}
+
+	/** What skipping the check leaves to do. An urgent command does it last, since a dying node may hold it up. */
+	private record Acceptance(Site site, ClusterState state, List<ResourceChange> changes, boolean isOfAll)
+			implements StepCheck {
+		void accept() throws IOException {
+			if (isOfAll) {
+				StandingFaults.acceptAll(site.shells(), state);
+			} else {
+				StandingFaults.accept(site.shells(), state, changes);
+			}
+		}
+
+		@Override
+		public void atEnd() throws IOException {
+			accept();
+		}
 	}
 
 	private static boolean mayHarm(Action action) {
@@ -193,7 +210,7 @@ public final class AllServices implements StepCheck {
 			return;
 		}
 		StandingFaults faults = checks.standingFaults(last, runsOwnChecks);
-		Map<ClientService, ServedRecord> failed = faults.failedBefore(_ -> !isUrgent);
+		Map<ClientService, ServedRecord> failed = faults.failedBefore(_ -> true);
 		Duration usual = site.clients().options().patience();
 		Map<ClientService, Duration> patience = new LinkedHashMap<>();
 		faults.places().forEach((service, node) -> {

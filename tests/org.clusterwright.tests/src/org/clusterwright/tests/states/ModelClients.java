@@ -63,6 +63,9 @@ final class ModelClients {
 		} else if (script.contains("note_served()")) {
 			Texts.all("(?m)^note_served (.*)", script).forEach(note -> events.add(node + " notes " + note));
 			Texts.all("(?m)^accept_answers (.*)", script).forEach(ids -> acceptances.add(node + " accepts " + ids));
+			if (script.endsWith("\naccept_answers")) {
+				acceptances.add(node + " accepts all");
+			}
 			if (script.contains("\nrm -f ")) {
 				events.add(node + " ends its watch");
 			}

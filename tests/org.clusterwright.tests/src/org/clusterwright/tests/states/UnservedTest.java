@@ -264,4 +264,16 @@ class UnservedTest {
 				give("standby node2 --check", "node1~served~.+~fails, node1~failed-checks~^~ design"), this::said);
 		assertTrue(shells.clients.events.contains("node1 notes 'files' answers"), this::said);
 	}
+
+	@Test
+	void aStopThatIsGivenAgainFailsUntilTheAnswerIsAccepted() {
+		assertEquals(Operator.Ending.FAILED, give("stop node1", "node2~client~.+~errs"), this::said);
+		Trial.strike(cluster, "node2~client~.+~flawed");
+		Trial.strike(cluster, "node2~served~.+~fails");
+		assertEquals(Operator.Ending.FAILED, again("stop node1"), this::said);
+		assertTrue(said().contains("files does not serve its clients on node2"), this::said);
+		Trial.strike(cluster, ".*~skipped~^~clients");
+		assertEquals(Operator.Ending.DONE, again("stop node1"), this::said);
+		assertTrue(shells.clients.acceptances.contains("node2 accepts all"), this::said);
+	}
 }
