@@ -267,8 +267,9 @@ public final class ClusterChanges implements AutoCloseable {
 				continue;
 			}
 			Proposal proposal = plan(FoundDesign.addedTo(inputs, language), rollback);
-			// Under a lock, it is busy with somebody's apply.
+			// Under a lock, it is busy with somebody's apply. Of a service that is down, the user hears at once.
 			if (!proposal.result().isSettling() || inputs.state().lock().isPresent()
+					|| proposal.plan().refusals().containsValue(RefusalCode.NOT_IN_SERVICE)
 					|| shells.nanoTime() - deadline > 0) {
 				return Reviewer.review(language, shells, proposal);
 			}

@@ -60,7 +60,7 @@ public record ServicesRemain(Shells shells, String uname, Set<String> excused, b
 						+ NodesAreOnline.SEE_STATUS)
 				.or(() -> stranded.isEmpty() ? Optional.empty()
 						: Optional.of("No other node could take over " + WordList.of(stranded) + "."
-								+ WhyNot.in(outcome.after(), uname).apply(stranded.getFirst())))
+								+ new WhyNot(outcome.after(), uname).sentences(stranded.getFirst())))
 				// Scores change as nodes come back, so another copy than the planned one may be promoted by now.
 				.or(() -> ReplicaIsCurrent.between(monitor, outcome.monitor(), mayBeUnchecked).stream()
 						.flatMap(successor -> successor.violation(state).stream()).findFirst());

@@ -45,8 +45,8 @@ public final class ServicesRun implements SimulatedCondition, Action {
 		Forecast now = Forecast.asFound(new Draft(Draft.Inputs.asFound(planned.draft().design(),
 				state.leavingOut(planned.draft().state().without()))), planned.shells());
 		idle = new IdleServices(now.live(), monitor).find(now);
-		return idle.stream().filter(one -> !one.isExplained() && !excused.contains(one.service()))
-				.map(IdleServices.Idle::sentence).reduce((one, other) -> one + " " + other);
+		return new FirstCauses(idle.stream().filter(one -> !one.isExplained() && !excused.contains(one.service()))
+				.toList()).lines().stream().reduce((one, other) -> one + "\n" + other);
 	}
 
 	@Override

@@ -12,6 +12,7 @@ import org.clusterwright.apply.cib.ClusterMonitor;
 import org.clusterwright.apply.cib.Hold;
 import org.clusterwright.apply.cib.ResourceChange;
 import org.clusterwright.apply.guard.DrbdCopies;
+import org.clusterwright.apply.guard.FirstCauses;
 import org.clusterwright.apply.guard.IdleServices;
 import org.clusterwright.apply.guard.NodesAreOnline;
 import org.clusterwright.apply.nodes.AdvisedOption;
@@ -86,13 +87,8 @@ final class HealthCheck {
 					+ WordList.of(forecast.pending().stream().map(ResourceChange::text).toList()) + ".");
 			return;
 		}
-		for (IdleServices.Idle service : draft.state().hasMark(Marks.HELD) ? List.<IdleServices.Idle>of() : idle) {
-			// The steps may be the cure. If they are not, the plan after them is refused.
-			if (hasSteps || service.isExplained()) {
-				draft.warn(service.sentence());
-			} else {
-				draft.refuse(RefusalCode.NOT_IN_SERVICE, service.sentence());
-			}
+		if (!draft.state().hasMark(Marks.HELD)) {
+			report(idle, hasSteps);
 		}
 		monitor.report().failCounts().stream().filter(count -> count.isAtThreshold() && idle.isEmpty())
 				.forEach(count -> draft.warn(count.resource() + " has failed on " + count.node()
@@ -106,6 +102,20 @@ final class HealthCheck {
 				&& !storage.refills()) {
 			// With a node out, DRBD cannot be in sync. Each stop of a node has its own preconditions.
 			checkReplication();
+		}
+	}
+
+	private void report(List<IdleServices.Idle> idle, boolean hasSteps) {
+		idle.stream().filter(IdleServices.Idle::isExplained).forEach(service -> draft.warn(service.sentence()));
+		FirstCauses causes = new FirstCauses(idle.stream().filter(service -> !service.isExplained()).toList());
+		if (hasSteps) {
+			// The steps may be the cure. If they are not, the plan after them is refused.
+			causes.lines().forEach(draft::warn);
+			return;
+		}
+		causes.lines().forEach(line -> draft.refuse(RefusalCode.NOT_IN_SERVICE, line));
+		if (causes.mayPass()) {
+			draft.expectSettling();
 		}
 	}
 

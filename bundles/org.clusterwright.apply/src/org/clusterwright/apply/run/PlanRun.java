@@ -19,6 +19,7 @@ import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.state.JournalEntry;
 import org.clusterwright.apply.step.ChangePlan;
 import org.clusterwright.apply.step.Draft;
+import org.clusterwright.apply.step.LongWait;
 import org.clusterwright.apply.step.ServiceFailure;
 import org.clusterwright.apply.step.Site;
 import org.clusterwright.core.bundle.Bundle;
@@ -35,8 +36,9 @@ public final class PlanRun {
 		Proposal again() throws IOException;
 	}
 
-	/** How often the result is read back while the cluster is still busy. */
-	private static final int LOOKS = 20;
+	/** How long a busy cluster is read back. DRBD retries a connection every 10 s, and a monitor has to see that. */
+	private static final Duration SETTLING = Duration.ofMinutes(2);
+	private static final Duration PAUSE = Duration.ofSeconds(2);
 
 	private final Proposal proposal;
 	private final Planning planning;
@@ -117,20 +119,23 @@ public final class PlanRun {
 		Site site = steps.site();
 		site.log("Reading the result back");
 		Proposal after = planning.again();
-		for (int look = 1; look < LOOKS && after.result().isSettling(); look++) {
-			site.pause(Duration.ofSeconds(2));
+		long start = site.nanoTime();
+		LongWait wait = new LongWait(site, "the cluster");
+		while (after.result().isSettling() && site.nanoTime() - start < SETTLING.toNanos()) {
+			wait.goesOn(after.plan().obstacles().stream().findFirst().orElse(""));
+			site.pause(PAUSE);
 			after = planning.again();
 		}
 		latest = after;
 		ChangePlan rest = after.plan();
 		rest.warnings().forEach(site::warn);
 		if (rest.isOnlyUnwell()) {
-			throw new ServiceFailure("the cluster has the new configuration, but does not run as it should. "
-					+ String.join(" ", rest.obstacles()), true);
+			throw new ServiceFailure("the cluster has the new configuration, but does not run as it should.\n"
+					+ String.join("\n", rest.obstacles()), true);
 		}
 		if (!rest.steps().isEmpty() || !rest.obstacles().isEmpty()) {
 			throw new Refusal(RefusalCode.FAILED,
-					"all steps have run, but the cluster is not as designed: " + String.join("; ", Stream
+					"all steps have run, but the cluster is not as designed:\n" + String.join("\n", Stream
 					.concat(rest.obstacles().stream(), rest.steps().stream().map(step -> "left to do: " + step.title()))
 					.toList()));
 		}

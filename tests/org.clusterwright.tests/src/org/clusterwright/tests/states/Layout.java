@@ -124,6 +124,9 @@ enum Layout {
 			case "checked" -> text().replace("in prefer_node1 {", "in prefer_node1 { check-command \"ask\"");
 			case "served" -> withServer();
 			case "no-database" -> withServer().replaceFirst("promotable ledger-clone .*", "");
+			case "two-guests" -> withSecondGuest();
+			case "two-guests-cluster" ->
+				withSecondGuest().replace("protect yes", "protect yes\ntotem { link-mode active }");
 			case "ping" -> text().replace("protect yes", "protect yes\nprimitive p ocf:pacemaker:ping");
 			default -> throw new IllegalArgumentException(change);
 			});
@@ -143,6 +146,11 @@ enum Layout {
 	private String withMovedDisk() {
 		return text().replace("resource files  bridge", "resource more  bridge")
 				.replace("start drbd files", "start drbd more").replace("path /dev/drbd0", "path /dev/drbd1");
+	}
+
+	private String withSecondGuest() {
+		return text().replace("vm app",
+				"vm app\nvm mail\nguest mail { memory 1GiB  cpus 1  install import  resource more  bridge vbr0 }");
 	}
 
 	private String withServer() {

@@ -31,6 +31,9 @@ final class ReplicatedData {
 
 	final String id;
 	final boolean isDrbd;
+	/** After its next start, DRBD connects only once the product has paused this often. No copy is good until then. */
+	int pausesToConnect;
+	private boolean isConnecting;
 	private final ModelCluster cluster;
 	private final Map<Machine, Copy> copies = new HashMap<>();
 	private List<Machine> unbanned;
@@ -53,7 +56,7 @@ final class ReplicatedData {
 	/** Those that it is connected to. */
 	List<Machine> peers(Machine node) {
 		return cluster.nodes.stream().filter(other -> other != node && isUp(node) && isUp(other) && node.reaches(other)
-				&& !on(node).isStandAlone && !on(other).isStandAlone).toList();
+				&& !on(node).isStandAlone && !on(other).isStandAlone && !isConnecting).toList();
 	}
 
 	private boolean hasSource(Machine node) {
@@ -72,7 +75,7 @@ final class ReplicatedData {
 	}
 
 	boolean canPromote(Machine node) {
-		return !isDrbd || on(node).disk.equals(UP_TO_DATE) || hasSource(node);
+		return !isDrbd || !isConnecting && on(node).disk.equals(UP_TO_DATE) || hasSource(node);
 	}
 
 	/** As drbd_update_master_score in DRBD's agent sets it by default; or with the scores of the pgsql agent. */
@@ -100,6 +103,7 @@ final class ReplicatedData {
 
 	/** Follows a change of roles or connections. */
 	void update() {
+		isConnecting |= pausesToConnect > 0 && cluster.nodes.stream().noneMatch(this::isUp);
 		for (Machine node : cluster.nodes) {
 			Copy copy = on(node);
 			copy.outdatedPeers.removeAll(peers(node));
@@ -158,8 +162,12 @@ final class ReplicatedData {
 				.replace("</constraints>", (allowed.equals(cluster.nodes) ? "" : ban) + "</constraints>"));
 	}
 
-	/** Returns whether a resync was under way. */
+	/** Returns whether a resync was under way, or DRBD has connected. */
 	boolean pause() {
+		if (isConnecting) {
+			isConnecting = --pausesToConnect > 0;
+			return !isConnecting;
+		}
 		List<Copy> syncing = copies.values().stream().filter(copy -> copy.pausesLeft > 0).toList();
 		syncing.forEach(copy -> copy.isCurrent = --copy.pausesLeft == 0);
 		return !syncing.isEmpty();
