@@ -30,7 +30,8 @@ public final class Secrets {
 			+ "|erlang[_-]cookie|hexadecimal[_-]kg";
 	/** Found in the name of a password, in lowercase. Java, awk and Python read this and the next six patterns. */
 	public static final String PASSWORD_NAMES = PARTS + "|(^|[^a-z0-9])(" + WORDS + "|key[0-9])($|[_-])"
-			+ "|[_-]key($|[_-])|(pwd|token)$";
+			+ "|[_-]key($|[_-])|(pwd|token|default[_-]authtok|sst[_-]auth"
+			+ "|(dn|mail|mysql|key|store|control|snmp|ssl)pass)$";
 	/** Found in the name of a password as it is written. In lowercase, that word may be a fence agent's. */
 	public static final String UPPERCASE_NAMES = "(^|[^A-Za-z0-9])KEY($|[_-])";
 	/** Found in a name that is reason enough to mask what a node says, but not to report it or to leave it out of a design. */
@@ -70,6 +71,7 @@ public final class Secrets {
 			+ "(?:[_-](?!script|file|mgmt|method|use[_-]empty)[\\w-]*)?)";
 	/** Every match of {@link #PASSWORD} contains one of these. */
 	private static final String[] PASSWORD_WORDS = { "pass", "secret", "community", "session_auth", "psk", "psw",
+			"_authtok", "-authtok", "sst_auth", "sst-auth",
 			"pw ", "pw\t", "pw=", "pw\"", "pw'", "pw:", "pw_", "pw-", "rootpw", "bindpw", "masterauth", "key", "token", "pasw", "pwd", "credential", "erlang", "hexadecimal" };
 	private static final boolean[] WORD_STARTS = wordStarts();
 	private static final Pattern PASSWORD_NAME = Pattern

@@ -21,6 +21,7 @@ public final class PasswordFinder {
 	private static final String QUOTED = "\"(?![\\s>]|/>)(?:[^\"\\\\\\n]++|\\\\.)++\"|'(?![\\s>]|/>)[^'\\n]++'";
 	private static final String VALUE = "(?<value>" + QUOTED + "|[^\\s\"']++)";
 	private static final String NAME = "(?<![\\w.-])(?<!@SECRET\\()(?<name>[\\w.-]{2,80}+)";
+	private static final String SIGN = "(?>(?:=>|[:?]=)(?=[ \\t\"'])|[=:])";
 	private static final String ARGUMENTS = "\\b[^|;\"\\n]{0,200}? ";
 	private static final Pattern OPTION = Pattern.compile(",[a-z_]++=|,(?:r[ow]|soft|hard|no[a-z]++|_netdev)(?![^,])");
 
@@ -55,13 +56,13 @@ public final class PasswordFinder {
 
 	private static final List<Pattern> IN_FILES = patterns(IN_PROSE,
 			// A line with one setting, whose value may have spaces; not those of nsswitch.conf and PAM.
-			"(?m)^[ \\t]*+" + NAME + "(?:[ \\t]*+[=:][ \\t]*+|[ \\t]++)(?![\"'{]|<<<|(?:files|compat|required"
+			"(?m)^[ \\t]*+" + NAME + "(?:[ \\t]*+" + SIGN + "[ \\t]*+|[ \\t]++(?!" + SIGN + "[ \\t]*+(?:" + QUOTED
+					+ "|\"\"|'')(?![^\\s;,])))(?![\"'{]|<<<|(?:files|compat|required"
 					+ "|requisite|sufficient|optional|include|substack)\\b|\\[success=)(?<value>.*[^\\s;])",
 			"(?<!=[\"'])" + NAME + "(?:[\"']?[ \\t]*+[=:][ \\t]*+|\\s++)(?=(?<value>" + QUOTED + "))",
 			NAME + "[ \\t]++(?<value>[^\\s;\"']++);",
 			NAME + "(?::| ++=) ++(?!files\\b|compat\\b)(?=(?<value>[^\\s\"'{},]++))",
-			// Arguments of a call, as in PHP's define(); the first line of a YAML block; HAProxy's logins.
-			"\\([\"']" + NAME + "[\"'] *+, *+(?<value>" + QUOTED + ")",
+			// The first line of a YAML block; HAProxy's logins.
 			NAME + ": ++[|>][+-]?[ \\t]*+\\R[ \\t]++(?<value>.*\\S)",
 			"\\bauth ++[^\\s:]{1,100}+:" + VALUE,
 			"(?m)^[ \\t]*+user ++\\S++ ++" + NAME + " ++" + VALUE,
@@ -122,17 +123,27 @@ public final class PasswordFinder {
 
 	/** Those, and the settings of a configuration file in any usual syntax, and each line of a private key. */
 	public static List<Found> inFile(String path, String text) {
-		return find(withShapes(IN_FILES, text), text, (name, value) -> Secrets.isPassword(name, value)
+		return inSettings(IN_FILES, text, (name, value) -> Secrets.isPassword(name, value)
 				|| path.startsWith(NetplanDevice.DIRECTORY) && NetplanKeys.isSecret(name, value)
-				|| path.endsWith("/corosync.conf") && name.equals("key"), false);
+				|| path.endsWith("/corosync.conf") && name.equals("key"));
 	}
 
 	/** Those, and the ones in statements of a design that were commented out. */
 	public static List<Found> inComment(String text) {
-		return find(withShapes(IN_COMMENTS, text), text, Secrets::isPassword, false);
+		return inSettings(IN_COMMENTS, text, Secrets::isPassword);
 	}
 
-	/** In the order of the text; those that overlap become one. */
+	private static List<Found> inSettings(List<Pattern> named, String text, BiPredicate<String, String> isPassword) {
+		List<Found> all = new ArrayList<>(find(withShapes(named, text), text, isPassword, false));
+		for (Found found : NamedValues.in(text)) {
+			String value = text.substring(found.start, found.end);
+			if (isPassword.test(found.name, value) && !NO_LITERAL.matcher(value).lookingAt()) {
+				all.add(found);
+			}
+		}
+		return joined(all);
+	}
+
 	private static List<Found> find(List<Pattern> patterns, String text, BiPredicate<String, String> isPassword,
 			boolean endsAtOption) {
 		if (patterns == IN_VALUES && !Secrets.mayNamePassword(text) && !text.contains(" ") && !text.contains("@")
@@ -164,6 +175,11 @@ public final class PasswordFinder {
 				}
 			}
 		}
+		return joined(all);
+	}
+
+	/** In the order of the text; those that overlap become one. */
+	private static List<Found> joined(List<Found> all) {
 		all.sort(Comparator.comparingInt(Found::start));
 		List<Found> joined = new ArrayList<>();
 		for (Found next : all) {

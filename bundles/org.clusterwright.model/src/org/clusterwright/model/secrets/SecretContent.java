@@ -13,25 +13,9 @@ import org.clusterwright.model.secrets.PasswordFinder.Found;
  * errors, so they leave out what a mask would hide for mere doubt. They take linear time.
  */
 public final class SecretContent {
-	/** The names that end in a password's word. "password_encryption" and "PASS_MAX_DAYS" only speak of one. */
-	private static final Pattern SURE_NAME = Pattern.compile("(?i)(?:pas+w(?:or)?d|passphrase|passcode|ps?wd?|psk"
-			+ "|(?<!proxy_|cgi_|wsgi_|grpc_|memcached_)pass"
-			+ "|secret|community|masterauth|token|erlang.cookie|(?:api|auth|private|secret|access|pass|app|license"
-			+ "|encryption|master|signing)[_-]?key|secret_key_base)(?:[_.-]?[0-9]++|_hash|_in)?$");
 	private static final Pattern SURE_WORD = Pattern.compile("(?i)pas+w(?:or)?d|passphrase|requirepass|masterauth"
 			+ "|identified\\s++(?:by|with|via)|sqlplus|new (?:PDO|mysqli)|mysqli_connect"
 			+ "|stats auth|\\$(?:[156]|2[aby]|y|apr1|argon2\\w+)\\$|\\{S?SHA|SCRAM-SHA|://[^/@\\s:]++:[^/@\\s]++@");
-	/** A switch, a variable, a template's field, a file, a sentence, or the code that fetches a password. */
-	private static final Pattern NO_PASSWORD = Pattern.compile("(?i)(?:yes|no|on|off|true|false|none|null|nil|[01x*!]"
-			+ "|prompt|ask|required|optional|disabled?|enabled?|sync|program|chat|server|level|file)(?![^\\s;,]).*+"
-			+ "|\\$(?!(?:[0-9][a-z]?|g?y|apr1|argon2\\w*+)\\$[^$]{2})(?:[a-z_].*+|[0-9$]++[;,]?)"
-			+ "|.*(?:\\$[{(]|\\(\\$).*+"
-			+ "|.*\\\\\\[.*+|.*:|#\\s.*+|[0-9]++/(?:tcp|udp)\\b.*+|[a-z]++(?:\\s++\\S++){2,}+|.*\\[!?0-9.*+"
-			+ "|(?!\\{S?(?:SHA|MD5))[=`{<].*+|%[a-z(].{0,40}"
-			+ "|(?:file:|~|\\.{1,2})?/[\\w.-]++/.*+"
-			+ "|[\\w.]++[(\\[].*[)\\]][;,]?|\\S+\\.(?:key|pem|crt|conf|txt);?|(?:https?|unix):[^@]*+|[=\"' ]++");
-	/** In a comment, a word is the rest of a sentence or a manual's example, unless it mixes letters and digits. */
-	private static final Pattern LIKE_A_PASSWORD = Pattern.compile("(?=.{0,99}[0-9])(?=.{0,99}[A-Za-z])\\S{6,}+");
 	private static final Pattern COMMENT = Pattern.compile("[ \\t]*+(?:#|;|//|/\\*|\\* |--\\s|<!--)");
 
 	/** Frequent words that contain a hint, and never lead to a password. */
@@ -104,9 +88,7 @@ public final class SecretContent {
 				lineEnd = feed < 0 ? text.length() : feed;
 				isComment = COMMENT.matcher(text).region(lineStart, lineEnd).lookingAt();
 			}
-			String value = text.substring(found.start(), found.end());
-			if (SURE_NAME.matcher(found.name()).find() && !NO_PASSWORD.matcher(value).matches()
-					&& (!isComment || LIKE_A_PASSWORD.matcher(value).matches())) {
+			if (PasswordValues.isPassword(text, found, isComment)) {
 				return true;
 			}
 		}

@@ -184,6 +184,8 @@ class SecretExamplesTest {
 	void inTheDryRunOfABundle(String awk) throws IOException {
 		Tool.require(awk.split(" ")[0]);
 		assertHidden(inDryRun(awk, each("%s=\"%s\"")));
+		assertHidden(inDryRun(awk, Designs.read("testdata/secrets/settings.txt").replaceAll("(?m)^#.*", "")));
+		assertEquals("define( 'DB_PASSWORD', '***' );\n", inDryRun(awk, "define( 'DB_PASSWORD', 'Zq' );\n"));
 		String paths = "ssl_certificate_key /etc/x.key;\nssl_password_file \"/etc/ssl/words\";\nssl-key=/etc/db.pem\n";
 		assertEquals(paths, inDryRun(awk, paths));
 		assertHidden(inDryRun(awk, "password=/etc/Zq\nkey=\"/etc/a Zq\"\n"));

@@ -10,12 +10,14 @@ import java.io.ByteArrayOutputStream;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
 import java.security.KeyStore;
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Random;
 import javax.crypto.spec.SecretKeySpec;
 import org.clusterwright.model.secrets.PasswordFinder;
 import org.clusterwright.model.secrets.SecretContent;
+import org.clusterwright.tests.Designs;
 import org.clusterwright.tests.Growth;
 import org.junit.jupiter.api.Test;
 
@@ -99,6 +101,27 @@ class SecretContentTest {
 	}
 
 	@Test
+	void theSettingsOfCommonProgramsAreToldApart() {
+		List<String> wrong = new ArrayList<>();
+		for (String line : Designs.read("testdata/secrets/settings.txt").lines().toList()) {
+			String file = "a = b\n" + line + "\nc = d\n";
+			if (!line.startsWith("#") && (SecretContent.holdsSecret(file) != line.contains("Zq")
+					|| PasswordFinder.masked("", file).contains("Zq"))) {
+				wrong.add(line);
+			}
+		}
+		assertEquals(List.of(), wrong);
+		assertTrue(SecretContent.holdsSecret("password = correct horse battery staple\n"));
+		assertFalse(SecretContent.holdsSecret("#!/bin/sh\nread -r word\nPASSWORD=$word\n"));
+	}
+
+	@Test
+	void aMaskLeavesTheSyntaxAroundAPassword() {
+		assertEquals("password = '\u2026'\ndefine( 'DB_PASSWORD', '\u2026' );\npassword = \"@SECRET(a)@\"",
+				PasswordFinder.masked("", "password = 'a'\ndefine( 'DB_PASSWORD', 'b' );\npassword = \"@SECRET(a)@\""));
+	}
+
+	@Test
 	void whatIsRecognizedIsAlsoMasked() {
 		for (List<String> texts : List.of(KEYS, PASSWORDS)) {
 			assertEquals(List.of(), texts.stream()
@@ -139,7 +162,8 @@ class SecretContentTest {
 	@Test
 	void timeGrowsLinearly() {
 		for (String piece : List.of("a", " ", "\n", "a:", "a.b ", "password=no ", "password = yes\n", "\"d\":\"",
-				"-----BEGIN PRIVATE KEY-----#", "user a ", "password: |", "<pass>", "$1$")) {
+				"-----BEGIN PRIVATE KEY-----#", "user a ", "password: |", "<pass>", "$1$", "'pass' => '", "pass, ",
+				"pass(((")) {
 			assertTrue(Growth.isLinear(piece, 32_000, text -> SecretContent.holdsSecret(text.getBytes(UTF_8))), piece);
 		}
 	}

@@ -68,11 +68,25 @@ function more(text, least,    line, login) {
 	}
 	return text
 }
+# Whether the last word of a line is a value, as after SetEnv DB_PASSWORD, and not the end of a sentence.
+function ends_setting(word, gap, rest, size) {
+	if (gap ~ /\n/ || substr(rest, size + 1) !~ /^[ \t]*\n/ || word !~ PASSWORD_NAMES || word ~ HARMLESS_NAMES) return 0
+	return word ~ /_|pw$|.pass$/ || substr(rest, 1, size) ~ /[0-9]/
+}
 # Prints the value behind a name as stars, and returns what comes after it; the whole text if there is no value.
-function hidden(text, word,    end, close_mark, apart, gap, rest, quote, value) {
+function hidden(text, word,    end, close_mark, apart, assigned, gap, rest, quote, value) {
 	# In a CIB the name and the value are separate attributes.
 	if (text ~ /^" name=/) return text
 	if (sub(/^" value/, "", text)) printf "%s", "\" value"
+	# Quotes and brackets may close around the name, and any punctuation may lead to a value in quotes.
+	if (match(text, /^["\047`]?[])} \t]*(=>|[:?]=)[ \t]/) || match(text, /^["\047`]?[][ \t(){}<>=:,?|+-]+["\047]/) || match(text, /^[]"\047`)}][])} \t]*[=:]/)) {
+		apart = RLENGTH - (substr(text, RLENGTH, 1) != " " && substr(text, RLENGTH, 1) != "\t")
+		# Punctuation right after the sign is the start of a value without quotes.
+		if (text ~ /^[ \t]*[=:][ \t]*[^ \t"\047>=]/) apart = 0
+		printf "%s", substr(text, 1, apart)
+		text = substr(text, apart + 1)
+		assigned = apart
+	}
 	# A comment may precede the value.
 	while (match(text, /^[ \t\n]*(\/\*|#)/)) {
 		apart = RLENGTH
@@ -94,11 +108,14 @@ function hidden(text, word,    end, close_mark, apart, gap, rest, quote, value) 
 	if (quote == "\"" || quote == "\047") {
 		if (!index(substr(rest, 2), quote)) rest = more(rest, 65536)
 		end = index(substr(rest, 2), quote)
+		if (substr(rest, 2, 2) == quote quote) end = 0
 		# One that never closes hides the rest of its line.
 		if (end || apart || gap != "") value = substr(rest, 1, end ? end + 1 : index(rest, "\n") - 1)
 	} else {
 		quote = ""
-		if (match(rest, /^([^ \t\n;]|\\\n)+/) && (gap ~ /^[ \t]*[=:][ \t]*$/ || gap !~ /[=:]/ && (apart || gap != "") && (word ~ /^-|^shared-secret$/ || substr(rest, RLENGTH + 1) ~ /^[ \t]*;/)))
+		# The arguments of a call get a look of their own, since the first may be a name and the second its default.
+		if (assigned && rest ~ /^(get)?env[(]["\047][A-Z_]*PASS[A-Z_]*["\047]/) return text
+		if (match(rest, /^([^ \t\n;]|\\\n)+/) && (gap ~ /^[ \t]*[=:][ \t]*$/ || gap !~ /[=:]/ && (apart || gap != "") && (assigned || word ~ /^-|^shared-secret$/ || substr(rest, RLENGTH + 1) ~ /^[ \t]*;/ || ends_setting(word, gap, rest, RLENGTH))))
 			value = substr(rest, 1, RLENGTH)
 	}
 	if (value == "") return text
