@@ -12,6 +12,9 @@ import org.clusterwright.apply.nodes.Refusal;
 import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.nodes.Scripts;
 import org.clusterwright.apply.nodes.Shells;
+import org.clusterwright.apply.review.ChangedCibPasswords.Parameter;
+import org.clusterwright.apply.review.ChangedCibPasswords.Past;
+import org.clusterwright.apply.state.JournalEntry;
 import org.clusterwright.apply.state.WrittenPasswords;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.FileChange;
@@ -26,6 +29,7 @@ import org.clusterwright.model.effective.Secrets;
 final class ChangedPasswords {
 	/** A shorter one may be any word of a file. */
 	private static final int SHORTEST = 4;
+	private static final String CIB = "the CIB";
 	private static final String BORDERS = "\\s\"'=:;,@<>()&/|}\\]\\\\";
 
 	private final Draft draft;
@@ -57,26 +61,58 @@ final class ChangedPasswords {
 				.map(file -> file.path() + ": another password or key").distinct().toList();
 	}
 
-	List<Undone> undone(Shells shells, Undone.Kind kind) throws IOException {
+	/**
+	 * @param isLastOwn whether the user made the last apply
+	 * @param isEdited  whether the design differs from the applied one in more than its passwords
+	 */
+	List<Undone> undone(Shells shells, boolean isLastOwn, boolean isEdited) throws IOException {
+		String lastApply = Scripts.STATE
+				+ "/journal/%06d".formatted(draft.state().lastEntry().map(JournalEntry::number).orElse(0));
+		// Only what their own last apply has replaced can users be taken to bring back on purpose.
+		boolean mayBeOwn = isLastOwn && !isEdited;
+		Undone.Kind other = isLastOwn ? Undone.Kind.OLD_COPY : Undone.Kind.APPLY;
 		Map<String, Undone> undone = new LinkedHashMap<>();
 		for (FileChange file : newValues.keySet()) {
-			String old = undone.containsKey(file.path()) ? "" : oldVersions(shells, file);
-			if (newValues.get(file).stream().anyMatch(value -> holds(old, value))) {
-				undone.put(file.path(), new Undone(kind, "a change of a password or key", "", "", List.of(
-						(file.kind() == FileKind.CIB ? "the CIB" : file.path()) + " gets one that it had before")));
+			String place = file.kind() == FileKind.CIB ? CIB : file.path();
+			String old = needsConsent(undone.get(place)) ? "" : oldVersions(shells, file, List.of());
+			List<String> back = newValues.get(file).stream().filter(value -> holds(old, value)).toList();
+			if (!back.isEmpty()) {
+				String replaced = mayBeOwn ? oldVersions(shells, file, List.of(lastApply)) : "";
+				boolean isOwn = back.stream().allMatch(value -> holds(replaced, value));
+				undone.put(place, undoing(isOwn ? Undone.Kind.OWN_APPLY : other, place));
+			}
+		}
+		// The copy of the CIB has already told of the passwords that the design writes out.
+		boolean isTold = needsConsent(undone.get(CIB));
+		for (Parameter parameter : isTold ? List.<Parameter>of() : ChangedCibPasswords.of(draft)) {
+			Past past = ChangedCibPasswords.pastOf(parameter, shells, draft.currentMembers(), lastApply);
+			if (past != Past.NEW) {
+				undone.put(parameter.toString(), undoing(
+						mayBeOwn && past == Past.JUST_REPLACED ? Undone.Kind.OWN_APPLY : other, parameter.toString()));
 			}
 		}
 		return List.copyOf(undone.values());
 	}
 
+	private static boolean needsConsent(Undone work) {
+		return work != null && work.kind() != Undone.Kind.OWN_APPLY;
+	}
+
+	private static Undone undoing(Undone.Kind kind, String place) {
+		return new Undone(kind, "a change of a password or key", "", "",
+				List.of(place + " gets one that it had before"));
+	}
+
 	/** One password may begin as another does. */
-	private static boolean holds(String text, String value) {
+	static boolean holds(String text, String value) {
 		return Pattern.compile(Pattern.quote(value) + "(?![^" + BORDERS + "])").matcher(text).find();
 	}
 
-	private String oldVersions(Shells shells, FileChange file) throws IOException {
+	/** @param apply the directory of the only apply that counts; empty if all do */
+	private String oldVersions(Shells shells, FileChange file, List<String> apply) throws IOException {
 		NodeShell.Result result = shells.query(file.node(), Scripts.resource(ChangedPasswords.class, "old-versions.sh")
-				+ "old_versions " + Scripts.words(List.of(draft.design().name(), file.path())));
+				+ "old_versions " + Scripts.words(List.of(draft.design().name(), file.path())) + " "
+				+ Scripts.words(apply));
 		if (!result.isOk()) {
 			throw new Refusal(RefusalCode.UNSEEN, "the backups on " + file.node() + " cannot be read, so it is not "
 					+ "known whether this brings back an old password: " + result.errors().strip());

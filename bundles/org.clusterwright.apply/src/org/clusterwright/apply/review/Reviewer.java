@@ -79,8 +79,7 @@ public final class Reviewer {
 		List<Undone> undone = new ArrayList<>(handEdits.undone(applied(journal)));
 		undone.addAll(LaterApplies.undone(language, journal, design, edits, this::isOwn));
 		ChangedPasswords passwords = new ChangedPasswords(draft);
-		Undone.Kind own = edits.isEmpty() ? Undone.Kind.OWN_APPLY : Undone.Kind.OLD_COPY;
-		undone.addAll(passwords.undone(shells, last.filter(this::isOwn).isPresent() ? own : Undone.Kind.APPLY));
+		undone.addAll(passwords.undone(shells, last.filter(this::isOwn).isPresent(), !edits.isEmpty()));
 		boolean isFirst = proposal.state().appliedDesign().isEmpty();
 		List<String> changes = new ArrayList<>(
 				isFirst ? firstChanges(edits, handEdits) : laterChanges(edits, handEdits));

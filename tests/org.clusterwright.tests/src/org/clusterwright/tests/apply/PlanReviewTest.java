@@ -9,8 +9,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 
@@ -41,6 +43,10 @@ class PlanReviewTest {
 			"protect yes\ntotem { token 5s }\nservice web");
 	private static final String MAIL = "service mail { start ip 192.168.10.60/24 }";
 	private static final String COROSYNC = "/etc/corosync/corosync.conf";
+	/** Times of files, in seconds, against that of the user's own apply. */
+	private static final int BEFORE = 100;
+	private static final int DURING = 200;
+	private static final int AFTER = 300;
 
 	@TempDir
 	Path directory;
@@ -72,15 +78,19 @@ class PlanReviewTest {
 		return plan(text, 0);
 	}
 
-	/** The nodes' journal is in the test's directory. */
 	private ChangePlan plan(String text, int rollback) throws IOException {
-		Proposal planned = cluster.plan(text);
+		return reviewed(cluster.plan(text), rollback);
+	}
+
+	/** The nodes' journal is in the test's directory. */
+	private ChangePlan reviewed(Proposal planned, int rollback) throws IOException {
 		assertEquals(List.of(), planned.plan().obstacles());
 		try (Shells shells = new Shells(node -> new NodeShell() {
 			@Override
 			public Result run(String script, Duration patience, Consumer<String> lines) throws IOException {
 				return cluster.shells().query(node.name(), script.replace(Scripts.STATE, directory.toString())
-						.replace("/var/lib/clusterwright/", directory + "/backups/"));
+						.replace("/var/lib/clusterwright/", directory + "/backups/")
+						.replace("/var/lib/pacemaker/cib", directory + "/archive"));
 			}
 
 			@Override
@@ -233,9 +243,63 @@ class PlanReviewTest {
 		assertEquals(List.of("Undoes a change of a password or key: /etc/app.env gets one that it had before."),
 				undone(plan(old)));
 		assertEquals(Set.of(Consent.UNDONE_CHANGE), Consent.neededFor(plan(old)));
-		record(1, PlanRun.who(), "/mine.cluster", text);
+		recordOwnApply(text);
+		touch(backup.resolveSibling("journal"), BEFORE);
+		assertEquals(Set.of(Consent.UNDONE_CHANGE), Consent.neededFor(plan(old)));
+		touch(backup.resolveSibling("journal"), AFTER);
+		assertEquals(Set.of(Consent.UNDONE_CHANGE), Consent.neededFor(plan(old)));
+		touch(backup.resolveSibling("journal"), DURING);
 		assertEquals(Set.of(), Consent.neededFor(plan(old)));
 		assertEquals(Set.of(Consent.UNDONE_CHANGE), Consent.neededFor(plan(edited(old, "token 5s", "token 6s"))));
+	}
+
+	@Test
+	void aPasswordThatTheCibHadBeforeComesFromAnOldSecretsFile() throws IOException {
+		String text = edited(TEXT, MAIL, MAIL
+				+ "\nconfigure cib { primitive db { agent ocf:pacemaker:Dummy  params { passwd secret db } } }");
+		String old = "Old<&'\"$1";
+		start(text);
+		record(1, "anna@desk", "", text);
+		archive("cib-1.raw", BEFORE - 1, "db", "Old&lt;&amp;&apos;&quot;$1");
+		archive("cib-2.raw", BEFORE - 2, "other", "New22");
+		archive("cib.xml", DURING, "db", "current");
+		assertEquals(List.of(), undone(planWith(text, "db", "New22")));
+		assertEquals(List.of(), undone(planWith(text, "db", "Old")));
+		ChangePlan plan = planWith(text, "db", old);
+		assertEquals(List.of("Undoes a change of a password or key: passwd of db gets one that it had before."),
+				undone(plan));
+		assertEquals(Set.of(Consent.UNDONE_CHANGE), Consent.neededFor(plan));
+		assertFalse(PlanJson.of(plan).toString().contains("Old"));
+
+		recordOwnApply(text);
+		assertEquals(Set.of(), Consent.neededFor(planWith(text, "db", old)));
+		// The password had been changed before the user's own apply began.
+		archive("cib-3.raw", BEFORE, "db", "current");
+		assertEquals(Set.of(Consent.UNDONE_CHANGE), Consent.neededFor(planWith(text, "db", old)));
+	}
+
+	private void recordOwnApply(String text) throws IOException {
+		record(1, PlanRun.who(), "/mine.cluster", text);
+		touch(directory.resolve("journal/000001/design.cluster"), DURING - 1);
+		touch(directory.resolve("journal/000001/entry.json"), DURING + 1);
+	}
+
+	private static void touch(Path file, int seconds) throws IOException {
+		Files.setLastModifiedTime(file, FileTime.fromMillis(1000L * seconds));
+	}
+
+	private void archive(String name, int seconds, String resource, String password) throws IOException {
+		touch(Files.writeString(Files.createDirectories(directory.resolve("archive")).resolve(name), """
+				<primitive class="ocf" id="%s" provider="pacemaker" type="Dummy">
+				  <instance_attributes id="a">
+				    <nvpair id="b" name="passwd" value="%s"/>
+				  </instance_attributes>
+				</primitive>
+				""".formatted(resource, password)), seconds);
+	}
+
+	private ChangePlan planWith(String text, String secret, String value) throws IOException {
+		return reviewed(cluster.plan(text, name -> Optional.of(value).filter(_ -> name.equals(secret))), 0);
 	}
 
 	@Test
