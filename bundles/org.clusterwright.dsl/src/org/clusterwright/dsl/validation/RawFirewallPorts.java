@@ -2,6 +2,7 @@ package org.clusterwright.dsl.validation;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -17,6 +18,42 @@ final class RawFirewallPorts {
 			.compile("(?m)^[^#\\n]*?\\btcp dport (\\{[^}\\n]*+}|[0-9-]++)[^#\\n]*\\baccept\\b");
 	private static final Pattern FIREWALLD_PORT = Pattern
 			.compile("<port (?=[^>]*protocol=[\"']tcp)[^>]*\\bport=[\"']([0-9-]++)");
+	private static final Pattern FIREWALLD_SERVICE = Pattern.compile("<service\\s++name=[\"']([\\w-]++)");
+	/** The TCP ports of those services of firewalld that a cluster is likely to run. */
+	private static final Map<String, String> SERVICES = Map.ofEntries(
+			Map.entry("amqp", "5672"),
+			Map.entry("amqps", "5671"),
+			Map.entry("dns", "53"),
+			Map.entry("elasticsearch", "9200 9300"),
+			Map.entry("ftp", "21"),
+			Map.entry("galera", "3306 4444 4567 4568"),
+			Map.entry("http", "80"),
+			Map.entry("https", "443"),
+			Map.entry("imap", "143"),
+			Map.entry("imaps", "993"),
+			Map.entry("iscsi-target", "3260"),
+			Map.entry("ldap", "389"),
+			Map.entry("ldaps", "636"),
+			Map.entry("memcache", "11211"),
+			Map.entry("mongodb", "27017"),
+			Map.entry("mountd", "20048"),
+			Map.entry("mqtt", "1883"),
+			Map.entry("mssql", "1433"),
+			Map.entry("mysql", "3306"),
+			Map.entry("nfs", "2049"),
+			Map.entry("nfs3", "2049"),
+			Map.entry("pop3", "110"),
+			Map.entry("pop3s", "995"),
+			Map.entry("postgresql", "5432"),
+			Map.entry("redis", "6379"),
+			Map.entry("redis-sentinel", "26379"),
+			Map.entry("rpc-bind", "111"),
+			Map.entry("rsyncd", "873"),
+			Map.entry("samba", "139 445"),
+			Map.entry("smtp", "25"),
+			Map.entry("smtp-submission", "587"),
+			Map.entry("smtps", "465"),
+			Map.entry("squid", "3128"));
 
 	private RawFirewallPorts() {
 	}
@@ -33,6 +70,9 @@ final class RawFirewallPorts {
 				collect(NFT_RULE.matcher(raw.getText()), ports);
 			} else if (raw.getPath().startsWith("/etc/firewalld/")) {
 				collect(FIREWALLD_PORT.matcher(raw.getText()), ports);
+				for (Matcher service = FIREWALLD_SERVICE.matcher(raw.getText()); service.find();) {
+					add(SERVICES.getOrDefault(service.group(1), ""), ports);
+				}
 			}
 		}
 		return ports;
@@ -40,10 +80,14 @@ final class RawFirewallPorts {
 
 	private static void collect(Matcher rules, List<PortRange> ports) {
 		while (rules.find()) {
-			for (String word : rules.group(1).split("[{}, ]+")) {
-				if (ValueType.PORTS.accepts(word)) {
-					ports.add(PortRange.parse(word));
-				}
+			add(rules.group(1), ports);
+		}
+	}
+
+	private static void add(String words, List<PortRange> ports) {
+		for (String word : words.split("[{}, ]+")) {
+			if (ValueType.PORTS.accepts(word)) {
+				ports.add(PortRange.parse(word));
 			}
 		}
 	}

@@ -113,6 +113,10 @@ class NodePortsTest {
 			''                          | REDIS raw /etc/nftables.conf "tcp dport 80 accept"
 			warning clients-not-limited | REDIS raw /etc/firewalld/policies/cluster-services.xml \
 					"<port port='6000-7000' protocol='tcp'/>"
+			warning clients-not-limited | REDIS raw /etc/firewalld/policies/cluster-services.xml \
+					"<service name='redis'/>"
+			''                          | REDIS raw /etc/firewalld/policies/cluster-services.xml \
+					"<service name='http'/><service name='own'/>"
 			warning clients-not-limited | REDIS firewall { manage no }
 			warning clients-not-limited | REDIS primitive far ocf:pacemaker:remote
 			error client-shut-out   | service s { clients 192.0.2.20  start exportfs e { directory /a  fsid 1 \
