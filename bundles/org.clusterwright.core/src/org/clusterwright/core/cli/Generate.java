@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -126,6 +127,7 @@ final class Generate implements Verb {
 				// A file that an incomplete design lacks may still be needed, so nothing is removed then.
 				Predicate<String> scope = partial.isPresent() ? made.stream().map(TreeFile::relative).toList()::contains : scope(plan.get(), arguments, only);
 				files = write(new TreeRequest(directory, plan.get().cluster(), made, scope, edited), streams);
+				noteCibSecrets(made, scope, streams);
 			} catch (IOException e) {
 				// Told here, so that JSON has the findings too.
 				streams.complain(IoMessages.of(e));
@@ -138,6 +140,15 @@ final class Generate implements Verb {
 	}
 
 	/** The files that are now in the directory as the design says, by their paths there. */
+	private static void noteCibSecrets(List<TreeFile> files, Predicate<String> scope, Streams streams) {
+		Set<String> names = SecretInsertion
+				.ofResourcesInCib(files.stream().filter(file -> scope.test(file.relative())).toList());
+		if (!names.isEmpty()) {
+			streams.note("load cib.xml only with 60-load-cib.sh, which fills in " + String.join(", ", names)
+					+ ". With cibadmin, pcs or crm, a placeholder could become a server's password");
+		}
+	}
+
 	private static List<String> write(TreeRequest request, Streams streams) throws IOException {
 		return switch (TreeWriter.write(request, new NullProgressMonitor())) {
 			case TreeUpdate.Changes changes -> {

@@ -44,11 +44,33 @@ public record SecretInsertion(List<TreeFile> files, Set<String> missing, List<Un
 
 	/**
 	 * Moves each file that lacks a value away from its path, since a server would take the placeholder for its password.
-	 * The CIB and cluster.conf stay: the cluster only logs in with their passwords, and a placeholder lets nobody in.
+	 * The cluster only logs in with the passwords of cluster.conf, so that stays. So does cib.xml, which Pacemaker does
+	 * not read: the step that loads it looks for it there, and fills it in. See {@link #ofResourcesInCib}.
 	 */
 	public static List<TreeFile> withoutPlaceholders(List<TreeFile> files) {
 		return files.stream().map(file -> !waits(file) ? file
 				: new TreeFile(file.node(), new NativePath(WAITING + file.path().text()), file.mode(), file.content())).toList();
+	}
+
+	/**
+	 * The secrets that cib.xml has outside of fence devices. Loaded without its step, the file could make their
+	 * placeholders the passwords of servers, as of an iSCSI target.
+	 */
+	public static Set<String> ofResourcesInCib(List<TreeFile> files) {
+		Set<String> names = new TreeSet<>();
+		for (TreeFile file : files) {
+			if (!file.path().text().equals("/etc/pacemaker/cib.xml")) {
+				continue;
+			}
+			for (String part : file.text().split("<primitive |</primitive>")) {
+				if (!part.substring(0, part.indexOf('>') + 1).contains("class=\"stonith\"")) {
+					names.addAll(Secrets.namesIn(part));
+				}
+			}
+			// All nodes have the same.
+			break;
+		}
+		return names;
 	}
 
 	private static boolean waits(TreeFile file) {

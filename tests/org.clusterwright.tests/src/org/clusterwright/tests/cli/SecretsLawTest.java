@@ -168,6 +168,16 @@ class SecretsLawTest {
 	}
 
 	@Test
+	void generateSaysHowToLoadACibWithAServersSecret() throws IOException {
+		String text = Designs.read("examples/iscsi.cluster");
+		String said = CommandLine.with(Map.of(), "", "generate", write("a.cluster", text), "-o", path("out")).err();
+		assertTrue(said.contains("load cib.xml only with 60-load-cib.sh, which fills in chap. "), said);
+		said = CommandLine.with(Map.of(), "", "generate", path("a.cluster"), "-o", path("out"), "--only",
+				"/etc/corosync/*").err();
+		assertEquals(-1, said.indexOf("60-load-cib.sh"), said);
+	}
+
+	@Test
 	void aServersFileWaitsForItsSecret() throws IOException {
 		String text = write("a.cluster", Designs.read("testdata/machines/recorded/survey/files.cluster")
 				.replace("    silence {", "raw /etc/shop/a.conf at file '''requirepass @SECRET(shop)@''' silence {"));
