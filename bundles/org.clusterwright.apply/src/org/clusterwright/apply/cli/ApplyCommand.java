@@ -59,7 +59,7 @@ final class ApplyCommand implements Command {
 		});
 	}
 
-	/** The plan has no passwords, so those that the design writes out come from its file, if that is unchanged. */
+	/** The plan lacks the recognized passwords of the design, so they come from its file, if that is unchanged. */
 	private static Design design(SavedPlan saved, ClusterLanguage language) throws IOException {
 		Path file = Path.of(saved.designFile());
 		if (Design.standsInForPasswords(saved.design()) && Files.isRegularFile(file)

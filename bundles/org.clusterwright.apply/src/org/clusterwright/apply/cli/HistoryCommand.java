@@ -38,7 +38,8 @@ final class HistoryCommand implements Command {
 	public String details() {
 		return """
 				Lists the applies and actions that Clusterwright has recorded on the nodes, oldest first, in UTC.
-				  --design N     print the design of entry N instead
+				  --design N     print the design of entry N instead. It lacks only the passwords that are
+				                 recognized, so keep it as private as the design.
 				  --json         print the entries, with their steps, as one JSON object
 				""" + Session.SUDO_HELP;
 	}

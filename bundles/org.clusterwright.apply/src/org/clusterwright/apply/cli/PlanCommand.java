@@ -39,7 +39,9 @@ final class PlanCommand implements Command {
 				shows its diff, the lines of the design that cause it, and its effect on services and data.
 				The cluster's own crm_simulate predicts which resources restart.
 				  --diff         show new files and resources in full, not as one line each
-				  -o PLAN        save the plan, for "apply PLAN"; it holds no passwords
+				  -o PLAN        save the plan, for "apply PLAN". The file has the whole design, without the
+				                 passwords that are recognized. Others, as in a check-command or a file of
+				                 your own, are in it, so keep it as private as the design.
 				  --json         print the plan as one JSON object
 				""" + Session.UPGRADE_HELP + Session.PLANNING_HELP
 				+ "Exit codes: 0 nothing to do; 3 there are changes, or a restart is pending; 1 refused, or a service\n"
