@@ -18,6 +18,7 @@ import org.clusterwright.apply.client.ClientService;
 import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.state.NodeState;
 import org.clusterwright.apply.state.PendingRestart;
+import org.clusterwright.apply.step.Action;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.FileChange;
 import org.clusterwright.apply.step.FileKind;
@@ -53,6 +54,12 @@ final class ServerSteps {
 		}
 		Set<String> unclaimed = new LinkedHashSet<>();
 		byPath.forEach((path, changes) -> {
+			Optional<Action> mark = path.endsWith("/pg_hba.conf") ? DatabaseAccess.markForReload(draft, path)
+					: Optional.empty();
+			if (mark.isPresent()) {
+				step.add(mark.get());
+				return;
+			}
 			List<CibResource> readers = readers(path);
 			readers.stream().filter(this::runs).forEach(reader -> note(step, reader, changes));
 			if (changes.stream().anyMatch(FileChange::isRemoved)) {
@@ -146,6 +153,7 @@ final class ServerSteps {
 
 	/** Last, since the new files may name a port, an address or a mount that other steps provide. */
 	void addReloads() {
+		DatabaseAccess.addSteps(draft);
 		pending.forEach(one -> (one.isReloadable() ? toReload : toRestart).add(one.resource()));
 		Set<String> reloaded = new HashSet<>();
 		for (CibResource resource : toReload.isEmpty() ? List.<CibResource>of() : primitives(draft.design())) {

@@ -64,6 +64,7 @@ import org.clusterwright.formats.setup.BuildScripts;
 import org.clusterwright.formats.setup.CopyDiskStep;
 import org.clusterwright.formats.setup.CopyFilesStep;
 import org.clusterwright.formats.setup.PafSteps;
+import org.clusterwright.formats.setup.PostgresAccessStep;
 import org.clusterwright.formats.setup.RepositoryFiles;
 import org.clusterwright.formats.sysctl.RawSysctl;
 import org.clusterwright.formats.sysctl.SysctlPatch;
@@ -188,6 +189,7 @@ public final class NativeFormats {
 		formats.addAll(List.of(new MultipathAliases(), new PartitionSteps(), new DrbdConf(), new DrbdUpSteps(), new LvmConf(), new LockdSteps(), new FileSystemSteps(),
 				new LibvirtDomains(), new ProvisionScripts(RunningGuestCheck.CIBADMIN), new ServiceFileSystemStep(), new DlmConf(), new SctpStep(), new ReleaseStep()));
 		formats.add(new CopyFilesStep());
+		formats.add(new PostgresAccessStep());
 		formats.add(new CopyDiskStep());
 		formats.add(new PafSteps());
 		formats.add(new FencePeerWrapper());

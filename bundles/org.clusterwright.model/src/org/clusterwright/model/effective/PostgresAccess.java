@@ -12,7 +12,12 @@ public record PostgresAccess(EffectiveService service, Optional<EffectiveResourc
 
 	/** Absent unless the service runs PostgreSQL and has clients. */
 	public static Optional<PostgresAccess> of(EffectiveCluster cluster, EffectiveService service) {
-		if (service.clients().isEmpty() || cluster.services().agents(service).stream().anyMatch(a -> a.type().equals("pgsqlms"))
+		return service.clients().isEmpty() ? Optional.empty() : ofServer(cluster, service);
+	}
+
+	/** The same, with or without clients. */
+	public static Optional<PostgresAccess> ofServer(EffectiveCluster cluster, EffectiveService service) {
+		if (service.isVm() || cluster.services().agents(service).stream().anyMatch(a -> a.type().equals("pgsqlms"))
 				|| cluster.servicePrograms().of(service).stream().noneMatch(u -> u.program().script().equals("postgresql"))) {
 			return Optional.empty();
 		}
@@ -24,7 +29,12 @@ public record PostgresAccess(EffectiveService service, Optional<EffectiveResourc
 		return agent.flatMap(PostgresAccess::directory);
 	}
 
-	/** The same for any pgsql resource. */
+	/** Whether its pg_hba.conf is a generated file. */
+	public boolean isGenerated() {
+		return directory().isPresent() && !service.clients().isEmpty();
+	}
+
+	/** As {@link #directory()}, for any pgsql resource. */
 	public static Optional<String> directory(EffectiveResource agent) {
 		return agent.parameter("config-file").map(p -> p.value().value()).filter(f -> f.matches("/etc/postgresql/[0-9]+/\\w+/postgresql\\.conf")).map(f -> f.substring(0, f.lastIndexOf('/')));
 	}
@@ -33,11 +43,15 @@ public record PostgresAccess(EffectiveService service, Optional<EffectiveResourc
 	public List<Effective<String>> rules() {
 		List<Effective<String>> rules = new ArrayList<>();
 		service.clients().forEach(client -> rules.add(client.map(c -> "host all all " + ValueType.Subnet.read(c) + " scram-sha-256")));
-		if (value("rep-mode").filter(m -> m.matches("a?sync")).isPresent()) {
-			String user = value("repuser").orElse("postgres").replaceAll("[^\\w.-]", "_");
-			rules.add(Effective.derived("host replication " + user + " samenet scram-sha-256", agent.orElseThrow().design(), "the standbys stream from the primary"));
-		}
+		replicationUser().ifPresent(user -> rules.add(Effective.derived("host replication " + user
+				+ " samenet scram-sha-256", agent.orElseThrow().design(), "the standbys stream from the primary")));
 		return rules;
+	}
+
+	/** The role that the standbys log in as, if there are any. */
+	public Optional<String> replicationUser() {
+		return value("rep-mode").filter(mode -> mode.matches("a?sync"))
+				.map(_ -> value("repuser").orElse("postgres").replaceAll("[^\\w.-]", "_"));
 	}
 
 	private Optional<String> value(String key) {
