@@ -12,6 +12,8 @@ import org.clusterwright.apply.nodes.CommandFailure;
 import org.clusterwright.apply.nodes.NodeShell;
 import org.clusterwright.apply.nodes.Scripts;
 import org.clusterwright.apply.nodes.Shells;
+import org.clusterwright.apply.state.Design;
+import org.clusterwright.apply.state.Skip;
 import org.clusterwright.apply.step.Action;
 import org.clusterwright.apply.step.Commands;
 import org.clusterwright.apply.step.Draft;
@@ -22,6 +24,7 @@ import org.clusterwright.core.document.DocumentBuilder;
 import org.clusterwright.core.export.Manuals;
 import org.clusterwright.core.runbook.NodeSections;
 import org.clusterwright.core.runbook.RunbookCluster;
+import org.clusterwright.formats.setup.BuildSteps;
 
 /**
  * Lets root log in between the nodes, which live migration needs. The host keys come over apply's own connections, so
@@ -42,6 +45,24 @@ record MigrationLogins(Map<String, List<String>> names, List<String> added) impl
 				printf '%s\\n' "$2" >> "$1"
 			}
 			""";
+
+	/**
+	 * Adds the step if the nodes get names that their known_hosts cannot have. It comes late, since those may be on a
+	 * new network. With new nodes or the first guests, the plan has the step already.
+	 */
+	static void addForNewNames(Draft draft, Design earlier) {
+		if (draft.newNodes().isEmpty() && earlier.nodeNames().containsAll(draft.nodes())
+				&& !draft.state().skips(Skip.SYSTEM) && draft.design().buildSteps().find(BuildSteps.SSH).isPresent()
+				&& BuildSteps.of(earlier.cluster()).find(BuildSteps.SSH).isPresent()
+				&& !allNames(earlier).containsAll(allNames(draft.design()))) {
+			add(draft);
+		}
+	}
+
+	private static List<String> allNames(Design design) {
+		RunbookCluster site = Manuals.site(design.cluster(), design.generated());
+		return site.nodes().stream().flatMap(node -> NodeSections.migrationNames(site, node).stream()).toList();
+	}
 
 	static void add(Draft draft) {
 		RunbookCluster site = Manuals.site(draft.cluster(), draft.design().generated());

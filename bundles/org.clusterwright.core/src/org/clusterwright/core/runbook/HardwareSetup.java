@@ -23,7 +23,7 @@ import org.clusterwright.model.effective.Statements;
 
 /** What must be there before the first command: machines, switches, cables, power, and which socket is which interface. */
 public final class HardwareSetup {
-	static final String TITLE = "Before you begin";
+	public static final String TITLE = "Before you begin";
 	static final String CABLES = "Cables and power";
 
 	private HardwareSetup() {
