@@ -102,6 +102,7 @@ public final class ChangePlanner {
 		setup.check();
 		if (isPossible) {
 			addSteps(setup);
+			new SiteWork(draft).add();
 			new MissingParts(draft).finish();
 			new ScopeCheck(draft).noteWhatCannotBeUndone();
 			new ScopeCheck(draft).warnOfReturningDangers();
