@@ -3,6 +3,7 @@ package org.clusterwright.core.packing;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 import org.clusterwright.core.bundle.BundleFormat;
 import org.clusterwright.core.bundle.RpmArchive;
@@ -142,7 +143,9 @@ public record PackingText(EffectiveCluster cluster, Shipment shipment, BundleFor
 
 	/** The same for commands alone. */
 	public String withSealedSecrets(String lines) {
-		return lines.contains(LOAD) && pipesSecrets() ? lines.replace(LOAD, "gpg -d secrets.gpg | " + LOAD) : lines;
+		// A check needs no secret.
+		return lines.contains(LOAD) && pipesSecrets()
+				? lines.replaceAll(Pattern.quote(LOAD) + "(?! --check)", "gpg -d secrets.gpg | $0") : lines;
 	}
 
 	private boolean hasSqv() {

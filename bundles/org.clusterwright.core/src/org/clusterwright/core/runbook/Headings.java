@@ -14,6 +14,7 @@ public final class Headings {
 	public static final String OUT = "Take a node out";
 	public static final String BACK = "Bring a node back";
 	public static final String CHANGE = "Change the configuration";
+	public static final String PASSWORD = "Change a password";
 	public static final String STOP = "Stop the whole cluster";
 	public static final String NODE_SETUP = "Prepare the nodes";
 	public static final String SSH = "SSH between the nodes";

@@ -13,6 +13,7 @@ import org.clusterwright.formats.SecretLines;
 import org.clusterwright.formats.ShellWords;
 import org.clusterwright.formats.StepScript;
 import org.clusterwright.model.cib.CibOwnership;
+import org.clusterwright.model.cib.CibStatements;
 import org.clusterwright.model.data.DataPlaces;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.Origin;
@@ -33,8 +34,12 @@ final class LoadStep {
 				"With \"--replace\" it changes a cluster that has resources already. It keeps what operators and the",
 				"cluster have set, shows what will happen, and asks before it interrupts a service.",
 				"Add \"--dry-run\" to only show that, or \"--yes\" not to be asked.",
-				"It prompts for the secrets, or reads lines of name=value from standard input."), "");
+				"It prompts for the secrets, or reads lines of name=value from standard input. With \"--replace\" the",
+				"cluster keeps those that it has, except for \"--new-secret NAME\", which fence devices must accept.",
+				"With \"--check\" it only compares the cluster's configuration with the design."), "");
 		script.line("cib=" + ShellWords.quote(Cib.PATH.text()));
+		script.line("cib_path=" + ShellWords.quote(Cib.PATH.text()));
+		script.line("backups=" + ShellWords.quote("/var/lib/clusterwright/" + cluster.name().value()));
 		script.line("locking=" + ShellWords.quote(String.join(" ", Locking.resourceIds(cluster))));
 		script.line("luns=" + ShellWords.quote(String.join(" ", DataPlaces.lunParameters())));
 		script.out().put(fixed, SecretLines.shell());
@@ -43,9 +48,11 @@ final class LoadStep {
 		String merge = "BEGIN {\n\tPASSWORD_NAMES = \"" + Secrets.PASSWORD_NAMES + "\"\n\tHARMLESS_NAMES = \""
 				+ Secrets.HARMLESS_NAMES + "\"\n" + pattern("CLUSTERS_NAMES", ownership.clustersNames())
 				+ pattern("PRESUMED_NAMES", ownership.presumedNames()) + pattern("OPTIONS", CibOwnership.options())
-				+ "}\n" + resource("merge-cib.awk");
+				+ "\tIS_IMPORTED = " + (CibStatements.addsDefaults(cluster.design()) ? 0 : 1) + "\n}\n"
+				+ resource("merge-cib.awk") + resource("earlier-design.awk") + resource("cib-secrets.awk")
+				+ resource("compare-cib.awk");
 		script.out().put(fixed, "merge='\n" + merge + "'\n").put(fixed, resource("moved-paths.sh"))
-				.put(fixed, resource("load-cib.sh"));
+				.put(fixed, resource("ask-devices.sh")).put(fixed, resource("load-cib.sh"));
 		return script.finish(Procedure.LOAD_CIB);
 	}
 

@@ -1,25 +1,48 @@
 # shellcheck shell=sh disable=SC2016,SC2154 # awk programs are in single quotes; the variables are set above
-usage="usage: $0 [fencing | --replace [--dry-run] [--yes] [--leave-files PATHS]] [< SECRETS]"
-mode='' dry='' yes='' leave=''
+usage="usage: $0 [fencing] [< SECRETS]
+   or: $0 --replace [--dry-run] [--yes] [--leave-files PATHS] [--new-secret NAMES [--skip-device IDS]] [< SECRETS]
+   or: $0 --check [--ended HOLDS]
+The last two also take --since VERSION or --undo VERSION, and --cluster-owned NAMES."
+mode='' dry='' yes='' leave='' renewed='' unasked='' since='' undo='' owned='' ended='' option=''
 for word in "$@"; do
+	case $option in
+	'') ;;
+	--new-secret) renewed=$renewed,$word ;;
+	--skip-device) unasked=$unasked,$word ;;
+	--since) since=$word ;;
+	--undo) since=$word undo=1 ;;
+	--cluster-owned) owned="^($(say "$word" | sed 's/[.+]/[&]/g; s/[*]/.*/g; s/,/|/g'))\$" ;;
+	--ended) ended=$ended,$word ;;
+	esac
+	if [ -n "$option" ]; then
+		case $word in '' | -*) die "$usage" ;; esac
+		option=
+		continue
+	fi
 	case $word in
 	'') ;;
-	fencing | --replace) [ -z "$mode" ] || die "$usage"; mode=$word ;;
+	fencing | --replace | --check) [ -z "$mode" ] || die "$usage"; mode=$word ;;
 	--dry-run) dry=1 ;;
 	--yes) yes=1 ;;
+	--new-secret | --skip-device | --since | --undo | --cluster-owned | --ended) option=$word ;;
 	--leave-files) leave=$leave, ;;
 	/*) case $leave in *,) leave=$leave$word ;; *) die "$usage" ;; esac ;;
 	*) die "$usage" ;;
 	esac
 done
-[ -z "$dry$yes" ] || [ "$mode" = --replace ] || die "$usage"
+# Only the first loads of a build take every secret as it is given.
+case $mode in --*) keep=1 ;; *) keep= ;; esac
+case $option$since in *[!0-9]*) die "$usage" ;; esac
+[ -z "$dry$yes$renewed$unasked" ] || [ "$mode" = --replace ] || die "$usage"
+[ -z "$ended" ] || [ "$mode" = --check ] || die "$usage"
+[ -z "$since$owned" ] || [ -n "$keep" ] || die "$usage"
+design_version() {
+	sed -n 's/.* epoch="\([0-9]*\)".*/\1/p' "$1" | head -n 1
+}
 [ -r "$cib" ] || die "$cib is missing; install the bundle first"
 # If install.sh was skipped on this node, the installed file would take the cluster back to an older design.
 bundled=$(dirname "$0")/../files/${cib#/}
 if [ -r "$bundled" ] && ! cmp -s "$bundled" "$cib"; then
-	design_version() {
-		sed -n 's/.* epoch="\([0-9]*\)".*/\1/p' "$1" | head -n 1
-	}
 	expected=$(design_version "$bundled")
 	if [ -n "$expected" ]; then
 		note="Note: $cib differs from the one in this bundle. The installed file is the one that is loaded."
@@ -35,7 +58,7 @@ cibadmin --query > /dev/null || die "Pacemaker is not running on this node"
 
 early="@class='stonith' or contains(' $locking ', concat(' ', @id, ' '))"
 late="/cib/configuration/resources/*[not($early)] | //group[$early]/primitive[not($early)]"
-if [ "$mode" != --replace ]; then
+if [ -z "$keep" ]; then
 	status=0
 	said=$(cibadmin --query --xpath "$late" 2>&1 > /dev/null) || status=$?
 	# Pacemaker says "no such object" with 105, and before 2.0 with 6.
@@ -63,13 +86,34 @@ if [ "$mode" = fencing ]; then
 	done
 fi
 
+# The CIB of the design that the cluster comes from. The bundle has it unless it is sealed, or was exported without
+# --since. The node's own copy has just been replaced, but install.sh has kept it. The latest backup comes first.
+earlier_cib() {
+	{
+		if [ -n "$undo" ]; then say "$(dirname "$0")/../../files$cib_path"
+		else say "$(dirname "$0")/../back/files$cib_path"; fi
+		for journal in "$backups"/*/journal; do
+			[ ! -r "$journal" ] || awk -F '\t' -v path="$cib_path" -v old="${journal%/*}/old/" \
+				'$1 == "file" && $6 == path { print old $2 }' "$journal"
+		done | sort -r
+	} | while IFS= read -r file; do
+		if [ -r "$file" ] && [ "$(design_version "$file")" = "$since" ]; then
+			say "$file"
+			break
+		fi
+	done
+}
+base=
+[ -z "$since" ] || base=$(earlier_cib)
+[ -z "$since" ] || [ -n "$base" ] ||
+	say "Note: The CIB of version $since is neither in this bundle nor in this node's backups. So a hold or an" \
+		"attribute that only that version has set is kept."
+
 # Secrets pass through pipes only: never through a file, an argument or the environment.
-unset value design live before after patch
-placeholder='@SECRET[(][A-Za-z0-9_.-]+[)]@'
-names=$(grep -oE "$placeholder" "$work/cib.xml" | sed 's/.*(//; s/).*//' | sort -u)
-secrets() {
+unset value design live before after patch given options
+secrets() { # names
 	if [ -t 0 ]; then
-		for name in $names; do
+		for name in $1; do
 			stty -echo
 			printf 'Secret %s: ' "$name" >&2
 			IFS= read -r value || value=
@@ -77,31 +121,24 @@ secrets() {
 			echo >&2
 			printf '%s=%s\n' "$name" "$value"
 		done
-	elif [ -n "$names" ]; then
+	else
 		LC_ALL=C awk -v file="standard input" "$read_secrets"
 	fi
 }
-design=$(secrets | tr -d '\r' | sed 's/&/\&amp;/g; s/</\&lt;/g; s/>/\&gt;/g; s/"/\&quot;/g; s/\t/\&#9;/g' |
-	awk -v cib="$work/cib.xml" -v placeholder="$placeholder" '
-	{
-		name = substr($0, 1, index($0, "=") - 1)
-		gsub(/ /, "", name)
-		value[name] = substr($0, index($0, "=") + 1)
-	}
-	END {
-		while ((getline line < cib) > 0) {
-			while (match(line, placeholder)) {
-				name = substr(line, RSTART + 8, RLENGTH - 10)
-				if (value[name] == "") {
-					print "no value for the secret " name | "cat >&2"
-					exit 1
-				}
-				printf "%s%s", substr(line, 1, RSTART - 1), value[name]
-				line = substr(line, RSTART + RLENGTH)
-			}
-			print line
+secrets_as_xml() {
+	tr -d '\r' | sed 's/&/\&amp;/g; s/</\&lt;/g; s/>/\&gt;/g; s/"/\&quot;/g; s/\t/\&#9;/g' | awk '
+		{
+			name = substr($0, 1, index($0, "=") - 1)
+			gsub(/ /, "", name)
+			value[name] = substr($0, index($0, "=") + 1)
 		}
-	}') || refuse "nothing was loaded"
+		END {
+			print "<secrets>"
+			for (name in value) print "<secret name=\"" name "\" value=\"" value[name] "\"/>"
+			print "</secrets>"
+		}'
+}
+design=$(cat "$work/cib.xml") given='' device=''
 
 outcome="Nothing was loaded"
 read_cluster() {
@@ -112,8 +149,9 @@ read_cluster() {
 	esac
 }
 merged() { # task
-	printf '%s\n' "$live" "$design" | awk -v task="$1" -v template="$work/cib.xml" -v work="$work" "$merge" ||
-		refuse "the CIB cannot be read. $outcome"
+	printf '%s\n' "$live" "$design" "$given" | awk -v task="$1" -v template="$work/cib.xml" -v work="$work" \
+		-v base="$base" -v undo="$undo" -v owned="$owned" -v keep="$keep" -v renewed="$renewed" -v ended="$ended" \
+		-v device="$device" "$merge" || refuse "the CIB cannot be read. $outcome"
 }
 show() { # file, heading
 	[ -s "$work/$1" ] || return 0
@@ -126,7 +164,31 @@ replace_with() { # CIB
 }
 
 read_cluster
-touch "$work/removed" "$work/disguised" "$work/fence-devices"
+if [ "$mode" = --check ]; then
+	merged differences > "$work/differences"
+	show differences "The cluster's configuration is not as the design has it:"
+	[ ! -s "$work/differences" ] || refuse "end what is left from the change. To load the rest, run this with --replace"
+	say "The cluster has the design's configuration."
+	exit 0
+fi
+
+for name in $(say "$renewed" | tr , ' '); do
+	grep -Fq "@SECRET($name)@" "$work/cib.xml" || refuse "the CIB has no secret $name. $outcome"
+done
+missing=$(merged missing)
+if [ -n "$missing" ]; then
+	given=$(secrets "$(say "$missing" | sort)" | secrets_as_xml)
+elif [ -p /dev/stdin ] && grep -Fq '@SECRET(' "$work/cib.xml"; then
+	# gpg may still be asking for its passphrase, on the terminal that the question below needs.
+	cat > /dev/null
+fi
+read_cluster
+missing=$(merged missing)
+[ -z "$missing" ] || refuse "no value for the secret $(say "$missing" | sort | head -n 1); nothing was loaded"
+[ -z "$keep" ] || [ -n "$renewed" ] || ! grep -Fq '@SECRET(' "$work/cib.xml" ||
+	say "The cluster keeps the passwords that it has. To load a new one, add --new-secret NAME."
+
+touch "$work/removed" "$work/disguised" "$work/fence-devices" "$work/to-ask"
 merged plan
 if [ "$mode" != --replace ]; then
 	grep -vE '^cluster: (dc-version|cluster-infrastructure|have-watchdog)=' "$work/kept" > "$work/own" 2> /dev/null || :
@@ -215,6 +277,7 @@ fi
 show dropped "Removed, because the design does not have them:"
 show lost "Lost, because their group or clone has a new name or is gone. Its members are no longer held by them:"
 
+ask_devices
 renew_digests
 simulate current status
 show current.actions "The cluster has not settled. Even without this change, it is about to:"

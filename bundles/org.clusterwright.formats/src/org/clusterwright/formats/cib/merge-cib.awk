@@ -1,8 +1,13 @@
-# Merges the CIB of the cluster with that of the design. Standard input has both, in that order, with their secrets.
-# The variable "template" names the second with its placeholders, and "task" is one of:
+# Merges the CIB of the cluster with that of the design. Standard input has both, in that order, and then
+# perhaps an element with the secrets that the user has given.
+# The variable "template" names the second as a file, and "task" is one of:
 #   current, stopping, merged   print the configuration as it is, with removed resources stopped, or as it will be
 #   plan                        write those, with the secrets hidden, and the lists for the user into "work"
-# LoadStep puts PASSWORD_NAMES and HARMLESS_NAMES in front, from Secrets.java, and CLUSTERS_NAMES, PRESUMED_NAMES
+#   missing                     print the names of the secrets that have no value
+#   differences                 print what a load would change, and the holds that a change has left
+#   options, plugs              print how to ask the fence device "device"
+# LoadStep adds earlier-design.awk, cib-secrets.awk and compare-cib.awk, and sets IS_IMPORTED.
+# It puts PASSWORD_NAMES and HARMLESS_NAMES in front, from Secrets.java, and CLUSTERS_NAMES, PRESUMED_NAMES
 # and OPTIONS from CibOwnership.java.
 # This text ends up between single quotes, so it must not contain one.
 
@@ -131,7 +136,11 @@ function keepPair(pair,    set, owner, name, target, own, setting, into, i) {
 	target = counterpart(owner)
 	own = target ? findPair(target, tag[set], name) : 0
 	setting = label(owner) ": " name (isHidden(pair, "value") ? "" : "=" get(pair, "value"))
-	if (!isOperators(owner, tag[set], name) && !isClusters(owner, tag[set], name)) {
+	if (pair in verdict) {
+		if (verdict[pair] == "none" && target) list("dropped", setting)
+		if (verdict[pair] != "live") return
+		own = 0
+	} else if (!isOperators(owner, tag[set], name) && !isClusters(owner, tag[set], name)) {
 		if (own && (tag[owner] !~ /^(crm_config|node)$/ || name !~ PRESUMED_NAMES)) return
 		if (!mayBeClusters(owner, tag[set], name)) {
 			if (target || tag[owner] ~ /_defaults$/) list("dropped", setting)
@@ -142,6 +151,7 @@ function keepPair(pair,    set, owner, name, target, own, setting, into, i) {
 	if (!target && hasSurvivor(owner)) list("lost", setting)
 	if (!target || own && get(own, "value") == get(pair, "value")) return
 	list("kept", setting (own && !isHidden(own, "value") ? " (the design has " get(own, "value") ")" : ""))
+	noteIfLeft(owner, pair)
 	if (own) deleted[own] = 1
 	if (!(into = find(target, tag[set], "id", get(set, "id")))) {
 		into = add(target, tag[set], text[set])
@@ -152,7 +162,9 @@ function keepPair(pair,    set, owner, name, target, own, setting, into, i) {
 # "pcs resource unmanage --monitor" disables operations.
 function keepDisabled(op,    own) {
 	own = inDesign(get(op, "id"))
-	if (tag[own] != "op" || get(op, "enabled") == "" || get(own, "enabled") != "") return
+	if (tag[own] != "op") return
+	if (IS_IMPORTED && get(op, "enabled") == "" && isEnabledAsEarlier(own)) sub(/ enabled="[^"]*"/, "", text[own])
+	if (get(op, "enabled") == "" || get(own, "enabled") != "" || isEnabledAsEarlier(op)) return
 	text[own] = with(text[own], "enabled", get(op, "enabled"))
 	list("kept", get(op, "id") ": enabled=" get(op, "enabled"))
 }
@@ -305,9 +317,13 @@ function writePlan(    element, resource) {
 
 BEGIN {
 	RS = "<"
-	TEMPLATE = 1; CLUSTER = 2; DESIGN = 3
+	BASE = 1; TEMPLATE = 2; CLUSTER = 3; DESIGN = 4; GIVEN = 5
+	PLACEHOLDER = "@SECRET[(][A-Za-z0-9_.-]+[)]@"
 	STOP = "-stopped-for-removal"
 	secretAttribute["value"] = 1
+	if (base == "") parse("none/>")
+	else while ((getline piece < base) > 0) parse(piece)
+	close(base)
 	while ((getline piece < template) > 0) parse(piece)
 	for (element = 1; element <= elements; element++) noteSecrets(element)
 }
@@ -316,12 +332,22 @@ END {
 	current = find(root[CLUSTER], "configuration")
 	status = find(root[CLUSTER], "status")
 	design = find(root[DESIGN], "configuration")
-	if (roots != 3 || open || !current || !design) exit 1
+	earlier = find(root[BASE], "configuration")
+	if (roots != DESIGN + (tag[root[GIVEN]] == "secrets") || open || !current || !design) exit 1
+	if (base != "" && !earlier) exit 1
 	if (task == "current") { writeWhole(current); exit }
+	fillSecrets()
+	if (task == "options") printOptions(inDesign(device))
+	if (task == "plugs") printPlugs(inDesign(device))
+	if (task ~ /^(missing|options|plugs)$/) exit
+	listDevicesToAsk()
 	if (task == "plan") write(current, "current")
 	for (id in hasSecret) wasSecret[id] = 1
 	dropState(design)
+	if (earlier) judgePairs()
 	merge(current)
+	dropEmptiedSets()
+	if (task == "differences") { printDifferences(); exit }
 	keepComments(current, design)
 	stopRemoved(current)
 	if (task == "plan") writePlan()

@@ -14,6 +14,7 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import org.clusterwright.formats.NativeFile;
 import org.clusterwright.formats.cib.Cib;
+import org.clusterwright.model.text.ShellQuote;
 import org.clusterwright.tests.Designs;
 import org.clusterwright.tests.StartsPrograms;
 import org.clusterwright.tests.Tool;
@@ -228,7 +229,8 @@ class ReplaceCibTest {
 		for (String program : List.of("crm_simulate", "crm_diff", "cibadmin", "awk")) {
 			before(program, "{ printf '%s\\n' \"$*\"; env; cat \"$TMPDIR\"/*/*; } >> seen 2>&1");
 		}
-		String output = load(SECRETS.replace("hunter3", "hunter4"), "--replace").assertOk().output();
+		pduAccepts("hunter4", 0);
+		String output = load(SECRETS.replace("hunter3", "hunter4"), "--replace --new-secret pdu").assertOk().output();
 		assertSays(output, "Restart pdu1", "Restart pdu2");
 		assertFalse(output.contains("bmc_node") || output.contains("not settled") || output.contains("hunter"), output);
 		assertSays(configuration(), "hunter4");
@@ -236,6 +238,98 @@ class ReplaceCibTest {
 		assertTrue(seen.contains("<lrm_rsc_op"));
 		assertFalse(seen.contains("hunter"));
 		assertEquals(0, folder.resolve("tmp").toFile().list().length);
+	}
+
+	/** The PDUs' agent notes what it is asked, and exits with that code if it gets this password. */
+	private void pduAccepts(String password, int exit) throws IOException {
+		String agent = Pattern.compile("id=\"pdu1\"[^>]* type=\"(\\w+)\"").matcher(configuration()).results()
+				.findFirst().orElseThrow().group(1);
+		before(agent, """
+				input=$(cat)
+				[ "$input" != action=metadata ] || { echo '<action name="status"/>'; exit; }
+				echo "$* $(env)" >> seen
+				printf '%%s\\n' "$input" | grep -E '^(action|port|plug)=' | xargs >> asked
+				printf '%%s\\n' "$input" | grep -Fqx %s && exit %s
+				exit 1""".formatted(ShellQuote.single("password=" + password), exit));
+		before("sleep", "exit");
+	}
+
+	@Test
+	void aChangeKeepsThePasswordsAndNeedsNone() throws IOException {
+		changeDesign(cib -> cib.replace("timeout=\"240s\"", "timeout=\"241s\""));
+		assertSays(load("bmc=outdated\npdu=outdated\n", "--replace").assertOk().output(), "--new-secret NAME");
+		changeDesign(cib -> cib.replace("241s", "242s").replace("pdu1", "pdu9"));
+		load("", "--replace").assertOk();
+		assertSays(configuration(), "242s", "pdu9", "hunter2", "hunter3");
+		assertFalse(configuration().contains("outdated") || configuration().contains("@SECRET"));
+	}
+
+	@Test
+	void aSecretThatTheClusterLacksIsNeededAndChangesNoOther() throws IOException {
+		changeDesign(cib -> cib.replace("</resources>", """
+				<primitive id="db" class="ocf" provider="pacemaker" type="Dummy"><instance_attributes id="db-set">
+				<nvpair id="db-login" name="passwd" value="user=a,password=@SECRET(db)@,ro"/>
+				</instance_attributes></primitive></resources>"""));
+		assertSays(refused("", "--replace"), "no value for the secret db");
+		load("db=a&b\nbmc=outdated\n", "--replace").assertOk();
+		assertSays(configuration(), "password=a&amp;b,ro", "hunter2");
+		assertSays(load("", "--replace").assertOk().output(), "Nothing to change");
+	}
+
+	@Test
+	void aNewPasswordIsLoadedOnlyIfItsDevicesAcceptIt() throws IOException {
+		String secret = "pdu=a&<'\"b\n";
+		pduAccepts("another", 0);
+		assertSays(refused(secret, "--replace --yes --new-secret pdu"), "pdu1 does not accept", "pdu2 does not");
+		pduAccepts("a&<'\"b", 2);
+		assertSays(refused(secret, "--replace --new-secret pdu --skip-device pdu2"), "as off", "pdu2 is not asked");
+		assertSays(refused(secret, "--replace --new-secret pud"), "has no secret pud");
+		assertSays(refused("", "--replace --new-secret pdu"), "no value for the secret pdu");
+		pduAccepts("a&<'\"b", 0);
+		assertSays(load(secret, "--replace --new-secret pdu").assertOk().output(), "pdu1 accepts it");
+		assertFalse(configuration().contains("hunter3"));
+		assertEquals(List.of("action=status port=1 action=status", "action=status port=2 action=status"),
+				Files.readAllLines(folder.resolve("asked")).stream().distinct().sorted().toList());
+	}
+
+	/** Keeps the design's CIB as install.sh does when it replaces it. */
+	private void backUp(String date) throws IOException {
+		Path set = Files.createDirectories(folder.resolve("backups/" + date + "/old")).getParent();
+		Files.copy(folder.resolve("cib.xml"), set.resolve("old/1"));
+		Files.writeString(set.resolve("journal"), "file\t1\t-\t-\t-\tcib.xml\n");
+		shell("sed -i 's|^backups=.*|backups=backups|' load.sh");
+	}
+
+	@Test
+	void aHoldOfTheEarlierDesignEndsWithIt() throws IOException {
+		String enabled = Files.readString(folder.resolve("cib.xml"));
+		backUp("1");
+		changeDesign(cib -> cib.replace(" epoch=\"1\"", " epoch=\"2\"").replace("<group id=\"files\">", """
+				<group id="files"><meta_attributes id="m"><nvpair id="r" name="target-role" value="Stopped"/>
+				</meta_attributes>"""));
+		assertSays(refused("", "--check --since 1"), "target-role: missing");
+		load("", "--replace --yes --since 1").assertOk();
+		load("", "--check --since 1").assertOk();
+		backUp("2");
+		changeDesign(_ -> enabled);
+		assertSays(load("", "--replace --dry-run --undo 7").assertOk().output(), "version 7 is neither",
+				"  files: target-role=Stopped");
+		assertSays(refused("", "--check --undo 2"), "target-role: not in the design");
+		load("", "--replace --yes --undo 2").assertOk();
+		assertFalse(configuration().contains("Stopped"));
+		assertSays(load("", "--replace --undo 2").assertOk().output(), "Nothing to change");
+	}
+
+	@Test
+	void aCheckFindsWhatAChangeHasLeftButNotWhatOperatorsHaveSet() throws IOException {
+		String check = "--check --ended cluster:maintenance-mode," + NODE1 + ":standby";
+		shell("crm_attribute -N " + NODE2 + " -n standby -v on && crm_attribute -N " + NODE1 + " -n standby -v off");
+		load("", check).assertOk();
+		shell("crm_attribute -n maintenance-mode -v true");
+		assertSays(refused("", check), "cluster: maintenance-mode=true is left");
+		shell("crm_attribute -n maintenance-mode -D");
+		changeDesign(cib -> cib.replace("rw,sync", "ro,sync"));
+		assertSays(refused("", check), "options: differs");
 	}
 
 	@Test

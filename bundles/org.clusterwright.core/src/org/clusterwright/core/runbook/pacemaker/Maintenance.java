@@ -8,6 +8,8 @@ import static org.clusterwright.formats.ShellWords.quote;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 
 import org.clusterwright.core.document.DocumentBuilder;
 import org.clusterwright.core.document.RichText;
@@ -20,13 +22,16 @@ import org.clusterwright.core.runbook.SharedDisks;
 import org.clusterwright.core.runbook.VirtualMachines;
 import org.clusterwright.formats.NativeFile;
 import org.clusterwright.formats.Procedure;
+import org.clusterwright.formats.cib.Cib;
 import org.clusterwright.formats.setup.CopyDiskStep;
 import org.clusterwright.model.catalog.StackName;
 import org.clusterwright.model.effective.EffectiveGuest;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.EffectiveService;
+import org.clusterwright.model.effective.Secrets;
 import org.clusterwright.model.stack.pacemaker.QuorumDevice;
 import org.clusterwright.model.stack.pacemaker.Sbd;
+import org.clusterwright.model.text.WordList;
 import org.clusterwright.model.values.IpVersion;
 
 /** Planned work: a node out and back, moves, updates, changes, and stopping the cluster. */
@@ -44,6 +49,7 @@ record Maintenance(RunbookCluster site, DocumentBuilder out, Resources resources
 		}
 		resources.services().stream().findFirst().ifPresent(this::everyday);
 		change();
+		password();
 		grow();
 		stop();
 	}
@@ -174,6 +180,25 @@ record Maintenance(RunbookCluster site, DocumentBuilder out, Resources resources
 				"It stops removed and renamed resources in order before it deletes them. That is not possible while "
 						+ "they are unmanaged or in maintenance mode.",
 				"If the cluster's configuration changes in the meantime, it stops. Run it again."));
+	}
+
+	private void password() {
+		Set<String> names = new TreeSet<>();
+		site.plan().trees().stream().flatMap(tree -> tree.files().stream())
+				.filter(file -> file instanceof NativeFile.Whole whole && whole.path().equals(Cib.PATH))
+				.forEach(file -> names.addAll(Secrets.namesIn(file.content().text())));
+		if (names.isEmpty()) {
+			return;
+		}
+		out.section(Headings.PASSWORD);
+		out.text("A change of the configuration keeps the passwords that the cluster has. The CIB has these secrets: "
+				+ WordList.of(names.stream().map(RichText::value).toList()) + ". To change one, set it on its devices, "
+				+ "and load it right away: in between, they cannot fence.");
+		out.run("With the name of that secret, once, on any node:", "sh steps/" + Procedure.LOAD_CIB
+				+ " --replace --new-secret " + names.iterator().next());
+		out.text("The script asks each fence device that uses the secret, and loads it only if all accept it. If a "
+				+ "node cannot reach a device, such as its own BMC, test that device with `--dry-run` on another node, "
+				+ "and add `--skip-device ID`. A resource other than a fence device restarts with its new password.");
 	}
 
 	private boolean hasUnitFiles() {
