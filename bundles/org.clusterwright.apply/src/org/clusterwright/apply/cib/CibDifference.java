@@ -31,6 +31,11 @@ public record CibDifference(String owner, String id, String before, String after
 	private record Fact(CibElement element, String shown, String exact) {
 	}
 
+	/** Whether it is about which members a group, clone or set has, or about their order. */
+	public boolean isOfMembers() {
+		return before.startsWith(MEMBERS) || after.startsWith(MEMBERS);
+	}
+
 	/** Order counts only where it means something: in groups and in the sets of constraints. */
 	public static List<CibDifference> between(CibElement before, CibElement after, CibSecrets secrets) {
 		Map<String, Fact> old = facts(before, secrets);

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-import org.clusterwright.apply.cib.CibDifference;
 import org.clusterwright.apply.cib.CibElement;
 import org.clusterwright.model.constraints.Scores;
 
@@ -27,24 +26,25 @@ final class MoveEstimate {
 		this.joining = joining;
 	}
 
-	boolean mayMove(List<CibDifference> differences) {
-		List<CibDifference> placing = differences.stream()
-				.filter(d -> d.owner().startsWith("rsc_") || d.after().startsWith("members")).toList();
-		return !placing.isEmpty() && !(placing.stream().allMatch(this::placesOnlyWhatIsNew) && !unfences()
-				&& services().filter(resource -> old.containsKey(resource.id())).allMatch(this::stays));
+	/** Whether each resource has a reason to stay where it is when others come or go. */
+	boolean allStay() {
+		boolean weighsUtilization = next.children("crm_config")
+				.flatMap(section -> section.pair("cluster_property_set", "placement-strategy").stream())
+				.anyMatch(pair -> !pair.get("value").equals("default"));
+		return !weighsUtilization
+				&& services().filter(resource -> old.containsKey(resource.id())).allMatch(this::stays);
 	}
 
-	private boolean placesOnlyWhatIsNew(CibDifference difference) {
-		CibElement owner = wanted.get(difference.owner().replaceFirst("^\\S+ ", ""));
-		if (owner == null || old.containsKey(owner.id())) {
+	boolean placesOnlyWhatIsNew(CibElement constraint) {
+		if (old.containsKey(constraint.id())) {
 			return false;
 		}
-		return switch (owner.tag()) {
-			case "rsc_location" -> isNew(owner.get("rsc"))
-					|| joining.contains(owner.get("node")) && owner.get("score").equals(BAN);
-			case "rsc_order" -> isNew(owner.get("then"));
-			case "rsc_colocation" -> isNew(owner.get("rsc")) && isNew(owner.get("with-rsc"));
-			default -> owner.isResource() && isNew(owner.id());
+		return switch (constraint.tag()) {
+			case "rsc_location" -> isNew(constraint.get("rsc"))
+					|| joining.contains(constraint.get("node")) && constraint.get("score").equals(BAN);
+			case "rsc_order" -> isNew(constraint.get("then"));
+			case "rsc_colocation" -> isNew(constraint.get("rsc")) && isNew(constraint.get("with-rsc"));
+			default -> false;
 		};
 	}
 
@@ -55,7 +55,7 @@ final class MoveEstimate {
 	}
 
 	/** When such a device changes, Pacemaker restarts the resources on every node. */
-	private boolean unfences() {
+	boolean unfences() {
 		return next.all("nvpair").anyMatch(pair -> pair.get("value").equals("unfencing"));
 	}
 

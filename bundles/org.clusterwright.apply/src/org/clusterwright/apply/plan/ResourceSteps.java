@@ -32,14 +32,13 @@ import org.clusterwright.apply.step.LiveCib;
 import org.clusterwright.apply.step.Marks;
 import org.clusterwright.apply.step.StepBuilder;
 import org.clusterwright.apply.step.StepKind;
-import org.clusterwright.formats.Procedure;
 import org.clusterwright.model.config.ConfigElement;
 import org.clusterwright.model.stack.pacemaker.CibTree;
 import org.clusterwright.model.text.WordList;
 
 /** The steps that load the design's CIB. */
 final class ResourceSteps {
-	private static final String LOAD = "sh steps/" + Procedure.LOAD_CIB;
+	private static final String LOAD = LoadCommand.SCRIPT;
 
 	private final Draft draft;
 	private final LiveCib cib;
@@ -122,8 +121,9 @@ final class ResourceSteps {
 		}
 		StepBuilder step = draft.step(StepKind.RESOURCES, forecast.isStopped() ? "Start the services"
 				: "Change the cluster's resources");
-		step.show(differences.stream().filter(difference -> own.keySet().stream()
-				.noneMatch(name -> difference.before().contains(" name=\"" + name + "\""))).toList(), LiveCib.PATH);
+		List<CibDifference> designed = differences.stream().filter(difference -> own.keySet().stream()
+				.noneMatch(name -> difference.before().contains(" name=\"" + name + "\""))).toList();
+		step.show(designed, LiveCib.PATH);
 		cib.merge(before, cib.design()).lostHolds().forEach(hold -> draft.refuse(RefusalCode.HELD, hold.sentence()
 				+ ". That would end, because " + hold.subject() + " goes away while its members stay. End it first, "
 				+ "or keep the resource's ID with 'id' or 'clone-id'."));
@@ -133,7 +133,7 @@ final class ResourceSteps {
 		ReadyToStart.addBeforeLoad(forecast, step, load);
 		List<ResourceChange> changes = new ArrayList<>(stopRemoved(step));
 		changes.addAll(containers.add(step));
-		String manual = (draft.isBuild() ? LOAD : LOAD + " --replace") + own.keySet().stream()
+		String manual = (draft.isBuild() ? LOAD : replaceByHand()) + own.keySet().stream()
 				.map(name -> "\n" + CibPush.endByHand(name)).collect(Collectors.joining());
 		changes.addAll(push(step, load, manual, false));
 		containers.addStartByHand(step);
@@ -149,7 +149,7 @@ final class ResourceSteps {
 			judge(step, joined(changes), differences);
 			names.addStarts(step, joined(changes));
 		} else if (!forecast.isStopped()) {
-			estimate(step, before, differences);
+			estimate(step, before, load.apply(before), designed);
 		}
 		if (cib.holdsInForce().stream().noneMatch(hold -> hold.subject().equals("cluster"))) {
 			names.addFirstPromotions(step, known);
@@ -157,6 +157,12 @@ final class ResourceSteps {
 				names.addStarts(step, r -> !known.contains(r.topResource().id()) && !CibPush.isDisabled(r));
 			}
 		}
+	}
+
+	private String replaceByHand() {
+		return draft.previous().filter(_ -> draft.isOffline())
+				.map(old -> new LoadCommand(old, draft.design(), draft.isRollback()).replace())
+				.orElse(LOAD + " --replace");
 	}
 
 	private List<ResourceChange> stopRemoved(StepBuilder step) throws IOException {
@@ -232,25 +238,18 @@ final class ResourceSteps {
 		}
 	}
 
-	/** Without a cluster to ask, only what certainly restarts is named. */
-	private void estimate(StepBuilder step, CibElement before, List<CibDifference> differences) {
-		Map<String, CibElement> wanted = cib.design().byId();
-		Function<CibElement, Map<String, String>> parameters = resource -> resource.pairs("instance_attributes")
-				.collect(Collectors.toMap(pair -> pair.get("name"), pair -> pair.get("value"),
-				(first, _) -> first));
-		step.interrupts(before.configuration().all("primitive").filter(old -> !old.isFenceDevice()
-				&& !(wanted.containsKey(old.id()) && parameters.apply(wanted.get(old.id()))
-				.equals(parameters.apply(old)))).map(old -> cib.serviceName(old.topResource().id())).toList());
-		Set<String> kept = wanted.values().stream().filter(element -> element.tag().equals("primitive"))
-				.map(primitive -> cib.serviceName(primitive.topResource().id())).collect(Collectors.toSet());
-		step.causes(before.configuration().all("primitive")
-				.filter(old -> !old.isFenceDevice() && !wanted.containsKey(old.id()))
-				.map(old -> new ResourceChange(ResourceChange.Kind.STOP, old.id(),
-						cib.serviceName(old.topResource().id()), false, List.of(), List.of()))
-				.filter(stop -> !kept.contains(stop.service())).toList());
-		List<String> joining = draft.newNodes().stream()
-				.map(name -> draft.design().node(name).orElseThrow().uname().value()).toList();
-		if (new MoveEstimate(before, cib.design(), joining).mayMove(differences)) {
+	/** Without a cluster to ask, what certainly stops or restarts is named, and only what is harmless is promised. */
+	private void estimate(StepBuilder step, CibElement before, CibElement after, List<CibDifference> differences) {
+		InterruptionEstimate estimate = new InterruptionEstimate(before, after, draft.unames(draft.newNodes()),
+				cib::serviceName);
+		Function<CibElement, String> service = primitive -> cib.serviceName(primitive.topResource().id());
+		step.interrupts(estimate.interrupted().stream().map(service).toList());
+		Set<String> running = after.configuration().all("primitive").filter(one -> !CibPush.isDisabled(one))
+				.map(service).collect(Collectors.toSet());
+		step.causes(estimate.stopped().stream().filter(old -> !running.contains(service.apply(old)))
+				.map(old -> new ResourceChange(ResourceChange.Kind.STOP, old.id(), service.apply(old), false, List.of(),
+						List.of())).toList());
+		if (estimate.mayInterruptMore(differences)) {
 			step.mayRestart();
 		}
 		step.note("The script shows exactly what will restart or move, and asks before it interrupts a service.");

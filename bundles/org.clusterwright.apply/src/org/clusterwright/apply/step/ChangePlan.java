@@ -155,6 +155,10 @@ public record ChangePlan(String cluster, List<Step> steps, Map<String, RefusalCo
 		if (!others.isEmpty()) {
 			impacts.add("interrupts " + WordList.of(others));
 		}
+		if (!services.isEmpty()
+				&& steps.stream().anyMatch(step -> step.isUnpredicted() && step.effect() == Effect.RESTARTS)) {
+			impacts.add("may restart other services");
+		}
 		return impacts;
 	}
 

@@ -50,6 +50,9 @@ public record Step(StepKind kind, String title, List<String> nodes, List<String>
 			Consequences.add(phrases, "may restart", services.isEmpty() ? List.of("services") : List.of());
 			Consequences.add(phrases, "restarts", staying.stream().filter(name -> !onlyStops(name)).toList());
 			Consequences.add(phrases, "stops", staying.stream().filter(this::onlyStops).toList());
+			if (isUnpredicted && !services.isEmpty()) {
+				phrases.add("may restart other services");
+			}
 		} else if (consequences.formatsBlankSpace()) {
 			phrases.add("formats blank space");
 		} else if (effect != Effect.NONE || more.isEmpty() && risk.gaps().isEmpty()) {
