@@ -50,7 +50,7 @@ public record CopyFiles(Forecast forecast, String node, Optional<CibMount> holde
 		ReadyToStart.addBeforeRestart(forecast, step, node, users);
 		step.add(new Attempt(List.of(run(placeCheck(), checks)), List.of(run(release, List.of())),
 				"No file was moved."));
-		RestartAfterCopy restart = new RestartAfterCopy(forecast, node, byHand(users, Optional.empty()));
+		RestartAfterCopy restart = new RestartAfterCopy(forecast, node, users, byHand(users, Optional.empty()));
 		if (draft.isOffline()) {
 			step.add(restart);
 		} else {

@@ -24,9 +24,11 @@ import org.clusterwright.formats.setup.CopyFilesStep;
  * is safe at any moment, since a copy never changes its source, and is not used if the source has changed since.
  *
  * @param node   makes the copy
+ * @param users  the resources that stop
  * @param manual the commands that start the service in a procedure
  */
-public record RestartAfterCopy(Forecast forecast, String node, String manual) implements Recovery {
+public record RestartAfterCopy(Forecast forecast, String node, List<String> users, String manual)
+		implements Recovery {
 	@Override
 	public Optional<String> recover(Site site) throws IOException {
 		if (site.lostNodes().contains(node)) {

@@ -47,7 +47,16 @@ public record Standby(Forecast forecast, String name, String uname) {
 		}
 	}
 
+	/** The command that sets or ends a lasting standby. */
+	static String lasting(String uname, String option) {
+		return command(uname, Term.LASTING, option);
+	}
+
 	private String command(Term term, String option) {
+		return command(uname, term, option);
+	}
+
+	private static String command(String uname, Term term, String option) {
 		return "crm_attribute --node " + quote(uname) + " --name standby " + term.option + option;
 	}
 

@@ -5,17 +5,23 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import org.clusterwright.apply.act.CibPush;
+import org.clusterwright.apply.act.ReleasesByHand;
 import org.clusterwright.apply.act.RestartAfterCopy;
+import org.clusterwright.apply.act.TemporaryStates;
 import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.step.Action;
 import org.clusterwright.apply.step.ChangePlan;
 import org.clusterwright.apply.step.Effect;
+import org.clusterwright.apply.step.Install;
 import org.clusterwright.apply.step.LiveCib;
+import org.clusterwright.apply.step.Risk;
 import org.clusterwright.apply.step.Step;
 import org.clusterwright.apply.step.StepKind;
 import org.clusterwright.core.bundle.BundleFormat;
@@ -29,12 +35,17 @@ import org.clusterwright.core.packing.BundledChange;
 import org.clusterwright.core.packing.PackingList;
 import org.clusterwright.core.packing.PackingText;
 import org.clusterwright.core.packing.Shipment;
+import org.clusterwright.core.runbook.Headings;
 import org.clusterwright.core.runbook.SiteSteps;
 import org.clusterwright.core.site.SiteScript;
 import org.clusterwright.core.site.SiteScript.Role;
 import org.clusterwright.core.site.SiteStep;
 import org.clusterwright.core.site.SiteStep.Kind;
 import org.clusterwright.core.site.SiteStep.Order;
+import org.clusterwright.model.catalog.ManagedPart;
+import org.clusterwright.model.effective.Secrets;
+import org.clusterwright.model.stack.pacemaker.QuorumDevice;
+import org.clusterwright.model.text.WordList;
 
 /** A plan as a document, for a person who makes the change without SSH. */
 public final class ProcedureDocument {
@@ -97,28 +108,34 @@ public final class ProcedureDocument {
 			out.chapter("Afterwards");
 			installVersion(plan, "");
 			verify(design.nodeNames());
+			compare(new LoadCommand(earlier, design, false), plan.steps());
 			askIfUnwell("Afterwards");
 			forward = script.take();
 			out.text("After any change to fencing, power or network, repeat that part of the test plan.");
+			passwords();
 			out.fields("Changed by", "Date");
 			wayBack.ifPresent(back -> goingBack(plan, back));
+		}
+		if (plan.obstacles().isEmpty() && plan.steps().isEmpty() && !supplied.renews()) {
+			passwords();
 		}
 		List<Block> blocks = new ArrayList<>(blocks());
 		guarded.forEach(blocks::set);
 		Document document = new Document("Change procedure for " + design.name(), "From version "
 				+ earlier.cluster().version().value() + " to version " + design.cluster().version().value(), blocks);
-		return new ScriptedDocument(packing.withSealedSecrets(document), siteSteps(document, forward),
-				siteSteps(document, script.take()));
+		return new ScriptedDocument(packing.withSealedSecrets(document),
+				siteSteps(document, forward, design.nodeNames()), siteSteps(document, script.take(), stayingNodes()));
 	}
 
 	private boolean hasScript() {
 		return design.software().hasCib() && design.cluster().stack().name().hasSystem();
 	}
 
-	private List<SiteStep> siteSteps(Document document, List<SiteScript.Cue> cues) {
+	/** @param scripted the nodes that take turns. The way back waits for no new node, which may be dead. */
+	private List<SiteStep> siteSteps(Document document, List<SiteScript.Cue> cues, List<String> scripted) {
 		List<String> nodes = Stream.concat(design.nodeNames().stream(), earlier.nodeNames().stream()).distinct()
 				.toList();
-		return hasScript() ? SiteSteps.of(document, cues, nodes, design.nodeNames()) : List.of();
+		return hasScript() ? SiteSteps.of(document, cues, nodes, scripted) : List.of();
 	}
 
 	private List<String> stayingNodes() {
@@ -152,6 +169,36 @@ public final class ProcedureDocument {
 		script.instead(() -> out.run(Action.on(nodes), "sh verify.sh"), SiteStep.of(Kind.ASK, Order.LOCAL,
 				nodes.stream().filter(design.nodeNames()::contains).toList(), "sh verify.sh")
 				.withText("The node is not as the design has it; see above."));
+	}
+
+	/** @param steps those whose temporary states must have ended */
+	private void compare(LoadCommand load, List<Step> steps) {
+		if (load.to().software().hasCib() && load.to().manages(ManagedPart.RESOURCES)) {
+			script.as(Role.ORDERED, () -> out.run("This compares the cluster's configuration with the design, and "
+					+ "must succeed. " + Action.on(List.of(leader())),
+					load.check(new TemporaryStates(steps).holds(load.to()))));
+		}
+	}
+
+	/** A new password is no difference between two designs, so no step loads one. */
+	private void passwords() {
+		Set<String> names = design.software().hasCib() && design.manages(ManagedPart.RESOURCES)
+				? Secrets.namesIn(design.text(leader(), LiveCib.PATH)) : Set.of();
+		if (!names.isEmpty()) {
+			out.text("The cluster keeps the passwords that it has, whatever the bundle carries. To load a new one for "
+					+ "the secret " + WordList.of(names.stream().map(RichText::value).toList()) + ", follow \""
+					+ Headings.PASSWORD + "\" in the runbook: " + RichText.value(LoadCommand.SCRIPT
+							+ " --replace --new-secret NAME") + " asks the fence devices first.");
+		}
+	}
+
+	/** Changes the blocks that the writer adds, in the document and so in the script. */
+	private void guarding(UnaryOperator<Block> guard, Runnable writer) {
+		int first = blocks().size();
+		writer.run();
+		List<Block> all = blocks();
+		IntStream.range(first, all.size()).forEach(i ->
+				guarded.put(i, guard.apply(guarded.getOrDefault(i, all.get(i)))));
 	}
 
 	private List<Block> blocks() {
@@ -213,15 +260,15 @@ public final class ProcedureDocument {
 				+ "configuration. Packages, images and files that it has added stay on the nodes. Do not use "
 				+ "`rollback.sh`, which undoes only one run of `install.sh`.");
 		Optional<AfterSwitch> afterSwitch = AfterSwitch.of(change, plan, earlier, design);
-		afterSwitch.ifPresent(_ -> out.text("It works from any step at which the change has stopped. Data is "
-				+ "copied back only if the cluster has the new storage, which each of those blocks tests first."));
+		out.text("It works from any step at which the change has stopped, and ends what that has set for a while."
+				+ (afterSwitch.isEmpty() ? "" : " Data is copied back only if the cluster has the new storage, which "
+						+ "each of those blocks tests first."));
 		int summary = blocks().size();
 		summarize(plan);
 		if (supplied.renews()) {
 			out.text("It puts back the nodes' earlier versions of your own files.");
 		}
 		askToBegin(GOING_BACK, summary, plan);
-		askIfUnwell(GOING_BACK);
 		if (hasScript()) {
 			out.text("To go back, run `sh next.sh --back` on " + RichText.value(leader()) + ", and do what it says. "
 					+ "The rest of this chapter has the same steps for doing by hand.");
@@ -235,28 +282,120 @@ public final class ProcedureDocument {
 				out.text(RichText.value(node) + " has no new bundle. Work in the directory of its earlier one.");
 			}
 		}
-		List<Step> onStorage = AfterSwitch.storageSteps(plan);
-		List<Step> byHand = whileCopying(plan.steps());
+		restartNodes(change, plan);
+		askIfUnwell(GOING_BACK);
 		supplied.restore();
-		for (Step step : plan.steps()) {
-			int first = blocks().size();
-			step("Back: " + step.title(), step,
-					byHand.contains(step) || afterSwitch.isPresent() && onStorage.contains(step));
-			if (afterSwitch.isPresent() && onStorage.contains(step)) {
-				List<Block> all = blocks();
-				IntStream.range(first, all.size()).forEach(i -> guarded.put(i, afterSwitch.get().guard(all.get(i))));
-			}
-		}
+		stepsBack(change, plan, afterSwitch);
 		supplied.activate("Back: Have the servers read your files", "../", stayingNodes());
 		out.section("After going back");
-		List<String> starts = AfterSwitch.missingStarts(change, plan);
+		installVersion(plan, " --older");
+		verify(earlier.nodeNames());
+		compare(new LoadCommand(design, earlier, true),
+				Stream.concat(change.steps().stream(), plan.steps().stream()).toList());
+		status();
+		askIfUnwell("After going back");
+	}
+
+	private ReleasesByHand releases() {
+		return new ReleasesByHand(out, leader());
+	}
+
+	/** The way back takes out one node after another, so none may be out already. */
+	private void restartNodes(ChangePlan change, ChangePlan back) {
+		TemporaryStates left = new TemporaryStates(change.steps());
+		if (left.stopsCluster() && !new TemporaryStates(back.steps()).stopsCluster()) {
+			out.section("Back: Start the cluster if it is stopped");
+			releases().startCluster(stayingNodes(), stayingNodes().size(), hasQuorumDevice());
+		}
+		List<String> nodes = left.stoppedNodes().stream().filter(stayingNodes()::contains).toList();
+		for (String node : nodes) {
+			out.section("Back: Start the cluster on " + node + " if it is stopped");
+			// The new files may be the reason why it has not come back.
+			back.steps().stream().filter(step -> step.kind() == StepKind.RESTART_NODE)
+					.flatMap(step -> step.actions().stream())
+					.filter(action -> action instanceof Install && action.nodes().equals(List.of(node)))
+					.forEach(install -> guarding(ReleasesByHand::ifStopped, () -> install.describe(out)));
+			releases().startCluster(List.of(node), stayingNodes().size(), hasQuorumDevice());
+		}
+		List<String> inStandby = left.standbyNodes().stream().filter(stayingNodes()::contains).toList();
+		if (!inStandby.isEmpty()) {
+			out.section("Back: End the standby");
+			inStandby.forEach(node -> releases().endStandby(uname(earlier, node)));
+			status();
+		}
+	}
+
+	private boolean hasQuorumDevice() {
+		return QuorumDevice.of(earlier.cluster()).isPresent() && QuorumDevice.of(design.cluster()).isPresent();
+	}
+
+	private static String uname(Design owner, String node) {
+		return owner.node(node).orElseThrow().uname().value();
+	}
+
+	private void stepsBack(ChangePlan change, ChangePlan back, Optional<AfterSwitch> afterSwitch) {
+		List<Step> steps = back.steps();
+		List<Step> onStorage = afterSwitch.isPresent() ? AfterSwitch.storageSteps(back) : List.of();
+		List<Step> byHand = whileCopying(steps);
+		TemporaryStates left = new TemporaryStates(change.steps());
+		// Without maintenance mode, Pacemaker would fence a node that it knows of and has never seen. With it, a
+		// full stop would leave the services running.
+		int forgotten = new TemporaryStates(steps).stopsCluster() ? 0 : lastOf(StepKind.REMOVE_NODE, steps);
+		int loaded = lastOf(StepKind.RESOURCES, steps);
+		for (int i = 0; i < steps.size(); i++) {
+			Step step = steps.get(i);
+			guarding(onStorage.contains(step) ? afterSwitch.get()::guard : UnaryOperator.identity(),
+					() -> step("Back: " + step.title(), step, byHand.contains(step) || onStorage.contains(step),
+							() -> actionsBack(step, left)));
+			if (i == forgotten && left.hasMaintenance()) {
+				out.section("Back: Turn off maintenance mode");
+				releases().endProperty(LiveCib.MAINTENANCE_MODE);
+			}
+			if (i == loaded) {
+				releaseServices(change, back);
+			}
+		}
+	}
+
+	/** The index of the last step of that kind, or else of any kind. */
+	private static int lastOf(StepKind kind, List<Step> steps) {
+		return IntStream.range(0, steps.size()).filter(i -> steps.get(i).kind() == kind).max().orElse(steps.size() - 1);
+	}
+
+	/** The plan of the way back assumes a finished change. These are the actions for which that makes a difference. */
+	private void actionsBack(Step step, TemporaryStates left) {
+		List<String> stopped = new TemporaryStates(List.of(step)).stoppedNodes();
+		if (step.kind() == StepKind.REMOVE_NODE && !stopped.isEmpty()) {
+			stopped.forEach(node -> releases().removeNewNode(node, uname(design, node)));
+			return;
+		}
+		for (Action action : step.actions()) {
+			// A change that has stopped Pacemaker has stopped the services first.
+			if (left.stopsCluster() && action.effect() == Effect.FULL_STOP && action.risk().equals(Risk.SERVICES)) {
+				guarding(ReleasesByHand::ifRunning, () -> action.describe(out));
+			} else {
+				action.describe(out);
+			}
+		}
+	}
+
+	/** Only now does the CIB fit the nodes' addresses and storage again, and a node that was to leave is back. */
+	private void releaseServices(ChangePlan change, ChangePlan back) {
+		TemporaryStates left = new TemporaryStates(change.steps());
+		boolean isHeld = left.holdsResources() && !new TemporaryStates(back.steps()).holdsResources();
+		List<String> inStandby = left.standbyNodes().stream().filter(node -> design.node(node).isEmpty()).toList();
+		List<String> starts = AfterSwitch.missingStarts(change, back);
+		if (!isHeld && inStandby.isEmpty() && starts.isEmpty()) {
+			return;
+		}
+		out.section("Back: Let the services run");
+		inStandby.forEach(node -> releases().endStandby(uname(earlier, node)));
+		if (isHeld) {
+			releases().endProperty(LiveCib.STOP_ALL);
+		}
 		if (!starts.isEmpty()) {
 			script.as(Role.BY_HAND, () -> out.run("On any node:", String.join("\n", starts) + "\n" + CibPush.SETTLE));
 		}
-		installVersion(plan, " --older");
-		verify(earlier.nodeNames());
-		status();
-		askIfUnwell("After going back");
 	}
 
 	private String leader() {
@@ -299,6 +438,10 @@ public final class ProcedureDocument {
 	}
 
 	private void step(String title, Step step, boolean isByHand) {
+		step(title, step, isByHand, () -> step.actions().forEach(action -> action.describe(out)));
+	}
+
+	private void step(String title, Step step, boolean isByHand, Runnable actions) {
 		out.section(title);
 		String effect = "Effect: " + RichText.plain(step.effectText()) + ".";
 		if (step.effect().compareTo(Effect.RESTARTS) >= 0) {
@@ -312,7 +455,6 @@ public final class ProcedureDocument {
 		if (!step.diff().isEmpty()) {
 			out.file("What changes:", step.diff());
 		}
-		Runnable actions = () -> step.actions().forEach(action -> action.describe(out));
 		if (isByHand) {
 			script.onlyByHand(actions);
 		} else {

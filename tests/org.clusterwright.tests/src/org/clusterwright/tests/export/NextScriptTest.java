@@ -160,6 +160,19 @@ class NextScriptTest {
 	}
 
 	@Test
+	void aWayBackThatStartsTheClusterBeginsWhileAnUnfinishedChangeHasItDown() throws IOException {
+		site = new SiteNodes(root, 2);
+		site.exportChange(List.of(step(Order.ORDERED, FIRST, "a"), SiteStep.run(Order.ORDERED, FIRST, "false")),
+				List.of(SiteStep.run(Order.ORDERED, FIRST, "systemctl start pacemaker")));
+		site.standIn("cibadmin", "exit 102");
+		site.assertOnlySays(1, "n1", script("n1") + " --back", "Pacemaker does not answer here");
+		site.standIn("cibadmin", "");
+		assertEquals(1, site.next("n1", "", YES).exit());
+		site.standIn("cibadmin", "exit 102");
+		site.follow("n1", "--back", "The change is undone");
+	}
+
+	@Test
 	void aQuestionNeedsItsAnswer() throws IOException {
 		export(SiteStep.of(Kind.ASK, Order.ONCE, BOTH, "true").withText("needless"),
 				SiteStep.of(Kind.ASK, Order.ONCE, BOTH, "false").withText("Is it safe?"),

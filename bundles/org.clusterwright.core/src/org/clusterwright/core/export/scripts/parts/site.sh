@@ -45,6 +45,9 @@ refuse_if_outdated() {
 }
 has_begun() { set -- "$state/$current_id-$current_mode-$current_run"/*.begun && [ -e "$1" ]; }
 
+is_unfinished() {
+	[ "$id" = "$current_id" ] && has_begun && [ ! -e "$state/$id-$current_mode-$current_run/finished" ]
+}
 # The steps were planned for a running node that is as one of the two designs has it.
 may_change() {
 	[ -d "$here/back" ] || return 0
@@ -52,13 +55,15 @@ may_change() {
 	[ "$there_name" = "$cluster" ] || die "this bundle changes the cluster $cluster, and this node is not part of it." \
 		"For a new cluster, run: $(command_for "$node") --build. Nothing was changed"
 	refuse_if_outdated
+	# The way back from a change that has stopped the cluster here starts it again.
+	if [ "$mode" = back ] && is_unfinished && grep -q 'systemctl start pacemaker' "$here/next/back"; then
+		return 0
+	fi
 	cibadmin --query > /dev/null 2>&1 || die "Pacemaker does not answer here, and the steps begin with a running" \
 		"cluster. Go on with an unfinished change until it runs again, or start it: pcs cluster start. If a file that" \
 		"was just installed keeps it from starting, rollback.sh restores that. Nothing was changed"
 	# What this bundle has left unfinished is neither.
-	if [ "$id" = "$current_id" ] && has_begun && [ ! -e "$state/$id-$current_mode-$current_run/finished" ]; then
-		return 0
-	fi
+	! is_unfinished || return 0
 	said=$(sh "$here/back/verify.sh" 2>&1) && return
 	[ "$mode" != back ] || { said=$(sh "$here/verify.sh" 2>&1) && return; }
 	say "$said"
