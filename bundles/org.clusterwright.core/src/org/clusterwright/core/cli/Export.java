@@ -98,23 +98,28 @@ final class Export implements Verb {
 		BundleFormat format = BundleFormat.of(word).orElseThrow(() -> new UsageException(FORMAT + " must be one of " + String.join(", ", BundleFormat.words())));
 		Optional<SecretSource> secrets = secrets(arguments, streams);
 		DesignInput source = DesignInput.read(arguments.operands().get(0), streams);
-		PlannedDesign planned = PlannedDesign.of(source, language.get(), EarlierDesign.isGiven(arguments));
+		PlannedDesign planned = EarlierDesign.isGiven(arguments) ? PlannedDesign.forChange(source, language.get())
+				: PlannedDesign.of(source, language.get());
 		Generate.warnOfMisspelled(arguments.value(SECRETS), planned.design(), streams);
 		FindingReport report = new FindingReport();
 		report.add(source.name(), planned.design().findings());
 		Optional<Plan> plan = planned.plan(Optional.empty());
 		List<Finding> stale = plan.map(p -> planned.sinceLastWritten(p, new WrittenPlace(directory, WrittenPlace.Shape.BUNDLES))).orElse(List.of());
 		report.add(source.name(), stale);
+		// A design that has a plan has only errors that the procedure of its change judges.
+		FindingReport ofSecrets = new FindingReport();
 		if (plan.isPresent() && secrets.isPresent()) {
 			SecretInsertion filled = SecretInsertion.everywhere(plan.get(), name -> secrets.get().value(name).filter(v -> !v.isEmpty()));
-			report.add(source.name(), SecretFindings.of(planned.design(), filled));
+			List<Finding> secretFindings = SecretFindings.of(planned.design(), filled);
+			report.add(source.name(), secretFindings);
+			ofSecrets.add(source.name(), secretFindings);
 			var named = SecretInsertion.everywhere(plan.get(), SecretSource.NONE).missing();
 			if (!named.isEmpty() && filled.missing().containsAll(named)) {
 				throw new UsageException("no secret values were found; use " + SECRETS + " FILE");
 			}
 		}
 		Optional<String> incomplete = BundleExport.whyIncomplete(planned.design(), plan.map(p -> p.names(arguments.values(NODE))).orElse(List.of()));
-		if (plan.isEmpty() || report.hasMistakes() || incomplete.isPresent()) {
+		if (plan.isEmpty() || ofSecrets.hasMistakes() || incomplete.isPresent()) {
 			incomplete.ifPresent(why -> streams.complain(why + " " + NODE + " exports the nodes that are complete."));
 			print(report, Optional.empty(), arguments, streams);
 			if (plan.isEmpty() && planned.design().hasErrors() && !planned.design().hasMistakes()) {

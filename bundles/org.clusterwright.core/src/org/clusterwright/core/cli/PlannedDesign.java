@@ -3,6 +3,7 @@ package org.clusterwright.core.cli;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 import org.clusterwright.core.compare.Renumbered;
@@ -36,13 +37,22 @@ record PlannedDesign(ParsedDesign design, Planning planning) {
 
 	/** @param despiteDangers for work that builds no cluster, such as a change of one that may have them already */
 	static PlannedDesign of(DesignInput source, ClusterLanguage language, boolean despiteDangers) {
+		return of(source, language, despiteDangers ? ParsedDesign::hasMistakes : ParsedDesign::hasErrors);
+	}
+
+	/** For a change, whose procedure refuses the errors that the earlier design lacks. */
+	static PlannedDesign forChange(DesignInput source, ClusterLanguage language) {
+		return of(source, language, design -> design.hasMistakes() && !design.mayDescribeRunningCluster());
+	}
+
+	private static PlannedDesign of(DesignInput source, ClusterLanguage language, Predicate<ParsedDesign> refusal) {
 		ParsedDesign parsed = source.parse(language);
 		ParallelTask<Planning> draft = ParallelTask.of(() -> new Planner().plan(Stacks.effective(parsed.root().orElseThrow()), List.of()));
 		if (parsed.isWhole()) {
 			draft.start();
 		}
 		ParsedDesign design = language.check(parsed, () -> false);
-		boolean isRefused = despiteDangers ? design.hasMistakes() : design.hasErrors();
+		boolean isRefused = refusal.test(design);
 		return new PlannedDesign(design, isRefused || design.root().isEmpty() ? new Planning.Refused(design.findings()) : draft.result());
 	}
 

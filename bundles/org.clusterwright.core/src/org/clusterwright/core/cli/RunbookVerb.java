@@ -69,7 +69,8 @@ final class RunbookVerb implements Verb {
 		Optional<Path> file = arguments.file();
 		String format = arguments.format(FORMATS);
 		DesignInput source = DesignInput.read(arguments.operands().get(0), streams);
-		PlannedDesign planned = PlannedDesign.of(source, language.get(), true);
+		PlannedDesign planned = EarlierDesign.isGiven(arguments) ? PlannedDesign.forChange(source, language.get())
+				: PlannedDesign.of(source, language.get(), true);
 		Optional<Plan> plan = planned.planOrErrors(source, streams);
 		if (plan.isEmpty()) {
 			return FINDINGS;

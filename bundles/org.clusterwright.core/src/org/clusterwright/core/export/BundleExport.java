@@ -115,8 +115,10 @@ public final class BundleExport {
 
 	private static Outcome write(BundleRequest request, Map<String, Document> documents, Optional<BundledChange> change,
 			IProgressMonitor monitor) throws IOException {
-		// The procedure of a change refuses the dangers that its cluster does not have yet.
-		if ((change.isPresent() ? request.design().hasMistakes() : request.design().hasErrors()) || request.design().root().isEmpty()) {
+		// The procedure of a change refuses the errors that its cluster does not have yet.
+		boolean isRefused = change.isEmpty() ? request.design().hasErrors()
+				: request.design().hasMistakes() && !request.design().mayDescribeRunningCluster();
+		if (isRefused || request.design().root().isEmpty()) {
 			return Outcome.refused("the design has errors; fix them first");
 		}
 		Optional<String> incomplete = whyIncomplete(request.design(), request.plan().names(request.nodes()));

@@ -215,6 +215,23 @@ class ChangeProcedureTest {
 	}
 
 	@Test
+	void onlyAnErrorThatTheEarlierDesignLacksIsRefused(@TempDir Path directory) throws IOException {
+		String imported = with("manages resources");
+		String unfenced = edited(imported, "service web", "property stonith-enabled=false\nservice web");
+		String sound = Files.writeString(directory.resolve("sound.cluster"), imported).toString();
+		String old = Files.writeString(directory.resolve("old.cluster"), unfenced).toString();
+		String next = Files.writeString(directory.resolve("new.cluster"), edited(unfenced, "60/24", "61/24"))
+				.toString();
+		String site = directory.resolve("site").toString();
+		Cli.run("runbook", next, "--since", sound).assertExit(1);
+		Cli.run("export", next, "--since", sound, "-o", site).assertExit(1);
+		Cli.run("export", next, "-o", site).assertExit(1);
+		assertFalse(Files.exists(Path.of(site)));
+		Cli.run("runbook", next, "--since", old).assertExit(0);
+		Cli.run("export", next, "--since", old, "-o", site).assertExit(0);
+	}
+
+	@Test
 	void aQuorumDeviceComesAndGoesBesideDisklessSbdInAFullStop() throws IOException {
 		String sbd = "sbd { watchdog /dev/watchdog }";
 		List<String> designs = List.of(with(sbd), with(sbd + " qdevice { host 192.168.10.40 }"));

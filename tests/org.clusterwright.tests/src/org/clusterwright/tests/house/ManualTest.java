@@ -32,7 +32,8 @@ class ManualTest {
 	private static final Pattern SCRIPT = Pattern.compile("^(releng/[\\w/.-]+)");
 	/** Of drbdadm, rpm, pcs, virsh, 60-load-cib.sh and OpenSSH, and of a command that OpenSSH runs. */
 	private static final Set<String> OF_OTHER_PROGRAMS = Set.of("--discard-my-data", "--oldpackage", "--wait",
-			"--force", "--replace", "ssh -A", "ssh --full");
+			"--force", "--replace", "--new-secret", "--skip-device", "--undo", "--cluster-owned", "--ended",
+			"ssh -A", "ssh --full");
 
 	private final Map<String, String> helps = new HashMap<>();
 
