@@ -138,12 +138,14 @@ final class InterruptionEstimate {
 			return true;
 		}
 		List<CibElement> added = after.all("primitive").filter(one -> !old.containsKey(one.id())).toList();
-		boolean changesLoad = !added.isEmpty() || !stopped.isEmpty() || !reduced.isEmpty() || !enabled.isEmpty()
+		boolean isSameLoad = added.isEmpty() && stopped.isEmpty() && reduced.isEmpty() && enabled.isEmpty();
+		boolean placesAnew = !isSameLoad
 				|| differences.stream().anyMatch(difference -> difference.owner().matches("(node|rsc_\\w+) .*"));
 		boolean changesFencing = Stream.of(added, stopped, restarted).flatMap(Collection::stream)
 				.anyMatch(CibElement::isFenceDevice) || differences.stream()
 						.anyMatch(difference -> difference.owner().startsWith("node "));
-		return changesFencing && moves.unfences() || changesLoad && !moves.allStay() || affectsOtherServices();
+		return changesFencing && moves.unfences() || placesAnew && !moves.allStay(isSameLoad)
+				|| affectsOtherServices();
 	}
 
 	/** A resource that starts or stops may draw away or drive out those that it is tied to. */

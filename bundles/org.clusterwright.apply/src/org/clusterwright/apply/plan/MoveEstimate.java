@@ -26,13 +26,18 @@ final class MoveEstimate {
 		this.joining = joining;
 	}
 
-	/** Whether each resource has a reason to stay where it is when others come or go. */
-	boolean allStay() {
+	/**
+	 * Whether each resource has a reason to stay where it is.
+	 *
+	 * @param isSameLoad whether no resource starts or stops, so that each node keeps its share
+	 */
+	boolean allStay(boolean isSameLoad) {
 		boolean weighsUtilization = next.children("crm_config")
 				.flatMap(section -> section.pair("cluster_property_set", "placement-strategy").stream())
 				.anyMatch(pair -> !pair.get("value").equals("default"));
 		return !weighsUtilization
-				&& services().filter(resource -> old.containsKey(resource.id())).allMatch(this::stays);
+				&& services().filter(resource -> old.containsKey(resource.id()))
+						.allMatch(resource -> stays(resource, isSameLoad));
 	}
 
 	boolean placesOnlyWhatIsNew(CibElement constraint) {
@@ -64,14 +69,13 @@ final class MoveEstimate {
 	}
 
 	/** Pacemaker spreads resources that have no reason to stay over all nodes, new ones included. */
-	private boolean stays(CibElement resource) {
+	private boolean stays(CibElement resource, boolean isSameLoad) {
 		boolean avoidsNewNodes = joining.stream().allMatch(node -> locations(resource)
 				.anyMatch(location -> location.get("node").equals(node) && location.get("score").equals(BAN)));
 		if (resource.tag().matches("clone|master")) {
 			return avoidsNewNodes || isOn(resource, "interleave") && !isOn(resource, "promotable");
 		}
-		return isSticky(resource) || prefersOneNode(resource)
-				|| avoidsNewNodes && services().allMatch(other -> old.containsKey(other.id()));
+		return isSticky(resource) || prefersOneNode(resource) || avoidsNewNodes && isSameLoad;
 	}
 
 	private static boolean isOn(CibElement resource, String name) {

@@ -59,9 +59,12 @@ class WrittenChangeLawTest {
 	@Test
 	void theProcedureAgreesWithPacemakerAndThePlan() {
 		List<Integer> seeds = Sweep.sample(IntStream.range(0, 300).boxed().toList(), 6);
-		// Whatever the sample is, it has a hold that the design sets and drops.
+		// Whatever the sample is, it has a hold that the design drops, and a stop that moves what has no stickiness.
 		String disabled = edited(DESIGN, "service mail {", "service mail { autostart no");
-		assertAll(Stream.concat(Stream.of(() -> check(disabled, DESIGN, new Random(0), "autostart")),
+		String loose = edited(DESIGN, "stickiness=100", "stickiness=0");
+		String stopped = edited(loose, "group store {", "group store { meta target-role=Stopped");
+		assertAll(Stream.concat(Stream.of(() -> check(disabled, DESIGN, new Random(0), "autostart"),
+				() -> check(loose, stopped, new Random(0), "no stickiness")),
 				seeds.stream().map(this::change)));
 	}
 
