@@ -94,6 +94,7 @@ class SuppliedFilesTest {
 	@Test
 	void aChangeRenewsThemReloadsTheServerAndGoesBack() throws IOException {
 		site.standIn("systemctl", "[ \"$1\" != reload ] || echo \"$2 $(cat /etc/site/a.crt)\" >> ~/log");
+		site.standIn("cibadmin", "cat /etc/pacemaker/cib.xml");
 		supply("second");
 		export("b.cluster", "--since", root + "/a.cluster");
 		for (String arguments : List.of("", "--back", "--again", "--back")) {
