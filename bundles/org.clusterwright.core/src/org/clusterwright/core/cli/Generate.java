@@ -139,7 +139,6 @@ final class Generate implements Verb {
 		return refused ? FINDINGS : streams.errors().isEmpty() ? OK : FAILED;
 	}
 
-	/** The files that are now in the directory as the design says, by their paths there. */
 	private static void noteCibSecrets(List<TreeFile> files, Predicate<String> scope, Streams streams) {
 		Set<String> names = SecretInsertion
 				.ofResourcesInCib(files.stream().filter(file -> scope.test(file.relative())).toList());
@@ -149,6 +148,7 @@ final class Generate implements Verb {
 		}
 	}
 
+	/** The files that are now in the directory as the design says, by their paths there. */
 	private static List<String> write(TreeRequest request, Streams streams) throws IOException {
 		return switch (TreeWriter.write(request, new NullProgressMonitor())) {
 			case TreeUpdate.Changes changes -> {
