@@ -14,6 +14,10 @@ show_facts() {
 	value=
 	[ ! -r /etc/machine-id ] || read -r value < /etc/machine-id
 	echo "machine-id $value"
+	value=
+	[ ! -r /proc/sys/kernel/random/boot_id ] || read -r value < /proc/sys/kernel/random/boot_id
+	echo "boot-id $value"
+	echo "pid-namespace $(readlink /proc/self/ns/pid)"
 	[ ! -d /etc/corosync/qdevice/net/nssdb ] || echo "qdevice-certificates yes"
 	# On EL6, /etc/localtime is a copy, and another file says of what.
 	if [ -h /etc/localtime ]; then

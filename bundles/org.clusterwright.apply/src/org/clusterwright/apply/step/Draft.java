@@ -397,7 +397,11 @@ public final class Draft {
 	}
 
 	public ChangePlan build(List<Hold> holds) {
-		return new ChangePlan(design().name(), steps(), new LinkedHashMap<>(obstacles),
+		List<Step> all = steps();
+		if (!isOffline()) {
+			new OwnMachine(this).check(all);
+		}
+		return new ChangePlan(design().name(), all, new LinkedHashMap<>(obstacles),
 				holds, List.copyOf(notes), List.copyOf(secrets), List.copyOf(siteObstacles),
 				List.copyOf(siteWork), List.copyOf(warnings), isConfigured && isRefused(), Review.NONE);
 	}

@@ -31,6 +31,14 @@ public interface LocalMachine {
 	Optional<String> name();
 
 	/**
+	 * Whether this program runs on that Linux system, or in one of its containers.
+	 *
+	 * @param bootId       its /proc/sys/kernel/random/boot_id
+	 * @param pidNamespace the target of its link /proc/self/ns/pid; empty if its kernel has none
+	 */
+	boolean runsOn(String bootId, String pidNamespace);
+
+	/**
 	 * Whether a program of this user has made a connection that was accepted on 127.0.0.1.
 	 *
 	 * @throws IOException if the system does not tell

@@ -14,6 +14,8 @@ import org.clusterwright.model.text.ShellQuote;
 /** Linux, and systems like it. */
 final class PosixMachine implements LocalMachine {
 	static final LocalMachine INSTANCE = new PosixMachine();
+	/** That of a system which is no container: PROC_PID_INIT_INO in the kernel's proc_ns.h. */
+	private static final String FIRST_PID_NAMESPACE = "pid:[4026531836]";
 
 	private final LocalFiles files = new PosixFiles();
 
@@ -38,6 +40,19 @@ final class PosixMachine implements LocalMachine {
 			return Optional.of(Files.readString(Path.of("/proc/sys/kernel/hostname")).strip());
 		} catch (IOException e) {
 			return Optional.empty();
+		}
+	}
+
+	/** A container shares the boot ID of its host, but its reboot ends nothing outside it. */
+	@Override
+	public boolean runsOn(String bootId, String pidNamespace) {
+		try {
+			return Files.readString(Path.of("/proc/sys/kernel/random/boot_id")).strip().equals(bootId)
+					&& (pidNamespace.isEmpty() || pidNamespace.equals(FIRST_PID_NAMESPACE)
+							|| Files.readSymbolicLink(Path.of("/proc/self/ns/pid")).toString().equals(pidNamespace));
+		} catch (IOException e) {
+			// Only Linux has these files, and a node runs nothing else.
+			return false;
 		}
 	}
 

@@ -54,6 +54,11 @@ public final class WindowsMachine implements LocalMachine {
 	}
 
 	@Override
+	public boolean runsOn(String bootId, String pidNamespace) {
+		return false;
+	}
+
+	@Override
 	public boolean isOwnClient(Socket accepted) throws IOException {
 		return WindowsSockets.isOwnClient(accepted);
 	}

@@ -27,6 +27,7 @@ import org.clusterwright.apply.step.Step;
 import org.clusterwright.apply.step.StepKind;
 import org.clusterwright.core.live.Place;
 import org.clusterwright.core.readiness.ReadinessScript;
+import org.clusterwright.core.readiness.ServedRecord;
 import org.clusterwright.tests.Designs;
 import org.clusterwright.tests.StartsPrograms;
 import org.clusterwright.tests.Tool;
@@ -72,6 +73,18 @@ class JobsTest {
 	private List<String> outline(Kind kind, String node) throws IOException {
 		return steps(kind, node).stream().filter(step -> step.kind() != StepKind.CHECK)
 				.map(step -> step.kind().id() + " " + String.join(" ", step.nodes())).toList();
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "REBOOT, node2, 'or on node1.'", "UPDATE, '', outside the cluster." })
+	void noJobTakesDownTheMachineThatRunsIt(Kind kind, String node, String advice) throws IOException {
+		String bootId = Files.readString(Path.of("/proc/sys/kernel/random/boot_id")).strip();
+		cluster.edit("node2", "facts", "(?m)^uname ", "boot-id " + bootId + "\npid-namespace pid:[1]\nuname ");
+		// That is a container on this machine.
+		assertEquals(List.of(), plan(kind, node).obstacles());
+		cluster.edit("node2", "facts", "pid:.*", Files.readSymbolicLink(Path.of("/proc/self/ns/pid")).toString());
+		assertRefused("This would take down node2, on which you are running Clusterwright", kind, node);
+		assertRefused(advice, kind, node);
 	}
 
 	private void assertRefused(String reason, Kind kind, String node) throws IOException {
@@ -247,6 +260,8 @@ class JobsTest {
 		assertEquals(List.of(), actions().run(plan(Kind.CONFIRM_FENCED, "node1"), _ -> { }).problems());
 		assertTrue(cluster.hasRun("stonith_admin --confirm node1.example.com"));
 		assertTrue(cluster.hasRun("/jobs/000001/entry.json"));
+		// The record of a client check only reads the applied design.
+		cluster.scripts.removeIf(script -> script.equals(ServedRecord.FUNCTIONS + "show_served"));
 		assertFalse(cluster.hasRun("flock") || cluster.hasRun("applied.cluster"));
 	}
 

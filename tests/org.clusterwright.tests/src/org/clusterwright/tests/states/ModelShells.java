@@ -204,7 +204,7 @@ final class ModelShells implements Shells.Login, Shells.Clock {
 		Optional<NodeShell.Result> ofClients = clients.answer(node, script);
 		if (ofClients.isPresent()) {
 			return ofClients.get();
-		} else if (script.contains("random/boot_id")) {
+		} else if (script.contains("random/boot_id") && !script.startsWith("section_mark=")) {
 			return result(true, node.edited("boot-id", "boot " + node.boots + "\nup\n"));
 		} else if (script.contains("ExecMainStatus=100")) {
 			return result(true, node.edited("own-rejoin", ""));

@@ -1,0 +1,39 @@
+package org.clusterwright.apply.step;
+
+import java.util.List;
+import java.util.Optional;
+
+import org.clusterwright.apply.nodes.RefusalCode;
+import org.clusterwright.apply.state.NodeState;
+import org.clusterwright.model.text.WordList;
+import org.clusterwright.remote.local.LocalMachine;
+
+/** Refuses to reboot or fence the machine that runs this program, which would end in the middle of its step. */
+record OwnMachine(Draft draft) {
+	void check(List<Step> steps) {
+		List<String> ended = steps.stream().flatMap(step -> endedBy(step).stream()).distinct().toList();
+		for (String node : ended) {
+			if (isOwn(node)) {
+				List<String> others = draft.members().stream().filter(other -> !ended.contains(other)).toList();
+				draft.refuse(RefusalCode.WRONG_MACHINE, "This would take down " + node + ", on which you are running "
+						+ "Clusterwright. Run it on a machine outside the cluster"
+						+ (others.isEmpty() ? "." : ", or on " + WordList.of(others.subList(0, 1)) + "."));
+			}
+		}
+	}
+
+	private static List<String> endedBy(Step step) {
+		return step.kind() == StepKind.FENCE ? step.nodes() : step.consequences().rebooted();
+	}
+
+	/** A node that is to be fenced is not asked, since it may hang. It is known only by its host name. */
+	private boolean isOwn(String node) {
+		LocalMachine machine = LocalMachine.current();
+		Optional<NodeState> state = draft.state().node(node);
+		if (state.isPresent()) {
+			return machine.runsOn(state.get().fact("boot-id"), state.get().fact("pid-namespace"));
+		}
+		String host = draft.design().node(node).map(known -> known.systemName().value()).orElse(node);
+		return machine.name().filter(own -> own.equals(host) || own.equals(node)).isPresent();
+	}
+}
