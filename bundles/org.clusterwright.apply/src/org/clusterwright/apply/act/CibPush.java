@@ -31,6 +31,7 @@ import org.clusterwright.apply.step.Risk;
 import org.clusterwright.apply.step.ServiceFailure;
 import org.clusterwright.apply.step.Site;
 import org.clusterwright.apply.step.StepBuilder;
+import org.clusterwright.apply.step.Transition;
 import org.clusterwright.core.document.DocumentBuilder;
 import org.clusterwright.core.readers.CrmMon;
 import org.clusterwright.core.status.PlannedCluster;
@@ -81,6 +82,7 @@ public record CibPush(String node, Forecast forecast, UnaryOperator<CibElement> 
 		}
 		step.add(new CibPush(node, forecast, edit, new Expected(differences, changes, mustStop,
 				impact.map(known -> known.lost().keySet()).orElse(Set.of())), manual));
+		step.leadsTo(new Transition.Loaded(forecast.cib()));
 		return changes.orElse(List.of());
 	}
 

@@ -1,10 +1,11 @@
 package org.clusterwright.apply.act;
 
-import static org.clusterwright.formats.ShellWords.quote;
+import static org.clusterwright.apply.state.FirewallRules.KEPT_POLICY;
 
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -13,17 +14,22 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
+import org.clusterwright.apply.state.FirewallRules;
 import org.clusterwright.apply.state.NftRules;
 import org.clusterwright.apply.state.NodeState;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.FileChange;
+import org.clusterwright.apply.step.FileKind;
 import org.clusterwright.apply.step.Risk;
 import org.clusterwright.apply.step.StepBuilder;
+import org.clusterwright.apply.step.Transition;
 import org.clusterwright.formats.setup.PublishedPorts;
+import org.clusterwright.model.text.ShellQuote;
 
 /** Changes the running firewall. That is harmless only if it adds permissions to the design's own chain. */
 public record ReloadFirewall(Draft draft) {
 	public static final String NFTABLES = "/etc/nftables.conf";
+	private static final String CHECK = "nft -c -f files" + NFTABLES;
 	/** The lines that make room for the chain. They are no rules. */
 	private static final String CLEARING = "flush ruleset|(add|flush|delete) (table|chain) inet filter( input)?";
 	private static final Pattern PORTS = Pattern.compile("(.* dport )(?:\\{ (.*) }|(\\S+)) accept( comment .*)?");
@@ -42,32 +48,96 @@ public record ReloadFirewall(Draft draft) {
 				.containsAll(permissions(lacking(file.after(), file.before())));
 	}
 
-	/** @param rules each accepts something */
-	public void addRules(StepBuilder step, String node, List<String> rules) {
-		step.reload(Risk.CONNECTIONS, List.of(node), rules.stream()
-				.map(rule -> "nft " + quote("add rule inet filter input " + rule)).toArray(String[]::new));
-	}
-
 	/** Installs the files, and loads them. */
 	public void add(StepBuilder step, List<FileChange> files) {
-		List<FileChange> rulesets = files.stream().filter(file -> file.path().equals(NFTABLES)).toList();
-		step.run(Risk.NONE, FileChange.nodes(rulesets), "nft -c -f files" + NFTABLES).install(files);
+		List<FileChange> rulesets = rulesets(files);
+		step.run(Risk.NONE, FileChange.nodes(rulesets), CHECK).install(files);
 		addLoad(step, FileChange.nodes(rulesets));
 		rulesets.forEach(file -> step.risks(riskOf(file.before(), file.after())));
+		addReload(step, FileChange.nodes(zones(files)));
+		step.activated(files);
+	}
+
+	/**
+	 * The same, but old rules stay in force until {@link #addRelease}. They are in a file, since a node may reboot.
+	 *
+	 * @param kept by the node's name, as {@link FirewallRules#permissions} has them
+	 */
+	public void addKeeping(StepBuilder step, List<FileChange> files, Map<String, List<String>> kept) {
+		List<FileChange> rulesets = rulesets(files);
+		List<String> zoned = FileChange.nodes(zones(files));
+		zoned.stream().filter(kept::containsKey).forEach(node -> writePolicy(step, node, kept.get(node)));
+		step.run(Risk.NONE, FileChange.nodes(rulesets), CHECK).install(files);
+		rulesets.stream().filter(file -> kept.containsKey(file.node())).forEach(file -> step.keep(file,
+				kept.get(file.node()).stream().map(FirewallRules.ADD_RULE::concat).toList()));
+		addLoad(step, FileChange.nodes(rulesets));
+		for (FileChange file : rulesets) {
+			String rest = String.join("\n", kept.getOrDefault(file.node(), List.of()));
+			step.risks(riskOf(file.before(), file.after().map(text -> text + "\n" + rest)));
+		}
+		addReload(step, zoned);
+		step.activated(zones(files));
+	}
+
+	private static void writePolicy(StepBuilder step, String node, List<String> rules) {
+		List<String> lines = new ArrayList<>(List.of("<ingress-zone name=\"ANY\"/><egress-zone name=\"HOST\"/>"));
+		lines.addAll(rules);
+		lines.add("</policy>");
+		String head = "<policy target=\"CONTINUE\">";
+		// firewalld reads only names that end in .xml, and would not start with half of a file.
+		String draftFile = KEPT_POLICY + ".new";
+		step.run(Risk.NONE, List.of(node), "mkdir -p /etc/firewalld/policies",
+				"echo " + ShellQuote.single(head) + " > " + draftFile,
+				lines.stream().map(line -> "echo " + ShellQuote.single(line) + " >> " + draftFile)
+						.collect(Collectors.joining("\n")), "mv " + draftFile + " " + KEPT_POLICY)
+				.leadsTo(new Transition.Written(node, KEPT_POLICY,
+						Optional.of(head + "\n" + String.join("\n", lines) + "\n")));
+	}
+
+	/**
+	 * Ends the rules that {@link #addKeeping} has kept.
+	 *
+	 * @param rulesets the files that it has added them to
+	 * @param zoned    the nodes that may have them in firewalld's policy
+	 */
+	public void addRelease(StepBuilder step, List<FileChange> rulesets, List<String> zoned) {
+		step.installAgain(rulesets);
+		addLoad(step, FileChange.nodes(rulesets));
+		rulesets.forEach(file -> step.risks(riskOf(file.before(), file.after())));
+		step.activated(rulesets);
+		addRemoval(step, zoned);
+		addReload(step, zoned);
+	}
+
+	/** Removes firewalld's policy with the kept rules. The next reload ends them. */
+	public void addRemoval(StepBuilder step, List<String> nodes) {
+		step.run(Risk.NONE, nodes, "rm -f " + KEPT_POLICY);
+		nodes.forEach(node -> step.leadsTo(new Transition.Written(node, KEPT_POLICY, Optional.empty())));
+	}
+
+	public static List<FileChange> rulesets(List<FileChange> files) {
+		return files.stream().filter(file -> file.path().equals(NFTABLES)).toList();
+	}
+
+	public static List<FileChange> zones(List<FileChange> files) {
+		return files.stream().filter(file -> file.path().contains("firewalld")).toList();
+	}
+
+	private void addReload(StepBuilder step, List<String> nodes) {
 		if (!draft.isSimulated()) {
 			List<String> commands = new ArrayList<>(List.of("firewall-cmd --reload"));
 			commands.addAll(new PublishedPorts(draft.cluster()).afterReload());
-			step.reload(Risk.CONNECTIONS.unchecked("dropping firewalld's runtime settings and closed ports"),
-					FileChange.nodes(files.stream().filter(file -> file.path().contains("firewalld")).toList()),
+			step.reload(Risk.CONNECTIONS.unchecked("dropping firewalld's runtime settings and closed ports"), nodes,
 					commands.toArray(String[]::new));
 		}
-		step.activated(files);
+		nodes.forEach(node -> step.leadsTo(new Transition.InEffect(node, FileKind.FIREWALL)));
 	}
 
 	/** Loads the file that the nodes have by then. */
 	public void addLoad(StepBuilder step, List<String> nodes) {
 		step.reload(Risk.CONNECTIONS, nodes, "nft -f " + NFTABLES);
 		for (String node : nodes) {
+			step.leadsTo(new Transition.InEffect(node, FileKind.FIREWALL));
 			Optional<String> written = draft.node(node).answer("firewall-file").ifKnown();
 			step.risks(riskOf(ownRules(node, "firewall"), ownRules(node, "firewall-file")));
 			if (FileChange.statements(draft.design().text(node, NFTABLES)).contains("flush ruleset")) {

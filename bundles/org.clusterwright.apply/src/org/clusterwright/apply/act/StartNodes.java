@@ -26,6 +26,7 @@ import org.clusterwright.apply.step.Forecast;
 import org.clusterwright.apply.step.Marks;
 import org.clusterwright.apply.step.Risk;
 import org.clusterwright.apply.step.StepBuilder;
+import org.clusterwright.apply.step.Transition;
 import org.clusterwright.model.catalog.ManagedPart;
 import org.clusterwright.model.stack.pacemaker.QuorumDevice;
 
@@ -58,7 +59,8 @@ public record StartNodes(Forecast forecast) {
 		step.run(Risk.MEMBERSHIP, nodes, "systemctl start corosync" + (hasQuorumDevice() ? " corosync-qdevice" : ""))
 				.await(nodes,
 				"[ \"$(corosync-cmapctl runtime. | grep -c 'members.*status.* = joined')\" -ge " + members + " ]",
-				"corosync has " + members + (members == 1 ? " node" : " nodes"), JOIN);
+				"corosync has " + members + (members == 1 ? " node" : " nodes"), JOIN)
+				.leadsTo(new Transition.Joined(nodes));
 	}
 
 	void addPacemaker(StepBuilder step, List<String> nodes) {

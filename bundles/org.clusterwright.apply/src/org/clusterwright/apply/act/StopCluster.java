@@ -25,6 +25,7 @@ import org.clusterwright.apply.step.Marks;
 import org.clusterwright.apply.step.Risk;
 import org.clusterwright.apply.step.StepBuilder;
 import org.clusterwright.apply.step.StepKind;
+import org.clusterwright.apply.step.Transition;
 
 /**
  * Stops the cluster on all nodes that run it. The services stop first, so none moves to the node that stops last, and
@@ -53,6 +54,7 @@ public record StopCluster(Forecast forecast, List<String> nodes) {
 			forecast.setOwnProperty(LiveCib.STOP_ALL, Marks.HELD);
 		}
 		forecast.stopCluster();
+		step.leadsTo(new Transition.Loaded(forecast.cib()));
 		stopDaemons(step);
 	}
 
@@ -112,7 +114,8 @@ public record StopCluster(Forecast forecast, List<String> nodes) {
 		}
 		step.add(Marks.set(nodes, Marks.STOPPED)).add(new Commands.Run(Risk.MEMBERSHIP, nodes, StopNode.PACEMAKER,
 				Effect.FULL_STOP))
-				.add(new Commands.Run(Risk.MEMBERSHIP, nodes, StopNode.COROSYNC, Effect.FULL_STOP));
+				.add(new Commands.Run(Risk.MEMBERSHIP, nodes, StopNode.COROSYNC, Effect.FULL_STOP))
+				.leadsTo(new Transition.Left(nodes));
 	}
 
 	private void nameServices(StepBuilder step) {

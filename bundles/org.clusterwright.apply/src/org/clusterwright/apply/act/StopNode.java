@@ -19,6 +19,7 @@ import org.clusterwright.apply.step.Marks;
 import org.clusterwright.apply.step.Precondition;
 import org.clusterwright.apply.step.Risk;
 import org.clusterwright.apply.step.StepBuilder;
+import org.clusterwright.apply.step.Transition;
 import org.clusterwright.core.readers.CrmMon;
 
 /** Stops Pacemaker and corosync on one node, once the others have its services, its data and enough votes. */
@@ -71,7 +72,8 @@ public record StopNode(Forecast forecast, String name, String uname) {
 			standby.addDropLasting(step, draft.state().speaker().orElseThrow().name());
 		}
 		step.add(Marks.set(node, Marks.OUT))
-				.add(new Commands.Run(Risk.MEMBERSHIP, node, PACEMAKER + "\n" + COROSYNC, Effect.ONE_NODE_AT_A_TIME));
+				.add(new Commands.Run(Risk.MEMBERSHIP, node, PACEMAKER + "\n" + COROSYNC, Effect.ONE_NODE_AT_A_TIME))
+				.leadsTo(new Transition.Left(node));
 	}
 
 	private List<Precondition> mayLeave(boolean isMember) {

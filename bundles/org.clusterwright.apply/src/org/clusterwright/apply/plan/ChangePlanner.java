@@ -21,6 +21,7 @@ import org.clusterwright.apply.step.Forecast;
 import org.clusterwright.apply.step.LiveCib;
 import org.clusterwright.apply.storage.PafPlanner;
 import org.clusterwright.apply.storage.StorageSteps;
+import org.clusterwright.apply.walk.PlanWalk;
 import org.clusterwright.model.catalog.ManagedPart;
 
 /** Plans a change. It runs nothing on the nodes but Pacemaker's simulator. */
@@ -36,7 +37,19 @@ public final class ChangePlanner {
 		}
 	}
 
+	/** When the nodes get the files that they read only at boot. A plan takes the first order that works. */
+	private enum Order {
+		/** One node at a time, after corosync has its new settings and before the resources have theirs. */
+		USUAL,
+		/** Before /etc/hosts and corosync change, which may name addresses on a new network. */
+		NODES_FIRST,
+		/** After the resources have changed, which may have needed an old network. */
+		NODES_LAST,
+		FULL_STOP
+	}
+
 	private final Draft draft;
+	private final Order order;
 	private final Optional<Shells> shells;
 	private final LiveCib cib;
 	private final StorageSteps storage;
@@ -46,9 +59,11 @@ public final class ChangePlanner {
 	private final NodeOutages outages;
 	private final SbdChange sbd;
 	private final StackUpgrade upgrade;
+	private boolean hasSteps;
 
-	private ChangePlanner(Draft draft, Optional<Shells> shells) {
+	private ChangePlanner(Draft draft, Order order, Optional<Shells> shells) {
 		this.draft = draft;
+		this.order = order;
 		this.shells = shells;
 		upgrade = new StackUpgrade(draft);
 		cib = new LiveCib(draft);
@@ -62,19 +77,12 @@ public final class ChangePlanner {
 
 	/** @param shells empty if the state is only what an earlier design generates */
 	public static Result plan(Draft.Inputs inputs, Optional<Shells> shells) throws IOException {
-		Draft draft = new Draft(inputs);
-		new IdentityCheck(draft).run();
-		if (!draft.isRefused()) {
-			new KnowledgeCheck(draft).run();
-			new ScopeCheck(draft).check();
-			new MissingParts(draft).check();
-			inputs.state().behind().forEach(draft::bringBack);
-		}
+		Draft draft = begin(inputs);
 		boolean isKnown = !draft.isRefused();
 		inputs.state().nodes().forEach(node -> node.answer(Survey.SUDO_OBSTACLE).ifKnown()
 				.ifPresent(why -> draft.refuse(RefusalCode.NOT_READY, why + ".")));
 		if (isKnown && draft.design().software().hasCib()) {
-			return new ChangePlanner(draft, shells).plan();
+			return inWorkingOrder(new ChangePlanner(draft, Order.USUAL, shells), inputs).finish();
 		}
 		if (!draft.isRefused()) {
 			new CmanSteps(draft).add();
@@ -85,7 +93,53 @@ public final class ChangePlanner {
 				draft.isSettling());
 	}
 
-	private Result plan() throws IOException {
+	private static Draft begin(Draft.Inputs inputs) throws IOException {
+		Draft draft = new Draft(inputs);
+		new IdentityCheck(draft).run();
+		if (!draft.isRefused()) {
+			new KnowledgeCheck(draft).run();
+			new ScopeCheck(draft).check();
+			new MissingParts(draft).check();
+			inputs.state().behind().forEach(draft::bringBack);
+		}
+		return draft;
+	}
+
+	/** Returns a planner whose steps each leave a cluster that works, or else one that refuses. */
+	private static ChangePlanner inWorkingOrder(ChangePlanner usual, Draft.Inputs inputs) throws IOException {
+		Optional<String> fault = usual.draftSteps();
+		if (fault.isEmpty()) {
+			return usual;
+		}
+		for (Order order : usual.otherOrders()) {
+			ChangePlanner other = new ChangePlanner(begin(inputs), order, usual.shells);
+			if (order == Order.FULL_STOP) {
+				other.draft.requireFullStop("otherwise " + fault.get() + " for a while");
+			}
+			Optional<String> left = other.draftSteps();
+			if (left.isEmpty() && (other.hasSteps || order == Order.FULL_STOP)) {
+				return other;
+			}
+			fault = order == Order.FULL_STOP ? left : fault;
+		}
+		usual.draft.refuse(RefusalCode.UNSUPPORTED, "In every order of this change's steps, " + fault.get()
+				+ " for a while. Make its edits in separate changes.");
+		return usual;
+	}
+
+	private List<Order> otherOrders() {
+		if (!draft.fullStopReasons().isEmpty() || isRepair()) {
+			return List.of();
+		}
+		List<FileChange> files = draft.allFiles();
+		boolean isFree = !membership.changes() && !draft.hasNodeOut() && sbd.restartingNodes().isEmpty()
+				&& files.stream().anyMatch(FileSteps::isReadAtBoot)
+				&& files.stream().noneMatch(file -> file.kind() == FileKind.DRBD || file.kind() == FileKind.SBD);
+		return isFree ? List.of(Order.NODES_FIRST, Order.NODES_LAST, Order.FULL_STOP) : List.of(Order.FULL_STOP);
+	}
+
+	/** Returns what would not work between two of the steps. */
+	private Optional<String> draftSteps() throws IOException {
 		NodeSetup setup = new NodeSetup(draft);
 		membership.check();
 		if (draft.design().manages(ManagedPart.COROSYNC)) {
@@ -94,14 +148,20 @@ public final class ChangePlanner {
 		storage.findMountChanges(forecast);
 		storage.check();
 		sbd.check(corosync);
-		new FirewallSteps(draft).check();
 		new FileSteps(draft).refuseNewExposure();
 		new MissingParts(draft).refuseFullStop();
-		boolean isPossible = !draft.isRefused();
+		hasSteps = !draft.isRefused();
 		// The steps are worth reading while a repository or a module is still missing.
 		setup.check();
-		if (isPossible) {
-			addSteps(setup);
+		if (!hasSteps) {
+			return Optional.empty();
+		}
+		addSteps(setup);
+		return PlanWalk.firstFault(draft, cib.live());
+	}
+
+	private Result finish() throws IOException {
+		if (hasSteps) {
 			new SiteWork(draft).add();
 			new MissingParts(draft).finish();
 			new ScopeCheck(draft).noteWhatCannotBeUndone();
@@ -127,7 +187,6 @@ public final class ChangePlanner {
 	private void addSteps(NodeSetup setup) throws IOException {
 		FileSteps files = new FileSteps(draft);
 		FenceSteps fencing = new FenceSteps(draft, cib);
-		CorosyncSteps corosyncSteps = new CorosyncSteps(draft, corosync);
 		CargoSteps cargo = new CargoSteps(draft);
 		cargo.addUpload();
 		membership.addLeave(forecast);
@@ -137,6 +196,8 @@ public final class ChangePlanner {
 		cargo.addSupplies();
 		setup.addNewNodes();
 		setup.addKeys();
+		HostsSteps hosts = new HostsSteps(draft, cib);
+		List<FileChange> restarting = new ArrayList<>(addHosts(hosts));
 		files.addPlainFiles();
 		// The members find a new node by their new /etc/hosts, and their new firewall lets it in.
 		boolean admitsNodes = !draft.isBuild() && !draft.newNodes().isEmpty();
@@ -153,10 +214,10 @@ public final class ChangePlanner {
 		}
 		PafPlanner.addNewNodes(draft, shells);
 		storage.prepareJoin();
-		List<FileChange> restarting = new ArrayList<>(storage.takeFilesForStoppedNodes());
+		restarting.addAll(storage.takeFilesForStoppedNodes());
 		restarting.addAll(files.takeFilesReadAtBoot());
 		sbd.addSteps();
-		addRestarts(restarting, corosyncSteps, firewall);
+		addRestarts(restarting, hosts);
 		sbd.addStepAfterRestarts();
 		membership.addForget(forecast);
 		ResourceSteps resources = new ResourceSteps(draft, cib, forecast);
@@ -176,11 +237,28 @@ public final class ChangePlanner {
 			addReturn();
 		}
 		storage.addRemovals();
+		if (order == Order.NODES_LAST) {
+			outages.addRolling(restarting, List.of());
+		}
 		firewall.close();
+		hosts.addLast();
 		files.addRest();
 		files.addReloads();
 		upgrade.addSteps(forecast, fencing);
 		fencing.addFirstCheck();
+	}
+
+	/** Returns the files that have to wait until the cluster has stopped. A new node is called by name before that. */
+	private List<FileChange> addHosts(HostsSteps hosts) {
+		if (!draft.fullStopReasons().isEmpty() && draft.newNodes().isEmpty()) {
+			return hosts.takeChanging();
+		}
+		if (order == Order.NODES_FIRST) {
+			hosts.hold();
+		} else {
+			hosts.addFirst();
+		}
+		return List.of();
 	}
 
 	/** Only at the end of a repair does the node have its disks, and the cluster its fence devices. */
@@ -191,8 +269,7 @@ public final class ChangePlanner {
 	}
 
 	/** @param restarting the files that take effect only while the cluster is stopped on their node */
-	private void addRestarts(List<FileChange> restarting, CorosyncSteps corosyncSteps, FirewallSteps firewall)
-			throws IOException {
+	private void addRestarts(List<FileChange> restarting, HostsSteps hosts) throws IOException {
 		if (draft.isBuild()) {
 			outages.addStart();
 		} else if (isRepair()) {
@@ -204,19 +281,23 @@ public final class ChangePlanner {
 			}
 		} else if (!draft.fullStopReasons().isEmpty()) {
 			restarting.addAll(draft.take(file -> file.kind() == FileKind.COROSYNC));
-			outages.addFullStop(restarting, sbd, firewall);
+			outages.addFullStop(restarting, sbd);
 		} else {
 			// A new link needs its network, and a network can only go after its link.
-			if (corosync.addsLink()) {
+			boolean isFirst = order == Order.USUAL ? corosync.addsLink() : order == Order.NODES_FIRST;
+			if (isFirst) {
 				outages.addRolling(restarting, sbd.restartingNodes());
+			}
+			if (order == Order.NODES_FIRST) {
+				hosts.addFirst();
 			}
 			membership.addMaintenance(cib, forecast);
 			if (draft.design().manages(ManagedPart.COROSYNC)) {
-				corosyncSteps.add();
+				new CorosyncSteps(draft, corosync).add();
 				corosync.noteWhatLingers();
 			}
 			membership.addJoin(forecast);
-			if (!corosync.addsLink()) {
+			if (!isFirst && order == Order.USUAL) {
 				outages.addRolling(restarting, sbd.restartingNodes());
 			}
 		}

@@ -3,7 +3,6 @@ package org.clusterwright.apply.plan;
 import static org.clusterwright.model.text.AdvisedCommand.operate;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,8 +16,8 @@ import org.clusterwright.apply.act.CibPush;
 import org.clusterwright.apply.cib.FenceDevice;
 import org.clusterwright.apply.cib.FenceQuery;
 import org.clusterwright.apply.nodes.Scripts;
+import org.clusterwright.apply.state.HostsFile;
 import org.clusterwright.apply.step.Draft;
-import org.clusterwright.apply.step.FileChange;
 import org.clusterwright.apply.step.LiveCib;
 import org.clusterwright.apply.step.Marks;
 import org.clusterwright.apply.step.Risk;
@@ -128,10 +127,7 @@ public final class FenceSteps {
 		String old = draft.node(node).file("/etc/hosts").orElse("");
 		String text = isDesigns && !keepsHosts && draft.design().file(node, "/etc/hosts").isPresent()
 				? draft.design().text(node, "/etc/hosts") : old;
-		Map<String, String> addresses = new HashMap<>();
-		FileChange.statements(text).stream().map(line -> line.replaceFirst(" ?#.*", "").split(" ")).forEach(
-				words -> Arrays.stream(words).skip(1).forEach(name -> addresses.putIfAbsent(name, words[0])));
-		return addresses;
+		return HostsFile.parse(text).addresses();
 	}
 
 	/** Asks from one node, whose agents or network may have changed. */

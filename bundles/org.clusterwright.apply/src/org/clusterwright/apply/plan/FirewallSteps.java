@@ -13,99 +13,110 @@ import java.util.Optional;
 import java.util.Set;
 
 import org.clusterwright.apply.act.ReloadFirewall;
-import org.clusterwright.apply.state.Design;
+import org.clusterwright.apply.state.FirewallRules;
+import org.clusterwright.apply.state.NodeState;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.FileChange;
 import org.clusterwright.apply.step.FileKind;
 import org.clusterwright.apply.step.StepBuilder;
 import org.clusterwright.apply.step.StepKind;
-import org.clusterwright.model.effective.Effective;
-import org.clusterwright.model.effective.EffectiveCluster;
-import org.clusterwright.model.effective.EffectiveNode;
-import org.clusterwright.model.effective.Firewall;
-import org.clusterwright.model.effective.Firewall.Opening;
+import org.clusterwright.formats.NativeFile;
 import org.clusterwright.model.text.WordList;
 
-/** Ports open before anything needs them, and close when nothing does any more. */
+/**
+ * Ports open before anything needs them, and close when nothing does any more. In between, the nodes' files have the
+ * rules of both designs.
+ */
 final class FirewallSteps {
-	/** Corosync and DRBD have their own steps for a new address, and no service rests on the others. */
-	private static final Set<String> OWN_STEPS = Set.of("corosync", Firewall.DRBD, "pcsd", "ssh");
+	private static final String CLOSE = "Close the old ports";
 
 	private final Draft draft;
 	private final ReloadFirewall firewall;
+	private final List<FileChange> changed = new ArrayList<>();
+	/** The old rules that stay until the end, by the node's name. */
+	private final Map<String, List<String>> kept = new LinkedHashMap<>();
 	private final Set<String> reloaded = new HashSet<>();
+	private final Set<String> released = new HashSet<>();
 
 	FirewallSteps(Draft draft) {
 		this.draft = draft;
 		firewall = new ReloadFirewall(draft);
 	}
 
-	/** The rules name each node's address, and a node that keeps running would shut out one that has changed it. */
-	void check() {
-		Optional<EffectiveCluster> earlier = draft.previous().map(Design::cluster);
-		if (earlier.isEmpty() || !draft.cluster().firewall().isInForce()) {
+	void open() {
+		changed.addAll(draft.files(FirewallSteps::isFirewall));
+		LostAccess.warn(draft, changed);
+		boolean closes = changed.stream().anyMatch(file -> !lacking(file.before(), file.after()).isEmpty());
+		if (changed.isEmpty() || closes && changed.stream().noneMatch(ReloadFirewall::opens)) {
 			return;
 		}
-		for (String name : draft.members()) {
-			Optional<EffectiveNode> before = draft.previous().orElseThrow().node(name);
-			Optional<EffectiveNode> after = draft.design().node(name);
-			if (before.isEmpty() || after.isEmpty()) {
-				continue;
-			}
-			Set<String> gone = addresses(earlier.get(), before.get());
-			gone.removeAll(addresses(draft.cluster(), after.get()));
-			Optional<Opening> used = gone.isEmpty() ? Optional.empty()
-					: earlier.get().firewall().openings(before.get()).stream()
-							.filter(opening -> !OWN_STEPS.contains(opening.purpose())
-									&& opening.source().map(Effective::value).filter(gone::contains).isPresent())
-							.findFirst();
-			if (used.isPresent()) {
-				draft.requireFullStop("the firewall admits " + used.get().purpose() + " only from the nodes' "
-						+ "addresses, and those change");
-				return;
+		for (String node : FileChange.nodes(changed)) {
+			List<String> rules = present(draft.node(node)).beyond(designed(node));
+			if (!rules.isEmpty()) {
+				kept.put(node, rules);
 			}
 		}
-	}
-
-	private static Set<String> addresses(EffectiveCluster cluster, EffectiveNode node) {
-		Set<String> all = new HashSet<>();
-		cluster.networks().all().forEach(network -> cluster.networks().address(node, network)
-				.ifPresent(address -> all.add(address.value().toString())));
-		return all;
-	}
-
-	void open() {
-		List<FileChange> files = draft.files(file -> file.kind() == FileKind.FIREWALL);
-		LostAccess.warn(draft, files);
-		boolean closes = files.stream().anyMatch(file -> !lacking(file.before(), file.after()).isEmpty());
-		Map<String, List<String>> rules = new LinkedHashMap<>();
-		files.stream().filter(ReloadFirewall::opens).forEach(file -> rules
-				.computeIfAbsent(file.node(), _ -> new ArrayList<>()).addAll(lacking(file.after(), file.before())));
-		boolean areRules = files.stream().allMatch(file -> file.path().equals(NFTABLES) && file.before().isPresent())
-				&& rules.values().stream().flatMap(List::stream)
-				.allMatch(rule -> rule.matches(".* accept comment \".*\""));
-		// The nodes need their old addresses until the cluster has stopped.
-		boolean waitsForStop = !draft.fullStopReasons().isEmpty() && draft.newNodes().isEmpty();
-		if (!closes || !rules.isEmpty() && !areRules && !waitsForStop) {
-			reload("Reload the firewall");
-		} else if (!rules.isEmpty() && areRules) {
-			StepBuilder step = draft.step(StepKind.FIREWALL, "Open the new ports");
-			rules.forEach((node, added) -> firewall
-					.addRules(step.show("the running firewall of " + node, "", String.join("\n+", added)), node,
-					added));
+		draft.take(changed::contains);
+		if (kept.isEmpty()) {
+			loadFinally(draft.step(StepKind.FIREWALL, "Reload the firewall"), changed);
+		} else {
+			firewall.addKeeping(draft.step(StepKind.FIREWALL, "Open the new ports")
+					.note("The old ports stay open, also after a reboot, until the step \"" + CLOSE + "\"."), changed,
+					kept);
+			reloaded.addAll(FileChange.nodes(changed));
 		}
 	}
 
-	/** A node may come back with another address, and a reboot drops the rules that were added to the running ones. */
-	void addWhileStopped(StepBuilder step) {
-		List<FileChange> files = draft.take(file -> file.kind() == FileKind.FIREWALL);
-		if (!files.isEmpty()) {
-			load(step, files);
+	private static boolean isFirewall(FileChange file) {
+		return file.kind() == FileKind.FIREWALL;
+	}
+
+	/** After an interrupted change, a node may need the rules that it has loaded and those in its files. */
+	private static FirewallRules present(NodeState node) {
+		List<String> texts = new ArrayList<>();
+		for (String path : node.paths().stream().filter(one -> FileKind.of(one) == FileKind.FIREWALL).toList()) {
+			node.activeFile(path).ifPresent(texts::add);
+			node.file(path).ifPresent(texts::add);
 		}
+		return new FirewallRules(texts);
+	}
+
+	private FirewallRules designed(String node) {
+		List<String> texts = new ArrayList<>();
+		for (NativeFile file : draft.design().files(node)) {
+			if (FileKind.of(file.path().text()) == FileKind.FIREWALL) {
+				texts.add(file.content().text());
+			}
+		}
+		return new FirewallRules(texts);
 	}
 
 	void close() {
-		reload("Close the old ports");
+		List<FileChange> rest = draft.take(FirewallSteps::isFirewall);
+		List<String> withPolicy = draft.members().stream()
+				.filter(node -> hasPolicy(node) && !FileChange.nodes(rest).contains(node)).toList();
+		if (!rest.isEmpty() || !kept.isEmpty() || !withPolicy.isEmpty()) {
+			StepBuilder step = draft.step(StepKind.FIREWALL, CLOSE);
+			loadFinally(step, rest);
+			List<FileChange> keeping = kept.isEmpty() ? List.of() : changed;
+			kept.forEach((node, rules) -> step.show("the firewall of " + node, String.join("\n-", rules), ""));
+			firewall.addRelease(step, ReloadFirewall.rulesets(keeping), withPolicy);
+			askConsent(step, keeping);
+		}
+		putBack();
+	}
+
+	/** Whether firewalld may have kept rules there. A written way back may begin at any step of its change. */
+	private boolean hasPolicy(String node) {
+		NodeState state = draft.node(node);
+		if (released.contains(node) || state.file(FirewallRules.KEPT_POLICY).isPresent()) {
+			return !released.contains(node);
+		}
+		return FileChange.nodes(ReloadFirewall.zones(changed)).contains(node) && (kept.containsKey(node)
+				|| draft.isOffline() && draft.isRollback() && !designed(node).beyond(present(state)).isEmpty());
+	}
+
+	private void putBack() {
 		List<String> edited = draft.members().stream().filter(name -> !reloaded.contains(name)
 				&& draft.design().file(name, NFTABLES).isPresent()
 				&& !firewall.ownRules(name, "firewall").equals(firewall.ownRules(name, "firewall-file"))).toList();
@@ -124,19 +135,20 @@ final class FirewallSteps {
 		}
 	}
 
-	private void reload(String title) {
-		List<FileChange> files = draft.take(file -> file.kind() == FileKind.FIREWALL);
-		if (!files.isEmpty()) {
-			load(draft.step(StepKind.FIREWALL, title), files);
-		}
+	/** Leaves the nodes with the design's rules, and no others. */
+	private void loadFinally(StepBuilder step, List<FileChange> files) {
+		List<String> withPolicy = FileChange.nodes(files).stream().filter(this::hasPolicy).toList();
+		firewall.addRemoval(step, withPolicy);
+		released.addAll(withPolicy);
+		firewall.add(step, files);
+		askConsent(step, files);
+		reloaded.addAll(FileChange.nodes(files));
 	}
 
-	private void load(StepBuilder step, List<FileChange> files) {
-		firewall.add(step, files);
+	private void askConsent(StepBuilder step, List<FileChange> files) {
 		Set<String> cutOff = new LinkedHashSet<>();
 		files.forEach(file -> cutOff.addAll(LostAccess.cutOff(draft.cluster(), file.before(), file.after())));
 		askConsent(step, cutOff);
-		reloaded.addAll(FileChange.nodes(files));
 	}
 
 	private static void askConsent(StepBuilder step, Set<String> cutOff) {

@@ -45,14 +45,13 @@ public record NodeOutages(Draft draft, Forecast forecast) {
 		new StartNodes(forecast).add(draft.step(StepKind.ADD_NODE, "Start the cluster"), nodes, nodes.size());
 	}
 
-	void addFullStop(List<FileChange> files, SbdChange sbd, FirewallSteps firewall) throws IOException {
+	void addFullStop(List<FileChange> files, SbdChange sbd) throws IOException {
 		List<String> nodes = draft.design().nodeNames();
 		StepBuilder step = draft.step(StepKind.RESTART_CLUSTER, "Stop the cluster, change it, and start it again");
 		draft.fullStopReasons().forEach(reason -> step.note("The cluster must stop because " + reason + "."));
 		new StopCluster(forecast, nodes).addForChange(step);
 		sbd.addWhileStopped(step);
 		change(step, files);
-		firewall.addWhileStopped(step);
 		new StartNodes(forecast).add(step, nodes, nodes.size());
 		for (String node : nodes.stream().filter(name -> draft.node(name).hasMark(Marks.STANDBY)).toList()) {
 			new Standby(forecast, node, draft.uname(node)).addEnd(step);

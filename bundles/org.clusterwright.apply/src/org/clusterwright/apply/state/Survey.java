@@ -141,6 +141,9 @@ public final class Survey {
 				patches.append(patched(patch));
 			}
 		}
+		if (paths.stream().anyMatch(path -> path.startsWith("/etc/firewalld/"))) {
+			paths.add(FirewallRules.KEPT_POLICY);
+		}
 		List<String> designs = new ArrayList<>(List.of(Scripts.STATE + "/applied.cluster"));
 		if (place == Place.PRACTICE) {
 			designs.add("/etc/practice/design.cluster");

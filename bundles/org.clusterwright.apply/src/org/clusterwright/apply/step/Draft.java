@@ -298,6 +298,11 @@ public final class Draft {
 		return steps.stream().map(StepBuilder::build).toList();
 	}
 
+	/** What each step so far does to the cluster. */
+	public List<List<Transition>> transitions() {
+		return steps.stream().map(StepBuilder::transitions).toList();
+	}
+
 	public Optional<StepBuilder> firstStep(StepKind kind) {
 		return steps.stream().filter(step -> step.build().kind() == kind).findFirst();
 	}

@@ -21,6 +21,9 @@ import org.clusterwright.model.netplan.NetplanText;
 public record FileChange(String node, String path, Optional<String> before, Optional<String> after, String diff,
 		Set<String> missingSecrets, boolean hasNewSecret, boolean isOnSharedStorage, boolean resetsRights) {
 
+	/** In a file, the line above those of an earlier design that a change still needs. */
+	public static final String KEPT = "# The lines below stay until the change has ended.";
+
 	public FileChange(String node, String path, Optional<String> before, Optional<String> after, String diff,
 			Set<String> missingSecrets, boolean hasNewSecret, boolean isOnSharedStorage) {
 		this(node, path, before, after, diff, missingSecrets, hasNewSecret, isOnSharedStorage, false);

@@ -143,7 +143,8 @@ public final class FileComparison {
 				+ newOwner.map("@@ the owner becomes %s\n"::formatted).orElse("")
 				+ rights.heir().map("@@ it is private, and stays open to %s\n"::formatted).orElse("");
 		// The file may also have been edited since the interruption.
-		if (!current.equals(before) && !current.equals(Optional.of(wanted)) && FileKind.of(path) != FileKind.CIB) {
+		if (!current.equals(before) && FileKind.of(path) != FileKind.CIB
+				&& current.filter(text -> text.equals(wanted) || text.startsWith(wanted + FileChange.KEPT)).isEmpty()) {
 			diff += "@@ also, in the version on the disk\n" + diff(node, path, current.orElse(""), wanted);
 		}
 		Set<String> missing = new TreeSet<>();

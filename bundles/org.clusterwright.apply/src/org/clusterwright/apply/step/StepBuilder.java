@@ -19,6 +19,7 @@ import org.clusterwright.apply.cib.CibEdits;
 import org.clusterwright.apply.cib.CrmDifference;
 import org.clusterwright.apply.cib.ResourceChange;
 import org.clusterwright.core.files.Sha256;
+import org.clusterwright.model.text.ShellQuote;
 import org.clusterwright.model.text.WordList;
 import org.eclipse.emf.ecore.EObject;
 
@@ -54,6 +55,7 @@ public final class StepBuilder {
 	private final Set<String> notes = new LinkedHashSet<>();
 	private final List<String> irreversible = new ArrayList<>();
 	private final List<Action> actions = new ArrayList<>();
+	private final List<Transition> transitions = new ArrayList<>();
 
 	StepBuilder(Draft draft, StepKind kind, String title) {
 		this.draft = draft;
@@ -66,6 +68,16 @@ public final class StepBuilder {
 		// A node that is in no cluster yet has nothing to disturb.
 		boolean isApart = !action.nodes().isEmpty() && draft.newNodes().containsAll(action.nodes());
 		return risks(isApart ? new Risk(action.risk().subjects(), List.of()) : action.risk()).atLeast(action.effect());
+	}
+
+	/** Says what the actions so far have done to the cluster. */
+	public StepBuilder leadsTo(Transition transition) {
+		transitions.add(transition);
+		return this;
+	}
+
+	List<Transition> transitions() {
+		return List.copyOf(transitions);
 	}
 
 	/** For bookkeeping, which has no risk and no effect. */
@@ -144,12 +156,28 @@ public final class StepBuilder {
 	 * @param options further options of install.sh
 	 */
 	public StepBuilder install(List<FileChange> files, String... options) {
-		show(files);
+		return show(files).installAgain(files, options);
+	}
+
+	/** The same for files whose diffs an earlier step has shown. */
+	public StepBuilder installAgain(List<FileChange> files, String... options) {
+		files.forEach(file -> leadsTo(new Transition.Written(file.node(), file.path(), file.after())));
 		return files.isEmpty() ? this : add(new Install(files, draft.installOptions(options)));
+	}
+
+	/** Adds lines to a file that this step has installed. It stays pending until a later one installs it again. */
+	public StepBuilder keep(FileChange file, List<String> lines) {
+		List<String> all = new ArrayList<>(List.of(FileChange.KEPT));
+		all.addAll(lines);
+		run(Risk.NONE, List.of(file.node()), all.stream()
+				.map(line -> "echo " + ShellQuote.single(line) + " >> " + file.path()).toArray(String[]::new));
+		return leadsTo(new Transition.Written(file.node(), file.path(),
+				file.after().map(text -> text + String.join("\n", all) + "\n")));
 	}
 
 	/** Notes on the nodes that these files are in effect now. */
 	public StepBuilder activated(List<FileChange> files) {
+		files.forEach(file -> leadsTo(new Transition.InEffect(file.node(), file.kind())));
 		return files.isEmpty() ? this : add(new Install.Activated(files));
 	}
 
@@ -258,7 +286,7 @@ public final class StepBuilder {
 
 	public StepBuilder reboots(Collection<String> nodes) {
 		rebooted.addAll(nodes);
-		return this;
+		return leadsTo(new Transition.Rebooted(List.copyOf(nodes)));
 	}
 
 	/** For a change whose effect on the services cannot be predicted. */

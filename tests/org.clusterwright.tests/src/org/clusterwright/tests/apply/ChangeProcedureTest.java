@@ -118,8 +118,8 @@ class ChangeProcedureTest {
 		assertEquals("Reload corosync: reload", added.getLast());
 		List<String> removed = steps(linked, DESIGN);
 		assertEquals(List.of("Reload corosync: reload", rolling.get(0), rolling.get(1),
-				"Close the old ports: reload; not fully checked"),
-				removed.subList(removed.size() - 4, removed.size()));
+				"Close the old ports: reload; not fully checked", "Remove the old names from /etc/hosts: not checked"),
+				removed.subList(removed.size() - 5, removed.size()));
 	}
 
 	@Test
@@ -155,9 +155,9 @@ class ChangeProcedureTest {
 	void aNodeLeavesBeforeTheReloadAndIsForgottenAfterIt() throws IOException {
 		List<String> titles = plan(edited(DESIGN, "service web", THIRD), DESIGN).steps().stream().map(Step::title)
 				.toList();
-		assertEquals(List.of("Take three out of the cluster for good", "Install files", "Reload corosync",
-				"Make Pacemaker forget three.example.com", "Change the cluster's resources", "Close the old ports"),
-				titles);
+		assertEquals(List.of("Take three out of the cluster for good", "Reload corosync",
+				"Make Pacemaker forget three.example.com", "Change the cluster's resources", "Close the old ports",
+				"Remove the old names from /etc/hosts"), titles);
 	}
 
 	@Test

@@ -12,8 +12,13 @@ import java.util.List;
 import java.util.Map;
 
 import org.clusterwright.apply.act.ReloadFirewall;
+import org.clusterwright.apply.state.Design;
+import org.clusterwright.apply.state.FirewallRules;
 import org.clusterwright.apply.state.NftRules;
 import org.clusterwright.apply.step.ChangePlan;
+import org.clusterwright.apply.step.FileChange;
+import org.clusterwright.apply.step.Step;
+import org.clusterwright.apply.step.StepKind;
 import org.clusterwright.tests.Designs;
 import org.clusterwright.tests.StartsPrograms;
 import org.clusterwright.tests.Tool;
@@ -102,7 +107,7 @@ class FirewallChangeTest {
 		assertTrue(admitted > 0 && admitted < grown.indexOf("pcs host auth"), grown);
 		String moved = procedure(nodes(stack, "1", "2", "3"), nodes(stack, "1", "2", "9"));
 		int stop = moved.lastIndexOf("Stop the cluster, change it, and start it again");
-		assertTrue(stop > 0 && moved.indexOf(load) > stop && !moved.contains("Close the old ports"), moved);
+		assertTrue(moved.indexOf(load) > 0 && moved.indexOf(load) < stop && stop < moved.lastIndexOf(load), moved);
 	}
 
 	@ParameterizedTest
@@ -112,7 +117,7 @@ class FirewallChangeTest {
 				.replace(" migration ", " ").replace("bridge vbr0 {", "bridge vbr0 migration {");
 		String moved = procedure(before, before.replace("192.168.10.1{id}", "192.168.10.2{id}"));
 		int stop = moved.lastIndexOf("Stop the cluster, change it, and start it again");
-		assertTrue(stop > 0 && moved.indexOf(load) > stop && moved.contains("admits live migration only"), moved);
+		assertTrue(stop > 0 && moved.lastIndexOf(load) > stop && moved.contains("for live migration"), moved);
 	}
 
 	@Test
@@ -149,6 +154,32 @@ class FirewallChangeTest {
 		assertTrue(procedure.contains("lose access to TCP port 6379 on 192.168.10.50. To keep it"), procedure);
 		// Only the way back narrows the clients of that port.
 		assertTrue(procedure.indexOf("port 5432 on") > procedure.indexOf("## 5 Going back"), procedure);
+	}
+
+	/** The file has the old rules too, and what is left of the plan stays within what was approved. */
+	@Test
+	void anInterruptedChangeGoesOnOrBack() throws IOException {
+		RecordedCluster cluster = new RecordedCluster("built", directory);
+		Design next = RecordedCluster.changed("clients 192.168.10.0/24", "clients 192.168.0.0/16");
+		cluster.editAll("file /etc/nftables.conf", "dport 2224", "dport 2225");
+		ChangePlan whole = cluster.plan(next).plan();
+		assertEquals(List.of("Open the new ports", "Close the old ports"), firewallSteps(whole));
+		for (String node : next.nodeNames()) {
+			cluster.answer(node, "before active/etc/nftables.conf", cluster.sections(node).get("file /etc/nftables.conf"));
+			cluster.answer(node, "file /etc/nftables.conf", next.text(node, ReloadFirewall.NFTABLES) + FileChange.KEPT
+					+ "\n" + FirewallRules.ADD_RULE + "ip saddr 10.20.0.11 tcp dport 2225 accept comment \"pcsd\"\n");
+		}
+		assertEquals(edits(whole), edits(cluster.plan(next).plan()));
+		Step closing = cluster.plan(RecordedCluster.DESIGN).plan().steps().getLast();
+		assertTrue(closing.diff().contains("-ip saddr 192.168.0.0/16"), closing.diff());
+	}
+
+	private static List<String> firewallSteps(ChangePlan plan) {
+		return plan.steps().stream().filter(step -> step.kind() == StepKind.FIREWALL).map(Step::title).toList();
+	}
+
+	private static List<Map<String, String>> edits(ChangePlan plan) {
+		return plan.steps().stream().map(Step::edits).toList();
 	}
 
 	@ParameterizedTest

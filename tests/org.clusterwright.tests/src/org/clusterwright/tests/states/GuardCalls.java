@@ -259,7 +259,9 @@ final class GuardCalls {
 				List.of(changed(node, Machine.COROSYNC_CONF)), "corosync -t");
 		case "need-votes" -> new ReloadCorosync(draft, here).needAllVotes();
 		case "reload-firewall" -> new ReloadFirewall(draft).add(step, List.of(edited(option.split("~"))));
-		case "open-port" -> new ReloadFirewall(draft).addRules(step, node, List.of(option));
+		case "keep-port" -> new ReloadFirewall(draft).addKeeping(step, List.of(edited(option.split("~"))),
+				Map.of(node, List.of(option.split("~")[1])));
+		case "release-port" -> new ReloadFirewall(draft).addRelease(step, List.of(edited(option.split("~"))), here);
 		case "copy-back" -> copyFiles().add(step, List.of(), CopyFilesStep.call("back", "/srv/wal"),
 				List.of("true"));
 		case "before-restart" -> forecast.beforeRestart().add(new Commands.Run(Risk.DATA, here, option));

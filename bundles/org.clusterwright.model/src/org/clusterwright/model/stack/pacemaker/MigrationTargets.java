@@ -1,6 +1,6 @@
 package org.clusterwright.model.stack.pacemaker;
 
-import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -9,26 +9,32 @@ import java.util.regex.Pattern;
 
 import org.clusterwright.model.connections.PeerPorts;
 import org.clusterwright.model.constraints.CibResource;
+import org.clusterwright.model.constraints.ResourceGraph;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNode;
 
 /** Where the finished CIB has a guest migrate to, by VirtualDomain_migrate_to in resource-agents 4.12. */
-record MigrationTargets(String suffix, Optional<String> uriHost, boolean isTunnelled) {
+public record MigrationTargets(String suffix, Optional<String> uriHost, boolean isTunnelled) {
 	private static final Pattern URI_HOST = Pattern.compile("(?:^|--migrateuri=)tcp:(?://)?([^\\s:/]+)");
 
-	static void admit(EffectiveCluster cluster, PeerPorts ports) {
-		Set<MigrationTargets> seen = new HashSet<>();
-		for (CibResource resource : CibTree.graph(cluster).resources()) {
+	/** Those of the guests that may migrate live, each once. */
+	public static Set<MigrationTargets> in(ResourceGraph graph) {
+		Set<MigrationTargets> found = new LinkedHashSet<>();
+		for (CibResource resource : graph.resources()) {
 			if (resource.agent().endsWith(":VirtualDomain")
 					&& resource.meta("allow-migrate").filter(CibResource::isTrue).isPresent()) {
-				MigrationTargets targets = of(resource);
-				if (seen.add(targets)) {
-					ports.admitLogin(targets::login);
-					if (!targets.isTunnelled) {
-						ports.admitMigration(targets::data);
-					}
-				}
+				found.add(of(resource));
+			}
+		}
+		return found;
+	}
+
+	static void admit(EffectiveCluster cluster, PeerPorts ports) {
+		for (MigrationTargets targets : in(CibTree.graph(cluster))) {
+			ports.admitLogin(targets::login);
+			if (!targets.isTunnelled) {
+				ports.admitMigration(targets::data);
 			}
 		}
 	}
@@ -47,12 +53,13 @@ record MigrationTargets(String suffix, Optional<String> uriHost, boolean isTunne
 		return dot < 0 ? name + suffix : name.substring(0, dot) + suffix + name.substring(dot);
 	}
 
-	private Effective<String> login(EffectiveNode node) {
+	/** The name at which libvirt logs in. */
+	public Effective<String> login(EffectiveNode node) {
 		return node.uname().map(name -> withSuffix(name, suffix));
 	}
 
 	/** Without a URI from the agent, libvirt on the target offers its own host name. */
-	private Effective<String> data(EffectiveNode node) {
+	public Effective<String> data(EffectiveNode node) {
 		if (uriHost.isPresent()) {
 			return login(node).map(name -> uriHost.get().replace("%n", name));
 		}

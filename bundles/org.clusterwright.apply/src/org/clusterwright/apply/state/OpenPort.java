@@ -1,4 +1,4 @@
-package org.clusterwright.apply.plan;
+package org.clusterwright.apply.state;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -26,7 +26,7 @@ public record OpenPort(String source, String destination, String protocol, PortR
 			+ "<port port=\"(?<ports>[^\"]*)\" protocol=\"(?<protocol>tcp|udp)\"/>(?!<(?:drop|reject))");
 	private static final Pattern ZONE_SOURCE = Pattern.compile("(?m)^\\s*<source address=\"([^\"]*)\"/>$");
 
-	static List<OpenPort> in(String file) {
+	public static List<OpenPort> in(String file) {
 		List<String> zone = ZONE_SOURCE.matcher(file).results().map(found -> found.group(1)).toList();
 		List<OpenPort> open = new ArrayList<>();
 		Matcher rule = (file.stripLeading().startsWith("<") ? FIREWALLD : NFTABLES).matcher(file);
@@ -54,12 +54,12 @@ public record OpenPort(String source, String destination, String protocol, PortR
 		return set.replaceAll("[{} ]", "").split(",");
 	}
 
-	boolean covers(OpenPort other) {
+	public boolean covers(OpenPort other) {
 		return hasPortsOf(other) && (source.isEmpty() || source.equals(other.source) || hasSubnetOf(other));
 	}
 
 	/** For whichever clients. */
-	boolean hasPortsOf(OpenPort other) {
+	public boolean hasPortsOf(OpenPort other) {
 		return protocol.equals(other.protocol) && ports.first() <= other.ports.first()
 				&& other.ports.last() <= ports.last()
 				&& (destination.isEmpty() || destination.equals(other.destination));
