@@ -62,7 +62,8 @@ public final class PasswordFinder {
 			"(?<!=[\"'])" + NAME + "(?:[\"']?[ \\t]*+[=:][ \\t]*+|\\s++)(?=(?<value>" + QUOTED + "))",
 			NAME + "[ \\t]++(?<value>[^\\s;\"']++);",
 			NAME + "(?::| ++=) ++(?!files\\b|compat\\b)(?=(?<value>[^\\s\"'{},]++))",
-			// The first line of a YAML block; HAProxy's logins.
+			// Arguments of a call, as in PHP's define(); the first line of a YAML block; HAProxy's logins.
+			"\\([\"']" + NAME + "[\"'] *+, *+(?<value>" + QUOTED + ")",
 			NAME + ": ++[|>][+-]?[ \\t]*+\\R[ \\t]++(?<value>.*\\S)",
 			"\\bauth ++[^\\s:]{1,100}+:" + VALUE,
 			"(?m)^[ \\t]*+user ++\\S++ ++" + NAME + " ++" + VALUE,

@@ -52,8 +52,12 @@ final class PasswordValues {
 	private static final Pattern SENTENCE = Pattern.compile("[A-Z][^\\s0-9]*+(?:\\s++[^\\s0-9]++){2,}+"
 			+ "|[^0-9]*\\b(?i:the|an?|to|of|for|is|if|or|your?|not|passw\\w++)\\s[^0-9]*+|.*\\s[=+%|&?]++\\s.*+");
 	/** What a form or a translation has under a password's name. */
-	private static final Pattern LABEL = Pattern.compile("(?:[A-Za-z][a-z]*+[ _.-]){0,9}[Pp]asswor[dt]"
-			+ "(?:[ _.-][a-z]++){0,9}+[:.]?+ ?|[A-Z][a-z]++: ?|[\\x80-\\xff ]++");
+	private static final Pattern LABEL = Pattern.compile("(?![a-z]++(?:-[a-z]++){2,}+$)"
+			+ "(?:[A-Za-z][a-z]*+[ _.-]){0,9}[Pp]asswor[dt](?:[ _.-][a-z]++){0,9}+[:.]?+ ?"
+			+ "|[A-Z][a-z]++: ?|[\\x80-\\xff ]++");
+	/** The sources in nsswitch.conf, and Galera's user who logs in by its socket. */
+	private static final Pattern WITHOUT_ONE = Pattern.compile("passwd (?:(?:files|compat|sss|systemd|winbind|ldap|db"
+			+ "|nis(?:plus)?|altfiles|extrausers|mymachines|cache|\\[[^]]*+])\\s*+)++(?:#.*)?|.*sst[_-]auth [^:]*+:");
 	private static final Pattern LIKE_A_PASSWORD = Pattern.compile("(?=.{0,99}[0-9])(?=.{0,99}[A-Za-z])\\S{6,}+");
 	/** No program has a longer expression for a password, and the patterns need not read a longer value. */
 	private static final int LONGEST = 500;
@@ -80,7 +84,7 @@ final class PasswordValues {
 			value = value.substring(1).strip();
 		}
 		if (value.isEmpty() || !isSureName(found.name()) || NEVER.matcher(value).matches()
-				|| isComment && !isLikeAPassword(value)) {
+				|| WITHOUT_ONE.matcher(found.name() + " " + value).matches() || isComment && !isLikeAPassword(value)) {
 			return false;
 		}
 		boolean isQuoted = (before.endsWith("\"") || before.endsWith("'")) && found.end() < text.length()
