@@ -143,9 +143,10 @@ public record PackingText(EffectiveCluster cluster, Shipment shipment, BundleFor
 
 	/** The same for commands alone. */
 	public String withSealedSecrets(String lines) {
-		// A check needs no secret.
+		// A check needs no secret, and the bundle has only the old value of a new one.
 		return lines.contains(LOAD) && pipesSecrets()
-				? lines.replaceAll(Pattern.quote(LOAD) + "(?! --check)", "gpg -d secrets.gpg | $0") : lines;
+				? lines.replaceAll(Pattern.quote(LOAD) + "(?! --check|.* --new-secret)", "gpg -d secrets.gpg | $0")
+				: lines;
 	}
 
 	private boolean hasSqv() {

@@ -271,6 +271,7 @@ after=$(merged merged)
 make_patch
 show kept "Kept from the running cluster:"
 if [ -z "$patch" ]; then
+	[ -z "$renewed" ] || refuse "the cluster has this password already. If the devices have another, give that one"
 	say "Nothing to change: the cluster has this configuration."
 	exit 0
 fi

@@ -158,6 +158,7 @@ class PackingListTest {
 				"--older --only /etc/pacemaker/cib.xml", "gpg -d secrets.gpg | sh steps/60-load-cib.sh --replace")) {
 			assertTrue(back.contains(command), command + " is not in:\n" + back);
 		}
+		site.shell("grep -rh 'load-cib.sh --replace --new-secret' n1/*.md > renewal && ! grep secrets.gpg renewal");
 	}
 
 	@ParameterizedTest

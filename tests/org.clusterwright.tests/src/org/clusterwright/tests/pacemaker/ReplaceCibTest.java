@@ -286,6 +286,7 @@ class ReplaceCibTest {
 		assertSays(refused(secret, "--replace --new-secret pud"), "has no secret pud");
 		assertSays(refused("", "--replace --new-secret pdu"), "no value for the secret pdu");
 		pduAccepts("a&<'\"b", 0);
+		assertSays(refused(SECRETS, "--replace --new-secret pdu"), "has this password already");
 		assertSays(load(secret, "--replace --new-secret pdu").assertOk().output(), "pdu1 accepts it");
 		assertFalse(configuration().contains("hunter3"));
 		assertEquals(List.of("action=status port=1 action=status", "action=status port=2 action=status"),
