@@ -69,12 +69,17 @@ public record ReleasesByHand(DocumentBuilder out, String leader) {
 		run(CibPush.endByHand(name) + "\n" + CibPush.SETTLE);
 	}
 
-	/** Takes out a new node that may have joined, may never have, or may be dead. No script waits for a turn there. */
-	public void removeNewNode(String name, String uname) {
-		String entry = "monitor=$(" + ClusterMonitor.COMMAND + ") && ! printf '%s\\n' \"$monitor\" | grep -F "
+	/**
+	 * Takes out a new node that may have joined, may never have, or may be dead. No script waits for a turn there.
+	 *
+	 * @param mayBeStopped whether the change has stopped the services, and then Pacemaker on every node
+	 */
+	public void removeNewNode(String name, String uname, boolean mayBeStopped) {
+		String entry = (mayBeStopped ? "! " + RUNS + " || " : "") + "{ monitor=$(" + ClusterMonitor.COMMAND
+				+ ") && ! printf '%s\\n' \"$monitor\" | grep -F "
 				+ ShellQuote.single("<node name=\"" + uname + "\" ") + " | grep -Eq ";
 		out.script().as(Role.ORDERED, () -> out.run("If " + RichText.value(name) + " has joined, this moves its "
-				+ "services away. " + Action.on(List.of(leader)), "{ " + entry + "'online=\"true\"'; } || { "
+				+ "services away. " + Action.on(List.of(leader)), entry + "'online=\"true\"'; } || { "
 						+ Standby.lasting(uname, "--update on") + " && " + CibPush.SETTLE + " && crm_mon -1; }"));
 		out.script().as(Role.BY_HAND, () -> {
 			out.text("If a service has failed to take over, end the standby with "
@@ -86,7 +91,7 @@ public record ReleasesByHand(DocumentBuilder out, String leader) {
 					"systemctl --quiet disable pacemaker corosync",
 					"[ ! -f " + file + " ] || mv --backup=numbered " + file + " " + file + ".removed"));
 		});
-		new Commands.Require(List.of(leader), entry + "'online=\"true\"|resources_running=\"[1-9]'", name
+		new Commands.Require(List.of(leader), entry + "'online=\"true\"|resources_running=\"[1-9]'; }", name
 				+ " is still in the cluster, or may still run services. Stop the cluster there. If it is dead, have it "
 				+ "fenced first.").describe(out);
 	}

@@ -366,7 +366,7 @@ public final class ProcedureDocument {
 	private void actionsBack(Step step, TemporaryStates left) {
 		List<String> stopped = new TemporaryStates(List.of(step)).stoppedNodes();
 		if (step.kind() == StepKind.REMOVE_NODE && !stopped.isEmpty()) {
-			stopped.forEach(node -> releases().removeNewNode(node, uname(design, node)));
+			stopped.forEach(node -> releases().removeNewNode(node, uname(design, node), left.stopsCluster()));
 			return;
 		}
 		for (Action action : step.actions()) {

@@ -11,10 +11,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 
-import org.clusterwright.apply.cli.ChangeCommands;
 import org.clusterwright.apply.state.Design;
 import org.clusterwright.core.bundle.BundleFormat;
 import org.clusterwright.core.document.ScriptedDocument;
+import org.clusterwright.core.extension.Extension;
 import org.clusterwright.core.packing.PackingList;
 import org.clusterwright.core.packing.PackingText;
 import org.clusterwright.core.packing.Shipment;
@@ -47,6 +47,13 @@ class WrittenWayBackTest {
 				check(procedure.back()));
 		assertEquals("sh steps/60-load-cib.sh --check --since 3 --ended cluster:maintenance-mode",
 				check(procedure.steps()));
+	}
+
+	@Test
+	void fromANewNodeThatNeverJoinsTheStoppedCluster() throws IOException {
+		String device = "qdevice { host 192.168.10.40 }\nservice web";
+		assertTrue(check(goBack(edited(TWO, "service web", device), edited(THREE, "service web", device), "three")
+				.back()).contains("stop-all-resources"));
 	}
 
 	@Test
@@ -83,8 +90,9 @@ class WrittenWayBackTest {
 	private ScriptedDocument goBack(String before, String after, String dead) throws IOException {
 		Design earlier = SimulatedCluster.design(before);
 		Design later = SimulatedCluster.design(after);
-		ScriptedDocument procedure = new ChangeCommands().changeProcedure(Designs.LANGUAGE, earlier.parsed(),
-				later.parsed()).change().scripted().apply(new PackingText(later.cluster(),
+		ScriptedDocument procedure = Extension.find().orElseThrow()
+				.changeProcedure(Designs.LANGUAGE, earlier.parsed(), later.parsed()).change().scripted()
+				.apply(new PackingText(later.cluster(),
 						Shipment.empty(later.cluster(), new PackingList(List.of())), BundleFormat.TAR_GZ));
 		List<String> there = commands(procedure.steps());
 		StringBuilder script = new StringBuilder(Designs.read("testdata/written-changes/model.sh"));
