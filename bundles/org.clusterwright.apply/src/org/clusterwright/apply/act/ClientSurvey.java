@@ -110,6 +110,6 @@ final class ClientSurvey {
 
 	StandingFaults standingFaults(Sighting now, boolean runsOwnChecks) {
 		return new StandingFaults(site, () -> check(now, false), places(now), logins(now), this::ownChecks,
-				runsOwnChecks);
+				service -> !OwnCheck.designed(service, draft.cluster()).isEmpty(), runsOwnChecks);
 	}
 }

@@ -36,10 +36,12 @@ import org.clusterwright.model.text.AdvisedCommand;
  * @param checks        gives a check that has learned nothing yet
  * @param places        the node of each service that runs
  * @param logins        the nodes that have to answer. The command has gone without the others from its start.
+ * @param isDesigned    whether the design has a check-command for a service, even one that cannot run
  * @param runsOwnChecks whether the user's checks run for every service. They always do for one that has failed.
  */
 public record StandingFaults(Site site, Supplier<ClientCheck> checks, Map<ClientService, String> places,
-		List<String> logins, Function<ClientService, List<OwnCheck>> ownChecks, boolean runsOwnChecks) {
+		List<String> logins, Function<ClientService, List<OwnCheck>> ownChecks, Predicate<ClientService> isDesigned,
+		boolean runsOwnChecks) {
 	private static final Duration LIMIT = Duration.ofSeconds(20);
 	private static final Duration PAUSE = Duration.ofSeconds(2);
 
@@ -106,7 +108,8 @@ public record StandingFaults(Site site, Supplier<ClientCheck> checks, Map<Client
 		List<String> sentences = new ArrayList<>();
 		failed.forEach((service, record) -> {
 			for (CheckKind kind : record.failedChecks()) {
-				if (ownChecks.apply(service).stream().noneMatch(check -> check.kind() == kind)) {
+				if (!isRemoved(service, kind)
+						&& ownChecks.apply(service).stream().noneMatch(check -> check.kind() == kind)) {
 					sentences.add(service.name() + " has failed " + kind.title() + " on " + places.get(service)
 							+ ", and only that check can show that this is over. Give the command again with it.");
 				}
@@ -123,7 +126,19 @@ public record StandingFaults(Site site, Supplier<ClientCheck> checks, Map<Client
 		places.forEach((service, node) -> records.getOrDefault(node, List.of()).stream()
 				.filter(record -> record.hasFailed() && record.resource().equals(service.id()))
 				.forEach(record -> failed.put(service, record)));
+		for (Map.Entry<ClientService, ServedRecord> one : failed.entrySet()) {
+			ClientService service = one.getKey();
+			if (one.getValue().failedChecks().stream().anyMatch(kind -> isRemoved(service, kind))) {
+				site.shells().onAny(List.of(places.get(service)), ServedRecord.FUNCTIONS
+						+ ServedRecord.checkCommand(service.id(), CheckKind.DESIGN, true), LIMIT);
+			}
+		}
 		return failed;
+	}
+
+	/** A check that the design has lost can never succeed again, so the service's ports decide. */
+	private boolean isRemoved(ClientService service, CheckKind kind) {
+		return kind == CheckKind.DESIGN && !isDesigned.test(service);
 	}
 
 	private List<ServedRecord> recordsOn(String node) throws IOException {

@@ -39,10 +39,16 @@ public record OwnCheck(String command, boolean isLocal) {
 				checks.add(new OwnCheck(command, true));
 			}
 		});
+		designed(service, cluster).stream().filter(check -> !check.lacksPassword()).forEach(checks::add);
+		return checks;
+	}
+
+	/** The design's checks of a service, also those that cannot run. */
+	public static List<OwnCheck> designed(ClientService service, EffectiveCluster cluster) {
+		List<OwnCheck> checks = new ArrayList<>();
 		for (EffectiveService designed : cluster.services().all()) {
-			in(designed).filter(check -> !check.lacksPassword()
-					&& cluster.stack().resourceIds(cluster, designed).stream().anyMatch(service::isCalled))
-					.ifPresent(checks::add);
+			in(designed).filter(_ -> cluster.stack().resourceIds(cluster, designed).stream()
+					.anyMatch(service::isCalled)).ifPresent(checks::add);
 		}
 		return checks;
 	}

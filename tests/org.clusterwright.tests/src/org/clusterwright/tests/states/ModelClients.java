@@ -42,6 +42,7 @@ final class ModelClients {
 	/** What has been asked of the nodes, and left on them. */
 	final List<String> events = new ArrayList<>();
 	final List<String> acceptances = new ArrayList<>();
+	final List<String> ownChecks = new ArrayList<>();
 	/** Each strikes after one more try that follows a move, unless it is "nothing". */
 	final List<String> laterFaults = new ArrayList<>();
 	/** These strike once a client has had an answer that is worse than before. */
@@ -62,6 +63,7 @@ final class ModelClients {
 			return Optional.of(new NodeShell.Result(0, "", ""));
 		} else if (script.contains("note_served()")) {
 			Texts.all("(?m)^note_served (.*)", script).forEach(note -> events.add(node + " notes " + note));
+			Texts.all("(?m)^note_own_check (.*)", script).forEach(note -> ownChecks.add(node + " notes " + note));
 			Texts.all("(?m)^accept_answers (.*)", script).forEach(ids -> acceptances.add(node + " accepts " + ids));
 			if (script.endsWith("\naccept_answers")) {
 				acceptances.add(node + " accepts all");

@@ -266,6 +266,14 @@ class UnservedTest {
 	}
 
 	@Test
+	void theFailureOfACheckThatTheDesignHasLostIsForgotten() {
+		assertEquals(Operator.Ending.DONE,
+				give("standby node2", "node1~served~.+~fails, node1~failed-checks~^~ design"), this::said);
+		assertTrue(shells.clients.ownChecks.contains("node1 notes 'files' design passes"), this::said);
+		assertTrue(shells.clients.events.contains("node1 notes 'files' answers"), this::said);
+	}
+
+	@Test
 	void aStopThatIsGivenAgainFailsUntilTheAnswerIsAccepted() {
 		assertEquals(Operator.Ending.FAILED, give("stop node1", "node2~client~.+~errs"), this::said);
 		Trial.strike(cluster, "node2~client~.+~flawed");
