@@ -4,6 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import org.clusterwright.apply.state.Design;
@@ -18,6 +19,7 @@ import org.clusterwright.core.export.Manuals;
 import org.clusterwright.core.files.Sha256;
 import org.clusterwright.core.runbook.DatabaseRules;
 import org.clusterwright.formats.setup.PostgresAccessStep;
+import org.clusterwright.model.constraints.ResourceGraph;
 import org.clusterwright.model.design.Named;
 import org.clusterwright.model.stack.Stacks;
 import org.clusterwright.model.text.AdvisedCommand;
@@ -51,9 +53,13 @@ public final class DatabaseAccess {
 		nodes = draft.members().stream().filter(database.nodes()::contains).toList();
 	}
 
-	/** After the design is loaded, when the cluster runs and has mounted the data wherever it will be. */
-	public static void addSteps(Draft draft) {
-		all(draft).forEach(DatabaseAccess::add);
+	/**
+	 * After the design is loaded, when the cluster runs and has mounted the data wherever it will be.
+	 *
+	 * @param loaded the resources by then, with what operators have disabled
+	 */
+	public static void addSteps(Draft draft, Supplier<ResourceGraph> loaded) {
+		all(draft).forEach(one -> one.add(loaded));
 	}
 
 	/** If a later step has the server read this generated file, returns the mark that says that it is still due. */
@@ -87,11 +93,11 @@ public final class DatabaseAccess {
 				.or(() -> all.stream().filter(old -> name(old).equals(service)).findFirst());
 	}
 
-	private void add() {
+	private void add(Supplier<ResourceGraph> loaded) {
 		if (database.access().isGenerated()) {
 			addReload();
 		} else {
-			addUpdate();
+			addUpdate(loaded);
 		}
 	}
 
@@ -131,7 +137,7 @@ public final class DatabaseAccess {
 				.forEach(mark -> step.add(Marks.clear(draft.nodes(), mark)));
 	}
 
-	private void addUpdate() {
+	private void addUpdate(Supplier<ResourceGraph> loaded) {
 		String mark = markPrefix + checksum(String.join("\n", wanted));
 		List<String> otherMarks = without(marks(), List.of(mark));
 		boolean isChanged = draft.isNewWork(old -> old != draft.design()
@@ -141,7 +147,7 @@ public final class DatabaseAccess {
 		}
 		List<String> earlier = draft.previous().flatMap(this::in).map(DatabaseRules::lines).orElse(wanted);
 		Optional<List<String>> place = place();
-		if (place.isEmpty() || !hasScript()) {
+		if (place.isEmpty() || !hasScript() || isUnmounted(place.get(), loaded.get())) {
 			if (isChanged) {
 				draft.warn(byHand("", earlier));
 			}
@@ -158,6 +164,12 @@ public final class DatabaseAccess {
 				.add(new Remarks(nodes, PostgresAccessStep.call("remarks", options))).add(Marks.set(nodes, mark));
 		clear(step, otherMarks);
 		describe(step, earlier, place.get().contains("--mount"));
+	}
+
+	/** Whether the rules are on storage that no node will have. It stays mounted if only the server is disabled. */
+	private static boolean isUnmounted(List<String> place, ResourceGraph loaded) {
+		return place.contains("--mount") && loaded.resources().stream()
+				.anyMatch(resource -> resource.id().equals(place.getLast()) && resource.isDisabled());
 	}
 
 	/** The script's options that say where the rules are. Empty if a first build would not write them. */

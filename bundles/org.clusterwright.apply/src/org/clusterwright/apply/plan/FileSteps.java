@@ -14,6 +14,7 @@ import org.clusterwright.apply.state.Skip;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.FileChange;
 import org.clusterwright.apply.step.FileKind;
+import org.clusterwright.apply.step.LiveCib;
 import org.clusterwright.apply.step.Risk;
 import org.clusterwright.apply.step.StepBuilder;
 import org.clusterwright.apply.step.StepKind;
@@ -140,7 +141,8 @@ final class FileSteps {
 		step.activated(files);
 	}
 
-	void addReloads() {
+	void addReloads(LiveCib cib) {
+		DatabaseAccess.addSteps(draft, () -> cib.merge(cib.withoutOwnHolds(), cib.design()).result().graph());
 		servers.addReloads();
 	}
 

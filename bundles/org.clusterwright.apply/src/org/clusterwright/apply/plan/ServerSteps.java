@@ -153,7 +153,6 @@ final class ServerSteps {
 
 	/** Last, since the new files may name a port, an address or a mount that other steps provide. */
 	void addReloads() {
-		DatabaseAccess.addSteps(draft);
 		pending.forEach(one -> (one.isReloadable() ? toReload : toRestart).add(one.resource()));
 		Set<String> reloaded = new HashSet<>();
 		for (CibResource resource : toReload.isEmpty() ? List.<CibResource>of() : primitives(draft.design())) {

@@ -104,19 +104,24 @@ new_settings() {
 	fi
 }
 
+# The configuration may be root's, but the server's user can write postmaster.pid, and so choose the program to run.
+as_server() { runuser -u "$server_user" -- "$@"; }
+
 # After a failover, postmaster.pid may name a process of another node.
 find_server() {
 	[ -e "$data/postmaster.pid" ] || return 1
-	record=$(as_owner cat "$data/postmaster.pid") || die "$data/postmaster.pid cannot be read"
+	server_user=$(stat -L -c %U "$data")
+	[ "$(id -u "$server_user")" != 0 ] || return 1
+	record=$(as_server cat "$data/postmaster.pid") || die "$data/postmaster.pid cannot be read"
 	pid=$(say "$record" | sed -n '1s/^\([1-9][0-9]*\)$/\1/p')
 	port=$(say "$record" | sed -n 4p)
 	socket=$(say "$record" | sed -n 5p)
-	[ -n "$pid" ] && [ "$(as_owner readlink "/proc/$pid/cwd")" = "$(readlink -e "$data")" ] &&
-		programs=$(as_owner readlink "/proc/$pid/exe")
+	[ -n "$pid" ] && [ "$(as_server readlink "/proc/$pid/cwd")" = "$(readlink -e "$data")" ] &&
+		programs=$(as_server readlink "/proc/$pid/exe")
 }
 
 sql() {
-	as_owner env PGCONNECT_TIMEOUT=10 timeout 20 "${programs%/*}/psql" -XAtw -h "$socket" -p "$port" -d postgres \
+	as_server env PGCONNECT_TIMEOUT=10 timeout 20 "${programs%/*}/psql" -XAtw -h "$socket" -p "$port" -d postgres \
 		-c "$1" < /dev/null
 }
 
@@ -153,7 +158,7 @@ update() {
 
 reload() {
 	find_server || { say "PostgreSQL does not run here. It reads its rules when it starts."; return; }
-	as_owner sh -c "kill -HUP $pid"
+	as_server sh -c "kill -HUP $pid"
 	[ -n "$loaded" ] || return 0
 	for _ in $(seq 100); do
 		if now=$(sql 'SELECT pg_conf_load_time()') && [ "$now" != "$loaded" ]; then
@@ -169,7 +174,7 @@ reload() {
 server_remarks() {
 	if ! file=$(sql 'SHOW hba_file' 2> /dev/null) || ! listens=$(sql 'SHOW listen_addresses') ||
 		! waits=$(sql "SELECT pending_restart FROM pg_settings WHERE name = 'listen_addresses'"); then
-		say "Not checked: whether PostgreSQL has taken its rules, because $owner cannot log in to it. See its log."
+		say "Not checked: whether PostgreSQL has taken its rules, because $server_user cannot log in to it. See its log."
 	elif [ "$(readlink -m "$file")" != "$(readlink -m "$rules")" ]; then
 		say "PostgreSQL reads $file, not $rules. Make the same change there, on every node, and reload it."
 	elif [ "$waits" = t ]; then

@@ -30,6 +30,7 @@ import org.clusterwright.core.export.Manuals;
 import org.clusterwright.core.runbook.ServiceData;
 import org.clusterwright.core.write.SecretSource;
 import org.clusterwright.formats.setup.PostgresAccessStep;
+import org.clusterwright.model.stack.Stacks;
 import org.clusterwright.tests.Designs;
 import org.clusterwright.tests.StartsPrograms;
 import org.junit.jupiter.api.AfterEach;
@@ -110,7 +111,7 @@ class PostgresAccessTest {
 
 	private static ChangePlan plan(Draft.Inputs inputs) {
 		Draft draft = new Draft(inputs);
-		DatabaseAccess.addSteps(draft);
+		DatabaseAccess.addSteps(draft, () -> Stacks.resources(draft.cluster()).orElseThrow());
 		return draft.build(List.of());
 	}
 
@@ -269,8 +270,13 @@ class PostgresAccessTest {
 		assertHas(login(), ADMITTED);
 		reloadsAfterAnInterruption(earlier, design(EXAMPLE, OTHER));
 		assertHas(login(), NO_RULE);
+		// The server has no role for root, so only its own user can have the rules tested and see them read.
+		nodes.run(ONE, "chown root $etc; chmod 755 $etc");
 		reloadsAfterAnInterruption(design(EXAMPLE, OTHER), earlier);
 		assertHas(login(), ADMITTED);
+		assertHas(nodes.output(ONE, "sh steps/" + PostgresAccessStep.NAME + " reload --data $data --config $etc"),
+				"PostgreSQL has read its rules.");
+		nodes.run(ONE, "chown postgres $etc");
 		apply(earlier, design(EXAMPLE, ""));
 		assertHas(login(), NO_RULE);
 		assertEquals(file.replace(rule(LAN), "# No clients." + MARK).strip(),
@@ -305,6 +311,15 @@ class PostgresAccessTest {
 		Step step = plan(inputs(design(streaming, LAN), design(streaming, OTHER))).steps().getFirst();
 		assertEquals(List.of("a", "b", "c"), step.nodes());
 		assertHas(step.actions().get(1).commandLines().toString(), "--rule 'host replication replicator samenet");
+	}
+
+	@Test
+	void aDisabledServiceHasNoStorageToEdit() throws IOException {
+		String text = edited(EXAMPLE.replaceFirst("config-file .*", ""), "clients " + LAN,
+				"autostart no  clients " + LAN);
+		ChangePlan plan = Answers.offline(design(LAN), design(text, OTHER));
+		assertFalse(plan.steps().stream().map(Step::title).toList().toString().contains("access rules"));
+		assertHas(plan.warnings().toString(), "add '" + rule(OTHER) + "' and remove '" + rule(LAN));
 	}
 
 	@Test
