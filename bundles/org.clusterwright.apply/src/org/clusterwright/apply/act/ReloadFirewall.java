@@ -68,8 +68,8 @@ public record ReloadFirewall(Draft draft) {
 		List<String> zoned = FileChange.nodes(zones(files));
 		zoned.stream().filter(kept::containsKey).forEach(node -> writePolicy(step, node, kept.get(node)));
 		step.run(Risk.NONE, FileChange.nodes(rulesets), CHECK).install(files);
-		rulesets.stream().filter(file -> kept.containsKey(file.node())).forEach(file -> step.keep(file,
-				kept.get(file.node()).stream().map(FirewallRules.ADD_RULE::concat).toList()));
+		rulesets.stream().filter(file -> kept.containsKey(file.node()))
+				.forEach(file -> step.keep(file, insertions(file, kept.get(file.node()))));
 		addLoad(step, FileChange.nodes(rulesets));
 		for (FileChange file : rulesets) {
 			String rest = String.join("\n", kept.getOrDefault(file.node(), List.of()));
@@ -77,6 +77,18 @@ public record ReloadFirewall(Draft draft) {
 		}
 		addReload(step, zoned);
 		step.activated(zones(files));
+	}
+
+	/** Each line puts its rule first. Guests must not reach a kept port, so the rules against them come last. */
+	private static List<String> insertions(FileChange file, List<String> kept) {
+		List<String> rules = new ArrayList<>(kept);
+		List<String> againstGuests = FileChange.statements(file.after().orElse("")).stream()
+				.filter(line -> line.endsWith(" drop comment \"guests only\"")).toList();
+		if (!againstGuests.isEmpty()) {
+			rules.addAll(againstGuests);
+			rules.add("ct state established,related accept");
+		}
+		return rules.stream().map(FirewallRules.INSERT_RULE::concat).toList();
 	}
 
 	private static void writePolicy(StepBuilder step, String node, List<String> rules) {

@@ -44,7 +44,7 @@ final class FirewallSteps {
 	}
 
 	void open() {
-		changed.addAll(draft.files(FirewallSteps::isFirewall));
+		changed.addAll(draft.files(file -> isFirewall(file) && !isRemovedDefinition(file)));
 		LostAccess.warn(draft, changed);
 		boolean closes = changed.stream().anyMatch(file -> !lacking(file.before(), file.after()).isEmpty());
 		if (changed.isEmpty() || closes && changed.stream().noneMatch(ReloadFirewall::opens)) {
@@ -69,6 +69,12 @@ final class FirewallSteps {
 
 	private static boolean isFirewall(FileChange file) {
 		return file.kind() == FileKind.FIREWALL;
+	}
+
+	/** A kept rule may name the service or the set, and firewalld does not start without it. */
+	private static boolean isRemovedDefinition(FileChange file) {
+		return file.isRemoved() && file.path().contains("firewalld")
+				&& !FirewallRules.isZoneOrPolicy(file.before().orElse(""));
 	}
 
 	/** After an interrupted change, a node may need the rules that it has loaded and those in its files. */

@@ -16,14 +16,15 @@ import org.clusterwright.model.values.IpVersion;
 public final class FirewallRules {
 	/** With firewalld, the rules of the earlier design are in this file while a change still needs them. */
 	public static final String KEPT_POLICY = "/etc/firewalld/policies/cluster-change.xml";
-	/** Makes a rule a line that may follow the table in nftables.conf. */
-	public static final String ADD_RULE = "add rule inet filter input ";
+	/** Makes a rule a line that may follow the table in nftables.conf. The chain may end by rejecting the rest. */
+	public static final String INSERT_RULE = "insert rule inet filter input ";
 
 	/** A rule that names a set or a variable does not stand on its own. The shell's echo would change a backslash. */
 	private static final Pattern ACCEPT = Pattern.compile("[a-z][^@$\\\\#;]* accept( comment \"[^\"\\\\]*\")?");
 	/** After such a line, a rule may admit more on its own than it does in its place, or may be a part of one. */
 	private static final Pattern LIMIT = Pattern.compile("(?!#|type |policy |ct state invalid |.*\"guests only\")"
 			+ "[^\"]*\\b(drop|reject|jump|goto|return)\\b.*|.*[\\\\{,]");
+	private static final Pattern ROOT = Pattern.compile("<(zone|policy)[\\s>]");
 	private static final Pattern SOURCE = Pattern.compile("<source address=\"([^\"]*)\"/>");
 	private static final Pattern SERVICE = Pattern.compile("<service name=\"([^\"]*)\"/>");
 	/** Of firewalld's services, as far as the cluster uses them. */
@@ -37,13 +38,18 @@ public final class FirewallRules {
 	public FirewallRules(Collection<String> files) {
 		for (String file : files) {
 			List<String> lines = file.lines().map(line -> line.strip().replaceAll("\\s+", " ")).toList();
-			if (file.stripLeading().startsWith("<")) {
-				readFirewalld(lines);
-			} else {
+			if (!file.stripLeading().startsWith("<")) {
 				readNftables(lines);
+			} else if (isZoneOrPolicy(file)) {
+				readFirewalld(lines);
 			}
 		}
 		permissions.forEach(rule -> ports.addAll(portsOf(rule)));
+	}
+
+	/** Any other file of firewalld, such as a service's, only defines a name for these to use. */
+	public static boolean isZoneOrPolicy(String file) {
+		return ROOT.matcher(file).find();
 	}
 
 	private static String port(String range, String protocol) {
@@ -53,8 +59,8 @@ public final class FirewallRules {
 	private void readNftables(List<String> lines) {
 		boolean isInput = false;
 		for (String line : lines) {
-			if (line.startsWith(ADD_RULE) && ACCEPT.matcher(line).matches()) {
-				permissions.add(line.substring(ADD_RULE.length()));
+			if (line.startsWith(INSERT_RULE) && ACCEPT.matcher(line).matches()) {
+				permissions.add(line.substring(INSERT_RULE.length()));
 			} else if (line.startsWith("chain ") || line.equals("}") || LIMIT.matcher(line).matches()) {
 				isInput = line.equals("chain input {");
 			} else if (isInput && ACCEPT.matcher(line).matches()) {

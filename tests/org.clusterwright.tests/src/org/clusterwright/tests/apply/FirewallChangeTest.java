@@ -165,9 +165,11 @@ class FirewallChangeTest {
 		ChangePlan whole = cluster.plan(next).plan();
 		assertEquals(List.of("Open the new ports", "Close the old ports"), firewallSteps(whole));
 		for (String node : next.nodeNames()) {
-			cluster.answer(node, "before active/etc/nftables.conf", cluster.sections(node).get("file /etc/nftables.conf"));
+			cluster.answer(node, "before active/etc/nftables.conf",
+					cluster.sections(node).get("file /etc/nftables.conf"));
 			cluster.answer(node, "file /etc/nftables.conf", next.text(node, ReloadFirewall.NFTABLES) + FileChange.KEPT
-					+ "\n" + FirewallRules.ADD_RULE + "ip saddr 10.20.0.11 tcp dport 2225 accept comment \"pcsd\"\n");
+					+ "\n" + FirewallRules.INSERT_RULE
+					+ "ip saddr 10.20.0.11 tcp dport 2225 accept comment \"pcsd\"\n");
 		}
 		assertEquals(edits(whole), edits(cluster.plan(next).plan()));
 		Step closing = cluster.plan(RecordedCluster.DESIGN).plan().steps().getLast();

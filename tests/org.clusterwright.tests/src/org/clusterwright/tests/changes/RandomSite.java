@@ -78,7 +78,8 @@ final class RandomSite {
 	String text() {
 		return "cluster site version 1 {\nstack " + stack + "\n" + networks() + quorumDevice() + nodes()
 				+ when(Trait.COROSYNC_PORT, "totem { port VALUE }\n")
-				+ when(Trait.LISTED_PORT, "firewall { allow-tcp VALUE }\n") + """
+				+ when(Trait.LISTED_PORT, "firewall { allow-tcp VALUE }\n")
+				+ (stack.equals("debian12") ? "raw /etc/nftables.conf \"reject\"\n" : "") + """
 						fence-device bmc per node agent fence_ipmilan { username admin  password secret bmc }
 						disk sdb size 100GB label gpt { stable-name data  partition 1 rest }
 						failover-domain pair ordered restricted { member n1 priority 1  member n2 priority 2 }
