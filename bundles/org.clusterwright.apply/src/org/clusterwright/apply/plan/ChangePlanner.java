@@ -132,10 +132,15 @@ public final class ChangePlanner {
 			return List.of();
 		}
 		List<FileChange> files = draft.allFiles();
-		boolean isFree = !membership.changes() && !draft.hasNodeOut() && sbd.restartingNodes().isEmpty()
+		boolean isFree = !membership.changes() && sbd.restartingNodes().isEmpty()
 				&& files.stream().anyMatch(FileSteps::isReadAtBoot)
 				&& files.stream().noneMatch(file -> file.kind() == FileKind.DRBD || file.kind() == FileKind.SBD);
-		return isFree ? List.of(Order.NODES_FIRST, Order.NODES_LAST, Order.FULL_STOP) : List.of(Order.FULL_STOP);
+		if (!isFree) {
+			return List.of(Order.FULL_STOP);
+		}
+		// A node that is out has to come back before the resources change.
+		return draft.hasNodeOut() ? List.of(Order.NODES_FIRST, Order.FULL_STOP)
+				: List.of(Order.NODES_FIRST, Order.NODES_LAST, Order.FULL_STOP);
 	}
 
 	/** Returns what would not work between two of the steps. */
@@ -219,17 +224,9 @@ public final class ChangePlanner {
 		sbd.addSteps();
 		addRestarts(restarting, hosts);
 		sbd.addStepAfterRestarts();
+		new SiteWork(draft).addLogins();
 		membership.addForget(forecast);
-		ResourceSteps resources = new ResourceSteps(draft, cib, forecast);
-		fencing.addLateCheck();
-		resources.addFoundation(storage.needsLockManager());
-		for (StorageSteps.Eviction eviction : storage.evictions()) {
-			resources.addEviction(eviction.resource(), eviction.node());
-		}
-		storage.addSteps();
-		PafPlanner.addNewDatabases(draft, shells);
-		resources.addLoad();
-		storage.finishLoad();
+		addStorageAndResources(fencing);
 		if (!membership.replaced().isEmpty() || !draft.state().behind().isEmpty()) {
 			fencing.addCleanup();
 		}
@@ -243,9 +240,22 @@ public final class ChangePlanner {
 		firewall.close();
 		hosts.addLast();
 		files.addRest();
-		files.addReloads();
+		files.addReloads(cib);
 		upgrade.addSteps(forecast, fencing);
 		fencing.addFirstCheck();
+	}
+
+	private void addStorageAndResources(FenceSteps fencing) throws IOException {
+		ResourceSteps resources = new ResourceSteps(draft, cib, forecast);
+		fencing.addLateCheck();
+		resources.addFoundation(storage.needsLockManager());
+		for (StorageSteps.Eviction eviction : storage.evictions()) {
+			resources.addEviction(eviction.resource(), eviction.node());
+		}
+		storage.addSteps();
+		PafPlanner.addNewDatabases(draft, shells);
+		resources.addLoad();
+		storage.finishLoad();
 	}
 
 	/** Returns the files that have to wait until the cluster has stopped. A new node is called by name before that. */

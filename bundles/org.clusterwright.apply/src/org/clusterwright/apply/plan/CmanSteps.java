@@ -82,6 +82,7 @@ final class CmanSteps {
 		if (!configuration.isEmpty() || running < version) {
 			addConfiguration(configuration, running);
 		}
+		new SiteWork(draft).addLogins();
 		new SiteWork(draft).add();
 		if (!draft.isOffline()) {
 			draft.markCompared();

@@ -47,8 +47,8 @@ record MigrationLogins(Map<String, List<String>> names, List<String> added) impl
 			""";
 
 	/**
-	 * Adds the step if the nodes get names that their known_hosts cannot have. It comes late, since those may be on a
-	 * new network. With new nodes or the first guests, the plan has the step already.
+	 * Adds the step if the nodes get names that their known_hosts cannot have. With new nodes or the first guests, the
+	 * plan has the step already.
 	 */
 	static void addForNewNames(Draft draft, Design earlier) {
 		if (draft.newNodes().isEmpty() && earlier.nodeNames().containsAll(draft.nodes())

@@ -21,10 +21,21 @@ import org.clusterwright.model.text.WordList;
 
 /** Names what a person must do for a changed cluster to equal one that is built from its new design. */
 record SiteWork(Draft draft) {
-	/** Once all steps are known. A practice cluster has no site. */
+	/** Empty unless the plan changes the design of a cluster that runs. A practice cluster has no site. */
+	private Optional<Design> earlier() {
+		return draft.previous().filter(old -> old != draft.design() && !draft.isBuild() && !draft.isSimulated()
+				&& draft.isNewWork(_ -> true));
+	}
+
+	/** Once the nodes have their new networks, and before the CIB has guests migrate over them. */
+	void addLogins() {
+		earlier().ifPresent(old -> MigrationLogins.addForNewNames(draft, old));
+	}
+
+	/** Once all steps are known. */
 	void add() {
-		Optional<Design> earlier = draft.previous().filter(old -> old != draft.design());
-		if (earlier.isEmpty() || draft.isBuild() || draft.isSimulated() || !draft.isNewWork(_ -> true)) {
+		Optional<Design> earlier = earlier();
+		if (earlier.isEmpty()) {
 			return;
 		}
 		List<String> added = draft.nodes().stream().filter(node -> earlier.get().node(node).isEmpty()).toList();
@@ -32,7 +43,6 @@ record SiteWork(Draft draft) {
 			draft.firstStep(StepKind.ADD_NODE).ifPresent(step -> step.note("First install and connect "
 					+ WordList.of(added) + " as in the runbook's chapter \"" + HardwareSetup.TITLE + "\"."));
 		}
-		MigrationLogins.addForNewNames(draft, earlier.get());
 		List<String> tasks = siteTasks(earlier.get());
 		tasks.addAll(accountTasks(earlier.get().cluster()));
 		if (draft.stepCount() > 0) {

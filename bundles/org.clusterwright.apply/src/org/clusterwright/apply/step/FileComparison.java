@@ -147,16 +147,7 @@ public final class FileComparison {
 				&& current.filter(text -> text.equals(wanted) || text.startsWith(wanted + FileChange.KEPT)).isEmpty()) {
 			diff += "@@ also, in the version on the disk\n" + diff(node, path, current.orElse(""), wanted);
 		}
-		Set<String> missing = new TreeSet<>();
-		for (String line : secretLines(wanted)) {
-			if (node.file(path).stream().flatMap(String::lines).noneMatch(own -> fits(line, own))) {
-				missing.addAll(Secrets.namesIn(line));
-			}
-		}
-		// Any line fits a secret that stands alone, so install.sh keeps it only in an unchanged file.
-		if (node.file(path).filter(text -> fitsLineByLine(wanted, text)).isEmpty()) {
-			wanted.lines().filter(FileComparison::isSecretAlone).forEach(line -> missing.addAll(Secrets.namesIn(line)));
-		}
+		Set<String> missing = secretsNotIn(node.file(path), wanted);
 		if (node.isRootsLink(path) && isOwnPath(path)) {
 			diff += "@@ a file replaces the symbolic link\n";
 			// install.sh takes no value from behind a link.
@@ -168,6 +159,20 @@ public final class FileComparison {
 		missing.retainAll(file.secrets());
 		return Optional.of(new FileChange(node.name(), path, before, Optional.of(wanted), diff, missing, hasNewSecret,
 				mountPoint(path).isPresent(), rights.isReset()));
+	}
+
+	private static Set<String> secretsNotIn(Optional<String> found, String wanted) {
+		Set<String> missing = new TreeSet<>();
+		for (String line : secretLines(wanted)) {
+			if (found.stream().flatMap(String::lines).noneMatch(own -> fits(line, own))) {
+				missing.addAll(Secrets.namesIn(line));
+			}
+		}
+		// Any line fits a secret that stands alone, so install.sh keeps it only in an unchanged file.
+		if (found.filter(text -> fitsLineByLine(wanted, text)).isEmpty()) {
+			wanted.lines().filter(FileComparison::isSecretAlone).forEach(line -> missing.addAll(Secrets.namesIn(line)));
+		}
+		return missing;
 	}
 
 	/** A server takes a placeholder for its password, which everybody then knows. So the file needs a value. */

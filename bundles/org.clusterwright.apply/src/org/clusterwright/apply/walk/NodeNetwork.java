@@ -3,6 +3,7 @@ package org.clusterwright.apply.walk;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -11,10 +12,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-import org.clusterwright.apply.step.FileChange;
 import org.clusterwright.model.effective.AddressOwners;
-import org.clusterwright.model.effective.EffectiveCluster;
-import org.clusterwright.model.effective.EffectiveNetwork;
 import org.clusterwright.model.values.Address;
 import org.clusterwright.model.values.Cidr;
 import org.clusterwright.model.values.IpVersion;
@@ -26,36 +24,36 @@ import org.clusterwright.model.values.IpVersion;
 final class NodeNetwork {
 	private static final Pattern WITH_PREFIX = Pattern.compile("(?<![\\w.:])([0-9a-fA-F.:]++)/(\\d{1,3})\\b");
 	private static final Pattern ROUTE = Pattern.compile("^route\\d*=|\\broute (?:add|replace)\\b|\\bto:");
-	private static final Pattern GATEWAY = Pattern.compile("^(?:gateway[46]?[ =:]+|address\\d+=.*,|via: )\"?([^\\s\"]+)");
+	private static final Pattern GATEWAY = Pattern
+			.compile("^(?:gateway[46]?[ =:]+|address\\d+=.*,|via: )\"?([^\\s\"]+)");
 
 	private final Map<Address, Cidr> addresses = new LinkedHashMap<>();
 	private final List<Cidr> routes = new ArrayList<>();
 	private final Set<IpVersion> gateways = EnumSet.noneOf(IpVersion.class);
-	private final EffectiveCluster design;
+	private final NetworkDevices devices = new NetworkDevices();
+	/** The device that has each address. */
+	private final Map<Address, String> holders = new HashMap<>();
 	private final List<Cidr> external;
 
-	/**
-	 * @param design   says on which VLAN a subnet is
-	 * @param external the subnets that others configure, and on which no step changes anything
-	 */
-	NodeNetwork(Collection<String> files, EffectiveCluster design, List<Cidr> external) {
-		this.design = design;
+	/** @param external the subnets that others configure, and on which no step changes anything */
+	NodeNetwork(Collection<String> files, List<Cidr> external) {
 		this.external = external;
 		for (String file : files) {
 			boolean isOfRoute = false;
-			for (String line : FileChange.statements(file)) {
+			for (String indented : file.lines().filter(one -> !one.strip().matches("(#.*)?")).toList()) {
+				String line = indented.strip();
 				// In netplan, the gateway of a route is on the line after its destination.
 				Matcher gateway = GATEWAY.matcher(line);
 				if (gateway.find() && !(isOfRoute && line.startsWith("via:"))) {
 					AddressOwners.address(gateway.group(1)).ifPresent(found -> gateways.add(found.version()));
 				}
-				isOfRoute = read(line);
+				isOfRoute = read(line, devices.read(indented));
 			}
 		}
 	}
 
 	/** Returns whether the line has a route's destination. */
-	private boolean read(String line) {
+	private boolean read(String line, String device) {
 		Matcher found = WITH_PREFIX.matcher(line);
 		boolean isRoute = false;
 		while (found.find()) {
@@ -67,6 +65,7 @@ final class NodeNetwork {
 			isRoute = ROUTE.matcher(line).find();
 			if (!isRoute) {
 				addresses.put(address.get(), Cidr.around(address.get(), prefix));
+				holders.put(address.get(), device);
 			} else if (prefix == 0) {
 				gateways.add(address.get().version());
 			} else {
@@ -108,16 +107,13 @@ final class NodeNetwork {
 		return gateways.contains(version);
 	}
 
-	/** Whether both nodes have the address's subnet on the same VLAN, or on none. True if that is not known. */
+	/** Whether both nodes have the subnet of the other's address on the same VLAN, or on none. True if not known. */
 	boolean sharesVlan(NodeNetwork other, Address address) {
-		Optional<EffectiveNetwork> own = network(address);
-		Optional<EffectiveNetwork> others = other.design == design ? own : other.network(address);
-		return own.isEmpty() || others.isEmpty()
-				|| String.valueOf(own.get().design().getVlan()).equals(String.valueOf(others.get().design().getVlan()));
+		Optional<Address> own = source(address);
+		return own.isEmpty() || !other.holders.containsKey(address) || vlan(own.get()).equals(other.vlan(address));
 	}
 
-	private Optional<EffectiveNetwork> network(Address address) {
-		return design.networks().all().stream()
-				.filter(network -> design.subnets().containing(network, address).isPresent()).findFirst();
+	private String vlan(Address own) {
+		return devices.vlan(holders.get(own));
 	}
 }

@@ -16,7 +16,6 @@ import org.clusterwright.apply.cib.CibElement;
 import org.clusterwright.apply.state.FirewallRules;
 import org.clusterwright.apply.state.OpenPort;
 import org.clusterwright.apply.step.Draft;
-import org.clusterwright.apply.step.FileChange;
 import org.clusterwright.apply.step.FileKind;
 import org.clusterwright.apply.step.Transition;
 
@@ -38,11 +37,9 @@ public final class PlanWalk {
 	private record Firewalls(Map<String, FirewallRules> rules, boolean hasLastCib) {
 	}
 
-	private PlanWalk(Draft draft, CibElement live, List<FileChange> files) {
+	private PlanWalk(Draft draft, CibElement live) {
 		for (String name : draft.nodes()) {
-			boolean hasOldNetwork = files.stream()
-					.anyMatch(file -> file.node().equals(name) && file.kind() == FileKind.NETWORK);
-			nodes.put(name, new WalkedNode(draft, name, hasOldNetwork));
+			nodes.put(name, new WalkedNode(draft, name));
 		}
 		needs = new ResourceNeeds(live);
 	}
@@ -54,12 +51,11 @@ public final class PlanWalk {
 	 * @param live the CIB before the first step
 	 */
 	public static Optional<String> firstFault(Draft draft, CibElement live) {
-		List<FileChange> files = draft.allFiles().stream()
-				.filter(file -> OF_CONNECTIONS.contains(file.kind()) && !file.isCosmetic()).toList();
-		if (draft.isBuild() || files.isEmpty()) {
+		if (draft.isBuild() || draft.allFiles().stream()
+				.noneMatch(file -> OF_CONNECTIONS.contains(file.kind()) && !file.isCosmetic())) {
 			return Optional.empty();
 		}
-		return new PlanWalk(draft, live, files).follow(draft.transitions()).stream().findFirst();
+		return new PlanWalk(draft, live).follow(draft.transitions()).stream().findFirst();
 	}
 
 	private Set<String> follow(List<List<Transition>> steps) {

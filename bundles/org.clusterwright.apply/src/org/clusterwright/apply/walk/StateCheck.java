@@ -95,7 +95,8 @@ final class StateCheck {
 			if (target.isEmpty() || source.isEmpty() || !target.equals(listener.corosyncAddress(key))
 					|| !passes(caller, source, listener, target.get(), "udp",
 							ValueType.PORTS.accepts(port) ? PortRange.parse(port).first() : COROSYNC_PORT + link)) {
-				faults.add("corosync on " + caller.name() + " could not reach " + listener.name() + " over link " + link);
+				faults.add("corosync on " + caller.name() + " could not reach " + listener.name() + " over link "
+						+ link);
 			}
 		}
 	}

@@ -37,13 +37,10 @@ final class WalkedNode {
 			+ "|address\\s+(?:ipv[46]\\s+)?\\[?(?<address>[0-9a-fA-F.:]+?)]?:(?<port>\\d{1,5})\\s*;)");
 
 	private final EffectiveNode designed;
-	private final EffectiveCluster design;
 	private final List<Cidr> external;
 	private final Map<FileKind, Map<String, String>> disk;
 	private final NodeNetwork firstNetwork;
 	private final NodeNetwork lastNetwork;
-	/** The design that the network's files on the disk are from. */
-	private EffectiveCluster networkDesign;
 	private NodeNetwork network;
 	private Optional<FirewallRules> firewall;
 	private HostsFile hosts;
@@ -53,31 +50,27 @@ final class WalkedNode {
 	private boolean isMember;
 
 	/** As the survey has found it. Of a pending file, the older version counts. */
-	WalkedNode(Draft draft, String name, boolean hasOldNetwork) {
-		design = draft.cluster();
+	WalkedNode(Draft draft, String name) {
 		designed = draft.design().node(name).orElseThrow();
-		external = new ArrayList<>(externalSubnets(design));
+		external = new ArrayList<>(externalSubnets(draft.cluster()));
 		draft.previous().ifPresent(old -> external.addAll(externalSubnets(old.cluster())));
 		disk = new EnumMap<>(FileKind.class);
-		networkDesign = draft.previous().filter(_ -> hasOldNetwork).map(Design::cluster).orElse(design);
 		NodeState state = draft.node(name);
 		state.paths().forEach(path -> put(path, state.activeFile(path)));
 		boot();
 		firstNetwork = network;
 		lastNetwork = new NodeNetwork(draft.design().files(name).stream()
 				.filter(file -> FileKind.of(Design.target(file)) == FileKind.NETWORK).map(NativeFile::content)
-				.map(content -> content.text()).toList(), design, external);
+				.map(content -> content.text()).toList(), external);
 		isMember = draft.members().contains(name);
 	}
 
 	private WalkedNode(WalkedNode beforeReboot) {
 		designed = beforeReboot.designed;
-		design = beforeReboot.design;
 		external = beforeReboot.external;
 		disk = beforeReboot.disk;
 		firstNetwork = beforeReboot.firstNetwork;
 		lastNetwork = beforeReboot.lastNetwork;
-		networkDesign = beforeReboot.networkDesign;
 		drbd = beforeReboot.drbd;
 		boot();
 	}
@@ -98,7 +91,6 @@ final class WalkedNode {
 	void write(String path, Optional<String> text) {
 		put(path, text);
 		switch (FileKind.of(path)) {
-			case NETWORK -> networkDesign = design;
 			case HOSTS -> hosts = HostsFile.parse(text.orElse(""));
 			case DRBD -> drbd = null;
 			default -> {
@@ -109,7 +101,7 @@ final class WalkedNode {
 
 	void read(FileKind kind) {
 		switch (kind) {
-			case NETWORK -> network = new NodeNetwork(files(kind).values(), networkDesign, external);
+			case NETWORK -> network = new NodeNetwork(files(kind).values(), external);
 			case FIREWALL -> firewall = Optional.of(files(kind)).filter(found -> !found.isEmpty())
 					.map(found -> new FirewallRules(found.values()));
 			case HOSTS -> hosts = HostsFile.parse(files(kind).getOrDefault(HostsFile.PATH, ""));

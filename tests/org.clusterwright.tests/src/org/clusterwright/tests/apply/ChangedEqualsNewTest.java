@@ -251,8 +251,8 @@ class ChangedEqualsNewTest {
 
 	@Test
 	void namesOnAnotherNetworkAreKnownToLiveMigration() throws IOException {
-		assertHas(change("guests", "bond2 replication", "bond2 migration replication").steps().getLast().title(),
-				"Let root log in between the nodes");
+		assertHas(change("guests", "bond2 replication", "bond2 migration replication").steps().stream()
+				.map(Step::title).toList().toString(), "for live migration, Change the cluster's resources");
 	}
 
 	@Test

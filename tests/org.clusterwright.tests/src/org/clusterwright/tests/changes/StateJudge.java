@@ -165,7 +165,8 @@ final class StateJudge {
 			if (!zone.isEmpty() && zone.stream().noneMatch(one -> isIn(source, one.group(1)))) {
 				continue;
 			}
-			for (String rule : file.lines().filter(line -> line.contains(protocol) || line.contains("high-")).toList()) {
+			for (String rule : file.lines().filter(line -> line.contains(protocol) || line.contains("high-"))
+					.toList()) {
 				if (first("(?:saddr |source address=\")([\\d./]+)", rule).map(one -> isIn(source, one)).orElse(true)
 						&& first("(?:daddr |destination address=\")([\\d.]+)", rule).orElse(target).equals(target)
 						&& hasPort(rule, port)) {

@@ -1,17 +1,30 @@
 package org.clusterwright.tests.changes;
 
+import static org.clusterwright.tests.Sample.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 
+import org.clusterwright.apply.plan.ChangePlanner;
+import org.clusterwright.apply.plan.OfflineState;
+import org.clusterwright.apply.state.ClusterState;
 import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.state.FirewallRules;
+import org.clusterwright.apply.state.NodeState;
 import org.clusterwright.apply.step.ChangePlan;
+import org.clusterwright.apply.step.Draft;
+import org.clusterwright.apply.step.Marks;
 import org.clusterwright.apply.step.Step;
 import org.clusterwright.apply.step.StepKind;
+import org.clusterwright.core.write.SecretSource;
+import org.clusterwright.dsl.ide.ParsedDesign;
 import org.clusterwright.tests.Designs;
 import org.clusterwright.tests.changes.RandomSite.Trait;
 import org.junit.jupiter.api.Test;
@@ -22,8 +35,17 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** A plan stops the whole cluster only if no other order of its steps works, and says why. */
 class StepOrderTest {
 	private static ChangePlan plan(String before, String after) throws IOException {
-		return EveryStepLawTest.plan(Design.of(Designs.LANGUAGE.validate(before)).orElseThrow(),
-				Design.of(Designs.LANGUAGE.validate(after)).orElseThrow(), false);
+		return EveryStepLawTest.plan(design(before), design(after), false);
+	}
+
+	private static ChangePlan plan(Design before, Design after, ClusterState state) throws IOException {
+		return ChangePlanner.plan(new Draft.Inputs(after, Optional.of(before), state, SecretSource.NONE, true, false),
+				Optional.empty()).plan();
+	}
+
+	private static Design design(String text) {
+		ParsedDesign parsed = Designs.LANGUAGE.validate(text);
+		return Design.of(parsed).orElseThrow(() -> new AssertionError(parsed.findings()));
 	}
 
 	private static List<StepKind> kinds(ChangePlan plan, StepKind... wanted) {
@@ -44,6 +66,62 @@ class StepOrderTest {
 				.flatMap(step -> step.notes().stream()).toList();
 		assertTrue(notes.contains("The cluster must stop because otherwise " + reason + " for a while."),
 				notes::toString);
+	}
+
+	/** An apply that was never recorded has left files that are not those of the last design. */
+	@ParameterizedTest
+	@CsvSource({ "debian12, ''", "el9, ''", "ubuntu2404, ''", "debian12, bridge br1", "el9, bridge br1",
+			"ubuntu2404, bridge br1" })
+	void theVlanIsThatOfTheNodesFiles(String stack, String bridge) throws IOException {
+		String text = new RandomSite(stack, false).with(Trait.CLUSTER_VLAN, "vlan 20").text()
+				.replace("eth2 cluster", "eth2 " + bridge + " cluster");
+		Design recorded = design(text);
+		Design found = design(text.replace("vlan 20", "vlan 21"));
+		// Without a survey, only the earlier design tells which of NetworkManager's files are to be removed.
+		ChangePlan plan = plan(stack.equals("el9") ? found : recorded, recorded, OfflineState.of(found, recorded));
+		assertEquals(List.of(StepKind.RESTART_CLUSTER), kinds(plan, StepKind.RESTART_CLUSTER, StepKind.RESTART_NODE));
+	}
+
+	@Test
+	void anInterruptedChangeKeepsItsOrder() throws IOException {
+		RandomSite site = new RandomSite("debian12", false).with(Trait.QUORUM_DEVICE, "second");
+		Design old = design(site.text().replace("host arbiter }", "host 192.168.10.40 }"));
+		Design next = design(site.with(Trait.SECOND_SERVICE, "10.40.0").text().replace("host arbiter }",
+				"host 10.40.0.40 }"));
+		ClusterState state = OfflineState.of(old, next);
+		List<NodeState> nodes = new ArrayList<>(state.nodes());
+		Map<String, String> answers = new HashMap<>(nodes.getFirst().sections());
+		answers.put("marks", Marks.STANDBY);
+		nodes.set(0, new NodeState(nodes.getFirst().name(), answers));
+		ChangePlan plan = plan(old, next, new ClusterState(nodes, Map.of()));
+		assertEquals(List.of(StepKind.RESTART_NODE, StepKind.COROSYNC),
+				kinds(plan, StepKind.COROSYNC, StepKind.RESTART_NODE, StepKind.RESTART_CLUSTER));
+	}
+
+	@Test
+	void aServiceOfFirewalldIsNoRuleAndGoesAfterThoseThatNameIt() throws IOException {
+		String path = "/etc/firewalld/services/shop.xml";
+		String service = "<service>\n<port port=\"81\" protocol=\"tcp\"/>\n</service>";
+		assertEquals(List.of(), new FirewallRules(List.of(service)).permissions());
+		RandomSite site = new RandomSite("el9", false).with(Trait.LISTED_PORT, "9100");
+		String old = site.text().replace("firewall {",
+				"raw " + path + " at file '''\n" + service + "\n'''\nfirewall {");
+		List<Step> steps = plan(old, site.with(Trait.LISTED_PORT, "9200").text()).steps();
+		assertEquals(List.of("Close the old ports"),
+				steps.stream().filter(step -> step.diff().contains(path)).map(Step::title).toList());
+	}
+
+	@Test
+	void guestsReachNoKeptPort() throws IOException {
+		RandomSite site = new RandomSite("debian12", true).with(Trait.LISTED_PORT, "9100");
+		String network = "network guests unnumbered on nic eth4 bridge br9\nfirewall {";
+		List<String> lines = plan(site.text().replace("firewall {", network),
+				site.with(Trait.LISTED_PORT, "9200").text().replace("firewall {", network)).steps().getFirst().actions()
+				.stream().flatMap(action -> action.commandLines().stream())
+				.filter(line -> line.contains(FirewallRules.INSERT_RULE))
+				.map(line -> line.split(" input ")[1]).toList();
+		assertHas(String.join("\n", lines).replaceAll("(?m)(accept|drop).*", "$1"),
+				"tcp dport 9100 accept\niifname \"br9\" drop\nct state established,related accept");
 	}
 
 	@ParameterizedTest
@@ -87,7 +165,7 @@ class StepOrderTest {
 				.anyMatch(line -> line.matches("echo '10.20.0.201 pdu1.*' >> /etc/hosts")));
 	}
 
-	/** A new node needs the new /etc/hosts before the stop, but corosync would find its peers elsewhere after a boot. */
+	/** A new node needs the new /etc/hosts before the stop, but after a boot corosync would look elsewhere. */
 	@Test
 	void whatNoOrderCanDoIsRefused() throws IOException {
 		RandomSite site = new RandomSite("debian12", false).with(Trait.COROSYNC_NAMES, "yes");
