@@ -44,7 +44,6 @@ import org.clusterwright.core.site.SiteStep.Kind;
 import org.clusterwright.core.site.SiteStep.Order;
 import org.clusterwright.model.catalog.ManagedPart;
 import org.clusterwright.model.effective.Secrets;
-import org.clusterwright.model.stack.pacemaker.QuorumDevice;
 import org.clusterwright.model.text.WordList;
 
 /** A plan as a document, for a person who makes the change without SSH. */
@@ -326,7 +325,8 @@ public final class ProcedureDocument {
 	}
 
 	private boolean hasQuorumDevice() {
-		return QuorumDevice.of(earlier.cluster()).isPresent() && QuorumDevice.of(design.cluster()).isPresent();
+		return earlier.cluster().daemons().section("qdevice").isPresent()
+				&& design.cluster().daemons().section("qdevice").isPresent();
 	}
 
 	private static String uname(Design owner, String node) {

@@ -67,6 +67,8 @@ class StackRoomsTest {
 			"core.monitoring",
 			// Only those stacks have a CIB, and apt or dnf.
 			"core.packing.Collector", "core.packing.PacemakerNeeds",
+			// They ask for the guests of a CIB, and for a quorum device, of which other stacks have none.
+			"apply.walk.ResourceNeeds", "apply.plan.SiteDemands",
 			// The steps and the drift of a Pacemaker cluster.
 			"apply.plan.CorosyncSteps", "apply.step.LiveCib", "apply.plan.Membership", "apply.act.StartNodes", "apply.plan.NodeSetup", "apply.plan.ResourceSteps",
 			"formats.setup", "apply.plan.BuildObstacles", "apply.plan.BuildProbe", "apply.plan.NeededUnits",

@@ -35,8 +35,10 @@ class OldImportsTest {
 	private static Map<String, String> otherFiles(String design) {
 		Map<String, String> files = new TreeMap<>();
 		Plan plan = assertInstanceOf(Plan.class, new Planner().plan(Designs.effective(design), List.of()));
+		// As in an apply, a load lets an operator enable an operation that only a stated resource has disabled.
 		plan.trees().forEach(tree -> tree.files().stream().filter(file -> !file.path().equals(Cib.PATH))
-				.forEach(file -> files.put(tree.name() + file.path(), file.content().text())));
+				.forEach(file -> files.put(tree.name() + file.path(),
+						file.content().text().replace("IS_IMPORTED = 1", "IS_IMPORTED = 0"))));
 		return files;
 	}
 

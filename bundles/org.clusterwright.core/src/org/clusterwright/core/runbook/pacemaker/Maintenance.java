@@ -24,6 +24,7 @@ import org.clusterwright.formats.NativeFile;
 import org.clusterwright.formats.Procedure;
 import org.clusterwright.formats.cib.Cib;
 import org.clusterwright.formats.setup.CopyDiskStep;
+import org.clusterwright.formats.setup.PostgresAccessStep;
 import org.clusterwright.model.catalog.StackName;
 import org.clusterwright.model.effective.EffectiveGuest;
 import org.clusterwright.model.effective.EffectiveNode;
@@ -162,6 +163,10 @@ record Maintenance(RunbookCluster site, DocumentBuilder out, Resources resources
 			out.warn("This way gives no guest or LUN another disk. For that, follow `runbook --since`, which copies its "
 					+ "data with `steps/" + CopyDiskStep.NAME + "`.");
 		}
+		if (site.hasStep(PostgresAccessStep.NAME)) {
+			out.text("This way does not tell PostgreSQL of other clients. For that, follow `runbook --since`, which "
+					+ "runs `steps/" + PostgresAccessStep.NAME + "`.");
+		}
 		load();
 		out.text("After any change to fencing, power or network, repeat that part of the test plan.");
 	}
@@ -197,7 +202,7 @@ record Maintenance(RunbookCluster site, DocumentBuilder out, Resources resources
 		out.run("With the name of that secret, once, on any node:", "sh steps/" + Procedure.LOAD_CIB
 				+ " --replace --new-secret " + names.iterator().next());
 		out.text("The script asks each fence device that uses the secret, and loads it only if all accept it. If a "
-				+ "node cannot reach a device, such as its own BMC, test that device with `--dry-run` on another node, "
+				+ "node cannot reach a device, test that device with `--dry-run` on another node, "
 				+ "and add `--skip-device ID`. A resource other than a fence device restarts with its new password.");
 	}
 
