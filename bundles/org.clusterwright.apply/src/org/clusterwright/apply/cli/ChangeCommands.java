@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -15,6 +16,7 @@ import org.clusterwright.apply.drift.FoundDesign;
 import org.clusterwright.apply.plan.ChangePlanner;
 import org.clusterwright.apply.plan.OfflineState;
 import org.clusterwright.apply.plan.ProcedureDocument;
+import org.clusterwright.apply.review.FormerPasswords;
 import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.step.ChangePlan;
 import org.clusterwright.apply.step.Draft;
@@ -52,6 +54,17 @@ public final class ChangeCommands implements Extension {
 	public DriftVerdict drift(ClusterLanguage language, ParsedDesign design, Place place,
 			Map<String, DriftVerdict.Node> nodes) throws IOException {
 		return StatusVerdict.of(language, design, place, nodes);
+	}
+
+	@Override
+	public Set<String> passwords(ClusterLanguage language, ParsedDesign parsed, Place place,
+			Map<String, DriftVerdict.Node> nodes) throws IOException {
+		Design design = Design.despiteErrors(parsed).orElseThrow(() -> new IOException("the design has errors"));
+		try (ClusterChanges changes = new ClusterChanges(language, StatusVerdict.login(nodes), place,
+				Optional.empty())) {
+			FormerPasswords.learn(changes.shells(), design, changes.survey(design, SecretSource.NONE, false).state());
+			return changes.shells().mask().values();
+		}
 	}
 
 	@Override

@@ -31,12 +31,16 @@ final class StatusVerdict {
 	static DriftVerdict of(ClusterLanguage language, ParsedDesign parsed, Place place,
 			Map<String, DriftVerdict.Node> nodes) throws IOException {
 		Design design = Design.of(parsed).orElseThrow(() -> new IOException("the design has errors"));
-		Shells.Login login = node -> Optional.ofNullable(nodes.get(node.name()))
-				.map(known -> new SshShell(known.host(), known.link()))
-				.orElseThrow(() -> new IOException("status has no connection to it"));
-		try (ClusterChanges changes = new ClusterChanges(language, login, place, Optional.empty())) {
+		try (ClusterChanges changes = new ClusterChanges(language, login(nodes), place, Optional.empty())) {
 			return of(changes.drift(design), design.name());
 		}
+	}
+
+	/** Uses the connections that the command has already. */
+	static Shells.Login login(Map<String, DriftVerdict.Node> nodes) {
+		return node -> Optional.ofNullable(nodes.get(node.name()))
+				.map(known -> new SshShell(known.host(), known.link()))
+				.orElseThrow(() -> new IOException("status has no connection to it"));
 	}
 
 	private static DriftVerdict of(Drift drift, String cluster) {

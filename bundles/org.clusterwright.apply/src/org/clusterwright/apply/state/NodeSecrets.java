@@ -58,6 +58,13 @@ public record NodeSecrets(NodeMask mask) {
 		pairs(cibs).forEach(pair -> learn(pair, designed));
 	}
 
+	/** @param template the design's text of that file */
+	public void learn(String path, String text, String template) {
+		Found file = new Found(path, text, template);
+		learnByPlace(file);
+		learnByName(file);
+	}
+
 	private static Stream<Pair> pairs(Set<String> cibs) {
 		return cibs.stream().flatMap(cib -> PAIR.matcher(cib).results()).map(MatchResult::group).distinct()
 				.map(tag -> new Pair(attribute(NAME, tag), attribute(VALUE, tag))).distinct();

@@ -17,6 +17,7 @@ import org.clusterwright.apply.drift.Drift;
 import org.clusterwright.apply.nodes.NodeShell;
 import org.clusterwright.apply.nodes.Shells;
 import org.clusterwright.apply.nodes.SshShell;
+import org.clusterwright.apply.review.FormerPasswords;
 import org.clusterwright.apply.state.ClusterState;
 import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.state.NodeState;
@@ -144,6 +145,7 @@ final class NodeEvidence {
 		try (ClusterChanges changes = new ClusterChanges(language, this::shell, access.place(), Optional.empty())) {
 			Draft.Inputs survey = changes.survey(design, SecretSource.NONE, false);
 			survey.previous().ifPresent(previous -> evidence.mask.learn(previous.parsed().text()));
+			FormerPasswords.learn(changes.shells(), design, survey.state());
 			changes.shells().mask().values().forEach(evidence.mask::add);
 			keepFiles(survey.state(), design);
 			if (!access.hasDesign()) {

@@ -3,6 +3,7 @@ package org.clusterwright.core.cli;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.InterruptedIOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -26,6 +27,7 @@ import org.clusterwright.core.imports.SshSource;
 import org.clusterwright.core.incidents.Diagnosis;
 import org.clusterwright.core.incidents.Inquiry;
 import org.clusterwright.core.live.NodeLogs;
+import org.clusterwright.core.live.Place;
 import org.clusterwright.core.live.SharedAnswers;
 import org.clusterwright.core.logs.LiveLogs;
 import org.clusterwright.core.logs.LogClocks;
@@ -176,7 +178,7 @@ final class Logs implements Verb {
 			} else {
 				files.addAll(NodeLogs.since(Duration.ofMillis(Math.max(now - since, 0)), links, (host, failure) -> complain(streams, failure)));
 				if (arguments.value("--save").isPresent()) {
-					save(Path.of(arguments.value("--save").get()), files, filter, streams);
+					save(Path.of(arguments.value("--save").get()), files, filter, clusters, arguments.has("--practice") ? Place.PRACTICE : Place.SITE, streams);
 				} else {
 					if (reading.isPresent()) {
 						inquiry.addStatus(reading.get().withoutReadiness());
@@ -273,8 +275,17 @@ final class Logs implements Verb {
 		}
 	}
 
-	private static void save(Path archive, List<LogFile> files, LogFilter filter, Streams streams) throws IOException {
+	private static void save(Path archive, List<LogFile> files, LogFilter filter, List<RunningNodes> clusters, Place place, Streams streams) throws IOException {
 		try (LogReport report = new LogReport(archive)) {
+			for (RunningNodes cluster : clusters) {
+				try {
+					cluster.passwords(place).forEach(report::hide);
+				} catch (InterruptedIOException e) {
+					throw e;
+				} catch (IOException e) {
+					streams.warn("Only passwords behind their names are masked, since the nodes' own are not known: " + e.getMessage());
+				}
+			}
 			print(files, new Printing(new SmallHeap(), filter, false, new LogPrinter.Saved(report), Inquiry.open(), new ArrayList<>(), new TreeMap<>(), new OtherProblems(), UnaryOperator.identity()), streams);
 			streams.note(archive + ": " + report.finish() + " lines");
 		}

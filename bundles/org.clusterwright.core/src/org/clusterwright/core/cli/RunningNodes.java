@@ -2,17 +2,21 @@ package org.clusterwright.core.cli;
 
 import java.io.IOException;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.function.Supplier;
 import org.clusterwright.core.extension.DriftVerdict;
+import org.clusterwright.core.extension.Extension;
 import org.clusterwright.core.imports.AddressLogin;
 import org.clusterwright.core.imports.ConnectedCluster;
 import org.clusterwright.core.imports.ConnectedCluster.Depth;
 import org.clusterwright.core.imports.FoundMember;
 import org.clusterwright.core.imports.SshSource;
+import org.clusterwright.core.live.Place;
 import org.clusterwright.core.live.SharedAnswers;
+import org.clusterwright.core.practice.PracticePlan;
 import org.clusterwright.dsl.ide.ClusterLanguage;
 import org.clusterwright.dsl.ide.ParsedDesign;
 import org.clusterwright.dsl.ide.TextLimits;
@@ -120,6 +124,14 @@ final class RunningNodes implements AutoCloseable {
 			throw new IOException(member == null ? "corosync does not list " + node : member.failure().get());
 		}
 		return member.link();
+	}
+
+	/** Those that the nodes have or have had. That of every practice cluster is an ordinary word. */
+	List<String> passwords(Place place) throws IOException {
+		ClusterLanguage language = design().language();
+		return Extension.find().orElseThrow(() -> new IOException("this installation cannot read them"))
+				.passwords(language, language.validate(design().text()), place, nodes()).stream()
+				.filter(value -> !value.equals(PracticePlan.PASSWORD)).toList();
 	}
 
 	@Override

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.ServiceLoader;
+import java.util.Set;
 
 import org.clusterwright.core.live.Place;
 import org.clusterwright.dsl.ide.ClusterLanguage;
@@ -27,6 +28,10 @@ public interface Extension {
 	 * @throws IOException if nothing could be compared
 	 */
 	DriftVerdict drift(ClusterLanguage language, ParsedDesign design, Place place,
+			Map<String, DriftVerdict.Node> nodes) throws IOException;
+
+	/** The passwords that the nodes have or have had, so that their logs can be masked. It takes what drift does. */
+	Set<String> passwords(ClusterLanguage language, ParsedDesign design, Place place,
 			Map<String, DriftVerdict.Node> nodes) throws IOException;
 
 	/** The steps that take a cluster built from one design to another. Neither design may have errors. */

@@ -17,6 +17,7 @@ import java.util.zip.GZIPOutputStream;
 
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
+import org.clusterwright.core.readers.NodeMask;
 import org.clusterwright.remote.local.LocalFiles;
 
 /**
@@ -41,6 +42,7 @@ public final class LogReport implements Closeable {
 	private final Map<String, Part> hosts = new LinkedHashMap<>();
 	private final EventWatch watch = new EventWatch(EventRules.ours());
 	private final LogStories stories = new LogStories();
+	private final NodeMask known = new NodeMask();
 	private long lines;
 
 	/** @param archive the file to write; replaced when all is done */
@@ -67,18 +69,24 @@ public final class LogReport implements Closeable {
 		return part;
 	}
 
+	/** Hides this password wherever it stands in a later line. */
+	public void hide(String password) {
+		known.add(password);
+	}
+
 	public void add(LogLine line) throws IOException {
 		String text = VisibleText.of(line.bytes(), line.start(), line.end());
 		if (line.missingHost() >= 0) {
 			text = VisibleText.of(line.bytes(), line.start(), line.missingHost()) + VisibleText.of(line.host()) + " " + VisibleText.of(line.bytes(), line.missingHost(), line.end());
 		}
+		text = known.hideKnown(text);
 		parts.get(ALL).line(text);
 		of(line.host()).line(text);
 		lines++;
 		Optional<LogEvent> event = watch.event(line);
 		if (event.isPresent()) {
 			stories.add(event.get());
-			parts.get(EVENTS).line(LogMoment.text(event.get().time()) + "  " + event.get().host() + "  " + event.get().text());
+			parts.get(EVENTS).line(LogMoment.text(event.get().time()) + "  " + event.get().host() + "  " + known.hideKnown(event.get().text()));
 		}
 	}
 
@@ -102,7 +110,7 @@ public final class LogReport implements Closeable {
 		Part events = parts.get(EVENTS);
 		events.line("");
 		for (LogStory story : stories.all()) {
-			events.line(story.text());
+			events.line(known.hideKnown(story.text()));
 		}
 		Path folder = archive.toAbsolutePath().getParent();
 		Path made = LocalFiles.of(archive).createPrivateBeside(archive);

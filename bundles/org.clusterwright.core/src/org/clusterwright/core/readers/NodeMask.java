@@ -58,6 +58,11 @@ public final class NodeMask {
 		return hideValues(String.join("\n", lines), true);
 	}
 
+	/** Hides only the passwords that it has been told of. */
+	public String hideKnown(String text) {
+		return hideValues(hideValues(text, false), true);
+	}
+
 	private String hideValues(String text, boolean areWords) {
 		String shown = text;
 		for (Map.Entry<String, Pattern> value : values.entrySet()) {

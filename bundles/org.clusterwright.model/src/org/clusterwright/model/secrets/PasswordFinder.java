@@ -65,6 +65,8 @@ public final class PasswordFinder {
 			// Arguments of a call, as in PHP's define(); the first line of a YAML block; HAProxy's logins.
 			"\\([\"']" + NAME + "[\"'] *+, *+(?<value>" + QUOTED + ")",
 			NAME + ": ++[|>][+-]?[ \\t]*+\\R[ \\t]++(?<value>.*\\S)",
+			// A property list has the value in the next element.
+			"<key>" + NAME + "</key>\\s{0,80}+<string>(?<value>[^<\\n]++)",
 			"\\bauth ++[^\\s:]{1,100}+:" + VALUE,
 			"(?m)^[ \\t]*+user ++\\S++ ++" + NAME + " ++" + VALUE,
 			"<" + NAME + ">(?<value>[^<\\n]++)</",

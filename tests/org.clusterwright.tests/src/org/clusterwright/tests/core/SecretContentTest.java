@@ -113,6 +113,7 @@ class SecretContentTest {
 		assertEquals(List.of(), wrong);
 		assertTrue(SecretContent.holdsSecret("password = correct horse battery staple\n"));
 		assertTrue(SecretContent.holdsSecret("password: \"super-secret-password\"\n"));
+		assertTrue(SecretContent.holdsSecret("<key>password</key>\n<string>Zqword1</string>\n"));
 		assertTrue(SecretContent.holdsSecret("requirepass \"change-this-password\"\n"));
 		for (String name : List.of("DB_PASSWORD_RO", "NONCE_KEY", "SECRET_SALT")) {
 			assertFalse(PasswordFinder.masked("", "define('" + name + "', 'Zqword');").contains("Zq"), name);
