@@ -39,6 +39,7 @@ import org.clusterwright.apply.step.StepCheck;
 import org.clusterwright.apply.step.StepKind;
 import org.clusterwright.core.readers.CrmMon;
 import org.clusterwright.core.readiness.ServedRecord;
+import org.clusterwright.core.status.PlannedCluster;
 import org.clusterwright.model.stack.Stacks;
 import org.clusterwright.model.text.AdvisedCommand;
 
@@ -60,6 +61,8 @@ public final class AllServices implements StepCheck {
 	private final boolean runsOwnChecks;
 	/** The servers that a later step reloads. Until then, their old files need not fit the cluster. */
 	private final Set<String> toReload = new HashSet<>();
+	/** The services for which the plan leaves a restart pending. */
+	private final Set<String> leftPending = new HashSet<>();
 	/** The nodes that the command has begun to take out. */
 	private final Set<String> begun = new HashSet<>();
 	/** By the IDs of cloned servers, the nodes on which the command has reloaded them. */
@@ -117,6 +120,7 @@ public final class AllServices implements StepCheck {
 		AllServices all = new AllServices(site, draft,
 				new Sighting(state.speaker().orElseThrow().name(), state.cib().get(), state.quorateMonitor().get()),
 				changes, isUrgent);
+		plan.steps().forEach(step -> all.leftPending.addAll(step.consequences().redefined()));
 		for (Action action : actions) {
 			if (action instanceof ServerReload reload) {
 				all.toReload.add(reload.resource().id());
@@ -223,6 +227,29 @@ public final class AllServices implements StepCheck {
 			}
 		});
 		faults.await(patience, failed);
+		awaitNewPorts(faults.places());
+	}
+
+	/** No earlier answer tells of a new port. A server that waits for its restart has been announced by the plan. */
+	private void awaitNewPorts(Map<ClientService, String> places) throws IOException {
+		DesignedPorts designed = new DesignedPorts(draft);
+		ClientCheck check = checks.check(last, false);
+		places.forEach((service, node) -> {
+			if (last.hasMovedSince(first, service)
+					|| !designed.awaitsRestart(service) && !leftPending.contains(service.name())) {
+				check.recall(baseline, service, node);
+			}
+		});
+		check.forget(designed::isRetired);
+		long start = site.nanoTime();
+		List<String> silent = check.silentOnNewPorts(PlannedCluster.portsOf(draft.cluster()));
+		while (!silent.isEmpty()) {
+			if (site.nanoTime() - start >= site.clients().options().patience().toNanos()) {
+				throw new ServiceFailure(String.join("\n", silent) + "\n" + AwaitClients.IF_INTENDED, true);
+			}
+			site.pause(Duration.ofSeconds(2));
+			silent = check.silentOnNewPorts(PlannedCluster.portsOf(draft.cluster()));
+		}
 	}
 
 	private boolean hasAnswered(ClientService service, String node) {

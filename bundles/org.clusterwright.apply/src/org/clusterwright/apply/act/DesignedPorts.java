@@ -5,16 +5,34 @@ import java.util.List;
 import java.util.function.Predicate;
 
 import org.clusterwright.apply.client.ClientService;
+import org.clusterwright.apply.state.FirewallRules;
+import org.clusterwright.apply.state.PendingRestart;
 import org.clusterwright.apply.step.Draft;
+import org.clusterwright.apply.step.FileKind;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveService;
 import org.clusterwright.model.values.PortRange;
 
 /** Tells the TCP ports that a change closes on purpose from those that a client check has to miss. */
-record DesignedPorts(Draft draft) {
-	boolean isRetired(ClientService service, int port) {
-		return draft.previous().filter(previous -> has(previous.cluster(), service, port)).isPresent()
-				&& !has(draft.cluster(), service, port);
+public record DesignedPorts(Draft draft) {
+	public boolean isRetired(ClientService service, int port) {
+		return !has(draft.cluster(), service, port)
+				&& (draft.previous().filter(previous -> has(previous.cluster(), service, port)).isPresent()
+						|| awaitsRestart(service) && isClosed(port));
+	}
+
+	/** Whether it ran with old files when the command began. An earlier apply may have closed the port in those. */
+	boolean awaitsRestart(ClientService service) {
+		return PendingRestart.all(draft.design(), draft.state()).stream()
+				.anyMatch(one -> service.ids().contains(one.resource()));
+	}
+
+	private boolean isClosed(int port) {
+		List<String> rules = draft.design().files(draft.design().nodeNames().getFirst()).stream()
+				.filter(file -> FileKind.of(file.path().text()) == FileKind.FIREWALL)
+				.map(file -> file.content().text()).toList();
+		return !rules.isEmpty() && new FirewallRules(rules).ports().stream()
+				.noneMatch(open -> open.ports().first() <= port && port <= open.ports().last());
 	}
 
 	/** The nodes need not be among the clients of a service. */

@@ -162,8 +162,29 @@ public final class ClientCheck {
 		for (Departure one : departures) {
 			if (one.ports.removeIf(port -> isRetired.test(one.service, port.port())) && one.ports.isEmpty()) {
 				one.gap = "the design has given it other ports";
+				one.hasOtherPorts = true;
 			}
 		}
+	}
+
+	/**
+	 * A sentence for each service that has lost all of its ports on purpose, and takes no connection on a new one.
+	 *
+	 * @param designed the TCP ports by floating address
+	 */
+	public List<String> silentOnNewPorts(Map<String, List<Integer>> designed) throws IOException {
+		List<String> sentences = new ArrayList<>();
+		for (Departure one : departures.stream().filter(any -> any.hasOtherPorts).toList()) {
+			List<ClientPort> ports = one.service.addresses().stream().flatMap(address -> designed
+					.getOrDefault(address, List.of()).stream().map(port -> ClientPort.stated(address, port))).toList();
+			if (!ports.isEmpty() && nodes.contains(one.from) && probe.tryPorts(one.from, ports, List.of(), "")
+					.answers().values().stream().noneMatch(ClientProbe.Answer::connects)) {
+				sentences.add(one.service.name() + " does not serve its clients on " + one.from + ": nothing takes "
+						+ "connections at " + WordList.of(ports.stream().map(ClientPort::text).toList())
+						+ ", and the design no longer has its old ports.");
+			}
+		}
+		return sentences;
 	}
 
 	/** Otherwise a service that answers where it was leaves no evidence, which saves a call to its node. */

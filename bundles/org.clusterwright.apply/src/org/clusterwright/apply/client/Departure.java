@@ -50,6 +50,8 @@ final class Departure {
 	boolean mustListen;
 	/** That fault, as a clause. */
 	Optional<String> silence = Optional.empty();
+	/** Whether the design has taken away every port that has answered. */
+	boolean hasOtherPorts;
 	/** The keys of the ports that have failed, although its own node could connect to them. */
 	final Set<String> hiddenPorts = new HashSet<>();
 

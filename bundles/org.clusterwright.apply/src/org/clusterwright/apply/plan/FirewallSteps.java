@@ -15,6 +15,7 @@ import java.util.Set;
 import org.clusterwright.apply.act.ReloadFirewall;
 import org.clusterwright.apply.state.FirewallRules;
 import org.clusterwright.apply.state.NodeState;
+import org.clusterwright.apply.state.PendingRestart;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.FileChange;
 import org.clusterwright.apply.step.FileKind;
@@ -108,8 +109,25 @@ final class FirewallSteps {
 			kept.forEach((node, rules) -> step.show("the firewall of " + node, String.join("\n-", rules), ""));
 			firewall.addRelease(step, ReloadFirewall.rulesets(keeping), withPolicy);
 			askConsent(step, keeping);
+			announceWaiting(step);
 		}
 		putBack();
+	}
+
+	/** A server takes its new port only with its restart, which no apply does unasked. */
+	private void announceWaiting(StepBuilder step) {
+		Set<String> waiting = new HashSet<>();
+		PendingRestart.all(draft.design(), draft.state()).stream().filter(one -> !one.isReloadable())
+				.forEach(one -> waiting.add(one.service()));
+		draft.steps().forEach(earlier -> waiting.addAll(earlier.consequences().redefined()));
+		Set<String> unreached = new LinkedHashSet<>();
+		changed.forEach(file -> unreached.addAll(LostAccess.withoutOldPorts(draft.cluster(), file)));
+		unreached.retainAll(waiting);
+		if (!unreached.isEmpty()) {
+			step.outage().interrupts(unreached);
+			draft.warn("No client may reach " + WordList.of(unreached) + " until its restart, since it still runs on "
+					+ "its old ports. Restart it right afterward. Or list both ports until it has been restarted.");
+		}
 	}
 
 	/** Whether firewalld may have kept rules there. A written way back may begin at any step of its change. */

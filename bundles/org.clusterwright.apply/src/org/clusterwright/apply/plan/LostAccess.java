@@ -85,6 +85,20 @@ final class LostAccess {
 		return services;
 	}
 
+	/** The services of which the new rules keep none of the old ports. */
+	static Set<String> withoutOldPorts(EffectiveCluster cluster, FileChange file) {
+		List<OpenPort> after = OpenPort.in(file.after().orElse(""));
+		Map<String, Boolean> keepsOne = new LinkedHashMap<>();
+		for (OpenPort port : OpenPort.in(file.before().orElse(""))) {
+			boolean stays = after.stream().anyMatch(other -> other.covers(port)
+					|| other.hasPortsOf(port) && other.destination().equals(port.destination()));
+			serviceOf(cluster, port).ifPresent(
+					service -> keepsOne.merge(((Named) service.design()).getName(), stays, Boolean::logicalOr));
+		}
+		keepsOne.values().removeIf(stays -> stays || file.isRemoved());
+		return keepsOne.keySet();
+	}
+
 	/** A server that replicates on its clients' port may have had clients that the design does not list. */
 	private static boolean servesNodesAlone(EffectiveCluster cluster, EffectiveService service, OpenPort port) {
 		return service.clients().isEmpty() && cluster.firewall().listeners(service).isEmpty()

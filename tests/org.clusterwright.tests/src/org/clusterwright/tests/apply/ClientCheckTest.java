@@ -407,6 +407,16 @@ class ClientCheckTest {
 	}
 
 	@Test
+	void aServiceWhosePortsAreRetiredHasToListenOnANewOne() throws IOException {
+		learn();
+		Map<String, List<Integer>> elsewhere = Map.of(ADDRESS, List.of(9));
+		assertEquals(List.of(), check.silentOnNewPorts(elsewhere));
+		check.forget((_, _) -> true);
+		assertTrue(check.silentOnNewPorts(elsewhere).getFirst().contains("nothing takes connections at"));
+		assertEquals(List.of(), check.silentOnNewPorts(Map.of(ADDRESS, List.of(9, server.getLocalPort()))));
+	}
+
+	@Test
 	void onlyAnOwnCheckEndsItsFailure() throws IOException {
 		Path mark = Files.createFile(directory.resolve("new/fine"));
 		OwnCheck own = new OwnCheck("test -e " + mark, false);

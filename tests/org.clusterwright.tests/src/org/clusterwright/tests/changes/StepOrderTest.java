@@ -112,6 +112,17 @@ class StepOrderTest {
 	}
 
 	@Test
+	void aPortThatClosesBeforeItsServersRestartIsAnOutage() throws IOException {
+		String old = new RandomSite("debian12", false).text().replace("service web", """
+				raw /etc/systemd/system/api.service at file "[Service]\\nExecStart=/usr/bin/api 8081"
+				service api { tcp-ports 8081  start ip 192.168.10.61/24 { start systemd api } }
+				service web""");
+		assertTrue(plan(old, old.replace("8081", "8080")).isOutage());
+		String both = old.replace("api 8081", "api 8080").replace("ports 8081", "ports 8080, 8081");
+		assertFalse(plan(old, both).isOutage());
+	}
+
+	@Test
 	void guestsReachNoKeptPort() throws IOException {
 		RandomSite site = new RandomSite("debian12", true).with(Trait.LISTED_PORT, "9100");
 		String network = "network guests unnumbered on nic eth4 bridge br9\nfirewall {";
