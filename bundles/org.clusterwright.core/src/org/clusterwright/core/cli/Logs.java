@@ -44,6 +44,7 @@ import org.clusterwright.core.logs.MergedLogs;
 import org.clusterwright.core.logs.OtherProblems;
 import org.clusterwright.core.logs.Severity;
 import org.clusterwright.core.logs.VisibleText;
+import org.clusterwright.core.readers.NodeMask;
 import org.clusterwright.core.status.NodeWatches;
 import org.clusterwright.dsl.ide.ClusterLanguage;
 import org.clusterwright.remote.FollowedLog;
@@ -277,9 +278,11 @@ final class Logs implements Verb {
 
 	private static void save(Path archive, List<LogFile> files, LogFilter filter, List<RunningNodes> clusters, Place place, Streams streams) throws IOException {
 		try (LogReport report = new LogReport(archive)) {
+			NodeMask known = new NodeMask();
+			report.maskAlso(known::hideKnown);
 			for (RunningNodes cluster : clusters) {
 				try {
-					cluster.passwords(place).forEach(report::hide);
+					cluster.passwords(place).forEach(known::add);
 				} catch (InterruptedIOException e) {
 					throw e;
 				} catch (IOException e) {

@@ -13,11 +13,11 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.UnaryOperator;
 import java.util.zip.GZIPOutputStream;
 
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
-import org.clusterwright.core.readers.NodeMask;
 import org.clusterwright.remote.local.LocalFiles;
 
 /**
@@ -42,7 +42,7 @@ public final class LogReport implements Closeable {
 	private final Map<String, Part> hosts = new LinkedHashMap<>();
 	private final EventWatch watch = new EventWatch(EventRules.ours());
 	private final LogStories stories = new LogStories();
-	private final NodeMask known = new NodeMask();
+	private UnaryOperator<String> known = UnaryOperator.identity();
 	private long lines;
 
 	/** @param archive the file to write; replaced when all is done */
@@ -69,9 +69,9 @@ public final class LogReport implements Closeable {
 		return part;
 	}
 
-	/** Hides this password wherever it stands in a later line. */
-	public void hide(String password) {
-		known.add(password);
+	/** @param mask hides the passwords whose values are known, in the lines that follow */
+	public void maskAlso(UnaryOperator<String> mask) {
+		known = mask;
 	}
 
 	public void add(LogLine line) throws IOException {
@@ -79,14 +79,14 @@ public final class LogReport implements Closeable {
 		if (line.missingHost() >= 0) {
 			text = VisibleText.of(line.bytes(), line.start(), line.missingHost()) + VisibleText.of(line.host()) + " " + VisibleText.of(line.bytes(), line.missingHost(), line.end());
 		}
-		text = known.hideKnown(text);
+		text = known.apply(text);
 		parts.get(ALL).line(text);
 		of(line.host()).line(text);
 		lines++;
 		Optional<LogEvent> event = watch.event(line);
 		if (event.isPresent()) {
 			stories.add(event.get());
-			parts.get(EVENTS).line(LogMoment.text(event.get().time()) + "  " + event.get().host() + "  " + known.hideKnown(event.get().text()));
+			parts.get(EVENTS).line(LogMoment.text(event.get().time()) + "  " + event.get().host() + "  " + known.apply(event.get().text()));
 		}
 	}
 
@@ -110,7 +110,7 @@ public final class LogReport implements Closeable {
 		Part events = parts.get(EVENTS);
 		events.line("");
 		for (LogStory story : stories.all()) {
-			events.line(known.hideKnown(story.text()));
+			events.line(known.apply(story.text()));
 		}
 		Path folder = archive.toAbsolutePath().getParent();
 		Path made = LocalFiles.of(archive).createPrivateBeside(archive);
