@@ -35,6 +35,8 @@ class Applier:
         if site:
             self.login += ["--user", USER, "--network", site.network.name, "--password-file", str(self.password)]
         self.resumes = 0
+        # Where the SSH configuration leads for each node, in place of its console.
+        self.addresses: dict[str, str] = {}
 
     def converge(self, file: Path, design: Design, folder: Path) -> None:
         """One apply, without leave for an outage. After it, a plan must be empty."""
@@ -77,7 +79,10 @@ class Applier:
         design = self.rack.design
         for name in [*self.rack.nodes, *(host.name for host in design.arbiters)]:
             console = self.rack.consoles[name if name in self.rack.nodes else CLIENT]
-            if self.site:
+            if name in self.addresses:
+                host = self.addresses[name]
+                hosts.append(f"Host {name}\n    HostName {host}\n    User root\n")
+            elif self.site:
                 host = installer_network(design, design.nodes[self.rack.nodes.index(name)])[1]
             else:
                 port = console.machine.hardware.console_port

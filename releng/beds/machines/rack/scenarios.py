@@ -9,6 +9,7 @@ import life
 import offline
 import predictions
 import readiness
+import renumbering
 import site_visit
 from design import Nic
 from runbook import find_section
@@ -231,7 +232,7 @@ SCENARIOS: dict[str, Callable[[Trial], None]] = {
     "raid-member": disk_failures.raid_member, "path": disk_failures.path, "new-volume": new_volume,
     "larger-disk": larger_disk, "life": life.life, "ready": readiness.ready, "offline": offline.offline,
     "site": site_visit.site,
-    "drill": jobs.drill,
+    "drill": jobs.drill, "renumber": renumbering.renumber,
 }
 
 
@@ -244,8 +245,11 @@ def obstacle(name: str, trial: Trial) -> str:
         return "the design has only one node"
     if name == "ready" and not (design.of_type("drbd") and re.search("NFS|MariaDB|PostgreSQL", trial.workload.title)):
         return "it needs NFS, MariaDB or PostgreSQL on DRBD"
-    if name in ("change", "new-volume", "larger-disk", "life") and not trial.changes:
+    if name in ("change", "new-volume", "larger-disk", "life", "renumber") and not trial.changes:
         return "no changed design was given with --change"
+    if name == "renumber" and (trial.changes[0].design.networks == design.networks or trial.applier.site
+                               or trial.workload.transparent or not trial.workload.client_network()):
+        return "it takes other subnets, a client that connects anew, and no stock machines"
     if name in ("offline", "site") and not design.carried:
         return "it has a build of its own, and runs only if it is named"
     if name == "life" and (design.stack != "debian12" or not design.of_type("pgsql") or trial.applier.site):
