@@ -213,7 +213,8 @@ public final class ClusterChanges implements AutoCloseable {
 		ClusterState state = survey.of(given, nodes, List.of());
 		if (state.nodes().isEmpty()) {
 			throw new IOException("no node can be reached. " + String.join(". ", new LinkedHashSet<>(state.unreachable()
-					.values())));
+					.values())) + ". If the design renumbers the nodes, give their present addresses in your SSH "
+					+ "configuration");
 		}
 		Design design = given.on(state);
 		Optional<Design> previous = known.isPresent() ? known : previous(design, state);

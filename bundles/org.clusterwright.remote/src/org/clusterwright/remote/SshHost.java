@@ -167,6 +167,12 @@ public record SshHost(String name, String address, int port, String user, List<S
 				security.at(other));
 	}
 
+	/** The same host after its address has changed. Only the key that it had counts, not one known for the new address. */
+	public SshHost movedTo(String other) {
+		return new SshHost(name, other, port, user, keyNames, keys, onlyKeys, agent, via, knownHosts, newKeys, timeout,
+				keepAlive, algorithms, security);
+	}
+
 	/** The same host, reached through another one. */
 	public SshHost behind(SshHost jump) {
 		return with(keys, Stream.concat(jump.via.stream(), Stream.of(jump)).toList());

@@ -9,6 +9,7 @@ import org.clusterwright.apply.step.FileChange;
 import org.clusterwright.apply.step.FileKind;
 import org.clusterwright.apply.step.Risk;
 import org.clusterwright.apply.step.StepBuilder;
+import org.clusterwright.apply.walk.AddressMoves;
 
 /** Makes a node undo a change to its network by itself, unless a new connection confirms it. */
 public record NetworkGuard(Draft draft, List<String> nodes, List<FileChange> files) {
@@ -19,6 +20,23 @@ public record NetworkGuard(Draft draft, List<String> nodes, List<FileChange> fil
 	private static final String SCRIPT = Scripts.STATE + "/revert.sh";
 	private static final String REACHED = Scripts.STATE + "/reached";
 	private static final String PING = "ping -c 1 -W 2 \"$address\" > /dev/null 2>&1";
+
+	/**
+	 * Goes before all else in the step.
+	 *
+	 * @param all the changed files of all nodes
+	 */
+	public void followLogins(StepBuilder step, List<FileChange> all) {
+		if (nodes.isEmpty() || draft.isOffline()) {
+			return;
+		}
+		AddressMoves moves = new AddressMoves(all);
+		for (String node : nodes.reversed()) {
+			if (!moves.of(node).isEmpty()) {
+				step.addFirst(new FollowLogins(node, moves.of(node)));
+			}
+		}
+	}
 
 	public void arm(StepBuilder step) {
 		if (nodes.isEmpty()) {

@@ -19,6 +19,8 @@ public record LoginsRemain(String name, boolean isOfKernel) implements Precondit
 	/** For the survey. */
 	public static final String QUESTION = Scripts.resource(LoginsRemain.class, "login-path.sh") + "ask " + HEADING
 			+ " show_login_path\n";
+	/** Prints the node's address at which this login has arrived. */
+	public static final String SHOW_SERVER = Scripts.resource(LoginsRemain.class, "login-path.sh") + "show_server\n";
 	private static final String ELSEWHERE = " Run the test from a machine outside the cluster, with a direct login.";
 
 	public LoginsRemain(String name) {

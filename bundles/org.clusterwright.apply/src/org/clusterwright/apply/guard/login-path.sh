@@ -1,5 +1,5 @@
 # shellcheck shell=sh
-# Defines show_login_path, which tells how this login has reached the node, and what would go down with the node.
+# Tells how this login has reached the node, and what would go down with the node.
 
 # sudo removes the variable, but a process above it still has it.
 ssh_connection() {
@@ -10,6 +10,13 @@ ssh_connection() {
 	done
 	echo "the login does not tell where it comes from" >&2
 	return 1
+}
+
+show_server() {
+	connection=$(ssh_connection) || exit
+	# shellcheck disable=SC2086 # The words are the client's address and port, and the server's.
+	set -- $connection
+	echo "${3%\%*}"
 }
 
 show_login_path() {

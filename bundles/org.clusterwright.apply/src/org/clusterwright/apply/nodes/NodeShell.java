@@ -57,6 +57,11 @@ public interface NodeShell extends AutoCloseable {
 		// Only a shell with a connection of its own has that choice.
 	}
 
+	/** From now on, the node may also be at this address, where it must show the same host key. */
+	default void alsoTry(String address) {
+		// Only a shell with a connection of its own has that choice.
+	}
+
 	/** Ends the connection. The next script makes a new one. */
 	@Override
 	void close();

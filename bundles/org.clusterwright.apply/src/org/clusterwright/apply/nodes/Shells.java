@@ -57,6 +57,7 @@ public final class Shells implements AutoCloseable {
 	private final NodeMask mask = new NodeMask();
 	private final Map<String, NodeShell> shells = new ConcurrentHashMap<>();
 	private final Map<String, DesignNode> added = new ConcurrentHashMap<>();
+	private final Map<String, String> newAddresses = new ConcurrentHashMap<>();
 
 	public Shells(Login login) {
 		this.login = login;
@@ -94,6 +95,12 @@ public final class Shells implements AutoCloseable {
 		shells.values().forEach(shell -> shell.expectPromptAnswers(isExpected));
 	}
 
+	/** See {@link NodeShell#alsoTry}. */
+	public void alsoTry(String node, String address) {
+		newAddresses.put(node, address);
+		unmasked(node).alsoTry(address);
+	}
+
 	public NodeShell of(String node) {
 		return new MaskedShell(unmasked(node), mask);
 	}
@@ -105,7 +112,9 @@ public final class Shells implements AutoCloseable {
 
 	/** Another shell than {@link #of}, which the caller closes. */
 	public NodeShell openAnother(String node) throws IOException {
-		return new MaskedShell(login.open(added.get(node)), mask);
+		NodeShell shell = login.open(added.get(node));
+		Optional.ofNullable(newAddresses.get(node)).ifPresent(shell::alsoTry);
+		return new MaskedShell(shell, mask);
 	}
 
 	/** Runs a script that only reads. */

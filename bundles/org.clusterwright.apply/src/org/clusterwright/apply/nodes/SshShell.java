@@ -53,7 +53,9 @@ public final class SshShell implements NodeShell {
 	private record Limit(Duration time, boolean isOnSilence) {
 	}
 
-	private final SshHost host;
+	private volatile SshHost host;
+	/** The same node at its other address; null unless it is being renumbered. */
+	private volatile SshHost alternative;
 	private final SshQuestions questions;
 	private final Supplier<Optional<String>> sudoPassword;
 	private HostLink link;
@@ -237,9 +239,7 @@ public final class SshShell implements NodeShell {
 		try {
 			SshConnection open = link != null ? link.connection() : connection;
 			if (open == null) {
-				open = new SshConnection(host, questions);
-				connection = open;
-				open.connect();
+				open = connectToEither();
 			}
 			if (link == null) {
 				Duration brief = SshHost.SHORT_SILENCE.multipliedBy(ReadinessCheck.PATIENCE);
@@ -248,6 +248,41 @@ public final class SshShell implements NodeShell {
 			return open;
 		} catch (IOException e) {
 			throw e instanceof InterruptedIOException || Obstacle.showsLife(e) ? e : new NoAnswer(e.getMessage());
+		}
+	}
+
+	/** The address that has answered last comes first. A node that undoes the change returns to its old one. */
+	private SshConnection connectToEither() throws IOException {
+		try {
+			return connectTo(host);
+		} catch (IOException first) {
+			if (alternative == null || first instanceof InterruptedIOException) {
+				throw first;
+			}
+			close();
+			SshHost other = alternative;
+			try {
+				SshConnection open = connectTo(other);
+				alternative = host;
+				host = other;
+				return open;
+			} catch (IOException second) {
+				throw second instanceof InterruptedIOException || Obstacle.showsLife(second) ? second : first;
+			}
+		}
+	}
+
+	private SshConnection connectTo(SshHost where) throws IOException {
+		SshConnection open = new SshConnection(where, questions);
+		connection = open;
+		open.connect();
+		return open;
+	}
+
+	@Override
+	public void alsoTry(String address) {
+		if (!address.equals(host.address())) {
+			alternative = host.movedTo(address);
 		}
 	}
 

@@ -51,7 +51,7 @@ public record NodeOutages(Draft draft, Forecast forecast) {
 		draft.fullStopReasons().forEach(reason -> step.note("The cluster must stop because " + reason + "."));
 		new StopCluster(forecast, nodes).addForChange(step);
 		sbd.addWhileStopped(step);
-		change(step, files);
+		change(step, files, files);
 		new StartNodes(forecast).add(step, nodes, nodes.size());
 		for (String node : nodes.stream().filter(name -> draft.node(name).hasMark(Marks.STANDBY)).toList()) {
 			new Standby(forecast, node, draft.uname(node)).addEnd(step);
@@ -76,25 +76,27 @@ public record NodeOutages(Draft draft, Forecast forecast) {
 					// Each node is asked again when its turn comes, but the change should not stop halfway.
 					draft.check(Guards.copiesRemain(draft, node));
 				}
-				addRolling(node, own, restarts);
+				addRolling(node, own, files, restarts);
 			}
 		}
 	}
 
-	private void addRolling(String name, List<FileChange> files, boolean restarts) throws IOException {
+	private void addRolling(String name, List<FileChange> files, List<FileChange> all, boolean restarts)
+			throws IOException {
 		StepBuilder step = draft.step(StepKind.RESTART_NODE, !restarts ? "Bring " + name + " back"
 				: "Take " + name + " out, change it, and bring it back");
 		if (restarts) {
 			new StopNode(forecast, name, draft.uname(name)).add(step, StopNode.Sequel.RESTART);
-			change(step, files);
+			change(step, files, all);
 		}
 		new StartNodes(forecast).addReturn(step, name, false, () -> { });
 	}
 
-	private void change(StepBuilder step, List<FileChange> files) {
+	private void change(StepBuilder step, List<FileChange> files, List<FileChange> all) {
 		List<String> rebooting = FileChange.nodes(files.stream().filter(FileSteps::isReadAtBoot).toList());
 		List<String> guarded = FileChange.nodes(files.stream().filter(f -> f.kind() == FileKind.NETWORK).toList());
 		NetworkGuard guard = new NetworkGuard(draft, guarded, files);
+		guard.followLogins(step, all);
 		guard.arm(step);
 		step.install(files, StorageSteps.WHILE_STOPPED.toArray(String[]::new));
 		Reboot.addForFiles(draft, step, rebooting);

@@ -80,6 +80,15 @@ final class NodeNetwork {
 		return addresses.isEmpty() || external.stream().anyMatch(subnet -> subnet.contains(address));
 	}
 
+	Set<Address> addresses() {
+		return addresses.keySet();
+	}
+
+	/** The device that has one of the node's addresses. */
+	String device(Address own) {
+		return holders.get(own);
+	}
+
 	boolean holds(Address address) {
 		return addresses.containsKey(address) || isUnknown(address);
 	}

@@ -287,6 +287,7 @@ final class GuardCalls {
 		case "reboot" -> Reboot.addForFiles(draft, step, here);
 		case "arm" -> new NetworkGuard(draft, here, List.of(changed(node, "/etc/network/interfaces"),
 				changed(node, "/etc/hosts"), changed("other", "/etc/netplan/other.yaml"))).arm(step);
+		case "follow" -> new NetworkGuard(draft, here, List.of()).followLogins(step, renumbered());
 		case "disarm" -> new NetworkGuard(draft, here, List.of()).confirm(step);
 		case "fence" -> new Fencing(forecast, node).addFence();
 		case "confirm" -> new Fencing(forecast, node).addConfirmation();
@@ -387,6 +388,17 @@ final class GuardCalls {
 	private FileChange edited(String[] parts) {
 		return new FileChange(node, parts[0], Optional.of(parts[1].replace(';', '\n')),
 				Optional.of(parts[2].replace(';', '\n')), "", Set.of(), false, false);
+	}
+
+	/** The option has "DEVICE=ADDRESS,..." before and after the change; and then the same for node1. */
+	private List<FileChange> renumbered() {
+		String[] texts = option.replaceAll("(\\w+)=([\\d.]+),?", "iface $1 inet static\naddress $2/24\n").split("~", -1);
+		List<FileChange> files = new ArrayList<>();
+		for (int i = 0; i < texts.length; i += 2) {
+			files.add(new FileChange(i == 0 ? node : "node1", "/etc/network/interfaces.d/c", Optional.of(texts[i]),
+					Optional.of(texts[i + 1]), "", Set.of(), false, false));
+		}
+		return files;
 	}
 
 	private CopyFiles copyFiles() {

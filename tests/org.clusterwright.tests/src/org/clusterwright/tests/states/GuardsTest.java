@@ -111,6 +111,7 @@ public class GuardsTest {
 			lines.addAll(site.connections.clients.events.stream().sorted().toList());
 		}
 		site.warnings.forEach(warning -> lines.add("warns: " + warning));
+		site.connections.newAddresses.forEach(address -> lines.add("also sought at " + address));
 		site.connections.endedCopies.forEach(node -> lines.add("ended the copy on " + node));
 		site.connections.changes.forEach(script -> lines.add("ran " + brief(script.lines().findFirst().orElseThrow())));
 		return lines;

@@ -48,6 +48,8 @@ final class ModelShells implements Shells.Login, Shells.Clock {
 	final List<Machine> endedCopies = new ArrayList<>();
 	/** The faults that strike once the product pauses; or "cancel". */
 	final List<String> duringNextPause = new ArrayList<>();
+	/** Where the product has been told to look for nodes. */
+	final List<String> newAddresses = new ArrayList<>();
 	final ModelClients clients;
 	boolean wasInterrupted;
 	private final ModelCluster cluster;
@@ -79,6 +81,11 @@ final class ModelShells implements Shells.Login, Shells.Clock {
 			@Override
 			public Result run(String script, Duration patience, Consumer<String> lines) throws IOException {
 				return receive(cluster.node(node.name()), script);
+			}
+
+			@Override
+			public void alsoTry(String address) {
+				newAddresses.add(address);
 			}
 
 			@Override
@@ -206,6 +213,9 @@ final class ModelShells implements Shells.Login, Shells.Clock {
 			return ofClients.get();
 		} else if (script.contains("random/boot_id") && !script.startsWith("section_mark=")) {
 			return result(true, node.edited("boot-id", "boot " + node.boots + "\nup\n"));
+		} else if (script.endsWith("show_server\n")) {
+			String address = node.edited("server", "192.168.10.1" + node.id);
+			return result(!address.isEmpty(), address + "\n");
 		} else if (script.contains("ExecMainStatus=100")) {
 			return result(true, node.edited("own-rejoin", ""));
 		} else if (script.contains("; serve()'")) {
