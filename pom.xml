@@ -29,8 +29,11 @@
     <module>bundles/org.clusterwright.formats</module>
     <module>bundles/org.clusterwright.remote</module>
     <module>bundles/org.clusterwright.core</module>
-    <module>bundles/org.clusterwright.evidence</module>
+    <module>bundles/org.clusterwright.practice</module>
+    <module>bundles/org.clusterwright.status</module>
     <module>bundles/org.clusterwright.apply</module>
+    <module>bundles/org.clusterwright.prove</module>
+    <module>bundles/org.clusterwright.cli</module>
     <module>bundles/org.clusterwright.ui</module>
     <module>bundles/org.clusterwright.remote.ui</module>
     <module>bundles/org.clusterwright.rcp</module>

@@ -39,8 +39,11 @@
   <plugin id="org.clusterwright.formats" version="0.0.0"/>
   <plugin id="org.clusterwright.model" version="0.0.0"/>
   <plugin id="org.clusterwright.rcp" version="0.0.0"/>
-  <plugin id="org.clusterwright.evidence" version="0.0.0"/>
+  <plugin id="org.clusterwright.practice" version="0.0.0"/>
+  <plugin id="org.clusterwright.status" version="0.0.0"/>
   <plugin id="org.clusterwright.apply" version="0.0.0"/>
+  <plugin id="org.clusterwright.prove" version="0.0.0"/>
+  <plugin id="org.clusterwright.cli" version="0.0.0"/>
   <plugin id="org.clusterwright.remote" version="0.0.0"/>
   <plugin id="org.clusterwright.remote.ui" version="0.0.0"/>
   <plugin id="org.clusterwright.ui" version="0.0.0"/>
@@ -173,6 +176,7 @@
   <plugin id="org.w3c.css.sac" version="0.0.0"/>
   <plugin id="osgi.annotation" version="0.0.0"/>
   <plugin id="org.snakeyaml.engine" version="0.0.0"/>
+  <plugin id="picocli" version="0.0.0"/>
   <plugin id="slf4j.api" version="0.0.0"/>
   <plugin id="slf4j.nop" version="0.0.0"/>
 </feature>

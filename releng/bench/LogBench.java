@@ -4,9 +4,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
-import org.clusterwright.core.logs.LogFile;
-import org.clusterwright.core.logs.LogFiles;
-import org.clusterwright.core.logs.LogIndex;
+import org.clusterwright.status.logs.LogFile;
+import org.clusterwright.status.logs.LogFiles;
+import org.clusterwright.status.logs.LogIndex;
 
 /** Makes logs of four nodes, or builds the index of logs as the workbench does and prints how many lines it has. */
 public final class LogBench {

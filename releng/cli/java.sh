@@ -32,7 +32,7 @@ cli_run() {
   cli_progress=false; if [ -t 2 ]; then cli_progress=true; fi
   if [ -t 1 ]; then cli_flags="$cli_flags -Dclusterwright.screen=true"; fi
   export LC_ALL=C.UTF-8
-  exec "$JAVA_HOME/bin/java" $cli_flags ${cli_archive:+"$cli_archive"} ${cli_record:+"$cli_record"} -Dclusterwright.progress=$cli_progress -cp "$cli_path" org.clusterwright.core.cli.Main "$@"
+  exec "$JAVA_HOME/bin/java" $cli_flags ${cli_archive:+"$cli_archive"} ${cli_record:+"$cli_record"} -Dclusterwright.progress=$cli_progress -cp "$cli_path" org.clusterwright.cli.Main "$@"
 }
 
 # cli_use_archive VERB   sets cli_archive to the option that names the archive. The JVM loads all of an archive at start, so the everyday verbs have smaller ones.
@@ -54,7 +54,7 @@ cli_use_status_archive() {
     cli_archive="-XX:SharedArchiveFile=$cli_file"
   elif [ -w "$cli_dir" ] && [ -z "$(find "$cli_dir" -name failed -mmin -1440)" ]; then
     # Only a run that has reached Pacemaker loads this class.
-    if grep -qs core/readers/CrmMonReader "$cli_file.classes"; then
+    if grep -qs status/readers/CrmMonReader "$cli_file.classes"; then
       cli_start_archive status
     else
       cli_record="-XX:DumpLoadedClassList=$cli_file.classes"
@@ -110,7 +110,7 @@ cli_lock() {
 # cli_main_job FLAG...   The second generate finds the files of the first, as most do.
 cli_main_job() {
   cli_example=$root/examples/an-clusterA.cluster
-  set -- "$@" org.clusterwright.core.cli.StartupTraining generate "$cli_example" -o "$cli_work/out" then generate "$cli_example" --stack el9 -o "$cli_work/el9"
+  set -- "$@" org.clusterwright.cli.StartupTraining generate "$cli_example" -o "$cli_work/out" then generate "$cli_example" --stack el9 -o "$cli_work/el9"
   [ $cli_kind = small ] || set -- "$@" then export "$cli_example" -o "$cli_work/bundles"
   [ $cli_kind != full ] || set -- "$@" then import "$cli_work/out" then import "$cli_work/el9"
   cli_java -XX:-CreateCoredumpOnCrash "-XX:ErrorFile=$cli_work/error.log" "$@" then generate "$cli_example" -o "$cli_work/out" >/dev/null 2>&1 </dev/null

@@ -7,12 +7,12 @@ set "cli=%~dp0..\cli"
 set "java=java.exe"
 if defined JAVA_HOME if exist "%JAVA_HOME%\bin\java.exe" set "java=%JAVA_HOME%\bin\java.exe"
 set "jars=%cli%\*"
-"%java%" --dry-run -cp "%jars%" org.clusterwright.core.cli.Main > nul 2>&1
+"%java%" --dry-run -cp "%jars%" org.clusterwright.cli.Main > nul 2>&1
 if errorlevel 1 (
   echo clusterwright: needs Java 25 or newer; install it, or set JAVA_HOME 1>&2
   exit /b 2
 )
 set "flags=%cli%\flags"
 if exist "%flags%-%~n1" set "flags=%flags%-%~n1"
-"%java%" "@%flags%" -cp "%jars%" org.clusterwright.core.cli.Main %*
+"%java%" "@%flags%" -cp "%jars%" org.clusterwright.cli.Main %*
 exit /b %errorlevel%

@@ -139,7 +139,7 @@ static int run_command(int count, wchar_t **words) {
 	for (size_t i = 0; i < ARRAYSIZE(jars); i++) {
 		class_path = format(L"%ls;%ls\\cli\\%ls.jar", class_path, home, jars[i]);
 	}
-	return run_java(flags, class_path, "org/clusterwright/core/cli/Main", count, words);
+	return run_java(flags, class_path, "org/clusterwright/cli/Main", count, words);
 }
 
 static BOOL is_design(const wchar_t *word) {

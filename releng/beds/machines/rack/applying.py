@@ -13,7 +13,7 @@ from host import Failure, say
 from rack import CLIENT, Rack, installer_network
 from stock import USER, Site
 
-MAIN = "org.clusterwright.core.cli.Main"
+MAIN = "org.clusterwright.cli.Main"
 APPLY_SECONDS = 3000
 Result = TypeVar("Result")
 

@@ -148,7 +148,7 @@ def java(*arguments: object) -> str:
 
 def load(file: Path, stack: str | None, folder: Path) -> Design:
     """Exports the design's bundles into the folder."""
-    java("org.clusterwright.core.cli.Main", "export", file, "-o", folder, *(["--stack", stack] if stack else []))
+    java("org.clusterwright.cli.Main", "export", file, "-o", folder, *(["--stack", stack] if stack else []))
     site = json.loads(java(Path(__file__).with_name("DescribeRack.java"), file, *([stack] if stack else [])))
     nodes = [read_node(node) for node in site["nodes"]]
     bundles = {node.name: folder / f"{node.name}.tar.gz" for node in nodes}

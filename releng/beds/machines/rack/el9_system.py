@@ -34,7 +34,7 @@ def install(design: Design, system: Drive, work: Path) -> str:
     node = design.nodes[0]
     variant = work / "devices-file.cluster"
     variant.write_text(DESIGN.read_text().replace("stack el9", "stack el9  lvm { use-devicesfile yes }"))
-    java("org.clusterwright.core.cli.Main", "export", variant, "-o", work / "devices-file")
+    java("org.clusterwright.cli.Main", "export", variant, "-o", work / "devices-file")
     unpack = f"""
         mkdir -p root{Path(DEVICES_FILE_BUNDLE).parent}
         tar -xzf bundles/{node.name}.tar.gz -C root{Path(BUNDLE).parent}

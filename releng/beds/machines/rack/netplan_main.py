@@ -49,7 +49,7 @@ def export(work: Path) -> Design:
 def install(design: Design, system: Drive, work: Path) -> str:
     commands = [line for section in design.runbook for step in section.steps for line in step.lines]
     set_aside = next(line for line in commands if "netplan.before-cluster" in line)
-    java("org.clusterwright.core.cli.Main", "generate", "--stack", "ubuntu2404", EXTERNAL_DESIGN,
+    java("org.clusterwright.cli.Main", "generate", "--stack", "ubuntu2404", EXTERNAL_DESIGN,
          "-o", work / "external")
     unpack = "tar -xzf bundles/node1.tar.gz -C root/root; cp -r external root/root"
     return run_in_chroot(design, system, work, unpack, SETUP + set_aside)

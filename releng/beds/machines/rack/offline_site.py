@@ -13,7 +13,7 @@ from design import PASSWORD, Design, java_command
 from host import Failure, run, say
 from rack import CLIENT, Rack
 
-MAIN = "org.clusterwright.core.cli.Main"
+MAIN = "org.clusterwright.cli.Main"
 MAKE_IMAGE = """
 mkdir -p "$1/bin" && cd "$1" && cp /bin/busybox bin && echo "$2" > index.html
 ldd bin/busybox | grep -o '/[^ ]*' | xargs -r cp --parents -t .

@@ -39,7 +39,7 @@ def export(work: Path) -> Design:
     """Also takes the commands that reload the firewall from the procedure for one more port."""
     changed = work / "changed.cluster"
     changed.write_text(DESIGN.read_text().replace("stack el10", "stack el10  firewall { allow-tcp 9100 }"))
-    procedure = java("org.clusterwright.core.cli.Main", "runbook", changed, "--since", DESIGN)
+    procedure = java("org.clusterwright.cli.Main", "runbook", changed, "--since", DESIGN)
     (work / "reload.sh").write_text(procedure[procedure.index("firewall-cmd --reload"):].partition("```")[0])
     return load(DESIGN, None, work / "bundles")
 

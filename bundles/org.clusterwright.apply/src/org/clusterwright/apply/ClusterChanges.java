@@ -48,19 +48,19 @@ import org.clusterwright.apply.step.Review;
 import org.clusterwright.apply.step.StepKind;
 import org.clusterwright.apply.storage.PafPlanner;
 import org.clusterwright.apply.storage.StorageSteps;
-import org.clusterwright.core.export.CargoFolder;
-import org.clusterwright.core.live.DesignNode;
-import org.clusterwright.core.live.Place;
-import org.clusterwright.core.packing.Cargo;
-import org.clusterwright.core.packing.Collector;
-import org.clusterwright.core.packing.PackingList;
-import org.clusterwright.core.practice.PracticeCluster;
-import org.clusterwright.core.write.SecretSource;
+import org.clusterwright.core.bundle.export.CargoFolder;
+import org.clusterwright.core.bundle.packing.Cargo;
+import org.clusterwright.core.bundle.packing.Collector;
+import org.clusterwright.core.bundle.packing.PackingList;
+import org.clusterwright.core.output.write.SecretSource;
 import org.clusterwright.dsl.ide.ClusterLanguage;
 import org.clusterwright.formats.setup.DebianUpgrade;
 import org.clusterwright.model.effective.Secrets;
 import org.clusterwright.model.effective.Stack;
 import org.clusterwright.model.text.WordList;
+import org.clusterwright.practice.PracticeCluster;
+import org.clusterwright.status.live.DesignNode;
+import org.clusterwright.status.live.Place;
 
 /** Plans and applies changes to one cluster, over one connection for each node. For one thread at a time. */
 public final class ClusterChanges implements AutoCloseable {

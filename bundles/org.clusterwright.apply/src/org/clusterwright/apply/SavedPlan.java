@@ -14,9 +14,9 @@ import org.clusterwright.apply.nodes.Refusal;
 import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.plan.Fingerprint;
 import org.clusterwright.apply.run.Proposal;
-import org.clusterwright.core.live.Place;
 import org.clusterwright.model.catalog.StackName;
 import org.clusterwright.model.text.WordList;
+import org.clusterwright.status.live.Place;
 
 import com.google.gson.Gson;
 import com.google.gson.GsonBuilder;

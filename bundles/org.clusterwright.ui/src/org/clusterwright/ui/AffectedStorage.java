@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import org.clusterwright.core.facts.SizeTexts;
+import org.clusterwright.core.editing.facts.SizeTexts;
 import org.clusterwright.model.edit.AffectedSpace;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.eclipse.jface.dialogs.MessageDialog;

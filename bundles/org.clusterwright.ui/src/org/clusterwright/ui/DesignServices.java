@@ -5,12 +5,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
-import org.clusterwright.core.compare.RenumberingWatch;
-import org.clusterwright.core.compare.WrittenPlace;
-import org.clusterwright.core.plan.PlacedLineChecks;
-import org.clusterwright.core.plan.Planner;
-import org.clusterwright.core.session.ClusterSession;
-import org.clusterwright.core.session.ClusterSnapshot;
+import org.clusterwright.core.editing.session.ClusterSession;
+import org.clusterwright.core.editing.session.ClusterSnapshot;
+import org.clusterwright.core.output.compare.RenumberingWatch;
+import org.clusterwright.core.output.compare.WrittenPlace;
+import org.clusterwright.core.output.plan.PlacedLineChecks;
+import org.clusterwright.core.output.plan.Planner;
 import org.clusterwright.dsl.ide.ClusterLanguage;
 import org.clusterwright.dsl.ide.LanguageLog;
 import org.clusterwright.dsl.ide.Proposals;

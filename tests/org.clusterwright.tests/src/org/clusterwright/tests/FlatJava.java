@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.clusterwright.core.cli.Main;
+import org.clusterwright.cli.Main;
 
 /** The headless class path for tests that need a process of their own: the libraries of releng/cli/libraries and our classes as they are being tested. */
 public final class FlatJava {
@@ -47,7 +47,7 @@ public final class FlatJava {
 
 	/** Runs the command line in a process of its own. Fails if it hangs. */
 	public static Tool.Result clusterwright(Path directory, List<String> options, String... args) {
-		return Tool.run(directory, command(options, "org.clusterwright.core.cli.Main", args).toArray(String[]::new));
+		return Tool.run(directory, command(options, "org.clusterwright.cli.Main", args).toArray(String[]::new));
 	}
 
 	public static String classPath() {

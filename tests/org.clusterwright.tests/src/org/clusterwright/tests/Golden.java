@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.clusterwright.core.diff.LineDiff;
+import org.clusterwright.core.output.diff.LineDiff;
 import org.clusterwright.formats.NativeFile;
 import org.clusterwright.formats.NativeFormat;
 import org.clusterwright.formats.TracedSpan;

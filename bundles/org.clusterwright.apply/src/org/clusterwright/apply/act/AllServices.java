@@ -37,11 +37,11 @@ import org.clusterwright.apply.step.Site;
 import org.clusterwright.apply.step.Step;
 import org.clusterwright.apply.step.StepCheck;
 import org.clusterwright.apply.step.StepKind;
-import org.clusterwright.core.readers.CrmMon;
-import org.clusterwright.core.readiness.ServedRecord;
-import org.clusterwright.core.status.PlannedCluster;
 import org.clusterwright.model.stack.Stacks;
 import org.clusterwright.model.text.AdvisedCommand;
+import org.clusterwright.status.PlannedCluster;
+import org.clusterwright.status.readers.CrmMon;
+import org.clusterwright.status.readiness.ServedRecord;
 
 /**
  * Asks all services after each step of a command, whether they have moved or not. One that answers worse than it did

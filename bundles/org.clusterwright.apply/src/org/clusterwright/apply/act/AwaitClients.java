@@ -29,8 +29,8 @@ import org.clusterwright.apply.step.Forecast;
 import org.clusterwright.apply.step.LongWait;
 import org.clusterwright.apply.step.ServiceFailure;
 import org.clusterwright.apply.step.Site;
-import org.clusterwright.core.readers.CrmMon;
-import org.clusterwright.core.status.PlannedCluster;
+import org.clusterwright.status.PlannedCluster;
+import org.clusterwright.status.readers.CrmMon;
 
 /** Waits until the services of one move answer their clients, and says which of them have to go back. */
 final class AwaitClients implements AutoCloseable {

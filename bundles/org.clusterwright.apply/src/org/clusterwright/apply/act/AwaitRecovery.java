@@ -17,8 +17,8 @@ import org.clusterwright.apply.step.ServiceFailure;
 import org.clusterwright.apply.step.Site;
 import org.clusterwright.core.document.DocumentBuilder;
 import org.clusterwright.core.document.RichText;
-import org.clusterwright.core.readers.CrmMon;
 import org.clusterwright.model.text.WordList;
+import org.clusterwright.status.readers.CrmMon;
 
 /**
  * Asks only the survivors of a crash, until they have fenced the node and have its services.

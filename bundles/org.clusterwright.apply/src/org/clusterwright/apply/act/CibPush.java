@@ -33,10 +33,10 @@ import org.clusterwright.apply.step.Site;
 import org.clusterwright.apply.step.StepBuilder;
 import org.clusterwright.apply.step.Transition;
 import org.clusterwright.core.document.DocumentBuilder;
-import org.clusterwright.core.readers.CrmMon;
-import org.clusterwright.core.status.PlannedCluster;
 import org.clusterwright.model.text.ShellQuote;
 import org.clusterwright.model.text.WordList;
+import org.clusterwright.status.PlannedCluster;
+import org.clusterwright.status.readers.CrmMon;
 
 /**
  * Edits the live CIB with one patch that applies only to the version it was made for, and reads the result back. It

@@ -21,9 +21,9 @@ import org.clusterwright.apply.state.JournalEntry;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.LiveCib;
 import org.clusterwright.apply.step.Site;
-import org.clusterwright.core.readiness.ServedRecord;
-import org.clusterwright.core.status.PlannedCluster;
 import org.clusterwright.model.text.ShellQuote;
+import org.clusterwright.status.PlannedCluster;
+import org.clusterwright.status.readiness.ServedRecord;
 
 /** Finds the services in a sighting of the cluster, and makes the checks that ask them. */
 final class ClientSurvey {

@@ -20,12 +20,12 @@ import org.clusterwright.apply.state.NodeState;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.Precondition;
 import org.clusterwright.apply.step.StepBuilder;
-import org.clusterwright.core.readers.Clustat;
-import org.clusterwright.core.readers.VoteCount;
-import org.clusterwright.core.status.ServiceState;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.fencing.FenceEffect;
 import org.clusterwright.model.fencing.StonithDevice;
+import org.clusterwright.status.ServiceState;
+import org.clusterwright.status.readers.Clustat;
+import org.clusterwright.status.readers.VoteCount;
 
 /** What {@link Crash} is for Pacemaker. */
 public record CmanCrash(Draft draft, Shells shells, String name) {

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
-import org.clusterwright.core.readers.CrmMon;
-import org.clusterwright.core.readers.InService;
+import org.clusterwright.status.readers.CrmMon;
+import org.clusterwright.status.readers.InService;
 
 /** A resource that was in service, and has failed for good on the node that was to take it over. */
 record FailedArrival(CrmMon.Failure failure, CrmMon.Resource top) {

@@ -23,12 +23,12 @@ import org.clusterwright.apply.step.NodeScript;
 import org.clusterwright.apply.step.Risk;
 import org.clusterwright.apply.step.StepBuilder;
 import org.clusterwright.apply.step.StepKind;
-import org.clusterwright.core.readers.CrmMon;
 import org.clusterwright.core.runbook.FenceCommand;
 import org.clusterwright.model.constraints.FencingProperties;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.text.WordList;
+import org.clusterwright.status.readers.CrmMon;
 
 /**
  * Has the cluster fence a node, or tells it that a person has. The node may be a remote one, and is not among those

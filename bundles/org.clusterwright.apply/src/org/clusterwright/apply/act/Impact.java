@@ -24,7 +24,7 @@ import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.Forecast;
 import org.clusterwright.apply.step.LiveCib;
 import org.clusterwright.apply.step.StepBuilder;
-import org.clusterwright.core.readers.Replica;
+import org.clusterwright.status.readers.Replica;
 
 /** What Pacemaker's answer to an act means for services and data, and so which consent and guards the act needs. */
 public record Impact(Forecast forecast, ClusterMonitor before, Simulation.Outcome outcome) {

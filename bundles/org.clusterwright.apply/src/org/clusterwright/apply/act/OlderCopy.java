@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 import org.clusterwright.apply.cib.CibElement;
-import org.clusterwright.core.readers.CrmMon;
-import org.clusterwright.core.readers.Replica;
+import org.clusterwright.status.readers.CrmMon;
+import org.clusterwright.status.readers.Replica;
 
 /** A former primary that may have missed writes, so that no way back may lead to it. */
 record OlderCopy(CibElement primitive, String uname) {

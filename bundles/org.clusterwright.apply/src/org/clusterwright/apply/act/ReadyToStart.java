@@ -29,10 +29,10 @@ import org.clusterwright.apply.step.Risk;
 import org.clusterwright.apply.step.Site;
 import org.clusterwright.apply.step.StepBuilder;
 import org.clusterwright.core.document.DocumentBuilder;
-import org.clusterwright.core.readiness.ClusterReadiness;
-import org.clusterwright.core.readiness.Readiness;
-import org.clusterwright.core.readiness.ReadinessScript;
-import org.clusterwright.core.site.SiteStep;
+import org.clusterwright.core.document.SiteStep;
+import org.clusterwright.core.probes.ReadinessScript;
+import org.clusterwright.status.readiness.ClusterReadiness;
+import org.clusterwright.status.readiness.Readiness;
 
 /** Stops the work if a node says that it could not start what it is about to get. "Not checked" only warns. */
 public record ReadyToStart(StartSurvey survey, Demand demand) implements Action {

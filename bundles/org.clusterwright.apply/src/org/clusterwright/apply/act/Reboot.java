@@ -20,8 +20,8 @@ import org.clusterwright.apply.step.Risk;
 import org.clusterwright.apply.step.Site;
 import org.clusterwright.apply.step.StepBuilder;
 import org.clusterwright.core.document.DocumentBuilder;
-import org.clusterwright.core.readiness.ReadinessScript;
-import org.clusterwright.core.site.SiteStep;
+import org.clusterwright.core.document.SiteStep;
+import org.clusterwright.core.probes.ReadinessScript;
 import org.clusterwright.model.effective.Packaging;
 
 /** Reboots nodes, and waits until they answer over a new connection. */

@@ -12,7 +12,7 @@ import org.clusterwright.apply.step.CorosyncSettings;
 import org.clusterwright.core.document.Block;
 import org.clusterwright.core.document.DocumentBuilder;
 import org.clusterwright.core.document.RichText;
-import org.clusterwright.core.site.SiteScript.Role;
+import org.clusterwright.core.document.SiteScript.Role;
 import org.clusterwright.model.text.ShellQuote;
 import org.clusterwright.model.text.WordList;
 

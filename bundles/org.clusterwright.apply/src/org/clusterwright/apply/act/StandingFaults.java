@@ -25,9 +25,9 @@ import org.clusterwright.apply.state.NodeState;
 import org.clusterwright.apply.step.LongWait;
 import org.clusterwright.apply.step.ServiceFailure;
 import org.clusterwright.apply.step.Site;
-import org.clusterwright.core.readiness.ServedRecord;
-import org.clusterwright.core.readiness.ServedRecord.CheckKind;
 import org.clusterwright.model.text.AdvisedCommand;
+import org.clusterwright.status.readiness.ServedRecord;
+import org.clusterwright.status.readiness.ServedRecord.CheckKind;
 
 /**
  * Finds the services that are no worse than when a command began, and still serve nobody. A command that is given again

@@ -20,7 +20,7 @@ import org.clusterwright.apply.step.Precondition;
 import org.clusterwright.apply.step.Risk;
 import org.clusterwright.apply.step.StepBuilder;
 import org.clusterwright.apply.step.Transition;
-import org.clusterwright.core.readers.CrmMon;
+import org.clusterwright.status.readers.CrmMon;
 
 /** Stops Pacemaker and corosync on one node, once the others have its services, its data and enough votes. */
 public record StopNode(Forecast forecast, String name, String uname) {

@@ -34,8 +34,8 @@ import org.clusterwright.apply.step.Site;
 import org.clusterwright.apply.step.StepBuilder;
 import org.clusterwright.apply.step.StepKind;
 import org.clusterwright.core.document.DocumentBuilder;
-import org.clusterwright.core.readers.Replica;
 import org.clusterwright.model.constraints.CibResource;
+import org.clusterwright.status.readers.Replica;
 
 /**
  * A drill's move. Its constraint stays until clients have tried the service, so this also works for one that would not

@@ -26,9 +26,9 @@ import org.clusterwright.apply.step.Forecast;
 import org.clusterwright.apply.step.Risk;
 import org.clusterwright.apply.step.ServiceFailure;
 import org.clusterwright.apply.step.Site;
-import org.clusterwright.core.readers.CrmMon;
-import org.clusterwright.core.readers.InService;
-import org.clusterwright.core.readers.Replica;
+import org.clusterwright.status.readers.CrmMon;
+import org.clusterwright.status.readers.InService;
+import org.clusterwright.status.readers.Replica;
 
 /**
  * Brings services back that have not arrived on their new node: it keeps each off the node where it has failed, opens

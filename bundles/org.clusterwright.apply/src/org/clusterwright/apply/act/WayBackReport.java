@@ -19,9 +19,9 @@ import java.util.stream.Collectors;
 import org.clusterwright.apply.state.FailureSurvey;
 import org.clusterwright.apply.step.Forecast;
 import org.clusterwright.apply.step.Site;
-import org.clusterwright.core.readers.CrmMon;
-import org.clusterwright.core.status.PlannedCluster;
 import org.clusterwright.model.text.WordList;
+import org.clusterwright.status.PlannedCluster;
+import org.clusterwright.status.readers.CrmMon;
 
 /** Tells why services have not arrived, how long they were down, and what has been left in place. */
 final class WayBackReport {

@@ -13,12 +13,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import org.clusterwright.core.readers.NodeMask;
-import org.clusterwright.core.write.SecretSource;
+import org.clusterwright.core.output.write.SecretSource;
 import org.clusterwright.formats.Passwords;
 import org.clusterwright.model.effective.Secrets;
 import org.clusterwright.model.secrets.PasswordFinder;
 import org.clusterwright.model.secrets.StandIns;
+import org.clusterwright.status.readers.NodeMask;
 
 /** Gives the placeholders in a design's CIB their values, and knows which values of a CIB must not be shown. */
 public final class CibSecrets {

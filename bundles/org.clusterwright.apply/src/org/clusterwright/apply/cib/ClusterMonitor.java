@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
-import org.clusterwright.core.readers.CrmMon;
-import org.clusterwright.core.readers.InService;
+import org.clusterwright.status.readers.CrmMon;
+import org.clusterwright.status.readers.InService;
 
 /**
  * A summary of what crm_mon says.

@@ -5,7 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-import org.clusterwright.core.crm.CrmTag;
+import org.clusterwright.core.editing.crm.CrmTag;
 
 /** Differences of the CIB in crmsh's words. They are made of the start tags, in which passwords are hidden. */
 public final class CrmDifference {

@@ -6,9 +6,9 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
 
-import org.clusterwright.core.readers.ExplainedCib;
 import org.clusterwright.model.why.Explainer;
 import org.clusterwright.model.why.Explanation;
+import org.clusterwright.status.readers.ExplainedCib;
 
 /** Lets a refusal end with what "why" says. */
 public final class WhyNot {

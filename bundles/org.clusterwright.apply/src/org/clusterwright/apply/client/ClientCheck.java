@@ -22,12 +22,12 @@ import java.util.stream.Stream;
 
 import org.clusterwright.apply.client.ClientResult.Verdict;
 import org.clusterwright.apply.nodes.Shells;
-import org.clusterwright.core.readiness.ServedRecord;
-import org.clusterwright.core.readiness.ServedRecord.Outcome;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.GuestEndpoint;
 import org.clusterwright.model.text.ShellQuote;
 import org.clusterwright.model.text.WordList;
+import org.clusterwright.status.readiness.ServedRecord;
+import org.clusterwright.status.readiness.ServedRecord.Outcome;
 
 /**
  * One client check: it learns how the services answer, and afterward tries them until they do as well.

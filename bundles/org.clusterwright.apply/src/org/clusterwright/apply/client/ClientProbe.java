@@ -11,10 +11,10 @@ import java.util.stream.Stream;
 import org.clusterwright.apply.nodes.NodeShell;
 import org.clusterwright.apply.nodes.Scripts;
 import org.clusterwright.apply.nodes.Shells;
-import org.clusterwright.core.readiness.ClientScript;
-import org.clusterwright.core.readiness.ReadinessCheck;
-import org.clusterwright.core.readiness.ReadinessScript;
+import org.clusterwright.core.probes.ClientScript;
+import org.clusterwright.core.probes.ReadinessScript;
 import org.clusterwright.model.text.ShellQuote;
+import org.clusterwright.status.readiness.ReadinessCheck;
 
 import com.google.gson.Gson;
 import com.google.gson.JsonObject;

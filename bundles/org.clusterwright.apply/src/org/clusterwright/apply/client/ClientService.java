@@ -15,12 +15,12 @@ import java.util.stream.Stream;
 
 import org.clusterwright.apply.cib.CibElement;
 import org.clusterwright.apply.cib.ClusterMonitor;
-import org.clusterwright.core.readers.CrmMon;
 import org.clusterwright.model.constraints.CibResource;
 import org.clusterwright.model.constraints.Colocation;
 import org.clusterwright.model.constraints.ResourceGraph;
 import org.clusterwright.model.effective.AgentNeeds;
 import org.clusterwright.model.effective.Firewall;
+import org.clusterwright.status.readers.CrmMon;
 
 /**
  * What a client takes for one service: a resource that runs on one node, with those that have to run beside it.

@@ -11,8 +11,8 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-import org.clusterwright.core.readiness.ServedRecord;
 import org.clusterwright.model.text.WordList;
+import org.clusterwright.status.readiness.ServedRecord;
 
 /** A service that may move or suffer: how it has answered before, and what has been seen of it since. */
 final class Departure {

@@ -11,7 +11,6 @@ import java.util.concurrent.TimeUnit;
 import org.clusterwright.apply.cib.ResourceChange;
 import org.clusterwright.apply.nodes.NodeShell;
 import org.clusterwright.apply.nodes.Shells;
-import org.clusterwright.core.readiness.ServedRecord.CheckKind;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveService;
 import org.clusterwright.model.effective.Secrets;
@@ -19,6 +18,7 @@ import org.clusterwright.model.secrets.CheckCommand;
 import org.clusterwright.model.secrets.StandIns;
 import org.clusterwright.model.text.ShellQuote;
 import org.clusterwright.remote.local.LocalMachine;
+import org.clusterwright.status.readiness.ServedRecord.CheckKind;
 
 /**
  * A command of the user's that succeeds while a service answers. Its output is dropped, since it may be anything.

@@ -11,10 +11,10 @@ import org.clusterwright.apply.operate.ResourceList.Resource;
 import org.clusterwright.core.diagram.ConstraintBoxes;
 import org.clusterwright.core.diagram.Shape.Box;
 import org.clusterwright.core.diagram.Shape.Kind;
-import org.clusterwright.core.status.PlannedCluster;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.stack.ManagedService;
 import org.clusterwright.model.stack.Stacks;
+import org.clusterwright.status.PlannedCluster;
 import org.eclipse.emf.ecore.EObject;
 
 /** Which running resource a box of a diagram or an element of the design stands for. */

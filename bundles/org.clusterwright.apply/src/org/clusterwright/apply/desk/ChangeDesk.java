@@ -21,6 +21,7 @@ import org.clusterwright.apply.job.FolderUpdate;
 import org.clusterwright.apply.nodes.Refusal;
 import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.nodes.Shells;
+import org.clusterwright.apply.offline.Baseline;
 import org.clusterwright.apply.operate.ActionPlan;
 import org.clusterwright.apply.operate.ActionResult;
 import org.clusterwright.apply.operate.ClusterActions;
@@ -32,12 +33,11 @@ import org.clusterwright.apply.run.Proposal;
 import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.state.JournalEntry;
 import org.clusterwright.apply.state.Skip;
-import org.clusterwright.core.extension.Baseline;
-import org.clusterwright.core.live.Place;
-import org.clusterwright.core.write.SecretSource;
+import org.clusterwright.core.output.write.SecretSource;
 import org.clusterwright.dsl.ide.ClusterLanguage;
 import org.clusterwright.dsl.ide.ParsedDesign;
 import org.clusterwright.model.findings.Finding;
+import org.clusterwright.status.live.Place;
 
 /**
  * Plans, applies and reads for the text of a design. Each call makes its own connections and ends them, so none goes

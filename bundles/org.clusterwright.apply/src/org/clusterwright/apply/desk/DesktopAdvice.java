@@ -7,8 +7,8 @@ import java.util.Set;
 import org.clusterwright.apply.nodes.AdvisedOption;
 import org.clusterwright.apply.operate.Request;
 import org.clusterwright.apply.state.Skip;
-import org.clusterwright.core.status.AdvisedAction;
 import org.clusterwright.model.text.AdvisedCommand;
+import org.clusterwright.status.AdvisedAction;
 
 /** Turns the commands and options that messages advise into the desktop's buttons and views. */
 public final class DesktopAdvice {

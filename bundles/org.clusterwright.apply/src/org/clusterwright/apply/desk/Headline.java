@@ -11,16 +11,16 @@ import java.util.Map;
 import java.util.Set;
 
 import org.clusterwright.apply.operate.ResourceRow.Tone;
-import org.clusterwright.core.logs.VisibleText;
-import org.clusterwright.core.status.ClusterStatus;
-import org.clusterwright.core.status.Concern;
-import org.clusterwright.core.status.FailoverOutlook;
-import org.clusterwright.core.status.Judgement;
-import org.clusterwright.core.status.Membership;
-import org.clusterwright.core.status.NodeState;
-import org.clusterwright.core.status.PlannedCluster;
 import org.clusterwright.model.findings.Severity;
+import org.clusterwright.model.text.VisibleText;
 import org.clusterwright.model.text.WordList;
+import org.clusterwright.status.ClusterStatus;
+import org.clusterwright.status.Concern;
+import org.clusterwright.status.FailoverOutlook;
+import org.clusterwright.status.Judgement;
+import org.clusterwright.status.Membership;
+import org.clusterwright.status.NodeState;
+import org.clusterwright.status.PlannedCluster;
 
 /** Sums up one cluster in a line. It remembers since when services have been down. */
 public final class Headline {

@@ -20,9 +20,9 @@ import org.clusterwright.apply.state.NodeState;
 import org.clusterwright.apply.state.Skip;
 import org.clusterwright.apply.step.ChangePlan;
 import org.clusterwright.apply.step.Step;
-import org.clusterwright.core.live.Place;
 import org.clusterwright.model.effective.Secrets;
 import org.clusterwright.model.effective.Stack;
+import org.clusterwright.status.live.Place;
 
 /**
  * A plan with all that is shown of it. The designs in {@code proposal} are for one thread at a time, so the UI thread

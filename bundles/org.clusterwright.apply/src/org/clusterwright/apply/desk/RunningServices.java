@@ -13,13 +13,13 @@ import org.clusterwright.core.diagram.Scene;
 import org.clusterwright.core.diagram.Shape.Box;
 import org.clusterwright.core.diagram.Shape.Kind;
 import org.clusterwright.core.diagram.Sign;
-import org.clusterwright.core.status.ClusterStatus;
-import org.clusterwright.core.status.ClusterStatus.Placed;
-import org.clusterwright.core.status.RunDoubt;
-import org.clusterwright.core.status.ServiceState.Phase;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.findings.Severity;
 import org.clusterwright.model.text.WordList;
+import org.clusterwright.status.ClusterStatus;
+import org.clusterwright.status.ClusterStatus.Placed;
+import org.clusterwright.status.RunDoubt;
+import org.clusterwright.status.ServiceState.Phase;
 
 /**
  * Adds to a live diagram where the services run. Unlike guests, they have no box of their own, so their node names

@@ -11,13 +11,13 @@ import java.util.TreeMap;
 import org.clusterwright.apply.operate.PlacedRow;
 import org.clusterwright.apply.operate.ResourceList;
 import org.clusterwright.apply.operate.ResourceRow.Tone;
-import org.clusterwright.core.readiness.ClusterReadiness;
-import org.clusterwright.core.readiness.NodeReadiness;
-import org.clusterwright.core.readiness.Readiness;
-import org.clusterwright.core.readiness.Readiness.Gap;
-import org.clusterwright.core.status.ClusterStatus;
-import org.clusterwright.core.status.NodeState;
-import org.clusterwright.core.status.RunDoubt;
+import org.clusterwright.status.ClusterStatus;
+import org.clusterwright.status.NodeState;
+import org.clusterwright.status.RunDoubt;
+import org.clusterwright.status.readiness.ClusterReadiness;
+import org.clusterwright.status.readiness.NodeReadiness;
+import org.clusterwright.status.readiness.Readiness;
+import org.clusterwright.status.readiness.Readiness.Gap;
 
 /** Tells the grid whether an idle node could start a resource, and where one may not run. */
 public record StandbyCells(ClusterReadiness readiness, long minutes, Map<String, List<RunDoubt>> doubtsById,

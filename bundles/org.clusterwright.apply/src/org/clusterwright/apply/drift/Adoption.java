@@ -5,7 +5,7 @@ import java.util.Collection;
 import java.util.List;
 import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.step.Draft;
-import org.clusterwright.core.diff.TextLines;
+import org.clusterwright.core.output.diff.TextLines;
 import org.clusterwright.dsl.ide.ClusterLanguage;
 import org.clusterwright.model.secrets.CheckCommand;
 

@@ -15,7 +15,7 @@ import org.clusterwright.apply.state.ClusterState;
 import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.state.NodeState;
 import org.clusterwright.apply.step.Draft;
-import org.clusterwright.core.write.SecretSource;
+import org.clusterwright.core.output.write.SecretSource;
 import org.clusterwright.formats.setup.DebianUpgrade;
 import org.clusterwright.model.catalog.ManagedPart;
 import org.clusterwright.model.effective.EffectiveNode;

@@ -10,7 +10,6 @@ import java.util.Set;
 import org.clusterwright.apply.nodes.Shells;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.LiveCib;
-import org.clusterwright.core.extension.DriftVerdict;
 
 /**
  * Where a cluster differs from its design, and what operators have set in it. No text in it holds a secret.
@@ -19,6 +18,15 @@ import org.clusterwright.core.extension.DriftVerdict;
  * @param unchecked what could not be compared and why, in sentences
  */
 public record Drift(List<Item> items, List<String> unchecked) {
+	public enum State {
+		/** Everything was checked, and agrees with the design. */
+		NONE,
+		/** There is drift, or a problem. */
+		FOUND,
+		/** Nothing was found, but not everything was checked. */
+		UNCHECKED
+	}
+
 	public enum Kind {
 		/** The nodes do not agree with each other. */
 		BETWEEN_NODES,
@@ -129,11 +137,11 @@ public record Drift(List<Item> items, List<String> unchecked) {
 		return items.stream().anyMatch(Item::isProblem);
 	}
 
-	public DriftVerdict.State state() {
+	public State state() {
 		if (hasDrift() || hasProblem()) {
-			return DriftVerdict.State.FOUND;
+			return State.FOUND;
 		}
-		return unchecked.isEmpty() ? DriftVerdict.State.NONE : DriftVerdict.State.UNCHECKED;
+		return unchecked.isEmpty() ? State.NONE : State.UNCHECKED;
 	}
 
 	/** A few words, such as "2 differences, 1 problem". It is "no drift" only if everything was checked. */

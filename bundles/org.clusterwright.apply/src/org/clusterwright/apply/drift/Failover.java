@@ -19,8 +19,8 @@ import org.clusterwright.apply.nodes.Shells;
 import org.clusterwright.apply.state.NodeState;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.LiveCib;
-import org.clusterwright.core.readers.InService;
 import org.clusterwright.model.stack.pacemaker.CibTree;
+import org.clusterwright.status.readers.InService;
 
 /** Asks Pacemaker's simulator which services would be down after a node fails. */
 final class Failover {

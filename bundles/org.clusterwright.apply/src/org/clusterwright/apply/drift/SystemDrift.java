@@ -24,7 +24,7 @@ import org.clusterwright.apply.state.NftRules;
 import org.clusterwright.apply.state.NodeState;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.FileChange;
-import org.clusterwright.core.diff.TextLines;
+import org.clusterwright.core.output.diff.TextLines;
 import org.clusterwright.model.text.WordList;
 
 /**

@@ -22,13 +22,13 @@ import org.clusterwright.apply.drill.DrillTests.Status;
 import org.clusterwright.apply.drill.DrillTests.Test;
 import org.clusterwright.apply.state.Design;
 import org.clusterwright.core.document.DocumentBuilder;
+import org.clusterwright.core.document.JunitSuite;
+import org.clusterwright.core.document.JunitSuite.Case;
+import org.clusterwright.core.document.JunitSuite.Outcome;
 import org.clusterwright.core.files.FileReplacement;
 import org.clusterwright.core.files.Sha256;
-import org.clusterwright.core.junit.JunitSuite;
-import org.clusterwright.core.junit.JunitSuite.Case;
-import org.clusterwright.core.junit.JunitSuite.Outcome;
-import org.clusterwright.core.live.Place;
 import org.clusterwright.core.runbook.PlannedTest;
+import org.clusterwright.status.live.Place;
 
 import com.google.gson.Gson;
 import com.google.gson.GsonBuilder;

@@ -12,10 +12,10 @@ import java.util.Set;
 
 import org.clusterwright.apply.client.ClientResult;
 import org.clusterwright.apply.state.Design;
-import org.clusterwright.core.export.Manuals;
+import org.clusterwright.core.bundle.export.Manuals;
+import org.clusterwright.core.diagram.whatif.Predictions;
 import org.clusterwright.core.runbook.Exercise;
 import org.clusterwright.core.runbook.PlannedTest;
-import org.clusterwright.core.whatif.Predictions;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.failure.Fate;

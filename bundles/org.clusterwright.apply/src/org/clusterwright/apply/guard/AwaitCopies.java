@@ -14,7 +14,7 @@ import org.clusterwright.apply.step.Action;
 import org.clusterwright.apply.step.Risk;
 import org.clusterwright.apply.step.Site;
 import org.clusterwright.core.document.DocumentBuilder;
-import org.clusterwright.core.readers.DrbdState;
+import org.clusterwright.status.readers.DrbdState;
 
 /**
  * Waits until the DRBD copies of a node are in sync, once Pacemaker has started what it starts there.

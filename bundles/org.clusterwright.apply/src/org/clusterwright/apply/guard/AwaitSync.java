@@ -20,8 +20,8 @@ import org.clusterwright.apply.step.Commands;
 import org.clusterwright.apply.step.Risk;
 import org.clusterwright.apply.step.Site;
 import org.clusterwright.core.document.DocumentBuilder;
-import org.clusterwright.core.readers.DrbdState;
 import org.clusterwright.model.effective.ReplicatedResource;
+import org.clusterwright.status.readers.DrbdState;
 
 /**
  * Waits until a DRBD resource is in sync, for as long as a resync takes.

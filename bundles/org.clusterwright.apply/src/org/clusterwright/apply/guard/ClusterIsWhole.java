@@ -6,7 +6,7 @@ import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.state.ClusterState;
 import org.clusterwright.apply.state.NodeState;
 import org.clusterwright.apply.step.Precondition;
-import org.clusterwright.core.readers.CrmMon;
+import org.clusterwright.status.readers.CrmMon;
 
 /** Each of these nodes has answered, sees all nodes in service, and sees no resource in trouble or under way. */
 public record ClusterIsWhole(List<String> names) implements Precondition {

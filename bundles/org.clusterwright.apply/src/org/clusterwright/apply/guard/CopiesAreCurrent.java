@@ -9,7 +9,7 @@ import org.clusterwright.apply.state.ClusterState;
 import org.clusterwright.apply.state.Skip;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.Precondition;
-import org.clusterwright.core.readers.Replica;
+import org.clusterwright.status.readers.Replica;
 
 /** Every DRBD copy and every database replica is known to be current. For work that nobody is forced to do. */
 public record CopiesAreCurrent(Draft draft) implements Precondition {

@@ -12,9 +12,9 @@ import org.clusterwright.apply.cib.CibElement;
 import org.clusterwright.apply.state.ClusterState;
 import org.clusterwright.apply.state.NodeState;
 import org.clusterwright.apply.step.Draft;
-import org.clusterwright.core.readers.CrmMon;
-import org.clusterwright.core.readers.DrbdState;
 import org.clusterwright.model.text.WordList;
+import org.clusterwright.status.readers.CrmMon;
+import org.clusterwright.status.readers.DrbdState;
 
 /** Which DRBD copies are current, by the kernels and the CIB. The design may not know of DRBD at all. */
 public record DrbdCopies(Draft draft, ClusterState state) {

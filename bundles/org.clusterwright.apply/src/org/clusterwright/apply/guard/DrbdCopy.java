@@ -10,10 +10,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.clusterwright.apply.state.NodeState;
-import org.clusterwright.core.readers.DrbdState;
-import org.clusterwright.core.readers.DrbdState.Volume;
-import org.clusterwright.core.status.PlannedCluster.Replica;
 import org.clusterwright.model.text.WordList;
+import org.clusterwright.status.PlannedCluster.Replica;
+import org.clusterwright.status.readers.DrbdState;
+import org.clusterwright.status.readers.DrbdState.Volume;
 
 /**
  * What a node knows of its copy of a DRBD resource.

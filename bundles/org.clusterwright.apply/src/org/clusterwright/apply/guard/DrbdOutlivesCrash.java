@@ -9,7 +9,7 @@ import org.clusterwright.apply.state.ClusterState;
 import org.clusterwright.apply.state.NodeState;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.Precondition;
-import org.clusterwright.core.readers.DrbdState;
+import org.clusterwright.status.readers.DrbdState;
 
 /** Every DRBD copy is current, and the others have each write that a node has confirmed, and go on without it. */
 public record DrbdOutlivesCrash(Draft draft, String name) implements Precondition {

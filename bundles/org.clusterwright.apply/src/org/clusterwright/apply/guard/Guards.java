@@ -12,8 +12,8 @@ import org.clusterwright.apply.state.ClusterState;
 import org.clusterwright.apply.state.NodeState;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.Precondition;
-import org.clusterwright.core.readers.CrmMon;
 import org.clusterwright.model.text.WordList;
+import org.clusterwright.status.readers.CrmMon;
 
 /** The preconditions that take only a look at crm_mon's report, at the processes or at {@link DrbdCopies}. */
 public final class Guards {

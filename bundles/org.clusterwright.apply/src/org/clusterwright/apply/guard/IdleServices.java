@@ -26,11 +26,11 @@ import org.clusterwright.apply.state.ClusterState;
 import org.clusterwright.apply.state.NodeState;
 import org.clusterwright.apply.step.Forecast;
 import org.clusterwright.apply.step.LiveCib;
-import org.clusterwright.core.readers.CrmMon;
-import org.clusterwright.core.readers.DrbdState;
 import org.clusterwright.model.text.WordList;
 import org.clusterwright.model.why.BlockKind;
 import org.clusterwright.model.why.Explanation;
+import org.clusterwright.status.readers.CrmMon;
+import org.clusterwright.status.readers.DrbdState;
 
 /** Finds the services that are not disabled, and do not run all the same. */
 public final class IdleServices {

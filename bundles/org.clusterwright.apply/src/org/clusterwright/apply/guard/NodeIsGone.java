@@ -7,7 +7,7 @@ import org.clusterwright.apply.cib.ClusterMonitor;
 import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.state.ClusterState;
 import org.clusterwright.apply.step.Precondition;
-import org.clusterwright.core.readers.CrmMon;
+import org.clusterwright.status.readers.CrmMon;
 
 /** The cluster has quorum, and knows that nothing runs on a node. */
 public record NodeIsGone(String name, String uname) implements Precondition {

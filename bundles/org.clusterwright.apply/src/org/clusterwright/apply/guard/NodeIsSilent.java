@@ -20,8 +20,8 @@ import org.clusterwright.apply.state.NodeState;
 import org.clusterwright.apply.step.CorosyncSettings;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.Precondition;
-import org.clusterwright.core.live.DesignNode;
 import org.clusterwright.model.text.ShellQuote;
+import org.clusterwright.status.live.DesignNode;
 
 /**
  * A node answers on no path: neither this machine, nor any other node at any of its addresses. That does not prove that

@@ -9,8 +9,8 @@ import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.state.ClusterState;
 import org.clusterwright.apply.state.NodeState;
 import org.clusterwright.apply.step.Precondition;
-import org.clusterwright.core.readers.CrmMon;
-import org.clusterwright.core.readers.VoteCount;
+import org.clusterwright.status.readers.CrmMon;
+import org.clusterwright.status.readers.VoteCount;
 
 /** The others have enough votes without a node. It has its vote for as long as corosync runs there. */
 public record QuorumRemains(String name, String uname) implements Precondition {

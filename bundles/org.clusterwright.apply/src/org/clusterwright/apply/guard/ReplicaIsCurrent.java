@@ -9,7 +9,7 @@ import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.state.ClusterState;
 import org.clusterwright.apply.state.Skip;
 import org.clusterwright.apply.step.Precondition;
-import org.clusterwright.core.readers.Replica;
+import org.clusterwright.status.readers.Replica;
 
 /**
  * The copy of a database that is about to take over is not stale. The old primary would take its data.

@@ -12,8 +12,8 @@ import org.clusterwright.apply.cib.ClusterMonitor;
 import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.state.ClusterState;
 import org.clusterwright.apply.step.Precondition;
-import org.clusterwright.core.readers.CrmMon;
-import org.clusterwright.core.readers.Replica;
+import org.clusterwright.status.readers.CrmMon;
+import org.clusterwright.status.readers.Replica;
 
 /** The promotable resources on a node that is back have caught up. */
 public record ReplicasAreReady(String uname) implements Precondition {

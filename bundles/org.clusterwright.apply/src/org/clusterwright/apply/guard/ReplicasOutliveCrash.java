@@ -7,8 +7,8 @@ import org.clusterwright.apply.cib.ClusterMonitor;
 import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.state.ClusterState;
 import org.clusterwright.apply.step.Precondition;
-import org.clusterwright.core.readers.CrmMon;
-import org.clusterwright.core.readers.Replica;
+import org.clusterwright.status.readers.CrmMon;
+import org.clusterwright.status.readers.Replica;
 
 /**
  * Each database on a node has current replicas elsewhere, which have every write that the node has confirmed. A replica

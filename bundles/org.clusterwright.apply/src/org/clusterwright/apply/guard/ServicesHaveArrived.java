@@ -9,8 +9,8 @@ import org.clusterwright.apply.cib.ClusterMonitor;
 import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.state.ClusterState;
 import org.clusterwright.apply.step.Precondition;
-import org.clusterwright.core.readers.CrmMon;
 import org.clusterwright.model.text.WordList;
+import org.clusterwright.status.readers.CrmMon;
 
 /** What was in service before a node was closed is in service again. */
 record ServicesHaveArrived(ClusterMonitor before, Set<String> excused) implements Precondition {

@@ -11,8 +11,8 @@ import org.clusterwright.apply.state.NodeState;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.Marks;
 import org.clusterwright.apply.step.Precondition;
-import org.clusterwright.core.readers.CrmMon;
-import org.clusterwright.core.readers.FeatureSet;
+import org.clusterwright.status.readers.CrmMon;
+import org.clusterwright.status.readers.FeatureSet;
 
 /** The others would let a node's Pacemaker join. Halfway through an update, an older node may stay but not return. */
 public record VersionCanJoin(Draft draft, String name) implements Precondition {

@@ -34,9 +34,9 @@ import org.clusterwright.apply.step.Forecast;
 import org.clusterwright.apply.step.Marks;
 import org.clusterwright.apply.step.StepBuilder;
 import org.clusterwright.apply.step.StepKind;
-import org.clusterwright.core.status.PlannedCluster;
 import org.clusterwright.model.cib.CibOwnership;
 import org.clusterwright.model.text.WordList;
+import org.clusterwright.status.PlannedCluster;
 
 /** Plans a drill: each node is emptied and fenced in turn, and each service is tried on every node that may run it. */
 final class Drill {

@@ -24,8 +24,8 @@ import org.clusterwright.apply.state.Survey;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.LiveCib;
 import org.clusterwright.apply.step.Marks;
-import org.clusterwright.core.readers.CrmMon;
 import org.clusterwright.model.text.WordList;
+import org.clusterwright.status.readers.CrmMon;
 
 /** Plans a job. It changes nothing on the nodes. */
 public final class JobPlanner {

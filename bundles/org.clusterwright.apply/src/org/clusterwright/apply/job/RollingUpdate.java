@@ -28,10 +28,10 @@ import org.clusterwright.apply.step.NodeScript;
 import org.clusterwright.apply.step.Risk;
 import org.clusterwright.apply.step.StepBuilder;
 import org.clusterwright.apply.step.StepKind;
-import org.clusterwright.core.readers.CrmMon;
 import org.clusterwright.formats.Passwords;
 import org.clusterwright.model.secrets.PasswordFinder;
 import org.clusterwright.model.text.WordList;
+import org.clusterwright.status.readers.CrmMon;
 
 /** Updates and reboots nodes, one at a time. */
 final class RollingUpdate {

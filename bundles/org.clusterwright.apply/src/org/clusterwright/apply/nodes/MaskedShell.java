@@ -5,7 +5,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.function.Consumer;
 
-import org.clusterwright.core.readers.NodeMask;
+import org.clusterwright.status.readers.NodeMask;
 
 /** Masks errors, last words and exit reasons. The other output is for parsing, and may hold passwords. */
 record MaskedShell(NodeShell shell, NodeMask mask) implements NodeShell {

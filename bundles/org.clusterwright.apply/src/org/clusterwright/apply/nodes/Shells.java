@@ -17,8 +17,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.Consumer;
 
-import org.clusterwright.core.live.DesignNode;
-import org.clusterwright.core.readers.NodeMask;
+import org.clusterwright.status.live.DesignNode;
+import org.clusterwright.status.readers.NodeMask;
 
 /** The shells of a cluster's nodes, by the names that the design gives them. For any thread. */
 public final class Shells implements AutoCloseable {

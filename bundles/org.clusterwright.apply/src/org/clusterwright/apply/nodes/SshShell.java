@@ -19,8 +19,6 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
-import org.clusterwright.core.readers.QueryLimits;
-import org.clusterwright.core.readiness.ReadinessCheck;
 import org.clusterwright.model.text.ShellQuote;
 import org.clusterwright.remote.HostLink;
 import org.clusterwright.remote.Obstacle;
@@ -29,6 +27,8 @@ import org.clusterwright.remote.SshHost;
 import org.clusterwright.remote.SshProcess;
 import org.clusterwright.remote.SshQuestions;
 import org.clusterwright.remote.TerminalSize;
+import org.clusterwright.status.readers.QueryLimits;
+import org.clusterwright.status.readiness.ReadinessCheck;
 
 /** A node's shell over SSH, as root or through sudo. */
 public final class SshShell implements NodeShell {

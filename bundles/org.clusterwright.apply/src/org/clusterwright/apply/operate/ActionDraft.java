@@ -31,10 +31,10 @@ import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.Forecast;
 import org.clusterwright.apply.step.StepBuilder;
 import org.clusterwright.apply.step.StepKind;
-import org.clusterwright.core.readers.ExplainedCib;
-import org.clusterwright.core.status.PlannedCluster;
 import org.clusterwright.model.text.WordList;
 import org.clusterwright.model.why.Explanation;
+import org.clusterwright.status.PlannedCluster;
+import org.clusterwright.status.readers.ExplainedCib;
 
 /** An action while it is planned: what the nodes have answered, and what has been decided so far. */
 final class ActionDraft {

@@ -9,8 +9,8 @@ import org.clusterwright.apply.operate.ResourceList.Mark;
 import org.clusterwright.apply.operate.ResourceList.Node;
 import org.clusterwright.apply.operate.ResourceList.Resource;
 import org.clusterwright.apply.operate.ResourceList.State;
-import org.clusterwright.core.readers.Clustat;
-import org.clusterwright.core.status.PlannedCluster;
+import org.clusterwright.status.PlannedCluster;
+import org.clusterwright.status.readers.Clustat;
 
 /** The list of resources of an rgmanager cluster. */
 final class ClustatReader {

@@ -31,9 +31,9 @@ import org.clusterwright.apply.state.Skip;
 import org.clusterwright.apply.state.Survey;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.Risk;
-import org.clusterwright.core.live.DesignNode;
-import org.clusterwright.core.status.PlannedCluster;
-import org.clusterwright.core.write.SecretSource;
+import org.clusterwright.core.output.write.SecretSource;
+import org.clusterwright.status.PlannedCluster;
+import org.clusterwright.status.live.DesignNode;
 
 /**
  * Lists, plans and runs an operator's actions on one cluster. Unlike an apply, they work while nodes are down. All

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.clusterwright.apply.cib.CibElement;
-import org.clusterwright.core.readers.CrmMon;
+import org.clusterwright.status.readers.CrmMon;
 
 /** Does to a copy of the CIB what a cleanup does. "crm_resource --cleanup" itself needs the running daemons. */
 final class FailureHistory {

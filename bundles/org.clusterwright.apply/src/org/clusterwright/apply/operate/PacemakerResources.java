@@ -19,11 +19,11 @@ import org.clusterwright.apply.operate.ResourceList.Mark;
 import org.clusterwright.apply.operate.ResourceList.Node;
 import org.clusterwright.apply.operate.ResourceList.Resource;
 import org.clusterwright.apply.operate.ResourceList.State;
-import org.clusterwright.core.readers.CrmMon;
-import org.clusterwright.core.readers.CrmMon.Instance;
-import org.clusterwright.core.status.PlannedCluster;
 import org.clusterwright.model.cib.CibOwnership;
 import org.clusterwright.model.cib.ValueOwner;
+import org.clusterwright.status.PlannedCluster;
+import org.clusterwright.status.readers.CrmMon;
+import org.clusterwright.status.readers.CrmMon.Instance;
 
 /** Makes the list of resources from crm_mon's report. */
 final class PacemakerResources {

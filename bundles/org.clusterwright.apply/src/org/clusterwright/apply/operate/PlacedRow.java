@@ -14,8 +14,8 @@ import org.clusterwright.apply.operate.ResourceList.Mark;
 import org.clusterwright.apply.operate.ResourceList.Resource;
 import org.clusterwright.apply.operate.ResourceList.State;
 import org.clusterwright.apply.operate.ResourceRow.Tone;
-import org.clusterwright.core.practice.PracticePlan;
-import org.clusterwright.core.status.PlannedCluster;
+import org.clusterwright.model.catalog.PracticeAgents;
+import org.clusterwright.status.PlannedCluster;
 
 /**
  * A row of the tree of what runs where. A clone has one below each of its nodes.
@@ -105,7 +105,7 @@ public record PlacedRow(String key, Type type, ResourceRow row, Optional<Resourc
 
 	/** On a practice cluster, a fence device that nothing simulates has not failed. */
 	public PlacedRow inPractice() {
-		if (type != Type.FENCE_DEVICE || PracticePlan.simulates(resource.orElseThrow().agent()
+		if (type != Type.FENCE_DEVICE || PracticeAgents.isSimulated(resource.orElseThrow().agent()
 				.replaceFirst(".*:", ""))) {
 			return new PlacedRow(key, type, row, resource, state, tone, role,
 					children.stream().map(PlacedRow::inPractice).toList());

@@ -29,8 +29,8 @@ import org.clusterwright.apply.run.StepRun;
 import org.clusterwright.apply.state.FailureSurvey;
 import org.clusterwright.apply.state.JournalEntry;
 import org.clusterwright.apply.step.Site;
-import org.clusterwright.core.readiness.ClusterReadiness;
-import org.clusterwright.core.readiness.FailureCause;
+import org.clusterwright.status.readiness.ClusterReadiness;
+import org.clusterwright.status.readiness.FailureCause;
 
 /** Waits for the cluster after an action, and compares what it has become with what was asked. */
 final class ReadBack implements StepRun.Verification {

@@ -14,9 +14,9 @@ import java.util.Optional;
 
 import org.clusterwright.apply.nodes.Refusal;
 import org.clusterwright.apply.nodes.RefusalCode;
-import org.clusterwright.core.live.Place;
 import org.clusterwright.model.text.AdvisedCommand;
 import org.clusterwright.remote.local.LocalMachine;
+import org.clusterwright.status.live.Place;
 
 /**
  * The user's mark on a cluster that Clusterwright must not change. It goes by the cluster's name, so it holds for

@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 import org.clusterwright.apply.drill.DrillScope;
 import org.clusterwright.apply.job.FolderUpdate;
 import org.clusterwright.apply.job.Job;
-import org.clusterwright.core.status.AdvisedAction;
+import org.clusterwright.status.AdvisedAction;
 
 /**
  * What an operator asks for.

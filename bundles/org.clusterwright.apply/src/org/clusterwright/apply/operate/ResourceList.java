@@ -9,9 +9,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 import org.clusterwright.apply.cib.ClusterMonitor;
-import org.clusterwright.core.readers.CrmMon;
-import org.clusterwright.core.status.PlannedCluster;
 import org.clusterwright.model.text.WordList;
+import org.clusterwright.status.PlannedCluster;
+import org.clusterwright.status.readers.CrmMon;
 
 /**
  * The nodes, services and resources of a cluster, as its manager has them. Nodes have the design's names.

@@ -13,7 +13,7 @@ import org.clusterwright.apply.nodes.Refusal;
 import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.nodes.Sections;
 import org.clusterwright.apply.nodes.Shells;
-import org.clusterwright.core.status.PlannedCluster;
+import org.clusterwright.status.PlannedCluster;
 
 /** Reads the list of resources again and again, from one node while that has quorum. For one thread at a time. */
 public final class ResourcePoll {

@@ -11,7 +11,7 @@ import org.clusterwright.apply.operate.ResourceList.Mark;
 import org.clusterwright.apply.operate.ResourceList.Node;
 import org.clusterwright.apply.operate.ResourceList.Resource;
 import org.clusterwright.apply.operate.ResourceList.State;
-import org.clusterwright.core.status.PlannedCluster;
+import org.clusterwright.status.PlannedCluster;
 
 /**
  * A line of the list of resources, for the view and the command line.

@@ -10,9 +10,9 @@ import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.operate.ResourceList.Mark;
 import org.clusterwright.apply.operate.ResourceList.Resource;
 import org.clusterwright.apply.operate.ResourceList.State;
-import org.clusterwright.core.status.PlannedCluster;
-import org.clusterwright.core.status.ServiceNeeds;
 import org.clusterwright.model.text.WordList;
+import org.clusterwright.status.PlannedCluster;
+import org.clusterwright.status.ServiceNeeds;
 
 /** Tells what an action on one service does to others, where the cluster has no simulator and only the design knows. */
 record ServiceTies(ActionDraft draft) {

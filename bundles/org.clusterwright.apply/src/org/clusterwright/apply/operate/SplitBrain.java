@@ -19,9 +19,9 @@ import org.clusterwright.apply.nodes.Sections;
 import org.clusterwright.apply.operate.ResourceList.Mark;
 import org.clusterwright.apply.operate.ResourceList.Resource;
 import org.clusterwright.apply.state.NodeState;
-import org.clusterwright.core.status.PlannedCluster.Replica;
 import org.clusterwright.model.stack.ManagedService;
 import org.clusterwright.model.text.WordList;
+import org.clusterwright.status.PlannedCluster.Replica;
 
 /** Plans the recovery from a DRBD split brain. Only the user chooses the copy to discard. */
 final class SplitBrain {

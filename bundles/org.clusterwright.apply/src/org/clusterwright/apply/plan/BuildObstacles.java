@@ -17,7 +17,6 @@ import org.clusterwright.apply.plan.BuildState.ModuleState;
 import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.state.Skip;
 import org.clusterwright.apply.step.Draft;
-import org.clusterwright.core.readers.NodeMask;
 import org.clusterwright.formats.setup.BuildStep;
 import org.clusterwright.formats.setup.BuildStep.Handling;
 import org.clusterwright.formats.setup.BuildStep.Phase;
@@ -27,6 +26,7 @@ import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.Packaging;
 import org.clusterwright.model.stack.pacemaker.KernelModules;
 import org.clusterwright.model.text.WordList;
+import org.clusterwright.status.readers.NodeMask;
 
 /** Says before anything is changed what would stop the build halfway. */
 public final class BuildObstacles {

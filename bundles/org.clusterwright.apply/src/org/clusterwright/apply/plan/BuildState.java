@@ -12,10 +12,10 @@ import java.util.stream.Stream;
 import org.clusterwright.apply.nodes.Fact;
 import org.clusterwright.apply.nodes.Sections;
 import org.clusterwright.apply.state.NodeState;
-import org.clusterwright.core.logs.VisibleText;
 import org.clusterwright.formats.setup.BuildStep;
 import org.clusterwright.formats.setup.BuildStep.Handling;
 import org.clusterwright.model.effective.EffectiveCluster;
+import org.clusterwright.model.text.VisibleText;
 
 /** What the nodes have answered to {@link BuildProbe}. Nothing follows from an answer that is not there. */
 public final class BuildState {

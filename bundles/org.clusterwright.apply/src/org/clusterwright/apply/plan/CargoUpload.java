@@ -14,8 +14,8 @@ import org.clusterwright.apply.step.Risk;
 import org.clusterwright.apply.step.Site;
 import org.clusterwright.core.bundle.BundleEntry;
 import org.clusterwright.core.bundle.ReadFiles;
+import org.clusterwright.core.bundle.packing.Cargo;
 import org.clusterwright.core.document.DocumentBuilder;
-import org.clusterwright.core.packing.Cargo;
 import org.clusterwright.model.text.ShellQuote;
 
 /**

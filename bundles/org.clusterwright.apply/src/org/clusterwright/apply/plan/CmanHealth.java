@@ -13,8 +13,8 @@ import org.clusterwright.apply.state.ClusterState;
 import org.clusterwright.apply.state.NodeState;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.Precondition;
-import org.clusterwright.core.readers.DrbdState;
 import org.clusterwright.model.text.WordList;
+import org.clusterwright.status.readers.DrbdState;
 
 /** What {@link HealthCheck} is for Pacemaker: asks cman, fenced, rgmanager and DRBD. */
 public final class CmanHealth {

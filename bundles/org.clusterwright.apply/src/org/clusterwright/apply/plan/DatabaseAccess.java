@@ -15,7 +15,7 @@ import org.clusterwright.apply.step.Marks;
 import org.clusterwright.apply.step.Risk;
 import org.clusterwright.apply.step.StepBuilder;
 import org.clusterwright.apply.step.StepKind;
-import org.clusterwright.core.export.Manuals;
+import org.clusterwright.core.bundle.export.Manuals;
 import org.clusterwright.core.files.Sha256;
 import org.clusterwright.core.runbook.DatabaseRules;
 import org.clusterwright.formats.setup.PostgresAccessStep;

@@ -23,13 +23,13 @@ import org.clusterwright.apply.step.Marks;
 import org.clusterwright.apply.step.Risk;
 import org.clusterwright.apply.step.StepBuilder;
 import org.clusterwright.apply.step.StepKind;
-import org.clusterwright.core.readers.CrmMon;
 import org.clusterwright.formats.ShellWords;
 import org.clusterwright.model.constraints.ResourceGraph;
 import org.clusterwright.model.fencing.FenceWays;
 import org.clusterwright.model.fencing.StonithDevice;
 import org.clusterwright.model.placement.FenceUsers;
 import org.clusterwright.model.text.WordList;
+import org.clusterwright.status.readers.CrmMon;
 
 /** Checks the fence devices, as the design has them. A device that the change removes need not answer. */
 public final class FenceSteps {

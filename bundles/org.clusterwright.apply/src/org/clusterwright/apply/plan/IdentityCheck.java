@@ -15,7 +15,7 @@ import org.clusterwright.apply.state.NodeState;
 import org.clusterwright.apply.state.Skip;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.Marks;
-import org.clusterwright.core.export.BundleExport;
+import org.clusterwright.core.bundle.export.BundleExport;
 import org.clusterwright.formats.osrelease.OsRelease;
 import org.clusterwright.formats.setup.DebianUpgrade;
 import org.clusterwright.model.effective.ClusterVersions;

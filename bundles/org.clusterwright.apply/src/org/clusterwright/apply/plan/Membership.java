@@ -29,8 +29,7 @@ import org.clusterwright.apply.step.Marks;
 import org.clusterwright.apply.step.Risk;
 import org.clusterwright.apply.step.StepBuilder;
 import org.clusterwright.apply.step.StepKind;
-import org.clusterwright.core.edits.RenamedNics;
-import org.clusterwright.core.live.DesignNode;
+import org.clusterwright.core.editing.edits.RenamedNics;
 import org.clusterwright.model.catalog.ManagedPart;
 import org.clusterwright.model.effective.AddressOwners;
 import org.clusterwright.model.effective.ClusterVersions;
@@ -38,6 +37,7 @@ import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.stack.Stacks;
 import org.clusterwright.model.stack.pacemaker.QuorumDevice;
 import org.clusterwright.model.text.WordList;
+import org.clusterwright.status.live.DesignNode;
 
 /** Adds a node to a running cluster, removes one, or lets a blank machine take the place of one. */
 public final class Membership {

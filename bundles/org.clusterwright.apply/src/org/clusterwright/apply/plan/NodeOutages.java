@@ -22,7 +22,7 @@ import org.clusterwright.apply.step.Marks;
 import org.clusterwright.apply.step.StepBuilder;
 import org.clusterwright.apply.step.StepKind;
 import org.clusterwright.apply.storage.StorageSteps;
-import org.clusterwright.core.readers.CrmMon;
+import org.clusterwright.status.readers.CrmMon;
 
 /** The steps of an apply for which the cluster stops: on one node at a time, or on all. */
 public record NodeOutages(Draft draft, Forecast forecast) {

@@ -24,10 +24,10 @@ import org.clusterwright.apply.step.StepBuilder;
 import org.clusterwright.apply.step.StepKind;
 import org.clusterwright.core.document.DocumentBuilder;
 import org.clusterwright.core.files.IoMessages;
-import org.clusterwright.core.live.DesignNode;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.Settings;
 import org.clusterwright.model.stack.pacemaker.QuorumDevice;
+import org.clusterwright.status.live.DesignNode;
 
 /**
  * Has the qnetd host sign a certificate for the cluster. These are the steps of "corosync-qdevice-net-certutil -Q",

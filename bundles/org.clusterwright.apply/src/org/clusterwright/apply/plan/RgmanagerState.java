@@ -8,8 +8,8 @@ import java.util.stream.Collectors;
 
 import org.clusterwright.apply.state.ClusterState;
 import org.clusterwright.apply.state.NodeState;
-import org.clusterwright.core.readers.Clustat;
-import org.clusterwright.core.status.ServiceState;
+import org.clusterwright.status.ServiceState;
+import org.clusterwright.status.readers.Clustat;
 
 /** What clustat says of the services, by their IDs. */
 record RgmanagerState(Map<String, ServiceState> services, Set<String> frozen) {

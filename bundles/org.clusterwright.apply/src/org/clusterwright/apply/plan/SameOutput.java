@@ -16,7 +16,7 @@ import org.clusterwright.apply.step.Risk;
 import org.clusterwright.apply.step.Site;
 import org.clusterwright.core.document.DocumentBuilder;
 import org.clusterwright.core.document.RichText;
-import org.clusterwright.core.site.SiteStep;
+import org.clusterwright.core.document.SiteStep;
 
 /**
  * Stops the apply unless a test succeeds with the same output on all of its nodes.

@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.step.Draft;
-import org.clusterwright.core.plan.ManagedFiles;
+import org.clusterwright.core.output.plan.ManagedFiles;
 import org.clusterwright.formats.NativeFile;
 import org.clusterwright.model.catalog.ManagedPart;
 import org.clusterwright.model.findings.Code;

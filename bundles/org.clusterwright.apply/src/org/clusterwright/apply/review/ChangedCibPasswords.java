@@ -15,10 +15,10 @@ import org.clusterwright.apply.nodes.Scripts;
 import org.clusterwright.apply.nodes.Shells;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.LiveCib;
-import org.clusterwright.core.write.SecretSource;
-import org.clusterwright.model.text.XmlEscape;
+import org.clusterwright.core.output.write.SecretSource;
 import org.clusterwright.model.catalog.ManagedPart;
 import org.clusterwright.model.effective.Secrets;
+import org.clusterwright.model.text.XmlEscape;
 
 /**
  * Finds the parameters of the CIB that a plan gives a password they had before. No file of ours has the value of a

@@ -14,7 +14,7 @@ import org.clusterwright.apply.cib.CibElement;
 import org.clusterwright.apply.cib.CibSecrets;
 import org.clusterwright.apply.review.Outline.Form;
 import org.clusterwright.apply.step.LiveCib;
-import org.clusterwright.core.write.SecretSource;
+import org.clusterwright.core.output.write.SecretSource;
 
 /** What it takes to get from the live CIB to another one, in Pacemaker's words. */
 final class CibChanges {

@@ -13,7 +13,7 @@ import org.clusterwright.apply.review.Outline.Form;
 import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.state.WrittenPasswords;
 import org.clusterwright.apply.step.LiveCib;
-import org.clusterwright.core.edits.ElementNames;
+import org.clusterwright.core.editing.edits.ElementNames;
 import org.clusterwright.dsl.ide.ParsedDesign;
 import org.clusterwright.model.catalog.SettingSpec;
 import org.clusterwright.model.design.Bonds;

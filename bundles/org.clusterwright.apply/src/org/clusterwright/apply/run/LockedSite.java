@@ -28,10 +28,10 @@ import org.clusterwright.apply.step.FileChange;
 import org.clusterwright.apply.step.Precondition;
 import org.clusterwright.apply.step.Site;
 import org.clusterwright.apply.step.StepCheck;
-import org.clusterwright.core.practice.PracticePlan;
-import org.clusterwright.core.readiness.ReadinessCheck;
-import org.clusterwright.core.write.SecretSource;
+import org.clusterwright.core.output.write.SecretSource;
 import org.clusterwright.model.effective.DrbdDialect;
+import org.clusterwright.practice.PracticePlan;
+import org.clusterwright.status.readiness.ReadinessCheck;
 
 /** Runs a plan's commands under the lock, and keeps secrets out of what they print. */
 final class LockedSite implements Site {

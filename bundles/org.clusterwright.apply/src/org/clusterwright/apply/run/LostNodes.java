@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 
 import org.clusterwright.apply.nodes.Shells;
 import org.clusterwright.apply.state.Design;
-import org.clusterwright.core.readers.CrmMon;
+import org.clusterwright.status.readers.CrmMon;
 
 /** Explains a lost connection from the nodes that still answer. */
 record LostNodes(Shells shells, Design design, List<String> others) {

@@ -23,9 +23,9 @@ import org.clusterwright.apply.step.LongWait;
 import org.clusterwright.apply.step.ServiceFailure;
 import org.clusterwright.apply.step.Site;
 import org.clusterwright.core.bundle.Bundle;
-import org.clusterwright.core.export.BundleExport;
-import org.clusterwright.core.logs.VisibleText;
+import org.clusterwright.core.bundle.export.BundleExport;
 import org.clusterwright.model.text.AdvisedCommand;
+import org.clusterwright.model.text.VisibleText;
 import org.clusterwright.remote.local.LocalMachine;
 
 /** One apply, from taking the lock to giving it up. */

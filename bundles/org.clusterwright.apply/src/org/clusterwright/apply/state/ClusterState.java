@@ -13,9 +13,9 @@ import java.util.stream.Stream;
 import org.clusterwright.apply.cib.CibElement;
 import org.clusterwright.apply.cib.ClusterMonitor;
 import org.clusterwright.apply.nodes.Refusal;
-import org.clusterwright.core.readers.CrmMon;
-import org.clusterwright.core.readers.Replica;
 import org.clusterwright.formats.setup.DebianUpgrade;
+import org.clusterwright.status.readers.CrmMon;
+import org.clusterwright.status.readers.Replica;
 
 /**
  * What all nodes answered.

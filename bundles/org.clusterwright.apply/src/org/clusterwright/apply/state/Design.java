@@ -10,11 +10,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import org.clusterwright.core.plan.ManagedFiles;
-import org.clusterwright.core.plan.NodeTree;
-import org.clusterwright.core.plan.Plan;
-import org.clusterwright.core.plan.Planner;
-import org.clusterwright.core.practice.PracticePlan;
+import org.clusterwright.core.output.plan.ManagedFiles;
+import org.clusterwright.core.output.plan.NodeTree;
+import org.clusterwright.core.output.plan.Plan;
+import org.clusterwright.core.output.plan.Planner;
 import org.clusterwright.dsl.ide.ParsedDesign;
 import org.clusterwright.formats.NativeFile;
 import org.clusterwright.formats.Procedure;
@@ -32,6 +31,7 @@ import org.clusterwright.model.effective.Origin;
 import org.clusterwright.model.effective.RequiredPackage;
 import org.clusterwright.model.secrets.StandIns;
 import org.clusterwright.model.stack.Stacks;
+import org.clusterwright.practice.PracticePlan;
 
 /** A design without errors, with the files that it gives each node. For one thread. */
 public final class Design {

@@ -11,9 +11,9 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 import org.clusterwright.apply.nodes.Shells;
-import org.clusterwright.core.readers.CrmMon;
-import org.clusterwright.core.readiness.ClusterReadiness;
-import org.clusterwright.core.readiness.FailureCause;
+import org.clusterwright.status.readers.CrmMon;
+import org.clusterwright.status.readiness.ClusterReadiness;
+import org.clusterwright.status.readiness.FailureCause;
 
 /** Asks nodes why resources have failed there. */
 public final class FailureSurvey {

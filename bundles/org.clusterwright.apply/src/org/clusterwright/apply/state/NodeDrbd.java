@@ -12,8 +12,8 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-import org.clusterwright.core.readers.DrbdState;
-import org.clusterwright.core.readers.DrbdState.Resource;
+import org.clusterwright.status.readers.DrbdState;
+import org.clusterwright.status.readers.DrbdState.Resource;
 
 /** The DRBD resources of one node: what its files say, and what "drbdsetup events2 --now" says. */
 public final class NodeDrbd {

@@ -13,10 +13,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import org.clusterwright.apply.cib.CibSecrets;
-import org.clusterwright.core.readers.NodeMask;
 import org.clusterwright.formats.xml.XmlParser;
 import org.clusterwright.model.effective.Secrets;
 import org.clusterwright.model.secrets.PasswordFinder;
+import org.clusterwright.status.readers.NodeMask;
 
 /** Tells a mask of the passwords that the nodes have, which need not be in any secrets file. */
 public record NodeSecrets(NodeMask mask) {

@@ -18,11 +18,11 @@ import org.clusterwright.apply.cib.ClusterMonitor;
 import org.clusterwright.apply.nodes.Fact;
 import org.clusterwright.apply.nodes.Sections;
 import org.clusterwright.core.files.Sha256;
-import org.clusterwright.core.readers.DrbdState;
-import org.clusterwright.core.readers.FeatureSet;
-import org.clusterwright.core.readers.NodeMask;
 import org.clusterwright.formats.osrelease.OsRelease;
 import org.clusterwright.model.sbd.SbdState;
+import org.clusterwright.status.readers.DrbdState;
+import org.clusterwright.status.readers.FeatureSet;
+import org.clusterwright.status.readers.NodeMask;
 
 /**
  * What one node answered, read once. It may hold passwords. What depends on a program or a daemon is a {@link Fact}.

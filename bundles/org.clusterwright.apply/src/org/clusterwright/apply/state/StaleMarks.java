@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.clusterwright.apply.cib.ClusterMonitor;
-import org.clusterwright.core.readers.CrmMon;
+import org.clusterwright.status.readers.CrmMon;
 
 /**
  * Checks marks against facts. A mark says that work was begun, and outlives a power cut or a repair by hand. One that

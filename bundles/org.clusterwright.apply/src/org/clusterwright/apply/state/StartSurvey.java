@@ -14,11 +14,11 @@ import java.util.stream.Stream;
 import org.clusterwright.apply.cib.CibElement;
 import org.clusterwright.apply.cib.ResourceChange;
 import org.clusterwright.apply.nodes.Shells;
-import org.clusterwright.core.readiness.ClusterReadiness;
-import org.clusterwright.core.readiness.Readiness;
-import org.clusterwright.core.readiness.ReadinessCheck;
-import org.clusterwright.core.readiness.ReadinessScript;
+import org.clusterwright.core.probes.ReadinessScript;
 import org.clusterwright.model.text.WordList;
+import org.clusterwright.status.readiness.ClusterReadiness;
+import org.clusterwright.status.readiness.Readiness;
+import org.clusterwright.status.readiness.ReadinessCheck;
 
 /**
  * Asks nodes whether they could start resources.

@@ -21,12 +21,6 @@ import org.clusterwright.apply.nodes.Scripts;
 import org.clusterwright.apply.nodes.Sections;
 import org.clusterwright.apply.nodes.Shells;
 import org.clusterwright.apply.nodes.TerminalRequired;
-import org.clusterwright.core.live.DesignNode;
-import org.clusterwright.core.live.Place;
-import org.clusterwright.core.readers.CrmMon;
-import org.clusterwright.core.readers.DrbdState;
-import org.clusterwright.core.readers.FeatureSet;
-import org.clusterwright.core.readers.Replica;
 import org.clusterwright.formats.NativeFile;
 import org.clusterwright.model.catalog.ManagedPart;
 import org.clusterwright.model.effective.BootServices;
@@ -34,6 +28,12 @@ import org.clusterwright.model.effective.ClusterVersions;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.sbd.SbdState;
 import org.clusterwright.model.text.ShellQuote;
+import org.clusterwright.status.live.DesignNode;
+import org.clusterwright.status.live.Place;
+import org.clusterwright.status.readers.CrmMon;
+import org.clusterwright.status.readers.DrbdState;
+import org.clusterwright.status.readers.FeatureSet;
+import org.clusterwright.status.readers.Replica;
 
 /** Asks all nodes at once what they have. */
 public final class Survey {

@@ -14,7 +14,7 @@ import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.nodes.Shells;
 import org.clusterwright.core.document.DocumentBuilder;
 import org.clusterwright.core.document.RichText;
-import org.clusterwright.core.site.SiteStep;
+import org.clusterwright.core.document.SiteStep;
 import org.clusterwright.model.text.ShellQuote;
 
 /** The actions that are plain shell commands. All run on their nodes at the same time. */

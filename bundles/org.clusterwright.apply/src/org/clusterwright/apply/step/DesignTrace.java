@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.clusterwright.apply.cib.CibDifference;
 import org.clusterwright.apply.state.Design;
-import org.clusterwright.core.trace.TraceIndex;
+import org.clusterwright.core.output.trace.TraceIndex;
 import org.clusterwright.dsl.ide.ElementsInText;
 import org.clusterwright.formats.NativeFile;
 import org.clusterwright.formats.Passwords;

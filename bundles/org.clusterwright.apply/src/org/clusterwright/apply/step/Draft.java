@@ -21,8 +21,8 @@ import org.clusterwright.apply.state.ClusterState;
 import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.state.NodeState;
 import org.clusterwright.apply.state.Skip;
-import org.clusterwright.core.packing.Cargo;
-import org.clusterwright.core.write.SecretSource;
+import org.clusterwright.core.bundle.packing.Cargo;
+import org.clusterwright.core.output.write.SecretSource;
 import org.clusterwright.formats.setup.DebianUpgrade;
 import org.clusterwright.model.effective.EffectiveCluster;
 

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import org.clusterwright.apply.nodes.Scripts;
 import org.clusterwright.apply.nodes.Shells;
 import org.clusterwright.core.document.DocumentBuilder;
-import org.clusterwright.core.site.SiteScript;
+import org.clusterwright.core.document.SiteScript;
 import org.clusterwright.formats.setup.RepositoryFiles;
 
 /**

@@ -22,8 +22,7 @@ import org.clusterwright.apply.cib.MergeRules.Purpose;
 import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.state.NodeState;
-import org.clusterwright.core.practice.PracticePlan;
-import org.clusterwright.core.write.SecretSource;
+import org.clusterwright.core.output.write.SecretSource;
 import org.clusterwright.formats.cib.Cib;
 import org.clusterwright.model.catalog.ManagedPart;
 import org.clusterwright.model.cib.CibOwnership;
@@ -35,6 +34,7 @@ import org.clusterwright.model.effective.Secrets;
 import org.clusterwright.model.stack.ManagedService;
 import org.clusterwright.model.stack.pacemaker.CibTree;
 import org.clusterwright.model.text.WordList;
+import org.clusterwright.practice.PracticePlan;
 
 /** The cluster's CIB beside the design's. */
 public final class LiveCib {

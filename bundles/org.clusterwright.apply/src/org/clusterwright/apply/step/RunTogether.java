@@ -8,7 +8,7 @@ import java.util.Map;
 
 import org.clusterwright.apply.nodes.Shells;
 import org.clusterwright.core.document.DocumentBuilder;
-import org.clusterwright.core.site.SiteScript;
+import org.clusterwright.core.document.SiteScript;
 
 /** Runs each node's own commands, all at the same time: DRBD's first start waits for the peers. */
 public record RunTogether(Risk risk, Map<String, String> commands, Effect effect) implements Action {

@@ -6,8 +6,8 @@ import java.util.Locale;
 import org.clusterwright.apply.nodes.Fact;
 import org.clusterwright.apply.nodes.Sections;
 import org.clusterwright.apply.state.NodeState;
-import org.clusterwright.core.logs.VisibleText;
 import org.clusterwright.model.stack.PafDatabase;
+import org.clusterwright.model.text.VisibleText;
 
 /** What one node has of a database under PAF, as paf-survey.sh prints it. */
 record PafCopy(String node, List<String> lines) {

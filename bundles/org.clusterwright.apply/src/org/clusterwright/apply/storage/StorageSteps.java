@@ -32,7 +32,7 @@ import org.clusterwright.apply.step.StepBuilder;
 import org.clusterwright.apply.step.StepKind;
 import org.clusterwright.apply.storage.StorageChanges.Kind;
 import org.clusterwright.apply.storage.StorageChanges.Work;
-import org.clusterwright.core.export.Manuals;
+import org.clusterwright.core.bundle.export.Manuals;
 import org.clusterwright.core.runbook.RunbookCluster;
 import org.clusterwright.model.catalog.ManagedPart;
 import org.clusterwright.model.effective.EffectiveGuest;

@@ -8,11 +8,11 @@ import java.util.Optional;
 import org.clusterwright.apply.drift.Drift;
 import org.clusterwright.apply.state.Design;
 import org.clusterwright.core.files.IoMessages;
-import org.clusterwright.core.incidents.Diagnosis;
-import org.clusterwright.core.logs.LogFiles;
-import org.clusterwright.core.status.ClusterStatus;
 import org.clusterwright.dsl.ide.ParsedDesign;
 import org.clusterwright.model.effective.EffectiveCluster;
+import org.clusterwright.status.ClusterStatus;
+import org.clusterwright.status.incidents.Diagnosis;
+import org.clusterwright.status.logs.LogFiles;
 
 /** What has been collected for a support case, not masked yet, and what could not be. */
 final class Evidence {

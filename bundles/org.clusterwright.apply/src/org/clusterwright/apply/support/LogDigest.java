@@ -12,18 +12,18 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 
-import org.clusterwright.core.logs.EventRules;
-import org.clusterwright.core.logs.LogEvent;
-import org.clusterwright.core.logs.LogExtent;
-import org.clusterwright.core.logs.LogFile;
-import org.clusterwright.core.logs.LogLine;
-import org.clusterwright.core.logs.LogSecrets;
-import org.clusterwright.core.logs.MergedLogs;
-import org.clusterwright.core.logs.OtherProblems;
-import org.clusterwright.core.logs.VisibleText;
-import org.clusterwright.evidence.incidents.Configuration;
-import org.clusterwright.evidence.incidents.Dossier;
-import org.clusterwright.evidence.incidents.LogEvidence;
+import org.clusterwright.model.text.VisibleText;
+import org.clusterwright.status.incidents.Configuration;
+import org.clusterwright.status.incidents.EvidenceSet;
+import org.clusterwright.status.incidents.LogEvidence;
+import org.clusterwright.status.logs.EventRules;
+import org.clusterwright.status.logs.LogEvent;
+import org.clusterwright.status.logs.LogExtent;
+import org.clusterwright.status.logs.LogFile;
+import org.clusterwright.status.logs.LogLine;
+import org.clusterwright.status.logs.LogSecrets;
+import org.clusterwright.status.logs.MergedLogs;
+import org.clusterwright.status.logs.OtherProblems;
 
 /** What a support case keeps of the logs. They are read once, in bounded memory. */
 final class LogDigest {
@@ -119,8 +119,8 @@ final class LogDigest {
 						+ VisibleText.of(line.bytes(), host, end);
 	}
 
-	Dossier dossier(Optional<Configuration> configuration) {
-		return new Dossier(evidence, configuration, since, until);
+	EvidenceSet dossier(Optional<Configuration> configuration) {
+		return new EvidenceSet(evidence, configuration, since, until);
 	}
 
 	/** Also those outside the time that is wanted. */

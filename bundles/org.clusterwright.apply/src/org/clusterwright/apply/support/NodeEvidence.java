@@ -27,19 +27,19 @@ import org.clusterwright.apply.step.FileKind;
 import org.clusterwright.apply.support.Evidence.ConfigFile;
 import org.clusterwright.apply.support.Evidence.Part;
 import org.clusterwright.core.files.IoMessages;
-import org.clusterwright.core.live.DesignNode;
-import org.clusterwright.core.live.NodeLogs;
-import org.clusterwright.core.live.Place;
-import org.clusterwright.core.logs.LogMoment;
-import org.clusterwright.core.readiness.ClusterReadiness;
-import org.clusterwright.core.status.ClusterStatus;
-import org.clusterwright.core.status.NodeWatches;
-import org.clusterwright.core.status.PlannedCluster;
-import org.clusterwright.core.write.SecretSource;
+import org.clusterwright.core.output.write.SecretSource;
 import org.clusterwright.dsl.ide.ClusterLanguage;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.remote.HostLink;
 import org.clusterwright.remote.SshQuestions;
+import org.clusterwright.status.ClusterStatus;
+import org.clusterwright.status.NodeWatches;
+import org.clusterwright.status.PlannedCluster;
+import org.clusterwright.status.live.DesignNode;
+import org.clusterwright.status.live.NodeLogs;
+import org.clusterwright.status.live.Place;
+import org.clusterwright.status.logs.LogMoment;
+import org.clusterwright.status.readiness.ClusterReadiness;
 
 /** Collects from the running nodes, and changes nothing there. A node that cannot be reached is tried only once. */
 final class NodeEvidence {

@@ -12,11 +12,11 @@ import org.clusterwright.apply.support.Evidence.ConfigFile;
 import org.clusterwright.apply.support.Evidence.Part;
 import org.clusterwright.core.files.IoMessages;
 import org.clusterwright.core.imports.ImportSources;
-import org.clusterwright.core.logs.LogFile;
-import org.clusterwright.core.logs.LogFiles;
-import org.clusterwright.core.logs.LogMoment;
-import org.clusterwright.evidence.saved.SavedStatus;
 import org.clusterwright.formats.imports.FoundFile;
+import org.clusterwright.status.logs.LogFile;
+import org.clusterwright.status.logs.LogFiles;
+import org.clusterwright.status.logs.LogMoment;
+import org.clusterwright.status.saved.SavedStatus;
 
 /** Collects from saved logs, configuration files, and the folders and archives of crm_report and sosreport. */
 final class SavedEvidence {

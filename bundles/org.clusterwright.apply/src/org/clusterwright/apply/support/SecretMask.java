@@ -12,11 +12,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import org.clusterwright.core.logs.LogSecrets;
-import org.clusterwright.core.logs.VisibleText;
-import org.clusterwright.core.practice.PracticePlan;
 import org.clusterwright.model.effective.Secrets;
+import org.clusterwright.model.text.VisibleText;
 import org.clusterwright.model.text.XmlEscape;
+import org.clusterwright.practice.PracticePlan;
+import org.clusterwright.status.logs.LogSecrets;
 
 /**
  * Masks passwords in two ways: by the name that stands before them, and by their values wherever those appear. So all

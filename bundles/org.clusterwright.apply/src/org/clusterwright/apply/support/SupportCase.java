@@ -15,16 +15,16 @@ import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.state.WrittenPasswords;
 import org.clusterwright.apply.support.Evidence.ConfigFile;
 import org.clusterwright.apply.support.Evidence.Part;
-import org.clusterwright.core.live.DesignNode;
-import org.clusterwright.core.live.Place;
-import org.clusterwright.core.logs.LogMoment;
 import org.clusterwright.dsl.ide.ClusterLanguage;
 import org.clusterwright.dsl.ide.ParsedDesign;
-import org.clusterwright.evidence.incidents.Configuration;
-import org.clusterwright.evidence.incidents.Dossier;
 import org.clusterwright.formats.NativeFile;
 import org.clusterwright.model.stack.Stacks;
 import org.clusterwright.remote.HostLink;
+import org.clusterwright.status.incidents.Configuration;
+import org.clusterwright.status.incidents.EvidenceSet;
+import org.clusterwright.status.live.DesignNode;
+import org.clusterwright.status.live.Place;
+import org.clusterwright.status.logs.LogMoment;
 
 /**
  * Makes the page for a support case. It is slow, and ends early when the thread is interrupted.
@@ -120,7 +120,7 @@ public record SupportCase(ClusterLanguage language, Optional<String> design, Per
 				.flatMap(d -> Configuration.ofDesign("design", d.parsed().text(), d.cluster()))
 				.or(() -> evidence.live.stream().filter(file -> file.text().contains("<cib"))
 						.flatMap(file -> Configuration.ofCib(file.path(), file.text()).stream()).findFirst());
-		Dossier dossier = logs.dossier(settings);
+		EvidenceSet dossier = logs.dossier(settings);
 		evidence.savedStatus.forEach(dossier::addStatus);
 		evidence.status.ifPresent(dossier::addStatus);
 		evidence.diagnosis = dossier.judge(Map.of());

@@ -15,17 +15,17 @@ import org.clusterwright.apply.support.Evidence.ConfigFile;
 import org.clusterwright.apply.support.Evidence.Gap;
 import org.clusterwright.apply.support.Evidence.Part;
 import org.clusterwright.core.document.Document;
-import org.clusterwright.core.incidents.Verdict;
-import org.clusterwright.core.logs.LogClocks;
-import org.clusterwright.core.logs.LogEvent;
-import org.clusterwright.core.logs.LogExtent;
-import org.clusterwright.core.logs.LogMoment;
-import org.clusterwright.core.status.ClusterStatus;
-import org.clusterwright.core.status.StatusTable;
 import org.clusterwright.dsl.ide.ParsedDesign;
 import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.findings.Severity;
 import org.clusterwright.model.secrets.PasswordFinder;
+import org.clusterwright.status.ClusterStatus;
+import org.clusterwright.status.StatusTable;
+import org.clusterwright.status.incidents.Verdict;
+import org.clusterwright.status.logs.LogClocks;
+import org.clusterwright.status.logs.LogEvent;
+import org.clusterwright.status.logs.LogExtent;
+import org.clusterwright.status.logs.LogMoment;
 
 /** Lays out a support case: first what happened and what is missing, last the long listings. */
 final class SupportPage {

@@ -11,7 +11,7 @@ import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.List;
 
-import org.clusterwright.core.write.FlushedDirectory;
+import org.clusterwright.core.output.write.FlushedDirectory;
 import org.clusterwright.remote.local.LocalFiles;
 import org.eclipse.core.runtime.IProgressMonitor;
 

@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 
 import org.apache.commons.compress.archivers.cpio.CpioArchiveEntry;
 import org.apache.commons.compress.archivers.cpio.CpioArchiveInputStream;
-import org.clusterwright.core.write.FlushedDirectory;
+import org.clusterwright.core.output.write.FlushedDirectory;
 import org.eclipse.core.runtime.IProgressMonitor;
 import org.eclipse.packager.rpm.RpmTag;
 import org.eclipse.packager.rpm.RpmVersion;

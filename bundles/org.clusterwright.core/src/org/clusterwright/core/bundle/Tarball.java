@@ -5,7 +5,7 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Optional;
-import org.clusterwright.core.write.FlushedDirectory;
+import org.clusterwright.core.output.write.FlushedDirectory;
 import org.eclipse.core.runtime.IProgressMonitor;
 
 /**

@@ -3,8 +3,8 @@ package org.clusterwright.core.diagram;
 import java.util.List;
 import java.util.Optional;
 
-import org.clusterwright.core.constraints.ConstraintRow;
 import org.clusterwright.core.diagram.Shape.Box;
+import org.clusterwright.core.editing.constraints.ConstraintRow;
 import org.clusterwright.model.config.ConfigElement;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.stack.Stacks;

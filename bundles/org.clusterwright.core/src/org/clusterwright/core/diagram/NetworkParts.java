@@ -11,7 +11,7 @@ import org.clusterwright.core.diagram.NodeParts.Cable;
 import org.clusterwright.core.diagram.Shape.Kind;
 import org.clusterwright.core.diagram.Shape.LinkKind;
 import org.clusterwright.core.diagram.Shape.Mark;
-import org.clusterwright.core.facts.FencePaths;
+import org.clusterwright.core.editing.facts.FencePaths;
 import org.clusterwright.model.design.Pdu;
 import org.clusterwright.model.design.Section;
 import org.clusterwright.model.design.Switch;

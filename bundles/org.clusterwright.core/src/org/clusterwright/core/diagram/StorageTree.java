@@ -13,7 +13,7 @@ import org.clusterwright.core.diagram.StorageStack.Group;
 import org.clusterwright.core.diagram.StorageStack.Item;
 import org.clusterwright.core.diagram.StorageStack.Slice;
 import org.clusterwright.core.diagram.StorageStack.Volume;
-import org.clusterwright.core.edits.ElementNames;
+import org.clusterwright.core.editing.edits.ElementNames;
 import org.clusterwright.model.design.VolumeGroup;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNode;

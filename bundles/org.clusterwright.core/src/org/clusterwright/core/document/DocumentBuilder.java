@@ -16,7 +16,6 @@ import org.clusterwright.core.document.Block.Note;
 import org.clusterwright.core.document.Block.Paragraph;
 import org.clusterwright.core.document.Block.Table;
 import org.clusterwright.core.document.Block.Weight;
-import org.clusterwright.core.site.SiteScript;
 
 /** Writes a document from the top to the bottom. Texts are the mark-up of {@link RichText}, but for commands, listings and figures, which are taken as they are. */
 public final class DocumentBuilder {

@@ -2,8 +2,6 @@ package org.clusterwright.core.document;
 
 import java.util.List;
 
-import org.clusterwright.core.site.SiteStep;
-
 /**
  * A procedure with the steps that a bundle's next.sh takes for it.
  *

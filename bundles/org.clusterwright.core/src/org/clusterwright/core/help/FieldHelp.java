@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-import org.clusterwright.core.start.QuestionTexts;
+import org.clusterwright.core.editing.start.QuestionTexts;
 import org.clusterwright.model.catalog.SettingSpec;
 import org.clusterwright.model.effective.Stack;
 

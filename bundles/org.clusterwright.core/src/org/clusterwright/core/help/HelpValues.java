@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-import org.clusterwright.core.facts.FenceTexts;
+import org.clusterwright.core.editing.facts.FenceTexts;
 import org.clusterwright.model.connections.ReplicationNetworks;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveBond;

@@ -4,10 +4,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
-import org.clusterwright.core.migrate.Migration;
-import org.clusterwright.core.migrate.MigrationNote;
-import org.clusterwright.core.migrate.MigrationNote.Kind;
-import org.clusterwright.core.migrate.MigrationStep;
+import org.clusterwright.core.editing.migrate.Migration;
+import org.clusterwright.core.editing.migrate.MigrationNote;
+import org.clusterwright.core.editing.migrate.MigrationNote.Kind;
+import org.clusterwright.core.editing.migrate.MigrationStep;
 
 /** A migration's report as a page. The target of each link is an offset in the design's text. */
 public final class MigrationPage {

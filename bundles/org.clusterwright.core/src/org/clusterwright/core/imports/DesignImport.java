@@ -17,11 +17,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import org.clusterwright.core.imports.ImportedLine.Outcome;
-import org.clusterwright.core.plan.ManagedFiles;
-import org.clusterwright.core.plan.ParallelTask;
-import org.clusterwright.core.plan.Plan;
-import org.clusterwright.core.trace.TraceIndex;
-import org.clusterwright.core.write.SecretSource;
+import org.clusterwright.core.output.plan.ManagedFiles;
+import org.clusterwright.core.output.plan.ParallelTask;
+import org.clusterwright.core.output.plan.Plan;
+import org.clusterwright.core.output.trace.TraceIndex;
+import org.clusterwright.core.output.write.SecretSource;
 import org.clusterwright.dsl.ide.ClusterEditor;
 import org.clusterwright.dsl.ide.ClusterLanguage;
 import org.clusterwright.dsl.ide.ParsedDesign;

@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 
 import org.clusterwright.core.imports.GeneratedFacts.Generated;
 import org.clusterwright.core.imports.ImportedLine.Outcome;
-import org.clusterwright.core.trace.TraceIndex;
+import org.clusterwright.core.output.trace.TraceIndex;
 import org.clusterwright.dsl.ide.Reason;
 import org.clusterwright.formats.NativeFile;
 import org.clusterwright.formats.NativePath;

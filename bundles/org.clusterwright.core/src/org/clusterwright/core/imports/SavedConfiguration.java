@@ -9,7 +9,6 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-import org.clusterwright.core.logs.VisibleText;
 import org.clusterwright.dsl.ide.ClusterLanguage;
 import org.clusterwright.formats.cibtext.CibText;
 import org.clusterwright.formats.imports.FoundFile;
@@ -18,6 +17,7 @@ import org.clusterwright.model.constraints.Scores;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.findings.Finding;
 import org.clusterwright.model.stack.Stacks;
+import org.clusterwright.model.text.VisibleText;
 
 /** The configuration files that were handed over beside logs, and what is certainly wrong in them. */
 public final class SavedConfiguration {

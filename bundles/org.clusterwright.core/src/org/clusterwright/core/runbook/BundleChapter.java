@@ -9,9 +9,9 @@ import java.util.Set;
 import java.util.TreeSet;
 
 import org.clusterwright.core.bundle.BundleFormat;
+import org.clusterwright.core.bundle.packing.PackingText;
 import org.clusterwright.core.document.DocumentBuilder;
 import org.clusterwright.core.document.RichText;
-import org.clusterwright.core.packing.PackingText;
 import org.clusterwright.formats.NativeFile;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.Secrets;

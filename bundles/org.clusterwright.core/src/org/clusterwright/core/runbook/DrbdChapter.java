@@ -7,8 +7,8 @@ import java.util.stream.Collectors;
 
 import org.clusterwright.core.document.DocumentBuilder;
 import org.clusterwright.core.document.RichText;
-import org.clusterwright.core.site.SiteStep;
-import org.clusterwright.core.site.SiteStep.Order;
+import org.clusterwright.core.document.SiteStep;
+import org.clusterwright.core.document.SiteStep.Order;
 import org.clusterwright.formats.Procedure;
 import org.clusterwright.formats.ShellWords;
 import org.clusterwright.model.connections.ReplicationNetworks;

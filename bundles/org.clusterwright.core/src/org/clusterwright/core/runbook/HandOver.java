@@ -2,9 +2,9 @@ package org.clusterwright.core.runbook;
 
 import java.util.List;
 import org.clusterwright.core.document.DocumentBuilder;
-import org.clusterwright.core.site.SiteStep;
-import org.clusterwright.core.site.SiteStep.Kind;
-import org.clusterwright.core.site.SiteStep.Order;
+import org.clusterwright.core.document.SiteStep;
+import org.clusterwright.core.document.SiteStep.Kind;
+import org.clusterwright.core.document.SiteStep.Order;
 
 /** Where the test plan has its place: fencing and the network before there is data, the whole when it is finished. Then the hand-over. */
 public final class HandOver {

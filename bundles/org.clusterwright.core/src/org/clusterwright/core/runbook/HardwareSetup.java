@@ -4,9 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
+import org.clusterwright.core.bundle.packing.PackingText;
 import org.clusterwright.core.document.DocumentBuilder;
 import org.clusterwright.core.document.RichText;
-import org.clusterwright.core.packing.PackingText;
 import org.clusterwright.model.design.Bmc;
 import org.clusterwright.model.design.Pdu;
 import org.clusterwright.model.design.Plugged;

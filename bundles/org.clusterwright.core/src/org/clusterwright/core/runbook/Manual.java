@@ -2,8 +2,8 @@ package org.clusterwright.core.runbook;
 
 import java.util.Optional;
 
+import org.clusterwright.core.bundle.packing.Shipment;
 import org.clusterwright.core.document.DocumentBuilder;
-import org.clusterwright.core.packing.Shipment;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.EffectiveService;
 

@@ -9,11 +9,11 @@ import java.util.stream.Collectors;
 
 import org.clusterwright.core.document.DocumentBuilder;
 import org.clusterwright.core.document.RichText;
-import org.clusterwright.core.site.SiteScript;
-import org.clusterwright.core.site.SiteScript.Role;
-import org.clusterwright.core.site.SiteStep;
-import org.clusterwright.core.site.SiteStep.Kind;
-import org.clusterwright.core.site.SiteStep.Order;
+import org.clusterwright.core.document.SiteScript;
+import org.clusterwright.core.document.SiteScript.Role;
+import org.clusterwright.core.document.SiteStep;
+import org.clusterwright.core.document.SiteStep.Kind;
+import org.clusterwright.core.document.SiteStep.Order;
 import org.clusterwright.formats.NativeFile;
 import org.clusterwright.formats.ShellWords;
 import org.clusterwright.model.effective.Effective;

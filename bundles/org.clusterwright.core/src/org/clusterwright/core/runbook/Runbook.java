@@ -5,7 +5,7 @@ import java.util.List;
 import org.clusterwright.core.document.Document;
 import org.clusterwright.core.document.DocumentBuilder;
 import org.clusterwright.core.document.ScriptedDocument;
-import org.clusterwright.core.site.SiteStep;
+import org.clusterwright.core.document.SiteStep;
 import org.clusterwright.model.catalog.StackFamily;
 
 /** The runbook: troubleshooting, planned work, the first build and reference material. It is the same for all nodes. */

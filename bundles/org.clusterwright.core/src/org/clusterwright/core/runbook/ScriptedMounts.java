@@ -7,11 +7,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
-import org.clusterwright.core.packing.Shipment;
-import org.clusterwright.core.site.SiteScript;
-import org.clusterwright.core.site.SiteStep;
-import org.clusterwright.core.site.SiteStep.Kind;
-import org.clusterwright.core.site.SiteStep.Order;
+import org.clusterwright.core.bundle.packing.Shipment;
+import org.clusterwright.core.document.SiteScript;
+import org.clusterwright.core.document.SiteStep;
+import org.clusterwright.core.document.SiteStep.Kind;
+import org.clusterwright.core.document.SiteStep.Order;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.text.ShellQuote;
 

@@ -9,12 +9,12 @@ import java.util.Optional;
 
 import org.clusterwright.core.document.Block;
 import org.clusterwright.core.document.Document;
+import org.clusterwright.core.document.SiteScript;
+import org.clusterwright.core.document.SiteScript.Role;
+import org.clusterwright.core.document.SiteStep;
+import org.clusterwright.core.document.SiteStep.Kind;
+import org.clusterwright.core.document.SiteStep.Order;
 import org.clusterwright.core.document.TerminalText;
-import org.clusterwright.core.site.SiteScript;
-import org.clusterwright.core.site.SiteScript.Role;
-import org.clusterwright.core.site.SiteStep;
-import org.clusterwright.core.site.SiteStep.Kind;
-import org.clusterwright.core.site.SiteStep.Order;
 
 /** Makes the steps of a bundle's next.sh from a procedure and the cues that were noted while it was written. */
 public final class SiteSteps {

@@ -6,7 +6,7 @@ import java.util.stream.Stream;
 
 import org.clusterwright.core.document.DocumentBuilder;
 import org.clusterwright.core.document.RichText;
-import org.clusterwright.core.facts.SizeTexts;
+import org.clusterwright.core.editing.facts.SizeTexts;
 import org.clusterwright.model.catalog.ServiceProgram;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.EffectiveVolume;

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.clusterwright.core.browse.DesignContents.Entry;
+import org.clusterwright.core.editing.browse.DesignContents.Entry;
 import org.clusterwright.ui.Icons;
 import org.clusterwright.ui.design.RecentDesigns;
 import org.eclipse.core.resources.IFile;

@@ -5,11 +5,11 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
-import org.clusterwright.core.constraints.ConstraintDraft;
-import org.clusterwright.core.constraints.ConstraintKind;
-import org.clusterwright.core.constraints.ConstraintRow;
-import org.clusterwright.core.edits.GuidedEdit;
-import org.clusterwright.core.session.ClusterSnapshot;
+import org.clusterwright.core.editing.constraints.ConstraintDraft;
+import org.clusterwright.core.editing.constraints.ConstraintKind;
+import org.clusterwright.core.editing.constraints.ConstraintRow;
+import org.clusterwright.core.editing.edits.GuidedEdit;
+import org.clusterwright.core.editing.session.ClusterSnapshot;
 import org.clusterwright.dsl.ide.ClusterEditor;
 import org.clusterwright.dsl.ide.ClusterLanguage;
 import org.clusterwright.dsl.ide.EditResult;

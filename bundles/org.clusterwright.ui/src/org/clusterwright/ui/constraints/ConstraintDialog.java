@@ -5,12 +5,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-import org.clusterwright.core.constraints.ConstraintDraft;
-import org.clusterwright.core.constraints.ConstraintForm;
-import org.clusterwright.core.constraints.ConstraintForm.Input;
-import org.clusterwright.core.constraints.ConstraintForm.Line;
-import org.clusterwright.core.constraints.ConstraintKind;
-import org.clusterwright.core.constraints.DraftPart;
+import org.clusterwright.core.editing.constraints.ConstraintDraft;
+import org.clusterwright.core.editing.constraints.ConstraintForm;
+import org.clusterwright.core.editing.constraints.ConstraintForm.Input;
+import org.clusterwright.core.editing.constraints.ConstraintForm.Line;
+import org.clusterwright.core.editing.constraints.ConstraintKind;
+import org.clusterwright.core.editing.constraints.DraftPart;
 import org.clusterwright.ui.AreaDialog;
 import org.eclipse.jface.dialogs.IMessageProvider;
 import org.eclipse.jface.layout.GridDataFactory;

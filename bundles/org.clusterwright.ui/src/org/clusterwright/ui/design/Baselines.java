@@ -11,9 +11,9 @@ import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-import org.clusterwright.core.extension.Baseline;
-import org.clusterwright.core.extension.Outlook;
-import org.clusterwright.core.shipping.VersionFolders;
+import org.clusterwright.apply.offline.Baseline;
+import org.clusterwright.apply.offline.Outlook;
+import org.clusterwright.core.bundle.export.VersionFolders;
 import org.clusterwright.dsl.ide.EditResult;
 import org.clusterwright.ui.DesignServices;
 import org.eclipse.core.resources.IFile;

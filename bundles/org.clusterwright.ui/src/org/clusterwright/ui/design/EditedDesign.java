@@ -1,7 +1,7 @@
 package org.clusterwright.ui.design;
 
 import java.util.Optional;
-import org.clusterwright.core.session.ClusterSession;
+import org.clusterwright.core.editing.session.ClusterSession;
 import org.clusterwright.model.findings.Place;
 import org.eclipse.emf.ecore.EObject;
 import org.eclipse.jface.text.IDocument;

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.clusterwright.core.bundle.BundleFormat;
-import org.clusterwright.core.compare.WrittenPlace;
+import org.clusterwright.core.output.compare.WrittenPlace;
 import org.clusterwright.ui.Preferences;
 import org.eclipse.core.resources.IFile;
 import org.eclipse.core.resources.ProjectScope;

@@ -1,6 +1,6 @@
 package org.clusterwright.ui.design;
 
-import org.clusterwright.core.session.DocumentEdit;
+import org.clusterwright.core.editing.session.DocumentEdit;
 import org.eclipse.jface.text.Document;
 import org.eclipse.jface.text.IDocument;
 import org.eclipse.text.undo.DocumentUndoManagerRegistry;

@@ -3,7 +3,7 @@ package org.clusterwright.ui.design;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-import org.clusterwright.core.session.ClusterSession;
+import org.clusterwright.core.editing.session.ClusterSession;
 import org.clusterwright.model.findings.Finding;
 import org.clusterwright.model.findings.Place;
 import org.eclipse.core.resources.IFile;

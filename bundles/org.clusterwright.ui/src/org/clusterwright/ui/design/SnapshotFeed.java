@@ -2,8 +2,8 @@ package org.clusterwright.ui.design;
 
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
-import org.clusterwright.core.session.ClusterSession;
-import org.clusterwright.core.session.ClusterSnapshot;
+import org.clusterwright.core.editing.session.ClusterSession;
+import org.clusterwright.core.editing.session.ClusterSnapshot;
 
 /** Passes on the snapshots of one design at a time, starting with the latest and continuing after "Save As". */
 public final class SnapshotFeed implements AutoCloseable {

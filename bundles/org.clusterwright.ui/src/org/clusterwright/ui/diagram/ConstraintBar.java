@@ -6,10 +6,10 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-import org.clusterwright.core.constraints.ConstraintRow;
 import org.clusterwright.core.diagram.ConstraintBoxes;
 import org.clusterwright.core.diagram.Shape.Box;
-import org.clusterwright.core.session.ClusterSnapshot;
+import org.clusterwright.core.editing.constraints.ConstraintRow;
+import org.clusterwright.core.editing.session.ClusterSnapshot;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.ui.constraints.ConstraintCommands;
 import org.clusterwright.ui.constraints.ConstraintMessages;

@@ -18,7 +18,7 @@ import org.clusterwright.core.diagram.Shape.Box;
 import org.clusterwright.core.diagram.ShapeStyle;
 import org.clusterwright.core.diagram.Sign;
 import org.clusterwright.core.diagram.StoragePaths;
-import org.clusterwright.core.whatif.PartBoxes;
+import org.clusterwright.core.diagram.whatif.PartBoxes;
 import org.clusterwright.ui.diagram.DiagramState.Viewport;
 import org.eclipse.swt.SWT;
 import org.eclipse.swt.accessibility.AccessibleAdapter;

@@ -21,7 +21,7 @@ import org.clusterwright.core.diagram.StoragePaths;
 import org.clusterwright.core.diagram.StorageScene;
 import org.clusterwright.core.diagram.StorageSummary;
 import org.clusterwright.core.diagram.TextPlaces;
-import org.clusterwright.core.session.ClusterSnapshot;
+import org.clusterwright.core.editing.session.ClusterSnapshot;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.stack.Stacks;
 

@@ -5,8 +5,8 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 import org.clusterwright.core.diagram.LiveState;
-import org.clusterwright.core.whatif.Forecast;
-import org.clusterwright.core.whatif.PartBoxes;
+import org.clusterwright.core.diagram.whatif.Forecast;
+import org.clusterwright.core.diagram.whatif.PartBoxes;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.failure.Part;
 import org.clusterwright.model.failure.Phrases;

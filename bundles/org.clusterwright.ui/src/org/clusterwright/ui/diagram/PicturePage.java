@@ -1,6 +1,6 @@
 package org.clusterwright.ui.diagram;
 
-import org.clusterwright.core.session.ClusterSnapshot;
+import org.clusterwright.core.editing.session.ClusterSnapshot;
 import org.clusterwright.ui.Messages;
 import org.clusterwright.ui.design.OpenDesign;
 import org.clusterwright.ui.editor.forms.EditSite;

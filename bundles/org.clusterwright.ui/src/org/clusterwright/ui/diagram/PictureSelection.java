@@ -2,7 +2,7 @@ package org.clusterwright.ui.diagram;
 
 import java.util.List;
 import java.util.Optional;
-import org.clusterwright.core.whatif.PartBoxes;
+import org.clusterwright.core.diagram.whatif.PartBoxes;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.failure.Part;
 import org.clusterwright.ui.selection.SelectedNodes;

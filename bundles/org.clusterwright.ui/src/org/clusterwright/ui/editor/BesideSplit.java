@@ -4,7 +4,7 @@ import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 
-import org.clusterwright.core.plan.FileRef;
+import org.clusterwright.core.output.plan.FileRef;
 import org.clusterwright.ui.preview.GeneratedPane;
 import org.clusterwright.ui.preview.PaneWidth;
 import org.eclipse.core.runtime.preferences.IEclipsePreferences;

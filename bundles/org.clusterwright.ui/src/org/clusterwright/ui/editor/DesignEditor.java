@@ -2,11 +2,11 @@ package org.clusterwright.ui.editor;
 
 import java.util.Optional;
 import java.util.function.Consumer;
-import org.clusterwright.core.live.DesignNode;
-import org.clusterwright.core.session.ClusterSession;
-import org.clusterwright.core.session.TypedValues;
+import org.clusterwright.core.editing.session.ClusterSession;
+import org.clusterwright.core.editing.session.TypedValues;
 import org.clusterwright.model.findings.Finding;
 import org.clusterwright.model.findings.Place;
+import org.clusterwright.status.live.DesignNode;
 import org.clusterwright.ui.design.ActiveDesign;
 import org.clusterwright.ui.design.LastWritten;
 import org.clusterwright.ui.design.NativeDrafts;
@@ -50,7 +50,6 @@ import org.eclipse.ui.forms.widgets.FormToolkit;
 import org.eclipse.ui.ide.IGotoMarker;
 import org.eclipse.ui.ide.ResourceUtil;
 import org.eclipse.ui.views.contentoutline.IContentOutlinePage;
-
 
 /** The editor of one design. Its pages all show the document of the source page; the list of them is {@link DesignEditorPages}. */
 public final class DesignEditor extends FormEditor implements FormHost, PaneHost, ISaveablePart2, IPersistableEditor, INavigationLocationProvider {

@@ -5,10 +5,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-import org.clusterwright.core.properties.FormArea;
-import org.clusterwright.core.properties.PlacedFindings;
-import org.clusterwright.core.session.ClusterSnapshot;
-import org.clusterwright.core.session.TypedValues;
+import org.clusterwright.core.editing.properties.FormArea;
+import org.clusterwright.core.editing.properties.PlacedFindings;
+import org.clusterwright.core.editing.session.ClusterSnapshot;
+import org.clusterwright.core.editing.session.TypedValues;
 import org.clusterwright.dsl.ide.ElementPath;
 import org.clusterwright.dsl.ide.ElementsInText;
 import org.clusterwright.model.findings.Finding;

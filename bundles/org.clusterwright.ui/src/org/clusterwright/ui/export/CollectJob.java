@@ -4,9 +4,9 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 
+import org.clusterwright.apply.offline.Delivery;
+import org.clusterwright.core.bundle.export.CollectRun;
 import org.clusterwright.core.files.IoMessages;
-import org.clusterwright.core.shipping.CollectRun;
-import org.clusterwright.core.shipping.Delivery;
 import org.clusterwright.ui.design.ExportChoices;
 import org.clusterwright.ui.design.LastWritten;
 import org.eclipse.core.resources.IFile;

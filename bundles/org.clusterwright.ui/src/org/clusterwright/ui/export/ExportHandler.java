@@ -3,7 +3,7 @@ package org.clusterwright.ui.export;
 import java.util.List;
 import java.util.Optional;
 
-import org.clusterwright.core.export.BundleExport;
+import org.clusterwright.core.bundle.export.BundleExport;
 import org.clusterwright.dsl.ide.ParsedDesign;
 import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.findings.Finding;

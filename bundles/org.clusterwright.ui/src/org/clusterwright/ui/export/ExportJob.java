@@ -8,11 +8,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 
-import org.clusterwright.core.export.BundleExport;
-import org.clusterwright.core.export.BundleRequest;
-import org.clusterwright.core.packing.Shipment;
-import org.clusterwright.core.shipping.Delivery;
-import org.clusterwright.core.shipping.Shortfall;
+import org.clusterwright.apply.offline.Delivery;
+import org.clusterwright.core.bundle.export.BundleExport;
+import org.clusterwright.core.bundle.export.BundleRequest;
+import org.clusterwright.core.bundle.export.Shortfall;
+import org.clusterwright.core.bundle.packing.Shipment;
 import org.clusterwright.ui.Messages;
 import org.clusterwright.ui.design.DesignFiles;
 import org.eclipse.core.runtime.CoreException;

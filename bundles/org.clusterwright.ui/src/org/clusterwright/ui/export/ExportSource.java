@@ -5,9 +5,9 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-import org.clusterwright.core.shipping.Delivery;
-import org.clusterwright.core.shipping.EarlierSource;
-import org.clusterwright.core.shipping.VersionFolders;
+import org.clusterwright.apply.offline.Delivery;
+import org.clusterwright.core.bundle.export.EarlierSource;
+import org.clusterwright.core.bundle.export.VersionFolders;
 import org.clusterwright.dsl.ide.ParsedDesign;
 import org.clusterwright.model.findings.Place;
 import org.clusterwright.ui.DecisionDialog;

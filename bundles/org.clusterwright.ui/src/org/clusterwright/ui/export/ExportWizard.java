@@ -4,12 +4,12 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 
-import org.clusterwright.core.export.BundleRequest;
-import org.clusterwright.core.export.BundleTime;
+import org.clusterwright.apply.offline.Delivery;
+import org.clusterwright.core.bundle.export.BundleRequest;
+import org.clusterwright.core.bundle.export.BundleTime;
+import org.clusterwright.core.bundle.export.EarlierSource;
+import org.clusterwright.core.bundle.export.VersionFolders;
 import org.clusterwright.core.files.IoMessages;
-import org.clusterwright.core.shipping.Delivery;
-import org.clusterwright.core.shipping.EarlierSource;
-import org.clusterwright.core.shipping.VersionFolders;
 import org.clusterwright.ui.Messages;
 import org.clusterwright.ui.Waiting;
 import org.clusterwright.ui.design.ActiveDesign;

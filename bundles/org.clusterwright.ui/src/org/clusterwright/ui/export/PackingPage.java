@@ -6,10 +6,10 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.stream.Stream;
 
+import org.clusterwright.apply.offline.Delivery;
+import org.clusterwright.core.bundle.packing.PackingText;
 import org.clusterwright.core.files.FileReplacement;
 import org.clusterwright.core.files.IoMessages;
-import org.clusterwright.core.packing.PackingText;
-import org.clusterwright.core.shipping.Delivery;
 import org.clusterwright.ui.Messages;
 import org.clusterwright.ui.SaveDialog;
 import org.clusterwright.ui.design.DesignFiles;

@@ -7,11 +7,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
+import org.clusterwright.apply.offline.Delivery;
+import org.clusterwright.core.bundle.export.Shortfall;
+import org.clusterwright.core.bundle.packing.PackingItem;
+import org.clusterwright.core.bundle.packing.Shipment;
 import org.clusterwright.core.files.IoMessages;
-import org.clusterwright.core.packing.PackingItem;
-import org.clusterwright.core.packing.Shipment;
-import org.clusterwright.core.shipping.Delivery;
-import org.clusterwright.core.shipping.Shortfall;
 import org.clusterwright.model.text.WordList;
 import org.clusterwright.ui.Messages;
 import org.eclipse.osgi.util.NLS;

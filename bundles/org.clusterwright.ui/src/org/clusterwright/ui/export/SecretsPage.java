@@ -8,10 +8,10 @@ import java.util.Set;
 import java.util.TreeSet;
 
 import org.clusterwright.core.bundle.BundleSigner;
-import org.clusterwright.core.export.SecretSeal;
-import org.clusterwright.core.plan.Plan;
-import org.clusterwright.core.write.SecretFile;
-import org.clusterwright.core.write.SecretSource;
+import org.clusterwright.core.bundle.export.SecretSeal;
+import org.clusterwright.core.output.plan.Plan;
+import org.clusterwright.core.output.write.SecretFile;
+import org.clusterwright.core.output.write.SecretSource;
 import org.clusterwright.model.effective.Secrets;
 import org.clusterwright.ui.DecisionDialog;
 import org.clusterwright.ui.Messages;

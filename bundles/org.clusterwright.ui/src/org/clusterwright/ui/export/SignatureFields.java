@@ -5,7 +5,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 import org.clusterwright.core.bundle.BundleSigner;
-import org.clusterwright.core.write.SecretFile;
+import org.clusterwright.core.output.write.SecretFile;
 import org.clusterwright.ui.Messages;
 import org.clusterwright.ui.PathField;
 import org.clusterwright.ui.work.SlowWork;

@@ -8,10 +8,10 @@ import java.util.Map;
 import java.util.Optional;
 
 import org.clusterwright.core.bundle.BundleFormat;
-import org.clusterwright.core.export.BundleExport;
-import org.clusterwright.core.plan.ManagedFiles;
-import org.clusterwright.core.plan.NodeTree;
-import org.clusterwright.core.shipping.Shortfall;
+import org.clusterwright.core.bundle.export.BundleExport;
+import org.clusterwright.core.bundle.export.Shortfall;
+import org.clusterwright.core.output.plan.ManagedFiles;
+import org.clusterwright.core.output.plan.NodeTree;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.Packaging;
 import org.clusterwright.model.findings.Severity;

@@ -1,9 +1,9 @@
 package org.clusterwright.ui.generate;
 
 import java.io.IOException;
-import org.clusterwright.core.plan.Plan;
-import org.clusterwright.core.write.TreeExport;
-import org.clusterwright.core.write.TreeUpdate;
+import org.clusterwright.core.output.plan.Plan;
+import org.clusterwright.core.output.write.TreeExport;
+import org.clusterwright.core.output.write.TreeUpdate;
 import org.clusterwright.ui.Messages;
 import org.clusterwright.ui.design.DesignFiles;
 import org.clusterwright.ui.design.LastWritten;

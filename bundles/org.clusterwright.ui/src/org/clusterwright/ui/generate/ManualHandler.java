@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Optional;
-import org.clusterwright.core.export.Manuals;
+import org.clusterwright.core.bundle.export.Manuals;
 import org.clusterwright.core.files.FileReplacement;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.stack.Stacks;

@@ -3,12 +3,12 @@ package org.clusterwright.ui.help;
 import java.util.Optional;
 import java.util.function.Supplier;
 
+import org.clusterwright.core.editing.session.ClusterSession;
+import org.clusterwright.core.editing.session.ClusterSnapshot;
 import org.clusterwright.core.help.CaretHelp;
 import org.clusterwright.core.help.FieldHelp;
 import org.clusterwright.core.help.HelpChapters;
 import org.clusterwright.core.help.HelpPage;
-import org.clusterwright.core.session.ClusterSession;
-import org.clusterwright.core.session.ClusterSnapshot;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.Stack;
 import org.clusterwright.model.findings.Code;

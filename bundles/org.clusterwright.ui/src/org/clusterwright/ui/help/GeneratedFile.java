@@ -1,9 +1,9 @@
 package org.clusterwright.ui.help;
 
 import java.util.Optional;
-import org.clusterwright.core.plan.FileRef;
-import org.clusterwright.core.plan.NodeTree;
-import org.clusterwright.core.plan.Plan;
+import org.clusterwright.core.output.plan.FileRef;
+import org.clusterwright.core.output.plan.NodeTree;
+import org.clusterwright.core.output.plan.Plan;
 import org.clusterwright.ui.preview.GeneratedPane;
 import org.clusterwright.ui.preview.GeneratedView;
 import org.eclipse.ui.IWorkbenchPage;

@@ -1,8 +1,8 @@
 package org.clusterwright.ui.help;
 
 import java.util.Optional;
+import org.clusterwright.core.editing.session.ClusterSnapshot;
 import org.clusterwright.core.help.HelpValues;
-import org.clusterwright.core.session.ClusterSnapshot;
 import org.clusterwright.dsl.ide.ParsedDesign;
 import org.clusterwright.model.stack.Stacks;
 import org.clusterwright.ui.DesignServices;

@@ -7,11 +7,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
+import org.clusterwright.core.editing.session.ClusterSession;
+import org.clusterwright.core.editing.session.ClusterSnapshot;
 import org.clusterwright.core.help.HelpChapters;
 import org.clusterwright.core.help.HelpPage;
 import org.clusterwright.core.help.HelpValues;
-import org.clusterwright.core.session.ClusterSession;
-import org.clusterwright.core.session.ClusterSnapshot;
 import org.clusterwright.model.effective.Stack;
 import org.clusterwright.model.stack.Stacks;
 import org.clusterwright.ui.Messages;

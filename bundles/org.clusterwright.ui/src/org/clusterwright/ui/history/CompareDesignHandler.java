@@ -15,7 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-import org.clusterwright.core.extension.Baseline;
+import org.clusterwright.apply.offline.Baseline;
 import org.clusterwright.dsl.ide.TextLimits;
 import org.clusterwright.ui.design.ActiveDesign;
 import org.clusterwright.ui.design.OpenDesign;

@@ -6,9 +6,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 
-import org.clusterwright.core.extension.Baseline;
+import org.clusterwright.apply.offline.Baseline;
+import org.clusterwright.core.editing.session.DocumentEdit;
 import org.clusterwright.core.files.IoMessages;
-import org.clusterwright.core.session.DocumentEdit;
 import org.clusterwright.dsl.ide.Replacement;
 import org.clusterwright.formats.NativeSyntax;
 import org.clusterwright.ui.Messages;

@@ -5,11 +5,11 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
+import org.clusterwright.core.editing.migrate.Migration;
+import org.clusterwright.core.editing.session.ClusterSession;
+import org.clusterwright.core.editing.session.ClusterSnapshot;
 import org.clusterwright.core.help.HelpPage;
 import org.clusterwright.core.help.MigrationPage;
-import org.clusterwright.core.migrate.Migration;
-import org.clusterwright.core.session.ClusterSession;
-import org.clusterwright.core.session.ClusterSnapshot;
 import org.clusterwright.dsl.ide.EditResult;
 import org.clusterwright.dsl.ide.RefusedEdit;
 import org.clusterwright.model.catalog.StackName;

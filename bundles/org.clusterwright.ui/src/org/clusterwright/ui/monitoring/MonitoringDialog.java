@@ -3,7 +3,7 @@ package org.clusterwright.ui.monitoring;
 import java.net.URI;
 import java.util.Optional;
 
-import org.clusterwright.core.monitoring.MonitoringFile;
+import org.clusterwright.core.runbook.monitoring.MonitoringFile;
 import org.clusterwright.ui.AreaDialog;
 import org.eclipse.jface.layout.GridDataFactory;
 import org.eclipse.swt.SWT;

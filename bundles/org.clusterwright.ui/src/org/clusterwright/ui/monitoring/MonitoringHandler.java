@@ -6,9 +6,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-import org.clusterwright.core.export.Manuals;
+import org.clusterwright.core.bundle.export.Manuals;
 import org.clusterwright.core.files.IoMessages;
-import org.clusterwright.core.monitoring.MonitoringFile;
+import org.clusterwright.core.runbook.monitoring.MonitoringFile;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.stack.Stacks;
 import org.clusterwright.ui.SaveDialog;

@@ -2,7 +2,7 @@ package org.clusterwright.ui.preferences;
 
 import java.util.List;
 import java.util.stream.Stream;
-import org.clusterwright.core.session.ClusterSession;
+import org.clusterwright.core.editing.session.ClusterSession;
 import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.findings.Explanations;
 import org.clusterwright.model.findings.Severity;

@@ -5,9 +5,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-import org.clusterwright.core.crm.CrmListing;
-import org.clusterwright.core.diff.LineDiff.Change;
-import org.clusterwright.core.trace.GeneratedLines;
+import org.clusterwright.core.editing.crm.CrmListing;
+import org.clusterwright.core.output.diff.LineDiff.Change;
+import org.clusterwright.core.output.trace.GeneratedLines;
 import org.clusterwright.formats.NativeFile;
 import org.clusterwright.model.findings.Lines;
 import org.clusterwright.model.findings.Place;

@@ -3,12 +3,12 @@ package org.clusterwright.ui.preview;
 import java.util.Collection;
 import java.util.Optional;
 import java.util.Set;
-import org.clusterwright.core.compare.ExportState;
-import org.clusterwright.core.compare.NodeDifferences;
-import org.clusterwright.core.diff.PlanChange;
-import org.clusterwright.core.compare.WrittenTree.States;
-import org.clusterwright.core.plan.FileRef;
-import org.clusterwright.core.trace.GeneratedLines;
+import org.clusterwright.core.output.compare.ExportState;
+import org.clusterwright.core.output.compare.NodeDifferences;
+import org.clusterwright.core.output.compare.WrittenTree.States;
+import org.clusterwright.core.output.diff.PlanChange;
+import org.clusterwright.core.output.plan.FileRef;
+import org.clusterwright.core.output.trace.GeneratedLines;
 
 /** What the tree says of files beside their names. */
 record FileBadges(Optional<States> export, NodeDifferences nodes, PlanChange edit, GeneratedLines made, Set<FileRef> drafts) {

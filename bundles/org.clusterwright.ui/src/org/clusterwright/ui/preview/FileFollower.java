@@ -3,9 +3,9 @@ package org.clusterwright.ui.preview;
 import java.util.Objects;
 import java.util.stream.Stream;
 
-import org.clusterwright.core.plan.Plan;
-import org.clusterwright.core.trace.AffectedFile;
-import org.clusterwright.core.trace.GeneratedLines;
+import org.clusterwright.core.output.plan.Plan;
+import org.clusterwright.core.output.trace.AffectedFile;
+import org.clusterwright.core.output.trace.GeneratedLines;
 import org.clusterwright.ui.Icons;
 import org.clusterwright.ui.Messages;
 import org.eclipse.jface.action.Action;

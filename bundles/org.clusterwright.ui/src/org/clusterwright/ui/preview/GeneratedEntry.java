@@ -1,6 +1,6 @@
 package org.clusterwright.ui.preview;
 
-import org.clusterwright.core.plan.FileRef;
+import org.clusterwright.core.output.plan.FileRef;
 
 /** A line of the tree, by names only, so that it stays the same when the files are made anew. */
 sealed interface GeneratedEntry {

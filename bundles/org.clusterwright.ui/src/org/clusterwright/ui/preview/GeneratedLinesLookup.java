@@ -3,9 +3,9 @@ package org.clusterwright.ui.preview;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 
-import org.clusterwright.core.session.ClusterSnapshot;
-import org.clusterwright.core.trace.GeneratedLines;
-import org.clusterwright.core.trace.TraceIndex;
+import org.clusterwright.core.editing.session.ClusterSnapshot;
+import org.clusterwright.core.output.trace.GeneratedLines;
+import org.clusterwright.core.output.trace.TraceIndex;
 import org.clusterwright.ui.Messages;
 import org.clusterwright.ui.design.SelectedRegion;
 import org.eclipse.core.runtime.Status;

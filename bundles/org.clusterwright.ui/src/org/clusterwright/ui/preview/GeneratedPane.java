@@ -4,12 +4,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-import org.clusterwright.core.diff.PlanChange;
-import org.clusterwright.core.plan.FileRef;
-import org.clusterwright.core.plan.Plan;
-import org.clusterwright.core.session.ClusterSession;
-import org.clusterwright.core.session.ClusterSnapshot;
-import org.clusterwright.core.trace.GeneratedLines;
+import org.clusterwright.core.editing.session.ClusterSession;
+import org.clusterwright.core.editing.session.ClusterSnapshot;
+import org.clusterwright.core.output.diff.PlanChange;
+import org.clusterwright.core.output.plan.FileRef;
+import org.clusterwright.core.output.plan.Plan;
+import org.clusterwright.core.output.trace.GeneratedLines;
 import org.clusterwright.formats.NativeFile;
 import org.clusterwright.model.effective.Origin;
 import org.clusterwright.model.findings.Finding;

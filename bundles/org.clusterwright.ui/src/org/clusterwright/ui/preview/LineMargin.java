@@ -2,8 +2,8 @@ package org.clusterwright.ui.preview;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.clusterwright.core.diff.LineDiff.Change;
-import org.clusterwright.core.trace.GeneratedLines;
+import org.clusterwright.core.output.diff.LineDiff.Change;
+import org.clusterwright.core.output.trace.GeneratedLines;
 import org.clusterwright.dsl.ide.Highlighting.Kind;
 import org.clusterwright.ui.Colours;
 import org.eclipse.jface.layout.GridDataFactory;

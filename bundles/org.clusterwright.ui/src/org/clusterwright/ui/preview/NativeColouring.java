@@ -5,7 +5,7 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.clusterwright.core.crm.CrmListing;
+import org.clusterwright.core.editing.crm.CrmListing;
 import org.clusterwright.dsl.ide.Highlighting.Kind;
 import org.clusterwright.formats.NativeFile;
 import org.clusterwright.formats.NativeSyntax;

@@ -2,8 +2,8 @@ package org.clusterwright.ui.preview;
 
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
-import org.clusterwright.core.plan.FileRef;
-import org.clusterwright.core.session.ClusterSession;
+import org.clusterwright.core.editing.session.ClusterSession;
+import org.clusterwright.core.output.plan.FileRef;
 import org.clusterwright.dsl.ide.EditResult;
 import org.clusterwright.formats.NativeFile;
 import org.clusterwright.formats.lines.Editability;

@@ -3,7 +3,7 @@ package org.clusterwright.ui.preview;
 import java.util.List;
 import java.util.Optional;
 
-import org.clusterwright.core.trace.GeneratedLines.Line;
+import org.clusterwright.core.output.trace.GeneratedLines.Line;
 
 /** Steps through the lines that the selection of the design makes, from file to file. */
 final class NextMadeLine {

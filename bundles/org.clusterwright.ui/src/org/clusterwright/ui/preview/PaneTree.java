@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.clusterwright.core.plan.Plan;
+import org.clusterwright.core.output.plan.Plan;
 import org.clusterwright.dsl.ide.Highlighting.Kind;
 import org.clusterwright.ui.Colours;
 import org.clusterwright.ui.Messages;

@@ -2,7 +2,7 @@ package org.clusterwright.ui.preview;
 
 import java.util.List;
 import java.util.stream.Collectors;
-import org.clusterwright.core.nativeedit.NativeEdit;
+import org.clusterwright.core.editing.nativeedit.NativeEdit;
 import org.clusterwright.model.findings.Finding;
 import org.clusterwright.ui.AreaDialog;
 import org.clusterwright.ui.Messages;

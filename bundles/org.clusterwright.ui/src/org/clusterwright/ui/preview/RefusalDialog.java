@@ -1,7 +1,7 @@
 package org.clusterwright.ui.preview;
 
-import org.clusterwright.core.nativeedit.NativeEdit;
-import org.clusterwright.core.plan.FileRef;
+import org.clusterwright.core.editing.nativeedit.NativeEdit;
+import org.clusterwright.core.output.plan.FileRef;
 import org.clusterwright.model.findings.Place;
 import org.clusterwright.ui.AreaDialog;
 import org.clusterwright.ui.Messages;

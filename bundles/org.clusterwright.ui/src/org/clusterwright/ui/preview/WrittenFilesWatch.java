@@ -2,10 +2,10 @@ package org.clusterwright.ui.preview;
 
 import java.util.Optional;
 import java.util.function.BiConsumer;
-import org.clusterwright.core.compare.NodeDifferences;
-import org.clusterwright.core.compare.WrittenPlace;
-import org.clusterwright.core.compare.WrittenTree;
-import org.clusterwright.core.plan.Plan;
+import org.clusterwright.core.output.compare.NodeDifferences;
+import org.clusterwright.core.output.compare.WrittenPlace;
+import org.clusterwright.core.output.compare.WrittenTree;
+import org.clusterwright.core.output.plan.Plan;
 import org.clusterwright.ui.Messages;
 import org.clusterwright.ui.design.LastWritten;
 import org.eclipse.core.resources.IFile;

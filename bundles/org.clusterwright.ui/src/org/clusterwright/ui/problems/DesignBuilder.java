@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.clusterwright.core.facts.MissingMacs;
+import org.clusterwright.core.editing.facts.MissingMacs;
 import org.clusterwright.dsl.ide.TextLimits;
 import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.findings.Finding;

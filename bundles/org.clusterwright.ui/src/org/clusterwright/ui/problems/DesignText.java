@@ -2,7 +2,7 @@ package org.clusterwright.ui.problems;
 
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
-import org.clusterwright.core.session.DocumentEdit;
+import org.clusterwright.core.editing.session.DocumentEdit;
 import org.clusterwright.dsl.ide.EditResult;
 import org.clusterwright.dsl.ide.ParsedDesign;
 import org.clusterwright.ui.DesignServices;

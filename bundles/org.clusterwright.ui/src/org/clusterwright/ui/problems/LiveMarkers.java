@@ -3,7 +3,7 @@ package org.clusterwright.ui.problems;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
-import org.clusterwright.core.session.ClusterSession;
+import org.clusterwright.core.editing.session.ClusterSession;
 import org.clusterwright.model.findings.Finding;
 import org.clusterwright.ui.Messages;
 import org.eclipse.core.resources.IFile;

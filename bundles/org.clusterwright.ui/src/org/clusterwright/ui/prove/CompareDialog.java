@@ -5,10 +5,10 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 import org.clusterwright.core.files.IoMessages;
-import org.clusterwright.core.logs.VisibleText;
-import org.clusterwright.core.prove.Comparison;
-import org.clusterwright.core.prove.Proof;
-import org.clusterwright.core.prove.SavedProof;
+import org.clusterwright.model.text.VisibleText;
+import org.clusterwright.prove.Comparison;
+import org.clusterwright.prove.Proof;
+import org.clusterwright.prove.SavedProof;
 import org.clusterwright.ui.AreaDialog;
 import org.clusterwright.ui.PathField;
 import org.clusterwright.ui.work.SlowWork;

@@ -6,11 +6,11 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 
 import org.clusterwright.core.files.IoMessages;
-import org.clusterwright.core.practice.PracticeHost;
-import org.clusterwright.core.prove.Subject;
-import org.clusterwright.core.prove.TestResult;
 import org.clusterwright.dsl.ide.ClusterLanguage;
 import org.clusterwright.model.catalog.StackName;
+import org.clusterwright.practice.PracticeHost;
+import org.clusterwright.prove.Subject;
+import org.clusterwright.prove.TestResult;
 import org.clusterwright.ui.DesignServices;
 import org.clusterwright.ui.Waiting;
 import org.eclipse.jface.dialogs.MessageDialog;

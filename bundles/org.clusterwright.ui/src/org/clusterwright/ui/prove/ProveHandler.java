@@ -2,7 +2,7 @@ package org.clusterwright.ui.prove;
 
 import java.util.Optional;
 
-import org.clusterwright.core.practice.PracticeHost;
+import org.clusterwright.practice.PracticeHost;
 import org.clusterwright.ui.design.ActiveDesign;
 import org.clusterwright.ui.design.DesignFiles;
 import org.clusterwright.ui.design.OpenDesign;

@@ -9,11 +9,11 @@ import java.util.Optional;
 
 import org.clusterwright.core.files.IoMessages;
 import org.clusterwright.core.files.OutputFile;
-import org.clusterwright.core.prove.Proof;
-import org.clusterwright.core.prove.ProofReport;
-import org.clusterwright.core.prove.Prover;
-import org.clusterwright.core.prove.Subject;
 import org.clusterwright.core.runbook.PlannedTest;
+import org.clusterwright.prove.Proof;
+import org.clusterwright.prove.ProofReport;
+import org.clusterwright.prove.Prover;
+import org.clusterwright.prove.Subject;
 import org.eclipse.core.runtime.IProgressMonitor;
 import org.eclipse.core.runtime.IStatus;
 import org.eclipse.core.runtime.Status;

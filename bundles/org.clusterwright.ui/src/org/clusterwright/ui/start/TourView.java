@@ -6,7 +6,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.clusterwright.core.help.Guide;
-import org.clusterwright.core.plan.FileRef;
+import org.clusterwright.core.output.plan.FileRef;
 import org.clusterwright.model.findings.Place;
 import org.clusterwright.ui.Messages;
 import org.clusterwright.ui.design.SnapshotFeed;

@@ -3,8 +3,8 @@ package org.clusterwright.ui.start;
 import java.util.List;
 import java.util.Map;
 
-import org.clusterwright.core.practice.PracticeHost;
-import org.clusterwright.core.start.Template;
+import org.clusterwright.core.editing.start.Template;
+import org.clusterwright.practice.PracticeHost;
 import org.clusterwright.ui.Messages;
 import org.clusterwright.ui.design.DesignFiles;
 import org.clusterwright.ui.design.RecentDesigns;

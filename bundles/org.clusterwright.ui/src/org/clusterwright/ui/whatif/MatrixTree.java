@@ -7,10 +7,10 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-import org.clusterwright.core.whatif.Cells;
-import org.clusterwright.core.whatif.FailureTitles;
-import org.clusterwright.core.whatif.Forecast;
-import org.clusterwright.core.whatif.Matrix;
+import org.clusterwright.core.diagram.whatif.Cells;
+import org.clusterwright.core.diagram.whatif.FailureTitles;
+import org.clusterwright.core.diagram.whatif.Forecast;
+import org.clusterwright.core.diagram.whatif.Matrix;
 import org.clusterwright.model.failure.Part;
 import org.clusterwright.model.findings.Severity;
 import org.clusterwright.ui.CellText;

@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-import org.clusterwright.core.session.ClusterSnapshot;
-import org.clusterwright.core.whatif.Forecast;
+import org.clusterwright.core.diagram.whatif.Forecast;
+import org.clusterwright.core.editing.session.ClusterSnapshot;
 import org.clusterwright.ui.Messages;
 import org.clusterwright.ui.design.OpenDesign;
 import org.clusterwright.ui.design.SnapshotFeed;

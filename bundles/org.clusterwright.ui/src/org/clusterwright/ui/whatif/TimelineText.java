@@ -7,7 +7,7 @@ import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import java.util.stream.Stream;
 
-import org.clusterwright.core.whatif.Forecast;
+import org.clusterwright.core.diagram.whatif.Forecast;
 import org.clusterwright.model.failure.Phrases;
 import org.clusterwright.model.findings.Place;
 import org.clusterwright.ui.Messages;

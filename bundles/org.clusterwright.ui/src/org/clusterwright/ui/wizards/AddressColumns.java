@@ -6,8 +6,8 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-import org.clusterwright.core.start.NewDesign;
-import org.clusterwright.core.start.Question;
+import org.clusterwright.core.editing.start.NewDesign;
+import org.clusterwright.core.editing.start.Question;
 import org.clusterwright.model.values.Address;
 import org.eclipse.osgi.util.NLS;
 

@@ -3,9 +3,9 @@ package org.clusterwright.ui.wizards;
 import java.util.Map;
 import java.util.Optional;
 
-import org.clusterwright.core.start.MacTable;
-import org.clusterwright.core.start.NewDesignReview;
-import org.clusterwright.core.start.Question;
+import org.clusterwright.core.editing.start.MacTable;
+import org.clusterwright.core.editing.start.NewDesignReview;
+import org.clusterwright.core.editing.start.Question;
 import org.clusterwright.model.findings.Severity;
 import org.clusterwright.ui.DropDowns;
 import org.eclipse.jface.fieldassist.ControlDecoration;

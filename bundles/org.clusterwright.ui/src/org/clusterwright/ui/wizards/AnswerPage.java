@@ -6,9 +6,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 
-import org.clusterwright.core.start.NewDesignReview;
-import org.clusterwright.core.start.Question;
-import org.clusterwright.core.start.RareQuestions;
+import org.clusterwright.core.editing.start.NewDesignReview;
+import org.clusterwright.core.editing.start.Question;
+import org.clusterwright.core.editing.start.RareQuestions;
 import org.clusterwright.model.findings.Severity;
 import org.clusterwright.ui.diagram.StillDiagram;
 import org.eclipse.jface.layout.GridDataFactory;

@@ -7,8 +7,8 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.regex.Matcher;
 
+import org.clusterwright.core.editing.start.NewDesign;
 import org.clusterwright.core.files.IoMessages;
-import org.clusterwright.core.start.NewDesign;
 import org.clusterwright.ui.design.Baselines;
 import org.clusterwright.ui.design.DesignFiles;
 import org.clusterwright.ui.design.DesignFolder;

@@ -1,6 +1,6 @@
 package org.clusterwright.ui.wizards;
 
-import org.clusterwright.core.start.Template;
+import org.clusterwright.core.editing.start.Template;
 import org.clusterwright.ui.design.DesignFiles;
 
 /**

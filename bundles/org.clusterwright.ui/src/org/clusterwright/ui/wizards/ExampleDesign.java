@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.clusterwright.core.start.Template;
+import org.clusterwright.core.editing.start.Template;
 import org.clusterwright.ui.design.DesignFiles;
 import org.clusterwright.ui.design.ExampleFiles;
 

@@ -6,7 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
-import org.clusterwright.core.start.SimilarDesign;
+import org.clusterwright.core.editing.start.SimilarDesign;
 import org.clusterwright.dsl.ide.TextLimits;
 import org.clusterwright.ui.DesignServices;
 import org.clusterwright.ui.design.DesignFiles;

@@ -3,7 +3,7 @@ package org.clusterwright.ui.wizards;
 import java.io.IOException;
 import java.util.List;
 import java.util.function.Consumer;
-import org.clusterwright.core.machines.Machine;
+import org.clusterwright.core.imports.machines.Machine;
 import org.eclipse.swt.widgets.Shell;
 
 /**

@@ -8,11 +8,11 @@ import java.util.Optional;
 
 import org.clusterwright.core.diagram.MainDiagram;
 import org.clusterwright.core.diagram.Scene;
-import org.clusterwright.core.edits.Identities;
-import org.clusterwright.core.machines.Machine;
-import org.clusterwright.core.machines.MachineAnswers;
-import org.clusterwright.core.start.NewDesign;
-import org.clusterwright.core.start.NewDesignReview;
+import org.clusterwright.core.editing.edits.Identities;
+import org.clusterwright.core.editing.start.NewDesign;
+import org.clusterwright.core.editing.start.NewDesignReview;
+import org.clusterwright.core.imports.machines.Machine;
+import org.clusterwright.core.imports.machines.MachineAnswers;
 import org.clusterwright.model.catalog.StackName;
 import org.clusterwright.model.stack.Stacks;
 import org.clusterwright.ui.DesignServices;

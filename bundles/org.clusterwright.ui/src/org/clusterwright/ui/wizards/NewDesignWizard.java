@@ -1,6 +1,6 @@
 package org.clusterwright.ui.wizards;
 
-import org.clusterwright.core.start.Question;
+import org.clusterwright.core.editing.start.Question;
 import org.clusterwright.ui.DecisionDialog;
 import org.eclipse.jface.dialogs.IDialogConstants;
 import org.eclipse.jface.viewers.IStructuredSelection;

@@ -2,8 +2,8 @@ package org.clusterwright.ui.wizards;
 
 import java.util.Optional;
 
-import org.clusterwright.core.start.NewDesignReview;
-import org.clusterwright.core.start.Question;
+import org.clusterwright.core.editing.start.NewDesignReview;
+import org.clusterwright.core.editing.start.Question;
 import org.clusterwright.ui.CellText;
 import org.clusterwright.ui.Icons;
 import org.clusterwright.ui.diagram.StillDiagram;

@@ -25,7 +25,7 @@ import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.state.NodeState;
 import org.clusterwright.apply.step.ChangePlan;
 import org.clusterwright.apply.step.Draft;
-import org.clusterwright.core.write.SecretSource;
+import org.clusterwright.core.output.write.SecretSource;
 
 /** What a cluster's nodes have answered. Each edit returns a copy, so that many tests can share one cluster. */
 record Answers(Design design, ClusterState state, Shells shells) {

@@ -11,8 +11,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 import org.clusterwright.apply.state.Design;
-import org.clusterwright.core.edits.GuidedEdit;
-import org.clusterwright.core.edits.NodeEdits;
+import org.clusterwright.core.editing.edits.GuidedEdit;
+import org.clusterwright.core.editing.edits.NodeEdits;
 import org.clusterwright.formats.setup.BuildStep;
 import org.clusterwright.formats.setup.BuildSteps;
 import org.clusterwright.model.findings.Code;

@@ -22,7 +22,7 @@ import org.clusterwright.apply.step.ChangePlan;
 import org.clusterwright.apply.step.Effect;
 import org.clusterwright.apply.step.Step;
 import org.clusterwright.apply.storage.StorageSteps;
-import org.clusterwright.core.live.Place;
+import org.clusterwright.status.live.Place;
 import org.clusterwright.tests.StartsPrograms;
 import org.clusterwright.tests.Tool;
 import org.junit.jupiter.api.BeforeEach;

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
-import org.clusterwright.core.cli.Main;
+import org.clusterwright.cli.Main;
 
 /** One run of the command line in this process. */
 public record Cli(int exit, String out, String err) {

@@ -37,10 +37,10 @@ import org.clusterwright.apply.nodes.Refusal;
 import org.clusterwright.apply.nodes.Scripts;
 import org.clusterwright.apply.nodes.Shells;
 import org.clusterwright.apply.state.Design;
-import org.clusterwright.core.live.DesignNode;
-import org.clusterwright.core.readiness.ServedRecord;
-import org.clusterwright.core.readiness.ServedRecord.Outcome;
 import org.clusterwright.model.stack.Stacks;
+import org.clusterwright.status.live.DesignNode;
+import org.clusterwright.status.readiness.ServedRecord;
+import org.clusterwright.status.readiness.ServedRecord.Outcome;
 import org.clusterwright.tests.Designs;
 import org.clusterwright.tests.StartsPrograms;
 import org.clusterwright.tests.Tool;
@@ -139,7 +139,7 @@ class ClientCheckTest {
 
 	@Test
 	void theScriptsJudgeRealServers() {
-		Path scripts = Designs.root().resolve("bundles/org.clusterwright.core/src/org/clusterwright/core/readiness");
+		Path scripts = Designs.root().resolve("bundles/org.clusterwright.core/src/org/clusterwright/core/probes");
 		String output = Tool.run(Designs.root().resolve("testdata/clients"), Map.of("PYTHONPATH", scripts.toString()),
 				"", "python3", "-B", "-m", "unittest").assertOk().output();
 		assertFalse(output.contains("Ran 0 tests"), output);

@@ -25,7 +25,7 @@ import org.clusterwright.apply.drift.Drift;
 import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.step.ChangePlan;
 import org.clusterwright.apply.step.Marks;
-import org.clusterwright.core.write.SecretSource;
+import org.clusterwright.core.output.write.SecretSource;
 import org.clusterwright.tests.StartsPrograms;
 import org.clusterwright.tests.Sweep;
 import org.junit.jupiter.api.Test;

@@ -14,7 +14,7 @@ import org.clusterwright.apply.guard.AwaitSync;
 import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.step.ChangePlan;
 import org.clusterwright.apply.step.Step;
-import org.clusterwright.core.readers.DrbdState;
+import org.clusterwright.status.readers.DrbdState;
 import org.clusterwright.tests.Designs;
 import org.clusterwright.tests.StartsPrograms;
 import org.junit.jupiter.api.Test;

@@ -28,8 +28,7 @@ import org.clusterwright.apply.step.ChangePlan;
 import org.clusterwright.apply.step.CorosyncSettings;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.Effect;
-import org.clusterwright.core.extension.DriftVerdict;
-import org.clusterwright.core.write.SecretSource;
+import org.clusterwright.core.output.write.SecretSource;
 import org.clusterwright.dsl.ide.ClusterEditor;
 import org.clusterwright.dsl.ide.EditResult;
 import org.clusterwright.dsl.ide.Replacement;
@@ -125,7 +124,7 @@ class DriftTest {
 		Drift drift = Drift.of(new Draft.Inputs(all.design(), all.previous(), half, SecretSource.NONE, false, false),
 				Optional.of(cluster.shells()));
 		assertEquals(new Drift(List.of(), List.of("two does not answer: no route")), drift);
-		assertEquals(DriftVerdict.State.UNCHECKED, drift.state());
+		assertEquals(Drift.State.UNCHECKED, drift.state());
 
 		cluster.answer("two", "cmap", null);
 		assertEquals("not fully checked", drift(DESIGN).verdict());

@@ -20,7 +20,7 @@ import org.clusterwright.apply.client.ClientResult;
 import org.clusterwright.apply.client.ClientResult.Verdict;
 import org.clusterwright.apply.drill.DrillRecord;
 import org.clusterwright.apply.drill.DrillReport;
-import org.clusterwright.core.live.Place;
+import org.clusterwright.status.live.Place;
 import org.clusterwright.tests.Designs;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

@@ -127,7 +127,7 @@ class FailedQueriesTest {
 
 	@Test
 	void aClusterIsNotWellIfDrbdDoesNotAnswer() {
-		String site = "core/export/scripts/parts/site.sh";
+		String site = "core/bundle/export/scripts/parts/site.sh";
 		assertSaysOnlyWithout("drbdsetup() { false; }", "nothing has failed", SAY + """
 				crm_mon() { :; }; show_cluster() { :; }; drbdadm() { false; }; drbdsetup() { :; }
 				""" + function(site, "drbd_is_well").replace("/proc/drbd", ".") + function(site, "cluster_is_well"),
@@ -137,14 +137,14 @@ class FailedQueriesTest {
 	@Test
 	void aUnitIsNotMissingBecauseSystemdDoesNotAnswer() {
 		assertSaysOnlyWithout("systemctl() { false; }", "missing", SAY + "systemctl() { [ $1 = list-unit-files ]; }\n"
-				+ function("core/export/scripts/parts/pacemaker.sh", "boot_state"), "boot_state drbd");
+				+ function("core/bundle/export/scripts/parts/pacemaker.sh", "boot_state"), "boot_state drbd");
 	}
 
 	@ParameterizedTest
 	@ValueSource(strings = { "echo sh 3:off", "echo is not referenced in any runlevel >&2; false" })
 	void anInitScriptIsNotOffBecauseChkconfigFails(String answer) {
 		assertSaysOnlyWithout("chkconfig() { false; }", "off", SAY + "chkconfig() { " + answer + "; }\n"
-				+ function("core/export/scripts/platforms/rhcs3.sh", "boot_state").replace("/etc/init.d/", "/bin/"),
+				+ function("core/bundle/export/scripts/platforms/rhcs3.sh", "boot_state").replace("/etc/init.d/", "/bin/"),
 				"boot_state sh");
 	}
 
@@ -153,7 +153,7 @@ class FailedQueriesTest {
 		assertSaysOnlyWithout("failing=images", "loaded", SAY + """
 				die() { exit 1; }; has_image() { false; }; lacks_room() { false; }; image_store() { :; }
 				engine() { case $1 in "$failing") false ;; load) echo loaded ;; esac; }
-				""" + function("core/export/scripts/supply.sh", "load_image"), "load_image web engine web.tar");
+				""" + function("core/bundle/export/scripts/supply.sh", "load_image"), "load_image web engine web.tar");
 	}
 
 	@ParameterizedTest

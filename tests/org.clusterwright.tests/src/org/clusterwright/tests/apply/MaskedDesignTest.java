@@ -23,7 +23,7 @@ import org.clusterwright.apply.state.NodeState;
 import org.clusterwright.apply.state.WrittenPasswords;
 import org.clusterwright.apply.step.FileChange;
 import org.clusterwright.apply.step.FileComparison;
-import org.clusterwright.core.write.SecretSource;
+import org.clusterwright.core.output.write.SecretSource;
 import org.clusterwright.model.catalog.StackName;
 import org.clusterwright.tests.Designs;
 import org.junit.jupiter.api.Test;

@@ -30,7 +30,7 @@ import org.clusterwright.apply.operate.Request;
 import org.clusterwright.apply.plan.OfflineState;
 import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.state.Skip;
-import org.clusterwright.core.live.Place;
+import org.clusterwright.status.live.Place;
 import org.clusterwright.tests.Tool;
 
 /**

@@ -12,10 +12,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 import org.clusterwright.core.bundle.BundleFormat;
+import org.clusterwright.core.bundle.packing.PackingList;
+import org.clusterwright.core.bundle.packing.PackingText;
+import org.clusterwright.core.bundle.packing.Shipment;
 import org.clusterwright.core.document.DocumentBuilder;
-import org.clusterwright.core.packing.PackingList;
-import org.clusterwright.core.packing.PackingText;
-import org.clusterwright.core.packing.Shipment;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.tests.Designs;
 import org.clusterwright.tests.Shellcheck;

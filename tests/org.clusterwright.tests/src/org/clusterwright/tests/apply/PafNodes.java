@@ -32,9 +32,9 @@ import org.clusterwright.apply.step.Precondition;
 import org.clusterwright.apply.step.Site;
 import org.clusterwright.apply.step.Step;
 import org.clusterwright.apply.storage.PafPlanner;
-import org.clusterwright.core.live.DesignNode;
-import org.clusterwright.core.write.SecretSource;
+import org.clusterwright.core.output.write.SecretSource;
 import org.clusterwright.formats.setup.PafSteps;
+import org.clusterwright.status.live.DesignNode;
 import org.clusterwright.tests.Designs;
 import org.clusterwright.tests.Tool;
 

@@ -28,7 +28,7 @@ import org.clusterwright.apply.run.Proposal;
 import org.clusterwright.apply.state.JournalEntry;
 import org.clusterwright.apply.step.ChangePlan;
 import org.clusterwright.apply.step.Review.Undone;
-import org.clusterwright.core.live.DesignNode;
+import org.clusterwright.status.live.DesignNode;
 import org.clusterwright.tests.Designs;
 import org.clusterwright.tests.StartsPrograms;
 import org.junit.jupiter.api.Test;

@@ -15,7 +15,7 @@ import org.clusterwright.apply.run.BundleUpload;
 import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.state.Skip;
 import org.clusterwright.apply.step.ChangePlan;
-import org.clusterwright.core.export.BundleExport;
+import org.clusterwright.core.bundle.export.BundleExport;
 import org.clusterwright.formats.setup.BuildSteps;
 import org.clusterwright.tests.Tool;
 import org.junit.jupiter.api.Assumptions;

@@ -16,8 +16,8 @@ import org.clusterwright.apply.ClusterChanges;
 import org.clusterwright.apply.nodes.NodeShell;
 import org.clusterwright.apply.nodes.Shells;
 import org.clusterwright.apply.state.Design;
-import org.clusterwright.core.live.Place;
-import org.clusterwright.core.write.SecretSource;
+import org.clusterwright.core.output.write.SecretSource;
+import org.clusterwright.status.live.Place;
 import org.clusterwright.tests.Designs;
 
 /**

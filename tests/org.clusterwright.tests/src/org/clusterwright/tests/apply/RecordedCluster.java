@@ -40,10 +40,10 @@ import org.clusterwright.apply.step.FileChange;
 import org.clusterwright.apply.step.Precondition;
 import org.clusterwright.apply.step.Site;
 import org.clusterwright.apply.step.Step;
-import org.clusterwright.core.live.DesignNode;
-import org.clusterwright.core.live.Place;
-import org.clusterwright.core.readers.DrbdState;
-import org.clusterwright.core.write.SecretSource;
+import org.clusterwright.core.output.write.SecretSource;
+import org.clusterwright.status.live.DesignNode;
+import org.clusterwright.status.live.Place;
+import org.clusterwright.status.readers.DrbdState;
 import org.clusterwright.tests.Designs;
 import org.clusterwright.tests.Tool;
 

@@ -11,7 +11,7 @@ import java.util.Map;
 import org.clusterwright.apply.drill.DrillRecord;
 import org.clusterwright.apply.drill.DrillReport;
 import org.clusterwright.apply.state.Design;
-import org.clusterwright.core.live.Place;
+import org.clusterwright.status.live.Place;
 import org.clusterwright.tests.Designs;
 import org.junit.jupiter.api.Test;
 

@@ -24,7 +24,7 @@ import org.clusterwright.apply.step.ChangePlan;
 import org.clusterwright.apply.step.Effect;
 import org.clusterwright.apply.step.Marks;
 import org.clusterwright.apply.step.Step;
-import org.clusterwright.core.live.Place;
+import org.clusterwright.status.live.Place;
 import org.clusterwright.tests.StartsPrograms;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

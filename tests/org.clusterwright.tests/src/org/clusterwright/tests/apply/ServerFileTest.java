@@ -18,7 +18,6 @@ import org.clusterwright.apply.step.ChangePlan;
 import org.clusterwright.apply.step.Commands;
 import org.clusterwright.apply.step.Risk;
 import org.clusterwright.apply.step.Step;
-import org.clusterwright.core.extension.DriftVerdict;
 import org.clusterwright.tests.Designs;
 import org.clusterwright.tests.StartsPrograms;
 import org.junit.jupiter.api.Test;
@@ -167,7 +166,7 @@ class ServerFileTest {
 		assertEquals(List.of(), reloads(cluster.plan(edited(TEXT, "autoindex on", "autoindex off")).plan()));
 
 		Drift drift = Drift.of(cluster.survey(TEXT), Optional.empty());
-		assertEquals(DriftVerdict.State.FOUND, drift.state());
+		assertEquals(Drift.State.FOUND, drift.state());
 		Drift.Item item = drift.items().stream().filter(Drift.Item::isPendingRestart).findFirst().orElseThrow();
 		assertEquals(List.of("restart", "web"), item.cure());
 		assertFalse(item.isAdoptable());

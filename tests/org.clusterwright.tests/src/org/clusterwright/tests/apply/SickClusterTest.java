@@ -35,7 +35,7 @@ import org.clusterwright.apply.step.Marks;
 import org.clusterwright.apply.step.Precondition;
 import org.clusterwright.apply.step.Step;
 import org.clusterwright.apply.step.StepKind;
-import org.clusterwright.core.live.Place;
+import org.clusterwright.status.live.Place;
 import org.clusterwright.tests.Designs;
 import org.clusterwright.tests.StartsPrograms;
 import org.junit.jupiter.api.BeforeEach;

@@ -27,7 +27,7 @@ import org.clusterwright.apply.step.Precondition;
 import org.clusterwright.apply.step.Site;
 import org.clusterwright.apply.step.Step;
 import org.clusterwright.apply.storage.StorageSteps;
-import org.clusterwright.core.write.SecretSource;
+import org.clusterwright.core.output.write.SecretSource;
 import org.clusterwright.dsl.ide.ParsedDesign;
 import org.clusterwright.formats.NativeFile;
 import org.clusterwright.model.findings.Finding;

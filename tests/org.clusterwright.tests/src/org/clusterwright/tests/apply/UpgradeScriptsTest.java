@@ -27,7 +27,7 @@ import org.clusterwright.apply.step.ChangePlan;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.Site;
 import org.clusterwright.core.document.DocumentBuilder;
-import org.clusterwright.core.write.SecretSource;
+import org.clusterwright.core.output.write.SecretSource;
 import org.clusterwright.formats.setup.DebianUpgrade;
 import org.clusterwright.tests.Designs;
 import org.clusterwright.tests.StagedNode;

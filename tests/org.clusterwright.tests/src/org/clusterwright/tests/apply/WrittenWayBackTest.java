@@ -11,14 +11,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 
+import org.clusterwright.apply.offline.OfflinePlanner;
 import org.clusterwright.apply.state.Design;
 import org.clusterwright.core.bundle.BundleFormat;
+import org.clusterwright.core.bundle.packing.PackingList;
+import org.clusterwright.core.bundle.packing.PackingText;
+import org.clusterwright.core.bundle.packing.Shipment;
 import org.clusterwright.core.document.ScriptedDocument;
-import org.clusterwright.core.extension.Extension;
-import org.clusterwright.core.packing.PackingList;
-import org.clusterwright.core.packing.PackingText;
-import org.clusterwright.core.packing.Shipment;
-import org.clusterwright.core.site.SiteStep;
+import org.clusterwright.core.document.SiteStep;
 import org.clusterwright.model.text.ShellQuote;
 import org.clusterwright.tests.Designs;
 import org.clusterwright.tests.StartsPrograms;
@@ -90,8 +90,8 @@ class WrittenWayBackTest {
 	private ScriptedDocument goBack(String before, String after, String dead) throws IOException {
 		Design earlier = SimulatedCluster.design(before);
 		Design later = SimulatedCluster.design(after);
-		ScriptedDocument procedure = Extension.find().orElseThrow()
-				.changeProcedure(Designs.LANGUAGE, earlier.parsed(), later.parsed()).change().scripted()
+		ScriptedDocument procedure = OfflinePlanner
+				.procedure(Designs.LANGUAGE, earlier.parsed(), later.parsed()).change().scripted()
 				.apply(new PackingText(later.cluster(),
 						Shipment.empty(later.cluster(), new PackingList(List.of())), BundleFormat.TAR_GZ));
 		List<String> there = commands(procedure.steps());

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 import org.clusterwright.apply.state.WrittenPasswords;
-import org.clusterwright.core.edits.Removal;
+import org.clusterwright.core.editing.edits.Removal;
 import org.clusterwright.dsl.ide.EditResult;
 import org.clusterwright.dsl.ide.Proposals;
 import org.clusterwright.dsl.ide.Renaming;

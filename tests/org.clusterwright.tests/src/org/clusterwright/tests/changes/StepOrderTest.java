@@ -23,7 +23,7 @@ import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.Marks;
 import org.clusterwright.apply.step.Step;
 import org.clusterwright.apply.step.StepKind;
-import org.clusterwright.core.write.SecretSource;
+import org.clusterwright.core.output.write.SecretSource;
 import org.clusterwright.dsl.ide.ParsedDesign;
 import org.clusterwright.tests.Designs;
 import org.clusterwright.tests.changes.RandomSite.Trait;

@@ -22,8 +22,8 @@ import javax.xml.xpath.XPathConstants;
 import javax.xml.xpath.XPathExpressionException;
 import javax.xml.xpath.XPathFactory;
 
-import org.clusterwright.core.readers.CrmMon;
-import org.clusterwright.core.state.ReportedState;
+import org.clusterwright.status.readers.CrmMon;
+import org.clusterwright.status.state.ReportedState;
 import org.clusterwright.tests.Designs;
 import org.clusterwright.tests.Sweep;
 import org.junit.jupiter.api.Test;

@@ -35,7 +35,7 @@ class BadInputTest {
 		List<String> args = new ArrayList<>(List.of("validate"));
 		args.addAll(List.of(files));
 		List<String> command = new ArrayList<>(List.of("sh", "-c", "ulimit -t " + SECONDS + "; exec \"$@\"", "sh"));
-		command.addAll(FlatJava.command(List.of("-Xmx256m"), "org.clusterwright.core.cli.Main", args.toArray(String[]::new)));
+		command.addAll(FlatJava.command(List.of("-Xmx256m"), "org.clusterwright.cli.Main", args.toArray(String[]::new)));
 		Tool.Result result = Tool.run(top, command.toArray(String[]::new));
 		assertEquals(1, result.exit(), result.output());
 		assertFalse(result.output().contains("\tat ") || result.output().contains("clusterwright: "), result.output());

@@ -4,7 +4,7 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
-import org.clusterwright.core.cli.Main;
+import org.clusterwright.cli.Main;
 
 /** One run of the command line in this process. */
 record CommandLine(int exit, String out, String err) {

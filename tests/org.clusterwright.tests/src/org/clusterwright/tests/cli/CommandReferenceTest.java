@@ -16,7 +16,7 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.clusterwright.core.cli.Main;
+import org.clusterwright.cli.Main;
 import org.clusterwright.model.catalog.StackName;
 import org.clusterwright.tests.Designs;
 import org.clusterwright.tests.Pages;
@@ -27,13 +27,15 @@ import org.junit.jupiter.api.Test;
  * on the page are compared with those in the source.
  */
 class CommandReferenceTest {
-	private static final String CORE = "bundles/org.clusterwright.core/src/org/clusterwright/core/";
 	private static final Pattern COMMAND_OR_GROUP = Pattern.compile("(?m)^(?:  ([a-z-]+) +(.*)|([A-Z].*):)$");
 	private static final Pattern FLAG = Pattern.compile("\"(--[a-z][a-z0-9-]*|-[a-zA-Z])\"");
 	private static final Pattern FIELD = Pattern.compile(
 			"(?:(?<!Platform\\(\\)|daemon\\(\\))\\.name|addProperty|(?:json|to|root|object)\\.add|texts|seconds|print)"
 					+ "\\((?:json, )?\"(\\w+)\"");
 	private static final Set<String> OF_CRM_MON = Set.of("--inactive", "--one-shot");
+	/** ReleasedChainsTest and the tests of these commands check their fields. */
+	private static final Set<String> OF_CHANGES = Set.of("cli/ApplyDialog", "cli/DriftCommand", "cli/HistoryCommand",
+			"cli/OperateCommand", "cli/OperatePrinter", "cli/RollbackCommand", "cli/Session", "cli/SupportCommand");
 	/** For each heading of the JSON section, the classes that write its fields. */
 	private static final Map<String, List<String>> WRITERS = Map.ofEntries(
 			Map.entry("The common object", List.of("cli/FindingReport")),
@@ -46,7 +48,7 @@ class CommandReferenceTest {
 			Map.entry("JSON of console", List.of("cli/Console")),
 			Map.entry("JSON of practice status", List.of("cli/PracticePrinter")),
 			Map.entry("JSON of prove", List.of("prove/ProofJson")),
-			Map.entry("JSON of what-if", List.of("cli/WhatIfPrinter", "whatif/PredictionJson")),
+			Map.entry("JSON of what-if", List.of("cli/WhatIfPrinter", "core/diagram/whatif/PredictionJson")),
 			Map.entry("JSON of logs", List.of("cli/LogPrinter", "cli/VerdictPrinter")));
 
 	@Test
@@ -63,7 +65,7 @@ class CommandReferenceTest {
 		assertFalse(flags.isEmpty());
 		flags.removeAll(OF_CRM_MON);
 		flags.removeAll(all(Pattern.compile("(?<![\\w-])(--?[a-zA-Z][\\w-]*)"), page()));
-		assertEquals(Set.of(), flags, "describe them in the command's details()");
+		assertEquals(Set.of(), flags, "describe them in the command's syntax()");
 	}
 
 	@Test
@@ -71,7 +73,7 @@ class CommandReferenceTest {
 		String page = page();
 		WRITERS.forEach((heading, classes) -> {
 			Set<String> written = new TreeSet<>();
-			classes.forEach(name -> written.addAll(all(FIELD, Designs.read(CORE + name + ".java"))));
+			classes.forEach(name -> written.addAll(all(FIELD, Designs.read(path(name) + ".java"))));
 			String section = page.split("### " + heading + "\n")[1].split("\n#")[0];
 			// Fields are in backticks in the first column; values and prose are in the second.
 			String fields = String.join(" ", all(Pattern.compile("(?m)^\\| ([^|]*)\\|"), section));
@@ -89,7 +91,13 @@ class CommandReferenceTest {
 			}
 		}
 		writers.removeAll(compared);
+		writers.removeAll(OF_CHANGES);
 		assertEquals(Set.of(), writers);
+	}
+
+	/** @param name begins with that of its bundle */
+	private static String path(String name) {
+		return "bundles/org.clusterwright." + name.split("/")[0] + "/src/org/clusterwright/" + name;
 	}
 
 	private static String page() {
@@ -117,7 +125,7 @@ class CommandReferenceTest {
 	}
 
 	private static List<Path> sources() throws IOException {
-		try (Stream<Path> files = Files.list(Designs.root().resolve(CORE + "cli"))) {
+		try (Stream<Path> files = Files.list(Designs.root().resolve(path("cli")))) {
 			return files.toList();
 		}
 	}

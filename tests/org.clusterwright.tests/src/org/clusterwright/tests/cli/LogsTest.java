@@ -22,7 +22,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.zip.GZIPOutputStream;
-import org.clusterwright.core.logs.EventRules;
+import org.clusterwright.status.logs.EventRules;
 import org.clusterwright.tests.StartsPrograms;
 import org.clusterwright.tests.Tool;
 import org.junit.jupiter.api.Test;

@@ -17,8 +17,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-import org.clusterwright.core.cli.Main;
-import org.clusterwright.core.compare.WrittenTree;
+import org.clusterwright.cli.Main;
+import org.clusterwright.core.output.compare.WrittenTree;
 import org.clusterwright.tests.Designs;
 import org.clusterwright.tests.Plans;
 import org.clusterwright.tests.StartsPrograms;

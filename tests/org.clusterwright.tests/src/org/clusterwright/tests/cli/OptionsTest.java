@@ -7,7 +7,7 @@ import java.util.List;
 import org.clusterwright.tests.Designs;
 import org.junit.jupiter.api.Test;
 
-/** The help declares the options, so an edit to it must not change them by accident. */
+/** The help lists the options that the parser takes, and no edit changes them by accident. */
 class OptionsTest {
 	private static final String UNKNOWN = "--no-such-option";
 
@@ -18,7 +18,7 @@ class OptionsTest {
 			List<String> words = List.of(line.split(" "));
 			String verb = words.getFirst();
 			assertEquals(words.subList(1, words.size()), CommandLine.run("help", verb).out().lines()
-					.filter(row -> row.startsWith("  -")).map(row -> row.strip().split(" ")[0])
+					.filter(row -> row.matches("( {2}| {6})-.*")).map(row -> row.strip().split("[ ,]")[0])
 					.map(name -> name + kind(verb, name)).sorted().toList(), verb);
 		}
 	}

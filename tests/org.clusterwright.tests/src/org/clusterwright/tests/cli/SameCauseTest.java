@@ -3,9 +3,9 @@ package org.clusterwright.tests.cli;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import org.clusterwright.core.readers.NodeMask;
-import org.clusterwright.core.readiness.FailureCause;
-import org.clusterwright.core.readiness.NodeReadiness;
+import org.clusterwright.status.readers.NodeMask;
+import org.clusterwright.status.readiness.FailureCause;
+import org.clusterwright.status.readiness.NodeReadiness;
 import org.clusterwright.tests.Designs;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

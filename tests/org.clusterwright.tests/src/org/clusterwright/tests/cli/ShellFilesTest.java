@@ -86,7 +86,7 @@ class ShellFilesTest {
 		for (String command : commands()) {
 			String help = CommandLine.run("help", command).out();
 			List<String> offered = List.of(all(" " + command + "\\)\n +options='(.*)'", script).getFirst().split(" "));
-			assertTrue(offered.containsAll(all("(?m)(?:^  |\\[)(--?[\\w-]+)", help)), command + offered);
+			assertTrue(offered.containsAll(all("(?m)(?:^  |^ {6}|\\[)(--?[\\w-]+)", help)), command + offered);
 		}
 		assertEquals(2, CommandLine.run("completion", "csh").exit());
 	}

@@ -6,10 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
-import org.clusterwright.core.plan.PathGlob;
-import org.clusterwright.core.plan.Plan;
-import org.clusterwright.core.plan.Planner;
-import org.clusterwright.core.plan.Planning;
+import org.clusterwright.core.output.plan.PathGlob;
+import org.clusterwright.core.output.plan.Plan;
+import org.clusterwright.core.output.plan.Planner;
+import org.clusterwright.core.output.plan.Planning;
 import org.clusterwright.formats.NativePath;
 import org.clusterwright.formats.NativeSyntax;
 import org.clusterwright.model.findings.Code;

@@ -13,7 +13,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.clusterwright.core.write.SecretFile;
+import org.clusterwright.core.output.write.SecretFile;
 import org.clusterwright.formats.SecretLines;
 import org.clusterwright.tests.StartsPrograms;
 import org.clusterwright.tests.Tool;

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
-import org.clusterwright.core.plan.Plan;
-import org.clusterwright.core.plan.Planner;
+import org.clusterwright.core.output.plan.Plan;
+import org.clusterwright.core.output.plan.Planner;
 import org.clusterwright.dsl.ide.ParsedDesign;
 import org.clusterwright.model.catalog.StackName;
 import org.clusterwright.model.design.Cluster;

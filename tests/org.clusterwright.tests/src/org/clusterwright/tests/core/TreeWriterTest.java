@@ -20,10 +20,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-import org.clusterwright.core.write.TreeFile;
-import org.clusterwright.core.write.TreeRequest;
-import org.clusterwright.core.write.TreeUpdate;
-import org.clusterwright.core.write.TreeWriter;
+import org.clusterwright.core.output.write.TreeFile;
+import org.clusterwright.core.output.write.TreeRequest;
+import org.clusterwright.core.output.write.TreeUpdate;
+import org.clusterwright.core.output.write.TreeWriter;
 import org.clusterwright.formats.NativePath;
 import org.clusterwright.remote.local.LocalMachine;
 import org.clusterwright.tests.FlatJava;

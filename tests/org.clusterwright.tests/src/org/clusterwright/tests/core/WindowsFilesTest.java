@@ -18,11 +18,11 @@ import java.util.Set;
 
 import org.clusterwright.core.files.FileReplacement;
 import org.clusterwright.core.files.OutputLock;
-import org.clusterwright.core.write.SecretFile;
-import org.clusterwright.core.write.TreeFile;
-import org.clusterwright.core.write.TreeRequest;
-import org.clusterwright.core.write.TreeUpdate;
-import org.clusterwright.core.write.TreeWriter;
+import org.clusterwright.core.output.write.SecretFile;
+import org.clusterwright.core.output.write.TreeFile;
+import org.clusterwright.core.output.write.TreeRequest;
+import org.clusterwright.core.output.write.TreeUpdate;
+import org.clusterwright.core.output.write.TreeWriter;
 import org.clusterwright.formats.NativePath;
 import org.clusterwright.remote.local.LocalMachine;
 import org.clusterwright.tests.WindowsDisk;

@@ -5,9 +5,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
-import org.clusterwright.core.write.TreeFile;
-import org.clusterwright.core.write.TreeRequest;
-import org.clusterwright.core.write.TreeWriter;
+import org.clusterwright.core.output.write.TreeFile;
+import org.clusterwright.core.output.write.TreeRequest;
+import org.clusterwright.core.output.write.TreeWriter;
 import org.clusterwright.formats.NativePath;
 import org.eclipse.core.runtime.NullProgressMonitor;
 

@@ -32,7 +32,7 @@ import org.clusterwright.core.diagram.Shape.Point;
 import org.clusterwright.core.diagram.ShapeStyle;
 import org.clusterwright.core.diagram.StorageDiagram;
 import org.clusterwright.core.diagram.StorageScene;
-import org.clusterwright.core.edits.ElementNames;
+import org.clusterwright.core.editing.edits.ElementNames;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.stack.Stacks;
 import org.clusterwright.tests.Designs;

@@ -13,7 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.clusterwright.core.cli.Main;
+import org.clusterwright.cli.Main;
 import org.junit.jupiter.api.Test;
 
 /** The beginning and end of {@code clusterwright lsp}, and what it makes of wrong messages. */

@@ -29,7 +29,7 @@ class NeovimTest {
 		String setUp = Designs.read("docs/design/editors.md").split("```lua\n")[1].split("```")[0];
 		Files.writeString(Files.createDirectories(home.resolve("nvim")).resolve("init.lua"),
 				setUp.replace("/usr/share/clusterwright", Designs.root().toString()));
-		String java = FlatJava.command(List.of(), "org.clusterwright.core.cli.Main").stream().map(ShellQuote::single)
+		String java = FlatJava.command(List.of(), "org.clusterwright.cli.Main").stream().map(ShellQuote::single)
 				.collect(Collectors.joining(" "));
 		Files.setPosixFilePermissions(
 				Files.writeString(home.resolve("clusterwright"), "#!/bin/sh\nexec " + java + " \"$@\"\n"),

@@ -15,11 +15,11 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 import org.clusterwright.core.bundle.BundleFormat;
-import org.clusterwright.core.export.BundleExport;
-import org.clusterwright.core.export.BundleRequest;
-import org.clusterwright.core.export.BundleTime;
-import org.clusterwright.core.export.SecretSeal;
-import org.clusterwright.core.plan.NodeTree;
+import org.clusterwright.core.bundle.export.BundleExport;
+import org.clusterwright.core.bundle.export.BundleRequest;
+import org.clusterwright.core.bundle.export.BundleTime;
+import org.clusterwright.core.bundle.export.SecretSeal;
+import org.clusterwright.core.output.plan.NodeTree;
 import org.clusterwright.formats.NativeFile;
 import org.clusterwright.formats.stacks.NativeFormats;
 import org.clusterwright.model.catalog.StackName;

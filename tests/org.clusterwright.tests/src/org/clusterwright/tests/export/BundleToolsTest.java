@@ -17,7 +17,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.clusterwright.core.bundle.BundleFormat;
 import org.clusterwright.core.bundle.BundleSigner;
-import org.clusterwright.core.export.SecretSeal;
+import org.clusterwright.core.bundle.export.SecretSeal;
 import org.clusterwright.formats.NativeFile;
 import org.clusterwright.formats.NativeFormat;
 import org.clusterwright.formats.NativeSyntax;
@@ -114,7 +114,7 @@ class BundleToolsTest {
 	}
 
 	private void export(BundleFormat format, String design, Path out, List<String> options, String shell) {
-		List<String> java = FlatJava.command(options, "org.clusterwright.core.cli.Main", "export", design, "-o", out.toString(), "--format", format.word());
+		List<String> java = FlatJava.command(options, "org.clusterwright.cli.Main", "export", design, "-o", out.toString(), "--format", format.word());
 		Tool.run(top, Map.of("CLUSTERWRIGHT_SECRET_IPMI", "never"), "", Stream.concat(Stream.of("sh", "-c", shell, "sh"), java.stream()).toArray(String[]::new)).assertOk();
 	}
 

@@ -2,9 +2,9 @@ package org.clusterwright.tests.export;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import org.clusterwright.core.export.BundleExport;
 import org.clusterwright.core.bundle.BundleFormat;
-import org.clusterwright.core.export.BundleRequest;
+import org.clusterwright.core.bundle.export.BundleExport;
+import org.clusterwright.core.bundle.export.BundleRequest;
 import org.clusterwright.tests.Designs;
 import org.eclipse.core.runtime.NullProgressMonitor;
 

@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.clusterwright.core.bundle.BundleFormat;
-import org.clusterwright.core.export.SecretSeal;
+import org.clusterwright.core.bundle.export.SecretSeal;
 import org.clusterwright.tests.StartsPrograms;
 import org.clusterwright.tests.Tool;
 import org.junit.jupiter.api.Assumptions;

@@ -12,9 +12,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 
-import org.clusterwright.core.site.SiteStep;
-import org.clusterwright.core.site.SiteStep.Kind;
-import org.clusterwright.core.site.SiteStep.Order;
+import org.clusterwright.core.document.SiteStep;
+import org.clusterwright.core.document.SiteStep.Kind;
+import org.clusterwright.core.document.SiteStep.Order;
 import org.clusterwright.tests.Shellcheck;
 import org.clusterwright.tests.StartsPrograms;
 import org.clusterwright.tests.Tool;

@@ -6,8 +6,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 
-import org.clusterwright.core.site.SiteStep;
-import org.clusterwright.core.site.SiteStep.Order;
+import org.clusterwright.core.document.SiteStep;
+import org.clusterwright.core.document.SiteStep.Order;
 import org.clusterwright.tests.Designs;
 import org.clusterwright.tests.StartsPrograms;
 import org.junit.jupiter.api.Test;

@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
-import org.clusterwright.core.export.BundleScripts;
+import org.clusterwright.core.bundle.export.BundleScripts;
 import org.clusterwright.model.catalog.StackName;
 import org.clusterwright.tests.Shellcheck;
 import org.clusterwright.tests.StartsPrograms;

@@ -17,13 +17,13 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 import org.clusterwright.core.bundle.BundleFormat;
+import org.clusterwright.core.bundle.export.BundleExport;
+import org.clusterwright.core.bundle.export.BundleRequest;
+import org.clusterwright.core.bundle.packing.BundledChange;
+import org.clusterwright.core.bundle.packing.EarlierVersion;
 import org.clusterwright.core.document.DocumentBuilder;
 import org.clusterwright.core.document.ScriptedDocument;
-import org.clusterwright.core.export.BundleExport;
-import org.clusterwright.core.export.BundleRequest;
-import org.clusterwright.core.packing.BundledChange;
-import org.clusterwright.core.packing.EarlierVersion;
-import org.clusterwright.core.site.SiteStep;
+import org.clusterwright.core.document.SiteStep;
 import org.clusterwright.formats.stacks.NativeFormats;
 import org.clusterwright.model.catalog.StackName;
 import org.clusterwright.model.stack.Stacks;

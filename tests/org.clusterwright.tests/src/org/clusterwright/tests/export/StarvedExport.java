@@ -5,9 +5,9 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.TreeMap;
-import org.clusterwright.core.export.BundleExport;
 import org.clusterwright.core.bundle.BundleFormat;
-import org.clusterwright.core.export.BundleRequest;
+import org.clusterwright.core.bundle.export.BundleExport;
+import org.clusterwright.core.bundle.export.BundleRequest;
 import org.clusterwright.tests.Designs;
 import org.eclipse.core.runtime.NullProgressMonitor;
 

@@ -11,12 +11,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
+import org.clusterwright.apply.offline.Delivery;
 import org.clusterwright.apply.state.Design;
-import org.clusterwright.core.shipping.Delivery;
 import org.clusterwright.tests.Designs;
-import org.clusterwright.tests.apply.Cli;
 import org.clusterwright.tests.StartsPrograms;
 import org.clusterwright.tests.Tool;
+import org.clusterwright.tests.apply.Cli;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

@@ -12,8 +12,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-import org.clusterwright.core.packing.SuppliedContent;
-import org.clusterwright.core.packing.SuppliedReaders;
+import org.clusterwright.core.bundle.packing.SuppliedContent;
+import org.clusterwright.core.bundle.packing.SuppliedReaders;
 import org.clusterwright.model.stack.Stacks;
 import org.clusterwright.tests.Designs;
 import org.clusterwright.tests.PlantedSecrets;

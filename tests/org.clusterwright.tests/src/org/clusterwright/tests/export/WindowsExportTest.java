@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import org.clusterwright.core.bundle.BundleFormat;
-import org.clusterwright.core.export.BundleRequest;
+import org.clusterwright.core.bundle.export.BundleRequest;
 import org.clusterwright.tests.Designs;
 import org.clusterwright.tests.WindowsDisk;
 import org.junit.jupiter.api.AfterEach;

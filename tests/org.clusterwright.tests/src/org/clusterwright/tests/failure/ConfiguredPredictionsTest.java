@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import java.util.stream.Stream;
-import org.clusterwright.core.whatif.Predictions;
+import org.clusterwright.core.diagram.whatif.Predictions;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.failure.Prediction;
 import org.clusterwright.model.failure.Verdict;

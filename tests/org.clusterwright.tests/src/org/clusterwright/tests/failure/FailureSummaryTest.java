@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.List;
 import java.util.Optional;
-import org.clusterwright.core.whatif.FailureSummary;
-import org.clusterwright.core.whatif.FailureSummary.Fix;
-import org.clusterwright.core.whatif.FailureSummary.Weakness;
-import org.clusterwright.core.whatif.FailureSummary.Word;
+import org.clusterwright.core.diagram.whatif.FailureSummary;
+import org.clusterwright.core.diagram.whatif.FailureSummary.Fix;
+import org.clusterwright.core.diagram.whatif.FailureSummary.Weakness;
+import org.clusterwright.core.diagram.whatif.FailureSummary.Word;
 import org.clusterwright.dsl.ide.Replacement;
 import org.clusterwright.tests.Designs;
 import org.junit.jupiter.api.Test;

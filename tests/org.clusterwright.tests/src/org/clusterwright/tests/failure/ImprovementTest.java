@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
-import org.clusterwright.core.whatif.FailureSummary;
-import org.clusterwright.core.whatif.Improvement;
-import org.clusterwright.core.whatif.Improvement.Step;
+import org.clusterwright.core.diagram.whatif.FailureSummary;
+import org.clusterwright.core.diagram.whatif.Improvement;
+import org.clusterwright.core.diagram.whatif.Improvement.Step;
 import org.clusterwright.dsl.ide.Replacement;
 import org.clusterwright.model.design.Named;
 import org.clusterwright.model.design.VmService;

@@ -17,8 +17,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-import org.clusterwright.core.cli.Main;
-import org.clusterwright.core.whatif.FailureSummary;
+import org.clusterwright.cli.Main;
+import org.clusterwright.core.diagram.whatif.FailureSummary;
 import org.clusterwright.dsl.ide.ParsedDesign;
 import org.clusterwright.model.failure.NeverStarts;
 import org.clusterwright.model.findings.Code;
@@ -35,7 +35,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import com.google.gson.JsonParser;
-import org.clusterwright.core.edits.GuidedEdit;
+import org.clusterwright.core.editing.edits.GuidedEdit;
 
 /** A service that would never start is the first thing that validate, what-if and Overview say. */
 class NeverStartsTest {

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
-import org.clusterwright.core.whatif.Matrix;
+import org.clusterwright.core.diagram.whatif.Matrix;
 import org.clusterwright.model.stack.Stacks;
 import org.clusterwright.tests.Designs;
 import org.junit.jupiter.api.Test;
@@ -20,7 +20,7 @@ class SurvivalTest {
 		assertTrue(titles.containsAll(List.of("any node loses power", "the ifn connection of any node is cut")),
 				titles.toString());
 		assertEquals(titles, titles.stream().distinct().toList());
-		var survival = org.clusterwright.core.whatif.Survival.of(matrix);
+		var survival = org.clusterwright.core.diagram.whatif.Survival.of(matrix);
 		assertTrue(survival.survived().startsWith("any node hangs; any node loses power; and "), survival.toString());
 		assertTrue(survival.notSurvived().startsWith("the network bcn fails; pdu2 fails; and "), survival.toString());
 	}

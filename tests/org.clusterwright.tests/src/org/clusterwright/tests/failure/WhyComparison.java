@@ -14,10 +14,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-import org.clusterwright.core.readers.CrmMon;
-import org.clusterwright.core.readers.ExplainedCib;
 import org.clusterwright.model.why.Explainer;
 import org.clusterwright.model.why.Explanation;
+import org.clusterwright.status.readers.CrmMon;
+import org.clusterwright.status.readers.ExplainedCib;
 import org.clusterwright.tests.Tool;
 
 /** Asks "why" of what crm_simulate leaves stopped or unpromoted, and checks the answers. See releng/bed compare-why. */

@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
-import org.clusterwright.core.status.WhyText;
 import org.clusterwright.model.stack.pacemaker.CibTree;
 import org.clusterwright.model.why.Explanation;
+import org.clusterwright.status.WhyText;
 import org.clusterwright.tests.Designs;
 import org.clusterwright.tests.StartsPrograms;
 import org.clusterwright.tests.Tool;

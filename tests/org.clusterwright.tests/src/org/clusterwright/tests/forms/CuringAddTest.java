@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.List;
 
-import org.clusterwright.core.forms.CuringAdd;
+import org.clusterwright.core.editing.forms.CuringAdd;
 import org.clusterwright.dsl.ide.ParsedDesign;
 import org.clusterwright.dsl.ide.Regions;
 import org.clusterwright.model.findings.Code;

@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import java.util.Optional;
-import org.clusterwright.core.facts.DiskBarLayout;
-import org.clusterwright.core.facts.DiskBarLayout.Part;
-import org.clusterwright.core.facts.FenceTexts;
+import org.clusterwright.core.editing.facts.DiskBarLayout;
+import org.clusterwright.core.editing.facts.DiskBarLayout.Part;
+import org.clusterwright.core.editing.facts.FenceTexts;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.PlannedDisk;
 import org.clusterwright.tests.Designs;

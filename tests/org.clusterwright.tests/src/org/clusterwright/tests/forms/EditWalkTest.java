@@ -22,10 +22,10 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-import org.clusterwright.core.edits.Decisions;
-import org.clusterwright.core.edits.GuidedEdit;
-import org.clusterwright.core.edits.Removal;
-import org.clusterwright.core.forms.FormFields;
+import org.clusterwright.core.editing.edits.Decisions;
+import org.clusterwright.core.editing.edits.GuidedEdit;
+import org.clusterwright.core.editing.edits.Removal;
+import org.clusterwright.core.editing.forms.FormFields;
 import org.clusterwright.core.imports.DesignImport;
 import org.clusterwright.core.imports.ImportSources;
 import org.clusterwright.dsl.ide.EditResult;

@@ -15,7 +15,7 @@ import org.clusterwright.core.diagram.DiagramOptions;
 import org.clusterwright.core.diagram.Shape;
 import org.clusterwright.core.diagram.Shape.Box;
 import org.clusterwright.core.diagram.StorageDiagram;
-import org.clusterwright.core.edits.ElementNames;
+import org.clusterwright.core.editing.edits.ElementNames;
 import org.clusterwright.model.design.DesignPackage.Literals;
 import org.clusterwright.model.design.Named;
 import org.clusterwright.model.design.Partition;

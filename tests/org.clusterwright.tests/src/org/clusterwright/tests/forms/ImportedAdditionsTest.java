@@ -9,10 +9,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-import org.clusterwright.core.forms.EditTrial;
-import org.clusterwright.core.forms.FormEdit;
-import org.clusterwright.core.forms.FormEdits;
-import org.clusterwright.core.properties.FormArea;
+import org.clusterwright.core.editing.forms.EditTrial;
+import org.clusterwright.core.editing.forms.FormEdit;
+import org.clusterwright.core.editing.forms.FormEdits;
+import org.clusterwright.core.editing.properties.FormArea;
 import org.clusterwright.dsl.ide.ElementPath;
 import org.clusterwright.model.design.Node;
 import org.clusterwright.model.stack.Stacks;

@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-import org.clusterwright.core.edits.FenceEdits;
-import org.clusterwright.core.start.NewDesign;
-import org.clusterwright.core.start.NewDesignReview;
+import org.clusterwright.core.editing.edits.FenceEdits;
+import org.clusterwright.core.editing.start.NewDesign;
+import org.clusterwright.core.editing.start.NewDesignReview;
 import org.clusterwright.dsl.ide.RefusedEdit;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.Node;

@@ -10,11 +10,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-import org.clusterwright.core.forms.EditTrial;
-import org.clusterwright.core.forms.Entries;
-import org.clusterwright.core.forms.FormEdit;
-import org.clusterwright.core.forms.FormEdits;
-import org.clusterwright.core.properties.FormArea;
+import org.clusterwright.core.editing.forms.EditTrial;
+import org.clusterwright.core.editing.forms.Entries;
+import org.clusterwright.core.editing.forms.FormEdit;
+import org.clusterwright.core.editing.forms.FormEdits;
+import org.clusterwright.core.editing.properties.FormArea;
 import org.clusterwright.dsl.ide.ElementPath;
 import org.clusterwright.model.design.Named;
 import org.clusterwright.model.effective.EffectiveGuest;

@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.Optional;
 
-import org.clusterwright.core.properties.AmountProperty;
-import org.clusterwright.core.properties.DiskSizeProperty;
-import org.clusterwright.core.properties.Property;
-import org.clusterwright.core.properties.SettingProperty;
+import org.clusterwright.core.editing.properties.AmountProperty;
+import org.clusterwright.core.editing.properties.DiskSizeProperty;
+import org.clusterwright.core.editing.properties.Property;
+import org.clusterwright.core.editing.properties.SettingProperty;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.DesignPackage;
 import org.clusterwright.model.design.Disk;

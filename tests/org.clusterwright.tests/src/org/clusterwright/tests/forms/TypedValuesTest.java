@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.Optional;
 import java.util.Set;
-import org.clusterwright.core.session.TypedValues;
-import org.clusterwright.core.session.TypedValues.Spot;
-import org.clusterwright.core.session.TypedValues.Typed;
+import org.clusterwright.core.editing.session.TypedValues;
+import org.clusterwright.core.editing.session.TypedValues.Spot;
+import org.clusterwright.core.editing.session.TypedValues.Typed;
 import org.clusterwright.dsl.ide.ElementPath;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.Nic;

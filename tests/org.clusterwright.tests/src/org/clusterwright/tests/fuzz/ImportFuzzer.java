@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 import org.clusterwright.core.imports.DesignImport;
 import org.clusterwright.core.imports.ImportRefused;
 import org.clusterwright.core.imports.ImportSources;
-import org.clusterwright.core.plan.ComparedFiles;
+import org.clusterwright.core.output.plan.ComparedFiles;
 import org.clusterwright.formats.NativeFile;
 import org.clusterwright.formats.NativeReader;
 import org.clusterwright.formats.corosync.CorosyncParser;

@@ -28,15 +28,23 @@ class DependencyRulesTest {
 			Map.entry("formats", Set.of("model")),
 			Map.entry("remote", Set.of("model")),
 			Map.entry("core", Set.of("remote", "dsl.ide", "dsl", "formats", "model")),
-			Map.entry("evidence", Set.of("core", "dsl.ide", "dsl", "formats", "model")),
-			Map.entry("apply", Set.of("evidence", "core", "remote", "dsl.ide", "dsl", "formats", "model")),
-			Map.entry("ui", Set.of("core", "dsl.ide", "dsl", "formats", "model")),
-			Map.entry("remote.ui", Set.of("ui", "apply", "evidence", "remote", "core", "dsl.ide", "dsl", "formats",
-					"model")),
+			Map.entry("practice", aboveCore()),
+			Map.entry("status", aboveCore()),
+			Map.entry("apply", aboveCore("status", "practice")),
+			Map.entry("prove", aboveCore("apply", "status", "practice")),
+			Map.entry("cli", aboveCore("prove", "apply", "status", "practice")),
+			Map.entry("ui", aboveCore("prove", "apply", "status", "practice")),
+			Map.entry("remote.ui", aboveCore("ui", "prove", "apply", "status", "practice")),
 			Map.entry("rcp", Set.of("remote.ui", "ui")));
 	private static final Set<String> WITH_WORKBENCH = Set.of("ui", "remote.ui", "rcp");
 	private static final List<String> WORKBENCH = List.of("org.eclipse.swt", "org.eclipse.jface", "org.eclipse.ui", "org.eclipse.core.resources", "org.eclipse.core.runtime",
 			"org.eclipse.help", "org.eclipse.compare", "org.eclipse.e4");
+
+	private static Set<String> aboveCore(String... more) {
+		Set<String> allowed = new TreeSet<>(Set.of("core", "remote", "dsl.ide", "dsl", "formats", "model"));
+		allowed.addAll(List.of(more));
+		return allowed;
+	}
 
 	@Test
 	void everyBundleIsInTheTable() throws IOException {

@@ -17,7 +17,7 @@ import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.clusterwright.core.cli.Main;
+import org.clusterwright.cli.Main;
 import org.clusterwright.tests.Designs;
 import org.junit.jupiter.api.Test;
 
@@ -47,7 +47,7 @@ class ManualTest {
 
 	@Test
 	void everyPackageOfCoreHasASubject() throws IOException {
-		String subjects = Designs.read("ARCHITECTURE.md").split("## The six subjects of core")[1].split("\n## ")[0];
+		String subjects = Designs.read("ARCHITECTURE.md").split("## The subjects of core")[1].split("\n## ")[0];
 		Path core = Designs.root().resolve("bundles/org.clusterwright.core/src/org/clusterwright/core");
 		try (Stream<Path> packages = Files.list(core)) {
 			assertEquals(List.of(), packages.filter(Files::isDirectory).map(path -> path.getFileName().toString())
@@ -84,7 +84,7 @@ class ManualTest {
 	void commandsAndFlagsExist() throws IOException {
 		List<String> flags = all(FLAG, Designs.read("docs/reference/commands.md").replace('`', ' ')
 				+ Designs.read("releng/bed") + Designs.read("releng/beds/machines/rack/main.py")
-				+ textBelow("bundles/org.clusterwright.core/src/org/clusterwright/core/export/scripts", ".*"))
+				+ textBelow("bundles/org.clusterwright.core/src/org/clusterwright/core/bundle/export/scripts", ".*"))
 				.distinct().toList();
 		List<String> unknown = new ArrayList<>();
 		for (Path page : documents()) {

@@ -32,7 +32,7 @@ class StackRoomsTest {
 			"model.stack.pacemaker.PacemakerStack", "model.stack.pacemaker.Primitives", "model.stack.pacemaker.Stonith", "model.stack.pacemaker.StorageTheme",
 			"model.stack.pacemaker.SystemSettings", "model.stack.pacemaker.SystemdUnits",
 			// More rooms of rhcs3.
-			"dsl.validation.rhcs3", "core.runbook.rhcs3", "core.migrate.LeavingRhcs3", "formats.clusterconf", "formats.fencepeer", "formats.iptables",
+			"dsl.validation.rhcs3", "core.runbook.rhcs3", "core.editing.migrate.LeavingRhcs3", "formats.clusterconf", "formats.fencepeer", "formats.iptables",
 			"formats.netboot", "formats.services.BootOrder", "formats.services.ServiceSteps",
 			// Each has the steps for both kinds of stack.
 			"formats.drbd.DrbdSteps", "formats.guests.RunningGuestCheck", "formats.lvm.LvmSteps", "formats.Procedure",
@@ -41,12 +41,12 @@ class StackRoomsTest {
 			// The fields of the section cman.
 			"ui.editor.forms.pages.OverviewPage",
 			// They speak with machines of any stack, whose own answers say what runs there.
-			"core.logs.LogReader", "core.logs.OtherProblems", "core.status", "core.readers.Clustat", "core.runbook.RunbookStep",
+			"status.logs.LogReader", "status.logs.OtherProblems", "status.*", "status.readers.Clustat", "core.runbook.RunbookStep",
 			"core.imports.ConnectedCluster", "core.imports.ReadMachine", "core.imports.SshSource", "formats.stacks.OtherSystem",
 			// They tell the two kinds of stack apart, in a cluster that has parts of both, and in the flags of agents.
 			"formats.stacks.PacemakerOnCman", "model.text.AgentFlags",
 			// They read the logs, status output and configuration of any stack.
-			"evidence.saved", "evidence.incidents.DaemonExit", "evidence.incidents.LossCause", "evidence.incidents.ResourceFailure",
+			"status.saved", "status.incidents.DaemonExit", "status.incidents.LossCause", "status.incidents.ResourceFailure",
 			"core.imports.ImportedFaults",
 			// What apply and drift do on rhcs3, and the facts by which they choose that.
 			"apply.plan.CmanHealth", "apply.plan.RgmanagerResource", "apply.plan.RgmanagerState", "apply.plan.RgmanagerSteps", "apply.plan.RgmanagerWatch",
@@ -54,19 +54,19 @@ class StackRoomsTest {
 			"apply.operate.ClustatReader", "apply.operate.RgmanagerActions", "apply.act.CmanFencing",
 			"apply.act.CmanCrash", "apply.desk.StoppingCommands",
 			// They offer the old algorithms of EL6's sshd.
-			"remote.Algorithms", "remote.ConnectFailure", "remote.ui.cluster", "remote.ui.connect.ClusterVisit", "core.live.ClusterLogin", "core.live.LoginChoices", "core.cli.NodeLogin", "core.cli.Ssh");
+			"remote.Algorithms", "remote.ConnectFailure", "remote.ui.cluster", "remote.ui.connect.ClusterVisit", "status.live.ClusterLogin", "status.live.LoginChoices", "cli.NodeLogin", "cli.Ssh");
 	private static final Pattern PROGRAMS = Pattern.compile("(?i)(?<![a-z_])(cman|rgmanager|clvmd|ricci|modclusterd|chkconfig|el6)(?![a-z])|/etc/(rc\\.d/)?init\\.d|cluster\\.conf|obliterate-peer");
 	/** They map a stack's name to its parts. */
-	private static final List<String> REGISTRIES = List.of("model.stack", "formats.stacks", "formats.osrelease", "core.export.Manuals", "core.migrate.Departure");
+	private static final List<String> REGISTRIES = List.of("model.stack", "formats.stacks", "formats.osrelease", "core.bundle.export.Manuals", "core.editing.migrate.Departure");
 	/** Beside the packages that are named after a stack: the formats that only it has, and the way from one to the other. */
-	private static final List<String> OF_ONE_STACK = List.of("formats.clusterconf", "formats.fencepeer", "model.cibedit", "formats.cib", "formats.corosync", "formats.gfs2.DlmConf", "core.migrate.LeavingRhcs3",
+	private static final List<String> OF_ONE_STACK = List.of("formats.clusterconf", "formats.fencepeer", "model.cibedit", "formats.cib", "formats.corosync", "formats.gfs2.DlmConf", "core.editing.migrate.LeavingRhcs3",
 			"formats.systemd.NfsServerDropIn", "formats.systemd.UpdateGuards", "formats.netplan",
 			// It reads the CIB only if one was imported.
 			"core.imports.ImportedFaults",
 			// The exporter reads only Pacemaker.
-			"core.monitoring",
+			"core.runbook.monitoring",
 			// Only those stacks have a CIB, and apt or dnf.
-			"core.packing.Collector", "core.packing.PacemakerNeeds",
+			"core.bundle.packing.Collector", "core.bundle.packing.PacemakerNeeds",
 			// They ask for the guests of a CIB, and for a quorum device, of which other stacks have none.
 			"apply.walk.ResourceNeeds", "apply.plan.SiteDemands",
 			// The steps and the drift of a Pacemaker cluster.
@@ -163,7 +163,7 @@ class StackRoomsTest {
 	}
 
 	private static boolean isIn(List<String> rooms, String name) {
-		return rooms.stream().anyMatch(room -> name.equals(room) || name.startsWith(room + "."));
+		return rooms.stream().anyMatch(room -> name.equals(room) || name.startsWith(room + ".") || room.equals(name.replaceFirst("\\w+$", "*")));
 	}
 
 	private static List<String> programs(String source) {

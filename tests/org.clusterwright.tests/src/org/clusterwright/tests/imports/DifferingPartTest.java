@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.List;
 
-import org.clusterwright.core.merge.DifferingPart;
+import org.clusterwright.core.imports.merge.DifferingPart;
 import org.junit.jupiter.api.Test;
 
 class DifferingPartTest {

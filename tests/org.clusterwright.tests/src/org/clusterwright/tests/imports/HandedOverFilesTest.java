@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Set;
 
 import org.clusterwright.core.imports.ImportedDesign;
-import org.clusterwright.core.write.SecretFile;
+import org.clusterwright.core.output.write.SecretFile;
 import org.clusterwright.model.findings.Finding;
 import org.clusterwright.tests.Designs;
 import org.junit.jupiter.api.Test;

@@ -11,10 +11,10 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 import org.clusterwright.apply.step.CorosyncSettings;
+import org.clusterwright.core.editing.migrate.Migration;
+import org.clusterwright.core.editing.migrate.MigrationNote;
 import org.clusterwright.core.imports.DesignImport;
 import org.clusterwright.core.imports.ImportedDesign;
-import org.clusterwright.core.migrate.Migration;
-import org.clusterwright.core.migrate.MigrationNote;
 import org.clusterwright.formats.imports.FoundFile;
 import org.clusterwright.formats.stacks.StackChoice;
 import org.clusterwright.formats.stacks.StackDetection;

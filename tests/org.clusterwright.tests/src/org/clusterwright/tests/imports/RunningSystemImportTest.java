@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 
 import org.clusterwright.core.imports.DesignImport;
-import org.clusterwright.core.plan.ComparedFiles;
+import org.clusterwright.core.output.plan.ComparedFiles;
 import org.clusterwright.formats.imports.FoundFile;
 import org.clusterwright.model.catalog.StackName;
 import org.clusterwright.model.effective.EffectiveNode;

@@ -8,9 +8,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
+import org.clusterwright.core.diagram.whatif.Cells;
+import org.clusterwright.core.diagram.whatif.Matrix;
 import org.clusterwright.core.imports.SavedConfiguration;
-import org.clusterwright.core.whatif.Cells;
-import org.clusterwright.core.whatif.Matrix;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.failure.Verdict;
 import org.clusterwright.model.stack.pacemaker.StatedVersions;

@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import org.clusterwright.core.status.PlannedCluster;
 import org.clusterwright.model.constraints.ResourceGraph;
 import org.clusterwright.model.stack.Stacks;
+import org.clusterwright.status.PlannedCluster;
 import org.clusterwright.tests.Designs;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -14,8 +14,8 @@ import java.util.stream.Stream;
 
 import org.clusterwright.core.imports.DesignImport;
 import org.clusterwright.core.imports.ImportedDesign;
-import org.clusterwright.core.plan.Plan;
-import org.clusterwright.core.plan.Planner;
+import org.clusterwright.core.output.plan.Plan;
+import org.clusterwright.core.output.plan.Planner;
 import org.clusterwright.formats.imports.FoundFile;
 import org.clusterwright.formats.imports.ImportNote;
 import org.clusterwright.tests.Designs;

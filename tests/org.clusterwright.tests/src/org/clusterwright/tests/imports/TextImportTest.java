@@ -21,7 +21,7 @@ import org.clusterwright.core.imports.DesignSources;
 import org.clusterwright.core.imports.ImportRefused;
 import org.clusterwright.core.imports.ImportSources;
 import org.clusterwright.core.imports.ImportedDesign;
-import org.clusterwright.core.merge.DesignMerge;
+import org.clusterwright.core.imports.merge.DesignMerge;
 import org.clusterwright.formats.cibtext.CibText;
 import org.clusterwright.formats.imports.FoundFile;
 import org.clusterwright.formats.imports.ImportNote;

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import java.util.List;
-import org.clusterwright.core.logs.LogSecrets;
+import org.clusterwright.status.logs.LogSecrets;
 import org.junit.jupiter.api.Test;
 
 class LogSecretsTest {

@@ -22,11 +22,11 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 
-import org.clusterwright.core.incidents.Diagnosis;
-import org.clusterwright.core.incidents.Verdict;
-import org.clusterwright.core.logs.EventRules;
-import org.clusterwright.core.logs.LogFiles;
-import org.clusterwright.evidence.incidents.Dossier;
+import org.clusterwright.status.incidents.Diagnosis;
+import org.clusterwright.status.incidents.EvidenceSet;
+import org.clusterwright.status.incidents.Verdict;
+import org.clusterwright.status.logs.EventRules;
+import org.clusterwright.status.logs.LogFiles;
 import org.clusterwright.tests.Designs;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -60,7 +60,7 @@ class MoreInputTest {
 	}
 
 	private static Diagnosis judge(List<List<String>> logs, String... statuses) throws IOException {
-		Dossier dossier = new Dossier(VerdictPropertiesTest.evidence(logs, EventRules.ours()), Optional.empty(),
+		EvidenceSet dossier = new EvidenceSet(VerdictPropertiesTest.evidence(logs, EventRules.ours()), Optional.empty(),
 				Long.MIN_VALUE, Long.MAX_VALUE);
 		Stream.of(statuses).forEach(text -> dossier.addStatus(new LogFiles.Text("status", text)));
 		return dossier.judge(Map.of());

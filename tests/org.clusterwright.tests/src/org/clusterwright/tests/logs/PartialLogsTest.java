@@ -7,10 +7,10 @@ import java.io.IOException;
 import java.util.List;
 import java.util.function.Predicate;
 
-import org.clusterwright.core.incidents.Diagnosis;
-import org.clusterwright.core.incidents.Verdict;
-import org.clusterwright.core.logs.EventRules;
-import org.clusterwright.evidence.incidents.Verdicts;
+import org.clusterwright.status.incidents.Diagnosis;
+import org.clusterwright.status.incidents.Verdict;
+import org.clusterwright.status.incidents.Verdicts;
+import org.clusterwright.status.logs.EventRules;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;

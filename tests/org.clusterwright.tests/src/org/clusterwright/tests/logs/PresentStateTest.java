@@ -20,12 +20,12 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-import org.clusterwright.core.incidents.Diagnosis;
-import org.clusterwright.core.incidents.Verdict;
-import org.clusterwright.core.logs.EventRules;
-import org.clusterwright.core.logs.LogFiles;
-import org.clusterwright.core.state.NodeCondition;
-import org.clusterwright.evidence.incidents.Dossier;
+import org.clusterwright.status.incidents.Diagnosis;
+import org.clusterwright.status.incidents.EvidenceSet;
+import org.clusterwright.status.incidents.Verdict;
+import org.clusterwright.status.logs.EventRules;
+import org.clusterwright.status.logs.LogFiles;
+import org.clusterwright.status.state.NodeCondition;
 import org.clusterwright.tests.Designs;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -79,7 +79,7 @@ class PresentStateTest {
 	}
 
 	private static Diagnosis judge(List<List<String>> logs, String... statuses) throws IOException {
-		Dossier dossier = new Dossier(VerdictPropertiesTest.evidence(logs, EventRules.ours()), Optional.empty(),
+		EvidenceSet dossier = new EvidenceSet(VerdictPropertiesTest.evidence(logs, EventRules.ours()), Optional.empty(),
 				Long.MIN_VALUE, Long.MAX_VALUE);
 		Stream.of(statuses).forEach(text -> dossier.addStatus(new LogFiles.Text("status", text)));
 		return dossier.judge(Map.of());

@@ -11,10 +11,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-import org.clusterwright.core.start.NewDesign;
-import org.clusterwright.core.start.NewDesignReview;
-import org.clusterwright.core.start.Question;
-import org.clusterwright.core.start.Template;
+import org.clusterwright.core.editing.start.NewDesign;
+import org.clusterwright.core.editing.start.NewDesignReview;
+import org.clusterwright.core.editing.start.Question;
+import org.clusterwright.core.editing.start.Template;
 import org.clusterwright.model.catalog.StackName;
 import org.clusterwright.tests.Designs;
 import org.junit.jupiter.api.Test;

@@ -10,7 +10,7 @@ import java.util.OptionalInt;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-import org.clusterwright.core.nativeedit.NativeEdit.Refused;
+import org.clusterwright.core.editing.nativeedit.NativeEdit.Refused;
 import org.clusterwright.formats.lines.PlacedLines;
 import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.findings.Finding;

@@ -10,12 +10,12 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-import org.clusterwright.core.plan.FileRef;
-import org.clusterwright.core.plan.Plan;
-import org.clusterwright.core.plan.Planner;
-import org.clusterwright.core.trace.AffectedFile;
-import org.clusterwright.core.trace.GeneratedLines;
-import org.clusterwright.core.trace.TraceIndex;
+import org.clusterwright.core.output.plan.FileRef;
+import org.clusterwright.core.output.plan.Plan;
+import org.clusterwright.core.output.plan.Planner;
+import org.clusterwright.core.output.trace.AffectedFile;
+import org.clusterwright.core.output.trace.GeneratedLines;
+import org.clusterwright.core.output.trace.TraceIndex;
 import org.clusterwright.dsl.ide.ParsedDesign;
 import org.clusterwright.dsl.ide.Regions;
 import org.clusterwright.formats.NativeFile;

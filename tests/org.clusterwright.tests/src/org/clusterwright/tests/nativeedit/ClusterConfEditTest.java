@@ -6,10 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.clusterwright.core.nativeedit.EditableDesign;
-import org.clusterwright.core.nativeedit.NativeEdit;
-import org.clusterwright.core.nativeedit.NativeEdit.Proposal;
-import org.clusterwright.core.nativeedit.NativeEdit.Refused;
+import org.clusterwright.core.editing.nativeedit.EditableDesign;
+import org.clusterwright.core.editing.nativeedit.NativeEdit;
+import org.clusterwright.core.editing.nativeedit.NativeEdit.Proposal;
+import org.clusterwright.core.editing.nativeedit.NativeEdit.Refused;
 import org.clusterwright.formats.NativePath;
 import org.clusterwright.tests.Designs;
 import org.junit.jupiter.api.Test;

@@ -7,9 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.List;
 import java.util.stream.Stream;
 
-import org.clusterwright.core.nativeedit.EditableDesign;
-import org.clusterwright.core.nativeedit.NativeEdit;
-import org.clusterwright.core.plan.ComparedFiles;
+import org.clusterwright.core.editing.nativeedit.EditableDesign;
+import org.clusterwright.core.editing.nativeedit.NativeEdit;
+import org.clusterwright.core.output.plan.ComparedFiles;
 import org.clusterwright.dsl.ide.Replacement;
 import org.clusterwright.formats.NativePath;
 import org.clusterwright.formats.cib.Cib;

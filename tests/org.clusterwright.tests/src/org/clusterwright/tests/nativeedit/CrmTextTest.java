@@ -11,10 +11,10 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.stream.Stream;
 
-import org.clusterwright.core.crm.CrmEdit;
-import org.clusterwright.core.crm.CrmListing;
-import org.clusterwright.core.nativeedit.EditableDesign;
-import org.clusterwright.core.nativeedit.NativeEdit;
+import org.clusterwright.core.editing.crm.CrmEdit;
+import org.clusterwright.core.editing.crm.CrmListing;
+import org.clusterwright.core.editing.nativeedit.EditableDesign;
+import org.clusterwright.core.editing.nativeedit.NativeEdit;
 import org.clusterwright.formats.NativeFile;
 import org.clusterwright.formats.TracedText;
 import org.clusterwright.formats.cib.Cib;

@@ -19,10 +19,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import org.clusterwright.core.nativeedit.NativeEdit.Refused;
-import org.clusterwright.core.start.NewDesign;
-import org.clusterwright.core.start.NewDesignReview;
-import org.clusterwright.core.start.Template;
+import org.clusterwright.core.editing.nativeedit.NativeEdit.Refused;
+import org.clusterwright.core.editing.start.NewDesign;
+import org.clusterwright.core.editing.start.NewDesignReview;
+import org.clusterwright.core.editing.start.Template;
 import org.clusterwright.formats.NativeFile;
 import org.clusterwright.formats.lines.Editability;
 import org.clusterwright.formats.stacks.FileMeaning;

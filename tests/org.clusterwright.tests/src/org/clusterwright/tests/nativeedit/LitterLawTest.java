@@ -10,11 +10,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
-import org.clusterwright.core.crm.CrmEdit;
-import org.clusterwright.core.crm.CrmListing;
-import org.clusterwright.core.edits.Renames;
-import org.clusterwright.core.nativeedit.EditableDesign;
-import org.clusterwright.core.nativeedit.NativeEdit;
+import org.clusterwright.core.editing.crm.CrmEdit;
+import org.clusterwright.core.editing.crm.CrmListing;
+import org.clusterwright.core.editing.edits.Renames;
+import org.clusterwright.core.editing.nativeedit.EditableDesign;
+import org.clusterwright.core.editing.nativeedit.NativeEdit;
 import org.clusterwright.dsl.ide.ClusterEditor;
 import org.clusterwright.dsl.ide.EditResult;
 import org.clusterwright.dsl.ide.ElementPath;

@@ -5,12 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
-import org.clusterwright.core.nativeedit.EditableDesign;
-import org.clusterwright.core.nativeedit.NativeEdit;
-import org.clusterwright.core.nativeedit.NativeEdit.Proposal;
-import org.clusterwright.core.nativeedit.NativeEdit.Refused;
-import org.clusterwright.core.plan.Plan;
-import org.clusterwright.core.plan.Planner;
+import org.clusterwright.core.editing.nativeedit.EditableDesign;
+import org.clusterwright.core.editing.nativeedit.NativeEdit;
+import org.clusterwright.core.editing.nativeedit.NativeEdit.Proposal;
+import org.clusterwright.core.editing.nativeedit.NativeEdit.Refused;
+import org.clusterwright.core.output.plan.Plan;
+import org.clusterwright.core.output.plan.Planner;
 import org.clusterwright.formats.NativeFile;
 import org.clusterwright.tests.Designs;
 import org.junit.jupiter.api.Test;

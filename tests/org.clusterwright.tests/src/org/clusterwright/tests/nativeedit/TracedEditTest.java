@@ -6,10 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
-import org.clusterwright.core.nativeedit.EditableDesign;
-import org.clusterwright.core.nativeedit.NativeEdit;
-import org.clusterwright.core.plan.Plan;
-import org.clusterwright.core.plan.Planner;
+import org.clusterwright.core.editing.nativeedit.EditableDesign;
+import org.clusterwright.core.editing.nativeedit.NativeEdit;
+import org.clusterwright.core.output.plan.Plan;
+import org.clusterwright.core.output.plan.Planner;
 import org.clusterwright.formats.NativeFile;
 import org.clusterwright.model.stack.Stacks;
 import org.clusterwright.tests.Designs;

@@ -7,12 +7,12 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-import org.clusterwright.core.nativeedit.EditableDesign;
-import org.clusterwright.core.nativeedit.NativeEdit;
-import org.clusterwright.core.plan.NodeTree;
-import org.clusterwright.core.plan.Plan;
-import org.clusterwright.core.plan.Planner;
-import org.clusterwright.core.plan.Planning;
+import org.clusterwright.core.editing.nativeedit.EditableDesign;
+import org.clusterwright.core.editing.nativeedit.NativeEdit;
+import org.clusterwright.core.output.plan.NodeTree;
+import org.clusterwright.core.output.plan.Plan;
+import org.clusterwright.core.output.plan.Planner;
+import org.clusterwright.core.output.plan.Planning;
 import org.clusterwright.dsl.ide.ParsedDesign;
 import org.clusterwright.dsl.ide.Replacement;
 import org.clusterwright.formats.NativeFile;

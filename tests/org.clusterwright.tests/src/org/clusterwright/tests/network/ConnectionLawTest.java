@@ -15,9 +15,9 @@ import java.util.TreeSet;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-import org.clusterwright.core.plan.NodeTree;
-import org.clusterwright.core.plan.Plan;
-import org.clusterwright.core.plan.Planner;
+import org.clusterwright.core.output.plan.NodeTree;
+import org.clusterwright.core.output.plan.Plan;
+import org.clusterwright.core.output.plan.Planner;
 import org.clusterwright.formats.NativeFile;
 import org.clusterwright.model.findings.Finding;
 import org.clusterwright.tests.Designs;

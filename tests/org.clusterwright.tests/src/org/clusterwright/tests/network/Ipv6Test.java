@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.Collectors;
 
-import org.clusterwright.core.nativeedit.NativeEdit;
+import org.clusterwright.core.editing.nativeedit.NativeEdit;
 import org.clusterwright.model.values.Address;
 import org.clusterwright.model.values.Cidr;
 import org.clusterwright.tests.Designs;

@@ -17,8 +17,8 @@ import java.util.stream.Stream;
 
 import org.clusterwright.apply.step.FileChange;
 import org.clusterwright.apply.step.FileKind;
-import org.clusterwright.core.nativeedit.EditableDesign;
-import org.clusterwright.core.nativeedit.NativeEdit;
+import org.clusterwright.core.editing.nativeedit.EditableDesign;
+import org.clusterwright.core.editing.nativeedit.NativeEdit;
 import org.clusterwright.formats.NativeFile;
 import org.clusterwright.formats.NativePath;
 import org.clusterwright.formats.netplan.NetplanFile;

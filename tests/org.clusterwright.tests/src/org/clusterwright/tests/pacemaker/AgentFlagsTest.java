@@ -93,7 +93,7 @@ class AgentFlagsTest {
 
 	@Test
 	void theChecksOfReadinessReadAnAgentsFlagAlike() {
-		String folder = Designs.root().resolve("bundles/org.clusterwright.core/src/org/clusterwright/core/readiness")
+		String folder = Designs.root().resolve("bundles/org.clusterwright.core/src/org/clusterwright/core/probes")
 				.toString();
 		String script = "import sys; sys.path.append(sys.argv[1]); from ready_cib import is_on_for_agent; "
 				+ "print(*filter(is_on_for_agent, sys.stdin.read().split()), sep='\\n')";

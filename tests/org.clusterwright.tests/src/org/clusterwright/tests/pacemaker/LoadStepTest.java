@@ -12,9 +12,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-import org.clusterwright.core.plan.Plan;
-import org.clusterwright.core.plan.Planner;
-import org.clusterwright.core.write.SecretInsertion;
+import org.clusterwright.core.output.plan.Plan;
+import org.clusterwright.core.output.plan.Planner;
+import org.clusterwright.core.output.write.SecretInsertion;
 import org.clusterwright.formats.NativeFile;
 import org.clusterwright.formats.cib.Cib;
 import org.clusterwright.model.config.ConfigElement;

@@ -11,8 +11,8 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-import org.clusterwright.core.start.NewDesign;
-import org.clusterwright.core.start.NewDesignReview;
+import org.clusterwright.core.editing.start.NewDesign;
+import org.clusterwright.core.editing.start.NewDesignReview;
 import org.clusterwright.formats.setup.BuildSteps;
 import org.clusterwright.model.cib.AgentCatalog;
 import org.clusterwright.model.effective.AgentNeeds;

@@ -10,10 +10,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 
-import org.clusterwright.core.practice.PracticePlan;
-import org.clusterwright.core.prove.Basis;
-import org.clusterwright.core.prove.Proof;
-import org.clusterwright.core.prove.Subject;
+import org.clusterwright.practice.PracticePlan;
+import org.clusterwright.prove.Basis;
+import org.clusterwright.prove.Proof;
+import org.clusterwright.prove.Subject;
 import org.clusterwright.tests.Designs;
 import org.junit.jupiter.api.Test;
 

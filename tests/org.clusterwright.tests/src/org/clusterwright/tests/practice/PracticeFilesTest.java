@@ -6,11 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 
-import org.clusterwright.core.plan.NodeTree;
-import org.clusterwright.core.practice.PracticePlan;
+import org.clusterwright.core.output.plan.NodeTree;
 import org.clusterwright.formats.NativeFile;
 import org.clusterwright.formats.TracedSpan;
 import org.clusterwright.formats.TracedText;
+import org.clusterwright.practice.PracticePlan;
 import org.clusterwright.tests.Designs;
 import org.junit.jupiter.api.Test;
 

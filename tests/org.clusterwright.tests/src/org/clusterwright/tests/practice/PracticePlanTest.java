@@ -11,10 +11,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.clusterwright.core.practice.PracticeException;
-import org.clusterwright.core.practice.PracticePlan;
 import org.clusterwright.model.catalog.StackName;
 import org.clusterwright.model.effective.EffectiveCluster;
+import org.clusterwright.practice.PracticeException;
+import org.clusterwright.practice.PracticePlan;
 import org.clusterwright.tests.Designs;
 import org.clusterwright.tests.StartsPrograms;
 import org.clusterwright.tests.Tool;
@@ -111,7 +111,7 @@ class PracticePlanTest {
 	@StartsPrograms
 	void shellcheckFindsNothing() throws IOException {
 		Tool.require("shellcheck");
-		Path scripts = Designs.root().resolve("bundles/org.clusterwright.core/src/org/clusterwright/core/practice");
+		Path scripts = Designs.root().resolve("bundles/org.clusterwright.practice/src/org/clusterwright/practice");
 		try (Stream<Path> files = Files.walk(scripts)) {
 			Tool.run(scripts, Stream.concat(Stream.of("shellcheck", "-x"), files.map(Path::toString).filter(f -> f.endsWith(".sh"))).toArray(String[]::new)).assertOk();
 		}

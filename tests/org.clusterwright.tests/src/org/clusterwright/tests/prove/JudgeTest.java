@@ -7,13 +7,13 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 
-import org.clusterwright.core.practice.Event;
-import org.clusterwright.core.prove.Fault;
-import org.clusterwright.core.prove.Judge;
-import org.clusterwright.core.prove.Recording;
-import org.clusterwright.core.prove.Snapshot;
-import org.clusterwright.core.prove.TestResult;
-import org.clusterwright.core.prove.TestResult.Status;
+import org.clusterwright.practice.Event;
+import org.clusterwright.prove.Fault;
+import org.clusterwright.prove.Judge;
+import org.clusterwright.prove.Recording;
+import org.clusterwright.prove.Snapshot;
+import org.clusterwright.prove.TestResult;
+import org.clusterwright.prove.TestResult.Status;
 import org.junit.jupiter.api.Test;
 
 /** Verdicts on recordings of real practice clusters, and on such recordings with one fact changed. */

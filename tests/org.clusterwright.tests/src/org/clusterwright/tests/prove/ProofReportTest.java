@@ -12,12 +12,12 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.clusterwright.core.prove.Comparison;
-import org.clusterwright.core.prove.Proof;
-import org.clusterwright.core.prove.ProofJson;
-import org.clusterwright.core.prove.ProofReport;
-import org.clusterwright.core.prove.Subject;
 import org.clusterwright.model.catalog.StackName;
+import org.clusterwright.prove.Comparison;
+import org.clusterwright.prove.Proof;
+import org.clusterwright.prove.ProofJson;
+import org.clusterwright.prove.ProofReport;
+import org.clusterwright.prove.Subject;
 import org.clusterwright.tests.Designs;
 import org.junit.jupiter.api.Test;
 

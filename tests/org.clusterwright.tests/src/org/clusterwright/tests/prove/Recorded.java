@@ -8,14 +8,14 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-import org.clusterwright.core.practice.Event;
-import org.clusterwright.core.practice.PracticeException;
-import org.clusterwright.core.prove.Attempts;
-import org.clusterwright.core.prove.Basis;
-import org.clusterwright.core.prove.Recording;
-import org.clusterwright.core.prove.Subject;
-import org.clusterwright.core.prove.TestResult;
 import org.clusterwright.core.runbook.PlannedTest;
+import org.clusterwright.practice.Event;
+import org.clusterwright.practice.PracticeException;
+import org.clusterwright.prove.Attempts;
+import org.clusterwright.prove.Basis;
+import org.clusterwright.prove.Recording;
+import org.clusterwright.prove.Subject;
+import org.clusterwright.prove.TestResult;
 import org.clusterwright.tests.Designs;
 
 import com.google.gson.Gson;

@@ -10,11 +10,11 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-import org.clusterwright.core.prove.Basis;
-import org.clusterwright.core.prove.Proof;
-import org.clusterwright.core.prove.ProofReport;
-import org.clusterwright.core.prove.Subject;
-import org.clusterwright.core.prove.TestResult;
+import org.clusterwright.prove.Basis;
+import org.clusterwright.prove.Proof;
+import org.clusterwright.prove.ProofReport;
+import org.clusterwright.prove.Subject;
+import org.clusterwright.prove.TestResult;
 import org.clusterwright.tests.Designs;
 import org.junit.jupiter.api.Test;
 

@@ -10,10 +10,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 
-import org.clusterwright.core.readiness.ClientAnswer;
-import org.clusterwright.core.readiness.ClusterReadiness;
-import org.clusterwright.core.readiness.Readiness;
-import org.clusterwright.core.readiness.ReadinessCheck;
+import org.clusterwright.status.readiness.ClientAnswer;
+import org.clusterwright.status.readiness.ClusterReadiness;
+import org.clusterwright.status.readiness.Readiness;
+import org.clusterwright.status.readiness.ReadinessCheck;
 import org.clusterwright.tests.Designs;
 import org.clusterwright.tests.StartsPrograms;
 import org.junit.jupiter.api.DynamicTest;

@@ -11,12 +11,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-import org.clusterwright.core.readiness.ClusterReadiness;
-import org.clusterwright.core.readiness.NodeReadiness;
-import org.clusterwright.core.readiness.Readiness;
-import org.clusterwright.core.readiness.Readiness.Gap;
-import org.clusterwright.core.readiness.ReadinessCheck;
-import org.clusterwright.core.readiness.ReadinessScript;
+import org.clusterwright.core.probes.ReadinessScript;
+import org.clusterwright.status.readiness.ClusterReadiness;
+import org.clusterwright.status.readiness.NodeReadiness;
+import org.clusterwright.status.readiness.Readiness;
+import org.clusterwright.status.readiness.Readiness.Gap;
+import org.clusterwright.status.readiness.ReadinessCheck;
 import org.clusterwright.tests.StartsPrograms;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

@@ -20,12 +20,12 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import java.util.zip.InflaterInputStream;
 
-import org.clusterwright.core.readers.NodeMask;
-import org.clusterwright.core.readiness.ClusterReadiness;
-import org.clusterwright.core.readiness.NodeReadiness;
-import org.clusterwright.core.readiness.ReadinessCheck;
-import org.clusterwright.core.readiness.ReadinessScript;
+import org.clusterwright.core.probes.ReadinessScript;
 import org.clusterwright.model.text.XmlEscape;
+import org.clusterwright.status.readers.NodeMask;
+import org.clusterwright.status.readiness.ClusterReadiness;
+import org.clusterwright.status.readiness.NodeReadiness;
+import org.clusterwright.status.readiness.ReadinessCheck;
 import org.clusterwright.tests.Designs;
 import org.clusterwright.tests.Tool;
 

@@ -10,9 +10,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 
-import org.clusterwright.core.readiness.NodeReadiness;
-import org.clusterwright.core.readiness.ReadinessCheck;
-import org.clusterwright.core.readiness.ReadinessScript;
+import org.clusterwright.core.probes.ReadinessScript;
+import org.clusterwright.status.readiness.NodeReadiness;
+import org.clusterwright.status.readiness.ReadinessCheck;
 import org.clusterwright.tests.Designs;
 import org.clusterwright.tests.StartsPrograms;
 import org.clusterwright.tests.Tool;

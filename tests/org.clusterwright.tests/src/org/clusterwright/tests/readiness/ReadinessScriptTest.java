@@ -14,10 +14,10 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-import org.clusterwright.core.readiness.NodeReadiness;
-import org.clusterwright.core.readiness.Readiness;
-import org.clusterwright.core.readiness.ReadinessCheck;
-import org.clusterwright.core.readiness.ReadinessScript;
+import org.clusterwright.core.probes.ReadinessScript;
+import org.clusterwright.status.readiness.NodeReadiness;
+import org.clusterwright.status.readiness.Readiness;
+import org.clusterwright.status.readiness.ReadinessCheck;
 import org.clusterwright.tests.Designs;
 import org.clusterwright.tests.StartsPrograms;
 import org.clusterwright.tests.Tool;

@@ -12,11 +12,11 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 
-import org.clusterwright.core.readiness.ClusterReadiness;
-import org.clusterwright.core.readiness.Readiness;
-import org.clusterwright.core.readiness.ReadinessWatch;
 import org.clusterwright.remote.HostLink;
 import org.clusterwright.remote.SshQuestions;
+import org.clusterwright.status.readiness.ClusterReadiness;
+import org.clusterwright.status.readiness.Readiness;
+import org.clusterwright.status.readiness.ReadinessWatch;
 import org.junit.jupiter.api.Test;
 
 class ReadinessWatchTest {

@@ -10,7 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
-import org.clusterwright.core.cli.Main;
+import org.clusterwright.cli.Main;
 import org.clusterwright.tests.Designs;
 import org.clusterwright.tests.Tool;
 

@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import java.io.IOException;
 import java.nio.file.Path;
 
-import org.clusterwright.core.readers.Replica;
 import org.clusterwright.remote.sudo.RootCommand;
+import org.clusterwright.status.readers.Replica;
 import org.clusterwright.tests.StartsPrograms;
 import org.clusterwright.tests.Tool;
 import org.junit.jupiter.api.BeforeEach;

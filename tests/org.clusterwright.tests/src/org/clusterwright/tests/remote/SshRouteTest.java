@@ -11,11 +11,11 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import org.clusterwright.core.live.ClusterLogin;
-import org.clusterwright.core.live.DesignNode;
-import org.clusterwright.core.live.Place;
 import org.clusterwright.remote.SshConfig;
 import org.clusterwright.remote.SshHost;
+import org.clusterwright.status.live.ClusterLogin;
+import org.clusterwright.status.live.DesignNode;
+import org.clusterwright.status.live.Place;
 import org.clusterwright.tests.Designs;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

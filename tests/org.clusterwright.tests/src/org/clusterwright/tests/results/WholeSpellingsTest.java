@@ -12,10 +12,10 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-import org.clusterwright.core.start.NewDesign;
-import org.clusterwright.core.start.NewDesignReview;
-import org.clusterwright.core.start.Template;
-import org.clusterwright.core.whatif.Matrix;
+import org.clusterwright.core.diagram.whatif.Matrix;
+import org.clusterwright.core.editing.start.NewDesign;
+import org.clusterwright.core.editing.start.NewDesignReview;
+import org.clusterwright.core.editing.start.Template;
 import org.clusterwright.dsl.ide.ClusterEditor;
 import org.clusterwright.dsl.ide.EditResult;
 import org.clusterwright.dsl.ide.Replacement;

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.clusterwright.core.compare.SiteConflicts;
+import org.clusterwright.core.output.compare.SiteConflicts;
 import org.clusterwright.dsl.ide.ParsedDesign;
 import org.clusterwright.tests.Designs;
 import org.junit.jupiter.api.Test;

@@ -3,10 +3,10 @@ package org.clusterwright.tests.rules;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.stream.Stream;
-import org.clusterwright.core.status.Concern;
-import org.clusterwright.core.status.FailoverObstacle;
 import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.findings.Explanations;
+import org.clusterwright.status.Concern;
+import org.clusterwright.status.FailoverObstacle;
 import org.clusterwright.tests.Pages;
 import org.junit.jupiter.api.Test;
 

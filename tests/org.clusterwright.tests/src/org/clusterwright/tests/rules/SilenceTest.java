@@ -15,8 +15,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-import org.clusterwright.core.cli.Main;
-import org.clusterwright.core.export.BundleExport;
+import org.clusterwright.cli.Main;
+import org.clusterwright.core.bundle.export.BundleExport;
 import org.clusterwright.dsl.ide.EditResult;
 import org.clusterwright.dsl.ide.ParsedDesign;
 import org.clusterwright.dsl.ide.Replacement;

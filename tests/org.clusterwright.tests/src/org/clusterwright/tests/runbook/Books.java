@@ -8,10 +8,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
+import org.clusterwright.core.bundle.export.Manuals;
 import org.clusterwright.core.document.Document;
-import org.clusterwright.core.export.Manuals;
-import org.clusterwright.core.plan.Plan;
-import org.clusterwright.core.plan.Planner;
+import org.clusterwright.core.output.plan.Plan;
+import org.clusterwright.core.output.plan.Planner;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.tests.Designs;
 import org.clusterwright.tests.RecentDesigns;

@@ -7,11 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import java.util.Optional;
-import org.clusterwright.core.edits.ServiceEdits;
-import org.clusterwright.core.edits.StorageEdits;
-import org.clusterwright.core.edits.VolumeEdits;
-import org.clusterwright.core.facts.FenceTexts;
-import org.clusterwright.core.facts.StorageFacts;
+import org.clusterwright.core.editing.edits.ServiceEdits;
+import org.clusterwright.core.editing.edits.StorageEdits;
+import org.clusterwright.core.editing.edits.VolumeEdits;
+import org.clusterwright.core.editing.facts.FenceTexts;
+import org.clusterwright.core.editing.facts.StorageFacts;
 import org.clusterwright.dsl.ide.RefusedEdit;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.Disk;

@@ -10,7 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-import org.clusterwright.core.export.Manuals;
+import org.clusterwright.core.bundle.export.Manuals;
 import org.clusterwright.core.runbook.NodeDatabase;
 import org.clusterwright.core.runbook.RunbookStep;
 import org.clusterwright.tests.Designs;

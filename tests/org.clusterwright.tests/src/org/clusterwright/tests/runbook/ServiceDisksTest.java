@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 
-import org.clusterwright.core.export.Manuals;
+import org.clusterwright.core.bundle.export.Manuals;
 import org.clusterwright.core.runbook.ServiceData;
 import org.clusterwright.core.runbook.ServiceDisk;
 import org.clusterwright.tests.Designs;

@@ -14,14 +14,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import org.clusterwright.apply.state.Design;
+import org.clusterwright.core.bundle.export.Manuals;
 import org.clusterwright.core.document.Block;
 import org.clusterwright.core.document.ScriptedDocument;
-import org.clusterwright.core.export.Manuals;
+import org.clusterwright.core.document.SiteStep;
+import org.clusterwright.core.document.SiteStep.Kind;
 import org.clusterwright.core.runbook.HandOver;
 import org.clusterwright.core.runbook.Runbook;
 import org.clusterwright.core.runbook.Software;
-import org.clusterwright.core.site.SiteStep;
-import org.clusterwright.core.site.SiteStep.Kind;
 import org.clusterwright.formats.Procedure;
 import org.clusterwright.formats.setup.BuildStep;
 import org.clusterwright.formats.setup.BuildSteps;

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import org.clusterwright.core.plan.NodeTree;
+import org.clusterwright.core.output.plan.NodeTree;
 import org.clusterwright.formats.Procedure;
 import org.clusterwright.model.findings.Finding;
 import org.clusterwright.tests.Designs;

@@ -10,8 +10,8 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import org.clusterwright.core.edits.Removal;
-import org.clusterwright.core.edits.Renames;
+import org.clusterwright.core.editing.edits.Removal;
+import org.clusterwright.core.editing.edits.Renames;
 import org.clusterwright.dsl.ide.ClusterEditor;
 import org.clusterwright.dsl.ide.EditResult;
 import org.clusterwright.dsl.ide.Replacement;

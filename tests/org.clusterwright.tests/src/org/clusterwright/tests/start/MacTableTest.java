@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.util.List;
 import java.util.Map;
 
-import org.clusterwright.core.start.MacTable;
-import org.clusterwright.core.start.NewDesign;
+import org.clusterwright.core.editing.start.MacTable;
+import org.clusterwright.core.editing.start.NewDesign;
 import org.junit.jupiter.api.Test;
 
 class MacTableTest {

@@ -16,7 +16,7 @@ import org.clusterwright.apply.job.DrillProgress;
 import org.clusterwright.apply.step.Action;
 import org.clusterwright.apply.step.ChangePlan;
 import org.clusterwright.apply.step.Step;
-import org.clusterwright.core.live.Place;
+import org.clusterwright.status.live.Place;
 import org.clusterwright.tests.StartsPrograms;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

@@ -89,16 +89,16 @@ import org.clusterwright.apply.step.Precondition;
 import org.clusterwright.apply.step.Risk;
 import org.clusterwright.apply.step.StepBuilder;
 import org.clusterwright.apply.step.StepKind;
-import org.clusterwright.core.readers.CrmMon;
-import org.clusterwright.core.readers.InService;
-import org.clusterwright.core.state.ReportedState;
-import org.clusterwright.core.state.ResourceState;
-import org.clusterwright.core.status.PlannedCluster;
-import org.clusterwright.core.write.SecretSource;
+import org.clusterwright.core.output.write.SecretSource;
 import org.clusterwright.formats.setup.CopyFilesStep;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.ReplicatedResource;
 import org.clusterwright.model.sbd.SbdHeader;
+import org.clusterwright.status.PlannedCluster;
+import org.clusterwright.status.readers.CrmMon;
+import org.clusterwright.status.readers.InService;
+import org.clusterwright.status.state.ReportedState;
+import org.clusterwright.status.state.ResourceState;
 import org.clusterwright.tests.Designs;
 
 /** Calls a judge or an act by its word in a case of {@link GuardsTest}. A word is followed by a node and an option. */

@@ -20,9 +20,9 @@ import org.clusterwright.apply.act.Settling;
 import org.clusterwright.apply.nodes.NoAnswer;
 import org.clusterwright.apply.nodes.NodeShell;
 import org.clusterwright.apply.nodes.Shells;
-import org.clusterwright.core.live.DesignNode;
-import org.clusterwright.core.readers.CrmMon;
-import org.clusterwright.core.readers.DrbdState;
+import org.clusterwright.status.live.DesignNode;
+import org.clusterwright.status.readers.CrmMon;
+import org.clusterwright.status.readers.DrbdState;
 
 /** The product's connections to the model during one command, its clock, and the way in which it is interrupted. */
 final class ModelShells implements Shells.Login, Shells.Clock {

@@ -28,8 +28,8 @@ import org.clusterwright.apply.state.Survey;
 import org.clusterwright.apply.step.FileChange;
 import org.clusterwright.apply.step.Precondition;
 import org.clusterwright.apply.step.Site;
-import org.clusterwright.core.live.DesignNode;
-import org.clusterwright.core.live.Place;
+import org.clusterwright.status.live.DesignNode;
+import org.clusterwright.status.live.Place;
 
 /** Lets a single act run in the model, without a lock or a journal. */
 final class ModelSite implements Site {

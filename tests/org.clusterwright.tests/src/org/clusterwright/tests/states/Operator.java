@@ -27,8 +27,8 @@ import org.clusterwright.apply.state.JournalEntry;
 import org.clusterwright.apply.state.Skip;
 import org.clusterwright.apply.step.ChangePlan;
 import org.clusterwright.apply.step.Step;
-import org.clusterwright.core.live.Place;
-import org.clusterwright.core.write.SecretSource;
+import org.clusterwright.core.output.write.SecretSource;
+import org.clusterwright.status.live.Place;
 import org.clusterwright.tests.Designs;
 
 /** Gives the product an order, and agrees to just what its plan asks for. */

@@ -14,7 +14,7 @@ import java.util.Map;
 
 import org.clusterwright.apply.nodes.NodeShell;
 import org.clusterwright.apply.nodes.Scripts;
-import org.clusterwright.core.readers.CrmMon;
+import org.clusterwright.status.readers.CrmMon;
 import org.clusterwright.tests.Tool;
 
 /** Pacemaker's real tools, on a CIB in a file. The same input is run only once. */

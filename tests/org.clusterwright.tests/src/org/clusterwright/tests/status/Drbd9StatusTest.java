@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 
-import org.clusterwright.core.status.ClusterStatus;
-import org.clusterwright.core.status.Judgement;
-import org.clusterwright.core.status.PlannedCluster;
+import org.clusterwright.status.ClusterStatus;
+import org.clusterwright.status.Judgement;
+import org.clusterwright.status.PlannedCluster;
 import org.clusterwright.tests.Designs;
 import org.junit.jupiter.api.Test;
 

@@ -8,10 +8,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import org.clusterwright.core.status.Answer;
-import org.clusterwright.core.status.Facts;
-import org.clusterwright.core.status.Probe;
-import org.clusterwright.core.status.ReplicaState;
+import org.clusterwright.status.Answer;
+import org.clusterwright.status.Facts;
+import org.clusterwright.status.Probe;
+import org.clusterwright.status.ReplicaState;
 import org.clusterwright.tests.Designs;
 import org.clusterwright.tests.StartsPrograms;
 import org.junit.jupiter.api.Test;
@@ -29,7 +29,7 @@ class DrbdEventsTest {
 	void anEventMakesTheProbeReadTheState(@TempDir Path directory) throws Exception {
 		Files.writeString(directory.resolve("version"), "version: 9.1.4\n");
 		Files.writeString(directory.resolve("state"), Designs.read("testdata/status/drbd-events2"));
-		String probe = Designs.read("bundles/org.clusterwright.core/src/org/clusterwright/core/status/probe.sh").replace("/proc/drbd", "version")
+		String probe = Designs.read("bundles/org.clusterwright.status/src/org/clusterwright/status/probe.sh").replace("/proc/drbd", "version")
 				.replaceAll("(?m)^(every \\d.*|.*kill 0.*)$", "");
 		List<String> lines = new ProcessBuilder("sh", "-c", STAND_INS + probe).directory(directory.toFile()).start().inputReader().lines().limit(100).toList();
 		assertEquals(List.of("drbd.", "drbd~"), lines.stream().filter(l -> !l.startsWith("drbd:")).toList());

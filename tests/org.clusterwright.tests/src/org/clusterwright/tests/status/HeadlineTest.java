@@ -16,12 +16,12 @@ import org.clusterwright.apply.desk.Headline;
 import org.clusterwright.apply.desk.StandbyCells;
 import org.clusterwright.apply.operate.PlacedRow;
 import org.clusterwright.apply.operate.ResourceList;
-import org.clusterwright.core.readers.ExplainedCib;
-import org.clusterwright.core.status.Answer;
-import org.clusterwright.core.status.ClusterStatus;
-import org.clusterwright.core.status.Concern;
-import org.clusterwright.core.status.Probe;
-import org.clusterwright.evidence.incidents.Dossier;
+import org.clusterwright.status.Answer;
+import org.clusterwright.status.ClusterStatus;
+import org.clusterwright.status.Concern;
+import org.clusterwright.status.Probe;
+import org.clusterwright.status.incidents.EvidenceSet;
+import org.clusterwright.status.readers.ExplainedCib;
 import org.clusterwright.tests.Designs;
 import org.junit.jupiter.api.Test;
 
@@ -141,7 +141,7 @@ class HeadlineTest {
 	@Test
 	void logsWithoutAnErrorTakeTheCauseFromTheStatus() {
 		stopTheAddress();
-		Dossier evidence = new Dossier();
+		EvidenceSet evidence = new EvidenceSet();
 		evidence.addStatus(machines.status());
 		assertEquals(List.of("files cannot run."),
 				evidence.judge(Map.of()).stillWrong().stream().map(verdict -> verdict.what()).toList());

@@ -20,9 +20,9 @@ import org.clusterwright.apply.step.ChangePlan;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.Marks;
 import org.clusterwright.apply.step.Step;
-import org.clusterwright.core.status.Concern;
-import org.clusterwright.core.status.Probe;
-import org.clusterwright.core.write.SecretSource;
+import org.clusterwright.core.output.write.SecretSource;
+import org.clusterwright.status.Concern;
+import org.clusterwright.status.Probe;
 import org.clusterwright.tests.Designs;
 import org.junit.jupiter.api.Test;
 

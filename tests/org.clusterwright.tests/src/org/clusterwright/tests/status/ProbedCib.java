@@ -7,18 +7,18 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 
-import org.clusterwright.core.readers.PasswordScripts;
-import org.clusterwright.core.status.Answer;
-import org.clusterwright.core.status.FailoverOutlook;
-import org.clusterwright.core.status.PlannedCluster;
-import org.clusterwright.core.status.Probe;
+import org.clusterwright.core.probes.PasswordScripts;
+import org.clusterwright.status.Answer;
+import org.clusterwright.status.FailoverOutlook;
+import org.clusterwright.status.PlannedCluster;
+import org.clusterwright.status.Probe;
 import org.clusterwright.tests.Designs;
 import org.clusterwright.tests.Tool;
 
 /** Runs the probe's own shell code on a CIB in a file. Only node1's death is simulated. */
 public final class ProbedCib {
 	private static final String FUNCTIONS = PasswordScripts.shell() + Designs
-			.read("bundles/org.clusterwright.core/src/org/clusterwright/core/status/probe.sh")
+			.read("bundles/org.clusterwright.status/src/org/clusterwright/status/probe.sh")
 			.replaceAll("(?m)^(every \\d.*|drbd_events \\|.*|.*kill 0.*|wait)$", "");
 	/** For the programs that would ask a running cluster. The others read CIB_file. */
 	private static final Map<String, String> STAND_INS = Map.of("crm_node", "echo node1.example.com",

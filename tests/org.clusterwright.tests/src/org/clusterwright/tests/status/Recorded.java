@@ -7,14 +7,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.clusterwright.core.status.Answer;
-import org.clusterwright.core.status.ClusterStatus;
-import org.clusterwright.core.status.Facts;
-import org.clusterwright.core.status.NodeState;
-import org.clusterwright.core.status.NodeState.Contact;
-import org.clusterwright.core.status.PlannedCluster;
-import org.clusterwright.core.status.Probe;
 import org.clusterwright.remote.Obstacle;
+import org.clusterwright.status.Answer;
+import org.clusterwright.status.ClusterStatus;
+import org.clusterwright.status.Facts;
+import org.clusterwright.status.NodeState;
+import org.clusterwright.status.NodeState.Contact;
+import org.clusterwright.status.PlannedCluster;
+import org.clusterwright.status.Probe;
 import org.clusterwright.tests.Designs;
 
 /** The tutorial's cluster at a moment of {@code testdata/status}. */

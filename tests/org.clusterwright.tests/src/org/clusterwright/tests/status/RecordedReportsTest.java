@@ -17,13 +17,13 @@ import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 
-import org.clusterwright.core.status.Answer;
-import org.clusterwright.core.status.ClusterStatus;
-import org.clusterwright.core.status.Concern;
-import org.clusterwright.core.status.FailoverObstacle;
-import org.clusterwright.evidence.saved.SavedStatus;
-import org.clusterwright.core.status.Probe;
 import org.clusterwright.model.why.BlockKind;
+import org.clusterwright.status.Answer;
+import org.clusterwright.status.ClusterStatus;
+import org.clusterwright.status.Concern;
+import org.clusterwright.status.FailoverObstacle;
+import org.clusterwright.status.Probe;
+import org.clusterwright.status.saved.SavedStatus;
 import org.clusterwright.tests.Designs;
 import org.junit.jupiter.api.Test;
 

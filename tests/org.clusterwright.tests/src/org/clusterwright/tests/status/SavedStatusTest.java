@@ -8,8 +8,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.clusterwright.evidence.saved.SavedStatus.Problem;
-import org.clusterwright.evidence.saved.SavedStatus;
+import org.clusterwright.status.saved.SavedStatus;
+import org.clusterwright.status.saved.SavedStatus.Problem;
 import org.clusterwright.tests.Growth;
 import org.junit.jupiter.api.Test;
 

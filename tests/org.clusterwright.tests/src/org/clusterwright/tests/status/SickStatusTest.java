@@ -7,12 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.List;
 
 import org.clusterwright.apply.state.JournalEntry;
-import org.clusterwright.core.status.Answer;
-import org.clusterwright.core.status.ClusterStatus;
-import org.clusterwright.core.status.Concern;
-import org.clusterwright.core.status.FailoverObstacle;
-import org.clusterwright.core.status.Probe;
-import org.clusterwright.core.status.StatusCause;
+import org.clusterwright.status.Answer;
+import org.clusterwright.status.ClusterStatus;
+import org.clusterwright.status.Concern;
+import org.clusterwright.status.FailoverObstacle;
+import org.clusterwright.status.Probe;
+import org.clusterwright.status.StatusCause;
 import org.clusterwright.tests.Designs;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -3,10 +3,10 @@ package org.clusterwright.tests.status;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.List;
-import org.clusterwright.core.status.Answer;
-import org.clusterwright.core.status.Concern;
-import org.clusterwright.core.status.Judgement;
-import org.clusterwright.core.status.Probe;
+import org.clusterwright.status.Answer;
+import org.clusterwright.status.Concern;
+import org.clusterwright.status.Judgement;
+import org.clusterwright.status.Probe;
 import org.clusterwright.tests.Designs;
 import org.junit.jupiter.api.Test;
 

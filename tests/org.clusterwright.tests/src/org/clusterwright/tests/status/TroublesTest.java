@@ -13,11 +13,11 @@ import org.clusterwright.apply.desk.Headline;
 import org.clusterwright.apply.desk.StandbyCells;
 import org.clusterwright.apply.operate.PlacedRow;
 import org.clusterwright.apply.operate.ResourceList;
-import org.clusterwright.core.status.AdvisedAction;
-import org.clusterwright.core.status.ClusterStatus;
-import org.clusterwright.core.status.PlannedCluster;
-import org.clusterwright.core.status.StatusCause;
 import org.clusterwright.model.findings.Severity;
+import org.clusterwright.status.AdvisedAction;
+import org.clusterwright.status.ClusterStatus;
+import org.clusterwright.status.PlannedCluster;
+import org.clusterwright.status.StatusCause;
 import org.clusterwright.tests.Designs;
 import org.junit.jupiter.api.Test;
 

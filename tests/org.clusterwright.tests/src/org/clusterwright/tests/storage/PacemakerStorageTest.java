@@ -12,8 +12,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
-import org.clusterwright.core.plan.Plan;
-import org.clusterwright.core.plan.Planner;
+import org.clusterwright.core.output.plan.Plan;
+import org.clusterwright.core.output.plan.Planner;
 import org.clusterwright.formats.NativeFile;
 import org.clusterwright.formats.Procedure;
 import org.clusterwright.model.effective.DrbdSums;

@@ -12,10 +12,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
+import org.clusterwright.core.bundle.export.Manuals;
 import org.clusterwright.core.document.Block;
-import org.clusterwright.core.export.Manuals;
+import org.clusterwright.core.editing.nativeedit.NativeEdit;
 import org.clusterwright.core.imports.DesignImport;
-import org.clusterwright.core.nativeedit.NativeEdit;
 import org.clusterwright.formats.NativeFile;
 import org.clusterwright.formats.Procedure;
 import org.clusterwright.formats.imports.FoundFile;

@@ -9,13 +9,13 @@ import java.util.Optional;
 
 import org.clusterwright.core.runbook.Exercise;
 import org.clusterwright.core.runbook.PlannedTest;
-import org.clusterwright.core.status.ClusterStatus;
-import org.clusterwright.core.status.Probe;
-import org.clusterwright.core.trial.TestRecording;
-import org.clusterwright.core.trial.TestRun;
-import org.clusterwright.core.trial.TestRun.Verdict;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNode;
+import org.clusterwright.prove.trial.TestRecording;
+import org.clusterwright.prove.trial.TestRun;
+import org.clusterwright.prove.trial.TestRun.Verdict;
+import org.clusterwright.status.ClusterStatus;
+import org.clusterwright.status.Probe;
 import org.clusterwright.tests.Designs;
 import org.clusterwright.tests.status.RecordedMachines;
 import org.junit.jupiter.api.Test;

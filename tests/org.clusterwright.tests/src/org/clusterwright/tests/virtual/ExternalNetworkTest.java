@@ -11,11 +11,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.List;
 import java.util.stream.Stream;
 
-import org.clusterwright.core.plan.Plan;
-import org.clusterwright.core.practice.PracticePlan;
+import org.clusterwright.core.output.plan.Plan;
 import org.clusterwright.model.catalog.StackName;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.RequiredPackage;
+import org.clusterwright.practice.PracticePlan;
 import org.clusterwright.tests.Designs;
 import org.junit.jupiter.api.Test;
 

@@ -12,13 +12,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-import org.clusterwright.core.practice.PracticeException;
-import org.clusterwright.core.practice.PracticePlan;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.failure.Parts;
 import org.clusterwright.model.failure.Prediction;
 import org.clusterwright.model.failure.Verdict;
 import org.clusterwright.model.failure.WhatIf;
+import org.clusterwright.practice.PracticeException;
+import org.clusterwright.practice.PracticePlan;
 import org.clusterwright.tests.Designs;
 import org.junit.jupiter.api.Test;
 

@@ -16,8 +16,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-import org.clusterwright.core.cli.Main;
-import org.clusterwright.core.plan.Plan;
+import org.clusterwright.cli.Main;
+import org.clusterwright.core.output.plan.Plan;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

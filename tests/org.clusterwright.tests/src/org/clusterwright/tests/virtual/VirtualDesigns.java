@@ -8,10 +8,10 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import org.clusterwright.core.plan.Plan;
-import org.clusterwright.core.plan.Planner;
-import org.clusterwright.core.start.NewDesign;
-import org.clusterwright.core.start.NewDesignReview;
+import org.clusterwright.core.editing.start.NewDesign;
+import org.clusterwright.core.editing.start.NewDesignReview;
+import org.clusterwright.core.output.plan.Plan;
+import org.clusterwright.core.output.plan.Planner;
 import org.clusterwright.model.findings.Severity;
 import org.clusterwright.tests.Designs;
 

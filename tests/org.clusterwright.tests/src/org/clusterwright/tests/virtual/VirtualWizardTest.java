@@ -10,14 +10,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-import org.clusterwright.core.export.Manuals;
-import org.clusterwright.core.practice.PracticePlan;
-import org.clusterwright.core.start.NewDesign;
-import org.clusterwright.core.start.NewDesignReview;
-import org.clusterwright.core.start.Question;
-import org.clusterwright.core.start.SimilarDesign;
-import org.clusterwright.core.start.Template;
+import org.clusterwright.core.bundle.export.Manuals;
+import org.clusterwright.core.editing.start.NewDesign;
+import org.clusterwright.core.editing.start.NewDesignReview;
+import org.clusterwright.core.editing.start.Question;
+import org.clusterwright.core.editing.start.SimilarDesign;
+import org.clusterwright.core.editing.start.Template;
 import org.clusterwright.model.catalog.StackName;
+import org.clusterwright.practice.PracticePlan;
 import org.clusterwright.tests.Designs;
 import org.junit.jupiter.api.Test;
 

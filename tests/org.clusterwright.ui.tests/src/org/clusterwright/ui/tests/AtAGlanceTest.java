@@ -9,7 +9,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-import org.clusterwright.core.plan.FileRef;
+import org.clusterwright.core.output.plan.FileRef;
 import org.clusterwright.remote.ui.resources.ResourceTree;
 import org.clusterwright.ui.editor.DesignEditor;
 import org.clusterwright.ui.preview.GeneratedPane;

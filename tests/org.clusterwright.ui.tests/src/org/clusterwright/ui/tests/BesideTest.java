@@ -13,7 +13,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.clusterwright.core.plan.FileRef;
+import org.clusterwright.core.output.plan.FileRef;
 import org.clusterwright.dsl.ide.Highlighting.Kind;
 import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.findings.Place;

@@ -12,13 +12,13 @@ import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.Stream;
 
+import org.clusterwright.apply.offline.Baseline;
 import org.clusterwright.apply.state.JournalEntry;
-import org.clusterwright.core.extension.Baseline;
-import org.clusterwright.core.live.LiveCluster;
-import org.clusterwright.core.live.Place;
 import org.clusterwright.remote.ui.changes.Changes;
 import org.clusterwright.remote.ui.changes.ChangesView;
 import org.clusterwright.remote.ui.cluster.LiveClusters;
+import org.clusterwright.status.live.LiveCluster;
+import org.clusterwright.status.live.Place;
 import org.clusterwright.ui.WrappedCells;
 import org.clusterwright.ui.design.Baselines;
 import org.clusterwright.ui.editor.DesignEditor;

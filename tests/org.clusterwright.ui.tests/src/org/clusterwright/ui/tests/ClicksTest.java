@@ -18,7 +18,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.BooleanSupplier;
-import org.clusterwright.core.plan.FileRef;
+import org.clusterwright.core.output.plan.FileRef;
 import org.clusterwright.ui.compare.NativeCompareInput;
 import org.clusterwright.ui.compare.TextSide;
 import org.clusterwright.ui.editor.DesignEditor;

@@ -10,10 +10,10 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
+import org.clusterwright.core.editing.properties.FormArea;
+import org.clusterwright.core.editing.session.DocumentEdit;
 import org.clusterwright.core.help.Guide;
-import org.clusterwright.core.plan.FileRef;
-import org.clusterwright.core.properties.FormArea;
-import org.clusterwright.core.session.DocumentEdit;
+import org.clusterwright.core.output.plan.FileRef;
 import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.findings.Finding;
 import org.clusterwright.model.findings.Place;

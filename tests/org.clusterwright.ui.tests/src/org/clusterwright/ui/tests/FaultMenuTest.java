@@ -11,10 +11,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-import org.clusterwright.core.practice.PracticeState;
-import org.clusterwright.core.practice.PracticeState.Power;
 import org.clusterwright.model.failure.Parts;
 import org.clusterwright.model.stack.Stacks;
+import org.clusterwright.practice.PracticeState;
+import org.clusterwright.practice.PracticeState.Power;
 import org.clusterwright.remote.ui.practice.FaultMenu;
 import org.clusterwright.remote.ui.practice.Practice;
 import org.clusterwright.ui.DesignServices;

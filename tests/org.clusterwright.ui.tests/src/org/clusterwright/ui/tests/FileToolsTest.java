@@ -9,7 +9,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.clusterwright.core.plan.FileRef;
+import org.clusterwright.core.output.plan.FileRef;
 import org.clusterwright.dsl.ide.Highlighting.Kind;
 import org.clusterwright.formats.NativeSyntax;
 import org.clusterwright.ui.Colours;

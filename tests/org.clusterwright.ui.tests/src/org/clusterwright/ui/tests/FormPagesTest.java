@@ -11,7 +11,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 
-import org.clusterwright.core.session.ClusterSession;
+import org.clusterwright.core.editing.session.ClusterSession;
 import org.clusterwright.model.findings.Severity;
 import org.clusterwright.ui.Icons;
 import org.clusterwright.ui.editor.DesignEditor;

@@ -4,7 +4,7 @@ import com.sun.management.OperatingSystemMXBean;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.clusterwright.core.session.ClusterSession;
+import org.clusterwright.core.editing.session.ClusterSession;
 import org.clusterwright.ui.editor.DesignEditor;
 import org.clusterwright.ui.editor.source.SourcePage;
 import org.clusterwright.ui.preview.GeneratedView;

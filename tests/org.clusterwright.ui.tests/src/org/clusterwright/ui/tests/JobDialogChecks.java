@@ -7,9 +7,9 @@ import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 
 import org.clusterwright.apply.operate.Request;
-import org.clusterwright.core.live.LiveCluster;
 import org.clusterwright.remote.ui.changes.Changes;
 import org.clusterwright.remote.ui.resources.Operator;
+import org.clusterwright.status.live.LiveCluster;
 import org.eclipse.swt.SWT;
 import org.eclipse.swt.custom.StyledText;
 import org.eclipse.swt.widgets.Button;

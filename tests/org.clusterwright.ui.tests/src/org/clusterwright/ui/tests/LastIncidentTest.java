@@ -5,11 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.clusterwright.core.live.LiveCluster;
-import org.clusterwright.core.live.Place;
 import org.clusterwright.remote.ui.cluster.LiveClusters;
 import org.clusterwright.remote.ui.logs.LogsView;
 import org.clusterwright.remote.ui.status.StatusView;
+import org.clusterwright.status.live.LiveCluster;
+import org.clusterwright.status.live.Place;
 import org.clusterwright.ui.design.ActiveDesign;
 import org.eclipse.swt.SWT;
 import org.eclipse.swt.custom.CTabFolder;

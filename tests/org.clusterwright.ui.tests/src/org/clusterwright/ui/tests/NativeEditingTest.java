@@ -8,7 +8,7 @@ import java.util.Arrays;
 import java.util.Objects;
 import java.util.function.Consumer;
 
-import org.clusterwright.core.plan.FileRef;
+import org.clusterwright.core.output.plan.FileRef;
 import org.clusterwright.ui.editor.DesignEditor;
 import org.clusterwright.ui.preview.GeneratedPane;
 import org.eclipse.jface.text.IDocument;

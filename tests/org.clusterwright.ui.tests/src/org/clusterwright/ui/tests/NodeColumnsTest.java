@@ -9,10 +9,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-import org.clusterwright.core.status.StatusTable;
-import org.clusterwright.core.status.StatusTable.Cell;
-import org.clusterwright.core.status.StatusTable.Row;
 import org.clusterwright.remote.ui.status.StatusView;
+import org.clusterwright.status.StatusTable;
+import org.clusterwright.status.StatusTable.Cell;
+import org.clusterwright.status.StatusTable.Row;
 import org.eclipse.jface.layout.PixelConverter;
 import org.eclipse.swt.widgets.Composite;
 import org.eclipse.swt.widgets.Shell;

@@ -13,11 +13,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import org.clusterwright.core.live.ClusterLogin;
-import org.clusterwright.core.live.LiveCluster;
-import org.clusterwright.core.live.Place;
 import org.clusterwright.remote.SshConfig;
 import org.clusterwright.remote.ui.cluster.LiveClusters;
+import org.clusterwright.status.live.ClusterLogin;
+import org.clusterwright.status.live.LiveCluster;
+import org.clusterwright.status.live.Place;
 import org.junit.jupiter.api.Assumptions;
 
 /**

@@ -13,8 +13,8 @@ import java.util.stream.Collectors;
 
 import org.clusterwright.core.diagram.Scene;
 import org.clusterwright.core.diagram.Shape.Box;
-import org.clusterwright.core.live.LiveCluster;
 import org.clusterwright.remote.ui.changes.Changes;
+import org.clusterwright.status.live.LiveCluster;
 import org.eclipse.swt.SWT;
 import org.eclipse.swt.custom.StyledText;
 import org.eclipse.swt.graphics.Point;

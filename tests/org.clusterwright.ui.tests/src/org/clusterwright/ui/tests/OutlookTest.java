@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-import org.clusterwright.core.extension.Baseline;
+import org.clusterwright.apply.offline.Baseline;
 import org.clusterwright.ui.design.Baselines;
 import org.clusterwright.ui.editor.DesignEditor;
 import org.eclipse.core.resources.IFile;

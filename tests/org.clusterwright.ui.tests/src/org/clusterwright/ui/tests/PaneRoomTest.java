@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-import org.clusterwright.core.trace.GeneratedLines;
+import org.clusterwright.core.output.trace.GeneratedLines;
 import org.clusterwright.model.findings.Lines;
 import org.clusterwright.ui.editor.DesignEditor;
 import org.clusterwright.ui.preview.GeneratedPane;

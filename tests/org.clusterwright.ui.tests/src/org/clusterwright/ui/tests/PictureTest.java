@@ -12,7 +12,7 @@ import java.util.function.IntSupplier;
 import java.util.stream.IntStream;
 import org.clusterwright.core.diagram.Room;
 import org.clusterwright.core.diagram.Shape.Box;
-import org.clusterwright.core.properties.FormArea;
+import org.clusterwright.core.editing.properties.FormArea;
 import org.clusterwright.ui.diagram.DiagramView;
 import org.clusterwright.ui.diagram.PicturePage;
 import org.clusterwright.ui.editor.DesignEditor;

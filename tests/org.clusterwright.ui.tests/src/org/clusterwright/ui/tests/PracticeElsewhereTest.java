@@ -9,15 +9,15 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-import org.clusterwright.core.live.ClusterLogin;
-import org.clusterwright.core.live.LiveCluster;
-import org.clusterwright.core.live.Place;
 import org.clusterwright.remote.SshConfig;
 import org.clusterwright.remote.ui.cluster.LiveClusters;
 import org.clusterwright.remote.ui.cluster.PlaceBadge;
 import org.clusterwright.remote.ui.logs.LogsView;
 import org.clusterwright.remote.ui.status.StatusView;
 import org.clusterwright.remote.ui.terminal.TerminalsView;
+import org.clusterwright.status.live.ClusterLogin;
+import org.clusterwright.status.live.LiveCluster;
+import org.clusterwright.status.live.Place;
 import org.clusterwright.ui.diagram.PicturePage;
 import org.clusterwright.ui.editor.DesignEditor;
 import org.eclipse.swt.custom.StyledText;

@@ -14,7 +14,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.clusterwright.core.session.UnsavedWork;
+import org.clusterwright.core.editing.session.UnsavedWork;
 import org.clusterwright.ui.design.DesignFiles;
 import org.clusterwright.ui.design.LastWritten;
 import org.clusterwright.ui.editor.DesignEditor;

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.Optional;
 
 import org.clusterwright.core.diagram.Shape.Box;
-import org.clusterwright.core.properties.FormArea;
+import org.clusterwright.core.editing.properties.FormArea;
 import org.clusterwright.ui.diagram.PicturePage;
 import org.clusterwright.ui.editor.DesignEditor;
 import org.clusterwright.ui.editor.forms.DesignFormPage;

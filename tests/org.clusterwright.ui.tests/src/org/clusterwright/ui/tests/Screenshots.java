@@ -6,9 +6,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 
 import org.clusterwright.core.diagram.Shape.Box;
-import org.clusterwright.core.practice.PracticeCluster;
-import org.clusterwright.core.practice.PracticeHost;
 import org.clusterwright.model.findings.Place;
+import org.clusterwright.practice.PracticeCluster;
+import org.clusterwright.practice.PracticeHost;
 import org.clusterwright.rcp.ClusterPerspective;
 import org.clusterwright.remote.ui.changes.ChangesView;
 import org.clusterwright.remote.ui.practice.Practice;

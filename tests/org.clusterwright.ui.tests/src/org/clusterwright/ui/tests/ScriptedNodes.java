@@ -21,8 +21,8 @@ import org.clusterwright.apply.nodes.Shells;
 import org.clusterwright.apply.plan.OfflineState;
 import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.state.NodeState;
-import org.clusterwright.core.live.DesignNode;
 import org.clusterwright.model.effective.Secrets;
+import org.clusterwright.status.live.DesignNode;
 import org.clusterwright.ui.DesignServices;
 
 /** Nodes that run nothing. They answer a survey with the files of a design, and note every other script. */

@@ -17,9 +17,9 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
+import org.clusterwright.core.editing.start.Template;
 import org.clusterwright.core.help.Guide;
-import org.clusterwright.core.plan.FileRef;
-import org.clusterwright.core.start.Template;
+import org.clusterwright.core.output.plan.FileRef;
 import org.clusterwright.dsl.ide.ParsedDesign;
 import org.clusterwright.model.findings.Finding;
 import org.clusterwright.ui.DesignServices;

@@ -8,14 +8,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-import org.clusterwright.core.live.LiveCluster;
-import org.clusterwright.core.live.LiveNode;
 import org.clusterwright.rcp.ClusterPerspective;
 import org.clusterwright.rcp.OperatePerspective;
 import org.clusterwright.remote.ui.cluster.ClusterView;
 import org.clusterwright.remote.ui.cluster.LiveClusters;
 import org.clusterwright.remote.ui.logs.LogsView;
 import org.clusterwright.remote.ui.status.StatusView;
+import org.clusterwright.status.live.LiveCluster;
+import org.clusterwright.status.live.LiveNode;
 import org.clusterwright.ui.design.ActiveDesign;
 import org.clusterwright.ui.diagram.DiagramView;
 import org.clusterwright.ui.editor.DesignEditor;

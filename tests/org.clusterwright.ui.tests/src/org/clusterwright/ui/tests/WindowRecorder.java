@@ -9,8 +9,8 @@ import java.util.Map;
 
 import org.clusterwright.core.diagram.Shape;
 import org.clusterwright.core.diagram.Sign;
-import org.clusterwright.core.live.LiveCluster;
 import org.clusterwright.remote.ui.cluster.LiveClusters;
+import org.clusterwright.status.live.LiveCluster;
 import org.clusterwright.ui.design.DesignFiles;
 import org.clusterwright.ui.editor.DesignEditor;
 import org.eclipse.swt.custom.StyledText;

@@ -2,10 +2,10 @@ package org.clusterwright.core.runbook.pacemaker;
 
 import java.util.List;
 
+import org.clusterwright.core.bundle.packing.Shipment;
 import org.clusterwright.core.document.DocumentBuilder;
 import org.clusterwright.core.document.RichText;
 import org.clusterwright.core.document.TerminalText;
-import org.clusterwright.core.packing.Shipment;
 import org.clusterwright.core.runbook.RunbookCluster;
 import org.clusterwright.formats.setup.BuildStep;
 import org.clusterwright.formats.setup.BuildStep.Handling;

@@ -1,8 +1,8 @@
 package org.clusterwright.core.runbook.pacemaker;
 
+import org.clusterwright.core.bundle.packing.Collector;
 import org.clusterwright.core.document.DocumentBuilder;
 import org.clusterwright.core.document.RichText;
-import org.clusterwright.core.packing.Collector;
 import org.clusterwright.core.runbook.RunbookCluster;
 import org.clusterwright.formats.setup.UpdateScript;
 

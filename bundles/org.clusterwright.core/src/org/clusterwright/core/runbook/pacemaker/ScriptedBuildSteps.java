@@ -2,12 +2,12 @@ package org.clusterwright.core.runbook.pacemaker;
 
 import java.util.List;
 
-import org.clusterwright.core.packing.Shipment;
+import org.clusterwright.core.bundle.packing.Shipment;
+import org.clusterwright.core.document.SiteScript;
+import org.clusterwright.core.document.SiteStep;
+import org.clusterwright.core.document.SiteStep.Kind;
+import org.clusterwright.core.document.SiteStep.Order;
 import org.clusterwright.core.runbook.RunbookCluster;
-import org.clusterwright.core.site.SiteScript;
-import org.clusterwright.core.site.SiteStep;
-import org.clusterwright.core.site.SiteStep.Kind;
-import org.clusterwright.core.site.SiteStep.Order;
 import org.clusterwright.formats.Procedure;
 import org.clusterwright.formats.setup.BuildStep;
 import org.clusterwright.formats.setup.BuildStep.Handling;

@@ -3,13 +3,13 @@ package org.clusterwright.core.runbook.pacemaker;
 import java.util.List;
 
 import org.clusterwright.core.document.DocumentBuilder;
+import org.clusterwright.core.document.SiteScript.Role;
+import org.clusterwright.core.document.SiteStep;
 import org.clusterwright.core.runbook.DrbdChapter;
 import org.clusterwright.core.runbook.RunbookCluster;
 import org.clusterwright.core.runbook.ScriptedMounts;
 import org.clusterwright.core.runbook.Software;
 import org.clusterwright.core.runbook.Storage;
-import org.clusterwright.core.site.SiteScript.Role;
-import org.clusterwright.core.site.SiteStep;
 import org.clusterwright.formats.Procedure;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.stack.pacemaker.Locking;

@@ -7,7 +7,7 @@ import org.clusterwright.apply.desk.PlanReport;
 import org.clusterwright.apply.run.ChangeSummary;
 import org.clusterwright.apply.step.ChangePlan;
 import org.clusterwright.apply.step.Review;
-import org.clusterwright.core.logs.VisibleText;
+import org.clusterwright.model.text.VisibleText;
 import org.clusterwright.model.text.WordList;
 import org.clusterwright.remote.ui.cluster.PlaceBadge;
 import org.clusterwright.remote.ui.cluster.Places;

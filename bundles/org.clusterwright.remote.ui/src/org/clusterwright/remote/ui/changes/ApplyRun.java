@@ -9,7 +9,7 @@ import org.clusterwright.apply.run.Outcome;
 import org.clusterwright.apply.run.Progress;
 import org.clusterwright.apply.state.JournalEntry;
 import org.clusterwright.apply.step.Step;
-import org.clusterwright.core.logs.VisibleText;
+import org.clusterwright.model.text.VisibleText;
 import org.eclipse.osgi.util.NLS;
 
 /** How one apply is going, or how it went. For any thread. */

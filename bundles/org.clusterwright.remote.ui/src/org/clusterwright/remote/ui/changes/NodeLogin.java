@@ -9,14 +9,14 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.clusterwright.apply.nodes.NodeShell;
 import org.clusterwright.apply.nodes.Shells;
 import org.clusterwright.apply.nodes.SshShell;
-import org.clusterwright.core.live.DesignNode;
-import org.clusterwright.core.live.LiveCluster;
-import org.clusterwright.core.live.LiveNode;
 import org.clusterwright.remote.HostLink;
 import org.clusterwright.remote.LinkState;
 import org.clusterwright.remote.SecretRequest;
 import org.clusterwright.remote.SshHost;
 import org.clusterwright.remote.SshQuestions;
+import org.clusterwright.status.live.DesignNode;
+import org.clusterwright.status.live.LiveCluster;
+import org.clusterwright.status.live.LiveNode;
 import org.eclipse.osgi.util.NLS;
 
 /** Logs in as the other views do, and asks once for all nodes if sudo wants a password. */

@@ -5,9 +5,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 import org.clusterwright.apply.state.Lock;
-import org.clusterwright.core.live.Place;
-import org.clusterwright.core.logs.VisibleText;
+import org.clusterwright.model.text.VisibleText;
 import org.clusterwright.remote.ui.cluster.Places;
+import org.clusterwright.status.live.Place;
 import org.clusterwright.ui.DecisionDialog;
 import org.eclipse.jface.window.Window;
 import org.eclipse.osgi.util.NLS;

@@ -5,9 +5,9 @@ import java.util.Optional;
 
 import org.clusterwright.apply.desk.PlanReport;
 import org.clusterwright.apply.step.Step;
-import org.clusterwright.core.live.Place;
 import org.clusterwright.model.findings.Severity;
 import org.clusterwright.remote.ui.cluster.LiveClusters;
+import org.clusterwright.status.live.Place;
 import org.clusterwright.ui.Icons;
 import org.clusterwright.ui.WrappedCells;
 import org.eclipse.jface.resource.JFaceResources;

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.clusterwright.apply.desk.DesktopAdvice;
 import org.clusterwright.core.diagram.Palette;
-import org.clusterwright.core.logs.VisibleText;
+import org.clusterwright.model.text.VisibleText;
 import org.clusterwright.ui.preview.PaneColours;
 import org.eclipse.jface.resource.JFaceResources;
 import org.eclipse.swt.SWT;

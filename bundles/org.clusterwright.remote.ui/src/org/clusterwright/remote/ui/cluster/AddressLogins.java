@@ -3,10 +3,10 @@ package org.clusterwright.remote.ui.cluster;
 import java.util.Map;
 import java.util.function.Supplier;
 import org.clusterwright.core.imports.AddressLogin;
-import org.clusterwright.core.live.LoginChoices;
-import org.clusterwright.core.live.Place;
-import org.clusterwright.core.live.SharedAnswers;
+import org.clusterwright.remote.SharedAnswers;
 import org.clusterwright.remote.SshConfig;
+import org.clusterwright.status.live.LoginChoices;
+import org.clusterwright.status.live.Place;
 import org.eclipse.core.resources.IFile;
 import org.eclipse.swt.widgets.Shell;
 

@@ -1,8 +1,8 @@
 package org.clusterwright.remote.ui.cluster;
 
 import java.util.stream.Collectors;
-import org.clusterwright.core.live.Place;
 import org.clusterwright.remote.ChangedKey;
+import org.clusterwright.status.live.Place;
 import org.clusterwright.ui.ButtonOrder;
 import org.eclipse.jface.dialogs.IDialogConstants;
 import org.eclipse.jface.dialogs.IMessageProvider;

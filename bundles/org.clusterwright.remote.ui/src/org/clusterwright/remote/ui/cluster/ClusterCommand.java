@@ -5,10 +5,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
-import org.clusterwright.core.live.LiveCluster;
-import org.clusterwright.core.live.LiveNode;
-import org.clusterwright.core.live.Place;
 import org.clusterwright.remote.ui.practice.PracticeStart;
+import org.clusterwright.status.live.LiveCluster;
+import org.clusterwright.status.live.LiveNode;
+import org.clusterwright.status.live.Place;
 import org.clusterwright.ui.design.ActiveDesign;
 import org.clusterwright.ui.design.OpenDesign;
 import org.eclipse.core.commands.AbstractHandler;

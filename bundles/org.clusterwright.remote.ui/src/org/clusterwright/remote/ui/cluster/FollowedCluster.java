@@ -2,9 +2,9 @@ package org.clusterwright.remote.ui.cluster;
 
 import java.util.Optional;
 import java.util.function.Consumer;
-import org.clusterwright.core.live.LiveCluster;
-import org.clusterwright.core.session.ClusterSession;
-import org.clusterwright.core.session.ClusterSnapshot;
+import org.clusterwright.core.editing.session.ClusterSession;
+import org.clusterwright.core.editing.session.ClusterSnapshot;
+import org.clusterwright.status.live.LiveCluster;
 import org.clusterwright.ui.design.ActiveDesign;
 import org.clusterwright.ui.design.OpenDesign;
 import org.eclipse.ui.IWorkbenchPage;

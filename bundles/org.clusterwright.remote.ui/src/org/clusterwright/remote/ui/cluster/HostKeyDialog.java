@@ -1,7 +1,7 @@
 package org.clusterwright.remote.ui.cluster;
 
-import org.clusterwright.core.live.Place;
 import org.clusterwright.remote.SshHost;
+import org.clusterwright.status.live.Place;
 import org.clusterwright.ui.ButtonOrder;
 import org.eclipse.jface.dialogs.MessageDialog;
 import org.eclipse.osgi.util.NLS;

@@ -1,7 +1,7 @@
 package org.clusterwright.remote.ui.cluster;
 
 import java.util.stream.Collectors;
-import org.clusterwright.core.logs.VisibleText;
+import org.clusterwright.model.text.VisibleText;
 
 /** What a host has said: control characters are shown and do nothing. */
 final class HostText {

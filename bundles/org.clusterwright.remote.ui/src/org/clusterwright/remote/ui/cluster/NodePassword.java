@@ -2,8 +2,8 @@ package org.clusterwright.remote.ui.cluster;
 
 import java.io.IOException;
 import java.util.Optional;
-import org.clusterwright.core.live.LiveNode;
 import org.clusterwright.remote.SecretRequest;
+import org.clusterwright.status.live.LiveNode;
 
 /** The password with which one logs in to a node, where the user has had it saved. */
 public final class NodePassword {

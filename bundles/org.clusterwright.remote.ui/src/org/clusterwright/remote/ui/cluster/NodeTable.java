@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
-import org.clusterwright.core.live.LiveNode;
 import org.clusterwright.remote.LinkState;
+import org.clusterwright.status.live.LiveNode;
 import org.eclipse.jface.resource.ImageDescriptor;
 import org.eclipse.jface.resource.JFaceResources;
 import org.eclipse.jface.resource.LocalResourceManager;

@@ -5,12 +5,12 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.clusterwright.core.live.LiveNode;
 import org.clusterwright.remote.HostLink;
 import org.clusterwright.remote.LinkState;
 import org.clusterwright.remote.Obstacle;
 import org.clusterwright.remote.SshSecurity;
 import org.clusterwright.remote.ui.practice.Practice;
+import org.clusterwright.status.live.LiveNode;
 import org.eclipse.osgi.util.NLS;
 
 /** The state of a node in words. */

@@ -1,6 +1,6 @@
 package org.clusterwright.remote.ui.cluster;
 
-import org.clusterwright.core.live.Place;
+import org.clusterwright.status.live.Place;
 import org.eclipse.jface.resource.JFaceResources;
 import org.eclipse.swt.SWT;
 import org.eclipse.swt.accessibility.AccessibleAdapter;

@@ -1,6 +1,6 @@
 package org.clusterwright.remote.ui.cluster;
 
-import org.clusterwright.core.live.Place;
+import org.clusterwright.status.live.Place;
 
 /** How everything that shows a running cluster says which one it is. */
 public final class Places {

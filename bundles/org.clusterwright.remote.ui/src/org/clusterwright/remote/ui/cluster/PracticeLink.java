@@ -4,11 +4,11 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-import org.clusterwright.core.live.LiveCluster;
-import org.clusterwright.core.live.LiveNode;
-import org.clusterwright.core.practice.PracticeState.Power;
-import org.clusterwright.core.status.PlannedCluster;
+import org.clusterwright.practice.PracticeState.Power;
 import org.clusterwright.remote.ui.practice.Practice;
+import org.clusterwright.status.PlannedCluster;
+import org.clusterwright.status.live.LiveCluster;
+import org.clusterwright.status.live.LiveNode;
 
 /** Keeps the connections to a practice cluster in step with it: they are made when a node has booted, and end when the cluster does. */
 final class PracticeLink {

@@ -3,7 +3,7 @@ package org.clusterwright.remote.ui.cluster;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.clusterwright.core.session.ClusterSession;
+import org.clusterwright.core.editing.session.ClusterSession;
 import org.clusterwright.model.failure.Part;
 import org.clusterwright.remote.ui.practice.FaultMenu;
 import org.clusterwright.ui.design.ActiveDesign;
@@ -15,7 +15,6 @@ import org.eclipse.jface.action.Separator;
 import org.eclipse.ui.IWorkbenchPage;
 import org.eclipse.ui.PlatformUI;
 import org.eclipse.ui.actions.CompoundContributionItem;
-
 
 /**
  * Breaks and heals what is selected in the Cluster view or a diagram. It is empty while the window shows the site.

@@ -4,9 +4,9 @@ import java.util.Optional;
 
 import org.clusterwright.apply.desk.DesktopAdvice;
 import org.clusterwright.apply.operate.ReadOnlyMark;
-import org.clusterwright.core.live.LiveCluster;
-import org.clusterwright.core.session.ClusterSession;
-import org.clusterwright.core.session.ClusterSnapshot;
+import org.clusterwright.core.editing.session.ClusterSession;
+import org.clusterwright.core.editing.session.ClusterSnapshot;
+import org.clusterwright.status.live.LiveCluster;
 import org.clusterwright.ui.design.ActiveDesign;
 import org.clusterwright.ui.design.OpenDesign;
 import org.eclipse.jface.dialogs.MessageDialog;

@@ -1,7 +1,7 @@
 package org.clusterwright.remote.ui.cluster;
 
-import org.clusterwright.core.live.Place;
 import org.clusterwright.remote.SecretRequest;
+import org.clusterwright.status.live.Place;
 import org.eclipse.jface.dialogs.Dialog;
 import org.eclipse.jface.dialogs.IDialogConstants;
 import org.eclipse.jface.layout.GridDataFactory;

@@ -6,12 +6,12 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.clusterwright.core.files.IoMessages;
 import org.clusterwright.core.imports.SshSource;
-import org.clusterwright.core.live.Place;
-import org.clusterwright.core.live.SharedAnswers;
-import org.clusterwright.core.machines.Machine;
-import org.clusterwright.core.machines.MachineReader;
+import org.clusterwright.core.imports.machines.Machine;
+import org.clusterwright.core.imports.machines.MachineReader;
+import org.clusterwright.remote.SharedAnswers;
 import org.clusterwright.remote.SshConfig;
 import org.clusterwright.remote.SshHost;
+import org.clusterwright.status.live.Place;
 import org.clusterwright.ui.wizards.MachineLogin;
 import org.eclipse.swt.widgets.Shell;
 

@@ -7,11 +7,11 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import org.clusterwright.core.files.IoMessages;
 import org.clusterwright.core.imports.SshSource;
-import org.clusterwright.core.live.Place;
 import org.clusterwright.formats.imports.FoundFile;
 import org.clusterwright.remote.SshConfig;
 import org.clusterwright.remote.SshConnection;
 import org.clusterwright.remote.SshHost;
+import org.clusterwright.status.live.Place;
 import org.clusterwright.ui.imports.RemoteReader;
 import org.eclipse.swt.widgets.Shell;
 

@@ -5,8 +5,8 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.clusterwright.core.logs.LogLines;
-import org.clusterwright.core.logs.VisibleText;
+import org.clusterwright.model.text.VisibleText;
+import org.clusterwright.status.logs.LogLines;
 
 /** Lines that somebody has marked, by their numbers, each with a note that may be empty. */
 final class Bookmarks {

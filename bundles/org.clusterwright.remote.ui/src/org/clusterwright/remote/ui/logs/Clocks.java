@@ -6,10 +6,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import org.clusterwright.core.live.LiveNode;
-import org.clusterwright.core.live.NodeLogs;
-import org.clusterwright.core.logs.LogFilter;
-import org.clusterwright.core.logs.LogIndex;
+import org.clusterwright.status.live.LiveNode;
+import org.clusterwright.status.live.NodeLogs;
+import org.clusterwright.status.logs.LogFilter;
+import org.clusterwright.status.logs.LogIndex;
 import org.eclipse.core.runtime.ILog;
 
 /** Corrects the clocks of hosts: those of running nodes are asked, others are guessed by what all hosts log at the same moment. What the user has said himself stays. */

@@ -3,15 +3,15 @@ package org.clusterwright.remote.ui.logs;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
-import org.clusterwright.evidence.incidents.Configuration;
-import org.clusterwright.core.incidents.Diagnosis;
-import org.clusterwright.evidence.incidents.IndexedEvidence;
-import org.clusterwright.evidence.incidents.Verdicts;
-import org.clusterwright.core.logs.LogLine;
-import org.clusterwright.core.logs.LogLines;
-import org.clusterwright.core.logs.OtherProblems;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.stack.Stacks;
+import org.clusterwright.status.incidents.Configuration;
+import org.clusterwright.status.incidents.Diagnosis;
+import org.clusterwright.status.incidents.IndexedEvidence;
+import org.clusterwright.status.incidents.Verdicts;
+import org.clusterwright.status.logs.LogLine;
+import org.clusterwright.status.logs.LogLines;
+import org.clusterwright.status.logs.OtherProblems;
 
 /** The verdicts on the logs, and the errors that no rule explains, as {@code logs --events} has them. */
 record Findings(Diagnosis diagnosis, List<OtherProblems.Group> others) {

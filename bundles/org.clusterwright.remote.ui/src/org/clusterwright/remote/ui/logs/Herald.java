@@ -9,15 +9,15 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntConsumer;
 
-import org.clusterwright.core.live.LiveCluster;
-import org.clusterwright.core.live.LiveNode;
-import org.clusterwright.core.logs.EventRule.Tone;
-import org.clusterwright.core.logs.LogEvent;
-import org.clusterwright.core.logs.LogFilter;
-import org.clusterwright.core.logs.LogStory;
 import org.clusterwright.remote.ui.cluster.LiveClusters;
 import org.clusterwright.remote.ui.cluster.Places;
 import org.clusterwright.remote.ui.logs.History.Mark;
+import org.clusterwright.status.live.LiveCluster;
+import org.clusterwright.status.live.LiveNode;
+import org.clusterwright.status.logs.EventRule.Tone;
+import org.clusterwright.status.logs.LogEvent;
+import org.clusterwright.status.logs.LogFilter;
+import org.clusterwright.status.logs.LogStory;
 import org.eclipse.swt.widgets.Control;
 import org.eclipse.ui.IViewSite;
 

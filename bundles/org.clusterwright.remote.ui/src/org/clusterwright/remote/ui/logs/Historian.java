@@ -2,17 +2,17 @@ package org.clusterwright.remote.ui.logs;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.clusterwright.core.logs.LogClocks;
-import org.clusterwright.core.logs.LogEvent;
-import org.clusterwright.core.logs.LogExtent;
-import org.clusterwright.core.logs.LogFilter;
-import org.clusterwright.core.logs.LogLines;
-import org.clusterwright.core.logs.LogStory;
-import org.clusterwright.core.logs.LogTimeline;
 import org.clusterwright.remote.ui.logs.History.Bar;
 import org.clusterwright.remote.ui.logs.History.Mark;
 import org.clusterwright.remote.ui.logs.History.Outage;
 import org.clusterwright.remote.ui.logs.History.Span;
+import org.clusterwright.status.logs.LogClocks;
+import org.clusterwright.status.logs.LogEvent;
+import org.clusterwright.status.logs.LogExtent;
+import org.clusterwright.status.logs.LogFilter;
+import org.clusterwright.status.logs.LogLines;
+import org.clusterwright.status.logs.LogStory;
+import org.clusterwright.status.logs.LogTimeline;
 
 /** Makes histories from lines. The events are read anew only when there are others. */
 final class Historian {

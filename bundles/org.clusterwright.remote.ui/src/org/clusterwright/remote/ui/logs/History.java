@@ -5,11 +5,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.clusterwright.core.logs.EventRule.Tone;
-import org.clusterwright.core.logs.LogEvent;
-import org.clusterwright.core.logs.LogExtent;
-import org.clusterwright.core.logs.LogFilter;
-import org.clusterwright.core.logs.LogStory;
+import org.clusterwright.status.logs.EventRule.Tone;
+import org.clusterwright.status.logs.LogEvent;
+import org.clusterwright.status.logs.LogExtent;
+import org.clusterwright.status.logs.LogFilter;
+import org.clusterwright.status.logs.LogStory;
 
 /**
  * What the timeline shows of all logs.

@@ -1,9 +1,9 @@
 package org.clusterwright.remote.ui.logs;
 
 import java.util.List;
-import org.clusterwright.core.logs.LogFilter;
-import org.clusterwright.core.logs.LogIndex;
-import org.clusterwright.core.logs.VisibleText;
+import org.clusterwright.model.text.VisibleText;
+import org.clusterwright.status.logs.LogFilter;
+import org.clusterwright.status.logs.LogIndex;
 import org.eclipse.jface.dialogs.InputDialog;
 import org.eclipse.jface.window.Window;
 import org.eclipse.osgi.util.NLS;

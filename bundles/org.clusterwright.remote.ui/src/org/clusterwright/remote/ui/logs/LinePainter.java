@@ -2,8 +2,8 @@ package org.clusterwright.remote.ui.logs;
 
 import java.util.Arrays;
 import java.util.List;
-import org.clusterwright.core.logs.Severity;
 import org.clusterwright.remote.ui.logs.ShownLine.Kind;
+import org.clusterwright.status.logs.Severity;
 import org.eclipse.osgi.util.NLS;
 import org.eclipse.swt.graphics.Color;
 import org.eclipse.swt.graphics.GC;

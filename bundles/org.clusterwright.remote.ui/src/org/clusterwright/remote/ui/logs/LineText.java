@@ -5,10 +5,10 @@ import java.io.Writer;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
-import org.clusterwright.core.logs.LogLine;
-import org.clusterwright.core.logs.LogLines;
-import org.clusterwright.core.logs.LogSecrets;
-import org.clusterwright.core.logs.VisibleText;
+import org.clusterwright.model.text.VisibleText;
+import org.clusterwright.status.logs.LogLine;
+import org.clusterwright.status.logs.LogLines;
+import org.clusterwright.status.logs.LogSecrets;
 
 /** Lines as text to take elsewhere: without passwords, and without anything that could be a command to the terminal that it is pasted into. */
 final class LineText {

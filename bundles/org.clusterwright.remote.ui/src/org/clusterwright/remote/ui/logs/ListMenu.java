@@ -2,9 +2,9 @@ package org.clusterwright.remote.ui.logs;
 
 import java.util.List;
 import java.util.function.IntConsumer;
-import org.clusterwright.core.logs.LogFilter;
-import org.clusterwright.core.logs.LogLines;
-import org.clusterwright.core.logs.VisibleText;
+import org.clusterwright.model.text.VisibleText;
+import org.clusterwright.status.logs.LogFilter;
+import org.clusterwright.status.logs.LogLines;
 import org.eclipse.osgi.util.NLS;
 import org.eclipse.swt.SWT;
 import org.eclipse.swt.graphics.Point;

@@ -2,10 +2,10 @@ package org.clusterwright.remote.ui.logs;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
-import org.clusterwright.core.logs.LogLine;
-import org.clusterwright.core.logs.LogLines;
-import org.clusterwright.core.logs.VisibleText;
+import org.clusterwright.model.text.VisibleText;
 import org.clusterwright.remote.ui.logs.ShownLine.Kind;
+import org.clusterwright.status.logs.LogLine;
+import org.clusterwright.status.logs.LogLines;
 
 /** Lines of an index for the list. Those that were just seen are kept, since a picture needs them several times. */
 final class ListedLines implements Lines {

@@ -1,6 +1,6 @@
 package org.clusterwright.remote.ui.logs;
 
-import org.clusterwright.core.incidents.Diagnosis;
+import org.clusterwright.status.incidents.Diagnosis;
 import org.eclipse.osgi.util.NLS;
 import org.eclipse.swt.SWT;
 import org.eclipse.swt.custom.CTabFolder;

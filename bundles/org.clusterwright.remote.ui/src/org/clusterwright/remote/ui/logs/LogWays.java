@@ -2,8 +2,8 @@ package org.clusterwright.remote.ui.logs;
 
 import java.util.List;
 import java.util.Optional;
-import org.clusterwright.core.logs.LogEvent;
 import org.clusterwright.model.findings.Place;
+import org.clusterwright.status.logs.LogEvent;
 import org.eclipse.ui.IViewSite;
 
 /** What the panel needs of the workbench: where logs come from, and where they lead to. */

@@ -3,12 +3,12 @@ package org.clusterwright.remote.ui.logs;
 import java.util.ArrayList;
 import java.util.List;
 import org.clusterwright.apply.desk.DesktopAdvice;
-import org.clusterwright.core.incidents.Diagnosis;
-import org.clusterwright.core.incidents.Verdict;
-import org.clusterwright.core.logs.LogEvent;
-import org.clusterwright.core.logs.LogStory;
-import org.clusterwright.core.logs.OtherProblems;
 import org.clusterwright.remote.ui.logs.Passage.Style;
+import org.clusterwright.status.incidents.Diagnosis;
+import org.clusterwright.status.incidents.Verdict;
+import org.clusterwright.status.logs.LogEvent;
+import org.clusterwright.status.logs.LogStory;
+import org.clusterwright.status.logs.OtherProblems;
 import org.eclipse.osgi.util.NLS;
 
 /** Writes what a {@link StoryPane} shows. */

@@ -2,7 +2,7 @@ package org.clusterwright.remote.ui.logs;
 
 import java.util.Optional;
 
-import org.clusterwright.core.live.LiveCluster;
+import org.clusterwright.status.live.LiveCluster;
 import org.eclipse.jface.layout.GridDataFactory;
 import org.eclipse.jface.layout.GridLayoutFactory;
 import org.eclipse.osgi.util.NLS;

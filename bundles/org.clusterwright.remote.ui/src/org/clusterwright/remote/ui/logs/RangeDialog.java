@@ -1,8 +1,8 @@
 package org.clusterwright.remote.ui.logs;
 
 import java.util.Optional;
-import org.clusterwright.core.logs.LogFilter;
-import org.clusterwright.core.logs.LogMoment;
+import org.clusterwright.status.logs.LogFilter;
+import org.clusterwright.status.logs.LogMoment;
 import org.clusterwright.ui.AreaDialog;
 import org.eclipse.jface.dialogs.IDialogConstants;
 import org.eclipse.jface.layout.GridDataFactory;

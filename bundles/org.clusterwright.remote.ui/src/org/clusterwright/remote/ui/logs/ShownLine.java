@@ -1,6 +1,6 @@
 package org.clusterwright.remote.ui.logs;
 
-import org.clusterwright.core.logs.Severity;
+import org.clusterwright.status.logs.Severity;
 
 /**
  * A line as the list shows it. All texts are safe to show.

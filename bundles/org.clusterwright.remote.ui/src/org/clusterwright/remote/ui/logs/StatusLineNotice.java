@@ -1,8 +1,8 @@
 package org.clusterwright.remote.ui.logs;
 
-import org.clusterwright.core.live.Place;
-import org.clusterwright.core.logs.VisibleText;
+import org.clusterwright.model.text.VisibleText;
 import org.clusterwright.remote.ui.cluster.PlaceBadge;
+import org.clusterwright.status.live.Place;
 import org.eclipse.jface.action.ControlContribution;
 import org.eclipse.jface.action.IContributionManager;
 import org.eclipse.jface.action.StatusLineManager;

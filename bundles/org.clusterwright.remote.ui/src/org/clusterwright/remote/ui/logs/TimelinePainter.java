@@ -2,19 +2,18 @@ package org.clusterwright.remote.ui.logs;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.clusterwright.core.logs.EventRule.Tone;
-import org.clusterwright.core.logs.LogFilter;
-import org.clusterwright.core.logs.LogStory;
 import org.clusterwright.remote.ui.logs.History.Bar;
 import org.clusterwright.remote.ui.logs.History.Lane;
 import org.clusterwright.remote.ui.logs.History.Mark;
 import org.clusterwright.remote.ui.logs.History.Outage;
 import org.clusterwright.remote.ui.logs.History.Span;
+import org.clusterwright.status.logs.EventRule.Tone;
+import org.clusterwright.status.logs.LogFilter;
+import org.clusterwright.status.logs.LogStory;
 import org.eclipse.osgi.util.NLS;
 import org.eclipse.swt.SWT;
 import org.eclipse.swt.graphics.Color;
 import org.eclipse.swt.graphics.GC;
-import org.eclipse.swt.graphics.Point;
 import org.eclipse.swt.graphics.Rectangle;
 import org.eclipse.swt.widgets.Scrollable;
 

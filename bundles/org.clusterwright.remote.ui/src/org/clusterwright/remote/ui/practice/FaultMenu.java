@@ -7,12 +7,12 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
-import org.clusterwright.core.practice.PracticePlan;
-import org.clusterwright.core.practice.PracticeState;
-import org.clusterwright.core.practice.PracticeState.Power;
 import org.clusterwright.model.failure.Part;
 import org.clusterwright.model.failure.Part.Kind;
 import org.clusterwright.model.failure.Parts;
+import org.clusterwright.practice.PracticePlan;
+import org.clusterwright.practice.PracticeState;
+import org.clusterwright.practice.PracticeState.Power;
 import org.eclipse.jface.action.Action;
 import org.eclipse.jface.action.ActionContributionItem;
 import org.eclipse.jface.action.IAction;

@@ -10,12 +10,12 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 import org.clusterwright.core.files.IoMessages;
-import org.clusterwright.core.practice.Event;
-import org.clusterwright.core.practice.PracticeCluster;
-import org.clusterwright.core.practice.PracticePlan;
-import org.clusterwright.core.practice.PracticeState;
-import org.clusterwright.core.status.PlannedCluster;
 import org.clusterwright.model.catalog.StackName;
+import org.clusterwright.practice.Event;
+import org.clusterwright.practice.PracticeCluster;
+import org.clusterwright.practice.PracticePlan;
+import org.clusterwright.practice.PracticeState;
+import org.clusterwright.status.PlannedCluster;
 import org.clusterwright.ui.DesignServices;
 import org.eclipse.core.resources.IFile;
 import org.eclipse.core.runtime.ILog;

@@ -3,9 +3,9 @@ package org.clusterwright.remote.ui.practice;
 import java.util.List;
 import java.util.Optional;
 
-import org.clusterwright.core.logs.VisibleText;
-import org.clusterwright.core.practice.Event;
-import org.clusterwright.core.practice.PracticeState;
+import org.clusterwright.model.text.VisibleText;
+import org.clusterwright.practice.Event;
+import org.clusterwright.practice.PracticeState;
 import org.eclipse.jface.action.MenuManager;
 import org.eclipse.jface.layout.GridDataFactory;
 import org.eclipse.jface.layout.GridLayoutFactory;

@@ -7,10 +7,10 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import org.clusterwright.core.logs.VisibleText;
-import org.clusterwright.core.practice.Event;
-import org.clusterwright.core.practice.PracticeCluster;
-import org.clusterwright.core.practice.PracticePlan;
+import org.clusterwright.model.text.VisibleText;
+import org.clusterwright.practice.Event;
+import org.clusterwright.practice.PracticeCluster;
+import org.clusterwright.practice.PracticePlan;
 import org.eclipse.jface.dialogs.IDialogConstants;
 import org.eclipse.jface.dialogs.MessageDialog;
 import org.eclipse.jface.layout.GridDataFactory;

@@ -18,7 +18,7 @@ import org.clusterwright.apply.operate.ActionResult;
 import org.clusterwright.apply.operate.Request;
 import org.clusterwright.apply.state.Lock;
 import org.clusterwright.apply.state.Skip;
-import org.clusterwright.core.logs.VisibleText;
+import org.clusterwright.model.text.VisibleText;
 import org.clusterwright.remote.ui.changes.Changes;
 import org.clusterwright.remote.ui.changes.Obstacles;
 import org.clusterwright.remote.ui.changes.StyledLines;

@@ -6,15 +6,15 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
-import org.clusterwright.core.live.LiveCluster;
-import org.clusterwright.core.session.ClusterSession;
-import org.clusterwright.core.session.ClusterSnapshot;
-import org.clusterwright.core.status.ClusterStatus;
-import org.clusterwright.core.status.ClusterWatch;
-import org.clusterwright.core.status.PlannedCluster;
+import org.clusterwright.core.editing.session.ClusterSession;
+import org.clusterwright.core.editing.session.ClusterSnapshot;
 import org.clusterwright.model.stack.Stacks;
 import org.clusterwright.remote.ui.cluster.LiveClusters;
 import org.clusterwright.remote.ui.practice.Practice;
+import org.clusterwright.status.ClusterStatus;
+import org.clusterwright.status.ClusterWatch;
+import org.clusterwright.status.PlannedCluster;
+import org.clusterwright.status.live.LiveCluster;
 import org.clusterwright.ui.design.OpenDesign;
 import org.eclipse.swt.widgets.Display;
 

@@ -15,7 +15,7 @@ import org.clusterwright.apply.operate.PlacedRow;
 import org.clusterwright.apply.operate.ResourceList;
 import org.clusterwright.apply.operate.ResourceRow.Tone;
 import org.clusterwright.core.diagram.Palette;
-import org.clusterwright.core.logs.VisibleText;
+import org.clusterwright.model.text.VisibleText;
 import org.clusterwright.remote.ui.changes.Widgets;
 import org.clusterwright.ui.Icons;
 import org.eclipse.jface.layout.GridDataFactory;

@@ -3,8 +3,8 @@ package org.clusterwright.remote.ui.resources;
 import java.util.List;
 import java.util.stream.Stream;
 
-import org.clusterwright.core.live.LiveNode;
 import org.clusterwright.remote.ui.cluster.ClusterView;
+import org.clusterwright.status.live.LiveNode;
 import org.eclipse.jface.action.IContributionItem;
 import org.eclipse.jface.viewers.IStructuredSelection;
 import org.eclipse.ui.IWorkbenchPage;

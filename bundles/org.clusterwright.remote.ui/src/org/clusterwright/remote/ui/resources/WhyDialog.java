@@ -4,10 +4,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-import org.clusterwright.core.status.ActionAdvice;
-import org.clusterwright.core.status.ClusterStatus;
-import org.clusterwright.core.status.ClusterWatch;
-import org.clusterwright.core.status.WhyText;
+import org.clusterwright.status.ActionAdvice;
+import org.clusterwright.status.ClusterStatus;
+import org.clusterwright.status.ClusterWatch;
+import org.clusterwright.status.WhyText;
 import org.clusterwright.ui.design.OpenDesign;
 import org.eclipse.jface.dialogs.Dialog;
 import org.eclipse.jface.dialogs.IDialogConstants;

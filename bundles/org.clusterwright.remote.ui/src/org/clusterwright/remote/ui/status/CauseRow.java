@@ -6,9 +6,9 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.clusterwright.apply.desk.DesktopAdvice;
 
-import org.clusterwright.core.status.AdvisedAction;
 import org.clusterwright.remote.ui.changes.Widgets;
 import org.clusterwright.remote.ui.resources.Cure;
+import org.clusterwright.status.AdvisedAction;
 import org.eclipse.jface.layout.GridDataFactory;
 import org.eclipse.jface.layout.GridLayoutFactory;
 import org.eclipse.swt.SWT;

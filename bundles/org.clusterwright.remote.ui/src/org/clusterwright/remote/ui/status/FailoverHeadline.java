@@ -3,7 +3,7 @@ package org.clusterwright.remote.ui.status;
 import java.util.List;
 
 import org.clusterwright.core.diagram.Palette;
-import org.clusterwright.core.status.FailoverOutlook;
+import org.clusterwright.status.FailoverOutlook;
 import org.eclipse.jface.layout.GridDataFactory;
 import org.eclipse.swt.SWT;
 import org.eclipse.swt.custom.StyleRange;

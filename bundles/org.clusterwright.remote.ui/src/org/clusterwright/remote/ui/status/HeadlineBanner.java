@@ -6,7 +6,7 @@ import org.clusterwright.apply.desk.GridRow;
 import org.clusterwright.apply.desk.Headline;
 import org.clusterwright.apply.operate.ResourceRow.Tone;
 import org.clusterwright.core.diagram.Palette;
-import org.clusterwright.core.status.ClusterWatch;
+import org.clusterwright.status.ClusterWatch;
 import org.eclipse.jface.layout.GridDataFactory;
 import org.eclipse.jface.resource.JFaceResources;
 import org.eclipse.jface.resource.LocalResourceManager;

@@ -13,24 +13,24 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-import org.clusterwright.core.incidents.Diagnosis;
-import org.clusterwright.core.incidents.Verdict;
-import org.clusterwright.core.live.LiveNode;
-import org.clusterwright.core.logs.EventRules;
-import org.clusterwright.core.logs.JournalText;
-import org.clusterwright.core.logs.LogEvent;
-import org.clusterwright.core.logs.LogFile;
-import org.clusterwright.core.logs.LogFilter;
-import org.clusterwright.core.logs.LogMoment;
-import org.clusterwright.core.logs.MergedLogs;
-import org.clusterwright.core.logs.VisibleText;
-import org.clusterwright.core.status.ClusterStatus;
-import org.clusterwright.evidence.incidents.Configuration;
-import org.clusterwright.evidence.incidents.Dossier;
-import org.clusterwright.evidence.incidents.LogEvidence;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.stack.Stacks;
+import org.clusterwright.model.text.VisibleText;
 import org.clusterwright.remote.LinkState;
+import org.clusterwright.status.ClusterStatus;
+import org.clusterwright.status.incidents.Configuration;
+import org.clusterwright.status.incidents.Diagnosis;
+import org.clusterwright.status.incidents.EvidenceSet;
+import org.clusterwright.status.incidents.LogEvidence;
+import org.clusterwright.status.incidents.Verdict;
+import org.clusterwright.status.live.LiveNode;
+import org.clusterwright.status.logs.EventRules;
+import org.clusterwright.status.logs.JournalText;
+import org.clusterwright.status.logs.LogEvent;
+import org.clusterwright.status.logs.LogFile;
+import org.clusterwright.status.logs.LogFilter;
+import org.clusterwright.status.logs.LogMoment;
+import org.clusterwright.status.logs.MergedLogs;
 import org.eclipse.osgi.util.NLS;
 
 /**
@@ -80,7 +80,7 @@ record RecentIncidents(Diagnosis diagnosis, Map<String, LogEvent> nodeEvents, Op
 		// It names the services. Its settings are not shown here, so they need no place.
 		Optional<Configuration> configuration = design.map(Stacks::effective).flatMap(Stacks::resources)
 				.map(cib -> new Configuration(cib, Optional.empty(), _ -> ""));
-		Dossier dossier = new Dossier(evidence, configuration, Long.MIN_VALUE, Long.MAX_VALUE);
+		EvidenceSet dossier = new EvidenceSet(evidence, configuration, Long.MIN_VALUE, Long.MAX_VALUE);
 		dossier.addStatus(status);
 		return new RecentIncidents(dossier.judge(Map.of()), nodeEvents,
 				begins.values().stream().max(Long::compare), until, unread);

@@ -2,11 +2,7 @@ package org.clusterwright.remote.ui.status;
 
 import java.util.Optional;
 
-import org.clusterwright.core.live.LiveNode;
-import org.clusterwright.core.session.ClusterSession;
-import org.clusterwright.core.status.ClusterStatus;
-import org.clusterwright.core.status.ClusterWatch;
-import org.clusterwright.core.status.StatusTable;
+import org.clusterwright.core.editing.session.ClusterSession;
 import org.clusterwright.remote.ui.changes.Widgets;
 import org.clusterwright.remote.ui.cluster.ClusterCommand;
 import org.clusterwright.remote.ui.cluster.LiveClusters;
@@ -16,6 +12,10 @@ import org.clusterwright.remote.ui.practice.PracticeBar;
 import org.clusterwright.remote.ui.resources.FollowedStatus;
 import org.clusterwright.remote.ui.resources.Operator;
 import org.clusterwright.remote.ui.resources.ResourcesPanel;
+import org.clusterwright.status.ClusterStatus;
+import org.clusterwright.status.ClusterWatch;
+import org.clusterwright.status.StatusTable;
+import org.clusterwright.status.live.LiveNode;
 import org.clusterwright.ui.design.ActiveDesign;
 import org.clusterwright.ui.design.OpenDesign;
 import org.eclipse.core.runtime.ILog;

@@ -1,8 +1,8 @@
 package org.clusterwright.remote.ui.status;
 
 import java.util.Optional;
-import org.clusterwright.core.status.ClusterWatch;
-import org.clusterwright.core.trial.TestRun.Verdict;
+import org.clusterwright.prove.trial.TestRun.Verdict;
+import org.clusterwright.status.ClusterWatch;
 import org.eclipse.jface.layout.GridDataFactory;
 import org.eclipse.jface.layout.GridLayoutFactory;
 import org.eclipse.swt.SWT;

@@ -2,10 +2,10 @@ package org.clusterwright.remote.ui.status;
 
 import java.util.List;
 import java.util.Optional;
-import org.clusterwright.core.live.Place;
 import org.clusterwright.core.runbook.PlannedTest;
-import org.clusterwright.core.status.ClusterWatch;
 import org.clusterwright.remote.ui.cluster.Places;
+import org.clusterwright.status.ClusterWatch;
+import org.clusterwright.status.live.Place;
 import org.clusterwright.ui.CellText;
 import org.eclipse.jface.dialogs.IDialogConstants;
 import org.eclipse.jface.dialogs.TitleAreaDialog;

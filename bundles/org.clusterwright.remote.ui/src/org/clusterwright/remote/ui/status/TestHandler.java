@@ -4,14 +4,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.clusterwright.apply.operate.Request;
-import org.clusterwright.core.export.Manuals;
+import org.clusterwright.core.bundle.export.Manuals;
+import org.clusterwright.core.editing.session.ClusterSession;
+import org.clusterwright.core.editing.session.ClusterSnapshot;
 import org.clusterwright.core.runbook.PlannedTest;
-import org.clusterwright.core.session.ClusterSession;
-import org.clusterwright.core.session.ClusterSnapshot;
-import org.clusterwright.core.status.ClusterWatch;
 import org.clusterwright.remote.ui.cluster.ReadOnlyClusters;
 import org.clusterwright.remote.ui.resources.FollowedStatus;
 import org.clusterwright.remote.ui.resources.Operator;
+import org.clusterwright.status.ClusterWatch;
 import org.clusterwright.ui.design.ActiveDesign;
 import org.clusterwright.ui.design.OpenDesign;
 import org.eclipse.core.commands.AbstractHandler;
@@ -24,7 +24,6 @@ import org.eclipse.swt.widgets.Shell;
 import org.eclipse.ui.IWorkbenchPage;
 import org.eclipse.ui.PartInitException;
 import org.eclipse.ui.handlers.HandlerUtil;
-
 
 /** Starts a test of the test plan on the running cluster. */
 public final class TestHandler extends AbstractHandler {

@@ -2,9 +2,9 @@ package org.clusterwright.remote.ui.terminal;
 
 import java.util.List;
 import java.util.Optional;
-import org.clusterwright.core.live.LiveCluster;
-import org.clusterwright.core.live.LiveNode;
 import org.clusterwright.remote.ui.cluster.Places;
+import org.clusterwright.status.live.LiveCluster;
+import org.clusterwright.status.live.LiveNode;
 import org.eclipse.jface.layout.GridDataFactory;
 import org.eclipse.jface.layout.GridLayoutFactory;
 import org.eclipse.osgi.util.NLS;

@@ -1,7 +1,7 @@
 package org.clusterwright.remote.ui.terminal;
 
 import java.util.List;
-import org.clusterwright.core.live.LiveCluster;
+import org.clusterwright.status.live.LiveCluster;
 import org.eclipse.jface.action.IContributionItem;
 import org.eclipse.ui.PlatformUI;
 import org.eclipse.ui.actions.CompoundContributionItem;

@@ -8,9 +8,9 @@ import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-import org.clusterwright.core.live.LiveCluster;
 import org.clusterwright.remote.ui.terminal.layout.Layout;
 import org.clusterwright.remote.ui.terminal.session.TerminalSession;
+import org.clusterwright.status.live.LiveCluster;
 import org.eclipse.jface.dialogs.IDialogConstants;
 import org.eclipse.jface.dialogs.MessageDialog;
 import org.eclipse.osgi.util.NLS;

@@ -1,8 +1,8 @@
 package org.clusterwright.remote.ui.terminal;
 
 import java.util.List;
-import org.clusterwright.core.live.LiveNode;
 import org.clusterwright.remote.ui.cluster.LiveNodes;
+import org.clusterwright.status.live.LiveNode;
 import org.eclipse.core.commands.AbstractHandler;
 import org.eclipse.core.commands.ExecutionEvent;
 import org.eclipse.ui.handlers.HandlerUtil;

@@ -1,13 +1,12 @@
 package org.clusterwright.remote.ui.terminal;
 
-import org.clusterwright.core.live.Place;
 import org.clusterwright.remote.ui.cluster.PlaceBadge;
+import org.clusterwright.status.live.Place;
 import org.eclipse.jface.layout.GridDataFactory;
 import org.eclipse.jface.layout.GridLayoutFactory;
 import org.eclipse.jface.resource.JFaceResources;
 import org.eclipse.swt.SWT;
 import org.eclipse.swt.graphics.Color;
-import org.eclipse.swt.graphics.Font;
 import org.eclipse.swt.graphics.GC;
 import org.eclipse.swt.graphics.Point;
 import org.eclipse.swt.layout.GridData;

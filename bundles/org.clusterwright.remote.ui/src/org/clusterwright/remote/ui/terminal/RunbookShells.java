@@ -7,12 +7,12 @@ import java.util.Map;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.clusterwright.core.live.LiveCluster;
-import org.clusterwright.core.live.LiveNode;
 import org.clusterwright.remote.LinkState;
 import org.clusterwright.remote.terminal.Frame;
 import org.clusterwright.remote.ui.terminal.layout.Tile;
 import org.clusterwright.remote.ui.terminal.session.SessionState;
+import org.clusterwright.status.live.LiveCluster;
+import org.clusterwright.status.live.LiveNode;
 import org.eclipse.swt.widgets.Display;
 import org.eclipse.ui.IWorkbenchPage;
 

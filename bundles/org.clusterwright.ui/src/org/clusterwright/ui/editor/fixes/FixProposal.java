@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
 
-import org.clusterwright.core.session.ClusterSession;
+import org.clusterwright.core.editing.session.ClusterSession;
 import org.clusterwright.dsl.ide.EditResult;
 import org.clusterwright.dsl.ide.ParsedDesign;
 import org.clusterwright.dsl.ide.Replacement;

@@ -3,8 +3,8 @@ package org.clusterwright.ui.editor.forms;
 import java.util.List;
 import java.util.stream.IntStream;
 
-import org.clusterwright.core.properties.Entered;
-import org.clusterwright.core.session.TypedValues;
+import org.clusterwright.core.editing.properties.Entered;
+import org.clusterwright.core.editing.session.TypedValues;
 import org.clusterwright.dsl.ide.ElementPath;
 import org.clusterwright.dsl.ide.RefusedEdit;
 import org.clusterwright.model.effective.EffectiveCluster;

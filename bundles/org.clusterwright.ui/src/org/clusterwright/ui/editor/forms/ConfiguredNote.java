@@ -4,8 +4,8 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import org.clusterwright.core.facts.ConfiguredResources;
-import org.clusterwright.core.facts.UndescribedGroups;
+import org.clusterwright.core.editing.facts.ConfiguredResources;
+import org.clusterwright.core.editing.facts.UndescribedGroups;
 import org.clusterwright.dsl.ide.ElementsInText;
 import org.eclipse.jface.layout.GridDataFactory;
 import org.eclipse.swt.SWT;

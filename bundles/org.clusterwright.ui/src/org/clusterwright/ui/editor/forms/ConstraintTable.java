@@ -8,9 +8,9 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import org.clusterwright.core.constraints.ConstraintDraft;
-import org.clusterwright.core.constraints.ConstraintRow;
-import org.clusterwright.core.properties.PlacedFindings;
+import org.clusterwright.core.editing.constraints.ConstraintDraft;
+import org.clusterwright.core.editing.constraints.ConstraintRow;
+import org.clusterwright.core.editing.properties.PlacedFindings;
 import org.clusterwright.dsl.ide.Regions;
 import org.clusterwright.model.design.Setting;
 import org.clusterwright.model.findings.Finding;

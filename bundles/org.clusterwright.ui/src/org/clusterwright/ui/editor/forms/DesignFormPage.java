@@ -11,9 +11,9 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-import org.clusterwright.core.properties.FormArea;
-import org.clusterwright.core.session.ClusterSnapshot;
-import org.clusterwright.core.session.TypedValues;
+import org.clusterwright.core.editing.properties.FormArea;
+import org.clusterwright.core.editing.session.ClusterSnapshot;
+import org.clusterwright.core.editing.session.TypedValues;
 import org.clusterwright.dsl.ide.EditResult;
 import org.clusterwright.dsl.ide.ElementPath;
 import org.clusterwright.dsl.ide.RefusedEdit;

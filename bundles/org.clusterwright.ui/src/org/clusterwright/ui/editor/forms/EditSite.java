@@ -10,12 +10,12 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-import org.clusterwright.core.edits.ElementNames;
-import org.clusterwright.core.edits.Removal;
-import org.clusterwright.core.extension.Baseline;
-import org.clusterwright.core.extension.Outlook;
-import org.clusterwright.core.forms.FormEdit;
-import org.clusterwright.core.forms.Things;
+import org.clusterwright.apply.offline.Baseline;
+import org.clusterwright.apply.offline.Outlook;
+import org.clusterwright.core.editing.edits.ElementNames;
+import org.clusterwright.core.editing.edits.Removal;
+import org.clusterwright.core.editing.forms.FormEdit;
+import org.clusterwright.core.editing.forms.Things;
 import org.clusterwright.dsl.ide.ClusterEditor;
 import org.clusterwright.dsl.ide.EditResult;
 import org.clusterwright.dsl.ide.ElementPath;

@@ -8,12 +8,12 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
-import org.clusterwright.core.edits.Decisions;
-import org.clusterwright.core.edits.ElementNames;
-import org.clusterwright.core.edits.Reordering;
-import org.clusterwright.core.edits.ServiceList;
-import org.clusterwright.core.forms.FormEdit;
-import org.clusterwright.core.forms.Things;
+import org.clusterwright.core.editing.edits.Decisions;
+import org.clusterwright.core.editing.edits.ElementNames;
+import org.clusterwright.core.editing.edits.Reordering;
+import org.clusterwright.core.editing.edits.ServiceList;
+import org.clusterwright.core.editing.forms.FormEdit;
+import org.clusterwright.core.editing.forms.Things;
 import org.clusterwright.dsl.ide.EditResult;
 import org.clusterwright.dsl.ide.ElementPath;
 import org.clusterwright.dsl.ide.RefusedEdit;

@@ -7,10 +7,10 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import org.clusterwright.core.forms.Things;
-import org.clusterwright.core.properties.PlacedFindings;
-import org.clusterwright.core.properties.Property;
-import org.clusterwright.core.session.TypedValues.Typed;
+import org.clusterwright.core.editing.forms.Things;
+import org.clusterwright.core.editing.properties.PlacedFindings;
+import org.clusterwright.core.editing.properties.Property;
+import org.clusterwright.core.editing.session.TypedValues.Typed;
 import org.clusterwright.dsl.ide.EditResult;
 import org.clusterwright.dsl.ide.ElementsInText;
 import org.clusterwright.model.design.Node;

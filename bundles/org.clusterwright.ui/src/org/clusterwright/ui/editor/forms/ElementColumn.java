@@ -3,7 +3,7 @@ package org.clusterwright.ui.editor.forms;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
-import org.clusterwright.core.properties.Property;
+import org.clusterwright.core.editing.properties.Property;
 import org.eclipse.emf.ecore.EObject;
 
 /**

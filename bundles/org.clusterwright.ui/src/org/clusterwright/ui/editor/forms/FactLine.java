@@ -3,7 +3,7 @@ package org.clusterwright.ui.editor.forms;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
-import org.clusterwright.core.properties.Derivation;
+import org.clusterwright.core.editing.properties.Derivation;
 import org.clusterwright.dsl.ide.ElementPath;
 import org.clusterwright.dsl.ide.ElementsInText;
 import org.clusterwright.model.effective.Effective;

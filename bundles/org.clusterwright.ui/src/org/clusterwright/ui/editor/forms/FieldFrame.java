@@ -6,12 +6,12 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-import org.clusterwright.core.forms.KeyFields;
-import org.clusterwright.core.properties.PlacedFindings;
-import org.clusterwright.core.properties.Property;
-import org.clusterwright.core.session.TypedValues;
-import org.clusterwright.core.session.TypedValues.Spot;
-import org.clusterwright.core.session.TypedValues.Typed;
+import org.clusterwright.core.editing.forms.KeyFields;
+import org.clusterwright.core.editing.properties.PlacedFindings;
+import org.clusterwright.core.editing.properties.Property;
+import org.clusterwright.core.editing.session.TypedValues;
+import org.clusterwright.core.editing.session.TypedValues.Spot;
+import org.clusterwright.core.editing.session.TypedValues.Typed;
 import org.clusterwright.dsl.ide.ElementPath;
 import org.clusterwright.dsl.ide.ElementsInText;
 import org.clusterwright.dsl.ide.Regions;

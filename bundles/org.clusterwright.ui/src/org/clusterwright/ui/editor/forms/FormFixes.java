@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-import org.clusterwright.core.forms.CuringAdd;
-import org.clusterwright.core.forms.FormFields;
-import org.clusterwright.core.forms.Things;
+import org.clusterwright.core.editing.forms.CuringAdd;
+import org.clusterwright.core.editing.forms.FormFields;
+import org.clusterwright.core.editing.forms.Things;
 import org.clusterwright.dsl.ide.ParsedDesign;
 import org.clusterwright.dsl.ide.Regions;
 import org.clusterwright.model.design.Bond;

@@ -6,11 +6,11 @@ import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-import org.clusterwright.core.extension.Baseline;
-import org.clusterwright.core.properties.PlacedFindings;
-import org.clusterwright.core.session.ClusterSession;
-import org.clusterwright.core.session.ClusterSnapshot;
-import org.clusterwright.core.session.TypedValues;
+import org.clusterwright.apply.offline.Baseline;
+import org.clusterwright.core.editing.properties.PlacedFindings;
+import org.clusterwright.core.editing.session.ClusterSession;
+import org.clusterwright.core.editing.session.ClusterSnapshot;
+import org.clusterwright.core.editing.session.TypedValues;
 import org.clusterwright.dsl.ide.EditResult;
 import org.clusterwright.model.findings.Finding;
 import org.clusterwright.ui.design.Baselines;

@@ -1,7 +1,7 @@
 package org.clusterwright.ui.editor.forms;
 
 import java.util.Optional;
-import org.clusterwright.core.session.TypedValues;
+import org.clusterwright.core.editing.session.TypedValues;
 import org.clusterwright.ui.design.EditedDesign;
 import org.eclipse.ui.forms.editor.FormEditor;
 

@@ -7,9 +7,9 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-import org.clusterwright.core.edits.ElementNames;
-import org.clusterwright.core.properties.Property;
-import org.clusterwright.core.properties.ReferenceProperty;
+import org.clusterwright.core.editing.edits.ElementNames;
+import org.clusterwright.core.editing.properties.Property;
+import org.clusterwright.core.editing.properties.ReferenceProperty;
 import org.clusterwright.dsl.ide.ElementPath;
 import org.clusterwright.model.design.Block;
 import org.clusterwright.model.design.Statement;
@@ -203,7 +203,7 @@ public final class FormSection {
 	}
 
 	/** A value that follows from the rest and cannot be written. */
-	public void fact(String id, String title, org.clusterwright.core.properties.Derivation value) {
+	public void fact(String id, String title, org.clusterwright.core.editing.properties.Derivation value) {
 		page.add(new FactLine(this, id, title, value, target));
 	}
 

@@ -1,8 +1,8 @@
 package org.clusterwright.ui.editor.forms;
 
 import java.util.Optional;
-import org.clusterwright.core.properties.PlacedFindings;
-import org.clusterwright.core.session.ClusterSnapshot;
+import org.clusterwright.core.editing.properties.PlacedFindings;
+import org.clusterwright.core.editing.session.ClusterSnapshot;
 import org.clusterwright.dsl.ide.ElementPath;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.effective.EffectiveCluster;

@@ -3,7 +3,7 @@ package org.clusterwright.ui.editor.forms;
 import java.util.List;
 import java.util.Optional;
 
-import org.clusterwright.core.properties.PlacedFindings;
+import org.clusterwright.core.editing.properties.PlacedFindings;
 import org.clusterwright.model.findings.Finding;
 import org.clusterwright.model.findings.Severity;
 import org.clusterwright.ui.Icons;

@@ -8,10 +8,10 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import org.clusterwright.core.edits.Decisions;
-import org.clusterwright.core.edits.GuidedEdit;
-import org.clusterwright.core.edits.Question;
-import org.clusterwright.core.facts.MissingMacs;
+import org.clusterwright.core.editing.edits.Decisions;
+import org.clusterwright.core.editing.edits.GuidedEdit;
+import org.clusterwright.core.editing.edits.Question;
+import org.clusterwright.core.editing.facts.MissingMacs;
 import org.clusterwright.dsl.ide.EditResult;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.findings.Code;

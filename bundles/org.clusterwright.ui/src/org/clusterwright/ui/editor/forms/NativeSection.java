@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 
-import org.clusterwright.core.properties.NativeStatements;
-import org.clusterwright.core.properties.NativeStatements.Kind;
+import org.clusterwright.core.editing.properties.NativeStatements;
+import org.clusterwright.core.editing.properties.NativeStatements.Kind;
 import org.clusterwright.dsl.ide.ElementPath;
 import org.clusterwright.dsl.ide.RefusedEdit;
 import org.clusterwright.dsl.ide.Regions;

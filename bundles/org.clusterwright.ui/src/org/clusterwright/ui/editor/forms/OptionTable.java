@@ -12,8 +12,8 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
-import org.clusterwright.core.properties.ParameterRow;
-import org.clusterwright.core.session.TypedValues.Typed;
+import org.clusterwright.core.editing.properties.ParameterRow;
+import org.clusterwright.core.editing.session.TypedValues.Typed;
 import org.clusterwright.dsl.ide.EditResult;
 import org.clusterwright.dsl.ide.ElementPath;
 import org.clusterwright.dsl.ide.Regions;

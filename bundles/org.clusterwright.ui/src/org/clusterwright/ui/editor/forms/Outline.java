@@ -13,10 +13,10 @@ import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 
-import org.clusterwright.core.edits.ElementNames;
-import org.clusterwright.core.forms.FormFields;
-import org.clusterwright.core.forms.Things;
-import org.clusterwright.core.properties.NativeStatements;
+import org.clusterwright.core.editing.edits.ElementNames;
+import org.clusterwright.core.editing.forms.FormFields;
+import org.clusterwright.core.editing.forms.Things;
+import org.clusterwright.core.editing.properties.NativeStatements;
 import org.clusterwright.dsl.ide.ElementPath;
 import org.clusterwright.model.design.Bonds;
 import org.clusterwright.model.design.DesignFactory;

@@ -7,9 +7,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-import org.clusterwright.core.forms.ResourceFields;
-import org.clusterwright.core.forms.RowProperty;
-import org.clusterwright.core.properties.ParameterRow;
+import org.clusterwright.core.editing.forms.ResourceFields;
+import org.clusterwright.core.editing.forms.RowProperty;
+import org.clusterwright.core.editing.properties.ParameterRow;
 import org.clusterwright.dsl.ide.ElementPath;
 import org.clusterwright.model.design.Block;
 import org.eclipse.emf.ecore.EObject;

@@ -6,7 +6,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-import org.clusterwright.core.properties.Property;
+import org.clusterwright.core.editing.properties.Property;
 import org.clusterwright.dsl.ide.ElementPath;
 import org.clusterwright.dsl.ide.Regions;
 import org.clusterwright.model.findings.Finding;

@@ -2,9 +2,9 @@ package org.clusterwright.ui.editor.forms;
 
 import java.util.Map;
 import java.util.stream.Collectors;
-import org.clusterwright.core.session.TypedValues;
-import org.clusterwright.core.session.TypedValues.Spot;
-import org.clusterwright.core.session.TypedValues.Typed;
+import org.clusterwright.core.editing.session.TypedValues;
+import org.clusterwright.core.editing.session.TypedValues.Spot;
+import org.clusterwright.core.editing.session.TypedValues.Typed;
 import org.clusterwright.dsl.ide.ElementsInText;
 import org.clusterwright.ui.DecisionDialog;
 import org.eclipse.jface.dialogs.MessageDialog;

@@ -2,8 +2,8 @@ package org.clusterwright.ui.editor.forms;
 
 import java.util.List;
 
-import org.clusterwright.core.constraints.ConstraintRow;
-import org.clusterwright.core.forms.Things;
+import org.clusterwright.core.editing.constraints.ConstraintRow;
+import org.clusterwright.core.editing.forms.Things;
 import org.eclipse.emf.ecore.EObject;
 
 /** The constraints of a tree's selected row. One refresh of the page asks for them several times. */

@@ -2,8 +2,8 @@ package org.clusterwright.ui.editor.forms;
 
 import java.util.Optional;
 
-import org.clusterwright.core.forms.CuringAdd;
-import org.clusterwright.core.forms.Unfinished;
+import org.clusterwright.core.editing.forms.CuringAdd;
+import org.clusterwright.core.editing.forms.Unfinished;
 import org.clusterwright.dsl.ide.fixes.QuickFixes;
 import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.findings.Finding;

@@ -2,8 +2,8 @@ package org.clusterwright.ui.editor.forms;
 
 import java.util.Optional;
 import java.util.function.Supplier;
-import org.clusterwright.core.session.TypedValues.Typed;
-import org.clusterwright.core.session.TypingHistory;
+import org.clusterwright.core.editing.session.TypedValues.Typed;
+import org.clusterwright.core.editing.session.TypingHistory;
 import org.clusterwright.dsl.ide.EditResult;
 import org.clusterwright.dsl.ide.ElementPath;
 import org.clusterwright.dsl.ide.Regions;

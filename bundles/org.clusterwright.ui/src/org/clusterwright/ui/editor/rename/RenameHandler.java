@@ -3,7 +3,7 @@ package org.clusterwright.ui.editor.rename;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import org.clusterwright.core.session.ClusterSnapshot;
+import org.clusterwright.core.editing.session.ClusterSnapshot;
 import org.clusterwright.dsl.ide.EditResult;
 import org.clusterwright.dsl.ide.Mention;
 import org.clusterwright.dsl.ide.Renaming;

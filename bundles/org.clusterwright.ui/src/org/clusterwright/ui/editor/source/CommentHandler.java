@@ -1,7 +1,7 @@
 package org.clusterwright.ui.editor.source;
 
 import java.util.List;
-import org.clusterwright.core.session.DocumentEdit;
+import org.clusterwright.core.editing.session.DocumentEdit;
 import org.clusterwright.dsl.ide.BlockComments;
 import org.clusterwright.dsl.ide.Replacement;
 import org.clusterwright.ui.Messages;

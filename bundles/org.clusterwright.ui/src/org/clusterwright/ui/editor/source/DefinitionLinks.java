@@ -1,8 +1,8 @@
 package org.clusterwright.ui.editor.source;
 
-import org.clusterwright.core.session.ClusterSnapshot;
-import org.clusterwright.dsl.ide.JumpTarget;
+import org.clusterwright.core.editing.session.ClusterSnapshot;
 import org.clusterwright.dsl.ide.ElementsInText;
+import org.clusterwright.dsl.ide.JumpTarget;
 import org.clusterwright.model.findings.Place;
 import org.clusterwright.ui.Messages;
 import org.eclipse.jface.text.IRegion;

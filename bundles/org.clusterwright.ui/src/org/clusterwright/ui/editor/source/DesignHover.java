@@ -6,7 +6,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import org.clusterwright.core.session.ClusterSnapshot;
+import org.clusterwright.core.editing.session.ClusterSnapshot;
 import org.clusterwright.dsl.ide.hovers.HoverCard;
 import org.clusterwright.dsl.ide.hovers.Hovers;
 import org.clusterwright.model.findings.Finding;

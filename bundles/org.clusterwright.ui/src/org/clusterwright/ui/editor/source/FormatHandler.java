@@ -1,7 +1,7 @@
 package org.clusterwright.ui.editor.source;
 
 import java.util.Optional;
-import org.clusterwright.core.session.DocumentEdit;
+import org.clusterwright.core.editing.session.DocumentEdit;
 import org.clusterwright.dsl.ide.ClusterEditor;
 import org.clusterwright.dsl.ide.EditResult;
 import org.clusterwright.ui.DesignServices;

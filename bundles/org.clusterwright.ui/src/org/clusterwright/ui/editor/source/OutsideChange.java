@@ -3,7 +3,7 @@ package org.clusterwright.ui.editor.source;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.clusterwright.core.diff.TextLines;
+import org.clusterwright.core.output.diff.TextLines;
 import org.clusterwright.ui.DecisionDialog;
 import org.clusterwright.ui.Messages;
 import org.clusterwright.ui.compare.DesignMerge;

@@ -5,8 +5,8 @@ import java.util.Optional;
 import java.util.function.IntConsumer;
 import java.util.function.Supplier;
 
-import org.clusterwright.core.session.ClusterSession;
-import org.clusterwright.core.session.ClusterSnapshot;
+import org.clusterwright.core.editing.session.ClusterSession;
+import org.clusterwright.core.editing.session.ClusterSnapshot;
 import org.clusterwright.dsl.ide.fixes.QuickFixes;
 import org.clusterwright.model.findings.Finding;
 import org.clusterwright.ui.Messages;

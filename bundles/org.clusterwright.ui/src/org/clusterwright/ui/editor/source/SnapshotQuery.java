@@ -2,7 +2,7 @@ package org.clusterwright.ui.editor.source;
 
 import java.util.function.Consumer;
 import java.util.function.Function;
-import org.clusterwright.core.session.ClusterSnapshot;
+import org.clusterwright.core.editing.session.ClusterSnapshot;
 import org.clusterwright.ui.Messages;
 import org.eclipse.core.runtime.Status;
 import org.eclipse.core.runtime.jobs.Job;

@@ -6,7 +6,7 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.clusterwright.core.diff.ScreenDiff;
+import org.clusterwright.core.output.diff.ScreenDiff;
 import org.junit.jupiter.api.Test;
 
 class ScreenDiffTest {

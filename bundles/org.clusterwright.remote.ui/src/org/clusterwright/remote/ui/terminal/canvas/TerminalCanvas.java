@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.IntStream;
-import org.clusterwright.core.diff.ScreenDiff;
+import org.clusterwright.core.output.diff.ScreenDiff;
 import org.clusterwright.remote.terminal.Frame;
 import org.clusterwright.remote.terminal.Row;
 import org.clusterwright.remote.terminal.Selection;

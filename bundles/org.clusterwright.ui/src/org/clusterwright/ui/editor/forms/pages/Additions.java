@@ -3,9 +3,9 @@ package org.clusterwright.ui.editor.forms.pages;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-import org.clusterwright.core.forms.FormEdit;
-import org.clusterwright.core.forms.FormEdits;
-import org.clusterwright.core.properties.FeatureProperty;
+import org.clusterwright.core.editing.forms.FormEdit;
+import org.clusterwright.core.editing.forms.FormEdits;
+import org.clusterwright.core.editing.properties.FeatureProperty;
 import org.clusterwright.ui.editor.forms.ElementColumn;
 import org.clusterwright.ui.editor.forms.ElementTree;
 import org.clusterwright.ui.editor.forms.FormMessages;

@@ -12,12 +12,12 @@ import static org.clusterwright.model.design.DesignPackage.Literals.SWITCH__STAC
 
 import java.util.List;
 import java.util.Optional;
-import org.clusterwright.core.edits.ElementNames;
-import org.clusterwright.core.forms.Cables;
-import org.clusterwright.core.properties.FeatureProperty;
-import org.clusterwright.core.properties.ReferenceProperty;
-import org.clusterwright.core.properties.SettingProperty;
-import org.clusterwright.core.properties.WordsProperty;
+import org.clusterwright.core.editing.edits.ElementNames;
+import org.clusterwright.core.editing.forms.Cables;
+import org.clusterwright.core.editing.properties.FeatureProperty;
+import org.clusterwright.core.editing.properties.ReferenceProperty;
+import org.clusterwright.core.editing.properties.SettingProperty;
+import org.clusterwright.core.editing.properties.WordsProperty;
 import org.clusterwright.dsl.ide.ElementPath;
 import org.clusterwright.dsl.ide.RefusedEdit;
 import org.clusterwright.model.design.Host;

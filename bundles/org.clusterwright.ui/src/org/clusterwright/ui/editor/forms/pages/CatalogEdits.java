@@ -4,8 +4,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-import org.clusterwright.core.forms.Entries;
-import org.clusterwright.core.forms.FormEdit;
+import org.clusterwright.core.editing.forms.Entries;
+import org.clusterwright.core.editing.forms.FormEdit;
 import org.clusterwright.dsl.ide.ElementPath;
 import org.clusterwright.model.design.DesignPackage.Literals;
 import org.clusterwright.ui.DesignServices;

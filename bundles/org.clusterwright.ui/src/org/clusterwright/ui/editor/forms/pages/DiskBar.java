@@ -4,10 +4,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-import org.clusterwright.core.edits.ElementNames;
-import org.clusterwright.core.facts.DiskBarLayout;
-import org.clusterwright.core.facts.DiskBarLayout.Part;
-import org.clusterwright.core.facts.SizeTexts;
+import org.clusterwright.core.editing.edits.ElementNames;
+import org.clusterwright.core.editing.facts.DiskBarLayout;
+import org.clusterwright.core.editing.facts.DiskBarLayout.Part;
+import org.clusterwright.core.editing.facts.SizeTexts;
 import org.clusterwright.model.design.Partition;
 import org.clusterwright.model.effective.PlannedDisk;
 import org.clusterwright.model.effective.PlannedPartition;

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-import org.clusterwright.core.forms.EditTrial;
+import org.clusterwright.core.editing.forms.EditTrial;
 import org.clusterwright.model.text.WordList;
 import org.clusterwright.ui.editor.forms.OutlineMessages;
 import org.eclipse.jface.layout.PixelConverter;

@@ -7,10 +7,10 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-import org.clusterwright.core.session.ClusterSnapshot;
-import org.clusterwright.core.whatif.FailureSummary;
-import org.clusterwright.core.whatif.FailureSummary.Weakness;
-import org.clusterwright.core.whatif.Improvement;
+import org.clusterwright.core.diagram.whatif.FailureSummary;
+import org.clusterwright.core.diagram.whatif.FailureSummary.Weakness;
+import org.clusterwright.core.diagram.whatif.Improvement;
+import org.clusterwright.core.editing.session.ClusterSnapshot;
 import org.clusterwright.model.failure.Verdict;
 import org.clusterwright.model.text.XmlEscape;
 import org.clusterwright.ui.editor.forms.DesignFormPage;

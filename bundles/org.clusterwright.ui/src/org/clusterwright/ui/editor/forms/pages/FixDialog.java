@@ -1,7 +1,7 @@
 package org.clusterwright.ui.editor.forms.pages;
 
-import org.clusterwright.core.whatif.FailureSummary.Fix;
-import org.clusterwright.core.whatif.Improvement;
+import org.clusterwright.core.diagram.whatif.FailureSummary.Fix;
+import org.clusterwright.core.diagram.whatif.Improvement;
 import org.clusterwright.dsl.ide.Replacement;
 import org.clusterwright.ui.AreaDialog;
 import org.clusterwright.ui.preview.DiffText;

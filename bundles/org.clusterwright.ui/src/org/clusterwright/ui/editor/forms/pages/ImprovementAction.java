@@ -2,12 +2,12 @@ package org.clusterwright.ui.editor.forms.pages;
 
 import java.util.List;
 
-import org.clusterwright.core.properties.FormArea;
-import org.clusterwright.core.session.ClusterSnapshot;
-import org.clusterwright.core.session.TypedValues;
-import org.clusterwright.core.whatif.FailureSummary.Fix;
-import org.clusterwright.core.whatif.FailureSummary.Weakness;
-import org.clusterwright.core.whatif.Improvement;
+import org.clusterwright.core.diagram.whatif.FailureSummary.Fix;
+import org.clusterwright.core.diagram.whatif.FailureSummary.Weakness;
+import org.clusterwright.core.diagram.whatif.Improvement;
+import org.clusterwright.core.editing.properties.FormArea;
+import org.clusterwright.core.editing.session.ClusterSnapshot;
+import org.clusterwright.core.editing.session.TypedValues;
 import org.clusterwright.dsl.ide.EditResult;
 import org.clusterwright.dsl.ide.ElementPath;
 import org.clusterwright.dsl.ide.ElementsInText;

@@ -1,8 +1,8 @@
 package org.clusterwright.ui.editor.forms.pages;
 
 import org.clusterwright.core.diagram.Palette;
-import org.clusterwright.core.whatif.FailureSummary.Weakness;
-import org.clusterwright.core.whatif.Forecast;
+import org.clusterwright.core.diagram.whatif.FailureSummary.Weakness;
+import org.clusterwright.core.diagram.whatif.Forecast;
 import org.clusterwright.model.findings.Severity;
 import org.clusterwright.ui.diagram.Miniature;
 import org.eclipse.jface.layout.GridDataFactory;

@@ -1,18 +1,18 @@
 package org.clusterwright.ui.editor.forms.pages;
 
-import static org.clusterwright.core.properties.SettingProperty.in;
-import static org.clusterwright.core.properties.SettingProperty.of;
+import static org.clusterwright.core.editing.properties.SettingProperty.in;
+import static org.clusterwright.core.editing.properties.SettingProperty.of;
 
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.clusterwright.core.edits.ClusterEdits;
-import org.clusterwright.core.properties.ClusterOptionProperty;
-import org.clusterwright.core.properties.Derivation;
-import org.clusterwright.core.properties.FeatureProperty;
-import org.clusterwright.core.properties.FormArea;
-import org.clusterwright.core.properties.ParameterRow;
-import org.clusterwright.core.properties.Property;
+import org.clusterwright.core.editing.edits.ClusterEdits;
+import org.clusterwright.core.editing.properties.ClusterOptionProperty;
+import org.clusterwright.core.editing.properties.Derivation;
+import org.clusterwright.core.editing.properties.FeatureProperty;
+import org.clusterwright.core.editing.properties.FormArea;
+import org.clusterwright.core.editing.properties.ParameterRow;
+import org.clusterwright.core.editing.properties.Property;
 import org.clusterwright.model.design.DesignPackage;
 import org.clusterwright.model.design.Heuristic;
 import org.clusterwright.model.effective.Effective;

@@ -5,7 +5,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.clusterwright.core.facts.AgentFacts;
+import org.clusterwright.core.editing.facts.AgentFacts;
 import org.clusterwright.ui.AreaDialog;
 import org.clusterwright.ui.editor.forms.FormMessages;
 import org.eclipse.jface.layout.GridDataFactory;

@@ -9,11 +9,11 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 
-import org.clusterwright.core.edits.Decisions;
-import org.clusterwright.core.forms.EditTrial;
-import org.clusterwright.core.forms.Entries;
-import org.clusterwright.core.forms.FormEdit;
-import org.clusterwright.core.forms.Things;
+import org.clusterwright.core.editing.edits.Decisions;
+import org.clusterwright.core.editing.forms.EditTrial;
+import org.clusterwright.core.editing.forms.Entries;
+import org.clusterwright.core.editing.forms.FormEdit;
+import org.clusterwright.core.editing.forms.Things;
 import org.clusterwright.dsl.ide.EditResult;
 import org.clusterwright.dsl.ide.ElementPath;
 import org.clusterwright.ui.AreaDialog;

@@ -1,6 +1,6 @@
 package org.clusterwright.ui.editor.forms.pages;
 
-import static org.clusterwright.core.properties.SettingProperty.of;
+import static org.clusterwright.core.editing.properties.SettingProperty.of;
 import static org.clusterwright.model.design.DesignPackage.Literals.LOGICAL_VOLUME__AMOUNT;
 import static org.clusterwright.model.design.DesignPackage.Literals.LOGICAL_VOLUME__FILE_SYSTEM;
 import static org.clusterwright.model.design.DesignPackage.Literals.LOGICAL_VOLUME__GFS2;
@@ -16,17 +16,17 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-import org.clusterwright.core.facts.ConfiguredResources;
-import org.clusterwright.core.facts.VolumeFacts;
-import org.clusterwright.core.properties.AmountProperty;
-import org.clusterwright.core.properties.ContainedNameProperty;
-import org.clusterwright.core.properties.Derivation;
-import org.clusterwright.core.properties.FeatureProperty;
-import org.clusterwright.core.properties.FormArea;
-import org.clusterwright.core.properties.ParameterRow;
-import org.clusterwright.core.properties.PhysicalVolumeProperty;
-import org.clusterwright.core.properties.Property;
-import org.clusterwright.core.properties.ReferenceProperty;
+import org.clusterwright.core.editing.facts.ConfiguredResources;
+import org.clusterwright.core.editing.facts.VolumeFacts;
+import org.clusterwright.core.editing.properties.AmountProperty;
+import org.clusterwright.core.editing.properties.ContainedNameProperty;
+import org.clusterwright.core.editing.properties.Derivation;
+import org.clusterwright.core.editing.properties.FeatureProperty;
+import org.clusterwright.core.editing.properties.FormArea;
+import org.clusterwright.core.editing.properties.ParameterRow;
+import org.clusterwright.core.editing.properties.PhysicalVolumeProperty;
+import org.clusterwright.core.editing.properties.Property;
+import org.clusterwright.core.editing.properties.ReferenceProperty;
 import org.clusterwright.model.design.Block;
 import org.clusterwright.model.design.LogicalVolume;
 import org.clusterwright.model.design.PercentBase;

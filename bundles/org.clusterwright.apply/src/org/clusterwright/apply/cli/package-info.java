@@ -1,2 +1,0 @@
-/** The commands plan, apply, history and rollback. */
-package org.clusterwright.apply.cli;

@@ -1,0 +1,77 @@
+package org.clusterwright.cli;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.clusterwright.apply.SavedPlan;
+import org.clusterwright.apply.nodes.Refusal;
+import org.clusterwright.apply.nodes.RefusalCode;
+import org.clusterwright.apply.state.Design;
+import org.clusterwright.core.imports.SshSource;
+import org.clusterwright.dsl.ide.ClusterLanguage;
+import org.clusterwright.dsl.ide.TextLimits;
+import org.clusterwright.model.catalog.StackName;
+
+/** Brings the cluster to a design, or carries out a saved plan. */
+final class ApplyCommand implements Verb {
+	@Override
+	public String name() {
+		return "apply";
+	}
+
+	@Override
+	public String purpose() {
+		return "build or change the cluster to match the design";
+	}
+
+	@Override
+	public Syntax syntax() {
+		return new Syntax("FILE|PLAN [--yes] [--allow-outage] [--destroy-data] [--secrets F] [--break-lock ID] "
+				+ "[--json]")
+				.operand(Choices.FILE)
+				.text("Shows the plan, asks you, carries it out, and checks the result. A saved plan is refused if "
+						+ "the cluster has changed since it was made. After a failure or a crash, run apply again to "
+						+ "do the remaining steps. See docs/run/change.md.")
+				.with(Session::addUpgradeOption)
+				.with(ApplyDialog::addOptions);
+	}
+
+	@Override
+	public int run(Invocation call) throws IOException {
+		String name = Session.operand(call);
+		if (SshSource.isRemote(name)) {
+			throw new IOException(DesignInput.importFirst(name));
+		}
+		Optional<SavedPlan> read = SavedPlan.read(Path.of(name));
+		if (read.isEmpty()) {
+			return Session.run(call, session -> new ApplyDialog(session).run(session.design(), 0, read));
+		}
+		SavedPlan saved = read.get();
+		ClusterLanguage language = call.language().on(StackName.of(saved.stack()).orElseThrow());
+		return Session.run(call, language, Optional.of(design(saved, language)), saved.designFile(), session -> {
+			if (saved.place() != session.place()) {
+				throw new Refusal(RefusalCode.WRONG_MACHINE,
+						"this plan was made for " + saved.place() + ", and is never applied to "
+						+ session.place() + (call.has("--practice") ? ""
+						: "; add --practice, or plan again for the site"));
+			}
+			return new ApplyDialog(session).run(session.design(), saved.rollback(), read);
+		});
+	}
+
+	/** The plan lacks the recognized passwords of the design, so they come from its file, if that is unchanged. */
+	private static Design design(SavedPlan saved, ClusterLanguage language) throws IOException {
+		Path file = Path.of(saved.designFile());
+		if (Design.standsInForPasswords(saved.design()) && Files.isRegularFile(file)
+				&& TextLimits.decode(Files.readAllBytes(file)) instanceof TextLimits.Decoded.Text text) {
+			Optional<Design> whole = Design.of(language.validate(text.text()))
+					.filter(design -> design.isStoredAs(saved.design()));
+			if (whole.isPresent()) {
+				return whole.get();
+			}
+		}
+		return Design.of(language.validate(saved.design()))
+				.orElseThrow(() -> new IOException("the design in this plan has errors; plan again"));
+	}
+}

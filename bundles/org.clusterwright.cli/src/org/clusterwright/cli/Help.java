@@ -1,0 +1,92 @@
+package org.clusterwright.cli;
+
+import java.util.List;
+import org.clusterwright.model.catalog.StackName;
+import picocli.CommandLine;
+import picocli.CommandLine.Help.Ansi;
+
+/** Says what the verbs do. */
+final class Help implements Verb {
+	private static final int WIDTH = 110;
+
+	private final List<Verb> verbs;
+
+	/** @param verbs all commands, by the time this one runs */
+	Help(List<Verb> verbs) {
+		this.verbs = verbs;
+	}
+
+	@Override
+	public String name() {
+		return "help";
+	}
+
+	@Override
+	public String purpose() {
+		return "show help for a command";
+	}
+
+	@Override
+	public Syntax syntax() {
+		return new Syntax("[VERB]")
+				.operand(Choices.commands(verbs));
+	}
+
+	@Override
+	public int run(Invocation call) throws UsageException {
+		Streams streams = call.streams();
+		Arguments arguments = call.arguments();
+		if (arguments.operands().size() > 1) {
+			throw new UsageException("specify one command");
+		}
+		if (arguments.operands().isEmpty()) {
+			overview(streams.out());
+			return OK;
+		}
+		String name = arguments.operands().get(0);
+		Verb verb = verbs.stream().filter(v -> v.name().equals(name)).findFirst().orElseThrow(() -> new UsageException("unknown command " + name));
+		streams.out().write(usage(verb));
+		return OK;
+	}
+
+	private static String usage(Verb verb) {
+		Syntax syntax = verb.syntax();
+		syntax.spec().parser().separator(" ");
+		syntax.spec().usageMessage().width(WIDTH).sortOptions(false);
+		CommandLine.Help help = new CommandLine(syntax.spec()).setColorScheme(CommandLine.Help.defaultColorScheme(Ansi.OFF)).getHelp();
+		StringBuilder text = new StringBuilder("usage: clusterwright " + verb.name() + " " + syntax.synopsis() + "\n\n" + verb.purpose() + "\n\n");
+		append(syntax.sectionsBefore(), help, text);
+		text.append(help.optionList());
+		append(syntax.sectionsAfter(), help, text);
+		return text.toString().replace(System.lineSeparator(), "\n");
+	}
+
+	private static void append(List<Syntax.Section> sections, CommandLine.Help help, StringBuilder text) {
+		for (Syntax.Section section : sections) {
+			CommandLine.Help.join(Ansi.OFF, WIDTH, true, new String[] { section.text() }, text);
+			text.append(help.createTextTable(section.rows()));
+		}
+	}
+
+	private void overview(Output out) {
+		out.line("usage: clusterwright                       start the desktop");
+		out.line("       clusterwright COMMAND ARGUMENTS...  run a command");
+		for (CommandGroup group : CommandGroup.values()) {
+			List<Verb> members = group.select(verbs);
+			if (!members.isEmpty()) {
+				out.line("");
+				out.line(group.title() + ":");
+				members.forEach(v -> out.line("  %-10s %s".formatted(v.name(), v.purpose())));
+			}
+		}
+		out.line("");
+		forEveryCommand().forEach(out::line);
+	}
+
+	static List<String> forEveryCommand() {
+		return List.of(
+				"Every command accepts --stack NAME to override the design's stack: " + String.join(", ", StackName.all()) + ".",
+				"FILE is a .cluster design, or - for standard input. Run \"clusterwright help COMMAND\" for details.",
+				"Exit code: 0 success; 1 errors, refused or failed; 2 usage or I/O error; 3 plan or drift found differences.");
+	}
+}

@@ -1,2 +1,0 @@
-/** Finds the node that runs a guest, and opens the guest's serial console or screen. */
-package org.clusterwright.core.console;

@@ -1,2 +1,0 @@
-/** The generated CIB in the words of crmsh, to read and to edit. */
-package org.clusterwright.core.crm;

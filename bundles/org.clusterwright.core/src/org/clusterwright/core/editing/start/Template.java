@@ -1,0 +1,44 @@
+package org.clusterwright.core.editing.start;
+
+import java.util.Locale;
+
+import org.clusterwright.model.catalog.Catalog;
+
+/** The kinds of cluster that a new design can start as. DRBD_QUORUM and QNETD are about quorum, and run the workload of one of the others. */
+public enum Template {
+	GUESTS, GFS2, NFS, POSTGRESQL, MARIADB, APACHE, CUSTOM, HAPROXY, ISCSI, DRBD_QUORUM, QNETD, SERVICE;
+
+	public String id() {
+		return name().toLowerCase(Locale.ROOT).replace('_', '-');
+	}
+
+	public String label() {
+		return QuestionTexts.text("choice." + id());
+	}
+
+	public String description() {
+		return QuestionTexts.text("template." + id() + ".help");
+	}
+
+	/** Whether the stack's language has the words for it. */
+	public boolean isAvailable(Catalog catalog) {
+		return switch (this) {
+			case GUESTS, DRBD_QUORUM -> catalog.spec("drbd", "version").isPresent();
+			case CUSTOM, HAPROXY, ISCSI -> catalog.spec("service", "tcp-ports").isPresent();
+			case QNETD -> catalog.sections("").contains("qdevice");
+			default -> true;
+		};
+	}
+
+	boolean isWorkload() {
+		return this != DRBD_QUORUM && this != QNETD;
+	}
+
+	boolean hasStorage() {
+		return this != HAPROXY && this != SERVICE;
+	}
+
+	boolean hasGuests() {
+		return this == GUESTS || this == GFS2;
+	}
+}

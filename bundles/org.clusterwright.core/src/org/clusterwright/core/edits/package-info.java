@@ -1,4 +1,0 @@
-/**
- * The changes to a design that the buttons of the forms make, without any user interface.
- */
-package org.clusterwright.core.edits;

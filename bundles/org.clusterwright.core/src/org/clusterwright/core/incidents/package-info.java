@@ -1,2 +1,0 @@
-/** What is asked about incidents, and the answer. The bundle evidence does the judging. */
-package org.clusterwright.core.incidents;

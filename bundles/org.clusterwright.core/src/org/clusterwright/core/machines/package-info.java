@@ -1,5 +1,0 @@
-/**
- * New machines describe themselves. {@code MachineReader} runs {@code machine.sh} on each and gets a {@code Machine};
- * {@code MachineAnswers} turns them into answers to the questions of {@code core.start}, and says what it assumed.
- */
-package org.clusterwright.core.machines;

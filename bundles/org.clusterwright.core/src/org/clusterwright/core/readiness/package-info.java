@@ -1,2 +1,0 @@
-/** Asks each node whether it could start each resource. The Python modules are the script that it runs. */
-package org.clusterwright.core.readiness;

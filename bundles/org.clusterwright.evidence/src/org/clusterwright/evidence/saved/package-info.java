@@ -1,2 +1,0 @@
-/** Says what is wrong in status output that somebody saved or pasted. {@code SavedStatus} is the entry. */
-package org.clusterwright.evidence.saved;

@@ -1,0 +1,39 @@
+package org.clusterwright.prove;
+
+import java.util.List;
+import java.util.Map;
+
+import org.clusterwright.practice.Event;
+
+/**
+ * Everything that is known about one test after it ran. It is plain data, so it can be saved and judged again.
+ *
+ * @param begun   when the fault was injected, in milliseconds since 1970
+ * @param journal what the simulated hardware did since
+ * @param logs    what each node logged since
+ * @param stall   the longest time that this machine kept the test waiting, in milliseconds
+ * @param answer  how long a node took on average to answer a query, in milliseconds; under 100 on an idle machine
+ */
+public record Recording(long begun, long ended, Snapshot before, Snapshot after, List<Event> journal, Map<String, List<String>> logs, long stall, long answer) {
+	static final long STALL_MILLIS = 2_000;
+	private static final long SLOW_ANSWER_MILLIS = 400;
+
+	/** Whether this machine was too busy for timeouts and times to mean anything. */
+	boolean isSlow() {
+		return stall >= STALL_MILLIS || answer >= SLOW_ANSWER_MILLIS;
+	}
+
+	List<Event> events(Event.Kind kind) {
+		return journal.stream().filter(e -> e.kind() == kind).toList();
+	}
+
+	/** When a fence device took a node's power. */
+	List<Event> powerCuts() {
+		return events(Event.Kind.POWER_OFF).stream().filter(e -> !e.subject().isEmpty()).toList();
+	}
+
+	/** The nodes whose power a fence device took. */
+	List<String> poweredOff() {
+		return powerCuts().stream().map(Event::node).distinct().toList();
+	}
+}
