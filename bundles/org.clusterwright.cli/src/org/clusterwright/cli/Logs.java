@@ -289,14 +289,14 @@ final class Logs implements Verb {
 	private static void save(Path archive, List<LogFile> files, LogFilter filter, List<RunningNodes> clusters, Place place, Streams streams) throws IOException {
 		try (LogReport report = new LogReport(archive)) {
 			NodeMask known = new NodeMask();
-			report.maskAlso(known::hideKnown);
+			report.maskAlso(text -> known.hideValues(text, false), text -> known.hideValues(text, true));
 			for (RunningNodes cluster : clusters) {
 				try {
-					cluster.passwords(place).forEach(known::add);
+					cluster.addPasswords(place, known);
 				} catch (InterruptedIOException e) {
 					throw e;
 				} catch (IOException e) {
-					streams.warn("Only passwords behind their names are masked, since the nodes' own are not known: " + e.getMessage());
+					streams.warn("Some passwords may be masked only behind their names, since the nodes' own are not all known: " + e.getMessage());
 				}
 			}
 			print(files, new Printing(new SmallHeap(), filter, false, new LogPrinter.Saved(report), new EvidenceSet(), new ArrayList<>(), new TreeMap<>(), new OtherProblems(), UnaryOperator.identity()), streams);

@@ -2,7 +2,6 @@ package org.clusterwright.cli;
 
 import java.io.IOException;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
@@ -26,6 +25,7 @@ import org.clusterwright.remote.HostLink;
 import org.clusterwright.remote.SharedAnswers;
 import org.clusterwright.remote.SshHost;
 import org.clusterwright.status.live.Place;
+import org.clusterwright.status.readers.NodeMask;
 
 /** The nodes that a design or an address stands for, each with one connection that lasts as long as the command. */
 final class RunningNodes implements AutoCloseable {
@@ -129,15 +129,18 @@ final class RunningNodes implements AutoCloseable {
 	}
 
 	/** Those that the nodes have or have had. That of every practice cluster is an ordinary word. */
-	List<String> passwords(Place place) throws IOException {
+	void addPasswords(Place place, NodeMask mask) throws IOException {
 		ClusterLanguage language = design().language();
 		Design read = Design.despiteErrors(language.validate(design().text()))
 				.orElseThrow(() -> new IOException("the design has errors"));
 		try (ClusterChanges changes = new ClusterChanges(language, StatusVerdict.login(nodes()), place,
 				Optional.empty())) {
-			FormerPasswords.learn(changes.shells(), read, changes.survey(read, SecretSource.NONE, false).state());
-			return changes.shells().mask().values().stream().filter(value -> !value.equals(PracticePlan.PASSWORD))
-					.toList();
+			try {
+				FormerPasswords.learn(changes.shells(), read, changes.survey(read, SecretSource.NONE, false).state());
+			} finally {
+				changes.shells().mask().values().stream().filter(value -> !value.equals(PracticePlan.PASSWORD))
+						.forEach(mask::add);
+			}
 		}
 	}
 

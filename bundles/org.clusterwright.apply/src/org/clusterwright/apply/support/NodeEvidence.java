@@ -145,8 +145,11 @@ final class NodeEvidence {
 		try (ClusterChanges changes = new ClusterChanges(language, this::shell, access.place(), Optional.empty())) {
 			Draft.Inputs survey = changes.survey(design, SecretSource.NONE, false);
 			survey.previous().ifPresent(previous -> evidence.mask.learn(previous.parsed().text()));
-			FormerPasswords.learn(changes.shells(), design, survey.state());
-			changes.shells().mask().values().forEach(evidence.mask::add);
+			try {
+				FormerPasswords.learn(changes.shells(), design, survey.state());
+			} finally {
+				changes.shells().mask().values().forEach(evidence.mask::add);
+			}
 			keepFiles(survey.state(), design);
 			if (!access.hasDesign()) {
 				return;

@@ -31,9 +31,9 @@ public final class LogReport implements Closeable {
 	private static final int MOST_HOSTS = 200;
 
 	/** One file of the archive, until that is written. */
-	private record Part(Path file, Writer text, LogSecrets secrets) {
+	private record Part(Path file, Writer text, LogSecrets secrets, UnaryOperator<String> last) {
 		void line(String line) throws IOException {
-			text.write(secrets.hide(line));
+			text.write(last.apply(secrets.hide(line)));
 			text.write('\n');
 		}
 	}
@@ -44,6 +44,7 @@ public final class LogReport implements Closeable {
 	private final EventWatch watch = new EventWatch(EventRules.ours());
 	private final LogStories stories = new LogStories();
 	private UnaryOperator<String> known = UnaryOperator.identity();
+	private UnaryOperator<String> knownWords = UnaryOperator.identity();
 	private long lines;
 
 	/** @param archive the file to write; replaced when all is done */
@@ -65,14 +66,19 @@ public final class LogReport implements Closeable {
 
 	private Part part(String name) throws IOException {
 		Path file = Files.createTempFile("clusterwright-report", "");
-		Part part = new Part(file, new BufferedWriter(Files.newBufferedWriter(file), 1 << 16), new LogSecrets());
+		Part part = new Part(file, new BufferedWriter(Files.newBufferedWriter(file), 1 << 16), new LogSecrets(), line -> knownWords.apply(line));
 		parts.put(name, part);
 		return part;
 	}
 
-	/** @param mask hides the passwords whose values are known, in the lines that follow */
-	public void maskAlso(UnaryOperator<String> mask) {
+	/**
+	 * Hides the passwords whose values are known, in the lines that follow.
+	 *
+	 * @param ofWords for those that are plain words. It comes last, or "password" would take the name from before another.
+	 */
+	public void maskAlso(UnaryOperator<String> mask, UnaryOperator<String> ofWords) {
 		known = mask;
+		knownWords = ofWords;
 	}
 
 	public void add(LogLine line) throws IOException {

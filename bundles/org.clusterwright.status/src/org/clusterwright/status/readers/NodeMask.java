@@ -58,12 +58,12 @@ public final class NodeMask {
 		return hideValues(String.join("\n", lines), true);
 	}
 
-	/** Hides only the passwords that it has been told of. */
-	public String hideKnown(String text) {
-		return hideValues(hideValues(text, false), true);
-	}
-
-	private String hideValues(String text, boolean areWords) {
+	/**
+	 * Hides only passwords that it has been told of.
+	 *
+	 * @param areWords those that are plain words, which must wait until names have been read; or else all others
+	 */
+	public String hideValues(String text, boolean areWords) {
 		String shown = text;
 		for (Map.Entry<String, Pattern> value : values.entrySet()) {
 			if (shown.contains(value.getKey()) && value.getKey().matches("[A-Za-z]+") == areWords) {

@@ -207,20 +207,20 @@ class ApplyOverSshTest {
 	@Test
 	void logsThatAreGivenAwayHaveNeitherThePasswordNorAnEarlierOne() throws IOException {
 		designWith("/etc/app-env", "TOKEN=@SECRET(db)@");
-		for (String value : List.of("f1rst-value", "s3cond-value")) {
+		for (String value : List.of("password", "f1rst-value", "s3cond-value")) {
 			run("apply", "--yes", "--secrets", privateFile(value, "db=" + value + "\n").toString()).assertExit(0);
 		}
 		Stream.of("one", "two").forEach(node -> hosts.run(node, """
 				mount -t tmpfs tmpfs /var/log
 				echo "$(LC_ALL=C date '+%b %e %T') $(hostname) pacemaker-execd[1]: error: connecting with" \\
-					f1rst-value and s3cond-value > /var/log/messages
+					f1rst-value and s3cond-value password=Unkn0wn > /var/log/messages
 				"""));
 		run("logs", "--save", directory.resolve("logs.tar.gz").toString());
 		run("support", "-o", directory.resolve("page.html").toString());
 		for (String text : List.of(Tool.run(directory, "tar", "xzOf", "logs.tar.gz").assertOk().output(),
 				Files.readString(directory.resolve("page.html")))) {
 			assertTrue(text.contains("connecting with"), text);
-			assertEquals(List.of(), text.lines().filter(line -> line.matches(".*(f1rst|s3cond).*")).toList());
+			assertEquals(List.of(), text.lines().filter(line -> line.matches(".*(f1rst|s3cond|Unkn0wn).*")).toList());
 		}
 	}
 
