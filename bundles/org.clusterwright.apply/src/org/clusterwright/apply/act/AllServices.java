@@ -39,7 +39,6 @@ import org.clusterwright.apply.step.StepCheck;
 import org.clusterwright.apply.step.StepKind;
 import org.clusterwright.model.stack.Stacks;
 import org.clusterwright.model.text.AdvisedCommand;
-import org.clusterwright.status.PlannedCluster;
 import org.clusterwright.status.readers.CrmMon;
 import org.clusterwright.status.readiness.ServedRecord;
 
@@ -70,6 +69,8 @@ public final class AllServices implements StepCheck {
 	/** The records that it has left of services without a node. */
 	private final Set<String> noted = new HashSet<>();
 	private Baseline baseline;
+	/** How they answered before a command that was cut off, when their old ports were still in use. */
+	private Optional<Baseline> interruptedBaseline = Optional.empty();
 	private Sighting last;
 	/** Whether nothing has been done since that sighting. */
 	private boolean isLastCurrent;
@@ -169,6 +170,7 @@ public final class AllServices implements StepCheck {
 			if (kept.isPresent() && draft.isRollback()) {
 				baseline.returnTo(baseline.earlier(kept.get()));
 			}
+			interruptedBaseline = kept.map(baseline::earlier);
 			checks.keep(first, entry, baseline);
 		}
 		// An interrupted drill has to bring its node back in any case.
@@ -237,18 +239,18 @@ public final class AllServices implements StepCheck {
 		places.forEach((service, node) -> {
 			if (last.hasMovedSince(first, service)
 					|| !designed.awaitsRestart(service) && !leftPending.contains(service.name())) {
-				check.recall(baseline, service, node);
+				check.recall(interruptedBaseline.orElse(baseline), service, node);
 			}
 		});
 		check.forget(designed::isRetired);
 		long start = site.nanoTime();
-		List<String> silent = check.silentOnNewPorts(PlannedCluster.portsOf(draft.cluster()));
+		List<String> silent = check.silentOnNewPorts(designed.byAddress());
 		while (!silent.isEmpty()) {
 			if (site.nanoTime() - start >= site.clients().options().patience().toNanos()) {
 				throw new ServiceFailure(String.join("\n", silent) + "\n" + AwaitClients.IF_INTENDED, true);
 			}
 			site.pause(Duration.ofSeconds(2));
-			silent = check.silentOnNewPorts(PlannedCluster.portsOf(draft.cluster()));
+			silent = check.silentOnNewPorts(designed.byAddress());
 		}
 	}
 

@@ -16,6 +16,7 @@ import org.clusterwright.apply.state.NodeState;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.core.output.write.SecretSource;
 import org.clusterwright.model.constraints.CibResource;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -30,18 +31,30 @@ class DesignedPortsTest {
 			node one { nic eno1  bmc 192.168.10.111  method bmc { call bmc } }
 			node two { nic eno1  bmc 192.168.10.112  method bmc { call bmc } }
 			service api { tcp-ports 8080  start ip 192.168.10.61/24 { start systemd api } }
+			service web { start ip 192.168.10.62/24 { start systemd web } }
+			service ftp { tcp-ports 9000-9001  start ip 192.168.10.63/24 { start systemd ftp } }
 			}
 			""");
 
+	private static DesignedPorts ports(String restarts) {
+		NodeState node = new NodeState("one", Map.of("restarts", restarts));
+		return new DesignedPorts(new Draft(new Draft.Inputs(DESIGN, Optional.of(DESIGN),
+				new ClusterState(List.of(node), Map.of()), SecretSource.NONE, false, false)));
+	}
+
+	/** The design names no port of web, so somebody has opened one by hand. */
 	@ParameterizedTest
-	@CsvSource({ "true, 8081, true", "false, 8081, false", "true, 8080, false", "true, 9100, false" })
-	void onlyAClosedPortGoesWithAPendingRestart(boolean isPending, int port, boolean isRetired) {
+	@CsvSource({ "api, true, 8081, true", "api, false, 8081, false", "api, true, 8080, false", "api, true, 9100, false",
+			"web, true, 8443, false" })
+	void onlyAClosedPortGoesWithAPendingRestart(String name, boolean isPending, int port, boolean isRetired) {
 		List<CibResource> tops = CibElement.parse(DESIGN.text("one", SimulatedCluster.CIB)).orElseThrow().graph()
-				.resource("api").stream().toList();
-		NodeState node = new NodeState("one", Map.of("restarts", isPending ? "api-systemd restart /etc/api\n" : ""));
-		Draft draft = new Draft(new Draft.Inputs(DESIGN, Optional.of(DESIGN),
-				new ClusterState(List.of(node), Map.of()), SecretSource.NONE, false, false));
-		assertEquals(isRetired,
-				new DesignedPorts(draft).isRetired(new ClientService("api", tops, Set.of("api-systemd")), port));
+				.resource(name).stream().toList();
+		assertEquals(isRetired, ports(isPending ? name + "-systemd restart /etc/api\n" : "")
+				.isRetired(new ClientService(name, tops, Set.of(name + "-systemd")), port));
+	}
+
+	@Test
+	void aNewPortMayLieInARange() {
+		assertEquals(List.of(9000, 9001), ports("").byAddress().get("192.168.10.63"));
 	}
 }
