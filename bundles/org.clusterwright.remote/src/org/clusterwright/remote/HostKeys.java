@@ -32,6 +32,8 @@ final class HostKeys implements HostKeyRepository {
 	private String refusal;
 	private ChangedKey changed;
 
+	private volatile HostKey shown;
+
 	HostKeys(SshHost host, SshQuestions questions) throws LoginException {
 		this.host = host;
 		this.questions = questions;
@@ -40,6 +42,11 @@ final class HostKeys implements HostKeyRepository {
 		this.revoked = RevokedKeys.of(host, questions);
 		entries(host.keyNames()).filter(f -> f.entry().isRevoked())
 				.forEach(f -> revoked.put(Certificate.plainKey(f.entry().key()), f.file().path()));
+	}
+
+	/** Null until the host has shown one. */
+	HostKey shown() {
+		return shown;
 	}
 
 	/** Why the host was not trusted; null where it was. */
@@ -81,7 +88,8 @@ final class HostKeys implements HostKeyRepository {
 	/** Asks the host first for a key that can be checked: of a known type, or a certificate if an authority is known. */
 	void preferKnown(Session session) {
 		List<Found> known = known();
-		List<String> types = (known.isEmpty() ? plainKeys() : known.stream()).map(f -> f.entry().type()).toList();
+		List<String> types = host.security().former().map(former -> List.of(former.key().type()))
+				.orElseGet(() -> (known.isEmpty() ? plainKeys() : known.stream()).map(f -> f.entry().type()).toList());
 		boolean hasAuthority = authorities(host.security().hostNames()).findAny().isPresent();
 		Predicate<String> isKnown = algorithm -> hasAuthority && algorithm.endsWith(Certificate.SUFFIX)
 				|| types.contains(algorithm.replace(Certificate.SUFFIX, "").replaceFirst("^rsa-sha2-.*", "ssh-rsa"));
@@ -92,6 +100,7 @@ final class HostKeys implements HostKeyRepository {
 
 	/** Before JSch judges the host's certificate. If that fails, it calls {@link #check} with the key in it. */
 	void offered(Certificate offered, Session session) {
+		shown = offered.key();
 		List<String> trusted = host.security().hostNames().stream()
 				.filter(name -> authorities(List.of(name)).anyMatch(offered.authority()::equals)).toList();
 		if (isAllowed(offered.key(), "the host key of ")
@@ -113,8 +122,12 @@ final class HostKeys implements HostKeyRepository {
 	@Override
 	public int check(String ignored, byte[] bytes) {
 		HostKey key = HostKey.of(bytes);
+		shown = key;
 		if (!isAllowed(key, "the host key of ")) {
 			return CHANGED;
+		}
+		if (host.security().former().isPresent()) {
+			return checkMoved(key, host.security().former().get());
 		}
 		if (certificate.filter(c -> c.isForEveryHost(key)).isPresent()) {
 			return OK;
@@ -139,6 +152,15 @@ final class HostKeys implements HostKeyRepository {
 		if (!trusted) {
 			refusal = "the host key of " + host + " is unknown: " + key + ". Compare it with the output of ssh-keygen -lf on the node itself, and confirm it when asked";
 			return NOT_INCLUDED;
+		}
+		remember(key);
+		return OK;
+	}
+
+	private int checkMoved(HostKey key, SshSecurity.Former former) {
+		if (!key.equals(former.key())) {
+			refusal = "another machine answers as " + host + ": its host key is not the one that it had at " + former.address();
+			return CHANGED;
 		}
 		remember(key);
 		return OK;

@@ -57,7 +57,7 @@ public final class SharedAnswers {
 		@Override
 		public Optional<String> secret(SecretRequest asked) {
 			return switch (asked.kind()) {
-				case PASSWORD -> shared("password " + asked.host().user() + "@" + asked.host().address() + ":" + asked.host().port(), asked.again(), () -> answering.secret(asked));
+				case PASSWORD -> shared("password " + asked.host().account(), asked.again(), () -> answering.secret(asked));
 				case PASSPHRASE -> shared("passphrase " + asked.prompt(), asked.again(), () -> answering.secret(asked));
 				// Doing without sudo is an answer too, or each new connection would ask, or try a wrong password.
 				case SUDO -> shared("sudo " + asked.host().user(), asked.again(),

@@ -44,6 +44,11 @@ public final class SshConnection implements Closeable {
 		this.sudo = new Sudo(this, questions);
 	}
 
+	/** The key that the host has shown, once it is connected. */
+	public Optional<HostKey> hostKey() {
+		return Optional.ofNullable(keys).map(HostKeys::shown);
+	}
+
 	public SshHost host() {
 		return host;
 	}

@@ -167,10 +167,19 @@ public record SshHost(String name, String address, int port, String user, List<S
 				security.at(other));
 	}
 
-	/** The same host after its address has changed. Only the key that it had counts, not one known for the new address. */
-	public SshHost movedTo(String other) {
-		return new SshHost(name, other, port, user, keyNames, keys, onlyKeys, agent, via, knownHosts, newKeys, timeout,
-				keepAlive, algorithms, security);
+	/** The same host after its address has changed. Only the key that it has shown before counts, and is noted for the new address. */
+	public SshHost movedTo(String other, HostKey key) {
+		return new SshHost(name, other, port, user, List.of(security.alias().orElse(other)), keys, onlyKeys, agent, via, knownHosts, newKeys, timeout,
+				keepAlive, algorithms, security.movedFrom(firstAddress(), key));
+	}
+
+	/** Whose password it wants, as {@code user@address:port}. That stays the same when it is {@link #movedTo moved}. */
+	public String account() {
+		return user + "@" + firstAddress() + ":" + port;
+	}
+
+	private String firstAddress() {
+		return security.former().map(SshSecurity.Former::address).orElse(address);
 	}
 
 	/** The same host, reached through another one. */

@@ -20,9 +20,15 @@ import java.util.stream.Stream;
  * @param rsaBits      {@code RequiredRSASize}; 0 if it is not set
  * @param hashesNames  {@code HashKnownHosts}
  * @param warnings     a sentence for each security setting that is ignored
+ * @param former       empty unless the host has just been given another address
  */
 public record SshSecurity(Optional<String> alias, List<String> hostNames, List<Path> certificates,
-		List<Path> revokedKeys, List<String> methods, int rsaBits, boolean hashesNames, List<String> warnings) {
+		List<Path> revokedKeys, List<String> methods, int rsaBits, boolean hashesNames, List<String> warnings,
+		Optional<Former> former) {
+	/** Where a renumbered host has been, and the key that it has shown there. */
+	public record Former(String address, HostKey key) {
+	}
+
 	static final List<String> METHODS = List.of("publickey", "keyboard-interactive", "password");
 
 	private static final String WARNING = "the SSH setting ";
@@ -48,7 +54,8 @@ public record SshSecurity(Optional<String> alias, List<String> hostNames, List<P
 			"preferredauthentications", "proxyjump", "proxycommand", "include");
 
 	static SshSecurity usual(List<String> hostNames) {
-		return new SshSecurity(Optional.empty(), hostNames, List.of(), List.of(), METHODS, 0, false, List.of());
+		return new SshSecurity(Optional.empty(), hostNames, List.of(), List.of(), METHODS, 0, false, List.of(),
+				Optional.empty());
 	}
 
 	/** @param hostNames for a host without an alias */
@@ -66,7 +73,7 @@ public record SshSecurity(Optional<String> alias, List<String> hostNames, List<P
 		return new SshSecurity(alias, alias.map(List::of).orElse(hostNames), paths.apply("certificatefile"),
 				paths.apply("revokedhostkeys"), methods(settings),
 				settings.first("requiredrsasize").filter(s -> s.matches("\\d{1,5}")).map(Integer::valueOf).orElse(0),
-				settings.is("hashknownhosts", "yes"), List.copyOf(warnings));
+				settings.is("hashknownhosts", "yes"), List.copyOf(warnings), Optional.empty());
 	}
 
 	private static List<String> methods(SshConfig.Settings settings) {
@@ -97,6 +104,11 @@ public record SshSecurity(Optional<String> alias, List<String> hostNames, List<P
 	SshSecurity at(String address) {
 		return alias.isPresent() ? this : new SshSecurity(alias,
 				Stream.concat(hostNames.stream(), Stream.of(address)).distinct().toList(), certificates, revokedKeys,
-				methods, rsaBits, hashesNames, warnings);
+				methods, rsaBits, hashesNames, warnings, former);
+	}
+
+	SshSecurity movedFrom(String address, HostKey key) {
+		return new SshSecurity(alias, hostNames, certificates, revokedKeys, methods, rsaBits, hashesNames, warnings,
+				Optional.of(new Former(address, key)));
 	}
 }

@@ -1,7 +1,10 @@
 package org.clusterwright.apply.act;
 
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import org.clusterwright.apply.nodes.Scripts;
 import org.clusterwright.apply.step.Commands;
 import org.clusterwright.apply.step.Draft;
@@ -10,6 +13,7 @@ import org.clusterwright.apply.step.FileKind;
 import org.clusterwright.apply.step.Risk;
 import org.clusterwright.apply.step.StepBuilder;
 import org.clusterwright.apply.walk.AddressMoves;
+import org.clusterwright.model.values.Address;
 
 /** Makes a node undo a change to its network by itself, unless a new connection confirms it. */
 public record NetworkGuard(Draft draft, List<String> nodes, List<FileChange> files) {
@@ -30,11 +34,17 @@ public record NetworkGuard(Draft draft, List<String> nodes, List<FileChange> fil
 		if (nodes.isEmpty() || draft.isOffline()) {
 			return;
 		}
-		AddressMoves moves = new AddressMoves(all);
-		for (String node : nodes.reversed()) {
-			if (!moves.of(node).isEmpty()) {
-				step.addFirst(new FollowLogins(node, moves.of(node)));
-			}
+		// A node that an interrupted change has rebooted runs with the files on its disk.
+		AddressMoves fromDisk = new AddressMoves(all, file -> draft.node(file.node()).file(file.path()));
+		AddressMoves fromActive = new AddressMoves(all, FileChange::before);
+		Map<String, Map<Address, Optional<Address>>> moves = new LinkedHashMap<>();
+		draft.nodes().forEach(node -> moves.put(node, new LinkedHashMap<>()));
+		for (String node : FileChange.nodes(all)) {
+			moves.get(node).putAll(fromDisk.of(node));
+			moves.get(node).putAll(fromActive.of(node));
+		}
+		if (nodes.stream().anyMatch(node -> !moves.get(node).isEmpty())) {
+			step.addFirst(new FollowLogins(moves));
 		}
 	}
 

@@ -37,6 +37,7 @@ import org.clusterwright.core.output.write.SecretSource;
 import org.clusterwright.dsl.ide.ClusterLanguage;
 import org.clusterwright.dsl.ide.ParsedDesign;
 import org.clusterwright.model.findings.Finding;
+import org.clusterwright.status.live.DesignNode;
 import org.clusterwright.status.live.Place;
 
 /**
@@ -105,7 +106,8 @@ public record ChangeDesk(Supplier<ClusterLanguage> language, Shells.Login login,
 	private PlanReport plan(ClusterChanges changes, Design design, Map<String, String> secrets, int rollback)
 			throws IOException {
 		useFolder(changes, design);
-		return PlanReport.of(place, changes.plan(design, name -> Optional.ofNullable(secrets.get(name)), rollback));
+		Proposal proposal = changes.plan(design, name -> Optional.ofNullable(secrets.get(name)), rollback);
+		return PlanReport.of(place, proposal, changes.shells().nodes());
 	}
 
 	/** @throws Refusal if it does not start. Once it has, a failure is in the outcome. */
@@ -122,6 +124,9 @@ public record ChangeDesk(Supplier<ClusterLanguage> language, Shells.Login login,
 			changes.leaveFiles(report.leftFiles());
 			changes.skip(report.skipped());
 			useFolder(changes, proposal.design());
+			for (DesignNode node : report.logins()) {
+				changes.shells().add(node);
+			}
 			// This connects to every node of the plan, including those that leave the cluster.
 			changes.survey(proposal.design(), proposal.inputs().secrets(), proposal.rollback() > 0);
 			return changes.apply(proposal, consents, progress);

@@ -22,6 +22,7 @@ import org.clusterwright.apply.step.ChangePlan;
 import org.clusterwright.apply.step.Step;
 import org.clusterwright.model.effective.Secrets;
 import org.clusterwright.model.effective.Stack;
+import org.clusterwright.status.live.DesignNode;
 import org.clusterwright.status.live.Place;
 
 /**
@@ -33,19 +34,20 @@ import org.clusterwright.status.live.Place;
  * @param secretNames all that the design uses
  * @param unfinished  the latest apply, if it has not come to its end
  * @param isRecorded  whether the history ends with this design
+ * @param logins      where the nodes were found, which for a rollback is not what its design says
  */
 public record PlanReport(Place place, Proposal proposal, String text, Optional<String> previous, Stack stack,
 		List<String> secretNames, Optional<Lock> lock, Optional<JournalEntry> unfinished, boolean isRecorded,
-		AffectedServices affected) {
+		AffectedServices affected, List<DesignNode> logins) {
 
-	static PlanReport of(Place place, Proposal proposal) throws Refusal {
+	static PlanReport of(Place place, Proposal proposal, List<DesignNode> logins) throws Refusal {
 		Design design = proposal.design();
 		Optional<Design> previous = proposal.inputs().previous();
 		return new PlanReport(place, proposal, design.parsed().text(), previous.map(old -> old.parsed().text()),
 				design.cluster().stack(), Secrets.usedIn(design.cluster().design()).keySet().stream().sorted().toList(),
 				proposal.state().lock(), proposal.state().lastEntry().filter(entry -> !entry.isComplete()),
 				ClusterChanges.isRecorded(proposal), AffectedServices.of(proposal.plan(),
-						Stream.concat(previous.stream(), Stream.of(design)).map(Design::cluster).toList()));
+						Stream.concat(previous.stream(), Stream.of(design)).map(Design::cluster).toList()), logins);
 	}
 
 	public ChangePlan plan() {

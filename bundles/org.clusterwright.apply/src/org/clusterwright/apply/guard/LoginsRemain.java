@@ -19,8 +19,8 @@ public record LoginsRemain(String name, boolean isOfKernel) implements Precondit
 	/** For the survey. */
 	public static final String QUESTION = Scripts.resource(LoginsRemain.class, "login-path.sh") + "ask " + HEADING
 			+ " show_login_path\n";
-	/** Prints the node's address at which this login has arrived. */
-	public static final String SHOW_SERVER = Scripts.resource(LoginsRemain.class, "login-path.sh") + "show_server\n";
+	/** Prints the answer to that question by itself, for {@link #values(String, String)}. */
+	public static final String SHOW = Scripts.resource(LoginsRemain.class, "login-path.sh") + "show_login_path\n";
 	private static final String ELSEWHERE = " Run the test from a machine outside the cluster, with a direct login.";
 
 	public LoginsRemain(String name) {
@@ -98,7 +98,12 @@ public record LoginsRemain(String name, boolean isOfKernel) implements Precondit
 	}
 
 	private static List<String> values(NodeState node, String key) {
-		return node.answer(HEADING).ifKnown().orElse("").lines().filter(line -> line.startsWith(key + " "))
+		return values(node.answer(HEADING).ifKnown().orElse(""), key);
+	}
+
+	/** The rest of each line that begins with the key. */
+	public static List<String> values(String answer, String key) {
+		return answer.lines().filter(line -> line.startsWith(key + " "))
 				.map(line -> line.substring(key.length() + 1)).toList();
 	}
 }

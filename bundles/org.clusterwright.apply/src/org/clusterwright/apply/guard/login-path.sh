@@ -12,13 +12,6 @@ ssh_connection() {
 	return 1
 }
 
-show_server() {
-	connection=$(ssh_connection) || exit
-	# shellcheck disable=SC2086 # The words are the client's address and port, and the server's.
-	set -- $connection
-	echo "${3%\%*}"
-}
-
 show_login_path() {
 	connection=$(ssh_connection) || exit
 	# shellcheck disable=SC2086 # The words are the client's address and port, and the server's.
@@ -26,6 +19,7 @@ show_login_path() {
 	client=${1%\%*}
 	echo "client $client"
 	echo "server ${3%\%*}"
+	echo "port $4"
 	# A practice cluster passes logins from its host on through the node's loopback.
 	[ "$client" != 127.0.0.1 ] || ! grep -qsx clusterwright /run/systemd/container || echo "relayed yes"
 	addresses=$(ip -o addr show) || exit

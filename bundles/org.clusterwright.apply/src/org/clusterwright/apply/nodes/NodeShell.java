@@ -4,8 +4,11 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
+
+import org.clusterwright.remote.HostKey;
 
 /** Root's shell on one node. */
 public interface NodeShell extends AutoCloseable {
@@ -57,8 +60,16 @@ public interface NodeShell extends AutoCloseable {
 		// Only a shell with a connection of its own has that choice.
 	}
 
-	/** From now on, the node may also be at this address, where it must show the same host key. */
-	default void alsoTry(String address) {
+	/**
+	 * The key with which the node has proven itself. Empty unless this login was made straight to that address and
+	 * port, as the node has them.
+	 */
+	default Optional<HostKey> keyAt(String address, int port) throws IOException {
+		return Optional.empty();
+	}
+
+	/** From now on, the node may also be at this address, where it must show this key. */
+	default void alsoTry(String address, HostKey key) {
 		// Only a shell with a connection of its own has that choice.
 	}
 

@@ -17,6 +17,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.Consumer;
 
+import org.clusterwright.remote.HostKey;
 import org.clusterwright.status.live.DesignNode;
 import org.clusterwright.status.readers.NodeMask;
 
@@ -57,7 +58,7 @@ public final class Shells implements AutoCloseable {
 	private final NodeMask mask = new NodeMask();
 	private final Map<String, NodeShell> shells = new ConcurrentHashMap<>();
 	private final Map<String, DesignNode> added = new ConcurrentHashMap<>();
-	private final Map<String, String> newAddresses = new ConcurrentHashMap<>();
+	private final Map<String, Map.Entry<String, HostKey>> newAddresses = new ConcurrentHashMap<>();
 
 	public Shells(Login login) {
 		this.login = login;
@@ -95,10 +96,19 @@ public final class Shells implements AutoCloseable {
 		shells.values().forEach(shell -> shell.expectPromptAnswers(isExpected));
 	}
 
-	/** See {@link NodeShell#alsoTry}. */
-	public void alsoTry(String node, String address) {
-		newAddresses.put(node, address);
-		unmasked(node).alsoTry(address);
+	/** Has all shells of a node also try its next address. False if our login is not straight to the present one. */
+	public boolean follow(String node, String present, int port, String next) throws IOException {
+		Optional<HostKey> key = unmasked(node).keyAt(present, port);
+		if (key.isPresent()) {
+			newAddresses.put(node, Map.entry(next, key.get()));
+			unmasked(node).alsoTry(next, key.get());
+		}
+		return key.isPresent();
+	}
+
+	/** The nodes as they were first named to it. */
+	public List<DesignNode> nodes() {
+		return List.copyOf(added.values());
 	}
 
 	public NodeShell of(String node) {
@@ -113,7 +123,7 @@ public final class Shells implements AutoCloseable {
 	/** Another shell than {@link #of}, which the caller closes. */
 	public NodeShell openAnother(String node) throws IOException {
 		NodeShell shell = login.open(added.get(node));
-		Optional.ofNullable(newAddresses.get(node)).ifPresent(shell::alsoTry);
+		Optional.ofNullable(newAddresses.get(node)).ifPresent(next -> shell.alsoTry(next.getKey(), next.getValue()));
 		return new MaskedShell(shell, mask);
 	}
 

@@ -5,10 +5,12 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
 import java.io.OutputStream;
+import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
@@ -20,6 +22,7 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 import org.clusterwright.model.text.ShellQuote;
+import org.clusterwright.remote.HostKey;
 import org.clusterwright.remote.HostLink;
 import org.clusterwright.remote.Obstacle;
 import org.clusterwright.remote.SshConnection;
@@ -280,9 +283,23 @@ public final class SshShell implements NodeShell {
 	}
 
 	@Override
-	public void alsoTry(String address) {
+	public Optional<HostKey> keyAt(String address, int port) throws IOException {
+		SshConnection open = connected();
+		return host.port() == port && leadsTo(InetAddress.ofLiteral(address)) ? open.hostKey() : Optional.empty();
+	}
+
+	private boolean leadsTo(InetAddress address) throws IOException {
+		// A name behind a jump host means what that host makes of it.
+		if (!host.via().isEmpty() && !host.address().matches("[\\d.]+|.*:.*")) {
+			return true;
+		}
+		return List.of(InetAddress.getAllByName(host.address())).contains(address);
+	}
+
+	@Override
+	public void alsoTry(String address, HostKey key) {
 		if (!address.equals(host.address())) {
-			alternative = host.movedTo(address);
+			alternative = host.movedTo(address, key);
 		}
 	}
 

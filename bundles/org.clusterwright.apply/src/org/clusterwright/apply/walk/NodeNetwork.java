@@ -3,7 +3,6 @@ package org.clusterwright.apply.walk;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.EnumSet;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +22,7 @@ import org.clusterwright.model.values.IpVersion;
  */
 final class NodeNetwork {
 	private static final Pattern WITH_PREFIX = Pattern.compile("(?<![\\w.:])([0-9a-fA-F.:]++)/(\\d{1,3})\\b");
+	private static final Pattern WITHOUT_PREFIX = Pattern.compile("(?:address\\s+|IPADDR\\d*=)\"?([0-9a-fA-F.:]+)\"?");
 	private static final Pattern ROUTE = Pattern.compile("^route\\d*=|\\broute (?:add|replace)\\b|\\bto:");
 	private static final Pattern GATEWAY = Pattern
 			.compile("^(?:gateway[46]?[ =:]+|address\\d+=.*,|via: )\"?([^\\s\"]+)");
@@ -32,7 +32,7 @@ final class NodeNetwork {
 	private final Set<IpVersion> gateways = EnumSet.noneOf(IpVersion.class);
 	private final NetworkDevices devices = new NetworkDevices();
 	/** The device that has each address. */
-	private final Map<Address, String> holders = new HashMap<>();
+	private final Map<Address, String> holders = new LinkedHashMap<>();
 	private final List<Cidr> external;
 
 	/** @param external the subnets that others configure, and on which no step changes anything */
@@ -54,6 +54,10 @@ final class NodeNetwork {
 
 	/** Returns whether the line has a route's destination. */
 	private boolean read(String line, String device) {
+		Matcher bare = WITHOUT_PREFIX.matcher(line);
+		if (bare.matches()) {
+			AddressOwners.address(bare.group(1)).ifPresent(address -> holders.put(address, device));
+		}
 		Matcher found = WITH_PREFIX.matcher(line);
 		boolean isRoute = false;
 		while (found.find()) {
@@ -81,7 +85,7 @@ final class NodeNetwork {
 	}
 
 	Set<Address> addresses() {
-		return addresses.keySet();
+		return holders.keySet();
 	}
 
 	/** The device that has one of the node's addresses. */

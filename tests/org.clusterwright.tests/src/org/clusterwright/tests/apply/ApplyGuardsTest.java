@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 import org.clusterwright.apply.ClusterChanges.Consent;
 import org.clusterwright.apply.SavedPlan;
@@ -31,6 +32,7 @@ import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.state.JournalEntry;
 import org.clusterwright.apply.step.Marks;
 import org.clusterwright.apply.step.Step;
+import org.clusterwright.status.live.DesignNode;
 import org.clusterwright.status.live.Place;
 import org.clusterwright.tests.Designs;
 import org.clusterwright.tests.StartsPrograms;
@@ -217,6 +219,25 @@ class ApplyGuardsTest {
 		PlanReport rehearsed = practice.plan(TEXT, Map.of());
 		assertRefused("never applied to SITE", () -> site.apply(rehearsed, Set.of(), SILENT));
 		assertRefused("the design has errors", () -> site.plan("cluster {", Map.of()));
+	}
+
+	/** A rollback's design may have other addresses than the nodes. */
+	@Test
+	void theDesktopLogsInWhereThePlanHasFoundTheNodes() throws IOException {
+		Set<String> dialed = ConcurrentHashMap.newKeySet();
+		ChangeDesk desk = new ChangeDesk(() -> Designs.LANGUAGE, node -> {
+			dialed.add(node.address().orElseThrow());
+			return cluster.open(node);
+		}, Place.SITE, Optional.empty());
+		PlanReport planned = desk.plan(TEXT, Map.of());
+		assertEquals(dialed, Set.copyOf(planned.logins().stream().map(node -> node.address().orElseThrow()).toList()));
+		dialed.clear();
+		desk.apply(new PlanReport(planned.place(), planned.proposal(), planned.text(), planned.previous(),
+				planned.stack(), planned.secretNames(), planned.lock(), planned.unfinished(), planned.isRecorded(),
+				planned.affected(), planned.logins().stream()
+						.map(node -> new DesignNode(node.name(), Optional.of("192.0.2.1"), Map.of())).toList()),
+				Set.of(), SILENT);
+		assertEquals(Set.of("192.0.2.1"), dialed);
 	}
 
 	@Test

@@ -42,8 +42,9 @@ class DangerousCommandsTest {
 	/** The simulated hardware and nodes of a practice cluster. */
 	private static final List<String> SIMULATED = List.of("practice/", "prove/");
 	/** These hold such commands as text for people, for generated files or for recognizing them, and run none. */
-	private static final List<String> ONLY_TEXT = List.of("model/", "formats/", "dsl/", "evidence/", "core/runbook/",
-			"core/help/", "core/editing/facts/FenceTexts.java", "core/editing/migrate/", "status/logs/events.txt",
+	private static final List<String> ONLY_TEXT = List.of("model/", "formats/", "dsl/", "status/incidents/",
+			"status/saved/", "core/runbook/", "core/help/", "core/editing/facts/FenceTexts.java",
+			"core/editing/migrate/", "status/logs/events.txt",
 			"status/Concern.java", "core/bundle/export/scripts/parts/pacemaker.sh",
 			"core/bundle/export/scripts/platforms/rhcs3.sh", "apply/guard/NodeIsBlank.java",
 			"apply/desk/StoppingCommands.java");

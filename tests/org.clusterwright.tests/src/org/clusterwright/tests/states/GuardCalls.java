@@ -390,9 +390,10 @@ final class GuardCalls {
 				Optional.of(parts[2].replace(';', '\n')), "", Set.of(), false, false);
 	}
 
-	/** The option has "DEVICE=ADDRESS,..." before and after the change; and then the same for node1. */
+	/** The option has "DEVICE=ADDRESS,..." before and after, and then the same for node1. "!" asks for a netmask. */
 	private List<FileChange> renumbered() {
-		String[] texts = option.replaceAll("(\\w+)=([\\d.]+),?", "iface $1 inet static\naddress $2/24\n").split("~", -1);
+		String[] texts = option.replaceAll("(\\w+)=([\\d.]+),?", "iface $1 inet static\naddress $2/24\n")
+				.replace("/24\n!", "\nnetmask 255.255.255.0\n").split("~", -1);
 		List<FileChange> files = new ArrayList<>();
 		for (int i = 0; i < texts.length; i += 2) {
 			files.add(new FileChange(i == 0 ? node : "node1", "/etc/network/interfaces.d/c", Optional.of(texts[i]),

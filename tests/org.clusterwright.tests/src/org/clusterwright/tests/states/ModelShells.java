@@ -17,9 +17,11 @@ import java.util.function.Predicate;
 import java.util.regex.Matcher;
 
 import org.clusterwright.apply.act.Settling;
+import org.clusterwright.apply.guard.LoginsRemain;
 import org.clusterwright.apply.nodes.NoAnswer;
 import org.clusterwright.apply.nodes.NodeShell;
 import org.clusterwright.apply.nodes.Shells;
+import org.clusterwright.remote.HostKey;
 import org.clusterwright.status.live.DesignNode;
 import org.clusterwright.status.readers.CrmMon;
 import org.clusterwright.status.readers.DrbdState;
@@ -84,7 +86,12 @@ final class ModelShells implements Shells.Login, Shells.Clock {
 			}
 
 			@Override
-			public void alsoTry(String address) {
+			public Optional<HostKey> keyAt(String address, int port) {
+				return Optional.of(new HostKey(node.name())).filter(_ -> port == 22);
+			}
+
+			@Override
+			public void alsoTry(String address, HostKey key) {
 				newAddresses.add(address);
 			}
 
@@ -213,9 +220,10 @@ final class ModelShells implements Shells.Login, Shells.Clock {
 			return ofClients.get();
 		} else if (script.contains("random/boot_id") && !script.startsWith("section_mark=")) {
 			return result(true, node.edited("boot-id", "boot " + node.boots + "\nup\n"));
-		} else if (script.endsWith("show_server\n")) {
-			String address = node.edited("server", "192.168.10.1" + node.id);
-			return result(!address.isEmpty(), address + "\n");
+		} else if (script.equals(LoginsRemain.SHOW)) {
+			String path = node.edited("login", "client 192.168.10.200\nserver 192.168.10.1" + node.id
+					+ "\nport 22\naddress 127.0.0.1\naddress 10.20.0.1" + node.id + "\n");
+			return result(!path.isBlank(), path);
 		} else if (script.contains("ExecMainStatus=100")) {
 			return result(true, node.edited("own-rejoin", ""));
 		} else if (script.contains("; serve()'")) {

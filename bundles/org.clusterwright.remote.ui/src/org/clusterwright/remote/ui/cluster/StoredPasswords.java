@@ -25,7 +25,7 @@ final class StoredPasswords {
 	}
 
 	private static String key(SecretRequest asked) {
-		return asked.kind() + " " + (asked.kind() == SecretRequest.Kind.PASSWORD ? asked.host().user() + "@" + asked.host().address() + ":" + asked.host().port() : asked.prompt());
+		return asked.kind() + " " + (asked.kind() == SecretRequest.Kind.PASSWORD ? asked.host().account() : asked.prompt());
 	}
 
 	Optional<String> get(SecretRequest asked) {
