@@ -18,11 +18,9 @@ import org.clusterwright.model.findings.Finding;
 import org.clusterwright.model.stack.Stacks;
 
 /** Warm times of parse + validate + generate: medians, beside a yardstick of this machine's speed. With "parse" it only initialises the language and parses
- * an empty cluster, with "check" it also runs the rules on it, with "large" it prints the large design, with "warm" only the figures of releng/bench/released. */
+ * an empty cluster, with "check" it also runs the rules on it, with "large" it prints the large design. */
 public final class Bench {
 	private static final int WARM_UP = 60;
-	/** Code that runs once for each design is compiled only after 200 runs. */
-	private static final int LONG_WARM_UP = 1000;
 	private static final int RUNS = 41;
 
 	public static void main(String[] args) throws Exception {
@@ -43,12 +41,6 @@ public final class Bench {
 		double yardstick = median(i -> sha(), 10);
 		IntFunction<Integer> edit = i -> generate(language, tutorial.replace("post-join-delay 30s", "post-join-delay " + (31 + i) + "s"));
 		double small = median(edit, WARM_UP);
-		if (args[0].equals("warm")) {
-			System.out.printf(Locale.ROOT, "tutorial: warm parse, check and generate|%.2f%n16 nodes: warm parse, check and generate|%.2f%n", small,
-					median(i -> generate(language, large(2, i)), 8));
-			System.out.printf(Locale.ROOT, "tutorial: the same after %,d more runs|%.2f%n", LONG_WARM_UP, median(edit, LONG_WARM_UP));
-			return;
-		}
 		double half = median(i -> generate(language, large(1, i)), 12);
 		double whole = median(i -> generate(language, large(2, i)), 8);
 		print("yardstick: SHA-256 of 16 MiB", yardstick, yardstick);

@@ -27,13 +27,6 @@ exports offline installers and watches the running cluster over SSH.
 cp -al "%{tree}/." "%{buildroot}"
 
 %if %{desktop}
-# Runs after the files of release 1.0.0, which lay in /opt, have been removed.
-%triggerpostun -- clusterwright <= 1.0.0
-if [ "$2" -gt 0 ] && [ -x /usr/share/clusterwright/opt-links ]; then /usr/share/clusterwright/opt-links add || :; fi
-
-%preun
-if [ "$1" = 0 ]; then /usr/share/clusterwright/opt-links remove || :; fi
-
 %postun
 # The desktop keeps its caches here when root runs it.
 if [ "$1" = 0 ]; then

@@ -89,20 +89,9 @@ sealed interface LogPrinter {
 
 	/** The events, and below them once for each kind what it means. */
 	record Events(Output out, Set<EventRule> seen, VerdictPrinter verdicts) implements LogPrinter {
-		/** Prints each event as it comes. */
-		public Events(Output out, Set<EventRule> seen) {
-			this(out, seen, new VerdictPrinter(out, true, VerdictPrinter.Detail.ALL));
-		}
-
 		@Override
 		public void answer(Diagnosis diagnosis, List<OtherProblems.Group> others) {
 			verdicts.print(diagnosis, others);
-		}
-
-		/** @deprecated use {@link #answer} */
-		@Deprecated
-		public void verdicts(List<Verdict> found, List<OtherProblems.Group> others) {
-			answer(new Diagnosis(List.of(), found, List.of()), others);
 		}
 
 		@Override

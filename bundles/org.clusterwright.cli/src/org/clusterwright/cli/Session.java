@@ -30,12 +30,10 @@ import org.clusterwright.core.imports.SshSource;
 import org.clusterwright.core.output.write.SecretFile;
 import org.clusterwright.core.output.write.SecretSource;
 import org.clusterwright.dsl.ide.ClusterLanguage;
-import org.clusterwright.model.stack.ServiceAlias;
 import org.clusterwright.remote.HostLink;
 import org.clusterwright.remote.SecretRequest;
 import org.clusterwright.remote.SshHost;
 import org.clusterwright.remote.SshQuestions;
-import org.clusterwright.status.AliasJson;
 import org.clusterwright.status.live.Place;
 
 import com.google.gson.JsonArray;
@@ -82,7 +80,6 @@ final class Session {
 		}
 		file.ifPresent(changes::setCopy);
 		json.addProperty("place", place().name().toLowerCase(Locale.ROOT));
-		json.add("aliases", AliasJson.of(ServiceAlias.all(design.cluster())));
 	}
 
 	static Set<Skip> skipped(Invocation call) throws IOException {

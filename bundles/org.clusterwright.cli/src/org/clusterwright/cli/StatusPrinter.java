@@ -5,21 +5,16 @@ import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import org.clusterwright.apply.drift.Drift;
 import org.clusterwright.model.findings.Severity;
-import org.clusterwright.model.stack.ServiceAlias;
 import org.clusterwright.model.text.AdvisedCommand;
 import org.clusterwright.model.text.VisibleText;
 import org.clusterwright.status.AdvisedAction;
-import org.clusterwright.status.AliasJson;
 import org.clusterwright.status.ClusterStatus;
 import org.clusterwright.status.ClusterStatus.Placed;
 import org.clusterwright.status.Concern;
@@ -30,7 +25,6 @@ import org.clusterwright.status.StatusCause;
 import org.clusterwright.status.StatusTable;
 import org.clusterwright.status.StatusTable.Cell;
 
-import com.google.gson.Gson;
 import com.google.gson.stream.JsonWriter;
 
 /** Shows the state of a cluster: whether it would survive a node's death, in one line how it is, then what is wrong, then each node beside the others. */
@@ -169,11 +163,7 @@ final class StatusPrinter {
 			FindingReport.texts(json, "nodes", placed.nodes());
 			json.endObject();
 		}
-		if (status.hasDesign()) {
-			partsOfClones(status, json);
-		}
-		new Gson().toJson(AliasJson.of(status.design().aliases()), json.endArray().name("aliases"));
-		json.name("judgements").beginArray();
+		json.endArray().name("judgements").beginArray();
 		for (Judgement judgement : judgements(status, drift)) {
 			json.beginObject().name("severity").value(judgement.severity().label()).name("code").value(judgement.concern().id()).name("about").value(judgement.name());
 			Optional<String> node = judgement.node();
@@ -195,26 +185,5 @@ final class StatusPrinter {
 		}
 		json.endArray().name("drift").beginObject().name("state").value(drift.state().name().toLowerCase(Locale.ROOT))
 				.name("summary").value(drift.summary()).endObject();
-	}
-
-	/** Scripts of release 1.1.0 look for a clone by the names of its primitives and of its instances. */
-	private static void partsOfClones(ClusterStatus status, JsonWriter json) throws IOException {
-		Map<String, List<ServiceAlias>> aliases = status.design().aliases().stream()
-				.collect(Collectors.groupingBy(ServiceAlias::id));
-		for (Placed clone : status.services()) {
-			Map<String, List<String>> parts = new LinkedHashMap<>();
-			// Its other primitives are listed anyway.
-			clone.planned().filter(planned -> !planned.cloned().isEmpty()).flatMap(planned -> clone.state())
-					.ifPresent(primitive -> parts.put(primitive.name(), clone.nodes()));
-			aliases.getOrDefault(clone.name(), List.of()).forEach(alias -> alias.node().ifPresent(node -> parts
-					.put(alias.name(), Stream.of(node).filter(clone.nodes()::contains).toList())));
-			for (Map.Entry<String, List<String>> part : parts.entrySet()) {
-				boolean isMissing = part.getValue().isEmpty() && !clone.nodes().isEmpty();
-				json.beginObject().name("name").value(part.getKey()).name("partOf").value(clone.name()).name("state")
-						.value(isMissing ? "stopped" : clone.state().map(state -> state.word()).orElse("unknown"));
-				FindingReport.texts(json, "nodes", part.getValue());
-				json.endObject();
-			}
-		}
 	}
 }

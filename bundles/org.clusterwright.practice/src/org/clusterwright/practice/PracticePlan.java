@@ -20,7 +20,6 @@ import org.clusterwright.model.catalog.StackName;
 import org.clusterwright.model.connections.ReplicationNetworks;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveFenceCall;
-import org.clusterwright.model.effective.EffectiveNetwork;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.Secrets;
 import org.clusterwright.model.effective.Stack;
@@ -200,11 +199,6 @@ public final class PracticePlan {
 	/** Why a fence call cannot show here what it would do to the real hardware, as a clause; absent if it can. */
 	public Optional<String> unsimulated(EffectiveFenceCall call) {
 		return devices.obstacle(call);
-	}
-
-	/** The first of the networks that DRBD would replicate over. */
-	public Optional<EffectiveNetwork> replication() {
-		return new ReplicationNetworks(cluster).all().stream().findFirst();
 	}
 
 	/** Whether it is one of those networks, or a node's connection to it. Breaking it does less here than on the real cluster. */

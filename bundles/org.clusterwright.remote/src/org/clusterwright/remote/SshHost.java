@@ -47,14 +47,6 @@ public record SshHost(String name, String address, int port, String user, List<S
 	public static final Duration SHORT_SILENCE = Duration.ofSeconds(15);
 	private static final Predicate<String> SECONDS = Pattern.compile("[1-9]\\d{0,3}").asMatchPredicate();
 
-	/** With the usual {@link SshSecurity}. */
-	public SshHost(String name, String address, int port, String user, List<String> keyNames, List<Path> keys,
-			boolean onlyKeys, Optional<Path> agent, List<SshHost> via, List<Path> knownHosts, NewKeys newKeys,
-			Duration timeout, Optional<Duration> keepAlive, Algorithms algorithms) {
-		this(name, address, port, user, keyNames, keys, onlyKeys, agent, via, knownHosts, newKeys, timeout, keepAlive,
-				algorithms, SshSecurity.usual(keyNames));
-	}
-
 	/** What to do with a host key that nobody knows. */
 	public enum NewKeys {
 		ASK, REFUSE, ACCEPT

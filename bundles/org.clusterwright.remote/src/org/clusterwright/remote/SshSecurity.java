@@ -53,11 +53,6 @@ public record SshSecurity(Optional<String> alias, List<String> hostNames, List<P
 			"identityagent", "passwordauthentication", "kbdinteractiveauthentication", "pubkeyauthentication",
 			"preferredauthentications", "proxyjump", "proxycommand", "include");
 
-	static SshSecurity usual(List<String> hostNames) {
-		return new SshSecurity(Optional.empty(), hostNames, List.of(), List.of(), METHODS, 0, false, List.of(),
-				Optional.empty());
-	}
-
 	/** @param hostNames for a host without an alias */
 	static SshSecurity of(SshConfig.Settings settings, List<String> hostNames, Function<String, Path> files) {
 		Optional<String> alias = settings.first("hostkeyalias");

@@ -15,10 +15,6 @@ import java.util.stream.Collectors;
  */
 public record AdvisedAction(String command, String says, String lead, String verb, List<String> words,
 		boolean isLastResort) {
-	public AdvisedAction(String command, String says) {
-		this(command, says, "", "", List.of(), false);
-	}
-
 	AdvisedAction asLastResort() {
 		return new AdvisedAction(command, says, lead, verb, words, true);
 	}

@@ -17,7 +17,6 @@ import java.util.stream.Stream;
 
 import org.clusterwright.model.catalog.PracticeAgents;
 import org.clusterwright.model.findings.Severity;
-import org.clusterwright.model.stack.ServiceAlias;
 import org.clusterwright.model.text.VisibleText;
 import org.clusterwright.model.why.Explainer;
 import org.clusterwright.model.why.Explanation;
@@ -266,9 +265,8 @@ public final class ClusterStatus {
 	public Optional<Explanation> why(String name, Optional<String> node) {
 		Stream<String> parts = design.services().stream().filter(service -> service.name().equals(name))
 				.flatMap(service -> service.resources().stream());
-		Stream<String> aliases = design.aliases().stream().filter(alias -> alias.name().equals(name))
-				.map(ServiceAlias::id);
-		return explainer().flatMap(cib -> Stream.of(Stream.of(name), parts, aliases).flatMap(ids -> ids).distinct()
+		Stream<String> clone = Stream.ofNullable(design.clones().get(name));
+		return explainer().flatMap(cib -> Stream.of(Stream.of(name), parts, clone).flatMap(ids -> ids).distinct()
 				.flatMap(id -> cib.why(id, node).stream()).min(Comparator.comparing(Explanation::isInService)))
 				.map(why -> why.with(cause -> FailureCause.of(readiness().on(cause.node()), cause.resource())));
 	}

@@ -40,15 +40,6 @@ public record Facts(Optional<Membership> membership, Optional<List<ServiceState>
 		answered = Set.copyOf(answered);
 	}
 
-	/** Without what bears on failover. */
-	public Facts(Optional<Membership> membership, Optional<List<ServiceState>> services, List<ReplicaState> replicas,
-			List<BondState> bonds, Map<String, Boolean> carriers, Optional<Set<String>> guests, OptionalLong victim,
-			Optional<SystemState> system, Optional<PacemakerState> pacemaker, Map<Probe, Answer> problems,
-			Set<Probe> answered) {
-		this(membership, services, replicas, bonds, carriers, guests, victim, system, pacemaker, problems, answered,
-				FailoverFacts.NONE);
-	}
-
 	/** From the last answer of each probe. */
 	public static Facts of(Map<Probe, Answer> answers) {
 		Optional<CrmMon> report = text(answers, Probe.SERVICES).flatMap(CrmMon::read);

@@ -37,15 +37,6 @@ public record FailoverOutlook(List<Reason> reasons, List<String> notes, Map<Stri
 	 */
 	public record Reason(FailoverObstacle obstacle, List<String> nodes, String says, String look,
 			List<AdvisedAction> actions, Map<String, String> words) {
-		public Reason(FailoverObstacle obstacle, List<String> nodes, String says, String look,
-				List<AdvisedAction> actions) {
-			this(obstacle, nodes, says, look, actions, Map.of());
-		}
-
-		public Reason(FailoverObstacle obstacle, List<String> nodes, String says, String look) {
-			this(obstacle, nodes, says, look, List.of());
-		}
-
 		/** With these actions after its advice. */
 		Reason advising(List<AdvisedAction> advised) {
 			return new Reason(obstacle, nodes, says, AdvisedAction.appended(look, advised), advised, words);
@@ -61,10 +52,6 @@ public record FailoverOutlook(List<Reason> reasons, List<String> notes, Map<Stri
 		notes = reasons.isEmpty() ? List.copyOf(notes) : List.of();
 		gaps = reasons.isEmpty() ? List.copyOf(gaps) : List.of();
 		exception = reasons.isEmpty() ? exception : Optional.empty();
-	}
-
-	public FailoverOutlook(List<Reason> reasons, List<String> notes, Map<String, Reply> nodes) {
-		this(reasons, notes, nodes, List.of(), Optional.empty());
 	}
 
 	public Reply reply() {

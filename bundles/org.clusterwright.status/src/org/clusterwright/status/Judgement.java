@@ -43,11 +43,6 @@ public record Judgement(Concern concern, Thing thing, String name, Optional<Stri
 		return one.ordered().getFirst();
 	}
 
-	/** Whether both mean the same, so that it need not be said twice. */
-	public boolean isLike(Judgement other) {
-		return concern == other.concern && means.equals(other.means) && look.equals(other.look);
-	}
-
 	public Severity severity() {
 		return concern.severity();
 	}

@@ -14,6 +14,7 @@ import org.clusterwright.model.catalog.ManagedPart;
 import org.clusterwright.model.cib.CibOwnership;
 import org.clusterwright.model.connections.ReplicationNetworks;
 import org.clusterwright.model.constraints.CibResource;
+import org.clusterwright.model.design.Named;
 import org.clusterwright.model.design.NetworkRole;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveBond;
@@ -28,7 +29,6 @@ import org.clusterwright.model.effective.GuestEndpoint;
 import org.clusterwright.model.effective.NetworkOwner;
 import org.clusterwright.model.effective.ReplicatedResource;
 import org.clusterwright.model.stack.ManagedService;
-import org.clusterwright.model.stack.ServiceAlias;
 import org.clusterwright.model.stack.Stacks;
 import org.clusterwright.model.values.Mac;
 
@@ -38,13 +38,14 @@ import org.clusterwright.model.values.Mac;
  * @param manager the program that should run the services
  * @param token how long the other nodes may take to notice that one is dead: token and consensus
  * @param pins the IDs of the location rules that read only node attributes which the design sets
+ * @param clones the outermost resource of each service that runs on every node, by its name in the design
  * @param ports the single TCP ports that services name, as the readiness check takes them
  */
 public record PlannedCluster(String name, String stack, String manager, long version, Duration token, List<Node> nodes, List<Replica> replicas, List<Service> services,
-		Set<String> pins, List<ServiceAlias> aliases, boolean managesStorage, Map<String, List<Integer>> ports) {
+		Set<String> pins, Map<String, String> clones, boolean managesStorage, Map<String, List<Integer>> ports) {
 	public PlannedCluster(String name, String stack, String manager, long version, Duration token, List<Node> nodes,
 			List<Replica> replicas, List<Service> services) {
-		this(name, stack, manager, version, token, nodes, replicas, services, Set.of(), List.of(), true, Map.of());
+		this(name, stack, manager, version, token, nodes, replicas, services, Set.of(), Map.of(), true, Map.of());
 	}
 
 	public record Node(String name, String hostName, long id, List<Bond> bonds, List<Network> networks, Set<String> mounts) {
@@ -57,9 +58,6 @@ public record PlannedCluster(String name, String stack, String manager, long ver
 	 * @param devices from the link to the interface that has the address
 	 */
 	public record Network(String label, String link, List<String> devices, Set<NetworkRole> roles) {
-		public Network(String label, String link, List<String> devices) {
-			this(label, link, devices, Set.of());
-		}
 	}
 
 	/** @param primary the link that the design prefers, where it says so */
@@ -122,8 +120,18 @@ public record PlannedCluster(String name, String stack, String manager, long ver
 		return new PlannedCluster(cluster.name().value(), cluster.stackName().value(), cluster.stack().programs().services(), cluster.version().value(), token(cluster),
 				cluster.nodes().stream().map(n -> node(cluster, n)).toList(), cluster.replication().resources().stream().map(r -> replica(cluster, r)).toList(), ordered,
 				Stacks.resources(cluster).map(graph -> CibOwnership.of(cluster.design(), graph.cib())
-						.rulesOnDesignedAttributes(graph.cib())).orElse(Set.of()), ServiceAlias.all(cluster),
+						.rulesOnDesignedAttributes(graph.cib())).orElse(Set.of()), clones(cluster),
 				cluster.manages(ManagedPart.STORAGE), portsOf(cluster));
+	}
+
+	private static Map<String, String> clones(EffectiveCluster cluster) {
+		Map<String, String> clones = new HashMap<>();
+		for (EffectiveService service : cluster.services().all()) {
+			if (service.isPerNode() && !service.isStated() && Stacks.resources(cluster).isPresent()) {
+				cluster.stack().resourceIds(cluster, service).forEach(id -> clones.putIfAbsent(((Named) service.design()).getName(), id));
+			}
+		}
+		return clones;
 	}
 
 	/** Only {@link #ports}, which takes far less time. A range is mostly opened on demand, as for FTP. */

@@ -38,11 +38,6 @@ public record ReplicaState(Optional<String> resource, OptionalLong minor, String
 		peers = List.copyOf(peers);
 	}
 
-	public ReplicaState(Optional<String> resource, OptionalLong minor, String role, String disk, boolean blocked,
-			List<Peer> peers) {
-		this(resource, minor, role, disk, blocked, peers, true, false);
-	}
-
 	/** One for each resource. Of several volumes, the one in the worst state stands for it. */
 	static List<ReplicaState> of(DrbdState state) {
 		return state.resources().stream().flatMap(resource -> resource.volumes().stream()

@@ -127,7 +127,6 @@ public final class Messages extends NLS {
 	public static String drafts_apply;
 	public static String drafts_cancel;
 	public static String drafts_discard;
-	public static String drafts_kept;
 	public static String drafts_one;
 	public static String drafts_several;
 	public static String drafts_title;
@@ -135,9 +134,7 @@ public final class Messages extends NLS {
 
 	public static String editor_source;
 
-	public static String export_andDelete;
 	public static String export_comparing;
-	public static String export_deletes;
 	public static String export_directory;
 	public static String export_enterMacs;
 	public static String export_format;
@@ -154,10 +151,8 @@ public final class Messages extends NLS {
 	public static String export_packages;
 	public static String export_packagesHint;
 	public static String export_packagesTip;
-	public static String export_packingByHand;
 	public static String export_packingCollect;
 	public static String export_packingComplete;
-	public static String export_packingDescription;
 	public static String export_packingReading;
 	public static String export_packingTitle;
 	public static String export_passphrase;
@@ -192,13 +187,8 @@ public final class Messages extends NLS {
 	public static String exported_kib;
 	public static String exported_message;
 	public static String exported_name;
-	public static String exported_next;
-	public static String exported_nextSealed;
 	public static String exported_open;
-	public static String exported_placeholders;
 	public static String exported_size;
-	@Deprecated
-	public static String exported_sum;
 	public static String exported_title;
 	public static String exported_unsaved;
 
@@ -320,7 +310,6 @@ public final class Messages extends NLS {
 	public static String legend_power;
 	public static String legend_powerLine;
 	public static String legend_promotable;
-	public static String legend_repeated;
 	public static String legend_replication;
 	public static String legend_resource;
 	public static String legend_separation;
@@ -367,7 +356,6 @@ public final class Messages extends NLS {
 	public static String native_hint;
 	public static String native_hintSettings;
 	public static String native_hintValues;
-	public static String native_keepRaw;
 	public static String native_ok;
 	public static String native_place;
 	public static String native_placeDesign;
@@ -375,14 +363,9 @@ public final class Messages extends NLS {
 	public static String native_proposalTitle;
 	public static String native_proposalWindow;
 	public static String native_raw;
-	public static String native_refusedJust;
 	public static String native_refusedTitle;
-	public static String native_respell;
-	public static String native_respelled;
 	public static String native_step;
 	public static String native_warnings;
-	public static String native_widen;
-	public static String native_wider;
 	public static String native_working;
 
 	public static String outline_collapseAll;
@@ -396,7 +379,6 @@ public final class Messages extends NLS {
 	public static String outside_conflict;
 	public static String outside_later;
 	public static String outside_merge;
-	public static String outside_merged;
 	public static String outside_overwrite;
 	public static String outside_theirs;
 	public static String outside_title;
@@ -498,22 +480,12 @@ public final class Messages extends NLS {
 	public static String welcome_legacy;
 	public static String welcome_import;
 	public static String welcome_importText;
-	@Deprecated
-	public static String welcome_learn;
 	public static String welcome_newDesign;
 	public static String welcome_newDesignText;
 	public static String welcome_openFile;
 	public static String welcome_practice;
 	public static String welcome_practiceText;
 	public static String welcome_recent;
-	@Deprecated
-	public static String welcome_sheetServers;
-	@Deprecated
-	public static String welcome_sheetStages;
-	@Deprecated
-	public static String welcome_start;
-	@Deprecated
-	public static String welcome_steps;
 	public static String welcome_subtitle;
 	public static String welcome_tab;
 	public static String welcome_title;

@@ -171,20 +171,10 @@ public record ChangeDesk(Supplier<ClusterLanguage> language, Shells.Login login,
 		return update.from(FolderUpdate.read(folder, readable(text), false));
 	}
 
-	public ActionPlan planAction(String text, Request request) throws IOException {
-		return planAction(text, request, Set.of());
-	}
-
 	public ActionPlan planAction(String text, Request request, Set<Skip> skipped) throws IOException {
 		try (Shells shells = new Shells(login)) {
 			return actions(shells, text, skipped).plan(request);
 		}
-	}
-
-	/** @throws Refusal if it does not start. Once it has, a failure is in the result. */
-	public ActionResult runAction(String text, ActionPlan plan, Consumer<String> log, BooleanSupplier stopsAfterStep)
-			throws IOException {
-		return runAction(text, plan, Set.of(), log, stopsAfterStep);
 	}
 
 	/** @param skipped as for its plan */

@@ -125,8 +125,8 @@ final class ActionDraft {
 		if (!found.isEmpty()) {
 			return found;
 		}
-		found = planned.aliases().stream().filter(alias -> alias.name().equals(request.subject()))
-				.flatMap(alias -> list.resource(alias.id()).stream()).toList();
+		found = Stream.ofNullable(planned.clones().get(request.subject())).flatMap(id -> list.resource(id).stream())
+				.toList();
 		if (!found.isEmpty() && list.resource(request.subject()).isEmpty()) {
 			return found;
 		}

@@ -1,6 +1,5 @@
 package org.clusterwright.core.bundle;
 
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -43,10 +42,6 @@ public record BundleEntry(String path, int mode, long size, String sha256, Conte
 		return of(path, mode, text.getBytes(StandardCharsets.UTF_8));
 	}
 
-	public static BundleEntry of(String path, int mode, Path file) throws IOException {
-		return new ReadFiles().read(path, mode, file);
-	}
-
 	/** Returns the CRC32C of what it has read. */
 	static long copy(Path file, OutputStream out) throws IOException {
 		CRC32C crc = new CRC32C();
@@ -63,13 +58,6 @@ public record BundleEntry(String path, int mode, long size, String sha256, Conte
 	/** The same file further down. */
 	public BundleEntry below(String directory) {
 		return new BundleEntry(directory + "/" + path, mode, size, sha256, content);
-	}
-
-	InputStream open() throws IOException {
-		return switch (content) {
-			case Content.Bytes b -> new ByteArrayInputStream(b.bytes());
-			case Content.OnDisk d -> Files.newInputStream(d.file());
-		};
 	}
 
 	/** @throws IOException also when a file of the user's is not what it was when its sum was taken */

@@ -166,18 +166,6 @@ final class StorageAppendix {
 		return isEmpty() ? nodes : with(nodes, lowered, nodes.height() + (row + 1) * Grid.ROW, true);
 	}
 
-	/** For a wide window. */
-	Scene beside(Scene nodes) {
-		int left = nodes.width() + APART;
-		return with(nodes, boxes.stream().<Shape>map(b -> new Box(left + enlarged(b.x()), enlarged(b.y()),
-				enlarged(b.x() + b.width()) - enlarged(b.x()), enlarged(b.height()), b.kind(), b.label(), b.mark(),
-				b.element(), b.tip())).toList(), Math.max(nodes.height(), enlarged((row + 1) * Grid.ROW)), false);
-	}
-
-	private static int enlarged(int units) {
-		return (int) (units * ENLARGED);
-	}
-
 	private static Scene with(Scene nodes, List<Shape> added, int height, boolean onGrid) {
 		int width = added.stream().mapToInt(shape -> shape instanceof Box box ? box.x() + box.width() : 0)
 				.reduce(nodes.width(), Math::max);

@@ -46,31 +46,6 @@ public final class StorageScene {
 		return new StorageAppendix(cluster, options).below(new StorageScene(cluster).build(options));
 	}
 
-	/**
-	 * The diagram on the grid, then another arrangement of it for {@link Room#choose}, if there is one.
-	 *
-	 * @deprecated use {@link StorageDiagram#arrangements}
-	 */
-	@Deprecated
-	public static List<Scene> arrangements(EffectiveCluster cluster, DiagramOptions options) {
-		Scene nodes = new StorageScene(cluster).build(options);
-		StorageAppendix appendix = new StorageAppendix(cluster, options);
-		return appendix.isEmpty() ? List.of(nodes) : List.of(appendix.below(nodes), appendix.beside(nodes));
-	}
-
-	/**
-	 * For a narrow window: each node is below the one before it. Absent for a single node, and for many.
-	 *
-	 * @deprecated use {@link StorageDiagram#arrangements}
-	 */
-	@Deprecated
-	public static Optional<Scene> upright(EffectiveCluster cluster, DiagramOptions options) {
-		int nodes = options.nodes(cluster).size();
-		return nodes < 2 || nodes > MOST_UPRIGHT ? Optional.empty()
-				: Optional.of(new StorageAppendix(cluster, options)
-						.below(new StorageScene(cluster).build(options, true)));
-	}
-
 	private Scene build(DiagramOptions options) {
 		return build(options, false);
 	}

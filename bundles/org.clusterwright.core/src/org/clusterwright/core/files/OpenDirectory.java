@@ -8,8 +8,6 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
 import java.nio.file.SecureDirectoryStream;
-import java.nio.file.attribute.PosixFileAttributeView;
-import java.nio.file.attribute.PosixFileAttributes;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -54,17 +52,6 @@ public final class OpenDirectory implements AutoCloseable {
 
 	FileFacts facts(Path name) throws IOException {
 		return LocalFiles.of(path).facts(stream, path.resolve(name));
-	}
-
-	/**
-	 * Those of a link are its own.
-	 *
-	 * @deprecated Fails on Windows; use {@link TreeScan}.
-	 */
-	@Deprecated
-	public PosixFileAttributes attributes(Path name) throws IOException {
-		return stream instanceof SecureDirectoryStream<Path> secure ? secure.getFileAttributeView(name, PosixFileAttributeView.class, LinkOption.NOFOLLOW_LINKS).readAttributes()
-				: Files.readAttributes(path.resolve(name), PosixFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
 	}
 
 	/** Deletes a file or link, or a directory with all that is in it. */

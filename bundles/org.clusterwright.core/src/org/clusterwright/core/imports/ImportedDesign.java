@@ -23,15 +23,6 @@ import org.clusterwright.model.findings.Finding;
  */
 public record ImportedDesign(String text, Map<String, String> secrets, List<ImportNote> notes, List<ImportedFile> files, List<Finding> findings,
 		ResourceCount resources, Optional<StackChoice> stack) {
-	public ImportedDesign(String text, Map<String, String> secrets, List<ImportNote> notes, List<ImportedFile> files, List<Finding> findings, ResourceCount resources) {
-		this(text, secrets, notes, files, findings, resources, Optional.empty());
-	}
-
-	/** For a design without a CIB. */
-	public ImportedDesign(String text, Map<String, String> secrets, List<ImportNote> notes, List<ImportedFile> files, List<Finding> findings) {
-		this(text, secrets, notes, files, findings, new ResourceCount(0, List.of()));
-	}
-
 	public ImportedDesign {
 		Objects.requireNonNull(text);
 		secrets = new LinkedHashMap<>(secrets);

@@ -77,10 +77,4 @@ public interface OperatingSystem {
 	default List<String> prepareNfsState(String directory) {
 		return List.of();
 	}
-
-	/** @deprecated a build step lets guests use image files on NFS, so no commands are left for this */
-	@Deprecated
-	default List<String> allowGuestsOnNfs() {
-		return List.of();
-	}
 }

@@ -86,16 +86,6 @@ public record RunbookCluster(EffectiveCluster cluster, Plan plan, BundleFormat f
 		return parts().of(kind, node.design()).orElseThrow();
 	}
 
-	/**
-	 * What to cut to interrupt all replication of a node.
-	 *
-	 * @deprecated use {@link #replicationLink(ReplicatedResource)}
-	 */
-	@Deprecated
-	public List<Part> replicationLink(EffectiveNode node) {
-		return apartFromCorosync(node, new ReplicationNetworks(cluster).on(node));
-	}
-
 	/** What to cut at its last host to interrupt a resource's replication; nothing if that would take corosync's traffic too. */
 	public List<Part> replicationLink(ReplicatedResource resource) {
 		return apartFromCorosync(resource.hosts().getLast().node(), new ReplicationNetworks(cluster).of(resource));

@@ -7,19 +7,6 @@ import org.eclipse.emf.ecore.EObject;
 /** The rules of one class, called by their numbers. */
 public interface DirectRules {
 
-	/**
-	 * A validator that knows the classes that it is composed of.
-	 *
-	 * @deprecated they are always found by their annotations
-	 */
-	@Deprecated
-	interface Composed {
-
-		/** Adds each of them, in the order of the annotations. */
-		@Deprecated
-		void listRules(Listing listing);
-	}
-
 	/** Takes a class of rules with what its {@link ForStack} says; both arrays are empty if it has none. */
 	interface Listing {
 

@@ -26,7 +26,6 @@ import org.clusterwright.model.design.Guest;
 import org.clusterwright.model.design.LogicalVolume;
 import org.clusterwright.model.design.Option;
 import org.clusterwright.model.design.Raw;
-import org.clusterwright.model.design.VmService;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveGuest;
@@ -149,12 +148,6 @@ public class GuestChecks extends DslChecks {
 		effective(design).services().all().forEach(vm -> imagesFollow(effective(design), vm));
 	}
 
-	/** @deprecated The check runs on the whole design, to see stated guests too. */
-	@Deprecated
-	public void imagesFollowTheGuest(VmService vm) {
-		effective(vm).services().instances(vm).forEach(service -> imagesFollow(effective(vm), service));
-	}
-
 	/** Pacemaker can keep a guest with a file system that fails over; the checks of its CIB see to that. */
 	private void imagesFollow(EffectiveCluster cluster, EffectiveService vm) {
 		cluster.guests().runBy(vm).filter(guest -> vm.nodes().size() > 1).ifPresent(guest -> {
@@ -244,12 +237,6 @@ public class GuestChecks extends DslChecks {
 	@Check
 	public void definitionIsFound(Cluster design) {
 		effective(design).services().all().forEach(vm -> definitionIsFound(effective(design).guests(), vm));
-	}
-
-	/** @deprecated The check runs on the whole design, to see stated guests too. */
-	@Deprecated
-	public void definitionIsFound(VmService vm) {
-		effective(vm).services().instances(vm).forEach(service -> definitionIsFound(effective(vm).guests(), service));
 	}
 
 	private void definitionIsFound(Guests guests, EffectiveService vm) {

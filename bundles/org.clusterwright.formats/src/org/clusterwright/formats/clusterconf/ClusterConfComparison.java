@@ -26,10 +26,6 @@ record ClusterConfComparison(Set<String> attributesToo, Set<String> emptyElement
 		return found;
 	}
 
-	boolean isSame() {
-		return attributesToo.isEmpty() && emptyElements.isEmpty() && others.isEmpty();
-	}
-
 	private void compare(String path, Element source, Element made) {
 		source.attributes().forEach(a -> {
 			if (made.attribute(a.name()).filter(v -> v.equals(a.value()) || !Secrets.namesIn(v).isEmpty()).isEmpty()) {

@@ -12,7 +12,6 @@ import java.util.stream.Collectors;
 
 import org.clusterwright.formats.imports.DesignDraft;
 import org.clusterwright.formats.imports.FoundFile;
-import org.clusterwright.formats.imports.ImportNote.Kind;
 import org.clusterwright.formats.xml.XmlTree;
 import org.clusterwright.model.catalog.Catalog;
 import org.clusterwright.model.catalog.SettingSpec;
@@ -119,9 +118,5 @@ final class ElementToDesign {
 			draft.comment(statement, lines);
 		}
 		return statement;
-	}
-
-	void leftOut(XmlTree.Element element, String why) {
-		draft.note(file, element.offset(), element.open().length(), Kind.LEFT_OUT, why);
 	}
 }

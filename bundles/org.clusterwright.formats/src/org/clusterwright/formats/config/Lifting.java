@@ -18,7 +18,6 @@ import org.clusterwright.model.config.ConfigDiff.Entry;
 import org.clusterwright.model.config.ConfigElement;
 import org.clusterwright.model.design.Block;
 import org.clusterwright.model.design.DesignFactory;
-import org.clusterwright.model.design.Option;
 import org.clusterwright.model.design.Section;
 import org.clusterwright.model.design.Statement;
 import org.clusterwright.model.edit.ConfigBlocks;
@@ -127,14 +126,6 @@ public final class Lifting {
 
 	public boolean attempt(Block block, String key, String value) {
 		return attempt(() -> set(block, key, value));
-	}
-
-	/** Passes a value through under its native name. */
-	public void option(Block block, String name, String value) {
-		Option option = DesignFactory.eINSTANCE.createOption();
-		option.setKey(name);
-		option.getValues().add(Parameters.text(value));
-		add(block, option);
 	}
 
 	/** Gives a statement the comment that stood above an element, or above one of its attributes. */

@@ -44,11 +44,6 @@ public final class StackDetection {
 		return NamedSystem.FILES.contains(path);
 	}
 
-	/** The stack that {@link #choose} finds. */
-	public static StackName of(List<FoundFile> files) {
-		return choose(files).name();
-	}
-
 	/** The stack that the user has chosen, with the versions that the files show if it needs them. */
 	public static StackChoice chosen(StackName name, List<FoundFile> files) {
 		return name.hasSystem() ? StackChoice.chosen(name) : new OtherSystem(files).choice(false, "it was chosen");

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 import org.clusterwright.model.design.Block;
 import org.clusterwright.model.design.Bmc;
@@ -76,11 +75,6 @@ public final class AddressOwners {
 	/** By an address or a name as it is written; names are the same in capitals and with a dot at their end. */
 	public Optional<Owner> of(String text) {
 		return address(text).or(() -> Optional.ofNullable(names.get(key(text)))).flatMap(this::of);
-	}
-
-	/** All names that /etc/hosts knows, in lower case. */
-	public Set<String> names() {
-		return names.keySet();
 	}
 
 	/** All that have an address, in the order of /etc/hosts. */

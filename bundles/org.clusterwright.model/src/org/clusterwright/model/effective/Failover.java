@@ -31,16 +31,6 @@ public interface Failover {
 	record Run(EffectiveFenceCall call, Action action) {
 	}
 
-	/**
-	 * Whether the answers here may be wrong because of a {@code configure} block.
-	 *
-	 * @deprecated always false: the answers are about the result, after the block is applied
-	 */
-	@Deprecated
-	default boolean isOverridden() {
-		return false;
-	}
-
 	/** Whether a CIB decides where services run. Otherwise their failover domains do. */
 	default boolean placesByCib() {
 		return false;

@@ -112,11 +112,6 @@ public final class NetplanKeys {
 		return shape(List.of((type + ".ID." + key).split("\\.", -1)));
 	}
 
-	/** The keys of a type that a design has statements for. */
-	public static Set<String> of(String type) {
-		return Set.copyOf(KEYS.get(type).keySet());
-	}
-
 	/** {@code true} or {@code false}, for any spelling that netplan takes. */
 	public static Optional<String> bool(String text) {
 		return text.matches("(?i)true|on|yes|y") ? Optional.of("true")

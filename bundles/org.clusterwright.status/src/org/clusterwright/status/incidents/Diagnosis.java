@@ -48,13 +48,6 @@ public record Diagnosis(List<String> standing, List<Verdict> verdicts, List<Verd
 		this(standing, verdicts, unusual, "", List.of(), List.of(), List.of(), Map.of(), Gaps.NONE, List.of());
 	}
 
-	/** Without moves. */
-	public Diagnosis(List<String> standing, List<Verdict> verdicts, List<Verdict.Quote> unusual, String unusualAdvice,
-			List<ResourceStart> starts, List<String> down, List<String> stopped, Map<String, NodeCondition> nodes,
-			Gaps gaps) {
-		this(standing, verdicts, unusual, unusualAdvice, starts, down, stopped, nodes, gaps, List.of());
-	}
-
 	/** With another sentence about how things stand, such as on what could not be read. */
 	public Diagnosis with(String sentence) {
 		return new Diagnosis(Stream.concat(standing.stream(), Stream.of(sentence)).toList(), verdicts, unusual,

@@ -8,7 +8,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
@@ -18,7 +17,6 @@ import org.clusterwright.remote.FollowedLog;
 import org.clusterwright.remote.HostLink;
 import org.clusterwright.remote.SshConnection;
 import org.clusterwright.remote.SshHost;
-import org.clusterwright.remote.SshQuestions;
 import org.clusterwright.status.logs.JournalText;
 import org.clusterwright.status.logs.LogFile;
 import org.clusterwright.status.logs.LogMoment;
@@ -42,19 +40,6 @@ public final class NodeLogs implements AutoCloseable {
 			""";
 
 	private final List<HostLink> own = Collections.synchronizedList(new ArrayList<>());
-
-	/**
-	 * The logs of the hosts, with rotated ones, as far back as asked for. All hosts are asked at the same time.
-	 *
-	 * @param failed told of hosts that cannot be reached; the others go on
-	 */
-	public List<LogFile> since(Duration back, List<SshHost> hosts, SshQuestions questions, BiConsumer<SshHost, IOException> failed) throws InterruptedException {
-		Map<String, HostLink> links = new LinkedHashMap<>();
-		hosts.forEach(host -> links.put(host.name(), new HostLink(() -> host, questions)));
-		own.addAll(links.values());
-		return since(back, links, (name, failure) -> failed
-				.accept(hosts.stream().filter(host -> host.name().equals(name)).findFirst().orElseThrow(), failure));
-	}
 
 	/** The same over connections that somebody else keeps, by the nodes' names. */
 	public static List<LogFile> since(Duration back, Map<String, HostLink> links,
@@ -91,11 +76,6 @@ public final class NodeLogs implements AutoCloseable {
 	/** What to tell of a host that has no log. */
 	public static String missing(String host) {
 		return "No log found on " + host + ". " + LOOKED;
-	}
-
-	/** The logs of the hosts from now on, after their last lines; see {@link FollowedLog}. */
-	public static List<LogFile> followed(int lines, List<SshHost> hosts, SshQuestions questions, FollowedLog.Listener listener) {
-		return hosts.stream().map(h -> log(h.name(), () -> new JournalText(new FollowedLog(h, questions, FILES, lines, listener)))).toList();
 	}
 
 	/** The same over connections that somebody else keeps, by the nodes' names. */

@@ -52,11 +52,6 @@ public final class LogSource implements Closeable {
 		return Optional.ofNullable(problem);
 	}
 
-	/** Of the unpacked text, read so far. */
-	public long bytes() {
-		return bytes;
-	}
-
 	/** On a thread of its own, until the log ends. */
 	void read() {
 		State end = State.FAILED;

@@ -46,10 +46,6 @@ public final class LogView implements Closeable {
 		search();
 	}
 
-	public LogFilter filter() {
-		return filter;
-	}
-
 	/** What has been found so far. */
 	public LogLines lines() {
 		return lines;

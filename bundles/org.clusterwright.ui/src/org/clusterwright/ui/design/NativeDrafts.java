@@ -184,10 +184,6 @@ public final class NativeDrafts implements AutoCloseable {
 		textListeners.add(listener);
 	}
 
-	public void removeTextListener(Runnable listener) {
-		textListeners.remove(listener);
-	}
-
 	@Override
 	public void close() {
 		documents.values().forEach(NativeDocument::close);

@@ -1,9 +1,7 @@
 package org.clusterwright.ui.help;
 
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -306,11 +304,6 @@ public final class HelpView extends ViewPart {
 	/** What is shown. */
 	public Optional<HelpPage> page() {
 		return Optional.ofNullable(shown);
-	}
-
-	/** The addresses one came by, the newest first; for tests and the history menu. */
-	List<String> history() {
-		return new ArrayList<>(back.stream().map(Visit::address).toList());
 	}
 
 	@Override

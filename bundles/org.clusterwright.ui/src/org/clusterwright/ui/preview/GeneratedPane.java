@@ -21,7 +21,6 @@ import org.clusterwright.ui.design.SelectedRegion;
 import org.clusterwright.ui.design.SnapshotFeed;
 import org.eclipse.core.resources.IFile;
 import org.eclipse.core.runtime.ListenerList;
-import org.eclipse.jface.action.ToolBarManager;
 import org.eclipse.jface.dialogs.IPageChangeProvider;
 import org.eclipse.jface.layout.GridDataFactory;
 import org.eclipse.jface.layout.GridLayoutFactory;
@@ -174,11 +173,6 @@ public final class GeneratedPane {
 		return pane;
 	}
 
-	/** Tools above the files; what is added must be followed by an update. */
-	public ToolBarManager tools() {
-		return chooser.header().tools();
-	}
-
 	/** The viewer of the file's text. */
 	public SourceViewer viewer() {
 		return text.viewer();
@@ -191,11 +185,6 @@ public final class GeneratedPane {
 
 	public Optional<Shown> shown() {
 		return shown == null || !selected ? Optional.empty() : tree.contents().file(chosen).map(f -> new Shown(chosen.ref(), f, shown));
-	}
-
-	/** Is told whenever another file or another state of it is shown. */
-	public void addShownListener(Consumer<Optional<Shown>> listener) {
-		shownListeners.add(listener);
 	}
 
 	public Optional<OpenDesign> design() {

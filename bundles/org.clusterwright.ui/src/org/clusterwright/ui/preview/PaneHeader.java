@@ -43,10 +43,6 @@ final class PaneHeader {
 		filter.addListener(SWT.Modify, e -> typed.accept(filter.getText()));
 	}
 
-	ToolBarManager tools() {
-		return tools;
-	}
-
 	Text filter() {
 		return filter;
 	}

@@ -26,11 +26,6 @@ final class RefusalDialog extends AreaDialog {
 
 		record InDesign(Place place) implements Next {
 		}
-
-		/** @deprecated The preview shows the offers. */
-		@Deprecated
-		record Take(NativeEdit.Offer offer) {
-		}
 	}
 
 	private static final int WIDTH = 560;

@@ -84,22 +84,4 @@ public final class ExamplesWizard extends Wizard implements INewWizard {
 		}
 		IDE.openEditor(workbenchPage, file, true);
 	}
-
-	/** @deprecated use {@link #write(ExampleDesign, IFile, IProgressMonitor)} */
-	@Deprecated
-	public static void write(Example example, IFile file, IProgressMonitor monitor) throws CoreException {
-		write(new ExampleDesign(example.id()), file, monitor);
-	}
-
-	/** @deprecated use {@link #openInDesignFolder(ExampleDesign, IWorkbenchPage)} */
-	@Deprecated
-	public static void openInDesignFolder(Example example, IWorkbenchPage workbenchPage) throws CoreException {
-		openInDesignFolder(new ExampleDesign(example.id()), workbenchPage);
-	}
-
-	/** @deprecated use {@link #open(ExampleDesign, IWorkbenchPage)} */
-	@Deprecated
-	public static void open(Example example, IWorkbenchPage workbenchPage) throws CoreException {
-		open(new ExampleDesign(example.id()), workbenchPage);
-	}
 }

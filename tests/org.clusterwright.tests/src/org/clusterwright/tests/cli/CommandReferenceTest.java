@@ -42,7 +42,7 @@ class CommandReferenceTest {
 			Map.entry("JSON of export", List.of("cli/Export", "cli/Collect")),
 			Map.entry("JSON of import", List.of("cli/ImportPrinter")),
 			Map.entry("JSON of migrate", List.of("cli/Migrate")),
-			Map.entry("JSON of status", List.of("cli/StatusPrinter", "cli/FailoverPrinter", "status/AliasJson",
+			Map.entry("JSON of status", List.of("cli/StatusPrinter", "cli/FailoverPrinter",
 					"cli/StatusOverview", "cli/ReadinessJson")),
 			Map.entry("JSON of why", List.of("cli/Why")),
 			Map.entry("JSON of console", List.of("cli/Console")),

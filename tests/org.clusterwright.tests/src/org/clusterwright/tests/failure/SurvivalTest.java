@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 class SurvivalTest {
 	@Test
 	@SuppressWarnings("deprecation")
-	void failuresHavePlainNamesAndAreSortedByOutcome() {
+	void failuresHavePlainNames() {
 		Matrix matrix = Matrix.singles(Stacks.effective(
 				Designs.LANGUAGE.parse(Designs.read("examples/an-clusterA.cluster")).root().orElseThrow()),
 				() -> false);
@@ -20,8 +20,5 @@ class SurvivalTest {
 		assertTrue(titles.containsAll(List.of("any node loses power", "the ifn connection of any node is cut")),
 				titles.toString());
 		assertEquals(titles, titles.stream().distinct().toList());
-		var survival = org.clusterwright.core.diagram.whatif.Survival.of(matrix);
-		assertTrue(survival.survived().startsWith("any node hangs; any node loses power; and "), survival.toString());
-		assertTrue(survival.notSurvived().startsWith("the network bcn fails; pdu2 fails; and "), survival.toString());
 	}
 }

@@ -13,7 +13,6 @@ import java.util.function.Consumer;
 import org.clusterwright.core.editing.edits.ClusterEdits;
 import org.clusterwright.core.editing.edits.DrbdEdits;
 import org.clusterwright.core.editing.edits.FenceEdits;
-import org.clusterwright.core.editing.edits.GuestEdits;
 import org.clusterwright.core.editing.edits.NetworkEdits;
 import org.clusterwright.core.editing.edits.NodeEdits;
 import org.clusterwright.core.editing.edits.Removal;
@@ -91,12 +90,8 @@ public final class EditLaw {
 	static Map<String, Add> adds() {
 		Map<String, Add> adds = new LinkedHashMap<>();
 		adds.put("node", NodeEdits::add);
-		adds.put("network", NetworkEdits::addNetwork);
 		adds.put("DRBD resource", DrbdEdits::addResource);
-		adds.put("volume group", VolumeEdits::addGroup);
 		adds.put("volume", VolumeEdits::addVolume);
-		adds.put("physical volume", VolumeEdits::addPhysicalVolume);
-		adds.put("guest", GuestEdits::add);
 		adds.put("service", ServiceEdits::addService);
 		adds.put("domain", ServiceEdits::addDomain);
 		adds.put("host", NetworkEdits::addHost);

@@ -15,7 +15,6 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.clusterwright.core.editing.edits.ClusterEdits;
-import org.clusterwright.core.editing.edits.GuestEdits;
 import org.clusterwright.core.editing.edits.NetworkEdits;
 import org.clusterwright.core.editing.edits.NodeEdits;
 import org.clusterwright.core.editing.edits.Removal;
@@ -106,7 +105,6 @@ class FormEditsTest {
 	}
 
 	private void networks() {
-		edits.put("add-network", c -> NetworkEdits.addNetwork(c, Optional.empty()));
 		edits.put("remove-network", c -> {
 			new RoleProperty(NetworkRole.CLUSTER).erase(find(c, Network.class, "bcn"));
 			new RoleProperty(NetworkRole.CLUSTER).write(find(c, Network.class, "sn"), "yes");
@@ -124,7 +122,6 @@ class FormEditsTest {
 	}
 
 	private void guests() {
-		edits.put("add-guest-middle", c -> GuestEdits.add(c, Optional.of(find(c, Guest.class, "web"))));
 		edits.put("remove-guest", c -> Removal.remove(find(c, Guest.class, "web")));
 		edits.put("rename-guest", c -> FeatureProperty.name().write(find(c, Guest.class, "web"), "www"));
 		edits.put("set-preferred-node", c -> ReferenceProperty.of(DesignPackage.Literals.GUEST__PREFERS).write(find(c, Guest.class, "web"), "n02"));
@@ -154,7 +151,6 @@ class FormEditsTest {
 		edits.put("unnest-resource", c -> ServiceEdits.unnest(resource(c, "clvmd")));
 		edits.put("rename-defined-resource", c -> FeatureProperty.name().write(find(c, ResourceDefinition.class, "app"), "application"));
 		edits.put("add-service", c -> ServiceEdits.addService(c, Optional.empty()));
-		edits.put("add-vm", c -> ServiceEdits.addVm(c, Optional.empty()));
 		edits.put("set-parameter-row", c -> new ParameterProperty().write(Settings.find(Statements.all(c, VmService.class).get(0), "recovery").orElseThrow(), "disable"));
 	}
 

@@ -152,8 +152,6 @@ class PageEditsTest {
 			VolumeEdits.addVolume(c, Optional.of(at(c, VolumeGroup.class, 0)));
 		});
 		edits.put("volumes-add-volume-to-group-without-braces", c -> VolumeEdits.addVolume(c, Optional.of(at(c, VolumeGroup.class, 1))));
-		edits.put("volumes-add-group-middle", c -> VolumeEdits.addGroup(c, Optional.of(at(c, VolumeGroup.class, 0))));
-		edits.put("volumes-add-physical-volume", c -> VolumeEdits.addPhysicalVolume(c, Optional.of(at(c, VolumeGroup.class, 0))));
 		edits.put("volumes-physical-volume-on-device", c -> new PhysicalVolumeProperty().write(at(c, VolumeGroup.class, 0).getPhysicalVolumes().get(0), "/dev/sdb1"));
 		edits.put("volumes-rename-group", c -> FeatureProperty.name().write(at(c, VolumeGroup.class, 0), "shared-vg0"));
 		edits.put("volumes-reorder", c -> Reordering.step(volume(c, 1), -1));
@@ -249,10 +247,6 @@ class PageEditsTest {
 		});
 		assertRefused("Every partition is in use", c -> DrbdEdits.addResource(c, Optional.empty()));
 		assertRefused("Volume lv1 takes the rest of vg0", c -> VolumeEdits.addVolume(c, Optional.of(at(c, VolumeGroup.class, 0))));
-		assertRefused("No DRBD resource, partition or shared disk is free", c -> {
-			VolumeEdits.addGroup(c, Optional.empty());
-			VolumeEdits.addGroup(c, Optional.empty());
-		});
 		assertRefused("Partition 1 has a fixed start at sector 2048", c -> Reordering.step(partition(c, 2), -1));
 		assertRefused("The partitions do not fit in this order", c -> {
 			partition(c, 1).setStart(null);

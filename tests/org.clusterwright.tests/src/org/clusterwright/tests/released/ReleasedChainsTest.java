@@ -7,12 +7,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.stream.Stream;
+import java.util.TreeSet;
 
 import org.clusterwright.tests.StartsPrograms;
 import org.clusterwright.tests.Tool;
@@ -21,8 +18,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * What a script got from any release, it still gets, unless differences.txt says why not. With
- * RECORD=VERSION:LAUNCHER,... the releases after a recording's newest are first added to it.
+ * What a script got from the last release, it still gets, unless differences.txt says why not. With RECORD=LAUNCHER,
+ * the answers are first recorded from that program.
  */
 @StartsPrograms
 class ReleasedChainsTest {
@@ -42,7 +39,7 @@ class ReleasedChainsTest {
 	void aScriptGetsWhatItGot(Chain chain) throws IOException, InterruptedException {
 		Path file = Released.file("chains/recorded/" + chain + ".txt");
 		if (System.getenv("RECORD") != null) {
-			Files.write(file, record(chain, recordedRuns(chain, file), System.getenv("RECORD").split(",")));
+			Files.write(file, record(chain, System.getenv("RECORD")));
 		}
 		List<String> recorded = Files.readAllLines(file);
 		assertEquals(chain.lines(), recorded.stream().filter(line -> !line.startsWith("\t")).toList());
@@ -69,45 +66,13 @@ class ReleasedChainsTest {
 				.map(line -> line.strip().split(": ", 2)).map(parts -> new Difference(parts[0], parts[1])).toList();
 	}
 
-	/** By release, the facts of each line. */
-	private static TreeMap<String, List<Set<String>>> recordedRuns(Chain chain, Path file) throws IOException {
-		TreeMap<String, List<Set<String>>> runs = new TreeMap<>();
-		int index = -1;
-		for (String line : Files.exists(file) ? Files.readAllLines(file) : List.<String>of()) {
-			String[] parts = line.split("\t");
-			if (!line.startsWith("\t")) {
-				index++;
-				continue;
-			}
-			for (String version : parts[2].split(" ")) {
-				runs.computeIfAbsent(version, _ -> Stream.<Set<String>>generate(HashSet::new)
-						.limit(chain.lines().size()).toList()).get(index).add(parts[1]);
-			}
-		}
-		return runs;
-	}
-
-	private List<String> record(Chain chain, TreeMap<String, List<Set<String>>> runs, String... releases)
-			throws IOException, InterruptedException {
-		Set<String> recorded = Set.copyOf(runs.keySet());
-		for (String[] release : Stream.of(releases).map(one -> one.split(":", 2)).toList()) {
-			if (runs.ceilingKey(release[0]) == null) {
-				runs.put(release[0], chain.run((where, line) -> launch(release[1], where, line),
-						Files.createDirectory(directory.resolve(release[0]))));
-			}
-		}
+	private List<String> record(Chain chain, String launcher) throws IOException, InterruptedException {
+		List<Set<String>> facts = chain.run((where, line) -> launch(launcher, where, line),
+				Files.createDirectory(directory.resolve("release")));
 		List<String> lines = new ArrayList<>();
 		for (int i = 0; i < chain.lines().size(); i++) {
-			int index = i;
-			// A script of an older release cannot have used a command or a syntax that came later.
-			Set<String> newest = runs.lastEntry().getValue().get(index);
-			runs.entrySet().removeIf(run -> !recorded.contains(run.getKey()) && Stream.of("exit 1", "exit 2")
-					.anyMatch(failure -> run.getValue().get(index).contains(failure) && !newest.contains(failure)));
-			Map<String, String> facts = new TreeMap<>();
-			runs.forEach((version, run) -> run.get(index)
-					.forEach(fact -> facts.merge(fact, version, (a, b) -> a + " " + b)));
-			lines.add(chain.lines().get(index));
-			facts.forEach((fact, versions) -> lines.add("\t" + fact + "\t" + versions));
+			lines.add(chain.lines().get(i));
+			new TreeSet<>(facts.get(i)).forEach(fact -> lines.add("\t" + fact));
 		}
 		return lines;
 	}

@@ -2,17 +2,14 @@ package org.clusterwright.tests.runbook;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import java.util.Optional;
 import org.clusterwright.core.editing.edits.ServiceEdits;
 import org.clusterwright.core.editing.edits.StorageEdits;
-import org.clusterwright.core.editing.edits.VolumeEdits;
 import org.clusterwright.core.editing.facts.FenceTexts;
 import org.clusterwright.core.editing.facts.StorageFacts;
-import org.clusterwright.dsl.ide.RefusedEdit;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.Disk;
 import org.clusterwright.model.design.Service;
@@ -107,18 +104,6 @@ class FileServerTest {
 				"If one has not arrived", "`SBD_OPTS`", "SBD cannot fence while")) {
 			assertTrue(text.contains(phrase), phrase);
 		}
-	}
-
-	@Test
-	void aNewGroupSaysWhichFileSystemHoldsTheLastLun() {
-		EffectiveCluster cluster = Designs.effective(DESIGN.replace("device /dev/vg_proj/lv_proj", "device /dev/mapper/spare"));
-		String reason = assertThrows(RefusedEdit.class, () -> VolumeEdits.addGroup(cluster.design(), Optional.empty())).getMessage();
-		assertTrue(reason.startsWith("/dev/mapper/spare holds the file system "), reason);
-	}
-
-	@Test
-	void aNewGroupTakesAnUnusedLun() {
-		assertEquals("/dev/mapper/spare", VolumeEdits.addGroup(Designs.effective(DESIGN).design(), Optional.empty()).getPhysicalVolumes().getFirst().getDevice());
 	}
 
 	@Test

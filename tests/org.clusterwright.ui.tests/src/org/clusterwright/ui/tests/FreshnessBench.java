@@ -15,7 +15,6 @@ import org.junit.jupiter.api.Test;
 
 /**
  * The time from the last key to fresh problems and a fresh preview, and the heap that an open design takes.
- * releng/bench/released also runs this class in the release's tree, so it may use only what is there too.
  */
 class FreshnessBench {
 	private static final String DELAY = "post-join-delay ";

@@ -45,7 +45,7 @@ class NodeColumnsTest {
 		return new Row(label, null, label, Collections.nCopies(NODES.size(), new Cell(text, Optional.empty())));
 	}
 
-	/** The class is not public, and its package is released API. */
+	/** The class is not public. */
 	private static void show(Composite parent, StatusTable status) throws ReflectiveOperationException {
 		Class<?> type = StatusView.class.getClassLoader().loadClass(StatusView.class.getPackageName() + ".NodeColumns");
 		Constructor<?> constructor = type.getDeclaredConstructor(Composite.class);

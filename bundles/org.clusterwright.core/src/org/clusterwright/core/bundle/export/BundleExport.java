@@ -68,10 +68,6 @@ public final class BundleExport {
 		/** {@code warnings} are what the user should know of the bundles, in sentences without a full stop. */
 		record Written(Path directory, List<Archive> archives, List<String> warnings,
 				Map<ManagedPart, List<String>> unmanaged) implements Result {
-			public Written(Path directory, List<Archive> archives, List<String> warnings) {
-				this(directory, archives, warnings, Map.of());
-			}
-
 			public Written {
 				Objects.requireNonNull(directory);
 				archives = List.copyOf(archives);

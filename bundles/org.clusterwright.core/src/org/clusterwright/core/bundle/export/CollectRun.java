@@ -69,8 +69,4 @@ public final class CollectRun {
 			programs.forEach(ProcessHandle::destroy);
 		}
 	}
-
-	public boolean isCanceled() {
-		return isCanceled;
-	}
 }

@@ -54,10 +54,6 @@ public final class SecretSeal {
 		return new SecretSeal(source, passphrase.toCharArray());
 	}
 
-	SecretSource source() {
-		return source;
-	}
-
 	/** Whether {@link #seal} leaves a secret out. */
 	boolean lacks(String name) {
 		return value(name).isEmpty();

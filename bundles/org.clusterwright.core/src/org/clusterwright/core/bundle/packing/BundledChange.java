@@ -1,6 +1,5 @@
 package org.clusterwright.core.bundle.packing;
 
-import java.util.List;
 import java.util.function.Function;
 
 import org.clusterwright.core.document.Document;
@@ -17,11 +16,6 @@ public record BundledChange(EarlierVersion earlier, Function<PackingText, Docume
 		Function<PackingText, ScriptedDocument> scripted) {
 	/** The directory of a bundle that has the earlier files and scripts. */
 	public static final String BACK = "back";
-
-	/** For a change that can only be made by hand. */
-	public BundledChange(EarlierVersion earlier, Function<PackingText, Document> procedure) {
-		this(earlier, procedure, packing -> new ScriptedDocument(procedure.apply(packing), List.of(), List.of()));
-	}
 
 	public static BundledChange scripted(EarlierVersion earlier, Function<PackingText, ScriptedDocument> scripted) {
 		return new BundledChange(earlier, packing -> scripted.apply(packing).document(), scripted);

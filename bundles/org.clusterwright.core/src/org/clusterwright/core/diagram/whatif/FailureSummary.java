@@ -52,21 +52,6 @@ public record FailureSummary(int survived, int notSurvived, int uncertain, List<
 			BEYOND_DESIGN
 		}
 
-		public Weakness(Verdict verdict, List<Word> words, String outcome, String advice, ElementPath element,
-				Optional<Fix> fix, int cases, Kind kind) {
-			this(verdict, words, outcome, advice, element, fix, cases, kind, Improvement.Step.SHOW_FORM, outcome);
-		}
-
-		public Weakness(Verdict verdict, List<Word> words, String outcome, String advice, ElementPath element,
-				Optional<Fix> fix, int cases) {
-			this(verdict, words, outcome, advice, element, fix, cases, Kind.AVOIDABLE);
-		}
-
-		public Weakness(Verdict verdict, List<Word> words, String outcome, String advice, ElementPath element,
-				Optional<Fix> fix) {
-			this(verdict, words, outcome, advice, element, fix, 1);
-		}
-
 		public String title() {
 			return words.stream().map(Word::text).collect(Collectors.joining(" "));
 		}
@@ -83,11 +68,6 @@ public record FailureSummary(int survived, int notSurvived, int uncertain, List<
 	 * @param survived how many single failures the design survives with it
 	 */
 	public record Fix(String title, String effect, EditResult.Edited edit, int survived) {
-		/** @deprecated It says nothing of the effect, and counts no failures. */
-		@Deprecated
-		public Fix(String title, EditResult.Edited edit) {
-			this(title, "", edit, 0);
-		}
 	}
 
 	/** For a design with nodes and without errors. Slow; the result is incomplete once canceled. */

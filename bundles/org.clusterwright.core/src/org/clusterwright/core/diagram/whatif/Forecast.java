@@ -24,12 +24,6 @@ import org.clusterwright.model.stack.Stacks;
  */
 public record Forecast(List<String> parts, String title, String stack, Verdict verdict, String summary, List<Line> timeline, List<String> unknowns, Consequences consequences,
 		List<String> assumptions) {
-	/** Without assumptions. */
-	public Forecast(List<String> parts, String title, String stack, Verdict verdict, String summary,
-			List<Line> timeline, List<String> unknowns, Consequences consequences) {
-		this(parts, title, stack, verdict, summary, timeline, unknowns, consequences, List.of());
-	}
-
 	/** A step; {@code place} is in the design's text. */
 	public record Line(long atMillis, String text, String source, Optional<Place> place) {
 	}

@@ -69,11 +69,6 @@ public record Matrix(List<Row> rows, List<String> gaps) {
 		return rows.matrix();
 	}
 
-	/** Gives the predictions behind {@link #pairs}. */
-	public static void forEachPair(EffectiveCluster cluster, BooleanSupplier cancelled, Consumer<Prediction> consumer) {
-		forEachPair(cluster, cancelled, Progress.NONE, consumer);
-	}
-
 	/** The same, with progress. */
 	public static void forEachPair(EffectiveCluster cluster, BooleanSupplier cancelled, Progress progress,
 			Consumer<Prediction> consumer) {

@@ -3,7 +3,6 @@ package org.clusterwright.core.editing.edits;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 import org.clusterwright.dsl.ide.RefusedEdit;
 import org.clusterwright.model.design.Bond;
@@ -33,30 +32,6 @@ public final class NetworkEdits {
 	private static final Cidr DOCUMENTATION = Cidr.parse("192.0.2.0/24");
 
 	private NetworkEdits() {
-	}
-
-	/** Adds a network with a free name and a free subnet of the range 10.0.0.0/8: on a bond that none is on yet, else in a free VLAN where the last one is. */
-	public static Network addNetwork(Cluster cluster, Optional<EObject> beside) {
-		Network network = MAKE.createNetwork();
-		network.setName(NextFree.first("net", NextFree.names(cluster, DesignPackage.Literals.NETWORK)));
-		List<Cidr> used = Statements.all(cluster, Network.class).stream().map(Network::getSubnet).filter(s -> s != null).toList();
-		network.setSubnet(IntStream.range(30, 255).mapToObj(i -> Cidr.parse("10." + i + ".0.0/16")).filter(c -> used.stream().noneMatch(c::overlaps)).findFirst().orElse(null));
-		connect(cluster, network);
-		return Insertions.put(cluster, beside, network);
-	}
-
-	private static void connect(Cluster cluster, Network network) {
-		List<Network> there = Statements.all(cluster, Network.class);
-		Optional<Bond> free = Statements.all(cluster, Bonds.class).stream().flatMap(b -> b.getBonds().stream()).filter(b -> there.stream().noneMatch(n -> n.getBond() == b)).findFirst();
-		if (free.isPresent()) {
-			network.setBond(free.get());
-		} else if (!there.isEmpty()) {
-			Network last = there.get(there.size() - 1);
-			network.setBond(last.getBond());
-			network.setNic(last.getNic());
-			String link = last.getBond() == null ? last.getNic() : last.getBond().getName();
-			network.setVlan(link == null ? null : (Long) new NextFree(cluster).vlan(link));
-		}
 	}
 
 	/** Adds a bond to those that a bond stands among, so that it has the same parameters; else a bond of its own. */

@@ -17,7 +17,6 @@ import org.clusterwright.model.design.DesignPackage;
 import org.clusterwright.model.design.DomainMember;
 import org.clusterwright.model.design.DrbdResource;
 import org.clusterwright.model.design.FailoverDomain;
-import org.clusterwright.model.design.Guest;
 import org.clusterwright.model.design.Named;
 import org.clusterwright.model.design.Network;
 import org.clusterwright.model.design.Node;
@@ -26,8 +25,6 @@ import org.clusterwright.model.design.ResourceStatement;
 import org.clusterwright.model.design.Service;
 import org.clusterwright.model.design.ServiceResource;
 import org.clusterwright.model.design.Statement;
-import org.clusterwright.model.design.VmService;
-import org.clusterwright.model.edit.GuestServices;
 import org.clusterwright.model.edit.Insertions;
 import org.clusterwright.model.edit.NextFree;
 import org.clusterwright.model.edit.Parameters;
@@ -88,14 +85,6 @@ public final class ServiceEdits {
 		Service service = MAKE.createService();
 		service.setName(NextFree.first("service", NextFree.names(cluster, DesignPackage.Literals.SERVICE)));
 		return Insertions.put(cluster, beside, service);
-	}
-
-	/** Puts the first guest that the cluster does not run under its control. */
-	public static VmService addVm(Cluster cluster, Optional<EObject> beside) {
-		EffectiveCluster effective = Stacks.effective(cluster);
-		return GuestServices.add(Stream.concat(beside.filter(Guest.class::isInstance).map(Guest.class::cast).stream(), Statements.all(cluster, Guest.class).stream())
-				.filter(g -> GuestServices.runner(effective, g).isEmpty()).findFirst()
-				.orElseThrow(() -> new RefusedEdit("Every guest is already managed by " + Stacks.of(cluster).programs().services() + ". Add a guest first.")));
 	}
 
 	public static ResourceDefinition addDefinition(Cluster cluster, Optional<EObject> beside) {

@@ -42,49 +42,6 @@ public final class VolumeEdits {
 		return Optional.empty();
 	}
 
-	/** Adds a group on the first DRBD resource that nothing uses, else on the first free partition or shared disk. */
-	public static VolumeGroup addGroup(Cluster cluster, Optional<EObject> beside) {
-		VolumeGroup group = MAKE.createVolumeGroup();
-		List<VolumeGroup> there = Statements.all(cluster, VolumeGroup.class);
-		Set<String> taken = NextFree.names(cluster, Literals.VOLUME_GROUP);
-		group.setName(there.isEmpty() ? "vg0" : NextFree.name(String.valueOf(there.get(there.size() - 1).getName()), taken));
-		group.getPhysicalVolumes().add(unused(cluster));
-		return Insertions.put(cluster, groupOf(beside), group);
-	}
-
-	private static PhysicalVolume unused(Cluster cluster) {
-		return free(cluster).orElseThrow(() -> new RefusedEdit(heldByService(cluster)
-				.orElse("No DRBD resource, partition or shared disk is free. Add one on the Storage or DRBD page first.")));
-	}
-
-	/** The way out when a service mounts a shared disk directly. */
-	private static Optional<String> heldByService(Cluster cluster) {
-		List<String> luns = Stacks.effective(cluster).partitions().common().disks().stream().filter(d -> d.shared().value()).map(d -> d.device()).toList();
-		return EcoreUtil2.getAllContentsOfType(cluster, ServiceResource.class).stream().flatMap(r -> Settings.text(r, "device").map(Effective::value).filter(luns::contains).stream()
-				.map(lun -> lun + " holds the file system " + r.getName() + ", and no other disk is free. To put a volume group under it:\n\n"
-						+ "1. On the Services page, remove the device parameter of " + r.getName() + ".\n2. Add the group and a volume here.\n"
-						+ "3. Set the device to that volume, and start " + r.getName() + " as a child of an lvm resource.")).findFirst();
-	}
-
-	private static Optional<PhysicalVolume> free(Cluster cluster) {
-		Optional<String> name = DrbdEdits.unused(Stacks.effective(cluster)).stream().map(DrbdResource::getName).findFirst()
-				.or(() -> new NextFree(cluster).partitions().stream().findFirst()).or(() -> new NextFree(cluster).luns().stream().findFirst());
-		return name.map(n -> {
-			PhysicalVolume volume = MAKE.createPhysicalVolume();
-			layOn(volume, cluster, n);
-			return volume;
-		});
-	}
-
-	/** Adds a physical volume to the selected group: a DRBD resource, partition or shared disk that none uses yet. */
-	public static PhysicalVolume addPhysicalVolume(Cluster cluster, Optional<EObject> selected) {
-		VolumeGroup group = groupOf(selected).orElseThrow(() -> new RefusedEdit("Select the volume group first."));
-		PhysicalVolume volume = unused(cluster);
-		int place = selected.filter(PhysicalVolume.class::isInstance).map(group.getPhysicalVolumes()::indexOf).orElse(group.getPhysicalVolumes().size() - 1);
-		group.getPhysicalVolumes().add(place + 1, volume);
-		return volume;
-	}
-
 	/** Adds a volume to the selected group; it takes the rest of it. */
 	public static LogicalVolume addVolume(Cluster cluster, Optional<EObject> selected) {
 		VolumeGroup group = groupOf(selected).orElseThrow(() -> new RefusedEdit("Select the volume group first."));

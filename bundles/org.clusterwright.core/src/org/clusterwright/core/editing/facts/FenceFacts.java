@@ -7,9 +7,7 @@ import java.util.stream.Stream;
 import org.clusterwright.model.catalog.FenceAgent;
 import org.clusterwright.model.design.FenceCall;
 import org.clusterwright.model.design.FenceDevice;
-import org.clusterwright.model.design.FenceMethod;
 import org.clusterwright.model.design.Node;
-import org.clusterwright.model.edit.TypedText;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveFenceCall;
@@ -61,11 +59,6 @@ public final class FenceFacts {
 		return callers.isEmpty() ? Optional.empty() : Optional.of(Effective.derived(callers, design, "the nodes' methods"));
 	}
 
-	/** A node's methods in their order: "ipmi, then pdu". */
-	public static String order(EObject node) {
-		return node instanceof Node n ? org.clusterwright.model.effective.Statements.all(n, FenceMethod.class).stream().map(m -> String.valueOf(m.getName())).collect(Collectors.joining(", then ")) : "";
-	}
-
 	/** The same with the fence devices that are written as resources, and the watchdog. */
 	public static String order(EffectiveCluster cluster, EObject design) {
 		return design instanceof Node node ? cluster.node(node).stream()
@@ -83,13 +76,6 @@ public final class FenceFacts {
 	/** The effective call of a call of the design, in a method or in unfencing. */
 	public static Optional<EffectiveFenceCall> call(EffectiveCluster cluster, EffectiveNode node, EObject design) {
 		return Stream.concat(cluster.fencing().methods(node).stream().flatMap(m -> m.calls().stream()), cluster.fencing().unfence(node).stream()).filter(c -> c.design() == design).findFirst();
-	}
-
-	/** A call's parameters on one line: "port 1, action reboot". */
-	public static String parameters(EObject call) {
-		return call instanceof FenceCall c
-				? c.getParameters().stream().map(s -> s.getKey() + " " + s.getValues().stream().map(TypedText::of).collect(Collectors.joining(", "))).collect(Collectors.joining(", "))
-				: "";
 	}
 
 	/** What is known of the agent of a device. */

@@ -47,15 +47,6 @@ public final class VolumeFacts {
 		return space(cluster, design).map(s -> Effective.derived("about " + SizeTexts.of(s.bytes()), design, "the usable size of each device minus 1 MiB, in whole extents"));
 	}
 
-	/** How lvcreate is told a volume's size, and about how large that is. */
-	public static Optional<Effective<String>> volumeSize(EffectiveCluster cluster, EObject design) {
-		return volume(cluster, design).map(v -> v.size().map(s -> {
-			String about = s.bytes().isPresent() ? SizeTexts.of(s.bytes().getAsLong())
-					: space(cluster, design.eContainer()).map(g -> "about " + SizeTexts.of(g.bytes(v.design()))).orElse("");
-			return "lvcreate " + s.option() + " " + s.amount() + (about.isEmpty() ? "" : ", " + about);
-		}));
-	}
-
 	/** The size of a row of the tree. */
 	public static String size(EffectiveCluster cluster, EObject row) {
 		if (row instanceof PhysicalVolume volume && volume.eContainer() instanceof VolumeGroup owner) {

@@ -44,10 +44,6 @@ public record AmountProperty(EReference feature, List<PercentBase> bases, Set<Co
 		return new AmountProperty(feature, List.of(bases), Set.of());
 	}
 
-	public AmountProperty about(Code... more) {
-		return new AmountProperty(feature, bases, Set.of(more));
-	}
-
 	@Override
 	public Optional<String> written(EObject owner) {
 		return Optional.ofNullable((Amount) owner.eGet(feature)).map(AmountProperty::text);

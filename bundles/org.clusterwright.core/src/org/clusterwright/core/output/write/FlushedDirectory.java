@@ -9,7 +9,6 @@ import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.attribute.PosixFilePermission;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -21,7 +20,6 @@ import java.util.concurrent.Future;
 import java.util.stream.Stream;
 
 import org.clusterwright.core.files.TreeScan;
-import org.clusterwright.remote.local.FileFacts;
 import org.clusterwright.remote.local.LocalFiles;
 import org.eclipse.core.runtime.IProgressMonitor;
 import org.eclipse.core.runtime.OperationCanceledException;
@@ -124,11 +122,6 @@ public final class FlushedDirectory {
 		try (Stream<Path> entries = Files.list(directory)) {
 			return entries.findFirst().isEmpty();
 		}
-	}
-
-	/** The lowest nine bits of a POSIX mode. */
-	public static Set<PosixFilePermission> permissions(int mode) {
-		return FileFacts.permissions(mode);
 	}
 
 	/** The gate of names is NativePath; this is the second lock on the same door. */

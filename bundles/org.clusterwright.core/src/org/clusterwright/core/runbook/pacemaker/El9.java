@@ -92,12 +92,6 @@ final class El9 implements SystemdLinux {
 	}
 
 	@Override
-	@Deprecated
-	public List<String> allowGuestsOnNfs() {
-		return List.of("setsebool -P virt_use_nfs on");
-	}
-
-	@Override
 	public void labelForGuests(RunbookCluster site, DocumentBuilder out, EffectiveMount mount) {
 		String point = mount.point().value().replaceFirst("/+$", "");
 		if (mount.options().value().contains("context=") || mount.nodes().isEmpty()) {

@@ -53,14 +53,6 @@ public final class PacemakerManual implements Manual {
 		});
 	}
 
-	public static Manual el9() {
-		return of(StackName.EL9);
-	}
-
-	public static Manual debian(StackName stack) {
-		return of(stack);
-	}
-
 	@Override
 	public OperatingSystem system() {
 		return system;

@@ -156,10 +156,6 @@ final class FilterBar extends Composite {
 		changed.accept(next);
 	}
 
-	LogFilter wanted() {
-		return wanted;
-	}
-
 	private void show(LogFilter next) {
 		wanted = next;
 		if (!text.getText().equals(text(next))) {

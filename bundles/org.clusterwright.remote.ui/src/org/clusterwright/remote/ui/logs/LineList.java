@@ -87,11 +87,6 @@ final class LineList extends Canvas {
 		wrapped = listener;
 	}
 
-	/** Is told of a line that is clicked twice or that Enter is pressed on. */
-	void onOpen(IntConsumer listener) {
-		opened = listener;
-	}
-
 	LinePainter painter() {
 		return painter;
 	}

@@ -29,10 +29,6 @@ final class ListedLines implements Lines {
 		this.bookmarks = bookmarks;
 	}
 
-	LogLines lines() {
-		return lines;
-	}
-
 	@Override
 	public int count() {
 		return lines.size();

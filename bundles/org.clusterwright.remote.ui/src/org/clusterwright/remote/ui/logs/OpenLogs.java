@@ -13,7 +13,6 @@ import org.clusterwright.status.logs.LogFiles;
 import org.clusterwright.status.logs.LogFilter;
 import org.clusterwright.status.logs.LogIndex;
 import org.clusterwright.status.logs.LogLines;
-import org.clusterwright.status.logs.LogSource;
 import org.clusterwright.status.logs.LogView;
 import org.eclipse.core.runtime.ILog;
 import org.eclipse.core.runtime.jobs.Job;
@@ -130,10 +129,6 @@ final class OpenLogs implements Closeable {
 
 	boolean isEmpty() {
 		return index.sources().isEmpty() && tails.isEmpty();
-	}
-
-	boolean isReading() {
-		return index.sources().stream().anyMatch(s -> s.state() == LogSource.State.READING);
 	}
 
 	/** Reads files, folders and archives. */

@@ -35,7 +35,6 @@ public final class Messages extends NLS {
 	public static String canceling;
 	public static String cancelingAfterStep;
 	public static String columnName;
-	public static String columnRole;
 	public static String columnState;
 	public static String commandChanged;
 	public static String commandHint;

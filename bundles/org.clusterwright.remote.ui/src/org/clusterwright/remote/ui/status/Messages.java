@@ -13,8 +13,6 @@ public final class Messages extends NLS {
 	public static String cause_others;
 	public static String clusters_failover;
 	public static String clusters_list;
-	@Deprecated
-	public static String clusters_off;
 	public static String clusters_unasked;
 	public static String empty_connect;
 	public static String empty_design;
@@ -41,30 +39,18 @@ public final class Messages extends NLS {
 	public static String table_thing;
 	public static String test_aim;
 	public static String test_begin;
-	@Deprecated
-	public static String test_cancel;
 	public static String test_choose;
 	public static String test_discard;
 	public static String test_fail;
 	public static String test_failed;
 	public static String test_finish;
-	@Deprecated
-	public static String test_hang;
-	@Deprecated
-	public static String test_hangAsk;
 	public static String test_hangIt;
 	public static String test_hangPractice;
-	@Deprecated
-	public static String test_hangText;
-	@Deprecated
-	public static String test_here;
 	public static String test_hopeless;
 	public static String test_job;
 	public static String test_moment;
 	public static String test_noPlan;
 	public static String test_none;
-	@Deprecated
-	public static String test_notHung;
 	public static String test_pass;
 	public static String test_passed;
 	public static String test_report;

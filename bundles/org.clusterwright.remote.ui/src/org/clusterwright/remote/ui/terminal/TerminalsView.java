@@ -310,10 +310,6 @@ public final class TerminalsView extends ViewPart {
 		}
 	}
 
-	void closeTab() {
-		close(folder.getSelection());
-	}
-
 	void go(int tabs) {
 		if (folder.getItemCount() > 0) {
 			folder.setSelection(Math.floorMod(folder.getSelectionIndex() + tabs, folder.getItemCount()));

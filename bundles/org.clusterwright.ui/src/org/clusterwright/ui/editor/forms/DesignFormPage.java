@@ -133,22 +133,9 @@ public abstract class DesignFormPage extends FormPage {
 		return column;
 	}
 
-	/** More of the first column. In a narrow window it comes last, so that the second column follows the first one directly. */
-	protected final Composite continuation(Composite body) {
-		Composite column = column(body, 1);
-		column.setLayoutData(Columns.CONTINUED);
-		return column;
-	}
-
 	/** A section on the cluster itself. */
 	public final FormSection section(Composite column, String title) {
 		return section(column, title, () -> Optional.of(ElementPath.ROOT));
-	}
-
-	/** @deprecated A page's {@link Outline} leads to its sections. */
-	@Deprecated
-	protected final FormSection linked(FormSection section) {
-		return section;
 	}
 
 	/** Gives the page its tree; {@code children} are the rows below an element. */
@@ -458,12 +445,5 @@ public abstract class DesignFormPage extends FormPage {
 				FormWidgets.scroll(getManagedForm().getForm(), e);
 			}
 		});
-	}
-
-	/** A composite over the whole width of a column, for tables beside buttons. */
-	protected final Composite row(Composite column) {
-		Composite row = toolkit().createComposite(column);
-		GridDataFactory.fillDefaults().grab(true, false).applyTo(row);
-		return row;
 	}
 }

@@ -6,7 +6,6 @@ import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 
 import org.clusterwright.core.editing.edits.Decisions;
 import org.clusterwright.core.editing.edits.ElementNames;
@@ -124,21 +123,9 @@ public final class ElementActions {
 		return add(id, title, e -> true, add);
 	}
 
-	/** Adds an element in another that is selected elsewhere on the page. */
-	public ElementActions addIn(String id, String title, Supplier<Optional<ElementPath>> owner, BiFunction<EObject, Optional<EObject>, EObject> add) {
-		Runnable run = () -> owner.get()
-				.ifPresent(path -> insert(title, (cluster, beside) -> add.apply(path.find(cluster).orElseThrow(() -> new RefusedEdit(FormMessages.forms_gone)), beside)));
-		return addition(id, title, e -> owner.get().isPresent(), run);
-	}
-
 	/** As {@link #add(String, String, BiFunction)}, where the selected element allows it. */
 	public ElementActions add(String id, String title, Predicate<Optional<EObject>> enabled, BiFunction<Cluster, Optional<EObject>, EObject> add) {
 		return addition(id, title, enabled, () -> insert(NLS.bind(OutlineMessages.addTitle, title), add));
-	}
-
-	/** Adds an element after a question; {@code ask} returns how to add it, or nothing if the user cancels. */
-	public ElementActions addAsking(String id, String title, Predicate<Optional<EObject>> enabled, Supplier<Optional<BiFunction<Cluster, Optional<EObject>, EObject>>> ask) {
-		return addition(id, title, enabled, () -> ask.get().ifPresent(add -> insert(title.replace("\u2026", ""), add)));
 	}
 
 	/** An item of the Edit menu, for a single row. */
@@ -172,12 +159,6 @@ public final class ElementActions {
 		return this;
 	}
 
-	/** What the Insert key does instead of adding another of the selected kind. */
-	public ElementActions onInsert(Runnable run) {
-		onInsert = run;
-		return this;
-	}
-
 	/** Puts the selected element elsewhere; it stays selected. */
 	public ElementActions move(String id, String title, Predicate<Optional<EObject>> enabled, Consumer<EObject> move) {
 		return button(id, title, enabled, () -> tree.selected().ifPresent(path -> {
@@ -202,13 +183,6 @@ public final class ElementActions {
 		}));
 	}
 
-	/** Does what the Insert key does. */
-	public void insert() {
-		if (isWritable()) {
-			onInsert.run();
-		}
-	}
-
 	private void editRows() {
 		if (!tree.control().isDisposed() && isWritable() && !tree.selectedElements().isEmpty() && !RowsDialog.sharedColumns(tree).isEmpty()) {
 			new RowsDialog(tree).open();
@@ -218,14 +192,6 @@ public final class ElementActions {
 	private boolean canStep(EObject element, int step) {
 		return ServiceList.lists(element) ? ServiceList.neighbor(tree.page().state().orElseThrow().effective(),
 				(ServiceResource) element, step).isPresent() : Reordering.neighbour(element, step).isPresent();
-	}
-
-	/** Adds an element that may have consequences for others; {@code question} heads the dialog that asks about them. */
-	public ElementActions addGuided(String id, String title, String question, Addition add) {
-		return addition(id, title, e -> true, () -> tree.page().edits().add(question, tree.selected(), add, made -> {
-			tree.control().setFocus();
-			tree.selectToName(made);
-		}));
 	}
 
 	/** Adds an element now, beside or in the selected one. */

@@ -253,10 +253,6 @@ public final class ElementTree implements Field {
 		return columns;
 	}
 
-	public void addSelectionListener(Runnable listener) {
-		selectionListeners.add(listener);
-	}
-
 	/** Is told each new state and each selection. */
 	void addRefreshListener(Runnable listener) {
 		refreshListeners.add(listener);

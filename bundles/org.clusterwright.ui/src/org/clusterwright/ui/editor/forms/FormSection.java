@@ -148,16 +148,6 @@ public final class FormSection {
 		return Stream.of(grid.getChildren()).noneMatch(Control::getVisible);
 	}
 
-	/** A typed value, or one of a fixed set where the property has choices now. */
-	public void field(String id, String title, Property property) {
-		boolean chosen = page.state().flatMap(s -> target.get().flatMap(s::find)).map(o -> !property.choices(o).isEmpty()).orElse(false);
-		if (chosen) {
-			choice(id, title, property);
-		} else {
-			text(id, title, property);
-		}
-	}
-
 	public void text(String id, String title, Property property) {
 		new TextField(new FieldFrame(this, id, title, property), target, 1);
 	}

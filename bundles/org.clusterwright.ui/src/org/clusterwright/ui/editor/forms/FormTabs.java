@@ -12,7 +12,6 @@ import org.eclipse.jface.resource.JFaceResources;
 import org.eclipse.swt.custom.CTabItem;
 import org.eclipse.swt.graphics.ImageData;
 import org.eclipse.swt.graphics.PaletteData;
-import org.eclipse.swt.widgets.Widget;
 
 /** Shows at the tabs of the pages the worst of their findings. */
 public final class FormTabs {
@@ -28,12 +27,6 @@ public final class FormTabs {
 		if (tab.getImage() != image) {
 			tab.setImage(image);
 		}
-	}
-
-	/** @deprecated titles do not change */
-	@Deprecated
-	public static void keepTitles(Widget folder, boolean keep) {
-		// Released API.
 	}
 
 	private static ImageData blank(int zoom) {

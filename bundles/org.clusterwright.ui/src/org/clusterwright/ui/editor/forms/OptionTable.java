@@ -143,11 +143,6 @@ public final class OptionTable implements Field {
 		section.page().add(this);
 	}
 
-	/** Adds a button; {@code enabled} is asked with the table's element. */
-	public void action(String id, String title, Predicate<EObject> enabled, Runnable run) {
-		actions.put(button(reset.getParent(), id() + "." + id, title, run), enabled);
-	}
-
 	/** Shows the selected row's help below the table. Only common rows then show before the check box is checked. */
 	public void showHelp() {
 		Composite buttons = reset.getParent();

@@ -45,7 +45,6 @@ import org.eclipse.jface.util.IPropertyChangeListener;
 import org.eclipse.jface.viewers.ISelection;
 import org.eclipse.jface.viewers.IStructuredSelection;
 import org.eclipse.osgi.util.NLS;
-import org.eclipse.swt.custom.CaretListener;
 import org.eclipse.swt.custom.StyledText;
 import org.eclipse.swt.widgets.Composite;
 import org.eclipse.swt.widgets.Shell;
@@ -439,10 +438,6 @@ public final class SourcePage extends TextEditor {
 
 	public int caret() {
 		return viewer().widgetOffset2ModelOffset(viewer().getTextWidget().getCaretOffset());
-	}
-
-	public void onCaret(CaretListener listener) {
-		viewer().getTextWidget().addCaretListener(listener);
 	}
 
 	/** Selects a place of the text and shows it. */

@@ -97,11 +97,6 @@ public final class NodesPage extends DesignFormPage {
 				|| child instanceof Route || child instanceof SwitchPort).toList();
 	}
 
-	@Override
-	protected void refreshed(FormState state) {
-		// The outline shows the sections. This override is released API.
-	}
-
 	/** The NICs of all nodes, as the one place for what blocks an export. */
 	private void macs(FormSection section) {
 		section.note(OutlineMessages.pasteHint);

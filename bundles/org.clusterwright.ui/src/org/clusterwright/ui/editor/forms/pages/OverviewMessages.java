@@ -36,19 +36,11 @@ public final class OverviewMessages extends NLS {
 	public static String overview_timezone;
 	public static String overview_expectedVotes;
 	public static String overview_fencing;
-	@Deprecated
-	public static String overview_findingLine;
-	@Deprecated
-	public static String overview_findings;
-	@Deprecated
-	public static String overview_findingsTip;
 	public static String overview_heuristics;
 	public static String overview_identity;
 	public static String overview_join;
 	public static String overview_keyfile;
 	public static String overview_multicast;
-	@Deprecated
-	public static String overview_noFindings;
 	public static String overview_noHeuristics;
 	public static String overview_overrideTime;
 	public static String overview_parameters;
@@ -70,8 +62,6 @@ public final class OverviewMessages extends NLS {
 	public static String overview_rrp;
 	public static String overview_secauth;
 	public static String overview_skipUndefined;
-	@Deprecated
-	public static String overview_someFindings;
 	public static String overview_stack;
 	public static String overview_title;
 	public static String overview_token;
@@ -80,12 +70,6 @@ public final class OverviewMessages extends NLS {
 	public static String overview_twoNode;
 	public static String overview_version;
 	public static String overview_votes;
-	@Deprecated
-	public static String overview_survived;
-	@Deprecated
-	public static String overview_notSurvived;
-	@Deprecated
-	public static String overview_uncertain;
 	public static String overview_failures;
 	public static String overview_survives;
 	public static String overview_otherFailures;
@@ -123,22 +107,8 @@ public final class OverviewMessages extends NLS {
 	public static String overview_nextUncollected;
 	public static String overview_nextAgain;
 	public static String overview_nextPackages;
-	@Deprecated
-	public static String overview_cases;
-	@Deprecated
-	public static String overview_sameFix;
 	public static String overview_add;
 	public static String overview_pictureTip;
-	@Deprecated
-	public static String overview_ifRace;
-	@Deprecated
-	public static String overview_ifOutage;
-	@Deprecated
-	public static String overview_ifBlocked;
-	@Deprecated
-	public static String overview_ifDataAtRisk;
-	@Deprecated
-	public static String overview_ifUnknown;
 
 	static {
 		initializeMessages("org.clusterwright.ui.editor.forms.pages.messages", OverviewMessages.class);

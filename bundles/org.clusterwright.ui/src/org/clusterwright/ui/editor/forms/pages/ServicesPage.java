@@ -109,11 +109,6 @@ public final class ServicesPage extends DesignFormPage {
 				.flatMap(one -> Things.rowOf(one) == one ? Stream.of(one) : children(one).stream()).toList();
 	}
 
-	@Override
-	protected void refreshed(FormState state) {
-		// The outline shows the sections. This override is released API.
-	}
-
 	private void guests(Outline outline) {
 		ElementColumn memory = ElementColumn.of(FormMessages.services_columnMemory, 9, SettingProperty.of("memory"));
 		ElementColumn cpus = ElementColumn.of(FormMessages.services_columnCpus, 6, SettingProperty.of("cpus"));

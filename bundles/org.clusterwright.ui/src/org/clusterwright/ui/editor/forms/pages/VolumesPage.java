@@ -87,11 +87,6 @@ public final class VolumesPage extends DesignFormPage {
 		Additions.fill(outline);
 	}
 
-	@Override
-	protected void refreshed(FormState state) {
-		// The outline shows the sections. This override is released API.
-	}
-
 	private String shown(Function<FormState, String> text) {
 		return state().map(text).orElse("");
 	}
